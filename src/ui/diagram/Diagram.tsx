@@ -41,52 +41,6 @@ export interface DiagramProps extends ContentRequest, Highlights {
   readonly onMenu?: ((menu: ContextMenuState) => void) | undefined
 }
 
-function withPlaceholders(chapters: readonly Chapter[], { placeholders = [] }: DiagramProps): readonly Chapter[] {
-  return placeholders.length === 0 ? chapters : [...chapters, ...placeholders].sort((a, b) => a.fromMs - b.fromMs)
-}
-
-function eventHandlers({ trace, view, selection, selectedRow, onSelect, onView, onMenu }: DiagramProps) {
-  const recordOf = ({ records }: DiagramRow) => records.find((record) => trace.typeOf(record) === 'sent') ?? records[0]
-  const onSelectRow = (row: DiagramRow): void => onSelect?.(recordOf(row) ?? null, row)
-  // A fold is a row of collapsed repetitions; `view.open` lists the expanded ones.
-  const toggleFold = ({ ordinal, isOpen }: Fold): void => {
-    const others = view.open.filter((one) => one !== ordinal)
-    onView?.({ open: isOpen ? others : [...others, ordinal] })
-  }
-  const onRow = (row: DiagramRow): void => {
-    const { fold } = row
-    const isSelected = selectedRow ? row.id === selectedRow : row.records.includes(selection ?? -1)
-    if (fold) toggleFold(fold)
-    else if (isSelected) onSelect?.(null, row)
-    else onSelectRow(row)
-  }
-  const onRowMenu = (row: DiagramRow, place: Omit<ContextMenuState, 'what'>): void => {
-    onSelectRow(row)
-    onMenu?.({ what: { kind: 'message', ordinal: recordOf(row) ?? -1 }, ...place })
-  }
-  const onLaneMenu = ({ id }: Lane, place: Omit<ContextMenuState, 'what'>): void =>
-    onMenu?.({ what: { kind: 'lane', id }, ...place })
-  // Gives each component of a program (such as the master) a column. The last key of `folded` gets room first.
-  const onUnfold = (program: string): void => {
-    const { [program]: _, ...others } = view.folded
-    onView?.({ folded: { ...others, [program]: false } })
-  }
-  return {
-    rows: { onRow, onSelectRow, onRowMenu: onMenu && onRowMenu },
-    headers: view.figure === 'overview' ? {} : { onLaneMenu: onMenu && onLaneMenu, onUnfold: onView && onUnfold },
-  }
-}
-
-/** Whether the selection has changed more recently than the cursor, so that the view stays with it. */
-function useIsSelectionNew(selection: number | null, ordinal: number): boolean {
-  const [last, setLast] = useState({ selection, ordinal, isNew: selection !== null })
-  if (last.selection === selection && last.ordinal === ordinal) return last.isNew
-  const wasClearedByMove = selection === null && last.ordinal !== ordinal
-  const isNew = last.selection !== selection && !wasClearedByMove
-  setLast({ selection, ordinal, isNew })
-  return isNew
-}
-
 export function Diagram(props: DiagramProps): ReactNode {
   const { scenario, ordinal, view, image, subjects, flight, transition, onState, onLane, onView } = props
   const words = useWords(OVERVIEW_TEXTS)
@@ -137,4 +91,50 @@ export function Diagram(props: DiagramProps): ReactNode {
       {image ? null : <Footer {...{ body, view, onView }} />}
     </Sequence>
   )
+}
+
+function withPlaceholders(chapters: readonly Chapter[], { placeholders = [] }: DiagramProps): readonly Chapter[] {
+  return placeholders.length === 0 ? chapters : [...chapters, ...placeholders].sort((a, b) => a.fromMs - b.fromMs)
+}
+
+function eventHandlers({ trace, view, selection, selectedRow, onSelect, onView, onMenu }: DiagramProps) {
+  const recordOf = ({ records }: DiagramRow) => records.find((record) => trace.typeOf(record) === 'sent') ?? records[0]
+  const onSelectRow = (row: DiagramRow): void => onSelect?.(recordOf(row) ?? null, row)
+  // A fold is a row of collapsed repetitions; `view.open` lists the expanded ones.
+  const toggleFold = ({ ordinal, isOpen }: Fold): void => {
+    const others = view.open.filter((other) => other !== ordinal)
+    onView?.({ open: isOpen ? others : [...others, ordinal] })
+  }
+  const onRow = (row: DiagramRow): void => {
+    const { fold } = row
+    const isSelected = selectedRow ? row.id === selectedRow : row.records.includes(selection ?? -1)
+    if (fold) toggleFold(fold)
+    else if (isSelected) onSelect?.(null, row)
+    else onSelectRow(row)
+  }
+  const onRowMenu = (row: DiagramRow, place: Omit<ContextMenuState, 'what'>): void => {
+    onSelectRow(row)
+    onMenu?.({ what: { kind: 'message', ordinal: recordOf(row) ?? -1 }, ...place })
+  }
+  const onLaneMenu = ({ id }: Lane, place: Omit<ContextMenuState, 'what'>): void =>
+    onMenu?.({ what: { kind: 'lane', id }, ...place })
+  // Gives each component of a program (such as the master) a column. The last key of `folded` gets room first.
+  const onUnfold = (program: string): void => {
+    const { [program]: _, ...others } = view.folded
+    onView?.({ folded: { ...others, [program]: false } })
+  }
+  return {
+    rows: { onRow, onSelectRow, onRowMenu: onMenu && onRowMenu },
+    headers: view.figure === 'overview' ? {} : { onLaneMenu: onMenu && onLaneMenu, onUnfold: onView && onUnfold },
+  }
+}
+
+/** Whether the selection has changed more recently than the cursor, so that the view stays with it. */
+function useIsSelectionNew(selection: number | null, ordinal: number): boolean {
+  const [last, setLast] = useState({ selection, ordinal, isNew: selection !== null })
+  if (last.selection === selection && last.ordinal === ordinal) return last.isNew
+  const wasClearedByMove = selection === null && last.ordinal !== ordinal
+  const isNew = last.selection !== selection && !wasClearedByMove
+  setLast({ selection, ordinal, isNew })
+  return isNew
 }

@@ -39,49 +39,20 @@ export interface LaneHeadersProps {
   readonly onUnfold?: ((program: string) => void) | undefined
 }
 
-/** A name that may break between its parts. */
-function BreakableName({ text }: { readonly text: string }): ReactNode {
-  return nameParts(text).map((part, k) => (
-    // oxlint-disable-next-line react/no-array-index-key -- parts may be equal
-    <Fragment key={k}>
-      {k > 0 && text.length > MAX_UNBROKEN_CHARS ? <wbr /> : null}
-      {part}
-    </Fragment>
-  ))
-}
-
-/** A menu if programs share the column, an unfold button if components do, else the lane's name or status. */
-function ColumnLabel({
-  head,
-  column,
-  status,
-  ...props
-}: LaneHeadersProps & { head: Head; column: Column; status: string }) {
+export function LaneHeaders(props: LaneHeadersProps): ReactNode {
   const { t } = useWords(OVERVIEW_TEXTS)
-  const { onLaneMenu, onUnfold } = props
-  const lane = column.lanes[0] as Lane
-  if (head.kind === 'shared' && onUnfold) {
-    const items = head.programs.map(({ id, name }) => ({ label: name, run: () => onUnfold(id) }))
-    const trigger = <button type="button">{`${t('lane.choose')} ▾`}</button>
-    return <MenuButton trigger={trigger} groups={() => [{ items: items.slice(0, MAX_CHOICES) }]} />
-  }
-  if (head.kind === 'folded') {
-    const parts = t('lane.parts', { count: column.lanes.length })
-    const label = `${parts}: ${t('lane.unfold', { name: lane.programName })}`
-    const unfold = (): void => onUnfold?.(lane.program)
-    return onUnfold ? <button type="button" aria-label={label} onClick={unfold}>{`${parts}\u00a0▸`}</button> : parts
-  }
-  const text = head.kind === 'unfolded' ? lane.name : status
-  if (!onLaneMenu) return <BreakableName text={text} />
-  const openMenu = ({ currentTarget }: MouseEvent): void => {
-    const { left, bottom } = currentTarget.getBoundingClientRect()
-    onLaneMenu(lane, { x: left, y: bottom })
-  }
-  const label = `${text}: ${t('lane.menu', { name: lane.programName })}`
+  const { heads, gutter, columnWidth } = props.columns
   return (
-    <button type="button" aria-haspopup="menu" aria-label={label} onClick={openMenu}>
-      <BreakableName text={text} />
-    </button>
+    <ul
+      className={styles.heads}
+      style={{ paddingLeft: gutter }}
+      aria-label={t('lanes')}
+      data-tight={(columnWidth < TIGHT_COLUMN_PX && gutter === 0) || undefined}
+    >
+      {heads.map((head) => (
+        <ProgramHead key={head.lane.program} {...props} head={head} />
+      ))}
+    </ul>
   )
 }
 
@@ -94,7 +65,7 @@ function ProgramHead({ head, ...props }: LaneHeadersProps & { readonly head: Hea
   const color = role === 'scheduler' ? colorOf({ framework: framework ?? '', app: null }) : `var(--lane-${role})`
   const name =
     kind === 'shared' ? t(`lane.shared.${role as 'agent'}`, { count: head.programs.length }) : lane.programName
-  const subjectAttribute = ({ lanes }: Column) => lanes.some((one) => isAmong(subjects, one)) || undefined
+  const subjectAttribute = ({ lanes }: Column) => lanes.some((member) => isAmong(subjects, member)) || undefined
   const hasOneColumn = kind !== 'unfolded'
   // Where the components take the second line, the status moves beside the name. One column has room only for an
   // outage, and the status of the executors is only a count of tasks.
@@ -142,19 +113,43 @@ function ProgramHead({ head, ...props }: LaneHeadersProps & { readonly head: Hea
   )
 }
 
-export function LaneHeaders(props: LaneHeadersProps): ReactNode {
+/** A menu if programs share the column, an unfold button if components do, else the lane's name or status. */
+function ColumnLabel(props: LaneHeadersProps & { head: Head; column: Column; status: string }) {
   const { t } = useWords(OVERVIEW_TEXTS)
-  const { heads, gutter, columnWidth } = props.columns
+  const { head, column, status, onLaneMenu, onUnfold } = props
+  const lane = column.lanes[0] as Lane
+  if (head.kind === 'shared' && onUnfold) {
+    const items = head.programs.map(({ id, name }) => ({ label: name, run: () => onUnfold(id) }))
+    const trigger = <button type="button">{`${t('lane.choose')} ▾`}</button>
+    return <MenuButton trigger={trigger} groups={() => [{ items: items.slice(0, MAX_CHOICES) }]} />
+  }
+  if (head.kind === 'folded') {
+    const parts = t('lane.parts', { count: column.lanes.length })
+    const label = `${parts}: ${t('lane.unfold', { name: lane.programName })}`
+    const unfold = (): void => onUnfold?.(lane.program)
+    return onUnfold ? <button type="button" aria-label={label} onClick={unfold}>{`${parts}\u00a0▸`}</button> : parts
+  }
+  const text = head.kind === 'unfolded' ? lane.name : status
+  if (!onLaneMenu) return <BreakableName text={text} />
+  const openMenu = ({ currentTarget }: MouseEvent): void => {
+    const { left, bottom } = currentTarget.getBoundingClientRect()
+    onLaneMenu(lane, { x: left, y: bottom })
+  }
+  const label = `${text}: ${t('lane.menu', { name: lane.programName })}`
   return (
-    <ul
-      className={styles.heads}
-      style={{ paddingLeft: gutter }}
-      aria-label={t('lanes')}
-      data-tight={(columnWidth < TIGHT_COLUMN_PX && gutter === 0) || undefined}
-    >
-      {heads.map((head) => (
-        <ProgramHead key={head.lane.program} {...props} head={head} />
-      ))}
-    </ul>
+    <button type="button" aria-haspopup="menu" aria-label={label} onClick={openMenu}>
+      <BreakableName text={text} />
+    </button>
   )
+}
+
+/** A name that may break between its parts. */
+function BreakableName({ text }: { readonly text: string }): ReactNode {
+  return nameParts(text).map((part, k) => (
+    // oxlint-disable-next-line react/no-array-index-key -- parts may be equal
+    <Fragment key={k}>
+      {k > 0 && text.length > MAX_UNBROKEN_CHARS ? <wbr /> : null}
+      {part}
+    </Fragment>
+  ))
 }

@@ -25,14 +25,13 @@ import { useCaptionState, useChaptersAt, usePauseReason, useSelectedRecord } fro
 
 /** Publishes the caption's state, and the open chapter's app or framework for the cluster picture. */
 function PublishedCaption(state: CaptionState): null {
-  // `pace` is the playback's store for what is being played: the chapter's owner, and the message in flight.
-  const { status: pace } = useApp().playback
+  const { status } = useApp().playback
   const { framework, app = null } = state.open?.chapter.owner ?? {}
   usePublishedCaption(state)
   useEffect(() => {
-    pace.setState({ owner: framework === undefined ? null : { framework, app } })
-    return () => pace.setState({ owner: null })
-  }, [pace, framework, app])
+    status.setState({ owner: framework === undefined ? null : { framework, app } })
+    return () => status.setState({ owner: null })
+  }, [status, framework, app])
   return null
 }
 
@@ -77,7 +76,7 @@ export function LiveDiagram(): ReactNode {
   const [trace, scenario] = [useBranch((branch) => branch.trace), useBranch((branch) => branch.scenario)]
   const view = useSession((session) => session.view)
   const isOverview = view.figure === 'overview'
-  const flight = useStore(playback.status, (pace) => pace.flight)
+  const flight = useStore(playback.status, (status) => status.flight)
   const cursor = useSession((session) => session.cursor.ordinal)
   const { overview, ordinal, chapters } = useChaptersAt(flight?.stop.ordinal ?? cursor)
   const model = diagramModelOf(trace, scenario, view, useWords())

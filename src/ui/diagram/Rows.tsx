@@ -6,7 +6,7 @@ import { useWords } from '../widgets/context.ts'
 import { textMeasurer } from '../widgets/textWidth.ts'
 import { drawRows, type Scene } from './drawRows.ts'
 import type { DiagramWords } from './lanes.ts'
-import { layoutRows, type RowLayoutContext } from './rowLayout.ts'
+import { layoutRows, type RowLayoutContext } from './rowStack.ts'
 import styles from './rows.module.css'
 import { type RowHandlers, useRowEvents } from './useRowEvents.ts'
 import { type ScrollTarget, useRowWindow } from './useRowWindow.ts'
@@ -22,26 +22,6 @@ export interface RowsProps
   /** The element that scrolls, and its height. */
   readonly area: RefObject<HTMLElement | null>
   readonly height: number
-}
-
-/** `Marathon to Master: accepts agent-1, task staging` */
-function rowName(words: DiagramWords, lanes: readonly Lane[], row: DiagramRow): string {
-  const laneName = (id: string): string => {
-    const lane = lanes.find((one) => one.id === id)
-    const hasSiblingLanes = lanes.some((other) => other !== lane && other.program === lane?.program)
-    return lane && hasSiblingLanes ? `${lane.programName} (${lane.name})` : (lane?.programName ?? id)
-  }
-  const { hops, label, remark, marks = [], repeat } = row
-  const [from, to] = [hops[0]?.from, hops.at(-1)?.to]
-  return words.series(
-    [
-      from && to ? words.t('row', { from: laneName(from), to: laneName(to), label }) : label,
-      remark ?? '',
-      hops.some(({ fate }) => fate === 'sent') ? words.t('row.inFlight') : '',
-      ...marks.map(({ of, state }) => `${of} ${state}`),
-      repeat?.label ?? '',
-    ].filter((part) => part !== ''),
-  )
 }
 
 export function Rows(props: RowsProps): ReactNode {
@@ -81,5 +61,25 @@ export function Rows(props: RowsProps): ReactNode {
       role="group"
       aria-label={words.t('messages', { title })}
     />
+  )
+}
+
+/** `Marathon to Master: accepts agent-1, task staging` */
+function rowName(words: DiagramWords, lanes: readonly Lane[], row: DiagramRow): string {
+  const laneName = (id: string): string => {
+    const lane = lanes.find((candidate) => candidate.id === id)
+    const hasSiblingLanes = lanes.some((other) => other !== lane && other.program === lane?.program)
+    return lane && hasSiblingLanes ? `${lane.programName} (${lane.name})` : (lane?.programName ?? id)
+  }
+  const { hops, label, remark, marks = [], repeat } = row
+  const [from, to] = [hops[0]?.from, hops.at(-1)?.to]
+  return words.series(
+    [
+      from && to ? words.t('row', { from: laneName(from), to: laneName(to), label }) : label,
+      remark ?? '',
+      hops.some(({ fate }) => fate === 'sent') ? words.t('row.inFlight') : '',
+      ...marks.map(({ of, state }) => `${of} ${state}`),
+      repeat?.label ?? '',
+    ].filter((part) => part !== ''),
   )
 }

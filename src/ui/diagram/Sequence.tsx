@@ -54,7 +54,7 @@ export function Sequence<C extends Chapter>(props: SequenceProps<C>): ReactNode 
   const title = props.chapters.find(({ id }) => id === props.open)?.label ?? t('title')
   /** The trace record at which the column's program went down, according to its header; undefined if it is up. */
   const downSince = (column: Column): number | undefined => {
-    const head = columns.heads.find((one) => one.columns.includes(column))
+    const head = columns.heads.find((candidate) => candidate.columns.includes(column))
     return head && headers.statusOf(head.lane, head.kind).downSince
   }
   // Whenever this key changes, the target rows are scrolled into view again.

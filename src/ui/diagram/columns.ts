@@ -56,6 +56,13 @@ interface Program {
   readonly rows: number
 }
 
+/** A program's wish for `count` columns. It is granted if all columns stay at least `minStepPx` apart. */
+interface Claim {
+  readonly program: Program
+  readonly count: number
+  readonly minStepPx: number
+}
+
 /** Below this width there is no gutter, and columns stand closer. */
 export const NARROW_PX = 560
 const GUTTER_PX = 62
@@ -63,6 +70,61 @@ const GUTTER_PX = 62
 const STEP_PX = { wide: 74, narrow: 66, requested: 52 }
 /** Maximum number of programs that are considered for a column of their own; a cluster may have thousands. */
 const MAX_CANDIDATES = 32
+
+export function fitColumns(lanes: readonly Lane[], fit: Fit): Columns {
+  const { width } = fit
+  const gutter = fit.hasGutter && width >= NARROW_PX ? GUTTER_PX : 0
+  const programs = programsOf(lanes)
+  const allotted = allotColumns(programs, width - gutter, fit)
+  const programsByHead = [...group(programs, (program) => (allotted.has(program) ? program : program.role)).values()]
+  const columnCountOf = ([first]: readonly Program[]): number => (first && allotted.get(first)) ?? 1
+  const columnWidth = (width - gutter) / Math.max(1, sum(programsByHead, columnCountOf))
+  const centreOf = (index: number): number => Math.round(gutter + columnWidth * (index + 0.5))
+  const heads: Head[] = []
+  const all: Column[] = []
+  for (const members of programsByHead) {
+    const headLanes = members.flatMap((program) => program.lanes)
+    const kind = headKind(members.length, headLanes.length, columnCountOf(members))
+    const lanesByColumn = kind === 'unfolded' ? headLanes.map((lane) => [lane]) : [headLanes]
+    const columns = lanesByColumn.map((columnLanes, i) => ({ lanes: columnLanes, x: centreOf(all.length + i) }))
+    heads.push({ kind, lane: headLanes[0] as Lane, programs: members, columns })
+    all.push(...columns)
+  }
+  const xByLane = new Map(all.flatMap((column) => column.lanes.map(({ id }) => [id, column.x] as const)))
+  const sharing = programsByHead.filter((members) => members.length > 1).flat()
+  const sharedNames = new Map(sharing.flatMap((program) => program.lanes.map(({ id }) => [id, program.name] as const)))
+  return { heads, all, x: (id) => xByLane.get(id), sharedName: (id) => sharedNames.get(id), columnWidth, gutter, width }
+}
+
+/** Grants the claims that fit. Returns each program's number of columns; the other programs share one per role. */
+function allotColumns(programs: readonly Program[], availablePx: number, fit: Fit): Map<Program, number> {
+  const roles = [...group(programs, ({ role }) => role).values()]
+  const allotted = new Map<Program, number>()
+  for (const { program, count, minStepPx } of claimsOf(programs, fit)) {
+    const added = count - (allotted.get(program) ?? 0)
+    const wouldShare = (other: Program): boolean => other !== program && !allotted.has(other)
+    const sharedColumns = roles.filter((members) => members.some(wouldShare)).length
+    const maxColumns = Math.max(roles.length, availablePx / minStepPx)
+    if (added > 0 && sum(allotted.values()) + added + sharedColumns <= maxColumns) allotted.set(program, count)
+  }
+  return allotted
+}
+
+/** All claims by priority: the requested programs; all non-agents and the busiest agent; the other agents. */
+function claimsOf(programs: readonly Program[], fit: Fit): readonly Claim[] {
+  // Each candidate first claims one column of its own. Only then does each claim a column per lane.
+  const claimsFor = (candidates: readonly Program[], minStepPx: number): Claim[] => [
+    ...candidates.map((program) => ({ program, count: 1, minStepPx })),
+    ...candidates.map((program) => ({ program, count: program.lanes.length, minStepPx })),
+  ]
+  const requested = requestedPrograms(programs, fit).flatMap((program) => claimsFor([program], STEP_PX.requested))
+  const busiest = programs.toSorted((a, b) => b.rows - a.rows).slice(0, MAX_CANDIDATES)
+  const busiestAgent = busiest.find(({ role }) => role === 'agent')
+  const main = busiest.filter((program) => program.role !== 'agent' || program === busiestAgent)
+  const stepPx = fit.width < NARROW_PX ? STEP_PX.narrow : STEP_PX.wide
+  const automatic = [...claimsFor(main, stepPx), ...claimsFor(busiest, stepPx)]
+  return [...requested, ...automatic.filter(({ program, count }) => count === 1 || !fit.folded[program.id])]
+}
 
 function programsOf(lanes: readonly Lane[]): readonly Program[] {
   return [...group(lanes, ({ program }) => program)].map(([id, parts]) => ({
@@ -86,75 +148,8 @@ function requestedPrograms(programs: readonly Program[], { folded, highlighted }
   ]
 }
 
-/** A program's wish for `count` columns. It is granted if all columns stay at least `minStepPx` apart. */
-interface Claim {
-  readonly program: Program
-  readonly count: number
-  readonly minStepPx: number
-}
-
-/** All claims by priority: the requested programs; all non-agents and the busiest agent; the other agents. */
-function claimsOf(programs: readonly Program[], fit: Fit): readonly Claim[] {
-  const separateThenUnfold = (candidates: readonly Program[], minStepPx: number): Claim[] => [
-    ...candidates.map((program) => ({ program, count: 1, minStepPx })),
-    ...candidates.map((program) => ({ program, count: program.lanes.length, minStepPx })),
-  ]
-  const requested = requestedPrograms(programs, fit).flatMap((one) => separateThenUnfold([one], STEP_PX.requested))
-  const busiest = programs.toSorted((a, b) => b.rows - a.rows).slice(0, MAX_CANDIDATES)
-  const busiestAgent = busiest.find(({ role }) => role === 'agent')
-  const main = busiest.filter((program) => program.role !== 'agent' || program === busiestAgent)
-  const stepPx = fit.width < NARROW_PX ? STEP_PX.narrow : STEP_PX.wide
-  const automatic = [...separateThenUnfold(main, stepPx), ...separateThenUnfold(busiest, stepPx)]
-  return [...requested, ...automatic.filter(({ program, count }) => count === 1 || !fit.folded[program.id])]
-}
-
-/** The number of columns of each program that does not share one. */
-function allotColumns(programs: readonly Program[], availablePx: number, fit: Fit): Map<Program, number> {
-  const roles = [...group(programs, ({ role }) => role).values()]
-  const allotted = new Map<Program, number>()
-  for (const { program, count, minStepPx } of claimsOf(programs, fit)) {
-    const added = count - (allotted.get(program) ?? 0)
-    const wouldShare = (other: Program): boolean => other !== program && !allotted.has(other)
-    const sharedColumns = roles.filter((members) => members.some(wouldShare)).length
-    const maxColumns = Math.max(roles.length, availablePx / minStepPx)
-    if (added > 0 && sum(allotted.values()) + added + sharedColumns <= maxColumns) allotted.set(program, count)
-  }
-  return allotted
-}
-
 function headKind(programCount: number, laneCount: number, columnCount: number): Head['kind'] {
   if (programCount > 1) return 'shared'
   if (laneCount === 1) return 'single'
   return columnCount === 1 ? 'folded' : 'unfolded'
-}
-
-export function fitColumns(lanes: readonly Lane[], fit: Fit): Columns {
-  const { width } = fit
-  const gutter = fit.hasGutter && width >= NARROW_PX ? GUTTER_PX : 0
-  const programs = programsOf(lanes)
-  const allotted = allotColumns(programs, width - gutter, fit)
-  const programsByHead = [...group(programs, (program) => (allotted.has(program) ? program : program.role)).values()]
-  const columnCountOf = ([first]: readonly Program[]): number => (first && allotted.get(first)) ?? 1
-  const columnWidth = (width - gutter) / Math.max(1, sum(programsByHead, columnCountOf))
-  const centreOf = (index: number): number => Math.round(gutter + columnWidth * (index + 0.5))
-  const heads: Head[] = []
-  const all: Column[] = []
-  for (const members of programsByHead) {
-    const headLanes = members.flatMap((program) => program.lanes)
-    const kind = headKind(members.length, headLanes.length, columnCountOf(members))
-    const lanesByColumn = kind === 'unfolded' ? headLanes.map((lane) => [lane]) : [headLanes]
-    const columns = lanesByColumn.map((own, k) => ({ lanes: own, x: centreOf(all.length + k) }))
-    heads.push({ kind, lane: headLanes[0] as Lane, programs: members, columns })
-    all.push(...columns)
-  }
-  const placementByLane = new Map(
-    heads.flatMap((head) =>
-      head.columns.flatMap((column) => column.lanes.map((lane) => [lane.id, { head, lane, x: column.x }] as const)),
-    ),
-  )
-  const sharedName = (id: string): string | undefined => {
-    const found = placementByLane.get(id)
-    return found?.head.kind === 'shared' ? found.lane.programName : undefined
-  }
-  return { heads, all, x: (id) => placementByLane.get(id)?.x, sharedName, columnWidth, gutter, width }
 }

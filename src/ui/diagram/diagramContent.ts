@@ -30,6 +30,21 @@ export interface ContentRequest extends Run, Pick<Highlights, 'selection' | 'sub
 /** An image may have this many times its `maxRows` in order to show all highlighted rows. */
 const MAX_STRETCH = 3
 
+export function diagramContent(request: ContentRequest, words: DiagramWords) {
+  const model = modelOf(request, words)
+  const { chapters, openId, body } = openChapterOf(model, request, words)
+  // While the causes are hidden, a fault's chapter shows its real title only when it is open.
+  const revealFault = (chapter: Chapter): Chapter =>
+    chapter.id === openId && chapter.kind === 'fault' ? { ...chapter, label: chapter.title, result: '' } : chapter
+  return {
+    model,
+    openId,
+    chapters: request.hidesCauses ? chapters.map(revealFault) : chapters,
+    body: body && request.image ? cropForImage(body, request, request.image.maxRows) : body,
+    lanes: sharedLanes(request, body, openId, words),
+  }
+}
+
 /** The rows, at the record `ordinal`, of the chapter that a record belongs to. */
 function bodyAround(model: DiagramModel, record: number, ordinal: number): DiagramBody | null {
   const chapter = model.chapterOf(record, ordinal)
@@ -48,7 +63,7 @@ function modelOf(request: ContentRequest, words: DiagramWords): DiagramModel {
   return diagramModelOf(trace, scenario, { ...view, revealed: [...(view.revealed ?? []), ...missing] }, textOptions)
 }
 
-function openRows(model: DiagramModel, request: ContentRequest, words: DiagramWords) {
+function openChapterOf(model: DiagramModel, request: ContentRequest, words: DiagramWords) {
   const { ordinal } = request
   const subjects = request.subjects?.records ?? []
   const lastSubject = subjects.findLast((record) => record <= ordinal)
@@ -74,14 +89,14 @@ function lanesOf({ scenario, view }: ContentRequest, body: DiagramBody | null, w
 /** Returns the lanes to draw. In a comparison they include those of the other run, so that both sides line up. */
 function sharedLanes(request: ContentRequest, body: DiagramBody | null, openId: string | null, words: DiagramWords) {
   const { alongside, view } = request
-  const own = lanesOf(request, body, words)
-  if (!alongside) return own
+  const ownLanes = lanesOf(request, body, words)
+  if (!alongside) return ownLanes
   const ordinal = Math.min(alongside.trace.count - 1, alongside.ordinal ?? Infinity)
   const other = { chapter: openId, ...alongside, ordinal, view }
-  const theirs = openRows(modelOf(other, words), other, words).body
-  if (!theirs) return own
-  const lanes = lanesOf(other, theirs, words)
-  return body ? mergedLanes(own, lanes) : lanes
+  const otherBody = openChapterOf(modelOf(other, words), other, words).body
+  if (!otherBody) return ownLanes
+  const lanes = lanesOf(other, otherBody, words)
+  return body ? mergedLanes(ownLanes, lanes) : lanes
 }
 
 /** Keeps `maxRows` rows. They end one row after the last highlighted row, or else at the newest row. */
@@ -102,20 +117,5 @@ function cropForImage(body: DiagramBody, { subjects, marked = [] }: ContentReque
     newest: body.newest - first,
     slice: (from, to) => body.slice(first + from, first + to).map(shifted),
     indexOf: (record) => body.indexOf(record) - first,
-  }
-}
-
-export function diagramContent(request: ContentRequest, words: DiagramWords) {
-  const model = modelOf(request, words)
-  const { chapters, openId, body } = openRows(model, request, words)
-  // While the causes are hidden, a fault's chapter shows its real title only when it is open.
-  const revealFault = (one: Chapter): Chapter =>
-    one.id === openId && one.kind === 'fault' ? { ...one, label: one.title, result: '' } : one
-  return {
-    model,
-    openId,
-    chapters: request.hidesCauses ? chapters.map(revealFault) : chapters,
-    body: body && request.image ? cropForImage(body, request, request.image.maxRows) : body,
-    lanes: sharedLanes(request, body, openId, words),
   }
 }

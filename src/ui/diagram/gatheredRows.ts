@@ -33,16 +33,23 @@ export interface Gathering {
 
 const rowAt = (body: DiagramBody, index: number): DiagramRow | undefined => body.slice(index, index + 1)[0]
 
-/** Number of the rows that are complete at a record. `stop` is the record at which a row is complete. */
-function rowsUntil(body: DiagramBody, record: number): number {
-  return partitionPoint(0, body.count, (index) => (rowAt(body, index)?.stop ?? Infinity) <= record)
+export function gatheredRows(body: DiagramBody, gathering: Gathering): DiagramBody {
+  const found = gathering.records.flatMap((record) => findAnchor(body, record, gathering) ?? [])
+  const fromOtherChapters = found.filter(({ source }) => source !== body)
+  const anchors = found.toSorted((a, b) => a.from - b.from || a.to - b.to || a.row.stop - b.row.stop)
+  const distinct = anchors.filter(({ row }, i) => row.id !== anchors[i - 1]?.row.id)
+  // `gapSizes[n]` counts the rows between anchor n and the one before it.
+  const gapSizes = distinct.map(({ from }, i) => Math.max(0, from - (distinct[i - 1]?.to ?? from)))
+  const omitted = gapsToOmit(gapSizes, gathering.maxRows - distinct.length)
+  if (omitted.size === 0 && fromOtherChapters.length === 0) return body
+  const newRows = distinct.flatMap(({ row, from }, i) => {
+    const size = gapSizes[i] ?? 0
+    if (omitted.has(i)) return [labelledPause(`gap-${from}`, gathering.gapLabel(size), row.stop), row]
+    return [...body.slice(from - size, from), row]
+  })
+  const lanes = fromOtherChapters.reduce((merged, { source }) => mergedLanes(merged, source.lanes), body.lanes)
+  return { ...spliceBody(body, anchors, newRows), lanes }
 }
-
-/** Drops `sentAfter`, the index of the row where a slanted arrow begins. It is wrong once the rows have moved. */
-const withoutSentAfter = (row: DiagramRow): DiagramRow => ({
-  ...row,
-  hops: row.hops.map(({ from, to, step, fate }) => ({ from, to, step, fate })),
-})
 
 function findAnchor(body: DiagramBody, record: number, { bodyOf }: Gathering): Anchor | null {
   const source = body.indexOf(record) >= 0 ? body : bodyOf(record)
@@ -56,13 +63,24 @@ function findAnchor(body: DiagramBody, record: number, { bodyOf }: Gathering): A
   return { row, record, source, from, to: rowAt(body, from)?.shape === 'pause' ? from + 1 : from }
 }
 
+/** Number of the rows that are complete at a record. `stop` is the record at which a row is complete. */
+function rowsUntil(body: DiagramBody, record: number): number {
+  return partitionPoint(0, body.count, (index) => (rowAt(body, index)?.stop ?? Infinity) <= record)
+}
+
+/** Drops `sentAfter`, the index of the row where a slanted arrow begins. It is wrong once the rows have moved. */
+const withoutSentAfter = (row: DiagramRow): DiagramRow => ({
+  ...row,
+  hops: row.hops.map(({ from, to, step, fate }) => ({ from, to, step, fate })),
+})
+
 /** The indexes of the gaps to leave out, the longest first. A gap that is left out still takes one row. */
 function gapsToOmit(gapSizes: readonly number[], availableRows: number): ReadonlySet<number> {
   const omitted = new Set<number>()
   let neededRows = sum(gapSizes)
-  for (const [n, size] of [...gapSizes.entries()].toSorted(([, a], [, b]) => b - a)) {
+  for (const [i, size] of [...gapSizes.entries()].toSorted(([, a], [, b]) => b - a)) {
     if (neededRows <= availableRows || size <= 1) break
-    omitted.add(n)
+    omitted.add(i)
     neededRows -= size - 1
   }
   return omitted
@@ -73,8 +91,8 @@ function spliceBody(body: DiagramBody, anchors: readonly Anchor[], newRows: read
   const [first, end] = [anchors[0]?.from ?? 0, anchors.at(-1)?.to ?? 0]
   const shift = newRows.length - (end - first)
   const indexOfNewRow = (row: DiagramRow | undefined): number => {
-    const k = newRows.findIndex(({ id }) => id === row?.id)
-    return k < 0 ? -1 : first + k
+    const index = newRows.findIndex(({ id }) => id === row?.id)
+    return index < 0 ? -1 : first + index
   }
   const movedIndex = (index: number): number => {
     if (index < first) return index
@@ -90,26 +108,8 @@ function spliceBody(body: DiagramBody, anchors: readonly Anchor[], newRows: read
       ...body.slice(Math.max(end, from - shift), Math.max(end, to - shift)).map(withoutSentAfter),
     ],
     indexOf: (record) => {
-      const anchor = anchors.find((one) => one.record === record)
+      const anchor = anchors.find((candidate) => candidate.record === record)
       return anchor ? indexOfNewRow(anchor.row) : movedIndex(body.indexOf(record))
     },
   }
-}
-
-export function gatheredRows(body: DiagramBody, gathering: Gathering): DiagramBody {
-  const found = gathering.records.flatMap((record) => findAnchor(body, record, gathering) ?? [])
-  const foreign = found.filter(({ source }) => source !== body)
-  const anchors = found.toSorted((a, b) => a.from - b.from || a.to - b.to || a.row.stop - b.row.stop)
-  const distinct = anchors.filter(({ row }, n) => row.id !== anchors[n - 1]?.row.id)
-  // `gapSizes[n]` counts the rows between anchor n and the one before it.
-  const gapSizes = distinct.map(({ from }, n) => Math.max(0, from - (distinct[n - 1]?.to ?? from)))
-  const omitted = gapsToOmit(gapSizes, gathering.maxRows - distinct.length)
-  if (omitted.size === 0 && foreign.length === 0) return body
-  const newRows = distinct.flatMap(({ row, from }, n) => {
-    const size = gapSizes[n] ?? 0
-    if (omitted.has(n)) return [labelledPause(`gap-${from}`, gathering.gapLabel(size), row.stop), row]
-    return [...body.slice(from - size, from), row]
-  })
-  const lanes = foreign.reduce((merged, { source }) => mergedLanes(merged, source.lanes), body.lanes)
-  return { ...spliceBody(body, anchors, newRows), lanes }
 }

@@ -60,6 +60,55 @@ export interface PlacedHop {
   readonly step: number | null
 }
 
+/** `minX`: the left end of the room for marks. Of several marks in one column, trouble or else the last is shown. */
+export function placeMarks(row: DiagramRow, minX: number, context: LayoutContext): readonly PlacedMark[] {
+  const { x, columnWidth, width } = context.columns
+  const maxReach = columnWidth - CLEARANCE_PX.toNextColumn
+  const maxX = width - CLEARANCE_PX.toBorder
+  const byColumn = new Map<number, StateMark>()
+  for (const mark of row.marks ?? []) {
+    const lifelineX = x(mark.lane)
+    if (lifelineX !== undefined && !byColumn.get(lifelineX)?.isTrouble) byColumn.set(lifelineX, mark)
+  }
+  const ends = row.hops.flatMap(({ from, to }) => [x(from) ?? [], x(to) ?? []].flat())
+  const lifelines = [...new Set([...ends, ...byColumn.keys()])].toSorted((a, b) => a - b)
+  // The room from a lifeline towards the next one that the row uses, or else towards the border.
+  const roomTowards = (lifelineX: number, nextX: number | undefined, borderX: number): number => {
+    const distance = Math.abs((nextX ?? borderX) - lifelineX)
+    if (nextX === undefined) return Math.min(maxReach, distance)
+    if (byColumn.has(nextX)) return distance / 2 - CLEARANCE_PX.toMiddleBetweenMarks
+    return Math.min(maxReach, distance - CLEARANCE_PX.toFarEndOfArrow)
+  }
+  const marks = lifelines.flatMap((lifelineX, i) => {
+    const mark = byColumn.get(lifelineX)
+    const maxWidth = maxMarkWidth(
+      roomTowards(lifelineX, lifelines[i - 1], minX),
+      roomTowards(lifelineX, lifelines[i + 1], maxX),
+    )
+    return mark ? [sizeMark(mark, lifelineX, maxWidth, context)] : []
+  })
+  return spread(marks, lifelines, minX, maxX)
+}
+
+/** The arrows between different columns. */
+export function placeHops(row: DiagramRow, marks: readonly PlacedMark[], columns: Columns): readonly PlacedHop[] {
+  const placed = row.hops.flatMap((hop): PlacedHop[] => {
+    const [senderX, receiverX] = [columns.x(hop.from), columns.x(hop.to)]
+    if (senderX === undefined || receiverX === undefined || senderX === receiverX) return []
+    const direction = Math.sign(receiverX - senderX)
+    const senderMark = marks.find(({ x }) => x === senderX)
+    const receiverMark = marks.find(({ x }) => x === receiverX)
+    const startX = senderMark ? sideOfMark(senderMark, direction) : senderX
+    const tipX = receiverMark ? sideOfMark(receiverMark, -direction) : receiverX
+    const badgeX = senderMark ? startX + direction * BADGE_REACH_PX : senderX
+    const step = (tipX - badgeX) * direction >= NUMBERED_ARROW_PX.least ? hop.step : null
+    return [{ hop, senderX, receiverX, direction, tailX: step === null ? startX : badgeX, tipX, step }]
+  })
+  // An arrow ends before the badge of the next one.
+  const hasBadgeAt = (x: number): boolean => placed.some(({ tailX, step }) => step !== null && tailX === x)
+  return placed.map((hop) => (hasBadgeAt(hop.tipX) ? { ...hop, tipX: hop.tipX - hop.direction * BADGE_REACH_PX } : hop))
+}
+
 /** One line if it fits into `maxWidth`; else the subject above the state. */
 function sizeMark(mark: StateMark, x: number, maxWidth: number, { smallWidthOf, columns }: LayoutContext): PlacedMark {
   const { state } = mark
@@ -106,55 +155,5 @@ function maxMarkWidth(roomLeft: number, roomRight: number): number {
   return Math.min(roomLeft + roomRight, 2 * maxHalfWidth)
 }
 
-/** `minX`: the left end of the room for marks. Of several marks in one column, trouble or else the last is shown. */
-export function placeMarks(row: DiagramRow, minX: number, context: LayoutContext): readonly PlacedMark[] {
-  const { x, columnWidth, width } = context.columns
-  const maxReach = columnWidth - CLEARANCE_PX.toNextColumn
-  const maxX = width - CLEARANCE_PX.toBorder
-  const byColumn = new Map<number, StateMark>()
-  for (const mark of row.marks ?? []) {
-    const lifelineX = x(mark.lane)
-    if (lifelineX !== undefined && !byColumn.get(lifelineX)?.isTrouble) byColumn.set(lifelineX, mark)
-  }
-  const ends = row.hops.flatMap(({ from, to }) => [x(from) ?? [], x(to) ?? []].flat())
-  const lifelines = [...new Set([...ends, ...byColumn.keys()])].toSorted((a, b) => a - b)
-  // The room from a lifeline towards the next one that the row uses, or else towards the border.
-  const roomTowards = (ownX: number, nextX: number | undefined, borderX: number): number => {
-    const distance = Math.abs((nextX ?? borderX) - ownX)
-    if (nextX === undefined) return Math.min(maxReach, distance)
-    if (byColumn.has(nextX)) return distance / 2 - CLEARANCE_PX.toMiddleBetweenMarks
-    return Math.min(maxReach, distance - CLEARANCE_PX.toFarEndOfArrow)
-  }
-  const marks = lifelines.flatMap((ownX, k) => {
-    const mark = byColumn.get(ownX)
-    const maxWidth = maxMarkWidth(roomTowards(ownX, lifelines[k - 1], minX), roomTowards(ownX, lifelines[k + 1], maxX))
-    return mark ? [sizeMark(mark, ownX, maxWidth, context)] : []
-  })
-  return spread(marks, lifelines, minX, maxX)
-}
-
 export const sideOfMark = ({ left, width }: PlacedMark, direction: number): number =>
   direction > 0 ? left + width : left
-
-/** The arrows between different columns. */
-export function placeHops(
-  row: DiagramRow,
-  marks: readonly PlacedMark[],
-  { columns }: LayoutContext,
-): readonly PlacedHop[] {
-  const placed = row.hops.flatMap((hop): PlacedHop[] => {
-    const [senderX, receiverX] = [columns.x(hop.from), columns.x(hop.to)]
-    if (senderX === undefined || receiverX === undefined || senderX === receiverX) return []
-    const direction = Math.sign(receiverX - senderX)
-    const senderMark = marks.find(({ x }) => x === senderX)
-    const receiverMark = marks.find(({ x }) => x === receiverX)
-    const startX = senderMark ? sideOfMark(senderMark, direction) : senderX
-    const tipX = receiverMark ? sideOfMark(receiverMark, -direction) : receiverX
-    const badgeX = senderMark ? startX + direction * BADGE_REACH_PX : senderX
-    const step = (tipX - badgeX) * direction >= NUMBERED_ARROW_PX.least ? hop.step : null
-    return [{ hop, senderX, receiverX, direction, tailX: step === null ? startX : badgeX, tipX, step }]
-  })
-  // An arrow ends before the badge of the next one.
-  const hasBadgeAt = (x: number): boolean => placed.some(({ tailX, step }) => step !== null && tailX === x)
-  return placed.map((one) => (hasBadgeAt(one.tipX) ? { ...one, tipX: one.tipX - one.direction * BADGE_REACH_PX } : one))
-}

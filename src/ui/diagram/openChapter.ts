@@ -29,31 +29,16 @@ export interface Position {
 /** In a longer chapter, making the Overview's rows just for a caption would slow down each of the finer steps. */
 const MAX_RECORDS = 20_000
 
-/** Whether the Next and Back buttons stop at this record. */
-function isAtStop(overview: Overview, ordinal: number): boolean {
-  return overview.previousStop(ordinal + 1)?.ordinal === ordinal
-}
-
-function selectedRow(rows: readonly OverviewRow[], { selectedRecord, clickedRow }: Position): OverviewRow | null {
-  const citing = rows.filter(({ records }) => records.includes(selectedRecord ?? -1))
-  return citing.find(({ id }) => id === clickedRow) ?? citing.find(({ shape }) => shape !== 'note') ?? citing[0] ?? null
-}
-
-/** The last row that has just arrived or is in flight (`stop` is Infinity). With finer steps: the first such row. */
-function newestRow(rows: readonly OverviewRow[], { ordinal, hasFinerSteps }: Position): OverviewRow | null {
-  if (hasFinerSteps) return rows[rows.findLastIndex(({ stop }) => stop < ordinal) + 1] ?? rows.at(-1) ?? null
-  return rows.findLast(({ stop }) => stop === ordinal || stop === Infinity) ?? null
-}
-
 /**
- * The caption explains, in this order: the travelling message, the selected row, the newest row. It tells the whole
- * chapter instead of the newest row once the chapter has its outcome, or playing has paused by itself.
+ * The chapter that is open unless the user opens another. An imported cluster shows its summary, not the idle offers
+ * that follow it, until the user steps or acts.
  */
-function explainedRow(chapter: Chapter, rows: readonly OverviewRow[], position: Position): OverviewRow | null {
-  const newest = newestRow(rows, position)
-  if (position.isFlying) return newest
-  const isUnderWay = chapter.outcome === null && !position.isPaused
-  return selectedRow(rows, position) ?? (isUnderWay ? newest : null)
+export function defaultChapter(overview: Overview, chapters: readonly Chapter[], ordinal: number): Chapter | undefined {
+  const isIdleImport =
+    chapters[0]?.kind === 'import' && chapters.every(({ kind }) => kind === 'import' || kind === 'offer')
+  if (isIdleImport && !isAtStop(overview, ordinal)) return chapters[0]
+  const id = overview.openAt(ordinal)
+  return chapters.find((chapter) => chapter.id === id)
 }
 
 export function captionedChapter(overview: Overview, chapter: Chapter, position: Position): OpenChapter {
@@ -68,13 +53,28 @@ export function captionedChapter(overview: Overview, chapter: Chapter, position:
 }
 
 /**
- * The chapter that is open unless the user opens another. An imported cluster shows its summary, not the idle offers
- * that follow it, until the user steps or acts.
+ * The caption explains, in this order: the travelling message, the selected row, the newest row. It tells the whole
+ * chapter instead of the newest row once the chapter has its outcome, or playing has paused by itself.
  */
-export function defaultChapter(overview: Overview, chapters: readonly Chapter[], ordinal: number): Chapter | undefined {
-  const isIdleImport =
-    chapters[0]?.kind === 'import' && chapters.every(({ kind }) => kind === 'import' || kind === 'offer')
-  if (isIdleImport && !isAtStop(overview, ordinal)) return chapters[0]
-  const id = overview.openAt(ordinal)
-  return chapters.find((chapter) => chapter.id === id)
+function explainedRow(chapter: Chapter, rows: readonly OverviewRow[], position: Position): OverviewRow | null {
+  const newest = newestRow(rows, position)
+  if (position.isFlying) return newest
+  const isUnderWay = chapter.outcome === null && !position.isPaused
+  return selectedRow(rows, position) ?? (isUnderWay ? newest : null)
+}
+
+/** Whether the Next and Back buttons stop at this record. */
+function isAtStop(overview: Overview, ordinal: number): boolean {
+  return overview.previousStop(ordinal + 1)?.ordinal === ordinal
+}
+
+function selectedRow(rows: readonly OverviewRow[], { selectedRecord, clickedRow }: Position): OverviewRow | null {
+  const citing = rows.filter(({ records }) => records.includes(selectedRecord ?? -1))
+  return citing.find(({ id }) => id === clickedRow) ?? citing.find(({ shape }) => shape !== 'note') ?? citing[0] ?? null
+}
+
+/** The last row that has just arrived or is in flight (`stop` is Infinity). With finer steps: the first such row. */
+function newestRow(rows: readonly OverviewRow[], { ordinal, hasFinerSteps }: Position): OverviewRow | null {
+  if (hasFinerSteps) return rows[rows.findLastIndex(({ stop }) => stop < ordinal) + 1] ?? rows.at(-1) ?? null
+  return rows.findLast(({ stop }) => stop === ordinal || stop === Infinity) ?? null
 }

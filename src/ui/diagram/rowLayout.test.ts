@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { fitColumns } from './columns.ts'
-import { layoutRows } from './rowLayout.ts'
+import { layoutRows } from './rowStack.ts'
 import { wrap } from './wrap.ts'
 
 function program(id: string, role: string, parts: readonly string[], rows: number) {

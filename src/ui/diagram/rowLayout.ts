@@ -1,5 +1,5 @@
 /**
- * Lays out the sequence diagram's rows, in px. A row has its label on top, and under it its hops (arrows) and marks
+ * Lays out one row of the sequence diagram, in px. It has its label on top, and under it its hops (arrows) and marks
  * (state changes). The gutter is the column of times at the left:
  *
  *                  accepts agent-1
@@ -10,14 +10,8 @@
 import { clamp } from '#base/clamp.ts'
 import type { DiagramRow } from '#derive/diagram/types.ts'
 import { extent, max } from 'd3'
-import {
-  BADGE_RADIUS,
-  type PlacedHop,
-  type PlacedMark,
-  placeHops,
-  placeMarks,
-  type LayoutContext,
-} from './markLayout.ts'
+import { BADGE_RADIUS, placeHops, placeMarks } from './markLayout.ts'
+import type { LayoutContext, PlacedHop, PlacedMark } from './markLayout.ts'
 import { wrap } from './wrap.ts'
 
 export const LINE_PX = 16
@@ -30,11 +24,9 @@ const MAX_LABEL_PX = 640
 const MIN_SIDE_LABEL_PX = 100
 const MAX_SIDE_LABEL_LINES = 2
 const HALF_ARROWHEAD_PX = 5
-const GAP_PX = { tight: 2, normal: 4, besideSymbol: 7, besideText: 6, aroundText: 10, aroundFrame: 8, inFrame: 14 }
+const GAP_PX = { tight: 2, normal: 4, besideSymbol: 7, besideText: 6, aroundText: 10 }
 /** A label that would fill more lines than this is replaced by its short form. */
 const MAX_LABEL_LINES = 2.8
-/** Without a gutter, only a row that comes this long after the one above it has a time, virtual ms. */
-const LONG_GAP_MS = 5000
 
 export interface Label {
   /** `remark` is drawn in red. */
@@ -47,7 +39,7 @@ export interface Label {
 }
 
 /** Positions within a row are relative to its top. */
-interface RowParts {
+export interface RowParts {
   readonly height: number
   /** The line of the arrows and marks. */
   readonly y: number
@@ -58,47 +50,90 @@ interface RowParts {
   readonly symbol?: { readonly x: number; readonly direction: number }
 }
 
-export interface PlacedRow extends RowParts {
-  readonly row: DiagramRow
-  readonly top: number
-  readonly time: string
-}
-
-/** A frame around a repeated exchange, or the line of a marker (a user's bookmark), which has no height. */
-export interface RowGroupFrame {
-  readonly left: number
-  readonly right: number
-  readonly top: number
-  readonly bottom: number
-  readonly label: Label
-}
-
-export interface RowLayout {
-  readonly rows: readonly PlacedRow[]
-  readonly frames: readonly RowGroupFrame[]
-  readonly height: number
-}
-
-export interface RowLayoutContext extends LayoutContext {
-  /** `all`: whenever the time has changed. `gaps`: after a long gap. */
-  readonly times: 'all' | 'gaps' | 'none'
-  /** Start of the chapter, from which the first gap is measured. A lesson may add a row from before it. */
-  readonly fromMs?: number | undefined
-  readonly timeText: (ms: number) => string
-  /** Names of the markers that follow a row. */
-  readonly markersAfter?: (row: DiagramRow) => readonly string[]
-}
-
 type Range = readonly [left: number, right: number]
 
 type LabelText = { readonly text: string; readonly remark?: string }
 
+/** What the layouts of a row start from. `range` is the room for the label, to the right of the time. */
+interface RowInput extends Pick<RowParts, 'marks' | 'hops'> {
+  readonly row: DiagramRow
+  readonly time: string
+  readonly texts: LabelText
+  readonly range: Range
+}
+
 const textHeight = ({ lines }: Label): number => lines.length * LINE_PX
-const bottomOf = (label: Label): number => label.top + textHeight(label)
+export const bottomOf = (label: Label): number => label.top + textHeight(label)
 const unwrappedWidth = ({ text, remark = '' }: LabelText, ctx: LayoutContext) => ctx.widthOf(`${text} ${remark}`)
 
+/** Chooses one of three layouts: arrows between columns, a symbol on one lifeline, or only a text. */
+export function layoutRow(row: DiagramRow, time: string, ctx: LayoutContext): RowParts {
+  const { columns } = ctx
+  const { gutter, width } = columns
+  const timeWidth = time === '' ? 0 : ctx.smallWidthOf(time) + GAP_PX.normal
+  const [minX, maxX] = [Math.max(gutter, timeWidth) + EDGE_PX, width - EDGE_PX]
+  // Without a gutter the time stands on the label's line, so marks may use the whole width.
+  const marks = placeMarks(row, gutter > 0 ? minX - GAP_PX.normal : GAP_PX.tight, ctx)
+  const hops = placeHops(row, marks, columns)
+  const input: RowInput = { row, time, marks, hops, texts: textsOf(row, ctx), range: [minX, maxX] }
+  if (hops.length > 0) return layoutArrowRow(input, ctx)
+  const x = columns.x(row.lane ?? row.hops[0]?.to ?? '') ?? columns.x(row.hops[0]?.from ?? '')
+  const isTextOnly = row.shape === 'pause' || row.shape === 'fold' || (row.shape === 'note' && marks.length === 0)
+  if (x !== undefined && !isTextOnly) return layoutSingleLaneRow(input, x, ctx)
+  const range: Range = [minX + GAP_PX.besideText, maxX - GAP_PX.besideText]
+  return { marks: [], hops, ...labelOnLine(placeLabel(range, x ?? (gutter + width) / 2, input.texts, ctx)) }
+}
+
+function layoutArrowRow({ texts, range, marks, hops }: RowInput, ctx: LayoutContext): RowParts {
+  const [left, right] = extent(hops.flatMap(({ tailX, tipX }) => [tailX, tipX])) as Range
+  const late = hops.find(({ hop }) => hop.sentAfter !== undefined)
+  // A late message is drawn as a curve from an earlier row, which would cross a centred label.
+  const pastArrowTip = late && late.tipX + (late.direction * unwrappedWidth(texts, ctx)) / 2
+  const label = placeLabel(range, pastArrowTip ?? (left + right) / 2, texts, ctx)
+  const hasBadge = hops.some(({ step }) => step !== null)
+  return { marks, hops, ...labelAbove(label, marks, hasBadge ? BADGE_RADIUS : HALF_ARROWHEAD_PX) }
+}
+
+/** A timer, a loop, or a note with a mark, on the lifeline at `x`. One line if that fits, else the label is on top. */
+function layoutSingleLaneRow(input: RowInput, x: number, ctx: LayoutContext): RowParts {
+  const { texts, range, time, marks, hops } = input
+  const [minX, maxX] = range
+  const { direction, symbol, labelX } = lineUp(input, x, ctx)
+  const parts = { marks, hops, ...(symbol && { symbol }) }
+  const timeEndX = minX - GAP_PX.normal
+  const symbolCoversTime = ctx.columns.gutter === 0 && time !== '' && x - SYMBOL_PX < timeEndX
+  const coversTime = symbolCoversTime || marks.some(({ left }) => left < timeEndX)
+  const [from, to] = direction > 0 ? [labelX, maxX] : [minX, labelX]
+  const beside = !coversTime && to - from >= MIN_SIDE_LABEL_PX ? placeLabel([from, to], labelX, texts, ctx) : null
+  if (!beside || beside.lines.length > MAX_SIDE_LABEL_LINES)
+    return { ...parts, ...labelAbove(placeLabel(range, x, texts, ctx), marks, SYMBOL_PX / 2) }
+  return { ...parts, ...labelOnLine(beside, Math.max(SYMBOL_PX, ...marks.map(({ height }) => height - GAP_PX.normal))) }
+}
+
+/**
+ * Lines up mark, symbol and label from the lifeline at `x`: to the right, unless the label does not fit there and the
+ * left has more room. Returns the symbol (a note has none), and where the label begins.
+ *
+ *     ( task lost ) ◷ label          label ◷ ( task lost )
+ */
+function lineUp({ row, texts, range: [minX, maxX], marks }: RowInput, x: number, ctx: LayoutContext) {
+  // Without a mark, a clock is centred on the lifeline, and a loop begins there.
+  const halfClock = row.shape === 'timer' ? SYMBOL_PX / 2 : 0
+  const left = Math.min(x - halfClock, ...marks.map((mark) => mark.left))
+  const right = Math.max(x + halfClock, ...marks.map((mark) => mark.left + mark.width))
+  const [roomLeft, roomRight] = [left - minX, maxX - right]
+  const fitsRight = roomRight >= unwrappedWidth(texts, ctx) + 2 * SYMBOL_PX
+  const direction = fitsRight || roomRight >= roomLeft ? 1 : -1
+  const afterMarks = direction > 0 ? right : left
+  if (row.shape === 'note') return { direction, labelX: afterMarks + direction * GAP_PX.besideSymbol }
+  const symbolX = marks.length === 0 ? x - direction * halfClock : afterMarks + direction * GAP_PX.tight
+  const labelX = symbolX + direction * (SYMBOL_PX + GAP_PX.besideSymbol)
+  return { direction, symbol: { x: symbolX, direction }, labelX }
+}
+
 /** Wraps a label to fit between two x positions, and centres it as near to `middle` as they allow. */
-function placeLabel([from, to]: Range, middle: number, { text, remark = '' }: LabelText, ctx: LayoutContext): Label {
+export function placeLabel([from, to]: Range, middle: number, texts: LabelText, ctx: LayoutContext): Label {
+  const { text, remark = '' } = texts
   const { widthOf, plainWidthOf } = ctx
   const maxWidth = Math.min(MAX_LABEL_PX, to - from)
   const main = remark ? `${text} · ` : text
@@ -135,147 +170,4 @@ function labelAbove(label: Label, marks: readonly PlacedMark[], minHalfHeight: n
 function labelOnLine(label: Label, minHeight = 0) {
   const height = Math.max(minHeight, textHeight(label)) + GAP_PX.aroundText
   return { label: { ...label, top: (height - textHeight(label)) / 2 }, y: height / 2, height }
-}
-
-/** What the layouts of a row start from. `range` is the room for the label, to the right of the time. */
-interface RowInput extends Pick<PlacedRow, 'row' | 'time' | 'marks' | 'hops'> {
-  readonly texts: LabelText
-  readonly range: Range
-}
-
-function layoutArrowRow({ texts, range, marks, hops }: RowInput, ctx: LayoutContext): RowParts {
-  const [left, right] = extent(hops.flatMap(({ tailX, tipX }) => [tailX, tipX])) as Range
-  const late = hops.find(({ hop }) => hop.sentAfter !== undefined)
-  // A late message is drawn as a curve from an earlier row, which would cross a centred label.
-  const pastArrowTip = late && late.tipX + (late.direction * unwrappedWidth(texts, ctx)) / 2
-  const label = placeLabel(range, pastArrowTip ?? (left + right) / 2, texts, ctx)
-  const hasBadge = hops.some(({ step }) => step !== null)
-  return { marks, hops, ...labelAbove(label, marks, hasBadge ? BADGE_RADIUS : HALF_ARROWHEAD_PX) }
-}
-
-/**
- * Lines up mark, symbol and label from the lifeline at `x`: to the right, unless the label does not fit there and the
- * left has more room. Returns the symbol (a note has none), and where the label begins.
- *
- *     ( task lost ) ◷ label          label ◷ ( task lost )
- */
-function lineUp({ row, texts, range: [minX, maxX], marks }: RowInput, x: number, ctx: LayoutContext) {
-  // Without a mark, a clock is centred on the lifeline, and a loop begins there.
-  const halfClock = row.shape === 'timer' ? SYMBOL_PX / 2 : 0
-  const left = Math.min(x - halfClock, ...marks.map((mark) => mark.left))
-  const right = Math.max(x + halfClock, ...marks.map((mark) => mark.left + mark.width))
-  const [roomLeft, roomRight] = [left - minX, maxX - right]
-  const fitsRight = roomRight >= unwrappedWidth(texts, ctx) + 2 * SYMBOL_PX
-  const direction = fitsRight || roomRight >= roomLeft ? 1 : -1
-  const afterMarks = direction > 0 ? right : left
-  if (row.shape === 'note') return { direction, labelX: afterMarks + direction * GAP_PX.besideSymbol }
-  const symbol = {
-    x: marks.length === 0 ? x - direction * halfClock : afterMarks + direction * GAP_PX.tight,
-    direction,
-  }
-  return { direction, symbol, labelX: symbol.x + direction * (SYMBOL_PX + GAP_PX.besideSymbol) }
-}
-
-/** A timer, a loop, or a note with a mark, on the lifeline at `x`. One line if that fits, else the label is on top. */
-function layoutSingleLaneRow(input: RowInput, x: number, ctx: LayoutContext): RowParts {
-  const { texts, range, time, marks, hops } = input
-  const [minX, maxX] = range
-  const { direction, symbol, labelX } = lineUp(input, x, ctx)
-  const parts = { marks, hops, ...(symbol && { symbol }) }
-  const timeEndX = minX - GAP_PX.normal
-  const symbolCoversTime = ctx.columns.gutter === 0 && time !== '' && x - SYMBOL_PX < timeEndX
-  const coversTime = symbolCoversTime || marks.some(({ left }) => left < timeEndX)
-  const [from, to] = direction > 0 ? [labelX, maxX] : [minX, labelX]
-  const beside = !coversTime && to - from >= MIN_SIDE_LABEL_PX ? placeLabel([from, to], labelX, texts, ctx) : null
-  if (!beside || beside.lines.length > MAX_SIDE_LABEL_LINES)
-    return { ...parts, ...labelAbove(placeLabel(range, x, texts, ctx), marks, SYMBOL_PX / 2) }
-  return { ...parts, ...labelOnLine(beside, Math.max(SYMBOL_PX, ...marks.map(({ height }) => height - GAP_PX.normal))) }
-}
-
-/** Chooses one of three layouts: arrows between columns, a symbol on one lifeline, or only a text. */
-function layoutRow(row: DiagramRow, time: string, ctx: LayoutContext): RowParts {
-  const { columns } = ctx
-  const { gutter, width } = columns
-  const timeWidth = time === '' ? 0 : ctx.smallWidthOf(time) + GAP_PX.normal
-  const [minX, maxX] = [Math.max(gutter, timeWidth) + EDGE_PX, width - EDGE_PX]
-  // Without a gutter the time stands on the label's line, so marks may use the whole width.
-  const marks = placeMarks(row, gutter > 0 ? minX - GAP_PX.normal : GAP_PX.tight, ctx)
-  const hops = placeHops(row, marks, ctx)
-  const input: RowInput = { row, time, marks, hops, texts: textsOf(row, ctx), range: [minX, maxX] }
-  if (hops.length > 0) return layoutArrowRow(input, ctx)
-  const x = columns.x(row.lane ?? row.hops[0]?.to ?? '') ?? columns.x(row.hops[0]?.from ?? '')
-  const isTextOnly = row.shape === 'pause' || row.shape === 'fold' || (row.shape === 'note' && marks.length === 0)
-  if (x !== undefined && !isTextOnly) return layoutSingleLaneRow(input, x, ctx)
-  const range: Range = [minX + GAP_PX.besideText, maxX - GAP_PX.besideText]
-  return { marks: [], hops, ...labelOnLine(placeLabel(range, x ?? (gutter + width) / 2, input.texts, ctx)) }
-}
-
-function frameAround(rows: readonly PlacedRow[], text: string, ctx: LayoutContext): RowGroupFrame {
-  const { width } = ctx.columns
-  const edges = rows.flatMap(({ label, hops, marks }) => [
-    ...[label, ...marks].flatMap((box) => [box.left, box.left + box.width]),
-    ...hops.flatMap(({ senderX, receiverX }) => [senderX, receiverX]),
-  ])
-  const [from, to] = extent(edges) as Range
-  const last = rows.at(-1) as PlacedRow
-  const label = {
-    ...placeLabel([EDGE_PX, width - EDGE_PX], (from + to) / 2, { text }, ctx),
-    top: last.top + last.height + GAP_PX.tight,
-  }
-  return {
-    label,
-    left: Math.max(GAP_PX.tight, Math.min(from, label.left) - GAP_PX.inFrame),
-    right: Math.min(width - GAP_PX.tight, Math.max(to, label.left + label.width) + GAP_PX.inFrame),
-    top: (rows[0] as PlacedRow).top - GAP_PX.normal,
-    bottom: bottomOf(label) + GAP_PX.normal,
-  }
-}
-
-/** A line across the diagram, with the marker's name at its right end. */
-function markerLine(name: string, top: number, ctx: LayoutContext): RowGroupFrame {
-  const { width } = ctx.columns
-  const label = { ...placeLabel([EDGE_PX, width - EDGE_PX], width, { text: `⚑ ${name}` }, ctx), top }
-  const y = top + LINE_PX / 2
-  return { label, left: EDGE_PX, right: label.left - GAP_PX.normal, top: y, bottom: y }
-}
-
-/** Groups consecutive rows of the same repeated exchange, which share a frame. Any other row is a group of its own. */
-function groupsOf(rows: readonly DiagramRow[]): readonly DiagramRow[][] {
-  const groups: DiagramRow[][] = []
-  for (const [k, row] of rows.entries())
-    if (row.repeat && rows[k - 1]?.repeat?.id === row.repeat.id) groups.at(-1)?.push(row)
-    else groups.push([row])
-  return groups
-}
-
-export function layoutRows(rows: readonly DiagramRow[], ctx: RowLayoutContext): RowLayout {
-  const placed: PlacedRow[] = []
-  const frames: RowGroupFrame[] = []
-  let top = GAP_PX.normal
-  let lastMs: number | undefined
-  const timeOf = ({ atMs }: DiagramRow): string => {
-    if (atMs === undefined || ctx.times === 'none') return ''
-    const isShown =
-      ctx.times === 'all' ? atMs !== lastMs : Math.abs(atMs - (lastMs ?? ctx.fromMs ?? atMs)) >= LONG_GAP_MS
-    lastMs = atMs
-    return isShown ? ctx.timeText(atMs) : ''
-  }
-  const addFrameAndAdvance = (frame: RowGroupFrame): void => {
-    frames.push(frame)
-    top = bottomOf(frame.label) + GAP_PX.aroundFrame
-  }
-  for (const members of groupsOf(rows)) {
-    const { repeat } = members.at(-1) as DiagramRow
-    if (repeat) top += GAP_PX.aroundFrame
-    for (const row of members) {
-      const time = timeOf(row)
-      const parts = layoutRow(row, time, ctx)
-      placed.push({ ...parts, row, top, time })
-      top += parts.height
-    }
-    if (repeat) addFrameAndAdvance(frameAround(placed.slice(-members.length), repeat.label, ctx))
-    for (const name of members.flatMap((row) => ctx.markersAfter?.(row) ?? []))
-      addFrameAndAdvance(markerLine(name, top + GAP_PX.tight, ctx))
-  }
-  return { rows: placed, frames, height: top + GAP_PX.normal }
 }

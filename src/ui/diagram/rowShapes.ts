@@ -7,7 +7,8 @@ import type { DiagramHop } from '#derive/diagram/types.ts'
 import type { Columns } from './columns.ts'
 import { BADGE_RADIUS, MARK_LINE_PX, type PlacedHop, type PlacedMark } from './markLayout.ts'
 import { type SvgNode, svgNode } from './nodes.ts'
-import { EDGE_PX, type Label, LINE_PX, type PlacedRow, SYMBOL_PX } from './rowLayout.ts'
+import { EDGE_PX, type Label, LINE_PX, SYMBOL_PX } from './rowLayout.ts'
+import type { PlacedRow } from './rowStack.ts'
 
 /** Drawn fraction of an arrow's length. `sent` is still in flight; `unseen` is assumed, as no record shows it. */
 const DRAWN_FRACTION: Readonly<Record<DiagramHop['fate'], number>> = { arrived: 1, unseen: 1, lost: 0.6, sent: 0.55 }
@@ -22,7 +23,8 @@ const HALF_SPACE_PX = 1.7
 /** A placed row with its name for screen readers. A highlighted row is bold. */
 export type PaintedRow = PlacedRow & { readonly name: string; readonly isBold: boolean }
 
-export interface MarkHighlights {
+export interface RowScene {
+  readonly columns: Columns
   /** Index in the trace of the state change that the open state chart shows. */
   readonly transition?: number | null | undefined
   /** Indexes of the state changes that a lesson points at. */
@@ -32,13 +34,63 @@ export interface MarkHighlights {
 /** The x at which a line is centred. Compensates for a trailing space, which is kept so that the text is searchable. */
 const middleOf = (line: string, x: number): number => (line.endsWith(' ') ? x + HALF_SPACE_PX : x)
 
+/** `progress`: 0 when the message leaves, 1 when it has arrived and its state is shown. */
+export function rowShapes(placed: PaintedRow, progress: number, scene: RowScene): readonly SvgNode[] {
+  const { row, label, height, y, hops, marks, time } = placed
+  const { width, gutter } = scene.columns
+  // A pause, or a row of collapsed repetitions (a fold), is a dotted line that begins after the column of times.
+  const hasRule = row.shape === 'pause' || row.shape === 'fold'
+  const ruleStart = time === '' ? EDGE_PX : Math.max(gutter, TIME_WIDTH_PX) + EDGE_PX
+  const timeY = gutter > 0 ? Math.min(y + 4, height - 5) : label.top + BASELINE_PX
+  const clickTarget = { key: 'target', class: 'target', x: 3, width: Math.max(0, width - 6), height, rx: 6 }
+  const shapes = [
+    ...(hasRule ? [svgNode('path', { key: 'rule', class: 'rule', d: `M${ruleStart},${y}H${width - EDGE_PX}` })] : []),
+    ...(time === '' ? [] : [svgNode('text', { key: 'time', class: 'time', x: EDGE_PX, y: timeY }, time)]),
+    ...labelShapes(label, { isBold: placed.isBold, attributes: { 'data-row-label': '' } }),
+    ...arrowShapes(placed, progress),
+    ...symbolShapes(placed),
+    ...marks.map((mark) => markShape(mark, y, markOpacity(mark, hops, progress), scene)),
+  ]
+  // Screen readers get one sentence instead of the scattered texts.
+  return [
+    svgNode('rect', { ...clickTarget, role: 'img', 'aria-label': placed.name }),
+    ...shapes.map((shape) => ({ ...shape, attributes: { 'aria-hidden': 'true', ...shape.attributes } })),
+  ]
+}
+
+/** The hops of a row travel one after the other. */
+function arrowShapes({ hops, y }: PlacedRow, progress: number): readonly SvgNode[] {
+  const timePerHop = ARROW_PHASE / hops.length
+  return hops.flatMap((placed, i) => {
+    const flown = progressOfPart(progress, i * timePerHop, timePerHop)
+    const awaitsItsTurn = flown === 0 && i > 0
+    const followsHopInFlight = hops.slice(0, i).some(({ hop }) => hop.fate === 'sent')
+    return awaitsItsTurn || followsHopInFlight ? [] : [hopShape(placed, i, y, flown)]
+  })
+}
+
+/** `flown`: fraction of the way. A late message gets only its tip here; `drawRows.ts` draws its sloping line. */
+function hopShape({ hop, direction, tailX, tipX, step }: PlacedHop, index: number, y: number, flown: number): SvgNode {
+  const isSloped = hop.sentAfter !== undefined && hop.fate === 'arrived'
+  const firstTipX = tailX + direction * Math.min(MIN_ARROW_PX, Math.abs(tipX - tailX))
+  const x = isSloped ? tipX : firstTipX + (tipX - firstTipX) * flown * DRAWN_FRACTION[hop.fate]
+  // A lost message keeps an ordinary tip until it stops moving.
+  const fate = hop.fate === 'lost' && flown < 1 ? 'arrived' : hop.fate
+  const line = `M${tailX},${y}H${fate === 'lost' ? x : x - direction * HEAD_PX}`
+  return svgNode('g', { key: `hop ${index}`, class: hop.fate === 'unseen' ? 'hop assumed' : 'hop' }, [
+    ...(isSloped ? [] : [svgNode('path', { key: 'line', class: 'line', d: line })]),
+    tipShape(x, y, direction, fate),
+    ...(step === null || isSloped ? [] : [badgeShape(tailX, y, step)]),
+  ])
+}
+
 /** A label on an opaque rectangle, so that no lifeline shows between its words. */
 export function labelShapes(
   { lines, left, top, width, plainWidth }: Label,
   { isBold = false, attributes = {} } = {},
 ): readonly SvgNode[] {
-  const spans = lines.flatMap(({ text, remark }, k) => {
-    const start = { x: middleOf(text + remark, left + width / 2), y: top + BASELINE_PX + k * LINE_PX }
+  const spans = lines.flatMap(({ text, remark }, i) => {
+    const start = { x: middleOf(text + remark, left + width / 2), y: top + BASELINE_PX + i * LINE_PX }
     return [
       ...(text ? [svgNode('tspan', start, text)] : []),
       ...(remark ? [svgNode('tspan', { class: 'remark', ...(text ? {} : start) }, remark)] : []),
@@ -67,45 +119,24 @@ function badgeShape(x: number, y: number, step: number): SvgNode {
   ])
 }
 
-/** `flown`: fraction of the way. A late message gets only its tip here; `drawRows.ts` draws its sloping line. */
-function hopShape({ hop, direction, tailX, tipX, step }: PlacedHop, index: number, y: number, flown: number): SvgNode {
-  const isSloped = hop.sentAfter !== undefined && hop.fate === 'arrived'
-  const firstTipX = tailX + direction * Math.min(MIN_ARROW_PX, Math.abs(tipX - tailX))
-  const x = isSloped ? tipX : firstTipX + (tipX - firstTipX) * flown * DRAWN_FRACTION[hop.fate]
-  // A lost message keeps an ordinary tip until it stops moving.
-  const fate = hop.fate === 'lost' && flown < 1 ? 'arrived' : hop.fate
-  const line = `M${tailX},${y}H${fate === 'lost' ? x : x - direction * HEAD_PX}`
-  return svgNode('g', { key: `hop ${index}`, class: hop.fate === 'unseen' ? 'hop assumed' : 'hop' }, [
-    ...(isSloped ? [] : [svgNode('path', { key: 'line', class: 'line', d: line })]),
-    tipShape(x, y, direction, fate),
-    ...(step === null || isSloped ? [] : [badgeShape(tailX, y, step)]),
-  ])
-}
-
-function markShape(
-  { mark, left, width, height, lines }: PlacedMark,
-  y: number,
-  opacity: number,
-  highlights: MarkHighlights,
-) {
+function markShape(placed: PlacedMark, y: number, opacity: number, scene: RowScene) {
+  const { mark, left, width, height, lines } = placed
   const top = y - height / 2
-  const spans = lines.flatMap(({ subject, state }, k) => {
-    const start = { x: middleOf(subject + state, left + width / 2), y: top + 13 + k * MARK_LINE_PX }
+  const spans = lines.flatMap(({ subject, state }, i) => {
+    const start = { x: middleOf(subject + state, left + width / 2), y: top + 13 + i * MARK_LINE_PX }
     return [
       ...(subject ? [svgNode('tspan', { class: 'of', ...start }, subject)] : []),
       ...(state ? [svgNode('tspan', subject ? {} : start, state)] : []),
     ]
   })
   const attributes = {
-    class: `mark${mark.isTrouble ? ' bad' : ''}${mark.ordinal === highlights.transition ? ' open' : ''}`,
+    class: `mark${mark.isTrouble ? ' bad' : ''}${mark.ordinal === scene.transition ? ' open' : ''}`,
     'data-transition': mark.ordinal,
     ...(opacity < 1 ? { opacity } : {}),
-    ...(highlights.subjects?.includes(mark.ordinal) ? { 'data-subject': '', 'data-phase': 'delivered' } : {}),
+    ...(scene.subjects?.includes(mark.ordinal) ? { 'data-subject': '', 'data-phase': 'delivered' } : {}),
   }
-  return svgNode('g', attributes, [
-    svgNode('rect', { x: left, y: top, width, height, rx: 9 }),
-    svgNode('text', {}, spans),
-  ])
+  const pill = svgNode('rect', { x: left, y: top, width, height, rx: 9 })
+  return svgNode('g', attributes, [pill, svgNode('text', {}, spans)])
 }
 
 /** A timer's clock, or the loop of a call from a lifeline to itself. */
@@ -126,49 +157,9 @@ function symbolShapes({ row, symbol, y }: PlacedRow): readonly SvgNode[] {
 const progressOfPart = (progress: number, start: number, length: number): number =>
   clamp((progress - start) / length, 0, 1)
 
-/** The hops of a row travel one after the other. */
-function arrowShapes({ hops, y }: PlacedRow, progress: number): readonly SvgNode[] {
-  const timePerHop = ARROW_PHASE / hops.length
-  return hops.flatMap((placed, k) => {
-    const flown = progressOfPart(progress, k * timePerHop, timePerHop)
-    const awaitsItsTurn = flown === 0 && k > 0
-    const followsHopInFlight = hops.slice(0, k).some(({ hop }) => hop.fate === 'sent')
-    return awaitsItsTurn || followsHopInFlight ? [] : [hopShape(placed, k, y, flown)]
-  })
-}
-
 /** A mark fades in when the hop to its lifeline has arrived; without such a hop, at once. */
 function markOpacity({ x }: PlacedMark, hops: readonly PlacedHop[], progress: number): number {
-  const k = hops.findIndex(({ receiverX }) => receiverX === x)
-  const arrival = k < 0 ? 0 : (ARROW_PHASE * (k + 1)) / hops.length
+  const i = hops.findIndex(({ receiverX }) => receiverX === x)
+  const arrival = i < 0 ? 0 : (ARROW_PHASE * (i + 1)) / hops.length
   return progressOfPart(progress, arrival, 1 - ARROW_PHASE)
-}
-
-/** `progress`: 0 when the message leaves, 1 when it has arrived and its state is shown. */
-export function rowShapes(
-  placed: PaintedRow,
-  columns: Columns,
-  progress: number,
-  highlights: MarkHighlights,
-): readonly SvgNode[] {
-  const { row, label, height, y, hops, marks, time } = placed
-  const { width, gutter } = columns
-  // A pause, or a row of collapsed repetitions (a fold), is a dotted line that begins after the column of times.
-  const hasRule = row.shape === 'pause' || row.shape === 'fold'
-  const ruleStart = time === '' ? EDGE_PX : Math.max(gutter, TIME_WIDTH_PX) + EDGE_PX
-  const timeY = gutter > 0 ? Math.min(y + 4, height - 5) : label.top + BASELINE_PX
-  const clickTarget = { key: 'target', class: 'target', x: 3, width: Math.max(0, width - 6), height, rx: 6 }
-  const shapes = [
-    ...(hasRule ? [svgNode('path', { key: 'rule', class: 'rule', d: `M${ruleStart},${y}H${width - EDGE_PX}` })] : []),
-    ...(time === '' ? [] : [svgNode('text', { key: 'time', class: 'time', x: EDGE_PX, y: timeY }, time)]),
-    ...labelShapes(label, { isBold: placed.isBold, attributes: { 'data-row-label': '' } }),
-    ...arrowShapes(placed, progress),
-    ...symbolShapes(placed),
-    ...marks.map((mark) => markShape(mark, y, markOpacity(mark, hops, progress), highlights)),
-  ]
-  // Screen readers get one sentence instead of the scattered texts.
-  return [
-    svgNode('rect', { ...clickTarget, role: 'img', 'aria-label': placed.name }),
-    ...shapes.map((shape) => ({ ...shape, attributes: { 'aria-hidden': 'true', ...shape.attributes } })),
-  ]
 }

@@ -5,7 +5,7 @@
 import type { DiagramRow, StateMark } from '#derive/diagram/types.ts'
 import { select } from 'd3'
 import { type DOMAttributes, type KeyboardEvent, type MouseEvent, type SyntheticEvent, useRef } from 'react'
-import type { PlacedRow } from './rowLayout.ts'
+import type { PlacedRow } from './rowStack.ts'
 
 /** Safari on a touch screen has no `contextmenu` event, so a long press is timed here. */
 const LONG_PRESS_MS = 500
@@ -68,7 +68,7 @@ export function useRowEvents(handlers: RowHandlers): DOMAttributes<SVGSVGElement
     onClick: (event) => {
       const row = rowOf(elementOf(event))
       const ordinal = (event.target as Element).closest('[data-transition]')?.getAttribute('data-transition')
-      const mark = row?.marks?.find((one) => String(one.ordinal) === ordinal)
+      const mark = row?.marks?.find((candidate) => String(candidate.ordinal) === ordinal)
       if (mark && onState) onState(mark)
       else if (row) onRow?.(row)
     },

@@ -1,0 +1,66 @@
+/**
+ * Builds what lies under the sequence diagram's rows: highlight bands, lifelines, sloping arrows and frames. A hop is
+ * an arrow, and a mark a state label on a lifeline. `row.records` are the indexes of the row's trace records.
+ */
+import type { DiagramRow } from '#derive/diagram/types.ts'
+import { sideOfMark } from './markLayout.ts'
+import { type SvgNode, svgNode } from './nodes.ts'
+import type { PlacedRow } from './rowStack.ts'
+import { HEAD_PX, labelShapes } from './rowShapes.ts'
+import type { Emphasis, Scene } from './drawRows.ts'
+
+export function backgroundShapes(scene: Scene, emphases: readonly Emphasis[]): readonly SvgNode[] {
+  const { layout, columns } = scene
+  const bands = layout.rows.flatMap(({ top, height }, i) => {
+    const box = { x: 3, y: top, width: Math.max(0, columns.width - 6), height, rx: 6 }
+    return emphases[i]?.current || emphases[i]?.marked ? [svgNode('rect', { class: 'band', ...box })] : []
+  })
+  const frames = layout.frames.map(({ left, right, top, bottom, label }) =>
+    svgNode('g', { class: 'frame' }, [
+      // SVG does not draw a rectangle of height 0, which is what a marker's line is.
+      svgNode('rect', { x: left, y: top, width: Math.max(0, right - left), height: bottom - top || 0.1, rx: 8 }),
+      ...labelShapes(label),
+    ]),
+  )
+  return Object.entries({ bands, lifelines: lifelines(scene), slopes: slopes(scene), frames }).map(([key, shapes]) =>
+    svgNode('g', { key }, shapes),
+  )
+}
+
+/** The lifeline of a component turns red at the first row after it went down. */
+function lifelines({ columns, layout, downSince }: Scene): readonly SvgNode[] {
+  return columns.all.flatMap((column) => {
+    const since = downSince(column) ?? Infinity
+    const end = layout.rows.find(({ row }) => (row.records[0] ?? -1) >= since)?.top ?? layout.height
+    const alive = svgNode('path', { class: 'lifeline', d: `M${column.x},0V${end}` })
+    const down = svgNode('path', { class: 'lifeline down', d: `M${column.x},${end}V${layout.height}` })
+    return end < layout.height ? [alive, down] : [alive]
+  })
+}
+
+/** A late or crossing message slopes from the row after which it was sent to the row of its arrival. */
+function slopes(scene: Scene): readonly SvgNode[] {
+  const { rows } = scene.layout
+  return rows.flatMap(({ row, top, y, hops }) =>
+    hops.flatMap(({ hop, senderX, tipX, direction }) => {
+      if (hop.sentAfter === undefined || hop.fate !== 'arrived') return []
+      const [x0, y0] = slopeStart(rows[hop.sentAfter - scene.first], senderX, direction)
+      const [x1, y1] = [tipX - direction * HEAD_PX, top + y]
+      const middle = (x0 + x1) / 2
+      const line = svgNode('path', { class: 'line', d: `M${x0},${y0}C${middle},${y0} ${middle},${y1} ${x1},${y1}` })
+      const start = svgNode('circle', { class: 'tip', cx: x0, cy: y0, r: 3 })
+      const attributes = { key: `${row.id} ${senderX}`, class: `slope ${row.shape}` }
+      return [svgNode('g', { ...attributes, style: `--kind: ${colorOfRow(row, scene)}` }, [line, start])]
+    }),
+  )
+}
+
+/** A slope starts at the sender's mark in `row`, or else under that row; at the top if the row is not drawn. */
+function slopeStart(row: PlacedRow | undefined, senderX: number, direction: number): readonly [x: number, y: number] {
+  if (!row) return [senderX, 0]
+  const mark = row.marks.find(({ x }) => x === senderX)
+  return mark ? [sideOfMark(mark, direction), row.top + row.y] : [senderX, row.top + row.height + 1]
+}
+
+export const colorOfRow = (row: DiagramRow, { colorOf }: Scene): string =>
+  row.isTrouble ? 'var(--trouble)' : colorOf(row.owner)

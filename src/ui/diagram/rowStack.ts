@@ -1,0 +1,107 @@
+/** Stacks the sequence diagram's rows from top to bottom, in px, and adds their times, frames and bookmarks. */
+import type { DiagramRow } from '#derive/diagram/types.ts'
+import { extent } from 'd3'
+import type { LayoutContext } from './markLayout.ts'
+import { bottomOf, EDGE_PX, type Label, layoutRow, LINE_PX, placeLabel, type RowParts } from './rowLayout.ts'
+
+const GAP_PX = { tight: 2, normal: 4, aroundFrame: 8, inFrame: 14 }
+/** Without a gutter, only a row that comes this long after the one above it has a time, virtual ms. */
+const LONG_GAP_MS = 5000
+
+export interface PlacedRow extends RowParts {
+  readonly row: DiagramRow
+  readonly top: number
+  readonly time: string
+}
+
+/** A frame around a repeated exchange, or the line of a marker (a user's bookmark), which has no height. */
+export interface RowGroupFrame {
+  readonly left: number
+  readonly right: number
+  readonly top: number
+  readonly bottom: number
+  readonly label: Label
+}
+
+export interface RowLayout {
+  readonly rows: readonly PlacedRow[]
+  readonly frames: readonly RowGroupFrame[]
+  readonly height: number
+}
+
+export interface RowLayoutContext extends LayoutContext {
+  /** `all`: whenever the time has changed. `gaps`: after a long gap. */
+  readonly times: 'all' | 'gaps' | 'none'
+  /** Start of the chapter, from which the first gap is measured. A lesson may add a row from before it. */
+  readonly fromMs?: number | undefined
+  readonly timeText: (ms: number) => string
+  /** Names of the markers that follow a row. */
+  readonly markersAfter?: (row: DiagramRow) => readonly string[]
+}
+
+export function layoutRows(rows: readonly DiagramRow[], ctx: RowLayoutContext): RowLayout {
+  const placed: PlacedRow[] = []
+  const frames: RowGroupFrame[] = []
+  let top = GAP_PX.normal
+  const addFrameAndAdvance = (frame: RowGroupFrame): void => {
+    frames.push(frame)
+    top = bottomOf(frame.label) + GAP_PX.aroundFrame
+  }
+  for (const members of groupsOf(rows)) {
+    const { repeat } = members.at(-1) as DiagramRow
+    if (repeat) top += GAP_PX.aroundFrame
+    for (const row of members) {
+      const previousMs = placed.findLast((above) => above.row.atMs !== undefined)?.row.atMs
+      const time = timeLabel(row, previousMs, ctx)
+      const parts = layoutRow(row, time, ctx)
+      placed.push({ ...parts, row, top, time })
+      top += parts.height
+    }
+    if (repeat) addFrameAndAdvance(frameAround(placed.slice(-members.length), repeat.label, ctx))
+    for (const name of members.flatMap((row) => ctx.markersAfter?.(row) ?? []))
+      addFrameAndAdvance(markerLine(name, top + GAP_PX.tight, ctx))
+  }
+  return { rows: placed, frames, height: top + GAP_PX.normal }
+}
+
+function timeLabel({ atMs }: DiagramRow, previousMs: number | undefined, ctx: RowLayoutContext): string {
+  if (atMs === undefined || ctx.times === 'none' || atMs === previousMs) return ''
+  const gapMs = Math.abs(atMs - (previousMs ?? ctx.fromMs ?? atMs))
+  return ctx.times === 'all' || gapMs >= LONG_GAP_MS ? ctx.timeText(atMs) : ''
+}
+
+function frameAround(rows: readonly PlacedRow[], text: string, ctx: LayoutContext): RowGroupFrame {
+  const { width } = ctx.columns
+  const edges = rows.flatMap(({ label, hops, marks }) => [
+    ...[label, ...marks].flatMap((box) => [box.left, box.left + box.width]),
+    ...hops.flatMap(({ senderX, receiverX }) => [senderX, receiverX]),
+  ])
+  const [from = 0, to = 0] = extent(edges)
+  const last = rows.at(-1) as PlacedRow
+  const top = last.top + last.height + GAP_PX.tight
+  const label = { ...placeLabel([EDGE_PX, width - EDGE_PX], (from + to) / 2, { text }, ctx), top }
+  return {
+    label,
+    left: Math.max(GAP_PX.tight, Math.min(from, label.left) - GAP_PX.inFrame),
+    right: Math.min(width - GAP_PX.tight, Math.max(to, label.left + label.width) + GAP_PX.inFrame),
+    top: (rows[0] as PlacedRow).top - GAP_PX.normal,
+    bottom: bottomOf(label) + GAP_PX.normal,
+  }
+}
+
+/** A line across the diagram, with the marker's name at its right end. */
+function markerLine(name: string, top: number, ctx: LayoutContext): RowGroupFrame {
+  const { width } = ctx.columns
+  const label = { ...placeLabel([EDGE_PX, width - EDGE_PX], width, { text: `⚑ ${name}` }, ctx), top }
+  const y = top + LINE_PX / 2
+  return { label, left: EDGE_PX, right: label.left - GAP_PX.normal, top: y, bottom: y }
+}
+
+/** Groups consecutive rows of the same repeated exchange, which share a frame. Any other row is a group of its own. */
+function groupsOf(rows: readonly DiagramRow[]): readonly DiagramRow[][] {
+  const groups: DiagramRow[][] = []
+  for (const [k, row] of rows.entries())
+    if (row.repeat && rows[k - 1]?.repeat?.id === row.repeat.id) groups.at(-1)?.push(row)
+    else groups.push([row])
+  return groups
+}
