@@ -38,6 +38,42 @@ const MAX_ROWS = 7
 const WIDTH_PX = 860
 const PANEL_PX = 300
 
+export function PrintLayout({ shot }: { readonly shot: Shot }): ReactNode {
+  const app = useApp()
+  const { panel, machine } = shot
+  const isTimelineOrChartOnly = !shot.subjects && (shot.timelineTargets || machine !== undefined)
+  const frozenApp = useMemo(() => appFrozenAt(app, shot), [app, shot])
+  return (
+    <AppContext value={frozenApp}>
+      <div className={styles.sheet}>
+        {isTimelineOrChartOnly ? null : (
+          <div className={styles.overview}>
+            <DiagramShot shot={shot} width={panel ? WIDTH_PX - PANEL_PX : WIDTH_PX} />
+            {panel ? (
+              <div className={styles.panel} style={{ width: PANEL_PX }}>
+                {panel === 'order' ? <DrfOrder onlyTab="latest" /> : <Cluster />}
+              </div>
+            ) : null}
+          </div>
+        )}
+        {machine === undefined ? <TimelineShot shot={shot} /> : <ChartShot shot={shot} machine={machine} />}
+      </div>
+    </AppContext>
+  )
+}
+
+/** A copy of the page's context that stands still at the shot's moment, so that the page's panels can draw it. */
+function appFrozenAt(app: App, { trace, scenario, ordinal, lessonPart }: Shot): App {
+  const cursor = { ordinal, at: trace.at[ordinal] ?? 0 }
+  const session = app.store.getState()
+  const branch = { ...currentBranch(session), trace, scenario, markers: [] }
+  const store = makeSession({ ...session, branches: { [branch.id]: branch }, cursor, playing: false, selection: null })
+  // The lesson's part is open with its question unanswered, so that the picture does not give the answer away.
+  const openPanels: OpenPanels = { ...app.panels.getState(), ...lessonPart, answer: null }
+  const panels = lessonPart ? createStore(() => openPanels) : app.panels
+  return { ...app, store, panels, highlight: makeHighlight(store), reducedMotion: () => true }
+}
+
 function DiagramShot({ shot, width }: { readonly shot: Shot; readonly width: number }): ReactNode {
   const { trace, scenario, ordinal, subjects = [] } = shot
   const words = useWords()
@@ -106,41 +142,5 @@ function ChartShot({ shot, machine }: { readonly shot: Shot; readonly machine: s
         <ChartPicture {...{ chart, steps, name }} drawing={buildDrawing(chart)} onOpen={() => undefined} />
       ) : null}
     </div>
-  )
-}
-
-/** A copy of the page's context that stands still at the shot's moment, so that the page's panels can draw it. */
-function appFrozenAt(app: App, { trace, scenario, ordinal, lessonPart }: Shot): App {
-  const cursor = { ordinal, at: trace.at[ordinal] ?? 0 }
-  const session = app.store.getState()
-  const branch = { ...currentBranch(session), trace, scenario, markers: [] }
-  const store = makeSession({ ...session, branches: { [branch.id]: branch }, cursor, playing: false, selection: null })
-  // The lesson's part is open with its question unanswered, so that the picture does not give the answer away.
-  const openPanels: OpenPanels = { ...app.panels.getState(), ...lessonPart, answer: null }
-  const panels = lessonPart ? createStore(() => openPanels) : app.panels
-  return { ...app, store, panels, highlight: makeHighlight(store), reducedMotion: () => true }
-}
-
-export function PrintLayout({ shot }: { readonly shot: Shot }): ReactNode {
-  const app = useApp()
-  const { panel, machine } = shot
-  const isTimelineOrChartOnly = !shot.subjects && (shot.timelineTargets || machine !== undefined)
-  const frozenApp = useMemo(() => appFrozenAt(app, shot), [app, shot])
-  return (
-    <AppContext value={frozenApp}>
-      <div className={styles.sheet}>
-        {isTimelineOrChartOnly ? null : (
-          <div className={styles.overview}>
-            <DiagramShot shot={shot} width={panel ? WIDTH_PX - PANEL_PX : WIDTH_PX} />
-            {panel ? (
-              <div className={styles.panel} style={{ width: PANEL_PX }}>
-                {panel === 'order' ? <DrfOrder onlyTab="latest" /> : <Cluster />}
-              </div>
-            ) : null}
-          </div>
-        )}
-        {machine === undefined ? <TimelineShot shot={shot} /> : <ChartShot shot={shot} machine={machine} />}
-      </div>
-    </AppContext>
   )
 }

@@ -24,6 +24,28 @@ const STYLE_PROPERTIES = [
   'visibility',
 ] as const
 
+/** Adds the backgrounds and texts of an HTML element and its descendants to the picture. */
+export function paintInto(element: Element, origin: Origin, into: SVGElement): void {
+  const css = getComputedStyle(element)
+  if (css.display === 'none' || css.visibility === 'hidden' || element.matches('[data-not-exported]')) return
+  const box = boxIn(origin, element.getBoundingClientRect())
+  // The states and groups of a chart are told apart by their borders.
+  const border = element.matches('[data-chart] > *') ? borderOf(css) : null
+  if ((border || !isTransparent(css.backgroundColor)) && box.width > 0) {
+    const rx = Math.min(Number.parseFloat(css.borderTopLeftRadius) || 0, box.height / 2)
+    into.append(createSvgElement('rect', { ...box, rx, fill: css.backgroundColor, ...border }))
+  }
+  // A legend's sample of a line is a border too.
+  if (element.matches('i[data-shape]'))
+    into.append(createSvgElement('path', { d: `M${box.x},${box.y + box.height / 2}h${box.width}`, ...borderOf(css) }))
+  for (const child of element.childNodes) {
+    if (child instanceof Text) writeText(child, css, origin, into)
+    else if (child instanceof SVGSVGElement && child.matches('[role=group], [data-picture]'))
+      addDrawing(child, origin, into)
+    else if (child instanceof Element && !(child instanceof SVGElement)) paintInto(child, origin, into)
+  }
+}
+
 export function createSvgElement(name: string, attributes: Readonly<Record<string, string | number>>): SVGElement {
   const element = document.createElementNS(SVG, name)
   for (const [key, value] of Object.entries(attributes)) element.setAttribute(key, String(value))
@@ -92,28 +114,6 @@ function borderOf({ borderTopStyle: style, borderTopColor, borderTopWidth }: CSS
   return style === 'none'
     ? null
     : { stroke: borderTopColor, 'stroke-width': borderTopWidth, 'stroke-dasharray': dashes }
-}
-
-/** Adds the backgrounds and texts of an HTML element and its descendants to the picture. */
-export function paintInto(element: Element, origin: Origin, into: SVGElement): void {
-  const css = getComputedStyle(element)
-  if (css.display === 'none' || css.visibility === 'hidden' || element.matches('[data-not-exported]')) return
-  const box = boxIn(origin, element.getBoundingClientRect())
-  // The states and groups of a chart are told apart by their borders.
-  const border = element.matches('[data-chart] > *') ? borderOf(css) : null
-  if ((border || !isTransparent(css.backgroundColor)) && box.width > 0) {
-    const rx = Math.min(Number.parseFloat(css.borderTopLeftRadius) || 0, box.height / 2)
-    into.append(createSvgElement('rect', { ...box, rx, fill: css.backgroundColor, ...border }))
-  }
-  // A legend's sample of a line is a border too.
-  if (element.matches('i[data-shape]'))
-    into.append(createSvgElement('path', { d: `M${box.x},${box.y + box.height / 2}h${box.width}`, ...borderOf(css) }))
-  for (const child of element.childNodes) {
-    if (child instanceof Text) writeText(child, css, origin, into)
-    else if (child instanceof SVGSVGElement && child.matches('[role=group], [data-picture]'))
-      addDrawing(child, origin, into)
-    else if (child instanceof Element && !(child instanceof SVGElement)) paintInto(child, origin, into)
-  }
 }
 
 /** Right edge at which the parent elements clip a text, in px of the window. */

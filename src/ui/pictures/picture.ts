@@ -12,6 +12,24 @@ export interface Picture {
 const CAPTION_GAP_PX = 12
 const RUN_NAME_HEIGHT_PX = 32
 
+/** Exports the page's diagram (two in a comparison), including rows scrolled out of view. Null without a diagram. */
+export function pictureOfDiagram(): Picture | null {
+  const queryAll = (selector: string): readonly HTMLElement[] => [...document.querySelectorAll<HTMLElement>(selector)]
+  const diagrams = queryAll('main [data-diagram]')
+  const roots = diagrams.length > 0 ? diagrams : queryAll('main [data-drawing]')
+  if (roots.length === 0) return null
+  const savedScrollTops = roots.flatMap((root) => [...root.children]).map((child) => [child, child.scrollTop] as const)
+  flushSync(() => useExporting.setState(true))
+  for (const root of roots) root.dataset['export'] = ''
+  try {
+    return pictureOf(roots, document.querySelector<HTMLElement>('[data-caption] > [aria-live]'))
+  } finally {
+    for (const root of roots) delete root.dataset['export']
+    flushSync(() => useExporting.setState(false))
+    for (const [child, top] of savedScrollTops) child.scrollTop = top
+  }
+}
+
 /** A picture of some elements side by side, after their caption. */
 export function pictureOf(roots: readonly HTMLElement[], caption: HTMLElement | null = null): Picture {
   // The runs of a comparison have their names above them.
@@ -38,37 +56,13 @@ export function pictureOf(roots: readonly HTMLElement[], caption: HTMLElement | 
   return { svg: serializeSvg(picture), width, height }
 }
 
-/** Exports the page's diagram (two in a comparison), including rows scrolled out of view. Null without a diagram. */
-export function pictureOfDiagram(): Picture | null {
-  const queryAll = (selector: string): readonly HTMLElement[] => [...document.querySelectorAll<HTMLElement>(selector)]
-  const diagrams = queryAll('main [data-diagram]')
-  const roots = diagrams.length > 0 ? diagrams : queryAll('main [data-drawing]')
-  if (roots.length === 0) return null
-  const savedScrollTops = roots.flatMap((root) => [...root.children]).map((child) => [child, child.scrollTop] as const)
-  flushSync(() => useExporting.setState(true))
-  for (const root of roots) root.dataset['export'] = ''
-  try {
-    return pictureOf(roots, document.querySelector<HTMLElement>('[data-caption] > [aria-live]'))
-  } finally {
-    for (const root of roots) delete root.dataset['export']
-    flushSync(() => useExporting.setState(false))
-    for (const [child, top] of savedScrollTops) child.scrollTop = top
-  }
-}
-
 /** Adds a frame around one element to the picture of `root`. */
 export function withFrame(picture: Picture, root: HTMLElement, element: Element): Picture {
   const { x, y, width, height } = boxIn(originOf(root), element.getBoundingClientRect())
   const stroke = getComputedStyle(root).getPropertyValue('--focus')
   const box = { x: Math.max(2, x - 2), y: y - 2, width: Math.min(width + 4, picture.width - 4), height: height + 4 }
-  const frame = createSvgElement('rect', {
-    ...box,
-    rx: 6,
-    fill: 'none',
-    stroke,
-    'stroke-width': 2.5,
-    'data-subject': '',
-  })
+  const outline = { rx: 6, fill: 'none', stroke, 'stroke-width': 2.5 }
+  const frame = createSvgElement('rect', { ...box, ...outline, 'data-subject': '' })
   const end = picture.svg.lastIndexOf('</svg>')
   return { ...picture, svg: `${picture.svg.slice(0, end)}${serializeSvg(frame)}</svg>` }
 }

@@ -9,7 +9,7 @@ import { textWidth } from '../widgets/textWidth.ts'
 import { momentText } from '../shell/momentText.ts'
 import { useApp, useGrowingBranch, useSession, useWords } from '../widgets/context.ts'
 import { useThrottledCursor } from '../widgets/moment.ts'
-import { hideRulerLabels } from './draw.ts'
+import { hideRulerLabels } from './drawRuler.ts'
 import { RULER_PX } from './height.ts'
 import styles from './timeline.module.css'
 

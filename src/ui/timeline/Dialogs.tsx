@@ -9,7 +9,7 @@ import { useApp, useWords } from '../widgets/context.ts'
 import { DialogFrame } from '../widgets/DialogFrame.tsx'
 import { Table } from '../widgets/Table.tsx'
 import styles from './dialogs.module.css'
-import { Entry, type KeyVariant } from './Key.tsx'
+import { LegendEntry, type KeyVariant } from './Key.tsx'
 import { type TimelineBranch, useTimelineBranches } from './useSeenRun.ts'
 
 const PAGE_ROWS = 200
@@ -21,7 +21,7 @@ export function KeyDialog(): ReactNode {
     <DialogFrame title={t('timeline.key')}>
       <ul className={styles.key}>
         {ALL_VARIANTS.map((variant) => (
-          <Entry key={variant} variant={variant} />
+          <LegendEntry key={variant} variant={variant} />
         ))}
       </ul>
       <p>{t('keyServing')}</p>

@@ -27,14 +27,13 @@ export function taskOf(item: Box | Glyph) {
 
 /** `text` takes the item's duration so far in ms, which is 0 for a mark. A glyph may stand for several marks. */
 function Lines({ item, row, run: { words, at } }: PointedItem): ReactNode {
-  if ('marks' in item)
-    return item.marks
-      .slice(0, MAX_MARKS + 1)
-      .map(({ ordinal, fromMs, text }, k) => (
-        <p key={`${ordinal} ${k}`}>
-          {k === MAX_MARKS ? `+${item.marks.length - k}` : `${periodText(words, fromMs)}${words.colon}${text().detail}`}
-        </p>
-      ))
+  if ('marks' in item) {
+    const lines = item.marks
+      .slice(0, MAX_MARKS)
+      .map(({ fromMs, text }) => periodText(words, fromMs) + words.colon + text().detail)
+    if (item.marks.length > MAX_MARKS) lines.push(`+${item.marks.length - MAX_MARKS}`)
+    return lines.map((line, i) => <p key={i}>{line}</p>)
+  }
   const { fromMs, toMs, text, task } = item.bar
   return (
     <p>

@@ -3,13 +3,14 @@ import { TIMELINE_TEXTS } from '#content/locales/features/timeline.ts'
 import { type BarVariant, MARK_VARIANTS, type MarkVariant } from '#derive/timeline/types.ts'
 import { openDialog } from '#store/session/openPanels.ts'
 import { timelineView } from '#store/session/timelineView.ts'
+import { cumsum } from 'd3'
 import { type ReactNode, useId, useRef } from 'react'
 import { useStore } from 'zustand'
 import { textWidth } from '../widgets/textWidth.ts'
 import { Button } from '../widgets/Button.tsx'
 import { useApp, useWords } from '../widgets/context.ts'
 import { useSize } from '../widgets/useSize.ts'
-import { barRectangles, SYMBOLS } from './draw.ts'
+import { barRectangles, type StyledRect, SYMBOLS } from './draw.ts'
 import { Patterns } from './Picture.tsx'
 import picture from './picture.module.css'
 import styles from './timeline.module.css'
@@ -34,12 +35,9 @@ const IN_PLAY_BAR = [
   'finished',
 ] as const
 
-const isMark = (variant: KeyVariant): variant is MarkVariant => MARK_VARIANTS.some((one) => one === variant)
+const isMark = (variant: KeyVariant): variant is MarkVariant => MARK_VARIANTS.some((mark) => mark === variant)
 
-function swatchRectangles(
-  variant: Exclude<KeyVariant, MarkVariant>,
-  idPrefix: string,
-): ReturnType<typeof barRectangles> {
+function swatchRectangles(variant: Exclude<KeyVariant, MarkVariant>, idPrefix: string): StyledRect[] {
   if (variant === 'fold') return [{ ...SWATCH, variant }]
   if (variant !== 'versions') return barRectangles(SWATCH, { variant }, idPrefix)
   // Three stripes, in the shades of three successive app versions.
@@ -48,7 +46,7 @@ function swatchRectangles(
   )
 }
 
-export function Entry({ variant }: { readonly variant: KeyVariant }): ReactNode {
+export function LegendEntry({ variant }: { readonly variant: KeyVariant }): ReactNode {
   const { t } = useWords(TIMELINE_TEXTS)
   const idPrefix = useId()
   return (
@@ -74,19 +72,15 @@ export function Entry({ variant }: { readonly variant: KeyVariant }): ReactNode 
 /** As many of the variants as fit into two lines. */
 export function Legend({ variants, width }: Readonly<{ variants: readonly string[]; width: number }>): ReactNode {
   const { t } = useWords(TIMELINE_TEXTS)
-  // The first element is the line being filled. It is dropped when an entry does not fit.
-  const freePxByLine = [width, width]
-  const shown = IN_PLAY_BAR.filter((variant) => {
-    if (!variants.includes(variant)) return false
-    const px = ENTRY_PX + textWidth(t(`look.${variant}`))
-    if (px > (freePxByLine[0] ?? 0)) freePxByLine.shift()
-    if (freePxByLine[0] !== undefined) freePxByLine[0] -= px
-    return (freePxByLine[0] ?? -1) >= 0
-  })
+  const entryPx = (variant: KeyVariant): number => ENTRY_PX + textWidth(t(`look.${variant}`))
+  const countInLine = (entries: readonly KeyVariant[]) => cumsum(entries, entryPx).filter((px) => px <= width).length
+  const wanted = IN_PLAY_BAR.filter((variant) => variants.includes(variant))
+  const inFirstLine = countInLine(wanted)
+  const shown = wanted.slice(0, inFirstLine + countInLine(wanted.slice(inFirstLine)))
   return (
     <ul className={styles.keyLines} aria-hidden="true" data-timeline-key>
       {shown.map((variant) => (
-        <Entry key={variant} variant={variant} />
+        <LegendEntry key={variant} variant={variant} />
       ))}
     </ul>
   )

@@ -7,7 +7,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { renderInApp } from '../render.fixture.tsx'
 import { Timeline } from './Timeline.tsx'
 import { renderSvgNodes, svgNode } from '../diagram/nodes.ts'
-import { hideRulerLabels } from './draw.ts'
+import { hideRulerLabels } from './drawRuler.ts'
 
 beforeEach(() => void vi.spyOn(HTMLElement.prototype, 'clientWidth', 'get').mockReturnValue(1366))
 afterEach(() => {

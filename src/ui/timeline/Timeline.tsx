@@ -1,4 +1,4 @@
-/** The timeline panel: a Gantt chart of the run so far (`sides`: one run, or two compared), with the time scrubber. */
+/** The timeline panel: a Gantt chart of the run so far (or of two compared branches), with the time scrubber. */
 import { timeAxis } from '#derive/timeline/axis.ts'
 import { type Extent, extentOf } from '#derive/timeline/extent.ts'
 import type { SceneContext } from '#derive/timeline/scene.ts'
@@ -40,23 +40,23 @@ export function Timeline({ screenSize }: { readonly screenSize: ScreenSize }): R
   useResetOnNewScenario()
   const element = useRef<HTMLElement>(null)
   const { width } = useSize(element)
-  const sides = useTimelineBranches()
+  const branches = useTimelineBranches()
   const height = useTracksHeight(screenSize)
-  const rows = useRows(sides, screenSize, height)
+  const rows = useRows(branches, screenSize, height)
   const zoom = useStore(timelineView, (view) => view.zoom)
   const isLiveRun = useSession(isLive)
   // The axis' time range is frozen while the user drags the slider, so that it does not shift under the pointer.
   const [frozenExtent, setFrozenExtent] = useState<Extent | null>(null)
   const currentExtent = useMemo(() => {
-    const runs = sides.map(({ run }) => run)
+    const runs = branches.map(({ run }) => run)
     return extentOf(runs, isLiveRun)
-  }, [sides, isLiveRun])
+  }, [branches, isLiveRun])
   const extent = frozenExtent ?? currentExtent
   const [left, right] = MARGINS[screenSize]
   const plotWidth = Math.max(1, width - left - right)
   // The axis omits the run's idle beginning, unless the cursor is in it.
   const startMs = useSession(({ cursor }) => (cursor.at < extent.startMs ? 0 : extent.startMs))
-  const { words, at: seenMs } = sides[0].run
+  const { words, at: seenMs } = branches[0].run
   const context = useMemo((): SceneContext => {
     const axis = timeAxis(extent.endMs, extent.folds, plotWidth, zoom ?? [startMs, extent.endMs])
     return { axis, seenMs, words, measure: textWidth }
@@ -74,7 +74,7 @@ export function Timeline({ screenSize }: { readonly screenSize: ScreenSize }): R
       {screenSize === 'desktop' ? <ResizeEdge height={height} /> : null}
       <Tools isNarrow={screenSize !== 'desktop'} />
       <Slider axis={axis} left={left} onHold={(isHeld) => setFrozenExtent(isHeld ? extent : null)} />
-      <Tracks {...{ rows, sides, context, width, height }} namesWidth={left} />
+      <Tracks {...{ rows, branches, context, width, height }} namesWidth={left} />
       <MovingCursor {...{ axis, left, width, seenMs }} />
     </section>
   )

@@ -34,63 +34,14 @@ const OVERSCAN_PX = 60
 interface TracksProps {
   readonly rows: readonly PlacedRow[]
   /** The current run and, in a comparison, the other one. */
-  readonly sides: readonly TimelineBranch[]
+  readonly branches: readonly TimelineBranch[]
   readonly context: SceneContext
   readonly namesWidth: number
   readonly width: number
   readonly height: number
 }
 
-/** A track that unfolds scrolls to the top, so that its instances are in view. */
-function toggle({ key, isOpen }: TrackRow, button: HTMLElement): void {
-  // `chosen` holds the user's choices, by row: unfolded or not.
-  flushSync(() => timelineView.setState(({ chosen }) => ({ chosen: { ...chosen, [key]: !isOpen } })))
-  if (!isOpen) button.parentElement?.scrollTo({ top: button.offsetTop })
-}
-
-function Toggles({ rows, context, namesWidth }: Pick<TracksProps, 'rows' | 'context' | 'namesWidth'>): ReactNode {
-  return rows.map(({ row, top, height }) =>
-    !isExpandable(row) ? null : (
-      <button
-        key={`${row.branchId} ${row.key}`}
-        type="button"
-        style={{ top, height, width: namesWidth - 8 }}
-        aria-label={row.kind === 'rest' ? row.name : context.words.t('instancesOf', { name: row.name })}
-        aria-expanded={row.isOpen}
-        onClick={(event) => toggle(row, event.currentTarget)}
-      />
-    ),
-  )
-}
-
-/** Returns the ref of an element that scrolls to the targets' rows when they change; to the first if not all fit. */
-function useScrollToTargets(rows: readonly PlacedRow[], targets: readonly TimelineTarget[]) {
-  const area = useRef<HTMLDivElement>(null)
-  const targetRows = rows.filter((row) => targets.some((target) => holdsTarget(row, target)))
-  const reveal = useEffectEvent(() => {
-    const view = area.current
-    if (!view || !targetRows[0]) return
-    view.scrollTo({
-      top: Math.min(targetRows[0].top, Math.max(view.scrollTop, bottomOfRows(targetRows) - view.clientHeight)),
-    })
-  })
-  const key = `${targetRows[0]?.row.key} ${targetRows.length}`
-  useEffect(() => reveal(), [key])
-  return area
-}
-
-/** A row with less than 70% of its height above `bottom` gets no labels, because the edge would cut them. */
-function clippedScene(bottom: number, row: PlacedRow, context: SceneContext): RowScene {
-  const scene = rowScene(row, context)
-  return row.top + 0.7 * row.height > bottom ? { ...scene, labels: [] } : scene
-}
-
-function selectionTargets(task: string | null, track: string | null): readonly TimelineTarget[] {
-  if (task) return [{ task }]
-  return track ? [{ track }] : []
-}
-
-export function Tracks({ rows, sides, context, namesWidth, width, height }: TracksProps): ReactNode {
+export function Tracks({ rows, branches, context, namesWidth, width, height }: TracksProps): ReactNode {
   const { highlight } = useApp()
   const { task: selectedTask, owner, agent } = useHighlight()
   const targets = useStore(timelineView, (view) => view.targets)
@@ -108,12 +59,12 @@ export function Tracks({ rows, sides, context, namesWidth, width, height }: Trac
   const [hovered, setHovered] = useState<PointedItem | null>(null)
   const [clicked, setClicked] = useState<PointedItem | null>(null)
   // A card is hidden once the run has advanced, because its text would be stale.
-  const isCurrent = (one: PointedItem | null): one is PointedItem => sides.some(({ run }) => run === one?.run)
+  const isCurrent = (card: PointedItem | null): card is PointedItem => branches.some(({ run }) => run === card?.run)
   const itemUnderPointer = ({ clientX, clientY, currentTarget }: PointerEvent): PointedItem | null => {
     const box = currentTarget.getBoundingClientRect()
-    const scene = scenes.find((one) => clientY - box.top + scrollTop < one.top + one.height)
+    const scene = scenes.find((row) => clientY - box.top + scrollTop < row.top + row.height)
     const item = scene && itemAt(scene, clientX - box.left - namesWidth)
-    const run = (sides.find(({ id }) => id === scene?.row.branchId) ?? sides[0])?.run
+    const run = (branches.find(({ id }) => id === scene?.row.branchId) ?? branches[0])?.run
     return item && run ? { item, run, row: scene.row, x: clientX, y: box.top + scene.top - scrollTop - 4 } : null
   }
   const { dragged, onPointerMove, ...drag } = useDragZoom(context.axis, namesWidth, (event) => {
@@ -150,4 +101,52 @@ export function Tracks({ rows, sides, context, namesWidth, width, height }: Trac
       {isCurrent(hovered) && !isCurrent(clicked) ? <ItemCard pointed={hovered} /> : null}
     </>
   )
+}
+
+/** A track that unfolds scrolls to the top, so that its instances are in view. */
+function toggle({ key, isOpen }: TrackRow, button: HTMLElement): void {
+  // `chosen` holds the user's choices, by row: unfolded or not.
+  flushSync(() => timelineView.setState(({ chosen }) => ({ chosen: { ...chosen, [key]: !isOpen } })))
+  if (!isOpen) button.parentElement?.scrollTo({ top: button.offsetTop })
+}
+
+function Toggles({ rows, context, namesWidth }: Pick<TracksProps, 'rows' | 'context' | 'namesWidth'>): ReactNode {
+  return rows.map(({ row, top, height }) =>
+    !isExpandable(row) ? null : (
+      <button
+        key={`${row.branchId} ${row.key}`}
+        type="button"
+        style={{ top, height, width: namesWidth - 8 }}
+        aria-label={row.kind === 'rest' ? row.name : context.words.t('instancesOf', { name: row.name })}
+        aria-expanded={row.isOpen}
+        onClick={(event) => toggle(row, event.currentTarget)}
+      />
+    ),
+  )
+}
+
+/** Returns the ref of an element that scrolls to the targets' rows when they change; to the first if not all fit. */
+function useScrollToTargets(rows: readonly PlacedRow[], targets: readonly TimelineTarget[]) {
+  const area = useRef<HTMLDivElement>(null)
+  const targetRows = rows.filter((row) => targets.some((target) => holdsTarget(row, target)))
+  const reveal = useEffectEvent(() => {
+    const view = area.current
+    if (!view || !targetRows[0]) return
+    const minTop = bottomOfRows(targetRows) - view.clientHeight
+    view.scrollTo({ top: Math.min(targetRows[0].top, Math.max(view.scrollTop, minTop)) })
+  })
+  const key = `${targetRows[0]?.row.key} ${targetRows.length}`
+  useEffect(() => reveal(), [key])
+  return area
+}
+
+/** A row with less than 70% of its height above `bottom` gets no labels, because the edge would cut them. */
+function clippedScene(bottom: number, row: PlacedRow, context: SceneContext): RowScene {
+  const scene = rowScene(row, context)
+  return row.top + 0.7 * row.height > bottom ? { ...scene, labels: [] } : scene
+}
+
+function selectionTargets(task: string | null, track: string | null): readonly TimelineTarget[] {
+  if (task) return [{ task }]
+  return track ? [{ track }] : []
 }

@@ -1,23 +1,19 @@
 /**
- * Draws the timeline, a Gantt chart of the run, as SVG: the time ruler and the visible rows. `derive/timeline/scene.ts`
- * has computed all positions. An element's `variant` selects its style in `picture.module.css`. A fold is a quiet
- * period that the time axis compresses, and a plate is an opaque background. The cursor is drawn separately.
- * x is 0 at the left edge of the plot, so the column of row names has negative positions.
+ * Draws the rows of the timeline, a Gantt chart of the run, at the positions from `derive/timeline/scene.ts`. An
+ * element's `variant` selects its style in `picture.module.css`; a plate is an opaque background. x is 0 at the left
+ * edge of the plot, so the column of row names has negative positions.
  */
 import type { Task } from '#derive/history/types.ts'
-import { ticksOf } from '#derive/timeline/axis.ts'
 import { type Area, type RowScene, type SceneContext } from '#derive/timeline/scene.ts'
 import type { Label } from '#derive/timeline/sceneLabels.ts'
-import { lengthText, tickText } from '#derive/timeline/times.ts'
 import type { BarVariant, MarkVariant, TrackRow } from '#derive/timeline/types.ts'
 import { textWidth, truncate } from '../widgets/textWidth.ts'
 import { renderSvgNodes, type SvgNode, svgNode } from '../diagram/nodes.ts'
 import type { OwnerColor } from '../widgets/useOwnerColor.ts'
-import { RULER_PX } from './height.ts'
 
 const CHEVRON_PX = { width: 14, centreToName: 10 }
 const PLATE_PX = { height: 15, padding: 3 }
-const TEXT_GAP_PX = { nameToNote: 8, tickToFold: 6 }
+const NOTE_GAP_PX = 8
 /** Successive versions of an app cycle through this many shades. */
 const VERSION_SHADES = 3
 const BOLD_SCALE = 1.1
@@ -34,10 +30,10 @@ export const SYMBOLS: Readonly<Record<MarkVariant | 'open' | 'closed', string>> 
 }
 
 /** Bar variants that have a pattern over their colour (`Patterns` in `Picture.tsx`). */
-const PATTERNED = ['missing', 'unhealthy', 'unconfirmed'] as const satisfies readonly BarVariant[]
+const PATTERNED: ReadonlySet<BarVariant> = new Set(['missing', 'unhealthy', 'unconfirmed'])
 
 /** A rectangle, and how it is painted. */
-interface StyledRect extends Area {
+export interface StyledRect extends Area {
   readonly variant: string
   readonly fill?: string
   readonly radius?: number
@@ -66,139 +62,15 @@ interface Shape {
 
 export const isExpandable = (row: TrackRow): boolean => row.isOpen !== undefined
 
-const layer = (name: string, children: readonly SvgNode[]): SvgNode => svgNode('g', { 'data-layer': name }, children)
+export const layer = (name: string, children: readonly SvgNode[]) => svgNode('g', { 'data-layer': name }, children)
 
-function rectNode({ variant, x, y, width, height, radius = 2, fill }: StyledRect): SvgNode {
-  return svgNode('rect', { 'data-variant': variant, x, y, width, height, rx: radius, ...(fill && { fill }) })
-}
-
-function textNode({ variant, x, y, color, text }: Text): SvgNode {
-  return svgNode('text', { 'data-variant': variant, x, y, ...(color && { color }) }, text)
-}
-
-function pathNode({ variant, path, at, color }: Shape): SvgNode {
-  const transform = at && { transform: `translate(${at.join(',')})` }
-  return svgNode('path', { 'data-variant': variant, d: path, ...transform, ...(color && { color }) })
-}
-
-/** A bar's layers: its colour, then its version's shade or its pattern, then the fraction that serves (`level`). */
-export function barRectangles(
-  area: Area,
-  bar: { variant: BarVariant; level?: number; task?: Pick<Task, 'version'> },
-  patternIdPrefix: string,
-): StyledRect[] {
-  const { variant, level = 0, task } = bar
-  const shade = variant === 'serving' || variant === 'unconfirmed' ? ((task?.version ?? 1) - 1) % VERSION_SHADES : 0
-  const servingPx = Math.max(2, Math.min(area.height - 3, level * area.height))
-  return [
-    ...(variant === 'starting' || variant === 'unnoticed' ? [{ ...area, variant: 'plate' }] : []),
-    { ...area, variant },
-    ...(shade > 0 ? [{ ...area, variant: `shade${shade}` }] : []),
-    ...(PATTERNED.some((one) => one === variant)
-      ? [{ ...area, variant: 'pattern', fill: `url(#${patternIdPrefix}${variant})` }]
-      : []),
-    ...(level > 0 ? [{ ...area, variant: 'serving', y: area.y + area.height - servingPx, height: servingPx }] : []),
-  ]
-}
-
-function rowRectangles(
-  { row, boxes, labels }: RowScene,
-  { patternIdPrefix, selectedTask }: Drawing,
-): readonly StyledRect[] {
-  const plates = labels.filter(({ background }) => background === 'pattern' || background === 'dots')
-  // An app's bars touch where its number of instances changes. Round corners would look like a gap in its service.
-  const radius = isExpandable(row) ? 0 : 2
-  return [
-    ...boxes
-      .flatMap(({ bar, ...area }) => barRectangles(area, bar, patternIdPrefix))
-      .map((patch) => ({ ...patch, radius })),
-    ...plates.map(({ x, y, width, background }) => {
-      // On a dotted bar the plate has the bar's own colour and height: dots above and below a text would blur it.
-      const [variant, height] = background === 'dots' ? ['serving', boxes[0]?.height ?? 0] : ['plate', PLATE_PX.height]
-      return { x: x - PLATE_PX.padding, y: y - height / 2, width: width + 2 * PLATE_PX.padding, height, variant }
-    }),
-    ...boxes.filter(({ bar }) => bar.task?.id === selectedTask).map((box) => ({ ...box, variant: 'selected' })),
-  ]
-}
-
-/** Margin at both sides of the column of names, which is narrow on a phone. */
-function nameMargin({ namesWidth }: Drawing): number {
-  return namesWidth < 100 ? 6 : 16
-}
-
-/** Where the row's name begins. */
-function namePosition({ row, top, height }: RowScene, drawing: Drawing): readonly [number, number] {
-  const indent = isExpandable(row) ? CHEVRON_PX.width : 0
-  return [nameMargin(drawing) + indent - drawing.namesWidth, top + height / 2]
-}
-
-function nameTexts(scene: RowScene, drawing: Drawing): readonly Text[] {
-  const { row } = scene
-  const [x, y] = namePosition(scene, drawing)
-  const right = -nameMargin(drawing)
-  if (row.kind === 'instance') return [{ x: right, y, text: truncate(row.name, right - x), variant: 'note' }]
-  if (row.kind === 'actions' || row.kind === 'shares')
-    return [{ x, y, text: truncate(row.name, right - x), variant: 'heading' }]
-  // Bold letters are wider than the measured ones.
-  const name = truncate(row.name, (right - x) / BOLD_SCALE)
-  const note = row
-    .content()
-    .notes?.find((text) => textWidth(text) <= right - x - BOLD_SCALE * textWidth(name) - TEXT_GAP_PX.nameToNote)
-  return [{ x, y, text: name, variant: 'name' }, ...(note ? [{ x: right, y, text: note, variant: 'note' }] : [])]
-}
-
-function rowShapes(scene: RowScene, drawing: Drawing): readonly Shape[] {
-  const { row, glyphs } = scene
-  const [x, y] = namePosition(scene, drawing)
-  const marks = glyphs.map(({ mark: { variant }, ...area }): Shape => {
-    return { path: SYMBOLS[variant], variant, at: [area.x + area.width / 2, area.y + area.height / 2] }
-  })
-  if (!isExpandable(row)) return marks
-  const path = SYMBOLS[row.isOpen ? 'open' : 'closed']
-  return [{ path, variant: 'chevron', at: [x - CHEVRON_PX.centreToName, y] }, ...marks]
-}
-
-export function drawRuler(ruler: Element, { axis, words }: SceneContext, height: number): void {
-  const folds = axis.folds
-    .map(([from, to]) => ({ ms: to - from, x: Math.max(0, axis.x(from)), right: Math.min(axis.width, axis.x(to)) }))
-    .filter(({ x, right }) => right > x)
-    .map((fold) => ({
-      ...fold,
-      middle: (fold.x + fold.right) / 2,
-      text: words.t('foldedFor', { time: lengthText(words, fold.ms) }),
-    }))
-  const ticks = ticksOf(axis).map(([ms, step]) => ({ x: axis.x(ms), text: tickText(words, ms, step, axis.endMs) }))
-  const clearsFoldLabels = (tick: (typeof ticks)[number]): boolean =>
-    folds.every(
-      ({ middle, text }) =>
-        Math.abs(middle - tick.x) > (textWidth(text) + textWidth(tick.text)) / 2 + TEXT_GAP_PX.tickToFold,
-    )
-  const y = RULER_PX / 2
-  const lines = ticks.map(({ x }) => ({ path: `M${x},${RULER_PX - 4}v${height + 4}`, variant: 'grid' }))
-  const bands = folds.map(({ x, right }) => ({ x, y: 2, width: right - x, height: RULER_PX + height, variant: 'fold' }))
-  // The zigzags lie under the bars, whose labels they would cut.
-  const zigzag = 'l3,4l-3,4'.repeat(Math.ceil((RULER_PX + height) / 8))
-  const edges = folds.flatMap(({ x, right }) =>
-    [x, right].map((at) => ({ path: `M${at - 1.5},${RULER_PX - 4}${zigzag}`, variant: 'foldEdge' })),
+/** `targetAreas`: what a lesson points at. */
+export function drawRows(group: Element, drawing: Drawing, targetAreas: readonly Area[]): void {
+  const tracks = drawing.scenes.map((scene) => trackNode(scene, drawing))
+  const frames = targetAreas.map((area) =>
+    svgNode('rect', { ...area, rx: 2, 'data-subject': '', 'data-variant': 'subject', 'data-timeline-subject': '' }),
   )
-  const times = [
-    ...ticks.filter(clearsFoldLabels).map(({ x, text }) => ({ x, y, text, variant: 'tick' })),
-    ...folds.map(({ middle, text }) => ({ x: middle, y, text, variant: 'foldLength' })),
-  ]
-  renderSvgNodes(ruler, [
-    layer('grid', lines.map(pathNode)),
-    layer('folds', [...bands.map(rectNode), ...edges.map(pathNode)]),
-    layer('times', times.map(textNode)),
-  ])
-}
-
-/** Hides the ruler's labels that reach between two positions of the plot, and shows the others. */
-export function hideRulerLabels(picture: Element, from: number, to: number): void {
-  for (const label of picture.querySelectorAll('[data-layer=times] > text')) {
-    const x = Number(label.getAttribute('x'))
-    const halfWidth = textWidth(label.textContent) / 2 + 2
-    label.toggleAttribute('data-hidden', x + halfWidth > from && x - halfWidth < to)
-  }
+  renderSvgNodes(group, [layer('tracks', tracks), layer('subject', frames)])
 }
 
 function trackNode(scene: RowScene, drawing: Drawing): SvgNode {
@@ -224,11 +96,84 @@ function trackNode(scene: RowScene, drawing: Drawing): SvgNode {
   ])
 }
 
-/** `targetAreas`: what a lesson points at. */
-export function drawRows(group: Element, drawing: Drawing, targetAreas: readonly Area[]): void {
-  const tracks = drawing.scenes.map((scene) => trackNode(scene, drawing))
-  const frames = targetAreas.map((area) =>
-    svgNode('rect', { ...area, rx: 2, 'data-subject': '', 'data-variant': 'subject', 'data-timeline-subject': '' }),
-  )
-  renderSvgNodes(group, [layer('tracks', tracks), layer('subject', frames)])
+export function rectNode({ variant, x, y, width, height, radius = 2, fill }: StyledRect): SvgNode {
+  return svgNode('rect', { 'data-variant': variant, x, y, width, height, rx: radius, ...(fill && { fill }) })
+}
+
+export function textNode({ variant, x, y, color, text }: Text): SvgNode {
+  return svgNode('text', { 'data-variant': variant, x, y, ...(color && { color }) }, text)
+}
+
+export function pathNode({ variant, path, at, color }: Shape): SvgNode {
+  const transform = at && { transform: `translate(${at.join(',')})` }
+  return svgNode('path', { 'data-variant': variant, d: path, ...transform, ...(color && { color }) })
+}
+
+/** A bar's layers: its colour, then its version's shade or its pattern, then the fraction that serves (`level`). */
+export function barRectangles(
+  area: Area,
+  bar: { variant: BarVariant; level?: number; task?: Pick<Task, 'version'> },
+  patternIdPrefix: string,
+): StyledRect[] {
+  const { variant, level = 0, task } = bar
+  const shade = variant === 'serving' || variant === 'unconfirmed' ? ((task?.version ?? 1) - 1) % VERSION_SHADES : 0
+  const servingPx = Math.max(2, Math.min(area.height - 3, level * area.height))
+  const layers: StyledRect[] = [{ ...area, variant }]
+  if (variant === 'starting' || variant === 'unnoticed') layers.unshift({ ...area, variant: 'plate' })
+  if (shade > 0) layers.push({ ...area, variant: `shade${shade}` })
+  if (PATTERNED.has(variant)) layers.push({ ...area, variant: 'pattern', fill: `url(#${patternIdPrefix}${variant})` })
+  if (level > 0) layers.push({ ...area, variant: 'serving', y: area.y + area.height - servingPx, height: servingPx })
+  return layers
+}
+
+function rowRectangles({ row, boxes, labels }: RowScene, { patternIdPrefix, selectedTask }: Drawing): StyledRect[] {
+  // An app's bars touch where its number of instances changes. Round corners would look like a gap in its service.
+  const radius = isExpandable(row) ? 0 : 2
+  const bars = boxes.flatMap(({ bar, ...area }) => barRectangles(area, bar, patternIdPrefix))
+  const labelsOnPatterns = labels.filter(({ background }) => background === 'pattern' || background === 'dots')
+  const plates = labelsOnPatterns.map(({ x, y, width, background }) => {
+    // On a dotted bar the plate has the bar's own colour and height: dots above and below a text would blur it.
+    const [variant, height] = background === 'dots' ? ['serving', boxes[0]?.height ?? 0] : ['plate', PLATE_PX.height]
+    return { x: x - PLATE_PX.padding, y: y - height / 2, width: width + 2 * PLATE_PX.padding, height, variant }
+  })
+  const outlines = boxes
+    .filter(({ bar }) => bar.task?.id === selectedTask)
+    .map((box) => ({ ...box, variant: 'selected' }))
+  return [...bars.map((bar) => ({ ...bar, radius })), ...plates, ...outlines]
+}
+
+/** Margin at both sides of the column of names, which is narrow on a phone. */
+function nameMargin({ namesWidth }: Drawing): number {
+  return namesWidth < 100 ? 6 : 16
+}
+
+/** Where the row's name begins. */
+function namePosition({ row, top, height }: RowScene, drawing: Drawing): readonly [number, number] {
+  const indent = isExpandable(row) ? CHEVRON_PX.width : 0
+  return [nameMargin(drawing) + indent - drawing.namesWidth, top + height / 2]
+}
+
+function nameTexts(scene: RowScene, drawing: Drawing): readonly Text[] {
+  const { row } = scene
+  const [x, y] = namePosition(scene, drawing)
+  const right = -nameMargin(drawing)
+  if (row.kind === 'instance') return [{ x: right, y, text: truncate(row.name, right - x), variant: 'note' }]
+  if (row.kind === 'actions' || row.kind === 'shares')
+    return [{ x, y, text: truncate(row.name, right - x), variant: 'heading' }]
+  // Bold letters are wider than the measured ones.
+  const name = truncate(row.name, (right - x) / BOLD_SCALE)
+  const freePx = right - x - BOLD_SCALE * textWidth(name) - NOTE_GAP_PX
+  const note = row.content().notes?.find((text) => textWidth(text) <= freePx)
+  return [{ x, y, text: name, variant: 'name' }, ...(note ? [{ x: right, y, text: note, variant: 'note' }] : [])]
+}
+
+function rowShapes(scene: RowScene, drawing: Drawing): readonly Shape[] {
+  const { row, glyphs } = scene
+  const [x, y] = namePosition(scene, drawing)
+  const marks = glyphs.map(({ mark: { variant }, ...area }): Shape => {
+    return { path: SYMBOLS[variant], variant, at: [area.x + area.width / 2, area.y + area.height / 2] }
+  })
+  if (!isExpandable(row)) return marks
+  const path = SYMBOLS[row.isOpen ? 'open' : 'closed']
+  return [{ path, variant: 'chevron', at: [x - CHEVRON_PX.centreToName, y] }, ...marks]
 }

@@ -24,48 +24,28 @@ import { useThrottledCursor, useRerenderOnRecordsUpTo } from '../widgets/moment.
 import { componentName, markerName, shortTask } from '../widgets/names.ts'
 import { useHidesCauses } from '../widgets/useHidesCauses.ts'
 
+export interface TimelineBranch {
+  readonly id: string
+  readonly name: string
+  readonly run: SeenRun
+}
+
 /** The furthest time seen in each trace. `Branch.seen` has only the record; the cursor may have been much later. */
 const FURTHEST = new WeakMap<TraceStore, Cursor & { readonly cuts: number }>()
 
-function furthestOf(session: Session): Cursor {
-  if (isReplaying(session)) return START_CURSOR
-  const { trace, seen, halted, simulatedUntilMs } = currentBranch(session)
-  const ordinal = Math.min(Math.max(seen, session.cursor.ordinal), trace.count - 1)
-  const cached = FURTHEST.get(trace)
-  const cachedMs = cached?.ordinal === ordinal && cached.cuts === trace.cuts ? cached.at : 0
-  // The cursor's time counts only up to `simulatedUntilMs`, the time simulated so far, unless the run has ended.
-  const at = Math.max(
-    trace.at[ordinal] ?? 0,
-    cachedMs,
-    Math.min(session.cursor.at, halted ? Infinity : simulatedUntilMs),
-  )
-  FURTHEST.set(trace, { ordinal, at, cuts: trace.cuts })
-  return { ordinal, at }
-}
-
-/** The furthest moment seen. Changes only when the cursor passes it, at most a few times a second. */
-function useFurthest(): Cursor {
-  const { store } = useApp()
-  // These two hooks are called only to render again when the cursor, the branch or the replay changes.
-  useThrottledCursor()
-  useSession((session) => `${session.current} ${session.replayTarget}`)
-  const { ordinal, at } = furthestOf(store.getState())
-  useRerenderOnRecordsUpTo(ordinal)
-  return useMemo(() => ({ ordinal, at }), [ordinal, at])
-}
-
-function useNames(words: TimelineWords): Names {
-  const hidesCauses = useHidesCauses()
+/** The current branch, and the compared one if there is one. */
+export function useTimelineBranches(): readonly [TimelineBranch, ...TimelineBranch[]] {
+  const requestedBranch = useStore(comparisonStore, (state) => state.with)
+  const id = useSession((session) => session.current)
+  const otherId = useSession((session) => comparedBranch(session, requestedBranch))
+  const furthest = useFurthest()
+  const [run, otherRun] = [useSeenRun(id, furthest), useSeenRun(otherId ?? id, furthest)]
+  const nameOf = useBranchName()
+  const { colon } = useWords()
+  const [name, otherName] = [`A${colon}${nameOf(id)}`, `B${colon}${nameOf(otherId ?? id)}`]
   return useMemo(
-    () => ({
-      component: (id) => componentName(words, id),
-      task: shortTask,
-      action: (action) =>
-        hidesCauses && isNetworkFault(action) ? new Phrases(words).t('fault.hidden') : actionLabel(words, action),
-      cause: (wait, workload) => (hidesCauses ? null : shortCauseText(new Phrases(words), wait, workload)),
-      hidesCauses,
-    }),
-    [words, hidesCauses],
+    () => [{ id, name, run }, ...(otherId === null ? [] : [{ id: otherId, name: otherName, run: otherRun }])],
+    [id, name, run, otherId, otherName, otherRun],
   )
 }
 
@@ -87,24 +67,41 @@ export function useSeenRun(branch: string, furthest: Cursor): SeenRun {
   }, [parts, words, names])
 }
 
-export interface TimelineBranch {
-  readonly id: string
-  readonly name: string
-  readonly run: SeenRun
+/** The furthest moment seen. Changes only when the cursor passes it, at most a few times a second. */
+function useFurthest(): Cursor {
+  const { store } = useApp()
+  // These two hooks are called only to render again when the cursor, the branch or the replay changes.
+  useThrottledCursor()
+  useSession((session) => `${session.current} ${session.replayTarget}`)
+  const { ordinal, at } = furthestOf(store.getState())
+  useRerenderOnRecordsUpTo(ordinal)
+  return useMemo(() => ({ ordinal, at }), [ordinal, at])
 }
 
-/** The current branch, and the compared one if there is one. */
-export function useTimelineBranches(): readonly [TimelineBranch, ...TimelineBranch[]] {
-  const requestedBranch = useStore(comparisonStore, (state) => state.with)
-  const id = useSession((session) => session.current)
-  const otherId = useSession((session) => comparedBranch(session, requestedBranch))
-  const furthest = useFurthest()
-  const [run, otherRun] = [useSeenRun(id, furthest), useSeenRun(otherId ?? id, furthest)]
-  const nameOf = useBranchName()
-  const { colon } = useWords()
-  const [name, otherName] = [`A${colon}${nameOf(id)}`, `B${colon}${nameOf(otherId ?? id)}`]
+function furthestOf(session: Session): Cursor {
+  if (isReplaying(session)) return START_CURSOR
+  const { trace, seen, halted, simulatedUntilMs } = currentBranch(session)
+  const ordinal = Math.min(Math.max(seen, session.cursor.ordinal), trace.count - 1)
+  const cached = FURTHEST.get(trace)
+  const cachedMs = cached?.ordinal === ordinal && cached.cuts === trace.cuts ? cached.at : 0
+  // The cursor's time counts only up to `simulatedUntilMs`, the time simulated so far, unless the run has ended.
+  const cursorMs = halted ? session.cursor.at : Math.min(session.cursor.at, simulatedUntilMs)
+  const at = Math.max(trace.at[ordinal] ?? 0, cachedMs, cursorMs)
+  FURTHEST.set(trace, { ordinal, at, cuts: trace.cuts })
+  return { ordinal, at }
+}
+
+function useNames(words: TimelineWords): Names {
+  const hidesCauses = useHidesCauses()
   return useMemo(
-    () => [{ id, name, run }, ...(otherId === null ? [] : [{ id: otherId, name: otherName, run: otherRun }])],
-    [id, name, run, otherId, otherName, otherRun],
+    () => ({
+      component: (id) => componentName(words, id),
+      task: shortTask,
+      action: (action) =>
+        hidesCauses && isNetworkFault(action) ? new Phrases(words).t('fault.hidden') : actionLabel(words, action),
+      cause: (wait, workload) => (hidesCauses ? null : shortCauseText(new Phrases(words), wait, workload)),
+      hidesCauses,
+    }),
+    [words, hidesCauses],
   )
 }
