@@ -5,6 +5,7 @@
  */
 import { type Role, roleOf } from '#model/roles.ts'
 import type { TraceStore } from '#model/trace/store.ts'
+import { greatest } from 'd3'
 import { type StateAt, stateIndex, readStateRecord } from '../trace/stateIndex.ts'
 
 /** Number of records that are searched back for a change of state. */
@@ -60,10 +61,7 @@ const LANE_ROLES: ReadonlyMap<string, Role> = new Map([
   ['process-executor', 'executor'],
 ])
 
-/**
- * The machine for the id of a component or a lane. For a lane of many components it is the one that
- * changed last.
- */
+/** The machine for the id of a component or a lane. For a lane of many components it is the one that changed last. */
 export function resolveLaneToMachine(
   trace: TraceStore,
   id: string,
@@ -74,9 +72,9 @@ export function resolveLaneToMachine(
   if (id.startsWith('framework:')) return id.slice('framework:'.length)
   const role = LANE_ROLES.get(id)
   if (role === undefined) return id
-  const components = index.ids.filter((one) => !one.includes('/') && roleOf(one, (name) => agents.has(name)) === role)
-  const changedAt = (one: string): number => index.at(one, ordinal)?.ordinal ?? -1
-  return components.reduce((latest, one) => (changedAt(one) > changedAt(latest) ? one : latest), components[0] ?? id)
+  const hasRole = (machine: string): boolean => roleOf(machine, (name) => agents.has(name)) === role
+  const components = index.ids.filter((machine) => !machine.includes('/') && hasRole(machine))
+  return greatest(components, (component) => index.at(component, ordinal)?.ordinal ?? -1) ?? id
 }
 
 /**

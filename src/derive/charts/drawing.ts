@@ -12,6 +12,7 @@
 import type { Chart } from '#model/chart.ts'
 import { type Grid, type Plan, PLANS } from './plans.ts'
 import { isWithin, initialLeafState, type Move, movesFrom, type MachineStep } from './transitions.ts'
+import { bundleIntoArrows, isCoveredByNote, isOnUsualPath, type Link } from './arrows.ts'
 
 /** First and last of the rows or columns that a box takes. */
 export type Span = { readonly first: number; readonly last: number }
@@ -60,6 +61,30 @@ const splitNames = (text: string | undefined): readonly string[] => text?.split(
 /** The dotted paths of the states that a machine can be in. `chart.next` maps each of them to its transitions. */
 export const allLeafStates = (chart: Chart): readonly string[] => Object.keys(chart.next)
 const pathEndsWith = (path: string, name: string): boolean => path === name || path.endsWith(`.${name}`)
+
+export function buildDrawing(chart: Chart, openFold: string | null = null): Drawing {
+  const plan = completePlan(chart)
+  return openFold === null ? drawWholeChart(chart, plan) : drawOpenFold(chart, plan, openFold)
+}
+
+function drawWholeChart(chart: Chart, plan: Plan): Drawing {
+  const boxes = boxesInGrid(plan, plan.grid, (id) => wholeChartCell(chart, plan, id))
+  const frames = framesOf(plan, boxes)
+  const links = linksBetween(chart, boxes).filter((link) => isOnUsualPath(plan, link) || !isCoveredByNote(frames, link))
+  return { boxes, frames, arrows: bundleIntoArrows(plan, links, frames, MIN_MERGED.wholeChart) }
+}
+
+/** Draws a fold's states in a frame, among their neighbours, with only the arrows from and to those states. */
+function drawOpenFold(chart: Chart, plan: Plan, fold: string): Drawing {
+  const unfolded = foldStates(chart, plan, fold)
+  const grid = plan.folds?.[fold]?.grid ?? plan.grid
+  const boxes = boxesInGrid(plan, grid, (id) => openFoldCell(chart, plan, id, unfolded))
+  const inFold = boxes.filter(({ states }) => states.length === 1 && unfolded.includes(states[0] as string))
+  const frames = [{ id: `frame:${fold}`, name: fold, boxes: inFold, isAnyOrder: false }]
+  const touchesFold = ({ move }: Link): boolean => unfolded.includes(move.from) || unfolded.includes(move.to)
+  const links = linksBetween(chart, boxes).filter(touchesFold)
+  return { boxes, frames, arrows: bundleIntoArrows(plan, links, frames, MIN_MERGED.openFold) }
+}
 
 /** The leaf states in a fold. The plan lists a leaf by the end of its path, or a whole subtree by its full path. */
 function foldStates(chart: Chart, plan: Plan, fold: string): readonly string[] {
@@ -125,40 +150,6 @@ export function boxWithState({ boxes }: Pick<Drawing, 'boxes'>, state: string): 
   return boxes.find(({ states }) => states.includes(state))
 }
 
-/** A move between two boxes. */
-interface Link {
-  readonly from: Box
-  readonly to: Box
-  readonly move: Move
-}
-
-/** Whether the link's boxes follow each other in `plan.usual`, a space-separated list of box ids. */
-function isOnUsualPath(plan: Plan, { from, to }: Link): boolean {
-  return ` ${plan.usual} `.includes(` ${from.id} ${to.id} `)
-}
-
-/** Whether a box's note or a frame's "any order" title describes the link, which then needs no arrow. */
-function isCoveredByNote(frames: readonly Frame[], { from, to, move }: Link): boolean {
-  const isDeclaredOnRoot = move.transition.from === ''
-  if (from.note === 'restores' || (to.note === 'fromAny' && isDeclaredOnRoot)) return true
-  return frames.some(({ isAnyOrder, boxes }) => isAnyOrder && boxes.includes(from) && boxes.includes(to))
-}
-
-/**
- * Ids of the two ends of a link's arrow. The arrow ends at the target's frame if the source leads to at least
- * `minMerged` of that frame's boxes. It starts at the source's frame if every box in that frame leads there too.
- */
-function arrowEnds(link: Link, links: readonly Link[], frames: readonly Frame[], minMerged: number): [string, string] {
-  const frameOf = (box: Box): Frame | undefined => frames.find(({ boxes }) => boxes.includes(box))
-  const [source, target] = [frameOf(link.from), frameOf(link.to)]
-  if (source === target) return [link.from.id, link.to.id]
-  const hasLink = (from: Box, to: Box): boolean => links.some((other) => other.from === from && other.to === to)
-  const endsAtFrame = target && target.boxes.filter((box) => hasLink(link.from, box)).length >= minMerged
-  const targets = endsAtFrame ? target.boxes : [link.to]
-  const startsAtFrame = source?.boxes.every((box) => targets.some((to) => hasLink(box, to)))
-  return [source && startsAtFrame ? source.id : link.from.id, endsAtFrame ? target.id : link.to.id]
-}
-
 function framesOf(plan: Plan, boxes: readonly Box[]): readonly Frame[] {
   return Object.entries(plan.frames ?? {}).map(([name, members]) => ({
     id: `frame:${name}`,
@@ -174,45 +165,6 @@ function linksBetween(chart: Chart, boxes: readonly Box[]): readonly Link[] {
     const [from, to] = [boxWithState({ boxes }, move.from), boxWithState({ boxes }, move.to)]
     return from && to && from !== to ? [{ from, to, move }] : []
   })
-}
-
-function bundleIntoArrows(plan: Plan, links: readonly Link[], frames: readonly Frame[], minMerged: number): Arrow[] {
-  const arrows = new Map<string, Arrow>()
-  for (const link of links) {
-    const [from, to] = isOnUsualPath(plan, link)
-      ? [link.from.id, link.to.id]
-      : arrowEnds(link, links, frames, minMerged)
-    const key = `${from}>${to}`
-    const name = plan.names?.[key.replaceAll('frame:', '')] ?? null
-    arrows.set(key, { from, to, name, moves: [...(arrows.get(key)?.moves ?? []), link.move] })
-  }
-  return [...arrows.values()]
-}
-
-function drawWholeChart(chart: Chart, plan: Plan): Drawing {
-  const boxes = boxesInGrid(plan, plan.grid, (id) => wholeChartCell(chart, plan, id))
-  const frames = framesOf(plan, boxes)
-  const links = linksBetween(chart, boxes).filter((link) => isOnUsualPath(plan, link) || !isCoveredByNote(frames, link))
-  return { boxes, frames, arrows: bundleIntoArrows(plan, links, frames, MIN_MERGED.wholeChart) }
-}
-
-/** Draws a fold's states in a frame, among their neighbours, with only the arrows from and to those states. */
-function drawOpenFold(chart: Chart, plan: Plan, fold: string): Drawing {
-  const unfolded = foldStates(chart, plan, fold)
-  const boxes = boxesInGrid(plan, plan.folds?.[fold]?.grid ?? plan.grid, (id) =>
-    openFoldCell(chart, plan, id, unfolded),
-  )
-  const inFold = boxes.filter(({ states }) => states.length === 1 && unfolded.includes(states[0] as string))
-  const frames = [{ id: `frame:${fold}`, name: fold, boxes: inFold, isAnyOrder: false }]
-  const links = linksBetween(chart, boxes).filter(
-    ({ move }) => unfolded.includes(move.from) || unfolded.includes(move.to),
-  )
-  return { boxes, frames, arrows: bundleIntoArrows(plan, links, frames, MIN_MERGED.openFold) }
-}
-
-export function buildDrawing(chart: Chart, openFold: string | null = null): Drawing {
-  const plan = completePlan(chart)
-  return openFold === null ? drawWholeChart(chart, plan) : drawOpenFold(chart, plan, openFold)
 }
 
 /**

@@ -3,19 +3,10 @@
  * boxes), then arrows, then labels. The layout does not depend on the run, so nothing moves while the user steps.
  */
 import type { Arrow, Drawing, Frame } from './drawing.ts'
-import {
-  inflateRect,
-  outlineOf,
-  overlaps,
-  type Point,
-  type Rect,
-  segmentsOf,
-  SMALL_TEXT,
-  estimateTextWidth,
-  wrapChartText,
-  type Size,
-} from './geometry.ts'
-import { type RoutingSpace, type Label, labelBeside, routesBetween } from './routes.ts'
+import { inflateRect, outlineOf, overlaps, type Point, type Rect, segmentsOf, type Size } from './geometry.ts'
+import { SMALL_TEXT, estimateTextWidth, wrapChartText } from './textSizes.ts'
+import { type RoutingSpace, routesBetween } from './routes.ts'
+import { type Label, labelBeside } from './arrowLabels.ts'
 import { type BoxTexts, MARGIN, placeBoxes } from './placeBoxes.ts'
 
 /** The texts of a drawing in one language. */
@@ -51,6 +42,49 @@ const FRAME_PADDING = 7
 /** Added to the distance of two boxes that share no row or column, because their arrow needs a bend. */
 const DIAGONAL_PENALTY = 100
 
+export function layOutChart(drawing: Drawing, area: Size, texts: ChartTexts): Layout {
+  const { size, rects, channels, groupsListingStates } = placeBoxes(drawing, area, texts)
+  const solids = [...rects.values()]
+  const titles = new Map<string, Label>()
+  const outlines: Rect[] = []
+  for (const frame of drawing.frames) {
+    const rect = frameAround(frame.boxes.map(({ id }) => rects.get(id) as Rect))
+    titles.set(frame.id, titleAbove(rect, texts.title(frame), size))
+    rects.set(frame.id, rect)
+    outlines.push(...outlineOf(rect))
+  }
+  const whole = { left: 0, top: 0, right: size.width, bottom: size.height }
+  const routingSpace = { area: whole, solids: [...solids, ...titles.values()], segments: outlines, channels }
+  const routed = routeArrows({ rects, routingSpace }, drawing.arrows, texts)
+  return { size, rects, titles, routingSpace, groupsListingStates, lines: routed }
+}
+
+function routeArrows(base: BoxLayout, arrows: readonly Arrow[], texts: ChartTexts): readonly Line[] {
+  const distance = ({ from, to }: Arrow): number => {
+    const [a, b] = [base.rects.get(from) as Rect, base.rects.get(to) as Rect]
+    const [x, y] = [Math.max(a.left - b.right, b.left - a.right, 0), Math.max(a.top - b.bottom, b.top - a.bottom, 0)]
+    return x + y + (x > 0 && y > 0 ? DIAGONAL_PENALTY : 0)
+  }
+  // True for the same box or frame, and for a box and the frame around it.
+  const rectsOverlap = (a: string, b: string): boolean => overlaps(base.rects.get(a) as Rect, base.rects.get(b) as Rect)
+  const lines: Line[] = []
+  // Neighbours first: they get the straight lines.
+  for (const arrow of arrows.toSorted((a, b) => distance(a) - distance(b))) {
+    // An arrow in the opposite direction needs space beside this one.
+    const hasReverse = arrows.some(({ from, to }) => rectsOverlap(from, arrow.to) && rectsOverlap(to, arrow.from))
+    const [points = []] = routesFor(base, arrow, lines, hasReverse)
+    lines.push({ arrow, points, label: null })
+  }
+  const without = (i: number): readonly Line[] => lines.toSpliced(i, 1)
+  // Label every line; then reroute those whose label found no space.
+  for (const [i, line] of lines.entries()) lines[i] = withPlacedLabel(base, line, texts.label(line.arrow), without(i))
+  for (const [i, { arrow, label }] of lines.entries()) {
+    const moved = label ? null : routeExtraArrow(base, arrow, texts.label(arrow), without(i))
+    if (moved?.label) lines[i] = moved
+  }
+  return lines
+}
+
 function frameAround(rects: readonly Rect[]): Rect {
   const all = (side: keyof Rect): readonly number[] => rects.map((rect) => rect[side])
   const [left, top] = [Math.min(...all('left')), Math.min(...all('top'))]
@@ -82,10 +116,8 @@ function routesFor({ rects, routingSpace }: BoxLayout, arrow: Arrow, others: rea
 
 /** Returns the line with `text` as its label. The label is null if the other lines leave no space for it. */
 export function withPlacedLabel({ routingSpace }: BoxLayout, line: Line, text: string, others: readonly Line[]): Line {
-  return {
-    ...line,
-    label: labelBeside(line.points, text, withLinesAsObstacles(routingSpace, [...others, { ...line, label: null }])),
-  }
+  const space = withLinesAsObstacles(routingSpace, [...others, { ...line, label: null }])
+  return { ...line, label: labelBeside(line.points, text, space) }
 }
 
 /** Routes one more arrow without moving the others, along the best route that has space for its label. */
@@ -97,47 +129,4 @@ export function routeExtraArrow(base: BoxLayout, arrow: Arrow, text: string, oth
     best ??= line
   }
   return best ?? { arrow, points: [], label: null }
-}
-
-function routeArrows(base: BoxLayout, arrows: readonly Arrow[], texts: ChartTexts): readonly Line[] {
-  const distance = ({ from, to }: Arrow): number => {
-    const [a, b] = [base.rects.get(from) as Rect, base.rects.get(to) as Rect]
-    const [x, y] = [Math.max(a.left - b.right, b.left - a.right, 0), Math.max(a.top - b.bottom, b.top - a.bottom, 0)]
-    return x + y + (x > 0 && y > 0 ? DIAGONAL_PENALTY : 0)
-  }
-  // True for the same box or frame, and for a box and the frame around it.
-  const rectsOverlap = (a: string, b: string): boolean => overlaps(base.rects.get(a) as Rect, base.rects.get(b) as Rect)
-  const lines: Line[] = []
-  // Neighbours first: they get the straight lines.
-  for (const arrow of arrows.toSorted((a, b) => distance(a) - distance(b))) {
-    // An arrow in the opposite direction needs space beside this one.
-    const hasReverse = arrows.some(({ from, to }) => rectsOverlap(from, arrow.to) && rectsOverlap(to, arrow.from))
-    const [points = []] = routesFor(base, arrow, lines, hasReverse)
-    lines.push({ arrow, points, label: null })
-  }
-  const without = (k: number): readonly Line[] => lines.toSpliced(k, 1)
-  // Label every line; then reroute those whose label found no space.
-  for (const [k, line] of lines.entries()) lines[k] = withPlacedLabel(base, line, texts.label(line.arrow), without(k))
-  for (const [k, { arrow, label }] of lines.entries()) {
-    const moved = label ? null : routeExtraArrow(base, arrow, texts.label(arrow), without(k))
-    if (moved?.label) lines[k] = moved
-  }
-  return lines
-}
-
-export function layOutChart(drawing: Drawing, area: Size, texts: ChartTexts): Layout {
-  const { size, rects, channels, groupsListingStates } = placeBoxes(drawing, area, texts)
-  const solids = [...rects.values()]
-  const titles = new Map<string, Label>()
-  const outlines: Rect[] = []
-  for (const frame of drawing.frames) {
-    const rect = frameAround(frame.boxes.map(({ id }) => rects.get(id) as Rect))
-    titles.set(frame.id, titleAbove(rect, texts.title(frame), size))
-    rects.set(frame.id, rect)
-    outlines.push(...outlineOf(rect))
-  }
-  const whole = { left: 0, top: 0, right: size.width, bottom: size.height }
-  const routingSpace = { area: whole, solids: [...solids, ...titles.values()], segments: outlines, channels }
-  const routed = routeArrows({ rects, routingSpace }, drawing.arrows, texts)
-  return { size, rects, titles, routingSpace, groupsListingStates, lines: routed }
 }

@@ -5,7 +5,8 @@
 import { clamp } from '#base/clamp.ts'
 import { sum } from 'd3'
 import type { Box, Drawing, Span } from './drawing.ts'
-import { NAME_TEXT, type Rect, SMALL_TEXT, wrapChartText, type Size } from './geometry.ts'
+import type { Rect, Size } from './geometry.ts'
+import { NAME_TEXT, SMALL_TEXT, wrapChartText } from './textSizes.ts'
 
 export interface BoxTexts {
   readonly name: (box: Box) => string
@@ -47,41 +48,23 @@ const gridLength = (boxes: readonly Box[], axis: 'rows' | 'columns'): number =>
   Math.max(...boxes.map((box) => box[axis].last)) + 1
 const cellCount = ({ first, last }: Span): number => last - first + 1
 
-/** Height of a box: its name, a line for the time, and in a group its states or else one line with their number. */
-function measureBox(box: Box, texts: BoxTexts, width: number, maxListLines: number) {
-  const textWidth = width - 2 * BOX_INSET
-  const memberLines = box.kind === 'state' ? 0 : wrapChartText(texts.members(box), SMALL_TEXT.size, textWidth).length
-  const isListing = memberLines > 0 && memberLines <= maxListLines
-  const smallLines = 1 + (isListing ? memberLines : Math.min(memberLines, 1))
-  const nameLines = wrapChartText(texts.name(box), NAME_TEXT.size * BOLD, textWidth).length
-  return { height: nameLines * NAME_TEXT.line + smallLines * SMALL_TEXT.line + 2 * BOX_INSET, isListing }
-}
-
-/** Centres cells of these sizes, and `spaceBefore` them, in the available length. The axis grows if they do not fit. */
-function centredAxis(sizes: readonly number[], gap: number, available: number, spaceBefore = 0): Axis {
-  const used = spaceBefore + sum(sizes) + (sizes.length - 1) * gap
-  const length = Math.max(available, Math.ceil(used) + 2 * MARGIN)
-  const cells = sizes.map((size, k) => {
-    const start = Math.round((length - used) / 2 + spaceBefore + sum(sizes.slice(0, k)) + k * gap)
-    return { start, end: start + size }
-  })
-  return { cells, gap, length }
-}
-
-function extentOf({ first, last }: Span, { cells }: Axis): Extent {
-  return { start: cells[first]?.start ?? 0, end: Math.round(cells[last]?.end ?? 0) }
-}
-
-/** Coordinates on one axis along which arrows can run: up to five in each gap between cells and in both margins. */
-function arrowChannels({ cells, length }: Axis): readonly number[] {
-  const gapEnds = [...cells.map((cell) => cell.start), length]
-  return gapEnds.flatMap((end, k) => {
-    const start = cells[k - 1]?.end ?? 0
-    let middle = Math.round((start + end) / 2)
-    if (k === 0) middle = end - OUTER_CHANNEL
-    else if (k === cells.length) middle = start + OUTER_CHANNEL
-    return CHANNEL_OFFSETS.map((by) => middle + by).filter((at) => at > start + CLEARANCE && at < end - CLEARANCE)
-  })
+export function placeBoxes(drawing: Drawing, area: Size, texts: BoxTexts) {
+  const boxes = orientedBoxes(drawing.boxes, area)
+  const columns = placeColumns(gridLength(boxes, 'columns'), area.width)
+  // A frame (an outline around related boxes) in the top row needs space for its title.
+  const framedIds = drawing.frames.flatMap((frame) => frame.boxes.map(({ id }) => id))
+  const titleHeight = boxes.some((box) => box.rows.first === 0 && framedIds.includes(box.id)) ? SMALL_TEXT.line : 0
+  const tryListLines = (listLines: number) => {
+    const sized = boxes.map((box) => sizeBox(box, columns, texts, listLines))
+    return { sized, rows: placeRows(sized, area.height, titleHeight) }
+  }
+  const { sized, rows } = LIST_LINES.map(tryListLines).find((fit) => fit.rows.gap >= ROW_GAP.wanted) ?? tryListLines(1)
+  return {
+    size: { width: columns.length, height: rows.length },
+    rects: new Map(sized.map((box) => [box.id, rectOf(box, rows)])),
+    channels: { x: arrowChannels(columns), y: arrowChannels(rows) },
+    groupsListingStates: new Set(sized.filter(({ isListing }) => isListing).map(({ id }) => id)),
+  }
 }
 
 /** Swaps rows and columns if the grid is too wide for the area. */
@@ -108,6 +91,16 @@ function sizeBox(box: Box, columns: Axis, texts: BoxTexts, listLinesPerRow: numb
   return { ...box, left, right, ...measureBox(box, texts, right - left, listLinesPerRow * cellCount(box.rows)) }
 }
 
+/** Height of a box: its name, a line for the time, and in a group its states or else one line with their number. */
+function measureBox(box: Box, texts: BoxTexts, width: number, maxListLines: number) {
+  const textWidth = width - 2 * BOX_INSET
+  const memberLines = box.kind === 'state' ? 0 : wrapChartText(texts.members(box), SMALL_TEXT.size, textWidth).length
+  const isListing = memberLines > 0 && memberLines <= maxListLines
+  const smallLines = 1 + (isListing ? memberLines : Math.min(memberLines, 1))
+  const nameLines = wrapChartText(texts.name(box), NAME_TEXT.size * BOLD, textWidth).length
+  return { height: nameLines * NAME_TEXT.line + smallLines * SMALL_TEXT.line + 2 * BOX_INSET, isListing }
+}
+
 /** A row is as high as its highest box. The gaps share the remaining height, with half a gap left as margin. */
 function placeRows(boxes: readonly SizedBox[], areaHeight: number, titleHeight: number): Axis {
   const heights = Array.from({ length: gridLength(boxes, 'rows') }, (_, row) => {
@@ -126,21 +119,29 @@ function rectOf(box: SizedBox, rows: Axis): Rect {
   return { left: box.left, right: box.right, top: start + spare, bottom: end - spare }
 }
 
-export function placeBoxes(drawing: Drawing, area: Size, texts: BoxTexts) {
-  const boxes = orientedBoxes(drawing.boxes, area)
-  const columns = placeColumns(gridLength(boxes, 'columns'), area.width)
-  // A frame (an outline around related boxes) in the top row needs space for its title.
-  const framedIds = drawing.frames.flatMap((frame) => frame.boxes.map(({ id }) => id))
-  const titleHeight = boxes.some((box) => box.rows.first === 0 && framedIds.includes(box.id)) ? SMALL_TEXT.line : 0
-  const tryListLines = (listLines: number) => {
-    const sized = boxes.map((box) => sizeBox(box, columns, texts, listLines))
-    return { sized, rows: placeRows(sized, area.height, titleHeight) }
-  }
-  const { sized, rows } = LIST_LINES.map(tryListLines).find((one) => one.rows.gap >= ROW_GAP.wanted) ?? tryListLines(1)
-  return {
-    size: { width: columns.length, height: rows.length },
-    rects: new Map(sized.map((box) => [box.id, rectOf(box, rows)])),
-    channels: { x: arrowChannels(columns), y: arrowChannels(rows) },
-    groupsListingStates: new Set(sized.filter(({ isListing }) => isListing).map(({ id }) => id)),
-  }
+/** Centres cells of these sizes, and `spaceBefore` them, in the available length. The axis grows if they do not fit. */
+function centredAxis(sizes: readonly number[], gap: number, available: number, spaceBefore = 0): Axis {
+  const used = spaceBefore + sum(sizes) + (sizes.length - 1) * gap
+  const length = Math.max(available, Math.ceil(used) + 2 * MARGIN)
+  const cells = sizes.map((size, i) => {
+    const start = Math.round((length - used) / 2 + spaceBefore + sum(sizes.slice(0, i)) + i * gap)
+    return { start, end: start + size }
+  })
+  return { cells, gap, length }
+}
+
+function extentOf({ first, last }: Span, { cells }: Axis): Extent {
+  return { start: cells[first]?.start ?? 0, end: Math.round(cells[last]?.end ?? 0) }
+}
+
+/** Coordinates on one axis along which arrows can run: up to five in each gap between cells and in both margins. */
+function arrowChannels({ cells, length }: Axis): readonly number[] {
+  const gapEnds = [...cells.map((cell) => cell.start), length]
+  return gapEnds.flatMap((end, i) => {
+    const start = cells[i - 1]?.end ?? 0
+    let middle = Math.round((start + end) / 2)
+    if (i === 0) middle = end - OUTER_CHANNEL
+    else if (i === cells.length) middle = start + OUTER_CHANNEL
+    return CHANNEL_OFFSETS.map((by) => middle + by).filter((at) => at > start + CLEARANCE && at < end - CLEARANCE)
+  })
 }

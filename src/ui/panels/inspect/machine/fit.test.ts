@@ -3,16 +3,8 @@ import { makeWords, type Words } from '#content/locales/words.ts'
 import { zh } from '#content/locales/zh/index.ts'
 import { boxWithState, type Drawing, buildDrawing } from '#derive/charts/drawing.ts'
 import { type ChartTexts, layOutChart } from '#derive/charts/layout.ts'
-import {
-  type Size,
-  contains,
-  NAME_TEXT,
-  overlaps,
-  type Rect,
-  segmentsOf,
-  estimateTextWidth,
-  wrapChartText,
-} from '#derive/charts/geometry.ts'
+import { type Size, contains, overlaps, type Rect, segmentsOf } from '#derive/charts/geometry.ts'
+import { NAME_TEXT, estimateTextWidth, wrapChartText } from '#derive/charts/textSizes.ts'
 import { markedLines } from '#derive/charts/path.ts'
 import { eventOf, movesFrom } from '#derive/charts/transitions.ts'
 import { chartFrom } from '#sim/components/chartOf.ts'

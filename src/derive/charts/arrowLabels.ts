@@ -1,0 +1,67 @@
+/** Places the label of a state chart's arrow: tries each wrapping at each place along it, and takes the cheapest. */
+import { contains, flippedRect, inflateRect, isHorizontal, lengthOf, overlaps, segmentsOf } from './geometry.ts'
+import type { Point, Rect } from './geometry.ts'
+import { CLEARANCE, LINE_SPACING, type RoutingSpace } from './routes.ts'
+import { estimateTextWidth, SMALL_TEXT, wrapChartText } from './textSizes.ts'
+
+export interface Label extends Rect {
+  readonly lines: readonly string[]
+}
+
+/** `distance`: from the middle of the arrow's segment. */
+type Candidate = { readonly place: Rect; readonly distance: number }
+
+const LABEL_PX = { padding: 2, searchStep: 6, minAlongSegment: 30 }
+const LABEL_WIDTHS = [170, 125, 100, 84, 68, 52]
+const MAX_LABEL_LINES = 3
+/** A label should have few lines, and stand near the middle of a long segment, away from other arrows. */
+const LABEL_COST = { perLine: 15, perPxOffCentre: 0.3, bonusPerPx: 0.2, maxBonusPx: 100, nearOtherLine: 25 }
+
+/** The best free place for a text beside an arrow, or null. `space` includes the arrow itself. */
+export function labelBeside(points: readonly Point[], text: string, space: RoutingSpace): Label | null {
+  const arrowSegments = segmentsOf(points)
+  const otherLines = space.segments.filter((line) => !arrowSegments.some((segment) => contains(segment, line)))
+  const obstacles = [...space.solids, ...space.segments]
+  let best: { readonly label: Label; readonly cost: number } | null = null
+  for (const maxWidth of LABEL_WIDTHS) {
+    const lines = wrapChartText(text, SMALL_TEXT.size, maxWidth)
+    if (lines.length > MAX_LABEL_LINES) break
+    const width = Math.max(...lines.map((line) => estimateTextWidth(line, SMALL_TEXT.size)))
+    for (const segment of arrowSegments)
+      for (const { place, distance } of labelCandidates(segment, width, lines.length * SMALL_TEXT.line)) {
+        const lengthBonus = Math.min(lengthOf(segment), LABEL_COST.maxBonusPx) * LABEL_COST.bonusPerPx
+        let cost = lines.length * LABEL_COST.perLine + distance * LABEL_COST.perPxOffCentre - lengthBonus
+        if ((best && cost >= best.cost) || !contains(space.area, place)) continue
+        const padded = inflateRect(place, LABEL_PX.padding)
+        if (obstacles.some((rect) => overlaps(padded, rect))) continue
+        // Close to another line, it could be taken for that line's label.
+        if (otherLines.some((line) => overlaps(inflateRect(place, LINE_SPACING), line)))
+          cost += LABEL_COST.nearOtherLine
+        if (!best || cost < best.cost) best = { label: { ...place, lines }, cost }
+      }
+  }
+  return best?.label ?? null
+}
+
+/** Places of a label on both sides of a segment of its arrow. */
+function labelCandidates(segment: Rect, width: number, height: number): Candidate[] {
+  if (!isHorizontal(segment)) {
+    // Text has no margin at its sides. To keep it off a vertical line, place a wider label and trim it afterwards.
+    const sideways = labelCandidates(flippedRect(segment), height, width + 2 * LABEL_PX.padding)
+    return sideways.map(({ place, distance }) => ({
+      place: widenRect(flippedRect(place), -LABEL_PX.padding),
+      distance,
+    }))
+  }
+  const reach = Math.max(0, (lengthOf(segment) - Math.min(width, LABEL_PX.minAlongSegment)) / 2)
+  const places: Candidate[] = []
+  for (let distance = 0; distance <= reach; distance += LABEL_PX.searchStep)
+    for (const offset of new Set([-distance, distance]))
+      for (const top of [segment.top - CLEARANCE - height, segment.top + CLEARANCE]) {
+        const left = Math.round((segment.left + segment.right - width) / 2 + offset)
+        places.push({ place: { left, top, right: left + width, bottom: top + height }, distance })
+      }
+  return places
+}
+
+const widenRect = (rect: Rect, by: number): Rect => ({ ...rect, left: rect.left - by, right: rect.right + by })
