@@ -49,6 +49,51 @@ const MILLI_PER_UNIT = 1000
 /** A larger framework gets no reason, because finding it reads all its tasks. */
 const MAX_TASKS = 2000
 
+/** The reasons for the offers that a framework declines at a moment; without `candidate`, for whatever it has waiting. */
+export function declineReasonFinder(moment: TraceMoment, framework: string, candidate?: Candidate): Finder {
+  const spec = moment.scenario.frameworks.find(({ id }) => id === framework)
+  if (spec?.kind === 'marathon') return finderForMarathon(moment, spec, candidate)
+  if (candidate) return finderByAmounts(candidate)
+  return spec?.kind === 'batch' ? finderForBatch(moment, spec) : UNKNOWN
+}
+
+function finderForMarathon({ trace, ordinal, at }: TraceMoment, spec: MarathonSpec, candidate?: Candidate): Finder {
+  const askedApp = candidate && appAt(trace, spec.id, candidate.id, ordinal)
+  const apps = askedApp
+    ? [askedApp]
+    : appsAt(trace, ordinal).filter((app) => app.framework === spec.id && isQueued(app.point))
+  if (apps.length === 0) return IDLE
+  const finders = apps.map(({ point }) => finderForApp(point, spec, at))
+  return (offer) => {
+    const reasons = finders.flatMap((find) => find(offer) ?? [])
+    return reasons.find(({ kind }) => kind === 'misfit') ?? reasons[0] ?? null
+  }
+}
+
+/** Uses the reason that Marathon recorded in its launch queue, or else the first resource that the offer lacks. */
+function finderForApp(point: AppPoint, spec: MarathonSpec, atMs: number): Finder {
+  const { id: subject, offers = [], tasks, delayUntilMs } = point
+  const recorded = new Map(offers.map(({ offer, reasons }) => [offer, reasons[0]]))
+  const demand = demandOfApp(point.app, spec.flags)
+  const findShortage = shortageFinder(demand)
+  // `leaves` marks an outdated or stopping instance, and `Scheduled` one that waits for an offer.
+  const hasQueuedOldInstance = tasks.some(({ leaves, condition }) => leaves && condition === 'Scheduled')
+  return (offer) => {
+    const recordedReason = recorded.get(offer.id)
+    if (!recordedReason && isQueued(point) && (delayUntilMs ?? 0) > atMs) return { kind: 'backoff', subject }
+    const found = recordedReason ?? findShortage(offer)
+    if (!found) return isQueued(point) ? null : { kind: 'idle' }
+    const isOldVersion = hasQueuedOldInstance && isAboutOlderVersion(found, demand, findShortage(offer))
+    return { ...found, kind: 'misfit', subject, ...(isOldVersion ? { isOldVersion } : {}) }
+  }
+}
+
+function finderForBatch(moment: TraceMoment, spec: BatchSpec): Finder {
+  if (spec.tasks.reduce((sum, { count }) => sum + (count ?? 1), 0) > MAX_TASKS) return UNKNOWN
+  const [next] = summarizeBatchTasks(moment, spec).missing
+  return next ? finderByAmounts({ id: next.task.id, demand: demandOfTask(next.task, next.count) }) : IDLE
+}
+
 /** The first resource that an offer lacks. Most agents of a large cluster offer the same, so answers are cached. */
 function shortageFinder(demand: Demand): (offer: DeclinedOffer) => NoMatch | undefined {
   const known = new Map<string, Misfit | undefined>()
@@ -79,47 +124,4 @@ function isAboutOlderVersion({ reason, needed }: NoMatch, demand: Demand, newest
 /** Whether the app, as the trace recorded it at one point, has queued instances that no offer has matched yet. */
 function isQueued({ queued, unmatched = queued }: AppPoint): boolean {
   return unmatched > 0
-}
-
-/** Uses the reason that Marathon recorded in its launch queue, or else the first resource that the offer lacks. */
-function finderForApp(point: AppPoint, spec: MarathonSpec, atMs: number): Finder {
-  const { id: subject, offers = [], tasks, delayUntilMs } = point
-  const recorded = new Map(offers.map(({ offer, reasons }) => [offer, reasons[0]]))
-  const demand = demandOfApp(point.app, spec.flags)
-  const findShortage = shortageFinder(demand)
-  // `leaves` marks an outdated or stopping instance, and `Scheduled` one that waits for an offer.
-  const hasQueuedOldInstance = tasks.some(({ leaves, condition }) => leaves && condition === 'Scheduled')
-  return (offer) => {
-    const recordedReason = recorded.get(offer.id)
-    if (!recordedReason && isQueued(point) && (delayUntilMs ?? 0) > atMs) return { kind: 'backoff', subject }
-    const found = recordedReason ?? findShortage(offer)
-    if (!found) return isQueued(point) ? null : { kind: 'idle' }
-    const isOldVersion = hasQueuedOldInstance && isAboutOlderVersion(found, demand, findShortage(offer))
-    return { ...found, kind: 'misfit', subject, ...(isOldVersion ? { isOldVersion } : {}) }
-  }
-}
-
-function finderForMarathon({ trace, ordinal, at }: TraceMoment, spec: MarathonSpec, candidate?: Candidate): Finder {
-  const own = candidate && appAt(trace, spec.id, candidate.id, ordinal)
-  const apps = own ? [own] : appsAt(trace, ordinal).filter((app) => app.framework === spec.id && isQueued(app.point))
-  if (apps.length === 0) return IDLE
-  const finders = apps.map(({ point }) => finderForApp(point, spec, at))
-  return (offer) => {
-    const reasons = finders.flatMap((find) => find(offer) ?? [])
-    return reasons.find(({ kind }) => kind === 'misfit') ?? reasons[0] ?? null
-  }
-}
-
-function finderForBatch(moment: TraceMoment, spec: BatchSpec): Finder {
-  if (spec.tasks.reduce((sum, { count }) => sum + (count ?? 1), 0) > MAX_TASKS) return UNKNOWN
-  const [next] = summarizeBatchTasks(moment, spec).missing
-  return next ? finderByAmounts({ id: next.task.id, demand: demandOfTask(next.task, next.count) }) : IDLE
-}
-
-/** The reasons for the offers that a framework declines at a moment; without `candidate`, for whatever it has waiting. */
-export function declineReasonFinder(moment: TraceMoment, framework: string, candidate?: Candidate): Finder {
-  const spec = moment.scenario.frameworks.find(({ id }) => id === framework)
-  if (spec?.kind === 'marathon') return finderForMarathon(moment, spec, candidate)
-  if (candidate) return finderByAmounts(candidate)
-  return spec?.kind === 'batch' ? finderForBatch(moment, spec) : UNKNOWN
 }

@@ -46,6 +46,38 @@ const HEALTH_CHECK = {
   gracePeriodSeconds: 7200,
 }
 
+export function experimentsAt(moment: TraceMoment): readonly Experiment[] {
+  const [repairs, rollbacks] = [repairsAt(moment), rollbacksAt(moment)]
+  // A rollback needs a working Marathon, so restarts and reconnections come before it.
+  const repairExperiments = [...repairs, ...rollbacks].map((action): Experiment => ({ kind: 'repair', action }))
+  const isBlocked = repairs.some((repair) => repair.do === 'restartMaster' || repair.do === 'restartScheduler')
+  const latest = stepAt(historyOf(moment).actions, moment.ordinal)?.action
+  // Right after an update, its rollback is the only thing to try.
+  const awaitsRollback = rollbacks.length > 0 && latest?.do === 'updateApp'
+  const others = isBlocked || awaitsRollback ? [] : possibleExperiments(moment, repairExperiments.length > 0)
+  return [...repairExperiments, ...others.filter((other) => !wasTried(moment, other))].slice(0, MAX_EXPERIMENTS)
+}
+
+/** The experiments for a cluster whose master and schedulers work, best first. */
+function possibleExperiments(moment: TraceMoment, needsRepair: boolean): readonly Experiment[] {
+  const { trace, ordinal, scenario } = moment
+  const workloads = workloadsUntil(historyOf(moment), ordinal).toReversed()
+  const agent = servingAgent(workloads, ordinal)
+  if (agent === undefined) return []
+  const crashMaster: Experiment = { kind: 'crash', action: { do: 'crashMaster' } }
+  const addFramework: Experiment[] = scenario.frameworks.length === 1 ? [{ kind: 'addFramework' }] : []
+  if (needsRepair) return [crashMaster, ...addFramework]
+
+  const order = scenario.frameworks.length > 1 ? drfOrderAfter(trace, ordinal) : null
+  const experiments = order ? [...higherWeight(order), ...cpuLimit(moment, order)] : []
+  const app = workloads.find((workload) => isStableApp(workload, ordinal))
+  const wasRolledBack = app && stepsUntil(app.versions, ordinal).some(({ cause }) => cause === 'rollback')
+  if (app && !wasRolledBack) experiments.push(brokenVersion(moment, app))
+  const crashAgent: Experiment = { kind: 'crash', action: { do: 'crashAgent', agent } }
+  const cutLink: Experiment = { kind: 'cutLink', name: agent, action: { do: 'cutLink', between: ['master', agent] } }
+  return [...experiments, crashAgent, ...addFramework, crashMaster, cutLink]
+}
+
 /** An update of the app that starts, but never passes its health check. */
 function brokenVersion({ trace, ordinal }: TraceMoment, { id, framework }: Workload): Experiment {
   const { env, healthChecks } = asObject(appAt(trace, framework, id, ordinal)?.point.app) ?? {}
@@ -75,14 +107,8 @@ function cpuLimit(moment: TraceMoment, { entries }: DrfOrder): Experiment[] {
   const amount = Math.floor(largest?.amounts.find(({ resource }) => resource === 'cpus')?.held ?? 0)
   const hasWorkload = workloads.some(({ framework }) => framework === largest?.framework)
   if (!largest || amount < 1 || !hasWorkload) return []
-  return [
-    {
-      kind: 'limit',
-      name: largest.framework,
-      amount,
-      action: roleSettingAction(moment, largest.role, 'limit', amount),
-    },
-  ]
+  const action = roleSettingAction(moment, largest.role, 'limit', amount)
+  return [{ kind: 'limit', name: largest.framework, amount, action }]
 }
 
 /** The agent of the newest task that runs, both in the master's view and in fact (there is no `discrepancy`). */
@@ -103,42 +129,10 @@ function isStableApp({ kind, counts }: Workload, ordinal: number): boolean {
   return kind === 'app' && now !== undefined && now.wanted > 0 && now.running >= now.wanted && !now.deploying
 }
 
-/** The experiments for a cluster whose master and schedulers work, best first. */
-function possibleExperiments(moment: TraceMoment, needsRepair: boolean): readonly Experiment[] {
-  const { trace, ordinal, scenario } = moment
-  const workloads = workloadsUntil(historyOf(moment), ordinal).toReversed()
-  const agent = servingAgent(workloads, ordinal)
-  if (agent === undefined) return []
-  const crashMaster: Experiment = { kind: 'crash', action: { do: 'crashMaster' } }
-  const addFramework: Experiment[] = scenario.frameworks.length === 1 ? [{ kind: 'addFramework' }] : []
-  if (needsRepair) return [crashMaster, ...addFramework]
-
-  const order = scenario.frameworks.length > 1 ? drfOrderAfter(trace, ordinal) : null
-  const experiments = order ? [...higherWeight(order), ...cpuLimit(moment, order)] : []
-  const app = workloads.find((workload) => isStableApp(workload, ordinal))
-  const wasRolledBack = app && stepsUntil(app.versions, ordinal).some(({ cause }) => cause === 'rollback')
-  if (app && !wasRolledBack) experiments.push(brokenVersion(moment, app))
-  const crashAgent: Experiment = { kind: 'crash', action: { do: 'crashAgent', agent } }
-  const cutLink: Experiment = { kind: 'cutLink', name: agent, action: { do: 'cutLink', between: ['master', agent] } }
-  return [...experiments, crashAgent, ...addFramework, crashMaster, cutLink]
-}
-
 /** Whether the run has had an action of the experiment's kind. An earlier update need not have been a broken one. */
 function wasTried(moment: TraceMoment, experiment: Experiment): boolean {
   if (experiment.kind === 'addFramework' || experiment.kind === 'brokenVersion') return false
   return stepsUntil(historyOf(moment).actions, moment.ordinal).some(({ action }) => action.do === experiment.action.do)
-}
-
-export function experimentsAt(moment: TraceMoment): readonly Experiment[] {
-  const [repairs, rollbacks] = [repairsAt(moment), rollbacksAt(moment)]
-  // A rollback needs a working Marathon, so restarts and reconnections come before it.
-  const repairExperiments = [...repairs, ...rollbacks].map((action): Experiment => ({ kind: 'repair', action }))
-  const isBlocked = repairs.some((repair) => repair.do === 'restartMaster' || repair.do === 'restartScheduler')
-  const latest = stepAt(historyOf(moment).actions, moment.ordinal)?.action
-  // Right after an update, its rollback is the only thing to try.
-  const awaitsRollback = rollbacks.length > 0 && latest?.do === 'updateApp'
-  const others = isBlocked || awaitsRollback ? [] : possibleExperiments(moment, repairExperiments.length > 0)
-  return [...repairExperiments, ...others.filter((other) => !wasTried(moment, other))].slice(0, MAX_EXPERIMENTS)
 }
 
 /**
@@ -152,8 +146,8 @@ export function subjectToFix(moment: TraceMoment, { owner, outcome }: Chapter): 
   }
   const hasOutage = repairsAt(moment).length > 0
   if (!hasOutage) return null
-  const isWaiting = (one: Workload): boolean =>
-    workloadOwner(one).app !== null && waitsOf(moment, one).at(-1)?.open === true
+  const isWaiting = (workload: Workload): boolean =>
+    workloadOwner(workload).app !== null && waitsOf(moment, workload).at(-1)?.open === true
   const app = workloadsUntil(historyOf(moment), moment.ordinal).findLast(isWaiting)
   return app ? { app: app.id } : null
 }

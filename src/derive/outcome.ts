@@ -26,6 +26,49 @@ const LAUNCH_SLACK_MS = 5000
 /** Time in which a status update gets from the master to the client. */
 const REPORT_MS = 50
 
+export function findOutcomeRecord(overview: Overview, run: SimulatedSoFar, change: Change): number | null {
+  if ('worksAtMs' in change) return fixOutcome(overview, run, change.worksAtMs)
+  const { atMs } = change
+  const { frameworks, actions } = run.scenario
+  const isJoin = frameworks.some(({ startAtMs }) => startAtMs === atMs)
+  const ordinal = isJoin ? joinOutcome(overview, run, atMs) : actionOutcome(overview, run, atMs)
+  const changesShares = isJoin || actions.some((action) => action.atMs === atMs && TRAITS[action.do].subject === 'role')
+  if (ordinal === null || !changesShares) return ordinal
+  // The result is the DRF order, which an open offer would distort. Search forwards (1) for a moment without one.
+  const at = run.trace.at[ordinal] as number
+  return run.at <= at + OFFER_FREE_SEARCH_MS ? null : nearestMomentWithoutOffers({ ...run, ordinal, at }, 1).ordinal
+}
+
+function actionOutcome(overview: Overview, run: SimulatedSoFar, atMs: number): number | null {
+  const chapter = firstChapterFrom(overview, run, atMs)
+  return chapter && run.at > atMs ? overview.settledAt(chapter.id) : null
+}
+
+/** A framework that joins has its outcome with its first offers, or with the result of a chapter that begins by then. */
+function joinOutcome(overview: Overview, run: SimulatedSoFar, atMs: number): number | null {
+  const offersMs = atMs + 2 * run.scenario.master.allocationIntervalMs // It may just miss the first allocation.
+  if (run.at <= offersMs) return null
+  const afterOffers = run.trace.ordinalAt(offersMs)
+  const chapter = firstChapterFrom(overview, run, atMs)
+  if (!chapter || chapter.fromMs > offersMs) return afterOffers
+  const settledOrdinal = overview.settledAt(chapter.id)
+  return settledOrdinal === null ? null : Math.max(settledOrdinal, afterOffers)
+}
+
+function fixOutcome(overview: Overview, run: SimulatedSoFar, worksAtMs: number): number | null {
+  const { trace } = run
+  if (run.at <= worksAtMs + WAIT_FOR_INSTANCES_MS) return null
+  const gain = completingGain(run, worksAtMs)
+  if (!gain) return trace.ordinalAt(worksAtMs)
+  // The master knows of the gain first. Its chapter is settled (has its result) when the client has heard too.
+  const { ordinal, atMs } = gain.step
+  const chapter = chapterOfWorkload(overview, gain.workload, ordinal)
+  const settledOrdinal = chapter ? overview.settledAt(chapter.id) : null
+  const deadlineOrdinal = trace.ordinalAt(atMs + WAIT_FOR_INSTANCES_MS)
+  const settlesSoon = settledOrdinal !== null && settledOrdinal > ordinal && settledOrdinal <= deadlineOrdinal
+  return settlesSoon ? settledOrdinal : trace.ordinalAt(atMs + REPORT_MS)
+}
+
 /** The rises in the number of running instances, of all workloads, within a period. */
 function instanceGains(run: SimulatedSoFar, fromMs: number, toMs: number) {
   const { events } = historyOf(run)
@@ -51,49 +94,6 @@ function chapterOfWorkload(overview: Overview, { framework, id }: Workload, ordi
   return chapters.findLast(({ owner }) => owner?.framework === framework && (owner.app === null || owner.app === id))
 }
 
-function fixOutcome(overview: Overview, run: SimulatedSoFar, worksAtMs: number): number | null {
-  const { trace } = run
-  if (run.at <= worksAtMs + WAIT_FOR_INSTANCES_MS) return null
-  const gain = completingGain(run, worksAtMs)
-  if (!gain) return trace.ordinalAt(worksAtMs)
-  // The master knows of the gain first. Its chapter is settled (has its result) when the client has heard too.
-  const { ordinal, atMs } = gain.step
-  const chapter = chapterOfWorkload(overview, gain.workload, ordinal)
-  const settledOrdinal = chapter ? overview.settledAt(chapter.id) : null
-  const deadlineOrdinal = trace.ordinalAt(atMs + WAIT_FOR_INSTANCES_MS)
-  const settlesSoon = settledOrdinal !== null && settledOrdinal > ordinal && settledOrdinal <= deadlineOrdinal
-  return settlesSoon ? settledOrdinal : trace.ordinalAt(atMs + REPORT_MS)
-}
-
 function firstChapterFrom(overview: Overview, { trace }: SimulatedSoFar, atMs: number) {
   return overview.chaptersAt(trace.count - 1).find(({ fromMs }) => fromMs >= atMs)
-}
-
-function actionOutcome(overview: Overview, run: SimulatedSoFar, atMs: number): number | null {
-  const chapter = firstChapterFrom(overview, run, atMs)
-  return chapter && run.at > atMs ? overview.settledAt(chapter.id) : null
-}
-
-/** A framework that joins has its outcome with its first offers, or with the result of a chapter that begins by then. */
-function joinOutcome(overview: Overview, run: SimulatedSoFar, atMs: number): number | null {
-  const offersMs = atMs + 2 * run.scenario.master.allocationIntervalMs // It may just miss the first allocation.
-  if (run.at <= offersMs) return null
-  const afterOffers = run.trace.ordinalAt(offersMs)
-  const chapter = firstChapterFrom(overview, run, atMs)
-  if (!chapter || chapter.fromMs > offersMs) return afterOffers
-  const settledOrdinal = overview.settledAt(chapter.id)
-  return settledOrdinal === null ? null : Math.max(settledOrdinal, afterOffers)
-}
-
-export function findOutcomeRecord(overview: Overview, run: SimulatedSoFar, change: Change): number | null {
-  if ('worksAtMs' in change) return fixOutcome(overview, run, change.worksAtMs)
-  const { atMs } = change
-  const { frameworks, actions } = run.scenario
-  const isJoin = frameworks.some(({ startAtMs }) => startAtMs === atMs)
-  const ordinal = isJoin ? joinOutcome(overview, run, atMs) : actionOutcome(overview, run, atMs)
-  const changesShares = isJoin || actions.some((action) => action.atMs === atMs && TRAITS[action.do].subject === 'role')
-  if (ordinal === null || !changesShares) return ordinal
-  // The result is the DRF order, which an open offer would distort. Search forwards (1) for a moment without one.
-  const at = run.trace.at[ordinal] as number
-  return run.at <= at + OFFER_FREE_SEARCH_MS ? null : nearestMomentWithoutOffers({ ...run, ordinal, at }, 1).ordinal
 }

@@ -76,10 +76,8 @@ function revertsChangesOf(version: Version, before: Version): boolean {
 }
 
 /** An app that keeps failing since a completed update has no deployment to cancel; it gets its former definition. */
-function restoreFormerDefinition(
-  moment: TraceMoment,
-  { id, framework, kind, versions, counts }: Workload,
-): UntimedAction | null {
+function restoreFormerDefinition(moment: TraceMoment, workload: Workload): UntimedAction | null {
+  const { id, framework, kind, versions, counts } = workload
   const { trace, ordinal } = moment
   const version = stepAt(versions, ordinal)
   // Version numbers start at 1, so the previous version has the index `number - 2`.

@@ -134,7 +134,7 @@ export function downloadOn(moment: TraceMoment, agent: string, tasks: readonly T
     if (task.state !== 'TASK_STAGING' && task.state !== 'TASK_STARTING') continue
     for (const machine of launchStateMachineIds(moment, agent, task)) {
       const { state, since } = machineStateAt(moment, machine)
-      const kind = (['pulling', 'fetching'] as const).find((one) => state?.endsWith(one))
+      const kind = (['pulling', 'fetching'] as const).find((download) => state?.endsWith(download))
       if (kind) return { kind, owner: task.owner, sinceMs: since }
     }
   }

@@ -24,13 +24,29 @@ const MAX_BATCH_TASKS = 2000
 
 const queuedCounts = new WeakMap<Series, { readonly point: number | undefined; readonly count: number }>()
 
+/** At most `limit` owners, the newest app first, and the number of the others with queued instances. */
+export function waitingAt(moment: TraceMoment, limit: number): { readonly shown: Waiting[]; readonly more: number } {
+  const queued = seriesIndex(moment.trace)
+    .withTopic('app')
+    .filter((series) => queuedAt(moment, series) > 0)
+  const batches = moment.scenario.frameworks.filter((spec) => spec.kind === 'batch')
+  const shown: Waiting[] = []
+  while (shown.length < limit && queued.length > 0) {
+    // The series is named `app/FRAMEWORK/APP`, and an app's id may contain slashes.
+    const [, framework = '', ...app] = (queued.pop() as Series).name.split('/')
+    shown.push(...waitingOfApp(moment, { framework, app: app.join('/') }))
+  }
+  for (const spec of batches) if (shown.length < limit) shown.push(...waitingOfBatch(moment, spec))
+  return { shown, more: queued.length }
+}
+
 /** Reads the count without parsing the point (the app's snapshot in the trace), which may be tens of kilobytes long. */
 function queuedAt({ trace, ordinal }: TraceMoment, series: Series): number {
-  const k = trace.pointAt(series, ordinal)
-  const point = series.points[k]
+  const pointIndex = trace.pointAt(series, ordinal)
+  const point = series.points[pointIndex]
   const cached = queuedCounts.get(series)
   if (cached && cached.point === point) return cached.count
-  const count = k < 0 ? 0 : (appHead(trace, series, k)?.queued ?? 0)
+  const count = pointIndex < 0 ? 0 : (appHead(trace, series, pointIndex)?.queued ?? 0)
   queuedCounts.set(series, { point, count })
   return count
 }
@@ -61,20 +77,4 @@ function waitingOfBatch(moment: TraceMoment, spec: BatchSpec): Waiting[] {
   if (!next) return []
   const count = missing.reduce((sum, kind) => sum + kind.count, 0)
   return [{ owner: { framework: spec.id, app: null }, count, need: needOf(demandOfTask(next.task, next.count)) }]
-}
-
-/** At most `limit` owners, the newest app first, and the number of the others with queued instances. */
-export function waitingAt(moment: TraceMoment, limit: number): { readonly shown: Waiting[]; readonly more: number } {
-  const queued = seriesIndex(moment.trace)
-    .withTopic('app')
-    .filter((series) => queuedAt(moment, series) > 0)
-  const batches = moment.scenario.frameworks.filter((spec) => spec.kind === 'batch')
-  const shown: Waiting[] = []
-  while (shown.length < limit && queued.length > 0) {
-    // The series is named `app/FRAMEWORK/APP`, and an app's id may contain slashes.
-    const [, framework = '', ...app] = (queued.pop() as Series).name.split('/')
-    shown.push(...waitingOfApp(moment, { framework, app: app.join('/') }))
-  }
-  for (const spec of batches) if (shown.length < limit) shown.push(...waitingOfBatch(moment, spec))
-  return { shown, more: queued.length }
 }

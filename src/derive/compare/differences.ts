@@ -56,6 +56,12 @@ export interface Differences {
   readonly isComplete: boolean
 }
 
+interface Scope {
+  readonly isOverview: boolean
+  /** Up to this time the runs are equal, although later events can fold their rows differently. */
+  readonly sameUntilMs: number
+}
+
 /** Limits of the compared rows on each side, which keep a large run from blocking the page. */
 const MAX_ROWS = { group: 2000, run: 10_000 }
 /** Number of differing rows after which the search for the next equal pair gives up. */
@@ -66,55 +72,27 @@ const MOVED_MS = 250
 /** Matches a task's short uuid (the hex digits after the dot in `web.3fa9`) and an offer's number (`O12`). */
 const GENERATED_IDS = /(?<=\.)[0-9a-f]{4,}\b|\bO\d+\b/g
 
-function comparedRow({ trace, ordinal }: ComparedRun, chapter: string, row: DiagramRow): ComparedRow[] {
-  const [record] = row.records
-  if (record === undefined || row.shape === 'pause') return []
-  const stop = Math.min(row.stop, ordinal)
-  const stopMs = trace.at[stop] as number
-  const { label, remark } = row
-  const hops = row.hops.map(({ from, to }) => `${from}>${to}`)
-  const key = [label.replace(GENERATED_IDS, '#'), row.lane, ...hops].join(' ')
-  const isLost = row.hops.some(({ fate }) => fate === 'lost')
-  return [{ chapter, label, remark, isLost, record, stop, stopMs, atMs: row.atMs ?? stopMs, key }]
-}
-
-/** The fewest rows to skip on each side until the rows are equal again; null if no equal rows are near. */
-function rowsToSkipUntilEqual(rows: Both<readonly ComparedRow[]>, cursor: Both<number>): Both<number> | null {
-  for (let total = 0; total <= MAX_SKIPPED; total += 1)
-    for (let left = 0; left <= total; left += 1) {
-      const row = rows.left[cursor.left + left]
-      if (row && row.key === rows.right[cursor.right + total - left]?.key) return { left, right: total - left }
+/** Chapters whose outcomes differ are compared first, so that they are within the limit. */
+export function findRowDifferences(runs: Both<ComparedRun>, pairs: readonly ChapterPair[], scope: Scope): Differences {
+  // One run may end earlier, which makes no difference.
+  const untilMs = Math.min(runs.left.at, runs.right.at)
+  const sortRank = (group: readonly ChapterPair[]): number => Number(group.every(isSameOutcome))
+  const list: Difference[] = []
+  let budget = MAX_ROWS.run
+  let isComplete = true
+  for (const group of groupChapters(pairs, scope.isOverview).toSorted((a, b) => sortRank(a) - sortRank(b))) {
+    if (budget <= 0) {
+      isComplete = false
+      break
     }
-  return null
-}
-
-/** Walks both lists of rows in step, like a text diff. `cursor` holds the index of the next row on each side. */
-function diffRows(pair: ChapterPair, rows: Both<readonly ComparedRow[]>): readonly Difference[] {
-  const found: Difference[] = []
-  let cursor = { left: 0, right: 0 }
-  const add = (left: ComparedRow | null, right: ComparedRow | null, { isMoved = false } = {}): void => {
-    const scrollTargets = forBothSides(
-      (side) => ({ left, right })[side] ?? rows[side][cursor[side]] ?? rows[side].at(-1) ?? null,
-    )
-    const atMs = Math.min(left?.atMs ?? Infinity, right?.atMs ?? Infinity)
-    found.push({ scrollTargets, left, right, pair, isMoved, atMs })
+    const chapters = forBothSides((side) => group.flatMap((pair) => pair[side] ?? []))
+    const { left, right } = forBothSides((side) => collectRows(runs[side], chapters[side]))
+    isComplete &&= left.isAll && right.isAll
+    budget -= Math.max(left.rows.length, right.rows.length, 1)
+    const found = diffRows(group[0] as ChapterPair, { left: left.rows, right: right.rows })
+    list.push(...found.filter(({ atMs }) => atMs >= scope.sameUntilMs && atMs <= untilMs))
   }
-  let lagMs = 0 // How much later the left run was at the last equal row.
-  while (cursor.left < rows.left.length || cursor.right < rows.right.length) {
-    const skips = rowsToSkipUntilEqual(rows, cursor) ?? { left: 1, right: 1 }
-    const isEqual = skips.left + skips.right === 0
-    const taken = forBothSides((side) => rows[side].slice(cursor[side], cursor[side] + (isEqual ? 1 : skips[side])))
-    const [left, right] = [taken.left[0], taken.right[0]]
-    if (isEqual && left && right) {
-      if (left.isLost !== right.isLost || left.remark !== right.remark) add(left, right)
-      else if (Math.abs(left.atMs - right.atMs - lagMs) >= MOVED_MS) add(left, right, { isMoved: true })
-      lagMs = left.atMs - right.atMs
-    } else
-      for (let k = 0; k < Math.max(taken.left.length, taken.right.length); k += 1)
-        add(taken.left[k] ?? null, taken.right[k] ?? null)
-    cursor = { left: cursor.left + taken.left.length, right: cursor.right + taken.right.length }
-  }
-  return found
+  return { list: list.sort((a, b) => a.atMs - b.atMs), isComplete }
 }
 
 /**
@@ -143,33 +121,56 @@ function collectRows(run: ComparedRun, chapters: readonly Chapter[]) {
   return { rows, isAll: true }
 }
 
-interface Scope {
-  readonly isOverview: boolean
-  /** Up to this time the runs are equal, although later events can fold their rows differently. */
-  readonly sameUntilMs: number
+function comparedRow({ trace, ordinal }: ComparedRun, chapter: string, row: DiagramRow): ComparedRow[] {
+  const [record] = row.records
+  if (record === undefined || row.shape === 'pause') return []
+  const stop = Math.min(row.stop, ordinal)
+  const stopMs = trace.at[stop] as number
+  const { label, remark } = row
+  const hops = row.hops.map(({ from, to }) => `${from}>${to}`)
+  const key = [label.replace(GENERATED_IDS, '#'), row.lane, ...hops].join(' ')
+  const isLost = row.hops.some(({ fate }) => fate === 'lost')
+  return [{ chapter, label, remark, isLost, record, stop, stopMs, atMs: row.atMs ?? stopMs, key }]
 }
 
-/** Chapters whose outcomes differ are compared first, so that they are within the limit. */
-export function findRowDifferences(runs: Both<ComparedRun>, pairs: readonly ChapterPair[], scope: Scope): Differences {
-  // One run may end earlier, which makes no difference.
-  const untilMs = Math.min(runs.left.at, runs.right.at)
-  const sortRank = (group: readonly ChapterPair[]): number => Number(group.every(isSameOutcome))
-  const list: Difference[] = []
-  let budget = MAX_ROWS.run
-  let isComplete = true
-  for (const group of groupChapters(pairs, scope.isOverview).toSorted((a, b) => sortRank(a) - sortRank(b))) {
-    if (budget <= 0) {
-      isComplete = false
-      break
-    }
-    const chapters = forBothSides((side) => group.flatMap((pair) => pair[side] ?? []))
-    const { left, right } = forBothSides((side) => collectRows(runs[side], chapters[side]))
-    isComplete &&= left.isAll && right.isAll
-    budget -= Math.max(left.rows.length, right.rows.length, 1)
-    const found = diffRows(group[0] as ChapterPair, { left: left.rows, right: right.rows })
-    list.push(...found.filter(({ atMs }) => atMs >= scope.sameUntilMs && atMs <= untilMs))
+/** Walks both lists of rows in step, like a text diff. `cursor` holds the index of the next row on each side. */
+function diffRows(pair: ChapterPair, rows: Both<readonly ComparedRow[]>): readonly Difference[] {
+  const found: Difference[] = []
+  let cursor = { left: 0, right: 0 }
+  const add = (left: ComparedRow | null, right: ComparedRow | null, { isMoved = false } = {}): void => {
+    const scrollTargets = forBothSides(
+      (side) => ({ left, right })[side] ?? rows[side][cursor[side]] ?? rows[side].at(-1) ?? null,
+    )
+    const atMs = Math.min(left?.atMs ?? Infinity, right?.atMs ?? Infinity)
+    found.push({ scrollTargets, left, right, pair, isMoved, atMs })
   }
-  return { list: list.sort((a, b) => a.atMs - b.atMs), isComplete }
+  let lagMs = 0 // How much later the left run was at the last equal row.
+  while (cursor.left < rows.left.length || cursor.right < rows.right.length) {
+    const [left, right] = [rows.left[cursor.left], rows.right[cursor.right]]
+    if (left && left.key === right?.key) {
+      if (left.isLost !== right.isLost || left.remark !== right.remark) add(left, right)
+      else if (Math.abs(left.atMs - right.atMs - lagMs) >= MOVED_MS) add(left, right, { isMoved: true })
+      lagMs = left.atMs - right.atMs
+      cursor = { left: cursor.left + 1, right: cursor.right + 1 }
+    } else {
+      const counts = rowsToSkipUntilEqual(rows, cursor) ?? { left: 1, right: 1 }
+      const skipped = forBothSides((side) => rows[side].slice(cursor[side], cursor[side] + counts[side]))
+      for (let i = 0; skipped.left[i] || skipped.right[i]; i += 1)
+        add(skipped.left[i] ?? null, skipped.right[i] ?? null)
+      cursor = { left: cursor.left + skipped.left.length, right: cursor.right + skipped.right.length }
+    }
+  }
+  return found
+}
+
+/** The fewest rows to skip on each side until the rows are equal again; null if no equal rows are near. */
+function rowsToSkipUntilEqual(rows: Both<readonly ComparedRow[]>, cursor: Both<number>): Both<number> | null {
+  for (let total = 0; total <= MAX_SKIPPED; total += 1)
+    for (let left = 0; left <= total; left += 1) {
+      const row = rows.left[cursor.left + left]
+      if (row && row.key === rows.right[cursor.right + total - left]?.key) return { left, right: total - left }
+    }
+  return null
 }
 
 /** Whether a row of the difference is in one of two paired chapters. */

@@ -47,6 +47,30 @@ export interface Outcomes {
 /** A workload that reaches its wanted count within this many ms in both runs counts as equally fast. */
 const SAME_TIME_MS = 500
 
+export function compareOutcomes(moments: Both<TraceMoment>): Outcomes {
+  const histories = forBothSides((side) => historyOf(moments[side]))
+  const all = SIDES.flatMap((side) => workloadsUntil(histories[side], moments[side].ordinal))
+  const distinct = new Map(all.map((workload) => [`${workload.framework} ${workload.id}`, workload]))
+  const workloads = [...distinct.values()].flatMap((workload): WorkloadComparison[] => {
+    const sides = forBothSides((side) => {
+      const inThisRun = histories[side].workload(workload.id, workload.framework)
+      return inThisRun ? outcomeOf(moments[side], inThisRun) : null
+    })
+    return sides.left || sides.right ? [{ ...sides, workload, mainDifference: findMainDifference(sides) }] : []
+  })
+  const rank = ({ mainDifference }: WorkloadComparison): number =>
+    mainDifference ? KINDS.indexOf(mainDifference) : KINDS.length
+  const componentsOfBoth = SIDES.flatMap((side) => componentsUntil(histories[side], moments[side].ordinal))
+  const components = [...new Set(componentsOfBoth.map(({ id }) => id))].map((id) => ({
+    id,
+    ...forBothSides((side) => stepAt(histories[side].component(id)?.steps ?? [], moments[side].ordinal)?.states ?? []),
+  }))
+  return {
+    workloads: workloads.sort((a, b) => rank(a) - rank(b)),
+    components: components.filter(({ left, right }) => left[0] !== right[0]),
+  }
+}
+
 function outcomeOf({ ordinal }: TraceMoment, workload: Workload): WorkloadOutcome | null {
   const steps = stepsUntil(workload.counts, ordinal)
   const counts = steps.at(-1)
@@ -54,8 +78,8 @@ function outcomeOf({ ordinal }: TraceMoment, workload: Workload): WorkloadOutcom
   if (!counts || (counts.presence === 'gone' && workload.kind !== 'job')) return null
   const isShort = ({ running, wanted }: InstanceCounts): boolean => running < wanted
   const lastShortIndex = steps.findLastIndex(isShort)
-  const shortfallStartIndex = steps.findLastIndex((step, k) => k < lastShortIndex && !isShort(step)) + 1
-  const tasks = tasksUntil(workload, ordinal).map(({ agent, steps: own }) => ({ agent, step: stepAt(own, ordinal) }))
+  const shortfallStartIndex = steps.findLastIndex((step, i) => i < lastShortIndex && !isShort(step)) + 1
+  const tasks = tasksUntil(workload, ordinal).map((task) => ({ agent: task.agent, step: stepAt(task.steps, ordinal) }))
   return {
     workload,
     counts,
@@ -80,28 +104,4 @@ function findMainDifference({ left, right }: Both<WorkloadOutcome | null>): Diff
     agents: !sameJson(left.agents, right.agents),
   }
   return KINDS.find((kind) => differs[kind]) ?? null
-}
-
-export function compareOutcomes(moments: Both<TraceMoment>): Outcomes {
-  const histories = forBothSides((side) => historyOf(moments[side]))
-  const all = SIDES.flatMap((side) => workloadsUntil(histories[side], moments[side].ordinal))
-  const distinct = new Map(all.map((workload) => [`${workload.framework} ${workload.id}`, workload]))
-  const workloads = [...distinct.values()].flatMap((workload): WorkloadComparison[] => {
-    const sides = forBothSides((side) => {
-      const own = histories[side].workload(workload.id, workload.framework)
-      return own ? outcomeOf(moments[side], own) : null
-    })
-    return sides.left || sides.right ? [{ ...sides, workload, mainDifference: findMainDifference(sides) }] : []
-  })
-  const rank = ({ mainDifference }: WorkloadComparison): number =>
-    mainDifference ? KINDS.indexOf(mainDifference) : KINDS.length
-  const componentsOfBoth = SIDES.flatMap((side) => componentsUntil(histories[side], moments[side].ordinal))
-  const components = [...new Set(componentsOfBoth.map(({ id }) => id))].map((id) => ({
-    id,
-    ...forBothSides((side) => stepAt(histories[side].component(id)?.steps ?? [], moments[side].ordinal)?.states ?? []),
-  }))
-  return {
-    workloads: workloads.sort((a, b) => rank(a) - rank(b)),
-    components: components.filter(({ left, right }) => left[0] !== right[0]),
-  }
 }

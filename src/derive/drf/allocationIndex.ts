@@ -100,10 +100,8 @@ export function indexedAllocationAt(trace: TraceStore, ordinal: number): Indexed
   const series = trace.series.get(sortersSeries())
   const point = series ? trace.pointAt(series, ordinal) : -1
   if (series?.ordinals[point] !== ordinal) return null
-  const indexed = indexAllocation(
-    trace.body(ordinal) as AllocationRecord,
-    trace.pointBody(series, point) as SortersPoint,
-  )
+  const sorters = trace.pointBody(series, point) as SortersPoint
+  const indexed = indexAllocation(trace.body(ordinal) as AllocationRecord, sorters)
   if (cache.size >= MAX_CACHED) cache.delete(cache.keys().next().value as number)
   cache.set(ordinal, indexed)
   return indexed

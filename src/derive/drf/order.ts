@@ -74,44 +74,12 @@ export interface GrantOrder extends DrfOrder {
   readonly grant: Grant
 }
 
-function computeShare(sorters: Sorters, entry: SorterEntry, { held, granted, count }: Holding): SorterNodeShare {
-  // The sorters count in thousandths, with one column per resource.
-  const amounts = sorters.resources.map(({ name, total }, column) => ({
-    resource: name,
-    held: (held[column] ?? 0) / 1000,
-    granted: (granted[column] ?? 0) / 1000,
-    total: total / 1000,
-  }))
-  const share = Math.max(0, ...amounts.map((amount) => amount.held / amount.total))
-  const dominant = amounts.find((amount) => share > 0 && amount.held / amount.total === share)?.resource ?? null
-  const [kind, name] = entry.children ? ['role' as const, roleOfPath(entry.name)] : ['framework' as const, entry.name]
-  return { kind, name, weight: entry.weight, share, dominant, count, amounts }
-}
-
-function weightedShare({ share, weight }: SorterNodeShare): number {
-  return share / weight
-}
-
-/** Lists the frameworks below the entries in DRF order. Sets `skipped` only for suppressed and inactive ones. */
-function rankFrameworks(
-  sorters: Sorters,
-  holdingOf: (entry: SorterEntry) => Holding,
-  entries: readonly SorterEntry[] = sorters.roles,
-  above: readonly SorterNodeShare[] = [],
-): RankedFramework[] {
-  // The entries come in the order of their names, so the stable sort breaks the last tie.
-  return entries
-    .map((entry) => ({ entry, own: computeShare(sorters, entry, holdingOf(entry)) }))
-    .sort((a, b) => weightedShare(a.own) - weightedShare(b.own) || a.own.count - b.own.count)
-    .flatMap(({ entry, own }) => {
-      const sorterPath = [...above, own]
-      if (entry.children) return rankFrameworks(sorters, holdingOf, entry.children, sorterPath)
-      const role = above.at(-1)?.name ?? ''
-      // A role with child roles is in the path twice, as `a` and as `a/.`. The outer entry has its weight.
-      const weight = above.find(({ name }) => name === role)?.weight ?? 1
-      const { name: framework, share, dominant, amounts } = own
-      return [{ framework, role, weight, share, dominant, amounts, sorterPath, skipped: entry.idle ?? null }]
-    })
+/** The order in which the frameworks would be asked right after a record; null before the first has subscribed. */
+export function drfOrderAfter(trace: TraceStore, ordinal: number): DrfOrder | null {
+  const sorters = sortersAt(trace, ordinal)
+  if (!sorters) return null
+  const entries = rankFrameworks(sorters, ({ count, held }) => ({ count, held, granted: [] }))
+  return { entries, winner: entries.findIndex(({ skipped }) => skipped === null) }
 }
 
 /** The order for the grant with this index in an `allocation` record; null if no frameworks competed. */
@@ -136,12 +104,44 @@ export function drfOrderForGrant(trace: TraceStore, allocationOrdinal: number, g
   return { grant, entries, winner }
 }
 
-/** The order in which the frameworks would be asked right after a record; null before the first has subscribed. */
-export function drfOrderAfter(trace: TraceStore, ordinal: number): DrfOrder | null {
-  const sorters = sortersAt(trace, ordinal)
-  if (!sorters) return null
-  const entries = rankFrameworks(sorters, ({ count, held }) => ({ count, held, granted: [] }))
-  return { entries, winner: entries.findIndex(({ skipped }) => skipped === null) }
+/** Lists the frameworks below the entries in DRF order. Sets `skipped` only for suppressed and inactive ones. */
+function rankFrameworks(
+  sorters: Sorters,
+  holdingOf: (entry: SorterEntry) => Holding,
+  entries: readonly SorterEntry[] = sorters.roles,
+  above: readonly SorterNodeShare[] = [],
+): RankedFramework[] {
+  // The entries come in the order of their names, so the stable sort breaks the last tie.
+  return entries
+    .map((entry) => ({ entry, node: computeShare(sorters, entry, holdingOf(entry)) }))
+    .sort((a, b) => weightedShare(a.node) - weightedShare(b.node) || a.node.count - b.node.count)
+    .flatMap(({ entry, node }) => {
+      const sorterPath = [...above, node]
+      if (entry.children) return rankFrameworks(sorters, holdingOf, entry.children, sorterPath)
+      const role = above.at(-1)?.name ?? ''
+      // A role with child roles is in the path twice, as `a` and as `a/.`. The outer entry has its weight.
+      const weight = above.find(({ name }) => name === role)?.weight ?? 1
+      const { name: framework, share, dominant, amounts } = node
+      return [{ framework, role, weight, share, dominant, amounts, sorterPath, skipped: entry.idle ?? null }]
+    })
+}
+
+function computeShare(sorters: Sorters, entry: SorterEntry, { held, granted, count }: Holding): SorterNodeShare {
+  // The sorters count in thousandths, with one column per resource.
+  const amounts = sorters.resources.map(({ name, total }, column) => ({
+    resource: name,
+    held: (held[column] ?? 0) / 1000,
+    granted: (granted[column] ?? 0) / 1000,
+    total: total / 1000,
+  }))
+  const share = Math.max(0, ...amounts.map((amount) => amount.held / amount.total))
+  const dominant = amounts.find((amount) => share > 0 && amount.held / amount.total === share)?.resource ?? null
+  const [kind, name] = entry.children ? ['role' as const, roleOfPath(entry.name)] : ['framework' as const, entry.name]
+  return { kind, name, weight: entry.weight, share, dominant, count, amounts }
+}
+
+function weightedShare({ share, weight }: SorterNodeShare): number {
+  return share / weight
 }
 
 /** Index of the grant that an allocation made first; -1 if no frameworks competed. */

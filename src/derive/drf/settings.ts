@@ -38,7 +38,7 @@ function roleAt(moment: TraceMoment, role: string) {
     // Actions are sorted by time. The panel adds its action 1 ms after the moment, and must show the new value at once.
     if (action.atMs > moment.at + 1) break
     if ((action.do !== 'setWeight' && action.do !== 'setQuota') || action.role !== role) continue
-    if (refused.some((one) => one.atMs === action.atMs && one.action.do === action.do)) continue
+    if (refused.some((refusal) => refusal.atMs === action.atMs && refusal.action.do === action.do)) continue
     state = { ...state, ...action }
   }
   return state
@@ -89,10 +89,10 @@ export function withTaskSetting(
   setting: TaskSetting,
   value: number,
 ): ScenarioDocument {
-  const frameworks = document.frameworks.map((one) =>
-    one.id === framework && one.kind === 'batch'
-      ? { ...one, tasks: (one.tasks ?? []).map((task, n) => (n === 0 ? { ...task, [setting]: value } : task)) }
-      : one,
+  const frameworks = document.frameworks.map((spec) =>
+    spec.id === framework && spec.kind === 'batch'
+      ? { ...spec, tasks: (spec.tasks ?? []).map((task, n) => (n === 0 ? { ...task, [setting]: value } : task)) }
+      : spec,
   )
   return { ...document, frameworks }
 }

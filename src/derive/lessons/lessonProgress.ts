@@ -29,6 +29,30 @@ export interface LessonProgress {
   readonly strayActions: readonly number[]
 }
 
+export interface ScreenState {
+  /** Ordinal of the cursor's record; -1 before the first record. */
+  readonly ordinal: number
+  /** The part that is on the screen. */
+  readonly shown: number
+  /** Whether to keep the shown part wherever the cursor is. A part with a goal is always kept. */
+  readonly isPinned?: boolean
+}
+
+export function lessonProgress(lesson: Lesson, trace: TraceStore, screen: ScreenState): LessonProgress {
+  const { ordinal, shown, isPinned = false } = screen
+  const { positions, strayActions } = scanParts(lesson, trace)
+  const stops = positions.flatMap(({ stop }) => stop?.ordinal ?? [])
+  const isOrdered = stops.every((stop, i) => stop >= (stops[i - 1] ?? stop))
+  // An action cuts the trace at the cursor; a moment given as a time is unknown until the run has passed it again.
+  const awaitsResimulation = !positions[shown]?.stop && ordinal >= trace.count - 1
+  const keepsShownPart = isPinned || awaitsResimulation || !isOrdered || lesson.parts[shown]?.goal !== undefined
+  const part = keepsShownPart ? shown : partAt(positions, ordinal, shown)
+  const task = lesson.parts[part]?.task ? taskState(positions[part]?.done ?? null, ordinal) : 'none'
+  const isFree = isPinned || isFreePlay(lesson, part)
+  const strays = isFree ? [] : strayActions.filter((action) => shouldReportStray(trace, action, ordinal))
+  return { part, places: positions, task, next: positions[part + 1]?.stop ?? null, strayActions: strays }
+}
+
 /** The action that caused a record, or -1. */
 function causingAction(trace: TraceStore, ordinal: number): number {
   let i = ordinal
@@ -38,7 +62,15 @@ function causingAction(trace: TraceStore, ordinal: number): number {
 
 /** Whether an action comes from the lesson's scenario and not from the user. */
 export function isScripted({ scenario }: Lesson, action: { readonly atMs: number; readonly do: string }): boolean {
-  return (scenario.actions ?? []).some((one) => one.atMs === action.atMs && one.do === action.do)
+  return (scenario.actions ?? []).some((scripted) => scripted.atMs === action.atMs && scripted.do === action.do)
+}
+
+function* waitForMatch(search: MomentSearch): Generator<void, Cursor> {
+  for (;;) {
+    const match = search()
+    if (match) return match
+    yield
+  }
 }
 
 /** Scans a growing trace for each part in turn: first for its moment, then for the record that completes its task. */
@@ -47,25 +79,21 @@ class PartScanner {
   readonly lesson: Lesson
   /** How often edits had truncated the trace when the scan began. Another truncation invalidates the scan. */
   readonly cuts: number
-  /** Whether the stops are in the order of their parts. */
-  isOrdered = true
   private readonly trace: TraceStore
   private readonly userActions: number[] = []
-  private readonly taskActions = new Set<number>()
   private scanned = 0
-  /** The search under way, and what to do with its result. It returns null until the trace has a match. */
-  private pending: { readonly search: MomentSearch; readonly onFound: (found: Cursor) => void } | null = null
+  private readonly search = this.searchParts()
 
   constructor(lesson: Lesson, trace: TraceStore) {
     this.lesson = lesson
     this.trace = trace
     this.cuts = trace.cuts
     this.positions = lesson.parts.map(() => ({ stop: null, done: null }))
-    this.searchStop(0, RUN_START)
   }
 
   get strayActions(): readonly number[] {
-    return this.userActions.filter((action) => !this.taskActions.has(action))
+    const solutions = this.positions.flatMap(({ done }) => (done === null ? [] : causingAction(this.trace, done)))
+    return this.userActions.filter((action) => !solutions.includes(action))
   }
 
   scanNewRecords(): void {
@@ -75,33 +103,20 @@ class PartScanner {
       const action = { atMs: trace.at[this.scanned] as number, do: trace.nameAt(this.scanned) }
       if (!isScripted(this.lesson, action)) this.userActions.push(this.scanned)
     }
-    while (this.pending) {
-      const found = this.pending.search()
-      if (!found) return
-      this.pending.onFound(found)
-    }
+    this.search.next()
   }
 
-  private searchStop(index: number, from: Cursor): void {
-    const part = this.lesson.parts[index]
-    const onFound = (stop: Cursor): void => {
+  /** Pauses whenever the trace has no match yet. `scanNewRecords` resumes it. */
+  private *searchParts(): Generator<void> {
+    let from = RUN_START
+    for (const [index, { moment, task }] of this.lesson.parts.entries()) {
+      const stop = yield* waitForMatch(searchMoment(this.trace, moment, from))
       this.positions[index] = { stop, done: null }
-      const previous = this.positions[index - 1]?.stop
-      if (previous && stop.ordinal < previous.ordinal) this.isOrdered = false
-      if (part?.task) this.searchCompletion(index, part.task, stop)
-      else this.searchStop(index + 1, stop)
+      from = stop
+      if (!task) continue
+      from = yield* waitForMatch(searchPattern(this.trace, task.event, stop, (i) => this.isCausedBySolution(task, i)))
+      this.positions[index] = { stop, done: from.ordinal }
     }
-    this.pending = part ? { search: searchMoment(this.trace, part.moment, from), onFound } : null
-  }
-
-  private searchCompletion(index: number, task: Task, stop: Cursor): void {
-    const search = searchPattern(this.trace, task.event, stop, (ordinal) => this.isCausedBySolution(task, ordinal))
-    const onFound = (completion: Cursor): void => {
-      this.positions[index] = { stop, done: completion.ordinal }
-      this.taskActions.add(causingAction(this.trace, completion.ordinal))
-      this.searchStop(index + 1, completion)
-    }
-    this.pending = { search, onFound }
   }
 
   private isCausedBySolution({ solution }: Task, ordinal: number): boolean {
@@ -158,26 +173,4 @@ export function isFreePlay({ parts }: Lesson, part: number): boolean {
 function taskState(doneOrdinal: number | null, cursor: number): LessonProgress['task'] {
   if (doneOrdinal === null) return 'open'
   return doneOrdinal <= cursor ? 'done' : 'ahead'
-}
-
-export interface ScreenState {
-  /** Ordinal of the cursor's record; -1 before the first record. */
-  readonly ordinal: number
-  /** The part that is on the screen. */
-  readonly shown: number
-  /** Whether to keep the shown part wherever the cursor is. A part with a goal is always kept. */
-  readonly isPinned?: boolean
-}
-
-export function lessonProgress(lesson: Lesson, trace: TraceStore, screen: ScreenState): LessonProgress {
-  const { ordinal, shown, isPinned = false } = screen
-  const { positions, isOrdered, strayActions } = scanParts(lesson, trace)
-  // An action cuts the trace at the cursor; a moment given as a time is unknown until the run has passed it again.
-  const awaitsResimulation = !positions[shown]?.stop && ordinal >= trace.count - 1
-  const keepsShownPart = isPinned || awaitsResimulation || !isOrdered || lesson.parts[shown]?.goal !== undefined
-  const part = keepsShownPart ? shown : partAt(positions, ordinal, shown)
-  const task = lesson.parts[part]?.task ? taskState(positions[part]?.done ?? null, ordinal) : 'none'
-  const isFree = isPinned || isFreePlay(lesson, part)
-  const strays = isFree ? [] : strayActions.filter((action) => shouldReportStray(trace, action, ordinal))
-  return { part, places: positions, task, next: positions[part + 1]?.stop ?? null, strayActions: strays }
 }

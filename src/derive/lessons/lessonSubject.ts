@@ -18,16 +18,6 @@ import { matchesRecord, matchesValue } from './recordPattern.ts'
 const CAUSE_LOOKBACK_MS = 20
 const MESSAGE_TYPES: readonly string[] = ['sent', 'delivered', 'lost']
 
-/** The newest record up to the cursor that fits a pattern, or -1. `nth` counts backwards. */
-function newestMatch(trace: TraceStore, cursor: number, pattern: RecordPattern): number {
-  let matchesLeft = pattern.nth ?? 1
-  for (let i = cursor; i >= 0; i -= 1) {
-    if (matchesRecord(trace, i, pattern)) matchesLeft -= 1
-    if (matchesLeft === 0) return i
-  }
-  return -1
-}
-
 /** A run at a cursor, as the diagram shows it. */
 export interface DisplayedRun {
   readonly trace: TraceStore
@@ -35,72 +25,6 @@ export interface DisplayedRun {
   readonly model: DiagramModel
   readonly isOverview: boolean
   readonly cursor: number
-}
-
-/** A body is not an array: `slice` builds rows, `indexOf` finds a record's row, and `newest` is a row index. */
-export const rowAt = (body: DiagramBody, index: number) => body.slice(index, index + 1)[0]
-
-/** A record that identifies the row at `index`. Rows can share records, so prefer one that maps back to this row. */
-export function recordOfRow(body: DiagramBody, index: number): number | undefined {
-  const records = rowAt(body, index)?.records ?? []
-  return records.findLast((record) => body.indexOf(record) === index) ?? records.at(-1)
-}
-
-/**
- * Picks a row for a record that has none of its own, and returns that row's record. It tries the row that ends at the
- * record, then the rows of the record's causes, and falls back to the newest row.
- */
-function recordOfNearestRow({ trace, model, cursor }: DisplayedRun, record: number): number | undefined {
-  // The chapter that is open at the record's time, then the one that the record belongs to.
-  const chapters = new Set([model.openAt(record), model.chapterOf(record, cursor)])
-  const bodies = [...chapters].flatMap((id) => (id === null ? [] : model.bodyAt(id, cursor)))
-  const [firstBody] = bodies
-  if (!firstBody) return undefined
-  const newestRowIndex = Math.max(0, firstBody.newest)
-  const lastRecordOfNewestRow = rowAt(firstBody, newestRowIndex)?.stop
-  if (lastRecordOfNewestRow === record) return recordOfRow(firstBody, newestRowIndex)
-  const fromMs = (trace.at[record] ?? 0) - CAUSE_LOOKBACK_MS
-  for (let i = record; i >= 0 && (trace.at[i] as number) >= fromMs; i = trace.cause[i] as number) {
-    const body = bodies.find((one) => one.indexOf(i) >= 0)
-    if (body) return recordOfRow(body, body.indexOf(i))
-  }
-  return recordOfRow(firstBody, newestRowIndex)
-}
-
-/** The record that a `row` subject stands for; undefined if the run lacks it. */
-function recordOfSubject(
-  shown: DisplayedRun,
-  { match, ordinal }: Subject & { readonly kind: 'row' },
-): number | undefined {
-  const { trace, cursor, isOverview } = shown
-  const record = match ? newestMatch(trace, cursor, match) : Math.min(cursor, ordinal ?? cursor)
-  if (record < 0) return undefined
-  const type = trace.typeOf(record)
-  const isMessage = MESSAGE_TYPES.includes(type)
-  // A message or timer named by `match` always gets a row. Other messages have one except in the Overview.
-  const isDrawnItself = match ? isMessage || type === 'timer' : isMessage && !isOverview
-  return isDrawnItself ? record : recordOfNearestRow(shown, record)
-}
-
-const EXECUTOR_PREFIXES = ['exec', 'task', 'daemon']
-const MASTER_KINDS = ['master', 'allocator', 'registry', 'observer']
-
-/** The Overview has one lane for each framework, and one each for the client, the master, all agents and all executors. */
-function overviewLane(scenario: Scenario, kind: string, name: string): string {
-  if (scenario.frameworks.some(({ id }) => id === name)) return `framework:${name}`
-  if (EXECUTOR_PREFIXES.some((prefix) => kind.startsWith(prefix))) return 'executors'
-  if (MASTER_KINDS.includes(kind)) return 'master'
-  return kind === 'client' ? 'client' : 'agents'
-}
-
-/** The lanes for an id, which is `KIND:NAME` (`driver:marathon`) or one word. */
-function lanesOfSubject({ model, cursor, scenario, isOverview }: DisplayedRun, wanted: string): readonly string[] {
-  const [kind = '', name] = wanted.split(':')
-  if (isOverview) return [overviewLane(scenario, kind, name ?? wanted)]
-  const openChapter = model.openAt(cursor)
-  const ids = openChapter === null ? [] : model.bodyAt(openChapter, cursor).lanes.map(({ id }) => id)
-  // `agent-*` finds `agent-1`; `daemon:agent-1` finds the shared lane `daemon`; `updates` finds `updates:agent-1`.
-  return ids.filter((id) => matchesValue(wanted, id) || id === kind || id.startsWith(`${wanted}:`))
 }
 
 /** What the diagram highlights. Each of the records gets a row, even if the current level of detail has none for it. */
@@ -128,6 +52,79 @@ export function diagramSubjects(shown: DisplayedRun, subjects: readonly Subject[
     }
   }
   return found
+}
+
+/** The record that a `row` subject stands for; undefined if the run lacks it. */
+function recordOfSubject(shown: DisplayedRun, { match, ordinal }: Subject & { readonly kind: 'row' }) {
+  const { trace, cursor, isOverview } = shown
+  const record = match ? newestMatch(trace, cursor, match) : Math.min(cursor, ordinal ?? cursor)
+  if (record < 0) return undefined
+  const type = trace.typeOf(record)
+  const isMessage = MESSAGE_TYPES.includes(type)
+  // A message or timer named by `match` always gets a row. Other messages have one except in the Overview.
+  const isDrawnItself = match ? isMessage || type === 'timer' : isMessage && !isOverview
+  return isDrawnItself ? record : recordOfNearestRow(shown, record)
+}
+
+/** The newest record up to the cursor that fits a pattern, or -1. `nth` counts backwards. */
+function newestMatch(trace: TraceStore, cursor: number, pattern: RecordPattern): number {
+  let matchesLeft = pattern.nth ?? 1
+  for (let i = cursor; i >= 0; i -= 1) {
+    if (matchesRecord(trace, i, pattern)) matchesLeft -= 1
+    if (matchesLeft === 0) return i
+  }
+  return -1
+}
+
+/** A body is not an array: `slice` builds rows, `indexOf` finds a record's row, and `newest` is a row index. */
+export const rowAt = (body: DiagramBody, index: number) => body.slice(index, index + 1)[0]
+
+/** A record that identifies the row at `index`. Rows can share records, so prefer one that maps back to this row. */
+export function recordOfRow(body: DiagramBody, index: number): number | undefined {
+  const records = rowAt(body, index)?.records ?? []
+  return records.findLast((record) => body.indexOf(record) === index) ?? records.at(-1)
+}
+
+/**
+ * Picks a row for a record that has none of its own, and returns that row's record. It tries the row that ends at the
+ * record, then the rows of the record's causes, and falls back to the newest row.
+ */
+function recordOfNearestRow({ trace, model, cursor }: DisplayedRun, record: number): number | undefined {
+  // The chapter that is open at the record's time, then the one that the record belongs to.
+  const chapters = new Set([model.openAt(record), model.chapterOf(record, cursor)])
+  const bodies = [...chapters].flatMap((id) => (id === null ? [] : model.bodyAt(id, cursor)))
+  const [firstBody] = bodies
+  if (!firstBody) return undefined
+  const newestRowIndex = Math.max(0, firstBody.newest)
+  const lastRecordOfNewestRow = rowAt(firstBody, newestRowIndex)?.stop
+  if (lastRecordOfNewestRow === record) return recordOfRow(firstBody, newestRowIndex)
+  const fromMs = (trace.at[record] ?? 0) - CAUSE_LOOKBACK_MS
+  for (let i = record; i >= 0 && (trace.at[i] as number) >= fromMs; i = trace.cause[i] as number) {
+    const body = bodies.find((rows) => rows.indexOf(i) >= 0)
+    if (body) return recordOfRow(body, body.indexOf(i))
+  }
+  return recordOfRow(firstBody, newestRowIndex)
+}
+
+const EXECUTOR_PREFIXES = ['exec', 'task', 'daemon']
+const MASTER_KINDS = ['master', 'allocator', 'registry', 'observer']
+
+/** The Overview has one lane for each framework, and one each for the client, the master, all agents and all executors. */
+function overviewLane(scenario: Scenario, kind: string, name: string): string {
+  if (scenario.frameworks.some(({ id }) => id === name)) return `framework:${name}`
+  if (EXECUTOR_PREFIXES.some((prefix) => kind.startsWith(prefix))) return 'executors'
+  if (MASTER_KINDS.includes(kind)) return 'master'
+  return kind === 'client' ? 'client' : 'agents'
+}
+
+/** The lanes for an id, which is `KIND:NAME` (`driver:marathon`) or one word. */
+function lanesOfSubject({ model, cursor, scenario, isOverview }: DisplayedRun, wanted: string): readonly string[] {
+  const [kind = '', name] = wanted.split(':')
+  if (isOverview) return [overviewLane(scenario, kind, name ?? wanted)]
+  const openChapter = model.openAt(cursor)
+  const ids = openChapter === null ? [] : model.bodyAt(openChapter, cursor).lanes.map(({ id }) => id)
+  // `agent-*` finds `agent-1`; `daemon:agent-1` finds the shared lane `daemon`; `updates` finds `updates:agent-1`.
+  return ids.filter((id) => matchesValue(wanted, id) || id === kind || id.startsWith(`${wanted}:`))
 }
 
 /** What the `track` and `bar` subjects frame in the timeline at a cursor; of several matching tasks, the newest. */

@@ -40,10 +40,10 @@ function usedResources({ trace, stop }: Context, framework: string) {
 }
 
 /** The share as the DRF picture shows it: before the latest offer. */
-function share({ words, trace, stop }: Context, framework: string, isWeighted: boolean): string | undefined {
+function share({ words, trace, stop }: Context, framework: string, { isWeighted = false } = {}): string | undefined {
   const latest = latestOffer(trace, stop.ordinal)
   const order = latest && drfOrderForGrant(trace, latest.allocation, latest.grants[latest.turn] ?? 0)
-  const entry = order?.entries.find((one) => one.framework === framework)
+  const entry = order?.entries.find((ranked) => ranked.framework === framework)
   if (!entry) return undefined
   const percent = words.number((entry.share * 100) / (isWeighted ? entry.weight : 1), 0)
   return words.documentLang === 'en' ? `${percent} %` : `${percent}%`
@@ -69,8 +69,8 @@ const VALUES = new Map<string, (context: Context, argument: string) => string | 
   ],
   ['cpus', (context, id) => usedResources(context, id).cpus],
   ['mem', (context, id) => Math.round(usedResources(context, id).mem / MB_PER_TENTH_GB) / 10],
-  ['share', (context, id) => share(context, id, false)],
-  ['weighted', (context, id) => share(context, id, true)],
+  ['share', (context, id) => share(context, id)],
+  ['weighted', (context, id) => share(context, id, { isWeighted: true })],
 ])
 
 /** Gives a text of a part in the user's language. A value that the run lacks reads `…`. */

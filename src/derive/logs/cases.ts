@@ -31,11 +31,107 @@ export interface LogChapter extends Chapter {
   readonly cases: readonly [LogCase, ...LogCase[]]
 }
 
+/** Chapters are sorted by file and line, not by time: the clocks of different hosts cannot be compared. */
+export function logChapters(say: SayLogs, report: LogReport): readonly LogChapter[] {
+  const groups = groupTaskCases(say, report)
+  // The report itself lists only the findings that belong to no task.
+  for (const finding of report.findings) groups.push([caseWithoutTask(say, report, finding)])
+  // Logs without tasks and findings may still show subscriptions and offers.
+  const [firstStepLine] = Object.values(report.steps)
+  if (groups.length === 0 && firstStepLine)
+    groups.push([{ name: say('cluster'), task: null, finding: null, steps: report.steps, first: firstStepLine }])
+  return groups
+    .sort(([a], [b]) => a.first.file - b.first.file || a.first.line - b.first.line)
+    .map((cases, index) => buildChapter(say, cases, index))
+}
+
+/** The cases of all tasks, grouped by app and outcome. */
+function groupTaskCases(say: SayLogs, { tasks }: LogReport): LogChapter['cases'][] {
+  const groups = new Map<string, [LogCase, ...LogCase[]]>()
+  for (const task of tasks) {
+    const { app, id, finding, steps, firstLine, lastState } = task
+    const logCase = { name: app ?? say('taskName', { id }), task, finding, steps, first: firstLine }
+    const outcome = [app, finding?.cause, finding && adviceFor(finding), lastState ?? lastStep(logCase)]
+    pushTo(groups, JSON.stringify(outcome), logCase)
+  }
+  return [...groups.values()]
+}
+
+function caseWithoutTask(say: SayLogs, report: LogReport, finding: Finding): LogCase {
+  const { step: failedStep, isOfCluster, isDecline } = CAUSES[finding.cause]
+  const stepsBefore = Object.entries(report.steps).filter(([step]) => failedStep !== null && Number(step) < failedStep)
+  const appOrTask = isDecline || failedStep === STEP.submitApp ? 'someApp' : 'someTask'
+  const name = finding.app ?? say(isOfCluster ? 'cluster' : appOrTask)
+  return { name, task: null, finding, steps: Object.fromEntries(stepsBefore), first: finding.line }
+}
+
+function buildChapter(say: SayLogs, cases: LogChapter['cases'], index: number): LogChapter {
+  const [logCase] = cases
+  const { name, task, finding } = logCase
+  const app = task?.app ?? finding?.app ?? null
+  const progressTitle = task?.lastState
+    ? say('title.state', { name, state: task.lastState })
+    : say('title.step', { name, step: lastStep(logCase) })
+  const title = finding ? say('title.trouble', { name, trouble: describeLogFinding(say, finding) }) : progressTitle
+  const remark = cases.length > 1 ? say('alike', { count: cases.length - 1 }) : ''
+  return {
+    id: `log-${index}`,
+    kind: 'launch',
+    // The list is shared with simulated runs. Logs have no trace records and no common clock, so these are placeholders.
+    first: index,
+    fromMs: 0,
+    toMs: 0,
+    label: title,
+    result: remark,
+    isResultTrouble: false,
+    title,
+    remark,
+    subject: app,
+    owner: app === null ? null : { framework: 'scheduler', app },
+    outcome: null,
+    why: null,
+    isTrouble: finding !== null,
+    cases,
+  }
+}
+
+/** Says what went wrong, during the launch or later. It quotes the log, gives advice, and names the log to read next. */
+export function buildLogCaption(say: SayLogs, report: LogReport, logCase: LogCase): Caption {
+  const { name, finding } = logCase
+  if (!finding) return progressCaption(say, report, logCase)
+  const { cause, line, isGuess } = finding
+  const [step, trouble] = [failedLaunchStep(logCase), describeLogFinding(say, finding)]
+  // If Marathon's own log gives no reason, only the sandbox can: skip the advice and point there.
+  const isMarathonSilent = cause === 'reason-not-logged' && report.files[line.file]?.programs.includes('scheduler')
+  return {
+    headline: step !== null ? say('stopped.at', { step, trouble }) : say('stopped.later', { name, trouble }),
+    sentences: [
+      say('quote', { place: formatLogLocation(say, report, line), quote: quoteLogLine(finding) }),
+      ...(isGuess ? [say('guess')] : []),
+      ...(isMarathonSilent ? [] : [adviceText(say, finding)]),
+      say('next', { log: say(`log.${isMarathonSilent ? 'sandbox' : nextLogFor(finding)}`) }),
+    ],
+  }
+}
+
+/** For a case without a finding: "/web was last seen at step 7 of 12", and whether anything points to a failure. */
+function progressCaption(say: SayLogs, report: LogReport, logCase: LogCase): Caption {
+  const { name, task } = logCase
+  const [step, state] = [lastStep(logCase), task?.lastState]
+  const hasUnknownErrors = report.unexplained.length > 0
+  const verdict = hasUnknownErrors ? say('seen.errors') : say(task?.isKilled ? 'seen.killed' : 'seen.fine')
+  if (state) return { headline: say('seen.state', { name, state, step }), sentences: [verdict] }
+  const whereToLookNext = say('next', { log: say(logAfter(step)) })
+  return { headline: say('seen.step', { name, step }), sentences: [verdict, whereToLookNext] }
+}
+
 /** The time that a line prints: the program's own (glog, logback or JSON format), else any time in it, else ''. */
 export function printedTime({ text }: LogLine): string {
   // The formats: `I0102 15:04:05.123`, `[2019-01-02 15:04:05,123` and `"timestamp": "2019-01-02T15:04:05.123`.
-  const own = /(?:[IWEF]\d{4,8} |\[\d{4}-\d\d-\d\d |"timestamp": ?"[\d-]+T)(\d\d:\d\d:\d\d(?:[.,]\d{3})?)/.exec(text)
-  return (own ?? /(\d\d:\d\d:\d\d)/.exec(text))?.[1]?.replace(',', '.') ?? ''
+  const programTime = /(?:[IWEF]\d{4,8} |\[\d{4}-\d\d-\d\d |"timestamp": ?"[\d-]+T)(\d\d:\d\d:\d\d(?:[.,]\d{3})?)/.exec(
+    text,
+  )
+  return (programTime ?? /(\d\d:\d\d:\d\d)/.exec(text))?.[1]?.replace(',', '.') ?? ''
 }
 
 /** The step at which the case's finding stopped the launch; null if it has no finding, or the launch succeeded. */
@@ -80,100 +176,6 @@ function adviceText(say: SayLogs, finding: Finding): string {
 function logAfter(step: number) {
   if (step === STEP.taskToExecutor) return 'log.sandbox'
   return step === STEP.taskToAgent ? 'log.agent' : 'log.marathon'
-}
-
-/** For a case without a finding: "/web was last seen at step 7 of 12", and whether anything points to a failure. */
-function progressCaption(say: SayLogs, report: LogReport, logCase: LogCase): Caption {
-  const { name, task } = logCase
-  const [step, state] = [lastStep(logCase), task?.lastState]
-  const hasUnknownErrors = report.unexplained.length > 0
-  const verdict = hasUnknownErrors ? say('seen.errors') : say(task?.isKilled ? 'seen.killed' : 'seen.fine')
-  if (state) return { headline: say('seen.state', { name, state, step }), sentences: [verdict] }
-  const whereToLookNext = say('next', { log: say(logAfter(step)) })
-  return { headline: say('seen.step', { name, step }), sentences: [verdict, whereToLookNext] }
-}
-
-/** Says what went wrong, during the launch or later. It quotes the log, gives advice, and names the log to read next. */
-export function buildLogCaption(say: SayLogs, report: LogReport, logCase: LogCase): Caption {
-  const { name, finding } = logCase
-  if (!finding) return progressCaption(say, report, logCase)
-  const { cause, line, isGuess } = finding
-  const [step, trouble] = [failedLaunchStep(logCase), describeLogFinding(say, finding)]
-  // If Marathon's own log gives no reason, only the sandbox can: skip the advice and point there.
-  const isMarathonSilent = cause === 'reason-not-logged' && report.files[line.file]?.programs.includes('scheduler')
-  return {
-    headline: step !== null ? say('stopped.at', { step, trouble }) : say('stopped.later', { name, trouble }),
-    sentences: [
-      say('quote', { place: formatLogLocation(say, report, line), quote: quoteLogLine(finding) }),
-      ...(isGuess ? [say('guess')] : []),
-      ...(isMarathonSilent ? [] : [adviceText(say, finding)]),
-      say('next', { log: say(`log.${isMarathonSilent ? 'sandbox' : nextLogFor(finding)}`) }),
-    ],
-  }
-}
-
-function buildChapter(say: SayLogs, cases: LogChapter['cases'], index: number): LogChapter {
-  const [logCase] = cases
-  const { name, task, finding } = logCase
-  const app = task?.app ?? finding?.app ?? null
-  const progressTitle = task?.lastState
-    ? say('title.state', { name, state: task.lastState })
-    : say('title.step', { name, step: lastStep(logCase) })
-  const title = finding ? say('title.trouble', { name, trouble: describeLogFinding(say, finding) }) : progressTitle
-  const remark = cases.length > 1 ? say('alike', { count: cases.length - 1 }) : ''
-  return {
-    id: `log-${index}`,
-    kind: 'launch',
-    // The list is shared with simulated runs. Logs have no trace records and no common clock, so these are placeholders.
-    first: index,
-    fromMs: 0,
-    toMs: 0,
-    label: title,
-    result: remark,
-    isResultTrouble: false,
-    title,
-    remark,
-    subject: app,
-    owner: app === null ? null : { framework: 'scheduler', app },
-    outcome: null,
-    why: null,
-    isTrouble: finding !== null,
-    cases,
-  }
-}
-
-/** The cases of all tasks, grouped by app and outcome. */
-function groupTaskCases(say: SayLogs, { tasks }: LogReport): LogChapter['cases'][] {
-  const groups = new Map<string, [LogCase, ...LogCase[]]>()
-  for (const task of tasks) {
-    const { app, id, finding, steps, firstLine, lastState } = task
-    const logCase = { name: app ?? say('taskName', { id }), task, finding, steps, first: firstLine }
-    const outcome = [app, finding?.cause, finding && adviceFor(finding), lastState ?? lastStep(logCase)]
-    pushTo(groups, JSON.stringify(outcome), logCase)
-  }
-  return [...groups.values()]
-}
-
-function caseWithoutTask(say: SayLogs, report: LogReport, finding: Finding): LogCase {
-  const { step: failedStep, isOfCluster, isDecline } = CAUSES[finding.cause]
-  const stepsBefore = Object.entries(report.steps).filter(([step]) => failedStep !== null && Number(step) < failedStep)
-  const appOrTask = isDecline || failedStep === STEP.submitApp ? 'someApp' : 'someTask'
-  const name = finding.app ?? say(isOfCluster ? 'cluster' : appOrTask)
-  return { name, task: null, finding, steps: Object.fromEntries(stepsBefore), first: finding.line }
-}
-
-/** Chapters are sorted by file and line, not by time: the clocks of different hosts cannot be compared. */
-export function logChapters(say: SayLogs, report: LogReport): readonly LogChapter[] {
-  const groups = groupTaskCases(say, report)
-  // The report itself lists only the findings that belong to no task.
-  for (const finding of report.findings) groups.push([caseWithoutTask(say, report, finding)])
-  // Logs without tasks and findings may still show subscriptions and offers.
-  const [firstStepLine] = Object.values(report.steps)
-  if (groups.length === 0 && firstStepLine)
-    groups.push([{ name: say('cluster'), task: null, finding: null, steps: report.steps, first: firstStepLine }])
-  return groups
-    .sort(([a], [b]) => a.first.file - b.first.file || a.first.line - b.first.line)
-    .map((cases, index) => buildChapter(say, cases, index))
 }
 
 /** The chapter whose finding has the highest priority. Of equal ones, or without findings, the last. */

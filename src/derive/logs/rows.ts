@@ -32,6 +32,36 @@ const STEP_ENDPOINTS: Readonly<Record<Step, readonly [from: LaneId, to: LaneId]>
   [STEP.updateToClient]: [SCHEDULER, 'client'],
 }
 
+export function logRows(say: SayLogs, logCase: LogCase): readonly LogRow[] {
+  const { task, finding, steps } = logCase
+  const app = task?.app ?? finding?.app
+  const name = app ?? task?.id ?? say('theApp')
+  const failedStep = failedLaunchStep(logCase)
+  const launchRows = LAUNCH_STEPS.filter((step) => failedStep === null || step <= failedStep).map((step) =>
+    finding && step === failedStep
+      ? failedStepRow(say, name, step, finding)
+      : ordinaryStepRow(say, name, step, steps[step]),
+  )
+  const owner = app ? { framework: 'scheduler', app } : null
+  return [...launchRows, ...outcomeRows(say, logCase, failedStep)].map((row) => ({ ...row, owner }))
+}
+
+/** The status updates in lifecycle order. The cause goes before the first update that kills or ends the task. */
+function outcomeRows(say: SayLogs, { task, finding }: LogCase, failedStep: Step | null): readonly LogRow[] {
+  const failedBeforeUpdates = failedStep !== null && failedStep <= STEP.taskToExecutor
+  const updates = (task?.updates ?? []).toSorted((a, b) => stateRank(a.state) - stateRank(b.state))
+  const rows = updates.map((update) => statusRow(say, update))
+  if (rows.length === 0 && !failedBeforeUpdates) {
+    const hops = UPDATE_STEPS.map((step) => stepArrow(step, 'unseen'))
+    rows.push(buildRow(say, say('step.status'), { id: 'status', shape: 'status', hops, lines: [] }))
+  }
+  if (!finding) return rows
+  const cause = causeRow(say, finding, failedStep)
+  const firstEndingIndex = updates.findIndex(({ state }) => stateRank(state) >= stateRank('TASK_KILLING'))
+  if (firstEndingIndex >= 0) return rows.toSpliced(firstEndingIndex, 0, cause)
+  return failedBeforeUpdates ? [cause, ...rows] : [...rows, cause]
+}
+
 /** Returns the arrow of a step. Its fate is `unseen` if no log line shows the message. */
 function stepArrow(step: Step, fate: OverviewArrow['fate']): OverviewArrow {
   const [from, to] = STEP_ENDPOINTS[step]
@@ -90,34 +120,4 @@ function causeRow(say: SayLogs, finding: Finding, failedStep: Step | null): LogR
   const lane = failedStep === null ? 'agents' : STEP_ENDPOINTS[failedStep][0]
   const label = describeLogFinding(say, finding)
   return buildRow(say, label, { id: 'cause', shape: 'note', hops: [], lane, lines: [finding.line], isTrouble: true })
-}
-
-/** The status updates in lifecycle order. The cause goes before the first update that kills or ends the task. */
-function outcomeRows(say: SayLogs, { task, finding }: LogCase, failedStep: Step | null): readonly LogRow[] {
-  const failedBeforeUpdates = failedStep !== null && failedStep <= STEP.taskToExecutor
-  const updates = (task?.updates ?? []).toSorted((a, b) => stateRank(a.state) - stateRank(b.state))
-  const rows = updates.map((update) => statusRow(say, update))
-  if (rows.length === 0 && !failedBeforeUpdates) {
-    const hops = UPDATE_STEPS.map((step) => stepArrow(step, 'unseen'))
-    rows.push(buildRow(say, say('step.status'), { id: 'status', shape: 'status', hops, lines: [] }))
-  }
-  if (!finding) return rows
-  const cause = causeRow(say, finding, failedStep)
-  const firstEndingIndex = updates.findIndex(({ state }) => stateRank(state) >= stateRank('TASK_KILLING'))
-  if (firstEndingIndex >= 0) return rows.toSpliced(firstEndingIndex, 0, cause)
-  return failedBeforeUpdates ? [cause, ...rows] : [...rows, cause]
-}
-
-export function logRows(say: SayLogs, logCase: LogCase): readonly LogRow[] {
-  const { task, finding, steps } = logCase
-  const app = task?.app ?? finding?.app
-  const name = app ?? task?.id ?? say('theApp')
-  const failedStep = failedLaunchStep(logCase)
-  const launchRows = LAUNCH_STEPS.filter((step) => failedStep === null || step <= failedStep).map((step) =>
-    finding && step === failedStep
-      ? failedStepRow(say, name, step, finding)
-      : ordinaryStepRow(say, name, step, steps[step]),
-  )
-  const owner = app ? { framework: 'scheduler', app } : null
-  return [...launchRows, ...outcomeRows(say, logCase, failedStep)].map((row) => ({ ...row, owner }))
 }

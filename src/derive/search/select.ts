@@ -3,6 +3,7 @@ import { ACKNOWLEDGEMENTS, type MessageKind } from '#model/messages/catalogue.ts
 import { mentions } from '#model/trace/messageParts.ts'
 import type { RecordType } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
+import { DEPTH } from '../diagram/depths.ts'
 import { laneIdAtDepth, type TraceParticipant } from '../diagram/participants.ts'
 import { runIndex } from '../diagram/runIndex.ts'
 import { seriesIndex } from '../trace/seriesIndex.ts'
@@ -39,14 +40,11 @@ export function queryMatcher(run: SearchedRun, query: Query): Matcher {
 
 function laneTest({ trace, scenario }: SearchedRun, ids: ReadonlySet<string>): Matcher {
   const run = runIndex(trace, scenario)
-  // Depth 3 is the most detailed view.
   const isOn = (part: TraceParticipant): boolean =>
-    ids.has(part.program) || ids.has(part.role) || ids.has(laneIdAtDepth(part, 3))
+    ids.has(part.program) || ids.has(part.role) || ids.has(laneIdAtDepth(part, DEPTH.wire))
   return (i) => {
     const type = trace.typeOf(i)
-    if (type === 'sent' || type === 'delivered' || type === 'lost' || type === 'exited') {
-      return isOn(run.from(i)) || isOn(run.to(i))
-    }
+    if (run.isMessage(i) || type === 'exited') return isOn(run.from(i)) || isOn(run.to(i))
     return (type === 'state' || type === 'timer') && isOn(run.from(i))
   }
 }
@@ -55,7 +53,7 @@ function kindTest({ trace, scenario }: SearchedRun, kinds: readonly MessageKind[
   const run = runIndex(trace, scenario)
   return (i) =>
     (trace.typeOf(i) === 'lost' && kinds.includes('fault')) ||
-    (run.sentRecordOf(i) >= 0 && kinds.includes(run.messageTypeOf(run.sentRecordOf(i)).kind))
+    (run.isMessage(i) && kinds.includes(run.messageTypeOf(run.sentRecordOf(i)).kind))
 }
 
 /** The id within the name of a component or a machine, such as `executor:ID@AGENT` or `master/task:ID`. */
@@ -67,15 +65,15 @@ function appTest(run: SearchedRun, app: string): Matcher {
   // Every id that belongs to the app contains one of these: `/prod/web`, or `prod_web` as in a task id.
   const spellings = [app, safePath(app)]
   const mayConcern = (text: string): boolean => spellings.some((spelling) => text.includes(spelling))
-  const isOwn = (id: string): boolean => id === app || (mayConcern(id) && workloadOfId(historyOf(run), id) === app)
-  const isOwnName = (nameId: number): boolean => {
+  const isOfApp = (id: string): boolean => id === app || (mayConcern(id) && workloadOfId(historyOf(run), id) === app)
+  const namesApp = (nameId: number): boolean => {
     const name = trace.text(nameId)
-    return mayConcern(name) && isOwn(NAMED_ID.exec(name)?.[1] ?? name)
+    return mayConcern(name) && isOfApp(NAMED_ID.exec(name)?.[1] ?? name)
   }
   return (i) => {
-    if (isOwnName(trace.to[i] as number) || isOwnName(trace.from[i] as number)) return true
+    if (namesApp(trace.to[i] as number) || namesApp(trace.from[i] as number)) return true
     const body = trace.bodyText(i)
-    return mayConcern(body) && [...body.matchAll(JSON_STRING)].some(([, text = '']) => isOwn(text))
+    return mayConcern(body) && [...body.matchAll(JSON_STRING)].some(([, text = '']) => isOfApp(text))
   }
 }
 
@@ -116,8 +114,8 @@ export function unansweredOffers(trace: TraceStore, ordinal: number): number[] {
   const found = new Set<number>()
   for (const series of seriesIndex(trace).withTopic('offer')) {
     // The time series `offer/ID` begins when the offer is created, and its value is 0 once the offer is gone.
-    const k = trace.pointAt(series, ordinal)
-    if (k < 0 || (series.values[k] as number) === 0) continue
+    const pointIndex = trace.pointAt(series, ordinal)
+    if (pointIndex < 0 || (series.values[pointIndex] as number) === 0) continue
     const sent = findOfferMessage(trace, series.name.slice('offer/'.length), series.ordinals[0] as number)
     if (sent !== null && sent <= ordinal) found.add(sent)
   }

@@ -31,7 +31,7 @@ export const seriesIndex = memoizePerTrace((trace) => {
 /** Decoded bodies, because several panels list all apps and tasks at every step. Emptied when the trace is truncated. */
 const cachesOf = memoizePerTrace(() => ({
   /** The last definition found for each app, with the range of point indexes for which it is known to hold. */
-  definitions: new Map<Series, { readonly from: number; readonly to: number; readonly app: unknown }>(),
+  definitions: new Map<Series, { readonly from: number; to: number; readonly app: unknown }>(),
   /** Each app at the point that was read last. */
   apps: new Map<Series, { readonly pointIndex: number; readonly app: AppSnapshot | null }>(),
   taskPoints: new Map<Series, TaskPoint[]>(),
@@ -40,9 +40,8 @@ const cachesOf = memoizePerTrace(() => ({
 /** Value and body of a series at a record, or null before its first point. */
 export function readSeriesAt<T>(trace: TraceStore, series: Series, ordinal: number): { value: number; body: T } | null {
   const pointIndex = trace.pointAt(series, ordinal)
-  return pointIndex < 0
-    ? null
-    : { value: series.values[pointIndex] as number, body: trace.pointBody(series, pointIndex) as T }
+  if (pointIndex < 0) return null
+  return { value: series.values[pointIndex] as number, body: trace.pointBody(series, pointIndex) as T }
 }
 
 export interface AppSnapshot {
@@ -54,10 +53,9 @@ export interface AppSnapshot {
 function definitionAt(trace: TraceStore, series: Series, pointIndex: number): unknown {
   const { definitions } = cachesOf(trace)
   const known = definitions.get(series)
-  if (known && known.from <= pointIndex && pointIndex <= known.to) return known.app
   for (let i = pointIndex; i >= 0; i -= 1) {
-    if (known && i === known.to) {
-      definitions.set(series, { ...known, to: pointIndex })
+    if (known && known.from <= i && i <= known.to) {
+      known.to = Math.max(known.to, pointIndex)
       return known.app
     }
     const app = appDocument(trace, series, i)

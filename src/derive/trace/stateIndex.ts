@@ -66,18 +66,16 @@ export class StateIndex {
   /** Last transition at or before a record, or null. */
   at(id: string, ordinal: number): StateAt | null {
     const ordinals = this.ordinalsById.get(id)
-    const k = ordinals ? lastAtMost(ordinals, ordinal) : -1
-    return ordinals && k >= 0 ? readStateRecord(this.trace, ordinals[k] as number) : null
+    const position = ordinals ? lastAtMost(ordinals, ordinal) : -1
+    return ordinals && position >= 0 ? readStateRecord(this.trace, ordinals[position] as number) : null
   }
 
   /** The last transitions up to a record, newest first. */
   history(id: string, ordinal: number, limit: number): readonly StateAt[] {
-    const ordinals = this.ordinalsById.get(id)
-    if (!ordinals) return []
-    const found: StateAt[] = []
-    for (let k = lastAtMost(ordinals, ordinal); k >= 0 && found.length < limit; k -= 1)
-      found.push(readStateRecord(this.trace, ordinals[k] as number))
-    return found
+    const ordinals = this.ordinalsById.get(id) ?? []
+    const end = lastAtMost(ordinals, ordinal) + 1
+    const newestFirst = ordinals.slice(Math.max(0, end - limit), end).reverse()
+    return newestFirst.map((record) => readStateRecord(this.trace, record))
   }
 
   /** Live components at a record, in order of first appearance; at most `limit`. */

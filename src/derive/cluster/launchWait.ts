@@ -1,0 +1,96 @@
+/**
+ * Splits the wait before a task's launch into backoff and waiting for an offer. Ordinals are indexes of trace records,
+ * and `staging` is the launch's first record. A scheduler records snapshots (points) of each app in a time series;
+ * `appHead` reads the scalar fields of one.
+ */
+import { appHead } from '#model/trace/appPoints.ts'
+import { appSeries } from '#model/trace/series.ts'
+import { workloadOwner, stepAt, stepsUntil, tasksUntil } from '../history/steps.ts'
+import type { InstanceCounts, Task } from '../history/types.ts'
+import type { Owner } from '../trace/owners.ts'
+import { stateIndex } from '../trace/stateIndex.ts'
+import type { TraceMoment } from '../trace/moment.ts'
+import type { Cursor } from '../view.ts'
+import type { Phase, PhaseStart } from './launch.ts'
+
+type Interval = Pick<Phase, 'fromMs' | 'toMs'>
+
+export const MAX_HISTORY = 200
+/** At most `MAX_WAITS` phases before a launch are shown. One under `MIN_PHASE_MS` merges into the next backoff. */
+const MAX_WAITS = 4
+const MIN_PHASE_MS = 100
+
+export function startsBeforeLaunch(moment: TraceMoment, task: Task, staging: Cursor): PhaseStart[] {
+  const owner = workloadOwner(task.workload)
+  const sinceMs = wantedSinceMs(moment, task, owner, staging.ordinal)
+  if (sinceMs === null) return []
+  const wantedMs = Math.min(sinceMs, staging.at)
+  return startsOfWait(wantedMs, backoffsBefore(moment, owner, wantedMs, staging))
+}
+
+/** Virtual ms since which the scheduler wanted to launch the task; null if the trace does not record that. */
+function wantedSinceMs(moment: TraceMoment, task: Task, owner: Owner, launchOrdinal: number): number | null {
+  const { trace } = moment
+  if (task.workload.kind === 'tasks') return null // An outside scheduler, whose intentions are unknown.
+  if (task.workload.kind === 'job') return dueSinceMs(task, launchOrdinal)
+  const stateMachine = `${owner.framework}/instance:${task.instance}`
+  const newestFirst = stateIndex(trace).history(stateMachine, launchOrdinal, MAX_HISTORY)
+  const scheduled = newestFirst.find(({ state }) => state === 'Scheduled')
+  const since = scheduled ? (trace.at[scheduled.ordinal] as number) : queuedSinceMs(moment, owner, launchOrdinal)
+  return since === null ? null : Math.max(since, previousEndMs(task, launchOrdinal))
+}
+
+/** Virtual ms at which a batch job's desired task count last rose before the launch. */
+function dueSinceMs({ workload }: Task, launchOrdinal: number): number | null {
+  const isRise = ({ wanted }: InstanceCounts, index: number): boolean =>
+    wanted > (workload.counts[index - 1]?.wanted ?? 0)
+  return stepsUntil(workload.counts, launchOrdinal).findLast(isRise)?.atMs ?? null
+}
+
+/** Virtual ms since which the app has been in its scheduler's launch queue. */
+function queuedSinceMs({ trace }: TraceMoment, { framework, app }: Owner, ordinal: number): number | null {
+  const series = app === null ? undefined : trace.series.get(appSeries(framework, app))
+  const index = series ? trace.pointAt(series, ordinal) : -1
+  return series && index >= 0 ? (appHead(trace, series, index)?.since ?? null) : null
+}
+
+/** Virtual ms at which the previous task of the same instance ended; 0 if there was none. */
+function previousEndMs(task: Task, launchOrdinal: number): number {
+  const earlier = tasksUntil(task.workload, launchOrdinal - 1)
+  const isPrevious = ({ instance, steps }: Task): boolean =>
+    instance === task.instance && stepAt(steps, launchOrdinal)?.state === 'ended'
+  return stepAt(earlier.findLast(isPrevious)?.steps ?? [], launchOrdinal)?.atMs ?? 0
+}
+
+/** The app's launch delays (Marathon's backoff) between `wantedMs` and the launch, at most one for each snapshot. */
+function backoffsBefore({ trace }: TraceMoment, owner: Owner, wantedMs: number, staging: Cursor): Interval[] {
+  const series = owner.app === null ? undefined : trace.series.get(appSeries(owner.framework, owner.app))
+  if (!series) return []
+  const last = trace.pointAt(series, staging.ordinal)
+  const lastBeforeWanted = trace.pointAt(series, trace.ordinalAt(wantedMs - 1))
+  const first = Math.max(0, last - MAX_HISTORY, lastBeforeWanted)
+  const backoffs: Interval[] = []
+  for (let index = first; index <= last; index += 1) {
+    const fromMs = Math.max(wantedMs, series.ats[index] as number)
+    const nextSnapshotMs = index < last ? (series.ats[index + 1] as number) : Infinity
+    const toMs = Math.min(appHead(trace, series, index)?.delayUntilMs ?? 0, nextSnapshotMs)
+    // A delay that outlasts the launch belongs to later launches.
+    if (fromMs < toMs && toMs <= staging.at) backoffs.push({ fromMs, toMs })
+  }
+  return backoffs
+}
+
+/** Any launch of the app renews its delay, so backoff and waiting for an offer may alternate. */
+function startsOfWait(wantedMs: number, backoffs: readonly Interval[]): PhaseStart[] {
+  const starts: PhaseStart[] = []
+  let backoffEndMs = wantedMs
+  for (const { fromMs, toMs } of backoffs) {
+    // Adjacent backoffs form one phase: 0–2 s, 2–3 s and 5–6 s give backoff at 0, offer at 3, backoff at 5, offer at 6.
+    const hasWaitedForOffer = fromMs - backoffEndMs >= MIN_PHASE_MS
+    if (hasWaitedForOffer) starts.push(['offer', backoffEndMs], ['backoff', fromMs])
+    else if (starts.length === 0) starts.push(['backoff', wantedMs])
+    backoffEndMs = toMs
+  }
+  starts.push(['offer', backoffEndMs])
+  return starts.slice(-MAX_WAITS)
+}
