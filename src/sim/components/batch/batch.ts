@@ -26,12 +26,13 @@ import {
   type BatchStore,
   initialStore,
   takeNewlyDue,
-  taskIdOf,
   countDue,
   hasDueTask,
+  addLaunchedTasks,
+  setTaskState,
 } from './data.ts'
 import * as calls from './calls.ts'
-import { firstFit, type Launch } from './fit.ts'
+import { firstFit } from './fit.ts'
 import { batchMachine } from './machine.ts'
 import { storeReservation, reserveOperation, planReservations, unreserveOperation } from './reserve.ts'
 import { CUSTOM_EXECUTOR, frameworkInfo, operationsOf } from './taskInfo.ts'
@@ -57,14 +58,14 @@ function start(api: BatchApi, event: Started<SchedulerInput<BatchStore>>): void 
 }
 
 /** Records in the trace which tasks have become due, so that the run's summary can explain their launch. */
-function noteDue(api: BatchApi): void {
+function recordNewlyDue(api: BatchApi): void {
   for (const [id, unlaunched] of takeNewlyDue(api.data.store, api.now))
     recordCause(api, { note: 'job', framework: api.data.framework, id, unlaunched })
 }
 
 /** Counts the tasks that are due and not launched, and arms a timer for the next task that becomes due. */
 function countPending(api: BatchApi): void {
-  noteDue(api)
+  recordNewlyDue(api)
   const { pending, nextAt } = countDue(api.data.store, api.now)
   api.data.pending = pending
   if (nextAt !== null) api.startTimer('taskDue', nextAt - api.now)
@@ -93,7 +94,7 @@ function subscribe(api: BatchApi): void {
  * Handles the events of the v1 library in sequence. They are converted to the field names of the v0 driver, so that the
  * same code handles both.
  */
-function takeEvents(api: BatchApi, event: Received<'scheduler', 'received'>): void {
+function dispatchEvents(api: BatchApi, event: Received<'scheduler', 'received'>): void {
   for (const { type, body } of event.body.events) api.sendEvent(api.id, { type, body: devolve(body) })
 }
 
@@ -103,7 +104,7 @@ function answerOffers(
 ): void {
   const { offers } = event.body
   const hasDueTasks = hasDueTask(api.data.store, api.now)
-  noteDue(api)
+  recordNewlyDue(api)
   for (const offer of offers) {
     const manual = takeManualAnswer(api.data.answers, offer.hostname)
     if (hasDueTasks) launchOrDecline(api, offer, manual)
@@ -119,25 +120,23 @@ function answerInverseOffers(
 ): void {
   const { tasks } = api.data.store
   const busy = new Set([...tasks.values()].filter(({ state }) => !isTerminal(state)).map(({ slaveId }) => slaveId))
-  const idsOf = (isAgentBusy: boolean): string[] =>
-    body.inverseOffers.filter(({ slaveId }) => busy.has(slaveId) === isAgentBusy).map(({ id }) => id)
-  calls.answerInverse(api, 'ACCEPT_INVERSE_OFFERS', idsOf(/* isAgentBusy */ false))
-  calls.answerInverse(api, 'DECLINE_INVERSE_OFFERS', idsOf(/* isAgentBusy */ true))
+  const onIdleAgents = body.inverseOffers.filter(({ slaveId }) => !busy.has(slaveId)).map(({ id }) => id)
+  const onBusyAgents = body.inverseOffers.filter(({ slaveId }) => busy.has(slaveId)).map(({ id }) => id)
+  calls.answerInverse(api, 'ACCEPT_INVERSE_OFFERS', onIdleAgents)
+  calls.answerInverse(api, 'DECLINE_INVERSE_OFFERS', onBusyAgents)
 }
 
 /** `manual` is the answer that a scenario action has set for the offer's agent, if any. */
 function launchOrDecline(api: BatchApi, offer: Offer, manual: OfferAnswer | null): void {
   const { data } = api
   const { role } = offer.allocationInfo
-  const { launches, reserved } = planReservations(
-    firstFit(data.store.batches, offer.resources, api.now, manual?.launch),
-    role,
-  )
+  const fitting = firstFit(data.store.batches, offer.resources, api.now, manual?.launch)
+  const { launches, reserved } = planReservations(fitting, role)
   if (launches.length === 0) return declineOrUnreserve(api, offer, manual)
   const reserveOperations = reserved.length === 0 ? [] : [reserveOperation(reserved, role)]
   calls.accept(api, offer.id, [...reserveOperations, ...operationsOf(data, launches, offer.slaveId)])
   storeReservation(data.store, offer.slaveId, reserved)
-  for (const launch of launches) noteLaunched(api, launch, offer)
+  for (const { batch, resources } of launches) addLaunchedTasks(data.store, batch, resources.length, offer)
 }
 
 /** Declines an offer without a launch, or accepts it to unreserve resources that are not needed any more. */
@@ -147,16 +146,8 @@ function declineOrUnreserve(api: BatchApi, offer: Offer, manual: OfferAnswer | n
   else calls.accept(api, offer.id, [operation])
 }
 
-function noteLaunched(api: BatchApi, { batch, first, resources }: Launch, { slaveId, hostname }: Offer): void {
-  const { tasks } = api.data.store
-  batch.next = first + resources.length // `resources` has one entry per task.
-  for (let index = first; index < batch.next; index += 1) {
-    tasks.set(taskIdOf(batch.spec, index), { state: 'TASK_STAGING', slaveId, agent: hostname })
-  }
-}
-
 /** Stores a status update. If all tasks are done, the framework may leave in this callback. */
-function noteUpdate(
+function onStatusUpdate(
   api: BatchApi,
   event: MessageEvent<'statusUpdate' | 'UPDATE', { readonly status: TaskStatus }>,
 ): void {
@@ -172,18 +163,14 @@ function noteUpdate(
     reason: status.reason ?? null,
   })
   const hadUnfinished = data.store.unfinished > 0
-  if (task) {
-    if (isTerminal(task.state)) data.store.unfinished += 1 // Counted as ended before: a lost task may return.
-    task.state = status.state
-    if (isTerminal(status.state)) data.store.unfinished -= 1
-  }
-  const { onDone } = data.spec
-  const done = data.store.unfinished === 0 && hadUnfinished && onDone !== null
+  if (task) setTaskState(data.store, task, status.state)
+  const hasLastTaskEnded = hadUnfinished && data.store.unfinished === 0
+  const howToLeave = hasLastTaskEnded ? data.spec.onDone : null
   if (task && status.state === 'TASK_RUNNING') messageExecutor(api, task.slaveId)
   // A v0 driver that is stopped inside the callback does not acknowledge the update.
-  if (done && onDone === 'teardown' && data.spec.api === 'v0') return leave(api, onDone)
-  calls.returnFromUpdate(api, status)
-  if (done) leave(api, onDone)
+  const stopsDriver = howToLeave === 'teardown' && data.spec.api === 'v0'
+  if (!stopsDriver) calls.returnFromUpdate(api, status)
+  if (howToLeave !== null) leave(api, howToLeave)
 }
 
 /** Messages a custom executor at each TASK_RUNNING, also a repeated one. A command executor ignores messages. */
@@ -204,11 +191,12 @@ export const BATCH_EFFECTS = {
   subscribeAgain: subscribe,
   endSubscribing: (api) => api.cancelTimer('subscribeAgain'),
   noteRegistered: on(['SUBSCRIBED', 'registered'], noteRegistered),
-  takeEvents: on('received', takeEvents),
+  takeEvents: on('received', dispatchEvents),
   answerInverseOffers: on('INVERSE_OFFERS', answerInverseOffers),
   answerOffers: on(['OFFERS', 'resourceOffers'], answerOffers),
-  noteUpdate: on(['UPDATE', 'statusUpdate'], noteUpdate),
+  noteUpdate: on(['UPDATE', 'statusUpdate'], onStatusUpdate),
   countPending,
+  // Actions of the scenario.
   submitTasks: (api, event) => {
     addBatches(api.data.store, event['tasks'] as readonly TaskSpec[])
     countPending(api)

@@ -1,6 +1,6 @@
 /** State of the batch framework, a simple scheduler that launches a fixed list of tasks. */
 import type { SentBy } from '#model/messages/channels.ts'
-import type { Filters } from '#model/messages/objects.ts'
+import type { Filters, Offer } from '#model/messages/objects.ts'
 import type { AgentSpec, BatchSpec, TaskSpec } from '#model/scenario/types.ts'
 import { isTerminal } from '#model/taskState.ts'
 import type { Api } from '../../kernel/definition.ts'
@@ -11,7 +11,7 @@ export interface Batch {
   readonly spec: TaskSpec
   next: number
   /** Set once the batch was recorded as due in the trace's `causes` series. */
-  isNoted?: true
+  isRecordedAsDue?: true
 }
 
 export interface LaunchedTask {
@@ -83,6 +83,19 @@ export function addBatches(store: BatchStore, tasks: readonly TaskSpec[]): void 
   }
 }
 
+/** Stores the next `count` tasks of a batch as launched on the offer's agent. */
+export function addLaunchedTasks(store: BatchStore, batch: Batch, count: number, { slaveId, hostname }: Offer): void {
+  for (let index = batch.next; index < batch.next + count; index += 1)
+    store.tasks.set(taskIdOf(batch.spec, index), { state: 'TASK_STAGING', slaveId, agent: hostname })
+  batch.next += count
+}
+
+export function setTaskState(store: BatchStore, task: LaunchedTask, state: string): void {
+  if (isTerminal(task.state)) store.unfinished += 1 // Counted as ended before: a lost task may return.
+  task.state = state
+  if (isTerminal(state)) store.unfinished -= 1
+}
+
 /** Number of due launches, and the time of the next later one (null: none). */
 export function countDue(store: BatchStore, now: number): { readonly pending: number; readonly nextAt: number | null } {
   let pending = 0
@@ -100,15 +113,15 @@ export function countDue(store: BatchStore, now: number): { readonly pending: nu
 export function takeNewlyDue({ batches }: BatchStore, now: number): ReadonlyMap<string, number> {
   const unlaunched = new Map<string, number>()
   for (const batch of batches) {
-    if (batch.isNoted || batch.spec.atMs > now) continue
-    batch.isNoted = true
+    if (batch.isRecordedAsDue || batch.spec.atMs > now) continue
+    batch.isRecordedAsDue = true
     unlaunched.set(batch.spec.id, 0)
   }
   if (unlaunched.size === 0) return unlaunched
   // A second pass, because batches with the same id that became due earlier count too.
-  for (const { spec, next, isNoted } of batches) {
+  for (const { spec, next, isRecordedAsDue } of batches) {
     const sum = unlaunched.get(spec.id)
-    if (isNoted && sum !== undefined) unlaunched.set(spec.id, sum + batchSize(spec) - next)
+    if (isRecordedAsDue && sum !== undefined) unlaunched.set(spec.id, sum + batchSize(spec) - next)
   }
   return unlaunched
 }

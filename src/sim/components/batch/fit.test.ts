@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { formatResources, resourcesOf } from '#model/resources.ts'
 import type { TaskSpec } from '#model/scenario/types.ts'
 import type { Batch } from './data.ts'
-import { firstFit, take } from './fit.ts'
+import { firstFit, takeResources } from './fit.ts'
 
 function aTask(keys: Partial<TaskSpec>): TaskSpec {
   return {
@@ -79,7 +79,7 @@ describe('the first fit of tasks into an offer', () => {
 
 describe('the resources of a task', () => {
   const taken = (offered: string, keys: Partial<TaskSpec>): string | null => {
-    const resources = take(resourcesOf(offered), aTask(keys))
+    const resources = takeResources(resourcesOf(offered), aTask(keys))
     return resources && formatResources(resources)
   }
 

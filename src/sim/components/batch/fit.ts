@@ -30,6 +30,30 @@ export interface Launch {
   readonly executorResources?: string
 }
 
+/**
+ * Returns the launches that fit the offer, in the order of the document, without changing the batches. `picked`: the
+ * batch ids that the user picked, one for each task to launch; absent: all tasks.
+ */
+export function firstFit(
+  batches: readonly Batch[],
+  offered: string,
+  now: number,
+  picked?: readonly string[],
+): readonly Launch[] {
+  let rest = toResources(offered)
+  const launches: Launch[] = []
+  for (const batch of batches) {
+    const { spec, next } = batch
+    const pickedCount = picked?.filter((id) => id === spec.id).length ?? Infinity
+    const left = Math.min(pickedCount, batchSize(spec) - next)
+    if (left === 0 || spec.atMs > now) continue
+    const fitted = spec.group ? fitGroup(rest, spec, left) : fitSome(rest, spec, Math.min(left, spec.perOffer ?? left))
+    rest = fitted.rest
+    if (fitted.resources.length > 0) launches.push({ batch, first: next, ...fitted })
+  }
+  return launches
+}
+
 /** Entries that a task may use: reserved ones first, revocable ones and mount or path disks never. */
 function usable(offered: Resources, name: string): readonly Resource[] {
   const entries = offered.filter((entry) => entry.name === name && !entry.revocable && entry.source === undefined)
@@ -68,7 +92,10 @@ function takePorts(offered: Resources, count: number): Resources | null {
 const SCALARS = ['cpus', 'gpus', 'mem', 'disk'] as const
 
 /** Takes a task's resources out of an offer. Returns null if they do not suffice. */
-export function take(all: Resources, spec: Pick<TaskSpec, (typeof SCALARS)[number] | 'ports'>): Resources | null {
+export function takeResources(
+  all: Resources,
+  spec: Pick<TaskSpec, (typeof SCALARS)[number] | 'ports'>,
+): Resources | null {
   // Reservation labels are ignored while fitting, and put back on the resources that were taken.
   const labelled = undedicatedResources(all)
   const offered = withoutLabels(labelled)
@@ -90,7 +117,7 @@ function fitSome(offered: Resources, spec: TaskSpec, maxTasks: number): Fitted {
   let rest = offered
   const resources: string[] = []
   while (resources.length < maxTasks) {
-    const taken = take(rest, spec)
+    const taken = takeResources(rest, spec)
     if (taken === null) break
     resources.push(formatResources(taken))
     rest = subtractResources(rest, taken)
@@ -101,32 +128,8 @@ function fitSome(offered: Resources, spec: TaskSpec, maxTasks: number): Fitted {
 /** Fits all tasks of a group together with their executor, or none. The executor prefers unreserved resources. */
 function fitGroup(offered: Resources, spec: TaskSpec, left: number): Fitted {
   const unreserved = offered.filter(({ role }) => role === '*')
-  const executor = take(unreserved, GROUP_EXECUTOR) ?? take(offered, GROUP_EXECUTOR)
+  const executor = takeResources(unreserved, GROUP_EXECUTOR) ?? takeResources(offered, GROUP_EXECUTOR)
   const fitted = fitSome(subtractResources(offered, executor ?? []), spec, left)
   if (executor === null || fitted.resources.length < left) return { rest: offered, resources: [] }
   return { ...fitted, executorResources: formatResources(executor) }
-}
-
-/**
- * Returns the launches that fit the offer, in the order of the document, without changing the batches. `picked`: the
- * batch ids that the user picked, one for each task to launch; absent: all tasks.
- */
-export function firstFit(
-  batches: readonly Batch[],
-  offered: string,
-  now: number,
-  picked?: readonly string[],
-): readonly Launch[] {
-  let rest = toResources(offered)
-  const launches: Launch[] = []
-  for (const batch of batches) {
-    const { spec, next } = batch
-    const pickedCount = picked?.filter((id) => id === spec.id).length ?? Infinity
-    const left = Math.min(pickedCount, batchSize(spec) - next)
-    if (left === 0 || spec.atMs > now) continue
-    const fitted = spec.group ? fitGroup(rest, spec, left) : fitSome(rest, spec, Math.min(left, spec.perOffer ?? left))
-    rest = fitted.rest
-    if (fitted.resources.length > 0) launches.push({ batch, first: next, ...fitted })
-  }
-  return launches
 }

@@ -23,7 +23,7 @@ import {
 } from '#model/resources.ts'
 import { undedicatedResources } from '#model/reservations.ts'
 import type { AppPoint } from '#model/trace/series.ts'
-import { take } from '../../batch/fit.ts'
+import { takeResources } from '../../batch/fit.ts'
 import { toResources } from '../../resourceText.ts'
 import { encodeData } from '../executor/data.ts'
 import type { BcsApi, Offer } from './data.ts'
@@ -37,7 +37,7 @@ const EXECUTOR_RESOURCES = 'cpus:0.01;mem:64;disk:64'
  */
 const GRACE_SECONDS = { asDesigned: 1, asImplemented: 0 }
 
-/** `take` picks only a process's cpus and memory from an offer; `choosePorts` picks its ports. */
+/** `takeResources` picks only a process's cpus and memory from an offer; `choosePorts` picks its ports. */
 const NO_OTHER_NEEDS = { disk: 0, gpus: 0, ports: 0 }
 
 /** A process with its part of an offer. */
@@ -100,7 +100,7 @@ export function fits(spec: ProcessSpec, offer: Offer): boolean {
   if (!containsResources(offered, executor)) return false
   let rest = subtractResources(offered, executor)
   for (const { cpus, mem } of spec.processes) {
-    const part = take(rest, { ...NO_OTHER_NEEDS, cpus, mem })
+    const part = takeResources(rest, { ...NO_OTHER_NEEDS, cpus, mem })
     if (part === null) return false
     rest = subtractResources(rest, part)
   }
@@ -113,7 +113,7 @@ function assignResources(api: BcsApi, { processes }: ProcessSpec, offer: Offer):
   const assigned: AssignedProcess[] = []
   for (const template of processes) {
     const { cpus, mem } = template
-    const part = take(rest, { ...NO_OTHER_NEEDS, cpus, mem }) ?? NO_RESOURCES
+    const part = takeResources(rest, { ...NO_OTHER_NEEDS, cpus, mem }) ?? NO_RESOURCES
     const ports = choosePorts(api, template, free)
     rest = subtractResources(rest, part)
     assigned.push({ template, ports, resources: addResources(part, claimedPorts(template, ports, rest)) })
