@@ -23,13 +23,13 @@ const WORKSPACE = '/data/bcs/process'
 
 export type Outcome = Pick<DaemonAnswer, 'result'> & Partial<Pick<DaemonAnswer, 'code' | 'message' | 'data'>>
 
-export function answer(api: DaemonApi, { to, call }: OpenDaemonRequest, outcome: Outcome): void {
+export function respond(api: DaemonApi, { to, call }: OpenDaemonRequest, outcome: Outcome): void {
   const { result, code = 0, message = result ? 'success' : '', data } = outcome
   api.send(to, '200', { call, result, code, message, ...(data ? { data } : {}) })
 }
 
-export function fail(api: DaemonApi, to: OpenDaemonRequest, code: number, message: string): void {
-  answer(api, to, { result: false, code, message })
+export function respondWithError(api: DaemonApi, to: OpenDaemonRequest, code: number, message: string): void {
+  respond(api, to, { result: false, code, message })
 }
 
 /**
@@ -72,17 +72,18 @@ function withLocalPaths(api: DaemonApi, info: ProcessInfo): ProcessInfo {
 }
 
 /** Adds the package to the cache if the scenario says that it was cached before the start. */
-function noteCached(api: DaemonApi, { uris, behaviour }: ProcessInfo): void {
+function cacheIfPreloaded(api: DaemonApi, { uris, behaviour }: ProcessInfo): void {
   const [uri] = uris
   if (uri && behaviour.cached) cachedPackages(api)[uri.packagesFile ?? ''] ??= md5Of(packagePath(uri.value))
 }
 
 /** `POST /process`: answers at once; the process is prepared and started afterwards. */
 function createProcess(api: DaemonApi, event: Received<'daemon', 'POST /process'>): void {
-  const { call, process } = event.body
+  const { process } = event.body
   const { processes } = api.data
-  const to = { call, to: event.from ?? '' }
-  if (processes.has(process.id)) return fail(api, to, DAEMON_ERROR_CODES.create, `process ${process.id} already exists`)
+  const sender = senderOf(event)
+  if (processes.has(process.id))
+    return respondWithError(api, sender, DAEMON_ERROR_CODES.create, `process ${process.id} already exists`)
   const now = unixSeconds(api)
   const entry: ProcessEntry = {
     info: withLocalPaths(api, process),
@@ -98,8 +99,8 @@ function createProcess(api: DaemonApi, event: Received<'daemon', 'POST /process'
     reloadRequest: null,
   }
   processes.set(process.id, entry)
-  noteCached(api, entry.info)
-  answer(api, to, { result: true })
+  cacheIfPreloaded(api, entry.info)
+  respond(api, sender, { result: true })
   api.spawn('daemon/process', processMachineId(api, process.id), { id: process.id })
   api.sendEvent(processMachineId(api, process.id), { type: 'create' })
 }
@@ -107,12 +108,15 @@ function createProcess(api: DaemonApi, event: Received<'daemon', 'POST /process'
 /** A request that names a process (`id`). The response repeats `call`, the request's number. */
 type Request = MessageEvent<string, { readonly call: number; readonly id: string }>
 
-const senderOf = ({ from = '', body }: Request): OpenDaemonRequest => ({ call: body.call, to: from })
+const senderOf = ({ from = '', body }: MessageEvent<string, { readonly call: number }>): OpenDaemonRequest => ({
+  call: body.call,
+  to: from,
+})
 
 /** The process that a request names. If there is none, the request fails with `code`. */
 function findProcessOrFail(api: DaemonApi, request: Request, code: number): ProcessEntry | undefined {
   const entry = api.data.processes.get(request.body.id)
-  if (!entry) fail(api, senderOf(request), code, `process ${request.body.id} not found`)
+  if (!entry) respondWithError(api, senderOf(request), code, `process ${request.body.id} not found`)
   return entry
 }
 
@@ -122,7 +126,7 @@ export const ANSWER_EFFECTS = {
   createProcess: on('POST /process', createProcess),
   inspectProcess: on('GET /process/{id}/status', (api, request) => {
     const entry = findProcessOrFail(api, request, DAEMON_ERROR_CODES.inspect)
-    if (entry) answer(api, senderOf(request), { result: true, data: statusInfo(api, entry) })
+    if (entry) respond(api, senderOf(request), { result: true, data: statusInfo(api, entry) })
   }),
   stopProcess: on('PUT /process/{id}/stop/{timeout}', (api, request) => {
     const { id, timeout } = request.body
@@ -134,22 +138,27 @@ export const ANSWER_EFFECTS = {
     const { id } = request.body
     const status = api.data.processes.has(id) ? statusOf(api, id) : 'stopped'
     if (status !== 'stopped')
-      return fail(api, senderOf(request), DAEMON_ERROR_CODES.delete, `process ${id} status ${status} can't be deleted`)
+      return respondWithError(
+        api,
+        senderOf(request),
+        DAEMON_ERROR_CODES.delete,
+        `process ${id} status ${status} can't be deleted`,
+      )
     api.sendEvent(processMachineId(api, id), { type: 'delete' })
-    answer(api, senderOf(request), { result: true })
+    respond(api, senderOf(request), { result: true })
   }),
   /** The route is ours: the design names only the function, and the code of BCS has no handler. */
   heartBeat: on('POST /heartbeat', (api, request) => {
     const entry = api.data.processes.get(request.body.id)
     if (entry) entry.executorHeartBeatTime = unixSeconds(api)
-    answer(api, senderOf(request), { result: entry !== undefined })
+    respond(api, senderOf(request), { result: entry !== undefined })
   }),
   /** Reload and restart have no error codes of their own, and use that of stop. */
   reloadProcess: on('PUT /process/{id}/reload', (api, request) => {
     const { id } = request.body
     if (!findProcessOrFail(api, request, DAEMON_ERROR_CODES.stop)) return
     const isAccepted = api.sendEvent(processMachineId(api, id), { type: 'reload', replyTo: senderOf(request) })
-    if (!isAccepted) fail(api, senderOf(request), DAEMON_ERROR_CODES.stop, `process ${id} does not run`)
+    if (!isAccepted) respondWithError(api, senderOf(request), DAEMON_ERROR_CODES.stop, `process ${id} does not run`)
   }),
   /** Stops the process as StopProcess does, then starts it again, beginning with its package. */
   restartProcess: on('PUT /process/{id}/restart', (api, request) => {
@@ -157,7 +166,7 @@ export const ANSWER_EFFECTS = {
     const entry = findProcessOrFail(api, request, DAEMON_ERROR_CODES.stop)
     if (!entry) return
     if (statusOf(api, id) !== 'running')
-      return fail(api, senderOf(request), DAEMON_ERROR_CODES.stop, `process ${id} does not run`)
+      return respondWithError(api, senderOf(request), DAEMON_ERROR_CODES.stop, `process ${id} does not run`)
     entry.restartRequest = senderOf(request)
     api.sendEvent(processMachineId(api, id), { type: 'stop', timeout: entry.info.stopTimeout, replyTo: null })
   }),

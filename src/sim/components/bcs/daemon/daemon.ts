@@ -43,7 +43,7 @@ export const daemonMachine = setupMachine<typeof DAEMON_EFFECTS>().createMachine
   },
 })
 
-/** Restores an earlier daemon's stored processes, and arms the periodic check, at an offset if there are none. */
+/** Restores an earlier daemon's processes and arms the periodic check. New daemons stagger their first checks. */
 function readFiles(api: DaemonApi): void {
   const processes = storedProcesses(api)
   const { data } = api
@@ -54,8 +54,8 @@ function readFiles(api: DaemonApi): void {
     // An event such as `was running` takes the new state machine to the stored status.
     api.sendEvent(processMachineId(api, id), { type: `was ${status}` })
   }
-  const phase = data.checkPhaseMs ?? nextInt(api.rng, 1, CHECK_INTERVAL_MS)
-  armCheck(api, hasNoProcesses ? phase : undefined)
+  const firstCheckMs = data.checkPhaseMs ?? nextInt(api.rng, 1, CHECK_INTERVAL_MS)
+  armCheck(api, hasNoProcesses ? firstCheckMs : CHECK_INTERVAL_MS)
 }
 
 /** The event of a process's state machine, by what has finished. */

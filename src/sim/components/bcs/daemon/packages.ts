@@ -1,9 +1,12 @@
 /**
- * How BCS' per-host daemon gets the package (archive) of a process: lock, md5, download, link. Only the first uri is
- * used. Source: docs/reference/bcs.md#packages.
+ * How BCS' per-host daemon fetches the package (archive) of a process. Only the process's first uri is used.
+ * 1. The process queues for the package's lock, and gets the event `locked` when it is first.
+ * 2. It asks the registry for the package's md5, and downloads the package unless the cached file matches.
+ * 3. It releases the lock.
+ * Source: docs/reference/bcs.md#packages.
  */
 import { getOrAdd } from '#base/collections.ts'
-import type { PackageUri } from '#model/messages/bcsBodies.ts'
+import type { PackageUri, ProcessInfo } from '#model/messages/bcsBodies.ts'
 import type { Received } from '../../../kernel/handlers.ts'
 import { packagePath } from '../info.ts'
 import { md5Of } from '../registry.ts'
@@ -14,24 +17,24 @@ const REGISTRY = 'registry'
 const fileOf = (uri: PackageUri): string => uri.packagesFile ?? ''
 
 /**
- * Whether to ask the registry for the package's md5. As designed, BCS skips this for a cached package with the policy
- * IfNotPresent; its real code (`asImplemented`) always asks.
+ * Tells a process that it holds the lock, and whether to ask the registry. As designed, BCS skips the registry for a
+ * cached package with the policy IfNotPresent; its real code (`asImplemented`) always asks.
  */
-function needsRegistry(api: DaemonApi, uri: PackageUri): boolean {
-  return api.data.asImplemented || uri.pullPolicy !== 'IfNotPresent' || !cachedPackages(api)[fileOf(uri)]
+function grantLock(api: DaemonApi, { id, uris: [uri] }: ProcessInfo): void {
+  const needsRegistry =
+    uri !== undefined &&
+    (api.data.asImplemented || uri.pullPolicy !== 'IfNotPresent' || !cachedPackages(api)[fileOf(uri)])
+  api.sendEvent(processMachineId(api, id), { type: 'locked', needsRegistry })
 }
 
 /** Takes the lock of the process's package, or waits for other processes with the same package. */
 export function takePackageLock(api: DaemonApi): void {
   const { info } = ownProcess(api)
   const [uri] = info.uris
-  if (!uri) {
-    api.sendEvent(api.id, { type: 'locked', needsRegistry: false })
-    return
-  }
+  if (!uri) return grantLock(api, info)
   const queue = getOrAdd(api.data.locks, fileOf(uri), () => [])
   queue.push(info.id)
-  if (queue.length === 1) api.sendEvent(api.id, { type: 'locked', needsRegistry: needsRegistry(api, uri) })
+  if (queue.length === 1) grantLock(api, info)
 }
 
 /** Releases the lock and passes it to the next process in the queue. */
@@ -41,11 +44,10 @@ export function releasePackageLock(api: DaemonApi): void {
   for (const [file, queue] of locks) {
     if (queue[0] !== info.id) continue
     queue.shift()
-    const next = processes.get(queue[0] ?? '')
-    const [uri] = next?.info.uris ?? []
-    if (queue.length === 0) locks.delete(file)
-    if (next && uri)
-      api.sendEvent(processMachineId(api, next.info.id), { type: 'locked', needsRegistry: needsRegistry(api, uri) })
+    const [nextId] = queue
+    if (nextId === undefined) locks.delete(file)
+    const next = nextId && processes.get(nextId)
+    if (next) grantLock(api, next.info)
   }
 }
 
@@ -62,19 +64,19 @@ export function askPackage(api: DaemonApi): void {
 
 /** Passes a response of the registry to the process that asked, if it is still waiting. */
 export function fromRegistry(api: DaemonApi, event: Received<'daemon', '200'>): void {
-  const { process, of, md5 } = event.body
+  const { process, of: requested, md5 } = event.body
   const packages = cachedPackages(api)
   const { processes, asImplemented } = api.data
   const entry = processes.get(process)
   const [uri] = entry?.info.uris ?? []
   if (!entry || !uri) return
   const { unpackMs } = entry.info.behaviour
-  if (of === 'package') {
+  if (requested === 'package') {
     api.sendEvent(processMachineId(api, process), { type: 'package', md5, unpackMs })
     return
   }
-  const wantsNew = !asImplemented && uri.pullPolicy === 'Always'
-  api.sendEvent(processMachineId(api, process), { type: 'md5', cached: !wantsNew && packages[fileOf(uri)] === md5 })
+  const alwaysPulls = !asImplemented && uri.pullPolicy === 'Always'
+  api.sendEvent(processMachineId(api, process), { type: 'md5', cached: !alwaysPulls && packages[fileOf(uri)] === md5 })
 }
 
 /** Adds the unpacked package to the cache, where the next process finds it. */

@@ -12,7 +12,7 @@ import { nextInt } from '#base/rng.ts'
 import type { Effects } from '../../../kernel/definition.ts'
 import { DAEMON_ERROR_CODES, processId } from '../info.ts'
 import { osProcess } from '../osProcess.ts'
-import { answer, fail, type Outcome } from './answers.ts'
+import { respond, respondWithError, type Outcome } from './answers.ts'
 import { ownProcess, unixSeconds, storedProcesses, type DaemonApi, type OpenDaemonRequest } from './data.ts'
 import { isRunning } from './checks.ts'
 import { releasePackageLock } from './packages.ts'
@@ -23,14 +23,14 @@ const STOP_POLL_MS = 1000
 const COMMAND_NOT_FOUND = 127
 
 /** The code of BCS treats the whole command as a path, so a command with arguments is not found. */
-function isFoundCommand(api: DaemonApi, command: string): boolean {
+function canExecute(api: DaemonApi, command: string): boolean {
   return !(api.data.asImplemented && /\s/.test(command.trim()))
 }
 
 /** Answers the process's request of this kind, if one is open. */
-function answerOpen(api: DaemonApi, request: `${'stop' | 'restart' | 'reload'}Request`, outcome: Outcome): void {
+function respondIfOpen(api: DaemonApi, request: `${'stop' | 'restart' | 'reload'}Request`, outcome: Outcome): void {
   const entry = ownProcess(api)
-  if (entry[request]) answer(api, entry[request], outcome)
+  if (entry[request]) respond(api, entry[request], outcome)
   entry[request] = null
 }
 
@@ -55,7 +55,7 @@ export const RUNNING_EFFECTS = {
   execStart: (api) => {
     const { info } = ownProcess(api)
     const { agent, asImplemented } = api.data
-    if (!isFoundCommand(api, info.startCmd)) {
+    if (!canExecute(api, info.startCmd)) {
       const message = `fork/exec ${info.startCmd}: no such file or directory`
       api.sendEvent(api.id, { type: START_SCRIPT_ENDED, exitCode: COMMAND_NOT_FOUND, message })
       return
@@ -66,7 +66,7 @@ export const RUNNING_EFFECTS = {
   },
   noteStarted: (api) => {
     ownProcess(api).lastStartTime = unixSeconds(api)
-    answerOpen(api, 'restartRequest', { result: true })
+    respondIfOpen(api, 'restartRequest', { result: true })
   },
   /** Arms a timer that only shows the start grace period; the check itself compares whole seconds. */
   armGrace: (api) => api.startTimer('startGracePeriod', ownProcess(api).info.startGracePeriod * 1000),
@@ -89,7 +89,7 @@ export const RUNNING_EFFECTS = {
   noteDone: (api) => {
     const entry = ownProcess(api)
     entry.message = `process ${entry.info.id} is done`
-    answerOpen(api, 'stopRequest', { result: true })
+    respondIfOpen(api, 'stopRequest', { result: true })
     if (entry.restartRequest) api.sendEvent(api.id, { type: 'create' })
   },
   /** Refuses a request to stop a process that is starting or stopping. */
@@ -97,12 +97,12 @@ export const RUNNING_EFFECTS = {
     const replyTo = event['replyTo'] as OpenDaemonRequest | null
     const { info } = ownProcess(api)
     const message = `process ${info.id} can't be stopped`
-    if (replyTo) fail(api, replyTo, DAEMON_ERROR_CODES.stop, message)
+    if (replyTo) respondWithError(api, replyTo, DAEMON_ERROR_CODES.stop, message)
   },
   /** Answers a request to stop a process that is stopped already. */
   answerStop: (api, event) => {
     const replyTo = event['replyTo'] as OpenDaemonRequest | null
-    if (replyTo) answer(api, replyTo, { result: true })
+    if (replyTo) respond(api, replyTo, { result: true })
   },
   /** Runs the stop command and waits for its end without a limit. Skips the command if the process has ended. */
   execStop: (api, event) => {
@@ -111,7 +111,7 @@ export const RUNNING_EFFECTS = {
     entry.stopRequest = event['replyTo'] as OpenDaemonRequest | null
     entry.stopTimeout = event['timeout'] as number
     const id = processId(info.id)
-    if (info.stopCmd === '' || !isFoundCommand(api, info.stopCmd) || !api.isUp(id)) return stopCmdEnded(api)
+    if (info.stopCmd === '' || !canExecute(api, info.stopCmd) || !api.isUp(id)) return stopCmdEnded(api)
     api.link(id)
     api.send(id, 'StopCmd', { command: info.stopCmd, workDir: info.workDir, envs: info.envs })
   },
@@ -137,17 +137,17 @@ export const RUNNING_EFFECTS = {
   noteSurvived: (api) => {
     const entry = ownProcess(api)
     entry.message = `stop process ${entry.info.id} pid ${entry.pid} failed`
-    answerOpen(api, 'stopRequest', { result: false, code: DAEMON_ERROR_CODES.stop, message: entry.message })
+    respondIfOpen(api, 'stopRequest', { result: false, code: DAEMON_ERROR_CODES.stop, message: entry.message })
   },
   reload: (api, event) => {
     const { info } = ownProcess(api)
     const replyTo = event['replyTo'] as OpenDaemonRequest
     if (info.reloadCmd === '')
-      return fail(api, replyTo, DAEMON_ERROR_CODES.stop, `process ${info.id} has no reload command`)
+      return respondWithError(api, replyTo, DAEMON_ERROR_CODES.stop, `process ${info.id} has no reload command`)
     ownProcess(api).reloadRequest = replyTo
     api.send(processId(info.id), 'ReloadCmd', { command: info.reloadCmd, workDir: info.workDir, envs: info.envs })
   },
-  answerReload: (api) => answerOpen(api, 'reloadRequest', { result: true }),
+  answerReload: (api) => respondIfOpen(api, 'reloadRequest', { result: true }),
   /** Removes the process from memory. The code of BCS keeps its file, so that a restarted daemon reads it again. */
   forget: (api) => {
     const { info } = ownProcess(api)

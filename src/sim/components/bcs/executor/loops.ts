@@ -16,30 +16,61 @@ const REPORT_ROUNDS = 30
 /** Simplified: BCS does not define the interval of heartbeats; ours equals that of the reports. */
 const HEARTBEAT_MS = 30_000
 
-const taskMachineId = (api: ExecutorApi, id: string): string => taskMachineOf(api.id, id)
+const taskState = (api: ExecutorApi, id: string): string | null => api.stateOf(taskMachineOf(api.id, id))
 
-const taskState = (api: ExecutorApi, id: string): string | null => api.stateOf(taskMachineId(api, id))
-
-function addTask(api: ExecutorApi, id: string, process: ProcessInfo, message: string): void {
-  api.data.tasks.set(id, { id, process, message, healthy: null, failures: 0, runningAt: 0, isShutDown: false })
-  api.spawn('process-executor/task', taskMachineId(api, id), { id })
+/** Continues the loop that waits for this response, unless the request has timed out. */
+export function onDaemonAnswer(api: ExecutorApi, { body: answer }: Received<'executor', '200'>): void {
+  const loop = LOOPS.find((name) => api.data.loops[name].openRequest?.id === answer.call)
+  const request = loop && finishDaemonRequest(api, loop)
+  if (!request) return
+  if (request.loop === 'inspect') return onInspectAnswer(api, request, answer)
+  if (request.loop === 'shutdown') return onShutdownAnswer(api, request, answer)
+  if (answer.result) createNext(api)
+  else createFailed(api, request.task, answer.message)
 }
 
-/** Launches the executor's only group. A task with unreadable data aborts this, and is added only to be reported. */
+/** Continues a loop whose request timed out or whose daemon has ended. */
+function continueAfterFailure(api: ExecutorApi, loop: LoopName, message: string): void {
+  const request = finishDaemonRequest(api, loop)
+  if (!request) return
+  if (loop === 'inspect') inspectNext(api)
+  else if (loop === 'launch') createFailed(api, request.task, message)
+  else if (request.name === 'GET /process/{id}/status') endShutdownRound(api)
+  else shutdownNext(api)
+}
+
+export function requestTimedOut(api: ExecutorApi, event: SimEvent): void {
+  continueAfterFailure(api, event['loop'] as LoopName, 'timeout awaiting response headers')
+}
+
+export function daemonGone(api: ExecutorApi): void {
+  for (const loop of LOOPS) continueAfterFailure(api, loop, 'EOF')
+}
+
+function addTask(api: ExecutorApi, id: string, process: ProcessInfo, message = ''): void {
+  api.data.tasks.set(id, { id, process, message, healthy: null, failures: 0, runningAt: 0, isShutDown: false })
+  api.spawn('process-executor/task', taskMachineOf(api.id, id), { id })
+}
+
+/** Starts the launch loop, which creates the processes of the executor's only task group. */
 export function launch(api: ExecutorApi, event: Received<'executor', 'launchTaskGroup'>): void {
   const { taskGroup } = event.body
   const { tasks, loops } = api.data
   for (const task of taskGroup.tasks) {
     const id = task.taskId
     const process = decodeData(task)
-    addTask(api, id, process ?? ({ id } as ProcessInfo), process ? '' : `task ${id} data is empty`)
-    if (process) continue
-    api.sendEvent(taskMachineId(api, id), { type: 'broken' })
-    api.sendEvent(api.id, { type: 'badTask' })
-    return
+    if (!process) return rejectTask(api, id)
+    addTask(api, id, process)
   }
   loops.launch.queue = [...tasks.keys()]
   createNext(api)
+}
+
+/** Reports a task with unreadable data as TASK_ERROR, and ends the executor. */
+function rejectTask(api: ExecutorApi, id: string): void {
+  addTask(api, id, { id } as ProcessInfo, `task ${id} data is empty`)
+  api.sendEvent(taskMachineOf(api.id, id), { type: 'broken' })
+  api.sendEvent(api.id, { type: 'badTask' })
 }
 
 function createNext(api: ExecutorApi): void {
@@ -56,13 +87,14 @@ function createNext(api: ExecutorApi): void {
 function createFailed(api: ExecutorApi, id: string, message: string): void {
   const task = api.data.tasks.get(id)
   if (task) task.message = message
-  api.sendEvent(taskMachineId(api, id), { type: 'createFailed' })
+  api.sendEvent(taskMachineOf(api.id, id), { type: 'createFailed' })
   api.sendEvent(api.id, { type: 'launchFailed' })
 }
 
 const armInspectRound = (api: ExecutorApi): void => api.startTimer('inspectLook', POLL_MS)
 export const armShutdownRound = (api: ExecutorApi): void => api.startTimer('shutdownLook', POLL_MS)
 
+/** Starts the inspect loop, which polls the status of every process until a task ends. */
 export function startInspecting(api: ExecutorApi): void {
   armInspectRound(api)
   if (!api.data.asImplemented) api.startTimer('heartbeat', HEARTBEAT_MS)
@@ -94,7 +126,7 @@ function applyStatus(api: ExecutorApi, id: string, info: StatusInfo): void {
   if (task) task.message = info.message
   // In the design, a process that started and exited with 0 has finished. The code of BCS reports it as failed.
   const endedWell = !data.asImplemented && info.exitCode === 0 && info.lastStartTime > 0
-  api.sendEvent(taskMachineId(api, id), { type: info.status, asked: data.isShutdownRequested, endedWell })
+  api.sendEvent(taskMachineOf(api.id, id), { type: info.status, asked: data.isShutdownRequested, endedWell })
 }
 
 function onInspectAnswer(api: ExecutorApi, { task }: DaemonRequest, { data: status }: DaemonAnswer): void {
@@ -103,7 +135,7 @@ function onInspectAnswer(api: ExecutorApi, { task }: DaemonRequest, { data: stat
   applyStatus(api, task, status)
   const after = taskState(api, task)
   const mustRepeatUpdate = after === before && api.data.inspectRounds % REPORT_ROUNDS === 0
-  if (mustRepeatUpdate) api.sendEvent(taskMachineId(api, task), { type: 'again' })
+  if (mustRepeatUpdate) api.sendEvent(taskMachineOf(api.id, task), { type: 'again' })
   // The end of a task ends this loop: the shutdown loop takes over (`taskEnded`).
   const hasEnded = after === 'finish' || after === 'failed'
   if (!hasEnded) inspectNext(api)
@@ -158,35 +190,6 @@ function onShutdownAnswer(
   }
   task.isShutDown = true // counts even if the daemon does not delete the process
   if (!requestFromDaemon(api, 'shutdown', id, 'DELETE /process/{id}', { id })) shutdownNext(api)
-}
-
-export function onDaemonAnswer(api: ExecutorApi, { body: answer }: Received<'executor', '200'>): void {
-  const loop = LOOPS.find((name) => api.data.loops[name].openRequest?.id === answer.call)
-  // The request may have been given up.
-  const request = loop && finishDaemonRequest(api, loop)
-  if (!request) return
-  if (request.loop === 'inspect') return onInspectAnswer(api, request, answer)
-  if (request.loop === 'shutdown') return onShutdownAnswer(api, request, answer)
-  if (answer.result) createNext(api)
-  else createFailed(api, request.task, answer.message)
-}
-
-/** Continues a loop whose request timed out or whose daemon has ended. */
-function continueAfterFailure(api: ExecutorApi, loop: LoopName, message: string): void {
-  const request = finishDaemonRequest(api, loop)
-  if (!request) return
-  if (loop === 'inspect') inspectNext(api)
-  else if (loop === 'launch') createFailed(api, request.task, message)
-  else if (request.name === 'GET /process/{id}/status') endShutdownRound(api)
-  else shutdownNext(api)
-}
-
-export function requestTimedOut(api: ExecutorApi, event: SimEvent): void {
-  continueAfterFailure(api, event['loop'] as LoopName, 'timeout awaiting response headers')
-}
-
-export function daemonGone(api: ExecutorApi): void {
-  for (const loop of LOOPS) continueAfterFailure(api, loop, 'EOF')
 }
 
 /** Handles the scheduler's RELOAD and RESTART. With `asImplemented`, the driver has dropped them. */

@@ -5,16 +5,16 @@
  */
 import { type AppPoint, type AppTask, appSeries, MAX_TASKS_SHOWN } from '#model/trace/series.ts'
 import { appMachineId, type BcsApi, groupMachineId, taskgroupsOfApp, type Taskgroup } from './data.ts'
-import { needsOf } from './launch.ts'
 import { appStatus, isFinalStatus } from './status.ts'
 import { recordCause } from '../../causes.ts'
 import type { WorkloadNote } from '#model/trace/causes.ts'
+import { needsOf } from './fit.ts'
 
 export function updateAppStatus(api: BcsApi, name: string): void {
   const { store } = api.data
   const app = store.apps.get(name)
   if (!app || !api.hasMachine(appMachineId(api, name))) return
-  const ongoing = [...store.transactions.values()].filter((one) => one.app === name)
+  const ongoing = [...store.transactions.values()].filter((transaction) => transaction.app === name)
   const status = appStatus({
     stopping: app.stopping,
     launching: ongoing.some(({ kind }) => kind === 'launch'),
@@ -56,7 +56,7 @@ export function recordOnStatusEntry(api: BcsApi): void {
 }
 
 /** Why an ended or lost taskgroup is not replaced: its restarts are used up, or the restart policy excludes it. */
-function holdOf({ status, replaced, isOutOfRestarts }: Taskgroup): Pick<AppTask, 'hold'> {
+function whyNotReplaced({ status, replaced, isOutOfRestarts }: Taskgroup): Pick<AppTask, 'hold'> {
   if (replaced || (!isFinalStatus(status) && status !== 'lost')) return {}
   return { hold: isOutOfRestarts ? 'maxtimes' : 'policy' }
 }
@@ -68,7 +68,7 @@ export function recordAppPoint(api: BcsApi, name: string): void {
   if (!app) return
   const groups = taskgroupsOfApp(api.data, name)
   const tasks = groups.flatMap((group) => [...group.tasks].map(([id, state]) => ({ id, group, state })))
-  const ongoing = [...store.transactions.values()].filter((one) => one.app === name)
+  const ongoing = [...store.transactions.values()].filter((transaction) => transaction.app === name)
   const waiting = ongoing.filter(({ indexesToLaunch }) => indexesToLaunch.length > 0)
   const rescheduleTimes = ongoing
     .filter(({ kind }) => kind === 'reschedule')
@@ -99,7 +99,7 @@ export function recordAppPoint(api: BcsApi, name: string): void {
       condition: state,
       healthy: null,
       ports: [],
-      ...holdOf(group),
+      ...whyNotReplaced(group),
     })),
     tasksOmitted: Math.max(0, tasks.length - MAX_TASKS_SHOWN),
   }

@@ -25,7 +25,7 @@ import { recordUnusableAgents, openTransaction, stopApp } from './transactions.t
 type HttpEvent = MessageEvent<string, HttpRequest>
 
 /** Age at which a taskgroup's count of reschedules is reset to 0. */
-const RESET_MS = 1_800_000
+const RESCHEDULE_RESET_MS = 1_800_000
 const SILENCE_CHECK_MS = 1_200_000
 /** Time without updates (4 × 180 s) after which the next check marks a taskgroup as lost. */
 const SILENCE_MS = 720_000
@@ -33,10 +33,10 @@ const SILENCE_MS = 720_000
 /** `POST /processes` with a user's document. The response to an invalid document lists all its errors. */
 export function submitProcess(api: BcsApi, event: HttpEvent): void {
   const parsed = parseProcess(event.body.body)
-  if (!parsed.ok) return answer(api, event, '400', { message: 'the document is refused', details: parsed.error })
+  if (!parsed.ok) return respond(api, event, '400', { message: 'the document is refused', details: parsed.error })
   const { name, instance } = parsed.value
-  if (api.data.store.apps.has(name)) return answer(api, event, '409', { message: `${name} is there already` })
-  answer(api, event, '201', { name })
+  if (api.data.store.apps.has(name)) return respond(api, event, '409', { message: `${name} is there already` })
+  respond(api, event, '201', { name })
   const newApp: App = {
     spec: parsed.value,
     status: 'staging',
@@ -55,7 +55,7 @@ export function submitProcess(api: BcsApi, event: HttpEvent): void {
   recordUnusableAgents(api, newApp)
 }
 
-function answer(api: BcsApi, event: HttpEvent, status: AnswerStatus, body: unknown): void {
+function respond(api: BcsApi, event: HttpEvent, status: AnswerStatus, body: unknown): void {
   const { path } = event.body
   const [method = ''] = event.type.split(' ') // The type is a route, such as `POST /processes`.
   const response: HttpAnswer = { request: `${method} ${path}`, body }
@@ -66,15 +66,15 @@ function answer(api: BcsApi, event: HttpEvent, status: AnswerStatus, body: unkno
 function findAppOrReject(api: BcsApi, event: HttpEvent): App | null {
   const name = event.body.path.split('/')[2] ?? '' // The path begins with `/processes/NAME`.
   const app = api.data.store.apps.get(name)
-  if (!app) answer(api, event, '404', { message: `there is no process ${name}` })
-  else if (app.stopping) answer(api, event, '409', { message: `${name} is being stopped` })
+  if (!app) respond(api, event, '404', { message: `there is no process ${name}` })
+  else if (app.stopping) respond(api, event, '409', { message: `${name} is being stopped` })
   return app && !app.stopping ? app : null
 }
 
 export function stopProcess(api: BcsApi, event: HttpEvent): void {
   const app = findAppOrReject(api, event)
   if (!app) return
-  answer(api, event, '200', { name: app.spec.name })
+  respond(api, event, '200', { name: app.spec.name })
   stopApp(api, app)
 }
 
@@ -82,7 +82,7 @@ export function stopProcess(api: BcsApi, event: HttpEvent): void {
 export function commandProcess(api: BcsApi, event: HttpEvent): void {
   const app = findAppOrReject(api, event)
   if (!app) return
-  answer(api, event, '200', { name: app.spec.name })
+  respond(api, event, '200', { name: app.spec.name })
   const data = event.type.endsWith('reload') ? 'RELOAD' : 'RESTART'
   for (const { id, slaveId, status } of taskgroupsOfApp(api.data, app.spec.name))
     if (!isFinalStatus(status)) sendCall(api, 'MESSAGE', { agentId: slaveId, executorId: id, data })
@@ -135,7 +135,7 @@ export function reschedule(api: BcsApi, policies: readonly string[]): void {
   const app = api.data.store.apps.get(group.app)
   if (!app || app.stopping || group.replaced) return
   const { policy, interval, backoff, maxtimes } = app.spec.restartPolicy
-  if (api.now - group.launchedAt >= RESET_MS) group.rescheduleCount = 0
+  if (api.now - group.launchedAt >= RESCHEDULE_RESET_MS) group.rescheduleCount = 0
   if (!policies.includes(policy)) return
   if (maxtimes > 0 && group.rescheduleCount >= maxtimes) {
     group.isOutOfRestarts = true

@@ -15,23 +15,10 @@ export interface Placed extends AgentPlace {
 
 export type AgentPlace = Pick<Offer, 'hostname' | 'attributes'>
 
-function valueOf({ hostname, attributes }: AgentPlace, name: string): string | null {
-  return name === 'hostname' ? hostname : (attributes[name] ?? null)
-}
-
-function matches(pattern: string, value: string): boolean {
-  const compiled = compilePattern(pattern)
-  return compiled.ok && matchesWhole(compiled.value, value)
-}
-
-function operandsOf({ set, text }: ConstraintEntry): readonly string[] {
-  return set?.item ?? (text ? [text.value] : [])
-}
-
-/** `label` is `key:value`. */
-function hasLabel({ labels }: Placed, label: string): boolean {
-  const colon = label.indexOf(':')
-  return colon > 0 && labels[label.slice(0, colon)] === label.slice(colon + 1)
+/** The first group of constraints of which none is met, as `rack:CLUSTER:a|b`; null if the taskgroup may go there. */
+export function unmetConstraint(spec: ProcessSpec, place: AgentPlace, placed: readonly Placed[]): string | null {
+  const unmet = spec.constraint.find((entries) => !entries.some((entry) => holds(entry, spec.name, place, placed)))
+  return unmet?.map(entryText).join(' or ') ?? null
 }
 
 function holds(entry: ConstraintEntry, app: string, place: AgentPlace, placed: readonly Placed[]): boolean {
@@ -42,8 +29,8 @@ function holds(entry: ConstraintEntry, app: string, place: AgentPlace, placed: r
   const value = valueOf(place, entry.name)
   if (value === null) return false
   /** Number of the application's groups on hosts with this value. */
-  const countAt = (one: string) =>
-    placed.filter((group) => group.app === app && valueOf(group, entry.name) === one).length
+  const countAt = (hostValue: string) =>
+    placed.filter((group) => group.app === app && valueOf(group, entry.name) === hostValue).length
   switch (entry.operate) {
     case 'UNIQUE':
       return countAt(value) === 0
@@ -63,13 +50,26 @@ function holds(entry: ConstraintEntry, app: string, place: AgentPlace, placed: r
   }
 }
 
+function valueOf({ hostname, attributes }: AgentPlace, name: string): string | null {
+  return name === 'hostname' ? hostname : (attributes[name] ?? null)
+}
+
+function matches(pattern: string, value: string): boolean {
+  const compiled = compilePattern(pattern)
+  return compiled.ok && matchesWhole(compiled.value, value)
+}
+
+function operandsOf({ set, text }: ConstraintEntry): readonly string[] {
+  return set?.item ?? (text ? [text.value] : [])
+}
+
+/** `label` is `key:value`. */
+function hasLabel({ labels }: Placed, label: string): boolean {
+  const colon = label.indexOf(':')
+  return colon > 0 && labels[label.slice(0, colon)] === label.slice(colon + 1)
+}
+
 function entryText(entry: ConstraintEntry): string {
   const values = entry.scalar ? [entry.scalar.value] : operandsOf(entry)
   return [entry.name, entry.operate, ...(values.length > 0 ? [values.join('|')] : [])].join(':')
-}
-
-/** The first group of constraints of which none is met, as `rack:CLUSTER:a|b`; null if the taskgroup may go there. */
-export function unmetConstraint(spec: ProcessSpec, place: AgentPlace, placed: readonly Placed[]): string | null {
-  const unmet = spec.constraint.find((entries) => !entries.some((entry) => holds(entry, spec.name, place, placed)))
-  return unmet?.map(entryText).join(' or ') ?? null
 }

@@ -19,14 +19,17 @@ export const LOST_AGENT_MS = 180_000
 
 const timerOf = (host: string): string => `offerLife ${host}`
 
-function drop(api: BcsApi, host: string): void {
+function removeFromPool(api: BcsApi, host: string): void {
   api.data.pool.delete(host)
   api.cancelTimer(timerOf(host))
 }
 
 /** Simplified: agents are read from the scenario instead of the master. */
 export function agentsSoFar({ scenario: { agents, actions }, now }: BcsApi) {
-  return [...agents, ...actions.flatMap((one) => (one.do === 'addAgent' && one.atMs <= now ? addedAgent(one) : []))]
+  return [
+    ...agents,
+    ...actions.flatMap((action) => (action.do === 'addAgent' && action.atMs <= now ? addedAgent(action) : [])),
+  ]
 }
 
 function score({ resources }: Offer, total: Resources = []): number {
@@ -37,7 +40,7 @@ function score({ resources }: Offer, total: Resources = []): number {
 
 /** Whether the agent of a host was lost a short while ago. */
 export function isAvoided(api: BcsApi, host: string): boolean {
-  return api.now - (api.data.lost.get(host) ?? -Infinity) < LOST_AGENT_MS
+  return api.now - (api.data.lostAtByHost.get(host) ?? -Infinity) < LOST_AGENT_MS
 }
 
 function isUsable(api: BcsApi, { offer, since }: PooledOffer): boolean {
@@ -63,7 +66,7 @@ export const POOL_EFFECTS = {
       const { hostname } = offer
       const pooled = pool.get(hostname)
       if (pooled) {
-        drop(api, hostname)
+        removeFromPool(api, hostname)
         calls.decline(api, [pooled.offer.id, offer.id])
       } else {
         pool.set(hostname, { offer, since: api.now })
@@ -76,24 +79,25 @@ export const POOL_EFFECTS = {
     const host = event['host'] as string
     const pooled = api.data.pool.get(host)
     if (!pooled) return
-    drop(api, host)
+    removeFromPool(api, host)
     calls.decline(api, [pooled.offer.id])
   },
   rescinded: on('RESCIND', (api, { body: { offerId } }) => {
-    for (const [host, { offer }] of api.data.pool) if (offer.id === offerId) drop(api, host)
+    for (const [host, { offer }] of api.data.pool) if (offer.id === offerId) removeFromPool(api, host)
   }),
   /** Called when a transaction uses the offer of a host. */
   taken: (api, event) => {
-    drop(api, event['host'] as string)
+    removeFromPool(api, event['host'] as string)
   },
   clearPool: (api) => {
-    for (const host of api.data.pool.keys()) drop(api, host)
+    for (const host of api.data.pool.keys()) removeFromPool(api, host)
   },
   /** Notes when a host's agent was lost. FAILURE has only the agent id, so taskgroups and offers give the host. */
   noteFailure: on('FAILURE', (api, { body: { agentId, executorId } }) => {
     if (executorId !== undefined) return // Only an executor has failed, not its agent.
     const groupsOnAgent = [...api.data.store.groups.values()].filter(({ slaveId }) => slaveId === agentId)
-    for (const { agent: host } of groupsOnAgent) api.data.lost.set(host, api.now)
-    for (const [host, { offer }] of api.data.pool) if (offer.agentId === agentId) api.data.lost.set(host, api.now)
+    for (const { agent: host } of groupsOnAgent) api.data.lostAtByHost.set(host, api.now)
+    for (const [host, { offer }] of api.data.pool)
+      if (offer.agentId === agentId) api.data.lostAtByHost.set(host, api.now)
   }),
 } satisfies Effects<BcsApi>

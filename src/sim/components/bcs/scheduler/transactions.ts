@@ -20,11 +20,12 @@ import {
 } from './data.ts'
 import * as calls from './calls.ts'
 import { type Placed, unmetConstraint } from './constraints.ts'
-import { fits, newGroup } from './launch.ts'
+import { newGroup } from './launch.ts'
 import { ATTEMPT_DUE, ATTEMPT_ENDED, LIFETIME_EXPIRED } from './machines.ts'
 import { agentsSoFar, isAvoided, rankedOffers } from './pool.ts'
 import { forgetApp, forgetGroup, recordAppPresence, recordAppPoint, updateAppStatus } from './appPoint.ts'
 import { isFinalStatus } from './status.ts'
+import { fits } from './fit.ts'
 
 const ATTEMPT_INTERVAL_MS: Readonly<Record<TransactionKind, number>> = { launch: 1000, reschedule: 3000, delete: 1000 }
 const LIFETIME_MS: Readonly<Record<TransactionKind, number>> = {
@@ -103,7 +104,7 @@ function unmetConstraintsByAgent(api: BcsApi, { spec }: App) {
 /** Records which agents the application cannot use, however much they offer. */
 export function recordUnusableAgents(api: BcsApi, app: App): void {
   const unmet = unmetConstraintsByAgent(api, app)
-  const avoided = [...api.data.lost.keys()].filter((host) => isAvoided(api, host))
+  const avoided = [...api.data.lostAtByHost.keys()].filter((host) => isAvoided(api, host))
   const unusableAgents = {
     ...(unmet.length > 0 && { excluded: Object.fromEntries(unmet) }),
     ...(avoided.length > 0 && { avoided }),
@@ -120,10 +121,10 @@ function launchMissing(api: BcsApi, transaction: Transaction, app: App): void {
   let offers = rankedOffers(api).filter((offer) => fits(spec, offer))
   for (const index of transaction.indexesToLaunch) {
     const placements = spec.constraint.length === 0 ? [] : placedGroups(api)
-    const offer = offers.find((one) => unmetConstraint(spec, one, placements) === null)
+    const offer = offers.find((candidate) => unmetConstraint(spec, candidate, placements) === null)
     if (offer) {
       launchOn(api, transaction, spec, index, offer)
-      offers = offers.filter((one) => one !== offer)
+      offers = offers.filter((candidate) => candidate !== offer)
     } else unplaced.push(index)
   }
   const hasLaunchedAny = unplaced.length < transaction.indexesToLaunch.length
@@ -164,7 +165,7 @@ function checkAllEnded(api: BcsApi, { app }: Transaction): void {
   api.sendEvent(api.id, { type: ATTEMPT_ENDED, done })
 }
 
-function closeOwn(api: BcsApi): Transaction {
+function removeTransaction(api: BcsApi): Transaction {
   const transaction = ownTransaction(api)
   api.data.store.transactions.delete(transaction.id)
   updatePendingCount(api)
@@ -173,14 +174,14 @@ function closeOwn(api: BcsApi): Transaction {
 }
 
 export function close(api: BcsApi): void {
-  const { kind, app } = closeOwn(api)
+  const { kind, app } = removeTransaction(api)
   if (kind === 'delete') forgetApp(api, app)
   else updateAppStatus(api, app)
 }
 
 /** Called when no fitting offer was found in time. Launched taskgroups stay. */
 export function giveUp(api: BcsApi): void {
-  const { kind, app } = closeOwn(api)
+  const { kind, app } = removeTransaction(api)
   const entry = api.data.store.apps.get(app)
   if (entry && kind === 'launch') entry.gaveUp = true
   updateAppStatus(api, app)
