@@ -34,6 +34,18 @@ const POD_EXECUTOR = 'executor:instance-'
 
 const isBcsKind = (kind: string): boolean => kind.startsWith('process-')
 
+/** Returns the first chart that contains all the states and handles all the events, or null. */
+export function chartOf(cluster: ClusterDefinition, question: ChartQuestion): Chart | null {
+  const kinds = ownerOf(question.of) === null ? topLevelKinds(question) : childKinds(cluster, question)
+  for (const kind of kinds) {
+    const definition = cluster.definitions.get(kind)
+    if (!definition) continue
+    const chart = chartFrom(kind, definition.machine)
+    if (matchesTrace(chart, question)) return chart
+  }
+  return null
+}
+
 /** Possible kinds of a component such as `executor:web@agent-1`, the likeliest first. */
 function topLevelKinds({ of: machineId, role, framework }: ChartQuestion): readonly string[] {
   if (role === 'scheduler') return [framework ?? '']
@@ -77,16 +89,4 @@ function matchesTrace({ picture }: Chart, { states, events }: ChartQuestion): bo
     picture.transitions.some((edge) => edge.event === event || edge.event === '*' || String(edge.delay) === event)
   // A machine that does not exist has the state ''.
   return states.every((state) => state === '' || known.has(state)) && events.every(handles)
-}
-
-/** Returns the first chart that contains all the states and handles all the events, or null. */
-export function chartOf(cluster: ClusterDefinition, question: ChartQuestion): Chart | null {
-  const kinds = ownerOf(question.of) === null ? topLevelKinds(question) : childKinds(cluster, question)
-  for (const kind of kinds) {
-    const definition = cluster.definitions.get(kind)
-    if (!definition) continue
-    const chart = chartFrom(kind, definition.machine)
-    if (matchesTrace(chart, question)) return chart
-  }
-  return null
 }

@@ -33,7 +33,7 @@ function frameworkOf(component: string): string {
  * Resolves the name of a framework to its leading instance, or null if none runs. Source:
  * docs/reference/launch-steps.md#example-resources.
  */
-function lookUp(api: ClientApi, framework: string): string | null {
+function leadingInstance(api: ClientApi, framework: string): string | null {
   return [framework + SECOND_SUFFIX, framework].find((component) => api.isUp(component)) ?? null
 }
 
@@ -70,7 +70,7 @@ export const CLIENT_EFFECTS = {
 export const CONNECTION_EFFECTS = {
   askForInfo: (api) => {
     const { framework } = api.context as ConnectionInput
-    const address = lookUp(api, framework)
+    const address = leadingInstance(api, framework)
     if (address === null) return
     api.data.addresses.set(framework, address)
     api.send(address, 'GET /v2/info', { path: '/v2/info' })

@@ -17,7 +17,7 @@ export interface NamedRequest {
 type Query = Readonly<Record<string, string>>
 
 /** Query with `force`, only if the user set it: Marathon has its own defaults. */
-function queryOf(event: SimEvent): Query | undefined {
+function forceQuery(event: SimEvent): Query | undefined {
   return event['force'] === undefined ? undefined : { force: String(event['force']) }
 }
 
@@ -26,7 +26,7 @@ function namedRequest(name: RequestName, path: string, query?: Query, body?: unk
   return { name, body: request }
 }
 
-function pathOf(app: string): string {
+function appPath(app: string): string {
   return `/v2/apps${canonicalPath(app)}`
 }
 
@@ -42,7 +42,7 @@ function killRequest(event: SimEvent): NamedRequest {
       `/v2/pods${pod.app}::instances/${pod.instance}`,
       query,
     )
-  return namedRequest('DELETE /v2/apps/{id}/tasks/{taskId}', `${pathOf(app)}/tasks/${task}`, query)
+  return namedRequest('DELETE /v2/apps/{id}/tasks/{taskId}', `${appPath(app)}/tasks/${task}`, query)
 }
 
 /** Path templates, longer ones first. Source: AppsResource.scala and its neighbours. */
@@ -70,7 +70,7 @@ function customRequest(event: SimEvent): NamedRequest {
 }
 
 function onApp(name: RequestName, suffix = '') {
-  return (event: SimEvent) => namedRequest(name, pathOf(String(event['app'])) + suffix, queryOf(event))
+  return (event: SimEvent) => namedRequest(name, appPath(String(event['app'])) + suffix, forceQuery(event))
 }
 
 /** A request to a BCS scheduler. The paths are ours: BCS names none. Source: docs/reference/bcs.md#connections. */
@@ -80,21 +80,23 @@ function onProcess(name: RequestName, suffix = '') {
 
 /** The request of each action. */
 export const REQUESTS: Readonly<Record<string, (event: SimEvent) => NamedRequest>> = {
-  submitApp: (event) => namedRequest('POST /v2/apps', '/v2/apps', queryOf(event), event['app']),
+  submitApp: (event) => namedRequest('POST /v2/apps', '/v2/apps', forceQuery(event), event['app']),
   updateApp: (event) =>
-    namedRequest('PUT /v2/apps/{id}', pathOf(String(fieldOf(event['app'], 'id'))), queryOf(event), event['app']),
+    namedRequest('PUT /v2/apps/{id}', appPath(String(fieldOf(event['app'], 'id'))), forceQuery(event), event['app']),
   submitGroup: (event) =>
     namedRequest(
       // `isThere`: the group exists already.
       event['isThere'] === true ? 'PUT /v2/groups' : 'POST /v2/groups',
       '/v2/groups',
-      queryOf(event),
+      forceQuery(event),
       event['group'],
     ),
   cancelDeployment: (event) =>
-    namedRequest('DELETE /v2/deployments/{id}', `/v2/deployments/${String(event['deployment'])}`, queryOf(event)),
+    namedRequest('DELETE /v2/deployments/{id}', `/v2/deployments/${String(event['deployment'])}`, forceQuery(event)),
   scaleApp: (event) =>
-    namedRequest('PUT /v2/apps/{id}', pathOf(String(event['app'])), queryOf(event), { instances: event['instances'] }),
+    namedRequest('PUT /v2/apps/{id}', appPath(String(event['app'])), forceQuery(event), {
+      instances: event['instances'],
+    }),
   restartApp: onApp('POST /v2/apps/{id}/restart', '/restart'),
   destroyApp: onApp('DELETE /v2/apps/{id}'),
   resetDelay: (event) =>

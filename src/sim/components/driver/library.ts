@@ -14,7 +14,7 @@ export const CONNECT_DELAY_MS = 500
 interface LibraryData {
   readonly scheduler: string
   /** Unanswered calls, oldest first: a connection returns responses in order. */
-  calls: string[]
+  unansweredCalls: string[]
 }
 
 type LibraryApi = Api<LibraryData, SentBy['driver']>
@@ -22,7 +22,7 @@ type LibraryApi = Api<LibraryData, SentBy['driver']>
 /** Sends a call to the master. The scheduler sets the framework id, the library adds the stream id. */
 function forward(api: LibraryApi, event: Received<'driver', 'send'>): void {
   const { type, body } = event.body
-  if (type !== 'SUBSCRIBE') api.data.calls.push(type) // SUBSCRIBE is answered on its own connection.
+  if (type !== 'SUBSCRIBE') api.data.unansweredCalls.push(type) // SUBSCRIBE is answered on its own connection.
   api.send(MASTER, type, body)
 }
 
@@ -36,7 +36,7 @@ type Refusal = MessageEvent<'400' | '401' | '403', { readonly message?: string }
 const STATUS_LINES = { 400: '400 Bad Request', 401: '401 Unauthorized', 403: '403 Forbidden' } as const
 
 /** Turns a response that a retry cannot change into an ERROR event. Source: scheduler.cpp, __send. */
-function tellRefused(api: LibraryApi, { type, body }: Refusal, call: string): void {
+function reportRefusal(api: LibraryApi, { type, body }: Refusal, call: string): void {
   const message = `Received unexpected '${STATUS_LINES[type]}' (${body.message ?? ''}) for ${call}`
   toScheduler(api, 'ERROR', { message })
 }
@@ -46,7 +46,7 @@ function tellRefused(api: LibraryApi, { type, body }: Refusal, call: string): vo
  * this way.
  */
 function callRefused(api: LibraryApi, event: Refusal): void {
-  tellRefused(api, event, api.data.calls.shift() ?? '')
+  reportRefusal(api, event, api.data.unansweredCalls.shift() ?? '')
 }
 
 export const LIBRARY_EFFECTS = {
@@ -55,21 +55,21 @@ export const LIBRARY_EFFECTS = {
   /** Opens both connections (one for the event stream, one for calls) at once, or fails if the master does not run. */
   connect: (api) => api.sendEvent(api.id, { type: api.isUp(MASTER) ? 'bothUp' : 'connectFailed' }),
   linkMaster: (api) => {
-    api.data.calls = []
+    api.data.unansweredCalls = []
     api.link(MASTER)
   },
   connected: (api) => api.send(api.data.scheduler, 'connected', {}),
   disconnected: (api) => api.send(api.data.scheduler, 'disconnected', {}),
   forward: on('send', forward),
   received: (api, event) => toScheduler(api, event.type, event.body),
-  answered: (api) => void api.data.calls.shift(),
-  refused: on(['400', '401', '403'], (api: LibraryApi, event: Refusal) => tellRefused(api, event, 'SUBSCRIBE')),
+  answered: (api) => void api.data.unansweredCalls.shift(),
+  refused: on(['400', '401', '403'], (api: LibraryApi, event: Refusal) => reportRefusal(api, event, 'SUBSCRIBE')),
   callRefused: on(['400', '401', '403'], callRefused),
 } satisfies Effects<LibraryApi>
 
 export const LIBRARY: Definition = defineComponent<LibraryApi>({
   kind: 'library',
   machine: libraryMachine,
-  data: (input) => ({ scheduler: (input as DriverInput).scheduler, calls: [] }),
+  data: (input) => ({ scheduler: (input as DriverInput).scheduler, unansweredCalls: [] }),
   effects: LIBRARY_EFFECTS,
 })

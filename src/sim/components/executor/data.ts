@@ -20,10 +20,10 @@ export class SupervisedTask {
   /** Virtual time at which the health checks began, ms. */
   checkedSince = 0
   /** Whether no health check has succeeded yet. */
-  untested = true
-  failures = 0
+  awaitsFirstSuccess = true
+  consecutiveFailures = 0
   /** Peak number of parallel health check timers; a reconnect to the agent can add one (`health.ts`). */
-  series = 0
+  checkSeriesCount = 0
   /** Virtual time of the first SIGTERM, ms. */
   sigtermAt = 0
   /** Virtual time at which SIGKILL follows, ms. */
@@ -43,7 +43,7 @@ export interface ExecutorTraits {
   readonly docker: boolean
   readonly runsTaskGroups: boolean
   /** Whether the executor runs several tasks at a time, so that timer names must contain the task's id. */
-  readonly many: boolean
+  readonly runsManyTasks: boolean
 }
 
 export interface ExecutorData {
@@ -58,7 +58,7 @@ export interface ExecutorData {
    */
   hasKilledUnhealthyTask: boolean
   /** Events that wait for the end of `docker inspect`. */
-  readonly postponed: SimEvent[]
+  postponed: SimEvent[]
   /** Number of updates that the agent has not acknowledged. Only the v1 library reports acknowledgements. */
   unacknowledged: number
 }
@@ -66,7 +66,7 @@ export interface ExecutorData {
 export type ExecutorApi = Api<ExecutorData, SentBy['executor']>
 
 export function timerOf(api: ExecutorApi, { info }: SupervisedTask, name: string): string {
-  return api.data.traits.many ? `${name} ${info.taskId}` : name
+  return api.data.traits.runsManyTasks ? `${name} ${info.taskId}` : name
 }
 
 function dataOf(input: ExecutorInput, traits: ExecutorTraits): ExecutorData {
@@ -84,7 +84,7 @@ export function defineExecutor(
   effects: Effects<ExecutorApi>,
   traits: Partial<ExecutorTraits> = {},
 ): Definition {
-  const all = { sendsTaskStarting: true, docker: false, runsTaskGroups: false, many: false, ...traits }
+  const all = { sendsTaskStarting: true, docker: false, runsTaskGroups: false, runsManyTasks: false, ...traits }
   return defineComponent<ExecutorApi>({
     kind,
     machine,

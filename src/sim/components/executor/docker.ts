@@ -6,8 +6,10 @@ import type { Effects } from '../../kernel/definition.ts'
 import { on, type Received } from '../../kernel/handlers.ts'
 import { setupMachine } from '../define.ts'
 import { type ExecutorApi, onlyTask, type SupervisedTask, withTask, defineExecutor } from './data.ts'
-import * as supervise from './supervise.ts'
 import { checkHealth } from './verdict.ts'
+import { armMaxCompletionTime, forkTask, reportRunningAndStartChecks, sendStatus } from './supervise.ts'
+import { kill, killGraceMs, killHard, killOverdue, onKill, shortenGrace, truncateToSeconds } from './kill.ts'
+import { onExit, stopDriver } from './exit.ts'
 
 /**
  * DOCKER_INSPECT_DELAY: the first `docker inspect` runs before the container exists, the second one finds it. Source:
@@ -71,19 +73,19 @@ export const dockerMachine = setupMachine<typeof EFFECTS>().createMachine({
 })
 
 function run(api: ExecutorApi, { body }: Received<'executor', 'launchTask'>): void {
-  supervise.sendStatus(api, body.task.taskId, 'TASK_STARTING')
-  supervise.armMaxCompletionTime(api, supervise.forkTask(api, body.task))
+  sendStatus(api, body.task.taskId, 'TASK_STARTING')
+  armMaxCompletionTime(api, forkTask(api, body.task))
   api.startTimer('dockerInspect', INSPECT_MS)
 }
 
 function shutdownGrace({ data }: ExecutorApi): number {
-  return Math.max(0, supervise.wholeSeconds(data.input.shutdownGraceMs - SHUTDOWN_MARGIN_MS))
+  return Math.max(0, truncateToSeconds(data.input.shutdownGraceMs - SHUTDOWN_MARGIN_MS))
 }
 
 /** Sends SIGTERM again with another `docker stop`. The earlier one continues in the Docker daemon. */
 function stopAgain(api: ExecutorApi, task: SupervisedTask, graceMs: number): void {
   api.send(task.process, 'SIGTERM', {})
-  supervise.shortenGrace(api, task, graceMs)
+  shortenGrace(api, task, graceMs)
   if (task.unhealthy) retryLater(api)
 }
 
@@ -99,7 +101,7 @@ const EFFECTS = {
    * task. Source: docker/executor.cpp, reaped, _killTask.
    */
   postponeEnd: ({ data }, event) => {
-    data.postponed.splice(0, data.postponed.length, event)
+    data.postponed = [event]
   },
   noteOverdue: withTask(({ data }, task) => {
     const hasExited = data.postponed.some(({ type }) => type === 'exit')
@@ -111,22 +113,22 @@ const EFFECTS = {
    */
   reportRunning: (api) => {
     const task = onlyTask(api)
-    if (task && !task.overdue) supervise.reportRunningAndStartChecks(api, task)
+    if (task && !task.overdue) reportRunningAndStartChecks(api, task)
     for (const event of api.data.postponed.splice(0)) api.sendEvent(api.id, event)
   },
-  stop: supervise.onKill(supervise.kill),
-  stopInShutdown: withTask((api, task) => supervise.kill(api, task, shutdownGrace(api))),
-  stopOverdue: withTask(supervise.killOverdue),
-  stopAgain: supervise.onKill(stopAgain),
+  stop: onKill(kill),
+  stopInShutdown: withTask((api, task) => kill(api, task, shutdownGrace(api))),
+  stopOverdue: withTask(killOverdue),
+  stopAgain: onKill(stopAgain),
   stopAgainInShutdown: withTask((api, task) => stopAgain(api, task, shutdownGrace(api))),
   retryLater,
-  retry: withTask((api, task) => stopAgain(api, task, supervise.killGraceMs(api, task))),
+  retry: withTask((api, task) => stopAgain(api, task, killGraceMs(api, task))),
   forgetRetry: (api) => api.cancelTimer('killRetry'),
-  killHard: withTask(supervise.killHard),
+  killHard: withTask(killHard),
   checkHealth: withTask(checkHealth),
-  reportEnd: supervise.onExit,
+  reportEnd: onExit,
   waitForDriver: (api) => api.startTimer('selfExit', FAIL_SAFE_MS),
-  stopDriver: supervise.stopDriver,
+  stopDriver,
 } satisfies Effects<ExecutorApi>
 
 export const DOCKER_EXECUTOR = defineExecutor('docker-executor', dockerMachine, EFFECTS, { docker: true })

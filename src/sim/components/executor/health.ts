@@ -14,7 +14,7 @@ function seriesTimer(api: ExecutorApi, task: SupervisedTask, series: number): st
 
 function armCheck(api: ExecutorApi, task: SupervisedTask, seconds: number, series = 0): void {
   const { taskId } = task.info
-  task.series = Math.max(task.series, series + 1)
+  task.checkSeriesCount = Math.max(task.checkSeriesCount, series + 1)
   const event = { type: 'healthCheck', taskId, series }
   api.startTimer(seriesTimer(api, task, series), Math.round(seconds * 1000), event, { isBackground: true })
 }
@@ -39,7 +39,7 @@ export function resumeChecks(api: ExecutorApi): void {
 }
 
 export function stopChecks(api: ExecutorApi, task: SupervisedTask): void {
-  for (let series = 0; series < task.series; series += 1) api.cancelTimer(seriesTimer(api, task, series))
+  for (let series = 0; series < task.checkSeriesCount; series += 1) api.cancelTimer(seriesTimer(api, task, series))
 }
 
 /** Whether the result of a check is reported, and whether the task must be killed. */
@@ -65,9 +65,9 @@ function isPaused(api: ExecutorApi): boolean {
 
 /** The first success is reported, and the first one after failures. */
 function succeeded(task: SupervisedTask): Verdict {
-  const shouldReport = task.untested || task.failures > 0
-  task.untested = false
-  task.failures = 0
+  const shouldReport = task.awaitsFirstSuccess || task.consecutiveFailures > 0
+  task.awaitsFirstSuccess = false
+  task.consecutiveFailures = 0
   return shouldReport ? 'healthy' : 'silent'
 }
 
@@ -75,7 +75,7 @@ function succeeded(task: SupervisedTask): Verdict {
 function failed(api: ExecutorApi, task: SupervisedTask, limits: HealthCheckInfo): Verdict {
   const { gracePeriodSeconds, consecutiveFailures } = limits
   const inGrace = gracePeriodSeconds > 0 && api.now - task.checkedSince <= gracePeriodSeconds * 1000
-  if (task.untested && inGrace) return 'silent'
-  task.failures += 1
-  return task.failures >= consecutiveFailures ? 'kill' : 'unhealthy'
+  if (task.awaitsFirstSuccess && inGrace) return 'silent'
+  task.consecutiveFailures += 1
+  return task.consecutiveFailures >= consecutiveFailures ? 'kill' : 'unhealthy'
 }

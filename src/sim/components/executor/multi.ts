@@ -3,16 +3,17 @@
  * default_executor.cpp.
  */
 import type { TaskExit } from '#model/messages/executorBodies.ts'
-import type { TaskInfo } from '#model/messages/objects.ts'
 import type { Effect, Effects, SimEvent } from '../../kernel/definition.ts'
 import { receiver, type Received } from '../../kernel/handlers.ts'
 import { setupMachine } from '../define.ts'
 import { type ExecutorApi, type SupervisedTask, defineExecutor } from './data.ts'
 import { resumeChecks } from './health.ts'
-import { beginNestedLaunch, endNestedLaunch } from './nested.ts'
-import * as supervise from './supervise.ts'
+import { beginNestedLaunch, endNestedLaunch, type NestedLaunch } from './nested.ts'
 import { checkHealth } from './verdict.ts'
 import { recordCause } from '../causes.ts'
+import { beginSupervising, finishAtOnce, forkTask, launch, sendStatus } from './supervise.ts'
+import { countAcknowledged, reportEnd, stopDriver, waitToExit } from './exit.ts'
+import { kill, killGraceMs, killHard, killOverdue, selfKillGraceMs } from './kill.ts'
 
 const multi = setupMachine<typeof EFFECTS>()
 
@@ -89,12 +90,11 @@ function withTask(act: (api: ExecutorApi, task: SupervisedTask, event: SimEvent)
  */
 function launchGroup(api: ExecutorApi, event: Received<'executor', 'launchTaskGroup'>): void {
   const { tasks } = event.body.taskGroup
-  for (const { taskId } of tasks) supervise.sendStatus(api, taskId, 'TASK_STARTING')
+  for (const { taskId } of tasks) sendStatus(api, taskId, 'TASK_STARTING')
   const launches = tasks.map((task) => beginNestedLaunch(api, task))
-  const errors = launches.map(({ error }) => error)
-  const slowest = Math.max(...launches.map(({ ms }) => ms))
+  const slowestMs = Math.max(...launches.map(({ durationMs }) => durationMs))
   api.data.launching += tasks.length
-  api.startTimer(`containerLaunch ${tasks[0]?.taskId}`, slowest, { type: 'containerLaunch', tasks, errors })
+  api.startTimer(`containerLaunch ${tasks[0]?.taskId}`, slowestMs, { type: 'containerLaunch', launches })
 }
 
 /**
@@ -103,18 +103,16 @@ function launchGroup(api: ExecutorApi, event: Received<'executor', 'launchTaskGr
  * default_executor.cpp, __launchGroup.
  */
 function runGroup(api: ExecutorApi, event: SimEvent): void {
-  const tasks = event['tasks'] as readonly TaskInfo[]
-  for (const { taskId } of tasks) endNestedLaunch(api, taskId)
+  const launches = event['launches'] as readonly NestedLaunch[]
+  const taskIds = launches.map(({ task }) => task.taskId)
+  for (const taskId of taskIds) endNestedLaunch(api, taskId)
   if (!api.isUp(api.data.input.agent)) return void api.sendEvent(api.id, { type: 'lastEnded' })
-  api.data.launching -= tasks.length
-  const ids = tasks.map(({ taskId }) => taskId)
-  const errors = event['errors'] as readonly (string | null)[] // One per task; null if its container was launched.
-  const started: SupervisedTask[] = []
-  for (const [k, info] of tasks.entries()) if (errors[k] === null) started.push(supervise.forkTask(api, info, ids))
-  for (const task of started) supervise.beginSupervising(api, task)
-  if (started.length === tasks.length) return
-  for (const [k, message] of errors.entries())
-    if (message !== null) supervise.sendStatus(api, ids[k] ?? '', 'TASK_FAILED', { message })
+  api.data.launching -= launches.length
+  const started = launches.filter(({ error }) => error === null).map(({ task }) => forkTask(api, task, taskIds))
+  for (const task of started) beginSupervising(api, task)
+  if (started.length === launches.length) return
+  for (const { task, error } of launches)
+    if (error !== null) sendStatus(api, task.taskId, 'TASK_FAILED', { message: error })
   for (const task of started) killSibling(api, task)
   exitIfNoTasks(api)
 }
@@ -127,10 +125,10 @@ function exitIfNoTasks(api: ExecutorApi): void {
  * Handles the end of a task. With `endsGroup`, if it failed or was killed with any exit status, the other tasks of its
  * group are killed too. Source: default_executor.cpp, waited.
  */
-function reportEnd(api: ExecutorApi, end: TaskExit, { endsGroup }: { readonly endsGroup: boolean }): void {
+function onTaskExit(api: ExecutorApi, end: TaskExit, { endsGroup }: { readonly endsGroup: boolean }): void {
   const task = api.data.tasks.get(end.taskId)
   if (!task) return
-  const state = supervise.reportEnd(api, task, end)
+  const state = reportEnd(api, task, end)
   if (endsGroup && state !== 'TASK_FINISHED') {
     for (const taskId of task.group ?? []) {
       const other = api.data.tasks.get(taskId)
@@ -144,7 +142,7 @@ function killSibling(api: ExecutorApi, task: SupervisedTask): void {
   // A task that is already being killed keeps the first kill as its recorded cause.
   if (task.killed) return
   recordCause(api, { note: 'kill', framework: api.data.input.framework, task: task.info.taskId, reason: 'sibling' })
-  supervise.kill(api, task, supervise.selfKillGraceMs(api, task))
+  kill(api, task, selfKillGraceMs(api, task))
 }
 
 /**
@@ -154,7 +152,7 @@ function killSibling(api: ExecutorApi, task: SupervisedTask): void {
 function killAll(api: ExecutorApi): void {
   const { traits, input } = api.data
   if (traits.runsTaskGroups && !api.isUp(input.agent)) return void api.sendEvent(api.id, { type: 'lastEnded' })
-  for (const task of api.data.tasks.values()) supervise.kill(api, task, supervise.selfKillGraceMs(api, task))
+  for (const task of api.data.tasks.values()) kill(api, task, selfKillGraceMs(api, task))
   exitIfNoTasks(api)
 }
 
@@ -162,7 +160,7 @@ const on = receiver<ExecutorApi, 'executor'>()
 
 const EFFECTS = {
   launch: on('launchTask', (api, { body }) => {
-    if (!supervise.finishAtOnce(api, body.task)) supervise.launch(api, body.task)
+    if (!finishAtOnce(api, body.task)) launch(api, body.task)
   }),
   launchGroup: on('launchTaskGroup', launchGroup),
   runGroup,
@@ -172,25 +170,25 @@ const EFFECTS = {
   }),
   kill: on('killTask', (api, { body }) => {
     const task = api.data.tasks.get(body.taskId)
-    if (task) supervise.kill(api, task, supervise.killGraceMs(api, task, body.killPolicy))
+    if (task) kill(api, task, killGraceMs(api, task, body.killPolicy))
   }),
-  killHard: withTask(supervise.killHard),
-  killOverdue: withTask(supervise.killOverdue),
+  killHard: withTask(killHard),
+  killOverdue: withTask(killOverdue),
   killAll,
   checkHealth: withTask(checkHealth),
   resumeChecks,
-  reportEnd: on('exit', (api, { body }) => reportEnd(api, body, { endsGroup: false })),
-  reportEndInGroup: on('exit', (api, { body }) => reportEnd(api, body, { endsGroup: true })),
-  waitToExit: supervise.waitToExit,
-  countAcknowledged: supervise.countAcknowledged,
-  stopDriver: supervise.stopDriver,
+  reportEnd: on('exit', (api, { body }) => onTaskExit(api, body, { endsGroup: false })),
+  reportEndInGroup: on('exit', (api, { body }) => onTaskExit(api, body, { endsGroup: true })),
+  waitToExit,
+  countAcknowledged,
+  stopDriver,
 } satisfies Effects<ExecutorApi>
 
 export const CUSTOM_EXECUTOR = defineExecutor('custom-executor', customMachine, EFFECTS, {
   sendsTaskStarting: false,
-  many: true,
+  runsManyTasks: true,
 })
 export const DEFAULT_EXECUTOR = defineExecutor('default-executor', defaultMachine, EFFECTS, {
   runsTaskGroups: true,
-  many: true,
+  runsManyTasks: true,
 })

@@ -18,7 +18,8 @@ interface Downloads {
 }
 
 export interface NestedLaunch {
-  readonly ms: number
+  readonly task: TaskInfo
+  readonly durationMs: number
   /** The agent's answer if the launch fails. */
   readonly error: string | null
 }
@@ -70,16 +71,16 @@ function machineOf(api: ExecutorApi, taskId: string): string {
 function downloadsOf(api: ExecutorApi, { taskId, container, command }: TaskInfo): Downloads {
   const { agent, fetchMs, pulls = [] } = api.data.input
   // `pulls` covers the tasks that the executor started with. A later task reuses the pull of the same image.
-  const hasOwnPull = pulls.some((one) => one.taskId === taskId)
-  const pull = pulls.find((one) => (hasOwnPull ? one.taskId === taskId : one.image === container?.image))
+  const ownPull = pulls.find((pull) => pull.taskId === taskId)
+  const pull = ownPull ?? pulls.find(({ image }) => image === container?.image)
   const leftMs = Math.max(0, (pull?.endsAt ?? 0) - api.now)
   if (pull?.fails === true) return { pullMs: leftMs, fetchMs: null, failing: 'pull' }
-  const pullMs = hasOwnPull || leftMs > 0 ? leftMs : null
+  const pullMs = ownPull || leftMs > 0 ? leftMs : null
   const uris = command?.uris ?? []
   if (uris.length === 0) return { pullMs, fetchMs: null, failing: null }
-  const { steps } = injectedFailures(api, agent, command)
+  const { steps: failingSteps } = injectedFailures(api, agent, command)
   const totalMs = uris.reduce((sum) => sum + nextInt(api.rng, ...fetchMs), 0) // `fetchMs` is [min, max] per URI.
-  return { pullMs, fetchMs: totalMs, failing: steps.includes('fetch') ? 'fetch' : null }
+  return { pullMs, fetchMs: totalMs, failing: failingSteps.includes('fetch') ? 'fetch' : null }
 }
 
 /** Decides the launch's duration and outcome at once. The spawned machine only shows the downloads' progress. */
@@ -90,9 +91,9 @@ export function beginNestedLaunch(api: ExecutorApi, task: TaskInfo): NestedLaunc
   endNestedLaunch(api, task.taskId) // Removes the machine of an earlier launch with this task id.
   if (pullMs !== null || fetchMs !== null) api.spawn(NESTED_CONTAINER.kind, machineOf(api, task.taskId), downloads)
   const downloadMs = (pullMs ?? 0) + (fetchMs ?? 0)
-  if (failing === 'pull') return { ms: downloadMs, error: MANIFEST_ERROR }
-  if (failing === 'fetch') return { ms: downloadMs, error: fetchError(api.uuid()) }
-  return { ms: downloadMs + launchMs, error: null }
+  if (failing === 'pull') return { task, durationMs: downloadMs, error: MANIFEST_ERROR }
+  if (failing === 'fetch') return { task, durationMs: downloadMs, error: fetchError(api.uuid()) }
+  return { task, durationMs: downloadMs + launchMs, error: null }
 }
 
 export function endNestedLaunch(api: ExecutorApi, taskId: string): void {

@@ -3,8 +3,10 @@ import type { Effects } from '../../kernel/definition.ts'
 import { on, type Received } from '../../kernel/handlers.ts'
 import { setupMachine } from '../define.ts'
 import { type ExecutorApi, withTask, defineExecutor } from './data.ts'
-import * as supervise from './supervise.ts'
 import { checkHealth } from './verdict.ts'
+import { countAcknowledged, onExit, stopDriver, waitToExit } from './exit.ts'
+import { kill, killHard, killOverdue, onKill, shortenGrace } from './kill.ts'
+import { launch } from './supervise.ts'
 
 /**
  * Part of the shutdown grace period that is reserved for SIGKILL, reaping and the last update. Source:
@@ -50,18 +52,18 @@ function shutdownGrace(api: ExecutorApi): number {
 }
 
 const EFFECTS = {
-  launch: on('launchTask', (api, { body }: Received<'executor', 'launchTask'>) => supervise.launch(api, body.task)),
-  kill: supervise.onKill(supervise.kill),
-  killInShutdown: withTask((api, task) => supervise.kill(api, task, shutdownGrace(api))),
-  killOverdue: withTask(supervise.killOverdue),
-  shorten: supervise.onKill(supervise.shortenGrace),
-  shortenInShutdown: withTask((api, task) => supervise.shortenGrace(api, task, shutdownGrace(api))),
-  killHard: withTask(supervise.killHard),
+  launch: on('launchTask', (api, { body }: Received<'executor', 'launchTask'>) => launch(api, body.task)),
+  kill: onKill(kill),
+  killInShutdown: withTask((api, task) => kill(api, task, shutdownGrace(api))),
+  killOverdue: withTask(killOverdue),
+  shorten: onKill(shortenGrace),
+  shortenInShutdown: withTask((api, task) => shortenGrace(api, task, shutdownGrace(api))),
+  killHard: withTask(killHard),
   checkHealth: withTask(checkHealth),
-  reportEnd: supervise.onExit,
-  waitToExit: supervise.waitToExit,
-  countAcknowledged: supervise.countAcknowledged,
-  stopDriver: supervise.stopDriver,
+  reportEnd: onExit,
+  waitToExit,
+  countAcknowledged,
+  stopDriver,
 } satisfies Effects<ExecutorApi>
 
 export const COMMAND_EXECUTOR = defineExecutor('command-executor', singleMachine, EFFECTS)

@@ -38,11 +38,10 @@ const task = setupMachine<typeof EFFECTS, TaskProcess, TaskProcessInput>().exten
     readCommand: assign(({ context: { exit }, event }) => {
       if (!isMessage(event, 'task', 'fork')) return {}
       const behaviour = behaviourInEnvironment(event.body.environment)
-      const [healthy, ready] = [behaviour.healthyAfterMs === 0, behaviour.readyAfterMs === 0]
       const script = parseCommand(event.body.command)
-      const forced =
-        exit && exit.afterMs < (script.runMs ?? Infinity) ? { runMs: exit.afterMs, exitCode: exit.exitCode } : {}
-      return { ...script, ...forced, ...behaviour, healthy, ready }
+      const exitsEarly = exit !== undefined && exit.afterMs < (script.runMs ?? Infinity)
+      const run = exitsEarly ? { ...script, runMs: exit.afterMs, exitCode: exit.exitCode } : script
+      return { ...run, ...behaviour, healthy: behaviour.healthyAfterMs === 0, ready: behaviour.readyAfterMs === 0 }
     }),
     endWith: assign({ exitCode: ({ event }) => event['exitCode'] as number, signal: null }),
     terminate: assign({ exitCode: null, signal: 'Terminated' }),

@@ -2,7 +2,8 @@
 import type { SimEvent } from '../../kernel/definition.ts'
 import type { ExecutorApi, SupervisedTask } from './data.ts'
 import { runHealthCheck } from './health.ts'
-import { killGraceMs, kill, sendStatus } from './supervise.ts'
+import { sendStatus } from './supervise.ts'
+import { killGraceMs, kill } from './kill.ts'
 
 const REASON = 'REASON_TASK_HEALTH_CHECK_STATUS_UPDATED'
 

@@ -55,12 +55,12 @@ export function nextInstance(isUp: (instance: string) => boolean, framework: str
 }
 
 /** The connection that accepts calls of the framework: one that is not closing. */
-function openConnection(api: ActionApi, framework: string): string | null {
+function findOpenConnection(api: ActionApi, framework: string): string | null {
   const isOpen = (id: string) => api.stateOf(id) === 'subscribed' || api.stateOf(id) === 'connected'
   return instanceIds(framework).map(connectionOf).find(isOpen) ?? null
 }
 
-function plan(framework: string, instance: string): ProcessPlan {
+function connectionProcess(framework: string, instance: string): ProcessPlan {
   const members = [{ kind: 'external', id: connectionOf(instance), input: { framework } }]
   return { process: instance, host: instance, members }
 }
@@ -72,19 +72,19 @@ function callRefusal(api: ActionApi, { framework, call }: ActionOf<'call'>): Act
     return nextInstance((instance) => api.processUp(instance), framework) === null
       ? refuse('twoConnections', { framework })
       : null
-  return openConnection(api, framework) === null ? refuse('notConnected', { framework }) : null
+  return findOpenConnection(api, framework) === null ? refuse('notConnected', { framework }) : null
 }
 
 function performCall(api: ActionApi, { framework, call }: ActionOf<'call'>): void {
   const type = (call as { readonly type?: unknown }).type
   if (type !== 'SUBSCRIBE') {
-    const open = openConnection(api, framework)
+    const open = findOpenConnection(api, framework)
     if (open !== null) api.sendEvent(open, { type: type === 'TEARDOWN' ? 'teardown' : 'call', call })
     return
   }
-  const instance = nextInstance((one) => api.processUp(one), framework)
+  const instance = nextInstance((process) => api.processUp(process), framework)
   if (instance === null) return
-  api.startProcess(plan(framework, instance))
+  api.startProcess(connectionProcess(framework, instance))
   api.sendEvent(connectionOf(instance), { type: 'call', call })
 }
 
