@@ -16,24 +16,23 @@ import {
   passToClient,
   passToScheduler,
 } from '../schedulerInstances.ts'
-import { deploymentsOf } from './appPoint.ts'
 import { isActive } from './conditions.ts'
-import { eachInstanceOf, type MarathonData } from './data.ts'
+import { eachInstanceOf, type MarathonData, deploymentsOf } from './data.ts'
 import { podJson } from '#model/marathon/writePod.ts'
 import { podSpec } from './store.ts'
 
-function notLeading(api: ActionApi, { framework }: OnFramework): ActionRefusal | null {
+function refuseUnlessLeading(api: ActionApi, { framework }: OnFramework): ActionRefusal | null {
   const state = api.stateOf(currentScheduler(api, framework))
   if (state?.startsWith('leading')) return null
   const isRestarting = state === 'abdicating' || restartingInstance(api, framework) !== undefined
   return isRestarting ? refuse('schedulerRestarting', { framework }) : refuse('schedulerDown', { framework })
 }
 
-const REQUEST: ActionDefinition<OnFramework> = { whyNot: notLeading, perform: passToClient }
+const REQUEST: ActionDefinition<OnFramework> = { whyNot: refuseUnlessLeading, perform: passToClient }
 
 /** Scales or deletes an app. If the id is a pod's, sends the equivalent request to `/v2/pods`. */
 const ON_APP_OR_POD: ActionDefinition<ActionOf<'scaleApp'> | ActionOf<'destroyApp'>> = {
-  whyNot: notLeading,
+  whyNot: refuseUnlessLeading,
   perform: (api, action) => {
     const { framework, force = action.do === 'destroyApp' } = action
     const store = schedulerData<MarathonData>(api, framework)?.store
@@ -50,7 +49,7 @@ const ON_APP_OR_POD: ActionDefinition<ActionOf<'scaleApp'> | ActionOf<'destroyAp
 
 /** Changes an existing group or creates a new one. The root group always exists. */
 const submitGroup: ActionDefinition<ActionOf<'submitGroup'>> = {
-  whyNot: notLeading,
+  whyNot: refuseUnlessLeading,
   perform: (api, action) => {
     const id = canonicalPath(typeof action.group['id'] === 'string' ? action.group['id'] : '/')
     const store = schedulerData<MarathonData>(api, action.framework)?.store
@@ -60,16 +59,16 @@ const submitGroup: ActionDefinition<ActionOf<'submitGroup'>> = {
   },
 }
 
-function deploymentAt(api: ActionApi, { framework, app }: ActionOf<'cancelDeployment'>): string | undefined {
+function deploymentToCancel(api: ActionApi, { framework, app }: ActionOf<'cancelDeployment'>): string | undefined {
   const data = schedulerData<MarathonData>(api, framework)
   return data ? deploymentsOf(data, canonicalPath(app))[0] : undefined
 }
 
 const cancelDeployment: ActionDefinition<ActionOf<'cancelDeployment'>> = {
   whyNot: (api, action) =>
-    notLeading(api, action) ??
-    (deploymentAt(api, action) === undefined ? refuse('noDeployment', { app: canonicalPath(action.app) }) : null),
-  perform: (api, action) => passToClient(api, action, { deployment: deploymentAt(api, action) }),
+    refuseUnlessLeading(api, action) ??
+    (deploymentToCancel(api, action) === undefined ? refuse('noDeployment', { app: canonicalPath(action.app) }) : null),
+  perform: (api, action) => passToClient(api, action, { deployment: deploymentToCancel(api, action) }),
 }
 
 /** The live tasks of an app as the master knows them: they outlast a crash of their scheduler. */
@@ -94,7 +93,9 @@ export function taskNamed(
   const tasks = marathons.flatMap(({ id }) => {
     const data = schedulerData<MarathonData>(api, id)
     return data
-      ? [...eachInstanceOf(data, app)].flatMap((one) => (isActive(one) && one.task ? [one.task.id] : []))
+      ? [...eachInstanceOf(data, app)].flatMap((instance) =>
+          isActive(instance) && instance.task ? [instance.task.id] : [],
+        )
       : tasksAtMaster(api, app)
   })
   const [task] = tasks
@@ -143,13 +144,19 @@ const ALWAYS_REFUSED: ActionDefinition<OnFramework> = {
 }
 
 export const MARATHON_CALLS: ActionTable<'killTask' | 'suppress' | 'revive' | 'reconcile'> = {
-  killTask: { whyNot: (api, action) => notLeading(api, action) ?? killRefusal(api, action), perform: passToClient },
+  killTask: {
+    whyNot: (api, action) => refuseUnlessLeading(api, action) ?? killRefusal(api, action),
+    perform: passToClient,
+  },
   suppress: ALWAYS_REFUSED,
   revive: ALWAYS_REFUSED,
   reconcile: {
     whyNot: (api, action) => {
       const isRegistered = api.stateOf(currentScheduler(api, action.framework)) === 'leading.registered'
-      return notLeading(api, action) ?? (isRegistered ? null : refuse('notRegistered', { framework: action.framework }))
+      return (
+        refuseUnlessLeading(api, action) ??
+        (isRegistered ? null : refuse('notRegistered', { framework: action.framework }))
+      )
     },
     perform: passToScheduler,
   },

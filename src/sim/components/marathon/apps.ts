@@ -6,7 +6,6 @@ import type { MarathonError } from '#model/marathon/errors.ts'
 import { canonicalPath, parentGroup } from '#model/marathon/ids.ts'
 import type { App } from '#model/marathon/shape.ts'
 import { createdApp, normalisedApp } from '#model/marathon/write.ts'
-import { queuedInstances } from './appPoint.ts'
 import { dropDelay } from './backoff.ts'
 import { instancesOf, type MarathonApi, nextVersion } from './data.ts'
 import { appSpec, type RunSpec } from './store.ts'
@@ -15,6 +14,7 @@ import { validationContext } from './cluster.ts'
 import { publish } from './events.ts'
 import { answer, answerDeployment, appInPath, isForced, refuse, type Request } from './http.ts'
 import { refreshLauncher } from './launcher.ts'
+import { queuedInstances } from './appStatus.ts'
 
 /** Answers 404 for a missing app. Marathon's group manager detects this, so `group_change_failed` is published too. */
 function refuseMissingApp(api: MarathonApi, request: Request, app: string): void {
@@ -87,10 +87,10 @@ function rollbackVersionIn(body: unknown): string | null {
 }
 
 /** Deploys an earlier version of the app's document. */
-function rollBack(api: MarathonApi, request: Request, before: RunSpec, wanted: string): void {
+function rollBack(api: MarathonApi, request: Request, before: RunSpec, isoVersion: string): void {
   const { id } = before.app
-  const at = Date.parse(wanted)
-  const earlierSpec = api.data.store.versions.get(id)?.find((one) => Date.parse(formatIso(one.version)) === at)
+  const versions = api.data.store.versions.get(id) ?? []
+  const earlierSpec = versions.find(({ version }) => Date.parse(formatIso(version)) === Date.parse(isoVersion))
   if (earlierSpec) deployApp(api, request, before, earlierSpec.app, /* isRollback */ true)
   else refuseMissingApp(api, request, id)
 }
@@ -100,11 +100,12 @@ export function putApp(api: MarathonApi, request: Request): void {
   const id = canonicalPath(appInPath(request, '/v2/apps'))
   const before = appSpec(data.store, id)
   const context = validationContext(data)
-  const isPartial = request.query?.['partialUpdate'] !== 'false'
-  const wanted = before && isPartial ? rollbackVersionIn(request.body) : null
-  if (before && wanted !== null) return rollBack(api, request, before, wanted)
-  const app =
-    before && isPartial ? mergeAppUpdate(before.app, request.body, context) : replaceApp(id, request.body, context)
+  const isPartialUpdate = before !== undefined && request.query?.['partialUpdate'] !== 'false'
+  const rollbackVersion = rollbackVersionIn(request.body)
+  if (isPartialUpdate && rollbackVersion !== null) return rollBack(api, request, before, rollbackVersion)
+  const app = isPartialUpdate
+    ? mergeAppUpdate(before.app, request.body, context)
+    : replaceApp(id, request.body, context)
   if (app.ok) deployApp(api, request, before, app.value)
   else answerWithError(api, request, app.error)
 }

@@ -8,22 +8,27 @@ import { podJson, healthCheckOf } from '#model/marathon/writePod.ts'
 import type { App } from '#model/marathon/shape.ts'
 import { isConfigChange } from '#model/marathon/update.ts'
 import { normalisedApp } from '#model/marathon/write.ts'
-import type { Checker, CheckResult, DefinitionNote, FieldChange } from '#model/trace/causes.ts'
+import type { Checker, CheckResult, DefinitionNote, FieldChange, WorkloadNote } from '#model/trace/causes.ts'
 import { recordCause, recordsCauses } from '../causes.ts'
-import { isGone, unpassedCheck } from './appPoint.ts'
 import { eachInstanceOf, isInDeployment, type MarathonApi } from './data.ts'
 import type { InstanceRecord, RunSpec, TaskRecord } from './store.ts'
+import { isGone, unpassedCheck } from './appStatus.ts'
+
+/** An app that is no longer stored is `deleted` while its instances are being stopped, and `gone` afterwards. */
+function presenceOf({ data }: MarathonApi, id: string): WorkloadNote['presence'] {
+  if (data.store.apps.has(id)) return 'present'
+  return !isInDeployment(data, id) && isGone(data, id) ? 'gone' : 'deleted'
+}
 
 function noteWorkload(api: MarathonApi, id: string, definition?: DefinitionNote): void {
   const { data } = api
   const app = data.store.apps.get(id)?.app
-  const [wanted, deploying] = [app?.instances ?? 0, isInDeployment(data, id)]
-  // An app that is no longer stored is `deleted` while its instances are being stopped, and `gone` afterwards.
-  const absence = () => (!deploying && isGone(data, id) ? 'gone' : 'deleted')
-  const presence = app ? 'present' : absence()
-  const text = `${wanted} ${deploying} ${presence}`
-  if (!definition && data.writtenNotes.get(id) === text) return
-  data.writtenNotes.set(id, text)
+  const wanted = app?.instances ?? 0
+  const deploying = isInDeployment(data, id)
+  const presence = presenceOf(api, id)
+  const fingerprint = `${wanted} ${deploying} ${presence}`
+  if (!definition && data.writtenNotes.get(id) === fingerprint) return
+  data.writtenNotes.set(id, fingerprint)
   const about = { framework: data.framework, id, kind: app?.pod ? 'pod' : 'app' } as const
   recordCause(api, { note: 'workload', ...about, wanted, deploying, presence, ...(definition && { definition }) })
 }
@@ -49,7 +54,7 @@ function definitionOf(
   if (!isConfigChange(before.app, app)) return { key, cause: 'restart', changes: [] }
   const changes = fieldChanges(documentOf(before.app), documentOf(app)).filter((change) => !isFilledInPortIndex(change))
   if (!isRollback) return { key, cause: 'update', changes }
-  const earlier = api.data.store.versions.get(app.id)?.findLast((one) => !isConfigChange(one.app, app))
+  const earlier = api.data.store.versions.get(app.id)?.findLast((stored) => !isConfigChange(stored.app, app))
   return { key, cause: 'rollback', changes, ...(earlier && { restores: earlier.configVersion }) }
 }
 
@@ -68,17 +73,18 @@ export function noteInitialApps(api: MarathonApi): void {
   for (const id of store.apps.keys()) noteChange(api, id, /* before */ undefined, /* isRollback */ false)
 }
 
-function hasOwnChecks({ healthChecks, readinessChecks }: App): boolean {
+function hasMarathonChecks({ healthChecks, readinessChecks }: App): boolean {
   return readinessChecks.length > 0 || !healthChecks.every(isMesosLevel)
 }
 
 export function noteLaunch(api: MarathonApi, { app, configVersion: key }: RunSpec, task: TaskRecord): void {
   const { pod } = app
-  const own: readonly Checker[] = hasOwnChecks(app) ? ['scheduler'] : []
-  for (const [k, { id }] of (task.containers ?? [task]).entries()) {
-    const container = pod?.containers[k]
-    const isChecked = pod && container ? healthCheckOf(container, pod) !== null : app.healthChecks.some(isMesosLevel)
-    const checkers: readonly Checker[] = isChecked ? ['executor', ...own] : own
+  const byMarathon: readonly Checker[] = hasMarathonChecks(app) ? ['scheduler'] : []
+  for (const [index, { id }] of (task.containers ?? [task]).entries()) {
+    const container = pod?.containers[index]
+    const hasMesosCheck =
+      pod && container ? healthCheckOf(container, pod) !== null : app.healthChecks.some(isMesosLevel)
+    const checkers: readonly Checker[] = hasMesosCheck ? ['executor', ...byMarathon] : byMarathon
     recordCause(api, { note: 'launch', framework: api.data.framework, task: id, key, checkers })
   }
 }
@@ -88,9 +94,9 @@ function resultOf(api: MarathonApi, instance: InstanceRecord): CheckResult {
   return unpassedCheck(api, instance) === undefined ? 'passed' : 'pending'
 }
 
-function noteOwnChecks(api: MarathonApi, instance: InstanceRecord): void {
+function noteMarathonChecks(api: MarathonApi, instance: InstanceRecord): void {
   const { task, condition, spec } = instance
-  if (!task || condition !== 'Running' || !hasOwnChecks(spec.app)) return
+  if (!task || condition !== 'Running' || !hasMarathonChecks(spec.app)) return
   const result = resultOf(api, instance)
   if (result === task.notedCheck) return
   task.notedCheck = result
@@ -102,6 +108,6 @@ export function noteChangedApps(api: MarathonApi): void {
   if (!recordsCauses(api)) return
   for (const id of api.data.changedApps) {
     noteWorkload(api, id)
-    for (const instance of eachInstanceOf(api.data, id)) noteOwnChecks(api, instance)
+    for (const instance of eachInstanceOf(api.data, id)) noteMarathonChecks(api, instance)
   }
 }

@@ -5,8 +5,7 @@
 import { parentGroup } from '#model/marathon/ids.ts'
 import type { App } from '#model/marathon/shape.ts'
 import { isConfigChange } from '#model/marathon/update.ts'
-import { deploymentsOf } from './appPoint.ts'
-import { type MarathonApi, type MarathonData, storeAppVersion, markAppChanged } from './data.ts'
+import { type MarathonApi, type MarathonData, storeAppVersion, markAppChanged, deploymentsOf } from './data.ts'
 import { answer, answerDeployment, isForced, type Request } from './http.ts'
 import { addDeployment, type DeploymentRecord, type RunSpec } from './store.ts'
 import { cancelDeployment, startDeployment } from './deployment.ts'
@@ -33,6 +32,53 @@ export interface AppsChange {
   readonly groups?: ReadonlyMap<string, readonly string[]>
   /** Ids of instances that are killed first. */
   readonly requestedVictims?: readonly string[]
+}
+
+/**
+ * Stores the new apps and starts their deployment, or answers with the reason of its refusal. `reply` answers the
+ * request after the apps are stored and before the deployment starts.
+ */
+export function deploy(
+  api: MarathonApi,
+  change: AppsChange,
+  reply = (plan: DeploymentRecord) => answerDeployment(api, change.request, plan),
+): void {
+  const { data } = api
+  const { store } = data
+  const { target, version, groups = store.groups, requestedVictims = [] } = change
+  const original = currentAppsInScope(data, change)
+  const planInput = { original, target, groups, requestedVictims }
+  const affected = affectedApps(planInput)
+  const conflicting = [...new Set(affected.flatMap((app) => deploymentsOf(data, app)))]
+  const refusal = limitRefusal(data) ?? lockRefusal(change, conflicting)
+  if (refusal) return refuseChange(api, change, refusal)
+  for (const id of conflicting) cancelDeployment(api, id)
+  const record = makePlan(api.uuid(), version, planInput)
+  storeChange(data, change)
+  addDeployment(store, record)
+  for (const id of affected) {
+    noteChange(api, id, original.get(id), change.isRollback === true)
+    storeAppVersion(data, id)
+    markAppChanged(data, id)
+  }
+  publishGroupChange(api, change.group, version)
+  reply(record)
+  startDeployment(api, record)
+}
+
+function currentAppsInScope({ store }: MarathonData, { onlyApp }: AppsChange): Apps {
+  if (onlyApp === undefined) return new Map(store.apps)
+  const spec = store.apps.get(onlyApp)
+  return new Map(spec ? [[onlyApp, spec]] : [])
+}
+
+function storeChange({ store }: MarathonData, { onlyApp, target, groups }: AppsChange): void {
+  if (onlyApp === undefined) store.apps.clear()
+  else if (!target.has(onlyApp)) store.apps.delete(onlyApp)
+  for (const [id, spec] of target) store.apps.set(id, spec)
+  if (!groups) return
+  store.groups.clear()
+  for (const [id, dependencies] of groups) store.groups.set(id, dependencies)
 }
 
 interface Refusal {
@@ -69,63 +115,10 @@ function limitRefusal({ spec, store }: MarathonData): Refusal | null {
   return store.deployments.size >= limit ? { status: 403, message: tooMany(limit) } : null
 }
 
-/** Returns whether the change can be deployed now. With `force`, cancels running deployments of the same apps. */
-function resolveConflicts(api: MarathonApi, change: AppsChange, apps: readonly string[]): boolean {
-  const { data } = api
-  const conflicting = [...new Set(apps.flatMap((app) => deploymentsOf(data, app)))]
-  const isLocked = conflicting.length > 0 && !(change.force ?? isForced(change.request))
-  const deployments = conflicting.map((id) => ({ id }))
-  const refusal: Refusal | null = isLocked ? { status: 409, message: LOCKED, deployments } : limitRefusal(data)
-  if (refusal) {
-    refuseChange(api, change, refusal)
-    return false
-  }
-  for (const id of conflicting) cancelDeployment(api, id)
-  return true
-}
-
-function currentAppsInScope({ store }: MarathonData, { onlyApp }: AppsChange): Apps {
-  if (onlyApp === undefined) return new Map(store.apps)
-  const spec = store.apps.get(onlyApp)
-  return new Map(spec ? [[onlyApp, spec]] : [])
-}
-
-function storeChange({ store }: MarathonData, { onlyApp, target, groups }: AppsChange): void {
-  if (onlyApp === undefined) store.apps.clear()
-  else if (!target.has(onlyApp)) store.apps.delete(onlyApp)
-  for (const [id, spec] of target) store.apps.set(id, spec)
-  if (!groups) return
-  store.groups.clear()
-  for (const [id, dependencies] of groups) store.groups.set(id, dependencies)
-}
-
-/**
- * Stores the new apps and starts their deployment, or answers with the reason of its refusal. `reply` answers the
- * request after the apps are stored and before the deployment starts.
- */
-export function deploy(
-  api: MarathonApi,
-  change: AppsChange,
-  reply = (plan: DeploymentRecord) => answerDeployment(api, change.request, plan),
-): void {
-  const { data } = api
-  const { store } = data
-  const { target, version, groups = store.groups, requestedVictims = [] } = change
-  const original = currentAppsInScope(data, change)
-  const planInput = { original, target, groups, requestedVictims }
-  const affected = affectedApps(planInput)
-  if (!resolveConflicts(api, change, affected)) return
-  const record = makePlan(api.uuid(), version, planInput)
-  storeChange(data, change)
-  addDeployment(store, record)
-  for (const id of affected) {
-    noteChange(api, id, original.get(id), change.isRollback === true)
-    storeAppVersion(data, id)
-    markAppChanged(data, id)
-  }
-  publishGroupChange(api, change.group, version)
-  reply(record)
-  startDeployment(api, record)
+/** Running deployments of the same apps (`conflicting`) block a change, unless it is forced. */
+function lockRefusal({ request, force }: AppsChange, conflicting: readonly string[]): Refusal | null {
+  if (conflicting.length === 0 || (force ?? isForced(request))) return null
+  return { status: 409, message: LOCKED, deployments: conflicting.map((id) => ({ id })) }
 }
 
 type OfOneApp = Pick<AppsChange, 'group' | 'target' | 'onlyApp'>

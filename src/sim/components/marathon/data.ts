@@ -73,7 +73,7 @@ export type OffersWanted = ReadonlyMap<string, number | null>
  */
 export class ReviveState {
   /** Time at which the instance snapshot was loaded; null before. Directives are sent only afterwards. */
-  loadedAt: SimTime | null = null
+  snapshotLoadedAt: SimTime | null = null
   /** Earliest time at which the rate limiter (`min_revive_offers_interval`) passes the next change of demand. */
   limiterOpensAt: SimTime = 0
   /** Whether a change waits for the limiter. */
@@ -89,7 +89,7 @@ export class ReviveState {
   /** Number of the newest request to release a reservation, by role. */
   readonly releaseRequests = new Map<string, number>()
   /** Ticks until a revive is repeated, by role. */
-  readonly repeatIn = new Map<string, number>()
+  readonly ticksUntilRepeat = new Map<string, number>()
   /** Time of each role's next revive, as last written to the trace. */
   readonly writtenForecasts = new Map<string, number>()
 
@@ -136,10 +136,9 @@ interface WrittenPoint {
 
 /** Progress of a running deployment. */
 export interface Progress {
-  /** Index of the current step. */
-  step: number
+  stepIndex: number
   /** Apps whose action in the current step is not done. */
-  readonly open: Set<string>
+  readonly unfinishedApps: Set<string>
 }
 
 export class MarathonData {
@@ -168,11 +167,11 @@ export class MarathonData {
   readonly delays = new Map<string, Delay>()
   readonly revive: ReviveState
   /** Launch tokens left (`--launch_tokens`). */
-  tokens: number
+  launchTokens: number
 
   // Instances.
   /** Instances by app and id, in order of creation. */
-  readonly byApp = new Map<string, Map<string, InstanceRecord>>()
+  readonly instancesByApp = new Map<string, Map<string, InstanceRecord>>()
   /** Ids of launched instances that do not run yet. */
   readonly launchingInstances = new Set<string>()
   /** Ids of instances in the condition UnreachableInactive. */
@@ -181,14 +180,15 @@ export class MarathonData {
   readonly unusedReservations = new Set<string>()
   /** Role of each reservation that is still to be released, by the id of its ended instance. */
   readonly reservationsToFree = new Map<string, string>()
-  /** By task to kill: whether the kill was issued. A kill waits while too many are in flight. */
-  readonly kills = new Map<string, boolean>()
+  /** Ids of tasks whose kill was sent, and of those whose kill waits because too many are in flight. */
+  readonly killsInFlight = new Set<string>()
+  readonly queuedKills = new Set<string>()
 
   // Health and readiness.
   /** Health checks by the id of their state machine. */
-  readonly checks = new Map<string, CheckEntry>()
+  readonly healthChecks = new Map<string, CheckEntry>()
   /** Results by task and index of the check. */
-  readonly health = new Map<string, Map<number, CheckHealth>>()
+  readonly healthByTask = new Map<string, Map<number, CheckHealth>>()
   readonly readyTasks = new Set<string>()
   readonly readinessByTask = new Map<string, ReadinessResult>()
 
@@ -214,7 +214,7 @@ export class MarathonData {
     this.spec = spec
     this.store = store
     this.revive = new ReviveState(spec.roles)
-    this.tokens = spec.flags.launchTokens
+    this.launchTokens = spec.flags.launchTokens
   }
 }
 
@@ -239,17 +239,17 @@ export function endMachine(api: MarathonApi, id: string, event: string): void {
 }
 
 /** The part after the colon of an id such as `marathon/instance:ID`. */
-export function machineSubject(id: string): string {
+export function subjectIdOf(id: string): string {
   return id.slice(id.indexOf(':', id.indexOf('/')) + 1)
 }
 
 export function instancesOf(data: MarathonData, app: string): readonly InstanceRecord[] {
-  return [...(data.byApp.get(app)?.values() ?? [])]
+  return [...(data.instancesByApp.get(app)?.values() ?? [])]
 }
 
 /** As `instancesOf`, but without a copy: used at each change of an app with thousands of instances. */
 export function eachInstanceOf(data: MarathonData, app: string): Iterable<InstanceRecord> {
-  return data.byApp.get(app)?.values() ?? []
+  return data.instancesByApp.get(app)?.values() ?? []
 }
 
 /** zk_max_versions. Source: ZookeeperConf.scala. */
@@ -260,6 +260,10 @@ export function storeAppVersion({ store }: MarathonData, app: string): void {
   const spec = store.apps.get(app)
   if (spec) store.versions.set(app, [...(store.versions.get(app) ?? []), spec].slice(-MAX_VERSIONS))
   else for (const known of [store.versions, store.failures]) known.delete(app)
+}
+
+export function deploymentsOf(data: MarathonData, app: string): readonly string[] {
+  return data.store.locks.get(app) ?? []
 }
 
 /** Whether a running deployment affects the app. */

@@ -5,13 +5,13 @@
 import { must } from '#base/assert.ts'
 import type { Effects } from '../../kernel/definition.ts'
 import { setupMachine } from '../define.ts'
-import { type MarathonApi, deploymentMachineId, endMachine, machineSubject, markAppChanged } from './data.ts'
+import { type MarathonApi, deploymentMachineId, endMachine, subjectIdOf, markAppChanged } from './data.ts'
 import { publish } from './events.ts'
 import { deploymentBody, stepBody } from './plan.ts'
 import { type DeploymentAction, type DeploymentRecord, removeDeployment } from './store.ts'
-import { addHealthChecks } from './health.ts'
 import { actionMachineId, type ActionKind } from './progress.ts'
 import { forgetReadinessResults } from './readiness.ts'
+import { addHealthChecks } from './healthRegistry.ts'
 
 const deployment = setupMachine<typeof DEPLOYMENT_EFFECTS>().extend({
   guards: { isLast: ({ event }) => event['last'] === true }, // No step is left; at `begin`, the plan is empty.
@@ -48,20 +48,20 @@ const ACTION_KINDS: Readonly<Record<DeploymentAction['action'], ActionKind | nul
 
 /** The plan of the deployment whose state machine, `marathon/deployment:PLAN_ID`, runs the current effect. */
 function ownPlan(api: MarathonApi): DeploymentRecord {
-  return must(api.data.store.deployments.get(machineSubject(api.id)), 'a running deployment is stored')
+  return must(api.data.store.deployments.get(subjectIdOf(api.id)), 'a running deployment is stored')
 }
 
 function ownStep(api: MarathonApi) {
   const plan = ownPlan(api)
   const progress = must(api.data.progress.get(plan.id), 'a running deployment has a current step')
-  return { plan, progress, actions: plan.steps[progress.step] ?? [] }
+  return { plan, progress, actions: plan.steps[progress.stepIndex] ?? [] }
 }
 
 /** Starts a stored plan from its first step. */
 export function startDeployment(api: MarathonApi, plan: DeploymentRecord): void {
   const { data } = api
   const id = deploymentMachineId(data, plan.id)
-  data.progress.set(plan.id, { step: 0, open: new Set() })
+  data.progress.set(plan.id, { stepIndex: 0, unfinishedApps: new Set() })
   api.spawn('marathon/deployment', id, null)
   api.sendEvent(id, { type: 'begin', last: plan.steps.length === 0 })
 }
@@ -102,7 +102,11 @@ function startAction(api: MarathonApi, plan: DeploymentRecord, { action, app }: 
 }
 
 /** Removes the plan before it publishes the event, so that its apps are already unlocked then. */
-function end(api: MarathonApi, eventType: 'deployment_success' | 'deployment_failed', details?: object): void {
+function endDeployment(
+  api: MarathonApi,
+  eventType: 'deployment_success' | 'deployment_failed',
+  details?: object,
+): void {
   const { data } = api
   const plan = ownPlan(api)
   removeDeployment(data.store, plan)
@@ -131,27 +135,27 @@ export function actionDone(api: MarathonApi): void {
   if (!action) return
   data.deploymentActions.delete(api.id)
   api.removeMachine(api.id)
-  api.sendEvent(deploymentMachineId(data, action.deployment), { type: 'actionDone', app: machineSubject(api.id) })
+  api.sendEvent(deploymentMachineId(data, action.deployment), { type: 'actionDone', app: subjectIdOf(api.id) })
 }
 
 export const DEPLOYMENT_EFFECTS = {
   startStep: (api) => {
     const { plan, progress, actions } = ownStep(api)
     publish(api, 'deployment_info', { plan: deploymentBody(plan), currentStep: stepBody(plan, actions) })
-    for (const { app } of actions) progress.open.add(app)
+    for (const { app } of actions) progress.unfinishedApps.add(app)
     for (const action of actions) startAction(api, plan, action)
   },
   noteDone: (api, event) => {
     const { plan, progress } = ownStep(api)
-    if (!progress.open.delete(event['app'] as string) || progress.open.size > 0) return
-    api.sendEvent(api.id, { type: 'stepDone', last: progress.step === plan.steps.length - 1 })
+    if (!progress.unfinishedApps.delete(event['app'] as string) || progress.unfinishedApps.size > 0) return
+    api.sendEvent(api.id, { type: 'stepDone', last: progress.stepIndex === plan.steps.length - 1 })
   },
   endStep: (api) => {
     const { plan, progress, actions } = ownStep(api)
     publish(api, 'deployment_step_success', { plan: deploymentBody(plan), currentStep: stepBody(plan, actions) })
-    progress.step += 1
+    progress.stepIndex += 1
   },
-  succeed: (api) => end(api, 'deployment_success'),
+  succeed: (api) => endDeployment(api, 'deployment_success'),
   /** Called only when the deployment is cancelled: no step fails by itself. */
-  fail: (api, { reason }) => end(api, 'deployment_failed', { reason }),
+  fail: (api, { reason }) => endDeployment(api, 'deployment_failed', { reason }),
 } satisfies Effects<MarathonApi>

@@ -22,6 +22,26 @@ const FAILED_STATES: ReadonlySet<string> = new Set([
 /** Run time below which a task that exits with code 0 counts as a failure: Marathon expects it to keep running. */
 const SHORT_RUN_MS = 30_000
 
+export function noteFailure(api: MarathonApi, instance: InstanceRecord, status: TaskStatus): void {
+  const { state, healthy } = status
+  if (FAILED_STATES.has(state)) storeLastFailure(api, instance, status)
+  const isShortRun = state === 'TASK_FINISHED' && api.now - (instance.task?.startedAt ?? api.now) < SHORT_RUN_MS
+  if (FAILED_STATES.has(state) || isShortRun || (state === 'TASK_KILLED' && healthy === false))
+    countFailure(api, instance, status, failureKind(status))
+}
+
+/** Source: TaskFailure.scala, FromUnhealthyInstanceKillEvent. */
+export function noteUnhealthyKill(api: MarathonApi, instance: InstanceRecord, cause: string): void {
+  const status = { state: 'TASK_KILLED', message: `Task was killed since health check failed. Reason: ${cause}` }
+  storeLastFailure(api, instance, status)
+  countFailure(api, instance, status, 'health')
+}
+
+export function noteOverdueKill(api: MarathonApi, instance: InstanceRecord, timeoutMs: number): void {
+  const message = `Marathon killed the task because it did not start within ${timeoutMs / 1000} s`
+  countFailure(api, instance, { state: 'TASK_KILLED', message }, 'overdue')
+}
+
 function storeLastFailure({ data, now }: MarathonApi, { spec, task }: InstanceRecord, status: EndStatus): void {
   if (!task) return
   data.store.failures.set(spec.app.id, {
@@ -46,10 +66,10 @@ function countFailure(
   const { spec, task, goal } = instance
   const { id } = spec.app
   const isCurrent = goal === 'Running' && spec.configVersion === data.store.apps.get(id)?.configVersion
-  if (!task || task.isCounted || !isCurrent) return
-  task.isCounted = true
-  const before = historyOf(data, id)
-  const checks = kind === 'health' ? [...(data.health.get(task.id)?.values() ?? [])] : []
+  if (!task || task.isCountedAsFailure || !isCurrent) return
+  task.isCountedAsFailure = true
+  const before = countedFailures(data, id)
+  const checks = kind === 'health' ? [...(data.healthByTask.get(task.id)?.values() ?? [])] : []
   const wasHealthy = checks.length > 0 && checks.every(({ firstSuccess }) => firstSuccess !== null)
   const failures: AppFailures = {
     count: (before?.count ?? 0) + 1,
@@ -62,37 +82,17 @@ function countFailure(
     ranMs: task.startedAt === null ? 0 : now - task.startedAt,
     ...(wasHealthy ? { wasHealthy } : {}),
   }
-  data.store.histories.set(id, { configVersion: spec.configVersion, failures })
+  data.store.failureCounts.set(id, { configVersion: spec.configVersion, failures })
   markAppChanged(data, id)
 }
 
-export function noteFailure(api: MarathonApi, instance: InstanceRecord, status: TaskStatus): void {
-  const { state, healthy } = status
-  if (FAILED_STATES.has(state)) storeLastFailure(api, instance, status)
-  const isShortRun = state === 'TASK_FINISHED' && api.now - (instance.task?.startedAt ?? api.now) < SHORT_RUN_MS
-  if (FAILED_STATES.has(state) || isShortRun || (state === 'TASK_KILLED' && healthy === false))
-    countFailure(api, instance, status, failureKind(status))
-}
-
-/** Source: TaskFailure.scala, FromUnhealthyInstanceKillEvent. */
-export function noteUnhealthyKill(api: MarathonApi, instance: InstanceRecord, cause: string): void {
-  const status = { state: 'TASK_KILLED', message: `Task was killed since health check failed. Reason: ${cause}` }
-  storeLastFailure(api, instance, status)
-  countFailure(api, instance, status, 'health')
-}
-
-export function noteOverdueKill(api: MarathonApi, instance: InstanceRecord, timeoutMs: number): void {
-  const message = `Marathon killed the task because it did not start within ${timeoutMs / 1000} s`
-  countFailure(api, instance, { state: 'TASK_KILLED', message }, 'overdue')
-}
-
-function historyOf({ store }: MarathonData, app: string): AppFailures | null {
-  const history = store.histories.get(app)
+function countedFailures({ store }: MarathonData, app: string): AppFailures | null {
+  const history = store.failureCounts.get(app)
   return history && history.configVersion === store.apps.get(app)?.configVersion ? history.failures : null
 }
 
 /** Failures of the app's current configuration. A single task that finished early does not count. */
 export function failuresOf(data: MarathonData, app: string): AppFailures | null {
-  const failures = historyOf(data, app)
+  const failures = countedFailures(data, app)
   return failures?.kind === 'finished' && failures.count === 1 ? null : failures
 }

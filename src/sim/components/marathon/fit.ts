@@ -18,6 +18,46 @@ import type { InstanceRecord, Placement, RunSpec } from './store.ts'
 import { isLost, isScheduled } from './conditions.ts'
 import { matchOffer, type MatchRequest, type MatchResult } from './match.ts'
 
+/** One offer while the apps take turns to use it. `rest`: its unused resources; `operations`: the ACCEPT so far. */
+export interface OfferRound {
+  readonly offer: Offer
+  readonly placement: Placement
+  rest: Resources
+  readonly operations: Operation[]
+  /** Number of launches and reservations so far; each adds one or two operations. */
+  decisions: number
+  /** Ids of instances that got a reservation from this offer. They are not asked again before it is stored. */
+  readonly justReserved: Set<string>
+  readonly podCode: () => PodCode
+}
+
+export type Fit = Extract<MatchResult, { readonly fits: true }>
+
+/** Matches an instance with the `offered` part of an offer. Further members override those of its app's demand. */
+export function tryFit(
+  api: MarathonApi,
+  round: OfferRound,
+  instance: InstanceRecord,
+  { offered, ...overrides }: Partial<Demand> & { readonly offered: Resources },
+): MatchResult {
+  const { data } = api
+  const { app } = instance.spec
+  const placed = instancesForConstraints(data, instance.spec)
+  const { demand, ports } = prepareRequirements(app, data)
+  const request = {
+    demand: { ...demand, ...overrides, instances: targetCount(data, instance.spec, placed) },
+    ports,
+    asImplemented: data.spec.asImplemented,
+    site: siteOf(round.placement),
+    placed: placed.flatMap(({ task }) => (task ? [siteOf(task.placement)] : [])),
+    ...(app.constraints.length > 0 ? { hosts: hostnamesAt(api.scenario, api.now) } : {}),
+    mastersRegion: api.scenario.master.domain?.region ?? null,
+    inMaintenance: isInMaintenance(round.offer, api.now, data.spec.flags),
+    rng: api.rng,
+  }
+  return matchOffer(request, offered)
+}
+
 /** Prepared requirements by app. Cached, because an app's document never changes. */
 const prepared = new WeakMap<App, Pick<MatchRequest, 'demand' | 'ports'>>()
 
@@ -71,44 +111,4 @@ function isInMaintenance({ unavailability }: Offer, now: number, flags: Marathon
   const startMs = unavailability.start / NANOS_PER_MS - EPOCH_MS
   const endMs = startMs + (unavailability.duration ?? Number.POSITIVE_INFINITY) / NANOS_PER_MS
   return now > startMs - flags.drainingSeconds * 1000 && now <= endMs
-}
-
-/** One offer while the apps take turns to use it. `rest`: its unused resources; `operations`: the ACCEPT so far. */
-export interface OfferRound {
-  readonly offer: Offer
-  readonly placement: Placement
-  rest: Resources
-  readonly operations: Operation[]
-  /** Number of launches and reservations so far; each adds one or two operations. */
-  decisions: number
-  /** Ids of instances that got a reservation from this offer. They are not asked again before it is stored. */
-  readonly reserved: Set<string>
-  readonly podCode: () => PodCode
-}
-
-export type Fit = Extract<MatchResult, { readonly fits: true }>
-
-/** Matches an instance with the `offered` part of an offer. Further members override those of its app's demand. */
-export function tryFit(
-  api: MarathonApi,
-  round: OfferRound,
-  instance: InstanceRecord,
-  { offered, ...overrides }: Partial<Demand> & { readonly offered: Resources },
-): MatchResult {
-  const { data } = api
-  const { app } = instance.spec
-  const placed = instancesForConstraints(data, instance.spec)
-  const { demand, ports } = prepareRequirements(app, data)
-  const request = {
-    demand: { ...demand, ...overrides, instances: targetCount(data, instance.spec, placed) },
-    ports,
-    asImplemented: data.spec.asImplemented,
-    site: siteOf(round.placement),
-    placed: placed.flatMap(({ task }) => (task ? [siteOf(task.placement)] : [])),
-    ...(app.constraints.length > 0 ? { hosts: hostnamesAt(api.scenario, api.now) } : {}),
-    mastersRegion: api.scenario.master.domain?.region ?? null,
-    inMaintenance: isInMaintenance(round.offer, api.now, data.spec.flags),
-    rng: api.rng,
-  }
-  return matchOffer(request, offered)
 }

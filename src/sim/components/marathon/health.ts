@@ -1,19 +1,16 @@
 /**
- * Health checks that Marathon performs itself: each round probes all running instances of one version of an app, and
- * the next round follows after the interval. Source: MarathonHealthCheckManager.scala, HealthCheckActor.scala,
- * HealthCheckWorker.scala; docs/reference/marathon.md#health-check-evaluation.
+ * Health checks that Marathon performs itself: each round probes all running instances of one version of an app.
+ * Source: HealthCheckActor.scala, HealthCheckWorker.scala; docs/reference/marathon.md#health-check-evaluation.
  */
 import { must } from '#base/assert.ts'
-import { isMesosLevel } from '#model/marathon/migrate.ts'
 import type { HealthCheck } from '#model/marathon/shape.ts'
-import { writeHealthCheck } from '#model/marathon/write.ts'
 import { formatIso } from '#base/units.ts'
 import type { SimEvent } from '../../kernel/definition.ts'
 import type { Received } from '../../kernel/handlers.ts'
 import { setupMachine } from '../define.ts'
-import { type CheckEntry, type MarathonApi, type MarathonData, endMachine, instancesOf } from './data.ts'
-import { terminate } from './instances.ts'
-import type { InstanceRecord, RunSpec } from './store.ts'
+import { type CheckEntry, type MarathonApi, instancesOf } from './data.ts'
+import { killForReplacement } from './instances.ts'
+import type { InstanceRecord } from './store.ts'
 import { publish } from './events.ts'
 import { type HealthResult, type KillOrder, refreshInstanceHealth, applyHealthResult } from './healthResults.ts'
 import { notifyDeployment } from './progress.ts'
@@ -22,6 +19,12 @@ import { noteUnhealthyKill } from './failures.ts'
 /** Maximum delay of the first round. */
 const FIRST_ROUND_MS = 5000
 const MAX_OPEN_PROBES = 100
+
+/** Failed responses and their texts in Marathon's events. Source: HealthCheckWorker.scala. */
+const FAILURE_CAUSES: Readonly<Record<string, string>> = {
+  503: '503 Service Unavailable',
+  refused: 'ConnectException: Connection refused (Connection refused)',
+}
 
 export const healthMachine = setupMachine<typeof HEALTH_EFFECTS>().createMachine({
   id: 'health',
@@ -40,57 +43,9 @@ export const healthMachine = setupMachine<typeof HEALTH_EFFECTS>().createMachine
   on: { remove: '.removed' },
 })
 
-function checkMachineId(data: MarathonData, { app, version }: RunSpec, index: number): string {
-  return `${data.id}/health:${app.id}@${version}#${index}`
-}
-
-/** Starts the health checks of an app's version. Checks that the executor performs are only registered. */
-export function addHealthChecks(api: MarathonApi, spec: RunSpec): void {
-  const { data } = api
-  // Marathon registers no checks of a pod. Source: DeploymentActor.scala, performStep.
-  if (spec.app.pod) return
-  for (const [index, check] of spec.app.healthChecks.entries()) {
-    const id = checkMachineId(data, spec, index)
-    if (data.checks.has(id)) continue
-    data.checks.set(id, { app: spec.app.id, version: spec.version, index, check, rounds: 0 })
-    publish(api, 'add_health_check_event', {
-      appId: spec.app.id,
-      version: formatIso(spec.version),
-      healthCheck: writeHealthCheck(check),
-    })
-    if (isMesosLevel(check)) continue
-    api.spawn('marathon/health', id, null)
-    api.sendEvent(id, { type: 'begin' })
-  }
-}
-
-/** Ends the health checks of an app, or of the versions that `isOver` selects. */
-export function removeHealthChecks(api: MarathonApi, app: string, isOver = (_version: number) => true): void {
-  const { data } = api
-  for (const [id, check] of data.checks) {
-    if (check.app !== app || !isOver(check.version)) continue
-    data.checks.delete(id)
-    endMachine(api, id, 'remove')
-    publish(api, 'remove_health_check_event', { appId: app })
-  }
-}
-
-/**
- * Ends the checks of older versions without instances, and starts those of every version with instances. Source:
- * MarathonHealthCheckManager.scala, reconcile.
- */
-export function reconcileHealthChecks(api: MarathonApi): void {
-  const { data } = api
-  for (const spec of data.store.apps.values()) {
-    const specs = new Map(instancesOf(data, spec.app.id).map((instance) => [instance.spec.version, instance.spec]))
-    removeHealthChecks(api, spec.app.id, (version) => version < spec.version && !specs.has(version))
-    for (const one of [spec, ...specs.values()]) addHealthChecks(api, one)
-  }
-}
-
 /** The health check whose state machine runs the current effect. */
 function ownCheck(api: MarathonApi): CheckEntry {
-  return must(api.data.checks.get(api.id), 'a running health check is registered')
+  return must(api.data.healthChecks.get(api.id), 'a running health check is registered')
 }
 
 /** Whether the check is of an older version without instances: such a version never runs again. */
@@ -105,9 +60,9 @@ function awaitRound(api: MarathonApi): void {
   const entry = ownCheck(api)
   if (isIdle(api, entry)) return
   const intervalMs = entry.check.intervalSeconds * 1000
-  const wait = entry.rounds === 0 ? Math.min(intervalMs, FIRST_ROUND_MS) : intervalMs
+  const waitMs = entry.rounds === 0 ? Math.min(intervalMs, FIRST_ROUND_MS) : intervalMs
   entry.rounds += 1
-  api.startTimer('healthCheck', wait, { type: 'healthCheck' }, { isBackground: true })
+  api.startTimer('healthCheck', waitMs, { type: 'healthCheck' }, { isBackground: true })
 }
 
 function portOf({ task }: InstanceRecord, check: HealthCheck): number | null {
@@ -120,7 +75,7 @@ function portOf({ task }: InstanceRecord, check: HealthCheck): number | null {
  */
 function timeoutNames({ timeoutSeconds, intervalSeconds }: HealthCheck, task: string): readonly string[] {
   const length = Math.min(MAX_OPEN_PROBES, Math.floor(timeoutSeconds / Math.max(1, intervalSeconds)) + 1)
-  return Array.from({ length }, (_, k) => `healthTimeout/${task}${k === 0 ? '' : `/${k}`}`)
+  return Array.from({ length }, (_, slot) => `healthTimeout/${task}${slot === 0 ? '' : `/${slot}`}`)
 }
 
 /** Sends a probe over the network from the leader to each running task of the version. */
@@ -139,13 +94,13 @@ function probeAll(api: MarathonApi): void {
   }
 }
 
-function instanceWith(api: MarathonApi, task: string): InstanceRecord | undefined {
+function instanceOfTask(api: MarathonApi, task: string): InstanceRecord | undefined {
   return instancesOf(api.data, ownCheck(api).app).find((instance) => instance.task?.id === task)
 }
 
 function recordProbeResult(api: MarathonApi, task: string, result: HealthResult): void {
   const entry = ownCheck(api)
-  const instance = instanceWith(api, task)
+  const instance = instanceOfTask(api, task)
   if (!instance) return
   const killOrder = applyHealthResult(api, instance, entry.index, result)
   if (refreshInstanceHealth(api, instance)) notifyDeployment(api, instance)
@@ -166,7 +121,7 @@ function killUnhealthy(api: MarathonApi, instance: InstanceRecord, order: KillOr
     timestamp: formatIso(order.previousFailureAt ?? api.now),
   })
   noteUnhealthyKill(api, instance, reason)
-  terminate(api, instance, 'health')
+  killForReplacement(api, instance, 'health')
 }
 
 export const HEALTH_EFFECTS = {
@@ -179,12 +134,12 @@ export const HEALTH_EFFECTS = {
     const [newest] = openProbes.sort((a, b) => Number(api.timerDueAt(b)) - Number(api.timerDueAt(a)))
     if (newest === undefined) return
     api.cancelTimer(newest)
-    const cause = CAUSES[event['status'] as string]
+    const cause = FAILURE_CAUSES[event['status'] as string]
     recordProbeResult(api, task, cause === undefined ? { passed: true } : { passed: false, cause })
   },
   noteTimeout: (api: MarathonApi, event: SimEvent) => {
     const task = event['task'] as string
-    recordProbeResult(api, task, { passed: false, cause: timeoutText(ownCheck(api).check, instanceWith(api, task)) })
+    recordProbeResult(api, task, { passed: false, cause: timeoutText(ownCheck(api).check, instanceOfTask(api, task)) })
   },
 }
 
@@ -198,12 +153,6 @@ function timeoutText(check: HealthCheck, instance: InstanceRecord | undefined): 
   const address = `${instance.task?.placement.agent}:${portOf(instance, check)}`
   const duration = `${timeoutSeconds} ${timeoutSeconds === 1 ? 'second' : 'seconds'}`
   return `TCP idle-timeout encountered on connection to [${address}], no bytes passed in the last ${duration}`
-}
-
-/** Failed responses and their texts in Marathon's events. Source: HealthCheckWorker.scala. */
-const CAUSES: Readonly<Record<string, string>> = {
-  503: '503 Service Unavailable',
-  refused: 'ConnectException: Connection refused (Connection refused)',
 }
 
 /** Passes the response of a task to the check that sent the probe. */

@@ -12,7 +12,7 @@ import type { InstanceRecord } from './store.ts'
 import { publish, publishHealth } from './events.ts'
 
 function healthOf(data: MarathonData, task: string, index: number): CheckHealth {
-  const checks = getOrAdd(data.health, task, () => new Map())
+  const checks = getOrAdd(data.healthByTask, task, () => new Map())
   return getOrAdd(checks, index, () => new CheckHealth())
 }
 
@@ -22,8 +22,8 @@ export function isAlive({ lastSuccess, lastFailure }: CheckHealth): boolean {
 }
 
 /** Combined result of all health checks, or null while one of them has no result. */
-function aggregate(data: MarathonData, { spec, task }: InstanceRecord): boolean | null {
-  const results = data.health.get(task?.id ?? '')
+function combinedHealth(data: MarathonData, { spec, task }: InstanceRecord): boolean | null {
+  const results = data.healthByTask.get(task?.id ?? '')
   const all = spec.app.healthChecks.map((_, index) => results?.get(index))
   if (all.length === 0 || all.some((health) => health === undefined)) return null
   return all.every((health) => health !== undefined && isAlive(health))
@@ -98,7 +98,7 @@ export function applyHealthResult(
 
 /** Updates the instance's health from its checks. Returns true if it changed. */
 export function refreshInstanceHealth(api: MarathonApi, instance: InstanceRecord): boolean {
-  const healthy = instance.condition === 'Running' ? aggregate(api.data, instance) : null
+  const healthy = instance.condition === 'Running' ? combinedHealth(api.data, instance) : null
   if (healthy === instance.healthy) return false
   instance.healthy = healthy
   if (instance.condition === 'Running') publishHealth(api, instance, healthy)

@@ -22,28 +22,6 @@ import { validationContext } from './cluster.ts'
 import type { PodCode } from './podCode.ts'
 import { combinedStatus } from './podState.ts'
 
-/**
- * Apps and pods of the initial store. They were validated together when they were submitted, so each is parsed as if
- * the cluster were empty. To keep service ports distinct, each app gets them from above those of the app before.
- * `podCode` returns the functions for pods, which are loaded on demand.
- */
-function* storedApps(spec: MarathonSpec, podCode: () => PodCode): Generator<App> {
-  const emptyCluster = validationContext({ spec, store: new MarathonStore() })
-  const { localPortMin: low, localPortMax: high } = spec.flags
-  let nextPort = low
-  for (const document of spec.apps) {
-    const app = parseApp(document, { ...emptyCluster, servicePorts: { low: nextPort, high } })
-    if (!app.ok) continue
-    const lastPort = Math.max(nextPort - 1, ...servicePorts(app.value).filter((port) => port >= low && port <= high))
-    nextPort = lastPort < high ? lastPort + 1 : low
-    yield app.value
-  }
-  for (const document of spec.pods) {
-    const pod = podCode().parsePod(document, emptyCluster)
-    if (pod.ok) yield pod.value
-  }
-}
-
 export function initialMarathonStore(spec: MarathonSpec, scenario: Scenario, podCode: () => PodCode): MarathonStore {
   const store = new MarathonStore()
   store.frameworkId = spec.frameworkId
@@ -60,6 +38,28 @@ export function initialMarathonStore(spec: MarathonSpec, scenario: Scenario, pod
     }
   }
   return store
+}
+
+/**
+ * Apps and pods of the initial store. They were validated together when they were submitted, so each is parsed as if
+ * the cluster were empty. To keep service ports distinct, each app gets them from above those of the app before.
+ * `podCode` returns the functions for pods, which are loaded on demand.
+ */
+function* storedApps(spec: MarathonSpec, podCode: () => PodCode): Generator<App> {
+  const emptyCluster = validationContext({ spec, store: new MarathonStore() })
+  const { localPortMin: low, localPortMax: high } = spec.flags
+  let nextPort = low
+  for (const document of spec.apps) {
+    const app = parseApp(document, { ...emptyCluster, servicePorts: { low: nextPort, high } })
+    if (!app.ok) continue
+    for (const port of servicePorts(app.value)) if (port >= nextPort && port <= high) nextPort = port + 1
+    if (nextPort > high) nextPort = low
+    yield app.value
+  }
+  for (const document of spec.pods) {
+    const pod = podCode().parsePod(document, emptyCluster)
+    if (pod.ok) yield pod.value
+  }
 }
 
 function placementOn({ id, agentId, domain, attributes }: AgentSpec): Placement {

@@ -1,20 +1,13 @@
 /**
- * Creates, changes and expunges instances. Each stored change is followed, in this order, by updates of health checks,
- * backoff, launch queue, event stream, scale check and deployments.
- *
- * To end an instance, `retire` and `setGoal` kill its task for good, and `terminate` kills it so that it is replaced.
- * `expunge` and `forceExpunge` only remove the record; `wipeOut` kills and removes at once.
+ * Creates and ends Marathon's instances. `retire` and `setGoal` kill an instance's task for good, unlike
+ * `killForReplacement`. `expunge` and `forceExpunge` only remove its record.
  *
  * An instance is live while Mesos has a task of it that can be killed, and active if it is live or Unreachable. It is
- * lost if it is Unreachable, UnreachableInactive, Gone, Dropped or Unknown. Source: InstanceTracker,
- * InstanceUpdater.scala, InstanceChangedEventsGenerator.scala; docs/reference/marathon.md#status-updates.
+ * lost if it is Unreachable, UnreachableInactive, Gone, Dropped or Unknown. Source: InstanceTracker.
  */
-import { must } from '#base/assert.ts'
 import { getOrAdd } from '#base/collections.ts'
 import { instanceId, timeBased } from '#model/marathon/ids.ts'
 import type { TaskStatus } from '#model/messages/objects.ts'
-import type { SimEvent } from '../../kernel/definition.ts'
-import { PROGRESS_CONDITIONS, updateBackoff } from './backoff.ts'
 import {
   type MarathonApi,
   type MarathonData,
@@ -22,24 +15,21 @@ import {
   instanceMachineId,
   instancesOf,
   isInDeployment,
-  machineSubject,
   markAppChanged,
   nextOfferRequest,
 } from './data.ts'
 import { type Goal, type InstanceRecord, newInstance, type RunSpec, type TaskRecord } from './store.ts'
 import { isActive, isLive, isLost, isTerminalCondition, unreachableSince } from './conditions.ts'
-import { publishInstanceChanged, publishStatusUpdate } from './events.ts'
-import { applyReportedHealth } from './healthResults.ts'
-import { noteFailure } from './failures.ts'
+import { publishInstanceChanged } from './events.ts'
 import { killTask, finishKill, noteKillReason } from './kills.ts'
-import { requestOffersAgain, dropLauncher, syncLaunchQueue } from './launcher.ts'
+import { dropLauncher, syncLaunchQueue } from './launcher.ts'
 import { notifyDeployment } from './progress.ts'
 import type { KillReason } from '#model/trace/causes.ts'
 
 /** Adds an instance to those of its app, and starts its machine in its condition. */
 function registerInstance(api: MarathonApi, instance: InstanceRecord): void {
   const { id, spec, condition } = instance
-  getOrAdd(api.data.byApp, spec.app.id, () => new Map()).set(id, instance)
+  getOrAdd(api.data.instancesByApp, spec.app.id, () => new Map()).set(id, instance)
   api.spawn('marathon/instance', instanceMachineId(api.data, id), { condition })
 }
 
@@ -57,7 +47,7 @@ export function restoreInstance(api: MarathonApi, instance: InstanceRecord): voi
 export function schedule(api: MarathonApi, spec: RunSpec, count: number): void {
   const reusable = instancesOf(api.data, spec.app.id).filter(isStopped).slice(0, count)
   for (const instance of reusable) reschedule(api, instance, spec)
-  for (let n = reusable.length; n < count; n += 1) add(api, spec)
+  for (let n = reusable.length; n < count; n += 1) createInstance(api, spec)
 }
 
 function isStopped({ goal, condition, reservation }: InstanceRecord): boolean {
@@ -66,11 +56,12 @@ function isStopped({ goal, condition, reservation }: InstanceRecord): boolean {
 
 /** Source: InstanceUpdateOperation.scala, RescheduleReserved. */
 function reschedule(api: MarathonApi, instance: InstanceRecord, spec: RunSpec): void {
-  Object.assign(instance, { spec, goal: 'Running' satisfies Goal })
+  instance.spec = spec
+  instance.goal = 'Running'
   api.sendEvent(instanceMachineId(api.data, instance.id), { type: 'reschedule' })
 }
 
-function add(api: MarathonApi, spec: RunSpec): void {
+function createInstance(api: MarathonApi, spec: RunSpec): void {
   const instance = newInstance(instanceId(spec.app.id, timeBased(api.uuid())), spec, api.now)
   api.data.store.instances.set(instance.id, instance)
   registerInstance(api, instance)
@@ -78,49 +69,14 @@ function add(api: MarathonApi, spec: RunSpec): void {
   publishInstanceChanged(api, instance)
 }
 
-/** Action of the instance's machine: stores the task that is about to be launched. */
-export function provision(api: MarathonApi, event: SimEvent): void {
-  const instance = ownInstance(api)
-  instance.task = event['task'] as TaskRecord
-  if (instance.reservation) instance.reservation.timeoutAt = null
-  instance.incarnation += 1
-  instance.healthy = null
-}
-
-function ownInstance(api: MarathonApi): InstanceRecord {
-  return must(api.data.store.instances.get(machineSubject(api.id)), 'the instance of a state machine is stored')
-}
-
-function storeTaskStatus(api: MarathonApi, instance: InstanceRecord, status: TaskStatus): void {
-  const { task } = instance
-  if (!task) return
-  task.state = status.state
-  if (status.state === 'TASK_RUNNING') task.startedAt ??= api.now
-  if (status.healthy !== undefined) task.mesosHealthy = status.healthy
-}
-
-/** Called after a transition of the instance's machine: stores the change, then updates all that depends on it. */
-export function changed(api: MarathonApi, event: SimEvent): void {
-  const instance = ownInstance(api)
-  const condition = api.stateOf(api.id)
-  if (condition === null) return
-  const status = event['status'] as TaskStatus | undefined
-  const before = instance.condition
-  instance.condition = condition
-  if (before !== condition) instance.since = api.now
-  instance.activeSince = isActive(instance) ? (instance.activeSince ?? api.now) : null
-  if (status) storeTaskStatus(api, instance, status)
-  if (status?.state === 'TASK_GONE_BY_OPERATOR') instance.reservation = null
-  trackForPeriodicChecks(api, instance, status)
-  announceChange(api, instance, before !== condition, status)
-  cleanUpEndedTask(api, instance, status)
-  pursueGoal(api, instance)
-}
-
 const LAUNCHING: ReadonlySet<string> = new Set(['Provisioned', 'Staging', 'Starting'])
 
 /** Updates the sets of instances that the leader's periodic checks process, and the instance's `lostSince`. */
-function trackForPeriodicChecks({ data, now }: MarathonApi, instance: InstanceRecord, status?: TaskStatus): void {
+export function trackForPeriodicChecks(
+  { data, now }: MarathonApi,
+  instance: InstanceRecord,
+  status?: TaskStatus,
+): void {
   const { id, condition } = instance
   if (LAUNCHING.has(condition)) data.launchingInstances.add(id)
   else data.launchingInstances.delete(id)
@@ -144,47 +100,12 @@ function trackReservation(data: MarathonData, instance: InstanceRecord): void {
   }
 }
 
-/** Passes a change to health checks, backoff, launch queue and event stream. `status`: the update that caused it. */
-function announceChange(
-  api: MarathonApi,
-  instance: InstanceRecord,
-  hasNewCondition: boolean,
-  status?: TaskStatus,
-): void {
-  applyReportedHealth(api, instance, status?.healthy)
-  if (hasNewCondition) updateBackoff(api, instance, status?.reason ?? null)
-  syncLaunchQueue(api, instance)
-  if (hasNewCondition && PROGRESS_CONDITIONS.has(instance.condition)) requestOffersAgain(api, instance)
-  // A pod's updates are published per container, where they arrive.
-  if (status && !instance.spec.app.pod) publishStatusUpdate(api, instance, status)
-  if (hasNewCondition) publishChangeAndRefundToken(api, instance)
-  if (status) noteFailure(api, instance, status)
-}
-
-function cleanUpEndedTask(api: MarathonApi, instance: InstanceRecord, status?: TaskStatus): void {
-  const { condition, task } = instance
-  // A status update leads back to Scheduled only if the agent is gone: the instance starts over without its task.
-  const startsOver = condition === 'Scheduled' && status !== undefined
-  if (task && (startsOver || isTerminalCondition(condition))) forgetTask(api, task)
-  if (startsOver) instance.task = null
-}
-
-/** Has a changed instance replaced, killed or expunged, as its condition and goal require. */
-function pursueGoal(api: MarathonApi, instance: InstanceRecord): void {
-  const { condition, spec } = instance
-  if (isTerminalCondition(condition) || condition === 'UnreachableInactive') api.data.appsToScale.add(spec.app.id)
-  markAppChanged(api.data, spec.app.id)
-  if (instance.goal !== 'Running' && isLive(instance)) killTask(api, instance)
-  if (isReadyToExpunge(instance) || isGivenUp(instance, api.now)) expunge(api, instance)
-  else notifyDeployment(api, instance)
-}
-
 /** Removes the kill, health and readiness of an ended task. */
-function forgetTask(api: MarathonApi, { id: task, containers = [] }: TaskRecord): void {
+export function forgetTask(api: MarathonApi, { id: task, containers = [] }: TaskRecord): void {
   const { data } = api
   finishKill(api, task)
   for (const { id } of containers) finishKill(api, id)
-  data.health.delete(task)
+  data.healthByTask.delete(task)
   data.readyTasks.delete(task)
   data.readinessByTask.delete(task)
 }
@@ -194,8 +115,8 @@ function forgetTask(api: MarathonApi, { id: task, containers = [] }: TaskRecord)
  * without an upper limit: slow tasks that start after a refresh raise the number above `launch_tokens`. Source:
  * OfferMatcherLaunchTokensActor.scala; docs/reference/marathon.md#launch-tokens.
  */
-function publishChangeAndRefundToken(api: MarathonApi, instance: InstanceRecord): void {
-  if (instance.condition === 'Running' && instance.task?.mesosHealthy !== false) api.data.tokens += 1
+export function publishChangeAndRefundToken(api: MarathonApi, instance: InstanceRecord): void {
+  if (instance.condition === 'Running' && instance.task?.mesosHealthy !== false) api.data.launchTokens += 1
   publishInstanceChanged(api, instance)
 }
 
@@ -203,7 +124,7 @@ function publishChangeAndRefundToken(api: MarathonApi, instance: InstanceRecord)
  * Whether the instance was unreachable for `expungeAfterSeconds`, which is 0 by default. Source: InstanceUpdater.scala,
  * readyToExpungeUnreachable; docs/reference/marathon.md#unreachable-instances.
  */
-export function isGivenUp({ lostSince, spec }: InstanceRecord, now: number): boolean {
+export function isUnreachableTooLong({ lostSince, spec }: InstanceRecord, now: number): boolean {
   const { unreachableStrategy } = spec.app
   if (lostSince === null || unreachableStrategy === 'disabled') return false
   return now - lostSince >= unreachableStrategy.expungeAfterSeconds * 1000
@@ -213,7 +134,7 @@ export function isGivenUp({ lostSince, spec }: InstanceRecord, now: number): boo
  * Whether the instance is decommissioned, and its task has ended. An unreachable task may return, so that its instance
  * is kept. Source: InstanceUpdater.scala, isTerminalDecomissionedAndEphemeral.
  */
-function isReadyToExpunge(instance: InstanceRecord): boolean {
+export function isReadyToExpunge(instance: InstanceRecord): boolean {
   const { goal, lostSince, reservation } = instance
   return goal === 'Decommissioned' && !isLive(instance) && lostSince === null && reservation === null
 }
@@ -227,7 +148,7 @@ export function expunge(api: MarathonApi, instance: InstanceRecord): void {
   data.reservationsToFree.delete(instance.id)
   syncLaunchQueue(api, instance, /* isExpunged */ true)
   data.store.instances.delete(instance.id)
-  data.byApp.get(app)?.delete(instance.id)
+  data.instancesByApp.get(app)?.delete(instance.id)
   data.launchingInstances.delete(instance.id)
   data.inactiveInstances.delete(instance.id)
   data.unusedReservations.delete(instance.id)
@@ -236,7 +157,7 @@ export function expunge(api: MarathonApi, instance: InstanceRecord): void {
   data.appsToScale.add(app)
   markAppChanged(data, app)
   notifyDeployment(api, instance)
-  const isLast = data.byApp.get(app)?.size === 0
+  const isLast = data.instancesByApp.get(app)?.size === 0
   if (isLast && !data.store.apps.has(app) && !isInDeployment(data, app)) dropLauncher(api, app)
 }
 
@@ -253,7 +174,7 @@ export function forceExpunge(api: MarathonApi, instance: InstanceRecord): void {
  * Kills the task and expunges the instance at once, also one with a reservation on an unreachable agent. Source:
  * TaskKiller.scala, kill.
  */
-export function wipeOut(api: MarathonApi, instance: InstanceRecord): void {
+export function killAndExpunge(api: MarathonApi, instance: InstanceRecord): void {
   setGoal(api, instance, 'Decommissioned', 'user')
   if (api.data.store.instances.has(instance.id)) forceExpunge(api, instance)
 }
@@ -293,7 +214,7 @@ export function retire(api: MarathonApi, instance: InstanceRecord, reason: KillR
  * lost task cannot be killed: its instance is decommissioned and the scale check replaces it, unless it has a
  * reservation. Source: KillAction.scala; docs/reference/marathon.md#killing.
  */
-export function terminate(api: MarathonApi, instance: InstanceRecord, reason: KillReason): void {
+export function killForReplacement(api: MarathonApi, instance: InstanceRecord, reason: KillReason): void {
   if (isLive(instance)) {
     noteKillReason(api, instance, reason)
     killTask(api, instance)

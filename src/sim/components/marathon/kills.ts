@@ -4,7 +4,7 @@
  */
 import { setupMachine } from '../define.ts'
 import { isLive } from './conditions.ts'
-import { type MarathonApi, type MarathonData, endMachine, machineSubject } from './data.ts'
+import { type MarathonApi, type MarathonData, endMachine, subjectIdOf } from './data.ts'
 import type { InstanceRecord } from './store.ts'
 import { openTaskIds } from './podState.ts'
 import type { KillReason } from '#model/trace/causes.ts'
@@ -51,21 +51,18 @@ export function killUnknown(api: MarathonApi, task: string): void {
 
 function killById(api: MarathonApi, task: string): void {
   const { data } = api
-  if (data.kills.has(task)) return
-  data.kills.set(task, /* issued */ false)
+  if (data.queuedKills.has(task) || data.killsInFlight.has(task)) return
+  data.queuedKills.add(task)
   api.spawn('marathon/kill', machineOf(data, task), /* input */ null)
   issueKills(api)
 }
 
 function issueKills(api: MarathonApi): void {
   const { data } = api
-  let freeSlots = data.spec.flags.killChunkSize
-  for (const issued of data.kills.values()) if (issued) freeSlots -= 1
-  for (const [task, issued] of data.kills) {
-    if (freeSlots <= 0) return
-    if (issued) continue
-    data.kills.set(task, /* issued */ true)
-    freeSlots -= 1
+  for (const task of data.queuedKills) {
+    if (data.killsInFlight.size >= data.spec.flags.killChunkSize) return
+    data.queuedKills.delete(task)
+    data.killsInFlight.add(task)
     api.sendEvent(machineOf(data, task), { type: 'issue' })
   }
 }
@@ -73,7 +70,7 @@ function issueKills(api: MarathonApi): void {
 /** Called when the task has ended or is unknown. */
 export function finishKill(api: MarathonApi, task: string): void {
   const { data } = api
-  if (!data.kills.delete(task)) return
+  if (!data.killsInFlight.delete(task) && !data.queuedKills.delete(task)) return
   endMachine(api, machineOf(data, task), 'taskEnded')
   issueKills(api)
 }
@@ -81,7 +78,7 @@ export function finishKill(api: MarathonApi, task: string): void {
 export const KILL_EFFECTS = {
   sendKill: (api: MarathonApi) => {
     const { driver, spec } = api.data
-    api.send(driver, 'killTask', { taskId: machineSubject(api.id) })
+    api.send(driver, 'killTask', { taskId: subjectIdOf(api.id) })
     api.startTimer('killRetry', spec.flags.killRetryTimeoutMs)
   },
 }

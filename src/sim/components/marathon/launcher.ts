@@ -5,6 +5,7 @@
  * TaskLauncherActor.scala; docs/reference/marathon.md#launch-queue.
  */
 import { must } from '#base/assert.ts'
+import { getOrAdd } from '#base/collections.ts'
 import { cancel } from 'xstate'
 import { setupMachine } from '../define.ts'
 import { delayedUntil, isDelayed } from './backoff.ts'
@@ -14,7 +15,7 @@ import {
   launcherMachineId,
   type MarathonApi,
   type MarathonData,
-  machineSubject,
+  subjectIdOf,
   markAppChanged,
   nextOfferRequest,
 } from './data.ts'
@@ -23,7 +24,7 @@ import { isScheduled } from './conditions.ts'
 import { makeFunnel } from './funnel.ts'
 import { updateOfferDemandFor, updateOfferDemand } from './revive.ts'
 
-const launcher = setupMachine<typeof LAUNCHER_EFFECTS>().extend({
+const launcherSetup = setupMachine<typeof LAUNCHER_EFFECTS>().extend({
   guards: {
     nothingScheduled: ({ event }) => event['scheduled'] === 0,
     nothingLaunchable: ({ event }) => event['launchable'] === 0,
@@ -31,7 +32,7 @@ const launcher = setupMachine<typeof LAUNCHER_EFFECTS>().extend({
 })
 
 /** The state follows the event `count`, which carries the numbers of scheduled and of launchable instances. */
-export const launcherMachine = launcher.createMachine({
+export const launcherMachine = launcherSetup.createMachine({
   id: 'launcher',
   initial: 'idle',
   states: {
@@ -55,59 +56,58 @@ function ensureLauncher(api: MarathonApi, app: string): LauncherEntry {
   const known = data.launchers.get(app)
   if (known) return known
   data.launchersMade += 1
-  const entry = new LauncherEntry(app, data.launchersMade)
-  data.launchers.set(app, entry)
+  const launcher = new LauncherEntry(app, data.launchersMade)
+  data.launchers.set(app, launcher)
   api.spawn('marathon/launcher', launcherMachineId(data, app), null)
-  return entry
+  return launcher
 }
 
 /** Adds an instance to the launch queue or removes it, depending on its goal and condition. */
 export function syncLaunchQueue(api: MarathonApi, instance: InstanceRecord, isExpunged = false): void {
   const { data } = api
-  const entry = ensureLauncher(api, instance.spec.app.id)
+  const launcher = ensureLauncher(api, instance.spec.app.id)
   const waits = !isExpunged && isScheduled(instance)
-  if (!waits || entry.scheduled.get(instance.id) !== instance.spec.version) dequeue(data, entry, instance.id)
-  if (waits) enqueue(api, entry, instance)
+  if (!waits || launcher.scheduled.get(instance.id) !== instance.spec.version) dequeue(data, launcher, instance.id)
+  if (waits) enqueue(api, launcher, instance)
   refreshLauncher(api, instance.spec.app.id)
   updateOfferDemandFor(api, instance)
 }
 
-function enqueue({ data, now }: MarathonApi, entry: LauncherEntry, { id, spec }: InstanceRecord): void {
-  if (entry.scheduled.has(id)) return
-  const known = entry.versions.get(spec.version)
-  const version = known ?? { spec, count: 0, isLaunchable: !isDelayed(data, spec, now), requestNumber: 0 }
-  if (!known) entry.versions.set(spec.version, version)
+function enqueue({ data, now }: MarathonApi, launcher: LauncherEntry, { id, spec }: InstanceRecord): void {
+  if (launcher.scheduled.has(id)) return
+  const newVersion = () => ({ spec, count: 0, isLaunchable: !isDelayed(data, spec, now), requestNumber: 0 })
+  const version = getOrAdd(launcher.versions, spec.version, newVersion)
   version.count += 1
   version.requestNumber = nextOfferRequest(data)
-  entry.scheduled.set(id, spec.version)
-  setLaunchable(data, entry, id, version.isLaunchable)
+  launcher.scheduled.set(id, spec.version)
+  setLaunchable(data, launcher, id, version.isLaunchable)
 }
 
-function dequeue(data: MarathonData, entry: LauncherEntry, id: string): void {
-  const versionKey = entry.scheduled.get(id)
+function dequeue(data: MarathonData, launcher: LauncherEntry, id: string): void {
+  const versionKey = launcher.scheduled.get(id)
   if (versionKey === undefined) return
-  const version = entry.versions.get(versionKey)
-  if (version && --version.count === 0) entry.versions.delete(versionKey)
-  entry.scheduled.delete(id)
-  setLaunchable(data, entry, id, /* isLaunchable */ false)
+  const version = launcher.versions.get(versionKey)
+  if (version && --version.count === 0) launcher.versions.delete(versionKey)
+  launcher.scheduled.delete(id)
+  setLaunchable(data, launcher, id, /* isLaunchable */ false)
 }
 
 /** Recomputes which instances are launchable, and the launcher's state, after the backoff or the queue changed. */
 export function refreshLauncher(api: MarathonApi, app: string): void {
   const { data } = api
-  const entry = data.launchers.get(app)
-  if (!entry) return
+  const launcher = data.launchers.get(app)
+  if (!launcher) return
   let isChanged = false
-  for (const [versionKey, version] of entry.versions) {
+  for (const [versionKey, version] of launcher.versions) {
     const isLaunchable = !isDelayed(data, version.spec, api.now)
     if (isLaunchable === version.isLaunchable) continue
     isChanged = true
     version.isLaunchable = isLaunchable
     if (isLaunchable) version.requestNumber = nextOfferRequest(data)
-    for (const [id, instanceVersion] of entry.scheduled)
-      if (instanceVersion === versionKey) setLaunchable(data, entry, id, isLaunchable)
+    for (const [id, instanceVersion] of launcher.scheduled)
+      if (instanceVersion === versionKey) setLaunchable(data, launcher, id, isLaunchable)
   }
-  const event = { type: 'count', scheduled: entry.scheduled.size, launchable: entry.launchable.size }
+  const event = { type: 'count', scheduled: launcher.scheduled.size, launchable: launcher.launchable.size }
   api.sendEvent(launcherMachineId(data, app), event)
   if (isChanged) updateOfferDemand(api)
   markAppChanged(data, app)
@@ -117,18 +117,18 @@ export function refreshLauncher(api: MarathonApi, app: string): void {
 export function dropLauncher(api: MarathonApi, app: string): void {
   const { data } = api
   if (!data.launchers.delete(app)) return
-  data.byApp.delete(app)
+  data.instancesByApp.delete(app)
   endMachine(api, launcherMachineId(data, app), 'remove')
 }
 
 /** Updates the app's launchable instances, and Marathon's totals over all apps (`pending`, `launchableApps`). */
-function setLaunchable(data: MarathonData, entry: LauncherEntry, id: string, isLaunchable: boolean): void {
-  if (entry.launchable.has(id) === isLaunchable) return
+function setLaunchable(data: MarathonData, launcher: LauncherEntry, id: string, isLaunchable: boolean): void {
+  if (launcher.launchable.has(id) === isLaunchable) return
   data.pending += isLaunchable ? 1 : -1
-  if (isLaunchable) entry.launchable.add(id)
-  else entry.launchable.delete(id)
-  if (entry.launchable.size > 0) data.launchableApps.add(entry.app)
-  else data.launchableApps.delete(entry.app)
+  if (isLaunchable) launcher.launchable.add(id)
+  else launcher.launchable.delete(id)
+  if (launcher.launchable.size > 0) data.launchableApps.add(launcher.app)
+  else data.launchableApps.delete(launcher.app)
 }
 
 /**
@@ -145,7 +145,7 @@ export function requestOffersAgain(api: MarathonApi, { spec }: InstanceRecord): 
 }
 
 function ownLauncher(api: MarathonApi): LauncherEntry {
-  return must(api.data.launchers.get(machineSubject(api.id)), 'a launcher has an entry')
+  return must(api.data.launchers.get(subjectIdOf(api.id)), 'a launcher has an entry')
 }
 
 /** Arms the timer for the end of the shortest delay. */
@@ -157,11 +157,11 @@ function awaitBackoff(api: MarathonApi): void {
 
 export const LAUNCHER_EFFECTS = {
   awaitBackoff,
-  backoffOver: (api: MarathonApi) => refreshLauncher(api, machineSubject(api.id)),
+  backoffOver: (api: MarathonApi) => refreshLauncher(api, subjectIdOf(api.id)),
   /** Clears the offer statistics when no instance waits any more. Source: OfferMatchStatisticsActor, LaunchFinished. */
   forgetStatistics: (api: MarathonApi) => {
-    const entry = ownLauncher(api)
-    entry.funnel = makeFunnel()
-    entry.lastUnusedOffers.clear()
+    const launcher = ownLauncher(api)
+    launcher.funnel = makeFunnel()
+    launcher.lastUnusedOffers.clear()
   },
 }

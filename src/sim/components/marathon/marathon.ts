@@ -4,8 +4,8 @@
  */
 import { must } from '#base/assert.ts'
 import type { Scenario } from '#model/scenario/types.ts'
-import type { Definition, Effect, Effects } from '../../kernel/definition.ts'
-import { on, receiver, type Started, withEventsOf } from '../../kernel/handlers.ts'
+import type { Definition, Effects } from '../../kernel/definition.ts'
+import { on, receiver, type Started } from '../../kernel/handlers.ts'
 import { defineComponent } from '../define.ts'
 import { frameworkProcess } from '../frameworkProcess.ts'
 import {
@@ -16,16 +16,15 @@ import {
   type SchedulerInput,
   startDriver,
 } from '../schedulerLife.ts'
-import { markAppsAwaitingTokens, writeAppPoints } from './appPoint.ts'
 import { instancesOf, type MarathonApi, MarathonData, markAppChanged } from './data.ts'
 import { requestEffects } from './routes.ts'
 import type { MarathonStore, RunSpec } from './store.ts'
 import { DEPLOYMENT_EFFECTS, deploymentMachine, startDeployment } from './deployment.ts'
 import { publish } from './events.ts'
-import { HEALTH_EFFECTS, healthMachine, probed, reconcileHealthChecks } from './health.ts'
+import { HEALTH_EFFECTS, healthMachine, probed } from './health.ts'
 import { streamEnded } from './http.ts'
 import { instanceMachine } from './instanceMachine.ts'
-import { changed, provision, restoreInstance, schedule } from './instances.ts'
+import { restoreInstance, schedule } from './instances.ts'
 import { KILL_EFFECTS, killMachine, resumeKills } from './kills.ts'
 import { LAUNCHER_EFFECTS, launcherMachine } from './launcher.ts'
 import { marathonMachine } from './machine.ts'
@@ -34,14 +33,16 @@ import { resourceOffers } from './offers.ts'
 import type { PodCode } from './podCode.ts'
 import { READINESS_EFFECTS, readinessMachine } from './readiness.ts'
 import { REPLACE_EFFECTS, replaceMachine } from './replace.ts'
-import { sendReviveOrSuppress, frameworkInfo, reviveRepeat, snapshotLoaded, SNAPSHOT_MS } from './revive.ts'
-import { recordNextRevives } from './reviveForecast.ts'
+import { frameworkInfo, reviveRepeat, snapshotLoaded, SNAPSHOT_MS } from './revive.ts'
 import { SCALE_EFFECTS, scaleMachine } from './scale.ts'
 import { STOP_EFFECTS, stopMachine } from './stop.ts'
 import * as timers from './timers.ts'
 import { initialMarathonStore } from './initialStore.ts'
 import { statusUpdate } from './updates.ts'
-import { noteInitialApps, noteChangedApps } from './causes.ts'
+import { noteInitialApps } from './causes.ts'
+import { reconcileHealthChecks } from './healthRegistry.ts'
+import { changed, provision } from './instanceEffects.ts'
+import { settle, followedBySettle } from './settle.ts'
 
 type MarathonInput = SchedulerInput<MarathonStore>
 
@@ -79,40 +80,6 @@ function scheduleMissing(api: MarathonApi, spec: RunSpec): void {
   markAppChanged(api.data, spec.app.id)
   const missing = spec.app.instances - instancesOf(api.data, spec.app.id).length
   if (missing > 0) schedule(api, spec, missing)
-}
-
-type MarathonEffects = Effects<MarathonApi>
-
-/**
- * Wraps effects so that `settle` runs once after the outermost one; effects nest when one sends an event to another
- * machine. `settle` is triggered by an event, so that its timers belong to Marathon's main machine, not to a child.
- */
-function settling(effects: MarathonEffects): MarathonEffects {
-  const wrapped = Object.entries(effects).map(([name, run]) => {
-    const effect: Effect<MarathonApi> = (api, event) => {
-      const { data } = api
-      data.effectDepth += 1
-      run(api, event)
-      data.effectDepth -= 1
-      if (data.effectDepth === 0) api.sendEvent(data.id, { type: 'settle' })
-    }
-    // The wrapper declares the same messages as the effect that it wraps.
-    return [name, withEventsOf(run, effect)] as const
-  })
-  return Object.fromEntries(wrapped)
-}
-
-/** The follow-up work of every event: scale checks, revive or suppress, periodic timers, and writing the trace. */
-function settle(api: MarathonApi): void {
-  api.data.effectDepth += 1 // Keeps the effects that this work causes from settling again.
-  timers.runRequestedScaleChecks(api)
-  sendReviveOrSuppress(api)
-  recordNextRevives(api)
-  timers.armTimersWithWork(api)
-  markAppsAwaitingTokens(api.data)
-  noteChangedApps(api)
-  writeAppPoints(api)
-  api.data.effectDepth -= 1
 }
 
 /** Exits after the loss of the master. The supervisor starts a new process, which reads the store from the disk. */
@@ -156,7 +123,7 @@ const OWN_EFFECTS = {
   reviveRepeat,
   ...timers.TIMER_EFFECTS,
   teardown: (api) => api.send(api.data.driver, 'stop', { failover: false }),
-} satisfies MarathonEffects
+} satisfies Effects<MarathonApi>
 
 const EFFECTS_WITHOUT_SETTLE = { settle, exitForRestart, ...EXIT_EFFECTS }
 
@@ -176,15 +143,15 @@ export function marathonWith(code: PodCode | null): Definition {
     kind: 'marathon',
     machine: marathonMachine,
     data: (input, scenario) => marathonData(input as MarathonInput, scenario, podCode), // -- written by frameworkProcess
-    effects: { ...settling({ ...OWN_EFFECTS, ...withPods }), ...EFFECTS_WITHOUT_SETTLE },
+    effects: { ...followedBySettle({ ...OWN_EFFECTS, ...withPods }), ...EFFECTS_WITHOUT_SETTLE },
   })
 }
 
 export const INSTANCE_EFFECTS = { changed, provision }
 
 /** Defines a kind of child machine, which shares Marathon's data. */
-function childMachine(kind: string, machine: Definition['machine'], effects: MarathonEffects): Definition {
-  return defineComponent<MarathonApi>({ kind: `marathon/${kind}`, machine, effects: settling(effects) })
+function childMachine(kind: string, machine: Definition['machine'], effects: Effects<MarathonApi>): Definition {
+  return defineComponent<MarathonApi>({ kind: `marathon/${kind}`, machine, effects: followedBySettle(effects) })
 }
 
 export const MARATHON_DEFINITIONS: readonly Definition[] = [

@@ -30,47 +30,133 @@ import { requestedResources } from './ports.ts'
 import type { PodCode } from './podCode.ts'
 import { noteLaunch } from './causes.ts'
 
+/** The driver's callback. `podCode` returns the functions for pods, which are loaded on demand. */
+export function resourceOffers(api: MarathonApi, offers: readonly Offer[], podCode: () => PodCode): void {
+  const { maxParallelOffers, maxQueuedOffers } = api.data.spec.flags
+  const { matched, overflow } = inOrderOfMatching(offers, maxParallelOffers, maxQueuedOffers)
+  for (const { id } of overflow) api.send(api.data.driver, 'declineOffer', { offerId: id, filters: {} })
+  for (const offer of matched) processOffer(api, offer, podCode)
+}
+
+/**
+ * Orders offers for matching. `parallel` offers are matched at once; the waiting ones follow, newest first. Offers
+ * beyond the queue's length are declined with a short filter, so that they are offered again soon.
+ */
+export function inOrderOfMatching(offers: readonly Offer[], parallel: number, queued: number) {
+  const waiting = offers.slice(parallel, parallel + queued).toReversed()
+  return { matched: [...offers.slice(0, parallel), ...waiting], overflow: offers.slice(parallel + queued) }
+}
+
+/** Answers an offer. An ACCEPT has a filter of 0 s, so that the next allocation run offers the rest again. */
+function processOffer(api: MarathonApi, offer: Offer, podCode: () => PodCode): void {
+  const { data } = api
+  const rest = toResources(offer.resources)
+  const placement = placementOf(offer)
+  const round: OfferRound = { offer, placement, rest, operations: [], decisions: 0, justReserved: new Set(), podCode }
+  const manualAnswer = takeManualAnswer(data.manualAnswers, offer.hostname)
+  if (!releaseReservations(api, round)) {
+    if (manualAnswer) askAppsPickedByUser(api, round, manualAnswer)
+    else if (data.launchableApps.size > 0 && data.launchTokens > 0) askInTurn(api, round)
+  }
+  const { operations } = round
+  if (operations.length > 0)
+    return api.send(data.driver, 'acceptOffers', { offerIds: [offer.id], operations, filters: { refuseSeconds: 0 } })
+  // If only launch tokens were missing, Mesos' short default filter brings the offer back soon.
+  const lacksTokens = data.launchableApps.size > 0 && data.launchTokens <= 0
+  const filters = lacksTokens ? {} : { refuseSeconds: data.spec.flags.declineOfferDurationMs / 1000 }
+  api.send(data.driver, 'declineOffer', { offerId: offer.id, filters: declineFilters(manualAnswer, filters) })
+}
+
+/**
+ * Releases reservations that are not needed any more. Returns true if there were any: such an offer is used for nothing
+ * else. Source: StopOnFirstMatchingOfferMatcher.scala.
+ */
+function releaseReservations(api: MarathonApi, round: OfferRound): boolean {
+  const { data } = api
+  const found = reservationsToRelease(data, round.rest)
+  for (const [instance, resources] of found) {
+    round.operations.push(...releaseOperations(data, instance, resources))
+    const record = data.store.instances.get(instance)
+    if (record && data.reservationsToFree.has(instance)) forceExpunge(api, record)
+  }
+  return found.size > 0
+}
+
+/** Round robin: a launcher that launched goes to the end of the queue; one that cannot use the offer leaves it. */
+function askInTurn(api: MarathonApi, round: OfferRound): void {
+  const { data } = api
+  const { maxInstancesPerOffer } = data.spec.flags
+  const queue = inOrderOfAsking(api, round)
+  while (queue.length > 0 && round.decisions < maxInstancesPerOffer && data.launchTokens > 0) {
+    const launcher = queue.shift() as LauncherEntry
+    if (askLauncher(api, round, launcher)) queue.push(launcher)
+  }
+}
+
+/** Follows the user's own decision on this offer (action `answerOffer`): asks only the apps that it lists. */
+function askAppsPickedByUser(api: MarathonApi, round: OfferRound, { launch: appIds }: OfferAnswer): void {
+  for (const id of appIds) {
+    const launcher = launchersWithWork(api).find(({ app }) => app === id)
+    if (launcher) askLauncher(api, round, launcher)
+  }
+}
+
+/** Launchers in random order, but apps with a reservation in the offer come first. */
+function inOrderOfAsking(api: MarathonApi, { offer }: OfferRound): LauncherEntry[] {
+  const preferred = appsWithReservations(api.data, offer.resources)
+  const all = launchersWithWork(api)
+  const first = all.filter(({ app }) => preferred.has(app))
+  const others = all.filter(({ app }) => !preferred.has(app))
+  return [...shuffle(api.rng, first), ...shuffle(api.rng, others)]
+}
+
+function launchersWithWork(api: MarathonApi): LauncherEntry[] {
+  const { data } = api
+  const found = [...data.launchableApps].flatMap((app) => data.launchers.get(app) ?? [])
+  return found.sort((a, b) => a.order - b.order)
+}
+
+/** One launcher's turn: at most one launch or reservation. Returns true if there was one. */
+function askLauncher(api: MarathonApi, round: OfferRound, launcher: LauncherEntry): boolean {
+  const { offer } = round
+  const waiting = candidates(api.data, launcher, round)
+  const decision = decideOffer(api, round, waiting)
+  if (decision === null) return false
+  if (decision.kind === 'none') {
+    const { reasons } = decision.result
+    const resources = resourceText(round.rest)
+    countUnusedOffer(launcher, { offer: offer.id, agent: offer.hostname, at: api.now, resources, reasons })
+    markAppChanged(api.data, launcher.app)
+    return false
+  }
+  countUsedOffer(launcher, api.now)
+  if (decision.kind === 'launch') launch(api, round, decision.instance, decision.fit)
+  else reserve(api, round, decision.instance, decision.taken)
+  round.decisions += 1
+  api.data.launchTokens -= 1
+  return true
+}
+
 /**
  * Waiting instances with the offer's role: one of each version, since instances of a version have the same
  * requirements. For a resident app (one with persistent volumes) all of them, because each has its own reservation.
  */
 function candidates(
   data: MarathonData,
-  entry: LauncherEntry,
-  { offer, reserved: justReservedInstances }: OfferRound,
+  launcher: LauncherEntry,
+  { offer, justReserved }: OfferRound,
 ): readonly InstanceRecord[] {
   const { role } = offer.allocationInfo
   const found: InstanceRecord[] = []
-  for (const id of entry.launchable) {
+  for (const id of launcher.launchable) {
     const instance = data.store.instances.get(id)
-    if (!instance || instance.spec.app.role !== role || justReservedInstances.has(id)) continue
+    if (!instance || instance.spec.app.role !== role || justReserved.has(id)) continue
     const hasSameVersion = found.some(({ spec }) => spec.version === instance.spec.version)
     if (hasSameVersion && !isResident(instance.spec.app)) continue
     found.push(instance)
-    if (found.length === entry.versions.size && !isResident(instance.spec.app)) break
+    if (found.length === launcher.versions.size && !isResident(instance.spec.app)) break
   }
   return found
-}
-
-/** One launcher's turn: at most one launch or reservation. Returns true if there was one. */
-function askLauncher(api: MarathonApi, round: OfferRound, entry: LauncherEntry): boolean {
-  const { offer } = round
-  const waiting = candidates(api.data, entry, round)
-  const decision = decideOffer(api, round, waiting)
-  if (decision === null) return false
-  if (decision.kind === 'none') {
-    const { reasons } = decision.result
-    const resources = resourceText(round.rest)
-    countUnusedOffer(entry, { offer: offer.id, agent: offer.hostname, at: api.now, resources, reasons })
-    markAppChanged(api.data, entry.app)
-    return false
-  }
-  countUsedOffer(entry, api.now)
-  if (decision.kind === 'launch') launch(api, round, decision.instance, decision.fit)
-  else reserve(api, round, decision.instance, decision.taken)
-  round.decisions += 1
-  api.data.tokens -= 1
-  return true
 }
 
 /** Picks the first waiting instance that fits, else the last mismatch. Returns null if no instance waits. */
@@ -114,91 +200,4 @@ function launch(api: MarathonApi, round: OfferRound, instance: InstanceRecord, {
     round.operations.push({ type: 'LAUNCH', taskInfos: [info] })
   }
   round.rest = subtractResources(round.rest, taken)
-}
-
-function launchersWithWork(api: MarathonApi): LauncherEntry[] {
-  const { data } = api
-  const found = [...data.launchableApps].flatMap((app) => data.launchers.get(app) ?? [])
-  return found.sort((a, b) => a.order - b.order)
-}
-
-/** Launchers in random order, but apps with a reservation in the offer come first. */
-function inOrderOfAsking(api: MarathonApi, { offer }: OfferRound): LauncherEntry[] {
-  const preferred = appsWithReservations(api.data, offer.resources)
-  const all = launchersWithWork(api)
-  const first = all.filter(({ app }) => preferred.has(app))
-  const others = all.filter(({ app }) => !preferred.has(app))
-  return [...shuffle(api.rng, first), ...shuffle(api.rng, others)]
-}
-
-/** Round robin: a launcher that launched goes to the end of the queue; one that cannot use the offer leaves it. */
-function askInTurn(api: MarathonApi, round: OfferRound): void {
-  const { data } = api
-  const { maxInstancesPerOffer } = data.spec.flags
-  const queue = inOrderOfAsking(api, round)
-  while (queue.length > 0 && round.decisions < maxInstancesPerOffer && data.tokens > 0) {
-    const entry = queue.shift() as LauncherEntry
-    if (askLauncher(api, round, entry)) queue.push(entry)
-  }
-}
-
-/** Follows the user's own decision on this offer (action `answerOffer`): asks only the apps that it lists. */
-function askAppsPickedByUser(api: MarathonApi, round: OfferRound, { launch: appIds }: OfferAnswer): void {
-  for (const id of appIds) {
-    const entry = launchersWithWork(api).find(({ app }) => app === id)
-    if (entry) askLauncher(api, round, entry)
-  }
-}
-
-/**
- * Releases reservations that are not needed any more. Such an offer is used for nothing else. Source:
- * StopOnFirstMatchingOfferMatcher.scala.
- */
-function releaseReservations(api: MarathonApi, round: OfferRound): boolean {
-  const { data } = api
-  const found = reservationsToRelease(data, round.rest)
-  for (const [instance, resources] of found) {
-    round.operations.push(...releaseOperations(data, instance, resources))
-    const record = data.store.instances.get(instance)
-    if (record && data.reservationsToFree.has(instance)) forceExpunge(api, record)
-  }
-  return found.size > 0
-}
-
-/** Answers an offer. An ACCEPT has a filter of 0 s, so that the next allocation run offers the rest again. */
-function processOffer(api: MarathonApi, offer: Offer, podCode: () => PodCode): void {
-  const { data } = api
-  const rest = toResources(offer.resources)
-  const placement = placementOf(offer)
-  const round: OfferRound = { offer, placement, rest, operations: [], decisions: 0, reserved: new Set(), podCode }
-  const isReleased = releaseReservations(api, round)
-  const wantsOffers = !isReleased && data.launchableApps.size > 0
-  const isOutOfTokens = wantsOffers && data.tokens <= 0
-  const manualAnswer = takeManualAnswer(data.manualAnswers, offer.hostname)
-  if (manualAnswer && !isReleased) askAppsPickedByUser(api, round, manualAnswer)
-  else if (wantsOffers && !isOutOfTokens) askInTurn(api, round)
-  if (round.operations.length === 0) {
-    // Without tokens, Mesos' short default filter brings the offer back soon.
-    const own = isOutOfTokens ? {} : { refuseSeconds: data.spec.flags.declineOfferDurationMs / 1000 }
-    return api.send(data.driver, 'declineOffer', { offerId: offer.id, filters: declineFilters(manualAnswer, own) })
-  }
-  const { operations } = round
-  api.send(data.driver, 'acceptOffers', { offerIds: [offer.id], operations, filters: { refuseSeconds: 0 } })
-}
-
-/**
- * Orders offers for matching. `parallel` offers are matched at once; the waiting ones follow, newest first. Offers
- * beyond the queue's length are declined with a short filter, so that they are offered again soon.
- */
-export function inOrderOfMatching(offers: readonly Offer[], parallel: number, queued: number) {
-  const waiting = offers.slice(parallel, parallel + queued).toReversed()
-  return { matched: [...offers.slice(0, parallel), ...waiting], overflow: offers.slice(parallel + queued) }
-}
-
-/** The driver's callback. `podCode` returns the functions for pods, which are loaded on demand. */
-export function resourceOffers(api: MarathonApi, offers: readonly Offer[], podCode: () => PodCode): void {
-  const { maxParallelOffers, maxQueuedOffers } = api.data.spec.flags
-  const { matched, overflow } = inOrderOfMatching(offers, maxParallelOffers, maxQueuedOffers)
-  for (const { id } of overflow) api.send(api.data.driver, 'declineOffer', { offerId: id, filters: {} })
-  for (const offer of matched) processOffer(api, offer, podCode)
 }

@@ -14,6 +14,41 @@ export interface Change {
   readonly requestedVictims?: readonly string[]
 }
 
+export function makePlan(id: string, version: SimTime, change: Change): DeploymentRecord {
+  const affected = affectedApps(change)
+  const specsIn = (apps: Apps) => new Map(affected.map((app) => [app, apps.get(app) ?? null]))
+  const [targets, originals] = [specsIn(change.target), specsIn(change.original)]
+  const requestedVictims = change.requestedVictims ?? []
+  return { id, version, steps: planSteps(change), affectedApps: affected, targets, originals, requestedVictims }
+}
+
+/** Ids of apps that differ between the two states, sorted. */
+export function affectedApps({ original, target }: Change): readonly string[] {
+  const ids: string[] = []
+  for (const [id, { version }] of original) if (target.get(id)?.version !== version) ids.push(id)
+  for (const id of target.keys()) if (!original.has(id)) ids.push(id)
+  return ids.sort()
+}
+
+/** The non-empty steps: stop deleted apps, start new ones, then restart and scale by level of dependency. */
+export function planSteps(change: Change): readonly (readonly DeploymentAction[])[] {
+  const affected = affectedApps(change)
+  const { original, target } = change
+  const stops = affected.filter((id) => !target.has(id))
+  const starts = affected.filter((id) => !original.has(id))
+  const levels = levelsOf(change, affected)
+  const byLevel: DeploymentAction[][] = []
+  for (const action of affected.flatMap((id) => actionFor(change, id) ?? [])) {
+    const step = (byLevel[levels.get(action.app) ?? 0] ??= [])
+    step.push(action)
+  }
+  return [
+    stops.map((app): DeploymentAction => ({ action: 'StopApplication', app })),
+    starts.map((app): DeploymentAction => ({ action: 'StartApplication', app })),
+    ...byLevel.filter(Boolean), // Levels without an action are holes.
+  ].filter((step) => step.length > 0)
+}
+
 /** The action that brings an app to its target; null if the app is deleted. */
 function actionFor({ original, target }: Change, app: string): DeploymentAction | null {
   const [before, after] = [original.get(app), target.get(app)]
@@ -47,41 +82,6 @@ function levelsOf(
   }
   for (const id of affected) level(id)
   return levels
-}
-
-/** Ids of apps that differ between the two states, sorted. */
-export function affectedApps({ original, target }: Change): readonly string[] {
-  const ids: string[] = []
-  for (const [id, { version }] of original) if (target.get(id)?.version !== version) ids.push(id)
-  for (const id of target.keys()) if (!original.has(id)) ids.push(id)
-  return ids.sort()
-}
-
-/** The non-empty steps: stop deleted apps, start new ones, then restart and scale by level of dependency. */
-export function planSteps(change: Change): readonly (readonly DeploymentAction[])[] {
-  const affected = affectedApps(change)
-  const { original, target } = change
-  const stops = affected.filter((id) => !target.has(id))
-  const starts = affected.filter((id) => !original.has(id))
-  const levels = levelsOf(change, affected)
-  const byLevel: DeploymentAction[][] = []
-  for (const action of affected.flatMap((id) => actionFor(change, id) ?? [])) {
-    const step = (byLevel[levels.get(action.app) ?? 0] ??= [])
-    step.push(action)
-  }
-  return [
-    stops.map((app): DeploymentAction => ({ action: 'StopApplication', app })),
-    starts.map((app): DeploymentAction => ({ action: 'StartApplication', app })),
-    ...byLevel.filter(Boolean), // Levels without an action are holes.
-  ].filter((step) => step.length > 0)
-}
-
-export function makePlan(id: string, version: SimTime, change: Change): DeploymentRecord {
-  const affected = affectedApps(change)
-  const specsIn = (apps: Apps) => new Map(affected.map((app) => [app, apps.get(app) ?? null]))
-  const [targets, originals] = [specsIn(change.target), specsIn(change.original)]
-  const requestedVictims = change.requestedVictims ?? []
-  return { id, version, steps: planSteps(change), affectedApps: affected, targets, originals, requestedVictims }
 }
 
 /** The plan as in events. Source: DeploymentPlanConversion.scala. */

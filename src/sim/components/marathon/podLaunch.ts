@@ -9,13 +9,65 @@ import type { CommandInfo, ContainerInfo, Operation, TaskInfo } from '#model/mes
 import { type Resource, type Resources, subtractResources, toMilli } from '#model/resources.ts'
 import { resourceText } from '../resourceText.ts'
 import type { InstanceRecord, TaskRecord } from './store.ts'
-import { healthCheckInfo, limitMembers } from './taskInfo.ts'
+import { healthCheckInfo, killPolicyAndLimits } from './taskInfo.ts'
 
 interface PodLaunch {
   readonly pod: Pod
   readonly instance: InstanceRecord
   readonly task: TaskRecord
   readonly frameworkId: string | null
+}
+
+/** Divides the matched resources: the executor gets what the containers leave, which includes all ports and volumes. */
+export function launchGroup(launch: PodLaunch, matched: Resources): Operation {
+  const { pod, instance, task, frameworkId } = launch
+  let rest = matched
+  const tasks: TaskInfo[] = []
+  for (const [index, container] of pod.containers.entries()) {
+    const resources = takeScalars(rest, container.resources)
+    rest = subtractResources(rest, resources)
+    tasks.push(containerTask(launch, container, task.containers?.[index]?.id ?? task.id, resources))
+  }
+  return {
+    type: 'LAUNCH_GROUP',
+    executor: {
+      type: 'DEFAULT',
+      executorId: podExecutorId(instance.id),
+      ...(frameworkId === null ? {} : { frameworkId }),
+      container: containerInfo(pod),
+      resources: resourceText(rest),
+      api: 'v1',
+    },
+    taskGroup: { tasks },
+  }
+}
+
+function containerTask(launch: PodLaunch, container: PodContainer, taskId: string, resources: Resources): TaskInfo {
+  const { pod, task } = launch
+  const { name, image, labels, artifacts, endpoints, lifecycle, resourceLimits } = container
+  const user = container.user ?? pod.user
+  const healthCheck = healthCheckInfo(healthCheckOf(container, pod))
+  const hostPorts = hostPortsByName(pod, task)
+  return {
+    name,
+    taskId,
+    slaveId: task.placement.slaveId,
+    resources: resourceText(resources),
+    command: {
+      ...commandLine(container),
+      environment: environment(launch, container, taskId),
+      ...(artifacts.length > 0 ? { uris: artifacts.map(({ uri }) => uri) } : {}),
+      ...(user === null ? {} : { user }),
+    },
+    container: containerInfo(pod, image),
+    ...(healthCheck === null ? {} : { healthCheck }),
+    ...killPolicyAndLimits(lifecycle?.killGracePeriodSeconds ?? null, resourceLimits),
+    ...(Object.keys(labels).length > 0 ? { labels } : {}),
+    discovery: {
+      name: mesosTaskName(pod.id),
+      ports: endpoints.flatMap((endpoint) => hostPorts.get(endpoint.name) ?? []),
+    },
+  }
 }
 
 /** The task ids for a pod's next launch. One TaskRecord stands for all containers, under the first container's id. */
@@ -26,11 +78,11 @@ export function podTasks(pod: Pod, { id, incarnation }: InstanceRecord): Pick<Ta
 
 /** Host port of each endpoint, by name, or null. `hostPorts` lists them in the order of containers and endpoints. */
 export function hostPortsByName({ containers }: Pod, { hostPorts }: TaskRecord): ReadonlyMap<string, number | null> {
-  return new Map(containers.flatMap(({ endpoints }) => endpoints).map(({ name }, k) => [name, hostPorts[k] ?? null]))
+  return new Map(containers.flatMap(({ endpoints }) => endpoints).map(({ name }, i) => [name, hostPorts[i] ?? null]))
 }
 
 /** Simplified: takes from the roles in the offer's order, where Marathon packs each amount into one role. */
-function take(from: Resources, amounts: PodResources): Resources {
+function takeScalars(from: Resources, amounts: PodResources): Resources {
   const taken: Resource[] = []
   for (const name of ['cpus', 'mem', 'disk', 'gpus'] as const) {
     let left = toMilli(amounts[name])
@@ -63,9 +115,11 @@ function endpointVariables({ pod, task }: PodLaunch): Readonly<Record<string, st
 function environment(launch: PodLaunch, container: PodContainer, taskId: string): Readonly<Record<string, string>> {
   const { pod, instance, task } = launch
   const { cpus, mem, disk, gpus } = container.resources
-  const own = Object.entries({ ...pod.environment, ...container.environment }) // Non-strings refer to secrets.
+  const declared = Object.entries({ ...pod.environment, ...container.environment }) // Non-strings refer to secrets.
   return {
-    ...Object.fromEntries(own.flatMap(([name, value]) => (typeof value === 'string' ? [[name, value] as const] : []))),
+    ...Object.fromEntries(
+      declared.flatMap(([name, value]) => (typeof value === 'string' ? [[name, value] as const] : [])),
+    ),
     HOST: task.placement.agent,
     MESOS_TASK_ID: taskId,
     MESOS_EXECUTOR_ID: podExecutorId(instance.id),
@@ -94,57 +148,5 @@ function containerInfo({ legacySharedCgroups }: Pod, image: PodContainer['image'
     type: 'MESOS',
     ...(image ? { image: image.id, forcePullImage: image.forcePull ?? false } : {}),
     linuxInfo: { shareCgroups: legacySharedCgroups ?? false },
-  }
-}
-
-function containerTask(launch: PodLaunch, container: PodContainer, taskId: string, resources: Resources): TaskInfo {
-  const { pod, task } = launch
-  const { name, image, labels, artifacts, endpoints, lifecycle, resourceLimits } = container
-  const user = container.user ?? pod.user
-  const healthCheck = healthCheckInfo(healthCheckOf(container, pod))
-  const hostPorts = hostPortsByName(pod, task)
-  return {
-    name,
-    taskId,
-    slaveId: task.placement.slaveId,
-    resources: resourceText(resources),
-    command: {
-      ...commandLine(container),
-      environment: environment(launch, container, taskId),
-      ...(artifacts.length > 0 ? { uris: artifacts.map(({ uri }) => uri) } : {}),
-      ...(user === null ? {} : { user }),
-    },
-    container: containerInfo(pod, image),
-    ...(healthCheck === null ? {} : { healthCheck }),
-    ...limitMembers(lifecycle?.killGracePeriodSeconds ?? null, resourceLimits),
-    ...(Object.keys(labels).length > 0 ? { labels } : {}),
-    discovery: {
-      name: mesosTaskName(pod.id),
-      ports: endpoints.flatMap((endpoint) => hostPorts.get(endpoint.name) ?? []),
-    },
-  }
-}
-
-/** Divides the matched resources: the executor gets what the containers leave, which includes all ports and volumes. */
-export function launchGroup(launch: PodLaunch, matched: Resources): Operation {
-  const { pod, instance, task, frameworkId } = launch
-  let rest = matched
-  const tasks: TaskInfo[] = []
-  for (const [index, container] of pod.containers.entries()) {
-    const resources = take(rest, container.resources)
-    rest = subtractResources(rest, resources)
-    tasks.push(containerTask(launch, container, task.containers?.[index]?.id ?? task.id, resources))
-  }
-  return {
-    type: 'LAUNCH_GROUP',
-    executor: {
-      type: 'DEFAULT',
-      executorId: podExecutorId(instance.id),
-      ...(frameworkId === null ? {} : { frameworkId }),
-      container: containerInfo(pod),
-      resources: resourceText(rest),
-      api: 'v1',
-    },
-    taskGroup: { tasks },
   }
 }

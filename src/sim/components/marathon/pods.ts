@@ -17,7 +17,7 @@ import { deploy, refuseChange, singleAppChange, updatedSpec, appRemovalChange } 
 import { validationContext } from './cluster.ts'
 import { publish } from './events.ts'
 import { answer, appInPath, isForced, refuse, type Request } from './http.ts'
-import { terminate, wipeOut } from './instances.ts'
+import { killForReplacement, killAndExpunge } from './instances.ts'
 import { type InstanceRecord, podSpec } from './store.ts'
 
 /** The pod's id in a path such as `/v2/pods/web::instances/ID`. */
@@ -70,8 +70,8 @@ export function deletePod(api: MarathonApi, request: Request): void {
 }
 
 function kill(api: MarathonApi, request: Request, victim: InstanceRecord): void {
-  if (request.query?.['wipe'] === 'true') wipeOut(api, victim)
-  else terminate(api, victim, 'user')
+  if (request.query?.['wipe'] === 'true') killAndExpunge(api, victim)
+  else killForReplacement(api, victim, 'user')
 }
 
 /** Kills all containers of an instance, which is then launched again. */
@@ -101,7 +101,7 @@ export function deletePodInstances(api: MarathonApi, request: Request): void {
   const wanted = readUniqueStrings(json, /* path */ '', errors)
   if (wanted === undefined) return answerWithError(api, request, invalidJson(errors))
   // The JSON has the right shape; now each id that does not match adds a validation error.
-  wanted.forEach((one, index) => errors.demand(INSTANCE_ID.test(one), `/(${index})`, BAD_INSTANCE_ID))
+  wanted.forEach((instanceId, index) => errors.demand(INSTANCE_ID.test(instanceId), `/(${index})`, BAD_INSTANCE_ID))
   if (errors.any) return answerWithError(api, request, notValid(errors))
   const id = podInPath(request)
   if (!podSpec(data.store, id)) return refuse(api, request, 404, `Pod '${id}' does not exist`)

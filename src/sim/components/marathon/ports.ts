@@ -16,7 +16,24 @@ interface OfferedRange {
   readonly range: Range
 }
 
-function holds({ range: [low, high] }: OfferedRange, port: number): boolean {
+/**
+ * Returns null if the offer lacks ports. Each of `needs` is a fixed host port, 0 for any free port, or null for no host
+ * port. `offered`: the port resources of the roles that the app accepts.
+ */
+export function matchPorts(rng: RngState, needs: readonly PortNeed[], offered: readonly Resource[]): PortMatch | null {
+  const ranges = offered.flatMap(({ role, ranges: all }) => (all ?? []).map((range) => ({ role, range })))
+  const roleOf = (port: number) => ranges.find(({ range }) => contains(range, port))?.role
+  const fixed = needs.flatMap((need) => (need === null || need === 0 ? [] : [need]))
+  if (fixed.some((port) => roleOf(port) === undefined)) return null
+  const count = needs.filter((need) => need === 0).length
+  const dynamic = dynamicPorts(rng, ranges, count, new Set(fixed))
+  if (dynamic.length < count) return null
+  const hostPorts = needs.map((need) => (need === 0 ? (dynamic.shift() ?? null) : need))
+  const taken = hostPorts.filter((port) => port !== null).map((port) => ports([[port, port]], roleOf(port)))
+  return { hostPorts, taken }
+}
+
+function contains([low, high]: Range, port: number): boolean {
   return low <= port && port <= high
 }
 
@@ -50,27 +67,7 @@ function portAt(ranges: readonly OfferedRange[], index: number): number {
     if (left < size) return range[0] + left
     left -= size
   }
-  return -1
-}
-
-/**
- * Returns null if the offer lacks ports. Each of `needs` is a fixed host port, 0 for any free port, or null for no host
- * port. `offered`: the port resources of the roles that the app accepts.
- */
-export function matchPorts(rng: RngState, needs: readonly PortNeed[], offered: readonly Resource[]): PortMatch | null {
-  const ranges = offered.flatMap(({ role, ranges: all }) => (all ?? []).map((range) => ({ role, range })))
-  const fixed = needs.flatMap((need) => (need === null || need === 0 ? [] : [need]))
-  if (!fixed.every((port) => ranges.some((range) => holds(range, port)))) return null
-  const count = needs.filter((need) => need === 0).length
-  const dynamic = dynamicPorts(rng, ranges, count, new Set(fixed))
-  if (dynamic.length < count) return null
-  const hostPorts: (number | null)[] = []
-  for (const need of needs) hostPorts.push(need === 0 ? (dynamic.shift() ?? null) : need)
-  const taken = hostPorts.flatMap((port) => {
-    const from = port === null ? undefined : ranges.find((range) => holds(range, port))
-    return port === null || !from ? [] : [ports([[port, port]], from.role)]
-  })
-  return { hostPorts, taken }
+  throw new RangeError(`The ranges have no port at index ${index}`)
 }
 
 /**
@@ -80,9 +77,9 @@ export function matchPorts(rng: RngState, needs: readonly PortNeed[], offered: r
 export function requestedResources(app: App, taken: Resources): string {
   const port = repeatedHostPort(app)
   if (port === undefined) return resourceText(taken)
-  const hasPort = ({ role, ranges }: Resource): boolean =>
-    ranges?.some((range) => holds({ role, range }, port)) === true
-  return formatResources(
-    taken.map((one) => (hasPort(one) ? { ...one, ranges: [...(one.ranges ?? []), [port, port]] } : one)),
-  )
+  const withRepeatedPort = (resource: Resource): Resource => {
+    const ranges = resource.ranges ?? []
+    return ranges.some((range) => contains(range, port)) ? { ...resource, ranges: [...ranges, [port, port]] } : resource
+  }
+  return formatResources(taken.map(withRepeatedPort))
 }

@@ -13,7 +13,7 @@ import {
   type MarathonApi,
   type MarathonData,
   endMachine,
-  machineSubject,
+  subjectIdOf,
   type ReadinessResult,
   markAppChanged,
 } from './data.ts'
@@ -93,7 +93,7 @@ export function trackReadiness(api: MarathonApi, action: ActionEntry, instance: 
 }
 
 /** The task whose state machine runs the current effect. */
-const ownTaskId = (api: MarathonApi): string => machineSubject(api.id)
+const ownTaskId = (api: MarathonApi): string => subjectIdOf(api.id)
 
 /** That task's instance and readiness check; null if the task no longer runs. */
 function ownCheck(api: MarathonApi): { instance: InstanceRecord; check: ReadinessCheck } | null {
@@ -141,7 +141,7 @@ function recordResponse(api: MarathonApi, status: number): void {
   if (!ready) return api.startTimer('readinessCheck', intervalMs, { type: 'readinessCheck' }, { isBackground: true })
   data.readyTasks.add(ownTaskId(api))
   endMachine(api, api.id, 'ready')
-  markAppChanged(data, found.instance.spec.app.id)
+  markAppChanged(data, instance.spec.app.id)
   notifyDeployment(api, instance)
 }
 

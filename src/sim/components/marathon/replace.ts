@@ -1,7 +1,9 @@
 /**
  * The deployment action RestartApplication replaces old instances with new ones, within the limits of the upgrade
  * strategy. Each new instance that becomes ready has one old instance killed, and each old instance that ends makes
- * room for a new one. Source: TaskReplaceActor.scala; docs/reference/marathon.md#rolling-upgrade.
+ * room for a new one. With 4 instances, minimumHealthCapacity 0.5 and maximumOverCapacity 0, two old instances are
+ * killed at once, and the other two as their first replacements become ready.
+ * Source: TaskReplaceActor.scala; docs/reference/marathon.md#rolling-upgrade.
  */
 import type { App } from '#model/marathon/shape.ts'
 import type { SimEvent } from '../../kernel/definition.ts'
@@ -33,18 +35,18 @@ export const replaceMachine = setupMachine<typeof REPLACE_EFFECTS>().createMachi
 })
 
 /** How many old instances to kill at once, and how many instances may exist. Rounds doubles, as Marathon does. */
-export function computeRestartStrategy(app: App, healthy: number, current: number) {
+export function computeRestartStrategy(app: App, healthyCount: number, currentCount: number) {
   const { minimumHealthCapacity, maximumOverCapacity } = app.upgradeStrategy
-  const n = app.instances
-  const minHealthy = Math.ceil(n * minimumHealthCapacity)
-  let maxCapacity = Math.trunc(n * (1 + maximumOverCapacity))
-  let killNow = Math.max(0, healthy - minHealthy)
+  const target = app.instances
+  const minHealthy = Math.ceil(target * minimumHealthCapacity)
+  let maxCapacity = Math.trunc(target * (1 + maximumOverCapacity))
+  let killNow = Math.max(0, healthyCount - minHealthy)
   // The limits allow neither a kill nor a start, so one is exceeded. An app with volumes must free one first.
-  if (minHealthy === maxCapacity && maxCapacity <= healthy) {
-    if (isResident(app)) killNow = healthy - minHealthy + 1
+  if (minHealthy === maxCapacity && maxCapacity <= healthyCount) {
+    if (isResident(app)) killNow = healthyCount - minHealthy + 1
     else maxCapacity += 1
   }
-  if (n < current) killNow = Math.max(current - n, killNow)
+  if (target < currentCount) killNow = Math.max(currentCount - target, killNow)
   return { maxCapacity, killNow }
 }
 

@@ -133,7 +133,7 @@ export function reserve(api: MarathonApi, round: OfferRound, instance: InstanceR
   const timeoutAt = api.now + data.spec.flags.taskReservationTimeoutMs
   instance.reservation = { agent, slaveId, labels: labelsText(labels), volumes, timeoutAt }
   data.unusedReservations.add(instance.id) // Watched until the launch or the timeout.
-  round.reserved.add(instance.id) // Not matched with this offer again.
+  round.justReserved.add(instance.id) // Not matched with this offer again.
   updateOfferDemandFor(api, instance)
   publishInstanceChanged(api, instance)
   markAppChanged(data, app.id)

@@ -10,7 +10,7 @@
 import type { FrameworkInfo } from '#model/messages/objects.ts'
 import type { MarathonApi, MarathonData, OffersWanted } from './data.ts'
 import type { InstanceRecord } from './store.ts'
-import { nextOnGrid } from './grid.ts'
+import { nextPeriodicTick } from './grid.ts'
 import { marathonInfo } from './info.ts'
 
 /**
@@ -39,6 +39,25 @@ export function frameworkInfo(data: MarathonData, roles = data.spec.roles): Fram
   return marathonInfo(data.spec, data.store.frameworkId, [...roles].sort())
 }
 
+/**
+ * Called when an instance or a delay changed. Passes the demand to the rate limiter if it differs. Marathon's last
+ * release (`asImplemented`) also passes an equal one, so an app may wait 5 s longer while others start.
+ */
+export function updateOfferDemand(api: MarathonApi): void {
+  const { data } = api
+  const { revive } = data
+  if (revive.snapshotLoadedAt === null || revive.isThrottled) return
+  const next = offersWanted(data)
+  if (!data.spec.asImplemented && isSame(next, revive.toAnnounce.at(-1) ?? revive.announced)) return
+  if (api.now >= revive.limiterOpensAt) passLimiter(api, next)
+  else revive.isThrottled = true
+}
+
+export function updateOfferDemandFor(api: MarathonApi, { spec }: InstanceRecord): void {
+  api.data.revive.roles.add(spec.app.role)
+  updateOfferDemand(api)
+}
+
 /** Roles that need offers: those of launchable instances and of reservations to be released. */
 function offersWanted({ launchers, reservationsToFree, revive }: MarathonData): OffersWanted {
   const wanted = new Map<string, number | null>([...revive.roles].map((role) => [role, null]))
@@ -64,51 +83,6 @@ function isSame(a: OffersWanted, b: OffersWanted): boolean {
   return a.size === b.size && [...a].every(([role, requestNumber]) => b.get(role) === requestNumber)
 }
 
-/**
- * Called when an instance or a delay changed. Passes the demand to the rate limiter if it differs. Marathon's last
- * release (`asImplemented`) also passes an equal one, so an app may wait 5 s longer while others start.
- */
-export function updateOfferDemand(api: MarathonApi): void {
-  const { data } = api
-  const { revive } = data
-  if (revive.loadedAt === null || revive.isThrottled) return
-  const next = offersWanted(data)
-  if (!data.spec.asImplemented && isSame(next, revive.toAnnounce.at(-1) ?? revive.announced)) return
-  if (api.now >= revive.limiterOpensAt) passLimiter(api, next)
-  else revive.isThrottled = true
-}
-
-export function updateOfferDemandFor(api: MarathonApi, { spec }: InstanceRecord): void {
-  api.data.revive.roles.add(spec.app.role)
-  updateOfferDemand(api)
-}
-
-/** Sends the calls that take Mesos from the announced demand to the next one. Source: ReviveDirectiveFlowLogic. */
-function announce(api: MarathonApi, next: OffersWanted): void {
-  const { data } = api
-  const previous = data.revive.announced
-  data.revive.announced = next
-  const suppresses = !data.spec.flags.disableSuppressOffers
-  const roles = [...next.keys()].sort()
-  const addedRoles = roles.filter((role) => !previous.has(role))
-  const toggledRoles = roles.filter((role) => wantsOffers(next, role) !== wantsOffers(previous, role))
-  const haveRolesChanged = addedRoles.length > 0 || roles.length !== previous.size
-  if (haveRolesChanged || (suppresses && toggledRoles.length > 0)) {
-    const suppressedRoles = roles.filter((role) => isSuppressed(data, role))
-    api.send(data.driver, 'updateFramework', { frameworkInfo: frameworkInfo(data, roles), suppressedRoles })
-  }
-
-  const rolesWithNewRequest = roles.filter((role) => wantsOffers(next, role) && next.get(role) !== previous.get(role))
-  // Ending a role's suppression has revived it already.
-  const unsuppressedRoles = suppresses ? toggledRoles.filter((role) => wantsOffers(next, role)) : []
-  const rolesToRevive = rolesWithNewRequest.filter((role) => !unsuppressedRoles.includes(role))
-  if (rolesToRevive.length > 0) api.send(data.driver, 'reviveOffers', { roles: rolesToRevive })
-
-  // A role that UPDATE_FRAMEWORK has revived, by unsuppressing or by adding it, also gets the repeated REVIVE.
-  const rolesToRepeat = suppresses ? [...unsuppressedRoles, ...rolesToRevive] : [...rolesToRevive, ...addedRoles]
-  for (const role of rolesToRepeat) data.revive.repeatIn.set(role, REPEAT_TICKS)
-}
-
 /** Called after every event: announces the changes that passed the limiter, and arms a timer for a throttled one. */
 export function sendReviveOrSuppress(api: MarathonApi): void {
   const { revive } = api.data
@@ -119,34 +93,59 @@ export function sendReviveOrSuppress(api: MarathonApi): void {
   armRepeat(api)
 }
 
+/** Sends the calls that take Mesos from the announced demand to the next one. Source: ReviveDirectiveFlowLogic. */
+function announce(api: MarathonApi, next: OffersWanted): void {
+  const { data } = api
+  const previous = data.revive.announced
+  data.revive.announced = next
+  const maySuppress = !data.spec.flags.disableSuppressOffers
+  const roles = [...next.keys()].sort()
+  const addedRoles = roles.filter((role) => !previous.has(role))
+  const toggledRoles = roles.filter((role) => wantsOffers(next, role) !== wantsOffers(previous, role))
+  const haveRolesChanged = addedRoles.length > 0 || roles.length !== previous.size
+  if (haveRolesChanged || (maySuppress && toggledRoles.length > 0)) {
+    const suppressedRoles = roles.filter((role) => isSuppressed(data, role))
+    api.send(data.driver, 'updateFramework', { frameworkInfo: frameworkInfo(data, roles), suppressedRoles })
+  }
+
+  const rolesWithNewRequest = roles.filter((role) => wantsOffers(next, role) && next.get(role) !== previous.get(role))
+  // Ending a role's suppression has revived it already.
+  const unsuppressedRoles = maySuppress ? toggledRoles.filter((role) => wantsOffers(next, role)) : []
+  const rolesToRevive = rolesWithNewRequest.filter((role) => !unsuppressedRoles.includes(role))
+  if (rolesToRevive.length > 0) api.send(data.driver, 'reviveOffers', { roles: rolesToRevive })
+
+  // A role that UPDATE_FRAMEWORK has revived, by unsuppressing or by adding it, also gets the repeated REVIVE.
+  const rolesToRepeat = maySuppress ? [...unsuppressedRoles, ...rolesToRevive] : [...rolesToRevive, ...addedRoles]
+  for (const role of rolesToRepeat) data.revive.ticksUntilRepeat.set(role, REPEAT_TICKS)
+}
+
 /** Arms the next tick while a revive is to be repeated. Ticks are whole intervals after the snapshot was loaded. */
 function armRepeat(api: MarathonApi): void {
   const { revive } = api.data
-  if (revive.repeatIn.size === 0 || revive.loadedAt === null || api.timerDueAt('reviveRepeat') !== null) return
-  const due = nextOnGrid(api.now, revive.loadedAt, tickMs(api.data))
+  if (revive.ticksUntilRepeat.size === 0 || revive.snapshotLoadedAt === null || api.timerDueAt('reviveRepeat') !== null)
+    return
+  const due = nextPeriodicTick(api.now, revive.snapshotLoadedAt, tickMs(api.data))
   api.startTimer('reviveRepeat', due - api.now)
 }
 
 /** Repeats due revives, except for roles that were suppressed meanwhile. */
 export function reviveRepeat(api: MarathonApi): void {
   const { data } = api
-  const { repeatIn } = data.revive
+  const { ticksUntilRepeat } = data.revive
   const due: string[] = []
-  for (const [role, ticks] of repeatIn) {
-    if (isSuppressed(data, role)) repeatIn.delete(role)
-    else if (ticks > 1) repeatIn.set(role, ticks - 1)
-    else {
-      repeatIn.delete(role)
-      due.push(role)
-    }
+  for (const [role, ticks] of ticksUntilRepeat) {
+    if (isSuppressed(data, role)) ticksUntilRepeat.delete(role)
+    else if (ticks > 1) ticksUntilRepeat.set(role, ticks - 1)
+    else due.push(role)
   }
+  for (const role of due) ticksUntilRepeat.delete(role)
   if (due.length > 0) api.send(data.driver, 'reviveOffers', { roles: due })
 }
 
 /** Queues the first demand, and closes the limiter for one interval. */
 export function snapshotLoaded(api: MarathonApi): void {
   const { revive } = api.data
-  revive.loadedAt = api.now
+  revive.snapshotLoadedAt = api.now
   revive.toAnnounce.push(offersWanted(api.data))
   revive.limiterOpensAt = api.now + api.data.spec.flags.minReviveOffersIntervalMs
 }

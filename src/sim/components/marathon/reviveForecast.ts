@@ -19,7 +19,7 @@ function firstReviveAt({ data }: MarathonApi): number {
 
 /** Time at which the role's last revive is repeated. */
 function repetitionAt(api: MarathonApi, role: string): number {
-  const ticksLeft = api.data.revive.repeatIn.get(role)
+  const ticksLeft = api.data.revive.ticksUntilRepeat.get(role)
   const nextTickAt = api.timerDueAt('reviveRepeat')
   if (ticksLeft === undefined || nextTickAt === null || isSuppressed(api.data, role)) return NEVER
   return nextTickAt + (ticksLeft - 1) * tickMs(api.data)
@@ -37,7 +37,7 @@ function throttledRequestAt({ data: { revive } }: MarathonApi, role: string): nu
 export function recordNextRevives(api: MarathonApi): void {
   if (!api.recordsSeries) return
   const { revive, framework } = api.data
-  const isStarting = revive.loadedAt === null
+  const isStarting = revive.snapshotLoadedAt === null
   for (const role of revive.roles) {
     const at = isStarting ? firstReviveAt(api) : Math.min(repetitionAt(api, role), throttledRequestAt(api, role))
     if (at === revive.writtenForecasts.get(role)) continue

@@ -4,14 +4,14 @@
  */
 import { setupMachine } from '../define.ts'
 import { dropDelaysOf } from './backoff.ts'
-import { eachInstanceOf, type MarathonApi, instancesOf, machineSubject } from './data.ts'
+import { eachInstanceOf, type MarathonApi, instancesOf, subjectIdOf } from './data.ts'
 import { isEndedOrUnreachable } from './conditions.ts'
 import { actionDone } from './deployment.ts'
 import { publish } from './events.ts'
-import { removeHealthChecks } from './health.ts'
 import { setGoal } from './instances.ts'
 import { dropLauncher } from './launcher.ts'
 import { FIRST_CHECK } from './progress.ts'
+import { removeHealthChecks } from './healthRegistry.ts'
 
 export const stopMachine = setupMachine<typeof STOP_EFFECTS>().createMachine({
   id: 'stop',
@@ -30,7 +30,7 @@ export const stopMachine = setupMachine<typeof STOP_EFFECTS>().createMachine({
 
 /** Ends the app's health checks, then decommissions its instances. */
 function decommissionAll(api: MarathonApi): void {
-  const appId = machineSubject(api.id)
+  const appId = subjectIdOf(api.id)
   removeHealthChecks(api, appId)
   for (const instance of instancesOf(api.data, appId)) setGoal(api, instance, 'Decommissioned', 'destroy')
   api.sendEvent(api.id, { type: FIRST_CHECK })
@@ -41,14 +41,14 @@ function decommissionAll(api: MarathonApi): void {
  * watchForDecommissionedInstances.
  */
 function finishIfAllEnded(api: MarathonApi): void {
-  for (const instance of eachInstanceOf(api.data, machineSubject(api.id))) if (!isEndedOrUnreachable(instance)) return
+  for (const instance of eachInstanceOf(api.data, subjectIdOf(api.id))) if (!isEndedOrUnreachable(instance)) return
   api.sendEvent(api.id, { type: 'allGone' })
 }
 
 function finish(api: MarathonApi): void {
-  const app = machineSubject(api.id)
+  const app = subjectIdOf(api.id)
   dropDelaysOf(api.data, app)
-  if (!api.data.byApp.get(app)?.size) dropLauncher(api, app)
+  if (!api.data.instancesByApp.get(app)?.size) dropLauncher(api, app)
   publish(api, 'app_terminated_event', { appId: app })
   actionDone(api)
 }

@@ -49,7 +49,7 @@ export interface TaskRecord {
   /** Result of the executor's own check (COMMAND and MESOS_*). */
   mesosHealthy: boolean | null
   /** Set once the task counts as a failure of its app. */
-  isCounted?: true
+  isCountedAsFailure?: true
   /** Result of Marathon's own checks, as last written to the simulation's trace. */
   notedCheck?: CheckResult
 }
@@ -161,7 +161,7 @@ export class MarathonStore {
   readonly versions = new Map<string, readonly RunSpec[]>()
   readonly failures = new Map<string, TaskFailure>()
   /** Failures by app, for the simulation's trace; Marathon itself does not count them. */
-  readonly histories = new Map<string, { readonly configVersion: SimTime; readonly failures: AppFailures }>()
+  readonly failureCounts = new Map<string, { readonly configVersion: SimTime; readonly failures: AppFailures }>()
   /** Last version assigned; every change gets a higher one. */
   lastVersion: SimTime = -1
 }

@@ -6,6 +6,32 @@ import type { App, HealthCheck } from '#model/marathon/shape.ts'
 import { environment } from '#model/marathon/task.ts'
 import type { RunSpec, TaskRecord } from './store.ts'
 
+export interface Launch {
+  readonly spec: RunSpec
+  readonly task: TaskRecord
+  readonly resources: string
+  readonly mesosUser: string | null
+}
+
+export function taskInfo({ spec, task, resources, mesosUser }: Launch): TaskInfo {
+  const { app } = spec
+  const name = mesosTaskName(app.id)
+  const container = containerInfo(app)
+  const healthCheck = healthCheckInfo(mesosCheck(app))
+  return {
+    name,
+    taskId: task.id,
+    slaveId: task.placement.slaveId,
+    resources,
+    command: commandInfo(spec, task, mesosUser),
+    ...(container === null ? {} : { container }),
+    ...(healthCheck === null ? {} : { healthCheck }),
+    ...killPolicyAndLimits(app.taskKillGracePeriodSeconds, app.resourceLimits),
+    ...(Object.keys(app.labels).length > 0 ? { labels: app.labels } : {}),
+    discovery: { name, ports: task.hostPorts.filter((port) => port !== null) },
+  }
+}
+
 /** Without a shell the first argument is the program, unless a Docker image defines its own. */
 function commandLine({ cmd, args, container }: App): Pick<CommandInfo, 'shell' | 'value' | 'arguments'> {
   if (cmd !== null) return { shell: true, value: cmd }
@@ -57,7 +83,7 @@ export function healthCheckInfo(check: HealthCheck | null): HealthCheckInfo | nu
 }
 
 /** Kill policy and memory limit. `grace` is in seconds. */
-export function limitMembers(
+export function killPolicyAndLimits(
   grace: number | null,
   limits: App['resourceLimits'],
 ): Pick<TaskInfo, 'killPolicy' | 'limits'> {
@@ -65,31 +91,5 @@ export function limitMembers(
   return {
     ...(grace === null ? {} : { killPolicy: { gracePeriod: grace * NANOS_PER_SECOND } }),
     ...(limit === null ? {} : { limits: { mem: typeof limit === 'number' ? limit : ('Infinity' as const) } }),
-  }
-}
-
-export interface Launch {
-  readonly spec: RunSpec
-  readonly task: TaskRecord
-  readonly resources: string
-  readonly mesosUser: string | null
-}
-
-export function taskInfo({ spec, task, resources, mesosUser }: Launch): TaskInfo {
-  const { app } = spec
-  const name = mesosTaskName(app.id)
-  const container = containerInfo(app)
-  const healthCheck = healthCheckInfo(mesosCheck(app))
-  return {
-    name,
-    taskId: task.id,
-    slaveId: task.placement.slaveId,
-    resources,
-    command: commandInfo(spec, task, mesosUser),
-    ...(container === null ? {} : { container }),
-    ...(healthCheck === null ? {} : { healthCheck }),
-    ...limitMembers(app.taskKillGracePeriodSeconds, app.resourceLimits),
-    ...(Object.keys(app.labels).length > 0 ? { labels: app.labels } : {}),
-    discovery: { name, ports: task.hostPorts.filter((port) => port !== null) },
   }
 }

@@ -11,7 +11,7 @@ import { instancesOf, type MarathonApi, nextVersion } from './data.ts'
 import { appSpec, type InstanceRecord } from './store.ts'
 import { isActive } from './conditions.ts'
 import { answer, type Request, refuse } from './http.ts'
-import { terminate, wipeOut } from './instances.ts'
+import { killForReplacement, killAndExpunge } from './instances.ts'
 import { deploy, updatedSpec } from './change.ts'
 
 /**
@@ -50,7 +50,7 @@ export function volumesOf({ reservation, spec }: InstanceRecord): readonly objec
 }
 
 /** `/v2/apps/group/app/tasks/TASK` */
-function partsOf({ path }: Request): { readonly app: string; readonly task: string } {
+function appAndTaskInPath({ path }: Request): { readonly app: string; readonly task: string } {
   const at = path.lastIndexOf('/tasks/')
   return { app: canonicalPath(path.slice('/v2/apps'.length, at)), task: path.slice(at + '/tasks/'.length) }
 }
@@ -58,7 +58,7 @@ function partsOf({ path }: Request): { readonly app: string; readonly task: stri
 /** `DELETE /v2/apps/{id}/tasks/{taskId}`. The id of an earlier task of the instance means its current one. */
 export function deleteTask(api: MarathonApi, request: Request): void {
   const { data } = api
-  const { app, task } = partsOf(request)
+  const { app, task } = appAndTaskInPath(request)
   const [scale, wipe] = [request.query?.['scale'] === 'true', request.query?.['wipe'] === 'true']
   if (scale && wipe) return refuse(api, request, 400, 'You cannot use scale and wipe at the same time.')
   if (!appSpec(data.store, app)) return refuse(api, request, 404, `App '${app}' does not exist`)
@@ -67,8 +67,8 @@ export function deleteTask(api: MarathonApi, request: Request): void {
   if (!instance?.task || instance.spec.app.id !== app) return refuse(api, request, 404, `Task '${task}' does not exist`)
   if (scale) return killAndScale(api, request, new Map([[app, [instance]]]))
   const body = { task: taskBody(instance) }
-  if (wipe) wipeOut(api, instance)
-  else terminate(api, instance, 'user')
+  if (wipe) killAndExpunge(api, instance)
+  else killForReplacement(api, instance, 'user')
   answer(api, request, 200, body)
 }
 
@@ -111,8 +111,8 @@ function killAll(api: MarathonApi, request: Request, victims: Victims): void {
   const all = [...victims.values()].flat()
   const tasks = all.filter(({ task }) => task !== null).map(taskBody)
   for (const instance of all) {
-    if (wipe) wipeOut(api, instance)
-    else if (isActive(instance)) terminate(api, instance, 'user')
+    if (wipe) killAndExpunge(api, instance)
+    else if (isActive(instance)) killForReplacement(api, instance, 'user')
   }
   answer(api, request, 200, { tasks })
 }
@@ -126,7 +126,7 @@ function killAndScale(api: MarathonApi, request: Request, victims: Victims): voi
     if (!before) continue
     target.set(app, updatedSpec(before, withoutVictims(before.app, instances), version))
   }
-  const requestedVictims = [...victims.values()].flat().flatMap((one) => (isActive(one) ? [one.id] : []))
+  const requestedVictims = [...victims.values()].flat().flatMap((victim) => (isActive(victim) ? [victim.id] : []))
   deploy(api, { request, group: '/', target, version, requestedVictims })
 }
 

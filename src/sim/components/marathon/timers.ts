@@ -6,14 +6,14 @@ import { type Effects } from '../../kernel/definition.ts'
 import { cleanDelays as removeExpiredDelays, DELAY_CLEANUP_MS } from './backoff.ts'
 import { isInDeployment, type MarathonApi } from './data.ts'
 import { isTerminalCondition } from './conditions.ts'
-import { nextOnGrid } from './grid.ts'
-import { reconcileHealthChecks } from './health.ts'
-import { forceExpunge, isGivenUp, terminate } from './instances.ts'
+import { nextPeriodicTick } from './grid.ts'
+import { forceExpunge, isUnreachableTooLong, killForReplacement } from './instances.ts'
 import { refreshLauncher } from './launcher.ts'
 import { isReservationOverdue } from './resident.ts'
 import { noteOverdueKill } from './failures.ts'
 import { killSurplusOf, startMissingOf } from './scale.ts'
 import { openTaskIds } from './podState.ts'
+import { reconcileHealthChecks } from './healthRegistry.ts'
 
 /** First run and interval of the check for tasks that did not start. Source: OverdueTasksActor.scala. */
 const OVERDUE_FIRST_MS = 30_000
@@ -22,7 +22,7 @@ const OVERDUE_MS = 5000
 /** Arms a timer for its next tick (Marathon's start + `firstMs` + n × `everyMs`), unless it is armed already. */
 function armPeriodic(api: MarathonApi, name: string, firstMs: number, everyMs: number): void {
   if (api.timerDueAt(name) !== null) return
-  const due = nextOnGrid(api.now, api.data.startedAt + firstMs, everyMs)
+  const due = nextPeriodicTick(api.now, api.data.startedAt + firstMs, everyMs)
   api.startTimer(name, due - api.now, { type: name }, { isBackground: true })
 }
 
@@ -37,7 +37,7 @@ export function armTimersWithWork(api: MarathonApi): void {
   const { data } = api
   const { flags } = data.spec
   const refreshMs = flags.launchTokenRefreshIntervalMs
-  if (data.tokens !== flags.launchTokens) armPeriodic(api, 'launchTokenRefresh', refreshMs, refreshMs)
+  if (data.launchTokens !== flags.launchTokens) armPeriodic(api, 'launchTokenRefresh', refreshMs, refreshMs)
   if (data.delays.size > 0) armPeriodic(api, 'delayCleanup', DELAY_CLEANUP_MS, DELAY_CLEANUP_MS)
   if (data.launchingInstances.size > 0 || data.unusedReservations.size > 0)
     armPeriodic(api, 'overdueTasks', OVERDUE_FIRST_MS, OVERDUE_MS)
@@ -66,7 +66,7 @@ export function runRequestedScaleChecks(api: MarathonApi): void {
 
 export const TIMER_EFFECTS = {
   refreshTokens: (api) => {
-    api.data.tokens = api.data.spec.flags.launchTokens
+    api.data.launchTokens = api.data.spec.flags.launchTokens
   },
   cleanDelays: (api) => {
     for (const app of removeExpiredDelays(api.data, api.now)) refreshLauncher(api, app)
@@ -101,7 +101,7 @@ export const TIMER_EFFECTS = {
       const timeoutMs = instance?.condition === 'Provisioned' ? taskLaunchConfirmTimeoutMs : taskLaunchTimeoutMs
       if (!instance?.task || api.now - instance.task.stagedAt <= timeoutMs) continue
       noteOverdueKill(api, instance, timeoutMs)
-      terminate(api, instance, 'overdue')
+      killForReplacement(api, instance, 'overdue')
     }
     for (const id of data.unusedReservations) {
       const instance = data.store.instances.get(id)
@@ -116,7 +116,7 @@ export const TIMER_EFFECTS = {
     const { data, now } = api
     for (const id of data.inactiveInstances) {
       const instance = data.store.instances.get(id)
-      if (instance && isGivenUp(instance, now)) forceExpunge(api, instance)
+      if (instance && isUnreachableTooLong(instance, now)) forceExpunge(api, instance)
     }
   },
 } satisfies Effects<MarathonApi>

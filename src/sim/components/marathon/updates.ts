@@ -13,6 +13,17 @@ import { publish, publishStatusUpdate } from './events.ts'
 import { killUnknown, finishKill } from './kills.ts'
 import { combinedStatus, hasEnded } from './podState.ts'
 
+export function statusUpdate(api: MarathonApi, event: Received<'scheduler', 'statusUpdate'>): void {
+  const { status } = event.body
+  const { taskId: task, state, reason = null } = status
+  const instance = instanceOf(api, task)
+  const agent = instance?.task?.placement.agent ?? ''
+  api.recordTask({ framework: api.data.framework, task, agent, state, seenBy: 'scheduler', reason })
+  if (instance) updateOfInstance(api, instance, status)
+  else updateOfUnknownTask(api, status)
+  if (status.uuid !== undefined) api.send(api.data.driver, 'acknowledgeStatusUpdate', { status })
+}
+
 /** Finds an instance by the part of the task id that contains its id. */
 function instanceOf(api: MarathonApi, taskId: string): InstanceRecord | undefined {
   const name = parseTaskId(taskId) ?? parsePodTaskId(taskId)
@@ -31,17 +42,57 @@ function conditionOf({ state, reason }: TaskStatus): string {
 /** Handles the update of a task without an instance. Source: UnknownInstanceTerminated. */
 function updateOfUnknownTask(api: MarathonApi, status: TaskStatus): void {
   const { taskId, state } = status
-  const ofPod = parsePodTaskId(taskId)
+  const podTaskName = parsePodTaskId(taskId)
   // Simplified: the pods of an imported cluster continue to run, although Marathon does not know them.
-  if (ofPod && !api.data.store.podIds.has(ofPod.app)) return
+  if (podTaskName && !api.data.store.podIds.has(podTaskName.app)) return
   if (isAliveState(state)) return killUnknown(api, taskId)
   if (state === 'TASK_KILLING') return
   if (isTerminal(state)) finishKill(api, taskId)
-  const name = ofPod ?? parseTaskId(taskId)
+  const name = podTaskName ?? parseTaskId(taskId)
   publish(api, 'unknown_instance_terminated_event', {
     instanceId: name?.instance ?? taskId,
     runSpecId: name?.app ?? null,
     condition: conditionOf(status),
+  })
+}
+
+function updateOfInstance(api: MarathonApi, instance: InstanceRecord, status: TaskStatus): void {
+  const { taskId, state } = status
+  const container = instance.task?.containers?.find(({ id }) => id === taskId)
+  if (container) updateOfContainer(api, instance, container, status)
+  else if (instance.task?.id === taskId) applyStatus(api, instance, status)
+  // Otherwise the task is not the instance's current one.
+  else if (isAliveState(state)) killUnknown(api, taskId)
+  else if (isTerminal(state)) finishKill(api, taskId)
+}
+
+/** Stores the status of one container of a pod; the instance follows the combined status of all. */
+function updateOfContainer(
+  api: MarathonApi,
+  instance: InstanceRecord,
+  container: ContainerRecord,
+  status: TaskStatus,
+): void {
+  const { state, healthy = container.status?.healthy } = status
+  if (isTerminal(state)) finishKill(api, container.id)
+  if (hasEnded(container)) return
+  const isChanged = container.status?.state !== state || container.status.healthy !== healthy
+  container.status = healthy === undefined ? status : { ...status, healthy }
+  if (isChanged) publishStatusUpdate(api, instance, status)
+  const combined = combinedStatus(instance.task?.containers ?? [])
+  if (combined) applyStatus(api, instance, combined)
+}
+
+function applyStatus(api: MarathonApi, instance: InstanceRecord, status: TaskStatus): void {
+  const { state, reason } = status
+  const isInactive = LOST_STATES.has(state) && shouldBecomeInactive(instance, status, api.now)
+  if (!changesInstance(instance, status, isInactive)) return
+  api.sendEvent(instanceMachineId(api.data, instance.id), {
+    type: state,
+    status,
+    reason: reason ?? null,
+    isInactive,
+    reserved: instance.reservation !== null,
   })
 }
 
@@ -64,55 +115,4 @@ function shouldBecomeInactive({ spec, lostSince }: InstanceRecord, status: TaskS
   const { unreachableStrategy } = spec.app
   if (unreachableStrategy === 'disabled') return false
   return now - (lostSince ?? unreachableSince(status, now)) >= unreachableStrategy.inactiveAfterSeconds * 1000
-}
-
-/** Stores the status of one container of a pod; the instance follows the combined status of all. */
-function updateOfContainer(
-  api: MarathonApi,
-  instance: InstanceRecord,
-  container: ContainerRecord,
-  status: TaskStatus,
-): void {
-  const { state, healthy = container.status?.healthy } = status
-  if (isTerminal(state)) finishKill(api, container.id)
-  if (hasEnded(container)) return
-  const isChanged = container.status?.state !== state || container.status.healthy !== healthy
-  container.status = healthy === undefined ? status : { ...status, healthy }
-  if (isChanged) publishStatusUpdate(api, instance, status)
-  const combined = combinedStatus(instance.task?.containers ?? [])
-  if (combined) applyStatus(api, instance, combined)
-}
-
-function updateOfInstance(api: MarathonApi, instance: InstanceRecord, status: TaskStatus): void {
-  const { taskId, state } = status
-  const container = instance.task?.containers?.find(({ id }) => id === taskId)
-  if (container) updateOfContainer(api, instance, container, status)
-  else if (instance.task?.id === taskId) applyStatus(api, instance, status)
-  // Otherwise the task is not the instance's current one.
-  else if (isAliveState(state)) killUnknown(api, taskId)
-  else if (isTerminal(state)) finishKill(api, taskId)
-}
-
-function applyStatus(api: MarathonApi, instance: InstanceRecord, status: TaskStatus): void {
-  const { state, reason } = status
-  const isInactive = LOST_STATES.has(state) && shouldBecomeInactive(instance, status, api.now)
-  if (!changesInstance(instance, status, isInactive)) return
-  api.sendEvent(instanceMachineId(api.data, instance.id), {
-    type: state,
-    status,
-    reason: reason ?? null,
-    isInactive,
-    reserved: instance.reservation !== null,
-  })
-}
-
-export function statusUpdate(api: MarathonApi, event: Received<'scheduler', 'statusUpdate'>): void {
-  const { status } = event.body
-  const { taskId: task, state, reason = null } = status
-  const instance = instanceOf(api, task)
-  const agent = instance?.task?.placement.agent ?? ''
-  api.recordTask({ framework: api.data.framework, task, agent, state, seenBy: 'scheduler', reason })
-  if (instance) updateOfInstance(api, instance, status)
-  else updateOfUnknownTask(api, status)
-  if (status.uuid !== undefined) api.send(api.data.driver, 'acknowledgeStatusUpdate', { status })
 }

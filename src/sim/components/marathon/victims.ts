@@ -6,6 +6,17 @@ import { fieldAttribute } from '#model/marathon/constraints.ts'
 import { siteOf } from './fit.ts'
 import type { InstanceRecord, RunSpec } from './store.ts'
 
+/** Returns `count` victims in kill order. Instances that wait for an offer come last. */
+export function chooseVictims(
+  spec: RunSpec,
+  instances: readonly InstanceRecord[],
+  count: number,
+): readonly InstanceRecord[] {
+  const balanced = keepingBalance(spec, instances, count)
+  const rest = instances.filter((instance) => !balanced.has(instance)).toSorted(byKillOrder(spec))
+  return [...balanced, ...rest].slice(0, count)
+}
+
 const FIRST_BY_CONDITION = ['Unreachable', 'Staging', 'Starting', 'Running']
 
 function rank({ condition }: InstanceRecord): number {
@@ -33,17 +44,19 @@ function byKillOrder({ app }: RunSpec) {
   }
 }
 
+/** The value of the constraint's field, such as a rack; null for instances without one. */
+type GroupValue = string | null
+
 /** Distribution of instances over the groups of one GROUP_BY constraint while victims are removed. */
 class Spread {
-  readonly #groupOf = new Map<InstanceRecord, string>()
-  readonly #sizes = new Map<string, number>()
+  readonly #groupOf = new Map<InstanceRecord, GroupValue>()
+  readonly #sizes = new Map<GroupValue, number>()
   readonly #initialDifference: number
 
   constructor(field: string, instances: readonly InstanceRecord[]) {
     for (const instance of instances) {
       const attribute = instance.task && fieldAttribute(field, siteOf(instance.task.placement))
-      // The prefix separates an empty value from a missing attribute.
-      const group = attribute ? `=${attribute.value}` : ''
+      const group = attribute ? String(attribute.value) : null
       this.#groupOf.set(instance, group)
       this.#sizes.set(group, (this.#sizes.get(group) ?? 0) + 1)
     }
@@ -63,11 +76,11 @@ class Spread {
   }
 
   isInLargest(instance: InstanceRecord): boolean {
-    return this.#sizes.get(this.#groupOf.get(instance) ?? '') === Math.max(...this.#sizes.values())
+    return this.#sizes.get(this.#groupOf.get(instance) ?? null) === Math.max(...this.#sizes.values())
   }
 
   remove(instance: InstanceRecord): void {
-    const group = this.#groupOf.get(instance) ?? ''
+    const group = this.#groupOf.get(instance) ?? null
     this.#sizes.set(group, (this.#sizes.get(group) ?? 0) - 1)
   }
 }
@@ -93,15 +106,4 @@ function keepingBalance({ app }: RunSpec, instances: readonly InstanceRecord[], 
     for (const spread of spreads) spread.remove(victim)
   }
   return victims
-}
-
-/** Returns `count` victims in kill order. Instances that wait for an offer come last. */
-export function chooseVictims(
-  spec: RunSpec,
-  instances: readonly InstanceRecord[],
-  count: number,
-): readonly InstanceRecord[] {
-  const balanced = keepingBalance(spec, instances, count)
-  const rest = instances.filter((instance) => !balanced.has(instance)).toSorted(byKillOrder(spec))
-  return [...balanced, ...rest].slice(0, count)
 }

@@ -6,8 +6,7 @@ import { getOrAdd } from '#base/collections.ts'
 import { formatIso, type SimTime } from '#base/units.ts'
 import type { App } from '#model/marathon/shape.ts'
 import { normalisedApp } from '#model/marathon/write.ts'
-import { appTaskCounts, deploymentsOf } from '../appPoint.ts'
-import type { MarathonData } from '../data.ts'
+import { type MarathonData, deploymentsOf } from '../data.ts'
 import { readinessResults } from '../readiness.ts'
 import { appSpec, appSpecs, type RunSpec } from '../store.ts'
 import { labelSelector } from './labels.ts'
@@ -15,6 +14,7 @@ import { taskStats } from './taskStats.ts'
 import { tasksOf } from './tasks.ts'
 import type { MarathonView } from './view.ts'
 import { podJson } from '#model/marathon/writePod.ts'
+import { appTaskCounts } from '../appStatus.ts'
 
 const PLAIN_EMBEDS = ['deployments', 'readiness', 'counts', 'lastTaskFailure', 'taskStats'] as const
 export type Embed = 'tasks' | (typeof PLAIN_EMBEDS)[number]
@@ -58,7 +58,7 @@ export function appInfo(view: MarathonView, spec: RunSpec, embeds: ReadonlySet<E
   return {
     ...specJson(spec),
     ...(embeds.has('counts') ? appTaskCounts(data, id) : {}),
-    ...(embeds.has('deployments') ? { deployments: deploymentsOf(data, id).map((one) => ({ id: one })) } : {}),
+    ...(embeds.has('deployments') ? { deployments: deploymentsOf(data, id).map((planId) => ({ id: planId })) } : {}),
     ...(embeds.has('readiness') ? { readinessCheckResults: readinessOf(data, id) } : {}),
     ...(embeds.has('tasks') ? { tasks: tasksOf(view, id) } : {}),
     ...(embeds.has('taskStats') ? taskStats(view, spec) : {}),
@@ -114,6 +114,6 @@ export function versionsAnswer({ data }: MarathonView, id: string): object | nul
 }
 
 export function versionAnswer({ data }: MarathonView, id: string, version: SimTime): object | null {
-  const spec = data.store.versions.get(id)?.find((one) => one.version === version)
+  const spec = data.store.versions.get(id)?.find((stored) => stored.version === version)
   return spec && !spec.app.pod ? specJson(spec) : null
 }

@@ -67,7 +67,7 @@ function groupJson(view: MarathonView, group: Group, members: ReadonlySet<string
       ? { pods: group.apps.filter(({ app }) => app.pod).map((spec) => podStatus(view, spec)) }
       : {}),
     ...(members.has('group.groups')
-      ? { groups: [...group.groups.values()].map((one) => groupJson(view, one, members, embeds)) }
+      ? { groups: [...group.groups.values()].map((subgroup) => groupJson(view, subgroup, members, embeds)) }
       : {}),
     dependencies: view.data.store.groups.get(group.id) ?? [], // The store keeps only a group's dependencies.
     version: formatIso(group.version),

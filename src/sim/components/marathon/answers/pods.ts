@@ -18,61 +18,27 @@ const SHOWN_STATES: Readonly<Record<string, string>> = {
   TASK_GONE_BY_OPERATOR: 'TASK_GONE',
 }
 
-/** The endpoints with a host port come first, and the one with the health check last. */
-function endpointStatuses(pod: Pod, task: TaskRecord, { endpoints, healthCheck }: PodContainer, healthy?: boolean) {
-  const hostPorts = hostPortsByName(pod, task)
-  const checked = (healthCheck?.http ?? healthCheck?.tcp)?.endpoint
-  const rank = (name: string): number => {
-    if (name === checked) return 2
-    return hostPorts.get(name) === null ? 1 : 0
-  }
-  return endpoints
-    .toSorted((a, b) => rank(a.name) - rank(b.name))
-    .map(({ name }) => ({
-      name,
-      allocatedHostPort: hostPorts.get(name) ?? undefined,
-      healthy: name === checked ? healthy : undefined,
-    }))
-}
-
-function containerStatus(instance: InstanceRecord, task: TaskRecord, record: ContainerRecord, spec: PodContainer) {
-  const { state = 'TASK_STAGING', healthy } = record.status ?? {}
-  const time = formatIso(task.startedAt ?? task.stagedAt)
-  const changed = { lastUpdated: time, lastChanged: time }
-  const isActive = !hasEnded(record)
-  const isReserved = instance.reservation !== null
-  const hasStarted = state !== 'TASK_STAGING' && state !== 'TASK_STARTING'
-  const isChecked = spec.healthCheck !== null && hasStarted && (isActive || !isReserved)
-  // An ended container keeps only the result of a command check, not that of an HTTP or TCP check.
-  const result = isActive || spec.healthCheck?.exec ? healthy : undefined
-  const reason = result === undefined ? 'health-unreported-by-mesos' : 'health-reported-by-mesos'
-  const holdsResources = isReserved || (isActive && record.status !== null)
+/**
+ * `GET /v2/pods/{id}::status`. Instances that never had an agent are left out. A pod is stable if as many instances are
+ * stable as it should have.
+ */
+export function podStatus({ data, now }: MarathonView, { app, version }: RunSpec): object {
+  const records = instancesOf(data, app.id).filter(({ task, reservation }) => task !== null || reservation !== null)
+  const instances = records.map(instanceStatus)
+  const isStable = instances.filter(({ status }) => status === 'STABLE').length >= app.instances
+  const since = formatIso(
+    records.length === 0 ? now : records.reduce((last, record) => Math.max(last, record.since), 0),
+  )
   return {
-    name: spec.name,
-    status: SHOWN_STATES[state] ?? state,
-    statusSince: time,
-    conditions: isChecked ? [{ name: 'healthy', value: String(result ?? false), reason, ...changed }] : [],
-    containerId: isActive ? record.id : undefined,
-    endpoints: isActive && instance.spec.app.pod ? endpointStatuses(instance.spec.app.pod, task, spec, healthy) : [],
-    resources: holdsResources ? spec.resources : undefined,
-    ...changed,
+    id: app.id,
+    spec: podJson(app, version),
+    status: isStable ? 'STABLE' : 'DEGRADED',
+    statusSince: since,
+    instances,
+    terminationHistory: terminationHistory(data, app.id, records),
+    lastUpdated: formatIso(now),
+    lastChanged: since,
   }
-}
-
-function instanceState(instance: InstanceRecord, isUnhealthy: boolean): { status: string; message?: string } {
-  const { condition } = instance
-  if (isScheduled(instance) || condition === 'Provisioned') return { status: 'PENDING' }
-  if (condition === 'Staging' || condition === 'Starting') return { status: 'STAGING' }
-  if (condition.startsWith('Unreachable')) return { status: 'DEGRADED', message: 'pod instance has become unreachable' }
-  if (condition !== 'Running') return { status: 'TERMINAL' }
-  return isUnhealthy ? { status: 'DEGRADED', message: 'at least one container is not healthy' } : { status: 'STABLE' }
-}
-
-/** Marathon adds the default resources of an executor, whatever the pod's own are. */
-function totalResources(containers: readonly { readonly resources: PodResources | undefined }[]): PodResources {
-  const parts = [{ ...DEFAULT_EXECUTOR_RESOURCES, gpus: 0 }, ...containers.flatMap(({ resources }) => resources ?? [])]
-  const total = (name: keyof PodResources): number => parts.reduce((sum, part) => sum + toMilli(part[name]), 0) / 1000
-  return { cpus: total('cpus'), mem: total('mem'), disk: total('disk'), gpus: total('gpus') }
 }
 
 function instanceStatus(instance: InstanceRecord) {
@@ -103,6 +69,63 @@ function instanceStatus(instance: InstanceRecord) {
   }
 }
 
+function instanceState(instance: InstanceRecord, isUnhealthy: boolean): { status: string; message?: string } {
+  const { condition } = instance
+  if (isScheduled(instance) || condition === 'Provisioned') return { status: 'PENDING' }
+  if (condition === 'Staging' || condition === 'Starting') return { status: 'STAGING' }
+  if (condition.startsWith('Unreachable')) return { status: 'DEGRADED', message: 'pod instance has become unreachable' }
+  if (condition !== 'Running') return { status: 'TERMINAL' }
+  return isUnhealthy ? { status: 'DEGRADED', message: 'at least one container is not healthy' } : { status: 'STABLE' }
+}
+
+function containerStatus(instance: InstanceRecord, task: TaskRecord, record: ContainerRecord, spec: PodContainer) {
+  const { state = 'TASK_STAGING', healthy } = record.status ?? {}
+  const time = formatIso(task.startedAt ?? task.stagedAt)
+  const timestamps = { lastUpdated: time, lastChanged: time }
+  const isActive = !hasEnded(record)
+  const isReserved = instance.reservation !== null
+  const hasStarted = state !== 'TASK_STAGING' && state !== 'TASK_STARTING'
+  const showsHealth = spec.healthCheck !== null && hasStarted && (isActive || !isReserved)
+  // An ended container keeps only the result of a command check, not that of an HTTP or TCP check.
+  const result = isActive || spec.healthCheck?.exec ? healthy : undefined
+  const reason = result === undefined ? 'health-unreported-by-mesos' : 'health-reported-by-mesos'
+  const holdsResources = isReserved || (isActive && record.status !== null)
+  return {
+    name: spec.name,
+    status: SHOWN_STATES[state] ?? state,
+    statusSince: time,
+    conditions: showsHealth ? [{ name: 'healthy', value: String(result ?? false), reason, ...timestamps }] : [],
+    containerId: isActive ? record.id : undefined,
+    endpoints: isActive && instance.spec.app.pod ? endpointStatuses(instance.spec.app.pod, task, spec, healthy) : [],
+    resources: holdsResources ? spec.resources : undefined,
+    ...timestamps,
+  }
+}
+
+/** The endpoints with a host port come first, and the one with the health check last. */
+function endpointStatuses(pod: Pod, task: TaskRecord, { endpoints, healthCheck }: PodContainer, healthy?: boolean) {
+  const hostPorts = hostPortsByName(pod, task)
+  const checkedEndpoint = (healthCheck?.http ?? healthCheck?.tcp)?.endpoint
+  const rank = (name: string): number => {
+    if (name === checkedEndpoint) return 2
+    return hostPorts.get(name) === null ? 1 : 0
+  }
+  return endpoints
+    .toSorted((a, b) => rank(a.name) - rank(b.name))
+    .map(({ name }) => ({
+      name,
+      allocatedHostPort: hostPorts.get(name) ?? undefined,
+      healthy: name === checkedEndpoint ? healthy : undefined,
+    }))
+}
+
+/** Marathon adds the default resources of an executor, whatever the pod's own are. */
+function totalResources(containers: readonly { readonly resources: PodResources | undefined }[]): PodResources {
+  const parts = [{ ...DEFAULT_EXECUTOR_RESOURCES, gpus: 0 }, ...containers.flatMap(({ resources }) => resources ?? [])]
+  const total = (name: keyof PodResources): number => parts.reduce((sum, part) => sum + toMilli(part[name]), 0) / 1000
+  return { cpus: total('cpus'), mem: total('mem'), disk: total('disk'), gpus: total('gpus') }
+}
+
 /** `lastKnownState` is the name of a Scala class in Marathon. States without a class are shown as `TaskError`. */
 const STATE_CLASSES: Readonly<Record<string, string>> = {
   TASK_FAILED: 'TaskFailed',
@@ -125,27 +148,6 @@ function terminationHistory({ store }: MarathonData, pod: string, instances: rea
       containers: [{ containerId: taskId, lastKnownState: STATE_CLASSES[state] ?? 'TaskError' }],
     },
   ]
-}
-
-/**
- * `GET /v2/pods/{id}::status`. Instances that never had an agent are left out. A pod is stable if as many instances are
- * stable as it should have.
- */
-export function podStatus({ data, now }: MarathonView, { app, version }: RunSpec): object {
-  const records = instancesOf(data, app.id).filter(({ task, reservation }) => task !== null || reservation !== null)
-  const instances = records.map(instanceStatus)
-  const isStable = instances.filter(({ status }) => status === 'STABLE').length >= app.instances
-  const since = formatIso(records.length === 0 ? now : records.reduce((last, one) => Math.max(last, one.since), 0))
-  return {
-    id: app.id,
-    spec: podJson(app, version),
-    status: isStable ? 'STABLE' : 'DEGRADED',
-    statusSince: since,
-    instances,
-    terminationHistory: terminationHistory(data, app.id, records),
-    lastUpdated: formatIso(now),
-    lastChanged: since,
-  }
 }
 
 /** An instance in the answer to its kill. */

@@ -1,6 +1,5 @@
 /** REST responses for launch queue and deployments. Source: QueueInfoConversion.scala, DeploymentsResource.scala. */
 import { formatIso, type SimTime } from '#base/units.ts'
-import { queuedInstances } from '../appPoint.ts'
 import { delayedUntil } from '../backoff.ts'
 import type { LauncherEntry, MarathonData } from '../data.ts'
 import type { DeploymentRecord } from '../store.ts'
@@ -9,23 +8,24 @@ import { readinessOf, specJson } from './apps.ts'
 import { actionBody, isPodIn, stepBody } from '../plan.ts'
 import { timeMember } from './tasks.ts'
 import type { MarathonView } from './view.ts'
+import { queuedInstances } from '../appStatus.ts'
 
-function offersSummary(entry: LauncherEntry | undefined): object {
-  const funnel = entry?.funnel ?? makeFunnel()
+function offersSummary(launcher: LauncherEntry | undefined): object {
+  const funnel = launcher?.funnel ?? makeFunnel()
   const declined = Object.values(funnel.declined).reduce((sum, count) => sum + count, 0)
   return {
     processedOffersCount: funnel.processed,
     unusedOffersCount: declined,
-    ...timeMember('lastUnusedOfferAt', entry?.lastUnusedAt),
-    ...timeMember('lastUsedOfferAt', entry?.lastUsedAt),
-    rejectSummaryLastOffers: funnelSteps(entry ? lastOffersFunnel(entry) : makeFunnel()),
+    ...timeMember('lastUnusedOfferAt', launcher?.lastUnusedAt),
+    ...timeMember('lastUsedOfferAt', launcher?.lastUsedAt),
+    rejectSummaryLastOffers: funnelSteps(launcher ? lastOffersFunnel(launcher) : makeFunnel()),
     rejectSummaryLaunchAttempt: funnelSteps(funnel),
   }
 }
 
 /** The unused offers. The simulated Marathon stores only agent, reasons and time of an offer. */
-function lastUnused(entry: LauncherEntry | undefined): readonly object[] {
-  return [...(entry?.lastUnusedOffers.values() ?? [])].map(({ agent, at, reasons }) => ({
+function lastUnused(launcher: LauncherEntry | undefined): readonly object[] {
+  return [...(launcher?.lastUnusedOffers.values() ?? [])].map(({ agent, at, reasons }) => ({
     offer: { hostname: agent },
     reason: reasons.map(({ reason }) => reason),
     timestamp: formatIso(at),
@@ -43,14 +43,14 @@ function queueItem({ data, now }: MarathonView, id: string, withOffers: boolean)
   const [first] = queued
   const spec = data.store.apps.get(id) ?? first?.spec
   if (!first || !spec) return null
-  const entry = data.launchers.get(id)
+  const launcher = data.launchers.get(id)
   return {
     // Without `role`, which Marathon returns since 1.9, because python-marathon rejects unknown members.
     count: queued.length,
     delay: delayJson(delayedUntil(data, spec), now),
     since: formatIso(Math.min(...queued.map(({ since }) => since))),
-    processedOffersSummary: offersSummary(entry),
-    ...(withOffers ? { lastUnusedOffers: lastUnused(entry) } : {}),
+    processedOffersSummary: offersSummary(launcher),
+    ...(withOffers ? { lastUnusedOffers: lastUnused(launcher) } : {}),
     [spec.app.pod ? 'pod' : 'app']: specJson(spec),
   }
 }
@@ -58,17 +58,17 @@ function queueItem({ data, now }: MarathonView, id: string, withOffers: boolean)
 /** `GET /v2/queue`. */
 export function queueAnswer(view: MarathonView, embeds: readonly string[]): object {
   const withOffers = embeds.includes('lastUnusedOffers')
-  return { queue: [...view.data.byApp.keys()].flatMap((id) => queueItem(view, id, withOffers) ?? []) }
+  return { queue: [...view.data.instancesByApp.keys()].flatMap((id) => queueItem(view, id, withOffers) ?? []) }
 }
 
 function deploymentJson(data: MarathonData, plan: DeploymentRecord): object {
   const { id, version, affectedApps, steps } = plan
-  const stepIndex = data.progress.get(id)?.step ?? 0
-  const isPod = (one: string) => isPodIn(plan, one)
+  const stepIndex = data.progress.get(id)?.stepIndex ?? 0
+  const isPod = (appId: string) => isPodIn(plan, appId)
   return {
     id,
     version: formatIso(version),
-    affectedApps: affectedApps.filter((one) => !isPod(one)),
+    affectedApps: affectedApps.filter((appId) => !isPod(appId)),
     affectedPods: affectedApps.filter(isPod),
     steps: steps.map((actions) => stepBody(plan, actions)),
     currentActions: (steps[stepIndex] ?? []).map((action) => ({

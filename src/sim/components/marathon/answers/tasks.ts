@@ -33,7 +33,7 @@ export function taskJson({ data, served }: MarathonView, instance: InstanceRecor
   return {
     ipAddresses: served && task.state !== null ? [taskAddress(served, data.store.frameworkId ?? '', task.id)] : [],
     ...taskBody(instance),
-    healthCheckResults: [...(data.health.get(task.id)?.values() ?? [])].map((health) => healthJson(id, health)),
+    healthCheckResults: [...(data.healthByTask.get(task.id)?.values() ?? [])].map((health) => healthJson(id, health)),
     ...(region === null ? {} : { region }),
     ...(zone === null ? {} : { zone }),
   }

@@ -1,0 +1,70 @@
+/** Counts and classifies the instances of a Marathon app. Source: docs/reference/marathon.md#appinfo. */
+import type { AppTask } from '#model/trace/series.ts'
+import { type MarathonApi, type MarathonData, eachInstanceOf, instancesOf, isInDeployment } from './data.ts'
+import type { InstanceRecord } from './store.ts'
+import { isHealthy, isLive, isEndedOrUnreachable } from './conditions.ts'
+import { isBecomingReady } from './readiness.ts'
+
+/** Members of AppInfo. */
+export function appTaskCounts(data: MarathonData, app: string) {
+  const counts = { tasksStaged: 0, tasksRunning: 0, tasksHealthy: 0, tasksUnhealthy: 0 }
+  for (const instance of eachInstanceOf(data, app)) {
+    if (isStaged(instance)) counts.tasksStaged += 1
+    if (instance.condition !== 'Running') continue
+    counts.tasksRunning += 1
+    if (instance.healthy === true) counts.tasksHealthy += 1
+    if (instance.healthy === false) counts.tasksUnhealthy += 1
+  }
+  return counts
+}
+
+/** Staged: without a status from Mesos yet, or TASK_STAGING. TASK_STARTING counts as neither staged nor running. */
+function isStaged({ condition, task }: InstanceRecord): boolean {
+  return condition === 'Provisioned' || (task?.state === 'TASK_STAGING' && condition === 'Staging')
+}
+
+/** Instances in the launch queue: scheduled or provisioned. */
+export function queuedInstances(data: MarathonData, app: string): readonly InstanceRecord[] {
+  const scheduled = data.launchers.get(app)?.scheduled
+  return instancesOf(data, app).filter(
+    ({ id, condition }) => condition === 'Provisioned' || (scheduled?.has(id) ?? false),
+  )
+}
+
+/** Number of serving instances: running with the current configuration, not told to stop, and passing all checks. */
+export function countServing(api: MarathonApi, app: string): number {
+  const version = api.data.store.apps.get(app)?.configVersion
+  let count = 0
+  for (const instance of eachInstanceOf(api.data, app)) {
+    const { condition, goal, spec } = instance
+    if (condition !== 'Running' || goal !== 'Running' || spec.configVersion !== version) continue
+    if (unpassedCheck(api, instance) === undefined) count += 1
+  }
+  return count
+}
+
+/** The check that a running instance has not passed yet. */
+export function unpassedCheck(api: MarathonApi, instance: InstanceRecord): AppTask['lacks'] {
+  if (instance.condition !== 'Running') return undefined
+  if (!isHealthy(instance)) return 'health'
+  const hasCheck = instance.spec.app.readinessChecks.length > 0
+  return hasCheck && isBecomingReady(api, instance.task?.id ?? '') ? 'readiness' : undefined
+}
+
+/** Whether the app was deleted. Ended instances with a reservation, and unreachable ones, may be left. */
+export function isGone(data: MarathonData, id: string): boolean {
+  if (data.store.apps.has(id)) return false
+  const isStopping = isInDeployment(data, id)
+  for (const instance of eachInstanceOf(data, id)) if (isStopping || !isEndedOrUnreachable(instance)) return false
+  return true
+}
+
+/** Whether the deployment of an app waits for an instance that was told to stop. */
+export function awaitsStop(data: MarathonData, app: string): boolean {
+  if (!isInDeployment(data, app)) return false
+  const stopping = instancesOf(data, app).filter((instance) => instance.goal !== 'Running' && isLive(instance))
+  return (
+    stopping.length > 0 &&
+    [...data.deploymentActions.values()].some(({ awaitingEnd }) => stopping.some(({ id }) => awaitingEnd.has(id)))
+  )
+}
