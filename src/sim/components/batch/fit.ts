@@ -90,12 +90,10 @@ function takePorts(offered: Resources, count: number): Resources | null {
 
 /** In the order in which they are taken. */
 const SCALARS = ['cpus', 'gpus', 'mem', 'disk'] as const
+type Needs = Pick<TaskSpec, (typeof SCALARS)[number] | 'ports'>
 
 /** Takes a task's resources out of an offer. Returns null if they do not suffice. */
-export function takeResources(
-  all: Resources,
-  spec: Pick<TaskSpec, (typeof SCALARS)[number] | 'ports'>,
-): Resources | null {
+export function takeResources(all: Resources, spec: Needs): Resources | null {
   // Reservation labels are ignored while fitting, and put back on the resources that were taken.
   const labelled = undedicatedResources(all)
   const offered = withoutLabels(labelled)

@@ -129,12 +129,8 @@ function onTaskExit(api: ExecutorApi, end: TaskExit, { endsGroup }: { readonly e
   const task = api.data.tasks.get(end.taskId)
   if (!task) return
   const state = reportEnd(api, task, end)
-  if (endsGroup && state !== 'TASK_FINISHED') {
-    for (const taskId of task.group ?? []) {
-      const other = api.data.tasks.get(taskId)
-      if (other) killSibling(api, other)
-    }
-  }
+  const siblings = (task.group ?? []).flatMap((taskId) => api.data.tasks.get(taskId) ?? [])
+  if (endsGroup && state !== 'TASK_FINISHED') for (const sibling of siblings) killSibling(api, sibling)
   exitIfNoTasks(api)
 }
 

@@ -17,22 +17,22 @@ import {
   passToScheduler,
 } from '../schedulerInstances.ts'
 import { isActive } from './conditions.ts'
-import { eachInstanceOf, type MarathonData, deploymentsOf } from './data.ts'
+import { type MarathonData, deploymentsOf, instancesOf } from './data.ts'
 import { podJson } from '#model/marathon/writePod.ts'
 import { podSpec } from './store.ts'
 
-function refuseUnlessLeading(api: ActionApi, { framework }: OnFramework): ActionRefusal | null {
+function notLeading(api: ActionApi, { framework }: OnFramework): ActionRefusal | null {
   const state = api.stateOf(currentScheduler(api, framework))
   if (state?.startsWith('leading')) return null
   const isRestarting = state === 'abdicating' || restartingInstance(api, framework) !== undefined
   return isRestarting ? refuse('schedulerRestarting', { framework }) : refuse('schedulerDown', { framework })
 }
 
-const REQUEST: ActionDefinition<OnFramework> = { whyNot: refuseUnlessLeading, perform: passToClient }
+const REQUEST: ActionDefinition<OnFramework> = { whyNot: notLeading, perform: passToClient }
 
 /** Scales or deletes an app. If the id is a pod's, sends the equivalent request to `/v2/pods`. */
 const ON_APP_OR_POD: ActionDefinition<ActionOf<'scaleApp'> | ActionOf<'destroyApp'>> = {
-  whyNot: refuseUnlessLeading,
+  whyNot: notLeading,
   perform: (api, action) => {
     const { framework, force = action.do === 'destroyApp' } = action
     const store = schedulerData<MarathonData>(api, framework)?.store
@@ -49,7 +49,7 @@ const ON_APP_OR_POD: ActionDefinition<ActionOf<'scaleApp'> | ActionOf<'destroyAp
 
 /** Changes an existing group or creates a new one. The root group always exists. */
 const submitGroup: ActionDefinition<ActionOf<'submitGroup'>> = {
-  whyNot: refuseUnlessLeading,
+  whyNot: notLeading,
   perform: (api, action) => {
     const id = canonicalPath(typeof action.group['id'] === 'string' ? action.group['id'] : '/')
     const store = schedulerData<MarathonData>(api, action.framework)?.store
@@ -59,16 +59,16 @@ const submitGroup: ActionDefinition<ActionOf<'submitGroup'>> = {
   },
 }
 
-function deploymentToCancel(api: ActionApi, { framework, app }: ActionOf<'cancelDeployment'>): string | undefined {
+function deploymentOf(api: ActionApi, { framework, app }: ActionOf<'cancelDeployment'>): string | undefined {
   const data = schedulerData<MarathonData>(api, framework)
   return data ? deploymentsOf(data, canonicalPath(app))[0] : undefined
 }
 
 const cancelDeployment: ActionDefinition<ActionOf<'cancelDeployment'>> = {
   whyNot: (api, action) =>
-    refuseUnlessLeading(api, action) ??
-    (deploymentToCancel(api, action) === undefined ? refuse('noDeployment', { app: canonicalPath(action.app) }) : null),
-  perform: (api, action) => passToClient(api, action, { deployment: deploymentToCancel(api, action) }),
+    notLeading(api, action) ??
+    (deploymentOf(api, action) === undefined ? refuse('noDeployment', { app: canonicalPath(action.app) }) : null),
+  perform: (api, action) => passToClient(api, action, { deployment: deploymentOf(api, action) }),
 }
 
 /** The live tasks of an app as the master knows them: they outlast a crash of their scheduler. */
@@ -92,11 +92,9 @@ export function taskNamed(
   const marathons = api.scenario.frameworks.filter(({ id, kind }) => kind === 'marathon' && id === (framework ?? id))
   const tasks = marathons.flatMap(({ id }) => {
     const data = schedulerData<MarathonData>(api, id)
-    return data
-      ? [...eachInstanceOf(data, app)].flatMap((instance) =>
-          isActive(instance) && instance.task ? [instance.task.id] : [],
-        )
-      : tasksAtMaster(api, app)
+    if (!data) return tasksAtMaster(api, app)
+    const active = instancesOf(data, app).filter(isActive)
+    return active.flatMap(({ task }) => task?.id ?? [])
   })
   const [task] = tasks
   if (task === undefined) return { problem: refuse('appHasNoTask', { app }) }
@@ -145,7 +143,7 @@ const ALWAYS_REFUSED: ActionDefinition<OnFramework> = {
 
 export const MARATHON_CALLS: ActionTable<'killTask' | 'suppress' | 'revive' | 'reconcile'> = {
   killTask: {
-    whyNot: (api, action) => refuseUnlessLeading(api, action) ?? killRefusal(api, action),
+    whyNot: (api, action) => notLeading(api, action) ?? killRefusal(api, action),
     perform: passToClient,
   },
   suppress: ALWAYS_REFUSED,
@@ -153,10 +151,7 @@ export const MARATHON_CALLS: ActionTable<'killTask' | 'suppress' | 'revive' | 'r
   reconcile: {
     whyNot: (api, action) => {
       const isRegistered = api.stateOf(currentScheduler(api, action.framework)) === 'leading.registered'
-      return (
-        refuseUnlessLeading(api, action) ??
-        (isRegistered ? null : refuse('notRegistered', { framework: action.framework }))
-      )
+      return notLeading(api, action) ?? (isRegistered ? null : refuse('notRegistered', { framework: action.framework }))
     },
     perform: passToScheduler,
   },

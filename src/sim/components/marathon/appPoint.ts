@@ -11,12 +11,7 @@ import { failuresOf } from './failures.ts'
 import { agentsFailingGroupBy, placementsAndOutdatedSpec, offerStatistics } from './offerDetails.ts'
 import { appTaskCounts, awaitsStop, countServing, isGone, unpassedCheck } from './appStatus.ts'
 
-/** `needsDetails` decides whether the point gets the long lists of tasks, offers and placements. */
-export function appPoint(
-  api: MarathonApi,
-  id: string,
-  needsDetails: (serving: number, wanted: number) => boolean,
-): AppPoint {
+export function appPoint(api: MarathonApi, id: string): AppPoint {
   const { data } = api
   const total = data.instancesByApp.get(id)?.size ?? 0
   const counts = appTaskCounts(data, id)
@@ -38,7 +33,7 @@ export function appPoint(
     deployments: deploymentsOf(data, id),
   }
   const failures = failuresOf(data, id)
-  const hasDetails = needsDetails(summary.serving, summary.wanted)
+  const hasDetails = needsDetails(api, summary.serving, summary.wanted)
   const shown = hasDetails ? firstOf(eachInstanceOf(data, id), MAX_TASKS_SHOWN) : []
   // All wanted instances serve, but the deployment waits for old ones to end. `stopSinceMs`: since when.
   const onlyAwaitsStop = summary.serving >= summary.wanted && awaitsStop(data, id)
@@ -53,6 +48,14 @@ export function appPoint(
     ...(failures && { failures }),
     ...(hasDetails && { ...placementsAndOutdatedSpec(data, id), ...agentsFailingGroupBy(data, id) }),
   }
+}
+
+/**
+ * Whether to list tasks, offers and placements. A rerun that tries a fix for one app (`focus`), such as a new agent,
+ * skips these long lists until more instances serve than without the fix (`focus.serving`), or all do.
+ */
+function needsDetails({ focus }: MarathonApi, serving: number, wanted: number): boolean {
+  return focus === null || serving > focus.serving || serving >= wanted
 }
 
 /** How many instances are queued and since when, and when their shortest backoff ends (null if one has none). */

@@ -17,7 +17,7 @@ export function writeAppPoints(api: MarathonApi): void {
 /** The first point of each version of an app also contains the app's document. */
 function writeIfChanged(api: MarathonApi, id: string): void {
   const { store, writtenPoints, framework } = api.data
-  const point = appPoint(api, id, (serving, wanted) => needsDetails(api, serving, wanted))
+  const point = appPoint(api, id)
   const text = JSON.stringify(point)
   const spec = store.apps.get(id)
   const version = spec?.version ?? null
@@ -36,11 +36,6 @@ function isInFocus({ focus, data }: MarathonApi, id: string): boolean {
   if (focus === null || focus.app === id) return true
   const isWithoutFix = focus.serving < 0
   return isWithoutFix && isInDeployment(data, id)
-}
-
-/** A rerun needs a point's long lists only once more instances serve than without the fix, or all do. */
-function needsDetails({ focus }: MarathonApi, serving: number, wanted: number): boolean {
-  return focus === null || serving > focus.serving || serving >= wanted
 }
 
 /** Marks the apps with waiting instances as changed when the launch tokens are exhausted or available again. */

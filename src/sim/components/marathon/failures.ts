@@ -57,12 +57,8 @@ function storeLastFailure({ data, now }: MarathonApi, { spec, task }: InstanceRe
 }
 
 /** Counts a task at most once, and only if it has the app's current configuration and was meant to keep running. */
-function countFailure(
-  { data, now }: MarathonApi,
-  instance: InstanceRecord,
-  status: EndStatus,
-  kind: FailureKind,
-): void {
+function countFailure(api: MarathonApi, instance: InstanceRecord, status: EndStatus, kind: FailureKind): void {
+  const { data, now } = api
   const { spec, task, goal } = instance
   const { id } = spec.app
   const isCurrent = goal === 'Running' && spec.configVersion === data.store.apps.get(id)?.configVersion

@@ -3,7 +3,6 @@
  * name. Each instance, launcher, deployment, kill and check has a child machine, and all share one `MarathonData`.
  */
 import { must } from '#base/assert.ts'
-import type { Scenario } from '#model/scenario/types.ts'
 import type { Definition, Effects } from '../../kernel/definition.ts'
 import { on, receiver, type Started } from '../../kernel/handlers.ts'
 import { defineComponent } from '../define.ts'
@@ -45,12 +44,6 @@ import { changed, provision } from './instanceEffects.ts'
 import { settle, followedBySettle } from './settle.ts'
 
 type MarathonInput = SchedulerInput<MarathonStore>
-
-function marathonData(input: MarathonInput, scenario: Scenario, podCode: () => PodCode): MarathonData {
-  const spec = frameworkSpec('marathon', input, scenario)
-  const store = input.store ?? initialMarathonStore(spec, scenario, podCode)
-  return new MarathonData(spec, store)
-}
 
 /** Called when this Marathon is elected leader: reads the store, then starts the driver. */
 function start(api: MarathonApi, event: Started<MarathonInput>): void {
@@ -142,7 +135,11 @@ export function marathonWith(code: PodCode | null): Definition {
   return defineComponent<MarathonApi>({
     kind: 'marathon',
     machine: marathonMachine,
-    data: (input, scenario) => marathonData(input as MarathonInput, scenario, podCode), // -- written by frameworkProcess
+    data: (input, scenario) => {
+      const spec = frameworkSpec('marathon', input, scenario)
+      const { store } = input as MarathonInput // -- written by frameworkProcess
+      return new MarathonData(spec, store ?? initialMarathonStore(spec, scenario, podCode))
+    },
     effects: { ...followedBySettle({ ...OWN_EFFECTS, ...withPods }), ...EFFECTS_WITHOUT_SETTLE },
   })
 }

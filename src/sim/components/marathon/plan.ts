@@ -1,4 +1,5 @@
 /** Deployment plans. Source: DeploymentPlan.scala; docs/reference/marathon.md#deployment-plan. */
+import { getOrAdd } from '#base/collections.ts'
 import { formatIso, type SimTime } from '#base/units.ts'
 import { dependsOn, hasDependencies } from '#model/marathon/dependencies.ts'
 import type { DeploymentAction, DeploymentRecord, RunSpec } from './store.ts'
@@ -58,29 +59,21 @@ function actionFor({ original, target }: Change, app: string): DeploymentAction 
 }
 
 /**
- * Length of the longest dependency path from each affected app, also through unaffected apps. Apps without dependencies
- * are deployed first. Source: DeploymentPlan.scala, runSpecsGroupedByLongestPath.
+ * Length of the longest dependency path from each affected app, also through unaffected apps: if web needs api, and api
+ * needs db, then db has level 0 and web level 2. Source: DeploymentPlan.scala, runSpecsGroupedByLongestPath.
  */
-function levelsOf(
-  { target, groups: groupDependencies }: Change,
-  affected: readonly string[],
-): ReadonlyMap<string, number> {
-  const isDependent = hasDependencies(groupDependencies)
+function levelsOf({ target, groups }: Change, affected: readonly string[]): ReadonlyMap<string, number> {
+  const isDependent = hasDependencies(groups)
   const levels = new Map<string, number>()
-  const level = (id: string): number => {
-    const known = levels.get(id)
-    if (known !== undefined) return known
-    levels.set(id, 0) // Provisional, so that a cycle cannot recurse forever.
-    const app = target.get(id)?.app
-    const dependencies =
-      app && isDependent(app)
-        ? [...target.keys()].filter((other) => other !== id && dependsOn(app, other, groupDependencies))
-        : []
-    const found = dependencies.length === 0 ? 0 : 1 + Math.max(...dependencies.map(level))
-    levels.set(id, found)
-    return found
-  }
-  for (const id of affected) level(id)
+  const levelOf = (id: string): number =>
+    getOrAdd(levels, id, () => {
+      const app = target.get(id)?.app
+      if (!app || !isDependent(app)) return 0
+      levels.set(id, 0) // Provisional, so that a cycle cannot recurse forever.
+      const dependencies = [...target.keys()].filter((other) => other !== id && dependsOn(app, other, groups))
+      return Math.max(0, ...dependencies.map((other) => levelOf(other) + 1))
+    })
+  for (const id of affected) levelOf(id)
   return levels
 }
 

@@ -11,18 +11,13 @@ export interface PortMatch {
   readonly taken: readonly Resource[]
 }
 
-interface OfferedRange {
-  readonly role: string
-  readonly range: Range
-}
-
 /**
  * Returns null if the offer lacks ports. Each of `needs` is a fixed host port, 0 for any free port, or null for no host
  * port. `offered`: the port resources of the roles that the app accepts.
  */
 export function matchPorts(rng: RngState, needs: readonly PortNeed[], offered: readonly Resource[]): PortMatch | null {
-  const ranges = offered.flatMap(({ role, ranges: all }) => (all ?? []).map((range) => ({ role, range })))
-  const roleOf = (port: number) => ranges.find(({ range }) => contains(range, port))?.role
+  const ranges = offered.flatMap((resource) => resource.ranges ?? [])
+  const roleOf = (port: number) => offered.find((resource) => hasPort(resource, port))?.role
   const fixed = needs.flatMap((need) => (need === null || need === 0 ? [] : [need]))
   if (fixed.some((port) => roleOf(port) === undefined)) return null
   const count = needs.filter((need) => need === 0).length
@@ -33,23 +28,18 @@ export function matchPorts(rng: RngState, needs: readonly PortNeed[], offered: r
   return { hostPorts, taken }
 }
 
-function contains([low, high]: Range, port: number): boolean {
-  return low <= port && port <= high
+function hasPort({ ranges }: Resource, port: number): boolean {
+  return (ranges ?? []).some(([low, high]) => low <= port && port <= high)
 }
 
 /**
  * Returns consecutive ports from a random position in the shuffled ranges, continuing at the start after the end. This
  * avoids quick reuse and splits as few ranges as possible. Draws no random numbers if no dynamic port is needed.
  */
-function dynamicPorts(
-  rng: RngState,
-  offered: readonly OfferedRange[],
-  count: number,
-  skip: ReadonlySet<number>,
-): number[] {
+function dynamicPorts(rng: RngState, offered: readonly Range[], count: number, skip: ReadonlySet<number>): number[] {
   if (count === 0) return []
   const ranges = shuffle(rng, [...offered])
-  const total = countRanges(ranges.map(({ range }) => range))
+  const total = countRanges(ranges)
   if (total === 0) return []
   const start = nextInt(rng, 0, total - 1)
   const found: number[] = []
@@ -60,9 +50,9 @@ function dynamicPorts(
   return found
 }
 
-function portAt(ranges: readonly OfferedRange[], index: number): number {
+function portAt(ranges: readonly Range[], index: number): number {
   let left = index
-  for (const { range } of ranges) {
+  for (const range of ranges) {
     const size = countRanges([range])
     if (left < size) return range[0] + left
     left -= size
@@ -77,9 +67,7 @@ function portAt(ranges: readonly OfferedRange[], index: number): number {
 export function requestedResources(app: App, taken: Resources): string {
   const port = repeatedHostPort(app)
   if (port === undefined) return resourceText(taken)
-  const withRepeatedPort = (resource: Resource): Resource => {
-    const ranges = resource.ranges ?? []
-    return ranges.some((range) => contains(range, port)) ? { ...resource, ranges: [...ranges, [port, port]] } : resource
-  }
+  const withRepeatedPort = (resource: Resource): Resource =>
+    hasPort(resource, port) ? { ...resource, ranges: [...(resource.ranges ?? []), [port, port]] } : resource
   return formatResources(taken.map(withRepeatedPort))
 }

@@ -171,11 +171,8 @@ function endShutdownRound(api: ExecutorApi): void {
 }
 
 /** Stops a starting or running process. One that is staging, failed or finished counts as stopped and is deleted. */
-function onShutdownAnswer(
-  api: ExecutorApi,
-  { task: id, name }: DaemonRequest,
-  { data: status, result: succeeded }: DaemonAnswer,
-): void {
+function onShutdownAnswer(api: ExecutorApi, { task: id, name }: DaemonRequest, answer: DaemonAnswer): void {
+  const { data: status, result: succeeded } = answer
   const answersStopOrDelete = name !== 'GET /process/{id}/status'
   if (answersStopOrDelete) return shutdownNext(api)
   if (!succeeded || !status) return endShutdownRound(api)

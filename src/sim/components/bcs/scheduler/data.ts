@@ -84,7 +84,7 @@ export interface BcsData {
   /** One offer per host. */
   readonly pool: Map<string, PooledOffer>
   /** Virtual time at which a host's agent was lost. */
-  readonly lostAtByHost: Map<string, number>
+  readonly lostAt: Map<string, number>
   lastEventAt: number
   /** Number of launches that wait for an offer. */
   pending: number

@@ -82,10 +82,7 @@ function portsIn(offered: Resources): number[] {
   )
 }
 
-/**
- * Takes random ports from `freePorts` where the user's template has port 0. Other ports are not requested from Mesos: the
- * user must keep them free.
- */
+/** Takes a random free port where the template has port 0. Fixed ports are not requested from Mesos. */
 function choosePorts(api: BcsApi, { ports }: ProcessTemplate, freePorts: number[]): AssignedProcess['ports'] {
   const takeRandom = () =>
     must(freePorts.splice(nextInt(api.rng, 0, freePorts.length - 1), 1)[0], 'the offer has enough ports')

@@ -78,9 +78,9 @@ function taskInfo(launch: GroupLaunch, assigned: AssignedProcess, taskId: string
 }
 
 function processInfo(launch: GroupLaunch, assigned: AssignedProcess, id: string): ProcessInfo {
-  const { spec, index, offer, groupId, asImplemented } = launch
+  const { groupId, asImplemented } = launch
   const { template } = assigned
-  const expand = variableExpander(spec, index, offer.hostname, assigned)
+  const expand = variableExpander(launch, assigned)
   const uris = template.uris.map(({ value, user, pwd, outputDir, pullPolicy }) => {
     const policy = asImplemented || pullPolicy === undefined ? {} : { pullPolicy }
     return { value, user, pwd, outputDir: expand(outputDir), ...policy }
@@ -106,24 +106,19 @@ function processInfo(launch: GroupLaunch, assigned: AssignedProcess, id: string)
 }
 
 /** Returns a function that replaces the variables whose values the scheduler knows. */
-function variableExpander(
-  spec: ProcessSpec,
-  index: number,
-  host: string,
-  { template, ports }: AssignedProcess,
-): (text: string) => string {
+function variableExpander({ spec, index, offer }: GroupLaunch, { template, ports }: AssignedProcess) {
   const known: Readonly<Record<string, string>> = {
     namespace: spec.namespace,
     processname: spec.name,
     instanceid: String(index),
-    hostip: host,
+    hostip: offer.hostname,
     ...Object.fromEntries(Object.entries(ports).map(([name, port]) => [`ports.${name}`, String(port)])),
   }
   const expandKnown = (text: string): string =>
     text.replaceAll(/\$\{([^}]+)\}/g, (whole, name: string) => known[name] ?? whole)
   const workPath = expandKnown(template.workPath)
   const pidFile = expandKnown(template.pidFile)
-  return (text) => expandKnown(text.replaceAll('${workPath}', workPath).replaceAll('${pidFile}', pidFile))
+  return (text: string) => expandKnown(text.replaceAll('${workPath}', workPath).replaceAll('${pidFile}', pidFile))
 }
 
 /** Environment variables from secrets and config maps of type `env`. Their values are not part of a scenario. */

@@ -7,7 +7,7 @@ it('ranks the offer of an agent that was added to a live cluster by its free sha
   const actions: object[] = []
   const scenario = { agents: [{ id: 'idle', resources: resourcesOf('cpus:4;mem:4096') }], actions }
   const pool = new Map([['idle', { offer: { hostname: 'idle', resources: 'cpus:4;mem:4096' }, since: 0 }]])
-  const api = { scenario, now: 1000, data: { pool, lostAtByHost: new Map() } } as unknown as BcsApi
+  const api = { scenario, now: 1000, data: { pool, lostAt: new Map() } } as unknown as BcsApi
   const ranking = () => rankedOffers(api).map(({ hostname }) => hostname)
   expect(ranking()).toEqual(['idle'])
 

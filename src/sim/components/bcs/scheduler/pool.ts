@@ -26,10 +26,8 @@ function removeFromPool(api: BcsApi, host: string): void {
 
 /** Simplified: agents are read from the scenario instead of the master. */
 export function agentsSoFar({ scenario: { agents, actions }, now }: BcsApi) {
-  return [
-    ...agents,
-    ...actions.flatMap((action) => (action.do === 'addAgent' && action.atMs <= now ? addedAgent(action) : [])),
-  ]
+  const added = actions.flatMap((action) => (action.do === 'addAgent' && action.atMs <= now ? addedAgent(action) : []))
+  return [...agents, ...added]
 }
 
 function score({ resources }: Offer, total: Resources = []): number {
@@ -40,7 +38,7 @@ function score({ resources }: Offer, total: Resources = []): number {
 
 /** Whether the agent of a host was lost a short while ago. */
 export function isAvoided(api: BcsApi, host: string): boolean {
-  return api.now - (api.data.lostAtByHost.get(host) ?? -Infinity) < LOST_AGENT_MS
+  return api.now - (api.data.lostAt.get(host) ?? -Infinity) < LOST_AGENT_MS
 }
 
 function isUsable(api: BcsApi, { offer, since }: PooledOffer): boolean {
@@ -96,8 +94,7 @@ export const POOL_EFFECTS = {
   noteFailure: on('FAILURE', (api, { body: { agentId, executorId } }) => {
     if (executorId !== undefined) return // Only an executor has failed, not its agent.
     const groupsOnAgent = [...api.data.store.groups.values()].filter(({ slaveId }) => slaveId === agentId)
-    for (const { agent: host } of groupsOnAgent) api.data.lostAtByHost.set(host, api.now)
-    for (const [host, { offer }] of api.data.pool)
-      if (offer.agentId === agentId) api.data.lostAtByHost.set(host, api.now)
+    for (const { agent: host } of groupsOnAgent) api.data.lostAt.set(host, api.now)
+    for (const [host, { offer }] of api.data.pool) if (offer.agentId === agentId) api.data.lostAt.set(host, api.now)
   }),
 } satisfies Effects<BcsApi>

@@ -128,16 +128,7 @@ function takeEvents(api: BcsApi, event: Received<'scheduler', 'received'>): void
 function bcsData(input: unknown, scenario: Scenario): BcsData {
   const spec = frameworkSpec('bcs', input, scenario)
   const store = makeStore()
-  return {
-    framework: spec.id,
-    spec,
-    driver: '',
-    store,
-    pool: new Map(),
-    lostAtByHost: new Map(),
-    lastEventAt: 0,
-    pending: 0,
-  }
+  return { framework: spec.id, spec, driver: '', store, pool: new Map(), lostAt: new Map(), lastEventAt: 0, pending: 0 }
 }
 
 const SCHEDULER_EFFECTS = {

@@ -104,7 +104,7 @@ function unmetConstraintsByAgent(api: BcsApi, { spec }: App) {
 /** Records which agents the application cannot use, however much they offer. */
 export function recordUnusableAgents(api: BcsApi, app: App): void {
   const unmet = unmetConstraintsByAgent(api, app)
-  const avoided = [...api.data.lostAtByHost.keys()].filter((host) => isAvoided(api, host))
+  const avoided = [...api.data.lostAt.keys()].filter((host) => isAvoided(api, host))
   const unusableAgents = {
     ...(unmet.length > 0 && { excluded: Object.fromEntries(unmet) }),
     ...(avoided.length > 0 && { avoided }),
