@@ -40,7 +40,7 @@ function processId(api: ExecutorApi, taskId: string): string {
   return api.isUp(id) ? `${id}~${api.data.input.framework}` : id
 }
 
-/** Command that stands for an image's entry point, whose duration is unknown. */
+/** Stands for an image's entry point, whose duration is unknown. */
 const UNTIL_KILLED = 'sleep infinity'
 
 /** Command of a task. A custom executor gets it as `data`: text from batch frameworks, base64 over the HTTP API. */

@@ -102,11 +102,7 @@ function startAction(api: MarathonApi, plan: DeploymentRecord, { action, app }: 
 }
 
 /** Removes the plan before it publishes the event, so that its apps are already unlocked then. */
-function endDeployment(
-  api: MarathonApi,
-  eventType: 'deployment_success' | 'deployment_failed',
-  details?: object,
-): void {
+function endDeployment(api: MarathonApi, event: 'deployment_success' | 'deployment_failed', details?: object): void {
   const { data } = api
   const plan = ownPlan(api)
   removeDeployment(data.store, plan)
@@ -121,7 +117,7 @@ function endDeployment(
     markAppChanged(data, app)
     data.appsToScale.add(app)
   }
-  publish(api, eventType, { id: plan.id, plan: deploymentBody(plan), ...details })
+  publish(api, event, { id: plan.id, plan: deploymentBody(plan), ...details })
   api.removeMachine(api.id)
 }
 

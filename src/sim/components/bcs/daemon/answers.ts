@@ -28,7 +28,7 @@ export function respond(api: DaemonApi, { to, call }: OpenDaemonRequest, outcome
   api.send(to, '200', { call, result, code, message, ...(data ? { data } : {}) })
 }
 
-export function reject(api: DaemonApi, to: OpenDaemonRequest, code: number, message: string): void {
+export function fail(api: DaemonApi, to: OpenDaemonRequest, code: number, message: string): void {
   respond(api, to, { result: false, code, message })
 }
 
@@ -83,7 +83,7 @@ function createProcess(api: DaemonApi, event: Received<'daemon', 'POST /process'
   const { processes } = api.data
   const sender = senderOf(event)
   if (processes.has(process.id))
-    return reject(api, sender, DAEMON_ERROR_CODES.create, `process ${process.id} already exists`)
+    return fail(api, sender, DAEMON_ERROR_CODES.create, `process ${process.id} already exists`)
   const now = unixSeconds(api)
   const entry: ProcessEntry = {
     info: withLocalPaths(api, process),
@@ -108,15 +108,14 @@ function createProcess(api: DaemonApi, event: Received<'daemon', 'POST /process'
 /** A request that names a process (`id`). The response repeats `call`, the request's number. */
 type Request = MessageEvent<string, { readonly call: number; readonly id: string }>
 
-const senderOf = ({ from = '', body }: MessageEvent<string, { readonly call: number }>): OpenDaemonRequest => ({
-  call: body.call,
-  to: from,
-})
+function senderOf({ from = '', body }: MessageEvent<string, { readonly call: number }>): OpenDaemonRequest {
+  return { call: body.call, to: from }
+}
 
 /** The process that a request names. If there is none, the request fails with `code`. */
 function findProcessOrFail(api: DaemonApi, request: Request, code: number): ProcessEntry | undefined {
   const entry = api.data.processes.get(request.body.id)
-  if (!entry) reject(api, senderOf(request), code, `process ${request.body.id} not found`)
+  if (!entry) fail(api, senderOf(request), code, `process ${request.body.id} not found`)
   return entry
 }
 
@@ -138,12 +137,7 @@ export const ANSWER_EFFECTS = {
     const { id } = request.body
     const status = api.data.processes.has(id) ? statusOf(api, id) : 'stopped'
     if (status !== 'stopped')
-      return reject(
-        api,
-        senderOf(request),
-        DAEMON_ERROR_CODES.delete,
-        `process ${id} status ${status} can't be deleted`,
-      )
+      return fail(api, senderOf(request), DAEMON_ERROR_CODES.delete, `process ${id} status ${status} can't be deleted`)
     api.sendEvent(processMachineId(api, id), { type: 'delete' })
     respond(api, senderOf(request), { result: true })
   }),
@@ -158,7 +152,7 @@ export const ANSWER_EFFECTS = {
     const { id } = request.body
     if (!findProcessOrFail(api, request, DAEMON_ERROR_CODES.stop)) return
     const isAccepted = api.sendEvent(processMachineId(api, id), { type: 'reload', replyTo: senderOf(request) })
-    if (!isAccepted) reject(api, senderOf(request), DAEMON_ERROR_CODES.stop, `process ${id} does not run`)
+    if (!isAccepted) fail(api, senderOf(request), DAEMON_ERROR_CODES.stop, `process ${id} does not run`)
   }),
   /** Stops the process as StopProcess does, then starts it again, beginning with its package. */
   restartProcess: on('PUT /process/{id}/restart', (api, request) => {
@@ -166,7 +160,7 @@ export const ANSWER_EFFECTS = {
     const entry = findProcessOrFail(api, request, DAEMON_ERROR_CODES.stop)
     if (!entry) return
     if (statusOf(api, id) !== 'running')
-      return reject(api, senderOf(request), DAEMON_ERROR_CODES.stop, `process ${id} does not run`)
+      return fail(api, senderOf(request), DAEMON_ERROR_CODES.stop, `process ${id} does not run`)
     entry.restartRequest = senderOf(request)
     api.sendEvent(processMachineId(api, id), { type: 'stop', timeout: entry.info.stopTimeout, replyTo: null })
   }),

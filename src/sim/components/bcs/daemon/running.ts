@@ -12,7 +12,7 @@ import { nextInt } from '#base/rng.ts'
 import type { Effects } from '../../../kernel/definition.ts'
 import { DAEMON_ERROR_CODES, processId } from '../info.ts'
 import { osProcess } from '../osProcess.ts'
-import { respond, reject, type Outcome } from './answers.ts'
+import { respond, fail, type Outcome } from './answers.ts'
 import { ownProcess, unixSeconds, storedProcesses, type DaemonApi, type OpenDaemonRequest } from './data.ts'
 import { isRunning } from './checks.ts'
 import { releasePackageLock } from './packages.ts'
@@ -97,7 +97,7 @@ export const RUNNING_EFFECTS = {
     const replyTo = event['replyTo'] as OpenDaemonRequest | null
     const { info } = ownProcess(api)
     const message = `process ${info.id} can't be stopped`
-    if (replyTo) reject(api, replyTo, DAEMON_ERROR_CODES.stop, message)
+    if (replyTo) fail(api, replyTo, DAEMON_ERROR_CODES.stop, message)
   },
   /** Answers a request to stop a process that is stopped already. */
   answerStop: (api, event) => {
@@ -143,7 +143,7 @@ export const RUNNING_EFFECTS = {
     const { info } = ownProcess(api)
     const replyTo = event['replyTo'] as OpenDaemonRequest
     if (info.reloadCmd === '')
-      return reject(api, replyTo, DAEMON_ERROR_CODES.stop, `process ${info.id} has no reload command`)
+      return fail(api, replyTo, DAEMON_ERROR_CODES.stop, `process ${info.id} has no reload command`)
     ownProcess(api).reloadRequest = replyTo
     api.send(processId(info.id), 'ReloadCmd', { command: info.reloadCmd, workDir: info.workDir, envs: info.envs })
   },
