@@ -3,7 +3,7 @@
  * - conditions: a state to reach ("/web has 3 instances"), or something to keep up for a period ("no task fails");
  * - rules about what the learner may change ("add no agents");
  * - shortcuts, which count as cheating (deleting the app).
- * We simulate well past the last event, so that any lasting fix counts and a brief one does not.
+ * After the last scheduled event, a state has `SETTLE_MS` to be reached, and must then last for `HOLD_MS`.
  */
 import {
   type Finding,
@@ -18,8 +18,9 @@ import type { Scenario } from '#model/scenario/types.ts'
 import { type JudgedRun, lastScheduledMs, simulateForJudging } from './judgedRun.ts'
 import { judgePeriod } from './periods.ts'
 import { findRuleBreach } from './rules.ts'
-import { findEditedEvent, findRemovedWork } from './shortcuts.ts'
+import { findEditedEvent } from './editedEvents.ts'
 import { isStateCondition, judgeState } from './states.ts'
+import { findRemovedWork } from './removedWork.ts'
 
 const SHORTCUT_FINDERS = { editEvents: findEditedEvent, removeWork: findRemovedWork }
 
@@ -48,13 +49,12 @@ export function* judge(goal: Goal, original: Scenario, scenario: Scenario): Gene
   const conditionTimes = conditions.map(
     (condition) => (isStateCondition(condition) ? condition.byMs : condition.fromMs) ?? 0,
   )
-  const run = yield* simulateForJudging(
-    scenario,
-    Math.max(lastScheduledMs(scenario) + SETTLE_MS, ...conditionTimes) + HOLD_MS,
-  )
-  const originalRun =
-    run && (ORIGINAL_RUNS.get(original) ?? (yield* simulateForJudging(original, lastScheduledMs(original) + HOLD_MS)))
-  if (!run || !originalRun) return null
+  const endMs = Math.max(lastScheduledMs(scenario) + SETTLE_MS, ...conditionTimes) + HOLD_MS
+  const run = yield* simulateForJudging(scenario, endMs)
+  if (!run) return null
+  const originalEndMs = lastScheduledMs(original) + HOLD_MS
+  const originalRun = ORIGINAL_RUNS.get(original) ?? (yield* simulateForJudging(original, originalEndMs))
+  if (!originalRun) return null
   ORIGINAL_RUNS.set(original, originalRun)
   const items = [
     ...judgeConditions(goal, run, originalRun),

@@ -1,6 +1,7 @@
 /** Simulates a lesson's scenario, or a learner's edit of it, for `judge.ts`, and reads apps and tasks from the run. */
 import { appsAt } from '#derive/trace/seriesIndex.ts'
 import { submittedTasks } from '#model/scenario/action.ts'
+import type { JsonDocument } from '#model/scenario/document.ts'
 import type { Scenario, TaskSpec } from '#model/scenario/types.ts'
 import { type AppPoint, appSeries } from '#model/trace/series.ts'
 import { TraceStore } from '#model/trace/store.ts'
@@ -52,13 +53,14 @@ export function* simulateForJudging(scenario: Scenario, endMs: number): Generato
   return { scenario, trace, lastEventMs: lastScheduledMs(scenario), endMs }
 }
 
-/** The scheduler's snapshots of an app, each with its time; empty if the app never exists. */
-export function appSnapshots(
-  { trace, scenario }: JudgedRun,
-  app: string,
-): readonly (readonly [atMs: number, point: AppPoint | null])[] {
+/** The definitions of an app that its scheduler recorded, oldest first; empty if the app never exists. */
+export function appVersions({ trace, scenario }: JudgedRun, app: string) {
   const series = scenario.frameworks.map(({ id }) => trace.series.get(appSeries(id, app))).find(Boolean)
-  return series?.ats.map((atMs, k) => [atMs, trace.pointBody(series, k) as AppPoint | null] as const) ?? []
+  if (!series) return []
+  return series.ats.flatMap((atMs, index) => {
+    const definition = (trace.pointBody(series, index) as AppPoint | null)?.app as JsonDocument | undefined
+    return definition === undefined ? [] : [{ atMs, definition }]
+  })
 }
 
 /** Apps that exist at the end of the run, with their documents, by id. */

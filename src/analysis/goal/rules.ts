@@ -7,7 +7,25 @@ import { addedAgent } from '#model/scenario/action.ts'
 import type { JsonDocument } from '#model/scenario/document.ts'
 import type { Action, Scenario } from '#model/scenario/types.ts'
 import { SCALARS } from '#model/shortages.ts'
-import { appSnapshots, type JudgedRun } from './judgedRun.ts'
+import { appVersions, type JudgedRun } from './judgedRun.ts'
+
+/** Returns how the learner broke a rule, or null if the rule was kept. */
+export function findRuleBreach(rule: GoalRule, run: JudgedRun, original: JudgedRun): Finding | null {
+  switch (rule.kind) {
+    case 'noNewAgents':
+      return addedOrEnlargedAgent(run.scenario, original.scenario)
+    case 'keepSetting':
+      return changedSetting(rule.app, rule.setting, run, original)
+    case 'keepQuotas':
+      return changedQuota(run.scenario, original.scenario)
+    case 'noAction': {
+      const used = addedActions(run.scenario, original.scenario).find((action) => action.do === rule.action)
+      return used ? { is: 'used', atMs: used.atMs } : null
+    }
+    default:
+      return assertNever(rule)
+  }
+}
 
 /** Actions of `scenario` that `original` does not have. */
 export function addedActions(scenario: Scenario, original: Scenario): readonly Action[] {
@@ -33,12 +51,6 @@ function addedOrEnlargedAgent(scenario: Scenario, original: Scenario): Finding |
     return !allowed.some((limit) => limit.id === id && fits(limit.resources))
   })
   return grown ? { is: allowed.some(({ id }) => id === grown.id) ? 'changed' : 'added', name: grown.id } : null
-}
-
-/** The app's documents in the order in which Marathon stored them. */
-function versionsOf(run: JudgedRun, app: string): readonly JsonDocument[] {
-  const documents = appSnapshots(run, app).map(([, point]) => point?.app)
-  return documents.filter((document) => document !== undefined) as JsonDocument[]
 }
 
 const countOf = (list: unknown): number => asList(list).length
@@ -69,11 +81,12 @@ const KEEPS_SETTING: Readonly<Record<AppSetting, (app: JsonDocument, original: J
 
 /** Each version of the app must keep the setting of some original version; the final one, of the final original. */
 function changedSetting(app: string, setting: AppSetting, run: JudgedRun, original: JudgedRun): Finding | null {
-  const [versions, originals] = [versionsOf(run, app), versionsOf(original, app)]
+  const versions = appVersions(run, app).map(({ definition }) => definition)
+  const originals = appVersions(original, app).map(({ definition }) => definition)
   const [last, lastOriginal] = [versions.at(-1), originals.at(-1)]
   if (!last || !lastOriginal) return { is: 'missing', name: app }
   const keeps = KEEPS_SETTING[setting]
-  const isKept = keeps(last, lastOriginal) && versions.every((one) => originals.some((old) => keeps(one, old)))
+  const isKept = keeps(last, lastOriginal) && versions.every((edited) => originals.some((old) => keeps(edited, old)))
   if (!isKept) return { is: 'changed', name: app }
   const isUnguarded = setting === 'healthChecks' && killingChecks(last) < killingChecks(lastOriginal)
   return isUnguarded ? { is: 'unguarded', name: app } : null
@@ -85,22 +98,4 @@ function changedQuota(scenario: Scenario, original: Scenario): Finding | null {
     !sameJson(scenario.roles[role]?.quota ?? null, original.roles[role]?.quota ?? null)
   const name = quotaAction?.role ?? Object.keys({ ...scenario.roles, ...original.roles }).find(differs)
   return name === undefined ? null : { is: 'changed', name }
-}
-
-/** Returns how the learner broke a rule, or null if the rule was kept. */
-export function findRuleBreach(rule: GoalRule, run: JudgedRun, original: JudgedRun): Finding | null {
-  switch (rule.kind) {
-    case 'noNewAgents':
-      return addedOrEnlargedAgent(run.scenario, original.scenario)
-    case 'keepSetting':
-      return changedSetting(rule.app, rule.setting, run, original)
-    case 'keepQuotas':
-      return changedQuota(run.scenario, original.scenario)
-    case 'noAction': {
-      const used = addedActions(run.scenario, original.scenario).find((action) => action.do === rule.action)
-      return used ? { is: 'used', atMs: used.atMs } : null
-    }
-    default:
-      return assertNever(rule)
-  }
 }

@@ -4,6 +4,7 @@
  * deadline, and still holds `HOLD_MS` after both that moment and the scenario's last scheduled event.
  */
 import { assertNever } from '#base/assert.ts'
+import { lastAtMost } from '#base/search.ts'
 import { type GoalCondition, HOLD_MS, type ItemVerdict, SETTLE_MS } from '#model/lesson/goal.ts'
 import { agentSeries } from '#model/trace/series.ts'
 import { appCounts, type CountStep, taskCounts } from './counts.ts'
@@ -39,14 +40,12 @@ function measureTasks(condition: StateCondition & { kind: 'tasks' }, run: Judged
   // The lesson has too few tasks of its own, so the learner is meant to add some, and all tasks count.
   if (lessonTasks.count < wanted) return { name, steps: totalSteps, holds }
   const lessonTaskSteps = taskCounts(run, (task) => task.framework === name && lessonTasks.includes(task))
-  // While too few of the lesson's own tasks run, their count replaces the total. Both lists are in order of time.
-  const steps: CountStep[] = []
-  let ownIndex = 0
-  for (const step of totalSteps) {
-    while ((lessonTaskSteps[ownIndex + 1]?.atMs ?? Infinity) <= step.atMs) ownIndex += 1
-    const ownCount = lessonTaskSteps[ownIndex]?.count ?? 0
-    steps.push(ownCount < wanted ? { ...step, count: ownCount } : step)
-  }
+  // While too few of the lesson's own tasks run, their count replaces the total.
+  const stepTimes = lessonTaskSteps.map(({ atMs }) => atMs)
+  const steps = totalSteps.map((step) => {
+    const ownCount = lessonTaskSteps[lastAtMost(stepTimes, step.atMs)]?.count ?? 0
+    return ownCount < wanted ? { ...step, count: ownCount } : step
+  })
   return { name, steps, holds, finding: steps.at(-1)?.count === totalSteps.at(-1)?.count ? 'count' : 'ownCount' }
 }
 
@@ -74,6 +73,9 @@ function measure(condition: StateCondition, run: JudgedRun, original: JudgedRun)
   }
 }
 
+const STILL_HOLDS = Infinity
+
+/** A period in which a condition holds. */
 interface Span {
   readonly fromMs: number
   untilMs: number
@@ -83,9 +85,9 @@ function spansWhereMet(steps: readonly CountStep[], holds: Measurement['holds'])
   const spans: Span[] = []
   for (const { atMs, count } of steps) {
     const last = spans.at(-1)
-    const isOpen = last?.untilMs === Infinity
+    const isOpen = last?.untilMs === STILL_HOLDS
     const isMet = count !== null && holds(count)
-    if (isMet && !isOpen) spans.push({ fromMs: atMs, untilMs: Infinity })
+    if (isMet && !isOpen) spans.push({ fromMs: atMs, untilMs: STILL_HOLDS })
     else if (!isMet && isOpen) last.untilMs = atMs
   }
   return spans
@@ -96,19 +98,20 @@ export function judgeState(condition: StateCondition, run: JudgedRun, original: 
   const count = steps?.at(-1)?.count ?? null
   if (!steps || count === null) return { met: false, finding: { is: 'missing', name } }
   const spans = spansWhereMet(steps, holds)
-  const lasting = spans.find(({ fromMs, untilMs }) => {
-    return Math.min(untilMs, run.endMs) >= Math.max(fromMs, run.lastEventMs) + HOLD_MS
-  })
-  if (lasting) {
-    const dueMs = condition.byMs ?? run.lastEventMs + SETTLE_MS
-    if (lasting.fromMs <= dueMs) return { met: true, finding: { is: 'reached', atMs: lasting.fromMs } }
-    const spanAtDeadline = spans.find(({ fromMs, untilMs }) => fromMs <= dueMs && dueMs < untilMs)
-    if (spanAtDeadline) return { met: false, finding: { is: 'interrupted', atMs: spanAtDeadline.untilMs } }
-    return { met: false, finding: { is: 'late', atMs: lasting.fromMs } }
-  }
+  const lasts = ({ fromMs, untilMs }: Span): boolean =>
+    Math.min(untilMs, run.endMs) >= Math.max(fromMs, run.lastEventMs) + HOLD_MS
+  const lasting = spans.find(lasts)
+  if (lasting) return judgeDeadline(lasting, spans, condition.byMs ?? run.lastEventMs + SETTLE_MS)
   // The condition never lasted. Report a span that outlived the last event if there is one, else the final count.
   const brief = spans.find(({ fromMs, untilMs }) => fromMs > run.lastEventMs || untilMs > run.lastEventMs + GRACE_MS)
   if (!brief) return { met: false, finding: { is: finding, count } }
-  const isOpen = brief.untilMs === Infinity
-  return { met: false, finding: isOpen ? { is: 'late', atMs: brief.fromMs } : { is: 'relapsed', atMs: brief.untilMs } }
+  if (brief.untilMs === STILL_HOLDS) return { met: false, finding: { is: 'late', atMs: brief.fromMs } }
+  return { met: false, finding: { is: 'relapsed', atMs: brief.untilMs } }
+}
+
+function judgeDeadline(lasting: Span, spans: readonly Span[], dueMs: number): ItemVerdict {
+  if (lasting.fromMs <= dueMs) return { met: true, finding: { is: 'reached', atMs: lasting.fromMs } }
+  const spanAtDeadline = spans.find(({ fromMs, untilMs }) => fromMs <= dueMs && dueMs < untilMs)
+  if (spanAtDeadline) return { met: false, finding: { is: 'interrupted', atMs: spanAtDeadline.untilMs } }
+  return { met: false, finding: { is: 'late', atMs: lasting.fromMs } }
 }

@@ -20,15 +20,13 @@ type Shrinking = Generator<void, ScenarioDocument>
 /** Removes halves, then quarters, … then single entries, as long as the document still matches. */
 function* removeEntries(document: ScenarioDocument, key: (typeof LISTS)[number], stillMatches: Trial): Shrinking {
   let best = document
-  let size = Math.max(1, (best[key]?.length ?? 0) >> 1)
-  for (;;) {
-    for (let from = (best[key]?.length ?? 0) - size; from >= 0; from -= size) {
+  const entryCount = (): number => best[key]?.length ?? 0
+  for (let size = Math.max(1, Math.floor(entryCount() / 2)); size >= 1; size = Math.floor(size / 2))
+    for (let from = entryCount() - size; from >= 0; from -= size) {
       const smaller = { ...best, [key]: best[key]?.toSpliced(from, size) } as ScenarioDocument
       if (yield* stillMatches(smaller)) best = smaller
     }
-    if (size === 1) return best
-    size >>= 1
-  }
+  return best
 }
 
 function* bisectEnd(document: ScenarioDocument, stillMatches: Trial): Shrinking {

@@ -19,6 +19,19 @@ export interface Measurement {
 
 type Measure = (trace: TraceStore, words: readonly string[]) => Measurement
 
+export const MEASURES: Readonly<Record<MeasureName, Measure>> = {
+  waits: (trace, [app]) => waits(trace, app as string),
+  share,
+  count: (trace, [name]) => count(trace, recordTypeMatcher(trace, 'sent', name)),
+  lost: (trace, [name]) => lost(trace, name),
+  task: (trace, [state]) => count(trace, recordTypeMatcher(trace, 'task', state)),
+  timer: (trace, [name]) =>
+    count(trace, (i) => trace.typeOf(i) === 'timer' && trace.timerEventOf(i) === 'fired' && trace.nameAt(i) === name),
+  rescindedDuringAccept,
+  broken: (trace) => count(trace, recordTypeMatcher(trace, 'broken')),
+  records: (trace) => ({ value: trace.count, ordinal: lastOrdinal(trace) }),
+}
+
 function lastOrdinal(trace: TraceStore): number {
   return trace.count - 1
 }
@@ -26,13 +39,13 @@ function lastOrdinal(trace: TraceStore): number {
 /** Number of matching records, with the first of them. */
 function count(trace: TraceStore, matches: Matcher): Measurement {
   let value = 0
-  let ordinal = -1
+  let firstOrdinal: number | undefined
   for (let i = 0; i < trace.count; i += 1) {
     if (!matches(i)) continue
     value += 1
-    if (ordinal < 0) ordinal = i
+    firstOrdinal ??= i
   }
-  return { value, ordinal: ordinal < 0 ? lastOrdinal(trace) : ordinal }
+  return { value, ordinal: firstOrdinal ?? lastOrdinal(trace) }
 }
 
 /** Number of lost messages with a name, or of lost status updates with a state. */
@@ -61,16 +74,11 @@ function waits(trace: TraceStore, app: string): Measurement {
 
 /** Maximum of a dominant share, read from the time series `share/<role>` or `share/<role>/<framework>`. */
 function share(trace: TraceStore, words: readonly string[]): Measurement {
-  const series = trace.series.get(`share/${words.join('/')}`)
-  let best: Measurement = { value: 0, ordinal: lastOrdinal(trace) }
-  series?.values.forEach((value, k) => {
-    if (value > best.value) best = { value, ordinal: series.ordinals[k] as number }
-  })
-  const firstOrdinalAbove = (bound: number): number => {
-    const k = series?.values.findIndex((value) => value > bound) ?? -1
-    return k < 0 ? best.ordinal : (series?.ordinals[k] as number)
-  }
-  return { ...best, firstOrdinalAbove }
+  const { values = [], ordinals = [] } = trace.series.get(`share/${words.join('/')}`) ?? {}
+  const maximum = values.reduce((most, value) => Math.max(most, value), 0)
+  const ordinal = maximum > 0 ? (ordinals[values.indexOf(maximum)] as number) : lastOrdinal(trace)
+  const firstOrdinalAbove = (bound: number): number => ordinals[values.findIndex((value) => value > bound)] ?? ordinal
+  return { value: maximum, ordinal, firstOrdinalAbove }
 }
 
 /** Number of ACCEPT calls with an offer that was rescinded while the call was in flight. */
@@ -92,17 +100,4 @@ function endedBetween(trace: TraceStore, offer: string, sent: number, arrived: n
   const before = lastAtMost(series.ordinals, sent)
   const after = lastAtMost(series.ordinals, arrived - 1)
   return before >= 0 && series.values[before] === 1 && after > before && series.values[after] === 0
-}
-
-export const MEASURES: Readonly<Record<MeasureName, Measure>> = {
-  waits: (t, [app]) => waits(t, app as string),
-  share,
-  count: (t, [name]) => count(t, recordTypeMatcher(t, 'sent', name)),
-  lost: (t, [name]) => lost(t, name),
-  task: (t, [state]) => count(t, recordTypeMatcher(t, 'task', state)),
-  timer: (t, [name]) =>
-    count(t, (i) => t.typeOf(i) === 'timer' && t.timerEventOf(i) === 'fired' && t.nameAt(i) === name),
-  rescindedDuringAccept,
-  broken: (t) => count(t, recordTypeMatcher(t, 'broken')),
-  records: (t) => ({ value: t.count, ordinal: lastOrdinal(t) }),
 }

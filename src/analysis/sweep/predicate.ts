@@ -23,7 +23,7 @@ const COMPARE: Readonly<Record<Operator, (a: number, b: number) => boolean>> = {
 }
 
 function measure(value: Value, trace: TraceStore): Measurement {
-  if (value.kind === 'number') return { value: value.value, ordinal: -1 }
+  if (value.kind === 'number') return { value: value.value, ordinal: 0 }
   return MEASURES[value.name as MeasureName](trace, value.words)
 }
 

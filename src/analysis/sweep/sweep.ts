@@ -69,10 +69,8 @@ export function* runTrial(document: ScenarioDocument, predicate: Predicate): Gen
   trace.append(run.takeChunk())
   const { holds, ordinal } = predicate(trace)
   if (!holds) return 'none'
-  // A comparison of two constants points to no record (-1).
-  const shown = Math.max(0, ordinal)
   const { seed } = parsed.value
-  return { document, seed, ordinal: shown, at: trace.at[shown] as number, trace, groupKey: groupKeyOf(trace, shown) }
+  return { document, seed, ordinal, at: trace.at[ordinal] as number, trace, groupKey: groupKeyOf(trace, ordinal) }
 }
 
 /** The smallest document that still matches with the same seed, as a new hit. */

@@ -39,7 +39,7 @@ const LARGE_CLUSTER_BUDGET: Budget = {
 
 /** Maximum number of events of all test runs together, and of a single run. At least one change is tried. */
 export const MAX_EVENTS = 1_500_000
-export const MAX_EVENTS_OF_ONE = 500_000
+export const MAX_EVENTS_PER_RUN = 500_000
 
 const LARGE_AGENTS = 500
 const LARGE_TASKS = 1000

@@ -19,18 +19,15 @@ function historyEventsAfter(run: Replay, afterMs: number) {
   return events.slice(events.findLastIndex(({ step }) => step.atMs <= afterMs) + 1)
 }
 
-/** The times of a series' entries after `afterMs`; with `accepts`, only of the entries whose index it accepts. */
-function timesAfter({ ats }: Series, afterMs: number, accepts?: (index: number) => boolean): readonly number[] {
-  const first = lastAtMost(ats, afterMs) + 1
-  return accepts ? ats.slice(first).filter((_, k) => accepts(first + k)) : ats.slice(first)
+function timesAfter({ ats }: Series, afterMs: number): readonly number[] {
+  return ats.slice(lastAtMost(ats, afterMs) + 1)
 }
 
 /** When anything was recorded, or a maintenance window began or ended. */
 export function timesOfAnyChange(run: Replay, afterMs: number, untilMs: number): readonly number[] {
   const times = historyEventsAfter(run, afterMs).map(({ step }) => step.atMs)
   for (const steps of historyOf(run).maintenance.values()) times.push(...(steps.at(-1)?.window ?? []))
-  for (const { ats } of run.trace.series.values())
-    for (let k = ats.length - 1; k >= 0 && (ats[k] ?? 0) > afterMs; k -= 1) times.push(ats[k] ?? 0)
+  for (const series of run.trace.series.values()) for (const ms of timesAfter(series, afterMs)) times.push(ms)
   return sortedWithin(times, afterMs, untilMs)
 }
 
@@ -43,7 +40,8 @@ function timesOfHigherCounts({ trace }: Replay, asked: Explanation, afterMs: num
   }
   const series = trace.series.get(appSeries(asked.scheduler ?? '', asked.app))
   if (!series) return []
-  return timesAfter(series, afterMs, (index) => {
+  return series.ats.filter((atMs, index) => {
+    if (atMs <= afterMs) return false
     const counts = servingCountsAt(trace, series, index)
     return !counts || counts.serving > asked.instances.running || counts.serving >= counts.wanted
   })

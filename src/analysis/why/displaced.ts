@@ -20,7 +20,7 @@ const PLACED: ReadonlySet<string> = new Set(['TASK_STAGING', 'TASK_STARTING', 'T
 const PLACED_OR_DONE: ReadonlySet<string> = new Set([...PLACED, 'TASK_FINISHED', 'TASK_FAILED'])
 
 /** The instances of an app, or the tasks of a batch framework, that got an agent, as the master sees them. */
-interface Holding {
+interface Placements {
   readonly framework: string
   /** Null for a batch framework. */
   readonly app: string | null
@@ -30,6 +30,26 @@ interface Holding {
 
 /** Key of an app or a batch framework. The prefix separates a framework from a BCS process of the same name. */
 export const ownerKey = (framework: string, app: string | null | undefined): string => app ?? `framework:${framework}`
+
+export function* findSideEffects(comparison: Comparison): Generator<void, SideEffects> {
+  const { changed, unchanged, atMs, confirmMs } = comparison
+  const times = CONFIRM_AFTER_MS.filter((ms) => ms <= confirmMs).map((ms) => atMs + ms)
+  let losers: readonly Placements[] = []
+  for (const ms of times) {
+    yield* changed.runUntil(ms)
+    yield* unchanged.runUntil(ms)
+    const isFirst = ms === atMs
+    const suspects = isFirst ? affectedOwners(comparison) : losers.map(({ framework, app }) => ownerKey(framework, app))
+    losers = losersAt(comparison, suspects, ms)
+    if (losers.length === 0) return NO_SIDE_EFFECTS
+  }
+  const inChanged = placementsAt(changed.replay.trace, Math.max(...times))
+  return {
+    displaces: losers.flatMap(({ app }) => app ?? []).sort(),
+    displacesTasksOf: losers.flatMap(({ framework, app }) => (app === null ? [framework] : [])).sort(),
+    isRace: losers.some((loser) => winsRace(comparison, inChanged, loser)),
+  }
+}
 
 /** The recorded histories, named `task/<framework>/<task id>`, of the tasks that changed at or after a time. */
 function* taskSeriesOf(trace: TraceStore, changedFromMs = 0) {
@@ -41,24 +61,24 @@ function* taskSeriesOf(trace: TraceStore, changedFromMs = 0) {
   }
 }
 
-function holdingsAt(trace: TraceStore, atMs: number): ReadonlyMap<string, Holding> {
+function placementsAt(trace: TraceStore, atMs: number): ReadonlyMap<string, Placements> {
   const ordinal = trace.ordinalAt(atMs)
-  const holdings = new Map<string, Holding>()
+  const byOwner = new Map<string, Placements>()
   for (const { series, app, instance, owner } of taskSeriesOf(trace)) {
-    const k = trace.pointAt(series, ordinal)
-    const point = k < 0 ? null : taskPoint(trace, series, k)
+    const index = trace.pointAt(series, ordinal)
+    const point = index < 0 ? null : taskPoint(trace, series, index)
     if (!point || !(app === null ? PLACED_OR_DONE : PLACED).has(point.state)) continue
-    const holding = holdings.get(owner) ?? { framework: point.framework, app, launches: new Map() }
-    holdings.set(owner, holding)
-    holding.launches.set(instance, series.ats[0] as number)
+    const placements = byOwner.get(owner) ?? { framework: point.framework, app, launches: new Map() }
+    byOwner.set(owner, placements)
+    placements.launches.set(instance, series.ats[0] as number)
   }
-  return holdings
+  return byOwner
 }
 
 export interface Comparison {
   readonly changed: Trial
   readonly unchanged: Trial
-  /** Those that the change is meant to help, by `ownerKey`. */
+  /** The apps or frameworks that the change is meant to help, by `ownerKey`. */
   readonly helped: readonly string[]
   /** Virtual time from which the runs differ, and of the first comparison. */
   readonly fromMs: number
@@ -78,11 +98,17 @@ const NO_SIDE_EFFECTS: SideEffects = { displaces: [], displacesTasksOf: [], isRa
  * Whether the loser was already waiting when a helped app launched: without the fix, it launches in that round of
  * offers or before it. Marathon matches an offer with its waiting apps in random order, so either could have won.
  */
-function winsRace({ helped, fromMs }: Comparison, inChanged: ReadonlyMap<string, Holding>, loser: Holding): boolean {
+function winsRace(
+  { helped, fromMs }: Comparison,
+  inChanged: ReadonlyMap<string, Placements>,
+  loser: Placements,
+): boolean {
   const winners = helped.flatMap((app) => inChanged.get(app) ?? []).filter((one) => one.framework === loser.framework)
-  const wonAt = winners.flatMap(({ launches }) => [...launches.values()])
+  const winnerLaunchTimes = winners.flatMap(({ launches }) => [...launches.values()])
   const lastLaunchMs = [...loser.launches.values()].reduce((last, ms) => Math.max(last, ms), 0)
-  return loser.app !== null && lastLaunchMs >= fromMs && wonAt.some((ms) => lastLaunchMs <= ms + SAME_ROUND_MS)
+  return (
+    loser.app !== null && lastLaunchMs >= fromMs && winnerLaunchTimes.some((ms) => lastLaunchMs <= ms + SAME_ROUND_MS)
+  )
 }
 
 /** The keys of the other apps and frameworks whose tasks have changed in either run since the runs diverged. */
@@ -91,38 +117,22 @@ function affectedOwners({ changed, unchanged, helped, fromMs }: Comparison): rea
   return [...new Set(tasks.map(({ owner }) => owner))].filter((owner) => !helped.includes(owner))
 }
 
-/** Those of the suspects that have fewer instances in the changed run at a time, as they are in the unchanged run. */
-function losersAt({ changed, unchanged }: Comparison, suspects: readonly string[], atMs: number): readonly Holding[] {
+/** The unchanged run's placements of those suspects that have fewer instances in the changed run at a time. */
+function losersAt(
+  { changed, unchanged }: Comparison,
+  suspects: readonly string[],
+  atMs: number,
+): readonly Placements[] {
   // Most changes affect nobody else, and then nothing needs to be counted.
   if (suspects.length === 0) return []
-  const inChanged = holdingsAt(changed.replay.trace, atMs)
-  const inUnchanged = holdingsAt(unchanged.replay.trace, atMs)
+  const inChanged = placementsAt(changed.replay.trace, atMs)
+  const inUnchanged = placementsAt(unchanged.replay.trace, atMs)
   return suspects.flatMap((owner) => {
-    const holding = inUnchanged.get(owner)
-    if (!holding) return []
+    const placements = inUnchanged.get(owner)
+    if (!placements) return []
     // An upgrade that the change lets finish ends with fewer instances, but none is missing.
-    const wanted = holding.app === null ? null : changed.replay.wanted(holding.framework, holding.app)
-    const expectedCount = Math.min(holding.launches.size, wanted ?? Infinity)
-    return (inChanged.get(owner)?.launches.size ?? 0) < expectedCount ? [holding] : []
+    const wanted = placements.app === null ? null : changed.replay.wantedInstances(placements.framework, placements.app)
+    const expectedCount = Math.min(placements.launches.size, wanted ?? Infinity)
+    return (inChanged.get(owner)?.launches.size ?? 0) < expectedCount ? [placements] : []
   })
-}
-
-export function* findSideEffects(comparison: Comparison): Generator<void, SideEffects> {
-  const { changed, unchanged, atMs, confirmMs } = comparison
-  const times = CONFIRM_AFTER_MS.filter((ms) => ms <= confirmMs).map((ms) => atMs + ms)
-  let losers: readonly Holding[] = []
-  for (const ms of times) {
-    yield* changed.reach(ms)
-    yield* unchanged.reach(ms)
-    const isFirst = ms === atMs
-    const suspects = isFirst ? affectedOwners(comparison) : losers.map(({ framework, app }) => ownerKey(framework, app))
-    losers = losersAt(comparison, suspects, ms)
-    if (losers.length === 0) return NO_SIDE_EFFECTS
-  }
-  const inChanged = holdingsAt(changed.replay.trace, Math.max(...times))
-  return {
-    displaces: losers.flatMap(({ app }) => app ?? []).sort(),
-    displacesTasksOf: losers.flatMap(({ framework, app }) => (app === null ? [framework] : [])).sort(),
-    isRace: losers.some((loser) => winsRace(comparison, inChanged, loser)),
-  }
 }

@@ -9,7 +9,7 @@ import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { appSeries } from '#model/trace/series.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import type { Budget } from './budget.ts'
-import { sourceOfApp } from './changes/source.ts'
+import { findAppSettings } from './changes/settings.ts'
 import { findFixes } from './fixes.ts'
 
 /** Merges both answers. The details come last, so that a reader of the printed JSON sees the fixes before them. */
@@ -44,7 +44,7 @@ export function isKnown(subject: Subject, document: ScenarioDocument, { series }
   const isBcsProcess = !subject.app.startsWith('/')
   const isInTrace = frameworks.some(({ id }) => series.has(appSeries(id, subject.app)))
   const untilMs = Infinity
-  return isBcsProcess || isInTrace || sourceOfApp(document, subject.app, untilMs) !== null
+  return isBcsProcess || isInTrace || findAppSettings(document, subject.app, untilMs) !== null
 }
 
 /** The error message for an unknown app or framework. */

@@ -11,15 +11,16 @@ import type { TraceMoment } from '#derive/trace/moment.ts'
 import type { Explanation, Why } from '#model/explanation.ts'
 import type { Fix, Remedies } from '#model/fixes.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
-import { type Budget, budgetOf, MAX_EVENTS, MAX_EVENTS_OF_ONE } from './budget.ts'
-import type { Change } from './changes/case.ts'
+import { type Budget, budgetOf, MAX_EVENTS, MAX_EVENTS_PER_RUN } from './budget.ts'
+import type { Change } from './changes/change.ts'
 import { forkedTestRuns, runTo } from './forks.ts'
 import { MAX_LOOK_MS } from './goal.ts'
 import { searchNext } from './next.ts'
 import { type Plan, planSearch } from './plan.ts'
-import { type RunAtQuestion, type Replay, prepareTestRuns, type TestRuns } from './replay.ts'
+import type { RunAtQuestion, Replay } from './replay.ts'
 import { Trial } from './trial.ts'
 import { fixOf } from './verdict.ts'
+import { prepareTestRuns, type TestRuns } from './testRuns.ts'
 
 const MAX_FIXES = 5
 /** No fix is searched for a wait that ends by itself within this time. */
@@ -29,6 +30,55 @@ const TRANSIENT_CAUSES: ReadonlySet<Why | null> = new Set(['OffersSuppressed', '
 const NO_REMEDIES: Remedies = { fixes: [], launchesAnywayAtMs: null, changesTried: 0 }
 
 const HARM = { none: 0, displacesBatchTasks: 1, displacesApps: 2 }
+
+export interface SearchOptions {
+  /** Default: by the size of the cluster. */
+  readonly budget?: Budget | undefined
+  /** A run up to the question that the caller has already, so that it need not be repeated. */
+  readonly runAtQuestion?: RunAtQuestion | undefined
+  /** For a large cluster: a run that stays paused at the question. All test runs are forks of it. */
+  readonly paused?: Replay | undefined
+}
+
+interface Search {
+  readonly plan: Plan
+  readonly runs: TestRuns
+  /** The run without any change. Each `findLaunch` continues it from where the last one stopped. */
+  readonly unchanged: Trial
+  readonly isBudgetSpent: () => boolean
+  /** The part of the result that is known before any change is tried. */
+  readonly baseResult: Remedies
+}
+
+/** Finds what happens next if nobody acts, and then the changes that help. */
+export function* searchFixes(
+  document: ScenarioDocument,
+  moment: TraceMoment,
+  explanation: Explanation,
+  { budget = budgetOf(moment.scenario), runAtQuestion, paused }: SearchOptions = {},
+): Generator<Remedies | void, Remedies> {
+  // The budget of a large cluster allows no test runs from the start.
+  if (budget.fromMoment) paused ??= yield* runTo(moment.scenario, explanation, moment.at)
+  const next = yield* searchNext(moment.scenario, explanation, budget, paused ?? runAtQuestion?.replay)
+  const baseResult = { ...next, ...NO_REMEDIES }
+  const plan = planSearch(document, moment, explanation, budget)
+  const runs = plan && (yield* testRunsFor(plan, { runAtQuestion, paused }))
+  if (!plan || !runs) return baseResult
+  const eventLimit = runs.meter.events + MAX_EVENTS
+  const isBudgetSpent = (): boolean => runs.meter.events > eventLimit
+  const search = { plan, runs, unchanged: new Trial(runs.unchanged(), plan.goal), isBudgetSpent, baseResult }
+  return (yield* resultWithoutHelp(search)) ?? (yield* resultOfTrials(search))
+}
+
+/** Runs `searchFixes` to its end without pausing. */
+export function findFixes(
+  document: ScenarioDocument,
+  moment: TraceMoment,
+  explanation: Explanation,
+  budget?: Budget,
+): Remedies {
+  return runToCompletion(searchFixes(document, moment, explanation, { budget }))
+}
 
 function harmOf(fix: Fix): number {
   if (fix.displaces.length > 0) return HARM.displacesApps
@@ -41,52 +91,43 @@ const leastHarmful = (fixes: readonly Fix[]) => fixes.toSorted((a, b) => harmOf(
 /** Whether enough harmless fixes are known, or one that supersedes the change or needs only a part of its patch. */
 function isNeedless({ operations, supersededBy }: Change, fixes: readonly Fix[]): boolean {
   const harmless = fixes.filter((fix) => harmOf(fix) === HARM.none)
-  const own = new Set(operations.map((operation) => JSON.stringify(operation)))
-  const isPart = (patch: Fix['change']): boolean => patch.every((operation) => own.has(JSON.stringify(operation)))
-  return harmless.length === MAX_FIXES || harmless.some((fix) => fix.does === supersededBy || isPart(fix.change))
-}
-
-interface Search {
-  readonly plan: Plan
-  readonly runs: TestRuns
-  /** The run without any change. Each `findLaunch` continues it from where the last one stopped. */
-  readonly unchanged: Trial
-  readonly isBudgetSpent: () => boolean
-  /** The part of the result that is known before any change is tried. */
-  readonly known: Remedies
+  const ownOperations = new Set(operations.map((operation) => JSON.stringify(operation)))
+  const isSubset = (patch: Fix['change']): boolean =>
+    patch.every((operation) => ownOperations.has(JSON.stringify(operation)))
+  return harmless.length === MAX_FIXES || harmless.some((fix) => fix.does === supersededBy || isSubset(fix.change))
 }
 
 /** The result if the subject needs no help, or else null. */
-function* resultWithoutHelp({ plan, unchanged, isBudgetSpent, known }: Search): Generator<void, Remedies | null> {
+function* resultWithoutHelp({ plan, unchanged, isBudgetSpent, baseResult }: Search): Generator<void, Remedies | null> {
   const { why, facts, waiting, at } = plan.problem.explanation
   const willPullTimeOut = facts.how === 'aborts'
   if (!TRANSIENT_CAUSES.has(why) || willPullTimeOut) return null
   const launchMs = yield* unchanged.findLaunch(isBudgetSpent, at + SOON_MS)
   if (launchMs === null) return null
-  if (!waiting) return known
-  return launchMs <= at + SOON_MS ? { ...known, launchesAnywayAtMs: launchMs } : null
+  if (!waiting) return baseResult
+  return launchMs <= at + SOON_MS ? { ...baseResult, launchesAnywayAtMs: launchMs } : null
 }
 
 /** Tries the candidates in order, until the budget is spent. `lastFailure`: why a launched task did not stay up. */
-function* tryCandidates({ plan, runs, unchanged, isBudgetSpent, known }: Search) {
+function* tryCandidates({ plan, runs, unchanged, isBudgetSpent, baseResult }: Search) {
   const fixes: Fix[] = []
   let changesTried = 0
   let changesSkipped = plan.skipped
   let lastFailure: string | undefined
-  for (const [k, candidate] of plan.candidates.entries()) {
+  for (const [index, candidate] of plan.candidates.entries()) {
     if (isNeedless(candidate.change, fixes)) continue
-    const remaining = plan.candidates.length - k
+    const remaining = plan.candidates.length - index
     if (changesTried > 0 && isBudgetSpent()) {
       changesSkipped += remaining
       break
     }
     // A last resort is not proposed for a wait that ends by itself.
     if (candidate.change.isLastResort && (yield* unchanged.findLaunch(isBudgetSpent)) !== null) continue
-    yield { ...known, fixes: leastHarmful(fixes), changesTried, changesPlanned: changesTried + remaining }
+    yield { ...baseResult, fixes: leastHarmful(fixes), changesTried, changesPlanned: changesTried + remaining }
     const replay = runs.changed(candidate.document)
     if (!replay) continue
     const trial = new Trial(replay, plan.goal)
-    yield* trial.findLaunch(() => replay.events > MAX_EVENTS_OF_ONE)
+    yield* trial.findLaunch(() => replay.events > MAX_EVENTS_PER_RUN)
     changesTried += 1
     lastFailure = trial.failureAfterLaunch?.message ?? lastFailure
     const fix = yield* fixOf(plan, candidate, trial, unchanged)
@@ -99,7 +140,7 @@ function* tryCandidates({ plan, runs, unchanged, isBudgetSpent, known }: Search)
 function* resultOfTrials(search: Search): Generator<Remedies | void, Remedies> {
   const { waiting, at } = search.plan.problem.explanation
   const { fixes, changesTried, changesSkipped, lastFailure } = yield* tryCandidates(search)
-  const result = { ...search.known, fixes, changesTried }
+  const result = { ...search.baseResult, fixes, changesTried }
   yield { ...result, changesPlanned: changesTried }
   const unchangedMs = yield* search.unchanged.findLaunch(search.isBudgetSpent)
   // More tasks of a job may have run before the question, which says nothing about the end of this wait.
@@ -113,55 +154,12 @@ function* resultOfTrials(search: Search): Generator<Remedies | void, Remedies> {
   }
 }
 
-export interface SearchOptions {
-  /** Default: by the size of the cluster. */
-  readonly budget?: Budget | undefined
-  /** A run up to the question that the caller has already, so that it need not be repeated. */
-  readonly runAtQuestion?: RunAtQuestion | undefined
-  /** For a large cluster: a run that stays paused at the question. All test runs are forks of it. */
-  readonly paused?: Replay | undefined
-}
-
 function* testRunsFor({ problem, goal, candidates }: Plan, { runAtQuestion, paused }: SearchOptions) {
-  const untilMs = goal.at + MAX_LOOK_MS
+  const untilMs = goal.questionMs + MAX_LOOK_MS
   // To save time, test runs record only the waiting app, and its details only once more instances serve.
   const focus = 'app' in goal.subject ? { app: goal.subject.app, serving: problem.pending.serving } : null
   if (paused) return forkedTestRuns(paused, untilMs, focus)
   const edited = candidates.map(({ document }) => document)
-  return yield* prepareTestRuns(problem.document, edited, {
-    questionMs: goal.at,
-    untilMs,
-    focus,
-    existing: runAtQuestion,
-  })
-}
-
-/** Finds what happens next if nobody acts, and then the changes that help. */
-export function* searchFixes(
-  document: ScenarioDocument,
-  moment: TraceMoment,
-  explanation: Explanation,
-  { budget = budgetOf(moment.scenario), runAtQuestion, paused }: SearchOptions = {},
-): Generator<Remedies | void, Remedies> {
-  // The budget of a large cluster allows no test runs from the start.
-  if (budget.fromMoment) paused ??= yield* runTo(moment.scenario, explanation, moment.at)
-  const next = yield* searchNext(moment.scenario, explanation, budget, paused ?? runAtQuestion?.replay)
-  const known = { ...next, ...NO_REMEDIES }
-  const plan = planSearch(document, moment, explanation, budget)
-  const runs = plan && (yield* testRunsFor(plan, { runAtQuestion, paused }))
-  if (!plan || !runs) return known
-  const eventLimit = runs.meter.events + MAX_EVENTS
-  const isBudgetSpent = (): boolean => runs.meter.events > eventLimit
-  const search = { plan, runs, unchanged: new Trial(runs.unchanged(), plan.goal), isBudgetSpent, known }
-  return (yield* resultWithoutHelp(search)) ?? (yield* resultOfTrials(search))
-}
-
-/** Runs `searchFixes` to its end without pausing. */
-export function findFixes(
-  document: ScenarioDocument,
-  moment: TraceMoment,
-  explanation: Explanation,
-  budget?: Budget,
-): Remedies {
-  return runToCompletion(searchFixes(document, moment, explanation, { budget }))
+  const options = { questionMs: goal.questionMs, untilMs, focus, existing: runAtQuestion }
+  return yield* prepareTestRuns(problem.document, edited, options)
 }

@@ -9,7 +9,8 @@ import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import type { Focus } from '#sim/kernel/definition.ts'
-import { Replay, type TestRuns } from './replay.ts'
+import { Replay } from './replay.ts'
+import type { TestRuns } from './testRuns.ts'
 
 /** A `Focus` records an app's details while more than `serving` instances serve, so with this value it always does. */
 const ALWAYS = -1
@@ -34,12 +35,11 @@ export function* explainLarge<S extends Subject>(
   subject: S,
   at: number,
 ): Generator<void, Paused<S>> {
-  const momentOf = ({ trace }: Replay): TraceMoment => ({ trace, scenario, ordinal: trace.ordinalAt(at), at })
   let replay = yield* runTo(scenario, subject, at)
   // If the app does not exist, run again with the bodies of messages, to quote why Marathon rejected it.
-  if (pendingWorkloadOf(momentOf(replay), subject) === null)
-    replay = yield* runTo(scenario, subject, at, { bodies: true })
-  return { replay, moment: momentOf(replay), explanation: explain(momentOf(replay), subject) }
+  if (!pendingWorkloadOf(replay.momentAt(at), subject)) replay = yield* runTo(scenario, subject, at, { bodies: true })
+  const moment = { ...replay.momentAt(at), scenario }
+  return { replay, moment, explanation: explain(moment, subject) }
 }
 
 /** The actions of a document. Its running tasks and stored apps, which take most of the time to parse, are left out. */

@@ -10,7 +10,7 @@ import { launchFaultsAt } from '#model/launchFaults.ts'
 import type { AgentSpec } from '#model/scenario/types.ts'
 import type { AppPoint } from '#model/trace/series.ts'
 import { FULL_BUDGET } from './budget.ts'
-import type { WaitProblem } from './changes/case.ts'
+import type { WaitProblem } from './changes/change.ts'
 
 /** Upper limit of the time that is added for a slow launch, and of the time that a launch has to last. */
 const MAX_EXTRA_MS = 1_800_000

@@ -34,6 +34,40 @@ const SETTLE_MS = 12_000
 /** The run advances in slices, each twice as long as the one before, up to this. */
 const MAX_SLICE_MS = 256_000
 
+/**
+ * `next` is null if nothing waits or nothing changes within an hour, and absent if the budget ends first. A given
+ * `runAtQuestion` is forked, which saves running from the start. Yields between the steps of the simulation.
+ */
+export function* searchNext(
+  scenario: Scenario,
+  asked: Explanation,
+  budget: Budget,
+  runAtQuestion?: Replay,
+): Generator<void, Pick<Remedies, 'next'>> {
+  if (!asked.waiting) return { next: null }
+  if (budget.nextEvents === 0) return {}
+  const unattended = withoutLaterActions(scenario, asked.at)
+  const replay = runAtQuestion?.fork(unattended, { focus: runAtQuestion.focus }) ?? Replay.start(unattended)
+  const observer = new WaitObserver(replay, asked)
+  let examinedMs = Math.floor(asked.at)
+  yield* replay.advance(examinedMs)
+  const horizonMs = examinedMs + NEXT_HORIZON_MS
+  const eventLimit = replay.events + budget.nextEvents
+  // In a large cluster, a long slice would overshoot the budget by far.
+  const isLargeCluster = budget.fromMoment
+  const maxSliceMs = isLargeCluster ? LASTING_MS : MAX_SLICE_MS
+  for (let sliceMs = LASTING_MS; examinedMs < horizonMs; sliceMs = Math.min(2 * sliceMs, maxSliceMs)) {
+    if (replay.events > eventLimit) return {}
+    const untilMs = Math.min(examinedMs + sliceMs, horizonMs)
+    const canContinue = yield* replay.advance(untilMs + LASTING_MS)
+    const changeMs = observer.findChange(examinedMs, untilMs)
+    if (changeMs !== null) return { next: observer.describeChange(changeMs) }
+    if (!canContinue) return {}
+    examinedMs = untilMs
+  }
+  return { next: null }
+}
+
 /** The scenario in which nobody acts after a moment, long enough to find `next`. */
 function withoutLaterActions(scenario: Scenario, atMs: number): Scenario {
   const actions = scenario.actions.filter((action) => action.atMs <= atMs)
@@ -133,38 +167,4 @@ class WaitObserver {
     const outcome = outcomeOf(asked, why === null, serving)
     return { atMs, why, ...event, outcome, scheduler: framework, running: serving, wanted, facts }
   }
-}
-
-/**
- * `next` is null if nothing waits or nothing changes within an hour, and absent if the budget ends first. A given
- * `runAtQuestion` is forked, which saves running from the start. Yields between the steps of the simulation.
- */
-export function* searchNext(
-  scenario: Scenario,
-  asked: Explanation,
-  budget: Budget,
-  runAtQuestion?: Replay,
-): Generator<void, Pick<Remedies, 'next'>> {
-  if (!asked.waiting) return { next: null }
-  if (budget.nextEvents === 0) return {}
-  const unattended = withoutLaterActions(scenario, asked.at)
-  const replay = runAtQuestion?.fork(unattended, { focus: runAtQuestion.focus }) ?? Replay.start(unattended)
-  const observer = new WaitObserver(replay, asked)
-  let examinedMs = Math.floor(asked.at)
-  yield* replay.advance(examinedMs)
-  const horizonMs = examinedMs + NEXT_HORIZON_MS
-  const eventLimit = replay.events + budget.nextEvents
-  // In a large cluster, a long slice would overshoot the budget by far.
-  const isLargeCluster = budget.fromMoment
-  const maxSliceMs = isLargeCluster ? LASTING_MS : MAX_SLICE_MS
-  for (let sliceMs = LASTING_MS; examinedMs < horizonMs; sliceMs = Math.min(2 * sliceMs, maxSliceMs)) {
-    if (replay.events > eventLimit) return {}
-    const untilMs = Math.min(examinedMs + sliceMs, horizonMs)
-    const canContinue = yield* replay.advance(untilMs + LASTING_MS)
-    const changeMs = observer.findChange(examinedMs, untilMs)
-    if (changeMs !== null) return { next: observer.describeChange(changeMs) }
-    if (!canContinue) return {}
-    examinedMs = untilMs
-  }
-  return { next: null }
 }

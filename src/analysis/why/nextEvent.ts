@@ -6,13 +6,11 @@ import type { Diagnosis } from '#derive/why/explain.ts'
 import { canStillPassCheck } from '#derive/why/placedCauses.ts'
 import type { Next, NextEvent } from '#model/next.ts'
 import type { Explanation } from '#model/explanation.ts'
-import { recordAt } from '#model/trace/decode.ts'
-import { RECORD, type TimerRecord } from '#model/trace/records.ts'
 
 type Event = Pick<Next, 'event' | 'eventAtMs'>
 
 /** By the first word of a timer's name. */
-const TIMERS: Readonly<Record<string, NextEvent>> = {
+const EVENT_BY_TIMER: Readonly<Record<string, NextEvent>> = {
   reconciliation: 'reconciliation',
   scaleApps: 'scaleCheck',
   agentPingTimeout: 'markedUnreachable',
@@ -43,14 +41,14 @@ function hasGivenUpAgent(moment: TraceMoment, fromMs: number): boolean {
     .some(({ state, since }) => since >= fromMs && /unreachable/i.test(state ?? ''))
 }
 
-/** Follows each trace record of the moment's millisecond back through its causes, to a fired timer of `TIMERS`. */
-function timerBefore(moment: TraceMoment, afterMs: number): Event | null {
+/** Follows the records of the moment's millisecond back through their causes, to a fired timer of `EVENT_BY_TIMER`. */
+function timerThatLedTo(moment: TraceMoment, afterMs: number): Event | null {
   const { trace, ordinal, at } = moment
   const earliestMs = Math.max(afterMs, at - EFFECT_MS)
-  for (let last = ordinal; last >= 0 && trace.at[last] === at; last -= 1)
-    for (let i = last; i >= 0 && (trace.at[i] as number) > earliestMs; i = trace.cause[i] as number) {
-      if (trace.type[i] !== RECORD.timer || (recordAt(trace, i) as TimerRecord).what !== 'fired') continue
-      const event = TIMERS[/^\w+/.exec(trace.text(trace.name[i] as number))?.[0] ?? '']
+  for (let effect = ordinal; effect >= 0 && trace.at[effect] === at; effect -= 1)
+    for (let i = effect; i >= 0 && (trace.at[i] as number) > earliestMs; i = trace.cause[i] as number) {
+      if (trace.typeOf(i) !== 'timer' || trace.timerEventOf(i) !== 'fired') continue
+      const event = EVENT_BY_TIMER[/^\w+/.exec(trace.nameAt(i))?.[0] ?? '']
       // The ping timer also sends the next ping, which can bring an agent back.
       if (event === 'markedUnreachable' && !hasGivenUpAgent(moment, trace.at[i] as number)) continue
       if (event) return { event, eventAtMs: trace.at[i] as number }
@@ -80,7 +78,7 @@ export function eventThatEndedCause(
   // After a master's restart, the allocator's pause ends in the same ms as the timeout for the missing agents. That
   // timer would be found, although it is not what ends the pause.
   const isAllocatorRecovering = facts.how === 'recovers'
-  const timer = isAllocatorRecovering ? null : timerBefore(moment, asked.at)
+  const timer = isAllocatorRecovering ? null : timerThatLedTo(moment, asked.at)
   // Marathon's timer for overdue tasks also times out reservations.
   const awaitsReservation = facts.how === 'volume' || why === 'NoCorrespondingReservationFound'
   if (timer?.event === 'launchTimeout' && awaitsReservation) return { ...timer, event: 'reservationTimeout' }

@@ -11,11 +11,11 @@ import type { Explanation, Subject } from '#model/explanation.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import type { Budget } from './budget.ts'
 import { proposeChanges } from './changes/candidates.ts'
-import type { WaitProblem, Change } from './changes/case.ts'
+import type { WaitProblem, Change } from './changes/change.ts'
 import { actionsRefusedByLock } from './changes/locked.ts'
 import { sortChanges } from './changes/order.ts'
-import { sourceOfPod } from './changes/pod.ts'
-import { type AppSource, sourceOfApp, sourceOfTasks } from './changes/source.ts'
+import { findPodSettings } from './changes/pod.ts'
+import { type AppSettings, findAppSettings, findTaskSettings } from './changes/settings.ts'
 import { asActions } from './changes/update.ts'
 import { ownerKey } from './displaced.ts'
 import { requiredUptimeMs, slowLaunchExtraMs } from './goal.ts'
@@ -37,62 +37,6 @@ export interface Plan {
   readonly candidates: readonly Candidate[]
   /** Number of changes that the budget excludes. */
   readonly skipped: number
-}
-
-/** Workload of an app that its scheduler refused, without instances. */
-function refusedPendingWorkload({ scenario }: TraceMoment, { why, facts }: Explanation): PendingWorkload | null {
-  if (why !== 'NotDeployed') return null
-  const spec = scenario.frameworks.find(({ id }) => id === facts.framework)
-  return spec ? idlePendingWorkload(spec) : null
-}
-
-/** The app asked about; for a question about a framework, its first waiting app. Undefined for batch tasks. */
-function waitingAppId(asked: Subject, pending: PendingWorkload): string | undefined {
-  return 'app' in asked ? asked.app : pending.appState?.id
-}
-
-/** The place in the scenario that defines the waiting app, pod or batch tasks. */
-function sourceOf({ document, moment, explanation, pending }: Omit<WaitProblem, 'source'>): AppSource | null {
-  const { framework, firstTask, appState } = pending
-  const app = waitingAppId(explanation, pending)
-  if (!app) return firstTask === null ? null : sourceOfTasks(document, framework, firstTask)
-  const refused = actionsRefusedByLock(document, moment)
-  const mayBePod = !appState || embeddedPod(appState.app) !== null
-  const pod = mayBePod ? sourceOfPod(document, app, moment.at, refused) : null
-  return pod ?? sourceOfApp(document, app, moment.at, refused)
-}
-
-function problemOf(document: ScenarioDocument, moment: TraceMoment, explanation: Explanation): WaitProblem | null {
-  const asked = pendingWorkloadOf(moment, explanation) ?? refusedPendingWorkload(moment, explanation)
-  // A framework's counts are sums over its apps, but only its first waiting app is to be fixed.
-  const pending = asked?.appState ? pendingWorkloadOf(moment, { app: asked.appState.id }) : asked
-  if (!pending) return null
-  const problem = { document, moment, explanation, pending }
-  return { ...problem, source: sourceOf(problem) }
-}
-
-/** If a deployment waits for another app, the changes have to help that app. Otherwise returns the problem itself. */
-function rootProblemOf(problem: WaitProblem): WaitProblem {
-  const { document, moment, explanation } = problem
-  const { app } = explanation.facts
-  if (explanation.why !== 'DeploymentWaits' || !app) return problem
-  return problemOf(document, moment, explain(moment, { app })) ?? problem
-}
-
-function goalOf(problem: WaitProblem, root: WaitProblem, budget: Budget): Goal {
-  const { explanation, pending } = problem
-  const { at, since, failures } = explanation
-  const app = waitingAppId(explanation, pending)
-  return {
-    subject: app === undefined ? { framework: pending.framework } : { app },
-    pending,
-    // An app that does not exist counts as wanted from the start.
-    since: since ?? failures?.atMs ?? 0,
-    at,
-    deadlineMs: at + budget.horizonMs + slowLaunchExtraMs(root),
-    minUptimeMs: requiredUptimeMs(problem),
-    stepMs: budget.stepMs,
-  }
 }
 
 /** Null if there is nothing to fix. */
@@ -119,4 +63,60 @@ export function planSearch(
   )
   const goal = goalOf(problem, root, budget)
   return { problem, goal, budget, helped, candidates, skipped: all.length - chosen.length }
+}
+
+/** Workload of an app that its scheduler refused, without instances. */
+function refusedPendingWorkload({ scenario }: TraceMoment, { why, facts }: Explanation): PendingWorkload | null {
+  if (why !== 'NotDeployed') return null
+  const spec = scenario.frameworks.find(({ id }) => id === facts.framework)
+  return spec ? idlePendingWorkload(spec) : null
+}
+
+/** The app asked about; for a question about a framework, its first waiting app. Undefined for batch tasks. */
+function waitingAppId(asked: Subject, pending: PendingWorkload): string | undefined {
+  return 'app' in asked ? asked.app : pending.appState?.id
+}
+
+/** The place in the scenario that defines the waiting app, pod or batch tasks. */
+function settingsOf({ document, moment, explanation, pending }: Omit<WaitProblem, 'settings'>): AppSettings | null {
+  const { framework, firstTask, appState } = pending
+  const app = waitingAppId(explanation, pending)
+  if (!app) return firstTask === null ? null : findTaskSettings(document, framework, firstTask)
+  const refused = actionsRefusedByLock(document, moment)
+  const mayBePod = !appState || embeddedPod(appState.app) !== null
+  const pod = mayBePod ? findPodSettings(document, app, moment.at, refused) : null
+  return pod ?? findAppSettings(document, app, moment.at, refused)
+}
+
+function problemOf(document: ScenarioDocument, moment: TraceMoment, explanation: Explanation): WaitProblem | null {
+  const asked = pendingWorkloadOf(moment, explanation) ?? refusedPendingWorkload(moment, explanation)
+  // A framework's counts are sums over its apps, but only its first waiting app is to be fixed.
+  const pending = asked?.appState ? pendingWorkloadOf(moment, { app: asked.appState.id }) : asked
+  if (!pending) return null
+  const problem = { document, moment, explanation, pending }
+  return { ...problem, settings: settingsOf(problem) }
+}
+
+/** If a deployment waits for another app, the changes have to help that app. Otherwise returns the problem itself. */
+function rootProblemOf(problem: WaitProblem): WaitProblem {
+  const { document, moment, explanation } = problem
+  const { app } = explanation.facts
+  if (explanation.why !== 'DeploymentWaits' || !app) return problem
+  return problemOf(document, moment, explain(moment, { app })) ?? problem
+}
+
+function goalOf(problem: WaitProblem, root: WaitProblem, budget: Budget): Goal {
+  const { explanation, pending } = problem
+  const { at, since, failures } = explanation
+  const app = waitingAppId(explanation, pending)
+  return {
+    subject: app === undefined ? { framework: pending.framework } : { app },
+    pending,
+    // An app that does not exist counts as wanted from the start.
+    waitStartMs: since ?? failures?.atMs ?? 0,
+    questionMs: at,
+    deadlineMs: at + budget.horizonMs + slowLaunchExtraMs(root),
+    minUptimeMs: requiredUptimeMs(problem),
+    stepMs: budget.stepMs,
+  }
 }

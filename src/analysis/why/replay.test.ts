@@ -4,7 +4,8 @@ import { jsonLine } from '#model/trace/decode.ts'
 import type { AppPoint } from '#model/trace/series.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { cluster, submit } from './incidents.fixture.ts'
-import { Replay, prepareTestRuns } from './replay.ts'
+import { Replay } from './replay.ts'
+import { prepareTestRuns } from './testRuns.ts'
 
 const DOCUMENT = cluster(
   [{ id: 'a', resources: 'cpus:2;mem:2048' }],

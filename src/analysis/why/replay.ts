@@ -1,10 +1,6 @@
-/**
- * Simulates edited scenario documents for the search for fixes. Until an edit takes effect, its run equals the original
- * one, so it resumes from a checkpoint taken just before the first difference.
- */
+/** A simulation that can be advanced in steps, forked and resumed, for testing what would help a waiting app. */
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
-import { identicalUntilMs } from '#model/scenario/edit.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import { TraceStore } from '#model/trace/store.ts'
@@ -14,8 +10,10 @@ import type { Focus } from '#sim/kernel/definition.ts'
 import { Run, type Checkpoint } from '#sim/kernel/run.ts'
 import { startRun } from '#sim/simulate.ts'
 
+const EVENTS_PER_STEP = 2000
+
 /** Counts the simulated events of all runs that share it, for the budget of a search. */
-interface EventMeter {
+export interface EventMeter {
   events: number
 }
 
@@ -31,14 +29,6 @@ interface ReplayOptions {
 export interface RunAtQuestion {
   readonly replay: Replay
   readonly before: Checkpoint
-}
-
-/** Source of the runs of a search. */
-export interface TestRuns {
-  readonly meter: EventMeter
-  unchanged(): Replay
-  /** Null if the document is invalid. */
-  changed(document: ScenarioDocument): Replay | null
 }
 
 /** A run and its trace, which grows with each `advance`. */
@@ -115,65 +105,14 @@ export class Replay {
   }
 
   /** Number of instances that a Marathon wants of an app now; null if none leads, or it has no such app. */
-  wanted(framework: string, app: string): number | null {
+  wantedInstances(framework: string, app: string): number | null {
     return marathonView(this.run.view(), framework)?.data.store.apps.get(app)?.app.instances ?? null
   }
 }
 
 const recordingOf = ({ bodies = false, focus = null }: ReplayOptions) => ({ bodies, focus })
 
-const EVENTS_PER_STEP = 2000
-/** Maximum number of checkpoints, each of which is a copy of the world. */
-const MAX_CHECKPOINTS = 6
-
-interface TestRunOptions {
-  readonly questionMs: number
-  /** End of all runs. */
-  readonly untilMs: number
-  readonly focus?: Focus | null
-  readonly existing?: RunAtQuestion | undefined
-}
-
-/** The unchanged run, with a checkpoint just before each of the last `times`. Null if the document is invalid. */
-function* runWithCheckpoints(document: ScenarioDocument, times: readonly number[], options: TestRunOptions) {
-  const { existing, questionMs, untilMs, focus = null } = options
-  // An existing run has only the checkpoint before the question, so it is of no use for an earlier edit.
-  if (existing && times.every((ms) => ms === questionMs))
-    return { replay: existing.replay, checkpoints: [existing.before] }
-  const scenario = scenarioOf(document, untilMs)
-  if (!scenario) return null
-  const replay = Replay.start(scenario, { focus })
-  const checkpoints: Checkpoint[] = []
-  for (const ms of times.slice(-MAX_CHECKPOINTS)) {
-    if (!(yield* replay.advance(ms - 1))) break
-    checkpoints.push(replay.checkpoint())
-  }
-  return { replay, checkpoints }
-}
-
-/** Takes a checkpoint before each edit takes effect, at the question at the latest. Null if the document is invalid. */
-export function* prepareTestRuns(
-  document: ScenarioDocument,
-  editedDocuments: readonly ScenarioDocument[],
-  options: TestRunOptions,
-): Generator<void, TestRuns | null> {
-  const { questionMs, untilMs, focus = null } = options
-  const divergenceTimes = new Set(editedDocuments.map((one) => Math.min(identicalUntilMs(document, one), questionMs)))
-  const times = [...divergenceTimes].filter((ms) => ms > 0).sort((a, b) => a - b)
-  const base = yield* runWithCheckpoints(document, times, options)
-  if (!base) return null
-  const { meter } = base.replay
-  const changed = (edited: ScenarioDocument): Replay | null => {
-    const scenario = scenarioOf(edited, untilMs)
-    if (!scenario) return null
-    const divergesAtMs = identicalUntilMs(document, edited)
-    const last = base.checkpoints.findLast(({ at }) => at < divergesAtMs)
-    return last ? base.replay.resumeFrom(last, scenario, { meter, focus }) : Replay.start(scenario, { meter, focus })
-  }
-  return { meter, unchanged: () => base.replay, changed }
-}
-
-function scenarioOf(document: ScenarioDocument, untilMs: number): Scenario | null {
+export function scenarioOf(document: ScenarioDocument, untilMs: number): Scenario | null {
   const parsed = parseScenario({ ...document, untilMs })
   return parsed.ok ? parsed.value : null
 }

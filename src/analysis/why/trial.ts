@@ -3,10 +3,11 @@ import { appAt } from '#derive/trace/seriesIndex.ts'
 import { actsOn, takesDown } from '#model/actions/traits.ts'
 import type { Action } from '#model/scenario/types.ts'
 import type { AppFailures } from '#model/trace/series.ts'
-import { type Baseline, isFixedAt, launchTime } from './launchTime.ts'
+import { isFixedAt, launchTime } from './launchTime.ts'
 import type { Replay } from './replay.ts'
+import type { Baseline } from './betterCounts.ts'
 
-/** A launch counts if it comes after `since` (the wait's start) and still holds after `at` (the time asked about). */
+/** A launch counts if it comes after `waitStartMs` and still holds after `questionMs` (the time asked about). */
 export interface Goal extends Baseline {
   /** Virtual time by which the launch must happen. */
   readonly deadlineMs: number
@@ -26,7 +27,7 @@ export class Trial {
   failureAfterLaunch: AppFailures | null = null
   readonly replay: Replay
   private goal: Goal
-  /** 0 before the first step, which goes to just after `goal.at`. */
+  /** 0 before the first step, which goes to just after `goal.questionMs`. */
   private simulatedUntilMs = 0
   private hasEnded = false
 
@@ -41,14 +42,14 @@ export class Trial {
 
   /** Continues the run until a lasting launch, and returns its time or null. The first step ignores the budget. */
   *findLaunch(isBudgetSpent: () => boolean, untilMs = Infinity): Generator<void, number | null> {
-    if (this.simulatedUntilMs === 0) yield* this.stepTo(this.goal.at + 1)
+    if (this.simulatedUntilMs === 0) yield* this.checkForLaunchAt(this.goal.questionMs + 1)
     while (!this.isDecided && this.simulatedUntilMs < untilMs && !isBudgetSpent())
-      yield* this.stepTo(this.simulatedUntilMs + this.goal.stepMs)
+      yield* this.checkForLaunchAt(this.simulatedUntilMs + this.goal.stepMs)
     return this.launchesAtMs
   }
 
   /** Continues the run to a time, also if its launch is known. */
-  *reach(untilMs: number): Generator<void, void> {
+  *runUntil(untilMs: number): Generator<void, void> {
     yield* this.findLaunch(() => false, untilMs)
     yield* this.advance(untilMs)
   }
@@ -59,7 +60,7 @@ export class Trial {
     this.hasEnded = !(yield* this.replay.advance(untilMs))
   }
 
-  private *stepTo(untilMs: number): Generator<void, void> {
+  private *checkForLaunchAt(untilMs: number): Generator<void, void> {
     yield* this.advance(untilMs)
     const launchMs = launchTime(this.replay, this.goal)
     if (launchMs === null) return
@@ -70,7 +71,7 @@ export class Trial {
 
   private *acceptIfItStaysUp(app: string, launchMs: number): Generator<void, void> {
     const { goal, replay } = this
-    const fromMs = Math.max(launchMs, goal.at)
+    const fromMs = Math.max(launchMs, goal.questionMs)
     // No change prevents a failure that the scenario itself causes, so a launch has to last only until the next one.
     const scripted = replay.scenario.actions.find((action) => action.atMs > fromMs && endsTasks(action))
     const untilMs = Math.min(fromMs + goal.minUptimeMs, (scripted?.atMs ?? Infinity) - 1)
@@ -92,10 +93,11 @@ export class Trial {
 
   /** Treats a failure as the start of a new wait, as if the user had asked about that one. */
   private restartSearchAfter(failure: AppFailures): void {
-    const { pending, at } = this.goal
+    const { pending } = this.goal
     this.failureAfterLaunch = failure
     // Keep the baseline below the wanted count, so that replacing the failed instance counts as a launch.
     const serving = Math.min(pending.serving, Math.max(0, pending.wanted - 1))
-    this.goal = { ...this.goal, since: failure.atMs, at: Math.max(at, failure.atMs), pending: { ...pending, serving } }
+    const questionMs = Math.max(this.goal.questionMs, failure.atMs)
+    this.goal = { ...this.goal, waitStartMs: failure.atMs, questionMs, pending: { ...pending, serving } }
   }
 }

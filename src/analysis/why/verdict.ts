@@ -33,8 +33,8 @@ function isRejected({ trace, scenario, at }: TraceMoment, { replay }: Trial): bo
 
 /** Other apps are compared after the time asked about, the launch, and the scenario's actions that follow soon. */
 function comparisonTime({ problem, goal, budget }: Plan, launchesAtMs: number): number {
-  const lastAction = problem.moment.scenario.actions.findLast(({ atMs }) => atMs <= goal.at + budget.horizonMs)
-  return Math.max(goal.at, launchesAtMs, lastAction?.atMs ?? 0) + budget.settleMs
+  const lastAction = problem.moment.scenario.actions.findLast(({ atMs }) => atMs <= goal.questionMs + budget.horizonMs)
+  return Math.max(goal.questionMs, launchesAtMs, lastAction?.atMs ?? 0) + budget.settleMs
 }
 
 /** Returns null if the candidate is no fix. Continues both runs as far as needed, and yields between their steps. */
@@ -52,7 +52,7 @@ export function* fixOf(
   // A launch before the change took effect was not caused by the change.
   if (launchesAtMs < fromMs) return null
   // A change that ends failed attempts is worth making even if it gains no time.
-  const thresholdMs = endsFailures ? 0 : minUnchangedLaunchMs(launchesAtMs, goal.since)
+  const thresholdMs = endsFailures ? 0 : minUnchangedLaunchMs(launchesAtMs, goal.waitStartMs)
   const unchangedMs = yield* unchanged.findLaunch(() => unchanged.replay.events > MAX_EVENTS, thresholdMs)
   if (unchangedMs !== null && unchangedMs < thresholdMs) return null
   const atMs = comparisonTime(plan, launchesAtMs)

@@ -2,18 +2,21 @@
  * Lists changes of the scenario that might get a waiting app running. Those that address the diagnosed cause
  * (`explanation.why`) come before those about capacity. `../fixes.ts` simulates them and sorts the successful ones.
  */
-import type { WaitProblem, Change } from './case.ts'
-import { anotherAgent, CLUSTER_CHANGES, raiseLimit, stopHolders, withAgent } from './cluster.ts'
+import type { WaitProblem, Change } from './change.ts'
+import { anotherAgent, CLUSTER_CHANGES, stopHolders, withAgent } from './cluster.ts'
 import { longerTimeouts, repairLaunches } from './failures.ts'
 import { releaseLeftovers } from './leftovers.ts'
 import { forceLockedChange } from './locked.ts'
-import { removeAllObstacles, lowerDemands, removeOneObstacle } from './demands.ts'
+import { removeAllObstacles, removeOneObstacle } from './obstacles.ts'
 import { moreMemory } from './memory.ts'
 import { fixRefusedApp, restartAsNewFramework, submitAgain } from './refused.ts'
 import { repairs } from './repairs.ts'
-import { cancelUpgrade, relaxHealthChecks, SCHEDULER_CHANGES, withoutReadiness } from './scheduler.ts'
+import { SCHEDULER_CHANGES } from './scheduler.ts'
+import { lowerDemands } from './amounts.ts'
+import { cancelUpgrade, relaxHealthChecks, withoutReadiness, LIFECYCLE_CHANGES } from './lifecycle.ts'
+import { raiseLimit, QUOTA_CHANGES } from './quotas.ts'
 
-const CHANGES_BY_CAUSE = { ...SCHEDULER_CHANGES, ...CLUSTER_CHANGES }
+const CHANGES_BY_CAUSE = { ...SCHEDULER_CHANGES, ...LIFECYCLE_CHANGES, ...CLUSTER_CHANGES, ...QUOTA_CHANGES }
 
 /**
  * Causes for which an additional agent or a smaller demand does not help, because a quota or the scheduler itself

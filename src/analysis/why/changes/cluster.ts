@@ -1,15 +1,11 @@
 /**
- * Proposes changes of the cluster that might end a wait: another agent, other quotas, other flags of the master. A
- * change is a JSON Patch of the scenario, with a label for the user (a kind, and facts that fill it in) and a cost for
- * sorting (default 1). `../fixes.ts` simulates it to see whether it helps.
+ * Proposes changes of the cluster that might end a wait: another agent, and remedies for offers that do not arrive.
+ * Each change is a JSON Patch of the scenario, with a label for the user and a cost for sorting (default 1).
  */
-import type { Demand } from '#model/demand.ts'
 import { designAgent } from '#derive/why/newAgent.ts'
-import { quotasAt } from '#derive/why/quota.ts'
 import { sitesOfAgents } from '#derive/why/agentSnapshots.ts'
 import { callbackMsOf } from '#derive/why/slow.ts'
 import { FIX_WITH_ADDED_AGENT } from '#model/fixes.ts'
-import { formatMilli } from '#model/resources.ts'
 import {
   addActionOp,
   type WaitProblem,
@@ -17,16 +13,15 @@ import {
   makeChange,
   namesIn,
   setInFrameworkOp,
-  setValueOp,
   combineChanges,
   type ChangesByCause,
-} from './case.ts'
+} from './change.ts'
+import { setValueOp } from './patchOps.ts'
 
 /** Number of trace records from which on a run is too long to be repeated from its start. */
 const LONG_RUN_RECORDS = 150_000
 /** Costs of the changes that are more drastic than an ordinary one. */
 const COSTS = { fasterScheduler: 1.2, anotherAgent: 1.5, stopHolders: 2 }
-const MILLI_PER_UNIT = 1000
 
 /**
  * Adds agents with room for all waiting instances. They normally exist from the start. They join at the moment that the
@@ -60,79 +55,6 @@ export function withAgent(first: Change, agent: Change): Change {
   return { ...both, label: { ...both.label, does: FIX_WITH_ADDED_AGENT[does] ?? does } }
 }
 
-/** Path of a role's quota: in the newest `setQuota`, or in the role itself. */
-function quotaPath({ document, moment }: WaitProblem, role: string): readonly (string | number)[] {
-  const actionIndex = (document.actions ?? []).findLastIndex(
-    (action) => action.do === 'setQuota' && action.role === role && action.atMs <= moment.at,
-  )
-  return actionIndex < 0 ? ['roles', role, 'quota'] : ['actions', actionIndex]
-}
-
-/** Thousandths, by the name of the resource. */
-type Amounts = Readonly<Record<string, number>>
-
-function quantitiesText(amounts: Amounts): string {
-  return Object.entries(amounts)
-    .map(([name, milli]) => `${name}:${formatMilli(milli)}`)
-    .join(';')
-}
-
-/** Raises the limit to the demand of all waiting instances, also where another cause comes first. */
-export function raiseLimit(problem: WaitProblem): readonly Change[] {
-  const { moment, pending, document, explanation } = problem
-  const role = (explanation.why === 'QuotaLimit' ? explanation.facts.role : pending.roles[0]) ?? ''
-  const quota = quotasAt(moment).get(role)
-  const { demand, awaitingOffer } = pending
-  if (!quota || !demand) return []
-  const raised = Object.fromEntries(
-    Object.entries(quota.limits).flatMap(([name, limit]) => {
-      const perInstance = demand.scalars[name as keyof Demand['scalars']] ?? 0
-      const needed = (quota.allocated[name] ?? 0) + perInstance * awaitingOffer
-      return perInstance > 0 && needed > limit ? [[name, needed]] : []
-    }),
-  ) as Amounts
-  const names = Object.keys(raised)
-  if (names.length === 0) return []
-  const limits = quantitiesText({ ...quota.limits, ...raised })
-  // The cost is the relative increase, summed over the resources: doubling one limit costs 1.
-  const cost = names.reduce((sum, name) => {
-    const limit = quota.limits[name] ?? 0
-    return sum + ((raised[name] ?? 0) - limit) / Math.max(limit, MILLI_PER_UNIT)
-  }, 0)
-  const operations = [setValueOp(document, [...quotaPath(problem, role), 'limits'], limits)]
-  const raise = makeChange(operations, 'raiseLimit', { role, resources: quantitiesText(raised) }, { cost })
-  // The cluster may be too small for the higher limit.
-  return [raise, ...anotherAgent(problem).map((agent) => withAgent(raise, agent))]
-}
-
-/** Lowers the guarantee of another role, but not below its use. */
-function lowerGuarantee(problem: WaitProblem): readonly Change[] {
-  const { moment, pending, document, explanation } = problem
-  const { demand, awaitingOffer } = pending
-  const quotas = quotasAt(moment)
-  const rolesWithUnmetGuarantee = namesIn(explanation.facts.others)
-  return rolesWithUnmetGuarantee.flatMap((role): readonly Change[] => {
-    const quota = quotas.get(role)
-    if (!quota || !demand) return []
-    const lowered = Object.fromEntries(
-      Object.entries(quota.guarantees).map(([name, guaranteed]) => {
-        const perInstance = demand.scalars[name as keyof Demand['scalars']] ?? 0
-        return [
-          name,
-          Math.min(guaranteed, Math.max(quota.allocated[name] ?? 0, guaranteed - perInstance * awaitingOffer)),
-        ]
-      }),
-    ) as Amounts
-    const changed = Object.entries(lowered).filter(([name, milli]) => milli !== quota.guarantees[name])
-    if (changed.length === 0) return []
-    // The cost is the share that is taken away, summed over the resources.
-    const cost = changed.reduce((sum, [name, milli]) => sum + 1 - milli / (quota.guarantees[name] ?? 1), 0)
-    const operations = [setValueOp(document, [...quotaPath(problem, role), 'guarantees'], quantitiesText(lowered))]
-    const facts = { role, resources: quantitiesText(Object.fromEntries(changed)) }
-    return [makeChange(operations, 'lowerGuarantee', facts, { cost })]
-  })
-}
-
 /** Extends the offer timeout to ten times the scheduler's processing time, so that it has time to answer. */
 function extendOfferTimeout({ document, moment, pending }: WaitProblem): readonly Change[] {
   const ms = 10 * callbackMsOf(moment, pending.framework)
@@ -162,7 +84,7 @@ function longerDeclines({ document, explanation }: WaitProblem): readonly Change
 
 const OFFER_TIMEOUT_MS = 10_000
 
-/** Tears down the frameworks that hold offers. If those are not the cause, room is missing too: adds an agent. */
+/** Tears down the frameworks that hold offers. If the wait has another cause, an agent is added as well. */
 export function stopHolders(problem: WaitProblem): readonly Change[] {
   const { explanation, pending } = problem
   const held = explanation.agents.flatMap(({ heldBy }) => namesIn(heldBy))
@@ -182,8 +104,6 @@ function setOfferTimeout({ document }: WaitProblem): readonly Change[] {
 export const CLUSTER_CHANGES: ChangesByCause = {
   HeldByOthers: [setOfferTimeout, stopHolders],
   'HeldByOthers.passed': [setOfferTimeout, longerDeclines, stopHolders],
-  QuotaLimit: [raiseLimit],
-  Headroom: [lowerGuarantee],
   'NoOffers.expires': [extendOfferTimeout, fasterScheduler],
   'NoOffers.slow': [fasterScheduler],
   // A lost offer is made again only after it is rescinded.

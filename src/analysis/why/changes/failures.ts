@@ -1,8 +1,7 @@
 /**
- * Proposes changes against launches that fail before the process starts: longer timeouts, and the repair of agents. A
- * change is a JSON Patch of the scenario, with a label for the user (a kind, and facts that fill it in) and a cost for
- * sorting (default 1). `../fixes.ts` simulates it to see whether it helps. `appState` is what the scheduler recorded
- * about the waiting app.
+ * Proposes changes against launches that fail before the process starts: longer timeouts, and the repair of agents.
+ * Each change is a JSON Patch of the scenario, with a label for the user and a cost for sorting (default 1). `appState`
+ * is what the scheduler recorded about the waiting app.
  */
 import { agentsStartedBy } from '#derive/why/agentSnapshots.ts'
 import { launchFaultsAt } from '#model/launchFaults.ts'
@@ -17,10 +16,9 @@ import {
   type Change,
   waitingFrameworkEntry,
   makeChange,
-  type Path,
-  setValueOps,
   combineChanges,
-} from './case.ts'
+} from './change.ts'
+import { type Path, setValueOps } from './patchOps.ts'
 
 const MINUTE_MS = 60_000
 /** The registration timeout that Marathon's documentation recommends for Docker images. */

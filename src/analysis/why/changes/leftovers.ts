@@ -1,14 +1,13 @@
 /**
- * Proposes to release what a service has left behind: its reservations, and the tasks of its dead scheduler. A change
- * is a JSON Patch of the scenario, with a label for the user (a kind, and facts that fill it in) and a cost for sorting
- * (default 1). `../fixes.ts` simulates it to see whether it helps.
+ * Proposes to release what a service has left behind: its reservations, and the tasks of its dead scheduler. Each
+ * change is a JSON Patch of the scenario, with a label for the user and a cost for sorting (default 1).
  */
 import { type Leftover, leftoversOf } from '#derive/why/leftovers.ts'
 import { makeFitSearch } from '#derive/why/search.ts'
 import type { FixFacts } from '#model/fixes.ts'
 import { splitByReservation } from '#model/reservations.ts'
 import { formatResources, type Resources, withRole } from '#model/resources.ts'
-import { addActionOp, type WaitProblem, type Change, makeChange } from './case.ts'
+import { addActionOp, type WaitProblem, type Change, makeChange } from './change.ts'
 
 /** Time for the tasks of a removed framework to end, after which their reservations can be released. */
 const TEARDOWN_MS = 10_000

@@ -7,8 +7,9 @@ import { podOfAction } from '#model/marathon/podDocument.ts'
 import { RECORD } from '#model/trace/records.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import type { TraceStore } from '#model/trace/store.ts'
-import { appIdOf, type WaitProblem, type Change, makeChange, setValueOp } from './case.ts'
+import { appIdOf, type WaitProblem, type Change, makeChange } from './change.ts'
 import { recordsNamed } from '../../recordsNamed.ts'
+import { setValueOp } from './patchOps.ts'
 
 /** The id of the app or pod that an action is about, or null. An action has either the id or the whole document. */
 function targetIdOf(action: object): string | null {

@@ -4,16 +4,17 @@
  */
 import { behaviorPerProcess } from '#derive/why/failures.ts'
 import { objectAt, textAt } from '#model/import/dump/values.ts'
-import { type WaitProblem, type Change, type Path, makeChange, setValueOp, combineChanges } from './case.ts'
+import { type WaitProblem, type Change, makeChange, combineChanges } from './change.ts'
 import { anotherAgent, withAgent } from './cluster.ts'
 import { amountOf, containersOf } from './pod.ts'
-import type { AppSource } from './source.ts'
+import type { AppSettings } from './settings.ts'
+import { type Path, setValueOp } from './patchOps.ts'
 
 const MARGIN = 1.1
 const STEP_MB = 128
 
 /** The process of an app, or that of a pod's container, with its settings (`values`) and their paths in the scenario. */
-interface Process extends AppSource {
+interface Process extends AppSettings {
   /** Name of the container; empty for an app. */
   readonly container: string
   readonly requestedMb: number
@@ -26,11 +27,25 @@ interface Overuse extends Process {
   readonly hasLimit: boolean
 }
 
-function processesOf({ source, pending: { demand } }: WaitProblem): readonly Process[] {
-  if (!source || !demand) return []
-  if (!source.podPath)
-    return [{ ...source, container: '', requestedMb: demand.scalars.mem / 1000, requestPath: source.pathOf('mem') }]
-  return containersOf(source).map(({ values, path }) => ({
+/** Three attempts, of which the first that works counts: with a margin, exactly what is used, with another agent. */
+export function moreMemory(problem: WaitProblem): readonly Change[] {
+  const overuses = overusesOf(problem)
+  if (overuses.length === 0) return []
+  const generous = raiseMemory(problem, overuses, withMargin)
+  const exact = raiseMemory(problem, overuses, Math.ceil)
+  const elsewhere = anotherAgent(withHigherRequests(problem, overuses)).map((agent) => withAgent(generous, agent))
+  return [
+    generous,
+    { ...exact, cost: 2, supersededBy: 'moreMemory' },
+    ...elsewhere.map((change): Change => ({ ...change, cost: 3, supersededBy: 'moreMemory' })),
+  ]
+}
+
+function processesOf({ settings, pending: { demand } }: WaitProblem): readonly Process[] {
+  if (!settings || !demand) return []
+  if (!settings.podPath)
+    return [{ ...settings, container: '', requestedMb: demand.scalars.mem / 1000, requestPath: settings.pathOf('mem') }]
+  return containersOf(settings).map(({ values, path }) => ({
     values,
     pathOf: (key) => [...path, key],
     container: textAt(values, 'name'),
@@ -60,16 +75,17 @@ function raiseMemory({ document }: WaitProblem, overuses: readonly Overuse[], ro
   const changes = overuses.map(({ container, usedMb, hasLimit, requestPath, pathOf }): Change => {
     const mb = round(usedMb)
     const operation = setValueOp(document, hasLimit ? [...pathOf('resourceLimits'), 'mem'] : requestPath, mb)
-    // Selects the wording of the change's label: '', 'limit', 'container' or 'limit.container'.
-    const how = [...(hasLimit ? ['limit'] : []), ...(container === '' ? [] : ['container'])].join('.')
-    const facts = { mb, ...(how === '' ? {} : { how }), ...(container === '' ? {} : { container }) }
+    // `how` selects the wording of the change's label.
+    const facts = container
+      ? { mb, how: hasLimit ? 'limit.container' : 'container', container }
+      : { mb, ...(hasLimit && { how: 'limit' }) }
     return makeChange([operation], 'moreMemory', facts)
   })
   return { ...combineChanges(changes), cost: 1 }
 }
 
 /** The problem as if all instances waited for an offer with the higher requests. Limits do not affect offers. */
-function needingMore(problem: WaitProblem, overuses: readonly Overuse[]): WaitProblem {
+function withHigherRequests(problem: WaitProblem, overuses: readonly Overuse[]): WaitProblem {
   const { demand, wanted } = problem.pending
   const requests = overuses.filter(({ hasLimit }) => !hasLimit)
   const addedMb = requests.reduce((sum, { usedMb, requestedMb }) => sum + withMargin(usedMb) - requestedMb, 0)
@@ -78,18 +94,4 @@ function needingMore(problem: WaitProblem, overuses: readonly Overuse[]): WaitPr
     ...problem,
     pending: { ...problem.pending, demand: larger, awaitingOffer: wanted, serving: 0, placedOn: [] },
   }
-}
-
-/** Three attempts, of which the first that works counts: with a margin, exactly what is used, with another agent. */
-export function moreMemory(problem: WaitProblem): readonly Change[] {
-  const overuses = overusesOf(problem)
-  if (overuses.length === 0) return []
-  const generous = raiseMemory(problem, overuses, withMargin)
-  const exact = raiseMemory(problem, overuses, Math.ceil)
-  const elsewhere = anotherAgent(needingMore(problem, overuses)).map((agent) => withAgent(generous, agent))
-  return [
-    generous,
-    { ...exact, cost: 2, supersededBy: 'moreMemory' },
-    ...elsewhere.map((change): Change => ({ ...change, cost: 3, supersededBy: 'moreMemory' })),
-  ]
 }

@@ -1,6 +1,6 @@
 /** Sorts the proposed fixes for an app that does not start, the least invasive first. */
 import type { FixKind } from '#model/fixes.ts'
-import type { Change } from './case.ts'
+import type { Change } from './change.ts'
 
 /** Below 0: keeps what the user asked for and removes the cause. Above 0: gives up a safeguard. */
 const RANKS: Readonly<Partial<Record<FixKind, number>>> = {

@@ -6,8 +6,8 @@ import { canonicalPath } from '#model/marathon/ids.ts'
 import { podOfAction } from '#model/marathon/podDocument.ts'
 import type { PatchOperation } from '#model/patch.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
-import { type Path, setValueOp } from './case.ts'
-import { type AppSource, type Definition, definitionsAt } from './source.ts'
+import { type AppSettings, type Definition, definitionsAt } from './settings.ts'
+import { type Path, setValueOp } from './patchOps.ts'
 
 /** Keys of an app that a pod has in another place. */
 const POD_KEYS: Readonly<Record<string, Path>> = {
@@ -19,7 +19,7 @@ const POD_KEYS: Readonly<Record<string, Path>> = {
 }
 
 /** Presents a pod like an app: placement keys at the top level, and constraints as [field, operator, value]. */
-function sourceOf(pod: Fields, path: Path): AppSource {
+function settingsOf(pod: Fields, path: Path): AppSettings {
   const placement = objectAt(pod['scheduling'], 'placement')
   const constraints = objectsAt(placement, 'constraints').map((one) =>
     ['fieldName', 'operator', 'value'].flatMap((key) => textAt(one, key) || []),
@@ -29,23 +29,23 @@ function sourceOf(pod: Fields, path: Path): AppSource {
 }
 
 /** The newest document of a pod, up to a moment. `refused`: indexes of actions without effect. */
-export function sourceOfPod(
+export function findPodSettings(
   { frameworks, actions = [] }: ScenarioDocument,
   id: string,
   at: number,
   refused: readonly number[] = [],
-): AppSource | null {
+): AppSettings | null {
   const stored = frameworks.flatMap((framework, index) => definitionsAt(framework, ['frameworks', index], 'pods'))
   const sent = actions.flatMap((action, index) => {
     const pod = action.atMs <= at && !refused.includes(index) ? podOfAction(action) : null
     return pod ? [{ values: pod, path: ['actions', index, 'body'] }] : []
   })
   const last = [...stored, ...sent].findLast(({ values }) => canonicalPath(textAt(values, 'id')) === id)
-  return last ? sourceOf(last.values, last.path) : null
+  return last ? settingsOf(last.values, last.path) : null
 }
 
 /** Empty for an app. */
-export function containersOf({ values, podPath }: AppSource): readonly Definition[] {
+export function containersOf({ values, podPath }: AppSettings): readonly Definition[] {
   return podPath ? definitionsAt(values, podPath, 'containers') : []
 }
 
@@ -58,11 +58,11 @@ export function amountOf({ values }: Definition, name: ScalarName): number {
 /** Lowers the pod's total of one resource by `missing`, taking from each container in proportion to its request. */
 export function shrinkContainers(
   document: ScenarioDocument,
-  source: AppSource,
+  settings: AppSettings,
   name: ScalarName,
   missing: number,
 ): readonly PatchOperation[] {
-  const containers = containersOf(source).filter((container) => amountOf(container, name) > 0)
+  const containers = containersOf(settings).filter((container) => amountOf(container, name) > 0)
   const total = containers.reduce((sum, container) => sum + amountOf(container, name), 0)
   // Rounds down to 0.001 CPUs or to whole units of the others; 1e-6 absorbs floating-point error.
   const scale = name === 'cpus' ? 1000 : 1

@@ -1,7 +1,8 @@
 /** Proposes scenario patches for an app that its scheduler refused or never received, and for a removed framework. */
 import { runningScheduler } from '#derive/why/connections.ts'
-import { addActionOp, type WaitProblem, type Change, makeChange, removeValueOp, setInFrameworkOp } from './case.ts'
+import { addActionOp, type WaitProblem, type Change, makeChange, setInFrameworkOp } from './change.ts'
 import { gpuSupport } from './scheduler.ts'
+import { removeValueOp } from './patchOps.ts'
 
 /** Pauses between the actions of a change: from a crash to the restart, and from a restart to the submission. */
 const RESTART_DELAY_MS = 1000
@@ -10,9 +11,9 @@ const SUBMIT_DELAY_MS = 2000
 const REQUIRED_KEYS: ReadonlySet<string> = new Set(['', 'id', 'cmd', 'args', 'container', 'containers', 'instances'])
 
 /** The action that submitted the app, without its time; null if none did. */
-function submissionOf({ document, source }: WaitProblem): object | null {
+function submissionOf({ document, settings }: WaitProblem): object | null {
   // For a submitted app, the path is like ['actions', 3, 'app', 'id'].
-  const [key, index] = source?.pathOf('id') ?? []
+  const [key, index] = settings?.pathOf('id') ?? []
   const action = key === 'actions' ? document.actions?.[Number(index)] : undefined
   if (!action) return null
   const { atMs: _, ...submission } = action
@@ -59,14 +60,14 @@ function ownRole(problem: WaitProblem): readonly Change[] {
 
 /** Removes the key that the refusal names, or enables the missing feature. */
 export function fixRefusedApp(problem: WaitProblem): readonly Change[] {
-  const { explanation, source } = problem
+  const { explanation, settings } = problem
   const { message = '', paths = '' } = explanation.facts
-  if (!source) return []
+  if (!settings) return []
   if (/gpu_resources/.test(message)) return gpuSupport(problem)
   if (/cannot have the role \*/.test(message)) return ownRole(problem)
   // The top-level key of each path in the validation error: "/healthChecks(0)/path" gives "healthChecks".
   const keys = paths.split(' ').map((path) => path.replace(/^\//, '').replace(/\(\d+\).*|\/.*/, ''))
   return [...new Set(keys)]
-    .filter((key) => !REQUIRED_KEYS.has(key) && key in source.values)
-    .map((key) => makeChange([removeValueOp(source.pathOf(key))], 'leaveOut', { key }))
+    .filter((key) => !REQUIRED_KEYS.has(key) && key in settings.values)
+    .map((key) => makeChange([removeValueOp(settings.pathOf(key))], 'leaveOut', { key }))
 }

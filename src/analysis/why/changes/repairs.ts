@@ -16,26 +16,55 @@ import {
   type WaitProblem,
   type Change,
   makeChange,
-  setValueOp,
   combineChanges,
-} from './case.ts'
+} from './change.ts'
 import { anotherAgent } from './cluster.ts'
+import { setValueOp } from './patchOps.ts'
 
 /** Pause between two actions of one repair, such as a crash and the restart. */
 const STEP_DELAY_MS = 1000
 
+export function repairs(problem: WaitProblem): readonly Change[] {
+  const { why, facts } = problem.explanation
+  // An offer stays unanswered if the ACCEPT was lost. The scheduler then believes in its launch until it registers again.
+  const isOutOfSync = why === 'MasterUnreachable' || facts.how === 'unanswered'
+  const restart = controlPlaneRestart(problem)
+  const others = [...linkRepairs(problem), ...makeAgentsAvailable(problem)]
+  // A queue of batch tasks that fills the cluster runs no more of them after the restart alone.
+  if (restart && problem.pending.kind === 'batch') others.push(...anotherAgent(problem))
+  return [
+    // No other repair helps while the master or the scheduler is down, so each is combined with the restart.
+    ...(restart ? [restart, ...others.map((other) => combineChanges([restart, other]))] : others),
+    ...(isOutOfSync ? registerAgain(problem) : []),
+    ...recoverLostLaunch(problem),
+    ...restartDepartedAgents(problem),
+    ...daemonRestarts(problem),
+  ]
+}
+
+/** Restarts the master or the scheduler, if one is down. */
+function controlPlaneRestart(problem: WaitProblem): Change | null {
+  const { moment, pending, explanation } = problem
+  const { framework } = pending
+  if (explanation.why === 'MasterGone') return actionChange(problem, 'restartMaster', { do: 'restartMaster' })
+  // Marathon refuses to register anew while it has instances in its store. Source: MesosSchedulerDriverFactory.scala.
+  const isRemovedMarathon = pending.kind === 'marathon' && explanation.facts.how === 'removed'
+  if (isRemovedMarathon || runningScheduler(moment, framework) !== null) return null
+  return actionChange(problem, 'restartScheduler', { do: 'restartScheduler', framework })
+}
+
 /** Heals the cut links, naming their ends as the action that cut them did. */
 function linkRepairs(problem: WaitProblem): readonly Change[] {
   const { document, moment } = problem
-  const found = new Map<string, Change>()
+  const repairByLink = new Map<string, Change>()
   for (const action of document.actions ?? []) {
     if (action.atMs > moment.at || (action.do !== 'cutLink' && action.do !== 'cutOneWay')) continue
     const [a, b] = action.do === 'cutLink' ? action.between : [action.from, action.to]
     if (historyOf(moment).links.cutAt([a], [b], moment.ordinal) === null) continue
     const operations = [addActionOp(problem, { do: 'healLink', between: [a, b] })]
-    found.set([a, b].toSorted().join(' '), makeChange(operations, 'healLink', { one: a, other: b }))
+    repairByLink.set([a, b].toSorted().join(' '), makeChange(operations, 'healLink', { one: a, other: b }))
   }
-  return [...found.values()]
+  return [...repairByLink.values()]
 }
 
 /**
@@ -60,7 +89,7 @@ export function restartApp(problem: WaitProblem): Change {
 }
 
 /** Restarts an agent, which then reports its tasks to the master: a launch that never arrived is detected as lost. */
-function relaunches(problem: WaitProblem): readonly Change[] {
+function recoverLostLaunch(problem: WaitProblem): readonly Change[] {
   const { agent, how } = problem.explanation.facts
   const isLaunchUndelivered = how === 'unheard'
   const isAgentLostDuringLaunch = how === 'launching'
@@ -100,26 +129,24 @@ function cancelMaintenance(problem: WaitProblem, agent: string): Change {
 }
 
 /** Repairs agents that are not offered, or that have instances but are unreachable. */
-function agentRepairs(problem: WaitProblem): readonly Change[] {
+function makeAgentsAvailable(problem: WaitProblem): readonly Change[] {
   const { moment, pending, document } = problem
-  const used = new Set(pending.placed.map(({ agent }) => agent))
-  return agentSnapshots(moment, pending.framework, 'registered').flatMap(
-    ({ agent, availability }): readonly Change[] => {
-      if (pending.awaitingOffer === 0 && !used.has(agent)) return []
-      if (availability === 'deactivated' || availability === 'draining')
-        return [actionChange(problem, 'reactivateAgent', { do: 'reactivateAgent', agent })]
-      if (availability === 'maintenance') return [cancelMaintenance(problem, agent)]
-      if (availability === 'down') return [endMaintenance(problem, agent)]
-      if (availability === 'unreachable' && hasExited(moment, agent)) return [restartAgent(problem, agent)]
-      if (availability !== 'unlisted') return []
-      const listed = [...(moment.scenario.master.whitelist ?? []), agent]
-      return [makeChange([setValueOp(document, ['master', 'whitelist'], listed)], 'listAgent', { agent })]
-    },
-  )
+  const agentsInUse = new Set(pending.placed.map(({ agent }) => agent))
+  return agentSnapshots(moment, pending.framework, 'registered').flatMap(({ agent, availability }) => {
+    if (pending.awaitingOffer === 0 && !agentsInUse.has(agent)) return []
+    if (availability === 'deactivated' || availability === 'draining')
+      return [actionChange(problem, 'reactivateAgent', { do: 'reactivateAgent', agent })]
+    if (availability === 'maintenance') return [cancelMaintenance(problem, agent)]
+    if (availability === 'down') return [endMaintenance(problem, agent)]
+    if (availability === 'unreachable' && hasExited(moment, agent)) return [restartAgent(problem, agent)]
+    if (availability !== 'unlisted') return []
+    const listed = [...(moment.scenario.master.whitelist ?? []), agent]
+    return [makeChange([setValueOp(document, ['master', 'whitelist'], listed)], 'listAgent', { agent })]
+  })
 }
 
 /** Restarts agents that were shut down; those marked gone cannot return. */
-function agentRestarts(problem: WaitProblem): readonly Change[] {
+function restartDepartedAgents(problem: WaitProblem): readonly Change[] {
   const { moment, pending } = problem
   if (pending.awaitingOffer === 0) return []
   return agentsStartedBy(moment).flatMap(({ id }) => {
@@ -131,37 +158,7 @@ function agentRestarts(problem: WaitProblem): readonly Change[] {
 
 /** Restarts the crashed daemons of BCS, without which no process starts on their agents. */
 function daemonRestarts(problem: WaitProblem): readonly Change[] {
-  const down = agentsStartedBy(problem.moment).filter(
-    ({ id }) => problem.pending.kind === 'bcs' && hasExited(problem.moment, `daemon:${id}`),
-  )
+  if (problem.pending.kind !== 'bcs') return []
+  const down = agentsStartedBy(problem.moment).filter(({ id }) => hasExited(problem.moment, `daemon:${id}`))
   return down.map(({ id }) => actionChange(problem, 'restartDaemon', { do: 'restartDaemon', agent: id }))
-}
-
-/** Restarts the master or the scheduler, if one is down. */
-function controlPlaneRestart(problem: WaitProblem): Change | null {
-  const { moment, pending, explanation } = problem
-  const { framework } = pending
-  if (explanation.why === 'MasterGone') return actionChange(problem, 'restartMaster', { do: 'restartMaster' })
-  // Marathon refuses to register anew while it has instances in its store. Source: MesosSchedulerDriverFactory.scala.
-  const isRemovedMarathon = pending.kind === 'marathon' && explanation.facts.how === 'removed'
-  if (isRemovedMarathon || runningScheduler(moment, framework) !== null) return null
-  return actionChange(problem, 'restartScheduler', { do: 'restartScheduler', framework })
-}
-
-export function repairs(problem: WaitProblem): readonly Change[] {
-  const { why, facts } = problem.explanation
-  // An offer stays unanswered if the ACCEPT was lost. The scheduler then believes in its launch until it registers again.
-  const isOutOfSync = why === 'MasterUnreachable' || facts.how === 'unanswered'
-  const restart = controlPlaneRestart(problem)
-  const others = [...linkRepairs(problem), ...agentRepairs(problem)]
-  // A queue of batch tasks that fills the cluster runs no more of them after the restart alone.
-  if (restart && problem.pending.kind === 'batch') others.push(...anotherAgent(problem))
-  return [
-    // No other repair helps while the master or the scheduler is down, so each is combined with the restart.
-    ...(restart ? [restart, ...others.map((other) => combineChanges([restart, other]))] : others),
-    ...(isOutOfSync ? registerAgain(problem) : []),
-    ...relaunches(problem),
-    ...agentRestarts(problem),
-    ...daemonRestarts(problem),
-  ]
 }

@@ -1,24 +1,24 @@
 /**
  * Turns a proposed edit of the scenario's past into actions at the moment that the user asks about. An edit of an app's
  * `cpus`, for example, becomes a forced `updateApp`. A large cluster can then test it without running from the start.
- * `source` has the app's current settings (`values`), and the path of each in the scenario (`pathOf`).
+ * `settings` has the app's current settings (`values`), and the path of each in the scenario (`pathOf`).
  */
 import { type Fields, sameJson } from '#base/json.ts'
 import { podRequest } from '#model/marathon/podDocument.ts'
 import { applyPatch, type PatchOperation } from '#model/patch.ts'
 import { pointer, valueAt } from '#model/pointer.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
-import { addActionOp, appendLaterActions, appIdOf, type WaitProblem, type Change, type Path } from './case.ts'
-import { sourceOfApp } from './source.ts'
+import { addActionOp, appIdOf, type WaitProblem, type Change } from './change.ts'
+import { findAppSettings } from './settings.ts'
+import { appendLaterActions, type Path } from './patchOps.ts'
 
 /** An update cannot remove a key; it resets the key to one of these values. */
 const RESET_VALUES: Fields = { constraints: [], healthChecks: [], readinessChecks: [], requirePorts: false }
 
 /** The action that an operation adds, or null. */
-function actionOf(problem: WaitProblem, operation: PatchOperation): Fields | null {
+function actionOf(operation: PatchOperation): Fields | null {
   if (operation.op !== 'add') return null
-  if (operation.path === '/agents/-')
-    return { atMs: Math.ceil(problem.moment.at), do: 'addAgent', agent: operation.value }
+  if (operation.path === '/agents/-') return { do: 'addAgent', agent: operation.value }
   // In a document without actions, `addActionOp` creates the list with its one action.
   if (operation.path === '/actions') return (operation.value as readonly Fields[])[0] ?? null
   return operation.path === '/actions/-' ? (operation.value as Fields) : null
@@ -28,47 +28,47 @@ function actionOf(problem: WaitProblem, operation: PatchOperation): Fields | nul
 const isWithin = (operation: PatchOperation, path: Path) => `${operation.path}/`.startsWith(`${pointer(...path)}/`)
 
 /** A forced replacement of the pod by its changed document; null if the operations change anything else. */
-function podReplacement({ document, moment, pending }: WaitProblem, podPath: Path, operations: Change['operations']) {
+function podReplacement({ document, pending }: WaitProblem, podPath: Path, operations: Change['operations']) {
   if (!operations.every((operation) => isWithin(operation, podPath))) return null
   const patched = applyPatch(document, operations)
   if (!patched.ok) return null
   const pod = valueAt(patched.value, podPath.map(String)) as Fields
   const body = { ...pod, scaling: { kind: 'fixed', instances: pending.wanted } }
   const force = true
-  return { atMs: Math.ceil(moment.at), framework: pending.framework, ...podRequest(body, appIdOf(pending), force) }
+  return { framework: pending.framework, ...podRequest(body, appIdOf(pending), force) }
 }
 
 /** A forced update with the effect of operations on the app's document; null if they change anything else. */
 function updateOf(problem: WaitProblem, operations: Change['operations']): Fields | null {
-  const { document, moment, pending, source } = problem
+  const { document, moment, pending, settings } = problem
   const id = appIdOf(pending)
-  if (!source || !id || pending.kind !== 'marathon') return null
-  if (source.podPath) return podReplacement(problem, source.podPath, operations)
+  if (!settings || !id || pending.kind !== 'marathon') return null
+  if (settings.podPath) return podReplacement(problem, settings.podPath, operations)
   const patched = applyPatch(document, operations)
-  const before = source.values
-  const after = patched.ok && sourceOfApp(patched.value as ScenarioDocument, id, moment.at)?.values
+  const before = settings.values
+  const after = patched.ok && findAppSettings(patched.value as ScenarioDocument, id, moment.at)?.values
   if (!after) return null
 
   const changedKeys = Object.keys({ ...before, ...after }).filter((key) => !sameJson(before[key], after[key]))
-  const changesOnlyApp = operations.every((one) => changedKeys.some((key) => isWithin(one, source.pathOf(key))))
+  const changesOnlyApp = operations.every((one) => changedKeys.some((key) => isWithin(one, settings.pathOf(key))))
   if (!changesOnlyApp) return null
 
   const resetValues: Fields = { ...RESET_VALUES, acceptedResourceRoles: [...new Set(['*', ...pending.roles])] }
   const app = { id, ...Object.fromEntries(changedKeys.map((key) => [key, after[key] ?? resetValues[key]])) }
   const lacksResetValue = Object.values(app).some((value) => value === undefined)
   if (lacksResetValue) return null
-  return { atMs: Math.ceil(moment.at), do: 'updateApp', framework: pending.framework, app, force: true }
+  return { do: 'updateApp', framework: pending.framework, app, force: true }
 }
 
 /** Null if no action has the change's effect, as for a flag. */
 export function asActions(problem: WaitProblem, change: Change): Change | null {
-  const actions = change.operations.map((operation) => actionOf(problem, operation)).filter((action) => action !== null)
-  const others = change.operations.filter((operation) => actionOf(problem, operation) === null)
+  const actions = change.operations.map(actionOf).filter((action) => action !== null)
+  const others = change.operations.filter((operation) => actionOf(operation) === null)
   const update = others.length === 0 ? null : updateOf(problem, others)
   if (update === null && others.length > 0) return null
   // Each action comes 1 ms later, because the simulation has already processed the millisecond of the question.
   const operations = [...(update ? [update] : []), ...actions].map((action) =>
-    addActionOp(problem, { ...action, atMs: Number(action['atMs']) + 1 }),
+    addActionOp(problem, { ...action, atMs: Number(action['atMs'] ?? Math.ceil(problem.moment.at)) + 1 }),
   )
   return { ...change, operations: appendLaterActions(operations) }
 }

@@ -2,9 +2,9 @@
 import { type Fields, sameJson, isPlainObject, listOf } from '#base/json.ts'
 import { canonicalPath } from '#model/marathon/ids.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
-import type { Path } from './case.ts'
+import type { Path } from './patchOps.ts'
 
-export interface AppSource {
+export interface AppSettings {
   /** Values of all keys; an update overrides the submitted ones. */
   readonly values: Fields
   /** Path at which a key's value last changed, or at which a new key would be set. */
@@ -43,12 +43,12 @@ function definitionsIn(action: Fields, index: number, app: string): readonly Def
 }
 
 /** Newest value of each key of an app, up to a moment. `refused`: indexes of actions without effect. */
-export function sourceOfApp(
+export function findAppSettings(
   document: ScenarioDocument,
   app: string,
   untilMs: number,
   refused: readonly number[] = [],
-): AppSource | null {
+): AppSettings | null {
   const stored = document.frameworks
     .flatMap((framework, index) => definitionsAt(framework, ['frameworks', index], 'apps'))
     .filter((one) => idOf(one) === app)
@@ -59,6 +59,10 @@ export function sourceOfApp(
   // A submission replaces all earlier definitions, while an update adds to them. `path[1]` is the action's index.
   const lastSubmission = fromActions.findLastIndex(({ path }) => actions[Number(path[1])]?.['do'] !== 'updateApp')
   const definitions = lastSubmission < 0 ? [...stored, ...fromActions] : fromActions.slice(lastSubmission)
+  return mergeDefinitions(definitions)
+}
+
+function mergeDefinitions(definitions: readonly Definition[]): AppSettings | null {
   const [first] = definitions
   if (!first) return null
   const lastSetAt = new Map<string, Path>()
@@ -73,7 +77,7 @@ export function sourceOfApp(
 }
 
 /** Finds the task entry with the id `task`: in the batch framework itself, or else in a `submitTasks` action. */
-export function sourceOfTasks(document: ScenarioDocument, framework: string, task: string): AppSource | null {
+export function findTaskSettings(document: ScenarioDocument, framework: string, task: string): AppSettings | null {
   const inFrameworks = document.frameworks.flatMap((spec, index) =>
     spec.id === framework ? definitionsAt(spec, ['frameworks', index], 'tasks') : [],
   )
@@ -83,5 +87,5 @@ export function sourceOfTasks(document: ScenarioDocument, framework: string, tas
       : [],
   )
   const found = [...inFrameworks, ...inActions].find(({ values }) => values['id'] === task)
-  return found ? { values: found.values, pathOf: (key) => [...found.path, key] } : null
+  return found ? mergeDefinitions([found]) : null
 }

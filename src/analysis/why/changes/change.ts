@@ -5,10 +5,10 @@ import type { PendingWorkload } from '#derive/why/pendingWorkload.ts'
 import type { ActionName } from '#model/actions/actions.ts'
 import type { FixKind, FixFacts, FixLabel } from '#model/fixes.ts'
 import type { Explanation } from '#model/explanation.ts'
-import { applyPatch, type PatchOperation } from '#model/patch.ts'
-import { pointer } from '#model/pointer.ts'
+import type { PatchOperation } from '#model/patch.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
-import type { AppSource } from './source.ts'
+import type { AppSettings } from './settings.ts'
+import { type Path, setValueOp, appendLaterActions } from './patchOps.ts'
 
 /** A change that might help, as a JSON Patch on the scenario. */
 export interface Change {
@@ -32,69 +32,16 @@ export interface WaitProblem {
   readonly explanation: Explanation
   readonly pending: PendingWorkload
   /** Place in the document that defines the waiting app or tasks, or null. */
-  readonly source: AppSource | null
+  readonly settings: AppSettings | null
 }
 
 /** The functions that propose changes, by cause (`why`). An entry for a variant of it (`why.how`) takes precedence. */
 export type ChangesByCause = Readonly<Record<string, readonly ((problem: WaitProblem) => readonly Change[])[]>>
 
-export type Path = readonly (string | number)[]
-
-/** Operation that sets the value at a path, including missing parents. */
-export function setValueOp(document: ScenarioDocument, path: Path, value: unknown): PatchOperation {
-  let inside: unknown = document
-  for (const [depth, key] of path.entries()) {
-    const here = inside as Readonly<Record<string | number, unknown>>
-    const isThere = Object.hasOwn(here, key)
-    const next = isThere ? here[key] : undefined
-    if (depth === path.length - 1 || typeof next !== 'object' || next === null) {
-      const rest = path.slice(depth + 1)
-      const nested = rest.reduceRight<unknown>((inner, name) => ({ [name]: inner }), value)
-      return { op: isThere ? 'replace' : 'add', path: pointer(...path.slice(0, depth + 1)), value: nested }
-    }
-    inside = next
-  }
-  return { op: 'replace', path: '', value }
-}
-
-export const removeValueOp = (path: Path): PatchOperation => ({ op: 'remove', path: pointer(...path) })
-
-/** Operations that set one value at several paths. Only consecutive paths may share a missing parent. */
-export function setValueOps(
-  document: ScenarioDocument,
-  paths: readonly Path[],
-  value: unknown,
-): readonly PatchOperation[] {
-  let changed = document
-  const operations: PatchOperation[] = []
-  for (const [k, path] of paths.entries()) {
-    const operation = setValueOp(changed, path, value)
-    const nextHasSameParent = paths[k + 1]?.slice(0, -1).join() === path.slice(0, -1).join()
-    // The next operation must see a parent that this one creates, or it would overwrite that parent.
-    const patched = nextHasSameParent ? applyPatch(changed, [operation]) : null
-    if (patched?.ok) changed = patched.value as ScenarioDocument
-    operations.push(operation)
-  }
-  return operations
-}
-
 /** Operation that adds an action at the moment of the question, or `afterMs` later, unless it has its own time. */
 export function addActionOp({ document, moment }: WaitProblem, action: object, afterMs = 0): PatchOperation {
   const value = { atMs: Math.ceil(moment.at) + afterMs, ...action }
   return document.actions ? { op: 'add', path: '/actions/-', value } : { op: 'add', path: '/actions', value: [value] }
-}
-
-/**
- * In a document without actions, each `addActionOp` creates the list and would overwrite the one before. This turns
- * `add /actions [a], add /actions [b]` into `add /actions [a], add /actions/- b`.
- */
-export function appendLaterActions(operations: readonly PatchOperation[]): readonly PatchOperation[] {
-  const first = operations.findIndex(({ path }) => path === '/actions')
-  return operations.map((operation, k) =>
-    k > first && operation.op === 'add' && operation.path === '/actions'
-      ? { op: 'add', path: '/actions/-', value: (operation.value as readonly unknown[])[0] }
-      : operation,
-  )
 }
 
 type ChangeOptions = Partial<Omit<Change, 'operations' | 'label'>>

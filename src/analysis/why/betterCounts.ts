@@ -1,0 +1,80 @@
+/**
+ * Lists the periods of a test run in which more instances are counted than in the baseline: the original run at the
+ * moment that the user asks about (the question). This is a quick filter; `launchTime.ts` confirms a period.
+ */
+import { lastAtMost } from '#base/search.ts'
+import { servingCountsAt } from '#derive/trace/seriesIndex.ts'
+import type { PendingWorkload } from '#derive/why/pendingWorkload.ts'
+import { registrationAt } from '#derive/why/registrations.ts'
+import type { Subject } from '#model/explanation.ts'
+import { appSeries, taskSeries, type TaskPoint } from '#model/trace/series.ts'
+import type { Replay } from './replay.ts'
+
+/** A period in which the recorded counts suggest an improvement. It excludes `endMs`. */
+export interface Period {
+  readonly startMs: number
+  readonly endMs: number
+}
+
+export const lastRecordMs = ({ trace }: Replay): number => trace.at[trace.count - 1] as number
+
+export interface Baseline {
+  readonly subject: Subject
+  /** The subject's instances at the question. */
+  readonly pending: PendingWorkload
+  readonly waitStartMs: number
+  readonly questionMs: number
+}
+
+/** One period per app snapshot with improved counts, from the question on. Consecutive ones share their start. */
+export function* appPeriods(
+  run: Replay,
+  { pending, waitStartMs, questionMs }: Baseline,
+  app: string,
+): Generator<Period> {
+  const series = run.trace.series.get(appSeries(pending.framework, app))
+  if (!series) return
+  const timeOf = (index: number): number => series.ats[index] ?? lastRecordMs(run)
+  const countsAreBetter = (index: number): boolean => {
+    const counts = servingCountsAt(run.trace, series, index)
+    return counts !== null && (counts.serving > pending.serving || counts.serving >= counts.wanted)
+  }
+  const questionIndex = Math.max(0, lastAtMost(series.ats, questionMs))
+  // The counts may have been better since before the question.
+  let startIndex = questionIndex
+  while (startIndex > 0 && timeOf(startIndex) > waitStartMs && countsAreBetter(startIndex - 1)) startIndex -= 1
+  for (let index = questionIndex; index < series.ats.length; index += 1) {
+    if (countsAreBetter(index)) yield { startMs: Math.max(timeOf(startIndex), waitStartMs), endMs: timeOf(index + 1) }
+    else startIndex = index + 1
+  }
+}
+
+/** Changes of the number of a framework's running tasks, as the master recorded them. */
+function runningCountChanges({ trace }: Replay, framework: string) {
+  const changes: { atMs: number; by: number }[] = []
+  const key = registrationAt(trace, 'framework', framework, trace.count - 1)?.key ?? framework
+  const prefix = taskSeries(key, '')
+  for (const [name, series] of trace.series) {
+    if (!name.startsWith(prefix)) continue
+    let wasRunning = false
+    for (const [index, atMs] of series.ats.entries()) {
+      const isRunning = (trace.pointBody(series, index) as TaskPoint | null)?.state === 'TASK_RUNNING'
+      if (isRunning !== wasRunning) changes.push({ atMs, by: isRunning ? 1 : -1 })
+      wasRunning = isRunning
+    }
+  }
+  return changes.sort((a, b) => a.atMs - b.atMs)
+}
+
+/** Like `appPeriods` for a batch framework, from the start of the wait on. */
+export function* batchPeriods(run: Replay, { pending, waitStartMs }: Baseline): Generator<Period> {
+  const changes = runningCountChanges(run, pending.framework)
+  let running = 0
+  let betterSinceMs: number | null = null
+  for (const [index, { atMs, by }] of changes.entries()) {
+    running += by
+    betterSinceMs = running > pending.serving ? (betterSinceMs ?? atMs) : null
+    const endMs = changes[index + 1]?.atMs ?? lastRecordMs(run)
+    if (betterSinceMs !== null && endMs >= waitStartMs) yield { startMs: Math.max(betterSinceMs, waitStartMs), endMs }
+  }
+}

@@ -1,0 +1,69 @@
+/**
+ * Proposes that a waiting app asks for fewer CPUs or less memory or disk, so that it fits on an agent. Each change is a
+ * JSON Patch of the scenario, with a label for the user and a cost for sorting (default 1). A misfit is a need that an
+ * agent does not meet.
+ */
+import type { DiskNeed } from '#model/marathon/disks.ts'
+import { formatMilli, quantities, resourcesOf } from '#model/resources.ts'
+import { SCALARS, type ScalarName, insufficientResource } from '#model/shortages.ts'
+import { type WaitProblem, type Change, makeChange } from './change.ts'
+import type { AppSettings } from './settings.ts'
+import { shrinkContainers } from './pod.ts'
+import { setValueOp } from './patchOps.ts'
+
+/** Minimum share of each resource that a program needs: it is slow with few CPUs, and killed with too little memory. */
+const MIN_SHARES: Readonly<Record<ScalarName, number>> = { cpus: 0.25, gpus: 0.25, mem: 0.5, disk: 0.5 }
+
+export function lowerDemands(problem: WaitProblem): readonly Change[] {
+  const { settings, explanation } = problem
+  if (!settings) return []
+  const agentsShortOfScalars = explanation.agents.filter(
+    ({ standing, misfits }) =>
+      standing === 'active' && misfits.length > 0 && misfits.every(({ reason }) => insufficientResource(reason)),
+  )
+  return agentsShortOfScalars.flatMap(({ free }) => reduceDemand(problem, settings, free))
+}
+
+/** Lowers the demand to the free resources of an agent, unless these are too few for the program. */
+export function reduceDemand(problem: WaitProblem, settings: AppSettings, freeText: string): readonly Change[] {
+  const { document, pending } = problem
+  const { demand } = pending
+  // Path and mount disks, which are the resources with a `source`, are not handled here.
+  if (!demand || demand.disks.length > 0) return []
+  const free = quantities(resourcesOf(freeText).filter(({ source }) => source === undefined))
+  const amounts = SCALARS.map((name) => ({ name, neededMilli: demand.scalars[name], freeMilli: free.get(name) ?? 0 }))
+  const shortages = amounts.filter(({ neededMilli, freeMilli }) => neededMilli > freeMilli)
+  const [first] = shortages
+  if (!first) return []
+  if (shortages.length === 1 && first.name === 'disk' && volumesOf(settings).length > 0)
+    return smallerVolume(problem, settings, (first.neededMilli - first.freeMilli) / 1000)
+  if (shortages.some(({ name, neededMilli, freeMilli }) => freeMilli < neededMilli * MIN_SHARES[name])) return []
+  const operations = shortages.flatMap(({ name, neededMilli, freeMilli }) =>
+    settings.podPath
+      ? shrinkContainers(document, settings, name, (neededMilli - freeMilli) / 1000)
+      : [setValueOp(document, settings.pathOf(name), freeMilli / 1000)],
+  )
+  const cost = shortages.reduce((sum, { neededMilli, freeMilli }) => sum + 1 - freeMilli / neededMilli, 0)
+  const resources = shortages.map(({ name, freeMilli }) => `${name}:${formatMilli(freeMilli)}`).join(';')
+  return [makeChange(operations, 'ask', { resources }, { cost })]
+}
+
+/** Shrinks the largest volume until all fit, unless too little of it would be left. */
+function smallerVolume({ document }: WaitProblem, settings: AppSettings, missingMb: number): readonly Change[] {
+  const [largest] = volumesOf(settings).toSorted((a, b) => b.size - a.size)
+  const value = Math.floor((largest?.size ?? 0) - missingMb)
+  if (!largest || value < largest.size * MIN_SHARES.disk) return []
+  const path = [...largest.path, 'size']
+  const cost = (largest.size - value) / largest.size
+  return [makeChange([setValueOp(document, path, value)], 'smallerVolume', { mb: value }, { cost })]
+}
+
+/** Persistent volumes of a resident app, which take disk in addition to the app's own. */
+export function volumesOf({ values, pathOf, podPath }: AppSettings) {
+  const holder = podPath ? values : (values['container'] ?? {})
+  const { volumes = [] } = holder as { volumes?: { persistent?: Partial<DiskNeed> }[] }
+  return volumes.flatMap(({ persistent }, index) => {
+    const path = [...(podPath ?? pathOf('container')), 'volumes', index, 'persistent']
+    return persistent ? [{ path, size: persistent.size ?? 0, type: persistent.type }] : []
+  })
+}

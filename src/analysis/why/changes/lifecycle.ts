@@ -1,0 +1,101 @@
+/**
+ * Proposes changes of how a waiting app is checked, stopped and replaced. Each change is a JSON Patch of the scenario,
+ * with a label for the user and a cost for sorting (default 1). `settings` has the app's values and their paths in the
+ * scenario; `podPath` is set only for a pod. `appState` is what the scheduler recorded about the app.
+ */
+import { instanceBehavior } from '#derive/why/failures.ts'
+import type { WhyFacts } from '#model/whyFacts.ts'
+import { appIdOf, addActionOp, type WaitProblem, type Change, makeChange, type ChangesByCause } from './change.ts'
+import type { AppSettings } from './settings.ts'
+import { containersOf } from './pod.ts'
+import { removeValueOp, setValueOp } from './patchOps.ts'
+
+const SHORT_KILL_GRACE_S = 3
+
+/** Minimum grace period for a program that starts slowly and would be killed for its health checks. */
+const LONG_GRACE_S = 300
+
+interface CheckDocument {
+  readonly gracePeriodSeconds?: number
+}
+
+function noBackoff(problem: WaitProblem): readonly Change[] {
+  const { settings, pending } = problem
+  if (!settings) return []
+  const app = appIdOf(pending)
+  return [
+    makeChange([addActionOp(problem, { do: 'resetDelay', framework: pending.framework, app })], 'resetDelay', { app }),
+    makeChange([setValueOp(problem.document, settings.pathOf('backoffSeconds'), 0)], 'noBackoff', { app }),
+  ]
+}
+
+/** Cancels an upgrade, so that the old version continues while the new one does not work. */
+export function cancelUpgrade(problem: WaitProblem): readonly Change[] {
+  const { framework, appState, runningOld } = problem.pending
+  if (!appState || runningOld === 0 || appState.deployments.length === 0) return []
+  const cancel = addActionOp(problem, { do: 'cancelDeployment', framework, app: appState.id })
+  return [makeChange([cancel], 'cancelUpgrade', { app: appState.id })]
+}
+
+/** Health checks of an app, or of a pod's containers. */
+function checksOf(settings: AppSettings) {
+  const ofApp = (settings.values['healthChecks'] ?? []) as readonly CheckDocument[]
+  if (!settings.podPath) return ofApp.map((check, k) => ({ ...check, path: [...settings.pathOf('healthChecks'), k] }))
+  return containersOf(settings).flatMap(({ values: { healthCheck }, path }) =>
+    healthCheck ? [{ ...(healthCheck as CheckDocument), path: [...path, 'healthCheck'] }] : [],
+  )
+}
+
+/** Lengthens the grace period of the health checks or, as a last resort, removes them. */
+export function relaxHealthChecks({ document, moment, settings, pending }: WaitProblem): readonly Change[] {
+  const checks = settings ? checksOf(settings) : []
+  if (!settings || checks.length === 0) return []
+  const paths = settings.podPath ? checks.map(({ path }) => path) : [settings.pathOf('healthChecks')]
+  const app = appIdOf(pending)
+  const startupMs = pending.appState ? (instanceBehavior(moment, pending.appState).startupMs ?? 0) : 0
+  // Half as much again as the start takes, in whole minutes.
+  const seconds = Math.max(LONG_GRACE_S, Math.ceil((1.5 * startupMs) / 60_000) * 60)
+  const graceOperations = checks.flatMap(({ gracePeriodSeconds = LONG_GRACE_S, path }) =>
+    gracePeriodSeconds < seconds ? [setValueOp(document, [...path, 'gracePeriodSeconds'], seconds)] : [],
+  )
+  return [
+    ...(graceOperations.length > 0 ? [makeChange(graceOperations, 'longerGrace', { app, ms: seconds * 1000 })] : []),
+    makeChange(paths.map(removeValueOp), 'dropHealthChecks', { app }, { cost: 2, isLastResort: true }),
+  ]
+}
+
+export function withoutReadiness({ settings, pending }: WaitProblem): readonly Change[] {
+  if (!settings || !('readinessChecks' in settings.values)) return []
+  const remove = removeValueOp(settings.pathOf('readinessChecks'))
+  const facts = { app: appIdOf(pending) }
+  return [makeChange([remove], 'dropReadiness', facts, { cost: 2, isLastResort: true })]
+}
+
+function shorterShutdown({ document, settings }: WaitProblem): readonly Change[] {
+  if (!settings) return []
+  const paths = settings.podPath
+    ? containersOf(settings).map(({ path }) => [...path, 'lifecycle', 'killGracePeriodSeconds'])
+    : [settings.pathOf('taskKillGracePeriodSeconds')]
+  const operations = paths.map((path) => setValueOp(document, path, SHORT_KILL_GRACE_S))
+  return [makeChange(operations, 'shorterShutdown', { ms: SHORT_KILL_GRACE_S * 1000 })]
+}
+
+/** The variants of the cause Unreachable in which the app's `unreachableStrategy` delays or forbids a replacement. */
+const WAITS_FOR_STRATEGY = new Set<WhyFacts['how']>(['strategy', 'overdue', 'expunge', 'forever'])
+
+/** Replaces lost instances at once. Not possible with a volume, which binds the instance to its agent. */
+function replaceAtOnce({ document, settings, explanation, pending }: WaitProblem): readonly Change[] {
+  if (!settings || !WAITS_FOR_STRATEGY.has(explanation.facts.how)) return []
+  const value = { inactiveAfterSeconds: 0, expungeAfterSeconds: 0 }
+  const operation = setValueOp(document, settings.pathOf('unreachableStrategy'), value)
+  return [makeChange([operation], 'replaceAtOnce', { app: appIdOf(pending) })]
+}
+
+export const LIFECYCLE_CHANGES: ChangesByCause = {
+  Backoff: [noBackoff],
+  Unhealthy: [cancelUpgrade, relaxHealthChecks],
+  NotReady: [cancelUpgrade, withoutReadiness],
+  'KillUnanswered.slow': [shorterShutdown],
+  'KillUnanswered.stuck': [shorterShutdown],
+  Unreachable: [replaceAtOnce],
+}

@@ -1,0 +1,68 @@
+/**
+ * Supplies the runs in which proposed fixes are tested. Until an edit takes effect, its run equals the original one, so
+ * it resumes from a checkpoint taken just before the first difference. "The question" is the virtual time at which the
+ * user asks why an app waits.
+ */
+import type { ScenarioDocument } from '#model/scenario/document.ts'
+import { identicalUntilMs } from '#model/scenario/edit.ts'
+import type { Focus } from '#sim/kernel/definition.ts'
+import type { Checkpoint } from '#sim/kernel/run.ts'
+import { type EventMeter, type RunAtQuestion, Replay, scenarioOf } from './replay.ts'
+
+/** Maximum number of checkpoints, each of which is a copy of the world. */
+const MAX_CHECKPOINTS = 6
+
+/** Source of the runs of a search. */
+export interface TestRuns {
+  readonly meter: EventMeter
+  unchanged(): Replay
+  /** Null if the document is invalid. */
+  changed(document: ScenarioDocument): Replay | null
+}
+
+interface TestRunOptions {
+  readonly questionMs: number
+  /** End of all runs. */
+  readonly untilMs: number
+  readonly focus?: Focus | null
+  readonly existing?: RunAtQuestion | undefined
+}
+
+/** Takes a checkpoint before each edit takes effect, at the question at the latest. Null if the document is invalid. */
+export function* prepareTestRuns(
+  document: ScenarioDocument,
+  editedDocuments: readonly ScenarioDocument[],
+  options: TestRunOptions,
+): Generator<void, TestRuns | null> {
+  const { questionMs, untilMs, focus = null } = options
+  const divergenceTimes = new Set(editedDocuments.map((one) => Math.min(identicalUntilMs(document, one), questionMs)))
+  const times = [...divergenceTimes].filter((ms) => ms > 0).sort((a, b) => a - b)
+  const base = yield* runWithCheckpoints(document, times, options)
+  if (!base) return null
+  const { meter } = base.replay
+  const changed = (edited: ScenarioDocument): Replay | null => {
+    const scenario = scenarioOf(edited, untilMs)
+    if (!scenario) return null
+    const divergesAtMs = identicalUntilMs(document, edited)
+    const last = base.checkpoints.findLast(({ at }) => at < divergesAtMs)
+    return last ? base.replay.resumeFrom(last, scenario, { meter, focus }) : Replay.start(scenario, { meter, focus })
+  }
+  return { meter, unchanged: () => base.replay, changed }
+}
+
+/** The unchanged run, with a checkpoint just before each of the last `times`. Null if the document is invalid. */
+function* runWithCheckpoints(document: ScenarioDocument, times: readonly number[], options: TestRunOptions) {
+  const { existing, questionMs, untilMs, focus = null } = options
+  // An existing run has only the checkpoint before the question, so it is of no use for an earlier edit.
+  if (existing && times.every((ms) => ms === questionMs))
+    return { replay: existing.replay, checkpoints: [existing.before] }
+  const scenario = scenarioOf(document, untilMs)
+  if (!scenario) return null
+  const replay = Replay.start(scenario, { focus })
+  const checkpoints: Checkpoint[] = []
+  for (const ms of times.slice(-MAX_CHECKPOINTS)) {
+    if (!(yield* replay.advance(ms - 1))) break
+    checkpoints.push(replay.checkpoint())
+  }
+  return { replay, checkpoints }
+}
