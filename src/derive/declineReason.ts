@@ -9,8 +9,8 @@ import { insufficientResource } from '#model/shortages.ts'
 import type { AppPoint, NoMatch } from '#model/trace/series.ts'
 import { appAt, appsAt } from './trace/seriesIndex.ts'
 import { type Demand, demandOfApp, demandOfTask, misfitsOf } from '#model/demand.ts'
-import { summarizeBatchTasks } from './why/instances.ts'
 import type { TraceMoment } from './trace/moment.ts'
+import { summarizeBatchTasks } from './why/batchTasks.ts'
 
 /** `subject`: the app or task that did not fit, or whose launch is delayed. */
 export type DeclineReason =

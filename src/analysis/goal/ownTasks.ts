@@ -11,7 +11,7 @@
  */
 import { historyOf } from '#derive/history/history.ts'
 import type { Task } from '#derive/history/types.ts'
-import { taskIdsOf } from '#derive/why/instances.ts'
+import { taskIdsOf } from '#derive/why/batchTasks.ts'
 import { type JudgedRun, batchTaskSpecs } from './judgedRun.ts'
 
 /** `count`: the number of tasks that the lesson's scenario gives the framework. */

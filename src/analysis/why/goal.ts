@@ -3,8 +3,8 @@
  * must stay up. `appState` is what the scheduler recorded about the waiting app; it is null for batch tasks.
  */
 import { listOf, memberAt } from '#base/json.ts'
-import { instanceBehavior } from '#derive/why/failures.ts'
 import { agentsStartedBy } from '#derive/why/agentSnapshots.ts'
+import { instanceBehavior } from '#derive/why/behavior.ts'
 import { MEMORY_GROWTH_MS } from '#model/launchFailures.ts'
 import { launchFaultsAt } from '#model/launchFaults.ts'
 import type { AgentSpec } from '#model/scenario/types.ts'

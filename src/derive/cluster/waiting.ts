@@ -4,13 +4,14 @@ import type { Series } from '#model/trace/store.ts'
 import type { Owner } from '../trace/owners.ts'
 import { seriesIndex } from '../trace/seriesIndex.ts'
 import { type Demand, demandOfApp, demandOfTask } from '#model/demand.ts'
-import { stepOfTask, summarizeBatchTasks } from '../why/instances.ts'
 import { hasStarted } from '../why/connections.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { demandOfProcess } from '../why/processDemand.ts'
 import { type Amounts, mapAmounts } from './amounts.ts'
 import { appPointOf } from './apps.ts'
 import { appHead } from '#model/trace/appPoints.ts'
+import { summarizeBatchTasks } from '../why/batchTasks.ts'
+import { stepOfTask } from '../why/taskReality.ts'
 
 export interface Waiting {
   readonly owner: Owner

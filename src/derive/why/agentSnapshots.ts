@@ -36,7 +36,34 @@ export interface AgentSnapshot {
   readonly hasRegistered: boolean
 }
 
-function sum(texts: readonly string[]): Resources {
+/** The agents in the scenario's order. With 'alsoRegistering', agents that are still registering count as active. */
+export const agentSnapshots = memoizePerMoment((moment, framework: string, which: 'registered' | 'alsoRegistering') =>
+  usagesAt(moment).flatMap((usage) => {
+    const availability = availabilityOf(moment, usage, framework)
+    if (availability === null && which === 'registered') return []
+    return snapshotOf(usage, framework, availability ?? 'active')
+  }),
+)
+
+function snapshotOf(usage: Usage, framework: string, availability: AgentAvailability): AgentSnapshot {
+  const { agent, point, amounts, heldOffers, site } = usage
+  const ofOthers = heldOffers.filter(([holder]) => holder !== framework)
+  const held = sumResources(ofOthers.map(([, resources]) => resources))
+  return {
+    agent,
+    availability,
+    total: amounts.total,
+    freeInAnyRole: held.length === 0 ? amounts.notInUse : subtractResources(amounts.notInUse, held),
+    held,
+    holders: ofOthers.map(([holder]) => holder),
+    ownOffer: point?.offered[framework] ?? '',
+    used: point?.used ?? {},
+    hasRegistered: point !== null,
+    site,
+  }
+}
+
+function sumResources(texts: readonly string[]): Resources {
   return texts.reduce<Resources>((all, text) => addResources(all, resourcesOf(text)), NO_RESOURCES)
 }
 
@@ -103,15 +130,15 @@ const MAX_CACHED_AMOUNTS = 20_000
 const ACTIVE = 1
 
 /** The master's newest record of an agent. `point` is null before its first registration. */
-function recordOf({ trace, ordinal }: TraceMoment, agent: string) {
+function masterRecordOf({ trace, ordinal }: TraceMoment, agent: string) {
   const series = trace.series.get(agentSeries(agent))
-  const k = series ? trace.pointAt(series, ordinal) : -1
-  if (!series || k < 0) return { point: null, isActive: false }
-  const id = series.points[k]
+  const index = series ? trace.pointAt(series, ordinal) : -1
+  if (!series || index < 0) return { point: null, isActive: false }
+  const id = series.points[index]
   if (lastParsed.get(series)?.id !== id)
-    lastParsed.set(series, { id, point: trace.pointBody(series, k) as AgentPoint | null })
+    lastParsed.set(series, { id, point: trace.pointBody(series, index) as AgentPoint | null })
   const point = lastParsed.get(series)?.point ?? null
-  return { point, isActive: point !== null && series.values[k] === ACTIVE }
+  return { point, isActive: point !== null && series.values[index] === ACTIVE }
 }
 
 function amountsOf(spec: AgentSpec, point: AgentPoint | null) {
@@ -123,7 +150,7 @@ function amountsOf(spec: AgentSpec, point: AgentPoint | null) {
   if (amountsByText.size >= MAX_CACHED_AMOUNTS) amountsByText.clear()
   return getOrAdd(amountsByText, [point.total, ...used].join(' '), () => {
     const total = resourcesOf(point.total)
-    return { total, notInUse: subtractResources(total, sum(used)) }
+    return { total, notInUse: subtractResources(total, sumResources(used)) }
   })
 }
 
@@ -150,7 +177,7 @@ const usagesAt = memoizePerMoment((moment) => {
     const hadOutage = history.component(agent) !== undefined
     if (hadOutage && hasLeftCluster(moment, agent) && !maintenanceOf(moment, agent).isDown) return []
     const mustReregister = hasMasterRestarted && !stateInMaster(moment, 'agent', agent).state?.startsWith('registered')
-    const { point, isActive } = recordOf(moment, agent)
+    const { point, isActive } = masterRecordOf(moment, agent)
     return {
       agent,
       point,
@@ -168,30 +195,3 @@ const usagesAt = memoizePerMoment((moment) => {
 export function returningAgent(moment: TraceMoment): string | undefined {
   return usagesAt(moment).find((one) => one.mustReregister && unreachableSince(moment, one.agent) === null)?.agent
 }
-
-function snapshotOf(usage: Usage, framework: string, availability: AgentAvailability): AgentSnapshot {
-  const { agent, point, amounts, heldOffers, site } = usage
-  const ofOthers = heldOffers.filter(([holder]) => holder !== framework)
-  const held = sum(ofOthers.map(([, resources]) => resources))
-  return {
-    agent,
-    availability,
-    total: amounts.total,
-    freeInAnyRole: held.length === 0 ? amounts.notInUse : subtractResources(amounts.notInUse, held),
-    held,
-    holders: ofOthers.map(([holder]) => holder),
-    ownOffer: point?.offered[framework] ?? '',
-    used: point?.used ?? {},
-    hasRegistered: point !== null,
-    site,
-  }
-}
-
-/** The agents in the scenario's order. With 'alsoRegistering', agents that are still registering count as active. */
-export const agentSnapshots = memoizePerMoment((moment, framework: string, which: 'registered' | 'alsoRegistering') =>
-  usagesAt(moment).flatMap((usage) => {
-    const availability = availabilityOf(moment, usage, framework)
-    if (availability === null && which === 'registered') return []
-    return snapshotOf(usage, framework, availability ?? 'active')
-  }),
-)

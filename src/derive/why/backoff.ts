@@ -11,16 +11,13 @@ const OFFER_ROUND_MS = 2000
 const BCS_RETRY_MS = 3000
 
 /** End of the newest launch delay. Searches back to `fromMs`, as long as instances await an offer (`unmatched`). */
-function delayEnd(
-  { trace, ordinal }: TraceMoment,
-  { framework, appState }: PendingWorkload,
-  fromMs: number,
-): number | null {
+function delayEnd({ trace, ordinal }: TraceMoment, pending: PendingWorkload, fromMs: number): number | null {
+  const { framework, appState } = pending
   const series = appState ? trace.series.get(appSeries(framework, appState.id)) : undefined
-  for (let k = series ? trace.pointAt(series, ordinal) : -1; series && k >= 0; k -= 1) {
-    const { delayUntilMs = null, unmatched } = appHead(trace, series, k) ?? {}
+  for (let index = series ? trace.pointAt(series, ordinal) : -1; series && index >= 0; index -= 1) {
+    const { delayUntilMs = null, unmatched } = appHead(trace, series, index) ?? {}
     if (delayUntilMs !== null) return delayUntilMs
-    if (unmatched === 0 || (series.ats[k] as number) < fromMs) return null
+    if (unmatched === 0 || (series.ats[index] as number) < fromMs) return null
   }
   return null
 }

@@ -64,11 +64,11 @@ export function stateInMaster({ trace, ordinal }: TraceMoment, kind: 'framework'
 function schedulerGone(moment: TraceMoment, framework: string): Cause | null {
   const inMaster = stateInMaster(moment, 'framework', framework)
   const isRunning = runningScheduler(moment, framework) !== null
-  const since = isRunning
-    ? Infinity
-    : Math.max(...schedulersOf(framework).map((id) => machineStateAt(moment, id).since))
-  if (inMaster.state === 'completed')
-    return { why: 'SchedulerGone', facts: { framework, how: 'removed' }, since: Math.min(since, inMaster.since) }
+  const since = Math.max(...schedulersOf(framework).map((id) => machineStateAt(moment, id).since))
+  if (inMaster.state === 'completed') {
+    const goneSince = isRunning ? inMaster.since : Math.min(since, inMaster.since)
+    return { why: 'SchedulerGone', facts: { framework, how: 'removed' }, since: goneSince }
+  }
   if (isRunning) return null
   // A Marathon that exited because the leading master changed waits for its supervisor.
   const isRestarting =

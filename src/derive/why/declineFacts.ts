@@ -27,6 +27,30 @@ const byShortfall = (a: AgentFit, b: AgentFit): number => shortfallScore(a) - sh
 export const listsConstraint = (list: string, constraint: string): boolean =>
   `, ${list}, `.includes(`, ${constraint}, `)
 
+/** An example `agent` with what is `needed` and `offered` there, and further facts for a constraint or a shortage. */
+export function declineFacts(search: FitSearch, why: NoMatchReason, fits: readonly AgentFit[]): WhyFacts {
+  const best = bestAgentFacts(why, fits)
+  if (why === 'UnfulfilledConstraint') {
+    // `needed` lists every constraint that excludes an agent with room, not only those of the best agent.
+    const { constraint } = jointShortageFacts(fits.filter(hasOneMisfit))
+    return { ...best, ...(constraint && { needed: constraint }), ...missingValueFacts(search) }
+  }
+  if (!why.startsWith('Insufficient')) return best
+  const takenPort = why === 'InsufficientPorts' ? takenPortFacts(fits, search) : null
+  const scalar = insufficientResource(why) // Undefined for ports.
+  const someAgentHasEnough = fits.some((fit) => !misfitFor(fit, why))
+  return {
+    ...best,
+    // A taken port or a near miss is a better example, and replaces the agent and its amounts.
+    ...(takenPort ?? nearMissFacts(why, fits)),
+    ...(someAgentHasEnough && jointShortageFacts(fits)),
+    // `withheldFacts` cannot measure mount or path disks.
+    ...(!someAgentHasEnough && scalar && !best.disk && withheldFacts(search, scalar, best.offered ?? '0')),
+    ...(scalar && busyAgentFacts(search, fits)),
+    ...unacceptedRoleFacts(search, fits),
+  }
+}
+
 /** Of the agents declined for `reason`, the one that comes closest. `disk` is a missing disk's type: mount or path. */
 function bestAgentFacts(reason: NoMatchReason, fits: readonly AgentFit[]): WhyFacts {
   const amount = (fit: AgentFit): number => Number(misfitFor(fit, reason)?.offered) || 0
@@ -121,27 +145,4 @@ function missingValueFacts({ demand, moment, agentFits }: FitSearch): WhyFacts {
   const values = distinctFieldValues(unmetByAll.field, sites, hostnamesAt(moment.scenario, moment.at))
   const shown = values.length > MAX_VALUES ? [...values.slice(0, MAX_VALUES), '…'] : values
   return { field: unmetByAll.field, values: shown.join(', ') }
-}
-
-/** An example `agent` with what is `needed` and `offered` there, and further facts for a constraint or a shortage. */
-export function declineFacts(search: FitSearch, why: NoMatchReason, fits: readonly AgentFit[]): WhyFacts {
-  const best = bestAgentFacts(why, fits)
-  if (why === 'UnfulfilledConstraint') {
-    // `needed` lists every constraint that excludes an agent with room, not only those of the best agent.
-    const { constraint } = jointShortageFacts(fits.filter(hasOneMisfit))
-    return { ...best, ...(constraint && { needed: constraint }), ...missingValueFacts(search) }
-  }
-  if (!why.startsWith('Insufficient')) return best
-  const takenPort = why === 'InsufficientPorts' ? takenPortFacts(fits, search) : null
-  // A taken port or a near miss is a better example. `best.disk` stays, as it names the disk type that `why` is about.
-  const facts = { ...best, ...(takenPort ?? nearMissFacts(why, fits)) }
-
-  // Each step below only adds keys of its own. The first two qualify the claim that no agent has enough.
-  const scalar = insufficientResource(why) // Undefined for ports.
-  const someAgentHasEnough = fits.some((fit) => !misfitFor(fit, why))
-  const lacksMountOrPathDisk = best.disk !== undefined // `withheldFacts` cannot measure such disks.
-  if (someAgentHasEnough) Object.assign(facts, jointShortageFacts(fits))
-  else if (scalar && !lacksMountOrPathDisk) Object.assign(facts, withheldFacts(search, scalar, best.offered ?? '0'))
-  if (scalar) Object.assign(facts, busyAgentFacts(search, fits))
-  return { ...facts, ...unacceptedRoleFacts(search, fits) }
 }

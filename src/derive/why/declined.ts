@@ -20,6 +20,13 @@ import {
 
 const roleMisfitOf = (fit: AgentFit) => fit.ifOffersReturn.misfits.find(({ reason }) => reason === 'UnfulfilledRole')
 
+export function declinedOffersCause(search: FitSearch): Cause | null {
+  const fits = activeOrElseAll(search.agentFits)
+  if (fits.some(fitsIfOffersReturn)) return null
+  const why = decisiveReason(search, fits)
+  return why ? { why, facts: declineFacts(search, why, fits) } : null
+}
+
 /** If `acceptedResourceRoles` excludes an agent's resources, all seem missing. This lists the role and true gaps. */
 export function independentMisfits({ misfitsOn, demand }: FitSearch, fit: AgentFit): readonly Misfit[] {
   const { free, misfits } = fit.ifOffersReturn
@@ -50,11 +57,4 @@ function decisiveReason(search: FitSearch, fits: readonly AgentFit[]): NoMatchRe
   const fewest = misfitsByAgent.reduce((min, { length }) => Math.min(min, length), Infinity)
   const closest = misfitsByAgent.filter(({ length }) => length === fewest)
   return NO_MATCH_REASONS.find((reason) => closest.some((misfits) => misfits.some((one) => one.reason === reason)))
-}
-
-export function declinedOffersCause(search: FitSearch): Cause | null {
-  const fits = activeOrElseAll(search.agentFits)
-  if (fits.some(fitsIfOffersReturn)) return null
-  const why = decisiveReason(search, fits)
-  return why ? { why, facts: declineFacts(search, why, fits) } : null
 }

@@ -5,9 +5,8 @@
  */
 import type { Explanation, Findings, Subject } from '#model/explanation.ts'
 import type { WhyFacts } from '#model/whyFacts.ts'
-import type { FrameworkSpec } from '#model/scenario/types.ts'
 import { appSeries, type FunnelStep, NO_MATCH_REASONS } from '#model/trace/series.ts'
-import { appAt, type AppSnapshot, appsAt, servingSince } from '../trace/seriesIndex.ts'
+import { appAt, servingSince } from '../trace/seriesIndex.ts'
 import { formatDemand } from '#model/demand.ts'
 import { failureFacts, failuresAt } from './failures.ts'
 import { isWaiting, STUCK_MS } from './instances.ts'
@@ -18,39 +17,68 @@ import { bestFittingAgents, obstaclesAt } from './nearest.ts'
 import { filtersOn, allocatorRefusals } from './refusals.ts'
 import { rejectedSubmissionFacts } from './rejectedSubmission.ts'
 import { agentsStartedBy } from './agentSnapshots.ts'
-import { type FitSearch, makeFitSearch } from './search.ts'
+import { makeFitSearch } from './search.ts'
 import { waitCause } from './waitCause.ts'
 import { taskFailuresAt } from './taskFailures.ts'
-import {
-  appPendingWorkload,
-  batchPendingWorkload,
-  idlePendingWorkload,
-  type PendingWorkload,
-} from './pendingWorkload.ts'
+import { appPendingWorkload, batchPendingWorkload, type PendingWorkload, sumOfApps } from './pendingWorkload.ts'
 import { historyOf } from '../history/history.ts'
 import { waitingSinceMs } from '../history/waitPeriods.ts'
 import type { Workload } from '../history/types.ts'
 
 const EMPTY_FUNNEL: readonly FunnelStep[] = NO_MATCH_REASONS.map((reason) => ({ reason, processed: 0, declined: 0 }))
 
-/** The newest recorded state of an app; null if no scheduler has it. */
-function appOf({ trace, scenario, ordinal }: TraceMoment, id: string): AppSnapshot | null {
-  for (const { id: framework } of scenario.frameworks) {
-    const found = appAt(trace, framework, id, ordinal)
-    if (found && found.point.gone !== true) return found
+/** The cause of a wait without its evidence. */
+export type Diagnosis = Pick<Findings, 'why' | 'facts'>
+
+export function explain<S extends Subject>(moment: TraceMoment, subject: S): Explanation<S> {
+  const pending = pendingWorkloadOf(moment, subject)
+  return { ...subject, ...(pending ? explainPending(moment, pending) : explainMissing(moment, subject)) }
+}
+
+/** `why` and `facts` of `explain`, without the work of listing agents and filters. */
+export function diagnose(moment: TraceMoment, subject: Subject): Diagnosis {
+  const pending = pendingWorkloadOf(moment, subject)
+  return pending ? assess(moment, pending).diagnosis : explainMissing(moment, subject)
+}
+
+/** As `diagnose`; of a batch framework only the tasks of one job count. Other kinds of frameworks get no cause. */
+export function diagnoseWorkload(moment: TraceMoment, { id, framework, kind }: Workload): Diagnosis {
+  const spec = moment.scenario.frameworks.find((one) => one.id === framework)
+  if (spec?.kind === 'batch' && kind === 'job') return assess(moment, batchPendingWorkload(moment, spec, id)).diagnosis
+  const app = appAt(moment.trace, framework, id, moment.ordinal)
+  return app ? assess(moment, appPendingWorkload(moment, app)).diagnosis : { why: null, facts: {} }
+}
+
+/** The subject with its instances; null if the app or the framework does not exist at that moment. */
+export function pendingWorkloadOf(moment: TraceMoment, subject: Subject): PendingWorkload | null {
+  const { trace, scenario, ordinal } = moment
+  if ('app' in subject) {
+    const apps = scenario.frameworks.flatMap(({ id }) => appAt(trace, id, subject.app, ordinal) ?? [])
+    const app = apps.find(({ point }) => point.gone !== true)
+    return app ? appPendingWorkload(moment, app) : null
   }
-  return null
+  const spec = scenario.frameworks.find(({ id }) => id === subject.framework)
+  if (!spec || !hasStarted(moment, spec.id)) return null
+  return spec.kind === 'batch' ? batchPendingWorkload(moment, spec) : sumOfApps(moment, spec)
 }
 
 /** The cause is null if the workload does not wait. The search for room is null unless it waits for an offer. */
-function assess(moment: TraceMoment, pending: PendingWorkload): { cause: Cause | null; search: FitSearch | null } {
-  if (!isWaiting(moment, pending.framework, pending)) return { cause: null, search: null }
-  const search = pending.awaitingOffer > 0 && pending.demand ? makeFitSearch(moment, pending, pending.demand) : null
-  return { cause: waitCause(moment, pending, search), search }
+function assess(moment: TraceMoment, pending: PendingWorkload) {
+  const { framework, appState, awaitingOffer, demand } = pending
+  const waits = isWaiting(moment, framework, pending)
+  const search = waits && awaitingOffer > 0 && demand ? makeFitSearch(moment, pending, demand) : null
+  const cause = waits ? waitCause(moment, pending, search) : null
+  const facts: WhyFacts = {
+    ...(appState && failureFacts(moment, framework, appState)),
+    ...cause?.facts,
+    ...(search && { ...leftoverFacts(search), ...oldInstanceFacts(search) }),
+    ...(search && appState?.outdated && { outdated: true }),
+  }
+  return { cause, search, diagnosis: { why: cause?.why ?? null, facts } }
 }
 
 /** Start of the current wait according to the history; if that has none, according to the scheduler's counts. */
-function sinceOf(moment: TraceMoment, { framework, appState, isStuck }: PendingWorkload, cause: Cause): number {
+function waitStartMs(moment: TraceMoment, { framework, appState, isStuck }: PendingWorkload, cause: Cause): number {
   const { trace, ordinal, at } = moment
   const history = historyOf(moment)
   const own = history.workloads.filter((one) => one.framework === framework && (!appState || one.id === appState.id))
@@ -58,39 +86,22 @@ function sinceOf(moment: TraceMoment, { framework, appState, isStuck }: PendingW
   if (starts.length > 0) return Math.min(...starts)
   if (isStuck && appState?.stopSinceMs !== undefined) return appState.stopSinceMs + STUCK_MS
   const series = appState ? trace.series.get(appSeries(framework, appState.id)) : undefined
-  const tooFewSince = servingSince(trace, series, ordinal, 'tooFew')
-  const tooFewSinceMs = tooFewSince === null ? undefined : trace.at[tooFewSince]
+  const tooFewOrdinal = servingSince(trace, series, ordinal, 'tooFew')
+  const tooFewSinceMs = tooFewOrdinal === null ? undefined : trace.at[tooFewOrdinal]
   return Math.min(tooFewSinceMs ?? at, cause.since ?? at)
-}
-
-/** The cause of a wait without its evidence. */
-export type Diagnosis = Pick<Findings, 'why' | 'facts'>
-
-function diagnosisOf(moment: TraceMoment, pending: PendingWorkload, assessment = assess(moment, pending)): Diagnosis {
-  const { framework, appState } = pending
-  const { cause, search } = assessment
-  const facts = {
-    ...(appState && failureFacts(moment, framework, appState)),
-    ...cause?.facts,
-    ...(search && { ...leftoverFacts(search), ...oldInstanceFacts(search) }),
-    ...(search && appState?.outdated && ({ outdated: true } as const)),
-  }
-  return { why: cause?.why ?? null, facts }
 }
 
 function explainPending(moment: TraceMoment, pending: PendingWorkload): Findings {
   const { wanted, serving, runningNewest, runningOld, framework, roles, appState, kind, demand } = pending
-  const assessment = assess(moment, pending)
-  const { cause, search } = assessment
+  const { cause, search, diagnosis } = assess(moment, pending)
   const agents = agentsStartedBy(moment).map(({ id }) => id)
-  const { why, facts } = diagnosisOf(moment, pending, assessment)
   // Only Marathon counts failures itself.
   const taskFailures = kind === 'marathon' ? null : taskFailuresAt(moment, framework, appState?.id)
   return {
     at: moment.at,
     scheduler: framework,
     waiting: cause !== null,
-    since: cause && sinceOf(moment, pending, cause),
+    since: cause && waitStartMs(moment, pending, cause),
     instances: {
       wanted,
       // In the answer, only instances that serve count as running.
@@ -98,8 +109,8 @@ function explainPending(moment: TraceMoment, pending: PendingWorkload): Findings
       ...(runningNewest > serving ? { unready: runningNewest - serving } : {}),
       ...(runningOld > 0 ? { old: runningOld } : {}),
     },
-    why,
-    facts: { ...facts, ...taskFailures?.facts },
+    why: diagnosis.why,
+    facts: { ...diagnosis.facts, ...taskFailures?.facts },
     ...obstaclesAt(search, cause),
     failures: taskFailures?.failures ?? (appState && failuresAt(moment, framework, appState)),
     funnel: appState?.funnel ?? EMPTY_FUNNEL,
@@ -126,9 +137,8 @@ function absenceFacts(moment: TraceMoment, id: string): WhyFacts {
     const series = trace.series.get(appSeries(framework, id))
     return series?.ordinals[trace.pointAt(series, ordinal)] ?? []
   })
-  return (
-    rejectedSubmissionFacts(moment, id, Math.max(0, ...deletions)) ?? (deletions.length > 0 ? { how: 'deleted' } : {})
-  )
+  const rejection = rejectedSubmissionFacts(moment, id, Math.max(0, ...deletions))
+  return rejection ?? (deletions.length > 0 ? { how: 'deleted' } : {})
 }
 
 /** The findings for an app or a framework that does not exist at that moment. */
@@ -152,54 +162,4 @@ function explainMissing(moment: TraceMoment, subject: Subject): Findings {
     asks: '',
     agents: [],
   }
-}
-
-/** A framework with apps: the cause of its first waiting or failing app, and the instances of all. */
-function sumOfApps(moment: TraceMoment, spec: FrameworkSpec): PendingWorkload {
-  const all = appsAt(moment.trace, moment.ordinal)
-    .filter((app) => app.framework === spec.id && app.point.gone !== true)
-    .map((app) => appPendingWorkload(moment, app))
-  const total = (of: (pending: PendingWorkload) => number): number => all.reduce((sum, pending) => sum + of(pending), 0)
-  const first =
-    all.find((pending) => isWaiting(moment, spec.id, pending)) ??
-    all.find(({ appState }) => appState?.failures) ??
-    all[0]
-  return {
-    ...(first ?? idlePendingWorkload(spec)),
-    wanted: total(({ wanted }) => wanted),
-    serving: total(({ serving }) => serving),
-    running: total(({ running }) => running),
-    runningNewest: total(({ runningNewest }) => runningNewest),
-    runningOld: total(({ runningOld }) => runningOld),
-  }
-}
-
-/** The subject with its instances; null if the app or the framework does not exist at that moment. */
-export function pendingWorkloadOf(moment: TraceMoment, subject: Subject): PendingWorkload | null {
-  if ('app' in subject) {
-    const app = appOf(moment, subject.app)
-    return app && appPendingWorkload(moment, app)
-  }
-  const spec = moment.scenario.frameworks.find(({ id }) => id === subject.framework)
-  if (!spec || !hasStarted(moment, spec.id)) return null
-  return spec.kind === 'batch' ? batchPendingWorkload(moment, spec) : sumOfApps(moment, spec)
-}
-
-export function explain<S extends Subject>(moment: TraceMoment, subject: S): Explanation<S> {
-  const pending = pendingWorkloadOf(moment, subject)
-  return { ...subject, ...(pending ? explainPending(moment, pending) : explainMissing(moment, subject)) }
-}
-
-/** `why` and `facts` of `explain`, without the work of listing agents and filters. */
-export function diagnose(moment: TraceMoment, subject: Subject): Diagnosis {
-  const pending = pendingWorkloadOf(moment, subject)
-  return pending ? diagnosisOf(moment, pending) : explainMissing(moment, subject)
-}
-
-/** As `diagnose`; of a batch framework only the tasks of one job count. Other kinds of frameworks get no cause. */
-export function diagnoseWorkload(moment: TraceMoment, { id, framework, kind }: Workload): Diagnosis {
-  const spec = moment.scenario.frameworks.find((one) => one.id === framework)
-  if (spec?.kind === 'batch' && kind === 'job') return diagnosisOf(moment, batchPendingWorkload(moment, spec, id))
-  const app = appAt(moment.trace, framework, id, moment.ordinal)
-  return app ? diagnosisOf(moment, appPendingWorkload(moment, app)) : { why: null, facts: {} }
 }

@@ -8,12 +8,12 @@ import type { Cause } from './connections.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { designAgent, type NewAgent } from './newAgent.ts'
 import { bestFittingAgents } from './nearest.ts'
-import { noRoomCause } from './offerCauses.ts'
 import { demandOfMany, disksTaken, type Packing, packings, packedInstanceCount } from './packing.ts'
 import { type AgentFit, type FitSearch, makeFitSearch } from './search.ts'
 import { offerHoardingFrameworks } from './offerHistory.ts'
 import { type AgentSnapshot, agentSnapshots } from './agentSnapshots.ts'
 import { idlePendingWorkload, type PendingWorkload } from './pendingWorkload.ts'
+import { noRoomCause } from './roomCauses.ts'
 
 export interface Forecast {
   readonly wanted: number
@@ -31,6 +31,48 @@ export interface Forecast {
   readonly newAgent: NewAgent | null
   /** Frameworks that keep their offers: the room is lost if one of them is offered it first. */
   readonly hoarders: readonly string[]
+}
+
+export interface ForecastRequest {
+  readonly framework: string
+  /** Normalised document of the app. */
+  readonly app: unknown
+  readonly candidates: readonly AgentSnapshot[]
+}
+
+export function forecast(
+  moment: TraceMoment,
+  { framework, app, candidates }: ForecastRequest,
+  document: ScenarioDocument,
+): Forecast | null {
+  const spec = moment.scenario.frameworks.find(({ id }) => id === framework)
+  if (spec?.kind !== 'marathon') return null
+  const demand = demandOfApp(app, spec.flags)
+  const wanted = demand.instances
+  const { role } = app as { readonly role?: string }
+  const pending: PendingWorkload = {
+    ...idlePendingWorkload(spec),
+    roles: role === undefined ? spec.roles : [role],
+    wanted,
+    awaitingOffer: wanted,
+    demand,
+  }
+  const search = makeFitSearch(moment, pending, demand, candidates)
+  const { worst, best } = packings(search)
+  const { allowed: fitAtBest, quotaCause } = withinQuota(search, packedInstanceCount(best))
+  const fit = Math.min(fitAtBest, packedInstanceCount(worst))
+  const isQuotaLimited = fit < packedInstanceCount(worst)
+  let causeOfRest: Cause | null = null
+  if (fit < wanted) causeOfRest = isQuotaLimited ? quotaCause : causeAfter(search, worst)
+  const cause = fit === 0 && wanted > 0 ? (noRoomCause(search) ?? causeOfRest) : null
+  const placed = [...worst].flatMap(([{ site }, count]) => Array.from({ length: count }, () => site))
+  const shortage = { demand, missing: wanted - fit, placed, roles: pending.roles }
+  // A framework that holds all offers would hold those of a new agent too.
+  const wouldAgentHelp = fit < wanted && causeOfRest?.why !== 'HeldByOthers'
+  const newAgent = wouldAgentHelp ? designAgent(shortage, moment.scenario, document) : null
+  const agents = bestFittingAgents(search, cause)
+  const hoarders = offerHoardingFrameworks(moment)
+  return { wanted, fit, fitAtBest, cause, causeOfRest, asks: formatDemand(demand), agents, newAgent, hoarders }
 }
 
 /** Returns the part taken from each entry in turn, until the demand is met. `milli` is an amount in thousandths. */
@@ -91,45 +133,3 @@ function withinQuota({ checkQuota, pending, demand, agentFits }: FitSearch, most
 /** Agents at a moment, including those that are registering. Can be reused for several forecasts. */
 export const forecastCandidates = (moment: TraceMoment, framework: string) =>
   agentSnapshots(moment, framework, 'alsoRegistering')
-
-export interface ForecastRequest {
-  readonly framework: string
-  /** Normalised document of the app. */
-  readonly app: unknown
-  readonly candidates: readonly AgentSnapshot[]
-}
-
-export function forecast(
-  moment: TraceMoment,
-  { framework, app, candidates }: ForecastRequest,
-  document: ScenarioDocument,
-): Forecast | null {
-  const spec = moment.scenario.frameworks.find(({ id }) => id === framework)
-  if (spec?.kind !== 'marathon') return null
-  const demand = demandOfApp(app, spec.flags)
-  const wanted = demand.instances
-  const { role } = app as { readonly role?: string }
-  const pending: PendingWorkload = {
-    ...idlePendingWorkload(spec),
-    roles: role === undefined ? spec.roles : [role],
-    wanted,
-    awaitingOffer: wanted,
-    demand,
-  }
-  const search = makeFitSearch(moment, pending, demand, candidates)
-  const { worst, best } = packings(search)
-  const { allowed: fitAtBest, quotaCause } = withinQuota(search, packedInstanceCount(best))
-  const fit = Math.min(fitAtBest, packedInstanceCount(worst))
-  const isQuotaLimited = fit < packedInstanceCount(worst)
-  let causeOfRest: Cause | null = null
-  if (fit < wanted) causeOfRest = isQuotaLimited ? quotaCause : causeAfter(search, worst)
-  const cause = fit === 0 && wanted > 0 ? (noRoomCause(search) ?? causeOfRest) : null
-  const placed = [...worst].flatMap(([{ site }, count]) => Array.from({ length: count }, () => site))
-  const shortage = { demand, missing: wanted - fit, placed, roles: pending.roles }
-  // A framework that holds all offers would hold those of a new agent too.
-  const wouldAgentHelp = fit < wanted && causeOfRest?.why !== 'HeldByOthers'
-  const newAgent = wouldAgentHelp ? designAgent(shortage, moment.scenario, document) : null
-  const agents = bestFittingAgents(search, cause)
-  const hoarders = offerHoardingFrameworks(moment)
-  return { wanted, fit, fitAtBest, cause, causeOfRest, asks: formatDemand(demand), agents, newAgent, hoarders }
-}

@@ -15,6 +15,25 @@ import type { PendingWorkload } from './pendingWorkload.ts'
 import { slowestContainer } from './nested.ts'
 import { slowScheduler } from './slow.ts'
 
+export function launchCause(moment: TraceMoment, { placed, framework }: PendingWorkload): Cause | null {
+  const starting = placed.filter(
+    ({ stage, isOutgoing, agent }) => stage === 'launching' && !isOutgoing && unreachableSince(moment, agent) === null,
+  )
+  const downloading = starting.find((one) => isDownloading(moment, one))
+  const instance = downloading ?? starting[0]
+  if (!instance) return null
+  const { agent, task } = instance
+  if (timesOutDuringDownload(moment, instance))
+    return { why: 'Pulling', facts: { agent, task, how: 'aborts', ...registrationTimeoutFacts(moment, agent) } }
+  if (downloading) return { why: 'Pulling', facts: { agent, task } }
+  // A slow scheduler accepts an offer too late, so that no executor starts, or has yet to read that the task runs.
+  const executorState = executorOf(moment, instance)?.state
+  const slow = slowScheduler(moment, framework)
+  if (slow && (!executorState || executorState === 'running')) return slow
+  const isUndelivered = isLaunchUndelivered(moment, framework, task)
+  return { why: 'Starting', facts: { agent, task, ...(isUndelivered && { how: 'unheard' }) } }
+}
+
 /** The agent's state of a task's executor, named after its task, group or pod, or `custom` if a framework shares it. */
 function executorOf({ trace, ordinal }: TraceMoment, { agent, task, instance = task }: PlacedInstance) {
   const ids = [task, instance, podExecutorId(instance), 'custom']
@@ -63,28 +82,9 @@ const DELIVERY_MS = 1000
 /** Whether the agent has not heard of a task that was launched a while ago. */
 function isLaunchUndelivered(moment: TraceMoment, framework: string, task: string): boolean {
   const { trace, ordinal, at } = moment
-  const own = historyOf(moment)
+  const launched = historyOf(moment)
     .tasksWithId(task, ordinal)
     .findLast((one) => one.framework === framework)
-  if (!own || at - (trace.at[own.acceptOrdinal] ?? at) <= DELIVERY_MS) return false
-  return !own.records.some((i) => i <= ordinal && trace.seenBy(i) === 'agent')
-}
-
-export function launchCause(moment: TraceMoment, { placed, framework }: PendingWorkload): Cause | null {
-  const starting = placed.filter(
-    ({ stage, isOutgoing, agent }) => stage === 'launching' && !isOutgoing && unreachableSince(moment, agent) === null,
-  )
-  const downloading = starting.find((one) => isDownloading(moment, one))
-  const instance = downloading ?? starting[0]
-  if (!instance) return null
-  const { agent, task } = instance
-  if (timesOutDuringDownload(moment, instance))
-    return { why: 'Pulling', facts: { agent, task, how: 'aborts', ...registrationTimeoutFacts(moment, agent) } }
-  if (downloading) return { why: 'Pulling', facts: { agent, task } }
-  // A slow scheduler accepts an offer too late, so that no executor starts, or has yet to read that the task runs.
-  const executorState = executorOf(moment, instance)?.state
-  const slow = slowScheduler(moment, framework)
-  if (slow && (!executorState || executorState === 'running')) return slow
-  const isUndelivered = isLaunchUndelivered(moment, framework, task)
-  return { why: 'Starting', facts: { agent, task, ...(isUndelivered && { how: 'unheard' }) } }
+  if (!launched || at - (trace.at[launched.acceptOrdinal] ?? at) <= DELIVERY_MS) return false
+  return !launched.records.some((i) => i <= ordinal && trace.seenBy(i) === 'agent')
 }

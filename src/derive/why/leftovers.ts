@@ -16,8 +16,8 @@ import {
   type FitSearch,
 } from './search.ts'
 import { tasksOfInstance } from './nested.ts'
-import { masterTaskLookup } from './instances.ts'
 import { schedulerThrottleCause } from './offerCauses.ts'
+import { masterTaskLookup } from './taskReality.ts'
 
 /** An agent on which the waiting instance would fit without its leftovers. */
 export interface Leftover {
@@ -37,9 +37,8 @@ export function leftoversOf(search: FitSearch): readonly Leftover[] {
   const { moment, agentFits, pending } = search
   if (agentFits.some(canTakeInstance)) return []
   const { frameworks } = moment.scenario
-  const downFrameworks = frameworks.filter(
-    ({ id }) => id !== pending.framework && hasStarted(moment, id) && isSchedulerGone(moment, id),
-  )
+  const isDown = (id: string): boolean => hasStarted(moment, id) && isSchedulerGone(moment, id)
+  const downFrameworks = frameworks.filter(({ id }) => id !== pending.framework && isDown(id))
   const liveRoles = frameworks.flatMap((spec) => (downFrameworks.includes(spec) ? [] : spec.roles))
   const isOrphaned = ({ role }: Resources[number]): boolean => !isOpenToRoles(liveRoles, role)
   const configured = new Map(agentsStartedBy(moment).map(({ id, resources }) => [id, resources]))

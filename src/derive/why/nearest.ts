@@ -1,8 +1,8 @@
 /**
- * Lists the agents on which one more instance would nearly fit, and what is in the way on the closest one. `free` is
+ * Lists the agents on which one more instance would nearly fit, and the unmet needs (misfits) on the closest. `free` is
  * what the framework's roles may use. The answer also counts offers that others hold as free (`ifOffersReturn`).
  */
-import type { AgentCapacity, Findings, Misfit } from '#model/explanation.ts'
+import type { AgentCapacity, Findings } from '#model/explanation.ts'
 import { formatResources, subtractResources } from '#model/resources.ts'
 import { NO_MATCH_REASONS } from '#model/trace/series.ts'
 import { independentMisfits } from './declined.ts'
@@ -11,37 +11,29 @@ import { activeOrElseAll, shortfallScore, type FitSearch, type AgentFit } from '
 
 const MAX_AGENTS = 100
 
-/** The needs that an agent does not meet (misfits). If it meets all, the allocator's reason for not offering it. */
-function misfitsWithRefusal(search: FitSearch, { snapshot, ifOffersReturn }: AgentFit): readonly Misfit[] {
-  const refusal = ifOffersReturn.misfits.length === 0 ? search.hardRefusal(snapshot.agent) : null
-  return refusal ? [{ reason: refusal }] : ifOffersReturn.misfits
-}
-
 /** The table of agents: first those that the cause of the wait names, then active ones, then the rest. */
 export function bestFittingAgents(search: FitSearch, cause: Cause | null): readonly AgentCapacity[] {
-  const { agentFits } = search
   const { agent: namedAgent, busy: busyAgent } = cause?.facts ?? {}
   const rankOf = ({ snapshot }: AgentFit): number => {
     if (snapshot.agent === namedAgent) return 0
     if (snapshot.agent === busyAgent) return 1
     return snapshot.availability === 'active' ? 2 : 3
   }
-  return agentFits
-    .toSorted((a, b) => rankOf(a) - rankOf(b) || shortfallScore(a) - shortfallScore(b))
-    .slice(0, MAX_AGENTS)
-    .map((agentFit) => {
-      const { snapshot, free, ifOffersReturn } = agentFit
-      return {
-        agent: snapshot.agent,
-        standing: snapshot.availability,
-        total: formatResources(snapshot.total),
-        free: formatResources(ifOffersReturn.free),
-        // Reserved for other roles.
-        closed: formatResources(subtractResources(snapshot.freeInAnyRole, free)),
-        misfits: misfitsWithRefusal(search, agentFit),
-        ...(snapshot.holders.length === 0 ? {} : { heldBy: snapshot.holders.join(', ') }),
-      }
-    })
+  const ranked = search.agentFits.toSorted((a, b) => rankOf(a) - rankOf(b) || shortfallScore(a) - shortfallScore(b))
+  return ranked.slice(0, MAX_AGENTS).map(({ snapshot, free, ifOffersReturn }) => {
+    // If the agent meets all needs, the table shows why the allocator does not offer it.
+    const veto = ifOffersReturn.misfits.length === 0 && search.allocatorVeto(snapshot.agent)
+    return {
+      agent: snapshot.agent,
+      standing: snapshot.availability,
+      total: formatResources(snapshot.total),
+      free: formatResources(ifOffersReturn.free),
+      // Reserved for other roles.
+      closed: formatResources(subtractResources(snapshot.freeInAnyRole, free)),
+      misfits: veto ? [{ reason: veto }] : ifOffersReturn.misfits,
+      ...(snapshot.holders.length === 0 ? {} : { heldBy: snapshot.holders.join(', ') }),
+    }
+  })
 }
 
 /**

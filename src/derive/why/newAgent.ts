@@ -35,6 +35,35 @@ export interface Shortage {
 
 const isHost = (field: string): boolean => field === 'hostname' || field === '@hostname'
 
+/** Returns a copy of an existing agent if it is sufficient for all waiting instances, else a custom one. */
+export function designAgent(shortage: Shortage, scenario: Scenario, document: ScenarioDocument): NewAgent {
+  const perAgent = instancesPerAgent(shortage)
+  const demand = demandOfMany(shortage.demand, perAgent)
+  const count = Math.ceil(shortage.missing / perAgent)
+  const countField = count === 1 ? {} : { count }
+  const specs = new Map(scenario.agents.map((spec) => [spec.id, spec]))
+  for (const agentDocument of document.agents) {
+    // An entry with a `count` expands to the agents `<id>-1`, `<id>-2` and so on.
+    const existing = specs.get(agentDocument.id) ?? specs.get(`${agentDocument.id}-1`)
+    if (!existing || !copyFits(shortage, demand, existing, scenario)) continue
+    const agent = { id: nextAgentId(scenario, count), ...countField, ...copyableFields(agentDocument) }
+    return { agent, does: 'addAgentLike', facts: { agent: existing.id, count } }
+  }
+  const traits = traitsFor(shortage, scenario)
+  const { attributes, domain, name, role } = traits
+  const scalars = scalarsFor(demand, scenario.agents[0])
+  const unreserved = [...scalars, ...disksFor(demand), portsFor(demand)]
+  const resources = unreserved.map((text) => (role ? text.replace(/^\w+/, (kind) => `${kind}(${role})`) : text))
+  const agent = {
+    ...identityOf(scenario, count, name),
+    ...countField,
+    resources: resources.join(';'),
+    ...(Object.keys(attributes).length === 0 ? {} : { attributes }),
+    ...(domain === null ? {} : { domain }),
+  }
+  return { agent, ...describeAgent(demand, traits, { resources: scalars.join(';'), count }) }
+}
+
 /** A constraint or a static port may limit the number of instances on one agent. */
 function instancesPerAgent({ demand, missing }: Shortage): number {
   const { constraints, fixedPorts } = demand
@@ -46,9 +75,8 @@ function instancesPerAgent({ demand, missing }: Shortage): number {
   return Math.max(1, Math.min(missing, ...hostLimits, fixedPorts.length > 0 ? 1 : missing))
 }
 
-/** A value of a constraint's field that allows one more instance; null if any value does. */
-function valueFor({ field, operator, value }: PreparedConstraint, placed: readonly Site[]): string | null {
-  if (operator === 'UNLIKE') return null
+/** A value of a constraint's field that allows one more instance. */
+function valueFor({ field, operator, value }: PreparedConstraint, placed: readonly Site[]): string {
   const isNamed = operator === 'CLUSTER' || operator === 'IS' || operator === 'LIKE'
   // Turns a pattern into a value that matches: its first alternative without regex syntax. "(a.*|b)" gives "a".
   if (isNamed && value !== null && value !== '') return (value.split('|')[0] ?? value).replaceAll(/[()^$\\]|\.\*/g, '')
@@ -67,20 +95,15 @@ interface Traits {
 }
 
 function traitsFor({ demand, placed }: Shortage, { master }: Scenario): Traits {
-  const wanted = new Map(
-    demand.constraints.flatMap((constraint) => {
-      const value = valueFor(constraint, placed)
-      return value === null ? [] : [[constraint.field, value] as const]
-    }),
-  )
-  const named = [wanted.get('hostname'), wanted.get('@hostname')].find(
-    (name) => name !== undefined && name !== NEW_VALUE,
-  )
+  const wanted = new Map<string, string>()
+  for (const constraint of demand.constraints)
+    if (constraint.operator !== 'UNLIKE') wanted.set(constraint.field, valueFor(constraint, placed))
+  const hostnames = [wanted.get('hostname'), wanted.get('@hostname')]
   const [region, zone] = [wanted.get('@region'), wanted.get('@zone')]
   const home = master.domain
   const needsDomain = home !== null || region !== undefined || zone !== undefined
   return {
-    name: named ?? null,
+    name: hostnames.find((name) => name !== undefined && name !== NEW_VALUE) ?? null,
     role: demand.accepted?.includes('*') === false ? (demand.accepted[0] ?? null) : null,
     attributes: Object.fromEntries([...wanted].filter(([field]) => !field.startsWith('@') && field !== 'hostname')),
     domain: needsDomain ? { region: region ?? home?.region ?? NEW_VALUE, zone: zone ?? home?.zone ?? NEW_VALUE } : null,
@@ -131,38 +154,7 @@ function identityOf(scenario: Scenario, count: number, name: string | null): Pic
   return name === null || id === name ? { id } : { id, hostname: name }
 }
 
-/** Returns a copy of an existing agent if it is sufficient for all waiting instances, else a custom one. */
-export function designAgent(shortage: Shortage, scenario: Scenario, document: ScenarioDocument): NewAgent {
-  const perAgent = instancesPerAgent(shortage)
-  const demand = demandOfMany(shortage.demand, perAgent)
-  const count = Math.ceil(shortage.missing / perAgent)
-  const countField = count === 1 ? {} : { count }
-  const specs = new Map(scenario.agents.map((spec) => [spec.id, spec]))
-  for (const agentDocument of document.agents) {
-    // An entry with a `count` expands to the agents `<id>-1`, `<id>-2` and so on.
-    const one = specs.get(agentDocument.id) ?? specs.get(`${agentDocument.id}-1`)
-    if (!one || !copyFits(shortage, demand, one, scenario)) continue
-    const agent = { id: nextAgentId(scenario, count), ...countField, ...copyableFields(agentDocument) }
-    return { agent, does: 'addAgentLike', facts: { agent: one.id, count } }
-  }
-  const traits = traitsFor(shortage, scenario)
-  const { attributes, domain, name, role } = traits
-  const scalars = scalarsFor(demand, scenario.agents[0])
-  const unreserved = [...scalars, ...disksFor(demand), portsFor(demand)]
-  const resources = unreserved
-    .map((one) => (role === null ? one : one.replace(/^\w+/, (name) => `${name}(${role})`)))
-    .join(';')
-  const agent = {
-    ...identityOf(scenario, count, name),
-    ...countField,
-    resources,
-    ...(Object.keys(attributes).length === 0 ? {} : { attributes }),
-    ...(domain === null ? {} : { domain }),
-  }
-  return { agent, ...describeAgent(demand, traits, { resources: scalars.join(';'), count }) }
-}
-
-/** The facts name everything that the new agent has; the first entry of `kinds` that applies selects the label. */
+/** The facts name everything that the new agent has; the first of its `extras` selects the label. */
 function describeAgent(demand: Demand, { attributes, domain, name, role }: Traits, size: FixFacts) {
   const places = demand.constraints.flatMap(({ field }): readonly string[] => {
     if (field === '@region') return [`region ${domain?.region ?? ''}`]
@@ -171,14 +163,12 @@ function describeAgent(demand: Demand, { attributes, domain, name, role }: Trait
   const traitsText = [...Object.entries(attributes).map(([key, value]) => `${key} ${value}`), ...places].join(', ')
   const [disk] = demand.disks
   const port = [...new Set(demand.fixedPorts)].join(', ')
-  const kinds: readonly (readonly [FixKind, FixFacts | null])[] = [
-    ['addAgentNamed', name === null ? null : { name }],
-    ['addAgentWith', traitsText === '' ? null : { what: traitsText }],
-    ['addAgentWithDisk', disk ? { disk: disk.type, mb: disk.size } : null],
-    ['addAgentFor', role === null ? null : { role }],
-    ['addAgentWithPort', port === '' ? null : { port }],
-  ]
-  const [does] = kinds.find(([, ofKind]) => ofKind !== null) ?? (['addAgent'] as const)
-  const facts: FixFacts = Object.assign({}, size, ...kinds.map(([, ofKind]) => ofKind))
-  return { does, facts }
+  const extras: Partial<Record<FixKind, FixFacts>> = {}
+  if (name !== null) extras.addAgentNamed = { name }
+  if (traitsText !== '') extras.addAgentWith = { what: traitsText }
+  if (disk) extras.addAgentWithDisk = { disk: disk.type, mb: disk.size }
+  if (role !== null) extras.addAgentFor = { role }
+  if (port !== '') extras.addAgentWithPort = { port }
+  const [does = 'addAgent'] = Object.keys(extras) as FixKind[]
+  return { does, facts: Object.assign({}, size, ...Object.values(extras)) as FixFacts }
 }

@@ -12,6 +12,27 @@ import { canTakeInstance, type FitSearch, type AgentFit } from './search.ts'
 /** Number of instances on each agent. */
 export type Packing = ReadonlyMap<AgentSnapshot, number>
 
+interface Slot {
+  readonly snapshot: AgentSnapshot
+  readonly capacity: number
+}
+
+/**
+ * The smallest and the largest packing. They differ if constraints make the result depend on the order of offers.
+ * Offers that other frameworks hold are not available.
+ */
+export function packings(search: FitSearch): { readonly worst: Packing; readonly best: Packing } {
+  const { agentFits, demand } = search
+  const slots = agentFits
+    .filter((agentFit) => canTakeInstance(agentFit) && isOffered(search, agentFit))
+    .map(({ snapshot, free }) => ({ snapshot, capacity: capacityOf(demand, free) }))
+  const orders = demand.constraints.some(countsInstances) ? ordersOf(slots) : [slots]
+  const all = orders
+    .map((order) => packInOrder(search, order))
+    .toSorted((a, b) => packedInstanceCount(a) - packedInstanceCount(b))
+  return { worst: all[0] ?? new Map(), best: all.at(-1) ?? new Map() }
+}
+
 /** What several instances on one agent need together, apart from static ports. */
 export function demandOfMany(demand: Demand, count: number): Demand {
   const { cpus, mem, disk, gpus } = demand.scalars
@@ -36,16 +57,13 @@ export function disksTaken(demand: Demand, free: Resources, most: number): reado
 function capacityOf(demand: Demand, free: Resources): number {
   // An entry with a `source` is a path or mount disk, which `disksTaken` counts.
   const usable = acceptedResources(demand, free).filter(({ source }) => source === undefined)
-  const ports = demand.anyPorts + demand.fixedPorts.length
-  return Math.min(
-    demand.instances,
-    demand.disks.length > 0 ? disksTaken(demand, free, demand.instances).length : Infinity,
-    demand.fixedPorts.length > 0 ? 1 : Infinity,
-    ports > 0 ? Math.floor(countRanges(portRanges(usable)) / ports) : Infinity,
-    ...SCALARS.map((name) =>
-      demand.scalars[name] > 0 ? Math.floor(scalarMilli(usable, name) / demand.scalars[name]) : Infinity,
-    ),
-  )
+  const portCount = demand.anyPorts + demand.fixedPorts.length
+  const neededScalars = SCALARS.filter((name) => demand.scalars[name] > 0)
+  const limits = neededScalars.map((name) => scalarMilli(usable, name) / demand.scalars[name])
+  if (demand.disks.length > 0) limits.push(disksTaken(demand, free, demand.instances).length)
+  if (demand.fixedPorts.length > 0) limits.push(1)
+  if (portCount > 0) limits.push(countRanges(portRanges(usable)) / portCount)
+  return Math.min(demand.instances, ...limits.map(Math.floor))
 }
 
 /** Whether the allocator offers the agent to the framework. Source: hierarchical.cpp, isCapableOfReceivingAgent. */
@@ -56,12 +74,7 @@ function isOffered(search: FitSearch, { snapshot }: AgentFit): boolean {
     spec?.kind === 'marathon' &&
     (spec.capabilities?.includes('GPU_RESOURCES') ?? spec.flags.enableFeatures.includes('gpu_resources'))
   const isKeptForGpus = master.filterGpuResources && !takesGpus && scalarMilli(snapshot.total, 'gpus') > 0
-  return !isKeptForGpus && search.hardRefusal(snapshot.agent) !== 'OfferConstraints'
-}
-
-interface Slot {
-  readonly snapshot: AgentSnapshot
-  readonly capacity: number
+  return !isKeptForGpus && search.allocatorVeto(snapshot.agent) !== 'OfferConstraints'
 }
 
 /** Instances up to which constraints are checked; each check compares with all instances before it. */
@@ -76,13 +89,14 @@ function packInOrder({ demand, moment }: FitSearch, slots: readonly Slot[]): Pac
     placed.length >= MAX_CHECKED ||
     unmetConstraints(constraints, { site, placed, hosts }, demand.instances).length === 0
   // An agent that a constraint refused may be allowed after instances were placed elsewhere.
-  for (let before = -1; placed.length > before && placed.length < demand.instances;) {
-    before = placed.length
+  while (placed.length < demand.instances) {
+    const countBefore = placed.length
     for (const { snapshot, capacity } of slots)
       while ((packing.get(snapshot) ?? 0) < capacity && placed.length < demand.instances && allows(snapshot.site)) {
         packing.set(snapshot, (packing.get(snapshot) ?? 0) + 1)
         placed.push(snapshot.site)
       }
+    if (placed.length === countBefore) break
   }
   return packing
 }
@@ -102,20 +116,4 @@ function ordersOf(slots: readonly Slot[]): readonly (readonly Slot[])[] {
 
 export function packedInstanceCount(packing: Packing): number {
   return [...packing.values()].reduce((sum, count) => sum + count, 0)
-}
-
-/**
- * The smallest and the largest packing. They differ if constraints make the result depend on the order of offers.
- * Offers that other frameworks hold are not available.
- */
-export function packings(search: FitSearch): { readonly worst: Packing; readonly best: Packing } {
-  const { agentFits, demand } = search
-  const slots = agentFits
-    .filter((agentFit) => canTakeInstance(agentFit) && isOffered(search, agentFit))
-    .map(({ snapshot, free }) => ({ snapshot, capacity: capacityOf(demand, free) }))
-  const orders = demand.constraints.some(countsInstances) ? ordersOf(slots) : [slots]
-  const all = orders
-    .map((order) => packInOrder(search, order))
-    .toSorted((a, b) => packedInstanceCount(a) - packedInstanceCount(b))
-  return { worst: all[0] ?? new Map(), best: all.at(-1) ?? new Map() }
 }

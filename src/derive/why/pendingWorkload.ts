@@ -1,11 +1,12 @@
 /** Describes an app, a BCS process or a batch framework's tasks in one form, for the diagnosis of waits. */
 import type { BatchSpec, FrameworkSpec, MarathonSpec } from '#model/scenario/types.ts'
 import type { AppPoint, AppTask } from '#model/trace/series.ts'
-import type { AppSnapshot } from '../trace/seriesIndex.ts'
+import { type AppSnapshot, appsAt } from '../trace/seriesIndex.ts'
 import { type Demand, demandOfApp, demandOfTask } from '#model/demand.ts'
-import { type InstanceSummary, summarizeInstances, summarizeBatchTasks } from './instances.ts'
+import { type InstanceSummary, summarizeInstances, isWaiting } from './instances.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { demandOfProcess } from './processDemand.ts'
+import { summarizeBatchTasks } from './batchTasks.ts'
 
 export interface PendingWorkload extends InstanceSummary {
   readonly framework: string
@@ -78,5 +79,25 @@ export function batchPendingWorkload(moment: TraceMoment, spec: BatchSpec, job?:
     awaitingOffer: missing.reduce((sum, { count }) => sum + count, 0),
     demand: first ? demandOfTask(first.task, first.count) : null,
     firstTask: first?.task.id ?? null,
+  }
+}
+
+/** A framework with apps: the cause of its first waiting or failing app, and the instances of all. */
+export function sumOfApps(moment: TraceMoment, spec: FrameworkSpec): PendingWorkload {
+  const all = appsAt(moment.trace, moment.ordinal)
+    .filter((app) => app.framework === spec.id && app.point.gone !== true)
+    .map((app) => appPendingWorkload(moment, app))
+  const total = (of: (pending: PendingWorkload) => number): number => all.reduce((sum, pending) => sum + of(pending), 0)
+  const first =
+    all.find((pending) => isWaiting(moment, spec.id, pending)) ??
+    all.find(({ appState }) => appState?.failures) ??
+    all[0]
+  return {
+    ...(first ?? idlePendingWorkload(spec)),
+    wanted: total(({ wanted }) => wanted),
+    serving: total(({ serving }) => serving),
+    running: total(({ running }) => running),
+    runningNewest: total(({ runningNewest }) => runningNewest),
+    runningOld: total(({ runningOld }) => runningOld),
   }
 }

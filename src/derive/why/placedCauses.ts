@@ -8,9 +8,17 @@ import { historyOf } from '../history/history.ts'
 import { IN_FLIGHT_MS, hasDied } from '../history/steps.ts'
 import { type Cause, firstCause, stateInMaster, machineStateAt, unreachableSince } from './connections.ts'
 import type { TraceMoment } from '../trace/moment.ts'
-import { type PlacedInstance, stepOfTask } from './instances.ts'
+import type { PlacedInstance } from './instances.ts'
 import { launchCause } from './launchCause.ts'
 import type { PendingWorkload } from './pendingWorkload.ts'
+import { stepOfTask } from './taskReality.ts'
+
+/** The first that applies wins: instances on their way up, then those that are away, then those that should be gone. */
+const CAUSES = [launchCause, stopsProcess, pendingCheck, unreachableCause, killUnanswered, oldVersion, missedUpdate]
+
+export function placedCause(moment: TraceMoment, pending: PendingWorkload): Cause | null {
+  return firstCause(CAUSES, moment, pending)
+}
 
 /** BCS stops the process of a task to restart it, or to end the task. */
 function stopsProcess(moment: TraceMoment, { placed, framework }: PendingWorkload): Cause | null {
@@ -27,7 +35,7 @@ function stopsProcess(moment: TraceMoment, { placed, framework }: PendingWorkloa
  * Why an instance has not passed its check: the master cannot reach its agent ('cutOff'), its process has 'ended', the
  * scheduler cannot reach its agent ('unseen'), or the health check 'fails' or has no result yet ('silent').
  */
-function checkOf(moment: TraceMoment, framework: string, placed: PlacedInstance): WhyFacts['check'] {
+function whyCheckIsPending(moment: TraceMoment, framework: string, placed: PlacedInstance): WhyFacts['check'] {
   const { agent, task, lacks, failedHealthCheck } = placed
   if (unreachableSince(moment, agent) !== null) return 'cutOff'
   const process = machineStateAt(moment, `task:${task}`).state ?? 'running'
@@ -45,8 +53,10 @@ export function pendingCheck(moment: TraceMoment, { placed, framework }: Pending
   const found = staying.find(({ lacks }) => lacks === 'health') ?? staying.find(({ lacks }) => lacks === 'readiness')
   if (!found) return null
   const { agent, task, lacks } = found
-  const check = checkOf(moment, framework, found)
-  const count = staying.filter((one) => one.lacks === lacks && checkOf(moment, framework, one) === check).length
+  const check = whyCheckIsPending(moment, framework, found)
+  const count = staying.filter(
+    (one) => one.lacks === lacks && whyCheckIsPending(moment, framework, one) === check,
+  ).length
   return {
     why: lacks === 'health' ? 'Unhealthy' : 'NotReady',
     facts: { framework, agent, task, count, ...(check && { check }) },
@@ -68,7 +78,7 @@ function unreachableFacts(moment: TraceMoment, instance: PlacedInstance): WhyFac
   return stage === 'launching' ? { how: 'launching' } : {}
 }
 
-function unreachable(moment: TraceMoment, { placed, appState }: PendingWorkload): Cause | null {
+function unreachableCause(moment: TraceMoment, { placed, appState }: PendingWorkload): Cause | null {
   const away = placed.filter(
     ({ agent, stage, isOutgoing }) => !isOutgoing && (stage === 'lost' || unreachableSince(moment, agent) !== null),
   )
@@ -136,11 +146,4 @@ function missedUpdate(_moment: TraceMoment, pending: PendingWorkload): Cause | n
   // The code names the link that lost the update: from the master to the scheduler, or from the agent to the master.
   const why = endMissedByScheduler ? 'MasterUnreachable' : 'Unreachable'
   return { why, facts: { framework, agent, task, how: 'missed' } }
-}
-
-/** The first that applies wins: instances on their way up, then those that are away, then those that should be gone. */
-const CAUSES = [launchCause, stopsProcess, pendingCheck, unreachable, killUnanswered, oldVersion, missedUpdate]
-
-export function placedCause(moment: TraceMoment, pending: PendingWorkload): Cause | null {
-  return firstCause(CAUSES, moment, pending)
 }

@@ -17,14 +17,29 @@ export const quotasAt = memoizePerMoment(({ trace, ordinal }): ReadonlyMap<strin
   const found = new Map<string, QuotaPoint>()
   for (const [name, series] of trace.series) {
     if (!name.startsWith(QUOTA_SERIES_PREFIX)) continue
-    const k = trace.pointAt(series, ordinal)
-    if (k >= 0) found.set(name.slice(QUOTA_SERIES_PREFIX.length), trace.pointBody(series, k) as QuotaPoint)
+    const index = trace.pointAt(series, ordinal)
+    if (index >= 0) found.set(name.slice(QUOTA_SERIES_PREFIX.length), trace.pointBody(series, index) as QuotaPoint)
   }
   return found
 })
 
 /** The quota that prevents a framework from being offered suitable resources in a role, or null. */
 export type QuotaCheck = (role: string, demand: Demand, free: Resources) => Cause | null
+
+export function makeQuotaCheck(moment: TraceMoment, agents: readonly AgentSnapshot[]): QuotaCheck {
+  if (quotasAt(moment).size === 0) return () => null
+  const allAccounts = SCALARS.map((resource) => accountsOf(moment, agents, resource))
+  return (role, { scalars }, free) => {
+    // Reservations are charged to the quota already, so only the rest of the demand is checked.
+    const reserved = quantities(free.filter((entry) => entry.role !== '*'))
+    for (const accounts of allAccounts) {
+      const { resource } = accounts
+      const cause = quotaCause(accounts, role, scalars[resource] - (reserved.get(resource) ?? 0))
+      if (cause) return { ...cause, facts: { role, resource, needed: formatMilli(scalars[resource]), ...cause.facts } }
+    }
+    return null
+  }
+}
 
 function unreservedMilli(resources: Resources, name: string): number {
   return resources.reduce((sum, entry) => (entry.name === name && entry.role === '*' ? sum + entry.milli : sum), 0)
@@ -52,7 +67,7 @@ function accountsOf(moment: TraceMoment, agents: readonly AgentSnapshot[], resou
 /** The role's own limit, or the guarantees of other roles, if they forbid the role another `neededMilli`. */
 function quotaCause(accounts: ReturnType<typeof accountsOf>, role: string, neededMilli: number): Cause | null {
   const { byRole, availableFor } = accounts
-  const { used = 0, limit = Infinity, unmetGuarantee = 0 } = byRole.find((one) => one.role === role) ?? {}
+  const { used = 0, limit = Infinity, unmetGuarantee = 0 } = byRole.find((account) => account.role === role) ?? {}
   // What a role's own guarantee still lacks is granted whatever the others are owed.
   if (neededMilli <= unmetGuarantee) return null
   if (used + neededMilli > limit) {
@@ -60,24 +75,9 @@ function quotaCause(accounts: ReturnType<typeof accountsOf>, role: string, neede
     const isLargerThanLimit = neededMilli > limit
     return { why: 'QuotaLimit', facts: isLargerThanLimit ? { ...facts, how: 'large' } : facts }
   }
-  const owed = byRole.filter((one) => one.role !== role && one.unmetGuarantee > 0)
-  const keptForOthers = owed.reduce((sum, one) => sum + one.unmetGuarantee, 0)
+  const owed = byRole.filter((account) => account.role !== role && account.unmetGuarantee > 0)
+  const keptForOthers = owed.reduce((sum, account) => sum + account.unmetGuarantee, 0)
   if (!owed[0] || availableFor(owed[0].role) - keptForOthers >= neededMilli) return null
-  const others = owed.map((one) => one.role).join(', ')
+  const others = owed.map((account) => account.role).join(', ')
   return { why: 'Headroom', facts: { kept: formatMilli(keptForOthers), others } }
-}
-
-export function makeQuotaCheck(moment: TraceMoment, agents: readonly AgentSnapshot[]): QuotaCheck {
-  if (quotasAt(moment).size === 0) return () => null
-  const allAccounts = SCALARS.map((resource) => accountsOf(moment, agents, resource))
-  return (role, { scalars }, free) => {
-    // Reservations are charged to the quota already, so only the rest of the demand is checked.
-    const reserved = quantities(free.filter((entry) => entry.role !== '*'))
-    for (const accounts of allAccounts) {
-      const { resource } = accounts
-      const cause = quotaCause(accounts, role, scalars[resource] - (reserved.get(resource) ?? 0))
-      if (cause) return { ...cause, facts: { role, resource, needed: formatMilli(scalars[resource]), ...cause.facts } }
-    }
-    return null
-  }
 }

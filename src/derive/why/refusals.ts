@@ -2,7 +2,6 @@
  * Reads from the trace why a framework gets no offers: the allocator's refusals, decline filters and suppression. An
  * ordinal is a record's index. A series is a recorded value over time, whose samples are called points.
  */
-import { lastAtMost } from '#base/search.ts'
 import { RECORD, type AllocationRecord } from '#model/trace/records.ts'
 import { type FilterPoint, filterSeries, reviveSeries, suppressedSeries } from '#model/trace/series.ts'
 import { baseComponentOf } from '#model/roles.ts'
@@ -11,10 +10,7 @@ import { memoizePerMoment, type TraceMoment } from '../trace/moment.ts'
 import type { Findings } from '#model/explanation.ts'
 import type { WhyFacts } from '#model/whyFacts.ts'
 
-/**
- * Maximum number of past allocation runs that are searched: between two batches, which consider every agent, there
- * are runs for single agents.
- */
+/** Limit of the search back to the last batch run, which considers every agent; other runs are for single agents. */
 const MAX_RUNS = 30
 
 type Refused = Findings['refusals'][number]
@@ -47,22 +43,24 @@ export function filtersOn(moment: TraceMoment, framework: string, role: string, 
   const found: FilterPoint[] = []
   const leadsSince = machineStateAt(moment, 'master').since
   // Simultaneous filters have numbered series in the trace. A point's value is the expiry, and `ats` has its own time.
-  for (let n = 0; ; n += 1) {
-    const series = trace.series.get(filterSeries(framework, role, agent, n))
+  for (let filterNumber = 0; ; filterNumber += 1) {
+    const series = trace.series.get(filterSeries(framework, role, agent, filterNumber))
     if (!series) return found
-    const k = lastAtMost(series.ordinals, ordinal)
-    if (k < 0 || (series.values[k] as number) <= at || (series.ats[k] as number) < leadsSince) continue
-    const body = trace.pointBody(series, k) as FilterPoint | null
+    const index = trace.pointAt(series, ordinal)
+    if (index < 0 || (series.values[index] as number) <= at || (series.ats[index] as number) < leadsSince) continue
+    const body = trace.pointBody(series, index) as FilterPoint | null
     if (body) found.push(body)
   }
 }
 
-export function isSuppressed({ trace, ordinal }: TraceMoment, framework: string, roles: readonly string[]): boolean {
-  const perRole = roles.map((role) => {
-    const series = trace.series.get(suppressedSeries(framework, role))
-    return series ? series.values[lastAtMost(series.ordinals, ordinal)] === 1 : false
-  })
-  return perRole.length > 0 && perRole.every(Boolean)
+/** The value of the named series at the moment; 0 before its first point. */
+function valueAt({ trace, ordinal }: TraceMoment, name: string): number {
+  const series = trace.series.get(name)
+  return series?.values[trace.pointAt(series, ordinal)] ?? 0
+}
+
+export function isSuppressed(moment: TraceMoment, framework: string, roles: readonly string[]): boolean {
+  return roles.length > 0 && roles.every((role) => valueAt(moment, suppressedSeries(framework, role)) === 1)
 }
 
 /** Whether a scheduler has asked for offers since the master suppressed them, and that message was lost. */
@@ -78,7 +76,6 @@ export function isReviveLost({ trace, ordinal }: TraceMoment, framework: string,
 
 /** The scheduler's next request for offers, if it plans one before `untilMs`. */
 export function reviveFacts(moment: TraceMoment, framework: string, role: string, untilMs = Infinity): WhyFacts {
-  const series = moment.trace.series.get(reviveSeries(framework, role))
-  const revivesAtMs = series?.values[lastAtMost(series.ordinals, moment.ordinal)] ?? 0
+  const revivesAtMs = valueAt(moment, reviveSeries(framework, role))
   return revivesAtMs > moment.at && revivesAtMs < untilMs ? { how: 'revives', revivesAtMs } : {}
 }

@@ -10,7 +10,7 @@ import type { Scenario } from '#model/scenario/types.ts'
 import type { AppFailures } from '#model/trace/series.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 
-type Documents = ReadonlyMap<string, readonly (readonly [atMs: number, app: Fields])[]>
+type Documents = Map<string, { readonly atMs: number; readonly app: Fields }[]>
 
 /** Cached, with the number of actions: the live cluster appends to them. */
 const DOCUMENT_CACHE = new WeakMap<Scenario, { readonly actions: number; readonly documents: Documents }>()
@@ -20,14 +20,14 @@ function documentsOf(scenario: Scenario): Documents {
   const { frameworks, actions } = scenario
   const known = DOCUMENT_CACHE.get(scenario)
   if (known?.actions === actions.length) return known.documents
-  const documents = new Map<string, (readonly [number, Fields])[]>()
+  const documents: Documents = new Map()
   const add = (atMs: number, app: Fields): void => {
     const hasEvidence = 'lastTaskFailure' in app || 'lastUnusedOffers' in app
     // A shortcut: most scenarios have no evidence at all, and need no ids parsed.
     if (!hasEvidence && documents.size === 0) return
     const id = canonicalPath(textAt(app, 'id'))
     if (hasEvidence && !documents.has(id)) documents.set(id, [])
-    documents.get(id)?.push([atMs, app])
+    documents.get(id)?.push({ atMs, app })
   }
   for (const spec of frameworks)
     for (const app of spec.kind === 'marathon' ? [...spec.apps, ...spec.pods] : []) add(0, app)
@@ -44,7 +44,7 @@ function documentsOf(scenario: Scenario): Documents {
 /** The app's newest document: a later change makes the evidence obsolete. */
 function documentAt({ scenario, at }: TraceMoment, app: string): Fields {
   const definitions = documentsOf(scenario).get(app) ?? []
-  return definitions.findLast(([atMs]) => atMs <= at)?.[1] ?? {}
+  return definitions.findLast(({ atMs }) => atMs <= at)?.app ?? {}
 }
 
 export function importedFailure(moment: TraceMoment, app: string): AppFailures | null {

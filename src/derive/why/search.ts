@@ -12,7 +12,7 @@ import type { TraceMoment } from '../trace/moment.ts'
 import { type QuotaCheck, makeQuotaCheck } from './quota.ts'
 import { allocatorRefusals } from './refusals.ts'
 import { type AgentSnapshot, agentSnapshots, sitesOfAgents } from './agentSnapshots.ts'
-import { type PendingWorkload } from './pendingWorkload.ts'
+import type { PendingWorkload } from './pendingWorkload.ts'
 
 /** An agent, and whether one more instance would fit into its free resources. */
 export interface AgentFit {
@@ -29,72 +29,11 @@ export interface FitSearch {
   readonly pending: PendingWorkload
   readonly demand: Demand
   readonly agentFits: readonly AgentFit[]
-  /** The allocator's newest refusal of an agent, if a user can remove its reason. */
-  readonly hardRefusal: (agent: string) => Why | undefined
+  /** The reason from `VETOES` for which the allocator last refused to offer an agent to the framework. */
+  readonly allocatorVeto: (agent: string) => Why | undefined
   readonly checkQuota: QuotaCheck
   /** Reasons why an instance does not fit into resources of an agent. */
   readonly misfitsOn: (snapshot: AgentSnapshot, free: Resources, demand?: Demand) => readonly Misfit[]
-}
-
-/** Roles may use what is unreserved, or reserved for them or an ancestor. Source: docs/reference/mesos.md#allocation-run. */
-export function isOpenToRoles(roles: readonly string[], reservedFor: string): boolean {
-  return reservedFor === '*' || roles.some((role) => role === reservedFor || role.startsWith(`${reservedFor}/`))
-}
-
-/** The resources that roles may use for a new instance: not volumes, nor what is reserved for another instance. */
-export function allocatableToRoles(roles: readonly string[], resources: Resources): Resources {
-  return undedicatedResources(resources).filter(({ role, revocable }) => isOpenToRoles(roles, role) && !revocable)
-}
-
-/** The allocator's reasons that a user can remove; the others follow from calls of the framework itself. */
-const HARD_REFUSALS = ['Gpus', 'Region', 'OfferConstraints', 'MinAllocatable', 'AgentCapability', 'Incapable'] as const
-
-/** Ignores a refusal for too few resources if a task on the agent has ended since, which may have freed enough. */
-function hardReason(moment: TraceMoment, refusal: Findings['refusals'][number] | undefined): Why | undefined {
-  const why = HARD_REFUSALS.find((reason) => reason === refusal?.reason)
-  if (!refusal || why !== 'MinAllocatable') return why
-  const steps = historyOf(moment)
-    .tasksOn(refusal.agent)
-    .map((task) => stepAt(task.steps, moment.ordinal))
-  return steps.some((step) => step?.state === 'ended' && step.atMs >= refusal.at) ? undefined : why
-}
-
-/** An instance with a reservation has its resources already; only its constraints are checked again. */
-function onReservation(demand: Demand): Demand {
-  const scalars = { cpus: 0, mem: 0, disk: 0, gpus: 0 }
-  return { ...acceptingAnyRole(demand), scalars, disks: [], fixedPorts: [], anyPorts: 0, sparesGpus: false }
-}
-
-type FitTest = Pick<FitSearch, 'pending' | 'demand' | 'misfitsOn'>
-
-function fitOf(snapshot: AgentSnapshot, { pending, misfitsOn }: FitTest): AgentFit {
-  const free = allocatableToRoles(pending.roles, snapshot.freeInAnyRole)
-  const held = allocatableToRoles(pending.roles, snapshot.held)
-  const misfits = misfitsOn(snapshot, free)
-  const both = addResources(free, held)
-  const ifOffersReturn = { free: both, misfits: held.length === 0 ? misfits : misfitsOn(snapshot, both) }
-  return { snapshot, free, misfits, ifOffersReturn }
-}
-
-/** An instance with a reservation is bound to its agent, and BCS avoids the agents that it has lost recently. */
-function asSchedulerSees(snapshots: readonly AgentSnapshot[], { awaitingReservation, appState }: PendingWorkload) {
-  const eligible = awaitingReservation
-    ? snapshots.filter(({ agent }) => agent === awaitingReservation.agent)
-    : snapshots
-  const isAvoided = (one: AgentSnapshot) => one.availability === 'active' && appState?.avoided?.includes(one.agent)
-  return eligible.map((one): AgentSnapshot => (isAvoided(one) ? { ...one, availability: 'avoided' } : one))
-}
-
-function agentFitsOf(snapshots: readonly AgentSnapshot[], test: FitTest): readonly AgentFit[] {
-  // Most agents of a large cluster are alike, and share the object of their free resources.
-  const cache = new Map<Resources, AgentFit>()
-  const isUnconstrained = test.demand.constraints.length === 0 && test.pending.appState?.excluded === undefined
-  return asSchedulerSees(snapshots, test.pending).map((snapshot) => {
-    const dependsOnlyOnResources = isUnconstrained && snapshot.held.length === 0 && snapshot.site.region === null
-    if (!dependsOnlyOnResources) return fitOf(snapshot, test)
-    const { free, misfits, ifOffersReturn } = getOrAdd(cache, snapshot.freeInAnyRole, () => fitOf(snapshot, test))
-    return { snapshot, free, misfits, ifOffersReturn }
-  })
 }
 
 /** The agents are looked at only when a cause needs them. A forecast passes `assumedAgents` in place of the real ones. */
@@ -125,12 +64,71 @@ export function makeFitSearch(
     pending,
     demand,
     misfitsOn,
-    hardRefusal: (agent) => hardReason(moment, refusals().get(agent)),
+    allocatorVeto: (agent) => vetoOf(moment, refusals().get(agent)),
     checkQuota: (...args) => lazyQuotaCheck()(...args),
     get agentFits() {
       return lazyAgentFits()
     },
   }
+}
+
+/** Roles may use what is unreserved, or reserved for them or an ancestor. Source: docs/reference/mesos.md#allocation-run. */
+export function isOpenToRoles(roles: readonly string[], reservedFor: string): boolean {
+  return reservedFor === '*' || roles.some((role) => role === reservedFor || role.startsWith(`${reservedFor}/`))
+}
+
+/** The resources that roles may use for a new instance: not volumes, nor what is reserved for another instance. */
+export function allocatableToRoles(roles: readonly string[], resources: Resources): Resources {
+  return undedicatedResources(resources).filter(({ role, revocable }) => isOpenToRoles(roles, role) && !revocable)
+}
+
+/** The allocator's reasons that a user can remove; the others follow from calls of the framework itself. */
+const VETOES = ['Gpus', 'Region', 'OfferConstraints', 'MinAllocatable', 'AgentCapability', 'Incapable'] as const
+
+/** Ignores a refusal for too few resources if a task on the agent has ended since, which may have freed enough. */
+function vetoOf(moment: TraceMoment, refusal: Findings['refusals'][number] | undefined): Why | undefined {
+  const why = VETOES.find((reason) => reason === refusal?.reason)
+  if (!refusal || why !== 'MinAllocatable') return why
+  const steps = historyOf(moment)
+    .tasksOn(refusal.agent)
+    .map((task) => stepAt(task.steps, moment.ordinal))
+  return steps.some((step) => step?.state === 'ended' && step.atMs >= refusal.at) ? undefined : why
+}
+
+/** An instance with a reservation has its resources already; only its constraints are checked again. */
+function onReservation(demand: Demand): Demand {
+  const scalars = { cpus: 0, mem: 0, disk: 0, gpus: 0 }
+  return { ...acceptingAnyRole(demand), scalars, disks: [], fixedPorts: [], anyPorts: 0, sparesGpus: false }
+}
+
+type FitTest = Pick<FitSearch, 'pending' | 'demand' | 'misfitsOn'>
+
+function fitOf(snapshot: AgentSnapshot, { pending, misfitsOn }: FitTest): AgentFit {
+  const free = allocatableToRoles(pending.roles, snapshot.freeInAnyRole)
+  const held = allocatableToRoles(pending.roles, snapshot.held)
+  const misfits = misfitsOn(snapshot, free)
+  const both = addResources(free, held)
+  const ifOffersReturn = { free: both, misfits: held.length === 0 ? misfits : misfitsOn(snapshot, both) }
+  return { snapshot, free, misfits, ifOffersReturn }
+}
+
+/** An instance with a reservation is bound to its agent, and BCS avoids the agents that it has lost recently. */
+function asSchedulerSees(snapshots: readonly AgentSnapshot[], { awaitingReservation, appState }: PendingWorkload) {
+  const eligible = snapshots.filter(({ agent }) => !awaitingReservation || agent === awaitingReservation.agent)
+  const isAvoided = (one: AgentSnapshot) => one.availability === 'active' && appState?.avoided?.includes(one.agent)
+  return eligible.map((one): AgentSnapshot => (isAvoided(one) ? { ...one, availability: 'avoided' } : one))
+}
+
+function agentFitsOf(snapshots: readonly AgentSnapshot[], test: FitTest): readonly AgentFit[] {
+  // Most agents of a large cluster are alike, and share the object of their free resources.
+  const cache = new Map<Resources, AgentFit>()
+  const isUnconstrained = test.demand.constraints.length === 0 && test.pending.appState?.excluded === undefined
+  return asSchedulerSees(snapshots, test.pending).map((snapshot) => {
+    const dependsOnlyOnResources = isUnconstrained && snapshot.held.length === 0 && snapshot.site.region === null
+    if (!dependsOnlyOnResources) return fitOf(snapshot, test)
+    const { free, misfits, ifOffersReturn } = getOrAdd(cache, snapshot.freeInAnyRole, () => fitOf(snapshot, test))
+    return { snapshot, free, misfits, ifOffersReturn }
+  })
 }
 
 export const isActive = ({ snapshot }: AgentFit): boolean => snapshot.availability === 'active'

@@ -7,12 +7,33 @@ import type { TraceMoment } from '../trace/moment.ts'
 import { appsAt } from '../trace/seriesIndex.ts'
 import { stateIndex } from '../trace/stateIndex.ts'
 import { type Cause, runningScheduler, schedulerConnectionCause } from './connections.ts'
-import { noRoomCause, offerCause } from './offerCauses.ts'
+import { offerCause } from './offerCauses.ts'
 import { frameworksNotAnswering, frameworksServedFirst } from './offerHistory.ts'
 import type { PendingWorkload } from './pendingWorkload.ts'
 import { canStillPassCheck, notRescheduled, pendingCheck, placedCause, stuckStop } from './placedCauses.ts'
 import { canTakeInstance, type FitSearch } from './search.ts'
 import { slowScheduler } from './slow.ts'
+import { noRoomCause } from './roomCauses.ts'
+
+/** `search` tests the agents for room; it is null if no instance waits for an offer. */
+export function waitCause(moment: TraceMoment, pending: PendingWorkload, search: FitSearch | null): Cause {
+  const { framework, appState, awaitingOffer } = pending
+  const outage = schedulerConnectionCause(moment, framework)
+  if (outage?.why === 'SchedulerGone') return outage
+  if (outage) return marathonCheckCause(moment, pending) ?? outage
+  // BCS has stopped looking for offers. What it lacked is the better cause, if that is still missing.
+  if (search && appState?.gaveUp && appState.queued === 0) {
+    const cause = noRoomCause(search) ?? { why: 'NotRescheduled', facts: { how: 'gaveUp' } }
+    return { ...cause, facts: { ...cause.facts, gaveUp: true } }
+  }
+  const cause =
+    deploymentWaits(moment, pending) ??
+    (pending.serving < pending.wanted ? notRescheduled(pending) : stuckStop(moment, pending)) ??
+    (search && offerCause(search)) ??
+    placedCause(moment, pending) ??
+    (search && unusedRoomCause(search))
+  return cause ?? { why: 'NoOffers', facts: awaitingOffer === 0 ? { framework, how: 'unscheduled' } : {} }
+}
 
 /** Cause for missing instances that are not scheduled, because the deployment has not reached them. */
 function deploymentWaits({ trace, ordinal }: TraceMoment, pending: PendingWorkload): Cause | null {
@@ -66,24 +87,4 @@ function unusedRoomCause({ moment, pending, agentFits, misfitsOn }: FitSearch): 
   const unanswered = withRoom.find((one) => frameworksNotAnswering(moment, one.agent, SILENCE_MS).includes(framework))
   if (!unanswered || hasBcsYetToLook) return { why: 'NoOffers', facts: { agent } }
   return { why: 'NoOffers', facts: { agent: unanswered.agent, framework, how: 'unanswered' } }
-}
-
-/** `search` tests the agents for room; it is null if no instance waits for an offer. */
-export function waitCause(moment: TraceMoment, pending: PendingWorkload, search: FitSearch | null): Cause {
-  const { framework, appState, awaitingOffer } = pending
-  const outage = schedulerConnectionCause(moment, framework)
-  if (outage?.why === 'SchedulerGone') return outage
-  if (outage) return marathonCheckCause(moment, pending) ?? outage
-  // BCS has stopped looking for offers. What it lacked is the better cause, if that is still missing.
-  if (search && appState?.gaveUp && appState.queued === 0) {
-    const cause = noRoomCause(search) ?? { why: 'NotRescheduled', facts: { how: 'gaveUp' } }
-    return { ...cause, facts: { ...cause.facts, gaveUp: true } }
-  }
-  const cause =
-    deploymentWaits(moment, pending) ??
-    (pending.serving < pending.wanted ? notRescheduled(pending) : stuckStop(moment, pending)) ??
-    (search && offerCause(search)) ??
-    placedCause(moment, pending) ??
-    (search && unusedRoomCause(search))
-  return cause ?? { why: 'NoOffers', facts: awaitingOffer === 0 ? { framework, how: 'unscheduled' } : {} }
 }

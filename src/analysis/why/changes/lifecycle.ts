@@ -3,7 +3,7 @@
  * with a label for the user and a cost for sorting (default 1). `settings` has the app's values and their paths in the
  * scenario; `podPath` is set only for a pod. `appState` is what the scheduler recorded about the app.
  */
-import { instanceBehavior } from '#derive/why/failures.ts'
+import { instanceBehavior } from '#derive/why/behavior.ts'
 import type { WhyFacts } from '#model/whyFacts.ts'
 import { appIdOf, addActionOp, type WaitProblem, type Change, makeChange, type ChangesByCause } from './change.ts'
 import type { AppSettings } from './settings.ts'

@@ -2,7 +2,7 @@
  * Proposes scenario patches that give more memory to an app or pod whose processes run out of it. Cheaper changes
  * (`cost`) are tried first. `demand.scalars` is in thousandths.
  */
-import { behaviorPerProcess } from '#derive/why/failures.ts'
+import { behaviorPerProcess } from '#derive/why/behavior.ts'
 import { objectAt, textAt } from '#model/import/dump/values.ts'
 import { type WaitProblem, type Change, makeChange, combineChanges } from './change.ts'
 import { anotherAgent, withAgent } from './cluster.ts'

@@ -1,0 +1,81 @@
+/** Reads from the scenario how an app's simulated process behaves: when it is up, and whether it fails by itself. */
+import { type LaunchFailures, MEMORY_GROWTH_MS } from '#model/launchFailures.ts'
+import { failuresOfLaunch, launchFaultsAt } from '#model/launchFaults.ts'
+import { embeddedPod } from '#model/marathon/podDocument.ts'
+import { behaviourInEnvironment, parseCommand } from '#model/process.ts'
+import type { AppPoint } from '#model/trace/series.ts'
+import type { TraceMoment } from '../trace/moment.ts'
+
+export interface AppDocument {
+  readonly cmd?: string | null
+  readonly args?: readonly string[]
+  readonly env?: Readonly<Record<string, unknown>>
+  readonly healthChecks?: readonly { readonly gracePeriodSeconds?: number }[]
+}
+
+interface PodDocument {
+  readonly environment?: AppDocument['env']
+  readonly containers: readonly {
+    readonly environment?: AppDocument['env']
+    readonly image?: object
+    readonly exec?: {
+      readonly command: { readonly shell?: string; readonly argv?: readonly string[] }
+      readonly overrideEntrypoint?: boolean
+    }
+  }[]
+}
+
+/** What the scenario says about an app's process, on whichever agent it runs. */
+export interface Behavior extends LaunchFailures {
+  /** Ms from the start until the process is healthy and ready; null for never. */
+  readonly startupMs: number | null
+  /** Ms from the start within which the process may fail by itself; 0 if it does not. */
+  readonly failsWithinMs: number
+}
+
+/** A pod fails with the first container that fails, and finishes with the last. */
+export function instanceBehavior(moment: TraceMoment, appState: AppPoint): Behavior {
+  const all = behaviorPerProcess(moment, appState)
+  const exits = all.flatMap(({ exit }) => exit ?? []).sort((a, b) => a.afterMs - b.afterMs)
+  const memory = all.flatMap(({ memoryMb }) => memoryMb ?? [])
+  const startups = all.flatMap(({ startupMs }) => startupMs ?? [])
+  const firstFailure = exits.find(({ exitCode }) => exitCode !== 0)
+  const lastFinish = exits.length === all.length ? exits.at(-1) : undefined
+  return {
+    steps: [...new Set(all.flatMap(({ steps }) => steps))],
+    exit: firstFailure ?? lastFinish ?? null,
+    memoryMb: memory.length > 0 ? Math.max(...memory) : null,
+    startupMs: startups.length === all.length ? Math.max(...startups) : null,
+    failsWithinMs: Math.max(...all.map(({ failsWithinMs }) => failsWithinMs)),
+  }
+}
+
+/** One for each process: that of an app, or those of a pod's containers. */
+export function behaviorPerProcess(moment: TraceMoment, { id, app }: AppPoint): readonly Behavior[] {
+  const pod = embeddedPod(app) as PodDocument | null
+  if (!pod) return [readProcess(moment, id, app ?? {})]
+  return pod.containers.map(({ environment, exec, image }) => {
+    const { shell = null, argv = [] } = exec?.command ?? {}
+    // Without an image, Mesos runs `argv` only with `overrideEntrypoint`. Otherwise the task fails, like `exit 1`.
+    const cmd = shell ?? (image || exec?.overrideEntrypoint ? null : 'exit 1')
+    return readProcess(moment, id, { cmd, args: argv, env: { ...pod.environment, ...environment } })
+  })
+}
+
+/** Reads the command, the variables that script a simulated process, and the scenario's `failLaunches` actions. */
+function readProcess({ scenario, at }: TraceMoment, id: string, { cmd, args = [], env = {} }: AppDocument): Behavior {
+  const texts = Object.entries(env).filter((entry): entry is [string, string] => typeof entry[1] === 'string')
+  const environment = { MARATHON_APP_ID: id, ...Object.fromEntries(texts) }
+  const faults = launchFaultsAt(scenario.actions, at).filter((fault) => fault.app !== undefined)
+  // Only faults injected for an app count here, so no agent is named.
+  const injected = failuresOfLaunch(faults, '', environment)
+  const { runMs, exitCode } = parseCommand((cmd ?? args.join(' ')) || 'sleep infinity')
+  const commandExit =
+    runMs !== null && runMs <= (injected.exit?.afterMs ?? Infinity) ? { afterMs: runMs, exitCode } : null
+  const exit = commandExit ?? injected.exit
+  const { healthyAfterMs, readyAfterMs } = behaviourInEnvironment(environment)
+  const startupMs = healthyAfterMs === null || readyAfterMs === null ? null : Math.max(healthyAfterMs, readyAfterMs)
+  const outOfMemoryMs = injected.memoryMb === null ? 0 : MEMORY_GROWTH_MS
+  const errorExitMs = exit && exit.exitCode !== 0 ? exit.afterMs + 1 : 0
+  return { ...injected, exit, startupMs, failsWithinMs: Math.max(outOfMemoryMs, errorExitMs) }
+}
