@@ -5,9 +5,9 @@
 import { memberAt } from '#base/json.ts'
 import type { MeasureName } from '#model/sweep/measures.ts'
 import { lastAtMost } from '#base/search.ts'
-import { periodsBelowWanted } from '#derive/history/service.ts'
 import { type Matcher, recordTypeMatcher } from '#derive/search/matchers.ts'
 import type { TraceStore } from '#model/trace/store.ts'
+import { periodsBelowWanted, seriesOfApp } from './waits.ts'
 
 export interface Measurement {
   readonly value: number
@@ -62,7 +62,7 @@ function lost(trace: TraceStore, name: string | undefined): Measurement {
 
 /** Longest virtual time in ms during which the app wanted more instances than were running, healthy or not. */
 function waits(trace: TraceStore, app: string): Measurement {
-  const periods = periodsBelowWanted(trace, app)
+  const periods = seriesOfApp(trace, app).flatMap((series) => periodsBelowWanted(trace, series))
   const longest = periods.reduce((best, one) => (one.ms > best.ms ? one : best), { ms: 0, ordinal: lastOrdinal(trace) })
   // The first record after the moment at which any wait exceeded the bound.
   const firstOrdinalAbove = (bound: number): number => {

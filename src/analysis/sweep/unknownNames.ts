@@ -8,6 +8,7 @@ import { type Call, callsIn } from '#model/sweep/grammar.ts'
 import { readPredicate } from '#model/sweep/measures.ts'
 import { TASK_STATES } from '#model/taskState.ts'
 import type { TraceStore } from '#model/trace/store.ts'
+import { seriesOfApp } from './waits.ts'
 
 const KNOWN_NAMES: readonly string[] = [...new Set(MESSAGE_ENTRIES.map(({ name }) => name)), ...TASK_STATES]
 
@@ -17,9 +18,7 @@ const mayHaveTypo = ({ name, words: [argument] }: Call): boolean =>
 
 function occursIn(trace: TraceStore, { name: measure, words: [argument = ''] }: Call): boolean {
   // `numberOf` returns the index in the trace's table of strings, or -1.
-  if (measure !== 'waits') return trace.numberOf(argument) >= 0
-  // `waits` names an app, and each app has a time series `app/FRAMEWORK/ID`, such as `app/marathon//web`.
-  return [...trace.series.keys()].some((name) => name.startsWith('app/') && name.endsWith(`/${argument}`))
+  return measure === 'waits' ? seriesOfApp(trace, argument).length > 0 : trace.numberOf(argument) >= 0
 }
 
 export class TypoFinder {

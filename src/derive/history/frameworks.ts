@@ -22,7 +22,7 @@ interface CreatedTask {
 export interface TrackedTask extends CreatedTask {
   readonly known: TaskKnowledge
   /** How often the master had crashed when it last reported the task. */
-  masterEpoch: number
+  masterCrashes: number
 }
 
 /** Stands in for the ACCEPT of a task that ran before the scenario began. */
@@ -61,7 +61,7 @@ class FrameworkWriter {
   onAccept(request: LaunchRequest): void {
     const created = this.createTask(request)
     this.tasksInFlight.set(request.id, created)
-    pushTo(this.log.byAccept, request.acceptOrdinal, created.task)
+    pushTo(this.log.tasksByAccept, request.acceptOrdinal, created.task)
   }
 
   /** Lists a task that the master has just heard of. `agent` is empty if the master names none. */
@@ -75,11 +75,11 @@ class FrameworkWriter {
     for (const note of this.earlyNotes.get(id) ?? []) applyNote(known, note)
     this.earlyNotes.delete(id)
 
-    const tracked = { task, workloadWriter, instance, known, masterEpoch: 0 }
+    const tracked = { task, workloadWriter, instance, known, masterCrashes: 0 }
     this.tasks.set(id, tracked)
     workloadWriter.addTask(task, instance)
     this.log.tasks.push(task)
-    pushTo(this.log.byAgent, task.agent, task)
+    pushTo(this.log.tasksByAgent, task.agent, task)
     return tracked
   }
 
@@ -102,8 +102,8 @@ class FrameworkWriter {
       records: [],
       ...request,
     }
-    pushTo(log.byId, id, task)
-    if (executor !== id) pushTo(log.byExecutor, executor, task)
+    pushTo(log.tasksById, id, task)
+    if (executor !== id) pushTo(log.tasksByExecutor, executor, task)
     if (!owner || kind === 'app') return { task, workloadWriter, instance: newInstance() }
     const instance = getOrAdd(this.sharedInstances, `${owner.instance} ${owner.incarnation}`, newInstance)
     return { task, workloadWriter, instance }

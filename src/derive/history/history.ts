@@ -21,6 +21,15 @@ import { isEndStatus, taskStatusAt } from './records.ts'
 import { TaskWriter } from './tasks.ts'
 import type { Component, History, Task, UserAction, Workload } from './types.ts'
 
+const readerOf = memoizePerTrace((trace) => ({ reader: new HistoryReader(trace), grow: () => undefined }))
+
+/** Returns the same object, extended by any new records; it is rebuilt when an edit truncates the trace. */
+export function historyOf({ trace, scenario }: { readonly trace: TraceStore; readonly scenario: Scenario }): History {
+  const { reader } = readerOf(trace)
+  reader.read(scenario)
+  return reader
+}
+
 /** The record of a task's ACCEPT. A task that ran before the scenario began has none, so its first state counts. */
 function launchOrdinalOf(task: Task): number {
   return task.acceptOrdinal >= 0 ? task.acceptOrdinal : (task.steps[0]?.ordinal ?? 0)
@@ -67,19 +76,19 @@ class HistoryReader extends HistoryLog implements History {
   }
 
   tasksOn(agent: string): readonly Task[] {
-    return this.byAgent.get(agent) ?? []
+    return this.tasksByAgent.get(agent) ?? []
   }
 
   launchedBy(accept: number): readonly Task[] {
-    return this.byAccept.get(accept) ?? []
+    return this.tasksByAccept.get(accept) ?? []
   }
 
   tasksWithId(id: string, ordinal: number): readonly Task[] {
-    return launchedUntil(this.byId.get(id), ordinal)
+    return launchedUntil(this.tasksById.get(id), ordinal)
   }
 
   tasksOfExecutor(executor: string, ordinal: number): readonly Task[] {
-    return launchedUntil(this.byExecutor.get(executor) ?? this.byId.get(executor), ordinal)
+    return launchedUntil(this.tasksByExecutor.get(executor) ?? this.tasksById.get(executor), ordinal)
   }
 
   component(id: string): Component | undefined {
@@ -134,7 +143,7 @@ class HistoryReader extends HistoryLog implements History {
     const framework = baseComponentOf(this.trace.fromAt(ordinal))
     if (this.frameworkKinds.get(framework) !== 'external') return
     const name = fieldOf(fieldOf(this.trace.body(ordinal), 'frameworkInfo'), 'name')
-    if (typeof name === 'string') this.names.set(framework, name)
+    if (typeof name === 'string') this.subscribedNames.set(framework, name)
   }
 
   private readAction(ordinal: number): void {
@@ -158,11 +167,3 @@ class HistoryReader extends HistoryLog implements History {
 }
 
 // The cache calls `grow` to read new records. Here that needs the scenario, so `historyOf` does it instead.
-const readerOf = memoizePerTrace((trace) => ({ reader: new HistoryReader(trace), grow: () => undefined }))
-
-/** Returns the same object, extended by any new records; it is rebuilt when an edit truncates the trace. */
-export function historyOf({ trace, scenario }: { readonly trace: TraceStore; readonly scenario: Scenario }): History {
-  const { reader } = readerOf(trace)
-  reader.read(scenario)
-  return reader
-}

@@ -18,16 +18,16 @@ export type Appendable<T> = { readonly [K in keyof T]: T[K] extends readonly (in
 export class HistoryLog {
   readonly workloads: Workload[] = []
   readonly tasks: Task[] = []
-  readonly byAgent = new Map<string, Task[]>()
-  readonly byAccept = new Map<number, Task[]>()
-  readonly byId = new Map<string, Task[]>()
-  /** Omits an executor whose id is that of its task, since `byId` covers it. */
-  readonly byExecutor = new Map<string, Task[]>()
+  readonly tasksByAgent = new Map<string, Task[]>()
+  readonly tasksByAccept = new Map<number, Task[]>()
+  readonly tasksById = new Map<string, Task[]>()
+  /** Omits an executor whose id is that of its task, since `tasksById` covers it. */
+  readonly tasksByExecutor = new Map<string, Task[]>()
   /** The scenario's agents and frameworks, by id. */
   readonly agentIds = new Set<string>()
   readonly frameworkKinds = new Map<string, FrameworkSpec['kind']>()
   /** Framework names of outside schedulers (real programs connected to the simulated master), by id. */
-  readonly names = new Map<string, string>()
+  readonly subscribedNames = new Map<string, string>()
   readonly components: Component[] = []
   readonly actions: UserAction[] = []
   readonly allocations: RecordStamp[] = []
@@ -41,13 +41,13 @@ export class HistoryLog {
 
   /** The master knows an outside scheduler's framework by the name that it subscribed with, and any other by its id. */
   frameworkName(id: string): string {
-    return this.names.get(id) ?? id
+    return this.subscribedNames.get(id) ?? id
   }
 
   /** The inverse of `frameworkName`. */
   frameworkIdOfName(name: string): string {
     if (this.frameworkKinds.has(name)) return name
-    return [...this.names.keys()].findLast((id) => this.names.get(id) === name) ?? name
+    return [...this.subscribedNames.keys()].findLast((id) => this.subscribedNames.get(id) === name) ?? name
   }
 
   frameworkKind(name: string): FrameworkSpec['kind'] {

@@ -45,8 +45,8 @@ export class Shortage {
       if (this.closingWait === undefined) this.closingWait = this.findClosingWait(waits.at(-1), untilMs)
       if (this.closingWait) waits.push(this.closingWait)
     }
-    return waits.map((wait, k) => {
-      const next = waits[k + 1]
+    return waits.map((wait, index) => {
+      const next = waits[index + 1]
       const toMs = next?.start.atMs ?? untilMs
       const open = !next && !isOver
       const sample = open ? wait.samples.findLast(({ atMs }) => atMs < toMs) : this.lastSampleOf(wait, toMs)

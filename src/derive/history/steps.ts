@@ -25,7 +25,7 @@ export const IN_FLIGHT_MS = 500
 
 /** Number of steps up to a record. */
 export function countStepsUntil(steps: readonly RecordStamp[], ordinal: number): number {
-  return partitionPoint(0, steps.length, (k) => (steps[k] as RecordStamp).ordinal <= ordinal)
+  return partitionPoint(0, steps.length, (index) => (steps[index] as RecordStamp).ordinal <= ordinal)
 }
 
 /** The step that holds at a record; undefined before the first. */
@@ -42,8 +42,8 @@ export function stepsToSpans<Step extends RecordStamp>(
   steps: readonly Step[],
   { ordinal, at }: Cursor,
 ): readonly Span<Step>[] {
-  return stepsUntil(steps, ordinal).map((step, k, seen) => {
-    const next = seen[k + 1]
+  return stepsUntil(steps, ordinal).map((step, index, seen) => {
+    const next = seen[index + 1]
     return { step, fromMs: step.atMs, toMs: next?.atMs ?? Math.max(at, step.atMs), open: next === undefined }
   })
 }
@@ -69,7 +69,7 @@ export function isProcessRunning({ steps }: Task, ordinal: number): boolean {
 
 /** The items whose first step is at or before a record. The list must be sorted by that step, which must exist. */
 function begunUntil<T>(list: readonly T[], first: (item: T) => RecordStamp | undefined, ordinal: number): readonly T[] {
-  const hasBegun = (k: number): boolean => (first(list[k] as T) as RecordStamp).ordinal <= ordinal
+  const hasBegun = (index: number): boolean => (first(list[index] as T) as RecordStamp).ordinal <= ordinal
   return list.slice(0, partitionPoint(0, list.length, hasBegun))
 }
 

@@ -9,6 +9,19 @@ import { waitStartingAt } from './shortage.ts'
 import type { Span, Wait, Workload } from './types.ts'
 import { type Period, type ShortagePeriod, waitPeriodsOf } from './waitPeriods.ts'
 
+/** Leaves out the shortages, the periods with too few instances, because those have waits of their own. */
+export function stuckStopWaits(cursor: TraceMoment, workload: Workload, sampler: CauseSampler): readonly Span<Wait>[] {
+  const { shortages, stuckStops } = waitPeriodsOf(cursor, workload)
+  if (stuckStops.length === 0) return []
+  // Why a stop hangs changes only with an outage of the master or the scheduler.
+  const outageSteps = ['master', workload.framework].flatMap((id) => historyOf(cursor).component(id)?.steps ?? [])
+  const changesMs = outageSteps.map(({ atMs }) => atMs)
+  return stuckStops
+    .flatMap((stop) => partsOutside(stop, shortages))
+    .filter(({ fromMs }) => fromMs <= cursor.at)
+    .flatMap((period) => splitByCause(cursor, period, changesMs, sampler))
+}
+
 /** The parts of a period that lie before, between and after the shortages. */
 function partsOutside(period: Period, shortages: readonly ShortagePeriod[]): readonly Period[] {
   const parts: Period[] = []
@@ -32,23 +45,10 @@ function splitByCause(
   const endsMs = [...innerChangesMs, period.toMs].sort((a, b) => a - b)
   // Each piece is diagnosed in its last millisecond.
   const pieces = endsMs.map((toMs) => ({ toMs, sample: sampler.sampleAt(Math.min(toMs - 1, cursor.at)) }))
-  const lastOfEachCause = pieces.filter(({ sample }, k) => sample.why !== pieces[k + 1]?.sample.why)
-  return lastOfEachCause.map(({ toMs, sample }, k) => {
-    const fromMs = lastOfEachCause[k - 1]?.toMs ?? period.fromMs
+  const lastOfEachCause = pieces.filter(({ sample }, index) => sample.why !== pieces[index + 1]?.sample.why)
+  return lastOfEachCause.map(({ toMs, sample }, index) => {
+    const fromMs = lastOfEachCause[index - 1]?.toMs ?? period.fromMs
     const step = waitStartingAt({ ordinal: cursor.trace.ordinalAt(fromMs), atMs: fromMs }, sample.why, sample)
     return { step, fromMs, toMs: Math.min(toMs, cursor.at), open: toMs > cursor.at }
   })
-}
-
-/** Leaves out the shortages, the periods with too few instances, because those have waits of their own. */
-export function stuckStopWaits(cursor: TraceMoment, workload: Workload, sampler: CauseSampler): readonly Span<Wait>[] {
-  const { shortages, stuckStops } = waitPeriodsOf(cursor, workload)
-  if (stuckStops.length === 0) return []
-  // Why a stop hangs changes only with an outage of the master or the scheduler.
-  const outageSteps = ['master', workload.framework].flatMap((id) => historyOf(cursor).component(id)?.steps ?? [])
-  const changesMs = outageSteps.map(({ atMs }) => atMs)
-  return stuckStops
-    .flatMap((stop) => partsOutside(stop, shortages))
-    .filter(({ fromMs }) => fromMs <= cursor.at)
-    .flatMap((period) => splitByCause(cursor, period, changesMs, sampler))
 }

@@ -25,6 +25,30 @@ const IS_PLANNED: Readonly<Record<EndCause, boolean>> = {
   invalid: false,
 }
 
+export function deriveTaskEnd(
+  known: TaskKnowledge,
+  kind: WorkloadKind,
+  agentStates: readonly ComponentState[],
+): TaskEnd {
+  const cause = causeOf(known, agentStates)
+  // An app is meant to run for ever.
+  const planned = IS_PLANNED[cause] && !(cause === 'finished' && kind === 'app')
+  return { cause, planned, status: known.status, reason: endReasonOf(known), message: known.endNote?.message ?? '' }
+}
+
+function causeOf(known: TaskKnowledge, agentStates: readonly ComponentState[]): EndCause {
+  const { status } = known
+  if (isKillReportedAsExit(known)) return known.killCause ?? 'killed'
+  if (status === 'TASK_FINISHED') return 'finished'
+  if (status === 'TASK_ERROR') return 'invalid'
+  // These two causes would otherwise pass for a plain kill or failure. Only the master knows of the first.
+  if (known.reason === 'REASON_FRAMEWORK_REMOVED') return 'teardown'
+  if (hasDiedWithAgent(known)) return 'lost'
+  if (status === 'TASK_FAILED') return causeOfFailed(known)
+  if (status === 'TASK_KILLED') return causeOfKilled(known, agentStates)
+  return causeOnAgent(known, agentStates)
+}
+
 /** Mesos' reason for the end. The agent's note on the end is closer to the event than the master's status. */
 function endReasonOf({ endNote, reason }: TaskKnowledge): string | null {
   return endNote?.reason ?? reason
@@ -61,28 +85,4 @@ function causeOfKilled(known: TaskKnowledge, agentStates: readonly ComponentStat
   // In a drain, a pod's first container may end, and take its siblings along, before their own kills arrive.
   if (agentCause === 'drain' && (killCause === null || killCause === 'sibling')) return 'drain'
   return killCause ?? (isKillReceived ? 'killed' : agentCause)
-}
-
-function causeOf(known: TaskKnowledge, agentStates: readonly ComponentState[]): EndCause {
-  const { status } = known
-  if (isKillReportedAsExit(known)) return known.killCause ?? 'killed'
-  if (status === 'TASK_FINISHED') return 'finished'
-  if (status === 'TASK_ERROR') return 'invalid'
-  // These two causes would otherwise pass for a plain kill or failure. Only the master knows of the first.
-  if (known.reason === 'REASON_FRAMEWORK_REMOVED') return 'teardown'
-  if (hasDiedWithAgent(known)) return 'lost'
-  if (status === 'TASK_FAILED') return causeOfFailed(known)
-  if (status === 'TASK_KILLED') return causeOfKilled(known, agentStates)
-  return causeOnAgent(known, agentStates)
-}
-
-export function deriveTaskEnd(
-  known: TaskKnowledge,
-  kind: WorkloadKind,
-  agentStates: readonly ComponentState[],
-): TaskEnd {
-  const cause = causeOf(known, agentStates)
-  // An app is meant to run for ever.
-  const planned = IS_PLANNED[cause] && !(cause === 'finished' && kind === 'app')
-  return { cause, planned, status: known.status, reason: endReasonOf(known), message: known.endNote?.message ?? '' }
 }

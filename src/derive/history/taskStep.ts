@@ -21,6 +21,27 @@ interface Situation extends RecordStamp {
   readonly isMasterDown: boolean
 }
 
+/** Returns the step to append to the task's history, or null if the last step still holds. */
+export function nextTaskStep(now: Situation): TaskStep | null {
+  const { ordinal, atMs, task, known, agentStates } = now
+  const last = task.steps.at(-1)
+  const discrepancy = discrepancyOf(now)
+  if (isEndStatus(known.status)) {
+    // The cause of an end is decided once; what happens to the agent afterwards must not change it.
+    const isSameEnd = last?.state === 'ended' && last.end.status === known.status
+    if (isSameEnd && last.discrepancy === discrepancy) return null
+    const end = isSameEnd ? last.end : deriveTaskEnd(known, task.workload.kind, agentStates)
+    return { ordinal, atMs, state: 'ended', discrepancy, end }
+  }
+  const isDrained = isStoppedByDrain(now)
+  const state = isDrained ? 'stopping' : liveStateOf(known)
+  let stopping = known.killCause
+  if (isDrained) stopping ??= 'drain'
+  if (known.isKillReceived) stopping ??= 'killed'
+  const isUnchanged = last?.state === state && last.discrepancy === discrepancy && last.stopping === stopping
+  return isUnchanged ? null : { ordinal, atMs, state, discrepancy, stopping }
+}
+
 function isAgentAway({ agentStates }: Situation): boolean {
   return agentStates.includes('down') || agentStates.includes('cutOff')
 }
@@ -60,25 +81,4 @@ function isStoppedByDrain(now: Situation): boolean {
   // The order to drain does not reach an agent that is away, but one that arrived earlier stays in force.
   const last = task.steps.at(-1)
   return !isAgentAway(now) || (last?.state === 'stopping' && last.stopping === 'drain')
-}
-
-/** Returns the step to append to the task's history, or null if the last step still holds. */
-export function nextTaskStep(now: Situation): TaskStep | null {
-  const { ordinal, atMs, task, known, agentStates } = now
-  const last = task.steps.at(-1)
-  const discrepancy = discrepancyOf(now)
-  if (isEndStatus(known.status)) {
-    // The cause of an end is decided once; what happens to the agent afterwards must not change it.
-    const isSameEnd = last?.state === 'ended' && last.end.status === known.status
-    if (isSameEnd && last.discrepancy === discrepancy) return null
-    const end = isSameEnd ? last.end : deriveTaskEnd(known, task.workload.kind, agentStates)
-    return { ordinal, atMs, state: 'ended', discrepancy, end }
-  }
-  const isDrained = isStoppedByDrain(now)
-  const state = isDrained ? 'stopping' : liveStateOf(known)
-  let stopping = known.killCause
-  if (isDrained) stopping ??= 'drain'
-  if (known.isKillReceived) stopping ??= 'killed'
-  const isUnchanged = last?.state === state && last.discrepancy === discrepancy && last.stopping === stopping
-  return isUnchanged ? null : { ordinal, atMs, state, discrepancy, stopping }
 }

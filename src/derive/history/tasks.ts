@@ -31,7 +31,7 @@ export class TaskWriter {
   /** The tasks that have not ended, or may return. */
   private readonly openTasksByAgent = new Map<string, Set<TrackedTask>>()
   /** How often the master has crashed. */
-  private masterEpoch = 0
+  private masterCrashes = 0
 
   constructor(log: HistoryLog, components: ComponentWriter, frameworks: Frameworks) {
     this.log = log
@@ -78,7 +78,7 @@ export class TaskWriter {
   onComponentChange({ id, kind }: Component, step: ComponentStep): void {
     if (kind === 'agent') this.onAgentChange(id, step.states)
     if (kind !== 'master') return
-    if (step.down === 'crash') this.masterEpoch += 1
+    if (step.down === 'crash') this.masterCrashes += 1
     for (const tasks of this.openTasksByAgent.values()) for (const tracked of tasks) this.recordStep(tracked)
   }
 
@@ -94,8 +94,8 @@ export class TaskWriter {
   }
 
   /** After a failover, the master does not know a task until the task's agent reregisters. */
-  private isForgottenByMaster({ known, masterEpoch }: TrackedTask): boolean {
-    return masterEpoch < this.masterEpoch && !isEndStatus(known.status)
+  private isForgottenByMaster({ known, masterCrashes }: TrackedTask): boolean {
+    return masterCrashes < this.masterCrashes && !isEndStatus(known.status)
   }
 
   private listTask({ framework, taskId, agent }: TaskStatusRecord): TrackedTask {
@@ -103,7 +103,7 @@ export class TaskWriter {
   }
 
   private setStatus(tracked: TrackedTask, { status, reason }: TaskStatusRecord): void {
-    tracked.masterEpoch = this.masterEpoch
+    tracked.masterCrashes = this.masterCrashes
     tracked.known.status = status
     tracked.known.reason = reason
     // If the task returns, it counts as running until the master gets another KILL.

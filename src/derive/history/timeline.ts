@@ -62,6 +62,17 @@ export interface Timeline {
   readonly components: readonly TimelineComponent[]
 }
 
+export function timelineOf(run: Pick<TraceMoment, 'trace' | 'scenario'>): Timeline {
+  const ordinal = run.trace.count - 1
+  const end = { ...run, ordinal, at: run.trace.at[ordinal] ?? 0 }
+  const { workloads, components } = historyOf(run)
+  return {
+    endMs: end.at,
+    workloads: workloads.map((workload) => workloadRecord(workload, end)),
+    components: components.map((component) => componentRecord(component, end)).filter(({ spans }) => spans.length > 0),
+  }
+}
+
 /** Spans of one property of steps. Those without a value or a length are left out, and equal neighbours are joined. */
 function spansBy<Step extends RecordStamp, State>(
   steps: readonly Step[],
@@ -94,8 +105,8 @@ function taskRecord({ id, agent, version, steps }: Task, end: TraceMoment): Time
 /** The changes of the wanted count: takes the last step of each millisecond, then drops those that repeat the count. */
 function wantedOf({ counts }: Workload): TimelineWorkload['wanted'] {
   return counts
-    .filter(({ atMs }, k) => counts[k + 1]?.atMs !== atMs)
-    .filter(({ wanted }, k, all) => all[k - 1]?.wanted !== wanted)
+    .filter(({ atMs }, index) => counts[index + 1]?.atMs !== atMs)
+    .filter(({ wanted }, index, all) => all[index - 1]?.wanted !== wanted)
     .map(({ atMs, wanted }) => ({ fromMs: atMs, instances: wanted }))
 }
 
@@ -125,15 +136,4 @@ function componentRecord(component: Component, end: TraceMoment): TimelineCompon
     fromMs === toMs || state === 'disconnected' || state === 'deactivated' ? [] : [{ fromMs, toMs, state }],
   )
   return { id, kind, spans }
-}
-
-export function timelineOf(run: Pick<TraceMoment, 'trace' | 'scenario'>): Timeline {
-  const ordinal = run.trace.count - 1
-  const end = { ...run, ordinal, at: run.trace.at[ordinal] ?? 0 }
-  const { workloads, components } = historyOf(run)
-  return {
-    endMs: end.at,
-    workloads: workloads.map((workload) => workloadRecord(workload, end)),
-    components: components.map((component) => componentRecord(component, end)).filter(({ spans }) => spans.length > 0),
-  }
 }

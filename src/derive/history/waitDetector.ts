@@ -56,7 +56,7 @@ export class WaitDetector {
   /** The time from which sampling goes on. It is before `furthestMs` after sampling has gone back. */
   private positionMs: number
   private furthestMs = 0
-  private quietMs = MIN_QUIET_MS
+  private quietIntervalMs = MIN_QUIET_MS
 
   constructor(start: RecordStamp, sampler: CauseSampler) {
     this.sampler = sampler
@@ -68,9 +68,9 @@ export class WaitDetector {
   sampleUntil(endMs: number): void {
     const maxQuietMs = MAX_QUIET_MS * this.sampler.intervalFactor
     for (let atMs = this.nextSampleMs(); atMs < endMs; atMs = this.nextSampleMs()) {
-      const wasQuiet = atMs - this.positionMs >= this.quietMs
-      this.quietMs = wasQuiet ? Math.min(2 * this.quietMs, maxQuietMs) : MIN_QUIET_MS
-      const sample = this.moveTo(atMs)
+      const wasQuiet = atMs - this.positionMs >= this.quietIntervalMs
+      this.quietIntervalMs = wasQuiet ? Math.min(2 * this.quietIntervalMs, maxQuietMs) : MIN_QUIET_MS
+      const sample = this.takeSampleAt(atMs)
       if (this.transition) this.onSampleInTransition(sample, this.transition)
       else this.onSteadySample(sample)
     }
@@ -86,11 +86,11 @@ export class WaitDetector {
     // A change is sampled once it has settled, but not too soon after the last sample.
     const dueForWorkloadMs = Math.max(workloadChangeMs + SETTLE_MS, positionMs + SAMPLE_MS)
     const dueForClusterMs = Math.max(clusterChangeMs + SETTLE_MS, positionMs + SAMPLE_MS * sampler.intervalFactor)
-    const dueAnywayMs = positionMs + this.quietMs
+    const dueAnywayMs = positionMs + this.quietIntervalMs
     return Math.min(dueForWorkloadMs, dueForClusterMs, dueAnywayMs)
   }
 
-  private moveTo(atMs: number): CauseSample {
+  private takeSampleAt(atMs: number): CauseSample {
     this.positionMs = atMs
     this.furthestMs = Math.max(this.furthestMs, atMs)
     return this.sampler.sampleAt(atMs)
@@ -103,7 +103,7 @@ export class WaitDetector {
     const start = previous ? this.sampler.findEndOfCause(previous, sample) : sample
     this.transition = { start, candidate: null }
     const mayHaveSkippedWait = sample.atMs - start.atMs > LASTING_MS
-    const firstSample = mayHaveSkippedWait ? this.moveTo(start.atMs + SAMPLE_MS) : sample
+    const firstSample = mayHaveSkippedWait ? this.takeSampleAt(start.atMs + SAMPLE_MS) : sample
     this.onSampleInTransition(firstSample, this.transition)
   }
 
@@ -112,20 +112,22 @@ export class WaitDetector {
     if (oldWait?.why === sample.why) return this.continueWait(oldWait, sample)
     const { start, candidate } = transition
     const elapsedMs = sample.atMs - start.atMs
-    const hadCause = Boolean(oldWait?.why)
     const isConfirmed = candidate?.why === sample.why && this.sampler.heldJustBefore(sample)
     if (!isConfirmed) {
       transition.candidate = sample
-      if (hadCause && elapsedMs >= MAX_TRANSITION_MS) this.beginWait(start, null, sample)
-    } else if (elapsedMs >= LASTING_MS) {
-      // The new wait absorbs the transition, unless it would claim time before the action that caused it, or a long
-      // period for which no cause was known.
-      const wasLongUnknown = !hadCause && candidate.atMs - start.atMs > LASTING_MS
-      const earliest = wasLongUnknown ? candidate : start
-      const action = this.sampler.actionBehind(candidate, earliest.atMs + PRECISION_MS)
-      if (action && hadCause) this.beginWait(start, null, sample)
-      this.beginWait(action ?? earliest, sample.why, sample)
-    }
+      if (oldWait?.why && elapsedMs >= MAX_TRANSITION_MS) this.beginWait(start, null, sample)
+    } else if (elapsedMs >= LASTING_MS) this.beginConfirmedWait(start, candidate, sample)
+  }
+
+  /** Dates a new wait back to the `start` of the transition, with two exceptions. */
+  private beginConfirmedWait(start: RecordStamp, candidate: CauseSample, sample: CauseSample): void {
+    const hadCause = Boolean(this.waits.at(-1)?.why)
+    // 1. The wait does not claim a long period for which no cause was known.
+    const earliest = !hadCause && candidate.atMs - start.atMs > LASTING_MS ? candidate : start
+    // 2. It does not begin before the action that caused it. A wait without a cause fills the gap.
+    const action = this.sampler.actionBehind(candidate, earliest.atMs + PRECISION_MS)
+    if (action && hadCause) this.beginWait(start, null, sample)
+    this.beginWait(action ?? earliest, sample.why, sample)
   }
 
   private continueWait(wait: DetectedWait, sample: CauseSample): void {

@@ -24,6 +24,30 @@ export interface Period {
   toMs: number
 }
 
+const PERIODS = new WeakMap<Workload, WaitPeriods>()
+
+/** Returns the periods in the whole trace so far, also those after the moment. */
+export function waitPeriodsOf(moment: TraceMoment, workload: Workload): Pick<WaitPeriods, 'shortages' | 'stuckStops'> {
+  const periods = getOrAdd(PERIODS, workload, () => new WaitPeriods())
+  periods.readShortages(workload, historyOf(moment).component(workload.framework)?.steps ?? [])
+  periods.readStuckStops(workload, moment.trace)
+  return periods
+}
+
+/** Returns the time since which a workload has waited without a break, or null. Periods that touch are one wait. */
+export function waitingSinceMs(moment: TraceMoment, workload: Workload): number | null {
+  const { shortages, stuckStops } = waitPeriodsOf(moment, workload)
+  const periods = shortages
+    .filter(({ start }) => start.ordinal <= moment.ordinal)
+    .map(({ start, end }) => ({ fromMs: start.atMs, toMs: end?.atMs ?? Infinity }))
+    .concat(stuckStops.filter(({ fromMs }) => fromMs <= moment.at))
+  // Walk back in time, for as long as each period reaches the start of the one after it.
+  let sinceMs: number | null = null
+  for (const { fromMs, toMs } of periods.sort((a, b) => b.fromMs - a.fromMs))
+    if (toMs >= (sinceMs ?? moment.at)) sinceMs = fromMs
+  return sinceMs
+}
+
 /** Whether too few instances run on reachable agents, or the workload's scheduler is gone. */
 function lacksInstances(counts: InstanceCounts | undefined, scheduler: ComponentStep | undefined): boolean {
   if (!counts || counts.wanted === 0) return false
@@ -85,28 +109,4 @@ class WaitPeriods {
       if (fromMs !== null) this.stuckStops.push({ fromMs, toMs: Infinity })
     }
   }
-}
-
-const PERIODS = new WeakMap<Workload, WaitPeriods>()
-
-/** Returns the periods in the whole trace so far, also those after the moment. */
-export function waitPeriodsOf(moment: TraceMoment, workload: Workload): Pick<WaitPeriods, 'shortages' | 'stuckStops'> {
-  const periods = getOrAdd(PERIODS, workload, () => new WaitPeriods())
-  periods.readShortages(workload, historyOf(moment).component(workload.framework)?.steps ?? [])
-  periods.readStuckStops(workload, moment.trace)
-  return periods
-}
-
-/** Returns the time since which a workload has waited without a break, or null. Periods that touch are one wait. */
-export function waitingSinceMs(moment: TraceMoment, workload: Workload): number | null {
-  const { shortages, stuckStops } = waitPeriodsOf(moment, workload)
-  const periods = shortages
-    .filter(({ start }) => start.ordinal <= moment.ordinal)
-    .map(({ start, end }) => ({ fromMs: start.atMs, toMs: end?.atMs ?? Infinity }))
-    .concat(stuckStops.filter(({ fromMs }) => fromMs <= moment.at))
-  // Walk back in time, for as long as each period reaches the start of the one after it.
-  let sinceMs: number | null = null
-  for (const { fromMs, toMs } of periods.sort((a, b) => b.fromMs - a.fromMs))
-    if (toMs >= (sinceMs ?? moment.at)) sinceMs = fromMs
-  return sinceMs
 }

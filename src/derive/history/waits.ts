@@ -34,6 +34,37 @@ interface WaitCache {
 
 const CACHES = new WeakMap<Workload, WaitCache>()
 
+/** The waits up to the cursor, in order of time. A cause begins a wait only once it has lasted for a few seconds. */
+export function lastingWaitsOf(cursor: TraceMoment, workload: Workload): readonly Span<Wait>[] {
+  const cache = updatedCache(cursor, workload)
+  const waits = shortageWaits(cache, cursor)
+  const stuck = stuckStopWaits(cursor, workload, cache.sampler)
+  return stuck.length === 0 ? waits : [...waits, ...stuck].sort((a, b) => a.fromMs - b.fromMs)
+}
+
+/** As `lastingWaitsOf`, but an open wait has the cause at the cursor, however new that cause is. */
+export function waitsOf(cursor: TraceMoment, workload: Workload): readonly Span<Wait>[] {
+  const waits = lastingWaitsOf(cursor, workload)
+  const last = waits.at(-1)
+  if (!last?.open || last.step.why === null) return waits
+  const isUpToDate = last.step.seen.atMs >= cursor.at
+  if (isUpToDate) return waits
+  const cache = updatedCache(cursor, workload)
+  return [...waits.slice(0, -1), ...refreshOpenWait(last, sampleAtCursor(cache, cursor, workload), cache.sampler)]
+}
+
+/** The cause for which a workload waits at the cursor; null if it has none. */
+export function waitCauseAt(cursor: TraceMoment, workload: Workload): Diagnosis | null {
+  const cache = updatedCache(cursor, workload)
+  if (cache.sampler.isLargeCluster) {
+    // Hundreds of launches may be under way, so only those that already have a lasting wait are diagnosed.
+    const last = waitsOf(cursor, workload).at(-1)
+    return last?.open && last.step.why ? last.step : null
+  }
+  const sample = sampleAtCursor(cache, cursor, workload)
+  return sample.why ? sample : null
+}
+
 function updatedCache(cursor: TraceMoment, workload: Workload): WaitCache {
   const cache = getOrAdd(CACHES, workload, () => {
     const intervalFactor = Math.max(1, Math.ceil(cursor.scenario.agents.length / SMALL_CLUSTER_AGENTS))
@@ -47,15 +78,11 @@ function updatedCache(cursor: TraceMoment, workload: Workload): WaitCache {
   return cache
 }
 
-function shortageWaits(cache: WaitCache, cursor: TraceMoment): Span<Wait>[] {
-  const waits: Span<Wait>[] = []
-  const begun = cache.shortages.filter(({ period }) => period.start.ordinal <= cursor.ordinal)
-  begun.forEach((shortage, k) => {
-    // Only the last shortage may still go on at the cursor.
-    if (k < begun.length - 1) waits.push(...(cache.finalWaits[k] ??= shortage.waitsUntil(cursor)))
-    else waits.push(...shortage.waitsUntil(cursor))
-  })
-  return waits
+function shortageWaits({ shortages, finalWaits }: WaitCache, cursor: TraceMoment): Span<Wait>[] {
+  const begun = shortages.filter(({ period }) => period.start.ordinal <= cursor.ordinal)
+  // Only the last shortage may still go on at the cursor.
+  const over = begun.slice(0, -1).flatMap((shortage, index) => (finalWaits[index] ??= shortage.waitsUntil(cursor)))
+  return [...over, ...(begun.at(-1)?.waitsUntil(cursor) ?? [])]
 }
 
 /**
@@ -90,35 +117,4 @@ function refreshOpenWait(span: Span<Wait>, fresh: CauseSample, sampler: CauseSam
     { ...span, toMs: change.atMs, open: false },
     { ...span, fromMs: change.atMs, step: waitStartingAt(change, fresh.why, fresh) },
   ]
-}
-
-/** The waits up to the cursor, in order of time. A cause begins a wait only once it has lasted for a few seconds. */
-export function lastingWaitsOf(cursor: TraceMoment, workload: Workload): readonly Span<Wait>[] {
-  const cache = updatedCache(cursor, workload)
-  const waits = shortageWaits(cache, cursor)
-  const stuck = stuckStopWaits(cursor, workload, cache.sampler)
-  return stuck.length === 0 ? waits : [...waits, ...stuck].sort((a, b) => a.fromMs - b.fromMs)
-}
-
-/** As `lastingWaitsOf`, but an open wait has the cause at the cursor, however new that cause is. */
-export function waitsOf(cursor: TraceMoment, workload: Workload): readonly Span<Wait>[] {
-  const waits = lastingWaitsOf(cursor, workload)
-  const last = waits.at(-1)
-  if (!last?.open || last.step.why === null) return waits
-  const isUpToDate = last.step.seen.atMs >= cursor.at
-  if (isUpToDate) return waits
-  const cache = updatedCache(cursor, workload)
-  return [...waits.slice(0, -1), ...refreshOpenWait(last, sampleAtCursor(cache, cursor, workload), cache.sampler)]
-}
-
-/** The cause for which a workload waits at the cursor; null if it has none. */
-export function waitCauseAt(cursor: TraceMoment, workload: Workload): Diagnosis | null {
-  const cache = updatedCache(cursor, workload)
-  if (cache.sampler.isLargeCluster) {
-    // Hundreds of launches may be under way, so only those that already have a lasting wait are diagnosed.
-    const last = waitsOf(cursor, workload).at(-1)
-    return last?.open && last.step.why ? last.step : null
-  }
-  const sample = sampleAtCursor(cache, cursor, workload)
-  return sample.why ? sample : null
 }

@@ -9,7 +9,7 @@ export class ByteNames {
   readonly out = new ByteText(FIRST_CAPACITY)
   private readonly strings: readonly string[]
   private readonly format: (text: string) => string
-  /** Offset of each string, plus 1; 0 if it is not formatted yet. */
+  /** Where each string is in `out`. Its length is 0 until it has been formatted. */
   private starts = new Int32Array(0)
   private lengths = new Int32Array(0)
 
@@ -20,21 +20,21 @@ export class ByteNames {
   }
 
   /** Appends the formatted `strings[index]` to `to`, growing that buffer as needed. The index -1 appends nothing. */
-  put(to: ByteText, index: number): void {
+  writeTo(to: ByteText, index: number): void {
     if (index < 0) return
-    const startPlusOne = (this.starts[index] ?? 0) || this.formatAndStore(index)
+    if (!this.lengths[index]) this.formatAndStore(index)
     const length = this.lengths[index] as number
     to.reserve(length)
-    to.shortRange(this.out.bytes, startPlusOne - 1, length)
+    to.shortRange(this.out.bytes, this.starts[index] as number, length)
   }
 
-  private formatAndStore(index: number): number {
+  private formatAndStore(index: number): void {
     if (index >= this.starts.length) this.grow()
     const { out } = this
     const start = out.used
     out.text(this.format(this.strings[index] as string))
     this.lengths[index] = out.used - start
-    return (this.starts[index] = start + 1)
+    this.starts[index] = start
   }
 
   private grow(): void {
@@ -55,7 +55,7 @@ export class ByteLiteral {
   }
 
   /** Appends the text to `to`, growing that buffer as needed. */
-  put(to: ByteText): void {
+  writeTo(to: ByteText): void {
     to.reserve(this.bytes.length)
     to.shortRange(this.bytes, 0, this.bytes.length)
   }

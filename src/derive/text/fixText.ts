@@ -6,6 +6,17 @@ import { type NamingFormats, factsToParams, capacityText } from './whyText.ts'
 
 type Key = keyof (typeof FIXES_TEXTS)['en']
 
+/** The whole label of a fix. A combined kind such as `raiseAndAdd` is worded as its parts, joined by “and”. */
+export function fixText(words: NamingFormats, { does, facts, also }: FixLabel): string {
+  const firstKind = FIX_KINDS.find((kind) => FIX_WITH_ADDED_AGENT[kind] === does)
+  // A label restored from a saved branch may lack `also`; the added agent then gets a generic text.
+  const furtherParts = also?.map((part) => partText(words, part)) ?? (firstKind ? [say(words, 'anotherAgent')] : [])
+  return furtherParts.reduce(
+    (one, other) => say(words, 'and', { one, other: other.charAt(0).toLowerCase() + other.slice(1) }),
+    partText(words, { does: firstKind ?? does, facts }),
+  )
+}
+
 function say(words: NamingFormats, key: Key, params: Params = {}): string {
   return words.say(FIXES_TEXTS[words.lang][key], params)
 }
@@ -31,17 +42,6 @@ function partText(words: NamingFormats, { does, facts }: FixLabel): string {
   if (does.startsWith('addAgent') && does !== 'addAgentLike') return agentText(words, facts)
   const texts: Readonly<Record<string, Sentence>> = FIXES_TEXTS[words.lang]
   return words.say(texts[`fix.${does}.${facts['how']}`] ?? texts[`fix.${does}`] ?? does, factsToParams(words, facts))
-}
-
-/** The whole label of a fix. A combined kind such as `raiseAndAdd` is worded as its parts, joined by “and”. */
-export function fixText(words: NamingFormats, { does, facts, also }: FixLabel): string {
-  const firstKind = FIX_KINDS.find((kind) => FIX_WITH_ADDED_AGENT[kind] === does)
-  // A label restored from a saved branch may lack `also`; the added agent then gets a generic text.
-  const furtherParts = also?.map((part) => partText(words, part)) ?? (firstKind ? [say(words, 'anotherAgent')] : [])
-  return furtherParts.reduce(
-    (one, other) => say(words, 'and', { one, other: other.charAt(0).toLowerCase() + other.slice(1) }),
-    partText(words, { does: firstKind ?? does, facts }),
-  )
 }
 
 /** Says whether the fix applies at `atMs`, the time that the user asked about, or reruns from an earlier time. */

@@ -7,7 +7,7 @@
  * stored as JSON. `i` is a record's index. Columns hold texts as string ids, and their meaning depends on the record's
  * type.
  *
- * `put` and `out.text` make room for themselves. `out.byte`, `out.number` and `out.longRange` do not, so `out.reserve`
+ * `writeTo` and `out.text` make room for themselves. `out.byte`, `out.number` and `out.longRange` do not, so `out.reserve`
  * must be called between any text of unknown length and them.
  */
 import { ByteText } from '#base/byteText.ts'
@@ -66,11 +66,11 @@ export class JsonWriter {
       out.text(JSON.stringify(recordAt(trace, i)))
     } else {
       out.reserve(RESERVED_BYTES)
-      I.put(out)
+      I.writeTo(out)
       out.number(i)
-      AT.put(out)
+      AT.writeTo(out)
       out.number(trace.at[i] as number)
-      ;(TYPES[type] as ByteLiteral).put(out)
+      ;(TYPES[type] as ByteLiteral).writeTo(out)
       this.writeNumberOrNull(trace.cause[i] as number)
       this.writeFields(chunk, type, i)
       out.reserve(2)
@@ -91,17 +91,17 @@ export class JsonWriter {
   private writeSent(chunk: TraceChunk, i: number): void {
     const { out, trace } = this
     this.writeMessageHeader(i)
-    ARRIVES.put(out)
+    ARRIVES.writeTo(out)
     this.writeNumberOrNull(trace.due[i] as number)
-    DEPTH.put(out)
+    DEPTH.writeTo(out)
     out.number(trace.depthOf(i))
     if (trace.stepOf(i) > 0) {
-      STEP.put(out)
+      STEP.writeTo(out)
       out.number(trace.stepOf(i))
     }
-    BODY.put(out)
+    BODY.writeTo(out)
     const [start, end] = bodyRange(chunk, i)
-    if (start === end) NULL.put(out)
+    if (start === end) NULL.writeTo(out)
     else this.copy(chunk, start, end)
   }
 
@@ -123,8 +123,8 @@ export class JsonWriter {
     // A delivery links to the record that sent the message, whose own link is the message's number.
     const sentIndex = trace.type[i] === RECORD.sent ? i : (trace.link[i] as number)
     const messageNumber = trace.link[sentIndex] as number
-    ID.put(out)
-    this.unquotedNames.put(out, trace.from[sentIndex] as number)
+    ID.writeTo(out)
+    this.unquotedNames.writeTo(out, trace.from[sentIndex] as number)
     out.reserve(RESERVED_BYTES)
     out.byte(HASH)
     out.number(messageNumber)
@@ -150,21 +150,21 @@ export class JsonWriter {
     const owner = trace.from[i] as number
     this.writeString(OF, owner)
     this.writeString(NAME, trace.name[i] as number)
-    ;(TIMER_EVENT_TEXTS[TIMER_WHATS.indexOf(trace.timerEventOf(i))] as ByteLiteral).put(out)
+    ;(TIMER_EVENT_TEXTS[TIMER_WHATS.indexOf(trace.timerEventOf(i))] as ByteLiteral).writeTo(out)
     out.reserve(RESERVED_BYTES)
     this.writeNumberOrNull(trace.due[i] as number)
   }
 
   private writeString(key: ByteLiteral, stringId: number): void {
-    key.put(this.out)
-    if (stringId < 0) EMPTY.put(this.out)
-    else this.names.put(this.out, stringId)
+    key.writeTo(this.out)
+    if (stringId < 0) EMPTY.writeTo(this.out)
+    else this.names.writeTo(this.out, stringId)
   }
 
   /** Writes an ordinal or a time; -1 and NaN become null. */
   private writeNumberOrNull(value: number): void {
     if (value >= 0) this.out.number(value)
-    else NULL.put(this.out)
+    else NULL.writeTo(this.out)
   }
 }
 

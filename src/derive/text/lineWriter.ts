@@ -61,10 +61,10 @@ export class LineWriter {
     out.reserve(2 * NUMBER_BYTES)
     if (this.ordinals) {
       out.number(ordinal, widths.ordinal)
-      BLANKS.put(out)
+      BLANKS.writeTo(out)
     }
     out.number(trace.at[i] as number, widths.at)
-    TIME.put(out)
+    TIME.writeTo(out)
     if (!this.writeFast(trace, i)) out.text(escapeControls(recordLine(trace, i, widths, this.stepText).trimEnd()))
     out.reserve(1)
     out.byte(LINE_END)
@@ -72,68 +72,68 @@ export class LineWriter {
 
   /** Fast path for most records whose line does not end in a space. Returns false if nothing was written. */
   private writeFast(trace: RecordColumns, i: number): boolean {
-    const name = trace.name[i] as number
-    if (name < 0 || !needsNoTrim(this.strings[name] as string)) return false
+    const nameId = trace.name[i] as number
+    if (nameId < 0 || !needsNoTrim(this.strings[nameId] as string)) return false
     switch (trace.type[i]) {
       case RECORD.sent:
         if (Number.isNaN(trace.due[i])) return false // a lost message
-        this.message(trace, i, ARROW, name)
-        if (trace.stepOf(i) !== 0) this.step(trace.stepOf(i))
+        this.writeMessage(trace, i, ARROW, nameId)
+        if (trace.stepOf(i) !== 0) this.writeStep(trace.stepOf(i))
         return true
       case RECORD.delivered:
-        this.message(trace, i, DELIVERED_ARROW, name)
+        this.writeMessage(trace, i, DELIVERED_ARROW, nameId)
         return true
       case RECORD.state:
-        this.stateChange(trace, i, name)
+        this.writeStateChange(trace, i, nameId)
         return true
       case RECORD.timer:
         if (Number.isNaN(trace.due[i])) return false
-        this.timer(trace, i, name)
+        this.writeTimer(trace, i, nameId)
         return true
       default:
         return false
     }
   }
 
-  private message(trace: RecordColumns, i: number, arrow: ByteLiteral, name: number): void {
+  private writeMessage(trace: RecordColumns, i: number, arrow: ByteLiteral, nameId: number): void {
     const { out } = this
-    this.senders.put(out, trace.from[i] as number)
-    arrow.put(out)
-    this.receivers.put(out, trace.to[i] as number)
-    BLANKS.put(out)
-    this.names.put(out, name)
+    this.senders.writeTo(out, trace.from[i] as number)
+    arrow.writeTo(out)
+    this.receivers.writeTo(out, trace.to[i] as number)
+    BLANKS.writeTo(out)
+    this.names.writeTo(out, nameId)
   }
 
-  private step(step: number): void {
-    ;(this.steps[step] ??= new ByteLiteral(`  ${this.stepText(step).trimEnd()}`)).put(this.out)
+  private writeStep(step: number): void {
+    ;(this.steps[step] ??= new ByteLiteral(`  ${this.stepText(step).trimEnd()}`)).writeTo(this.out)
   }
 
   /** `MACHINE: OLD -> NEW  on EVENT`, from the columns `from`, `link`, `to` and `name`. */
-  private stateChange(trace: RecordColumns, i: number, name: number): void {
+  private writeStateChange(trace: RecordColumns, i: number, nameId: number): void {
     const { out, names } = this
-    names.put(out, trace.from[i] as number)
-    COLON.put(out)
-    this.state(trace.link[i] as number)
-    ARROW.put(out)
-    this.state(trace.to[i] as number)
-    ON.put(out)
-    names.put(out, name)
+    names.writeTo(out, trace.from[i] as number)
+    COLON.writeTo(out)
+    this.writeState(trace.link[i] as number)
+    ARROW.writeTo(out)
+    this.writeState(trace.to[i] as number)
+    ON.writeTo(out)
+    names.writeTo(out, nameId)
   }
 
-  private state(stringId: number): void {
-    if (stringId < 0 || this.strings[stringId] === '') NO_STATE.put(this.out)
-    else this.names.put(this.out, stringId)
+  private writeState(stringId: number): void {
+    if (stringId < 0 || this.strings[stringId] === '') NO_STATE.writeTo(this.out)
+    else this.names.writeTo(this.out, stringId)
   }
 
-  private timer(trace: RecordColumns, i: number, name: number): void {
+  private writeTimer(trace: RecordColumns, i: number, nameId: number): void {
     const { out, names } = this
-    names.put(out, trace.from[i] as number)
-    HAS_TIMER.put(out)
-    names.put(out, name)
-    ;(TIMER_EVENT_TEXTS[TIMER_WHATS.indexOf(trace.timerEventOf(i))] as ByteLiteral).put(out)
+    names.writeTo(out, trace.from[i] as number)
+    HAS_TIMER.writeTo(out)
+    names.writeTo(out, nameId)
+    ;(TIMER_EVENT_TEXTS[TIMER_WHATS.indexOf(trace.timerEventOf(i))] as ByteLiteral).writeTo(out)
     out.reserve(NUMBER_BYTES)
     out.number(trace.due[i] as number)
-    MS.put(out)
+    MS.writeTo(out)
   }
 }
 

@@ -14,31 +14,18 @@ export function frameworkName(id: string): string {
 export function componentName(words: Words, id: string): string {
   const { t } = words
   const owner = ownerOf(id)
-  if (owner !== null) return machineName(words, id.slice(owner.length + 1))
+  if (owner !== null) return objectName(words, id.slice(owner.length + 1))
   if (id === 'client' || id === 'master' || id === 'allocator' || id === 'registry') return t(`lane.${id}`)
   const [kind, rest = ''] = splitId(id)
-  switch (kind) {
-    case 'driver':
-      return t('name.driverOf', { name: frameworkName(rest) })
-    case 'observer':
-      return t('name.observerOf', { name: rest })
-    case 'updates':
-      return t('name.updatesOf', { name: rest })
-    case 'daemon':
-      return t('name.daemonOf', { name: rest })
-    case 'execdriver':
-      return machineName(words, `executor:${rest}`)
-    case 'executor':
-    case 'task':
-    case 'process':
-      return machineName(words, id)
-    default:
-      return frameworkName(id)
-  }
+  if (kind === 'driver') return t('name.driverOf', { name: frameworkName(rest) })
+  if (kind === 'observer' || kind === 'updates' || kind === 'daemon') return t(`name.${kind}Of`, { name: rest })
+  if (kind === 'execdriver') return objectName(words, `executor:${rest}`)
+  if (kind === 'executor' || kind === 'task' || kind === 'process') return objectName(words, id)
+  return frameworkName(id)
 }
 
 /** Name of an object that a component keeps, such as `offer:O1`, `task:ID`, `framework:F`. */
-function machineName(words: Words, id: string): string {
+function objectName(words: Words, id: string): string {
   const [kind, rest = ''] = splitId(id)
   if (kind === 'agent') return rest
   if (kind === 'framework') return frameworkName(rest)

@@ -42,6 +42,20 @@ const ORDER = [
   'process', // what the daemon of BCS runs
 ]
 
+/** Returns the participant that stands for a component at a level of detail (`depth`, from 1 to 3). */
+export function participantFor(source: TraceParticipant, components: Components, depth: Depth): Participant {
+  // This is the id of the component's program, unless the depth is great enough to show the component by itself.
+  const id = laneIdAtDepth(source, depth)
+  if (GROUP_BY_ROLE[source.role] === 'scheduler') return schedulerParticipant(id, source, components)
+  if (GROUP_BY_ROLE[source.role] === 'agent') return agentParticipant(id, source, components)
+  // `registry` is where BCS downloads packages from. The lowest depth shows it as part of the daemon.
+  if (id === 'daemon' || (source.role === 'registry' && depth === 1))
+    return { ...shared('daemon'), name: PROCESS_DAEMON }
+  if (id === 'executor' && isBcsExecutor(source.component)) return bcsExecutorParticipant(components)
+  // The ids of all other lanes are roles.
+  return shared(id as Role)
+}
+
 export function leftToRight(a: Participant, b: Participant): number {
   const differences = a.sortKey.map((value, k) => value - (b.sortKey[k] ?? 0))
   return differences.find((difference) => difference !== 0) ?? 0
@@ -77,18 +91,4 @@ function agentParticipant(id: string, { program }: TraceParticipant, { agents }:
 function bcsExecutorParticipant({ frameworks }: Components): Participant {
   const id = frameworks.every(({ kind }) => kind === 'bcs') ? 'executor' : PROCESS_EXECUTOR
   return { id, role: 'executor', sortKey: [ORDER.indexOf(id)], name: PROCESS_EXECUTOR }
-}
-
-/** Returns the participant that stands for a component at a level of detail (`depth`, from 1 to 3). */
-export function participantFor(source: TraceParticipant, components: Components, depth: Depth): Participant {
-  // This is the id of the component's program, unless the depth is great enough to show the component by itself.
-  const id = laneIdAtDepth(source, depth)
-  if (GROUP_BY_ROLE[source.role] === 'scheduler') return schedulerParticipant(id, source, components)
-  if (GROUP_BY_ROLE[source.role] === 'agent') return agentParticipant(id, source, components)
-  // `registry` is where BCS downloads packages from. The lowest depth shows it as part of the daemon.
-  if (id === 'daemon' || (source.role === 'registry' && depth === 1))
-    return { ...shared('daemon'), name: PROCESS_DAEMON }
-  if (id === 'executor' && isBcsExecutor(source.component)) return bcsExecutorParticipant(components)
-  // The ids of all other lanes are roles.
-  return shared(id as Role)
 }

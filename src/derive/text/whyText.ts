@@ -25,6 +25,113 @@ export interface NamingFormats extends Formats {
   readonly names?: { readonly agent: (id: string) => string; readonly component: (id: string) => string }
 }
 
+/** A cause in sentences. `framework`: the waiting framework, used if the cause does not name another one. */
+export function whyText(words: NamingFormats, why: Why, facts: WhyFacts, framework: string): string {
+  const resource = insufficientResource(facts.near ?? why)
+  const params = factsToParams(words, { framework, ...(resource && { resource }), ...facts })
+  // The added sentences are about the waiting framework; `params.framework` may name those that hold the offers.
+  const ownParams = { ...params, framework: frameworkName(framework) }
+  const added = sideFactNames(facts).map((name) => translator(words)(`why.${name}`, ownParams))
+  return [...causeSentences(words, why, facts, params), ...added].join(words.gap)
+}
+
+/** Step 1. The fact `together` has needs that agents meet one by one, but none at once: `cpus:2;mem:2048`. */
+function causeSentences(words: NamingFormats, why: Why, facts: WhyFacts, params: Params): readonly string[] {
+  if (!facts.together) return [causeText(words, why, facts, params)]
+  const say = translator(words)
+  const suffix = facts.constraint === undefined ? '' : '.constraint'
+  const withNeeds = { ...params, needs: togetherText(words, facts.together) }
+  // First the agent that is unavailable, and then what the other agents lack.
+  if (why === 'AgentsUnavailable')
+    return [causeText(words, why, facts, params), say(`why.together.others${suffix}`, withNeeds)]
+  const noAgentHasAll = say(`why.together${suffix}`, withNeeds)
+  return facts.near ? [noAgentHasAll, nearText(words, facts.near, params)] : [noAgentHasAll]
+}
+
+function causeText(words: NamingFormats, why: Why, facts: WhyFacts, params: Params): string {
+  if (facts.near !== undefined) return nearText(words, facts.near, params)
+  const say = translator(words)
+  const instances = say('instances', { count: facts.count ?? 1 })
+  const standing = facts.how === 'volume' && facts.standing ? say(`standing.${facts.standing}`) : ''
+  const allParams = { ...params, count: params['count'] ?? 1, instances, standing }
+  return shortageText(words, why, facts, params) ?? say(textKeyOf(why, facts), allParams)
+}
+
+/** The sentence for a lack of CPUs, memory, GPUs, disk or ports; null for any other cause. */
+function shortageText(words: NamingFormats, why: Why, facts: WhyFacts, params: Params): string | null {
+  const say = translator(words)
+  const { disk: diskType, withheld: agentNotOfferingAll, needed = '', offered = 0 } = facts
+  if (diskType) return say('why.InsufficientDisk.typed', { ...params, size: exactSizeText(words, needed) })
+  if (agentNotOfferingAll) return say('why.InsufficientWithheld', params)
+  if (why === 'InsufficientPorts') return portText(words, textKeyOf(why, facts), params)
+  if (!insufficientResource(why)) return null
+  return say(Number(offered) > 0 ? 'why.Insufficient' : 'why.InsufficientNothing', params)
+}
+
+/**
+ * Most causes have several texts, `why.CAUSE.VARIANT`. The variant is the fact `how`, unless this table gives another.
+ * If there is no such text, `why.CAUSE` is used.
+ */
+const VARIANT_BY_CAUSE: Partial<Record<Why, (facts: WhyFacts) => string | false | undefined>> = {
+  // `message` is that of the task's failure, and `over` means that the delay has passed.
+  Backoff: ({ message, how }) => message !== undefined && (how === 'over' ? 'overMessage' : 'message'),
+  // The default role `*` is not named.
+  OtherRole: ({ role }) => role === '*' && 'plain',
+  UnfulfilledRole: ({ needed: acceptedRoles }) => acceptedRoles === '*' && 'plain',
+  UnfulfilledConstraint: ({ how, needed: constraints }) => how ?? (constraints?.includes(', ') && 'several'),
+  ClusterFull: ({ offered }) => offered === '0' && 'nothing',
+  MasterUnreachable: ({ direction: cutDirection }) => cutDirection,
+  // `check` says why no good news comes from the instance, such as `cutOff`.
+  Unhealthy: ({ check }) => check,
+  NotReady: ({ check }) => check,
+  KillUnanswered: ({ check }) => check,
+  // `standing` is the agent's availability, such as `draining`.
+  AgentsUnavailable: ({ how, standing }) => how !== 'volume' && how !== 'soon' && standing,
+  DeploymentWaits: ({ app }) => app && 'app',
+  NoOffers: ({ how, agent }) => how ?? (agent && 'agent'),
+}
+
+function textKeyOf(why: Why, facts: WhyFacts): string {
+  const variants = [VARIANT_BY_CAUSE[why]?.(facts), facts.how].filter(Boolean)
+  return variants.map((variant) => `why.${why}.${variant}`).find((key) => key in WHY_TEXTS.en) ?? `why.${why}`
+}
+
+/** Says what rules out the agent that comes closest to fitting. `near` is that agent's own cause. */
+function nearText(words: NamingFormats, near: string, params: Params): string {
+  if (near === 'InsufficientPorts') return portText(words, 'near.InsufficientPorts', params)
+  if (near === 'InsufficientDisk' && 'disk' in params) return translator(words)('near.InsufficientDisk.typed', params)
+  const key = insufficientResource(near) ? 'near.Insufficient' : `near.${near}`
+  return translator(words)(key in WHY_TEXTS.en ? key : `why.${near}`, params)
+}
+
+/** Side facts that say who holds the room on an agent. Only the first one present is shown. */
+const OCCUPANTS = [
+  'oldOn', // the app's own old instances
+  'orphaned', // a role without a framework, on the agent `leftOn`
+  'abandoned', // a framework without a scheduler, on the agent `leftOn`
+  'reservedOn', // a reservation
+  'busy', // other tasks
+] as const
+
+const OTHER_SIDE_FACTS = [
+  'unaccepted', // An agent has room in a role that the app does not accept.
+  'excluded', // An agent has room, but violates a constraint.
+  'unreachable', // An agent has room, but is out of reach.
+  'outdated', // The waiting instance has an older definition.
+  'factor', // Each failure lengthens the backoff by this factor.
+  'gaveUp', // BCS has stopped looking for offers.
+  'reported', // The real Marathon gave these reasons.
+] as const
+
+/** Step 2. Returns the names of the texts to add, `why.NAME`. */
+function sideFactNames(facts: WhyFacts): readonly string[] {
+  const has = (name: keyof WhyFacts): boolean => facts[name] !== undefined
+  const names = facts.standing === 'maintenance' && has('untilMs') ? ['maintenanceEnds'] : []
+  // The values that the agents have for the field of an unmet constraint.
+  if (has('field')) names.push(facts.values ? 'values' : 'noValues')
+  return [...names, ...OCCUPANTS.filter(has).slice(0, 1), ...OTHER_SIDE_FACTS.filter(has)]
+}
+
 function translator({ lang, say }: Formats): (key: string, params?: Params) => string {
   const texts = WHY_TEXTS[lang] as Readonly<Record<string, Sentence>>
   return (key, params = {}) => say(texts[key] ?? key, params)
@@ -106,112 +213,6 @@ export function togetherText(words: NamingFormats, together: string): string {
     return part === 'ports' ? say('needs.ports') : capacityText(words, part)
   })
   return needs.length === 1 ? words.list(needs) : say('needs.together', { all: words.list(needs) })
-}
-
-/** Says what rules out the agent that comes closest to fitting. `near` is that agent's own cause. */
-function nearText(words: NamingFormats, near: string, params: Params): string {
-  if (near === 'InsufficientPorts') return portText(words, 'near.InsufficientPorts', params)
-  if (near === 'InsufficientDisk' && 'disk' in params) return translator(words)('near.InsufficientDisk.typed', params)
-  const key = insufficientResource(near) ? 'near.Insufficient' : `near.${near}`
-  return translator(words)(key in WHY_TEXTS.en ? key : `why.${near}`, params)
-}
-
-/**
- * Most causes have several texts, `why.CAUSE.VARIANT`. The variant is the fact `how`, unless this table gives another.
- * If there is no such text, `why.CAUSE` is used.
- */
-const VARIANT_BY_CAUSE: Partial<Record<Why, (facts: WhyFacts) => string | false | undefined>> = {
-  // `message` is that of the task's failure, and `over` means that the delay has passed.
-  Backoff: ({ message, how }) => message !== undefined && (how === 'over' ? 'overMessage' : 'message'),
-  // The default role `*` is not named.
-  OtherRole: ({ role }) => role === '*' && 'plain',
-  UnfulfilledRole: ({ needed: acceptedRoles }) => acceptedRoles === '*' && 'plain',
-  UnfulfilledConstraint: ({ how, needed: constraints }) => how ?? (constraints?.includes(', ') && 'several'),
-  ClusterFull: ({ offered }) => offered === '0' && 'nothing',
-  MasterUnreachable: ({ direction: cutDirection }) => cutDirection,
-  // `check` says why no good news comes from the instance, such as `cutOff`.
-  Unhealthy: ({ check }) => check,
-  NotReady: ({ check }) => check,
-  KillUnanswered: ({ check }) => check,
-  // `standing` is the agent's availability, such as `draining`.
-  AgentsUnavailable: ({ how, standing }) => how !== 'volume' && how !== 'soon' && standing,
-  DeploymentWaits: ({ app }) => app && 'app',
-  NoOffers: ({ how, agent }) => how ?? (agent && 'agent'),
-}
-
-function textKeyOf(why: Why, facts: WhyFacts): string {
-  const variants = [VARIANT_BY_CAUSE[why]?.(facts), facts.how].filter(Boolean)
-  return variants.map((variant) => `why.${why}.${variant}`).find((key) => key in WHY_TEXTS.en) ?? `why.${why}`
-}
-
-/** The sentence for a lack of CPUs, memory, GPUs, disk or ports; null for any other cause. */
-function shortageText(words: NamingFormats, why: Why, facts: WhyFacts, params: Params): string | null {
-  const say = translator(words)
-  const { disk: diskType, withheld: agentNotOfferingAll, needed = '', offered = 0 } = facts
-  if (diskType) return say('why.InsufficientDisk.typed', { ...params, size: exactSizeText(words, needed) })
-  if (agentNotOfferingAll) return say('why.InsufficientWithheld', params)
-  if (why === 'InsufficientPorts') return portText(words, textKeyOf(why, facts), params)
-  if (!insufficientResource(why)) return null
-  return say(Number(offered) > 0 ? 'why.Insufficient' : 'why.InsufficientNothing', params)
-}
-
-function causeText(words: NamingFormats, why: Why, facts: WhyFacts, params: Params): string {
-  if (facts.near !== undefined) return nearText(words, facts.near, params)
-  const say = translator(words)
-  const instances = say('instances', { count: facts.count ?? 1 })
-  const standing = facts.how === 'volume' && facts.standing ? say(`standing.${facts.standing}`) : ''
-  const allParams = { ...params, count: params['count'] ?? 1, instances, standing }
-  return shortageText(words, why, facts, params) ?? say(textKeyOf(why, facts), allParams)
-}
-
-/** Step 1. The fact `together` has needs that agents meet one by one, but none at once: `cpus:2;mem:2048`. */
-function causeSentences(words: NamingFormats, why: Why, facts: WhyFacts, params: Params): readonly string[] {
-  if (!facts.together) return [causeText(words, why, facts, params)]
-  const say = translator(words)
-  const suffix = facts.constraint === undefined ? '' : '.constraint'
-  const withNeeds = { ...params, needs: togetherText(words, facts.together) }
-  // First the agent that is unavailable, and then what the other agents lack.
-  if (why === 'AgentsUnavailable')
-    return [causeText(words, why, facts, params), say(`why.together.others${suffix}`, withNeeds)]
-  const noAgentHasAll = say(`why.together${suffix}`, withNeeds)
-  return facts.near ? [noAgentHasAll, nearText(words, facts.near, params)] : [noAgentHasAll]
-}
-
-/** Side facts that say who holds the room on an agent. Only the first one present is shown. */
-const OCCUPANTS = [
-  'oldOn', // the app's own old instances
-  'orphaned', // a role without a framework, on the agent `leftOn`
-  'abandoned', // a framework without a scheduler, on the agent `leftOn`
-  'reservedOn', // a reservation
-  'busy', // other tasks
-] as const
-const OTHER_SIDE_FACTS = [
-  'unaccepted', // An agent has room in a role that the app does not accept.
-  'excluded', // An agent has room, but violates a constraint.
-  'unreachable', // An agent has room, but is out of reach.
-  'outdated', // The waiting instance has an older definition.
-  'factor', // Each failure lengthens the backoff by this factor.
-  'gaveUp', // BCS has stopped looking for offers.
-  'reported', // The real Marathon gave these reasons.
-] as const
-
-/** Step 2. Returns the names of the texts to add, `why.NAME`. */
-function sideFactNames(facts: WhyFacts): readonly string[] {
-  const has = (name: keyof WhyFacts): boolean => facts[name] !== undefined
-  const names = facts.standing === 'maintenance' && has('untilMs') ? ['maintenanceEnds'] : []
-  // The values that the agents have for the field of an unmet constraint.
-  if (has('field')) names.push(facts.values ? 'values' : 'noValues')
-  return [...names, ...OCCUPANTS.filter(has).slice(0, 1), ...OTHER_SIDE_FACTS.filter(has)]
-}
-
-/** A cause in sentences. `framework`: the waiting framework, used if the cause does not name another one. */
-export function whyText(words: NamingFormats, why: Why, facts: WhyFacts, framework: string): string {
-  const resource = insufficientResource(facts.near ?? why)
-  const params = factsToParams(words, { framework, ...(resource && { resource }), ...facts })
-  // The added sentences are about the waiting framework; `params.framework` may name those that hold the offers.
-  const ownParams = { ...params, framework: frameworkName(framework) }
-  const added = sideFactNames(facts).map((name) => translator(words)(`why.${name}`, ownParams))
-  return [...causeSentences(words, why, facts, params), ...added].join(words.gap)
 }
 
 /** Drops `message` from the facts if there are failures, whose text already quotes Mesos' message. */

@@ -1,0 +1,32 @@
+/** Finds the periods for the measure `waits(/app)` of a sweep. */
+import type { AppPoint } from '#model/trace/series.ts'
+import type { TraceStore, Series } from '#model/trace/store.ts'
+
+interface Period {
+  readonly fromMs: number
+  readonly ms: number
+  /** The record at which the period ends, or the last one of the run. */
+  readonly ordinal: number
+}
+
+/** The recorded states of an app, under each framework that has it. They are named `app/<framework>/<app id>`. */
+export function seriesOfApp(trace: TraceStore, app: string): readonly Series[] {
+  return [...trace.series.values()].filter(({ name }) => name.startsWith('app/') && name.endsWith(`/${app}`))
+}
+
+/** Periods in which fewer instances run than are wanted. As the measure was released, health and versions are ignored. */
+export function periodsBelowWanted(trace: TraceStore, series: Series): readonly Period[] {
+  const periods: Period[] = []
+  let fromMs: number | null = null
+  for (const [index, atMs] of series.ats.entries()) {
+    const app = trace.pointBody(series, index) as AppPoint | null
+    if (app && app.running < app.wanted) fromMs ??= atMs
+    else if (fromMs !== null) {
+      periods.push({ fromMs, ms: atMs - fromMs, ordinal: series.ordinals[index] as number })
+      fromMs = null
+    }
+  }
+  const lastOrdinal = trace.count - 1
+  if (fromMs !== null) periods.push({ fromMs, ms: (trace.at[lastOrdinal] as number) - fromMs, ordinal: lastOrdinal })
+  return periods
+}
