@@ -86,6 +86,13 @@ describe('the record that satisfies a predicate', () => {
     expect(shownAt('waits(/web) > 15s')).toBeLessThan(19_500)
   })
 
+  it('is about the named app, not about one whose id ends alike', () => {
+    const actions = document.actions.map((action) => ({ ...action, app: { ...action.app, id: '/shop/web' } }))
+    const nested = simulate(parsed({ ...document, actions, untilMs: 9000 })).trace
+    expect(shownAt('waits(shop/web) > 5s', nested)).toBeGreaterThan(7000)
+    expect(shownAt('waits(web) = 0', nested)).toBe(nested.at[nested.count - 1])
+  })
+
   it('is the first one above the requested share', () => {
     expect(shownAt('share(*) > 40%')).toBeGreaterThan(20_000)
     expect(shownAt('share(*) > 1%')).toBeLessThanOrEqual(shownAt('share(*) > 40%'))

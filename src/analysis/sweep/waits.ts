@@ -11,7 +11,9 @@ interface Period {
 
 /** The recorded states of an app, under each framework that has it. They are named `app/<framework>/<app id>`. */
 export function seriesOfApp(trace: TraceStore, app: string): readonly Series[] {
-  return [...trace.series.values()].filter(({ name }) => name.startsWith('app/') && name.endsWith(`/${app}`))
+  const idOf = ({ name }: Series) => /^app\/[^/]+\/(.*)/.exec(name)?.[1]
+  // The leading slash of a Marathon id may be left out.
+  return [...trace.series.values()].filter((series) => idOf(series) === app || idOf(series) === `/${app}`)
 }
 
 /** Periods in which fewer instances run than are wanted. As the measure was released, health and versions are ignored. */
