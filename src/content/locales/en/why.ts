@@ -285,6 +285,7 @@ export default {
   whyAgent: 'Why {agent}?',
   agentNote: 'What the same run did for {framework} with the other agents. Agents are visited in random order.',
   gotThere: 'granted {what}',
+  moreRows: 'and {count} more',
   notVisited: 'nothing left to grant there',
   only: 'There was no other agent.',
   asking: 'Searching the run…',

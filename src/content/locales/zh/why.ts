@@ -235,6 +235,7 @@ export default {
   whyAgent: '为什么是 {agent}？',
   agentNote: '同一轮中 {framework} 在其他代理节点上的结果。代理节点按随机次序访问。',
   gotThere: '得到 {what}',
+  moreRows: '另有 {count} 项',
   notVisited: '已没有可分配的资源',
   only: '没有别的代理节点。',
   asking: '正在查找…',

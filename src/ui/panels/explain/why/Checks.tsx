@@ -30,16 +30,25 @@ export function Funnel({ steps }: { readonly steps: readonly FunnelStep[] }): Re
 /** Limit of the rows of one list. */
 const MAX_ROWS = 60
 
+/** The first rows of a list, and how many more there are. */
+export function CappedList({ rows }: { readonly rows: readonly ReactNode[] }): ReactNode {
+  const { t } = useWords(WHY_TEXTS)
+  return (
+    <ul className="bullets">
+      {rows.slice(0, MAX_ROWS).map((row, index) => (
+        <li key={index}>{row}</li>
+      ))}
+      {rows.length > MAX_ROWS ? <li>{t('moreRows', { count: rows.length - MAX_ROWS })}</li> : null}
+    </ul>
+  )
+}
+
 function List({ title, rows }: { readonly title: string; readonly rows: readonly string[] }): ReactNode {
   if (rows.length === 0) return null
   return (
     <div className={styles.subject}>
       <h3 className="subheading">{title}</h3>
-      <ul className="bullets">
-        {[...new Set(rows)].map((row) => (
-          <li key={row}>{row}</li>
-        ))}
-      </ul>
+      <CappedList rows={[...new Set(rows)]} />
     </div>
   )
 }
@@ -52,12 +61,10 @@ export function Checks({ explanation }: { readonly explanation: Explanation }): 
   const declined = offers.map(
     ({ agent, reasons }) => agent + colon + series(reasons.map((reason) => maybe(`reason.${reason}`, {}, reason))),
   )
-  const refused = refusals
-    .slice(0, MAX_ROWS)
-    .map(({ agent, reason }) => agent + colon + maybe(`check.${reason}`, {}, reason))
-  const filterRows = filters
-    .slice(0, MAX_ROWS)
-    .map(({ agent, untilMs }) => t('why.filter', { agent, s: seconds(untilMs), left: duration(untilMs - at) }))
+  const refused = refusals.map(({ agent, reason }) => agent + colon + maybe(`check.${reason}`, {}, reason))
+  const filterRows = filters.map(({ agent, untilMs }) =>
+    t('why.filter', { agent, s: seconds(untilMs), left: duration(untilMs - at) }),
+  )
   return (
     <details className={styles.checks}>
       <summary>{offerCount > 0 ? t('checks', { count: offerCount }) : t('refusals')}</summary>

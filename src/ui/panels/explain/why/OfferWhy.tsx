@@ -14,9 +14,10 @@ import { frameworkName, shortOffer } from '../../../widgets/names.ts'
 import { SelectField } from '../../../widgets/Field.tsx'
 import { Table } from '../../../widgets/Table.tsx'
 import { useWorkerAnswer } from './useWorkerAnswer.ts'
+import { CappedList } from './Checks.tsx'
 import styles from './why.module.css'
 
-/** Upper limit for the list of offers, and for the list of other agents. */
+/** Upper limit for the list of offers. */
 const MAX_LISTED = 60
 
 /** Id of the first offer in the selected message, if it has one. */
@@ -39,7 +40,8 @@ function listOffers(session: Session) {
   // A message has the offer's full id, `MASTER_ID-O3`, of which the series may have only the end.
   const selected = id === null ? undefined : newestFirst.find((one) => `-${id}`.endsWith(`-${offerOf(one)?.offer}`))
   const listed = newestFirst.filter((series, index) => index < MAX_LISTED || series === selected)
-  return { offers: listed.flatMap((series) => offerOf(series) ?? []), selected: selected && offerOf(selected) }
+  const offers = listed.flatMap((series) => offerOf(series) ?? [])
+  return { offers, selected: selected && offerOf(selected), omitted: newestFirst.length - listed.length }
 }
 
 /** The frameworks in the allocator's order, and why each did or did not get the agent. */
@@ -47,11 +49,11 @@ function Order({ why }: { readonly why: WhyFramework }): ReactNode {
   const words = useWords(WHY_TEXTS)
   const { number, maybe } = words
   const { order, passedOver, framework, role, agent } = why
-  const isRecipient = (one: { framework: string; role: string }): boolean =>
-    one.framework === framework && one.role === role
-  const outcome = (one: { framework: string; role: string }): string => {
-    if (isRecipient(one)) return words.t('got')
-    const skipped = passedOver.find((other) => other.framework === one.framework && other.role === one.role)
+  const isRecipient = (entry: { framework: string; role: string }): boolean =>
+    entry.framework === framework && entry.role === role
+  const outcome = (entry: { framework: string; role: string }): string => {
+    if (isRecipient(entry)) return words.t('got')
+    const skipped = passedOver.find((other) => other.framework === entry.framework && other.role === entry.role)
     return skipped ? maybe(`check.${skipped.reason}`, {}, skipped.reason) : words.t('notAsked')
   }
   if (order.length === 0) return <p>{words.t('first')}</p>
@@ -61,14 +63,14 @@ function Order({ why }: { readonly why: WhyFramework }): ReactNode {
       caption={words.t('order')}
       columns={[words.t('name.framework'), words.t('share'), words.t('grants'), words.t('outcome', { agent })]}
     >
-      {order.map((one) => (
-        <tr key={`${one.role} ${one.framework}`} data-got={isRecipient(one) || undefined}>
+      {order.map((entry) => (
+        <tr key={`${entry.role} ${entry.framework}`} data-got={isRecipient(entry) || undefined}>
           <th scope="row">
-            {frameworkName(one.framework)} <small>{one.role}</small>
+            {frameworkName(entry.framework)} <small>{entry.role}</small>
           </th>
-          <td>{number(one.share)}</td>
-          <td>{number(one.count)}</td>
-          <td>{outcome(one)}</td>
+          <td>{number(entry.share)}</td>
+          <td>{number(entry.count)}</td>
+          <td>{outcome(entry)}</td>
         </tr>
       ))}
     </Table>
@@ -81,18 +83,17 @@ function Agents({ why }: { readonly why: WhyAgent }): ReactNode {
   const refusalText = (reason: string | null) =>
     reason === null ? words.t('notVisited') : words.maybe(`check.${reason}`, {}, reason)
   if (others.length === 0) return <p>{words.t('only')}</p>
+  const rows = others.map(({ agent, granted, reason }) => (
+    <span key={agent}>
+      <b>{agent}</b>
+      {words.colon}
+      {granted === null ? refusalText(reason) : words.t('gotThere', { what: resourcesText(words, granted) })}
+    </span>
+  ))
   return (
     <>
       <p className="muted">{words.t('agentNote', { framework: frameworkName(framework) })}</p>
-      <ul className="bullets">
-        {others.slice(0, MAX_LISTED).map(({ agent, granted, reason }) => (
-          <li key={agent}>
-            <b>{agent}</b>
-            {words.colon}
-            {granted === null ? refusalText(reason) : words.t('gotThere', { what: resourcesText(words, granted) })}
-          </li>
-        ))}
-      </ul>
+      <CappedList rows={rows} />
     </>
   )
 }
@@ -129,7 +130,7 @@ function OfferExplanation({ offer }: { readonly offer: string }): ReactNode {
 export function OfferWhy(): ReactNode {
   const { store } = useApp()
   const { t } = useWords(WHY_TEXTS)
-  const { offers, selected } = listOffers(store.getState())
+  const { offers, selected, omitted } = listOffers(store.getState())
   const [offer, setOffer] = useState((selected ?? offers[0])?.offer ?? '')
   if (offers.length === 0) return <p>{t('noOffer')}</p>
   return (
@@ -140,6 +141,7 @@ export function OfferWhy(): ReactNode {
             {t('offerOf', { agent: one.agent, offer: shortOffer(one.offer), framework: frameworkName(one.framework) })}
           </option>
         ))}
+        {omitted > 0 ? <option disabled>{t('moreRows', { count: omitted })}</option> : null}
       </SelectField>
       <OfferExplanation offer={offer} />
     </>
