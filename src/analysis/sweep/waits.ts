@@ -16,7 +16,7 @@ export function seriesOfApp(trace: TraceStore, app: string): readonly Series[] {
   return [...trace.series.values()].filter((series) => idOf(series) === app || idOf(series) === `/${app}`)
 }
 
-/** Periods in which fewer instances run than are wanted. As the measure was released, health and versions are ignored. */
+/** Periods in which fewer instances run than are wanted. The released measure ignores health and versions. */
 export function periodsBelowWanted(trace: TraceStore, series: Series): readonly Period[] {
   const periods: Period[] = []
   let fromMs: number | null = null

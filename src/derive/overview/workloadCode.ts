@@ -4,6 +4,7 @@
  * list, and makes these modules a file of their own.
  */
 import '../history/waits.ts'
+import '../text/factText.ts'
 import '../text/whyText.ts'
 import '#model/demand.ts'
 import '../why/batchTasks.ts'

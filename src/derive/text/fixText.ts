@@ -2,7 +2,8 @@
 import { FIXES_TEXTS } from '#content/locales/features/fixes.ts'
 import type { Params, Sentence } from '#content/locales/words.ts'
 import { FIX_KINDS, type Fix, type FixFacts, type FixLabel, FIX_WITH_ADDED_AGENT } from '#model/fixes.ts'
-import { type NamingFormats, factsToParams, capacityText } from './whyText.ts'
+import type { NamingFormats } from './whyText.ts'
+import { factsToParams, capacityText } from './factText.ts'
 
 type Key = keyof (typeof FIXES_TEXTS)['en']
 

@@ -7,8 +7,8 @@
  * stored as JSON. `i` is a record's index. Columns hold texts as string ids, and their meaning depends on the record's
  * type.
  *
- * `writeTo` and `out.text` make room for themselves. `out.byte`, `out.number` and `out.longRange` do not, so `out.reserve`
- * must be called between any text of unknown length and them.
+ * `writeTo` and `out.text` make room for themselves. `out.byte`, `out.number` and `out.longRange` do not, so
+ * `out.reserve` must be called between any text of unknown length and them.
  */
 import { ByteText } from '#base/byteText.ts'
 import type { TraceChunk } from '#model/trace/chunk.ts'

@@ -1,25 +1,10 @@
 /** A trace as text with a line per record, for tests, golden files and the command line. */
-import { getOrAdd } from '#base/collections.ts'
 import { decodeText } from '#base/platform.ts'
-import { type Role, roleOf } from '#model/roles.ts'
 import type { TraceChunk } from '#model/trace/chunk.ts'
 import { TracePiece } from '#model/trace/piece.ts'
-import type { RecordColumns } from '#model/trace/readable.ts'
-import { type Depth, RECORD } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
-import type { Components } from '../trace/components.ts'
-import { type LineOptions, LineWriter } from './lineWriter.ts'
-import { recordDepth } from './recordDepth.ts'
-import type { Widths } from './recordText.ts'
-
-export interface TextOptions extends LineOptions {
-  /** The level of detail, from 1 to 3. The default, 3, prints every record. */
-  readonly depth?: Depth
-  /** Ids of agents; without them every unknown component counts as a scheduler. */
-  readonly components?: Components
-  /** Stops before the record with this ordinal (index in the whole trace). */
-  readonly to?: number
-}
+import { LineWriter } from './lineWriter.ts'
+import { type TextOptions, type NumberWidths, RecordSelection } from './recordSelection.ts'
 
 /** Lines joined by line ends, without one at the end. */
 export function traceText(trace: TraceStore, options: TextOptions = {}): string {
@@ -39,7 +24,6 @@ const BLOCK = 4096
  * printed at its end, like `traceText`.
  */
 export const WIDTH_SAMPLE_RECORDS = 20_000
-type NumberWidths = Pick<Widths, 'ordinal' | 'at'>
 /** Minimum digits in a longer run: enough for any ordinal, and for times of up to 16 virtual minutes in ms. */
 const LONG_RUN_WIDTHS: NumberWidths = { ordinal: 7, at: 6 }
 
@@ -92,68 +76,5 @@ export class TextLog {
       if (out.used > 0) yield out.bytes.subarray(0, out.used)
       out.used = 0
     }
-  }
-}
-
-/** Maximum column width; longer names do not widen the column. */
-const MAX_NAME_WIDTH = 28
-
-/** The records from index `start` to before `end` in a piece of the trace. */
-interface RecordRange {
-  readonly records: RecordColumns
-  /** The ordinal of the piece's record 0. */
-  readonly firstOrdinal: number
-  readonly start: number
-  readonly end: number
-}
-
-/** Selected records, and their column widths. */
-class RecordSelection {
-  private readonly options: TextOptions
-  private readonly roles: (component: string) => Role
-  private senderWidth = 0
-  private receiverWidth = 0
-  private lastOrdinal = 0
-  private lastMs = 0
-
-  constructor(options: TextOptions) {
-    this.options = options
-    const agents = new Set(options.components?.agents)
-    const known = new Map<string, Role>()
-    this.roles = (component) => getOrAdd(known, component, () => roleOf(component, (id) => agents.has(id)))
-  }
-
-  private isSelected(trace: RecordColumns, i: number, ordinal: number): boolean {
-    const { depth = 3, to = Infinity } = this.options
-    return ordinal < to && (depth === 3 || recordDepth(trace, i, this.roles) <= depth)
-  }
-
-  /** Widens the columns to fit the selected records of a range. */
-  measure({ records, firstOrdinal, start, end }: RecordRange): void {
-    for (let i = start; i < end; i += 1) {
-      if (!this.isSelected(records, i, firstOrdinal + i)) continue
-      this.lastOrdinal = firstOrdinal + i
-      this.lastMs = records.at[i] as number
-      const type = records.type[i]
-      const isMessage = type === RECORD.sent || type === RECORD.delivered || type === RECORD.lost
-      if (!isMessage) continue
-      this.senderWidth = Math.max(this.senderWidth, records.fromAt(i).length)
-      this.receiverWidth = Math.max(this.receiverWidth, records.toAt(i).length)
-    }
-  }
-
-  writer(strings: readonly string[], minWidths: NumberWidths = { ordinal: 0, at: 0 }): LineWriter {
-    const widths: Widths = {
-      ordinal: Math.max(minWidths.ordinal, String(this.lastOrdinal).length),
-      at: Math.max(minWidths.at, String(this.lastMs).length),
-      from: Math.min(MAX_NAME_WIDTH, this.senderWidth),
-      to: Math.min(MAX_NAME_WIDTH, this.receiverWidth),
-    }
-    return new LineWriter(strings, widths, this.options)
-  }
-
-  write({ records, firstOrdinal, start, end }: RecordRange, writer: LineWriter): void {
-    for (let i = start; i < end; i += 1)
-      if (this.isSelected(records, i, firstOrdinal + i)) writer.line(records, i, firstOrdinal + i)
   }
 }

@@ -6,13 +6,12 @@
  * 2. It adds a sentence for each side fact, such as an agent that would fit but is busy.
  */
 import { WHY_TEXTS } from '#content/locales/features/why.ts'
-import type { Params, Sentence, Words } from '#content/locales/words.ts'
+import type { Params, Words } from '#content/locales/words.ts'
 import type { Findings, Misfit, Why } from '#model/explanation.ts'
-import type { FixFacts } from '#model/fixes.ts'
-import { insufficientResource, SCALARS } from '#model/shortages.ts'
+import { insufficientResource } from '#model/shortages.ts'
 import type { WhyFacts } from '#model/whyFacts.ts'
-import { amountText, MB_PER_GB, sizeText } from './amounts.ts'
 import { frameworkName } from './names.ts'
+import { factsToParams, capacityText, exactSizeText, translator } from './factText.ts'
 
 /** How to word texts: the formatting functions of a language, and whether to give causes away. */
 export type Formats = Omit<Words, 't' | 'with'> & {
@@ -130,65 +129,6 @@ function sideFactNames(facts: WhyFacts): readonly string[] {
   // The values that the agents have for the field of an unmet constraint.
   if (has('field')) names.push(facts.values ? 'values' : 'noValues')
   return [...names, ...OCCUPANTS.filter(has).slice(0, 1), ...OTHER_SIDE_FACTS.filter(has)]
-}
-
-function translator({ lang, say }: Formats): (key: string, params?: Params) => string {
-  const texts = WHY_TEXTS[lang] as Readonly<Record<string, Sentence>>
-  return (key, params = {}) => say(texts[key] ?? key, params)
-}
-
-/** `cpus:2;mem:2048;ports:[…]` becomes `2 CPUs, 2 GB`. */
-export function capacityText(words: NamingFormats, resources: string): string {
-  const say = translator(words)
-  const parts = resources.split(';').flatMap((part) => {
-    const [, name, value] = /^(\w+)[^:]*:([\d.]+)$/.exec(part) ?? []
-    return SCALARS.flatMap((one) => (one === name ? amountText(words, one, Number(value), { exact: true }) : []))
-  })
-  return parts.length === 0 ? say('nothing') : words.series(parts)
-}
-
-/** Facts that hold an amount, if the fact `resource` is set. Without it, `needed` lists ports, roles or constraints. */
-const AMOUNT_FACTS: ReadonlySet<string> = new Set(['needed', 'offered', 'limit', 'used', 'kept'])
-
-/** In English, the second number of CPUs in a sentence has no unit: “may use 2 CPUs, and 2 are in use”. */
-function factAmount(words: NamingFormats, name: string, resource: string, value: number): string {
-  const isSecond = words.lang === 'en' && (name === 'used' || name === 'offered')
-  return isSecond && (resource === 'cpus' || resource === 'gpus')
-    ? words.number(value)
-    : capacityText(words, `${resource}:${value}`)
-}
-
-function exactSizeText(words: NamingFormats, mb: unknown): string {
-  return sizeText(words, Number(mb), { exact: true })
-}
-
-/** Facts that hold an agent's id, and those that hold the two ends of a link. */
-const AGENT_FACTS: ReadonlySet<string> = new Set(['agent', 'busy', 'leftOn'])
-const LINK_END_FACTS: ReadonlySet<string> = new Set(['one', 'other'])
-/** Facts in ms, with the placeholders that show them in seconds. Times are rounded; durations are exact. */
-const TIME_PLACEHOLDERS: Readonly<Record<string, string>> = { fromMs: 'from', untilMs: 'until', revivesAtMs: 'revives' }
-const DURATION_PLACEHOLDERS: Readonly<Record<string, string>> = { ms: 's', timeoutMs: 'timeout' }
-
-/** Converts facts to the placeholder values of a sentence: `{ untilMs: 5000 }` becomes `{ until: '5' }`. */
-export function factsToParams(words: NamingFormats, facts: FixFacts | WhyFacts): Params {
-  const { resource, used } = facts
-  const shown = Object.entries(facts).map(([name, value]): readonly [string, string | number] => {
-    const text = String(value)
-    if (AGENT_FACTS.has(name)) return [name, words.names?.agent(text) ?? text]
-    if (LINK_END_FACTS.has(name)) return [name, words.names?.component(text) ?? text]
-    if (TIME_PLACEHOLDERS[name]) return [TIME_PLACEHOLDERS[name], words.number(Number(value) / 1000, 1)]
-    if (DURATION_PLACEHOLDERS[name]) return [DURATION_PLACEHOLDERS[name], Number(value) / 1000]
-    if (AMOUNT_FACTS.has(name) && resource !== undefined)
-      return [name, factAmount(words, name, String(resource), Number(value))]
-    if (name === 'framework') return [name, text.split(', ').map(frameworkName).join(', ')]
-    if (name === 'resources') return ['amount', capacityText(words, text)]
-    if (name === 'mb') return ['amount', exactSizeText(words, value)]
-    return [name, typeof value === 'number' ? value : text]
-  })
-  const params = Object.fromEntries(shown)
-  // `count` selects the plural form: “1 CPU is in use”, “2 are in use”.
-  if (used !== undefined) params['count'] ??= Number(used) / (resource === 'mem' || resource === 'disk' ? MB_PER_GB : 1)
-  return params
 }
 
 /** Fixed ports of a demand such as `8080, 2 × any`, and the number of arbitrary ports. */

@@ -2,8 +2,8 @@
 import { appHead } from '#model/trace/appPoints.ts'
 import { appSeries } from '#model/trace/series.ts'
 import type { TraceMoment } from '../trace/moment.ts'
-import type { Cause } from './connections.ts'
 import type { PendingWorkload } from './pendingWorkload.ts'
+import type { Cause } from './cause.ts'
 
 /** Time from a revive to a launch: an allocation run and the answer to its offer. */
 const OFFER_ROUND_MS = 2000

@@ -1,24 +1,10 @@
 /** Tells whether scheduler, master and agents run and reach each other at a moment, from their recorded states. */
-import type { Why } from '#model/explanation.ts'
-import type { WhyFacts } from '#model/whyFacts.ts'
 import { historyOf } from '../history/history.ts'
 import { stepAt } from '../history/steps.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { stateIndex } from '../trace/stateIndex.ts'
 import { registrationAt } from './registrations.ts'
-
-/** The first obstacle that keeps an instance from serving, with names and amounts for its sentence. */
-export interface Cause {
-  readonly why: Why
-  readonly facts: WhyFacts
-  /** Start of the cause in virtual ms, if the app's own timeline does not show it. */
-  readonly since?: number
-}
-
-/** The result of the first check that finds a cause. */
-export function firstCause<A extends unknown[]>(checks: readonly ((...args: A) => Cause | null)[], ...args: A) {
-  return checks.reduce<Cause | null>((found, check) => found ?? check(...args), null)
-}
+import type { Cause } from './cause.ts'
 
 const MASTER = ['master'] as const
 /** Maximum duration of a registration; after it, a scheduler without one is considered disconnected. */

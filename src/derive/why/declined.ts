@@ -7,7 +7,6 @@ import { countsInstances } from '#model/demand.ts'
 import type { Misfit } from '#model/explanation.ts'
 import { insufficientResource } from '#model/shortages.ts'
 import { NO_MATCH_REASONS, type NoMatchReason } from '#model/trace/series.ts'
-import type { Cause } from './connections.ts'
 import { declineFacts } from './declineFacts.ts'
 import {
   acceptingAnyRole,
@@ -17,6 +16,7 @@ import {
   type FitSearch,
   type AgentFit,
 } from './search.ts'
+import type { Cause } from './cause.ts'
 
 const roleMisfitOf = (fit: AgentFit) => fit.ifOffersReturn.misfits.find(({ reason }) => reason === 'UnfulfilledRole')
 

@@ -11,7 +11,7 @@ import { formatDemand } from '#model/demand.ts'
 import { failureFacts, failuresAt } from './failures.ts'
 import { isWaiting, STUCK_MS } from './instances.ts'
 import { leftoverFacts, oldInstanceFacts } from './leftovers.ts'
-import { type Cause, hasStarted } from './connections.ts'
+import { hasStarted } from './connections.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { bestFittingAgents, obstaclesAt } from './nearest.ts'
 import { filtersOn, allocatorRefusals } from './refusals.ts'
@@ -24,6 +24,7 @@ import { appPendingWorkload, batchPendingWorkload, type PendingWorkload, sumOfAp
 import { historyOf } from '../history/history.ts'
 import { waitingSinceMs } from '../history/waitPeriods.ts'
 import type { Workload } from '../history/types.ts'
+import type { Cause } from './cause.ts'
 
 const EMPTY_FUNNEL: readonly FunnelStep[] = NO_MATCH_REASONS.map((reason) => ({ reason, processed: 0, declined: 0 }))
 

@@ -4,7 +4,6 @@ import type { AgentCapacity } from '#model/explanation.ts'
 import { normalise, ports, portRanges, type Resources, subtractResources } from '#model/resources.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { formatDemand, type Demand, demandOfApp, acceptedResources } from '#model/demand.ts'
-import type { Cause } from './connections.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { designAgent, type NewAgent } from './newAgent.ts'
 import { bestFittingAgents } from './nearest.ts'
@@ -14,6 +13,7 @@ import { offerHoardingFrameworks } from './offerHistory.ts'
 import { type AgentSnapshot, agentSnapshots } from './agentSnapshots.ts'
 import { idlePendingWorkload, type PendingWorkload } from './pendingWorkload.ts'
 import { noRoomCause } from './roomCauses.ts'
+import type { Cause } from './cause.ts'
 
 export interface Forecast {
   readonly wanted: number

@@ -9,11 +9,12 @@ import { historyOf } from '../history/history.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { stateIndex } from '../trace/stateIndex.ts'
 import { registrationTimeoutFacts } from './failures.ts'
-import { type Cause, machineStateAt, unreachableSince } from './connections.ts'
+import { machineStateAt, unreachableSince } from './connections.ts'
 import type { PlacedInstance } from './instances.ts'
 import type { PendingWorkload } from './pendingWorkload.ts'
 import { slowestContainer } from './nested.ts'
 import { slowScheduler } from './slow.ts'
+import type { Cause } from './cause.ts'
 
 export function launchCause(moment: TraceMoment, { placed, framework }: PendingWorkload): Cause | null {
   const starting = placed.filter(

@@ -6,8 +6,8 @@ import type { AgentCapacity, Findings } from '#model/explanation.ts'
 import { formatResources, subtractResources } from '#model/resources.ts'
 import { NO_MATCH_REASONS } from '#model/trace/series.ts'
 import { independentMisfits } from './declined.ts'
-import type { Cause } from './connections.ts'
 import { activeOrElseAll, shortfallScore, type FitSearch, type AgentFit } from './search.ts'
+import type { Cause } from './cause.ts'
 
 const MAX_AGENTS = 100
 

@@ -4,11 +4,12 @@
  */
 import { resourcesOf } from '#model/resources.ts'
 import { backoffCause } from './backoff.ts'
-import { type Cause, firstCause, machineStateAt } from './connections.ts'
+import { machineStateAt } from './connections.ts'
 import { filtersOn, isReviveLost, isSuppressed, reviveFacts } from './refusals.ts'
 import { returningAgent } from './agentSnapshots.ts'
 import { canTakeInstance, type FitSearch } from './search.ts'
 import { NO_ROOM_CAUSES, noRoomCause, heldByOthers, blockingQuota } from './roomCauses.ts'
+import { type Cause, firstCause } from './cause.ts'
 
 const CAUSES = [
   allocatorPaused,

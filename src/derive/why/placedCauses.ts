@@ -6,12 +6,13 @@
 import type { WhyFacts } from '#model/whyFacts.ts'
 import { historyOf } from '../history/history.ts'
 import { IN_FLIGHT_MS, hasDied } from '../history/steps.ts'
-import { type Cause, firstCause, stateInMaster, machineStateAt, unreachableSince } from './connections.ts'
+import { stateInMaster, machineStateAt, unreachableSince } from './connections.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import type { PlacedInstance } from './instances.ts'
 import { launchCause } from './launchCause.ts'
 import type { PendingWorkload } from './pendingWorkload.ts'
 import { stepOfTask } from './taskReality.ts'
+import { type Cause, firstCause } from './cause.ts'
 
 /** The first that applies wins: instances on their way up, then those that are away, then those that should be gone. */
 const CAUSES = [launchCause, stopsProcess, pendingCheck, unreachableCause, killUnanswered, oldVersion, missedUpdate]

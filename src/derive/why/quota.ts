@@ -6,9 +6,9 @@ import { formatMilli, quantities, type Resources } from '#model/resources.ts'
 import { type QuotaPoint, quotaSeries } from '#model/trace/series.ts'
 import { SCALARS, type ScalarName } from '#model/shortages.ts'
 import type { Demand } from '#model/demand.ts'
-import type { Cause } from './connections.ts'
 import { memoizePerMoment, type TraceMoment } from '../trace/moment.ts'
 import type { AgentSnapshot } from './agentSnapshots.ts'
+import type { Cause } from './cause.ts'
 
 const QUOTA_SERIES_PREFIX = quotaSeries('')
 

@@ -9,7 +9,6 @@ import { withoutVolumes, addResources, formatMilli, type Resources } from '#mode
 import { SCALARS } from '#model/shortages.ts'
 import { declinedOffersCause } from './declined.ts'
 import { jointShortageFacts, withheldFacts } from './declineFacts.ts'
-import { type Cause, firstCause } from './connections.ts'
 import { windowFacts } from './maintenance.ts'
 import {
   allocatableToRoles,
@@ -19,6 +18,7 @@ import {
   canTakeInstance,
   type FitSearch,
 } from './search.ts'
+import { type Cause, firstCause } from './cause.ts'
 
 export const NO_ROOM_CAUSES = [agentsUnavailable, otherRole, clusterFull, refusedByAllocator, declinedOffersCause]
 

@@ -1,6 +1,6 @@
 /** Detects a scheduler whose callbacks are too slow to use its offers. `facts.how` selects the explanation's text. */
-import type { Cause } from './connections.ts'
 import type { TraceMoment } from '../trace/moment.ts'
+import type { Cause } from './cause.ts'
 
 /** The allocator makes offers every second, so a scheduler with slower callbacks falls ever further behind. */
 const TOO_LONG_MS = 1000

@@ -6,7 +6,7 @@
 import type { TraceMoment } from '../trace/moment.ts'
 import { appsAt } from '../trace/seriesIndex.ts'
 import { stateIndex } from '../trace/stateIndex.ts'
-import { type Cause, runningScheduler, schedulerConnectionCause } from './connections.ts'
+import { runningScheduler, schedulerConnectionCause } from './connections.ts'
 import { offerCause } from './offerCauses.ts'
 import { frameworksNotAnswering, frameworksServedFirst } from './offerHistory.ts'
 import type { PendingWorkload } from './pendingWorkload.ts'
@@ -14,6 +14,7 @@ import { canStillPassCheck, notRescheduled, pendingCheck, placedCause, stuckStop
 import { canTakeInstance, type FitSearch } from './search.ts'
 import { slowScheduler } from './slow.ts'
 import { noRoomCause } from './roomCauses.ts'
+import type { Cause } from './cause.ts'
 
 /** `search` tests the agents for room; it is null if no instance waits for an offer. */
 export function waitCause(moment: TraceMoment, pending: PendingWorkload, search: FitSearch | null): Cause {

@@ -10,13 +10,13 @@ import { baseComponentOf } from '#model/roles.ts'
 import { changedFields } from '../../history/changes.ts'
 import { cpusAndMemoryText } from '../../text/amounts.ts'
 import { shortTask } from '../../text/names.ts'
-import { capacityText } from '../../text/whyText.ts'
 import { eventsUntil, type OverviewContext } from '../context.ts'
 import { instanceCountsAt, versionCreatedBy } from '../facts.ts'
 import { endpointsOfAction } from '../scan/actions.ts'
 import { appOfAction, groupOfAction } from '../scan/requests.ts'
 import type { ActionBody, ChapterLog } from '../scan/types.ts'
 import { changesText } from './versions.ts'
+import { capacityText } from '../../text/factText.ts'
 
 /** Length of the longest list of changes in a line. */
 const MAX_CHANGES_LENGTH = 46

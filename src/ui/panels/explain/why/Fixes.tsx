@@ -31,12 +31,6 @@ import styles from './why.module.css'
 /** Virtual ms that a new branch continues after the launch. */
 const RUN_PAST_LAUNCH_MS = 30_000
 
-function extendPastLaunch(document: ScenarioDocument, launchesAtMs: number): ScenarioDocument {
-  const { untilMs } = document
-  if (typeof untilMs !== 'number' || untilMs > launchesAtMs) return document
-  return { ...document, untilMs: launchesAtMs + RUN_PAST_LAUNCH_MS }
-}
-
 interface FixesProps {
   readonly subject: Subject
   /** The scenario and the moment that the changes are tried on. */
@@ -44,6 +38,44 @@ interface FixesProps {
   readonly cursor: Cursor
   /** Whether the page has another button for a fix. */
   readonly isOffered?: (fix: Fix) => boolean
+}
+
+export function Fixes(props: FixesProps): ReactNode {
+  const { t } = useWords(WHY_TEXTS)
+  const isLessonChallenge = useOpenPanels(({ lesson, part }) => lesson?.parts[part]?.goal !== undefined)
+  return isLessonChallenge ? <p className="muted">{t('fixesHidden')}</p> : <Search {...props} />
+}
+
+function Search(props: FixesProps): ReactNode {
+  const { subject, cursor, document } = props
+  const words = useWords(WHY_TEXTS)
+  const { trace, scenario } = currentBranch(useApp().store.getState())
+  const text = useMemo(() => printScenario(document), [document])
+  // The ordinal is the index of a trace record; it is negative before the first record.
+  const record = cursor.ordinal < 0 ? {} : { record: cursor.ordinal }
+  const question = { kind: 'fixes', text, subject, at: Math.floor(cursor.at), ...record } as const
+  // The fixes that had been found when the user stopped the search.
+  const [fixesAtStop, stopWith] = useStateFor<readonly Fix[]>(JSON.stringify([subject, cursor]) + text)
+  const request = useWorkerAnswer(fixesAtStop ? null : question)
+  if (request.state === 'failed') return <output className="muted">{words.t('failed', { why: request.why })}</output>
+  const { why } = diagnose({ trace, scenario, ...cursor }, subject)
+  const remedies = request.state === 'answered' ? request.answer : request.part
+  const found = fixesAtStop ?? remedies?.fixes ?? []
+  const note = request.state === 'answered' ? resultNote(words, request.answer, why === 'Backoff') : ''
+  return (
+    <>
+      {why !== null && remedies?.next !== undefined ? <NextChange next={remedies.next} atMs={cursor.at} /> : null}
+      <FixList {...props} found={found} />
+      {request.state === 'asking' && !fixesAtStop ? <Progress part={remedies} onStop={() => stopWith(found)} /> : null}
+      {fixesAtStop || note ? <output className="muted">{note || words.t('stopped')}</output> : null}
+    </>
+  )
+}
+
+function extendPastLaunch(document: ScenarioDocument, launchesAtMs: number): ScenarioDocument {
+  const { untilMs } = document
+  if (typeof untilMs !== 'number' || untilMs > launchesAtMs) return document
+  return { ...document, untilMs: launchesAtMs + RUN_PAST_LAUNCH_MS }
 }
 
 function FixButton({ document, cursor, fix }: FixesProps & { readonly fix: Fix }): ReactNode {
@@ -151,36 +183,4 @@ function Progress({ part, onStop }: { readonly part: Remedies | undefined; reado
       </Button>
     </p>
   )
-}
-
-function Search(props: FixesProps): ReactNode {
-  const { subject, cursor, document } = props
-  const words = useWords(WHY_TEXTS)
-  const { trace, scenario } = currentBranch(useApp().store.getState())
-  const text = useMemo(() => printScenario(document), [document])
-  // The ordinal is the index of a trace record; it is negative before the first record.
-  const record = cursor.ordinal < 0 ? {} : { record: cursor.ordinal }
-  const question = { kind: 'fixes', text, subject, at: Math.floor(cursor.at), ...record } as const
-  // The fixes that had been found when the user stopped the search.
-  const [fixesAtStop, stopWith] = useStateFor<readonly Fix[]>(JSON.stringify([subject, cursor]) + text)
-  const request = useWorkerAnswer(fixesAtStop ? null : question)
-  if (request.state === 'failed') return <output className="muted">{words.t('failed', { why: request.why })}</output>
-  const { why } = diagnose({ trace, scenario, ...cursor }, subject)
-  const remedies = request.state === 'answered' ? request.answer : request.part
-  const found = fixesAtStop ?? remedies?.fixes ?? []
-  const result = request.state === 'answered' ? resultNote(words, request.answer, why === 'Backoff') : ''
-  return (
-    <>
-      {why !== null && remedies?.next !== undefined ? <NextChange next={remedies.next} atMs={cursor.at} /> : null}
-      <FixList {...props} found={found} />
-      {request.state === 'asking' && !fixesAtStop ? <Progress part={remedies} onStop={() => stopWith(found)} /> : null}
-      {fixesAtStop || result ? <output className="muted">{result || words.t('stopped')}</output> : null}
-    </>
-  )
-}
-
-export function Fixes(props: FixesProps): ReactNode {
-  const { t } = useWords(WHY_TEXTS)
-  const isLessonChallenge = useOpenPanels(({ lesson, part }) => lesson?.parts[part]?.goal !== undefined)
-  return isLessonChallenge ? <p className="muted">{t('fixesHidden')}</p> : <Search {...props} />
 }

@@ -20,6 +20,27 @@ import styles from './why.module.css'
 /** Upper limit for the list of offers. */
 const MAX_LISTED = 60
 
+export function OfferWhy(): ReactNode {
+  const { store } = useApp()
+  const { t } = useWords(WHY_TEXTS)
+  const { offers, selected, omitted } = listOffers(store.getState())
+  const [offer, setOffer] = useState((selected ?? offers[0])?.offer ?? '')
+  if (offers.length === 0) return <p>{t('noOffer')}</p>
+  return (
+    <>
+      <SelectField label={t('offer')} className={styles.subject} value={offer} onChange={setOffer}>
+        {offers.map((one) => (
+          <option key={one.offer} value={one.offer}>
+            {t('offerOf', { agent: one.agent, offer: shortOffer(one.offer), framework: frameworkName(one.framework) })}
+          </option>
+        ))}
+        {omitted > 0 ? <option disabled>{t('moreRows', { count: omitted })}</option> : null}
+      </SelectField>
+      <OfferExplanation offer={offer} />
+    </>
+  )
+}
+
 /** Id of the first offer in the selected message, if it has one. */
 export function selectedOfferId({ selection }: Session, trace: TraceStore): string | null {
   const body = selection?.kind === 'record' ? trace.body(selection.ordinal) : null
@@ -124,26 +145,5 @@ function OfferExplanation({ offer }: { readonly offer: string }): ReactNode {
       <h3 className="subheading">{words.t('whyAgent', { agent })}</h3>
       <Agents why={whyAgent} />
     </div>
-  )
-}
-
-export function OfferWhy(): ReactNode {
-  const { store } = useApp()
-  const { t } = useWords(WHY_TEXTS)
-  const { offers, selected, omitted } = listOffers(store.getState())
-  const [offer, setOffer] = useState((selected ?? offers[0])?.offer ?? '')
-  if (offers.length === 0) return <p>{t('noOffer')}</p>
-  return (
-    <>
-      <SelectField label={t('offer')} className={styles.subject} value={offer} onChange={setOffer}>
-        {offers.map((one) => (
-          <option key={one.offer} value={one.offer}>
-            {t('offerOf', { agent: one.agent, offer: shortOffer(one.offer), framework: frameworkName(one.framework) })}
-          </option>
-        ))}
-        {omitted > 0 ? <option disabled>{t('moreRows', { count: omitted })}</option> : null}
-      </SelectField>
-      <OfferExplanation offer={offer} />
-    </>
   )
 }

@@ -6,13 +6,12 @@ import { WHY_TEXTS } from '#content/locales/features/why.ts'
 import { warningSentence } from '#content/locales/warningText.ts'
 import { existingApps } from '#derive/cluster/apps.ts'
 import { failureSentences, hasNoTasksLeft } from '#derive/text/failureText.ts'
-import { obstaclesText, factsWithoutFailureMessage, capacityText } from '#derive/text/whyText.ts'
+import { obstaclesText, factsWithoutFailureMessage } from '#derive/text/whyText.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import { explain } from '#derive/why/explain.ts'
 import type { Owner } from '#derive/trace/owners.ts'
 import type { Explanation, Subject } from '#model/explanation.ts'
 import { hostWarningsAt } from '#model/warnings/hosts.ts'
-import type { WhyFacts } from '#model/whyFacts.ts'
 import { currentBranch, type Cursor, type Session } from '#store/session/session.ts'
 import { type ReactNode, useState } from 'react'
 import { useApp, useGrowingBranch, useWords } from '../../../widgets/context.ts'
@@ -22,17 +21,64 @@ import { Segmented } from '../../../widgets/Segmented.tsx'
 import { SelectField } from '../../../widgets/Field.tsx'
 import { FitPicture } from '../../inspect/cluster/FitPicture.tsx'
 import { ownerName } from '../../inspect/cluster/clusterText.ts'
-import { barScale, barSegment } from '../../inspect/cluster/bars.ts'
-import type { Box } from '../../inspect/cluster/scene.ts'
-import { SceneView } from '../../inspect/cluster/SceneView.tsx'
 import { Checks } from './Checks.tsx'
 import { Fixes } from './Fixes.tsx'
 import { OfferWhy, selectedOfferId } from './OfferWhy.tsx'
 import { whyText } from './displayText.ts'
+import { QuotaLimitBar } from './QuotaLimitBar.tsx'
 import styles from './why.module.css'
 
 const TABS = ['app', 'framework', 'offer'] as const
 type Tab = (typeof TABS)[number]
+
+/** `about`: the id of an app or of a framework. */
+export function Why({ about }: { readonly about: string | null }): ReactNode {
+  const { store } = useApp()
+  const { t } = useWords(WHY_TEXTS)
+  const [tab, setTab] = useState(() => initialTab(store.getState(), about))
+  const nameOf = (one: Tab): string => t(`subject.${one}`)
+  return (
+    <DialogFrame title={t('why.title')} size="wide">
+      <div className={styles.subject}>
+        <Segmented label={t('subject')} value={tab} options={TABS} nameOf={nameOf} onChange={setTab} />
+      </div>
+      {tab === 'offer' ? <OfferWhy /> : <OwnerTab key={tab} requestedId={about} tab={tab} />}
+    </DialogFrame>
+  )
+}
+
+/** Initial tab: that of the requested id, else the offer if one is selected, else apps if there are any. */
+function initialTab(session: Session, requestedId: string | null): Tab {
+  const { trace, scenario } = currentBranch(session)
+  if (requestedId !== null) return scenario.frameworks.some(({ id }) => id === requestedId) ? 'framework' : 'app'
+  if (selectedOfferId(session, trace) !== null) return 'offer'
+  return existingApps(trace, session.cursor.ordinal).length === 0 ? 'framework' : 'app'
+}
+
+function OwnerTab({ requestedId, tab }: { readonly requestedId: string | null; readonly tab: Tab }): ReactNode {
+  const { t } = useWords(WHY_TEXTS)
+  const moment = useAskedMoment()
+  const owners = ownersInTab(moment, tab)
+  const [chosenName, setChosenName] = useState<string | null>(null)
+  const names = owners.map(ownerName)
+  const owner = chosenName === null ? initialOwner(moment, owners, requestedId) : owners[names.indexOf(chosenName)]
+  if (!owner) return <p>{t('nobodyWaits')}</p>
+  return (
+    <>
+      {owners.length > 1 ? (
+        <SelectField
+          label={t(`subject.${tab}`)}
+          hidesLabel
+          className={styles.subject}
+          value={ownerName(owner)}
+          options={names}
+          onChange={setChosenName}
+        />
+      ) : null}
+      <OwnerDetails owner={owner} moment={moment} />
+    </>
+  )
+}
 
 /**
  * The moment at which the dialog was opened, even if the cursor moves on; for a run that is still loading, its first
@@ -91,37 +137,6 @@ function Failures({ explanation: { failures, facts } }: { readonly explanation: 
   )
 }
 
-const BAR_HEIGHT = 28
-
-/** The limit of a role as a bar: used and free parts, and the part of another instance that exceeds the limit. */
-function Limit({ facts }: { readonly facts: WhyFacts }): ReactNode {
-  const words = useWords(WHY_TEXTS)
-  const { role = '', resource = 'cpus' } = facts
-  const [limit, used, needed] = [Number(facts['limit']), Number(facts['used']), Number(facts['needed'])]
-  const missing = Math.max(0, used + needed - limit)
-  const amount = (value: number): string => capacityText(words, `${resource}:${Math.round(value * 1000) / 1000}`)
-  const title = words.t('picture.limit', { role, amount: amount(limit) })
-  const layout = (width: number) => {
-    const bar = { scale: barScale(limit + missing, [0, width]), y: 0, height: BAR_HEIGHT }
-    const boxes: Box[] = [
-      { key: 'limit', ...barSegment(bar, 0, limit), variant: 'track' },
-      { key: 'used', ...barSegment(bar, 0, Math.min(used, limit)), variant: 'solid', color: 'var(--owner-none)' },
-      { key: 'missing', ...barSegment(bar, limit, missing), variant: 'hatched', color: 'var(--trouble)' },
-    ]
-    return { height: BAR_HEIGHT, boxes, labels: [] }
-  }
-  return (
-    <section className="stack">
-      <b>{title}</b>
-      <SceneView label={title} layout={layout} />
-      <p>
-        {words.t('picture.used', { amount: amount(used) })} ·{' '}
-        <b>{words.t('picture.missing', { amount: amount(missing) })}</b>
-      </p>
-    </section>
-  )
-}
-
 /** Whether to search for fixes. Not for a batch framework's failed task, which is never launched again. */
 function mayHaveFixes({ waiting, failures, why }: Explanation): boolean {
   if (waiting) return why !== 'NotDeployed'
@@ -147,7 +162,7 @@ function OwnerDetails({ owner, moment }: { readonly owner: Owner; readonly momen
           {mayHaveFixes(explanation) ? <Fixes key={ownerName(owner)} {...{ subject, cursor, document }} /> : null}
         </div>
         {explanation.why === 'QuotaLimit' ? (
-          <Limit facts={explanation.facts} />
+          <QuotaLimitBar facts={explanation.facts} />
         ) : (
           <FitPicture moment={moment} owner={owner} fit={explanation} />
         )}
@@ -166,53 +181,4 @@ function ownersInTab({ trace, scenario, ordinal }: TraceMoment, tab: Tab): reado
 function initialOwner(moment: TraceMoment, owners: readonly Owner[], requestedId: string | null): Owner | undefined {
   const requested = owners.find(({ framework, app }) => requestedId === (app ?? framework))
   return requested ?? owners.find((owner) => explain(moment, subjectOf(owner)).waiting) ?? owners[0]
-}
-
-function OwnerTab({ requestedId, tab }: { readonly requestedId: string | null; readonly tab: Tab }): ReactNode {
-  const { t } = useWords(WHY_TEXTS)
-  const moment = useAskedMoment()
-  const owners = ownersInTab(moment, tab)
-  const [chosenName, setChosenName] = useState<string | null>(null)
-  const names = owners.map(ownerName)
-  const owner = chosenName === null ? initialOwner(moment, owners, requestedId) : owners[names.indexOf(chosenName)]
-  if (!owner) return <p>{t('nobodyWaits')}</p>
-  return (
-    <>
-      {owners.length > 1 ? (
-        <SelectField
-          label={t(`subject.${tab}`)}
-          hidesLabel
-          className={styles.subject}
-          value={ownerName(owner)}
-          options={names}
-          onChange={setChosenName}
-        />
-      ) : null}
-      <OwnerDetails owner={owner} moment={moment} />
-    </>
-  )
-}
-
-/** Initial tab: that of the requested id, else the offer if one is selected, else apps if there are any. */
-function initialTab(session: Session, requestedId: string | null): Tab {
-  const { trace, scenario } = currentBranch(session)
-  if (requestedId !== null) return scenario.frameworks.some(({ id }) => id === requestedId) ? 'framework' : 'app'
-  if (selectedOfferId(session, trace) !== null) return 'offer'
-  return existingApps(trace, session.cursor.ordinal).length === 0 ? 'framework' : 'app'
-}
-
-/** `about`: the id of an app or of a framework. */
-export function Why({ about }: { readonly about: string | null }): ReactNode {
-  const { store } = useApp()
-  const { t } = useWords(WHY_TEXTS)
-  const [tab, setTab] = useState(() => initialTab(store.getState(), about))
-  const nameOf = (one: Tab): string => t(`subject.${one}`)
-  return (
-    <DialogFrame title={t('why.title')} size="wide">
-      <div className={styles.subject}>
-        <Segmented label={t('subject')} value={tab} options={TABS} nameOf={nameOf} onChange={setTab} />
-      </div>
-      {tab === 'offer' ? <OfferWhy /> : <OwnerTab key={tab} requestedId={about} tab={tab} />}
-    </DialogFrame>
-  )
 }

@@ -2,12 +2,12 @@ import { describe, expect, it } from 'vitest'
 import { en } from '#content/locales/en/index.ts'
 import { makeWords } from '#content/locales/words.ts'
 import { zh } from '#content/locales/zh/index.ts'
+import { capacityText } from '#derive/text/factText.ts'
 import { FIX_KINDS } from '#model/fixes.ts'
 import { type Why, WAIT_CAUSES } from '#model/explanation.ts'
 import type { WhyFacts } from '#model/whyFacts.ts'
 import { NO_MATCH_REASONS } from '#model/trace/series.ts'
 import { fixText, whyText } from './displayText.ts'
-import { capacityText } from '#derive/text/whyText.ts'
 
 const english = makeWords('en', en)
 const chinese = makeWords('zh', zh)

@@ -1,0 +1,16 @@
+/** The result of the checks in this folder, each of which looks for one reason why a workload waits. */
+import type { Why } from '#model/explanation.ts'
+import type { WhyFacts } from '#model/whyFacts.ts'
+
+/** The first obstacle that keeps an instance from serving, with names and amounts for its sentence. */
+export interface Cause {
+  readonly why: Why
+  readonly facts: WhyFacts
+  /** Start of the cause in virtual ms, if the app's own timeline does not show it. */
+  readonly since?: number
+}
+
+/** The result of the first check that finds a cause. */
+export function firstCause<A extends unknown[]>(checks: readonly ((...args: A) => Cause | null)[], ...args: A) {
+  return checks.reduce<Cause | null>((found, check) => found ?? check(...args), null)
+}
