@@ -16,11 +16,12 @@ import { branchNameFromFeatureText } from '../../../acting/branchName.ts'
 import { componentName, messageText } from '../../../widgets/names.ts'
 
 /** Name of a message: `Offer, Master to driver of Marathon`. */
-function messageNameOf(app: App, words: Words, sent: number): string {
+function messageNameOf(app: App, words: Words, sentOrdinal: number): string {
   const { trace, scenario } = currentBranch(app.store.getState())
-  const record = recordAt(trace, sent)
+  const record = recordAt(trace, sentOrdinal)
   if (record.type !== 'sent') return ''
-  const message = messageText(words, runIndex(trace, scenario).messageTypeOf(sent), /* naming dialect */ 'figure')
+  const messageType = runIndex(trace, scenario).messageTypeOf(sentOrdinal)
+  const message = messageText(words, messageType, /* naming dialect */ 'figure')
   const [from, to] = [componentName(words, record.from), componentName(words, record.to)]
   return words.t('message.name', { message, from, to })
 }
@@ -31,10 +32,8 @@ function changeArrivalTime(app: App, words: Words, delivery: Delivery, deliverMs
   const action = deliverAt(delivery, deliverMs, session.cursor.at)
   const { trace, scenario } = currentBranch(session)
   const message = { key: `message.${runIndex(trace, scenario).messageTypeOf(delivery.sent).figure}` }
-  const name = branchNameFromFeatureText(words, DELIVERY_TEXTS, 'branch', {
-    name: message,
-    s: words.seconds(deliverMs),
-  })
+  const nameParams = { name: message, s: words.seconds(deliverMs) }
+  const name = branchNameFromFeatureText(words, DELIVERY_TEXTS, 'branch', nameParams)
   const document = withDelivery(currentBranch(session).document, action)
   const issues = app.intents.editFrom(document, action.atMs ?? 0, name)
   if (issues.length === 0) return true
@@ -52,9 +51,10 @@ function ArrivalForm({ delivery, arrivesAt }: { readonly delivery: Delivery; rea
   const app = useApp()
   const words = useWords(DELIVERY_TEXTS)
   const { seconds, duration } = words
-  const { sentAt, sent } = delivery
+  const { sentAt, sent: sentOrdinal } = delivery
+  // `at` is typed in seconds, `delay` in milliseconds.
   const initial = { at: seconds(arrivesAt), delay: String(arrivesAt - sentAt) }
-  const { fields: typed, change: setTyped, clear } = useFieldsDraft(`deliver ${sent}`, () => initial)
+  const { fields: typed, change: setTyped, clear } = useFieldsDraft(`deliver ${sentOrdinal}`, () => initial)
   const setAt = (at: string): void => {
     const ms = parseSeconds(at)
     setTyped({ at, delay: ms === null || ms < sentAt ? '' : String(ms - sentAt) })
@@ -64,10 +64,10 @@ function ArrivalForm({ delivery, arrivesAt }: { readonly delivery: Delivery; rea
     setTyped({ at: ms === null ? '' : seconds(ms), delay })
   }
   const deliverMs = parseSeconds(typed.at)
-  const early = deliverMs !== null && deliverMs < sentAt
+  const isBeforeSending = deliverMs !== null && deliverMs < sentAt
   const validate = (): string | null => {
     if (deliverMs === null) return words.t('number', { s: seconds(arrivesAt) })
-    if (early) return words.t('early', { s: seconds(sentAt) })
+    if (isBeforeSending) return words.t('early', { s: seconds(sentAt) })
     return deliverMs === arrivesAt ? words.t('same') : null
   }
   const error = validate()
@@ -79,14 +79,14 @@ function ArrivalForm({ delivery, arrivesAt }: { readonly delivery: Delivery; rea
   return (
     <FormDialog title={words.t('title')} submitLabel={words.t('do')} canSubmit={error === null} onSubmit={send}>
       <p className="muted">
-        {words.t('message', { name: messageNameOf(app, words, sent), s: seconds(sentAt) })}
+        {words.t('message', { name: messageNameOf(app, words, sentOrdinal), s: seconds(sentAt) })}
         {words.gap + words.t('now', { s: seconds(arrivesAt), span: duration(arrivesAt - sentAt) })}
       </p>
       <TextField
         label={words.t('at')}
         value={typed.at}
         onChange={setAt}
-        isInvalid={deliverMs === null || early}
+        isInvalid={deliverMs === null || isBeforeSending}
         inputMode="decimal"
         data-first
       />

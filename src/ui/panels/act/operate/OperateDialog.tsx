@@ -24,15 +24,16 @@ function fieldName(words: Words, key: string): string {
   return words.with(OPERATE_TEXTS).maybe(`key.${key}`, {}, key)
 }
 
-type InputProps = { readonly field: ActionFormField; readonly text: string; readonly onText: (text: string) => void }
+type InputProps = Readonly<{ field: ActionFormField; text: string; onText: (key: string, text: string) => void }>
 
 function Input({ field, text, onText }: InputProps): ReactNode {
   const { key, type, isRequired, choices } = field
   const words = useWords(OPERATE_TEXTS)
   const label = fieldName(words, key)
-  const common = { label: isRequired ? label : words.t('optional', { key: label }), value: text, onChange: onText }
+  const onChange = (next: string): void => onText(key, next)
+  const common = { label: isRequired ? label : words.t('optional', { key: label }), value: text, onChange }
   if (type === 'boolean')
-    return <CheckField label={label} checked={text === 'true'} onChange={(on) => onText(String(on))} />
+    return <CheckField label={label} checked={text === 'true'} onChange={(on) => onChange(String(on))} />
   if (type === 'json' && text.includes('\n'))
     return <TextField {...common} rows={Math.min(10, text.split('\n').length)} />
   if (choices.length === 0 || !TARGET_KEYS.has(key))
@@ -67,6 +68,7 @@ function parseDraft(draft: string): Readonly<Record<string, string>> {
   return Object.fromEntries(Object.entries(value).map(([key, text]) => [key, String(text)]))
 }
 
+/** State of the form. Each action has its own draft, which keeps the entered texts when the dialog closes. */
 function useActionForm(initialAction: ActionName, cluster: ActionContext) {
   const app = useApp()
   const words = useWords(OPERATE_TEXTS)
@@ -80,24 +82,24 @@ function useActionForm(initialAction: ActionName, cluster: ActionContext) {
   const send = (): void => {
     const parsed = parseActionForm(name, fields, texts)
     if (!parsed.ok) return setIssues([{ path: parsed.key, message: words.t('notJson') }])
-    const invalid = processErrors(parsed.act)
-    const found = invalid.length > 0 ? invalid : performOrReturnErrors(app, words, parsed.act)
-    if (found.length > 0) return setIssues(found)
+    const documentErrors = processErrors(parsed.act)
+    const errors = documentErrors.length > 0 ? documentErrors : performOrReturnErrors(app, words, parsed.act)
+    if (errors.length > 0) return setIssues(errors)
     clear()
     closeDialog(app.panels)
   }
-  const choose = (next: ActionName): void => {
+  const chooseAction = (next: ActionName): void => {
     setName(next)
     setIssues([])
   }
-  const write = (key: string) => (text: string) => {
+  const setField = (key: string, text: string): void => {
     setText((before) => JSON.stringify({ ...parseDraft(before), [key]: text }))
     setIssues([])
   }
-  return { name, choose, fields, texts, write, issues, send }
+  return { name, chooseAction, fields, texts, setField, issues, send }
 }
 
-/** `about`: `job` or `process` for the short form; else the action that is chosen first. */
+/** `about`: the name of the action to preselect; or `job` or `process`, which open a short form for submitting one. */
 export function OperateDialog({ about }: { readonly about: string | null }): ReactNode {
   return about === 'job' || about === 'process' ? <WorkDialog kind={about} /> : <AllActions about={about} />
 }
@@ -109,24 +111,27 @@ function AllActions({ about }: { readonly about: string | null }): ReactNode {
   // Read once, so that the choices stay the same while the dialog is open.
   const [cluster] = useState(() => actionContextAt({ ...currentBranch(store.getState()), ...store.getState().cursor }))
   const groups = supportedActionGroups(cluster.scenario)
-  const possible = groups.flatMap(({ names }) => names).filter((one) => validActionTargets(one, cluster).length > 0)
-  const first = possible.find((one) => one === about) ?? possible[0] ?? 'setWeight'
-  const { name, choose, fields, texts, write, issues, send } = useActionForm(first, cluster)
+  const supported = groups.flatMap(({ names }) => names)
+  const possible = supported.filter((action) => validActionTargets(action, cluster).length > 0)
+  const initialAction = possible.find((action) => action === about) ?? possible[0] ?? 'setWeight'
+  const { name, chooseAction, fields, texts, setField, issues, send } = useActionForm(initialAction, cluster)
   return (
     <FormDialog title={t('title')} submitLabel={t('do')} onSubmit={send}>
-      <SelectField label={t('what')} value={name} onChange={choose}>
+      <SelectField label={t('what')} value={name} onChange={chooseAction}>
         {groups.map(({ id, names }) => (
           <optgroup key={id} label={t(`group.${id}`)}>
-            {names.map((one) => (
-              <option key={one} value={one} disabled={!possible.includes(one)}>
-                {possible.includes(one) ? actionName(words, one) : t('notNow', { name: actionName(words, one) })}
+            {names.map((action) => (
+              <option key={action} value={action} disabled={!possible.includes(action)}>
+                {possible.includes(action)
+                  ? actionName(words, action)
+                  : t('notNow', { name: actionName(words, action) })}
               </option>
             ))}
           </optgroup>
         ))}
       </SelectField>
       {fields.map((field) => (
-        <Input key={`${name} ${field.key}`} field={field} text={texts[field.key] ?? ''} onText={write(field.key)} />
+        <Input key={`${name} ${field.key}`} field={field} text={texts[field.key] ?? ''} onText={setField} />
       ))}
       <Errors issues={issues} />
       <p className="muted">{t('note')}</p>

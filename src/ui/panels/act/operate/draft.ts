@@ -24,16 +24,19 @@ export function supportedActionGroups(scenario: Scenario) {
 }
 
 function rolesOf({ roles = {}, frameworks }: ScenarioDocument): readonly string[] {
-  const own = frameworks.flatMap((framework) => [framework.role, ...(framework.roles ?? [])])
-  return [...new Set([...own, ...Object.keys(roles)])].filter((role) => role !== undefined && role !== '*') as string[]
+  const used = frameworks.flatMap((framework) => [framework.role, ...(framework.roles ?? [])])
+  return [...new Set([...used, ...Object.keys(roles)])].filter((role) => role !== undefined && role !== '*') as string[]
 }
+
+/** Keys that name an end of a network link. */
+const ENDPOINT_KEYS = new Set(['from', 'to', 'of', 'peer'])
 
 /** Suggested values for a key whose choices do not come from the action's targets; empty if there are none. */
 function suggestionsOf(document: ScenarioDocument, key: string, { agents, apps }: ActionContext): readonly string[] {
   if (key === 'app') return apps.map(({ point }) => point.id)
   if (key === 'agent') return agents
   if (key === 'role') return rolesOf(document)
-  if (!['from', 'to', 'of', 'peer'].includes(key)) return []
+  if (!ENDPOINT_KEYS.has(key)) return []
   return ['master', ...document.frameworks.flatMap(({ id }) => [`driver:${id}`, id]), ...agents]
 }
 
@@ -109,6 +112,7 @@ export function parseActionForm(name: ActionName, fields: readonly ActionFormFie
   const act: Record<string, unknown> = { do: name }
   for (const { key, type, isRequired } of fields) {
     const text = texts[key] ?? ''
+    // An optional key is left out if its box is unchecked or its text is blank.
     if (type === 'boolean') {
       if (text === 'true' || isRequired) act[key] = text === 'true'
     } else if (text.trim() !== '' || (isRequired && type === 'text')) {

@@ -26,20 +26,27 @@ function adviceKey({ id, kind }: AppFormField) {
   return kind === 'number' ? 'number' : 'other'
 }
 
-function FormField({ field, doc, ...form }: AppFieldsProps & { readonly field: AppFormField }): ReactNode {
+/** The text of a field. It stays as typed (`0.50`) while the document has the value that the text stands for (`0.5`). */
+function useFieldText(field: AppFormField, { doc, onChange }: AppFieldsProps) {
+  const [typed, setTyped] = useState<{ readonly text: string; readonly normalized: string } | null>(null)
+  const documentText = field.read(doc)
+  return {
+    value: typed?.normalized === documentText ? typed.text : documentText,
+    onChange: (text: string): void => {
+      setTyped({ text, normalized: field.read(field.write(doc, text)) })
+      onChange((newest) => field.write(newest, text))
+    },
+  }
+}
+
+function FormField({ field, ...form }: AppFieldsProps & { readonly field: AppFormField }): ReactNode {
   const { id, kind, choices = [] } = field
   const words = useWords(SUBMIT_TEXTS)
   const { t, maybe } = words
-  const [typed, setTyped] = useState<{ readonly text: string; readonly printed: string } | null>(null)
-  const errors = (form.errors.get(id) ?? []).map((one) => t('marathonSays', { error: explainErrorKeys(words, one) }))
+  const errors = (form.errors.get(id) ?? []).map((text) => t('marathonSays', { error: explainErrorKeys(words, text) }))
   const control = {
     label: maybe(`submit.${id}`, {}, id),
-    // Keeps the text as typed (`0.50`) while the document still has the value that it stands for (`printed`: `0.5`).
-    value: typed?.printed === field.read(doc) ? typed.text : field.read(doc),
-    onChange: (text: string): void => {
-      setTyped({ text, printed: field.read(field.write(doc, text)) })
-      form.onChange((newest) => field.write(newest, text))
-    },
+    ...useFieldText(field, form),
     hint: maybe(`submit.hint.${id}`, {}, ''),
     errors: errors.length > 0 ? [t(adviceKey(field)), ...errors] : [],
     size: kind === 'lines' || WIDE_FIELDS.has(id) ? ('wide' as const) : undefined,

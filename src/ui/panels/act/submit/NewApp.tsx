@@ -1,5 +1,6 @@
 /** The short form for a new app: four fields, a forecast of whether it fits, and one-click examples. */
 import { NEW_APP_TEXTS } from '#content/locales/features/newApp.ts'
+import type { Words } from '#content/locales/words.ts'
 import { type FormEvent, type MouseEvent, type ReactNode, useEffect, useId, useRef } from 'react'
 import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useOpenPanels, useWords } from '../../../widgets/context.ts'
@@ -14,25 +15,28 @@ import styles from './newApp.module.css'
 import { type Amount, AMOUNTS, stepAmountField } from './shortForm.ts'
 import { type NewAppForm, useNewApp } from './useNewApp.ts'
 
-function ForecastOrError({ form: { error, forecast, framework }, id }: { form: NewAppForm; id: string }): ReactNode {
+/** Says how many of the instances fit in the cluster, or why they would wait. */
+function forecastText(words: Words, { forecast, framework }: NewAppForm): string {
+  if (!forecast) return ''
+  const { t, list } = words.with(NEW_APP_TEXTS)
+  // `fit`: how many instances fit. `hoarders`: frameworks that may hold on to the offers that the app needs.
+  const { fit, wanted, cause, hoarders } = forecast
+  if (wanted === 0) return t('nothing')
+  if (fit < wanted && cause) return t('waits', { why: whyText(words, cause.why, cause.facts, framework) })
+  if (fit < wanted) return t('fitsPart', { fit, wanted })
+  if (hoarders.length > 0) return t('fitsUnless', { name: list(hoarders.map(frameworkName)) })
+  return wanted === 2 ? t('fitsBoth') : t('fits', { count: wanted })
+}
+
+function ForecastOrError({ form, id }: { form: NewAppForm; id: string }): ReactNode {
   const words = useWords(NEW_APP_TEXTS)
-  const text = (): string => {
-    if (error || !forecast) return error?.text ?? ''
-    // `fit`: how many instances fit. `hoarders`: frameworks that may hold on to the offers that the app needs.
-    const { fit, wanted, cause, hoarders } = forecast
-    if (wanted === 0) return words.t('nothing')
-    if (fit >= wanted && hoarders.length > 0)
-      return words.t('fitsUnless', { name: words.list(hoarders.map(frameworkName)) })
-    if (fit >= wanted) return wanted === 2 ? words.t('fitsBoth') : words.t('fits', { count: wanted })
-    return cause
-      ? words.t('waits', { why: whyText(words, cause.why, cause.facts, framework) })
-      : words.t('fitsPart', { fit, wanted })
-  }
+  const { error, forecast } = form
+  const text = error?.text ?? forecastText(words, form)
   const isGood = !error && (!forecast || forecast.fit >= forecast.wanted)
   return (
     <p id={id} className={styles.outlook} role={error ? 'alert' : undefined} data-error={!!error || undefined}>
-      {text() === '' ? null : <Icon name={isGood ? 'check' : 'warning'} />}
-      {text()}
+      {text === '' ? null : <Icon name={isGood ? 'check' : 'warning'} />}
+      {text}
     </p>
   )
 }

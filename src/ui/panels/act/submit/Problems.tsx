@@ -21,14 +21,14 @@ import type { AppDraft } from './useAppDraft.ts'
 
 const MAX_SHOWN = 12
 
-function Line({ problem: { line, path, words: message, advice } }: { readonly problem: AppError }): ReactNode {
-  const say = useWords(IMPORT_TEXTS).t
-  const sayUntyped = say as (key: string, params: object) => string
+function ProblemLine({ problem: { line, path, words: message, advice } }: { readonly problem: AppError }): ReactNode {
+  const { t } = useWords(IMPORT_TEXTS)
+  const translateAnyKey = t as (key: string, params: object) => string
   return (
     <>
-      {say('mend.line', { line })}: {path === '' ? '' : `${path}: `}
+      {t('mend.line', { line })}: {path === '' ? '' : `${path}: `}
       {message}
-      {advice ? <strong> {sayUntyped(`advice.${advice.key}`, advice.params)}</strong> : null}
+      {advice ? <strong> {translateAnyKey(`advice.${advice.key}`, advice.params)}</strong> : null}
     </>
   )
 }
@@ -38,7 +38,7 @@ function Placeholders({ text, setText }: { text: string; setText: (text: string)
   const { t } = useWords(IMPORT_TEXTS)
   const names = placeholderNames(findJsonDeviations(text))
   const [values, setValues] = useState<Readonly<Record<string, string>>>({})
-  const given = Object.fromEntries(names.flatMap((name) => (values[name] ? [[name, values[name]]] : [])))
+  const filledIn = Object.fromEntries(names.flatMap((name) => (values[name] ? [[name, values[name]]] : [])))
   return (
     <FieldRow>
       {names.map((name) => (
@@ -49,14 +49,14 @@ function Placeholders({ text, setText }: { text: string; setText: (text: string)
           onChange={(value) => setValues({ ...values, [name]: value })}
         />
       ))}
-      <Button disabled={Object.keys(given).length === 0} onClick={() => setText(fillPlaceholders(text, given))}>
+      <Button disabled={Object.keys(filledIn).length === 0} onClick={() => setText(fillPlaceholders(text, filledIn))}>
         {t('mend.fill')}
       </Button>
     </FieldRow>
   )
 }
 
-/** `listsErrors`: false if each field shows its own errors. */
+/** The errors, with buttons that correct them. `listsErrors`: false if each field shows its own errors. */
 export function Corrections({ draft, listsErrors }: { draft: AppDraft; listsErrors: boolean }): ReactNode {
   const { text, setText, cluster, framework } = draft
   const { store, intents } = useApp()
@@ -66,20 +66,20 @@ export function Corrections({ draft, listsErrors }: { draft: AppDraft; listsErro
   const problems = [validated, ...validated.apps].flatMap((part) => part.problems)
   if (problems.length === 0) return null
   // The Marathon settings under which the app would be accepted, if there are any.
-  const setting = doc === null ? null : settingsToAccept(doc, cluster)
+  const acceptingSettings = doc === null ? null : settingsToAccept(doc, cluster)
   const isTemplate = problems.some(({ advice }) => advice?.key === 'placeholder')
   const applySettings = (): void => {
-    if (setting === null) return
-    const document = withMarathonSettings(currentBranch(store.getState()).document, framework, setting)
+    if (acceptingSettings === null) return
+    const document = withMarathonSettings(currentBranch(store.getState()).document, framework, acceptingSettings)
     intents.editFrom(document, /* atMs */ 0, branchNameFromFeatureText(words, IMPORT_TEXTS, 'mend.settings'))
   }
-  const listed = problems.slice(0, MAX_SHOWN).map((problem, k) => <Line key={k} problem={problem} />)
+  const listed = problems.slice(0, MAX_SHOWN).map((problem, i) => <ProblemLine key={i} problem={problem} />)
   return (
     <div className={styles.corrections}>
       {listsErrors || doc === null ? <ErrorList errors={listed} /> : null}
       {isRepairable(text) ? <Button onClick={() => setText(repairJson(text))}>{words.t('mend.clean')}</Button> : null}
       {isTemplate ? <Placeholders text={text} setText={setText} /> : null}
-      {setting === null ? null : <Button onClick={applySettings}>{words.t('mend.settings')}</Button>}
+      {acceptingSettings === null ? null : <Button onClick={applySettings}>{words.t('mend.settings')}</Button>}
     </div>
   )
 }
@@ -94,11 +94,11 @@ export function Warnings({ draft: { parsed, response, cluster } }: { readonly dr
   const warnings = [
     ...definitionWarnings(doc, app),
     ...dependencyWarnings(listDefinitions(doc), knownIds([...cluster.apps, app])),
-    ...hostWarnings(doc, hostnamesAt(scenario, Infinity)),
+    ...hostWarnings(doc, hostnamesAt(scenario, /* atMs */ Infinity)),
     ...keyWarnings(doc, app.pod ? 'pod' : 'app'),
   ]
   const texts = [
-    ...warnings.map((one) => `${one.path || app.id}: ${warningText(lang)(one)}`),
+    ...warnings.map((warning) => `${warning.path || app.id}: ${warningText(lang)(warning)}`),
     ...releaseBugs(app).map((bug) => t(`release.${bug}`)),
   ]
   if (texts.length === 0) return null

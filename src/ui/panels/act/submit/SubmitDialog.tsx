@@ -22,20 +22,21 @@ import { toIndentedJson } from './documents.ts'
 import { exampleAppDocument, EXAMPLES } from './examples.ts'
 import { Corrections, Warnings } from './Problems.tsx'
 import { NoCapacity, useForecast } from './Capacity.tsx'
-import { parseAppJson } from './predictResponse.ts'
+import { parseAppJson, WHOLE_APP } from './predictResponse.ts'
 import { type AppDraft, useAppDraft } from './useAppDraft.ts'
 import styles from './submit.module.css'
 
-function Verdict({ draft: { response, isAccepted: good } }: { readonly draft: AppDraft }): ReactNode {
+function Verdict({ draft: { response, isAccepted } }: { readonly draft: AppDraft }): ReactNode {
   const words = useWords(SUBMIT_TEXTS)
   const { t } = words
-  // Errors are keyed by field; those under '' concern the app as a whole.
-  const appErrors = (response.errors.get('') ?? []).map((error) => explainErrorKeys(words, error))
+  const appErrors = (response.errors.get(WHOLE_APP) ?? []).map((error) => explainErrorKeys(words, error))
   return (
-    <div className={styles.verdict} data-good={good || undefined} aria-live="polite">
+    <div className={styles.verdict} data-good={isAccepted || undefined} aria-live="polite">
       <p>
-        <Icon name={good ? 'check' : 'warning'} />
-        {good ? t('submit.ready') : t('submit.answer', { status: String(response.status), message: response.message })}
+        <Icon name={isAccepted ? 'check' : 'warning'} />
+        {isAccepted
+          ? t('submit.ready')
+          : t('submit.answer', { status: String(response.status), message: response.message })}
       </p>
       {appErrors.length > 0 ? (
         <ul className="bullets" aria-label={t('submit.atWhole')}>
@@ -74,11 +75,11 @@ function FormTab({ draft: { parsed, setText, response }, showJson }: TabProps): 
       const { doc } = parseAppJson(newest)
       return doc ? toIndentedJson(edit(doc)) : newest
     })
-  const others = keysWithoutField(parsed.doc)
+  const jsonOnlyKeys = keysWithoutField(parsed.doc)
   return (
     <>
       <AppFields doc={parsed.doc} errors={response.errors} onChange={applyEdit} />
-      {others.length > 0 ? <p className="muted">{t('submit.unknown', { list: list(others) })}</p> : null}
+      {jsonOnlyKeys.length > 0 ? <p className="muted">{t('submit.unknown', { list: list(jsonOnlyKeys) })}</p> : null}
     </>
   )
 }
@@ -145,10 +146,11 @@ export function SubmitDialog({ about }: { readonly about: string | null }): Reac
   const { text, parsed, response, force, setForce, framework, isNew } = draft
   const [tab, setTab] = useState<'form' | 'json'>(() => (needsJson(text) ? 'json' : 'form'))
   const isRefused = !draft.isAccepted
-  // An import passes a refused app as a draft. The note that a draft was restored would be wrong for it.
-  const isImported = importPlanStore.getState().refused.some((one) => one.text === text)
+  // An import hands over a refused app as a draft. Such a draft gets no "draft restored" note.
+  const isImported = importPlanStore.getState().refused.some((app) => app.text === text)
   const forecast = useForecast(isNew ? response.app : null, framework)
-  const [moment, owner] = [useShownMoment(), { framework, app: response.app?.id ?? '' }]
+  const moment = useShownMoment()
+  const owner = { framework, app: response.app?.id ?? '' }
   const submit = (event: FormEvent<HTMLFormElement>): void => {
     event.preventDefault()
     if (!isRefused) return draft.send()

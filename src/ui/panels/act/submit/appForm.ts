@@ -34,7 +34,7 @@ function textOf(value: unknown): string {
   return typeof value === 'object' ? JSON.stringify(value) : String(value)
 }
 
-function numberOf(text: string): unknown {
+function parseNumber(text: string): unknown {
   const trimmed = text.trim()
   if (trimmed === '') return undefined
   const number = Number(trimmed)
@@ -52,18 +52,18 @@ function textField(id: string, path: Path = [id]): AppFormField {
 }
 
 function numberField(id: string, path: Path = [id]): AppFormField {
-  return { ...textField(id, path), kind: 'number', write: (doc, text) => withValue(doc, path, numberOf(text)) }
+  return { ...textField(id, path), kind: 'number', write: (doc, text) => withValue(doc, path, parseNumber(text)) }
 }
 
 /** A field with one entry on each line. */
-function lines(id: string, key: string, parse: (texts: readonly string[]) => unknown, print = textOf): AppFormField {
+function linesField(id: string, key: string, parse: (texts: string[]) => unknown, print = textOf): AppFormField {
   return {
     id,
     paths: [`/${key}`],
     kind: 'lines',
     read: (doc) => linesOf(doc[key], print),
     write: (doc, text) => {
-      const texts = text.split('\n').filter((one) => one.trim() !== '')
+      const texts = text.split('\n').filter((line) => line.trim() !== '')
       return withValue(doc, [key], texts.length === 0 ? undefined : parse(texts))
     },
   }
@@ -74,7 +74,7 @@ function linesOf(value: unknown, print: (item: unknown) => string): string {
   return Array.isArray(value) ? value.map(print).join('\n') : JSON.stringify(value)
 }
 
-const ARGS = lines('args', 'args', (texts) => texts)
+const ARGS = linesField('args', 'args', (texts) => texts)
 
 /** Parses `field, OPERATOR, value`. The value may contain commas, as in the pattern `a{1,3}`. */
 function parseConstraint(text: string): string[] {
@@ -83,7 +83,7 @@ function parseConstraint(text: string): string[] {
   return [...parts.slice(0, 2), ...value].map((part) => part.trim())
 }
 
-const CONSTRAINTS = lines(
+const CONSTRAINTS = linesField(
   'constraints',
   'constraints',
   (texts) => texts.map(parseConstraint),
@@ -91,14 +91,14 @@ const CONSTRAINTS = lines(
 )
 
 /** Parses `NAME=value`. Objects such as `{"secret":"name"}` are kept as objects. */
-function variableIn(text: string): [string, unknown] {
+function parseVariable(text: string): [string, unknown] {
   const [name = '', ...rest] = text.split('=')
   const value = rest.join('=')
   return [name.trim(), /^\{.*\}$/.test(value) ? (parseOrUndefined(value) ?? value) : value]
 }
 
 const ENV: AppFormField = {
-  ...lines('envLines', 'env', (texts) => Object.fromEntries(texts.map(variableIn))),
+  ...linesField('envLines', 'env', (texts) => Object.fromEntries(texts.map(parseVariable))),
   read: ({ env }) => {
     const variables = Object.entries(asObject(env) ?? {}).map(([name, item]) => `${name}=${textOf(item)}`)
     return isPlainObject(env) ? variables.join('\n') : textOf(env)
@@ -116,7 +116,7 @@ const PORTS: AppFormField = {
     return Array.isArray(ports) ? ports.map(textOf).join(', ') : textOf(ports)
   },
   write: (doc, text) => {
-    const numbers = text.split(',').flatMap((part) => numberOf(part.trim()) ?? [])
+    const numbers = text.split(',').flatMap((part) => parseNumber(part.trim()) ?? [])
     if (doc['ports'] !== undefined) return withValue(doc, ['ports'], numbers)
     const old = asList(doc['portDefinitions'])
     const definitions = numbers.map((port, i) => ({ ...(isPlainObject(old[i]) ? old[i] : { protocol: 'tcp' }), port }))
@@ -145,14 +145,14 @@ const IMAGE: AppFormField = {
   paths: ['/container'],
   write: (doc, text) => {
     if (text !== '') {
-      const typed =
+      const withType =
         memberAt(doc, ['container', 'type']) === undefined ? withValue(doc, ['container', 'type'], 'DOCKER') : doc
-      return withValue(typed, ['container', 'docker', 'image'], text)
+      return withValue(withType, ['container', 'docker', 'image'], text)
     }
-    const without = withValue(doc, ['container', 'docker', 'image'], undefined)
-    const { container } = without
+    const withoutImage = withValue(doc, ['container', 'docker', 'image'], undefined)
+    const { container } = withoutImage
     const hasOnlyType = isPlainObject(container) && Object.keys(container).every((key) => key === 'type')
-    return hasOnlyType ? withValue(without, ['container'], undefined) : without
+    return hasOnlyType ? withValue(withoutImage, ['container'], undefined) : withoutImage
   },
 }
 
@@ -242,8 +242,8 @@ const FIELD_PATHS = FIELDS.flatMap((field) => field.paths.map((path) => ({ field
 export function fieldOfPath(path: string): AppFormField | null {
   // `/healthChecks(0)/path` becomes `/healthChecks/path`.
   const withoutIndexes = path.replace(/\(\d+\)/g, '')
-  const matches = FIELD_PATHS.filter((one) => `${withoutIndexes}/`.startsWith(`${one.path}/`))
-  return greatest(matches, (one) => one.path.length)?.field ?? null
+  const matches = FIELD_PATHS.filter((entry) => `${withoutIndexes}/`.startsWith(`${entry.path}/`))
+  return greatest(matches, (entry) => entry.path.length)?.field ?? null
 }
 
 /** Keys of the document that no field shows; they are kept. */

@@ -11,11 +11,14 @@ import type { App } from '#model/marathon/shape.ts'
 import { currentBranch, type Session } from '#store/session/session.ts'
 import { type AppJson, fieldOfPath } from './appForm.ts'
 
+/** The key in `errors` for the errors that belong to no field. */
+export const WHOLE_APP = ''
+
 export interface PredictedResponse {
   /** HTTP status of the response; 200 or 201 if the app is accepted. */
   readonly status: number
   readonly message: string
-  /** Errors by field id; errors of the whole app have an empty id. */
+  /** Errors by the id of their form field. */
   readonly errors: ReadonlyMap<string, readonly string[]>
   /** Errors with Marathon's own paths: `/env/PORT: error`. */
   readonly errorTexts: readonly string[]
@@ -33,6 +36,7 @@ export function parseAppJson(text: string): { doc: AppJson; error: null } | { do
 }
 
 interface MarathonClusterView extends ClusterView {
+  /** The definitions of the pods, of which `pods` has only the ids. */
   readonly podSpecs?: readonly App[]
 }
 
@@ -40,7 +44,7 @@ interface MarathonClusterView extends ClusterView {
 export function emptyMarathonView(session: Session, framework: string): MarathonClusterView {
   const spec = currentBranch(session).scenario.frameworks.find(({ id }) => id === framework)
   const features = spec?.kind === 'marathon' ? spec.flags.enableFeatures : []
-  // The apps were validated with the same settings: Marathon in DC/OS has another default role.
+  // The default role is the framework's first role, which is not `*` in DC/OS.
   return { ...EMPTY_CLUSTER, defaultRole: spec?.roles[0] ?? '*', features: new Set(features) }
 }
 
@@ -53,8 +57,8 @@ export function marathonViewAtCursor(session: Session, framework: string): Marat
     .flatMap(({ point: { app: definition } }): App[] => {
       if (definition === undefined) return []
       const pod = embeddedPod(definition)
-      const read = pod ? parsePod(pod, settings) : parseApp(definition, settings)
-      return read.ok ? [read.value] : []
+      const parsed = pod ? parsePod(pod, settings) : parseApp(definition, settings)
+      return parsed.ok ? [parsed.value] : []
     })
   const podSpecs = specs.filter(({ pod }) => pod)
   return { ...settings, apps: specs.filter(({ pod }) => !pod), pods: podSpecs.map(({ id }) => id), podSpecs }
@@ -63,12 +67,15 @@ export function marathonViewAtCursor(session: Session, framework: string): Marat
 function errorsByField(error: MarathonError): ReadonlyMap<string, readonly string[]> {
   const { details } = error.body
   const errors = new Map<string, string[]>()
-  if (typeof details !== 'object') return errors.set('', errorTextsOf(error))
+  if (typeof details !== 'object') return errors.set(WHOLE_APP, errorTextsOf(error))
   for (const { path, errors: texts } of details) {
     const field = fieldOfPath(path)
     // A field's error needs its path only if that has an index, as in `/constraints(1)`.
-    const fieldPrefix = path.includes('(') ? `${path}: ` : ''
-    for (const text of texts) pushTo(errors, field?.id ?? '', (field ? fieldPrefix : `${path} `) + text)
+    const prefix = path.includes('(') ? `${path}: ` : ''
+    for (const text of texts) {
+      if (field) pushTo(errors, field.id, prefix + text)
+      else pushTo(errors, WHOLE_APP, `${path} ${text}`)
+    }
   }
   return errors
 }
@@ -79,27 +86,27 @@ function errorTextsOf({ body: { details, message } }: MarathonError): string[] {
 }
 
 /** Source: PodsResource.scala, create and update. */
-function readPod(text: string, cluster: ClusterView, old: App | null): Result<App, MarathonError> {
-  const read = parsePod(text, cluster, old)
-  if (!read.ok) return read
-  const { id } = read.value
-  if (old) return id === old.id ? read : err(refusal(400, `'${old.id}' does not match definition's id ('${id}')`))
-  return cluster.pods.includes(id) ? err(refusal(409, `A pod with id [${id}] already exists.`)) : read
+function validatePod(text: string, cluster: ClusterView, old: App | null): Result<App, MarathonError> {
+  const parsed = parsePod(text, cluster, old)
+  if (!parsed.ok) return parsed
+  const { id } = parsed.value
+  if (old) return id === old.id ? parsed : err(refusal(400, `'${old.id}' does not match definition's id ('${id}')`))
+  return cluster.pods.includes(id) ? err(refusal(409, `A pod with id [${id}] already exists.`)) : parsed
 }
 
-/** `update`: id of the app or pod that the document updates, or null for a new one. */
-export function predictResponse(text: string, cluster: MarathonClusterView, update: string | null): PredictedResponse {
-  const old = [...cluster.apps, ...(cluster.podSpecs ?? [])].find(({ id }) => id === update)
+/** `oldId`: id of the app or pod that the document updates, or null for a new one. */
+export function predictResponse(text: string, cluster: MarathonClusterView, oldId: string | null): PredictedResponse {
+  const old = [...cluster.apps, ...(cluster.podSpecs ?? [])].find(({ id }) => id === oldId)
   const isPod = old ? old.pod !== undefined : isPodDocument(parseAppJson(text).doc)
-  const readApp = () => (old ? mergeAppUpdate(old, text, cluster) : parseApp(text, cluster))
-  const read = isPod ? readPod(text, cluster, old ?? null) : readApp()
-  if (read.ok) return { status: old ? 200 : 201, message: '', errors: new Map(), errorTexts: [], app: read.value }
+  const validateApp = () => (old ? mergeAppUpdate(old, text, cluster) : parseApp(text, cluster))
+  const parsed = isPod ? validatePod(text, cluster, old ?? null) : validateApp()
+  if (parsed.ok) return { status: old ? 200 : 201, message: '', errors: new Map(), errorTexts: [], app: parsed.value }
   return {
-    status: read.error.status,
-    message: read.error.body.message,
+    status: parsed.error.status,
+    message: parsed.error.body.message,
     // The form has no fields for a pod.
-    errors: isPod ? new Map() : errorsByField(read.error),
-    errorTexts: errorTextsOf(read.error),
+    errors: isPod ? new Map() : errorsByField(parsed.error),
+    errorTexts: errorTextsOf(parsed.error),
     app: null,
   }
 }

@@ -1,6 +1,7 @@
 /** State of the short form for a new Marathon app: its fields and errors, how many instances would fit, submitting. */
 import { NEW_APP_TEXTS } from '#content/locales/features/newApp.ts'
 import { explainErrorKeys } from '#content/locales/jsonErrorText.ts'
+import type { Words } from '#content/locales/words.ts'
 import { existingApps } from '#derive/cluster/apps.ts'
 import { closeDialog, openDialog } from '#store/session/openPanels.ts'
 import { frameworksOf } from '#store/session/scenarioFacts.ts'
@@ -9,15 +10,15 @@ import { performUserAction } from '../../../acting/perform.ts'
 import { useApp, useBranch, useWords } from '../../../widgets/context.ts'
 import { useFieldsDraft } from '../../../widgets/useDraft.ts'
 import { type Example, exampleAppDocument } from './examples.ts'
-import { emptyMarathonView, predictResponse } from './predictResponse.ts'
+import { emptyMarathonView, type PredictedResponse, predictResponse } from './predictResponse.ts'
 import { useForecast } from './Capacity.tsx'
 import {
-  type Amount,
   AMOUNTS,
   parseAmountField,
   appFromShortForm,
   DEFAULT_SHORT_FIELDS,
   proposedName,
+  type ShortFields,
   unusedName,
 } from './shortForm.ts'
 
@@ -34,7 +35,22 @@ function takenNames(session: Session): ReadonlySet<string> {
   return new Set([...existingApps(trace, ordinal).map(({ point }) => point.id), ...coming])
 }
 
-/** The text that `showMore` last passed to the full dialog. */
+/** The first of these errors: an amount that is no number, a name that is taken, a refusal by Marathon. */
+function firstError(words: Words, fields: ShortFields, taken: ReadonlySet<string>, response: PredictedResponse) {
+  const { t } = words.with(NEW_APP_TEXTS)
+  const malformed = AMOUNTS.find((field) => parseAmountField(field, fields[field]) === null)
+  if (malformed) return { field: malformed, text: t(`error.${malformed}`) }
+  const name = String(appFromShortForm(fields, fields.name)['id'])
+  if (taken.has(name)) return { field: 'name', text: t('error.taken', { name }) }
+  if (response.app) return null // Marathon accepts the app.
+  const refused = AMOUNTS.find((field) => response.errors.has(field))
+  // If Marathon refuses no amount, only the name is left to blame.
+  if (!refused) return { field: 'name', text: t('error.name') }
+  const refusal = explainErrorKeys(words, response.errorTexts.join(words.gap))
+  return { field: refused, text: refused === 'cpus' ? t('error.noCpus') : t('error.refused', { refusal }) }
+}
+
+/** The draft that `showMore` last gave the full dialog. A draft that differs from it has the user's edits. */
 let passedJson: string | undefined
 
 export type NewAppForm = ReturnType<typeof useNewApp>
@@ -45,27 +61,14 @@ export function useNewApp() {
   const { fields: typed, change } = useFieldsDraft('newApp', () => DEFAULT_SHORT_FIELDS)
   const scenario = useBranch((branch) => branch.scenario)
   const framework = frameworksOf(scenario, 'marathon')[0] ?? ''
-  // `useForecast` renders the form again when the cursor moves.
+  // Needs no subscription to the store, as `useForecast` below rerenders the form when the cursor moves.
   const taken = takenNames(page.store.getState())
   const fields = { ...typed, name: typed.isNamed ? typed.name : proposedName(taken) }
   const definition = appFromShortForm(fields, fields.name)
   const json = JSON.stringify(definition, null, 2)
   // Validates against a Marathon without apps, because `firstError` checks for a taken name itself.
-  const response = predictResponse(json, emptyMarathonView(page.store.getState(), framework), /* update */ null)
-  const firstError = (): { field: Amount | 'name'; text: string } | null => {
-    const wrong = AMOUNTS.find((field) => parseAmountField(field, fields[field]) === null)
-    if (wrong) return { field: wrong, text: words.t(`error.${wrong}`) }
-    const name = String(definition['id'])
-    if (taken.has(name)) return { field: 'name', text: words.t('error.taken', { name }) }
-    const isAccepted = Boolean(response.app)
-    if (isAccepted) return null
-    const field = AMOUNTS.find((one) => response.errors.has(one))
-    // If Marathon refuses no amount, only the name is left to blame.
-    if (!field) return { field: 'name', text: words.t('error.name') }
-    const refusal = explainErrorKeys(words, response.errorTexts.join(words.gap))
-    return { field, text: field === 'cpus' ? words.t('error.noCpus') : words.t('error.refused', { refusal }) }
-  }
-  const error = firstError()
+  const response = predictResponse(json, emptyMarathonView(page.store.getState(), framework), /* oldId */ null)
+  const error = firstError(words, fields, taken, response)
   const send = (app: Readonly<Record<string, unknown>>): boolean => {
     if (!performUserAction(page, words, { do: 'submitApp', framework, app })) return false
     closeDialog(page.panels)
