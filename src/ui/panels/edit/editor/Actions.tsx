@@ -22,27 +22,22 @@ import type { Path } from './formEdits.ts'
 /** Upper limit of rows; further actions can be edited as JSON. */
 const MAX_SHOWN = 100
 
-function KeyField({ path, of: { key, type, isRequired } }: { readonly path: Path; readonly of: ActionKey }): ReactNode {
+function KeyField({ path, field: { key, type, isRequired } }: Readonly<{ path: Path; field: ActionKey }>): ReactNode {
   const { t, document, set } = useForm()
   const value = memberAt(document, path)
+  const uncheckedValue = isRequired ? false : undefined // Setting undefined removes the key.
   if (type === 'boolean')
-    return (
-      <CheckField
-        label={key}
-        checked={value === true}
-        onChange={(on) => set(path, on || isRequired ? on : undefined)}
-      />
-    )
+    return <CheckField label={key} checked={value === true} onChange={(on) => set(path, on ? true : uncheckedValue)} />
   const apply = (text: string): string | null => {
     if (text.trim() === '' && (!isRequired || type === 'whole')) return set(path, undefined)
-    const read = fieldValue(text, type)
-    return read === undefined ? t('notJson') : set(path, read)
+    const parsed = fieldValue(text, type)
+    return parsed === undefined ? t('notJson') : set(path, parsed)
   }
   const label = isRequired ? key : t('optional', { key })
   return <Field label={label} value={fieldText(value, type)} type={type} onChange={apply} />
 }
 
-/** A choice among the actions that the scenario's components can perform, and the chosen one. */
+/** Selects the kind of action. Lists the kinds that the scenario supports, plus the current one if it is unsupported. */
 function KindField(field: { label: string; value: ActionName; onChange: (name: ActionName) => void }): ReactNode {
   const words = useWords()
   const names = possibleActions(useForm().document)
@@ -50,17 +45,17 @@ function KindField(field: { label: string; value: ActionName; onChange: (name: A
   return <SelectField {...field} size="wide" options={options} nameOf={(name) => actionName(words, name)} />
 }
 
-function Row({ name, n }: { readonly name: ActionName; readonly n: number }): ReactNode {
+function Row({ name, index }: { readonly name: ActionName; readonly index: number }): ReactNode {
   const { t, document, change } = useForm()
   return (
     <li className={styles.divided} data-action>
       <FieldRow>
-        <NumberAt path={['actions', n, 'atMs']} label={t('at')} />
-        <KindField label={t('what')} value={name} onChange={(next) => change(withActionKind(document, n, next))} />
-        {actionKeys(name).map((of) => (
-          <KeyField key={of.key} of={of} path={['actions', n, of.key]} />
+        <NumberAt path={['actions', index, 'atMs']} label={t('at')} />
+        <KindField label={t('what')} value={name} onChange={(next) => change(withActionKind(document, index, next))} />
+        {actionKeys(name).map((field) => (
+          <KeyField key={field.key} field={field} path={['actions', index, field.key]} />
         ))}
-        <RemoveAt path={['actions', n]} label={t('removeAction', { n: n + 1 })} />
+        <RemoveAt path={['actions', index]} label={t('removeAction', { n: index + 1 })} />
       </FieldRow>
     </li>
   )
@@ -74,14 +69,14 @@ export function Actions(): ReactNode {
   const name = names.includes(chosen) ? chosen : (names[0] ?? 'crashMaster')
   const actions = document.actions ?? []
   // The new action is placed one millisecond after the cursor, so that the user sees its effect.
-  const add = (): void => void change(withNewAction(document, name, Math.floor(store.getState().cursor.at) + 1))
+  const add = () => change(withNewAction(document, name, Math.floor(store.getState().cursor.at) + 1))
   return (
     <>
       <h3>{t('actions')}</h3>
       <p className="muted">{t('actionsNote')}</p>
       <ol aria-label={t('actions')}>
-        {actions.slice(0, MAX_SHOWN).map((action, n) => (
-          <Row key={`${n} ${action.do}`} name={action.do} n={n} />
+        {actions.slice(0, MAX_SHOWN).map((action, index) => (
+          <Row key={`${index} ${action.do}`} name={action.do} index={index} />
         ))}
       </ol>
       {actions.length > MAX_SHOWN ? <p>{t('more', { count: actions.length - MAX_SHOWN })}</p> : null}

@@ -22,12 +22,12 @@ import {
 
 const KINDS = ['marathon', 'batch', 'hoarder', 'bcs'] as const
 
-function AgentRow({ agent, n }: { readonly agent: AgentDocument; readonly n: number }): ReactNode {
+function AgentRow({ agent, index }: { readonly agent: AgentDocument; readonly index: number }): ReactNode {
   const { t, document, change } = useForm()
-  const path = ['agents', n]
+  const path = ['agents', index]
   const attributes = Object.entries(agent.attributes ?? {}).map((pair) => pair.join(':'))
-  const setAttributes = (text: string) => change(withAttributes(document, n, text))
-  const timeout = [...path, 'flags', 'executorRegistrationTimeoutMs']
+  const setAttributes = (text: string) => change(withAttributes(document, index, text))
+  const timeoutPath = [...path, 'flags', 'executorRegistrationTimeoutMs']
   return (
     <li className={styles.divided} data-agent-row>
       <FieldRow>
@@ -36,18 +36,18 @@ function AgentRow({ agent, n }: { readonly agent: AgentDocument; readonly n: num
         <NumberAt path={[...path, 'count']} label={t('editor.count')} />
         <RemoveAt path={path} label={t('editor.remove', { name: agent.id })} />
         <Field label={t('editor.attributes')} value={attributes.join(';')} wide onChange={setAttributes} />
-        <NumberAt path={timeout} label={t('editor.executorTimeoutMs')} preset={60_000} wide />
+        <NumberAt path={timeoutPath} label={t('editor.executorTimeoutMs')} preset={60_000} wide />
       </FieldRow>
     </li>
   )
 }
 
-function FrameworkRow({ framework, n }: { readonly framework: FrameworkDocument; readonly n: number }): ReactNode {
+function FrameworkRow({ framework, index }: Readonly<{ framework: FrameworkDocument; index: number }>): ReactNode {
   const { t, document, change } = useForm()
-  const path = ['frameworks', n]
+  const path = ['frameworks', index]
   const { id, kind, role, roles } = framework
-  const setKind = (next: typeof kind) => change(withKind(document, n, next))
-  const setRole = (text: string) => change(withRoles(document, n, text))
+  const setKind = (next: typeof kind) => change(withKind(document, index, next))
+  const setRole = (text: string) => change(withRoles(document, index, text))
   return (
     <li>
       <FieldRow>
@@ -70,13 +70,13 @@ function FrameworkRow({ framework, n }: { readonly framework: FrameworkDocument;
 function Latency({ path }: { readonly path: Path }): ReactNode {
   const { t, document, set } = useForm()
   const value = (memberAt(document, path) ?? [1, 5]) as number | readonly [number, number] // -- the document is valid
-  const [from, to] = typeof value === 'number' ? [value, value] : value
-  const setMin = (ms = 0) => set(path, [ms, Math.max(ms, to)])
-  const setMax = (ms = 0) => set(path, [Math.min(from, ms), ms])
+  const [minMs, maxMs] = typeof value === 'number' ? [value, value] : value
+  const setMin = (ms = 0) => set(path, [ms, Math.max(ms, maxMs)])
+  const setMax = (ms = 0) => set(path, [Math.min(minMs, ms), ms])
   return (
     <>
-      <NumberField label={t('editor.latencyMin')} value={from} onChange={setMin} />
-      <NumberField label={t('editor.latencyMax')} value={to} onChange={setMax} />
+      <NumberField label={t('editor.latencyMin')} value={minMs} onChange={setMin} />
+      <NumberField label={t('editor.latencyMax')} value={maxMs} onChange={setMax} />
     </>
   )
 }
@@ -85,7 +85,7 @@ function Network(): ReactNode {
   const { t, document, change } = useForm()
   const { links = [] } = document.network ?? {}
   const path = ['network', 'links']
-  const added = { between: [document.agents[0]?.id ?? 'agent-1', 'master'], latencyMs: [100, 200] }
+  const newLink = { between: [document.agents[0]?.id ?? 'agent-1', 'master'], latencyMs: [100, 200] }
   return (
     <>
       <h3>{t('editor.network')}</h3>
@@ -105,7 +105,7 @@ function Network(): ReactNode {
           </li>
         ))}
       </ul>
-      <Button onClick={() => void change(withEntry(document, path, added))}>{t('addLink')}</Button>
+      <Button onClick={() => void change(withEntry(document, path, newLink))}>{t('addLink')}</Button>
     </>
   )
 }
@@ -138,15 +138,15 @@ export function Form(): ReactNode {
     <div className={styles.form}>
       <h3>{t('editor.agents')}</h3>
       <ul>
-        {agents.map((agent, n) => (
-          <AgentRow key={n} agent={agent} n={n} />
+        {agents.map((agent, index) => (
+          <AgentRow key={index} agent={agent} index={index} />
         ))}
       </ul>
       <Button onClick={() => void change(withNewAgent(document))}>{t('editor.addAgent')}</Button>
       <h3>{t('editor.frameworks')}</h3>
       <ul>
-        {frameworks.map((framework, n) => (
-          <FrameworkRow key={n} framework={framework} n={n} />
+        {frameworks.map((framework, index) => (
+          <FrameworkRow key={index} framework={framework} index={index} />
         ))}
       </ul>
       <Button onClick={() => void change(withNewFramework(document))}>{t('editor.addFramework')}</Button>

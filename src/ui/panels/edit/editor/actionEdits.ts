@@ -31,13 +31,13 @@ export function fieldValue(text: string, type: ActionKey['type']): unknown {
 export function actionKeys(name: ActionName): readonly ActionKey[] {
   const [schema] = schemasAt(['actions', '0'], { actions: [{ do: name }] })
   const properties = (schema?.['properties'] ?? {}) as Readonly<Record<string, Fields>>
-  const needed = (schema?.['required'] ?? []) as readonly string[]
+  const required = (schema?.['required'] ?? []) as readonly string[]
   return Object.entries(properties)
     .filter(([key]) => key !== 'atMs' && key !== 'do')
     .map(([key, property]) => ({
       key,
       type: KEY_TYPES[String(property['type'])] ?? 'json',
-      isRequired: needed.includes(key),
+      isRequired: required.includes(key),
     }))
 }
 
@@ -52,8 +52,8 @@ function frameworkFor(document: ScenarioDocument, name: ActionName): string | nu
 
 /** Default values for keys that have the same meaning in all actions. */
 function defaultValues(document: ScenarioDocument): Fields {
-  const [{ id, count } = { id: 'agent-1' }] = document.agents
-  const agent = count === undefined ? id : `${id}-1`
+  const { id, count } = document.agents[0] ?? { id: 'agent-1' }
+  const agent = count === undefined ? id : `${id}-1` // An agent with a `count` stands for `id-1`, `id-2`…
   const framework = document.frameworks[0]?.id ?? 'marathon'
   const app = appIds(document)[0] ?? '/app'
   const roles = [...Object.keys(document.roles ?? {}), ...document.frameworks.map((framework) => framework.role ?? '*')]
@@ -86,11 +86,12 @@ function defaultValues(document: ScenarioDocument): Fields {
 /** Creates a valid action with values for all required keys; null if no component of the scenario can perform it. */
 export function newAction(document: ScenarioDocument, name: ActionName, atMs: number): Action | null {
   const framework = frameworkFor(document, name)
-  const actionSamples = SAMPLES[name]?.({ document, apps: appIds(document) }, (document.actions?.length ?? 0) + 1)
+  const actionNumber = (document.actions?.length ?? 0) + 1
+  const actionSamples = SAMPLES[name]?.({ document, apps: appIds(document) }, actionNumber)
   const samples: Fields = { ...defaultValues(document), framework, ...actionSamples }
-  const needed = actionKeys(name).filter((key) => key.isRequired)
-  if (needed.some(({ key }) => key === 'framework') && framework === null) return null
-  const filled = needed.map(({ key }) => [key, samples[key]] as const)
+  const required = actionKeys(name).filter((key) => key.isRequired)
+  if (required.some(({ key }) => key === 'framework') && framework === null) return null
+  const filled = required.map(({ key }) => [key, samples[key]] as const)
   // `JSON.stringify` omits undefined values.
   return JSON.parse(JSON.stringify({ atMs, do: name, ...Object.fromEntries(filled) })) as Action
 }
@@ -106,8 +107,8 @@ export function withNewAction(document: ScenarioDocument, name: ActionName, atMs
 }
 
 /** Replaces an action by one of another kind, at the same time and position in the list. */
-export function withActionKind(document: ScenarioDocument, n: number, name: ActionName): ScenarioDocument {
-  const before = document.actions?.[n]
+export function withActionKind(document: ScenarioDocument, index: number, name: ActionName): ScenarioDocument {
+  const before = document.actions?.[index]
   const next = before ? newAction(document, name, before.atMs ?? 0) : null
-  return next ? withValue(document, ['actions', n], next) : document
+  return next ? withValue(document, ['actions', index], next) : document
 }

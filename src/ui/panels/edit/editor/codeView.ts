@@ -3,18 +3,20 @@ import { autocompletion, type CompletionContext, type CompletionResult } from '@
 import { json } from '@codemirror/lang-json'
 import { defaultHighlightStyle, HighlightStyle, syntaxHighlighting } from '@codemirror/language'
 import { lintGutter, setDiagnostics, type Diagnostic } from '@codemirror/lint'
-import { EditorState, type Text } from '@codemirror/state'
+import { Annotation, EditorState } from '@codemirror/state'
 import { basicSetup, EditorView } from 'codemirror'
 import type { ParseIssue } from '#model/scenario/types.ts'
 import { parseOrUndefined } from '#base/json.ts'
 import { jsonPositionAt, rangeOfJsonPointer } from './jsonPlaces.ts'
 import { readScenarioCached } from './readScenarioCached.ts'
 import { keyProposals, valueProposals } from './schemaAt.ts'
-import { createDebouncer } from './useEditing.ts'
+import { createDebouncer } from './debouncer.ts'
 
 /** Longer texts are parsed only when the user pauses, so that typing stays fast. */
 const LONG_TEXT = 100_000
 const DEBOUNCE_MS = 300
+/** Marks the changes that `setText` makes, which are not reported back through `onText`. */
+const SET_BY_PAGE = Annotation.define<boolean>()
 
 /** Replaces CodeMirror's syntax colours with the plain text colour, so that every theme keeps its contrast. */
 const HIGHLIGHT_STYLE = HighlightStyle.define(
@@ -37,29 +39,31 @@ const THEME = EditorView.theme({
 
 /** Creates the completion source. It keeps the last JSON that parsed, which selects among the schema's variants. */
 function completionSource(text: string) {
-  let document = parseOrUndefined(text)
+  let lastValidJson = parseOrUndefined(text)
   return ({ state, pos, explicit }: CompletionContext): CompletionResult | null => {
-    const place = jsonPositionAt(state, pos)
-    if (!place || (!explicit && place.from === pos)) return null
-    document = parseOrUndefined(state.doc.toString()) ?? document
+    const position = jsonPositionAt(state, pos)
+    if (!position || (!explicit && position.from === pos)) return null
+    lastValidJson = parseOrUndefined(state.doc.toString()) ?? lastValidJson
     const proposals =
-      place.what === 'key' ? keyProposals(place.path, place.present, document) : valueProposals(place.path, document)
+      position.what === 'key'
+        ? keyProposals(position.path, position.present, lastValidJson)
+        : valueProposals(position.path, lastValidJson)
     if (proposals.length === 0) return null
-    const quoted = state.sliceDoc(place.from, place.from + 1) === '"'
+    const quoted = state.sliceDoc(position.from, position.from + 1) === '"'
     const options = proposals.map(({ label, text: apply, detail, info }) => ({
       apply,
       detail: detail.slice(0, 40),
       ...(info === '' ? {} : { info }),
       ...(quoted ? { label: `"${label}"`, displayLabel: label } : { label }),
     }))
-    return { from: place.from, to: place.to, options }
+    return { from: position.from, to: position.to, options }
   }
 }
 
 /** Errors with their ranges in the text. A text that is not valid JSON has one error, at its start. */
 function diagnosticsOf(state: EditorState, issueText: Callbacks['issueText']): Diagnostic[] {
-  const read = readScenarioCached(state.doc.toString())
-  return (read.ok ? [] : read.error.slice(0, 100)).map((issue) => ({
+  const parsed = readScenarioCached(state.doc.toString())
+  return (parsed.ok ? [] : parsed.error.slice(0, 100)).map((issue) => ({
     ...rangeOfJsonPointer(state, issue.path),
     severity: 'error',
     message: `${issue.path}: ${issueText(issue)}`,
@@ -75,19 +79,20 @@ interface Callbacks {
 }
 
 export function createCodeEditor(parent: HTMLElement, text: string, label: string, { onText, issueText }: Callbacks) {
-  let isSettingText = false
   const debouncer = createDebouncer(DEBOUNCE_MS)
-  const check = (): void => view.dispatch(setDiagnostics(view.state, diagnosticsOf(view.state, issueText)))
+  const markErrors = (): void => view.dispatch(setDiagnostics(view.state, diagnosticsOf(view.state, issueText)))
   const reportText = (): void => {
     onText(view.state.doc.toString())
-    check()
+    markErrors()
   }
-  const onChange = (doc: Text): void => {
-    if (!isSettingText && doc.length > LONG_TEXT) return debouncer.defer(reportText)
+  const changeListener = EditorView.updateListener.of(({ docChanged, transactions, state: { doc } }) => {
+    if (!docChanged) return
+    const isUserEdit = !transactions.some((transaction) => transaction.annotation(SET_BY_PAGE))
+    if (isUserEdit && doc.length > LONG_TEXT) return debouncer.defer(reportText)
     debouncer.cancel()
-    queueMicrotask(check)
-    if (!isSettingText) onText(doc.toString())
-  }
+    queueMicrotask(markErrors) // After CodeMirror has finished this update.
+    if (isUserEdit) onText(doc.toString())
+  })
   const view: EditorView = new EditorView({
     parent,
     doc: text,
@@ -99,22 +104,18 @@ export function createCodeEditor(parent: HTMLElement, text: string, label: strin
       autocompletion({ override: [completionSource(text)] }),
       EditorView.contentAttributes.of({ 'aria-label': label, tabindex: '0' }),
       EditorView.lineWrapping,
-      EditorView.updateListener.of((update) => {
-        if (update.docChanged) onChange(update.state.doc)
-      }),
+      changeListener,
       THEME,
     ],
   })
 
-  check()
+  markErrors()
   // Runs before the session's own listener, so that the last change is still stored.
   window.addEventListener('pagehide', debouncer.flush, { capture: true })
   const setText = (next: string): void => {
     // The user is typing: the pending text takes precedence.
     if (debouncer.isPending() || next === view.state.doc.toString()) return
-    isSettingText = true
-    view.dispatch({ changes: { from: 0, to: view.state.doc.length, insert: next } })
-    isSettingText = false
+    view.dispatch({ changes: { from: 0, to: view.state.doc.length, insert: next }, annotations: SET_BY_PAGE.of(true) })
   }
   /** Reports a pending change and removes the editor. */
   const close = (): void => {

@@ -9,11 +9,11 @@ export type Path = readonly (string | number)[]
 /** Returns a copy of a JSON value with another value at a path; undefined removes it. */
 export function replaceAt(container: unknown, [key, ...rest]: Path, value: unknown): unknown {
   if (key === undefined) return value
-  const inner = replaceAt(memberAt(container, [key]), rest, value)
-  if (typeof key === 'number') return asList(container).toSpliced(key, 1, ...(inner === undefined ? [] : [inner]))
-  return Object.fromEntries(
-    Object.entries({ ...asObject(container), [key]: inner }).filter(([, one]) => one !== undefined),
-  )
+  const child = replaceAt(memberAt(container, [key]), rest, value)
+  if (typeof key === 'number')
+    return child === undefined ? asList(container).toSpliced(key, 1) : asList(container).toSpliced(key, 1, child)
+  const entries = Object.entries({ ...asObject(container), [key]: child })
+  return Object.fromEntries(entries.filter(([, member]) => member !== undefined))
 }
 
 /** Sets the value at a path; undefined removes the key, or the entry of a list. */
@@ -61,29 +61,31 @@ export function withNewFramework(document: ScenarioDocument): ScenarioDocument {
 const KEYS_KEPT_ACROSS_KINDS = ['id', 'kind', 'name', 'role', 'roles', 'startAtMs', 'stopAtMs']
 
 /** Changes the kind of a framework. It keeps its names, roles and lifetime, and gets the new kind's defaults. */
-export function withKind(document: ScenarioDocument, n: number, kind: FrameworkDocument['kind']): ScenarioDocument {
-  const kept = Object.entries(document.frameworks[n] ?? {}).filter(([key]) => KEYS_KEPT_ACROSS_KINDS.includes(key))
-  return withValue(document, ['frameworks', n], { ...Object.fromEntries(kept), kind })
+export function withKind(document: ScenarioDocument, index: number, kind: FrameworkDocument['kind']): ScenarioDocument {
+  const kept = Object.entries(document.frameworks[index] ?? {}).filter(([key]) => KEYS_KEPT_ACROSS_KINDS.includes(key))
+  return withValue(document, ['frameworks', index], { ...Object.fromEntries(kept), kind })
 }
 
 /** Sets a framework's `role`, or its `roles` if the text is a list: `dev, prod`. */
-export function withRoles(document: ScenarioDocument, n: number, text: string): ScenarioDocument {
+export function withRoles(document: ScenarioDocument, index: number, text: string): ScenarioDocument {
   const roles = text.split(',').map((role) => role.trim())
-  const { role: _role, roles: _roles, ...framework } = document.frameworks[n] ?? {}
-  return withValue(document, ['frameworks', n], {
-    ...framework,
-    ...(roles.length > 1 ? { roles } : { role: roles[0] }),
-  })
+  const { role: _role, roles: _roles, ...framework } = document.frameworks[index] ?? {}
+  const roleKeys = roles.length > 1 ? { roles } : { role: roles[0] }
+  return withValue(document, ['frameworks', index], { ...framework, ...roleKeys })
 }
 
 /** Sets attributes from the text of Mesos' `--attributes`: `rack:a;zone:west`. */
-export function withAttributes(document: ScenarioDocument, n: number, text: string): ScenarioDocument {
+export function withAttributes(document: ScenarioDocument, index: number, text: string): ScenarioDocument {
   const pairs = text.split(';').filter((pair) => pair.trim() !== '')
   const entries = pairs.map((pair) => {
     const [name = '', ...value] = pair.split(':')
     return [name.trim(), value.join(':').trim()] as const
   })
-  return withValue(document, ['agents', n, 'attributes'], entries.length > 0 ? Object.fromEntries(entries) : undefined)
+  return withValue(
+    document,
+    ['agents', index, 'attributes'],
+    entries.length > 0 ? Object.fromEntries(entries) : undefined,
+  )
 }
 
 /** Renames a role and keeps its position; returns the document unchanged if the name is taken. */

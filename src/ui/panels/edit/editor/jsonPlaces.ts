@@ -8,10 +8,10 @@ type Node = NonNullable<ReturnType<typeof ensureSyntaxTree>>['topNode']
 /** Maximum time for parsing a text, ms. */
 const MAX_PARSE_MS = 200
 
-const VALUES = new Set(['Object', 'Array', 'String', 'Number', 'True', 'False', 'Null'])
+const VALUE_NODES = new Set(['Object', 'Array', 'String', 'Number', 'True', 'False', 'Null'])
 
-function valuesOf(node: Node): readonly Node[] {
-  return [...VALUES].flatMap((name) => node.getChildren(name)).sort((a, b) => a.from - b.from)
+function childValues(node: Node): readonly Node[] {
+  return [...VALUE_NODES].flatMap((name) => node.getChildren(name)).sort((a, b) => a.from - b.from)
 }
 
 function textOf(state: EditorState, { from, to }: Node): string {
@@ -26,32 +26,31 @@ function keyOf(state: EditorState, property: Node): string {
 
 function rootOf(state: EditorState): Node | null {
   const tree = ensureSyntaxTree(state, state.doc.length, MAX_PARSE_MS)
-  return tree ? (valuesOf(tree.topNode)[0] ?? null) : null
+  return tree ? (childValues(tree.topNode)[0] ?? null) : null
 }
 
-function childAt(state: EditorState, node: Node, part: string): Node | null {
-  if (node.name === 'Array') return valuesOf(node)[Number(part)] ?? null
-  return node.getChildren('Property').find((child) => keyOf(state, child) === part) ?? null
+/** The item of an array, or the `"key": value` property of an object. A property as `node` stands for its value. */
+function childAt(state: EditorState, node: Node, key: string): Node | undefined {
+  const container = node.name === 'Property' ? childValues(node)[0] : node
+  if (container?.name === 'Array') return childValues(container)[Number(key)]
+  return container?.getChildren('Property').find((property) => keyOf(state, property) === key)
 }
 
 /** Range of the value that a JSON pointer refers to, or of its closest existing parent. */
 export function rangeOfJsonPointer(state: EditorState, pointer: string): Pick<Node, 'from' | 'to'> {
-  let node = rootOf(state)
-  if (!node) return { from: 0, to: Math.min(1, state.doc.length) }
-  let found: Node = node
-  for (const raw of pointer.split('/').slice(1)) {
-    if (raw === '') break
-    const part = raw.replaceAll('~1', '/').replaceAll('~0', '~')
-    const child: Node | null = node ? childAt(state, node, part) : null
+  let found = rootOf(state)
+  if (!found) return { from: 0, to: Math.min(1, state.doc.length) }
+  for (const escapedKey of pointer.split('/').slice(1)) {
+    if (escapedKey === '') break
+    const child = childAt(state, found, escapedKey.replaceAll('~1', '/').replaceAll('~0', '~'))
     if (!child) break
     found = child
-    node = child.name === 'Property' ? (valuesOf(child)[0] ?? null) : child
   }
   const marksOnlyBracket = found.name === 'Object' || found.name === 'Array'
   return { from: found.from, to: marksOnlyBracket ? Math.min(found.from + 1, state.doc.length) : found.to }
 }
 
-/** Position of the cursor within the JSON structure. */
+/** Position of the cursor in the JSON structure. In `{"agents": [{"i|` it is a key at the path `['agents', '0']`. */
 export interface JsonPosition {
   /** Keys and indices leading to the value, or to the object whose key is being written. */
   readonly path: readonly string[]
@@ -68,8 +67,8 @@ function pathTo(state: EditorState, node: Node): readonly string[] {
   for (let ancestor: Node = node; ancestor.parent; ancestor = ancestor.parent) {
     const { parent } = ancestor
     if (ancestor.name === 'Property') path.unshift(keyOf(state, ancestor))
-    else if (parent.name === 'Array' && VALUES.has(ancestor.name)) {
-      path.unshift(String(valuesOf(parent).findIndex(({ from }) => from === ancestor.from)))
+    else if (parent.name === 'Array' && VALUE_NODES.has(ancestor.name)) {
+      path.unshift(String(childValues(parent).findIndex(({ from }) => from === ancestor.from)))
     }
   }
   return path
@@ -79,15 +78,16 @@ function pathTo(state: EditorState, node: Node): readonly string[] {
 export function jsonPositionAt(state: EditorState, pos: number): JsonPosition | null {
   const tree = ensureSyntaxTree(state, state.doc.length, MAX_PARSE_MS)
   if (!tree) return null
-  const inner = tree.resolveInner(pos, -1)
-  const isQuoted = inner.name === 'PropertyName' || inner.name === 'String'
-  const [from, to] = isQuoted ? [inner.from, Math.max(pos, inner.to)] : [wordStart(state, pos), pos]
-  for (let node: Node | null = inner; node; node = node.parent) {
+  const token = tree.resolveInner(pos, -1)
+  const isQuoted = token.name === 'PropertyName' || token.name === 'String'
+  const [from, to] = isQuoted ? [token.from, Math.max(pos, token.to)] : [wordStart(state, pos), pos]
+  // The closest property, array or object around the cursor decides.
+  for (let node: Node | null = token; node; node = node.parent) {
     const isAfterColon =
-      node.name === 'Property' && inner.name !== 'PropertyName' && state.sliceDoc(node.from, pos).includes(':')
+      node.name === 'Property' && token.name !== 'PropertyName' && state.sliceDoc(node.from, pos).includes(':')
     if (isAfterColon) return { path: pathTo(state, node), what: 'value', from, to, present: [] }
     if (node.name === 'Array') {
-      const index = valuesOf(node).filter((value) => value.to < pos).length
+      const index = childValues(node).filter((value) => value.to < pos).length
       return { path: [...pathTo(state, node), String(index)], what: 'value', from, to, present: [] }
     }
     if (node.name === 'Object') {

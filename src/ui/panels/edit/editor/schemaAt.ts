@@ -55,16 +55,16 @@ export interface Proposal {
   readonly info: string
 }
 
-function typeOf(schema: JsonSchema): string {
+function typeLabel(schema: JsonSchema): string {
   if (schema['const'] !== undefined) return JSON.stringify(schema['const'])
-  if (Array.isArray(schema['enum'])) return schema['enum'].map((one) => JSON.stringify(one)).join(' | ')
+  if (Array.isArray(schema['enum'])) return schema['enum'].map((value) => JSON.stringify(value)).join(' | ')
   if (typeof schema['type'] === 'string') return schema['type']
-  return asObjects(schema['anyOf']).map(typeOf).join(' | ')
+  return asObjects(schema['anyOf']).map(typeLabel).join(' | ')
 }
 
 const EMPTY_VALUES: Readonly<Record<string, unknown>> = { array: [], object: {}, boolean: false, integer: 0, number: 0 }
 
-function sample(schema: JsonSchema): string {
+function sampleJson(schema: JsonSchema): string {
   if (schema['default'] !== undefined) return JSON.stringify(schema['default'])
   if (schema['const'] !== undefined) return JSON.stringify(schema['const'])
   const type = schema['type'] ?? (asObjects(schema['anyOf'])[0]?.['type'] as unknown)
@@ -83,7 +83,8 @@ export function keyProposals(
       const child = asObject(property)
       if (!child || present.includes(key) || found.has(key)) continue
       const info = typeof child['description'] === 'string' ? child['description'] : ''
-      found.set(key, { label: key, text: `${JSON.stringify(key)}: ${sample(child)}`, detail: typeOf(child), info })
+      const text = `${JSON.stringify(key)}: ${sampleJson(child)}`
+      found.set(key, { label: key, text, detail: typeLabel(child), info })
     }
   }
   return [...found.values()]
@@ -93,8 +94,8 @@ export function keyProposals(
 export function valueProposals(path: readonly string[], document: unknown): readonly Proposal[] {
   // The value that is being typed must not exclude its own alternatives, so we remove it first.
   const steps = path.map((part) => (/^\d+$/.test(part) ? Number(part) : part))
-  const here = schemasAt(path, replaceAt(document, steps, undefined))
-  const values = here.flatMap((schema): readonly unknown[] => {
+  const schemas = schemasAt(path, replaceAt(document, steps, undefined))
+  const values = schemas.flatMap((schema): readonly unknown[] => {
     if (schema['const'] !== undefined) return [schema['const']]
     if (Array.isArray(schema['enum'])) return schema['enum'] as readonly unknown[]
     return schema['type'] === 'boolean' ? [true, false] : []

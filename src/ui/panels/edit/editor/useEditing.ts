@@ -7,33 +7,15 @@ import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { useEffect, useRef, useState } from 'react'
 import { branchNameFromKey } from '../../../acting/branchName.ts'
 import { useApp, useBranch, useSession, useWords } from '../../../widgets/context.ts'
+import { createDebouncer } from './debouncer.ts'
 import { readScenarioCached } from './readScenarioCached.ts'
 
 /** Pause in typing, ms, after which the scenario runs again. */
 const DEBOUNCE_MS = 250
+/** The key under which earlier releases stored the draft. It is still read, and removed at the first edit. */
+const LEGACY_DRAFT = 'scenario'
 
 export type Editing = ReturnType<typeof useEditing>
-
-/** Runs the latest deferred work after a pause, or at once on `flush`. */
-export function createDebouncer(pauseMs: number) {
-  let pendingWork: (() => void) | null = null
-  let timer: ReturnType<typeof setTimeout> | undefined
-  const cancel = (): void => {
-    clearTimeout(timer)
-    pendingWork = null
-  }
-  const flush = (): void => {
-    const work = pendingWork
-    cancel()
-    work?.()
-  }
-  const defer = (work: () => void): void => {
-    cancel()
-    pendingWork = work
-    timer = setTimeout(flush, pauseMs)
-  }
-  return { defer, flush, cancel, isPending: () => pendingWork !== null }
-}
 
 export function useEditing() {
   const { intents, store } = useApp()
@@ -41,9 +23,8 @@ export function useEditing() {
   const branchDocument = useBranch((branch) => branch.document)
   const draftKey = `editor ${useSession((session) => session.current)}`
   const { drafts } = store.getState()
-  // Earlier releases had a second dialog for the text, with its own draft.
-  const [text, setText] = useState(() => drafts[draftKey] ?? drafts['scenario'] ?? printScenario(branchDocument, 2))
-  const read = readScenarioCached(text)
+  const [text, setText] = useState(() => drafts[draftKey] ?? drafts[LEGACY_DRAFT] ?? printScenario(branchDocument, 2))
+  const parsedText = readScenarioCached(text)
   const [debouncer] = useState(() => createDebouncer(DEBOUNCE_MS))
   useEffect(() => () => debouncer.flush(), [debouncer])
 
@@ -56,9 +37,9 @@ export function useEditing() {
     setText((before) => (readScenarioCached(before).ok ? printScenario(branchDocument, 2) : before))
   }, [branchDocument, debouncer])
 
-  // Later edits may reuse the branch of the previous one.
+  // The branch (variant of the scenario) that the last edit ran in. Passing it avoids a new branch for each edit.
   const editorBranch = useRef<string | null>(null)
-  const run = (document: ScenarioDocument): void => {
+  const simulate = (document: ScenarioDocument): void => {
     lastDocument.current = document
     const issues = intents.edit(document, branchNameFromKey(words, 'editor.branch'), editorBranch.current)
     if (issues.length > 0) return
@@ -69,21 +50,21 @@ export function useEditing() {
     setText(next)
     // Stored until it runs, so that an invalid text, or one interrupted by a reload, is restored when the editor opens.
     intents.setDraft(draftKey, next)
-    intents.setDraft('scenario', null)
+    intents.setDraft(LEGACY_DRAFT, null)
     const parsed = readScenarioCached(next)
-    if (parsed.ok) debouncer.defer(() => run(parsed.value.document))
+    if (parsed.ok) debouncer.defer(() => simulate(parsed.value.document))
     else debouncer.cancel()
   }
   return {
     text,
-    issues: read.ok ? [] : read.error,
+    issues: parsedText.ok ? [] : parsedText.error,
     /** Null while the text has errors. */
-    document: read.ok ? read.value.document : null,
+    document: parsedText.ok ? parsedText.value.document : null,
     write,
     /** Restores the text of the current scenario. */
     discard: () => {
       debouncer.cancel()
-      intents.setDraft('scenario', null)
+      intents.setDraft(LEGACY_DRAFT, null)
       intents.setDraft(draftKey, null)
       setText(printScenario(branchDocument, 2))
     },

@@ -26,21 +26,22 @@ export function showNotice(app: App, text: string, tone: Notice['tone'], act?: N
 }
 
 /** Reports a file that is not an app, with its recognized type. */
-function reportUnknownFile(app: App, { say, lang }: Words, { name, found }: ReadFile): void {
+function reportUnknownFile(app: App, words: Words, { name, found }: ReadFile): void {
   if (found.kind === 'foreign')
-    showNotice(app, `${name}: ${say(IMPORT_TEXTS[lang][`foreign.${found.what}`], {})}`, 'error')
+    showNotice(app, `${name}: ${words.with(IMPORT_TEXTS).t(`foreign.${found.what}`)}`, 'error')
   else if (found.kind === 'run') app.intents.notify({ key: 'notice.import.trace', params: { name }, tone: 'error' })
   else app.intents.notify({ key: 'notice.import.unknown', params: { name }, tone: 'error' })
 }
 
-/** `alone`: the apps get a cluster of their own. `notes` collects remarks for the caller's notice. */
-export function openApps(app: App, words: Words, files: readonly ReadFile[], notes: Notes, alone: boolean): void {
+/** `notes` collects remarks for the caller's notice. */
+export function openApps(app: App, words: Words, files: readonly ReadFile[], notes: Notes, inNewCluster: boolean) {
   for (const { name, found } of files) if (found.kind === 'apps' && found.apps.length === 0) notes.add('noApps', name)
-  if (files.some(mayHaveApps)) return alone ? openInDcos(app, files) : submitToOpenCluster(app, words, files)
+  if (files.some(mayHaveApps)) return inNewCluster ? openInDcos(app, files) : submitToOpenCluster(app, words, files)
   if (files.length > MAX_SEPARATE_NOTICES) for (const { name } of files) notes.add('foreign', name)
   else for (const file of files) reportUnknownFile(app, words, file)
 }
 
+/** A notice's button (`act`) that opens the apps in a DC/OS cluster. */
 const dcosButton = (run: () => void) => ({ label: 'notice.import.dcos', run }) as const
 
 function submitToOpenCluster(app: App, words: Words, files: readonly ReadFile[]): void {
@@ -86,10 +87,10 @@ function showImportResult(
   const apps = accepted.flatMap(({ ids }) => ids)
   importPlanStore.setState({ ...planOptions, apps, refused, unknownFiles, changed })
   const count = apps.length + refused.length + unknownFiles.length
-  const [first] = refused
+  const [refusedApp] = refused
   if (count > 1 || changed.size > 0) openDialog(panels, 'plan')
-  else if (first) {
-    intents.setDraft('submit', first.text)
+  else if (refusedApp) {
+    intents.setDraft('submit', refusedApp.text)
     openDialog(panels, 'submit')
   } else if (accepted.length === 1 && unknownFiles.length === 0 && planOptions.openInNewCluster) {
     const act = dcosButton(planOptions.openInNewCluster)

@@ -58,42 +58,37 @@ function unknownFile({ name, found }: ReadFile): UnknownFile {
 /** Requests for imported files, each validated against Marathon at the cursor. `found` is a file's parsed content. */
 export function prepareSubmissions(session: Session, framework: string, files: readonly ReadFile[]): ValidatedImport {
   const cluster = marathonViewAtCursor(session, framework)
-  const outcomes = files
-    .filter(mayHaveApps)
-    .flatMap((file) => [
-      ...appOutcomes(file, cluster),
-      ...podsOf(file.found).map((pod) => podOutcome(file, pod, cluster)),
-    ])
+  const podOutcomes = (file: ReadFile) => podsOf(file.found).map((pod) => podOutcome(file, pod, cluster))
+  const outcomes = files.filter(mayHaveApps).flatMap((file) => [...appOutcomes(file, cluster), ...podOutcomes(file)])
   return {
-    accepted: outcomes.filter((one) => 'request' in one),
-    refused: outcomes.filter((one) => 'problems' in one),
+    accepted: outcomes.filter((outcome) => 'request' in outcome),
+    refused: outcomes.filter((outcome) => 'problems' in outcome),
     unknownFiles: files.filter((file) => !mayHaveApps(file)).map(unknownFile),
   }
 }
 
 function appOutcomes(file: ReadFile, cluster: ClusterView): readonly Outcome[] {
   const { found } = file
-  if (found.kind === 'notJson') return [unreadable(file, cluster)]
+  if (found.kind === 'notJson') return [refusalOfBrokenJson(file, cluster)]
   if (found.kind === 'group') return groupOutcomes(file, found.group, cluster)
-  return found.kind === 'apps'
-    ? found.apps.map((app) => appOutcome(file, withoutStatusFields(app), found.single, cluster))
-    : []
+  if (found.kind !== 'apps') return []
+  return found.apps.map((app) => appOutcome(file, withoutStatusFields(app), found.single, cluster))
 }
 
 /** A refused app with its original text, including comments and trailing commas, which can be removed in the dialog. */
-function unreadable({ name, text }: ReadFile, cluster: ClusterView): RefusedApp {
-  const inner = recogniseText(repairJson(text))
-  const id = inner.kind === 'apps' && inner.apps[0] ? idOf(inner.apps[0]) : name
+function refusalOfBrokenJson({ name, text }: ReadFile, cluster: ClusterView): RefusedApp {
+  const repaired = recogniseText(repairJson(text))
+  const id = repaired.kind === 'apps' && repaired.apps[0] ? idOf(repaired.apps[0]) : name
   return { id, name, text, problems: validateAppsText(text, cluster).problems }
 }
 
-function appSubmission(app: JsonDocument, isChange: boolean): Submission {
+function appSubmission(app: JsonDocument, { isChange }: { isChange: boolean }): Submission {
   return { ids: [idOf(app)], request: { do: 'submitApp', app }, isChange }
 }
 
 /** Validates the text, and returns it with Marathon's errors; null if Marathon accepts it. */
 function refusal(id: string, name: string, text: string, cluster: ClusterView): RefusedApp | null {
-  const problems = validateAppsText(text, cluster).apps.flatMap((one) => one.problems)
+  const problems = validateAppsText(text, cluster).apps.flatMap((app) => app.problems)
   return problems.length > 0 ? { id: id || name, name, text, problems } : null
 }
 
@@ -103,8 +98,9 @@ function isValidUpdate(app: JsonDocument, cluster: ClusterView): boolean {
 }
 
 function appOutcome({ name, text }: ReadFile, app: JsonDocument, isOnlyApp: boolean, cluster: ClusterView): Outcome {
-  if (isValidUpdate(app, cluster)) return appSubmission(app, true)
-  return refusal(idOf(app), name, isOnlyApp ? text : toIndentedJson(app), cluster) ?? appSubmission(app, false)
+  if (isValidUpdate(app, cluster)) return appSubmission(app, { isChange: true })
+  const appText = isOnlyApp ? text : toIndentedJson(app)
+  return refusal(idOf(app), name, appText, cluster) ?? appSubmission(app, { isChange: false })
 }
 
 function podOutcome({ name }: ReadFile, pod: JsonDocument, cluster: ClusterView): Outcome {
@@ -117,21 +113,20 @@ function podOutcome({ name }: ReadFile, pod: JsonDocument, cluster: ClusterView)
 /** Submits a group as a whole if Marathon accepts all its apps as new, else app by app. Pods go to `podOutcome`. */
 function groupOutcomes({ name, text }: ReadFile, group: JsonDocument, cluster: ClusterView): readonly Outcome[] {
   const pods = new Set(podsInGroup(group).map(idOf))
-  const invalid = validateAppsText(text, cluster).apps.filter(
-    ({ id, problems }) => problems.length > 0 && !pods.has(id),
-  )
+  const validated = validateAppsText(text, cluster).apps
+  const invalid = validated.filter(({ id, problems }) => problems.length > 0 && !pods.has(id))
   if (invalid.length === 0) {
     const submits = groupSubmits(groupWithoutStatusFields(group))
     return submits.map((request) => ({ ids: appsOfSubmit(request).map(idOf), request, isChange: false }))
   }
   const apps = appsInGroup(group).map((app) => withoutStatusFields(app))
   const refused = invalid.flatMap(({ id, problems }) => {
-    const app = apps.find((one) => idOf(one) === canonicalPath(id)) ?? { id }
-    if (isValidUpdate(app, cluster)) return []
+    const app = apps.find((member) => idOf(member) === canonicalPath(id)) ?? { id }
+    if (isValidUpdate(app, cluster)) return [] // Invalid as a new app, but it exists and can be updated.
     return { id: canonicalPath(id), name, text: toIndentedJson(app), problems }
   })
   const valid = apps.filter((app) => !refused.some(({ id }) => id === idOf(app)))
-  return [...refused, ...valid.map((app) => appSubmission(app, isValidUpdate(app, cluster)))]
+  return [...refused, ...valid.map((app) => appSubmission(app, { isChange: isValidUpdate(app, cluster) }))]
 }
 
 function actionOf({ request, isChange }: Submission, framework: string): Omit<Action, 'atMs'> {

@@ -1,0 +1,50 @@
+/** Opens an imported scenario file, or the dump of a real cluster as a scenario. */
+import type { Notes } from '#model/import/note.ts'
+import { scenarioFromFiles } from '#model/import/gather.ts'
+import type { RecognisedFile } from '#model/import/recognise.ts'
+import type { ScenarioDocument } from '#model/scenario/document.ts'
+import type { App } from '#store/app.ts'
+import { titleOf } from '#store/links/builtIn.ts'
+import { openScenarioInput, waitForSession } from '#store/links/opening.ts'
+import { markImported } from '#store/session/edits.ts'
+import { currentBranch } from '#store/session/session.ts'
+import { notifyOfWarnings } from './warnings.ts'
+
+/** Opens the scenario of a file, and reports it or its errors. Returns whether it is valid. */
+export function openDocument(app: App, name: string, source: string | ScenarioDocument): boolean {
+  const errors = openScenarioInput(app.opener, source)
+  if (errors.length > 0) {
+    app.intents.notify({ key: 'notice.import.errors', params: { name }, tone: 'error', details: errors })
+    return false
+  }
+  markImported(app.opener.writer)
+  const { document } = currentBranch(app.store.getState())
+  const title = titleOf(document, app.store.getState().lang) || name
+  app.intents.notify({ key: 'notice.import.opened', params: { name: title }, tone: 'info' })
+  notifyOfWarnings(app)
+  return true
+}
+
+/** Virtual ms after which agents and frameworks have registered with the new master, with all running tasks. */
+const SETTLED_MS = 5000
+
+/** Moves the cursor to a time at which a dumped cluster is running, instead of showing how it starts. */
+async function seekOnceSimulated({ opener, intents, store }: App, atMs: number): Promise<void> {
+  const { current } = store.getState()
+  const isSimulated = (): boolean => {
+    const branch = store.getState().branches[current]
+    return !branch || branch.halted !== null || branch.simulatedUntilMs >= atMs
+  }
+  opener.writer.lookAhead.simulateUpTo(0) // Lets the worker simulate ahead of the cursor without a limit in virtual time.
+  await waitForSession(opener.writer, isSimulated)
+  const { current: currentNow, cursor } = store.getState()
+  const hasUserMovedOn = currentNow !== current || cursor.ordinal >= 0
+  if (hasUserMovedOn) return
+  const ordinal = currentBranch(store.getState()).trace.ordinalAt(atMs)
+  intents.seek({ ordinal, at: atMs })
+}
+
+export function openCluster(app: App, files: readonly RecognisedFile[], notes: Notes): void {
+  const merged = scenarioFromFiles(files, notes)
+  if (merged && openDocument(app, files[0]?.name ?? '', merged.document)) void seekOnceSimulated(app, SETTLED_MS)
+}
