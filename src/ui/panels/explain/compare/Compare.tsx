@@ -30,39 +30,40 @@ const Machine = lazily(async () => (await import('../../inspect/machine/Machine.
 
 /** Shows the summary, unless the user has selected a record or asked for the cluster of one run. */
 function SummaryColumn({ apps, navigation }: { readonly apps: Both<App>; readonly navigation: Navigation }): ReactNode {
-  const { comparison } = navigation
   const { t } = useWords(COMPARE_TEXTS)
   const [clusterSide, setClusterSide] = useState<SideName | null>(null)
   const hasLeftSelection = useSession(({ selection }) => selection !== null)
   const hasRightSelection = useStore(comparisonStore, ({ selection }) => selection !== null)
-  const selected = hasLeftSelection ? 'left' : hasRightSelection ? 'right' : null
-  const side = selected ?? clusterSide
+  const selectionSide = hasLeftSelection ? 'left' : hasRightSelection ? 'right' : null
+  const detailSide = selectionSide ?? clusterSide
   const back = (): void => {
-    if (selected) apps[selected].intents.select(null)
+    if (selectionSide) apps[selectionSide].intents.select(null)
     setClusterSide(null)
   }
-  if (side !== null)
+  if (detailSide !== null)
     return (
-      <aside className={styles.details} aria-label={t('details', { side: t(side) })}>
+      <aside className={styles.details} aria-label={t('details', { side: t(detailSide) })}>
         <header>
           <Button variant="bare" onClick={back}>
             ‹ {t('back')}
           </Button>
-          <b>{t('details', { side: t(side) })}</b>
+          <b>{t('details', { side: t(detailSide) })}</b>
         </header>
-        <AppContext value={apps[side]}>{selected ? <Inspector key={side} /> : <Cluster key={side} />}</AppContext>
+        <AppContext key={detailSide} value={apps[detailSide]}>
+          {selectionSide ? <Inspector /> : <Cluster />}
+        </AppContext>
       </aside>
     )
   return (
     <div className={styles.words}>
-      <Outcomes comparison={comparison} />
+      <Outcomes comparison={navigation.comparison} />
       <DifferenceSteps {...navigation} />
       <Button onClick={() => compareWith(null)}>{t('close')}</Button>
-      <Totals comparison={comparison} />
+      <Totals comparison={navigation.comparison} />
       <div>
-        {SIDES.map((one) => (
-          <Button key={one} variant="bare" onClick={() => setClusterSide(one)}>
-            {t('cluster', { side: t(one) })}
+        {SIDES.map((side) => (
+          <Button key={side} variant="bare" onClick={() => setClusterSide(side)}>
+            {t('cluster', { side: t(side) })}
           </Button>
         ))}
       </div>
@@ -91,10 +92,10 @@ function Runs({ apps, comparison }: { readonly apps: Both<App>; readonly compari
       </div>
     </section>
   )
-  const runOf = (side: SideName): ReactNode => (
+  const renderRun = (side: SideName): ReactNode => (
     <Side side={side} navigation={navigation}>
       {isPhone ? (
-        <Segmented label={t('side')} value={active} options={SIDES} nameOf={(one) => t(one)} onChange={activate} />
+        <Segmented label={t('side')} value={active} options={SIDES} nameOf={(name) => t(name)} onChange={activate} />
       ) : null}
       {side === 'right' ? (
         <Button variant="bare" aria-label={t('swap')} data-tip={t('swap')} onClick={swap}>
@@ -114,7 +115,7 @@ function Runs({ apps, comparison }: { readonly apps: Both<App>; readonly compari
         return (
           // A phone keeps one frame for both runs, so that the switch between them keeps the focus.
           <AppContext key={isPhone ? 'phone' : side} value={apps[isChart ? active : side]}>
-            {isChart ? chart : runOf(side)}
+            {isChart ? chart : renderRun(side)}
           </AppContext>
         )
       })}

@@ -74,8 +74,8 @@ export function Totals({ comparison: { outcomes, runs, untilMs } }: { readonly c
   return (
     <>
       <ul className={styles.apps}>
-        {outcomes.workloads.slice(0, MAX_APPS).map((one) => (
-          <AppLine key={`${one.workload.framework} ${one.workload.id}`} {...one} />
+        {outcomes.workloads.slice(0, MAX_APPS).map((app) => (
+          <AppLine key={`${app.workload.framework} ${app.workload.id}`} {...app} />
         ))}
       </ul>
       <small>{t('until', { s: seconds(untilMs), ...recordCounts })}</small>

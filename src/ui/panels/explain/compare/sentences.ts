@@ -26,28 +26,25 @@ export function workloadName({ id, framework }: Workload): string {
   return id === '' ? frameworkName(framework) : id
 }
 
-function headlineOf(
-  { t, duration }: CompareWords,
-  { workload, mainDifference, left, right }: WorkloadComparison,
-): string {
+/** Names a workload's main difference, and the run that has more of it: more instances, more failures, a longer wait. */
+function headlineOf({ t, duration }: CompareWords, comparison: WorkloadComparison): string {
+  const { workload, mainDifference, left, right } = comparison
   const name = workloadName(workload)
-  const where = (isLeft: boolean) => ({ name, side: t(isLeft ? 'left' : 'right') })
-  if (!left || !right) return t('headline.presence', where(left !== null))
-  const [a, b] = [left.counts, right.counts]
+  if (!left || !right) return t('headline.presence', { name, side: t(left ? 'left' : 'right') })
+  const sideWithMore = (inLeft: number, inRight: number) => ({ name, side: t(inLeft > inRight ? 'left' : 'right') })
   switch (mainDifference) {
-    case 'running':
-      return t(
-        Math.min(a.running, b.running) === 0 ? 'headline.only' : 'headline.running',
-        where(a.running > b.running),
-      )
+    case 'running': {
+      const key = left.counts.running === 0 || right.counts.running === 0 ? 'headline.only' : 'headline.running'
+      return t(key, sideWithMore(left.counts.running, right.counts.running))
+    }
     case 'wanted':
     case 'unconfirmed':
-      return t(`headline.${mainDifference}`, where(a[mainDifference] > b[mainDifference]))
+      return t(`headline.${mainDifference}`, sideWithMore(left.counts[mainDifference], right.counts[mainDifference]))
     case 'failures':
-      return t('headline.failures', where(left.failures > right.failures))
+      return t('headline.failures', sideWithMore(left.failures, right.failures))
     case 'time': {
-      const lagMs = (left.shortfallUntilMs ?? 0) - (right.shortfallUntilMs ?? 0)
-      return t('headline.time', { ...where(lagMs > 0), span: duration(Math.abs(lagMs)) })
+      const [leftMs, rightMs] = [left.shortfallUntilMs ?? 0, right.shortfallUntilMs ?? 0]
+      return t('headline.time', { ...sideWithMore(leftMs, rightMs), span: duration(Math.abs(leftMs - rightMs)) })
     }
     default:
       return t(mainDifference === 'version' ? 'headline.version' : 'headline.agents', { name })
@@ -64,24 +61,23 @@ function sideSentences(words: CompareWords, moment: TraceMoment, comparison: Wor
   const facts = { ...subject, running: counts.running, count: counts.wanted }
   const untilMs = shortfallUntilMs ?? moment.at
   const wait = { s: number(untilMs / 1000, 1), span: duration(untilMs - shortfallFromMs) }
-  const isStillShort = shortfallUntilMs === null
-  const why = isStillShort ? causeText(words, moment, workload) : null
   const describeCount = () => {
     if (counts.wanted === 0) return [t('outcome.none', subject)]
-    if (isStillShort)
-      return [t('outcome.short', facts), why === null ? t('outcome.waited', wait) : t('outcome.why', { ...wait, why })]
-    return [t('outcome.running', { ...facts, ...wait }), untilMs - shortfallFromMs >= 1000 && t('outcome.took', wait)]
+    if (shortfallUntilMs !== null)
+      return [t('outcome.running', { ...facts, ...wait }), untilMs - shortfallFromMs >= 1000 && t('outcome.took', wait)]
+    const why = causeText(words, moment, workload)
+    return [t('outcome.short', facts), why === null ? t('outcome.waited', wait) : t('outcome.why', { ...wait, why })]
   }
   return [
     ...describeCount(),
     counts.unconfirmed > 0 && t('outcome.unconfirmed', { count: counts.unconfirmed }),
     failures > 0 && t('outcome.failures', { count: failures }),
     mainDifference === 'version' && t('outcome.version', { version }),
-    mainDifference === 'agents' && agents.length > 0 && t('outcome.agents', { agents: namesOf(words, agents) }),
+    mainDifference === 'agents' && agents.length > 0 && t('outcome.agents', { agents: shortList(words, agents) }),
   ].filter((sentence) => sentence !== false)
 }
 
-function namesOf({ t, list }: CompareWords, names: readonly string[]): string {
+function shortList({ t, list }: CompareWords, names: readonly string[]): string {
   if (names.length <= MAX_LISTED + 1) return list(names)
   return list([...names.slice(0, MAX_LISTED), t('others', { count: names.length - MAX_LISTED })])
 }
@@ -98,23 +94,23 @@ function componentSentence(words: CompareWords, { id, left, right }: ComponentCo
 export function summaryOf(words: CompareWords, moments: Both<TraceMoment>, outcomes: Outcomes) {
   const { t, gap } = words
   const differing = outcomes.workloads.filter(({ mainDifference }) => mainDifference !== null)
-  const names = (some: readonly WorkloadComparison[]) => {
-    const all = some.map(({ workload }) => workloadName(workload))
-    return { names: namesOf(words, all), count: all.length }
+  const nameParams = (workloads: readonly WorkloadComparison[]) => {
+    const all = workloads.map(({ workload }) => workloadName(workload))
+    return { names: shortList(words, all), count: all.length }
   }
   const same = outcomes.workloads.filter(({ mainDifference }) => mainDifference === null)
   const unlisted = differing.slice(MAX_LISTED)
-  const troubles = outcomes.components.slice(0, MAX_LISTED).map((one) => componentSentence(words, one))
+  const troubles = outcomes.components.slice(0, MAX_LISTED).map((component) => componentSentence(words, component))
   const paragraphs = [
     ...differing
       .slice(0, MAX_LISTED)
-      .flatMap((one) => SIDES.map((side) => sideSentences(words, moments[side], one, side).join(gap))),
-    unlisted.length > 0 ? t('outcome.more', names(unlisted)) : '',
+      .flatMap((workload) => SIDES.map((side) => sideSentences(words, moments[side], workload, side).join(gap))),
+    unlisted.length > 0 ? t('outcome.more', nameParams(unlisted)) : '',
     troubles.join(gap),
-    same.length > 0 ? t('outcome.same', names(same)) : '',
+    same.length > 0 ? t('outcome.same', nameParams(same)) : '',
   ]
-  const [lead] = differing
-  const headline = lead ? headlineOf(words, lead) : t(troubles.length > 0 ? 'headline.cluster' : 'headline.same')
+  const [first] = differing
+  const headline = first ? headlineOf(words, first) : t(troubles.length > 0 ? 'headline.cluster' : 'headline.same')
   return { headline, paragraphs: paragraphs.filter((text) => text !== '') }
 }
 

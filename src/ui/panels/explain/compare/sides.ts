@@ -8,44 +8,44 @@ import type { App } from '#store/app.ts'
 import { compareWith, comparisonStore } from '#store/compare/comparing.ts'
 import type { OpenPanels, OpenPanelsStore } from '#store/session/openPanels.ts'
 import type { Branch, Cursor, Session, SessionStore } from '#store/session/session.ts'
+import { shallow } from 'zustand/shallow'
 
 /** The same moment in another branch: the same record while the runs are equal, later the last one at that time. */
-function equivalentCursor({ branches, current, cursor }: Session, other: string): Cursor {
-  const [from, to] = [branches[current], branches[other]] as [Branch, Branch]
+function equivalentCursor({ branches, current, cursor }: Session, otherId: string): Cursor {
+  const [from, to] = [branches[current], branches[otherId]] as [Branch, Branch]
   if (cursor.at < identicalUntilMs(from.document, to.document)) return cursor
   return { ordinal: to.trace.ordinalAt(cursor.at), at: cursor.at }
 }
 
 /** Makes the other branch the current one, at the same moment and with its selection. */
-export function swapComparedBranches({ store, intents }: App, other: string): void {
+export function swapComparedBranches({ store, intents }: App, otherId: string): void {
   const session = store.getState()
   const { selection } = comparisonStore.getState()
-  intents.switchBranch(other)
-  intents.seek(equivalentCursor(session, other))
+  intents.switchBranch(otherId)
+  intents.seek(equivalentCursor(session, otherId))
   compareWith(session.current)
   intents.select(selection)
 }
 
 /** The session with the other branch as the current one. The same object as long as nothing has changed. */
-function sideStore({ store }: App, other: string): SessionStore {
-  let cached: { readonly session: Session; readonly side: Session } | null = null
+function proxyStore({ store }: App, otherId: string): SessionStore {
+  let cached: { readonly real: Session; readonly proxy: Session } | null = null
   const getState = (): Session => {
-    const session = store.getState()
+    const real = store.getState()
     const { selection } = comparisonStore.getState()
-    if (cached?.session === session && cached.side.selection === selection) return cached.side
-    if (!session.branches[other]) return session
-    const now = equivalentCursor(session, other)
-    const before = cached?.side.cursor
-    const cursor = before?.ordinal === now.ordinal && before.at === now.at ? before : now
-    cached = { session, side: { ...session, current: other, cursor, selection } }
-    return cached.side
+    if (cached?.real === real && cached.proxy.selection === selection) return cached.proxy
+    if (!real.branches[otherId]) return real
+    let cursor = equivalentCursor(real, otherId)
+    if (cached && shallow(cached.proxy.cursor, cursor)) cursor = cached.proxy.cursor // Avoids needless renders.
+    cached = { real, proxy: { ...real, current: otherId, cursor, selection } }
+    return cached.proxy
   }
   const subscribe: SessionStore['subscribe'] = (listener) => {
-    let before = getState()
+    let latest = getState()
     const onChange = (): void => {
-      const [now, was] = [getState(), before]
-      before = now
-      if (now !== was) listener(now, was)
+      const previous = latest
+      latest = getState()
+      if (latest !== previous) listener(latest, previous)
     }
     return combineCallbacks(store.subscribe(onChange), comparisonStore.subscribe(onChange))
   }
@@ -53,7 +53,7 @@ function sideStore({ store }: App, other: string): SessionStore {
 }
 
 /** Dialogs and menus belong to the page: the other branch becomes the current one before they open. */
-function sidePanels({ panels }: App, makeCurrent: () => void): OpenPanelsStore {
+function proxyPanels({ panels }: App, makeCurrent: () => void): OpenPanelsStore {
   const setState = (change: Partial<OpenPanels> | ((panels: OpenPanels) => Partial<OpenPanels>)): void => {
     const wanted = typeof change === 'function' ? change(panels.getState()) : change
     if (wanted.dialog || wanted.menu) makeCurrent()
@@ -63,10 +63,10 @@ function sidePanels({ panels }: App, makeCurrent: () => void): OpenPanelsStore {
 }
 
 /** The page's context for panels that show the other run. */
-export function appForComparedBranch(app: App, other: string): App {
+export function appForComparedBranch(app: App, otherId: string): App {
   const { intents } = app
-  const store = sideStore(app, other)
-  const makeCurrent = (): void => swapComparedBranches(app, other)
+  const store = proxyStore(app, otherId)
+  const makeCurrent = (): void => swapComparedBranches(app, otherId)
   const switchThen =
     <A extends readonly unknown[], R>(act: (...args: A) => R) =>
     (...args: A): R => {
@@ -76,7 +76,7 @@ export function appForComparedBranch(app: App, other: string): App {
   return {
     ...app,
     store,
-    panels: sidePanels(app, makeCurrent),
+    panels: proxyPanels(app, makeCurrent),
     intents: {
       ...intents,
       select: (selection) => {

@@ -45,7 +45,10 @@ function seekOutcomeOnce({ store, intents }: App, branch: Branch, ms: number): v
   if (at > store.getState().cursor.at) intents.seek({ ordinal: branch.trace.ordinalAt(at), at })
 }
 
-/** Calls `onEnd` with the first end of the comparison, and with each later one. Returns a function that stops it. */
+/**
+ * Calls `onEnd` when both runs are simulated far enough or have stalled, and again whenever the cursor rests beyond the
+ * reported end. Returns a function that stops watching.
+ */
 function watchEnd(app: App, ids: Both<string>, onEnd: (ms: number) => void): () => void {
   const initial = app.store.getState()
   const settledMs = lastEditMs(branchesOf(initial, ids), initial.cursor.at) + SETTLE_MS

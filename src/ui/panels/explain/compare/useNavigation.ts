@@ -1,9 +1,9 @@
 /**
- * Navigation in a comparison of two runs. Each diagram has one open chapter (an episode, such as a deployment); a
- * `pair` is the same chapter in both runs. The open pair is the one that the user chose, else the one at the playback
- * cursor, or at the end of the runs the one that differs most. One differing row is highlighted (`marked`). The
- * cursor is a position in the left run. A difference is listed under one `pair`, but its rows can lie in other
- * chapters: a relaunch that only one run needs has a chapter of its own.
+ * Steps through the differences of two compared runs, and decides which chapter (an episode, such as a deployment) each
+ * diagram has open. A `pair` is the same chapter in both runs. The open pair is the first of these that applies:
+ * 1. the pair that the user chose, directly or by going to a difference;
+ * 2. at the end of the runs, the pair that differs most;
+ * 3. the pair at the playback cursor, which is a position in the left run.
  */
 import { type Both, forBothSides, type ChapterPair } from '#derive/compare/chapters.ts'
 import { type Difference, isInChapter } from '#derive/compare/differences.ts'
@@ -38,7 +38,7 @@ function cursorAt({ runs }: Comparison, { left, right }: Difference): Cursor {
 
 /** Opens a pair, and marks its first difference before the cursor. */
 function viewOfPair({ differences }: Comparison, pair: ChapterPair | undefined, cursor: Cursor): View {
-  const marked = pair && differences.list.find((one) => one.atMs <= cursor.at && isInChapter(one, pair))
+  const marked = pair && differences.list.find((diff) => diff.atMs <= cursor.at && isInChapter(diff, pair))
   return { marked: marked ?? null, openChapterIds: forBothSides((side) => pair?.[side]?.id ?? null) }
 }
 
@@ -49,9 +49,10 @@ function viewOfDifference(marked: Difference | null, pair: ChapterPair | null): 
 }
 
 function viewOfMostDifferent({ mostDifferentPair: pair, differences }: Comparison, cursor: Cursor): View {
-  // A difference also belongs to a pair if its rows are in a following chapter that only one run has.
-  const belongsToPair = (one: Difference): boolean => pair !== null && (isInChapter(one, pair) || one.pair === pair)
-  return viewOfDifference(differences.list.find((one) => one.atMs <= cursor.at && belongsToPair(one)) ?? null, pair)
+  const past = differences.list.filter(({ atMs }) => atMs <= cursor.at)
+  // A difference can be listed under a pair although its rows lie in a later chapter, such as a relaunch in one run.
+  const marked = pair && past.find((difference) => isInChapter(difference, pair) || difference.pair === pair)
+  return viewOfDifference(marked ?? null, pair)
 }
 
 function pairAtCursor({ runs, pairs }: Comparison, cursor: Cursor): ChapterPair | undefined {
@@ -61,12 +62,11 @@ function pairAtCursor({ runs, pairs }: Comparison, cursor: Cursor): ChapterPair 
 
 export function useNavigation(comparison: Comparison) {
   const { intents } = useApp()
-  const { list } = comparison.differences
+  const differences = comparison.differences.list
   const cursor = useSession((session) => session.cursor)
   const [lastChoice, setChoice] = useState<Choice | null>(null)
   const choice = lastChoice?.comparison === comparison && lastChoice.cursor === cursor ? lastChoice : null
-  const endMs = comparison.runs.left.at
-  const isAtEnd = cursor.at >= endMs
+  const isAtEnd = cursor.at >= comparison.runs.left.at
   const currentView = (): View => {
     if (choice?.difference) return viewOfDifference(choice.difference, choice.pair)
     if (choice) return viewOfPair(comparison, choice.pair, cursor)
@@ -85,10 +85,11 @@ export function useNavigation(comparison: Comparison) {
   }
   const step = (by: 1 | -1): void => {
     // A step starts from the marked difference after a choice or at the end, and otherwise from the cursor.
-    if (marked && (choice || isAtEnd)) goTo(list[list.indexOf(marked) + by] ?? marked)
-    else if (by === 1) goTo(isAtEnd ? list[0] : list.find(({ atMs }) => atMs > cursor.at))
-    else goTo(list.findLast(({ atMs }) => atMs < cursor.at))
+    if (marked && (choice || isAtEnd)) goTo(differences[differences.indexOf(marked) + by] ?? marked)
+    else if (by === 1) goTo(isAtEnd ? differences[0] : differences.find(({ atMs }) => atMs > cursor.at))
+    else goTo(differences.findLast(({ atMs }) => atMs < cursor.at))
   }
+  // The keyboard shortcuts reach `step` through the store.
   const onCommand = useEffectEvent(step)
   useEffect(() => {
     comparisonStore.setState({ goToDifference: (by) => onCommand(by) })

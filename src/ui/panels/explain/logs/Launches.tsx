@@ -94,10 +94,10 @@ function LogLines({ report, rows, selectedRowId, cases, caseIndex, onChooseCase 
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- the keyboard must be able to scroll it
     <section ref={list} className={styles.lines} aria-label={t('lines')} tabIndex={0}>
       {cases[0]?.task ? (
-        <SelectField label={t('task')} hidesLabel value={String(caseIndex)} onChange={(k) => onChooseCase(Number(k))}>
-          {cases.slice(0, MAX_CHOICES).map((one, k) => (
-            <option key={one.task?.id} value={k}>
-              {one.task?.id}
+        <SelectField label={t('task')} hidesLabel value={String(caseIndex)} onChange={(i) => onChooseCase(Number(i))}>
+          {cases.slice(0, MAX_CHOICES).map(({ task }, i) => (
+            <option key={task?.id} value={i}>
+              {task?.id}
             </option>
           ))}
         </SelectField>
@@ -130,11 +130,10 @@ function LaunchDiagram({ report, chapters }: { report: LogReport; chapters: read
   const lanes = overviewLanes(useWords(OVERVIEW_TEXTS), ONE_SCHEDULER, rows)
   // The diagram scrolls again when a target's `key` changes; this one never does.
   const lastRowTarget = { key: '', from: rows.length - 1, to: rows.length - 1, align: 'bottom' } as const
-  const logFileOfLane = (lane: string): string =>
-    report.files
-      .find(({ programs }) => programs.includes(PROGRAM_BY_LANE[lane] ?? 'scheduler'))
-      ?.name.split('/')
-      .at(-1) ?? t('noLog')
+  const logFileOfLane = (lane: string): string => {
+    const file = report.files.find(({ programs }) => programs.includes(PROGRAM_BY_LANE[lane] ?? 'scheduler'))
+    return file?.name.split('/').at(-1) ?? t('noLog')
+  }
   return (
     <div className={styles.launches}>
       <div className={styles.figure}>

@@ -55,17 +55,17 @@ function PasteLog(): ReactNode {
   const words = useWords(LOGS_TEXTS)
   const { t } = words
   const [text, setText] = useState('')
-  const read = (given: string): void => {
+  const openPasted = (): void => {
     // A text that also quotes app definitions, such as a forum post, goes through the general import.
-    if (documentsInPost(given).length === 0)
-      return openLogs(app, [{ name: words.t('import.pasted'), isInside: false, blob: new Blob([given]) }])
+    if (documentsInPost(text).length === 0)
+      return openLogs(app, [{ name: words.t('import.pasted'), isInside: false, blob: new Blob([text]) }])
     closeDialog(app.panels)
-    void import('../../edit/import/openFiles.ts').then(({ openText }) => openText(app, words, given))
+    void import('../../edit/import/openFiles.ts').then(({ openText }) => openText(app, words, text))
   }
   return (
     <div className="stack">
       <TextField label={t('empty')} rows={10} value={text} onChange={setText} />
-      <Button variant="primary" disabled={text.trim() === ''} onClick={() => read(text)}>
+      <Button variant="primary" disabled={text.trim() === ''} onClick={openPasted}>
         {t('read')}
       </Button>
     </div>
@@ -78,14 +78,14 @@ export function Logs(): ReactNode {
   const { maybe: translateOr } = words.with(IMPORT_TEXTS)
   const files = useStore(openedLogs, (opened) => opened.files)
   const answer = useAnswer(files)
-  const read = answer.state === 'read' && files.length > 0 ? answer.read : null
-  const errors = (read?.unreadable ?? []).map(({ name, reason }) =>
+  const parsed = answer.state === 'read' && files.length > 0 ? answer.read : null
+  const errors = (parsed?.unreadable ?? []).map(({ name, reason }) =>
     translateOr(`unread.${reason.why}`, { name, ...reason }, name),
   )
   const notes = [
     ...errors,
-    ...(read ? [...readingSummary(t, read), ...logSideNotes(t, read.report)] : []),
-    ...(read && logChapters(t, read.report).length > 0 ? [t('pale')] : []),
+    ...(parsed ? [...readingSummary(t, parsed), ...logSideNotes(t, parsed.report)] : []),
+    ...(parsed && logChapters(t, parsed.report).length > 0 ? [t('pale')] : []),
     t('private'),
   ]
   const actions = (
@@ -102,7 +102,7 @@ export function Logs(): ReactNode {
         <progress aria-label={t('reading')} value={answer.part} />
       ) : null}
       {answer.state === 'failed' ? <p role="alert">{t('failed', { why: answer.why })}</p> : null}
-      {read ? <Launches report={read.report} /> : null}
+      {parsed ? <Launches report={parsed.report} /> : null}
     </DialogFrame>
   )
 }

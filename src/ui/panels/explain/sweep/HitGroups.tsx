@@ -27,16 +27,17 @@ import styles from './sweep.module.css'
 const MAX_SHOWN = 40
 
 /** Button that creates and copies the link of a run. */
-function CopyLink({ shown, seed }: { readonly shown: ShownRun; readonly seed: number }): ReactNode {
+function CopyLink({ run, seed }: { readonly run: ShownRun; readonly seed: number }): ReactNode {
   const { t } = useWords(SWEEP_TEXTS)
   const { storage } = useApp().opener
   const [isTooLarge, setTooLarge] = useState(false)
   const createLink = async (): Promise<string | null> => {
+    // The link holds only the differences from the built-in scenario (`base`) that the search started from, if any.
     const { base: id } = searchStore.getState()
     const original = id === null ? undefined : builtIn(id)
     const base = original && id !== null ? { id, document: original } : null
-    const { document } = redactForSharing(shown.document)
-    const link = await encodeLink({ document, base, position: shown.hit.position }, deflate)
+    const { document } = redactForSharing(run.document)
+    const link = await encodeLink({ document, base, position: run.hit.position }, deflate)
     setTooLarge(!link.ok)
     return link.ok ? sharedAddress(readPublicAddress(storage), location) + link.value : null
   }
@@ -53,18 +54,18 @@ function shrinkStatusText(words: Words, shrinkState: ShrinkState): string {
   return t('shrunk', { ...params, s: seconds(untilMs ?? 0) })
 }
 
-function Item({ hitGroup, shown }: { readonly hitGroup: HitGroup; readonly shown: ShownRun }): ReactNode {
+function Item({ hitGroup, run }: { readonly hitGroup: HitGroup; readonly run: ShownRun }): ReactNode {
   const app = useApp()
   const words = useWords(SWEEP_TEXTS)
-  const shrinkState = useStore(searchStore, (now) => now.shrinkBySeed.get(hitGroup.hit.seed))
-  const find = useStore(searchStore, (now) => now.sweep?.find ?? '')
+  const shrinkState = useStore(searchStore, (search) => search.shrinkBySeed.get(hitGroup.hit.seed))
+  const find = useStore(searchStore, (search) => search.sweep?.find ?? '')
   const { seed } = hitGroup.hit
-  const { record, body, records, position } = shown.hit
+  const { record, body, records, position } = run.hit
   const lossReason = record.type === 'lost' ? record.why : null
   const open = (): void => {
     closeDialog(app.panels)
     const name = branchNameFromFeatureText(words, SWEEP_TEXTS, 'branch', { seed: String(seed), find })
-    openBranch(app, shown.document, name, { position })
+    openBranch(app, run.document, name, { position })
   }
   return (
     <div className="stack">
@@ -83,7 +84,7 @@ function Item({ hitGroup, shown }: { readonly hitGroup: HitGroup; readonly shown
             {words.t('shrink')}
           </Button>
         )}
-        <CopyLink key={shrinkState?.state} shown={shown} seed={seed} />
+        <CopyLink key={shrinkState?.state} run={run} seed={seed} />
       </p>
       {shrinkState ? <output className="muted">{shrinkStatusText(words, shrinkState)}</output> : null}
     </div>
@@ -107,7 +108,7 @@ export function HitGroups(): ReactNode {
         {shown.map(({ hitGroup, run }) => (
           <li key={hitGroup.hit.seed} className={styles.card}>
             <Picture moment={pictures.get(run.hit)} />
-            <Item hitGroup={hitGroup} shown={run} />
+            <Item hitGroup={hitGroup} run={run} />
           </li>
         ))}
       </ul>

@@ -35,8 +35,7 @@ const CONTEXT_CHARS = 24
 function FieldError({ text, issue }: { readonly text: string; readonly issue: SyntaxIssue }): ReactNode {
   const { t } = useWords(SWEEP_TEXTS)
   const { at, code, about } = issue
-  const key = code === 'missing' && about === '' ? 'error.missingValue' : (`error.${code}` as const)
-  const what = key === 'error.missingValue' ? t(key) : t(key, { about })
+  const what = code === 'missing' && about === '' ? t('error.missingValue') : t(`error.${code}`, { about })
   const before = text.slice(Math.max(0, at - CONTEXT_CHARS), at)
   const rest = text.slice(at, at + CONTEXT_CHARS)
   return (
@@ -63,7 +62,7 @@ function ConditionArguments({ draft, choices, change }: DraftForm): ReactNode {
         </>
       )
     case 'share': {
-      const frameworks = { options: ['', ...choices.frameworks], nameOf: (one: string) => one || t('anyFramework') }
+      const frameworks = { options: ['', ...choices.frameworks], nameOf: (name: string) => name || t('anyFramework') }
       return (
         <>
           <SelectField label={t('role')} {...field('role')} options={choices.roles} />
@@ -75,7 +74,7 @@ function ConditionArguments({ draft, choices, change }: DraftForm): ReactNode {
     case 'lostStatus':
     case 'task': {
       const options = draft.kind === 'task' ? STATES : ['', ...STATES]
-      const states = { options, nameOf: (one: string) => one || t('anyState') }
+      const states = { options, nameOf: (name: string) => name || t('anyState') }
       return <SelectField label={t('state')} {...field('state')} value={chosenState(draft)} {...states} />
     }
     default:
@@ -131,42 +130,43 @@ export function SweepConditionFields({ draft, choices, errors, change }: FieldsP
 }
 
 /** Translates the name of a varied value such as `refuseMs(marathon)`. */
-function parameterText(say: Say<typeof SWEEP_TEXTS.en>, parameter: string): string {
+function parameterText(t: Say<typeof SWEEP_TEXTS.en>, parameter: string): string {
   const [, word, name] = /^([A-Za-z]+)(?:\((.+)\))?$/.exec(parameter) ?? []
-  if (word === 'latencyMs' || word === 'losses' || word === 'agents') return say(`parameter.${word}`)
-  if (word === 'refuseMs') return name === undefined ? say('parameter.refuseMs') : say('parameter.refuseMsOf', { name })
-  return word === 'instances' ? say('parameter.instances', { name: name ?? '' }) : parameter
+  if (word === 'latencyMs' || word === 'losses' || word === 'agents') return t(`parameter.${word}`)
+  if (word === 'refuseMs') return name === undefined ? t('parameter.refuseMs') : t('parameter.refuseMsOf', { name })
+  return word === 'instances' ? t('parameter.instances', { name: name ?? '' }) : parameter
 }
 
 interface RowProps {
   readonly parameter: ParameterDraft
   readonly names: readonly string[]
+  /** Null removes the row. */
   readonly change: (parameter: ParameterDraft | null) => void
 }
 
 /** Value of the option with which the user types a JSON pointer instead of choosing a named parameter. */
-const PATH = ' path'
+const PATH_OPTION = ' path'
 const EXAMPLE_PATH = { path: true, name: '/master/allocationIntervalMs' }
 
 function ParameterRow({ parameter, names, change }: RowProps): ReactNode {
-  const say = useWords(SWEEP_TEXTS).t
+  const { t } = useWords(SWEEP_TEXTS)
   const field = fieldPropsFactory(parameter, (part) => change({ ...parameter, ...part }))
-  const displayName = parameter.path ? parameter.name || say('parameter.path') : parameterText(say, parameter.name)
+  const displayName = parameter.path ? parameter.name || t('parameter.path') : parameterText(t, parameter.name)
   return (
     <li>
       <FieldRow>
         <SelectField
           size="wide"
-          label={say('parameter')}
-          value={parameter.path ? PATH : parameter.name}
-          options={[...names, PATH]}
-          nameOf={(name) => (name === PATH ? say('parameter.path') : parameterText(say, name))}
-          onChange={(name) => change(name === PATH ? { ...parameter, ...EXAMPLE_PATH } : parameterNamed(name))}
+          label={t('parameter')}
+          value={parameter.path ? PATH_OPTION : parameter.name}
+          options={[...names, PATH_OPTION]}
+          nameOf={(name) => (name === PATH_OPTION ? t('parameter.path') : parameterText(t, name))}
+          onChange={(name) => change(name === PATH_OPTION ? { ...parameter, ...EXAMPLE_PATH } : parameterNamed(name))}
         />
-        {parameter.path ? <TextField size="wide" label={say('path')} {...field('name')} /> : null}
-        <TextField {...NUMERIC} label={say('from')} {...field('from')} />
-        <TextField {...NUMERIC} label={say('to')} {...field('to')} />
-        <IconButton icon="cross" label={say('removeParameter', { name: displayName })} onClick={() => change(null)} />
+        {parameter.path ? <TextField size="wide" label={t('path')} {...field('name')} /> : null}
+        <TextField {...NUMERIC} label={t('from')} {...field('from')} />
+        <TextField {...NUMERIC} label={t('to')} {...field('to')} />
+        <IconButton icon="cross" label={t('removeParameter', { name: displayName })} onClick={() => change(null)} />
       </FieldRow>
     </li>
   )
@@ -176,8 +176,8 @@ export function SearchSpaceFields({ draft, choices, errors, change }: FieldsProp
   const { t } = useWords(SWEEP_TEXTS)
   const { parameters } = draft
   const add = (): void => change({ parameters: [...parameters, nextParameter(choices.parameters, parameters)] })
-  const setParameter = (n: number, parameter: ParameterDraft | null): void =>
-    change({ parameters: parameters.flatMap((one, k) => (k === n ? (parameter ?? []) : one)) })
+  const setParameter = (i: number, parameter: ParameterDraft | null): void =>
+    change({ parameters: parameter ? parameters.with(i, parameter) : parameters.toSpliced(i, 1) })
   return (
     <>
       <fieldset className={styles.part}>
@@ -196,8 +196,8 @@ export function SearchSpaceFields({ draft, choices, errors, change }: FieldsProp
         <legend>{t('parameters')}</legend>
         {parameters.length === 0 ? <p className="muted">{t('noParameters')}</p> : null}
         <ul className="stack">
-          {parameters.map((one, n) => (
-            <ParameterRow key={n} parameter={one} names={choices.parameters} change={(next) => setParameter(n, next)} />
+          {parameters.map((row, i) => (
+            <ParameterRow key={i} parameter={row} names={choices.parameters} change={(next) => setParameter(i, next)} />
           ))}
         </ul>
         {errors.vary ? (

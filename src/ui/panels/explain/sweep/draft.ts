@@ -68,7 +68,7 @@ export function adaptToScenario(draft: SweepDraft, choices: Choices): SweepDraft
   return { ...defaultSweepDraft(choices), from: draft.from, to: draft.to, own: draft.own }
 }
 
-function parameterIn(value: unknown): ParameterDraft[] {
+function parseStoredParameter(value: unknown): ParameterDraft[] {
   if (!isPlainObject(value)) return []
   const { name, path, from, to } = value
   if (typeof name !== 'string' || typeof from !== 'string' || typeof to !== 'string') return []
@@ -84,8 +84,8 @@ export function serializeDraft({ parameters, ...fields }: SweepDraft): string {
 export function parseStoredDraft(text: string | undefined, defaults: SweepDraft): SweepDraft {
   const stored = parseOrUndefined(text ?? '')
   if (!isPlainObject(stored)) return defaults
-  const kind = KINDS.find((one) => one === stored['kind']) ?? defaults.kind
-  const parameters = Array.isArray(stored['knobs']) ? stored['knobs'].flatMap(parameterIn) : []
+  const kind = KINDS.find((candidate) => candidate === stored['kind']) ?? defaults.kind
+  const parameters = Array.isArray(stored['knobs']) ? stored['knobs'].flatMap(parseStoredParameter) : []
   return { ...parseStoredFields(text ?? '', defaults), kind, parameters }
 }
 
@@ -118,7 +118,7 @@ export function varyOptionText({ parameters }: SweepDraft): string {
 }
 
 /** Default ranges, which cover values that usually change the result. */
-const BOUNDS: Readonly<Record<string, readonly [string, string]>> = {
+const DEFAULT_RANGES: Readonly<Record<string, readonly [string, string]>> = {
   latencyMs: ['1', '500'],
   losses: ['0', '5'],
   agents: ['1', '5'],
@@ -129,14 +129,14 @@ const BOUNDS: Readonly<Record<string, readonly [string, string]>> = {
 /** A further row: the first value that does not vary yet, else a path. */
 export function nextParameter(names: readonly string[], parameters: readonly ParameterDraft[]): ParameterDraft {
   const taken = new Set(parameters.map(({ name }) => name))
-  const name = names.find((one) => !taken.has(one))
+  const name = names.find((candidate) => !taken.has(candidate))
   if (name === undefined) return { name: '', path: true, from: '0', to: '10' }
   return parameterNamed(name)
 }
 
 /** A parameter with its default range. `refuseMs(marathon)` gets the range of `refuseMs`. */
 export function parameterNamed(name: string): ParameterDraft {
-  const [from = '0', to = '10'] = BOUNDS[name.replace(/\(.*$/, '')] ?? []
+  const [from = '0', to = '10'] = DEFAULT_RANGES[name.replace(/\(.*$/, '')] ?? []
   return { name, path: false, from, to }
 }
 

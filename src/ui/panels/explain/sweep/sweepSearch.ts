@@ -38,15 +38,15 @@ type SearchState = Readonly<typeof NO_SEARCH>
 
 export const searchStore = createStore<SearchState>(() => NO_SEARCH)
 
-/** The workers of the running search; results from an earlier pool are dropped. */
-let pool: WorkerPool | null = null
+/** The workers of the running search; null if none runs. */
+let activePool: WorkerPool | null = null
 
 export const MAX_RUNS = 10_000
 const MAX_SEED = 0xffffffff
 
 export type FieldErrors = ReturnType<typeof fieldErrorsOf>
 
-function seedOf(text: string): number {
+function parseSeed(text: string): number {
   return /^\d{1,10}$/.test(text.trim()) ? Number(text) : Number.NaN
 }
 
@@ -54,7 +54,7 @@ function seedOf(text: string): number {
 export function fieldErrorsOf(draft: SweepDraft, document: ScenarioDocument) {
   const find = readPredicate(findOptionText(draft))
   const vary = readParameters(varyOptionText(draft), document)
-  const [from, to] = [seedOf(draft.from), seedOf(draft.to)]
+  const [from, to] = [parseSeed(draft.from), parseSeed(draft.to)]
   return {
     find: find.ok ? null : find.error,
     vary: vary.ok ? null : vary.error,
@@ -69,24 +69,25 @@ export function hasNoErrors({ find, vary, seeds }: FieldErrors): boolean {
 /** Starts a search and stops the running one. */
 export function startSearch(app: App, draft: SweepDraft, document: ScenarioDocument, base: string | null): void {
   stopSearch()
-  const workers = poolSize(navigator.hardwareConcurrency)
-  const ownPool = new WorkerPool(app.makeWorker, workers)
-  pool = ownPool
-  const [from, to] = [seedOf(draft.from), seedOf(draft.to)]
-  const wanted = { document: withEnd(document), find: findOptionText(draft), vary: varyOptionText(draft), from, to }
+  const workerCount = poolSize(navigator.hardwareConcurrency)
+  const pool = new WorkerPool(app.makeWorker, workerCount)
+  activePool = pool
+  const [from, to] = [parseSeed(draft.from), parseSeed(draft.to)]
+  const search = { document: withEnd(document), find: findOptionText(draft), vary: varyOptionText(draft), from, to }
   const found: SweepFindings = { tried: 0, total: to - from + 1, hits: 0, impossible: 0, failed: 0, hitGroups: [] }
-  searchStore.setState({ running: true, stopped: false, sweep: wanted, base, found, shrinkBySeed: new Map() })
+  searchStore.setState({ running: true, stopped: false, sweep: search, base, found, shrinkBySeed: new Map() })
+  const isCancelled = (): boolean => activePool !== pool // The user has stopped this search, or started another.
   const onProgress = (next: SweepFindings): void => {
-    if (pool === ownPool) searchStore.setState({ found: next })
+    if (!isCancelled()) searchStore.setState({ found: next })
   }
-  void sweep(wanted, ownPool, workers, onProgress, () => pool !== ownPool).then(() => {
-    if (pool === ownPool) endPool()
+  void sweep(search, pool, workerCount, onProgress, isCancelled).then(() => {
+    if (!isCancelled()) endPool()
   })
 }
 
 function endPool(): void {
-  pool?.stop()
-  pool = null
+  activePool?.stop()
+  activePool = null
   searchStore.setState({ running: false })
 }
 
@@ -106,9 +107,9 @@ export async function shrinkHit({ makeWorker }: App, seed: number): Promise<void
   const { sweep: search } = searchStore.getState()
   if (!search) return
   setShrinkState(seed, { state: 'working' })
-  const ownPool = new WorkerPool(makeWorker, 1)
-  const answer = await shrink(search, seed, ownPool)
-  ownPool.stop()
+  const pool = new WorkerPool(makeWorker, 1)
+  const answer = await shrink(search, seed, pool)
+  pool.stop()
   if (searchStore.getState().sweep !== search) return
   setShrinkState(seed, answer.ok ? { state: 'done', ...answer.value } : { state: 'failed', why: answer.why })
 }
