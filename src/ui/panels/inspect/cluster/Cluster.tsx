@@ -28,14 +28,13 @@ const SHORT_NAME_LENGTH = 5
 function unnamedOwners({ moment, agents, tasksOf }: ClusterModel): readonly Owner[] {
   if (agents.length >= MIN_AGENTS_FOR_GROUPS)
     return moment.scenario.frameworks.map(({ id }) => ({ framework: id, app: null }))
-  const largest = Math.max(...agents.map(({ total }) => total.cpus))
-  const isUnnamed = (cpus: number, owner: Owner): boolean =>
-    agents.length >= MIN_AGENTS_FOR_TILES ||
-    cpus / largest < NARROW_FRACTION * Math.max(1, ownerName(owner).length / SHORT_NAME_LENGTH)
-  const tasks = agents.flatMap(tasksOf).filter(({ amounts, owner }) => isUnnamed(amounts.cpus, owner))
-  return groups(tasks, ({ owner }) => ownerKey(owner))
-    .sort(([, a], [, b]) => b.length - a.length)
-    .flatMap(([, same]) => same[0]?.owner ?? [])
+  const maxAgentCpus = Math.max(...agents.map(({ total }) => total.cpus))
+  const isTooNarrow = (cpus: number, owner: Owner): boolean =>
+    cpus / maxAgentCpus < NARROW_FRACTION * Math.max(1, ownerName(owner).length / SHORT_NAME_LENGTH)
+  const isTiled = agents.length >= MIN_AGENTS_FOR_TILES // Tiles have no labels.
+  const tasks = agents.flatMap(tasksOf).filter(({ amounts, owner }) => isTiled || isTooNarrow(amounts.cpus, owner))
+  const mostTasksFirst = groups(tasks, ({ owner }) => ownerKey(owner)).sort(([, a], [, b]) => b.length - a.length)
+  return mostTasksFirst.flatMap(([, ownedTasks]) => ownedTasks[0]?.owner ?? [])
 }
 
 function Legend({ model }: { readonly model: ClusterModel }): ReactNode {

@@ -22,11 +22,12 @@ const TOTAL_BAR = { height: 14, widthFraction: 0.55 }
 const HEIGHT = 24
 const NAME_WIDTH = 56
 
+/** `agent-1 [task][task]   2 CPUs free`. An inactive agent has its status in place of the free amount. */
 function agentRow(view: ClusterView, agent: AgentView): Scene {
   const { words, width } = view
   const key = `agent ${agent.id}`
-  const largest = max(view.agents, ({ total }) => total.cpus)
-  const scale = barScale(largest, [NAME_WIDTH, width])
+  const maxAgentCpus = max(view.agents, ({ total }) => total.cpus)
+  const scale = barScale(maxAgentCpus, [NAME_WIDTH, width])
   const bar = agentBar(view, { key, measure: 'cpus', scale, y: 0, height: HEIGHT }, agent)
   const name = agent.id
   const isActive = agent.status === 'active'
@@ -34,8 +35,8 @@ function agentRow(view: ClusterView, agent: AgentView): Scene {
   const end = scale(agent.total.cpus) - PAD
   const amount = amountText(words, 'cpus', agent.unused.cpus)
   // Omit a text that would cover a task. An agent in trouble is still recognizable by its red name.
-  const hasSpace = (text: string): boolean =>
-    !bar.some((box) => (box.label !== undefined || box.target) && box.x + box.width > end - textWidth(text) - PAD)
+  const taskBoxes = bar.filter((box) => box.label !== undefined || box.target)
+  const hasSpace = (text: string): boolean => taskBoxes.every((box) => box.x + box.width <= end - textWidth(text) - PAD)
   const textsLongestFirst = isActive ? [words.t('strip.free', { amount }), amount] : [agentSummary(view, agent)]
   const text = textsLongestFirst.find(hasSpace)
   const labels: Label[] = [{ key, x: 0, y: HEIGHT / 2, text: truncate(name, NAME_WIDTH - 2), tone }]
@@ -51,13 +52,16 @@ function column(view: ClusterView, agents: readonly AgentView[]): Scene {
 }
 
 function stripScene(view: ClusterView): Scene {
-  const { agents, words, width } = view
+  const { agents, width } = view
   if (agents.length <= MAX_ROWS) return column(view, agents)
-  if (agents.length <= 2 * MAX_ROWS) {
-    const half = { ...view, width: (width - COLUMN_GAP) / 2 }
-    const right = shifted(column(half, agents.slice(MAX_ROWS)), half.width + COLUMN_GAP, 0)
-    return combined([column(half, agents.slice(0, MAX_ROWS)), right])
-  }
+  if (agents.length > 2 * MAX_ROWS) return totalBars(view)
+  const half = { ...view, width: (width - COLUMN_GAP) / 2 }
+  const right = shifted(column(half, agents.slice(MAX_ROWS)), half.width + COLUMN_GAP, 0)
+  return combined([column(half, agents.slice(0, MAX_ROWS)), right])
+}
+
+function totalBars(view: ClusterView): Scene {
+  const { agents, words, width } = view
   const usage = sumUsage(reachableAgents(agents))
   const { height, widthFraction } = TOTAL_BAR
   const sums = (['cpus', 'mem'] as const).map((measure): Scene => {
@@ -75,13 +79,13 @@ function stripScene(view: ClusterView): Scene {
 /** A tap selects a task or an agent and opens the full cluster picture in the bottom sheet. */
 export function ClusterStrip(): ReactNode {
   const { highlight, panels } = useApp()
-  const style = useSceneContext()
-  const model = clusterModel(useShownMoment(), style.highlight.owner)
+  const context = useSceneContext()
+  const model = clusterModel(useShownMoment(), context.highlight.owner)
   const onSelect = (target: Target): void => {
     highlight.clear()
     selectTarget(highlight, target)
     panels.setState({ sheet: { tab: 'cluster', size: 'high' } })
   }
-  const layout = (width: number) => stripScene({ ...model, ...style, width })
-  return <SceneView label={style.words.t('strip.title')} layout={layout} onSelect={onSelect} />
+  const layout = (width: number) => stripScene({ ...model, ...context, width })
+  return <SceneView label={context.words.t('strip.title')} layout={layout} onSelect={onSelect} />
 }

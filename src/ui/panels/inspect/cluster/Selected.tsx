@@ -69,7 +69,7 @@ function Head({ title, isSelected }: { readonly title: string; readonly isSelect
 function SelectedAgent({ moment, id }: { readonly moment: TraceMoment; readonly id: string }): ReactNode {
   const app = useApp()
   const { words, color } = useSceneContext()
-  const agent = agentViews(moment).find((one) => one.id === id)
+  const agent = agentViews(moment).find((candidate) => candidate.id === id)
   if (!agent) return null
   const tasks = tasksOn(moment, agent)
   const status = clusterStatusAt(moment)
@@ -102,9 +102,8 @@ function SelectedAgent({ moment, id }: { readonly moment: TraceMoment; readonly 
 /** The task's states so far, followed by the states that a launch in progress has yet to reach. */
 function States({ launch: { states, progress } }: { readonly launch: Launch }): ReactNode {
   const { words } = useSceneContext()
-  const now = states.at(-1) ?? ''
-  const ahead =
-    progress === 'underWay' && LAUNCH_STATES.includes(now) ? LAUNCH_STATES.slice(LAUNCH_STATES.indexOf(now) + 1) : []
+  const launchStep = LAUNCH_STATES.indexOf(states.at(-1) ?? '')
+  const ahead = progress === 'underWay' && launchStep >= 0 ? LAUNCH_STATES.slice(launchStep + 1) : []
   return (
     <ol className={styles.states} aria-label={words.t('selected.states')}>
       {[...states, ...ahead].map((state, n) => (
@@ -132,42 +131,48 @@ function TaskActions({ launch: { id: task, owner, states } }: { readonly launch:
   return <Actions drafts={drafts} menu={items.length > TASK_BUTTON_COUNT ? () => [{ items }] : null} />
 }
 
-function Instance({ moment, launch }: { readonly moment: TraceMoment; readonly launch: Launch }): ReactNode {
-  const context = useSceneContext()
-  const { words, highlight } = context
-  const { t } = words
-  const { id: task, owner, phases, progress, reason } = launch
-  const isProcess = frameworkKindById(moment.scenario, owner.framework) === 'bcs'
-  const isSelected = highlight.task === task
+type LaunchProps = { readonly moment: TraceMoment; readonly launch: Launch }
+
+function TaskDetails({ moment, launch }: LaunchProps): ReactNode {
+  const { t } = useSceneContext().words
   const { health, version, discrepancy, isStopping } = taskMarksAt(moment, launch)
   const hasEnded = isTerminal(launch.states.at(-1) ?? '')
   const facts = [
-    t('selected.where', { task: shortTask(task), agent: launch.agent }),
+    t('selected.where', { task: shortTask(launch.id), agent: launch.agent }),
     (discrepancy === 'dead' || discrepancy === 'stillRunning') && t(`fact.${discrepancy}`),
     isStopping && t('stopping'),
-    ...(hasEnded ? [reason] : [health && t(`health.${health}`), version && t(`version.${version}`)]),
+    ...(hasEnded ? [launch.reason] : [health && t(`health.${health}`), version && t(`version.${version}`)]),
   ]
-  const time = phaseTime(words, (phases.at(-1)?.toMs ?? 0) - (phases[0]?.fromMs ?? 0))
-  const name = ownerName(owner)
-  const title = t(owner.app === null ? 'selected.task' : 'selected.instance', { name })
-  const layout = (width: number) => phasesScene(launch, { ...context, width }, isProcess)
+  return (
+    <>
+      <p>{facts.filter(Boolean).join(' · ')}</p>
+      <div className={styles.machine}>
+        <States launch={launch} />
+        <Button variant="link" onClick={() => openMachine(`master/task:${launch.id}`)}>
+          {t('beside.machine')}
+          <Icon name="right" small />
+        </Button>
+      </div>
+      {hasEnded ? null : <TaskActions launch={launch} />}
+    </>
+  )
+}
+
+/** A chart of the phases of a task's launch. If the user selected the task, its details come first. */
+function Instance({ moment, launch }: LaunchProps): ReactNode {
+  const context = useSceneContext()
+  const { t } = context.words
+  const { owner, phases, progress } = launch
+  const isSelected = context.highlight.task === launch.id
   if (!isSelected && phases.length === 0) return null
+  const isProcess = frameworkKindById(moment.scenario, owner.framework) === 'bcs'
+  const time = phaseTime(context.words, (phases.at(-1)?.toMs ?? 0) - (phases[0]?.fromMs ?? 0))
+  const title = t(owner.app === null ? 'selected.task' : 'selected.instance', { name: ownerName(owner) })
+  const layout = (width: number) => phasesScene(launch, { ...context, width }, isProcess)
   return (
     <section className={styles.section} aria-label={t('selected.title')}>
       <Head title={isSelected ? title : t(`newest.${progress}`, { time })} isSelected={isSelected} />
-      {isSelected ? (
-        <>
-          <p>{facts.filter(Boolean).join(' · ')}</p>
-          <div className={styles.machine}>
-            <States launch={launch} />
-            <Button variant="link" onClick={() => openMachine(`master/task:${task}`)}>
-              {t('beside.machine')}
-              <Icon name="right" small />
-            </Button>
-          </div>
-        </>
-      ) : null}
-      {isSelected && !hasEnded ? <TaskActions launch={launch} /> : null}
+      {isSelected ? <TaskDetails moment={moment} launch={launch} /> : null}
       {isSelected && phases.length > 0 ? <h3>{t(`launch.${progress}`, { time })}</h3> : null}
       {phases.length > 0 ? <SceneView label={t('launch.title')} layout={layout} /> : null}
     </section>
@@ -183,6 +188,6 @@ export function Selected(): ReactNode {
   const launch =
     owner && task !== null
       ? launchOfTask(moment, owner.framework, task)
-      : shownOwner && newestLaunch(moment, (one) => isHighlighted(shownOwner, one))
+      : shownOwner && newestLaunch(moment, (candidate) => isHighlighted(shownOwner, candidate))
   return launch ? <Instance moment={moment} launch={launch} /> : null
 }

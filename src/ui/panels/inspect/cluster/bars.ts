@@ -1,6 +1,7 @@
 /**
- * Lays out one resource (`measure`) of one agent as a bar: tasks, executors, then offers and reservations. A task's
- * `owner` is its app or framework; its `marks` give health, version, and any discrepancy with the master's view.
+ * Lays out one resource (`measure`) of one agent as a bar: `[/web][/web][/db × 9][executors][offered]   [reserved]`.
+ * Tasks are grouped by `owner` (their app or framework) and version. A task's `marks` give its health, its version, and
+ * any discrepancy with the master's view.
  */
 import type { AgentView, NamedAmounts, Usage } from '#derive/cluster/agents.ts'
 import type { Measure } from '#derive/cluster/amounts.ts'
@@ -25,11 +26,6 @@ export interface Bar {
   readonly height: number
 }
 
-/** The position of an amount in a bar that holds `total`. A larger amount stays at the bar's end. */
-export function barScale(total: number | undefined, [left, right]: readonly [number, number]): Bar['scale'] {
-  return (amount) => left + (right - left) * Math.max(0, Math.min(1, amount / (total || 1)))
-}
-
 /** Bars thinner than this, in px, have no labels, and their blocks are not buttons. */
 const LABELLED_HEIGHT = 20
 /** Narrower tasks of one owner are drawn as one block. */
@@ -41,6 +37,49 @@ const GAP = 1.5
 const LABEL_PADDING = 4
 const OVERLAY_HEIGHT = 16
 const ROUNDING_ERROR = 0.0005
+
+export function agentBar(view: ClusterView, bar: Bar, agent: AgentView): Box[] {
+  const tasks = view.tasksOf(agent).filter(({ amounts }) => amounts[bar.measure] > 0)
+  const taskGroups = groups(tasks, (task) => `${ownerKey(task.owner)} ${taskMarksAt(view.moment, task).version}`)
+  const placed = endToEnd(taskGroups, ([, group]) => sumOfTaskAmounts(group, bar))
+  const blocks = placed.flatMap(({ item: [, group], from }) => groupBoxes(view, bar, group, from))
+  const taskAmount = placed.at(-1)?.to ?? 0
+  const executorAmount = agent.used[bar.measure] - taskAmount
+  if (executorAmount > ROUNDING_ERROR) {
+    const tip = view.words.t('executors', { amount: amountText(view.words, bar.measure, executorAmount) })
+    const rect = barSegment(bar, taskAmount, executorAmount)
+    blocks.push({ key: `${bar.key} executors`, ...rect, variant: 'faded', color: view.color(null), tip })
+  }
+  return [...backgroundTrack(bar, agent), ...blocks, ...unusedBoxes(view, bar, agent, taskAmount)]
+}
+
+/** A bar of many agents together: one block for each framework. */
+export function summedBar(view: ClusterView, bar: Bar, usage: Usage): Box[] {
+  const blocks = stackParts(usage.usedBy, bar.measure).map(({ name: framework, amount, from }): Box => {
+    const tip = `${frameworkName(framework)}${view.words.colon}${amountText(view.words, bar.measure, amount)}`
+    const color = view.color({ framework, app: null })
+    return { key: `${bar.key} ${framework}`, ...barSegment(bar, from, amount), variant: 'solid', color, tip }
+  })
+  return [...backgroundTrack(bar, usage), ...blocks, ...unusedBoxes(view, bar, usage)]
+}
+
+/** A group as one merged block if its tasks are too narrow to tell apart, else as a block for each task. */
+function groupBoxes(view: ClusterView, bar: Bar, tasks: readonly TaskView[], start: number): Box[] {
+  const merged = mergedBox(view, bar, tasks, start)
+  if (tasks.length > 1 && merged.width < tasks.length * MIN_BLOCK_PX) return [merged]
+  const placed = endToEnd(tasks, ({ amounts }) => amounts[bar.measure], start)
+  const boxes = placed.map(({ item, from }) => taskBox(view, bar, item, from))
+  const { version } = taskMarksAt(view.moment, tasks[0] as TaskView)
+  // A label identifies the group if it is not abbreviated and, during an upgrade, names the version.
+  const identifiesGroup = ({ label }: Box): boolean =>
+    label !== undefined && !label.endsWith('…') && (!version || label.includes(view.words.t(`version.${version}`)))
+  return boxes.some(identifiesGroup) ? boxes : withOverlayLabel(boxes, merged)
+}
+
+/** The position of an amount in a bar that holds `total`. A larger amount stays at the bar's end. */
+export function barScale(total: number | undefined, [left, right]: readonly [number, number]): Bar['scale'] {
+  return (amount) => left + (right - left) * Math.max(0, Math.min(1, amount / (total || 1)))
+}
 
 /** Returns the rectangle of the part of a bar that starts at the amount `from`. */
 export function barSegment({ scale, y, height }: Omit<Bar, 'key' | 'measure'>, from: number, amount: number): Rect {
@@ -100,7 +139,7 @@ function taskBox(view: ClusterView, bar: Bar, task: TaskView, from: number): Box
   const isReallyRunning = state === 'TASK_RUNNING' && !marks.isStopping && marks.discrepancy !== 'dead'
   const stateLabel = isReallyRunning ? [taskStateLabel(words, state)] : []
   const description = words.series([name, ...stateLabel, ...remarks, nonZeroAmountsText(words, amounts)])
-  const namesWithRemarks = [remarks, remarks.slice(0, 1)].map((some) => words.series([name, ...some]))
+  const namesWithRemarks = [words.series([name, ...remarks]), words.series([name, ...remarks.slice(0, 1)])]
   return {
     key: `${bar.key} ${ownerKey(owner)} ${id}`,
     ...rect,
@@ -147,19 +186,6 @@ function withOverlayLabel(boxes: Box[], { tip: _tip, target: _target, ...merged 
   return [...boxes.map((box) => ({ ...box, label: undefined })), { ...merged, ...rect, isOverlay: true }]
 }
 
-/** A group as one merged block if its tasks are too narrow to tell apart, else as a block for each task. */
-function groupBoxes(view: ClusterView, bar: Bar, tasks: readonly TaskView[], start: number): Box[] {
-  const merged = mergedBox(view, bar, tasks, start)
-  if (tasks.length > 1 && merged.width < tasks.length * MIN_BLOCK_PX) return [merged]
-  const placed = endToEnd(tasks, ({ amounts }) => amounts[bar.measure], start)
-  const boxes = placed.map(({ item, from }) => taskBox(view, bar, item, from))
-  const { version } = taskMarksAt(view.moment, tasks[0] as TaskView)
-  // A label identifies the group if it is not abbreviated and, during an upgrade, names the version.
-  const identifiesGroup = ({ label }: Box): boolean =>
-    label !== undefined && !label.endsWith('…') && (!version || label.includes(view.words.t(`version.${version}`)))
-  return boxes.some(identifiesGroup) ? boxes : withOverlayLabel(boxes, merged)
-}
-
 /** Lays the non-zero amounts of frameworks or roles end to end. */
 function stackParts(parts: NamedAmounts, measure: Measure, start = 0) {
   const nonZero = parts
@@ -192,32 +218,7 @@ function unusedBoxes({ words, color }: ClusterView, bar: Bar, usage: Usage, draw
   return [...offers, ...reservations]
 }
 
-function track(bar: Bar, usage: Usage): Box[] {
+function backgroundTrack(bar: Bar, usage: Usage): Box[] {
   const total = usage.total[bar.measure]
   return total > 0 ? [{ key: `${bar.key} track`, ...barSegment(bar, 0, total), variant: 'track' }] : []
-}
-
-export function agentBar(view: ClusterView, bar: Bar, agent: AgentView): Box[] {
-  const tasks = view.tasksOf(agent).filter(({ amounts }) => amounts[bar.measure] > 0)
-  const taskGroups = groups(tasks, (task) => `${ownerKey(task.owner)} ${taskMarksAt(view.moment, task).version}`)
-  const placed = endToEnd(taskGroups, ([, group]) => sumOfTaskAmounts(group, bar))
-  const blocks = placed.flatMap(({ item: [, group], from }) => groupBoxes(view, bar, group, from))
-  const taskAmount = placed.at(-1)?.to ?? 0
-  const executorAmount = agent.used[bar.measure] - taskAmount
-  if (executorAmount > ROUNDING_ERROR) {
-    const tip = view.words.t('executors', { amount: amountText(view.words, bar.measure, executorAmount) })
-    const rect = barSegment(bar, taskAmount, executorAmount)
-    blocks.push({ key: `${bar.key} executors`, ...rect, variant: 'faded', color: view.color(null), tip })
-  }
-  return [...track(bar, agent), ...blocks, ...unusedBoxes(view, bar, agent, taskAmount)]
-}
-
-/** A bar of many agents together: one block for each framework. */
-export function summedBar(view: ClusterView, bar: Bar, usage: Usage): Box[] {
-  const blocks = stackParts(usage.usedBy, bar.measure).map(({ name: framework, amount, from }): Box => {
-    const tip = `${frameworkName(framework)}${view.words.colon}${amountText(view.words, bar.measure, amount)}`
-    const color = view.color({ framework, app: null })
-    return { key: `${bar.key} ${framework}`, ...barSegment(bar, from, amount), variant: 'solid', color, tip }
-  })
-  return [...track(bar, usage), ...blocks, ...unusedBoxes(view, bar, usage)]
 }

@@ -40,6 +40,13 @@ const barHeight = (measure: Measure): number => (measure === 'cpus' ? 28 : 14)
 
 type Scales = ReadonlyMap<Measure, Bar['scale']>
 
+/** All agents of the view determine the scale, but only those that are `shown` get a card. */
+export function cardsScene(view: ClusterView, shown = view.agents): Scene {
+  const scales = scalesOf(view)
+  const cards = shown.map((agent) => agentCardScene(view, scales, agent))
+  return stackVertically(view.waiting.length > 0 ? [...cards, waitingScene(view, scales)] : cards, CARD_GAP)
+}
+
 /** One scale for each resource, shared by all agents and the waiting instances. */
 function scalesOf(view: ClusterView): Scales {
   const { words, width } = view
@@ -48,10 +55,11 @@ function scalesOf(view: ClusterView): Scales {
   const widest = max(measures, (measure) => max(sizes, (size) => textWidth(amountText(words, measure, size[measure]))))
   const left = CARD_PADDING + Math.max(MIN_LABEL_WIDTH, widest ?? 0) + LABEL_GAP
   const scaleOf = (measure: Measure): Bar['scale'] => {
-    const largest = max(view.agents, ({ total }) => total[measure]) ?? 0
-    const need = max(view.waiting, (one) => one.need[measure]) ?? 0
-    const end = largest === 0 ? need : Math.min(Math.max(largest, need), largest * MAX_OVERSIZE)
-    return barScale(end, [left, width - CARD_PADDING])
+    const largestAgent = max(view.agents, ({ total }) => total[measure]) ?? 0
+    const largestNeed = max(view.waiting, (waiting) => waiting.need[measure]) ?? 0
+    const fullScale =
+      largestAgent === 0 ? largestNeed : Math.min(Math.max(largestAgent, largestNeed), largestAgent * MAX_OVERSIZE)
+    return barScale(fullScale, [left, width - CARD_PADDING])
   }
   return new Map(measures.map((measure) => [measure, scaleOf(measure)]))
 }
@@ -137,13 +145,6 @@ function waitingScene(view: ClusterView, scales: Scales): Scene {
   const text = view.moreWaiting > 0 ? t('waiting.more', { count: view.moreWaiting }) : t('waiting.size')
   const title: Label = { key: 'waiting', x: 0, y: WAITING.headTextY, text: t('waiting.title'), tone: 'title' }
   const size: Label = { key: 'waiting size', x: view.width, y: WAITING.headTextY, text, anchor: 'end' }
-  const rows = view.waiting.map((one) => waitingRows(view, scales, one))
+  const rows = view.waiting.map((waiting) => waitingRows(view, scales, waiting))
   return stackVertically([{ height: WAITING.headHeight, boxes: [], labels: [title, size] }, ...rows], WAITING.gap)
-}
-
-/** All agents of the view determine the scale, but only those that are `shown` get a card. */
-export function cardsScene(view: ClusterView, shown = view.agents): Scene {
-  const scales = scalesOf(view)
-  const cards = shown.map((agent) => agentCardScene(view, scales, agent))
-  return stackVertically(view.waiting.length > 0 ? [...cards, waitingScene(view, scales)] : cards, CARD_GAP)
 }

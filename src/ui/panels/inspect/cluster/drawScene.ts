@@ -8,16 +8,25 @@ import type { Box, Label, Rect, Scene } from './scene.ts'
 
 type Layer = Selection<SVGGElement, unknown, null, undefined>
 
+/** `svg` has the groups `data-layer` = `ground`, `boxes` and `labels`. A duration of 0 draws without transitions. */
+export function drawScene(svg: SVGSVGElement, { boxes, labels }: Scene, sceneId: string, durationMs: number): void {
+  const layer = (name: string): Layer => select(svg).select<SVGGElement>(`[data-layer=${name}]`)
+  const byLayer = group(boxes, ({ variant }) => (variant === 'card' || variant === 'track' ? 'ground' : 'boxes'))
+  for (const name of ['ground', 'boxes'] as const) drawBoxes(layer(name), byLayer.get(name) ?? [], sceneId, durationMs)
+  drawLabels(layer('labels'), labels, durationMs)
+}
+
 /** Geometry that a node has or is moving to. */
 const destination = local<string>()
 
 /** The datum that a node shows. Writing an attribute costs a restyle even if its value stays the same. */
 const shown = local<string>()
 
-function rememberIfChanged<E extends Element>(datum: Box | Label, i: number, nodes: ArrayLike<E>): boolean {
-  const [node, text] = [nodes[i] as E, JSON.stringify(datum)]
-  if (shown.get(node) === text) return false
-  shown.set(node, text)
+/** A D3 filter for the nodes whose datum differs from the one they show. Records the new datum as shown. */
+function needsRedraw(this: Element, datum: Box | Label): boolean {
+  const json = JSON.stringify(datum)
+  if (shown.get(this) === json) return false
+  shown.set(this, json)
   return true
 }
 
@@ -39,9 +48,7 @@ export function patternId(sceneId: string, color = ''): string {
   return `${sceneId}-${color.replaceAll(/\W/g, '')}`
 }
 
-function flag(isSet: boolean | undefined): string | null {
-  return isSet ? '' : null
-}
+const flag = (isSet: boolean | undefined): string | null => (isSet ? '' : null)
 
 function isButton({ name, target }: Box): boolean {
   return name !== undefined && target !== undefined
@@ -49,7 +56,7 @@ function isButton({ name, target }: Box): boolean {
 
 function drawBoxes(layer: Layer, boxes: readonly Box[], sceneId: string, durationMs: number): void {
   const old = layer.selectChildren<SVGGElement, Box>()
-  const before = new Map(old.data().map((box) => [box.key, box]))
+  const previousBoxes = new Map(old.data().map((box) => [box.key, box]))
   const all = old
     .data(boxes, ({ key }) => key)
     .join((enter) => {
@@ -59,11 +66,11 @@ function drawBoxes(layer: Layer, boxes: readonly Box[], sceneId: string, duratio
       return added.each((box, i, nodes) => {
         // A new box starts at its `origin` box in the previous scene. A hatched box (an offer) grows from zero width.
         const initialRect = box.variant === 'hatched' ? { ...box, width: 0 } : box
-        moveBox(nodes[i] as SVGGElement, before.get(box.origin ?? '') ?? initialRect, 0)
+        moveBox(nodes[i] as SVGGElement, previousBoxes.get(box.origin ?? '') ?? initialRect, 0)
       })
     })
   const changed = all
-    .filter(rememberIfChanged)
+    .filter(needsRedraw)
     .attr('data-variant', ({ variant }) => variant)
     .attr('data-kind', ({ target }) => target?.kind ?? null)
     .attr('data-agent', ({ target }) => (target?.kind === 'agent' ? target.agent : null))
@@ -84,7 +91,11 @@ function drawBoxes(layer: Layer, boxes: readonly Box[], sceneId: string, duratio
     .style('fill', ({ variant, color }) => (variant === 'hatched' ? `url(#${patternId(sceneId, color)})` : null))
   changed.select('text').text(({ label }) => label ?? '')
   changed.each((box, i, nodes) => moveBox(nodes[i] as SVGGElement, box, durationMs))
-  // The picture is one tab stop; the arrow keys move within it.
+  setTabStop(all)
+}
+
+/** Makes the picture one tab stop; the arrow keys move within it. */
+function setTabStop(all: Selection<SVGGElement, Box, SVGGElement, unknown>): void {
   const buttons = all.filter(isButton).nodes()
   const tabStop = buttons.find((node) => node.tabIndex === 0) ?? buttons[0]
   const tabIndexOf = (button: SVGGElement | undefined): number => (button === tabStop ? 0 : -1)
@@ -96,19 +107,11 @@ function drawLabels(layer: Layer, labels: readonly Label[], durationMs: number):
     .selectChildren<SVGTextElement, Label>()
     .data(labels, ({ key }) => key)
     .join('text')
-    .filter(rememberIfChanged)
+    .filter(needsRedraw)
     .text(({ text }) => text)
     .attr('x', ({ x }) => x)
     .attr('text-anchor', ({ anchor }) => anchor ?? null)
     .attr('data-tone', ({ tone }) => tone ?? null)
     .style('fill', ({ color }) => color ?? null)
     .each(({ y }, i, nodes) => move(nodes[i] as Element, { y }, durationMs))
-}
-
-/** `svg` has the groups `data-layer` = `ground`, `boxes` and `labels`. A duration of 0 draws without transitions. */
-export function drawScene(svg: SVGSVGElement, { boxes, labels }: Scene, sceneId: string, durationMs: number): void {
-  const layer = (name: string): Layer => select(svg).select<SVGGElement>(`[data-layer=${name}]`)
-  const byLayer = group(boxes, ({ variant }) => (variant === 'card' || variant === 'track' ? 'ground' : 'boxes'))
-  for (const name of ['ground', 'boxes'] as const) drawBoxes(layer(name), byLayer.get(name) ?? [], sceneId, durationMs)
-  drawLabels(layer('labels'), labels, durationMs)
 }

@@ -7,7 +7,7 @@ import { type AgentGroup, groupAgents } from '#derive/cluster/groups.ts'
 import { ownerKey } from '#derive/trace/owners.ts'
 import type { TaskView } from '#derive/cluster/tasks.ts'
 import { isHighlighted } from '#store/session/highlight.ts'
-import { groups, sum } from 'd3'
+import { groups } from 'd3'
 import { truncate } from '../../../widgets/textWidth.ts'
 import { barScale, endToEnd, sumOfTaskAmounts, type Bar, isDimmed, barSegment, summedBar } from './bars.ts'
 import { agentSummary, agentArea, cardsScene } from './cards.ts'
@@ -40,6 +40,15 @@ const GROUP_CARD = { height: 86, titleY: 14, sizeY: 30, noteY: 75 }
 const MAX_TIP_OWNERS = 6
 /** Width of a title relative to the normal text that `truncate` measures. */
 const TITLE_WIDTH_FACTOR = 1.2
+
+/** Tiles or groups, then the selected agent's card and the waiting instances. */
+export function tilesScene(view: ClusterView, openGroupKey: string | null): Scene {
+  const { agents } = view
+  const overview = agents.length < MIN_AGENTS_FOR_GROUPS ? [tileGrid(view, agents)] : groupParts(view, openGroupKey)
+  const selected = agents.filter(({ id }) => id === view.highlight.agent)
+  const agentsForScale = selected.length > 0 ? selected : agents.slice(0, MAX_NAMED)
+  return stackVertically([...overview, cardsScene({ ...view, agents: agentsForScale }, selected)], SECTION_GAP)
+}
 
 /** One block for each owner (app or framework), because a tile has no room for single tasks. */
 function tileBar(view: ClusterView, bar: Bar, agent: AgentView): Box[] {
@@ -80,32 +89,36 @@ function tileGrid(view: ClusterView, agents: readonly AgentView[]): Scene {
   const { width, height } = agents.length <= MAX_NAMED ? NAMED_TILE : SMALL_TILE
   const columns = Math.max(1, Math.floor(view.width / width))
   const step = (view.width + GAP) / columns
-  const tiles = agents.map((agent) => tile(view, agent, step - GAP, height))
-  return combined(tiles.map((one, n) => shifted(one, (n % columns) * step, Math.floor(n / columns) * (height + GAP))))
+  const tiles = agents.map((agent, i) => {
+    const [column, row] = [i % columns, Math.floor(i / columns)]
+    return shifted(tile(view, agent, step - GAP, height), column * step, row * (height + GAP))
+  })
+  return combined(tiles)
+}
+
+/** The number of tasks that the selected owner has in the group, in the owner's colour; else the free resources. */
+function groupNote({ words, highlight: { owner }, tasksOf, color }: ClusterView, { agents, unused }: AgentGroup) {
+  const count = owner ? agents.flatMap(tasksOf).filter((task) => isHighlighted(owner, task.owner)).length : 0
+  if (!owner || count === 0) return { note: words.t('free', { amount: amountsText(words, unused, MEASURES) }) }
+  return { note: words.t('group.tasks', { count, name: ownerName(owner) }), color: color(owner) }
 }
 
 /** A card for a group of similar agents: their count, size and summed usage. A click opens it into tiles. */
 function groupCard(view: ClusterView, group: AgentGroup, isOpen: boolean): Scene {
-  const { words, width, highlight } = view
+  const { words, width } = view
   const key = `group ${group.key}`
   const state = group.status === 'active' ? words.t(`load.${group.load}`) : words.t(`status.${group.status}`)
   const title = words.t('group.title', { count: group.agents.length, state })
   const size = group.size
     ? words.t('group.each', { amount: amountsText(words, group.size, MEASURES) })
     : words.t('group.others')
-  const { owner } = highlight
-  const count = owner
-    ? sum(group.agents, (agent) => view.tasksOf(agent).filter((task) => isHighlighted(owner, task.owner)).length)
-    : 0
-  const free = words.t('free', { amount: amountsText(words, group.unused, MEASURES) })
-  const note = owner && count > 0 ? words.t('group.tasks', { count, name: ownerName(owner) }) : free
+  const { note, ...color } = groupNote(view, group)
   const bars = MEASURES.flatMap((measure) => {
     const scale = barScale(group.total[measure], [CARD_PADDING, width - CARD_PADDING])
     const bar = { key: `${key} ${measure}`, measure, scale, ...GROUP_BARS[measure] }
     return summedBar(view, bar, group).map((box) => ({ ...box, isOverlay: true }))
   })
   const name = `${title}${words.colon}${size}; ${note}`
-  const color = owner && count > 0 ? { color: view.color(owner) } : {}
   const [x, innerWidth] = [CARD_PADDING, width - 2 * CARD_PADDING]
   const labels: Label[] = [
     { key, x, y: GROUP_CARD.titleY, text: truncate(title, innerWidth / TITLE_WIDTH_FACTOR), tone: 'title' },
@@ -126,13 +139,4 @@ function groupParts(view: ClusterView, openGroupKey: string | null): Scene[] {
     const text = view.words.t('moreAgents', { count: group.agents.length - MAX_TILES_PER_GROUP })
     return [card, tiles, paragraph({ key: 'more', x: 0, text }, view.width)]
   })
-}
-
-/** Tiles or groups, then the selected agent's card and the waiting instances. */
-export function tilesScene(view: ClusterView, openGroupKey: string | null): Scene {
-  const { agents } = view
-  const overview = agents.length < MIN_AGENTS_FOR_GROUPS ? [tileGrid(view, agents)] : groupParts(view, openGroupKey)
-  const selected = agents.filter(({ id }) => id === view.highlight.agent)
-  const agentsForScale = selected.length > 0 ? selected : agents.slice(0, MAX_NAMED)
-  return stackVertically([...overview, cardsScene({ ...view, agents: agentsForScale }, selected)], SECTION_GAP)
 }

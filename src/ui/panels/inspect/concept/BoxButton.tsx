@@ -30,8 +30,9 @@ function standsFor({ box: { role, component }, newest }: BoxState, id: string): 
 
 /** The box's `data-status`, for the style sheet. */
 function statusOf(state: BoxState): string | undefined {
-  const ended = state.taskState === 'TASK_FINISHED' ? 'ended' : 'gone'
-  return { collapsed: 'group', notStarted: 'notStarted', alive: undefined, ended }[boxPhase(state)]
+  const phase = boxPhase(state)
+  if (phase === 'ended') return state.taskState === 'TASK_FINISHED' ? 'ended' : 'gone'
+  return { collapsed: 'group', notStarted: 'notStarted', alive: undefined }[phase]
 }
 
 export function BoxButton({ state, layout, naming, onExpand }: BoxProps): ReactNode {

@@ -73,6 +73,7 @@ function drawChips(parent: HTMLElement, drawn: readonly PlacedFlight[], picture:
     .attr('aria-label', picture.name)
     .style('transform', ({ left, top }) => `translate(${left.toFixed(1)}px, ${top.toFixed(1)}px)`)
     .on('click', (_, { sent }) => picture.onSelect(sent))
+  // Each button has two spans: the number of the launch step, if any, and the message's name.
   buttons
     .selectAll('span')
     .data((flight) => [flight.launchStep || '', picture.label(flight)])

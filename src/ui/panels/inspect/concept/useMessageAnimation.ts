@@ -24,26 +24,27 @@ export function useMessageAnimation(figure: FigureContext) {
   const { store, intents, playback } = useApp()
   const arrowLayer = useRef<SVGGElement>(null)
   const labelLayer = useRef<HTMLElement>(null)
-  const step = useRef<StepUnderWay | null>(null)
+  const playingStep = useRef<StepUnderWay | null>(null)
   const draw = useEffectEvent((): void => {
     const session = store.getState()
     if (!arrowLayer.current || !labelLayer.current || figure.layout.width === 0 || session.branchIds.length === 0)
       return
     const onSelect = (ordinal: number): void => intents.select({ kind: 'record', ordinal })
-    drawMessages(arrowLayer.current, labelLayer.current, { ...pictureOf(figure, session, step.current), onSelect })
+    const picture = pictureOf(figure, session, playingStep.current)
+    drawMessages(arrowLayer.current, labelLayer.current, { ...picture, onSelect })
   })
   useLayoutEffect(() => draw())
   useLayoutEffect(() => {
     let animation: Timer | undefined
     const unsubscribePlayback = playback.status.subscribe((status, before) => {
       if (status.flight === before.flight) return
-      const playedStep = status.flight // Not a message: the cursor's timed move to its next stop.
+      const nextMove = status.flight // Not a message: the cursor's timed move to its next stop.
       animation?.stop()
-      step.current = null
-      if (!playedStep) return draw()
+      playingStep.current = null
+      if (!nextMove) return draw()
       animation = timer((elapsedMs) => {
-        const progress = Math.min(1, elapsedMs / playedStep.durationMs)
-        step.current = { endOrdinal: playedStep.stop.ordinal, progress }
+        const progress = Math.min(1, elapsedMs / nextMove.durationMs)
+        playingStep.current = { endOrdinal: nextMove.stop.ordinal, progress }
         draw()
       })
     })

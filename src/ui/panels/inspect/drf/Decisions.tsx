@@ -24,7 +24,7 @@ export function DecisionList({ record }: { readonly record: AllocationRecord }):
   const words = useWords(ALLOCATION_TEXTS)
   const { t, maybe } = words
   const rows = [...record.refusals, ...record.grants].sort((a, b) => naturalOrder(a.agent, b.agent))
-  const more = Math.max(0, rows.length - MAX_ROWS) + record.refusalsOmitted
+  const omitted = Math.max(0, rows.length - MAX_ROWS) + record.refusalsOmitted
   if (rows.length === 0) return <p>{t('allocation.nothing')}</p>
   return (
     <>
@@ -44,7 +44,7 @@ export function DecisionList({ record }: { readonly record: AllocationRecord }):
           </Fragment>
         ))}
       </dl>
-      {more > 0 ? <p>{t('reason.more', { count: more })}</p> : null}
+      {omitted > 0 ? <p>{t('reason.more', { count: omitted })}</p> : null}
     </>
   )
 }
@@ -52,21 +52,20 @@ export function DecisionList({ record }: { readonly record: AllocationRecord }):
 /** Shows the last allocation run up to index `ordinal` of the event log (`trace`), with buttons for earlier ones. */
 function Run({ trace, scenario, ordinal }: TraceMoment): ReactNode {
   const { t, seconds } = useWords(ALLOCATION_TEXTS)
-  // How many allocation runs the user has paged back.
-  const [back = 0, setBack] = useStateFor<number>(ordinal)
+  const [runsBack = 0, setRunsBack] = useStateFor<number>(ordinal)
   const { allocations } = historyOf({ trace, scenario })
-  const index = countStepsUntil(allocations, ordinal) - 1 - back
+  const index = countStepsUntil(allocations, ordinal) - 1 - runsBack
   const shown = allocations[index]
   if (!shown) return <p>{t('allocation.none')}</p>
   const record = recordAt(trace, shown.ordinal) as AllocationRecord
   const { run, at } = record
-  const go = (by: number): void => setBack(back - by)
+  const [showEarlier, showLater] = [() => setRunsBack(runsBack + 1), () => setRunsBack(runsBack - 1)]
   return (
     <>
       <div className={styles.turns}>
         <p>{t('allocation.run', { run, s: seconds(at) })}</p>
-        <IconButton icon="left" label={t('allocation.previous')} disabled={index === 0} onClick={() => go(-1)} />
-        <IconButton icon="right" label={t('allocation.nextRun')} disabled={back === 0} onClick={() => go(1)} />
+        <IconButton icon="left" label={t('allocation.previous')} disabled={index === 0} onClick={showEarlier} />
+        <IconButton icon="right" label={t('allocation.nextRun')} disabled={runsBack === 0} onClick={showLater} />
       </div>
       <DecisionList record={record} />
     </>

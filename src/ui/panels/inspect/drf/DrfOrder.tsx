@@ -5,8 +5,6 @@ import { type NextOffer, nextOffer, quotaAt } from '#derive/drf/next.ts'
 import { type GrantOrder, drfOrderForGrant } from '#derive/drf/order.ts'
 import { machineStateAt } from '#derive/why/connections.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
-import { tasksOn } from '#derive/cluster/tasks.ts'
-import { waitingAt } from '#derive/cluster/waiting.ts'
 import type { ReactNode } from 'react'
 import { IconButton } from '../../../widgets/Button.tsx'
 import { useOpenPanels, useSession } from '../../../widgets/context.ts'
@@ -16,13 +14,13 @@ import styles from '../cluster/cluster.module.css'
 import { SceneView } from '../cluster/SceneView.tsx'
 import { useShownMoment } from '../../../widgets/moment.ts'
 import { useStateFor } from '../../../widgets/useStateFor.ts'
-import { frameworkName } from '../../../widgets/names.ts'
 import { Decisions } from './Decisions.tsx'
 import drfStyles from './drf.module.css'
-import { explainNextOffer, useDrfWords, explainGrant, type DrfWords, percent } from './drfText.ts'
+import { explainNextOffer, useDrfWords, explainGrant } from './drfText.ts'
 import { FrameworkControls } from './FrameworkControls.tsx'
 import { OrderChange } from './OrderChange.tsx'
 import { orderScene } from './orderScene.ts'
+import { PaperNote } from './PaperNote.tsx'
 
 /** One card per framework, in DRF order. `moment`: the point of the run at which the order holds. */
 function Cards({ order, moment }: { readonly order: GrantOrder | NextOffer; readonly moment: TraceMoment }): ReactNode {
@@ -51,22 +49,22 @@ function LatestOfferOrder({ moment, ordinal }: { readonly moment: TraceMoment; r
   const { trace } = moment
   const latest = latestOffer(trace, ordinal)
   // The user's choice among those offers (the allocator's grants). It is reset when `ordinal` changes.
-  const [chosenTurn, setTurn] = useStateFor<number>(ordinal)
-  const turn = chosenTurn ?? latest?.turn ?? 0
-  const grantIndex = latest?.grants[turn] ?? 0
+  const [chosenIndex, setChosenIndex] = useStateFor<number>(ordinal)
+  const offerIndex = chosenIndex ?? latest?.turn ?? 0
+  const grantIndex = latest?.grants[offerIndex] ?? 0
   const order = latest && drfOrderForGrant(trace, latest.allocation, grantIndex)
   if (!latest || !order) return <p>{words.t('order.none')}</p>
   const count = latest.grants.length
-  const go = (by: 1 | -1): void => setTurn((turn + count + by) % count)
-  const before = { ...moment, ordinal: latest.allocation, at: trace.at[latest.allocation] as number }
+  const go = (by: 1 | -1): void => setChosenIndex((offerIndex + count + by) % count)
+  const allocationMoment = { ...moment, ordinal: latest.allocation, at: trace.at[latest.allocation] as number }
   return (
     <>
-      <p>{words.t('order.at', { s: words.number(before.at / 1000, 1) })}</p>
-      <Cards order={order} moment={before} />
+      <p>{words.t('order.at', { s: words.number(allocationMoment.at / 1000, 1) })}</p>
+      <Cards order={order} moment={allocationMoment} />
       {count > 1 ? (
         // The allocator sorts again for each agent, so each offer of the run has its own order.
         <div className={drfStyles.turns}>
-          <p>{words.t('turn', { n: turn + 1, count })}</p>
+          <p>{words.t('turn', { n: offerIndex + 1, count })}</p>
           <IconButton icon="left" label={words.t('turn.previous')} onClick={() => go(-1)} />
           <IconButton icon="right" label={words.t('turn.next')} onClick={() => go(1)} />
         </div>
@@ -84,46 +82,6 @@ function NextOfferOrder({ moment }: { readonly moment: TraceMoment }): ReactNode
   return <Cards order={next} moment={moment} />
 }
 
-/** The outcome of the DRF paper's example: the frameworks run 3 and 2 tasks, with equal dominant shares. */
-const PAPER_RESULT = { taskCounts: [3, 2], share: 2 / 3 }
-
-/** Each framework's tasks and dominant share; null until all tasks run and no more fit. */
-function finalSharesText(words: DrfWords, moment: TraceMoment): string | null {
-  const agents = agentViews(moment)
-  const tasks = agents.flatMap((agent) => tasksOn(moment, agent))
-  const { shown: allWaiting } = waitingAt(moment, Infinity)
-  const anotherTaskFits = allWaiting.some(({ need }) =>
-    agents.some(({ unused }) => need.cpus <= unused.cpus && need.mem <= unused.mem),
-  )
-  if (anotherTaskFits || tasks.length === 0 || tasks.some(({ state }) => state !== 'TASK_RUNNING')) return null
-  const { usedBy, total } = sumUsage(agents)
-  const parts = moment.scenario.frameworks.map(({ id }) => {
-    const used = usedBy.find(([framework]) => framework === id)?.[1]
-    const share = used ? Math.max(used.cpus / total.cpus, used.mem / total.mem) : 0
-    return { name: frameworkName(id), count: tasks.filter(({ owner }) => owner.framework === id).length, share }
-  })
-  const partsText = words.list(
-    parts.map((part) => words.t('result.part', { ...part, share: percent(words, part.share) })),
-  )
-  const isAsInPaper =
-    parts.map(({ count }) => count).join() === PAPER_RESULT.taskCounts.join() &&
-    parts.every(({ share }) => Math.abs(share - PAPER_RESULT.share) < 1e-9)
-  return words.t(isAsInPaper ? 'result.paper' : 'result.other', { parts: partsText })
-}
-
-/** For `two-frameworks`, the DRF paper's example: cites the paper, and gives the shares once no more tasks fit. */
-function PaperNote({ moment }: { readonly moment: TraceMoment }): ReactNode {
-  const words = useDrfWords()
-  if (useSession(({ base }) => base) !== 'two-frameworks') return null
-  const result = finalSharesText(words, moment)
-  return (
-    <>
-      {result === null ? null : <p data-lead>{result}</p>}
-      <p>{words.t('paper')}</p>
-    </>
-  )
-}
-
 const TABS = ['next', 'latest'] as const
 type Tab = (typeof TABS)[number]
 
@@ -131,14 +89,14 @@ type Tab = (typeof TABS)[number]
 export function DrfOrder({ onlyTab }: { readonly onlyTab?: Tab }): ReactNode {
   const { t } = useDrfWords()
   const moment = useShownMoment()
-  const selectedOrdinal = useSession(({ selection }) => (selection?.kind === 'record' ? selection.ordinal : Infinity))
-  const ordinal = Math.min(moment.ordinal, selectedOrdinal)
+  const selectedOrdinal = useSession(({ selection }) => (selection?.kind === 'record' ? selection.ordinal : null))
+  const ordinal = Math.min(moment.ordinal, selectedOrdinal ?? moment.ordinal)
   // Lessons and a selected message are about an offer already made. A new default resets the user's choice.
   const isInLesson = useOpenPanels(({ lesson }) => lesson !== null)
-  const defaultTab = isInLesson || selectedOrdinal !== Infinity ? 'latest' : 'next'
+  const defaultTab = isInLesson || selectedOrdinal !== null ? 'latest' : 'next'
   const [chosenTab, setTab] = useStateFor<Tab>(defaultTab)
   const tab = onlyTab ?? chosenTab ?? defaultTab
-  const nameOf = (one: Tab): string => t(`order.${one}`)
+  const nameOf = (option: Tab): string => t(`order.${option}`)
   return (
     <section className={styles.section} aria-label={t('order.title')}>
       <header>

@@ -27,7 +27,7 @@ const MAX_LISTED = 4
 const FOLDED_SETTINGS = ['guarantee', 'limit', ...TASK_SETTINGS] as const
 
 function isTaskSetting(setting: Setting): setting is TaskSetting {
-  return TASK_SETTINGS.some((one) => one === setting)
+  return TASK_SETTINGS.some((name) => name === setting)
 }
 
 export function FrameworkControls(): ReactNode {
@@ -56,15 +56,15 @@ export function FrameworkControls(): ReactNode {
   const hasTasks = listed.some(({ values }) => values.count !== undefined)
   return (
     <div className={styles.controls}>
-      <div>{listed.map((one) => stepper(one, 'weight'))}</div>
+      <div>{listed.map((framework) => stepper(framework, 'weight'))}</div>
       <details>
         <summary className="muted">{t(hasTasks ? 'set.quotaAndTasks' : 'set.quota')}</summary>
         {listed
           .filter(({ values }) => FOLDED_SETTINGS.some((setting) => values[setting] !== undefined))
-          .map((one) => (
-            <fieldset key={one.spec.id}>
-              <legend>{t('set.title', { name: one.name })}</legend>
-              <div>{FOLDED_SETTINGS.map((setting) => stepper(one, setting))}</div>
+          .map((framework) => (
+            <fieldset key={framework.spec.id}>
+              <legend>{t('set.title', { name: framework.name })}</legend>
+              <div>{FOLDED_SETTINGS.map((setting) => stepper(framework, setting))}</div>
             </fieldset>
           ))}
         <p>

@@ -19,13 +19,13 @@ const isOptional = (setting: Setting): boolean => setting === 'guarantee' || set
 
 function stepUp(setting: Setting, value: number): number {
   const { small, step } = STEPS[setting]
-  return small.find((one) => one > value) ?? (Math.floor(value / step) + 1) * step
+  return small.find((preset) => preset > value) ?? (Math.floor(value / step) + 1) * step
 }
 
 /** Undefined if there is no lower step. */
 function stepDown(setting: Setting, value: number): number | undefined {
   const { small, step } = STEPS[setting]
-  return value > step ? (Math.ceil(value / step) - 1) * step : small.findLast((one) => one < value)
+  return value > step ? (Math.ceil(value / step) - 1) * step : small.findLast((preset) => preset < value)
 }
 
 interface StepperProps {

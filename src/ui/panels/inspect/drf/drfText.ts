@@ -51,12 +51,12 @@ const QUOTA_STAGE = 1
 const REASONS_WITH_OWN_TEXT = ['Filtered', 'Suppressed', 'Served', 'NoGuarantee', 'Unrecorded'] as const
 
 export function skipText({ t, maybe }: DrfWords, reason: string): string {
-  const own = REASONS_WITH_OWN_TEXT.find((one) => one === reason)
-  return own ? t(`skip.${own}`) : t('skip.other', { reason: maybe(`check.${reason}`, {}, reason) })
+  const known = REASONS_WITH_OWN_TEXT.find((name) => name === reason)
+  return known ? t(`skip.${known}`) : t('skip.other', { reason: maybe(`check.${reason}`, {}, reason) })
 }
 
 /** Display name of a role or framework in the order. A role with a single framework is named after that framework. */
-function nameAt(words: DrfWords, order: DrfOrder, contender: SorterNodeShare): string {
+function contenderName(words: DrfWords, order: DrfOrder, contender: SorterNodeShare): string {
   const members = order.entries.filter(({ sorterPath }) => sorterPath.includes(contender))
   return members.length === 1 ? frameworkName(members[0]?.framework ?? '') : words.t('role', { role: contender.name })
 }
@@ -68,13 +68,13 @@ function comparisonText(words: DrfWords, order: DrfOrder): string | null {
   const next = behind.find(({ skipped }) => skipped === null)
   if (!winner || !next) return null
   const { by, first, second } = explainPrecedence(winner, next)
-  const names = { first: nameAt(words, order, first), second: nameAt(words, order, second) }
+  const names = { first: contenderName(words, order, first), second: contenderName(words, order, second) }
   if (by === 'count') return t('why.count', { ...names, a: first.count, b: second.count })
   if (by === 'name')
     return first.kind === 'role' ? t('why.name', { a: first.name, b: second.name }) : t('why.id', names)
   // Shares that round to the same figure get more digits.
-  const digits =
-    percent(words, first.share / first.weight) === percent(words, second.share / second.weight) ? 3 : undefined
+  const lookEqual = percent(words, first.share / first.weight) === percent(words, second.share / second.weight)
+  const digits = lookEqual ? 3 : undefined
   const shares = { ...names, a: weightedText(words, first, digits), b: weightedText(words, second, digits) }
   return t(first.weight === 1 && second.weight === 1 ? 'why.share' : 'why.weighted', shares)
 }
@@ -107,9 +107,10 @@ export function explainGrant(words: DrfWords, order: GrantOrder): HeadlineAndRea
   if (grant.stage === QUOTA_STAGE) return [headline, t('why.guarantee', { role: grant.role })]
   // Every entry ahead of the winner either got another part of the agent (`Served`) or was skipped.
   const served = entries.filter(({ skipped }) => skipped === 'Served').length
+  const skippedCount = winner - served
   const reasons = [
     served > 0 && t('why.served'),
-    winner > served && t('why.skipped', { count: winner - served }),
+    skippedCount > 0 && t('why.skipped', { count: skippedCount }),
     comparisonText(words, order),
   ]
   return [headline, reasons.filter(Boolean).join(words.gap) || t('why.alone')]

@@ -45,115 +45,30 @@ const CARD = { headHeight: 30, headTextY: 16, rowGap: 4, bottomPadding: 6, badge
 /** Widths of a card's larger fonts relative to the normal text that `textWidth` measures. */
 const WIDTH_FACTOR = { title: 1.2, share: 1.3 }
 
-/**
- * The part of a framework's allocation (`held`) that no task uses. `granted` is what the current allocation run has
- * just given it, which the master's `usage` does not list as an offer yet.
- */
-function offeredAmount(
-  { usage }: OrderView,
-  { framework }: RankedFramework,
-  { resource, held, granted }: HeldResource,
-): number {
-  // `usage` covers only the standard resources (measures), not custom ones.
-  if (!isMeasure(resource)) return Math.min(held, granted)
-  const amountIn = (parts: NamedAmounts): number => parts.find(([name]) => name === framework)?.[1][resource] ?? 0
-  const onOffer = granted + amountIn(usage.offeredTo)
-  // More than `onOffer` while the allocator has not yet recovered the resources of an answered offer.
-  const unused = Math.round((held - amountIn(usage.usedBy)) * 1000) / 1000
-  return Math.min(held, Math.max(onOffer, unused))
+export function orderScene(view: OrderView): Scene {
+  const [first, shown] = [firstShown(view.order), shownEntries(view.order)]
+  const behind = view.order.entries.length - first - shown.length
+  const omitted = (key: 'more.ahead' | 'more.behind', count: number): Scene[] =>
+    count > 0 ? [paragraph({ key, x: 0, text: view.words.t(key, { count }) }, view.width)] : []
+  const cards = shown.map((entry, n) => frameworkCard(view, entry, first + n))
+  return stackVertically([...omitted('more.ahead', first), ...cards, ...omitted('more.behind', behind)], CARD.gap)
 }
 
-function shareText(words: DrfWords, { resource, held, total }: HeldResource): string {
-  return `${partText(words, resource, held, total)} = ${percent(words, held / total)}`
-}
-
-/** CPUs, memory, and whatever else dominates a share or is a GPU in use. */
-function shownAmounts({ entries }: DrfOrder, { amounts }: RankedFramework): readonly HeldResource[] {
-  const matters = (resource: string, column: number): boolean =>
-    entries.some((one) => one.dominant === resource || (resource === 'gpus' && (one.amounts[column]?.held ?? 0) > 0))
-  return amounts.filter(
-    ({ resource }, column) => resource === 'cpus' || resource === 'mem' || matters(resource, column),
-  )
-}
-
-/** The x at which all bars end, leaving room for the widest share text. */
-function barEnd({ order, words, width }: OrderView): number {
-  const amounts = shownEntries(order).flatMap((entry) => shownAmounts(order, entry))
-  const widest = Math.max(MIN_SHARE_TEXT_WIDTH, ...amounts.map((amount) => textWidth(shareText(words, amount))))
-  return Math.max(BAR_LEFT + MIN_BAR_WIDTH, width - CARD_PADDING - widest - 6)
-}
-
-function firstShown({ winner }: DrfOrder): number {
-  return Math.max(0, winner - MAX_AHEAD)
-}
-
-function shownEntries(order: DrfOrder): readonly RankedFramework[] {
-  return order.entries.slice(firstShown(order), firstShown(order) + MAX_CARDS)
-}
-
-function resourceRow(view: OrderView, entry: RankedFramework, amount: HeldResource): Scene {
-  const { words, width } = view
-  const { resource, held, total } = amount
-  const key = `${cardKey(entry)} ${resource}`
-  const x = scaleLinear([0, total], [BAR_LEFT, barEnd(view)]).clamp(true)
-  const color = view.color({ framework: entry.framework, app: null })
-  const isDominant = resource === entry.dominant
-  const used = held - offeredAmount(view, entry, amount)
-  const span = (from: number, to: number) => ({ x: x(from), y: 0, width: x(to) - x(from), height: BAR_HEIGHT, color })
-  const quota = view.quotaOf(entry.role)
-  const quotaMarks = (['guarantees', 'limits'] as const).flatMap((part): Box[] => {
-    const milli = quota?.[part][resource]
-    if (milli === undefined) return []
-    const mark = { x: x(milli / 1000) - 1, y: -2, width: 2, height: BAR_HEIGHT + 4 }
-    const markColor = part === 'limits' ? 'var(--trouble)' : 'var(--text-1)'
-    return [{ key: `${key} ${part}`, ...mark, variant: 'solid', color: markColor }]
-  })
-  const line = { y: BAR_HEIGHT / 2, tone: isDominant ? ('strong' as const) : undefined }
-  const labels: Label[] = [
-    { key, x: CARD_PADDING, text: truncate(resourceName(words, resource), BAR_LEFT - CARD_PADDING - 2), ...line },
-    { key: `${key} part`, x: width - CARD_PADDING, text: shareText(words, amount), anchor: 'end', ...line },
-  ]
-  const boxes: Box[] = [
-    { key: `${key} track`, variant: 'track', ...span(0, total) },
-    { key: `${key} used`, variant: isDominant ? 'solid' : 'faded', ...span(0, used) },
-    { key: `${key} offered`, variant: 'hatched', ...span(used, held) },
-  ]
-  return { height: BAR_HEIGHT, boxes: [...boxes, ...quotaMarks], labels }
-}
-
-function quotaLines({ words, quotaOf }: OrderView, role: string): string[] {
-  return (['guarantees', 'limits'] as const).flatMap((part) => {
-    const amounts = Object.entries(quotaOf(role)?.[part] ?? {}).map(([name, milli]) =>
-      amountText(words, name, milli / 1000),
-    )
-    return amounts.length === 0 ? [] : [words.t(`quota.${part}`, { role, amount: words.series(amounts) })]
-  })
-}
-
-/** A card's text lines: the dominant resource, the roles whose shares affect the framework's rank, and the quota. */
-function cardTextLines(view: OrderView, entry: RankedFramework): string[] {
-  const { words, order } = view
-  const { t } = words
-  const isInNestedRole = entry.sorterPath.length > 2
-  const roles = entry.sorterPath.filter((level, depth) => {
-    const isShared = order.entries.some((other) => other !== entry && other.sorterPath[depth] === level)
-    return level.kind === 'role' && (level.weight !== 1 || isShared || isInNestedRole)
-  })
-  const hasOffers = entry.amounts.some((amount) => offeredAmount(view, entry, amount) > 0)
-  const dominant =
-    entry.dominant === null ? t('holdsNothing') : t('dominant', { resource: resourceName(words, entry.dominant) })
-  const roleLines = roles.map((role) => {
-    const params = { role: role.name, weight: role.weight, share: weightedText(words, role) }
-    return t(role.weight === 1 ? 'roleShare' : 'roleWeight', params)
-  })
-  return [dominant, ...(hasOffers ? [t('hatched')] : []), ...roleLines, ...quotaLines(view, entry.role)]
+function frameworkCard(view: OrderView, entry: RankedFramework, index: number): Scene {
+  const isWinner = index === view.order.winner
+  const [head, body] = [cardHead(view, entry, index), cardBody(view, entry)]
+  const content = { ...body, height: body.height + CARD.bottomPadding, labels: [...head.labels, ...body.labels] }
+  const name = head.title + view.words.colon + [...head.texts, ...body.texts].filter(Boolean).join('; ')
+  const background = { color: isWinner ? head.color : undefined, isSelected: isWinner }
+  return onCard(content, cardKey(entry), view.width, background, { name, framework: entry.framework })
 }
 
 const cardKey = ({ role, framework }: RankedFramework): string => `${role} ${framework}`
 
 /** A card's first line: rank and name, a badge for the winner, and the share. `texts` are for screen readers. */
-function cardHead(view: OrderView, entry: RankedFramework, index: number, y: number) {
+function cardHead(view: OrderView, entry: RankedFramework, index: number) {
   const { words, width, order } = view
+  const y = CARD.headTextY
   const key = cardKey(entry)
   const color = view.color({ framework: entry.framework, app: null })
   const title = `${index + 1}. ${frameworkName(entry.framework)}`
@@ -189,20 +104,100 @@ function cardBody(view: OrderView, entry: RankedFramework) {
   return { ...scene, texts: [...heldTexts, ...lines] }
 }
 
-function frameworkCard(view: OrderView, entry: RankedFramework, index: number): Scene {
-  const isWinner = index === view.order.winner
-  const [head, body] = [cardHead(view, entry, index, CARD.headTextY), cardBody(view, entry)]
-  const content = { ...body, height: body.height + CARD.bottomPadding, labels: [...head.labels, ...body.labels] }
-  const name = head.title + view.words.colon + [...head.texts, ...body.texts].filter(Boolean).join('; ')
-  const background = { color: isWinner ? head.color : undefined, isSelected: isWinner }
-  return onCard(content, cardKey(entry), view.width, background, { name, framework: entry.framework })
+/**
+ * The part of a framework's allocation (`held`) that no task uses. `granted` is what the current allocation run has
+ * just given it, which the master's `usage` does not list as an offer yet.
+ */
+function offeredAmount({ usage }: OrderView, { framework }: RankedFramework, amount: HeldResource): number {
+  const { resource, held, granted } = amount
+  // `usage` covers only the standard resources (measures), not custom ones.
+  if (!isMeasure(resource)) return Math.min(held, granted)
+  const amountIn = (parts: NamedAmounts): number => parts.find(([name]) => name === framework)?.[1][resource] ?? 0
+  const onOffer = granted + amountIn(usage.offeredTo)
+  // More than `onOffer` while the allocator has not yet recovered the resources of an answered offer.
+  const unused = Math.round((held - amountIn(usage.usedBy)) * 1000) / 1000
+  return Math.min(held, Math.max(onOffer, unused))
 }
 
-export function orderScene(view: OrderView): Scene {
-  const [first, shown] = [firstShown(view.order), shownEntries(view.order)]
-  const behind = view.order.entries.length - first - shown.length
-  const omitted = (key: 'more.ahead' | 'more.behind', count: number): Scene[] =>
-    count > 0 ? [paragraph({ key, x: 0, text: view.words.t(key, { count }) }, view.width)] : []
-  const cards = shown.map((entry, n) => frameworkCard(view, entry, first + n))
-  return stackVertically([...omitted('more.ahead', first), ...cards, ...omitted('more.behind', behind)], CARD.gap)
+function shareText(words: DrfWords, { resource, held, total }: HeldResource): string {
+  return `${partText(words, resource, held, total)} = ${percent(words, held / total)}`
+}
+
+/** CPUs, memory, and whatever else dominates a share or is a GPU in use. */
+function shownAmounts({ entries }: DrfOrder, { amounts }: RankedFramework): readonly HeldResource[] {
+  const shown = new Set(['cpus', 'mem', ...entries.map(({ dominant }) => dominant)])
+  const isHeldGpu = ({ resource, held }: HeldResource): boolean => resource === 'gpus' && held > 0
+  if (entries.some((entry) => entry.amounts.some(isHeldGpu))) shown.add('gpus')
+  return amounts.filter(({ resource }) => shown.has(resource))
+}
+
+/** The x at which all bars end, leaving room for the widest share text. */
+function barEnd({ order, words, width }: OrderView): number {
+  const amounts = shownEntries(order).flatMap((entry) => shownAmounts(order, entry))
+  const widest = Math.max(MIN_SHARE_TEXT_WIDTH, ...amounts.map((amount) => textWidth(shareText(words, amount))))
+  return Math.max(BAR_LEFT + MIN_BAR_WIDTH, width - CARD_PADDING - widest - 6)
+}
+
+const firstShown = ({ winner }: DrfOrder): number => Math.max(0, winner - MAX_AHEAD)
+
+function shownEntries(order: DrfOrder): readonly RankedFramework[] {
+  return order.entries.slice(firstShown(order), firstShown(order) + MAX_CARDS)
+}
+
+/** `CPUs [used][offered]   3 of 9 = 33 %`, with a tick at the role's quota guarantee and limit. */
+function resourceRow(view: OrderView, entry: RankedFramework, amount: HeldResource): Scene {
+  const { words, width } = view
+  const { resource, held, total } = amount
+  const key = `${cardKey(entry)} ${resource}`
+  const x = scaleLinear([0, total], [BAR_LEFT, barEnd(view)]).clamp(true)
+  const color = view.color({ framework: entry.framework, app: null })
+  const isDominant = resource === entry.dominant
+  const used = held - offeredAmount(view, entry, amount)
+  const span = (from: number, to: number) => ({ x: x(from), y: 0, width: x(to) - x(from), height: BAR_HEIGHT, color })
+  const quota = view.quotaOf(entry.role)
+  const quotaMarks = (['guarantees', 'limits'] as const).flatMap((part): Box[] => {
+    const milli = quota?.[part][resource]
+    if (milli === undefined) return []
+    const mark = { x: x(milli / 1000) - 1, y: -2, width: 2, height: BAR_HEIGHT + 4 }
+    const markColor = part === 'limits' ? 'var(--trouble)' : 'var(--text-1)'
+    return [{ key: `${key} ${part}`, ...mark, variant: 'solid', color: markColor }]
+  })
+  const line = { y: BAR_HEIGHT / 2, tone: isDominant ? ('strong' as const) : undefined }
+  const labels: Label[] = [
+    { key, x: CARD_PADDING, text: truncate(resourceName(words, resource), BAR_LEFT - CARD_PADDING - 2), ...line },
+    { key: `${key} part`, x: width - CARD_PADDING, text: shareText(words, amount), anchor: 'end', ...line },
+  ]
+  const boxes: Box[] = [
+    { key: `${key} track`, variant: 'track', ...span(0, total) },
+    { key: `${key} used`, variant: isDominant ? 'solid' : 'faded', ...span(0, used) },
+    { key: `${key} offered`, variant: 'hatched', ...span(used, held) },
+  ]
+  return { height: BAR_HEIGHT, boxes: [...boxes, ...quotaMarks], labels }
+}
+
+function quotaLines({ words, quotaOf }: OrderView, role: string): string[] {
+  return (['guarantees', 'limits'] as const).flatMap((part) => {
+    const quota = Object.entries(quotaOf(role)?.[part] ?? {})
+    const amounts = quota.map(([resource, milli]) => amountText(words, resource, milli / 1000))
+    return amounts.length === 0 ? [] : [words.t(`quota.${part}`, { role, amount: words.series(amounts) })]
+  })
+}
+
+/** A card's text lines: the dominant resource, the roles whose shares affect the framework's rank, and the quota. */
+function cardTextLines(view: OrderView, entry: RankedFramework): string[] {
+  const { words, order } = view
+  const { t } = words
+  const isInNestedRole = entry.sorterPath.length > 2
+  const roles = entry.sorterPath.filter((level, depth) => {
+    const isShared = order.entries.some((other) => other !== entry && other.sorterPath[depth] === level)
+    return level.kind === 'role' && (level.weight !== 1 || isShared || isInNestedRole)
+  })
+  const hasOffers = entry.amounts.some((amount) => offeredAmount(view, entry, amount) > 0)
+  const dominant =
+    entry.dominant === null ? t('holdsNothing') : t('dominant', { resource: resourceName(words, entry.dominant) })
+  const roleLines = roles.map((role) => {
+    const params = { role: role.name, weight: role.weight, share: weightedText(words, role) }
+    return t(role.weight === 1 ? 'roleShare' : 'roleWeight', params)
+  })
+  return [dominant, ...(hasOffers ? [t('hatched')] : []), ...roleLines, ...quotaLines(view, entry.role)]
 }

@@ -17,7 +17,7 @@ const HIDDEN_FIELDS = /(?:^|\.)(?:frameworkId|slaveId|executorId|uuid|timestamp|
 
 type Field = readonly [name: string, value: string]
 
-/** Fields with dotted names; of long lists only the first elements, and no empty values. */
+/** Flattens JSON: `{a: {b: 1}, c: [2, 3], d: [{e: 4}]}` gives the fields `a.b` = 1, `c` = 2, 3 and `d 1.e` = 4. */
 function fieldsOf(value: unknown, path = '', depth = 0): readonly Field[] {
   if (value === undefined || value === null || depth > MAX_DEPTH) return []
   if (typeof value !== 'object') return HIDDEN_FIELDS.test(path) ? [] : [[path, String(value)]]
@@ -30,11 +30,8 @@ function fieldsOf(value: unknown, path = '', depth = 0): readonly Field[] {
 
 /** The last two parts of a dotted name, which may wrap between words. The complete name is in the JSON below. */
 function ShortName({ name }: { readonly name: string }): ReactNode {
-  const words = name
-    .split('.')
-    .slice(-2)
-    .join('.')
-    .split(/(?<=[._])|(?=[A-Z][a-z])/) // After `.` or `_`, and before a capitalized word.
+  const shortName = name.split('.').slice(-2).join('.')
+  const words = shortName.split(/(?<=[._])|(?=[A-Z][a-z])/) // After `.` or `_`, and before a capitalized word.
   return words.map((word, k) => (
     // The index is a stable key, as the words of a name never change their order.
     <Fragment key={`${k} ${word}`}>

@@ -19,14 +19,13 @@ import { ReasonOf } from './Reason.tsx'
 import { Receipt } from './Receipt.tsx'
 
 /** When a message arrived or was lost; nothing while it is in flight. */
-function Fate({ record, endedAt, lost, droppingActionAtMs }: InspectedRecord): ReactNode {
+function Fate({ record, endedAt, lost, droppedAtMs }: InspectedRecord): ReactNode {
   const { t, seconds, duration } = useWords(INSPECTOR_TEXTS)
   if (endedAt === null) return null
   if (lost === null)
     return <span>{t('inspector.arrived', { s: seconds(endedAt), span: duration(endedAt - record.at) })}</span>
-  if (droppingActionAtMs === null)
-    return <b className={styles.lost}>{t('inspector.lostAt', { s: seconds(endedAt) })}</b>
-  return <b className={styles.lost}>{t('inspector.dropped', { s: seconds(droppingActionAtMs) })}</b>
+  if (droppedAtMs === null) return <b className={styles.lost}>{t('inspector.lostAt', { s: seconds(endedAt) })}</b>
+  return <b className={styles.lost}>{t('inspector.dropped', { s: seconds(droppedAtMs) })}</b>
 }
 
 function Meta({ inspected }: { readonly inspected: InspectedRecord }): ReactNode {
@@ -53,7 +52,7 @@ function Meta({ inspected }: { readonly inspected: InspectedRecord }): ReactNode
 function Related({ inspected, relation }: { inspected: InspectedRecord; relation: 'cause' | 'row' }): ReactNode {
   const words = useWords(INSPECTOR_TEXTS)
   const { intents } = useApp()
-  const records = relation === 'row' ? inspected.siblings : [inspected.cause].filter((one) => one !== null)
+  const records = relation === 'row' ? inspected.siblings : [inspected.cause].filter((cause) => cause !== null)
   if (records.length === 0) return null
   const nameOf = ({ record, messageType }: RecordWithType): string => {
     const message = recordTitle({ words, record, messageType, body: null })
@@ -64,15 +63,15 @@ function Related({ inspected, relation }: { inspected: InspectedRecord; relation
   return (
     <section className={styles.section}>
       <h3 className="subheading">{words.t(`inspector.${relation}`)}</h3>
-      {records.map((one) => (
+      {records.map((related) => (
         <button
-          key={one.record.i}
+          key={related.record.i}
           type="button"
           className={styles.link}
-          aria-current={one.record.i === inspected.record.i || undefined}
-          onClick={() => intents.select({ kind: 'record', ordinal: one.record.i })}
+          aria-current={related.record.i === inspected.record.i || undefined}
+          onClick={() => intents.select({ kind: 'record', ordinal: related.record.i })}
         >
-          {nameOf(one)}
+          {nameOf(related)}
         </button>
       ))}
     </section>
@@ -144,8 +143,8 @@ function ComponentDetails({ id, ordinal }: { readonly id: string; readonly ordin
   const { t, seconds } = words
   const { trace } = currentBranch(store.getState())
   const index = stateIndex(trace)
-  const now = index.at(id, ordinal)
-  const since = now ? (trace.at[now.ordinal] as number) : 0
+  const lastChange = index.at(id, ordinal)
+  const sinceMs = lastChange ? (trace.at[lastChange.ordinal] as number) : 0
   return (
     <div className={styles.inspector}>
       <header className={styles.head}>
@@ -154,11 +153,11 @@ function ComponentDetails({ id, ordinal }: { readonly id: string; readonly ordin
       </header>
       <section className={styles.section}>
         <p className={styles.sentence}>
-          {now && now.state !== ''
-            ? t('sentence.stands', { of: componentName(words, id), state: stateText(words, now.state) })
+          {lastChange && lastChange.state !== ''
+            ? t('sentence.stands', { of: componentName(words, id), state: stateText(words, lastChange.state) })
             : t('sentence.notThere', { of: componentName(words, id) })}
         </p>
-        {now ? <p className={styles.meta}>{t('inspector.since', { s: seconds(since) })}</p> : null}
+        {lastChange ? <p className={styles.meta}>{t('inspector.since', { s: seconds(sinceMs) })}</p> : null}
         <Button onClick={() => openMachine(id)}>{t('beside.machine')}</Button>
       </section>
       <States states={index.childMachineStates(id, ordinal, MAX_MACHINES)} title={t('inspector.tracks')} />

@@ -29,52 +29,6 @@ export type InspectedRecord = NonNullable<ReturnType<typeof inspectRecord>>
 /** A row of the Overview (the least detailed diagram) may stand for thousands of messages. */
 const MAX_SIBLINGS = 24
 
-/** The diagram row of the selected record; without one, the newest row of the chapter (section) open at the cursor. */
-function rowOf(session: Session, words: Words, cursor: number, selected: number | null): DiagramRow | undefined {
-  const { trace, scenario } = currentBranch(session)
-  const diagram = diagramModelOf(trace, scenario, session.view, words)
-  const chapter = selected === null ? diagram.openAt(cursor) : diagram.chapterOf(selected, cursor)
-  if (chapter === null) return undefined
-  const rows = diagram.bodyAt(chapter, cursor)
-  const index = selected === null ? rows.newest : rows.indexOf(selected)
-  return index < 0 ? undefined : rows.slice(index, index + 1)[0]
-}
-
-/** Time of the last `loseNext` action whose `from`, `to` and `name`, where given, match the message. */
-function droppingActionAtMs(branch: Branch, sent: TraceRecord): number | null {
-  const facts: Readonly<Record<string, unknown>> = { ...sent }
-  const fits = (action: object): boolean =>
-    Object.entries(action).every(([key, value]) => !['from', 'to', 'name'].includes(key) || value === facts[key])
-  const actions = stepsUntil(historyOf(branch).actions, sent.i)
-  return actions.findLast(({ action }) => action.do === 'loseNext' && fits(action))?.atMs ?? null
-}
-
-/** The virtual ms at which a message arrives or is lost (`endedAt`, null if not known yet), and why it was `lost`. */
-function fateOf(branch: Branch, record: TraceRecord) {
-  if (record.type !== 'sent') return { endedAt: null, lost: null, droppingActionAtMs: null }
-  // The ordinal of the delivery or loss; negative until that is simulated.
-  const endOrdinal = branch.trace.fate[record.i] as number
-  const end = endOrdinal >= 0 ? recordAt(branch.trace, endOrdinal) : null
-  if (end?.type !== 'lost') return { endedAt: end?.at ?? record.arrivesAt, lost: null, droppingActionAtMs: null }
-  const isDropped = end.why === 'lost by an action'
-  return { endedAt: end.at, lost: end.why, droppingActionAtMs: isDropped ? droppingActionAtMs(branch, record) : null }
-}
-
-/** The ordinal of the record to inspect, and those of the messages in its row; null if there is no record. */
-function findSubject(session: Session, words: Words, cursor: number) {
-  const { trace } = currentBranch(session)
-  const { selection } = session
-  if (selection?.kind === 'record' && selection.ordinal >= trace.count) return null
-  // A delivery or loss is shown as its `sent` record.
-  const selected = selection?.kind === 'record' ? sentRecordOrSelf(trace, selection.ordinal) : null
-  const rowRecords = rowOf(session, words, cursor, selected)?.records ?? []
-  const rowMessages = rowRecords.filter((i) => trace.typeOf(i) === 'sent').slice(0, MAX_SIBLINGS)
-  if (selected !== null) return { ordinal: selected, rowMessages }
-  const atCursor = rowMessages[0] ?? rowRecords[0] ?? cursor
-  const isBeforeRun = atCursor < 0
-  return isBeforeRun ? null : { ordinal: sentRecordOrSelf(trace, atCursor), rowMessages }
-}
-
 /** The selected record, or else the newest row at the cursor. */
 export function inspectRecord(session: Session, words: Words, cursor: number) {
   const subject = findSubject(session, words, cursor)
@@ -108,6 +62,51 @@ export function inspectRecord(session: Session, words: Words, cursor: number) {
     /** Whether the user selected the record; false if it is the one at the cursor. */
     isSelected: session.selection?.kind === 'record',
   }
+}
+
+/** The ordinal of the record to inspect, and those of the messages in its row; null if there is no record. */
+function findSubject(session: Session, words: Words, cursor: number) {
+  const { trace } = currentBranch(session)
+  const { selection } = session
+  if (selection?.kind === 'record' && selection.ordinal >= trace.count) return null
+  // A delivery or loss is shown as its `sent` record.
+  const selected = selection?.kind === 'record' ? sentRecordOrSelf(trace, selection.ordinal) : null
+  const rowRecords = rowOf(session, words, cursor, selected)?.records ?? []
+  const rowMessages = rowRecords.filter((i) => trace.typeOf(i) === 'sent').slice(0, MAX_SIBLINGS)
+  if (selected !== null) return { ordinal: selected, rowMessages }
+  const atCursor = rowMessages[0] ?? rowRecords[0] ?? cursor
+  const isBeforeRun = atCursor < 0
+  return isBeforeRun ? null : { ordinal: sentRecordOrSelf(trace, atCursor), rowMessages }
+}
+
+/** The diagram row of the selected record; without one, the newest row of the chapter (section) open at the cursor. */
+function rowOf(session: Session, words: Words, cursor: number, selected: number | null): DiagramRow | undefined {
+  const { trace, scenario } = currentBranch(session)
+  const diagram = diagramModelOf(trace, scenario, session.view, words)
+  const chapter = selected === null ? diagram.openAt(cursor) : diagram.chapterOf(selected, cursor)
+  if (chapter === null) return undefined
+  const rows = diagram.bodyAt(chapter, cursor)
+  const index = selected === null ? rows.newest : rows.indexOf(selected)
+  return index < 0 ? undefined : rows.slice(index, index + 1)[0]
+}
+
+/** Time of the last `loseNext` action whose `from`, `to` and `name`, where given, match the message. */
+function droppedAtMs(branch: Branch, sent: Extract<TraceRecord, { type: 'sent' }>): number | null {
+  const fits = (filter: Readonly<Record<string, unknown>>): boolean =>
+    (['from', 'to', 'name'] as const).every((key) => !(key in filter) || filter[key] === sent[key])
+  const actions = stepsUntil(historyOf(branch).actions, sent.i)
+  return actions.findLast(({ action }) => action.do === 'loseNext' && fits(action))?.atMs ?? null
+}
+
+/** The virtual ms at which a message arrives or is lost (`endedAt`, null if not known yet), and why it was `lost`. */
+function fateOf(branch: Branch, record: TraceRecord) {
+  if (record.type !== 'sent') return { endedAt: null, lost: null, droppedAtMs: null }
+  // The ordinal of the delivery or loss; negative until that is simulated.
+  const endOrdinal = branch.trace.fate[record.i] as number
+  const end = endOrdinal >= 0 ? recordAt(branch.trace, endOrdinal) : null
+  if (end?.type !== 'lost') return { endedAt: end?.at ?? record.arrivesAt, lost: null, droppedAtMs: null }
+  const isDropped = end.why === 'lost by an action'
+  return { endedAt: end.at, lost: end.why, droppedAtMs: isDropped ? droppedAtMs(branch, record) : null }
 }
 
 /** Sources of a record: the message's, the timer's, or those of the reasons in an allocation run or task state. */

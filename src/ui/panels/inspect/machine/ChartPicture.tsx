@@ -37,7 +37,7 @@ function styleOf({ left, top, right, bottom }: Rect): CSSProperties {
   return { left, top, width: right - left, height: bottom - top }
 }
 
-const pathOf = ({ points }: MarkedLine): string => points.map(({ x, y }, k) => `${k ? 'L' : 'M'}${x} ${y}`).join('')
+const pathOf = ({ points }: MarkedLine): string => `M${points.map(({ x, y }) => `${x} ${y}`).join('L')}`
 const keyOf = (arrow: Arrow): string => `${arrow.from}>${arrow.to}`
 
 interface BoxProps extends Pick<PictureProps, 'chart' | 'steps' | 'onOpen'> {
@@ -52,9 +52,9 @@ function StateBox({ box, chart, steps, layout, texts, onOpen }: BoxProps): React
   const { t } = words
   const { kind, states, note } = box
   const visits = steps.filter(({ state }) => states.includes(state))
-  const visit = visits.at(-1)
+  const lastVisit = visits.at(-1)
   const isStart = states.includes(initialLeafState(chart, ROOT_STATE))
-  const isCurrent = visit !== undefined && visit === steps.at(-1)
+  const isCurrent = lastVisit !== undefined && lastVisit === steps.at(-1)
   /** Says when the machine was last in the box, and how often. */
   const visitText = ({ atMs }: MachineStep): string => {
     const s = atMs < PRECISE_UNTIL_MS ? words.seconds(atMs) : words.number(atMs / 1000, 1)
@@ -62,17 +62,17 @@ function StateBox({ box, chart, steps, layout, texts, onOpen }: BoxProps): React
     return isCurrent ? t('machine.since', { s }) : t(count > 1 ? 'machine.times' : 'machine.at', { s, count })
   }
   const footnote = (): ReactNode => {
-    if (visit) return visitText(visit)
+    if (lastVisit) return visitText(lastVisit)
     if (note) return t(note === 'fromAny' ? 'machine.fromAny' : 'machine.restores')
     return isStart ? t('machine.start') : null
   }
-  const members = states.map((state, k) => (
+  const members = states.map((state, i) => (
     <Fragment key={state}>
-      {k > 0 ? BETWEEN_STATES : null}
-      {visits.some((one) => one.state === state) ? <u>{stateText(words, state)}</u> : stateText(words, state)}
+      {i > 0 ? BETWEEN_STATES : null}
+      {visits.some((step) => step.state === state) ? <u>{stateText(words, state)}</u> : stateText(words, state)}
     </Fragment>
   ))
-  const summary = visit ? stateText(words, visit.state) : t('machine.count', { count: states.length })
+  const summary = lastVisit ? stateText(words, lastVisit.state) : t('machine.count', { count: states.length })
   const content = (
     <>
       <b>{texts.name(box)}</b>
@@ -80,17 +80,19 @@ function StateBox({ box, chart, steps, layout, texts, onOpen }: BoxProps): React
       <span className={styles.time}>{footnote()}</span>
     </>
   )
-  const shared = {
+  const boxProps = {
     className: styles.box,
     style: styleOf(layout.rects.get(box.id) as Rect),
     'data-chart-state': states.join(' '),
-    'data-taken': visit !== undefined || (isStart && steps.length > 0) || undefined,
+    'data-taken': lastVisit !== undefined || (isStart && steps.length > 0) || undefined,
     children: content,
     'aria-current': isCurrent || undefined,
   }
   const definition = chart.picture.states.find(({ path }) => path === states[0])
-  if (kind === 'state') return <div {...shared} data-kind={definition?.kind} />
-  return <button type="button" {...shared} data-kind="group" onClick={() => onOpen(kind === 'fold' ? box.id : null)} />
+  if (kind === 'state') return <div {...boxProps} data-kind={definition?.kind} />
+  return (
+    <button type="button" {...boxProps} data-kind="group" onClick={() => onOpen(kind === 'fold' ? box.id : null)} />
+  )
 }
 
 function Arrows({ lines, size, last }: { lines: readonly MarkedLine[]; size: Size; last: MachineStep | undefined }) {
@@ -126,12 +128,11 @@ function SizedChart({ width, height, ...props }: PictureProps & Size) {
   const words = useWords()
   const texts = useMemo(() => chartTexts(words, chart), [words, chart])
   const layout = useMemo(() => layOutChart(drawing, { width, height }, texts), [drawing, width, height, texts])
-  const lines = useMemo(
-    () =>
-      // A step without a previous state is labelled as a recovery: the machine began in that state.
-      markedLines(chart, drawing, layout, steps, ({ before, event }) => eventText(words, before ? event : 'recover')),
-    [chart, drawing, layout, steps, words],
-  )
+  const lines = useMemo(() => {
+    // A step without a previous state is labelled as a recovery: the machine began in that state.
+    const labelOf = ({ before, event }: MachineStep): string => eventText(words, before ? event : 'recover')
+    return markedLines(chart, drawing, layout, steps, labelOf)
+  }, [chart, drawing, layout, steps, words])
   return (
     <>
       {[...layout.titles].map(([id, title]) => (

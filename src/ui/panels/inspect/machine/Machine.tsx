@@ -29,11 +29,10 @@ function Picker({ machineId, ordinal }: ShownMachine): ReactNode {
   const { t } = words
   const trace = useBranch((branch) => branch.trace)
   const scenario = useBranch((branch) => branch.scenario)
-  const groups = useMemo(
-    () =>
-      groupMachineChoices(words, machineShortlist(trace, new Set(componentsOf(scenario).agents), ordinal, machineId)),
-    [words, trace, scenario, ordinal, machineId],
-  )
+  const groups = useMemo(() => {
+    const agents = new Set(componentsOf(scenario).agents)
+    return groupMachineChoices(words, machineShortlist(trace, agents, ordinal, machineId))
+  }, [words, trace, scenario, ordinal, machineId])
   // A machine such as `master/task:web` is one component's view of something else; `owner` is that component.
   const owner = ownerOf(machineId)
   // Choosing a machine also releases the past transition to which a click in the diagram has pinned the chart.
@@ -68,6 +67,7 @@ function ChartOrTable({ chart, machineId, ordinal, isTable }: ShownMachine & { c
   const [openGroup, setOpenGroup] = useState<string | null>(null)
   const wholeDrawing = useMemo(() => buildDrawing(chart), [chart])
   const groupDrawing = useMemo(() => (openGroup === null ? null : buildDrawing(chart, openGroup)), [chart, openGroup])
+  // The record of the machine's last change (-1 if none). The steps are computed again only when that changes.
   const changedAt = stateIndex(trace).at(machineId, ordinal)?.ordinal ?? -1
   const steps = useMemo(() => machineSteps(trace, chart, machineId, changedAt), [trace, chart, machineId, changedAt])
   // Tells the sequence diagram which record the chart shows as its last step, so that the diagram highlights it.

@@ -17,7 +17,7 @@ import { arrowText, boxName, eventText, movesText } from './chartTexts.ts'
 import styles from './machine.module.css'
 
 /** A way out of a state: the events, and the name of the state or group that they lead to. */
-type Exit = readonly [events: string, target: string]
+type Exit = { readonly events: string; readonly target: string }
 
 /** The ways out of a state, one for each target. `mergesGroups`: all states of another group count as one target. */
 function exitsOf(words: Words, chart: Chart, state: string, drawing: Drawing, { mergesGroups = false } = {}): Exit[] {
@@ -28,16 +28,17 @@ function exitsOf(words: Words, chart: Chart, state: string, drawing: Drawing, { 
   }
   // Lists every event and guard (“TASK_LOST, if it is away too long”), unless the arrow's short label serves better.
   const exitLabel = (moves: readonly Move[]): string => {
-    const [first] = moves
-    const arrow = drawing.arrows.find((one) => one.moves.some(({ transition }) => transition === first?.transition))
-    if (!first || !arrow) return movesText(words, moves)
+    const first = moves[0] as Move
+    const isFirst = ({ transition }: Move): boolean => transition === first.transition
+    const arrow = drawing.arrows.find((candidate) => candidate.moves.some(isFirst))
+    if (!arrow) return movesText(words, moves)
     const leadsToSeveralStates = moves.some(({ to }) => to !== first.to)
     // The hand-written name of an arrow into a group describes that whole group, not one of its states.
     const targetIsWholeBox = mergesGroups || boxWithState(drawing, first.to)?.kind === 'state'
     const hasFittingName = arrow.name !== null && targetIsWholeBox
     return leadsToSeveralStates || hasFittingName ? arrowText(words, chart, arrow) : movesText(words, moves)
   }
-  return groups(movesFrom(chart, state), targetOf).map(([target, moves]) => [exitLabel(moves), target])
+  return groups(movesFrom(chart, state), targetOf).map(([target, moves]) => ({ events: exitLabel(moves), target }))
 }
 
 function Exits({ exits }: { readonly exits: readonly Exit[] }): ReactNode {
@@ -45,7 +46,7 @@ function Exits({ exits }: { readonly exits: readonly Exit[] }): ReactNode {
   if (exits.length === 0) return t('machine.nothing')
   return (
     <ul className={styles.exits}>
-      {exits.map(([events, target]) => (
+      {exits.map(({ events, target }) => (
         <li key={target}>
           {events === target ? null : `${events} → `}
           <b>{target}</b>

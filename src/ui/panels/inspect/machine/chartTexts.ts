@@ -14,25 +14,25 @@ import { stateText } from '../../../widgets/names.ts'
 
 /** Maximum length of a label that names two events; a longer one names only the first. */
 const MAX_LABEL = 28
+/** The event of a transition that needs none. */
+const EVENTLESS = ''
 
-/** Label of an event; '' is an eventless transition. Task states and HTTP statuses keep their original names. */
+/** Label of an event. Task states and HTTP statuses keep their original names. */
 export function eventText(words: Words, event: string): string {
   const { t } = words.with(MACHINE_TEXTS)
-  if (event === '') return t('machine.always')
+  if (event === EVENTLESS) return t('machine.always')
   // An event `was STATE` restores a saved state.
   if (event.startsWith('was ')) return t('machine.saved')
   if (/^\d+$/.test(event)) return `HTTP ${event}`
   return words.with(CHART_WORDS_TEXTS).maybe(`chartEvent.${event}`, {}, event)
 }
 
-/** A guard such as `and(not(isDocker), hasUris)`. */
+/** The guard `and(not(isDocker), hasUris)` joins the texts `chartGuard.not.isDocker` and `chartGuard.hasUris`. */
 export function guardText(words: Words, guard: string): string {
   const terms = (/^and\((.*)\)$/.exec(guard)?.[1] ?? guard).split(', ')
-  return terms
-    .map((term) =>
-      words.with(CHART_WORDS_TEXTS).maybe(`chartGuard.${term.replace(/^not\((.*)\)$/, 'not.$1')}`, {}, term),
-    )
-    .reduce((a, b) => words.with(MACHINE_TEXTS).t('machine.and', { a, b }))
+  const keyOf = (term: string): string => `chartGuard.${term.replace(/^not\((.*)\)$/, 'not.$1')}`
+  const texts = terms.map((term) => words.with(CHART_WORDS_TEXTS).maybe(keyOf(term), {}, term))
+  return texts.reduce((a, b) => words.with(MACHINE_TEXTS).t('machine.and', { a, b }))
 }
 
 export function groupText(words: Words, name: string): string {
@@ -63,11 +63,10 @@ function shortText(words: Words, chart: Chart, move: Move): string {
   const { t } = words.with(MACHINE_TEXTS)
   const event = eventOf(move.transition)
   const { guard } = move.transition
-  const isFork = movesFrom(chart, move.from).some(
-    ({ to, transition }) => to !== move.to && eventOf(transition) === event,
-  )
-  if (guard !== null && (isFork || event === '')) return t('machine.if', { guard: guardText(words, guard) })
-  return isFork && event === '' ? t('machine.otherwise') : eventText(words, event)
+  const toOtherStates = movesFrom(chart, move.from).filter(({ to }) => to !== move.to)
+  const isFork = toOtherStates.some(({ transition }) => eventOf(transition) === event)
+  if (guard !== null && (isFork || event === EVENTLESS)) return t('machine.if', { guard: guardText(words, guard) })
+  return isFork && event === EVENTLESS ? t('machine.otherwise') : eventText(words, event)
 }
 
 /** The unguarded moves, then the guarded ones whose event has no unguarded move. */

@@ -8,7 +8,7 @@ import type { Words } from '#content/locales/words.ts'
 import { stateIndex } from '#derive/trace/stateIndex.ts'
 import { agentOf, ownerOf } from '#model/roles.ts'
 import type { TraceStore } from '#model/trace/store.ts'
-import { groups } from 'd3'
+import { groups, sort } from 'd3'
 import { componentName } from '../../../widgets/names.ts'
 
 const MAX_COMPONENTS = 80
@@ -51,13 +51,11 @@ function liveAt(trace: TraceStore, ordinal: number, shown: string): readonly str
   return [...new Set([...components, ...index.childMachineIds(components, ordinal, MAX_WITHIN), shown])]
 }
 
-/** One live machine of each kind: that of the shown machine's task or agent, else the one that changed last. */
-export function machineShortlist(
-  trace: TraceStore,
-  agents: ReadonlySet<string>,
-  ordinal: number,
-  shown: string,
-): string[] {
+/**
+ * The ids for the picker: one live machine of each kind. While a task on agent-2 is `shown`, the list has that task's
+ * executor and agent-2. Of a kind that is unrelated to the task, it has the machine that changed last.
+ */
+export function machineShortlist(trace: TraceStore, agents: ReadonlySet<string>, ordinal: number, shown: string) {
   const index = stateIndex(trace)
   const live = liveAt(trace, ordinal, shown)
   // All machines of a task have its UUID in their ids. Without a UUID, a related id contains the whole shown id.
@@ -93,13 +91,9 @@ export function groupMachineChoices(words: Words, ids: readonly string[]) {
     uses.set(name, n)
     named.push({ id, name: n === 1 ? name : words.with(MACHINE_TEXTS).t('machine.numbered', { name, n }) })
   }
-  return groups(named, ({ id }) => groupOf(id)).map(([group, choices]) => ({
-    name: group === 'task' ? words.t('lane.task') : componentName(words, group),
-    choices: choices.toSorted(
-      // The group's own component comes first, then the others by name.
-      (a, b) =>
-        Number(b.id === group) - Number(a.id === group) ||
-        a.name.localeCompare(b.name, words.locale, { numeric: true }),
-    ),
-  }))
+  return groups(named, ({ id }) => groupOf(id)).map(([group, members]) => {
+    const byName = members.toSorted((a, b) => a.name.localeCompare(b.name, words.locale, { numeric: true }))
+    const componentFirst = sort(byName, ({ id }) => id !== group)
+    return { name: group === 'task' ? words.t('lane.task') : componentName(words, group), choices: componentFirst }
+  })
 }

@@ -31,6 +31,27 @@ export interface ShownMachine {
   readonly isPast?: boolean
 }
 
+export function useShownMachine(): ShownMachine {
+  const moment = useThrottledCursor()
+  const { id: choice, pinned } = useChoice()
+  const highlight = useHighlight()
+  const selection = useSession((session) => session.selection)
+  const { trace, scenario } = useGrowingBranch()
+  // The cursor stops at the arrival of a message; the chart shows what that arrival does.
+  const ordinal = endOfEvent(trace, Math.min(moment.ordinal, trace.count - 1))
+  const openedWith = useInitialMachine(trace, ordinal)
+  // `pinned` is the trace index of a transition that the user clicked; the chart shows that moment, not the cursor's.
+  if (choice !== null && pinned !== null && pinned < trace.count) {
+    const isPast = pinned !== stateIndex(trace).at(choice, ordinal)?.ordinal
+    return { machineId: choice, ordinal: pinned, isPast }
+  }
+  if (choice === FOLLOW) return followedMachine(trace, selection, ordinal) ?? { machineId: openedWith, ordinal }
+  const id =
+    choice ?? (selection?.kind === 'component' ? selection.id : highlightedMachineId(trace, highlight, ordinal))
+  const agents = new Set([...scenario.agents.map((agent) => agent.id), ...addedAgents(scenario, moment.at)])
+  return { machineId: resolveLaneToMachine(trace, id ?? openedWith, ordinal, agents), ordinal }
+}
+
 function machineOfChange(change: StateAt | null): ShownMachine | null {
   return change && { machineId: change.of, ordinal: change.ordinal }
 }
@@ -57,34 +78,30 @@ function followedMachine(trace: TraceStore, selection: Session['selection'], cur
 /** Ids look like `agent-1`, `master/task:ID`, or `marathon/instance:shop_web.ID` for an instance of `/shop/web`. */
 function highlightedMachineId(trace: TraceStore, { task, agent, owner }: Highlight, ordinal: number): string | null {
   if (task !== null) return `master/task:${task}`
-  if (agent !== null || owner === null) return agent
+  if (agent !== null) return agent
+  if (owner === null) return null
   if (owner.app === null) return owner.framework
   // The newest machine of the app: one of its instances, or a BCS process.
   const instancePart = `/instance:${owner.app.slice(1).replaceAll('/', '_')}.`
   const isOfApp = (id: string): boolean => id.includes(instancePart) || id.endsWith(`/app:${owner.app}`)
   const machines = stateIndex(trace).childMachineStates(owner.framework, ordinal)
-  const machineIds = machines.map(({ of }) => of)
-  return machineIds.find(isOfApp) ?? owner.framework
+  return machines.map(({ of }) => of).find(isOfApp) ?? owner.framework
 }
 
 /**
- * Forgets the user's choice when another app, task or component is selected, or another scenario opens. Releases a
- * clicked transition when the cursor or the selection changes.
+ * Forgets the user's choice when another app, task or component is selected, or another scenario (`workspace`) opens.
+ * Releases a clicked transition when the cursor, the `current` branch or the selection changes.
  */
 function useChoice(): Pick<MachineChoice, 'id' | 'pinned'> {
   const { store, highlight } = useApp()
   useEffect(() => {
     const forget = (): void => machineChoice.setState({ id: null, pinned: null })
-    return combineCallbacks(
-      highlight.subscribe(forget),
-      store.subscribe((now, before) => {
-        const isNewComponent = now.selection !== before.selection && now.selection?.kind === 'component'
-        const isNewBranch = now.current !== before.current
-        if (isNewComponent || now.workspace !== before.workspace) forget()
-        else if (now.cursor !== before.cursor || isNewBranch || now.selection !== before.selection)
-          machineChoice.setState({ pinned: null })
-      }),
-    )
+    const onSessionChange = (now: Session, before: Session): void => {
+      const changed = (key: keyof Session): boolean => now[key] !== before[key]
+      if (changed('workspace') || (changed('selection') && now.selection?.kind === 'component')) forget()
+      else if (changed('cursor') || changed('current') || changed('selection')) machineChoice.setState({ pinned: null })
+    }
+    return combineCallbacks(highlight.subscribe(forget), store.subscribe(onSessionChange))
   }, [store, highlight])
   return { id: useStore(machineChoice, ({ id }) => id), pinned: useStore(machineChoice, ({ pinned }) => pinned) }
 }
@@ -96,25 +113,4 @@ function useInitialMachine(trace: TraceStore, ordinal: number): string {
   const id = isInRun ? opened : newestTaskMachine(trace, ordinal)
   if (id !== opened) setOpened(id)
   return id ?? 'master'
-}
-
-export function useShownMachine(): ShownMachine {
-  const moment = useThrottledCursor()
-  const { id: choice, pinned } = useChoice()
-  const highlight = useHighlight()
-  const selection = useSession((session) => session.selection)
-  const { trace, scenario } = useGrowingBranch()
-  // The cursor stops at the arrival of a message; the chart shows what that arrival does.
-  const ordinal = endOfEvent(trace, Math.min(moment.ordinal, trace.count - 1))
-  const openedWith = useInitialMachine(trace, ordinal)
-  // `pinned` is the trace index of a transition that the user clicked; the chart shows that moment, not the cursor's.
-  if (choice !== null && pinned !== null && pinned < trace.count) {
-    const isPast = pinned !== stateIndex(trace).at(choice, ordinal)?.ordinal
-    return { machineId: choice, ordinal: pinned, isPast }
-  }
-  if (choice === FOLLOW) return followedMachine(trace, selection, ordinal) ?? { machineId: openedWith, ordinal }
-  const id =
-    choice ?? (selection?.kind === 'component' ? selection.id : highlightedMachineId(trace, highlight, ordinal))
-  const agents = new Set([...scenario.agents.map((agent) => agent.id), ...addedAgents(scenario, moment.at)])
-  return { machineId: resolveLaneToMachine(trace, id ?? openedWith, ordinal, agents), ordinal }
 }

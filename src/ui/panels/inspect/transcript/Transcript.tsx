@@ -8,6 +8,7 @@ import {
   type Transcript as Table,
 } from '#derive/panels/transcript.ts'
 import { sentRecordOrSelf } from '#store/playback/causeAndEffect.ts'
+import { range } from 'd3'
 import { type KeyboardEvent, type ReactNode, type RefObject, useEffect, useRef, useState } from 'react'
 import { useApp, useGrowingBranch, useSession, useWords } from '../../../widgets/context.ts'
 import { useThrottledCursor } from '../../../widgets/moment.ts'
@@ -20,32 +21,28 @@ const ROW_PX = 28
 
 interface RowProps {
   readonly table: Table
-  /** Index of the row in `table`. */
-  readonly k: number
-  /** Position in px. */
-  readonly top: number
-  readonly selected: boolean
-  /** Whether the cursor is at this row. */
-  readonly now: boolean
-  /** Whether the row is the table's tab stop. */
-  readonly stop: boolean
+  readonly index: number
+  readonly topPx: number
+  readonly isSelected: boolean
+  readonly isAtCursor: boolean
+  readonly isTabStop: boolean
   readonly onKeyDown: (event: KeyboardEvent) => void
 }
 
 /** The event number's button covers the row: a click selects the record, a double click moves the cursor there. */
-function Row({ table, k, top, selected, now, stop, onKeyDown }: RowProps): ReactNode {
+function Row({ table, index, topPx, isSelected, isAtCursor, isTabStop, onKeyDown }: RowProps): ReactNode {
   const { intents, playback } = useApp()
   const words = useWords()
-  const ordinal = table.ordinals.at(k)
-  const { isLost, ...cells } = cellsOf(words, table, k)
+  const ordinal = table.ordinals.at(index)
+  const { isLost, ...cells } = cellsOf(words, table, index)
   const description = cells.from === '' ? cells.message : words.t('message.name', cells)
   return (
     <tr
       className={styles.row}
-      style={{ transform: `translateY(${top}px)` }}
-      aria-rowindex={k + 2}
-      aria-current={now ? 'step' : undefined}
-      data-selected={selected || undefined}
+      style={{ transform: `translateY(${topPx}px)` }}
+      aria-rowindex={index + 2}
+      aria-current={isAtCursor ? 'step' : undefined}
+      data-selected={isSelected || undefined}
       data-lost={isLost || undefined}
     >
       {COLUMNS.map((column) => (
@@ -54,8 +51,8 @@ function Row({ table, k, top, selected, now, stop, onKeyDown }: RowProps): React
             <button
               type="button"
               className={styles.press}
-              tabIndex={stop ? 0 : -1}
-              aria-pressed={selected}
+              tabIndex={isTabStop ? 0 : -1}
+              aria-pressed={isSelected}
               aria-label={`${cells.event}: ${cells.time}, ${description}`}
               onClick={() => intents.select({ kind: 'record', ordinal })}
               onDoubleClick={() => playback.jumpToRecord(ordinal)}
@@ -77,14 +74,13 @@ const PAGE = 10
 
 /** Scrolls to the active row (the selected one, else the cursor's) when it changes. */
 function useScrolledTo(list: RefObject<HTMLDivElement | null>, activeRow: number, count: number): void {
-  const shown = useRef(-1)
+  const scrolledRow = useRef(-1)
   useEffect(() => {
     const element = list.current
-    if (!element || activeRow === shown.current) return
-    shown.current = activeRow
-    element.scrollTo({
-      top: scrollOffsetForRow(activeRow, count, ROW_PX, element.clientHeight - ROW_PX, element.scrollTop),
-    })
+    if (!element || activeRow === scrolledRow.current) return
+    scrolledRow.current = activeRow
+    const top = scrollOffsetForRow(activeRow, count, ROW_PX, element.clientHeight - ROW_PX, element.scrollTop)
+    element.scrollTo({ top })
   }, [list, activeRow, count])
 }
 
@@ -127,13 +123,13 @@ export function Transcript(): ReactNode {
   const list = useRef<HTMLDivElement>(null)
   const { trace, scenario } = useGrowingBranch()
   const view = useSession((session) => session.view)
-  const record = useSession(({ selection }) => (selection?.kind === 'record' ? selection.ordinal : Infinity))
+  const record = useSession(({ selection }) => (selection?.kind === 'record' ? selection.ordinal : null))
   const table = transcriptOf(trace, scenario, view)
   // Indices of the selected row and of the cursor's row; -1 if there is none.
-  const selected = record < trace.count ? table.rowAt(sentRecordOrSelf(trace, record)) : -1
+  const selectedRow = record !== null && record < trace.count ? table.rowAt(sentRecordOrSelf(trace, record)) : -1
   const cursorRow = table.rowAt(useThrottledCursor().ordinal)
   const count = table.length
-  const activeRow = Math.max(0, selected >= 0 ? selected : cursorRow)
+  const activeRow = Math.max(0, selectedRow >= 0 ? selectedRow : cursorRow)
   useScrolledTo(list, activeRow, count)
   const [scrollPx, setScrollPx] = useState(0)
   // The head takes one row.
@@ -156,15 +152,15 @@ export function Transcript(): ReactNode {
             </tr>
           </thead>
           <tbody className={styles.space} style={{ height: shown.height }}>
-            {Array.from({ length: shown.end - shown.first }, (_, i) => shown.first + i).map((k, i) => (
+            {range(shown.first, shown.end).map((index, i) => (
               <Row
-                key={k}
+                key={index}
                 table={table}
-                k={k}
-                top={shown.top + i * ROW_PX}
-                selected={k === selected}
-                now={k === cursorRow}
-                stop={k === tabStopRow}
+                index={index}
+                topPx={shown.top + i * ROW_PX}
+                isSelected={index === selectedRow}
+                isAtCursor={index === cursorRow}
+                isTabStop={index === tabStopRow}
                 onKeyDown={onKeyDown}
               />
             ))}

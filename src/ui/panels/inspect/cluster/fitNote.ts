@@ -1,0 +1,64 @@
+/**
+ * The note on an agent's card that says whether a waiting instance fits there. A `Fit` has the instance's checks on
+ * each agent (`candidates`), and the agents that are under its framework's decline filter (`filtered`).
+ */
+import type { AgentView } from '#derive/cluster/agents.ts'
+import { amountText } from '#derive/text/amounts.ts'
+import type { AgentCapacity, Misfit } from '#model/explanation.ts'
+import { insufficientResource } from '#model/shortages.ts'
+import { type ClusterWords, ownerName } from './clusterText.ts'
+import type { Fit } from './model.ts'
+import type { Label } from './scene.ts'
+
+export type Note = Pick<Label, 'text' | 'tone'>
+
+/** Says whether the waiting instance fits on this agent; red only if an app fits on no agent. */
+export function fitNote(words: ClusterWords, fit: Fit | null, agent: AgentView): Note | null {
+  const candidate = fit?.candidates.find((capacity) => capacity.agent === agent.id)
+  if (!fit || !candidate || agent.status !== 'active' || !needsFitNotes(fit)) return null
+  const name = ownerName(fit.owner)
+  if (hasRoom(candidate)) {
+    if (candidate.heldBy !== undefined) return null // Its resources are on offer, which has its own note.
+    if (fit.filtered?.includes(agent.id)) return { text: words.t('fit.filtered', { name }) }
+  }
+  const appFitsNowhere = fit.owner.app !== null && !fit.candidates.some(hasRoom)
+  return { text: fitText(words, name, candidate), tone: appFitsNowhere ? 'trouble' : undefined }
+}
+
+function misfitText(words: ClusterWords, name: string, { reason, needed = '' }: Misfit): string {
+  const { t } = words
+  if (reason === 'InsufficientPorts') {
+    // `needed` is a comma-separated list, in which fixed ports are plain numbers.
+    const ports = needed.split(', ').filter((part) => /^\d+$/.test(part))
+    return ports.length === 0 ? t('fit.ports', { name }) : t('fit.port', { name, port: ports.join(', ') })
+  }
+  if (reason === 'UnfulfilledConstraint') return t('fit.constraint', { name, constraint: needed })
+  if (reason === 'UnfulfilledRole') return t('fit.role', { name })
+  if (reason === 'DeclinedScarceResources') return t('fit.gpus')
+  if (reason === 'Region') return t('fit.region', { name })
+  return t('fit.refused', { name, reason: words.maybe(`check.${reason}`, {}, reason) })
+}
+
+/** `misfits`: the checks that the waiting instance fails on this agent. `standing`: whether Mesos offers the agent. */
+function fitText(words: ClusterWords, name: string, { standing, misfits }: AgentCapacity): string {
+  if (standing === 'unlisted' || standing === 'avoided') return words.t(`fit.${standing}`)
+  if (standing === 'maintenance') return words.t('fit.maintenance', { name })
+  const refusal = misfits.find(({ reason }) => !insufficientResource(reason))
+  const shortages = misfits.flatMap(({ reason, needed, offered }) => {
+    const resource = insufficientResource(reason)
+    return resource ? [amountText(words, resource, Math.round((Number(needed) - Number(offered)) * 1000) / 1000)] : []
+  })
+  // A refusal (such as a role or constraint) is named if it is the first failed check, or if no amount is short.
+  if (refusal && (refusal === misfits[0] || shortages.length === 0)) return misfitText(words, name, refusal)
+  if (shortages.length === 0) return words.t('fit.room', { name })
+  return words.t('fit.short', { amounts: words.list(shortages), name })
+}
+
+const hasRoom = ({ standing, misfits }: AgentCapacity): boolean => standing === 'active' && misfits.length === 0
+
+/** False if no agent is to blame, or if a batch framework (which always has more tasks queued) fits somewhere. */
+function needsFitNotes({ owner, candidates, filtered = [] }: Fit): boolean {
+  if (!candidates.some(hasRoom)) return true
+  const isAnyAgentToBlame = filtered.length > 0 || candidates.some(({ misfits }) => misfits.length > 0)
+  return owner.app !== null && isAnyAgentToBlame
+}
