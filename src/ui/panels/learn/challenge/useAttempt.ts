@@ -39,7 +39,7 @@ export function useAttempt(lesson: Lesson, goal: Goal): Attempt {
   const [opened] = useState(document)
   const isEdited = document !== opened
   useEffect(() => {
-    // Only challenges have a `difficulty`. Reaching part 0 marks a one-part challenge as done.
+    // Progress is kept for built-in challenges. Each has a single part, so reaching part 0 marks it as done.
     if (outcome === 'solved' && isEdited && lesson.id !== undefined && lesson.difficulty)
       saveReachedPart(learnerProgressStore(app), lesson.id, 0, lesson.parts.length)
   }, [app, lesson, outcome, isEdited])

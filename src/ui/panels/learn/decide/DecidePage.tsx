@@ -32,13 +32,13 @@ import { useFirstDecision, useTraceAfter } from './useDecisionRun.ts'
 
 const isOfferToMarathon = ({ kind, framework }: Decision): boolean => kind === 'answer' && framework === 'marathon'
 
-/**
- * Time after which an answer has had its effect: a launch is reported within a second, and the next offers follow a few
- * seconds later.
- */
+/** Time until an answer has had its effect: the launch is reported, and the next offers have followed. */
 const LATER_MS = 10_000
 
-function MasterLayer({ status }: { readonly status: 'awaitsAnswer' | 'hasAnswer' | 'playedByUser' }): ReactNode {
+/** The page's three stages, named after what the master does in each. */
+type Stage = { master: 'awaitsAnswer' } | { master: 'hasAnswer' | 'playedByUser'; answered: AnsweredOffer }
+
+function MasterLayer({ status }: { readonly status: Stage['master'] }): ReactNode {
   const { t } = useDecideWords()
   return (
     <div className={styles.core}>
@@ -125,14 +125,19 @@ function Outcome({ answered, ...navigation }: NavigationProps & { readonly answe
 export function DecidePage(): ReactNode {
   const app = useApp()
   const { t } = useDecideWords()
-  const [answered, setAnswered] = useState<AnsweredOffer | null>(null)
-  const [isAllocator, setAllocator] = useState(false)
+  const [stage, setStage] = useState<Stage>({ master: 'awaitsAnswer' })
   const tryAgain = (): void => {
-    if (answered) switchToDocument(app, answered.document)
-    setAnswered(null)
-    setAllocator(false)
+    if ('answered' in stage) switchToDocument(app, stage.answered.document)
+    setStage({ master: 'awaitsAnswer' })
   }
   const close = (): void => closeDialog(app.panels)
+  const content = (): ReactNode => {
+    if (stage.master === 'awaitsAnswer')
+      return <SchedulerQuestion onAnswered={(answered) => setStage({ master: 'hasAnswer', answered })} />
+    if (stage.master === 'playedByUser') return <AllocatorQuestion onNext={close} onAgain={tryAgain} />
+    const toAllocator = (): void => setStage({ ...stage, master: 'playedByUser' })
+    return <Outcome answered={stage.answered} onNext={toAllocator} onAgain={tryAgain} />
+  }
   return (
     <Dialog.Root open onOpenChange={(open) => (open ? undefined : close())}>
       <Dialog.Portal>
@@ -147,14 +152,8 @@ export function DecidePage(): ReactNode {
           </header>
           <div className={styles.frame}>
             <div className={styles.page}>
-              {isAllocator ? (
-                <AllocatorQuestion onNext={close} onAgain={tryAgain} />
-              ) : answered ? (
-                <Outcome answered={answered} onNext={() => setAllocator(true)} onAgain={tryAgain} />
-              ) : (
-                <SchedulerQuestion onAnswered={setAnswered} />
-              )}
-              <MasterLayer status={isAllocator ? 'playedByUser' : answered ? 'hasAnswer' : 'awaitsAnswer'} />
+              {content()}
+              <MasterLayer status={stage.master} />
             </div>
           </div>
         </Dialog.Popup>

@@ -37,24 +37,24 @@ export function offerScaleStyle({ offered, waiting }: OfferChoice): CSSPropertie
 interface PlacedProps {
   readonly app: WaitingApp
   /** Resources used by the apps placed before it. */
-  readonly before: CpusAndMemory
+  readonly usedBefore: CpusAndMemory
   /** Position at which the block was dropped; null if it was clicked. */
-  readonly from: DOMRect | null
+  readonly dropRect: DOMRect | null
 }
 
 /** An app in the offer. It moves from the drop position into its corner. */
-function Placed({ app, before, from }: PlacedProps): ReactNode {
+function Placed({ app, usedBefore, dropRect }: PlacedProps): ReactNode {
   const { amount } = useDecideWords()
   const { reducedMotion } = useApp()
   const block = useRef<HTMLDivElement>(null)
   useLayoutEffect(() => {
     const element = block.current
-    if (!element || !from || reducedMotion()) return
+    if (!element || !dropRect || reducedMotion()) return
     const { left, top } = element.getBoundingClientRect()
-    const start = { translate: `${from.left - left}px ${from.top - top}px` }
+    const start = { translate: `${dropRect.left - left}px ${dropRect.top - top}px` }
     element.animate([start, { translate: '0 0' }], { duration: SNAP_MS, easing: 'ease-out' })
-  }, [from, reducedMotion])
-  const place = { '--x': before.cpus, '--y': before.memMb / MB_PER_GB } as CSSProperties
+  }, [dropRect, reducedMotion])
+  const place = { '--x': usedBefore.cpus, '--y': usedBefore.memMb / MB_PER_GB } as CSSProperties
   return (
     <div ref={block} className={styles.placed} style={{ ...amountSizeStyle(app), ...place }}>
       <span className={styles.label}>
@@ -95,9 +95,9 @@ export function OfferFigure({ choice, launch, drops, ref, label }: OfferFigurePr
         </div>
       ) : null}
       {launch.map((id, n) => {
-        const app = waiting.find((one) => one.id === id)
-        const before = usedBy(choice, launch.slice(0, n))
-        return app && <Placed key={`${id} ${n}`} app={app} before={before} from={drops?.get(id) ?? null} />
+        const app = waiting.find((candidate) => candidate.id === id)
+        const usedBefore = usedBy(choice, launch.slice(0, n))
+        return app && <Placed key={`${id} ${n}`} app={app} usedBefore={usedBefore} dropRect={drops?.get(id) ?? null} />
       })}
     </figure>
   )

@@ -61,8 +61,8 @@ export function OfferQuestion({ choice, onAnswer }: QuestionProps): ReactNode {
   const target = useRef<HTMLElement>(null)
   const { waiting, offered } = choice
   const rest = leftoverResources(choice, launch)
-  const place = (id: string, from: DOMRect | null): void => {
-    setDrops(from ? new Map(drops).set(id, from) : new Map())
+  const place = (id: string, dropRect: DOMRect | null): void => {
+    setDrops(dropRect ? new Map(drops).set(id, dropRect) : new Map())
     setLaunch([...launch, id])
   }
   const count = waiting.length
@@ -87,7 +87,7 @@ export function OfferQuestion({ choice, onAnswer }: QuestionProps): ReactNode {
             rest={rest}
             isIn={launch.includes(app.id)}
             target={target}
-            onPlace={(from) => place(app.id, from)}
+            onPlace={(dropRect) => place(app.id, dropRect)}
             onTake={() => setLaunch(launch.filter((id) => id !== app.id))}
           />
         ))}

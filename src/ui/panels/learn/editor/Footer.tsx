@@ -1,5 +1,5 @@
 /** The lesson editor's main buttons, which stay in view: add a part (a page of the lesson), preview, share. */
-import type { Lesson } from '#model/lesson/document.ts'
+import type { Lesson, Subject } from '#model/lesson/document.ts'
 import { LESSON_LIMITS } from '#model/lesson/limits.ts'
 import { previewLesson } from '#store/authoring/editorOpening.ts'
 import { openPart } from '#store/authoring/editorRun.ts'
@@ -29,6 +29,8 @@ function AddPart({ lesson: { parts }, onShowForm }: FooterProps): ReactNode {
   const moment = useShownMoment()
   // What the author last clicked on the page; the new part will highlight it.
   const pickedSubject = useEditor((state) => state.pickedSubject)
+  const nameOf = (subject: Subject): string =>
+    subjectName(words, subject, subjectOptions(words, moment, app.store.getState().view))
   const isFull = parts.length >= LESSON_LIMITS.parts
   const add = (): void => {
     addPartHere(app, words)
@@ -44,13 +46,7 @@ function AddPart({ lesson: { parts }, onShowForm }: FooterProps): ReactNode {
   })
   return (
     <>
-      {pickedSubject ? (
-        <p>
-          {t('addAbout', {
-            subject: subjectName(words, pickedSubject, subjectOptions(words, moment, app.store.getState().view)),
-          })}
-        </p>
-      ) : null}
+      {pickedSubject ? <p>{t('addAbout', { subject: nameOf(pickedSubject) })}</p> : null}
       <Button
         name="addPart"
         variant={parts.length === 0 ? 'primary' : 'outline'}
@@ -71,7 +67,7 @@ export function Footer({ lesson, onShowForm }: FooterProps): ReactNode {
   const words = useEditorWords()
   const { t } = words
   const [showsProblems, setShowsProblems] = useState(false)
-  const part = useEditor((state) => state.part)
+  const partIndex = useEditor((state) => state.part ?? 0)
   const problems = showsProblems ? findDraftProblems(words, lesson) : []
   const isEmpty = lesson.parts.length === 0
   const ifValid = (run: () => void) => (): void => {
@@ -92,8 +88,8 @@ export function Footer({ lesson, onShowForm }: FooterProps): ReactNode {
       <Button
         name="preview"
         disabled={isEmpty}
-        data-tip={t('previewHere', { n: (part ?? 0) + 1 })}
-        onClick={ifValid(() => previewLesson(app, playableLesson(lesson), part ?? 0))}
+        data-tip={t('previewHere', { n: partIndex + 1 })}
+        onClick={ifValid(() => previewLesson(app, playableLesson(lesson), partIndex))}
       >
         {t('preview')}
       </Button>

@@ -38,27 +38,25 @@ function Rules({ goal, onChange }: Omit<GoalFormProps, 'lesson'>): ReactNode {
   const words = useEditorWords()
   const { rules = [], allow = [] } = goal
   const [initial] = useState(rules)
-  const undefinedIfEmpty = <T,>(list: readonly T[]): readonly T[] | undefined => (list.length > 0 ? list : undefined)
-  const checkbox = (item: GoalItem, isOn: boolean, toggle: () => void): ReactNode => (
-    <CheckField key={keyOf(item)} label={itemText(item, words)} checked={isOn} onChange={toggle} />
-  )
+  // An empty list is left out of the goal.
+  const save = (key: 'rules' | 'allow', list: readonly unknown[]): void =>
+    onChange(withChangedKeys(goal, { [key]: list.length > 0 ? list : undefined }))
+  const ruleBox = (rule: GoalRule): ReactNode => {
+    const others = rules.filter((other) => keyOf(other) !== keyOf(rule))
+    const isOn = others.length < rules.length
+    const toggle = (): void => save('rules', isOn ? others : [...rules, rule])
+    return <CheckField key={keyOf(rule)} label={itemText(rule, words)} checked={isOn} onChange={toggle} />
+  }
+  const shortcutBox = (kind: (typeof SHORTCUTS)[number]): ReactNode => {
+    const isForbidden = !allow.includes(kind)
+    const toggle = (): void => save('allow', isForbidden ? [...allow, kind] : allow.filter((other) => other !== kind))
+    return <CheckField key={kind} label={itemText({ kind }, words)} checked={isForbidden} onChange={toggle} />
+  }
   return (
     <details className={styles.more}>
       <summary>{words.t('rules')}</summary>
-      {offeredRules(goal, initial).map((rule) => {
-        const others = rules.filter((one) => keyOf(one) !== keyOf(rule))
-        const isOn = others.length < rules.length
-        return checkbox(rule, isOn, () =>
-          onChange(withChangedKeys(goal, { rules: undefinedIfEmpty(isOn ? others : [...rules, rule]) })),
-        )
-      })}
-      {SHORTCUTS.map((kind) => {
-        const others = allow.filter((one) => one !== kind)
-        const isForbidden = !allow.includes(kind)
-        return checkbox({ kind }, isForbidden, () =>
-          onChange(withChangedKeys(goal, { allow: undefinedIfEmpty(isForbidden ? [...allow, kind] : others) })),
-        )
-      })}
+      {offeredRules(goal, initial).map(ruleBox)}
+      {SHORTCUTS.map(shortcutBox)}
     </details>
   )
 }
@@ -79,8 +77,8 @@ export function GoalForm({ lesson, goal, onChange }: GoalFormProps): ReactNode {
     change([...conditions, newCondition('noFailures', names)])
     focusAfterRender(`[name=condition${conditions.length + 1}]`)
   }
-  const removeCondition = (k: number): void => {
-    change(conditions.toSpliced(k, 1))
+  const removeCondition = (index: number): void => {
+    change(conditions.toSpliced(index, 1))
     focusAfterRender('[name=addCondition]')
   }
   const remove = (): void => {
@@ -91,13 +89,13 @@ export function GoalForm({ lesson, goal, onChange }: GoalFormProps): ReactNode {
     <Section title={t('goal')} removeLabel={t('goal.remove')} onRemove={remove}>
       <p className="muted">{t('goal.hint')}</p>
       <ul className={styles.list}>
-        {conditions.map((condition, k) => (
+        {conditions.map((condition, index) => (
           <ConditionForm
-            key={k}
+            key={index}
             {...{ condition, names }}
-            n={k + 1}
-            onChange={(next, field) => change(conditions.with(k, next), field)}
-            onRemove={conditions.length > 1 ? () => removeCondition(k) : null}
+            n={index + 1}
+            onChange={(next, field) => change(conditions.with(index, next), field)}
+            onRemove={conditions.length > 1 ? () => removeCondition(index) : null}
           />
         ))}
       </ul>

@@ -38,8 +38,8 @@ function Form({ lesson }: { readonly lesson: Lesson }): ReactNode {
       ) : (
         <>
           <ol className={styles.parts} aria-label={t('parts')}>
-            {lesson.parts.map((_, n) => (
-              <PartItem key={n} lesson={lesson} n={n} />
+            {lesson.parts.map((_, index) => (
+              <PartItem key={index} lesson={lesson} index={index} />
             ))}
           </ol>
           <details className={form.more}>
@@ -57,12 +57,12 @@ function Editor({ lesson, children }: { readonly lesson: Lesson; readonly childr
   const app = useApp()
   const { t } = useEditorWords()
   const [chosenTab, setTab] = useState<'lesson' | 'run'>('lesson')
-  const [run, part] = [useEditor((state) => state.run), useEditor((state) => state.part)]
+  const [runMode, partIndex] = [useEditor((state) => state.run), useEditor((state) => state.part)]
   // While the author records a sample solution for the open part's goal, the tab with the run's controls stays open.
-  const goalBeingSolved = run === 'solution' && part !== null ? lesson.parts[part]?.goal : undefined
+  const goalBeingSolved = runMode === 'solution' && partIndex !== null ? lesson.parts[partIndex]?.goal : undefined
   const tab = goalBeingSolved ? 'run' : chosenTab
   usePicking()
-  useMarkedSubject(lesson, part)
+  useMarkedSubject(lesson, partIndex)
   // The first matching selector wins: `:focus` keeps the focus in a part that was added as the editor opened.
   useEffect(() => focusAfterRender(':focus', '[data-part][aria-expanded=true]', '[name=addPart]'), [])
   useEffect(() => {
@@ -88,12 +88,12 @@ function Editor({ lesson, children }: { readonly lesson: Lesson; readonly childr
         aside={<Toolbar lesson={lesson} />}
       >
         <div className={styles.body} data-tab={tab}>
-          {tab === 'run' && run === 'afterTask' ? <p className={form.warning}>{t('afterTask')}</p> : null}
+          {tab === 'run' && runMode === 'afterTask' ? <p className={form.warning}>{t('afterTask')}</p> : null}
           {tab === 'run' ? children : <Form lesson={lesson} />}
         </div>
       </Tabs>
-      {goalBeingSolved && part !== null ? (
-        <Recording lesson={lesson} n={part} goal={goalBeingSolved} />
+      {goalBeingSolved && partIndex !== null ? (
+        <Recording lesson={lesson} index={partIndex} goal={goalBeingSolved} />
       ) : (
         <Footer lesson={lesson} onShowForm={() => setTab('lesson')} />
       )}

@@ -1,4 +1,4 @@
-/** Form for part `n` of a lesson: its texts, where the run stops, what is highlighted (subjects), and its exercises. */
+/** Form for one part of a lesson: its texts, where the run stops, what is highlighted (subjects), and its exercises. */
 import { viewOfPart } from '#derive/lessons/lessonView.ts'
 import { type Lesson, type Part, subjectsOf, type Task } from '#model/lesson/document.ts'
 import { openPart, currentMomentAndView } from '#store/authoring/editorRun.ts'
@@ -18,17 +18,17 @@ import { focusAfterRender, type OnChange, useEditor, useEditorWords, usePartChan
 
 interface PartFormProps {
   readonly lesson: Lesson
-  readonly n: number
+  readonly index: number
   /** Null if the run does not contain the part's moment. */
   readonly stop: Cursor | null
 }
 
 /** Offers to move the part to the cursor, or the cursor back to the part, once the two differ. */
-function MomentControls({ lesson, n, stop }: PartFormProps): ReactNode {
+function MomentControls({ lesson, index, stop }: PartFormProps): ReactNode {
   const app = useApp()
   const { t } = useEditorWords()
   const isMomentMissing = useEditor((state) => state.isMomentMissing)
-  const { figure, depth } = viewOfPart(lesson, n)
+  const { figure, depth } = viewOfPart(lesson, index)
   const isCursorAtPart = useSession(({ cursor, view }) => {
     const isSameFigure = (figure ?? view.figure) === view.figure
     const isSameDepth = view.figure !== 'sequence' || (depth ?? view.depth) === view.depth
@@ -36,7 +36,7 @@ function MomentControls({ lesson, n, stop }: PartFormProps): ReactNode {
   })
   const movePartToCursor = (): void => {
     app.intents.setPlaying(false)
-    changeLesson(app, (now) => withMomentAndView(now, n, currentMomentAndView(app.store.getState())))
+    changeLesson(app, (current) => withMomentAndView(current, index, currentMomentAndView(app.store.getState())))
     lessonEditorStore(app).setState({ isMomentMissing: false })
     focusAfterRender('[name=subject]')
   }
@@ -45,20 +45,14 @@ function MomentControls({ lesson, n, stop }: PartFormProps): ReactNode {
     <>
       {isMomentMissing ? <p className={styles.warning}>{t('part.lost')}</p> : null}
       <div className={styles.buttons}>
-        {isMomentMissing ? null : <Button onClick={() => openPart(app, n)}>{t('part.show')}</Button>}
+        {isMomentMissing ? null : <Button onClick={() => openPart(app, index)}>{t('part.show')}</Button>}
         <Button onClick={movePartToCursor}>{t('part.move')}</Button>
       </div>
     </>
   )
 }
 
-function TaskForm({
-  task,
-  onChange,
-}: {
-  readonly task: Task
-  readonly onChange: OnChange<Task | undefined>
-}): ReactNode {
+function TaskForm({ task, onChange }: Readonly<{ task: Task; onChange: OnChange<Task | undefined> }>): ReactNode {
   const { t } = useEditorWords()
   const change: OnChange<Partial<Task>> = (changes, field) => onChange({ ...task, ...changes }, field)
   return (
@@ -69,10 +63,10 @@ function TaskForm({
   )
 }
 
-export function PartForm({ lesson, n, stop }: PartFormProps): ReactNode {
+export function PartForm({ lesson, index, stop }: PartFormProps): ReactNode {
   const { t } = useEditorWords()
-  const change = usePartChange(n)
-  const part = lesson.parts[n] as Part
+  const change = usePartChange(index)
+  const part = lesson.parts[index] as Part
   const { question, task, goal } = part
   const [trace, scenario] = [useBranch((branch) => branch.trace), useBranch((branch) => branch.scenario)]
   const { ordinal, at = 0 } = stop ?? {}
@@ -100,7 +94,7 @@ export function PartForm({ lesson, n, stop }: PartFormProps): ReactNode {
         isLong
       />
       <SubjectFields part={part} moment={moment} onChange={change} />
-      <MomentControls lesson={lesson} n={n} stop={stop} />
+      <MomentControls lesson={lesson} index={index} stop={stop} />
       {question ? <QuestionForm question={question} onChange={change} /> : null}
       {task ? <TaskForm task={task} onChange={(next, field) => change({ task: next }, field)} /> : null}
       {goal ? <GoalForm lesson={lesson} goal={goal} onChange={(next, field) => change({ goal: next }, field)} /> : null}

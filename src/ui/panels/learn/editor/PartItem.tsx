@@ -17,7 +17,7 @@ import { focusAfterRender, useEditor, useEditorWords } from './useEditor.ts'
 
 interface PartProps {
   readonly lesson: Lesson
-  readonly n: number
+  readonly index: number
 }
 
 function Thumbnail({ picture, alt }: { readonly picture: StoredPicture; readonly alt: string }): ReactNode {
@@ -25,64 +25,60 @@ function Thumbnail({ picture, alt }: { readonly picture: StoredPicture; readonly
   return unpacked ? <img className={styles.picture} src={imageUrl(unpacked)} alt={alt} /> : null
 }
 
-function MoveAndDeleteButtons({ lesson, n }: PartProps): ReactNode {
+function MoveAndDeleteButtons({ lesson, index }: PartProps): ReactNode {
   const app = useApp()
   const { t } = useEditorWords()
-  const labelParams = { n: n + 1 }
+  const n = index + 1
+  const [isFirst, isLast] = [index === 0, n === lesson.parts.length]
   const move = (by: 1 | -1): void => {
-    changeLesson(app, (now) => movePart(now, n, by), { part: n + by })
+    changeLesson(app, (current) => movePart(current, index, by), { part: index + by })
     focusAfterRender(`[name=${by < 0 ? 'up' : 'down'}]:enabled`, '[data-part][aria-expanded=true]')
   }
   const remove = (): void => {
-    changeLesson(app, (now) => removePart(now, n), { part: null })
+    changeLesson(app, (current) => removePart(current, index), { part: null })
     openPart(app, null)
     const lastAfterRemoval = lesson.parts.length - 2
     focusAfterRender(`[data-part="${Math.min(n, lastAfterRemoval)}"]`, '[name=addPart]')
   }
   return (
     <span className={styles.order}>
-      <IconButton icon="up" name="up" label={t('part.up', labelParams)} disabled={n === 0} onClick={() => move(-1)} />
-      <IconButton
-        icon="down"
-        name="down"
-        label={t('part.down', labelParams)}
-        disabled={n === lesson.parts.length - 1}
-        onClick={() => move(1)}
-      />
-      <IconButton icon="trash" label={t('part.remove', labelParams)} onClick={remove} />
+      <IconButton icon="up" name="up" label={t('part.up', { n })} disabled={isFirst} onClick={() => move(-1)} />
+      <IconButton icon="down" name="down" label={t('part.down', { n })} disabled={isLast} onClick={() => move(1)} />
+      <IconButton icon="trash" label={t('part.remove', { n })} onClick={remove} />
     </span>
   )
 }
 
-export function PartItem({ lesson, n }: PartProps): ReactNode {
+export function PartItem({ lesson, index }: PartProps): ReactNode {
   const app = useApp()
   const { t, number, lang } = useEditorWords()
-  const isOpen = useEditor((state) => state.part === n)
-  const { title, text, question, task, goal, picture } = lesson.parts[n] as Part
+  const isOpen = useEditor((state) => state.part === index)
+  const { title, text, question, task, goal, picture } = lesson.parts[index] as Part
   const trace = useBranch((branch) => branch.trace)
   // Renders again when the growing run reaches the part.
-  useBranch((branch) => stopOfPart(lesson, branch.trace, n)?.ordinal)
-  const stop = stopOfPart(lesson, trace, n)
+  useBranch((branch) => stopOfPart(lesson, branch.trace, index)?.ordinal)
+  const stop = stopOfPart(lesson, trace, index)
+  const toggle = (): void => openPart(app, isOpen ? null : index)
   const item = useRef<HTMLLIElement>(null)
   useEffect(() => {
     if (isOpen) item.current?.scrollIntoView({ block: 'nearest' })
   }, [isOpen])
-  const summary = [title, text, question?.text].map((one) => documentText(one, lang).trim()).find(Boolean)
+  const summary = [title, text, question?.text].map((field) => documentText(field, lang).trim()).find(Boolean)
   return (
     <li ref={item} className={styles.part} data-open={isOpen || undefined}>
       <div className={styles.partHead}>
-        <button type="button" data-part={n} aria-expanded={isOpen} onClick={() => openPart(app, isOpen ? null : n)}>
-          <b aria-hidden="true">{n + 1}</b>
-          <span className={isOpen ? undefined : 'unseen'}>{t('part', { n: n + 1 })} </span>
+        <button type="button" data-part={index} aria-expanded={isOpen} onClick={toggle}>
+          <b aria-hidden="true">{index + 1}</b>
+          <span className={isOpen ? undefined : 'unseen'}>{t('part', { n: index + 1 })} </span>
           {isOpen ? null : <span dir="auto">{summary ?? t('part.empty')}</span>}
           {question && !isOpen ? <Icon name="help" small /> : null}
           {(goal ?? task) && !isOpen ? <Icon name="flag" small /> : null}
           {stop ? <time>{t('time.s', { s: number(stop.at / 1000, 1) })}</time> : null}
         </button>
-        {isOpen ? <MoveAndDeleteButtons lesson={lesson} n={n} /> : null}
+        {isOpen ? <MoveAndDeleteButtons lesson={lesson} index={index} /> : null}
       </div>
-      {picture ? <Thumbnail picture={picture} alt={t('part.picture', { n: n + 1 })} /> : null}
-      {isOpen ? <PartForm lesson={lesson} n={n} stop={stop} /> : null}
+      {picture ? <Thumbnail picture={picture} alt={t('part.picture', { n: index + 1 })} /> : null}
+      {isOpen ? <PartForm lesson={lesson} index={index} stop={stop} /> : null}
     </li>
   )
 }

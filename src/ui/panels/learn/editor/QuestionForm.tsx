@@ -15,13 +15,15 @@ interface AnswersProps {
   readonly onChange: OnChange<readonly Answer[]>
 }
 
-function AnswerRow({ answers, k, onChange }: AnswersProps & { readonly k: number }): ReactNode {
+function AnswerRow({ answers, i, onChange }: AnswersProps & { readonly i: number }): ReactNode {
   const { t } = useEditorWords()
-  const answer = answers[k] as Answer
-  const n = k + 1
-  const change: OnChange<Partial<Answer>> = (edit, field) => onChange(answers.with(k, { ...answer, ...edit }), field)
+  const answer = answers[i] as Answer
+  const n = i + 1
+  const change: OnChange<Partial<Answer>> = (edit, field) => onChange(answers.with(i, { ...answer, ...edit }), field)
+  const setCorrect = (isOn: boolean): void =>
+    onChange(answers.with(i, withChangedKeys(answer, { correct: isOn || undefined })))
   const remove = (): void => {
-    onChange(answers.toSpliced(k, 1))
+    onChange(answers.toSpliced(i, 1))
     focusAfterRender('[name=addAnswer]')
   }
   return (
@@ -31,18 +33,16 @@ function AnswerRow({ answers, k, onChange }: AnswersProps & { readonly k: number
         aria-label={t('answer.correct', { n })}
         data-tip={t('answer.correct', { n })}
         checked={answer.correct === true}
-        onChange={({ target }) =>
-          onChange(answers.with(k, withChangedKeys(answer, { correct: target.checked || undefined })))
-        }
+        onChange={({ target }) => setCorrect(target.checked)}
       />
-      <TextField of={answer} field="text" onChange={change} name={`answer${k}`} label={t('answer', { n })} isBare />
+      <TextField of={answer} field="text" onChange={change} name={`answer${i}`} label={t('answer', { n })} isBare />
       <IconButton icon="trash" label={t('answer.remove', { n })} onClick={remove} />
       {answer.explanation === undefined ? null : (
         <TextField
           of={answer}
           field="explanation"
           onChange={change}
-          name={`explanation${k}`}
+          name={`explanation${i}`}
           label={t('answer.explanation', { n })}
           isBare
           isLong
@@ -74,8 +74,8 @@ export function QuestionForm({ question, onChange }: QuestionFormProps): ReactNo
       <TextField of={question} field="text" onChange={change} name="question" label={t('question')} isBare isLong />
       <p className="muted">{t('question.hint')}</p>
       <ul className={styles.list}>
-        {answers.map((_, k) => (
-          <AnswerRow key={k} answers={answers} k={k} onChange={(next, field) => change({ answers: next }, field)} />
+        {answers.map((_, i) => (
+          <AnswerRow key={i} answers={answers} i={i} onChange={(next, field) => change({ answers: next }, field)} />
         ))}
       </ul>
       {answers.length < LESSON_LIMITS.answers ? (

@@ -12,18 +12,18 @@ import { focusAfterRender, useEditorWords, usePartChange } from './useEditor.ts'
 
 interface RecordingProps {
   readonly lesson: Lesson
-  readonly n: number
+  readonly index: number
   readonly goal: Goal
 }
 
-export function Recording({ lesson, n, goal }: RecordingProps): ReactNode {
+export function Recording({ lesson, index, goal }: RecordingProps): ReactNode {
   const app = useApp()
   const { t } = useEditorWords()
-  const change = usePartChange(n)
+  const change = usePartChange(index)
   const document = useBranch((branch) => branch.document)
   const isSolved = useIsSolved(goal, lesson.scenario)
   const end = (): void => {
-    openPart(app, n)
+    openPart(app, index)
     focusAfterRender('[name=solution]', '[name=text]')
   }
   const save = (): void => {

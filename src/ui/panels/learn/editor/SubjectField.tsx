@@ -18,20 +18,20 @@ const DEFAULT_SUBJECT: Subject = { kind: 'row' }
 interface SubjectFieldProps {
   readonly subject: Subject
   /** Its index among the part's subjects. */
-  readonly n: number
+  readonly index: number
   readonly options: readonly SubjectOption[]
   readonly onChange: (subject: Subject) => void
 }
 
-function SubjectField({ subject, n, options, onChange }: SubjectFieldProps): ReactNode {
+function SubjectField({ subject, index, options, onChange }: SubjectFieldProps): ReactNode {
   const words = useEditorWords()
   const { t } = words
   const value = subjectKey(subject)
   const find = (key: string) => options.find((option) => subjectKey(option.subject) === key)
   return (
     <SelectField
-      label={n === 0 ? t('subject') : t('subject.nth', { n: n + 1 })}
-      name={n === 0 ? 'subject' : `subject${n}`}
+      label={index === 0 ? t('subject') : t('subject.nth', { n: index + 1 })}
+      name={index === 0 ? 'subject' : `subject${index}`}
       value={value}
       onChange={(key) => onChange(find(key)?.subject ?? DEFAULT_SUBJECT)}
     >
@@ -69,18 +69,18 @@ export function SubjectFields({ part, moment, onChange }: SubjectFieldsProps): R
     change([...subjects, DEFAULT_SUBJECT])
     focusAfterRender(`[name=subject${subjects.length}]`)
   }
-  const remove = (n: number): void => {
-    change(subjects.toSpliced(n, 1))
+  const remove = (index: number): void => {
+    change(subjects.toSpliced(index, 1))
     focusAfterRender('[name=subject]')
   }
   return (
     <>
-      {subjects.map((subject, n) => (
+      {subjects.map((subject, i) => (
         // oxlint-disable-next-line react/no-array-index-key -- a field keeps the focus while its subject changes
-        <div key={n} className={styles.subject}>
-          <SubjectField {...{ subject, n, options }} onChange={(next) => change(subjects.with(n, next))} />
+        <div key={i} className={styles.subject}>
+          <SubjectField {...{ subject, options }} index={i} onChange={(next) => change(subjects.with(i, next))} />
           {subjects.length > 1 ? (
-            <IconButton icon="cross" label={words.t('subject.remove', { n: n + 1 })} onClick={() => remove(n)} />
+            <IconButton icon="cross" label={words.t('subject.remove', { n: i + 1 })} onClick={() => remove(i)} />
           ) : null}
         </div>
       ))}

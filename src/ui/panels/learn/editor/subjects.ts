@@ -35,58 +35,7 @@ export function subjectKey(subject: Subject): string {
   return subject.ordinal === undefined ? '' : `row ${subject.ordinal}`
 }
 
-/** The newest rows of the diagram's current chapter (section). Skips rows that no trace record identifies. */
-function rowOptions(
-  words: EditorWords,
-  { trace, scenario, ordinal }: TraceMoment,
-  view: LessonView,
-): readonly SubjectOption[] {
-  const model = diagramModelOf(trace, scenario, { ...DEFAULT_VIEW, figure: 'overview', ...view }, words)
-  const openChapterId = model.openAt(ordinal)
-  if (openChapterId === null) return []
-  const body = model.bodyAt(openChapterId, ordinal)
-  const first = Math.max(0, body.count - MAX_OPTIONS)
-  return body.slice(first, body.count).flatMap(({ label }, k): readonly SubjectOption[] => {
-    const record = recordOfRow(body, first + k)
-    const identifiesThisRow = record !== undefined && body.indexOf(record) === first + k
-    return identifiesThisRow ? [{ subject: { kind: 'row', ordinal: record }, label }] : []
-  })
-}
-
-function defaultLabel(words: EditorWords, subject: Subject): string {
-  const { t } = words
-  if (subject.kind === 'row' && subject.match) return String(subject.match.where?.['name'] ?? subject.match.type)
-  if (subject.kind === 'row')
-    return subject.ordinal === undefined ? t('subject.default') : t('subject.row', { n: subject.ordinal + 1 })
-  if (subject.kind === 'chart') {
-    const name = machineName(words, subject.id)
-    return subject.state
-      ? t('subject.chartState', { name, state: stateText(words, subject.state) })
-      : t('subject.chart', { name })
-  }
-  const { kind, id } = subject
-  if (kind === 'track')
-    return id === 'shares' || id === 'actions' ? t(`subject.${id}`) : t('subject.track', { name: id })
-  if (kind === 'bar') return t('subject.bar', { name: shortTask(id) })
-  if (kind === 'app' || kind === 'agent') return id
-  if (kind === 'task') return shortTask(id)
-  if (kind === 'share') return t('subject.share', { name: frameworkName(id) })
-  return t(`subject.${kind satisfies 'lane' | 'state'}`, { name: componentName(words, id) })
-}
-
-/** One option for each live state machine. */
-function chartOptions(words: EditorWords, { trace, ordinal }: TraceMoment): readonly SubjectOption[] {
-  return allMachineChoices(words, trace, ordinal)
-    .flatMap(({ choices }) => choices)
-    .slice(0, MAX_OPTIONS)
-    .map(({ id, name }) => ({ subject: { kind: 'chart', id }, label: words.t('subject.chart', { name }) }))
-}
-
-export function subjectOptions(
-  words: EditorWords,
-  moment: TraceMoment,
-  view: LessonView = {},
-): readonly SubjectOption[] {
+export function subjectOptions(words: EditorWords, moment: TraceMoment, view: LessonView = {}): SubjectOption[] {
   const { trace, scenario, ordinal } = moment
   const agents = agentViews(moment).slice(0, MAX_OPTIONS)
   const optionsFor = (kind: 'app' | 'agent' | 'share' | 'track' | 'bar', things: readonly { readonly id: string }[]) =>
@@ -118,4 +67,47 @@ export function subjectOptions(
 export function subjectName(words: EditorWords, subject: Subject, options: readonly SubjectOption[]): string {
   const key = subjectKey(subject)
   return options.find((option) => subjectKey(option.subject) === key)?.label ?? defaultLabel(words, subject)
+}
+
+/** The newest rows of the diagram's current chapter (section). Skips rows that no trace record identifies. */
+function rowOptions(words: EditorWords, { trace, scenario, ordinal }: TraceMoment, view: LessonView): SubjectOption[] {
+  const model = diagramModelOf(trace, scenario, { ...DEFAULT_VIEW, figure: 'overview', ...view }, words)
+  const openChapterId = model.openAt(ordinal)
+  if (openChapterId === null) return []
+  const body = model.bodyAt(openChapterId, ordinal)
+  const first = Math.max(0, body.count - MAX_OPTIONS)
+  return body.slice(first, body.count).flatMap(({ label }, k): readonly SubjectOption[] => {
+    const record = recordOfRow(body, first + k)
+    const identifiesThisRow = record !== undefined && body.indexOf(record) === first + k
+    return identifiesThisRow ? [{ subject: { kind: 'row', ordinal: record }, label }] : []
+  })
+}
+
+function defaultLabel(words: EditorWords, subject: Subject): string {
+  const { t } = words
+  if (subject.kind === 'row') {
+    if (subject.match) return String(subject.match.where?.['name'] ?? subject.match.type)
+    return subject.ordinal === undefined ? t('subject.default') : t('subject.row', { n: subject.ordinal + 1 })
+  }
+  const { kind, id } = subject
+  if (kind === 'chart') {
+    const name = machineName(words, id)
+    if (!subject.state) return t('subject.chart', { name })
+    return t('subject.chartState', { name, state: stateText(words, subject.state) })
+  }
+  if (kind === 'track')
+    return id === 'shares' || id === 'actions' ? t(`subject.${id}`) : t('subject.track', { name: id })
+  if (kind === 'bar') return t('subject.bar', { name: shortTask(id) })
+  if (kind === 'app' || kind === 'agent') return id
+  if (kind === 'task') return shortTask(id)
+  if (kind === 'share') return t('subject.share', { name: frameworkName(id) })
+  return t(`subject.${kind satisfies 'lane' | 'state'}`, { name: componentName(words, id) })
+}
+
+/** One option for each live state machine. */
+function chartOptions(words: EditorWords, { trace, ordinal }: TraceMoment): readonly SubjectOption[] {
+  return allMachineChoices(words, trace, ordinal)
+    .flatMap(({ choices }) => choices)
+    .slice(0, MAX_OPTIONS)
+    .map(({ id, name }) => ({ subject: { kind: 'chart', id }, label: words.t('subject.chart', { name }) }))
 }

@@ -34,8 +34,8 @@ function subjectsToKeep(subjects: readonly Subject[], { isAdding }: Press): read
 }
 
 /**
- * Gives the subject to the open part, or keeps it for the next new one. If a row becomes the only subject, the part
- * moves back to `rowEnd`, the record that completes the row, so that later rows are not shown.
+ * Gives the subject to the open part, or keeps it for the next new one. If a row becomes the only subject, the cursor
+ * and the part move back to `rowEnd`, the record that completes the row, so that later rows are not shown.
  */
 function pick(app: App, subject: Subject | null, press: Press, rowEnd?: number): void {
   const editor = lessonEditorStore(app)
@@ -44,13 +44,13 @@ function pick(app: App, subject: Subject | null, press: Press, rowEnd?: number):
   if (!draft || run === 'solution' || run === 'detached') return
   const session = app.store.getState()
   const { cursor } = session
-  const isAtPart =
-    part !== null && stopOfPart(draft.lesson, currentBranch(session).trace, part)?.ordinal === cursor.ordinal
+  const { trace } = currentBranch(session)
+  const isAtPart = part !== null && stopOfPart(draft.lesson, trace, part)?.ordinal === cursor.ordinal
   const keptSubjects = isAtPart ? subjectsToKeep(subjectsOf(draft.lesson.parts[part]), press) : []
   const rewindsToRow = keptSubjects.length === 0 && rowEnd !== undefined && rowEnd < cursor.ordinal
   if (rewindsToRow) app.playback.jumpToRecord(rowEnd)
   if (!subject || !isAtPart) return editor.setState({ pickedSubject: subject })
-  const subjects = [...keptSubjects.filter((one) => subjectKey(one) !== subjectKey(subject)), subject]
+  const subjects = [...keptSubjects.filter((kept) => subjectKey(kept) !== subjectKey(subject)), subject]
   changeLesson(app, (lesson) => {
     const moved = rewindsToRow ? withMomentAndView(lesson, part, currentMomentAndView(app.store.getState())) : lesson
     return withPart(moved, part, partFieldsFor(subjects))
@@ -75,9 +75,8 @@ export function usePicking(): void {
   const words = useWords()
   useEffect(() => {
     const { store, highlight } = app
-    lessonEditorStore(app).setState({
-      pickedSubject: selectedSubject(store.getState().selection) ?? highlightedSubject(highlight.getState()),
-    })
+    const pickedSubject = selectedSubject(store.getState().selection) ?? highlightedSubject(highlight.getState())
+    lessonEditorStore(app).setState({ pickedSubject })
     let press: Press = { isInTimeline: false, isAdding: false, x: 0 }
     const rememberPress = (event: Event): void => {
       const isInTimeline = event.target instanceof Element && event.target.closest('[data-timeline]') !== null

@@ -7,7 +7,7 @@ import { beginLesson, endLesson, loadLesson } from '#store/learning/lessonOpenin
 import { pressNext, playToNextPart } from '#store/learning/lessonNext.ts'
 import { pressBack } from '#store/learning/lessonPlay.ts'
 import { openDialog } from '#store/session/openPanels.ts'
-import { type ReactNode, useEffect, useRef } from 'react'
+import { type MouseEvent, type ReactNode, useEffect, useRef } from 'react'
 import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useWords } from '../../../widgets/context.ts'
 import styles from './lesson.module.css'
@@ -61,7 +61,7 @@ export function LessonButtons({ lesson, progress: { part, task } }: ButtonsProps
     else endLesson(app)
   }
   // `detail` counts clicks. The second click of a double click must not solve an exercise that has just appeared.
-  const advance = ({ detail }: { readonly detail: number }): void => void (detail > 1 ? playToNextPart : pressNext)(app)
+  const advance = ({ detail }: MouseEvent) => (detail > 1 ? playToNextPart(app) : pressNext(app))
   const lastLessonKey = builtInIndex >= 0 ? 'real' : 'finish' // `real` names the gallery of real incidents.
   const endLabel = t(nextLesson ? 'lesson.following' : lastLessonKey)
   const nextLabel = task === 'open' ? t('lesson.do') : t('narration.next')

@@ -6,23 +6,22 @@
 import { TERMS } from '#content/glossary/terms.ts'
 import { LESSONS } from '#content/lessons/index.ts'
 import { LESSON_TEXTS } from '#content/locales/features/lessons.ts'
-import type { LessonProgress } from '#derive/lessons/lessonProgress.ts'
 import { termsOfParts } from '#derive/lessons/lessonTerms.ts'
-import { type Lesson, type Part, hasSubjectKind, type Subject, subjectsOf } from '#model/lesson/document.ts'
+import type { Lesson, Part } from '#model/lesson/document.ts'
 import { learnerProgressStore } from '#store/learning/learning.ts'
 import { saveReachedPart } from '#store/learning/saveProgress.ts'
 import { syncLessonWithPlayback } from '#store/learning/lessonPace.ts'
 import { failedNextCount } from '#store/learning/lessonStores.ts'
 import { currentBranch } from '#store/session/session.ts'
-import { memo, type ReactNode, useCallback, useEffect, useLayoutEffect, useMemo, useState } from 'react'
-import { useApp, useBranch, useOpenPanels, useSession, useWords } from '../../../widgets/context.ts'
+import { memo, type ReactNode, useCallback, useEffect, useState } from 'react'
+import { useApp, useBranch, useOpenPanels, useWords } from '../../../widgets/context.ts'
 import { lazily } from '../../../widgets/lazily.tsx'
 import { TermList } from '../../../widgets/TermList.tsx'
 import { OffScriptNotice } from './OffScriptNotice.tsx'
 import styles from './lesson.module.css'
 import { LessonButtons } from './LessonButtons.tsx'
 import { LessonHead } from './LessonHead.tsx'
-import { markSubjects } from './markSubject.ts'
+import { usePanelsOf, useSubjects } from './useSubjects.ts'
 import { QuestionBox } from './QuestionBox.tsx'
 import { SubjectPanels } from './SubjectPanel.tsx'
 import { TaskBox } from './TaskBox.tsx'
@@ -44,41 +43,6 @@ const Terms = memo(function Terms({ lesson, part }: { readonly lesson: Lesson; r
     </details>
   )
 })
-
-/**
- * Opens the panels that the part points at, and folds the others. Apps are shown inside the card, so that Next does not
- * move. Outside a presentation, a part with a goal folds nothing: the learner needs the whole page to investigate.
- */
-function usePanelsOf({ goal }: Part, subjects: readonly Subject[]): void {
-  const { panels } = useApp()
-  const keepsWholePage = useOpenPanels(({ presenting }) => goal !== undefined && !presenting)
-  useLayoutEffect(() => {
-    const has = (...kinds: Subject['kind'][]): boolean => hasSubjectKind({ subjects }, ...kinds)
-    // `order` is the panel with the DRF order, which shows the frameworks' shares.
-    const used = { apps: false, order: has('share'), cluster: has('agent', 'task'), timeline: has('track', 'bar') }
-    panels.setState({ lessonPanels: keepsWholePage ? null : used })
-    return () => panels.setState({ lessonPanels: null })
-  }, [panels, keepsWholePage, subjects])
-}
-
-/** Marks the subjects of the part, or of the chosen answer's outcome, while the run stands there. Returns them. */
-function useSubjects(lesson: Lesson, { part: partIndex, places: partPositions }: LessonProgress): readonly Subject[] {
-  const app = useApp()
-  const words = useWords()
-  const answer = usePlayedAnswer()
-  const currentPart = lesson.parts[partIndex] as Part
-  const stop = answer ? answer.stop : partPositions[partIndex]?.stop
-  const subjectSource = answer ? currentPart.question?.answers?.[answer.index] : currentPart
-  const subjects = useMemo(() => subjectsOf(subjectSource), [subjectSource])
-  // Another view draws new elements, which have to be marked again.
-  const view = useSession((session) => session.view)
-  const isPausedThere = useSession(({ cursor, playing }) => !playing && cursor.ordinal === stop?.ordinal)
-  useEffect(
-    () => (isPausedThere ? markSubjects(app, words, subjects) : undefined),
-    [app, words, subjects, isPausedThere, stop?.ordinal, view],
-  )
-  return subjects
-}
 
 /** A flag that is cleared when the run is edited (which changes its `epoch`) or the part changes. */
 function useFlagForPart(): readonly [isSet: boolean, set: () => void] {

@@ -11,19 +11,19 @@ import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useWords } from '../../../widgets/context.ts'
 import styles from './lesson.module.css'
 
-/** The dialog that performs the action, and its argument (an app id or action name); null if no form would help. */
-function formOf(action: LessonAction): readonly [DialogName, string | null] | null {
+/** The dialog that performs the action, and what it is `about` (an app id or action name); null if none helps. */
+function formOf(action: LessonAction): { name: DialogName; about: string | null } | null {
   switch (action.do) {
     case 'submitApp':
-      return ['submit', null]
+      return { name: 'submit', about: null }
     case 'updateApp':
-      return ['submit', String(action.app['id'])]
+      return { name: 'submit', about: String(action.app['id']) }
     case 'scaleApp':
-      return ['scale', action.app]
+      return { name: 'scale', about: action.app }
     case 'loseNext':
       return null
     default:
-      return ['operate', action.do]
+      return { name: 'operate', about: action.do }
   }
 }
 
@@ -51,6 +51,7 @@ export function TaskBox({ task, state, isPlayBlocked, say }: TaskProps): ReactNo
     if (isPlayBlocked) box.current?.scrollIntoView({ block: 'nearest' })
   }, [isPlayBlocked])
   const form = formOf(task.solution)
+  // `say` translates the hint; `words.say` then fills in its `{act}` placeholder.
   const hint = words.say(say(task.hint), { act: actionLabel(words, task.solution) })
   // Published in a store, so that a dialog that covers this box can repeat the task. `true` replaces the state.
   const reminder = isOpen ? [t('lesson.goal'), say(task.text), hint].join(words.gap) : null
@@ -73,7 +74,7 @@ export function TaskBox({ task, state, isPlayBlocked, say }: TaskProps): ReactNo
         {isOpen && hint ? <p className={styles.hint}>{hint}</p> : null}
         {isOpen && isPlayBlocked ? <p className={styles.hint}>{t('held')}</p> : null}
       </div>
-      {isOpen && form ? <Button onClick={() => openForm(...form)}>{t('form')}</Button> : null}
+      {isOpen && form ? <Button onClick={() => openForm(form.name, form.about)}>{t('form')}</Button> : null}
     </div>
   )
 }

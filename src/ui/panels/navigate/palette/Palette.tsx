@@ -14,9 +14,8 @@ const MAX_ROWS = 100
 function moveFocus(event: KeyboardEvent): void {
   const by = event.key === 'ArrowDown' ? 1 : event.key === 'ArrowUp' ? -1 : 0
   if (by === 0) return
-  const stops = [
-    ...(event.currentTarget.closest('form')?.querySelectorAll<HTMLElement>('[data-first], [data-command]') ?? []),
-  ]
+  const form = event.currentTarget.closest('form')
+  const stops = [...(form?.querySelectorAll<HTMLElement>('[data-first], [data-command]') ?? [])]
   const index = stops.indexOf(event.currentTarget as HTMLElement)
   stops[(index + by + stops.length) % stops.length]?.focus()
   event.preventDefault()
@@ -42,10 +41,10 @@ export function Palette({ about }: { readonly about: string | null }): ReactNode
     event.preventDefault()
     run(found[0])
   }
-  const isEntered = useRef(about?.endsWith('\n') ?? false)
+  const isEnterPending = useRef(about?.endsWith('\n') ?? false)
   useEffect(() => {
-    if (isEntered.current) run(found[0])
-    isEntered.current = false
+    if (isEnterPending.current) run(found[0])
+    isEnterPending.current = false
   })
   return (
     <DialogFrame title={t('palette.title')}>

@@ -28,9 +28,9 @@ const MAX_APPS = 200
 /** Commands that have an effect now. */
 export function commandEntries(app: App, { t }: Words): readonly Entry[] {
   const { settings } = app.store.getState()
-  return COMMANDS.filter(
-    ({ id, lane, when }) => id !== 'palette' && id !== 'escape' && lane === undefined && (when?.(app) ?? true),
-  ).map((command) => ({
+  const listed = COMMANDS.filter(({ id, lane }) => id !== 'palette' && id !== 'escape' && lane === undefined)
+  const enabled = listed.filter(({ when }) => when?.(app) ?? true)
+  return enabled.map((command) => ({
     label: t(command.name),
     place: t(`group.${command.group}`),
     chord: keysOf(command, settings)[0],
@@ -57,7 +57,7 @@ export function menuEntries(app: App, words: Words): readonly Entry[] {
   const apps = existingApps(trace, Math.min(session.cursor.ordinal, trace.count - 1)).slice(0, MAX_APPS)
   return [
     ...flattenMenu(itemsOf(breakItMenu(app, words)), words.with(LAB_TEXTS).t('break')),
-    ...apps.flatMap((one) => flattenMenu(appMenuEntries(app, words, one), one.point.id)),
+    ...apps.flatMap((snapshot) => flattenMenu(appMenuEntries(app, words, snapshot), snapshot.point.id)),
     ...flattenMenu([addAgentEntry(app, words)], t('command.capacity')),
     ...flattenMenu(itemsOf(addFrameworkMenu(app, words)), words.with(DRF_TEXTS).t('add')),
     ...(['setWeight', 'setQuota'] as const).map((name) => ({

@@ -98,16 +98,16 @@ export function Curl({ includesSecrets }: ExportProps): ReactNode {
   const { t } = useWords(SHARE_TEXTS)
   const { document } = currentBranch(store.getState())
   const apps = sharedApps(includesSecrets ? document : redactForSharing(document).document)
-  const [n, setN] = useState(0)
-  const app = apps[n]
+  const [appIndex, setAppIndex] = useState(0)
+  const app = apps[appIndex]
   if (!app) return null
   return (
     <>
       <h3>{t('share.curl')}</h3>
       {apps.length > 1 ? (
-        <SelectField label={t('share.curlApp')} value={String(n)} onChange={(k) => setN(Number(k))}>
-          {apps.map(({ id }, k) => (
-            <option key={`${k} ${id}`} value={k}>
+        <SelectField label={t('share.curlApp')} value={String(appIndex)} onChange={(i) => setAppIndex(Number(i))}>
+          {apps.map(({ id }, i) => (
+            <option key={`${i} ${id}`} value={i}>
               {id}
             </option>
           ))}

@@ -38,22 +38,16 @@ export function PrintedQuestion({ question, say }: { readonly question: Question
 /** The correct answers by their letters, with explanations. If none is marked correct, all explained ones. */
 function solutionOf({ answers = [], explanation }: Question, say: SayText): readonly string[] {
   const hasCorrect = answers.some(({ correct }) => correct)
-  const lines = answers.map((answer, k) =>
-    (hasCorrect ? answer.correct : answer.explanation)
-      ? [`${String.fromCodePoint('A'.charCodeAt(0) + k)}. ${say(answer.text)}`, say(answer.explanation)]
-      : [],
-  )
-  return [...lines.flat(), say(explanation)]
+  const lines = answers.flatMap((answer, index) => {
+    const isListed = hasCorrect ? answer.correct : answer.explanation
+    const letter = String.fromCodePoint('A'.charCodeAt(0) + index)
+    return isListed ? [`${letter}. ${say(answer.text)}`, say(answer.explanation)] : []
+  })
+  return [...lines, say(explanation)]
 }
 
-/** `sayOf`: gives the texts of a part. */
-export function Answers({
-  lesson,
-  sayOf,
-}: {
-  readonly lesson: Lesson
-  readonly sayOf: (n: number) => SayText
-}): ReactNode {
+/** `sayOf`: returns the function that translates a part's texts and fills in their placeholders. */
+export function Answers({ lesson, sayOf }: Readonly<{ lesson: Lesson; sayOf: (part: number) => SayText }>): ReactNode {
   const { t } = useWords(HANDOUT_TEXTS)
   const ofParts = lesson.parts.map(({ question, goal }, n) => {
     const say = sayOf(n)

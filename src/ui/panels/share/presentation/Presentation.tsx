@@ -27,7 +27,7 @@ const FULL_SCREEN_EXIT_MS = 1500
 interface BarProps {
   readonly notes: NotesWindow
   readonly showsNotes: boolean
-  readonly onPress: (press: PresenterCommand) => void
+  readonly onPress: (command: PresenterCommand) => void
   readonly onWindow: () => void
 }
 
@@ -65,11 +65,11 @@ export function Presentation(): ReactNode {
   const lesson = useOpenPanels((panels) => panels.lesson)
   const hasTimeline = useOpenPanels(({ lessonPanels }) => lessonPanels?.timeline === true)
   const screenSize = useScreenSize()
-  const [blank, setBlank] = useState(false)
+  const [isBlank, setBlank] = useState(false)
   const [showsNotes, setShowsNotes] = useState(false)
   const [since] = useState(() => Date.now())
   const notes = useNotesWindow()
-  const openedAt = useRef(0)
+  const notesOpenedAt = useRef(0)
   const end = (): void => {
     app.panels.setState({ presenting: false })
     if (document.fullscreenElement) void document.exitFullscreen().catch(() => undefined)
@@ -80,23 +80,24 @@ export function Presentation(): ReactNode {
   useEffect(() => ref.current?.focus({ preventScroll: true }), [])
   // Leaving full screen ends the presentation, unless the browser left it in order to open the notes window.
   useListener(document, 'fullscreenchange', () => {
-    if (!document.fullscreenElement && Date.now() - openedAt.current >= FULL_SCREEN_EXIT_MS) end()
+    if (!document.fullscreenElement && Date.now() - notesOpenedAt.current >= FULL_SCREEN_EXIT_MS) end()
   })
-  const onPress = (press: PresenterCommand): void => {
-    if (press === 'end') end()
-    else if (press === 'blank' || blank) setBlank(!blank)
-    else if (press === 'notes') setShowsNotes(!showsNotes)
-    else if (lesson) void (press === 'forward' ? pressNext(app) : pressBack(app))
-    else if (press === 'forward') app.playback.playLaunchStep(app.reducedMotion())
+  const onPress = (command: PresenterCommand): void => {
+    // On a blank screen, every command except `end` only brings the picture back.
+    if (command === 'end') end()
+    else if (command === 'blank' || isBlank) setBlank(!isBlank)
+    else if (command === 'notes') setShowsNotes(!showsNotes)
+    else if (lesson) void (command === 'forward' ? pressNext(app) : pressBack(app))
+    else if (command === 'forward') app.playback.playLaunchStep(app.reducedMotion())
     else app.playback.previousLaunchStep()
   }
   usePresenterKeys(notes.popup, onPress)
   const onWindow = (): void => {
-    openedAt.current = Date.now()
+    notesOpenedAt.current = Date.now()
     notes.open(t('notes'))
     setShowsNotes(false)
   }
-  const page = <Notes lesson={lesson} since={since} />
+  const notesPanel = <Notes lesson={lesson} since={since} />
   return (
     <>
       <aside ref={ref} tabIndex={-1} className={styles.told} aria-label={t('name')}>
@@ -110,9 +111,9 @@ export function Presentation(): ReactNode {
         </div>
       ) : null}
       {notes.blocked ? <output className={styles.blocked}>{t('blocked')}</output> : null}
-      {showsNotes || notes.blocked ? <div className={styles.over}>{page}</div> : null}
-      {notes.popup ? createPortal(page, notes.popup.document.body) : null}
-      {blank ? <output className={styles.blank} aria-label={t('blanked')} /> : null}
+      {showsNotes || notes.blocked ? <div className={styles.over}>{notesPanel}</div> : null}
+      {notes.popup ? createPortal(notesPanel, notes.popup.document.body) : null}
+      {isBlank ? <output className={styles.blank} aria-label={t('blanked')} /> : null}
     </>
   )
 }
