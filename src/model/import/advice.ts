@@ -40,30 +40,6 @@ export const advice = (key: AdviceKey, params: Advice['params'] = {}): Advice =>
 
 const previewOf = (value: unknown): string => (JSON.stringify(value) ?? '').slice(0, 80)
 
-/** Most similar id that Marathon accepts: lower case, with dashes for forbidden characters. */
-export function nearestId(id: string): string {
-  return id
-    .toLowerCase()
-    .split('/')
-    .map((part) => part.replace(/[^a-z0-9.-]+/g, '-').replace(/^[.-]+|[.-]+$/g, ''))
-    .join('/')
-}
-
-function adviceForString(value: string, path: string, error: string): Advice | null {
-  // A placeholder is a template's variable that was never filled in.
-  const [placeholder] = findJsonDeviations(JSON.stringify(value)).placeholders
-  if (placeholder) return advice('placeholder', { name: placeholder.text })
-  const isNumeric = value.trim() !== '' && Number.isFinite(Number(value))
-  const expectsOtherType = error.startsWith('error.expected.') && !error.endsWith('jsstring')
-  if (expectsOtherType && (isNumeric || value === 'true' || value === 'false')) return advice('unquote', { value })
-  if (error !== 'error.pattern' && !error.includes('regular expression')) return null
-  const validId = nearestId(value)
-  // Suggest the corrected value, or a fixed example if the correction does not help.
-  return /(?:^|\/)id$|dependencies/.test(path)
-    ? advice('id', { value: validId === value ? '/shop/cart' : validId })
-    : advice('name', { value: validId.replaceAll('/', '-') || 'http' })
-}
-
 const BY_ERROR: Readonly<Record<string, AdviceKey>> = {
   'error.expected.jsnumber': 'number',
   'error.expected.int': 'whole',
@@ -105,4 +81,28 @@ export function adviceFor(path: string, error: string, value: unknown): Advice |
     return advice('quote', { value: JSON.stringify(String(value)) })
   const key = BY_ERROR[error]
   return key === undefined ? null : advice(key, { value: previewOf(value) })
+}
+
+function adviceForString(value: string, path: string, error: string): Advice | null {
+  // A placeholder is a template's variable that was never filled in.
+  const [placeholder] = findJsonDeviations(JSON.stringify(value)).placeholders
+  if (placeholder) return advice('placeholder', { name: placeholder.text })
+  const isNumeric = value.trim() !== '' && Number.isFinite(Number(value))
+  const expectsOtherType = error.startsWith('error.expected.') && !error.endsWith('jsstring')
+  if (expectsOtherType && (isNumeric || value === 'true' || value === 'false')) return advice('unquote', { value })
+  if (error !== 'error.pattern' && !error.includes('regular expression')) return null
+  const validId = nearestId(value)
+  // Suggest the corrected value, or a fixed example if the correction does not help.
+  return /(?:^|\/)id$|dependencies/.test(path)
+    ? advice('id', { value: validId === value ? '/shop/cart' : validId })
+    : advice('name', { value: validId.replaceAll('/', '-') || 'http' })
+}
+
+/** Most similar id that Marathon accepts: lower case, with dashes for forbidden characters. */
+export function nearestId(id: string): string {
+  return id
+    .toLowerCase()
+    .split('/')
+    .map((part) => part.replace(/[^a-z0-9.-]+/g, '-').replace(/^[.-]+|[.-]+$/g, ''))
+    .join('/')
 }

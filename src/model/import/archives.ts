@@ -11,57 +11,6 @@ const METHODS: Readonly<Record<number, string>> = { 9: 'Deflate64', 12: 'bzip2',
 const STORED = 0
 const DEFLATED = 8
 
-class InputReader extends Reader<Input> {
-  readonly #input: Input
-
-  constructor(input: Input) {
-    super(input)
-    this.#input = input
-    this.size = input.size
-  }
-
-  override readUint8Array(index: number, length: number): Promise<Uint8Array> {
-    return this.#input.bytes(index, Math.min(this.size, index + length))
-  }
-}
-
-/** Collects chunks, and stops the unpacking once it has more than `wanted` bytes. */
-class ChunkWriter extends Writer<null> {
-  readonly chunks: Uint8Array[] = []
-  missing: number
-
-  constructor(wanted: number) {
-    super()
-    this.missing = wanted
-  }
-
-  override async writeUint8Array(chunk: Uint8Array): Promise<void> {
-    this.chunks.push(chunk)
-    this.missing -= chunk.length
-    if (this.missing < 0) throw new Error('enough')
-  }
-
-  override async getData(): Promise<null> {
-    return null
-  }
-}
-
-async function unpack(entry: FileEntry, from: number, to: number): Promise<Uint8Array> {
-  const method = entry.compressionMethod
-  if (entry.encrypted) throw new UnreadableFile({ why: 'password' })
-  if (method !== STORED && method !== DEFLATED)
-    throw new UnreadableFile({ why: 'method', method: METHODS[method] ?? `method ${method}` })
-  const writer = new ChunkWriter(to < entry.uncompressedSize ? to : Infinity)
-  try {
-    await entry.getData(writer, { checkCrc32: true })
-  } catch (error) {
-    const isChecksum = error instanceof Error && error.message === ERR_INVALID_CRC32
-    const stoppedOnPurpose = writer.missing < 0
-    if (!stoppedOnPurpose) throw new UnreadableFile({ why: isChecksum ? 'checksum' : 'damaged' })
-  }
-  return joinBytes(writer.chunks).subarray(from, to)
-}
-
 /** The files of an archive, named `ARCHIVE/PATH`. */
 export async function filesInZip(archive: Input): Promise<readonly Input[]> {
   // Names are only shown, never used as paths.
@@ -77,4 +26,56 @@ export async function filesInZip(archive: Input): Promise<readonly Input[]> {
       isInside: true,
       bytes: (from, to) => unpack(entry, from, to),
     }))
+}
+
+class InputReader extends Reader<Input> {
+  readonly #input: Input
+
+  constructor(input: Input) {
+    super(input)
+    this.#input = input
+    this.size = input.size
+  }
+
+  override readUint8Array(index: number, length: number): Promise<Uint8Array> {
+    return this.#input.bytes(index, Math.min(this.size, index + length))
+  }
+}
+
+/** Collects chunks, and stops the unpacking once it has more than `maxBytes` bytes. */
+class LimitedWriter extends Writer<null> {
+  readonly chunks: Uint8Array[] = []
+  bytesLeft: number
+
+  constructor(maxBytes: number) {
+    super()
+    this.bytesLeft = maxBytes
+  }
+
+  override async writeUint8Array(chunk: Uint8Array): Promise<void> {
+    this.chunks.push(chunk)
+    this.bytesLeft -= chunk.length
+    if (this.bytesLeft < 0) throw new Error('enough') // Makes zip.js stop; `unpack` catches it.
+  }
+
+  override async getData(): Promise<null> {
+    return null
+  }
+}
+
+/** Unpacks an entry as far as `to`. The checksum is verified only if that is the entry's end. */
+async function unpack(entry: FileEntry, from: number, to: number): Promise<Uint8Array> {
+  const method = entry.compressionMethod
+  if (entry.encrypted) throw new UnreadableFile({ why: 'password' })
+  if (method !== STORED && method !== DEFLATED)
+    throw new UnreadableFile({ why: 'method', method: METHODS[method] ?? `method ${method}` })
+  const writer = new LimitedWriter(to < entry.uncompressedSize ? to : Infinity)
+  try {
+    await entry.getData(writer, { checkCrc32: true })
+  } catch (error) {
+    const isChecksum = error instanceof Error && error.message === ERR_INVALID_CRC32
+    const stoppedOnPurpose = writer.bytesLeft < 0
+    if (!stoppedOnPurpose) throw new UnreadableFile({ why: isChecksum ? 'checksum' : 'damaged' })
+  }
+  return joinBytes(writer.chunks).subarray(from, to)
 }

@@ -11,9 +11,10 @@ import { DCOS_CLUSTER } from './dcos.ts'
 import { scenarioFromDump } from './dump/document.ts'
 import type { SavedApps } from './dump/savedApps.ts'
 import type { DumpedCluster } from './dump/read.ts'
-import { objectsAt, textAt } from './dump/values.ts'
-import { declineReasons, offeredAgents, queuedRunSpec, withEvidence } from './evidence.ts'
+import { textAt } from './dump/values.ts'
+import { declineReasons, queueEntries, queuedRunSpec, withEvidence } from './evidence.ts'
 import { Notes } from './note.ts'
+import { offeredAgents } from './offeredAgents.ts'
 import type { RecognisedFile } from './recognise.ts'
 import { type Submit, appsOfSubmit, podsOf, submitOf, submitsOf, withSubmits } from './submits.ts'
 import { responsesOfKind, clusterIn, rolesIn } from './masterResponses.ts'
@@ -25,6 +26,16 @@ export interface ImportedScenario {
 
 const idOf = (app: JsonDocument): string => canonicalPath(textAt(app, 'id'))
 
+/** Combined scenario, or null if no document is a cluster, an app, a pod or a group. */
+export function scenarioFromFiles(files: readonly RecognisedFile[], notes = new Notes()): ImportedScenario | null {
+  const cluster = clusterIn(files, notes)
+  for (const file of files) noteUnused(file, notes)
+  const waiting = waitingApps(files, notes)
+  const document = cluster ? rebuildCluster(cluster, files, waiting, notes) : submitToNewCluster(files, waiting, notes)
+  // Evidence is what the real Marathon reported about an app: its last task failure and its unused offers.
+  return document && { document: withEvidence(document, files, notes), notes }
+}
+
 /** Notes why a file is of no use in any import. Of the formats other than apps and dumps, only pods are used. */
 function noteUnused({ name, found }: RecognisedFile, notes: Notes): void {
   if (podsOf(found).length > 0) return
@@ -33,22 +44,11 @@ function noteUnused({ name, found }: RecognisedFile, notes: Notes): void {
   else if (found.kind === 'notJson') notes.add('notJson', `${name} (${found.fault})`)
 }
 
-/** Combined scenario, or null if no document is a cluster, an app, a pod or a group. */
-export function scenarioFromFiles(files: readonly RecognisedFile[], notes = new Notes()): ImportedScenario | null {
-  const cluster = clusterIn(files, notes)
-  for (const file of files) noteUnused(file, notes)
-  const waiting = waitingApps(responsesOfKind(files, 'queue'), notes)
-  const document = cluster ? rebuildCluster(cluster, files, waiting, notes) : submitToNewCluster(files, waiting, notes)
-  // Evidence is what the real Marathon reported about an app: its last task failure and its unused offers.
-  const contents = files.map(({ found }) => found)
-  return document && { document: withEvidence(document, contents, notes), notes }
-}
-
 function rebuildCluster(cluster: DumpedCluster, files: readonly RecognisedFile[], waiting: SavedApps, notes: Notes) {
   if (cluster.agents.length === 0)
     for (const { name, found } of files) if (found.kind === 'cluster') notes.add('noAgents', name)
   const saved = files.map((file) => savedApps(file, notes)).filter(({ size }) => size > 0)
-  const onlyInQueue = new Map([...waiting].filter(([id]) => !saved.some((one) => one.has(id))))
+  const onlyInQueue = new Map([...waiting].filter(([id]) => !saved.some((ofFile) => ofFile.has(id))))
   // The apps stay grouped by file, because each file may come from another Marathon. Later files take precedence.
   const apps = [onlyInQueue, ...saved]
   const frameworkIds = responsesOfKind(files, 'info').map((info) => textAt(info, 'frameworkId'))
@@ -63,7 +63,7 @@ function submitToNewCluster(files: readonly RecognisedFile[], waiting: SavedApps
   for (const [id, app] of waiting) if (!submittedIds.has(id)) submits.push(submitOf(app))
   if (submits.length === 0) return null
   // A saved `/v2/queue` may list unused offers. Their agents then replace the default ones.
-  const agents = offeredAgents(files.map(({ found }) => found))
+  const agents = offeredAgents(queueEntries(files))
   if (agents.length === 0) return withSubmits(DCOS_CLUSTER, submits)
   for (const { id } of agents) notes.add('offeredAgents', id)
   // The offers were made to the waiting apps, so these come first.
@@ -85,9 +85,9 @@ function savedApps(file: RecognisedFile, notes: Notes): SavedApps {
 }
 
 /** Apps with waiting instances from `GET /v2/queue`; adds the newest reason for declined offers to the notes. */
-function waitingApps(answers: readonly JsonDocument[], notes: Notes): SavedApps {
+function waitingApps(files: readonly RecognisedFile[], notes: Notes): SavedApps {
   const apps = new Map<string, JsonDocument>()
-  for (const entry of answers.flatMap((answer) => objectsAt(answer, 'queue'))) {
+  for (const entry of queueEntries(files)) {
     const app = queuedRunSpec(entry)
     const id = textAt(app, 'id')
     if (id === '') continue

@@ -21,33 +21,34 @@ export interface JsonDeviations {
   readonly placeholders: readonly Placeholder[]
 }
 
-/** Matches a string, a comment, a placeholder, a comma, a closing bracket, white space, or other characters. */
-const TOKEN =
-  /"(?:[^"\\]|\\[\s\S])*"?|\/\/[^\n]*|\/\*[\s\S]*?(?:\*\/|$)|#[^\n]*|\$\{[^{}"\n]*\}|\{\{[^{}"\n]*\}\}|<%[^"\n]*?%>|,|[\]}]|\s+|[^"/#${<,\]}\s]+|[\s\S]/g
+const STRING = /"(?:[^"\\]|\\[\s\S])*"?/
+const COMMENT = /\/\/[^\n]*|\/\*[\s\S]*?(?:\*\/|$)|#[^\n]*/
+const UNQUOTED_PLACEHOLDER = /\$\{[^{}"\n]*\}|\{\{[^{}"\n]*\}\}|<%[^"\n]*?%>/
+/** A number or a word, or any single character except white space. */
+const OTHER = /[^"/#${<,\]}\s]+|\S/
+const TOKEN = new RegExp(`(${STRING.source})|(${COMMENT.source})|(${UNQUOTED_PLACEHOLDER.source})|${OTHER.source}`, 'g')
+/** Captures the name in `${name}`, `{{name}}` or `<%= name %>`. */
 const PLACEHOLDER = /\$\{([^{}\n]*)\}|\{\{([^{}\n]*)\}\}|<%=?([^\n]*?)%>/g
 
 export function findJsonDeviations(text: string): JsonDeviations {
   const commas: number[] = []
   const comments: { from: number; to: number }[] = []
   const placeholders: Placeholder[] = []
-  let pendingCommaAt = -1
+  let precedingCommaAt: number | null = null
   for (const match of text.matchAll(TOKEN)) {
-    const [token] = match
+    const [token, string, comment, unquotedPlaceholder] = match
     const from = match.index
-    const first = token.charAt(0)
-    if (token.trim() === '') continue
-    if (first === '#' || token.startsWith('//') || token.startsWith('/*')) {
+    if (comment) {
       comments.push({ from, to: from + token.length })
       continue
     }
-    if ((token === '}' || token === ']') && pendingCommaAt >= 0) commas.push(pendingCommaAt)
-    pendingCommaAt = token === ',' ? from : -1
-    const isQuoted = first === '"'
-    if (!isQuoted && !/^(?:\$\{|\{\{|<%)/.test(token)) continue
+    if ((token === '}' || token === ']') && precedingCommaAt !== null) commas.push(precedingCommaAt)
+    precedingCommaAt = token === ',' ? from : null
+    if (!string && !unquotedPlaceholder) continue
     for (const found of token.matchAll(PLACEHOLDER)) {
       const [written, shell, mustache, erb] = found
       const name = (shell ?? mustache ?? erb ?? '').trim()
-      placeholders.push({ text: written, name, from: from + found.index, isQuoted })
+      placeholders.push({ text: written, name, from: from + found.index, isQuoted: string !== undefined })
     }
   }
   return { commas, comments, placeholders }
@@ -57,13 +58,13 @@ export function findJsonDeviations(text: string): JsonDeviations {
 export function blankOutDeviations(text: string): string {
   const { commas, comments } = findJsonDeviations(text)
   const ranges = [...comments, ...commas.map((from) => ({ from, to: from + 1 }))]
-  let at = 0
+  let copiedTo = 0
   let out = ''
   for (const { from, to } of ranges.sort((a, b) => a.from - b.from)) {
-    out += text.slice(at, from) + text.slice(from, to).replace(/[^\n]/g, ' ')
-    at = to
+    out += text.slice(copiedTo, from) + text.slice(from, to).replace(/[^\n]/g, ' ')
+    copiedTo = to
   }
-  return out + text.slice(at)
+  return out + text.slice(copiedTo)
 }
 
 /** Like `blankOutDeviations`, but without trailing blanks, for the user to edit further. */
@@ -80,15 +81,15 @@ export function placeholderNames({ placeholders }: JsonDeviations): readonly str
 /** Replaces the placeholders by values: as text inside a string, elsewhere as JSON if the value is valid JSON. */
 export function fillPlaceholders(text: string, values: Readonly<Record<string, string>>): string {
   const { placeholders } = findJsonDeviations(text)
-  let at = 0
+  let copiedTo = 0
   let out = ''
   for (const { from, text: written, name, isQuoted } of placeholders) {
     const value = Object.hasOwn(values, name) ? values[name] : undefined
     if (value === undefined) continue
-    out += text.slice(at, from) + (isQuoted ? JSON.stringify(value).slice(1, -1) : asJsonValue(value))
-    at = from + written.length
+    out += text.slice(copiedTo, from) + (isQuoted ? JSON.stringify(value).slice(1, -1) : asJsonValue(value))
+    copiedTo = from + written.length
   }
-  return out + text.slice(at)
+  return out + text.slice(copiedTo)
 }
 
 const asJsonValue = (value: string): string => (parseOrUndefined(value) === undefined ? JSON.stringify(value) : value)

@@ -9,8 +9,8 @@ export function responsesOfKind(
   files: readonly RecognisedFile[],
   ...parts: readonly ClusterPart[]
 ): readonly JsonDocument[] {
-  const found = files.flatMap(({ found: one }) => (one.kind === 'cluster' ? [one] : []))
-  return parts.flatMap((part) => found.filter((one) => one.part === part).map(({ value }) => value))
+  const responses = files.map(({ found }) => found).filter((found) => found.kind === 'cluster')
+  return parts.flatMap((part) => responses.filter((response) => response.part === part).map(({ value }) => value))
 }
 
 /** The responses that describe agents or frameworks, the most complete kinds first. */
@@ -54,11 +54,11 @@ function mergeClusters(primary: DumpedCluster, other: DumpedCluster): DumpedClus
       ? { ...agent, total: sameAgent.total, reserved: sameAgent.reserved }
       : agent
   })
-  const frameworks = countTasks(primary) === 0 && countTasks(other) > 0 ? other.frameworks : primary.frameworks
+  const lacksFrameworks = primary.frameworks.length === 0 || (countTasks(primary) === 0 && countTasks(other) > 0)
   return {
     ...primary,
     agents,
-    frameworks: frameworks.length === 0 ? other.frameworks : frameworks,
+    frameworks: lacksFrameworks ? other.frameworks : primary.frameworks,
     flags: { ...other.flags, ...primary.flags },
     domain: primary.domain ?? other.domain,
   }
@@ -69,15 +69,16 @@ export function rolesIn(responses: readonly JsonDocument[]): Readonly<Record<str
   const roles: Record<string, RoleDocument> = {}
   for (const role of responses.flatMap((response) => objectsAt(response, 'roles'))) {
     const weight = Number(role['weight'] ?? 1)
-    const [guarantees, limits] = ['guarantee', 'limit'].map((key) => quantities(objectAt(role['quota'], key)))
-    const quota = guarantees || limits ? { quota: { guarantees: guarantees ?? '', limits: limits ?? '' } } : {}
-    if (weight !== 1 || 'quota' in quota)
-      roles[textAt(role, 'name')] = { ...(weight === 1 ? {} : { weight }), ...quota }
+    const guarantees = formatQuantities(objectAt(role['quota'], 'guarantee'))
+    const limits = formatQuantities(objectAt(role['quota'], 'limit'))
+    const quota = guarantees || limits ? { guarantees, limits } : null
+    if (weight !== 1 || quota)
+      roles[textAt(role, 'name')] = { ...(weight !== 1 && { weight }), ...(quota && { quota }) }
   }
   return roles
 }
 
-function quantities(amounts: Readonly<Record<string, unknown>>): string {
+function formatQuantities(amounts: Readonly<Record<string, unknown>>): string {
   const entries = Object.entries(amounts).filter(([, amount]) => numberOf(amount) !== null)
   return entries.map(([name, amount]) => `${name}:${String(amount)}`).join(';')
 }

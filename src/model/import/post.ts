@@ -37,6 +37,58 @@ const JSON_FILE_START = /^\s*[{[/]/
 /** Captures the value of the first `id`, in JSON or YAML. */
 const ID = /(?:"id"\s*|^[ -]*id):\s*["']?([^\s"',]+)/m
 
+/** The documents embedded in a post. Empty if the whole text is itself a document, even a malformed one. */
+export function documentsInPost(given: string): readonly PostedDocument[] {
+  if (given.length > MAX_POST_LENGTH) return []
+  const post = undoMailFormatting(given)
+  const blocks = post.split(FENCE)
+  const hasFences = blocks.length > 1
+  if (!hasFences && isYaml(post)) return []
+  const segments = blocks.flatMap(segmentsOf)
+  const isProse = ({ kind, text }: Segment): boolean => kind === 'other' && PROSE.test(text)
+  return hasFences || GREETING.test(post) || segments.some(isProse) ? documentsIn(segments) : []
+}
+
+/** Whether a text is too long to be searched, and seems to have a document between other lines. */
+export function isOversizedPost(text: string): boolean {
+  if (text.length <= MAX_POST_LENGTH) return false
+  const hasDocument = JSON_KEY.test(text) || (text.includes('```') && YAML_KEY.test(text))
+  return hasDocument && (!JSON_FILE_START.test(text) || documentsInPost(text.slice(0, MAX_POST_LENGTH)).length > 0)
+}
+
+type Segment = { readonly kind: 'json' | 'yaml' | 'other'; readonly text: string }
+
+/** Splits the text between two fences into documents and the text around them, without losing a character. */
+function segmentsOf(block: string): readonly Segment[] {
+  if (isYaml(block)) return [{ kind: 'yaml', text: block }]
+  const segments: Segment[] = []
+  let segmentedTo = 0
+  let scannedTo = 0
+  for (const { index: from } of block.matchAll(JSON_START)) {
+    if (from < scannedTo) continue // Nested in the previous value.
+    const isLogged = isInLogLine(block, from)
+    scannedTo = isLogged ? endOfLine(block, from) : endOfJson(block, from)
+    const json = block.slice(from, scannedTo)
+    if (isLogged || !isDocument(json)) continue
+    segments.push({ kind: 'other', text: block.slice(segmentedTo, from) }, { kind: 'json', text: json })
+    segmentedTo = scannedTo
+  }
+  return [...segments, { kind: 'other', text: block.slice(segmentedTo) }]
+}
+
+function documentsIn(segments: readonly Segment[]): readonly PostedDocument[] {
+  const documents: PostedDocument[] = []
+  let lastLine = 1
+  for (const segment of segments) {
+    lastLine += countLineBreaks(segment.text)
+    if (segment.kind === 'other') continue
+    const text = segment.text.replace(/^\n+/, '')
+    const line = lastLine - countLineBreaks(text)
+    documents.push({ text, line, id: ID.exec(text)?.[1] ?? '', isYaml: segment.kind === 'yaml' })
+  }
+  return documents
+}
+
 /** Removes `> ` prefixes, straightens curly quotes if keys have them, and replaces no-break spaces outside strings. */
 function undoMailFormatting(post: string): string {
   const lines = post.replace(/\r\n?/g, '\n').replace(/^(?:> ?)+/gm, '')
@@ -46,11 +98,11 @@ function undoMailFormatting(post: string): string {
 
 /** End of the JSON value that begins at an offset; the text's end if its brackets do not close. */
 function endOfJson(text: string, from: number): number {
-  STRING_OR_BRACKET.lastIndex = from
-  for (let depth = 0, token = STRING_OR_BRACKET.exec(text); token; token = STRING_OR_BRACKET.exec(text)) {
-    if (token[0] === '{' || token[0] === '[') depth += 1
-    if (token[0] === '}' || token[0] === ']') depth -= 1
-    if (depth === 0) return STRING_OR_BRACKET.lastIndex
+  let depth = 0
+  for (const { 0: token, index } of text.slice(from).matchAll(STRING_OR_BRACKET)) {
+    if (token === '{' || token === '[') depth += 1
+    if (token === '}' || token === ']') depth -= 1
+    if (depth === 0) return from + index + token.length
   }
   return text.length
 }
@@ -72,56 +124,4 @@ const isDocument = (json: string): boolean => JSON_KEY.test(json) && !json.inclu
 /** Whether a block of a post is an app in YAML, not prose that begins with `word:`. */
 const isYaml = (block: string): boolean => YAML_START.test(block) && YAML_MAIN_KEY.test(block) && YAML_KEY.test(block)
 
-type Segment = { readonly kind: 'json' | 'yaml' | 'other'; readonly text: string }
-
-/** Splits the text between two fences into documents and the text around them, without losing a character. */
-function segmentsOf(block: string): readonly Segment[] {
-  if (isYaml(block)) return [{ kind: 'yaml', text: block }]
-  const segments: Segment[] = []
-  let at = 0
-  let scannedTo = 0
-  for (const { index: from } of block.matchAll(JSON_START)) {
-    if (from < scannedTo) continue
-    const isLogged = isInLogLine(block, from)
-    scannedTo = isLogged ? endOfLine(block, from) : endOfJson(block, from)
-    const json = block.slice(from, scannedTo)
-    if (isLogged || !isDocument(json)) continue
-    segments.push({ kind: 'other', text: block.slice(at, from) }, { kind: 'json', text: json })
-    at = scannedTo
-  }
-  return [...segments, { kind: 'other', text: block.slice(at) }]
-}
-
 const countLineBreaks = (text: string): number => text.split('\n').length - 1
-
-function documentsIn(segments: readonly Segment[]): readonly PostedDocument[] {
-  const documents: PostedDocument[] = []
-  let lastLine = 1
-  for (const segment of segments) {
-    lastLine += countLineBreaks(segment.text)
-    if (segment.kind === 'other') continue
-    const text = segment.text.replace(/^\n+/, '')
-    const line = lastLine - countLineBreaks(text)
-    documents.push({ text, line, id: ID.exec(text)?.[1] ?? '', isYaml: segment.kind === 'yaml' })
-  }
-  return documents
-}
-
-/** The documents embedded in a post. Empty if the whole text is itself a document, even a malformed one. */
-export function documentsInPost(given: string): readonly PostedDocument[] {
-  if (given.length > MAX_POST_LENGTH) return []
-  const post = undoMailFormatting(given)
-  const blocks = post.split(FENCE)
-  const hasFences = blocks.length > 1
-  if (!hasFences && isYaml(post)) return []
-  const segments = blocks.flatMap(segmentsOf)
-  const isProse = ({ kind, text }: Segment): boolean => kind === 'other' && PROSE.test(text)
-  return hasFences || GREETING.test(post) || segments.some(isProse) ? documentsIn(segments) : []
-}
-
-/** Whether a text is too long to be searched, and seems to have a document between other lines. */
-export function isOversizedPost(text: string): boolean {
-  if (text.length <= MAX_POST_LENGTH) return false
-  const hasDocument = JSON_KEY.test(text) || (text.includes('```') && YAML_KEY.test(text))
-  return hasDocument && (!JSON_FILE_START.test(text) || documentsInPost(text.slice(0, MAX_POST_LENGTH)).length > 0)
-}

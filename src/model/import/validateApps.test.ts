@@ -2,7 +2,8 @@ import { describe, expect, it } from 'vitest'
 import { EMPTY_CLUSTER } from '../marathon/answer.ts'
 import { adviceFor } from './advice.ts'
 import { DCOS_FLAGS, DCOS_ROLE } from './dcos.ts'
-import { validateAppsText, settingsToAccept } from './validateApps.ts'
+import { settingsToAccept } from './neededSettings.ts'
+import { validateAppsText } from './validateApps.ts'
 
 /** Errors as `line path: key of the advice`. */
 function described(text: string): readonly string[] {

@@ -2,7 +2,7 @@
  * Validates the apps and pods in a JSON text by Marathon's rules, and reports each error with its line and a hint.
  * `mesoscope app --check` and the page use it. `found` is the kind of document that the text was recognised as.
  */
-import { asList, asText } from '#base/json.ts'
+import { asText } from '#base/json.ts'
 import { type ClusterView, EMPTY_CLUSTER } from '../marathon/answer.ts'
 import type { MarathonError } from '../marathon/errors.ts'
 import { describeJsonError, parseJson } from '../marathon/jsonText.ts'
@@ -12,9 +12,9 @@ import { pointerParts, valueAt } from '../pointer.ts'
 import type { JsonDocument } from '../scenario/document.ts'
 import { type Advice, advice, adviceFor } from './advice.ts'
 import { withoutStatusFields } from './apps.ts'
-import { DCOS_FEATURES, DCOS_ROLE } from './dcos.ts'
 import { findJsonDeviations, blankOutDeviations } from './jsonDeviations.ts'
 import { type LocatedDefinition, listDefinitions } from './members.ts'
+import { settingsToAccept } from './neededSettings.ts'
 import { lineNumberAt, createOffsetFinder, pathParts } from './places.ts'
 import { type Recognised, recogniseText } from './recognise.ts'
 
@@ -86,13 +86,13 @@ function validateApps(text: string, cluster: ClusterView): readonly ValidatedApp
   return definitions.map((definition): ValidatedApp => {
     const { document: app, path } = definition
     const clusterSoFar = { ...cluster, apps: acceptedApps, pods }
-    const read = parseRunSpec(withoutStatusFields(app), clusterSoFar)
-    if (read.ok) {
-      if (read.value.pod) pods.push(read.value.id)
-      else acceptedApps.push(read.value)
-      return { id: read.value.id, app: read.value, problems: [], definition }
+    const parsed = parseRunSpec(withoutStatusFields(app), clusterSoFar)
+    if (parsed.ok) {
+      if (parsed.value.pod) pods.push(parsed.value.id)
+      else acceptedApps.push(parsed.value)
+      return { id: parsed.value.id, app: parsed.value, problems: [], definition }
     }
-    const problems = appErrorsOf(read.error, app, clusterSoFar).map(({ parts, ...problem }) => {
+    const problems = appErrorsOf(parsed.error, app, clusterSoFar).map(({ parts, ...problem }) => {
       const offset = offsetOf([...(pointerParts(path) ?? []), ...parts])
       return { ...problem, offset, line: lineNumberAt(text, offset) }
     })
@@ -126,43 +126,6 @@ export function appErrorsOf(error: MarathonError, app: JsonDocument, cluster: Cl
       advice: settingAdvice ?? adviceFor(path, words, value),
     }))
   })
-}
-
-/** Settings of a Marathon that must change before it accepts an app. */
-export interface Setting {
-  readonly role?: string
-  readonly features?: readonly string[]
-}
-
-/** Features that DC/OS enables in its Marathon. */
-const FEATURES = DCOS_FEATURES.toSorted()
-
-function isAccepted(app: JsonDocument, cluster: ClusterView, role: string, features: Iterable<string>): boolean {
-  return parseRunSpec(app, { ...cluster, defaultRole: role, features: new Set(features) }).ok
-}
-
-/** Smallest change of settings with which a refused app is accepted, or null if there is none. */
-export function settingsToAccept(app: JsonDocument, cluster: ClusterView): Setting | null {
-  const { defaultRole, features } = cluster
-  const allFeatures = new Set([...features, ...FEATURES])
-  const wanted = [app['role'], ...asList(app['acceptedResourceRoles'])].find(
-    (role): role is string => typeof role === 'string' && role !== '*',
-  )
-  const role = wanted ?? DCOS_ROLE
-  if (isAccepted(app, cluster, defaultRole, allFeatures)) return { features: neededFeatures(app, cluster, defaultRole) }
-  if (role === defaultRole) return null
-  if (isAccepted(app, cluster, role, features)) return { role }
-  return isAccepted(app, cluster, role, allFeatures) ? { role, features: neededFeatures(app, cluster, role) } : null
-}
-
-/** The disabled features without which the app is refused; all disabled ones if no single one is essential. */
-function neededFeatures(app: JsonDocument, cluster: ClusterView, role: string): readonly string[] {
-  const missing = FEATURES.filter((feature) => !cluster.features.has(feature))
-  const needed = missing.filter((feature) => {
-    const others = missing.filter((one) => one !== feature)
-    return !isAccepted(app, cluster, role, [...cluster.features, ...others])
-  })
-  return needed.length > 0 ? needed : missing
 }
 
 /** Whether the text is valid JSON without its comments and stray commas. */

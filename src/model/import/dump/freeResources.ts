@@ -12,10 +12,10 @@ import {
 } from '../../resources.ts'
 
 /** Tolerance in thousandths: amounts are sums of floating-point numbers. */
-const NOISE_MILLI = 10
+export const ROUNDING_ERROR_MILLI = 10
 
 /** Roles whose reservations a role may use: the role itself and its ancestors. */
-function ownAndAbove(role: string): readonly string[] {
+function roleAndAncestors(role: string): readonly string[] {
   const parts = role.split('/')
   return parts.map((_, n) => parts.slice(0, parts.length - n).join('/'))
 }
@@ -25,7 +25,7 @@ function overlap(a: readonly Range[], b: readonly Range[]): readonly Range[] {
 }
 
 /** Subtracts `wanted` from `agent.free` and returns what was taken. If too little is left: null, and no change. */
-export function takeResources(agent: { free: Resources }, wanted: Resources, role: string): Resources | null {
+export function allocateOnAgent(agent: { free: Resources }, wanted: Resources, role: string): Resources | null {
   const taken: Resource[] = []
   let left = agent.free
   // Entries that name a role go first, so that the others do not use up its reservation.
@@ -42,7 +42,7 @@ export function takeResources(agent: { free: Resources }, wanted: Resources, rol
 /** The free resources that cover `wanted`, one part per role, or null if they do not suffice. */
 function findFree(available: Resources, wanted: Resource, role: string): readonly Resource[] | null {
   // An entry with a role comes from a protobuf and is exact; amounts of a summary have the role `*`.
-  const roles = wanted.role === '*' ? [...ownAndAbove(role), '*'] : [wanted.role]
+  const roles = wanted.role === '*' ? [...roleAndAncestors(role), '*'] : [wanted.role]
   let { milli } = wanted
   let ranges = wanted.ranges
   const parts: Resource[] = []
@@ -62,5 +62,5 @@ function findFree(available: Resources, wanted: Resource, role: string): readonl
       milli -= amount
     }
   }
-  return milli > NOISE_MILLI || (ranges && ranges.length > 0) ? null : parts
+  return milli > ROUNDING_ERROR_MILLI || (ranges && ranges.length > 0) ? null : parts
 }

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { resourcesOf } from '../../resources.ts'
-import { takeResources } from './freeResources.ts'
+import { allocateOnAgent } from './freeResources.ts'
 import { parseMasterResponse } from './read.ts'
 
 it('reads an attribute that is a set', () => {
@@ -11,5 +11,5 @@ it('reads an attribute that is a set', () => {
 
 it('takes a reservation only once for a task that also has unreserved resources', () => {
   const both = resourcesOf('cpus:1;cpus(web):1')
-  expect(takeResources({ free: both }, both, 'web')).toEqual(both)
+  expect(allocateOnAgent({ free: both }, both, 'web')).toEqual(both)
 })

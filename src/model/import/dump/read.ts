@@ -49,8 +49,8 @@ function readState(answer: Fields) {
 }
 
 /** Attributes by name: texts unchanged, numbers formatted as in a flag. */
-function attributesOf(value: Fields): Readonly<Record<string, string>> {
-  return Object.fromEntries(Object.entries(value).map(([name, one]) => [name, String(one)]))
+function attributesOf(attributes: Fields): Readonly<Record<string, string>> {
+  return Object.fromEntries(Object.entries(attributes).map(([name, value]) => [name, String(value)]))
 }
 
 /**
@@ -58,8 +58,8 @@ function attributesOf(value: Fields): Readonly<Record<string, string>> {
  * disk is in use than the root disk has, we drop the sources and count all disks as root disk.
  */
 function unreservedOf(agent: Fields, reserved: Resources): Resources {
-  const all = objectsAt(agent, 'unreserved_resources_full')
-  const withSources = all.flatMap((entry) => {
+  const entries = objectsAt(agent, 'unreserved_resources_full')
+  const withSources = entries.flatMap((entry) => {
     const source = parseDiskSource(entry['disk'])
     return parseProtobufResources([entry]).map((resource) =>
       source === undefined ? resource : { ...resource, source },
@@ -68,14 +68,14 @@ function unreservedOf(agent: Fields, reserved: Resources): Resources {
   const withoutSource = [...withSources, ...reserved].filter(({ source }) => source === undefined)
   const rootDiskMilli = scalarMilli(withoutSource, 'disk')
   const usedDiskMilli = scalarMilli(parseSummaryResources(agent['used_resources']), 'disk')
-  return usedDiskMilli > rootDiskMilli ? parseProtobufResources(all) : withSources
+  return usedDiskMilli > rootDiskMilli ? parseProtobufResources(entries) : withSources
 }
 
 /** Total resources, with reservations if the answer lists them; masters before 0.26 only return the sum. */
 function totalOf(agent: Fields): Resources {
   if (Array.isArray(agent['unreserved_resources_full'])) {
-    const full = Object.values(objectAt(agent, 'reserved_resources_full')).flatMap(parseProtobufResources)
-    return normalise([...unreservedOf(agent, full), ...full])
+    const reservations = Object.values(objectAt(agent, 'reserved_resources_full')).flatMap(parseProtobufResources)
+    return normalise([...unreservedOf(agent, reservations), ...reservations])
   }
   const reserved = Object.entries(objectAt(agent, 'reserved_resources')).flatMap(([role, part]) =>
     parseSummaryResources(part, role),
@@ -88,14 +88,14 @@ function totalOf(agent: Fields): Resources {
 }
 
 function agentOf(agent: Fields) {
-  const full = Object.values(objectAt(agent, 'reserved_resources_full'))
+  const reservationsByRole = Object.values(objectAt(agent, 'reserved_resources_full'))
   return {
     id: textAt(agent, 'id'),
     hostname: textAt(agent, 'hostname'),
     /** Total resources, with the roles of reservations. */
     total: totalOf(agent),
     /** Dynamically reserved part of `total`. */
-    reserved: normalise(full.flatMap(dynamicReservations)),
+    reserved: normalise(reservationsByRole.flatMap(dynamicReservations)),
     /** Used resources by name only; null if the dump does not contain them. */
     used: 'used_resources' in agent ? parseSummaryResources(agent['used_resources']) : null,
     attributes: attributesOf(objectAt(agent, 'attributes')),
@@ -112,7 +112,7 @@ function frameworkOf(framework: Fields) {
   const roles = textsAt(framework, 'roles')
   // Older masters list unreachable tasks among the others, and newer ones apart.
   const tasks = objectsAt(framework, 'tasks').map(taskOf)
-  const apart = objectsAt(framework, 'unreachable_tasks').map(taskOf)
+  const listedSeparately = objectsAt(framework, 'unreachable_tasks').map(taskOf)
   return {
     id: textAt(framework, 'id'),
     name: textAt(framework, 'name'),
@@ -123,13 +123,15 @@ function frameworkOf(framework: Fields) {
     checkpoint: booleanAt(framework, 'checkpoint', false),
     tasks: tasks.filter(({ state }) => state !== 'TASK_UNREACHABLE'),
     /** Ids of tasks on unreachable agents; these tasks are not simulated. */
-    unreachable: [...tasks.filter(({ state }) => state === 'TASK_UNREACHABLE'), ...apart].map(({ id }) => id),
+    unreachable: [...tasks.filter(({ state }) => state === 'TASK_UNREACHABLE'), ...listedSeparately].map(
+      ({ id }) => id,
+    ),
     executors: objectsAt(framework, 'executors').map(executorOf),
   }
 }
 
 /** Role to which the resources are allocated, if the answer contains it. */
-function allocatedTo(value: Fields): string {
+function allocationRoleOf(value: Fields): string {
   return textAt(value, 'role') || textAt(objectAt(objectsAt(value, 'resources')[0], 'allocation_info'), 'role')
 }
 
@@ -144,7 +146,7 @@ function taskOf(task: Fields) {
     executorId: textAt(task, 'executor_id'),
     state: textAt(task, 'state'),
     resources: parseAnyResources(task['resources']),
-    role: allocatedTo(task),
+    role: allocationRoleOf(task),
     image: textAt(docker, 'image') || textAt(objectAt(mesos, 'docker'), 'name'),
   }
 }
@@ -156,7 +158,7 @@ function executorOf(executor: Fields) {
     isDefault: executor['type'] === 'DEFAULT',
     agentId: textAt(executor, 'slave_id', 'agent_id'),
     resources: parseAnyResources(executor['resources']),
-    role: allocatedTo(executor),
+    role: allocationRoleOf(executor),
   }
 }
 
@@ -169,7 +171,7 @@ function attributeText({ scalar, text, set, ranges }: Fields): string {
   return `[${rangeTexts.join(', ')}]`
 }
 
-function operatorAgent(agent: Fields): DumpedAgent {
+function agentOfOperatorApi(agent: Fields): DumpedAgent {
   // Tools that imitate the operator's API return agents in the form of GET /slaves.
   if (!('agent_info' in agent)) return agentOf(agent)
   const info = objectAt(agent, 'agent_info')
@@ -187,17 +189,18 @@ function operatorAgent(agent: Fields): DumpedAgent {
   }
 }
 
-function byFramework(list: readonly Fields[]): ReadonlyMap<string, readonly Fields[]> {
-  const found = new Map<string, Fields[]>()
-  for (const entry of list) pushTo(found, textAt(entry, 'framework_id'), entry)
-  return found
+function groupByFrameworkId(list: readonly Fields[]): ReadonlyMap<string, readonly Fields[]> {
+  const groups = new Map<string, Fields[]>()
+  for (const entry of list) pushTo(groups, textAt(entry, 'framework_id'), entry)
+  return groups
 }
 
+/** GET_STATE lists tasks and executors separately. We nest them in their frameworks, as `/state` does. */
 function readGetState(state: Fields): DumpedCluster {
-  const tasks = byFramework(objectsAt(state['get_tasks'], 'tasks'))
-  const unreachableTasks = byFramework(objectsAt(state['get_tasks'], 'unreachable_tasks'))
+  const tasks = groupByFrameworkId(objectsAt(state['get_tasks'], 'tasks'))
+  const unreachableTasks = groupByFrameworkId(objectsAt(state['get_tasks'], 'unreachable_tasks'))
   const flatten = (executor: Fields) => ({ ...objectAt(executor, 'executor_info'), agent_id: executor['agent_id'] })
-  const executors = byFramework(objectsAt(state['get_executors'], 'executors').map(flatten))
+  const executors = groupByFrameworkId(objectsAt(state['get_executors'], 'executors').map(flatten))
   const frameworks = objectsAt(state['get_frameworks'], 'frameworks').map((framework): DumpedFramework => {
     const info = objectAt(framework, 'framework_info')
     const id = textAt(info, 'id')
@@ -205,6 +208,6 @@ function readGetState(state: Fields): DumpedCluster {
     const lists = { tasks: tasks.get(id), unreachable_tasks: unreachableTasks.get(id), executors: executors.get(id) }
     return frameworkOf({ ...framework, ...info, ...lists, capabilities })
   })
-  const agents = objectsAt(state['get_agents'], 'agents').map(operatorAgent)
+  const agents = objectsAt(state['get_agents'], 'agents').map(agentOfOperatorApi)
   return { name: '', agents, frameworks, flags: {}, domain: null }
 }

@@ -1,7 +1,8 @@
 /** The problems of an app document in the submit dialog: errors by line with their corrections, and warnings. */
 import { IMPORT_TEXTS } from '#content/locales/features/import.ts'
 import { warningText } from '#content/locales/warningText.ts'
-import { isRepairable, validateAppsText, type AppError, settingsToAccept } from '#model/import/validateApps.ts'
+import { settingsToAccept } from '#model/import/neededSettings.ts'
+import { isRepairable, validateAppsText, type AppError } from '#model/import/validateApps.ts'
 import { fillPlaceholders, findJsonDeviations, repairJson, placeholderNames } from '#model/import/jsonDeviations.ts'
 import { withMarathonSettings } from '#model/scenario/edit.ts'
 import { listDefinitions } from '#model/import/members.ts'

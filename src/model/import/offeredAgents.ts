@@ -1,0 +1,48 @@
+/** Reconstructs a cluster's agents from the unused offers in a saved response of Marathon's `GET /v2/queue`. */
+import type { Fields } from '#base/json.ts'
+import { formatResources, mergeRanges, normalise, type Range, type Resource, toMilli } from '../resources.ts'
+import type { AgentDocument } from '../scenario/document.ts'
+import { withoutDefaultPorts } from '../scenario/leaves.ts'
+import { UniqueIds } from './dump/names.ts'
+import { objectAt, objectsAt, numberOf, textAt } from './dump/values.ts'
+
+/** The agents that made unused offers, each with the resources of its newest offer. */
+export function offeredAgents(queueEntries: readonly Fields[]): readonly AgentDocument[] {
+  const unused = queueEntries.flatMap((entry) => objectsAt(entry, 'lastUnusedOffers'))
+  const offers = unused
+    .toSorted((a, b) => Date.parse(textAt(a, 'timestamp')) - Date.parse(textAt(b, 'timestamp')) || 0)
+    .map((entry) => objectAt(entry, 'offer'))
+    .filter((offer) => Array.isArray(offer['resources']))
+  const newestByAgent = new Map(offers.map((offer) => [textAt(offer, 'agentId', 'hostname'), offer]))
+  const uniqueIds = new UniqueIds()
+  uniqueIds.idFor('marathon') // Reserves the framework's id, so that no agent gets it.
+  return [...newestByAgent].map(([agentId, offer]) => {
+    const hostname = textAt(offer, 'hostname') || agentId
+    const id = uniqueIds.idFor(hostname)
+    const text = formatResources(normalise(objectsAt(offer, 'resources').flatMap(resourceOf)))
+    const attributes = objectsAt(offer, 'attributes').flatMap((attribute) => {
+      const value = attribute['text'] ?? attribute['scalar']
+      return typeof value === 'string' || typeof value === 'number' ? [[textAt(attribute, 'name'), String(value)]] : []
+    })
+    return {
+      id,
+      resources: withoutDefaultPorts(text),
+      ...(attributes.length === 0 ? {} : { attributes: Object.fromEntries(attributes) as Record<string, string> }),
+      ...(hostname === id || hostname === '' ? {} : { hostname }),
+    }
+  })
+}
+
+/** A resource of an offer; `[]`, for `flatMap`, if its name or role is malformed. Source: offer.raml, OfferResource. */
+function resourceOf(entry: Fields): Resource | [] {
+  const [name, role] = [textAt(entry, 'name'), textAt(entry, 'role') || '*']
+  if (!/^[A-Za-z][\w.-]*$/.test(name) || !/^[^\s(){}[\];:]+$/.test(role)) return []
+  const ranges = objectsAt(entry, 'ranges').flatMap(({ begin, end }): readonly Range[] => {
+    const [low, high] = [numberOf(begin), numberOf(end)]
+    return low !== null && high !== null && low <= high ? [[low, high]] : []
+  })
+  const base = { name, role, revocable: false }
+  return ranges.length > 0
+    ? { ...base, milli: 0, ranges: mergeRanges(ranges) }
+    : { ...base, milli: toMilli(numberOf(entry['scalar']) ?? 0), ranges: null }
+}

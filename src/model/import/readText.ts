@@ -1,0 +1,60 @@
+/** Finds the documents in an imported text, which may be JSON, YAML, a log, or a mail or issue (a "post"). */
+import { looksLikeLog } from '../logs/looksLikeLog.ts'
+import { UnreadableFile } from './input.ts'
+import { lineNumberAt } from './places.ts'
+import { documentsInPost, isOversizedPost, MAX_POST_LENGTH, type PostedDocument } from './post.ts'
+import { type Recognised, recogniseText } from './recognise.ts'
+
+export interface ReadFile {
+  readonly name: string
+  /** JSON, also if the file is YAML. */
+  readonly text: string
+  /** The kind of document, with its parsed content. */
+  readonly found: Recognised
+  /** For YAML and posts: the file's own line for an offset in `text`. */
+  readonly lineAt?: (offset: number) => number
+  /** For a document found in a mail or issue (post.ts): its first line, and the whole text if that has a log too. */
+  readonly post?: { readonly line: number; readonly log: string | null }
+}
+
+export const MB = 1024 * 1024
+/** The YAML parser needs about a second and 100 MB for each MB. */
+const MAX_YAML_MB = 4
+
+/** Tries JSON, a post, a log and YAML, in this order. Only a post can have several documents. */
+export async function readText(name: string, text: string): Promise<readonly ReadFile[]> {
+  const found = recogniseText(text)
+  if (found.kind !== 'unknown' && found.kind !== 'notJson') return [{ name, text, found }]
+  const posted = documentsInPost(text)
+  const isLog = looksLikeLog(text, { mayFollowDocument: posted.length > 0 })
+  if (posted.length > 0) return Promise.all(posted.map((part) => readPosted(name, part, isLog ? text : null)))
+  if (isLog) return [{ name, text, found: { kind: 'foreign', what: 'log' } }]
+  // Only a file with a YAML name or a known top-level key is parsed as YAML.
+  const mayBeYaml = /\.ya?ml(?:\.gz)?$/i.test(name) || /^[ -]{0,20}(?:id|agents|apps):/m.test(text.slice(0, 20_000))
+  if (mayBeYaml && beginsLikeYaml(text)) return [await readYaml(name, text)]
+  if (isOversizedPost(text)) throw new UnreadableFile({ why: 'postTooLarge', limit: MAX_POST_LENGTH / MB })
+  return [{ name, text, found }]
+}
+
+async function readPosted(name: string, { text, line, isYaml }: PostedDocument, log: string | null): Promise<ReadFile> {
+  const post = { line, log }
+  // Empty lines before the YAML give its errors the post's line numbers.
+  if (isYaml) return { ...(await readYaml(name, '\n'.repeat(line - 1) + text)), post }
+  return { name, text, found: recogniseText(text), lineAt: (offset) => line - 1 + lineNumberAt(text, offset), post }
+}
+
+/** Whether the first line with content is `key:` or an item of a list. */
+function beginsLikeYaml(text: string): boolean {
+  const lines = text.slice(0, 20_000).split(/\r\n?|\n/)
+  const first = lines.find((line) => !/^\s*(?:#|%|---|$)/.test(line)) ?? ''
+  return /^\s*(?:-(?:\s|$)|["']?[\w.$-]+["']? *:(?:\s|$))/.test(first)
+}
+
+async function readYaml(name: string, text: string): Promise<ReadFile> {
+  if (text.length > MAX_YAML_MB * MB) throw new UnreadableFile({ why: 'yamlTooLarge', limit: MAX_YAML_MB })
+  const converted = (await import('./yaml.ts')).yamlAsJson(text.replace(/\r\n?/g, '\n'))
+  const inner = recogniseText(converted.text)
+  // Many configuration files say `version: 1`, which alone makes them look like a scenario.
+  const isOtherConfig = inner.kind === 'scenario' && !('agents' in inner.value || 'frameworks' in inner.value)
+  return { name, ...converted, found: isOtherConfig ? { kind: 'unknown' } : inner }
+}
