@@ -15,6 +15,7 @@ import {
   appOfMarathonId,
 } from './report.ts'
 import type { SharedState, StepReader } from './stepReader.ts'
+import { causeOfFailedState, isStatusMoreTelling, keepBetterFinding } from './taskFinding.ts'
 import { idNamedBy } from './taskTable.ts'
 import type { CausePattern } from './patterns/pattern.ts'
 
@@ -62,8 +63,13 @@ export class CauseReader {
   /** Reads a status update with a failed state, whose message matches no known cause. */
   readFailedStatus(task: LoggedTask, state: string, message: string, { text, toLine }: LogEntry): void {
     const hasMessage = !NO_MESSAGE.test(message)
+    if (!isStatusMoreTelling(task, hasMessage)) return
+    const line = toLine()
     const offset = hasMessage ? text.lastIndexOf(message) : text.indexOf(state)
-    this.shared.findings.addFailure(task, state, { line: toLine(), offset, hasMessage })
+    const cause = causeOfFailedState(state, hasMessage)
+    const nearby =
+      cause === 'reason-not-logged' ? this.shared.findings.unattributed.bestFindingBefore(line, task) : null
+    task.finding = nearby ?? { cause, line, offset, app: task.app, isGuess: false }
   }
 
   /** Collects a line of a declined offer. Returns false if the line belongs to none. */
@@ -102,13 +108,13 @@ export class CauseReader {
     if (canResultFromKill(finding) && this.isDeliberateEnd(causeEntry, tasks)) return
     this.shared.hasResentUpdate ||= rule.cause === 'update-unacknowledged'
     for (const task of tasks) {
-      if (this.countTowardsMinLines(match, task)) findings.addToTask(task, finding)
+      if (this.countTowardsMinLines(match, task)) keepBetterFinding(task, finding)
       task.isKilled ||= announcesKill(finding)
     }
     if (tasks.length > 0) return
     const subject = rule.subject ?? groups['subject'] ?? id
     const unattributed = this.reclassifyEarlyDisconnect(finding)
-    findings.addUnattributed(unattributed, subject ? copyOutOfChunk(subject) : null, rule.minLines)
+    findings.unattributed.add(unattributed, subject ? copyOutOfChunk(subject) : null, rule.minLines)
   }
 
   /** The known tasks that an entry is about, and the id in its text by which they were looked up. */

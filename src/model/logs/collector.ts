@@ -21,26 +21,24 @@ import { diagnose } from './diagnosis.ts'
 /** A stored line is cut to this length, unless it matches a cause or an error pattern. */
 const MAX_STORED_LENGTH = 1200
 
-function createEntry(file: number, line: number, text: string, maxLength: number): LogEntry {
-  let copy: LogLine | undefined
-  return { file, text, toLine: () => (copy ??= { file, line, text: copyOutOfChunk(text.slice(0, maxLength)) }) }
-}
+export class LogCollector {
+  private readonly files: LogFile[] = []
+  private readonly shared: SharedState = { tasks: new TaskTable(), findings: new Findings(), steps: {} }
+  private readonly errors = new UnexplainedErrors()
 
-/** What a step pattern has captured. A Marathon event is JSON with keys in any order, so these are read one by one. */
-function capturedGroups({ rule, groups }: LineMatch<StepPattern>, text: string): LineMatch['groups'] {
-  if (rule.program !== 'events' || groups['state'] === undefined) return groups
-  const jsonString = (key: string) => new RegExp(`"${key}": ?"((?:[^"\\\\]|\\\\.)*)`).exec(text)?.[1]
-  return { state: groups['state'], task: jsonString('taskId'), message: jsonString('message') }
-}
+  /** Begins a file. End it before adding the next one. */
+  addFile(name: string): FileReader {
+    const reader = new FileReader(name, this.files.length, this.shared, this.errors)
+    this.files.push(reader.file)
+    return reader
+  }
 
-/** `task-failed` matches any mention of a failed state, so it does not count if a step pattern has parsed the line. */
-function causeOf({ step, cause }: LineMatches): LineMatches['cause'] {
-  return step && cause?.rule.cause === 'task-failed' ? null : cause
-}
-
-/** Whether it is no surprise that a line of normal operation is logged as an error or a warning. */
-function explainsError({ rule, groups }: LineMatch<StepPattern>): boolean {
-  return groups['state'] !== undefined || rule.kind === 'confirmation' || rule.kind === 'schedulerDisconnected'
+  report(): LogReport {
+    const { tasks: table, findings, steps } = this.shared
+    const tasks = [...table.byId.values()]
+    const diagnosis = diagnose(findings, tasks, steps)
+    return { files: this.files, tasks, steps, hasMoreTasks: table.hasOverflowed, ...diagnosis, ...this.errors.report() }
+  }
 }
 
 /** Reads the text of one file, piece by piece. */
@@ -109,22 +107,24 @@ class FileReader {
   }
 }
 
-export class LogCollector {
-  private readonly files: LogFile[] = []
-  private readonly shared: SharedState = { tasks: new TaskTable(), findings: new Findings(), steps: {} }
-  private readonly errors = new UnexplainedErrors()
+function createEntry(file: number, line: number, text: string, maxLength: number): LogEntry {
+  let copy: LogLine | undefined
+  return { file, text, toLine: () => (copy ??= { file, line, text: copyOutOfChunk(text.slice(0, maxLength)) }) }
+}
 
-  /** Begins a file. End it before adding the next one. */
-  addFile(name: string): FileReader {
-    const reader = new FileReader(name, this.files.length, this.shared, this.errors)
-    this.files.push(reader.file)
-    return reader
-  }
+/** What a step pattern has captured. A Marathon event is JSON with keys in any order, so these are read one by one. */
+function capturedGroups({ rule, groups }: LineMatch<StepPattern>, text: string): LineMatch['groups'] {
+  if (rule.program !== 'events' || groups['state'] === undefined) return groups
+  const jsonString = (key: string) => new RegExp(`"${key}": ?"((?:[^"\\\\]|\\\\.)*)`).exec(text)?.[1]
+  return { state: groups['state'], task: jsonString('taskId'), message: jsonString('message') }
+}
 
-  report(): LogReport {
-    const { tasks: table, findings, steps } = this.shared
-    const tasks = [...table.byId.values()]
-    const diagnosis = diagnose(findings, tasks, steps)
-    return { files: this.files, tasks, steps, hasMoreTasks: table.hasOverflowed, ...diagnosis, ...this.errors.report() }
-  }
+/** `task-failed` matches any mention of a failed state, so it does not count if a step pattern has parsed the line. */
+function causeOf({ step, cause }: LineMatches): LineMatches['cause'] {
+  return step && cause?.rule.cause === 'task-failed' ? null : cause
+}
+
+/** Whether it is no surprise that a line of normal operation is logged as an error or a warning. */
+function explainsError({ rule, groups }: LineMatch<StepPattern>): boolean {
+  return groups['state'] !== undefined || rule.kind === 'confirmation' || rule.kind === 'schedulerDisconnected'
 }

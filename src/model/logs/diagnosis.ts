@@ -2,7 +2,8 @@
  * Picks the main cause once all logs are read. A finding is a cause with the log line that shows it. Each task has at
  * most one; the others are unattributed, and are reported only if they add something.
  */
-import type { Findings, Unattributed } from './findings.ts'
+import type { Findings } from './findings.ts'
+import type { Unattributed } from './unattributed.ts'
 import { canResultFromKill, CAUSES, type LogCause, STEP, byPriority } from './causes.ts'
 import { FAILED_STATES, type Finding, isTerminal, type LoggedTask, type LogReport, type StepLines } from './report.ts'
 
@@ -16,6 +17,26 @@ const CONSEQUENCE_OF: Partial<Record<LogCause, readonly LogCause[]>> = {
   'scheduler-not-registered': ['scheduler-refused', 'no-leader'],
   'agent-not-registered': ['agent-refused', 'agent-start-failed', 'no-leader'],
   'no-quorum': ['master-exited', 'no-leader'],
+}
+
+type Diagnosis = Pick<LogReport, 'findings' | 'cause' | 'evidence' | 'ended'>
+
+/** Also removes harmless findings from `tasks`. */
+export function diagnose(findings: Findings, tasks: readonly LoggedTask[], steps: StepLines): Diagnosis {
+  for (const task of tasks) if (task.finding && isHarmlessAfterAll(task.finding, task)) task.finding = null
+  const taskFindings = tasks.flatMap(({ finding }) => finding ?? [])
+  const plausible = withoutDisproved(findings.unattributed.confirmed(), tasks, steps)
+  const unattributed = withoutConsequences(plausible).sort(byPriority)
+  const all = [...taskFindings, ...unattributed].sort(byPriority)
+  const cause = all[0]?.cause ?? null
+  const evidence = all.filter((finding) => finding.cause === cause)
+  const openCauses = new Set(all.map((finding) => finding.cause))
+  return {
+    findings: withoutRedundant(unattributed, taskFindings),
+    cause,
+    evidence: uniqueBy(evidence, ({ line }) => `${line.file} ${line.line}`).slice(0, MAX_EVIDENCE),
+    ended: [...findings.resolved.values()].filter((finding) => !openCauses.has(finding.cause)),
+  }
 }
 
 const endedWithoutFailure = ({ updates }: LoggedTask): boolean =>
@@ -59,7 +80,7 @@ function withoutDisproved(all: readonly Unattributed[], tasks: readonly LoggedTa
 }
 
 function withoutConsequences(findings: readonly Finding[]): Finding[] {
-  return findings.filter((one) => !findings.some(({ cause }) => CONSEQUENCE_OF[one.cause]?.includes(cause)))
+  return findings.filter((effect) => !findings.some(({ cause }) => CONSEQUENCE_OF[effect.cause]?.includes(cause)))
 }
 
 function addsNothingTo(shown: Finding, finding: Finding): boolean {
@@ -80,23 +101,4 @@ function withoutRedundant(unattributed: readonly Finding[], taskFindings: readon
   for (const finding of unattributed)
     if (![...ofTasks, ...kept].some((shown) => addsNothingTo(shown, finding))) kept.push(finding)
   return kept
-}
-
-type Diagnosis = Pick<LogReport, 'findings' | 'cause' | 'evidence' | 'ended'>
-
-/** Also removes harmless findings from `tasks`. */
-export function diagnose(findings: Findings, tasks: readonly LoggedTask[], steps: StepLines): Diagnosis {
-  for (const task of tasks) if (task.finding && isHarmlessAfterAll(task.finding, task)) task.finding = null
-  const taskFindings = tasks.flatMap(({ finding }) => finding ?? [])
-  const unattributed = withoutConsequences(withoutDisproved(findings.confirmed(), tasks, steps)).sort(byPriority)
-  const all = [...taskFindings, ...unattributed].sort(byPriority)
-  const cause = all[0]?.cause ?? null
-  const evidence = all.filter((finding) => finding.cause === cause)
-  const openCauses = new Set(all.map((finding) => finding.cause))
-  return {
-    findings: withoutRedundant(unattributed, taskFindings),
-    cause,
-    evidence: uniqueBy(evidence, ({ line }) => `${line.file} ${line.line}`).slice(0, MAX_EVIDENCE),
-    ended: [...findings.resolved.values()].filter((finding) => !openCauses.has(finding.cause)),
-  }
 }

@@ -3,8 +3,9 @@
  * or a mail program may have wrapped over several lines. We guess the kind of wrapping from the start of the file and
  * undo it: "Launching ta" and "sk t" become "Launching task t". Colour codes are removed, and long lines are cut.
  */
+import { detectWrapping } from './detectWrapping.ts'
 import { MAX_ENTRY_LENGTH } from './report.ts'
-import { type Wrapping, detectWrapping, joinAtFixedWidth, joinByWords } from './wrapping.ts'
+import { type Wrapping, joinAtFixedWidth, joinByWords } from './wrapping.ts'
 
 /** Characters that are kept of the end of a long line, where the cause of a failed command is. */
 const TAIL_LENGTH = 1000

@@ -27,6 +27,66 @@ const OTHER_NAME = /\.(?:json|ya?ml|html|png|jar|pid|conf|sh)(?:\.gz)?$/i
 
 export const isLogName = (name: string): boolean => LOG_NAME.test(name) && !OTHER_NAME.test(name)
 
+export interface ReadLogsResult {
+  readonly report: LogReport
+  readonly unreadable: readonly UnreadFile[]
+  /** Number of files in folders and archives whose names are not those of logs. */
+  readonly skipped: number
+  /** JSON or YAML documents found in posts. */
+  readonly posted: readonly { readonly file: string; readonly line: number; readonly id: string }[]
+}
+
+/** `onProgress`: the part of the files that was read, 0 to 1. Files past the limit are listed as unreadable. */
+export async function readLogs(inputs: readonly Input[], onProgress?: (part: number) => void): Promise<ReadLogsResult> {
+  const unreadable: UnreadFile[] = []
+  const noteUnreadable = ({ name, isInside }: Input, error: unknown): void => {
+    if (!(error instanceof UnreadableFile)) throw error
+    unreadable.push({ name, isInside, reason: error.reason })
+  }
+  const files: Input[] = []
+  for (const input of inputs) {
+    const unpacked = await filesOf(input).catch((error) => noteUnreadable(input, error))
+    if (unpacked) files.push(...unpacked)
+  }
+  // A file that the user has picked is always read; one inside a folder or an archive only if it is named like a log.
+  const logs = withUniqueNames(files.filter(({ isInside, name }) => !isInside || isLogName(name)))
+  const totalBytes = logs.reduce((sum, { size }) => sum + size, 0)
+  let bytesRead = 0
+  const onBytes = (count: number): void => {
+    bytesRead += count
+    onProgress?.(bytesRead / totalBytes)
+  }
+  const reader = new LimitedReader()
+  for (const log of logs) await reader.read(log, onBytes).catch((error) => noteUnreadable(log, error))
+  return { report: reader.collector.report(), unreadable, skipped: files.length - logs.length, posted: reader.posted }
+}
+
+/** Feeds files to a collector, up to `MAX_LOGS_MB` in all. */
+class LimitedReader {
+  readonly collector = new LogCollector()
+  readonly posted: ReadLogsResult['posted'][number][] = []
+  private unpackedSize = 0
+
+  async read(input: Input, onBytes: (count: number) => void): Promise<void> {
+    const tooLarge = new UnreadableFile({ why: this.unpackedSize === 0 ? 'tooLarge' : 'noRoom', limit: MAX_LOGS_MB })
+    if (this.unpackedSize + input.size > MAX_LOGS_MB * MB) throw tooLarge
+    const file = this.collector.addFile(input.name)
+    const mayBePost = !input.isInside && input.size <= MAX_POST_LENGTH
+    let postText = ''
+    try {
+      for await (const text of readTextChunks(input, MB, onBytes)) {
+        this.unpackedSize += text.length
+        if (this.unpackedSize > MAX_LOGS_MB * MB) throw tooLarge
+        file.write(text)
+        if (mayBePost && postText.length <= MAX_POST_LENGTH) postText += text
+      }
+    } finally {
+      file.end()
+    }
+    for (const { line, id } of documentsInPost(postText)) this.posted.push({ file: input.name, line, id })
+  }
+}
+
 /** Bytes that are no UTF-8 are replaced: the words that matter are ASCII. */
 function detectEncoding(head: Uint8Array): string {
   const utf16 = detectUtf16(head)
@@ -38,7 +98,7 @@ function detectEncoding(head: Uint8Array): string {
 
 /** Decodes a file, reading `size` bytes at a time. */
 async function* readTextChunks(input: Input, size: number, onBytes?: (count: number) => void): AsyncGenerator<string> {
-  async function* stored(): AsyncGenerator<Uint8Array> {
+  async function* rawChunks(): AsyncGenerator<Uint8Array> {
     for (let at = 0; at < input.size; at += size) {
       const bytes = await input.bytes(at, Math.min(input.size, at + size))
       yield bytes
@@ -47,7 +107,7 @@ async function* readTextChunks(input: Input, size: number, onBytes?: (count: num
   }
   const head = await input.bytes(0, Math.min(2, input.size))
   let decoder: Decoder | null = null
-  for await (const bytes of isGzip(head) ? gunzipped(stored()) : stored()) {
+  for await (const bytes of isGzip(head) ? gunzipped(rawChunks()) : rawChunks()) {
     decoder ??= decoderOf(detectEncoding(bytes))
     yield decoder.decode(bytes, { stream: true })
   }
@@ -65,15 +125,6 @@ export async function isLogFile(input: Input): Promise<boolean> {
     if (!(error instanceof UnreadableFile)) throw error
   }
   return looksLikeLog(head) && (input.size > MAX_POST_LENGTH || documentsInPost(head).length === 0)
-}
-
-export interface ReadLogsResult {
-  readonly report: LogReport
-  readonly unreadable: readonly UnreadFile[]
-  /** Number of files in folders and archives whose names are not those of logs. */
-  readonly skipped: number
-  /** JSON or YAML documents found in posts. */
-  readonly posted: readonly { readonly file: string; readonly line: number; readonly id: string }[]
 }
 
 /** Numbers files of the same name, so that a quoted line says which one it is from: `stderr`, `stderr (2)`. */
@@ -105,55 +156,4 @@ async function filesOf(input: Input): Promise<readonly Input[]> {
   if (!(await isZip(input))) return [input]
   const { filesInZip } = await import('../import/archives.ts')
   return (await filesInZip(input)).map(withCachedBytes)
-}
-
-/** Feeds files to a collector, up to `MAX_LOGS_MB` in all. */
-class LimitedReader {
-  readonly collector = new LogCollector()
-  readonly posted: ReadLogsResult['posted'][number][] = []
-  private unpackedSize = 0
-
-  async read(input: Input, onBytes: (count: number) => void): Promise<void> {
-    const tooLarge = new UnreadableFile({ why: this.unpackedSize === 0 ? 'tooLarge' : 'noRoom', limit: MAX_LOGS_MB })
-    if (this.unpackedSize + input.size > MAX_LOGS_MB * MB) throw tooLarge
-    const file = this.collector.addFile(input.name)
-    const mayBePost = !input.isInside && input.size <= MAX_POST_LENGTH
-    let postText = ''
-    try {
-      for await (const text of readTextChunks(input, MB, onBytes)) {
-        this.unpackedSize += text.length
-        if (this.unpackedSize > MAX_LOGS_MB * MB) throw tooLarge
-        file.write(text)
-        if (mayBePost && postText.length <= MAX_POST_LENGTH) postText += text
-      }
-    } finally {
-      file.end()
-    }
-    for (const { line, id } of documentsInPost(postText)) this.posted.push({ file: input.name, line, id })
-  }
-}
-
-/** `onProgress`: the part of the files that was read, 0 to 1. Files past the limit are listed as unreadable. */
-export async function readLogs(inputs: readonly Input[], onProgress?: (part: number) => void): Promise<ReadLogsResult> {
-  const unreadable: UnreadFile[] = []
-  const noteUnreadable = ({ name, isInside }: Input, error: unknown): void => {
-    if (!(error instanceof UnreadableFile)) throw error
-    unreadable.push({ name, isInside, reason: error.reason })
-  }
-  const files: Input[] = []
-  for (const input of inputs) {
-    const unpacked = await filesOf(input).catch((error) => noteUnreadable(input, error))
-    if (unpacked) files.push(...unpacked)
-  }
-  // A file that the user has picked is always read; one inside a folder or an archive only if it is named like a log.
-  const logs = withUniqueNames(files.filter(({ isInside, name }) => !isInside || isLogName(name)))
-  const totalBytes = logs.reduce((sum, { size }) => sum + size, 0)
-  let bytesRead = 0
-  const onBytes = (count: number): void => {
-    bytesRead += count
-    onProgress?.(bytesRead / totalBytes)
-  }
-  const reader = new LimitedReader()
-  for (const log of logs) await reader.read(log, onBytes).catch((error) => noteUnreadable(log, error))
-  return { report: reader.collector.report(), unreadable, skipped: files.length - logs.length, posted: reader.posted }
 }

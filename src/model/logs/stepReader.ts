@@ -92,7 +92,7 @@ export class StepReader {
         this.disconnectedLine = entry.toLine().text
         return []
       case 'confirmation':
-        findings.confirm(rule.causes)
+        findings.unattributed.confirm(rule.causes)
         return []
     }
   }
@@ -156,7 +156,7 @@ export class StepReader {
   }
 
   private addUpdate(task: LoggedTask, state: string, step: number | undefined, entry: LogEntry): void {
-    let update = task.updates.find((one) => one.state === state)
+    let update = task.updates.find((known) => known.state === state)
     if (!update) {
       update = { state: copyOutOfChunk(state), firstLine: entry.toLine(), steps: {}, firstStep: STEP.updateToAgent }
       task.updates.push(update)

@@ -1,9 +1,9 @@
-/** Collects the error lines of a log that match no known cause, and groups those with the same wording (a "kind"). */
+/** Collects the error lines of a log that match no known cause, and groups those with the same wording. */
 import type { LogLine, LogReport, UnexplainedError, LogEntry } from './report.ts'
 
-const MAX_KINDS = 200
-/** Characters of a message that tell its kind. */
-const KIND_LENGTH = 48
+const MAX_WORDINGS = 200
+/** Characters of a message that are compared. */
+const WORDING_LENGTH = 48
 const codeOf = (character: string): number => character.charCodeAt(0)
 const [SPACE, QUOTE, BRACKET, SLASH, NINE] = [codeOf(' '), codeOf("'"), codeOf('['), codeOf('/'), codeOf('9')]
 
@@ -17,12 +17,50 @@ const FATAL = /^(?:EXIT with status|ABORT: |Check failed|\*\*\* Aborted|terminat
 /** Matches prose around a pasted log, such as "I get an ERROR". */
 const PROSE = /^(?:[A-Za-z',.]+ ){2,}(?:ERROR|FATAL|SEVERE|WARN)/
 
-/** If a quote or a bracket opens at `start`, the offset at which it closes; else `start`. */
-function skipQuoted(text: string, start: number): number {
-  const code = text.charCodeAt(start)
-  if (code !== QUOTE && code !== BRACKET) return start
-  const end = text.indexOf(code === QUOTE ? "'" : ']', start + 1)
-  return end < 0 ? text.length : end
+export class UnexplainedErrors {
+  private readonly byWording = new Map<number, UnexplainedError>()
+  private lineCount = 0
+  /** The latest warning. Only the last warning is quoted, so its line is not copied until `report`. */
+  private warning: { toLine: () => LogLine; offset: number; count: number } | null = null
+
+  /** Adds an entry in which an error pattern has matched at `errorOffset`. */
+  add(entry: LogEntry, errorOffset: number): void {
+    const { text } = entry
+    const { levelInitial, offset } = readHeader(text, errorOffset)
+    if (HARMLESS_LEVELS.includes(levelInitial)) return
+    if (levelInitial === 'W') {
+      this.warning = { toLine: entry.toLine, offset, count: (this.warning?.count ?? 0) + 1 }
+      return
+    }
+    const wording = hashOfWording(text, offset)
+    const known = this.byWording.get(wording)
+    this.lineCount += 1
+    if (known) return void (known.count += 1)
+    const isFatal = levelInitial === 'F' || FATAL.test(text.slice(offset))
+    // A fatal line is often the last of a long log, so it gets extra room.
+    if (this.byWording.size < MAX_WORDINGS * (isFatal ? 2 : 1))
+      this.byWording.set(wording, { line: entry.toLine(), offset, isFatal, count: 1 })
+  }
+
+  report(): Pick<LogReport, 'unexplained' | 'unexplainedLines' | 'warning'> {
+    const last = this.warning
+    const warning = last && { line: last.toLine(), offset: last.offset, count: last.count, isFatal: false }
+    return { unexplained: [...this.byWording.values()], unexplainedLines: this.lineCount, warning }
+  }
+}
+
+/**
+ * The initial of a line's level, and the offset of its message. A level counts only if it precedes the error: an INFO line
+ * may quote an error. A line without a level counts as ERROR, and prose as INFO.
+ */
+function readHeader(text: string, errorOffset: number): { levelInitial: string; offset: number } {
+  const match = LOG_LEVEL.exec(text)
+  if (!match || match.index > errorOffset) return { levelInitial: 'E', offset: 0 }
+  const [header, glogLetter, levelWord = ''] = match
+  return {
+    levelInitial: glogLetter ?? (PROSE.test(text) ? 'I' : levelWord.charAt(0)),
+    offset: match.index + header.length,
+  }
 }
 
 /**
@@ -33,7 +71,7 @@ function hashOfWording(text: string, offset: number): number {
   let hash = 0
   let hashedLength = 0
   let wordStart = offset
-  while (wordStart < text.length && hashedLength < KIND_LENGTH) {
+  while (wordStart < text.length && hashedLength < WORDING_LENGTH) {
     let wordEnd = skipQuoted(text, wordStart)
     let isVariable = wordEnd > wordStart
     let hashWithWord = hash
@@ -53,45 +91,10 @@ function hashOfWording(text: string, offset: number): number {
   return hash >>> 2
 }
 
-/**
- * The initial of a line's level, and the offset of its message. A level counts only if it precedes the error: an INFO line
- * may quote an error. A line without a level counts as ERROR, and prose as INFO.
- */
-function readHeader(text: string, errorOffset: number): { level: string; offset: number } {
-  const match = LOG_LEVEL.exec(text)
-  if (!match || match.index > errorOffset) return { level: 'E', offset: 0 }
-  const [header, glogLetter, levelWord = ''] = match
-  return { level: glogLetter ?? (PROSE.test(text) ? 'I' : levelWord.charAt(0)), offset: match.index + header.length }
-}
-
-export class UnexplainedErrors {
-  private readonly kinds = new Map<number, UnexplainedError>()
-  private lines = 0
-  /** The latest warning. Only the last warning is quoted, so its line is not copied until `report`. */
-  private warning: { toLine: () => LogLine; offset: number; count: number } | null = null
-
-  /** Adds an entry in which an error pattern has matched at `errorOffset`. */
-  add(entry: LogEntry, errorOffset: number): void {
-    const { text } = entry
-    const { level, offset } = readHeader(text, errorOffset)
-    if (HARMLESS_LEVELS.includes(level)) return
-    if (level === 'W') {
-      this.warning = { toLine: entry.toLine, offset, count: (this.warning?.count ?? 0) + 1 }
-      return
-    }
-    const kind = hashOfWording(text, offset)
-    const known = this.kinds.get(kind)
-    this.lines += 1
-    if (known) return void (known.count += 1)
-    const isFatal = level === 'F' || FATAL.test(text.slice(offset))
-    // A fatal line is often the last of a long log, so it gets extra room.
-    if (this.kinds.size < MAX_KINDS * (isFatal ? 2 : 1))
-      this.kinds.set(kind, { line: entry.toLine(), offset, isFatal, count: 1 })
-  }
-
-  report(): Pick<LogReport, 'unexplained' | 'unexplainedLines' | 'warning'> {
-    const last = this.warning
-    const warning = last && { line: last.toLine(), offset: last.offset, count: last.count, isFatal: false }
-    return { unexplained: [...this.kinds.values()], unexplainedLines: this.lines, warning }
-  }
+/** If a quote or a bracket opens at `start`, the offset at which it closes; else `start`. */
+function skipQuoted(text: string, start: number): number {
+  const code = text.charCodeAt(start)
+  if (code !== QUOTE && code !== BRACKET) return start
+  const end = text.indexOf(code === QUOTE ? "'" : ']', start + 1)
+  return end < 0 ? text.length : end
 }

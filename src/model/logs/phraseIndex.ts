@@ -1,0 +1,70 @@
+/**
+ * Searches a log line for hundreds of ASCII phrases at once, fast enough for a gigabyte of logs.
+ *
+ * A window of four characters, read as one 32-bit number, moves over the line in steps of two. It thus meets the phrase
+ * "Memory limit" either as "Memo" or, one character late, as "emor". A table of hints tells from the window's hash
+ * whether either may be the case. Only then is the text compared, by walking a prefix tree of the phrases.
+ */
+import { getOrAdd } from '#base/collections.ts'
+import { encodeText } from '#base/platform.ts'
+import { PrefixTree } from './prefixTree.ts'
+import { MAX_ENTRY_LENGTH } from './report.ts'
+
+const WINDOW_LENGTH = 4
+const HASH_BITS = 16
+/** The bits of a hint: a phrase may start at the window, or one character before it. */
+const STARTS_HERE = 0b01
+const STARTS_BEFORE = 0b10
+const ASCII_CODES = Array.from({ length: 128 }, (_, code) => code)
+
+/** A copy of the line being searched: bytes are read several times faster than a string's characters. */
+const lineBytes = new Uint8Array(3 * MAX_ENTRY_LENGTH + WINDOW_LENGTH)
+const lineView = new DataView(lineBytes.buffer)
+
+const windowOf = (codes: readonly number[]): number => codes.reduce((packed, code) => (packed << 8) | code, 0)
+const hashOf = (window: number): number => Math.imul(window, 0x9e37_79b1) >>> (32 - HASH_BITS)
+
+type OnPhrase<Value> = (value: Value, offset: number) => void
+
+export class PhraseIndex<Value> {
+  private readonly hintsByHash = new Uint8Array(2 ** HASH_BITS)
+  private readonly treesByFirstWindow = new Map<number, PrefixTree<Value>>()
+
+  /** The phrase must have at least four characters. */
+  add(phrase: string, value: Value): void {
+    const codes = Array.from(phrase, (character) => character.charCodeAt(0))
+    const firstWindow = windowOf(codes.slice(0, WINDOW_LENGTH))
+    getOrAdd(this.treesByFirstWindow, firstWindow, () => new PrefixTree<Value>()).add(codes, value)
+    this.addHint(firstWindow, STARTS_HERE)
+    // The late window ends with the fifth character, which may be anything after a phrase of four.
+    const fifthCodes = codes.length > WINDOW_LENGTH ? [phrase.charCodeAt(WINDOW_LENGTH)] : ASCII_CODES
+    for (const fifth of fifthCodes) this.addHint(windowOf([...codes.slice(1, WINDOW_LENGTH), fifth]), STARTS_BEFORE)
+  }
+
+  /** Reports each occurrence of a phrase, from left to right. */
+  search(text: string, onPhrase: OnPhrase<Value>): void {
+    const { hintsByHash } = this
+    const line = text.slice(0, MAX_ENTRY_LENGTH)
+    // Replace non-ASCII characters if there are any, so that byte offsets equal string offsets.
+    if (encodeText(lineBytes, 0, line) !== line.length) encodeText(lineBytes, 0, line.replace(/[^ -~]/g, '?'))
+    lineBytes[line.length] = 0 // No phrase has this byte, so every comparison stops at the end of the line.
+    for (let offset = 0, last = line.length + 1 - WINDOW_LENGTH; offset <= last; offset += 2) {
+      const hint = hintsByHash[hashOf(lineView.getInt32(offset))] as number
+      if (hint === 0) continue
+      if (hint & STARTS_BEFORE && offset > 0) this.compareAt(offset - 1, onPhrase)
+      if (hint & STARTS_HERE) this.compareAt(offset, onPhrase)
+    }
+  }
+
+  private compareAt(start: number, onPhrase: OnPhrase<Value>): void {
+    let node = this.treesByFirstWindow.get(lineView.getInt32(start)) ?? null
+    for (let offset = start; node; offset += 1) {
+      node = node.child(lineBytes[offset] as number)
+      if (node?.values) for (const value of node.values) onPhrase(value, start)
+    }
+  }
+
+  private addHint(window: number, bit: number): void {
+    this.hintsByHash[hashOf(window)] = (this.hintsByHash[hashOf(window)] as number) | bit
+  }
+}
