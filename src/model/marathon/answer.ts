@@ -17,14 +17,14 @@ import {
 import type { GroupDependencies } from './dependencies.ts'
 import { canonicalPath, segments } from './ids.ts'
 import { describeJsonError, parseJson } from './jsonText.ts'
-import { hasVolumes, migrate } from './migrate.ts'
+import { migrate } from './migrate.ts'
 import { assignServicePorts, normalise } from './normalise.ts'
 import { appDocument, updateDocument, withDefaults } from './read.ts'
 import type { Reader } from './reader.ts'
-import { checkCanonical, checkDefinition, checkTree } from './rules.ts'
+import { checkCanonical, checkDefinition } from './rules.ts'
 import { checkDeprecated } from './rulesDeprecated.ts'
-import { checkSharing } from './rulesExternal.ts'
 import type { Settings } from './rulesFeatures.ts'
+import { checkAppInTree } from './rulesTree.ts'
 import type { App, RawApp } from './shape.ts'
 import { checkResidentUpdate, applyUpdate } from './update.ts'
 import { createdApp } from './write.ts'
@@ -115,11 +115,7 @@ export function validateAndNormalise(raw: RawApp, old: App | null, cluster: Clus
   validate((errors) => checkCanonical(canonical, cluster, validRoles(canonical.id, old, cluster), errors))
   const app = normalise(canonical, cluster)
   validate((errors) => checkDefinition(app, errors))
-  validate((errors) => {
-    checkTree(app, cluster, errors)
-    if (hasVolumes(app, 'external') || hasVolumes(app, 'csi'))
-      checkSharing([...cluster.apps.filter(({ id }) => id !== app.id), app], errors)
-  })
+  validate((errors) => checkAppInTree(app, cluster, errors))
   const withPorts = assignServicePorts(app, old, cluster)
   if (old) validate((errors) => checkResidentUpdate(old, withPorts, errors))
   return withPorts

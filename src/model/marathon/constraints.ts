@@ -191,7 +191,7 @@ function isBalanced(agentValue: string, others: readonly string[], instances: nu
   if (ownCount === undefined) return counts.size < groups
   const perGroup = Math.floor(instances / groups)
   const extrasPlaced = [...counts.values()].reduce((sum, count) => sum + Math.max(0, count - perGroup), 0)
-  return ownCount < perGroup || (ownCount === perGroup && (instances % groups) - extrasPlaced > 0)
+  return ownCount < perGroup || (ownCount === perGroup && extrasPlaced < instances % groups)
 }
 
 /**

@@ -27,9 +27,9 @@ export class ValidationErrors {
     else if (!errors.includes(error)) errors.push(error)
   }
 
-  /** Adds the error if `holds` is false. */
-  demand(holds: boolean, path: string, error: string): void {
-    if (!holds) this.add(path, error)
+  /** Adds the error if `condition` is false. */
+  demand(condition: boolean, path: string, error: string): void {
+    if (!condition) this.add(path, error)
   }
 
   get any(): boolean {

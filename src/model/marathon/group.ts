@@ -1,6 +1,8 @@
 /**
- * Parses a group document as `POST` and `PUT /v2/groups` do: first its types, then each app by the rules for apps,
- * within the changed tree. Source: GroupsResource.scala, GroupConversion.scala, GroupNormalization.scala.
+ * Applies a group document to the cluster, as `POST` and `PUT /v2/groups` do. A list in the document replaces the old
+ * one, and an omitted (null) list keeps it: `{ "id": "/shop", "apps": [] }` deletes /shop/cart, but keeps
+ * /shop/eu/cart, because `groups` is omitted. Source: GroupsResource.scala, GroupConversion.scala,
+ * GroupNormalization.scala.
  */
 import { type Result, err } from '#base/result.ts'
 import { type ClusterView, validateAndNormalise, readBody } from './answer.ts'
@@ -17,51 +19,10 @@ export interface GroupChange {
   readonly dependencies: GroupDependencies
 }
 
-/** A group of the request and all groups below it, each with its absolute id. */
-function flatten(update: GroupUpdate, parent: string): readonly (GroupUpdate & { readonly id: string })[] {
-  const id = canonicalPath(update.id ?? '', parent)
-  return [{ ...update, id }, ...(update.groups ?? []).flatMap((inner) => flatten(inner, id))]
-}
+/** A group that the request's document lists, with its absolute id. */
+type ListedGroup = GroupUpdate & { readonly id: string }
 
-type ListedGroups = ReturnType<typeof flatten>
-
-/** Whether an existing app survives a group's update: only if the update omits the list that would contain the app. */
-function keepsApp({ id, apps, groups }: ListedGroups[number], appId: string): boolean {
-  return parentGroup(appId) === id ? apps === null : groups === null && isBelow(appId, id)
-}
-
-/**
- * Subgroups keep their dependencies unless a `groups` list replaces them. `listed` has parents first, so the nearest
- * listed group above a subgroup has the last word.
- */
-function updatedDependencies(listed: ListedGroups, known: GroupDependencies = new Map()): GroupDependencies {
-  const updated = new Map(known)
-  for (const { id, groups, dependencies } of listed) {
-    for (const [subgroup, old] of known) {
-      if (!isBelow(subgroup, id)) continue
-      if (groups === null) updated.set(subgroup, old)
-      else updated.delete(subgroup)
-    }
-    updated.set(id, dependencies?.map((path) => canonicalPath(path, id)) ?? known.get(id) ?? [])
-  }
-  return updated
-}
-
-/** Resolves the app's id and dependencies relative to its group. */
-function inGroup(app: RawApp, group: string): RawApp {
-  const id = canonicalPath(app.id, group)
-  if (parentGroup(id) !== group) throw new Rejection(notValidAt('/id', `Identifier is not child of '${group}'`))
-  return { ...app, id, dependencies: app.dependencies.map((path) => canonicalPath(path, group)) }
-}
-
-function scaleGroup(cluster: ClusterView, id: string, factor: number): GroupChange {
-  const apps = cluster.apps.map((app) =>
-    isBelow(app.id, id) ? { ...app, instances: Math.ceil(app.instances * factor) } : app,
-  )
-  return { id, apps, dependencies: cluster.groupDependencies ?? new Map() }
-}
-
-/** @param path the group that the request is sent to; the document's id is relative to it */
+/** Handles `PUT /v2/groups/{path}`. The document's id is relative to `path`. */
 export function changeGroup(document: unknown, cluster: ClusterView, path = '/'): Result<GroupChange, MarathonError> {
   return catchRejection(() => {
     const update = readBody(document, groupDocument)
@@ -70,9 +31,10 @@ export function changeGroup(document: unknown, cluster: ClusterView, path = '/')
     const listed = flatten(update, path)
     const dependencies = updatedDependencies(listed, cluster.groupDependencies)
     let apps = cluster.apps.filter((app) => !isBelow(app.id, id) || listed.some((group) => keepsApp(group, app.id)))
+    // Each listed app is validated against the kept apps and those listed before it.
     for (const group of listed)
       for (const given of group.apps ?? []) {
-        const raw = inGroup(given, group.id)
+        const raw = withAbsoluteIds(given, group.id)
         const old = cluster.apps.find((app) => app.id === raw.id) ?? null
         const updated = validateAndNormalise(raw, old, { ...cluster, apps, groupDependencies: dependencies })
         apps = [...apps.filter((app) => app.id !== raw.id), updated]
@@ -90,4 +52,45 @@ export function createGroup(document: unknown, cluster: ClusterView, path = '/')
   if (isGroup) return err(refusal(409, `Group ${id} is already created. Use PUT to change this group.`))
   const isApp = cluster.apps.some((app) => app.id === id)
   return isApp ? err(refusal(409, `An app with the path ${id} already exists.`)) : change
+}
+
+/** A group and all groups below it, parents first. */
+function flatten(update: GroupUpdate, parent: string): readonly ListedGroup[] {
+  const id = canonicalPath(update.id ?? '', parent)
+  return [{ ...update, id }, ...(update.groups ?? []).flatMap((inner) => flatten(inner, id))]
+}
+
+/** Whether the group omits the list that would contain an existing app, so that the app stays. */
+function keepsApp(group: ListedGroup, appId: string): boolean {
+  if (parentGroup(appId) === group.id) return group.apps === null
+  return isBelow(appId, group.id) && group.groups === null
+}
+
+/** An existing group stays unless its nearest listed ancestor has a new list of `groups`. */
+function keepsGroup(listed: readonly ListedGroup[], groupId: string): boolean {
+  const ancestor = listed.findLast(({ id }) => isBelow(groupId, id))
+  return !ancestor || ancestor.groups === null
+}
+
+function updatedDependencies(listed: readonly ListedGroup[], old: GroupDependencies = new Map()): GroupDependencies {
+  const updated = new Map([...old].filter(([groupId]) => keepsGroup(listed, groupId)))
+  for (const { id, dependencies } of listed) {
+    const given = dependencies?.map((path) => canonicalPath(path, id))
+    updated.set(id, given ?? old.get(id) ?? [])
+  }
+  return updated
+}
+
+/** Resolves the app's id and dependencies relative to its group. */
+function withAbsoluteIds(app: RawApp, group: string): RawApp {
+  const id = canonicalPath(app.id, group)
+  if (parentGroup(id) !== group) throw new Rejection(notValidAt('/id', `Identifier is not child of '${group}'`))
+  return { ...app, id, dependencies: app.dependencies.map((path) => canonicalPath(path, group)) }
+}
+
+function scaleGroup(cluster: ClusterView, id: string, factor: number): GroupChange {
+  const apps = cluster.apps.map((app) =>
+    isBelow(app.id, id) ? { ...app, instances: Math.ceil(app.instances * factor) } : app,
+  )
+  return { id, apps, dependencies: cluster.groupDependencies ?? new Map() }
 }

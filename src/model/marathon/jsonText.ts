@@ -1,5 +1,5 @@
 /**
- * Parses the JSON of a request to Marathon. If `JSON.parse` fails, `locate` finds the error with the scanner of
+ * Parses the JSON of a request to Marathon. If `JSON.parse` fails, `locateError` finds the error with the scanner of
  * `base/jsonSyntax.ts` and phrases it as Marathon does, so that the message is the same in every JavaScript engine.
  */
 import { isPlainObject } from '#base/json.ts'
@@ -21,12 +21,12 @@ export function isObject(value: Json | undefined): value is JsonObject {
 }
 
 export function parseJson(text: string): Result<Json, JsonParseError> {
-  const deep = firstTooDeep(text)
-  if (deep !== null) return err(errorAt(text, deep, `nested deeper than ${MAX_DEPTH} levels`))
+  const tooDeepAt = firstTooDeep(text)
+  if (tooDeepAt !== null) return err(errorAt(text, tooDeepAt, `nested deeper than ${MAX_DEPTH} levels`))
   try {
     return ok(JSON.parse(text) as Json)
   } catch {
-    const { offset, what } = locate(text)
+    const { offset, what } = locateError(text)
     return err(errorAt(text, offset, what))
   }
 }
@@ -43,17 +43,17 @@ function errorAt(text: string, offset: number, what: string): JsonParseError {
 
 function firstTooDeep(text: string): number | null {
   let depth = 0
-  let quoted = false
+  let isInString = false
   for (let i = 0; i < text.length; i += 1) {
-    const c = text[i]
-    if (quoted) {
-      if (c === '\\') i += 1
-      else if (c === '"') quoted = false
-    } else if (c === '"') quoted = true
-    else if (c === '{' || c === '[') {
+    const character = text[i]
+    if (isInString) {
+      if (character === '\\') i += 1
+      else if (character === '"') isInString = false
+    } else if (character === '"') isInString = true
+    else if (character === '{' || character === '[') {
       depth += 1
       if (depth > MAX_DEPTH) return i
-    } else if (c === '}' || c === ']') depth -= 1
+    } else if (character === '}' || character === ']') depth -= 1
   }
   return null
 }
@@ -73,13 +73,14 @@ const EXPECTED: Readonly<Record<JsonSyntaxError['expected'], string>> = {
 }
 
 function unexpected(text: string, offset: number, wanted: string): ErrorAtOffset {
-  const c = text[offset]
-  const found = c === undefined ? 'end-of-input' : `character ('${c}' (code ${c.codePointAt(0)}))`
+  const character = text[offset]
+  const found =
+    character === undefined ? 'end-of-input' : `character ('${character}' (code ${character.codePointAt(0)}))`
   return { offset, what: `Unexpected ${found}: was expecting ${wanted}` }
 }
 
 /** The scanner stops at the backslash of a bad escape; Marathon reports the character that is wrong. */
-function inString(text: string, offset: number): ErrorAtOffset {
+function errorInString(text: string, offset: number): ErrorAtOffset {
   if (offset === text.length) return unexpected(text, offset, 'closing quote for a string value')
   if (text[offset] !== '\\') return unexpected(text, offset, EXPECTED.character)
   const digits = /^u[\dA-Fa-f]*/.exec(text.slice(offset + 1, offset + 5))?.[0]
@@ -87,11 +88,11 @@ function inString(text: string, offset: number): ErrorAtOffset {
 }
 
 /** Finds the first syntax error in a text that the engine refused. */
-function locate(text: string): ErrorAtOffset {
+function locateError(text: string): ErrorAtOffset {
   const error = jsonSyntaxError(text)
   if (error === null) return { offset: text.length, what: 'Unexpected end-of-input' }
   const { offset, expected } = error
-  if (expected === 'character') return inString(text, offset)
+  if (expected === 'character') return errorInString(text, offset)
   // The scanner reads `nullx` as `null` and stops at the `x`; Marathon reports the whole word.
   const literal = /(?:true|false|null)$/.exec(text.slice(Math.max(0, offset - 5), offset))?.[0] ?? ''
   const start = offset - literal.length

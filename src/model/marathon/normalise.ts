@@ -117,23 +117,19 @@ export function servicePorts(app: App): readonly number[] {
 export function assignServicePorts(app: App, old: App | null, cluster: ClusterView): App {
   const requested = servicePorts(app)
   const { low, high } = cluster.servicePorts ?? SERVICE_PORTS
-  const reusable = (old === null ? [] : servicePorts(old)).filter(
-    (p) => p >= low && p <= high && !requested.includes(p),
-  )
+  const oldPorts = old ? servicePorts(old) : []
+  const reusable = oldPorts.filter((port) => port >= low && port <= high && !requested.includes(port))
   // 1 at the index of each used port. With thousands of apps, a Set per request would dominate the simulation's time.
   const used = new Uint8Array(high + 1)
   const portOwners = requested.includes(0) ? [...cluster.apps, app, ...(old ? [old] : [])] : []
   for (const owner of portOwners) for (const port of servicePorts(owner)) used[port] = 1
-  const assigned: number[] = []
-  let lowestUnused = low
-  for (const port of requested) {
-    while (used[lowestUnused] === 1) lowestUnused += 1
-    const chosen = port !== 0 ? port : (reusable.shift() ?? lowestUnused)
-    if (chosen > high && port === 0)
-      throw conversionFailure(`All ports in the range [${low}-${high}] are already in use`)
-    used[chosen] = 1
-    assigned.push(chosen)
+  const allocatePort = (): number => {
+    const port = reusable.shift() ?? used.indexOf(0, low)
+    if (port < 0) throw conversionFailure(`All ports in the range [${low}-${high}] are already in use`)
+    used[port] = 1
+    return port
   }
+  const assigned = requested.map((port) => (port === 0 ? allocatePort() : port))
   return withServicePorts(app, assigned)
 }
 

@@ -10,16 +10,55 @@ import { defaultUnreachable, defaultUpgrade } from './normalise.ts'
 import { isPodDocument } from './podDocument.ts'
 import { appDocument } from './read.ts'
 import { type Pod, type PodResources, podDocument } from './readPod.ts'
-import {
-  checkPod,
-  checkPodInTree,
-  checkPodUpdate,
-  checkResidentRole,
-  constraintList,
-  isResidentPod,
-} from './rulesPod.ts'
+import { checkPod, checkPodUpdate, checkResidentRole, constraintList, isResidentPod } from './rulesPod.ts'
+import { checkPodInTree } from './rulesTree.ts'
 import type { App, Container, Volume } from './shape.ts'
 import { commandText, healthCheckOf } from './writePod.ts'
+
+/** Parses a new pod or app, whichever the document is. */
+export function parseRunSpec(document: unknown, cluster: ClusterView): Result<App, MarathonError> {
+  return isPodDocument(document) ? parsePod(document, cluster) : parseApp(document, cluster)
+}
+
+/**
+ * Parses a document as `POST` and `PUT /v2/pods` do: validates it, adds defaults, then checks it against the cluster.
+ * `old`: the pod that it replaces. `isForced`: whether a resident pod may change its role.
+ */
+export function parsePod(
+  document: unknown,
+  cluster: ClusterView = EMPTY_CLUSTER,
+  old: App | null = null,
+  isForced = true,
+): Result<App, MarathonError> {
+  return catchRejection(() => {
+    const given = readBody(document, podDocument)
+    validate((errors) => checkPod(given.pod, cluster, errors))
+    const pod = withDefaults(given.pod, cluster)
+    const spec = runSpecOf(resolveIdAndRoles(pod, old, cluster), pod, given.instances)
+    const roleToKeep = old && !isForced ? old.role : null
+    if (isResidentPod(pod)) validate((errors) => checkResidentRole(spec.role, roleToKeep, errors))
+    validate((errors) => checkPodInTree(spec.id, cluster, errors))
+    if (old) validate((errors) => checkPodUpdate(old, spec, errors))
+    return spec
+  })
+}
+
+function withDefaults(pod: Pod, { defaultNetworkName }: ClusterView): Pod {
+  const isResident = isResidentPod(pod)
+  const { minimumHealthCapacity, maximumOverCapacity } = defaultUpgrade(isResident)
+  const { networks, scheduling } = pod
+  return {
+    ...withHostPorts(pod),
+    networks: networks.map((network) =>
+      network.mode === 'container' ? { ...network, name: network.name ?? defaultNetworkName } : network,
+    ),
+    scheduling: {
+      ...scheduling,
+      upgrade: scheduling.upgrade ?? { minimumHealthCapacity, maximumOverCapacity },
+      unreachableStrategy: scheduling.unreachableStrategy ?? defaultUnreachable(isResident),
+    },
+  }
+}
 
 /** Outside container networks every endpoint gets a host port. */
 function withHostPorts(pod: Pod): Pod {
@@ -31,29 +70,6 @@ function withHostPorts(pod: Pod): Pod {
   return { ...pod, containers }
 }
 
-function normalised(pod: Pod, { defaultNetworkName }: ClusterView): Pod {
-  const isResident = isResidentPod(pod)
-  const { minimumHealthCapacity, maximumOverCapacity } = defaultUpgrade(isResident)
-  const { networks, scheduling } = pod
-  return {
-    ...withHostPorts(pod),
-    networks: networks.map((one) =>
-      one.mode === 'container' ? { ...one, name: one.name ?? defaultNetworkName } : one,
-    ),
-    scheduling: {
-      ...scheduling,
-      upgrade: scheduling.upgrade ?? { minimumHealthCapacity, maximumOverCapacity },
-      unreachableStrategy: scheduling.unreachableStrategy ?? defaultUnreachable(isResident),
-    },
-  }
-}
-
-/** Sum of one resource over executor and containers, added in thousandths to avoid floating-point errors. */
-function total({ executorResources, containers }: Pod, name: keyof PodResources): number {
-  const parts = [{ gpus: 0, ...executorResources }, ...containers.map(({ resources }) => resources)]
-  return parts.reduce((sum, part) => sum + Math.round(part[name] * 1000), 0) / 1000
-}
-
 /** A pod's id and roles follow the rules for apps, so we validate a stub app that has only these and a dummy `cmd`. */
 function resolveIdAndRoles({ id, role, scheduling }: Pod, old: App | null, cluster: ClusterView) {
   const { acceptedResourceRoles: roles } = scheduling.placement
@@ -63,43 +79,12 @@ function resolveIdAndRoles({ id, role, scheduling }: Pod, old: App | null, clust
   return validateAndNormalise(stub, oldWithoutVolumes, { ...cluster, apps: [], groups: [], pods: [] })
 }
 
-/** The executor holds a pod's persistent volumes, under their names. */
-function persistentVolumes({ volumes }: Pod): readonly Volume[] {
-  return volumes.flatMap(({ name, persistent }) =>
-    persistent === null ? [] : [{ kind: 'persistent', containerPath: name, persistent, mode: 'RW' }],
-  )
-}
-
-/** Endpoints as port mappings, the only form of an app's ports that can mix fixed, dynamic and no host ports. */
-function portMembers(pod: Pod): Pick<App, 'container' | 'networks' | 'portDefinitions'> {
-  const portMappings = pod.containers
-    .flatMap(({ endpoints }) => endpoints)
-    .map(({ name, containerPort, hostPort }) => ({
-      name,
-      hostPort,
-      containerPort: containerPort ?? 0,
-      servicePort: 0,
-      protocol: 'tcp' as const,
-      labels: {},
-      networkNames: [],
-    }))
-  const volumes = persistentVolumes(pod)
-  // An app has only one image, so the duration and failure of a pull are simulated with the pod's first image.
-  const image = pod.containers.find((one) => one.image)?.image
-  const docker = image
-    ? { image: image.id, forcePullImage: image.forcePull ?? false, privileged: false, parameters: [], pullConfig: null }
-    : null
-  const container: Container = { type: 'MESOS', docker, portMappings, volumes, linuxInfo: null }
-  // Port mappings need a container network, so the app gets a dummy one. The real networks stay in `App.pod`.
-  return { container, networks: [{ mode: 'container', name: 'pod', labels: {} }], portDefinitions: [] }
-}
-
 function runSpecOf(stubApp: App, pod: Pod, instances: number): App {
   const { labels, user, secrets, environment, scheduling, containers } = pod
   const { backoff, backoffFactor, maxLaunchDelay } = scheduling.backoff
   return {
     ...stubApp,
-    ...portMembers(pod),
+    ...containerAndPortsOf(pod),
     labels,
     user,
     secrets,
@@ -124,30 +109,39 @@ function runSpecOf(stubApp: App, pod: Pod, instances: number): App {
   }
 }
 
-/**
- * Parses a document as `POST` and `PUT /v2/pods` do: validates it, adds defaults, then checks it against the cluster.
- * `old`: the pod that it replaces. `isForced`: whether a resident pod may change its role.
- */
-export function parsePod(
-  document: unknown,
-  cluster: ClusterView = EMPTY_CLUSTER,
-  old: App | null = null,
-  isForced = true,
-): Result<App, MarathonError> {
-  return catchRejection(() => {
-    const given = readBody(document, podDocument)
-    validate((errors) => checkPod(given.pod, cluster, errors))
-    const pod = normalised(given.pod, cluster)
-    const spec = runSpecOf(resolveIdAndRoles(pod, old, cluster), pod, given.instances)
-    const roleToKeep = old && !isForced ? old.role : null
-    if (isResidentPod(pod)) validate((errors) => checkResidentRole(spec.role, roleToKeep, errors))
-    validate((errors) => checkPodInTree(spec.id, cluster, errors))
-    if (old) validate((errors) => checkPodUpdate(old, spec, errors))
-    return spec
-  })
+/** Sum of one resource over executor and containers, added in thousandths to avoid floating-point errors. */
+function total({ executorResources, containers }: Pod, name: keyof PodResources): number {
+  const parts = [{ gpus: 0, ...executorResources }, ...containers.map(({ resources }) => resources)]
+  return parts.reduce((sum, part) => sum + Math.round(part[name] * 1000), 0) / 1000
 }
 
-/** Parses a new pod or app, whichever the document is. */
-export function parseRunSpec(document: unknown, cluster: ClusterView): Result<App, MarathonError> {
-  return isPodDocument(document) ? parsePod(document, cluster) : parseApp(document, cluster)
+/** The executor holds a pod's persistent volumes, under their names. */
+function persistentVolumes({ volumes }: Pod): readonly Volume[] {
+  return volumes.flatMap(({ name, persistent }) =>
+    persistent === null ? [] : [{ kind: 'persistent', containerPath: name, persistent, mode: 'RW' }],
+  )
+}
+
+/** Endpoints as port mappings, the only form of an app's ports that can mix fixed, dynamic and no host ports. */
+function containerAndPortsOf(pod: Pod): Pick<App, 'container' | 'networks' | 'portDefinitions'> {
+  const portMappings = pod.containers
+    .flatMap(({ endpoints }) => endpoints)
+    .map(({ name, containerPort, hostPort }) => ({
+      name,
+      hostPort,
+      containerPort: containerPort ?? 0,
+      servicePort: 0,
+      protocol: 'tcp' as const,
+      labels: {},
+      networkNames: [],
+    }))
+  const volumes = persistentVolumes(pod)
+  // An app has only one image, so the duration and failure of a pull are simulated with the pod's first image.
+  const image = pod.containers.find((member) => member.image)?.image
+  const docker = image
+    ? { image: image.id, forcePullImage: image.forcePull ?? false, privileged: false, parameters: [], pullConfig: null }
+    : null
+  const container: Container = { type: 'MESOS', docker, portMappings, volumes, linuxInfo: null }
+  // Port mappings need a container network, so the app gets a dummy one. The real networks stay in `App.pod`.
+  return { container, networks: [{ mode: 'container', name: 'pod', labels: {} }], portDefinitions: [] }
 }

@@ -90,14 +90,15 @@ function missingMemberError(name: string, value: Json): string {
 export function object<M extends Members>(members: M, onMissing = missingMemberError): Reader<Values<M>> {
   const entries = Object.entries(members)
   return (value, path, errors) => {
-    const read = entries.map(([name, member]) => {
+    const readMember = (name: string, member: Members[string]): unknown => {
       const given = isObject(value) && Object.hasOwn(value, name) ? value[name] : undefined
       const at = `${path}/${name}`
-      if (typeof member === 'function')
-        return [name, given === undefined ? reportError(errors, at, onMissing(name, value)) : member(given, at, errors)]
-      return [name, given === undefined || given === null ? member.otherwise : member.reader(given, at, errors)]
-    })
-    return read.every(([, each]) => each !== undefined) ? Object.fromEntries(read) : undefined
+      const isOptional = typeof member !== 'function'
+      if (isOptional) return given === undefined || given === null ? member.otherwise : member.reader(given, at, errors)
+      return given === undefined ? reportError(errors, at, onMissing(name, value)) : member(given, at, errors)
+    }
+    const results = entries.map(([name, member]) => [name, readMember(name, member)])
+    return results.every(([, result]) => result !== undefined) ? Object.fromEntries(results) : undefined
   }
 }
 

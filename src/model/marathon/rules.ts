@@ -1,19 +1,15 @@
 /**
- * Marathon's validation rules for an app, with its own messages and paths. `errors.demand(condition, path, message)`
- * records the message if the condition is false. These rules are stages 4 to 6 of the request handling in `answer.ts`.
- * Source: AppValidation.scala, SchedulingValidation.scala, PathId.scala, Group.scala;
- * docs/reference/marathon.md#rules-over-several-fields.
+ * Marathon's validation rules for an app, with its own messages and paths: stages 4 and 5 of `answer.ts`. Source:
+ * AppValidation.scala, SchedulingValidation.scala, PathId.scala; docs/reference/marathon.md#rules-over-several-fields.
  */
-import type { ClusterView } from './answer.ts'
 import { constraintError } from './constraints.ts'
-import { type Dependent, dependsOn, hasDependencies, type GroupDependencies } from './dependencies.ts'
 import { type ValidationErrors, javaDouble } from './errors.ts'
-import { groupsAbove, isSegment, RESERVED_SEGMENTS, SEGMENT_PATTERN, segments } from './ids.ts'
+import { isSegment, RESERVED_SEGMENTS, SEGMENT_PATTERN, segments } from './ids.ts'
 import { type CanonicalApp, hasVolumes, isMesosLevel } from './migrate.ts'
 import { checkContainer, checkDefinitions, checkNetworks } from './rulesContainer.ts'
 import { isUri } from './rulesDeprecated.ts'
 import { checkCsiApp, checkDvdiApp } from './rulesExternal.ts'
-import { demandFeature, demandSecrets, type Settings } from './rulesFeatures.ts'
+import { requireFeature, requireSecrets, type Settings } from './rulesFeatures.ts'
 import type { App, HealthCheck } from './shape.ts'
 
 /** Stage 4: rules for a canonical app, one whose deprecated fields have been migrated. */
@@ -94,15 +90,15 @@ function hasPort(check: HealthCheck, portCount: number): boolean {
   return check.portIndex === null ? check.port !== null || portCount === 1 : check.portIndex < portCount
 }
 
-function demandNames(members: object, path: string, errors: ValidationErrors): void {
+function requireNames(members: object, path: string, errors: ValidationErrors): void {
   Object.keys(members).forEach((name, index) =>
     errors.demand(name !== '', `${path}/keys(${index})`, 'must not be empty'),
   )
 }
 
 export function checkSecrets(secrets: App['secrets'], settings: Settings, errors: ValidationErrors): void {
-  if (settings.features.has('secrets')) return demandNames(secrets, '/secrets', errors)
-  if (Object.keys(secrets).length > 0) demandSecrets(settings, '/secrets', errors)
+  if (settings.features.has('secrets')) return requireNames(secrets, '/secrets', errors)
+  if (Object.keys(secrets).length > 0) requireSecrets(settings, '/secrets', errors)
 }
 
 export function checkEnvironment(
@@ -112,7 +108,7 @@ export function checkEnvironment(
   settings: Settings,
   errors: ValidationErrors,
 ): void {
-  demandNames(env, path, errors)
+  requireNames(env, path, errors)
   const references = Object.entries(env).filter(([, value]) => typeof value !== 'string')
   errors.demand(
     settings.features.has('secrets') || references.length === 0,
@@ -146,7 +142,7 @@ function checkRoles(app: CanonicalApp, validRoles: readonly string[], errors: Va
 function checkGpus(app: CanonicalApp, settings: Settings, errors: ValidationErrors): void {
   if (app.gpus === 0) return
   errors.demand(app.container?.type !== 'DOCKER', '/', 'GPU resources only work with the Mesos containerizer')
-  demandFeature('gpu_resources', settings, '/', errors)
+  requireFeature('gpu_resources', settings, '/', errors)
 }
 
 function checkDcosMigrationLabels({ labels }: CanonicalApp, errors: ValidationErrors): void {
@@ -180,10 +176,10 @@ function checkUpgrade(app: CanonicalApp, errors: ValidationErrors): void {
   errors.demand(!single || app.instances <= 1, '/', 'Single instance app may only have one instance')
   if (app.upgradeStrategy === null) return
   const { minimumHealthCapacity, maximumOverCapacity } = app.upgradeStrategy
-  const demandZero = (value: number, name: string) =>
+  const requireZero = (value: number, name: string) =>
     errors.demand(value === 0, `/upgradeStrategy/${name}`, `got ${javaDouble(value)}, expected 0.0`)
-  if (single) demandZero(minimumHealthCapacity, 'minimumHealthCapacity')
-  if (single || hasVolumes(app, 'persistent')) demandZero(maximumOverCapacity, 'maximumOverCapacity')
+  if (single) requireZero(minimumHealthCapacity, 'minimumHealthCapacity')
+  if (single || hasVolumes(app, 'persistent')) requireZero(maximumOverCapacity, 'maximumOverCapacity')
 }
 
 function checkResident(app: CanonicalApp, errors: ValidationErrors): void {
@@ -240,35 +236,4 @@ export function checkDefinition(app: App, errors: ValidationErrors): void {
   }
   errors.demand(!hasVolumes(app, 'persistent') || app.role !== '*', '/role', 'Resident apps cannot have the role *')
   checkCsiApp(app, errors)
-}
-
-/** Stage 6: rules for the root group. Source: Group.scala, RootGroup.scala. */
-export function checkTree(app: App, others: ClusterView, errors: ValidationErrors): void {
-  const prefix = `${app.id}/`
-  const isBelow = (id: string): boolean => id.startsWith(prefix)
-  const isGroup = others.groups.includes(app.id) || others.pods.some(isBelow)
-  const above = groupsAbove(app.id)
-  const clash = isGroup || others.apps.some(({ id }) => isBelow(id) || above.includes(id))
-  errors.demand(!clash, '/', 'Groups and Applications may not have the same identifier.')
-  errors.demand(!others.pods.some((id) => above.includes(id)), '/', 'Groups and Pods may not have the same identifier.')
-  errors.demand(!others.pods.includes(app.id), '/', 'Applications and Pods may not share the same id')
-  if (app.dependencies.length === 0 && (others.groupDependencies?.size ?? 0) === 0) return
-  const all = [...others.apps.filter(({ id }) => id !== app.id), app]
-  errors.demand(!hasCycle(all, others.groupDependencies), '/', 'Dependency graph has cyclic dependencies.')
-}
-
-function hasCycle(all: readonly Dependent[], groupDependencies?: GroupDependencies): boolean {
-  // Only apps with dependencies can be in a cycle.
-  const apps = all.filter(hasDependencies(groupDependencies))
-  const needs = new Map(
-    apps.map((app) => [app.id, apps.filter(({ id }) => dependsOn(app, id, groupDependencies)).map(({ id }) => id)]),
-  )
-  // Repeatedly removes the apps without remaining dependencies; a cycle is left over.
-  let remaining = apps.map(({ id }) => id)
-  for (let previousCount = -1; previousCount !== remaining.length;) {
-    previousCount = remaining.length
-    const remainingIds = new Set(remaining)
-    remaining = remaining.filter((id) => needs.get(id)?.some((need) => remainingIds.has(need)) ?? false)
-  }
-  return remaining.length > 0
 }

@@ -1,7 +1,7 @@
 /** Validates containers, ports and networks. Source: AppValidation.scala, NetworkValidation.scala, LinuxInfo.scala. */
 import { type ValidationErrors } from './errors.ts'
 import type { CanonicalApp } from './migrate.ts'
-import { areUnique, demandSecrets, type Settings } from './rulesFeatures.ts'
+import { areUnique, requireSecrets, type Settings } from './rulesFeatures.ts'
 import { checkVolumes } from './rulesVolumes.ts'
 import type { LinuxInfo, Network, PortDefinition, PortMapping } from './shape.ts'
 
@@ -37,7 +37,7 @@ export function checkLinux({ seccomp, ipcInfo }: LinuxInfo, path: string, errors
 }
 
 export function checkPullSecret(isKnown: boolean, path: string, settings: Settings, errors: ValidationErrors): void {
-  demandSecrets(settings, path, errors)
+  requireSecrets(settings, path, errors)
   errors.demand(isKnown, path, 'pullConfig.secret must refer to an existing secret')
 }
 

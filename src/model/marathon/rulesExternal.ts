@@ -4,9 +4,8 @@
  * ProviderValidationHelpers.scala.
  */
 import { type ValidationErrors, javaDouble } from './errors.ts'
-import { groupsAbove, isBelow, segments } from './ids.ts'
 import type { CanonicalApp } from './migrate.ts'
-import { type Settings, demandFeature } from './rulesFeatures.ts'
+import { type Settings, requireFeature } from './rulesFeatures.ts'
 import type { App, CsiVolume, EngineType, Labels, Volume } from './shape.ts'
 
 export type External = Extract<Volume, { readonly kind: 'external' | 'csi' }>
@@ -17,7 +16,7 @@ const LABEL = /^[a-z0-9](?:[-a-z0-9]*[a-z0-9])?$/
 const OPTION = /^[a-z0-9](?:[-a-z0-9]*[a-z0-9])?\/[A-Za-z0-9](?:[-A-Za-z0-9._:]*[A-Za-z0-9])?$/
 const DRIVER = 'dvdi/driver'
 
-function demandMatch(value: string | null, pattern: RegExp, path: string, errors: ValidationErrors): void {
+function requireMatch(value: string | null, pattern: RegExp, path: string, errors: ValidationErrors): void {
   if (value === null) return errors.add(path, 'not defined')
   errors.demand(pattern.test(value), path, `must match regular expression '${pattern.source.replaceAll('\\/', '/')}'`)
 }
@@ -29,14 +28,14 @@ export function checkExternal(
   settings: Settings,
   errors: ValidationErrors,
 ): void {
-  demandFeature('external_volumes', settings, path, errors)
+  requireFeature('external_volumes', settings, path, errors)
   if (volume.kind === 'csi') return
   const { name, provider, options } = volume.external
   if (name === null) errors.add(`${path}/external/name`, 'not defined')
   else errors.demand(name !== '', `${path}/external/name`, 'must not be empty')
-  demandMatch(provider, LABEL, `${path}/external/provider`, errors)
+  requireMatch(provider, LABEL, `${path}/external/provider`, errors)
   Object.keys(options).forEach((key, index) =>
-    demandMatch(key, OPTION, `${path}/external/options/keys(${index})`, errors),
+    requireMatch(key, OPTION, `${path}/external/options/keys(${index})`, errors),
   )
   if (provider === 'dvdi') checkDvdi(volume, engine, path, errors)
   else if (provider !== null) errors.add(`${path}/external/provider`, 'is unknown provider')
@@ -45,7 +44,7 @@ export function checkExternal(
 function checkDvdi(volume: Dvdi, engine: EngineType, path: string, errors: ValidationErrors): void {
   const { options } = volume.external
   const driver = options[DRIVER] ?? null
-  demandMatch(driver, LABEL, `${path}/external/options("${DRIVER}")`, errors)
+  requireMatch(driver, LABEL, `${path}/external/options("${DRIVER}")`, errors)
   if (driver === 'rexray') checkRexRay(options, `${path}/external/options`, errors)
   checkMount(volume, engine, path, errors)
 }
@@ -74,7 +73,7 @@ function checkMount(
 function checkRexRay(options: Labels, path: string, errors: ValidationErrors): void {
   for (const key of ['dvdi/volumetype', 'dvdi/newfstype']) {
     const value = options[key] ?? null
-    if (value !== null) demandMatch(value, LABEL, `${path}/"${key}"`, errors)
+    if (value !== null) requireMatch(value, LABEL, `${path}/"${key}"`, errors)
   }
   const iops = options['dvdi/iops'] ?? null
   const isPositiveInteger = iops !== null && /^\+?\d{1,18}$/.test(iops) && Number(iops) > 0
@@ -87,7 +86,7 @@ function checkRexRay(options: Labels, path: string, errors: ValidationErrors): v
 
 export const isExternal = (volume: Volume): volume is External => volume.kind === 'external' || volume.kind === 'csi'
 
-function volumesOf({ container }: Pick<App, 'container'>): readonly External[] {
+export function externalVolumesOf({ container }: Pick<App, 'container'>): readonly External[] {
   return container?.volumes.filter(isExternal) ?? []
 }
 
@@ -96,7 +95,7 @@ function isDvdi(volume: External): volume is Dvdi {
 }
 
 /** Whether the volume can be used by only one app, and only once in it. */
-function isExclusive({ kind, external, mode }: External): boolean {
+export function isExclusive({ kind, external, mode }: External): boolean {
   if (kind === 'external') return !external.shared
   return !isShareable(external) || (mode === 'RW' && accessMode(external) === 'MULTI_NODE_SINGLE_WRITER')
 }
@@ -106,7 +105,7 @@ function isExclusive({ kind, external, mode }: External): boolean {
  * `/container/volumes(n)` counts external volumes only.
  */
 export function checkDvdiApp(app: CanonicalApp, errors: ValidationErrors): void {
-  const volumes = volumesOf(app)
+  const volumes = externalVolumesOf(app)
   if (!volumes.some(isDvdi)) return
   const names = volumes.flatMap((volume) => (isDvdi(volume) && isExclusive(volume) ? [volume.external.name ?? ''] : []))
   for (const name of names.filter((each, index) => names.indexOf(each) < index))
@@ -136,12 +135,12 @@ function isShareable(volume: CsiVolume): boolean {
 export function checkCsiApp(app: App, errors: ValidationErrors): void {
   const volumes = app.container?.volumes ?? []
   const csi = volumes.flatMap((volume) => (volume.kind === 'csi' ? [volume] : []))
-  const demandOneInstance = (reason: string) =>
+  const requireOneInstance = (reason: string) =>
     errors.demand(app.instances <= 1, '/instances', `got ${app.instances}, expected 1 or less ${reason}`)
   if (csi.some(({ external }) => !isShareable(external)))
-    demandOneInstance('while non-shareable CSI volumes are defined')
+    requireOneInstance('while non-shareable CSI volumes are defined')
   else if (csi.some(isExclusive))
-    demandOneInstance('while a multi-node single-writer volume is defined mounted as read/write')
+    requireOneInstance('while a multi-node single-writer volume is defined mounted as read/write')
   volumes.forEach((volume, index) => {
     const readOnly = volume.kind === 'csi' && accessMode(volume.external).endsWith('_READER_ONLY')
     errors.demand(
@@ -150,40 +149,4 @@ export function checkCsiApp(app: App, errors: ValidationErrors): void {
       'CSI volume must be mounted readonly with a read-only access mode',
     )
   })
-}
-
-/** Names of the volumes that only one app may use, keyed by "<provider> <name>". */
-function exclusiveVolumes(app: App): ReadonlyMap<string, string> {
-  const exclusive = volumesOf(app).filter(isExclusive)
-  return new Map(exclusive.map(({ external }) => [`${external.provider} ${external.name}`, external.name ?? '']))
-}
-
-/**
- * Checks that an exclusive volume belongs to only one app in the whole tree. The error is reported for each of
- * the apps, with its path in the tree.
- */
-export function checkSharing(apps: readonly App[], errors: ValidationErrors): void {
-  const owned = apps
-    .map((app) => ({ id: app.id, exclusive: exclusiveVolumes(app) }))
-    .filter(({ exclusive }) => exclusive.size > 0)
-  for (const { id, exclusive } of owned) {
-    for (const [key, name] of exclusive) {
-      const others = owned.filter((other) => other.id !== id && other.exclusive.has(key)).map((other) => other.id)
-      const message = `Volume name '${name}' in ${id} conflicts with volume(s) of same name in app(s): ${others.join(', ')}`
-      errors.demand(others.length === 0, `${errorPathOf(id, apps)}/container`, message)
-    }
-  }
-}
-
-/** Path of an app such as `/groups(0)/apps(1)`, with indexes in order of appearance. */
-function errorPathOf(id: string, apps: readonly App[]): string {
-  const parts = segments(id)
-  const steps = ['/', ...groupsAbove(id)].map((group, depth) => {
-    const inside = apps.filter((app) => isBelow(app.id, group)).map((app) => segments(app.id))
-    const isApp = depth === parts.length - 1
-    // Apps and subgroups of a group are numbered separately.
-    const siblings = inside.filter((each) => (each.length === depth + 1) === isApp).map((each) => each[depth])
-    return `/${isApp ? 'apps' : 'groups'}(${[...new Set(siblings)].indexOf(parts[depth])})`
-  })
-  return steps.join('')
 }

@@ -16,15 +16,15 @@ export interface Settings {
   readonly servicePorts?: { readonly low: number; readonly high: number }
 }
 
-export function demandFeature(feature: string, settings: Settings, path: string, errors: ValidationErrors): void {
+export function requireFeature(feature: string, settings: Settings, path: string, errors: ValidationErrors): void {
   const message = `Feature ${feature} is not enabled. Enable with --enable_features ${feature})` // the stray bracket is Marathon's
   errors.demand(settings.features.has(feature), path, message)
 }
 
 /** Reports a use of secrets, unless the feature is enabled. */
-export function demandSecrets(settings: Settings, path: string, errors: ValidationErrors): void {
+export function requireSecrets(settings: Settings, path: string, errors: ValidationErrors): void {
   errors.demand(settings.features.has('secrets'), path, 'must be empty')
-  demandFeature('secrets', settings, path, errors)
+  requireFeature('secrets', settings, path, errors)
 }
 
 export function areUnique(items: readonly unknown[]): boolean {

@@ -1,15 +1,49 @@
 /** Marathon's validation of a pod, with its own error messages and paths. Source: PodsValidation.scala, Group.scala. */
 import { sameJson } from '#base/json.ts'
-import type { ClusterView } from './answer.ts'
 import { constraintError } from './constraints.ts'
 import { type ValidationErrors, javaDouble } from './errors.ts'
-import { groupsAbove } from './ids.ts'
 import type { Pod, PodConstraint, PodContainer } from './readPod.ts'
 import { checkEnvironment, checkLimits, checkSecrets } from './rules.ts'
 import { checkLinux, checkNetworks, checkPullSecret, ONE_NETWORK_NAME } from './rulesContainer.ts'
-import { areUnique, demandSecrets, type Settings } from './rulesFeatures.ts'
+import { areUnique, requireSecrets, type Settings } from './rulesFeatures.ts'
 import { checkDiskConstraints } from './rulesVolumes.ts'
 import type { App } from './shape.ts'
+
+export function checkPod(pod: Pod, settings: Settings, errors: ValidationErrors): void {
+  const { containers, linuxInfo } = pod
+  errors.demand(pod.id.startsWith('/'), '/id', 'Path needs to be absolute')
+  errors.demand(pod.user !== '', '/user', 'must not be empty')
+  checkEnvironment(pod.environment, pod.secrets, '/environment', settings, errors)
+  checkVolumes(pod, settings, errors)
+  containers.forEach((container, index) => {
+    const path = `/containers(${index})`
+    checkContainer(pod, container, path, errors)
+    const secret = container.image?.pullConfig?.secret
+    if (secret !== undefined)
+      checkPullSecret(Object.hasOwn(pod.secrets, secret), `${path}/image/pullConfig`, settings, errors)
+    checkEnvironment(container.environment, pod.secrets, `${path}/environment`, settings, errors)
+  })
+  errors.demand(areUnique(containers.map(({ name }) => name)), '/containers', 'container names must be unique')
+  checkSecrets(pod.secrets, settings, errors)
+  checkNetworks(pod.networks, settings, errors)
+  checkConstraints(pod, errors)
+  const endpoints = containers.flatMap((container) => container.endpoints)
+  // "nust" is Marathon's spelling.
+  errors.demand(
+    areUnique(endpoints.map(({ name }) => name)),
+    '/',
+    'endpoint names nust be unique across all containers',
+  )
+  for (const kind of ['container', 'host'] as const) {
+    const ports = endpoints.map((endpoint) => endpoint[`${kind}Port`]).filter((port) => port !== null && port !== 0)
+    errors.demand(areUnique(ports), '/', `${kind} ports must be unique across all containers`)
+  }
+  if (isResidentPod(pod)) checkResident(pod, errors)
+  if (linuxInfo === null) return
+  const error = 'Seccomp configuration on executor level is not supported'
+  errors.demand(linuxInfo.seccomp === null, '/linuxInfo/seccomp', error)
+  checkLinux({ ...linuxInfo, seccomp: null }, '/linuxInfo', errors)
+}
 
 function checkEndpoints({ networks }: Pod, { endpoints }: PodContainer, path: string, errors: ValidationErrors): void {
   const hasNetwork = (mode: string) => networks.some((network) => network.mode === mode)
@@ -17,9 +51,9 @@ function checkEndpoints({ networks }: Pod, { endpoints }: PodContainer, path: st
   const hasSeveralNetworks = networks.filter(({ mode }) => mode === 'container').length > 1
   endpoints.forEach(({ containerPort, hostPort, protocol, networkNames }, index) => {
     const at = `${path}/endpoints(${index})`
-    networkNames?.forEach((name, k) => {
+    networkNames?.forEach((name, nameIndex) => {
       const error = `got ${name}, expected one of: [${known.join(', ')}]`
-      errors.demand(known.includes(name), `${at}/networkNames(${k})`, error)
+      errors.demand(known.includes(name), `${at}/networkNames(${nameIndex})`, error)
     })
     errors.demand(!hasSeveralNetworks || hostPort === null || networkNames?.length === 1, at, ONE_NETWORK_NAME)
     if (containerPort === null)
@@ -67,7 +101,7 @@ function checkVolumes({ volumes, containers, secrets }: Pod, settings: Settings,
   // Marathon reports the source text of a Scala expression as the path of these errors.
   const secretsPath = '/podSecretVolumes(pod)'
   const references = volumes.flatMap(({ secret }) => secret ?? [])
-  if (references.length > 0) demandSecrets(settings, secretsPath, errors)
+  if (references.length > 0) requireSecrets(settings, secretsPath, errors)
   references.forEach((secret, index) => {
     const error = 'volume.secret must refer to an existing secret'
     errors.demand(Object.hasOwn(secrets, secret), `${secretsPath}(${index})/secret`, error)
@@ -115,42 +149,6 @@ function checkResident({ scheduling }: Pod, errors: ValidationErrors): void {
   )
 }
 
-export function checkPod(pod: Pod, settings: Settings, errors: ValidationErrors): void {
-  const { containers, linuxInfo } = pod
-  errors.demand(pod.id.startsWith('/'), '/id', 'Path needs to be absolute')
-  errors.demand(pod.user !== '', '/user', 'must not be empty')
-  checkEnvironment(pod.environment, pod.secrets, '/environment', settings, errors)
-  checkVolumes(pod, settings, errors)
-  containers.forEach((container, index) => {
-    const path = `/containers(${index})`
-    checkContainer(pod, container, path, errors)
-    const secret = container.image?.pullConfig?.secret
-    if (secret !== undefined)
-      checkPullSecret(Object.hasOwn(pod.secrets, secret), `${path}/image/pullConfig`, settings, errors)
-    checkEnvironment(container.environment, pod.secrets, `${path}/environment`, settings, errors)
-  })
-  errors.demand(areUnique(containers.map(({ name }) => name)), '/containers', 'container names must be unique')
-  checkSecrets(pod.secrets, settings, errors)
-  checkNetworks(pod.networks, settings, errors)
-  checkConstraints(pod, errors)
-  const endpoints = containers.flatMap((container) => container.endpoints)
-  // "nust" is Marathon's spelling.
-  errors.demand(
-    areUnique(endpoints.map(({ name }) => name)),
-    '/',
-    'endpoint names nust be unique across all containers',
-  )
-  for (const kind of ['container', 'host'] as const) {
-    const ports = endpoints.map((endpoint) => endpoint[`${kind}Port`]).filter((port) => port !== null && port !== 0)
-    errors.demand(areUnique(ports), '/', `${kind} ports must be unique across all containers`)
-  }
-  if (isResidentPod(pod)) checkResident(pod, errors)
-  if (linuxInfo === null) return
-  const error = 'Seccomp configuration on executor level is not supported'
-  errors.demand(linuxInfo.seccomp === null, '/linuxInfo/seccomp', error)
-  checkLinux({ ...linuxInfo, seccomp: null }, '/linuxInfo', errors)
-}
-
 /** `oldRole`: the role that the pod must keep, or null. Source: RoleSettings.scala. */
 export function checkResidentRole(role: string, oldRole: string | null, errors: ValidationErrors): void {
   errors.demand(role !== '*', '/role', 'Resident pods cannot have the role *')
@@ -182,16 +180,4 @@ export function checkPodUpdate(from: App, to: App, errors: ValidationErrors): vo
   for (const name of ['cpus', 'mem', 'disk', 'gpus'] as const)
     errors.demand(from[name] === to[name], path, locked(name))
   errors.demand(sameJson(hostPortsOf(from.pod), hostPortsOf(to.pod)), path, locked('host ports'))
-}
-
-/** Checks that no app or group has the pod's id, and that the pod is not inside an app or another pod. */
-export function checkPodInTree(id: string, { apps, groups, pods }: ClusterView, errors: ValidationErrors): void {
-  const appIds = apps.map((app) => app.id)
-  const above = groupsAbove(id)
-  const isGroup = groups.includes(id) || [...appIds, ...pods].some((other) => groupsAbove(other).includes(id))
-  const isInPod = pods.some((other) => above.includes(other))
-  const isInApp = appIds.some((other) => above.includes(other))
-  errors.demand(!isInApp, '/', 'Groups and Applications may not have the same identifier.')
-  errors.demand(!isGroup && !isInPod, '/', 'Groups and Pods may not have the same identifier.')
-  errors.demand(!appIds.includes(id), '/', 'Applications and Pods may not share the same id')
 }

@@ -19,44 +19,63 @@ export interface UnknownKey {
   readonly belongs: string | null
 }
 
-/** One object or list in the document, with the keys that the parser `asked` it for. */
+/** One object or list in the document, with the keys that the parser has read from it. */
 interface Access {
   readonly path: readonly string[]
-  readonly asked: Set<string>
+  readonly readKeys: Set<string>
   /** Whether the parser iterated over all keys, as for `env`; then any key is valid. */
-  isListed: boolean
-}
-
-function trackAccess(value: unknown, path: readonly string[], accesses: Map<object, Access>): unknown {
-  if (typeof value !== 'object' || value === null) return value
-  const access = getOrAdd(accesses, value, () => ({ path, asked: new Set<string>(), isListed: Array.isArray(value) }))
-  // The target is a copy, because a proxy must return the members of a frozen target unwrapped.
-  return new Proxy(Array.isArray(value) ? [...value] : { ...value }, {
-    get(target, key) {
-      const member: unknown = Reflect.get(target, key)
-      if (typeof key !== 'string') return member
-      access.asked.add(key)
-      return trackAccess(member, [...path, key], accesses)
-    },
-    getOwnPropertyDescriptor(target, key) {
-      if (typeof key === 'string') access.asked.add(key)
-      return Reflect.getOwnPropertyDescriptor(target, key)
-    },
-    ownKeys(target) {
-      access.isListed = true
-      return Reflect.ownKeys(target)
-    },
-  })
+  acceptsAnyKey: boolean
 }
 
 const READERS = { app: updateDocument, group: groupDocument, pod: podDocument }
 
 type Kind = keyof typeof READERS
 
+export function unknownKeysOf(document: unknown, kind: Kind): readonly UnknownKey[] {
+  return [...accessesOf(document, kind)].flatMap(([value, { path, readKeys, acceptsAnyKey }]) => {
+    // If the parser asked for no key, it expected no object here: that is a type error, not an unknown key.
+    if (acceptsAnyKey || readKeys.size === 0) return []
+    const belongs = (key: string): string | null =>
+      kind === 'group' ? null : findProperParent(document, [...path, key], kind)
+    const unknown = Object.keys(value).filter((key) => !readKeys.has(key))
+    return unknown.map((key) => ({
+      path: [...path, key],
+      meant: closestName(key, [...readKeys]),
+      belongs: belongs(key),
+    }))
+  })
+}
+
 function accessesOf(document: unknown, kind: Kind): ReadonlyMap<object, Access> {
   const accesses = new Map<object, Access>()
   READERS[kind](trackAccess(document, [], accesses) as Json, '', new ValidationErrors())
   return accesses
+}
+
+function trackAccess(value: unknown, path: readonly string[], accesses: Map<object, Access>): unknown {
+  if (typeof value !== 'object' || value === null) return value
+  const access = getOrAdd(accesses, value, () => ({
+    path,
+    readKeys: new Set<string>(),
+    acceptsAnyKey: Array.isArray(value),
+  }))
+  // The target is a copy, because a proxy must return the members of a frozen target unwrapped.
+  return new Proxy(Array.isArray(value) ? [...value] : { ...value }, {
+    get(target, key) {
+      const member: unknown = Reflect.get(target, key)
+      if (typeof key !== 'string') return member
+      access.readKeys.add(key)
+      return trackAccess(member, [...path, key], accesses)
+    },
+    getOwnPropertyDescriptor(target, key) {
+      if (typeof key === 'string') access.readKeys.add(key)
+      return Reflect.getOwnPropertyDescriptor(target, key)
+    },
+    ownKeys(target) {
+      access.acceptsAnyKey = true
+      return Reflect.ownKeys(target)
+    },
+  })
 }
 
 /** Empty documents with the nested objects that users confuse. Parsing them reveals the valid keys of each object. */
@@ -75,33 +94,25 @@ const SKELETONS = {
 }
 const KNOWN_KEYS_CACHE = new Map<Kind, readonly Access[]>()
 
+function objectsByDepth(document: unknown, kind: Kind): readonly Access[] {
+  const objects = [...accessesOf(document, kind)].filter(([value]) => !Array.isArray(value))
+  return objects.map(([, access]) => access).sort((a, b) => a.path.length - b.path.length)
+}
+
 /**
  * Path of the shallowest object in which a misplaced key is valid: '' (the top level) for `container.docker.mem`,
  * 'container.docker' for `image`. Null if there is no such object, or if it already has the key.
  */
-function findParent(document: unknown, path: readonly string[], kind: 'app' | 'pod'): string | null {
-  const parents = getOrAdd(KNOWN_KEYS_CACHE, kind, () =>
-    [...accessesOf(SKELETONS[kind], kind)]
-      .flatMap(([value, access]) => (Array.isArray(value) ? [] : access))
-      .sort((a, b) => a.path.length - b.path.length),
-  )
+function findProperParent(document: unknown, path: readonly string[], kind: 'app' | 'pod'): string | null {
   const key = path.at(-1) as string
-  const parent = parents.find(({ asked }) => asked.has(key))?.path
-  // Replaces the skeleton's index 0 by the index of the list item that contains the unknown key.
-  const parentPath = parent?.map((part, k) =>
-    part === '0' && path[k - 1] === parent[k - 1] ? (path[k] ?? part) : part,
-  )
-  if (!parentPath || valueAt(document, [...parentPath, key]) !== undefined) return null
-  return parentPath.join('.').replace(/\.(\d+)/g, '[$1]') // `a.0.b` becomes `a[0].b`
-}
-
-export function unknownKeysOf(document: unknown, kind: Kind): readonly UnknownKey[] {
-  return [...accessesOf(document, kind)].flatMap(([value, { path, asked, isListed }]) => {
-    // If the parser asked for no key, it expected no object here: that is a type error, not an unknown key.
-    if (isListed || asked.size === 0) return []
-    const belongs = (key: string): string | null =>
-      kind === 'group' ? null : findParent(document, [...path, key], kind)
-    const unknown = Object.keys(value).filter((key) => !asked.has(key))
-    return unknown.map((key) => ({ path: [...path, key], meant: closestName(key, [...asked]), belongs: belongs(key) }))
+  const skeletonObjects = getOrAdd(KNOWN_KEYS_CACHE, kind, () => objectsByDepth(SKELETONS[kind], kind))
+  const pathInSkeleton = skeletonObjects.find(({ readKeys }) => readKeys.has(key))?.path
+  if (!pathInSkeleton) return null
+  // The skeleton's lists have one item. A key in `containers[2]` belongs in `containers[2].resources`, not in `[0]`.
+  const parentPath = pathInSkeleton.map((part, depth) => {
+    const isIndexOfSameList = part === '0' && path[depth - 1] === pathInSkeleton[depth - 1]
+    return isIndexOfSameList ? (path[depth] ?? part) : part
   })
+  if (valueAt(document, [...parentPath, key]) !== undefined) return null
+  return parentPath.join('.').replace(/\.(\d+)/g, '[$1]') // `a.0.b` becomes `a[0].b`
 }

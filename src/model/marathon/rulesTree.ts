@@ -1,0 +1,84 @@
+/**
+ * Marathon's validation of an app or pod against the rest of the group tree: clashing ids, cyclic dependencies and
+ * external volumes that are used twice. Source: Group.scala, RootGroup.scala, ExternalVolumes.scala.
+ */
+import type { ClusterView } from './answer.ts'
+import { type Dependent, dependsOn, hasDependencies, type GroupDependencies } from './dependencies.ts'
+import type { ValidationErrors } from './errors.ts'
+import { groupsAbove, parentGroup } from './ids.ts'
+import { isExclusive, externalVolumesOf } from './rulesExternal.ts'
+import type { App } from './shape.ts'
+
+export function checkAppInTree(app: App, cluster: ClusterView, errors: ValidationErrors): void {
+  const { apps, groups, pods, groupDependencies } = cluster
+  const prefix = `${app.id}/`
+  const above = groupsAbove(app.id)
+  const isGroup = groups.includes(app.id) || pods.some((id) => id.startsWith(prefix))
+  const isAboveOrBelowApp = apps.some(({ id }) => id.startsWith(prefix) || above.includes(id))
+  errors.demand(!isGroup && !isAboveOrBelowApp, '/', 'Groups and Applications may not have the same identifier.')
+  errors.demand(!pods.some((id) => above.includes(id)), '/', 'Groups and Pods may not have the same identifier.')
+  errors.demand(!pods.includes(app.id), '/', 'Applications and Pods may not share the same id')
+  const appsAfterChange = () => [...apps.filter(({ id }) => id !== app.id), app]
+  if (app.dependencies.length > 0 || groupDependencies?.size)
+    errors.demand(!hasCycle(appsAfterChange(), groupDependencies), '/', 'Dependency graph has cyclic dependencies.')
+  if (externalVolumesOf(app).length > 0) checkSharing(appsAfterChange(), errors)
+}
+
+/** Checks that no app or group has the pod's id, and that the pod is not inside an app or another pod. */
+export function checkPodInTree(id: string, { apps, groups, pods }: ClusterView, errors: ValidationErrors): void {
+  const appIds = apps.map((app) => app.id)
+  const above = groupsAbove(id)
+  const isGroup = groups.includes(id) || [...appIds, ...pods].some((other) => groupsAbove(other).includes(id))
+  const isInPod = pods.some((other) => above.includes(other))
+  const isInApp = appIds.some((other) => above.includes(other))
+  errors.demand(!isInApp, '/', 'Groups and Applications may not have the same identifier.')
+  errors.demand(!isGroup && !isInPod, '/', 'Groups and Pods may not have the same identifier.')
+  errors.demand(!appIds.includes(id), '/', 'Applications and Pods may not share the same id')
+}
+
+function hasCycle(apps: readonly Dependent[], groupDependencies?: GroupDependencies): boolean {
+  const blocked = new Set(apps.filter(hasDependencies(groupDependencies)))
+  const neededBy = (app: Dependent) => [...blocked].filter(({ id }) => dependsOn(app, id, groupDependencies))
+  const needs = new Map([...blocked].map((app) => [app, neededBy(app)]))
+  // Repeatedly unblocks the apps that need no blocked app. Only a cycle can stop this.
+  while (blocked.size > 0) {
+    const ready = [...blocked].filter((app) => !needs.get(app)?.some((needed) => blocked.has(needed)))
+    if (ready.length === 0) return true
+    for (const app of ready) blocked.delete(app)
+  }
+  return false
+}
+
+/** Names of the volumes that only one app may use, keyed by "<provider> <name>". */
+function exclusiveVolumes(app: App): ReadonlyMap<string, string> {
+  const exclusive = externalVolumesOf(app).filter(isExclusive)
+  return new Map(exclusive.map(({ external }) => [`${external.provider} ${external.name}`, external.name ?? '']))
+}
+
+/**
+ * Checks that an exclusive volume belongs to only one app in the whole tree. The error is reported for each of
+ * the apps, with its path in the tree.
+ */
+function checkSharing(apps: readonly App[], errors: ValidationErrors): void {
+  const owned = apps
+    .map((app) => ({ id: app.id, exclusive: exclusiveVolumes(app) }))
+    .filter(({ exclusive }) => exclusive.size > 0)
+  for (const { id, exclusive } of owned) {
+    for (const [key, name] of exclusive) {
+      const others = owned.filter((other) => other.id !== id && other.exclusive.has(key)).map((other) => other.id)
+      if (others.length === 0) continue
+      const message = `Volume name '${name}' in ${id} conflicts with volume(s) of same name in app(s): ${others.join(', ')}`
+      errors.add(`${errorPathOf(id, apps)}/container`, message)
+    }
+  }
+}
+
+/** Path of an app such as `/groups(0)/apps(1)`: each index is the position among its siblings of the same kind. */
+function errorPathOf(appId: string, apps: readonly App[]): string {
+  const appIds = apps.map(({ id }) => id)
+  const groupIds = [...new Set(appIds.flatMap(groupsAbove))]
+  const indexAmong = (ids: readonly string[], id: string): number =>
+    ids.filter((other) => parentGroup(other) === parentGroup(id)).indexOf(id)
+  const groupSteps = groupsAbove(appId).map((groupId) => `/groups(${indexAmong(groupIds, groupId)})`)
+  return `${groupSteps.join('')}/apps(${indexAmong(appIds, appId)})`
+}
