@@ -10,20 +10,20 @@ import { type Issues, issueAt, read } from '../scenario/read.ts'
 import type { ParseIssue } from '../scenario/types.ts'
 import {
   DOCUMENT,
-  type DocumentRead,
-  type ProcessRead,
+  type ParsedDocument,
+  type ParsedProcess,
   type RestartPolicy,
   SHORT_DOCUMENT,
-  type ShortRead,
+  type ParsedShortDocument,
   type ConstraintEntry,
 } from './shape.ts'
 
 export type { RestartPolicy, ConstraintEntry } from './shape.ts'
 
 /** Simulated behaviour of a process. Durations in ms. */
-export type Behaviour = ProcessRead['simulate'] & Readonly<Record<'startMs' | 'startExitCode' | 'stopMs', number>>
+export type Behaviour = ParsedProcess['simulate'] & Readonly<Record<'startMs' | 'startExitCode' | 'stopMs', number>>
 
-export interface ProcessTemplate extends Omit<ProcessRead, 'simulate' | 'resources' | 'killPolicy'> {
+export interface ProcessTemplate extends Omit<ParsedProcess, 'simulate' | 'resources' | 'killPolicy'> {
   readonly cpus: number
   /** MiB */
   readonly mem: number
@@ -44,47 +44,26 @@ export interface ProcessSpec {
   readonly processes: readonly ProcessTemplate[]
 }
 
-const START_MS = 1000
-const STOP_MS = 200
+const DEFAULT_START_MS = 1000
+const DEFAULT_STOP_MS = 200
 
-/** Behaviour of a command made of `sleep N` and `exit N`, or null for other commands. */
-function simulateCommand(command: string): { readonly runMs: number; readonly exitCode: number } | null {
-  const { runMs, exitCode } = parseCommand(command)
-  return runMs === null || command.trim() === '' ? null : { runMs, exitCode }
-}
-
-function behaviourOf({ startCmd, stopCmd, simulate }: ProcessRead): Behaviour {
-  const start = simulateCommand(startCmd)
-  const { startMs, startExitCode, stopMs, ...rest } = simulate
-  return {
-    ...rest,
-    startMs: startMs ?? start?.runMs ?? START_MS,
-    startExitCode: startExitCode ?? start?.exitCode ?? 0,
-    stopMs: stopMs ?? simulateCommand(stopCmd)?.runMs ?? STOP_MS,
+/** Parses the user's document. Returns the spec with defaults, or all errors with their paths. */
+export function parseProcess(input: unknown): Result<ProcessSpec, readonly ParseIssue[]> {
+  const issues: Issues = []
+  const spec = asObject(fieldOf(input, 'spec')) ?? {}
+  if (fieldOf(fieldOf(spec['template'], 'spec'), 'containers') !== undefined)
+    return err([issueAt('/spec/template/spec/containers', coded('processWithContainers'))])
+  // The short form has the keys of a single process directly in `spec`.
+  if (spec['template'] === undefined && spec['procName'] !== undefined) {
+    const short = read<ParsedShortDocument>(SHORT_DOCUMENT, input, '', issues)
+    if (issues.length > 0) return err(issues)
+    const { instance, restartPolicy = short.restartPolicy, constraint = short.constraint, ...process } = short.spec
+    return checkPortNames(specOf({ ...short, restartPolicy, constraint }, instance, [process]), () => '/spec')
   }
-}
-
-function templateOf(process: ProcessRead, defaultGracePeriod: number | null): ProcessTemplate {
-  const { simulate: _simulate, resources, killPolicy, ...rest } = process
-  const { cpu, memory } = resources.limits
-  const gracePeriod = killPolicy?.gracePeriod ?? defaultGracePeriod
-  return { ...rest, cpus: Number(cpu), mem: Number(memory), gracePeriod, behaviour: behaviourOf(process) }
-}
-
-type SharedFields = Pick<DocumentRead, 'metadata' | 'restartPolicy' | 'killPolicy' | 'constraint'>
-
-function specOf(shared: SharedFields, instance: number, processes: readonly ProcessRead[]): ProcessSpec {
-  const { metadata, restartPolicy, killPolicy, constraint } = shared
-  const { name, namespace, labels } = metadata
-  return {
-    name,
-    namespace,
-    labels,
-    instance,
-    restartPolicy,
-    constraint: constraint.intersectionItem.map(({ unionData }) => unionData),
-    processes: processes.map((process) => templateOf(process, killPolicy.gracePeriod ?? null)),
-  }
+  const long = read<ParsedDocument>(DOCUMENT, input, '', issues)
+  if (issues.length > 0) return err(issues)
+  const fullSpec = specOf(long, long.spec.instance, long.spec.template.spec.processes)
+  return checkPortNames(fullSpec, (index) => `/spec/template/spec/processes/${index}`)
 }
 
 /** Refuses a process with two ports of the same name. `pathOf` gives the path of a process in the document. */
@@ -99,21 +78,42 @@ function checkPortNames(spec: ProcessSpec, pathOf: (index: number) => string): R
   return issues.length > 0 ? err(issues) : ok(spec)
 }
 
-/** Parses the user's document. Returns the spec with defaults, or all errors with their paths. */
-export function parseProcess(input: unknown): Result<ProcessSpec, readonly ParseIssue[]> {
-  const issues: Issues = []
-  const spec = asObject(fieldOf(input, 'spec')) ?? {}
-  if (fieldOf(fieldOf(spec['template'], 'spec'), 'containers') !== undefined)
-    return err([issueAt('/spec/template/spec/containers', coded('processWithContainers'))])
-  // The short form has the keys of a single process directly in `spec`.
-  if (spec['template'] === undefined && spec['procName'] !== undefined) {
-    const short = read<ShortRead>(SHORT_DOCUMENT, input, '', issues)
-    if (issues.length > 0) return err(issues)
-    const { instance, restartPolicy = short.restartPolicy, constraint = short.constraint, ...process } = short.spec
-    return checkPortNames(specOf({ ...short, restartPolicy, constraint }, instance, [process]), () => '/spec')
+type SharedFields = Pick<ParsedDocument, 'metadata' | 'restartPolicy' | 'killPolicy' | 'constraint'>
+
+function specOf(shared: SharedFields, instance: number, processes: readonly ParsedProcess[]): ProcessSpec {
+  const { metadata, restartPolicy, killPolicy, constraint } = shared
+  const { name, namespace, labels } = metadata
+  return {
+    name,
+    namespace,
+    labels,
+    instance,
+    restartPolicy,
+    constraint: constraint.intersectionItem.map(({ unionData }) => unionData),
+    processes: processes.map((process) => templateOf(process, killPolicy.gracePeriod ?? null)),
   }
-  const long = read<DocumentRead>(DOCUMENT, input, '', issues)
-  if (issues.length > 0) return err(issues)
-  const fullSpec = specOf(long, long.spec.instance, long.spec.template.spec.processes)
-  return checkPortNames(fullSpec, (index) => `/spec/template/spec/processes/${index}`)
+}
+
+function templateOf(process: ParsedProcess, defaultGracePeriod: number | null): ProcessTemplate {
+  const { simulate: _simulate, resources, killPolicy, ...rest } = process
+  const { cpu, memory } = resources.limits
+  const gracePeriod = killPolicy?.gracePeriod ?? defaultGracePeriod
+  return { ...rest, cpus: Number(cpu), mem: Number(memory), gracePeriod, behaviour: behaviourOf(process) }
+}
+
+function behaviourOf({ startCmd, stopCmd, simulate }: ParsedProcess): Behaviour {
+  const start = simulateCommand(startCmd)
+  const { startMs, startExitCode, stopMs, ...rest } = simulate
+  return {
+    ...rest,
+    startMs: startMs ?? start?.runMs ?? DEFAULT_START_MS,
+    startExitCode: startExitCode ?? start?.exitCode ?? 0,
+    stopMs: stopMs ?? simulateCommand(stopCmd)?.runMs ?? DEFAULT_STOP_MS,
+  }
+}
+
+/** Behaviour of a command made of `sleep N` and `exit N`, or null for other commands. */
+function simulateCommand(command: string): { readonly runMs: number; readonly exitCode: number } | null {
+  const { runMs, exitCode } = parseCommand(command)
+  return runMs === null || command.trim() === '' ? null : { runMs, exitCode }
 }

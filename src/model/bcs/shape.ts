@@ -201,8 +201,8 @@ export const SHORT_DOCUMENT = object({
   ),
 })
 
-export type DocumentRead = ParsedKeys<typeof DOCUMENT.keys>
-export type ShortRead = ParsedKeys<typeof SHORT_DOCUMENT.keys>
-export type ProcessRead = ParsedKeys<typeof PROCESS_KEYS>
+export type ParsedDocument = ParsedKeys<typeof DOCUMENT.keys>
+export type ParsedShortDocument = ParsedKeys<typeof SHORT_DOCUMENT.keys>
+export type ParsedProcess = ParsedKeys<typeof PROCESS_KEYS>
 export type RestartPolicy = ParsedKeys<typeof RESTART_POLICY.keys>
 export type ConstraintEntry = ParsedKeys<typeof CONSTRAINT_ENTRY.keys>

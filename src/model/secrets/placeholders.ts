@@ -55,7 +55,7 @@ export class Placeholders {
   }
 
   /** Replaces an entire value. An existing placeholder stays. */
-  whole(value: string): string {
+  replace(value: string): string {
     if (value === '' || WHOLE_PLACEHOLDER.test(value) || this.#publicValues.has(value)) return value
     const number = this.#numbers.get(value) ?? this.#firstNumber + this.#numbers.size
     this.#numbers.set(value, number)
@@ -66,14 +66,11 @@ export class Placeholders {
   command(command: string): string {
     // Marathon refuses a command of one character; a placeholder would make it valid.
     if (command === UNKNOWN_COMMAND || command.length < 2) return command
-    const replace = (part: string): string => {
+    const stepsAndSeparators = command.split(/(;|&&)/).map((part) => {
       const step = part.trim()
-      return isSimulated(step) ? part : part.replace(step, () => this.whole(step))
-    }
-    return command
-      .split(/(;|&&)/)
-      .map(replace)
-      .join('')
+      return isSimulated(step) ? part : part.replace(step, () => this.replace(step))
+    })
+    return stepsAndSeparators.join('')
   }
 
   /** Like `command`, for the words of a program that runs without a shell. */
@@ -90,7 +87,7 @@ export class Placeholders {
     const [scheme = ''] = SCHEME.exec(uri) ?? []
     const userInfo = userInfoOf(uri.slice(scheme.length))
     const rest = uri.slice(scheme.length + userInfo.length)
-    const replaced = scheme + this.whole(userInfo) + rest.replace(QUERY_AND_FRAGMENT, (text) => this.whole(text))
+    const replaced = scheme + this.replace(userInfo) + rest.replace(QUERY_AND_FRAGMENT, (text) => this.replace(text))
     return isUri(replaced) && !isUri(uri) ? `${replaced} ` : replaced
   }
 
@@ -102,7 +99,7 @@ export class Placeholders {
 
   /** Cleans a user's key. YAML can turn `PASSWORD=x` into a key without a value: the part after `=` is replaced. */
   key(key: string, lacksValue: boolean): string {
-    return lacksValue ? this.urisIn(key).replace(/(?<==).+/s, (value) => this.whole(value)) : this.urisIn(key)
+    return lacksValue ? this.urisIn(key).replace(/(?<==).+/s, (value) => this.replace(value)) : this.urisIn(key)
   }
 
   /** Replaces the credentials of all addresses within a text. `x` is a temporary scheme, for `uri` to parse them. */

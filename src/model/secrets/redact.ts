@@ -43,13 +43,40 @@ export interface Redacted {
   readonly remaining: Remaining
 }
 
+/** `document` must be valid. `publicValues`: values that everyone knows, which stay. */
+export function redact(document: ScenarioDocument, publicValues: ReadonlySet<string> = new Set()): Redacted {
+  const redactor = new Redactor([document], publicValues)
+  const redacted = redactor.redact(document)
+  const { replaced, names } = redactor
+  const hosts = redacted.agents.map(({ id, hostname }) => hostname ?? id)
+  const remaining = { hosts, apps: [...names.apps], images: [...names.images], uris: [...names.uris] }
+  return { document: replaced.length === 0 ? document : redacted, replaced, remaining }
+}
+
+/** Redacts versions of one scenario with the same placeholders, so that they differ only where they did before. */
+export function redactVersions(
+  documents: readonly ScenarioDocument[],
+  publicValues: ReadonlySet<string>,
+): readonly ScenarioDocument[] {
+  const redactor = new Redactor(documents, publicValues)
+  const redacted = documents.map((document) => redactor.redact(document))
+  return redactor.replaced.length === 0 ? documents : redacted
+}
+
+/** The values that `redact` would replace in these documents. */
+export function replaceableValues(documents: readonly ScenarioDocument[]): ReadonlySet<string> {
+  const redactor = new Redactor(documents, new Set())
+  for (const document of documents) redactor.redact(document)
+  return new Set(redactor.placeholders.values)
+}
+
 interface Position extends Pick<Replacement, 'path' | 'owner' | 'name'> {
   readonly key: string
   /** The innermost object around the value. */
-  readonly holder: Fields
+  readonly parent: Fields
 }
 
-const ROOT: Position = { path: '', owner: '', name: '', key: '', holder: {} }
+const ROOT: Position = { path: '', owner: '', name: '', key: '', parent: {} }
 
 type Rules = Readonly<Record<string, Rule | undefined>>
 
@@ -81,14 +108,15 @@ class Redactor {
 
   #walk(value: unknown, rule: Rule, at: Position): unknown {
     if (typeof rule === 'function')
-      return this.#walk(value, rule(value, { key: at.key, holder: at.holder, constraints: this.#constraints }), at)
-    if (typeof value === 'string') return this.#text(value, rule instanceof TextRule ? rule : defaultRule(rule, at), at)
-    if (Array.isArray(value)) return this.#list(value, rule, at)
-    if (isPlainObject(value)) return this.#object(value, rule, at)
-    return typeof value === 'number' && value !== 0 ? this.#number(value, rule, at) : value
+      return this.#walk(value, rule(value, { key: at.key, parent: at.parent, constraints: this.#constraints }), at)
+    if (typeof value === 'string')
+      return this.#redactText(value, rule instanceof TextRule ? rule : defaultRule(rule, at), at)
+    if (Array.isArray(value)) return this.#redactList(value, rule, at)
+    if (isPlainObject(value)) return this.#redactObject(value, rule, at)
+    return typeof value === 'number' && value !== 0 ? this.#redactNumber(value, rule, at) : value
   }
 
-  #list(list: readonly unknown[], rule: Rule, at: Position): unknown {
+  #redactList(list: readonly unknown[], rule: Rule, at: Position): unknown {
     if (rule === ARGUMENTS && list.every((word) => typeof word === 'string')) {
       const words = this.placeholders.words(list)
       if (words.join(' ') !== list.join(' ')) this.#record('command', at, list.join(' '))
@@ -98,23 +126,23 @@ class Redactor {
     return list.map((value, i) => this.#walk(value, item, { ...at, path: childPath(at.path, i) }))
   }
 
-  #object(holder: Fields, rule: Rule, at: Position): Fields {
+  #redactObject(parent: Fields, rule: Rule, at: Position): Fields {
     const rules = (rule instanceof TextRule || Array.isArray(rule) ? { '*': defaultRule(rule, at) } : rule) as Rules
-    const { id, name, key: pairKey } = holder
+    const { id, name, key: pairKey } = parent
     const owner = rules['id'] === APP_ID && typeof id === 'string' ? this.placeholders.urisIn(id) : at.owner
     // In `{ name, value }` or `{ key, value }`, the value is reported under that name or key.
     const pairName = [name, pairKey].find((text) => typeof text === 'string') ?? at.name
-    const members = Object.entries(holder).map(([originalKey, value]) => {
+    const members = Object.entries(parent).map(([originalKey, value]) => {
       const namedRule = Object.hasOwn(rules, originalKey) && originalKey !== '*' ? rules[originalKey] : undefined
       const key = namedRule ? originalKey : this.placeholders.key(originalKey, value === null || value === '')
-      const inner = { path: childPath(at.path, key), owner, name: key === 'value' ? pairName : key, key, holder }
+      const inner = { path: childPath(at.path, key), owner, name: key === 'value' ? pairName : key, key, parent }
       if (key !== originalKey) this.#record('credential', inner, originalKey)
       return [key, this.#walk(value, namedRule ?? rules['*'] ?? defaultRule(REDACT, inner), inner)]
     })
     return Object.fromEntries(members)
   }
 
-  #text(text: string, { clean, kind, listedAs }: TextRule, at: Position): string {
+  #redactText(text: string, { clean, kind, listedAs }: TextRule, at: Position): string {
     const cleaned = clean(text, this.placeholders)
     if (cleaned !== text) this.#record(kind, at, text)
     if (listedAs === 'apps' || listedAs === 'images') this.names[listedAs].add(cleaned)
@@ -123,7 +151,7 @@ class Redactor {
   }
 
   /** Redacts a number in place of a string, such as an unquoted PIN, to 0, so that Marathon still rejects it. */
-  #number(value: number, rule: Rule, at: Position): number {
+  #redactNumber(value: number, rule: Rule, at: Position): number {
     if (!(rule instanceof TextRule) || rule.kind === 'other') return value
     if (rule.clean(String(value), this.placeholders) === String(value)) return value
     this.#record(rule.kind, at, '')
@@ -134,31 +162,4 @@ class Redactor {
     const isLikely = kind === 'credential' || isLikelySecret(name, value)
     this.replaced.push({ kind, path, owner, name, isLikelySecret: isLikely })
   }
-}
-
-/** `document` must be valid. `publicValues`: values that everyone knows, which stay. */
-export function redact(document: ScenarioDocument, publicValues: ReadonlySet<string> = new Set()): Redacted {
-  const redactor = new Redactor([document], publicValues)
-  const redacted = redactor.redact(document)
-  const { replaced, names } = redactor
-  const hosts = redacted.agents.map(({ id, hostname }) => hostname ?? id)
-  const remaining = { hosts, apps: [...names.apps], images: [...names.images], uris: [...names.uris] }
-  return { document: replaced.length === 0 ? document : redacted, replaced, remaining }
-}
-
-/** Redacts versions of one scenario with the same placeholders, so that they differ only where they did before. */
-export function redactVersions(
-  documents: readonly ScenarioDocument[],
-  publicValues: ReadonlySet<string>,
-): readonly ScenarioDocument[] {
-  const redactor = new Redactor(documents, publicValues)
-  const redacted = documents.map((document) => redactor.redact(document))
-  return redactor.replaced.length === 0 ? documents : redacted
-}
-
-/** The values that `redact` would replace in these documents. */
-export function replaceableValues(documents: readonly ScenarioDocument[]): ReadonlySet<string> {
-  const redactor = new Redactor(documents, new Set())
-  for (const document of documents) redactor.redact(document)
-  return new Set(redactor.placeholders.values)
 }

@@ -1,12 +1,18 @@
 /** Redaction allowlist for a BCS Process document: strings without a rule (`../rules.ts`) become placeholders. */
 import { isPlainObject } from '#base/json.ts'
-import { DOCUMENT, type DocumentRead, type ProcessRead, SHORT_DOCUMENT, type ShortRead } from '../../bcs/shape.ts'
+import type { Allowlist } from '../allowlist.ts'
+import {
+  DOCUMENT,
+  type ParsedDocument,
+  type ParsedProcess,
+  SHORT_DOCUMENT,
+  type ParsedShortDocument,
+} from '../../bcs/shape.ts'
 import {
   APP_ID,
   type RuleSelector,
   COMMAND,
   CREDENTIAL,
-  type Allowlist,
   KEEP,
   NUMBER,
   oneOf,
@@ -20,8 +26,8 @@ import { rulesFromSchema } from './shapes.ts'
 const label: RuleSelector = (value, { key, constraints }) =>
   constraints.includes(JSON.stringify(`${key}:${String(value)}`)) ? KEEP : redactAs('label')
 const LABELS = { '*': label }
-/** The rule for an `env` value depends on the variable's name; `holder` is the `{ name, value }` object. */
-const variable: RuleSelector = (_, { holder }) => variableValueRule(holder['name'])
+/** The rule for an `env` value depends on the variable's name; `parent` is the `{ name, value }` object. */
+const variable: RuleSelector = (_, { parent }) => variableValueRule(parent['name'])
 const SECRET_ITEMS = [{ dataKey: KEEP }] as const
 
 const PROCESS = {
@@ -38,7 +44,7 @@ const PROCESS = {
   resources: { limits: { cpu: NUMBER, memory: NUMBER } },
   env: [{ name: KEEP, value: variable }],
   secrets: [{ secretName: KEEP, items: SECRET_ITEMS }],
-} as const satisfies Allowlist<ProcessRead>
+} as const satisfies Allowlist<ParsedProcess>
 
 const COMMON = {
   apiVersion: oneOf('v4'),
@@ -49,12 +55,12 @@ const COMMON = {
 const STANDARD = rulesFromSchema(DOCUMENT, {
   ...COMMON,
   spec: { template: { metadata: { labels: LABELS }, spec: { processes: [PROCESS] } } },
-} satisfies Allowlist<DocumentRead>)
+} satisfies Allowlist<ParsedDocument>)
 
 const SHORT = rulesFromSchema(SHORT_DOCUMENT, {
   ...COMMON,
   spec: { ...PROCESS, constraint: KEEP },
-} satisfies Allowlist<ShortRead>)
+} satisfies Allowlist<ParsedShortDocument>)
 
 /** In the short form of the document, `spec` is the process itself and has no `template`. */
 export const BCS_PROCESS: RuleSelector = (value) => {

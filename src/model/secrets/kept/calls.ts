@@ -1,6 +1,6 @@
 /**
  * Says which strings of a scheduler API call stay when a scenario is shared: those that the simulated master acts on.
- * The rules mirror the JSON: `[rule]` applies to a list's items; a function picks a rule by the parent (`holder`).
+ * The rules mirror the JSON: `[rule]` applies to a list's items; a function picks a rule by its `parent` object.
  */
 import { isPlainObject } from '#base/json.ts'
 import { CAPABILITIES } from '../../scenario/framework.ts'
@@ -28,7 +28,7 @@ import {
 const ID = { value: KEEP }
 const DURATION = { nanoseconds: NUMBER }
 const KILL_POLICY = { grace_period: DURATION }
-const labelOfPair: RuleSelector = (_, { holder }) => labelValueRule(holder['key'])
+const labelOfPair: RuleSelector = (_, { parent }) => labelValueRule(parent['key'])
 const LABELS = { labels: [{ key: KEEP, value: labelOfPair }] } as const
 
 /** A custom executor gets its command as base64, or as plain text. */
@@ -58,7 +58,7 @@ const RESOURCES: Rule = [
 ]
 
 /** `MARATHON_APP_ID` is kept, because the scenario action `failLaunches` finds an app's tasks by it. */
-const variableOfPair: RuleSelector = (_, { holder: { name } }) =>
+const variableOfPair: RuleSelector = (_, { parent: { name } }) =>
   name === 'MARATHON_APP_ID' ? KEEP : variableValueRule(name)
 
 const COMMAND_INFO: Rule = {
@@ -88,7 +88,7 @@ const EXECUTOR: Rule = {
 }
 
 const TASK: Rule = {
-  name: (_, { holder: { task_id: id } }) => taskNameRule(isPlainObject(id) ? id['value'] : ''),
+  name: (_, { parent: { task_id: id } }) => taskNameRule(isPlainObject(id) ? id['value'] : ''),
   task_id: ID,
   agent_id: ID,
   resources: RESOURCES,

@@ -2,7 +2,7 @@
  * Says which strings of an app, pod or group stay when a scenario is shared. All others become `redacted-N`.
  *
  * The rules mirror the document. `[rule]` applies to each item of a list, and the key `'*'` to all other keys. A function
- * picks a rule by the value, its `key`, or the object that holds it (`holder`). `keepIf(test, otherwise)` and
+ * picks a rule by the value, its `key`, or its `parent` object. `keepIf(test, otherwise)` and
  * `oneOf(…)` keep only the expected values.
  *
  * Marathon must accept or reject the redacted document just as it did the original. `preserveInvalidity` and
@@ -15,6 +15,7 @@ import type { Pod, PodCheck, PodContainer } from '../../marathon/readPod.ts'
 import type * as Marathon from '../../marathon/shape.ts'
 import { TASK_STATES } from '../../taskState.ts'
 import { NO_MATCH_REASONS } from '../../trace/series.ts'
+import { type Allowlist, type CompleteAllowlist, untyped } from '../allowlist.ts'
 import {
   APP_ID,
   ARGUMENTS,
@@ -24,11 +25,8 @@ import {
   COMMAND,
   CREDENTIAL,
   IMAGE,
-  type Allowlist,
-  type CompleteAllowlist,
   keepIf,
-  LABELS,
-  mapOf,
+  labelValueRule,
   KEEP,
   NUMBER,
   oneOf,
@@ -36,7 +34,6 @@ import {
   redactAs,
   type Rule,
   TextRule,
-  untyped,
   URI,
   preserveInvalidity,
   variableValueRule,
@@ -59,9 +56,11 @@ const LIMITS = { cpus: oneOf('unlimited'), mem: oneOf('unlimited') }
 /** The name of an entry in a secret store is no secret, and Marathon compares such names with each other. */
 const REFERENCE = { secret: KEEP }
 const SECRETS = { '*': { source: KEEP } }
-const ENVIRONMENT = mapOf('environment', (value, { key }) =>
-  isPlainObject(value) ? { ...REFERENCE, '*': redactAs('environment') } : variableValueRule(key),
-)
+const VARIABLE: RuleSelector = (value, { key }) =>
+  isPlainObject(value) ? { ...REFERENCE, '*': redactAs('environment') } : variableValueRule(key)
+const ENVIRONMENT: RuleSelector = (value) => (isPlainObject(value) ? { '*': VARIABLE } : redactAs('environment'))
+const LABEL: RuleSelector = (_, { key }) => labelValueRule(key)
+const LABELS: RuleSelector = (value) => (isPlainObject(value) ? { '*': LABEL } : redactAs('label'))
 
 const SHELL_OR_ARGV = { shell: COMMAND, argv: ARGUMENTS }
 const ARTIFACT: Allowlist<Marathon.Artifact> = { uri: ADDRESS, destPath: PATH }
@@ -83,7 +82,7 @@ const isCsiAccessMode = (mode: string) => /^(?:SINGLE|MULTI)_NODE_(?:READER_ONLY
 /** Keeps only the prefix and the suffix that validation reads. The replacement is reported in the category `other`. */
 const UNKNOWN_ACCESS_MODE = new TextRule('other', (mode, placeholders) => {
   const [, prefix = '', middle = '', suffix = ''] = /^(MULTI_NODE_)?(.*?)(_READER_ONLY)?$/s.exec(mode) ?? []
-  return prefix + placeholders.whole(middle) + suffix
+  return prefix + placeholders.replace(middle) + suffix
 })
 const ACCESS_MODE = keepIf(isCsiAccessMode, UNKNOWN_ACCESS_MODE)
 
@@ -101,7 +100,7 @@ const VOLUME_OPTIONS: Rule = {
 
 const VOLUME: Rule = {
   // The path of a persistent volume is part of the volume's id in Mesos.
-  containerPath: (_, { holder }) => (holder['persistent'] ? KEEP : oneOf('.', '..')),
+  containerPath: (_, { parent }) => (parent['persistent'] ? KEEP : oneOf('.', '..')),
   mode: oneOf('RO', 'RW'),
   secret: KEEP,
   persistent: PERSISTENT,

@@ -3,7 +3,7 @@
  * in the scenario's schema; the allowlists here add exceptions, and the rules for embedded documents such as apps.
  *
  * The rules mirror the document. `[rule]` applies to each item of a list, and the key `'*'` to all other keys. A function
- * picks a rule by the value, its `key`, or the object that holds it (`holder`).
+ * picks a rule by the value, its `key`, or its `parent` object.
  */
 import type { ActionKeys, ActionName } from '../../actions/actions.ts'
 import type { Noun } from '../../errors/coded.ts'
@@ -11,17 +11,16 @@ import { parseLabels, labelsText } from '../../resources.ts'
 import type { AgentDocument, FrameworkDocument } from '../../scenario/document.ts'
 import type { SpecOfKind } from '../../scenario/shape.ts'
 import { SCENARIO } from '../../scenario/table.ts'
+import { type Allowlist, untyped } from '../allowlist.ts'
 import {
   type RuleSelector,
   IMAGE,
-  type Allowlist,
   labelValueRule,
   KEEP,
   REDACT,
   type Rule,
   taskNameRule,
   TextRule,
-  untyped,
   URI,
 } from '../rules.ts'
 import { BCS_PROCESS } from './bcs.ts'
@@ -67,12 +66,12 @@ const RESOURCES = new TextRule('label', (text, placeholders) =>
 )
 
 const AGENT: Allowlist<AgentDocument> = {
-  tasks: [{ name: (_, { holder }) => taskNameRule(holder['id']), image: IMAGE }],
+  tasks: [{ name: (_, { parent }) => taskNameRule(parent['id']), image: IMAGE }],
 }
 const TASKS = [{ image: IMAGE }] as const
 const label: RuleSelector = (_, { key }) => labelValueRule(key)
 const RESERVATION = { labels: { '*': label } }
-const body: RuleSelector = (_, { holder }) => requestBodyRule(holder['path'])
+const body: RuleSelector = (_, { parent }) => requestBodyRule(parent['path'])
 
 const FRAMEWORK_BY_KIND: { readonly [F in FrameworkDocument as F['kind']]: Allowlist<F> } = {
   marathon: { name: KEEP, apps: [untyped(APP)], pods: [untyped(POD)] },
