@@ -39,6 +39,7 @@ it.each([
   [[submit({ ...docker({}, ONCE), ...BRIDGE }), update(docker({}, TWICE))], /^\/container\/portMappings: host port/],
   [[submit(docker(ONCE))], /^\/container\/docker\/portMappings: Marathon deletes port mappings/],
   [[update(docker({}, ONCE))], /^\/container\/portMappings: Marathon deletes/],
+  [[group({ apps: [app(BRIDGE)] }), update({ id: '/shop/web', ...docker({}, TWICE) })], /host port 5353/],
   [[group({ apps: [app(docker({}, ONCE))] })], /^\/apps\/0\/container\/portMappings: Marathon deletes/],
   [[submit({ dependencies: ['/db'] })], /^\/dependencies\/0: no app or group here has the id "\/db"/],
   [

@@ -13,7 +13,7 @@ import { warning, type Warning } from './warning.ts'
 
 const CLIENT = 'client'
 
-interface Performed {
+interface PerformedAction {
   readonly atMs: number
   /** The action's record, as JSON. */
   readonly body: string
@@ -24,7 +24,7 @@ export class RunWarnings {
   readonly #actions: readonly Action[]
   readonly #strings: string[] = []
   /** The actions that await a response, by the ordinal (index in the trace) of the latest record that each caused. */
-  readonly #requests = new Map<number, Performed>()
+  readonly #awaitingResponse = new Map<number, PerformedAction>()
   /** Indexes of the actions that have a warning. */
   readonly #reported = new Set<number>()
 
@@ -35,7 +35,7 @@ export class RunWarnings {
   /** Reads a chunk. Chunks must be passed in the order of the trace, from the first on. */
   addChunk(chunk: TraceChunk): void {
     for (const text of chunk.strings) this.#strings.push(text)
-    if (this.#requests.size > 0 || chunk.type.includes(RECORD.action))
+    if (this.#awaitingResponse.size > 0 || chunk.type.includes(RECORD.action))
       this.add(new TracePiece(chunk, this.#strings), chunk.first, chunk.count)
   }
 
@@ -44,7 +44,7 @@ export class RunWarnings {
     for (let i = 0; i < count; i += 1) {
       const type = trace.type[i]
       if (type === RECORD.action) this.#readAction(trace, i, first + i)
-      else if (this.#requests.size > 0 && (type === RECORD.sent || type === RECORD.delivered))
+      else if (this.#awaitingResponse.size > 0 && (type === RECORD.sent || type === RECORD.delivered))
         this.#readMessage(trace, i, first + i)
     }
     return this
@@ -55,22 +55,27 @@ export class RunWarnings {
     const { framework } = JSON.parse(performed.body) as { framework?: string }
     const refusal = refusalAt(trace, i)
     if (refusal) this.#report('didNothing', performed, {}, refusal)
-    else if (framework !== undefined) this.#requests.set(ordinal, performed)
+    else if (framework !== undefined) this.#awaitingResponse.set(ordinal, performed)
   }
 
   #readMessage(trace: RecordColumns, i: number, ordinal: number): void {
     const cause = trace.cause[i] ?? -1
-    const performed = this.#requests.get(cause)
+    const performed = this.#awaitingResponse.get(cause)
     if (!performed) return
     const isRequest = trace.fromAt(i) === CLIENT
     const name = trace.nameAt(i)
     const isAnswer = trace.toAt(i) === CLIENT && /^\d{3}$/.test(name) // A response is named by its HTTP status.
-    if (isRequest || isAnswer) this.#requests.delete(cause)
-    if (isRequest) this.#requests.set(ordinal, performed)
+    if (isRequest || isAnswer) this.#awaitingResponse.delete(cause)
+    if (isRequest) this.#awaitingResponse.set(ordinal, performed)
     else if (isAnswer && Number(name) >= 400) this.#report('requestRefused', performed, { status: name })
   }
 
-  #report(code: Warning['code'], { atMs, body }: Performed, params: Warning['params'], refusal?: ActionRefusal): void {
+  #report(
+    code: Warning['code'],
+    { atMs, body }: PerformedAction,
+    params: Warning['params'],
+    refusal?: ActionRefusal,
+  ): void {
     const record = JSON.parse(body) as Readonly<Record<string, unknown>>
     // Finds the scenario's action by the record's keys: a record omits defaults, and may add `impossible`.
     const index = this.#actions.findIndex(

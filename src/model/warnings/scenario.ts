@@ -32,6 +32,30 @@ export const NOT_SIMULATED = {
   reconcile: ['roles'],
 } as const
 
+interface Context {
+  readonly document: ScenarioDocument
+  readonly scenario: Scenario
+  readonly endMs: number
+  /** The `agentId`s so far. */
+  readonly agentIds: Set<string>
+}
+
+/** `endMs`: the time at which the run ends; Infinity if it goes on as long as it is watched. */
+export function scenarioWarnings(document: ScenarioDocument, scenario: Scenario, endMs: number): readonly Warning[] {
+  const context: Context = { document, scenario, endMs, agentIds: new Set() }
+  return [
+    ...notSimulated(document.master, NOT_SIMULATED.master, '/master'),
+    ...whitelistWarnings(context),
+    ...document.agents.flatMap((agent, i) => [
+      ...agentWarnings(agent, `/agents/${i}`, context),
+      ...afterEnd(agent.startAtMs, `/agents/${i}/startAtMs`, context),
+    ]),
+    ...document.frameworks.flatMap((framework, i) => [...frameworkWarnings(framework, `/frameworks/${i}`, context)]),
+    ...(document.actions ?? []).flatMap((action, i) => [...actionWarnings(action, `/actions/${i}`, context)]),
+    ...appWarnings(document, scenario),
+  ]
+}
+
 /** Whether a key has a value other than null, false or empty. */
 function isSet(value: unknown): boolean {
   return Array.isArray(value)
@@ -45,14 +69,6 @@ function keysWithValue(object: object | undefined, keys: readonly string[]): rea
 
 function notSimulated(object: object | undefined, keys: readonly string[], path: string): readonly Warning[] {
   return keysWithValue(object, keys).map((key) => warning('notSimulated', `${path}/${key}`))
-}
-
-interface Context {
-  readonly document: ScenarioDocument
-  readonly scenario: Scenario
-  readonly endMs: number
-  /** The `agentId`s so far. */
-  readonly agentIds: Set<string>
 }
 
 /** Warns of a time after the run's end, except `MAX_MS`, which imported scenarios use for "never". */
@@ -153,20 +169,4 @@ function* whitelistWarnings({ document, scenario }: Context): Generator<Warning>
   ])
   for (const [n, id] of (scenario.master.whitelist ?? []).entries())
     if (!ids.has(id)) yield warning('unknownAgent', `/master/whitelist/${n}`, { id })
-}
-
-/** `endMs`: the time at which the run ends; Infinity if it goes on as long as it is watched. */
-export function scenarioWarnings(document: ScenarioDocument, scenario: Scenario, endMs: number): readonly Warning[] {
-  const context: Context = { document, scenario, endMs, agentIds: new Set() }
-  return [
-    ...notSimulated(document.master, NOT_SIMULATED.master, '/master'),
-    ...whitelistWarnings(context),
-    ...document.agents.flatMap((agent, i) => [
-      ...agentWarnings(agent, `/agents/${i}`, context),
-      ...afterEnd(agent.startAtMs, `/agents/${i}/startAtMs`, context),
-    ]),
-    ...document.frameworks.flatMap((framework, i) => [...frameworkWarnings(framework, `/frameworks/${i}`, context)]),
-    ...(document.actions ?? []).flatMap((action, i) => [...actionWarnings(action, `/actions/${i}`, context)]),
-    ...appWarnings(document, scenario),
-  ]
 }
