@@ -66,7 +66,7 @@ function portsOf({ portDefinitions, requirePorts, container }: AppDocument): rea
 }
 
 /** Accepted roles of an app, with the default of the flag accepted_resource_roles_default_behavior. */
-function acceptedRoles({ acceptedResourceRoles, role = '*' }: AppDocument, flags: MarathonSpec['flags'] | null) {
+function acceptedRolesOf({ acceptedResourceRoles, role = '*' }: AppDocument, flags: MarathonSpec['flags'] | null) {
   if (acceptedResourceRoles) return acceptedResourceRoles
   const behavior = flags?.acceptedResourceRolesDefaultBehavior ?? 'any'
   if (behavior === 'any') return [...new Set([role, '*'])]
@@ -95,7 +95,7 @@ export function demandOfApp(document: unknown, flags: MarathonSpec['flags'] | nu
     constraints: prepareConstraints(app.constraints ?? []),
     instances: app.instances ?? 1,
     // An app with volumes reserves only unreserved resources, whatever roles it accepts.
-    accepted: volumes.length > 0 ? ['*'] : acceptedRoles(app, flags),
+    accepted: volumes.length > 0 ? ['*'] : acceptedRolesOf(app, flags),
     sparesGpus: behavior === 'restricted' && (app.gpus ?? 0) === 0,
     staysInRegion: flags !== null,
     together: 1,
@@ -107,49 +107,92 @@ export function demandOfApp(document: unknown, flags: MarathonSpec['flags'] | nu
  * docs/reference/mesos.md#task-group-checks.
  */
 export function demandOfTask({ cpus, mem, disk, gpus, ports, group }: TaskSpec, count: number): Demand {
-  const [times, executor] = group ? [count, { cpus: 0.1, mem: 32, disk: 10 }] : [1, { cpus: 0, mem: 0, disk: 0 }]
+  const taskCount = group ? count : 1
+  const executor = group ? { cpus: 0.1, mem: 32, disk: 10 } : { cpus: 0, mem: 0, disk: 0 }
   return {
     scalars: {
-      cpus: toMilli(cpus * times + executor.cpus),
-      mem: toMilli(mem * times + executor.mem),
-      disk: toMilli(disk * times + executor.disk),
-      gpus: toMilli(gpus * times),
+      cpus: toMilli(cpus * taskCount + executor.cpus),
+      mem: toMilli(mem * taskCount + executor.mem),
+      disk: toMilli(disk * taskCount + executor.disk),
+      gpus: toMilli(gpus * taskCount),
     },
     disks: [],
     fixedPorts: [],
-    anyPorts: ports * times,
+    anyPorts: ports * taskCount,
     constraints: [],
     instances: count,
     accepted: null,
     sparesGpus: false,
     staysInRegion: false,
-    together: times,
+    together: taskCount,
   }
 }
 
 /** Scalars of the demand, as Mesos prints them. */
-export function formatDemand({ scalars: own, disks }: Demand): string {
-  const scalars = { ...own, disk: disks.reduce((sum, { size }) => sum + toMilli(size), own.disk) }
+export function formatDemand(demand: Demand): string {
+  const totalDisk = demand.disks.reduce((sum, { size }) => sum + toMilli(size), demand.scalars.disk)
+  const scalars = { ...demand.scalars, disk: totalDisk }
   return SCALARS.flatMap((name) => (scalars[name] > 0 ? [`${name}:${formatMilli(scalars[name])}`] : [])).join(';')
+}
+
+export interface PlacementSite {
+  readonly site: Site
+  /** Sites of the instances that count for the constraints. */
+  readonly placed: readonly Site[]
+  /** Absent if each agent's host name is its id. */
+  readonly hosts?: Hosts
+  /** Whether to reproduce the bugs of Marathon's last release. */
+  readonly asImplemented?: boolean
+  readonly mastersRegion: string | null
+}
+
+/** Reasons why an instance does not fit into the free resources of an agent, in Marathon's order; empty if it fits. */
+export function misfitsOf(demand: Demand, free: Resources, place: PlacementSite): readonly Misfit[] {
+  const { site, mastersRegion } = place
+  const { accepted, sparesGpus, constraints, staysInRegion } = demand
+  const usable = acceptedResources(demand, free)
+  const misfits = [
+    ...constraintMisfits(demand, place),
+    ...insufficientScalars(demand, usable),
+    ...insufficientPorts(demand, usable),
+  ]
+  if (accepted !== null && free.length > 0 && usable.length === 0) {
+    const offeredRoles = [...new Set(free.map(({ role }) => role))]
+    misfits.push({ reason: 'UnfulfilledRole', needed: accepted.join(', '), offered: offeredRoles.join(', ') })
+  }
+  const gpus = sparesGpus ? (quantities(free).get('gpus') ?? 0) : 0
+  if (gpus > 0) misfits.push({ reason: 'DeclinedScarceResources', needed: '0', offered: formatMilli(gpus) })
+  if (staysInRegion && !regionAllowed(constraints, site.region, mastersRegion))
+    misfits.push({ reason: 'Region', needed: mastersRegion ?? '', offered: site.region ?? '' })
+  return misfits.sort((a, b) => rankInMarathonsOrder(a.reason) - rankInMarathonsOrder(b.reason))
+}
+
+/** Resources of the roles that the app accepts. */
+export function acceptedResources({ accepted }: Demand, free: Resources): Resources {
+  return accepted === null ? free : free.filter(({ role }) => accepted.includes(role))
 }
 
 /** Insufficient scalars, as Marathon's reasons. */
 export function insufficientScalars({ scalars, disks }: Demand, offered: Resources): readonly Misfit[] {
-  const match = disks.length === 0 ? null : matchDisks(disks, offered)
-  const found: Misfit[] = []
+  const diskMatch = disks.length === 0 ? null : matchDisks(disks, offered)
+  const misfits: Misfit[] = []
   for (const name of SCALARS) {
     const offeredMilli = ordinaryMilli(offered, name)
-    if (name === 'disk' && match?.fits === false)
-      found.push({
+    if (name === 'disk' && diskMatch?.fits === false)
+      misfits.push({
         reason: 'InsufficientDisk',
-        needed: `${match.needed}`,
-        offered: `${match.offered}`,
-        disk: match.type,
+        needed: `${diskMatch.needed}`,
+        offered: `${diskMatch.offered}`,
+        disk: diskMatch.type,
       })
     else if (offeredMilli < scalars[name])
-      found.push({ reason: INSUFFICIENT[name], needed: formatMilli(scalars[name]), offered: formatMilli(offeredMilli) })
+      misfits.push({
+        reason: INSUFFICIENT[name],
+        needed: formatMilli(scalars[name]),
+        offered: formatMilli(offeredMilli),
+      })
   }
-  return found
+  return misfits
 }
 
 /** The amount of a scalar without revocable resources and special disks, in thousandths. */
@@ -183,43 +226,7 @@ function constraintMisfits({ constraints, instances }: Demand, place: PlacementS
   return unmet.length === 0 ? [] : [{ reason: 'UnfulfilledConstraint', needed: unmet.map(constraintText).join(', ') }]
 }
 
-function rankOf(reason: string): number {
+function rankInMarathonsOrder(reason: string): number {
   const rank = (NO_MATCH_REASONS as readonly string[]).indexOf(reason)
   return rank < 0 ? NO_MATCH_REASONS.length : rank
-}
-
-export interface PlacementSite {
-  readonly site: Site
-  /** Sites of the instances that count for the constraints. */
-  readonly placed: readonly Site[]
-  /** Absent if each agent's host name is its id. */
-  readonly hosts?: Hosts
-  /** Whether to reproduce the bugs of Marathon's last release. */
-  readonly asImplemented?: boolean
-  readonly mastersRegion: string | null
-}
-
-/** Resources of the roles that the app accepts. */
-export function acceptedResources({ accepted }: Demand, free: Resources): Resources {
-  return accepted === null ? free : free.filter(({ role }) => accepted.includes(role))
-}
-
-/** Reasons why an instance does not fit into the free resources of an agent, in Marathon's order; empty if it fits. */
-export function misfitsOf(demand: Demand, free: Resources, place: PlacementSite): readonly Misfit[] {
-  const { site, mastersRegion } = place
-  const { accepted, sparesGpus, constraints, staysInRegion } = demand
-  const usable = acceptedResources(demand, free)
-  const lacksRole = accepted !== null && free.length > 0 && usable.length === 0
-  const roles = lacksRole ? [...new Set(free.map(({ role }) => role))].join(', ') : ''
-  const gpus = sparesGpus ? (quantities(free).get('gpus') ?? 0) : 0
-  const isWrongRegion = staysInRegion && !regionAllowed(constraints, site.region, mastersRegion)
-  const found: readonly Misfit[] = [
-    ...(lacksRole ? [{ reason: 'UnfulfilledRole', needed: accepted.join(', '), offered: roles } as const] : []),
-    ...constraintMisfits(demand, place),
-    ...insufficientScalars(demand, usable),
-    ...insufficientPorts(demand, usable),
-    ...(gpus > 0 ? [{ reason: 'DeclinedScarceResources', needed: '0', offered: formatMilli(gpus) } as const] : []),
-    ...(isWrongRegion ? [{ reason: 'Region', needed: mastersRegion ?? '', offered: site.region ?? '' } as const] : []),
-  ]
-  return found.length < 2 ? found : found.toSorted((a, b) => rankOf(a.reason) - rankOf(b.reason))
 }

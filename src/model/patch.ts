@@ -16,24 +16,43 @@ export interface PatchIssue {
   readonly cause?: CodedError
 }
 
+/** Applies all operations in order. If one cannot be applied, returns its issue and applies none. */
+export function applyPatch(root: unknown, operations: readonly PatchOperation[]): Result<unknown, PatchIssue> {
+  let value = root
+  for (const [index, operation] of operations.entries()) {
+    const next = applyOperation(value, operation)
+    if (!next.ok) return err(withError({ operation: index }, next.error))
+    value = next.value
+  }
+  return ok(value)
+}
+
+function applyOperation(root: unknown, operation: PatchOperation): Result<unknown, CodedError> {
+  const { path } = operation
+  const parts = pointerParts(path)
+  if (parts === null) return err(coded('patchBadPointer', { path }))
+  if (operation.op === 'test')
+    return sameJson(valueAt(root, parts), operation.value) ? ok(root) : err(coded('patchTestFailed', { path }))
+  if (!['add', 'remove', 'replace'].includes(operation.op)) return err(coded('patchUnknownOp'))
+  if (parts.length > 0) return applyBelow(root, parts, operation)
+  return operation.op === 'remove' ? err(coded('patchRemoveRoot')) : ok(operation.value)
+}
+
 /** Copy of a container in which the operation was applied at a path below it, or an error. */
 function applyBelow(
   container: unknown,
   [part = '', ...rest]: readonly string[],
   operation: PatchOperation,
 ): Result<unknown, CodedError> {
-  if (rest.length === 0 && operation.op === 'add') return addMember(container, part, operation.value)
+  const isTarget = rest.length === 0
+  if (isTarget && operation.op === 'add') return addMember(container, part, operation.value)
   const child = valueAt(container, [part])
   if (child === undefined) return err(coded('patchNothingAt', { part }))
-  if (rest.length === 0 && operation.op === 'remove') return ok(removeMember(container, part))
-  const newChild =
-    rest.length === 0 && operation.op === 'replace' ? ok(operation.value) : applyBelow(child, rest, operation)
+  if (isTarget && operation.op === 'remove') return ok(removeMember(container, part))
+  const newChild = isTarget && operation.op === 'replace' ? ok(operation.value) : applyBelow(child, rest, operation)
   if (!newChild.ok) return newChild
-  return ok(
-    Array.isArray(container)
-      ? container.with(Number(part), newChild.value)
-      : { ...(container as object), [part]: newChild.value },
-  )
+  if (Array.isArray(container)) return ok(container.with(Number(part), newChild.value))
+  return ok({ ...(container as object), [part]: newChild.value })
 }
 
 function removeMember(container: unknown, part: string): unknown {
@@ -48,28 +67,6 @@ function addMember(container: unknown, part: string, value: unknown): Result<unk
     return index === null ? err(coded('patchBadIndex', { part })) : ok(container.toSpliced(index, 0, value))
   }
   return isPlainObject(container) ? ok({ ...container, [part]: value }) : err(coded('patchNoContainer', { part }))
-}
-
-function applyOperation(root: unknown, operation: PatchOperation): Result<unknown, CodedError> {
-  const { path } = operation
-  const parts = pointerParts(path)
-  if (parts === null) return err(coded('patchBadPointer', { path }))
-  if (operation.op === 'test')
-    return sameJson(valueAt(root, parts), operation.value) ? ok(root) : err(coded('patchTestFailed', { path }))
-  if (!['add', 'remove', 'replace'].includes(operation.op)) return err(coded('patchUnknownOp'))
-  if (parts.length > 0) return applyBelow(root, parts, operation)
-  return operation.op === 'remove' ? err(coded('patchRemoveRoot')) : ok(operation.value)
-}
-
-/** Applies all operations in order. If one cannot be applied, returns its issue and applies none. */
-export function applyPatch(root: unknown, operations: readonly PatchOperation[]): Result<unknown, PatchIssue> {
-  let value = root
-  for (const [index, operation] of operations.entries()) {
-    const next = applyOperation(value, operation)
-    if (!next.ok) return err(withError({ operation: index }, next.error))
-    value = next.value
-  }
-  return ok(value)
 }
 
 /** Parses operations from an unknown value. */

@@ -29,7 +29,7 @@ const CONTROLS: ReadonlyMap<string, number> = new Map(Object.entries({ t: 9, n: 
 const ANCHORS: Readonly<Record<string, Anchor>> = { b: 'word', B: 'inside', A: 'start', z: 'end', Z: 'lastLine' }
 
 export function parsePattern(source: string, syntax: Syntax): Node {
-  return new Parser([...unquoted(source)], syntax).whole()
+  return new Parser([...unquoted(source)], syntax).parseAll()
 }
 
 /** Replaces `\Q…\E` by escaped characters, as Java does before it parses. */
@@ -42,7 +42,7 @@ function unquoted(source: string): string {
 class Parser {
   readonly #chars: readonly string[]
   readonly #syntax: Syntax
-  #at = 0
+  #position = 0
   #nesting = 0
   /** Letters of the flags that are on: `i` ignores case, `s` lets a dot match line breaks. */
   #flags = ''
@@ -52,52 +52,53 @@ class Parser {
     this.#syntax = syntax
   }
 
-  whole(): Node {
+  parseAll(): Node {
     const node = this.#choice()
-    if (this.#at < this.#chars.length) throw new PatternError('an unmatched closing bracket')
+    if (this.#position < this.#chars.length) throw new PatternError('an unmatched closing bracket')
     return node
   }
 
   #choice(): Node {
     const parts = [this.#sequence()]
-    while (this.#take('|')) parts.push(this.#sequence())
+    while (this.#consume('|')) parts.push(this.#sequence())
     return parts.length === 1 ? (parts[0] as Node) : { kind: 'choice', parts }
   }
 
   #sequence(): Node {
     const parts: Node[] = []
-    for (let c = this.#peek(); c !== undefined && c !== '|' && c !== ')'; c = this.#peek()) parts.push(this.#repeated())
+    for (let c = this.#peek(); c !== undefined && c !== '|' && c !== ')'; c = this.#peek())
+      parts.push(this.#quantifiedAtom())
     return { kind: 'sequence', parts }
   }
 
-  #repeated(): Node {
-    const flags = this.#match(/^\(\?([a-zA-Z]*)-?([a-zA-Z]*)\)/) // inline flags such as `(?i-s)`
+  #quantifiedAtom(): Node {
+    const flags = this.#consumeMatch(/^\(\?([a-zA-Z]*)-?([a-zA-Z]*)\)/) // inline flags such as `(?i-s)`
     if (flags) {
       this.#setFlags(flags)
       return { kind: 'sequence', parts: [] }
     }
     const part = this.#atom()
-    const bounds = this.#bounds()
+    const bounds = this.#quantifier()
     if (bounds === null) return part
     if (this.#peek() === '+') throw new UnsupportedPattern('a possessive repeat')
-    this.#take('?') // A lazy repeat accepts the same texts as a greedy one.
-    return { kind: 'repeat', part, min: bounds[0], max: bounds[1] }
+    this.#consume('?') // A lazy repeat accepts the same texts as a greedy one.
+    return { kind: 'repeat', part, ...bounds }
   }
 
-  #bounds(): readonly [number, number | null] | null {
-    if (this.#take('*')) return [0, null]
-    if (this.#take('+')) return [1, null]
-    if (this.#take('?')) return [0, 1]
-    if (!this.#take('{')) return null
+  #quantifier(): { min: number; max: number | null } | null {
+    if (this.#consume('*')) return { min: 0, max: null }
+    if (this.#consume('+')) return { min: 1, max: null }
+    if (this.#consume('?')) return { min: 0, max: 1 }
+    if (!this.#consume('{')) return null
     const min = this.#count()
     let max: number | null = min
-    if (this.#take(',')) max = this.#peek() === '}' ? null : this.#count()
-    if (!this.#take('}') || (max !== null && max < min)) throw new PatternError('an illegal repeat')
-    return [min, max]
+    if (this.#consume(',')) max = this.#peek() === '}' ? null : this.#count()
+    if (!this.#consume('}') || (max !== null && max < min)) throw new PatternError('an illegal repeat')
+    return { min, max }
   }
 
   #count(): number {
-    const digits = this.#match(/^\d+/)?.[0]
+    const digits = this.#consumeMatch(/^\d+/)?.[0]
     if (digits === undefined) throw new PatternError('an illegal repeat')
     if (Number(digits) > MAX_COUNT) throw new UnsupportedPattern(`a repeat of more than ${MAX_COUNT}`)
     return Number(digits)
@@ -105,15 +106,15 @@ class Parser {
 
   #atom(): Node {
     // Java accepts `{2}` with nothing before it, as a repeat of the empty text.
-    if (this.#match(/^\{\d+(?:,\d*)?\}/)) throw new UnsupportedPattern('a counted repeat of nothing')
-    const anchor = this.#match(/^\\([bBAzZ])(?!\{g\})/)?.[1] // but not `\b{g}`, a grapheme boundary
+    if (this.#consumeMatch(/^\{\d+(?:,\d*)?\}/)) throw new UnsupportedPattern('a counted repeat of nothing')
+    const anchor = this.#consumeMatch(/^\\([bBAzZ])(?!\{g\})/)?.[1] // but not `\b{g}`, a grapheme boundary
     if (anchor !== undefined) return { kind: 'assert', at: ANCHORS[anchor] as Anchor }
     const c = this.#next()
     switch (c) {
       case '(':
         return this.#nested(() => this.#group())
       case '[':
-        return { kind: 'set', set: this.#nested(() => this.#class()) }
+        return { kind: 'set', set: this.#nested(() => this.#characterClass()) }
       case '.':
         return { kind: 'set', set: this.#flags.includes('s') ? () => true : not(LINE_END) }
       case '^':
@@ -126,8 +127,9 @@ class Parser {
       case '{':
         throw new PatternError(`nothing to repeat before '${c}'`)
       default: {
-        const one = this.#character(c)
-        return { kind: 'set', set: typeof one === 'number' ? this.#cased(range(one, one)) : one }
+        const codeOrSet = this.#character(c)
+        const set = typeof codeOrSet === 'number' ? this.#withCaseFlag(range(codeOrSet, codeOrSet)) : codeOrSet
+        return { kind: 'set', set }
       }
     }
   }
@@ -142,20 +144,20 @@ class Parser {
 
   #group(): Node {
     const outerFlags = this.#flags
-    const look = this.#syntax === 'java' ? this.#match(/^\?(<?)([=!])/) : null // `?=`, `?!`, `?<=` or `?<!`
-    if (!look && this.#take('?')) this.#groupKind()
+    const look = this.#syntax === 'java' ? this.#consumeMatch(/^\?(<?)([=!])/) : null // `?=`, `?!`, `?<=` or `?<!`
+    if (!look && this.#consume('?')) this.#groupKind()
     const part = this.#choice()
-    if (!this.#take(')')) throw new PatternError('an unclosed group')
+    if (!this.#consume(')')) throw new PatternError('an unclosed group')
     this.#flags = outerFlags
     return look ? { kind: 'look', part, isAhead: look[1] === '', isNegated: look[2] === '!' } : part
   }
 
   /** Reads what follows `(?`: optional flags and a colon, or `<name>`. */
   #groupKind(): void {
-    if (this.#take('>')) throw new UnsupportedPattern('an atomic group')
-    const flags = this.#match(/^([a-zA-Z]*)-?([a-zA-Z]*):/)
+    if (this.#consume('>')) throw new UnsupportedPattern('an atomic group')
+    const flags = this.#consumeMatch(/^([a-zA-Z]*)-?([a-zA-Z]*):/)
     if (flags) this.#setFlags(flags)
-    else if (!this.#match(/^<[A-Za-z][A-Za-z0-9]*>/)) throw new PatternError('an unknown kind of group')
+    else if (!this.#consumeMatch(/^<[A-Za-z][A-Za-z0-9]*>/)) throw new PatternError('an unknown kind of group')
   }
 
   #setFlags([, on = '', off = '']: RegExpExecArray): void {
@@ -165,7 +167,7 @@ class Parser {
     this.#flags = [...new Set(this.#flags + on)].filter((flag) => !off.includes(flag)).join('')
   }
 
-  #cased(set: CharSet): CharSet {
+  #withCaseFlag(set: CharSet): CharSet {
     return this.#flags.includes('i') ? caseInsensitive(set) : set
   }
 
@@ -186,69 +188,68 @@ class Parser {
 
   /** A character that is given by its code (`\x41`, `\x{41}`, `\u0041`, `\0101`, `\cA`); null for other escapes. */
   #escapedCode(): number | null {
-    const hex = this.#match(/^(?:x([\dA-Fa-f]{2})|x\{([\dA-Fa-f]+)\}|u([\dA-Fa-f]{4}))/)
+    const hex = this.#consumeMatch(/^(?:x([\dA-Fa-f]{2})|x\{([\dA-Fa-f]+)\}|u([\dA-Fa-f]{4}))/)
     if (hex) return Number.parseInt(hex[1] ?? hex[2] ?? hex[3] ?? '', 16)
-    const octal = this.#match(/^0([0-3][0-7]{2}|[0-7]{1,2})/)?.[1]
+    const octal = this.#consumeMatch(/^0([0-3][0-7]{2}|[0-7]{1,2})/)?.[1]
     if (octal !== undefined) return Number.parseInt(octal, 8)
-    return this.#take('c') ? this.#next().charCodeAt(0) ^ 64 : null // `\cA` is Ctrl-A, code 1
+    return this.#consume('c') ? this.#next().charCodeAt(0) ^ 64 : null // `\cA` is Ctrl-A, code 1
   }
 
   #property(): CharSet {
-    const name = this.#match(/^(?:\{([^}]+)\}|([A-Za-z]))/)
+    const name = this.#consumeMatch(/^(?:\{([^}]+)\}|([A-Za-z]))/)
     if (!name) throw new PatternError('an illegal character class')
     const set = propertySet(name[1] ?? name[2] ?? '')
     if (!set) throw new UnsupportedPattern(`the class \\p${name[0]}`)
-    return this.#cased(set)
+    return this.#withCaseFlag(set)
   }
 
-  /** A class after its `[`: unions of members, intersected by `&&`. */
-  #class(): CharSet {
-    const isNegated = this.#take('^')
-    let members: CharSet[] = []
-    const unions = [members]
+  /** A class after its `[`: unions of members, intersected by `&&`, as in `[a-z_&&[^x]]`. */
+  #characterClass(): CharSet {
+    const isNegated = this.#consume('^')
+    const unions: CharSet[][] = [[]]
     // A `]` at the start is a member.
     do {
-      if (this.#match(/^&&/)) unions.push((members = []))
-      else members.push(this.#member())
-    } while (!this.#take(']'))
+      if (this.#consumeMatch(/^&&/)) unions.push([])
+      else unions.at(-1)?.push(this.#classMember())
+    } while (!this.#consume(']'))
     if (unions.length > 1 && (this.#syntax === 're2' || unions.some((union) => union.length === 0)))
       throw new UnsupportedPattern('this intersection of classes')
     return (code) => unions.every((union) => union.some((set) => set(code))) !== isNegated
   }
 
-  #member(): CharSet {
+  #classMember(): CharSet {
     const c = this.#next()
     if (c === '[' && this.#syntax === 're2') throw new UnsupportedPattern('a class in a class')
-    if (c === '[') return this.#nested(() => this.#class())
+    if (c === '[') return this.#nested(() => this.#characterClass())
     const low = this.#character(c)
     if (typeof low !== 'number') return low
     // A `-` makes a range unless a bracket follows it.
-    const high = this.#match(/^-(?![[\]])/) ? this.#character(this.#next()) : low
+    const high = this.#consumeMatch(/^-(?![[\]])/) ? this.#character(this.#next()) : low
     if (typeof high !== 'number' || high < low) throw new PatternError('an illegal range')
-    return this.#cased(range(low, high))
+    return this.#withCaseFlag(range(low, high))
   }
 
   /** Reads what an expression matches at the current position. */
-  #match(expression: RegExp): RegExpExecArray | null {
-    const found = expression.exec(this.#chars.slice(this.#at, this.#at + MAX_TOKEN_LENGTH).join(''))
-    if (found) this.#at += [...found[0]].length
+  #consumeMatch(expression: RegExp): RegExpExecArray | null {
+    const found = expression.exec(this.#chars.slice(this.#position, this.#position + MAX_TOKEN_LENGTH).join(''))
+    if (found) this.#position += [...found[0]].length
     return found
   }
 
   #peek(): string | undefined {
-    return this.#chars[this.#at]
+    return this.#chars[this.#position]
   }
 
-  #take(c: string): boolean {
+  #consume(c: string): boolean {
     if (this.#peek() !== c) return false
-    this.#at += 1
+    this.#position += 1
     return true
   }
 
   #next(): string {
     const c = this.#peek()
     if (c === undefined) throw new PatternError('an unexpected end')
-    this.#at += 1
+    this.#position += 1
     return c
   }
 }

@@ -1,6 +1,6 @@
 /**
  * Generates random arguments for each kind of scenario action, for the fuzzer (`verification/fuzz`).
- * `random.chance` takes a percentage, `random.whole` draws an integer, and `random.at` is the action's time in ms.
+ * `random.chance` takes a percentage.
  * `random.agent()` and `random.framework()` return keys of an action, such as `{ agent: 'agent-1' }`.
  */
 import { LAUNCH_STEPS } from '../launchFailures.ts'

@@ -14,8 +14,8 @@ import type { TraceStore } from '../trace/store.ts'
  */
 const LINK_IS_TEXT = new Set<number>([RECORD.state, RECORD.task])
 
-/** Number of records between two cached sums. */
-const STRIDE = 4096
+/** Number of records in a block. The sum at the end of each block is cached. */
+const BLOCK_SIZE = 4096
 const INITIAL_HASH = 0x811c9dc5
 const NAN_BITS = 0x7fc00000
 
@@ -36,7 +36,7 @@ function mixNumber(hash: number, value: number): number {
  */
 export class TraceChecksums {
   private readonly trace: TraceStore
-  /** Cached sums: entry k covers the first `k × STRIDE` records. */
+  /** Cached sums: entry n covers the first n blocks of records. */
   private readonly prefixSums: number[] = [INITIAL_HASH]
   /** Hash of each interned string, by index. */
   private readonly stringHashes: number[] = []
@@ -46,23 +46,27 @@ export class TraceChecksums {
   }
 
   /**
-   * Computes cached sums that `at` needs, for at most `records` further records. Returns whether all are available.
+   * Computes cached sums that `at` needs, for about `maxRecords` further records. Returns whether all are available.
    * For callers that must not block on a long run: call it repeatedly, with pauses.
    */
-  prepare(ordinal: number, records: number): boolean {
+  prepare(ordinal: number, maxRecords: number): boolean {
     const end = Math.min(ordinal, this.trace.count - 1) + 1
-    const until = Math.min(end, this.prefixSums.length * STRIDE + records)
-    for (let k = this.prefixSums.length; k * STRIDE <= until; k += 1)
-      this.prefixSums.push(this.hashRange(this.prefixSums[k - 1] as number, (k - 1) * STRIDE, k * STRIDE))
-    return this.prefixSums.length * STRIDE > end
+    const fullBlocks = Math.floor(end / BLOCK_SIZE)
+    const affordableBlocks = this.prefixSums.length + Math.floor(maxRecords / BLOCK_SIZE)
+    while (this.prefixSums.length <= Math.min(fullBlocks, affordableBlocks)) {
+      const from = (this.prefixSums.length - 1) * BLOCK_SIZE
+      this.prefixSums.push(this.hashRange(this.prefixSums.at(-1) as number, from, from + BLOCK_SIZE))
+    }
+    return this.prefixSums.length > fullBlocks
   }
 
   /** Checksum of the records 0 to `ordinal`, both included, as 8 hex digits; -1 stands for no records. */
   at(ordinal: number): string {
     const end = Math.min(ordinal, this.trace.count - 1) + 1
     this.prepare(ordinal, Infinity)
-    const k = Math.floor(end / STRIDE)
-    return (this.hashRange(this.prefixSums[k] as number, k * STRIDE, end) >>> 0).toString(16).padStart(8, '0')
+    const block = Math.floor(end / BLOCK_SIZE)
+    const sum = this.hashRange(this.prefixSums[block] as number, block * BLOCK_SIZE, end)
+    return (sum >>> 0).toString(16).padStart(8, '0')
   }
 
   private hashRange(sum: number, from: number, to: number): number {

@@ -11,14 +11,67 @@ import { pack } from './pack.ts'
 import { type Deflate, LINK_VERSION, type LinkParts, type LinkProblem } from './types.ts'
 
 /** The part of a link that names its scenario. */
-type Source = Result<RawLink, LinkProblem>
+type EncodedScenario = Result<RawLink, LinkProblem>
+
+/**
+ * Fragment with its `#`. Fails only if the scenario or the lesson is too large for a link. The content of the link
+ * does not depend on the `deflate` implementation, only its length.
+ */
+export async function encodeLink(parts: LinkParts, deflate: Deflate): Promise<Result<string, LinkProblem>> {
+  const scenario = await encodeScenarioCached(parts, deflate)
+  if (!scenario.ok) return err(scenario.error)
+  const { source, params } = scenario.value
+  const { seed, x: patch } = params
+  const comparison = parts.compared ? await packedCompared(parts.document, parts.compared, deflate) : ''
+  const lesson = parts.lesson ? await lessonParams(parts.document, parts.lesson, deflate) : ok({})
+  if (!lesson.ok) return lesson
+  const allParams = {
+    ...paramsOf({ v: LINK_VERSION, seed }),
+    ...(parts.position ? positionParams(parts.position) : {}),
+    ...viewParams(parts.view ?? {}),
+    ...paramsOf({ x: patch, c: comparison || undefined }),
+    ...lesson.value,
+  }
+  return ok(formatFragment({ source, params: allParams }))
+}
+
+interface CacheEntry {
+  /** The built-in scenario. */
+  readonly base: ScenarioDocument | null
+  readonly deflate: Deflate
+  readonly source: Promise<EncodedScenario>
+}
+
+/** The page encodes a link for every position of its cursor, mostly with the same document. */
+const CACHE = new WeakMap<ScenarioDocument, CacheEntry>()
+
+/** Memoized `encodeScenario`. Documents are never modified. */
+function encodeScenarioCached(parts: LinkParts, deflate: Deflate): Promise<EncodedScenario> {
+  const { document } = parts
+  const base = parts.base?.document ?? null
+  const cached = CACHE.get(document)
+  if (cached?.base === base && cached.deflate === deflate) return cached.source
+  const source = encodeScenario(parts, deflate)
+  CACHE.set(document, { base, deflate, source })
+  return source
+}
+
+/** Picks the shorter encoding of the scenario: a patch against a built-in one, or the whole document. */
+async function encodeScenario({ document, base }: LinkParts, deflate: Deflate): Promise<EncodedScenario> {
+  const minimal = minimalDocument(document)
+  const asPatch = base ? await encodeAsPatch(minimal, base, deflate) : null
+  if (asPatch?.ok && asPatch.value.params['x'] === undefined) return asPatch
+  const whole = await encodeWholeDocument(minimal, deflate)
+  if (!asPatch?.ok) return whole
+  return whole.ok && sizeOf(whole.value) < sizeOf(asPatch.value) ? whole : asPatch
+}
 
 /** Encodes a scenario as a built-in id, a `seed` parameter, and a packed patch `x` with all other differences. */
 async function encodeAsPatch(
   document: ScenarioDocument,
   base: NonNullable<LinkParts['base']>,
   deflate: Deflate,
-): Promise<Source> {
+): Promise<EncodedScenario> {
   const original = minimalDocument(base.document)
   const seed = document.seed ?? 0
   const operations = packedChanges({ ...original, seed }, document)
@@ -28,64 +81,11 @@ async function encodeAsPatch(
   return ok({ source: { kind: 'builtIn', id: base.id }, params })
 }
 
-async function encodeWholeDocument(document: ScenarioDocument, deflate: Deflate): Promise<Source> {
+async function encodeWholeDocument(document: ScenarioDocument, deflate: Deflate): Promise<EncodedScenario> {
   const packed = await pack(document, deflate)
   return packed.ok ? ok({ source: { kind: 'packed', data: packed.value }, params: {} }) : packed
 }
 
 function sizeOf({ source, params }: RawLink): number {
   return (source.kind === 'builtIn' ? source.id : source.data).length + (params['x'] ?? '').length
-}
-
-interface CacheEntry {
-  /** The built-in scenario. */
-  readonly base: ScenarioDocument | null
-  readonly deflate: Deflate
-  readonly source: Promise<Source>
-}
-
-/** The page encodes a link for every position of its cursor, mostly with the same document. */
-const SOURCE_CACHE = new WeakMap<ScenarioDocument, CacheEntry>()
-
-/** Memoized `encodedSource`. Documents are never modified. */
-function sourceOf(parts: LinkParts, deflate: Deflate): Promise<Source> {
-  const { document } = parts
-  const base = parts.base?.document ?? null
-  const cached = SOURCE_CACHE.get(document)
-  if (cached?.base === base && cached.deflate === deflate) return cached.source
-  const source = encodedSource(parts, deflate)
-  SOURCE_CACHE.set(document, { base, deflate, source })
-  return source
-}
-
-/** Picks the shorter encoding of the scenario: a patch against a built-in one, or the whole document. */
-async function encodedSource({ document, base }: LinkParts, deflate: Deflate): Promise<Source> {
-  const minimal = minimalDocument(document)
-  const asPatch = base ? await encodeAsPatch(minimal, base, deflate) : null
-  if (asPatch?.ok && asPatch.value.params['x'] === undefined) return asPatch
-  const whole = await encodeWholeDocument(minimal, deflate)
-  if (!asPatch?.ok) return whole
-  return whole.ok && sizeOf(whole.value) < sizeOf(asPatch.value) ? whole : asPatch
-}
-
-/**
- * Fragment with its `#`. Fails only if the scenario or the lesson is too large for a link. The content of the link
- * does not depend on the `deflate` implementation, only its length.
- */
-export async function encodeLink(parts: LinkParts, deflate: Deflate): Promise<Result<string, LinkProblem>> {
-  const found = await sourceOf(parts, deflate)
-  if (!found.ok) return err(found.error)
-  const { source, params } = found.value
-  const { seed, x } = params
-  const comparison = parts.compared ? await packedCompared(parts.document, parts.compared, deflate) : ''
-  const lesson = parts.lesson ? await lessonParams(parts.document, parts.lesson, deflate) : ok({})
-  if (!lesson.ok) return lesson
-  const all = {
-    ...paramsOf({ v: LINK_VERSION, seed }),
-    ...(parts.position ? positionParams(parts.position) : {}),
-    ...viewParams(parts.view ?? {}),
-    ...paramsOf({ x, c: comparison || undefined }),
-    ...lesson.value,
-  }
-  return ok(formatFragment({ source, params: all }))
 }

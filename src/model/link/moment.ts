@@ -20,7 +20,7 @@ export function positionOf(trace: TraceStore, ordinal: number, sums = new TraceC
     ordinal,
     at: trace.at[ordinal] as number,
     name: recordName(trace, ordinal),
-    ...(hasNamesake(trace, ordinal) ? { type: trace.typeOf(ordinal) } : {}),
+    ...(isConfusableWithMessage(trace, ordinal) ? { type: trace.typeOf(ordinal) } : {}),
     checksum: sums.at(ordinal),
   }
 }
@@ -30,13 +30,13 @@ function isMessage(trace: TraceStore, ordinal: number): boolean {
 }
 
 /** Whether a record that is no message shares its name, such as "exit", and its time with a message. */
-function hasNamesake(trace: TraceStore, ordinal: number): boolean {
+function isConfusableWithMessage(trace: TraceStore, ordinal: number): boolean {
   if (ordinal < 0 || isMessage(trace, ordinal)) return false
   const name = recordName(trace, ordinal)
-  const isNamesake = (i: number): boolean => isMessage(trace, i) && recordName(trace, i) === name
+  const isMessageOfName = (i: number): boolean => isMessage(trace, i) && recordName(trace, i) === name
   const at = trace.at[ordinal]
-  for (let i = ordinal - 1; i >= 0 && trace.at[i] === at; i -= 1) if (isNamesake(i)) return true
-  for (let i = ordinal + 1; i < trace.count && trace.at[i] === at; i += 1) if (isNamesake(i)) return true
+  for (let i = ordinal - 1; i >= 0 && trace.at[i] === at; i -= 1) if (isMessageOfName(i)) return true
+  for (let i = ordinal + 1; i < trace.count && trace.at[i] === at; i += 1) if (isMessageOfName(i)) return true
   return false
 }
 
@@ -69,22 +69,20 @@ export function locatePosition(trace: TraceStore, position: LinkPosition): Found
     return { ordinal, how: 'same' }
   if (at === UNTIMED) return { ordinal: Math.min(ordinal, trace.count - 1), how: 'lost' }
   const nearest = nearestNamed(trace, position)
-  return nearest < 0 ? { ordinal: trace.ordinalAt(at), how: 'lost' } : { ordinal: nearest, how: 'moved' }
+  return nearest === null ? { ordinal: trace.ordinalAt(at), how: 'lost' } : { ordinal: nearest, how: 'moved' }
 }
 
-/** Nearest record with the name, by time, then type, then ordinal; or -1. A link without a type prefers messages. */
-function nearestNamed(trace: TraceStore, { ordinal, at, name, type }: LinkPosition): number {
-  let best = -1
-  let bestDistanceMs = Infinity
-  const isOfType = (i: number): boolean => (type === undefined ? isMessage(trace, i) : trace.typeOf(i) === type)
-  const winsTie = (i: number): boolean =>
-    isOfType(i) === isOfType(best) ? Math.abs(i - ordinal) < Math.abs(best - ordinal) : isOfType(i)
-  for (let i = 0; i < trace.count; i += 1) {
-    const distanceMs = Math.abs((trace.at[i] as number) - at)
-    if (distanceMs > bestDistanceMs || recordName(trace, i) !== name) continue
-    if (distanceMs === bestDistanceMs && !winsTie(i)) continue
-    best = i
-    bestDistanceMs = distanceMs
+/** The nearest record with the name: by time, then type, then ordinal. A link without a type prefers messages. */
+function nearestNamed(trace: TraceStore, { ordinal, at, name, type }: LinkPosition): number | null {
+  const distanceMs = (i: number): number => Math.abs((trace.at[i] as number) - at)
+  const hasType = (i: number): boolean => (type === undefined ? isMessage(trace, i) : trace.typeOf(i) === type)
+  const isNearer = (a: number, b: number): boolean => {
+    if (distanceMs(a) !== distanceMs(b)) return distanceMs(a) < distanceMs(b)
+    if (hasType(a) !== hasType(b)) return hasType(a)
+    return Math.abs(a - ordinal) < Math.abs(b - ordinal)
   }
+  let best: number | null = null
+  for (let i = 0; i < trace.count; i += 1)
+    if ((best === null || isNearer(i, best)) && recordName(trace, i) === name) best = i
   return best
 }

@@ -81,28 +81,24 @@ interface Bodies {
 type Entry = (typeof MESSAGE_ENTRIES)[number]
 
 /** Names of the messages from one role to another. */
-type Between<From extends Role, To extends Role> = Extract<Entry, { readonly from: From; readonly to: To }>['name']
+type NamesBetween<From extends Role, To extends Role> = Extract<Entry, { readonly from: From; readonly to: To }>['name']
 
-/** Looks up `Bodies['From To'][Name]`; `never` if there is no such message. */
+/** `T[Key]`, or `never` if there is no such key. */
+type Lookup<T, Key> = Key extends keyof T ? T[Key] : never
+
 type Body<From extends Role, To extends Role, Name> =
-  Name extends Between<From, To>
-    ? `${From} ${To}` extends infer Pair extends keyof Bodies
-      ? Name extends keyof Bodies[Pair]
-        ? Bodies[Pair][Name]
-        : never
-      : never
-    : never
+  Name extends NamesBetween<From, To> ? Lookup<Lookup<Bodies, `${From} ${To}`>, Name> : never
 
-/** Bodies of the messages that a role sends, by name. */
+/** Bodies of the messages that a role sends, by name: each is the union over all receivers. */
 export type SentBy = {
   readonly [From in Role]: {
-    readonly [Name in Extract<Entry, { readonly from: From }>['name']]: { [To in Role]: Body<From, To, Name> }[Role]
+    readonly [Name in NamesBetween<From, Role>]: { [To in Role]: Body<From, To, Name> }[Role]
   }
 }
 
-/** Bodies of the messages that a role receives, by name. */
+/** Bodies of the messages that a role receives, by name: each is the union over all senders. */
 export type ReceivedBy = {
   readonly [To in Role]: {
-    readonly [Name in Extract<Entry, { readonly to: To }>['name']]: { [From in Role]: Body<From, To, Name> }[Role]
+    readonly [Name in NamesBetween<Role, To>]: { [From in Role]: Body<From, To, Name> }[Role]
   }
 }

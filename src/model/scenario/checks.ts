@@ -16,8 +16,19 @@ interface KnownIds {
   /** Kind of each framework by id; null if the document has no valid kind. */
   readonly frameworks: Map<string, string | null>
   /** False if the id of some agent could not be read. References to unknown agents are then not reported. */
-  readonly allAgents: boolean
-  readonly allFrameworks: boolean
+  readonly hasAllAgents: boolean
+  readonly hasAllFrameworks: boolean
+}
+
+/** Adds all issues that involve several entries. The single entries have been checked before. */
+export function checkAcrossEntries(document: Fields, issues: Issues): void {
+  const known = collectIds(document, issues)
+  const seenTasks = new Set<string>()
+  for (const agent of agentEntries(document)) checkInitialTasks(agent, known, seenTasks, issues)
+  listOf(document['network'], 'links').forEach((link, i) =>
+    checkLinkEnds(fieldOf(link, 'between'), `/network/links/${i}/between`, known, issues),
+  )
+  asList(document['actions']).forEach((action, i) => checkAction(action, `/actions/${i}`, known, issues))
 }
 
 const textOf = (entry: unknown, key: string): string | undefined => asText(fieldOf(entry, key))
@@ -41,13 +52,13 @@ interface AgentEntry {
 }
 
 function agentEntries(document: Fields): readonly AgentEntry[] {
-  const own = asList(document['agents']).map((entry, i) => ({ entry, path: `/agents/${i}`, fromMs: 0 }))
+  const initial = asList(document['agents']).map((entry, i) => ({ entry, path: `/agents/${i}`, fromMs: 0 }))
   const added = asList(document['actions']).flatMap((action, i) =>
     textOf(action, 'do') === 'addAgent'
       ? [{ entry: (action as Fields)['agent'], path: `/actions/${i}/agent`, fromMs: timeOf(action) }]
       : [],
   )
-  return [...own, ...added]
+  return [...initial, ...added]
 }
 
 function countOf(entry: unknown): number | undefined {
@@ -69,9 +80,9 @@ function* withinAgentLimit(entries: readonly AgentEntry[], issues: Issues): Gene
 function collectIds(document: Fields, issues: Issues): KnownIds {
   const pathsById = new Map<string, string>()
   const claimIds = (ids: readonly string[], path: string): void => {
-    const id = ids.find((one) => pathsById.has(one))
+    const id = ids.find((newId) => pathsById.has(newId))
     if (id !== undefined) report(issues, `${path}/id`, coded('duplicateId', { id, owner: pathsById.get(id) ?? '' }))
-    for (const one of ids) if (!pathsById.has(one)) pathsById.set(one, path)
+    for (const newId of ids) if (!pathsById.has(newId)) pathsById.set(newId, path)
   }
   const agents = new Map<string, number>()
   const listedAgents = agentEntries(document)
@@ -82,7 +93,7 @@ function collectIds(document: Fields, issues: Issues): KnownIds {
     entriesRead += 1
     const ids = expandedIds(id, countOf(entry))
     claimIds(ids, path)
-    for (const one of ids) if (!agents.has(one)) agents.set(one, fromMs)
+    for (const newId of ids) if (!agents.has(newId)) agents.set(newId, fromMs)
   }
   const frameworks = new Map<string, string | null>()
   const entries = asList(document['frameworks'])
@@ -92,52 +103,50 @@ function collectIds(document: Fields, issues: Issues): KnownIds {
     claimIds([id], `/frameworks/${i}`)
     if (!frameworks.has(id)) frameworks.set(id, kindOf(entry))
   })
-  const allFrameworks = entries.every((entry) => textOf(entry, 'id') !== undefined)
-  return { agents, frameworks, allAgents: entriesRead === listedAgents.length, allFrameworks }
+  const hasAllFrameworks = entries.every((entry) => textOf(entry, 'id') !== undefined)
+  return { agents, frameworks, hasAllAgents: entriesRead === listedAgents.length, hasAllFrameworks }
 }
 
-function agentIssue(id: string, atMs: number, known: KnownIds): CodedError | null {
+/** Without `atMs`, the agent may be added at any time. */
+function agentIssue(id: string, known: KnownIds, atMs = Infinity): CodedError | null {
   const from = known.agents.get(id)
-  if (from === undefined) return known.allAgents ? coded('unknownAgent', { id }) : null
+  if (from === undefined) return known.hasAllAgents ? coded('unknownAgent', { id }) : null
   return from <= atMs ? null : coded('agentAddedLater', { id, from })
 }
 
 function frameworkIssue(id: string, known: KnownIds): CodedError | null {
-  return known.frameworks.has(id) || !known.allFrameworks ? null : coded('unknownFramework', { id })
+  return known.frameworks.has(id) || !known.hasAllFrameworks ? null : coded('unknownFramework', { id })
 }
 
 /**
  * Issue about the id of a component, such as `master`, `driver:FRAMEWORK` or `executor:ID@AGENT`, or null. Unknown
- * tasks, executors and processes are accepted, because they may be created later; so are agents added at any time,
- * hence the time `Infinity`.
+ * tasks, executors and processes are accepted, because they may be created later.
  */
 function componentIssue(id: string, known: KnownIds): CodedError | null {
   const baseId = id.replace(/~\d+$/, '') // `ID~2` is the second scheduler of a framework.
   if (RESERVED_IDS.includes(baseId)) return null
-  const colon = baseId.indexOf(':')
-  const prefix = baseId.slice(0, Math.max(0, colon))
-  const rest = baseId.slice(colon + 1)
+  const [prefix = '', rest] = baseId.split(/:(.*)/s) // At the first colon.
+  if (rest === undefined) {
+    if (known.agents.has(baseId) || known.frameworks.has(baseId)) return null
+    return known.hasAllAgents && known.hasAllFrameworks ? coded('unknownComponent', { id }) : null
+  }
   switch (prefix) {
     case 'driver':
       return frameworkIssue(rest, known)
     case 'observer':
     case 'updates':
     case 'daemon':
-      return agentIssue(rest, Infinity, known)
+      return agentIssue(rest, known)
     case 'executor':
     case 'execdriver': {
       const at = rest.lastIndexOf('@')
-      return at < 1
-        ? coded('expectedForm', { form: `${prefix}:ID@AGENT` })
-        : agentIssue(rest.slice(at + 1), Infinity, known)
+      return at < 1 ? coded('expectedForm', { form: `${prefix}:ID@AGENT` }) : agentIssue(rest.slice(at + 1), known)
     }
     case 'task':
     case 'process':
       return rest === '' ? coded('expectedForm', { form: `${prefix}:ID` }) : null
     default:
-      if (colon >= 0) return coded('unknownComponentKind', { prefix })
-      if (known.agents.has(baseId) || known.frameworks.has(baseId)) return null
-      return known.allAgents && known.allFrameworks ? coded('unknownComponent', { id }) : null
+      return coded('unknownComponentKind', { prefix })
   }
 }
 
@@ -153,7 +162,7 @@ function checkLinkEnds(value: unknown, path: string, known: KnownIds, issues: Is
 function actionFrameworkIssue(id: string, action: string, known: KnownIds): CodedError | null {
   const kind = known.frameworks.get(id)
   const kinds = (Object.hasOwn(ACTIONS, action) ? ACTIONS[action as ActionName] : null)?.frameworks
-  if (!kind || !kinds || kinds.some((one) => one === kind)) return frameworkIssue(id, known)
+  if (!kind || !kinds || kinds.some((accepted) => accepted === kind)) return frameworkIssue(id, known)
   return coded('wrongFrameworkKind', { action, kinds: kinds.join(', '), id, kind })
 }
 
@@ -162,17 +171,17 @@ function checkAction(action: unknown, path: string, known: KnownIds, issues: Iss
   if (name === undefined || !isPlainObject(action)) return
   const atMs = timeOf(action)
   const framework = textOf(action, 'framework')
-  report(issues, `${path}/framework`, framework ? actionFrameworkIssue(framework, name, known) : null)
+  if (framework) report(issues, `${path}/framework`, actionFrameworkIssue(framework, name, known))
   checkLinkEnds(action['between'], `${path}/between`, known, issues)
   const agent = textOf(action, 'agent')
-  report(issues, `${path}/agent`, agent ? agentIssue(agent, atMs, known) : null)
+  if (agent) report(issues, `${path}/agent`, agentIssue(agent, known, atMs))
   if (name === 'crashExecutor') {
     const executorAgent = /^.+@([^@]+)$/.exec(textOf(action, 'executor') ?? '')?.[1]
-    report(issues, `${path}/executor`, executorAgent === undefined ? null : agentIssue(executorAgent, atMs, known))
+    if (executorAgent) report(issues, `${path}/executor`, agentIssue(executorAgent, known, atMs))
   }
   for (const key of ['from', 'to']) {
     const id = textOf(action, key)
-    report(issues, childPath(path, key), id ? componentIssue(id, known) : null)
+    if (id) report(issues, childPath(path, key), componentIssue(id, known))
   }
 }
 
@@ -183,7 +192,7 @@ const KINDS_WITH_INITIAL_TASKS: readonly string[] = ['marathon', 'batch']
  * Checks the initial executors and tasks of an agent: their framework must exist, and a framework must not have two
  * tasks with the same id.
  */
-function checkRunning({ entry, path }: AgentEntry, known: KnownIds, seenTasks: Set<string>, issues: Issues): void {
+function checkInitialTasks({ entry, path }: AgentEntry, known: KnownIds, seenTasks: Set<string>, issues: Issues): void {
   for (const key of ['executors', 'tasks'] as const)
     listOf(entry, key).forEach((running, i) => {
       const id = textOf(running, 'framework')
@@ -198,15 +207,4 @@ function checkRunning({ entry, path }: AgentEntry, known: KnownIds, seenTasks: S
       if (seenTasks.has(`${id} ${taskId}`)) report(issues, `${at}/id`, coded('duplicateRunningTask', { id }))
       seenTasks.add(`${id} ${taskId}`)
     })
-}
-
-/** Adds all issues that involve several entries. The single entries have been checked before. */
-export function checkAcrossEntries(document: Fields, issues: Issues): void {
-  const known = collectIds(document, issues)
-  const seenTasks = new Set<string>()
-  for (const agent of agentEntries(document)) checkRunning(agent, known, seenTasks, issues)
-  listOf(document['network'], 'links').forEach((link, i) =>
-    checkLinkEnds(fieldOf(link, 'between'), `/network/links/${i}/between`, known, issues),
-  )
-  asList(document['actions']).forEach((action, i) => checkAction(action, `/actions/${i}`, known, issues))
 }

@@ -53,34 +53,34 @@ function timeOf(action: Action): number {
 export function identicalUntilMs(a: ScenarioDocument, b: ScenarioDocument): number {
   const { title: _title, untilMs: _untilMs, actions: _actions, ...settings } = { ...a, ...b }
   if (Object.keys(settings).some((key) => !sameJson(fieldOf(a, key), fieldOf(b, key)))) return 0
-  return Math.min(firstEnd(a, b), firstDifference(sortedActions(a), sortedActions(b)))
+  return Math.min(endsDifferFromMs(a, b), listsDifferFromMs(sortedActions(a), sortedActions(b)))
 }
 
-function firstEnd(a: ScenarioDocument, b: ScenarioDocument): number {
-  const [one, other] = [a.untilMs ?? Infinity, b.untilMs ?? Infinity]
-  return one === other ? Infinity : Math.min(one, other)
+function endsDifferFromMs(a: ScenarioDocument, b: ScenarioDocument): number {
+  const [endA, endB] = [a.untilMs ?? Infinity, b.untilMs ?? Infinity]
+  return endA === endB ? Infinity : Math.min(endA, endB)
 }
 
 /** A `call` action is sent again for each entry of `repeats`: `[ms since the previous call, …]`. */
 const delayOf = (repeat: readonly number[] | undefined): number => repeat?.[0] ?? Infinity
 
 /** Time from which two actions have different effects. Calls that differ only in `repeats` begin alike. */
-function differentFromMs(a: Action, b: Action): number {
+function actionsDifferFromMs(a: Action, b: Action): number {
   const isSameCall = a.do === 'call' && b.do === 'call' && sameJson({ ...a, repeats: [] }, { ...b, repeats: [] })
   if (!isSameCall) return Math.min(timeOf(a), timeOf(b))
-  const [one = [], other = []] = [a.repeats, b.repeats]
+  const [repeatsA = [], repeatsB = []] = [a.repeats, b.repeats]
   let atMs = timeOf(a)
   let i = 0
-  for (; i < one.length && sameJson(one[i], other[i]); i += 1) atMs += delayOf(one[i])
-  return atMs + Math.min(delayOf(one[i]), delayOf(other[i]))
+  for (; i < repeatsA.length && sameJson(repeatsA[i], repeatsB[i]); i += 1) atMs += delayOf(repeatsA[i])
+  return atMs + Math.min(delayOf(repeatsA[i]), delayOf(repeatsB[i]))
 }
 
-function firstDifference(a: readonly Action[], b: readonly Action[]): number {
-  const firstExtra = a[b.length] ?? b[a.length]
+function listsDifferFromMs(a: readonly Action[], b: readonly Action[]): number {
+  const firstExtra = a[b.length] ?? b[a.length] // The first action that only the longer list has.
   let earliestMs = firstExtra ? timeOf(firstExtra) : Infinity
-  for (const [i, one] of a.entries()) {
-    const other = b[i]
-    if (other && !sameJson(one, other)) earliestMs = Math.min(earliestMs, differentFromMs(one, other))
+  for (const [i, actionA] of a.entries()) {
+    const actionB = b[i]
+    if (actionB && !sameJson(actionA, actionB)) earliestMs = Math.min(earliestMs, actionsDifferFromMs(actionA, actionB))
   }
   return earliestMs
 }

@@ -216,17 +216,17 @@ export type FrameworkSpec = MarathonSpec | SpecOf<'batch'> | SpecOf<'hoarder'> |
 
 export const FRAMEWORK = variants<FrameworkRead, DocumentOf<keyof Kinds>>('kind', KINDS)
 
-function rolesOf({ role: one, roles }: FrameworkRead, byFlag?: string): readonly string[] {
-  return roles ?? [one ?? byFlag ?? '*']
+function rolesOf({ role: singleRole, roles }: FrameworkRead, byFlag?: string): readonly string[] {
+  return roles ?? [singleRole ?? byFlag ?? '*']
 }
 
-export function frameworkSpec(read: FrameworkRead): FrameworkSpec {
-  if (read.kind !== 'marathon') {
-    const { role: _role, ...rest } = read
-    return { ...rest, roles: rolesOf(read) }
+export function frameworkSpec(parsed: FrameworkRead): FrameworkSpec {
+  if (parsed.kind !== 'marathon') {
+    const { role: _role, ...rest } = parsed
+    return { ...rest, roles: rolesOf(parsed) }
   }
-  const { role: _role, flags, ...rest } = read
+  const { role: _role, flags, ...rest } = parsed
   const { suppressOffers, disableSuppressOffers, mesosRole, ...otherFlags } = flags
   const disabled = disableSuppressOffers ?? suppressOffers === false
-  return { ...rest, roles: rolesOf(read, mesosRole), flags: { ...otherFlags, disableSuppressOffers: disabled } }
+  return { ...rest, roles: rolesOf(parsed, mesosRole), flags: { ...otherFlags, disableSuppressOffers: disabled } }
 }

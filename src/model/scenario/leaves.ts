@@ -100,13 +100,13 @@ const DEFAULT_PORTS = 'ports:[31000-32000]'
 const NO_PORTS = 'ports:[]'
 
 /** Parses resources after removing an empty `ports:[]`, which `parseResources` refuses. */
-function parseResourceText(input: string): Result<Resources, CodedError> {
+function parseWithEmptyPorts(input: string): Result<Resources, CodedError> {
   return parseBoundedResources(input.replace(/(?:^|;)\s*ports\s*:\s*\[\s*\]\s*(?=;|$)/, ''))
 }
 
 /** Parses an agent's resources, and adds the default port range if they do not mention ports. */
 export function parseAgentResources(input: string): Result<Resources, CodedError> {
-  const result = parseResourceText(input)
+  const result = parseWithEmptyPorts(input)
   if (!result.ok || input.includes('ports')) return result
   return parseBoundedResources(`${formatResources(result.value)};${DEFAULT_PORTS}`)
 }
@@ -119,7 +119,7 @@ export function withoutDefaultPorts(text: string): string {
 
 /** Canonical text of an agent's resources; an explicit `ports:[]` is kept. */
 function canonicalOfAgent(input: string): string {
-  const result = parseResourceText(input)
+  const result = parseWithEmptyPorts(input)
   if (!result.ok) return input
   const text = formatResources(result.value)
   return input.includes('ports') ? withoutDefaultPorts(text) : text
@@ -174,13 +174,13 @@ function quantityText(input: string): Result<string, CodedError> {
 }
 
 /** Splits a flag's text and trims the parts; an empty text gives an empty list. */
-function parts(input: string, separator: string): readonly string[] {
+function splitFlag(input: string, separator: string): readonly string[] {
   return input.trim() === '' ? [] : input.split(separator).map((part) => part.trim())
 }
 
 function readAllocatable(input: string): Result<readonly string[], CodedError> {
   const amounts: string[] = []
-  for (const part of parts(input, '|')) {
+  for (const part of splitFlag(input, '|')) {
     const amount = quantityText(part)
     if (!amount.ok) return amount
     amounts.push(amount.value)
@@ -197,7 +197,7 @@ export const allocatable = (): TextOrList =>
 /** A flag with a list of names: `gpus,disk`, or the equivalent list. */
 export const names = (what: 'resourceNames' | 'featureNames'): TextOrList =>
   textOr(
-    parsedText<readonly string[]>(`${what}Joined`, (original) => ok(parts(original, ','))),
+    parsedText<readonly string[]>(`${what}Joined`, (original) => ok(splitFlag(original, ','))),
     list(nonEmptyText(what)),
   )
 
@@ -231,8 +231,8 @@ export const domain = () => object({ region: required(nonEmptyText('region')), z
 
 /** A text as one string, or in both English and Chinese. */
 export function localText(what: Noun, max: number) {
-  const one = text(what, max)
-  return textOr(one, object({ en: required(one), zh: required(one) }))
+  const inOneLanguage = text(what, max)
+  return textOr(inOneLanguage, object({ en: required(inOneLanguage), zh: required(inOneLanguage) }))
 }
 
 export const attributes = (): Plain<Readonly<Record<string, string>>> =>

@@ -13,45 +13,14 @@ import { closestName } from '../errors/reporting.ts'
 import { type Key, type ObjectSpec, type Shape, type Spec, type SpecOfKind, variantOf } from './shape.ts'
 import type { ParseIssue } from './types.ts'
 
-/** Placeholder for a value that could not be read. Never part of a result without issues. */
-type Nothing = undefined
-
 export type Issues = ParseIssue[]
 
 /** Later issues get no "did you mean" hint, because computing many hints would be slow. */
 const MAX_ISSUES_WITH_HINTS = 100
 /** Maximum length of a text of the kind `parsedText`: one with a grammar of its own, such as `cpus:1;mem:32`. */
-const MAX_WRITTEN = 4000
+const MAX_PARSED_TEXT_LENGTH = 4000
 /** Limits of what an error message quotes. More choices are listed only if there is no close one to suggest. */
 const MAX_QUOTED = { characters: 40, choices: 8, items: 4 }
-
-/** JSON pointer of a key or index below `path`; the document itself is the empty path. */
-export function childPath(path: string, key: string | number): string {
-  return path + pointerStep(key)
-}
-
-/** An issue with the English text of `error`. */
-export function issueAt(path: string, error: CodedError): ParseIssue {
-  return withError({ path }, error)
-}
-
-/** Adds an issue, if there is an error. */
-export function report(issues: Issues, path: string, error: CodedError | null): Nothing {
-  if (error !== null) issues.push(issueAt(path, error))
-}
-
-/** Short description of a value for an error message. */
-function describeValue(value: unknown): string | CodedError {
-  if (Array.isArray(value)) return noun('list')
-  if (typeof value === 'object' && value !== null) return noun('object')
-  if (typeof value !== 'string') return String(value)
-  return JSON.stringify(value.length > MAX_QUOTED.characters ? `${value.slice(0, MAX_QUOTED.characters)}…` : value)
-}
-
-/** Reports a value of the wrong type. */
-function reportWrongType(what: ErrorParam, value: unknown, path: string, issues: Issues): Nothing {
-  report(issues, path, coded('expected', { what, found: describeValue(value) }))
-}
 
 /** Parses `value`. The result is complete only if no issue was added. */
 export function read<T>(shape: Shape<T>, value: unknown, path: string, issues: Issues): T {
@@ -59,7 +28,7 @@ export function read<T>(shape: Shape<T>, value: unknown, path: string, issues: I
 }
 
 function readSpec(spec: Spec, value: unknown, path: string, issues: Issues): unknown {
-  const wrong = (what: ErrorParam): Nothing => reportWrongType(what, value, path, issues)
+  const wrong = (what: ErrorParam): undefined => reportWrongType(what, value, path, issues)
   switch (spec.kind) {
     case 'integer':
     case 'number':
@@ -93,6 +62,34 @@ function readSpec(spec: Spec, value: unknown, path: string, issues: Issues): unk
     default:
       return assertNever(spec)
   }
+}
+
+/** JSON pointer of a key or index below `path`; the document itself is the empty path. */
+export function childPath(path: string, key: string | number): string {
+  return path + pointerStep(key)
+}
+
+/** An issue with the English text of `error`. */
+export function issueAt(path: string, error: CodedError): ParseIssue {
+  return withError({ path }, error)
+}
+
+/** Adds an issue, if there is an error. */
+export function report(issues: Issues, path: string, error: CodedError | null): undefined {
+  if (error !== null) issues.push(issueAt(path, error))
+}
+
+/** Short description of a value for an error message. */
+function describeValue(value: unknown): string | CodedError {
+  if (Array.isArray(value)) return noun('list')
+  if (typeof value === 'object' && value !== null) return noun('object')
+  if (typeof value !== 'string') return String(value)
+  return JSON.stringify(value.length > MAX_QUOTED.characters ? `${value.slice(0, MAX_QUOTED.characters)}…` : value)
+}
+
+/** Reports a value of the wrong type. */
+function reportWrongType(what: ErrorParam, value: unknown, path: string, issues: Issues): undefined {
+  report(issues, path, coded('expected', { what, found: describeValue(value) }))
 }
 
 /** Parses a value that is a text or has another form. A non-object in place of an object is reported as a bad text. */
@@ -217,7 +214,10 @@ function readVariants(spec: SpecOfKind<'variants'>, value: unknown, path: string
 
 function readParsedText(spec: SpecOfKind<'parsedText'>, value: unknown, path: string, issues: Issues): unknown {
   if (typeof value !== 'string') return reportWrongType(noun(spec.what), value, path, issues)
-  const parsed = value.length > MAX_WRITTEN ? err(coded('tooManyCharacters', { max: MAX_WRITTEN })) : spec.read(value)
+  const parsed =
+    value.length > MAX_PARSED_TEXT_LENGTH
+      ? err(coded('tooManyCharacters', { max: MAX_PARSED_TEXT_LENGTH }))
+      : spec.read(value)
   return parsed.ok ? parsed.value : report(issues, path, parsed.error)
 }
 

@@ -30,28 +30,27 @@ interface CallPattern {
 }
 
 /** Name of the call's own member: `decline` for a DECLINE. */
-const memberOf = (call: Fields): string => String(call['type']).toLowerCase()
+const payloadKeyOf = (call: Fields): string => String(call['type']).toLowerCase()
 
 function withOfferIds(call: Fields, ids: unknown): Fields {
-  const member = memberOf(call)
+  const member = payloadKeyOf(call)
   return { ...call, [member]: { ...(call[member] as Fields), offer_ids: ids } }
 }
 
-function splitOfferId(id: unknown): RegExpExecArray | null {
+function splitOfferId(id: unknown): { prefix: string | undefined; number: number } {
   const isId = isPlainObject(id) && Object.keys(id).length === 1 && typeof id['value'] === 'string'
-  return isId ? OFFER_ID.exec(id['value'] as string) : null
+  const [, prefix, digits] = (isId && OFFER_ID.exec(id['value'] as string)) || []
+  return { prefix, number: Number(digits) }
 }
 
 /** Splits a call into its constant part and the numbers of its offers. Null if it cannot be repeated. */
 export function splitCall(call: Fields): CallPattern | null {
   if (typeof call['type'] !== 'string' || plainDataError(call) !== null) return null
-  const payload = call[memberOf(call)]
-  const ids = isPlainObject(payload) ? payload['offer_ids'] : undefined
-  const parts = Array.isArray(ids) ? ids.map(splitOfferId) : []
-  const prefix = parts[0]?.[1] ?? ''
-  if (parts.some((part) => part?.[1] !== prefix)) return null
+  const ids = listOf(call[payloadKeyOf(call)], 'offer_ids').map(splitOfferId)
+  const prefix = ids[0]?.prefix ?? ''
+  if (ids.some((id) => id.prefix !== prefix)) return null
   const key = JSON.stringify(prefix === '' ? call : withOfferIds(call, prefix))
-  return key.length > MAX_REPEATED_CALL ? null : { key, prefix, offers: parts.map((part) => Number(part?.[2])) }
+  return key.length > MAX_REPEATED_CALL ? null : { key, prefix, offers: ids.map((id) => id.number) }
 }
 
 interface Repeated {

@@ -1,7 +1,6 @@
 /** Validates related keys within one agent, framework, role or action of a scenario; `checks.ts` compares entries. */
 import { asList, asObject, fieldOf, type Fields, isPlainObject } from '#base/json.ts'
 import { coded } from '../errors/coded.ts'
-import { scalarMilli } from '../resources.ts'
 import { checkInitialResources } from './earlier.ts'
 import { parseQuantities } from './leaves.ts'
 import { childPath, type Issues, report } from './read.ts'
@@ -11,6 +10,20 @@ import { MAX_REPEAT_NUMBERS, countRepeatNumbers, repeatsError } from './repeats.
 const MAX_ROLES = 100
 
 const objectAt = (value: unknown, key: string): Fields => asObject(fieldOf(value, key)) ?? {}
+
+export function checkWithinEntries(document: Fields, issues: Issues): void {
+  asList(document['agents']).forEach((entry, i) => checkAgent(entry, `/agents/${i}`, issues))
+  asList(document['frameworks']).forEach((entry, i) => checkFramework(entry, `/frameworks/${i}`, issues))
+  asList(document['actions']).forEach((entry, i) => checkAction(entry, `/actions/${i}`, issues))
+  if (countRepeatNumbers(asList(document['actions'])) > MAX_REPEAT_NUMBERS)
+    report(issues, '/actions', coded('tooManyRepeats', { max: MAX_REPEAT_NUMBERS }))
+  for (const [role, rules] of Object.entries(objectAt(document, 'roles'))) {
+    const quota = isPlainObject(rules) ? rules['quota'] : undefined
+    if (!isPlainObject(quota)) continue
+    const { guarantees = '', limits = '' } = quota
+    checkQuota(role, guarantees, limits, `${childPath('/roles', role)}/quota`, issues)
+  }
+}
 
 function checkRoles(entry: Fields, path: string, issues: Issues): void {
   const { role, roles, suppressedRoles } = entry
@@ -75,7 +88,7 @@ function checkQuota(role: string, guarantees: unknown, limits: unknown, path: st
   const parsedLimits = parseQuantities(limits)
   if (!parsedGuarantees.ok || !parsedLimits.ok) return
   const aboveLimit = parsedGuarantees.value.find(({ name, milli }) =>
-    parsedLimits.value.some((limit) => limit.name === name && milli > scalarMilli([limit], name)),
+    parsedLimits.value.some((limit) => limit.name === name && milli > limit.milli),
   )
   if (aboveLimit) report(issues, `${path}/guarantees`, coded('guaranteeAboveLimit', { name: aboveLimit.name }))
 }
@@ -99,18 +112,4 @@ function checkAction(action: unknown, path: string, issues: Issues): void {
     report(issues, `${path}/repeats`, repeatsError(call, repeats))
   if (action['do'] === 'scaleApp') checkInstances(action, path, issues)
   if (action['do'] === 'setQuota' && typeof role === 'string') checkQuota(role, guarantees, limits, path, issues)
-}
-
-export function checkWithinEntries(document: Fields, issues: Issues): void {
-  asList(document['agents']).forEach((entry, i) => checkAgent(entry, `/agents/${i}`, issues))
-  asList(document['frameworks']).forEach((entry, i) => checkFramework(entry, `/frameworks/${i}`, issues))
-  asList(document['actions']).forEach((entry, i) => checkAction(entry, `/actions/${i}`, issues))
-  if (countRepeatNumbers(asList(document['actions'])) > MAX_REPEAT_NUMBERS)
-    report(issues, '/actions', coded('tooManyRepeats', { max: MAX_REPEAT_NUMBERS }))
-  for (const [role, rules] of Object.entries(objectAt(document, 'roles'))) {
-    const quota = isPlainObject(rules) ? rules['quota'] : undefined
-    if (!isPlainObject(quota)) continue
-    const { guarantees = '', limits = '' } = quota
-    checkQuota(role, guarantees, limits, `${childPath('/roles', role)}/quota`, issues)
-  }
 }

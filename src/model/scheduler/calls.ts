@@ -24,6 +24,38 @@ const WITHOUT_EFFECT: ReadonlySet<string> = new Set(['ACKNOWLEDGE_OPERATION_STAT
 
 const INVALID = 'Failed to validate scheduler::Call: '
 
+/** Calls that need no payload beside their `type`. */
+const WITHOUT_PAYLOAD: ReadonlySet<string> = new Set(['TEARDOWN', 'REVIVE', 'SUPPRESS'])
+
+/**
+ * Body of a call in the simulator's form, or null if the call has no effect here. The error is the text of the
+ * master's 400 answer.
+ */
+export function readCall(json: unknown): Result<SchedulerCall | null, string> {
+  const call = asObject(withoutNulls(json))
+  if (!call) return err('Failed to convert JSON into Call protobuf: Expecting a JSON object')
+  const type = asText(call['type'])
+  if (type === undefined) return err(`${INVALID}Expecting 'type' to be present`)
+  const frameworkId = unwrapId(call['framework_id'])
+  if (type !== 'SUBSCRIBE' && frameworkId === undefined) return err(`${INVALID}Expecting 'framework_id' to be present`)
+  const member = type.toLowerCase()
+  const payload = asObject(call[member])
+  if (!payload && !WITHOUT_PAYLOAD.has(type)) return err(`${INVALID}Expecting '${member}' to be present`)
+  if (WITHOUT_EFFECT.has(type)) return ok(null)
+  if (!Object.hasOwn(BODIES, type))
+    return err(`Failed to convert JSON into Call protobuf: Failed to parse enum value '${type}'`)
+  const errors: ParseErrors = []
+  const name = type as CallName
+  const body = { ...(name === 'SUBSCRIBE' ? {} : { frameworkId }), ...BODIES[name](payload ?? {}, errors) }
+  const [firstError] = errors
+  if (firstError !== undefined) return err(firstError)
+  // SUBSCRIBE has the framework's id in two places, which must agree.
+  const claimedId = name === 'SUBSCRIBE' ? (body as MessageBodies['SUBSCRIBE']).frameworkInfo.id : frameworkId
+  if ((claimedId ?? '') !== (frameworkId ?? ''))
+    return err(`${INVALID}'framework_id' differs from 'subscribe.framework_info.id'`)
+  return ok({ type: name, body } as SchedulerCall)
+}
+
 function frameworkInfo(errors: ParseErrors, given: unknown): FrameworkInfo {
   const fields = asObject(given) ?? {}
   const [user, name] = [asText(fields['user']), asText(fields['name'])]
@@ -115,35 +147,3 @@ const BODIES: { readonly [K in CallName]: ReadBody<K> } = {
 }
 
 export const CALL_TYPES: readonly string[] = [...Object.keys(BODIES), ...WITHOUT_EFFECT]
-
-/** Calls that need no payload beside their `type`. */
-const WITHOUT_PAYLOAD: ReadonlySet<string> = new Set(['TEARDOWN', 'REVIVE', 'SUPPRESS'])
-
-/**
- * Body of a call in the simulator's form, or null if the call has no effect here. The error is the text of the
- * master's 400 answer.
- */
-export function readCall(json: unknown): Result<SchedulerCall | null, string> {
-  const call = asObject(withoutNulls(json))
-  if (!call) return err('Failed to convert JSON into Call protobuf: Expecting a JSON object')
-  const type = asText(call['type'])
-  if (type === undefined) return err(`${INVALID}Expecting 'type' to be present`)
-  const frameworkId = unwrapId(call['framework_id'])
-  if (type !== 'SUBSCRIBE' && frameworkId === undefined) return err(`${INVALID}Expecting 'framework_id' to be present`)
-  const member = type.toLowerCase()
-  const payload = asObject(call[member])
-  if (!payload && !WITHOUT_PAYLOAD.has(type)) return err(`${INVALID}Expecting '${member}' to be present`)
-  if (WITHOUT_EFFECT.has(type)) return ok(null)
-  if (!Object.hasOwn(BODIES, type))
-    return err(`Failed to convert JSON into Call protobuf: Failed to parse enum value '${type}'`)
-  const errors: ParseErrors = []
-  const name = type as CallName
-  const body = { ...(name === 'SUBSCRIBE' ? {} : { frameworkId }), ...BODIES[name](payload ?? {}, errors) }
-  const [firstError] = errors
-  if (firstError !== undefined) return err(firstError)
-  // SUBSCRIBE has the framework's id in two places, which must agree.
-  const claimedId = name === 'SUBSCRIBE' ? (body as MessageBodies['SUBSCRIBE']).frameworkInfo.id : frameworkId
-  if ((claimedId ?? '') !== (frameworkId ?? ''))
-    return err(`${INVALID}'framework_id' differs from 'subscribe.framework_info.id'`)
-  return ok({ type: name, body } as SchedulerCall)
-}

@@ -22,35 +22,16 @@ const NAME = /^[A-Za-z][\w.-]*$/
 /** Role names that the text form of resources can represent. */
 const ROLE = /^[^\s(){}[\];:]{1,255}$/
 
-function rangesOf(entry: Fields): readonly Range[] {
-  const { range } = (entry['ranges'] ?? {}) as Fields
-  return asObjects(range).map((one): Range => [Number(one['begin']), Number(one['end'])])
-}
-
-/** Role of a resource; the newer `reservations` take precedence over `role`. */
-function roleIn(entry: Fields): string {
-  const last = asObjects(entry['reservations']).at(-1)
-  return asText(last?.['role']) ?? asText(entry['role']) ?? '*'
-}
-
-function labelsIn(errors: ParseErrors, entry: Fields): string | undefined {
-  const reservation = asObject(asObjects(entry['reservations']).at(-1) ?? entry['reservation'])
-  if (!reservation || reservation['type'] === 'STATIC') return undefined
-  const list = asObjects(asObject(reservation['labels'])?.['labels'])
-  const labels = new Map(list.map(({ key, value }) => [String(key), String(value ?? '')]))
-  if (labels.size < list.length) errors.push('Labels of a reservation with the same key are not simulated')
-  return labelsText(Object.fromEntries(labels))
-}
-
-function volumeIn(entry: Fields): string | undefined {
-  const disk = (entry['disk'] ?? {}) as Fields
-  const id = asText((disk['persistence'] as Fields | undefined)?.['id'])
-  const path = asText((disk['volume'] as Fields | undefined)?.['container_path']) ?? ''
-  return id === undefined ? undefined : `${id}:${path}`
+/** Parses resources to the text form. `allocation_info` is ignored, because the master knows the offer's role. */
+export function readResources(errors: ParseErrors, list: unknown): string {
+  const entries = asObjects(list).flatMap((entry) => readResource(errors, entry))
+  // Ranges that overlap stay as they are, so that the master rejects them.
+  const given = formatResources(entries)
+  return overlappingEntry(given) === undefined ? formatResources(normalise(entries)) : given
 }
 
 /** Parses one resource. An invalid one adds an error and gives `[]`, which `flatMap` drops. */
-function resource(errors: ParseErrors, entry: Fields): Resource | [] {
+function readResource(errors: ParseErrors, entry: Fields): Resource | [] {
   const name = asText(entry['name']) ?? ''
   const role = roleIn(entry)
   const isRanges = entry['type'] === 'RANGES' || entry['ranges'] !== undefined
@@ -76,12 +57,31 @@ function resource(errors: ParseErrors, entry: Fields): Resource | [] {
   }
 }
 
-/** Parses resources to the text form. `allocation_info` is ignored, because the master knows the offer's role. */
-export function readResources(errors: ParseErrors, list: unknown): string {
-  const entries = asObjects(list).flatMap((entry) => resource(errors, entry))
-  // Ranges that overlap stay as they are, so that the master rejects them.
-  const given = formatResources(entries)
-  return overlappingEntry(given) === undefined ? formatResources(normalise(entries)) : given
+function rangesOf(entry: Fields): readonly Range[] {
+  const { range } = (entry['ranges'] ?? {}) as Fields
+  return asObjects(range).map((one): Range => [Number(one['begin']), Number(one['end'])])
+}
+
+/** Role of a resource; the newer `reservations` take precedence over `role`. */
+function roleIn(entry: Fields): string {
+  const last = asObjects(entry['reservations']).at(-1)
+  return asText(last?.['role']) ?? asText(entry['role']) ?? '*'
+}
+
+function labelsIn(errors: ParseErrors, entry: Fields): string | undefined {
+  const reservation = asObject(asObjects(entry['reservations']).at(-1) ?? entry['reservation'])
+  if (!reservation || reservation['type'] === 'STATIC') return undefined
+  const list = asObjects(asObject(reservation['labels'])?.['labels'])
+  const labels = new Map(list.map(({ key, value }) => [String(key), String(value ?? '')]))
+  if (labels.size < list.length) errors.push('Labels of a reservation with the same key are not simulated')
+  return labelsText(Object.fromEntries(labels))
+}
+
+function volumeIn(entry: Fields): string | undefined {
+  const disk = (entry['disk'] ?? {}) as Fields
+  const id = asText((disk['persistence'] as Fields | undefined)?.['id'])
+  const path = asText((disk['volume'] as Fields | undefined)?.['container_path']) ?? ''
+  return id === undefined ? undefined : `${id}:${path}`
 }
 
 /** Disk information of a volume `ID:PATH`. */

@@ -17,6 +17,76 @@ import { formatResources, resourcesOf } from '../resources.ts'
 import { unwrapId, numberOf, omitUndefined, type ParseErrors } from './reader.ts'
 import { readResources } from './resources.ts'
 
+export function readOperations(errors: ParseErrors, list: unknown): readonly Evolved<Operation>[] {
+  return asObjects(list).flatMap((fields) => readOperation(errors, fields))
+}
+
+/** Parses an operation; empty if the simulated master does not support its type. */
+function readOperation(errors: ParseErrors, fields: Fields): Evolved<Operation> | Evolved<Operation>[] {
+  const type = asText(fields['type']) ?? ''
+  const payload = asObject(fields[type.toLowerCase()]) ?? {}
+  switch (type) {
+    case 'LAUNCH':
+      return { type, taskInfos: asObjects(payload['task_infos']).map((info) => readTask(errors, info)) }
+    case 'LAUNCH_GROUP': {
+      const tasks = asObjects(asObject(payload['task_group'])?.['tasks']).map((info) => readTask(errors, info))
+      const executorInfo = readExecutor(errors, asObject(payload['executor']))
+      if (!executorInfo) errors.push("Expecting 'launch_group.executor' to be present")
+      return executorInfo ? { type, executor: executorInfo, taskGroup: { tasks } } : []
+    }
+    case 'RESERVE':
+    case 'UNRESERVE':
+      return readReservation(errors, type, payload)
+    case 'CREATE':
+    case 'DESTROY':
+      return { type, volumes: readResources(errors, payload['volumes']) }
+    default:
+      errors.push(`Operation '${type}' is not simulated`)
+      return []
+  }
+}
+
+/** Splits a RESERVE or UNRESERVE into one operation per combination of role and labels, with plain amounts. */
+function readReservation(errors: ParseErrors, type: 'RESERVE' | 'UNRESERVE', fields: Fields): Evolved<Operation>[] {
+  const parts = splitByReservation(resourcesOf(readResources(errors, fields['resources'])))
+  if (parts.length === 0) return [{ type, role: '*', resources: '' }]
+  return parts.map(({ amounts, ...owner }) => ({ type, ...owner, resources: formatResources(amounts) }))
+}
+
+function readTask(errors: ParseErrors, fields: Fields): Evolved<TaskInfo> {
+  return omitUndefined({
+    name: asText(fields['name']) ?? '',
+    taskId: unwrapId(fields['task_id']) ?? '',
+    agentId: unwrapId(fields['agent_id']) ?? '',
+    resources: readResources(errors, fields['resources']),
+    command: readCommand(asObject(fields['command'])),
+    executor: readExecutor(errors, asObject(fields['executor'])),
+    container: readContainer(asObject(fields['container'])),
+    healthCheck: readHealthCheck(asObject(fields['health_check'])),
+    killPolicy: killPolicyOf(fields),
+    maxCompletionTime: nanoseconds(fields['max_completion_time']),
+    labels: pairsOf(asObject(fields['labels'])?.['labels'], 'key'),
+    data: asText(fields['data']),
+  }) as Evolved<TaskInfo>
+}
+
+function readExecutor(errors: ParseErrors, fields: Fields | undefined): ExecutorInfo | undefined {
+  if (!fields) return undefined
+  const type = fields['type']
+  return omitUndefined({
+    type: type === 'DEFAULT' || type === 'CUSTOM' ? type : undefined,
+    executorId: unwrapId(fields['executor_id']) ?? '',
+    frameworkId: unwrapId(fields['framework_id']),
+    command: readCommand(asObject(fields['command'])),
+    container: readContainer(asObject(fields['container'])),
+    resources: readResources(errors, fields['resources']),
+    shutdownGracePeriod: nanoseconds(fields['shutdown_grace_period']),
+    name: asText(fields['name']),
+    // The simulated default executor uses the executor API over HTTP.
+    api: type === 'DEFAULT' ? 'v1' : undefined,
+  }) as ExecutorInfo
+}
+
 type Pairs = Readonly<Record<string, string>>
 
 function pairsOf(list: unknown, nameField: string): Pairs | undefined {
@@ -24,7 +94,7 @@ function pairsOf(list: unknown, nameField: string): Pairs | undefined {
   return Object.fromEntries(asObjects(list).map((one) => [String(one[nameField]), String(one['value'] ?? '')]))
 }
 
-function command(fields: Fields | undefined): CommandInfo | undefined {
+function readCommand(fields: Fields | undefined): CommandInfo | undefined {
   if (!fields) return undefined
   const environment = pairsOf(asObject(fields['environment'])?.['variables'], 'name')
   const uris = asObjects(fields['uris']).map((uri) => String(uri['value'] ?? ''))
@@ -38,7 +108,7 @@ function command(fields: Fields | undefined): CommandInfo | undefined {
   }) as CommandInfo
 }
 
-function container(fields: Fields | undefined): ContainerInfo | undefined {
+function readContainer(fields: Fields | undefined): ContainerInfo | undefined {
   if (!fields) return undefined
   const docker = asObject(fields['docker'])
   const mesosImage = asObject(asObject(fields['mesos'])?.['image'])
@@ -61,7 +131,7 @@ export function killPolicyOf(fields: Fields): TaskInfo['killPolicy'] {
 }
 
 /** The defaults are those of `HealthCheck` in mesos.proto. */
-function healthCheck(fields: Fields | undefined): HealthCheckInfo | undefined {
+function readHealthCheck(fields: Fields | undefined): HealthCheckInfo | undefined {
   if (!fields) return undefined
   const type = fields['type']
   return {
@@ -72,74 +142,4 @@ function healthCheck(fields: Fields | undefined): HealthCheckInfo | undefined {
     consecutiveFailures: numberOf(fields['consecutive_failures']) ?? 3,
     gracePeriodSeconds: numberOf(fields['grace_period_seconds']) ?? 10,
   }
-}
-
-function executor(errors: ParseErrors, fields: Fields | undefined): ExecutorInfo | undefined {
-  if (!fields) return undefined
-  const type = fields['type']
-  return omitUndefined({
-    type: type === 'DEFAULT' || type === 'CUSTOM' ? type : undefined,
-    executorId: unwrapId(fields['executor_id']) ?? '',
-    frameworkId: unwrapId(fields['framework_id']),
-    command: command(asObject(fields['command'])),
-    container: container(asObject(fields['container'])),
-    resources: readResources(errors, fields['resources']),
-    shutdownGracePeriod: nanoseconds(fields['shutdown_grace_period']),
-    name: asText(fields['name']),
-    // The simulated default executor uses the executor API over HTTP.
-    api: type === 'DEFAULT' ? 'v1' : undefined,
-  }) as ExecutorInfo
-}
-
-function task(errors: ParseErrors, fields: Fields): Evolved<TaskInfo> {
-  return omitUndefined({
-    name: asText(fields['name']) ?? '',
-    taskId: unwrapId(fields['task_id']) ?? '',
-    agentId: unwrapId(fields['agent_id']) ?? '',
-    resources: readResources(errors, fields['resources']),
-    command: command(asObject(fields['command'])),
-    executor: executor(errors, asObject(fields['executor'])),
-    container: container(asObject(fields['container'])),
-    healthCheck: healthCheck(asObject(fields['health_check'])),
-    killPolicy: killPolicyOf(fields),
-    maxCompletionTime: nanoseconds(fields['max_completion_time']),
-    labels: pairsOf(asObject(fields['labels'])?.['labels'], 'key'),
-    data: asText(fields['data']),
-  }) as Evolved<TaskInfo>
-}
-
-/** Splits a RESERVE or UNRESERVE into one operation per combination of role and labels, with plain amounts. */
-function reservation(errors: ParseErrors, type: 'RESERVE' | 'UNRESERVE', fields: Fields): Evolved<Operation>[] {
-  const parts = splitByReservation(resourcesOf(readResources(errors, fields['resources'])))
-  if (parts.length === 0) return [{ type, role: '*', resources: '' }]
-  return parts.map(({ amounts, ...owner }) => ({ type, ...owner, resources: formatResources(amounts) }))
-}
-
-/** Parses an operation; empty if the simulated master does not support its type. */
-function operation(errors: ParseErrors, fields: Fields): Evolved<Operation> | Evolved<Operation>[] {
-  const type = asText(fields['type']) ?? ''
-  const payload = asObject(fields[type.toLowerCase()]) ?? {}
-  switch (type) {
-    case 'LAUNCH':
-      return { type, taskInfos: asObjects(payload['task_infos']).map((info) => task(errors, info)) }
-    case 'LAUNCH_GROUP': {
-      const tasks = asObjects(asObject(payload['task_group'])?.['tasks']).map((info) => task(errors, info))
-      const executorInfo = executor(errors, asObject(payload['executor']))
-      if (!executorInfo) errors.push("Expecting 'launch_group.executor' to be present")
-      return executorInfo ? { type, executor: executorInfo, taskGroup: { tasks } } : []
-    }
-    case 'RESERVE':
-    case 'UNRESERVE':
-      return reservation(errors, type, payload)
-    case 'CREATE':
-    case 'DESTROY':
-      return { type, volumes: readResources(errors, payload['volumes']) }
-    default:
-      errors.push(`Operation '${type}' is not simulated`)
-      return []
-  }
-}
-
-export function readOperations(errors: ParseErrors, list: unknown): readonly Evolved<Operation>[] {
-  return asObjects(list).flatMap((fields) => operation(errors, fields))
 }

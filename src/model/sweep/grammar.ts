@@ -55,6 +55,21 @@ const TOKEN = /\s*(<=|>=|!=|[<>=(),]|\d+(?:\.\d+)?(?:ms|s|min|%)?|[A-Za-z_/*][\w
 const MULTI_WORD_MEASURE = /\brescinded during accept\b/g
 const UNITS: Readonly<Record<string, number>> = { ms: 1, s: 1000, min: 60_000, '%': 0.01, '': 1 }
 
+export function parsePredicate(text: string): Result<Expression, SyntaxIssue> {
+  try {
+    if (text.length > MAX_LENGTH)
+      throw new ParseError(MAX_LENGTH, 'long', String(MAX_LENGTH), `longer than ${MAX_LENGTH} characters`)
+    const tokens = tokensOf(text.replace(MULTI_WORD_MEASURE, 'rescindedDuringAccept  '))
+    const parsed = expression(tokens)
+    const { text: leftover, at } = peek(tokens)
+    if (leftover !== '') throw new ParseError(at, 'many', leftover, `'${leftover}' is one word too many`)
+    return ok(parsed)
+  } catch (error) {
+    if (error instanceof ParseError) return err(error.issue)
+    throw error
+  }
+}
+
 /** The last token is empty and marks the end. */
 function tokensOf(text: string): Token[] {
   const found: Token[] = []
@@ -138,21 +153,6 @@ function words(tokens: Token[]): string[] {
     found.push((tokens.shift() as Token).text)
   }
   return found
-}
-
-export function parsePredicate(text: string): Result<Expression, SyntaxIssue> {
-  try {
-    if (text.length > MAX_LENGTH)
-      throw new ParseError(MAX_LENGTH, 'long', String(MAX_LENGTH), `longer than ${MAX_LENGTH} characters`)
-    const tokens = tokensOf(text.replace(MULTI_WORD_MEASURE, 'rescindedDuringAccept  '))
-    const parsed = expression(tokens)
-    const { text: more, at } = peek(tokens)
-    if (more !== '') throw new ParseError(at, 'many', more, `'${more}' is one word too many`)
-    return ok(parsed)
-  } catch (error) {
-    if (error instanceof ParseError) return err(error.issue)
-    throw error
-  }
 }
 
 /** The measures that an expression names, from left to right. */

@@ -25,16 +25,68 @@ export interface Parameter {
 
 export const MAX_PARAMETERS = 8
 
-/** Captures the three parts of `NAME=LOW..HIGH`. */
-const PARAMETER =
-  /^\s*(\/[^=]*|[A-Za-z]+(?:\([^()]+\))?)\s*=\s*(-?\d{1,12}(?:\.\d{1,3})?)\s*\.\.\s*(-?\d{1,12}(?:\.\d{1,3})?)\s*$/
+interface ParameterKind {
+  /** The highest allowed value; higher ones would make the runs too slow. */
+  readonly max: number
+  /** Whether a document has the parameter. `target`: the framework or app in brackets after its name. */
+  readonly existsIn: (document: ScenarioDocument, target: string | null) => boolean
+  /** Returns the document with the parameter set to `value`. */
+  readonly apply: (document: ScenarioDocument, value: number, target: string | null, rng: RngState) => ScenarioDocument
+}
+
+const hasNoArgument: ParameterKind['existsIn'] = (_, target) => target === null
+const hasRefusingFramework: ParameterKind['existsIn'] = ({ frameworks }, target) =>
+  frameworks.some((framework) => hasRefuseSetting(framework, target))
+const hasApp: ParameterKind['existsIn'] = ({ actions = [] }, target) =>
+  actions.some((action) => isSubmitOf(action, target))
+
+const KINDS = new Map<string, ParameterKind>([
+  ['latencyMs', { max: 600_000, existsIn: hasNoArgument, apply: withLatency }],
+  ['losses', { max: 100, existsIn: hasNoArgument, apply: withLosses }],
+  ['agents', { max: 1000, existsIn: hasNoArgument, apply: withAgents }],
+  ['refuseMs', { max: 31_536_000_000, existsIn: hasRefusingFramework, apply: withRefuseMs }], // 365 days
+  ['instances', { max: 1000, existsIn: hasApp, apply: withInstances }],
+])
+
+/** Splits `refuseMs(marathon)` into kind and argument. `kind` is undefined for a JSON pointer or an unknown name. */
+function parseName(name: string) {
+  const [, word = '', target] = /^([A-Za-z]+)(?:\(([^()]+)\))?$/.exec(name) ?? []
+  return { kind: KINDS.get(word), target: target?.trim() ?? null }
+}
+
+/** The scenario for a seed, with each parameter set to the value that the seed draws for it. */
+export function variantOf(
+  document: ScenarioDocument,
+  seed: number,
+  parameters: readonly Parameter[],
+): ScenarioDocument {
+  let variant: ScenarioDocument = { ...document, seed }
+  // Losses come last, because they are drawn from the agents that then exist.
+  const ordered = [...parameters].sort((a, b) => Number(a.name === 'losses') - Number(b.name === 'losses'))
+  for (const parameter of ordered) {
+    const rng = makeRng(seed, `parameter ${parameter.name}`)
+    const next = withParameter(variant, parameter.name, drawValue(parameter, rng), rng)
+    if (next.ok) variant = next.value
+  }
+  return variant
+}
+
+function drawValue({ from, to }: Parameter, rng: RngState): number {
+  if (Number.isInteger(from) && Number.isInteger(to)) return nextInt(rng, from, to)
+  return nextInt(rng, Math.round(from * 1000), Math.round(to * 1000)) / 1000
+}
+
+function withParameter(document: ScenarioDocument, name: string, value: number, rng: RngState) {
+  const { kind, target } = parseName(name)
+  return kind ? ok(kind.apply(document, value, target, rng)) : withPointer(document, name, value)
+}
 
 function withRefuseMs(document: ScenarioDocument, ms: number, target: string | null): ScenarioDocument {
-  const frameworks = document.frameworks.map((one) => {
-    if (!hasRefuseSetting(one, target)) return one
-    return one.kind === 'marathon'
-      ? { ...one, flags: { ...one.flags, declineOfferDurationMs: ms } }
-      : { ...one, refuseMs: ms }
+  const frameworks = document.frameworks.map((framework) => {
+    if (!hasRefuseSetting(framework, target)) return framework
+    return framework.kind === 'marathon'
+      ? { ...framework, flags: { ...framework.flags, declineOfferDurationMs: ms } }
+      : { ...framework, refuseMs: ms }
   })
   return { ...document, frameworks }
 }
@@ -111,61 +163,9 @@ function withPointer(document: ScenarioDocument, path: string, value: number): R
   return added.ok ? ok(added.value as ScenarioDocument) : err(added.error.message)
 }
 
-interface ParameterKind {
-  /** The highest allowed value; higher ones would make the runs too slow. */
-  readonly max: number
-  /** Whether a document has the parameter. `target`: the framework or app in brackets after its name. */
-  readonly existsIn: (document: ScenarioDocument, target: string | null) => boolean
-  /** Returns the document with the parameter set to `value`. */
-  readonly apply: (document: ScenarioDocument, value: number, target: string | null, rng: RngState) => ScenarioDocument
-}
-
-const hasNoArgument: ParameterKind['existsIn'] = (_, target) => target === null
-const hasRefusingFramework: ParameterKind['existsIn'] = ({ frameworks }, target) =>
-  frameworks.some((one) => hasRefuseSetting(one, target))
-const hasApp: ParameterKind['existsIn'] = ({ actions = [] }, target) =>
-  actions.some((action) => isSubmitOf(action, target))
-
-const KINDS = new Map<string, ParameterKind>([
-  ['latencyMs', { max: 600_000, existsIn: hasNoArgument, apply: withLatency }],
-  ['losses', { max: 100, existsIn: hasNoArgument, apply: withLosses }],
-  ['agents', { max: 1000, existsIn: hasNoArgument, apply: withAgents }],
-  ['refuseMs', { max: 31_536_000_000, existsIn: hasRefusingFramework, apply: withRefuseMs }], // 365 days
-  ['instances', { max: 1000, existsIn: hasApp, apply: withInstances }],
-])
-
-/** Splits `refuseMs(marathon)` into kind and argument. `kind` is undefined for a JSON pointer or an unknown name. */
-function parseName(name: string) {
-  const [, word = '', target] = /^([A-Za-z]+)(?:\(([^()]+)\))?$/.exec(name) ?? []
-  return { kind: KINDS.get(word), target: target?.trim() ?? null }
-}
-
-function withParameter(document: ScenarioDocument, name: string, value: number, rng: RngState) {
-  const { kind, target } = parseName(name)
-  return kind ? ok(kind.apply(document, value, target, rng)) : withPointer(document, name, value)
-}
-
-function drawValue({ from, to }: Parameter, rng: RngState): number {
-  if (Number.isInteger(from) && Number.isInteger(to)) return nextInt(rng, from, to)
-  return nextInt(rng, Math.round(from * 1000), Math.round(to * 1000)) / 1000
-}
-
-/** The scenario for a seed, with each parameter set to the value that the seed draws for it. */
-export function variantOf(
-  document: ScenarioDocument,
-  seed: number,
-  parameters: readonly Parameter[],
-): ScenarioDocument {
-  let variant: ScenarioDocument = { ...document, seed }
-  // Losses come last, because they are drawn from the agents that then exist.
-  const ordered = [...parameters].sort((a, b) => Number(a.name === 'losses') - Number(b.name === 'losses'))
-  for (const parameter of ordered) {
-    const rng = makeRng(seed, `parameter ${parameter.name}`)
-    const next = withParameter(variant, parameter.name, drawValue(parameter, rng), rng)
-    if (next.ok) variant = next.value
-  }
-  return variant
-}
+/** Captures the three parts of `NAME=LOW..HIGH`. */
+const PARAMETER =
+  /^\s*(\/[^=]*|[A-Za-z]+(?:\([^()]+\))?)\s*=\s*(-?\d{1,12}(?:\.\d{1,3})?)\s*\.\.\s*(-?\d{1,12}(?:\.\d{1,3})?)\s*$/
 
 function issue(at: number, code: SyntaxCode, about: string, message: string): Result<never, SyntaxIssue> {
   return err({ at, code, about, message })

@@ -13,7 +13,7 @@ import { type FlagKey, memberAmong, memberFlag, memberText, type TextKey } from 
 import { RecordColumns } from './readable.ts'
 
 /** The JSON bodies of one chunk: their UTF-8 bytes (`arena`), and the offset of each body. */
-type Arena = Pick<TraceChunk, 'first' | 'count' | 'bodyStart' | 'arena'>
+type BodyChunk = Pick<TraceChunk, 'first' | 'count' | 'bodyStart' | 'arena'>
 
 /** Points of one series, ascending by ordinal. */
 export interface Series {
@@ -31,6 +31,7 @@ export const NO_STRING = -1
 const GROWTH = 4
 const INITIAL_CAPACITY = 1024
 const COLUMNS = [...RECORD_COLUMNS, 'fate'] as const
+const IN_FLIGHT = -1
 
 /** Growing columns, append-only except for `truncate`. Readers must not write to the columns. */
 export class TraceStore extends RecordColumns {
@@ -52,12 +53,12 @@ export class TraceStore extends RecordColumns {
   /** Index of the first `indexedCount` strings, extended on demand: most readers never look a string up. */
   private readonly stringIndexes = new Map<string, number>()
   private indexedCount = 0
-  private arenas: Arena[] = []
-  /** Number of arenas whose bodies were released. */
-  private releasedArenas = 0
-  private pointArenas: Arena[] = []
+  private bodyChunks: BodyChunk[] = []
+  /** Number of chunks whose bodies were released. */
+  private releasedChunks = 0
+  private pointBodyChunks: BodyChunk[] = []
   pointCount = 0
-  /** For a `sent` record, the ordinal of its `delivered` or `lost` record, or -1. */
+  /** For a `sent` record, the ordinal of its `delivered` or `lost` record; -1 while it is in flight. */
   fate = new Int32Array(INITIAL_CAPACITY)
 
   append(chunk: TraceChunk): void {
@@ -65,12 +66,12 @@ export class TraceStore extends RecordColumns {
     assert(chunk.stringsFirst === this.strings.length, 'strings of a chunk follow those before it')
     for (const text of chunk.strings) this.strings.push(text)
     this.reserve(this.count + chunk.count)
-    const n = this.count
-    for (const key of RECORD_COLUMNS) this[key].set(chunk[key], n)
-    this.fate.fill(-1, n, n + chunk.count)
-    this.arenas.push({ first: n, count: chunk.count, bodyStart: chunk.bodyStart, arena: chunk.arena })
+    const first = this.count
+    for (const key of RECORD_COLUMNS) this[key].set(chunk[key], first)
+    this.fate.fill(IN_FLIGHT, first, first + chunk.count)
+    this.bodyChunks.push({ first, count: chunk.count, bodyStart: chunk.bodyStart, arena: chunk.arena })
     this.count += chunk.count
-    this.linkMessageOutcomes(n)
+    this.linkMessageOutcomes(first)
     this.appendPoints(chunk)
   }
 
@@ -98,7 +99,7 @@ export class TraceStore extends RecordColumns {
       series.points = appendCompact(series.points, point)
     }
     const { count, bodyStart, arena } = points
-    this.pointArenas.push({ first: this.pointCount, count, bodyStart, arena })
+    this.pointBodyChunks.push({ first: this.pointCount, count, bodyStart, arena })
     this.pointCount += points.count
   }
 
@@ -115,11 +116,11 @@ export class TraceStore extends RecordColumns {
     this.cuts += 1
     for (let i = count; i < this.count; i += 1) {
       const type = this.type[i]
-      if (type === RECORD.delivered || type === RECORD.lost) this.fate[this.link[i] as number] = -1
+      if (type === RECORD.delivered || type === RECORD.lost) this.fate[this.link[i] as number] = IN_FLIGHT
     }
-    this.fate.fill(-1, count, this.count)
+    this.fate.fill(IN_FLIGHT, count, this.count)
     this.count = count
-    this.arenas = this.arenas.filter((arena) => arena.first < count)
+    this.bodyChunks = this.bodyChunks.filter((arena) => arena.first < count)
     for (const series of this.series.values()) {
       const kept = this.pointAt(series, count - 1) + 1
       for (const column of [series.ordinals, series.ats, series.values, series.points]) column.length = kept
@@ -127,15 +128,15 @@ export class TraceStore extends RecordColumns {
     }
   }
 
-  /** Copies the first `count` records into a new trace that can continue differently. The arenas are shared. */
+  /** Copies the first `count` records into a new trace that can continue differently. The bodies are shared. */
   fork(count: number, stringCount = this.strings.length): TraceStore {
     const copy = new TraceStore()
     for (const text of this.strings) copy.strings.push(text)
     copy.reserve(this.count)
     for (const key of COLUMNS) copy[key].set(this[key].subarray(0, this.count))
     copy.count = this.count
-    copy.arenas = [...this.arenas]
-    copy.pointArenas = [...this.pointArenas]
+    copy.bodyChunks = [...this.bodyChunks]
+    copy.pointBodyChunks = [...this.pointBodyChunks]
     copy.pointCount = this.pointCount
     for (const { name, ordinals, ats, values, points } of this.series.values())
       copy.series.set(name, { name, ordinals: [...ordinals], ats: [...ats], values: [...values], points: [...points] })
@@ -158,7 +159,7 @@ export class TraceStore extends RecordColumns {
 
   /** JSON text of the body; empty if the record has none. */
   bodyText(i: number): string {
-    return arenaText(this.arenas, i)
+    return bodyTextAt(this.bodyChunks, i)
   }
 
   body(i: number): unknown {
@@ -168,34 +169,34 @@ export class TraceStore extends RecordColumns {
 
   /** The first string value under `key` in a record's body, read without decoding the rest of the body. */
   member(i: number, key: TextKey): string | undefined {
-    const { arena, from, to } = bodyAt(this.arenas, i)
+    const { arena, from, to } = bodyAt(this.bodyChunks, i)
     return memberText(arena, from, to, key)
   }
 
   /** As `member`, for a boolean. */
   flag(i: number, key: FlagKey): boolean | undefined {
-    const { arena, from, to } = bodyAt(this.arenas, i)
+    const { arena, from, to } = bodyAt(this.bodyChunks, i)
     return memberFlag(arena, from, to, key)
   }
 
   /** The component whose view a `task` record is. */
   seenBy(i: number): SeenBy | undefined {
-    const { arena, from, to } = bodyAt(this.arenas, i)
+    const { arena, from, to } = bodyAt(this.bodyChunks, i)
     return memberAmong(arena, from, to, 'seenBy', TASK_OBSERVERS)
   }
 
   /** Releases the bodies of all records so far; they read as null from now on. Saves memory after printing them. */
   forgetBodies(): void {
-    for (; this.releasedArenas < this.arenas.length; this.releasedArenas += 1) {
-      const { first, count } = this.arenas[this.releasedArenas] as Arena
+    for (; this.releasedChunks < this.bodyChunks.length; this.releasedChunks += 1) {
+      const { first, count } = this.bodyChunks[this.releasedChunks] as BodyChunk
       const none = { bodyStart: new Uint32Array(count + 1), arena: new Uint8Array(0) }
-      this.arenas[this.releasedArenas] = { first, count, ...none }
+      this.bodyChunks[this.releasedChunks] = { first, count, ...none }
     }
   }
 
   /** JSON text of the body of the k-th point of a series; empty if the point has none. */
   pointText(series: Series, k: number, maxBytes = Infinity): string {
-    return arenaText(this.pointArenas, series.points[k] as number, maxBytes)
+    return bodyTextAt(this.pointBodyChunks, series.points[k] as number, maxBytes)
   }
 
   /** Body of the k-th point of a series. */
@@ -206,7 +207,7 @@ export class TraceStore extends RecordColumns {
 
   /** The first string value under `key` in a point's body, read without decoding the rest of the body. */
   pointMember(series: Series, k: number, key: TextKey): string | undefined {
-    const { arena, from, to } = bodyAt(this.pointArenas, series.points[k] as number)
+    const { arena, from, to } = bodyAt(this.pointBodyChunks, series.points[k] as number)
     return memberText(arena, from, to, key)
   }
 
@@ -231,14 +232,14 @@ function appendCompact(list: number[], value: number): number[] {
 }
 
 /** The range of bytes that holds the body of the i-th record or point. */
-function bodyAt(arenas: readonly Arena[], i: number): { arena: Uint8Array; from: number; to: number } {
-  const chunk = arenas[partitionPoint(0, arenas.length, (k) => (arenas[k] as Arena).first <= i) - 1]
+function bodyAt(bodyChunks: readonly BodyChunk[], i: number): { arena: Uint8Array; from: number; to: number } {
+  const chunk = bodyChunks[partitionPoint(0, bodyChunks.length, (k) => (bodyChunks[k] as BodyChunk).first <= i) - 1]
   assert(chunk !== undefined && i - chunk.first < chunk.count, `record ${i} has an arena`)
   const k = i - chunk.first
   return { arena: chunk.arena, from: chunk.bodyStart[k] as number, to: chunk.bodyStart[k + 1] as number }
 }
 
-function arenaText(arenas: readonly Arena[], i: number, maxBytes = Infinity): string {
-  const { arena, from, to: end } = bodyAt(arenas, i)
+function bodyTextAt(bodyChunks: readonly BodyChunk[], i: number, maxBytes = Infinity): string {
+  const { arena, from, to: end } = bodyAt(bodyChunks, i)
   return readUtf8(arena, from, Math.min(end, from + maxBytes))
 }
