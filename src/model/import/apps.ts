@@ -3,6 +3,7 @@ import { asObjects, asTexts, isPlainObject } from '#base/json.ts'
 import { canonicalPath } from '../marathon/ids.ts'
 import { isPodDocument } from '../marathon/podDocument.ts'
 import type { JsonDocument } from '../scenario/document.ts'
+import { listGroupDefinitions } from './members.ts'
 
 /** Members of an answer that describe the app's state, not its definition. Source: app.raml, AppInfo. */
 const STATUS_KEYS = new Set([
@@ -57,11 +58,8 @@ export function extractPod(value: JsonDocument): readonly JsonDocument[] {
   return isPodDocument(pod) && asObjects(pod['containers']).length > 0 ? [pod] : []
 }
 
-/** Pods of a group and its subgroups, with full ids. An entry that lacks `containers` gets an empty list of them. */
-export function podsInGroup(group: JsonDocument, base = '/'): readonly JsonDocument[] {
-  const id = canonicalPath(typeof group['id'] === 'string' ? group['id'] : '', base)
-  const own = asObjects(group['pods'])
-    .map((entry) => extractPod(entry)[0] ?? { containers: [], ...entry })
-    .map((pod) => (typeof pod['id'] === 'string' ? { ...pod, id: canonicalPath(pod['id'], id) } : pod))
-  return [...own, ...asObjects(group['groups']).flatMap((inner) => podsInGroup(inner, id))]
+/** Pods of a group and its subgroups, with full ids. */
+export function podsInGroup(group: JsonDocument): readonly JsonDocument[] {
+  const pods = listGroupDefinitions(group, '').filter(({ path }) => path.includes('/pods/'))
+  return pods.map(({ id, document }) => (typeof document['id'] === 'string' ? { ...document, id } : document))
 }

@@ -35,6 +35,11 @@ function appOrPod(value: unknown, path: string, group?: string): readonly Locate
   return [{ kind, id: canonicalPath(id), document: getsAbsoluteId ? { ...value, id } : value, path, base }]
 }
 
+/** An entry of a group's `pods` is a pod even without a list of `containers`, and is then refused as one. */
+function listedPod(value: unknown, path: string, group?: string): readonly LocatedDefinition[] {
+  return isPlainObject(value) ? appOrPod({ ...value, containers: asList(value['containers']) }, path, group) : []
+}
+
 /** A group, followed by everything in it. */
 export function listGroupDefinitions(group: unknown, path: string, parent = '/'): readonly LocatedDefinition[] {
   if (!isPlainObject(group)) return []
@@ -44,7 +49,7 @@ export function listGroupDefinitions(group: unknown, path: string, parent = '/')
   return [
     { kind: 'group', id: canonicalPath(id), document: group, path, base: id },
     ...list('apps', appOrPod),
-    ...list('pods', appOrPod),
+    ...list('pods', listedPod),
     ...list('groups', listGroupDefinitions),
   ]
 }

@@ -40,6 +40,18 @@ describe('an imported pod', () => {
     expect(notes.all()).toEqual([])
   })
 
+  it.each([
+    { id: 'pod', containers: [] },
+    { id: 'pod', cmd: 'run' },
+    { id: 'pod', cmd: 'run', containers: null },
+    { id: 'pod', status: 'STABLE', spec: { id: 'pod', containers: [] } },
+  ])('is refused as a pod if its group lists it without containers: %j', (pod) => {
+    const group = { id: '/shop', pods: [pod] }
+    const { path, body } = importDocuments(group).document.actions[1]
+    expect([path, body?.id, body?.status]).toEqual(['/v2/pods', '/shop/pod', undefined])
+    expect(validateAppsText(JSON.stringify(group)).apps[0].problems).toMatchObject([{ path: '/containers' }])
+  })
+
   it('is submitted from the launch queue, with the reasons for which it waits', () => {
     const { document } = importDocuments({
       queue: [{ pod: POD, lastUnusedOffers: [{ reason: ['InsufficientMemory'] }] }],
