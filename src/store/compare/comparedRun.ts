@@ -20,10 +20,11 @@ export function simulateComparedBranch(app: App, id: string): () => void {
     if (!branch || session.current === id) return
     // `epoch` numbers the versions of a branch that the worker was given; 0 means none yet.
     if (branch.epoch === 0) {
-      const sent = { ...branch, epoch: writer.nextEpoch() }
-      writer.setBranch(id, sent)
-      client.openBeside(id, sent.epoch, printScenario(sent.document), session.current)
-      return // The next change of the store sets the first goal.
+      const epoch = writer.nextEpoch()
+      // Open the run before changing the store, which may call this function: an unknown run's goal is dropped.
+      client.openBeside(id, epoch, printScenario(branch.document), session.current)
+      writer.setBranch(id, { epoch })
+      return updateGoal()
     }
     const untilMs = Math.max(session.cursor.at + LOOK_AHEAD_MS, currentBranch(session).simulatedUntilMs)
     if (requested?.epoch === branch.epoch && Math.abs(requested.untilMs - untilMs) < SLACK_MS) return
