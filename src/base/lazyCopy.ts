@@ -25,6 +25,7 @@ class Copier {
     return result
   }
 
+  /** Returns the value's copy. A new copy is still empty, and is queued to be filled. */
   #startCopy<T>(value: T): T {
     if (!isObject(value)) return value
     let copy = this.#copies.get(value)
@@ -46,21 +47,24 @@ class Copier {
   #fill(original: object, copy: object): void {
     if (Array.isArray(original)) for (const item of original) (copy as unknown[]).push(this.#startCopy(item))
     else if (original instanceof Set) for (const item of original) (copy as Set<unknown>).add(this.#startCopy(item))
-    else if (original instanceof Map && original.size > 0 && !hasObjectKeys(original))
-      (copy as LazyMap).overlay(original)
-    else if (original instanceof Map)
-      for (const [key, value] of original) (copy as LazyMap).borrow(this.#startCopy(key), value)
-    else
-      for (const [key, value] of Object.entries(original))
-        // Assigning to this key would set the prototype instead of creating a property.
-        if (key === '__proto__')
-          Object.defineProperty(copy, key, {
-            value: this.#startCopy(value),
-            enumerable: true,
-            writable: true,
-            configurable: true,
-          })
-        else (copy as Record<string, unknown>)[key] = this.#startCopy(value)
+    else if (original instanceof Map) this.#fillMap(original, copy)
+    else this.#fillObject(original, copy as Record<string, unknown>)
+  }
+
+  #fillMap(original: ReadonlyMap<unknown, unknown>, copy: object): void {
+    if (!(copy instanceof LazyMap)) return // The original is empty.
+    if (hasObjectKeys(original)) for (const [key, value] of original) copy.setUncopied(this.#startCopy(key), value)
+    else copy.overlay(original)
+  }
+
+  #fillObject(original: object, copy: Record<string, unknown>): void {
+    for (const [key, member] of Object.entries(original)) {
+      const value = this.#startCopy(member)
+      // Assigning to this key would set the prototype instead of creating a property.
+      if (key === '__proto__')
+        Object.defineProperty(copy, key, { value, enumerable: true, writable: true, configurable: true })
+      else copy[key] = value
+    }
   }
 }
 
@@ -69,7 +73,7 @@ class Copier {
  *
  * - Overlay (`#original` is set): it stores only the entries that were read or written, and looks up the others in the
  *   original. Creating it therefore copies no entry.
- * - Flat (`#original` is null): it stores every key, and `#borrowed` tells which values are not copied yet.
+ * - Flat (`#original` is null): it stores every key, and `#uncopiedKeys` tells which values are not copied yet.
  *
  * Iteration needs all keys in order, so it makes an overlay flat for good. A map with object keys is flat from the
  * start: its keys are copies, which a lookup in the original would not find.
@@ -82,7 +86,7 @@ class LazyMap extends Map<unknown, unknown> {
   /** Overlay mode: the number of entries, including those that only the original stores. */
   #size = 0
   /** Flat mode: keys whose values are still the original's objects. */
-  readonly #borrowed = new Set<unknown>()
+  readonly #uncopiedKeys = new Set<unknown>()
 
   constructor(copier: Copier) {
     super()
@@ -96,9 +100,9 @@ class LazyMap extends Map<unknown, unknown> {
   }
 
   /** Stores a value of the original without copying it; the first `get` copies it. */
-  borrow(key: unknown, value: unknown): void {
+  setUncopied(key: unknown, value: unknown): void {
     super.set(key, value)
-    if (isObject(value)) this.#borrowed.add(key)
+    if (isObject(value)) this.#uncopiedKeys.add(key)
   }
 
   #isInherited(key: unknown): boolean {
@@ -108,16 +112,16 @@ class LazyMap extends Map<unknown, unknown> {
   /** Copies all keys from the original, in order, and detaches from it. Values are still copied on first use. */
   #flatten(): void {
     if (this.#original === null) return
-    const own = new Map(super.entries())
+    const stored = new Map(super.entries())
     super.clear()
-    for (const [key, value] of this.#original) if (!this.#deleted.has(key)) this.borrow(key, value)
+    for (const [key, value] of this.#original) if (!this.#deleted.has(key)) this.setUncopied(key, value)
     this.#original = null
-    for (const [key, value] of own) this.set(key, value)
+    for (const [key, value] of stored) this.set(key, value)
   }
 
   #copyAllValues(): void {
     this.#flatten()
-    for (const key of this.#borrowed) this.get(key)
+    for (const key of this.#uncopiedKeys) this.get(key)
   }
 
   override get size(): number {
@@ -129,14 +133,14 @@ class LazyMap extends Map<unknown, unknown> {
   }
 
   override get(key: unknown): unknown {
-    if (this.#borrowed.delete(key)) super.set(key, this.#copier.copy(super.get(key)))
+    if (this.#uncopiedKeys.delete(key)) super.set(key, this.#copier.copy(super.get(key)))
     else if (!super.has(key) && this.#isInherited(key)) super.set(key, this.#copier.copy(this.#original?.get(key)))
     return super.get(key)
   }
 
   override set(key: unknown, value: unknown): this {
     if (!this.has(key)) this.#size += 1
-    this.#borrowed.delete(key)
+    this.#uncopiedKeys.delete(key)
     return super.set(key, value)
   }
 
@@ -144,14 +148,14 @@ class LazyMap extends Map<unknown, unknown> {
     if (!this.has(key)) return false
     this.#size -= 1
     if (this.#isInherited(key)) this.#deleted.add(key)
-    this.#borrowed.delete(key)
+    this.#uncopiedKeys.delete(key)
     super.delete(key)
     return true
   }
 
   override clear(): void {
     this.#original = null
-    this.#borrowed.clear()
+    this.#uncopiedKeys.clear()
     super.clear()
   }
 

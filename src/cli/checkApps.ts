@@ -35,6 +35,27 @@ import { print, type CliContext } from './io.ts'
 
 const { t: say, maybe: sayOrFallback } = wordsFor('en', IMPORT_TEXTS)
 
+export async function checkApps(args: Args, cluster: ClusterView, context: CliContext): Promise<number> {
+  const input = await readNamedFiles(args.values, context)
+  const errors = input.unreadable.map(unreadFileError)
+  const known = knownIds(input.files.flatMap(definitionsIn))
+  let checked = 0
+  for (const file of input.files) {
+    const { name, found } = file
+    const { apps, errorLines } = validateFile(file, cluster)
+    for (const line of errorLines) errors.push(line)
+    printWarnings(file, apps, known)
+    if (['scenario', 'cluster', 'run'].includes(found.kind))
+      printNote(`${name}: note: not checked for errors, since it is no app or group`)
+    checked += apps.length
+  }
+  printNotes(input)
+  if (checked === 0 && errors.length === 0 && input.files.every(({ found }) => found.kind !== 'scenario'))
+    printNote('note: no app was found, so nothing was checked')
+  for (const line of errors) await print(`${escapeControls(line)}\n`)
+  return errors.length === 0 ? 0 : 1
+}
+
 /** Formats `file:line: path: message; advice`. */
 function errorLine(
   { name: file, lineAt }: ReadFile,
@@ -53,7 +74,7 @@ function validateFile(file: ReadFile, cluster: ClusterView) {
   const formatErrors = found.kind === 'foreign' && !found.pods ? [`${name}:1: ${say(`foreign.${found.what}`)}`] : []
   const { apps, problems: syntaxErrors } = validateAppsText(text, cluster)
   const problems = [...syntaxErrors, ...apps.flatMap((app) => app.problems)].sort((a, b) => a.line - b.line)
-  return { apps, errorLines: new Set([...formatErrors, ...problems.map((one) => errorLine(file, one))]) }
+  return { apps, errorLines: new Set([...formatErrors, ...problems.map((problem) => errorLine(file, problem))]) }
 }
 
 /** A service port warning points to the port's number after a "port" or "ports" key. Null for other warnings. */
@@ -104,25 +125,4 @@ function definitionsIn({ text, found }: ReadFile): readonly LocatedDefinition[] 
   return found.kind === 'apps' || found.kind === 'group'
     ? listDefinitions(parseOrUndefined(text.replace(/^\uFEFF/, '')))
     : []
-}
-
-export async function checkApps(args: Args, cluster: ClusterView, context: CliContext): Promise<number> {
-  const input = await readNamedFiles(args.values, context)
-  const errors = input.unreadable.map(unreadFileError)
-  const known = knownIds(input.files.flatMap(definitionsIn))
-  let checked = 0
-  for (const file of input.files) {
-    const { name, found } = file
-    const { apps, errorLines } = validateFile(file, cluster)
-    for (const line of errorLines) errors.push(line)
-    printWarnings(file, apps, known)
-    if (['scenario', 'cluster', 'run'].includes(found.kind))
-      printNote(`${name}: note: not checked for errors, since it is no app or group`)
-    checked += apps.length
-  }
-  printNotes(input)
-  if (checked === 0 && errors.length === 0 && input.files.every(({ found }) => found.kind !== 'scenario'))
-    printNote('note: no app was found, so nothing was checked')
-  for (const line of errors) await print(`${escapeControls(line)}\n`)
-  return errors.length === 0 ? 0 : 1
 }

@@ -47,7 +47,7 @@ function isOnDisk(name: string, context: CliContext): boolean {
 /** Whether words can stand for SCENARIO: in one of its forms, or as several files of one cluster. */
 export function isScenario(names: readonly string[], context: CliContext): boolean {
   const [name = '', ...more] = names
-  if (more.length > 0) return names.every((one) => isOnDisk(one, context))
+  if (more.length > 0) return names.every((file) => isOnDisk(file, context))
   return isLink(name) || isOnDisk(name, context) || builtIn(name) !== null
 }
 
@@ -75,18 +75,18 @@ export async function loadScenarioFiles(names: readonly string[], context: CliCo
 export async function loadScenarioArg(name: string, context: CliContext): Promise<LoadedScenario> {
   // An existing file wins, even if its name looks like a link.
   if (isLink(name) && !(name.length <= LONGEST_FILE_NAME && isFile(context, name))) return fromLink(name)
-  if (name !== '-' && !isOnDisk(name, context)) {
-    const base = builtIn(name)
-    if (base) return { document: base.document, base }
-    if (name.includes('#')) return fromLink(name) // Probably a damaged link: the decoder says what is wrong.
-    const known = BUILT_IN.map((scenario) => scenario.id).join(', ')
-    // A document in place of its file name is not repeated: it may hold passwords.
-    const isDocument = /^\s*[{[]|\n/.test(name)
-    const shortened = name.length > 200 ? `${name.slice(0, 200)}…` : name
-    const shown = isDocument ? 'this text' : shortened
-    throw new CliError(`${shown}: neither a file, nor a link, nor a built-in scenario (${known})`)
-  }
-  return loadScenarioFiles([name], context)
+  if (name === '-' || isOnDisk(name, context)) return loadScenarioFiles([name], context)
+  const base = builtIn(name)
+  if (base) return { document: base.document, base }
+  if (name.includes('#')) return fromLink(name) // Probably a damaged link: the decoder says what is wrong.
+  const known = BUILT_IN.map((scenario) => scenario.id).join(', ')
+  throw new CliError(`${argumentInError(name)}: neither a file, nor a link, nor a built-in scenario (${known})`)
+}
+
+/** Shortens an argument. A document that was passed in place of its file name is hidden: it may hold passwords. */
+function argumentInError(argument: string): string {
+  if (/^\s*[{[]|\n/.test(argument)) return 'this text'
+  return argument.length > 200 ? `${argument.slice(0, 200)}…` : argument
 }
 
 /** The scenario in the kernel's form. If it is invalid, throws a `CliError` with one line per issue. */

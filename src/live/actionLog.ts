@@ -79,7 +79,8 @@ export class ActionLog {
   }
 }
 
-/** Number of characters that an entry adds to the document, with its comma. A repeat's index is not stored. */
-export function entryLength(entry: LogEntry): number {
-  return JSON.stringify('action' in entry ? entry.action : entry.repeat.slice(1)).length + 1
+/** Number of characters that entries add to the document, with their commas. A repeat's index is not stored. */
+export function storedLength(entries: readonly LogEntry[]): number {
+  const stored = entries.map((entry) => ('action' in entry ? entry.action : entry.repeat.slice(1)))
+  return stored.reduce((sum, value) => sum + JSON.stringify(value).length + 1, 0)
 }

@@ -33,25 +33,20 @@ const MARATHON_PATH = /^(?:\/(?:service\/)?marathon)?(\/(?:v2(?:\/.*)?|ping|metr
 const SCHEDULER_PATH = /^(?:\/mesos)?(?:\/master)?\/api\/v1\/scheduler$/
 /** Path of the operator API, including longer paths, as in Mesos. */
 const OPERATOR_PATH = /^(?:\/mesos)?(?:\/master)?\/api\/v1(?:\/|$)/
+const API_PREFIX = /^\/(?:live|api\/v1|marathon|service\/marathon|master|mesos)(?:\/|$)/
 
 /** Whether the cluster answers a path; all other paths belong to the web UI. */
 export function isClusterPath(path: string): boolean {
   const normalized = normalizePath(path)
-  return (
-    MARATHON_PATH.test(normalized) ||
-    endpointAt(normalized) !== null ||
-    /^\/live(?:\/|$)/.test(normalized) ||
-    /^\/api\/v1(?:\/|$)/.test(normalized) ||
-    /^\/(?:service\/)?marathon(?:\/|$)|^\/(?:master|mesos)(?:\/|$)/.test(normalized)
-  )
+  return MARATHON_PATH.test(normalized) || endpointAt(normalized) !== null || API_PREFIX.test(normalized)
 }
 
 /** All that is needed to resume a cluster. */
 export interface SavedCluster {
-  /** Scenario for a reset without a body. */
-  readonly first: ScenarioDocument
-  /** Initial document of the current session. */
-  readonly start: ScenarioDocument
+  /** The scenario that the server began with. A reset without a body returns to it. */
+  readonly originalScenario: ScenarioDocument
+  /** The scenario that the current session began with. */
+  readonly startScenario: ScenarioDocument
   /** The changes of the session's document. The same array is returned each time, and only grows. */
   readonly changes: readonly DocumentChange[]
   readonly now: number
@@ -72,17 +67,17 @@ export class Cluster {
   session: Session
   readonly clock = new Clock()
   readonly journal = new Journal()
-  private readonly first: ScenarioDocument
+  private readonly originalScenario: ScenarioDocument
   private streams: ReturnType<typeof createStreams>
   private isResumed = false
   /** False until `start` is called, as by the first request outside `/live`; virtual time is paused until then. */
   isStarted = false
 
-  private constructor(session: Session, first: ScenarioDocument, time: { speed: number; paused?: boolean }) {
+  private constructor(session: Session, originalScenario: ScenarioDocument, time: { speed: number; paused?: boolean }) {
     this.session = session
     this.streams = createStreams(session)
     session.onAction = (action) => this.journal.addAction(action)
-    this.first = first
+    this.originalScenario = originalScenario
     // The wall time 0 is a placeholder until `start` sets the real one.
     this.clock.setAt(0, session.now)
     this.clock.change(0, time)
@@ -91,26 +86,26 @@ export class Cluster {
   /** Creates a settled cluster. Its virtual time is paused until the first request. */
   static of(document: unknown, speed = 1): Result<Cluster, readonly ParseIssue[]> {
     const session = settledSession(document)
-    return session.ok ? ok(new Cluster(session.value, session.value.start, { speed })) : session
+    return session.ok ? ok(new Cluster(session.value, session.value.startScenario, { speed })) : session
   }
 
   /** Replays a saved cluster up to its time, where it stays until the first request. */
-  static resume({ first, start, changes, now, speed, paused }: SavedCluster): Result<Cluster, readonly ParseIssue[]> {
-    const session = Session.of(start, changes)
+  static resume(saved: SavedCluster): Result<Cluster, readonly ParseIssue[]> {
+    const session = Session.of(saved.startScenario, saved.changes)
     if (!session.ok) return session
-    session.value.advance(now)
-    const cluster = new Cluster(session.value, first, { speed, paused })
+    session.value.advance(saved.now)
+    const cluster = new Cluster(session.value, saved.originalScenario, { speed: saved.speed, paused: saved.paused })
     cluster.isResumed = true
     return ok(cluster)
   }
 
   get saved(): SavedCluster {
-    const { start, changes, now } = this.session
-    return { first: this.first, start, changes, now, ...this.clock.state }
+    const { startScenario, changes, now } = this.session
+    return { originalScenario: this.originalScenario, startScenario, changes, now, ...this.clock.state }
   }
 
   get isReady(): boolean {
-    return !this.session.isFull && isSettled(this.session.view(), this.session.start)
+    return !this.session.isFull && isSettled(this.session.view(), this.session.startScenario)
   }
 
   /** Advances the session to the clock's virtual time. If the session cannot keep up, the clock is set back. */
@@ -126,7 +121,7 @@ export class Cluster {
 
   /** Restarts with another scenario, or with the first one. */
   reset(document: unknown, wallMs: number): Result<null, readonly ParseIssue[]> {
-    const session = settledSession(document ?? this.first)
+    const session = settledSession(document ?? this.originalScenario)
     if (!session.ok) return session
     this.endStreams()
     this.session = session.value
@@ -154,12 +149,8 @@ export class Cluster {
   /** Adds a request and the status of its response to the journal. */
   logRequest(request: HttpRequest, response: Response): Response {
     const status = 'status' in response ? response.status : 200
-    this.journal.addRequest({
-      atMs: this.session.now,
-      who: clientName(request),
-      what: `${request.method} ${request.path}`,
-      status,
-    })
+    const what = `${request.method} ${request.path}`
+    this.journal.addRequest({ atMs: this.session.now, who: clientName(request), what, status })
     return response
   }
 
@@ -187,7 +178,8 @@ function settledSession(document: unknown): Result<Session, readonly ParseIssue[
   const created = Session.of(document)
   if (!created.ok) return created
   const session = created.value
-  while (session.now < SETTLING_MS && !isSettled(session.view(), session.start)) session.advance(session.now + POLL_MS)
+  while (session.now < SETTLING_MS && !isSettled(session.view(), session.startScenario))
+    session.advance(session.now + POLL_MS)
   session.advance(session.now + AFTER_SETTLING_MS)
   return ok(session)
 }

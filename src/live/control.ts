@@ -19,6 +19,31 @@ const EVENTS_PER_STEP = 20_000
 /** Minimum virtual time between the crash of a scheduler and its restart. */
 const RESTART_MS = 100
 
+const GET_ROUTES = new Map<string, (cluster: Cluster) => Response>([
+  ['/live', ({ session }) => jsonReply(session.document())],
+  ['/live/ready', ready],
+  ['/live/clock', (cluster) => jsonReply(clockJson(cluster))],
+  ['/live/events', (cluster) => cluster.journal.open(() => sessionState(cluster))],
+])
+
+const POST_ROUTES = new Map<string, (cluster: Cluster, value: unknown, wallMs: number) => Response>([
+  ['/live/actions', perform],
+  ['/live/clock', setClock],
+  ['/live/reset', reset],
+])
+
+const NO_PATH = messageReply(404, 'There is no such path')
+
+export function controlApi(cluster: Cluster, request: HttpRequest, wallMs: number): Response {
+  const { method, path, body } = request
+  if (method === 'GET' || method === 'HEAD') return GET_ROUTES.get(path)?.(cluster) ?? NO_PATH
+  if (method !== 'POST') return messageReply(405, 'Method Not Allowed')
+  const value = body.trim() === '' ? null : parseOrUndefined(body.replace(/^\uFEFF/, ''))
+  if (value === undefined) return messageReply(400, 'This is not JSON')
+  cluster.start(wallMs)
+  return cluster.logRequest(request, POST_ROUTES.get(path)?.(cluster, value, wallMs) ?? NO_PATH)
+}
+
 function refusal(error: Refusal, more: object = {}): Reply {
   if (error.why === 'invalid') return messageReply(422, issuesText(error.issues), { issues: error.issues, ...more })
   return messageReply(error.why === 'full' ? 507 : 422, error.message, more)
@@ -60,7 +85,7 @@ function clockJson({ session, clock }: Cluster): object {
 /** Advances virtual time in steps, between which other requests are answered. */
 function* advanceInSteps(cluster: Cluster, session: Session, byMs: number, wallMs: number): Generator<void, Reply> {
   const until = session.now + byMs
-  while (!session.isOver && !session.advance(until, EVENTS_PER_STEP)) yield
+  while (!session.isTraceFull && !session.advance(until, EVENTS_PER_STEP)) yield
   cluster.clock.setAt(wallMs, session.now)
   return jsonReply(clockJson(cluster))
 }
@@ -106,29 +131,4 @@ function sessionState(cluster: Cluster): object {
     edits: session.actions.length,
     talks: journal.recent,
   }
-}
-
-const GET_ROUTES = new Map<string, (cluster: Cluster) => Response>([
-  ['/live', ({ session }) => jsonReply(session.document())],
-  ['/live/ready', ready],
-  ['/live/clock', (cluster) => jsonReply(clockJson(cluster))],
-  ['/live/events', (cluster) => cluster.journal.open(() => sessionState(cluster))],
-])
-
-const POST_ROUTES = new Map<string, (cluster: Cluster, value: unknown, wallMs: number) => Response>([
-  ['/live/actions', perform],
-  ['/live/clock', setClock],
-  ['/live/reset', reset],
-])
-
-const NO_PATH = messageReply(404, 'There is no such path')
-
-export function controlApi(cluster: Cluster, request: HttpRequest, wallMs: number): Response {
-  const { method, path, body } = request
-  if (method === 'GET' || method === 'HEAD') return GET_ROUTES.get(path)?.(cluster) ?? NO_PATH
-  if (method !== 'POST') return messageReply(405, 'Method Not Allowed')
-  const value = body.trim() === '' ? null : parseOrUndefined(body.replace(/^\uFEFF/, ''))
-  if (value === undefined) return messageReply(400, 'This is not JSON')
-  cluster.start(wallMs)
-  return cluster.logRequest(request, POST_ROUTES.get(path)?.(cluster, value, wallMs) ?? NO_PATH)
 }

@@ -23,7 +23,7 @@ export class LiveRun {
   private readonly mail = new Mailbox()
   /** An array, because it is iterated for every record and a Set is slower. Replaced on change, never mutated. */
   private watchers: readonly RecordWatcher[] = []
-  private readonly afterEvents = new Set<() => void>()
+  private readonly afterEventHooks = new Set<() => void>()
   private time: SimTime = 0
 
   constructor(scenario: Scenario) {
@@ -47,13 +47,15 @@ export class LiveRun {
   }
 
   /** Whether the run has used up its budget of records: it still answers, but nothing changes any more. */
-  get isOver(): boolean {
+  get isTraceFull(): boolean {
     return this.run.halted !== null
   }
 
   view(): WorldView {
     return this.run.view()
   }
+
+  readonly isRunning = (component: string): boolean => this.view().stateOf(component) !== null
 
   /** Calls `listener` for each message that arrives at a component. Returns a function that removes the listener. */
   listen(component: string, listener: MailListener): () => void {
@@ -66,28 +68,28 @@ export class LiveRun {
    */
   watch(watcher: RecordWatcher, afterEvent?: () => void): () => void {
     this.watchers = [...this.watchers, watcher]
-    if (afterEvent) this.afterEvents.add(afterEvent)
+    if (afterEvent) this.afterEventHooks.add(afterEvent)
     return () => {
       this.watchers = this.watchers.filter((other) => other !== watcher)
-      if (afterEvent) this.afterEvents.delete(afterEvent)
+      if (afterEvent) this.afterEventHooks.delete(afterEvent)
     }
   }
 
   /** Advances to a virtual time, by at most `events` events. Returns whether the time was reached. */
   advance(untilMs: SimTime, events = Number.POSITIVE_INFINITY): boolean {
-    for (let left = events; left > 0;) {
-      const batch = Math.min(left, this.afterEvents.size > 0 ? 1 : EVENTS_PER_BATCH)
+    for (let eventsLeft = events; eventsLeft > 0;) {
+      const batch = Math.min(eventsLeft, this.afterEventHooks.size > 0 ? 1 : EVENTS_PER_BATCH)
       const { events: eventsBefore, records: recordsBefore } = this.run
       this.run.advance({ untilMs, events: batch })
       const processed = this.run.events - eventsBefore
-      if (this.run.records > recordsBefore) this.takeRecords()
-      if (processed > 0) for (const afterEvent of this.afterEvents) afterEvent()
+      if (this.run.records > recordsBefore) this.notifyWatchers()
+      if (processed > 0) for (const afterEvent of this.afterEventHooks) afterEvent()
       const areDueEventsDone = processed < batch
       if (areDueEventsDone) {
         this.time = Math.max(this.time, untilMs)
         return true
       }
-      left -= processed
+      eventsLeft -= processed
     }
     this.time = Math.max(this.time, this.run.now)
     return false
@@ -96,11 +98,11 @@ export class LiveRun {
   /** Advances by single milliseconds until a condition holds, for at most `maxMs`. Returns whether it holds. */
   advanceUntil(holds: () => boolean, maxMs: number): boolean {
     const last = this.time + maxMs
-    while (!holds() && this.time < last && !this.isOver) this.advance(this.time + 1)
+    while (!holds() && this.time < last && !this.isTraceFull) this.advance(this.time + 1)
     return holds()
   }
 
-  private takeRecords(): void {
+  private notifyWatchers(): void {
     const chunk = this.run.takeChunk()
     for (const text of chunk.strings) this.strings.push(text)
     const piece = new TracePiece(chunk, this.strings)

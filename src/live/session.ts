@@ -1,23 +1,21 @@
 /**
  * A running simulation that accepts new actions. Each action is also appended to the session's scenario document. The
  * simulation is deterministic, so that document is all we need to save the session or to replay it in the page.
- * To save space, a repeated scheduler call is folded into the `repeats` of the first one (`actionLog.ts`).
- * `LiveRun` provides the clock (`now`, `advance`), and `isOver` once the trace has reached its maximum size.
  */
-import { must } from '#base/assert.ts'
 import { type Result, err, ok } from '#base/result.ts'
 import type { SimTime } from '#base/units.ts'
 import type { Action, FrameworkDocument, ScenarioDocument } from '#model/scenario/document.ts'
 import { readScenario } from '#model/scenario/parse.ts'
 import { minimalDocument } from '#model/scenario/print.ts'
 import type { ParseIssue, Scenario } from '#model/scenario/types.ts'
-import { type LogEntry, entryLength } from './actionLog.ts'
+import { type LogEntry, storedLength } from './actionLog.ts'
 import { type DocumentChange, SessionDocument, MAX_GROWTH } from './sessionDocument.ts'
 import { Launches } from './launches.ts'
 import { LiveRun } from './run.ts'
+import { ExternalFrameworks } from './scheduler/externalFrameworks.ts'
 
 /** Remaining characters below which a session is full even before it has refused an action. */
-const MIN_CAPACITY = 200
+const MIN_FREE_CHARACTERS = 200
 
 export const SESSION_FULL_MESSAGE = 'this session is as long as it may get; POST /live/reset begins a new one'
 
@@ -26,7 +24,7 @@ export type ActionRequest = Readonly<Record<string, unknown>> & { readonly do: s
 
 export interface PerformedAction {
   readonly atMs: SimTime
-  /** Ordinal of the action's record. */
+  /** Index of the action's record in the trace. */
   readonly record: number
 }
 
@@ -43,15 +41,16 @@ export function refusalText(refusal: Refusal): string {
   return refusal.issues.map(({ message }) => message).join('; ')
 }
 
+/** Extends `LiveRun`, which provides the clock (`now`, `advance`) and the simulation itself (`run`). */
 export class Session extends LiveRun {
-  /** Initial document of the session. */
-  readonly start: ScenarioDocument
+  readonly startScenario: ScenarioDocument
   readonly launches: Launches = new Launches(this)
+  readonly externalFrameworks: ExternalFrameworks = new ExternalFrameworks(this)
   /** Called for each performed action. */
   onAction: (action: Action) => void = () => undefined
   private readonly sessionDocument: SessionDocument
-  /** Times of the initial document's actions. No call is folded at such a time: a replay would change their order. */
-  private readonly plannedAt: ReadonlySet<number>
+  /** Times of the actions that the session began with. */
+  private readonly plannedTimes: ReadonlySet<number>
   /** Whether an action was refused for lack of space, and none has been accepted since. */
   private hitSizeLimit = false
   /** The requests that `recordImpossible` has recorded, as JSON, so that it can skip their retries. */
@@ -60,8 +59,8 @@ export class Session extends LiveRun {
   private constructor(sessionDocument: SessionDocument, scenario: Scenario) {
     super(scenario)
     this.sessionDocument = sessionDocument
-    this.start = sessionDocument.start
-    this.plannedAt = new Set(scenario.actions.map(({ atMs }) => atMs))
+    this.startScenario = sessionDocument.start
+    this.plannedTimes = new Set(scenario.actions.map(({ atMs }) => atMs))
   }
 
   /** Creates a session at time 0. `changes`: those of an earlier session, which happen again as time advances. */
@@ -74,7 +73,7 @@ export class Session extends LiveRun {
     return parsed.ok ? ok(new Session(sessionDocument, parsed.value.scenario)) : parsed
   }
 
-  /** Actions performed since the start, with repeated calls folded. */
+  /** Actions performed since the start. */
   get actions(): readonly Action[] {
     return this.sessionDocument.log.actions
   }
@@ -85,7 +84,7 @@ export class Session extends LiveRun {
 
   /** Whether the session refuses changes because of its size. */
   get isFull(): boolean {
-    return this.isOver || this.hitSizeLimit || this.sessionDocument.capacity < MIN_CAPACITY
+    return this.isTraceFull || this.hitSizeLimit || this.sessionDocument.freeCharacters < MIN_FREE_CHARACTERS
   }
 
   /** The session up to now as a scenario. */
@@ -96,18 +95,16 @@ export class Session extends LiveRun {
   /** Performs an action in the next millisecond. */
   perform(request: ActionRequest): Result<PerformedAction, Refusal> {
     const action = this.stampForNextMs(request)
-    const entry = this.plannedAt.has(action.atMs) ? { action } : this.sessionDocument.log.entryFor(action)
-    // A folded call is valid, because the call that it repeats was.
-    const isFolded = 'repeat' in entry
-    const parsed = isFolded ? ok([action]) : this.parseAction(action)
+    const entry = this.logEntryFor(action)
+    // A repeated call is valid, because the first one was.
+    const parsed = 'repeat' in entry ? ok([action]) : this.parseAction(action)
     if (!parsed.ok) return parsed
     const refusal = this.enforceSizeLimit([entry]) ?? this.refusalIfImpossible(parsed.value)
     if (refusal) return err(refusal)
     this.hitSizeLimit = false
     // After a change, a failure is worth recording again. Schedulers send calls all the time, so those do not count.
     if (action.do !== 'call') this.failedRequests.clear()
-    this.sessionDocument.add(entry)
-    return ok(this.simulate(action, parsed.value))
+    return ok(this.commit(action, parsed.value, entry))
   }
 
   /**
@@ -121,8 +118,7 @@ export class Session extends LiveRun {
     const json = JSON.stringify(request)
     if (this.failedRequests.has(json) || this.enforceSizeLimit([{ action }])) return
     this.failedRequests.add(json)
-    this.sessionDocument.add({ action })
-    this.simulate(action, parsed.value)
+    this.commit(action, parsed.value)
   }
 
   /** Admits or refuses a batch before any of it is performed: each action must be valid, and all must fit. */
@@ -144,9 +140,8 @@ export class Session extends LiveRun {
   /** Records that an external scheduler has lost its connection. A full session accepts this too. */
   disconnect(framework: string): void {
     const action = this.stampForNextMs({ do: 'crashScheduler', framework })
-    if (this.isOver || this.refusalIfImpossible([action])) return
-    this.sessionDocument.add({ action })
-    this.simulate(action, [action])
+    if (this.isTraceFull || this.refusalIfImpossible([action])) return
+    this.commit(action, [action])
   }
 
   /**
@@ -154,10 +149,9 @@ export class Session extends LiveRun {
    * the start.
    */
   addFramework(framework: FrameworkDocument): Result<null, readonly ParseIssue[]> {
-    const { frameworks, addedAgents } = this.sessionDocument
-    const parsed = readScenario({ ...this.start, frameworks: [...frameworks, framework], actions: addedAgents })
+    const parsed = this.sessionDocument.parseFramework(framework)
     if (!parsed.ok) return parsed
-    this.run.addFramework(must(parsed.value.scenario.frameworks.at(-1), 'the framework was read'))
+    this.run.addFramework(parsed.value)
     this.sessionDocument.add({ framework })
     return ok(null)
   }
@@ -168,11 +162,19 @@ export class Session extends LiveRun {
     return { atMs: this.now + 1, ...request } as unknown as Action
   }
 
+  /**
+   * To save space, a scheduler's call is stored as a `repeat` of an earlier, similar call. We avoid that if another
+   * action is planned for the same millisecond, because a replay would swap the two.
+   */
+  private logEntryFor(action: Action): LogEntry {
+    return this.plannedTimes.has(action.atMs) ? { action } : this.sessionDocument.log.entryFor(action)
+  }
+
   /** Refuses entries that do not fit, and then marks the session as full. */
   private enforceSizeLimit(entries: readonly LogEntry[]): Refusal | null {
-    if (!this.isOver && this.sessionDocument.fits(entries)) return null
+    if (!this.isTraceFull && this.sessionDocument.fits(entries)) return null
     // A request that is too large even for an empty session does not mark this session as full.
-    if (entries.reduce((sum, entry) => sum + entryLength(entry), 0) <= MAX_GROWTH) this.hitSizeLimit = true
+    if (storedLength(entries) <= MAX_GROWTH) this.hitSizeLimit = true
     return { why: 'full', message: SESSION_FULL_MESSAGE }
   }
 
@@ -181,31 +183,19 @@ export class Session extends LiveRun {
     return message === undefined ? null : { why: 'impossible', message }
   }
 
-  /** `expanded`: the action as `parseAction` returns it. */
-  private simulate(action: Action, expanded: readonly Action[]): PerformedAction {
-    for (const one of expanded) this.run.append(one)
+  /** Appends an accepted action to the document as `entry`, and simulates its parsed form. */
+  private commit(action: Action, parsed: readonly Action[], entry: LogEntry = { action }): PerformedAction {
+    this.sessionDocument.add(entry)
+    for (const part of parsed) this.run.append(part)
     const nextOrdinal = this.records
     this.advance(action.atMs)
     this.onAction(action)
     return { atMs: action.atMs, record: nextOrdinal }
   }
 
-  /** Validates an action by parsing a scenario that contains it. An `addAgent` with a count expands to several. */
+  /** The result is a list, because an `addAgent` with a count expands to several actions. */
   private parseAction(action: Action): Result<readonly Action[], Refusal> {
-    // Only the session itself may fold calls.
-    if ('repeats' in action)
-      return err({
-        why: 'invalid',
-        issues: [{ path: '/repeats', message: 'a live cluster takes one call at a time' }],
-      })
-    const { frameworks, addedAgents } = this.sessionDocument
-    // The scenario also needs the `addAgent` actions, since the new action may name their agents. The parser sorts all
-    // actions, so we pick the new one from the result by its time, and leave out additions at that same time.
-    const additions = addedAgents.filter(({ atMs }) => atMs !== action.atMs)
-    const parsed = readScenario({ ...this.start, frameworks, actions: [...additions, action] })
-    if (parsed.ok) return ok(parsed.value.scenario.actions.filter(({ atMs }) => atMs === action.atMs))
-    const pathPrefix = `/actions/${additions.length}`
-    const issues = parsed.error.map(({ path, message }) => ({ path: path.replace(pathPrefix, '') || '/', message }))
-    return err({ why: 'invalid', issues })
+    const parsed = this.sessionDocument.parseAction(action)
+    return parsed.ok ? parsed : err({ why: 'invalid', issues: parsed.error })
   }
 }

@@ -2,10 +2,14 @@
  * The scenario document of a live session. It begins as `start`, and every action and external framework is appended to
  * it, up to a size limit that keeps it valid and loadable.
  */
+import { must } from '#base/assert.ts'
+import { type Result, err, ok } from '#base/result.ts'
 import type { Action, FrameworkDocument, ScenarioDocument } from '#model/scenario/document.ts'
+import { readScenario } from '#model/scenario/parse.ts'
 import { MAX_REPEAT_NUMBERS, countRepeatNumbers } from '#model/scenario/repeats.ts'
 import { MAX_ACTIONS } from '#model/scenario/table.ts'
-import { ActionLog, type LogEntry, entryLength } from './actionLog.ts'
+import type { ParseIssue, Scenario } from '#model/scenario/types.ts'
+import { ActionLog, type LogEntry, storedLength } from './actionLog.ts'
 
 /** Maximum number of characters by which a session may extend its initial document. */
 export const MAX_GROWTH = 2_000_000
@@ -17,11 +21,10 @@ export class SessionDocument {
   readonly start: ScenarioDocument
   readonly changes: DocumentChange[] = []
   readonly log = new ActionLog()
-  readonly frameworks: FrameworkDocument[]
+  private readonly frameworks: FrameworkDocument[]
   /** Actions that add agents, to which later actions may refer. */
-  readonly addedAgents: Action[]
-  /** Characters that may still be added. */
-  capacity: number
+  private readonly addedAgents: Action[]
+  freeCharacters: number
 
   constructor(start: ScenarioDocument) {
     const { frameworks, actions = [] } = start
@@ -29,18 +32,18 @@ export class SessionDocument {
     this.frameworks = [...frameworks]
     this.addedAgents = actions.filter((action) => action.do === 'addAgent')
     // A number in `repeats` takes at least two characters, so this also keeps their count within its limit.
-    this.capacity = Math.min(MAX_GROWTH, 2 * (MAX_REPEAT_NUMBERS - countRepeatNumbers(actions)))
+    this.freeCharacters = Math.min(MAX_GROWTH, 2 * (MAX_REPEAT_NUMBERS - countRepeatNumbers(actions)))
   }
 
   add(change: DocumentChange): void {
     this.changes.push(change)
     if ('framework' in change) {
       this.frameworks.push(change.framework)
-      this.capacity -= JSON.stringify(change.framework).length + 1
+      this.freeCharacters -= JSON.stringify(change.framework).length + 1
       return
     }
     this.log.add(change)
-    this.capacity -= entryLength(change)
+    this.freeCharacters -= storedLength([change])
     if ('action' in change && change.action.do === 'addAgent') this.addedAgents.push(change.action)
   }
 
@@ -49,9 +52,25 @@ export class SessionDocument {
     const added = entries.filter((entry) => 'action' in entry).length
     const reserved = this.frameworks.filter(({ kind }) => kind === 'external').length
     const count = (this.start.actions?.length ?? 0) + this.log.actions.length + added + reserved
-    return (
-      (added === 0 || count <= MAX_ACTIONS) && entries.reduce((sum, one) => sum + entryLength(one), 0) <= this.capacity
-    )
+    return (added === 0 || count <= MAX_ACTIONS) && storedLength(entries) <= this.freeCharacters
+  }
+
+  /** Validates a new framework by parsing a scenario that contains it. */
+  parseFramework(framework: FrameworkDocument): Result<Scenario['frameworks'][number], readonly ParseIssue[]> {
+    const frameworks = [...this.frameworks, framework]
+    const parsed = readScenario({ ...this.start, frameworks, actions: this.addedAgents })
+    return parsed.ok ? ok(must(parsed.value.scenario.frameworks.at(-1), 'the framework was read')) : parsed
+  }
+
+  /** Validates a new action by parsing a scenario that contains it. The paths of issues are relative to the action. */
+  parseAction(action: Action): Result<readonly Action[], readonly ParseIssue[]> {
+    if ('repeats' in action) return err([{ path: '/repeats', message: 'a live cluster takes one call at a time' }])
+    // The parser sorts actions, so we find the new one again by its time. No other action may have that time.
+    const additions = this.addedAgents.filter(({ atMs }) => atMs !== action.atMs)
+    const parsed = readScenario({ ...this.start, frameworks: this.frameworks, actions: [...additions, action] })
+    if (parsed.ok) return ok(parsed.value.scenario.actions.filter(({ atMs }) => atMs === action.atMs))
+    const pathPrefix = `/actions/${additions.length}`
+    return err(parsed.error.map(({ path, message }) => ({ path: path.replace(pathPrefix, '') || '/', message })))
   }
 
   document(): ScenarioDocument {

@@ -28,8 +28,8 @@ function allocatorOutcome(context: CliContext, file: string): CaseResult | null 
 }
 
 function marathonOutcomes(context: CliContext, folder: string, files: readonly string[]): CaseResult[] {
-  const own = files.filter((file) => path.dirname(file) === folder)
-  const texts = Object.fromEntries(own.map((file) => [path.basename(file), readText(context, file)]))
+  const inFolder = files.filter((file) => path.dirname(file) === folder)
+  const texts = Object.fromEntries(inFolder.map((file) => [path.basename(file), readText(context, file)]))
   return runMarathonFolder(texts).map(({ name, difference }) => ({
     name: `${path.basename(folder)}/${name}`,
     difference,

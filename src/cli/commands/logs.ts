@@ -48,15 +48,15 @@ function chapterText(say: SayLogs, report: LogReport, { title, remark, isTrouble
   return [...opening, ...sentences].filter((line) => line !== '').join('\n  ')
 }
 
-/** The report as text. The main failure and the unexplained errors lead, in the order that `isFirst` gives. */
+/** The report as text. The chapter of the main failure comes first. */
 function reportText(say: SayLogs, result: ReadLogsResult): string {
   const { report } = result
   const chapters = logChapters(say, report)
   const main = report.cause === null ? undefined : mainChapter(chapters)
-  const texts = chapters
-    .toSorted((a, b) => Number(b === main) - Number(a === main))
-    .map((chapter) => chapterText(say, report, chapter))
+  const mainFirst = chapters.toSorted((a, b) => Number(b === main) - Number(a === main))
+  const texts = mainFirst.map((chapter) => chapterText(say, report, chapter))
   const errors = unexplainedSummary(say, report)
+  // Error lines that no chapter explains go directly before or after the first chapter.
   if (errors) texts.splice(errors.isFirst ? 0 : 1, 0, [errors.headline, ...errors.quotes].join('\n  '))
   const lines = [
     ...(texts.length > 0 ? texts : [say('nothing')]),

@@ -43,14 +43,11 @@ function builtPage(context: CliContext): string {
   return page
 }
 
-async function startServer(
-  page: string,
-  settings: Options,
-  { cluster, opened, save }: ServedSession,
-): Promise<Listening> {
+async function startServer(page: string, settings: Options, served: ServedSession): Promise<Listening> {
+  const { cluster, initial, save } = served
   const { host, jsonp = null } = settings
   const live = new LiveServer(cluster, { names: hostNames(host, hostname()), host, jsonp, save, warn: console.error })
-  const files = serveFiles(page, liveMetaTag(opened))
+  const files = serveFiles(page, liveMetaTag(initial))
   const listening = await listen((request, response) => {
     const answer = isClusterPath(requestUrl(request).pathname) ? live.answer : files
     answer(request, response).catch((error: unknown) => {
@@ -96,7 +93,7 @@ async function serveUntilStopped(names: readonly string[], context: CliContext, 
   try {
     const { url, close } = await startServer(builtPage(context), settings, served)
     const stop = waitForStopSignal()
-    const address = `${url}${served.opened.fragment}`
+    const address = `${url}${served.initial.fragment}`
     const resumed = served.isResumed ? `Resumed ${state} at ${(served.cluster.session.now / 1000).toFixed(3)} s.\n` : ''
     await print(`Mesoscope is ready${readyAfter(context)}: ${address}  (Ctrl+C stops)\n${resumed}`)
     if (settings.opensBrowser) openBrowser(address)

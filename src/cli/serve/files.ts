@@ -45,11 +45,6 @@ function cacheControlOf(folder: string, file: string): string {
   return path.relative(folder, file).startsWith('assets') ? 'public, max-age=31536000, immutable' : 'no-cache'
 }
 
-/** Page with an additional element in its head. */
-function withHeadElement(bytes: Buffer, headTag: string): Buffer {
-  return headTag === '' ? bytes : Buffer.from(bytes.toString('utf8').replace('<title>', `${headTag}<title>`))
-}
-
 /**
  * Answers requests with the files of a folder; `headTag` is inserted into the page's head. A file that changes on disk
  * is read again.
@@ -66,7 +61,8 @@ export function serveFiles(folder: string, headTag = ''): RequestHandler {
     const old = cache.get(file)
     if (old?.etag === etag) return old
     const isIndex = path.relative(folder, file) === 'index.html'
-    const bytes = withHeadElement(await disk.readFile(file), isIndex ? headTag : '')
+    const onDisk = await disk.readFile(file)
+    const bytes = isIndex ? Buffer.from(onDisk.toString('utf8').replace('<title>', `${headTag}<title>`)) : onDisk
     const entry = { etag, bytes, gzipped: COMPRESSIBLE.has(path.extname(file)) ? await gzipAsync(bytes) : null }
     cache.set(file, entry)
     return entry

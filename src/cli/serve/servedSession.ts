@@ -18,7 +18,7 @@ import { parseState } from './stateFormat.ts'
 
 export interface ServedSession {
   readonly cluster: Cluster
-  readonly opened: InitialScenario
+  readonly initial: InitialScenario
   readonly isResumed: boolean
   /** Saves what has changed. Returns the reason if that fails, else null. */
   readonly save: () => string | null
@@ -75,28 +75,28 @@ export async function sessionInMemory(
   context: CliContext,
   speed = 1,
 ): Promise<ServedSession> {
-  const opened = await loadInitialScenario(inputs, context)
-  const cluster = clusterOrThrow(Cluster.of(opened.document, speed))
+  const initial = await loadInitialScenario(inputs, context)
+  const cluster = clusterOrThrow(Cluster.of(initial.document, speed))
   const close = () => {
-    const { saved } = cluster // `first`: the scenario that the server began with; `start`: the current one.
-    const wasScenarioReplaced = saved.start !== saved.first
+    const { saved } = cluster
+    const wasScenarioReplaced = saved.startScenario !== saved.originalScenario
     return saved.changes.length > 0 || wasScenarioReplaced ? saveToNewFile(saved) : null
   }
-  return { cluster, opened, isResumed: false, save: () => null, close }
+  return { cluster, initial, isResumed: false, save: () => null, close }
 }
 
 async function resumeSession(name: string, inputs: readonly string[], context: CliContext, speed?: number) {
   const saved = parseState(Buffer.from(readBytes(context, name)))
   if (!saved.ok) throw new CliError(`${name} ${saved.error}. It was left unchanged; name another file to start anew.`)
-  const { first: original, start: current } = saved.value
+  const { originalScenario, startScenario } = saved.value
   const requested = inputs.length > 0 ? await loadInitialScenario(inputs, context) : null
-  if (requested && printScenario(requested.document) !== printScenario(original))
+  if (requested && printScenario(requested.document) !== printScenario(originalScenario))
     throw new CliError(`${name} holds a session of another scenario: leave out ${inputs.join(' ')} to resume it`)
   const hours = saved.value.now / 3_600_000
   if (hours >= 1) console.error(`Replaying ${hours.toFixed(1)} hours of ${name}…`)
   const result = Cluster.resume({ ...saved.value, speed: speed ?? saved.value.speed })
   const cluster = clusterOrThrow(result, [`${name} holds an invalid session, and was left unchanged:`])
-  return { cluster, opened: { document: current, fragment: '', isLiveShown: true }, isResumed: true }
+  return { cluster, initial: { document: startScenario, fragment: '', isLiveShown: true }, isResumed: true }
 }
 
 /** The cluster of a state file, or a new one if the file is missing or empty. `speed` overrides the saved one. */
@@ -110,17 +110,19 @@ export async function sessionInFile(
   const stats = existsSync(given) ? statSync(given) : null
   if (stats && !stats.isFile()) throw new CliError(`--state: ${name} is not a regular file`)
   const file = new StateFile(stats ? realpathSync(given) : given)
-  const lock = `${file.path}.lock`
-  const unlock = await takeLock(lock).catch((error: unknown) => {
+  const lockFile = `${file.path}.lock`
+  const lock = await takeLock(lockFile).catch((error: unknown) => {
     throw new CliError(cannotWrite(name, error))
   })
-  // If another process holds the lock, `takeLock` returns its pid instead of a function.
-  if (typeof unlock === 'number')
-    throw new CliError(`${name} is in use by process ${unlock}. If that is no Mesoscope server, delete ${lock}`)
+  if (!lock.ok)
+    throw new CliError(
+      `${name} is in use by process ${lock.error.ownerPid}. If that is no Mesoscope server, delete ${lockFile}`,
+    )
+  const unlock = lock.value
   try {
     const opening =
       stats && stats.size > 0 ? resumeSession(name, inputs, context, speed) : sessionInMemory(inputs, context, speed)
-    const { cluster, opened, isResumed } = await opening
+    const { cluster, initial, isResumed } = await opening
     const save = () => {
       try {
         file.save(cluster.saved)
@@ -137,7 +139,7 @@ export async function sessionInFile(
     }
     const failure = save()
     if (failure !== null) throw new CliError(failure)
-    return { cluster, opened, isResumed, save, close }
+    return { cluster, initial, isResumed, save, close }
   } catch (error) {
     unlock()
     throw error

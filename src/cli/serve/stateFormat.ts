@@ -7,6 +7,7 @@ import { asObject, parseOrUndefined } from '#base/json.ts'
 import { err, ok, type Result } from '#base/result.ts'
 import type { SavedCluster } from '#live/cluster.ts'
 import type { DocumentChange } from '#live/sessionDocument.ts'
+import type { ScenarioDocument } from '#model/scenario/document.ts'
 
 const FORMAT = 'mesoscope-session'
 const VERSION = 1
@@ -38,8 +39,8 @@ export function encodeJsonLines(values: readonly object[]): Buffer {
   return Buffer.from(values.map((value) => `${JSON.stringify(value)}\n`).join(''))
 }
 
-/** All lines after the header. `start` is the session's scenario; `first` the original one, if a reset replaced it. */
-export function bodyLines({ first, start, changes }: SavedCluster): Buffer {
+/** All lines after the header. The original scenario is written only if a reset has replaced it. */
+export function bodyLines({ originalScenario: first, startScenario: start, changes }: SavedCluster): Buffer {
   return encodeJsonLines([first === start ? { start } : { start, first }, ...changes])
 }
 
@@ -72,8 +73,9 @@ export function parseState(file: Buffer): Result<SavedCluster, string> {
   if (formatStateHeader({ now, speed, paused }, extendDigest(EMPTY_DIGEST, body)) !== text)
     return err('is damaged: its checksum does not match')
   if (!isInterruptedWrite(file.toString('utf8', end))) return err(`is damaged: it has other data after byte ${end}`)
-  const [scenarios, ...changes] = body.toString('utf8').trimEnd().split('\n').map(parseLine)
-  if (!scenarios || changes.includes(null)) return err('is damaged: a line is not JSON')
-  const { start, first = start } = scenarios as Pick<SavedCluster, 'start'> & Partial<SavedCluster>
-  return ok({ first, start, changes: changes as unknown as readonly DocumentChange[], now, speed, paused })
+  const [scenarios, ...changeLines] = body.toString('utf8').trimEnd().split('\n').map(parseLine)
+  if (!scenarios || changeLines.includes(null)) return err('is damaged: a line is not JSON')
+  const { start, first = start } = scenarios as { start: ScenarioDocument; first?: ScenarioDocument }
+  const changes = changeLines as unknown as readonly DocumentChange[]
+  return ok({ originalScenario: first, startScenario: start, changes, now, speed, paused })
 }

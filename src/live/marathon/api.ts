@@ -14,16 +14,37 @@ import type { EventStreams } from './events.ts'
 import { mediaRefusal } from './media.ts'
 import { READS } from './reads.ts'
 
+export function marathonApi(session: Session, streams: EventStreams, httpRequest: HttpRequest): Response {
+  const { method, path } = httpRequest
+  const framework = marathonOf(session)
+  if (framework !== null && isDown(session, framework)) return refuseWithoutLeader(session, framework, httpRequest)
+  // A running Marathon answers these two even if it does not lead. `view` is null without a leader.
+  if (path === '/ping') return ping(httpRequest)
+  if (path === '/metrics') return metrics(session)
+  if (framework === null) return messageReply(503, 'This cluster has no Marathon')
+  const view = marathonView(session.view(), framework, serverInfoFor(httpRequest, session))
+  if (!view) return refuseWithoutLeader(session, framework, httpRequest)
+  const isRead = method === 'GET' || method === 'HEAD'
+  if (isRead && path === '/v2/events') return streams.open(view, httpRequest)
+  const refusal = mediaRefusal(httpRequest)
+  if (refusal) return refusal
+  if (!isRead) return performChange(session, framework, view, httpRequest)
+  for (const [pattern, read] of READS) {
+    const [match, name = '', rest] = pattern.exec(path) ?? []
+    if (match !== undefined) return read(view, { ...httpRequest, name, id: canonicalPath(name), rest })
+  }
+  return noRoute(httpRequest)
+}
+
 /** Id of the Marathon framework, or null if this cluster has none. */
 function marathonOf(session: Session): string | null {
-  return session.start.frameworks.find(({ kind }) => kind === 'marathon')?.id ?? null
+  return session.startScenario.frameworks.find(({ kind }) => kind === 'marathon')?.id ?? null
 }
 
 /** Whether no instance of Marathon runs, so that a real port would refuse the connection. */
 function isDown(session: Session, framework: string): boolean {
-  const world = session.view()
   const secondInstance = `${framework}~2`
-  return world.stateOf(framework) === null && world.stateOf(secondInstance) === null
+  return !session.isRunning(framework) && !session.isRunning(secondInstance)
 }
 
 /** Answers in plain text unless the client accepts only JSON. Source: SystemResource.scala, ping. */
@@ -104,26 +125,4 @@ function refuseWithoutLeader(session: Session, framework: string, httpRequest: H
   const action = actionForRequest(httpRequest, parseBody(httpRequest), null)
   if (action && !queryFlag(httpRequest.query, 'dryRun')) session.recordImpossible({ ...action, framework })
   return messageReply(503, 'Could not determine the current leader')
-}
-
-export function marathonApi(session: Session, streams: EventStreams, httpRequest: HttpRequest): Response {
-  const { method, path } = httpRequest
-  const framework = marathonOf(session)
-  if (framework !== null && isDown(session, framework)) return refuseWithoutLeader(session, framework, httpRequest)
-  // A running Marathon answers these two even if it does not lead. `view` is null without a leader.
-  if (path === '/ping') return ping(httpRequest)
-  if (path === '/metrics') return metrics(session)
-  if (framework === null) return messageReply(503, 'This cluster has no Marathon')
-  const view = marathonView(session.view(), framework, serverInfoFor(httpRequest, session))
-  if (!view) return refuseWithoutLeader(session, framework, httpRequest)
-  const isRead = method === 'GET' || method === 'HEAD'
-  if (isRead && path === '/v2/events') return streams.open(view, httpRequest)
-  const refusal = mediaRefusal(httpRequest)
-  if (refusal) return refusal
-  if (!isRead) return performChange(session, framework, view, httpRequest)
-  for (const [pattern, read] of READS) {
-    const [match, name = '', rest] = pattern.exec(path) ?? []
-    if (match !== undefined) return read(view, { ...httpRequest, name, id: canonicalPath(name), rest })
-  }
-  return noRoute(httpRequest)
 }

@@ -15,9 +15,6 @@ import type { Session } from '../session.ts'
 /** Virtual time in which the simulated client reaches a Marathon that has just started. */
 const RECONNECT_MS = 2500
 
-/** Types of events that contain a plan. */
-const WITH_PLAN = /^deployment_/
-
 /**
  * Adds the groups before and after the change to a plan. Marathon before 1.8 sent them unless `plan-format=light`
  * was requested, and clients of that time, such as python-marathon, cannot parse a plan without them.
@@ -79,7 +76,7 @@ export class EventStreams {
     const isLight = query.get('plan-format')?.includes('light') ?? false
     const writeEvent = (type: string, event: object) => {
       if (types.size > 0 && !types.has(type)) return
-      const withPlan = isLight || !WITH_PLAN.test(type) ? event : withGroups(event)
+      const withPlan = isLight || !type.startsWith('deployment_') ? event : withGroups(event)
       const payload = type === 'status_update_event' ? withAddress(view, event) : withPlan
       sink.write(`event: ${type}\ndata: ${JSON.stringify(payload)}\n\n`)
     }

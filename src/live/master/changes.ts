@@ -51,7 +51,7 @@ export function teardown(master: Master, frameworkId: string): Reply {
   const { session, view } = master
   const record = view.data.frameworks.get(frameworkId)
   if (!record) return textReply(400, 'No framework found with specified ID')
-  const framework = session.launches.scenarioIdByMesosId.get(frameworkId) ?? record.name
+  const framework = session.externalFrameworks.scenarioIdByMesosId.get(frameworkId) ?? record.name
   return performAll(master, [{ do: 'teardown', framework, frameworkId }])
 }
 

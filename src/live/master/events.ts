@@ -1,7 +1,7 @@
 /**
  * Produces the events of the operator API's stream (TASK_ADDED, AGENT_REMOVED, …). The simulated master emits none, so
  * after each step of the simulation we compare its state with what subscribers were last told. The step's trace records
- * mark tasks and agents as `touched`, which spares us comparing all of them. Source: master.cpp, updateTask, addSlave,
+ * mark tasks and agents as touched, which spares us comparing all of them. Source: master.cpp, updateTask, addSlave,
  * removeFramework; framework.cpp, addTask.
  */
 import { sameJson } from '#base/json.ts'
@@ -13,7 +13,7 @@ import type { FrameworkRecord, MasterData, TaskRecord } from '#sim/components/ma
 import type { StoredStatus } from '#sim/components/seenStatuses.ts'
 import type { RecordWatcher } from '../run.ts'
 
-/** Writes an event for one subscriber. Must be called before the simulation goes on. */
+/** Builds an event's JSON for one subscriber. Must be called before the simulation goes on. */
 export type MasterEvent = (view: MasterView) => object
 
 /** A task as the subscribers know it. */
@@ -23,80 +23,89 @@ interface KnownTask {
   readonly isUnreachable: boolean
 }
 
-/** Stands for a status update whose task is unknown, because it was sent before the first subscription. */
-const ANY_TASK = Symbol('any task')
-
 export class MasterEvents {
   private readonly data: MasterData
-  private readonly agents: Set<string>
-  private readonly frameworks = new Map<FrameworkRecord, Pick<FrameworkRecord, 'info' | 'reregisteredAt'>>()
+  private readonly knownAgents: Set<string>
+  private readonly knownFrameworks = new Map<FrameworkRecord, Pick<FrameworkRecord, 'info' | 'reregisteredAt'>>()
   /** Tasks that may still change, by task id. Different frameworks may use the same id. */
-  private readonly tasks = new Map<string, Map<TaskRecord, KnownTask>>()
+  private readonly knownTasks = new Map<string, Map<TaskRecord, KnownTask>>()
   /** Task ids of status updates in flight, by the ordinals (indexes in the trace) of their `sent` records. */
   private readonly updatesInFlight = new Map<number, string>()
-  private readonly touched = new Set<string | typeof ANY_TASK>()
+  private readonly touchedTaskIds = new Set<string>()
+  /** Set when an update arrives that was sent before we began to watch, so that we do not know its task. */
+  private isUnknownTaskTouched = false
   private isAgentTouched = false
 
   constructor(data: MasterData) {
     this.data = data
-    this.agents = new Set(data.agents.keys())
+    this.knownAgents = new Set(data.agents.keys())
     for (const framework of data.frameworks.values()) {
-      this.frameworks.set(framework, { ...framework })
+      this.knownFrameworks.set(framework, { ...framework })
       for (const task of [...framework.tasks.values(), ...framework.unreachable.values()]) this.remember(task)
     }
   }
 
-  /** Reads trace record `i`. A task record's `to` is the task id; a delivery or loss links to its `sent` record. */
   readonly onRecord: RecordWatcher = (records, i) => {
     const type = records.type[i]
-    if (type === RECORD.task) this.touched.add(records.toAt(i))
+    // The `to` of a task record is the task's id.
+    if (type === RECORD.task) this.touchedTaskIds.add(records.toAt(i))
     else if (type === RECORD.state) this.isAgentTouched ||= records.fromAt(i).startsWith('master/agent:')
-    else if (records.nameAt(i) === 'StatusUpdateMessage') {
-      if (records.toAt(i) !== 'master') return
-      const sentOrdinal = records.link[i] as number
-      if (type === RECORD.sent) this.updatesInFlight.set(records.first + i, taskIdIn(records.bodyText(i)))
-      if (type === RECORD.delivered) this.touched.add(this.updatesInFlight.get(sentOrdinal) ?? ANY_TASK)
-      if (type === RECORD.delivered || type === RECORD.lost) this.updatesInFlight.delete(sentOrdinal)
+    else if (records.nameAt(i) === 'StatusUpdateMessage' && records.toAt(i) === 'master') this.onUpdate(records, i)
+  }
+
+  /** An update touches its task when it is delivered, but only the record of its sending names the task. */
+  private readonly onUpdate: RecordWatcher = (records, i) => {
+    const type = records.type[i]
+    const sentOrdinal = records.link[i] as number
+    if (type === RECORD.sent) this.updatesInFlight.set(records.first + i, taskIdIn(records.bodyText(i)))
+    else if (type === RECORD.lost) this.updatesInFlight.delete(sentOrdinal)
+    else if (type === RECORD.delivered) {
+      const taskId = this.updatesInFlight.get(sentOrdinal)
+      this.updatesInFlight.delete(sentOrdinal)
+      if (taskId === undefined) this.isUnknownTaskTouched = true
+      else this.touchedTaskIds.add(taskId)
     }
   }
 
   /** Events since the last call, in the master's order: additions, changes of tasks, removals. */
-  take(): readonly MasterEvent[] {
+  drain(): readonly MasterEvent[] {
     const added = [...this.agentsAdded(), ...this.frameworksChanged()]
     const removed = [...this.frameworksRemoved(), ...this.agentsRemoved()]
     // A removal adds a status even to tasks that have ended, which leaves no record.
-    const mustCompareAll = this.touched.has(ANY_TASK) || removed.length > 0
-    const ids = new Set([...this.touched, ...(mustCompareAll ? this.tasks.keys() : [])])
-    this.touched.clear()
+    const mustCompareAll = this.isUnknownTaskTouched || removed.length > 0
+    const taskIds = new Set([...this.touchedTaskIds, ...(mustCompareAll ? this.knownTasks.keys() : [])])
+    const taskEvents = [...taskIds].flatMap((id) => [...this.tasksChanged(id)])
+    this.touchedTaskIds.clear()
+    this.isUnknownTaskTouched = false
     this.isAgentTouched = false
-    return [...added, ...[...ids].flatMap((id) => (id === ANY_TASK ? [] : [...this.tasksChanged(id)])), ...removed]
+    return [...added, ...taskEvents, ...removed]
   }
 
   private *agentsAdded(): Generator<MasterEvent> {
     if (!this.isAgentTouched) return
     for (const [id, agent] of this.data.agents) {
-      if (this.agents.has(id)) continue
-      this.agents.add(id)
+      if (this.knownAgents.has(id)) continue
+      this.knownAgents.add(id)
       yield (view) => ({ type: 'AGENT_ADDED', agent_added: { agent: agentResponse(view, agent) } })
     }
   }
 
   private *agentsRemoved(): Generator<MasterEvent> {
     // `agentsAdded` has run, so equal sizes mean equal sets.
-    if (this.agents.size === this.data.agents.size) return
-    for (const id of this.agents) {
+    if (this.knownAgents.size === this.data.agents.size) return
+    for (const id of this.knownAgents) {
       if (this.data.agents.has(id)) continue
-      this.agents.delete(id)
+      this.knownAgents.delete(id)
       yield () => ({ type: 'AGENT_REMOVED', agent_removed: { agent_id: { value: id } } })
     }
   }
 
   private *frameworksChanged(): Generator<MasterEvent> {
     for (const framework of this.data.frameworks.values()) {
-      const known = this.frameworks.get(framework)
+      const known = this.knownFrameworks.get(framework)
       // Compare by identity first, which is cheap, and by content only if `info` was replaced.
       if (known?.info === framework.info && known.reregisteredAt === framework.reregisteredAt) continue
-      this.frameworks.set(framework, { ...framework })
+      this.knownFrameworks.set(framework, { ...framework })
       if (known?.reregisteredAt === framework.reregisteredAt && sameJson(known.info, framework.info)) continue
       const type = known ? 'FRAMEWORK_UPDATED' : 'FRAMEWORK_ADDED'
       yield (view) => ({ type, [type.toLowerCase()]: { framework: frameworkResponse(view, framework) } })
@@ -104,9 +113,9 @@ export class MasterEvents {
   }
 
   private *frameworksRemoved(): Generator<MasterEvent> {
-    for (const framework of this.frameworks.keys()) {
+    for (const framework of this.knownFrameworks.keys()) {
       if (this.data.frameworks.get(framework.id) === framework) continue
-      this.frameworks.delete(framework)
+      this.knownFrameworks.delete(framework)
       yield (view) => {
         const { framework_info } = frameworkResponse(view, framework) as { readonly framework_info: object }
         return { type: 'FRAMEWORK_REMOVED', framework_removed: { framework_info } }
@@ -116,8 +125,9 @@ export class MasterEvents {
 
   private *tasksChanged(taskId: string): Generator<MasterEvent> {
     const active = new Set([...this.data.frameworks.values()].flatMap(({ tasks }) => tasks.get(taskId) ?? []))
-    for (const task of new Set([...(this.tasks.get(taskId)?.keys() ?? []), ...active])) {
-      const known = this.tasks.get(taskId)?.get(task)
+    const formerlyKnown = this.knownTasks.get(taskId)?.keys() ?? []
+    for (const task of new Set([...formerlyKnown, ...active])) {
+      const known = this.knownTasks.get(taskId)?.get(task)
       const isReachableAgain = known?.isUnreachable && active.has(task)
       if (known && !isReachableAgain) yield* updatesOf(task, known)
       else yield (view) => ({ type: 'TASK_ADDED', task_added: { task: taskResponse(view, task) } })
@@ -125,15 +135,16 @@ export class MasterEvents {
     }
   }
 
+  /** Stores the task's present state as known, or forgets a task that the master has removed. */
   private remember(task: TaskRecord): void {
     const { taskId, state, statuses } = task
     const framework = this.data.frameworks.get(task.frameworkId)
     const isUnreachable = framework?.unreachable.get(taskId) === task
-    const withSameId = this.tasks.get(taskId) ?? new Map<TaskRecord, KnownTask>()
+    const withSameId = this.knownTasks.get(taskId) ?? new Map<TaskRecord, KnownTask>()
     if (isUnreachable || framework?.tasks.get(taskId) === task) withSameId.set(task, { state, statuses, isUnreachable })
     else withSameId.delete(task)
-    if (withSameId.size === 0) this.tasks.delete(taskId)
-    else this.tasks.set(taskId, withSameId)
+    if (withSameId.size === 0) this.knownTasks.delete(taskId)
+    else this.knownTasks.set(taskId, withSameId)
   }
 }
 

@@ -80,9 +80,9 @@ function windowTimes({ start, duration }: Fields): Result<{ startMs: number; dur
 /** Replaces the whole schedule. */
 export function updateSchedule(master: Master, schedule: unknown): Reply {
   const { machines } = master.view.data
-  // A schedule without `windows` is empty, but anything other than an object is refused.
-  const { windows = [] } = asObject(schedule) ?? { windows: null }
-  if (!Array.isArray(windows)) return textReply(400, "Expecting a schedule with a list of 'windows'")
+  const fields = asObject(schedule)
+  const { windows = [] } = fields ?? {}
+  if (!fields || !Array.isArray(windows)) return textReply(400, "Expecting a schedule with a list of 'windows'")
   const seen = new Set<string>()
   const requests: ActionRequest[] = []
   for (const window of asObjects(windows)) {

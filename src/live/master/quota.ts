@@ -107,7 +107,7 @@ export function requestQuota(master: Master, request: unknown): Reply {
   const resources = resourcesOf(readResources(parseErrors, guarantee))
   const invalid = (why: string) => textReply(400, `Failed to validate set quota request: ${why}`)
   if (parseErrors[0] !== undefined) return invalid(parseErrors[0])
-  if (resources.length === 0 || resources.some((one) => one.ranges !== null || one.role !== '*' || one.revocable))
+  if (resources.length === 0 || resources.some((item) => item.ranges !== null || item.role !== '*' || item.revocable))
     return invalid("'guarantee' must be a list of unreserved, non-revocable scalar resources")
   if (quotasOf(master.view).has(role)) return invalid(`Cannot set quota for role '${role}' which already has quota`)
   const amounts = [...quantities(resources)].map(([name, milli]) => `${name}:${formatMilli(milli)}`).join(';')

@@ -79,7 +79,7 @@ export class OperatorStreams {
   private send(source: MasterEvents): void {
     const world = this.session.view()
     if (world.stateOf('master') !== 'leading') return this.end()
-    const eventBuilders = source.take()
+    const eventBuilders = source.drain()
     for (const subscriber of this.subscribers) {
       const { sink, view } = subscriber
       for (; subscriber.nextHeartbeatAt <= world.now; subscriber.nextHeartbeatAt += HEARTBEAT_MS) sink.write(HEARTBEAT)

@@ -33,7 +33,7 @@ it(`${HOURS} h with an idle scheduler fit into a session, and are replayed`, { t
   replay.advance(session.now)
   expect(replay.records).toBe(session.records)
   // A resumed session runs the document that its changes give, so it need not be replayed as well.
-  const { start, changes } = JSON.parse(JSON.stringify(live.cluster.saved))
+  const { startScenario: start, changes } = JSON.parse(JSON.stringify(live.cluster.saved))
   const resumed = (Session.of(start, changes) as Loose).value as Session
   expect(JSON.stringify({ ...resumed.document(), untilMs: session.now })).toBe(text)
 })

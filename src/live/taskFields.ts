@@ -1,5 +1,5 @@
 /**
- * Builds the JSON fields ("members") that Mesos copies from a TaskInfo to its Task: labels, discovery, container,
+ * Builds the JSON fields that Mesos copies from a TaskInfo to its Task: labels, discovery, container,
  * health check. Simulated messages carry only some of them, so we complete them from the app. Source:
  * protobuf_utils.cpp, createTask; TaskBuilder.scala; PortDiscovery.scala; HealthCheck.scala, toMesos.
  */
@@ -34,8 +34,8 @@ function healthCheckJson(check: HealthCheckInfo): Fields {
   }
 }
 
-/** Members of a task of any simulated framework. */
-export function launchedMembers(info: TaskInfo): Fields {
+/** Fields of a task of any simulated framework. */
+export function simulatedTaskFields(info: TaskInfo): Fields {
   const { labels, discovery, container, healthCheck, killPolicy, command } = info
   const ports = discovery?.ports.map((number) => ({ number, protocol: 'tcp' }))
   return omitUndefined({
@@ -48,16 +48,16 @@ export function launchedMembers(info: TaskInfo): Fields {
   })
 }
 
-/** Members of a task as an external scheduler has submitted them. */
-export function submittedMembers(info: Fields): Fields {
+/** Fields of a task as an external scheduler has submitted them. */
+export function externalTaskFields(info: Fields): Fields {
   const names = ['labels', 'discovery', 'container', 'health_check', 'kill_policy']
-  const members = Object.fromEntries(names.map((name) => [name, asObject(info[name])]))
-  return omitUndefined({ user: asText(asObject(info['command'])?.['user']), ...members })
+  const fields = Object.fromEntries(names.map((name) => [name, asObject(info[name])]))
+  return omitUndefined({ user: asText(asObject(info['command'])?.['user']), ...fields })
 }
 
 /** The network of a container, without a name for Docker's own; null if the container uses its agent's network. */
-export function networkOf(members: Fields): { readonly name?: string } | null {
-  const container = asObject(members['container'])
+export function networkOf(fields: Fields): { readonly name?: string } | null {
+  const container = asObject(fields['container'])
   const [info] = asObjects(container?.['network_infos'])
   if (info) return omitUndefined({ name: asText(info['name']) })
   const mode = asObject(container?.['docker'])?.['network']
@@ -72,15 +72,15 @@ interface Port extends Pick<PortMapping, 'name' | 'protocol' | 'labels' | 'hostP
 /** The app's ports with the host ports that a task was given, in their order. */
 function portsOf(app: App, hostPorts: readonly number[]): readonly Port[] {
   if (isHostMode(app.networks))
-    return app.portDefinitions.map((one, i) => {
+    return app.portDefinitions.map((port, i) => {
       const hostPort = hostPorts[i] ?? 0
-      return { ...one, networkNames: [], hostPort, containerPort: hostPort }
+      return { ...port, networkNames: [], hostPort, containerPort: hostPort }
     })
   // Each mapping with a host port consumes the next of these. A container port of 0 means "the same as the host port".
   const unassigned = [...hostPorts]
-  return (app.container?.portMappings ?? []).map((one) => {
-    const hostPort = one.hostPort === null ? null : (unassigned.shift() ?? 0)
-    return { ...one, hostPort, containerPort: one.containerPort === 0 ? (hostPort ?? 0) : one.containerPort }
+  return (app.container?.portMappings ?? []).map((port) => {
+    const hostPort = port.hostPort === null ? null : (unassigned.shift() ?? 0)
+    return { ...port, hostPort, containerPort: port.containerPort === 0 ? (hostPort ?? 0) : port.containerPort }
   })
 }
 
@@ -106,7 +106,7 @@ function discoveryPorts(app: App, ports: readonly Port[]): readonly object[] {
   )
 }
 
-/** Adds the app's networks to a container: Docker's bridge in its own member, all others as `network_infos`. */
+/** Adds the app's networks to a container: Docker's bridge in the field `docker`, all others as `network_infos`. */
 function withNetworks(container: Fields, app: App, ports: readonly Port[]): Fields {
   const port_mappings = ports.flatMap(({ hostPort, containerPort, protocol: protocols }) =>
     hostPort === null
@@ -145,15 +145,15 @@ function checkTarget(app: App, ports: readonly Port[]): Fields {
   }
 }
 
-/** Members of a Marathon task: those of its launch, completed from its app. */
-export function appMembers(info: TaskInfo, app: App): Fields {
-  const members = launchedMembers(info)
+/** Fields of a Marathon task: those of its launch, completed from its app. */
+export function marathonTaskFields(info: TaskInfo, app: App): Fields {
+  const fields = simulatedTaskFields(info)
   const ports = portsOf(app, info.discovery?.ports ?? [])
-  const container = asObject(members['container'])
-  const healthCheck = asObject(members['health_check'])
+  const container = asObject(fields['container'])
+  const healthCheck = asObject(fields['health_check'])
   return omitUndefined({
-    ...members,
-    discovery: { ...asObject(members['discovery']), ports: { ports: discoveryPorts(app, ports) } },
+    ...fields,
+    discovery: { ...asObject(fields['discovery']), ports: { ports: discoveryPorts(app, ports) } },
     container: isHostMode(app.networks) ? container : withNetworks(container ?? { type: 'MESOS' }, app, ports),
     health_check: healthCheck && { ...healthCheck, ...checkTarget(app, ports) },
   })
