@@ -101,18 +101,20 @@ async function waitForRecord({ writer }: Opener, ordinal: number): Promise<void>
   release?.()
 }
 
+/** `openLink` reports errors as numbered notices to the user. Throws those that follow the given notice. */
+function throwLinkErrors({ notices }: Session, afterNumber: number): void {
+  const errors = notices.filter(({ n, key }) => n > afterNumber && key.startsWith('notice.link.'))
+  if (errors.length > 0) throw new Error(errors.map(({ key, params }) => `${key} ${params['about'] ?? ''}`).join('; '))
+}
+
 async function load(opener: Opener, scenario: unknown): Promise<void> {
   const fragment = typeof scenario === 'string' ? findLinkFragment(scenario) : null
+  const hasOpenedBuiltIn = fragment === null && typeof scenario === 'string' && (await openBuiltIn(opener, scenario))
   if (fragment !== null) {
-    // `openLink` reports errors as notices (messages to the user), which are numbered by `n`.
     const lastNoticeNumber = opener.writer.session.notices.at(-1)?.n ?? 0
     await openLink(opener, fragment, { restore: false })
-    const linkErrors = opener.writer.session.notices.filter(
-      ({ n, key }) => n > lastNoticeNumber && key.startsWith('notice.link.'),
-    )
-    if (linkErrors.length > 0)
-      throw new Error(linkErrors.map(({ key, params }) => `${key} ${params['about'] ?? ''}`).join('; '))
-  } else if (typeof scenario !== 'string' || !(await openBuiltIn(opener, scenario))) {
+    throwLinkErrors(opener.writer.session, lastNoticeNumber)
+  } else if (!hasOpenedBuiltIn) {
     if (typeof scenario === 'string' && !/^\s*[[{]/.test(scenario))
       throw new Error('/: neither a link, nor the id of a built-in scenario, nor JSON')
     const { openApiInput } = await import('./documentOf.ts')

@@ -31,11 +31,11 @@ function copyScenarioToDraft(app: App, session: Session, before: Session): void 
   if (isAnotherScenario && draft.lesson.parts.length > 0) return closeEditor(app)
   const { document } = currentBranch(session)
   if (runMode !== 'scenario' || document === currentBranch(before).document) return
+  const lesson = { ...draft.lesson, scenario: document }
+  // A draft without parts is not worth storing yet, so it changes only in memory.
+  if (lesson.parts.length === 0) return lessonEditorStore(app).setState({ draft: { ...draft, lesson } })
   // A live cluster changes its document every second. Naming a field merges these changes into one undo step.
-  const options = isLive(session) ? { field: 'scenario' } : {}
-  // An empty draft is not worth storing yet.
-  if (draft.lesson.parts.length > 0) changeLesson(app, (lesson) => ({ ...lesson, scenario: document }), options)
-  else lessonEditorStore(app).setState({ draft: { ...draft, lesson: { ...draft.lesson, scenario: document } } })
+  changeLesson(app, () => lesson, isLive(session) ? { field: 'scenario' } : {})
 }
 
 /** Keeps the draft in step with the run. Another lesson closes the editor; the end of a preview returns to it. */

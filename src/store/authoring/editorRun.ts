@@ -60,19 +60,17 @@ async function showPart(app: App, lesson: Lesson, index: number): Promise<void> 
   const { store, intents } = app
   const editor = lessonEditorStore(app)
   const isStale = (): boolean => editor.getState().part !== index || app.panels.getState().editor !== 'writing'
-  const withTasksDone = lesson.parts.slice(0, index).some(({ task }) => task)
-    ? await scenarioWithEarlierSolutions(app, lesson, index)
-    : null
+  const followsExercise = lesson.parts.slice(0, index).some(({ task }) => task)
+  const solvedScenario = followsExercise ? await scenarioWithEarlierSolutions(app, lesson, index) : null
   if (isStale()) return
-  showRunInEditor(app, withTasksDone ?? lesson.scenario, withTasksDone ? 'afterTask' : 'scenario')
+  showRunInEditor(app, solvedScenario ?? lesson.scenario, solvedScenario ? 'afterTask' : 'scenario')
   intents.setPlaying(false)
   intents.setView({ figure: store.getState().view.figure, ...viewOfPart(lesson, index) })
   const find = (): Cursor | null => stopOfPart(lesson, currentBranch(store.getState()).trace, index)
   const stop = await simulateUntil(app, find, lesson.parts[index]?.moment)
   if (isStale()) return
   if (stop === 'missing') editor.setState({ isMomentMissing: true })
-  // 'left': the user went elsewhere during the search.
-  else if (stop !== 'left') app.playback.pauseAt(stop)
+  else if (stop !== 'cancelled') app.playback.pauseAt(stop)
 }
 
 /** Opens a part's form and goes to its moment; null closes the form and leaves the cursor. */

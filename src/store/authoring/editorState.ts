@@ -21,7 +21,7 @@ export interface EditorState {
   readonly part: number | null
   readonly undo: readonly Snapshot[]
   readonly redo: readonly Snapshot[]
-  /** The text field that was changed last. Consecutive edits of one field are a single undo step. */
+  /** The text field that was changed last, as `<part> <name>`. Consecutive edits of one field are one undo step. */
   readonly field: string | null
   /**
    * What the run on the screen is. `scenario`: the lesson's own, so changes to it change the lesson. `afterTask`: it
@@ -83,7 +83,8 @@ export function saveOpenDraft(app: App): void {
   }
   const save = async (): Promise<void> => {
     const latest = editor.getState().draft
-    if (latest !== draft && latest?.id === draft.id) return
+    const isSuperseded = latest !== draft && latest?.id === draft.id
+    if (isSuperseded) return
     const storage = await app.opener.persistence.entries()
     const idOnConflict = randomWorkspaceId()
     editor.stored.set(draft.id, await saveDraft(storage, withStoredEdition(app, draft), idOnConflict))
@@ -110,11 +111,12 @@ export function changeLesson(app: App, change: (lesson: Lesson) => Lesson, optio
   const lesson = change(draft.lesson)
   if (lesson === draft.lesson) return
   const field = options.field === undefined ? null : `${part} ${options.field}`
+  const continuesTyping = field !== null && field === lastField
   editor.setState({
     // Imported data must stay out of the URL, also when the draft is opened again later.
     draft: { ...draft, lesson, isImported: draft.isImported || app.store.getState().isImported === true },
     part: options.part === undefined ? part : options.part,
-    undo: field !== null && field === lastField ? undo : [...undo, { lesson: draft.lesson, part }].slice(-MAX_UNDO),
+    undo: continuesTyping ? undo : [...undo, { lesson: draft.lesson, part }].slice(-MAX_UNDO),
     redo: [],
     field,
   })

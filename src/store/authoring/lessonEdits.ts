@@ -14,7 +14,7 @@ const SOLUTION: Bilingual = { en: 'One way to reach the goal.', zh: '达成目�
 export type Changes<T> = { readonly [K in keyof T]?: T[K] | undefined }
 
 export function withChangedKeys<T extends object>(value: T, changes: Changes<T>): T {
-  return Object.fromEntries(Object.entries({ ...value, ...changes }).filter(([, one]) => one !== undefined)) as T
+  return Object.fromEntries(Object.entries({ ...value, ...changes }).filter(([, field]) => field !== undefined)) as T
 }
 
 /** A text in two languages changes only in the given one. */
@@ -22,8 +22,8 @@ export function withText(before: LessonText | undefined, lang: keyof Bilingual, 
   return typeof before === 'object' ? { ...before, [lang]: text } : text
 }
 
-export function withPart(lesson: Lesson, n: number, changes: Changes<Part>): Lesson {
-  return { ...lesson, parts: lesson.parts.map((part, k) => (k === n ? withChangedKeys(part, changes) : part)) }
+export function withPart(lesson: Lesson, index: number, changes: Changes<Part>): Lesson {
+  return { ...lesson, parts: lesson.parts.map((part, i) => (i === index ? withChangedKeys(part, changes) : part)) }
 }
 
 /** Subjects are what a part points at. A single one is written as `subject`, which older releases also read. */
@@ -32,37 +32,37 @@ export function partFieldsFor(subjects: readonly Subject[]): HasSubjects {
 }
 
 /** The parts with their inherited views and moments written out, so that they keep them in another order. */
-function independentParts({ view: first, parts }: Lesson): readonly Part[] {
-  let view = first
+function independentParts({ view: initialView, parts }: Lesson): readonly Part[] {
+  let view = initialView
   let moment: Part['moment'] = { ordinal: -1 } // The start of the run.
   const independent: Part[] = []
   for (const part of parts) {
     view = part.view ? { ...view, ...part.view } : view
     // Only an absolute moment is copied. A relative one (next matching record, delay) would move on a second time.
-    const isFixed: boolean = moment !== undefined && ('ordinal' in moment || 'atMs' in moment)
-    moment = part.moment ?? (isFixed ? moment : undefined)
+    const isPreviousAbsolute: boolean = moment !== undefined && ('ordinal' in moment || 'atMs' in moment)
+    moment = part.moment ?? (isPreviousAbsolute ? moment : undefined)
     independent.push(withChangedKeys(part, { view, moment }))
   }
   return independent
 }
 
-export function insertParts(lesson: Lesson, n: number, parts: readonly Part[]): Lesson {
-  return { ...lesson, parts: independentParts(lesson).toSpliced(n, 0, ...parts) }
+export function insertParts(lesson: Lesson, index: number, parts: readonly Part[]): Lesson {
+  return { ...lesson, parts: independentParts(lesson).toSpliced(index, 0, ...parts) }
 }
 
-export function removePart(lesson: Lesson, n: number): Lesson {
-  return { ...lesson, parts: independentParts(lesson).toSpliced(n, 1) }
+export function removePart(lesson: Lesson, index: number): Lesson {
+  return { ...lesson, parts: independentParts(lesson).toSpliced(index, 1) }
 }
 
-export function movePart(lesson: Lesson, n: number, by: 1 | -1): Lesson {
+export function movePart(lesson: Lesson, index: number, by: 1 | -1): Lesson {
   const parts = independentParts(lesson)
-  const [one, other] = [parts[n], parts[n + by]]
-  return one && other ? { ...lesson, parts: parts.with(n, other).with(n + by, one) } : lesson
+  const [moved, neighbour] = [parts[index], parts[index + by]]
+  return moved && neighbour ? { ...lesson, parts: parts.with(index, neighbour).with(index + by, moved) } : lesson
 }
 
 /** Sets a part to another moment and view. Its stored picture shows the old one, so it is removed. */
-export function withMomentAndView(lesson: Lesson, n: number, place: Pick<Part, 'moment' | 'view'>): Lesson {
-  return withPart({ ...lesson, parts: independentParts(lesson) }, n, { ...place, picture: undefined })
+export function withMomentAndView(lesson: Lesson, index: number, place: Pick<Part, 'moment' | 'view'>): Lesson {
+  return withPart({ ...lesson, parts: independentParts(lesson) }, index, { ...place, picture: undefined })
 }
 
 /** Undefined for a blank text; a blank translation is replaced by the other one. */

@@ -23,7 +23,8 @@ function selectNeighbour(app: App, by: 1 | -1): void {
   if (!chapter) return
   // `indexOf` finds the row that shows a record.
   const selectedRow = chapter.indexOf(selectedOrdinal(app))
-  const [firstRow, direction] = selectedRow < 0 ? [chapter.newest, -1] : [selectedRow + by, by]
+  const firstRow = selectedRow < 0 ? chapter.newest : selectedRow + by
+  const direction = selectedRow < 0 ? -1 : by
   for (let index = firstRow; index >= 0 && index < chapter.count; index += direction) {
     const [row] = chapter.slice(index, index + 1)
     // Folds (collapsed repetitions) and rows without a record cannot be selected.

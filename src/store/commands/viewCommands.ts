@@ -42,7 +42,7 @@ function toggleLane(app: App, laneIndex: number): void {
   const id = lanesOf(app)[laneIndex]?.id
   const { hidden } = app.store.getState().view
   if (id !== undefined)
-    app.intents.setView({ hidden: hidden.includes(id) ? hidden.filter((one) => one !== id) : [...hidden, id] })
+    app.intents.setView({ hidden: hidden.includes(id) ? hidden.filter((other) => other !== id) : [...hidden, id] })
 }
 
 /** Hides the lanes that exchange no message with a lane, or shows all again. */

@@ -26,7 +26,7 @@ const SAMPLE_NAME = { is: 'sentence', en: 'Sample solution', zh: '参考解法' 
 export function isSampleSolution({ branches, current, branchIds }: Session): boolean {
   let branch: Branch | undefined = branches[current]
   // The id of a closed parent may have gone to a later branch, so the chain can be a cycle.
-  for (let n = 0; branch && n < branchIds.length; n += 1) {
+  for (let depth = 0; branch && depth < branchIds.length; depth += 1) {
     if (sameJson(branch.made?.from, SAMPLE_NAME)) return true
     branch = branch.parent === null ? undefined : branches[branch.parent]
   }
@@ -60,7 +60,7 @@ export async function playToTime(app: App, atMs: number): Promise<void> {
     const { trace, simulatedUntilMs } = currentBranch(store.getState())
     return simulatedUntilMs > atMs ? { ordinal: trace.ordinalAt(atMs), at: atMs } : null
   })
-  if (stop !== 'left' && stop !== 'missing') playTo(app, stop)
+  if (stop !== 'cancelled' && stop !== 'missing') playTo(app, stop)
 }
 
 /** Returns to the lesson's own scenario at the current part. Undo or the other branches keep the attempts. */
@@ -80,8 +80,8 @@ export async function retryChallenge(app: App, { scenario }: Lesson): Promise<vo
 export async function openNextChallenge(app: App, id: string): Promise<void> {
   const { CHALLENGES } = await import('#content/gallery/lessons.ts')
   const { lessons } = learnerProgressStore(app).getState()
-  const after = CHALLENGES.findIndex((one) => one.id === id) + 1
-  const next = [...CHALLENGES.slice(after), ...CHALLENGES].find((one) => one.id !== id && !lessons[one.id]?.done)
+  const after = CHALLENGES.findIndex((other) => other.id === id) + 1
+  const next = [...CHALLENGES.slice(after), ...CHALLENGES].find((other) => other.id !== id && !lessons[other.id]?.done)
   if (next) beginLesson(app, next)
   else openDialog(app.panels, 'gallery')
 }

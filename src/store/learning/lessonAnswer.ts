@@ -41,11 +41,8 @@ export function performAction({ intents }: App, action: LessonAction, name: Bran
 }
 
 /** Returns false if an action was refused. */
-function performAnswerActions(
-  app: App,
-  { text: asked, answers = [] }: Question,
-  { text, actions = [] }: Answer,
-): boolean {
+function performAnswerActions(app: App, question: Question, { text, actions = [] }: Answer): boolean {
+  const { text: asked, answers = [] } = question
   if (actions.length === 0) return true
   const { intents, store } = app
   // If all answers run the same actions, the learner only predicts the result. Name the branch after the question's
@@ -56,6 +53,18 @@ function performAnswerActions(
   // The other answers already lead back to the former run, so the notice about the new branch is redundant.
   for (const { n, key } of store.getState().notices) if (key === 'notice.branched') intents.dismiss(n)
   return actions.every((action) => performAction(app, action, name))
+}
+
+/** Returns a function that looks for the answer's moment in the records simulated so far. */
+function outcomeSearch({ store }: App, { moment }: Answer, askedAt: Cursor): () => Cursor | null {
+  let search: MomentSearch | undefined
+  return () => {
+    const { trace, simulatedUntilMs } = currentBranch(store.getState())
+    // Until the actions are simulated, the records after the question belong to the former run.
+    if (simulatedUntilMs <= askedAt.at) return null
+    search ??= searchMoment(trace, moment, askedAt)
+    return search()
+  }
 }
 
 /** Records the answer at once, then plays to its outcome. */
@@ -74,16 +83,8 @@ export async function chooseAnswer(app: App, index: number): Promise<void> {
   panels.setState({ answer: chosen })
   if (!performAnswerActions(app, question, answer)) return
   if (!answer.moment) return intents.setPlaying(true)
-  let search: MomentSearch | undefined
-  const find = (): Cursor | null => {
-    const { trace, simulatedUntilMs } = currentBranch(store.getState())
-    // Until the actions are simulated, the records after the cursor belong to the former run.
-    if (simulatedUntilMs <= cursor.at) return null
-    search ??= searchMoment(trace, answer.moment, cursor)
-    return search()
-  }
-  const stop = await simulateUntil(app, find, answer.moment)
-  if (stop === 'left' || stop === 'missing' || panels.getState().answer !== chosen) return
+  const stop = await simulateUntil(app, outcomeSearch(app, answer, cursor), answer.moment)
+  if (stop === 'cancelled' || stop === 'missing' || panels.getState().answer !== chosen) return
   panels.setState({ answer: { ...chosen, stop } })
   playTo(app, stop)
 }

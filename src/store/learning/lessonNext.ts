@@ -64,10 +64,10 @@ async function playOnFrom(app: App, lesson: Lesson, part: number): Promise<NextR
   undoAnswer(app) // A quiz answer may have played on another branch.
   uncoverSubjects(app, lesson.parts[part + 1]) // Closes panels that hide what the next part points at.
   const stop = currentLessonProgress(app, lesson).next ?? (await simulateToPart(app, lesson, part + 1))
-  if (stop === 'left') return 'handled' // The user went elsewhere during the simulation.
+  if (stop === 'cancelled') return 'handled'
   if (stop === 'missing') return showStrayAction(app, lesson)
   const session = app.store.getState()
-  // The part that the card would show if the cursor just moved there. It stays if two parts share a stop, for example.
+  // Moving the cursor normally turns the page. If it would not (two parts may share a stop), open the part directly.
   const partAtStop = lessonProgress(lesson, currentBranch(session).trace, { ordinal: stop.ordinal, shown: part }).part
   if (partAtStop !== part + 1) await goToPart(app, part + 1)
   // An earlier press has started playback during the simulation.
@@ -102,7 +102,7 @@ export function isSimulatedPastCursor({ store }: App): boolean {
 async function solveExercise(app: App, lesson: Lesson): Promise<void> {
   const { cursor } = app.store.getState()
   const reached = await simulateUntil(app, () => (isSimulatedPastCursor(app) ? cursor : null))
-  if (reached === 'left' || reached === 'missing') return
+  if (reached === 'cancelled' || reached === 'missing') return
   const { part, task } = currentLessonProgress(app, lesson)
   // Another press of Next may have performed the solution meanwhile, which restarts the simulation.
   if (task === 'open' && isSimulatedPastCursor(app)) performSolution(app, lesson, part)

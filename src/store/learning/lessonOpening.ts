@@ -18,7 +18,7 @@ const UNWATCH = new WeakMap<App, () => void>()
 
 /** A built-in lesson or challenge; null if none has the id. */
 export async function loadLesson(id: string): Promise<Lesson | null> {
-  const entry = LESSONS.find((one) => one.id === id)
+  const entry = LESSONS.find((lesson) => lesson.id === id)
   if (entry) return entry.load()
   const { INCIDENT_LESSONS } = await import('#content/gallery/lessons.ts')
   return INCIDENT_LESSONS.find((lesson) => lesson.id === id) ?? null
@@ -31,8 +31,8 @@ export async function loadLesson(id: string): Promise<Lesson | null> {
 export async function resolveLesson(document: LessonDocument): Promise<Lesson | null> {
   const { id, scenario: scenarioOrId, ...rest } = document
   if (typeof scenarioOrId !== 'string') {
-    const isIntact = id === undefined || sameJson(await loadLesson(id), document)
-    return isIntact ? (document as Lesson) : { ...rest, scenario: scenarioOrId }
+    const mayKeepId = id === undefined || sameJson(await loadLesson(id), document)
+    return mayKeepId ? (document as Lesson) : { ...rest, scenario: scenarioOrId }
   }
   if (!builtInScenario(scenarioOrId)) await loadBuiltInScenarios()
   const scenario = builtInScenario(scenarioOrId)

@@ -38,7 +38,7 @@ export async function goToPart(app: App, part: number): Promise<void> {
   const stop = await reachPart(app, lesson, part)
   const now = panels.getState()
   if (now.lesson !== lesson || now.part !== part) return
-  if (stop !== 'left' && stop !== 'missing') app.playback.pauseAt(stop)
+  if (stop !== 'cancelled' && stop !== 'missing') app.playback.pauseAt(stop)
   panels.setState({ isSeekingPart: false })
 }
 

@@ -15,8 +15,8 @@ const BATCH = 5000
 /** Real ms after which playback towards a moment is cut short by a jump. */
 const MAX_PLAY_MS = 3000
 
-/** `left`: the user has moved, edited or opened something else in the meantime. `missing`: the run lacks the moment. */
-export type SearchResult = Cursor | 'left' | 'missing'
+/** `cancelled`: the user has moved, edited or opened something else meanwhile. `missing`: the run lacks the moment. */
+export type SearchResult = Cursor | 'cancelled' | 'missing'
 
 /**
  * Whether the user has moved the cursor. A cursor that was set to a time before the worker had simulated that far gets
@@ -42,7 +42,7 @@ export async function simulateUntil(
     const session = store.getState()
     const branch = currentBranch(session)
     const isSameRun = session.workspace === workspace && session.current === current && branch.epoch === epoch
-    if (!isSameRun || hasMoved(session, cursor) || panels.getState().lesson !== lesson) return 'left'
+    if (!isSameRun || hasMoved(session, cursor) || panels.getState().lesson !== lesson) return 'cancelled'
     const isSearchExhausted =
       branch.halted !== null || branch.simulatedUntilMs > endMs || branch.trace.count - cursor.ordinal > MAX_RECORDS
     return find() ?? (isSearchExhausted ? 'missing' : null)
@@ -52,7 +52,7 @@ export async function simulateUntil(
     opener.writer.lookAhead.simulateUpTo(currentBranch(store.getState()).trace.count + BATCH)
     return false
   })
-  return result() ?? 'left'
+  return result() ?? 'cancelled'
 }
 
 /** Plays up to a later moment. */

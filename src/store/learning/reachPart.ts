@@ -51,7 +51,7 @@ export async function reachPart(app: App, lesson: Lesson, part: number): Promise
       const isBuiltIn = lesson.id !== undefined
       if (!isBuiltIn) continue
       const isDecided = () => isDone() || branch().simulatedUntilMs > nextAction.atMs + TASK_EFFECT_MS
-      if ((await simulateUntil(app, () => (isDecided() ? stop : null))) === 'left') return 'left'
+      if ((await simulateUntil(app, () => (isDecided() ? stop : null))) === 'cancelled') return 'cancelled'
       const isSolvedByOtherCall = branch().document !== document
       if (isDone() || isSolvedByOtherCall) continue
     }

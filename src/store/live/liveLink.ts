@@ -33,18 +33,24 @@ function serverAsksToShowCluster(): boolean {
   return globalThis.document.querySelector<HTMLMetaElement>('meta[name="mesoscope-live"]')?.content === 'shown'
 }
 
+/** Whether the page only plays or offers a built-in scenario, which the live cluster may replace. */
+function showsOnlyDemo({ store, playback }: App): boolean {
+  const { cursor, playing, branchIds, base: builtInId } = store.getState()
+  const isPausedByUser = cursor.ordinal >= 0 && !playing && !playback.isAutoPaused
+  return branchIds.length === 1 && builtInId !== null && (!isPausedByUser || builtInId === PLAYGROUND)
+}
+
 export class LiveLink {
   private readonly app: App
   private readonly mirror = new DocumentMirror()
   private isAnnounced = false
   private hasUserInteracted = false
-  /** This time and the next are real ms, from `performance.now()`. */
-  private clockReceivedAt = 0
-  private nextExtensionAt = 0
+  private clockReceivedWallMs = 0
+  private nextExtensionWallMs = 0
   /** The end, in virtual ms, that the last extension gave the document. */
   private extendedToMs = 0
-  /** Whether the run has not reached the document's end; the document is extended as soon as it has. */
-  private isBehind = false
+  /** Whether an extension waits for the worker to reach the document's current end. */
+  private isExtensionPending = false
   /** Cancels the wait for the moment from which playing starts. */
   private stopWaiting: (() => void) | null = null
 
@@ -63,22 +69,21 @@ export class LiveLink {
       liveStore.setState({ talks: [...liveStore.getState().talks, request].slice(-MAX_REQUESTS) }),
     )
     onEvent('reset', () => void this.onReset())
-    liveStore.setState({ watch: () => void this.watch(), send: (action) => void this.send(action) })
+    liveStore.setState({ watch: () => void this.showCluster(), send: (action) => void this.send(action) })
     setInterval(() => {
       if (isLive(this.app.store.getState())) this.mirror.loadIfMissing()
-      this.extendToPresent()
+      this.extendIfDue()
     }, EXTEND_INTERVAL_MS)
     for (const name of ['pointerdown', 'keydown'])
       window.addEventListener(name, () => (this.hasUserInteracted = true), { once: true, capture: true })
     this.app.store.subscribe((session, before) => {
-      if (this.isBehind && currentBranch(session).halted !== null) this.extendToPresent()
+      if (this.isExtensionPending && currentBranch(session).halted !== null) this.extendIfDue()
       if (before.playing && !session.playing && liveStore.getState().follows) liveStore.setState({ follows: false })
     })
   }
 
-  private onSession({ now, speed, paused, full, edits, talks }: ServerState): void {
-    liveStore.setState({ now, speed, paused, full, talks: talks.slice(-MAX_REQUESTS) })
-    this.clockReceivedAt = performance.now()
+  private onSession({ edits, talks, ...clock }: ServerState): void {
+    this.onClock({ ...clock, talks: talks.slice(-MAX_REQUESTS) })
     // The document may have grown during a reload or a lost connection.
     this.mirror.document = null
     if (isLive(this.app.store.getState())) this.mirror.loadInBackground()
@@ -87,23 +92,23 @@ export class LiveLink {
 
   private async onReset(): Promise<void> {
     this.mirror.document = null
-    if (isLive(this.app.store.getState())) await this.watch()
+    if (isLive(this.app.store.getState())) await this.showCluster()
   }
 
-  private onClock(state: Clock): void {
+  private onClock(state: Clock & Partial<LiveClusterState>): void {
     liveStore.setState(state)
-    this.clockReceivedAt = performance.now()
+    this.clockReceivedWallMs = performance.now()
   }
 
   /** Current virtual ms of the cluster, extrapolated from the server's last message. */
   private get now(): number {
     const { now, speed, paused } = liveStore.getState()
-    return paused ? now : Math.floor(now + (performance.now() - this.clockReceivedAt) * speed)
+    return paused ? now : Math.floor(now + (performance.now() - this.clockReceivedWallMs) * speed)
   }
 
   private onEdit(action: Action): void {
     this.mirror.addEdit(action)
-    if (isLive(this.app.store.getState())) this.extendToPresent()
+    if (isLive(this.app.store.getState())) this.extendIfDue()
     else this.announce()
   }
 
@@ -111,24 +116,19 @@ export class LiveLink {
   private announce(): void {
     if (this.isAnnounced) return
     this.isAnnounced = true
-    const { cursor, playing, branchIds, base } = this.app.store.getState()
-    // Playback starts and pauses automatically, so neither state shows that the user is at work.
-    const isUnattended = cursor.ordinal < 0 || playing || this.app.playback.isAutoPaused
-    const isSingleBuiltInRun = branchIds.length === 1 && base !== null
-    const canSwitch = isSingleBuiltInRun && (isUnattended || base === PLAYGROUND)
-    if (canSwitch && !this.hasUserInteracted) return void this.watch()
-    const act = { label: 'notice.live.watch', run: () => void this.watch() } as const
+    if (!this.hasUserInteracted && showsOnlyDemo(this.app)) return void this.showCluster()
+    const act = { label: 'notice.live.watch', run: () => void this.showCluster() } as const
     this.app.intents.notify({ key: 'notice.live', params: {}, tone: 'info', act })
   }
 
   /** Opens the live cluster in the page, or returns to its present if it is open. */
-  private async watch(): Promise<void> {
+  private async showCluster(): Promise<void> {
     const document = await this.mirror.load()
     const { intents, store } = this.app
     for (const { key, n } of store.getState().notices) if (key === 'notice.live') intents.dismiss(n)
     const untilMs = document.untilMs ?? this.now
     if (isLive(store.getState())) {
-      this.extendToPresent({ isImmediate: true })
+      this.extendToPresent()
       return this.playFrom(untilMs)
     }
     const issues = intents.openDocument(document, { name: '', base: null })
@@ -166,26 +166,34 @@ export class LiveLink {
   }
 
   /**
-   * Extends the document to the cluster's present. A longer document restarts the run at its last checkpoint, and a
-   * large cluster may have none; so the run must first reach the known end. `isImmediate`: the user asked for the
-   * present, so the document is extended immediately.
+   * Extending the document restarts the run at its last checkpoint, and a large cluster may have none. So that the
+   * run makes progress, we let it reach its current end first.
    */
-  private extendToPresent({ isImmediate = false } = {}): void {
-    const session = this.app.store.getState()
-    const { document } = this.mirror
-    if (!document || !isLive(session) || globalThis.document.hidden) return
+  private extendIfDue(): void {
+    if (!this.extensibleDocument() || performance.now() < this.nextExtensionWallMs) return
+    this.isExtensionPending = currentBranch(this.app.store.getState()).halted === null
+    if (!this.isExtensionPending) this.extendToPresent()
+  }
+
+  /** The server's document, if it is loaded and the user can see the live cluster. */
+  private extensibleDocument() {
+    return isLive(this.app.store.getState()) && !globalThis.document.hidden ? this.mirror.document : null
+  }
+
+  private extendToPresent(): void {
+    const document = this.extensibleDocument()
+    if (!document) return
     const startedAt = performance.now()
-    if (!isImmediate && startedAt < this.nextExtensionAt) return
-    const { halted } = currentBranch(session)
-    this.isBehind = halted === null && !isImmediate
-    if (this.isBehind || halted === 'budget') return
+    const branch = currentBranch(this.app.store.getState())
+    this.isExtensionPending = false
+    if (branch.halted === 'budget') return
     const untilMs = Math.max(this.now, document.actions?.at(-1)?.atMs ?? 0)
     // The page shows another end if the cluster was opened anew since the last extension.
-    const showsLastExtension = currentBranch(session).document.untilMs === this.extendedToMs
+    const showsLastExtension = branch.document.untilMs === this.extendedToMs
     if (showsLastExtension && untilMs <= this.extendedToMs) return
     this.extendedToMs = untilMs
     applyLiveDocument(this.app.opener.writer, { ...document, untilMs })
-    this.nextExtensionAt = startedAt + (performance.now() - startedAt) * BACKOFF_FACTOR
+    this.nextExtensionWallMs = startedAt + (performance.now() - startedAt) * BACKOFF_FACTOR
   }
 
   private async send(action: Omit<Action, 'atMs'>): Promise<void> {

@@ -18,17 +18,6 @@ export interface Autosave {
   readonly stop: () => void
 }
 
-/** Calls `leave` when the page may close; on phones, the only sign is that the page is hidden. */
-function onPageLeave(page: Window, leave: () => void): () => void {
-  const onVisibilityChange = (): void => {
-    if (page.document.visibilityState === 'hidden') leave()
-  }
-  const listening = new AbortController()
-  page.addEventListener('pagehide', leave, { signal: listening.signal })
-  page.document.addEventListener('visibilitychange', onVisibilityChange, { signal: listening.signal })
-  return () => listening.abort()
-}
-
 /**
  * Returns a function that asks the browser, once, not to evict the stored work. Firefox asks the user in turn, so it is
  * called only when the user has made or imported something.
@@ -45,13 +34,13 @@ function persistenceRequest(page: Window): (session: Session) => void {
 
 export function startAutosave(store: SessionStore, workspaceStore: WorkspaceStore, page: Window): Autosave {
   let timer: ReturnType<typeof setTimeout> | undefined
-  let dueMs = Infinity
-  let busyUntilMs = 0
+  let scheduledAtMs: number | null = null
+  let backoffUntilMs = 0
   const askToPersist = persistenceRequest(page)
   const save = async (session: Session): Promise<void> => {
     const startMs = Date.now()
     await workspaceStore.save(session)
-    busyUntilMs = Date.now() + (Date.now() - startMs) * BACKOFF_FACTOR
+    backoffUntilMs = Date.now() + (Date.now() - startMs) * BACKOFF_FACTOR
     const { workspace } = store.getState()
     // After a conflict with another tab, the workspace was saved under a new id.
     const currentId = workspaceStore.currentIdOf(workspace)
@@ -59,26 +48,26 @@ export function startAutosave(store: SessionStore, workspaceStore: WorkspaceStor
   }
   const flush = (): Promise<void> => {
     clearTimeout(timer)
-    dueMs = Infinity
+    scheduledAtMs = null
     return save(store.getState())
   }
   const schedule = (delayMs: number): void => {
-    const saveAtMs = Math.max(Date.now() + delayMs, busyUntilMs)
-    if (saveAtMs >= dueMs) return
+    const saveAtMs = Math.max(Date.now() + delayMs, backoffUntilMs)
+    if (scheduledAtMs !== null && scheduledAtMs <= saveAtMs) return
     clearTimeout(timer)
-    dueMs = saveAtMs
+    scheduledAtMs = saveAtMs
     timer = setTimeout(() => void flush(), saveAtMs - Date.now())
+  }
+  const onWorkspaceSwitch = (session: Session, before: Session): void => {
+    const hasOnlyIdChanged = workspaceStore.currentIdOf(before.workspace) === session.workspace
+    if (hasOnlyIdChanged) return
+    if (before.branchIds.length > 0) void save(before)
+    workspaceStore.recordOpenedState(session)
+    schedule(0)
   }
   const onChange = (session: Session, before: Session): void => {
     if (session.branchIds.length === 0) return
-    if (session.workspace !== before.workspace) {
-      const hasOnlyIdChanged = workspaceStore.currentIdOf(before.workspace) === session.workspace
-      if (hasOnlyIdChanged) return
-      if (before.branchIds.length > 0) void save(before)
-      workspaceStore.recordOpenedState(session)
-      schedule(0)
-      return
-    }
+    if (session.workspace !== before.workspace) return onWorkspaceSwitch(session, before)
     const isTouched = USER_WORK_KEYS.some((part) => session[part] !== before[part])
     if (isTouched && !isSameWork(userWork(session), userWork(before))) {
       askToPersist(session)
@@ -90,9 +79,16 @@ export function startAutosave(store: SessionStore, workspaceStore: WorkspaceStor
   if (store.getState().isImported) askToPersist(store.getState())
   const unsubscribe = store.subscribe(onChange)
   workspaceStore.flushBeforeRead = flush
-  const stopListening = onPageLeave(page, () => {
+  const onLeave = (): void => {
     workspaceStore.backUpOnUnload(store.getState())
     void flush()
-  })
+  }
+  const listening = new AbortController()
+  const { signal } = listening
+  page.addEventListener('pagehide', onLeave, { signal })
+  // On phones, the only sign that the page may close is that it is hidden.
+  const onVisibilityChange = (): void => (page.document.visibilityState === 'hidden' ? onLeave() : undefined)
+  page.document.addEventListener('visibilitychange', onVisibilityChange, { signal })
+  const stopListening = (): void => listening.abort()
   return { flush, stop: combineCallbacks(unsubscribe, stopListening, () => clearTimeout(timer)) }
 }

@@ -34,12 +34,12 @@ export function enableOfflineUse({ navigator }: Window, intents: Intents, activi
       whenInstallFails(registration, retry)
     }, retry)
   }
-  const registerWhenQuiet = (previousKey: string, waits: number): void => {
-    const currentKey = activityKey()
-    if (currentKey === previousKey || waits === MAX_WAITS) register()
-    else setTimeout(registerWhenQuiet, QUIET_MS, currentKey, waits + 1)
+  const registerWhenQuiet = (waits: number): void => {
+    const keyBefore = activityKey()
+    const check = () => (activityKey() === keyBefore || waits === MAX_WAITS ? register() : registerWhenQuiet(waits + 1))
+    setTimeout(check, QUIET_MS)
   }
-  setTimeout(() => setTimeout(registerWhenQuiet, QUIET_MS, activityKey(), 0), REGISTER_DELAY_MS - QUIET_MS)
+  setTimeout(() => registerWhenQuiet(0), REGISTER_DELAY_MS - QUIET_MS)
 }
 
 /** Calls `retry` if the first installation failed because a file could not be loaded. */

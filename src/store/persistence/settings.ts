@@ -1,5 +1,5 @@
 /** The user's settings. They are in `localStorage` because the first paint needs them. */
-import { asObject, isPlainObject } from '#base/json.ts'
+import { asObject } from '#base/json.ts'
 import { type Lang, LANGS } from '#content/locales/languages.ts'
 import { type Dialect, DIALECTS } from '#derive/view.ts'
 import { type PanelChoices, STORED_PANEL_KEYS } from '../session/sidePanels.ts'
@@ -36,20 +36,16 @@ function oneOf<T>(value: unknown, allowed: readonly T[], fallback: T): T {
 
 /** The user's keyboard shortcuts by command. Invalid entries are dropped. */
 function readKeyBindings(value: unknown): Readonly<Record<string, readonly string[]>> {
-  const entries = Object.entries(asObject(value) ?? {}).filter(
-    (entry): entry is [string, string[]] =>
-      Array.isArray(entry[1]) &&
-      entry[1].length <= MAX_KEYS_PER_COMMAND &&
-      entry[1].every((key) => typeof key === 'string' && key.length <= MAX_KEY_LENGTH),
+  const isKey = (key: unknown): boolean => typeof key === 'string' && key.length <= MAX_KEY_LENGTH
+  const entries = Object.entries(asObject(value) ?? {}).flatMap(([command, keys]) =>
+    Array.isArray(keys) && keys.length <= MAX_KEYS_PER_COMMAND && keys.every(isKey) ? [[command, keys]] : [],
   )
   return Object.fromEntries(entries.slice(0, MAX_BOUND_COMMANDS))
 }
 
 function panelsOf(value: unknown): PanelChoices {
-  if (!isPlainObject(value)) return {}
-  return Object.fromEntries(
-    STORED_PANEL_KEYS.flatMap((name) => (typeof value[name] === 'boolean' ? [[name, value[name]]] : [])),
-  )
+  const entries = STORED_PANEL_KEYS.map((name) => [name, asObject(value)?.[name]])
+  return Object.fromEntries(entries.filter(([, isOpen]) => typeof isOpen === 'boolean'))
 }
 
 /** A missing or invalid setting gets its default. */

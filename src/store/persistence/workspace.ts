@@ -179,8 +179,9 @@ export function isFromNewerVersion(value: unknown): boolean {
 /** Parses a workspace and its readable branches; returns null if there are none. */
 export function parseWorkspace(value: unknown, id: string): Workspace | null {
   if (!isPlainObject(value) || value['version'] !== WORKSPACE_VERSION || !Array.isArray(value['branches'])) return null
-  const read = value['branches'].map((branch: unknown) => ({ value: branch, branch: parseBranch(branch) }))
-  const branches = read.flatMap(({ branch }) => (branch ? [branch] : []))
+  const parsed = value['branches'].map(parseBranch)
+  const branches = parsed.filter((branch) => branch !== null)
+  const unreadable = asList(value['branches']).filter((_, i) => parsed[i] === null)
   const first = branches[0]
   if (!first) return null
   return {
@@ -193,7 +194,7 @@ export function parseWorkspace(value: unknown, id: string): Workspace | null {
     drafts: parseDrafts(value['drafts']),
     isImported: value['isImported'] === true,
     closed: asObjects(value['closed']).flatMap(parseClosedBranch),
-    unread: [...asList(value['unread']), ...read.flatMap((one) => (one.branch ? [] : [one.value]))],
+    unread: [...asList(value['unread']), ...unreadable],
   }
 }
 

@@ -113,7 +113,8 @@ export class WorkspaceStore {
   backUpOnUnload(session: Session): void {
     const id = this.currentIdOf(session.workspace)
     const snapshot = this.known.get(id)?.snapshot
-    if ((snapshot && isSameWork(snapshot, userWork(session))) || !isWorthKeeping(session)) return
+    const isSaved = snapshot && isSameWork(snapshot, userWork(session))
+    if (isSaved || !isWorthKeeping(session)) return
     // If it is too large for `localStorage`, the pending write stores it, provided that the browser lets that finish.
     tryStorage(() => {
       this.unloadBackups.add(this.workspaceOf(id, session))
@@ -137,12 +138,13 @@ export class WorkspaceStore {
   /** The newest workspace with a branch whose document equals `document`; its `current` is that branch. */
   async find(document: ScenarioDocument, base: string | null): Promise<Workspace | null> {
     const hash = documentHash(document)
-    const candidates = (await this.list()).filter((one) => one.base === base && one.hashes.includes(hash))
+    const candidates = (await this.list()).filter((entry) => entry.base === base && entry.hashes.includes(hash))
     for (const { id } of candidates) {
       const found = await this.open(id)
-      const same = found?.branches.filter((branch) => sameDocument(branch.document, document)) ?? []
-      const current = same.find((branch) => branch.id === found?.current) ?? same[0]
-      if (found && current) return { ...found, current: current.id }
+      if (!found) continue
+      const same = found.branches.filter((branch) => sameDocument(branch.document, document))
+      const current = same.find((branch) => branch.id === found.current) ?? same[0]
+      if (current) return { ...found, current: current.id }
     }
     return null
   }
@@ -162,7 +164,7 @@ export class WorkspaceStore {
     return this.enqueue(async () => {
       this.failedWrites.delete(id)
       const gone = { [`workspace/${id}`]: undefined, [`summary/${id}`]: undefined }
-      // The earlier release's entry stays and must not be imported again.
+      // A migrated workspace gets a tombstone, or the next page load would migrate it again.
       const isLegacy = id.startsWith(LEGACY_ID_PREFIX)
       await this.options.entryStorage.change([], () => (isLegacy ? { ...gone, [`forgotten/${id}`]: true } : gone))
     })
@@ -255,7 +257,7 @@ export class WorkspaceStore {
     }
     const puts = entriesOf({ ...workspace, savedAtMs: nowMs() })
     await entryStorage
-      .change([`workspace/${id}`, `forgotten/${id}`], ([known, forgotten]) => (known || forgotten ? {} : puts))
+      .change([`workspace/${id}`, `forgotten/${id}`], ([stored, tombstone]) => (stored || tombstone ? {} : puts))
       // The empty snapshot equals no session's work, so the next save counts as an edit.
       .catch(() => void this.failedWrites.set(id, { workspace, snapshot: [] }))
   }

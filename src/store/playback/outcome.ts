@@ -24,22 +24,25 @@ type SearchModules = Awaited<ReturnType<typeof loadSearchModules>>
 /** Cached: on a busy page, fast playback could pass the outcome while even a repeated `import()` is pending. */
 let cachedModules: SearchModules | null = null
 
-/** Has the diagram say why playback paused, if it paused at the outcome and not at the user's request. */
-function explainPause({ store, playback }: App, { overviewOf, words }: SearchModules, outcome: number): void {
-  const session = store.getState()
-  const { cursor } = session
-  const { trace, scenario } = currentBranch(session)
-  // If a row was being animated when the outcome became known, playback stopped at the end of that row.
-  const endOfRow = overviewOf(trace, scenario, words).nextStop(outcome)?.ordinal
-  if (cursor.ordinal === outcome || cursor.ordinal === endOfRow)
-    playback.status.setState({ pause: { reason: 'outcome', cursor } })
-}
-
-/** Ordinal of the outcome's record, or null if it is not simulated yet. */
-function searchOutcome(modules: SearchModules, branch: Branch, change: Change): number | null {
-  const { trace, scenario, halted, simulatedUntilMs } = branch
-  const simulated = { trace, scenario, at: halted === null ? simulatedUntilMs : Infinity }
-  return modules.findOutcomeRecord(modules.overviewOf(trace, scenario, modules.words), simulated, change)
+/** Starts playback. `change` tells when the edit takes effect; by default 1 ms after the cursor. */
+export function playToOutcome(
+  app: App,
+  change: Change = { atMs: Math.floor(app.store.getState().cursor.at) + 1 },
+): void {
+  const { store, intents, panels } = app
+  // In a lesson the learner advances with Next, unless the current part is a goal to solve.
+  const { lesson, part } = panels.getState()
+  if (lesson !== null && !lesson.parts[part]?.goal) return
+  intents.setPlaying(true)
+  // A live cluster cannot pause at the outcome, so playback follows its present instead.
+  if (isLive(store.getState())) return liveStore.setState({ follows: true })
+  const { epoch } = currentBranch(store.getState())
+  const { lang } = store.getState()
+  if (cachedModules?.words.lang === lang) return pauseAtOutcome(app, cachedModules, change, epoch)
+  void loadSearchModules(lang).then((modules) => {
+    cachedModules = modules
+    pauseAtOutcome(app, modules, change, epoch)
+  })
 }
 
 /** Stops playback at the outcome. A branch's `epoch` changes with each edit, and its `revision` with new records. */
@@ -70,23 +73,20 @@ function pauseAtOutcome(app: App, modules: SearchModules, change: Change, epoch:
   onSessionChange()
 }
 
-/** Starts playback. `change` tells when the edit takes effect; by default 1 ms after the cursor. */
-export function playToOutcome(
-  app: App,
-  change: Change = { atMs: Math.floor(app.store.getState().cursor.at) + 1 },
-): void {
-  const { store, intents, panels } = app
-  // In a lesson the learner advances with Next, unless the current part is a goal to solve.
-  const { lesson, part } = panels.getState()
-  if (lesson !== null && !lesson.parts[part]?.goal) return
-  intents.setPlaying(true)
-  // A live cluster cannot pause at the outcome, so playback follows its present instead.
-  if (isLive(store.getState())) return liveStore.setState({ follows: true })
-  const { epoch } = currentBranch(store.getState())
-  const { lang } = store.getState()
-  if (cachedModules?.words.lang === lang) return pauseAtOutcome(app, cachedModules, change, epoch)
-  void loadSearchModules(lang).then((modules) => {
-    cachedModules = modules
-    pauseAtOutcome(app, modules, change, epoch)
-  })
+/** Has the diagram say why playback paused, if it paused at the outcome and not at the user's request. */
+function explainPause({ store, playback }: App, { overviewOf, words }: SearchModules, outcome: number): void {
+  const session = store.getState()
+  const { cursor } = session
+  const { trace, scenario } = currentBranch(session)
+  // If a row was being animated when the outcome became known, playback stopped at the end of that row.
+  const endOfRow = overviewOf(trace, scenario, words).nextStop(outcome)?.ordinal
+  if (cursor.ordinal === outcome || cursor.ordinal === endOfRow)
+    playback.status.setState({ pause: { reason: 'outcome', cursor } })
+}
+
+/** Ordinal of the outcome's record, or null if it is not simulated yet. */
+function searchOutcome(modules: SearchModules, branch: Branch, change: Change): number | null {
+  const { trace, scenario, halted, simulatedUntilMs } = branch
+  const simulated = { trace, scenario, at: halted === null ? simulatedUntilMs : Infinity }
+  return modules.findOutcomeRecord(modules.overviewOf(trace, scenario, modules.words), simulated, change)
 }

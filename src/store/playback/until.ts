@@ -44,31 +44,26 @@ export async function searchAhead(
   const { store } = app
   const branchId = store.getState().current
   let next = Math.max(0, from)
+  const progress = (): SearchProgress => {
+    const { trace } = currentBranch(store.getState())
+    return { records: next, at: trace.at[Math.min(next, trace.count) - 1] ?? 0 }
+  }
   for (;;) {
     const session = store.getState()
-    if (signal.aborted || session.current !== branchId) return ended({ how: 'stopped' })
+    if (signal.aborted || session.current !== branchId) return { how: 'stopped', ...progress() }
     const { trace, scenario, halted } = currentBranch(session)
     const deadline = performance.now() + TIME_SLICE_MS
     while (next < trace.count && performance.now() < deadline) {
       const end = Math.min(trace.count, next + RECORDS_PER_CLOCK_READ)
       const ordinal = findFirstRecordWhere({ trace, scenario }, condition, [next, end])
-      if (ordinal >= 0) return ended({ how: 'found', ordinal })
+      if (ordinal >= 0) return { how: 'found', ordinal, ...progress() }
       next = end
     }
     onProgress(progress())
-    if (next - from >= MAX_SEARCHED_RECORDS) return ended({ how: 'bound' })
+    if (next - from >= MAX_SEARCHED_RECORDS) return { how: 'bound', ...progress() }
     if (next < trace.count) await new Promise((resolve) => setTimeout(resolve, 0))
-    else if (halted !== null) return ended({ how: 'halted', why: halted })
+    else if (halted !== null) return { how: 'halted', why: halted, ...progress() }
     else await waitForRecords(app, next, signal)
-  }
-
-  function progress(): SearchProgress {
-    const { trace } = currentBranch(store.getState())
-    return { records: next, at: trace.at[Math.min(next, trace.count) - 1] ?? 0 }
-  }
-
-  function ended(how: SearchOutcome): SearchOutcome & SearchProgress {
-    return { ...how, ...progress() }
   }
 }
 

@@ -13,12 +13,15 @@ import type { TraceStore } from '#model/trace/store.ts'
 import type { SearchMatches } from './searchResults.ts'
 import { currentBranch, type Session } from '../session/session.ts'
 
+/** The depth that shows all messages. */
+const FULL_DEPTH = 3
+
 type Test = (ordinal: number) => boolean
 
 /** A message matches if it contains all words, ignoring case, and satisfies all filters. */
 export class Search {
+  /** Indexes of the matching records: in order, and as a set for fast lookup. */
   private matches: number[] = []
-  /** The same record indexes as `matches`, for fast lookup. */
   private hits = new Set<number>()
   private readonly trace: TraceStore
   private readonly tests: readonly Test[]
@@ -27,7 +30,7 @@ export class Search {
   private presetMatches: readonly ReadonlySet<number>[] = []
   /** Length of the trace for which `presetMatches` was computed. */
   private presetsMatchedUpTo = 0
-  private scanned = 0
+  private scannedCount = 0
   private depth: number
 
   /** `label`: returns the label of a message in the diagram. */
@@ -53,39 +56,38 @@ export class Search {
   }
 
   /** Starts a search with presets again if the run has grown. */
-  private refreshPresets(): void {
+  private restartIfPresetsOutdated(): void {
     if (this.presetsMatchedUpTo === this.trace.count) return
     this.presetsMatchedUpTo = this.trace.count
     this.presetMatches = this.matchPresets()
     if (this.presetMatches.length === 0) return
     this.matches = []
     this.hits = new Set()
-    this.scanned = 0
+    this.scannedCount = 0
   }
 
   /** Scans up to `limit` further records. Returns whether all were scanned. */
   scan(limit: number): boolean {
     const { trace } = this
-    this.refreshPresets()
-    const end = Math.min(trace.count, this.scanned + limit)
-    for (; this.scanned < end; this.scanned += 1) {
-      const i = this.scanned
+    this.restartIfPresetsOutdated()
+    const end = Math.min(trace.count, this.scannedCount + limit)
+    for (; this.scannedCount < end; this.scannedCount += 1) {
+      const i = this.scannedCount
       if (trace.type[i] !== RECORD.sent || !this.tests.every((test) => test(i))) continue
       this.matches.push(i)
       this.hits.add(i)
     }
-    if (this.scanned < trace.count) return false
-    if (this.matches.length > 0 || this.depth === 3) return true
-    // Nothing matches at the shown level of detail: search again at depth 3, which has all messages. The search
-    // stays there, so that matches do not vanish as the run grows.
-    this.depth = 3
-    this.scanned = 0
+    if (this.scannedCount < trace.count) return false
+    if (this.matches.length > 0 || this.depth === FULL_DEPTH) return true
+    // Nothing matches at the shown depth. Search all messages from now on, so that later matches do not hide these.
+    this.depth = FULL_DEPTH
+    this.scannedCount = 0
     return this.scan(limit)
   }
 
   get found(): SearchMatches {
-    const { matches, hits, scanned, trace } = this
-    return { matches, hits, part: trace.count === 0 ? 1 : scanned / trace.count }
+    const { matches, hits, scannedCount, trace } = this
+    return { matches, hits, part: trace.count === 0 ? 1 : scannedCount / trace.count }
   }
 }
 

@@ -1,21 +1,16 @@
 /**
- * Edits of the scenario document. The current branch is edited in place if the user has not seen records after the
- * cursor; else the edit creates a branch named after the action, and the original stays unchanged. A branch is one
- * variant of the scenario with its own trace; `seen` is the index of the last record viewed in it. Each document sent
- * to the worker gets a new `epoch` (0: not sent yet).
+ * Creates, changes and switches branches, and keeps the simulation worker in step. A branch is one variant of the
+ * scenario with its own trace. Each document sent to the worker gets a new `epoch` (0: not sent yet).
  */
 import type { ScenarioDocument } from '#model/scenario/document.ts'
-import { identicalUntilMs, withAction } from '#model/scenario/edit.ts'
+import { identicalUntilMs } from '#model/scenario/edit.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
-import type { Action, ParseIssue } from '#model/scenario/types.ts'
+import type { ParseIssue } from '#model/scenario/types.ts'
 import { TraceStore } from '#model/trace/store.ts'
 import { type BranchName, branchNameFields } from './branchName.ts'
 import { LOOK_AHEAD_MS } from './lookAhead.ts'
 import { START_CURSOR, type SessionWriter } from './sessionWriter.ts'
 import { currentBranch, type Branch, type Cursor, type Session } from './session.ts'
-
-/** If an action lies after `untilMs`, the run is extended to this long after the action. */
-const AFTER_ACTION_MS = 30_000
 
 type Parsed = Pick<Branch, 'document' | 'scenario'>
 
@@ -47,18 +42,6 @@ export function createBranch(id: string, name: BranchName, parsed: Parsed): Bran
     markers: [],
     cursor: START_CURSOR,
   }
-}
-
-/** Adds the action 1 ms after the time `at`, and extends a run that would end too soon after the action. */
-export function withActionAfter(
-  document: ScenarioDocument,
-  action: Omit<Action, 'atMs'>,
-  at: number,
-): ScenarioDocument {
-  const atMs = Math.floor(at) + 1
-  const edited = withAction(document, { ...action, atMs } as Action)
-  const { untilMs } = document
-  return typeof untilMs === 'number' ? { ...edited, untilMs: Math.max(untilMs, atMs + AFTER_ACTION_MS) } : edited
 }
 
 /** How a document is opened. */
@@ -101,42 +84,13 @@ export function openDocument(writer: SessionWriter, document: ScenarioDocument, 
   )
 }
 
-/**
- * Replaces the document, in place or in a new branch. The branch `inPlaceId` is edited in place even if later records
- * were already viewed: an open editor passes the branch that it has created. Returns the validation issues.
- */
-export function edit(writer: SessionWriter, document: ScenarioDocument, name: BranchName, inPlaceId?: string | null) {
-  const { id, seen } = currentBranch(writer.session)
-  return applyEdit(writer, document, name, id === inPlaceId || seen <= writer.session.cursor.ordinal)
-}
-
-/**
- * Replaces the document by one that differs from `atMs` on, which may be before the cursor. The branch is edited in
- * place if the user has seen no record from that time on; else a new branch is created.
- */
-export function editFrom(writer: SessionWriter, document: ScenarioDocument, atMs: number, name: BranchName) {
-  const { trace, seen } = currentBranch(writer.session)
-  return applyEdit(writer, document, name, seen < recordsBefore(trace, atMs))
-}
-
-function applyEdit(writer: SessionWriter, document: ScenarioDocument, name: BranchName, isInPlace: boolean) {
-  const branch = currentBranch(writer.session)
-  if (!isInPlace) return ifValid(document, (parsed) => forkAtCursor(writer, branch, parsed, name))
-  return replaceDocument(writer, { ...branch, undo: [...branch.undo, branch.document], redo: [] }, document)
-}
-
-/** Number of records before a time: an edit at that time leaves them valid. */
-function recordsBefore(trace: TraceStore, ms: number): number {
-  return trace.ordinalAt(ms - 1) + 1
-}
-
-/** Number of records before `ms` that an edited run can reuse. Excludes a final `halted`, which an edit may move. */
-function sharedRecords(trace: TraceStore, ms: number): number {
-  const count = recordsBefore(trace, ms)
+/** Number of records before `ms` that an edited run can reuse. Excludes the end marker, which an edit may move. */
+export function sharedRecords(trace: TraceStore, ms: number): number {
+  const count = trace.ordinalAt(ms - 1) + 1
   return ms < Infinity && count > 0 && trace.typeOf(count - 1) === 'halted' ? count - 1 : count
 }
 
-function replaceDocument(writer: SessionWriter, branch: Branch, document: ScenarioDocument): readonly ParseIssue[] {
+export function replaceDocument(writer: SessionWriter, branch: Branch, document: ScenarioDocument) {
   return ifValid(document, (parsed) => {
     const sameUntilMs = identicalUntilMs(branch.document, document)
     // The new run is unknown after this time, so playing waits for it.
@@ -157,30 +111,6 @@ export function unusedBranchId(writer: SessionWriter): string {
   let n = Object.keys(branches).length
   while (branches[`b${n}`]) n += 1
   return `b${n}`
-}
-
-/** Copies the current branch at the cursor into a new branch. */
-export function branchHere(writer: SessionWriter, name: BranchName): void {
-  const branch = currentBranch(writer.session)
-  forkAtCursor(writer, branch, { document: branch.document, scenario: branch.scenario }, name)
-}
-
-function forkAtCursor(writer: SessionWriter, parent: Branch, parsed: Parsed, name: BranchName): void {
-  const { cursor } = writer.session
-  const sameUntilMs = identicalUntilMs(parent.document, parsed.document)
-  const sharedCount = sharedRecords(parent.trace, sameUntilMs)
-  // An edit of the past copies the outdated records too: they stay on the screen until the worker replaces them.
-  const changesPast = sharedCount <= cursor.ordinal
-  const branch: Branch = {
-    ...createBranch(unusedBranchId(writer), name, parsed),
-    trace: parent.trace.fork(changesPast ? parent.trace.count : sharedCount),
-    forkedAtMs: Math.min(Math.floor(cursor.at), sameUntilMs),
-    seen: cursor.ordinal,
-    // Records after the fork belong to the parent's future.
-    markers: parent.markers.filter(({ ordinal }) => ordinal <= cursor.ordinal),
-    cursor,
-  }
-  switchToNewChild(writer, branch, { selection: null }, sharedCount)
 }
 
 /** Adds a child of the current branch and shows it. Its first `validRecords` records are known to equal the parent's. */
@@ -234,10 +164,10 @@ export function undoOrRedoTo(writer: SessionWriter, matches: (document: Scenario
   for (const id of [session.current, ...session.branchIds]) {
     const branch = session.branches[id] as Branch
     for (const direction of ['undo', 'redo'] as const) {
-      const n = branch[direction].findLastIndex(matches)
-      if (n < 0) continue
+      const index = branch[direction].findLastIndex(matches)
+      if (index < 0) continue
       switchBranch(writer, id)
-      for (let step = branch[direction].length; step > n; step -= 1) undoOrRedoEdit(writer, direction)
+      for (let step = branch[direction].length; step > index; step -= 1) undoOrRedoEdit(writer, direction)
       return true
     }
   }

@@ -1,13 +1,13 @@
 /**
  * The operations that the user interface performs on the session, such as editing the scenario or moving the cursor.
  * Operations that take a document return its validation issues, and change nothing if there are any. Their `name` is
- * used if the edit creates a new branch (see `edits.ts`).
+ * used if the edit creates a new branch (see `userEdits.ts`).
  */
 import type { ViewOptions } from '#derive/view.ts'
 import type { Action, ParseIssue } from '#model/scenario/types.ts'
 import type { BranchName } from './branchName.ts'
 import type { SessionWriter } from './sessionWriter.ts'
-import { withActionAfter, branchHere, edit, editFrom, extendEndedRun, openDocument, switchBranch } from './edits.ts'
+import { extendEndedRun, openDocument, switchBranch } from './edits.ts'
 import {
   currentBranch,
   cursorAtRecord,
@@ -18,6 +18,7 @@ import {
   type Selection,
 } from './session.ts'
 import { closeBranch, undoOrRedoOneStep } from './undo.ts'
+import { withActionAfter, branchHere, edit, editFrom } from './userEdits.ts'
 import { isAtPresent, liveStore } from '../live/live.ts'
 import type { Settings } from '../persistence/settings.ts'
 

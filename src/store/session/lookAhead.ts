@@ -74,7 +74,7 @@ export class LookAhead {
 
   private sendGoal(untilMs: number, records: number): void {
     const { current } = this.store.getState()
-    const required = [...this.required].filter(({ branchId }) => branchId === current).map((one) => one.records)
+    const required = [...this.required].filter(({ branchId }) => branchId === current).map((request) => request.records)
     this.client().goal(current, required.length > 0 ? UNLIMITED : untilMs, Math.max(records, ...required))
   }
 }

@@ -36,8 +36,8 @@ export function withMarker({ markers, trace }: Branch, cursor: Cursor, name = ''
   const { ordinal } = cursor
   const isMarked = markers.some((marker) => cursorOfMarker(trace, marker).ordinal === ordinal)
   if (isMarked || markers.length >= MAX_MARKERS) return markers
-  // The ordinal identifies a marker. An older marker that still has this one moves to its present record.
-  const others = markers.map((one) => (one.ordinal === ordinal ? { ...one, ...cursorOfMarker(trace, one) } : one))
+  // Ordinals must be unique. After an edit, an old marker may still have this ordinal, so we update that marker.
+  const others = markers.map((old) => (old.ordinal === ordinal ? { ...old, ...cursorOfMarker(trace, old) } : old))
   return sorted([...others, { ordinal, at: Math.floor(cursor.at), name: name.slice(0, MAX_MARKER_NAME) }])
 }
 
@@ -81,10 +81,8 @@ export function markersText(markers: readonly Marker[]): string {
 /** Parses the markers of a link. Invalid markers are dropped. */
 export function parseMarkers(text: string | undefined): readonly Marker[] {
   const found = (text ?? '').split('~').flatMap((part): Marker[] => {
-    const match = /^(-1|\d{1,9})@(\d{1,12}):(.*)$/.exec(part)
-    return match
-      ? [{ ordinal: Number(match[1]), at: Number(match[2]), name: (match[3] as string).slice(0, MAX_MARKER_NAME) }]
-      : []
+    const [match, ordinal, at, name = ''] = /^(-1|\d{1,9})@(\d{1,12}):(.*)$/.exec(part) ?? []
+    return match ? [{ ordinal: Number(ordinal), at: Number(at), name: name.slice(0, MAX_MARKER_NAME) }] : []
   })
   return sorted(found).slice(0, MAX_MARKERS)
 }

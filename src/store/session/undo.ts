@@ -15,14 +15,30 @@ type Direction = 'undo' | 'redo'
 /** Limit of closed branches that can be brought back, in each direction. */
 const MAX_STEPS = 10
 
+export function canUndoOrRedo(session: Session, direction: Direction): boolean {
+  const isEdited = currentBranch(session)[direction].length > 0
+  return isEdited || nextBranchStep(session, direction) !== undefined || (direction === 'undo' && hasParent(session))
+}
+
+/** Undoes or redoes the last edit, the closing of a branch, or the action that made the current one. */
+export function undoOrRedoOneStep(writer: SessionWriter, direction: Direction): void {
+  const { session } = writer
+  const step = nextBranchStep(session, direction)
+  if (step) {
+    writer.set({ branchSteps: (session.branchSteps ?? []).filter((other) => other !== step) })
+    if (step.does === 'reopen') reopen(writer, step)
+    else closeBranch(writer, step.branch.id, 'undo')
+  } else if (currentBranch(session)[direction].length > 0) undoOrRedoEdit(writer, direction)
+  else if (direction === 'undo' && hasParent(session)) closeBranch(writer, session.current, 'redo')
+}
+
 function pushBranchStep(writer: SessionWriter, direction: Direction, step: Omit<BranchStep, 'edits' | 'to'>): void {
   const { branchIds, branches, branchSteps = [] } = writer.session
   const undoDepths = Object.fromEntries(branchIds.map((id) => [id, branches[id]?.undo.length ?? 0]))
-  const sameDirection = [
-    ...branchSteps.filter((one) => one.to === direction),
-    { ...step, to: direction, edits: undoDepths },
-  ].slice(-MAX_STEPS)
-  writer.set({ branchSteps: [...branchSteps.filter((one) => one.to !== direction), ...sameDirection] })
+  const sameDirection = branchSteps.filter(({ to }) => to === direction)
+  const otherDirection = branchSteps.filter(({ to }) => to !== direction)
+  sameDirection.push({ ...step, to: direction, edits: undoDepths })
+  writer.set({ branchSteps: [...otherDirection, ...sameDirection.slice(-MAX_STEPS)] })
 }
 
 /** Closes a branch; `direction` is the command that opens it again. */
@@ -54,7 +70,10 @@ function reopen(writer: SessionWriter, step: BranchStep): void {
   if (step.to === 'undo') pushBranchStep(writer, 'redo', { does: 'close', branch, index: step.index })
 }
 
-/** Whether a step comes before the branch's own edits. `step.edits` has each branch's undo depth at that step. */
+/**
+ * Whether a step is next, rather than an edit of the current branch. `step.edits` has the length of each undo stack at
+ * that step. Edit A (length 1), close B, edit A (length 2): undo reopens B only once A's length is back at 1.
+ */
 function isStepDue(step: BranchStep, { id, undo, redo }: Branch): boolean {
   const depthAtStep = step.edits[id]
   const didBranchExist = depthAtStep !== undefined
@@ -67,7 +86,7 @@ function isStepDue(step: BranchStep, { id, undo, redo }: Branch): boolean {
 }
 
 function nextBranchStep(session: Session, direction: Direction): BranchStep | undefined {
-  const newest = session.branchSteps?.findLast((one) => one.to === direction)
+  const newest = session.branchSteps?.findLast(({ to }) => to === direction)
   return newest && isStepDue(newest, currentBranch(session)) ? newest : undefined
 }
 
@@ -76,21 +95,4 @@ function hasParent(session: Session): boolean {
   // The id of a closed parent may have gone to a later branch.
   const parentIndex = parent === null ? -1 : session.branchIds.indexOf(parent)
   return parentIndex >= 0 && parentIndex < session.branchIds.indexOf(id)
-}
-
-export function canUndoOrRedo(session: Session, direction: Direction): boolean {
-  const isEdited = currentBranch(session)[direction].length > 0
-  return isEdited || nextBranchStep(session, direction) !== undefined || (direction === 'undo' && hasParent(session))
-}
-
-/** Undoes or redoes the last edit, the closing of a branch, or the action that made the current one. */
-export function undoOrRedoOneStep(writer: SessionWriter, direction: Direction): void {
-  const { session } = writer
-  const step = nextBranchStep(session, direction)
-  if (step) {
-    writer.set({ branchSteps: (session.branchSteps ?? []).filter((one) => one !== step) })
-    if (step.does === 'reopen') reopen(writer, step)
-    else closeBranch(writer, step.branch.id, 'undo')
-  } else if (currentBranch(session)[direction].length > 0) undoOrRedoEdit(writer, direction)
-  else if (direction === 'undo' && hasParent(session)) closeBranch(writer, session.current, 'redo')
 }

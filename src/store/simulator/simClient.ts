@@ -8,6 +8,7 @@ import type { FromWorker, Halt, ToWorker } from '#model/protocol.ts'
 import type { ParseIssue } from '#model/scenario/types.ts'
 import type { TraceChunk } from '#model/trace/chunk.ts'
 import type { FirstRecords } from '#model/trace/firstRecords.ts'
+import { createWatchdog } from './watchdog.ts'
 
 export interface SimHandlers {
   /** The page must truncate its trace to this number of records and of interned strings. */
@@ -37,14 +38,6 @@ interface OpenRun {
   goal: { readonly untilMs: number; readonly records: number; readonly beside?: boolean } | null
 }
 
-/** Time without an answer, ms, after which the worker counts as hung; only while the page is awake. */
-const SILENCE_MS = 10_000
-/** Limit for the first message of a new worker, whose script may still be loading over a slow network. */
-const FIRST_ANSWER_MS = 30_000
-const PING_MS = 1000
-/** A gap this long between watchdog ticks means a suspended or overloaded page, and is not counted as silence. */
-const LATE_MS = 1500
-
 export class SimClient {
   private worker: Worker | null = null
   private readonly runs = new Map<string, OpenRun>()
@@ -52,46 +45,35 @@ export class SimClient {
   /** A scenario's first records, simulated at build time. Cleared when the first run is opened. */
   private prebuiltRecords: FirstRecords | null = null
   /** Messages that wait for the worker's start. */
-  private readonly queue: ToWorker[] = []
+  private readonly unsent: ToWorker[] = []
   private mustWait: ((run: string, chunk: TraceChunk) => boolean) | null = null
   /** The first chunk that must wait, and all messages about runs since. */
-  private readonly held: RunMessage[] = []
+  private readonly heldMessages: RunMessage[] = []
   private lastRequestId = 0
   /** Id of the run on the screen, which the worker advances first. */
-  private watched: string | null = null
-  /** Time without a message from the worker while the page was awake and waited for an answer, ms. */
-  private silentMs = 0
-  private lastWatchdogAt = 0
-  private isAwaitingPong = false
-  private hasAnswered = false
-  /** Run, epoch and record at which the worker hung last; `restarts` counts the restarts there. */
-  private lastHang = ''
-  private restarts = 0
-  private timer: ReturnType<typeof setInterval> | null = null
-
+  private shownRunId: string | null = null
+  /** Where the worker hung last, and how often in a row. */
+  private lastHang: { readonly run: OpenRun; readonly records: number; readonly count: number } | null = null
   private readonly makeWorker: () => Worker
   private readonly handlers: SimHandlers
-  private readonly nowMs: () => number
+  private readonly watchdog: ReturnType<typeof createWatchdog>
 
   constructor(makeWorker: () => Worker, handlers: SimHandlers, nowMs = () => performance.now()) {
     this.makeWorker = makeWorker
     this.handlers = handlers
-    this.nowMs = nowMs
+    const ping = (): void => this.post({ type: 'ping', n: 0 })
+    this.watchdog = createWatchdog({ nowMs, ping, onHang: () => this.restart() })
   }
 
   start(): void {
     this.worker?.terminate()
     const worker = this.makeWorker()
     this.worker = worker
-    this.silentMs = 0
-    this.lastWatchdogAt = this.nowMs()
-    this.isAwaitingPong = false
-    this.hasAnswered = false
     worker.onmessage = (event: MessageEvent<FromWorker>) => this.onMessage(event.data)
     worker.onerror = () => this.restart()
     worker.onmessageerror = () => this.restart()
-    this.timer ??= setInterval(() => this.watchdogTick(), PING_MS)
-    for (const message of this.queue.splice(0)) this.post(message)
+    this.watchdog.watchNewWorker()
+    for (const message of this.unsent.splice(0)) this.post(message)
   }
 
   /** Starts the worker only after `ready`. If the first run has the same document, it gets these records at once. */
@@ -110,12 +92,11 @@ export class SimClient {
 
   releaseRecords(): void {
     this.mustWait = null
-    for (const message of this.held.splice(0)) this.onRunMessage(message)
+    for (const message of this.heldMessages.splice(0)) this.onRunMessage(message)
   }
 
   stop(): void {
-    if (this.timer !== null) clearInterval(this.timer)
-    this.timer = null
+    this.watchdog.stop()
     this.worker?.terminate()
     this.worker = null
   }
@@ -135,27 +116,27 @@ export class SimClient {
     for (const answer of this.pendingQuestions.values()) answer({ ok: false, answer: 'the worker was restarted' })
     this.pendingQuestions.clear()
     // The new worker sends these records again.
-    this.held.length = 0
+    this.heldMessages.length = 0
     this.start()
     for (const [run, { epoch, text, records }] of this.runs)
       this.post({ type: 'open', run, epoch, text, from: null, have: records })
-    for (const run of [...this.runs.keys(), this.watched]) this.sendGoal(run)
+    for (const run of [...this.runs.keys(), this.shownRunId]) this.sendGoal(run)
   }
 
-  /** Stops the watched run if the worker hangs at the same record after each restart; returns whether it did. */
+  /** Stops the shown run if the worker hangs at the same record after each restart; returns whether it did. */
   private giveUpIfStuck(): boolean {
-    const watched = this.watched === null ? undefined : this.runs.get(this.watched)
-    if (!watched || this.watched === null || watched.isStuck) return false
-    const hang = `${this.watched} ${watched.epoch} ${watched.records}`
-    this.restarts = hang === this.lastHang ? this.restarts + 1 : 1
-    this.lastHang = hang
-    if (this.restarts <= MAX_RESTARTS) return false
-    watched.isStuck = true
-    this.handlers.onStuck?.(this.watched, watched.records)
+    const { shownRunId, lastHang } = this
+    const run = shownRunId === null ? undefined : this.runs.get(shownRunId)
+    if (shownRunId === null || !run || run.isStuck) return false
+    const isSamePlace = lastHang?.run === run && lastHang.records === run.records
+    this.lastHang = { run, records: run.records, count: isSamePlace ? lastHang.count + 1 : 1 }
+    if (this.lastHang.count <= MAX_RESTARTS) return false
+    run.isStuck = true
+    this.handlers.onStuck?.(shownRunId, run.records)
     return true
   }
 
-  /** The worker watches the run of the newest goal, so the watched run's goal must be sent last. */
+  /** The worker prefers the run of the newest goal, so callers send the shown run's goal last. */
   private sendGoal(run: string | null): void {
     if (run === null) return
     const { goal, isStuck } = this.runs.get(run) ?? {}
@@ -180,18 +161,18 @@ export class SimClient {
     }
   }
 
-  /** Opens a run that is not the watched one. */
+  /** Opens a run that is not on the screen. */
   openBeside(run: string, epoch: number, text: string, from: string | null): void {
     this.open(run, epoch, text, from)
-    this.sendGoal(this.watched)
+    this.sendGoal(this.shownRunId)
   }
 
-  /** Sets the target of a run. `beside`: a compared run, which advances only while the watched run is idle. */
+  /** Sets the target of a run. `beside`: a compared run, which advances only while the shown run is idle. */
   goal(run: string, untilMs: number, records: number, beside = false): void {
     const openRun = this.runs.get(run)
     if (!openRun) return
     openRun.goal = { untilMs, records, ...(beside ? { beside } : {}) }
-    if (!beside) this.watched = run
+    if (!beside) this.shownRunId = run
     this.sendGoal(run)
   }
 
@@ -202,7 +183,7 @@ export class SimClient {
 
   close(run: string): void {
     this.runs.delete(run)
-    if (this.watched === run) this.watched = null
+    if (this.shownRunId === run) this.shownRunId = null
     this.post({ type: 'close', run })
   }
 
@@ -217,37 +198,23 @@ export class SimClient {
 
   private post(message: ToWorker): void {
     if (this.worker) this.worker.postMessage(message)
-    else this.queue.push(message)
-  }
-
-  private watchdogTick(): void {
-    const now = this.nowMs()
-    const elapsed = now - this.lastWatchdogAt
-    this.lastWatchdogAt = now
-    if (this.isAwaitingPong && elapsed < LATE_MS) this.silentMs += elapsed
-    if (this.silentMs > (this.hasAnswered ? SILENCE_MS : FIRST_ANSWER_MS)) return this.restart()
-    if (this.isAwaitingPong) return
-    this.isAwaitingPong = true
-    this.silentMs = 0
-    this.post({ type: 'ping', n: 0 })
+    else this.unsent.push(message)
   }
 
   private onMessage(message: FromWorker): void {
-    this.silentMs = 0
-    this.hasAnswered = true
-    if (message.type === 'pong') this.isAwaitingPong = false
-    else if (message.type === 'answer') {
+    this.watchdog.onMessage(message)
+    if (message.type === 'answer') {
       this.pendingQuestions.get(message.n)?.(message)
       this.pendingQuestions.delete(message.n)
-    } else if (message.type !== 'part') this.onRunMessage(message)
+    } else if (message.type !== 'pong' && message.type !== 'part') this.onRunMessage(message)
   }
 
   private onRunMessage(message: RunMessage): void {
     const openRun = this.runs.get(message.run)
     // An answer with an older epoch belongs to a request that a newer one has replaced.
     if (openRun?.epoch !== message.epoch) return
-    if ((message.type === 'chunk' && this.mustWait?.(message.run, message.chunk)) || this.held.length > 0)
-      return void this.held.push(message)
+    if ((message.type === 'chunk' && this.mustWait?.(message.run, message.chunk)) || this.heldMessages.length > 0)
+      return void this.heldMessages.push(message)
     switch (message.type) {
       case 'reset':
         openRun.records = message.records
