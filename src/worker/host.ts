@@ -44,8 +44,8 @@ nextSlice.port1.onmessage = () => {
 /** Loads the analysis layer with the first question, so that the first run does not wait for it. */
 async function ask(n: number, question: Question): Promise<void> {
   try {
-    const { Questions: Loaded } = await import('./questions.ts')
-    questions ??= new Loaded(nowMs, post)
+    const module = await import('./questions.ts')
+    questions ??= new module.Questions(nowMs, post)
     questions.ask(n, question)
     schedule()
   } catch (error) {

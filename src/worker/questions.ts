@@ -174,14 +174,9 @@ function* answerTo<Kind extends QuestionKind>(question: Question<Kind>): Steps<A
   return yield* ANSWERS[question.kind](question)
 }
 
-interface QueuedQuestion {
-  readonly n: number
-  readonly steps: Steps<AnswerTo<QuestionKind>>
-}
-
 /** Queue of questions; they are answered one after the other. */
 export class Questions {
-  private readonly waiting: QueuedQuestion[] = []
+  private readonly waiting: { readonly requestId: number; readonly steps: Steps<AnswerTo<QuestionKind>> }[] = []
   private readonly nowMs: () => number
   private readonly post: (message: FromWorker) => void
 
@@ -191,8 +186,8 @@ export class Questions {
     this.post = post
   }
 
-  ask(n: number, question: Question): void {
-    this.waiting.push({ n, steps: answerTo(question) })
+  ask(requestId: number, question: Question): void {
+    this.waiting.push({ requestId, steps: answerTo(question) })
   }
 
   get busy(): boolean {
@@ -202,21 +197,20 @@ export class Questions {
   /** Works on the queue for about `sliceMs`: a step that has begun is completed. */
   work(sliceMs: number): void {
     const started = this.nowMs()
-    while (this.waiting.length > 0 && this.nowMs() - started < sliceMs) this.step(this.waiting[0] as QueuedQuestion)
-  }
-
-  private step(queued: QueuedQuestion): void {
-    try {
-      const { done, value } = queued.steps.next()
-      if (done === true) this.answer(queued, { ok: true, answer: value })
-      else if (value !== undefined) this.post({ type: 'part', n: queued.n, answer: value })
-    } catch (error) {
-      this.answer(queued, { ok: false, answer: error instanceof Error ? error.message : String(error) })
+    while (this.waiting[0] && this.nowMs() - started < sliceMs) {
+      const { requestId, steps } = this.waiting[0]
+      try {
+        const { done, value } = steps.next()
+        if (done === true) this.finish(requestId, { ok: true, answer: value })
+        else if (value !== undefined) this.post({ type: 'part', n: requestId, answer: value })
+      } catch (error) {
+        this.finish(requestId, { ok: false, answer: error instanceof Error ? error.message : String(error) })
+      }
     }
   }
 
-  private answer(queued: QueuedQuestion, reply: Reply): void {
+  private finish(requestId: number, reply: Reply): void {
     this.waiting.shift()
-    this.post({ type: 'answer', n: queued.n, ...reply })
+    this.post({ type: 'answer', n: requestId, ...reply })
   }
 }
