@@ -28,6 +28,12 @@ const NEW_ROLE = 'new-role'
 const MILLI_PER_CPU = 1000
 const DEFAULT_DELAY_MS = 5000
 
+/** Empty if the action is not possible now. An action without a target has one empty entry. */
+export function validActionTargets(name: ActionName, cluster: ActionContext): readonly ActionTarget[] {
+  const found = (FINDERS[name] ?? defaultFinder(name))(cluster, name)
+  return found.filter((params) => noEffectReason({ do: name, ...params } as ActionDraft, cluster) === null)
+}
+
 const findFrameworks: TargetFinder = ({ scenario, down, at }, name) =>
   scenario.frameworks
     .filter(({ kind, startAtMs }) => isActionSupportedBy(name, kind) && startAtMs <= at)
@@ -55,7 +61,7 @@ function forceIfDeploying({ deployments }: AppPoint): ActionTarget {
 
 const isPod = ({ app: definition }: AppPoint): boolean => Boolean(embeddedPod(definition))
 
-const processes = appFinder(({ id, wanted }) => (wanted > 0 ? { process: id } : null))
+const findProcesses = appFinder(({ id, wanted }) => (wanted > 0 ? { process: id } : null))
 
 const findTasks: TargetFinder = ({ tasks, scenario, down }, name) =>
   tasks
@@ -76,21 +82,24 @@ function agentsByLastAction(related: readonly ActionName[], wanted: readonly (Ac
 const MAINTENANCE = ['scheduleMaintenance', 'cancelMaintenance', 'startMaintenance', 'stopMaintenance'] as const
 const DAEMON = ['crashDaemon', 'restartDaemon'] as const
 
+function unreservedMilliCpus(resources: string): number {
+  const unreserved = resourcesOf(resources).filter(({ role }) => role === '*')
+  return scalarMilli(unreserved, 'cpus')
+}
+
 /** Proposes to reserve up to one CPU on each agent that has unused, unreserved CPUs. */
 const agentsWithUnreservedCpus: TargetFinder = (cluster) =>
   cluster.registered.flatMap(({ agent, point: { used, total } }) => {
     const role = rolesOf(cluster).find((name) => name !== '*') ?? NEW_ROLE
-    const unreserved = (text: string): number =>
-      scalarMilli(
-        resourcesOf(text).filter(({ role }) => role === '*'),
-        'cpus',
-      )
-    const free = Object.values(used).reduce((rest, one) => rest - unreserved(one), unreserved(total))
+    const free = Object.values(used).reduce(
+      (rest, text) => rest - unreservedMilliCpus(text),
+      unreservedMilliCpus(total),
+    )
     return free > 0 ? [{ agent, role, resources: `cpus:${Math.min(free, MILLI_PER_CPU) / MILLI_PER_CPU}` }] : []
   })
 
 /** What the scenario's actions have reserved and not yet unreserved, by agent, role and labels. */
-const reservations: TargetFinder = ({ scenario, at }) => {
+const findReservations: TargetFinder = ({ scenario, at }) => {
   const held = new Map<string, { readonly target: ActionTarget; readonly amount: Resources }>()
   for (const action of scenario.actions) {
     if (action.atMs > at || (action.do !== 'reserve' && action.do !== 'unreserve')) continue
@@ -137,9 +146,9 @@ const FINDERS: Readonly<Partial<Record<ActionName, TargetFinder>>> = {
   revive: findConnected,
   reconcile: findConnected,
   deliverAt: ({ nextMessage, at }) => [{ message: nextMessage, deliverMs: Math.floor(at) + DEFAULT_DELAY_MS }],
-  stopProcess: processes,
-  reloadProcess: processes,
-  restartProcess: processes,
+  stopProcess: findProcesses,
+  reloadProcess: findProcesses,
+  restartProcess: findProcesses,
   crashExecutor: ({ executors }) => executors.map((executor) => ({ executor })),
   crashDaemon: agentsByLastAction(DAEMON, [null, 'restartDaemon']),
   restartDaemon: agentsByLastAction(DAEMON, ['crashDaemon']),
@@ -150,7 +159,7 @@ const FINDERS: Readonly<Partial<Record<ActionName, TargetFinder>>> = {
   setWeight: (cluster) => rolesOf(cluster).map((role) => ({ role })),
   setQuota: (cluster) => [...rolesOf(cluster).filter(canHaveQuota), NEW_ROLE].map((role) => ({ role })),
   reserve: agentsWithUnreservedCpus,
-  unreserve: reservations,
+  unreserve: findReservations,
   addAgent: () => [{}],
   cutLink: (cluster) => cluster.agents.map((agent) => ({ between: [agent, 'master'] })),
   cutOneWay: (cluster) => cluster.agents.map((agent) => ({ from: agent, to: 'master' })),
@@ -163,10 +172,4 @@ function defaultFinder(name: ActionName): TargetFinder {
   if ('task' in keys) return findTasks
   if ('framework' in keys) return findFrameworks
   return 'agent' in keys ? findAgents : () => [{}]
-}
-
-/** Empty if the action is not possible now. An action without a target has one empty entry. */
-export function validActionTargets(name: ActionName, cluster: ActionContext): readonly ActionTarget[] {
-  const found = (FINDERS[name] ?? defaultFinder(name))(cluster, name)
-  return found.filter((params) => noEffectReason({ do: name, ...params } as ActionDraft, cluster) === null)
 }

@@ -72,10 +72,10 @@ export function experimentEntries(
   experiments: readonly Experiment[],
   { mayCompare }: { readonly mayCompare: boolean },
 ): readonly MenuAction[] {
-  const entriesOf = (list: readonly Experiment[]) => list.map((one) => entryOf(app, words, moment, one))
+  const entriesOf = (list: readonly Experiment[]) => list.map((experiment) => entryOf(app, words, moment, experiment))
   const comparison = mayCompare ? comparisonEntries(app, words, moment) : []
   if (experiments.length + comparison.length <= MAX_EXPERIMENTS) return [...entriesOf(experiments), ...comparison]
   const replaceable = experiments.findLast(({ kind }) => kind !== 'addFramework' && kind !== 'repair')
   if (!replaceable || !prefersComparison(app, experiments)) return entriesOf(experiments)
-  return [...entriesOf(experiments.filter((one) => one !== replaceable)), ...comparison]
+  return [...entriesOf(experiments.filter((experiment) => experiment !== replaceable)), ...comparison]
 }

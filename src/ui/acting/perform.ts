@@ -22,6 +22,41 @@ import type { MenuAction } from '../widgets/Menu.tsx'
 import { actionLabel } from './actionLabel.ts'
 import { branchNameFromAction } from './branchName.ts'
 
+/** Returns the errors if the scenario cannot contain the action. If the cluster refuses it later, a notice says why. */
+export function performOrReturnErrors(app: App, words: Words, draft: ActionDraft): readonly ParseIssue[] {
+  const atMs = Math.floor(app.store.getState().cursor.at) + 1
+  const issues = app.intents.act(draft as Omit<Action, 'atMs'>, branchNameFromAction(words, draft))
+  if (issues.length > 0) return issues
+  const { dialog, lesson } = app.panels.getState()
+  // The form of an app predicts Marathon's response and reports it itself.
+  const isAppRequest = draft.do === 'submitApp' || draft.do === 'updateApp' || podOfAction(draft) !== null
+  const formReportsRefusal = isAppRequest && dialog?.name === 'submit'
+  if (!formReportsRefusal) void reportRefusal(app, words, draft, atMs)
+  if (TRAITS[draft.do].subject === 'role' && lesson === null) showOutcomeInShares(app, atMs)
+  else showOutcome(app, atMs)
+  return []
+}
+
+/** Returns false if the scenario cannot contain the action; a notice then says why. */
+export function performUserAction(app: App, words: Words, draft: ActionDraft): boolean {
+  const issues = performOrReturnErrors(app, words, draft)
+  if (issues.length === 0) return true
+  const why = words.series(issues.map((issue) => translatedError(words, issue)))
+  const params = { action: actionLabel(words, draft), why }
+  app.intents.notify({ key: 'notice.actionImpossible', params, tone: 'error' })
+  return false
+}
+
+/** The menu entry that performs an action. */
+export function actionMenuEntry(
+  app: App,
+  words: Words,
+  draft: ActionDraft,
+  label = actionLabel(words, draft),
+): MenuAction {
+  return { label, run: () => void performUserAction(app, words, draft) }
+}
+
 /** Plays to the outcome of the user's action at `atMs`. Closes a small screen's bottom sheet if that would hide it. */
 export function showOutcome(app: App, atMs: number, { isInSharesPanel = false } = {}): void {
   const { sheet, editor, dialog } = app.panels.getState()
@@ -64,39 +99,4 @@ async function reportRefusal(app: App, words: Words, draft: ActionDraft, atMs: n
   const params = { action: actionLabel(words, draft), why }
   if (status === null) app.intents.notify({ key: 'notice.actionImpossible', params, tone: 'warning' })
   else app.intents.notify({ key: 'notice.actionRefused', params: { ...params, status }, tone: 'warning' })
-}
-
-/** Returns the errors if the scenario cannot contain the action. If the cluster refuses it later, a notice says why. */
-export function performOrReturnErrors(app: App, words: Words, draft: ActionDraft): readonly ParseIssue[] {
-  const atMs = Math.floor(app.store.getState().cursor.at) + 1
-  const issues = app.intents.act(draft as Omit<Action, 'atMs'>, branchNameFromAction(words, draft))
-  if (issues.length > 0) return issues
-  const { dialog, lesson } = app.panels.getState()
-  // The form of an app predicts Marathon's response and reports it itself.
-  const isAppRequest = draft.do === 'submitApp' || draft.do === 'updateApp' || podOfAction(draft) !== null
-  const formReportsRefusal = isAppRequest && dialog?.name === 'submit'
-  if (!formReportsRefusal) void reportRefusal(app, words, draft, atMs)
-  if (TRAITS[draft.do].subject === 'role' && lesson === null) showOutcomeInShares(app, atMs)
-  else showOutcome(app, atMs)
-  return []
-}
-
-/** Returns false if the scenario cannot contain the action; a notice then says why. */
-export function performUserAction(app: App, words: Words, draft: ActionDraft): boolean {
-  const issues = performOrReturnErrors(app, words, draft)
-  if (issues.length === 0) return true
-  const why = words.series(issues.map((issue) => translatedError(words, issue)))
-  const params = { action: actionLabel(words, draft), why }
-  app.intents.notify({ key: 'notice.actionImpossible', params, tone: 'error' })
-  return false
-}
-
-/** The menu entry that performs an action. */
-export function actionMenuEntry(
-  app: App,
-  words: Words,
-  draft: ActionDraft,
-  label = actionLabel(words, draft),
-): MenuAction {
-  return { label, run: () => void performUserAction(app, words, draft) }
 }

@@ -8,7 +8,7 @@ import { asObject, sameJson } from '#base/json.ts'
 import { CAPTION_TEXTS } from '#content/locales/features/caption.ts'
 import { OVERVIEW_TEXTS } from '#content/locales/features/overview.ts'
 import { latestRoleChange } from '#derive/drf/change.ts'
-import { experimentsAt, subjectToFix } from '#derive/experiments.ts'
+import { type Experiment, experimentsAt, subjectToFix } from '#derive/experiments.ts'
 import type { Chapter } from '#derive/overview/chapter.ts'
 import type { UntimedAction } from '#derive/repairs.ts'
 import type { Fix } from '#model/fixes.ts'
@@ -55,13 +55,15 @@ function TestedFixes({ subject, repairs }: { readonly subject: Subject; readonly
   )
 }
 
-/** The number of experiments that are shown besides the repairs. */
-function otherExperimentCount(subject: Subject | null, hasRepairs: boolean): number {
-  if (subject === null) return Infinity
+/** All repairs, then the other experiments that fit beside the fixes for `subject`. */
+function experimentsToShow(all: readonly Experiment[], subject: Subject | null): readonly Experiment[] {
+  const repairs = all.filter(({ kind }) => kind === 'repair')
+  const others = all.filter(({ kind }) => kind !== 'repair')
+  if (subject === null) return [...repairs, ...others]
   // A waiting app with nothing to repair gets only fixes. A batch job keeps an experiment, since its queue is normal.
-  if ('app' in subject && !hasRepairs) return 0
+  if ('app' in subject && repairs.length === 0) return []
   // Fixes and more than one experiment would push the apps out of sight.
-  return 1
+  return [...repairs, ...others.slice(0, 1)]
 }
 
 interface ExperimentsProps {
@@ -80,13 +82,12 @@ export function Experiments({ chapter, isAtRow }: ExperimentsProps): ReactNode {
   // On smaller screens, the last change of the DRF order is shown here unless the bottom sheet shows the order.
   const sheetShowsDrfOrder = useOpenPanels(({ sheet }) => sheet.tab === 'cluster' && sheet.size !== 'closed')
   const showsDrfOrder = useScreenSize() !== 'desktop' && !sheetShowsDrfOrder && latestRoleChange(moment) !== null
-  const captionSumsUp = !isAtRow || chapter.outcome !== null
+  const isChapterSummary = !isAtRow || chapter.outcome !== null
   const subject = isAtRow ? null : subjectToFix(moment, chapter)
   const all = experimentsAt(moment)
   const repairs = all.filter((experiment) => experiment.kind === 'repair')
-  const others = captionSumsUp ? all.filter((experiment) => experiment.kind !== 'repair') : []
-  const shown = [...repairs, ...others.slice(0, otherExperimentCount(subject, repairs.length > 0))]
-  const entries = experimentEntries(app, words, moment, shown, { mayCompare: captionSumsUp && !subject })
+  const shown = isChapterSummary ? experimentsToShow(all, subject) : repairs
+  const entries = experimentEntries(app, words, moment, shown, { mayCompare: isChapterSummary && !subject })
   return (
     <div ref={controls} className={styles.controls} data-controls>
       {showsDrfOrder ? <OrderChange moment={moment} /> : null}

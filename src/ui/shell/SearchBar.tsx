@@ -42,11 +42,11 @@ export function SearchBar(): ReactNode {
   useFocusWhileOpen(input)
   const close = (): void => panels.setState({ find: { open: false, text: '' } })
   const goToMatch = useDeferredStep(text, hasResults, (by) => {
-    if (matches.length === 0) return
-    const { cursor } = store.getState()
-    // Without a selected match, start so that the step lands on the nearest match in its direction from the cursor.
-    const start = matchIndex >= 0 ? matchIndex : matches.findLastIndex((i) => i <= cursor.ordinal) + (by === 1 ? 0 : 1)
-    const next = matches[(start + by + matches.length) % matches.length] as number
+    const { ordinal } = store.getState().cursor
+    const nearCursor = by === 1 ? matches.find((i) => i > ordinal) : matches.findLast((i) => i <= ordinal)
+    const wrappedAround = by === 1 ? matches[0] : matches.at(-1)
+    const next = (matchIndex >= 0 ? matches[matchIndex + by] : nearCursor) ?? wrappedAround
+    if (next === undefined) return
     intents.select({ kind: 'record', ordinal: next })
     playback.pauseAt(cursorAtRecord(currentBranch(store.getState()).trace, next))
   })

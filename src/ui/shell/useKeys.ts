@@ -37,11 +37,10 @@ function bufferTypeAhead({ panels }: App, event: KeyboardEvent): boolean {
   const isPalette = dialog?.name === 'palette'
   const key = event.key === 'Enter' && isPalette ? ENTER : event.key
   if (key.length !== 1 || event.ctrlKey || event.metaKey || event.altKey) return false
+  const isSearchLoading = find.open && !document.querySelector('search')
   if (isPalette) panels.setState({ dialog: { ...dialog, about: (dialog.about ?? '') + key } })
-  else if (find.open && !document.querySelector('search')) {
-    panels.setState({ find: { open: true, text: find.text + key } })
-  } else return false
-  return true
+  else if (isSearchLoading) panels.setState({ find: { open: true, text: find.text + key } })
+  return isPalette || isSearchLoading
 }
 
 /** In comparison mode, commands for the selection act on the focused side. */
@@ -59,26 +58,27 @@ const SEQUENCE_TIMEOUT_MS = 1500
 const MODIFIERS = new Set(['Shift+Shift', 'Mod+Control', 'Mod+Meta'])
 
 /** Recognizes sequences of two keys such as `g 1`; a second key that completes no sequence counts as a single key. */
-class Sequence {
-  private begun: { readonly key: string; readonly timeMs: number } | null = null
+class KeySequence {
+  private firstPress: { readonly key: string; readonly timeMs: number } | null = null
 
-  pressed(app: App, chords: readonly string[], timeMs: number): Command | 'begun' | null {
+  commandFor(app: App, chords: readonly string[], timeMs: number): Command | 'awaitsSecondKey' | null {
     if (chords.some((chord) => MODIFIERS.has(chord))) return null
-    const first = this.begun !== null && timeMs - this.begun.timeMs < SEQUENCE_TIMEOUT_MS ? this.begun.key : null
-    this.begun = null
+    const first =
+      this.firstPress !== null && timeMs - this.firstPress.timeMs < SEQUENCE_TIMEOUT_MS ? this.firstPress.key : null
+    this.firstPress = null
     const sequences = first === null ? [] : chords.map((chord) => `${first} ${chord}`)
     const completed = commandForChords(app, sequences)
     if (completed) return completed
     const key = sequencePrefixOf(app, chords)
     if (key === null) return commandForChords(app, chords)
-    this.begun = { key, timeMs }
-    return 'begun'
+    this.firstPress = { key, timeMs }
+    return 'awaitsSecondKey'
   }
 }
 
 export function useKeys(): void {
   const app = useApp()
-  const [sequence] = useState(() => new Sequence())
+  const [sequence] = useState(() => new KeySequence())
   useListener(document, 'keydown', (event) => {
     if (event.defaultPrevented || event.isComposing) return
     const target = event.target instanceof Element ? event.target : document.body
@@ -86,9 +86,9 @@ export function useKeys(): void {
     if (bufferTypeAhead(app, event)) return event.preventDefault()
     const chords = chordsOf(event)
     const isDialogOpen = app.panels.getState().dialog !== null
-    const command = sequence.pressed(app, chords, event.timeStamp)
-    if (command === 'begun' && !isDialogOpen) return event.preventDefault()
-    if (!command || command === 'begun') return
+    const command = sequence.commandFor(app, chords, event.timeStamp)
+    if (!command) return
+    if (command === 'awaitsSecondKey') return isDialogOpen ? undefined : event.preventDefault()
     // An open dialog handles Esc itself; a dialog that is still loading is cancelled here.
     if (isDialogOpen && command.id === 'escape') return isDialogRendered() ? undefined : closeDialog(app.panels)
     if (isDialogOpen && chords.some(isSingleKey)) return

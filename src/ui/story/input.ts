@@ -31,7 +31,7 @@ const STORY_KEYS: Readonly<Record<string, StoryEvent>> = {
 }
 
 /** Handles an event, then updates the address and the focus. In the phase `told`, message `n` is being explained. */
-function act(story: StoryPage, event: StoryEvent): void {
+function dispatch(story: StoryPage, event: StoryEvent): void {
   const before = story.state
   story.send(event)
   const { state, host } = story
@@ -51,7 +51,7 @@ async function share(button: HTMLElement, story: StoryPage, openLab: OpenLab): P
 }
 
 function buttonHandlers(story: StoryPage, openLab: OpenLab): Readonly<Record<string, (button: HTMLElement) => void>> {
-  const dispatching = (event: StoryEvent) => () => act(story, event)
+  const dispatching = (event: StoryEvent) => () => dispatch(story, event)
   return {
     follow: dispatching({ do: 'next' }),
     next: dispatching({ do: 'next' }),
@@ -59,7 +59,7 @@ function buttonHandlers(story: StoryPage, openLab: OpenLab): Readonly<Record<str
     more: dispatching({ do: 'more' }),
     whole: dispatching({ do: 'whole' }),
     again: dispatching({ do: 'go', n: 1 }),
-    play: () => act(story, { do: story.state.isPlaying ? 'pause' : 'play' }),
+    play: () => dispatch(story, { do: story.state.isPlaying ? 'pause' : 'play' }),
     loop: () => story.toggleLoop(),
     lab: () => openLab(story.state.phase === 'told' ? story.handoverHere() : { isPlayground: true }),
     submit: () => openLab({ isPlayground: true, opensForm: true }),
@@ -88,6 +88,16 @@ export function showAddressedPage(story: StoryPage, openLab: OpenLab): boolean {
   return true
 }
 
+/** The lab's command id or the story's event that a key stands for, if any. */
+function bindingOf({ key, ctrlKey, metaKey, altKey, target }: KeyboardEvent): string | StoryEvent | undefined {
+  if ((ctrlKey || metaKey) && key.toLowerCase() === 'k') return 'palette'
+  // The user can turn off shortcuts that are a single printable character.
+  const isTurnedOff = /^\S$/.test(key) && !hasSingleKeys()
+  const activatesControl = (key === 'Enter' || key === ' ') && (target as Element).closest?.('button, a')
+  if (ctrlKey || metaKey || altKey || isTurnedOff || activatesControl) return undefined
+  return LAB_KEYS[key] ?? STORY_KEYS[key]
+}
+
 /** Adds listeners for buttons and keys; returns a function that removes them. */
 export function addStoryListeners(story: StoryPage, openLab: OpenLab): () => void {
   const { host } = story
@@ -103,17 +113,10 @@ export function addStoryListeners(story: StoryPage, openLab: OpenLab): () => voi
     run(button)
   }
   const onKey = (event: KeyboardEvent): void => {
-    const { key, ctrlKey, metaKey, altKey, target } = event
-    const isPalette = (ctrlKey || metaKey) && key.toLowerCase() === 'k'
-    const command = isPalette ? 'palette' : LAB_KEYS[key]
-    if (!isPalette && (ctrlKey || metaKey || altKey)) return
-    // The user can turn off shortcuts that are a single printable character.
-    if (!isPalette && /^\S$/.test(key) && !hasSingleKeys()) return
-    const activatesControl = (key === 'Enter' || key === ' ') && (target as Element).closest?.('button, a')
-    if (activatesControl) return
-    if (command !== undefined) openLab({ ...story.handoverHere(), command })
-    else if (STORY_KEYS[key]) act(story, STORY_KEYS[key])
-    else return
+    const binding = bindingOf(event)
+    if (binding === undefined) return
+    if (typeof binding === 'string') openLab({ ...story.handoverHere(), command: binding })
+    else dispatch(story, binding)
     event.preventDefault()
   }
   const onFiles = (event: DragEvent | ClipboardEvent): void => {

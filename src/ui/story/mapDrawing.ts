@@ -16,19 +16,19 @@ import { widthOf } from '../widgets/textWidth.ts'
 import { trackWidth, trackEnds } from './tracks.ts'
 
 /** Distance between tracks below which their numbers are placed at two heights, px. */
-const CLOSE_TRACKS = 22
+const CLOSE_TRACKS_PX = 22
 /** Distance of these heights from the middle of a track, px. */
-const LIFT = 9
+const NUMBER_OFFSET_PX = 9
 const LOW_BOX_PX = 60
 const NUMBER_RADIUS = { lowBox: 9, normal: 10 }
 
 /** Vertical offset of a message's number: the five close tracks between scheduler and master use two heights. */
 function numberOffset({ step, from, to }: StoryMessage, { boxes }: StoryLayout): number {
   const isSchedulerMaster = [from, to].every((role) => role === 'scheduler' || role === 'master')
-  if (!isSchedulerMaster || trackWidth(boxes.client) >= CLOSE_TRACKS) return 0
+  if (!isSchedulerMaster || trackWidth(boxes.client) >= CLOSE_TRACKS_PX) return 0
   // The first offer and its decline have the second and the fourth track.
   const isFirstRound = step === 2 || step === 3
-  return isFirstRound ? LIFT : -LIFT
+  return isFirstRound ? NUMBER_OFFSET_PX : -NUMBER_OFFSET_PX
 }
 
 /** A message's numbered arrow. `turn` is its position in a staggered animation. */
@@ -54,8 +54,8 @@ interface TextPosition {
   readonly x: number
   readonly y: number
   readonly anchor: 'start' | 'middle' | 'end'
-  /** Distance to the next track, px. */
-  readonly room: number
+  /** Distance to the next track, px; absent if none is in the way. */
+  readonly maxWidth?: number
 }
 
 /** Distances of a quote from the tracks and boxes, and from the quote down to its term, px. */
@@ -75,16 +75,16 @@ function stackedQuotePosition(message: StoryMessage, layout: StoryLayout): TextP
   if (isHorizontal) {
     const isBelow = x2 < x1 || agent.left - master.right < MIN_COLUMN_GAP
     const y = isBelow ? agent.bottom + STACKED.belowBox : agent.top - STACKED.aboveBox
-    return { x: (x1 + x2) / 2, y, anchor: 'middle', room: Infinity }
+    return { x: (x1 + x2) / 2, y, anchor: 'middle' }
   }
   const y = (y1 + y2) / 2 - STACKED.aboveMiddle
   const trackPx = trackWidth(master)
   const minX = (master.left + master.right) / 2 + OUTER_TRACK.aboveMaster * trackPx + STACKED.besideTracks
   const maxX = (agent.left + agent.right) / 2 - trackPx - STACKED.besideTracks
-  const isRight = message.from === 'executor' || message.to === 'executor'
-  return isRight
-    ? { x: maxX, y, anchor: 'end', room: maxX - minX }
-    : { x: Math.max(minX, Math.min(master.right, maxX - MIN_COLUMN_GAP)), y, anchor: 'start', room: maxX - minX }
+  const isInRightColumn = message.from === 'executor' || message.to === 'executor'
+  return isInRightColumn
+    ? { x: maxX, y, anchor: 'end', maxWidth: maxX - minX }
+    : { x: Math.max(minX, Math.min(master.right, maxX - MIN_COLUMN_GAP)), y, anchor: 'start', maxWidth: maxX - minX }
 }
 
 /** Text position of a message: next to its track, on the side with more room. */
@@ -93,27 +93,28 @@ function quotePosition(message: StoryMessage, layout: StoryLayout): TextPosition
   const { client, scheduler, agent, executor } = layout.boxes
   const { x1, y1, x2, y2 } = trackEnds(message, layout)
   const trackPx = trackWidth(client)
-  const middle = (client.left + client.right) / 2
+  const leftColumnX = (client.left + client.right) / 2
   const isHorizontal = x1 !== x2
-  const room = Infinity
-  // The report to the master has the lower of two horizontal tracks, so its text stands below them.
-  if (isHorizontal)
-    return { x: (x1 + x2) / 2, y: x2 < x1 ? y1 + WIDE.belowStart : agent.top - WIDE.aboveBox, anchor: 'middle', room }
+  if (isHorizontal) {
+    // The report to the master has the lower of two horizontal tracks, so its text stands below them.
+    const y = x2 < x1 ? y1 + WIDE.belowStart : agent.top - WIDE.aboveBox
+    return { x: (x1 + x2) / 2, y, anchor: 'middle' }
+  }
   const upper = Math.min(y1, y2)
   const isAboveScheduler = upper < scheduler.top
   const y = isAboveScheduler ? (y1 + y2) / 2 + WIDE.belowMiddle : upper + WIDE.belowStart
   if (message.from === 'executor' || message.to === 'executor')
-    return { x: (executor.left + executor.right) / 2 - trackPx - WIDE.leftOfTracks, y, anchor: 'end', room }
+    return { x: (executor.left + executor.right) / 2 - trackPx - WIDE.leftOfTracks, y, anchor: 'end' }
   if (message.meaning === 'offers')
-    return { x: middle - OUTER_TRACK.aboveMaster * trackPx - WIDE.leftOfTracks, y, anchor: 'end', room }
+    return { x: leftColumnX - OUTER_TRACK.aboveMaster * trackPx - WIDE.leftOfTracks, y, anchor: 'end' }
   const tracksToClear = isAboveScheduler ? OUTER_TRACK.aboveScheduler : OUTER_TRACK.aboveMaster
-  return { x: middle + tracksToClear * trackPx + WIDE.rightOfTracks, y, anchor: 'start', room }
+  return { x: leftColumnX + tracksToClear * trackPx + WIDE.rightOfTracks, y, anchor: 'start' }
 }
 
 /** Whether the texts of two messages have the same position. */
 export function haveSameQuotePosition(a: StoryMessage, b: StoryMessage, layout: StoryLayout): boolean {
-  const [one, other] = [quotePosition(a, layout), quotePosition(b, layout)]
-  return one.x === other.x && one.y === other.y
+  const [first, second] = [quotePosition(a, layout), quotePosition(b, layout)]
+  return first.x === second.x && first.y === second.y
 }
 
 /** Minimum distance between boxes for two lines of text. */
@@ -133,10 +134,10 @@ function leader(message: StoryMessage, { x, y, anchor }: TextPosition, layout: S
 
 export function quoteNode({ message, said, term, isNew }: MapQuote, layout: StoryLayout): SvgNode {
   const position = quotePosition(message, layout)
-  const { x, y, anchor, room } = position
+  const { x, y, anchor, maxWidth = Infinity } = position
   const place = { x, 'text-anchor': anchor }
   const { client, scheduler } = layout.boxes
-  const hasTerm = scheduler.top - client.bottom >= MIN_GAP_FOR_TWO_LINES_PX && widthOf(term, '400 14px') < room
+  const hasTerm = scheduler.top - client.bottom >= MIN_GAP_FOR_TWO_LINES_PX && widthOf(term, '400 14px') < maxWidth
   const termY = y + (layout.isStacked ? STACKED : WIDE).toTerm
   return svgNode('g', { key: `said ${message.step} ${message.sent}`, class: isNew ? 'said' : 'said before' }, [
     ...leader(message, position, layout),

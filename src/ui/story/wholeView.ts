@@ -27,6 +27,28 @@ const BRACKET_PX = { afterLanes: 34, maxOverhang: 13, clearance: 4, textLine: 18
 
 const GAP_ROWS = { beforeRequest: 0.36, beforeReport: 0.2 }
 
+export function wholePicture(
+  narrated: readonly StoryMessage[],
+  laterUpdates: readonly StoryMessage[],
+  places: StoryLayout,
+  words: StoryWords,
+): readonly SvgNode[] {
+  const messages = [...narrated, ...laterUpdates].sort((a, b) => a.sent - b.sent)
+  const layout = layoutOf(places.sequenceArea, messages, words)
+  // The same keys as in `stepView.ts`, so that the rows' elements are reused.
+  const keyOf = (message: StoryMessage): string =>
+    laterUpdates.includes(message) ? `echo ${laterUpdates.indexOf(message)}` : `told ${narrated.indexOf(message)}`
+  return [
+    ...LANES.map((role) => laneNode(role, layout, words, { until: layout.lifeEnd, isDimmed: false })),
+    ...messages.map((message, i) => {
+      const variant = laterUpdates.includes(message) ? 'past' : 'plain'
+      const row = rowNode({ key: keyOf(message), message, row: i + 1, variant, number: 0 }, layout)
+      return { ...row, children: [...row.children, labelNode(message, layout, words)] }
+    }),
+    ...bracketsOf(messages).map((bracket, i) => bracketNode(bracket, i, layout, words)),
+  ]
+}
+
 /** For each message, the sum of the additional gaps above it, in rows. */
 function cumulativeGaps(messages: readonly StoryMessage[]): readonly number[] {
   let sum = 0
@@ -95,7 +117,7 @@ function layoutOf(place: Bounds, messages: readonly StoryMessage[], words: Story
   }
 }
 
-function bracket({ kind, first, last }: Bracket, index: number, layout: Layout, words: StoryWords): SvgNode {
+function bracketNode({ kind, first, last }: Bracket, index: number, layout: Layout, words: StoryWords): SvgNode {
   const overhang = Math.min(BRACKET_PX.maxOverhang, layout.rowHeight / 2 - BRACKET_PX.clearance)
   const [y1, y2] = [layout.rowY(first + 1) - overhang, layout.rowY(last + 1) + overhang]
   const { bracketWidth, afterBracket } = layout.isTight ? TIGHT : ROOMY
@@ -113,28 +135,6 @@ function bracket({ kind, first, last }: Bracket, index: number, layout: Layout, 
       svgNode('text', { x: textX, y: y + BRACKET_PX.textLine * (i + 1), class: 'about' }, line),
     ),
   ])
-}
-
-export function wholePicture(
-  narrated: readonly StoryMessage[],
-  laterUpdates: readonly StoryMessage[],
-  places: StoryLayout,
-  words: StoryWords,
-): readonly SvgNode[] {
-  const messages = [...narrated, ...laterUpdates].sort((a, b) => a.sent - b.sent)
-  const layout = layoutOf(places.sequenceArea, messages, words)
-  // The same keys as in `stepView.ts`, so that the rows' elements are reused.
-  const keyOf = (message: StoryMessage): string =>
-    laterUpdates.includes(message) ? `echo ${laterUpdates.indexOf(message)}` : `told ${narrated.indexOf(message)}`
-  return [
-    ...LANES.map((role) => laneNode(role, layout, words, { until: layout.lifeEnd, isDimmed: false })),
-    ...messages.map((message, i) => {
-      const variant = laterUpdates.includes(message) ? 'past' : 'plain'
-      const row = rowNode({ key: keyOf(message), message, row: i + 1, variant, number: 0 }, layout)
-      return { ...row, children: [...row.children, labelNode(message, layout, words)] }
-    }),
-    ...bracketsOf(messages).map((one, i) => bracket(one, i, layout, words)),
-  ]
 }
 
 function labelNode(message: StoryMessage, layout: Layout, words: StoryWords): SvgNode {

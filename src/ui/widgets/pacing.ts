@@ -25,7 +25,7 @@ export class UpdateThrottle {
   private timer: ReturnType<typeof setTimeout> | undefined
   /** Time of the next update; null if the panel is up to date. */
   private dueAt: number | null = null
-  private shownAt = -Infinity
+  private updatedAt = -Infinity
   private movedAt = -Infinity
   /** Number of heavy updates in a row: a single one may be a pause of the machine. */
   private heavyUpdates = 0
@@ -47,21 +47,21 @@ export class UpdateThrottle {
   private scheduleWhilePlaying(now: number, isHeavy: boolean): void {
     if (this.dueAt !== null) return
     const isSingleStep = now - this.movedAt > STEP_MS
-    this.dueAt = this.nextUpdate('play', now, isHeavy && !isSingleStep)
-    this.timer = setTimeout(() => this.show(), this.dueAt - now)
+    this.dueAt = this.nextUpdateTime('play', now, isHeavy && !isSingleStep)
+    this.timer = setTimeout(() => this.renderAndMeasure(), this.dueAt - now)
   }
 
   /** Each move restarts the timer, so that it fires when the update is due or when the drag rests. */
   private scheduleWhileDragging(now: number, isHeavy: boolean): void {
     const isOverdue = this.dueAt !== null && this.dueAt <= now
     if (isOverdue) return
-    this.dueAt ??= this.nextUpdate('drag', now, isHeavy)
+    this.dueAt ??= this.nextUpdateTime('drag', now, isHeavy)
     clearTimeout(this.timer)
-    this.timer = setTimeout(() => this.show(), Math.min(this.dueAt - now, REST_MS))
+    this.timer = setTimeout(() => this.renderAndMeasure(), Math.min(this.dueAt - now, REST_MS))
   }
 
-  private nextUpdate(movement: Movement, now: number, isHeavy: boolean): number {
-    if (!isHeavy) return Math.max(this.shownAt + EVERY_MS[movement], now + this.staggerMs)
+  private nextUpdateTime(movement: Movement, now: number, isHeavy: boolean): number {
+    if (!isHeavy) return Math.max(this.updatedAt + EVERY_MS[movement], now + this.staggerMs)
     const everyMs = HEAVY_EVERY_MS[movement]
     return (Math.floor(now / everyMs) + 1) * everyMs
   }
@@ -70,10 +70,10 @@ export class UpdateThrottle {
   cancel(): void {
     clearTimeout(this.timer)
     this.dueAt = null
-    this.shownAt = performance.now()
+    this.updatedAt = performance.now()
   }
 
-  private show(): void {
+  private renderAndMeasure(): void {
     this.cancel()
     const startedAt = performance.now()
     this.render()

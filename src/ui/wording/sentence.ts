@@ -86,9 +86,9 @@ function messageSentence(record: Record<'from' | 'to' | 'name', string>, context
   const from = subjectName(words, standsFor(record.from))
   const to = record.to === 'client' ? words.t('name.you') : componentName(words, standsFor(record.to))
   const message = messageType ? messageText(words, messageType, 'figure') : record.name
+  if (lost !== null) return words.t('sentence.lost', { from, to, message, why: words.maybe(`lost.${lost}`, {}, lost) })
   const placeholders = placeholdersOf(words, body)
   const params = { ...placeholders, from, to, message, name: record.name }
-  if (lost !== null) return words.t('sentence.lost', { from, to, message, why: words.maybe(`lost.${lost}`, {}, lost) })
   // The most specific sentence wins: for the message's label (`figure`), for its wire name, or the generic one.
   const generic = words.t('sentence.message', { from, to, message })
   const fallback = words.maybe(`sentence.${record.name}`, params, generic)
