@@ -81,7 +81,7 @@ const doAddAgent = step(
 )
 
 /** Whether the agent was added with these resources in use. They are not `counted` until the framework is known. */
-function isListed({ state }: Harness, framework: string, use: Omit<Offer, 'framework'>): boolean {
+function agentHas({ state }: Harness, framework: string, use: Omit<Offer, 'framework'>): boolean {
   const row = heldRows(state).find((each) => !each.counted && isSelected(each, { ...use, framework }))
   return row !== undefined && containsResources(row.resources, use.resources)
 }
@@ -95,7 +95,7 @@ const doAddFramework = step(
   },
   (harness: Harness, info) => {
     if (knowsFramework(harness, info.framework)) return `${info.framework} is there already`
-    const stray = info.used.find((use) => knowsAgent(harness, use.agent) && !isListed(harness, info.framework, use))
+    const stray = info.used.find((use) => knowsAgent(harness, use.agent) && !agentHas(harness, info.framework, use))
     if (stray) return `${stray.agent} does not list ${formatResources(stray.resources)} as in use by ${info.framework}`
     frameworks.addFramework(harness.state, { ...info, capabilities: [...info.capabilities, 'MULTI_ROLE'] })
   },
@@ -209,8 +209,6 @@ export function performCommand(harness: Harness, record: unknown): string | null
   const { name, fields } = splitStep(record, 'do')
   const perform = Object.hasOwn(COMMANDS, name) ? COMMANDS[name] : undefined
   if (perform === undefined) return `'${name}' is not a command`
-  return perform(
-    harness,
-    fields.attributes === undefined ? fields : { ...fields, attributes: attributesOf(fields.attributes) },
-  )
+  if (fields.attributes === undefined) return perform(harness, fields)
+  return perform(harness, { ...fields, attributes: attributesOf(fields.attributes) })
 }

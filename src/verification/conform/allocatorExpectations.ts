@@ -31,22 +31,22 @@ function offersText(offers: readonly Offer[]): string {
   return sortedListText([...sums].map(([key, resources]) => `${key}: ${formatResources(resources)}`))
 }
 
-const takeOffers = (harness: Harness): string => offersText(harness.offers.splice(0))
+const drainOffers = (harness: Harness): string => offersText(harness.offers.splice(0))
 
 const expectOffers = step({ offers: required(OFFERS) }, (harness: Harness, { offers }) => {
-  const [got, wanted] = [takeOffers(harness), offersText(offers)]
+  const [got, wanted] = [drainOffers(harness), offersText(offers)]
   return got === wanted ? null : `offers ${got}; expected ${wanted}`
 })
 
 const expectOneOf = step({ alternatives: required(unlimitedList(OFFERS)) }, (harness: Harness, { alternatives }) => {
-  const [got, wanted] = [takeOffers(harness), alternatives.map(offersText)]
+  const [got, wanted] = [drainOffers(harness), alternatives.map(offersText)]
   return wanted.includes(got) ? null : `offers ${got}; expected one of ${wanted.join(' | ')}`
 })
 
 /** Parses each alternative of `oneOf` as an `offers` step, so that its schema errors have the same wording. */
 function alternativesError(alternatives: unknown): string | undefined {
   const parsed = asList(alternatives).map((offers) => parseRecord({ offers: required(OFFERS) }, { offers }))
-  return parsed.find((one) => !one.ok)?.error
+  return parsed.find((result) => !result.ok)?.error
 }
 
 /** Compares scalar resources; ranges such as ports are compared only if the expectation has any. */
@@ -78,8 +78,10 @@ const expectShares = step(
 )
 
 const expectFilters = step({ counts: required(unlimitedMap(NUMBER)) }, (harness: Harness, { counts: wanted }) => {
-  const wrong = Object.entries(wanted).find(([role, count]) => filterCount(harness.state, role) !== count)
-  return wrong ? `${filterCount(harness.state, wrong[0])} filters in ${wrong[0]}; expected ${wrong[1]}` : null
+  for (const [role, count] of Object.entries(wanted)) {
+    const actual = filterCount(harness.state, role)
+    if (actual !== count) return `${actual} filters in ${role}; expected ${count}`
+  }
 })
 
 const EXPECTATIONS: Readonly<Record<string, Step<Harness>>> = {

@@ -173,7 +173,8 @@ const expectAllocation = step(
     let sum: Resources = []
     for (const [name, byAgent] of harness.held) {
       for (const [heldOn, resources] of byAgent) {
-        if ((client ?? name) === name && (agent ?? heldOn) === heldOn) sum = addResources(sum, resources)
+        const isSelected = (client === undefined || client === name) && (agent === undefined || agent === heldOn)
+        if (isSelected) sum = addResources(sum, resources)
       }
     }
     return equalResources(sum, wanted) ? null : `'${formatResources(sum)}'; expected '${formatResources(wanted)}'`

@@ -18,6 +18,12 @@ export interface FuzzContext {
   readonly at: number
 }
 
+/** Draws an action with its arguments, or null if it is impossible. `fixed`: arguments that are already chosen. */
+export function drawAction(name: ActionName, context: FuzzContext, fixed: Keys = {}): Keys | null {
+  const keys = ACTION_GENERATORS[name](chooserAt(context), fixed)
+  return keys === null ? null : { atMs: context.at, do: name, ...keys, ...fixed }
+}
+
 export function frameworkIdsOfKind(document: ScenarioDocument, kind: string): string[] {
   return document.frameworks.filter((framework) => framework.kind === kind).map(({ id }) => id)
 }
@@ -89,10 +95,10 @@ function movableMessage({ rng, seen, at }: FuzzContext): string | null {
   if (seen.messages.length === 0) return null
   const recentMessages = seen.messages.slice(-12)
   const { id } = pick(rng, recentMessages)
-  const hash = id.lastIndexOf('#')
-  const newest = seen.messages.findLast((message) => message.id.startsWith(id.slice(0, hash + 1)))
-  const next = Number((newest?.id ?? id).slice(hash + 1)) + nextInt(rng, 1, 5)
-  return `${id.slice(0, hash)}#${next}`
+  const senderPrefix = id.slice(0, id.lastIndexOf('#') + 1)
+  const newestId = seen.messages.findLast((message) => message.id.startsWith(senderPrefix))?.id ?? id
+  const newestNumber = Number(newestId.slice(senderPrefix.length))
+  return `${senderPrefix}${newestNumber + nextInt(rng, 1, 5)}`
 }
 
 /** A template, sometimes with a package, health checks and simulated behaviour. */
@@ -157,10 +163,4 @@ function chooserAt(context: FuzzContext): Chooser {
     messageRoute: () => randomRoute(context),
     message: () => movableMessage(context),
   }
-}
-
-/** Draws an action with its arguments, or null if it is impossible. `fixed`: arguments that are already chosen. */
-export function drawAction(name: ActionName, context: FuzzContext, fixed: Keys = {}): Keys | null {
-  const keys = ACTION_GENERATORS[name](chooserAt(context), fixed)
-  return keys === null ? null : { atMs: context.at, do: name, ...keys, ...fixed }
 }

@@ -4,7 +4,7 @@
  * `step(rng, [minMs, maxMs], action, keys)` is one action of the fuzzer after a random delay, with its fixed arguments.
  */
 import { nextInt } from '#base/rng.ts'
-import type { AgentDocument, FrameworkDocument, ScenarioDocument } from '#model/scenario/document.ts'
+import type { FrameworkDocument, ScenarioDocument } from '#model/scenario/document.ts'
 import { frameworkIdsOfKind } from './actions.ts'
 import { chance, pick, weighted } from './cluster.ts'
 import { forFramework, step, type Step, type Sequence, NOW } from './sequence.ts'
@@ -55,6 +55,9 @@ function unreachableAfterMs({ master }: ScenarioDocument): number {
   return (master?.agentPingTimeoutMs ?? 15_000) * ((master?.maxAgentPingTimeouts ?? 5) + 1)
 }
 
+/** Delays the first step; the others follow it as before. */
+const delayedBy = (afterMs: number, steps: readonly Step[]) => steps.with(0, { ...(steps[0] as Step), afterMs })
+
 /** Agents are removed and their instances forgotten; when they return, Marathon does not know their tasks. */
 const unknownTasks: Sequence = (rng, document) => {
   const ids = frameworkIdsOfKind(document, 'marathon')
@@ -62,13 +65,12 @@ const unknownTasks: Sequence = (rng, document) => {
   if (ids.length === 0 || timeoutMs > 20_000) return [] // Too long for a fuzzed run.
   const framework = pick(rng, ids)
   const app = { id: '/lost', cmd: 'sleep 600', cpus: 0.1, mem: 32, instances: nextInt(rng, 1, 3) }
-  const links = document.agents.map(({ id }: AgentDocument) => ['master', id])
-  const [first, ...rest] = links.map((ends) => step(rng, NOW, 'healLink', { between: ends }))
-  const cuts = links.map((ends) => step(rng, NOW, 'cutLink', { between: ends }))
-  // Only the first cut and the first heal wait, so that all links change together.
-  const timedCuts = cuts.map((cut, k): Step => (k === 0 ? { ...cut, afterMs: nextInt(rng, 4000, 7000) } : cut))
-  const heals = first ? [{ ...first, afterMs: nextInt(rng, timeoutMs, timeoutMs + 8000) }, ...rest] : []
-  return [step(rng, NOW, 'submitApp', { framework, app }), ...timedCuts, ...heals]
+  const links = document.agents.map(({ id }) => ['master', id])
+  const heals = links.map((between) => step(rng, NOW, 'healLink', { between }))
+  const cuts = links.map((between) => step(rng, NOW, 'cutLink', { between }))
+  const delayedCuts = delayedBy(nextInt(rng, 4000, 7000), cuts)
+  const delayedHeals = delayedBy(nextInt(rng, timeoutMs, timeoutMs + 8000), heals)
+  return [step(rng, NOW, 'submitApp', { framework, app }), ...delayedCuts, ...delayedHeals]
 }
 
 /** Two or three nearly simultaneous requests: a lock or too many deployments may get a later one refused. */
@@ -90,7 +92,7 @@ const failingChecks = forFramework('marathon', (rng, framework) => {
   const failures = Array.from({ length: 3 }, () => step(rng, [500, 3000], 'setHealth', { healthy: false }))
   return [
     step(rng, NOW, 'submitApp', { framework, app }),
-    { ...failures[0], afterMs: nextInt(rng, 4000, 7000) } as Step,
+    ...delayedBy(nextInt(rng, 4000, 7000), failures.slice(0, 1)),
     ...failures,
   ]
 })

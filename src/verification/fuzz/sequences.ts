@@ -53,24 +53,17 @@ const cut: Sequence = (rng, document) => {
 /** All agents become unreachable and return about when the master removes them. */
 const partitionAllAgents: Sequence = (rng, document) => {
   const all = document.agents.map(({ id }) => ['master', id])
-  const [first, ...rest] = all.map((between) => step(rng, [3000, 9000], 'healLink', { between }))
+  const heals = all.map((between) => step(rng, [3000, 9000], 'healLink', { between }))
   const cuts = all.map((between) => step(rng, NOW, 'cutLink', { between }))
-  return [...cuts, ...(first ? [first] : []), ...rest.map((one) => ({ ...one, afterMs: nextInt(rng, 0, 500) }))]
+  // The first heal keeps its long delay; the others follow it closely.
+  return [...cuts, ...heals.map((heal, i) => (i === 0 ? heal : { ...heal, afterMs: nextInt(rng, 0, 500) }))]
 }
 
 /** An app is submitted, followed by one or two changes. Ids are drawn separately, so a change may name a missing app. */
 const app = forFramework('marathon', (rng, framework) => {
   const id = pick(rng, ['/web', '/db', '/shop/cart'])
-  const changes = [
-    'updateApp',
-    'scaleApp',
-    'restartApp',
-    'destroyApp',
-    'destroyApp',
-    'resetDelay',
-    'killTask',
-    'setHealth',
-  ] as const
+  const deployments = ['updateApp', 'scaleApp', 'restartApp', ...weighted(2, 'destroyApp')] as const
+  const changes = [...deployments, 'resetDelay', 'killTask', 'setHealth'] as const
   const followUps = Array.from({ length: nextInt(rng, 1, 2) }, (): Step => {
     const name = pick(rng, changes)
     if (name === 'killTask' || name === 'setHealth') return step(rng, LATER, name, {})

@@ -2,7 +2,9 @@
  * Computes the earliest time at which an offer was possible. The offer follows at most one batch interval later: a
  * filter of 5 s lasts 5 to 6 s, because only the batch run offers the resources again. Source: hierarchical.cpp,
  * recoverResources, expire.
- * A batch is the allocator's periodic run. `offerTimes.ts` uses this to compare real and simulated offers.
+ *
+ * A batch is the allocator's periodic run. Example: a task ends at 3 s and releases its CPUs, and the framework has
+ * declined that agent until 7 s. An offer is possible from the later of the two, 7 s.
  */
 import { containsResources, parseResources, type Resources } from '#model/resources.ts'
 import { effectiveTime, isUpdate, type LoggedEvent, type LoggedOffer } from './eventLog.ts'
@@ -46,7 +48,7 @@ function isFilteredBy(answer: LoggedEvent, answered: SentOffer, later: SentOffer
 }
 
 /** An event that names no agent or framework may concern any. */
-const mayBe = (named: string | null, id: string | null): boolean => named === null || named === id
+const mayConcern = (named: string | null, id: string | null): boolean => named === null || named === id
 
 /** Makes a function that tells when an offer of this log became possible, or null if that is unknown. */
 export function makeEarliestOfferTime({ log: { items }, index }: ComparedLog, intervalMs: number) {
@@ -61,11 +63,11 @@ export function makeEarliestOfferTime({ log: { items }, index }: ComparedLog, in
   /** The time at which an event may have made the offer's resources available; null if it cannot have. */
   function releaseTime(event: LoggedEvent, { agent, framework }: SentOffer): number | null {
     if (isUpdate(event) && TERMINAL.test(event.latestState ?? event.state ?? ''))
-      return mayBe(index.agentByTaskKey.get(taskKey(event.framework, event.task)) ?? null, agent) ? event.at : null
+      return mayConcern(index.agentByTaskKey.get(taskKey(event.framework, event.task)) ?? null, agent) ? event.at : null
     const isRelease =
       endedOffers.get(event)?.some((ended) => ended.agent === agent) ||
-      (SUBSCRIPTIONS.has(event.name) && mayBe(event.framework, framework)) ||
-      (ADMISSIONS.has(event.name) && mayBe(agentEndpoint(event), agent)) ||
+      (SUBSCRIPTIONS.has(event.name) && mayConcern(event.framework, framework)) ||
+      (ADMISSIONS.has(event.name) && mayConcern(agentEndpoint(event), agent)) ||
       event.name === 'TEARDOWN' ||
       event.kind === 'broken'
     return isRelease ? effectiveTime(event) : null

@@ -1,4 +1,4 @@
-/** Pairs the closed connections in a recording (`theirs`) with those in the simulated run (`ours`), by their two ends. */
+/** Pairs the closed connections in a recording (`real`) with those in the simulated run (`sim`), by their two ends. */
 import { pushTo } from '#base/collections.ts'
 import type { LoggedEvent, Actor } from './eventLog.ts'
 import type { ComparedLog } from './names.ts'
@@ -27,9 +27,9 @@ function brokenLinksByEnds(side: ComparedLog): ReadonlyMap<string, readonly Logg
 }
 
 /** Pairs the k-th recorded break between two ends with the k-th simulated one. Surplus breaks are left out. */
-export function pairBrokenLinks(theirs: ComparedLog, ours: ComparedLog) {
-  const simulated = brokenLinksByEnds(ours)
-  return [...brokenLinksByEnds(theirs)].flatMap(([ends, recorded]) =>
+export function pairBrokenLinks(real: ComparedLog, sim: ComparedLog) {
+  const simulated = brokenLinksByEnds(sim)
+  return [...brokenLinksByEnds(real)].flatMap(([ends, recorded]) =>
     (simulated.get(ends) ?? []).flatMap((event, k) => (recorded[k] ? [[recorded[k], event] as const] : [])),
   )
 }

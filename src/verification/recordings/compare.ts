@@ -11,7 +11,7 @@ import type { TraceStore } from '#model/trace/store.ts'
 import { withoutLastCall, withoutLateShutdowns } from './lastCall.ts'
 import { matchLogs, type Difference, type Sides } from './matching.ts'
 import { indexNames, withExecutorFrameworks } from './nameIndex.ts'
-import { type Pairing, OWN_NAMES, pairAllNames } from './names.ts'
+import { type Pairing, UNTRANSLATED_NAMES, pairAllNames } from './names.ts'
 import { recordedLog } from './recorded.ts'
 import { simulatedLog } from './simulated.ts'
 import type { EventLog } from './eventLog.ts'
@@ -23,27 +23,25 @@ import { offerDifferences } from './offerTimes.ts'
 export function compareRecording(trace: TraceStore, scenario: Scenario, recording: string): readonly string[] {
   const read = recordedLog(recording)
   if (!read.ok) return [read.error]
-  // Throughout this folder, `theirs` is the recording and `ours` the simulated run.
-  const theirs = prepareLog(read.value, read.value.endMs)
-  const ours = prepareLog(simulatedLog(trace, scenario), read.value.endMs)
-  const differences = fewestDifferences([...theirs.index.tasksByFramework.keys()], (pairing) => {
-    const names = pairAllNames(theirs.index, ours.index, pairing)
-    const ownNames = { ...OWN_NAMES, distinguishesSchedulers: names.distinguishesSchedulers }
-    return differencesOf({ trace, scenario, theirs: { ...theirs, names }, ours: { ...ours, names: ownNames } })
+  const real = prepareLog(read.value, read.value.endMs)
+  const sim = prepareLog(simulatedLog(trace, scenario), read.value.endMs)
+  const differences = fewestDifferences([...real.index.tasksByFramework.keys()], (pairing) => {
+    const names = pairAllNames(real.index, sim.index, pairing)
+    const ownNames = { ...UNTRANSLATED_NAMES, distinguishesSchedulers: names.distinguishesSchedulers }
+    return differencesOf({ trace, scenario, real: { ...real, names }, sim: { ...sim, names: ownNames } })
   })
   return [...differences].sort((a, b) => a.at - b.at).map(({ text }) => text)
 }
 
 /**
  * Tries other pairings of equal tasks and agents, and returns the fewest differences: it is random which of several
- * equal tasks ends first, and which of several equal agents gets it. `byTasks` pairs agents by their tasks; `byEnding`
- * pairs a framework's tasks in the order of their end. A change is kept if it helps.
+ * equal tasks ends first, and which of several equal agents gets it. A change is kept if it helps.
  */
 function fewestDifferences(
   frameworks: readonly string[],
   differencesBy: (pairing: Pairing) => readonly Difference[],
 ): readonly Difference[] {
-  let pairing: Pairing = { byEnding: new Set(), byTasks: false }
+  let pairing: Pairing = { pairedByEnd: new Set(), agentsByTasks: false }
   let fewest = differencesBy(pairing)
   const keepIfBetter = (change: Partial<Pairing>): void => {
     if (fewest.length === 0) return
@@ -51,8 +49,8 @@ function fewestDifferences(
     const differences = differencesBy(other)
     if (differences.length < fewest.length) [fewest, pairing] = [differences, other]
   }
-  keepIfBetter({ byTasks: true })
-  for (const framework of frameworks) keepIfBetter({ byEnding: new Set([...pairing.byEnding, framework]) })
+  keepIfBetter({ agentsByTasks: true })
+  for (const framework of frameworks) keepIfBetter({ pairedByEnd: new Set([...pairing.pairedByEnd, framework]) })
   return fewest
 }
 

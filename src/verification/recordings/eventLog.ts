@@ -88,20 +88,11 @@ export function makeLoggedEvent(
   }
 }
 
-const UPDATES: ReadonlySet<string> = new Set(['StatusUpdateMessage', 'UPDATE'])
-const OFFERS: ReadonlySet<string> = new Set(['ResourceOffersMessage', 'OFFERS'])
+type Named = Pick<LoggedEvent, 'name'>
 
-export function isUpdate({ name }: Pick<LoggedEvent, 'name'>): boolean {
-  return UPDATES.has(name)
-}
-
-export function isAcknowledgement({ name }: Pick<LoggedEvent, 'name'>): boolean {
-  return ACKNOWLEDGEMENTS.has(name)
-}
-
-export function isOffers({ name }: Pick<LoggedEvent, 'name'>): boolean {
-  return OFFERS.has(name)
-}
+export const isUpdate = ({ name }: Named): boolean => name === 'StatusUpdateMessage' || name === 'UPDATE'
+export const isOffers = ({ name }: Named): boolean => name === 'ResourceOffersMessage' || name === 'OFFERS'
+export const isAcknowledgement = ({ name }: Named): boolean => ACKNOWLEDGEMENTS.has(name)
 
 /** Time at which an event took effect. */
 export const effectiveTime = ({ receivedAt, at }: LoggedEvent): number => receivedAt ?? at

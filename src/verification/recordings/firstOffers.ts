@@ -39,13 +39,13 @@ function groupedLike(firsts: readonly FirstOffer[], sizes: readonly number[]): s
   return sizes.map((size) => remaining.splice(0, size).sort().join(' + ')).join(', ')
 }
 
-/** `theirs` is the recording, `ours` the simulation. The orders need to agree under only one side's grouping by time. */
-export function firstOffersDifference({ theirs, ours }: Sides): readonly Difference[] {
+/** `real` is the recording, `sim` the simulation. The orders need to agree under only one side's grouping by time. */
+export function firstOffersDifference({ real, sim }: Sides): readonly Difference[] {
   // Skips clusters whose agents are not all identical.
-  if (theirs.index.agentsByResources.size > 1 || ours.index.agentsByResources.size > 1) return []
-  const recorded = firstOffersOf(theirs)
+  if (real.index.agentsByResources.size > 1 || sim.index.agentsByResources.size > 1) return []
+  const recorded = firstOffersOf(real)
   // Only the order counts here. matching.ts reports the offers that one side lacks.
-  const simulated = firstOffersOf(ours).slice(0, recorded.length)
+  const simulated = firstOffersOf(sim).slice(0, recorded.length)
   const groupings = [recorded, simulated].map((firsts) =>
     groupAdjacent(firsts, isSimultaneous).map(({ length }) => length),
   )

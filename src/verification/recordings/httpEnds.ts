@@ -9,6 +9,13 @@
  */
 import { labelOf, type Labels, labelsOf, type Line, nameOf, roleOf, text } from './lines.ts'
 
+/** The same lines with both ends of each call and event, as far as they are known. */
+export function withHttpEndpoints(lines: readonly Line[]): readonly Line[] {
+  const withReceivers = lines.map((_, index) => withReceiver(lines, index))
+  const labels = labelsOf(withReceivers)
+  return withReceivers.map((_, index) => withCaller(withReceivers, index, labels))
+}
+
 /** Whether a line is the SUBSCRIBED event of a scheduler, not of an executor. */
 function isSubscribedEvent(line: Line, frameworkId: string | null): boolean {
   const isAnswer = nameOf(line) === 'SUBSCRIBED' && roleOf(line['to']) === 'framework'
@@ -21,22 +28,16 @@ function nextSubscribed(lines: readonly Line[], index: number, frameworkId: stri
   return labelOf(answer?.['to'])
 }
 
-/** Label of the process that last subscribed for the framework: after a takeover, the new scheduler. */
-function lastSubscribed(lines: readonly Line[], index: number, frameworkId: string): string | null {
-  const before = lines
-    .slice(0, index)
-    .findLast((line) => text(line['framework']) === frameworkId && isSubscribedEvent(line, frameworkId))
-  return labelOf(before?.['to'])
-}
-
 /** Label of the scheduler that makes the call in line `index`. */
 function callerOf(lines: readonly Line[], index: number, { frameworks }: Labels): string | null {
   const line = lines[index] as Line
   const frameworkId = text(line['framework'])
   const isSubscribe = nameOf(line) === 'SUBSCRIBE'
   if (frameworkId !== null) {
-    const findSubscriber = isSubscribe ? nextSubscribed : lastSubscribed
-    const subscriber = findSubscriber(lines, index, frameworkId)
+    // A SUBSCRIBE is from the process that gets the next answer. Other calls are from the last subscriber.
+    const isOwnAnswer = (other: Line) => other['framework'] === frameworkId && isSubscribedEvent(other, frameworkId)
+    const lastSubscriber = labelOf(lines.slice(0, index).findLast(isOwnAnswer)?.['to'])
+    const subscriber = isSubscribe ? nextSubscribed(lines, index, frameworkId) : lastSubscriber
     // If no SUBSCRIBED was recorded, take any process of that framework.
     return subscriber ?? [...frameworks.keys()].find((label) => frameworks.get(label) === frameworkId) ?? null
   }
@@ -75,11 +76,4 @@ function withReceiver(lines: readonly Line[], index: number): Line {
   const frameworkId = text(line['framework']) ?? text(newest?.['framework'])
   // The process has no label in the recording, so the framework's id serves as one.
   return frameworkId === null ? line : { ...line, to: `fw:${frameworkId}` }
-}
-
-/** The same lines with both ends of each call and event, as far as they are known. */
-export function withHttpEndpoints(lines: readonly Line[]): readonly Line[] {
-  const withReceivers = lines.map((_, index) => withReceiver(lines, index))
-  const labels = labelsOf(withReceivers)
-  return withReceivers.map((_, index) => withCaller(withReceivers, index, labels))
 }

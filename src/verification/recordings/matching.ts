@@ -11,12 +11,12 @@ import type { ComparedLog } from './names.ts'
 import type { LoggedEvent } from './eventLog.ts'
 import { strandsOf, type StrandItem } from './topics.ts'
 
-/** `theirs`: the recording of a real cluster. `ours`: the simulated run, with its trace and scenario. */
+/** `real`: the recording of a real cluster. `sim`: the simulated run, with its trace and scenario. */
 export interface Sides {
   readonly trace: TraceStore
   readonly scenario: Scenario
-  readonly theirs: ComparedLog
-  readonly ours: ComparedLog
+  readonly real: ComparedLog
+  readonly sim: ComparedLog
 }
 
 export interface Difference {
@@ -26,8 +26,8 @@ export interface Difference {
 }
 
 export interface Pair {
-  readonly theirs: StrandItem
-  readonly ours: StrandItem
+  readonly real: StrandItem
+  readonly sim: StrandItem
 }
 
 /** Simulated messages within this time before the recording's end may have occurred after it in the real cluster. */
@@ -44,6 +44,22 @@ const AFTER_LAUNCH: ReadonlySet<string> = new Set([
   'RegisterExecutorMessage',
   'ACKNOWLEDGE',
 ])
+
+export function matchLogs({ trace, scenario, real, sim }: Sides) {
+  const strands = comparableStrands(real, sim)
+  const pairs = strands.flatMap(({ realItems, simItems }) => pairStrands(realItems, simItems))
+  const paired = new Set(pairs.flatMap((pair) => [pair.real, pair.sim]))
+  const isUnpaired = (item: StrandItem): boolean => !paired.has(item)
+  // If the simulation runs ahead of the recording, the recording's end corresponds to an earlier simulated time.
+  const isLate = makeIsLate(trace, scenario, real.log.endMs + Math.min(0, medianShiftMs(pairs)))
+  const differences = strands.flatMap(({ realItems, simItems }) => {
+    // Leaves out the simulated messages at the end of a strand that are later than the recording's end.
+    const lastInTime = simItems.findLastIndex((item) => paired.has(item) || !isLate(item))
+    const inTime = simItems.slice(0, lastInTime + 1)
+    return strandDifferences(realItems.filter(isUnpaired), inTime.filter(isUnpaired))
+  })
+  return { pairs, differences: [...differences, ...receptionDifferences(pairs, real.log.endMs, sim.log.endMs)] }
+}
 
 /**
  * Whether the recorder left out some kinds of messages. We tell by a launch or an admission without any of the messages
@@ -66,45 +82,46 @@ export function describeMessage({ strand, signature }: StrandItem): string {
 
 /** Median delay of the simulated messages relative to the recorded ones; below 0 if the simulation is ahead. */
 function medianShiftMs(pairs: readonly Pair[]): number {
-  return median(pairs.map(({ theirs, ours }) => ours.event.at - theirs.event.at)) || 0
+  return median(pairs.map(({ real, sim }) => sim.event.at - real.event.at)) || 0
 }
 
 type Strand = readonly StrandItem[]
 
-function pairStrands(theirs: Strand, ours: Strand): readonly Pair[] {
+function pairStrands(real: Strand, sim: Strand): readonly Pair[] {
   const keysOf = (items: readonly StrandItem[]) => items.map(({ signature }) => signature)
-  const indexes = align(keysOf(theirs), keysOf(ours))
-  return indexes.map(([a, b]) => ({ theirs: theirs[a] as StrandItem, ours: ours[b] as StrandItem }))
+  const indexes = align(keysOf(real), keysOf(sim))
+  return indexes.map(([a, b]) => ({ real: real[a] as StrandItem, sim: sim[b] as StrandItem }))
 }
 
 /** One difference for each message without a counterpart; two with the same name count as one difference. */
-function strandDifferences(theirs: Strand, ours: Strand): readonly Difference[] {
-  const ourRest = new Set(ours)
-  const differences = theirs.map((item): Difference => {
+function strandDifferences(real: Strand, sim: Strand): readonly Difference[] {
+  const simRest = new Set(sim)
+  const differences = real.map((item): Difference => {
     const { at, name } = item.event
-    const equal = [...ourRest].find(({ signature }) => signature === item.signature)
-    const counterpart = equal ?? [...ourRest].find(({ event }) => event.name === name)
+    const equal = [...simRest].find(({ signature }) => signature === item.signature)
+    const counterpart = equal ?? [...simRest].find(({ event }) => event.name === name)
     const when = `recorded at ${secondsLabel(at)}`
     if (!counterpart) return { at, text: `${describeMessage(item)}: ${when}, missing in ours` }
-    ourRest.delete(counterpart)
-    const ourTime = secondsLabel(counterpart.event.at)
-    if (equal) return { at, text: `${describeMessage(item)}: in another order (${when}, ours at ${ourTime})` }
-    return { at, text: `${describeMessage(item)}: ${when}, ours is ${counterpart.signature} at ${ourTime}` }
+    simRest.delete(counterpart)
+    const simTime = secondsLabel(counterpart.event.at)
+    if (equal) return { at, text: `${describeMessage(item)}: in another order (${when}, ours at ${simTime})` }
+    return { at, text: `${describeMessage(item)}: ${when}, ours is ${counterpart.signature} at ${simTime}` }
   })
-  const extra = [...ourRest].map((item) => ({
+  const extra = [...simRest].map((item) => ({
     at: item.event.at,
     text: `${describeMessage(item)}: ours at ${secondsLabel(item.event.at)}, not recorded`,
   }))
   return [...differences, ...extra]
 }
 
-function receptionDifferences(pairs: readonly Pair[], endMs: number, ourEndMs: number): readonly Difference[] {
-  return pairs.flatMap(({ theirs, ours }): readonly Difference[] => {
-    const [their, our] = [theirs.event, ours.event]
-    const isUnderWay = their.at > endMs - TAIL_MS || our.at > ourEndMs - TAIL_MS
-    if ((their.receivedAt === null) === (our.receivedAt === null) || isUnderWay) return []
-    const what = their.receivedAt === null ? 'never received there, received in ours' : 'received there, lost in ours'
-    return [{ at: their.at, text: `${describeMessage(theirs)}: recorded at ${secondsLabel(their.at)}: ${what}` }]
+function receptionDifferences(pairs: readonly Pair[], endMs: number, simEndMs: number): readonly Difference[] {
+  return pairs.flatMap(({ real, sim }): readonly Difference[] => {
+    const [recorded, simulated] = [real.event, sim.event]
+    const isUnderWay = recorded.at > endMs - TAIL_MS || simulated.at > simEndMs - TAIL_MS
+    if ((recorded.receivedAt === null) === (simulated.receivedAt === null) || isUnderWay) return []
+    const what =
+      recorded.receivedAt === null ? 'never received there, received in ours' : 'received there, lost in ours'
+    return [{ at: recorded.at, text: `${describeMessage(real)}: recorded at ${secondsLabel(recorded.at)}: ${what}` }]
   })
 }
 
@@ -123,29 +140,14 @@ function makeIsLate(trace: TraceStore, scenario: Scenario, endMs: number): (item
 }
 
 /** Each strand in both logs, without the kinds of messages that the recorder left out. */
-function comparableStrands(theirs: ComparedLog, ours: ComparedLog) {
-  const [recorded, simulated] = [strandsOf(theirs), strandsOf(ours)]
+function comparableStrands(real: ComparedLog, sim: ComparedLog) {
+  const [recorded, simulated] = [strandsOf(real), strandsOf(sim)]
   const recordedKinds = new Set([...recorded.values()].flat().map(({ messageKind }) => messageKind))
-  const shortened = isShortened(theirs.log.items)
+  const shortened = isShortened(real.log.items)
   const isCompared = ({ messageKind, event }: StrandItem): boolean =>
     recordedKinds.has(messageKind) || (!shortened && !NOISE.has(event.name))
   return [...new Set([...recorded.keys(), ...simulated.keys()])].map((strand) => ({
-    theirItems: recorded.get(strand) ?? [],
-    ourItems: (simulated.get(strand) ?? []).filter(isCompared),
+    realItems: recorded.get(strand) ?? [],
+    simItems: (simulated.get(strand) ?? []).filter(isCompared),
   }))
-}
-
-export function matchLogs({ trace, scenario, theirs, ours }: Sides) {
-  const strands = comparableStrands(theirs, ours)
-  const pairs = strands.flatMap(({ theirItems, ourItems }) => pairStrands(theirItems, ourItems))
-  const paired = new Set(pairs.flatMap((pair) => [pair.theirs, pair.ours]))
-  const isUnpaired = (item: StrandItem): boolean => !paired.has(item)
-  // If the simulation runs ahead of the recording, the recording's end corresponds to an earlier simulated time.
-  const isLate = makeIsLate(trace, scenario, theirs.log.endMs + Math.min(0, medianShiftMs(pairs)))
-  const differences = strands.flatMap(({ theirItems, ourItems }) => {
-    // Leaves out the simulated messages at the end of a strand that are later than the recording's end.
-    const inTime = ourItems.slice(0, ourItems.findLastIndex((item) => paired.has(item) || !isLate(item)) + 1)
-    return strandDifferences(theirItems.filter(isUnpaired), inTime.filter(isUnpaired))
-  })
-  return { pairs, differences: [...differences, ...receptionDifferences(pairs, theirs.log.endMs, ours.log.endMs)] }
 }

@@ -24,6 +24,29 @@ export interface NameIndex {
 /** Several frameworks may have tasks with the same id. */
 export const taskKey = (framework: string | null, task: string | null): string => `${framework ?? ''}/${task ?? ''}`
 
+export function indexNames({ items }: EventLog): NameIndex {
+  const schedulersByFramework = new Map<string, string[]>()
+  const agentsByResources = new Map<string, string[]>()
+  const tasksByFramework = new Map<string, string[]>()
+  for (const { framework, from, to, task, name, resources, launches } of items) {
+    if (name === 'RegisterSlaveMessage') addOnce(agentsByResources, resources ?? '', from.id)
+    for (const launch of launches) addOnce(tasksByFramework, framework ?? '', launch.task)
+    if (framework === null) continue
+    if (task !== null) addOnce(tasksByFramework, framework, task)
+    for (const { role, id } of [from, to]) if (role === 'framework') addOnce(schedulersByFramework, framework, id)
+  }
+  return {
+    frameworks: frameworksOf(items),
+    schedulersByFramework,
+    agentsByResources,
+    tasksByFramework,
+    endOrderByFramework: inOrderOfEnd(items, tasksByFramework),
+    executorsByFramework: customExecutors(items, tasksByFramework),
+    agentByTaskKey: agentsByTask(items),
+    frameworkByExecutorKey: frameworksByExecutor(items),
+  }
+}
+
 function addOnce(lists: Map<string, string[]>, key: string, value: string): void {
   if (!lists.get(key)?.includes(value)) pushTo(lists, key, value)
 }
@@ -105,29 +128,6 @@ function customExecutors(items: readonly LoggedEvent[], tasks: Lists): Lists {
   }
   sortByTask(executors, tasks, items)
   return executors
-}
-
-export function indexNames({ items }: EventLog): NameIndex {
-  const schedulersByFramework = new Map<string, string[]>()
-  const agentsByResources = new Map<string, string[]>()
-  const tasksByFramework = new Map<string, string[]>()
-  for (const { framework, from, to, task, name, resources, launches } of items) {
-    if (name === 'RegisterSlaveMessage') addOnce(agentsByResources, resources ?? '', from.id)
-    for (const launch of launches) addOnce(tasksByFramework, framework ?? '', launch.task)
-    if (framework === null) continue
-    if (task !== null) addOnce(tasksByFramework, framework, task)
-    for (const { role, id } of [from, to]) if (role === 'framework') addOnce(schedulersByFramework, framework, id)
-  }
-  return {
-    frameworks: frameworksOf(items),
-    schedulersByFramework,
-    agentsByResources,
-    tasksByFramework,
-    endOrderByFramework: inOrderOfEnd(items, tasksByFramework),
-    executorsByFramework: customExecutors(items, tasksByFramework),
-    agentByTaskKey: agentsByTask(items),
-    frameworkByExecutorKey: frameworksByExecutor(items),
-  }
 }
 
 /**

@@ -1,5 +1,5 @@
 /**
- * Compares the times of offers in a real cluster's recording (`theirs`) and the simulated run (`ours`). A batch is the
+ * Compares the times of offers in a real cluster's recording (`real`) and the simulated run (`sim`). A batch is the
  * allocator's periodic run. The batches of the two are not in step, so we check only that an offer comes with the first
  * batch after it became possible, and that the recorded batches are whole intervals apart.
  */
@@ -20,27 +20,40 @@ const EARLY_MS = 20
 /** An offer of a periodic allocation, and the ms since it became possible in each log; null if unknown. */
 interface BatchOffer {
   readonly pair: Pair
-  readonly theirWaitMs: number | null
-  readonly ourWaitMs: number | null
+  readonly realWaitMs: number | null
+  readonly simWaitMs: number | null
 }
 
-function waitedFor(earliestTime: ReturnType<typeof makeEarliestOfferTime>, { event, offer }: Pair['ours']) {
+export function offerDifferences({ trace, scenario, real, sim }: Sides, pairs: readonly Pair[]): Difference[] {
+  const intervalMs = scenario.master.allocationIntervalMs
+  const recorded = makeEarliestOfferTime(real, intervalMs)
+  const simulated = makeEarliestOfferTime(sim, intervalMs)
+  const batches = pairs
+    .filter(({ sim: { offer, event } }) => offer !== null && rootCauseOf(trace, event.position).root === BATCH_TIMER)
+    .map((pair) => ({
+      pair,
+      realWaitMs: waitedFor(recorded, pair.real),
+      simWaitMs: waitedFor(simulated, pair.sim),
+    }))
+  const late = batches.flatMap((batch) => batchDifference(batch, intervalMs) ?? [])
+  return [...late, ...phaseDifferences(batches, intervalMs)]
+}
+
+function waitedFor(earliestTime: ReturnType<typeof makeEarliestOfferTime>, { event, offer }: Pair['sim']) {
   const since = offer && earliestTime(event, offer)
   return since === null ? null : event.at - since
 }
 
-function batchDifference({ pair, theirWaitMs, ourWaitMs }: BatchOffer, intervalMs: number): Difference | null {
-  if (theirWaitMs === null || ourWaitMs === null) return null
+function batchDifference({ pair, realWaitMs, simWaitMs }: BatchOffer, intervalMs: number): Difference | null {
+  if (realWaitMs === null || simWaitMs === null) return null
   const maxWaitMs = intervalMs + LATENCY_MS / 2
   const inBatch = (wait: number): boolean => wait >= -EARLY_MS && wait <= maxWaitMs
   // If the simulated offer missed the first batch too, the two waits need only be within one batch of each other.
-  const alike = inBatch(ourWaitMs) ? inBatch(theirWaitMs) : Math.abs(theirWaitMs - ourWaitMs) <= maxWaitMs
+  const alike = inBatch(simWaitMs) ? inBatch(realWaitMs) : Math.abs(realWaitMs - simWaitMs) <= maxWaitMs
   if (alike) return null
-  const { at } = pair.theirs.event
-  return {
-    at,
-    text: `${describeMessage(pair.theirs)}: offered ${secondsLabel(theirWaitMs)} after it could be, ours after ${secondsLabel(ourWaitMs)} (one batch takes ${intervalMs} ms)`,
-  }
+  const { at } = pair.real.event
+  const waits = `offered ${secondsLabel(realWaitMs)} after it could be, ours after ${secondsLabel(simWaitMs)}`
+  return { at, text: `${describeMessage(pair.real)}: ${waits} (one batch takes ${intervalMs} ms)` }
 }
 
 /**
@@ -49,8 +62,8 @@ function batchDifference({ pair, theirWaitMs, ourWaitMs }: BatchOffer, intervalM
  */
 function phaseDifferences(batches: readonly BatchOffer[], intervalMs: number): readonly Difference[] {
   const offers = batches
-    .filter(({ theirWaitMs }) => theirWaitMs === null || theirWaitMs > PHASE_TOLERANCE_MS)
-    .map(({ pair }) => pair.theirs)
+    .filter(({ realWaitMs }) => realWaitMs === null || realWaitMs > PHASE_TOLERANCE_MS)
+    .map(({ pair }) => pair.real)
     .sort((a, b) => a.event.at - b.event.at)
   return offers.flatMap((recorded, index): readonly Difference[] => {
     const before = offers[index - 1]
@@ -62,19 +75,4 @@ function phaseDifferences(batches: readonly BatchOffer[], intervalMs: number): r
     const text = `${describeMessage(recorded)}: recorded at ${secondsLabel(recorded.event.at)}, ${secondsLabel(gap)} after the batch before: no whole number of intervals`
     return [{ at: recorded.event.at, text }]
   })
-}
-
-export function offerDifferences({ trace, scenario, theirs, ours }: Sides, pairs: readonly Pair[]): Difference[] {
-  const intervalMs = scenario.master.allocationIntervalMs
-  const recorded = makeEarliestOfferTime(theirs, intervalMs)
-  const simulated = makeEarliestOfferTime(ours, intervalMs)
-  const batches = pairs
-    .filter(({ ours: { offer, event } }) => offer !== null && rootCauseOf(trace, event.position).root === BATCH_TIMER)
-    .map((pair) => ({
-      pair,
-      theirWaitMs: waitedFor(recorded, pair.theirs),
-      ourWaitMs: waitedFor(simulated, pair.ours),
-    }))
-  const late = batches.flatMap((batch) => batchDifference(batch, intervalMs) ?? [])
-  return [...late, ...phaseDifferences(batches, intervalMs)]
 }

@@ -20,6 +20,20 @@ import {
   isOfferAnswer,
 } from './eventLog.ts'
 
+/** Parses a recording. The recording ends where the test begins its clean-up, or with the last line. */
+export function recordedLog(source: string): Result<EventLog, string> {
+  const read = readLines(source)
+  if (!read.ok) return read
+  const all = withHttpEndpoints(read.value)
+  const labels = labelsOf(all)
+  const cleanupIndex = all.findIndex(isCleanup)
+  const lines = cleanupIndex < 0 ? all : all.slice(0, cleanupIndex)
+  const endMs = number((cleanupIndex < 0 ? all.at(-1) : all[cleanupIndex])?.['t']) ?? 0
+  const items = lines.flatMap((line, position) => eventOf(line, position, labels) ?? [])
+  if (items.length === 0) return err('the recording tells of no message')
+  return ok({ items, endMs })
+}
+
 /** Resources in canonical form; invalid ones stay unchanged. */
 function canonical(resources: unknown): string | null {
   if (typeof resources !== 'string') return null
@@ -121,18 +135,4 @@ function eventOf(line: Line, position: number, labels: Labels): LoggedEvent | nu
 /** Whether a line begins the test's clean-up after the recording. */
 function isCleanup(line: Line): boolean {
   return line['kind'] === 'mark' && (text(line['text']) ?? '').startsWith('cleanup')
-}
-
-/** Parses a recording. The recording ends where the test begins its clean-up, or with the last line. */
-export function recordedLog(source: string): Result<EventLog, string> {
-  const read = readLines(source)
-  if (!read.ok) return read
-  const all = withHttpEndpoints(read.value)
-  const labels = labelsOf(all)
-  const cleanupIndex = all.findIndex(isCleanup)
-  const lines = cleanupIndex < 0 ? all : all.slice(0, cleanupIndex)
-  const endMs = number((cleanupIndex < 0 ? all.at(-1) : all[cleanupIndex])?.['t']) ?? 0
-  const items = lines.flatMap((line, position) => eventOf(line, position, labels) ?? [])
-  if (items.length === 0) return err('the recording tells of no message')
-  return ok({ items, endMs })
 }

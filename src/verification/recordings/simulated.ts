@@ -60,6 +60,24 @@ interface ScanState {
   readonly states: Map<string, string>
 }
 
+/** Creates the log; `position` of an item is the index of its trace record. */
+export function simulatedLog(trace: TraceStore, scenario: Scenario): EventLog {
+  const agents = agentIds(scenario)
+  const scan: ScanState = {
+    trace,
+    isAgent: (id) => agents.has(id),
+    frameworks: new Map(),
+    agents: new Map(),
+    states: new Map(),
+  }
+  const items: (LoggedEvent | null)[] = []
+  for (let i = 0; i < trace.count; i += 1) {
+    if (trace.type[i] === RECORD.sent) items.push(messageEventAt(scan, i))
+    if (trace.type[i] === RECORD.exited) items.push(brokenLinkEventAt(scan, i))
+  }
+  return { items: items.filter((event) => event !== null), endMs: trace.at[trace.count - 1] ?? 0 }
+}
+
 function actorOf({ isAgent }: ScanState, id: string): Actor | null {
   const role = roleOf(id, isAgent)
   if (role === 'master') return { role, id: 'master' }
@@ -150,7 +168,7 @@ function isInMasterProcess({ role }: Actor): boolean {
 }
 
 /** Item for a message between two processes; null for others, and for HTTP answers, which recordings lack. */
-function sentItem(scan: ScanState, i: number): LoggedEvent | null {
+function messageEventAt(scan: ScanState, i: number): LoggedEvent | null {
   const { trace } = scan
   const from = actorOf(scan, trace.fromAt(i))
   const to = actorOf(scan, trace.toAt(i))
@@ -177,26 +195,7 @@ function sentItem(scan: ScanState, i: number): LoggedEvent | null {
 }
 
 /** The ends are swapped: in an `exited` record, `from` is the one who notices. */
-function brokenItem(scan: ScanState, i: number): LoggedEvent | null {
+function brokenLinkEventAt(scan: ScanState, i: number): LoggedEvent | null {
   const { trace } = scan
   return brokenLinkEvent(i, trace.at[i] as number, actorOf(scan, trace.toAt(i)), actorOf(scan, trace.fromAt(i)))
-}
-
-/** Creates the log; `position` of an item is the index of its trace record. */
-export function simulatedLog(trace: TraceStore, scenario: Scenario): EventLog {
-  const agents = agentIds(scenario)
-  const scan: ScanState = {
-    trace,
-    isAgent: (id) => agents.has(id),
-    frameworks: new Map(),
-    agents: new Map(),
-    states: new Map(),
-  }
-  const items: LoggedEvent[] = []
-  for (let i = 0; i < trace.count; i += 1) {
-    const item =
-      trace.type[i] === RECORD.sent ? sentItem(scan, i) : trace.type[i] === RECORD.exited ? brokenItem(scan, i) : null
-    if (item) items.push(item)
-  }
-  return { items, endMs: trace.count === 0 ? 0 : (trace.at[trace.count - 1] as number) }
 }

@@ -1,6 +1,6 @@
 /**
- * Compares the times and the order of the messages that both a real cluster's recording (`theirs`) and the simulated run
- * (`ours`) contain. An ordinal is the index of a record in the simulated trace.
+ * Compares the times and the order of the messages that both a real cluster's recording (`real`) and the simulated run
+ * (`sim`) contain. An ordinal is the index of a record in the simulated trace.
  *
  * Times count from a message's trigger: the nearest message in its chain of causes that both logs contain. A retry that
  * was recorded 10.2 s after the first attempt matches a simulated one after 10 s, whenever the first attempts happened.
@@ -21,7 +21,7 @@ const SCRIPT_MS = 1500
 /** A message or a broken link that occurs in both logs. */
 interface SharedEvent {
   readonly recorded: LoggedEvent
-  readonly ourOrdinal: number
+  readonly simOrdinal: number
   /** Names the event in the text of a difference. */
   readonly label: string
   /** What a message is about, such as a task; null for a broken link. */
@@ -29,7 +29,7 @@ interface SharedEvent {
 }
 
 interface EventWithCause extends SharedEvent {
-  readonly ourMs: number
+  readonly simMs: number
   /** The simulated chain of causes, back to the trigger or the root, with the `timers` that fired along it. */
   readonly cause: Cause
   readonly trigger: SharedEvent | undefined
@@ -37,45 +37,49 @@ interface EventWithCause extends SharedEvent {
   readonly randomMs: number
 }
 
+export function timeDifferences(sides: Sides, pairs: readonly Pair[]): Difference[] {
+  const messages = withCauses(sides, pairs)
+  return [...waitDifferences(messages), ...orderDifferences(sides, messages)]
+}
+
 function matchedByOrdinal(sides: Sides, pairs: readonly Pair[]): ReadonlyMap<number, SharedEvent> {
   const byOrdinal = new Map<number, SharedEvent>()
-  const add = (recorded: LoggedEvent, { position: ourOrdinal }: LoggedEvent, label: string, topic: string | null) =>
-    getOrAdd(byOrdinal, ourOrdinal, () => ({ recorded, ourOrdinal, label, topic }))
-  for (const { theirs, ours } of pairs) add(theirs.event, ours.event, describeMessage(theirs), theirs.topic)
-  for (const [theirs, ours] of pairBrokenLinks(sides.theirs, sides.ours))
-    add(theirs, ours, `${theirs.to.role} notices the end of ${theirs.from.role} ${theirs.from.id}`, null)
+  const add = (recorded: LoggedEvent, { position: simOrdinal }: LoggedEvent, label: string, topic: string | null) =>
+    getOrAdd(byOrdinal, simOrdinal, () => ({ recorded, simOrdinal, label, topic }))
+  for (const { real, sim } of pairs) add(real.event, sim.event, describeMessage(real), real.topic)
+  for (const [real, sim] of pairBrokenLinks(sides.real, sides.sim))
+    add(real, sim, `${real.to.role} notices the end of ${real.from.role} ${real.from.id}`, null)
   return byOrdinal
 }
 
 /** The matched events with their causes, in the order of the simulation. */
-function withCauses(
-  { trace, scenario }: Sides,
-  byOrdinal: ReadonlyMap<number, SharedEvent>,
-): readonly EventWithCause[] {
+function withCauses(sides: Sides, pairs: readonly Pair[]): readonly EventWithCause[] {
+  const { trace, scenario } = sides
+  const byOrdinal = matchedByOrdinal(sides, pairs)
   const isInBothLogs = (ordinal: number): boolean => byOrdinal.has(ordinal)
-  const inOrder = [...byOrdinal.values()].sort((a, b) => a.ourOrdinal - b.ourOrdinal)
+  const inOrder = [...byOrdinal.values()].sort((a, b) => a.simOrdinal - b.simOrdinal)
   return inOrder.map((matched) => {
-    const cause = causeOf(trace, matched.ourOrdinal, isInBothLogs)
+    const cause = causeOf(trace, matched.simOrdinal, isInBothLogs)
     const trigger = cause.trigger === null ? undefined : byOrdinal.get(cause.trigger)
     const randomMs = cause.timers.reduce((sum, timer) => sum + randomWaitMs(timer, scenario), 0)
-    return { ...matched, ourMs: trace.at[matched.ourOrdinal] as number, cause, trigger, randomMs }
+    return { ...matched, simMs: trace.at[matched.simOrdinal] as number, cause, trigger, randomMs }
   })
 }
 
 /** The event from which a message's time counts, with its time in each log. */
-type WaitStart = Pick<EventWithCause, 'label' | 'ourMs' | 'randomMs'> & { readonly theirMs: number }
+type WaitStart = Pick<EventWithCause, 'label' | 'simMs' | 'randomMs'> & { readonly realMs: number }
 
 function waitDifference(message: EventWithCause, start: WaitStart): Difference | null {
   const { recorded, label, cause, trigger } = message
   const { at } = recorded
-  const [theirWaitMs, ourWaitMs] = [at - start.theirMs, message.ourMs - start.ourMs]
-  if (trigger && theirWaitMs < 0)
+  const [realWaitMs, simWaitMs] = [at - start.realMs, message.simMs - start.simMs]
+  if (trigger && realWaitMs < 0)
     return { at, text: `${label}: recorded at ${secondsLabel(at)}, before what leads to it (${start.label})` }
   const scriptMs = cause.timers.some((timer) => SCRIPT_TIMERS.has(timer)) ? SCRIPT_MS : 0
   const toleranceMs = LATENCY_MS + message.randomMs + start.randomMs + scriptMs
-  if (Math.abs(theirWaitMs - ourWaitMs) <= toleranceMs) return null
+  if (Math.abs(realWaitMs - simWaitMs) <= toleranceMs) return null
   const by = cause.timers.length > 0 ? `by ${[...new Set(cause.timers)].join(', ')}: ` : ''
-  const waits = `recorded ${secondsLabel(theirWaitMs)} after ${start.label}, ours ${secondsLabel(ourWaitMs)}`
+  const waits = `recorded ${secondsLabel(realWaitMs)} after ${start.label}, ours ${secondsLabel(simWaitMs)}`
   return { at, text: `${label}: ${by}${waits}` }
 }
 
@@ -86,8 +90,8 @@ function waitDifferences(messages: readonly EventWithCause[]): readonly Differen
     const { cause, trigger, recorded } = message
     if (cause.root === BATCH_TIMER) return []
     const start = trigger
-      ? { label: trigger.label, theirMs: effectiveTime(trigger.recorded), ourMs: cause.at, randomMs: 0 }
-      : getOrAdd(firstByRoot, cause.root, () => ({ ...message, theirMs: recorded.at }))
+      ? { label: trigger.label, realMs: effectiveTime(trigger.recorded), simMs: cause.at, randomMs: 0 }
+      : getOrAdd(firstByRoot, cause.root, () => ({ ...message, realMs: recorded.at }))
     return waitDifference(message, start) ?? []
   })
 }
@@ -96,30 +100,20 @@ function waitDifferences(messages: readonly EventWithCause[]): readonly Differen
  * Differences in the order of the messages that one sender sends at once, about one topic and with one trigger, such as
  * forwarding an update before acknowledging it.
  */
-function orderDifferences({ trace, theirs }: Sides, messages: readonly EventWithCause[]): readonly Difference[] {
+function orderDifferences({ trace, real }: Sides, messages: readonly EventWithCause[]): readonly Difference[] {
   const lastOfGroup = new Map<string, EventWithCause>()
-  const heldBack = findHeldBackUpdates(theirs.log)
+  const heldBack = findHeldBackUpdates(real.log)
   return messages.flatMap((message): readonly Difference[] => {
-    const { recorded, label, topic, trigger, ourOrdinal, ourMs } = message
+    const { recorded, label, topic, trigger, simOrdinal, simMs } = message
     if (!trigger || topic === null || heldBack.has(recorded.position)) return []
     const { at, receivedAt, to } = recorded
     // For HTTP events only the reception is recorded, and two connections may swap them.
     const connection = at === receivedAt ? to.id : null
-    const group = JSON.stringify({
-      trigger: trigger.ourOrdinal,
-      sender: trace.from[ourOrdinal],
-      ourMs,
-      topic,
-      connection,
-    })
+    const sender = trace.from[simOrdinal]
+    const group = JSON.stringify([trigger.simOrdinal, sender, simMs, topic, connection])
     const before = lastOfGroup.get(group)
     lastOfGroup.set(group, message)
     if (!before || before.recorded.at <= at) return []
     return [{ at, text: `${label}: recorded at ${secondsLabel(at)}, before ${before.label}` }]
   })
-}
-
-export function timeDifferences(sides: Sides, pairs: readonly Pair[]): Difference[] {
-  const messages = withCauses(sides, matchedByOrdinal(sides, pairs))
-  return [...waitDifferences(messages), ...orderDifferences(sides, messages)]
 }

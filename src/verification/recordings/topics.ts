@@ -23,17 +23,40 @@ export interface StrandItem {
   readonly messageKind: string
 }
 
+/** Messages of an event log by strand, each sorted by time of sending. */
+export function strandsOf(side: ComparedLog): ReadonlyMap<string, readonly StrandItem[]> {
+  const strands = new Map<string, StrandItem[]>()
+  for (const event of side.log.items) {
+    if (event.kind !== 'message') continue
+    for (const item of strandItemsOf(side, event)) pushTo(strands, item.strand, item)
+  }
+  return new Map([...strands].map(([strand, list]) => [strand, withSortedBursts(list)]))
+}
+
+function strandItemsOf(side: ComparedLog, event: LoggedEvent): readonly StrandItem[] {
+  const topic = topicOf(side, event)
+  const actorText = (actor: Actor): string => `${actor.role}${schedulerSuffix(side, actor, event.framework)}`
+  const strand = `${actorText(event.from)} → ${actorText(event.to)} about ${topic}`
+  const { name, from, to, state, acknowledges } = event
+  const messageKind = [name, from.role, to.role, state ?? '', acknowledges ?? ''].join('|')
+  const signature = signatureOf(side, event)
+  const whole = { event, offer: null, topic, strand, signature, messageKind }
+  if (isOffers(event))
+    return event.offers.map((offer) => ({
+      ...whole,
+      offer,
+      signature: `${signature} ${offer.role} ${offer.resources}`,
+    }))
+  // A DECLINE of several offers counts as one DECLINE for each.
+  const copies = name === 'DECLINE' ? Math.max(1, event.offerIds.length) : 1
+  return Array.from({ length: copies }, () => ({ ...whole }))
+}
+
 /** `(2)` for a scheduler that took over, if both logs tell it from its predecessor. */
 function schedulerSuffix({ index, names }: ComparedLog, { role, id }: Actor, framework: string | null): string {
   if (role !== 'framework' || !names.distinguishesSchedulers || framework === null) return ''
   const position = index.schedulersByFramework.get(framework)?.indexOf(id) ?? 0
   return position > 0 ? `(${position + 1})` : ''
-}
-
-function route(side: ComparedLog, event: LoggedEvent): string {
-  const { from, to, framework } = event
-  const end = (actor: Actor): string => `${actor.role}${schedulerSuffix(side, actor, framework)}`
-  return `${end(from)} → ${end(to)}`
 }
 
 function taskTopic({ names }: ComparedLog, framework: string | null, task: string): string {
@@ -52,11 +75,10 @@ function executorTopic(side: ComparedLog, event: LoggedEvent): string | null {
   return `executor ${side.names.framework(framework)}/${executors.indexOf(key) + 1}`
 }
 
-function agentTopic({ names }: ComparedLog, { from, to }: LoggedEvent): string | null {
-  const agent = [from, to].find(({ role }) => role === 'agent')
-  if (!agent) return null
-  const observed = [from, to].some(({ role }) => role === 'observer')
-  return `${observed ? 'ping' : 'agent'} ${names.agent(agent.id)}`
+function agentTopic({ names }: ComparedLog, event: LoggedEvent): string | null {
+  const agent = agentEndpoint(event)
+  const isPing = event.from.role === 'observer' || event.to.role === 'observer'
+  return agent === null ? null : `${isPing ? 'ping' : 'agent'} ${names.agent(agent)}`
 }
 
 function topicOf(side: ComparedLog, event: LoggedEvent): string {
@@ -107,24 +129,6 @@ function signatureOf(side: ComparedLog, event: LoggedEvent): string {
   return parts.filter((part) => part !== null && part !== '').join(' ')
 }
 
-function strandItemsOf(side: ComparedLog, event: LoggedEvent): readonly StrandItem[] {
-  const topic = topicOf(side, event)
-  const strand = `${route(side, event)} about ${topic}`
-  const { name, from, to, state, acknowledges } = event
-  const messageKind = [name, from.role, to.role, state ?? '', acknowledges ?? ''].join('|')
-  const signature = signatureOf(side, event)
-  const whole = { event, offer: null, topic, strand, signature, messageKind }
-  if (isOffers(event))
-    return event.offers.map((offer) => ({
-      ...whole,
-      offer,
-      signature: `${signature} ${offer.role} ${offer.resources}`,
-    }))
-  // A DECLINE of several offers counts as one DECLINE for each.
-  const copies = name === 'DECLINE' ? Math.max(1, event.offerIds.length) : 1
-  return Array.from({ length: copies }, () => ({ ...whole }))
-}
-
 /**
  * Maximum time between messages whose order is random, including a pause of a busy machine: Mesos shuffles the
  * agents for offers, and thus for their answers.
@@ -145,14 +149,4 @@ export function groupAdjacent<T>(list: readonly T[], belongTogether: (before: T,
 
 function withSortedBursts(list: readonly StrandItem[]): readonly StrandItem[] {
   return groupAdjacent(list, inBurst).flatMap((burst) => burst.sort((a, b) => compareText(a.signature, b.signature)))
-}
-
-/** Messages of an event log by strand, each sorted by time of sending. */
-export function strandsOf(side: ComparedLog): ReadonlyMap<string, readonly StrandItem[]> {
-  const strands = new Map<string, StrandItem[]>()
-  for (const event of side.log.items) {
-    if (event.kind !== 'message') continue
-    for (const item of strandItemsOf(side, event)) pushTo(strands, item.strand, item)
-  }
-  return new Map([...strands].map(([strand, list]) => [strand, withSortedBursts(list)]))
 }

@@ -19,6 +19,10 @@ interface Status {
   readonly agentId?: string
 }
 
+export function acknowledgementError(trace: TraceStore): string | null {
+  return schedulerError(trace) ?? managerError(trace) ?? agentError(trace)
+}
+
 /** The status in a callback of either API, or null if it needs no acknowledgement. */
 function statusIn(name: string, body: unknown): { readonly taskId: string; readonly uuid: string } | null {
   if (name !== 'statusUpdate' && name !== 'received') return null
@@ -85,8 +89,4 @@ function managerError(trace: TraceStore): string | null {
     if (acknowledged.has(`${from} ${uuid}`)) return `${from} sends an update of ${taskId} again that was acknowledged`
   }
   return null
-}
-
-export function acknowledgementError(trace: TraceStore): string | null {
-  return schedulerError(trace) ?? managerError(trace) ?? agentError(trace)
 }
