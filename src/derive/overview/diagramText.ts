@@ -10,35 +10,6 @@ import { chapterHeading, startTimeText } from './summary.ts'
 
 const FIXED_LANES: readonly LaneId[] = ['master', 'agents', 'executors']
 
-function lanesOf(rows: readonly OverviewRow[]): readonly LaneId[] {
-  const used = new Set(rows.flatMap(({ hops, lane }) => (lane ? [lane] : hops.flatMap(({ from, to }) => [from, to]))))
-  const schedulers = [...used].filter((lane) => lane.startsWith('framework:'))
-  return [...(used.has('client') ? (['client'] as const) : []), ...schedulers, ...FIXED_LANES]
-}
-
-/** The label stands on the first arrow of a row; the others have their step number only. */
-function hopText({ label }: OverviewRow, { step }: OverviewArrow, index: number): string {
-  return [step === null ? '' : `(${step})`, index === 0 ? label : ''].join(' ').trim() || '…'
-}
-
-function rowLines(
-  syntax: DiagramSyntax,
-  rows: readonly OverviewRow[],
-  idOf: (lane: LaneId) => string,
-): readonly string[] {
-  const { escaped } = syntax
-  return rows.flatMap((row, k) => {
-    const { repeat, lane, hops, shape } = row
-    const opens = repeat && rows[k - 1]?.repeat?.id !== repeat.id ? [`loop ${escaped(repeat.label)}`] : []
-    const ends = repeat && rows[k + 1]?.repeat?.id !== repeat.id ? ['end'] : []
-    const arrows = hops.map((hop, index) => {
-      const look = { isDashed: shape !== 'message', isLost: hop.fate === 'lost' }
-      return syntax.arrow(idOf(hop.from), idOf(hop.to), look, escaped(hopText(row, hop, index)))
-    })
-    return [...opens, ...(lane ? [syntax.note(idOf(lane), escaped(row.label))] : arrows), ...ends]
-  })
-}
-
 /** Draws all chapters up to the trace record with the index `cursor`. The text ends with a newline. */
 export function overviewDiagram(format: ExportFormat, overview: Overview, cursor: number, words: Formats): string {
   const syntax = DIAGRAM_SYNTAX[format]
@@ -57,4 +28,29 @@ export function overviewDiagram(format: ExportFormat, overview: Overview, cursor
       ...rowLines(syntax, rows, idOf),
     ]),
   ])
+}
+
+function lanesOf(rows: readonly OverviewRow[]): readonly LaneId[] {
+  const used = new Set(rows.flatMap(({ hops, lane }) => (lane ? [lane] : hops.flatMap(({ from, to }) => [from, to]))))
+  const schedulers = [...used].filter((lane) => lane.startsWith('framework:'))
+  return [...(used.has('client') ? (['client'] as const) : []), ...schedulers, ...FIXED_LANES]
+}
+
+function rowLines(syntax: DiagramSyntax, rows: readonly OverviewRow[], idOf: (lane: LaneId) => string): string[] {
+  const { escaped } = syntax
+  return rows.flatMap((row, rowIndex) => {
+    const { repeat, lane, hops, shape } = row
+    const opens = repeat && rows[rowIndex - 1]?.repeat?.id !== repeat.id ? [`loop ${escaped(repeat.label)}`] : []
+    const ends = repeat && rows[rowIndex + 1]?.repeat?.id !== repeat.id ? ['end'] : []
+    const arrows = hops.map((hop, index) => {
+      const style = { isDashed: shape !== 'message', isLost: hop.fate === 'lost' }
+      return syntax.arrow(idOf(hop.from), idOf(hop.to), style, escaped(hopText(row, hop, index)))
+    })
+    return [...opens, ...(lane ? [syntax.note(idOf(lane), escaped(row.label))] : arrows), ...ends]
+  })
+}
+
+/** The label stands on the first arrow of a row; the others have their step number only. */
+function hopText({ label }: OverviewRow, { step }: OverviewArrow, index: number): string {
+  return [step === null ? '' : `(${step})`, index === 0 ? label : ''].join(' ').trim() || '…'
 }

@@ -18,63 +18,6 @@ import { launchBeyondNext, nextText } from '../text/nextText.ts'
 import { type Formats, obstaclesText, whyText, factsWithoutFailureMessage } from '../text/whyText.ts'
 import { type OptionalTexts, Phrases, presentTexts } from './phrases.ts'
 
-function translate(words: Formats, key: keyof typeof EXPLAIN_TEXTS.en, params: Params): string {
-  return maskCredentials(words.say(EXPLAIN_TEXTS[words.lang][key], params))
-}
-
-function timeText(words: Formats, ms: number): string {
-  return new Phrases(words).timestamp(ms)
-}
-
-function statusText(words: Formats, name: string, findings: Findings): string {
-  const { waiting, since, instances, at, why, facts } = findings
-  const { running, wanted, unready, old } = instances
-  if (hasNoTasksLeft(findings)) return words.say(WHY_TEXTS[words.lang].noTasksLeft, { name })
-  const params = { name, running, wanted, at: timeText(words, at) }
-  if (!waiting) return translate(words, 'running', params)
-  const hasNoWaitStart = since === null
-  if (hasNoWaitStart) return translate(words, 'missing', params)
-  const sentences = [translate(words, 'waiting', { ...params, since: timeText(words, since) })]
-  const causeStatesUnreadyCount = (why === 'Unhealthy' || why === 'NotReady') && facts.count === unready
-  if (unready && !causeStatesUnreadyCount) sentences.push(translate(words, 'unready', { count: unready }))
-  if (old) sentences.push(translate(words, 'old', { count: old }))
-  return sentences.join(words.gap)
-}
-
-/** Says when the wait ends without any fix. Null if it does not, or if the line on what happens next has that time. */
-function endsAnywayText(words: Formats, findings: Findings & Remedies): string | null {
-  const endMs = launchBeyondNext(findings)
-  if (endMs === null) return null
-  const { running, wanted } = findings.instances
-  return translate(words, running < wanted ? 'anyway' : 'endsAnyway', { at: timeText(words, endMs) })
-}
-
-/** Says that none of the changes that were tried has helped, unless the wait ends by itself. */
-function noFixLines(words: Formats, { launchesAnywayAtMs, changesTried, failsAnyway }: Remedies): OptionalTexts {
-  if (launchesAnywayAtMs !== null || changesTried === 0) return []
-  return [
-    translate(words, 'noFix', { count: changesTried }),
-    failsAnyway !== undefined && translate(words, 'failsAnyway', { message: failsAnyway }),
-  ]
-}
-
-/** Lists the changes that helped in a trial run. */
-function fixLines(words: Formats, { fixes, why, facts, at, since }: Findings & Remedies): OptionalTexts {
-  const items = fixes.map((fix) => {
-    const description = joinClauses(words, [fixText(words, fix), timingText(words, fix, at), displacesText(words, fix)])
-    const avoidsWholeWait = fix.launchesAtMs === since
-    const params = { fix: description, at: timeText(words, fix.launchesAtMs) }
-    return `- ${translate(words, avoidsWholeWait ? 'fix.avoids' : 'fix', params)}`
-  })
-  // If the deployment waits for another app, the fixes are for that app.
-  const blockingApp = why === 'DeploymentWaits' && facts.app
-  return [
-    blockingApp && translate(words, 'ofBlocker', { name: blockingApp }),
-    translate(words, 'fixes', { count: fixes.length }),
-    ...items,
-  ]
-}
-
 export function explanationLines(
   words: Formats,
   scenario: Scenario,
@@ -95,6 +38,63 @@ export function explanationLines(
     endsAnywayText(words, findings),
     ...(findings.fixes.length > 0 ? fixLines(words, findings) : noFixLines(words, findings)),
     findings.changesSkipped ? translate(words, 'skipped', { count: findings.changesSkipped }) : null,
-    ...hostWarningsAt(scenario, name, findings.at).map((one) => warningSentence(words.lang, one)),
+    ...hostWarningsAt(scenario, name, findings.at).map((warning) => warningSentence(words.lang, warning)),
   ])
+}
+
+function statusText(words: Formats, name: string, findings: Findings): string {
+  const { waiting, since, instances, at, why, facts } = findings
+  const { running, wanted, unready, old } = instances
+  if (hasNoTasksLeft(findings)) return words.say(WHY_TEXTS[words.lang].noTasksLeft, { name })
+  const params = { name, running, wanted, at: timeText(words, at) }
+  if (!waiting) return translate(words, 'running', params)
+  const hasNoWaitStart = since === null
+  if (hasNoWaitStart) return translate(words, 'missing', params)
+  const sentences = [translate(words, 'waiting', { ...params, since: timeText(words, since) })]
+  const causeStatesUnreadyCount = (why === 'Unhealthy' || why === 'NotReady') && facts.count === unready
+  if (unready && !causeStatesUnreadyCount) sentences.push(translate(words, 'unready', { count: unready }))
+  if (old) sentences.push(translate(words, 'old', { count: old }))
+  return sentences.join(words.gap)
+}
+
+function timeText(words: Formats, ms: number): string {
+  return new Phrases(words).timestamp(ms)
+}
+
+function translate(words: Formats, key: keyof typeof EXPLAIN_TEXTS.en, params: Params): string {
+  return maskCredentials(words.say(EXPLAIN_TEXTS[words.lang][key], params))
+}
+
+/** Says when the wait ends without any fix. Null if it does not, or if the line on what happens next has that time. */
+function endsAnywayText(words: Formats, findings: Findings & Remedies): string | null {
+  const endMs = launchBeyondNext(findings)
+  if (endMs === null) return null
+  const { running, wanted } = findings.instances
+  return translate(words, running < wanted ? 'anyway' : 'endsAnyway', { at: timeText(words, endMs) })
+}
+
+/** Lists the changes that helped in a trial run. */
+function fixLines(words: Formats, { fixes, why, facts, at, since }: Findings & Remedies): OptionalTexts {
+  const items = fixes.map((fix) => {
+    const description = joinClauses(words, [fixText(words, fix), timingText(words, fix, at), displacesText(words, fix)])
+    const avoidsWholeWait = fix.launchesAtMs === since
+    const params = { fix: description, at: timeText(words, fix.launchesAtMs) }
+    return `- ${translate(words, avoidsWholeWait ? 'fix.avoids' : 'fix', params)}`
+  })
+  // If the deployment waits for another app, the fixes are for that app.
+  const blockingApp = why === 'DeploymentWaits' && facts.app
+  return [
+    blockingApp && translate(words, 'ofBlocker', { name: blockingApp }),
+    translate(words, 'fixes', { count: fixes.length }),
+    ...items,
+  ]
+}
+
+/** Says that none of the changes that were tried has helped, unless the wait ends by itself. */
+function noFixLines(words: Formats, { launchesAnywayAtMs, changesTried, failsAnyway }: Remedies): OptionalTexts {
+  if (launchesAnywayAtMs !== null || changesTried === 0) return []
+  return [
+    translate(words, 'noFix', { count: changesTried }),
+    failsAnyway !== undefined && translate(words, 'failsAnyway', { message: failsAnyway }),
+  ]
 }

@@ -1,13 +1,14 @@
 /**
- * Looks up the state of tasks and workloads at one trace record (`ordinal`), for the Overview. A step is one state in a
- * task's history. A topic is the app or job that a chapter of the Overview is about. A chapter may continue an
- * earlier one, its root.
+ * Counts instances, and looks up the state of tasks and workloads (apps or jobs) at the trace record with the index
+ * `ordinal`, for the Overview. A step is one state in a task's history.
  */
+import { appSeries } from '#model/trace/series.ts'
+import type { Series } from '#model/trace/store.ts'
 import { stepAt } from '../history/steps.ts'
 import type { EndCause, InstanceCounts, RecordStamp, Task, TaskStep, Version } from '../history/types.ts'
-import { isAppOrProcess } from './context.ts'
-import { rootChapterOf } from './scan/scan.ts'
-import type { ChapterLog, Topic } from './scan/types.ts'
+import { appAt } from '../trace/seriesIndex.ts'
+import type { Scan } from './scan/scan.ts'
+import type { ChapterLog, WorkloadLog } from './scan/types.ts'
 
 /** Undefined until the master has heard of the task. */
 export function taskStepAt({ steps }: Task, ordinal: number): TaskStep | undefined {
@@ -39,9 +40,9 @@ export function isKilledOnReturn(task: Task, ordinal: number): boolean {
 }
 
 /** `serving` counts all versions, and `running` only the newest. Confirmed instances are neither cut off nor dead. */
-export type TopicCounts = Omit<InstanceCounts, keyof RecordStamp>
+export type Counts = Omit<InstanceCounts, keyof RecordStamp>
 
-export const NO_COUNTS: TopicCounts = {
+export const NO_COUNTS: Counts = {
   wanted: 0,
   running: 0,
   serving: 0,
@@ -53,11 +54,11 @@ export const NO_COUNTS: TopicCounts = {
 }
 
 /** Sums up the parts of a job, one per kind of task. A job has no versions, so all serving tasks count as running. */
-function jobCountsAt({ parts }: Topic, ordinal: number): TopicCounts {
+function jobCountsAt({ parts }: WorkloadLog, ordinal: number): Counts {
   let [wanted, serving, confirmedRunning] = [0, 0, 0]
   for (const { spec, received } of parts) {
     const isKnownToScheduler = received !== null && received.ordinal <= ordinal
-    const counts = isKnownToScheduler ? stepAt(received.workload.counts, ordinal) : undefined
+    const counts = isKnownToScheduler ? stepAt(received.history.counts, ordinal) : undefined
     wanted += counts?.wanted ?? spec.count ?? 1
     serving += counts?.serving ?? 0
     confirmedRunning += counts?.confirmedRunning ?? 0
@@ -66,45 +67,69 @@ function jobCountsAt({ parts }: Topic, ordinal: number): TopicCounts {
 }
 
 /** Undefined for an app or process that its scheduler has not stored yet. */
-export function instanceCountsAt(topic: Topic, ordinal: number): TopicCounts | undefined {
-  if (topic.kind === 'job') return jobCountsAt(topic, ordinal)
-  const counts = stepAt(topic.workload?.counts ?? [], ordinal)
-  const isOfOutsideScheduler = topic.kind === 'outside'
+export function countsAt(workload: WorkloadLog, ordinal: number): Counts | undefined {
+  if (workload.kind === 'job') return jobCountsAt(workload, ordinal)
+  const counts = stepAt(workload.history?.counts ?? [], ordinal)
+  const isOfOutsideScheduler = workload.kind === 'outside'
   return isOfOutsideScheduler ? (counts ?? NO_COUNTS) : counts
 }
 
 /** Whether fewer instances run than are wanted. */
-export function hasTooFewRunning(topic: Topic, ordinal: number): boolean {
-  const counts = instanceCountsAt(topic, ordinal)
+export function hasTooFewRunning(workload: WorkloadLog, ordinal: number): boolean {
+  const counts = countsAt(workload, ordinal)
   return counts !== undefined && counts.running < counts.wanted
 }
 
-export function versionAt(topic: Topic, ordinal: number): Version | undefined {
-  return isAppOrProcess(topic) && topic.workload ? stepAt(topic.workload.versions, ordinal) : undefined
+export function versionAt(workload: WorkloadLog, ordinal: number): Version | undefined {
+  return workload.isAppOrProcess && workload.history ? stepAt(workload.history.versions, ordinal) : undefined
 }
 
-/** A chapter begins with its request, except that of an app in a group: its first event points back to the request. */
-function requestOrdinalOf({ events, firstOrdinal }: ChapterLog): number {
-  return events[0]?.sinceOrdinal ?? firstOrdinal
-}
-
-/** Returns the app version that the chapter's request created, unless it is the app's first version. */
+/** The app version created by the request that began a chapter or its series. Undefined for a new app. */
 export function versionCreatedBy(chapter: ChapterLog, ordinal: number): Version | undefined {
-  const root = rootChapterOf(chapter)
-  const hasRequest = root.origin !== 'loss'
-  // A chapter becomes its app's current one when the scheduler accepts the request.
-  const isAccepted = root.currentSinceOrdinal <= ordinal
-  if (!root.topic || !hasRequest || !isAccepted) return undefined
-  const version = versionAt(root.topic, ordinal)
-  return version && version.ordinal >= requestOrdinalOf(root) && version.cause !== 'created' ? version : undefined
+  const { workload, origin, events, firstOrdinal, currentSinceOrdinal: acceptedOrdinal } = chapter.root
+  const beganWithRequest = origin !== 'loss'
+  if (!workload || !beganWithRequest || ordinal < acceptedOrdinal) return undefined
+  // The chapter of an app in a group begins after the group's request, to which its first event points back.
+  const requestOrdinal = events[0]?.sinceOrdinal ?? firstOrdinal
+  const version = versionAt(workload, ordinal)
+  return version && version.ordinal >= requestOrdinal && version.cause !== 'created' ? version : undefined
 }
 
 /**
  * The tasks of a workload's newest version that run and have passed their checks. Tasks that are about to be killed are
  * left out as surplus, but only if enough instances run.
  */
-export function runningTasks(topic: Topic, ordinal: number): readonly Task[] {
-  const newest = versionAt(topic, ordinal)?.number ?? 0
-  const all = topic.tasks.filter((task) => taskStepAt(task, ordinal)?.state === 'running' && task.version >= newest)
-  return hasTooFewRunning(topic, ordinal) ? all : all.filter((task) => isServing(taskStepAt(task, ordinal)))
+export function runningTasks(workload: WorkloadLog, ordinal: number): readonly Task[] {
+  const newest = versionAt(workload, ordinal)?.number ?? 0
+  const all = workload.tasks.filter((task) => taskStepAt(task, ordinal)?.state === 'running' && task.version >= newest)
+  return hasTooFewRunning(workload, ordinal) ? all : all.filter((task) => isServing(taskStepAt(task, ordinal)))
+}
+
+/** Number of instances that wait for an offer at a record. For a job, that must be the record being scanned. */
+export function unplacedCountAt({ trace }: Scan, workload: WorkloadLog, ordinal: number): number {
+  if (workload.kind === 'job') {
+    const submittedCount = workload.parts.reduce((sum, { spec }) => sum + (spec.count ?? 1), 0)
+    return submittedCount - workload.tasks.length
+  }
+  const report = appAt(trace, workload.framework, workload.id, ordinal)?.point
+  // `unmatched` counts the queued instances that lack an offer. The scheduler omits it if all of them do.
+  return report?.unmatched ?? report?.queued ?? 0
+}
+
+/** Equal for the containers of one pod. A relaunch may reuse the instance's id, so the key includes the ACCEPT call. */
+export function launchKey(task: Task): string {
+  return `${task.framework} ${task.instance} ${task.acceptOrdinal}`
+}
+
+/** Keeps one task of each launched instance, so that a pod with three containers counts once. */
+export function oneTaskPerInstance(tasks: readonly Task[]): readonly Task[] {
+  return [...new Map(tasks.map((task) => [launchKey(task), task])).values()]
+}
+
+export function instanceCount(tasks: readonly Task[]): number {
+  return new Set(tasks.map(launchKey)).size
+}
+
+export function appSnapshotsOf({ trace }: Scan, workload: WorkloadLog | null): Series | undefined {
+  return workload?.isAppOrProcess ? trace.series.get(appSeries(workload.framework, workload.id)) : undefined
 }

@@ -11,6 +11,7 @@ import { historyOf } from '../history/history.ts'
 import type { Formats } from '../text/whyText.ts'
 import type { Chapter, ChapterBody, ChapterStart, Overview } from './chapter.ts'
 import { ChapterLineCache, ownerOfChapter } from './lines/lines.ts'
+import { defaultOpenChapter } from './openChapter.ts'
 import { Phrases, presentTexts, truncateCaption } from './phrases.ts'
 import { buildChapterRows } from './rows/rows.ts'
 import type { Scan } from './scan/scan.ts'
@@ -19,9 +20,6 @@ import { settledAt } from './settled.ts'
 import { nextStop, previousStop } from './stops.ts'
 
 const NO_BODY: ChapterBody = { rows: [], caption: { headline: '', sentences: [] } }
-
-/** The open chapter stays open for at least this much virtual time after one of its rows. */
-const LINGER_MS = 1000
 
 /** Everything that is computed from one trace. */
 interface Index {
@@ -33,41 +31,12 @@ interface Index {
 const INDEXES = new WeakMap<TraceStore, Index>()
 const OVERVIEWS = new WeakMap<TraceStore, Map<string, { readonly scenario: Scenario; readonly overview: Overview }>>()
 
-/** Scans the trace's new records. Starts anew if an edit has replaced the history, or the cluster has changed. */
-function updatedIndex(trace: TraceStore, scenario: Scenario): Index {
-  const history = historyOf({ trace, scenario })
-  const oldScan = INDEXES.get(trace)?.scanner.scan
-  // A live session appends actions to its scenario. The scan can adopt such a scenario and go on.
-  const wasAdopted = oldScan?.history === history && oldScan.adoptScenario(scenario)
-  if (!wasAdopted)
-    INDEXES.set(trace, { scanner: new Scanner(trace, scenario, history), starts: [], linesByWording: new Map() })
-  const index = INDEXES.get(trace) as Index
-  index.scanner.grow()
-  return index
-}
-
-/** @internal Exported for tests. */
-export function scanOf(trace: TraceStore, scenario: Scenario): Scan {
-  return updatedIndex(trace, scenario).scanner.scan
-}
-
-/** All chapters of the trace so far, in the order in which they appear during playback. */
-export function chapterStarts(trace: TraceStore, scenario: Scenario): readonly ChapterStart[] {
-  const index = updatedIndex(trace, scenario)
-  const { chapters } = index.scanner.scan
-  if (index.starts.length !== chapters.length)
-    index.starts = chapters
-      .map((log) => ({ id: log.id, first: log.firstOrdinal, listed: log.listedOrdinal, owner: ownerOfChapter(log) }))
-      .sort((a, b) => a.listed - b.listed)
-  return index.starts
-}
-
-/** The stops of the Overview, which are the same in every language. */
-export function overviewStops(trace: TraceStore, scenario: Scenario): Pick<Overview, 'nextStop' | 'previousStop'> {
-  return {
-    nextStop: (cursor) => nextStop(scanOf(trace, scenario), Math.min(cursor, trace.count - 1)),
-    previousStop: (cursor) => previousStop(scanOf(trace, scenario), Math.min(cursor, trace.count)),
-  }
+/** Memoized. The result reads new records at each call, and starts again when an edit truncates the trace. */
+export function overviewOf(trace: TraceStore, scenario: Scenario, words: Formats): Overview {
+  const byWording = getOrAdd(OVERVIEWS, trace, () => new Map())
+  const key = wordingKey(words)
+  if (byWording.get(key)?.scenario !== scenario) byWording.delete(key)
+  return getOrAdd(byWording, key, () => ({ scenario, overview: makeOverview(trace, scenario, words) })).overview
 }
 
 /** `hidesCauses` is set in exercises in which the user must find the cause. */
@@ -75,65 +44,47 @@ function wordingKey({ lang, hidesCauses }: Formats): string {
   return hidesCauses ? `${lang} without causes` : lang
 }
 
-/** Chooses between the chapter of the user's latest action and the chapter whose diagram got the latest row. */
-function defaultOpenChapter(scan: Scan, cursor: number): string | null {
-  const actionChapter = scan.chapters.findLast(
-    ({ origin, listedOrdinal }) => listedOrdinal <= cursor && (origin === 'action' || origin === 'start'),
-  )
-  // Each completed row is a stop. The `+ 1` includes a row that is completed at the cursor itself.
-  const lastRow = previousStop(scan, cursor + 1)
-  const rowChapter = lastRow && scan.byId.get(lastRow.chapter)
-  if (!lastRow || !rowChapter) return actionChapter?.id ?? null
-  const isActionChapterNewer = actionChapter !== undefined && actionChapter.firstOrdinal > rowChapter.firstOrdinal
-  if (!isActionChapterNewer) return rowChapter.id
-  const isActionAfterRow = actionChapter.firstOrdinal > lastRow.ordinal
-  if (isActionAfterRow) return actionChapter.id
-  // An older chapter has got a row since the action. It stays open until it has its outcome.
-  const hasLingered = scan.timeOf(cursor) - scan.timeOf(lastRow.ordinal) >= LINGER_MS
-  const isDone = hasLingered && (settledAt(scan, rowChapter) ?? Infinity) <= cursor
-  return isDone ? actionChapter.id : rowChapter.id
-}
-
 function makeOverview(trace: TraceStore, scenario: Scenario, words: Formats): Overview {
-  const upToDate = () => {
+  const updatedLines = (): ChapterLineCache => {
     const { scanner, linesByWording } = updatedIndex(trace, scenario)
-    const { scan } = scanner
-    const lines = getOrAdd(linesByWording, wordingKey(words), () => new ChapterLineCache(scan, new Phrases(words)))
-    return { scan, phrases: lines.phrases, lines }
+    return getOrAdd(linesByWording, wordingKey(words), () => new ChapterLineCache(scanner.scan, new Phrases(words)))
   }
   const clampToTrace = (cursor: number): number => Math.min(cursor, trace.count - 1)
-  const lineAt = (id: string, cursor: number) => {
-    const { scan, lines } = upToDate()
-    const chapter = scan.byId.get(id)
-    return chapter && chapter.listedOrdinal <= clampToTrace(cursor) ? lines.lineAt(chapter, clampToTrace(cursor)) : null
+  const visibleChapter = ({ byId }: Scan, id: string, cursor: number) => {
+    const chapter = byId.get(id)
+    return chapter && chapter.visibleFromOrdinal <= clampToTrace(cursor) ? chapter : null
   }
+  const lineAt = (id: string, cursor: number) => {
+    const lines = updatedLines()
+    const chapter = visibleChapter(lines.scan, id, cursor)
+    return chapter && lines.lineAt(chapter, clampToTrace(cursor))
+  }
+  const captionAt = (id: string, cursor: number) => truncateCaption(lineAt(id, cursor)?.caption() ?? NO_BODY.caption)
   /** Returned again while no chapter changes, so that React can skip the list. */
   let lastChapters: readonly Chapter[] = []
   /** The newest body: the diagram and the caption ask for the same one. */
   let cachedBody: { readonly key: readonly unknown[]; readonly body: ChapterBody } | null = null
   return {
     chaptersAt: (cursor) => {
-      const { scan, lines } = upToDate()
+      const lines = updatedLines()
       const ordinal = clampToTrace(cursor)
-      const chapters = scan.chapters
-        .filter(({ listedOrdinal }) => listedOrdinal <= ordinal)
+      const chapters = lines.scan.chapters
+        .filter(({ visibleFromOrdinal }) => visibleFromOrdinal <= ordinal)
         .map((chapter) => lines.chapterAt(chapter, ordinal))
-      if (chapters.length !== lastChapters.length || chapters.some((chapter, k) => chapter !== lastChapters[k]))
-        lastChapters = chapters
+      if (!hasSameItems(chapters, lastChapters)) lastChapters = chapters
       return lastChapters
     },
     bodyAt: (id, cursor) => {
-      const { scan, lines, phrases } = upToDate()
-      const chapter = scan.byId.get(id)
-      const ordinal = clampToTrace(cursor)
-      if (!chapter || chapter.listedOrdinal > ordinal) return NO_BODY
-      const key = [chapter, ordinal, trace.count]
-      if (cachedBody?.key.every((part, k) => part === key[k])) return cachedBody.body
-      const rows = buildChapterRows({ scan, phrases, chapter, cursor: ordinal })
-      cachedBody = { key, body: { rows, caption: truncateCaption(lines.lineAt(chapter, ordinal).caption()) } }
+      const { scan, phrases } = updatedLines()
+      const chapter = visibleChapter(scan, id, cursor)
+      if (!chapter) return NO_BODY
+      const key = [chapter, clampToTrace(cursor), trace.count]
+      if (cachedBody && hasSameItems(key, cachedBody.key)) return cachedBody.body
+      const rows = buildChapterRows({ scan, phrases, chapter, cursor: clampToTrace(cursor) })
+      cachedBody = { key, body: { rows, caption: captionAt(id, cursor) } }
       return cachedBody.body
     },
-    captionAt: (id, cursor) => truncateCaption(lineAt(id, cursor)?.caption() ?? NO_BODY.caption),
+    captionAt,
     detailsAt: (id, cursor) => {
       const line = lineAt(id, cursor)
       return presentTexts(line?.details?.() ?? line?.caption().sentences ?? [])
@@ -148,10 +99,48 @@ function makeOverview(trace: TraceStore, scenario: Scenario, words: Formats): Ov
   }
 }
 
-/** Memoized. The result reads new records at each call, and starts again when an edit truncates the trace. */
-export function overviewOf(trace: TraceStore, scenario: Scenario, words: Formats): Overview {
-  const byWording = getOrAdd(OVERVIEWS, trace, () => new Map())
-  const key = wordingKey(words)
-  if (byWording.get(key)?.scenario !== scenario) byWording.delete(key)
-  return getOrAdd(byWording, key, () => ({ scenario, overview: makeOverview(trace, scenario, words) })).overview
+/** Scans the trace's new records. Starts anew if an edit has replaced the history, or the cluster has changed. */
+function updatedIndex(trace: TraceStore, scenario: Scenario): Index {
+  const history = historyOf({ trace, scenario })
+  const oldScan = INDEXES.get(trace)?.scanner.scan
+  // A live session appends actions to its scenario. The scan can adopt such a scenario and go on.
+  const wasAdopted = oldScan?.history === history && oldScan.adoptScenario(scenario)
+  if (!wasAdopted)
+    INDEXES.set(trace, { scanner: new Scanner(trace, scenario, history), starts: [], linesByWording: new Map() })
+  const index = INDEXES.get(trace) as Index
+  index.scanner.grow()
+  return index
+}
+
+function hasSameItems(a: readonly unknown[], b: readonly unknown[]): boolean {
+  return a.length === b.length && a.every((item, index) => item === b[index])
+}
+
+/** @internal Exported for tests. */
+export function scanOf(trace: TraceStore, scenario: Scenario): Scan {
+  return updatedIndex(trace, scenario).scanner.scan
+}
+
+/** The stops of the Overview, which are the same in every language. */
+export function overviewStops(trace: TraceStore, scenario: Scenario): Pick<Overview, 'nextStop' | 'previousStop'> {
+  return {
+    nextStop: (cursor) => nextStop(scanOf(trace, scenario), Math.min(cursor, trace.count - 1)),
+    previousStop: (cursor) => previousStop(scanOf(trace, scenario), Math.min(cursor, trace.count)),
+  }
+}
+
+/** All chapters of the trace so far, in the order in which they appear during playback. */
+export function chapterStarts(trace: TraceStore, scenario: Scenario): readonly ChapterStart[] {
+  const index = updatedIndex(trace, scenario)
+  const { chapters } = index.scanner.scan
+  if (index.starts.length !== chapters.length)
+    index.starts = chapters
+      .map((log) => ({
+        id: log.id,
+        first: log.firstOrdinal,
+        listed: log.visibleFromOrdinal,
+        owner: ownerOfChapter(log),
+      }))
+      .sort((a, b) => a.listed - b.listed)
+  return index.starts
 }

@@ -1,7 +1,5 @@
 /** Translates the texts of the run's summary (the Overview), and formats the names, amounts and lists in them. */
-import { pushTo } from '#base/collections.ts'
 import { naturalOrder } from '#base/naturalOrder.ts'
-import { ARROW_TEXTS } from '#content/locales/features/arrows.ts'
 import { CHAPTER_ACTIONS_TEXTS } from '#content/locales/features/chapterActions.ts'
 import { CHAPTER_LINES_TEXTS } from '#content/locales/features/chapterLines.ts'
 import { CHAPTER_ROWS_TEXTS } from '#content/locales/features/chapterRows.ts'
@@ -11,14 +9,14 @@ import type { Params, PlaceholderNames, Say, Sentence, Value } from '#content/lo
 import type { ActionRefusal } from '#model/errors/refusal.ts'
 import { quantities, resourcesOf } from '#model/resources.ts'
 import { maskCredentials } from '#model/secrets/mask.ts'
-import type { NoMatchReason } from '#model/trace/series.ts'
 import type { Task } from '../history/types.ts'
 import { amountText } from '../text/amounts.ts'
 import { frameworkName } from '../text/names.ts'
 import type { Formats } from '../text/whyText.ts'
-import type { Owner } from '../trace/owners.ts'
 import type { Caption } from './chapter.ts'
-import type { Topic } from './scan/types.ts'
+import { groupBy, unique } from './context.ts'
+import { oneTaskPerInstance } from './facts.ts'
+import type { WorkloadLog } from './scan/types.ts'
 
 /** Turns each plural text (`{ one, other }`) into a string type with `{count}`, so that `t` requires a count. */
 type WithCountPlaceholder<D> = {
@@ -57,34 +55,6 @@ export function presentTexts(texts: OptionalTexts): string[] {
   return texts.flatMap((text) => text || [])
 }
 
-export function groupBy<T, K>(items: Iterable<T>, keyOf: (item: T) => K): ReadonlyMap<K, readonly [T, ...T[]]> {
-  const groups = new Map<K, [T, ...T[]]>()
-  for (const item of items) pushTo(groups, keyOf(item), item)
-  return groups
-}
-
-export function unique<T>(items: Iterable<T>): T[] {
-  return [...new Set(items)]
-}
-
-export function topicOwner({ framework, id }: Topic): Owner {
-  return { framework, app: id === '' ? null : id }
-}
-
-/** Equal for the containers of one pod. A relaunch may reuse the instance's id, so the key includes the ACCEPT call. */
-export function launchKey(task: Task): string {
-  return `${task.framework} ${task.instance} ${task.acceptOrdinal}`
-}
-
-/** Keeps one task of each launched instance, so that a pod with three containers counts once. */
-export function oneTaskPerInstance(tasks: readonly Task[]): readonly Task[] {
-  return [...new Map(tasks.map((task) => [launchKey(task), task])).values()]
-}
-
-export function instanceCount(tasks: readonly Task[]): number {
-  return new Set(tasks.map(launchKey)).size
-}
-
 /** Full stops within a quotation do not count. */
 function sentenceCount(text: string): number {
   return text.replace(/“[^”]*”/g, '').match(/[.?!](?: |$)|[。？！]/g)?.length ?? 1
@@ -93,9 +63,9 @@ function sentenceCount(text: string): number {
 /** Cuts a caption to what the page shows. An entry may hold several sentences; the first entry is always kept. */
 export function truncateCaption({ headline, sentences }: Caption): Caption {
   let total = 0
-  for (const [k, text] of sentences.entries()) {
+  for (const [index, text] of sentences.entries()) {
     total += sentenceCount(text)
-    if (k > 0 && total > MAX_SENTENCES) return { headline, sentences: sentences.slice(0, k) }
+    if (index > 0 && total > MAX_SENTENCES) return { headline, sentences: sentences.slice(0, index) }
   }
   return { headline, sentences }
 }
@@ -117,11 +87,6 @@ export class Phrases {
   /** Like `t`, but the placeholders are not type-checked. */
   tUnchecked(key: TextKey, params: Params): string {
     return this.tOrEmpty(key, params)
-  }
-
-  /** One of Marathon's reasons, in the words of a row's label: `too few CPUs`. */
-  reason(reason: NoMatchReason): string {
-    return ARROW_TEXTS[this.words.lang][reason]
   }
 
   /** Like `t`, but returns an empty text if the key does not exist. Masks secrets, because the Overview gets shared. */
@@ -171,7 +136,7 @@ export class Phrases {
   }
 
   /** An app or a process by its id; other tasks by their framework. */
-  topicName({ id, framework }: Topic): string {
+  nameOf({ id, framework }: WorkloadLog): string {
     return id || frameworkName(framework)
   }
 
@@ -240,7 +205,7 @@ export class Phrases {
   totalResources(texts: readonly string[]): string {
     const sums = new Map<string, number>()
     // Without their ports many texts are equal, and each distinct one is parsed only once.
-    for (const [text, copies] of groupBy(texts, (one) => one.replace(/;?ports[^;]*/g, '')))
+    for (const [text, copies] of groupBy(texts, (full) => full.replace(/;?ports[^;]*/g, '')))
       for (const [name, milli] of quantities(resourcesOf(text)))
         sums.set(name, (sums.get(name) ?? 0) + milli * copies.length)
     const amounts = ['cpus', 'mem', 'gpus'].flatMap((name) =>

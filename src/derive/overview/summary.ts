@@ -42,11 +42,6 @@ export interface ChapterRecord {
   readonly order?: readonly OrderEntry[]
 }
 
-function rowRecord({ label, records, shape, agents, tasks, repeat, order, stage }: OverviewRow): RowRecord {
-  const offer = order && stage ? { order, stage } : {}
-  return { label, records, shape, agents, tasks, ...(repeat ? { repeats: repeat.count } : {}), ...offer }
-}
-
 /** The chapters as plain data (the output format `chapters`), as known at the trace record with index `cursor`. */
 export function chapterRecords(overview: Overview, cursor: number): readonly ChapterRecord[] {
   return overview.chaptersAt(cursor).map((chapter) => {
@@ -57,36 +52,9 @@ export function chapterRecords(overview: Overview, cursor: number): readonly Cha
   })
 }
 
-/** A chapter's title with its remark in parentheses, which are full-width if the remark is Chinese. */
-export function chapterHeading({ title, remark }: Chapter): string {
-  if (remark === '') return title
-  return /[\u3400-\u9fff]/.test(remark)
-    ? `${title.replace(/。$/, '')}（${remark}）`
-    : `${title.replace(/\.$/, '')} (${remark})`
-}
-
-function seconds(ms: number, round = Math.floor): string {
-  return (round(ms / 100) / 10).toFixed(1)
-}
-
-/** Virtual time in seconds with one decimal. */
-export function startTimeText({ fromMs }: Chapter): string {
-  return `${seconds(fromMs)} s`
-}
-
-/** ` [5.0–90.0 s]`; empty for a brief chapter. */
-function periodOf({ fromMs, toMs, outcome }: Chapter): string {
-  if (toMs - fromMs < PERIOD_MS) return ''
-  // We round the end of a launch to match "took 7.1 s". We floor other ends, so that a wait still holds at that time.
-  return ` [${seconds(fromMs)}–${seconds(toMs, outcome === 'running' ? Math.round : Math.floor)} s]`
-}
-
-/**
- * Guesses whether a sentence states a general rule, such as "Tasks keep running while their agent is unreachable".
- * Sentences with a number, and those about a launch or a wait, are taken to be facts of their own chapter.
- */
-function isGeneralRule({ why, kind }: Chapter, sentence: string): boolean {
-  return why === null && kind !== 'launch' && !/\d/.test(sentence)
+function rowRecord({ label, records, shape, agents, tasks, repeat, order, stage }: OverviewRow): RowRecord {
+  const offer = order && stage ? { order, stage } : {}
+  return { label, records, shape, agents, tasks, ...(repeat ? { repeats: repeat.count } : {}), ...offer }
 }
 
 /** One line for each chapter, and a second one with its cause or explanation; `gap` separates sentences. */
@@ -104,4 +72,36 @@ export function summaryLines(overview: Overview, cursor: number, gap: string): r
     const heading = `${startTimeText(chapter).padStart(width)}  ${chapterHeading(chapter)}${periodOf(chapter)}`
     return details.length === 0 ? [heading] : [heading, ' '.repeat(width + 4) + details.join(gap)]
   })
+}
+
+/** Virtual time in seconds with one decimal. */
+export function startTimeText({ fromMs }: Chapter): string {
+  return `${seconds(fromMs)} s`
+}
+
+function seconds(ms: number, round = Math.floor): string {
+  return (round(ms / 100) / 10).toFixed(1)
+}
+
+/**
+ * Guesses whether a sentence states a general rule, such as "Tasks keep running while their agent is unreachable".
+ * Sentences with a number, and those about a launch or a wait, are taken to be facts of their own chapter.
+ */
+function isGeneralRule({ why, kind }: Chapter, sentence: string): boolean {
+  return why === null && kind !== 'launch' && !/\d/.test(sentence)
+}
+
+/** A chapter's title with its remark in parentheses, which are full-width if the remark is Chinese. */
+export function chapterHeading({ title, remark }: Chapter): string {
+  if (remark === '') return title
+  return /[\u3400-\u9fff]/.test(remark)
+    ? `${title.replace(/。$/, '')}（${remark}）`
+    : `${title.replace(/\.$/, '')} (${remark})`
+}
+
+/** ` [5.0–90.0 s]`; empty for a brief chapter. */
+function periodOf({ fromMs, toMs, outcome }: Chapter): string {
+  if (toMs - fromMs < PERIOD_MS) return ''
+  // We round the end of a launch to match "took 7.1 s". We floor other ends, so that a wait still holds at that time.
+  return ` [${seconds(fromMs)}–${seconds(toMs, outcome === 'running' ? Math.round : Math.floor)} s]`
 }

@@ -1,25 +1,23 @@
 /**
- * Classifies the causes for which an app or job (a topic) waits, so that the Overview opens a chapter only for waits
- * that matter. A cause is a phase of the launch, transient, or an obstacle. Also decides when a crash loop is over.
- * An ordinal is the index of a trace record, and `cursor` is the ordinal of the playback position.
+ * Finds and classifies the causes for which a workload (an app or job) waits, so that the Overview opens a chapter only
+ * for waits that matter. A cause is a phase of the launch, transient, or an obstacle. The run's history diagnoses each
+ * workload now and then, and joins these samples into waits. An ordinal is the index of a trace record.
  */
-import type { Why } from '#model/explanation.ts'
+import { getOrAdd } from '#base/collections.ts'
+import type { Explanation, Subject, Why } from '#model/explanation.ts'
 import { stepAt } from '../history/steps.ts'
 import type { Workload } from '../history/types.ts'
 import { lastingWaitsOf, waitCauseAt } from '../history/waits.ts'
-import type { Diagnosis } from '../why/explain.ts'
-import { eventsUntil, toTraceMoment } from './context.ts'
+import type { TraceMoment } from '../trace/moment.ts'
+import { diagnose, type Diagnosis, explain } from '../why/explain.ts'
 import { NORMAL_WAIT_MS, type Scan } from './scan/scan.ts'
-import type { ChapterLog, Moment, TaskIncident, Topic } from './scan/types.ts'
+import type { ChapterLog, Moment, WorkloadLog } from './scan/types.ts'
 
 /** A cause that holds for a shorter time gets no chapter. */
 const LASTING_MS = 3000
-/** An app that fails within this time of running has not reached its outcome: its chapter goes on. */
-const BRIEF_RUN_MS = 15_000
-/** An instance that lived longer did not fail in a loop. */
-const LONG_LIFE_MS = 120_000
 /** Times are shown in tenths of a second, so a search need not be more exact. */
 const PRECISION_MS = 100
+const MAX_CACHED_ANSWERS = 8
 
 /** Causes that are phases of a launch. They get no chapter of their own, however long they take. */
 const LAUNCH_PHASES: ReadonlySet<Why> = new Set(['Pulling', 'Starting', 'Unhealthy', 'NotReady', 'DeploymentWaits'])
@@ -49,13 +47,13 @@ export interface SampledWait {
   readonly toMs: number
   readonly isOpen: boolean
   /** The last moment at which this cause was diagnosed. */
-  readonly seen: Moment
+  readonly diagnosedAt: Moment
 }
 
-/** The history's record of a topic. A job has one per kind of task (part); we take the last that still lacks tasks. */
-function workloadOf({ workload, parts }: Topic, { ordinal }: Moment): Workload | undefined {
-  if (workload) return workload
-  const all = parts.flatMap(({ received }) => received?.workload ?? [])
+/** A job has one history per kind of task (part); we take the last that still lacks tasks. */
+function historyToDiagnose({ history, parts }: WorkloadLog, { ordinal }: Moment): Workload | undefined {
+  if (history) return history
+  const all = parts.flatMap(({ received }) => received?.history ?? [])
   const lacksTasks = ({ counts }: Workload): boolean => {
     const step = stepAt(counts, ordinal)
     return step !== undefined && step.running < step.wanted
@@ -63,36 +61,26 @@ function workloadOf({ workload, parts }: Topic, { ordinal }: Moment): Workload |
   return all.findLast(lacksTasks) ?? all.at(-1)
 }
 
-/** The obstacle for which a topic waits at a moment, however new it is. */
-export function currentObstacle(scan: Scan, topic: Topic, moment: Moment): Diagnosis | null {
-  const workload = workloadOf(topic, moment)
-  const diagnosis = workload && waitCauseAt(toTraceMoment(scan, moment), workload)
+/** The obstacle for which a workload waits at a moment, however new it is. */
+export function currentObstacle(scan: Scan, workload: WorkloadLog, moment: Moment): Diagnosis | null {
+  const history = historyToDiagnose(workload, moment)
+  const diagnosis = history && waitCauseAt(scan.runAt(moment), history)
   return diagnosis?.why && isObstacle(diagnosis.why) ? diagnosis : null
 }
 
 /** The waits within a chapter that have lasted, up to a moment. */
 export function sampledWaitsInChapter(scan: Scan, chapter: ChapterLog, moment: Moment): readonly SampledWait[] {
-  const { topic, firstOrdinal, diagnoseAfterMs } = chapter
+  const { workload, firstOrdinal, diagnoseAfterMs } = chapter
   const startMs = scan.timeOf(firstOrdinal)
   const isDiagnosisDue = moment.atMs - startMs >= (diagnoseAfterMs ?? NORMAL_WAIT_MS)
-  const workload = topic && isDiagnosisDue ? workloadOf(topic, moment) : undefined
-  if (!workload) return []
-  return lastingWaitsOf(toTraceMoment(scan, moment), workload).flatMap(({ step, toMs, open, ...span }) => {
+  const history = workload && isDiagnosisDue ? historyToDiagnose(workload, moment) : undefined
+  if (!history) return []
+  return lastingWaitsOf(scan.runAt(moment), history).flatMap(({ step, toMs, open, ...span }) => {
     const { why, seen } = step
     const fromMs = Math.max(span.fromMs, startMs)
     if (why === null || toMs - fromMs < (TRANSIENT.has(why) ? NORMAL_WAIT_MS : LASTING_MS)) return []
-    return [{ why, fromMs, toMs, isOpen: open, seen }]
+    return [{ why, fromMs, toMs, isOpen: open, diagnosedAt: seen }]
   })
-}
-
-/** How long the instances of a chapter must run before a failure begins a new chapter. */
-export function stableAfterMs(scan: Scan, { failures }: ChapterLog, cursor: number): number {
-  const failure = eventsUntil(failures, cursor).at(-1)
-  // An imported task has no ACCEPT call in the trace, so its lifetime is unknown.
-  if (!failure || failure.task.acceptOrdinal < 0) return BRIEF_RUN_MS
-  const lifeMs = scan.timeOf(failure.ordinal) - scan.timeOf(failure.task.acceptOrdinal)
-  // An app that crashes after 30 s looks sound for 30 s each time, so it must clearly outlive the failed instance.
-  return BRIEF_RUN_MS + (lifeMs > LONG_LIFE_MS ? 0 : 2 * lifeMs)
 }
 
 /** Bisects for the last moment before `now` at which a condition holds. It must hold at `earlier`. */
@@ -112,20 +100,27 @@ export function findLastMomentWhere(
   return last
 }
 
-/** Returns the first failure of each attempt, up to `limit`. A task launched after that failure is a new attempt. */
-export function firstFailurePerAttempt(
-  { failures }: ChapterLog,
-  cursor: number,
-  limit: number,
-): readonly TaskIncident[] {
-  const firsts: TaskIncident[] = []
-  for (const failure of failures) {
-    if (firsts.length === limit || failure.ordinal > cursor) break
-    if (failure.task.acceptOrdinal > (firsts.at(-1)?.ordinal ?? -Infinity)) firsts.push(failure)
-  }
-  return firsts
+/** Why a workload waits at a moment, with the details on each agent and on its failures. */
+export const explainAt = cachedPerWorkload<Explanation>(explain)
+/** Only the cause of the wait, which is cheaper. */
+export const diagnoseAt = cachedPerWorkload(diagnose)
+
+export function explainSubjectOf(workload: WorkloadLog): Subject {
+  return workload.isAppOrProcess ? { app: workload.id } : { framework: workload.framework }
 }
 
-export function hasFailedRepeatedly(chapter: ChapterLog, cursor: number): boolean {
-  return firstFailurePerAttempt(chapter, cursor, 2).length === 2
+/** Caches the newest answers for each workload: on a large cluster, one costs as much as reading 10,000 records. */
+function cachedPerWorkload<T>(ask: (moment: TraceMoment, subject: Subject) => T) {
+  const answers = new WeakMap<WorkloadLog, Map<string, T>>()
+  return (scan: Scan, workload: WorkloadLog, when: number | Moment): T => {
+    const cache = getOrAdd(answers, workload, () => new Map<string, T>())
+    const moment = scan.runAt(when)
+    const key = `${moment.ordinal} ${moment.at}`
+    const found = cache.get(key) ?? ask(moment, explainSubjectOf(workload))
+    // Inserting the key again keeps the map in order of last use.
+    cache.delete(key)
+    cache.set(key, found)
+    if (cache.size > MAX_CACHED_ANSWERS) cache.delete(cache.keys().next().value as string)
+    return found
+  }
 }

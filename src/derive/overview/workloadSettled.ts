@@ -1,16 +1,14 @@
 /**
- * Finds the trace record at which an Overview chapter about an app or job (`topic`) is settled, so that playback can
+ * Finds the trace record at which an Overview chapter about a workload (an app or job) is settled, so that playback can
  * pause there. That is the first of these: the workload is stuck, it fails for the third time, or it reaches its goal.
  *
- * Records are given by their index (ordinal), and null means "not in the trace so far". A stop is the record that
- * completes a row of the chapter's diagram. A sequel is a chapter that continues the previous one. Playback shows
- * a chapter from its `listedOrdinal` on, and the topic's next chapter from `next.decidedOrdinal` on.
+ * Records are given by their index (ordinal), and null means "not in the trace so far". A sequel is a chapter that
+ * continues the previous one.
  */
-import { firstOrdinalAtTime, isSequel, lastProgressOrdinal } from './context.ts'
-import { instanceCountsAt } from './facts.ts'
+import { lastProgressOrdinal, unique } from './context.ts'
+import { countsAt } from './facts.ts'
 import { workloadStatusAt } from './lines/workloadStatus.ts'
-import { unique } from './phrases.ts'
-import { CRASH_LOOP_FAILURES } from './rows/crashLoop.ts'
+import { isComplete } from './rows/completion.ts'
 import type { Scan } from './scan/scan.ts'
 import type { ChapterLog } from './scan/types.ts'
 import { stopsOfChapter } from './stops.ts'
@@ -21,24 +19,31 @@ const STUCK_AFTER_MS = 70_000
 /** Time for a status update to get from the scheduler to the user. */
 const REPORT_MS = 200
 
-type StopsByRow = ReadonlyMap<string, number>
-
-function thirdFailureAt(rowStops: StopsByRow): number | null {
-  // Each failure from the second on has a row whose id begins with `failedAgain`, so failure N has the index N - 2.
-  const fromSecondOn = [...rowStops].flatMap(([rowId, stop]) => (rowId.startsWith('failedAgain') ? stop : []))
-  const stop = fromSecondOn[CRASH_LOOP_FAILURES - 2]
-  const isRowComplete = stop !== undefined && stop < Infinity
-  return isRowComplete ? stop : null
+export function workloadSettledAt(scan: Scan, chapter: ChapterLog): number | null {
+  const { end } = chapter
+  const endOrdinal = end && (chapter.endHistory.at(-1)?.visibleFromOrdinal ?? null)
+  const thirdFailure = thirdFailureAt(scan, chapter)
+  const stuck = stuckAt(scan, chapter, earliestOf(endOrdinal, thirdFailure))
+  if (stuck !== null) return afterPendingRows(scan, chapter, stuck)
+  if (thirdFailure !== null) return thirdFailure
+  if (!end || endOrdinal === null) return null
+  // An interrupted chapter has no outcome. It settles with its sequel, or just before an unrelated chapter replaces it.
+  const { next } = chapter
+  if (end.state === 'interrupted' && next)
+    return next.isSequel ? workloadSettledAt(scan, next) : next.takeoverOrdinal - 1
+  const goal = end.state === 'running' ? deploymentOverAt(scan, chapter, endOrdinal) : endOrdinal
+  return goal === null ? null : afterPendingRows(scan, chapter, goal)
 }
 
-function stuckTimeoutAfter(scan: Scan, ordinal: number): number {
-  return firstOrdinalAtTime(scan, scan.timeOf(ordinal) + STUCK_AFTER_MS)
+function thirdFailureAt(scan: Scan, chapter: ChapterLog): number | null {
+  const [_second, third] = stopsOfChapter(scan, chapter).rows.filter(({ kind }) => kind === 'failedAgain')
+  return third && isComplete(third) ? third.completeOrdinal : null
 }
 
 /** The first record before any other outcome at which the workload waits for a known cause, or has long stood still. */
-function stuckAt(scan: Scan, chapter: ChapterLog, rowStops: StopsByRow, outcomeOrdinal: number | null): number | null {
+function stuckAt(scan: Scan, chapter: ChapterLog, outcomeOrdinal: number | null): number | null {
   const { events, wait } = chapter
-  // `wait` is set once a cause has lasted. Without it, waits on the way to an outcome are normal, as in an upgrade.
+  // A wait is recorded once it has lasted. Shorter waits on the way to an outcome are normal, as in an upgrade.
   const areWaitsBrief = wait === null && outcomeOrdinal !== null
   const isStuck = (ordinal: number): boolean => {
     if (scan.timeOf(ordinal) - scan.timeOf(lastProgressOrdinal(chapter, ordinal)) >= STUCK_AFTER_MS) return true
@@ -48,44 +53,39 @@ function stuckAt(scan: Scan, chapter: ChapterLog, rowStops: StopsByRow, outcomeO
   }
   // A diagnosis is costly, so we try only the records at which playback would pause. Offers are no progress.
   const timeouts = events.filter(({ kind }) => kind !== 'offer').map(({ ordinal }) => stuckTimeoutAfter(scan, ordinal))
-  const candidates = unique([...rowStops.values(), ...timeouts, ...(wait ? [wait.ordinal] : [])])
-    .filter((ordinal) => ordinal >= chapter.listedOrdinal && ordinal < (outcomeOrdinal ?? scan.trace.count))
+  const candidates = unique([...rowOrdinalsOf(scan, chapter), ...timeouts, ...(wait ? [wait.visibleFromOrdinal] : [])])
+    .filter((ordinal) => ordinal >= chapter.visibleFromOrdinal && ordinal < (outcomeOrdinal ?? scan.trace.count))
     .sort((a, b) => a - b)
   return candidates.find(isStuck) ?? null
 }
 
-/** The new instances run from `runningOrdinal` on. The deployment is over when the old ones have ended or it hangs. */
-function deploymentOverAt(scan: Scan, chapter: ChapterLog, runningOrdinal: number): number | null {
-  const { topic, next } = chapter
-  if (!topic || !instanceCountsAt(topic, runningOrdinal)?.deploying) return runningOrdinal
-  // A deployment that hangs has a sequel which says what it waits for.
-  if (next && isSequel(next.chapter) && next.chapter.wait) return workloadSettledAt(scan, next.chapter)
-  const done = topic.workload?.counts.find(({ ordinal, deploying }) => ordinal > runningOrdinal && !deploying)
-  const beforeNextChapter = next ? next.decidedOrdinal - 1 : Infinity
-  const earliest = Math.min(done?.ordinal ?? Infinity, beforeNextChapter, stuckTimeoutAfter(scan, runningOrdinal))
-  return earliest < scan.trace.count ? Math.max(earliest, runningOrdinal) : null
+function stuckTimeoutAfter(scan: Scan, ordinal: number): number {
+  return scan.firstOrdinalAtTime(scan.timeOf(ordinal) + STUCK_AFTER_MS)
+}
+
+/** The records that complete the rows of the chapter's diagram. */
+function rowOrdinalsOf(scan: Scan, chapter: ChapterLog): readonly number[] {
+  return stopsOfChapter(scan, chapter).rows.map(({ completeOrdinal }) => completeOrdinal)
+}
+
+function earliestOf(a: number | null, b: number | null): number | null {
+  return a !== null && b !== null ? Math.min(a, b) : (a ?? b)
 }
 
 /** Moves past the rows that complete just after a record, so that playback does not pause amid a status update. */
-function afterPendingRows(scan: Scan, rowStops: StopsByRow, ordinal: number): number {
-  const soonStops = [...rowStops.values()].filter((stop) => scan.timeOf(stop) - scan.timeOf(ordinal) <= REPORT_MS)
-  return Math.max(ordinal, ...soonStops)
+function afterPendingRows(scan: Scan, chapter: ChapterLog, ordinal: number): number {
+  const soon = rowOrdinalsOf(scan, chapter).filter((later) => scan.timeOf(later) - scan.timeOf(ordinal) <= REPORT_MS)
+  return Math.max(ordinal, ...soon)
 }
 
-export function workloadSettledAt(scan: Scan, chapter: ChapterLog): number | null {
-  const rowStops = stopsOfChapter(scan, chapter).byRow
-  const { next } = chapter
-  // A failure can reopen a chapter, which adds an entry without an `end`. So only the latest entry counts.
-  const ending = chapter.ends.at(-1)
-  const thirdFailure = thirdFailureAt(rowStops)
-  const outcomeOrdinal = ending?.end ? Math.min(ending.ordinal, thirdFailure ?? Infinity) : thirdFailure
-  const stuck = stuckAt(scan, chapter, rowStops, outcomeOrdinal)
-  if (stuck !== null) return afterPendingRows(scan, rowStops, stuck)
-  if (thirdFailure !== null) return thirdFailure
-  if (!ending?.end) return null
-  // The workload's next chapter began before this one had an outcome.
-  if (ending.end.state === 'interrupted' && next)
-    return isSequel(next.chapter) ? workloadSettledAt(scan, next.chapter) : next.decidedOrdinal - 1
-  const goal = ending.end.state === 'running' ? deploymentOverAt(scan, chapter, ending.ordinal) : ending.ordinal
-  return goal === null ? null : afterPendingRows(scan, rowStops, goal)
+/** The new instances run from `runningOrdinal` on. The deployment is over when the old ones have ended or it hangs. */
+function deploymentOverAt(scan: Scan, chapter: ChapterLog, runningOrdinal: number): number | null {
+  const { workload, next } = chapter
+  if (!workload || !countsAt(workload, runningOrdinal)?.deploying) return runningOrdinal
+  // A deployment that hangs has a sequel which says what it waits for.
+  if (next?.isSequel && next.wait) return workloadSettledAt(scan, next)
+  const done = workload.history?.counts.find(({ ordinal, deploying }) => ordinal > runningOrdinal && !deploying)
+  const beforeNextChapter = next ? next.takeoverOrdinal - 1 : Infinity
+  const earliest = Math.min(done?.ordinal ?? Infinity, beforeNextChapter, stuckTimeoutAfter(scan, runningOrdinal))
+  return earliest < scan.trace.count ? Math.max(earliest, runningOrdinal) : null
 }

@@ -16,11 +16,13 @@ import type { LineContext } from '../context.ts'
 import { isServing, taskStepAt } from '../facts.ts'
 import { isFault } from '../scan/actions.ts'
 import { isKind } from '../scan/eventKinds.ts'
-import { actionText, actionTextParams } from './actionText.ts'
-import { clusterConsequences, statusConsequences } from './consequences.ts'
+import { actionTextParams } from './actionParams.ts'
+import { actionText } from './actionText.ts'
+import { clusterConsequences } from './consequences.ts'
 import type { ChapterLine, Consequence } from './line.ts'
 import { duplicateProcessSentences, returnedTaskConsequences, unnoticedConsequences } from './outages.ts'
 import { joinText } from './startLine.ts'
+import { statusConsequences } from './taskConsequences.ts'
 
 /** The result has room for one consequence: the first of these that occurred, or else the newest. */
 const MAIN_CONSEQUENCE_ORDER: readonly Consequence['kind'][] = [
@@ -42,73 +44,6 @@ const OUTCOME_BY_TASK_STATE: Readonly<Record<string, Outcome>> = {
   TASK_FAILED: 'failing',
 }
 
-function mainConsequence(consequences: readonly Consequence[]): Consequence | undefined {
-  const ranked = MAIN_CONSEQUENCE_ORDER.flatMap((kind) => consequences.filter((one) => one.kind === kind))
-  return ranked[0] ?? consequences.at(-1)
-}
-
-/** Empty if the action has no such text. A chapter without an action uses its origin, `join` or `leave`. */
-function textOfAction(context: LineContext, prefix: 'brief' | 'after' | 'about'): string {
-  const { phrases, chapter } = context
-  const { action, origin } = chapter
-  if (!action) return phrases.tOrEmpty(`${prefix}.${origin}`)
-  return phrases.tOrEmpty(`${prefix}.${action.do}`, actionTextParams(context, action))
-}
-
-/** What was done; null if the chapter began with a consequence, such as a framework's timeout. */
-function causeText(context: LineContext): string | null {
-  const { phrases, chapter, events } = context
-  if (chapter.action) return actionText(context)
-  const who = phrases.framework(chapter.subject ?? '')
-  if (chapter.origin === 'join') return joinText(context) ?? phrases.t('line.join', { who, count: 1 })
-  return events[0]?.kind === 'teardown' ? phrases.t('do.teardown', { scheduler: who }) : null
-}
-
-function resultWithoutConsequence(context: LineContext): string {
-  const { phrases, chapter, events } = context
-  const isJoin = chapter.action?.do === 'addAgent' || chapter.origin === 'join'
-  const hasJoined = isJoin && events.some(({ kind }) => isKind(kind, 'register', 'subscribe'))
-  return hasJoined ? phrases.t('brief.joined') : textOfAction(context, 'brief')
-}
-
-function outcomeOf({ events }: LineContext): Outcome | null {
-  if (events.some(({ kind }) => kind === 'frameworkRemoved')) return 'stopped'
-  const isAimedAtTask = events[0]?.task !== undefined
-  const lastUpdate = events.findLast(({ kind }) => kind === 'status')?.status
-  return isAimedAtTask && lastUpdate ? (OUTCOME_BY_TASK_STATE[lastUpdate.state] ?? null) : null
-}
-
-/** What this kind of action does in general; may be empty. */
-function generalExplanation(context: LineContext): string {
-  const { phrases, scan, chapter } = context
-  // The explanation of a teardown would only repeat its consequences.
-  if (chapter.action?.do === 'teardown') return ''
-  // The executor of BCS ignores the kills of a drain, so the usual explanation would mislead.
-  const isServingBcsTask = (task: Task): boolean =>
-    task.workload.kind === 'process' && isServing(taskStepAt(task, chapter.firstOrdinal))
-  const isDrainIgnored =
-    chapter.action?.do === 'drainAgent' && scan.history.tasksOn(chapter.subject ?? '').some(isServingBcsTask)
-  return isDrainIgnored ? phrases.t('tell.drainIgnored') : textOfAction(context, 'about')
-}
-
-function captionOf(context: LineContext, consequences: readonly Consequence[]): Caption {
-  const { phrases } = context
-  const main = mainConsequence(consequences)
-  // When agents return to a restarted master, the headline is that it leads again. The sentences stay the same.
-  const masterLeads = consequences.find(({ kind }) => kind === 'masterLeads')
-  const featured = main?.kind === 'agentBack' && masterLeads ? masterLeads : main
-  const isImpliedByMain = ({ kind }: Consequence): boolean =>
-    kind === 'agentBack' && main?.kind === 'returnedTasksKilled'
-  // The page cuts a caption after three sentences, so the newest consequences come first.
-  const others = consequences.filter((one) => one !== main && !isImpliedByMain(one)).toReversed()
-  return phrases.caption(
-    (featured?.headline ?? textOfAction(context, 'after')) || phrases.t('after.other'),
-    ...duplicateProcessSentences(context),
-    main?.explanation || generalExplanation(context),
-    ...others.map(({ text }) => phrases.sentence(text)),
-  )
-}
-
 export function actionLine(context: LineContext): ChapterLine {
   const { phrases, scan, chapter } = context
   const consequences = [unnoticedConsequences, clusterConsequences, statusConsequences, returnedTaskConsequences]
@@ -127,4 +62,71 @@ export function actionLine(context: LineContext): ChapterLine {
     caption: () => captionOf(context, consequences),
     details: () => [...duplicateProcessSentences(context), generalExplanation(context)],
   }
+}
+
+/** What was done; null if the chapter began with a consequence, such as a framework's timeout. */
+function causeText(context: LineContext): string | null {
+  const { phrases, chapter, events } = context
+  if (chapter.action) return actionText(context)
+  const who = phrases.framework(chapter.subject ?? '')
+  if (chapter.origin === 'join') return joinText(context) ?? phrases.t('line.join', { who, count: 1 })
+  return events[0]?.kind === 'teardown' ? phrases.t('do.teardown', { scheduler: who }) : null
+}
+
+function mainConsequence(consequences: readonly Consequence[]): Consequence | undefined {
+  const ranked = MAIN_CONSEQUENCE_ORDER.flatMap((kind) => consequences.filter((other) => other.kind === kind))
+  return ranked[0] ?? consequences.at(-1)
+}
+
+function resultWithoutConsequence(context: LineContext): string {
+  const { phrases, chapter, events } = context
+  const isJoin = chapter.action?.do === 'addAgent' || chapter.origin === 'join'
+  const hasJoined = isJoin && events.some(({ kind }) => isKind(kind, 'register', 'subscribe'))
+  return hasJoined ? phrases.t('brief.joined') : textOfAction(context, 'brief')
+}
+
+/** Empty if the action has no such text. A chapter without an action uses its origin, `join` or `leave`. */
+function textOfAction(context: LineContext, prefix: 'brief' | 'after' | 'about'): string {
+  const { phrases, chapter } = context
+  const { action, origin } = chapter
+  if (!action) return phrases.tOrEmpty(`${prefix}.${origin}`)
+  return phrases.tOrEmpty(`${prefix}.${action.do}`, actionTextParams(context, action))
+}
+
+function outcomeOf({ events }: LineContext): Outcome | null {
+  if (events.some(({ kind }) => kind === 'frameworkRemoved')) return 'stopped'
+  const isAimedAtTask = events[0]?.task !== undefined
+  const lastUpdate = events.findLast(({ kind }) => kind === 'status')?.status
+  return isAimedAtTask && lastUpdate ? (OUTCOME_BY_TASK_STATE[lastUpdate.state] ?? null) : null
+}
+
+function captionOf(context: LineContext, consequences: readonly Consequence[]): Caption {
+  const { phrases } = context
+  const main = mainConsequence(consequences)
+  // When agents return to a restarted master, the headline is that it leads again. The sentences stay the same.
+  const masterLeads = consequences.find(({ kind }) => kind === 'masterLeads')
+  const featured = main?.kind === 'agentBack' && masterLeads ? masterLeads : main
+  const isImpliedByMain = ({ kind }: Consequence): boolean =>
+    kind === 'agentBack' && main?.kind === 'returnedTasksKilled'
+  // The page cuts a caption after three sentences, so the newest consequences come first.
+  const others = consequences.filter((other) => other !== main && !isImpliedByMain(other)).toReversed()
+  return phrases.caption(
+    (featured?.headline ?? textOfAction(context, 'after')) || phrases.t('after.other'),
+    ...duplicateProcessSentences(context),
+    main?.explanation || generalExplanation(context),
+    ...others.map(({ text }) => phrases.sentence(text)),
+  )
+}
+
+/** What this kind of action does in general; may be empty. */
+function generalExplanation(context: LineContext): string {
+  const { phrases, scan, chapter } = context
+  // The explanation of a teardown would only repeat its consequences.
+  if (chapter.action?.do === 'teardown') return ''
+  // The executor of BCS ignores the kills of a drain, so the usual explanation would mislead.
+  const isServingBcsTask = (task: Task): boolean =>
+    task.workload.kind === 'process' && isServing(taskStepAt(task, chapter.firstOrdinal))
+  const isDrainIgnored =
+    chapter.action?.do === 'drainAgent' && scan.history.tasksOn(chapter.subject ?? '').some(isServingBcsTask)
+  return isDrainIgnored ? phrases.t('tell.drainIgnored') : textOfAction(context, 'about')
 }

@@ -1,5 +1,5 @@
 /**
- * Names an Overview chapter about an app or job (`topic`) after what began it, its `origin`:
+ * Names an Overview chapter about a workload (an app or job) after what began it, its `origin`:
  *
  *     action   the user does something                      "Scale /web from 2 to 4"
  *     loss     running instances end or become unreachable  "/web loses 2 instances on agent-1"
@@ -9,12 +9,10 @@
  * An ordinal is the index of a trace record, and `cursor` is the ordinal of the playback position.
  */
 import type { EndCause } from '../../history/types.ts'
-import { acceptedTasks, eventsUntil, isAppOrProcess, tasksOf } from '../context.ts'
-import { endCauseOfStep, taskStepAt } from '../facts.ts'
-import { instanceCount } from '../phrases.ts'
+import { acceptedTasks, eventsUntil, tasksOf } from '../context.ts'
+import { endCauseOfStep, instanceCount, taskStepAt } from '../facts.ts'
 import { notServingReason } from '../rows/endings.ts'
 import type { TaskIncident } from '../scan/types.ts'
-import { hasFailedRepeatedly } from '../waits.ts'
 import { actionText } from './actionText.ts'
 import { newRunningTasks } from './launchTime.ts'
 import { isDeploymentHanging } from './waiting.ts'
@@ -22,13 +20,6 @@ import type { WorkloadContext } from './workloadStatus.ts'
 
 /** Ends that a task has not brought about itself. */
 const EXTERNAL_CAUSES: ReadonlySet<EndCause | null> = new Set(['drain', 'maintenance', 'lost', 'teardown', 'sibling'])
-
-/** The entry of a task's history that explains its loss. If the task has ended since, that end tells more. */
-export function lossStep({ cursor }: WorkloadContext, { task, ordinal }: TaskIncident) {
-  const [stepAtLoss, stepNow] = [taskStepAt(task, ordinal), taskStepAt(task, cursor)]
-  if (stepAtLoss?.state === 'unreachable') return stepAtLoss
-  return endCauseOfStep(stepNow) === null ? stepAtLoss : stepNow
-}
 
 interface Loss {
   /** `/web loses 2 instances on agent-1` */
@@ -38,37 +29,20 @@ interface Loss {
   readonly labelWithCause: string
 }
 
-/** Null if the chapter has lost nothing. */
-export function describeLoss(context: WorkloadContext): Loss | null {
-  const { phrases, chapter, topic, cursor } = context
-  // Only tasks that were launched before the chapter count. The end of a replacement is reported as a failure.
-  const losses = eventsUntil(chapter.losses, cursor).filter(({ task }) => task.acceptOrdinal < chapter.firstOrdinal)
-  // Prefer the task that caused the loss to a `sibling`, which only ended with the rest of its group.
-  const first = losses.find((loss) => endCauseOfStep(lossStep(context, loss)) !== 'sibling') ?? losses[0]
-  if (!first) return null
-  const step = lossStep(context, first)
-  const cause = notServingReason(context, first.task, step)
-  const tasks = tasksOf(
-    losses.filter((loss) => notServingReason(context, loss.task, lossStep(context, loss)) === cause),
-  )
-  const params = { name: phrases.topicName(topic), agents: phrases.agentsOf(tasks) }
-  if (step?.state === 'unhealthy' && step.stopping === null) {
-    const label = phrases.t('line.unhealthy', params)
-    return { label, sentence: '', labelWithCause: label }
-  }
-  const what = phrases.t(isAppOrProcess(topic) ? 'instances' : 'tasks', { count: instanceCount(tasks) })
-  const label = phrases.t('line.loss', { ...params, what })
-  const isFromOutside = step?.state === 'unreachable' || EXTERNAL_CAUSES.has(endCauseOfStep(step))
-  // "It lost 2 instances on agent-1 when the agent was drained", or "An earlier instance ended: exited with code 1".
-  const sentence = isFromOutside
-    ? phrases.t('tell.loss', { what, cause, agents: params.agents })
-    : phrases.t('tell.failedBefore', { cause })
-  return { label, sentence, labelWithCause: phrases.withDetail(label, cause) }
+/** The first part of the chapter's summary line, such as "Scale /web from 2 to 4". `name` names the workload. */
+export function chapterLabel(context: WorkloadContext, name: string): string {
+  const { phrases, chapter, workload } = context
+  if (chapter.action) return actionText(context, { isBrief: true })
+  if (chapter.origin === 'sequel') return sequelLabel(context, name)
+  if (chapter.origin === 'loss') return describeLoss(context)?.label ?? phrases.t('label.trouble', { name })
+  const scheduler = phrases.framework(workload.framework)
+  if (!workload.isAppOrProcess) return phrases.t('label.job', { name })
+  return phrases.t(chapter.kind === 'launch' ? 'label.launch' : 'label.change', { scheduler, name })
 }
 
 /** A sequel has no action to be named after, so its label says how the workload is doing now (`state`). */
 function sequelLabel(context: WorkloadContext, name: string): string {
-  const { phrases, chapter, topic, state } = context
+  const { phrases, chapter, workload, state } = context
   if (state === 'ended') return phrases.t('label.ends', { name })
   if (isDeploymentHanging(context)) return phrases.t('label.hangs', { name })
   if (state === 'waiting') return phrases.t('label.stillWaits', { name })
@@ -78,18 +52,42 @@ function sequelLabel(context: WorkloadContext, name: string): string {
   // Once the workload runs, only the launches that have succeeded count.
   const count = instanceCount(isRunning ? newRunningTasks(context).filter((task) => launched.includes(task)) : launched)
   if (count === 0) return phrases.t(isRunning ? 'label.recovers' : 'label.continues', { name })
-  return phrases.t(isAppOrProcess(topic) ? 'label.newInstances' : 'label.newTasks', { name, count })
+  return phrases.t(workload.isAppOrProcess ? 'label.newInstances' : 'label.newTasks', { name, count })
 }
 
-/** The first part of the chapter's summary line, such as "Scale /web from 2 to 4". `name` names the workload. */
-export function chapterLabel(context: WorkloadContext, name: string): string {
-  const { phrases, chapter, topic } = context
-  if (chapter.action) return actionText(context, { isBrief: true })
-  if (chapter.origin === 'sequel') return sequelLabel(context, name)
-  if (chapter.origin === 'loss') return describeLoss(context)?.label ?? phrases.t('label.trouble', { name })
-  const scheduler = phrases.framework(topic.framework)
-  if (!isAppOrProcess(topic)) return phrases.t('label.job', { name })
-  return phrases.t(chapter.kind === 'launch' ? 'label.launch' : 'label.change', { scheduler, name })
+/** Null if the chapter has lost nothing. */
+export function describeLoss(context: WorkloadContext): Loss | null {
+  const { phrases, chapter, workload, cursor } = context
+  // Only tasks that were launched before the chapter count. The end of a replacement is reported as a failure.
+  const losses = eventsUntil(chapter.losses, cursor).filter(({ task }) => task.acceptOrdinal < chapter.firstOrdinal)
+  // Prefer the task that caused the loss to a `sibling`, which only ended with the rest of its group.
+  const first = losses.find((loss) => endCauseOfStep(stepExplainingLoss(context, loss)) !== 'sibling') ?? losses[0]
+  if (!first) return null
+  const step = stepExplainingLoss(context, first)
+  const cause = notServingReason(context, first.task, step)
+  const tasks = tasksOf(
+    losses.filter((loss) => notServingReason(context, loss.task, stepExplainingLoss(context, loss)) === cause),
+  )
+  const params = { name: phrases.nameOf(workload), agents: phrases.agentsOf(tasks) }
+  if (step?.state === 'unhealthy' && step.stopping === null) {
+    const label = phrases.t('line.unhealthy', params)
+    return { label, sentence: '', labelWithCause: label }
+  }
+  const what = phrases.t(workload.isAppOrProcess ? 'instances' : 'tasks', { count: instanceCount(tasks) })
+  const label = phrases.t('line.loss', { ...params, what })
+  const isFromOutside = step?.state === 'unreachable' || EXTERNAL_CAUSES.has(endCauseOfStep(step))
+  // "It lost 2 instances on agent-1 when the agent was drained", or "An earlier instance ended: exited with code 1".
+  const sentence = isFromOutside
+    ? phrases.t('tell.loss', { what, cause, agents: params.agents })
+    : phrases.t('tell.failedBefore', { cause })
+  return { label, sentence, labelWithCause: phrases.withDetail(label, cause) }
+}
+
+/** The entry of a task's history that explains its loss. If the task has ended since, that end tells more. */
+export function stepExplainingLoss({ cursor }: WorkloadContext, { task, ordinal }: TaskIncident) {
+  const [stepAtLoss, stepNow] = [taskStepAt(task, ordinal), taskStepAt(task, cursor)]
+  if (stepAtLoss?.state === 'unreachable') return stepAtLoss
+  return endCauseOfStep(stepNow) === null ? stepAtLoss : stepNow
 }
 
 /** The first sentence of the chapter's long title: the action or the loss. Null if the title has only the outcome. */
@@ -98,6 +96,6 @@ export function openingSentence(context: WorkloadContext): string | null {
   // A first launch needs no opening: "/web is running" implies that it was submitted.
   if (chapter.action && chapter.kind !== 'launch') return actionText(context)
   // The title of a crash loop reports the failures instead of the loss.
-  const isCrashLoop = state === 'failing' && hasFailedRepeatedly(chapter, context.cursor)
+  const isCrashLoop = state === 'failing' && chapter.hasFailedRepeatedly(context.cursor)
   return chapter.origin === 'loss' && !isCrashLoop ? (describeLoss(context)?.labelWithCause ?? null) : null
 }

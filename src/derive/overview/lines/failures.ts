@@ -1,5 +1,5 @@
 /**
- * Writes the summary of an Overview chapter in which the instances of an app (`topic`) end by their own fault: "/web
+ * Writes the summary of an Overview chapter in which the instances of an app end by their own fault: "/web
  * keeps failing: exited with code 1". A step is one state in a task's history, and an ordinal is the index of a trace
  * record. `diagnoseAt` finds why the app lacks instances; `explainAt` adds a summary of its failures.
  *
@@ -12,15 +12,15 @@ import { isLaunchFailure } from '#model/failureKind.ts'
 import { resourcesOf } from '#model/resources.ts'
 import { brokenText } from '../../text/failureText.ts'
 import { whyText } from '../../text/whyText.ts'
-import { diagnoseAt, eventsUntil, explainAt } from '../context.ts'
+import { eventsUntil, unique } from '../context.ts'
 import { endCauseOf, endCauseOfStep, taskStepAt } from '../facts.ts'
-import { type OptionalTexts, unique } from '../phrases.ts'
+import type { OptionalTexts } from '../phrases.ts'
 import { backoffDelaysText } from '../rows/crashLoop.ts'
 import { notServingReason, quoteTaskEnd } from '../rows/endings.ts'
-import { backoffText, definitionOf } from '../rows/rules.ts'
+import { backoffRuleText, definitionOf } from '../rows/rules.ts'
 import { demandAt } from '../scan/offers.ts'
 import type { TaskIncident } from '../scan/types.ts'
-import { isLaunchPhase, isObstacle } from '../waits.ts'
+import { diagnoseAt, explainAt, isLaunchPhase, isObstacle } from '../waits.ts'
 import type { WorkloadLineParts } from './line.ts'
 import { noOldInstanceLeftText } from './versions.ts'
 import type { WorkloadContext } from './workloadStatus.ts'
@@ -28,79 +28,9 @@ import type { WorkloadContext } from './workloadStatus.ts'
 /** From this number on, failures that are all on one agent are no coincidence. */
 const MIN_FAILURES_ON_ONE_AGENT = 3
 
-/** `exited with code 1` */
-export function failureText(context: WorkloadContext, { task, ordinal }: TaskIncident): string {
-  return notServingReason(context, task, taskStepAt(task, ordinal))
-}
-
-/** The one agent on which all launches fail although the app is sound; null if there is no such pattern. */
-function findFaultyAgent(context: WorkloadContext, failures: readonly TaskIncident[]): string | null {
-  const { scan, topic, moment } = context
-  const [agent, ...others] = unique(failures.map(({ task }) => task.agent))
-  if (failures.length < MIN_FAILURES_ON_ONE_AGENT || others.length > 0 || scan.scenario.agents.length < 2) return null
-  const summary = explainAt(scan, topic, moment).failures
-  // `broken`: the app's own program, image or files are the cause, so it would fail on any agent.
-  return agent && summary && !summary.broken && isLaunchFailure(summary.kind) ? agent : null
-}
-
-/** Why the launches keep going to one agent: a constraint, the lack of other offers, or the scheduler's choice. */
-function sameAgentText(context: WorkloadContext, { task }: TaskIncident): string {
-  const { scan, phrases, topic, events } = context
-  const { agent, acceptOrdinal } = task
-  const demand = demandAt(scan, topic, acceptOrdinal)
-  const constraints = listOf(definitionOf(context, topic, acceptOrdinal), 'constraints').map((one) =>
-    asList(one).join(':'),
-  )
-  if (constraints.length > 0)
-    return phrases.t('tell.oneAgent.constraint', { constraints: phrases.words.list(constraints) })
-  const offerRound = events.find(({ kind, ordinal }) => kind === 'accept' && ordinal === acceptOrdinal)?.round
-  const hadChoice = offerRound?.offers.some(
-    (offer) =>
-      offer.agent !== agent && demand && insufficientScalars(demand, resourcesOf(offer.resources)).length === 0,
-  )
-  const scheduler = phrases.framework(topic.framework)
-  return phrases.t(hadChoice ? 'tell.oneAgent.choice' : 'tell.oneAgent.only', { scheduler })
-}
-
-/** What comes next for a failing app, unless it is just the next launch. */
-function outlookText(context: WorkloadContext): string | false {
-  const { phrases, scan, topic, moment, isOver } = context
-  if (isOver) return false
-  const { why, facts } = diagnoseAt(scan, topic, moment)
-  if (why === null) return phrases.t('tell.upForNow')
-  const isBackoffRunning = why === 'Backoff' && facts.how !== 'over'
-  if (isBackoffRunning) return phrases.t('tell.nextLaunch', { at: phrases.timestamp(Number(facts['untilMs'])) })
-  const isWorthMentioning = isObstacle(why) || (isLaunchPhase(why) && why !== 'Starting')
-  return isWorthMentioning && whyText(phrases.words, why, facts, topic.framework)
-}
-
-/** Lists Marathon's launch delays and says how they grow. */
-function backoffSentences(context: WorkloadContext): OptionalTexts {
-  const { phrases, topic, cursor } = context
-  const delays = backoffDelaysText(context)
-  return delays === '' ? [] : [phrases.t('tell.delays', { delays }), backoffText(context, topic, cursor)]
-}
-
-function lastFailureSentences(context: WorkloadContext, { task, ordinal }: TaskIncident): OptionalTexts {
-  const { phrases, scan, topic, moment } = context
-  const step = taskStepAt(task, ordinal)
-  const summary = explainAt(scan, topic, moment).failures
-  // The message of a kill names only the signal.
-  const isWorthQuoting = step?.state === 'ended' && step.end.status !== 'TASK_KILLED'
-  // A task without an image shares its container, and so its memory limit, with its executor.
-  const hitSharedMemoryLimit = endCauseOfStep(step) === 'memory' && task.workload.kind === 'app' && task.image === null
-  return [
-    isWorthQuoting && quoteTaskEnd(context, { ...step.end, message: step.end.message || (summary?.message ?? '') }),
-    summary?.broken && brokenText(phrases.words, summary),
-    noOldInstanceLeftText(context),
-    outlookText(context),
-    hitSharedMemoryLimit && phrases.t('tell.memoryLimit'),
-  ]
-}
-
 /** Only for a chapter with at least one failure. */
 export function describeFailing(context: WorkloadContext): WorkloadLineParts {
-  const { phrases, chapter, cursor, topic, scan, moment, counts } = context
+  const { phrases, chapter, cursor, workload, scan, moment, counts } = context
   const failures = eventsUntil(chapter.failures, cursor)
   const last = failures.at(-1) as TaskIncident
   const count = failures.length
@@ -109,7 +39,7 @@ export function describeFailing(context: WorkloadContext): WorkloadLineParts {
   const shared = {
     outcome: 'failing',
     isTrouble: true,
-    why: () => diagnoseAt(scan, topic, moment).why,
+    why: () => diagnoseAt(scan, workload, moment).why,
     sentences: () => [
       agent && phrases.t('tell.oneAgent', { count, agent }) + phrases.words.gap + sameAgentText(context, last),
       ...lastFailureSentences(context, last),
@@ -136,4 +66,74 @@ export function describeFailing(context: WorkloadContext): WorkloadLineParts {
     headline: (name) => phrases.t(`head.${key}`, { name }),
     remark: phrases.t('repeat.failures', { count }),
   }
+}
+
+/** `exited with code 1` */
+export function failureText(context: WorkloadContext, { task, ordinal }: TaskIncident): string {
+  return notServingReason(context, task, taskStepAt(task, ordinal))
+}
+
+/** The one agent on which all launches fail although the app is sound; null if there is no such pattern. */
+function findFaultyAgent(context: WorkloadContext, failures: readonly TaskIncident[]): string | null {
+  const { scan, workload, moment } = context
+  const [agent, ...others] = unique(failures.map(({ task }) => task.agent))
+  if (failures.length < MIN_FAILURES_ON_ONE_AGENT || others.length > 0 || scan.scenario.agents.length < 2) return null
+  const summary = explainAt(scan, workload, moment).failures
+  // `broken`: the app's own program, image or files are the cause, so it would fail on any agent.
+  return agent && summary && !summary.broken && isLaunchFailure(summary.kind) ? agent : null
+}
+
+/** Why the launches keep going to one agent: a constraint, the lack of other offers, or the scheduler's choice. */
+function sameAgentText(context: WorkloadContext, { task }: TaskIncident): string {
+  const { scan, phrases, workload, events } = context
+  const { agent, acceptOrdinal } = task
+  const demand = demandAt(scan, workload, acceptOrdinal)
+  const constraints = listOf(definitionOf(context, workload, acceptOrdinal), 'constraints').map((parts) =>
+    asList(parts).join(':'),
+  )
+  if (constraints.length > 0)
+    return phrases.t('tell.oneAgent.constraint', { constraints: phrases.words.list(constraints) })
+  const offerRound = events.find(({ kind, ordinal }) => kind === 'accept' && ordinal === acceptOrdinal)?.round
+  const hadChoice = offerRound?.offers.some(
+    (offer) =>
+      offer.agent !== agent && demand && insufficientScalars(demand, resourcesOf(offer.resources)).length === 0,
+  )
+  const scheduler = phrases.framework(workload.framework)
+  return phrases.t(hadChoice ? 'tell.oneAgent.choice' : 'tell.oneAgent.only', { scheduler })
+}
+
+function lastFailureSentences(context: WorkloadContext, { task, ordinal }: TaskIncident): OptionalTexts {
+  const { phrases, scan, workload, moment } = context
+  const step = taskStepAt(task, ordinal)
+  const summary = explainAt(scan, workload, moment).failures
+  // The message of a kill names only the signal.
+  const isWorthQuoting = step?.state === 'ended' && step.end.status !== 'TASK_KILLED'
+  // A task without an image shares its container, and so its memory limit, with its executor.
+  const hitSharedMemoryLimit = endCauseOfStep(step) === 'memory' && task.workload.kind === 'app' && task.image === null
+  return [
+    isWorthQuoting && quoteTaskEnd(context, { ...step.end, message: step.end.message || (summary?.message ?? '') }),
+    summary?.broken && brokenText(phrases.words, summary),
+    noOldInstanceLeftText(context),
+    outlookText(context),
+    hitSharedMemoryLimit && phrases.t('tell.memoryLimit'),
+  ]
+}
+
+/** What comes next for a failing app, unless it is just the next launch. */
+function outlookText(context: WorkloadContext): string | false {
+  const { phrases, scan, workload, moment, isOver } = context
+  if (isOver) return false
+  const { why, facts } = diagnoseAt(scan, workload, moment)
+  if (why === null) return phrases.t('tell.upForNow')
+  const isBackoffRunning = why === 'Backoff' && facts.how !== 'over'
+  if (isBackoffRunning) return phrases.t('tell.nextLaunch', { at: phrases.timestamp(Number(facts['untilMs'])) })
+  const isWorthMentioning = isObstacle(why) || (isLaunchPhase(why) && why !== 'Starting')
+  return isWorthMentioning && whyText(phrases.words, why, facts, workload.framework)
+}
+
+/** Lists Marathon's launch delays and says how they grow. */
+function backoffSentences(context: WorkloadContext): OptionalTexts {
+  const { phrases, workload, cursor } = context
+  const delays = backoffDelaysText(context)
+  return delays === '' ? [] : [phrases.t('tell.delays', { delays }), backoffRuleText(context, workload, cursor)]
 }

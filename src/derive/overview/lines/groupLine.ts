@@ -2,43 +2,25 @@
  * Writes the summary (line) of an Overview chapter about a request for a group of apps: "Submit the group /shop: 2 of 3
  * apps are done". Each app has a child chapter, whose lines are combined here. `cursor` is the playback position.
  */
-import { type LineContext, isSequel, nextChapterAt } from '../context.ts'
-import { chapterEndAt, rootChapterOf } from '../scan/scan.ts'
+import type { LineContext } from '../context.ts'
 import type { ChapterLog } from '../scan/types.ts'
 import { actionText } from './actionText.ts'
 import type { ChapterLine } from './line.ts'
 
 const MAX_TROUBLED_APPS_IN_CAPTION = 3
 
-/** One failing or waiting app decides the group's outcome. Otherwise the group has none until every app has one. */
-function combinedOutcome(lines: readonly ChapterLine[]): Pick<ChapterLine, 'outcome' | 'why' | 'isTrouble'> {
-  for (const outcome of ['failing', 'waiting'] as const) {
-    const line = lines.find((one) => one.outcome === outcome)
-    if (line) return { outcome, why: () => line.why?.() ?? null, isTrouble: true }
-  }
-  if (lines.some(({ outcome }) => !outcome)) return { outcome: null }
-  return { outcome: lines.some(({ outcome }) => outcome === 'running') ? 'running' : 'stopped' }
-}
-
-/** The chapter that has an app's outcome: a continuation (sequel) or a later request may have taken over. */
-function decidingChapter(chapter: ChapterLog, cursor: number): ChapterLog {
-  const next = nextChapterAt(chapter, cursor)?.chapter
-  const isTakenOver = next && (isSequel(next) || chapterEndAt(chapter, cursor)?.state === 'interrupted')
-  return isTakenOver ? decidingChapter(next, cursor) : chapter
-}
-
 /** Null unless the chapter has group members by the cursor. */
 export function groupLine(context: LineContext, lineOf: (child: ChapterLog) => ChapterLine): ChapterLine | null {
   const { phrases, cursor, chapter } = context
   const members = chapter.children
-    .filter(({ listedOrdinal, events }) => listedOrdinal <= cursor && events[0]?.kind === 'member')
+    .filter(({ visibleFromOrdinal, events }) => visibleFromOrdinal <= cursor && events[0]?.kind === 'member')
     .map((member) => decidingChapter(member, cursor))
   if (!chapter.action || members.length === 0) return null
   const lines = members.map(lineOf)
   const running = lines.filter(({ outcome }) => outcome === 'running').length
   const stopped = lines.filter(({ outcome }) => outcome === 'stopped').length
   const troubled = lines.filter(({ isTrouble }) => isTrouble).slice(0, MAX_TROUBLED_APPS_IN_CAPTION)
-  const isCancelled = members.some((member) => rootChapterOf(member).action?.do === 'cancelDeployment')
+  const isCancelled = members.some((member) => member.root.action?.do === 'cancelDeployment')
   const label = actionText(context)
   const keyIfNoneStopped = isCancelled ? 'line.group.cancelled' : 'line.group'
   const resultKey = stopped > 0 ? 'line.group.stopped' : keyIfNoneStopped
@@ -57,4 +39,21 @@ export function groupLine(context: LineContext, lineOf: (child: ChapterLog) => C
     caption: () =>
       phrases.caption(phrases.t(`head.group.${progress}`), ...troubled.map((line) => phrases.sentence(line.title))),
   }
+}
+
+/** The chapter that has an app's outcome: a continuation (sequel) or a later request may have taken over. */
+function decidingChapter(chapter: ChapterLog, cursor: number): ChapterLog {
+  const next = chapter.nextAt(cursor)
+  const isTakenOver = next && (next.isSequel || chapter.endAt(cursor)?.state === 'interrupted')
+  return isTakenOver ? decidingChapter(next, cursor) : chapter
+}
+
+/** One failing or waiting app decides the group's outcome. Otherwise the group has none until every app has one. */
+function combinedOutcome(lines: readonly ChapterLine[]): Pick<ChapterLine, 'outcome' | 'why' | 'isTrouble'> {
+  for (const outcome of ['failing', 'waiting'] as const) {
+    const line = lines.find((member) => member.outcome === outcome)
+    if (line) return { outcome, why: () => line.why?.() ?? null, isTrouble: true }
+  }
+  if (lines.some(({ outcome }) => !outcome)) return { outcome: null }
+  return { outcome: lines.some(({ outcome }) => outcome === 'running') ? 'running' : 'stopped' }
 }

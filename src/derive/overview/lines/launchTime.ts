@@ -1,16 +1,14 @@
 /**
- * Describes how long the launch of an app or job (`topic`) took, and which phase took most of that time: "took 7.1 s,
- * mostly pulling nginx". Used for the summary of an Overview chapter. A sequel is the chapter of a launch after a long
- * wait, and its root is the chapter in which that wait began.
+ * Describes how long the launch of a workload (an app or job) took, and which phase took most of that time: "took 7.1
+ * s, mostly pulling nginx". Used for the summary of an Overview chapter. A sequel is the chapter of a launch after a
+ * long wait, and its root is the chapter in which that wait began.
  *
  * `moment` is what the summary describes: a trace record (its index is the `ordinal`) and a time (`atMs`).
  */
 import { launchOfTask, type Phase } from '../../cluster/launch.ts'
 import type { Task } from '../../history/types.ts'
 import { lastingWaitsOf, SMALL_CLUSTER_AGENTS } from '../../history/waits.ts'
-import { isSequel, toTraceMoment } from '../context.ts'
 import { runningTasks, taskStepAt } from '../facts.ts'
-import { rootChapterOf } from '../scan/scan.ts'
 import { isObstacle } from '../waits.ts'
 import { isResourceShortage } from './why.ts'
 import type { WorkloadContext } from './workloadStatus.ts'
@@ -19,84 +17,6 @@ import type { WorkloadContext } from './workloadStatus.ts'
 export const NOTABLE_DELAY_MS = 2500
 /** Two measurements of one launch differ by less than this. */
 const SAME_LAUNCH_TOLERANCE_MS = 50
-
-/** The running tasks that a chapter has launched, ordered by their latest change of state. */
-export function newRunningTasks({ topic, chapter, moment }: WorkloadContext): readonly Task[] {
-  const since = (task: Task): number => taskStepAt(task, moment.ordinal)?.ordinal ?? 0
-  return runningTasks(topic, moment.ordinal)
-    .filter((task) => task.acceptOrdinal >= rootChapterOf(chapter).firstOrdinal)
-    .sort((a, b) => since(a) - since(b))
-}
-
-/** Returns the workload's waits with their causes. Empty in a large cluster, where diagnosing them costs too much. */
-function waitsSoFar({ scan, topic: { workload }, moment }: WorkloadContext) {
-  if (!workload || scan.scenario.agents.length > SMALL_CLUSTER_AGENTS) return []
-  const spans = lastingWaitsOf(toTraceMoment(scan, moment), workload)
-  return spans.map(({ fromMs, toMs, step: { why, facts } }) => ({ fromMs, toMs, why, facts }))
-}
-
-/**
- * Names a long wait that is no phase of a launch: for the deployment, or for a launch that has not reached its agent.
- */
-function waitOutsidePhasesText(context: WorkloadContext, minMs: number): string | null {
-  const { scan, phrases, chapter } = context
-  const startMs = scan.timeOf(chapter.firstOrdinal)
-  const cause = waitsSoFar(context).find(({ fromMs, toMs }) => toMs - Math.max(fromMs, startMs) > minMs)
-  if (cause?.why === 'DeploymentWaits') return phrases.t('phase.deployment')
-  const hasMissedAgent = cause?.why === 'Starting' && cause.facts.how === 'unheard'
-  return hasMissedAgent ? phrases.t('phase.unheard') : null
-}
-
-/** Names what a launch waited for before it got its offer, by the cause in the middle of that phase. */
-function offerPhaseText(context: WorkloadContext, { fromMs, toMs }: Phase): string | null {
-  const { scan, phrases, events } = context
-  const middleMs = (fromMs + toMs) / 2
-  const { why, facts } = waitsSoFar(context).findLast((wait) => wait.fromMs <= middleMs) ?? {}
-  if (why === 'DeploymentWaits') return phrases.t('phase.deployment')
-  const oldInstancesHoldRoom = facts?.oldOn !== undefined
-  if (why && isResourceShortage(why)) return phrases.t(oldInstancesHoldRoom ? 'phase.oldInstances' : 'phase.room')
-  // For other obstacles, such as a master that is down, "waiting for an offer" would mislead.
-  if (why && isObstacle(why)) return null
-  const hasDeclined = events.some(
-    ({ round }) => round && round.declines.length > 0 && scan.timeOf(round.sentOrdinal) <= middleMs,
-  )
-  return phrases.t(hasDeclined ? 'phase.fittingOffer' : 'phase.offer')
-}
-
-/** What took more than half of the total time, as `pulling nginx`; null if nothing did. */
-function dominantPhaseText(context: WorkloadContext, task: Task, totalMs: number): string | null {
-  const { scan, phrases, topic, chapter, moment } = context
-  // After failures, the phases of the last launch do not explain the total.
-  if (chapter.failures.length > 0) return null
-  const minMs = totalMs / 2
-  const launch = launchOfTask(toTraceMoment(scan, moment), topic.framework, task.id)
-  const phases = launch?.phases.map((one) => ({
-    ...one,
-    fromMs: Math.max(one.fromMs, scan.timeOf(chapter.firstOrdinal)),
-  }))
-  const phase = phases?.find(({ fromMs, toMs }) => toMs - fromMs > minMs)
-  if (!launch || !phase) return waitOutsidePhasesText(context, minMs)
-  if (phase.kind === 'offer') return offerPhaseText(context, phase)
-  if (phase.kind === 'starting' && topic.kind === 'process') return phrases.t('phase.process')
-  // In a pod, the launch may have awaited another container, with another image.
-  const awaitedTask = scan.history.tasksWithId(launch.awaited, moment.ordinal).at(-1) ?? task
-  // A backoff, and the phases that only pass messages on, have no text.
-  return (
-    phrases.tOrEmpty(`phase.${phase.kind}`, { image: awaitedTask.image ?? '' }) || waitOutsidePhasesText(context, minMs)
-  )
-}
-
-/** The time from the beginning of a chapter, or of the wait that it ends, until its last instance ran. */
-function launchMs({ scan, topic, chapter, moment }: WorkloadContext, lastToRun: Task): number {
-  const ms = moment.atMs - scan.timeOf(rootChapterOf(chapter).firstOrdinal)
-  // The cluster's panel times the task that was launched last, without the request's latency. The difference stands
-  // out in a short launch, so that uses the panel's figure, unless the cluster is too large to compute it cheaply.
-  if (ms >= NOTABLE_DELAY_MS || scan.scenario.agents.length > SMALL_CLUSTER_AGENTS) return ms
-  const lastLaunched = topic.tasks.findLast(({ acceptOrdinal }) => acceptOrdinal <= moment.ordinal) ?? lastToRun
-  const { phases = [] } = launchOfTask(toTraceMoment(scan, moment), topic.framework, lastLaunched.id) ?? {}
-  const panelMs = (phases.at(-1)?.toMs ?? 0) - (phases[0]?.fromMs ?? 0)
-  return Math.abs(panelMs - ms) < SAME_LAUNCH_TOLERANCE_MS ? panelMs : ms
-}
 
 export interface LaunchTime {
   /** `7.1 s` */
@@ -114,7 +34,7 @@ export function describeLaunchTime(context: WorkloadContext): LaunchTime | null 
   if (!last) return null
   const ms = launchMs(context, last)
   const time = phrases.duration(ms)
-  if (isSequel(chapter))
+  if (chapter.isSequel)
     return { time, remark: phrases.t('remark.waited', { time }), sentence: () => phrases.t('tell.waited', { time }) }
   // The title names the phase only for a slow launch. The caption always does, but is computed only when it is shown.
   const slowPhase = ms >= NOTABLE_DELAY_MS ? dominantPhaseText(context, last, ms) : null
@@ -126,4 +46,78 @@ export function describeLaunchTime(context: WorkloadContext): LaunchTime | null 
       return phase && phrases.t('tell.mostly', { mostly: phase })
     },
   }
+}
+
+/** The running tasks that a chapter has launched, ordered by their latest change of state. */
+export function newRunningTasks({ workload, chapter, moment }: WorkloadContext): readonly Task[] {
+  const since = (task: Task): number => taskStepAt(task, moment.ordinal)?.ordinal ?? 0
+  return runningTasks(workload, moment.ordinal)
+    .filter((task) => task.acceptOrdinal >= chapter.root.firstOrdinal)
+    .sort((a, b) => since(a) - since(b))
+}
+
+/** The time from the beginning of a chapter, or of the wait that it ends, until its last instance ran. */
+function launchMs({ scan, workload, chapter, moment }: WorkloadContext, lastToRun: Task): number {
+  const ms = moment.atMs - scan.timeOf(chapter.root.firstOrdinal)
+  // The cluster panel shows this launch too, timed without the request's latency. Two figures for a short launch would
+  // confuse, so we adopt the panel's figure if it is close to ours and cheap to compute.
+  if (ms >= NOTABLE_DELAY_MS || scan.scenario.agents.length > SMALL_CLUSTER_AGENTS) return ms
+  const lastLaunched = workload.tasks.findLast(({ acceptOrdinal }) => acceptOrdinal <= moment.ordinal) ?? lastToRun
+  const { phases = [] } = launchOfTask(scan.runAt(moment), workload.framework, lastLaunched.id) ?? {}
+  const panelMs = (phases.at(-1)?.toMs ?? 0) - (phases[0]?.fromMs ?? 0)
+  return Math.abs(panelMs - ms) < SAME_LAUNCH_TOLERANCE_MS ? panelMs : ms
+}
+
+/** What took more than half of the total time, as `pulling nginx`; null if nothing did. */
+function dominantPhaseText(context: WorkloadContext, task: Task, totalMs: number): string | null {
+  const { scan, phrases, workload, chapter, moment } = context
+  // After failures, the phases of the last launch do not explain the total.
+  if (chapter.failures.length > 0) return null
+  const minMs = totalMs / 2
+  const launch = launchOfTask(scan.runAt(moment), workload.framework, task.id)
+  const startMs = scan.timeOf(chapter.firstOrdinal)
+  const phases = launch?.phases.map((whole) => ({ ...whole, fromMs: Math.max(whole.fromMs, startMs) }))
+  const phase = phases?.find(({ fromMs, toMs }) => toMs - fromMs > minMs)
+  if (!launch || !phase) return waitOutsidePhasesText(context, minMs)
+  if (phase.kind === 'offer') return offerPhaseText(context, phase)
+  if (phase.kind === 'starting' && workload.kind === 'process') return phrases.t('phase.process')
+  // In a pod, the launch may have awaited another container, with another image.
+  const awaitedTask = scan.history.tasksWithId(launch.awaited, moment.ordinal).at(-1) ?? task
+  // A backoff, and the phases that only pass messages on, have no text.
+  return (
+    phrases.tOrEmpty(`phase.${phase.kind}`, { image: awaitedTask.image ?? '' }) || waitOutsidePhasesText(context, minMs)
+  )
+}
+
+/** Names a long wait outside the phases of a launch: for the deployment, or for a launch that missed its agent. */
+function waitOutsidePhasesText(context: WorkloadContext, minMs: number): string | null {
+  const { scan, phrases, chapter } = context
+  const startMs = scan.timeOf(chapter.firstOrdinal)
+  const cause = waitsSoFar(context).find(({ fromMs, toMs }) => toMs - Math.max(fromMs, startMs) > minMs)
+  if (cause?.why === 'DeploymentWaits') return phrases.t('phase.deployment')
+  const hasMissedAgent = cause?.why === 'Starting' && cause.facts.how === 'unheard'
+  return hasMissedAgent ? phrases.t('phase.unheard') : null
+}
+
+/** Returns the workload's waits with their causes. Empty in a large cluster, where diagnosing them costs too much. */
+function waitsSoFar({ scan, workload: { history }, moment }: WorkloadContext) {
+  if (!history || scan.scenario.agents.length > SMALL_CLUSTER_AGENTS) return []
+  const spans = lastingWaitsOf(scan.runAt(moment), history)
+  return spans.map(({ fromMs, toMs, step: { why, facts } }) => ({ fromMs, toMs, why, facts }))
+}
+
+/** Names what a launch waited for before it got its offer, by the cause in the middle of that phase. */
+function offerPhaseText(context: WorkloadContext, { fromMs, toMs }: Phase): string | null {
+  const { scan, phrases, events } = context
+  const middleMs = (fromMs + toMs) / 2
+  const { why, facts } = waitsSoFar(context).findLast((wait) => wait.fromMs <= middleMs) ?? {}
+  if (why === 'DeploymentWaits') return phrases.t('phase.deployment')
+  const oldInstancesHoldRoom = facts?.oldOn !== undefined
+  if (why && isResourceShortage(why)) return phrases.t(oldInstancesHoldRoom ? 'phase.oldInstances' : 'phase.room')
+  // For other obstacles, such as a master that is down, "waiting for an offer" would mislead.
+  if (why && isObstacle(why)) return null
+  const hasDeclined = events.some(
+    ({ round }) => round && round.declines.length > 0 && scan.timeOf(round.sentOrdinal) <= middleMs,
+  )
+  return phrases.t(hasDeclined ? 'phase.fittingOffer' : 'phase.offer')
 }

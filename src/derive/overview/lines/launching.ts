@@ -1,73 +1,22 @@
 /**
- * Writes the summary of an Overview chapter whose app or job (`topic`) lacks instances but is not stuck: "/web is
- * launching", "/web is waiting for an offer". `cursor` is the index (ordinal) of the trace record that is described.
+ * Writes the summary of an Overview chapter whose app or job lacks instances but is not stuck: "/web is launching",
+ * "/web is waiting for an offer". `cursor` is the index (ordinal) of the trace record that is described.
  *
  * Text keys begin with their place: `brief.` is the short result, `line.` the long title, `head.` the caption's
  * headline and `tell.` a sentence under it.
  */
 import { whyText } from '../../text/whyText.ts'
-import { diagnoseAt } from '../context.ts'
-import { endCauseOf, runningTasks, taskStepAt } from '../facts.ts'
-import { instanceCount, type OptionalTexts } from '../phrases.ts'
-import { stillPullingText } from '../rows/taskRows.ts'
-import { rootChapterOf } from '../scan/scan.ts'
-import { currentObstacle } from '../waits.ts'
+import { endCauseOf, instanceCount, runningTasks, taskStepAt } from '../facts.ts'
+import type { OptionalTexts } from '../phrases.ts'
+import { stillPullingText } from '../rows/pullRows.ts'
+import { currentObstacle, diagnoseAt } from '../waits.ts'
 import type { WorkloadLineParts } from './line.ts'
 import { progressText } from './versions.ts'
 import { shortCauseText } from './why.ts'
 import { tasksInStates, type WorkloadContext } from './workloadStatus.ts'
 
-/** Why instances that run do not count yet. */
-function pendingCheckSentences(context: WorkloadContext): OptionalTexts {
-  const { scan, phrases, topic, counts, moment } = context
-  if (topic.kind !== 'app' || tasksInStates(context, 'checking', 'unhealthy').length === 0) return []
-  const { why, facts } = diagnoseAt(scan, topic, moment)
-  if (why !== 'Unhealthy' && why !== 'NotReady') return []
-  return [whyText(phrases.words, why, facts, topic.framework), counts.old > 0 && phrases.t('tell.oldStay')]
-}
-
-/** Whether an instance fails its health check, and has not been killed for that yet. */
-export function failsHealthCheck(context: WorkloadContext): boolean {
-  return tasksInStates(context, 'unhealthy').some((task) => endCauseOf(task, context.cursor) === null)
-}
-
-/** Instances that are being killed may still fill the wanted count, so that nothing is launched until they end. */
-function awaitsKill(context: WorkloadContext): boolean {
-  const live = tasksInStates(context, 'running', 'unhealthy', 'stopping')
-  return live.some((task) => endCauseOf(task, context.cursor) !== null) && instanceCount(live) === context.counts.wanted
-}
-
-/** Whether the scheduler has launched a task in this chapter of which the master has not heard yet. */
-function isAcceptInFlight({ topic, chapter, cursor }: WorkloadContext): boolean {
-  return topic.tasks.some(
-    (task) => task.acceptOrdinal >= chapter.firstOrdinal && task.acceptOrdinal <= cursor && !taskStepAt(task, cursor),
-  )
-}
-
-function textKeyOf(context: WorkloadContext) {
-  const { chapter, counts, isOver } = context
-  const isStarting = tasksInStates(context, 'launching', 'checking').length > 0
-  // The next chapter has interrupted this one, so these two texts are in the past tense.
-  if (isOver) return !isStarting && awaitsKill(context) ? 'notKilled' : 'unfinished'
-  if (rootChapterOf(chapter).action?.do === 'restartProcess') return 'restarting'
-  if (isStarting || counts.running >= counts.wanted || isAcceptInFlight(context)) return 'launching'
-  if (failsHealthCheck(context)) return 'failsCheck'
-  return awaitsKill(context) ? 'awaitsKill' : 'awaitsOffer'
-}
-
-function progressSentences(context: WorkloadContext): OptionalTexts {
-  const { phrases, topic, cursor, isOver } = context
-  if (isOver) return []
-  const running = runningTasks(topic, cursor)
-  return [
-    running.length > 0 && phrases.t('tell.sofar', { places: phrases.placement(running) }),
-    stillPullingText(context),
-    ...pendingCheckSentences(context),
-  ]
-}
-
 export function describeLaunching(context: WorkloadContext): WorkloadLineParts {
-  const { scan, phrases, topic, moment } = context
+  const { scan, phrases, workload, moment } = context
   const key = textKeyOf(context)
   const progress = progressText(context)
   const parts: WorkloadLineParts = {
@@ -77,13 +26,62 @@ export function describeLaunching(context: WorkloadContext): WorkloadLineParts {
     sentences: () => progressSentences(context),
   }
   // If it is already clear that no offer will fit, we say why.
-  const obstacle = key === 'awaitsOffer' ? currentObstacle(scan, topic, moment) : null
+  const obstacle = key === 'awaitsOffer' ? currentObstacle(scan, workload, moment) : null
   if (!obstacle) return parts
-  const why = shortCauseText(phrases, obstacle, topic)
+  const why = shortCauseText(phrases, obstacle, workload)
   return {
     ...parts,
     result: phrases.t('brief.waiting', { why }),
     statement: (name) => phrases.t('line.waiting', { name, why }),
     headline: (name) => phrases.t('head.waiting', { name }),
   }
+}
+
+function textKeyOf(context: WorkloadContext) {
+  const { chapter, counts, isOver } = context
+  const isStarting = tasksInStates(context, 'launching', 'checking').length > 0
+  // The next chapter has interrupted this one, so these two texts are in the past tense.
+  if (isOver) return !isStarting && awaitsKill(context) ? 'notKilled' : 'unfinished'
+  if (chapter.root.action?.do === 'restartProcess') return 'restarting'
+  if (isStarting || counts.running >= counts.wanted || isAcceptInFlight(context)) return 'launching'
+  if (failsHealthCheck(context)) return 'failsCheck'
+  return awaitsKill(context) ? 'awaitsKill' : 'awaitsOffer'
+}
+
+/** Instances that are being killed may still fill the wanted count, so that nothing is launched until they end. */
+function awaitsKill(context: WorkloadContext): boolean {
+  const live = tasksInStates(context, 'running', 'unhealthy', 'stopping')
+  return live.some((task) => endCauseOf(task, context.cursor) !== null) && instanceCount(live) === context.counts.wanted
+}
+
+/** Whether the scheduler has launched a task in this chapter of which the master has not heard yet. */
+function isAcceptInFlight({ workload, chapter, cursor }: WorkloadContext): boolean {
+  return workload.tasks.some(
+    (task) => task.acceptOrdinal >= chapter.firstOrdinal && task.acceptOrdinal <= cursor && !taskStepAt(task, cursor),
+  )
+}
+
+/** Whether an instance fails its health check, and has not been killed for that yet. */
+export function failsHealthCheck(context: WorkloadContext): boolean {
+  return tasksInStates(context, 'unhealthy').some((task) => endCauseOf(task, context.cursor) === null)
+}
+
+function progressSentences(context: WorkloadContext): OptionalTexts {
+  const { phrases, workload, cursor, isOver } = context
+  if (isOver) return []
+  const running = runningTasks(workload, cursor)
+  return [
+    running.length > 0 && phrases.t('tell.sofar', { places: phrases.placement(running) }),
+    stillPullingText(context),
+    ...pendingCheckSentences(context),
+  ]
+}
+
+/** Why instances that run do not count yet. */
+function pendingCheckSentences(context: WorkloadContext): OptionalTexts {
+  const { scan, phrases, workload, counts, moment } = context
+  if (workload.kind !== 'app' || tasksInStates(context, 'checking', 'unhealthy').length === 0) return []
+  const { why, facts } = diagnoseAt(scan, workload, moment)
+  if (why !== 'Unhealthy' && why !== 'NotReady') return []
+  return [whyText(phrases.words, why, facts, workload.framework), counts.old > 0 && phrases.t('tell.oldStay')]
 }

@@ -1,15 +1,14 @@
 /**
- * Turns the events of a chapter, one episode of the run (`ChapterLog`), into its summary (`ChapterLine`), and into
- * the object that the page shows (`Chapter`). The page asks for all chapters at every playback position (`cursor`), so
- * a line is computed again only if something that it shows has changed. An ordinal is the index of a trace record.
- * A chapter begins at `firstOrdinal`. It may be recognized only later, and appears on the page at `listedOrdinal`.
+ * Caches the summary (`ChapterLine`) of each Overview chapter (`ChapterLog`), and wraps it in the object that the page
+ * shows (`Chapter`). The page asks for all chapters at every playback position (`cursor`), so a line is written again
+ * only if something that it shows has changed. An ordinal is the index of a trace record.
  */
 import { lastAtMost } from '#base/search.ts'
 import { isNetworkFault } from '#model/actions/traits.ts'
 import type { Owner } from '../../trace/owners.ts'
 import type { Chapter } from '../chapter.ts'
-import { eventsUntil, isEndOfRun } from '../context.ts'
-import { type Phrases, topicOwner } from '../phrases.ts'
+import { eventsUntil, type LineContext, ownerOfWorkload } from '../context.ts'
+import type { Phrases } from '../phrases.ts'
 import type { Scan } from '../scan/scan.ts'
 import type { ChapterLog } from '../scan/types.ts'
 import { actionLine } from './actionLine.ts'
@@ -35,28 +34,22 @@ interface Memo {
   chapter: Chapter | null
 }
 
-export function ownerOfChapter({ topic, subject, origin, action }: ChapterLog): Owner | null {
-  if (topic) return topicOwner(topic)
-  // In a contest, frameworks compete for offers, and the subject is the one that wins.
-  const framework = origin === 'contest' ? subject : action?.['framework']
-  return typeof framework === 'string' ? { framework, app: null } : null
-}
-
-/** The other fields, including the allocator's `order`, are fixed when the chapter begins. */
-const CHANGING_FIELDS = [
-  'label',
-  'result',
-  'isResultTrouble',
-  'title',
-  'toMs',
-  'remark',
-  'outcome',
-  'why',
-  'isTrouble',
-] as const
+/** How to read the fields of a `Chapter` that come from its line. The others are fixed when the chapter begins. */
+const LINE_FIELDS = {
+  toMs: (line, fromMs) => Math.max(fromMs, line.toMs ?? fromMs),
+  label: (line) => line.label,
+  result: (line) => line.result ?? '',
+  isResultTrouble: (line) => line.isResultTrouble ?? false,
+  title: (line) => line.title,
+  remark: (line) => line.remark ?? '',
+  outcome: (line) => line.outcome ?? null,
+  why: (line) => line.why?.() ?? null,
+  isTrouble: (line) => line.isTrouble ?? false,
+} satisfies { [Field in keyof Chapter]?: (line: ChapterLine, fromMs: number) => Chapter[Field] }
+const CHANGING_FIELDS = Object.keys(LINE_FIELDS) as (keyof typeof LINE_FIELDS)[]
 
 export class ChapterLineCache {
-  private readonly scan: Scan
+  readonly scan: Scan
   readonly phrases: Phrases
   private readonly memos = new Map<ChapterLog, Memo>()
 
@@ -65,37 +58,48 @@ export class ChapterLineCache {
     this.phrases = phrases
   }
 
+  lineAt(log: ChapterLog, cursor: number): ChapterLine {
+    return this.lineOfMemo(log, this.memoAt(log, cursor))
+  }
+
+  /** Returns the previous object if nothing has changed, so that React can skip the chapter. */
+  chapterAt(log: ChapterLog, cursor: number): Chapter {
+    const previous = this.memos.get(log)?.chapter
+    const memo = this.memoAt(log, cursor)
+    if (memo.chapter) return memo.chapter
+    const chapter = this.lazyChapter(log, () => this.lineOfMemo(log, memo))
+    // The comparison calls the getters and thus computes the line, so a large run does without it.
+    const isSame =
+      previous && !this.isLargeRunAt(cursor) && CHANGING_FIELDS.every((field) => previous[field] === chapter[field])
+    memo.chapter = isSame ? previous : chapter
+    return memo.chapter
+  }
+
   private isLargeRunAt(cursor: number): boolean {
     const { scenario, chapters } = this.scan
     const maxChapters = Math.floor(MAX_AGENTS_TIMES_CHAPTERS / Math.max(1, scenario.agents.length))
     const firstExcessChapter = chapters[maxChapters]
-    return firstExcessChapter !== undefined && firstExcessChapter.listedOrdinal <= cursor
+    return firstExcessChapter !== undefined && firstExcessChapter.visibleFromOrdinal <= cursor
   }
 
-  private compute(log: ChapterLog, { cursor }: Memo): ChapterLine {
+  private lineOfMemo(log: ChapterLog, memo: Memo): ChapterLine {
+    if (memo.line) return memo.line
     const { scan, phrases } = this
+    const { cursor } = memo
     const context = { scan, phrases, cursor, chapter: log, events: eventsUntil(log.events, cursor) }
-    if (log.origin === 'start') return startLine(context)
-    if (log.kind === 'offer') return offerLine(context)
-    const refused = refusedLine(context)
-    if (refused) return refused
-    if (log.topic) return workloadLine(context)
-    const line = groupLine(context, (child) => this.lineAt(child, cursor)) ?? actionLine(context)
-    // A challenge asks the user to find a cause, so a network fault is named only inside the opened chapter.
-    const isWithheld = phrases.words.hidesCauses && log.action && isNetworkFault(log.action)
-    return isWithheld ? { ...line, label: phrases.t('fault.hidden'), result: phrases.t('fault.open') } : line
+    return (memo.line = writeLine(context, (child) => this.lineAt(child, cursor)))
   }
 
   /** In a large run, moves the cursor back to the last whole second, but not before the chapter's last change. */
   private coarseCursor(cursor: number, lastChangeOrdinal: number): number {
     const { scan } = this
-    if (!this.isLargeRunAt(cursor) || isEndOfRun(scan, cursor)) return cursor
+    if (!this.isLargeRunAt(cursor) || scan.isEndOfRun(cursor)) return cursor
     const wholeSecondMs = Math.floor(scan.timeOf(cursor) / 1000) * 1000
     return Math.max(lastChangeOrdinal, scan.trace.ordinalAt(wholeSecondMs - 1))
   }
 
   private memoAt(log: ChapterLog, cursor: number): Memo {
-    const lastChangeOrdinal = log.changeOrdinals[lastAtMost(log.changeOrdinals, cursor)] ?? log.listedOrdinal
+    const lastChangeOrdinal = log.changeOrdinals[lastAtMost(log.changeOrdinals, cursor)] ?? log.visibleFromOrdinal
     const cached = this.memos.get(log)
     if (cached?.lastChangeOrdinal === lastChangeOrdinal) {
       const holdsUntilNextChange = cached.line !== null && !cached.line.dependsOnTime
@@ -108,67 +112,34 @@ export class ChapterLineCache {
     return memo
   }
 
-  lineAt(log: ChapterLog, cursor: number): ChapterLine {
-    const memo = this.memoAt(log, cursor)
-    return (memo.line ??= this.compute(log, memo))
-  }
-
-  /** Returns the previous object if nothing has changed, so that React can skip the chapter. */
-  chapterAt(log: ChapterLog, cursor: number): Chapter {
-    const previous = this.memos.get(log)?.chapter
-    const memo = this.memoAt(log, cursor)
-    if (memo.chapter) return memo.chapter
-    const chapter = this.lazyChapter(log, () => (memo.line ??= this.compute(log, memo)))
-    // The comparison calls the getters and thus computes the line, so a large run does without it.
-    const isSame =
-      previous && !this.isLargeRunAt(cursor) && CHANGING_FIELDS.every((field) => previous[field] === chapter[field])
-    memo.chapter = isSame ? previous : chapter
-    return memo.chapter
-  }
-
   /** The getters compute the line only for the chapters that somebody reads. */
   private lazyChapter(log: ChapterLog, line: () => ChapterLine): Chapter {
     const { id, kind, firstOrdinal, subject } = log
     const fromMs = this.scan.timeOf(firstOrdinal)
-    // A workload's line builds its label anew at each access.
-    let label: string | undefined
-    const chapter = {
-      id,
-      kind,
-      first: firstOrdinal,
-      fromMs,
-      subject,
-      owner: ownerOfChapter(log),
-      get toMs() {
-        return Math.max(fromMs, line().toMs ?? fromMs)
-      },
-      get label() {
-        return (label ??= line().label)
-      },
-      get result() {
-        return line().result ?? ''
-      },
-      get isResultTrouble() {
-        return line().isResultTrouble ?? false
-      },
-      get title() {
-        return line().title
-      },
-      get remark() {
-        return line().remark ?? ''
-      },
-      get outcome() {
-        return line().outcome ?? null
-      },
-      get why() {
-        return line().why?.() ?? null
-      },
-      get isTrouble() {
-        return line().isTrouble ?? false
-      },
-    }
-    return kind === 'offer'
-      ? Object.defineProperty(chapter, 'order', { enumerable: true, get: () => line().order })
-      : chapter
+    const chapter = { id, kind, first: firstOrdinal, fromMs, subject, owner: ownerOfChapter(log) }
+    for (const field of CHANGING_FIELDS)
+      Object.defineProperty(chapter, field, { enumerable: true, get: () => LINE_FIELDS[field](line(), fromMs) })
+    if (kind === 'offer') Object.defineProperty(chapter, 'order', { enumerable: true, get: () => line().order })
+    return chapter as typeof chapter & Pick<Chapter, keyof typeof LINE_FIELDS>
   }
+}
+
+function writeLine(context: LineContext, lineOfChild: (child: ChapterLog) => ChapterLine): ChapterLine {
+  const { phrases, chapter } = context
+  if (chapter.origin === 'start') return startLine(context)
+  if (chapter.kind === 'offer') return offerLine(context)
+  const refused = refusedLine(context)
+  if (refused) return refused
+  if (chapter.workload) return workloadLine(context)
+  const line = groupLine(context, lineOfChild) ?? actionLine(context)
+  // A challenge asks the user to find a cause, so the line hides a network fault and says "open it to find out".
+  const isWithheld = phrases.words.hidesCauses && chapter.action && isNetworkFault(chapter.action)
+  return isWithheld ? { ...line, label: phrases.t('fault.hidden'), result: phrases.t('fault.open') } : line
+}
+
+export function ownerOfChapter({ workload, subject, origin, action }: ChapterLog): Owner | null {
+  if (workload) return ownerOfWorkload(workload)
+  // In a contest, frameworks compete for offers, and the subject is the one that wins.
+  const framework = origin === 'contest' ? subject : action?.['framework']
+  return typeof framework === 'string' ? { framework, app: null } : null
 }

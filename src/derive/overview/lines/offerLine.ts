@@ -3,121 +3,32 @@
  * a framework gets an offer that it can use, and the line says why it came first in DRF order. An "idle" chapter
  * collects the offers that nobody uses. A round is one offers message and the answers to it. A grant gives one agent's
  * resources to one framework. An ordinal is the index of a trace record, and `cursor` the playback position.
- * A `GrantOrder` lists the frameworks (`entries`) in DRF order for one grant; `winner` is the index of its receiver.
+ * A `GrantOrder` lists the frameworks in DRF order for one grant.
  */
 import { shareSeries } from '#model/trace/series.ts'
 import { firstGrant, type GrantOrder } from '../../drf/order.ts'
 import { stepAt } from '../../history/steps.ts'
 import type { Task } from '../../history/types.ts'
-import { acceptedTasks, type LineContext, ordinalsUntil, type OverviewContext } from '../context.ts'
-import { type Phrases, presentTexts, unique } from '../phrases.ts'
+import { acceptedTasks, type LineContext, ordinalsUntil, type OverviewContext, unique } from '../context.ts'
+import { type Phrases, presentTexts } from '../phrases.ts'
 import { activeOrderEntries, explainOrder, orderForGrant, orderForRound } from '../rows/shares.ts'
 import type { OfferRound } from '../scan/offers.ts'
 import type { Scan } from '../scan/scan.ts'
 import type { ChapterLine } from './line.ts'
 
-/** Whether this kind of scheduler may hold offers instead of answering them at once. */
-function keepsOffers({ frameworks }: Scan, { framework }: OfferRound): boolean {
-  return /^(?:hoarder|bcs|external)$/.test(frameworks.get(framework)?.kind ?? '')
-}
-
-/** The latest message up to the cursor in any of these lists. */
-function latestOrdinal(lists: readonly (readonly number[])[], cursor: number): number {
-  return lists.reduce((latest, ordinals) => Math.max(latest, ordinalsUntil(ordinals, cursor).at(-1) ?? 0), 0)
-}
-
-/** The winner's share before and after its launch; null until the master has taken back the rest of the offers. */
-function shareChange(
-  { scan, phrases, cursor }: OverviewContext,
-  { grant, entries, winner }: GrantOrder,
-  round: OfferRound,
-) {
-  const { trace } = scan
-  const answerLists = keepsOffers(scan, round) ? [round.accepts] : [round.accepts, round.declines]
-  const arrivalOrdinal = scan.arrivalOrLoss(latestOrdinal(answerLists, cursor))
-  // The new share is final once the millisecond in which the last answer arrived is over.
-  if (arrivalOrdinal > cursor || scan.timeOf(arrivalOrdinal) === scan.timeOf(cursor)) return null
-  const series = trace.series.get(shareSeries(grant.role, grant.framework))
-  const lastOrdinalOfMs = trace.ordinalAt(scan.timeOf(arrivalOrdinal))
-  const newShare = series?.values[trace.pointAt(series, lastOrdinalOfMs)]
-  if (newShare === undefined) return null
-  const { framework = '', share = 0 } = entries[winner] ?? {}
-  return { who: phrases.framework(framework), before: phrases.percent(share), after: phrases.percent(newShare) }
-}
-
-/** Whether the master refused the tasks, they were lost on the way to agents that are down or cut off, or they start. */
-function launchOutcome({ scan, cursor }: OverviewContext, tasks: readonly Task[]) {
-  if (tasks.every(({ steps: [first] }) => first?.state === 'ended' && first.ordinal <= cursor)) return 'launchRefused'
-  const isLost = ({ agent, acceptOrdinal }: Task): boolean => {
-    const { down, cut } = stepAt(scan.history.component(agent)?.steps ?? [], acceptOrdinal) ?? {}
-    const isCutTowardsAgent = cut !== undefined && cut !== 'toMaster'
-    return down !== undefined || isCutTowardsAgent
-  }
-  return tasks.every(isLost) ? 'launchLost' : 'starts'
-}
-
-/** What became of offers with which nothing has been launched. */
-function unusedOfferOutcome({ scan, cursor }: OverviewContext, round: OfferRound) {
-  if (scan.deliveryAt(round.sentOrdinal, cursor) === 'lost') return 'offerLost'
-  const hasReserved = round.count('accepts', cursor) > 0 // An ACCEPT without a launch, such as a reservation.
-  return hasReserved || round.hasOpenOffers(cursor) ? 'gets' : 'declines'
-}
-
-/** The placeholder values that name the frameworks of some tasks or rounds. */
-function frameworkParams(phrases: Phrases, owned: readonly (Task | OfferRound)[]) {
-  const frameworks = unique(owned.map(({ framework }) => framework))
-  return { who: phrases.namesOrCount(frameworks, 'frameworks'), count: frameworks.length }
-}
-
-/** Stage 1 of the allocator serves quota. Says so if its first grant went to another framework than the round's. */
-function quotaFirstText(context: OverviewContext, round: OfferRound, order: GrantOrder | null): string | null {
-  if (order?.grant.stage !== 1 || order.entries[order.winner]?.framework === round.framework) return null
-  return explainOrder(context, order).clause
-}
-
-function launchParams({ phrases }: OverviewContext, tasks: readonly Task[]) {
-  const names = phrases.tasks(tasks)
-  // Unlike the path of an app, a bare id such as `a-0` does not show what it names.
-  const what = names === tasks[0]?.id ? phrases.t('task', { id: names, count: 1 }) : names
-  return { what, agents: phrases.agentsOf(tasks) }
-}
-
-/** `It is a's turn: starts task a-0; share 0 % → 22 %`. `firstOrder` is the order for the allocation's first grant. */
-function contestLine(context: LineContext, rounds: readonly OfferRound[], firstOrder: GrantOrder | null): ChapterLine {
-  const { phrases, cursor, chapter } = context
-  // The chapter's subject is the winner, so there is a round for it.
-  const round = rounds.find(({ framework }) => framework === chapter.subject) as OfferRound
-  const winnerOrder = orderForRound(context, round)
-  // `clause` says in a few words why the winner came first, and `sentences` say it in full.
-  const { clause = '', sentences = [] } = winnerOrder ? explainOrder(context, winnerOrder) : {}
-
-  const tasks = acceptedTasks(chapter, cursor)
-  const winnerTasks = tasks.filter(({ framework }) => framework === round.framework)
-  const otherTasks = tasks.filter(({ framework }) => framework !== round.framework)
-  const hasLaunched = winnerTasks.length > 0
-  const outcome = hasLaunched ? launchOutcome(context, winnerTasks) : unusedOfferOutcome(context, round)
-  const shares = winnerOrder && hasLaunched ? shareChange(context, winnerOrder, round) : null
-
-  // Each outcome's text uses only some of these placeholders, so the types cannot check them.
-  const params = { clause, ...launchParams(context, winnerTasks), ...shares }
-  const statement = phrases.tUnchecked(`line.${outcome}`, params)
-  const others = { ...frameworkParams(phrases, otherTasks), tasks: phrases.t('tasks', { count: otherTasks.length }) }
-  const othersStartToo = otherTasks.length > 0 && phrases.t('line.alsoStart', others)
-  return {
-    label: phrases.t('label.offer', { who: phrases.framework(round.framework) }),
-    result: phrases.tUnchecked(shares && outcome === 'starts' ? 'brief.share' : `brief.${outcome}`, params),
-    isResultTrouble: outcome === 'launchLost' || outcome === 'launchRefused' || outcome === 'offerLost',
-    title: phrases.paragraph([quotaFirstText(context, round, firstOrder), statement, othersStartToo]),
-    remark: shares ? phrases.t('remark.share', shares) : '',
-    // The line is final once it has the new share, or else all answers.
-    dependsOnTime: hasLaunched ? shares === null : round.hasOpenOffers(cursor),
-    caption: () => phrases.caption(clause || statement, ...sentences),
-  }
+export function offerLine(context: LineContext): ChapterLine {
+  const { scan, chapter, events, cursor } = context
+  const rounds = events.flatMap(({ kind, round }) => (kind === 'offer' && round ? [round] : []))
+  const firstGrantOrder = orderForGrant(context, chapter.firstOrdinal, firstGrant(scan.trace, chapter.firstOrdinal))
+  const line = chapter.origin === 'idle' ? idleLine(context, rounds) : contestLine(context, rounds, firstGrantOrder)
+  const messages = rounds.flatMap((round) => [[round.sentOrdinal], round.accepts, round.declines, round.rescinds])
+  const toMs = scan.timeOf(latestOrdinal(messages, cursor))
+  return { ...line, toMs, ...(firstGrantOrder && { order: activeOrderEntries(firstGrantOrder) }) }
 }
 
 /** `Unused offers: a and b decline 6 offers` */
 function idleLine({ phrases, cursor, scan }: OverviewContext, rounds: readonly OfferRound[]): ChapterLine {
-  const names = (some: readonly OfferRound[]) => frameworkParams(phrases, some)
+  const names = (subset: readonly OfferRound[]) => frameworkParams(phrases, subset)
   const heldRounds = rounds.filter(
     (round) =>
       keepsOffers(scan, round) && round.count('declines', cursor) === 0 && round.count('accepts', cursor) === 0,
@@ -142,12 +53,105 @@ function idleLine({ phrases, cursor, scan }: OverviewContext, rounds: readonly O
   }
 }
 
-export function offerLine(context: LineContext): ChapterLine {
-  const { scan, chapter, events, cursor } = context
-  const rounds = events.flatMap(({ kind, round }) => (kind === 'offer' && round ? [round] : []))
-  const firstOrder = orderForGrant(context, chapter.firstOrdinal, firstGrant(scan.trace, chapter.firstOrdinal))
-  const line = chapter.origin === 'idle' ? idleLine(context, rounds) : contestLine(context, rounds, firstOrder)
-  const messages = rounds.flatMap((round) => [[round.sentOrdinal], round.accepts, round.declines, round.rescinds])
-  const toMs = scan.timeOf(latestOrdinal(messages, cursor))
-  return { ...line, toMs, ...(firstOrder && { order: activeOrderEntries(firstOrder) }) }
+/** The placeholder values that name the frameworks of some tasks or rounds. */
+function frameworkParams(phrases: Phrases, items: readonly (Task | OfferRound)[]) {
+  const frameworks = unique(items.map(({ framework }) => framework))
+  return { who: phrases.namesOrCount(frameworks, 'frameworks'), count: frameworks.length }
+}
+
+/** Whether this kind of scheduler may hold offers instead of answering them at once. */
+function keepsOffers({ frameworks }: Scan, { framework }: OfferRound): boolean {
+  return /^(?:hoarder|bcs|external)$/.test(frameworks.get(framework)?.kind ?? '')
+}
+
+/** `It is a's turn: starts task a-0; share 0 % → 22 %`. */
+function contestLine(
+  context: LineContext,
+  rounds: readonly OfferRound[],
+  firstGrantOrder: GrantOrder | null,
+): ChapterLine {
+  const { phrases, cursor, chapter } = context
+  // The chapter's subject is the winner, so there is a round for it.
+  const round = rounds.find(({ framework }) => framework === chapter.subject) as OfferRound
+  const winnerOrder = orderForRound(context, round)
+  // `clause` says in a few words why the winner came first, and `sentences` say it in full.
+  const { clause = '', sentences = [] } = winnerOrder ? explainOrder(context, winnerOrder) : {}
+
+  const tasks = acceptedTasks(chapter, cursor)
+  const winnerTasks = tasks.filter(({ framework }) => framework === round.framework)
+  const otherTasks = tasks.filter(({ framework }) => framework !== round.framework)
+  const hasLaunched = winnerTasks.length > 0
+  const outcome = hasLaunched ? launchOutcome(context, winnerTasks) : unusedOfferOutcome(context, round)
+  const shares = winnerOrder && hasLaunched ? shareChange(context, winnerOrder, round) : null
+
+  // Each outcome's text uses only some of these placeholders, so the types cannot check them.
+  const params = { clause, ...launchParams(context, winnerTasks), ...shares }
+  const statement = phrases.tUnchecked(`line.${outcome}`, params)
+  const others = { ...frameworkParams(phrases, otherTasks), tasks: phrases.t('tasks', { count: otherTasks.length }) }
+  const othersStartToo = otherTasks.length > 0 && phrases.t('line.alsoStart', others)
+  return {
+    label: phrases.t('label.offer', { who: phrases.framework(round.framework) }),
+    result: phrases.tUnchecked(shares && outcome === 'starts' ? 'brief.share' : `brief.${outcome}`, params),
+    isResultTrouble: outcome === 'launchLost' || outcome === 'launchRefused' || outcome === 'offerLost',
+    title: phrases.paragraph([quotaFirstText(context, round, firstGrantOrder), statement, othersStartToo]),
+    remark: shares ? phrases.t('remark.share', shares) : '',
+    // The line is final once it has the new share, or else all answers.
+    dependsOnTime: hasLaunched ? shares === null : round.hasOpenOffers(cursor),
+    caption: () => phrases.caption(clause || statement, ...sentences),
+  }
+}
+
+/** Whether the master refused the tasks, they were lost on the way to agents that are down or cut off, or they start. */
+function launchOutcome({ scan, cursor }: OverviewContext, tasks: readonly Task[]) {
+  if (tasks.every(({ steps: [first] }) => first?.state === 'ended' && first.ordinal <= cursor)) return 'launchRefused'
+  const isLost = ({ agent, acceptOrdinal }: Task): boolean => {
+    const { down, cut } = stepAt(scan.history.component(agent)?.steps ?? [], acceptOrdinal) ?? {}
+    const isCutTowardsAgent = cut !== undefined && cut !== 'toMaster'
+    return down !== undefined || isCutTowardsAgent
+  }
+  return tasks.every(isLost) ? 'launchLost' : 'starts'
+}
+
+/** What became of offers with which nothing has been launched. */
+function unusedOfferOutcome({ scan, cursor }: OverviewContext, round: OfferRound) {
+  if (scan.deliveryAt(round.sentOrdinal, cursor) === 'lost') return 'offerLost'
+  const hasReserved = round.count('accepts', cursor) > 0 // An ACCEPT without a launch, such as a reservation.
+  return hasReserved || round.hasOpenOffers(cursor) ? 'gets' : 'declines'
+}
+
+/** The winner's share before and after its launch; null until the master has taken back the rest of the offers. */
+function shareChange(
+  { scan, phrases, cursor }: OverviewContext,
+  { grant, entries, winner }: GrantOrder,
+  round: OfferRound,
+) {
+  const { trace } = scan
+  const answerLists = keepsOffers(scan, round) ? [round.accepts] : [round.accepts, round.declines]
+  const arrivalOrdinal = scan.arrivalOrLoss(latestOrdinal(answerLists, cursor))
+  // The new share is final once the millisecond in which the last answer arrived is over.
+  if (arrivalOrdinal > cursor || scan.timeOf(arrivalOrdinal) === scan.timeOf(cursor)) return null
+  const series = trace.series.get(shareSeries(grant.role, grant.framework))
+  const lastOrdinalOfMs = trace.ordinalAt(scan.timeOf(arrivalOrdinal))
+  const newShare = series?.values[trace.pointAt(series, lastOrdinalOfMs)]
+  if (newShare === undefined) return null
+  const { framework = '', share = 0 } = entries[winner] ?? {}
+  return { who: phrases.framework(framework), before: phrases.percent(share), after: phrases.percent(newShare) }
+}
+
+/** The latest message up to the cursor in any of these lists. */
+function latestOrdinal(lists: readonly (readonly number[])[], cursor: number): number {
+  return lists.reduce((latest, ordinals) => Math.max(latest, ordinalsUntil(ordinals, cursor).at(-1) ?? 0), 0)
+}
+
+function launchParams({ phrases }: OverviewContext, tasks: readonly Task[]) {
+  const names = phrases.tasks(tasks)
+  // Unlike the path of an app, a bare id such as `a-0` does not show what it names.
+  const what = names === tasks[0]?.id ? phrases.t('task', { id: names, count: 1 }) : names
+  return { what, agents: phrases.agentsOf(tasks) }
+}
+
+/** Stage 1 of the allocator serves quota. Says so if its first grant went to another framework than the round's. */
+function quotaFirstText(context: OverviewContext, round: OfferRound, order: GrantOrder | null): string | null {
+  if (order?.grant.stage !== 1 || order.entries[order.winner]?.framework === round.framework) return null
+  return explainOrder(context, order).clause
 }

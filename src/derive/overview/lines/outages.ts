@@ -3,17 +3,16 @@
  * running before the master knows. If they keep running, they duplicate their replacements, and are killed when the
  * agent returns.
  *
- * A step is one state in a task's history; its `discrepancy` says what is really true where the master is wrong. A
- * topic is an app. An ordinal is the index of a trace record, and `cursor` is the ordinal of the playback position.
+ * A step is one state in a task's history; its `discrepancy` says what is really true where the master is wrong.
+ * An ordinal is the index of a trace record, and `cursor` is the ordinal of the playback position.
  */
 import { TRAITS } from '#model/actions/traits.ts'
 import { isProcessRunning } from '../../history/steps.ts'
 import type { Task } from '../../history/types.ts'
-import { type LineContext, eventsUntil, type OverviewContext, tasksOf } from '../context.ts'
-import { endCauseOf, instanceCountsAt, isKilledOnReturn, NO_COUNTS, taskStepAt } from '../facts.ts'
-import { instanceCount, unique } from '../phrases.ts'
-import { SAME_FAULT_MS } from '../scan/taskSteps.ts'
-import type { ChapterEvent, Topic } from '../scan/types.ts'
+import { eventsUntil, type LineContext, type OverviewContext, tasksOf, unique } from '../context.ts'
+import { countsAt, endCauseOf, instanceCount, isKilledOnReturn, NO_COUNTS, taskStepAt } from '../facts.ts'
+import { SAME_FAULT_MS } from '../scan/incidentStart.ts'
+import type { ChapterEvent, WorkloadLog } from '../scan/types.ts'
 import type { Consequence } from './line.ts'
 
 /** Maximum number of apps for which a caption reports duplicate processes. */
@@ -60,6 +59,32 @@ export function returnedTaskConsequences({ phrases, events }: LineContext): read
   return [{ kind: 'returnedTasksKilled', text, headline: text, brief, ordinal: last.ordinal }]
 }
 
+/** Sentences about the apps that ran twice while an agent was unreachable. */
+export function duplicateProcessSentences(context: LineContext): readonly string[] {
+  const { events } = context
+  const isAgentReturn = ({ kind, subject }: ChapterEvent): boolean =>
+    kind === 'reregister' && events.some((event) => event.kind === 'agentBack' && event.subject === subject)
+  const returns = events.filter(isAgentReturn)
+  const workloads = unique(events.flatMap(({ task }) => (task?.app ? [context.scan.taskLog(task).workload] : [])))
+  const firstTextOf = (workload: WorkloadLog) =>
+    returns.flatMap(({ ordinal }) => duplicateProcessText(context, workload, ordinal) ?? []).slice(0, 1)
+  const texts = workloads.flatMap(firstTextOf).slice(0, MAX_APPS_WITH_DUPLICATES)
+  return texts.length === 0 ? [] : [context.phrases.t('tell.neverStopped'), ...texts]
+}
+
+/** `For 69 s, /cache had 4 processes instead of 2`, if lost tasks still ran when their agent returned. */
+function duplicateProcessText(context: OverviewContext, workload: WorkloadLog, returnOrdinal: number): string | null {
+  const { phrases } = context
+  const running = workload.tasks.filter((task) => isProcessRunning(task, returnOrdinal))
+  if (!running.some((task) => taskStepAt(task, returnOrdinal)?.discrepancy === 'stillRunning')) return null
+  const { wanted, old } = countsAt(workload, returnOrdinal) ?? NO_COUNTS
+  const count = instanceCount(running)
+  const isStoppingOrUpgrading = wanted === 0 || old > 0
+  if (count <= wanted || isStoppingOrUpgrading) return null
+  const time = phrases.duration(overlapMs(context, running, returnOrdinal))
+  return phrases.t('tell.doubled', { time, name: phrases.nameOf(workload), count, wanted })
+}
+
 /** For how long the processes that run at a record all ran together: from the latest start to the earliest end. */
 function overlapMs({ scan, cursor }: OverviewContext, tasks: readonly Task[], ordinal: number): number {
   let [latestStart, earliestEnd] = [0, cursor]
@@ -70,30 +95,4 @@ function overlapMs({ scan, cursor }: OverviewContext, tasks: readonly Task[], or
     earliestEnd = Math.min(earliestEnd, end?.ordinal ?? cursor)
   }
   return scan.timeOf(earliestEnd) - scan.timeOf(latestStart)
-}
-
-/** `For 69 s, /cache had 4 processes instead of 2`, if lost tasks still ran when their agent returned. */
-function duplicateProcessText(context: OverviewContext, topic: Topic, returnOrdinal: number): string | null {
-  const { phrases } = context
-  const running = topic.tasks.filter((task) => isProcessRunning(task, returnOrdinal))
-  if (!running.some((task) => taskStepAt(task, returnOrdinal)?.discrepancy === 'stillRunning')) return null
-  const { wanted, old } = instanceCountsAt(topic, returnOrdinal) ?? NO_COUNTS
-  const count = instanceCount(running)
-  const isStoppingOrUpgrading = wanted === 0 || old > 0
-  if (count <= wanted || isStoppingOrUpgrading) return null
-  const time = phrases.duration(overlapMs(context, running, returnOrdinal))
-  return phrases.t('tell.doubled', { time, name: phrases.topicName(topic), count, wanted })
-}
-
-/** Sentences about the apps that ran twice while an agent was unreachable. */
-export function duplicateProcessSentences(context: LineContext): readonly string[] {
-  const { events } = context
-  const isAgentReturn = ({ kind, subject }: ChapterEvent): boolean =>
-    kind === 'reregister' && events.some((event) => event.kind === 'agentBack' && event.subject === subject)
-  const returns = events.filter(isAgentReturn)
-  const topics = unique(events.flatMap(({ task }) => (task?.app ? [context.scan.taskLog(task).topic] : [])))
-  const firstTextOf = (topic: Topic) =>
-    returns.flatMap(({ ordinal }) => duplicateProcessText(context, topic, ordinal) ?? []).slice(0, 1)
-  const texts = topics.flatMap(firstTextOf).slice(0, MAX_APPS_WITH_DUPLICATES)
-  return texts.length === 0 ? [] : [context.phrases.t('tell.neverStopped'), ...texts]
 }

@@ -4,7 +4,7 @@
  * `cursor` is the ordinal of the playback position.
  */
 import { refusalAt } from '#model/errors/refusal.ts'
-import { type LineContext, isAppOrProcess } from '../context.ts'
+import type { LineContext } from '../context.ts'
 import { briefRefusal, refusalText } from '../rows/openingRows.ts'
 import { actionText } from './actionText.ts'
 import type { ChapterLine } from './line.ts'
@@ -12,20 +12,18 @@ import type { ChapterLine } from './line.ts'
 /** The action, its HTTP request and the refusal are the first events of a chapter. */
 const OPENING_EVENT_COUNT = 3
 
-/** The fields of both kinds of summary below. `why` names the reason why a submitted app is not running. */
-function sharedFields(context: LineContext, statement: string, ordinal: number) {
-  const { chapter } = context
-  const label = actionText(context)
-  const isAppSubmission = chapter.kind === 'launch' && chapter.topic && isAppOrProcess(chapter.topic)
-  return {
-    label,
-    title: context.phrases.paragraph([label, statement]),
-    toMs: context.scan.timeOf(ordinal),
-    outcome: 'refused',
-    why: () => (isAppSubmission ? 'NotDeployed' : null),
-    isTrouble: true,
-    isResultTrouble: true,
-  } as const
+/** Null if the chapter has no action, or nothing has gone wrong with it up to the cursor. */
+export function refusedLine(context: LineContext): ChapterLine | null {
+  const { phrases, cursor, scan, chapter } = context
+  if (!chapter.action) return null
+  const events = context.events.slice(0, OPENING_EVENT_COUNT)
+  const rejection = events.find(({ kind }) => kind === 'refusal')
+  if (rejection) return rejectedLine(context, rejection.ordinal)
+  const whyImpossible = refusalAt(scan.trace, chapter.firstOrdinal)
+  if (whyImpossible) return noEffectLine(context, phrases.refusal(whyImpossible), chapter.firstOrdinal)
+  const request = events.find(({ kind, messages }) => kind === 'action' && messages.length > 0)
+  if (!request || scan.deliveryAt(request.ordinal, cursor) !== 'lost') return null
+  return noEffectLine(context, phrases.t('requestLost'), scan.arrivalOrLoss(request.ordinal))
 }
 
 /** `Submit /web: rejected` */
@@ -42,6 +40,22 @@ function rejectedLine(context: LineContext, responseOrdinal: number): ChapterLin
   }
 }
 
+/** The fields of both kinds of summary below. `why` names the reason why a submitted app is not running. */
+function sharedFields(context: LineContext, statement: string, ordinal: number) {
+  const { chapter } = context
+  const label = actionText(context)
+  const isAppSubmission = chapter.kind === 'launch' && chapter.workload?.isAppOrProcess
+  return {
+    label,
+    title: context.phrases.paragraph([label, statement]),
+    toMs: context.scan.timeOf(ordinal),
+    outcome: 'refused',
+    why: () => (isAppSubmission ? 'NotDeployed' : null),
+    isTrouble: true,
+    isResultTrouble: true,
+  } as const
+}
+
 /** `agent-1 crashes: no effect` */
 function noEffectLine(context: LineContext, reason: string, ordinal: number): ChapterLine {
   const { phrases } = context
@@ -51,18 +65,4 @@ function noEffectLine(context: LineContext, reason: string, ordinal: number): Ch
     caption: () => phrases.caption(phrases.t('head.impossible'), phrases.sentence(reason)),
     details: () => [],
   }
-}
-
-/** Null if the chapter has no action, or nothing has gone wrong with it up to the cursor. */
-export function refusedLine(context: LineContext): ChapterLine | null {
-  const { phrases, cursor, scan, chapter } = context
-  if (!chapter.action) return null
-  const events = context.events.slice(0, OPENING_EVENT_COUNT)
-  const rejection = events.find(({ kind }) => kind === 'refusal')
-  if (rejection) return rejectedLine(context, rejection.ordinal)
-  const whyImpossible = refusalAt(scan.trace, chapter.firstOrdinal)
-  if (whyImpossible) return noEffectLine(context, phrases.refusal(whyImpossible), chapter.firstOrdinal)
-  const request = events.find(({ kind, messages }) => kind === 'action' && messages.length > 0)
-  if (!request || scan.deliveryAt(request.ordinal, cursor) !== 'lost') return null
-  return noEffectLine(context, phrases.t('requestLost'), scan.arrivalOrLoss(request.ordinal))
 }

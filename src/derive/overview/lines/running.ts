@@ -1,5 +1,5 @@
 /**
- * Writes the summary of an Overview chapter that ends with all instances of its app or job (`topic`) running. A sequel
+ * Writes the summary of an Overview chapter that ends with all instances of its app or job running. A sequel
  * is a chapter that continues an earlier one (its root) after a wait. A chapter's `action` is what the user did to
  * begin it, if anything. A text is `false` if there is nothing to say. These are the parts, with their text keys:
  *
@@ -11,98 +11,18 @@
  *     sentences      tell.*      An earlier instance ended: exited with code 1.
  */
 import type { Task } from '../../history/types.ts'
-import { eventsUntil, isAppOrProcess, isSequel } from '../context.ts'
-import { endCauseOfStep } from '../facts.ts'
-import { instanceCount, presentTexts } from '../phrases.ts'
+import { eventsUntil } from '../context.ts'
+import { endCauseOfStep, instanceCount } from '../facts.ts'
+import { presentTexts } from '../phrases.ts'
 import { quoteTaskEnd } from '../rows/endings.ts'
-import { rootChapterOf } from '../scan/scan.ts'
 import type { ChapterLog } from '../scan/types.ts'
-import { hasFailedRepeatedly } from '../waits.ts'
-import { lossStep } from './beginning.ts'
+import { stepExplainingLoss } from './beginning.ts'
 import { failureText } from './failures.ts'
 import { incidentSentences, returnedInstancesText, undeliveredKills } from './incidents.ts'
-import { describeLaunchTime, newRunningTasks, type LaunchTime } from './launchTime.ts'
+import { describeLaunchTime, type LaunchTime, newRunningTasks } from './launchTime.ts'
 import type { WorkloadLineParts } from './line.ts'
 import { replacementSentences } from './versions.ts'
 import { endCountsText, tasksShownAsRunning, type WorkloadContext } from './workloadStatus.ts'
-
-/** Whether a chapter's first event is about one task, as an action that kills it is. */
-function beganWithTask({ events }: ChapterLog): boolean {
-  return events[0]?.task !== undefined
-}
-
-/** Says where lost instances were replaced. Returns null if the chapter is not about a loss. */
-function describeReplacement(context: WorkloadContext): Pick<WorkloadLineParts, 'statement' | 'result'> | null {
-  const { phrases, chapter, topic, cursor } = context
-  const losses = eventsUntil(chapter.losses, cursor)
-  const launched = newRunningTasks(context)
-  const beganWithLoss = !isSequel(chapter) && (chapter.origin === 'loss' || beganWithTask(chapter))
-  if (!isAppOrProcess(topic) || !beganWithLoss || launched.length === 0) return null
-  // A chapter that began with a loss names the cause in its opening. One that began with an action must do so here.
-  const mentionsMemory =
-    chapter.action !== null && losses.some((loss) => endCauseOfStep(lossStep(context, loss)) === 'memory')
-  const params = { agents: phrases.agentsOf(launched), count: instanceCount(launched) }
-  const statement = (): string => phrases.t(mentionsMemory ? 'line.killedForMemory' : 'line.replaced', params)
-  return { statement, result: phrases.t('brief.replaced', params) }
-}
-
-/** Chooses the wording: the workload runs for the first time, runs again, was restarted, or just keeps running. */
-function runningKey(context: WorkloadContext) {
-  const { chapter, topic, cursor, events } = context
-  const root = rootChapterOf(chapter)
-  const { action, origin, losses } = root
-  if (action?.do === 'reloadProcess') return 'keepsRunning'
-  const hasLaunched = newRunningTasks(context).length > 0
-  const hasRestarted = events.some(({ kind, ordinal }) => kind === 'daemonStarts' && ordinal <= cursor)
-  if (action?.do === 'restartProcess' && !hasLaunched) return hasRestarted ? 'restarted' : 'keepsRunning'
-  // An action on a task may have no effect on it, as a kill that cannot be delivered.
-  const isActionOnTask = action !== null && beganWithTask(root)
-  if (isActionOnTask && !hasLaunched) return 'keepsRunning'
-  const hasLost = origin === 'loss' || losses.some(({ ordinal }) => ordinal <= cursor)
-  return hasLost && isAppOrProcess(topic) ? 'runningAgain' : 'running'
-}
-
-/** Says whether BCS has run the reload command yet. A reload changes no task's state, so its chapter ends earlier. */
-function reloadText({ phrases, chapter, events }: WorkloadContext): string | false {
-  const agents = events.flatMap(({ kind, task }) => (kind === 'daemonReloads' && task ? [task.agent] : []))
-  if (chapter.action?.do !== 'reloadProcess') return false
-  return agents.length > 0
-    ? phrases.t('tell.reloaded', { agents: phrases.agents(agents) })
-    : phrases.t('tell.notReloaded')
-}
-
-/** `3 instances on agent-1.`, or `3 instances: 2 on agent-1, 1 on agent-2.` */
-function placesSentence({ phrases, topic }: WorkloadContext, tasks: readonly Task[]): string {
-  const places = phrases.placement(tasks)
-  const all = phrases.t(isAppOrProcess(topic) ? 'instances' : 'tasks', { count: instanceCount(tasks) })
-  // The text of the places begins with the total, unless it counts the instances per agent.
-  const statesTotal = places.includes(all)
-  return phrases.t(statesTotal ? 'tell.places' : 'tell.placesOfAll', { all, places })
-}
-
-/** Says how an earlier instance ended. A chapter that began with a loss says that in its opening instead. */
-function earlierEndText(context: WorkloadContext): string | false {
-  const { phrases, chapter, cursor } = context
-  if (chapter.origin === 'loss') return false
-  const failure = eventsUntil(chapter.failures, cursor).at(-1)
-  if (failure) return phrases.t('tell.failedBefore', { cause: failureText(context, failure) })
-  const loss = eventsUntil(chapter.losses, cursor).at(-1)
-  if (!chapter.action || !loss) return false
-  const step = lossStep(context, loss)
-  const isUnplannedEnd = step?.state === 'ended' && !step.end.planned && step.end.status !== 'TASK_KILLED'
-  return isUnplannedEnd && quoteTaskEnd(context, step.end)
-}
-
-/** `timing` is null if the chapter has launched nothing. */
-function launchResult(context: WorkloadContext, timing: LaunchTime | null): string {
-  const { phrases, chapter, counts } = context
-  if (timing && isSequel(chapter))
-    return phrases.t('brief.runningOn', { agents: phrases.agentsOf(newRunningTasks(context)) })
-  if (timing) return phrases.t('brief.running', { time: timing.time })
-  return runningKey(context) === 'restarted'
-    ? phrases.t('brief.restarted')
-    : phrases.t('brief.count', { count: counts.running })
-}
 
 export function describeRunning(context: WorkloadContext): WorkloadLineParts {
   const { phrases, chapter, cursor } = context
@@ -126,7 +46,7 @@ export function describeRunning(context: WorkloadContext): WorkloadLineParts {
     captionIntro: () => [placesSentence(context, tasks), presentTexts(sentences()).length < 2 && timing?.sentence()],
     sentences,
   } as const
-  if (hasFailedRepeatedly(chapter, cursor)) {
+  if (chapter.hasFailedRepeatedly(cursor)) {
     const count = eventsUntil(chapter.failures, cursor).length
     return {
       ...shared,
@@ -145,4 +65,82 @@ export function describeRunning(context: WorkloadContext): WorkloadLineParts {
     result: pendingKills ? pendingKills.remark : launchResult(context, timing),
     remark,
   }
+}
+
+/** Chooses the wording: the workload runs for the first time, runs again, was restarted, or just keeps running. */
+function runningKey(context: WorkloadContext) {
+  const { chapter, workload, cursor, events } = context
+  const { root } = chapter
+  const { action, origin, losses } = root
+  if (action?.do === 'reloadProcess') return 'keepsRunning'
+  const hasLaunched = newRunningTasks(context).length > 0
+  const hasRestarted = events.some(({ kind, ordinal }) => kind === 'daemonStarts' && ordinal <= cursor)
+  if (action?.do === 'restartProcess' && !hasLaunched) return hasRestarted ? 'restarted' : 'keepsRunning'
+  // An action on a task may have no effect on it, as a kill that cannot be delivered.
+  const isActionOnTask = action !== null && beganWithTask(root)
+  if (isActionOnTask && !hasLaunched) return 'keepsRunning'
+  const hasLost = origin === 'loss' || losses.some(({ ordinal }) => ordinal <= cursor)
+  return hasLost && workload.isAppOrProcess ? 'runningAgain' : 'running'
+}
+
+/** Whether a chapter's first event is about one task, as an action that kills it is. */
+function beganWithTask({ events }: ChapterLog): boolean {
+  return events[0]?.task !== undefined
+}
+
+/** Says whether BCS has run the reload command yet. A reload changes no task's state, so its chapter ends earlier. */
+function reloadText({ phrases, chapter, events }: WorkloadContext): string | false {
+  const agents = events.flatMap(({ kind, task }) => (kind === 'daemonReloads' && task ? [task.agent] : []))
+  if (chapter.action?.do !== 'reloadProcess') return false
+  return agents.length > 0
+    ? phrases.t('tell.reloaded', { agents: phrases.agents(agents) })
+    : phrases.t('tell.notReloaded')
+}
+
+/** Says how an earlier instance ended. A chapter that began with a loss says that in its opening instead. */
+function earlierEndText(context: WorkloadContext): string | false {
+  const { phrases, chapter, cursor } = context
+  if (chapter.origin === 'loss') return false
+  const failure = eventsUntil(chapter.failures, cursor).at(-1)
+  if (failure) return phrases.t('tell.failedBefore', { cause: failureText(context, failure) })
+  const loss = eventsUntil(chapter.losses, cursor).at(-1)
+  if (!chapter.action || !loss) return false
+  const step = stepExplainingLoss(context, loss)
+  const isUnplannedEnd = step?.state === 'ended' && !step.end.planned && step.end.status !== 'TASK_KILLED'
+  return isUnplannedEnd && quoteTaskEnd(context, step.end)
+}
+
+/** `3 instances on agent-1.`, or `3 instances: 2 on agent-1, 1 on agent-2.` */
+function placesSentence({ phrases, workload }: WorkloadContext, tasks: readonly Task[]): string {
+  const places = phrases.placement(tasks)
+  const all = phrases.t(workload.isAppOrProcess ? 'instances' : 'tasks', { count: instanceCount(tasks) })
+  // The text of the places begins with the total, unless it counts the instances per agent.
+  const statesTotal = places.includes(all)
+  return phrases.t(statesTotal ? 'tell.places' : 'tell.placesOfAll', { all, places })
+}
+
+/** Says where lost instances were replaced. Returns null if the chapter is not about a loss. */
+function describeReplacement(context: WorkloadContext): Pick<WorkloadLineParts, 'statement' | 'result'> | null {
+  const { phrases, chapter, workload, cursor } = context
+  const losses = eventsUntil(chapter.losses, cursor)
+  const launched = newRunningTasks(context)
+  const beganWithLoss = !chapter.isSequel && (chapter.origin === 'loss' || beganWithTask(chapter))
+  if (!workload.isAppOrProcess || !beganWithLoss || launched.length === 0) return null
+  // A chapter that began with a loss names the cause in its opening. One that began with an action must do so here.
+  const mentionsMemory =
+    chapter.action !== null && losses.some((loss) => endCauseOfStep(stepExplainingLoss(context, loss)) === 'memory')
+  const params = { agents: phrases.agentsOf(launched), count: instanceCount(launched) }
+  const statement = (): string => phrases.t(mentionsMemory ? 'line.killedForMemory' : 'line.replaced', params)
+  return { statement, result: phrases.t('brief.replaced', params) }
+}
+
+/** `timing` is null if the chapter has launched nothing. */
+function launchResult(context: WorkloadContext, timing: LaunchTime | null): string {
+  const { phrases, chapter, counts } = context
+  if (timing && chapter.isSequel)
+    return phrases.t('brief.runningOn', { agents: phrases.agentsOf(newRunningTasks(context)) })
+  if (timing) return phrases.t('brief.running', { time: timing.time })
+  return runningKey(context) === 'restarted'
+    ? phrases.t('brief.restarted')
+    : phrases.t('brief.count', { count: counts.running })
 }

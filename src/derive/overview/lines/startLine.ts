@@ -15,22 +15,28 @@ import type { OfferRound } from '../scan/offers.ts'
 import type { ChapterEvent } from '../scan/types.ts'
 import type { ChapterLine } from './line.ts'
 
-function subjects(events: readonly ChapterEvent[], ...kinds: readonly EventKind[]): readonly string[] {
-  return subjectsOf(events.filter(({ kind }) => kinds.includes(kind)))
-}
+export function startLine(context: LineContext): ChapterLine {
+  const { phrases, cursor, scan, chapter, events } = context
+  if (chapter.kind === 'import') return importLine(context)
+  const lastJoin = events.findLast(({ kind }) => kind === 'register' || kind === 'subscribe')
+  const rounds = events.flatMap(({ round }) => round ?? [])
+  const declinedRound = rounds.find((round) => round.count('declines', cursor) > 0)
+  // A hoarder is a simulated scheduler that holds its offers without answering.
+  const heldRound = rounds.find(({ framework }) => scan.frameworks.get(framework)?.kind === 'hoarder')
 
-/** `3 agents and Marathon join`. One agent and up to two frameworks are named; more are only counted. */
-export function joinText({ phrases, events }: LineContext): string | null {
-  const [agents, frameworks] = [subjects(events, 'register', 'reregister'), subjects(events, 'subscribe')]
-  const names = [
-    ...(agents.length > 1 ? [phrases.t('agents', { count: agents.length })] : agents),
-    ...(frameworks.length > 2
-      ? [phrases.t('frameworks', { count: frameworks.length })]
-      : frameworks.map((id) => phrases.framework(id))),
-  ]
-  return names.length === 0
-    ? null
-    : phrases.t('line.join', { who: phrases.words.list(names), count: agents.length + frameworks.length })
+  const label = phrases.t('line.start')
+  const joinedText = joinText(context)
+  const holdsText = heldRound && phrases.t('line.holds', { who: phrases.framework(heldRound.framework), count: 1 })
+  const declinesText = (form: 'brief' | 'line') =>
+    declinedRound && phrases.t(`${form}.nothingToRun`, { scheduler: phrases.framework(declinedRound.framework) })
+  return {
+    label,
+    result: holdsText ?? declinesText('brief') ?? joinedText ?? '',
+    title: phrases.paragraph([joinedText ?? label, declinesText('line'), holdsText]),
+    // The time of the last fact in the title.
+    toMs: scan.timeOf(Math.max(lastJoin?.ordinal ?? 0, declinedRound?.declines[0] ?? 0, heldRound?.sentOrdinal ?? 0)),
+    caption: () => startCaption(context, heldRound),
+  }
 }
 
 function importLine({ phrases, scan: { scenario } }: OverviewContext): ChapterLine {
@@ -62,6 +68,24 @@ function importLine({ phrases, scan: { scenario } }: OverviewContext): ChapterLi
   }
 }
 
+/** `3 agents and Marathon join`. One agent and up to two frameworks are named; more are only counted. */
+export function joinText({ phrases, events }: LineContext): string | null {
+  const [agents, frameworks] = [subjects(events, 'register', 'reregister'), subjects(events, 'subscribe')]
+  const names = [
+    ...(agents.length > 1 ? [phrases.t('agents', { count: agents.length })] : agents),
+    ...(frameworks.length > 2
+      ? [phrases.t('frameworks', { count: frameworks.length })]
+      : frameworks.map((id) => phrases.framework(id))),
+  ]
+  return names.length === 0
+    ? null
+    : phrases.t('line.join', { who: phrases.words.list(names), count: agents.length + frameworks.length })
+}
+
+function subjects(events: readonly ChapterEvent[], ...kinds: readonly EventKind[]): readonly string[] {
+  return subjectsOf(events.filter(({ kind }) => kinds.includes(kind)))
+}
+
 function startCaption({ phrases, cursor, scan, events }: LineContext, heldRound: OfferRound | undefined): Caption {
   const hasAgents = subjects(events, 'register').length > 0
   // A scheduler may ask for resources with Mesos' REQUEST call, which the allocator ignores.
@@ -73,28 +97,4 @@ function startCaption({ phrases, cursor, scan, events }: LineContext, heldRound:
     firstRescind !== undefined && phrases.t('tell.takenBack', { at: phrases.timestamp(scan.timeOf(firstRescind)) }),
     hasAgents && phrases.t('tell.cluster'),
   )
-}
-
-export function startLine(context: LineContext): ChapterLine {
-  const { phrases, cursor, scan, chapter, events } = context
-  if (chapter.kind === 'import') return importLine(context)
-  const lastJoin = events.findLast(({ kind }) => kind === 'register' || kind === 'subscribe')
-  const rounds = events.flatMap(({ round }) => round ?? [])
-  const declinedRound = rounds.find((round) => round.count('declines', cursor) > 0)
-  // A hoarder is a simulated scheduler that holds its offers without answering.
-  const heldRound = rounds.find(({ framework }) => scan.frameworks.get(framework)?.kind === 'hoarder')
-
-  const label = phrases.t('line.start')
-  const joinedText = joinText(context)
-  const holdsText = heldRound && phrases.t('line.holds', { who: phrases.framework(heldRound.framework), count: 1 })
-  const declinesText = (form: 'brief' | 'line') =>
-    declinedRound && phrases.t(`${form}.nothingToRun`, { scheduler: phrases.framework(declinedRound.framework) })
-  return {
-    label,
-    result: holdsText ?? declinesText('brief') ?? joinedText ?? '',
-    title: phrases.paragraph([joinedText ?? label, declinesText('line'), holdsText]),
-    // The time of the last fact in the title.
-    toMs: scan.timeOf(Math.max(lastJoin?.ordinal ?? 0, declinedRound?.declines[0] ?? 0, heldRound?.sentOrdinal ?? 0)),
-    caption: () => startCaption(context, heldRound),
-  }
 }

@@ -1,12 +1,11 @@
 /**
- * Writes the summary of an Overview chapter whose app (`topic`) is stopping or has stopped, or whose job has ended. A
+ * Writes the summary of an Overview chapter whose app is stopping or has stopped, or whose job has ended. A
  * step is one state in a task's history. `moment` is what the summary describes: a trace record (its index is the
  * `ordinal`, also given as `cursor`) and a time (`atMs`).
  *
  * Text keys begin with their place: `brief.` is the short result, `line.` the long title, `head.` the caption's
  * headline and `tell.` a sentence under it.
  */
-import { isSequel } from '../context.ts'
 import { isServing, taskStepAt } from '../facts.ts'
 import { quoteTaskEnd } from '../rows/endings.ts'
 import { incidentSentences } from './incidents.ts'
@@ -14,8 +13,8 @@ import type { WorkloadLineParts } from './line.ts'
 import { endCountsText, taskEnds, tasksInStates, type WorkloadContext } from './workloadStatus.ts'
 
 /** Whether the scheduler has restarted without its stored state, so that nobody stops the app's tasks. */
-function isForgotten({ counts, topic, cursor }: WorkloadContext): boolean {
-  return counts.presence === 'gone' && topic.tasks.some((task) => isServing(taskStepAt(task, cursor)))
+function isForgotten({ counts, workload, cursor }: WorkloadContext): boolean {
+  return counts.presence === 'gone' && workload.tasks.some((task) => isServing(taskStepAt(task, cursor)))
 }
 
 function textsFor({ phrases }: WorkloadContext, key: 'stopping' | 'stopped' | 'gone' | 'leftRunning' | 'forgotten') {
@@ -27,9 +26,9 @@ export function describeStopping(context: WorkloadContext): WorkloadLineParts {
 }
 
 export function describeStopped(context: WorkloadContext): WorkloadLineParts {
-  const { phrases, scan, chapter, counts, moment, topic, cursor } = context
+  const { phrases, scan, chapter, counts, moment, workload, cursor } = context
   if (isForgotten(context)) return { ...textsFor(context, 'forgotten'), outcome: 'stopped' }
-  const steps = topic.tasks.flatMap((task) => taskStepAt(task, cursor) ?? [])
+  const steps = workload.tasks.flatMap((task) => taskStepAt(task, cursor) ?? [])
   const endedSteps = steps.filter((step) => step.state === 'ended')
   const hasTasksLeft = endedSteps.length < steps.length
   const lastEnd = endedSteps.findLast(({ ordinal }) => ordinal >= chapter.firstOrdinal)?.end
@@ -53,7 +52,7 @@ export function describeEnded(context: WorkloadContext): WorkloadLineParts {
   const hasFailed = ends.some(({ status }) => status === 'TASK_FAILED' || status === 'TASK_ERROR')
   const outcomeWithoutFailure = ends.every(({ cause }) => cause === 'finished') ? 'finished' : 'stopped'
   const unplannedEnd = ends.findLast(({ planned }) => !planned)
-  const coversWholeJob = chapter.events.some(({ kind }) => kind === 'accept') && !isSequel(chapter)
+  const coversWholeJob = chapter.events.some(({ kind }) => kind === 'accept') && !chapter.isSequel
   const params = { places: phrases.placement(tasksInStates(context, 'ended')), ends: endCountsText(context) }
   return {
     result: params.ends,

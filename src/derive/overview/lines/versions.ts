@@ -1,7 +1,7 @@
 /**
  * Describes the rolling replacement of an app's instances for the Overview: what the new version changed, how far the
- * replacement is, and how many instances served meanwhile. `topic` is the app. Everything is described as of
- * `moment`, whose trace record has the index `cursor`. A text is empty if there is nothing to say.
+ * replacement is, and how many instances served meanwhile. Everything is described as of `moment`, whose trace record
+ * has the index `cursor`. A text is empty if there is nothing to say.
  *
  * An instance of any version "serves" if it runs and has passed its checks. It is "confirmed" unless it is cut off or
  * has died unnoticed. `counts.running` are the serving instances of the newest version only.
@@ -11,11 +11,11 @@ import { changedFields } from '../../history/changes.ts'
 import { confirmedServingCount, countsDuring } from '../../history/service.ts'
 import type { InstanceCounts, Task, Version } from '../../history/types.ts'
 import { pendingWorkloadOf } from '../../why/explain.ts'
-import { explainSubjectOf, isAppOrProcess, type OverviewContext, toTraceMoment } from '../context.ts'
-import { isServing, taskStepAt, versionAt, versionCreatedBy } from '../facts.ts'
-import { instanceCount, type OptionalTexts, unique } from '../phrases.ts'
-import { rootChapterOf } from '../scan/scan.ts'
-import type { Topic } from '../scan/types.ts'
+import { type OverviewContext, unique } from '../context.ts'
+import { instanceCount, isServing, taskStepAt, versionAt, versionCreatedBy } from '../facts.ts'
+import type { OptionalTexts } from '../phrases.ts'
+import type { WorkloadLog } from '../scan/types.ts'
+import { explainSubjectOf } from '../waits.ts'
 import type { WorkloadContext } from './workloadStatus.ts'
 
 /** `mem 128 → 256, MODE changed`. Values other than numbers are left out, because they may be secrets. */
@@ -29,37 +29,25 @@ export function changesText({ phrases }: OverviewContext, version: Version): str
   ])
 }
 
-/** Tasks of older versions than the newest at a record. */
-function oldTasks(topic: Topic, ordinal: number): readonly Task[] {
-  const newest = versionAt(topic, ordinal)?.number ?? 0
-  return newest > 1 ? topic.tasks.filter(({ version }) => version < newest) : []
-}
-
-function versionsText({ phrases }: OverviewContext, tasks: readonly Task[]) {
-  const numbers = unique(tasks.map(({ version }) => version)).sort((a, b) => a - b)
-  return { versions: phrases.words.list(numbers.map(String)), count: numbers.length }
-}
-
 /** @internal Exported for tests. The confirmed serving tasks of older versions. */
-export function oldServingTasks({ topic, cursor }: WorkloadContext): readonly Task[] {
-  return oldTasks(topic, cursor).filter((task) => {
+export function oldServingTasks({ workload, cursor }: WorkloadContext): readonly Task[] {
+  return oldTasks(workload, cursor).filter((task) => {
     const step = taskStepAt(task, cursor)
     const isCutOffOrDead = Boolean(step?.discrepancy)
     return isServing(step) && !isCutOffOrDead
   })
 }
 
-/** The tasks of older versions that had not ended when the chapter's request was made. */
-function replacedTasks({ topic, chapter, cursor }: WorkloadContext): readonly Task[] {
-  const requestOrdinal = rootChapterOf(chapter).firstOrdinal
-  if (!versionCreatedBy(chapter, cursor)) return []
-  return oldTasks(topic, cursor).filter((task) => (taskStepAt(task, requestOrdinal)?.state ?? 'ended') !== 'ended')
+/** Tasks of older versions than the newest at a record. */
+function oldTasks(workload: WorkloadLog, ordinal: number): readonly Task[] {
+  const newest = versionAt(workload, ordinal)?.number ?? 0
+  return newest > 1 ? workload.tasks.filter(({ version }) => version < newest) : []
 }
 
 /** The number of the version that a chapter speaks of; null if the app has only one in use. */
-export function versionInFocus(context: WorkloadContext): number | null {
-  const { chapter, topic, cursor, counts } = context
-  const version = versionCreatedBy(chapter, cursor) ?? (counts.old > 0 ? versionAt(topic, cursor) : undefined)
+export function versionToName(context: WorkloadContext): number | null {
+  const { chapter, workload, cursor, counts } = context
+  const version = versionCreatedBy(chapter, cursor) ?? (counts.old > 0 ? versionAt(workload, cursor) : undefined)
   return version && version.cause !== 'restart' ? version.number : null
 }
 
@@ -67,10 +55,10 @@ export function versionInFocus(context: WorkloadContext): number | null {
  * The number of running instances of the newest version. During a wait it must agree with the wait's explanation, which
  * counts only confirmed instances.
  */
-export function runningCount({ scan, topic, moment, state, counts }: WorkloadContext): number {
+export function runningCount({ scan, workload, moment, state, counts }: WorkloadContext): number {
   if (state !== 'waiting') return counts.running
-  if (!isAppOrProcess(topic)) return counts.confirmedRunning
-  const appAsExplained = pendingWorkloadOf(toTraceMoment(scan, moment), explainSubjectOf(topic))
+  if (!workload.isAppOrProcess) return counts.confirmedRunning
+  const appAsExplained = pendingWorkloadOf(scan.runAt(moment), explainSubjectOf(workload))
   return appAsExplained?.serving ?? counts.running
 }
 
@@ -82,13 +70,25 @@ export function progressText(context: WorkloadContext): string {
   return running > 0 ? context.phrases.t('remark.running', { running, wanted }) : ''
 }
 
+/** The tasks of older versions that had not ended when the chapter's request was made. */
+function replacedTasks({ workload, chapter, cursor }: WorkloadContext): readonly Task[] {
+  const requestOrdinal = chapter.root.firstOrdinal
+  if (!versionCreatedBy(chapter, cursor)) return []
+  return oldTasks(workload, cursor).filter((task) => (taskStepAt(task, requestOrdinal)?.state ?? 'ended') !== 'ended')
+}
+
 /** `Version 1 keeps serving`, while the new instances fail or wait. */
 export function oldVersionServesText(context: WorkloadContext): string {
   if (context.state !== 'failing' && context.state !== 'waiting') return ''
   const tasks = oldServingTasks(context)
   if (tasks.length === 0) return ''
-  if (versionInFocus(context) === null) return context.phrases.t('line.oldServe', { count: instanceCount(tasks) })
+  if (versionToName(context) === null) return context.phrases.t('line.oldServe', { count: instanceCount(tasks) })
   return context.phrases.t('line.oldVersionServes', versionsText(context, tasks))
+}
+
+function versionsText({ phrases }: OverviewContext, tasks: readonly Task[]) {
+  const numbers = unique(tasks.map(({ version }) => version)).sort((a, b) => a - b)
+  return { versions: phrases.words.list(numbers.map(String)), count: numbers.length }
 }
 
 /** Says when the last old instance was stopped, if the deployment has stopped all of them. */
@@ -101,46 +101,28 @@ export function noOldInstanceLeftText(context: WorkloadContext): string {
 }
 
 /** For a replacement that lacks resources: how many new instances have found room beside the old ones. */
-export function blockedByOldText({ phrases, topic, cursor, counts, diagnosis }: WorkloadContext): string {
+export function blockedByOldText({ phrases, workload, cursor, counts, diagnosis }: WorkloadContext): string {
   const lacksResources = insufficientResource(diagnosis?.why ?? '') !== undefined
   const agentFilledByOld = diagnosis?.facts.oldOn
   if (!lacksResources || counts.old === 0 || agentFilledByOld === undefined) return ''
-  const newest = versionAt(topic, cursor)?.number
+  const newest = versionAt(workload, cursor)?.number
   const isPlaced = (task: Task): boolean =>
     /^(?:launching|checking|running)$/.test(taskStepAt(task, cursor)?.state ?? '')
-  const count = instanceCount(topic.tasks.filter((task) => task.version === newest && isPlaced(task)))
+  const count = instanceCount(workload.tasks.filter((task) => task.version === newest && isPlaced(task)))
   return count > 0 ? phrases.t('tell.roomBeside', { count, wanted: counts.wanted }) : ''
-}
-
-/** The counts during the replacement that a chapter covers; empty if it covers none, or nothing served before it. */
-function countsOfReplacement({ topic, chapter, cursor }: WorkloadContext): readonly InstanceCounts[] {
-  if (!topic.workload || !versionCreatedBy(chapter, cursor)) return []
-  const during = countsDuring(topic.workload, rootChapterOf(chapter).firstOrdinal, cursor)
-  return during[0] && confirmedServingCount(during[0]) > 0 ? during : []
 }
 
 /** @internal Exported for tests. The fewest confirmed instances that served during the replacement. */
 export function minServingCount(context: WorkloadContext): number | null {
   const served = countsOfReplacement(context).map(confirmedServingCount)
-  return served.length === 0 ? null : served.reduce((least, one) => Math.min(least, one))
+  return served.length === 0 ? null : served.reduce((least, count) => Math.min(least, count))
 }
 
-/** The total time for which no instance served. Each entry of the counts holds until the next one. */
-function outageMs(context: WorkloadContext): number {
-  const timeline = countsOfReplacement(context)
-  return timeline.reduce((totalMs, counts, k) => {
-    const untilMs = timeline[k + 1]?.atMs ?? context.moment.atMs
-    return confirmedServingCount(counts) === 0 ? totalMs + untilMs - counts.atMs : totalMs
-  }, 0)
-}
-
-/** How many instances served during a replacement, or for how long none did. */
-function serviceText(context: WorkloadContext): string {
-  const { phrases, topic } = context
-  const [name, count] = [phrases.topicName(topic), minServingCount(context)]
-  if (count === null) return ''
-  if (count > 0) return phrases.t('tell.keptServing', { name, count })
-  return phrases.t('tell.outage', { name, time: phrases.duration(outageMs(context)) })
+/** The counts during the replacement that a chapter covers; empty if it covers none, or nothing served before it. */
+function countsOfReplacement({ workload, chapter, cursor }: WorkloadContext): readonly InstanceCounts[] {
+  if (!workload.history || !versionCreatedBy(chapter, cursor)) return []
+  const during = countsDuring(workload.history, chapter.root.firstOrdinal, cursor)
+  return during[0] && confirmedServingCount(during[0]) > 0 ? during : []
 }
 
 /** What a finished replacement did. */
@@ -155,4 +137,22 @@ export function replacementSentences(context: WorkloadContext): OptionalTexts {
     restores !== undefined && phrases.t('tell.restores', { number, restores }),
     cause !== 'restart' && replaced.length > 0 && phrases.t('tell.replaces', versionsText(context, replaced)),
   ]
+}
+
+/** How many instances served during a replacement, or for how long none did. */
+function serviceText(context: WorkloadContext): string {
+  const { phrases, workload } = context
+  const [name, count] = [phrases.nameOf(workload), minServingCount(context)]
+  if (count === null) return ''
+  if (count > 0) return phrases.t('tell.keptServing', { name, count })
+  return phrases.t('tell.outage', { name, time: phrases.duration(outageMs(context)) })
+}
+
+/** The total time for which no instance served. Each entry of the counts holds until the next one. */
+function outageMs(context: WorkloadContext): number {
+  const timeline = countsOfReplacement(context)
+  return timeline.reduce((totalMs, counts, index) => {
+    const untilMs = timeline[index + 1]?.atMs ?? context.moment.atMs
+    return confirmedServingCount(counts) === 0 ? totalMs + untilMs - counts.atMs : totalMs
+  }, 0)
 }

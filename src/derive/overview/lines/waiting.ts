@@ -1,5 +1,5 @@
 /**
- * Writes the summary of an Overview chapter whose app or job (`topic`) waits: "/web is waiting: no agent has 3 CPUs
+ * Writes the summary of an Overview chapter whose app or job waits: "/web is waiting: no agent has 3 CPUs
  * free". A diagnosis has the code of the cause (`why`) and its details (`facts`); an explanation adds the state of each
  * agent. A sequel is a chapter that continues an earlier one. `hidesCauses` is set while the user must find the cause.
  *
@@ -14,23 +14,99 @@ import { NO_MATCH_REASONS } from '#model/trace/series.ts'
 import { whyText } from '../../text/whyText.ts'
 import { agentsAt } from '../../trace/seriesIndex.ts'
 import type { Diagnosis } from '../../why/explain.ts'
-import { diagnoseAt, explainAt, isAppOrProcess, isSequel } from '../context.ts'
 import { type OptionalTexts, presentTexts } from '../phrases.ts'
-import { unhealthyText } from '../rows/rules.ts'
+import { healthCheckRuleText } from '../rows/rules.ts'
 import { NORMAL_WAIT_MS } from '../scan/scan.ts'
+import { diagnoseAt, explainAt } from '../waits.ts'
 import { newRunningTasks } from './launchTime.ts'
 import type { WorkloadLineParts } from './line.ts'
 import { blockedByOldText, progressText, runningCount } from './versions.ts'
 import { shortCauseText } from './why.ts'
 import { endCountsText, tasksInStates, type WorkloadContext } from './workloadStatus.ts'
 
-/** The unused amount of a resource on all active agents, in its own unit. */
-function totalFree({ scan, moment }: WorkloadContext, resource: string): number {
-  const milliIn = (text: string): number => quantities(resourcesOf(text)).get(resource) ?? 0
-  const freeMilli = agentsAt(scan.trace, moment.ordinal).map(({ active, point: usage }) =>
-    active ? Object.values(usage.used).reduce((rest, used) => rest - milliIn(used), milliIn(usage.total)) : 0,
+export function describeWaiting(context: WorkloadContext, diagnosis: Diagnosis): WorkloadLineParts {
+  const { phrases, counts, workload } = context
+  const { why } = diagnosis
+  const [running, wanted] = [runningCount(context), counts.wanted]
+  const causeText = shortCauseText(phrases, diagnosis, workload)
+  const key = textKeyOf(context)
+  // The chapter's diagram already shows a wait for a check, so the result reports the progress: "1 of 3 healthy".
+  const awaitsCheck = (why === 'Unhealthy' || why === 'NotReady') && !phrases.words.hidesCauses
+  const keyUnlessFailed = awaitsCheck ? why : key
+  const headlineKey = hasFailedCheck(context) ? 'notServing' : keyUnlessFailed
+  return {
+    result: awaitsCheck ? phrases.t(`brief.${why}`, { running, wanted }) : resultWithCause(context, causeText),
+    statement: (name) => phrases.t(`line.${key}`, { name, why: causeText, count: running, wanted }),
+    headline: (name) => phrases.t(`head.${headlineKey}`, { name, count: running, wanted }),
+    outcome: 'waiting',
+    why: () => why,
+    isTrouble: true,
+    remark: remarkOf(context),
+    sentences: () => waitSentences(context),
+  }
+}
+
+function textKeyOf(context: WorkloadContext) {
+  const { diagnosis, counts, workload } = context
+  if (diagnosis?.why === 'SchedulerGone' && counts.running >= counts.wanted) return 'unmanaged'
+  if (isDeploymentHanging(context)) return 'hangs'
+  if (!isPartlyLaunched(context)) return 'waiting'
+  return workload.isAppOrProcess ? 'restWaits' : 'restOfJobWaits'
+}
+
+/** Whether the deployment waits for an old instance that does not stop. */
+export function isDeploymentHanging({ diagnosis }: WorkloadContext): boolean {
+  return diagnosis?.facts.how === 'stuck'
+}
+
+/** Whether a first launch has placed some instances. They may be why the rest wait, so the title mentions them. */
+function isPartlyLaunched(context: WorkloadContext): boolean {
+  const { chapter } = context
+  return (
+    chapter.kind === 'launch' && !chapter.isSequel && runningCount(context) > 0 && newRunningTasks(context).length > 0
   )
-  return freeMilli.reduce((sum, milli) => sum + milli, 0) / 1000
+}
+
+/** The cause `Unhealthy` also covers instances that have only not passed their check yet. */
+function hasFailedCheck(context: WorkloadContext): boolean {
+  return context.diagnosis?.why === 'Unhealthy' && tasksInStates(context, 'unhealthy').length > 0
+}
+
+/** `waiting: no agent has 3 CPUs free` */
+function resultWithCause({ phrases, chapter, isOver, isCauseGone }: WorkloadContext, causeText: string): string {
+  const labelSaysWaiting = chapter.isSequel || chapter.events[0]?.kind === 'longWait'
+  if (labelSaysWaiting) return causeText
+  return phrases.t(isOver || isCauseGone ? 'brief.waited' : 'brief.waiting', { why: causeText })
+}
+
+function remarkOf(context: WorkloadContext): string {
+  const titleSaysWhatRuns = isPartlyLaunched(context) || isDeploymentHanging(context)
+  const progress = !titleSaysWhatRuns && context.counts.wanted > 0 && progressText(context)
+  return context.phrases.words.series(presentTexts([progress, causeBeganText(context), endCountsText(context)]))
+}
+
+/** If the wait is due to a fault in the chapter's first seconds, says when that was. Otherwise the text is empty. */
+function causeBeganText({ scan, chapter, workload, moment, phrases, diagnosis }: WorkloadContext): string {
+  const startMs = scan.timeOf(chapter.firstOrdinal)
+  const untilMs = Math.min(moment.atMs, startMs + NORMAL_WAIT_MS)
+  const fault = scan.history.actions.find(
+    ({ action, atMs }) => atMs > startMs && atMs <= untilMs && TRAITS[action.do].kind === 'fault',
+  )
+  if (!fault) return ''
+  const before = diagnoseAt(scan, workload, { ordinal: fault.ordinal - 1, atMs: fault.atMs })
+  return before.why === diagnosis?.why ? '' : phrases.t('remark.causeBegan', { at: phrases.timestamp(fault.atMs) })
+}
+
+function waitSentences(context: WorkloadContext): OptionalTexts {
+  const { phrases, scan, workload, moment, cursor } = context
+  const explanation = explainAt(scan, workload, moment)
+  return [
+    blockedByOldText(context),
+    explanation.why && whyText(phrases.words, explanation.why, explanation.facts, workload.framework),
+    fragmentationText(context, explanation),
+    nextOfferText(context, explanation),
+    hasFailedCheck(context) && !phrases.words.hidesCauses && healthCheckRuleText(context, workload, cursor),
+  ]
 }
 
 /** Says that the cluster has enough of the missing resource in total, although no single agent has. */
@@ -51,6 +127,15 @@ function fragmentationText(context: WorkloadContext, { why, facts, agents }: Exp
   return free >= Number(facts.needed) && phrases.t('tell.scattered', { free: phrases.amount(resource, free) })
 }
 
+/** The unused amount of a resource on all active agents, in its own unit. */
+function totalFree({ scan, moment }: WorkloadContext, resource: string): number {
+  const milliIn = (text: string): number => quantities(resourcesOf(text)).get(resource) ?? 0
+  const freeMilli = agentsAt(scan.trace, moment.ordinal).map(({ active, point: usage }) =>
+    active ? Object.values(usage.used).reduce((rest, used) => rest - milliIn(used), milliIn(usage.total)) : 0,
+  )
+  return freeMilli.reduce((sum, milli) => sum + milli, 0) / 1000
+}
+
 /** Says when the next filter expires, if the workload waits because its scheduler declines the offers. */
 function nextOfferText({ phrases, isOver }: WorkloadContext, { why, filters }: Explanation): string | false {
   const isDeclining = why === 'ClusterFull' || NO_MATCH_REASONS.some((reason) => reason === why)
@@ -58,91 +143,4 @@ function nextOfferText({ phrases, isOver }: WorkloadContext, { why, filters }: E
   return (
     !isOver && isDeclining && filterEndMs < Infinity && phrases.t('tell.due', { at: phrases.timestamp(filterEndMs) })
   )
-}
-
-/** The cause `Unhealthy` also covers instances that have only not passed their check yet. */
-function hasFailedCheck(context: WorkloadContext): boolean {
-  return context.diagnosis?.why === 'Unhealthy' && tasksInStates(context, 'unhealthy').length > 0
-}
-
-function waitSentences(context: WorkloadContext): OptionalTexts {
-  const { phrases, scan, topic, moment, cursor } = context
-  const explanation = explainAt(scan, topic, moment)
-  return [
-    blockedByOldText(context),
-    explanation.why && whyText(phrases.words, explanation.why, explanation.facts, topic.framework),
-    fragmentationText(context, explanation),
-    nextOfferText(context, explanation),
-    hasFailedCheck(context) && !phrases.words.hidesCauses && unhealthyText(context, topic, cursor),
-  ]
-}
-
-/** If the wait is due to a fault in the chapter's first seconds, says when that was. Otherwise the text is empty. */
-function causeBeganText({ scan, chapter, topic, moment, phrases, diagnosis }: WorkloadContext): string {
-  const startMs = scan.timeOf(chapter.firstOrdinal)
-  const untilMs = Math.min(moment.atMs, startMs + NORMAL_WAIT_MS)
-  const fault = scan.history.actions.find(
-    ({ action, atMs }) => atMs > startMs && atMs <= untilMs && TRAITS[action.do].kind === 'fault',
-  )
-  if (!fault) return ''
-  const before = diagnoseAt(scan, topic, { ordinal: fault.ordinal - 1, atMs: fault.atMs })
-  return before.why === diagnosis?.why ? '' : phrases.t('remark.causeBegan', { at: phrases.timestamp(fault.atMs) })
-}
-
-/** Whether the deployment waits for an old instance that does not stop. */
-export function isDeploymentHanging({ diagnosis }: WorkloadContext): boolean {
-  return diagnosis?.facts.how === 'stuck'
-}
-
-/** Whether a first launch has placed some instances. They may be why the rest wait, so the title mentions them. */
-function isPartlyLaunched(context: WorkloadContext): boolean {
-  const { chapter } = context
-  return (
-    chapter.kind === 'launch' && !isSequel(chapter) && runningCount(context) > 0 && newRunningTasks(context).length > 0
-  )
-}
-
-function textKeyOf(context: WorkloadContext) {
-  const { diagnosis, counts, topic } = context
-  if (diagnosis?.why === 'SchedulerGone' && counts.running >= counts.wanted) return 'unmanaged'
-  if (isDeploymentHanging(context)) return 'hangs'
-  if (!isPartlyLaunched(context)) return 'waiting'
-  return isAppOrProcess(topic) ? 'restWaits' : 'restOfJobWaits'
-}
-
-/** `waiting: no agent has 3 CPUs free` */
-function resultWithCause({ phrases, chapter, isOver, isCauseGone }: WorkloadContext, causeText: string): string {
-  const labelSaysWaiting = isSequel(chapter) || chapter.events[0]?.kind === 'wait'
-  if (labelSaysWaiting) return causeText
-  return phrases.t(isOver || isCauseGone ? 'brief.waited' : 'brief.waiting', { why: causeText })
-}
-
-function remarkOf(context: WorkloadContext): string {
-  const titleSaysWhatRuns = isPartlyLaunched(context) || isDeploymentHanging(context)
-  const progress = !titleSaysWhatRuns && context.counts.wanted > 0 && progressText(context)
-  return context.phrases.words.series(presentTexts([progress, causeBeganText(context), endCountsText(context)]))
-}
-
-/** `diagnosis` is that of the context, which the caller has found to be present. */
-export function describeWaiting(context: WorkloadContext, diagnosis: Diagnosis): WorkloadLineParts {
-  const { phrases, counts, topic } = context
-  const { why } = diagnosis
-  const [running, wanted] = [runningCount(context), counts.wanted]
-  const causeText = shortCauseText(phrases, diagnosis, topic)
-  const key = textKeyOf(context)
-  // The chapter's diagram already shows a wait for a check, so the result reports the progress: "1 of 3 healthy".
-  const awaitsCheck = (why === 'Unhealthy' || why === 'NotReady') && !phrases.words.hidesCauses
-  // These two causes have texts of their own, under their codes.
-  const waitKey = awaitsCheck ? why : key
-  const headlineKey = hasFailedCheck(context) ? 'notServing' : waitKey
-  return {
-    result: awaitsCheck ? phrases.t(`brief.${why}`, { running, wanted }) : resultWithCause(context, causeText),
-    statement: (name) => phrases.t(`line.${key}`, { name, why: causeText, count: running, wanted }),
-    headline: (name) => phrases.t(`head.${headlineKey}`, { name, count: running, wanted }),
-    outcome: 'waiting',
-    why: () => why,
-    isTrouble: true,
-    remark: remarkOf(context),
-    sentences: () => waitSentences(context),
-  }
 }

@@ -16,16 +16,22 @@ import type { Phrases } from '../phrases.ts'
 
 type Shortage = (typeof INSUFFICIENT)[ScalarName] | 'ClusterFull'
 
-export function isResourceShortage(why: Why): why is Shortage {
-  return why === 'ClusterFull' || insufficientResource(why) !== undefined
-}
-
-/** `no agent has 3 CPUs free`, or that the CPUs are held by old instances, in an unaccepted role, or not offered. */
-function shortageText(phrases: Phrases, why: Shortage, facts: WhyFacts): string {
-  const needed = phrases.amount(insufficientResource(why) ?? String(facts.resource), Number(facts.needed ?? 0))
-  if (facts.oldOn) return phrases.t('why.short.old', { needed })
-  if (facts.unaccepted) return phrases.t('why.short.role', { needed })
-  return phrases.t(facts.withheld ? 'why.short.offered' : 'why.short', { needed })
+/** Returns the most specific text that applies. */
+export function shortCauseText(
+  phrases: Phrases,
+  diagnosis: Diagnosis,
+  workload: { readonly framework: string },
+): string {
+  // In a challenge, the user must find the cause.
+  if (phrases.words.hidesCauses) return phrases.t('why.hidden')
+  const why = diagnosis.why ?? 'NoOffers'
+  const { facts } = diagnosis
+  return (
+    unavailableAgentText(phrases, why, facts) ??
+    specialNeedText(phrases, facts) ??
+    commonCaseText(phrases, why, facts) ??
+    (isResourceShortage(why) ? shortageText(phrases, why, facts) : generalText(phrases, why, facts, workload.framework))
+  )
 }
 
 /** `agent-1 is unavailable, and no other agent offers 2 CPUs and 2 GB together` */
@@ -58,6 +64,18 @@ function commonCaseText(phrases: Phrases, why: Why, { needed = '', how, agent }:
   return why === 'NoOffers' && !how && agent === undefined ? phrases.t('why.noAgent') : null
 }
 
+export function isResourceShortage(why: Why): why is Shortage {
+  return why === 'ClusterFull' || insufficientResource(why) !== undefined
+}
+
+/** `no agent has 3 CPUs free`, or that the CPUs are held by old instances, in an unaccepted role, or not offered. */
+function shortageText(phrases: Phrases, why: Shortage, facts: WhyFacts): string {
+  const needed = phrases.amount(insufficientResource(why) ?? String(facts.resource), Number(facts.needed ?? 0))
+  if (facts.oldOn) return phrases.t('why.short.old', { needed })
+  if (facts.unaccepted) return phrases.t('why.short.role', { needed })
+  return phrases.t(facts.withheld ? 'why.short.offered' : 'why.short', { needed })
+}
+
 /** The text `why.CAUSE.VARIANT` if there is one, and otherwise `why.CAUSE`. The facts fill its placeholders. */
 function generalText(phrases: Phrases, why: Exclude<Why, Shortage>, facts: WhyFacts, ownFramework: string): string {
   const { agent = '', role = '', others = '', needed = '', policy = '', how = '' } = facts
@@ -70,22 +88,4 @@ function generalText(phrases: Phrases, why: Exclude<Why, Shortage>, facts: WhyFa
   const isKnownToScheduler = why === 'Unreachable' && /^(?:strategy|overdue|expunge|forever|volume)$/.test(how)
   const variant = isKnownToScheduler ? 'known' : (facts.direction ?? facts.check ?? how)
   return phrases.tOrEmpty(`why.${why}.${variant}`, params) || phrases.tUnchecked(`why.${why}`, params)
-}
-
-/** Returns the most specific text that applies. */
-export function shortCauseText(
-  phrases: Phrases,
-  diagnosis: Diagnosis,
-  workload: { readonly framework: string },
-): string {
-  // In a challenge, the user must find the cause.
-  if (phrases.words.hidesCauses) return phrases.t('why.hidden')
-  const why = diagnosis.why ?? 'NoOffers'
-  const { facts } = diagnosis
-  return (
-    unavailableAgentText(phrases, why, facts) ??
-    specialNeedText(phrases, facts) ??
-    commonCaseText(phrases, why, facts) ??
-    (isResourceShortage(why) ? shortageText(phrases, why, facts) : generalText(phrases, why, facts, workload.framework))
-  )
 }

@@ -1,7 +1,7 @@
 /**
- * Writes the summary (line) of an Overview chapter about an app, a BCS process or a job (the chapter's `topic`). A
- * chapter begins with a request or with the loss of instances. Each state of the workload has a `describe…` function,
- * whose parts are combined here with that beginning:
+ * Writes the summary (line) of an Overview chapter about an app, a BCS process or a job (a workload). A chapter begins
+ * with a request or with the loss of instances. Each state of the workload has a `describe…` function, whose parts are
+ * combined here with that beginning:
  *
  *     label: result     Scale /web from 2 to 3: running after 7.1 s
  *     title (remark)    Scale /web from 2 to 3. It is running: 3 instances on agent-1 (took 7.1 s)
@@ -13,20 +13,36 @@
 import type { Caption } from '../chapter.ts'
 import type { OverviewContext } from '../context.ts'
 import { presentTexts } from '../phrases.ts'
-import { rootChapterOf } from '../scan/scan.ts'
 import { chapterLabel, describeLoss, openingSentence } from './beginning.ts'
 import { describeFailing } from './failures.ts'
 import { describeLaunching, failsHealthCheck } from './launching.ts'
 import type { ChapterLine, WorkloadLineParts } from './line.ts'
 import { describeRunning } from './running.ts'
 import { describeEnded, describeStopped, describeStopping } from './stopped.ts'
-import { oldVersionServesText, versionInFocus } from './versions.ts'
+import { oldVersionServesText, versionToName } from './versions.ts'
 import { describeWaiting } from './waiting.ts'
 import { workloadContext, type WorkloadContext } from './workloadStatus.ts'
 
-/** Cuts a quoted message of 100 characters or more to its last words, which have the cause. */
-function shortenQuotation(sentence: string): string {
-  return sentence.replace(/“(?=[^”]{100})[^”]*? ([^”]{1,60})”/, '“… $1”')
+export function workloadLine(overview: OverviewContext): ChapterLine {
+  const context = workloadContext(overview)
+  const parts = describeState(context)
+  const opening = openingSentence(context)
+  const labelSaysUnhealthy = opening !== null && isOnlyUnhealthy(context)
+  let label: string | undefined
+  return {
+    ...parts,
+    // Computed only if it is shown.
+    get label() {
+      return (label ??= chapterLabel(context, workloadName(context)))
+    },
+    result: labelSaysUnhealthy ? '' : parts.result,
+    isResultTrouble: parts.isTrouble ?? false,
+    title: titleOf(context, opening, parts),
+    toMs: context.moment.atMs,
+    caption: () => captionOf(context, parts),
+    details: () => parts.sentences?.() ?? [],
+    dependsOnTime: !context.isOver,
+  }
 }
 
 function describeState(context: WorkloadContext): WorkloadLineParts {
@@ -41,40 +57,25 @@ function describeState(context: WorkloadContext): WorkloadLineParts {
   return state === 'requested' ? { ...describeLaunching(context), result: '' } : describeLaunching(context)
 }
 
-function isOneOfSeveralJobs({ scan, topic, chapter }: WorkloadContext): boolean {
-  const framework = scan.frameworks.get(topic.framework)
-  if (topic.kind !== 'job' || framework?.kind !== 'batch') return false
-  // `framework.tasks` lists the scenario's jobs. A job that an action submitted is not among them.
-  const ownEntryCount = rootChapterOf(chapter).action ? 0 : topic.parts.length
-  return framework.tasks.length > ownEntryCount
+/** Whether the chapter's loss is so far only a failed health check. */
+function isOnlyUnhealthy(context: WorkloadContext): boolean {
+  return context.chapter.origin === 'loss' && context.state === 'launching' && failsHealthCheck(context)
 }
 
 /** `/web`, `batch` or `Job a of batch`. */
 function workloadName(context: WorkloadContext): string {
-  const { phrases, topic } = context
-  if (!isOneOfSeveralJobs(context)) return phrases.topicName(topic)
-  const job = phrases.truncatedList(topic.parts.map(({ spec }) => spec.id))
-  return phrases.t('jobOf', { scheduler: phrases.topicName(topic), job })
+  const { phrases, workload } = context
+  if (!isOneOfSeveralJobs(context)) return phrases.nameOf(workload)
+  const job = phrases.truncatedList(workload.parts.map(({ spec }) => spec.id))
+  return phrases.t('jobOf', { scheduler: phrases.nameOf(workload), job })
 }
 
-/** `Version 2 of /web` during an upgrade, and otherwise the workload's name. */
-function nameWithVersion(context: WorkloadContext): string {
-  const [name, number] = [workloadName(context), versionInFocus(context)]
-  return number === null ? name : context.phrases.t('versionOf', { number, name })
-}
-
-/** `It` or `Version 2`: how the statement refers to a workload that the opening has named. */
-function nameAfterOpening(context: WorkloadContext): string {
-  const { phrases, chapter, state } = context
-  // The opening of a loss names only the framework. "It has no tasks left" would be wrong if its other jobs still run.
-  if (chapter.origin === 'loss' && state === 'ended' && isOneOfSeveralJobs(context)) return workloadName(context)
-  const number = versionInFocus(context)
-  return number === null ? phrases.t('it') : phrases.t('version', { number })
-}
-
-/** Whether the chapter's loss is so far only a failed health check. */
-function isOnlyUnhealthy(context: WorkloadContext): boolean {
-  return context.chapter.origin === 'loss' && context.state === 'launching' && failsHealthCheck(context)
+function isOneOfSeveralJobs({ scan, workload, chapter }: WorkloadContext): boolean {
+  const framework = scan.frameworks.get(workload.framework)
+  if (workload.kind !== 'job' || framework?.kind !== 'batch') return false
+  // `framework.tasks` has the parts of all jobs, except of those that an action has submitted.
+  const otherPartCount = framework.tasks.length - (chapter.root.action ? 0 : workload.parts.length)
+  return otherPartCount > 0
 }
 
 function titleOf(context: WorkloadContext, opening: string | null, { statement }: WorkloadLineParts): string {
@@ -83,6 +84,21 @@ function titleOf(context: WorkloadContext, opening: string | null, { statement }
   if (opening !== null && (state === 'requested' || statementRepeatsLoss)) return opening
   const name = opening === null ? nameWithVersion(context) : nameAfterOpening(context)
   return phrases.paragraph([opening, statement(name), oldVersionServesText(context)])
+}
+
+/** `Version 2 of /web` during an upgrade, and otherwise the workload's name. */
+function nameWithVersion(context: WorkloadContext): string {
+  const [name, number] = [workloadName(context), versionToName(context)]
+  return number === null ? name : context.phrases.t('versionOf', { number, name })
+}
+
+/** `It` or `Version 2`: how the statement refers to a workload that the opening has named. */
+function nameAfterOpening(context: WorkloadContext): string {
+  const { phrases, chapter, state } = context
+  // The opening of a loss names only the framework. "It has no tasks left" would be wrong if its other jobs still run.
+  if (chapter.origin === 'loss' && state === 'ended' && isOneOfSeveralJobs(context)) return workloadName(context)
+  const number = versionToName(context)
+  return number === null ? phrases.t('it') : phrases.t('version', { number })
 }
 
 function captionOf(context: WorkloadContext, parts: WorkloadLineParts): Caption {
@@ -103,23 +119,7 @@ function captionOf(context: WorkloadContext, parts: WorkloadLineParts): Caption 
   )
 }
 
-export function workloadLine(overview: OverviewContext): ChapterLine {
-  const context = workloadContext(overview)
-  const parts = describeState(context)
-  const opening = openingSentence(context)
-  const labelSaysUnhealthy = opening !== null && isOnlyUnhealthy(context)
-  return {
-    ...parts,
-    // Computed only if it is shown.
-    get label() {
-      return chapterLabel(context, workloadName(context))
-    },
-    result: labelSaysUnhealthy ? '' : parts.result,
-    isResultTrouble: parts.isTrouble ?? false,
-    title: titleOf(context, opening, parts),
-    toMs: context.moment.atMs,
-    caption: () => captionOf(context, parts),
-    details: () => parts.sentences?.() ?? [],
-    dependsOnTime: !context.isOver,
-  }
+/** Cuts a quoted message of 100 characters or more to its last words, which have the cause. */
+function shortenQuotation(sentence: string): string {
+  return sentence.replace(/“(?=[^”]{100})[^”]*? ([^”]{1,60})”/, '“… $1”')
 }

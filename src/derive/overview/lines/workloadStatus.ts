@@ -1,25 +1,16 @@
 /**
- * Decides which state the summary of an Overview chapter reports for its app or job (`topic`), and for which moment. A
+ * Decides which state the summary of an Overview chapter reports for its app or job, and for which moment. A
  * chapter that is over reports its last moment; any other reports the playback position. A moment is a trace
  * record, given by its index (`ordinal`), and a time (`atMs`).
  */
 import type { InstanceCounts, Task } from '../../history/types.ts'
 import { appAt } from '../../trace/seriesIndex.ts'
 import type { Diagnosis } from '../../why/explain.ts'
-import {
-  acceptedTasks,
-  type LineContext,
-  chapterEventsUntil,
-  eventsUntil,
-  isAppOrProcess,
-  isEndOfRun,
-  type OverviewContext,
-} from '../context.ts'
-import { instanceCountsAt, NO_COUNTS, runningTasks, taskStepAt } from '../facts.ts'
-import { groupBy } from '../phrases.ts'
+import { acceptedTasks, eventsUntil, groupBy, type LineContext, type OverviewContext } from '../context.ts'
+import { countsAt, NO_COUNTS, runningTasks, taskStepAt } from '../facts.ts'
 import { mesosStateText } from '../rows/endings.ts'
-import { chapterEndAt, type Scan } from '../scan/scan.ts'
-import type { ChapterLog, Moment, Topic } from '../scan/types.ts'
+import type { Scan } from '../scan/scan.ts'
+import type { ChapterLog, Moment, WorkloadLog } from '../scan/types.ts'
 import { reportedWait, type WaitQuery } from './reportedWait.ts'
 
 /** `requested`: the action has had no effect yet. `ended` is for a job, and `stopped` for an app. */
@@ -38,31 +29,32 @@ interface WorkloadStatus {
 export interface WorkloadContext extends LineContext, WorkloadStatus {
   /** The record of the reported `moment`. Only `events` go on to the playback position. */
   readonly cursor: number
-  readonly topic: Topic
+  readonly workload: WorkloadLog
   readonly counts: Pick<InstanceCounts, 'wanted' | 'running' | 'confirmedRunning' | 'old' | 'presence'>
   /** Whether the chapter has ended, so that its line is final. */
   readonly isOver: boolean
 }
 
-function isFailing({ scan, chapter, topic, now, isOver }: WaitQuery): boolean {
-  if (eventsUntil(chapter.failures, now.ordinal).length === 0) return false
-  const isFinal = isOver || isEndOfRun(scan, now.ordinal)
-  if (topic.kind !== 'app' || !isFinal) return true
-  // A final summary must agree with Marathon, for which an instance that finishes after a long run has not failed.
-  return appAt(scan.trace, topic.framework, topic.id, now.ordinal)?.point.failures !== undefined
+export function workloadContext({ scan, phrases, cursor: playbackOrdinal, chapter }: OverviewContext): WorkloadContext {
+  const workload = chapter.workload as WorkloadLog
+  const status = workloadStatusAt(scan, chapter, playbackOrdinal)
+  const isOver = chapter.endAt(playbackOrdinal) !== null
+  const counts = countsAt(workload, status.moment.ordinal) ?? NO_COUNTS
+  const events = chapter.ownEventsUntil(playbackOrdinal)
+  return { ...status, scan, phrases, cursor: status.moment.ordinal, chapter, workload, counts, isOver, events }
 }
 
-/** Only for a chapter with a topic. */
+/** Only for a chapter with a workload. */
 export function workloadStatusAt(scan: Scan, chapter: ChapterLog, playbackOrdinal: number): WorkloadStatus {
-  const topic = chapter.topic as Topic
-  const end = chapterEndAt(chapter, playbackOrdinal)
+  const workload = chapter.workload as WorkloadLog
+  const end = chapter.endAt(playbackOrdinal)
   const moment = end ?? scan.momentOfRecord(playbackOrdinal)
   // An interrupted chapter was ended by the next one before it had an outcome, so its state is found below.
   if (end && end.state !== 'interrupted') return { state: end.state, moment }
-  const counts = instanceCountsAt(topic, moment.ordinal)
+  const counts = countsAt(workload, moment.ordinal)
   const isRequestAccepted = moment.ordinal >= chapter.currentSinceOrdinal
   if (!isRequestAccepted || !counts) return { state: 'requested', moment }
-  const query = { scan, chapter, topic, now: moment, isOver: end !== null }
+  const query = { scan, chapter, workload, now: moment, isOver: end !== null }
   if (isFailing(query)) return { state: 'failing', moment }
   const wait = reportedWait(query, playbackOrdinal)
   // A wait brings its diagnosis and its own `moment`, which is earlier if its cause has gone since.
@@ -72,28 +64,27 @@ export function workloadStatusAt(scan: Scan, chapter: ChapterLog, playbackOrdina
   return { state: isLaunching ? 'launching' : 'requested', moment }
 }
 
-export function workloadContext({ scan, phrases, cursor: playbackOrdinal, chapter }: OverviewContext): WorkloadContext {
-  const topic = chapter.topic as Topic
-  const status = workloadStatusAt(scan, chapter, playbackOrdinal)
-  const isOver = chapterEndAt(chapter, playbackOrdinal) !== null
-  const counts = instanceCountsAt(topic, status.moment.ordinal) ?? NO_COUNTS
-  const events = chapterEventsUntil(chapter, playbackOrdinal)
-  return { ...status, scan, phrases, cursor: status.moment.ordinal, chapter, topic, counts, isOver, events }
+function isFailing({ scan, chapter, workload, now, isOver }: WaitQuery): boolean {
+  if (eventsUntil(chapter.failures, now.ordinal).length === 0) return false
+  const isFinal = isOver || scan.isEndOfRun(now.ordinal)
+  if (workload.kind !== 'app' || !isFinal) return true
+  // A final summary must agree with Marathon, for which an instance that finishes after a long run has not failed.
+  return appAt(scan.trace, workload.framework, workload.id, now.ordinal)?.point.failures !== undefined
 }
 
-export function tasksInStates({ topic, cursor }: WorkloadContext, ...states: readonly string[]): readonly Task[] {
-  return topic.tasks.filter((task) => states.includes(taskStepAt(task, cursor)?.state ?? ''))
+export function tasksInStates({ workload, cursor }: WorkloadContext, ...states: readonly string[]): readonly Task[] {
+  return workload.tasks.filter((task) => states.includes(taskStepAt(task, cursor)?.state ?? ''))
 }
 
 /** The tasks that run as far as the master knows, minus those that have died unnoticed, unless all of them have. */
-export function tasksShownAsRunning({ topic, cursor }: WorkloadContext): readonly Task[] {
-  const all = runningTasks(topic, cursor)
+export function tasksShownAsRunning({ workload, cursor }: WorkloadContext): readonly Task[] {
+  const all = runningTasks(workload, cursor)
   const alive = all.filter((task) => taskStepAt(task, cursor)?.discrepancy !== 'dead')
   return alive.length > 0 ? alive : all
 }
 
 export function taskEnds(context: WorkloadContext) {
-  return context.topic.tasks.flatMap((task) => {
+  return context.workload.tasks.flatMap((task) => {
     const step = taskStepAt(task, context.cursor)
     return step?.state === 'ended' ? [step.end] : []
   })
@@ -101,8 +92,8 @@ export function taskEnds(context: WorkloadContext) {
 
 /** `2 finished, 1 killed` or `all finished` for a job; empty for an app. */
 export function endCountsText(context: WorkloadContext): string {
-  const { phrases, topic, state } = context
-  if (isAppOrProcess(topic)) return ''
+  const { phrases, workload, state } = context
+  if (workload.isAppOrProcess) return ''
   const endsByState = [...groupBy(taskEnds(context), ({ status }) => mesosStateText(context, status))]
   const key = endsByState.length === 1 && state === 'ended' ? 'all' : 'counted'
   return phrases.words.series(endsByState.map(([name, ends]) => phrases.t(key, { count: ends.length, state: name })))

@@ -12,28 +12,7 @@ import { linkEndOf } from '../scan/latestChapters.ts'
 import type { ChapterLog } from '../scan/types.ts'
 import type { RowContext } from './rowTexts.ts'
 
-export function overviewLaneOf({ scan }: OverviewContext, component: string): LaneId {
-  const { kind, id } = linkEndOf(scan, component)
-  if (kind !== 'agent') return kind === 'framework' ? `framework:${id}` : kind
-  // `updates` is the agent's status update manager.
-  return ['agent', 'updates'].includes(scan.role(component)) ? 'agents' : 'executors'
-}
-
 type Fate = OverviewArrow['fate']
-
-/** An arrow is in flight (`sent`) while any of its messages is. After that it is lost if any of them is. */
-function combinedFate(a: Fate, b: Fate): Fate {
-  if (a === 'sent' || b === 'sent') return 'sent'
-  return a === 'lost' || b === 'lost' ? 'lost' : 'arrived'
-}
-
-function stepNumber({ scan, chapter, kind }: RowContext, sentOrdinal: number): number | null {
-  const isMessageFault = EVENT_TRAITS[kind].about === 'message'
-  if (isMessageFault) return null
-  // Of the classic diagram's two offers, the early, declined one occurs only at the cluster's start.
-  if (kind === 'offer' && chapter.origin !== 'start') return LAUNCH_STEP.offer
-  return scan.trace.stepOf(sentOrdinal) || null
-}
 
 /** One arrow for each pair of lanes between which the row has sent messages so far. */
 export function arrowsOf(context: RowContext): readonly OverviewArrow[] {
@@ -52,9 +31,30 @@ export function arrowsOf(context: RowContext): readonly OverviewArrow[] {
   return [...arrows.values()]
 }
 
+export function overviewLaneOf({ scan }: OverviewContext, component: string): LaneId {
+  const { kind, id } = linkEndOf(scan, component)
+  if (kind !== 'agent') return kind === 'framework' ? `framework:${id}` : kind
+  // `updates` is the agent's status update manager.
+  return ['agent', 'updates'].includes(scan.role(component)) ? 'agents' : 'executors'
+}
+
+/** An arrow is in flight (`sent`) while any of its messages is. After that it is lost if any of them is. */
+function combinedFate(a: Fate, b: Fate): Fate {
+  if (a === 'sent' || b === 'sent') return 'sent'
+  return a === 'lost' || b === 'lost' ? 'lost' : 'arrived'
+}
+
+function stepNumber({ scan, chapter, kind }: RowContext, sentOrdinal: number): number | null {
+  const isMessageFault = EVENT_TRAITS[kind].about === 'message'
+  if (isMessageFault) return null
+  // Of the classic diagram's two offers, the early, declined one occurs only at the cluster's start.
+  if (kind === 'offer' && chapter.origin !== 'start') return LAUNCH_STEP.offer
+  return scan.trace.stepOf(sentOrdinal) || null
+}
+
 /** Hides the step numbers that would look out of order: rows with 9, 5, 6, 5, 7, 9, 5 show –, 5, 6, –, 7, 9, 5. */
 export function hideUnorderedStepNumbers(rows: readonly OverviewRow[], chapter: ChapterLog): readonly OverviewRow[] {
-  const mayShowLaunch = chapter.topic !== null || chapter.origin === 'start' || chapter.kind === 'offer'
+  const mayShowLaunch = chapter.workload !== null || chapter.origin === 'start' || chapter.kind === 'offer'
   let hasLaunchBegun = false
   let minNextStep = 0
   return rows.map((row) => {

@@ -10,7 +10,7 @@ import { type OverviewContext, subjectsOf } from '../context.ts'
 import { type ClusterEventKind, EVENT_TRAITS } from '../scan/eventKinds.ts'
 import type { ChapterEvent } from '../scan/types.ts'
 import { type RowContext, rowTexts, type RowTexts } from './rowTexts.ts'
-import { unreachableText } from './rules.ts'
+import { unreachableRuleText } from './rules.ts'
 
 /** The placeholder values for a text about several subjects. The time and the error message are those of `event`. */
 export function clusterEventParams(
@@ -34,7 +34,7 @@ export function clusterEventParams(
 /** The sentences that explain an event of the cluster; empty if it needs none. */
 export function eventExplanation(context: OverviewContext, { kind, ordinal }: ChapterEvent, params: Params): string {
   return kind === 'agentUnreachable'
-    ? unreachableText(context, ordinal)
+    ? unreachableRuleText(context, ordinal)
     : context.phrases.tOrEmpty(`tell.${kind}`, params)
 }
 
@@ -48,7 +48,7 @@ export function clusterRow(context: RowContext<ClusterEventKind>): RowTexts {
     ...clusterEventParams(context, firstEvent, subjects),
     // The text of a rescind counts offers, not frameworks.
     ...(kind === 'rescind' && { count: plan.events.length }),
-    scheduler: phrases.framework(chapter.topic?.framework ?? baseComponentOf(sender)),
+    scheduler: phrases.framework(chapter.workload?.framework ?? baseComponentOf(sender)),
   }
   const reregistersOverCutLink =
     kind === 'reregister' && scan.history.links.cutAt([sender], ['master'], sentOrdinal) !== null

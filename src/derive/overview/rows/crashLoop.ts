@@ -6,13 +6,12 @@
  */
 import { isTerminal } from '#model/taskState.ts'
 import { eventsUntil, ordinalsUntil, type OverviewContext, tasksOf } from '../context.ts'
-import { launchKey } from '../phrases.ts'
+import { launchKey } from '../facts.ts'
 import { NO_MESSAGES, type Scan } from '../scan/scan.ts'
 import type { ChapterEvent, ChapterLog } from '../scan/types.ts'
-import { firstFailurePerAttempt } from '../waits.ts'
 
 /** After this many failed attempts, an app counts as failing for good. */
-export const CRASH_LOOP_FAILURES = 3
+const CRASH_LOOP_FAILURES = 3
 const MAX_LISTED_DELAYS = 4
 
 export function isAfterFirstFailure({ failures: [firstFailure] }: ChapterLog, event: ChapterEvent): boolean {
@@ -36,10 +35,10 @@ export function failedRetryPredicate(chapter: ChapterLog, cursor: number): (even
 
 /** The notes on the second and third failure. Each is complete when the failure's status update has arrived. */
 export function failedAgainNotes(scan: Scan, chapter: ChapterLog, cursor: number): readonly ChapterEvent[] {
-  const [, ...laterFailures] = firstFailurePerAttempt(chapter, cursor, CRASH_LOOP_FAILURES)
+  const [, ...laterFailures] = chapter.firstFailurePerAttempt(cursor, CRASH_LOOP_FAILURES)
   return laterFailures.map(({ ordinal, task }) => {
-    const { statuses } = scan.taskLog(task)
-    const update = statuses.find(
+    const { updates } = scan.taskLog(task)
+    const update = updates.find(
       ({ state, messages }) => isTerminal(state) && ordinalsUntil(messages, ordinal).length > 0,
     )
     return { ordinal, kind: 'failedAgain', task, messages: update?.messages ?? NO_MESSAGES, isSkippedByNext: false }
@@ -53,8 +52,8 @@ export function backoffDelaysText({ phrases, cursor, scan, chapter }: OverviewCo
     (event) => event.kind === 'backoff' && isAfterFirstFailure(chapter, event),
   )
   // When several instances fail together, each timer replaces the one before. Only the last of them counts.
-  const effectiveTimers = timers.filter((timer, k) => {
-    const next = timers[k + 1]
+  const effectiveTimers = timers.filter((timer, index) => {
+    const next = timers[index + 1]
     return !next || scan.timeOf(next.ordinal) - scan.timeOf(timer.ordinal) >= scan.delayMs(timer.ordinal)
   })
   const delays = effectiveTimers.map(({ ordinal }) => phrases.duration(scan.delayMs(ordinal)))

@@ -1,20 +1,21 @@
 /**
- * Explains why a scheduler declined offers, for the Overview's diagram. A round is one offers message and the answers
- * to it, `topic` is the app or job that needs offers, and a decline is given by the index of its trace record.
+ * Explains why a scheduler declined offers, for a row of the Overview's diagram. A round is one offers message and the
+ * answers to it. An ordinal is the index of a trace record.
  */
 import { getOrAdd } from '#base/collections.ts'
+import { ARROW_TEXTS } from '#content/locales/features/arrows.ts'
 import type { MessageBodies } from '#model/messages/bodies.ts'
 import { insufficientResource } from '#model/shortages.ts'
 import { type DeclineReason, declineReasonFinder } from '../../declineReason.ts'
-import { type OverviewContext, toTraceMoment } from '../context.ts'
-import { demandAt, type OfferRound, type OfferSummary } from '../scan/offers.ts'
-import type { RowContext } from './rowTexts.ts'
+import type { OverviewContext } from '../context.ts'
+import { demandAt, type OfferRound } from '../scan/offers.ts'
+import { type RowContext, type RowTexts, rowTexts } from './rowTexts.ts'
 
 /** Mesos' filter if a DECLINE names none. */
 const DEFAULT_REFUSE_S = 5
 
 /** Declined offers with the same reason. */
-export interface DeclineGroup {
+interface DeclineGroup {
   readonly agents: readonly string[]
   /** `too few CPUs` */
   readonly brief: string
@@ -22,58 +23,41 @@ export interface DeclineGroup {
   readonly text: string
 }
 
-function bodyOf({ scan }: OverviewContext, decline: number): MessageBodies['DECLINE'] {
-  return scan.trace.body(decline) as MessageBodies['DECLINE']
-}
-
-export function refuseMs(context: OverviewContext, decline: number): number {
-  return (bodyOf(context, decline).filters?.refuseSeconds ?? DEFAULT_REFUSE_S) * 1000
-}
-
-/** The offers that these DECLINEs of a round answer. */
-function declinedOffers(context: RowContext, round: OfferRound, declines: readonly number[]): readonly OfferSummary[] {
-  const { offers } = round
-  if (declines.length === offers.length) return offers
-  // `declinedIds` caches the offer ids of each DECLINE, so that its body is decoded only once.
-  for (let k = round.declinedIds.length; k < declines.length; k += 1)
-    round.declinedIds.push(bodyOf(context, declines[k] as number).offerIds)
-  const ids = new Set(round.declinedIds.slice(0, declines.length).flat())
-  return offers.filter(({ id }) => ids.has(id))
-}
-
-/** Describes one group. Its reasons, one per offer, are of one kind, so the first one chooses the text. */
-function describeReasons({ phrases, chapter: { topic } }: RowContext, reasons: readonly (DeclineReason | null)[]) {
-  const [first] = reasons
-  if (!first) return { brief: phrases.t('lack.other'), text: phrases.t('lack.other') }
-  const idle = phrases.t(topic ? 'lack.placed' : 'lack.idle')
-  if (first.kind === 'idle') return { brief: idle, text: idle }
-  // In a challenge, the user must find the cause.
-  if (phrases.words.hidesCauses) return { brief: phrases.t('why.hidden'), text: phrases.t('why.hidden') }
-  const workloadName = topic ? phrases.topicName(topic) : first.subject
-  if (first.kind === 'backoff')
-    return { brief: phrases.t('lack.backoff'), text: phrases.t('no.backoff', { name: workloadName }) }
-  const name = first.isOldVersion ? phrases.t('no.oldVersion', { name: workloadName }) : workloadName
-  const brief = phrases.reason(first.reason)
-  const resource = insufficientResource(first.reason)
-  if (resource === undefined) return { brief, text: phrases.tOrEmpty(`no.${first.reason}`, { name }) || brief }
-  const amounts = reasons.map((one) => (one?.kind === 'misfit' ? Number(one.offered ?? 0) : 0))
-  const largestOffer = amounts.reduce((a, b) => Math.max(a, b))
-  const [offered, needed] = [phrases.amount(resource, largestOffer), phrases.amount(resource, Number(first.needed))]
-  if (largestOffer === 0 && resource === 'cpus')
-    return { brief, text: phrases.t('no.cpus', { name, count: reasons.length, needed }) }
-  return { brief, text: phrases.t('no.short', { name, count: reasons.length, offered, needed }) }
+/** The label has one reason in full, two reasons each with its agents, or else a brief list of all reasons. */
+export function declineRow(context: RowContext): RowTexts {
+  const { phrases, firstEvent } = context
+  const round = firstEvent.round as OfferRound
+  const scheduler = phrases.framework(round.framework)
+  const groups = groupDeclinesByReason(context)
+  const agents = groups.flatMap((group) => group.agents)
+  const briefs = groups.map(({ brief }) => brief)
+  const reason = groups.length === 1 ? (groups[0]?.text ?? '') : phrases.words.series(briefs)
+  const params = { scheduler, agents: phrases.agents(agents), reason }
+  const details = groups.map((group) => phrases.sentence(phrases.withDetail(phrases.agents(group.agents), group.text)))
+  const ms = refuseMs(context, firstEvent.ordinal)
+  const filter =
+    ms > 0 ? phrases.t('tell.filter', { scheduler, time: phrases.duration(ms) }) : phrases.t('tell.noFilter')
+  const sentences = groups.length > 1 ? [...details.slice(0, 2), filter] : [filter]
+  const shortLabel = phrases.t('short.decline', { reason: briefs[0] ?? '' })
+  const texts = { ...rowTexts(phrases, 'decline', params, sentences), shortLabel, agents }
+  if (groups.length !== 2) return texts
+  // `offer.part` only pairs agents with a text, which here is a reason.
+  const each = groups.map((group) =>
+    phrases.t('offer.part', { agent: phrases.agents(group.agents), amount: group.brief }),
+  )
+  return { ...texts, label: phrases.t('row.declineEach', { list: phrases.words.series(each) }) }
 }
 
 /** The declined offers of a row by reason, the most frequent first. */
-export function groupDeclinesByReason(context: RowContext): readonly DeclineGroup[] {
+function groupDeclinesByReason(context: RowContext): readonly DeclineGroup[] {
   const { scan, plan } = context
-  const { topic } = context.chapter
+  const { workload } = context.chapter
   const groups = new Map<string, { agents: string[]; reasons: (DeclineReason | null)[] }>()
   for (const { round, messages: declines, ordinal } of plan.events) {
     if (!round) continue
-    const candidate = topic ? { id: topic.id, demand: demandAt(scan, topic, ordinal) } : undefined
-    const reasonFor = declineReasonFinder(toTraceMoment(scan, ordinal), round.framework, candidate)
-    for (const offer of declinedOffers(context, round, declines)) {
+    const candidate = workload ? { id: workload.id, demand: demandAt(scan, workload, ordinal) } : undefined
+    const reasonFor = declineReasonFinder(scan.runAt(ordinal), round.framework, candidate)
+    for (const offer of round.declinedOffers(declines.length)) {
       const reason = reasonFor(offer)
       const isReasonShown = reason?.kind === 'misfit' && !context.phrases.words.hidesCauses
       const key = isReasonShown ? reason.reason : (reason?.kind ?? '')
@@ -85,4 +69,33 @@ export function groupDeclinesByReason(context: RowContext): readonly DeclineGrou
   return [...groups.values()]
     .sort((a, b) => b.agents.length - a.agents.length)
     .map(({ agents, reasons }) => ({ agents, ...describeReasons(context, reasons) }))
+}
+
+/** Describes one group. Its reasons, one per offer, are of one kind, so the first one chooses the text. */
+function describeReasons({ phrases, chapter: { workload } }: RowContext, reasons: readonly (DeclineReason | null)[]) {
+  const [first] = reasons
+  const briefOnly = (brief: string) => ({ brief, text: brief })
+  if (!first) return briefOnly(phrases.t('lack.other'))
+  // `idle`: the scheduler has nothing left to launch.
+  if (first.kind === 'idle') return briefOnly(phrases.t(workload ? 'lack.placed' : 'lack.idle'))
+  // In a challenge, the user must find the cause.
+  if (phrases.words.hidesCauses) return briefOnly(phrases.t('why.hidden'))
+  const workloadName = workload ? phrases.nameOf(workload) : first.subject
+  if (first.kind === 'backoff')
+    return { brief: phrases.t('lack.backoff'), text: phrases.t('no.backoff', { name: workloadName }) }
+  const name = first.isOldVersion ? phrases.t('no.oldVersion', { name: workloadName }) : workloadName
+  const brief = ARROW_TEXTS[phrases.words.lang][first.reason]
+  const resource = insufficientResource(first.reason)
+  if (resource === undefined) return { brief, text: phrases.tOrEmpty(`no.${first.reason}`, { name }) || brief }
+  const amounts = reasons.map((reason) => (reason?.kind === 'misfit' ? Number(reason.offered ?? 0) : 0))
+  const largestOffer = amounts.reduce((a, b) => Math.max(a, b))
+  const [offered, needed] = [phrases.amount(resource, largestOffer), phrases.amount(resource, Number(first.needed))]
+  if (largestOffer === 0 && resource === 'cpus')
+    return { brief, text: phrases.t('no.cpus', { name, count: reasons.length, needed }) }
+  return { brief, text: phrases.t('no.short', { name, count: reasons.length, offered, needed }) }
+}
+
+export function refuseMs({ scan }: OverviewContext, declineOrdinal: number): number {
+  const { filters } = scan.trace.body(declineOrdinal) as MessageBodies['DECLINE']
+  return (filters?.refuseSeconds ?? DEFAULT_REFUSE_S) * 1000
 }

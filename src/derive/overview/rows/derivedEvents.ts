@@ -1,18 +1,12 @@
 /**
  * Adds the events that the diagram of an Overview chapter shows although the scan of the trace did not collect them:
- * the answers to offers, and these kinds of notes (rows without an arrow):
+ * the answers to offers, and notes (rows without an arrow) on waits and on where an offer comes from.
  *
- *     wait      the workload has lacked instances for long
- *     unheard   the same, because a status update is held up
- *     round     the scheduler has waited for the next round of offers
- *     kept      it launches on an offer that it has held since before the chapter
- *     compare   the allocator compares the frameworks' shares
- *
- * A round is one offers message and its answers. `topic` is the chapter's app or job, if any. An ordinal is the index
- * of a trace record, and `cursor` is the ordinal of the playback position. Next is the button that steps through rows.
+ * A round is one offers message and its answers. An ordinal is the index of a trace record, and `cursor` is the ordinal
+ * of the playback position. Next is the button that steps through rows.
  */
 import type { Task } from '../../history/types.ts'
-import { chapterEventsUntil, firstOrdinalAtTime, lastCoveredOrdinal, ordinalsUntil } from '../context.ts'
+import { ordinalsUntil } from '../context.ts'
 import { hasEnded, hasTooFewRunning } from '../facts.ts'
 import { EVENT_TRAITS, type EventKind, isKind } from '../scan/eventKinds.ts'
 import type { OfferRound } from '../scan/offers.ts'
@@ -22,9 +16,38 @@ import type { ChapterEvent, ChapterLog } from '../scan/types.ts'
 /** A shorter wait for an offer gets no note. */
 export const NEGLIGIBLE_WAIT_MS = 50
 
-/** A note at the same record as an event. */
-function noteAt(event: ChapterEvent, kind: EventKind, fields: Partial<ChapterEvent>): ChapterEvent {
-  return { ordinal: event.ordinal, kind, messages: NO_MESSAGES, isSkippedByNext: event.isSkippedByNext, ...fields }
+/** The chapter's own and derived events up to the cursor, in the order of their records. */
+export function withDerivedEvents(scan: Scan, chapter: ChapterLog, cursor: number): readonly ChapterEvent[] {
+  const events: (ChapterEvent | null)[] = []
+  const tasksCheckedByMesos = new Set<Task | undefined>()
+  let previous: ChapterEvent | null = null
+  for (const event of chapter.ownEventsUntil(cursor)) {
+    const { kind, round, task } = event
+    // If Mesos runs a health check, its status update has a row, which Marathon's own event would only repeat.
+    const isMesosHealthUpdate = isKind(kind, 'healthyUpdate', 'unhealthyUpdate')
+    const isMarathonHealthEvent = isKind(kind, 'healthy', 'unhealthy')
+    if (isMesosHealthUpdate) tasksCheckedByMesos.add(task)
+    if (isMarathonHealthEvent && tasksCheckedByMesos.has(task)) continue
+    if (previous) events.push(pauseNote(scan, chapter, previous, event))
+    events.push(offerSourceNote(chapter, previous, event), event)
+    if (kind === 'offer' && round) events.push(...answerEvents(scan, event, round, cursor))
+    previous = event
+  }
+  // A wait after the last event lasts until the cursor, or until the workload's next chapter begins.
+  const next = chapter.nextAt(cursor)
+  if (previous) events.push(longWaitNote(scan, chapter, previous, next ? next.currentSinceOrdinal - 1 : cursor))
+  return events.filter((event) => event !== null).sort((a, b) => a.ordinal - b.ordinal)
+}
+
+/** A note on the pause between two events: a long wait, or a wait that an offer has ended. */
+function pauseNote(scan: Scan, chapter: ChapterLog, previous: ChapterEvent, event: ChapterEvent): ChapterEvent | null {
+  const pauseMs = scan.timeOf(event.ordinal) - scan.timeOf(previous.ordinal)
+  if (pauseMs < NEGLIGIBLE_WAIT_MS) return null
+  const longWait = pauseMs >= NORMAL_WAIT_MS ? longWaitNote(scan, chapter, previous, event.ordinal - 1) : null
+  if (longWait) return longWait
+  const hasAwaitedOffer =
+    chapter.workload && event.kind === 'offer' && !isKind(previous.kind, 'offer', 'backoff', 'longWait')
+  return hasAwaitedOffer ? noteAt(event, 'offerWait', { sinceOrdinal: previous.ordinal }) : null
 }
 
 /** A note if the workload still lacks instances `NORMAL_WAIT_MS` after an event, and no later than `maxOrdinal`. */
@@ -35,43 +58,39 @@ function longWaitNote(
   maxOrdinal: number,
 ): ChapterEvent | null {
   const { kind, round, status, task, messages } = previous
-  const ordinal = firstOrdinalAtTime(scan, scan.timeOf(previous.ordinal) + NORMAL_WAIT_MS)
+  const ordinal = scan.firstOrdinalAtTime(scan.timeOf(previous.ordinal) + NORMAL_WAIT_MS)
   const isRequestAccepted = ordinal >= chapter.currentSinceOrdinal
-  if (!chapter.topic || ordinal > maxOrdinal || !isRequestAccepted) return null
+  if (!chapter.workload || ordinal > maxOrdinal || !isRequestAccepted) return null
   const isDeclinedOffer = kind === 'offer' && ordinalsUntil(round?.declines ?? [], ordinal).length > 0
   const isExplainedByRow = isDeclinedOffer || EVENT_TRAITS[kind].explainsPause
-  if (isExplainedByRow || !hasTooFewRunning(chapter.topic, ordinal)) return null
+  if (isExplainedByRow || !hasTooFewRunning(chapter.workload, ordinal)) return null
   const note = { ordinal, sinceOrdinal: previous.ordinal, messages: NO_MESSAGES, isSkippedByNext: false }
+  // The note `unheard` says that the scheduler has not heard of a status update.
   const isUpdateHeldUp =
     status && task && !hasEnded(task, previous.ordinal) && !scan.isSentToScheduler(messages, ordinal)
-  return isUpdateHeldUp ? { ...note, kind: 'unheard', task } : { ...note, kind: 'wait' }
+  return isUpdateHeldUp ? { ...note, kind: 'unheard', task } : { ...note, kind: 'longWait' }
 }
 
-/** A note on the pause between two events: a long wait, or a wait that an offer has ended. */
-function pauseNote(scan: Scan, chapter: ChapterLog, previous: ChapterEvent, event: ChapterEvent): ChapterEvent | null {
-  const pauseMs = scan.timeOf(event.ordinal) - scan.timeOf(previous.ordinal)
-  if (pauseMs < NEGLIGIBLE_WAIT_MS) return null
-  const longWait = pauseMs >= NORMAL_WAIT_MS ? longWaitNote(scan, chapter, previous, event.ordinal - 1) : null
-  if (longWait) return longWait
-  const hasAwaitedOffer = chapter.topic && event.kind === 'offer' && !isKind(previous.kind, 'offer', 'backoff', 'wait')
-  return hasAwaitedOffer ? noteAt(event, 'round', { sinceOrdinal: previous.ordinal }) : null
+/** A note at the same record as an event. */
+function noteAt(event: ChapterEvent, kind: EventKind, fields: Partial<ChapterEvent>): ChapterEvent {
+  return { ordinal: event.ordinal, kind, messages: NO_MESSAGES, isSkippedByNext: event.isSkippedByNext, ...fields }
 }
 
 /** A note that says where an offer comes from: the scheduler has held it, or it has won it in DRF order. */
 function offerSourceNote(chapter: ChapterLog, previous: ChapterEvent | null, event: ChapterEvent): ChapterEvent | null {
   const { kind, round, task } = event
   if (!round) return null
-  if (chapter.topic) {
+  if (chapter.workload) {
     const usesHeldOffer = kind === 'accept' && round.sentOrdinal < chapter.firstOrdinal
-    return usesHeldOffer ? noteAt(event, 'kept', { round, ...(task && { task }) }) : null
+    return usesHeldOffer ? noteAt(event, 'heldOffer', { round, ...(task && { task }) }) : null
   }
-  const isFirstOfAllocation = kind === 'offer' && previous?.round?.allocationOrdinal !== round.allocationOrdinal
-  return isFirstOfAllocation && round.isContested ? noteAt(event, 'compare', { round }) : null
+  const isFirstOfAllocation = kind === 'offer' && previous?.round?.allocation !== round.allocation
+  return isFirstOfAllocation && round.allocation.isContested ? noteAt(event, 'shareComparison', { round }) : null
 }
 
-/** One event for the declines of a round, and one (`timeout`) for its rescinded offers. */
+/** One event for the declines of a round, and one for its rescinded offers. */
 function answerEvents(scan: Scan, offer: ChapterEvent, round: OfferRound, cursor: number): readonly ChapterEvent[] {
-  return (['decline', 'timeout'] as const).flatMap((kind) => {
+  return (['decline', 'offerTimeout'] as const).flatMap((kind) => {
     const messages = ordinalsUntil(kind === 'decline' ? round.declines : round.rescinds, cursor)
     const [ordinal] = messages
     if (ordinal === undefined) return []
@@ -79,26 +98,4 @@ function answerEvents(scan: Scan, offer: ChapterEvent, round: OfferRound, cursor
     const isSkippedByNext = offer.isSkippedByNext || scan.rescindedByAction.has(ordinal)
     return { ordinal, kind, messages, isSkippedByNext, round }
   })
-}
-
-/** The chapter's own and derived events up to the cursor, in the order of their records. */
-export function withDerivedEvents(scan: Scan, chapter: ChapterLog, cursor: number): readonly ChapterEvent[] {
-  const events: (ChapterEvent | null)[] = []
-  const tasksCheckedByMesos = new Set<Task | undefined>()
-  let previous: ChapterEvent | null = null
-  for (const event of chapterEventsUntil(chapter, cursor)) {
-    const { kind, round, task } = event
-    // If Mesos runs a health check, its status update has a row, which Marathon's own event would only repeat.
-    const isMesosHealthUpdate = isKind(kind, 'health', 'healthFails')
-    const isMarathonHealthEvent = isKind(kind, 'healthy', 'unhealthy')
-    if (isMesosHealthUpdate) tasksCheckedByMesos.add(task)
-    if (isMarathonHealthEvent && tasksCheckedByMesos.has(task)) continue
-    if (previous) events.push(pauseNote(scan, chapter, previous, event))
-    events.push(offerSourceNote(chapter, previous, event), event)
-    if (kind === 'offer' && round) events.push(...answerEvents(scan, event, round, cursor))
-    previous = event
-  }
-  // A wait after the last event lasts until the cursor, or until the topic's next chapter begins.
-  if (previous) events.push(longWaitNote(scan, chapter, previous, lastCoveredOrdinal(chapter, cursor)))
-  return events.filter((event) => event !== null).sort((a, b) => a.ordinal - b.ordinal)
 }

@@ -10,14 +10,39 @@ import { type EventKind, isClusterKind, isKind } from '../scan/eventKinds.ts'
 import { clusterRow } from './clusterRows.ts'
 import { OFFER_ROWS, offerRows } from './offerRows.ts'
 import { OPENING_ROWS } from './openingRows.ts'
+import { pullRow } from './pullRows.ts'
 import type { RowContext, RowTexts } from './rowTexts.ts'
+import { statusRow } from './statusRows.ts'
 import { plainTaskRow, TASK_ROWS } from './taskRows.ts'
 
-const DESCRIBERS = { ...TASK_ROWS, ...OFFER_ROWS, ...OPENING_ROWS }
+const DESCRIBERS = { ...TASK_ROWS, ...OFFER_ROWS, ...OPENING_ROWS, status: statusRow, pull: pullRow, fetch: pullRow }
 const hasDescriber = (kind: EventKind): kind is keyof typeof DESCRIBERS => kind in DESCRIBERS
 
 /** By `Phrases`, of which each run has its own for each language, and then by chapter and row. */
-const CACHE = new WeakMap<Phrases, Map<string, { readonly progress: string; readonly texts: readonly RowTexts[] }>>()
+const CACHE = new WeakMap<Phrases, Map<string, { readonly stamp: string; readonly texts: readonly RowTexts[] }>>()
+
+/** Returns one entry, except for an offer among competing frameworks, which may be split into a row per agent. */
+export function describeRow(context: RowContext): readonly RowTexts[] {
+  const cache = getOrAdd(CACHE, context.phrases, () => new Map())
+  const key = `${context.chapter.id}/${context.plan.id}`
+  const stamp = cacheStampOf(context)
+  const cached = cache.get(key)
+  if (cached?.stamp === stamp) return cached.texts
+  const texts = writeTexts(context)
+  if (!texts.some(({ dependsOnLaterEvents }) => dependsOnLaterEvents)) cache.set(key, { stamp, texts })
+  return texts
+}
+
+/** Encodes how many events and messages the row has so far. Cached texts are valid while this string is unchanged. */
+function cacheStampOf({ plan: { kind, events }, cursor }: RowContext): string {
+  const growingMessageLists = events.flatMap(({ round, status, messages }) => {
+    // A `round` is one message of offers. Its lists of outcomes, like `messages`, may reach past the cursor.
+    if (round && isKind(kind, 'decline', 'offerTimeout')) return [round.declines, round.accepts, round.rescinds]
+    // A status update gains a message with each hop.
+    return status ? [messages] : []
+  })
+  return [events.length, ...growingMessageLists.map((ordinals) => lastAtMost(ordinals, cursor))].join()
+}
 
 function writeTexts(context: RowContext): readonly RowTexts[] {
   const { kind } = context
@@ -26,27 +51,4 @@ function writeTexts(context: RowContext): readonly RowTexts[] {
   if (!hasDescriber(kind)) return [plainTaskRow({ ...context, kind })]
   // TypeScript cannot see that the function and the context are of the same kind.
   return [(DESCRIBERS[kind] as (context: RowContext) => RowTexts)(context)]
-}
-
-/** Encodes how many events and messages the row has so far. Cached texts are valid while this string is unchanged. */
-function progressOf({ plan: { kind, events }, cursor }: RowContext): string {
-  const growingMessageLists = events.flatMap(({ round, status, messages }) => {
-    // A `round` is one message of offers. Its lists of outcomes, like `messages`, may reach past the cursor.
-    if (round && isKind(kind, 'decline', 'timeout')) return [round.declines, round.accepts, round.rescinds]
-    // A status update gains a message with each hop.
-    return status ? [messages] : []
-  })
-  return [events.length, ...growingMessageLists.map((ordinals) => lastAtMost(ordinals, cursor))].join()
-}
-
-/** Returns one entry, except for an offer among competing frameworks, which may be split into a row per agent. */
-export function describeRow(context: RowContext): readonly RowTexts[] {
-  const cache = getOrAdd(CACHE, context.phrases, () => new Map())
-  const key = `${context.chapter.id}/${context.plan.id}`
-  const progress = progressOf(context)
-  const cached = cache.get(key)
-  if (cached?.progress === progress) return cached.texts
-  const texts = writeTexts(context)
-  if (!texts.some(({ dependsOnLaterEvents }) => dependsOnLaterEvents)) cache.set(key, { progress, texts })
-  return texts
 }

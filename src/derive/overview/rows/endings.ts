@@ -1,7 +1,7 @@
 /**
  * Explains why a task ended or is being stopped, for the Overview. There are two sources: the cause that the task's
- * history has for each of its states (steps), and the report (state, reason, message) in Mesos' status update. The cause
- * is preferred, unless it is as vague as "failed" (`needsReport`).
+ * history has for each of its states (steps), and the report (state, reason, message) in Mesos' status update. The
+ * cause is preferred, unless it is as vague as "failed".
  */
 import { failureKind, isLaunchFailure } from '#model/failureKind.ts'
 import type { TaskStatus } from '#model/messages/objects.ts'
@@ -24,48 +24,24 @@ interface UpdateBody {
   readonly status?: TaskStatus
 }
 
-/** Returns the status from the update's latest hop towards the scheduler, because the agent may add the reason. */
-export function statusReportOf({ scan: { trace }, cursor }: OverviewContext, { messages }: TrackedUpdate): Report {
-  // The trace numbers the messages of a launch. The last one, to the client, is Marathon's own.
-  const isMesosMessage = (ordinal: number): boolean => trace.stepOf(ordinal) < LAUNCH_STEP.updateToClient
-  // Every update begins with a Mesos message, and each of those has the status in one of two places.
-  const { update, status } = trace.body(
-    ordinalsUntil(messages, cursor).findLast(isMesosMessage) as number,
-  ) as UpdateBody
-  return (update?.status ?? status) as TaskStatus
+/** Why a task does not serve at a step of the history. Never empty: "killed" stands in if nothing is known. */
+export function notServingReason(context: OverviewContext, task: Task, step: TaskStep | undefined): string {
+  const { phrases } = context
+  if (!step) return phrases.t('end.killed')
+  if (step.state === 'unreachable') return phrases.t('end.unreachable')
+  const cause = endCauseOfStep(step)
+  if (cause === null)
+    return phrases.t(step.state === 'unhealthy' || step.state === 'checking' ? 'end.health' : 'end.killed')
+  if (step.state === 'ended' && isVague(cause)) {
+    const reported = reportText(context, task, { ...step.end, state: step.end.status }, step.ordinal)
+    if (reported !== '') return reported
+  }
+  if (cause === 'lost') return agentOutageText(context, task, step.ordinal) || phrases.t('end.lost')
+  return phrases.t(`end.${cause}`)
 }
 
-/** The step of a task when the newest message of an update was sent. */
-export function taskStepAtUpdate(
-  { cursor }: OverviewContext,
-  task: Task,
-  { messages }: TrackedUpdate,
-): TaskStep | undefined {
-  return taskStepAt(task, ordinalsUntil(messages, cursor).at(-1) ?? cursor)
-}
-
-/** Translates a Mesos task state: `TASK_LOST` becomes `lost`. */
-export function mesosStateText({ phrases }: OverviewContext, state: string): string {
-  return phrases.tOrEmpty(`state.${state}`) || state
-}
-
-/** Says that the task's agent is in maintenance, shut down or unreachable at a record; otherwise empty. */
-function agentText({ scan, phrases }: OverviewContext, { agent }: Task, ordinal: number): string {
-  const agentHistory = stepsUntil(scan.history.component(agent)?.steps ?? [], ordinal)
-  const current = agentHistory.at(-1)
-  if (current?.states.includes('maintenance')) return phrases.t('end.maintenance')
-  // An agent unregisters before its process ends. A later entry without any special state means that it is back.
-  const unregisteredOrdinal = ordinalsUntil(scan.unregistered.get(agent) ?? [], ordinal).at(-1)
-  const hasLeft =
-    unregisteredOrdinal !== undefined &&
-    !agentHistory.some((entry) => entry.ordinal > unregisteredOrdinal && entry.states.length === 0)
-  if (current?.down === 'shutdown' || hasLeft) return phrases.t('end.shutdown')
-  return current?.states.includes('unreachable') ? phrases.t('end.unreachable') : ''
-}
-
-/** Whether to hide why a launch failed, because the user is to find that out in a challenge. */
-function isWithheld({ words }: OverviewContext['phrases'], report: Report): boolean {
-  return words.hidesCauses === true && isLaunchFailure(failureKind(report))
+function isVague(cause: EndCause): boolean {
+  return cause === 'failed' || cause === 'finished' || cause === 'invalid' || cause === 'lost'
 }
 
 /** What a report says beyond its state: `exited with code 1`. */
@@ -78,7 +54,7 @@ function reportText(context: OverviewContext, task: Task, report: Report, ordina
   if (isWithheld(phrases, report)) return phrases.t('end.hidden')
   if (isLaunchFailure(kind) || kind === 'memory') return phrases.t(`end.${kind}`, { image: task.image ?? '' })
   const reasonText =
-    (reason === 'REASON_SLAVE_REMOVED' && agentText(context, task, ordinal)) || phrases.tOrEmpty(`end.${reason}`)
+    (reason === 'REASON_SLAVE_REMOVED' && agentOutageText(context, task, ordinal)) || phrases.tOrEmpty(`end.${reason}`)
   if (reasonText !== '') return reasonText
   // A message that spells out the task's long id, as that of BCS does when a process exits, is unfit for a label.
   const mentionsTaskId = message.includes(task.id)
@@ -90,25 +66,23 @@ function reportText(context: OverviewContext, task: Task, report: Report, ordina
   return hasUsefulMessage ? (message.split('\n')[0] ?? '') : ''
 }
 
-/** Whether Mesos' report tells more than the cause. */
-function needsReport(cause: EndCause): boolean {
-  return cause === 'failed' || cause === 'finished' || cause === 'invalid' || cause === 'lost'
+/** Whether to hide why a launch failed, because the user is to find that out in a challenge. */
+function isWithheld({ words }: OverviewContext['phrases'], report: Report): boolean {
+  return words.hidesCauses === true && isLaunchFailure(failureKind(report))
 }
 
-/** Why a task does not serve at a step of the history. Never empty: "killed" stands in if nothing is known. */
-export function notServingReason(context: OverviewContext, task: Task, step: TaskStep | undefined): string {
-  const { phrases } = context
-  if (!step) return phrases.t('end.killed')
-  if (step.state === 'unreachable') return phrases.t('end.unreachable')
-  const cause = endCauseOfStep(step)
-  if (cause === null)
-    return phrases.t(step.state === 'unhealthy' || step.state === 'checking' ? 'end.health' : 'end.killed')
-  if (step.state === 'ended' && needsReport(cause)) {
-    const reported = reportText(context, task, { ...step.end, state: step.end.status }, step.ordinal)
-    if (reported !== '') return reported
-  }
-  if (cause === 'lost') return agentText(context, task, step.ordinal) || phrases.t('end.lost')
-  return phrases.t(`end.${cause}`)
+/** Says that the task's agent is in maintenance, shut down or unreachable at a record; otherwise empty. */
+function agentOutageText({ scan, phrases }: OverviewContext, { agent }: Task, ordinal: number): string {
+  const agentHistory = stepsUntil(scan.history.component(agent)?.steps ?? [], ordinal)
+  const current = agentHistory.at(-1)
+  if (current?.states.includes('maintenance')) return phrases.t('end.maintenance')
+  // An agent unregisters before its process ends. A later entry without any special state means that it is back.
+  const unregisteredOrdinal = ordinalsUntil(scan.unregistered.get(agent) ?? [], ordinal).at(-1)
+  const hasLeft =
+    unregisteredOrdinal !== undefined &&
+    !agentHistory.some((entry) => entry.ordinal > unregisteredOrdinal && entry.states.length === 0)
+  if (current?.down === 'shutdown' || hasLeft) return phrases.t('end.shutdown')
+  return current?.states.includes('unreachable') ? phrases.t('end.unreachable') : ''
 }
 
 /** Why a status update ends a task. The text follows the update's state, so it is empty if it has nothing to add. */
@@ -116,10 +90,29 @@ export function updateCauseText(context: OverviewContext, task: Task, update: Tr
   if (update.state === 'TASK_UNREACHABLE') return ''
   const killCause = update.state === 'TASK_KILLED' ? endCauseOfStep(taskStepAtUpdate(context, task, update)) : null
   const addsToState = killCause !== null && killCause !== 'killed'
-  if (addsToState && !needsReport(killCause)) return context.phrases.t(`end.${killCause}`)
+  if (addsToState && !isVague(killCause)) return context.phrases.t(`end.${killCause}`)
   const report = statusReportOf(context, update)
   if (isWithheld(context.phrases, report)) return ''
   return reportText(context, task, report, ordinalsUntil(update.messages, context.cursor).at(-1) ?? 0)
+}
+
+/** The step of a task when the newest message of an update was sent. */
+export function taskStepAtUpdate({ cursor }: OverviewContext, task: Task, { messages }: TrackedUpdate) {
+  return taskStepAt(task, ordinalsUntil(messages, cursor).at(-1) ?? cursor)
+}
+
+/** Returns the status from the update's latest hop towards the scheduler, because the agent may add the reason. */
+export function statusReportOf({ scan: { trace }, cursor }: OverviewContext, { messages }: TrackedUpdate): Report {
+  // The last hop, to the client, is an event of Marathon. All others are Mesos messages, which have the status.
+  const isMesosMessage = (ordinal: number): boolean => trace.stepOf(ordinal) < LAUNCH_STEP.updateToClient
+  const latestOrdinal = ordinalsUntil(messages, cursor).findLast(isMesosMessage) as number
+  const { update, status } = trace.body(latestOrdinal) as UpdateBody
+  return (update?.status ?? status) as TaskStatus
+}
+
+/** Translates a Mesos task state: `TASK_LOST` becomes `lost`. */
+export function mesosStateText({ phrases }: OverviewContext, state: string): string {
+  return phrases.tOrEmpty(`state.${state}`) || state
 }
 
 /** The state, reason and message as Mesos sends them. */

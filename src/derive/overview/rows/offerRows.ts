@@ -1,7 +1,7 @@
 /**
- * Writes the texts for the rows of the Overview's sequence diagram that are about offers and declines. A row merges
- * events of one kind (`plan.events`), each of which has a round: one offers message and the answers to it. A grant is
- * the allocator's decision to give one agent's resources to a framework. `topic` is the app or job that needs offers.
+ * Writes the texts for the rows of the Overview's sequence diagram that are about offers. A row merges events of one
+ * kind (`plan.events`), each of which has a round: one offers message and the answers to it. A grant is the allocator's
+ * decision to give one agent's resources to a framework.
  *
  * Text keys begin with their place: `row.` is the label, `short.` the label on a phone, `head.` the caption's headline
  * and `tell.` a sentence under it.
@@ -12,10 +12,9 @@ import { firstGrant, type GrantOrder } from '../../drf/order.ts'
 import { parseCpusAndMemory } from '../../story/amount.ts'
 import { readSeriesAt } from '../../trace/seriesIndex.ts'
 import { allocatorRefusals } from '../../why/refusals.ts'
-import { toTraceMoment } from '../context.ts'
 import type { OptionalTexts } from '../phrases.ts'
 import type { OfferRound, OfferSummary } from '../scan/offers.ts'
-import { groupDeclinesByReason, refuseMs } from './declines.ts'
+import { declineRow } from './declines.ts'
 import { type RowContext, type RowDescribers, type RowTexts, rowTexts } from './rowTexts.ts'
 import { activeOrderEntries, explainOrder, grantIndexesOf, orderForGrant, orderForRound } from './shares.ts'
 import { endedWaitRow, ongoingWaitRow } from './waitRows.ts'
@@ -28,28 +27,49 @@ const MAX_IN_CAPTION = 4
 
 type Offers = readonly Pick<OfferSummary, 'agent' | 'resources'>[]
 
-/** What keeps free resources out of an offer: earlier declines, or the quota of the framework's role. */
-function withheldSentences(
-  { scan, phrases, firstEvent }: RowContext,
-  framework: string,
-  offers: Offers,
-): OptionalTexts {
-  const moment = toTraceMoment(scan, firstEvent.ordinal)
-  const offered = new Set(offers.map(({ agent }) => agent))
-  const filtered = allocatorRefusals(moment, scan.history.frameworkName(framework)).flatMap(({ agent, at, reason }) =>
-    reason === 'Filtered' && at === moment.at && !offered.has(agent) ? [agent] : [],
-  )
-  const params = { agents: phrases.agents(filtered), count: filtered.length, scheduler: phrases.framework(framework) }
-  const roleAtLimit = scan.frameworks.get(framework)?.roles.find((one) => {
-    const series = scan.trace.series.get(quotaSeries(one))
-    const { limits = {}, consumed = {} } =
-      (series && readSeriesAt<QuotaPoint | null>(scan.trace, series, firstEvent.ordinal)?.body) ?? {}
-    return Object.entries(limits).some(([resource, limit]) => (consumed[resource] ?? 0) >= limit)
-  })
-  return [
-    filtered.length > 0 && phrases.t('tell.withheld', params),
-    roleAtLimit && phrases.t('tell.limited', { role: roleAtLimit }),
-  ]
+export const OFFER_ROWS = {
+  decline: declineRow,
+  shareComparison: shareComparisonRow,
+  offerWait: endedWaitRow,
+  longWait: ongoingWaitRow,
+  heldOffer: heldOfferRow,
+  offerTimeout: offerTimeoutRow,
+} satisfies RowDescribers
+
+export function offerRows(context: RowContext): readonly RowTexts[] {
+  const { plan, firstEvent } = context
+  const round = firstEvent.round as OfferRound
+  const offers = plan.events.flatMap((event) => event.round?.offers ?? [])
+  const contestedRows = round.allocation.isContested ? contestedOfferRows(context, round, offers) : []
+  if (contestedRows.length > 0) return contestedRows
+  return [describeOffers(context, round.framework, offers, withheldSentences(context, round.framework, offers))]
+}
+
+/** The allocator sorts competing frameworks anew for each agent. In a chapter about shares, each agent gets a row. */
+function contestedOfferRows(context: RowContext, round: OfferRound, offers: Offers): RowTexts[] {
+  const { workload, origin } = context.chapter
+  const grantIndexes = grantIndexesOf(context, round)
+  // Other chapters are about one app or job, or about offers that nobody needs (`idle`).
+  const isChapterAboutShares = !workload && origin !== 'idle'
+  if (!isChapterAboutShares || grantIndexes.length > MAX_GRANT_ROWS) {
+    const order = orderForRound(context, round)
+    return order ? [describeWithOrder(context, round, offers, order)] : []
+  }
+  return grantIndexes
+    .flatMap((index) => orderForGrant(context, round.allocation.ordinal, index) ?? [])
+    .filter(({ grant }) => offers.some(({ agent }) => agent === grant.agent))
+    .map((order) => describeWithOrder(context, round, [order.grant], order))
+}
+
+/** Describes offers, and why their framework came first in DRF order. */
+function describeWithOrder(context: RowContext, round: OfferRound, offers: Offers, order: GrantOrder): RowTexts {
+  const texts = describeOffers(context, round.framework, offers)
+  const { clause, sentences } = explainOrder(context, order)
+  return {
+    ...texts,
+    caption: { headline: texts.caption.headline, sentences: [context.phrases.sentence(clause), ...sentences] },
+    allocatorOrder: { stage: order.grant.stage, order: activeOrderEntries(order) },
+  }
 }
 
 function describeOffers(context: RowContext, framework: string, offers: Offers, notes: OptionalTexts = []): RowTexts {
@@ -64,7 +84,7 @@ function describeOffers(context: RowContext, framework: string, offers: Offers, 
   )
   const listed = toList.length > 1 && phrases.sentence(each.join(phrases.t('semicolon')))
   // Where no app or job needs the offer, as at the start of the cluster, the caption introduces offers in general.
-  const rule = phrases.t(chapter.topic ? 'tell.offer' : 'tell.firstOffer')
+  const rule = phrases.t(chapter.workload ? 'tell.offer' : 'tell.firstOffer')
   const texts = { ...rowTexts(phrases, 'offer', params, [listed, ...notes, rule]), agents }
   if (offers.length <= 1 || offers.length > MAX_IN_LABEL) return texts
   const cpus = toList.map(({ agent, resources }) =>
@@ -73,71 +93,38 @@ function describeOffers(context: RowContext, framework: string, offers: Offers, 
   return { ...texts, label: phrases.t('row.offers', { list: phrases.words.series(cpus) }) }
 }
 
-/** Describes offers with the reason why their framework came first for one grant. */
-function describeWithOrder(context: RowContext, round: OfferRound, offers: Offers, order: GrantOrder): RowTexts {
-  const texts = describeOffers(context, round.framework, offers)
-  const { clause, sentences } = explainOrder(context, order)
-  return {
-    ...texts,
-    caption: { headline: texts.caption.headline, sentences: [context.phrases.sentence(clause), ...sentences] },
-    allocatorOrder: { stage: order.grant.stage, order: activeOrderEntries(order) },
-  }
-}
-
-/** The allocator sorts competing frameworks anew for each agent. Where that is the chapter's point, each gets a row. */
-function contestedOfferRows(context: RowContext, round: OfferRound, offers: Offers): RowTexts[] {
-  const { topic, origin } = context.chapter
-  const grantIndexes = grantIndexesOf(context, round)
-  // Other chapters are about one app or job, or about offers that nobody needs (`idle`).
-  const isChapterAboutShares = !topic && origin !== 'idle'
-  if (!isChapterAboutShares || grantIndexes.length > MAX_GRANT_ROWS) {
-    const order = orderForRound(context, round)
-    return order ? [describeWithOrder(context, round, offers, order)] : []
-  }
-  return grantIndexes
-    .flatMap((index) => orderForGrant(context, round.allocationOrdinal, index) ?? [])
-    .filter(({ grant }) => offers.some(({ agent }) => agent === grant.agent))
-    .map((order) => describeWithOrder(context, round, [order.grant], order))
-}
-
-export function offerRows(context: RowContext): readonly RowTexts[] {
-  const { plan, firstEvent } = context
-  const round = firstEvent.round as OfferRound
-  const offers = plan.events.flatMap((event) => event.round?.offers ?? [])
-  const contestedRows = round.isContested ? contestedOfferRows(context, round, offers) : []
-  if (contestedRows.length > 0) return contestedRows
-  return [describeOffers(context, round.framework, offers, withheldSentences(context, round.framework, offers))]
-}
-
-/** The label has one reason in full, two reasons each with its agents, or else a brief list of all reasons. */
-function declineRow(context: RowContext): RowTexts {
-  const { phrases, firstEvent } = context
-  const round = firstEvent.round as OfferRound
-  const scheduler = phrases.framework(round.framework)
-  const groups = groupDeclinesByReason(context)
-  const agents = groups.flatMap((group) => group.agents)
-  const briefs = groups.map(({ brief }) => brief)
-  const reason = groups.length === 1 ? (groups[0]?.text ?? '') : phrases.words.series(briefs)
-  const params = { scheduler, agents: phrases.agents(agents), reason }
-  const details = groups.map((group) => phrases.sentence(phrases.withDetail(phrases.agents(group.agents), group.text)))
-  const ms = refuseMs(context, firstEvent.ordinal)
-  const filter =
-    ms > 0 ? phrases.t('tell.filter', { scheduler, time: phrases.duration(ms) }) : phrases.t('tell.noFilter')
-  const sentences = groups.length > 1 ? [...details.slice(0, 2), filter] : [filter]
-  const shortLabel = phrases.t('short.decline', { reason: briefs[0] ?? '' })
-  const texts = { ...rowTexts(phrases, 'decline', params, sentences), shortLabel, agents }
-  if (groups.length !== 2) return texts
-  // `offer.part` only pairs agents with a text, which here is a reason.
-  const each = groups.map((group) =>
-    phrases.t('offer.part', { agent: phrases.agents(group.agents), amount: group.brief }),
+/** What keeps free resources out of an offer: earlier declines, or the quota of the framework's role. */
+function withheldSentences(
+  { scan, phrases, firstEvent }: RowContext,
+  framework: string,
+  offers: Offers,
+): OptionalTexts {
+  const moment = scan.runAt(firstEvent.ordinal)
+  const offered = new Set(offers.map(({ agent }) => agent))
+  const filtered = allocatorRefusals(moment, scan.history.frameworkName(framework)).flatMap(({ agent, at, reason }) =>
+    reason === 'Filtered' && at === moment.at && !offered.has(agent) ? [agent] : [],
   )
-  return { ...texts, label: phrases.t('row.declineEach', { list: phrases.words.series(each) }) }
+  const params = { agents: phrases.agents(filtered), count: filtered.length, scheduler: phrases.framework(framework) }
+  const roleAtLimit = scan.frameworks.get(framework)?.roles.find((role) => {
+    const series = scan.trace.series.get(quotaSeries(role))
+    const { limits = {}, consumed = {} } =
+      (series && readSeriesAt<QuotaPoint | null>(scan.trace, series, firstEvent.ordinal)?.body) ?? {}
+    return Object.entries(limits).some(([resource, limit]) => (consumed[resource] ?? 0) >= limit)
+  })
+  return [
+    filtered.length > 0 && phrases.t('tell.withheld', params),
+    roleAtLimit && phrases.t('tell.limited', { role: roleAtLimit }),
+  ]
 }
 
 function shareComparisonRow(context: RowContext): RowTexts {
   const { phrases } = context
   const round = context.firstEvent.round as OfferRound
-  const order = orderForGrant(context, round.allocationOrdinal, firstGrant(context.scan.trace, round.allocationOrdinal))
+  const order = orderForGrant(
+    context,
+    round.allocation.ordinal,
+    firstGrant(context.scan.trace, round.allocation.ordinal),
+  )
   const { clause = '', figures = '', sentences = [] } = order ? explainOrder(context, order) : {}
   const caption = phrases.caption(clause, ...sentences)
   return { label: phrases.t('row.compare', { figures }), shortLabel: figures, caption }
@@ -154,12 +141,3 @@ function offerTimeoutRow({ phrases, firstEvent, plan }: RowContext): RowTexts {
   const count = plan.events.reduce((sum, { messages }) => sum + messages.length, 0)
   return rowTexts(phrases, 'rescind', { who: phrases.framework((firstEvent.round as OfferRound).framework), count })
 }
-
-export const OFFER_ROWS = {
-  decline: declineRow,
-  compare: shareComparisonRow,
-  round: endedWaitRow, // the wait for the next round
-  wait: ongoingWaitRow,
-  kept: heldOfferRow,
-  timeout: offerTimeoutRow,
-} satisfies RowDescribers

@@ -1,11 +1,11 @@
 /**
  * Writes the texts for the rows that open the sequence diagram of an Overview chapter: an action, its refusal, or a
- * scheduler's own demand for tasks. `topic` is the chapter's app or job. A row without an arrow stands on a lifeline
- * (`lane`). An ordinal is the index of a trace record.
+ * scheduler's own demand for tasks. A row without an arrow stands on a lifeline (`lane`). An ordinal is the index of a
+ * trace record.
  *
  * Text keys begin with their place: `row.` is the label, `head.` the caption's headline and `tell.` a sentence under
  * it. Some actions have their own headline, `after.ACTION`, and sentence, `about.ACTION`. `rowTexts` looks up
- * all of them for one kind of row. Texts are cached, unless they are marked `dependsOnLaterEvents`.
+ * all of them for one kind of row.
  */
 import { explainErrorKeys } from '#content/locales/jsonErrorText.ts'
 import { actsOn } from '#model/actions/traits.ts'
@@ -14,51 +14,22 @@ import { maskCredentials } from '#model/secrets/mask.ts'
 import { errorsOf } from '../../why/rejectedSubmission.ts'
 import type { LaneId } from '../chapter.ts'
 import type { OverviewContext } from '../context.ts'
-import { instanceCountsAt } from '../facts.ts'
-import { actionRowText, actionText, actionTextParams, submissionText } from '../lines/actionText.ts'
-import { endpointsOfAction, isFault } from '../scan/actions.ts'
-import type { ActionBody, Topic } from '../scan/types.ts'
+import { countsAt } from '../facts.ts'
+import { actionTextParams } from '../lines/actionParams.ts'
+import { actionRowLabel, actionText, submissionText } from '../lines/actionText.ts'
+import { isFault } from '../scan/actions.ts'
+import { endpointsOfAction } from '../scan/actionTargets.ts'
+import type { ActionBody, WorkloadLog } from '../scan/types.ts'
 import { overviewLaneOf } from './arrows.ts'
 import { type RowContext, type RowDescribers, type RowTexts, rowTexts } from './rowTexts.ts'
 
-function actionLane(context: OverviewContext, action: ActionBody): LaneId {
-  const { framework, agent, task, executor } = action
-  if (typeof framework === 'string') return `framework:${framework}`
-  if (task !== undefined || executor !== undefined) return 'executors'
-  // A crash happens on the agent itself, whereas a drain is a call to the master.
-  if (agent !== undefined) return actsOn(action, 'agent', 'daemon') ? 'agents' : 'master'
-  const linkEnd = endpointsOfAction(action).find((one) => one !== 'master')
-  return linkEnd === undefined ? 'master' : overviewLaneOf(context, linkEnd)
-}
-
-function actionRow(context: RowContext): RowTexts {
-  const { phrases, chapter, scan } = context
-  const action = chapter.action as ActionBody
-  const description = actionText(context)
-  const lane = actionLane(context, action)
-  const whyImpossible = refusalAt(scan.trace, chapter.firstOrdinal)
-  if (whyImpossible) {
-    const reason = phrases.sentence(phrases.refusal(whyImpossible))
-    return { ...rowTexts(phrases, 'impossible', { action: description }, [reason]), lane, isTrouble: true }
-  }
-  const params = actionTextParams(context, action)
-  const scheduler = phrases.framework(String(action['framework']))
-  const explanation = phrases.tOrEmpty(`about.${action.do}`, params)
-  // The label may name the app version that the request goes on to create.
-  const shared = { lane, isTrouble: isFault(chapter), dependsOnLaterEvents: true }
-  const what = submissionText(context)
-  const isSubmission = what !== null
-  if (isSubmission) {
-    // The first submission of a run also explains what a scheduler is.
-    const introduction = chapter.firstOrdinal === scan.firstSubmit && phrases.t('tell.scheduler', { scheduler })
-    return { ...shared, ...rowTexts(phrases, 'submit', { scheduler, what }, [explanation, introduction]) }
-  }
-  const isSentToScheduler = typeof action['framework'] === 'string'
-  const defaultHeadline = phrases.t(isSentToScheduler ? 'head.request.sent' : 'after.other', { scheduler })
-  const caption = phrases.caption(phrases.tOrEmpty(`after.${action.do}`, params) || defaultHeadline, explanation)
-  const specialLabel = actionRowText(context)
-  return { ...shared, label: specialLabel || description, caption }
-}
+export const OPENING_ROWS = {
+  action: actionRow,
+  refusal: refusalRow,
+  demand: demandRow,
+  runsAgain: ({ phrases, chapter }) =>
+    rowTexts(phrases, 'runsAgain', { name: phrases.nameOf(chapter.workload as WorkloadLog) }),
+} satisfies RowDescribers
 
 /** The message with which a scheduler refuses an HTTP request, or its list of errors, or else its HTTP status. */
 export function refusalText({ scan, phrases }: OverviewContext, responseOrdinal: number): string {
@@ -73,6 +44,46 @@ export function briefRefusal(context: OverviewContext, responseOrdinal: number):
   return refusalText(context, responseOrdinal).split(/\.(?: |$)|\n/)[0] ?? ''
 }
 
+function actionLane(context: OverviewContext, action: ActionBody): LaneId {
+  const { framework, agent, task, executor } = action
+  if (typeof framework === 'string') return `framework:${framework}`
+  if (task !== undefined || executor !== undefined) return 'executors'
+  // A crash happens on the agent itself, whereas a drain is a call to the master.
+  if (agent !== undefined) return actsOn(action, 'agent', 'daemon') ? 'agents' : 'master'
+  const linkEnd = endpointsOfAction(action).find((end) => end !== 'master')
+  return linkEnd === undefined ? 'master' : overviewLaneOf(context, linkEnd)
+}
+
+function actionRow(context: RowContext): RowTexts {
+  const { phrases, chapter, scan } = context
+  const action = chapter.action as ActionBody
+  const lane = actionLane(context, action)
+  const whyImpossible = refusalAt(scan.trace, chapter.firstOrdinal)
+  if (whyImpossible) {
+    const reason = phrases.sentence(phrases.refusal(whyImpossible))
+    return { ...rowTexts(phrases, 'impossible', { action: actionText(context) }, [reason]), lane, isTrouble: true }
+  }
+  // The texts cannot be cached, because the label may name the app version that the request goes on to create.
+  return { ...performedActionTexts(context, action), lane, isTrouble: isFault(chapter), dependsOnLaterEvents: true }
+}
+
+function performedActionTexts(context: RowContext, action: ActionBody): RowTexts {
+  const { phrases, chapter, scan } = context
+  const params = actionTextParams(context, action)
+  const scheduler = phrases.framework(String(action['framework']))
+  const explanation = phrases.tOrEmpty(`about.${action.do}`, params)
+  const submitted = submissionText(context)
+  if (submitted !== null) {
+    // The first submission of a run also explains what a scheduler is.
+    const introduction = chapter.firstOrdinal === scan.firstSubmitOrdinal && phrases.t('tell.scheduler', { scheduler })
+    return rowTexts(phrases, 'submit', { scheduler, what: submitted }, [explanation, introduction])
+  }
+  const isSentToScheduler = typeof action['framework'] === 'string'
+  const defaultHeadline = phrases.t(isSentToScheduler ? 'head.request.sent' : 'after.other', { scheduler })
+  const caption = phrases.caption(phrases.tOrEmpty(`after.${action.do}`, params) || defaultHeadline, explanation)
+  return { label: actionRowLabel(context) || actionText(context), caption }
+}
+
 function refusalRow(context: RowContext): RowTexts {
   const { phrases, scan, firstEvent } = context
   // The name of an HTTP response is its status.
@@ -85,19 +96,11 @@ function refusalRow(context: RowContext): RowTexts {
 /** A scheduler wants to launch tasks without a request, as for a batch job that is due. */
 function demandRow(context: RowContext): RowTexts {
   const { phrases, chapter, scan, cursor, firstEvent } = context
-  const topic = chapter.topic as Topic
-  const scheduler = phrases.framework(topic.framework)
+  const workload = chapter.workload as WorkloadLog
+  const scheduler = phrases.framework(workload.framework)
   // The scheduler reports the wanted count a few records later, within the same millisecond.
   const endOfInstant = scan.trace.ordinalAt(scan.timeOf(firstEvent.ordinal))
-  const count = instanceCountsAt(topic, Math.min(cursor, endOfInstant))?.wanted ?? 1
-  const what = submissionText(context) ?? `${topic.id} × ${count}`
+  const count = countsAt(workload, Math.min(cursor, endOfInstant))?.wanted ?? 1
+  const what = submissionText(context) ?? `${workload.id} × ${count}`
   return { ...rowTexts(phrases, 'wants', { scheduler, what }), dependsOnLaterEvents: true }
 }
-
-export const OPENING_ROWS = {
-  action: actionRow,
-  refusal: refusalRow,
-  wants: demandRow,
-  runsAgain: ({ phrases, chapter }) =>
-    rowTexts(phrases, 'runsAgain', { name: phrases.topicName(chapter.topic as Topic) }),
-} satisfies RowDescribers

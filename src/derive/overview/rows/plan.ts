@@ -16,11 +16,11 @@
  */
 import { getOrAdd } from '#base/collections.ts'
 import { EVENT_TRAITS, type EventKind, isKind } from '../scan/eventKinds.ts'
-import type { OfferRound } from '../scan/offers.ts'
 import { NORMAL_WAIT_MS, type Scan } from '../scan/scan.ts'
 import type { ChapterEvent, ChapterLog } from '../scan/types.ts'
 import { failedAgainNotes, failedRetryPredicate, isAfterFirstFailure } from './crashLoop.ts'
 import { withDerivedEvents } from './derivedEvents.ts'
+import { RoundRows } from './roundRows.ts'
 import { isPartOfRound, similarityKey, unusedRoundKey } from './similarEvents.ts'
 
 /** Similar events count as parallel if they are at most this far apart. */
@@ -46,8 +46,12 @@ export interface RowPlan {
   foldReason: FoldReason | null
 }
 
-export function lastEventOf({ events }: RowPlan): ChapterEvent {
-  return events.at(-1) ?? events[0]
+/** The rows of a chapter in the order of their first events, followed by the notes on a crash loop. */
+export function planRows(scan: Scan, chapter: ChapterLog, cursor: number): readonly RowPlan[] {
+  const planner = new Planner(scan, chapter, cursor)
+  for (const event of withDerivedEvents(scan, chapter, cursor)) planner.add(event)
+  for (const note of failedAgainNotes(scan, chapter, cursor)) planner.startRow(note)
+  return [...planner.rowsById.values()]
 }
 
 class Planner {
@@ -59,13 +63,8 @@ class Planner {
   private readonly isFailedRetry: (event: ChapterEvent) => boolean
   private readonly rowsBySimilarity = new Map<string, RowPlan[]>()
   private readonly lastRowByKind = new Map<EventKind, RowPlan>()
-  /** The rows that have each round's offer, its declines, and so on. */
-  private readonly rowsByRound = new Map<OfferRound, Map<EventKind, RowPlan>>()
-  /** The first round with each `unusedRoundKey`. */
-  private readonly firstUnusedRounds = new Map<string, OfferRound>()
-  /** `KIND SUBJECT` of each event so far. */
-  private readonly seenSubjects = new Set<string>()
-  private readonly agentsByOfferRow = new Map<RowPlan, Set<string>>()
+  private readonly subjectsByKind = new Map<EventKind, Set<string>>()
+  private readonly rounds = new RoundRows()
 
   constructor(scan: Scan, chapter: ChapterLog, cursor: number) {
     this.scan = scan
@@ -82,8 +81,8 @@ class Planner {
       return
     }
     const row = this.foldIfRoundRepeats(event) ?? this.addToSimilarRows(event)
-    if (subject !== undefined) this.seenSubjects.add(`${kind} ${subject}`)
-    if (round) getOrAdd(this.rowsByRound, round, () => new Map()).set(kind, row)
+    if (subject !== undefined) getOrAdd(this.subjectsByKind, kind, () => new Set()).add(subject)
+    if (round) this.rounds.add(round, row)
   }
 
   /** Folds the event into the row of an earlier round that was unused too, and returns that row, if there is one. */
@@ -92,8 +91,7 @@ class Planner {
     if (!round || !isPartOfRound(kind) || this.isFailedRetry(event)) return undefined
     const key = unusedRoundKey(this.chapter, round, this.cursor)
     if (key === null) return undefined
-    const firstRound = getOrAdd(this.firstUnusedRounds, key, () => round)
-    const row = firstRound === round ? undefined : this.rowOfRound(firstRound, kind)
+    const row = this.rounds.rowOf(this.rounds.originalOf(round, key), kind)
     return row && this.fold(row, event, 'unusedOffers')
   }
 
@@ -126,7 +124,7 @@ class Planner {
 
   private merge(row: RowPlan, event: ChapterEvent): RowPlan {
     row.events.push(event)
-    if (event.kind === 'offer') for (const agent of this.offeredAgents(event)) this.agentsOfOfferRow(row).add(agent)
+    if (event.kind === 'offer' && event.round) this.rounds.addMergedOffers(event.round, row)
     return row
   }
 
@@ -139,15 +137,15 @@ class Planner {
   private canMerge(row: RowPlan, event: ChapterEvent): boolean {
     const { kind, round } = event
     // Kinds such as registrations merge however far apart they are, but only once per subject.
-    if (this.rowRule(row, event) === 'merged') return this.isNewSubject(event)
+    if (this.rowRule(row, event) === 'merged') return !this.hasSeen(event.kind, event.subject)
     const maxPauseMs = this.chapter.origin === 'start' ? PARALLEL_AT_START_MS : PARALLEL_MS
     if (row.folded.length > 0 || this.pauseMs(row, event) > maxPauseMs) return false
     // An offer among competing frameworks has its own DRF order, and no agent's resources may be summed twice.
-    if (kind === 'offer' && round) return !round.isContested && this.repeatsNoAgent(row, round)
+    if (kind === 'offer' && round) return !round.allocation.isContested && this.rounds.repeatsNoAgent(row, round)
     // Declines share a row only if the offers that they answer do.
-    if (kind === 'decline') return this.rowOfRound(round, 'offer') === this.rowOfRound(row.events[0].round, 'offer')
-    // These notes each show their own numbers: the time until the next allocation, a wait's length, a DRF order.
-    return !isKind(kind, 'round', 'wait', 'compare')
+    if (kind === 'decline') return this.rounds.rowOf(round, 'offer') === this.rounds.rowOf(row.events[0].round, 'offer')
+    // These notes cannot merge, because each shows its own numbers.
+    return !isKind(kind, 'offerWait', 'longWait', 'shareComparison')
   }
 
   /** How many similar rows the chapter may have for an event. */
@@ -155,7 +153,7 @@ class Planner {
     // A chapter about competing frameworks shows each of the allocator's decisions.
     if (this.chapter.origin === 'contest') return Infinity
     // A chapter about offers that nobody needs shows the DRF order once.
-    if (this.chapter.origin === 'idle' && event.kind === 'compare') return 1
+    if (this.chapter.origin === 'idle' && event.kind === 'shareComparison') return 1
     return this.rowRule(lastRow, event) === 'several' ? MAX_SIMILAR_ROWS : 1
   }
 
@@ -169,12 +167,12 @@ class Planner {
   private rowRule(row: RowPlan, event: ChapterEvent): 'merged' | 'once' | 'several' {
     // After a failover, Marathon subscribes much later than other frameworks, and gets a row of its own.
     const isLateSubscribe = event.kind === 'subscribe' && this.pauseMs(row, event) >= NORMAL_WAIT_MS
-    if (isLateSubscribe && this.isNewSubject(event)) return 'several'
+    if (isLateSubscribe && !this.hasSeen(event.kind, event.subject)) return 'several'
     return EVENT_TRAITS[event.kind].rows ?? 'several'
   }
 
-  private isNewSubject({ kind, subject }: ChapterEvent): boolean {
-    return subject === undefined || !this.seenSubjects.has(`${kind} ${subject}`)
+  private hasSeen(kind: EventKind, subject: string | undefined): boolean {
+    return subject !== undefined && this.subjectsByKind.get(kind)?.has(subject) === true
   }
 
   private pauseMs(row: RowPlan, event: ChapterEvent): number {
@@ -183,33 +181,10 @@ class Planner {
 
   private rowOfAnsweredRequest({ kind, subject }: ChapterEvent): RowPlan | undefined {
     const request = REQUEST_BY_ANSWER[kind]
-    return request && this.seenSubjects.has(`${request} ${subject}`) ? this.lastRowByKind.get(request) : undefined
-  }
-
-  private rowOfRound(round: OfferRound | undefined, kind: EventKind): RowPlan | undefined {
-    return round && this.rowsByRound.get(round)?.get(kind)
-  }
-
-  private offeredAgents({ round }: ChapterEvent): readonly string[] {
-    return round ? round.offers.map(({ agent }) => agent) : []
-  }
-
-  /** Filled on first use, because decoding offers is costly. `merge` keeps the set up to date. */
-  private agentsOfOfferRow(row: RowPlan): Set<string> {
-    return getOrAdd(this.agentsByOfferRow, row, () => new Set(this.offeredAgents(row.events[0])))
-  }
-
-  /** Whether each offer of a round would add another agent to the row. */
-  private repeatsNoAgent(row: RowPlan, { offers, size }: OfferRound): boolean {
-    const known = this.agentsOfOfferRow(row)
-    return new Set(offers.map(({ agent }) => agent).filter((agent) => !known.has(agent))).size === size
+    return request && this.hasSeen(request, subject) ? this.lastRowByKind.get(request) : undefined
   }
 }
 
-/** The rows of a chapter in the order of their first events, followed by the notes on a crash loop. */
-export function planRows(scan: Scan, chapter: ChapterLog, cursor: number): readonly RowPlan[] {
-  const planner = new Planner(scan, chapter, cursor)
-  for (const event of withDerivedEvents(scan, chapter, cursor)) planner.add(event)
-  for (const note of failedAgainNotes(scan, chapter, cursor)) planner.startRow(note)
-  return [...planner.rowsById.values()]
+export function lastEventOf({ events }: RowPlan): ChapterEvent {
+  return events.at(-1) ?? events[0]
 }

@@ -20,42 +20,7 @@ import type { OfferRound } from '../scan/offers.ts'
 const IDLE = /^(?:Suppressed|Inactive)$/
 const MAX_EXPLAINED_SKIPS = 2
 
-export function activeOrderEntries({ entries }: GrantOrder): readonly OrderEntry[] {
-  return entries
-    .filter(({ skipped }) => !IDLE.test(skipped ?? ''))
-    .map(({ framework, role, weight, share }) => ({ framework, role, weight, share }))
-}
-
 const GRANTS = new WeakMap<OfferRound, readonly number[]>()
-
-/** The indexes of an allocation's grants to the framework of a round, in the order in which they were made. */
-export function grantIndexesOf({ scan }: OverviewContext, round: OfferRound): readonly number[] {
-  return getOrAdd(GRANTS, round, () => {
-    const allocation = indexedAllocationAt(scan.trace, round.allocationOrdinal)
-    const name = scan.history.frameworkName(round.framework)
-    const indexes = (allocation?.record.grants ?? []).flatMap(({ framework }, index) =>
-      framework === name ? [index] : [],
-    )
-    // The record does not list the grants in that order. `turns` has the position of each.
-    return indexes.sort((a, b) => (allocation?.sorters.turns[a] ?? 0) - (allocation?.sorters.turns[b] ?? 0))
-  })
-}
-
-/** The order for one grant, with the scenario's ids of the frameworks. */
-export function orderForGrant(
-  { scan }: OverviewContext,
-  allocationOrdinal: number,
-  grantIndex: number,
-): GrantOrder | null {
-  const order = drfOrderForGrant(scan.trace, allocationOrdinal, grantIndex)
-  if (!order) return null
-  const entries = order.entries.map((one) => ({ ...one, framework: scan.history.frameworkIdOfName(one.framework) }))
-  return { ...order, entries }
-}
-
-export function orderForRound(context: OverviewContext, round: OfferRound): GrantOrder | null {
-  return orderForGrant(context, round.allocationOrdinal, grantIndexesOf(context, round)[0] ?? -1)
-}
 
 export interface OrderExplanation {
   /** `cpu-hungry has the lower share (33 % < 44 %)` */
@@ -63,6 +28,55 @@ export interface OrderExplanation {
   /** `33 % < 44 %` */
   readonly figures: string
   readonly sentences: readonly string[]
+}
+
+export function explainOrder(context: OverviewContext, order: GrantOrder): OrderExplanation {
+  const { phrases } = context
+  const { entries, grant } = order
+  const winnerIndex = order.winner
+  const winner = entries[winnerIndex] as RankedFramework
+  // The allocator's first stage serves quota guarantees, before any fair shares.
+  if (grant.stage === 1)
+    return {
+      clause: phrases.t('share.quota', { who: phrases.framework(winner.framework), role: grant.role }),
+      figures: phrases.t('share.quotaFirst'),
+      sentences: [phrases.t('tell.quota')],
+    }
+  const isRival = ({ framework, skipped }: RankedFramework): boolean =>
+    framework !== winner.framework && !IDLE.test(skipped ?? '')
+  const ahead = entries.slice(0, winnerIndex).filter(isRival)
+  const runnerUp = entries.slice(winnerIndex + 1).find(isRival)
+  return ahead.length === 0 && runnerUp
+    ? explainAgainstRival(context, winner, runnerUp)
+    : explainUnopposed(context, winner, ahead)
+}
+
+/** The winner came before its nearest rival by a lower share or, in a tie, by fewer grants so far or by name. */
+function explainAgainstRival(
+  context: OverviewContext,
+  winner: RankedFramework,
+  rival: RankedFramework,
+): OrderExplanation {
+  const { phrases } = context
+  // `first` and `second` are what the sorter compared for the winner and the rival: their roles, or themselves.
+  const { by, first, second } = explainPrecedence(winner, rival)
+  const isWeighted = first.weight !== second.weight
+  const figures = [first, second]
+    .map((node) => shareText(context, node, isWeighted))
+    .join(by === 'share' ? ' < ' : ' = ')
+  const [who, other] = [phrases.framework(winner.framework), phrases.framework(rival.framework)]
+  // For a tie, `own` and `others` are the numbers of grants that the winner and the rival have had so far.
+  const params = { who, other, figures, own: first.count, others: second.count }
+  const nameKind = first.kind === 'role' ? 'roleName' : 'frameworkId'
+  const decidedBy = by === 'name' ? nameKind : by
+  const sentences = [
+    holdingsSentence(context, first, winner),
+    holdingsSentence(context, second, rival),
+    decidedBy === 'share'
+      ? phrases.t(isWeighted ? 'tell.weighted' : 'tell.drf')
+      : phrases.t(`tell.tie.${decidedBy}`, params),
+  ]
+  return { clause: phrases.tUnchecked(`share.by.${decidedBy}`, params), figures, sentences }
 }
 
 function shareText({ phrases }: OverviewContext, { share, weight }: SorterNodeShare, isWeighted: boolean): string {
@@ -109,51 +123,38 @@ function explainUnopposed(
   }
 }
 
-/** The winner came before its nearest rival by a lower share or, in a tie, by fewer grants so far or by name. */
-function explainAgainstRival(
-  context: OverviewContext,
-  winner: RankedFramework,
-  rival: RankedFramework,
-): OrderExplanation {
-  const { phrases } = context
-  // `first` and `second` are what the sorter compared for the winner and the rival: their roles, or themselves.
-  const { by, first, second } = explainPrecedence(winner, rival)
-  const isWeighted = first.weight !== second.weight
-  const figures = [first, second]
-    .map((node) => shareText(context, node, isWeighted))
-    .join(by === 'share' ? ' < ' : ' = ')
-  const [who, other] = [phrases.framework(winner.framework), phrases.framework(rival.framework)]
-  // For a tie, `own` and `others` are the numbers of grants that the winner and the rival have had so far.
-  const params = { who, other, figures, own: first.count, others: second.count }
-  const nameKind = first.kind === 'role' ? 'roleName' : 'frameworkId'
-  const decidedBy = by === 'name' ? nameKind : by
-  const sentences = [
-    holdingsSentence(context, first, winner),
-    holdingsSentence(context, second, rival),
-    decidedBy === 'share'
-      ? phrases.t(isWeighted ? 'tell.weighted' : 'tell.drf')
-      : phrases.t(`tell.tie.${decidedBy}`, params),
-  ]
-  return { clause: phrases.tUnchecked(`share.by.${decidedBy}`, params), figures, sentences }
+export function activeOrderEntries({ entries }: GrantOrder): readonly OrderEntry[] {
+  return entries
+    .filter(({ skipped }) => !IDLE.test(skipped ?? ''))
+    .map(({ framework, role, weight, share }) => ({ framework, role, weight, share }))
 }
 
-export function explainOrder(context: OverviewContext, order: GrantOrder): OrderExplanation {
-  const { phrases } = context
-  const { entries, grant } = order
-  const winnerIndex = order.winner
-  const winner = entries[winnerIndex] as RankedFramework
-  // The allocator's first stage serves quota guarantees, before any fair shares.
-  if (grant.stage === 1)
-    return {
-      clause: phrases.t('share.quota', { who: phrases.framework(winner.framework), role: grant.role }),
-      figures: phrases.t('share.quotaFirst'),
-      sentences: [phrases.t('tell.quota')],
-    }
-  const isRival = ({ framework, skipped }: RankedFramework): boolean =>
-    framework !== winner.framework && !IDLE.test(skipped ?? '')
-  const ahead = entries.slice(0, winnerIndex).filter(isRival)
-  const runnerUp = entries.slice(winnerIndex + 1).find(isRival)
-  return ahead.length === 0 && runnerUp
-    ? explainAgainstRival(context, winner, runnerUp)
-    : explainUnopposed(context, winner, ahead)
+/** The indexes of an allocation's grants to the framework of a round, in the order in which they were made. */
+export function grantIndexesOf({ scan }: OverviewContext, round: OfferRound): readonly number[] {
+  return getOrAdd(GRANTS, round, () => {
+    const allocation = indexedAllocationAt(scan.trace, round.allocation.ordinal)
+    const name = scan.history.frameworkName(round.framework)
+    const indexes = (allocation?.record.grants ?? []).flatMap(({ framework }, index) =>
+      framework === name ? [index] : [],
+    )
+    // The record does not list the grants in that order. `turns` has the position of each.
+    return indexes.sort((a, b) => (allocation?.sorters.turns[a] ?? 0) - (allocation?.sorters.turns[b] ?? 0))
+  })
+}
+
+/** The order for one grant, with the scenario's ids of the frameworks. */
+export function orderForGrant(
+  { scan }: OverviewContext,
+  allocationOrdinal: number,
+  grantIndex: number,
+): GrantOrder | null {
+  const order = drfOrderForGrant(scan.trace, allocationOrdinal, grantIndex)
+  if (!order) return null
+  const entries = order.entries.map((rank) => ({ ...rank, framework: scan.history.frameworkIdOfName(rank.framework) }))
+  return { ...order, entries }
+}
+
+export function orderForRound(context: OverviewContext, round: OfferRound): GrantOrder | null {
+  const [firstIndex] = grantIndexesOf(context, round)
+  return firstIndex === undefined ? null : orderForGrant(context, round.allocation.ordinal, firstIndex)
 }

@@ -1,17 +1,19 @@
 /**
  * Tells which events of an Overview chapter are similar enough to share a row of its sequence diagram. A round is one
- * offers message and its answers. `topic` is the chapter's app or job, if any. `cursor` is the playback position.
+ * offers message and its answers. A chapter may be about a workload (an app or job). `cursor` is the playback position.
  */
-import { ordinalsUntil } from '../context.ts'
 import { endCauseOf, taskStepAt } from '../facts.ts'
 import { EVENT_TRAITS, type EventKind, isKind } from '../scan/eventKinds.ts'
 import type { OfferRound } from '../scan/offers.ts'
 import type { Scan } from '../scan/scan.ts'
 import type { ChapterEvent, ChapterLog } from '../scan/types.ts'
 
-/** Whether events of this kind are an offer, an answer to one, or the note on the DRF order before one. */
-export function isPartOfRound(kind: EventKind): boolean {
-  return isKind(kind, 'offer', 'decline', 'timeout', 'compare')
+/** Events with the same key may share a row. */
+export function similarityKey(scan: Scan, chapter: ChapterLog, event: ChapterEvent, cursor: number): string {
+  const { kind, status, round, task } = event
+  // A workload has only one framework, and the note on the DRF order is about all of them.
+  const framework = chapter.workload || kind === 'shareComparison' ? '' : (task?.framework ?? round?.framework ?? '')
+  return `${kind} ${status?.state ?? ''} ${framework} ${labelDetail(scan, chapter, event, cursor)}`
 }
 
 /** What must be equal for two events of one kind to have the same label. */
@@ -20,9 +22,9 @@ function labelDetail(scan: Scan, chapter: ChapterLog, event: ChapterEvent, curso
   // Lost, late and duplicated messages are labelled with the message's name.
   if (EVENT_TRAITS[kind].about === 'message') return subject ?? ''
   // An offer that is used must not be counted as a repetition of unused ones: its ACCEPT would have no offer.
-  if (kind === 'offer' && chapter.topic) return ordinalsUntil(round?.accepts ?? [], cursor).length > 0 ? 'used' : ''
+  if (kind === 'offer' && chapter.workload) return round?.count('accepts', cursor) ? 'used' : ''
   if (!task) return ''
-  // A repeated kill that gets through is no repetition of those that a cut link swallowed.
+  // A repeated kill that gets through must not share the row of those that were lost on a cut link.
   if (kind === 'killAgain')
     return scan.history.links.cutAt([task.framework, task.agent], ['master'], ordinal) === null ? '' : 'lost'
   const isKnownToMaster = taskStepAt(task, ordinal) !== undefined
@@ -32,12 +34,9 @@ function labelDetail(scan: Scan, chapter: ChapterLog, event: ChapterEvent, curso
   return status?.state === 'TASK_KILLING' || status?.state === 'TASK_KILLED' ? String(task.version) : ''
 }
 
-/** Events with the same key may share a row. */
-export function similarityKey(scan: Scan, chapter: ChapterLog, event: ChapterEvent, cursor: number): string {
-  const { kind, status, round, task } = event
-  // A topic has only one framework, and the note on the DRF order is about all of them.
-  const framework = chapter.topic || kind === 'compare' ? '' : (task?.framework ?? round?.framework ?? '')
-  return `${kind} ${status?.state ?? ''} ${framework} ${labelDetail(scan, chapter, event, cursor)}`
+/** Whether events of this kind are an offer, an answer to one, or the note on the DRF order before one. */
+export function isPartOfRound(kind: EventKind): boolean {
+  return isKind(kind, 'offer', 'decline', 'offerTimeout', 'shareComparison')
 }
 
 /** Unused rounds with the same key are drawn as one exchange that repeats. Null if a round must have its own rows. */

@@ -1,42 +1,44 @@
 /**
  * Writes the texts for the notes on waits in the Overview's sequence diagram. Only chapters about an app or job
- * (`topic`) have such notes. A note stands on a lifeline (`lane`). An ordinal is the index of a trace record.
+ * have such notes. A note stands on a lifeline (`lane`). An ordinal is the index of a trace record.
  *
  * Text keys begin with their place: `row.` is the label, `head.` the caption's headline and `tell.` a sentence under
  * it.
  */
 import { whyText } from '../../text/whyText.ts'
-import { diagnoseAt, eventsUntil, firstOrdinalAtTime, ordinalsUntil } from '../context.ts'
+import { eventsUntil, ordinalsUntil } from '../context.ts'
 import { shortCauseText } from '../lines/why.ts'
-import type { Topic } from '../scan/types.ts'
-import { isObstacle } from '../waits.ts'
-import { type RowContext, rowTexts, type RowTexts } from './rowTexts.ts'
+import type { WorkloadLog } from '../scan/types.ts'
+import { diagnoseAt, isObstacle } from '../waits.ts'
+import { type RowContext, type RowTexts, rowTexts } from './rowTexts.ts'
 
 /** An offer counts as that of the next allocation if it comes within this many allocation intervals. */
 const INTERVAL_SLACK = 1.1
 
 /** A wait that is still going on, with its diagnosed cause. */
 export function ongoingWaitRow({ phrases, scan, firstEvent, chapter }: RowContext): RowTexts {
-  const topic = chapter.topic as Topic
-  const diagnosis = diagnoseAt(scan, topic, firstEvent.ordinal)
+  const workload = chapter.workload as WorkloadLog
+  const diagnosis = diagnoseAt(scan, workload, firstEvent.ordinal)
   const { why, facts } = diagnosis
   // The chapter's summary names a cause that does not end by itself (an obstacle), unless it reports failures.
   const isNamedInSummary =
     why !== null && isObstacle(why) && eventsUntil(chapter.failures, firstEvent.ordinal).length === 0
-  const headline = phrases.t('head.waiting', { name: phrases.topicName(topic) })
+  const headline = phrases.t('head.waiting', { name: phrases.nameOf(workload) })
   return {
-    label: phrases.t(isNamedInSummary ? 'row.stalled' : 'row.wait', { why: shortCauseText(phrases, diagnosis, topic) }),
-    caption: phrases.caption(headline, why && whyText(phrases.words, why, facts, topic.framework)),
+    label: phrases.t(isNamedInSummary ? 'row.stalled' : 'row.wait', {
+      why: shortCauseText(phrases, diagnosis, workload),
+    }),
+    caption: phrases.caption(headline, why && whyText(phrases.words, why, facts, workload.framework)),
   }
 }
 
 /** A wait that an offer has ended. It was for the next allocation, for Marathon's next REVIVE, or has another cause. */
 export function endedWaitRow({ phrases, scan, firstEvent, chapter }: RowContext): RowTexts {
-  const topic = chapter.topic as Topic
+  const workload = chapter.workload as WorkloadLog
   const offerOrdinal = firstEvent.ordinal
   const offerMs = scan.timeOf(offerOrdinal)
   const waitedMs = offerMs - scan.timeOf(firstEvent.sinceOrdinal ?? offerOrdinal)
-  const [name, time] = [phrases.topicName(topic), phrases.duration(waitedMs)]
+  const [name, time] = [phrases.nameOf(workload), phrases.duration(waitedMs)]
   const { allocationIntervalMs } = scan.scenario.master
   const isWithinOneInterval = (ms: number): boolean => ms <= allocationIntervalMs * INTERVAL_SLACK
 
@@ -45,8 +47,8 @@ export function endedWaitRow({ phrases, scan, firstEvent, chapter }: RowContext)
     return { ...rowTexts(phrases, 'round', { name, time }, [rule]), lane: 'master' }
   }
 
-  const framework = scan.frameworks.get(topic.framework)
-  const lastRevive = ordinalsUntil(scan.revives.get(topic.framework) ?? [], offerOrdinal).at(-1)
+  const framework = scan.frameworks.get(workload.framework)
+  const lastRevive = ordinalsUntil(scan.revives.get(workload.framework) ?? [], offerOrdinal).at(-1)
   const offerFollowsRevive = lastRevive !== undefined && isWithinOneInterval(offerMs - scan.timeOf(lastRevive))
   if (framework?.kind === 'marathon' && offerFollowsRevive) {
     const rule = phrases.t('tell.reviveInterval', { time: phrases.duration(framework.flags.minReviveOffersIntervalMs) })
@@ -54,7 +56,7 @@ export function endedWaitRow({ phrases, scan, firstEvent, chapter }: RowContext)
   }
 
   // The cause is gone at the end of the wait, so we diagnose its midpoint.
-  const midpoint = Math.min(offerOrdinal, firstOrdinalAtTime(scan, offerMs - waitedMs / 2))
-  const why = shortCauseText(phrases, diagnoseAt(scan, topic, midpoint), topic)
+  const midpoint = Math.min(offerOrdinal, scan.firstOrdinalAtTime(offerMs - waitedMs / 2))
+  const why = shortCauseText(phrases, diagnoseAt(scan, workload, midpoint), workload)
   return rowTexts(phrases, 'waited', { name, time, why }, [])
 }

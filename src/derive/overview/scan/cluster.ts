@@ -3,7 +3,7 @@
  * the action that explains it, or to the chapter about the start of the cluster. An agent or a framework that joins or
  * leaves without an action gets a chapter of its own. `ordinal` is the index of the trace record being read.
  */
-import { addEvent, msSinceLastEvent, createChapter } from './chapters.ts'
+import { createChapter, msSinceLastEvent } from './chapters.ts'
 import type { ClusterEventKind } from './eventKinds.ts'
 import type { MemberKind } from './latestChapters.ts'
 import type { Scan } from './scan.ts'
@@ -32,7 +32,7 @@ export function showIfExplained(
   const isMessage = scan.trace.typeOf(ordinal) === 'sent'
   // Once the user has acted, the playback's Next button does not return to the start for a scheduler's SUPPRESS.
   const isSkippedByNext = kind === 'suppress' && chapter.origin === 'start' && scan.latest.actionChapter !== null
-  addEvent(chapter, { ordinal, kind, messages: isMessage ? [ordinal] : [], subject, isSkippedByNext })
+  chapter.addEvent({ ordinal, kind, messages: isMessage ? [ordinal] : [], subject, isSkippedByNext })
   // Remember the chapter, so that the event's consequences go to the same one.
   scan.latest.sideEffectChapter = chapter
   if (isMessage) scan.causes.clusterMessages.set(ordinal, chapter)
@@ -46,10 +46,10 @@ export function openDepartureChapter(scan: Scan, ordinal: number, kind: MemberKi
 
 function ensureJoinChapter(scan: Scan, ordinal: number, kind: MemberKind, id: string): ChapterLog {
   const { latest } = scan
-  if (!latest.join || scan.timeOf(ordinal) - scan.timeOf(latest.join.firstOrdinal) > TOGETHER_MS)
-    latest.join = createChapter(scan, ordinal, { kind: 'other', origin: 'join', subject: id })
-  latest.setAbout(kind, id, latest.join)
-  return latest.join
+  if (!latest.joinChapter || scan.timeOf(ordinal) - scan.timeOf(latest.joinChapter.firstOrdinal) > TOGETHER_MS)
+    latest.joinChapter = createChapter(scan, ordinal, { kind: 'other', origin: 'join', subject: id })
+  latest.setAbout(kind, id, latest.joinChapter)
+  return latest.joinChapter
 }
 
 /** Finds or opens the chapter for the registration of an agent or a framework. */
@@ -74,5 +74,5 @@ export function chapterActiveNow(scan: Scan, ordinal: number): ChapterLog | null
 
 /** The chapter of the latest change of a weight or a quota, if a record follows from that change. */
 export function roleChangeChapterBehind({ latest, causes }: Scan, ordinal: number): ChapterLog | null {
-  return causes.chapterBehind(ordinal) === latest.roleChange ? latest.roleChange : null
+  return causes.chapterBehind(ordinal) === latest.roleChangeChapter ? latest.roleChangeChapter : null
 }

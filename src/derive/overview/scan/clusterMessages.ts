@@ -6,7 +6,6 @@
 import { pushTo } from '#base/collections.ts'
 import { listOf } from '#base/json.ts'
 import type { ActionName } from '#model/actions/actions.ts'
-import { addEvent } from './chapters.ts'
 import {
   chapterActiveNow,
   ensureRegistrationChapter,
@@ -141,5 +140,5 @@ export const CLUSTER_MESSAGES: Readonly<Record<string, Handler>> = {
 /** A new weight or quota has reached the allocator. */
 export function scanRoleChangeArrival(scan: Scan, ordinal: number): void {
   const chapter = roleChangeChapterBehind(scan, ordinal)
-  if (chapter) addEvent(chapter, { ordinal, kind: 'applied' })
+  if (chapter) chapter.addEvent({ ordinal, kind: 'applied' })
 }

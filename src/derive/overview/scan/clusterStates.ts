@@ -33,6 +33,13 @@ export const MASTER_VIEW_STATES = [...Object.keys(AGENT_STATES), ...Object.keys(
 
 const isConnected = (agentState: string): boolean => agentState.startsWith('registered.connected')
 
+export function scanMasterView(scan: Scan, ordinal: number): void {
+  const change = stateChangeAt(scan.trace, ordinal)
+  const [, kind, name = ''] = MASTER_VIEW.exec(change.machine) ?? []
+  if (kind === 'agent') scanAgentState(scan, ordinal, name, change)
+  if (kind === 'framework') scanFrameworkState(scan, ordinal, scan.history.frameworkIdOfName(name), change)
+}
+
 function scanAgentState(scan: Scan, ordinal: number, agent: string, { oldState, newState }: StateChange): void {
   const kind = AGENT_STATES[newState]
   const isFirstRegistration = oldState === 'registering' || oldState === 'unknown'
@@ -44,14 +51,9 @@ function scanAgentState(scan: Scan, ordinal: number, agent: string, { oldState, 
     showIfExplained(scan, scan.latest.about('operatorCall', agent) ?? cause, ordinal, kind, agent)
   } else {
     // The agent may return as deactivated or draining, but the news is that it is back.
-    if (cause) scan.latest.agentReturn = cause
+    if (cause) scan.latest.agentReturnChapter = cause
     showIfExplained(scan, cause, ordinal, 'agentBack', agent)
   }
-}
-
-/** A join, a suppress or a revive (kind `other`) ends no connection, but an arbitrary call of the scheduler API may. */
-function canExplainDeparture({ kind, action }: ChapterLog): boolean {
-  return kind !== 'other' || action?.do === 'call'
 }
 
 function scanFrameworkState(scan: Scan, ordinal: number, framework: string, { oldState, newState }: StateChange): void {
@@ -68,20 +70,18 @@ function scanFrameworkState(scan: Scan, ordinal: number, framework: string, { ol
   }
 }
 
-export function scanMasterView(scan: Scan, ordinal: number): void {
-  const change = stateChangeAt(scan.trace, ordinal)
-  const [, kind, name = ''] = MASTER_VIEW.exec(change.machine) ?? []
-  if (kind === 'agent') scanAgentState(scan, ordinal, name, change)
-  if (kind === 'framework') scanFrameworkState(scan, ordinal, scan.history.frameworkIdOfName(name), change)
+/** A join, a suppress or a revive (kind `other`) ends no connection, but an arbitrary call of the scheduler API may. */
+function canExplainDeparture({ kind, action }: ChapterLog): boolean {
+  return kind !== 'other' || action?.do === 'call'
 }
 
 export function scanMasterLeads(scan: Scan, ordinal: number): void {
   const { machine } = stateChangeAt(scan.trace, ordinal)
-  if (machine === 'master') showIfExplained(scan, scan.latest.masterAction, ordinal, 'masterLeads', 'master')
+  if (machine === 'master') showIfExplained(scan, scan.latest.masterChapter, ordinal, 'masterLeads', 'master')
 }
 
 /** Marathon exits because the leading master has changed. */
 export function scanAbdication(scan: Scan, ordinal: number): void {
   const { machine } = stateChangeAt(scan.trace, ordinal)
-  showIfExplained(scan, scan.latest.masterAction, ordinal, 'abdicates', baseComponentOf(machine))
+  showIfExplained(scan, scan.latest.masterChapter, ordinal, 'abdicates', baseComponentOf(machine))
 }

@@ -54,7 +54,7 @@ export function scanExecutorDestroyed(scan: Scan, ordinal: number): void {
 export function scanProcessEvent(scan: Scan, ordinal: number, process: string, kind: TaskEventKind): void {
   const tasks = scan.history.tasksWithId(process.slice(process.indexOf(':') + 1), ordinal)
   // If several tasks have the id, one that has got a kill is the likelier.
-  const task = tasks.findLast((one) => scan.taskLog(one).killMessages !== null) ?? tasks.at(-1)
+  const task = tasks.findLast((candidate) => scan.taskLog(candidate).killMessages !== null) ?? tasks.at(-1)
   if (!task) return
   // An orphan is a process that the BCS daemon starts although its task has already ended.
   if (kind === 'daemonStarts' && hasEnded(task, ordinal)) addTaskEvent(scan, { ordinal, kind: 'orphan', task })

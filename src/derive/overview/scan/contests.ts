@@ -11,40 +11,16 @@
 import { insufficientScalars } from '#model/demand.ts'
 import { resourcesOf } from '#model/resources.ts'
 import { type SorterEntry, type SortersPoint, sortersSeries } from '#model/trace/series.ts'
-import { addEvent, isBegunByUser, createChapter } from './chapters.ts'
+import { createChapter } from './chapters.ts'
 import { demandAt, type OfferRound } from './offers.ts'
 import type { Scan } from './scan.ts'
-import type { ChapterLog, Topic } from './types.ts'
+import type { ChapterLog } from './types.ts'
 
 /** For this long the user is taken to follow an action, and Next does not stop for unrelated offers. */
 export const USER_ATTENTION_MS = 15_000
 
-/** The frameworks that want offers, below an entry of the allocator's tree of roles. */
-function contendersIn({ name, children, idle }: SorterEntry): readonly string[] {
-  if (children) return children.flatMap(contendersIn)
-  return idle ? [] : [name]
-}
-
-/** Reads the snapshot of its DRF sorters that the allocator records with an allocation. */
-export function hasSeveralContenders({ trace, frameworks }: Scan, allocationOrdinal: number): boolean {
-  const snapshots = frameworks.size > 1 ? trace.series.get(sortersSeries()) : undefined
-  if (!snapshots) return false
-  const index = trace.pointAt(snapshots, allocationOrdinal)
-  if (snapshots.ordinals[index] !== allocationOrdinal) return false
-  const { roles } = trace.pointBody(snapshots, index) as SortersPoint
-  return new Set(roles.flatMap(contendersIn)).size > 1
-}
-
-/** Shows a round in a chapter that is about the offers themselves, and so also follows the answers. */
-export function showRound(chapter: ChapterLog, round: OfferRound, { isSkippedByNext = false } = {}): void {
-  round.chapters.push(chapter)
-  addEvent(chapter, { ...round.toEvent(), isSkippedByNext })
-}
-
 export class Contests {
   private readonly scan: Scan
-  /** The rounds of each contested allocation, by the allocation's ordinal. */
-  private readonly roundsByAllocation = new Map<number, readonly OfferRound[]>()
   private lastContestChapter: ChapterLog | null = null
   private idleChapter: ChapterLog | null = null
   /** When offers were last all declined in a contest, by `signature`: their framework, agents and resources. */
@@ -54,20 +30,16 @@ export class Contests {
     this.scan = scan
   }
 
-  /** Files a round of a contested allocation. `topics` are those of its framework that need offers. */
+  /** Shows a round of a contested allocation. `topics` are those of its framework that need offers. */
   addRound(round: OfferRound, topics: readonly Topic[]): void {
-    const earlierRounds = this.roundsByAllocation.get(round.allocationOrdinal) ?? []
-    // All rounds of an allocation share one chapter. The first usable round opens it, also for the earlier ones.
-    round.contestChapter = earlierRounds[0]?.contestChapter ?? null
-    if (!round.contestChapter && this.seemsUsable(round, topics))
-      round.contestChapter = this.openContest(round, round.sentOrdinal)
-    this.roundsByAllocation.set(round.allocationOrdinal, [...earlierRounds, round])
-
+    const { allocation } = round
+    if (!allocation.contestChapter && this.seemsUsable(round, topics)) this.openContest(round, round.sentOrdinal)
+    allocation.rounds.push(round)
     // Next stops for the offer in the chapter of the user's request, if there is one.
     const isAwaitedByUser = topics.some(({ chapter }) => chapter && isBegunByUser(chapter))
-    if (round.contestChapter) return showRound(round.contestChapter, round, { isSkippedByNext: isAwaitedByUser })
-    const isSkippedByNext = isAwaitedByUser || this.isSoonAfterAction(round)
-    showRound(this.ensureIdleChapter(round), round, { isSkippedByNext })
+    const isDistraction = !allocation.contestChapter && this.isSoonAfterAction(round)
+    const chapter = allocation.contestChapter ?? this.ensureIdleChapter(round)
+    showRound(chapter, round, { isSkippedByNext: isAwaitedByUser || isDistraction })
   }
 
   /** A launch proves that a round was usable, even if it did not seem so. */
@@ -80,16 +52,12 @@ export class Contests {
     this.declineOrdinals.set(round.signature, ordinal)
   }
 
-  /** Opens the chapter for the allocation of a usable round, with the rounds that have been filed so far. */
-  private openContest(usable: OfferRound, ordinal: number): ChapterLog {
-    const chapter = this.openOfferChapter('contest', usable, ordinal)
+  private openContest(usableRound: OfferRound, ordinal: number): void {
+    const chapter = this.openOfferChapter('contest', usableRound, ordinal)
+    usableRound.allocation.contestChapter = chapter
     this.lastContestChapter = chapter
-    for (const round of this.roundsByAllocation.get(usable.allocationOrdinal) ?? []) {
-      round.contestChapter = chapter
-      // The idle chapter has shown this round already.
-      showRound(chapter, round, { isSkippedByNext: true })
-    }
-    return chapter
+    // The allocation's rounds so far went to the idle chapter. The contest shows them too.
+    for (const round of usableRound.allocation.rounds) showRound(chapter, round, { isSkippedByNext: true })
   }
 
   private ensureIdleChapter(round: OfferRound): ChapterLog {
@@ -99,11 +67,11 @@ export class Contests {
   }
 
   private openOfferChapter(origin: 'contest' | 'idle', round: OfferRound, ordinal: number): ChapterLog {
-    const { framework: subject, allocationOrdinal: firstOrdinal } = round
-    return createChapter(this.scan, ordinal, { kind: 'offer', origin, subject, firstOrdinal })
+    const { framework: subject, allocation } = round
+    return createChapter(this.scan, ordinal, { kind: 'offer', origin, subject, firstOrdinal: allocation.ordinal })
   }
 
-  /** Whether an agent or a framework has joined, or an action has mattered enough for a contest to happen too. */
+  /** A join changes the situation. An action counts only if there has been a contest too, since most affect no offer. */
   private hasSituationChangedSince(chapter: ChapterLog): boolean {
     const { join, actionChapter } = this.scan.latest
     const isLater = (other: ChapterLog | null): boolean => other !== null && other.firstOrdinal > chapter.firstOrdinal
@@ -129,7 +97,29 @@ export class Contests {
 
   private wasDeclinedSinceLastAction(round: OfferRound): boolean {
     if (this.declineOrdinals.size === 0) return false // Avoids computing the signature.
-    const lastActionOrdinal = this.scan.latest.actionChapter?.firstOrdinal ?? -1
-    return (this.declineOrdinals.get(round.signature) ?? -1) > lastActionOrdinal
+    const declineOrdinal = this.declineOrdinals.get(round.signature)
+    return declineOrdinal !== undefined && declineOrdinal > (this.scan.latest.actionChapter?.firstOrdinal ?? 0)
   }
+}
+
+/** Shows a round in a chapter that is about the offers themselves, and so also follows the answers. */
+export function showRound(chapter: ChapterLog, round: OfferRound, { isSkippedByNext = false } = {}): void {
+  round.chapters.push(chapter)
+  addEvent(chapter, { ...round.toEvent(), isSkippedByNext })
+}
+
+/** Reads the snapshot of its DRF sorters that the allocator records with an allocation. */
+export function hasSeveralContenders({ trace, frameworks }: Scan, allocationOrdinal: number): boolean {
+  const snapshots = frameworks.size > 1 ? trace.series.get(sortersSeries()) : undefined
+  if (!snapshots) return false
+  const index = trace.pointAt(snapshots, allocationOrdinal)
+  if (snapshots.ordinals[index] !== allocationOrdinal) return false
+  const { roles } = trace.pointBody(snapshots, index) as SortersPoint
+  return new Set(roles.flatMap(contendersIn)).size > 1
+}
+
+/** The frameworks that want offers, below an entry of the allocator's tree of roles. */
+function contendersIn({ name, children, idle }: SorterEntry): readonly string[] {
+  if (children) return children.flatMap(contendersIn)
+  return idle ? [] : [name]
 }

@@ -1,6 +1,6 @@
 /**
  * Lists the kinds of events that a chapter of the Overview collects, and how the events of each kind are grouped into
- * the rows of the chapter's sequence diagram. A kind's name is also the key of its text, `row.KIND`.
+ * the rows of the chapter's sequence diagram. Most kinds have a text `row.KIND`.
  */
 
 interface Traits {
@@ -39,8 +39,8 @@ const TASK_EVENTS = {
   /** The master repeats a known state, as in a reconciliation. */
   confirm: { rows: 'merged' },
   /** A status update with a passed or a failed check of Mesos. */
-  health: { rows: 'once' },
-  healthFails: { rows: 'once', explainsPause: true, isTrouble: true },
+  healthyUpdate: { rows: 'once' },
+  unhealthyUpdate: { rows: 'once', explainsPause: true, isTrouble: true },
   /** Marathon's event for a passed or a failed health check. */
   healthy: { lane: 'scheduler' },
   unhealthy: { rows: 'once', explainsPause: true, isTrouble: true, lane: 'scheduler' },
@@ -71,14 +71,14 @@ const TASK_EVENTS = {
 const OFFER_EVENTS = {
   offer: {},
   decline: {},
-  timeout: {}, // The master rescinds an unanswered offer.
+  offerTimeout: {},
   /** The allocator compares the frameworks' DRF shares. */
-  compare: {},
+  shareComparison: {},
   /** A scheduler launches on an offer that it has held for a while. */
-  kept: { lane: 'scheduler' },
-  /** A scheduler waits for the next allocation. */
-  round: { lane: 'scheduler' },
-  wait: { explainsPause: true, lane: 'scheduler' },
+  heldOffer: { lane: 'scheduler' },
+  /** A scheduler has waited, and now gets an offer. */
+  offerWait: { lane: 'scheduler' },
+  longWait: { explainsPause: true, lane: 'scheduler' },
 } as const satisfies Record<string, Traits>
 
 /** Events whose rows tell what begins a chapter. */
@@ -86,7 +86,7 @@ const OPENING_EVENTS = {
   action: { rows: 'merged' },
   refusal: { explainsPause: true, isTrouble: true },
   /** A scheduler wants to run tasks without a request. */
-  wants: { lane: 'scheduler' },
+  demand: { lane: 'scheduler' },
   /** A workload runs again without a launch. */
   runsAgain: { lane: 'scheduler' },
 } as const satisfies Record<string, Traits>

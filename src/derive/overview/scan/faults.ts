@@ -1,8 +1,8 @@
 /**
  * Finds the Overview chapter of the fault, repair or operator's call that is behind an event of a task: a
  * TASK_UNREACHABLE update, for example, belongs to the chapter "Crash agent-1". `scan.latest` has the latest chapter
- * about each part of the cluster, so the rules here only decide which part is to blame. They return null if the task has
- * reasons of its own. `ordinal` is the index of the event's trace record.
+ * about each part of the cluster, so the rules here only decide which part is to blame. They return null if the task
+ * has reasons of its own. `ordinal` is the index of the event's trace record.
  */
 import type { Task } from '../../history/types.ts'
 import { endCauseOf, isKilledOnReturn, taskStepAt } from '../facts.ts'
@@ -43,7 +43,7 @@ export function findFaultChapter(scan: Scan, task: Task, ordinal: number): Chapt
  * the cause. That may be the return of another agent, since the scheduler may kill the replacement instead.
  */
 function chapterOfReturn({ latest }: Scan, { agent, framework }: Task): ChapterLog | null {
-  return newestOf(latest.about('agent', agent), latest.aboutMasterOr('framework', framework), latest.agentReturn)
+  return newestOf(latest.about('agent', agent), latest.aboutMasterOr('framework', framework), latest.agentReturnChapter)
 }
 
 /** A kill that was decided while the task was unreachable is carried out when its agent is repaired. */

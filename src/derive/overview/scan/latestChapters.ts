@@ -44,13 +44,13 @@ export class LatestChapters {
   /** The chapter that last got an action with an effect, or an event of the master, an agent or a framework. */
   sideEffectChapter: ChapterLog | null = null
   /** The latest action on the master, such as a crash or a restart. */
-  masterAction: ChapterLog | null = null
+  masterChapter: ChapterLog | null = null
   /** The latest change of a role's weight or quota. */
-  roleChange: ChapterLog | null = null
+  roleChangeChapter: ChapterLog | null = null
   /** The latest chapter in which agents or frameworks joined without an action. */
-  join: ChapterLog | null = null
+  joinChapter: ChapterLog | null = null
   /** The chapter in which an agent last came back from an outage. */
-  agentReturn: ChapterLog | null = null
+  agentReturnChapter: ChapterLog | null = null
   /** By framework: an action that answers an offer by hand, until that offer is made. */
   readonly manualAnswerChapters = new Map<string, ChapterLog>()
   /** By call type and framework: the chapter that collects an outside scheduler's routine calls. */
@@ -70,6 +70,6 @@ export class LatestChapters {
 
   /** What happens between the master and an agent or a framework may be due to either side. */
   aboutMasterOr(kind: MemberKind, id: string): ChapterLog | null {
-    return newestOf(this.about(kind, id), this.masterAction)
+    return newestOf(this.about(kind, id), this.masterChapter)
   }
 }

@@ -1,34 +1,59 @@
 /**
  * Sorts the steps of a launch into the Overview's chapters, from the ACCEPT until the executor gets the task. `ordinal`
- * is the index of the trace record being read, `topic` a task's app or job, and `round` the message with the accepted
- * offer. If several chapters show an event, the playback's Next button skips it in all but one (`isSkippedByNext`).
+ * is the index of the trace record being read, and `round` the message with the accepted offer. If several chapters
+ * show an event, the playback's Next button skips it in all but one (`isSkippedByNext`).
  */
 import type { MessageBodies } from '#model/messages/bodies.ts'
 import type { Operation } from '#model/messages/objects.ts'
 import { appOfId } from '#model/taskOwner.ts'
 import { stateChangeAt } from '../../history/records.ts'
-import { unplacedCountAt } from '../context.ts'
+import { unplacedCountAt } from '../facts.ts'
 import { LAUNCH_STEP } from '../launchStep.ts'
-import { addEvent, beginNextChapter, isOver, type NewEvent } from './chapters.ts'
+import { beginNextChapter } from './chapters.ts'
 import type { OfferRound } from './offers.ts'
 import type { Scan } from './scan.ts'
 import { addLaunchEvent, type TaskEvent } from './taskEvents.ts'
 import { findTaskOnAgent, tasksOfExecutorMachine } from './tasks.ts'
-import type { ChapterLog, Topic } from './types.ts'
+import type { ChapterLog, NewEvent, WorkloadLog } from './types.ts'
 
 /** The id of a Marathon instance, such as `db.instance-UUID`. */
 const INSTANCE_ID = /[\w.-]+\.(?:instance|marathon)-[0-9a-f-]{36}/
 /** The state machine of a pod's container: `…@AGENT/container:TASK`. */
 const CONTAINER_MACHINE = /@([^@/]+)\/container:(.+)$/
 
-/** Marathon writes the id of an instance into the labels of its reservations and the ids of its volumes. */
-function appOfReservation(operations: readonly Operation[]): string | null {
-  const texts = operations.flatMap((operation) => {
-    if ('volumes' in operation) return operation.volumes
-    return 'role' in operation ? Object.values(operation.labels ?? {}) : []
-  })
-  const instanceId = INSTANCE_ID.exec(texts.join(' '))?.[0]
-  return instanceId === undefined ? null : appOfId(instanceId)
+/** An ACCEPT that launches tasks. */
+export function scanLaunches(scan: Scan, ordinal: number, round?: OfferRound): void {
+  const manualChapters = manualAcceptChapters(scan, ordinal, round)
+  for (const task of scan.history.launchedBy(ordinal)) {
+    const log = scan.taskLog(task)
+    updateWorkloadForLaunch(scan, log.workload, ordinal)
+    // The caption of the run's first ACCEPT for an app introduces the terms.
+    if (log.workload.kind === 'app') scan.firstAcceptOrdinal ??= ordinal
+    // If frameworks competed for the offer, the chapter of that contest shows all steps of the launch.
+    log.contestChapter = round?.allocation.contestChapter ?? null
+    const event: TaskEvent = { ordinal, kind: 'accept', messages: [ordinal], task, ...(round && { round }) }
+    const shownIn = addLaunchEvent(scan, event)
+    for (const chapter of manualChapters)
+      if (!shownIn.includes(chapter)) chapter.addEvent({ ...event, isSkippedByNext: true })
+  }
+}
+
+/** The chapters of the actions with which the user has sent this ACCEPT, or has answered its offer by hand. */
+function manualAcceptChapters(scan: Scan, ordinal: number, round?: OfferRound): readonly ChapterLog[] {
+  const cause = scan.causes.actionChapterBehind(ordinal)
+  if (cause?.action?.do === 'call') return [cause]
+  return round?.chapters.filter(({ action }) => action?.do === 'answerOffer') ?? []
+}
+
+function updateWorkloadForLaunch(scan: Scan, workload: WorkloadLog, ordinal: number): void {
+  if (workload.kind === 'job') {
+    // The job's next task, if it has one, may need other resources.
+    workload.cachedDemand = null
+    scan.workloads.setNeedsOffers(workload, unplacedCountAt(scan, workload, ordinal) > 0)
+  }
+  // A scheduler outside the simulator does not reveal what it wants, so the launch itself begins its next chapter.
+  if (workload.kind === 'outside' && workload.chapter?.end)
+    beginNextChapter(scan, workload, ordinal, { origin: 'demand' })
 }
 
 /** An ACCEPT that launches nothing, but reserves resources or gives them back. */
@@ -40,53 +65,22 @@ export function scanReservation(
 ): void {
   const { operations, offerIds } = accept
   const app = appOfReservation(operations)
-  const appChapter = app === null ? null : scan.topics.ensure(scan.sendingFramework(ordinal), app).chapter
+  const appChapter = app === null ? null : scan.workloads.ensure(scan.sendingFramework(ordinal), app).chapter
   const kind = operations.some(({ type }) => type === 'RESERVE' || type === 'CREATE') ? 'reserve' : 'unreserve'
   const offer = round?.offers.find(({ id }) => id === offerIds[0])
   const event: NewEvent = { ordinal, kind, messages: [ordinal], subject: offer?.agent ?? '' }
-  if (appChapter) addEvent(appChapter, event)
-  for (const chapter of round?.chapters ?? []) addEvent(chapter, { ...event, isSkippedByNext: appChapter !== null })
+  if (appChapter) appChapter.addEvent(event)
+  for (const chapter of round?.chapters ?? []) chapter.addEvent({ ...event, isSkippedByNext: appChapter !== null })
 }
 
-/** The chapters of the actions with which the user has sent this ACCEPT, or has answered its offer by hand. */
-function manualAcceptChapters(scan: Scan, ordinal: number, round?: OfferRound): readonly ChapterLog[] {
-  const cause = scan.causes.actionChapterBehind(ordinal)
-  if (cause?.action?.do === 'call') return [cause]
-  return round?.chapters.filter(({ action }) => action?.do === 'answerOffer') ?? []
-}
-
-function updateTopicForLaunch(scan: Scan, topic: Topic, ordinal: number): void {
-  if (topic.kind === 'job') {
-    // The job's next task, if it has one, may need other resources.
-    topic.cachedDemand = null
-    scan.topics.setNeedsOffers(topic, unplacedCountAt(scan, topic, ordinal) > 0)
-  }
-  // A scheduler outside the simulator does not reveal what it wants, so the launch itself begins its next chapter.
-  if (topic.kind === 'outside' && topic.chapter && isOver(topic.chapter))
-    beginNextChapter(scan, topic, ordinal, { origin: 'demand' })
-}
-
-/** An ACCEPT that launches tasks. */
-export function scanLaunches(scan: Scan, ordinal: number, round?: OfferRound): void {
-  const manualChapters = manualAcceptChapters(scan, ordinal, round)
-  for (const task of scan.history.launchedBy(ordinal)) {
-    const log = scan.taskLog(task)
-    updateTopicForLaunch(scan, log.topic, ordinal)
-    // The caption of the run's first ACCEPT for an app introduces the terms.
-    if (scan.firstAccept < 0 && log.topic.kind === 'app') scan.firstAccept = ordinal
-    // If frameworks competed for the offer, the chapter of that contest shows all steps of the launch.
-    log.contestChapter = round?.contestChapter ?? null
-    const event: TaskEvent = { ordinal, kind: 'accept', messages: [ordinal], task, ...(round && { round }) }
-    const shownIn = addLaunchEvent(scan, event)
-    for (const chapter of manualChapters)
-      if (!shownIn.includes(chapter)) addEvent(chapter, { ...event, isSkippedByNext: true })
-  }
-}
-
-function taskIdsOfRunMessage({ trace }: Scan, ordinal: number): readonly string[] {
-  const isTaskGroup = /GROUP|Group/.test(trace.nameAt(ordinal)) // `LAUNCH_GROUP` or `RunTaskGroupMessage`.
-  if (!isTaskGroup) return [trace.member(ordinal, 'taskId') ?? '']
-  return (trace.body(ordinal) as MessageBodies['RunTaskGroupMessage']).taskGroup.tasks.map(({ taskId }) => taskId)
+/** Marathon writes the id of an instance into the labels of its reservations and the ids of its volumes. */
+function appOfReservation(operations: readonly Operation[]): string | null {
+  const texts = operations.flatMap((operation) => {
+    if ('volumes' in operation) return operation.volumes
+    return 'role' in operation ? Object.values(operation.labels ?? {}) : []
+  })
+  const instanceId = INSTANCE_ID.exec(texts.join(' '))?.[0]
+  return instanceId === undefined ? null : appOfId(instanceId)
 }
 
 /** The master sends a task or a task group to its agent, or the agent sends it to the executor. */
@@ -101,6 +95,12 @@ export function scanRunTask(scan: Scan, ordinal: number): void {
   }
 }
 
+function taskIdsOfRunMessage({ trace }: Scan, ordinal: number): readonly string[] {
+  const isTaskGroup = /GROUP|Group/.test(trace.nameAt(ordinal)) // `LAUNCH_GROUP` or `RunTaskGroupMessage`.
+  if (!isTaskGroup) return [trace.member(ordinal, 'taskId') ?? '']
+  return (trace.body(ordinal) as MessageBodies['RunTaskGroupMessage']).taskGroup.tasks.map(({ taskId }) => taskId)
+}
+
 /** An agent pulls the image or fetches the files of an executor. */
 export function scanExecutorPull(scan: Scan, ordinal: number): void {
   const { machine, newState } = stateChangeAt(scan.trace, ordinal)
@@ -112,6 +112,6 @@ export function scanExecutorPull(scan: Scan, ordinal: number): void {
 export function scanContainerPull(scan: Scan, ordinal: number): void {
   const { machine, newState } = stateChangeAt(scan.trace, ordinal)
   const [, agent, taskId = ''] = CONTAINER_MACHINE.exec(machine) ?? []
-  const task = scan.history.tasksWithId(taskId, ordinal).findLast((one) => one.agent === agent)
+  const task = scan.history.tasksWithId(taskId, ordinal).findLast((candidate) => candidate.agent === agent)
   if (task) addLaunchEvent(scan, { ordinal, kind: newState === 'pulling' ? 'pull' : 'fetch', task })
 }

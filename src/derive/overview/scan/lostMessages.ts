@@ -1,11 +1,10 @@
 /**
- * Shows lost, repeated and delayed messages in the Overview chapter of the fault that is to blame, such as "Cut the link
- * between agent-1 and the master". `ordinal` is the index of the trace record being read.
+ * Shows lost, repeated and delayed messages in the Overview chapter of the fault that is to blame, such as "Cut the
+ * link between agent-1 and the master". `ordinal` is the index of the trace record being read.
  */
 import { fieldOf } from '#base/json.ts'
 import { namesComponent } from '#model/roles.ts'
 import { hasEnded } from '../facts.ts'
-import { addEvent } from './chapters.ts'
 import type { ClusterEventKind } from './eventKinds.ts'
 import { linkEndOf, linkIdOf } from './latestChapters.ts'
 import type { Scan } from './scan.ts'
@@ -17,35 +16,6 @@ const TASK = 'task:'
 /** Attempts to register are shown when they are sent, whether or not they arrive. */
 const REGISTRATION = /^(?:Reregister|Register)Slave|^SUBSCRIBE$/
 
-/** `subject` is what the event's text names: the agent, or the message. */
-function showIfFault(
-  scan: Scan,
-  chapter: ChapterLog | null,
-  ordinal: number,
-  kind: ClusterEventKind,
-  subject: string,
-): void {
-  if (chapter?.kind === 'fault') addEvent(chapter, { ordinal, kind, messages: [scan.sentOrdinalOf(ordinal)], subject })
-}
-
-function latestAboutLink(scan: Scan, from: string, to: string): ChapterLog | null {
-  return scan.latest.about('link', linkIdOf(linkEndOf(scan, from), linkEndOf(scan, to)))
-}
-
-function scanLostPing(scan: Scan, ordinal: number, agent: string): void {
-  // The master sends one more ping in the instant in which it gives up, and does not count that one.
-  if (scan.isAgentInState(agent, 'unreachable', ordinal)) return
-  showIfFault(scan, scan.latest.about('agent', agent), ordinal, 'ping', agent)
-}
-
-function scanLostCheck(scan: Scan, ordinal: number, taskId: string): void {
-  const task = scan.history.tasksWithId(taskId, ordinal).findLast((one) => !hasEnded(one, ordinal))
-  const chapter = latestAboutLink(scan, scan.senderOf(ordinal), task?.agent ?? scan.receiverOf(ordinal))
-  if (!chapter) return
-  const checkId = String(fieldOf(scan.trace.body(scan.sentOrdinalOf(ordinal)), 'check'))
-  showIfFault(scan, chapter, ordinal, checkId.includes('/readiness:') ? 'readinessProbe' : 'probe', task?.agent ?? '')
-}
-
 /** A message does not arrive, because a link is cut or its receiver is down. */
 export function scanLostMessage(scan: Scan, ordinal: number): void {
   const [from, to] = [scan.senderOf(ordinal), scan.receiverOf(ordinal)]
@@ -54,6 +24,48 @@ export function scanLostMessage(scan: Scan, ordinal: number): void {
   if (to.startsWith(TASK)) return scanLostCheck(scan, ordinal, to.slice(TASK.length))
   const name = scan.trace.nameAt(ordinal)
   if (!REGISTRATION.test(name)) showIfFault(scan, latestAboutLink(scan, from, to), ordinal, 'lost', name)
+}
+
+function scanLostPing(scan: Scan, ordinal: number, agent: string): void {
+  // The master sends one more ping in the instant in which it gives up, and does not count that one.
+  if (scan.isAgentInState(agent, 'unreachable', ordinal)) return
+  showIfFault(scan, scan.latest.about('agent', agent), ordinal, 'ping', agent)
+}
+
+/** `subject` is what the event's text names: the agent, or the message. */
+function showIfFault(
+  scan: Scan,
+  chapter: ChapterLog | null,
+  ordinal: number,
+  kind: ClusterEventKind,
+  subject: string,
+): void {
+  if (chapter?.kind === 'fault') chapter.addEvent({ ordinal, kind, messages: [scan.sentOrdinalOf(ordinal)], subject })
+}
+
+function scanLostCheck(scan: Scan, ordinal: number, taskId: string): void {
+  const task = scan.history.tasksWithId(taskId, ordinal).findLast((candidate) => !hasEnded(candidate, ordinal))
+  const chapter = latestAboutLink(scan, scan.senderOf(ordinal), task?.agent ?? scan.receiverOf(ordinal))
+  if (!chapter) return
+  const checkId = String(fieldOf(scan.trace.body(scan.sentOrdinalOf(ordinal)), 'check'))
+  showIfFault(scan, chapter, ordinal, checkId.includes('/readiness:') ? 'readinessProbe' : 'probe', task?.agent ?? '')
+}
+
+function latestAboutLink(scan: Scan, from: string, to: string): ChapterLog | null {
+  return scan.latest.about('link', linkIdOf(linkEndOf(scan, from), linkEndOf(scan, to)))
+}
+
+/** Shows a message that is being sent in the chapter of the first action that waits to lose, repeat or delay it. */
+export function scanMessageFault(scan: Scan, ordinal: number): void {
+  const waiting = scan.latest.messageFaults
+  for (const fault of waiting) {
+    if (!isAimedAtMessage(scan, fault.action, ordinal)) continue
+    const subject = scan.trace.nameAt(ordinal)
+    fault.chapter.addEvent({ ordinal, kind: effectOnMessage(fault.action), messages: [ordinal], subject })
+    fault.messagesLeft -= 1
+    if (fault.messagesLeft === 0) waiting.splice(waiting.indexOf(fault), 1)
+    return
+  }
 }
 
 function isAimedAtMessage({ trace }: Scan, action: ActionBody, ordinal: number): boolean {
@@ -66,17 +78,4 @@ function isAimedAtMessage({ trace }: Scan, action: ActionBody, ordinal: number):
 function effectOnMessage(action: ActionBody): ClusterEventKind {
   if (action.do === 'loseNext') return 'lost'
   return action.do === 'duplicateNext' ? 'doubled' : 'late'
-}
-
-/** Shows a message that is being sent in the chapter of the first action that waits to lose, repeat or delay it. */
-export function scanMessageFault(scan: Scan, ordinal: number): void {
-  const waiting = scan.latest.messageFaults
-  for (const fault of waiting) {
-    if (!isAimedAtMessage(scan, fault.action, ordinal)) continue
-    const subject = scan.trace.nameAt(ordinal)
-    addEvent(fault.chapter, { ordinal, kind: effectOnMessage(fault.action), messages: [ordinal], subject })
-    fault.messagesLeft -= 1
-    if (fault.messagesLeft === 0) waiting.splice(waiting.indexOf(fault), 1)
-    return
-  }
 }

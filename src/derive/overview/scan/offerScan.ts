@@ -3,7 +3,7 @@
  * is one message with offers, together with the answers. A round is shown:
  *
  * 1. in a chapter about the competition, if several frameworks wanted offers (contests.ts);
- * 2. in the current chapter of each app or job (topic) of its framework that needs offers;
+ * 2. in the current chapter of each workload (app or job) of its framework that needs offers;
  * 3. in the chapter of an action with which the user answers one of its offers by hand;
  * 4. failing all these, only if it results from the latest action or from the start of the cluster.
  *
@@ -13,52 +13,21 @@
 import { pushTo } from '#base/collections.ts'
 import { fieldOf } from '#base/json.ts'
 import type { MessageBodies } from '#model/messages/bodies.ts'
-import { unplacedCountAt } from '../context.ts'
-import { addEvent, isBegunByUser, markChanged, msSinceLastEvent, promotePendingChapter } from './chapters.ts'
+import { unplacedCountAt } from '../facts.ts'
+import { chapterForEvent, msSinceLastEvent } from './chapters.ts'
 import { chapterActiveNow, isClusterStarting, roleChangeChapterBehind } from './cluster.ts'
-import { USER_ATTENTION_MS, Contests, hasSeveralContenders, showRound } from './contests.ts'
+import { Contests, hasSeveralContenders, showRound, USER_ATTENTION_MS } from './contests.ts'
 import { scanLaunches, scanReservation } from './launches.ts'
-import { OfferRound } from './offers.ts'
+import { type Allocation, OfferRound } from './offers.ts'
 import type { Scan } from './scan.ts'
-import type { ChapterLog, Topic } from './types.ts'
-
-const UNCONTESTED = -1
-
-function offersAgent(round: OfferRound, agent: unknown): boolean {
-  return round.offers.some((offer) => offer.agent === agent)
-}
-
-/** Whether the user has acted on another topic since this chapter's first offer, and that chapter is still busy. */
-function hasUserMovedOn(scan: Scan, chapter: ChapterLog, ordinal: number): boolean {
-  const { actionChapter } = scan.latest
-  if (!actionChapter?.topic || msSinceLastEvent(scan, actionChapter, ordinal) >= USER_ATTENTION_MS) return false
-  const firstOffer = chapter.events.find(({ kind }) => kind === 'offer')
-  return firstOffer !== undefined && firstOffer.ordinal < actionChapter.firstOrdinal
-}
-
-function showInTopicChapter(scan: Scan, topic: Topic, round: OfferRound): void {
-  // The need for offers shows that the scheduler has accepted any pending request, whose chapter thus becomes current.
-  promotePendingChapter(scan, topic, round.sentOrdinal)
-  const { chapter } = topic
-  if (!chapter) return
-  const stopsInContestChapter = round.contestChapter !== null && !isBegunByUser(chapter)
-  const isSkippedByNext = stopsInContestChapter || hasUserMovedOn(scan, chapter, round.sentOrdinal)
-  addEvent(chapter, { ...round.toEvent(), isSkippedByNext })
-}
-
-function recordAnswer(round: OfferRound | undefined, list: 'declines' | 'accepts' | 'rescinds', ordinal: number): void {
-  if (!round) return
-  round[list].push(ordinal)
-  for (const chapter of round.chapters) markChanged(chapter, ordinal)
-}
+import type { ChapterLog, WorkloadLog } from './types.ts'
 
 export class OfferScan {
   private readonly scan: Scan
   private readonly contests: Contests
   private readonly roundsByOrdinal = new Map<number, OfferRound>()
   private readonly roundsByFramework = new Map<string, OfferRound[]>()
-  /** The ordinal of the allocator's latest run if frameworks competed in it, or else `UNCONTESTED`. */
-  private allocationOrdinal = UNCONTESTED
+  private latestAllocation: Allocation = { ordinal: 0, isContested: false, rounds: [], contestChapter: null }
   /** The offers created since the last round. Counting them gives the next round's size without decoding it. */
   private unsentOffers = 0
 
@@ -68,7 +37,8 @@ export class OfferScan {
   }
 
   onAllocation(ordinal: number): void {
-    this.allocationOrdinal = hasSeveralContenders(this.scan, ordinal) ? ordinal : UNCONTESTED
+    const isContested = hasSeveralContenders(this.scan, ordinal)
+    this.latestAllocation = { ordinal, isContested, rounds: [], contestChapter: null }
   }
 
   onOfferCreated(): void {
@@ -78,23 +48,20 @@ export class OfferScan {
   onOffers(ordinal: number): void {
     const { scan } = this
     if (scan.senderOf(ordinal) !== 'master') return
-    const round = new OfferRound(scan, ordinal, this.allocationOrdinal, this.unsentOffers)
+    const round = new OfferRound(scan, ordinal, this.latestAllocation, this.unsentOffers)
     this.unsentOffers = 0
     this.roundsByOrdinal.set(ordinal, round)
     pushTo(this.roundsByFramework, round.framework, round)
     // A BCS process is always listed as needing offers, because it may be rescheduled at any time.
-    const topics = scan.topics
+    const workloads = scan.workloads
       .needingOffers(round.framework)
-      .filter((topic) => topic.kind !== 'process' || unplacedCountAt(scan, topic, ordinal) > 0)
-    // The four cases of the header, in order. Case 1 may set `round.contestChapter`; 1 and 3 add to `round.chapters`.
-    if (round.isContested) this.contests.addRound(round, topics)
-    for (const topic of topics) showInTopicChapter(scan, topic, round)
-    const manualAnswer = scan.latest.manualAnswerChapters.get(round.framework)
-    if (manualAnswer && offersAgent(round, manualAnswer.action?.['agent'])) {
-      scan.latest.manualAnswerChapters.delete(round.framework)
-      showRound(manualAnswer, round, { isSkippedByNext: topics.length > 0 })
-    }
-    if (topics.length === 0 && round.chapters.length === 0) this.showUnneededRound(round)
+      .filter((workload) => workload.kind !== 'process' || unplacedCountAt(scan, workload, ordinal) > 0)
+    // The four cases of the header, in order.
+    if (round.allocation.isContested) this.contests.addRound(round, workloads)
+    for (const workload of workloads) showInWorkloadChapter(scan, workload, round)
+    const answerChapter = consumeManualAnswer(scan, round)
+    if (answerChapter) showRound(answerChapter, round, { isSkippedByNext: workloads.length > 0 })
+    if (!round.allocation.isContested && workloads.length === 0 && !answerChapter) this.showUnneededRound(round)
   }
 
   private showUnneededRound(round: OfferRound): void {
@@ -102,7 +69,7 @@ export class OfferScan {
     const { actionChapter } = scan.latest
     if (actionChapter && this.isFirstResultOf(actionChapter, round)) return showRound(actionChapter, round)
     if (!isClusterStarting(scan, round.sentOrdinal)) return
-    const hasHadWork = scan.chapters.some(({ topic }) => topic?.framework === round.framework)
+    const hasHadWork = scan.chapters.some(({ workload }) => workload?.framework === round.framework)
     if (!hasHadWork) showRound(scan.startChapter, round)
   }
 
@@ -113,8 +80,8 @@ export class OfferScan {
     const hasRevived = action?.['framework'] === round.framework && events.some(({ kind }) => kind === 'revive')
     if (hasRevived) return round === rounds.find(isAfterAction)
     if (action?.do !== 'addAgent') return false
-    const hasAddedAgent = (one: OfferRound): boolean => offersAgent(one, fieldOf(action['agent'], 'id'))
-    return hasAddedAgent(round) && round === rounds.find((one) => isAfterAction(one) && hasAddedAgent(one))
+    const hasAddedAgent = (other: OfferRound): boolean => offersAgent(other, fieldOf(action['agent'], 'id'))
+    return hasAddedAgent(round) && round === rounds.find((other) => isAfterAction(other) && hasAddedAgent(other))
   }
 
   private findRoundWithOffer(framework: string, offerId: string | undefined): OfferRound | undefined {
@@ -165,9 +132,43 @@ export class OfferScan {
     const chapter = chapterActiveNow(scan, ordinal) ?? roleChangeChapterBehind(scan, ordinal)
     if (chapter) {
       scan.rescindedByAction.add(ordinal)
-      addEvent(chapter, { ordinal, kind: 'rescind', messages: [ordinal], subject: framework })
+      chapter.addEvent({ ordinal, kind: 'rescind', messages: [ordinal], subject: framework })
     }
     const { offerId } = scan.trace.body(ordinal) as MessageBodies['RESCIND']
     recordAnswer(this.findRoundWithOffer(framework, offerId), 'rescinds', ordinal)
   }
+}
+
+function showInWorkloadChapter(scan: Scan, workload: WorkloadLog, round: OfferRound): void {
+  const chapter = chapterForEvent(scan, workload, round.sentOrdinal)
+  if (!chapter) return
+  const stopsInContestChapter = round.allocation.contestChapter !== null && !chapter.isBegunByUser
+  const isSkippedByNext = stopsInContestChapter || hasUserMovedOn(scan, chapter, round.sentOrdinal)
+  chapter.addEvent({ ...round.toEvent(), isSkippedByNext })
+}
+
+/** Whether the user has acted on another workload since this chapter's first offer, and still follows that action. */
+function hasUserMovedOn(scan: Scan, chapter: ChapterLog, ordinal: number): boolean {
+  const { actionChapter } = scan.latest
+  if (!actionChapter?.workload || msSinceLastEvent(scan, actionChapter, ordinal) >= USER_ATTENTION_MS) return false
+  const firstOffer = chapter.events.find(({ kind }) => kind === 'offer')
+  return firstOffer !== undefined && firstOffer.ordinal < actionChapter.firstOrdinal
+}
+
+/** The chapter of an action that has waited to answer one of these offers by hand. Each action answers only once. */
+function consumeManualAnswer({ latest }: Scan, round: OfferRound): ChapterLog | null {
+  const chapter = latest.manualAnswerChapters.get(round.framework)
+  if (!chapter || !offersAgent(round, chapter.action?.['agent'])) return null
+  latest.manualAnswerChapters.delete(round.framework)
+  return chapter
+}
+
+function offersAgent(round: OfferRound, agent: unknown): boolean {
+  return round.offers.some((offer) => offer.agent === agent)
+}
+
+function recordAnswer(round: OfferRound | undefined, list: 'declines' | 'accepts' | 'rescinds', ordinal: number): void {
+  if (!round) return
+  round[list].push(ordinal)
+  for (const chapter of round.chapters) chapter.invalidateSummary(ordinal)
 }

@@ -1,5 +1,5 @@
 /**
- * Reads what the master offers, and what an app or job (a topic) needs. A round is one message with offers to a
+ * Reads what the master offers, and what a workload (an app or job) needs. A round is one message with offers to a
  * framework, together with the answers. An ordinal is the index of a trace record.
  */
 import { lastAtMost } from '#base/search.ts'
@@ -9,10 +9,8 @@ import type { TaskSpec } from '#model/scenario/types.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { appAt } from '../../trace/seriesIndex.ts'
 import { demandOfProcess } from '../../why/processDemand.ts'
-import { toTraceMoment } from '../context.ts'
-import type { NewEvent } from './chapters.ts'
 import type { Scan } from './scan.ts'
-import type { ChapterLog, Topic } from './types.ts'
+import type { ChapterLog, NewEvent, WorkloadLog } from './types.ts'
 
 export interface OfferSummary {
   readonly id: string
@@ -20,38 +18,38 @@ export interface OfferSummary {
   readonly resources: string
 }
 
+/** One run of the allocator. */
+export interface Allocation {
+  readonly ordinal: number
+  /** Whether several frameworks wanted offers. Only then are the other fields filled. */
+  readonly isContested: boolean
+  readonly rounds: OfferRound[]
+  /** The chapter about the frameworks' competition, once one of the offers has seemed usable. */
+  contestChapter: ChapterLog | null
+}
+
 export class OfferRound {
   readonly framework: string
   readonly sentOrdinal: number
-  /** The record of the allocator's run, if frameworks competed in it; else -1. */
-  readonly allocationOrdinal: number
-  /** The number of offers. */
+  readonly allocation: Allocation
   readonly size: number
   /** The ordinals of the answers. */
   readonly declines: number[] = []
   readonly accepts: number[] = []
   readonly rescinds: number[] = []
-  /** The chapter about the frameworks' competition, once an offer of the allocation has seemed usable. */
-  contestChapter: ChapterLog | null = null
-  /** The Overview's chapters that show the round, other than those about a topic. */
+  /** The Overview's chapters that show the round, other than those about a workload. */
   readonly chapters: ChapterLog[] = []
-  /** Caches the offer ids in each of `declines`. */
-  readonly declinedIds: (readonly string[])[] = []
+  private readonly cachedIdsByDecline: (readonly string[])[] = []
   private cachedOffers: readonly OfferSummary[] | null = null
   private cachedSignature: string | null = null
   private readonly trace: TraceStore
 
-  constructor(scan: Scan, sentOrdinal: number, allocationOrdinal: number, size: number) {
+  constructor(scan: Scan, sentOrdinal: number, allocation: Allocation, offerCount: number) {
     this.trace = scan.trace
     this.framework = scan.receivingFramework(sentOrdinal)
     this.sentOrdinal = sentOrdinal
-    this.allocationOrdinal = allocationOrdinal
-    this.size = size
-  }
-
-  /** Whether frameworks competed for the offers. */
-  get isContested(): boolean {
-    return this.allocationOrdinal >= 0
+    this.allocation = allocation
+    this.size = offerCount
   }
 
   /** Decodes the message on first use; most rounds are never looked into. */
@@ -73,6 +71,15 @@ export class OfferRound {
     return lastAtMost(this[answers], ordinal) + 1
   }
 
+  /** The offers that the first `declineCount` DECLINE calls answer. */
+  declinedOffers(declineCount: number): readonly OfferSummary[] {
+    if (declineCount === this.offers.length) return this.offers
+    const idsOf = (ordinal: number, index: number): readonly string[] =>
+      (this.cachedIdsByDecline[index] ??= (this.trace.body(ordinal) as MessageBodies['DECLINE']).offerIds)
+    const ids = new Set(this.declines.slice(0, declineCount).flatMap(idsOf))
+    return this.offers.filter(({ id }) => ids.has(id))
+  }
+
   hasOpenOffers(ordinal: number): boolean {
     const answered = this.count('declines', ordinal) + this.count('accepts', ordinal) + this.count('rescinds', ordinal)
     return answered < this.size
@@ -89,9 +96,13 @@ function lastTaskIdOf({ id, count }: TaskSpec): string {
   return count === null ? id : `${id}-${count - 1}`
 }
 
-/** What one more instance of a topic needs at a record; null if only its scheduler knows. */
-export function demandAt(scan: Scan, { kind, framework, id, parts, tasks }: Topic, ordinal: number): Demand | null {
-  if (kind === 'process') return demandOfProcess(toTraceMoment(scan, ordinal), framework, id)
+/** What one more instance of a workload needs at a record; null if only its scheduler knows. */
+export function demandAt(
+  scan: Scan,
+  { kind, framework, id, parts, tasks }: WorkloadLog,
+  ordinal: number,
+): Demand | null {
+  if (kind === 'process') return demandOfProcess(scan.runAt(ordinal), framework, id)
   const scheduler = scan.frameworks.get(framework)
   if (scheduler?.kind === 'marathon')
     return demandOfApp(appAt(scan.trace, framework, id, ordinal)?.point.app, scheduler.flags)

@@ -1,18 +1,19 @@
 /**
- * The result of the scan: the single pass that sorts a trace's records into the Overview's chapters. A chapter is one
- * cause and its outcome, such as "Scale /web to 5: all running". A topic is an app or job with its series of chapters.
- * An `ordinal` is the index of a trace record. scanner.ts drives the pass. The methods read the scanned run.
+ * The result of the scan: the single pass (scanner.ts) that sorts a trace's records into the Overview's chapters. A
+ * chapter is one cause and its outcome, such as "Scale /web to 5: all running". The methods look up facts about a trace
+ * record, which is given by its index, `ordinal`.
  */
 import { baseComponentOf, type Role, roleOf } from '#model/roles.ts'
 import type { AgentSpec, FrameworkSpec, Scenario } from '#model/scenario/types.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { stepAt } from '../../history/steps.ts'
 import type { ComponentState, History, Task } from '../../history/types.ts'
+import type { TraceMoment } from '../../trace/moment.ts'
 import { LAUNCH_STEP } from '../launchStep.ts'
 import { CauseIndex } from './causes.ts'
 import { LatestChapters } from './latestChapters.ts'
-import { type TaskLog, Topics } from './topics.ts'
-import type { ChapterEnd, ChapterLog, Moment, TrackedUpdate } from './types.ts'
+import type { ChapterLog, Moment, TrackedUpdate } from './types.ts'
+import { type TaskLog, WorkloadLogs } from './workloads.ts'
 
 /** A plain launch may wait this long for an offer: Marathon takes up to 5 s to ask for one, the allocator 1 s. */
 export const NORMAL_WAIT_MS = 7000
@@ -30,22 +31,22 @@ export class Scan {
   readonly byId = new Map<string, ChapterLog>()
 
   // Three ways to find the chapter for a record: by its app or job, by its component, and by its chain of causes.
-  readonly topics: Topics = new Topics(this)
+  readonly workloads: WorkloadLogs = new WorkloadLogs(this)
   readonly latest = new LatestChapters()
   readonly causes: CauseIndex
   /** The status updates that may still be forwarded, by the ordinal of their newest message. */
   readonly updatesInFlight = new Map<number, TrackedUpdate>()
 
-  // The remaining fields hold ordinals that only the texts of chapters need.
+  // The remaining fields hold records that the texts of chapters refer to.
   /** The messages that rescind an offer because of an action or an event in the cluster, not after a timeout. */
   readonly rescindedByAction = new Set<number>()
   /** The calls with which each framework has asked for offers again. */
   readonly revives = new Map<string, number[]>()
   /** The messages with which each agent has said that it shuts down. */
   readonly unregistered = new Map<string, number[]>()
-  /** The first request to run an app and the first ACCEPT for one, whose captions introduce terms; -1 until then. */
-  firstSubmit = -1
-  firstAccept = -1
+  /** The first request to run an app and the first ACCEPT for one, whose captions introduce terms. */
+  firstSubmitOrdinal: number | null = null
+  firstAcceptOrdinal: number | null = null
 
   constructor(trace: TraceStore, scenario: Scenario, history: History) {
     this.trace = trace
@@ -76,6 +77,21 @@ export class Scan {
   /** A time, together with the last record up to it. */
   momentAtTime(atMs: number): Moment {
     return { ordinal: this.trace.ordinalAt(atMs), atMs }
+  }
+
+  /** The first record at or after a time; the trace's length if it has none. */
+  firstOrdinalAtTime(atMs: number): number {
+    return this.trace.ordinalAt(atMs - 1) + 1
+  }
+
+  /** The run at a record, or at a moment between two records, in the form that `explain` and the history take. */
+  runAt(when: number | Moment): TraceMoment {
+    const { ordinal, atMs } = typeof when === 'number' ? this.momentOfRecord(when) : when
+    return { trace: this.trace, scenario: this.scenario, ordinal, at: atMs }
+  }
+
+  isEndOfRun(ordinal: number): boolean {
+    return this.trace.typeOf(ordinal) === 'halted'
   }
 
   senderOf(ordinal: number): string {
@@ -137,26 +153,6 @@ export class Scan {
   }
 
   taskLog(task: Task): TaskLog {
-    return this.topics.ensureTaskLog(task)
+    return this.workloads.ensureTaskLog(task)
   }
-}
-
-/** One occasion on which the scan judges the state of topics. */
-export interface Check {
-  readonly scan: Scan
-  /** The record being read, from which on the conclusions are visible in playback. */
-  readonly ordinal: number
-  /** The moment that is judged: that of the record, or the one just before it. */
-  readonly moment: Moment
-  readonly isEndOfRun: boolean
-}
-
-/** The end of a chapter as it is known at a record, by default the newest; null while the chapter is under way. */
-export function chapterEndAt({ ends }: ChapterLog, ordinal = Infinity): ChapterEnd | null {
-  return ends.findLast((decision) => decision.ordinal <= ordinal)?.end ?? null
-}
-
-/** For a chapter that continues others, the first of that series; any other chapter itself. */
-export function rootChapterOf(chapter: ChapterLog): ChapterLog {
-  return chapter.root ?? chapter
 }

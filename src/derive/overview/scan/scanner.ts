@@ -1,7 +1,8 @@
 /**
  * Reads each record of a trace once, and passes it to the handlers that sort it into the Overview's chapters. They
  * collect their results in a `Scan`. Handlers are found by the name of the message, state or timer, so most records are
- * skipped without parsing their bodies. A handler gets the record's index, `ordinal`, and must not look at later records.
+ * skipped without parsing their bodies. A handler gets the record's index, `ordinal`, and must not look at later
+ * records.
  */
 import type { Scenario } from '#model/scenario/types.ts'
 import { RECORD } from '#model/trace/records.ts'
@@ -35,30 +36,90 @@ const HTTP_REQUEST = /^(?:POST|PUT|PATCH|DELETE) /
 /** An HTTP answer is named by its status code. */
 const HTTP_ANSWER = /^\d{3}$/
 
-class HandlerTable {
-  private readonly rules: readonly Rule[]
-  /** The handlers for each name, cached by the name's index in the trace's string table. */
-  private readonly cache: (readonly Handler[])[] = []
+/** Calls the handlers for the name that a record has in one of the trace's columns. */
+type Dispatch = (scan: Scan, column: Int32Array, ordinal: number) => void
 
-  constructor(rules: readonly Rule[]) {
-    this.rules = rules
+const ARRIVAL_RULES: readonly Rule[] = [
+  [HTTP_REQUEST, scanRequestArrival],
+  [['updateWeights', 'updateQuota'], scanRoleChangeArrival],
+]
+
+export class Scanner {
+  readonly scan: Scan
+  private readonly offers: OfferScan
+  /** The jobs that have no chapter yet. */
+  private readonly jobs: Job[]
+  private readonly progress: ChapterProgress
+  private readonly dispatchSent: Dispatch
+  private readonly dispatchArrival = dispatcherFor(ARRIVAL_RULES)
+  private readonly dispatchEnteredState: Dispatch
+  private readonly dispatchExitedState = dispatcherFor([[['matching'], scanLauncher]])
+  private readonly dispatchTimer = dispatcherFor([[['backoff'], scanBackoffTimer]])
+  private recordsRead = 0
+
+  constructor(trace: TraceStore, scenario: Scenario, history: History) {
+    this.scan = new Scan(trace, scenario, history)
+    this.offers = new OfferScan(this.scan)
+    this.jobs = jobsOf(scenario)
+    this.progress = new ChapterProgress(this.scan)
+    this.dispatchSent = dispatcherFor(sentMessageRules(this.offers))
+    this.dispatchEnteredState = dispatcherFor(enteredStateRules(this.offers))
   }
 
-  /** Calls the handlers for the name that a record has in one of the trace's columns. */
-  dispatch(scan: Scan, column: Int32Array, ordinal: number): void {
-    const nameIndex = column[ordinal] as number
-    const handlers = (this.cache[nameIndex] ??= this.handlersFor(scan.trace.text(nameIndex)))
-    for (const handler of handlers) handler(scan, ordinal)
+  /** Reads the records that the trace has gained since the last call. */
+  grow(): void {
+    const { scan, jobs, progress } = this
+    const { trace, scenario } = scan
+    if (this.recordsRead === trace.count) return
+    progress.onTraceGrown(this.recordsRead)
+    if (this.recordsRead === 0) {
+      const isImport = scenario.agents.some(({ agentId, tasks }) => agentId !== null || tasks.length > 0)
+      createChapter(scan, 0, { kind: isImport ? 'import' : 'start', origin: 'start', subject: null })
+    }
+    for (let ordinal = this.recordsRead; ordinal < trace.count; ordinal += 1) {
+      progress.beforeRecord(ordinal)
+      while (jobs[0] && jobs[0].dueMs <= scan.timeOf(ordinal)) beginJob(scan, jobs.shift() as Job, ordinal)
+      this.readRecord(ordinal)
+      progress.afterRecord(ordinal)
+    }
+    this.recordsRead = trace.count
   }
 
-  private handlersFor(name: string): readonly Handler[] {
-    const matching = this.rules.filter(([names]) => (names instanceof RegExp ? names.test(name) : names.includes(name)))
-    return matching.map(([, handler]) => handler)
+  private readRecord(ordinal: number): void {
+    const { scan } = this
+    // The columns `link` and `to` have these meanings only in a `state` record.
+    const { type: types, name: names, link: oldStates, to: newStates } = scan.trace
+    switch (types[ordinal]) {
+      case RECORD.sent:
+        this.dispatchSent(scan, names, ordinal)
+        return scanMessageFault(scan, ordinal)
+      case RECORD.delivered:
+        return this.dispatchArrival(scan, names, ordinal)
+      case RECORD.lost:
+        return scanLostMessage(scan, ordinal)
+      case RECORD.state:
+        this.dispatchExitedState(scan, oldStates, ordinal)
+        return this.dispatchEnteredState(scan, newStates, ordinal)
+      case RECORD.timer:
+        return this.dispatchTimer(scan, names, ordinal)
+      case RECORD.allocation:
+        return this.offers.onAllocation(ordinal)
+      case RECORD.action:
+        return scanAction(scan, ordinal)
+    }
   }
 }
 
-function messageToProcess(kind: TaskEventKind): Handler {
-  return (scan, ordinal) => scanProcessEvent(scan, ordinal, scan.receiverOf(ordinal), kind)
+function dispatcherFor(rules: readonly Rule[]): Dispatch {
+  const rulesFor = (name: string) =>
+    rules.filter(([names]) => (names instanceof RegExp ? names.test(name) : names.includes(name)))
+  /** By the name's index in the trace's string table. */
+  const cache: (readonly Handler[])[] = []
+  return (scan, column, ordinal) => {
+    const nameIndex = column[ordinal] as number
+    const handlers = (cache[nameIndex] ??= rulesFor(scan.trace.text(nameIndex)).map(([, handler]) => handler))
+    for (const handler of handlers) handler(scan, ordinal)
+  }
 }
 
 function sentMessageRules(offers: OfferScan): readonly Rule[] {
@@ -87,10 +148,9 @@ function sentMessageRules(offers: OfferScan): readonly Rule[] {
   ]
 }
 
-const ARRIVAL_RULES: readonly Rule[] = [
-  [HTTP_REQUEST, scanRequestArrival],
-  [['updateWeights', 'updateQuota'], scanRoleChangeArrival],
-]
+function messageToProcess(kind: TaskEventKind): Handler {
+  return (scan, ordinal) => scanProcessEvent(scan, ordinal, scan.receiverOf(ordinal), kind)
+}
 
 /** By the state that one of the simulator's state machines enters. The comments name that machine. */
 function enteredStateRules(offers: OfferScan): readonly Rule[] {
@@ -106,70 +166,4 @@ function enteredStateRules(offers: OfferScan): readonly Rule[] {
     [['staging.downloading'], scanDownload], // a process in the BCS daemon
     [['gone'], scanProcessExit], // a BCS process
   ]
-}
-
-export class Scanner {
-  readonly scan: Scan
-  private readonly offers: OfferScan
-  /** The jobs that have no chapter yet. */
-  private readonly jobs: Job[]
-  private readonly progress: ChapterProgress
-  private readonly sentMessages: HandlerTable
-  private readonly arrivals = new HandlerTable(ARRIVAL_RULES)
-  private readonly enteredStates: HandlerTable
-  private readonly exitedStates = new HandlerTable([[['matching'], scanLauncher]])
-  private readonly timers = new HandlerTable([[['backoff'], scanBackoffTimer]])
-  private recordsRead = 0
-
-  constructor(trace: TraceStore, scenario: Scenario, history: History) {
-    this.scan = new Scan(trace, scenario, history)
-    this.offers = new OfferScan(this.scan)
-    this.jobs = jobsOf(scenario)
-    this.progress = new ChapterProgress(this.scan)
-    this.sentMessages = new HandlerTable(sentMessageRules(this.offers))
-    this.enteredStates = new HandlerTable(enteredStateRules(this.offers))
-  }
-
-  /** Reads the records that the trace has gained since the last call. */
-  grow(): void {
-    const { scan, jobs, progress } = this
-    const { trace, scenario } = scan
-    if (this.recordsRead === trace.count) return
-    progress.onTraceGrown(this.recordsRead)
-    if (this.recordsRead === 0) {
-      const isImport = scenario.agents.some(({ agentId, tasks }) => agentId !== null || tasks.length > 0)
-      createChapter(scan, 0, { kind: isImport ? 'import' : 'start', origin: 'start', subject: null })
-    }
-    for (let ordinal = this.recordsRead; ordinal < trace.count; ordinal += 1) {
-      progress.beforeRecord(ordinal)
-      while (jobs[0] && jobs[0].dueMs <= scan.timeOf(ordinal)) beginJob(scan, jobs.shift() as Job, ordinal)
-      this.readRecord(ordinal)
-      progress.afterRecord(ordinal)
-    }
-    this.recordsRead = trace.count
-  }
-
-  private readRecord(ordinal: number): void {
-    const { scan } = this
-    // The columns `link` and `to` have these meanings only in a `state` record.
-    const { type: types, name: names, link: oldStates, to: newStates } = scan.trace
-    switch (types[ordinal]) {
-      case RECORD.sent:
-        this.sentMessages.dispatch(scan, names, ordinal)
-        return scanMessageFault(scan, ordinal)
-      case RECORD.delivered:
-        return this.arrivals.dispatch(scan, names, ordinal)
-      case RECORD.lost:
-        return scanLostMessage(scan, ordinal)
-      case RECORD.state:
-        this.exitedStates.dispatch(scan, oldStates, ordinal)
-        return this.enteredStates.dispatch(scan, newStates, ordinal)
-      case RECORD.timer:
-        return this.timers.dispatch(scan, names, ordinal)
-      case RECORD.allocation:
-        return this.offers.onAllocation(ordinal)
-      case RECORD.action:
-        return scanAction(scan, ordinal)
-    }
-  }
 }

@@ -1,53 +1,53 @@
 /**
  * Sorts the schedulers' own activity into the Overview's chapters: Marathon's launch queue, backoff and health checks,
- * and batch jobs that become due. A topic is an app or job, and `topic.chapter` its current chapter. The `children` of a
- * chapter are the chapters that follow from it. `ordinal` is the index of the trace record being read.
+ * and batch jobs that become due. The `children` of a chapter are the chapters that follow from it. `ordinal` is the
+ * index of the trace record being read.
  */
 import { baseComponentOf } from '#model/roles.ts'
 import type { Scenario, TaskSpec } from '#model/scenario/types.ts'
 import { stateChangeAt } from '../../history/records.ts'
+import { groupBy } from '../context.ts'
 import { hasEnded, versionAt } from '../facts.ts'
-import { groupBy } from '../phrases.ts'
-import { addEvent, beginNextChapter, markChanged, promotePendingChapter } from './chapters.ts'
+import { beginNextChapter, chapterForEvent } from './chapters.ts'
 import { ensureRegistrationChapter } from './cluster.ts'
 import type { Scan } from './scan.ts'
 import { addMinorTaskEvent } from './taskEvents.ts'
-import type { Topic } from './types.ts'
+import type { WorkloadLog } from './types.ts'
 
 /** Marathon's state machines for one app: `marathon/launcher:/web` and `marathon/app:/web`. */
 const APP_MACHINE = /^([^/]+)\/(?:launcher|app):(.+)$/
 
-function appOfMachine(scan: Scan, machine: string): Topic | null {
+function appOfMachine(scan: Scan, machine: string): WorkloadLog | null {
   const [, scheduler = '', id] = APP_MACHINE.exec(machine) ?? []
-  return id === undefined ? null : scan.topics.ensure(baseComponentOf(scheduler), id)
+  return id === undefined ? null : scan.workloads.ensure(baseComponentOf(scheduler), id)
 }
 
 /** Marathon's launcher for an app begins or ceases to match offers. */
 export function scanLauncher(scan: Scan, ordinal: number): void {
   const { machine, newState } = stateChangeAt(scan.trace, ordinal)
-  const topic = appOfMachine(scan, machine)
-  if (!topic) return
+  const workload = appOfMachine(scan, machine)
+  if (!workload) return
   const needsOffers = newState === 'matching'
-  scan.topics.setNeedsOffers(topic, needsOffers)
+  scan.workloads.setNeedsOffers(workload, needsOffers)
   if (!needsOffers) return
-  promotePendingChapter(scan, topic, ordinal)
-  if (topic.chapter) return markChanged(topic.chapter, ordinal)
+  const current = chapterForEvent(scan, workload, ordinal)
+  if (current) return current.invalidateSummary(ordinal)
   // No request has named this app: Marathon may have had it from the start.
-  const chapter = beginNextChapter(scan, topic, ordinal, { origin: 'demand' })
-  addEvent(chapter, { ordinal, kind: 'wants' })
+  const chapter = beginNextChapter(scan, workload, ordinal, { origin: 'demand' })
+  chapter.addEvent({ ordinal, kind: 'demand' })
   scan.causes.chapterBehind(ordinal)?.children.push(chapter)
 }
 
 export function scanBackoffTimer(scan: Scan, ordinal: number): void {
   if (scan.trace.timerEventOf(ordinal) !== 'armed') return
   const timerOwner = scan.trace.fromAt(ordinal)
-  const topic = appOfMachine(scan, timerOwner)
-  if (!topic) return
-  promotePendingChapter(scan, topic, ordinal)
+  const workload = appOfMachine(scan, timerOwner)
+  if (!workload) return
+  const current = chapterForEvent(scan, workload, ordinal)
   // Each version has its own backoff, and only that of the newest version delays a launch.
-  const newestVersion = versionAt(topic, ordinal)?.number
-  const endedOfNewest = topic.tasks.findLast((task) => task.version === newestVersion && hasEnded(task, ordinal))
-  if (topic.chapter && endedOfNewest) addEvent(topic.chapter, { ordinal, kind: 'backoff' })
+  const newestVersion = versionAt(workload, ordinal)?.number
+  const endedOfNewest = workload.tasks.findLast((task) => task.version === newestVersion && hasEnded(task, ordinal))
+  if (current && endedOfNewest) current.addEvent({ ordinal, kind: 'backoff' })
 }
 
 /** Marathon's `health_status_changed_event` or `failed_health_check_event`. Failures are taken from the latter only. */
@@ -55,10 +55,10 @@ export function scanHealthEvent(scan: Scan, ordinal: number): void {
   const { trace } = scan
   const isHealthy = trace.flag(ordinal, 'alive') === true
   if (!isHealthy && trace.nameAt(ordinal) !== 'failed_health_check_event') return
-  const topic = scan.topics.ensure(scan.sendingFramework(ordinal), trace.member(ordinal, 'appId') ?? '')
+  const workload = scan.workloads.ensure(scan.sendingFramework(ordinal), trace.member(ordinal, 'appId') ?? '')
   // Marathon calls the id of the instance `taskId` in the event of a failed check.
   const instance = trace.member(ordinal, 'instanceId') ?? trace.member(ordinal, 'taskId') ?? ''
-  const task = topic.tasks.findLast(({ id }) => id.startsWith(instance))
+  const task = workload.tasks.findLast(({ id }) => id.startsWith(instance))
   if (task) addMinorTaskEvent(scan, { ordinal, kind: isHealthy ? 'healthy' : 'unhealthy', task })
 }
 
@@ -73,11 +73,11 @@ export function beginJob(scan: Scan, { dueMs, framework, specs }: Job, ordinal: 
   // If the framework starts with this job, the chapter in which it joins must come before the job's.
   const startsWithJob = dueMs === scan.frameworks.get(framework)?.startAtMs
   const registration = startsWithJob ? ensureRegistrationChapter(scan, ordinal, 'framework', framework) : null
-  const topic = scan.topics.addJob(framework, specs)
-  scan.topics.setNeedsOffers(topic, true)
-  const chapter = beginNextChapter(scan, topic, ordinal, { origin: 'demand' })
+  const workload = scan.workloads.addJob(framework, specs)
+  scan.workloads.setNeedsOffers(workload, true)
+  const chapter = beginNextChapter(scan, workload, ordinal, { origin: 'demand' })
   // At time 0, the playback's Next button follows the start of the cluster instead.
-  addEvent(chapter, { ordinal, kind: 'wants', isSkippedByNext: dueMs === 0 })
+  chapter.addEvent({ ordinal, kind: 'demand', isSkippedByNext: dueMs === 0 })
   if (registration?.origin === 'join') registration.children.push(chapter)
 }
 

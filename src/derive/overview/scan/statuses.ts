@@ -1,20 +1,20 @@
 /**
- * Sorts status updates into the Overview's chapters. All messages (hops) of one update become a single event, whose kind
- * says what is new about the update:
+ * Sorts status updates into the Overview's chapters. All messages (hops) of one update become a single event, whose
+ * kind says what is new about the update:
  *
  *     executor → agent → master → scheduler   TASK_RUNNING            `status`: the first with this state
- *     executor → agent → master → scheduler   TASK_RUNNING, healthy   `health`, `healthFails`: a check's result
+ *     executor → agent → master → scheduler   TASK_RUNNING, healthy   `healthyUpdate` or `unhealthyUpdate`
  *     executor → agent → master → scheduler   TASK_RUNNING            `report`: the executor repeats itself
  *                agent → master → scheduler   TASK_RUNNING            `resend`: no acknowledgement came
  *                        master → scheduler   TASK_RUNNING            `confirm`: the answer to a reconciliation
  *
- * `ordinal` is the index of the trace record that sends the hop being read; `trace.member` reads a field of its message.
+ * `ordinal` is the index of the trace record that sends the hop being read; `trace.member` reads a field of its
+ * message.
  */
 import { isTerminal } from '#model/taskState.ts'
 import type { Task } from '../../history/types.ts'
 import { endCauseOf, hasEnded } from '../facts.ts'
 import { LAUNCH_STEP } from '../launchStep.ts'
-import { addEvent, markChanged } from './chapters.ts'
 import type { TaskEventKind } from './eventKinds.ts'
 import { findFaultChapter } from './faults.ts'
 import type { Scan } from './scan.ts'
@@ -31,55 +31,6 @@ const HOPS: Readonly<Record<number, UpdateHop>> = {
 }
 const PREVIOUS_HOP = { toMaster: 'toAgent', toScheduler: 'toMaster', toClient: 'toScheduler' } as const
 
-function taskOfHop(scan: Scan, hop: UpdateHop, ordinal: number): Task | undefined {
-  const id = scan.trace.member(ordinal, 'taskId') ?? ''
-  if (hop === 'toScheduler') return findFrameworkTask(scan, ordinal, scan.receivingFramework(ordinal), id)
-  return findTaskOnAgent(scan, ordinal, hop === 'toAgent' ? scan.receiverOf(ordinal) : scan.senderOf(ordinal), id)
-}
-
-/** Compares a new update with the earlier updates of its task. */
-function classifyUpdate(scan: Scan, { task, state, firstHop }: TrackedUpdate, ordinal: number): TaskEventKind {
-  const { statuses: earlier, reportedState } = scan.taskLog(task)
-  // A scheduler knows without an update that a task it has launched is staging.
-  if (firstHop === 'toScheduler') return state === reportedState || state === 'TASK_STAGING' ? 'confirm' : 'status'
-  if (!earlier.some((update) => update.state === state)) return 'status'
-  const hasAgentSentIt = earlier.some((update) => update.state === state && update.firstHop !== 'toScheduler')
-  if (firstHop === 'toMaster' && hasAgentSentIt) return 'resend'
-  // BCS reports a process that it restarts as being killed, and then as running again.
-  if (firstHop === 'toAgent' && state === 'TASK_RUNNING' && earlier.at(-1)?.state === 'TASK_KILLING') return 'status'
-  const isHealthy = scan.trace.flag(ordinal, 'healthy')
-  if (isHealthy !== undefined) return isHealthy ? 'health' : 'healthFails'
-  // An agent's update counts as resent even if only the master has reported its state so far.
-  return firstHop === 'toAgent' ? 'report' : 'resend'
-}
-
-/** A confirmation is shown only in the chapter of the repair or the call that prompted it. */
-function addConfirmation(scan: Scan, event: TaskEvent, { task, state }: TrackedUpdate): readonly ChapterLog[] {
-  const chapter = findFaultChapter(scan, task, event.ordinal)
-  if (!chapter) return []
-  // An agent that returns also lists the tasks that had ended before.
-  const isOldNews = chapter.subject === task.agent && isTerminal(state) && hasEnded(task, chapter.firstOrdinal)
-  if (isOldNews) return []
-  addEvent(chapter, event)
-  return [chapter]
-}
-
-/** Returns the chapters that got the event. */
-function addToChapters(scan: Scan, event: TaskEvent, update: TrackedUpdate): readonly ChapterLog[] {
-  const { task, state, firstHop } = update
-  if (event.kind === 'confirm') return addConfirmation(scan, event, update)
-  const isNewState = event.kind === 'status'
-  const isAliveOnAgent = isLaunchState(state) && firstHop !== 'toScheduler'
-  // Progress of a launch goes to the app's chapter, and to that about the offer which it used.
-  if (isAliveOnAgent && isNewState) return addLaunchEvent(scan, event)
-  // Any other update goes to the app's chapter, and to that of the fault behind it, if the task is in trouble.
-  const isUntroubled = isAliveOnAgent && endCauseOf(task, event.ordinal) === null
-  const fault = isUntroubled ? null : findFaultChapter(scan, task, event.ordinal)
-  // Only bad news may begin a chapter; a minor event is dropped if there is none.
-  const isBadNews = isNewState && !isLaunchState(state)
-  return isBadNews ? addTaskEvent(scan, event, fault) : addMinorTaskEvent(scan, event, fault)
-}
-
 export function scanStatusMessage(scan: Scan, ordinal: number): void {
   const hop = HOPS[scan.trace.stepOf(ordinal)]
   if (!hop) return
@@ -91,7 +42,7 @@ export function scanStatusMessage(scan: Scan, ordinal: number): void {
   const state = scan.trace.member(ordinal, 'state') ?? ''
   // An agent queues an update until the previous one is acknowledged, which breaks the chain of causes.
   const isQueued = (update: TrackedUpdate): boolean => update.state === state && update.lastHop === 'toAgent'
-  const queued = hop === 'toMaster' ? scan.taskLog(task).statuses.find(isQueued) : undefined
+  const queued = hop === 'toMaster' ? scan.taskLog(task).updates.find(isQueued) : undefined
   if (queued) addHop(scan, queued, hop, ordinal)
   else beginUpdate(scan, { task, state, firstHop: hop, lastHop: hop, messages: [], chapters: [] }, ordinal)
 }
@@ -103,15 +54,6 @@ function findForwardedUpdate(scan: Scan, hop: UpdateHop, ordinal: number): Track
   return update?.lastHop === PREVIOUS_HOP[hop] ? update : null
 }
 
-function beginUpdate(scan: Scan, update: TrackedUpdate, ordinal: number): void {
-  const { task, messages } = update
-  const kind = classifyUpdate(scan, update, ordinal)
-  scan.taskLog(task).statuses.push(update)
-  addHop(scan, update, update.firstHop, ordinal)
-  // The event shares the list of messages with the update, and so also gets the later hops.
-  update.chapters = addToChapters(scan, { ordinal, kind, messages, task, status: update }, update)
-}
-
 function addHop(scan: Scan, update: TrackedUpdate, hop: UpdateHop, ordinal: number): void {
   const previousOrdinal = update.messages.at(-1)
   if (previousOrdinal !== undefined) scan.updatesInFlight.delete(previousOrdinal)
@@ -119,5 +61,63 @@ function addHop(scan: Scan, update: TrackedUpdate, hop: UpdateHop, ordinal: numb
   update.messages.push(ordinal)
   update.lastHop = hop
   if (hop === 'toScheduler') scan.taskLog(update.task).reportedState = update.state
-  for (const chapter of update.chapters) markChanged(chapter, ordinal)
+  for (const chapter of update.chapters) chapter.invalidateSummary(ordinal)
+}
+
+function taskOfHop(scan: Scan, hop: UpdateHop, ordinal: number): Task | undefined {
+  const id = scan.trace.member(ordinal, 'taskId') ?? ''
+  if (hop === 'toScheduler') return findFrameworkTask(scan, ordinal, scan.receivingFramework(ordinal), id)
+  return findTaskOnAgent(scan, ordinal, hop === 'toAgent' ? scan.receiverOf(ordinal) : scan.senderOf(ordinal), id)
+}
+
+function beginUpdate(scan: Scan, update: TrackedUpdate, ordinal: number): void {
+  const { task, messages } = update
+  const kind = classifyUpdate(scan, update, ordinal)
+  scan.taskLog(task).updates.push(update)
+  addHop(scan, update, update.firstHop, ordinal)
+  // The event shares the list of messages with the update, and so also gets the later hops.
+  update.chapters = addToChapters(scan, { ordinal, kind, messages, task, status: update }, update)
+}
+
+/** Compares a new update with the earlier updates of its task. */
+function classifyUpdate(scan: Scan, { task, state, firstHop }: TrackedUpdate, ordinal: number): TaskEventKind {
+  const { updates: earlier, reportedState } = scan.taskLog(task)
+  // A scheduler knows without an update that a task it has launched is staging.
+  if (firstHop === 'toScheduler') return state === reportedState || state === 'TASK_STAGING' ? 'confirm' : 'status'
+  if (!earlier.some((update) => update.state === state)) return 'status'
+  const isHealthy = scan.trace.flag(ordinal, 'healthy')
+  const checkResult = isHealthy ? 'healthyUpdate' : 'unhealthyUpdate'
+  if (firstHop === 'toMaster') {
+    // The result of a check is news if only the master has reported this state so far.
+    const hasAgentSentIt = earlier.some((update) => update.state === state && update.firstHop !== 'toScheduler')
+    return hasAgentSentIt || isHealthy === undefined ? 'resend' : checkResult
+  }
+  // BCS reports a process that it restarts as being killed, and then as running again.
+  if (state === 'TASK_RUNNING' && earlier.at(-1)?.state === 'TASK_KILLING') return 'status'
+  return isHealthy === undefined ? 'report' : checkResult
+}
+
+/** Adds the update to the chapter of the task's app, and to that of its cause. Returns the chapters that got it. */
+function addToChapters(scan: Scan, event: TaskEvent, update: TrackedUpdate): readonly ChapterLog[] {
+  const { task, state, firstHop } = update
+  if (event.kind === 'confirm') return addConfirmation(scan, event, update)
+  const isNewState = event.kind === 'status'
+  const isAliveOnAgent = isLaunchState(state) && firstHop !== 'toScheduler'
+  if (isAliveOnAgent && isNewState) return addLaunchEvent(scan, event)
+  if (isAliveOnAgent && endCauseOf(task, event.ordinal) === null) return addMinorTaskEvent(scan, event)
+  // The task is or was in trouble, so the chapter of the fault behind that shows the update too.
+  const faultChapter = findFaultChapter(scan, task, event.ordinal)
+  const mayBeginChapter = isNewState && !isLaunchState(state)
+  return mayBeginChapter ? addTaskEvent(scan, event, faultChapter) : addMinorTaskEvent(scan, event, faultChapter)
+}
+
+/** A confirmation is shown only in the chapter of the repair or the call that prompted it. */
+function addConfirmation(scan: Scan, event: TaskEvent, { task, state }: TrackedUpdate): readonly ChapterLog[] {
+  const chapter = findFaultChapter(scan, task, event.ordinal)
+  if (!chapter) return []
+  // An agent that returns also lists the tasks that had ended before.
+  const isOldNews = chapter.subject === task.agent && isTerminal(state) && hasEnded(task, chapter.firstOrdinal)
+  if (isOldNews) return []
+  chapter.addEvent(event)
+  return [chapter]
 }

@@ -1,13 +1,13 @@
 /**
- * Adds the events of a task to the Overview's chapters. An event goes to the current chapter of the task's app or job
- * (`topic.chapter`), and also to the chapter of its cause, if there is one. Each function returns the chapters that got
- * the event. An ordinal is the index of a trace record.
+ * Adds the events of a task to the Overview's chapters. An event goes to the current chapter of the task's app or job,
+ * and also to the chapter of its cause, if there is one. Each function returns the chapters that got the event. An
+ * ordinal is the index of a trace record.
  */
 import type { Task } from '../../history/types.ts'
 import { isKilledOnReturn } from '../facts.ts'
-import { addEvent, beginNextChapter, isBegunByUser, isOver, type NewEvent, promotePendingChapter } from './chapters.ts'
+import { beginNextChapter, chapterForEvent } from './chapters.ts'
 import type { Scan } from './scan.ts'
-import type { ChapterLog } from './types.ts'
+import type { ChapterLog, NewEvent } from './types.ts'
 
 export type TaskEvent = NewEvent & { readonly task: Task }
 
@@ -17,32 +17,32 @@ export function isLaunchState(state: string): boolean {
 
 /** The playback's Next button must stop at an event only once, so it skips the copy in the second chapter. */
 function addTo(event: TaskEvent, main: ChapterLog, second: ChapterLog | null = null): readonly ChapterLog[] {
-  if (second) addEvent(second, { ...event, isSkippedByNext: true })
-  addEvent(main, event)
+  if (second) second.addEvent({ ...event, isSkippedByNext: true })
+  main.addEvent(event)
   return second ? [main, second] : [main]
 }
 
 /** A step of a task's launch. If frameworks competed for the task's offer, the chapter of that contest shows it too. */
 export function addLaunchEvent(scan: Scan, event: TaskEvent): readonly ChapterLog[] {
-  const { topic, contestChapter } = scan.taskLog(event.task)
-  promotePendingChapter(scan, topic, event.ordinal)
-  const chapter = topic.chapter ?? beginNextChapter(scan, topic, event.ordinal, { origin: 'demand' })
+  const { workload, contestChapter } = scan.taskLog(event.task)
+  const current = chapterForEvent(scan, workload, event.ordinal)
+  const chapter = current ?? beginNextChapter(scan, workload, event.ordinal, { origin: 'demand' })
   if (!contestChapter) return addTo(event, chapter)
   // A user who has asked for the launch follows it in the chapter of that request.
-  return isBegunByUser(chapter) ? addTo(event, chapter, contestChapter) : addTo(event, contestChapter, chapter)
+  return chapter.isBegunByUser ? addTo(event, chapter, contestChapter) : addTo(event, contestChapter, chapter)
 }
 
-/** Something that befalls a launched task, such as a kill or its end. `fault` is the chapter of the outage behind it. */
+/** What happens to a launched task, such as a kill or its end. `fault` is the chapter of the outage behind it. */
 export function addTaskEvent(scan: Scan, event: TaskEvent, fault: ChapterLog | null = null): readonly ChapterLog[] {
-  const { topic, targetedBy } = scan.taskLog(event.task)
-  promotePendingChapter(scan, topic, event.ordinal)
+  const { workload, actionChapter } = scan.taskLog(event.task)
+  const current = chapterForEvent(scan, workload, event.ordinal)
   // An action aimed at the task of an app is one of the app's own chapters. One aimed at a job's task stands apart.
-  const separateActionChapter = targetedBy?.topic === null ? targetedBy : null
+  const separateActionChapter = actionChapter?.workload === null ? actionChapter : null
   const cause = separateActionChapter ?? fault
-  if (!cause) return addTo(event, topic.chapter ?? beginNextChapter(scan, topic, event.ordinal, { origin: 'loss' }))
+  if (!cause) return addTo(event, current ?? beginNextChapter(scan, workload, event.ordinal, { origin: 'loss' }))
   // An app that has recovered is not concerned with a task that comes back only to be killed.
-  const isLeftover = topic.chapter !== null && isOver(topic.chapter) && isKilledOnReturn(event.task, event.ordinal)
-  return isLeftover ? addTo(event, cause) : addTo(event, cause, topic.chapter)
+  const isLeftover = current?.end && isKilledOnReturn(event.task, event.ordinal)
+  return isLeftover ? addTo(event, cause) : addTo(event, cause, current)
 }
 
 /** An event that needs no recovery, such as a repeated status update, and so never begins a chapter. */
@@ -51,9 +51,8 @@ export function addMinorTaskEvent(
   event: TaskEvent,
   fault: ChapterLog | null = null,
 ): readonly ChapterLog[] {
-  const { topic } = scan.taskLog(event.task)
-  promotePendingChapter(scan, topic, event.ordinal)
-  const { chapter } = topic
+  const { workload } = scan.taskLog(event.task)
+  const chapter = chapterForEvent(scan, workload, event.ordinal)
   if (!fault) return chapter ? addTo(event, chapter) : []
-  return chapter && !isOver(chapter) ? addTo(event, fault, chapter) : addTo(event, fault)
+  return chapter && !chapter.end ? addTo(event, fault, chapter) : addTo(event, fault)
 }

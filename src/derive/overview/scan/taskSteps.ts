@@ -4,43 +4,28 @@
  * - A loss is a task that stops serving although no change of its app asked for that. It usually begins a chapter.
  * - A failure is a task that ends by its own fault, whether or not it has served. Failures add up to a crash loop.
  *
- * `topic` is the task's app or job, and `topic.chapter` its current chapter. `fault` is the chapter of the outage behind
- * a loss, and `targetedBy` that of an action aimed at the task. An ordinal is the index of a trace record.
- *
- * A chapter is pending until its request shows an effect (`promotePendingChapter`). It is then under way, and gets a
- * `wait` if its topic waits long for one cause. It is over at its outcome, but a prompt failure reopens it.
+ * Both go to the current chapter of the task's workload (its app or job). An outage, such as "Crash agent-1", has a
+ * chapter of its own. An ordinal is the index of a trace record.
  */
 import { stepAt } from '../../history/steps.ts'
 import type { EndCause, Task, TaskStep } from '../../history/types.ts'
 import { schedulerConnectionCause } from '../../why/connections.ts'
-import { firstOrdinalAtTime, isAppOrProcess, toTraceMoment } from '../context.ts'
 import { endCauseOfStep, isServing, versionAt } from '../facts.ts'
-import { stableAfterMs } from '../waits.ts'
-import { beginNextChapter, isOver, markChanged, promotePendingChapter, reopenChapter } from './chapters.ts'
-import { isKind } from './eventKinds.ts'
+import { chapterForEvent, minStableRunMs } from './chapters.ts'
 import { findFaultChapter } from './faults.ts'
+import { beginChapterAtIncident, SAME_FAULT_MS } from './incidentStart.ts'
 import { linkIdOf } from './latestChapters.ts'
-import { chapterEndAt, NORMAL_WAIT_MS, type Scan } from './scan.ts'
-import { addTaskEvent, isLaunchState } from './taskEvents.ts'
-import type { ChapterEvent, ChapterLog, TaskIncident, Topic, TopicChapter } from './types.ts'
+import type { Scan } from './scan.ts'
+import { addTaskEvent } from './taskEvents.ts'
+import type { ChapterLog, TaskIncident, WorkloadChapter, WorkloadLog } from './types.ts'
 
-/** What one fault does to the tasks of an agent happens within this time. */
-export const SAME_FAULT_MS = 1000
-
-/** Kills that the chapter of a request, or of a returning agent, already tells. */
-const REQUESTED: ReadonlySet<EndCause | null> = new Set(['upgrade', 'scale', 'destroy', 'user', 'givenUp', 'surplus'])
+/** Kills that the chapter of a request, or of a returning agent, already reports. */
+const REQUESTED_KILLS = new Set<EndCause | null>(['upgrade', 'scale', 'destroy', 'user', 'givenUp', 'surplus'])
 /** `finished` is among them because the task of an app is meant to run for ever. */
-const OWN_FAULTS: ReadonlySet<EndCause | null> = new Set([
-  'failed',
-  'memory',
-  'health',
-  'overdue',
-  'invalid',
-  'finished',
-])
+const OWN_FAULTS = new Set<EndCause | null>(['failed', 'memory', 'health', 'overdue', 'invalid', 'finished'])
 
 export function scanTaskStep(scan: Scan, task: Task, step: TaskStep): void {
-  const { topic, contestChapter, targetedBy } = scan.taskLog(task)
+  const { workload, contestChapter, actionChapter } = scan.taskLog(task)
   const { ordinal } = step
   const previous = task.steps[task.steps.lastIndexOf(step) - 1]
   if (step.discrepancy !== (previous?.discrepancy ?? null)) recordDiscrepancy(scan, task, step, previous)
@@ -49,22 +34,21 @@ export function scanTaskStep(scan: Scan, task: Task, step: TaskStep): void {
     // No status update tells that a task is removed with its framework.
     if (step.end.cause === 'teardown')
       addTaskEvent(scan, { ordinal, kind: 'removedWith', task }, findFaultChapter(scan, task, ordinal))
-    if (isAppOrProcess(topic) && isOwnFault(scan, task, step)) recordFailure(scan, task, ordinal)
+    if (workload.isAppOrProcess && isOwnFault(scan, task, step)) recordFailure(scan, task, ordinal)
   }
-  // Their cached summaries are now outdated. `contestChapter` tells how the task's framework won the offer.
-  const chaptersShowingTask = [topic.chapter, contestChapter, targetedBy]
-  for (const chapter of chaptersShowingTask) if (chapter) markChanged(chapter, ordinal)
+  // Besides its workload's chapter, those about the contest for its offer and about an action on it show the task.
+  for (const chapter of [workload.chapter, contestChapter, actionChapter]) chapter?.invalidateSummary(ordinal)
 }
 
-/** A discrepancy means that the master is wrong about a task. The chapter of the agent's fault tells of it. */
+/** The master's view of a task becomes wrong, or right again. This updates the chapter about the agent's outage. */
 function recordDiscrepancy(scan: Scan, task: Task, { ordinal, atMs }: TaskStep, previous: TaskStep | undefined): void {
-  const fault = scan.latest.about('agent', task.agent)
-  if (fault?.kind !== 'fault' || !fault.action) return
+  const outage = scan.latest.about('agent', task.agent)
+  if (outage?.kind !== 'fault' || !outage.action) return
   const agentChange = stepAt(scan.history.component(task.agent)?.steps ?? [], ordinal)
   // The fault has hit the task if the master's view of it became wrong in the very instant of the agent's outage.
-  const isHitByFault = previous?.discrepancy === null && agentChange?.atMs === atMs
-  if (isHitByFault) fault.losses.push({ ordinal, task })
-  markChanged(fault, ordinal)
+  const isHitByOutage = previous?.discrepancy === null && agentChange?.atMs === atMs
+  if (isHitByOutage) outage.losses.push({ ordinal, task })
+  outage.invalidateSummary(ordinal)
 }
 
 function isLoss(scan: Scan, task: Task, step: TaskStep, previous: TaskStep): boolean {
@@ -72,106 +56,72 @@ function isLoss(scan: Scan, task: Task, step: TaskStep, previous: TaskStep): boo
   const hasServed = isServing(previous) && previous.atMs !== step.atMs
   if (!hasServed || isServing(step)) return false
   const hasCompletedWork = step.state === 'ended' && step.end.cause === 'finished' && step.end.planned
-  const isRequested = REQUESTED.has(endCauseOfStep(step)) && scan.taskLog(task).targetedBy === null
+  const isRequested = REQUESTED_KILLS.has(endCauseOfStep(step)) && scan.taskLog(task).actionChapter === null
   return !hasCompletedWork && !isRequested
 }
 
-/** Whether a task of the newest version has ended by itself although it should run, or fails its check. */
-function isOwnFault(scan: Scan, task: Task, step: TaskStep): boolean {
-  const { topic, targetedBy } = scan.taskLog(task)
-  if (targetedBy !== null || task.version < (versionAt(topic, step.ordinal)?.number ?? 0)) return false
-  if (step.state === 'ended' && step.end.planned) return false
-  return step.state === 'unhealthy' || OWN_FAULTS.has(endCauseOfStep(step))
+function recordLoss(scan: Scan, task: Task, step: TaskStep): void {
+  const { workload, actionChapter } = scan.taskLog(task)
+  const { ordinal } = step
+  const outage = outageChapterBehind(scan, task, step)
+  // The task of a job is not replaced, so there is no recovery to add to the chapter of the action or the fault.
+  const hasOtherChapter = actionChapter !== null || (outage !== null && workload.chapter === null)
+  if (!workload.isAppOrProcess && hasOtherChapter) return
+
+  let chapter = chapterForEvent(scan, workload, ordinal)
+  if (!chapter || !belongsToChapter(scan, chapter, task, step))
+    chapter = beginChapterAtIncident(scan, task, ordinal, 'loss')
+  else if (chapter.end) chapter.reopen(ordinal)
+  chapter.losses.push({ ordinal, task })
+  chapter.invalidateSummary(ordinal)
+  if (outage && workload.isAppOrProcess && !outage.children.includes(chapter)) outage.children.push(chapter)
 }
 
-function isSchedulerAway(scan: Scan, { framework }: Topic, ordinal: number): boolean {
-  return Boolean(schedulerConnectionCause(toTraceMoment(scan, ordinal), framework))
-}
-
-function faultBehindLoss(scan: Scan, task: Task, step: TaskStep): ChapterLog | null {
+function outageChapterBehind(scan: Scan, task: Task, step: TaskStep): ChapterLog | null {
   // Marathon's own health checks fail when its link to the agent is cut.
   const linkId = linkIdOf({ kind: 'agent', id: task.agent }, { kind: 'framework', id: task.framework })
   const link = scan.latest.about('link', linkId)
   return step.state === 'unhealthy' && link?.kind === 'fault' ? link : findFaultChapter(scan, task, step.ordinal)
 }
 
-/** Whether a loss is part of the story that the topic's current chapter tells. */
-function belongsToChapter(
-  scan: Scan,
-  chapter: ChapterLog,
-  task: Task,
-  step: TaskStep,
-  fault: ChapterLog | null,
-): boolean {
-  const end = chapterEndAt(chapter)
-  // A chapter under way takes any loss, but an outage must not overwrite the lasting wait that it tells.
-  if (!end) return chapter.wait === null || fault === null
+/** Whether a loss is added to the workload's current chapter, instead of beginning a new one. */
+function belongsToChapter(scan: Scan, chapter: WorkloadChapter, task: Task, step: TaskStep): boolean {
+  const isDueToOutage = outageChapterBehind(scan, task, step) !== null
+  const { end } = chapter
+  // A chapter under way takes any loss, except that an outage must not overwrite the wait that the chapter reports.
+  if (!end) return !(isDueToOutage && chapter.wait)
   const isSameIncident = chapter.origin === 'loss' && step.atMs - scan.timeOf(chapter.firstOrdinal) < SAME_FAULT_MS
   if (isSameIncident) return true
   // A failure soon after the chapter's end shows that its launch did not succeed after all.
-  const hasRunOnlyBriefly = step.atMs - end.atMs < stableAfterMs(scan, chapter, step.ordinal)
-  if (!hasRunOnlyBriefly || fault !== null) return false
-  // The executor of a pod stops the other containers before the master hears of the one that failed.
-  if (endCauseOfStep(step) === 'sibling' && !isSchedulerAway(scan, scan.taskLog(task).topic, step.ordinal)) return true
-  return isOwnFault(scan, task, step)
+  const hasRunOnlyBriefly = step.atMs - end.atMs < minStableRunMs(scan, chapter, step.ordinal)
+  if (!hasRunOnlyBriefly || isDueToOutage) return false
+  // The first sign of a pod's failure may be that its executor stops the other containers (the siblings).
+  const isPodFailing = endCauseOfStep(step) === 'sibling' && !isSchedulerAway(scan, chapter.workload, step.ordinal)
+  return isPodFailing || isOwnFault(scan, task, step)
 }
 
-function recordLoss(scan: Scan, task: Task, step: TaskStep): void {
-  const { topic, targetedBy } = scan.taskLog(task)
-  const { ordinal } = step
-  const fault = faultBehindLoss(scan, task, step)
-  // The task of a job is not replaced, so there is no recovery to add to the chapter of the action or the fault.
-  const isToldElsewhere = targetedBy !== null || (fault !== null && topic.chapter === null)
-  if (!isAppOrProcess(topic) && isToldElsewhere) return
+function isSchedulerAway(scan: Scan, { framework }: WorkloadLog, ordinal: number): boolean {
+  return Boolean(schedulerConnectionCause(scan.runAt(ordinal), framework))
+}
 
-  promotePendingChapter(scan, topic, ordinal)
-  let { chapter } = topic
-  if (!chapter || !belongsToChapter(scan, chapter, task, step, fault))
-    chapter = beginAtIncident(scan, task, ordinal, 'loss')
-  else if (isOver(chapter)) reopenChapter(chapter, ordinal)
-  chapter.losses.push({ ordinal, task })
-  markChanged(chapter, ordinal)
-  if (fault && isAppOrProcess(topic) && !fault.children.includes(chapter)) fault.children.push(chapter)
+/** Whether a task of the newest version has ended by itself although it should run, or fails its check. */
+function isOwnFault(scan: Scan, task: Task, step: TaskStep): boolean {
+  const { workload, actionChapter } = scan.taskLog(task)
+  if (actionChapter !== null || task.version < (versionAt(workload, step.ordinal)?.number ?? 0)) return false
+  if (step.state === 'ended' && step.end.planned) return false
+  return step.state === 'unhealthy' || OWN_FAULTS.has(endCauseOfStep(step))
 }
 
 function recordFailure(scan: Scan, task: Task, ordinal: number): void {
-  const { topic } = scan.taskLog(task)
-  promotePendingChapter(scan, topic, ordinal)
-  let { chapter } = topic
+  const { workload } = scan.taskLog(task)
+  let chapter = chapterForEvent(scan, workload, ordinal)
   // While the scheduler is down or cut off, that outage is the app's problem, not the failure.
-  if (!chapter || isOver(chapter) || isSchedulerAway(scan, topic, ordinal)) return
-  // A chapter that tells a lasting wait keeps to that; the failure goes into a follow-up chapter.
-  if (chapter.wait) chapter = beginAtIncident(scan, task, ordinal, 'sequel')
+  if (!chapter || chapter.end || isSchedulerAway(scan, workload, ordinal)) return
+  // The failure must not overwrite the wait that the chapter reports, so it goes into a follow-up chapter.
+  if (chapter.wait) chapter = beginChapterAtIncident(scan, task, ordinal, 'sequel')
   // The containers of a pod that fail together are one failure.
   const isSibling = ({ task: other }: TaskIncident): boolean =>
     other.instance === task.instance && other.acceptOrdinal === task.acceptOrdinal
   if (task.workload.kind !== 'pod' || !chapter.failures.some(isSibling)) chapter.failures.push({ ordinal, task })
-  markChanged(chapter, ordinal)
-}
-
-function isSignOfLoss({ kind, status }: ChapterEvent, ageMs: number): boolean {
-  if (kind === 'status' && status) return !isLaunchState(status.state)
-  if (isKind(kind, 'healthFails', 'unhealthy')) return ageMs < SAME_FAULT_MS
-  return isKind(kind, 'kill', 'processExits', 'removedWith')
-}
-
-/**
- * The master hears of a loss or failure at `ordinal`, after the kill or status update that led to it. The new chapter
- * begins at the first such record of the last few seconds, and takes those events over from the current one.
- */
-export function beginAtIncident(scan: Scan, task: Task, ordinal: number, origin: 'loss' | 'sequel'): TopicChapter {
-  const { topic } = scan.taskLog(task)
-  const { chapter } = topic
-  if (!chapter) return beginNextChapter(scan, topic, ordinal, { origin })
-  const nowMs = scan.timeOf(ordinal)
-  // The current chapter keeps the events up to its own end.
-  const lastKeptOrdinal = Math.max(
-    firstOrdinalAtTime(scan, nowMs - NORMAL_WAIT_MS),
-    chapter.ends.at(-1)?.ordinal ?? chapter.firstOrdinal,
-  )
-  const recentEvents = chapter.events.slice(chapter.events.findLastIndex((one) => one.ordinal <= lastKeptOrdinal) + 1)
-  const sign = recentEvents.find(
-    (event) => event.task === task && isSignOfLoss(event, nowMs - scan.timeOf(event.ordinal)),
-  )
-  return beginNextChapter(scan, topic, ordinal, { origin, fromOrdinal: sign?.ordinal ?? ordinal })
+  chapter.invalidateSummary(ordinal)
 }

@@ -1,0 +1,107 @@
+/**
+ * Fills the placeholders in the Overview's texts about an action of the scenario, such as "{agent} crashes". The action
+ * begins `chapter`, whose events count up to the playback position, `cursor`.
+ */
+import { fieldOf } from '#base/json.ts'
+import type { Params } from '#content/locales/words.ts'
+import { baseComponentOf } from '#model/roles.ts'
+import { shortTask } from '../../text/names.ts'
+import { capacityText } from '../../text/factText.ts'
+import { eventsUntil, type OverviewContext } from '../context.ts'
+import { endpointsOfAction } from '../scan/actionTargets.ts'
+import { appOfAction, groupOfAction } from '../scan/requests.ts'
+import type { ActionBody } from '../scan/types.ts'
+
+/**
+ * The action's own fields, such as `agent` and `role`, and readable names for what it acts on. A text uses those that
+ * apply.
+ */
+export function actionTextParams(context: OverviewContext, action: ActionBody): Params {
+  const { phrases, chapter } = context
+  const ownFields = Object.entries(action).filter(
+    (entry): entry is [string, string | number] => typeof entry[1] === 'string' || typeof entry[1] === 'number',
+  )
+  // For an action on a link or a message: its two ends.
+  const [one = '', other = ''] = endpointsOfAction(action).map((end) => endpointName(context, end))
+  return {
+    ...Object.fromEntries(ownFields),
+    name: chapter.workload?.id || appOfAction(action) || groupOfAction(action) || phrases.t('anApp'),
+    scheduler: phrases.framework(String(action['framework'])),
+    count: Number(action['instances'] ?? action['count'] ?? 1),
+    task: targetText(context, action),
+    one,
+    other,
+    ...specificParams(context, action),
+  }
+}
+
+/** The placeholders that only certain actions have. */
+function specificParams(context: OverviewContext, action: ActionBody): Params {
+  const { phrases, scan, cursor, chapter } = context
+  switch (action.do) {
+    case 'addAgent': {
+      // Agents that are added together share one chapter.
+      const additions = eventsUntil(chapter.events, cursor).filter(({ kind }) => kind === 'action')
+      const ids = additions.map(({ ordinal }) => String(fieldOf(fieldOf(scan.trace.body(ordinal), 'agent'), 'id')))
+      return { agent: phrases.agents(ids), count: ids.length }
+    }
+    case 'crashExecutor':
+      // An executor's id ends in `@AGENT`.
+      return { agent: String(action['agent'] ?? action['executor']).replace(/^.*@/, '') }
+    case 'failLaunches':
+    case 'repairLaunches': {
+      const scope = [action['app'], action['agent']].filter((part) => typeof part === 'string').join(', ')
+      return { step: phrases.tOrEmpty(`step.${String(action['step'])}`), scope: scope || phrases.t('everywhere') }
+    }
+    case 'call':
+      return { what: String(fieldOf(action['call'], 'type') ?? phrases.t('message')) }
+    case 'loseNext':
+    case 'duplicateNext':
+    case 'delayNext':
+      return {
+        what: String(action['name'] ?? phrases.t('message')),
+        time: phrases.duration(Number(action['byMs'] ?? 0)),
+      }
+    case 'deliverAt':
+      return { at: phrases.timestamp(Number(action['deliverMs'])) }
+    case 'scheduleMaintenance':
+      return { at: phrases.timestamp(Number(action['startMs'] ?? 0)) }
+    case 'setLatency':
+      return { latency: [action['latencyMs']].flat().join('–') }
+    case 'reserve':
+    case 'unreserve':
+      return { resources: resourceListText(context, action['resources']) }
+    case 'setQuota':
+      return {
+        guarantees: resourceListText(context, action['guarantees']),
+        limits: resourceListText(context, action['limits']),
+      }
+    default:
+      return {}
+  }
+}
+
+function endpointName({ phrases, scan }: OverviewContext, component: string): string {
+  const role = scan.role(component)
+  if (role === 'master') return phrases.t('master')
+  return role === 'driver' || role === 'scheduler' ? phrases.framework(baseComponentOf(component)) : component
+}
+
+/** The task that an action has hit, or else the id that the action names. */
+function targetText({ phrases, cursor, chapter }: OverviewContext, action: ActionBody): string {
+  const task = eventsUntil(chapter.events, cursor)[0]?.task
+  const wasPerformed = action.impossible === undefined
+  if (!task || !wasPerformed) return shortTask(String(action['task'] ?? action['executor']))
+  return task.app
+    ? phrases.t('instanceOf', { name: task.app, agent: task.agent })
+    : phrases.t('task', { id: task.id, count: 1 })
+}
+
+/** `cpus:2;ports:[80-80]` becomes `2 CPUs, ports:[80-80]`. */
+function resourceListText({ phrases }: OverviewContext, resources: unknown): string {
+  if (typeof resources !== 'string' || resources === '') return phrases.t('none')
+  const isPlainScalar = (part: string): boolean => /^(?:cpus|mem|disk|gpus):[\d.]+$/.test(part)
+  return phrases.words.series(
+    resources.split(';').map((part) => (isPlainScalar(part) ? capacityText(phrases.words, part) : part)),
+  )
+}

@@ -1,0 +1,100 @@
+/**
+ * Describes what an action did to tasks ("2 instances of /web are unreachable"), from the events of its chapter in the
+ * Overview. An ordinal is the index of a trace record, and `cursor` is the ordinal of the playback position.
+ */
+import { isTerminal } from '#model/taskState.ts'
+import { hasDied } from '../../history/steps.ts'
+import type { Task } from '../../history/types.ts'
+import { groupBy, type LineContext, type OverviewContext, tasksOf } from '../context.ts'
+import { endCauseOf, instanceCount, taskStepAt } from '../facts.ts'
+import { mesosStateText, updateCauseText } from '../rows/endings.ts'
+import type { ChapterEvent, TrackedUpdate } from '../scan/types.ts'
+import type { Consequence } from './line.ts'
+import { killsOfReturnedTasks } from './outages.ts'
+
+const HARMLESS_STATE = /^TASK_(?:STAGING|STARTING|RUNNING|KILLING|KILLED|FINISHED)$/
+
+interface StateChange {
+  readonly task: Task
+  /** The Mesos task state to show. */
+  readonly state: string
+  readonly ordinal: number
+  readonly update?: TrackedUpdate
+}
+
+/** The states in which the action has left tasks, as their schedulers were told: one consequence for all, or none. */
+export function statusConsequences(context: LineContext): readonly Consequence[] {
+  const { phrases } = context
+  const latest = latestChanges(context)
+  const ordinal = latest.reduce((last, change) => Math.max(last, change.ordinal), 0)
+  // The master repeats the last acknowledged state, so it may say TASK_RUNNING of a task that has died since.
+  const isStale = ({ task, state }: StateChange): boolean =>
+    state === 'TASK_RUNNING' && hasDied(taskStepAt(task, ordinal))
+  const changes = latest.filter((change) => !isStale(change))
+  // The brief text has room for one state, and prefers a terminal one.
+  const states = changes.map(({ state }) => state)
+  const mainState = states.find(isTerminal) ?? states[0]
+  if (mainState === undefined) return []
+  const clauses = clausesOf(context, changes)
+  const tasks = phrases.t('tasks', { count: states.filter((state) => state === mainState).length })
+  return [
+    {
+      kind: isTerminal(mainState) ? 'tasksEnd' : 'tasksChangeState',
+      text: clauses.join(phrases.t('semicolon')),
+      headline: clauses[0] ?? '',
+      brief: phrases.t('brief.tasks', { tasks, state: mesosStateText(context, mainState) }),
+      isTrouble: !HARMLESS_STATE.test(mainState),
+      ordinal,
+    },
+  ]
+}
+
+/** The latest change of each task, unless another of the chapter's consequences covers it. */
+function latestChanges(context: LineContext): StateChange[] {
+  const { chapter, events } = context
+  const latestByTask = new Map<Task, StateChange>()
+  for (const event of events) {
+    const change = stateChangeOf(context, event)
+    if (change) latestByTask.set(change.task, change)
+  }
+  for (const task of tasksOf(killsOfReturnedTasks(events))) latestByTask.delete(task)
+  // If the fault has cut tasks off, the chapter already says that their agent is unreachable.
+  const hasCutOffTasks = chapter.losses.length > 0
+  return [...latestByTask.values()].filter(({ state }) => !(hasCutOffTasks && state === 'TASK_UNREACHABLE'))
+}
+
+/** Null if the event tells the scheduler nothing new about a task. */
+function stateChangeOf({ scan, cursor }: OverviewContext, event: ChapterEvent): StateChange | null {
+  const { kind, task, status, messages } = event
+  if (!task) return null
+  // When the master removes a framework, it kills the tasks without sending any update.
+  if (kind === 'removedWith') return { task, state: 'TASK_KILLED', ordinal: event.ordinal }
+  if (!status || !scan.isSentToScheduler(messages, cursor)) return null
+  // `confirm`: the master repeats a known state, as in a reconciliation. A task that has ended then did so earlier.
+  const isNews = kind === 'status' || (kind === 'confirm' && !isTerminal(status.state))
+  if (!isNews) return null
+  // An old instance may return as running while an upgrade waits to kill it. We show it as being killed.
+  const awaitsKill = status.state === 'TASK_RUNNING' && endCauseOf(task, event.ordinal) === 'upgrade'
+  return { task, state: awaitsKill ? 'TASK_KILLING' : status.state, ordinal: event.ordinal, update: status }
+}
+
+/** One clause for each state. A single failed task also gets its cause. */
+function clausesOf(context: OverviewContext, changes: readonly StateChange[]): readonly string[] {
+  return [...groupBy(changes, ({ state }) => state)].map(([state, group]) => {
+    const clause = stateClause(context, state, tasksOf(group))
+    const [{ task, update }] = group
+    const isSingleFailure = changes.length === 1 && state === 'TASK_FAILED' && update
+    return isSingleFailure ? context.phrases.withDetail(clause, updateCauseText(context, task, update)) : clause
+  })
+}
+
+/** `2 instances of /web are unreachable` */
+function stateClause(context: OverviewContext, state: string, tasks: readonly Task[]): string {
+  const { phrases } = context
+  const count = instanceCount(tasks)
+  const app = tasks[0]?.app
+  const who = count === 1 && app ? phrases.t('instancesOf', { count, name: app }) : phrases.tasksAsSubject(tasks)
+  const params = { who, count, state: mesosStateText(context, state) }
+  // Some states have a verb of their own, such as "fails".
+  return phrases.tOrEmpty(`result.${state}`, params) || phrases.t('result.tasks', params)
+}

@@ -1,0 +1,28 @@
+/**
+ * Chooses the Overview chapter that is open at the playback position, `cursor`, which is a record's index (ordinal).
+ */
+import type { Scan } from './scan/scan.ts'
+import { settledAt } from './settled.ts'
+import { previousStop } from './stops.ts'
+
+/** The open chapter stays open for at least this much virtual time after one of its rows. */
+const LINGER_MS = 1000
+
+/** Chooses between the chapter of the user's latest action and the chapter whose diagram got the latest row. */
+export function defaultOpenChapter(scan: Scan, cursor: number): string | null {
+  const actionChapter = scan.chapters.findLast(
+    ({ origin, visibleFromOrdinal }) => visibleFromOrdinal <= cursor && (origin === 'action' || origin === 'start'),
+  )
+  // Each completed row is a stop. The `+ 1` includes a row that is completed at the cursor itself.
+  const lastRow = previousStop(scan, cursor + 1)
+  const rowChapter = lastRow && scan.byId.get(lastRow.chapter)
+  if (!lastRow || !rowChapter) return actionChapter?.id ?? null
+  const isActionChapterNewer = actionChapter !== undefined && actionChapter.firstOrdinal > rowChapter.firstOrdinal
+  if (!isActionChapterNewer) return rowChapter.id
+  const isActionAfterRow = actionChapter.firstOrdinal > lastRow.ordinal
+  if (isActionAfterRow) return actionChapter.id
+  // An older chapter has got a row since the action. It stays open until it has its outcome.
+  const hasLingered = scan.timeOf(cursor) - scan.timeOf(lastRow.ordinal) >= LINGER_MS
+  const isDone = hasLingered && (settledAt(scan, rowChapter) ?? Infinity) <= cursor
+  return isDone ? actionChapter.id : rowChapter.id
+}

@@ -1,0 +1,49 @@
+/**
+ * Labels the loop frame around the rows that repeat in an Overview chapter's diagram: "3 times so far". Repetitions get
+ * no rows; they are the `folded` events of the first row. A round is one offers message and its answers.
+ */
+import type { OverviewRow } from '../chapter.ts'
+import { eventsUntil, ordinalsUntil, type OverviewContext } from '../context.ts'
+import type { ChapterEvent } from '../scan/types.ts'
+import { backoffDelaysText } from './crashLoop.ts'
+import { refuseMs } from './declines.ts'
+import type { RowPlan } from './plan.ts'
+import type { RowContext } from './rowTexts.ts'
+
+/** Rows with the same `id` in the result share a frame. */
+export function repeatOf(context: RowContext, allPlans: readonly RowPlan[]): OverviewRow['repeat'] {
+  const { phrases, cursor, chapter, plan } = context
+  if (plan.foldReason === null) return null
+  if (plan.foldReason === 'unusedOffers') return repeatOfUnusedOffers(context, allPlans)
+  if (plan.foldReason === 'failedRetries') {
+    const count = eventsUntil(chapter.failures, cursor).length
+    const delays = backoffDelaysText(context)
+    const label = phrases.t(delays === '' ? 'repeat.relaunched' : 'repeat.retries', { count, delays })
+    return { id: `${chapter.id}/retries`, count, label }
+  }
+  const label = phrases.t('repeat.more', { count: plan.folded.length })
+  return { id: `${chapter.id}/${plan.id}`, count: plan.folded.length + 1, label }
+}
+
+/** The row of an offer and the row of its answer share the offer's frame. */
+function repeatOfUnusedOffers(context: RowContext, allPlans: readonly RowPlan[]): OverviewRow['repeat'] {
+  const { phrases, chapter, plan, firstEvent } = context
+  const isSameRound = ({ round }: ChapterEvent): boolean => round === firstEvent.round
+  const offerPlan = allPlans.find(({ kind, events }) => kind === 'offer' && events.some(isSameRound)) ?? plan
+  // The first offer and 3 repetitions make "4 times", even while the last decline is still to come.
+  const count = Math.max(offerPlan.folded.length, plan.folded.length) + 1
+  const id = `${chapter.id}/${offerPlan.id}`
+  const filterEndMs = awaitedFilterEndMs(context, offerPlan)
+  if (filterEndMs === null) return { id, count, label: phrases.t('repeat.times', { count }) }
+  return { id, count, label: phrases.t('repeat.due', { count, at: phrases.timestamp(filterEndMs) }) }
+}
+
+/** When the filter of the last decline expires; null unless the chapter's app or job still waits for that. */
+function awaitedFilterEndMs(context: OverviewContext, offerPlan: RowPlan): number | null {
+  const { scan, cursor, chapter } = context
+  const lastDecline = ordinalsUntil(offerPlan.folded.at(-1)?.round?.declines ?? [], cursor).at(-1)
+  if (lastDecline === undefined || !chapter.workload || chapter.nextAt(cursor)) return null
+  const endsWithOffer = eventsUntil(chapter.events, cursor).at(-1)?.kind === 'offer'
+  const filterEndMs = scan.timeOf(lastDecline) + refuseMs(context, lastDecline)
+  return endsWithOffer && filterEndMs > scan.timeOf(cursor) ? filterEndMs : null
+}

@@ -1,0 +1,41 @@
+/** Remembers which rows of an Overview chapter's diagram show each round: one offers message and its answers. */
+import { getOrAdd } from '#base/collections.ts'
+import type { EventKind } from '../scan/eventKinds.ts'
+import type { OfferRound } from '../scan/offers.ts'
+import type { RowPlan } from './plan.ts'
+
+export class RoundRows {
+  private readonly rowsByRound = new Map<OfferRound, Map<EventKind, RowPlan>>()
+  private readonly firstRoundByKey = new Map<string, OfferRound>()
+  /** Filled on first use, because decoding offers is costly. */
+  private readonly agentsByOfferRow = new Map<RowPlan, Set<string>>()
+
+  /** Notes that a row shows the round's offers, its declines, or another kind of its events. */
+  add(round: OfferRound, row: RowPlan): void {
+    getOrAdd(this.rowsByRound, round, () => new Map()).set(row.kind, row)
+  }
+
+  addMergedOffers(round: OfferRound, offerRow: RowPlan): void {
+    for (const { agent } of round.offers) this.agentsOf(offerRow).add(agent)
+  }
+
+  rowOf(round: OfferRound | undefined, kind: EventKind): RowPlan | undefined {
+    return round && this.rowsByRound.get(round)?.get(kind)
+  }
+
+  /** Rounds with the same key repeat the first of them. Returns that first round, or undefined if this is it. */
+  originalOf(round: OfferRound, key: string): OfferRound | undefined {
+    const first = getOrAdd(this.firstRoundByKey, key, () => round)
+    return first === round ? undefined : first
+  }
+
+  /** Whether each offer of a round would add another agent to the row. */
+  repeatsNoAgent(offerRow: RowPlan, { offers, size }: OfferRound): boolean {
+    const known = this.agentsOf(offerRow)
+    return new Set(offers.map(({ agent }) => agent).filter((agent) => !known.has(agent))).size === size
+  }
+
+  private agentsOf(row: RowPlan): Set<string> {
+    return getOrAdd(this.agentsByOfferRow, row, () => new Set(row.events[0].round?.offers.map(({ agent }) => agent)))
+  }
+}

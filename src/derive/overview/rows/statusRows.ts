@@ -1,0 +1,80 @@
+/**
+ * Writes the texts for a row of status updates in the Overview's sequence diagram. The row merges updates with the same
+ * state (`plan.events`). The texts `row.*` are labels, `head.*` the headlines of captions, and `tell.*` their
+ * sentences.
+ */
+import { isTerminal } from '#model/taskState.ts'
+import type { Task } from '../../history/types.ts'
+import { ordinalsUntil, type OverviewContext, unique } from '../context.ts'
+import { endCauseOfStep } from '../facts.ts'
+import { LAUNCH_STEP } from '../launchStep.ts'
+import { presentTexts } from '../phrases.ts'
+import type { ChapterEvent, TrackedUpdate } from '../scan/types.ts'
+import { quoteMesosStatus, statusReportOf, taskStepAtUpdate, updateCauseText } from './endings.ts'
+import { stillPullingText } from './pullRows.ts'
+import type { RowContext, RowTexts } from './rowTexts.ts'
+import { taskTextParams } from './taskRows.ts'
+
+const MAX_SAMPLED_UPDATES = 20
+
+export function statusRow(context: RowContext<'status'>): RowTexts {
+  const update = context.firstEvent.status as TrackedUpdate
+  const isActive = /^TASK_(?:STAGING|STARTING|RUNNING|KILLING)$/.test(update.state)
+  return isActive ? activeStatusRow(context, update) : endStatusRow(context, update)
+}
+
+/** An update about a task that is on its way or runs. */
+function activeStatusRow(context: RowContext, { state, messages }: TrackedUpdate): RowTexts {
+  const { phrases, scan, firstEvent, cursor } = context
+  const params = taskTextParams(context)
+  const headline = scan.isSentToScheduler(messages, cursor)
+    ? phrases.tOrEmpty(`head.${state}`, params) || phrases.t('head.status', params)
+    : phrases.t('head.reported', params)
+  // The master itself reports the tasks of an agent that is back.
+  const isFromMaster = scan.trace.stepOf(firstEvent.ordinal) === LAUNCH_STEP.updateToScheduler
+  const explanation = phrases.tOrEmpty(isFromMaster ? 'tell.back' : `tell.${state}`, params)
+  const mentionsSlowerTasks = state === 'TASK_RUNNING'
+  return {
+    label: phrases.t('row.statusOn', params),
+    shortLabel: phrases.t('row.status', params),
+    caption: phrases.caption(headline, mentionsSlowerTasks && stillPullingText(context), explanation),
+    dependsOnLaterEvents: mentionsSlowerTasks,
+  }
+}
+
+/** An update about a task that has ended or is out of reach. */
+function endStatusRow(context: RowContext, update: TrackedUpdate): RowTexts {
+  const { phrases, scan, firstEvent, cursor } = context
+  const { state, messages } = update
+  const params = taskTextParams(context)
+  const defaultHeadline = phrases.t(scan.isSentToScheduler(messages, cursor) ? 'head.status' : 'head.reported', params)
+  const caption = phrases.caption(
+    phrases.tOrEmpty(`head.${state}`, params) || defaultHeadline,
+    quoteMesosStatus(context, statusReportOf(context, update)),
+    phrases.tOrEmpty(`tell.${state}`, params) || (isTerminal(state) && phrases.t('tell.ended')),
+  )
+  const [label, causes] = [phrases.t('row.status', params), causesText(context)]
+  if (!isPlanned(context, firstEvent))
+    return { label: phrases.withDetail(label, causes), shortLabel: causes, caption, isTrouble: true }
+  // The row of an earlier kill has already given the cause.
+  const killMessages = scan.taskLog(firstEvent.task as Task).killMessages ?? []
+  const hasKillRow = ordinalsUntil(killMessages, firstEvent.ordinal).length > 0
+  return { label: hasKillRow ? label : phrases.withDetail(label, causes), shortLabel: label, caption }
+}
+
+/** The distinct causes of a row's updates. A row may merge thousands, so we look at only the first ones. */
+function causesText(context: RowContext): string {
+  const sample = context.plan.events.slice(0, MAX_SAMPLED_UPDATES)
+  const causes = sample.map(({ task, status }) => task && status && updateCauseText(context, task, status))
+  return context.phrases.truncatedList(unique(presentTexts(causes)))
+}
+
+/** Whether somebody wanted the end that a status update reports. */
+function isPlanned(context: OverviewContext, { task, status: update }: ChapterEvent): boolean {
+  const step = task && update && taskStepAtUpdate(context, task, update)
+  if (step?.state === 'ended') return step.end.planned
+  // The update has not reached the master, so the history has no verdict yet. An app is not meant to finish.
+  if (update?.state === 'TASK_FINISHED') return task?.workload.kind !== 'app'
+  const isKilledForOwnFault = step?.state === 'unhealthy' || /^(?:health|overdue)$/.test(endCauseOfStep(step) ?? '')
+  return update?.state === 'TASK_KILLED' && !isKilledForOwnFault
+}

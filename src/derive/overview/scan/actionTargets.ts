@@ -1,0 +1,66 @@
+/** Finds what an action of the scenario is aimed at: tasks, a workload (an app or job), or a component. */
+import { fieldOf, listOf } from '#base/json.ts'
+import { actsOn } from '#model/actions/traits.ts'
+import { canonicalPath } from '#model/marathon/ids.ts'
+import { submittedTasks } from '#model/scenario/action.ts'
+import type { ActionOf } from '#model/scenario/types.ts'
+import type { Task } from '../../history/types.ts'
+import { hasEnded } from '../facts.ts'
+import { linkEndOf } from './latestChapters.ts'
+import { appOfAction, groupOfAction } from './requests.ts'
+import type { Scan } from './scan.ts'
+import { tasksOfExecutor } from './tasks.ts'
+import type { ActionBody, WorkloadLog } from './types.ts'
+
+/** `addAgent` has a whole definition where other actions have an id. */
+export const agentIdOf = ({ agent }: ActionBody): string => String(fieldOf(agent, 'id') ?? agent)
+
+/** The components at the ends of the link or the message that an action names. */
+export function endpointsOfAction(action: ActionBody): readonly string[] {
+  // The kinds of actions name their two ends differently: `between`, `from` and `to`, or `of` and `peer`.
+  const { from, to, of, peer, message } = action
+  // A message's id is `SENDER#NUMBER`.
+  const sender = typeof message === 'string' ? message.slice(0, message.lastIndexOf('#')) : undefined
+  return [...listOf(action, 'between'), from, to, of, peer, sender].filter((end) => typeof end === 'string')
+}
+
+/** An action names tasks by their executor, or in `task`, which holds the id of a task or of a whole app. */
+export function tasksNamedBy(
+  scan: Scan,
+  { task: name, executor, framework }: ActionBody,
+  ordinal: number,
+): readonly Task[] {
+  if (typeof executor === 'string') return tasksOfExecutor(scan, ordinal, executor)
+  if (typeof name !== 'string') return []
+  let tasks = scan.history.tasksWithId(name, ordinal)
+  if (tasks.length === 0)
+    tasks = scan.workloads.all().find(({ id }) => id === name || id === canonicalPath(name))?.tasks ?? []
+  return tasks.filter((task) => !hasEnded(task, ordinal) && (!framework || task.framework === framework))
+}
+
+export function ensureWorkloadOfAction(scan: Scan, action: ActionBody, task: Task | undefined): WorkloadLog | null {
+  const { framework } = action
+  if (task) {
+    // The task of a job is not replaced, so an action on it does not interrupt the job's own chapter.
+    const { workload } = scan.taskLog(task)
+    return workload.isAppOrProcess ? workload : null
+  }
+  if (typeof framework !== 'string') return null
+  if (action.do === 'submitTasks')
+    return scan.workloads.addJob(framework, submittedTasks(action as ActionOf<'submitTasks'>))
+  const app = appOfAction(action)
+  return app === null ? null : scan.workloads.ensure(framework, app)
+}
+
+/** What an action without a workload is about: `master`, or the id of a framework, a group, an agent or an app. */
+export function idOfTarget(scan: Scan, action: ActionBody, task: Task | undefined): string | null {
+  const { agent, framework, role, app } = action
+  if (task) return task.framework
+  if (typeof framework === 'string') return groupOfAction(action) ?? framework
+  if (agent !== undefined) return agentIdOf(action)
+  if (role !== undefined || actsOn(action, 'master')) return 'master'
+  if (typeof app === 'string') return canonicalPath(app)
+  const ends = endpointsOfAction(action).map((component) => linkEndOf(scan, component))
+  const end = ends.find(({ kind }) => kind === 'agent') ?? ends.find(({ kind }) => kind === 'framework')
+  return end?.id ?? null
+}

@@ -1,0 +1,151 @@
+/**
+ * The events of one chapter of the Overview (one cause and its outcome), and what the scan of the trace has concluded
+ * about it. An ordinal is the index of a trace record, and `cursor` that of the playback position. Playback must not
+ * reveal the future, so each conclusion has a `visibleFromOrdinal`: the record that revealed it. Two chapters of one
+ * app, for example:
+ *
+ *     "Scale /web to 5"          100   the action                        `firstOrdinal`, `visibleFromOrdinal`
+ *                                104   Marathon accepts the request      `currentSinceOrdinal`
+ *                                180   five instances run                an entry of `endHistory`
+ *     "/web loses an instance"   300   an executor reports a failure     `firstOrdinal`, `currentSinceOrdinal`
+ *                                305   the master hears of the failure   `visibleFromOrdinal`
+ */
+import type { ChapterKind } from '../chapter.ts'
+import { eventsUntil } from '../context.ts'
+import { NO_MESSAGES } from './scan.ts'
+import type {
+  ActionBody,
+  ChapterEnd,
+  ChapterEvent,
+  ChapterOrigin,
+  NewEvent,
+  RecordedWait,
+  TaskIncident,
+  WorkloadLog,
+} from './types.ts'
+
+export type NewChapter = Pick<ChapterLog, 'kind' | 'origin' | 'subject'> & Partial<ChapterLog>
+
+export class ChapterLog {
+  readonly id: string
+  readonly kind: ChapterKind
+  readonly origin: ChapterOrigin
+  readonly firstOrdinal: number
+  /** Later than `firstOrdinal` if the chapter was recognized only afterwards, and backdated. */
+  readonly visibleFromOrdinal: number
+  readonly action: ActionBody | null
+  /** The id of the app, group, agent or framework that it is about, or `master`. */
+  readonly subject: string | null
+  readonly workload: WorkloadLog | null
+  /** For a sequel, the launch, change or loss that it continues. Any other chapter is its own root. */
+  readonly root: ChapterLog
+  readonly events: ChapterEvent[] = []
+  /** The records at which the chapter's one-line summary may change. */
+  readonly changeOrdinals: number[]
+  /** The chapters of the apps that it changes or harms. */
+  readonly children: ChapterLog[] = []
+  /** Tasks of the newest version that ended by themselves although they should run. */
+  readonly failures: TaskIncident[] = []
+  /** Running tasks that its workload lost, or that its fault cut off. */
+  readonly losses: TaskIncident[] = []
+  /** The newest entry counts. An `end` of null reopens the chapter, because the app ran for only a few seconds. */
+  readonly endHistory: { readonly visibleFromOrdinal: number; readonly end: ChapterEnd | null }[] = []
+  /** A chapter reports at most one cause of waiting. Another cause begins a sequel. */
+  wait: RecordedWait | null = null
+  /** Whether all instances have run at some time, but only between repeated failures. */
+  hadCrashLoop = false
+  /** Diagnose waits once the chapter is this old; null in its first seconds. */
+  diagnoseAfterMs: number | null = null
+  /** The record from which the chapter gets its workload's events; Infinity until its request is accepted. */
+  currentSinceOrdinal = Infinity
+  /** The chapter that has replaced this one as the workload's current chapter. */
+  next: ChapterLog | null = null
+
+  constructor(id: string, visibleFromOrdinal: number, fields: NewChapter) {
+    this.id = id
+    this.kind = fields.kind
+    this.origin = fields.origin
+    this.subject = fields.subject
+    this.action = fields.action ?? null
+    this.workload = fields.workload ?? null
+    this.root = fields.root ?? this
+    this.firstOrdinal = fields.firstOrdinal ?? visibleFromOrdinal
+    this.visibleFromOrdinal = visibleFromOrdinal
+    this.changeOrdinals = [visibleFromOrdinal]
+  }
+
+  /** Whether it continues its workload's previous chapter, as the launch after a long wait does. */
+  get isSequel(): boolean {
+    return this.root !== this
+  }
+
+  get isBegunByUser(): boolean {
+    return this.root.origin === 'action'
+  }
+
+  get isBackdated(): boolean {
+    return this.firstOrdinal < this.visibleFromOrdinal
+  }
+
+  /** The first record at which playback shows that this chapter has replaced the previous one. */
+  get takeoverOrdinal(): number {
+    return Math.max(this.visibleFromOrdinal, this.currentSinceOrdinal)
+  }
+
+  /** Null while it is under way. A workload's chapter still gets events after its end, until the next one begins. */
+  get end(): ChapterEnd | null {
+    return this.endHistory.at(-1)?.end ?? null
+  }
+
+  endAt(cursor: number): ChapterEnd | null {
+    return this.endHistory.findLast((entry) => entry.visibleFromOrdinal <= cursor)?.end ?? null
+  }
+
+  nextAt(cursor: number): ChapterLog | null {
+    return this.next && this.next.takeoverOrdinal <= cursor ? this.next : null
+  }
+
+  /** The events up to the cursor, without those that a backdated next chapter has taken over. */
+  ownEventsUntil(cursor: number): readonly ChapterEvent[] {
+    const next = this.nextAt(cursor)
+    return eventsUntil(this.events, next?.isBackdated ? next.firstOrdinal - 1 : cursor)
+  }
+
+  /** Returns the first failure of each attempt, up to `limit`. A task launched after that failure is a new attempt. */
+  firstFailurePerAttempt(cursor: number, limit: number): readonly TaskIncident[] {
+    const firsts: TaskIncident[] = []
+    for (const failure of this.failures) {
+      if (firsts.length === limit || failure.ordinal > cursor) break
+      if (failure.task.acceptOrdinal > (firsts.at(-1)?.ordinal ?? -Infinity)) firsts.push(failure)
+    }
+    return firsts
+  }
+
+  hasFailedRepeatedly(cursor: number): boolean {
+    return this.firstFailurePerAttempt(cursor, 2).length === 2
+  }
+
+  addEvent(event: NewEvent): void {
+    const { ordinal, kind, subject, task, status, round, sinceOrdinal } = event
+    const { messages = NO_MESSAGES, isSkippedByNext = false } = event
+    // All events get the same fields, which keeps the loops over them fast. The cast allows those that are undefined.
+    const fields = { ordinal, kind, messages, isSkippedByNext, subject, task, status, round, sinceOrdinal }
+    this.events.push(fields as ChapterEvent)
+    this.invalidateSummary(ordinal)
+  }
+
+  close(visibleFromOrdinal: number, end: ChapterEnd): void {
+    this.endHistory.push({ visibleFromOrdinal, end })
+    this.invalidateSummary(visibleFromOrdinal)
+  }
+
+  reopen(visibleFromOrdinal: number): void {
+    this.endHistory.push({ visibleFromOrdinal, end: null })
+    this.invalidateSummary(visibleFromOrdinal)
+  }
+
+  /** Notes that the summary may change at this record, so that its cached text is computed again. */
+  invalidateSummary(ordinal: number): void {
+    if ((this.changeOrdinals.at(-1) as number) < ordinal) this.changeOrdinals.push(ordinal)
+  }
+}

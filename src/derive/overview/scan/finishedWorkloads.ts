@@ -1,0 +1,45 @@
+/**
+ * Watches the workloads (apps) whose Overview chapter is over, and begins a new chapter if one does not stay as it was:
+ * its instance counts change without a request, as in a group's rollback, or its deployment hangs. An ordinal is the
+ * index of a trace record.
+ */
+import { countsAt, hasTooFewRunning } from '../facts.ts'
+import { beginNextChapter } from './chapters.ts'
+import type { Check, WorkloadLog } from './types.ts'
+import { recordHangingDeployment } from './waitChapters.ts'
+
+export class FinishedWorkloads {
+  private readonly stillDeploying = new Set<WorkloadLog>()
+  /** The first change of each workload since the last call of `beginChapters`. */
+  private readonly changeOrdinals = new Map<WorkloadLog, number>()
+
+  onChapterOver(workload: WorkloadLog, ordinal: number): void {
+    if (countsAt(workload, ordinal)?.deploying) this.stillDeploying.add(workload)
+  }
+
+  onChange(workload: WorkloadLog, ordinal: number): void {
+    if (!this.changeOrdinals.has(workload)) this.changeOrdinals.set(workload, ordinal)
+  }
+
+  beginChapters(check: Check): void {
+    for (const [workload, changeOrdinal] of this.changeOrdinals) beginIfChangedUnasked(check, workload, changeOrdinal)
+    this.changeOrdinals.clear()
+    for (const workload of this.stillDeploying) {
+      const end = workload.chapter?.end
+      const isDeploying = countsAt(workload, check.moment.ordinal)?.deploying
+      if (end?.state === 'running' && isDeploying) recordHangingDeployment(check, workload, end)
+      else this.stillDeploying.delete(workload)
+    }
+  }
+}
+
+function beginIfChangedUnasked({ scan, ordinal }: Check, workload: WorkloadLog, changeOrdinal: number): void {
+  const end = workload.chapter?.end
+  const hasUnansweredRequest = workload.pendingChapter !== null
+  if (!end || hasUnansweredRequest) return
+  const lastScanned = ordinal - 1
+  const isRescaled = countsAt(workload, lastScanned)?.wanted !== countsAt(workload, end.ordinal)?.wanted
+  if (!isRescaled && !hasTooFewRunning(workload, lastScanned)) return
+  const firstOrdinal = Math.max(changeOrdinal, end.ordinal + 1)
+  beginNextChapter(scan, workload, ordinal, { origin: 'demand', firstOrdinal }).addEvent({ ordinal, kind: 'demand' })
+}

@@ -1,0 +1,142 @@
+/**
+ * Keeps a log for each workload and each task while a trace is sorted into the Overview's chapters. A workload is a
+ * Marathon app or pod, a BCS process, a job (the tasks given to a batch scheduler at one time), or all tasks of an
+ * outside (not simulated) scheduler. Its log exists from the first request on, and is linked to its history (the type
+ * `Workload`) once the scheduler has accepted that request.
+ */
+import { getOrAdd } from '#base/collections.ts'
+import type { Demand } from '#model/demand.ts'
+import type { TaskSpec } from '#model/scenario/types.ts'
+import type { Task, Workload } from '../../history/types.ts'
+import type { Scan } from './scan.ts'
+import type { ChapterLog, JobPart, TrackedUpdate, WorkloadChapter } from './types.ts'
+
+/** Jobs and the tasks of an outside scheduler have no id of their own. */
+const NO_ID = ''
+
+export class WorkloadLog {
+  readonly kind: 'app' | 'process' | 'job' | 'outside'
+  readonly framework: string
+  /** Id of the app or process; empty otherwise. */
+  readonly id: string
+  /** Its versions and instance counts over time. Null until the scheduler has stored it; a job has one per part. */
+  history: Workload | null = null
+  /** For a job: the kinds of tasks that were submitted together. */
+  readonly parts: readonly JobPart[]
+  /** The tasks that its chapters tell about, in order of launch. */
+  readonly tasks: Task[] = []
+  /** The chapter that gets new events. */
+  chapter: WorkloadChapter | null = null
+  /** The chapter of a request that has arrived and is not answered yet. */
+  pendingChapter: WorkloadChapter | null = null
+  /** What one more instance needs, cached until the next request. */
+  cachedDemand: Demand | null = null
+
+  constructor(kind: WorkloadLog['kind'], framework: string, id: string, parts: readonly JobPart[] = []) {
+    this.kind = kind
+    this.framework = framework
+    this.id = id
+    this.parts = parts
+  }
+
+  /** Marathon's apps and BCS' processes have an id, versions and instances. Other workloads are only sets of tasks. */
+  get isAppOrProcess(): boolean {
+    return this.kind === 'app' || this.kind === 'process'
+  }
+}
+
+/** The messages about a task, and the chapters under which they are filed. */
+export class TaskLog {
+  readonly workload: WorkloadLog
+  readonly updates: TrackedUpdate[] = []
+  /** The newest state that was sent to the scheduler. */
+  reportedState: string | null = null
+  /** The messages of the newest kill. */
+  killMessages: number[] | null = null
+  /** The messages of the newest RELOAD or RESTART of a BCS process. */
+  commandMessages: number[] | null = null
+  /** The chapter of the offer among competing frameworks that launched the task. */
+  contestChapter: ChapterLog | null = null
+  /** The chapter of an action that is aimed at the task. */
+  actionChapter: ChapterLog | null = null
+
+  constructor({ acceptOrdinal, steps }: Task, workload: WorkloadLog) {
+    this.workload = workload
+    // A task of an imported cluster has no ACCEPT, and its scheduler knows its state without a status update.
+    if (acceptOrdinal < 0) this.reportedState = steps[0]?.state === 'launching' ? 'TASK_STAGING' : 'TASK_RUNNING'
+  }
+}
+
+const keyOf = (framework: string, id: string): string => `${framework} ${id}`
+
+export class WorkloadLogs {
+  /** The workloads whose chapters may have reached their outcome with the current record. progress.ts empties it. */
+  readonly dueForCheck = new Set<WorkloadLog>()
+  private readonly scan: Scan
+  private readonly jobs: WorkloadLog[] = []
+  /** All workloads but the jobs, by framework and id. */
+  private readonly byKey = new Map<string, WorkloadLog>()
+  /** The newest job with each task spec, by framework and spec id. */
+  private readonly jobsBySpec = new Map<string, { readonly job: WorkloadLog; readonly part: JobPart }>()
+  private readonly taskLogs = new Map<Task, TaskLog>()
+  private readonly needingOffersByFramework = new Map<string, Set<WorkloadLog>>()
+
+  constructor(scan: Scan) {
+    this.scan = scan
+  }
+
+  all(): readonly WorkloadLog[] {
+    return [...this.byKey.values(), ...this.jobs]
+  }
+
+  /** The log of an app, a pod or a process. `NO_ID` stands for all tasks of an outside scheduler. */
+  ensure(framework: string, id: string): WorkloadLog {
+    return getOrAdd(this.byKey, keyOf(framework, id), () => {
+      if (id === NO_ID) return new WorkloadLog('outside', framework, id)
+      return new WorkloadLog(this.scan.frameworks.get(framework)?.kind === 'bcs' ? 'process' : 'app', framework, id)
+    })
+  }
+
+  addJob(framework: string, specs: readonly TaskSpec[]): WorkloadLog {
+    const parts = specs.map((spec) => ({ spec, received: null }))
+    const job = new WorkloadLog('job', framework, NO_ID, parts)
+    this.jobs.push(job)
+    for (const part of parts) this.jobsBySpec.set(keyOf(framework, part.spec.id), { job, part })
+    return job
+  }
+
+  /** Links a workload's history to its log from the trace record `ordinal` on, and returns the log. */
+  linkHistory(history: Workload, ordinal: number): WorkloadLog {
+    const { id, kind } = history
+    const framework = this.scan.history.frameworkIdOfName(history.framework)
+    const submitted = kind === 'job' ? this.jobsBySpec.get(keyOf(framework, id)) : undefined
+    if (submitted) {
+      submitted.part.received ??= { history, ordinal }
+      return submitted.job
+    }
+    // A job whose submission the scan has not seen is treated like the tasks of an outside scheduler.
+    const isOutside = kind === 'job' || kind === 'tasks'
+    const workload = this.ensure(framework, isOutside ? NO_ID : id)
+    workload.history = history
+    return workload
+  }
+
+  /** The first call for a task adds it to its workload. An imported task has no ACCEPT and counts from record 0. */
+  ensureTaskLog(task: Task): TaskLog {
+    return getOrAdd(this.taskLogs, task, () => {
+      const workload = this.linkHistory(task.workload, Math.max(task.acceptOrdinal, 0))
+      workload.tasks.push(task)
+      return new TaskLog(task, workload)
+    })
+  }
+
+  setNeedsOffers(workload: WorkloadLog, needsOffers: boolean): void {
+    const workloads = getOrAdd(this.needingOffersByFramework, workload.framework, () => new Set())
+    if (needsOffers) workloads.add(workload)
+    else workloads.delete(workload)
+  }
+
+  needingOffers(framework: string): readonly WorkloadLog[] {
+    return [...(this.needingOffersByFramework.get(framework) ?? [])]
+  }
+}

@@ -1,0 +1,48 @@
+/** Estimates how long nothing may happen after an action on the cluster before a further consequence follows. */
+import { TRAITS } from '#model/actions/traits.ts'
+import type { EventKind } from './scan/eventKinds.ts'
+import type { Scan } from './scan/scan.ts'
+import type { ChapterLog } from './scan/types.ts'
+
+const DEFAULT_SILENCE_MS = 2500
+/** For actions such as restarts, after which components take their time to register again. */
+const LONG_SILENCE_MS = 15_000
+/** Playback does not wait for a longer failover timeout. */
+const MAX_AWAITED_FAILOVER_MS = 70_000
+/** An agent whose link is repaired may first have to miss the master's pings, and backs off before it registers. */
+const AGENT_RETURN_MS = 140_000
+
+/** `chapter` is the action's part of the Overview, and `seen` has the kinds of its events so far. */
+export function maxSilenceMs(scan: Scan, chapter: ChapterLog, seen: ReadonlySet<EventKind>): number {
+  const { action, subject: target } = chapter
+  if (!action) return DEFAULT_SILENCE_MS
+  const { master, frameworks } = scan.scenario
+  const { fault, hasLateEffects } = TRAITS[action.do]
+  const framework = frameworks.find(({ id }) => id === target)
+  const isAboutAgent = target !== null && target !== 'master' && !framework
+
+  const awaitsPingTimeouts =
+    isAboutAgent && (action.do === 'crashAgent' || fault === 'cut') && !seen.has('agentUnreachable')
+  if (awaitsPingTimeouts) return master.agentPingTimeoutMs * (master.maxAgentPingTimeouts + 1) + DEFAULT_SILENCE_MS
+
+  const awaitsAgent = isAboutAgent && action.do === 'healLink' && !seen.has('agentBack')
+  if (awaitsAgent && wasMarkedUnreachableBefore(scan, chapter)) return AGENT_RETURN_MS
+
+  const awaitsFailover = action.do === 'crashScheduler' && framework?.kind === 'batch' && !seen.has('frameworkRemoved')
+  if (awaitsFailover && framework.failoverTimeoutMs <= MAX_AWAITED_FAILOVER_MS)
+    return framework.failoverTimeoutMs + DEFAULT_SILENCE_MS
+
+  // Marathon exits when the master changes, and returns only after its supervisor's delay.
+  if (action.do === 'restartMaster' && seen.has('masterLeads') && !seen.has('frameworkBack')) {
+    const restartDelaysMs = frameworks.map((spec) => (spec.kind === 'marathon' ? spec.restartDelayMs : 0))
+    return LONG_SILENCE_MS + Math.max(0, ...restartDelaysMs)
+  }
+  return hasLateEffects ? LONG_SILENCE_MS : DEFAULT_SILENCE_MS
+}
+
+function wasMarkedUnreachableBefore(scan: Scan, chapter: ChapterLog): boolean {
+  const previous = scan.chapters.findLast(
+    (other) => other.firstOrdinal < chapter.firstOrdinal && other.subject === chapter.subject,
+  )
+  return previous?.events.some(({ kind }) => kind === 'agentUnreachable') ?? false
+}
