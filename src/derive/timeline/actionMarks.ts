@@ -8,35 +8,6 @@ import type { ItemText, Mark, SeenRun } from './types.ts'
 
 const MAX_CHANGES = 3
 
-/** The text of an update or rollback, with the version which it made; null for other actions. */
-function versionText({ history, words, ordinal }: SeenRun, actionIndex: number): ItemText | null {
-  const { action, ordinal: actionOrdinal } = history.actions[actionIndex] as UserAction
-  if (action.do !== 'updateApp' && action.do !== 'cancelDeployment') return null
-  const name = canonicalPath(String(typeof action.app === 'string' ? action.app : action.app['id']))
-  const versions = history.workload(name, action.framework)?.versions ?? []
-  // We take the first version after the action. Ordinals are record indexes; `ordinal` is the last one seen.
-  const version = versions[countStepsUntil(versions, actionOrdinal - 1)]
-  // A version after the next action may be the result of that one.
-  if (!version || version.ordinal > Math.min(ordinal, history.actions[actionIndex + 1]?.ordinal ?? Infinity))
-    return null
-  const { cause, number: n } = version
-  if (cause !== 'update' && cause !== 'rollback') return null
-  const what = words.t(`mark.${cause}`, { name, n })
-  const fields = changedFields(version).map((field) => field.name)
-  const changes = words.series(fields.slice(0, MAX_CHANGES)) + (fields.length > MAX_CHANGES ? '…' : '')
-  const detail = cause === 'update' && fields.length > 0 ? words.t('mark.changes', { what, changes }) : what
-  return { labels: [what, words.t(`mark.short.${cause}`)], detail }
-}
-
-function actionText(run: SeenRun, actionIndex: number): ItemText {
-  const { action } = run.history.actions[actionIndex] as UserAction
-  const what = run.names.action(action)
-  const short = TRAITS[action.do].kind === 'launch' ? [run.words.t('mark.short.submit')] : []
-  const isDone = action.impossible === undefined
-  const labels = isDone ? [what, ...short] : [run.words.t('mark.noEffect', { what })]
-  return (isDone && versionText(run, actionIndex)) || { labels, detail: labels[0] as string }
-}
-
 export function actionMarks(run: SeenRun): readonly Mark[] {
   const actions = stepsUntil(run.history.actions, run.ordinal).map(({ atMs, ordinal }, actionIndex): Mark => ({
     variant: 'action',
@@ -51,4 +22,34 @@ export function actionMarks(run: SeenRun): readonly Mark[] {
     text: () => ({ labels: [name], detail: name }),
   }))
   return [...actions, ...markers].sort((a, b) => a.fromMs - b.fromMs)
+}
+
+function actionText(run: SeenRun, actionIndex: number): ItemText {
+  const { action } = run.history.actions[actionIndex] as UserAction
+  const what = run.names.action(action)
+  if (action.impossible !== undefined) {
+    const noEffect = run.words.t('mark.noEffect', { what })
+    return { labels: [noEffect], detail: noEffect }
+  }
+  const labels = TRAITS[action.do].kind === 'launch' ? [what, run.words.t('mark.short.submit')] : [what]
+  return versionText(run, actionIndex) ?? { labels, detail: what }
+}
+
+/** The text of an update or rollback, with the version which it made; null for other actions. */
+function versionText({ history, words, ordinal: lastSeenOrdinal }: SeenRun, actionIndex: number): ItemText | null {
+  const { action, ordinal: actionOrdinal } = history.actions[actionIndex] as UserAction
+  if (action.do !== 'updateApp' && action.do !== 'cancelDeployment') return null
+  const name = canonicalPath(String(typeof action.app === 'string' ? action.app : action.app['id']))
+  const versions = history.workload(name, action.framework)?.versions ?? []
+  // We take the first version after the action, unless the next action came before it. Ordinals are record indexes.
+  const version = versions[countStepsUntil(versions, actionOrdinal - 1)]
+  const nextActionOrdinal = history.actions[actionIndex + 1]?.ordinal ?? Infinity
+  if (!version || version.ordinal > Math.min(lastSeenOrdinal, nextActionOrdinal)) return null
+  const { cause, number } = version
+  if (cause !== 'update' && cause !== 'rollback') return null
+  const what = words.t(`mark.${cause}`, { name, n: number })
+  const fields = changedFields(version).map((field) => field.name)
+  const changes = words.series(fields.slice(0, MAX_CHANGES)) + (fields.length > MAX_CHANGES ? '…' : '')
+  const detail = cause === 'update' && fields.length > 0 ? words.t('mark.changes', { what, changes }) : what
+  return { labels: [what, words.t(`mark.short.${cause}`)], detail }
 }

@@ -9,6 +9,8 @@ import { pairs, range, scaleLinear, sum } from 'd3'
 export type Period = readonly [fromMs: number, toMs: number]
 
 const lengthOf = ([fromMs, toMs]: Period): number => toMs - fromMs
+/** The periods between the breakpoints of the axis alternate between normal time and folds. */
+const isFold = (periodIndex: number): boolean => periodIndex % 2 === 1
 
 /** Shorter quiet periods are never folded: a user who waits for a timeout should see how long that is. */
 const MIN_QUIET_MS = 300_000
@@ -54,12 +56,14 @@ export interface TimeAxis {
 }
 
 export function timeAxis(endMs: number, folds: readonly Period[], width: number, zoom?: Period | null): TimeAxis {
-  // A piecewise linear scale whose segments alternate: even ones are normal time, odd ones are folds.
+  // A piecewise linear scale: each breakpoint has its fraction of the whole run's width.
   const breakpointsMs = [0, ...folds.flat(), endMs]
   const sharePerMs = (1 - folds.length * FOLD_SHARE) / (endMs - sum(folds, lengthOf))
+  const shares = pairs(breakpointsMs).map((period, index) =>
+    isFold(index) ? FOLD_SHARE : lengthOf(period) * sharePerMs,
+  )
   const fractions = [0]
-  for (const [k, [from, to]] of pairs(breakpointsMs).entries())
-    fractions.push((fractions[k] as number) + (k % 2 === 1 ? FOLD_SHARE : (to - from) * sharePerMs))
+  for (const share of shares) fractions.push((fractions.at(-1) as number) + share)
   const msToFraction = scaleLinear(breakpointsMs, fractions)
   const window: Period = zoom && zoom[0] < endMs ? [zoom[0], Math.min(zoom[1], endMs)] : [0, endMs]
   const fractionToPx = scaleLinear([msToFraction(window[0]), msToFraction(window[1])], [0, width])
@@ -72,15 +76,16 @@ export function windowBetween({ x, timeAt, endMs }: TimeAxis, left: number, righ
   if (right - left >= x(endMs) - x(0) - EPSILON.px) return null
   const shift = Math.max(0, x(0) - left) - Math.max(0, right - x(endMs))
   const [from, to] = [timeAt(left + shift), timeAt(right + shift)]
+  // A window that is too short grows on both sides, or only to the right at the start of the run.
   const missingMs = Math.max(0, MIN_WINDOW_MS - (to - from))
   return from < missingMs ? [from, to + missingMs] : [from - missingMs / 2, to + missingMs / 2]
 }
 
 /** Round times in the visible periods that are not folded, and the step between them. */
 export function ticksOf({ x, endMs, folds, window }: TimeAxis): readonly (readonly [ms: number, stepMs: number])[] {
-  return pairs([0, ...folds.flat(), endMs]).flatMap(([start, end], k) => {
+  return pairs([0, ...folds.flat(), endMs]).flatMap(([start, end], index) => {
     const [from, to] = [Math.max(start, window[0]), Math.min(end, window[1])]
-    if (k % 2 === 1 || from >= to) return []
+    if (isFold(index) || from >= to) return []
     const minStepMs = ((to - from) * TICK_PX) / (x(to) - x(from))
     const step = TICK_STEPS_MS.find((ms) => ms >= minStepMs) ?? Math.ceil(minStepMs / DAY_MS) * DAY_MS
     return range(Math.ceil(from / step) * step, to + EPSILON.ms, step).map((ms) => [ms, step] as const)

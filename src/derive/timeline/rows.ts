@@ -33,53 +33,29 @@ export interface Unfolding {
 
 export const FOLDED: Unfolding = { chosen: {}, isSelected: () => false, instanceRowBudget: 0 }
 
-/** Returns a test of whether a workload is one of the targets, or has its task. */
-export function matchesTargets(targets: readonly TimelineTarget[], { history }: SeenRun): Unfolding['isSelected'] {
-  return (workload) =>
-    targets.some((target) =>
-      'track' in target ? target.track === workload.id : history.task(target.task)?.workload === workload,
-    )
-}
-
-/** `track` is the id by which a lesson points at the row. */
-function plainRow(kind: TrackRow['kind'], track: string, name: string, content: () => RowContent): TrackRow {
-  return { key: rowKey(kind, track), kind, track, name, owner: null, content: once(content) }
-}
-
-/** A framework's only job has the framework's name, as in the diagram and the cluster. */
-function nameOf({ history, ordinal, names, words }: SeenRun, workload: Workload): string {
-  if (workloadOwner(workload).app !== null) return workload.id
-  const framework = names.component(workload.framework)
-  const isAlone = workloadsUntil(history, ordinal).every(
-    (one) => one === workload || one.framework !== workload.framework,
-  )
-  return isAlone ? framework : framework + words.colon + workload.id
-}
-
-function instanceRows(run: SeenRun, workload: Workload): readonly TrackRow[] {
-  const owner = workloadOwner(workload)
-  return timelineIndexOf(run.history)
-    .tasksByRowUntil(workload, run.ordinal)
-    .map((tasks, k) => {
-      const content = once(() => {
-        const seen = tasksUntil({ ...workload, tasks }, run.ordinal)
-        return { bars: seen.flatMap((task) => taskBars(run, task)), marks: seen.flatMap((task) => endMark(run, task)) }
-      })
-      const name = run.names.component(tasks[0].agent)
-      return { key: `${keyOf(workload)} ${k}`, kind: 'instance', track: workload.id, name, owner, tasks, content }
-    })
-}
-
-function isInTrouble(run: SeenRun, workload: Workload): boolean {
-  const counts = stepAt(workload.counts, run.ordinal)
-  const isShort = counts !== undefined && counts.serving < counts.wanted && run.at - counts.atMs >= LASTING_MS
-  return isShort || timelineIndexOf(run.history).hadTrouble(workload, run.ordinal)
+export function buildTimelineRows(run: SeenRun, unfolding: Unfolding): readonly TrackRow[] {
+  const { words } = run
+  const { named, rest } = namedAndRest(run, unfolding)
+  const isRestOpen = unfolding.chosen[REST_KEY] ?? false
+  const workloads = workloadRows(run, isRestOpen ? [...named, ...rest] : named, unfolding)
+  const sum = plainRow('rest', 'rest', words.t('track.rest', { count: rest.length }), () => sumContent(run, rest))
+  const shares = plainRow('shares', 'shares', words.t('track.shares'), () => ({ lines: shareLines(run) }))
+  const { above, below } = componentRows(run, unfolding)
+  return [
+    plainRow('actions', 'actions', words.t('track.actions'), () => ({ marks: actionMarks(run) })),
+    ...above,
+    ...workloads.slice(0, named.length).flat(),
+    ...(rest.length > 0 ? [{ ...sum, isOpen: isRestOpen }] : []),
+    ...workloads.slice(named.length).flat(),
+    ...below,
+    ...(run.hasShares ? [shares] : []),
+  ]
 }
 
 /** Splits workloads into those with their own row (troubled, updated, selected or among the first) and the rest. */
-function namedAndRest(run: SeenRun, { isSelected, chosen }: Unfolding): readonly [Workload[], Workload[]] {
+function namedAndRest(run: SeenRun, { isSelected, chosen }: Unfolding) {
   const all = workloadsUntil(run.history, run.ordinal)
-  if (all.length <= USUAL_WORKLOAD_ROWS) return [[...all], []]
+  if (all.length <= USUAL_WORKLOAD_ROWS) return { named: all, rest: [] }
   const index = timelineIndexOf(run.history)
   // The order of insertion is the order of the rows: trouble first, then upgrades.
   const named = new Set([
@@ -92,18 +68,13 @@ function namedAndRest(run: SeenRun, { isSelected, chosen }: Unfolding): readonly
   if (!chosen[REST_KEY]) for (const workload of all.filter(isSelected)) named.add(workload)
   const rest = all.filter((workload) => !named.has(workload))
   // A sum of one workload would save no row.
-  return rest.length === 1 ? [[...named, ...rest], []] : [[...named], rest]
+  return rest.length === 1 ? { named: [...named, ...rest], rest: [] } : { named: [...named], rest }
 }
 
-/** The rows of outages, above and below the workloads. On overflow only the last current outage is above. */
-function componentRows(run: SeenRun, { isOverflowing }: Unfolding) {
-  const all = componentsUntil(run.history, run.ordinal)
-  const isInOutage = ({ steps }: Component): boolean => (stepAt(steps, run.ordinal)?.states.length ?? 0) > 0
-  const above = isOverflowing ? all.filter(isInOutage).slice(-1) : all
-  const below = isOverflowing ? all.filter((one) => !above.includes(one)) : []
-  const rowOf = (one: Component): TrackRow =>
-    plainRow('component', one.id, run.names.component(one.id), () => ({ bars: componentBars(run, one) }))
-  return { above: above.map(rowOf), below: below.map(rowOf) }
+function isInTrouble(run: SeenRun, workload: Workload): boolean {
+  const counts = stepAt(workload.counts, run.ordinal)
+  const isShort = counts !== undefined && counts.serving < counts.wanted && run.at - counts.atMs >= LASTING_MS
+  return isShort || timelineIndexOf(run.history).hadTrouble(workload, run.ordinal)
 }
 
 /** For each workload: its row, followed by its instance rows if it is unfolded. Earlier ones use the budget first. */
@@ -124,23 +95,54 @@ function workloadRows(run: SeenRun, workloads: readonly Workload[], unfolding: U
   return groups
 }
 
-export function buildTimelineRows(run: SeenRun, unfolding: Unfolding): readonly TrackRow[] {
-  const { words } = run
-  const [named, rest] = namedAndRest(run, unfolding)
-  const isRestOpen = unfolding.chosen[REST_KEY] ?? false
-  const workloads = workloadRows(run, isRestOpen ? [...named, ...rest] : named, unfolding)
-  const sum = plainRow('rest', 'rest', words.t('track.rest', { count: rest.length }), () => sumContent(run, rest))
-  const shares = plainRow('shares', 'shares', words.t('track.shares'), () => ({ lines: shareLines(run) }))
-  const { above, below } = componentRows(run, unfolding)
-  return [
-    plainRow('actions', 'actions', words.t('track.actions'), () => ({ marks: actionMarks(run) })),
-    ...above,
-    ...workloads.slice(0, named.length).flat(),
-    ...(rest.length > 0 ? [{ ...sum, isOpen: isRestOpen }] : []),
-    ...workloads.slice(named.length).flat(),
-    ...below,
-    ...(run.hasShares ? [shares] : []),
-  ]
+function instanceRows(run: SeenRun, workload: Workload): readonly TrackRow[] {
+  const owner = workloadOwner(workload)
+  return timelineIndexOf(run.history)
+    .tasksByRowUntil(workload, run.ordinal)
+    .map((tasks, index) => {
+      const content = once(() => {
+        const seen = tasksUntil({ ...workload, tasks }, run.ordinal)
+        return { bars: seen.flatMap((task) => taskBars(run, task)), marks: seen.flatMap((task) => endMark(run, task)) }
+      })
+      const name = run.names.component(tasks[0].agent)
+      return { key: `${keyOf(workload)} ${index}`, kind: 'instance', track: workload.id, name, owner, tasks, content }
+    })
+}
+
+/** `track` is the id by which a lesson points at the row. */
+function plainRow(kind: TrackRow['kind'], track: string, name: string, content: () => RowContent): TrackRow {
+  return { key: rowKey(kind, track), kind, track, name, owner: null, content: once(content) }
+}
+
+/** A framework's only job has the framework's name, as in the diagram and the cluster. */
+function nameOf({ history, ordinal, names, words }: SeenRun, workload: Workload): string {
+  if (workloadOwner(workload).app !== null) return workload.id
+  const framework = names.component(workload.framework)
+  const isAlone = workloadsUntil(history, ordinal).every(
+    (other) => other === workload || other.framework !== workload.framework,
+  )
+  return isAlone ? framework : framework + words.colon + workload.id
+}
+
+/** The rows of outages, above and below the workloads. On overflow only the last current outage is above. */
+function componentRows(run: SeenRun, { isOverflowing }: Unfolding) {
+  const all = componentsUntil(run.history, run.ordinal)
+  const isInOutage = ({ steps }: Component): boolean => (stepAt(steps, run.ordinal)?.states.length ?? 0) > 0
+  const above = isOverflowing ? all.filter(isInOutage).slice(-1) : all
+  const below = isOverflowing ? all.filter((component) => !above.includes(component)) : []
+  const rowOf = (component: Component): TrackRow =>
+    plainRow('component', component.id, run.names.component(component.id), () => ({
+      bars: componentBars(run, component),
+    }))
+  return { above: above.map(rowOf), below: below.map(rowOf) }
+}
+
+/** Returns a test of whether a workload is one of the targets, or has its task. */
+export function matchesTargets(targets: readonly TimelineTarget[], { history }: SeenRun): Unfolding['isSelected'] {
+  return (workload) =>
+    targets.some((target) =>
+      'track' in target ? target.track === workload.id : history.task(target.task)?.workload === workload,
+    )
 }
 
 /** The rows of one side of a comparison, under its name. Both sides unfold together: they have the same choices. */
@@ -152,8 +154,9 @@ export function sideRows(run: SeenRun, unfolding: Unfolding, branchId: string, n
 /** Every row, unfolded, for the table. */
 export function* allRows(run: SeenRun): Generator<TrackRow> {
   yield* buildTimelineRows(run, FOLDED).filter(({ kind }) => kind !== 'workload' && kind !== 'rest')
-  for (const workload of namedAndRest(run, FOLDED).flat()) {
-    // The instance rows list the failures.
+  const { named, rest } = namedAndRest(run, FOLDED)
+  for (const workload of [...named, ...rest]) {
+    // The marks of failures are left out, because the instance rows list them.
     const withoutMarks = () => ({ ...workloadContent(run, workload), marks: [] })
     yield plainRow('workload', workload.id, nameOf(run, workload), withoutMarks)
     yield* instanceRows(run, workload)

@@ -75,35 +75,31 @@ export interface SceneContext {
   readonly measure: (text: string) => number
 }
 
-export function placeRows(rows: readonly TrackRow[]): readonly PlacedRow[] {
-  const placed: PlacedRow[] = []
-  for (const row of rows) placed.push({ row, height: HEIGHTS[row.kind], top: bottomOfRows(placed) })
-  return placed
-}
-
-export function bottomOfRows(placed: readonly PlacedRow[]): number {
-  const last = placed.at(-1)
-  return last ? last.top + last.height : 0
-}
-
-export function rowsBetween(placed: readonly PlacedRow[], top: number, bottom: number): readonly PlacedRow[] {
-  const after = (y: number): number => partitionPoint(0, placed.length, (k) => (placed[k] as PlacedRow).top <= y)
-  return placed.slice(Math.max(0, after(top) - 1), after(bottom - 1))
-}
-
 /** The part of a row's height that its bars fill. */
 export type Band = Pick<Area, 'y' | 'height'>
+
+const severityOf = ({ variant }: Bar): number => BAR_VARIANTS.indexOf(variant)
+
+/** A sliver is painted over its neighbours, which would otherwise hide it. */
+const isSliver = ({ width }: Area): boolean => width < 2 * MIN_PX
+
+export function rowScene(placed: PlacedRow, context: SceneContext): RowScene {
+  const { row } = placed
+  const { bars = [], marks = [], lines = [] } = row.content()
+  const band = bandOf(placed)
+  const boxes = boxesOf(bars, band, context)
+  // An unfolded workload gets no marks, because its instance rows show the failures.
+  const glyphs = row.isOpen ? [] : glyphsOf(marks, band, context)
+  const shapes = { band, boxes, glyphs, slivers: boxes.filter(isSliver) }
+  const labels =
+    row.kind === 'shares' ? shareLabels(lines, band, shareScale(lines, band), context) : rowLabels(row, shapes, context)
+  return { ...placed, boxes, glyphs, labels, curves: shareCurves(lines, band, context) }
+}
 
 function bandOf({ row, top, height }: PlacedRow): Band {
   const margin = row.kind === 'workload' || row.kind === 'rest' ? 2 : 1
   return { y: top + margin, height: height - 2 * margin }
 }
-
-/** A higher rank is a worse state. */
-const rank = ({ variant }: Bar): number => BAR_VARIANTS.indexOf(variant)
-
-/** A sliver is painted over its neighbours, which would otherwise hide it. */
-const isSliver = ({ width }: Area): boolean => width < 2 * MIN_PX
 
 /**
  * In order of painting: slivers last, and worse over better. Bars under `MIN_PX` are widened to it, and of those in
@@ -117,22 +113,24 @@ function boxesOf(bars: readonly Bar[], band: Band, { axis, seenMs }: SceneContex
     if (toMs < axis.window[0] || bar.fromMs > Math.min(seenMs, axis.window[1])) continue
     const x = Math.max(0, axis.x(bar.fromMs))
     const width = Math.min(axis.width, axis.x(toMs)) - x
+    const box = { ...band, x, width, bar }
     const cell = Math.floor(x / MIN_PX)
-    const rival = tinyByCell.get(cell)
-    if (width >= MIN_PX) wide.push({ ...band, x, width, bar })
-    else if (!rival) tinyByCell.set(cell, { ...band, x, width: MIN_PX, bar })
-    // Two tiny bars share a cell: show the worse one, wide enough for both so that no gap opens.
-    else
-      tinyByCell.set(cell, {
-        ...rival,
-        width: Math.max(rival.width, x + width - rival.x),
-        bar: rank(bar) >= rank(rival.bar) ? bar : rival.bar,
-      })
+    if (width >= MIN_PX) wide.push(box)
+    else tinyByCell.set(cell, mergeTinyBox(tinyByCell.get(cell), box))
   }
   // A bar that has just begun grows to the left: on the right the cursor would hide it.
   const lastX = Math.max(0, axis.x(seenMs) - MIN_PX)
   const widened = [...tinyByCell.values()].map((box) => ({ ...box, x: Math.min(box.x, lastX) }))
-  return [...wide, ...widened].sort((a, b) => Number(isSliver(a)) - Number(isSliver(b)) || rank(a.bar) - rank(b.bar))
+  return [...wide, ...widened].sort(
+    (a, b) => Number(isSliver(a)) - Number(isSliver(b)) || severityOf(a.bar) - severityOf(b.bar),
+  )
+}
+
+/** Of two tiny bars in a cell, the worse one is shown, wide enough for both so that no gap opens. */
+function mergeTinyBox(earlier: Box | undefined, box: Box): Box {
+  if (!earlier) return { ...box, width: MIN_PX }
+  const width = Math.max(earlier.width, box.x + box.width - earlier.x)
+  return { ...earlier, width, bar: severityOf(box.bar) >= severityOf(earlier.bar) ? box.bar : earlier.bar }
 }
 
 function glyphsOf(marks: readonly Mark[], band: Band, { axis }: SceneContext): readonly Glyph[] {
@@ -163,17 +161,20 @@ function shareCurves(lines: readonly ShareLine[], band: Band, { axis, seenMs }: 
   })
 }
 
-export function rowScene(placed: PlacedRow, context: SceneContext): RowScene {
-  const { row } = placed
-  const { bars = [], marks = [], lines = [] } = row.content()
-  const band = bandOf(placed)
-  const boxes = boxesOf(bars, band, context)
-  // The instances of an unfolded workload show its failures.
-  const glyphs = row.isOpen ? [] : glyphsOf(marks, band, context)
-  const shapes = { band, boxes, glyphs, slivers: boxes.filter(isSliver) }
-  const labels =
-    row.kind === 'shares' ? shareLabels(lines, band, shareScale(lines, band), context) : rowLabels(row, shapes, context)
-  return { ...placed, boxes, glyphs, labels, curves: shareCurves(lines, band, context) }
+export function placeRows(rows: readonly TrackRow[]): readonly PlacedRow[] {
+  const placed: PlacedRow[] = []
+  for (const row of rows) placed.push({ row, height: HEIGHTS[row.kind], top: bottomOfRows(placed) })
+  return placed
+}
+
+export function bottomOfRows(placed: readonly PlacedRow[]): number {
+  const last = placed.at(-1)
+  return last ? last.top + last.height : 0
+}
+
+export function rowsBetween(placed: readonly PlacedRow[], top: number, bottom: number): readonly PlacedRow[] {
+  const firstBelow = (y: number) => partitionPoint(0, placed.length, (k) => (placed[k] as PlacedRow).top <= y)
+  return placed.slice(Math.max(0, firstBelow(top) - 1), firstBelow(bottom - 1))
 }
 
 /** What is drawn at a horizontal position of a row: a mark, else the topmost bar. */
@@ -186,6 +187,9 @@ export function itemAt({ glyphs, boxes }: RowScene, x: number): Glyph | Box | un
 export function legendVariants(scenes: readonly RowScene[]): readonly string[] {
   const bars = scenes.flatMap(({ boxes }) => boxes.map(({ bar }) => bar))
   const marks = scenes.flatMap(({ glyphs }) => glyphs.map(({ mark }) => mark))
-  const hasShades = bars.some(({ variant, task }) => variant === 'serving' && (task?.version ?? 1) > 1)
-  return [...new Set([...bars, ...marks].map(({ variant }) => variant)), ...(hasShades ? ['versions'] : [])].sort()
+  const hasVersionShades = bars.some(({ variant, task }) => variant === 'serving' && (task?.version ?? 1) > 1)
+  return [
+    ...new Set([...bars, ...marks].map(({ variant }) => variant)),
+    ...(hasVersionShades ? ['versions'] : []),
+  ].sort()
 }

@@ -20,6 +20,7 @@ export interface Label {
 }
 
 type Extent = Pick<Area, 'x' | 'width'>
+type Gap = Readonly<Record<'left' | 'right', number>>
 
 interface RowShapes {
   readonly band: Band
@@ -33,7 +34,6 @@ const GAP_PX = { tight: 2, normal: 4, wide: 8, afterDots: 12 }
 /** How far a label may reach beyond the plot's right edge. */
 const OVERHANG_PX = { mark: 8, newest: 16 }
 const MIN_LABELLED_PX = { bar: 16, share: 24 }
-/** An action with less room than this before the next one is named in that one's label. */
 const CLOSE_ACTIONS_PX = 16
 const TEXT_PX = { line: 16, belowMiddle: 6 }
 const MAX_NAMED_ACTIONS = 3
@@ -51,17 +51,79 @@ const middleOf = ({ y, height }: Band): number => y + height / 2
 /** Where a label may stand, and how much room it has. */
 type Place = Omit<Label, 'text' | 'width'> & { readonly freePx: number }
 
+/** The room to the right of a glyph, up to the next one. */
+type Slot = Pick<Glyph, 'mark' | 'marks'> & { readonly place: Place }
+
+/** All labels of a row with bars or marks. Those of the marks have priority. */
+export function rowLabels(row: TrackRow, shapes: RowShapes, context: SceneContext): readonly Label[] {
+  const ofMarks = markLabels(row, shapes, context)
+  const taken = ofMarks.map(({ x, width }) => ({ x, width: width + GAP_PX.normal }))
+  const labels = [...ofMarks, ...barLabels(row, shapes.boxes, [...shapes.glyphs, ...taken, ...shapes.slivers], context)]
+  if (row.kind !== 'workload' && row.kind !== 'component') return labels
+  return [...labels, ...newestLabel(row.content().bars ?? [], shapes.band, labels, context)]
+}
+
+function markLabels({ kind }: TrackRow, { glyphs, boxes }: RowShapes, context: SceneContext): Label[] {
+  const slots = glyphs.map((glyph, index): Slot => {
+    const x = glyph.x + glyph.width + GAP_PX.tight
+    const endX = glyphs[index + 1]?.x ?? context.axis.width + OVERHANG_PX.mark
+    // The pattern behind the text may be a bar, or the zigzag of a collapsed period.
+    return { ...glyph, place: { x, y: middleOf(glyph), freePx: endX - x - GAP_PX.normal, background: 'pattern' } }
+  })
+  if (kind === 'workload') return slots.flatMap((slot) => versionLabel(slot, context))
+  if (kind === 'instance') return slots.flatMap((slot) => taskEndLabel(slot, boxes, context))
+  return actionLabels(slots, context)
+}
+
+/** On a workload's bar, a failure is labelled with the failed task's version. */
+function versionLabel({ mark, place }: Slot, context: SceneContext): Label[] {
+  const version = mark.task?.version ?? 1
+  return version > 1 ? firstFittingLabel([`v${version}`], place, context) : []
+}
+
 function firstFittingLabel(texts: readonly string[], { freePx, ...place }: Place, { measure }: SceneContext): Label[] {
-  const text = texts.find((one) => measure(one) <= freePx)
+  const text = texts.find((candidate) => measure(candidate) <= freePx)
   return text === undefined ? [] : [{ ...place, text, width: measure(text) }]
 }
 
-/** The widest part of a box that nothing is drawn over. */
-function freePart({ x, width }: Extent, covers: readonly Extent[]): readonly [number, number] {
-  const inside = covers.filter((it) => it.x + it.width > x && it.x < x + width).sort((a, b) => a.x - b.x)
-  const edges = [{ x, width: 0 }, ...inside, { x: x + width, width: 0 }]
-  const gaps = pairs(edges, (a, b) => [a.x + a.width, b.x] as const)
-  return greatest(gaps, ([left, right]) => right - left) as readonly [number, number]
+/** Why a task ended, in the gap before the row's next bar. */
+function taskEndLabel({ mark, place }: Slot, boxes: readonly Box[], context: SceneContext): Label[] {
+  const nextBarX = min(boxes, (box) => (box.x + box.width > place.x ? box.x : undefined)) ?? Infinity
+  const freePx = Math.min(place.freePx, nextBarX - place.x)
+  return firstFittingLabel(mark.text().labels, { ...place, freePx, background: 'plain' }, context)
+}
+
+/** An action whose label does not fit is carried over into the label of the next action, if that is close. */
+function actionLabels(slots: readonly Slot[], context: SceneContext): Label[] {
+  const labels: Label[] = []
+  let carriedOver: Mark[] = []
+  for (const { marks, place } of slots) {
+    carriedOver = carriedOver.concat(marks)
+    const [label] = firstFittingLabel(actionTexts(carriedOver, context.words), place, context)
+    if (label) labels.push(label)
+    if (label || place.freePx >= CLOSE_ACTIONS_PX) carriedOver = []
+  }
+  return labels
+}
+
+/** The labels of actions that share one place, longest first. */
+function actionTexts(marks: readonly Mark[], { t }: TimelineWords): readonly string[] {
+  const count = marks.length
+  if (count > MAX_NAMED_ACTIONS) return [t('actions', { count })]
+  const labels = marks.map((mark) => mark.text().labels)
+  const long = labels.map((texts) => texts[0] ?? '')
+  const short = labels.map((texts) => texts.at(-1) ?? '')
+  if (count === 1) return [...long, ...short, ...long.flatMap(truncations)]
+  return [
+    long.join(t('mark.separator')),
+    new Set(short).size === 1 ? t('times', { what: short[0] ?? '', count }) : short.join(t('mark.separator')),
+    t('actions', { count }),
+  ]
+}
+
+/** `Crash the master` gives `Crash the…` and `Crash…`. */
+function truncations(text: string): readonly string[] {
+  return [...text.matchAll(/ /g)].map(({ index }) => `${text.slice(0, index)}…`).reverse()
 }
 
 function barLabels(row: TrackRow, boxes: readonly Box[], covers: readonly Extent[], context: SceneContext): Label[] {
@@ -71,14 +133,22 @@ function barLabels(row: TrackRow, boxes: readonly Box[], covers: readonly Extent
     const { labels } = text(Math.min(toMs, context.seenMs) - fromMs)
     // `level` is the part of the bar's height that is filled as serving; a partial fill is no even background.
     const background = level > 0 ? 'pattern' : (BACKGROUNDS[variant] ?? 'plain')
-    const [left, right] = freePart(box, covers)
+    const { left, right } = widestGap(box, covers)
     // On a dotted bar, indent the label so that some dots show where the bar begins.
     const x = left + (background === 'dots' ? GAP_PX.afterDots : GAP_PX.normal)
     return firstFittingLabel(labels, { x, y: middleOf(box), background, freePx: right - x - GAP_PX.tight }, context)
   })
   const sorted = found.toSorted((a, b) => a.x - b.x)
   // A crash loop would repeat its label for every launch.
-  return row.kind === 'instance' ? sorted : sorted.filter(({ text }, k) => text !== sorted[k - 1]?.text)
+  return row.kind === 'instance' ? sorted : sorted.filter(({ text }, index) => text !== sorted[index - 1]?.text)
+}
+
+/** The widest part of a box that nothing is drawn over. */
+function widestGap({ x, width }: Extent, covers: readonly Extent[]): Gap {
+  const inside = covers.filter((cover) => cover.x + cover.width > x && cover.x < x + width).sort((a, b) => a.x - b.x)
+  const edges = [{ x, width: 0 }, ...inside, { x: x + width, width: 0 }]
+  const gaps = pairs(edges, (a, b) => ({ left: a.x + a.width, right: b.x }))
+  return greatest(gaps, ({ left, right }) => right - left) as Gap
 }
 
 /** The newest numbers of a workload, to the right of a bar that is still too short for them. */
@@ -94,74 +164,6 @@ function newestLabel(bars: readonly Bar[], band: Band, labels: readonly Label[],
   return firstFittingLabel(texts, { ...at, freePx: axis.width + OVERHANG_PX.newest - at.x }, context)
 }
 
-/** `Crash the master` gives `Crash the…` and `Crash…`. */
-function truncations(text: string): readonly string[] {
-  return [...text.matchAll(/ /g)].map(({ index }) => `${text.slice(0, index)}…`).reverse()
-}
-
-/** The labels of actions that share one place, longest first. */
-function actionTexts(marks: readonly Mark[], { t }: TimelineWords): readonly string[] {
-  const count = marks.length
-  if (count > MAX_NAMED_ACTIONS) return [t('actions', { count })]
-  const labels = marks.map((mark) => mark.text().labels)
-  const [long, short] = [labels.map((one) => one[0] ?? ''), labels.map((one) => one.at(-1) ?? '')]
-  if (count === 1) return [...long, ...short, ...long.flatMap(truncations)]
-  return [
-    long.join(t('mark.separator')),
-    new Set(short).size === 1 ? t('times', { what: short[0] ?? '', count }) : short.join(t('mark.separator')),
-    t('actions', { count }),
-  ]
-}
-
-/** The room to the right of a glyph, up to the next one. */
-type Slot = Pick<Glyph, 'mark' | 'marks'> & { readonly place: Place }
-
-/** On a workload's bar, a failure is labelled with the failed task's version. */
-function versionLabel({ mark, place }: Slot, context: SceneContext): Label[] {
-  const version = mark.task?.version ?? 1
-  return version > 1 ? firstFittingLabel([`v${version}`], place, context) : []
-}
-
-/** Why a task ended, in the gap before the row's next bar. */
-function taskEndLabel({ mark, place }: Slot, boxes: readonly Box[], context: SceneContext): Label[] {
-  const nextBarX = min(boxes, (box) => (box.x + box.width > place.x ? box.x : undefined)) ?? Infinity
-  const freePx = Math.min(place.freePx, nextBarX - place.x)
-  return firstFittingLabel(mark.text().labels, { ...place, freePx, background: 'plain' }, context)
-}
-
-function actionLabels(slots: readonly Slot[], context: SceneContext): Label[] {
-  const labels: Label[] = []
-  let unnamed: Mark[] = []
-  for (const { marks, place } of slots) {
-    unnamed = unnamed.concat(marks)
-    const [label] = firstFittingLabel(actionTexts(unnamed, context.words), place, context)
-    if (label) labels.push(label)
-    if (label || place.freePx >= CLOSE_ACTIONS_PX) unnamed = []
-  }
-  return labels
-}
-
-function markLabels({ kind }: TrackRow, { glyphs, boxes }: RowShapes, context: SceneContext): Label[] {
-  const slots = glyphs.map((glyph, k): Slot => {
-    const x = glyph.x + glyph.width + GAP_PX.tight
-    const endX = glyphs[k + 1]?.x ?? context.axis.width + OVERHANG_PX.mark
-    // The pattern behind the text may be a bar, or the zigzag of a collapsed period.
-    return { ...glyph, place: { x, y: middleOf(glyph), freePx: endX - x - GAP_PX.normal, background: 'pattern' } }
-  })
-  if (kind === 'workload') return slots.flatMap((slot) => versionLabel(slot, context))
-  if (kind === 'instance') return slots.flatMap((slot) => taskEndLabel(slot, boxes, context))
-  return actionLabels(slots, context)
-}
-
-/** All labels of a row with bars or marks. Those of the marks have priority. */
-export function rowLabels(row: TrackRow, shapes: RowShapes, context: SceneContext): readonly Label[] {
-  const ofMarks = markLabels(row, shapes, context)
-  const taken = ofMarks.map(({ x, width }) => ({ x, width: width + GAP_PX.normal }))
-  const labels = [...ofMarks, ...barLabels(row, shapes.boxes, [...shapes.glyphs, ...taken, ...shapes.slivers], context)]
-  if (row.kind !== 'workload' && row.kind !== 'component') return labels
-  return [...labels, ...newestLabel(row.content().bars ?? [], shapes.band, labels, context)]
-}
-
 /** Name and value on each level of a DRF share that lasts long enough, where they hide no other label. */
 export function shareLabels(
   lines: readonly ShareLine[],
@@ -172,15 +174,15 @@ export function shareLabels(
   const { axis, seenMs, words } = context
   const labels: Label[] = []
   for (const { owner, name, steps } of lines)
-    for (const [k, [fromMs, share]] of steps.entries()) {
-      const right = Math.min(axis.width, axis.x(steps[k + 1]?.[0] ?? seenMs))
+    for (const [index, [fromMs, share]] of steps.entries()) {
+      const right = Math.min(axis.width, axis.x(steps[index + 1]?.[0] ?? seenMs))
       const left = Math.max(0, axis.x(fromMs))
       if (right - left < MIN_LABELLED_PX.share || share === 0) continue
       const y = Math.min(yOf(share), band.y + band.height - TEXT_PX.belowMiddle)
       const neighbours = labels.filter((label) => Math.abs(label.y - y) < TEXT_PX.line)
-      const [from, to] = freePart({ x: left, width: right - left }, neighbours)
-      const x = from + GAP_PX.wide
-      const place: Place = { x, y, freePx: to - x - GAP_PX.normal, background: 'pattern', owner }
+      const gap = widestGap({ x: left, width: right - left }, neighbours)
+      const x = gap.left + GAP_PX.wide
+      const place: Place = { x, y, freePx: gap.right - x - GAP_PX.normal, background: 'pattern', owner }
       const value = shareText(words, share)
       labels.push(...firstFittingLabel([`${name} ${value}`, value], place, context))
     }

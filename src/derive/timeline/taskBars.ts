@@ -17,38 +17,25 @@ const VARIANTS: Readonly<Record<TaskState, BarVariant>> = {
   unreachable: 'unreachable',
 }
 
+export function taskBars(run: SeenRun, task: Task): readonly Bar[] {
+  const bars: Bar[] = []
+  for (const [index, span] of stepsToSpans(task.steps, run).entries()) {
+    const { step, fromMs } = span
+    const variant = variantOf(step)
+    if (!variant) continue
+    const toMs = span.open ? Infinity : span.toMs
+    const before = task.steps[index - 1]
+    const extendsLastBar = before?.state === step.state && before.discrepancy === step.discrepancy
+    const text = (durationMs: number): ItemText => barText(run, task, step, durationMs)
+    if (extendsLastBar) bars.push({ ...(bars.pop() as Bar), toMs })
+    else bars.push({ variant, fromMs, toMs, ordinal: step.ordinal, task, text })
+  }
+  return bars
+}
+
 function variantOf(step: TaskStep): BarVariant | null {
   if (step.state === 'ended') return step.discrepancy === 'stillRunning' ? 'unreachable' : null
   return step.discrepancy !== null && step.state === 'running' ? 'unconfirmed' : VARIANTS[step.state]
-}
-
-/**
- * Names who still counts an out-of-contact task as running: the master or the scheduler.
- * A master that has crashed has forgotten all tasks, and its successor knows only those of agents that returned.
- * `toMs`: the end of the bar, whose label a later crash must not change.
- */
-export function whoCountsAsRunning({ history, ordinal, words }: SeenRun, toMs: number): string {
-  const crash = history.component('master')?.steps[0]
-  const hasFailedOver = crash !== undefined && crash.ordinal <= ordinal && crash.atMs < toMs
-  return words.t(hasFailedOver ? 'counter.scheduler' : 'counter.master')
-}
-
-/** The state, longest text first. The texts `fact.*` describe a discrepancy, and who still counts the task. */
-function stateTexts(run: SeenRun, { state, discrepancy }: TaskStep, toMs: number): readonly [string, ...string[]] {
-  const { t } = run.words
-  if (state === 'ended') return [t('fact.lost'), t('fact.short.stillRunning')]
-  return discrepancy === null
-    ? [t(`task.${state}`)]
-    : [t(`fact.${discrepancy}`, { who: whoCountsAsRunning(run, toMs) }), t(`fact.short.${discrepancy}`)]
-}
-
-function detailOf({ words, names }: SeenRun, { id, version, agent }: Task, state: string): string {
-  return words.t('task.detail', { task: names.task(id), n: version, agent: names.component(agent), state })
-}
-
-/** The task's version as a label; null while its workload has had only one. */
-function versionLabel({ ordinal }: SeenRun, { workload, version }: Task): string | null {
-  return (workload.versions[1]?.ordinal ?? Infinity) <= ordinal ? `v${version}` : null
 }
 
 function barText(run: SeenRun, task: Task, step: TaskStep, durationMs: number): ItemText {
@@ -62,20 +49,33 @@ function barText(run: SeenRun, task: Task, step: TaskStep, durationMs: number): 
   return { labels, detail: detailOf(run, task, states[0]) }
 }
 
-export function taskBars(run: SeenRun, task: Task): readonly Bar[] {
-  const bars: Bar[] = []
-  for (const [k, span] of stepsToSpans(task.steps, run).entries()) {
-    const { step, fromMs } = span
-    const variant = variantOf(step)
-    if (!variant) continue
-    const toMs = span.open ? Infinity : span.toMs
-    const before = task.steps[k - 1]
-    const extendsLastBar = before?.state === step.state && before.discrepancy === step.discrepancy
-    const text = (durationMs: number): ItemText => barText(run, task, step, durationMs)
-    if (extendsLastBar) bars.push({ ...(bars.pop() as Bar), toMs })
-    else bars.push({ variant, fromMs, toMs, ordinal: step.ordinal, task, text })
-  }
-  return bars
+/** The state, longest text first. The texts `fact.*` describe a discrepancy, and who still counts the task. */
+function stateTexts(run: SeenRun, { state, discrepancy }: TaskStep, toMs: number): readonly [string, ...string[]] {
+  const { t } = run.words
+  if (state === 'ended') return [t('fact.lost'), t('fact.short.stillRunning')]
+  return discrepancy === null
+    ? [t(`task.${state}`)]
+    : [t(`fact.${discrepancy}`, { who: whoCountsAsRunning(run, toMs) }), t(`fact.short.${discrepancy}`)]
+}
+
+/**
+ * Names who still counts an out-of-contact task as running: the master or the scheduler.
+ * A master that has crashed has forgotten all tasks, and its successor knows only those of agents that returned.
+ * `toMs`: the end of the bar, whose label a later crash must not change.
+ */
+export function whoCountsAsRunning({ history, ordinal, words }: SeenRun, toMs: number): string {
+  const crash = history.component('master')?.steps[0]
+  const hasFailedOver = crash !== undefined && crash.ordinal <= ordinal && crash.atMs < toMs
+  return words.t(hasFailedOver ? 'counter.scheduler' : 'counter.master')
+}
+
+/** The task's version as a label; null while its workload has had only one. */
+function versionLabel({ ordinal }: SeenRun, { workload, version }: Task): string | null {
+  return (workload.versions[1]?.ordinal ?? Infinity) <= ordinal ? `v${version}` : null
+}
+
+function detailOf({ words, names }: SeenRun, { id, version, agent }: Task, state: string): string {
+  return words.t('task.detail', { task: names.task(id), n: version, agent: names.component(agent), state })
 }
 
 /** The step at which the task last changed to `ended`; undefined if the master considers it alive at `ordinal`. */

@@ -9,48 +9,12 @@ export type TaskLane = readonly [Task, ...Task[]]
 /** The times of changes serve only to find long quiet periods, so we keep at most one per this interval. */
 const CHANGE_GAP_MS = 1000
 
-function isTrouble(step: TaskStep): boolean {
-  if (step.state === 'ended') return !step.end.planned
-  return step.state === 'unhealthy' || step.state === 'unreachable' || step.discrepancy !== null
-}
+const INDEXES = new WeakMap<History, TimelineIndex>()
 
-function isPlannedReplacement(step: TaskStep): boolean {
-  const cause = step.state === 'ended' ? step.end.cause : null
-  return cause === 'drain' || cause === 'maintenance' || cause === 'user'
-}
-
-/**
- * Whether `next` may reuse the row of an ended task. Not if that task was lost or unreachable: it would seem to have
- * resumed. Nor if it ran in another version: a failure of `next` would look like the earlier task's end.
- */
-function isFree(lane: TaskLane, next: Task): boolean {
-  const { steps, version } = lane.at(-1) as Task
-  const ordinal = next.steps[0]?.ordinal ?? 0
-  const last = steps.findLast((step) => step.ordinal <= ordinal)
-  if (last?.state !== 'ended' || last.end.cause === 'lost' || last.discrepancy !== null) return false
-  const was = (state: TaskState): boolean => steps.some((step) => step.state === state && step.ordinal <= ordinal)
-  return !was('unreachable') && (version === next.version || !was('running'))
-}
-
-/** Assigns the tasks of one workload to rows. */
-class Lanes {
-  readonly all: TaskLane[] = []
-  private readonly byAgent = new Map<string, [Task, ...Task[]][]>()
-  private placed = 0
-
-  grow(tasks: readonly Task[]): void {
-    for (const task of tasks.slice(this.placed)) {
-      const lanes = getOrAdd(this.byAgent, task.agent, () => [])
-      const free = lanes.find((lane) => isFree(lane, task))
-      if (free) free.push(task)
-      else {
-        const lane: [Task] = [task]
-        lanes.push(lane)
-        this.all.push(lane)
-      }
-    }
-    this.placed = tasks.length
-  }
+export function timelineIndexOf(history: History): TimelineIndex {
+  const index = getOrAdd(INDEXES, history, () => new TimelineIndex())
+  index.grow(history)
+  return index
 }
 
 class TimelineIndex {
@@ -99,10 +63,46 @@ class TimelineIndex {
   }
 }
 
-const INDEXES = new WeakMap<History, TimelineIndex>()
+/** Assigns the tasks of one workload to rows. */
+class Lanes {
+  readonly all: TaskLane[] = []
+  private readonly byAgent = new Map<string, [Task, ...Task[]][]>()
+  private placed = 0
 
-export function timelineIndexOf(history: History): TimelineIndex {
-  const index = getOrAdd(INDEXES, history, () => new TimelineIndex())
-  index.grow(history)
-  return index
+  grow(tasks: readonly Task[]): void {
+    for (const task of tasks.slice(this.placed)) {
+      const lanes = getOrAdd(this.byAgent, task.agent, () => [])
+      const free = lanes.find((lane) => isFree(lane, task))
+      if (free) free.push(task)
+      else {
+        const lane: [Task] = [task]
+        lanes.push(lane)
+        this.all.push(lane)
+      }
+    }
+    this.placed = tasks.length
+  }
+}
+
+/**
+ * Whether `next` may reuse the row of an ended task. Not if that task was lost or unreachable: it would seem to have
+ * resumed. Nor if it ran in another version: a failure of `next` would look like the earlier task's end.
+ */
+function isFree(lane: TaskLane, next: Task): boolean {
+  const { steps, version } = lane.at(-1) as Task
+  const ordinal = next.steps[0]?.ordinal ?? 0
+  const last = steps.findLast((step) => step.ordinal <= ordinal)
+  if (last?.state !== 'ended' || last.end.cause === 'lost' || last.discrepancy !== null) return false
+  const was = (state: TaskState): boolean => steps.some((step) => step.state === state && step.ordinal <= ordinal)
+  return !was('unreachable') && (version === next.version || !was('running'))
+}
+
+function isTrouble(step: TaskStep): boolean {
+  if (step.state === 'ended') return !step.end.planned
+  return step.state === 'unhealthy' || step.state === 'unreachable' || step.discrepancy !== null
+}
+
+function isPlannedReplacement(step: TaskStep): boolean {
+  const cause = step.state === 'ended' ? step.end.cause : null
+  return cause === 'drain' || cause === 'maintenance' || cause === 'user'
 }
