@@ -54,9 +54,9 @@ export const NO_COUNTS: Counts = {
 }
 
 /** Sums up the parts of a job, one per kind of task. A job has no versions, so all serving tasks count as running. */
-function jobCountsAt({ parts }: WorkloadLog, ordinal: number): Counts {
+function jobCountsAt({ jobParts }: WorkloadLog, ordinal: number): Counts {
   let [wanted, serving, confirmedRunning] = [0, 0, 0]
-  for (const { spec, received } of parts) {
+  for (const { spec, received } of jobParts) {
     const isKnownToScheduler = received !== null && received.ordinal <= ordinal
     const counts = isKnownToScheduler ? stepAt(received.history.counts, ordinal) : undefined
     wanted += counts?.wanted ?? spec.count ?? 1
@@ -108,7 +108,7 @@ export function runningTasks(workload: WorkloadLog, ordinal: number): readonly T
 /** Number of instances that wait for an offer at a record. For a job, that must be the record being scanned. */
 export function unplacedCountAt({ trace }: Scan, workload: WorkloadLog, ordinal: number): number {
   if (workload.kind === 'job') {
-    const submittedCount = workload.parts.reduce((sum, { spec }) => sum + (spec.count ?? 1), 0)
+    const submittedCount = workload.jobParts.reduce((sum, { spec }) => sum + (spec.count ?? 1), 0)
     return submittedCount - workload.tasks.length
   }
   const report = appAt(trace, workload.framework, workload.id, ordinal)?.point

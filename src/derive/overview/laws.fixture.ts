@@ -75,7 +75,7 @@ function fewestRunning({ trace }: Run, app: string, fromMs: number, toMs: number
 /** The numbers that the final texts of a workload's chapter are made from. */
 function factsOf({ trace, scenario }: Run, { id }: Chapter) {
   const scan = scanOf(trace, scenario)
-  const context = workloadContext({ scan, cursor: trace.count - 1, chapter: scan.byId.get(id) })
+  const context = workloadContext({ scan, cursor: trace.count - 1, chapter: scan.chaptersById.get(id) })
   const { counts, chapter, cursor } = context
   return {
     wanted: counts.wanted,

@@ -50,8 +50,8 @@ function makeOverview(trace: TraceStore, scenario: Scenario, words: Formats): Ov
     return getOrAdd(linesByWording, wordingKey(words), () => new ChapterLineCache(scanner.scan, new Phrases(words)))
   }
   const clampToTrace = (cursor: number): number => Math.min(cursor, trace.count - 1)
-  const visibleChapter = ({ byId }: Scan, id: string, cursor: number) => {
-    const chapter = byId.get(id)
+  const visibleChapter = ({ chaptersById }: Scan, id: string, cursor: number) => {
+    const chapter = chaptersById.get(id)
     return chapter && chapter.visibleFromOrdinal <= clampToTrace(cursor) ? chapter : null
   }
   const lineAt = (id: string, cursor: number) => {
@@ -93,7 +93,7 @@ function makeOverview(trace: TraceStore, scenario: Scenario, words: Formats): Ov
     ...overviewStops(trace, scenario),
     settledAt: (id) => {
       const scan = scanOf(trace, scenario)
-      const chapter = scan.byId.get(id)
+      const chapter = scan.chaptersById.get(id)
       return chapter ? settledAt(scan, chapter) : null
     },
   }

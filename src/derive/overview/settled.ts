@@ -48,7 +48,7 @@ function refusedAt(scan: Scan, chapter: ChapterLog): number | null {
 function consequencesOverAt(scan: Scan, chapter: ChapterLog): number | null {
   const lastOrdinal = lastRowBeforeSilence(scan, chapter)
   if (lastOrdinal === null) return null
-  const affected = [...chapter.children, ...chaptersUnblockedBy(scan, chapter)]
+  const affected = [...chapter.affectedChapters, ...chaptersUnblockedBy(scan, chapter)]
   const reactions = affected.map((workloadChapter) => reactionOverAt(scan, workloadChapter, chapter.firstOrdinal))
   return reactions.every((ordinal) => ordinal !== null) ? Math.max(lastOrdinal, ...reactions) : null
 }

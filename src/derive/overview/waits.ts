@@ -51,9 +51,9 @@ export interface SampledWait {
 }
 
 /** A job has one history per kind of task (part); we take the last that still lacks tasks. */
-function historyToDiagnose({ history, parts }: WorkloadLog, { ordinal }: Moment): Workload | undefined {
+function historyToDiagnose({ history, jobParts }: WorkloadLog, { ordinal }: Moment): Workload | undefined {
   if (history) return history
-  const all = parts.flatMap(({ received }) => received?.history ?? [])
+  const all = jobParts.flatMap(({ received }) => received?.history ?? [])
   const lacksTasks = ({ counts }: Workload): boolean => {
     const step = stepAt(counts, ordinal)
     return step !== undefined && step.running < step.wanted

@@ -42,9 +42,9 @@ function thirdFailureAt(scan: Scan, chapter: ChapterLog): number | null {
 
 /** The first record before any other outcome at which the workload waits for a known cause, or has long stood still. */
 function stuckAt(scan: Scan, chapter: ChapterLog, outcomeOrdinal: number | null): number | null {
-  const { events, wait } = chapter
+  const { events, recordedWait } = chapter
   // A wait is recorded once it has lasted. Shorter waits on the way to an outcome are normal, as in an upgrade.
-  const areWaitsBrief = wait === null && outcomeOrdinal !== null
+  const areWaitsBrief = recordedWait === null && outcomeOrdinal !== null
   const isStuck = (ordinal: number): boolean => {
     if (scan.timeOf(ordinal) - scan.timeOf(lastProgressOrdinal(chapter, ordinal)) >= STUCK_AFTER_MS) return true
     if (areWaitsBrief) return false
@@ -53,7 +53,11 @@ function stuckAt(scan: Scan, chapter: ChapterLog, outcomeOrdinal: number | null)
   }
   // A diagnosis is costly, so we try only the records at which playback would pause. Offers are no progress.
   const timeouts = events.filter(({ kind }) => kind !== 'offer').map(({ ordinal }) => stuckTimeoutAfter(scan, ordinal))
-  const candidates = unique([...rowOrdinalsOf(scan, chapter), ...timeouts, ...(wait ? [wait.visibleFromOrdinal] : [])])
+  const candidates = unique([
+    ...rowOrdinalsOf(scan, chapter),
+    ...timeouts,
+    ...(recordedWait ? [recordedWait.visibleFromOrdinal] : []),
+  ])
     .filter((ordinal) => ordinal >= chapter.visibleFromOrdinal && ordinal < (outcomeOrdinal ?? scan.trace.count))
     .sort((a, b) => a - b)
   return candidates.find(isStuck) ?? null
@@ -83,7 +87,7 @@ function deploymentOverAt(scan: Scan, chapter: ChapterLog, runningOrdinal: numbe
   const { workload, next } = chapter
   if (!workload || !countsAt(workload, runningOrdinal)?.deploying) return runningOrdinal
   // A deployment that hangs has a sequel which says what it waits for.
-  if (next?.isSequel && next.wait) return workloadSettledAt(scan, next)
+  if (next?.isSequel && next.recordedWait) return workloadSettledAt(scan, next)
   const done = workload.history?.counts.find(({ ordinal, deploying }) => ordinal > runningOrdinal && !deploying)
   const beforeNextChapter = next ? next.takeoverOrdinal - 1 : Infinity
   const earliest = Math.min(done?.ordinal ?? Infinity, beforeNextChapter, stuckTimeoutAfter(scan, runningOrdinal))

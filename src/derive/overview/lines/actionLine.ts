@@ -96,7 +96,7 @@ function textOfAction(context: LineContext, prefix: 'brief' | 'after' | 'about')
 function outcomeOf({ events }: LineContext): Outcome | null {
   if (events.some(({ kind }) => kind === 'frameworkRemoved')) return 'stopped'
   const isAimedAtTask = events[0]?.task !== undefined
-  const lastUpdate = events.findLast(({ kind }) => kind === 'status')?.status
+  const lastUpdate = events.findLast(({ kind }) => kind === 'status')?.update
   return isAimedAtTask && lastUpdate ? (OUTCOME_BY_TASK_STATE[lastUpdate.state] ?? null) : null
 }
 

@@ -77,7 +77,7 @@ export function submissionText(context: OverviewContext): string | null {
   const { action, workload, kind } = context.chapter
   if (workload?.kind === 'job')
     return context.phrases.truncatedList(
-      workload.parts.map(({ spec: { id, count, cpus, mem } }) => demandText(context, id, count ?? 1, cpus, mem)),
+      workload.jobParts.map(({ spec: { id, count, cpus, mem } }) => demandText(context, id, count ?? 1, cpus, mem)),
     )
   if (!action || !workload || kind !== 'launch') return null
   if (workload.kind === 'process') {

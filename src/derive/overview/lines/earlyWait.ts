@@ -53,7 +53,7 @@ function hasDeclined(scan: Scan, chapter: ChapterLog, cursor: number): boolean {
   const round = chapter.events.findLast(({ ordinal, kind }) => ordinal <= cursor && kind === 'offer')?.round
   if (!round) return false
   const declines = ordinalsUntil(round.declines, cursor)
-  if (declines.length === 0 || declines.length + round.count('accepts', cursor) < round.size) return false
+  if (declines.length === 0 || declines.length + round.count('accepts', cursor) < round.offerCount) return false
   const hasArrived = (sent: number): boolean => scan.arrivalOrLoss(sent) <= cursor
   return declines.every(hasArrived) && round.sentOrdinal > lastProgressOrdinal(chapter, cursor)
 }

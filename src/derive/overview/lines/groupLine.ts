@@ -12,7 +12,7 @@ const MAX_TROUBLED_APPS_IN_CAPTION = 3
 /** Null unless the chapter has group members by the cursor. */
 export function groupLine(context: LineContext, lineOf: (child: ChapterLog) => ChapterLine): ChapterLine | null {
   const { phrases, cursor, chapter } = context
-  const members = chapter.children
+  const members = chapter.affectedChapters
     .filter(({ visibleFromOrdinal, events }) => visibleFromOrdinal <= cursor && events[0]?.kind === 'member')
     .map((member) => decidingChapter(member, cursor))
   if (!chapter.action || members.length === 0) return null

@@ -44,7 +44,7 @@ function resendText({ phrases, events, scan, cursor }: WorkloadContext): string 
 function originalOfResend(scan: Scan, resend: ChapterEvent, task: Task): TrackedUpdate | undefined {
   const wasForwarded = ({ firstHop, messages: [, forwardOrdinal] }: TrackedUpdate): boolean =>
     firstHop === 'toAgent' && forwardOrdinal !== undefined && forwardOrdinal < resend.ordinal
-  const sameState = scan.taskLog(task).updates.filter(({ state }) => state === resend.status?.state)
+  const sameState = scan.taskLog(task).updates.filter(({ state }) => state === resend.update?.state)
   return sameState.findLast(wasForwarded) ?? sameState[0]
 }
 

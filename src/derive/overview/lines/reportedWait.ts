@@ -30,9 +30,10 @@ interface WaitReport {
 
 /** Null if the summary should not mention a wait. `cursor`, the playback position, may be after `query.now`. */
 export function reportedWait(query: WaitQuery, cursor: number): WaitReport | null {
-  const { wait } = query.chapter
-  if (!wait || wait.visibleFromOrdinal > cursor) return isWaitReportedEarly(query) ? reportAt(query, query.now) : null
-  return query.isOver ? reportForEndedChapter(query, wait) : reportForOngoingChapter(query, wait)
+  const { recordedWait } = query.chapter
+  if (!recordedWait || recordedWait.visibleFromOrdinal > cursor)
+    return isWaitReportedEarly(query) ? reportAt(query, query.now) : null
+  return query.isOver ? reportForEndedChapter(query, recordedWait) : reportForOngoingChapter(query, recordedWait)
 }
 
 function reportAt({ scan, workload }: WaitQuery, moment: Moment): WaitReport {

@@ -65,17 +65,17 @@ function latestChanges(context: LineContext): StateChange[] {
 
 /** Null if the event tells the scheduler nothing new about a task. */
 function stateChangeOf({ scan, cursor }: OverviewContext, event: ChapterEvent): StateChange | null {
-  const { kind, task, status, messages } = event
+  const { kind, task, update, messages } = event
   if (!task) return null
   // When the master removes a framework, it kills the tasks without sending any update.
   if (kind === 'removedWith') return { task, state: 'TASK_KILLED', ordinal: event.ordinal }
-  if (!status || !scan.isSentToScheduler(messages, cursor)) return null
+  if (!update || !scan.isSentToScheduler(messages, cursor)) return null
   // `confirm`: the master repeats a known state, as in a reconciliation. A task that has ended then did so earlier.
-  const isNews = kind === 'status' || (kind === 'confirm' && !isTerminal(status.state))
+  const isNews = kind === 'status' || (kind === 'confirm' && !isTerminal(update.state))
   if (!isNews) return null
   // An old instance may return as running while an upgrade waits to kill it. We show it as being killed.
-  const awaitsKill = status.state === 'TASK_RUNNING' && endCauseOf(task, event.ordinal) === 'upgrade'
-  return { task, state: awaitsKill ? 'TASK_KILLING' : status.state, ordinal: event.ordinal, update: status }
+  const awaitsKill = update.state === 'TASK_RUNNING' && endCauseOf(task, event.ordinal) === 'upgrade'
+  return { task, state: awaitsKill ? 'TASK_KILLING' : update.state, ordinal: event.ordinal, update }
 }
 
 /** One clause for each state. A single failed task also gets its cause. */

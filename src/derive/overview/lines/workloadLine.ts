@@ -66,7 +66,7 @@ function isOnlyUnhealthy(context: WorkloadContext): boolean {
 function workloadName(context: WorkloadContext): string {
   const { phrases, workload } = context
   if (!isOneOfSeveralJobs(context)) return phrases.nameOf(workload)
-  const job = phrases.truncatedList(workload.parts.map(({ spec }) => spec.id))
+  const job = phrases.truncatedList(workload.jobParts.map(({ spec }) => spec.id))
   return phrases.t('jobOf', { scheduler: phrases.nameOf(workload), job })
 }
 
@@ -74,7 +74,7 @@ function isOneOfSeveralJobs({ scan, workload, chapter }: WorkloadContext): boole
   const framework = scan.frameworks.get(workload.framework)
   if (workload.kind !== 'job' || framework?.kind !== 'batch') return false
   // `framework.tasks` has the parts of all jobs, except of those that an action has submitted.
-  const otherPartCount = framework.tasks.length - (chapter.root.action ? 0 : workload.parts.length)
+  const otherPartCount = framework.tasks.length - (chapter.root.action ? 0 : workload.jobParts.length)
   return otherPartCount > 0
 }
 

@@ -41,7 +41,7 @@ export function workloadContext({ scan, phrases, cursor: playbackOrdinal, chapte
   const isOver = chapter.endAt(playbackOrdinal) !== null
   const counts = countsAt(workload, status.moment.ordinal) ?? NO_COUNTS
   const events = chapter.ownEventsUntil(playbackOrdinal)
-  return { ...status, scan, phrases, cursor: status.moment.ordinal, chapter, workload, counts, isOver, events }
+  return { ...status, scan, phrases, cursor: status.moment.ordinal, chapter, workload, counts, isOver: isOver, events }
 }
 
 /** Only for a chapter with a workload. */

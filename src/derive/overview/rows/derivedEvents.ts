@@ -57,7 +57,7 @@ function longWaitNote(
   previous: ChapterEvent,
   maxOrdinal: number,
 ): ChapterEvent | null {
-  const { kind, round, status, task, messages } = previous
+  const { kind, round, update, task, messages } = previous
   const ordinal = scan.firstOrdinalAtTime(scan.timeOf(previous.ordinal) + NORMAL_WAIT_MS)
   const isRequestAccepted = ordinal >= chapter.currentSinceOrdinal
   if (!chapter.workload || ordinal > maxOrdinal || !isRequestAccepted) return null
@@ -67,7 +67,7 @@ function longWaitNote(
   const note = { ordinal, sinceOrdinal: previous.ordinal, messages: NO_MESSAGES, isSkippedByNext: false }
   // The note `unheard` says that the scheduler has not heard of a status update.
   const isUpdateHeldUp =
-    status && task && !hasEnded(task, previous.ordinal) && !scan.isSentToScheduler(messages, ordinal)
+    update && task && !hasEnded(task, previous.ordinal) && !scan.isSentToScheduler(messages, ordinal)
   return isUpdateHeldUp ? { ...note, kind: 'unheard', task } : { ...note, kind: 'longWait' }
 }
 

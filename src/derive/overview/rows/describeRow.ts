@@ -35,11 +35,11 @@ export function describeRow(context: RowContext): readonly RowTexts[] {
 
 /** Encodes how many events and messages the row has so far. Cached texts are valid while this string is unchanged. */
 function cacheStampOf({ plan: { kind, events }, cursor }: RowContext): string {
-  const growingMessageLists = events.flatMap(({ round, status, messages }) => {
+  const growingMessageLists = events.flatMap(({ round, update, messages }) => {
     // A `round` is one message of offers. Its lists of outcomes, like `messages`, may reach past the cursor.
     if (round && isKind(kind, 'decline', 'offerTimeout')) return [round.declines, round.accepts, round.rescinds]
     // A status update gains a message with each hop.
-    return status ? [messages] : []
+    return update ? [messages] : []
   })
   return [events.length, ...growingMessageLists.map((ordinals) => lastAtMost(ordinals, cursor))].join()
 }

@@ -23,7 +23,7 @@ export function pullRow(context: RowContext<'pull' | 'fetch'>): RowTexts {
   const durationsMs = [...endOrdinals.values()].map((end) => scan.timeOf(end) - scan.timeOf(firstEvent.ordinal))
   const [least, most] = [phrases.duration(Math.min(...durationsMs)), phrases.duration(Math.max(...durationsMs))]
   const label = phrases.withDetail(texts.label, least === most ? most : phrases.t('range', { least, most }))
-  const ledOnlyToFailures = afterPull.every(({ status }) => status?.state === 'TASK_FAILED')
+  const ledOnlyToFailures = afterPull.every(({ update }) => update?.state === 'TASK_FAILED')
   return { ...texts, label, isTrouble: ledOnlyToFailures }
 }
 
@@ -43,5 +43,5 @@ export function stillPullingText({ phrases, cursor, scan, chapter }: OverviewCon
 
 /** Events without those of TASK_STARTING, which the tasks of a group report before their images are there. */
 function progressUntil({ events }: ChapterLog, cursor: number): ChapterLog['events'] {
-  return eventsUntil(events, cursor).filter(({ status }) => status?.state !== 'TASK_STARTING')
+  return eventsUntil(events, cursor).filter(({ update }) => update?.state !== 'TASK_STARTING')
 }

@@ -30,9 +30,9 @@ export class RoundRows {
   }
 
   /** Whether each offer of a round would add another agent to the row. */
-  repeatsNoAgent(offerRow: RowPlan, { offers, size }: OfferRound): boolean {
+  repeatsNoAgent(offerRow: RowPlan, { offers, offerCount }: OfferRound): boolean {
     const known = this.agentsOf(offerRow)
-    return new Set(offers.map(({ agent }) => agent).filter((agent) => !known.has(agent))).size === size
+    return new Set(offers.map(({ agent }) => agent).filter((agent) => !known.has(agent))).size === offerCount
   }
 
   private agentsOf(row: RowPlan): Set<string> {

@@ -78,7 +78,7 @@ function recordsOfEvent({ ordinal, messages, kind, round }: ChapterEvent, cursor
 function shapeOf({ kind, firstEvent }: RowContext, hops: readonly OverviewArrow[]): OverviewRow['shape'] {
   if (hops.length === 0) return 'note'
   if (kind === 'decline') return 'decline'
-  return firstEvent.status ? 'status' : 'message'
+  return firstEvent.update ? 'status' : 'message'
 }
 
 /** The framework and app in whose colour a row is drawn; null for a neutral row. */

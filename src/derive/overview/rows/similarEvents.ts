@@ -10,15 +10,15 @@ import type { ChapterEvent, ChapterLog } from '../scan/types.ts'
 
 /** Events with the same key may share a row. */
 export function similarityKey(scan: Scan, chapter: ChapterLog, event: ChapterEvent, cursor: number): string {
-  const { kind, status, round, task } = event
+  const { kind, update, round, task } = event
   // A workload has only one framework, and the note on the DRF order is about all of them.
   const framework = chapter.workload || kind === 'shareComparison' ? '' : (task?.framework ?? round?.framework ?? '')
-  return `${kind} ${status?.state ?? ''} ${framework} ${labelDetail(scan, chapter, event, cursor)}`
+  return `${kind} ${update?.state ?? ''} ${framework} ${labelDetail(scan, chapter, event, cursor)}`
 }
 
 /** What must be equal for two events of one kind to have the same label. */
 function labelDetail(scan: Scan, chapter: ChapterLog, event: ChapterEvent, cursor: number): string {
-  const { kind, status, round, task, subject, ordinal } = event
+  const { kind, update, round, task, subject, ordinal } = event
   // Lost, late and duplicated messages are labelled with the message's name.
   if (EVENT_TRAITS[kind].about === 'message') return subject ?? ''
   // An offer that is used must not be counted as a repetition of unused ones: its ACCEPT would have no offer.
@@ -31,7 +31,7 @@ function labelDetail(scan: Scan, chapter: ChapterLog, event: ChapterEvent, curso
   if (!isKnownToMaster) return ''
   // The labels about a kill say whether the instance is an old or a new one.
   if (kind === 'kill') return `${task.version} ${endCauseOf(task, ordinal)}`
-  return status?.state === 'TASK_KILLING' || status?.state === 'TASK_KILLED' ? String(task.version) : ''
+  return update?.state === 'TASK_KILLING' || update?.state === 'TASK_KILLED' ? String(task.version) : ''
 }
 
 /** Whether events of this kind are an offer, an answer to one, or the note on the DRF order before one. */

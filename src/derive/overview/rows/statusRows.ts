@@ -18,7 +18,7 @@ import { taskTextParams } from './taskRows.ts'
 const MAX_SAMPLED_UPDATES = 20
 
 export function statusRow(context: RowContext<'status'>): RowTexts {
-  const update = context.firstEvent.status as TrackedUpdate
+  const update = context.firstEvent.update as TrackedUpdate
   const isActive = /^TASK_(?:STAGING|STARTING|RUNNING|KILLING)$/.test(update.state)
   return isActive ? activeStatusRow(context, update) : endStatusRow(context, update)
 }
@@ -65,12 +65,12 @@ function endStatusRow(context: RowContext, update: TrackedUpdate): RowTexts {
 /** The distinct causes of a row's updates. A row may merge thousands, so we look at only the first ones. */
 function causesText(context: RowContext): string {
   const sample = context.plan.events.slice(0, MAX_SAMPLED_UPDATES)
-  const causes = sample.map(({ task, status }) => task && status && updateCauseText(context, task, status))
+  const causes = sample.map(({ task, update }) => task && update && updateCauseText(context, task, update))
   return context.phrases.truncatedList(unique(presentTexts(causes)))
 }
 
 /** Whether somebody wanted the end that a status update reports. */
-function isPlanned(context: OverviewContext, { task, status: update }: ChapterEvent): boolean {
+function isPlanned(context: OverviewContext, { task, update }: ChapterEvent): boolean {
   const step = task && update && taskStepAtUpdate(context, task, update)
   if (step?.state === 'ended') return step.end.planned
   // The update has not reached the master, so the history has no verdict yet. An app is not meant to finish.

@@ -38,7 +38,7 @@ export function taskTextParams(context: RowContext) {
     agents: phrases.agentsOf(tasks),
     scheduler: phrases.framework(tasks[0]?.framework ?? ''),
     count: instanceCount(tasks),
-    state: firstEvent.status ? mesosStateText(context, firstEvent.status.state) : '',
+    state: firstEvent.update ? mesosStateText(context, firstEvent.update.state) : '',
   }
 }
 

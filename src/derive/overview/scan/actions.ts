@@ -75,10 +75,10 @@ function routeClusterEvents(scan: Scan, chapter: ChapterLog, action: ActionBody)
   if (target === 'master') latest.masterChapter = chapter
   if (target === 'role') latest.roleChangeChapter = chapter
   if (target === 'offer') latest.manualAnswerChapters.set(String(action['framework']), chapter)
-  if (target === 'scheduler') latest.setAbout('framework', String(action['framework']), chapter)
+  if (target === 'scheduler') latest.setChapterAbout('framework', String(action['framework']), chapter)
   const isOperatorCall = target === 'agentUse' // Such as a drain or a reservation.
-  if (isOperatorCall) latest.setAbout('operatorCall', agentIdOf(action), chapter)
-  if (actsOn(action, 'agent', 'machine', 'daemon')) latest.setAbout('agent', agentIdOf(action), chapter)
+  if (isOperatorCall) latest.setChapterAbout('operatorCall', agentIdOf(action), chapter)
+  if (actsOn(action, 'agent', 'machine', 'daemon')) latest.setChapterAbout('agent', agentIdOf(action), chapter)
   if (target === 'message') latest.messageFaults.push({ chapter, action, messagesLeft: Number(action['count'] ?? 1) })
   if (target === 'link') routeLinkEvents(scan, chapter, action)
 }
@@ -86,10 +86,11 @@ function routeClusterEvents(scan: Scan, chapter: ChapterLog, action: ActionBody)
 function routeLinkEvents(scan: Scan, chapter: ChapterLog, action: ActionBody): void {
   const { latest } = scan
   const ends = endpointsOfAction(action).map((component) => linkEndOf(scan, component))
-  latest.setAbout('link', linkIdOf(...ends), chapter)
+  latest.setChapterAbout('link', linkIdOf(...ends), chapter)
   // A link to the master also explains what happens to its other end, such as an agent becoming unreachable.
   const otherEnd = ends.find(({ kind }) => kind !== 'master')
-  if (otherEnd && ends.some(({ kind }) => kind === 'master')) latest.setAbout(otherEnd.kind, otherEnd.id, chapter)
+  if (otherEnd && ends.some(({ kind }) => kind === 'master'))
+    latest.setChapterAbout(otherEnd.kind, otherEnd.id, chapter)
 }
 
 /** The chapter gets the events of its workload: at once, or for an HTTP request once accepted (requestScan.ts). */

@@ -26,29 +26,29 @@ export function endIfOutcomeReached(check: Check, chapter: WorkloadChapter): voi
     return
   }
   if (outcome === 'running') unlinkSurvivingTasks(check, chapter)
-  const isRecovery = outcome === 'running' && (chapter.hadCrashLoop || chapter.wait !== null)
+  const isRecovery = outcome === 'running' && (chapter.hadCrashLoop || chapter.recordedWait !== null)
   if (isRecovery) addRecoverySequel(check, chapter)
-  else chapter.close(check.ordinal, { ...check.moment, state: outcome })
+  else chapter.close(check.scanOrdinal, { ...check.moment, state: outcome })
 }
 
 /** Unlinks the tasks that have survived the chapter's action, so that their later end is not blamed on that action. */
-function unlinkSurvivingTasks({ scan, ordinal }: Check, chapter: WorkloadChapter): void {
+function unlinkSurvivingTasks({ scan, scanOrdinal }: Check, chapter: WorkloadChapter): void {
   for (const task of chapter.workload.tasks) {
     const log = scan.taskLog(task)
-    if (log.actionChapter === chapter && taskStepAt(task, ordinal)?.state === 'running') log.actionChapter = null
+    if (log.actionChapter === chapter && taskStepAt(task, scanOrdinal)?.state === 'running') log.actionChapter = null
   }
 }
 
 /** Adds a sequel that ends at once as "running". It shows the launch after the last failure, or else only a note. */
 function addRecoverySequel(check: Check, chapter: WorkloadChapter): void {
-  const { scan, ordinal } = check
+  const { scan, scanOrdinal } = check
   const lastFailure = chapter.failures.at(-1)
   const recovery = lastFailure ? momentOfRecovery(check, chapter.workload, lastFailure.ordinal) : check.moment
   const launchOrdinal = lastFailure ? startOfLastLaunch(chapter, lastFailure.ordinal + 1) : null
   const firstOrdinal = launchOrdinal === null ? recovery.ordinal : Math.min(launchOrdinal, recovery.ordinal)
-  const sequel = beginNextChapter(scan, chapter.workload, ordinal, { origin: 'sequel', firstOrdinal })
-  if (launchOrdinal === null) sequel.addEvent({ ordinal, kind: 'runsAgain' })
-  sequel.close(ordinal, { ...recovery, state: 'running' })
+  const sequel = beginNextChapter(scan, chapter.workload, scanOrdinal, { origin: 'sequel', firstOrdinal })
+  if (launchOrdinal === null) sequel.addEvent({ ordinal: scanOrdinal, kind: 'runsAgain' })
+  sequel.close(scanOrdinal, { ...recovery, state: 'running' })
 }
 
 /** Only time shows that a crash loop is over. Returns the earlier moment since which all instances have in fact run. */
@@ -59,7 +59,7 @@ function momentOfRecovery({ scan, moment }: Check, workload: WorkloadLog, failur
   return waitsInSchedulerView(scan, workload, since) ? moment : since
 }
 
-/** Where the chapter's newest launch began: at its offer, or else at its ACCEPT. Null if both are before `minOrdinal`. */
+/** Where the chapter's newest launch began: at its offer, or else its ACCEPT. Null if both are before `minOrdinal`. */
 function startOfLastLaunch({ events }: WorkloadChapter, minOrdinal: number): number | null {
   const accept = events.findLast(({ kind }) => kind === 'accept')
   if (!accept || accept.ordinal < minOrdinal) return null
@@ -70,8 +70,8 @@ function startOfLastLaunch({ events }: WorkloadChapter, minOrdinal: number): num
 /** Called at each launch: a wait is over as soon as the last missing instance is placed. */
 export function beginSequelIfWaitEnded(scan: Scan, workload: WorkloadLog, ordinal: number): void {
   const { chapter } = workload
-  if (!chapter?.wait || chapter.end || unplacedCountAt(scan, workload, ordinal) > 0) return
-  const firstOrdinal = startOfLastLaunch(chapter, chapter.wait.visibleFromOrdinal) ?? ordinal
+  if (!chapter?.recordedWait || chapter.end || unplacedCountAt(scan, workload, ordinal) > 0) return
+  const firstOrdinal = startOfLastLaunch(chapter, chapter.recordedWait.visibleFromOrdinal) ?? ordinal
   beginNextChapter(scan, workload, ordinal, { origin: 'sequel', firstOrdinal })
 }
 

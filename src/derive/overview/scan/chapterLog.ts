@@ -43,7 +43,7 @@ export class ChapterLog {
   /** The records at which the chapter's one-line summary may change. */
   readonly changeOrdinals: number[]
   /** The chapters of the apps that it changes or harms. */
-  readonly children: ChapterLog[] = []
+  readonly affectedChapters: ChapterLog[] = []
   /** Tasks of the newest version that ended by themselves although they should run. */
   readonly failures: TaskIncident[] = []
   /** Running tasks that its workload lost, or that its fault cut off. */
@@ -51,7 +51,7 @@ export class ChapterLog {
   /** The newest entry counts. An `end` of null reopens the chapter, because the app ran for only a few seconds. */
   readonly endHistory: { readonly visibleFromOrdinal: number; readonly end: ChapterEnd | null }[] = []
   /** A chapter reports at most one cause of waiting. Another cause begins a sequel. */
-  wait: RecordedWait | null = null
+  recordedWait: RecordedWait | null = null
   /** Whether all instances have run at some time, but only between repeated failures. */
   hadCrashLoop = false
   /** Diagnose waits once the chapter is this old; null in its first seconds. */
@@ -126,10 +126,10 @@ export class ChapterLog {
   }
 
   addEvent(event: NewEvent): void {
-    const { ordinal, kind, subject, task, status, round, sinceOrdinal } = event
+    const { ordinal, kind, subject, task, update, round, sinceOrdinal } = event
     const { messages = NO_MESSAGES, isSkippedByNext = false } = event
     // All events get the same fields, which keeps the loops over them fast. The cast allows those that are undefined.
-    const fields = { ordinal, kind, messages, isSkippedByNext, subject, task, status, round, sinceOrdinal }
+    const fields = { ordinal, kind, messages, isSkippedByNext, subject, task, update, round, sinceOrdinal }
     this.events.push(fields as ChapterEvent)
     this.invalidateSummary(ordinal)
   }

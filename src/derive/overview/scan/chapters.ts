@@ -17,11 +17,11 @@ const LONG_LIFE_MS = 120_000
 /** Adds a chapter to the scan. Its `firstOrdinal` may be in the past. */
 export function createChapter(scan: Scan, ordinal: number, fields: NewChapter): ChapterLog {
   const plainId = `${fields.origin}-${fields.firstOrdinal ?? ordinal}`
-  const id = scan.byId.has(plainId) ? `${plainId}-${scan.chapters.length}` : plainId
+  const id = scan.chaptersById.has(plainId) ? `${plainId}-${scan.chapters.length}` : plainId
   const chapter = new ChapterLog(id, ordinal, fields)
   const position = scan.chapters.findLastIndex((other) => other.firstOrdinal <= chapter.firstOrdinal) + 1
   scan.chapters.splice(position, 0, chapter)
-  scan.byId.set(id, chapter)
+  scan.chaptersById.set(id, chapter)
   return chapter
 }
 

@@ -40,7 +40,7 @@ export function showIfExplained(
 
 export function openDepartureChapter(scan: Scan, ordinal: number, kind: MemberKind, id: string): ChapterLog {
   const chapter = createChapter(scan, ordinal, { kind: 'fault', origin: 'leave', subject: id })
-  scan.latest.setAbout(kind, id, chapter)
+  scan.latest.setChapterAbout(kind, id, chapter)
   return chapter
 }
 
@@ -48,7 +48,7 @@ function ensureJoinChapter(scan: Scan, ordinal: number, kind: MemberKind, id: st
   const { latest } = scan
   if (!latest.joinChapter || scan.timeOf(ordinal) - scan.timeOf(latest.joinChapter.firstOrdinal) > TOGETHER_MS)
     latest.joinChapter = createChapter(scan, ordinal, { kind: 'other', origin: 'join', subject: id })
-  latest.setAbout(kind, id, latest.joinChapter)
+  latest.setChapterAbout(kind, id, latest.joinChapter)
   return latest.joinChapter
 }
 

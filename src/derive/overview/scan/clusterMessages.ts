@@ -74,15 +74,15 @@ export const CLUSTER_MESSAGES: Readonly<Record<string, Handler>> = {
   UnregisterSlaveMessage: (scan, ordinal) => scanAgentRegistration(scan, ordinal, 'unregister'),
   ShutdownMessage(scan, ordinal) {
     const agent = scan.receiverOf(ordinal)
-    showIfExplained(scan, scan.latest.about('agent', agent), ordinal, 'shutdown', agent)
+    showIfExplained(scan, scan.latest.chapterAbout('agent', agent), ordinal, 'shutdown', agent)
   },
   DrainSlaveMessage(scan, ordinal) {
     const agent = scan.receiverOf(ordinal)
-    showIfExplained(scan, scan.latest.about('operatorCall', agent), ordinal, 'drain', agent)
+    showIfExplained(scan, scan.latest.chapterAbout('operatorCall', agent), ordinal, 'drain', agent)
   },
   ApplyOperationMessage(scan, ordinal) {
     const agent = scan.receiverOf(ordinal)
-    const chapter = scan.latest.about('operatorCall', agent)
+    const chapter = scan.latest.chapterAbout('operatorCall', agent)
     const isReservation = chapter?.action?.do === 'reserve' || chapter?.action?.do === 'unreserve'
     if (isReservation) showIfExplained(scan, chapter, ordinal, 'operation', agent)
   },

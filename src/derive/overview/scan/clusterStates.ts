@@ -48,7 +48,7 @@ function scanAgentState(scan: Scan, ordinal: number, agent: string, { oldState, 
   if (!isConnected(newState)) {
     showIfExplained(scan, cause ?? openDepartureChapter(scan, ordinal, 'agent', agent), ordinal, kind, agent)
   } else if (isConnected(oldState)) {
-    showIfExplained(scan, scan.latest.about('operatorCall', agent) ?? cause, ordinal, kind, agent)
+    showIfExplained(scan, scan.latest.chapterAbout('operatorCall', agent) ?? cause, ordinal, kind, agent)
   } else {
     // The agent may return as deactivated or draining, but the news is that it is back.
     if (cause) scan.latest.agentReturnChapter = cause

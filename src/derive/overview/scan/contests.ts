@@ -2,7 +2,7 @@
  * Writes the Overview's chapters about frameworks that compete for offers. An allocation (one run of the allocator) is
  * contested if several frameworks want offers. Its rounds (its messages with offers, one per framework) go to:
  *
- * - a contest chapter for that allocation, if an app or job (a topic) can use one of the offers;
+ * - a contest chapter for that allocation, if a workload (an app or job) can use one of the offers;
  * - otherwise an idle chapter, which collects the fruitless rounds of many allocations.
  *
  * The playback's Next button stops at each event that is not marked `isSkippedByNext`. An ordinal is the index of a
@@ -14,7 +14,7 @@ import { type SorterEntry, type SortersPoint, sortersSeries } from '#model/trace
 import { createChapter } from './chapters.ts'
 import { demandAt, type OfferRound } from './offers.ts'
 import type { Scan } from './scan.ts'
-import type { ChapterLog } from './types.ts'
+import type { ChapterLog, WorkloadLog } from './types.ts'
 
 /** For this long the user is taken to follow an action, and Next does not stop for unrelated offers. */
 export const USER_ATTENTION_MS = 15_000
@@ -30,13 +30,13 @@ export class Contests {
     this.scan = scan
   }
 
-  /** Shows a round of a contested allocation. `topics` are those of its framework that need offers. */
-  addRound(round: OfferRound, topics: readonly Topic[]): void {
+  /** Shows a round of a contested allocation. `workloads` are those of its framework that need offers. */
+  addRound(round: OfferRound, workloads: readonly WorkloadLog[]): void {
     const { allocation } = round
-    if (!allocation.contestChapter && this.seemsUsable(round, topics)) this.openContest(round, round.sentOrdinal)
+    if (!allocation.contestChapter && this.seemsUsable(round, workloads)) this.openContest(round, round.sentOrdinal)
     allocation.rounds.push(round)
     // Next stops for the offer in the chapter of the user's request, if there is one.
-    const isAwaitedByUser = topics.some(({ chapter }) => chapter && isBegunByUser(chapter))
+    const isAwaitedByUser = workloads.some(({ chapter }) => chapter?.isBegunByUser)
     const isDistraction = !allocation.contestChapter && this.isSoonAfterAction(round)
     const chapter = allocation.contestChapter ?? this.ensureIdleChapter(round)
     showRound(chapter, round, { isSkippedByNext: isAwaitedByUser || isDistraction })
@@ -44,11 +44,11 @@ export class Contests {
 
   /** A launch proves that a round was usable, even if it did not seem so. */
   onLaunch(round: OfferRound, ordinal: number): void {
-    if (round.isContested && !round.contestChapter) this.openContest(round, ordinal)
+    if (round.allocation.isContested && !round.allocation.contestChapter) this.openContest(round, ordinal)
   }
 
   onDecline(round: OfferRound, ordinal: number): void {
-    if (!round.contestChapter || round.declines.length !== round.size) return
+    if (!round.allocation.contestChapter || round.declines.length !== round.offerCount) return
     this.declineOrdinals.set(round.signature, ordinal)
   }
 
@@ -73,9 +73,9 @@ export class Contests {
 
   /** A join changes the situation. An action counts only if there has been a contest too, since most affect no offer. */
   private hasSituationChangedSince(chapter: ChapterLog): boolean {
-    const { join, actionChapter } = this.scan.latest
+    const { joinChapter, actionChapter } = this.scan.latest
     const isLater = (other: ChapterLog | null): boolean => other !== null && other.firstOrdinal > chapter.firstOrdinal
-    return isLater(join) || (isLater(actionChapter) && isLater(this.lastContestChapter))
+    return isLater(joinChapter) || (isLater(actionChapter) && isLater(this.lastContestChapter))
   }
 
   private isSoonAfterAction(round: OfferRound): boolean {
@@ -84,13 +84,13 @@ export class Contests {
     return chapter !== null && scan.timeOf(round.sentOrdinal) - scan.timeOf(chapter.firstOrdinal) < USER_ATTENTION_MS
   }
 
-  /** Whether an offer is large enough for a topic. Constraints are not checked, but a repeated refusal is foreseen. */
-  private seemsUsable(round: OfferRound, topics: readonly Topic[]): boolean {
+  /** Whether an offer is large enough for a workload. Constraints are ignored, but a repeated refusal is foreseen. */
+  private seemsUsable(round: OfferRound, workloads: readonly WorkloadLog[]): boolean {
     const { scan } = this
-    if (topics.length === 0 || this.wasDeclinedSinceLastAction(round)) return false
+    if (workloads.length === 0 || this.wasDeclinedSinceLastAction(round)) return false
     const { offers } = round
-    return topics.some((topic) => {
-      const demand = (topic.cachedDemand ??= demandAt(scan, topic, round.sentOrdinal))
+    return workloads.some((workload) => {
+      const demand = (workload.cachedDemand ??= demandAt(scan, workload, round.sentOrdinal))
       return demand && offers.some(({ resources }) => insufficientScalars(demand, resourcesOf(resources)).length === 0)
     })
   }
@@ -105,7 +105,7 @@ export class Contests {
 /** Shows a round in a chapter that is about the offers themselves, and so also follows the answers. */
 export function showRound(chapter: ChapterLog, round: OfferRound, { isSkippedByNext = false } = {}): void {
   round.chapters.push(chapter)
-  addEvent(chapter, { ...round.toEvent(), isSkippedByNext })
+  chapter.addEvent({ ...round.toEvent(), isSkippedByNext })
 }
 
 /** Reads the snapshot of its DRF sorters that the allocator records with an allocation. */

@@ -21,7 +21,7 @@ export function findFaultChapter(scan: Scan, task: Task, ordinal: number): Chapt
 
   // First, the deliberate stops. All events of such a task go to the same chapter.
   if (endCause === 'teardown') return latest.aboutMasterOr('framework', task.framework)
-  if (endCause === 'drain') return latest.about('operatorCall', task.agent)
+  if (endCause === 'drain') return latest.chapterAbout('operatorCall', task.agent)
   if (isKilledOnReturn(task, ordinal)) return chapterOfReturn(scan, task)
   const repair = isStoppingOrEnded ? repairThatDeliversKill(scan, task) : null
   if (repair) return repair
@@ -43,12 +43,16 @@ export function findFaultChapter(scan: Scan, task: Task, ordinal: number): Chapt
  * the cause. That may be the return of another agent, since the scheduler may kill the replacement instead.
  */
 function chapterOfReturn({ latest }: Scan, { agent, framework }: Task): ChapterLog | null {
-  return newestOf(latest.about('agent', agent), latest.aboutMasterOr('framework', framework), latest.agentReturnChapter)
+  return newestOf(
+    latest.chapterAbout('agent', agent),
+    latest.aboutMasterOr('framework', framework),
+    latest.agentReturnChapter,
+  )
 }
 
 /** A kill that was decided while the task was unreachable is carried out when its agent is repaired. */
 function repairThatDeliversKill({ latest }: Scan, task: Task): ChapterLog | null {
-  const repair = latest.about('agent', task.agent)
+  const repair = latest.chapterAbout('agent', task.agent)
   if (repair?.kind !== 'recovery') return null
   const atRepair = taskStepAt(task, repair.firstOrdinal)
   return atRepair?.state === 'unreachable' && atRepair.stopping !== null ? repair : null
@@ -68,7 +72,7 @@ function causeOfMasterUpdate({ trace, latest, causes }: Scan, task: Task, ordina
 
 function causeOfAgentUpdate(scan: Scan, { agent }: Task, ordinal: number): ChapterLog | null {
   const isKill = scan.trace.member(ordinal, 'state')?.startsWith('TASK_KILL')
-  if (isKill && scan.isAgentInState(agent, 'draining', ordinal)) return scan.latest.about('operatorCall', agent)
+  if (isKill && scan.isAgentInState(agent, 'draining', ordinal)) return scan.latest.chapterAbout('operatorCall', agent)
   const followsRestart = AFTER_RESTART.test(scan.trace.member(ordinal, 'reason') ?? '')
-  return followsRestart || scan.isAgentInState(agent, 'down', ordinal) ? scan.latest.about('agent', agent) : null
+  return followsRestart || scan.isAgentInState(agent, 'down', ordinal) ? scan.latest.chapterAbout('agent', agent) : null
 }

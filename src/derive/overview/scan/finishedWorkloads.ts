@@ -33,13 +33,16 @@ export class FinishedWorkloads {
   }
 }
 
-function beginIfChangedUnasked({ scan, ordinal }: Check, workload: WorkloadLog, changeOrdinal: number): void {
+function beginIfChangedUnasked({ scan, scanOrdinal }: Check, workload: WorkloadLog, changeOrdinal: number): void {
   const end = workload.chapter?.end
   const hasUnansweredRequest = workload.pendingChapter !== null
   if (!end || hasUnansweredRequest) return
-  const lastScanned = ordinal - 1
+  const lastScanned = scanOrdinal - 1
   const isRescaled = countsAt(workload, lastScanned)?.wanted !== countsAt(workload, end.ordinal)?.wanted
   if (!isRescaled && !hasTooFewRunning(workload, lastScanned)) return
   const firstOrdinal = Math.max(changeOrdinal, end.ordinal + 1)
-  beginNextChapter(scan, workload, ordinal, { origin: 'demand', firstOrdinal }).addEvent({ ordinal, kind: 'demand' })
+  beginNextChapter(scan, workload, scanOrdinal, { origin: 'demand', firstOrdinal }).addEvent({
+    ordinal: scanOrdinal,
+    kind: 'demand',
+  })
 }

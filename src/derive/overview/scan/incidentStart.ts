@@ -35,8 +35,8 @@ function recentEvents(scan: Scan, chapter: ChapterLog, nowMs: number): readonly 
   return chapter.events.slice(chapter.events.findLastIndex(({ ordinal }) => ordinal <= lastKeptOrdinal) + 1)
 }
 
-function isSignOfLoss({ kind, status }: ChapterEvent, ageMs: number): boolean {
-  if (kind === 'status' && status) return !isLaunchState(status.state)
+function isSignOfLoss({ kind, update }: ChapterEvent, ageMs: number): boolean {
+  if (kind === 'status' && update) return !isLaunchState(update.state)
   if (isKind(kind, 'unhealthyUpdate', 'unhealthy')) return ageMs < SAME_FAULT_MS
   return isKind(kind, 'kill', 'processExits', 'removedWith')
 }

@@ -59,17 +59,17 @@ export class LatestChapters {
   readonly messageFaults: { readonly chapter: ChapterLog; readonly action: ActionBody; messagesLeft: number }[] = []
   private readonly byPart = new Map<string, ChapterLog>()
 
-  setAbout(kind: LinkEnd['kind'] | 'link' | 'operatorCall', id: string, chapter: ChapterLog): void {
+  setChapterAbout(kind: LinkEnd['kind'] | 'link' | 'operatorCall', id: string, chapter: ChapterLog): void {
     this.byPart.set(`${kind}:${id}`, chapter)
   }
 
   /** An operator's calls on an agent, such as a drain, are kept apart from the agent's outages. */
-  about(kind: MemberKind | 'link' | 'operatorCall', id: string): ChapterLog | null {
+  chapterAbout(kind: MemberKind | 'link' | 'operatorCall', id: string): ChapterLog | null {
     return this.byPart.get(`${kind}:${id}`) ?? null
   }
 
   /** What happens between the master and an agent or a framework may be due to either side. */
   aboutMasterOr(kind: MemberKind, id: string): ChapterLog | null {
-    return newestOf(this.about(kind, id), this.masterChapter)
+    return newestOf(this.chapterAbout(kind, id), this.masterChapter)
   }
 }

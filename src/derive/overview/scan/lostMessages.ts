@@ -29,7 +29,7 @@ export function scanLostMessage(scan: Scan, ordinal: number): void {
 function scanLostPing(scan: Scan, ordinal: number, agent: string): void {
   // The master sends one more ping in the instant in which it gives up, and does not count that one.
   if (scan.isAgentInState(agent, 'unreachable', ordinal)) return
-  showIfFault(scan, scan.latest.about('agent', agent), ordinal, 'ping', agent)
+  showIfFault(scan, scan.latest.chapterAbout('agent', agent), ordinal, 'ping', agent)
 }
 
 /** `subject` is what the event's text names: the agent, or the message. */
@@ -52,7 +52,7 @@ function scanLostCheck(scan: Scan, ordinal: number, taskId: string): void {
 }
 
 function latestAboutLink(scan: Scan, from: string, to: string): ChapterLog | null {
-  return scan.latest.about('link', linkIdOf(linkEndOf(scan, from), linkEndOf(scan, to)))
+  return scan.latest.chapterAbout('link', linkIdOf(linkEndOf(scan, from), linkEndOf(scan, to)))
 }
 
 /** Shows a message that is being sent in the chapter of the first action that waits to lose, repeat or delay it. */

@@ -32,7 +32,7 @@ export class OfferRound {
   readonly framework: string
   readonly sentOrdinal: number
   readonly allocation: Allocation
-  readonly size: number
+  readonly offerCount: number
   /** The ordinals of the answers. */
   readonly declines: number[] = []
   readonly accepts: number[] = []
@@ -49,7 +49,7 @@ export class OfferRound {
     this.framework = scan.receivingFramework(sentOrdinal)
     this.sentOrdinal = sentOrdinal
     this.allocation = allocation
-    this.size = offerCount
+    this.offerCount = offerCount
   }
 
   /** Decodes the message on first use; most rounds are never looked into. */
@@ -82,7 +82,7 @@ export class OfferRound {
 
   hasOpenOffers(ordinal: number): boolean {
     const answered = this.count('declines', ordinal) + this.count('accepts', ordinal) + this.count('rescinds', ordinal)
-    return answered < this.size
+    return answered < this.offerCount
   }
 
   /** The event with which a chapter shows the offers. */
@@ -99,7 +99,7 @@ function lastTaskIdOf({ id, count }: TaskSpec): string {
 /** What one more instance of a workload needs at a record; null if only its scheduler knows. */
 export function demandAt(
   scan: Scan,
-  { kind, framework, id, parts, tasks }: WorkloadLog,
+  { kind, framework, id, jobParts, tasks }: WorkloadLog,
   ordinal: number,
 ): Demand | null {
   if (kind === 'process') return demandOfProcess(scan.runAt(ordinal), framework, id)
@@ -108,6 +108,6 @@ export function demandAt(
     return demandOfApp(appAt(scan.trace, framework, id, ordinal)?.point.app, scheduler.flags)
   // A job needs room for its first task spec that is not fully launched.
   const launchedIds = new Set(tasks.filter((task) => task.acceptOrdinal <= ordinal).map((task) => task.id))
-  const nextSpec = parts.find(({ spec }) => !launchedIds.has(lastTaskIdOf(spec)))?.spec
+  const nextSpec = jobParts.find(({ spec }) => !launchedIds.has(lastTaskIdOf(spec)))?.spec
   return nextSpec ? demandOfTask(nextSpec, nextSpec.count ?? 1) : null
 }

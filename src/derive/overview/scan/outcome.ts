@@ -39,7 +39,7 @@ function hasEnoughInstances({ isEndOfRun }: Check, chapter: WorkloadChapter, cou
   if (counts.running >= counts.wanted) return true
   // `serving` also counts old instances and those about to be killed. After a long wait or at the end of the run, such
   // a kill has evidently not been delivered, so its instance counts as running.
-  const areKillsStuck = chapter.wait !== null || isEndOfRun
+  const areKillsStuck = chapter.recordedWait !== null || isEndOfRun
   return areKillsStuck && counts.old === 0 && counts.serving >= counts.wanted
 }
 

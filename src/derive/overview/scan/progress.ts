@@ -49,7 +49,7 @@ export class ChapterProgress {
     if (atMs < this.nextTickMs) return
     this.nextTickMs = atMs - (atMs % TICK_MS) + TICK_MS
     const justBefore = { ordinal: ordinal - 1, atMs: atMs - 1 }
-    this.onTick({ scan: this.scan, ordinal, moment: justBefore, isEndOfRun: false })
+    this.onTick({ scan: this.scan, scanOrdinal: ordinal, moment: justBefore, isEndOfRun: false })
   }
 
   afterRecord(ordinal: number): void {
@@ -80,7 +80,7 @@ export class ChapterProgress {
 
   private checkDueWorkloads(ordinal: number): void {
     const { scan } = this
-    const check = { scan, ordinal, moment: scan.momentOfRecord(ordinal), isEndOfRun: false }
+    const check = { scan, scanOrdinal: ordinal, moment: scan.momentOfRecord(ordinal), isEndOfRun: false }
     for (const workload of scan.workloads.dueForCheck) {
       if (!chapterUnderWay(workload)) continue
       this.unfinished.add(workload)
@@ -94,7 +94,7 @@ export class ChapterProgress {
   /** The last chapter of each workload must report the state that the workload is left in. */
   private onEndOfRun(ordinal: number): void {
     const { scan } = this
-    const check = { scan, ordinal, moment: scan.momentOfRecord(ordinal), isEndOfRun: true }
+    const check = { scan, scanOrdinal: ordinal, moment: scan.momentOfRecord(ordinal), isEndOfRun: true }
     this.finished.beginChapters(check)
     for (const workload of scan.workloads.all()) {
       if (chapterUnderWay(workload)) this.checkOutcome(check, workload)
@@ -107,7 +107,7 @@ export class ChapterProgress {
     if (chapter) endIfOutcomeReached(check, chapter)
     if (chapterUnderWay(workload)) return
     this.unfinished.delete(workload)
-    this.finished.onChapterOver(workload, check.ordinal)
+    this.finished.onChapterOver(workload, check.scanOrdinal)
   }
 
   private checkAtNextSnapshot(workload: WorkloadLog, afterOrdinal: number): void {
@@ -138,7 +138,7 @@ export class ChapterProgress {
     const { actionChapter } = scan.latest
     const isNewClusterAction = actionChapter?.firstOrdinal === ordinal && actionChapter.workload === null
     if (!isNewClusterAction || this.diagnosisSlowdown() > 1) return
-    const check = { scan, ordinal, moment: scan.momentAtTime(scan.timeOf(ordinal) - 1), isEndOfRun: false }
+    const check = { scan, scanOrdinal: ordinal, moment: scan.momentAtTime(scan.timeOf(ordinal) - 1), isEndOfRun: false }
     for (const { chapter } of this.unfinished) if (chapter && !chapter.end) recordObstacleBeforeAction(check, chapter)
   }
 

@@ -63,6 +63,6 @@ function beginChapterPerApp(scan: Scan, parent: ChapterLog, action: ActionBody, 
     // The playback's Next button stops for the request only in the parent.
     const subject = parent.subject ?? ''
     child.addEvent({ ordinal, kind: 'member', subject, sinceOrdinal: parent.firstOrdinal, isSkippedByNext: true })
-    parent.children.push(child)
+    parent.affectedChapters.push(child)
   }
 }

@@ -28,7 +28,7 @@ export class Scan {
 
   /** In the order of their first records. `createChapter` adds to both collections. */
   readonly chapters: ChapterLog[] = []
-  readonly byId = new Map<string, ChapterLog>()
+  readonly chaptersById = new Map<string, ChapterLog>()
 
   // Three ways to find the chapter for a record: by its app or job, by its component, and by its chain of causes.
   readonly workloads: WorkloadLogs = new WorkloadLogs(this)

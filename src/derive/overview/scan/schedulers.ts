@@ -1,7 +1,6 @@
 /**
  * Sorts the schedulers' own activity into the Overview's chapters: Marathon's launch queue, backoff and health checks,
- * and batch jobs that become due. The `children` of a chapter are the chapters that follow from it. `ordinal` is the
- * index of the trace record being read.
+ * and batch jobs that become due. `ordinal` is the index of the trace record being read.
  */
 import { baseComponentOf } from '#model/roles.ts'
 import type { Scenario, TaskSpec } from '#model/scenario/types.ts'
@@ -35,7 +34,7 @@ export function scanLauncher(scan: Scan, ordinal: number): void {
   // No request has named this app: Marathon may have had it from the start.
   const chapter = beginNextChapter(scan, workload, ordinal, { origin: 'demand' })
   chapter.addEvent({ ordinal, kind: 'demand' })
-  scan.causes.chapterBehind(ordinal)?.children.push(chapter)
+  scan.causes.chapterBehind(ordinal)?.affectedChapters.push(chapter)
 }
 
 export function scanBackoffTimer(scan: Scan, ordinal: number): void {
@@ -78,7 +77,7 @@ export function beginJob(scan: Scan, { dueMs, framework, specs }: Job, ordinal: 
   const chapter = beginNextChapter(scan, workload, ordinal, { origin: 'demand' })
   // At time 0, the playback's Next button follows the start of the cluster instead.
   chapter.addEvent({ ordinal, kind: 'demand', isSkippedByNext: dueMs === 0 })
-  if (registration?.origin === 'join') registration.children.push(chapter)
+  if (registration?.origin === 'join') registration.affectedChapters.push(chapter)
 }
 
 /** Earliest first. */

@@ -2,7 +2,7 @@
  * Sorts status updates into the Overview's chapters. All messages (hops) of one update become a single event, whose
  * kind says what is new about the update:
  *
- *     executor → agent → master → scheduler   TASK_RUNNING            `status`: the first with this state
+ *     executor → agent → master → scheduler   TASK_RUNNING            `update`: the first with this state
  *     executor → agent → master → scheduler   TASK_RUNNING, healthy   `healthyUpdate` or `unhealthyUpdate`
  *     executor → agent → master → scheduler   TASK_RUNNING            `report`: the executor repeats itself
  *                agent → master → scheduler   TASK_RUNNING            `resend`: no acknowledgement came
@@ -76,7 +76,7 @@ function beginUpdate(scan: Scan, update: TrackedUpdate, ordinal: number): void {
   scan.taskLog(task).updates.push(update)
   addHop(scan, update, update.firstHop, ordinal)
   // The event shares the list of messages with the update, and so also gets the later hops.
-  update.chapters = addToChapters(scan, { ordinal, kind, messages, task, status: update }, update)
+  update.chapters = addToChapters(scan, { ordinal, kind, messages, task, update }, update)
 }
 
 /** Compares a new update with the earlier updates of its task. */

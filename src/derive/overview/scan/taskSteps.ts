@@ -42,7 +42,7 @@ export function scanTaskStep(scan: Scan, task: Task, step: TaskStep): void {
 
 /** The master's view of a task becomes wrong, or right again. This updates the chapter about the agent's outage. */
 function recordDiscrepancy(scan: Scan, task: Task, { ordinal, atMs }: TaskStep, previous: TaskStep | undefined): void {
-  const outage = scan.latest.about('agent', task.agent)
+  const outage = scan.latest.chapterAbout('agent', task.agent)
   if (outage?.kind !== 'fault' || !outage.action) return
   const agentChange = stepAt(scan.history.component(task.agent)?.steps ?? [], ordinal)
   // The fault has hit the task if the master's view of it became wrong in the very instant of the agent's outage.
@@ -74,13 +74,14 @@ function recordLoss(scan: Scan, task: Task, step: TaskStep): void {
   else if (chapter.end) chapter.reopen(ordinal)
   chapter.losses.push({ ordinal, task })
   chapter.invalidateSummary(ordinal)
-  if (outage && workload.isAppOrProcess && !outage.children.includes(chapter)) outage.children.push(chapter)
+  if (outage && workload.isAppOrProcess && !outage.affectedChapters.includes(chapter))
+    outage.affectedChapters.push(chapter)
 }
 
 function outageChapterBehind(scan: Scan, task: Task, step: TaskStep): ChapterLog | null {
   // Marathon's own health checks fail when its link to the agent is cut.
   const linkId = linkIdOf({ kind: 'agent', id: task.agent }, { kind: 'framework', id: task.framework })
-  const link = scan.latest.about('link', linkId)
+  const link = scan.latest.chapterAbout('link', linkId)
   return step.state === 'unhealthy' && link?.kind === 'fault' ? link : findFaultChapter(scan, task, step.ordinal)
 }
 
@@ -89,7 +90,7 @@ function belongsToChapter(scan: Scan, chapter: WorkloadChapter, task: Task, step
   const isDueToOutage = outageChapterBehind(scan, task, step) !== null
   const { end } = chapter
   // A chapter under way takes any loss, except that an outage must not overwrite the wait that the chapter reports.
-  if (!end) return !(isDueToOutage && chapter.wait)
+  if (!end) return !(isDueToOutage && chapter.recordedWait)
   const isSameIncident = chapter.origin === 'loss' && step.atMs - scan.timeOf(chapter.firstOrdinal) < SAME_FAULT_MS
   if (isSameIncident) return true
   // A failure soon after the chapter's end shows that its launch did not succeed after all.
@@ -118,7 +119,7 @@ function recordFailure(scan: Scan, task: Task, ordinal: number): void {
   // While the scheduler is down or cut off, that outage is the app's problem, not the failure.
   if (!chapter || chapter.end || isSchedulerAway(scan, workload, ordinal)) return
   // The failure must not overwrite the wait that the chapter reports, so it goes into a follow-up chapter.
-  if (chapter.wait) chapter = beginChapterAtIncident(scan, task, ordinal, 'sequel')
+  if (chapter.recordedWait) chapter = beginChapterAtIncident(scan, task, ordinal, 'sequel')
   // The containers of a pod that fail together are one failure.
   const isSibling = ({ task: other }: TaskIncident): boolean =>
     other.instance === task.instance && other.acceptOrdinal === task.acceptOrdinal

@@ -54,7 +54,7 @@ export interface ChapterEvent {
   /** The agent, framework or message that it is about. */
   readonly subject?: string
   readonly task?: Task
-  readonly status?: TrackedUpdate
+  readonly update?: TrackedUpdate
   readonly round?: OfferRound
   /** The earlier record that it refers to: the start of a wait, or the request for the group of a `member`. */
   readonly sinceOrdinal?: number
@@ -107,7 +107,7 @@ export interface WorkloadChapter extends ChapterLog {
 export interface Check {
   readonly scan: Scan
   /** The record being read, from which on the conclusions are visible in playback. */
-  readonly ordinal: number
+  readonly scanOrdinal: number
   /** The moment that is judged: that of the record, or the one just before it. */
   readonly moment: Moment
   readonly isEndOfRun: boolean

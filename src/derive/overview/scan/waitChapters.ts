@@ -5,7 +5,7 @@
  * - an obstacle, such as too few CPUs, does not usually end by itself;
  * - a launch phase, such as an image pull, does, and is never stored in `recordedWait`.
  *
- * Each function judges the run at `check.moment`. Its change is visible from the trace record `check.ordinal` on.
+ * Each function judges the run at `check.moment`. Its change is visible from the trace record `check.scanOrdinal` on.
  */
 import type { Why } from '#model/explanation.ts'
 import type { WhyFacts } from '#model/whyFacts.ts'
@@ -21,7 +21,7 @@ const MAX_REVIVE_WAIT_MS = 2 * NORMAL_WAIT_MS
 
 /** Called once per simulated second. Records a cause that has lasted for some seconds and still holds. */
 export function recordLastingWait(check: Check, chapter: WorkloadChapter): void {
-  const { scan, ordinal, moment } = check
+  const { scan, scanOrdinal, moment } = check
   if (mayBeCrashLoop(check, chapter)) return
   const sampled = sampledWaitsInChapter(scan, chapter, moment).at(-1)
   if (!sampled?.isOpen || !isNews(chapter, sampled.why)) return
@@ -29,26 +29,27 @@ export function recordLastingWait(check: Check, chapter: WorkloadChapter): void 
   const { why, facts } = diagnoseAt(scan, chapter.workload, moment)
   if (why !== sampled.why) return
   const isReviveDue = facts.revivesAtMs !== undefined && facts.revivesAtMs - sampled.fromMs < MAX_REVIVE_WAIT_MS
-  const isPlainLaunch = isReviveDue && !chapter.wait
+  const isPlainLaunch = isReviveDue && !chapter.recordedWait
   if (isPlainLaunch) return
   const waitChapter = beginSequelIfNeeded(check, chapter, why)
-  if (isLaunchPhase(why)) waitChapter.invalidateSummary(ordinal)
+  if (isLaunchPhase(why)) waitChapter.invalidateSummary(scanOrdinal)
   else setWait(check, waitChapter, why, facts)
 }
 
 /** Soon after a failure, a wait may be part of a crash loop, which stays in one chapter. */
-function mayBeCrashLoop({ scan, ordinal, moment }: Check, chapter: WorkloadChapter): boolean {
+function mayBeCrashLoop({ scan, scanOrdinal, moment }: Check, chapter: WorkloadChapter): boolean {
   const failure = chapter.failures.at(-1)
-  return failure !== undefined && moment.atMs - scan.timeOf(failure.ordinal) < minStableRunMs(scan, chapter, ordinal)
+  if (!failure) return false
+  return moment.atMs - scan.timeOf(failure.ordinal) < minStableRunMs(scan, chapter, scanOrdinal)
 }
 
 /** Whether a cause adds to what the chapter reports. */
 function isNews(chapter: WorkloadChapter, why: Why): boolean {
-  if (why === chapter.wait?.why) return false
+  if (why === chapter.recordedWait?.why) return false
   // A backoff and another launch are to be expected after a failure.
   if (chapter.failures.length > 0) return isObstacle(why)
   // A launch phase matters only because it shows that an earlier wait is over.
-  return isLaunchPhase(why) ? chapter.wait !== null : true
+  return isLaunchPhase(why) ? chapter.recordedWait !== null : true
 }
 
 /** Returns the chapter that reports the cause: the new sequel, or the given chapter. */
@@ -59,26 +60,26 @@ function beginSequelIfNeeded(check: Check, chapter: WorkloadChapter, why: Why): 
 
 /** Begins the workload's next chapter with a wait, dated back to `fromMs`. */
 function beginWaitChapter(
-  { scan, ordinal }: Check,
+  { scan, scanOrdinal }: Check,
   workload: WorkloadLog,
   origin: 'sequel' | 'loss',
   fromMs: number,
 ): WorkloadChapter {
-  const firstOrdinal = Math.min(ordinal, scan.firstOrdinalAtTime(fromMs))
-  const chapter = beginNextChapter(scan, workload, ordinal, { origin, firstOrdinal })
-  chapter.addEvent({ ordinal, kind: 'longWait' })
+  const firstOrdinal = Math.min(scanOrdinal, scan.firstOrdinalAtTime(fromMs))
+  const chapter = beginNextChapter(scan, workload, scanOrdinal, { origin, firstOrdinal })
+  chapter.addEvent({ ordinal: scanOrdinal, kind: 'longWait' })
   return chapter
 }
 
-function setWait({ ordinal, moment }: Check, chapter: WorkloadChapter, why: Why, facts: WhyFacts): void {
-  chapter.wait = { why, facts, diagnosedAt: moment, visibleFromOrdinal: ordinal }
-  chapter.invalidateSummary(ordinal)
+function setWait({ scanOrdinal, moment }: Check, chapter: WorkloadChapter, why: Why, facts: WhyFacts): void {
+  chapter.recordedWait = { why, facts, diagnosedAt: moment, visibleFromOrdinal: scanOrdinal }
+  chapter.invalidateSummary(scanOrdinal)
 }
 
 /** Called before an action that may remove an obstacle. Records the obstacle if the chapter has had nothing else. */
 export function recordObstacleBeforeAction(check: Check, chapter: WorkloadChapter): void {
   const { scan, moment } = check
-  if (chapter.wait || chapter.failures.length > 0 || chapter.firstOrdinal > moment.ordinal) return
+  if (chapter.recordedWait || chapter.failures.length > 0 || chapter.firstOrdinal > moment.ordinal) return
   const { why, facts } = diagnoseAt(scan, chapter.workload, moment)
   if (why === null || !isObstacle(why)) return
   const isOnlyCause = sampledWaitsInChapter(scan, chapter, moment).every((wait) => wait.why === why)

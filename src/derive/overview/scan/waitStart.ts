@@ -23,12 +23,12 @@ const WARM_UP_MS = 1000
 const TOLERANCE_MS = 500
 
 /** A chapter can report a wait only if nothing else has filled it: no failure, no other cause, and no pause. */
-export function needsSequel({ scan, ordinal, moment }: Check, chapter: WorkloadChapter, why: Why): boolean {
+export function needsSequel({ scan, scanOrdinal, moment }: Check, chapter: WorkloadChapter, why: Why): boolean {
   const waits = sampledWaitsInChapter(scan, chapter, moment)
   if (chapter.failures.length > 0 || waits.some((wait) => wait.why !== why)) return true
-  if (chapter.wait) return chapter.wait.why !== why
+  if (chapter.recordedWait) return chapter.recordedWait.why !== why
   // The stop of an app stays one chapter however slow it is, unless it meets an obstacle.
-  const isBeingStopped = !countsAt(chapter.workload, ordinal)?.wanted
+  const isBeingStopped = !countsAt(chapter.workload, scanOrdinal)?.wanted
   if (isBeingStopped && !isObstacle(why)) return false
   const lastWait = waits.at(-1)
   return lastWait !== undefined && wasNotWaitingBefore(scan, chapter, lastWait.fromMs)
@@ -62,7 +62,7 @@ function estimateStartMs(check: Check, chapter: WorkloadChapter, why: Why): numb
   const waits = sampledWaitsInChapter(check.scan, chapter, check.moment)
   const lastWait = waits.at(-1)
   // The samples may have missed the brief cause that the chapter reports. Their last wait then begins too early.
-  const recordedAt = chapter.wait?.diagnosedAt
+  const recordedAt = chapter.recordedWait?.diagnosedAt
   const isSampled = lastWait?.why === why && lastWait.isOpen
   if (isSampled && (!recordedAt || lastWait.fromMs > recordedAt.atMs)) return lastWait.fromMs
   // Without a usable sample, we search from the last moment at which another cause is known to have held.

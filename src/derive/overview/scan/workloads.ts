@@ -22,7 +22,7 @@ export class WorkloadLog {
   /** Its versions and instance counts over time. Null until the scheduler has stored it; a job has one per part. */
   history: Workload | null = null
   /** For a job: the kinds of tasks that were submitted together. */
-  readonly parts: readonly JobPart[]
+  readonly jobParts: readonly JobPart[]
   /** The tasks that its chapters tell about, in order of launch. */
   readonly tasks: Task[] = []
   /** The chapter that gets new events. */
@@ -36,7 +36,7 @@ export class WorkloadLog {
     this.kind = kind
     this.framework = framework
     this.id = id
-    this.parts = parts
+    this.jobParts = parts
   }
 
   /** Marathon's apps and BCS' processes have an id, versions and instances. Other workloads are only sets of tasks. */
