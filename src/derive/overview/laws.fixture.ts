@@ -7,10 +7,10 @@ import { appAt } from '../trace/seriesIndex.ts'
 import { diagnose, explain } from '../why/explain.ts'
 import type { Chapter, Overview } from './chapter.ts'
 import { eventsUntil } from './context.ts'
+import { oneTaskPerInstance } from './facts.ts'
 import { minServingCount, oldServingTasks } from './lines/versions.ts'
 import { tasksShownAsRunning, workloadContext } from './lines/workloadStatus.ts'
 import { scanOf } from './overview.ts'
-import { oneTaskPerInstance } from './phrases.ts'
 
 interface Run {
   readonly scenario: Scenario
