@@ -47,8 +47,7 @@ describe('receipts', () => {
         (reason) => !(TASK_REASONS as readonly string[]).includes(reason.replace('_AGENT', '_SLAVE')),
       ),
     ).toEqual([])
-    const refusals = REASONS.filter((reason) => reason !== 'Granted')
-    expect(refusals.filter((reason) => refusalReceipt(reason) === undefined)).toEqual([])
+    expect(REASONS.filter((reason) => refusalReceipt(reason) === undefined)).toEqual([])
     expect(NO_MATCH_REASONS.map((reason) => noMatchReceipt(reason).source)).not.toContain('')
   })
 

@@ -15,7 +15,7 @@ import {
   equalResources,
   subtractResources,
 } from '#model/resources.ts'
-import { ensureColumnsFor, joinResources, scalarVector, splitResources } from './amounts.ts'
+import { ensureColumnsFor, joinResources, allScalars, splitResources } from './amounts.ts'
 import { dropAgentFilters } from './filters.ts'
 import { CHARGED, UNCHARGED, convertHeldResources, refreshFree, releaseHolding, holdLaunched } from './holdings.ts'
 import { dropCandidate, queueAgent } from './queue.ts'
@@ -52,6 +52,27 @@ export interface AgentSpec {
   readonly used?: readonly AgentUse[]
 }
 
+export type AgentUpdate = Partial<Omit<AgentSpec, 'agent' | 'used'>>
+
+/** Adds an active agent and queues a run for it. Returns true if a run must be dispatched now. */
+export function addAgent(state: AllocatorState, spec: AgentSpec): boolean {
+  const { agents } = state
+  assert(!agents.index.has(spec.agent), `the agent ${spec.agent} must not be added twice`)
+  ensureColumnsFor(state, spec.resources)
+  const row = newRow(state)
+  agents.index.set(spec.agent, row)
+  agents.id[row] = spec.agent
+  resetRow(state, row)
+  agents.areRanksValid = false
+  const { hostname = spec.agent, attributes = NO_ATTRIBUTES, domain = null, capabilities = AGENT_CAPABILITIES } = spec
+  setInfo(state, row, { hostname, attributes, domain, capabilities })
+  setTotal(state, row, spec.resources)
+  for (const use of spec.used ?? []) holdReportedUse(state, row, use)
+  refreshFree(state, row)
+  resumeIfRecovered(state)
+  return queueAgent(state, row, 'addSlave')
+}
+
 function newRow(state: AllocatorState): number {
   const { agents, width } = state
   const reused = agents.freeRows.pop()
@@ -62,7 +83,7 @@ function newRow(state: AllocatorState): number {
     growColumns(agents, ['totalPlain', 'usedPlain', 'freePlain'], capacity * width)
     growColumns(
       agents,
-      ['firstHolding', 'filterBlock', 'filterCount', 'filterSizeClass', 'rank', 'nextLookedUp'],
+      ['firstHolding', 'filterBlock', 'filterCount', 'filterCapacity', 'rank', 'nextLookedUp'],
       capacity,
     )
   }
@@ -70,19 +91,31 @@ function newRow(state: AllocatorState): number {
   return agents.rowCount - 1
 }
 
+/** Makes a new or reused row that of an active agent without holdings and offer filters (-1: none). */
+function resetRow(state: AllocatorState, row: number): void {
+  const { agents } = state
+  agents.active[row] = 1
+  agents.candidate[row] = 0
+  agents.usedPlain.fill(0, row * state.width, (row + 1) * state.width)
+  agents.usedRest[row] = NO_RESOURCES
+  agents.firstHolding[row] = -1
+  agents.filterCount[row] = 0
+  agents.filterCapacity[row] = 0
+}
+
 /** Adds (1) or subtracts (-1) an agent's scalars in the cluster's totals, and its reservations in the roles'. */
-function countTotals(state: AllocatorState, row: number, factor: 1 | -1): void {
+function changeClusterTotals(state: AllocatorState, row: number, factor: 1 | -1): void {
   const { agents, totals } = state
-  const rest = agents.totalRest[row] as Resources
-  const sums = scalarVector(state, agents.totalPlain, row, rest)
+  const total = splitResources(state, agents.total[row] as Resources)
+  const sums = allScalars(state, total)
   for (let col = 0; col < totals.milli.length; col += 1) {
     totals.milli[col] = (totals.milli[col] as number) + factor * (sums[col] ?? 0)
   }
   totals.version += 1
-  for (const entry of rest) {
+  for (const entry of total.rest) {
     if (entry.ranges !== null || entry.role === '*') continue
     const column = ensureResourceColumn(state, entry.name)
-    const topLevelRole = roleAt(state, roleAt(state, ensureRoleRow(state, entry.role)).top)
+    const topLevelRole = roleAt(state, roleAt(state, ensureRoleRow(state, entry.role)).topLevelRow)
     topLevelRole.reserved[column] = (topLevelRole.reserved[column] ?? 0) + factor * entry.milli
     state.reserved[column] = (state.reserved[column] ?? 0) + factor * entry.milli
   }
@@ -95,7 +128,7 @@ function setTotal(state: AllocatorState, row: number, total: Resources): void {
   agents.totalPlain.set(plain, row * state.width)
   agents.totalRest[row] = rest
   agents.gpu[row] = Number(total.some((entry) => entry.name === 'gpus' && entry.milli > 0))
-  countTotals(state, row, 1)
+  changeClusterTotals(state, row, 1)
 }
 
 function setInfo(state: AllocatorState, row: number, spec: Omit<AgentUpdate, 'resources'>): void {
@@ -111,38 +144,7 @@ function setInfo(state: AllocatorState, row: number, spec: Omit<AgentUpdate, 're
   agents.hierarchicalRole[row] = Number(spec.capabilities.includes('HIERARCHICAL_ROLE'))
 }
 
-/** Makes a new or reused row that of an active agent without holdings and offer filters (-1: none). */
-function resetRow(state: AllocatorState, row: number): void {
-  const { agents } = state
-  agents.active[row] = 1
-  agents.candidate[row] = 0
-  agents.usedPlain.fill(0, row * state.width, (row + 1) * state.width)
-  agents.usedRest[row] = NO_RESOURCES
-  agents.firstHolding[row] = -1
-  agents.filterCount[row] = 0
-  agents.filterSizeClass[row] = -1
-}
-
-/** Adds an active agent and queues a run for it. Returns true if a run must be dispatched now. */
-export function addAgent(state: AllocatorState, spec: AgentSpec): boolean {
-  const { agents } = state
-  assert(!agents.index.has(spec.agent), `the agent ${spec.agent} must not be added twice`)
-  ensureColumnsFor(state, spec.resources)
-  const row = newRow(state)
-  agents.index.set(spec.agent, row)
-  agents.id[row] = spec.agent
-  resetRow(state, row)
-  agents.areRanksValid = false
-  const { hostname = spec.agent, attributes = NO_ATTRIBUTES, domain = null, capabilities = AGENT_CAPABILITIES } = spec
-  setInfo(state, row, { hostname, attributes, domain, capabilities })
-  setTotal(state, row, spec.resources)
-  for (const use of spec.used ?? []) addUse(state, row, use)
-  refreshFree(state, row)
-  endRecovery(state)
-  return queueAgent(state, row, 'addSlave')
-}
-
-function addUse(state: AllocatorState, row: number, use: AgentUse): void {
+function holdReportedUse(state: AllocatorState, row: number, use: AgentUse): void {
   const framework = ensureFramework(state, use.framework)
   const client = ensureClientRow(state, framework, ensureRoleRow(state, use.role))
   // After a failover, an agent may report a framework that has not subscribed yet. That use counts in no share.
@@ -151,7 +153,7 @@ function addUse(state: AllocatorState, row: number, use: AgentUse): void {
 }
 
 /** Ends the pause after a failover once enough agents have re-registered. Source: hierarchical.cpp, addSlave. */
-function endRecovery(state: AllocatorState): void {
+function resumeIfRecovered(state: AllocatorState): void {
   if (!state.paused || state.expectedAgents === null || state.agents.index.size < state.expectedAgents) return
   state.expectedAgents = null
   state.paused = false
@@ -163,19 +165,18 @@ export function removeAgent(state: AllocatorState, agentId: string): void {
   const row = requireAgentRow(state, agentId)
   while ((agents.firstHolding[row] as number) >= 0) releaseHolding(state, row, agents.firstHolding[row] as number)
   dropAgentFilters(state, row)
-  countTotals(state, row, -1)
+  changeClusterTotals(state, row, -1)
   agents.index.delete(agentId)
   agents.id[row] = ''
   agents.areRanksValid = false
   dropCandidate(state, row)
+  // Sums over all rows must find nothing in an unused one.
   agents.total[row] = NO_RESOURCES
   agents.totalRest[row] = NO_RESOURCES
   agents.totalPlain.fill(0, row * state.width, (row + 1) * state.width)
   refreshFree(state, row)
   agents.freeRows.push(row)
 }
-
-export type AgentUpdate = Partial<Omit<AgentSpec, 'agent' | 'used'>>
 
 function changesInfo(state: AllocatorState, row: number, update: AgentUpdate): boolean {
   const { agents } = state
@@ -210,7 +211,7 @@ export function updateAgent(state: AllocatorState, agentId: string, update: Agen
 function replaceTotal(state: AllocatorState, row: number, total: Resources): boolean {
   if (equalResources(total, state.agents.total[row] as Resources)) return false
   ensureColumnsFor(state, total)
-  countTotals(state, row, -1)
+  changeClusterTotals(state, row, -1)
   setTotal(state, row, total)
   refreshFree(state, row)
   return true
@@ -227,12 +228,12 @@ export function setAgentActive(state: AllocatorState, agentId: string, active: b
  */
 export function updateAllocation(
   state: AllocatorState,
-  what: { readonly framework: string; readonly role: string; readonly agent: string },
+  holder: { readonly framework: string; readonly role: string; readonly agent: string },
   from: Resources,
   to: Resources,
 ): void {
-  const row = requireAgentRow(state, what.agent)
-  const client = ensureClientRow(state, requireFramework(state, what.framework), ensureRoleRow(state, what.role))
+  const row = requireAgentRow(state, holder.agent)
+  const client = ensureClientRow(state, requireFramework(state, holder.framework), ensureRoleRow(state, holder.role))
   convertHeldResources(state, row, client, splitResources(state, from), splitResources(state, to))
   replaceTotal(state, row, addResources(subtractResources(state.agents.total[row] as Resources, from), to))
   refreshFree(state, row)

@@ -1,8 +1,9 @@
 /**
- * For speed, the allocator splits resources in two. "Plain" is a vector of the unreserved, non-revocable scalars, in
- * thousandths, one column per name. "Rest" is a list of all others: reserved, revocable, ranges, mount and path disks.
- * A parameter `plain` or `matrix` is a flat array of such vectors, of which `row` or `base = row * state.width` picks
- * one. The first `state.names.length` columns are in use; the others are spare zeros.
+ * For speed, the allocator splits resources into the two parts of `Amounts`:
+ * - `plain`: the unreserved, non-revocable scalars, as a vector of thousandths with one column per resource name;
+ * - `rest`: a list of all others (reserved, revocable, ranges, mount and path disks).
+ * With the columns cpus, gpus, mem and disk, `cpus:2;mem:64;ports:[1-9]` is [2000, 0, 64000, 0] and `ports:[1-9]`.
+ * A `matrix` stores many such vectors in one flat array, with `state.width` numbers per row.
  */
 import { getOrAdd } from '#base/collections.ts'
 import {
@@ -69,37 +70,32 @@ export function joinResources(
   rest: Resources,
 ): Resources {
   const entries: Resource[] = []
-  const base = row * state.width
   for (let col = 0; col < state.names.length; col += 1) {
-    const milli = matrix[base + col] as number
+    const milli = matrix[row * state.width + col] as number
     if (milli > 0) entries.push(scalar(state.names[col] as string, milli))
   }
   return entries.length === 0 ? rest : normalise(rest.length === 0 ? entries : [...entries, ...rest])
 }
 
-/** All scalars by column: the sum of plain, reserved and revocable ones. Shares are computed from it. */
-export function scalarVector(state: AllocatorState, plain: ArrayLike<number>, row: number, rest: Resources): number[] {
-  const sums: number[] = []
-  for (let col = 0; col < state.width; col += 1) sums.push(plain[row * state.width + col] ?? 0)
+/** All scalars by column, including the reserved and revocable ones. Shares are computed from them. */
+export function allScalars(state: AllocatorState, { plain, rest }: Amounts): ArrayLike<number> {
+  let sums: number[] | null = null // `plain` is copied only if there is something to add.
   for (const entry of rest) {
     if (entry.ranges !== null) continue
+    sums ??= Array.from(plain)
     const column = ensureResourceColumn(state, entry.name)
-    sums[column] = (sums[column] as number) + entry.milli
+    sums[column] = (sums[column] ?? 0) + entry.milli
   }
-  return sums
+  return sums ?? plain
 }
 
-/** The scalars that shares are computed from; `plain` itself if the rest contains no scalars. */
-export function countedScalars(state: AllocatorState, amounts: Amounts): ArrayLike<number> {
-  for (const entry of amounts.rest) {
-    if (entry.ranges === null) return scalarVector(state, amounts.plain, /* row */ 0, amounts.rest)
-  }
-  return amounts.plain
-}
-
-export function isEmptyRow(matrix: ArrayLike<number>, base: number, width: number): boolean {
-  for (let col = base; col < base + width; col += 1) if ((matrix[col] as number) > 0) return false
+export function isEmptyRow({ width }: AllocatorState, matrix: ArrayLike<number>, row: number): boolean {
+  for (let col = 0; col < width; col += 1) if ((matrix[row * width + col] as number) > 0) return false
   return true
+}
+
+export function isEmpty(state: AllocatorState, { plain, rest }: Amounts): boolean {
+  return rest.length === 0 && isEmptyRow(state, plain, /* row */ 0)
 }
 
 /**
@@ -123,10 +119,10 @@ export function withoutRevocable(rest: Resources): Resources {
   return rest
 }
 
-function hasAll(state: AllocatorState, wanted: Quantities, plain: ArrayLike<number>, base: number, rest: Resources) {
-  for (const [name, milli] of wanted) {
+function containsMinimum(state: AllocatorState, { plain, rest }: Amounts, minimum: Quantities): boolean {
+  for (const [name, milli] of minimum) {
     const column = state.columns.get(name)
-    const scalars = column === undefined ? 0 : (plain[base + column] as number)
+    const scalars = column === undefined ? 0 : (plain[column] as number)
     if (scalars < milli && scalars + amountIn(rest, name) < milli) return false
   }
   return true
@@ -136,16 +132,10 @@ function hasAll(state: AllocatorState, wanted: Quantities, plain: ArrayLike<numb
  * Whether the resources contain at least one of the minima completely; without minima, whether they are not empty.
  * Source: hierarchical.cpp, allocatable.
  */
-export function isAllocatable(
-  state: AllocatorState,
-  minima: readonly Quantities[],
-  plain: ArrayLike<number>,
-  base: number,
-  rest: Resources,
-): boolean {
-  if (rest.length === 0 && isEmptyRow(plain, base, state.width)) return false
+export function isAllocatable(state: AllocatorState, amounts: Amounts, minima: readonly Quantities[]): boolean {
+  if (isEmpty(state, amounts)) return false
   if (minima.length === 0) return true
-  for (const wanted of minima) if (hasAll(state, wanted, plain, base, rest)) return true
+  for (const minimum of minima) if (containsMinimum(state, amounts, minimum)) return true
   return false
 }
 

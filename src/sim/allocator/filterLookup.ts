@@ -4,7 +4,6 @@
  */
 import { shapeContains } from './shapes.ts'
 import type { AllocatorState } from './state.ts'
-import { ENTRY, ENTRY_STRIDE } from './tables.ts'
 import type { CandidateOffer } from './visit.ts'
 
 /** Stands in place of the shape for a client with more than one filter on the agent. */
@@ -16,7 +15,7 @@ export class FilterLookup {
   /** A client's shape is valid only if it was written in the current generation, which saves clearing the array. */
   private readonly generationByClient: Int32Array
   private generation = 0
-  /** Range of the agent's filters in the flat array of entries, which has `ENTRY_STRIDE` numbers per filter. */
+  /** Range of the agent's filters in `state.filterEntries`. */
   private start = 0
   private end = 0
 
@@ -28,16 +27,15 @@ export class FilterLookup {
   }
 
   indexAgent(agent: number): void {
-    const { agents, filters } = this.state
+    const { agents, filterEntries: entries } = this.state
     this.generation += 1
-    this.start = (agents.filterBlock[agent] as number) * ENTRY_STRIDE
-    this.end = this.start + (agents.filterCount[agent] as number) * ENTRY_STRIDE
+    this.start = agents.filterBlock[agent] as number
+    this.end = this.start + (agents.filterCount[agent] as number)
     const { shapeByClient, generationByClient, generation, start, end } = this
-    const entries = filters.entryData
-    for (let at = start; at < end; at += ENTRY_STRIDE) {
-      const client = entries[at + ENTRY.client] as number
+    for (let at = start; at < end; at += 1) {
+      const client = entries.client[at] as number
       const isFirstOfClient = generationByClient[client] !== generation
-      shapeByClient[client] = isFirstOfClient ? (entries[at + ENTRY.shape] as number) : SEVERAL_FILTERS
+      shapeByClient[client] = isFirstOfClient ? (entries.shape[at] as number) : SEVERAL_FILTERS
       generationByClient[client] = generation
     }
   }
@@ -46,10 +44,9 @@ export class FilterLookup {
     if (this.generationByClient[client] !== this.generation) return false
     const shape = this.shapeByClient[client] as number
     if (shape !== SEVERAL_FILTERS) return this.hides(shape, candidate)
-    const entries = this.state.filters.entryData
-    for (let at = this.start; at < this.end; at += ENTRY_STRIDE) {
-      if (entries[at + ENTRY.client] === client && this.hides(entries[at + ENTRY.shape] as number, candidate))
-        return true
+    const entries = this.state.filterEntries
+    for (let at = this.start; at < this.end; at += 1) {
+      if (entries.client[at] === client && this.hides(entries.shape[at] as number, candidate)) return true
     }
     return false
   }
@@ -58,7 +55,7 @@ export class FilterLookup {
   private hides(shape: number, candidate: CandidateOffer): boolean {
     if (shape !== candidate.lastShape) {
       candidate.lastShape = shape
-      candidate.isHiddenByLastShape = shapeContains(this.state, shape, candidate.plain, candidate.rest)
+      candidate.isHiddenByLastShape = shapeContains(this.state, shape, candidate)
     }
     return candidate.isHiddenByLastShape
   }

@@ -14,11 +14,8 @@ import {
   UNCHARGED,
   findHolding,
   changeLaunched,
-  refreshActivity,
   releaseHolding,
   subtractFromHolding,
-  trackClient,
-  tryUntrack,
   holdLaunched,
 } from './holdings.ts'
 import type { Quantities } from './quantities.ts'
@@ -26,7 +23,7 @@ import { queueAll } from './queue.ts'
 import {
   type AllocatorState,
   requireAgentRow,
-  clientNamed,
+  findClientRow,
   ensureClientRow,
   ensureFramework,
   requireFramework,
@@ -34,6 +31,7 @@ import {
   findAgentRow,
 } from './state.ts'
 import { ABILITY, HAS_OWN_OFFER_RULES, type FrameworkState } from './tables.ts'
+import { updateSorterActivation, trackInSorters, untrackIfUnused } from './clients.ts'
 
 /** Framework properties of a SUBSCRIBE or UPDATE_FRAMEWORK; absent ones are empty. */
 export interface FrameworkInfo {
@@ -55,10 +53,25 @@ export interface FrameworkSpec extends FrameworkInfo {
   readonly used?: readonly { readonly agent: string; readonly role: string; readonly resources: Resources }[]
 }
 
+/** Adds a framework. An active one queues a run for all agents. Returns true if a run must be dispatched now. */
+export function addFramework(state: AllocatorState, spec: FrameworkSpec): boolean {
+  const framework = ensureFramework(state, spec.framework)
+  assert(!framework.isAdded, `the framework ${spec.framework} must not be added twice`)
+  framework.isAdded = true
+  framework.active = spec.active ?? true
+  framework.suppressed = new Set((spec.suppressedRoles ?? []).map((role) => ensureRoleRow(state, role)))
+  setInfo(state, framework, spec)
+  for (const role of spec.roles) subscribe(state, framework, ensureRoleRow(state, role))
+  updateActivations(state, framework)
+  for (const use of spec.used ?? []) chargeReportedUse(state, framework, use)
+  return framework.active && queueAll(state, 'addFramework')
+}
+
 function byRole<T>(state: AllocatorState, record: Readonly<Record<string, T>> | undefined): ReadonlyMap<number, T> {
   return new Map(Object.entries(record ?? {}).map(([role, value]) => [ensureRoleRow(state, role), value]))
 }
 
+/** Converts capability names to a bit set. */
 function abilitiesOf(capabilities: readonly string[]): number {
   return Object.entries(ABILITY).reduce((bits, [name, bit]) => (capabilities.includes(name) ? bits | bit : bits), 0)
 }
@@ -79,31 +92,17 @@ function subscribe(state: AllocatorState, framework: FrameworkState, role: numbe
   const client = ensureClientRow(state, framework, role)
   framework.roles.add(role)
   updateClientAbilities(state, framework, role, client)
-  trackClient(state, client)
+  trackInSorters(state, client)
 }
 
-function refreshAll(state: AllocatorState, framework: FrameworkState): void {
-  for (const client of framework.clients.values()) refreshActivity(state, client)
-}
-
-/** Adds a framework. An active one queues a run for all agents. Returns true if a run must be dispatched now. */
-export function addFramework(state: AllocatorState, spec: FrameworkSpec): boolean {
-  const framework = ensureFramework(state, spec.framework)
-  assert(!framework.isAdded, `the framework ${spec.framework} must not be added twice`)
-  framework.isAdded = true
-  framework.active = spec.active ?? true
-  framework.suppressed = new Set((spec.suppressedRoles ?? []).map((role) => ensureRoleRow(state, role)))
-  setInfo(state, framework, spec)
-  for (const role of spec.roles) subscribe(state, framework, ensureRoleRow(state, role))
-  refreshAll(state, framework)
-  for (const use of spec.used ?? []) chargeUse(state, framework, use)
-  return framework.active && queueAll(state, 'addFramework')
+function updateActivations(state: AllocatorState, framework: FrameworkState): void {
+  for (const client of framework.clients.values()) updateSorterActivation(state, client)
 }
 
 type Use = NonNullable<FrameworkSpec['used']>[number]
 
 /** Moves resources that an agent reported before the framework subscribed to the framework's charged holding. */
-function chargeUse(state: AllocatorState, framework: FrameworkState, use: Use): void {
+function chargeReportedUse(state: AllocatorState, framework: FrameworkState, use: Use): void {
   const agent = state.agents.index.get(use.agent)
   if (agent === undefined) return
   const client = ensureClientRow(state, framework, ensureRoleRow(state, use.role))
@@ -127,14 +126,14 @@ export function removeFramework(state: AllocatorState, id: string): void {
     }
   }
   framework.isAdded = false
-  // The cache of `clientNamed` may hold a client of this framework.
+  // The cache of `findClientRow` may hold a client of this framework.
   state.lastClient = null
   framework.active = false
   framework.roles = new Set()
   framework.suppressed = new Set()
   for (const client of framework.clients.values()) {
     dropClientFilters(state, client)
-    tryUntrack(state, client)
+    untrackIfUnused(state, client)
   }
 }
 
@@ -142,7 +141,7 @@ export function removeFramework(state: AllocatorState, id: string): void {
 export function activateFramework(state: AllocatorState, id: string): boolean {
   const framework = requireFramework(state, id)
   framework.active = true
-  refreshAll(state, framework)
+  updateActivations(state, framework)
   return queueAll(state, 'activateFramework')
 }
 
@@ -151,7 +150,7 @@ export function deactivateFramework(state: AllocatorState, id: string): void {
   const framework = requireFramework(state, id)
   framework.active = false
   for (const client of framework.clients.values()) dropClientFilters(state, client)
-  refreshAll(state, framework)
+  updateActivations(state, framework)
 }
 
 /**
@@ -164,19 +163,20 @@ export function updateFramework(state: AllocatorState, id: string, info: Framewo
   const removedRoles = new Set(framework.roles)
   for (const name of info.roles) {
     const role = ensureRoleRow(state, name)
-    if (!removedRoles.delete(role)) subscribe(state, framework, role)
-    else if (framework.suppressed.has(role) && !suppressed.has(role))
-      dropClientFilters(state, ensureClientRow(state, framework, role))
+    const wasSubscribed = removedRoles.delete(role)
+    const isRevived = framework.suppressed.has(role) && !suppressed.has(role)
+    if (!wasSubscribed) subscribe(state, framework, role)
+    else if (isRevived) dropClientFilters(state, ensureClientRow(state, framework, role))
   }
   for (const role of removedRoles) {
     const client = ensureClientRow(state, framework, role)
     framework.roles.delete(role)
     dropClientFilters(state, client)
-    tryUntrack(state, client)
+    untrackIfUnused(state, client)
   }
   framework.suppressed = suppressed
   setInfo(state, framework, info)
-  refreshAll(state, framework)
+  updateActivations(state, framework)
 }
 
 /** The given roles that the framework is subscribed to; all its roles if none are given. */
@@ -190,7 +190,7 @@ export function suppressOffers(state: AllocatorState, id: string, roles: readonl
   const framework = requireFramework(state, id)
   for (const role of rolesOf(state, framework, roles)) {
     framework.suppressed.add(role)
-    refreshActivity(state, ensureClientRow(state, framework, role))
+    updateSorterActivation(state, ensureClientRow(state, framework, role))
   }
 }
 
@@ -204,7 +204,7 @@ export function reviveOffers(state: AllocatorState, id: string, roles: readonly 
     const client = ensureClientRow(state, framework, role)
     framework.suppressed.delete(role)
     dropClientFilters(state, client)
-    refreshActivity(state, client)
+    updateSorterActivation(state, client)
   }
   return queueAll(state, 'reviveOffers')
 }
@@ -226,8 +226,7 @@ export interface ArmedFilter {
   readonly framework: string
   readonly role: string
   readonly agent: string
-  /** Row of the agent. */
-  readonly row: number
+  readonly agentRow: number
   readonly untilMs: number
 }
 
@@ -236,31 +235,31 @@ export interface ArmedFilter {
  * that are already queued for that instant. Does nothing if the framework or the agent was removed. Throws if the
  * resources are not held. Queues nothing.
  */
-export function recoverResources(state: AllocatorState, nowMs: number, what: Recovery): { filter: ArmedFilter | null } {
-  const agent = findAgentRow(state, what.agent)
-  if (agent === undefined || what.resources.length === 0) return { filter: null }
-  const client = clientNamed(state, what.framework, what.role)
+export function recoverResources(state: AllocatorState, nowMs: number, part: Recovery): { filter: ArmedFilter | null } {
+  const agent = findAgentRow(state, part.agent)
+  if (agent === undefined || part.resources.length === 0) return { filter: null }
+  const client = findClientRow(state, part.framework, part.role)
   if (client < 0) return { filter: null }
-  const amounts = splitResources(state, what.resources)
+  const amounts = splitResources(state, part.resources)
   const holding = findHolding(state, agent, client, CHARGED)
   assert(holding >= 0, 'what is given back was held')
-  if (what.wasAllocated) changeLaunched(state, holding, amounts, /* factor */ -1)
+  if (part.wasAllocated) changeLaunched(state, holding, amounts, /* factor */ -1)
   releaseHolding(state, agent, holding, amounts)
-  const lifeMs = what.refuseMs === undefined ? 0 : filterLifeMs(state, what.refuseMs)
+  const lifeMs = part.refuseMs === undefined ? 0 : filterLifeMs(state, part.refuseMs)
   if (lifeMs === 0) return { filter: null }
   const untilMs = nowMs + lifeMs
-  const id = setFilter(state, agent, client, what.resources, untilMs)
-  return { filter: { id, framework: what.framework, role: what.role, agent: what.agent, row: agent, untilMs } }
+  const id = setFilter(state, agent, client, part.resources, untilMs)
+  return { filter: { id, framework: part.framework, role: part.role, agent: part.agent, agentRow: agent, untilMs } }
 }
 
 /**
  * Marks offered resources as running a task. Shares do not change. Source: hierarchical.cpp,
  * transitionOfferedToAllocated.
  */
-export function transitionOfferedToAllocated(state: AllocatorState, what: Use & { readonly framework: string }): void {
-  const agent = requireAgentRow(state, what.agent)
-  const client = ensureClientRow(state, requireFramework(state, what.framework), ensureRoleRow(state, what.role))
+export function transitionOfferedToAllocated(state: AllocatorState, part: Use & { readonly framework: string }): void {
+  const agent = requireAgentRow(state, part.agent)
+  const client = ensureClientRow(state, requireFramework(state, part.framework), ensureRoleRow(state, part.role))
   const row = findHolding(state, agent, client, CHARGED)
   assert(row >= 0, 'what runs a task was on offer')
-  changeLaunched(state, row, splitResources(state, what.resources), /* factor */ 1)
+  changeLaunched(state, row, splitResources(state, part.resources), /* factor */ 1)
 }

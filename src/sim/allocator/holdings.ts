@@ -3,17 +3,15 @@
  * is a framework in one role. A holding is a row that says what one client holds on one agent; each agent has a linked
  * list of them. Its "launched" part runs tasks. Resources are split into `plain` (unreserved, non-revocable scalars:
  * `width` numbers per row, one column per resource name) and `rest` (a list of all others, such as ports).
- * Source: hierarchical.cpp, trackAllocatedResources, untrackAllocatedResources, trackFrameworkUnderRole,
- * tryUntrackFrameworkUnderRole.
+ * Source: hierarchical.cpp, trackAllocatedResources, untrackAllocatedResources.
  */
-import { assert, must } from '#base/assert.ts'
-import { growColumns } from '#base/collections.ts'
+import { assert } from '#firstCell/assert.ts'
+import { growColumns } from '#firstCell/collections.ts'
 import { NO_RESOURCES, type Resources, addResources, subtractResources } from '#model/resources.ts'
-import { containsRest, isEmptyRow, countedScalars } from './amounts.ts'
-import { allocated, reallocated, unallocated } from './sorter.ts'
-import { activate, addClient, deactivate, removeClient, Sorter } from './sorterTree.ts'
+import { containsRest, isEmptyRow } from './amounts.ts'
 import { type AllocatorState, roleAt } from './state.ts'
-import type { Amounts, FrameworkState, HoldingTable, RoleState } from './tables.ts'
+import type { Amounts, HoldingTable } from './tables.ts'
+import { charge, clientFramework, clientRole, replaceCharge, uncharge, untrackIfUnused } from './clients.ts'
 
 /**
  * A charged holding counts in the shares and the quota of its role and framework. A holding is uncharged if an agent
@@ -22,188 +20,6 @@ import type { Amounts, FrameworkState, HoldingTable, RoleState } from './tables.
 export const CHARGED = 1
 export const UNCHARGED = 0
 type Charging = typeof CHARGED | typeof UNCHARGED
-
-export function clientFramework(state: AllocatorState, client: number): FrameworkState {
-  return must(state.frameworks[state.clients.framework[client] as number], 'a client has a framework')
-}
-
-export function clientRole(state: AllocatorState, client: number): RoleState {
-  return must(state.roles[state.clients.role[client] as number], 'a client has a role')
-}
-
-/** Adds a client to the sorters, inactive. The first client of a role adds the role too. */
-export function trackClient(state: AllocatorState, client: number): void {
-  if (state.clients.tracked[client]) return
-  const role = clientRole(state, client)
-  if (role.sorter === null) {
-    role.sorter = new Sorter(state.totals, /* flat */ true)
-    addClient(state.roleSorter, role.name, state.clients.role[client] as number)
-    activate(state.roleSorter, role.name)
-  }
-  addClient(role.sorter, clientFramework(state, client).id, client)
-  state.clients.tracked[client] = true
-}
-
-/** Removes a client without resources from the sorters. The last client of a role removes the role too. */
-export function tryUntrack(state: AllocatorState, client: number): void {
-  if (!state.clients.tracked[client] || (state.clients.holdingCount[client] as number) > 0) return
-  const role = clientRole(state, client)
-  const sorter = must(role.sorter, 'a tracked client has a sorter')
-  removeClient(sorter, clientFramework(state, client).id)
-  state.clients.tracked[client] = false
-  if (sorter.leaves.size > 0) return
-  removeClient(state.roleSorter, role.name)
-  role.sorter = null
-}
-
-/**
- * Puts a client into the order of its role if its framework is active, subscribed, and has not suppressed the role;
- * else removes it.
- */
-export function refreshActivity(state: AllocatorState, client: number): void {
-  if (!state.clients.tracked[client]) return
-  const framework = clientFramework(state, client)
-  const role = state.clients.role[client] as number
-  const sorter = must(clientRole(state, client).sorter, 'a tracked client has a sorter')
-  const served = framework.active && framework.roles.has(role) && !framework.suppressed.has(role)
-  if (served) activate(sorter, framework.id)
-  else deactivate(sorter, framework.id)
-}
-
-function addVectorAt(matrix: Float64Array, base: number, plain: ArrayLike<number>, factor: 1 | -1): void {
-  for (let col = 0; col < plain.length; col += 1) {
-    matrix[base + col] = (matrix[base + col] as number) + factor * (plain[col] as number)
-  }
-}
-
-/**
- * Free resources are total minus used, at least 0, even if the total was reduced meanwhile. Source: hierarchical.hpp,
- * updateAvailable.
- */
-export function refreshFree(state: AllocatorState, agent: number): void {
-  const { agents, width } = state
-  for (let col = agent * width; col < (agent + 1) * width; col += 1) {
-    agents.freePlain[col] = Math.max(0, (agents.totalPlain[col] as number) - (agents.usedPlain[col] as number))
-  }
-  agents.freeRest[agent] = changeRest(agents.totalRest[agent] as Resources, agents.usedRest[agent] as Resources, -1)
-}
-
-function changeRest(rest: Resources, by: Resources, factor: 1 | -1): Resources {
-  if (factor === 1) return rest.length === 0 ? by : addResources(rest, by)
-  return rest === by ? NO_RESOURCES : subtractResources(rest, by)
-}
-
-function newRow(state: AllocatorState): number {
-  const { holdings, width } = state
-  if (holdings.firstFreeRow >= 0) {
-    const reused = holdings.firstFreeRow
-    holdings.firstFreeRow = holdings.next[reused] as number
-    return reused
-  }
-  if (holdings.rowCount === holdings.next.length) {
-    const capacity = Math.max(64, 2 * holdings.rowCount)
-    growColumns(holdings, ['next', 'client', 'charged'], capacity)
-    growColumns(holdings, ['plain', 'launchedPlain'], capacity * width)
-  }
-  holdings.rowCount += 1
-  return holdings.rowCount - 1
-}
-
-/** Row of the resources that a client holds on an agent, or -1. */
-export function findHolding(state: AllocatorState, agent: number, client: number, charging: Charging): number {
-  const { holdings } = state
-  let row = state.agents.firstHolding[agent] as number
-  while (row >= 0) {
-    if (holdings.client[row] === client && holdings.charged[row] === charging) return row
-    row = holdings.next[row] as number
-  }
-  return -1
-}
-
-function findOrAddRow(state: AllocatorState, agent: number, client: number, charging: Charging): number {
-  const known = findHolding(state, agent, client, charging)
-  if (known >= 0) return known
-  const { agents, holdings } = state
-  const row = newRow(state)
-  holdings.next[row] = agents.firstHolding[agent] as number
-  holdings.client[row] = client
-  holdings.charged[row] = charging
-  holdings.rest[row] = NO_RESOURCES
-  holdings.launchedRest[row] = NO_RESOURCES
-  agents.firstHolding[agent] = row
-  if (charging === CHARGED) state.clients.holdingCount[client] = (state.clients.holdingCount[client] as number) + 1
-  return row
-}
-
-/** Adds to the amount of one resource that runs tasks, in a row and in the sum of its top-level role. */
-function addLaunched(state: AllocatorState, row: number, column: number, milli: number): void {
-  if (milli === 0) return
-  const { launchedPlain, charged, client } = state.holdings
-  const cell = row * state.width + column
-  launchedPlain[cell] = (launchedPlain[cell] as number) + milli
-  if (charged[row] === UNCHARGED) return
-  const { launchedInSubtree } = roleAt(state, clientRole(state, client[row] as number).top)
-  launchedInSubtree[column] = (launchedInSubtree[column] ?? 0) + milli
-}
-
-function dropRow(state: AllocatorState, agent: number, row: number): void {
-  const { agents, clients, holdings, width } = state
-  const next = holdings.next[row] as number
-  let previous = agents.firstHolding[agent] as number
-  if (previous === row) agents.firstHolding[agent] = next
-  else {
-    while (holdings.next[previous] !== row) previous = holdings.next[previous] as number
-    holdings.next[previous] = next
-  }
-  holdings.plain.fill(0, row * width, (row + 1) * width)
-  for (let col = 0; col < width; col += 1)
-    addLaunched(state, row, col, -(holdings.launchedPlain[row * width + col] as number))
-  holdings.rest[row] = NO_RESOURCES
-  holdings.launchedRest[row] = NO_RESOURCES
-  holdings.next[row] = holdings.firstFreeRow
-  holdings.firstFreeRow = row
-  const client = holdings.client[row] as number
-  if (holdings.charged[row] === CHARGED) clients.holdingCount[client] = (clients.holdingCount[client] as number) - 1
-}
-
-/** Adds (1) or subtracts (-1) held resources in the used quota of a top-level role, and in the held reservations. */
-function countQuota(state: AllocatorState, role: RoleState, { plain, rest }: Amounts, factor: 1 | -1): void {
-  const { plainHeld } = roleAt(state, role.top)
-  for (let col = 0; col < plain.length; col += 1)
-    plainHeld[col] = (plainHeld[col] ?? 0) + factor * (plain[col] as number)
-  for (const entry of rest) {
-    if (entry.ranges !== null || entry.role === '*') continue
-    const column = must(state.columns.get(entry.name), 'a scalar that is held has a column')
-    state.reservedHeld[column] = (state.reservedHeld[column] ?? 0) + factor * entry.milli
-  }
-}
-
-/** Adds resources of a client to the sorters and to the used quota of its top-level role. */
-function charge(state: AllocatorState, client: number, amounts: Amounts, indexHint: number): void {
-  trackClient(state, client)
-  const role = clientRole(state, client)
-  const sums = countedScalars(state, amounts)
-  allocated(state.roleSorter, role.name, sums)
-  allocated(must(role.sorter, 'a tracked client has a sorter'), clientFramework(state, client).id, sums, indexHint)
-  countQuota(state, role, amounts, 1)
-}
-
-function uncharge(state: AllocatorState, client: number, amounts: Amounts): void {
-  const role = clientRole(state, client)
-  const sums = countedScalars(state, amounts)
-  unallocated(must(role.sorter, 'a tracked client has a sorter'), clientFramework(state, client).id, sums)
-  unallocated(state.roleSorter, role.name, sums)
-  countQuota(state, role, amounts, -1)
-}
-
-/** Adds (1) or subtracts (-1) resources in a row. The caller updates the agent's free resources. */
-function changeRow(state: AllocatorState, agent: number, row: number, { plain, rest }: Amounts, factor: 1 | -1): void {
-  const { agents, holdings, width } = state
-  addVectorAt(holdings.plain, row * width, plain, factor)
-  holdings.rest[row] = changeRest(holdings.rest[row] as Resources, rest, factor)
-  addVectorAt(agents.usedPlain, agent * width, plain, factor)
-  agents.usedRest[agent] = changeRest(agents.usedRest[agent] as Resources, rest, factor)
-}
 
 /** Adds resources to a client's holding. `indexHint`: probable index of the framework in the order of its role. */
 export function holdResources(
@@ -231,30 +47,6 @@ export function holdLaunched(
   changeLaunched(state, findHolding(state, agent, client, charging), amounts, 1)
 }
 
-function rowContains(holdings: HoldingTable, row: number, width: number, amounts: Amounts): boolean {
-  for (let col = 0; col < width; col += 1) {
-    if ((holdings.plain[row * width + col] as number) < (amounts.plain[col] ?? 0)) return false
-  }
-  return containsRest(holdings.rest[row] as Resources, amounts.rest)
-}
-
-/** Subtracts resources from a row, and drops the row once it is empty. The caller must call `refreshFree`. */
-export function subtractFromHolding(state: AllocatorState, agent: number, row: number, amounts: Amounts): void {
-  const { holdings, width } = state
-  assert(rowContains(holdings, row, width, amounts), 'what is given back was held')
-  changeRow(state, agent, row, amounts, -1)
-  if (holdings.charged[row] === CHARGED) uncharge(state, holdings.client[row] as number, amounts)
-  const empty = (holdings.rest[row] as Resources).length === 0 && isEmptyRow(holdings.plain, row * width, width)
-  if (empty) dropRow(state, agent, row)
-}
-
-function rowAmounts({ holdings, width }: AllocatorState, row: number): Amounts {
-  return {
-    plain: Array.from(holdings.plain.subarray(row * width, (row + 1) * width)),
-    rest: holdings.rest[row] as Resources,
-  }
-}
-
 /** Releases resources of a row, by default all. */
 export function releaseHolding(
   state: AllocatorState,
@@ -268,7 +60,17 @@ export function releaseHolding(
   refreshFree(state, agent)
   const framework = clientFramework(state, client)
   // A framework that has left the role stays in the sorters only until its last resources are released.
-  if (isCharged && !framework.roles.has(state.clients.role[client] as number)) tryUntrack(state, client)
+  if (isCharged && !framework.roles.has(state.clients.role[client] as number)) untrackIfUnused(state, client)
+}
+
+/** Subtracts resources from a row, and drops the row once it is empty. The caller must call `refreshFree`. */
+export function subtractFromHolding(state: AllocatorState, agent: number, row: number, amounts: Amounts): void {
+  const { holdings, width } = state
+  assert(rowContains(holdings, row, width, amounts), 'what is given back was held')
+  changeRow(state, agent, row, amounts, -1)
+  if (holdings.charged[row] === CHARGED) uncharge(state, holdings.client[row] as number, amounts)
+  const empty = (holdings.rest[row] as Resources).length === 0 && isEmptyRow(state, holdings.plain, row)
+  if (empty) dropRow(state, agent, row)
 }
 
 /** Marks a part of the held resources as running tasks (`factor` 1) or as on offer again (-1). */
@@ -278,7 +80,7 @@ export function changeLaunched(state: AllocatorState, row: number, amounts: Amou
   holdings.launchedRest[row] = changeRest(holdings.launchedRest[row] as Resources, amounts.rest, factor)
 }
 
-/** Replaces a part of the held resources with others of the same amounts (RESERVE, UNRESERVE). Counts do not change. */
+/** Replaces a part of the held resources with others of the same amounts (RESERVE, UNRESERVE). */
 export function convertHeldResources(
   state: AllocatorState,
   agent: number,
@@ -290,11 +92,124 @@ export function convertHeldResources(
   assert(row >= 0 && rowContains(state.holdings, row, state.width, from), 'what is converted is held')
   changeRow(state, agent, row, from, -1)
   changeRow(state, agent, row, to, 1)
-  const role = clientRole(state, client)
-  const taken = countedScalars(state, from)
-  const given = countedScalars(state, to)
-  reallocated(must(role.sorter, 'a tracked client has a sorter'), clientFramework(state, client).id, taken, given)
-  reallocated(state.roleSorter, role.name, taken, given)
-  countQuota(state, role, from, -1)
-  countQuota(state, role, to, 1)
+  replaceCharge(state, client, from, to)
+}
+
+/** Row of the resources that a client holds on an agent, or -1. */
+export function findHolding(state: AllocatorState, agent: number, client: number, charging: Charging): number {
+  const { holdings } = state
+  let row = state.agents.firstHolding[agent] as number
+  while (row >= 0) {
+    if (holdings.client[row] === client && holdings.charged[row] === charging) return row
+    row = holdings.next[row] as number
+  }
+  return -1
+}
+
+/**
+ * Free resources are total minus used, at least 0, even if the total was reduced meanwhile. Source: hierarchical.hpp,
+ * updateAvailable.
+ */
+export function refreshFree(state: AllocatorState, agent: number): void {
+  const { agents, width } = state
+  for (let col = agent * width; col < (agent + 1) * width; col += 1) {
+    agents.freePlain[col] = Math.max(0, (agents.totalPlain[col] as number) - (agents.usedPlain[col] as number))
+  }
+  agents.freeRest[agent] = changeRest(agents.totalRest[agent] as Resources, agents.usedRest[agent] as Resources, -1)
+}
+
+/** Adds (1) or subtracts (-1) resources in a row. The caller updates the agent's free resources. */
+function changeRow(state: AllocatorState, agent: number, row: number, { plain, rest }: Amounts, factor: 1 | -1): void {
+  const { agents, holdings, width } = state
+  addVectorAt(holdings.plain, row * width, plain, factor)
+  holdings.rest[row] = changeRest(holdings.rest[row] as Resources, rest, factor)
+  addVectorAt(agents.usedPlain, agent * width, plain, factor)
+  agents.usedRest[agent] = changeRest(agents.usedRest[agent] as Resources, rest, factor)
+}
+
+function addVectorAt(matrix: Float64Array, firstCell: number, plain: ArrayLike<number>, factor: 1 | -1): void {
+  for (let col = 0; col < plain.length; col += 1) {
+    matrix[firstCell + col] = (matrix[firstCell + col] as number) + factor * (plain[col] as number)
+  }
+}
+
+function changeRest(rest: Resources, by: Resources, factor: 1 | -1): Resources {
+  if (factor === 1) return rest.length === 0 ? by : addResources(rest, by)
+  return rest === by ? NO_RESOURCES : subtractResources(rest, by)
+}
+
+function newRow(state: AllocatorState): number {
+  const { holdings, width } = state
+  if (holdings.firstFreeRow >= 0) {
+    const reused = holdings.firstFreeRow
+    holdings.firstFreeRow = holdings.next[reused] as number
+    return reused
+  }
+  if (holdings.rowCount === holdings.next.length) {
+    const capacity = Math.max(64, 2 * holdings.rowCount)
+    growColumns(holdings, ['next', 'client', 'charged'], capacity)
+    growColumns(holdings, ['plain', 'launchedPlain'], capacity * width)
+  }
+  holdings.rowCount += 1
+  return holdings.rowCount - 1
+}
+
+function findOrAddRow(state: AllocatorState, agent: number, client: number, charging: Charging): number {
+  const known = findHolding(state, agent, client, charging)
+  if (known >= 0) return known
+  const { agents, holdings } = state
+  const row = newRow(state)
+  holdings.next[row] = agents.firstHolding[agent] as number
+  holdings.client[row] = client
+  holdings.charged[row] = charging
+  holdings.rest[row] = NO_RESOURCES
+  holdings.launchedRest[row] = NO_RESOURCES
+  agents.firstHolding[agent] = row
+  if (charging === CHARGED) state.clients.holdingCount[client] = (state.clients.holdingCount[client] as number) + 1
+  return row
+}
+
+/** Adds to the amount of one resource that runs tasks, in a row and in the sum of its top-level role. */
+function addLaunched(state: AllocatorState, row: number, column: number, milli: number): void {
+  if (milli === 0) return
+  const { launchedPlain, charged, client } = state.holdings
+  const cell = row * state.width + column
+  launchedPlain[cell] = (launchedPlain[cell] as number) + milli
+  if (charged[row] === UNCHARGED) return
+  const { launchedInSubtree } = roleAt(state, clientRole(state, client[row] as number).topLevelRow)
+  launchedInSubtree[column] = (launchedInSubtree[column] ?? 0) + milli
+}
+
+function dropRow(state: AllocatorState, agent: number, row: number): void {
+  const { agents, clients, holdings, width } = state
+  const next = holdings.next[row] as number
+  let previous = agents.firstHolding[agent] as number
+  if (previous === row) agents.firstHolding[agent] = next
+  else {
+    while (holdings.next[previous] !== row) previous = holdings.next[previous] as number
+    holdings.next[previous] = next
+  }
+  holdings.plain.fill(0, row * width, (row + 1) * width)
+  for (let col = 0; col < width; col += 1)
+    addLaunched(state, row, col, -(holdings.launchedPlain[row * width + col] as number))
+  holdings.rest[row] = NO_RESOURCES
+  holdings.launchedRest[row] = NO_RESOURCES
+  holdings.next[row] = holdings.firstFreeRow
+  holdings.firstFreeRow = row
+  const client = holdings.client[row] as number
+  if (holdings.charged[row] === CHARGED) clients.holdingCount[client] = (clients.holdingCount[client] as number) - 1
+}
+
+function rowContains(holdings: HoldingTable, row: number, width: number, amounts: Amounts): boolean {
+  for (let col = 0; col < width; col += 1) {
+    if ((holdings.plain[row * width + col] as number) < (amounts.plain[col] ?? 0)) return false
+  }
+  return containsRest(holdings.rest[row] as Resources, amounts.rest)
+}
+
+function rowAmounts({ holdings, width }: AllocatorState, row: number): Amounts {
+  return {
+    plain: Array.from(holdings.plain.subarray(row * width, (row + 1) * width)),
+    rest: holdings.rest[row] as Resources,
+  }
 }

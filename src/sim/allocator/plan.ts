@@ -16,7 +16,6 @@ import type { Resources } from '#model/resources.ts'
  * - `AgentCapability`: the agent lacks MULTI_ROLE or HIERARCHICAL_ROLE; `Filtered`: a filter contains the offer.
  */
 export const REASONS = [
-  'Granted',
   'Inactive',
   'Suppressed',
   'OfferConstraints',
@@ -32,12 +31,10 @@ export const REASONS = [
   'Filtered',
 ] as const
 
-export type Reason = Exclude<(typeof REASONS)[number], 'Granted'>
+export type Reason = (typeof REASONS)[number]
 
-/** Codes of the reasons: indexes in `REASONS`. 0 means granted. */
-export const REASON_CODE = Object.fromEntries(REASONS.map((reason, code) => [reason, code])) as Readonly<
-  Record<(typeof REASONS)[number], number>
->
+/** The result of the checks for one offer. */
+export type Verdict = 'Granted' | Reason
 
 export interface Grant {
   readonly framework: string

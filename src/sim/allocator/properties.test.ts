@@ -58,8 +58,7 @@ describe('the random operations', () => {
       for (const { stage } of plan?.grants ?? []) met.add(`Granted in stage ${stage}`)
       for (const { reason } of plan?.refusals ?? []) met.add(reason)
     }
-    const reasons = REASONS.filter((reason) => reason !== 'Granted')
-    expect([...met].sort()).toEqual([...reasons, 'Granted in stage 1', 'Granted in stage 2'].sort())
+    expect([...met].sort()).toEqual([...REASONS, 'Granted in stage 1', 'Granted in stage 2'].sort())
   })
 })
 

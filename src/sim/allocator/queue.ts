@@ -5,11 +5,10 @@
  */
 import type { AllocatorState, Trigger } from './state.ts'
 
-function queue(state: AllocatorState, trigger: Trigger): boolean {
-  if (!state.triggers.includes(trigger)) state.triggers.push(trigger)
-  if (state.queued) return false
-  state.queued = true
-  return true
+function queue({ triggers }: AllocatorState, trigger: Trigger): boolean {
+  const isFirst = triggers.length === 0
+  if (!triggers.includes(trigger)) triggers.push(trigger)
+  return isFirst
 }
 
 function addCandidate(state: AllocatorState, agent: number): void {

@@ -1,26 +1,26 @@
 /**
  * One run of the allocator: two stages over the candidate agents. Stage 1 serves quota guarantees, stage 2 fair shares.
- * A client is a framework in one role. Agents, roles and clients are row numbers, which the sorters call tags. A
+ * A client is a framework in one role. Agents, roles and clients are row numbers. A
  * `CandidateOffer` is the resources that a client would be offered. For speed, resources are split into `plain` (a row
  * of `width` numbers: unreserved, non-revocable scalars) and `rest` (a list of all others, such as ports).
  * Source: hierarchical.cpp, __generateOffers.
  */
-import { must } from '#base/assert.ts'
 import { type RngState, shuffle } from '#base/rng.ts'
 import type { Resources } from '#model/resources.ts'
 import { isEmptyRow } from './amounts.ts'
 import { isAgentExcluded } from './constraints.ts'
 import { FilterLookup } from './filterLookup.ts'
-import { CHARGED, holdResources, clientFramework } from './holdings.ts'
-import { RunDecisions, finishPlan, grantedResources, noteSkippedFrameworks, noteRefusal } from './decisions.ts'
-import { type AllocationPlan, REASON_CODE } from './plan.ts'
+import { CHARGED, holdResources } from './holdings.ts'
+import { RunDecisions, finishPlan, offeredResources, noteSkippedFrameworks, noteRefusal } from './decisions.ts'
+import type { AllocationPlan, Verdict } from './plan.ts'
 import { takeCandidates } from './queue.ts'
-import { recordGrant, makeRunQuotaState, updateUnmetGuarantee } from './runQuota.ts'
-import { liveOrder, sortedTags, refresh } from './sorter.ts'
+import { recordGrant, makeRunQuotaState, computeUnmetGuarantee } from './runQuota.ts'
+import { liveOrder, sortedTags, sortIfNeeded } from './sorter.ts'
 import type { SorterNode } from './sorterTree.ts'
 import { type AllocatorState, roleAt } from './state.ts'
 import { type RoleState, HAS_OWN_OFFER_RULES } from './tables.ts'
-import { GRANTED, candidateFor, buildAndCheckOffer, beginVisit, cachedVerdict, Visit } from './visit.ts'
+import { candidateFor, buildAndCheckOffer, beginVisit, cachedVerdict, Visit } from './visit.ts'
+import { clientFramework, frameworkSorter } from './clients.ts'
 
 interface Run {
   readonly state: AllocatorState
@@ -39,11 +39,8 @@ interface Run {
  * stay candidates). Both shuffles use `rng`. All grants are held when the function returns.
  */
 export function runAllocation(state: AllocatorState, rng: RngState): AllocationPlan | null {
-  if (!state.queued) return null
-  state.queued = false
-  const triggers = state.triggers
-  state.triggers = []
-  if (state.paused) return null
+  const triggers = state.triggers.splice(0)
+  if (triggers.length === 0 || state.paused) return null
   state.runs += 1
   const agents = takeOfferableAgents(state)
   if (agents.length > 0) sortAll(state)
@@ -65,8 +62,7 @@ export function runAllocation(state: AllocatorState, rng: RngState): AllocationP
  * also for an agent without free resources, but not in a run without agents.
  */
 function sortAll(state: AllocatorState): void {
-  for (const role of sortedTags(state.roleSorter))
-    refresh(must(roleAt(state, role).sorter, 'a sorted role has frameworks'))
+  for (const role of sortedTags(state.roleSorter)) sortIfNeeded(frameworkSorter(roleAt(state, role)))
 }
 
 /** Candidate agents that are active and whitelisted. */
@@ -78,8 +74,8 @@ function takeOfferableAgents(state: AllocatorState): number[] {
 }
 
 function isAgentEmpty(state: AllocatorState, agent: number): boolean {
-  const { agents, width } = state
-  return (agents.freeRest[agent] as Resources).length === 0 && isEmptyRow(agents.freePlain, agent * width, width)
+  const { agents } = state
+  return (agents.freeRest[agent] as Resources).length === 0 && isEmptyRow(state, agents.freePlain, agent)
 }
 
 /**
@@ -95,9 +91,9 @@ function serveGuarantees(run: Run, agent: number): void {
     const roleState = roleAt(state, role)
     if (!roleState.quota?.hasGuarantees) continue
     if (isAgentEmpty(state, agent)) return
-    if (!updateUnmetGuarantee(visit, role, roleState.quota)) continue
+    if (!computeUnmetGuarantee(visit, role, roleState.quota)) continue
     beginVisit(state, visit, agent, role)
-    serveRole(run, roleState, () => updateUnmetGuarantee(visit, role, roleState.quota))
+    serveRole(run, roleState)
   }
 }
 
@@ -117,52 +113,58 @@ function serveFairly(run: Run, agent: number): void {
 }
 
 /**
- * Serves each framework of a role once, in DRF order, while `shouldContinue` holds after each grant. A grant raises the
- * framework's share and moves it back in the very list that is being walked: after a grant to A, [A, B, C] may be [B,
- * A, C]. So the index stays where it is, and A is skipped when it comes up again.
+ * Serves each framework of a role once, in DRF order. A grant raises the framework's share and moves it back in the
+ * very list that is being walked: after a grant to A, [A, B, C] may be [B, A, C]. So the index stays where it is after
+ * a grant, and A is skipped when it comes up again.
  */
-function serveRole(run: Run, role: RoleState, shouldContinue?: () => boolean): void {
+function serveRole(run: Run, role: RoleState): void {
   const { state, visit, decisions } = run
-  const order = liveOrder(must(role.sorter, 'a role in the order has frameworks'))
-  let movedBack: SorterNode[] | null = null
+  const order = liveOrder(frameworkSorter(role))
+  let movedBack: number[] | null = null
   let index = 0
   while (index < order.length) {
-    const leaf = order[index] as SorterNode
-    if (!movedBack?.includes(leaf)) {
-      const verdict = verdictForClient(run, leaf.tag)
-      if (verdict === GRANTED) {
-        grant(run, leaf.tag, index)
-        if (shouldContinue && !shouldContinue()) return
-        beginVisit(state, visit, visit.agent, visit.role)
-      } else noteRefusal(state, decisions, visit, leaf.tag, verdict)
-      if (verdict === REASON_CODE.NothingAllocatable) return
+    const client = (order[index] as SorterNode).row
+    if (movedBack?.includes(client)) {
+      index += 1
+      continue
     }
-    if (order[index] === leaf) index += 1
-    else (movedBack ??= []).push(leaf)
+    const verdict = verdictForClient(run, client)
+    if (verdict !== 'Granted') {
+      noteRefusal(state, decisions, visit, client, verdict)
+      if (verdict === 'NothingAllocatable') return
+      index += 1
+      continue
+    }
+    grant(run, client, index)
+    const isGuaranteeMet = visit.stage === 1 && !computeUnmetGuarantee(visit, visit.role, role.quota)
+    if (isGuaranteeMet) return
+    beginVisit(state, visit, visit.agent, visit.role)
+    if (order[index]?.row === client) index += 1
+    else (movedBack ??= []).push(client)
   }
 }
 
 /**
- * Returns `GRANTED`, or the code of the check that refuses the client. The checks leave the client's offer in the
+ * Returns `Granted`, or the name of the check that refuses the client. The checks leave the client's offer in the
  * visit, where `candidateFor` finds it.
  */
-function verdictForClient(run: Run, client: number): number {
+function verdictForClient(run: Run, client: number): Verdict {
   const { state, visit, filters } = run
   // A bit set of the framework's capabilities, and the flag `HAS_OWN_OFFER_RULES`.
   const abilities = state.clients.abilities[client] as number
   const verdict =
     abilities & HAS_OWN_OFFER_RULES ? verdictByOwnRules(run, client, abilities) : cachedVerdict(state, visit, abilities)
-  if (verdict !== GRANTED) return verdict
-  return filters.isFiltered(client, candidateFor(visit, abilities)) ? REASON_CODE.Filtered : GRANTED
+  if (verdict !== 'Granted') return verdict
+  return filters.isFiltered(client, candidateFor(visit, abilities)) ? 'Filtered' : 'Granted'
 }
 
 /** Checks a client with its own offer constraints or minimum offers, to which cached verdicts do not apply. */
-function verdictByOwnRules({ state, visit }: Run, client: number, abilities: number): number {
+function verdictByOwnRules({ state, visit }: Run, client: number, abilities: number): Verdict {
   const framework = clientFramework(state, client)
-  if (isAgentExcluded(state, visit.agent, framework.constraints.get(visit.role))) return REASON_CODE.OfferConstraints
+  if (isAgentExcluded(state, visit.agent, framework.constraints.get(visit.role))) return 'OfferConstraints'
   const minima = framework.minAllocatable.get(visit.role) ?? state.options.minAllocatable
   // The candidate offer is about to be overwritten, and the cached verdicts of other clients rely on it.
-  visit.verdicts.fill(-1)
+  visit.verdicts.fill(null)
   return buildAndCheckOffer(state, visit, abilities, minima)
 }
 
@@ -171,7 +173,7 @@ function grant({ state, visit, decisions }: Run, client: number, indexInOrder: n
   const framework = clientFramework(state, client)
   const role = roleAt(state, visit.role).name
   const agent = state.agents.id[visit.agent] as string
-  const resources = grantedResources(state, visit.agent, candidate)
+  const resources = offeredResources(state, visit.agent, candidate)
   decisions.grants.push({ framework: framework.id, role, agent, resources, stage: visit.stage })
   decisions.frameworks.push(framework.row)
   decisions.agents.push(visit.agent)

@@ -32,7 +32,7 @@ function freeRevocable(state: AllocatorState): number[] {
 /** Free resources that can serve guarantees: the total minus held, unheld reserved, and free revocable ones. */
 function computeAvailableHeadroom(state: AllocatorState): number[] {
   const { width, totals, roleSorter, reserved, reservedHeld } = state
-  const free = minus(totals.milli, roleSorter.root.alloc, width)
+  const free = minus(totals.milli, roleSorter.root.held, width)
   const freeReserved = minus(reserved, reservedHeld, width)
   const freeUnreserved = minus(free, freeReserved, width)
   return minus(freeUnreserved, freeRevocable(state), width)
@@ -62,7 +62,7 @@ export function makeRunQuotaState(state: AllocatorState): RunQuotaState {
 }
 
 /** Computes into `visit.unmet` the resources that the role's guarantee still lacks. Returns false if it lacks none. */
-export function updateUnmetGuarantee(visit: Visit, role: number, quota: Quota | null): boolean {
+export function computeUnmetGuarantee(visit: Visit, role: number, quota: Quota | null): boolean {
   const consumed = visit.runQuota.consumed.get(role) ?? []
   let lacks = false
   for (let col = 0; col < visit.unmet.length; col += 1) {

@@ -7,6 +7,7 @@ import { enlargedCopy } from '#base/collections.ts'
 import { type Resources, formatResources } from '#model/resources.ts'
 import { containsRest, splitResources } from './amounts.ts'
 import type { AllocatorState } from './state.ts'
+import type { Amounts } from './tables.ts'
 
 function newShapeRow(state: AllocatorState): number {
   const { shapes } = state
@@ -19,7 +20,7 @@ function newShapeRow(state: AllocatorState): number {
 }
 
 /** Returns the shared row ("shape") of these refused resources, and increments its reference count. */
-export function takeShape(state: AllocatorState, resources: Resources): number {
+export function retainShape(state: AllocatorState, resources: Resources): number {
   const { shapes } = state
   if (shapes.lastResources !== resources) {
     const text = formatResources(resources)
@@ -55,15 +56,9 @@ export function releaseShape(state: AllocatorState, shape: number): void {
  * Whether a filter of this shape hides an offer: every scalar of the offer is at most as large, every set is a subset.
  * Source: RefusedOfferFilter.
  */
-export function shapeContains(
-  state: AllocatorState,
-  shape: number,
-  plain: ArrayLike<number>,
-  rest: Resources,
-): boolean {
+export function shapeContains(state: AllocatorState, shape: number, { plain, rest }: Amounts): boolean {
   const { shapes, width } = state
-  const base = shape * width
   for (let col = 0; col < width; col += 1)
-    if ((shapes.plain[base + col] as number) < (plain[col] as number)) return false
+    if ((shapes.plain[shape * width + col] as number) < (plain[col] as number)) return false
   return containsRest(shapes.rest[shape] as Resources, rest)
 }

@@ -1,12 +1,12 @@
 /**
  * The order of a DRF sorter: clients by dominant share within each subtree, and the allocations that change it. Clients
  * are the leaves of a tree of paths such as `eng/web`; a `flat` sorter, that of a role's frameworks, has only one
- * level. A leaf's `tag` is the caller's number for the client. Inactive leaves are not among their parent's `children`,
+ * level. A leaf's `row` is the caller's number for the client. Inactive leaves are not among their parent's `children`,
  * and so not in the order. Amounts are thousandths, one column per resource name.
  * Source: sorter/drf/sorter.cpp and sorter.hpp.
  */
 import { assert } from '#base/assert.ts'
-import { type ClusterTotals, type SorterNode, type Sorter, leafOf, subtractFrom } from './sorterTree.ts'
+import { type ClusterTotals, type SorterNode, type Sorter, leafOf, changeHeld } from './sorterTree.ts'
 
 /**
  * Sets the weight of a path, which need not exist yet. An inner node without a client of its own keeps the weight with
@@ -24,7 +24,7 @@ export function setWeight(sorter: Sorter, path: string, weight: number): void {
 function weightedShareOfNode(sorter: Sorter, node: SorterNode): number {
   const isWeightLookedUp = node.weight !== 0
   if (!isWeightLookedUp) node.weight = sorter.weights.get(node.path) ?? 1
-  return shareOf(sorter.totals, node.alloc, node.weight)
+  return shareOf(sorter.totals, node.held, node.weight)
 }
 
 /**
@@ -32,22 +32,22 @@ function weightedShareOfNode(sorter: Sorter, node: SorterNode): number {
  * that the cluster lacks are skipped. Doubles and order of the divisions are those of Mesos, so that ties are the same.
  * Source: sorter.cpp, calculateShare.
  */
-export function shareOf(totals: ClusterTotals, alloc: readonly number[], weight: number): number {
-  const column = dominantColumn(totals, alloc)
-  return column < 0 ? 0 : fractionOf(totals, alloc, column) / weight
+export function shareOf(totals: ClusterTotals, held: readonly number[], weight: number): number {
+  const column = dominantColumn(totals, held)
+  return column < 0 ? 0 : fractionOf(totals, held, column) / weight
 }
 
-function fractionOf({ milli }: ClusterTotals, alloc: readonly number[], column: number): number {
-  return (alloc[column] ?? 0) / 1000 / ((milli[column] as number) / 1000) // Not cancelled, to round as Mesos does.
+function fractionOf({ milli }: ClusterTotals, held: readonly number[], column: number): number {
+  return (held[column] ?? 0) / 1000 / ((milli[column] as number) / 1000) // Not cancelled, to round as Mesos does.
 }
 
 /** The column of the dominant share, or -1 if the share is 0. */
-export function dominantColumn(totals: ClusterTotals, alloc: readonly number[]): number {
+export function dominantColumn(totals: ClusterTotals, held: readonly number[]): number {
   let best = -1
   let share = 0
   for (let col = 0; col < totals.milli.length; col += 1) {
     if ((totals.milli[col] as number) <= 0 || !totals.counted[col]) continue
-    const fraction = fractionOf(totals, alloc, col)
+    const fraction = fractionOf(totals, held, col)
     if (fraction > share) {
       share = fraction
       best = col
@@ -73,12 +73,12 @@ function isUnsorted(sorter: Sorter): boolean {
   return sorter.needsSort || sorter.sortedTotalsVersion !== sorter.totals.version
 }
 
-/** Appends the tags of the leaves to the first `count` elements of `order`. Returns the new number of elements. */
+/** Appends the rows of the leaves to the first `count` elements of `order`. Returns the new number of elements. */
 function listLeaves(node: SorterNode, order: number[], count: number): number {
   let listed = count
   for (const child of node.children) {
     if (child.leaf) {
-      order[listed] = child.tag
+      order[listed] = child.row
       listed += 1
     } else listed = listLeaves(child, order, listed)
   }
@@ -86,7 +86,7 @@ function listLeaves(node: SorterNode, order: number[], count: number): number {
 }
 
 /** Sorts the tree if something changed. O(n log n) when dirty, else O(1). */
-export function refresh(sorter: Sorter): void {
+export function sortIfNeeded(sorter: Sorter): void {
   if (!isUnsorted(sorter)) return
   sortTree(sorter, sorter.root)
   sorter.needsSort = false
@@ -95,11 +95,11 @@ export function refresh(sorter: Sorter): void {
 }
 
 /**
- * Tags of the active clients in the order in which they are served. The sorter owns the list and changes it only in the
+ * Rows of the active clients in the order in which they are served. The sorter owns the list and changes it only in the
  * next call of this function, regardless of allocations in between.
  */
 export function sortedTags(sorter: Sorter): readonly number[] {
-  refresh(sorter)
+  sortIfNeeded(sorter)
   if (sorter.isOrderListOutdated) {
     // Overwrites the old elements: an emptied array would be allocated again for each grant.
     const count = listLeaves(sorter.root, sorter.order, 0)
@@ -115,7 +115,7 @@ export function sortedTags(sorter: Sorter): readonly number[] {
  */
 export function liveOrder(sorter: Sorter): readonly SorterNode[] {
   assert(sorter.flat, 'only a flat sorter has its order in one list')
-  refresh(sorter)
+  sortIfNeeded(sorter)
   return sorter.root.children
 }
 
@@ -133,7 +133,7 @@ function lowerBound(children: readonly SorterNode[], node: SorterNode, low: numb
  * Sets the new share and count of a node and moves it back to its place among its sorted siblings; neither value falls.
  * `indexHint`: probable index of the node.
  */
-function reposition(children: SorterNode[], node: SorterNode, share: number, indexHint: number): void {
+function countAndReposition(children: SorterNode[], node: SorterNode, share: number, indexHint: number): void {
   let at = children[indexHint] === node ? indexHint : lowerBound(children, node, 0, children.length)
   assert(children[at] === node, 'a sorted node is found where its share puts it')
   assert(share >= node.share, 'what is given makes no share smaller')
@@ -151,31 +151,26 @@ function reposition(children: SorterNode[], node: SorterNode, share: number, ind
  */
 export function allocated(sorter: Sorter, client: string, amounts: ArrayLike<number>, indexHint = 0): void {
   const sorted = !isUnsorted(sorter)
-  let node: SorterNode | null = leafOf(sorter, client)
-  while (node !== null) {
-    for (let col = 0; col < amounts.length; col += 1)
-      node.alloc[col] = (node.alloc[col] ?? 0) + (amounts[col] as number)
+  for (let node: SorterNode | null = leafOf(sorter, client); node; node = node.parent) {
+    changeHeld(node, amounts, 1)
     const inOrder: boolean = !node.leaf || node.active
     if (sorted && inOrder && node.parent !== null) {
-      reposition(node.parent.children, node, weightedShareOfNode(sorter, node), indexHint)
+      countAndReposition(node.parent.children, node, weightedShareOfNode(sorter, node), indexHint)
     } else {
       node.count += 1
     }
-    node = node.parent
   }
   sorter.isOrderListOutdated = true
 }
 
 /** Subtracts released resources of a client. Counts do not change. */
 export function unallocated(sorter: Sorter, client: string, amounts: ArrayLike<number>): void {
-  for (let node: SorterNode | null = leafOf(sorter, client); node; node = node.parent) subtractFrom(node, amounts)
+  for (let node: SorterNode | null = leafOf(sorter, client); node; node = node.parent) changeHeld(node, amounts, -1)
   sorter.needsSort = true
 }
 
 /** Replaces a part of a client's allocation. Counts do not change. Source: sorter.cpp, update. */
 export function reallocated(sorter: Sorter, client: string, from: ArrayLike<number>, to: ArrayLike<number>): void {
   unallocated(sorter, client, from)
-  // Adds `to` by subtracting its negation, because `allocated` would increment the counts.
-  const negated = Array.from(to, (milli) => -milli)
-  unallocated(sorter, client, negated)
+  for (let node: SorterNode | null = leafOf(sorter, client); node; node = node.parent) changeHeld(node, to, 1)
 }

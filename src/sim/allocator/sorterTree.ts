@@ -1,5 +1,6 @@
 /**
  * The tree of a DRF sorter: its clients are leaves, named by paths. Source: sorter/drf/sorter.cpp and sorter.hpp.
+ * The clients `eng`, `eng/web` and `ops` give the tree root(eng(., web), ops), where the leaf `.` is `eng` itself.
  *
  * All state is plain data with shared references (parents, totals), so that a structured clone copies it whole.
  * Functions that take a sorter change it in place.
@@ -25,8 +26,8 @@ export class SorterNode {
   leaf = false
   /** Leaves only: an inactive leaf is not in the order. */
   active = false
-  /** The sorter owner's id of the client; leaves only. */
-  tag = -1
+  /** The client's row in the allocator's tables; leaves only. */
+  row = -1
   /** 0 until the node's first share is computed: then the weight of its path, or 1. */
   weight = 0
   /** Dominant share divided by weight, computed at the last sort or grant. */
@@ -34,11 +35,11 @@ export class SorterNode {
   /** Number of allocations to the node or its descendants; never falls. */
   count = 0
   /** Thousandths by column, over the subtree; a missing column is 0. */
-  alloc: number[] = []
+  held: number[] = []
   /** Inner nodes and active leaves; sorted unless the sorter needs a sort. */
   children: SorterNode[] = []
   /** Inactive leaves, in no order. */
-  idle: SorterNode[] = []
+  inactive: SorterNode[] = []
 
   constructor(name: string, parent: SorterNode | null) {
     this.path = parent?.parent ? `${parent.path}/${name}` : name
@@ -59,7 +60,7 @@ export class Sorter {
   /** Whether the tree must be sorted again. It also must if `totals.version` is no longer `sortedTotalsVersion`. */
   needsSort = false
   sortedTotalsVersion: number
-  /** Tags of the active leaves in order; valid unless `isOrderListOutdated`. */
+  /** Rows of the active leaves in order; valid unless `isOrderListOutdated`. */
   order: number[] = []
   isOrderListOutdated = true
 
@@ -77,11 +78,11 @@ export function makeTotals(): ClusterTotals {
 /** The list of its parent in which a node belongs. */
 function siblingsOf(node: SorterNode): SorterNode[] {
   const parent = must(node.parent, 'the root has no siblings')
-  return node.leaf && !node.active ? parent.idle : parent.children
+  return node.leaf && !node.active ? parent.inactive : parent.children
 }
 
-function attach(parent: SorterNode, name: string, leaf: boolean, tag: number): SorterNode {
-  const node = Object.assign(new SorterNode(name, parent), { leaf, tag })
+function attach(parent: SorterNode, name: string, leaf: boolean, row: number): SorterNode {
+  const node = Object.assign(new SorterNode(name, parent), { leaf, row })
   siblingsOf(node).push(node)
   return node
 }
@@ -100,7 +101,7 @@ function changeNode(node: SorterNode, change: Partial<SorterNode>): void {
 }
 
 function childNamed(node: SorterNode, name: string): SorterNode | undefined {
-  return node.children.find((child) => child.name === name) ?? node.idle.find((child) => child.name === name)
+  return node.children.find((child) => child.name === name) ?? node.inactive.find((child) => child.name === name)
 }
 
 /**
@@ -108,14 +109,14 @@ function childNamed(node: SorterNode, name: string): SorterNode | undefined {
  * and count.
  */
 function makeInner(sorter: Sorter, node: SorterNode): void {
-  const virtualLeaf = attach(node, '.', /* leaf */ true, node.tag)
-  changeNode(virtualLeaf, { active: node.active, alloc: [...node.alloc], count: node.count })
+  const virtualLeaf = attach(node, '.', /* leaf */ true, node.row)
+  changeNode(virtualLeaf, { active: node.active, held: [...node.held], count: node.count })
   changeNode(node, { leaf: false, active: false })
   sorter.leaves.set(node.path, virtualLeaf)
 }
 
 /** Adds an inactive client. O(depth × siblings). */
-export function addClient(sorter: Sorter, client: string, tag: number): void {
+export function addClient(sorter: Sorter, client: string, row: number): void {
   assert(!sorter.leaves.has(client), `the sorter does not know ${client} yet`)
   const names = sorter.flat ? [client] : client.split('/')
   let node = sorter.root
@@ -124,15 +125,15 @@ export function addClient(sorter: Sorter, client: string, tag: number): void {
     const name = names[i] as string
     const child = childNamed(node, name)
     const isLastName = i === names.length - 1
-    if (child === undefined) node = attach(node, name, isLastName, tag)
-    else node = isLastName ? attach(child, '.', /* leaf */ true, tag) : child
+    if (child === undefined) node = attach(node, name, isLastName, row)
+    else node = isLastName ? attach(child, '.', /* leaf */ true, row) : child
   }
   sorter.leaves.set(client, node)
   sorter.needsSort = true
 }
 
-export function subtractFrom(node: SorterNode, amounts: ArrayLike<number>): void {
-  for (let col = 0; col < amounts.length; col += 1) node.alloc[col] = (node.alloc[col] ?? 0) - (amounts[col] as number)
+export function changeHeld({ held }: SorterNode, amounts: ArrayLike<number>, factor: 1 | -1): void {
+  for (let col = 0; col < amounts.length; col += 1) held[col] = (held[col] ?? 0) + factor * (amounts[col] as number)
 }
 
 /**
@@ -140,9 +141,9 @@ export function subtractFrom(node: SorterNode, amounts: ArrayLike<number>): void
  * subtree.
  */
 function collapse(sorter: Sorter, node: SorterNode): void {
-  const only = node.children[0] ?? node.idle[0]
-  if (only === undefined || node.children.length + node.idle.length !== 1 || only.name !== '.') return
-  changeNode(node, { leaf: true, active: only.active, tag: only.tag, children: [], idle: [] })
+  const only = node.children[0] ?? node.inactive[0]
+  if (only === undefined || node.children.length + node.inactive.length !== 1 || only.name !== '.') return
+  changeNode(node, { leaf: true, active: only.active, row: only.row, children: [], inactive: [] })
   sorter.leaves.set(node.path, node)
 }
 
@@ -158,12 +159,12 @@ export function leafOf(sorter: Sorter, client: string): SorterNode {
 export function removeClient(sorter: Sorter, client: string): void {
   const leaf = leafOf(sorter, client)
   sorter.leaves.delete(client)
-  const amounts = leaf.alloc
+  const amounts = leaf.held
   let node: SorterNode = leaf
   while (node.parent !== null) {
     const parent: SorterNode = node.parent
-    subtractFrom(parent, amounts)
-    if (node.children.length + node.idle.length === 0) detach(node)
+    changeHeld(parent, amounts, -1)
+    if (node.children.length + node.inactive.length === 0) detach(node)
     else collapse(sorter, node)
     node = parent
   }

@@ -14,6 +14,7 @@ import {
   AgentTable,
   type Amounts,
   ClientTable,
+  FilterEntryTable,
   FilterTable,
   FrameworkState,
   HoldingTable,
@@ -62,7 +63,7 @@ export class AllocatorState {
   readonly names: string[] = []
   readonly columns = new Map<string, number>()
   readonly totals: ClusterTotals = makeTotals()
-  /** Cache of the last call of `clientNamed`. */
+  /** Cache of the last call of `findClientRow`. */
   lastClient: { readonly framework: string; readonly role: string; readonly client: number } | null = null
   /** Cache of the last call of `splitResources`. */
   lastSplit: { readonly resources: Resources; readonly amounts: Amounts } | null = null
@@ -73,6 +74,7 @@ export class AllocatorState {
   /** The distinct sets of declined resources, which offer filters share. */
   readonly shapes = new ShapeTable()
   readonly filters = new FilterTable()
+  readonly filterEntries = new FilterEntryTable()
   readonly frameworks: FrameworkState[] = []
   readonly frameworkIndex = new Map<string, FrameworkState>()
   readonly roles: RoleState[] = []
@@ -86,7 +88,7 @@ export class AllocatorState {
   expectedAgents: number | null = null
   /** Agents that the next run visits. */
   candidates: number[] = []
-  queued = false
+  /** The calls that have asked for the next run; empty if no run is queued. */
   triggers: Trigger[] = []
   runs = 0
   /** Hostnames of the agents that may be offered; null: all. */
@@ -145,10 +147,10 @@ export function ensureRoleRow(state: AllocatorState, name: string): number {
   const known = state.roleIndex.get(name)
   if (known !== undefined) return known
   const slash = name.indexOf('/')
-  // `top` is the row of the top-level ancestor; for a top-level role, the row that is added below.
-  const top = slash < 0 ? state.roles.length : ensureRoleRow(state, name.slice(0, slash))
+  const ancestorRow = slash < 0 ? null : ensureRoleRow(state, name.slice(0, slash))
   const row = state.roles.length
-  state.roles.push({ name, top, quota: null, sorter: null, reserved: [], plainHeld: [], launchedInSubtree: [] })
+  const topLevelRow = ancestorRow ?? row
+  state.roles.push({ name, topLevelRow, quota: null, sorter: null, reserved: [], plainHeld: [], launchedInSubtree: [] })
   state.roleIndex.set(name, row)
   return row
 }
@@ -184,7 +186,7 @@ export function ensureClientRow(state: AllocatorState, framework: FrameworkState
 }
 
 /** Client of a known framework in a role, or -1 if the framework is unknown. Caches the last result. */
-export function clientNamed(state: AllocatorState, framework: string, role: string): number {
+export function findClientRow(state: AllocatorState, framework: string, role: string): number {
   const { lastClient } = state
   if (lastClient !== null && lastClient.framework === framework && lastClient.role === role) return lastClient.client
   const found = state.frameworkIndex.get(framework)

@@ -51,10 +51,10 @@ export class AgentTable {
   freeRest: Resources[] = []
   /** First row of the agent's list of holdings, or -1. */
   firstHolding: Int32Array = new Int32Array(0)
-  /** Start of the agent's filter entries, their number, and the size class of their block (-1: no block). */
+  /** The agent's block in `FilterEntryTable`: its start, the entries in use, and its size (0: no block). */
   filterBlock: Int32Array = new Int32Array(0)
   filterCount: Int32Array = new Int32Array(0)
-  filterSizeClass: Int32Array = new Int32Array(0)
+  filterCapacity: Int32Array = new Int32Array(0)
   /**
    * Predicts look-ups by id, which mostly come in the same order as last time, to save hashing the id. For each row: the
    * row that was looked up after it.
@@ -111,7 +111,7 @@ export interface Quota {
 export interface RoleState {
   readonly name: string
   /** Row of the role's top-level ancestor, or of the role itself. */
-  readonly top: number
+  readonly topLevelRow: number
   quota: Quota | null
   /** Sorter of the role's frameworks, or null if it has none. */
   sorter: Sorter | null
@@ -163,31 +163,36 @@ export class ShapeTable {
   uses: number[] = []
   plain: Float64Array = new Float64Array(0)
   rest: Resources[] = []
-  /** Cache of the last call of `takeShape`: the refused resources and their shape. */
+  /** Cache of the last call of `retainShape`: the refused resources and their shape. */
   lastResources: Resources | null = null
   lastShape = -1
 }
 
-/** Offsets in a filter's row, and in its entry on its agent. `life` counts the reuses of the row. See filters.ts. */
-export const FILTER = { agent: 0, slot: 1, nextOfClient: 2, prevOfClient: 3, life: 4 } as const
-export const FILTER_STRIDE = 5
-export const ENTRY = { client: 0, shape: 1, row: 2 } as const
-export const ENTRY_STRIDE = 3
-
-/** A filter has a row, which never moves, and an entry in its agent's block, which keeps an agent's filters adjacent. */
+/** Offer filters by row. A row never moves. */
 export class FilterTable {
   rowCount = 0
   /** First unused row; unused rows are linked by `nextOfClient`. -1: none. */
   firstFreeRow = -1
   /** Number of filters in force. */
   count = 0
-  /** `FILTER_STRIDE` integers per row. */
-  rowData: Int32Array = new Int32Array(0)
+  agent: Int32Array = new Int32Array(0)
+  /** Index of the filter's entry in `FilterEntryTable`. */
+  entry: Int32Array = new Int32Array(0)
+  /** The neighbours in the client's doubly linked list, or -1. */
+  nextOfClient: Int32Array = new Int32Array(0)
+  prevOfClient: Int32Array = new Int32Array(0)
+  /** How often the row was freed. */
+  generation: Int32Array = new Int32Array(0)
   untilMs: Float64Array = new Float64Array(0)
-  /** Number of entries in all blocks so far. */
-  entryCount = 0
-  /** `ENTRY_STRIDE` integers per entry. */
-  entryData: Int32Array = new Int32Array(0)
-  /** Starts of unused blocks, by size class. */
-  readonly freeBlocks: number[][] = []
+}
+
+/** What an allocation run reads of each filter. The entries of one agent are adjacent, in a "block". */
+export class FilterEntryTable {
+  /** End of the last block. */
+  end = 0
+  client: Int32Array = new Int32Array(0)
+  shape: Int32Array = new Int32Array(0)
+  filterRow: Int32Array = new Int32Array(0)
+  /** Starts of unused blocks, by their capacity. */
+  readonly freeBlocks: Record<number, number[]> = {}
 }

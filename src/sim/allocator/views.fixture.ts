@@ -1,11 +1,10 @@
 /** Views of the allocator's orders and filters, for tests. */
 import type { Resources } from '#model/resources.ts'
 import { joinResources } from './amounts.ts'
-import { clientFramework, clientRole } from './holdings.ts'
-import { refresh } from './sorter.ts'
+import { sortIfNeeded } from './sorter.ts'
 import type { Sorter, SorterNode } from './sorterTree.ts'
 import { type AllocatorState, requireAgentRow } from './state.ts'
-import { ENTRY, ENTRY_STRIDE } from './tables.ts'
+import { clientFramework, clientRole } from './clients.ts'
 
 export interface OrderRow {
   /** A node's path in the tree of roles, or a framework's id. */
@@ -39,7 +38,7 @@ function listOrder(node: SorterNode, depth: number, rows: OrderRow[]): OrderRow[
  * if necessary.
  */
 export function sorterOrder(sorter: Sorter): OrderRow[] {
-  refresh(sorter)
+  sortIfNeeded(sorter)
   return listOrder(sorter.root, 0, [])
 }
 
@@ -63,15 +62,15 @@ export interface FilterView {
 }
 
 function filterView(state: AllocatorState, agent: string, entry: number): FilterView {
-  const { filters, shapes } = state
-  const client = filters.entryData[entry + ENTRY.client] as number
-  const shape = filters.entryData[entry + ENTRY.shape] as number
+  const { filters, filterEntries, shapes } = state
+  const client = filterEntries.client[entry] as number
+  const shape = filterEntries.shape[entry] as number
   return {
     framework: clientFramework(state, client).id,
     role: clientRole(state, client).name,
     agent,
     resources: joinResources(state, shapes.plain, shape, shapes.rest[shape] as Resources),
-    untilMs: filters.untilMs[filters.entryData[entry + ENTRY.row] as number] as number,
+    untilMs: filters.untilMs[filterEntries.filterRow[entry] as number] as number,
   }
 }
 
@@ -81,7 +80,7 @@ export function filtersOn(state: AllocatorState, agent: string): FilterView[] {
   const row = requireAgentRow(state, agent)
   const start = agents.filterBlock[row] as number
   const count = agents.filterCount[row] as number
-  return Array.from({ length: count }, (_, slot) => filterView(state, agent, (start + slot) * ENTRY_STRIDE))
+  return Array.from({ length: count }, (_, slot) => filterView(state, agent, start + slot))
 }
 
 /** All active filters. */

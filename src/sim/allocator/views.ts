@@ -2,10 +2,11 @@
 import { type Resources, addResources, subtractResources } from '#model/resources.ts'
 import { freeResources } from './agents.ts'
 import { joinResources } from './amounts.ts'
-import { CHARGED, clientFramework, clientRole } from './holdings.ts'
+import { CHARGED } from './holdings.ts'
 import { dominantColumn, shareOf } from './sorter.ts'
 import type { SorterNode } from './sorterTree.ts'
 import { type AllocatorState, requireAgentRow } from './state.ts'
+import { clientFramework, clientRole } from './clients.ts'
 
 export interface HeldRow {
   readonly framework: string
@@ -80,13 +81,13 @@ export interface ShareView {
 }
 
 function viewLeaf(state: AllocatorState, leaf: SorterNode, weight: number): ShareView {
-  const column = dominantColumn(state.totals, leaf.alloc)
+  const column = dominantColumn(state.totals, leaf.held)
   return {
-    share: shareOf(state.totals, leaf.alloc, weight),
+    share: shareOf(state.totals, leaf.held, weight),
     weight,
     count: leaf.count,
     resource: column < 0 ? null : (state.names[column] ?? null),
-    held: leaf.alloc,
+    held: leaf.held,
   }
 }
 

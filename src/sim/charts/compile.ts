@@ -7,7 +7,7 @@
 import type { AnyStateMachine } from 'xstate'
 import { getOrAdd } from '#base/collections.ts'
 import { checkShape } from './check.ts'
-import { type Macrostep, runProgram, spawn } from './program.ts'
+import { type Macrostep, runProgram, rejectSpawn } from './program.ts'
 import type { ChartEffect, ChartEvent, ChartState, ChartStep, Stepper } from './stepper.ts'
 import { rejectReservedEvent, MAX_MICROSTEPS } from './stepper.ts'
 import { type Candidate, compileTables, type Leaf } from './tables.ts'
@@ -27,20 +27,9 @@ export function compiledStepper(machine: AnyStateMachine): Stepper {
 function makeStepper(machine: AnyStateMachine): Stepper {
   checkShape(machine)
   const { leaves, start } = compileTables(machine)
-  const context: object = machine.config.context ?? {}
-
-  const initial = (input: unknown): ChartStep => {
-    const event = { type: 'xstate.init', input }
-    const macrostep = {
-      context: typeof context === 'function' ? { ...context({ input, spawn }) } : context,
-      effects: [],
-    }
-    runProgram(start.program, macrostep, event)
-    const { value } = followAlways(machine, start.next, macrostep, event)
-    return { state: { value, context: macrostep.context }, effects: macrostep.effects, taken: true }
-  }
   // If the first step does not depend on the input, all instances share it. A simulation may start millions of offers.
-  const sharedStart = typeof context !== 'function' && constantEffects(start) ? initial(undefined) : null
+  const isStartConstant = typeof machine.config.context !== 'function' && constantEffects(start) !== null
+  const sharedStart = isStartConstant ? firstStep(machine, start, undefined) : null
 
   // Consecutive steps are mostly from the same state with the same event, so the last look-up is cached.
   let lastLeaf = start.next
@@ -63,17 +52,27 @@ function makeStepper(machine: AnyStateMachine): Stepper {
 
     const macrostep: Macrostep = { context: state.context, effects: [] }
     if (chosen !== null) runProgram(chosen.program, macrostep, event)
-    const last = followAlways(machine, chosen?.next ?? leaf, macrostep, event)
-    const isSame = last === leaf && macrostep.context === state.context
-    const taken = !isSame || macrostep.effects.length > 0 || chosen?.hasTargetOrActions === true
+    const nextLeaf = followAlways(machine, chosen?.next ?? leaf, macrostep, event)
+    const hasChanged = nextLeaf !== leaf || macrostep.context !== state.context
     return {
-      state: isSame ? state : { value: last.value, context: macrostep.context },
+      state: hasChanged ? { value: nextLeaf.value, context: macrostep.context } : state,
       effects: macrostep.effects,
-      taken,
+      taken: hasChanged || macrostep.effects.length > 0 || chosen?.hasTargetOrActions === true,
     }
   }
 
-  return { machine, initial: (input) => sharedStart ?? initial(input), step }
+  return { machine, initial: (input) => sharedStart ?? firstStep(machine, start, input), step }
+}
+
+/** Creates the context and enters the initial state. */
+function firstStep(machine: AnyStateMachine, start: Pick<Candidate, 'program' | 'next'>, input: unknown): ChartStep {
+  const event = { type: 'xstate.init', input }
+  const declared: object = machine.config.context ?? {}
+  const context = typeof declared === 'function' ? { ...declared({ input, spawn: rejectSpawn }) } : declared
+  const macrostep: Macrostep = { context, effects: [] }
+  runProgram(start.program, macrostep, event)
+  const { value } = followAlways(machine, start.next, macrostep, event)
+  return { state: { value, context: macrostep.context }, effects: macrostep.effects, taken: true }
 }
 
 /** The leaf's transitions for an event, or else its wildcard transitions. */

@@ -41,7 +41,7 @@ export function isTimerOfAfter(action: unknown): boolean {
 }
 
 /** Stands in for the `spawn` that XState passes to assigners and context factories. */
-export function spawn(): never {
+export function rejectSpawn(): never {
   throw new Error('A chart asked for spawn: there are no live actors.')
 }
 
@@ -81,7 +81,7 @@ function compileAssign(machine: AnyStateMachine, assignment: object, where: stri
   if ([assignment, ...Object.values(assignment)].some(asksForSpawn)) unsupported(machine, where, 'spawn')
   const members = Object.entries(assignment)
   return (step, event) => {
-    const args = { context: step.context, event, spawn }
+    const args = { context: step.context, event, spawn: rejectSpawn }
     const changes: Record<string, unknown> = typeof assignment === 'function' ? assignment(args) : {}
     for (const [key, value] of members) changes[key] = typeof value === 'function' ? value(args) : value
     step.context = { ...step.context, ...changes }

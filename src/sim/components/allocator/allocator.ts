@@ -32,7 +32,7 @@ function armBatch(api: AllocatorApi): void {
 function batch(api: AllocatorApi): void {
   const { data } = api
   const mustDispatch = queueBatch(data.state)
-  const isSkippedWhilePaused = !data.state.queued
+  const isSkippedWhilePaused = data.state.triggers.length === 0
   if (isSkippedWhilePaused) return armBatch(api)
   data.batchWaiting = true
   if (mustDispatch) api.sendEvent(api.id, { type: 'queued' })

@@ -1,6 +1,6 @@
 /**
  * Writes snapshots of the DRF sorters to the trace, from which `derive/drf` computes the order of offers. A column is
- * the index of a resource name. A leaf's `tag` is the index of its role, or of its client (a framework in a role).
+ * the index of a resource name. A leaf's `row` is the index of its role, or of its client (a framework in a role).
  */
 import {
   changedSortersSeries,
@@ -14,27 +14,27 @@ import type { SorterNode } from '../../allocator/sorterTree.ts'
 import type { AllocatorApi } from './data.ts'
 import { scenarioFrameworkId } from './series.ts'
 
-function membersOf({ children, idle }: SorterNode): SorterNode[] {
-  return [...children, ...idle].sort((a, b) => (a.path < b.path ? -1 : 1))
+function membersOf({ children, inactive }: SorterNode): SorterNode[] {
+  return [...children, ...inactive].sort((a, b) => (a.path < b.path ? -1 : 1))
 }
 
 function frameworkEntry(api: AllocatorApi, leaf: SorterNode, columns: readonly number[]): SorterEntry {
   const { frameworks, clients } = api.data.state
-  const held = columns.map((column) => leaf.alloc[column] ?? 0)
+  const held = columns.map((column) => leaf.held[column] ?? 0)
   const entry = { name: scenarioFrameworkId(api, leaf.path), weight: 1, count: leaf.count, held }
   if (leaf.active) return entry
-  const framework = frameworks[clients.framework[leaf.tag] as number]
-  const isSuppressed = framework?.active && framework.suppressed.has(clients.role[leaf.tag] as number)
+  const framework = frameworks[clients.framework[leaf.row] as number]
+  const isSuppressed = framework?.active && framework.suppressed.has(clients.role[leaf.row] as number)
   return { ...entry, idle: isSuppressed ? 'Suppressed' : 'Inactive' }
 }
 
 function roleEntry(api: AllocatorApi, node: SorterNode, columns: readonly number[]): SorterEntry {
-  const frameworks = node.leaf ? api.data.state.roles[node.tag]?.sorter : null
+  const frameworks = node.leaf ? api.data.state.roles[node.row]?.sorter : null
   return {
     name: node.path,
     weight: node.weight,
     count: node.count,
-    held: columns.map((column) => node.alloc[column] ?? 0),
+    held: columns.map((column) => node.held[column] ?? 0),
     children: frameworks
       ? membersOf(frameworks.root).map((leaf) => frameworkEntry(api, leaf, columns))
       : membersOf(node).map((child) => roleEntry(api, child, columns)),
