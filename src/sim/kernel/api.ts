@@ -7,11 +7,12 @@ import type { Scenario } from '#model/scenario/types.ts'
 import { BulkApi, type Machine } from './bulk.ts'
 import type { AllocationEntry, Api, TimerOptions, Focus, ProcessPlan, SimEvent, TaskEntry } from './definition.ts'
 import { armTimer, cancelTimer, stepInstance } from './machines.ts'
-import { sendMessage, directionKey } from './network.ts'
+import { sendMessage } from './network.ts'
 import { addLink, endProcess, removeInstance, removeLink, hangUp, restartProcess, startProcess } from './processes.ts'
 import { dataOf, instanceOf, type Sim } from './sim.ts'
 import { spawnMachine } from './spawn.ts'
 import { API, type Instance } from './world.ts'
+import { directionKey } from './links.ts'
 
 /** One instance per state machine, with methods instead of closures: they are called a million times a second. */
 class MachineApi implements Api<object> {

@@ -8,7 +8,8 @@ import { armAnonymous, cancelTimer, stepInstance } from './machines.ts'
 import { removeInstance } from './processes.ts'
 import type { Sim } from './sim.ts'
 import { spawnAnonymous } from './spawn.ts'
-import { numberedNameId, setNumberedNameId, type Instance, type Timer } from './world.ts'
+import type { Instance, Timer } from './world.ts'
+import { addName, findNameId } from './numberedNames.ts'
 
 /** Reference to a machine of the same process. A component may store it in its data, which checkpoints copy. */
 export interface Machine {
@@ -52,27 +53,25 @@ export class BulkApi {
     if (!instance.gone) removeInstance(this.sim, instance)
   }
 
-  /** Starts a timer. `name` is the string id of its name in the trace. */
-  arm(name: number, delayMs: number, event: SimEvent): AnonymousTimer {
-    return armAnonymous(this.sim, this.self, name, delayMs, event)
+  /** Starts a timer. `nameId` is the string id of its name in the trace. */
+  startTimer(nameId: number, delayMs: number, event: SimEvent): AnonymousTimer {
+    return armAnonymous(this.sim, this.self, nameId, delayMs, event)
   }
 
-  cancel(timer: AnonymousTimer): void {
+  cancelTimer(timer: AnonymousTimer): void {
     cancelTimer(this.sim, timer as Timer)
   }
 
   /**
-   * String id of a numbered name, or -1 if it has none yet. A family is the prefix that such names share. They are
+   * String id of a numbered name, or null if it has none yet. A family is the prefix that such names share. They are
    * interned by family and index, which avoids hashing their text, so all code must look them up this way.
    */
-  nameNumber(family: string, index: number): number {
-    return numberedNameId(this.sim.world, family, index)
+  findNameId(family: string, index: number): number | null {
+    return findNameId(this.sim, family, index)
   }
 
   /** Interns `text` as the name `index` of a family and returns its string id. */
   addName(family: string, index: number, text: string): number {
-    const stringId = this.sim.recorder.strings.append(text)
-    setNumberedNameId(this.sim.world, family, index, stringId)
-    return stringId
+    return addName(this.sim, family, index, text)
   }
 }

@@ -40,8 +40,8 @@ export function performEffects(sim: Sim, instance: Instance, step: ChartStep, ev
   const api = sim.apiOf(sim, instance)
   const { effects } = step
   // Indexed loop: iterating a frozen array allocates an object per element.
-  for (let k = 0; k < effects.length; k += 1) {
-    const effect = effects[k] as ChartEffect
+  for (let i = 0; i < effects.length; i += 1) {
+    const effect = effects[i] as ChartEffect
     const handler = handlerOf(kind, effect)
     if (handler !== null) handler(api, event)
     else performTimerEffect(sim, instance, effect)
@@ -112,9 +112,8 @@ function enqueueTimer(
   const { world, recorder } = sim
   const at = world.now + delayMs
   const cause = recorder.timer(world.now, instance.nameId, nameId, 'armed', at, sim.cause)
-  const { seq } = world
+  const seq = 0
   const timer: Timer = { kind: 'timer', instance, name: null, nameId, event, cause, isBackground, live: true, at, seq }
-  if (!isBackground) world.foregroundEntries += 1
   addToQueue(world, timer)
   return timer
 }

@@ -3,11 +3,11 @@ import type { NetworkAction } from '#model/actions/descriptions.ts'
 import { type ActionRefusal, refuse } from '#model/errors/refusal.ts'
 import type { ActionOf, Span } from '#model/scenario/types.ts'
 import type { ActionDefinition, ActionTable } from './definition.ts'
-import { directionKey } from './network.ts'
 import { hangUp } from './processes.ts'
 import { hasEntry, moveEntry } from './queue.ts'
 import { instanceOf, type Sim } from './sim.ts'
 import { flightId, type MessageFault, type QueueEntry } from './world.ts'
+import { directionKey } from './links.ts'
 
 type NextMessageAction = ActionOf<'loseNext' | 'duplicateNext' | 'delayNext'>
 
@@ -16,7 +16,7 @@ function nextMessageFault(what: MessageFault['what']): ActionDefinition<NextMess
   return {
     whyNot: (sim, action) => (withinOneProcess(sim, action) ? refuse('sameProcess') : null),
     perform: ({ world }, { from, to, name = null, count = 1, byMs = 0 }) => {
-      world.faults.next.push({ what, from, to, name, left: count as number, byMs: byMs as number })
+      world.faults.pending.push({ what, from, to, name, messagesLeft: count as number, byMs: byMs as number })
     },
   }
 }
@@ -35,7 +35,7 @@ function directionsOf({ between: [a, b] }: ActionOf<'cutLink' | 'healLink'>): re
 function deliverAtRefusal(sim: Sim, { message, deliverMs }: ActionOf<'deliverAt'>): ActionRefusal | null {
   if (deliverMs < sim.world.now) return refuse('arrivalInPast')
   const hash = message.lastIndexOf('#') // The id `SENDER#n` names the sender's n-th message.
-  const wasSent = Number(message.slice(hash + 1)) <= (sim.world.sentBy.get(message.slice(0, hash))?.n ?? 0)
+  const wasSent = Number(message.slice(hash + 1)) <= (sim.world.sentBy.get(message.slice(0, hash))?.count ?? 0)
   return wasSent && !hasEntry(sim.world.queue, isFlight(message)) ? refuse('messageNotInFlight') : null
 }
 
@@ -45,13 +45,13 @@ function isFlight(id: string): (queued: QueueEntry) => boolean {
 }
 
 /**
- * The connection to close as `[watched, watcher]`, or null if there is none. The watcher has linked to the watched
+ * The connection to close, or null if there is none. The watcher has linked to the watched
  * component, as in libprocess. A framework's connection may belong to its scheduler driver, `driver:ID`.
  */
-function connectionOf({ world }: Sim, { of, peer }: ActionOf<'closeConnection'>): readonly [string, string] | null {
+function connectionOf({ world }: Sim, { of, peer }: ActionOf<'closeConnection'>) {
   const ends = (id: string): readonly string[] => [id, `driver:${id}`]
   for (const watched of ends(peer))
-    for (const watcher of ends(of)) if (world.watchersByPeer.get(watched)?.has(watcher)) return [watched, watcher]
+    for (const watcher of ends(of)) if (world.watchersByPeer.get(watched)?.has(watcher)) return { watched, watcher }
   return null
 }
 
@@ -79,8 +79,8 @@ export const NETWORK_ACTIONS: ActionTable<NetworkAction, Sim> = {
     whyNot: (sim, action) =>
       connectionOf(sim, action) ? null : refuse('noConnection', { of: action.of, peer: action.peer }),
     perform: (sim, action) => {
-      const [watched, watcher] = connectionOf(sim, action) ?? []
-      if (watched !== undefined && watcher !== undefined) hangUp(sim, watched, watcher)
+      const connection = connectionOf(sim, action)
+      if (connection) hangUp(sim, connection.watched, connection.watcher)
     },
   },
   setLatency: {

@@ -5,10 +5,11 @@
  */
 import { getOrAdd } from '#base/collections.ts'
 import type { ProcessPlan } from './definition.ts'
-import { drawArrivalTime, dropFlight, drawStreamCloseTime, directionKey } from './network.ts'
-import { enqueue, type Sim } from './sim.ts'
+import { dropFlight } from './network.ts'
+import { enqueueJob, type Sim } from './sim.ts'
 import { spawnMachine } from './spawn.ts'
 import { type Instance, isComponent, type Process, type World } from './world.ts'
+import { drawArrivalTime, drawStreamCloseTime, directionKey } from './links.ts'
 
 export function startProcess(sim: Sim, plan: ProcessPlan): void {
   const { world } = sim
@@ -27,7 +28,7 @@ export function restartProcess(sim: Sim, plan: ProcessPlan, delayMs: number): vo
   const at = sim.world.now + delayMs
   endProcess(sim, plan.process)
   sim.world.restarts.set(plan.process, at)
-  enqueue(sim, at, { kind: 'restart', plan, cause: sim.cause })
+  enqueueJob(sim, at, { kind: 'restart', plan, cause: sim.cause })
 }
 
 /** Subscribes `watcher` to the end of the process of `peer`. */
@@ -83,7 +84,7 @@ export function hangUp(sim: Sim, peer: string, watcher: string): void {
   if (!sim.world.watchersByPeer.get(peer)?.has(watcher)) return
   removeLink(sim.world, watcher, peer)
   const at = drawArrivalTime(sim, peer, watcher)
-  enqueue(sim, at, { kind: 'exited', watcher, peer, cause: sim.cause, isPeerAlive: true })
+  enqueueJob(sim, at, { kind: 'exited', watcher, peer, cause: sim.cause, isPeerAlive: true })
 }
 
 /** When `exited` arrives: after the peer's last message, unless the link is a separate HTTP stream. */
@@ -116,6 +117,6 @@ export function endProcess(sim: Sim, name: string): void {
   while (process.childMachines.length > 0) removeInstance(sim, process.childMachines.at(-1) as Instance)
   world.processes.delete(name)
   for (const { watcher, peer, at } of exitNotices) {
-    if (!components.has(watcher)) enqueue(sim, at, { kind: 'exited', watcher, peer, cause, isPeerAlive: false })
+    if (!components.has(watcher)) enqueueJob(sim, at, { kind: 'exited', watcher, peer, cause, isPeerAlive: false })
   }
 }

@@ -9,13 +9,12 @@
  *     state      machine  new state  event    previous state
  *     timer      machine             timer                               firing time
  */
-import { ByteText } from '#base/byteText.ts'
-import { growColumns, enlargedCopy } from '#base/collections.ts'
 import { FLAG_STEP_SHIFT, FLAG_WHAT_SHIFT, POINT_COLUMNS, RECORD_COLUMNS, type TraceChunk } from '#model/trace/chunk.ts'
 import { RECORD, TIMER_WHATS, type Depth, type RecordType, type TimerWhat } from '#model/trace/records.ts'
 import { StringTable } from './stringTable.ts'
+import { bodyText, drainColumns, PointColumns, RecordColumns } from './traceColumns.ts'
 
-const TIMER_EVENT_CODES = new Map<TimerWhat, number>(TIMER_WHATS.map((what, n) => [what, n]))
+const TIMER_EVENT_CODES = new Map<TimerWhat, number>(TIMER_WHATS.map((what, code) => [what, code]))
 
 export interface RecordFields {
   readonly at: number
@@ -45,81 +44,11 @@ interface RouteIds {
   readonly depth: Depth
 }
 
-/** Minimum length of a list of offers whose JSON text is cached. */
-const MANY_OFFERS = 8
-const offersText = new WeakMap<object, string>()
-
-/** The body as JSON. The text of a long list of offers is cached, because the driver forwards the same list. */
-function bodyText(body: unknown): string {
-  const offers = (body as { readonly offers?: unknown } | null)?.offers
-  if (!Array.isArray(offers) || offers.length < MANY_OFFERS) return JSON.stringify(body)
-  let offersJson = offersText.get(offers)
-  if (offersJson === undefined) offersText.set(offers, (offersJson = JSON.stringify(offers)))
-  const members: string[] = []
-  for (const [key, value] of Object.entries(body as object)) {
-    if (value !== undefined)
-      members.push(`${JSON.stringify(key)}:${value === offers ? offersJson : JSON.stringify(value)}`)
-  }
-  return `{${members.join(',')}}`
-}
-
-const INITIAL_CAPACITY = 4096
-
-/** Columns of the chunk that is being written; they grow by doubling. */
-class Columns {
-  count = 0
-  at = new Float64Array(INITIAL_CAPACITY)
-  type = new Uint8Array(INITIAL_CAPACITY)
-  from = new Int32Array(INITIAL_CAPACITY)
-  to = new Int32Array(INITIAL_CAPACITY)
-  name = new Int32Array(INITIAL_CAPACITY)
-  cause = new Int32Array(INITIAL_CAPACITY)
-  link = new Int32Array(INITIAL_CAPACITY)
-  due = new Float64Array(INITIAL_CAPACITY)
-  flags = new Uint16Array(INITIAL_CAPACITY)
-  bodyStart = new Uint32Array(INITIAL_CAPACITY + 1)
-  /** The bodies as JSON text, one after the other. */
-  arena = new ByteText(4 * INITIAL_CAPACITY)
-
-  grow(): void {
-    const capacity = this.at.length * 2
-    growColumns(this, RECORD_COLUMNS, capacity)
-    this.bodyStart = enlargedCopy(this.bodyStart, capacity + 1)
-  }
-}
-
-class PointColumns {
-  count = 0
-  series = new Int32Array(INITIAL_CAPACITY)
-  ordinal = new Int32Array(INITIAL_CAPACITY)
-  at = new Float64Array(INITIAL_CAPACITY)
-  value = new Float64Array(INITIAL_CAPACITY)
-  bodyStart = new Uint32Array(INITIAL_CAPACITY + 1)
-  /** The bodies as JSON text, one after the other. */
-  arena = new ByteText(4 * INITIAL_CAPACITY)
-
-  grow(): void {
-    const capacity = this.at.length * 2
-    growColumns(this, POINT_COLUMNS, capacity)
-    this.bodyStart = enlargedCopy(this.bodyStart, capacity + 1)
-  }
-}
-
-/** Copies of the used part of some columns, with their bodies. The columns are empty afterwards. */
-function drainColumns<C extends Columns | PointColumns, K extends keyof C>(columns: C, keys: readonly K[]) {
-  const { count, bodyStart, arena } = columns
-  const copies = keys.map((key) => [key, (columns[key] as Int32Array).slice(0, count)]) // -- all typed arrays slice alike
-  const bodies = { bodyStart: bodyStart.slice(0, count + 1), arena: arena.bytes.slice(0, arena.used) }
-  columns.count = 0
-  arena.used = 0
-  return { count, ...(Object.fromEntries(copies) as Pick<C, K>), ...bodies }
-}
-
 export class Recorder {
   /** Ordinal of the next record. */
   next: number
   readonly strings: StringTable
-  private columns = new Columns()
+  private records = new RecordColumns()
   private points = new PointColumns()
   /** Cache of the last change of state: consecutive changes are mostly equal. */
   private readonly lastChange = { before: '', after: '', event: '', beforeId: -1, afterId: -1, eventId: -1 }
@@ -138,7 +67,7 @@ export class Recorder {
   /** Frees all buffers once nothing is recorded any more. Only `strings` remains readable. */
   close(): void {
     this.strings.close()
-    this.columns = new Columns()
+    this.records = new RecordColumns()
     this.points = new PointColumns()
   }
 
@@ -148,30 +77,30 @@ export class Recorder {
   }
 
   /** Appends a record and returns its ordinal. */
-  add(row: RecordFields): number {
-    if (row.json !== undefined) for (const piece of row.json) this.columns.arena.text(piece)
-    const what = row.what === undefined ? 0 : (TIMER_EVENT_CODES.get(row.what) as number)
+  add(fields: RecordFields): number {
+    if (fields.json !== undefined) for (const piece of fields.json) this.records.arena.text(piece)
+    const what = fields.what === undefined ? 0 : (TIMER_EVENT_CODES.get(fields.what) as number)
     return this.write(
-      row.at,
-      RECORD[row.type],
-      row.from === undefined ? -1 : this.intern(row.from),
-      row.to === undefined ? -1 : this.intern(row.to),
-      row.name === undefined ? -1 : this.intern(row.name),
-      row.cause,
-      row.link ?? -1,
-      row.due ?? Number.NaN,
-      (row.depth ?? 0) | ((row.step ?? 0) << FLAG_STEP_SHIFT) | (what << FLAG_WHAT_SHIFT),
-      row.body,
+      fields.at,
+      RECORD[fields.type],
+      fields.from === undefined ? -1 : this.intern(fields.from),
+      fields.to === undefined ? -1 : this.intern(fields.to),
+      fields.name === undefined ? -1 : this.intern(fields.name),
+      fields.cause,
+      fields.link ?? -1,
+      fields.due ?? Number.NaN,
+      (fields.depth ?? 0) | ((fields.step ?? 0) << FLAG_STEP_SHIFT) | (what << FLAG_WHAT_SHIFT),
+      fields.body,
     )
   }
 
   /**
    * Appends a `sent` record. Half of all records are written here and in `delivered`, so both take string ids that
-   * are known already and allocate no object. `n` numbers the sender's messages; `due` is the arrival time.
+   * are known already and allocate no object. `counter` numbers the sender's messages; `due` is the arrival time.
    */
-  sent(at: number, route: RouteIds, cause: number, n: number, due: number, step: number, body: unknown): number {
+  sent(at: number, route: RouteIds, cause: number, counter: number, due: number, step: number, body: unknown): number {
     const flags = route.depth | (step << FLAG_STEP_SHIFT)
-    return this.write(at, RECORD.sent, route.fromId, route.toId, route.nameId, cause, n, due, flags, body)
+    return this.write(at, RECORD.sent, route.fromId, route.toId, route.nameId, cause, counter, due, flags, body)
   }
 
   /** Appends a `delivered` record. `to`: the component that has the receiver's id when the message arrives. */
@@ -180,7 +109,7 @@ export class Recorder {
     return this.write(at, RECORD.delivered, fromId, to, nameId, sent, sent, Number.NaN, flags, undefined)
   }
 
-  state(at: number, machine: number, before: string, after: string, event: string, cause: number): number {
+  state(at: number, machineId: number, before: string, after: string, event: string, cause: number): number {
     const change = this.lastChange
     if (change.before !== before || change.after !== after || change.event !== event) {
       Object.assign(change, { before, after, event })
@@ -189,12 +118,12 @@ export class Recorder {
       change.beforeId = this.intern(before)
     }
     const { beforeId, afterId, eventId } = change
-    return this.write(at, RECORD.state, machine, afterId, eventId, cause, beforeId, Number.NaN, 0, undefined)
+    return this.write(at, RECORD.state, machineId, afterId, eventId, cause, beforeId, Number.NaN, 0, undefined)
   }
 
-  timer(at: number, machine: number, name: number, what: TimerWhat, due: number, cause: number): number {
+  timer(at: number, machineId: number, name: number, what: TimerWhat, due: number, cause: number): number {
     const flags = (TIMER_EVENT_CODES.get(what) as number) << FLAG_WHAT_SHIFT
-    return this.write(at, RECORD.timer, machine, -1, name, cause, -1, due, flags, undefined)
+    return this.write(at, RECORD.timer, machineId, -1, name, cause, -1, due, flags, undefined)
   }
 
   /** Appends one row. An unused column holds -1, or NaN for `due`. */
@@ -210,21 +139,21 @@ export class Recorder {
     flags: number,
     body: unknown,
   ): number {
-    const c = this.columns
-    const k = c.count
-    if (k === c.at.length) c.grow()
-    c.at[k] = at
-    c.type[k] = type
-    c.from[k] = from
-    c.to[k] = to
-    c.name[k] = name
-    c.cause[k] = cause
-    c.link[k] = link
-    c.due[k] = due
-    c.flags[k] = flags
-    if (body !== undefined) c.arena.text(bodyText(body))
-    c.bodyStart[k + 1] = c.arena.used
-    c.count = k + 1
+    const { records } = this
+    const row = records.count
+    if (row === records.at.length) records.grow()
+    records.at[row] = at
+    records.type[row] = type
+    records.from[row] = from
+    records.to[row] = to
+    records.name[row] = name
+    records.cause[row] = cause
+    records.link[row] = link
+    records.due[row] = due
+    records.flags[row] = flags
+    if (body !== undefined) records.arena.text(bodyText(body))
+    records.bodyStart[row + 1] = records.arena.used
+    records.count = row + 1
     this.next += 1
     return this.next - 1
   }
@@ -234,23 +163,23 @@ export class Recorder {
    * serialized it already.
    */
   point(at: number, series: number, value: number, body: unknown, json?: string): void {
-    const p = this.points
-    const k = p.count
-    if (k === p.at.length) p.grow()
-    p.series[k] = series
-    p.ordinal[k] = Math.max(0, this.next - 1)
-    p.at[k] = at
-    p.value[k] = value
-    if (json !== undefined || body !== undefined) p.arena.text(json ?? bodyText(body))
-    p.bodyStart[k + 1] = p.arena.used
-    p.count = k + 1
+    const { points } = this
+    const row = points.count
+    if (row === points.at.length) points.grow()
+    points.series[row] = series
+    points.ordinal[row] = Math.max(0, this.next - 1)
+    points.at[row] = at
+    points.value[row] = value
+    if (json !== undefined || body !== undefined) points.arena.text(json ?? bodyText(body))
+    points.bodyStart[row + 1] = points.arena.used
+    points.count = row + 1
   }
 
   /** Returns the records written since the last call. */
   take(): TraceChunk {
     return {
-      first: this.next - this.columns.count,
-      ...drainColumns(this.columns, RECORD_COLUMNS),
+      first: this.next - this.records.count,
+      ...drainColumns(this.records, RECORD_COLUMNS),
       ...this.strings.takeNew(),
       points: drainColumns(this.points, POINT_COLUMNS),
     }

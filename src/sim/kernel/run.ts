@@ -1,28 +1,26 @@
 /**
  * A run of a scenario: handles the next due event until a limit is reached. Pure: the same scenario gives the same
  * trace, byte for byte, in Node and in every browser. The caller limits the work of each `advance` call. The world is
- * the simulation's state; the trace is its list of records; a flight is a message under way.
+ * the simulation's state; the trace is its list of records.
  */
 import { getOrAdd } from '#base/collections.ts'
 import { cloneData } from '#base/platform.ts'
 import { lazyCopy } from '#base/lazyCopy.ts'
 import { assert } from '#base/assert.ts'
-import { TRAITS } from '#model/actions/traits.ts'
 import { englishRefusal } from '#model/errors/refusal.ts'
 import type { Action, FrameworkSpec, Scenario } from '#model/scenario/types.ts'
 import type { TraceChunk } from '#model/trace/chunk.ts'
 import { compiledStepper } from '../charts/compile.ts'
-import { performAction, whyNot } from './actions.ts'
+import { whyNot } from './actions.ts'
 import { apiOf } from './api.ts'
 import type { ClusterDefinition, Focus, WorldView, Definition } from './definition.ts'
-import { fireTimer, makeKind, stepInstance } from './machines.ts'
-import { handleArrival, finishService } from './network.ts'
-import { startProcess } from './processes.ts'
+import { makeKind } from './machines.ts'
 import { Recorder } from './recorder.ts'
 import { StringTable } from './stringTable.ts'
-import { dropFirst, peekEntry } from './queue.ts'
-import { agentIds, enqueue, instanceOf, viewOf, type MakeStepper, type Sim } from './sim.ts'
-import { type KernelJob, type Kind, type QueueEntry, releaseWorld, World } from './world.ts'
+import { peekEntry } from './queue.ts'
+import { agentIds, enqueueJob, viewOf, type MakeStepper, type Sim } from './sim.ts'
+import { type Kind, releaseWorld, World } from './world.ts'
+import { handleNextEvent, isQuiet, nextEventAt } from './events.ts'
 
 export interface RunOptions {
   /** Interval between two checks of the invariants, in events: 1 in tests, 0 for none. Default 0. */
@@ -62,21 +60,12 @@ export interface Limits {
   readonly events?: number
 }
 
-const compiledKindsCache = new WeakMap<ClusterDefinition, Map<MakeStepper, ReadonlyMap<string, Kind>>>()
-
-/** The compiled statechart of each kind of machine, cached per cluster definition and stepper. */
-function compiledKinds(cluster: ClusterDefinition, make: MakeStepper): ReadonlyMap<string, Kind> {
-  const known = getOrAdd(compiledKindsCache, cluster, () => new Map<MakeStepper, ReadonlyMap<string, Kind>>())
-  const kindOf = (definition: Definition): Kind => makeKind(definition, make(definition.machine))
-  return getOrAdd(known, make, () => new Map([...cluster.definitions].map(([name, one]) => [name, kindOf(one)])))
-}
-
 type RunState = Pick<Sim, 'world' | 'recorder'>
 
 export class Run {
   readonly scenario: Scenario
   private readonly sim: Sim
-  private readonly options: Required<Pick<RunOptions, 'checkEvery' | 'budget'>>
+  private readonly options: RunOptions
 
   private constructor(scenario: Scenario, cluster: ClusterDefinition, options: RunOptions, state: RunState) {
     this.scenario = scenario
@@ -88,14 +77,14 @@ export class Run {
       recorder: state.recorder,
       recordsSeries: options.recordsSeries ?? true,
       focus: options.focus ?? null,
-      bodies: options.bodies ?? true,
+      recordsBodies: options.bodies ?? true,
       agents: agentIds(scenario),
       roles: new Map(),
       catalogueCache: new Map(),
       apiOf,
       cause: -1,
     }
-    this.options = { checkEvery: options.checkEvery ?? 0, budget: options.budget ?? 10_000_000 }
+    this.options = options
   }
 
   static start(scenario: Scenario, cluster: ClusterDefinition, options: RunOptions = {}): Run {
@@ -104,7 +93,7 @@ export class Run {
     const recorder = new Recorder(new StringTable(options.strings ?? true))
     const run = new Run(scenario, cluster, options, { world, recorder })
     for (const { startAtMs, ...plan } of cluster.boot(scenario)) {
-      enqueue(run.sim, startAtMs, { kind: 'boot', plan })
+      enqueueJob(run.sim, startAtMs, { kind: 'boot', plan })
     }
     return run
   }
@@ -157,15 +146,24 @@ export class Run {
 
   /** Runs until a limit is reached. Returns false once the run has halted. */
   advance(limits: Limits = {}): boolean {
-    const { world, recorder } = this.sim
-    const eventLimit = world.events + (limits.events ?? Number.POSITIVE_INFINITY)
-    const recordLimit = limits.records ?? Number.POSITIVE_INFINITY
-    const until = limits.untilMs ?? Number.POSITIVE_INFINITY
+    const { sim } = this
+    const { world, recorder } = sim
+    const { checkEvery = 0, budget = 10_000_000 } = this.options
+    const endMs = sim.scenario.untilMs
+    const eventLimit = world.events + (limits.events ?? Infinity)
+    const recordLimit = limits.records ?? Infinity
+    const pauseAfterMs = limits.untilMs ?? Infinity
     while (world.halted === null && world.events < eventLimit && recorder.next < recordLimit) {
       const entry = peekEntry(world.queue)
-      const at = this.nextAt(entry)
-      if (at > until) break
-      this.handleNextEvent(at, entry)
+      const at = nextEventAt(sim, entry)
+      if (at > pauseAfterMs) break
+      if (endMs !== null && at > endMs) this.halt('until', endMs)
+      else if (at === Infinity || (endMs === null && isQuiet(sim, at))) this.halt('quiet')
+      else if (recorder.next >= budget) this.halt('budget')
+      else {
+        handleNextEvent(sim, at, entry)
+        if (checkEvery > 0 && world.events % checkEvery === 0) checkInvariants(sim)
+      }
     }
     return world.halted === null
   }
@@ -221,7 +219,7 @@ export class Run {
   checkpoint(): Checkpoint {
     const { world, recorder } = this.sim
     let weight = world.instances.size
-    for (const { childMachines: machines } of world.processes.values()) weight += machines.length
+    for (const { childMachines } of world.processes.values()) weight += childMachines.length
     return { at: world.now, records: recorder.next, strings: recorder.strings.count, world: cloneData(world), weight }
   }
 
@@ -232,92 +230,24 @@ export class Run {
     releaseWorld(world)
     recorder.close()
   }
-
-  /** Time of the next event, or `Infinity` if there is none. `entry`: the first entry of the queue. */
-  private nextAt(entry: QueueEntry | undefined): number {
-    const { world } = this.sim
-    const queued = entry === undefined ? Number.POSITIVE_INFINITY : entry.at
-    const action = this.nextAction()
-    return action === null ? queued : Math.min(queued, Math.max(action.atMs, world.now))
-  }
-
-  /** Next action of the scenario, or null. */
-  private nextAction(): Action | null {
-    const { world, scenario } = this.sim
-    return world.nextAction < scenario.actions.length ? (scenario.actions[world.nextAction] as Action) : null
-  }
-
-  private handleNextEvent(at: number, entry: QueueEntry | undefined): void {
-    const { world, scenario, recorder } = this.sim
-    const until = scenario.untilMs
-    if (until !== null && at > until) return this.halt('until', until)
-    if (at === Number.POSITIVE_INFINITY || (until === null && this.isQuiet(at))) return this.halt('quiet')
-    if (recorder.next >= this.options.budget) return this.halt('budget')
-    if (at > world.now && world.foregroundEntries > 0) world.busyUntil = at
-    world.now = at
-    world.events += 1
-    this.sim.cause = -1
-    const action = this.nextAction()
-    if (action !== null && action.atMs <= at) {
-      world.nextAction += 1
-      performAction(this.sim, action)
-    } else {
-      assert(entry !== undefined, 'something is due')
-      dropFirst(world.queue)
-      if (entry.kind !== 'timer') world.foregroundEntries -= 1 // A timer does this when it fires or is cancelled.
-      if (entry.kind === 'flight') handleArrival(this.sim, entry)
-      else if (entry.kind === 'timer') fireTimer(this.sim, entry)
-      else handleJob(this.sim, entry.job)
-    }
-    const every = this.options.checkEvery
-    if (every > 0 && world.events % every === 0) checkInvariants(this.sim)
-  }
-
-  /**
-   * Whether nothing was pending for two allocation intervals. Freed, revived or no longer filtered resources are
-   * offered only by the next batch allocation, which is periodic and therefore not pending.
-   */
-  private isQuiet(at: number): boolean {
-    const { world, scenario } = this.sim
-    if (world.foregroundEntries > 0 || world.nextAction < scenario.actions.length) return false
-    return at - world.busyUntil > 2 * scenario.master.allocationIntervalMs && !this.awaitsPings(at)
-  }
-
-  /** Pings are periodic, but they are how master and agent learn that their link was cut or repaired. */
-  private awaitsPings(at: number): boolean {
-    const { actions, master } = this.sim.scenario
-    const change = actions.findLast((action) => TRAITS[action.do].fault === 'cut' || action.do === 'healLink')
-    return change !== undefined && at - change.atMs <= master.agentPingTimeoutMs * (master.maxAgentPingTimeouts + 1)
-  }
-}
-
-function handleJob(sim: Sim, job: KernelJob): void {
-  switch (job.kind) {
-    case 'exited': {
-      const { watcher, peer, cause, isPeerAlive } = job
-      const instance = instanceOf(sim, watcher)
-      if (!instance) return
-      sim.cause = sim.recorder.add({ at: sim.world.now, type: 'exited', from: watcher, to: peer, cause })
-      return void stepInstance(sim, instance, { type: 'exited', peer, lives: isPeerAlive })
-    }
-    case 'service':
-      return finishService(sim, job.receiver, job.flight, job.cause)
-    case 'boot':
-      return startProcess(sim, job.plan)
-    case 'restart':
-      sim.cause = job.cause
-      // The restart may have been cancelled or rescheduled since this job was queued.
-      if (sim.world.restarts.get(job.plan.process) === sim.world.now) startProcess(sim, job.plan)
-  }
 }
 
 function checkInvariants(sim: Sim): void {
   const view = viewOf(sim)
   for (const { name, check } of sim.cluster.invariants) {
-    if (sim.world.brokenSeen.has(name)) continue
+    if (sim.world.brokenInvariants.has(name)) continue
     const detail = check(view)
     if (detail === null) continue
-    sim.world.brokenSeen.add(name)
+    sim.world.brokenInvariants.add(name)
     sim.recorder.add({ at: sim.world.now, type: 'broken', name, cause: sim.cause, body: { detail } })
   }
+}
+
+const compiledKindsCache = new WeakMap<ClusterDefinition, Map<MakeStepper, ReadonlyMap<string, Kind>>>()
+
+/** The compiled statechart of each kind of machine, cached per cluster definition and stepper. */
+function compiledKinds(cluster: ClusterDefinition, make: MakeStepper): ReadonlyMap<string, Kind> {
+  const known = getOrAdd(compiledKindsCache, cluster, () => new Map<MakeStepper, ReadonlyMap<string, Kind>>())
+  const kindOf = (definition: Definition): Kind => makeKind(definition, make(definition.machine))
+  return getOrAdd(known, make, () => new Map([...cluster.definitions].map(([name, one]) => [name, kindOf(one)])))
 }

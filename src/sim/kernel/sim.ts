@@ -15,7 +15,7 @@ import type { Stepper } from '../charts/stepper.ts'
 import type { Api, ClusterDefinition, Focus, WorldView } from './definition.ts'
 import { putEntry } from './queue.ts'
 import type { Recorder } from './recorder.ts'
-import { KIND, type KernelJob, type Flight, type Instance, type Kind, type QueueEntry, type World } from './world.ts'
+import { KIND, type KernelJob, type Instance, type Kind, type QueueEntry, type World } from './world.ts'
 
 export type MakeStepper = (machine: AnyStateMachine) => Stepper
 
@@ -30,7 +30,7 @@ export interface Sim {
   /** Restricts the apps' time series to one app. */
   readonly focus: Focus | null
   /** Whether bodies of messages are recorded. */
-  readonly bodies: boolean
+  readonly recordsBodies: boolean
   /** Ids of all agents. */
   readonly agents: Set<string>
   /** Cache of `componentRole`. */
@@ -43,23 +43,16 @@ export interface Sim {
   cause: number
 }
 
-/** Queues a job of the kernel, such as the start of a process, after all entries that are due at the same instant. */
-export function enqueue({ world }: Sim, at: number, job: KernelJob): void {
-  world.foregroundEntries += 1
-  addToQueue(world, { kind: 'job', at, seq: world.seq, job })
+/** Queues a job of the kernel, such as the start of a process. */
+export function enqueueJob({ world }: Sim, at: number, job: KernelJob): void {
+  addToQueue(world, { kind: 'job', at, seq: 0, job })
 }
 
-/** Queues a message after all entries that are due at the same instant. */
-export function enqueueFlight(sim: Sim, flight: Flight): void {
-  const { world } = sim
-  world.foregroundEntries += 1
-  flight.seq = world.seq
-  addToQueue(world, flight)
-}
-
-/** The caller has given the entry `world.seq`, and counted it in `foregroundEntries` if the run must wait for it. */
+/** Queues an entry after all that are due at the same instant. The run waits for all but background timers. */
 export function addToQueue(world: World, entry: QueueEntry): void {
+  entry.seq = world.seq
   world.seq += 1
+  if (entry.kind !== 'timer' || !entry.isBackground) world.foregroundEntries += 1
   if (entry.at < world.now) assert(false, `nothing is queued in the past (${entry.at} < ${world.now})`)
   putEntry(world.queue, entry)
 }

@@ -14,16 +14,15 @@ import { kindNamed, componentRole, type Sim } from './sim.ts'
 import {
   API,
   KIND,
-  ROUTE,
-  ROUTES,
-  numberedNameId,
+  LAST_ROUTE,
+  ROUTE_BY_NAME,
   sentCounterOf,
-  setNumberedNameId,
   type Instance,
   isComponent,
   type Kind,
   type Mailbox,
 } from './world.ts'
+import { addName, findNameId } from './numberedNames.ts'
 
 const START = { type: 'start' } as const
 
@@ -45,10 +44,17 @@ export function spawnMachine(sim: Sim, member: MemberPlan, process: string, owne
   registerAndEnter(sim, instance, initial, input)
 }
 
-/** `serviceMs` is the time that the component takes for each message. */
 function newMailbox(sim: Sim, { id, serviceMs = 0 }: MemberPlan): Mailbox {
   const sent = sentCounterOf(sim.world, id)
-  return { role: componentRole(sim, id), sent, serviceMs, busyWith: null, inbox: null, [ROUTE]: null, [ROUTES]: null }
+  return {
+    role: componentRole(sim, id),
+    sent,
+    serviceMs,
+    busyWith: null,
+    inbox: null,
+    [LAST_ROUTE]: null,
+    [ROUTE_BY_NAME]: null,
+  }
 }
 
 /** Initial step of a machine. With `state` the machine starts there and performs no entry actions. */
@@ -70,17 +76,12 @@ export function spawnAnonymous(
   owner: Instance,
   input: unknown,
 ): Instance {
-  const { world, recorder } = sim
   const id = `${prefix}${index}`
   const kind = kindNamed(sim, kindName)
   const initial = kind.stepper.initial(input)
   const instance = newInstance(sim, kind, id, input, initial.state, owner)
   instance.isAnonymous = true
-  instance.nameId = numberedNameId(world, prefix, index)
-  if (instance.nameId < 0) {
-    instance.nameId = recorder.strings.append(id)
-    setNumberedNameId(world, prefix, index, instance.nameId)
-  }
+  instance.nameId = findNameId(sim, prefix, index) ?? addName(sim, prefix, index, id)
   registerAndEnter(sim, instance, initial, input)
   return instance
 }

@@ -4,8 +4,7 @@
  * per offer). An `Instance` is one running machine of either sort. The trace is the run's list of records; an ordinal
  * is an index in it. The trace stores each string once, and refers to it by a number, its string id.
  */
-import { getOrAdd, enlargedCopy } from '#base/collections.ts'
-import { type Due } from '#base/heap.ts'
+import { getOrAdd } from '#base/collections.ts'
 import type { RngState } from '#base/rng.ts'
 import type { SimTime } from '#base/units.ts'
 import type { Span } from '#model/scenario/types.ts'
@@ -16,14 +15,57 @@ import type { ChartEffect, ChartState, Stepper } from '../charts/stepper.ts'
 import type { Api, Definition, Effect, ProcessPlan, SimEvent } from './definition.ts'
 import { makeQueue, type DueQueue } from './queue.ts'
 
-/** Key of a machine's cached `Api`. A symbol, so that copies of the world omit it. */
+// Keys of cached values. They are symbols, because a deep copy of the world omits members with such keys.
 export const API: unique symbol = Symbol('api')
-/** Key of the data shared by all machines of a kind; omitted from copies too. */
 export const KIND: unique symbol = Symbol('kind')
-/** Key of the cached route of a component's last message, which the next mostly shares. Omitted from copies too. */
-export const ROUTE: unique symbol = Symbol('route')
-/** Key of the routes of the component's newest messages by name. Omitted from copies too. */
-export const ROUTES: unique symbol = Symbol('routes')
+export const LAST_ROUTE: unique symbol = Symbol('route')
+export const ROUTE_BY_NAME: unique symbol = Symbol('routes')
+
+export class World {
+  now: SimTime = 0
+  /** Number of the next queue entry. */
+  seq = 0
+  readonly queue: DueQueue = makeQueue()
+  readonly instances = new Map<string, Instance>()
+  readonly processes = new Map<string, Process>()
+  /** Ended processes that their supervisor will start again, with the time at which it will. */
+  readonly restarts = new Map<string, SimTime>()
+  /** Files on disk, by process; they survive its end. */
+  readonly disks = new Map<string, Record<string, unknown>>()
+  /** Number of messages sent so far, by sender. */
+  readonly sentBy = new Map<string, SentCounter>()
+  /** Latency stream and last arrival, per ordered pair: sender, then receiver. */
+  readonly pairs = new Map<string, Map<string, Pair>>()
+  /** Watchers of each component, notified when its process ends. */
+  readonly watchersByPeer = new Map<string, Set<string>>()
+  /** Inverse of `watchersByPeer`: the components that each watcher watches. */
+  readonly peersByWatcher = new Map<string, Set<string>>()
+  /**
+   * Links whose end may arrive before the watched component's last message (`Api.linkStream`), by `directionKey` of
+   * watched and watcher.
+   */
+  readonly streamLinks = new Set<string>()
+  /** Random streams of components. They outlive the process, so that a restarted component continues its stream. */
+  readonly rngs = new Map<string, RngState>()
+  readonly faults: Faults
+  /** Index of the next action of the scenario. */
+  nextActionIndex = 0
+  /** Number of queue entries that are not background timers. At 0 the run may end as `quiet`. */
+  foregroundEntries = 0
+  /** The last time at which something was pending. */
+  busyUntil: SimTime = 0
+  /** Number of events processed so far. */
+  events = 0
+  /** Names of violated invariants, so that each is recorded only once. */
+  readonly brokenInvariants = new Set<string>()
+  /** String ids of names such as `master/offer:O7`, by prefix (`numberedNames.ts`). */
+  readonly numberedNameIds = new Map<string, Int32Array>()
+  halted: 'until' | 'quiet' | 'budget' | null = null
+
+  constructor(latency: Span, linkLatencies: Faults['linkLatencies']) {
+    this.faults = { cuts: new Set(), pending: [], deliverAt: new Map(), latency, linkLatencies }
+  }
+}
 
 export interface Instance {
   readonly id: string
@@ -49,7 +91,7 @@ export interface Instance {
   gone: boolean
   /** Whether the machine is not registered by id (`BulkApi.spawn`). */
   isAnonymous: boolean
-  /** Number of running timers without a name (`BulkApi.arm`). */
+  /** Number of running timers without a name (`BulkApi.startTimer`). */
   anonymousTimers: number
   [API]?: Api<object> | null
   [KIND]?: Kind | null
@@ -61,13 +103,14 @@ export const isComponent = ({ id, owner }: Instance): boolean => owner === id
 export interface Mailbox {
   readonly role: Role
   /** Number of messages ever sent under the component's id, also by earlier processes. */
-  readonly sent: Count
+  readonly sent: SentCounter
+  /** Time that the component takes for each message. */
   readonly serviceMs: number
   /** Id of the message that is being handled; later ones wait in the inbox. */
   busyWith: string | null
   inbox: Flight[] | null
-  [ROUTE]?: Route | null
-  [ROUTES]?: Map<string, Route> | null
+  [LAST_ROUTE]?: Route | null
+  [ROUTE_BY_NAME]?: Map<string, Route> | null
 }
 
 /** A component's function that performs an action of its state chart. */
@@ -92,7 +135,7 @@ export interface Route {
   /** Instance that had the receiver's id when the newest message was sent; null: none. */
   readonly receiver: Instance | null
   /** Whether sender and receiver are in the same process. */
-  readonly local: boolean
+  readonly isLocal: boolean
   /** String ids of `from`, `to` and `name`. */
   readonly fromId: number
   readonly toId: number
@@ -110,8 +153,8 @@ export interface Pair {
   lastArrival: SimTime
 }
 
-export interface Count {
-  n: number
+export interface SentCounter {
+  count: number
 }
 
 export interface Process {
@@ -123,33 +166,37 @@ export interface Process {
   readonly childMachines: Instance[]
 }
 
-/** A message in flight. It is an entry of the queue itself, because most entries are messages. */
-export interface Flight {
-  readonly kind: 'flight'
-  /** Arrival time. */
-  readonly at: number
-  /** Set when the flight is queued. */
+interface Queued {
+  /** When the entry is due. */
+  readonly at: SimTime
+  /** Order among the entries of one instant; set by `addToQueue`. */
   seq: number
-  /** Number of the message among all of its sender; the message id is `FROM#n`. */
-  readonly n: number
+}
+
+/** A message in flight. It is an entry of the queue itself, because most entries are messages. */
+export interface Flight extends Queued {
+  readonly kind: 'flight'
+  /** Number of the message among all of its sender; the message id is `SENDER#NUMBER`. */
+  readonly number: number
   /** The message goes to the component that has the receiver's id on arrival. */
   readonly route: Route
   readonly body: unknown
   /** Ordinal of its `sent` record. */
-  readonly sent: number
+  readonly sentOrdinal: number
   /** Step in the DC/OS launch figure, for the `delivered` and `lost` records. */
   readonly step: number
 }
 
 /** A running timer and its entry in the queue. Once `live` is false, the entry is ignored. */
-export interface Timer extends Due {
+export interface Timer extends Queued {
   readonly kind: 'timer'
   readonly instance: Instance
-  /** Null for a timer without a name (`BulkApi.arm`). */
+  /** Null for a timer without a name (`BulkApi.startTimer`). */
   name: string | null
   /** String id of the timer's label in the trace. */
   readonly nameId: number
   readonly event: SimEvent
+  /** Ordinal of the record of its start. */
   readonly cause: number
   /** A background timer, such as that of a heartbeat, does not keep the run from ending. */
   readonly isBackground: boolean
@@ -172,75 +219,26 @@ export type KernelJob =
   | { readonly kind: 'restart'; readonly plan: ProcessPlan; readonly cause: number }
 
 /** Only three object shapes, so that the engine reads members of queued entries fast. */
-export type QueueEntry = Flight | Timer | (Due & { readonly kind: 'job'; readonly job: KernelJob })
+export type QueueEntry = Flight | Timer | (Queued & { readonly kind: 'job'; readonly job: KernelJob })
 
-/** A fault that applies to the next `left` matching messages. A null `name` matches every message. */
+/** A fault that applies to the next matching messages. A null `name` matches every message. */
 export interface MessageFault {
   readonly what: 'lose' | 'duplicate' | 'delay'
   readonly from: string
   readonly to: string
   readonly name: string | null
-  left: number
+  messagesLeft: number
   readonly byMs: number
 }
 
 export interface Faults {
   /** Directions that no message passes, as `directionKey`. */
   readonly cuts: Set<string>
-  readonly next: MessageFault[]
+  readonly pending: MessageFault[]
   /** Message id to the virtual time at which it is delivered. */
   readonly deliverAt: Map<string, SimTime>
   latency: Span
   readonly linkLatencies: { between: readonly [string, string]; latency: Span }[]
-}
-
-export class World {
-  now: SimTime = 0
-  /** Number of the next queue entry. */
-  seq = 0
-  readonly queue: DueQueue = makeQueue()
-  readonly instances = new Map<string, Instance>()
-  readonly processes = new Map<string, Process>()
-  /** Ended processes that their supervisor will start again, with the time at which it will. */
-  readonly restarts = new Map<string, SimTime>()
-  /** Files on disk, by process; they survive its end. */
-  readonly disks = new Map<string, Record<string, unknown>>()
-  /** Number of messages sent so far, by sender. */
-  readonly sentBy = new Map<string, Count>()
-  /** Latency stream and last arrival, per ordered pair: sender, then receiver. */
-  readonly pairs = new Map<string, Map<string, Pair>>()
-  /** Watchers of each component, notified when its process ends. */
-  readonly watchersByPeer = new Map<string, Set<string>>()
-  /** Inverse of `watchersByPeer`: the components that each watcher watches. */
-  readonly peersByWatcher = new Map<string, Set<string>>()
-  /**
-   * Links whose end may arrive before the watched component's last message (`Api.linkStream`), by `directionKey` of
-   * watched and watcher.
-   */
-  readonly streamLinks = new Set<string>()
-  /** Random streams of components. They outlive the process, so that a restarted component continues its stream. */
-  readonly rngs = new Map<string, RngState>()
-  readonly faults: Faults
-  /** Index of the next action of the scenario. */
-  nextAction = 0
-  /** Number of queue entries that are not background timers. At 0 the run may end as `quiet`. */
-  foregroundEntries = 0
-  /** The last time at which something was pending. */
-  busyUntil: SimTime = 0
-  /** Number of events processed so far. */
-  events = 0
-  /** Names of violated invariants, so that each is recorded only once. */
-  readonly brokenSeen = new Set<string>()
-  /**
-   * String ids of numbered names, by prefix: that of `master/offer:O7` is at index 7 under `master/offer:O`. The arrays
-   * hold the id plus 1, so that their initial 0 means none.
-   */
-  readonly numberedNameIds = new Map<string, Int32Array>()
-  halted: 'until' | 'quiet' | 'budget' | null = null
-
-  constructor(latency: Span, linkLatencies: Faults['linkLatencies']) {
-    this.faults = { cuts: new Set(), next: [], deliverAt: new Map(), latency, linkLatencies }
-  }
 }
 
 /** Empties all collections that only a continuing run needs. */
@@ -250,25 +248,11 @@ export function releaseWorld({ queue, ...world }: World): void {
 }
 
 /** Id of a message in the trace: the sender's id and the number of messages it had sent by then. */
-export function flightId({ route, n }: Flight): string {
-  return `${route.from}#${n}`
+export function flightId({ route, number }: Flight): string {
+  return `${route.from}#${number}`
 }
 
 /** Number of messages sent under an id; it continues when the process restarts. */
-export function sentCounterOf(world: World, id: string): Count {
-  return getOrAdd(world.sentBy, id, () => ({ n: 0 }))
-}
-
-/** String id of the name `prefix` + `index`, or -1. */
-export function numberedNameId(world: World, prefix: string, index: number): number {
-  return (world.numberedNameIds.get(prefix)?.[index] ?? 0) - 1
-}
-
-export function setNumberedNameId(world: World, prefix: string, index: number, stringId: number): void {
-  let ids = world.numberedNameIds.get(prefix)
-  if (ids === undefined || ids.length <= index) {
-    ids = enlargedCopy(ids ?? new Int32Array(0), Math.max(64, 2 * index))
-    world.numberedNameIds.set(prefix, ids)
-  }
-  ids[index] = stringId + 1
+export function sentCounterOf(world: World, id: string): SentCounter {
+  return getOrAdd(world.sentBy, id, () => ({ count: 0 }))
 }

@@ -161,7 +161,7 @@ export function stateOrLost(info: FrameworkInfo, state: 'TASK_DROPPED' | 'TASK_G
 }
 
 /** Within an action of an executor's state machine: that executor. */
-export function ownExecutor(api: AgentApi): ExecutorEntry {
+export function currentExecutor(api: AgentApi): ExecutorEntry {
   const { frameworkId, executorId } = api.context as { frameworkId: string; executorId: string }
   return must(executorOf(api.data, frameworkId, executorId), `${api.id} is in its agent's data`)
 }

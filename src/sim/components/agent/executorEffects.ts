@@ -1,6 +1,6 @@
 /**
  * Implements the actions of `executorMachine.ts`, the state machine with which an agent tracks one executor from the
- * launch of its container to its removal. `ownExecutor(api)` is the executor of the machine that runs the action.
+ * launch of its container to its removal. `currentExecutor(api)` is the executor of the machine that runs the action.
  * Source: slave.cpp.
  */
 import { nextInt } from '#base/rng.ts'
@@ -11,8 +11,15 @@ import type { Definition, Effects, SimEvent } from '../../kernel/definition.ts'
 import { defineComponent } from '../define.ts'
 import { durationText } from '../durationText.ts'
 import { REAP_INTERVAL_MS } from '../executor/task.ts'
-import { type AgentApi, type ExecutorEntry, frameworkOf, ownExecutor, stateOrLost, type Termination } from './data.ts'
-import { cancelPull, destroyContainer, graceMs, startContainer } from './containers.ts'
+import {
+  type AgentApi,
+  type ExecutorEntry,
+  frameworkOf,
+  currentExecutor,
+  stateOrLost,
+  type Termination,
+} from './data.ts'
+import { destroyContainer, graceMs, startContainer } from './containers.ts'
 import { agentDisk, checkpointedTasks, checkpointPid } from './disk.ts'
 import { executorMachine } from './executorMachine.ts'
 import { interruptedLaunch, destroyedDuring, stepFailure } from './launchFailures.ts'
@@ -21,6 +28,7 @@ import { sendExitedExecutor } from './registration.ts'
 import { removeExecutorIfDone, removeFrameworkIfIdle } from './removal.ts'
 import { makeUpdate, statusUpdate } from './statusUpdates.ts'
 import { taskRecord } from './tasks.ts'
+import { cancelPull } from './launchTimes.ts'
 
 /** Time to update a container's resources before its executor gets tasks. Simplified: always 1 ms. */
 const CONTAINER_UPDATE_MS = 1
@@ -29,7 +37,7 @@ const HEARTBEAT_MS = 30 * 60_000
 
 /** Stores the address of a registering executor, and links to it to get `exited` when its process ends. */
 function bindExecutorAddress(api: AgentApi, event: SimEvent): ExecutorEntry {
-  const executor = ownExecutor(api)
+  const executor = currentExecutor(api)
   executor.pid = event.from ?? null
   api.link(executor.driver)
   checkpointPid(api, executor)
@@ -59,7 +67,8 @@ interface ExecutorReport {
  * that the executor never received are dropped. An executor that never got a task is shut down; the function then
  * returns false. Source: slave.cpp, reregisterExecutor, subscribe.
  */
-function reconcileExecutor(api: AgentApi, executor: ExecutorEntry, { tasks, updates }: ExecutorReport): boolean {
+function reconcileExecutor(api: AgentApi, executor: ExecutorEntry, event: SimEvent): boolean {
+  const { tasks, updates } = event as unknown as ExecutorReport
   for (const update of updates) statusUpdate(api, update, executor.pid ?? '')
   const { info, id: frameworkId } = frameworkOf(api, executor)
   const known = new Set(tasks.map(({ taskId }) => taskId))
@@ -84,7 +93,7 @@ function reregistered(api: AgentApi, event: SimEvent): void {
   const executor = bindExecutorAddress(api, event)
   const { info: slaveInfo } = api.data
   api.send(event.from ?? '', 'ExecutorReregisteredMessage', { slaveId: slaveInfo.id ?? '', slaveInfo })
-  if (reconcileExecutor(api, executor, event as unknown as ExecutorReport)) updateContainer(api)
+  if (reconcileExecutor(api, executor, event)) updateContainer(api)
 }
 
 function subscribed(api: AgentApi, event: SimEvent): void {
@@ -94,7 +103,7 @@ function subscribed(api: AgentApi, event: SimEvent): void {
   const { info: executorInfo, containerId } = executor
   const body: ExecutorEvents['SUBSCRIBED'] = { executorInfo, frameworkInfo, agentInfo, containerId }
   api.send(event.from ?? '', '200', {})
-  if (!reconcileExecutor(api, executor, event as unknown as ExecutorReport)) return
+  if (!reconcileExecutor(api, executor, event)) return
   api.send(event.from ?? '', 'SUBSCRIBED', body)
   updateContainer(api)
   api.startTimer('heartbeat', HEARTBEAT_MS, { type: 'heartbeat' }, { isBackground: true })
@@ -109,7 +118,7 @@ function sendTask(api: AgentApi, executor: ExecutorEntry, task: TaskInfo): void 
 
 /** Sends the queued tasks, once the container has resources for them. Source: slave.cpp, ___run. */
 function sendQueued(api: AgentApi): void {
-  const executor = ownExecutor(api)
+  const executor = currentExecutor(api)
   const { queued, queuedGroups, launched } = executor
   const grouped = new Set(queuedGroups.flatMap(({ tasks }) => tasks.map(({ taskId }) => taskId)))
   for (const task of queued.values()) if (!grouped.has(task.taskId)) sendTask(api, executor, task)
@@ -126,7 +135,7 @@ function sendQueued(api: AgentApi): void {
 /** Makes a `note…` action, which stores why the container ends; `executorTerminated` reports that for its tasks. */
 function recordTermination(make: (api: AgentApi, executor: ExecutorEntry, event: SimEvent) => Termination) {
   return (api: AgentApi, event: SimEvent): void => {
-    const executor = ownExecutor(api)
+    const executor = currentExecutor(api)
     executor.termination = make(api, executor, event)
   }
 }
@@ -138,7 +147,7 @@ function waitStatus({ destroyed, launched }: ExecutorEntry): number {
 
 /** Source: slave.cpp, executorTerminated, sendExecutorTerminatedStatusUpdate. */
 function executorTerminated(api: AgentApi): void {
-  const executor = ownExecutor(api)
+  const executor = currentExecutor(api)
   const framework = frameworkOf(api, executor)
   const { termination, executorId, frameworkId } = executor
   delete agentDisk(api).containers[executor.key]
@@ -160,14 +169,14 @@ export const EXECUTOR_EFFECTS = {
     api.startTimer('executorRegistrationTimeout', executorRegistrationTimeoutMs)
   },
   stopWatchingRegistration: (api) => api.cancelTimer('executorRegistrationTimeout'),
-  startContainer: (api) => startContainer(api, ownExecutor(api)),
+  startContainer: (api) => startContainer(api, currentExecutor(api)),
   registered,
   reregistered,
   subscribed,
   updateContainer,
   sendQueued,
   beat: (api) => {
-    const { pid } = ownExecutor(api)
+    const { pid } = currentExecutor(api)
     if (pid !== null) api.send(pid, 'HEARTBEAT', {})
     api.startTimer('heartbeat', HEARTBEAT_MS, { type: 'heartbeat' }, { isBackground: true })
   },
@@ -176,7 +185,7 @@ export const EXECUTOR_EFFECTS = {
     api.cancelTimer('heartbeat')
   },
   askToShutDown: (api) => {
-    const executor = ownExecutor(api)
+    const executor = currentExecutor(api)
     const { pid, info } = executor
     if (pid !== null) api.send(pid, info.api === 'v1' ? 'SHUTDOWN' : 'ShutdownExecutorMessage', {})
     api.startTimer('executorShutdownGrace', graceMs(api, executor))
@@ -210,7 +219,7 @@ export const EXECUTOR_EFFECTS = {
   noteMemoryLimit: recordTermination((_api, executor) => memoryLimitation(executor)),
   /** Kills the container. A container that never started ends at once. */
   destroy: (api) => {
-    if (!destroyContainer(api, ownExecutor(api))) api.sendEvent(api.id, { type: 'containerEnded' })
+    if (!destroyContainer(api, currentExecutor(api))) api.sendEvent(api.id, { type: 'containerEnded' })
   },
   /** Called when the container's first process has ended. The agent detects this at its next check of its children. */
   reap: (api) => {

@@ -12,11 +12,12 @@ import { initialFrameworkInfo } from '../initialFrameworks.ts'
 import type { TaskProcessInput } from '../executor/task.ts'
 import { resourceText } from '../resourceText.ts'
 import { type AgentApi, type ExecutorEntry, type FrameworkEntry, executorsOf } from './data.ts'
-import { containerPlan, executorForCommand, machineInput } from './containers.ts'
+import { containerPlan, executorForCommand } from './containers.ts'
 import { agentDisk, checkpointExecutor, checkpointTask } from './disk.ts'
 import { addExecutor, getOrAddFramework } from './launch.ts'
 import { taskRecord } from './tasks.ts'
 import { streamFiles, streamKey, type StreamRecord } from './updatesData.ts'
+import { drawLaunchTimes } from './launchTimes.ts'
 
 /** Remaining start-up time of a container that was starting when the scenario began. */
 const STILL_PULLING_MS = 10_000
@@ -30,12 +31,8 @@ export function restoreInitialTasks(api: AgentApi): void {
   disk.slaveId = slaveId
   disk.reserved = resourceText(reserved)
   data.info = { ...data.info, id: slaveId }
-  const listedExecutors = new Map(executors.map((executor) => [`${executor.framework} ${executor.id}`, executor]))
   for (const executor of executors) ensureExecutor(api, executor)
-  for (const task of tasks) {
-    const listed = listedExecutors.get(`${task.framework} ${task.executor}`)
-    restoreTask(api, task, task.executor === null ? null : (listed ?? stubExecutor(task)))
-  }
+  for (const task of tasks) restoreTask(api, task)
   for (const executor of executorsOf(data)) startExecutor(api, executor)
 }
 
@@ -82,8 +79,7 @@ function addRegistered(
   return executor
 }
 
-/** `owner` is null for a command task, whose executor the agent generates. */
-function restoreTask(api: AgentApi, task: RunningTask, owner: RunningExecutor | null): void {
+function restoreTask(api: AgentApi, task: RunningTask): void {
   const framework = ensureFramework(api, task.framework)
   const info: TaskInfo = {
     name: task.name ?? task.id,
@@ -93,9 +89,10 @@ function restoreTask(api: AgentApi, task: RunningTask, owner: RunningExecutor | 
     allocationInfo: { role: roleOf(api.scenario, task) },
     ...(task.image === null ? {} : { container: { type: 'DOCKER', image: task.image } as const }),
   }
-  const executor = owner
-    ? ensureExecutor(api, owner)
-    : addRegistered(api, framework, executorForCommand(api, info, framework.id), /* isForCommandTask */ true)
+  const executor =
+    task.executor === null
+      ? addRegistered(api, framework, executorForCommand(api, info, framework.id), /* isForCommandTask */ true)
+      : (framework.executors.get(task.executor) ?? ensureExecutor(api, stubExecutor(task)))
   checkpointTask(api, executor, info)
   if (task.image !== null) api.data.images.set(task.image, 0) // Already pulled at time 0.
   if (isTerminal(task.state)) executor.terminated.set(task.id, taskRecord(executor, info, task.state))
@@ -124,7 +121,7 @@ function isStarting({ state, executor }: RunningTask): boolean {
 
 /** Starts the agent's state machine for an executor and, if its tasks run, the process of its container. */
 function startExecutor(api: AgentApi, executor: ExecutorEntry): void {
-  const input = { ...machineInput(api, executor), pullMs: null, fetchMs: null }
+  const input = { ...drawLaunchTimes(api, executor), pullMs: null, fetchMs: null }
   if (executor.queued.size > 0) {
     executor.pid = null // Its container is still starting, so this executor has yet to register.
     api.spawn('agent/executor', executor.machine, { ...input, pullMs: STILL_PULLING_MS })

@@ -4,7 +4,7 @@
  */
 import type { KillPolicy } from '#model/messages/executorBodies.ts'
 import type { StatusUpdate } from '#model/messages/objects.ts'
-import { type Effects } from '../../kernel/definition.ts'
+import type { Effects } from '../../kernel/definition.ts'
 import { receiver } from '../../kernel/handlers.ts'
 import {
   type AgentApi,
@@ -32,89 +32,6 @@ import { queuedGroupOf } from './tasks.ts'
 
 const UNDELIVERED = 'Killed before delivery to the executor'
 const GROUP_UNDELIVERED = 'A task within the task group was killed before delivery to the executor'
-
-/** The update that ends a task that was not sent to its executor yet. */
-function killedBeforeDelivery(api: AgentApi, details: Omit<AgentStatusFields, 'state' | 'reason'>): StatusUpdate {
-  return makeUpdate(api, { ...details, state: 'TASK_KILLED', reason: 'REASON_TASK_KILLED_DURING_LAUNCH' })
-}
-
-/**
- * Kills a pending launch, which is then ignored when its authorization arrives (`launch.ts`). A framework without
- * further tasks is removed before the updates are stored, so that they are kept. Source: slave.cpp, killPendingTask,
- * statusUpdate.
- */
-function killPending(api: AgentApi, framework: FrameworkEntry, launch: Launch): void {
-  const taskIds = launch.tasks.map(({ taskId }) => taskId)
-  const { executorId } = launch.executor
-  const message = launch.group ? GROUP_UNDELIVERED : UNDELIVERED
-  const { id: frameworkId, info } = framework
-  const updates = taskIds.map((taskId) =>
-    withDrainReason(api, framework, killedBeforeDelivery(api, { frameworkId, executorId, taskId, message })),
-  )
-  for (const taskId of taskIds) framework.pending.delete(taskId)
-  removeFrameworkIfIdle(api, framework)
-  for (const update of updates) {
-    recordTaskState(api, info.name, update.status)
-    storeUpdate(api, update, info.name)
-  }
-}
-
-function kill(api: AgentApi, executor: ExecutorEntry, taskId: string, killPolicy: KillPolicy | undefined): void {
-  const phase = executorPhase(api, executor)
-  if (phase === 'terminating' || phase === 'terminated') return
-  if (phase === 'registering' || executor.queued.has(taskId)) {
-    const isInGroup = executor.queuedGroups.some(({ tasks }) => tasks.some((task) => task.taskId === taskId))
-    // Mesos uses the group's message only if the executor has not registered. Source: slave.cpp, kill.
-    const message = isInGroup && phase === 'registering' ? GROUP_UNDELIVERED : UNDELIVERED
-    const { frameworkId, executorId } = executor
-    for (const id of queuedGroupOf(executor, taskId))
-      statusUpdate(api, killedBeforeDelivery(api, { frameworkId, executorId, taskId: id, message }))
-    // An executor that has not registered yet is shut down when it does.
-    const isIdle = executor.queued.size === 0 && !executor.everSentTask
-    if (isIdle && phase === 'running') api.sendEvent(executor.machine, { type: 'shutdown' })
-    return
-  }
-  const pid = executor.pid ?? ''
-  const policy = killPolicy === undefined ? {} : { killPolicy }
-  if (executor.info.api === 'v1') return api.send(pid, 'KILL', { taskId, ...policy })
-  api.send(pid, 'KillTaskMessage', { frameworkId: executor.frameworkId, taskId, ...policy })
-}
-
-function endFramework(api: AgentApi, framework: FrameworkEntry): void {
-  if (framework.terminating) return
-  framework.terminating = true
-  for (const executor of framework.executors.values()) {
-    if (executorPhase(api, executor) === 'terminated') removeExecutor(api, framework, executor)
-    else api.sendEvent(executor.machine, { type: 'shutdown' })
-  }
-  removeFrameworkIfIdle(api, framework)
-}
-
-/** The drain's maximum grace period, if the task has no kill policy or a longer one. Source: slave.cpp, drain. */
-function drainPolicy(api: AgentApi, executor: ExecutorEntry, taskId: string): KillPolicy | undefined {
-  const gracePeriod = agentDisk(api).draining?.maxGracePeriod ?? null
-  const ownGracePeriod = executor.killGracePeriods.get(taskId) ?? Infinity
-  return gracePeriod === null || ownGracePeriod <= gracePeriod ? undefined : { gracePeriod }
-}
-
-/**
- * Kills all tasks. Also called after a restart of a draining agent, once its executors have re-registered. Source:
- * slave.cpp, reregisterExecutorTimeout.
- */
-export function drainAll(api: AgentApi): void {
-  for (const framework of api.data.frameworks.values()) {
-    if (framework.terminating) continue
-    for (const launch of new Set(framework.pending.values())) killPending(api, framework, launch)
-    for (const executor of framework.executors.values()) killAll(api, executor)
-  }
-}
-
-/** Kills an executor's tasks. A queued task may already have been removed with its group. */
-function killAll(api: AgentApi, executor: ExecutorEntry): void {
-  const { queued, launched } = executor
-  for (const taskId of [...launched.keys(), ...queued.keys()])
-    if (queued.has(taskId) || launched.has(taskId)) kill(api, executor, taskId, drainPolicy(api, executor, taskId))
-}
 
 const on = receiver<AgentApi, 'agent'>()
 
@@ -167,3 +84,88 @@ export const KILL_EFFECTS = {
     api.endProcess(agentId(api))
   },
 } satisfies Effects<AgentApi>
+
+/** The update that ends a task that was not sent to its executor yet. */
+function killedBeforeDelivery(api: AgentApi, details: Omit<AgentStatusFields, 'state' | 'reason'>): StatusUpdate {
+  return makeUpdate(api, { ...details, state: 'TASK_KILLED', reason: 'REASON_TASK_KILLED_DURING_LAUNCH' })
+}
+
+/**
+ * Kills a pending launch, which is then ignored when its authorization arrives (`launch.ts`). A framework without
+ * further tasks is removed before the updates are stored, so that they are kept. Source: slave.cpp, killPendingTask,
+ * statusUpdate.
+ */
+function killPending(api: AgentApi, framework: FrameworkEntry, launch: Launch): void {
+  const taskIds = launch.tasks.map(({ taskId }) => taskId)
+  const { executorId } = launch.executor
+  const message = launch.group ? GROUP_UNDELIVERED : UNDELIVERED
+  const { id: frameworkId, info } = framework
+  const updates = taskIds.map((taskId) =>
+    withDrainReason(api, framework, killedBeforeDelivery(api, { frameworkId, executorId, taskId, message })),
+  )
+  for (const taskId of taskIds) framework.pending.delete(taskId)
+  removeFrameworkIfIdle(api, framework)
+  for (const update of updates) {
+    recordTaskState(api, info.name, update.status)
+    storeUpdate(api, update, info.name)
+  }
+}
+
+function kill(api: AgentApi, executor: ExecutorEntry, taskId: string, killPolicy: KillPolicy | undefined): void {
+  const phase = executorPhase(api, executor)
+  if (phase === 'terminating' || phase === 'terminated') return
+  if (phase === 'registering' || executor.queued.has(taskId)) return killQueued(api, executor, taskId, phase)
+  const pid = executor.pid ?? ''
+  const policy = killPolicy === undefined ? {} : { killPolicy }
+  if (executor.info.api === 'v1') return api.send(pid, 'KILL', { taskId, ...policy })
+  api.send(pid, 'KillTaskMessage', { frameworkId: executor.frameworkId, taskId, ...policy })
+}
+
+/** Kills a task that waits for its executor, together with the other tasks of its group. */
+function killQueued(api: AgentApi, executor: ExecutorEntry, taskId: string, phase: string): void {
+  const isInGroup = executor.queuedGroups.some(({ tasks }) => tasks.some((task) => task.taskId === taskId))
+  // Mesos uses the group's message only if the executor has not registered. Source: slave.cpp, kill.
+  const message = isInGroup && phase === 'registering' ? GROUP_UNDELIVERED : UNDELIVERED
+  const { frameworkId, executorId } = executor
+  for (const id of queuedGroupOf(executor, taskId))
+    statusUpdate(api, killedBeforeDelivery(api, { frameworkId, executorId, taskId: id, message }))
+  // An executor that has not registered yet is shut down when it does.
+  const isIdle = executor.queued.size === 0 && !executor.everSentTask
+  if (isIdle && phase === 'running') api.sendEvent(executor.machine, { type: 'shutdown' })
+}
+
+function endFramework(api: AgentApi, framework: FrameworkEntry): void {
+  if (framework.terminating) return
+  framework.terminating = true
+  for (const executor of framework.executors.values()) {
+    if (executorPhase(api, executor) === 'terminated') removeExecutor(api, framework, executor)
+    else api.sendEvent(executor.machine, { type: 'shutdown' })
+  }
+  removeFrameworkIfIdle(api, framework)
+}
+
+/** The drain's maximum grace period, if the task has no kill policy or a longer one. Source: slave.cpp, drain. */
+function drainPolicy(api: AgentApi, executor: ExecutorEntry, taskId: string): KillPolicy | undefined {
+  const gracePeriod = agentDisk(api).draining?.maxGracePeriod ?? null
+  const ownGracePeriod = executor.killGracePeriods.get(taskId) ?? Infinity
+  return gracePeriod === null || ownGracePeriod <= gracePeriod ? undefined : { gracePeriod }
+}
+
+/**
+ * Kills all tasks. Also called after a restart of a draining agent, once its executors have re-registered. Source:
+ * slave.cpp, reregisterExecutorTimeout.
+ */
+export function drainAll(api: AgentApi): void {
+  for (const framework of api.data.frameworks.values()) {
+    if (framework.terminating) continue
+    for (const launch of new Set(framework.pending.values())) killPending(api, framework, launch)
+    for (const executor of framework.executors.values()) killAll(api, executor)
+  }
+}
+
+/** Kills an executor's tasks. A queued task may already have been removed with its group. */
+function killAll(api: AgentApi, executor: ExecutorEntry): void {
+  const { queued, launched } = executor
+  for (const taskId of [...launched.keys(), ...queued.keys()])
+    if (queued.has(taskId) || launched.has(taskId)) kill(api, executor, taskId, drainPolicy(api, executor, taskId))
+}

@@ -15,7 +15,7 @@ import {
   executorPhase,
   stateOrLost,
 } from './data.ts'
-import { executorForCommand, machineInput, withApi } from './containers.ts'
+import { executorForCommand, withApiVersion } from './containers.ts'
 import { checkpointExecutor, checkpointFramework, checkpointTask, agentDisk } from './disk.ts'
 import { sendExitedExecutor } from './registration.ts'
 import { removeFrameworkIfIdle } from './removal.ts'
@@ -23,24 +23,38 @@ import { hasReservedResources } from './reservations.ts'
 import { forgetSandbox } from './sandboxes.ts'
 import { makeUpdate, recordTaskState, statusUpdate, type AgentStatusFields } from './statusUpdates.ts'
 import { isKnownTask } from './tasks.ts'
+import { drawLaunchTimes } from './launchTimes.ts'
 
 /** Time for authorization and for unscheduling the sandboxes' GC. Simplified: always granted, after 1 ms. */
 const AUTHORIZATION_MS = 1
 const UNKNOWN_WAIT_STATUS = -1
 
-export function getOrAddFramework(api: AgentApi, id: string, info: FrameworkInfo, pid: string): FrameworkEntry {
-  const known = api.data.frameworks.get(id)
-  if (known) return known
-  const entry = { id, info: { ...info, id }, pid, terminating: false, pending: new Map(), executors: new Map() }
-  api.data.frameworks.set(id, entry)
-  checkpointFramework(api, entry)
-  return entry
+export function runTask(api: AgentApi, event: Received<'agent', 'RunTaskMessage'>): void {
+  const { frameworkId, task, launchExecutor = null } = event.body
+  const isForCommandTask = task.executor === undefined
+  const executor = task.executor ? withApiVersion(task.executor) : executorForCommand(api, task, frameworkId)
+  addPendingLaunch(api, event.body, { tasks: [task], group: null, executor, isForCommandTask, launchExecutor })
+}
+
+export function runTaskGroup(api: AgentApi, event: Received<'agent', 'RunTaskGroupMessage'>): void {
+  const { executor, taskGroup: group, launchExecutor } = event.body
+  addPendingLaunch(api, event.body, {
+    tasks: group.tasks,
+    group,
+    executor: withApiVersion(executor),
+    isForCommandTask: false,
+    launchExecutor,
+  })
 }
 
 type RunMessage = Received<'agent', 'RunTaskMessage' | 'RunTaskGroupMessage'>
 
 /** Adds a launch. A duplicate message is ignored; Mesos relies on TCP and would fail a check. */
-function run(api: AgentApi, { frameworkId, framework: info, pid }: RunMessage['body'], launch: Launch): void {
+function addPendingLaunch(
+  api: AgentApi,
+  { frameworkId, framework: info, pid }: RunMessage['body'],
+  launch: Launch,
+): void {
   const [first] = launch.tasks
   if (!first || first.slaveId !== api.data.info.id) return
   const framework = getOrAddFramework(api, frameworkId, info, pid ?? '')
@@ -53,32 +67,15 @@ function run(api: AgentApi, { frameworkId, framework: info, pid }: RunMessage['b
   if (api.timerDueAt('launchAuthorization') === null) api.startTimer('launchAuthorization', AUTHORIZATION_MS)
 }
 
-export function runTask(api: AgentApi, event: Received<'agent', 'RunTaskMessage'>): void {
-  const { frameworkId, task, launchExecutor = null } = event.body
-  const isForCommandTask = task.executor === undefined
-  const executor = task.executor ? withApi(task.executor) : executorForCommand(api, task, frameworkId)
-  run(api, event.body, { tasks: [task], group: null, executor, isForCommandTask, launchExecutor })
-}
-
-export function runTaskGroup(api: AgentApi, event: Received<'agent', 'RunTaskGroupMessage'>): void {
-  const { executor, taskGroup: group, launchExecutor } = event.body
-  run(api, event.body, {
-    tasks: group.tasks,
-    group,
-    executor: withApi(executor),
-    isForCommandTask: false,
-    launchExecutor,
-  })
-}
-
 /** Checks all authorized launches in the order of their messages. */
 export function launchAuthorized(api: AgentApi): void {
   for (const { frameworkId, launch } of api.data.authorizing.splice(0)) {
     const framework = api.data.frameworks.get(frameworkId)
     if (!framework) {
-      tellNotLaunched(api, frameworkId, launch)
+      reportExecutorNotLaunched(api, frameworkId, launch)
       continue
     }
+    // A kill during the authorization has removed the launch; another launch may since have reused the task id.
     const isStillPending = launch.tasks.every(({ taskId }) => framework.pending.get(taskId) === launch)
     for (const { taskId } of launch.tasks)
       if (framework.pending.get(taskId) === launch) framework.pending.delete(taskId)
@@ -90,14 +87,14 @@ export function launchAuthorized(api: AgentApi): void {
 /** Cleans up after a launch whose tasks will not start. */
 function abandon(api: AgentApi, framework: FrameworkEntry, launch: Launch): void {
   removeFrameworkIfIdle(api, framework)
-  tellNotLaunched(api, framework.id, launch)
+  reportExecutorNotLaunched(api, framework.id, launch)
 }
 
 /**
  * Notifies the master that an expected executor will not start. Mesos sends this also for command tasks, whose
  * executors the master does not know.
  */
-function tellNotLaunched(api: AgentApi, frameworkId: string, { launchExecutor, executor }: Launch): void {
+function reportExecutorNotLaunched(api: AgentApi, frameworkId: string, { launchExecutor, executor }: Launch): void {
   if (launchExecutor === true) sendExitedExecutor(api, frameworkId, executor.executorId, UNKNOWN_WAIT_STATUS)
 }
 
@@ -131,14 +128,14 @@ function queueOrDrop(api: AgentApi, framework: FrameworkEntry, launch: Launch): 
   } else if (launchExecutor === true && executor) {
     drop('REASON_EXECUTOR_TERMINATED', 'Master wants to launch executor, but one already exists')
     // The existing one has either ended with unacknowledged updates, or is unknown to the master.
-    if (executorPhase(api, executor) === 'terminated') tellNotLaunched(api, framework.id, launch)
+    if (phase === 'terminated') reportExecutorNotLaunched(api, framework.id, launch)
     else api.sendEvent(executor.machine, { type: 'shutdown' })
   } else if (launchExecutor === false && !executor) {
     drop('REASON_EXECUTOR_TERMINATED', 'No executor is expected to launch and there is none running')
   } else if (phase === 'terminating' || phase === 'terminated') {
     // The update does not name an executor that is ending.
     reportDropped(api, framework, launch, { reason: 'REASON_EXECUTOR_TERMINATED', message: `Executor ${phase}` })
-  } else queue(api, framework, launch, executor)
+  } else queueOnExecutor(api, framework, launch, executor)
 }
 
 /**
@@ -154,7 +151,12 @@ function unknownResources(api: AgentApi, { tasks, executor }: Launch, isNewExecu
     : 'The checkpointed resources being used by the executor are unknown to the agent'
 }
 
-function queue(api: AgentApi, framework: FrameworkEntry, launch: Launch, known: ExecutorEntry | undefined): void {
+function queueOnExecutor(
+  api: AgentApi,
+  framework: FrameworkEntry,
+  launch: Launch,
+  known: ExecutorEntry | undefined,
+): void {
   const executor = known ?? addExecutor(api, framework, launch.executor, launch.isForCommandTask)
   for (const task of launch.tasks) {
     executor.queued.set(task.taskId, task)
@@ -163,7 +165,7 @@ function queue(api: AgentApi, framework: FrameworkEntry, launch: Launch, known: 
   }
   if (launch.group) executor.queuedGroups.push(launch.group)
   if (known) api.sendEvent(known.machine, { type: 'queued' })
-  else api.spawn('agent/executor', executor.machine, machineInput(api, executor))
+  else api.spawn('agent/executor', executor.machine, drawLaunchTimes(api, executor))
 }
 
 /**
@@ -183,4 +185,13 @@ export function addExecutor(api: AgentApi, framework: FrameworkEntry, info: Exec
   forgetSandbox(api, key)
   checkpointExecutor(api, executor)
   return executor
+}
+
+export function getOrAddFramework(api: AgentApi, id: string, info: FrameworkInfo, pid: string): FrameworkEntry {
+  const known = api.data.frameworks.get(id)
+  if (known) return known
+  const entry = { id, info: { ...info, id }, pid, terminating: false, pending: new Map(), executors: new Map() }
+  api.data.frameworks.set(id, entry)
+  checkpointFramework(api, entry)
+  return entry
 }

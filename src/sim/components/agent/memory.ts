@@ -8,7 +8,7 @@ import type { ActionOf } from '#model/scenario/types.ts'
 import type { ActionApi, ActionDefinition, SimEvent } from '../../kernel/definition.ts'
 import type { ExecutorData } from '../executor/data.ts'
 import { hasOwnCgroup, KILLED_STATUS, memoryKillMs, memoryLimitationAt, memoryMb } from '../executor/ending.ts'
-import { type AgentApi, agentId, type ExecutorEntry, ownExecutor, type Termination } from './data.ts'
+import { type AgentApi, agentId, type ExecutorEntry, currentExecutor, type Termination } from './data.ts'
 import { findExecutor } from './lookUp.ts'
 
 /** The termination of a container that is out of memory. Its limit is summed in thousandths to avoid float errors. */
@@ -38,7 +38,7 @@ export function watchMemory(api: AgentApi, executor: ExecutorEntry, task: TaskIn
 }
 
 export function memoryGrown(api: AgentApi, { taskId }: SimEvent): void {
-  if (ownExecutor(api).launched.has(taskId as string)) api.sendEvent(api.id, { type: 'memoryLimit' })
+  if (currentExecutor(api).launched.has(taskId as string)) api.sendEvent(api.id, { type: 'memoryLimit' })
 }
 
 /** Executor of a task, from the data of the task's agent; undefined if that agent is down. */

@@ -16,82 +16,12 @@ import { streamFiles, streamKey } from './updatesData.ts'
 /** Time to read the containers' state. Simplified: always 5 ms. */
 const CONTAINER_RECOVERY_MS = 5
 
-/** A task with the newest state of its stored updates. */
-function recoveredTask(api: AgentApi, executor: ExecutorEntry, info: TaskInfo): Task {
-  const file = streamFiles(api.disk)[streamKey(executor.frameworkId, info.taskId)]
-  let statuses: readonly SeenStatus[] = []
-  for (const record of file?.records ?? [])
-    if (record.type === 'UPDATE') statuses = appendBriefStatus(statuses, record.update.status)
-  const task = taskRecord(executor, info, statuses.at(-1)?.state ?? 'TASK_STAGING')
-  return statuses.length === 0 ? task : { ...task, statuses }
-}
-
-function recoveredExecutor(api: AgentApi, framework: FrameworkEntry, file: ExecutorFile): ExecutorEntry {
-  const executor = new ExecutorEntry(agentId(api), framework, file)
-  executor.pid = file.pid
-  executor.hasSentUpdate = file.hasSentUpdate
-  executor.everSentTask = file.hasSentUpdate
-  for (const taskInfo of Object.values(file.tasks)) {
-    const task = recoveredTask(api, executor, taskInfo)
-    const bucket = isTerminal(task.state) ? executor.terminated : executor.launched
-    bucket.set(task.taskId, task)
-    if (taskInfo.killPolicy) executor.killGracePeriods.set(task.taskId, taskInfo.killPolicy.gracePeriod)
-  }
-  return executor
-}
-
-function recoverFramework(api: AgentApi, file: FrameworkFile): void {
-  const { id, info, pid } = file
-  const framework = getOrAddFramework(api, id, info, pid)
-  for (const executorFile of Object.values(file.executors)) {
-    const executor = recoveredExecutor(api, framework, executorFile)
-    framework.executors.set(executor.executorId, executor)
-    // A recovered executor skips the container's launch, so the launch settings are placeholders.
-    const input: ExecutorMachineInput = {
-      frameworkId: id,
-      executorId: executor.executorId,
-      recovered: true,
-      docker: false,
-      pullMs: null,
-      fetchMs: null,
-      launchMs: 0,
-      failing: [],
-    }
-    api.spawn('agent/executor', executor.machine, input)
-  }
-}
-
-/** Kills containers that are in no checkpoint. */
-function destroyOrphans(api: AgentApi): void {
-  const { containers } = agentDisk(api)
-  const known = new Set([...executorsOf(api.data)].map(({ key }) => key))
-  for (const key of Object.keys(containers)) {
-    if (known.has(key)) continue
-    delete containers[key]
-    api.endProcess(containerProcessId(key, agentId(api)))
-  }
-}
-
-/** Ends the containers of a rebooted host, and removes the old identity of a new agent. */
-function applyRebootOrNewId(api: AgentApi): void {
-  const { rebooted, isNew } = api.data.spec
-  const disk = agentDisk(api)
-  if (isNew === true) forgetIdentity(api)
-  if (rebooted !== true) return
-  for (const key of Object.keys(disk.containers)) api.endProcess(containerProcessId(key, agentId(api)))
-}
-
 /** After a reboot a container's exit status is unknown. Source: slave.cpp, sendExecutorTerminatedStatusUpdate. */
 const UNKNOWN_CONTAINER = {
   state: 'TASK_FAILED',
   reason: 'REASON_EXECUTOR_TERMINATED',
   message: 'Abnormal executor termination: unknown container',
   status: -1,
-}
-
-function reconnect(api: AgentApi, executor: ExecutorEntry): void {
-  const { pid, info } = executor
-  if (pid !== null && info.api !== 'v1') api.send(pid, 'ReconnectExecutorMessage', { slaveId: api.data.info.id ?? '' })
 }
 
 export const RECOVERY_EFFECTS = {
@@ -150,3 +80,73 @@ export const RECOVERY_EFFECTS = {
   },
   stopRecovering: (api) => api.cancelTimer('executorReregistrationRetry'),
 } satisfies Effects<AgentApi>
+
+function recoverFramework(api: AgentApi, file: FrameworkFile): void {
+  const { id, info, pid } = file
+  const framework = getOrAddFramework(api, id, info, pid)
+  for (const executorFile of Object.values(file.executors)) {
+    const executor = recoveredExecutor(api, framework, executorFile)
+    framework.executors.set(executor.executorId, executor)
+    // A recovered executor skips the container's launch, so the launch settings are placeholders.
+    const input: ExecutorMachineInput = {
+      frameworkId: id,
+      executorId: executor.executorId,
+      recovered: true,
+      docker: false,
+      pullMs: null,
+      fetchMs: null,
+      launchMs: 0,
+      failing: [],
+    }
+    api.spawn('agent/executor', executor.machine, input)
+  }
+}
+
+function recoveredExecutor(api: AgentApi, framework: FrameworkEntry, file: ExecutorFile): ExecutorEntry {
+  const executor = new ExecutorEntry(agentId(api), framework, file)
+  executor.pid = file.pid
+  executor.hasSentUpdate = file.hasSentUpdate
+  executor.everSentTask = file.hasSentUpdate
+  for (const taskInfo of Object.values(file.tasks)) {
+    const task = recoveredTask(api, executor, taskInfo)
+    const bucket = isTerminal(task.state) ? executor.terminated : executor.launched
+    bucket.set(task.taskId, task)
+    if (taskInfo.killPolicy) executor.killGracePeriods.set(task.taskId, taskInfo.killPolicy.gracePeriod)
+  }
+  return executor
+}
+
+/** A task with the newest state of its stored updates. */
+function recoveredTask(api: AgentApi, executor: ExecutorEntry, info: TaskInfo): Task {
+  const file = streamFiles(api.disk)[streamKey(executor.frameworkId, info.taskId)]
+  let statuses: readonly SeenStatus[] = []
+  for (const record of file?.records ?? [])
+    if (record.type === 'UPDATE') statuses = appendBriefStatus(statuses, record.update.status)
+  const task = taskRecord(executor, info, statuses.at(-1)?.state ?? 'TASK_STAGING')
+  return statuses.length === 0 ? task : { ...task, statuses }
+}
+
+/** Kills containers that are in no checkpoint. */
+function destroyOrphans(api: AgentApi): void {
+  const { containers } = agentDisk(api)
+  const known = new Set([...executorsOf(api.data)].map(({ key }) => key))
+  for (const key of Object.keys(containers)) {
+    if (known.has(key)) continue
+    delete containers[key]
+    api.endProcess(containerProcessId(key, agentId(api)))
+  }
+}
+
+/** Ends the containers of a rebooted host, and removes the old identity of a new agent. */
+function applyRebootOrNewId(api: AgentApi): void {
+  const { rebooted, isNew } = api.data.spec
+  const disk = agentDisk(api)
+  if (isNew === true) forgetIdentity(api)
+  if (rebooted !== true) return
+  for (const key of Object.keys(disk.containers)) api.endProcess(containerProcessId(key, agentId(api)))
+}
+
+function reconnect(api: AgentApi, executor: ExecutorEntry): void {
+  const { pid, info } = executor
+  if (pid !== null && info.api !== 'v1') api.send(pid, 'ReconnectExecutorMessage', { slaveId: api.data.info.id ?? '' })
+}

@@ -23,7 +23,7 @@ import {
 } from './data.ts'
 import { checkpointFirstUpdate, forgetTask, agentDisk } from './disk.ts'
 import { removeExecutorIfDone, removeFrameworkIfIdle } from './removal.ts'
-import { noteForwarded, stateOfTask, updateTaskState } from './tasks.ts'
+import { markForwarded, stateOfTask, updateTaskState } from './tasks.ts'
 import { recordCause } from '../causes.ts'
 import type { EndStatus } from '#model/failureKind.ts'
 import { isTerminal } from '#model/taskState.ts'
@@ -41,12 +41,12 @@ export interface AgentStatusFields {
 }
 
 /** Creates an update of the agent itself. It is acknowledged like that of an executor. */
-export function makeUpdate(api: AgentApi, own: AgentStatusFields): StatusUpdate {
-  const { frameworkId, taskId, state, reason, message } = own
+export function makeUpdate(api: AgentApi, fields: AgentStatusFields): StatusUpdate {
+  const { frameworkId, taskId, state, reason, message } = fields
   const slaveId = api.data.info.id ?? ''
   const timestamp = secondsAt(api.now)
   const uuid = api.uuid()
-  const executorField = own.executorId === undefined ? {} : { executorId: own.executorId }
+  const executorField = fields.executorId === undefined ? {} : { executorId: fields.executorId }
   const status = {
     taskId,
     state,
@@ -78,8 +78,7 @@ export function storeUpdate(
   api: AgentApi,
   update: StatusUpdate,
   frameworkName: string,
-  checkpoint = false,
-  pid = NO_EXECUTOR_PID,
+  { checkpoint = false, pid = NO_EXECUTOR_PID } = {},
 ) {
   api.send(`updates:${agentId(api)}`, 'update', { update, framework: frameworkName, checkpoint, pid })
 }
@@ -101,13 +100,13 @@ export function withDrainReason(api: AgentApi, framework: FrameworkEntry, update
  * Handles an update of an executor (`pid`: its address) or of the agent itself (empty `pid`). Updates of unknown or
  * ending frameworks are ignored; an update of a task without an executor is stored.
  */
-export function statusUpdate(api: AgentApi, given: StatusUpdate, pid = NO_EXECUTOR_PID): void {
-  const framework = liveFramework(api, given.frameworkId)
-  if (!framework || given.uuid === undefined) return
-  const update = withDrainReason(api, framework, given)
+export function statusUpdate(api: AgentApi, received: StatusUpdate, pid = NO_EXECUTOR_PID): void {
+  const framework = liveFramework(api, received.frameworkId)
+  if (!framework || received.uuid === undefined) return
+  const update = withDrainReason(api, framework, received)
   const { name } = framework.info
   const executor = executorWithTask(framework, update.status.taskId)
-  if (!executor) return storeUpdate(api, update, name, /* checkpoint */ false, pid)
+  if (!executor) return storeUpdate(api, update, name, { pid })
   if (pid !== NO_EXECUTOR_PID) checkpointFirstUpdate(api, executor)
   const before = stateOfTask(executor, update.status.taskId)
   const isApplied = updateTaskState(executor, update.status)
@@ -115,7 +114,7 @@ export function statusUpdate(api: AgentApi, given: StatusUpdate, pid = NO_EXECUT
   if (!isApplied) return sendAckToExecutor(api, update, pid)
   const { state, reason } = update.status
   if (state !== before || reason !== undefined) recordTaskState(api, name, update.status)
-  storeUpdate(api, update, name, executor.checkpoint, pid)
+  storeUpdate(api, update, name, { checkpoint: executor.checkpoint, pid })
 }
 
 /** Acknowledges a stored update, which the executor may then remove. */
@@ -175,7 +174,7 @@ export function forwardToMaster(api: AgentApi, event: Received<'agent', 'forward
   const { update } = event.body
   const framework = api.data.frameworks.get(update.frameworkId)
   const executor = framework && executorWithTask(framework, update.status.taskId)
-  const latest = executor ? noteForwarded(executor, update.status) : null
+  const latest = executor ? markForwarded(executor, update.status) : null
   api.send(MASTER, 'StatusUpdateMessage', {
     update: latest === null ? update : { ...update, latestState: latest },
     pid: agentId(api),

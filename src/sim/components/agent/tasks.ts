@@ -59,7 +59,7 @@ export function updateTaskState(executor: ExecutorEntry, status: TaskStatus): bo
 }
 
 /** Records the last forwarded status. Returns the task's newest state, which each update also contains. */
-export function noteForwarded(executor: ExecutorEntry, status: TaskStatus): string | null {
+export function markForwarded(executor: ExecutorEntry, status: TaskStatus): string | null {
   const bucket = executor.launched.has(status.taskId) ? executor.launched : executor.terminated
   const task = bucket.get(status.taskId)
   if (!task) return null

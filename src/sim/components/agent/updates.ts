@@ -32,7 +32,7 @@ function machineId(api: UpdatesApi, taskId: string, framework: string): string {
 
 function openStream(api: UpdatesApi, { frameworkId, framework, taskId }: StreamFile, checkpoint: boolean): StreamEntry {
   const key = streamKey(frameworkId, taskId)
-  const entry: StreamEntry = {
+  const stream: StreamEntry = {
     key,
     machine: machineId(api, taskId, framework),
     frameworkId,
@@ -43,35 +43,35 @@ function openStream(api: UpdatesApi, { frameworkId, framework, taskId }: StreamF
     inFlight: new Set(),
     retryMs: RETRY_MIN_MS,
   }
-  api.data.streams.set(key, entry)
-  return entry
+  api.data.streams.set(key, stream)
+  return stream
 }
 
-function spawnStream(api: UpdatesApi, entry: StreamEntry): void {
-  const input: StreamInput = { key: entry.key, hasPending: entry.pending.length > 0 }
-  api.spawn('updates/task', entry.machine, input)
+function spawnStream(api: UpdatesApi, stream: StreamEntry): void {
+  const input: StreamInput = { key: stream.key, hasPending: stream.pending.length > 0 }
+  api.spawn('updates/task', stream.machine, input)
 }
 
 function isPaused(api: UpdatesApi): boolean {
   return api.stateOf(`updates:${api.data.agent}`) === 'paused'
 }
 
-function recordPendingCount(api: UpdatesApi, entry: StreamEntry): void {
-  api.recordPoint(updatesSeries(api.data.agent, entry.taskId), entry.pending.length)
+function recordPendingCount(api: UpdatesApi, stream: StreamEntry): void {
+  api.recordPoint(updatesSeries(api.data.agent, stream.taskId), stream.pending.length)
 }
 
 /** Restores the streams from their records after a restart of the agent. */
 function replay(api: UpdatesApi): void {
   for (const file of Object.values(streamFiles(api.disk))) {
-    const entry = openStream(api, file, /* checkpoint */ true)
+    const stream = openStream(api, file, /* checkpoint */ true)
     for (const record of file.records) {
       if (record.type === 'UPDATE') {
-        entry.pending.push(record.update)
-        entry.received.add(must(record.update.uuid, 'a stored update has a uuid'))
-      } else entry.pending.shift() // An ACK record removes the oldest update.
+        stream.pending.push(record.update)
+        stream.received.add(must(record.update.uuid, 'a stored update has a uuid'))
+      } else stream.pending.shift() // An ACK record removes the oldest update.
     }
-    spawnStream(api, entry)
-    recordPendingCount(api, entry)
+    spawnStream(api, stream)
+    recordPendingCount(api, stream)
   }
 }
 
@@ -79,26 +79,26 @@ function store(api: UpdatesApi, event: Received<'updates', 'update'>): void {
   const { update, framework, checkpoint, pid } = event.body
   const { frameworkId, status, uuid } = update
   assert(uuid !== undefined, 'an update that is stored has a uuid')
-  let entry = api.data.streams.get(streamKey(frameworkId, status.taskId))
-  if (!entry) {
+  let stream = api.data.streams.get(streamKey(frameworkId, status.taskId))
+  if (!stream) {
     const file = { frameworkId, framework, taskId: status.taskId, records: [] }
-    entry = openStream(api, file, checkpoint)
-    if (checkpoint) streamFiles(api.disk)[entry.key] = file
-    spawnStream(api, entry)
+    stream = openStream(api, file, checkpoint)
+    if (checkpoint) streamFiles(api.disk)[stream.key] = file
+    spawnStream(api, stream)
   }
-  const known = entry.received.has(uuid)
-  api.sendEvent(entry.machine, { type: 'update', update, known, paused: isPaused(api) })
+  const known = stream.received.has(uuid)
+  api.sendEvent(stream.machine, { type: 'update', update, known, paused: isPaused(api) })
   api.send(api.data.agent, 'updated', { update, pid })
 }
 
 function acknowledge(api: UpdatesApi, event: Received<'updates', 'acknowledgement'>): void {
   const { frameworkId, taskId, uuid } = event.body
-  const entry = api.data.streams.get(streamKey(frameworkId, taskId))
-  const head = entry?.pending[0]
-  if (!entry || head?.uuid !== uuid) return
-  const terminal = isTerminal(head.status.state)
-  const more = entry.pending.length > 1
-  api.sendEvent(entry.machine, { type: 'acknowledgement', uuid, matches: true, terminal, more, paused: isPaused(api) })
+  const stream = api.data.streams.get(streamKey(frameworkId, taskId))
+  const oldest = stream?.pending[0]
+  if (!stream || oldest?.uuid !== uuid) return
+  const terminal = isTerminal(oldest.status.state)
+  const more = stream.pending.length > 1
+  api.sendEvent(stream.machine, { type: 'acknowledgement', uuid, matches: true, terminal, more, paused: isPaused(api) })
   api.send(api.data.agent, 'acknowledged', { frameworkId, taskId, open: !terminal })
 }
 
@@ -111,8 +111,8 @@ function sendToAllStreams(type: string) {
 /** Closes the streams of a framework that is removed from the agent. Unacknowledged updates are lost. */
 function closeStreams(api: UpdatesApi, event: Received<'updates', 'cleanup'>): void {
   const { frameworkId } = event.body
-  for (const entry of api.data.streams.values()) {
-    if (entry.frameworkId === frameworkId) api.sendEvent(entry.machine, { type: 'cleanup' })
+  for (const stream of api.data.streams.values()) {
+    if (stream.frameworkId === frameworkId) api.sendEvent(stream.machine, { type: 'cleanup' })
   }
 }
 
@@ -132,48 +132,49 @@ export const UPDATES: Definition = defineComponent<UpdatesApi>({
   effects: UPDATES_EFFECTS,
 })
 
-function entryOf(api: UpdatesApi): StreamEntry {
+/** The stream whose state machine runs the current action. */
+function currentStream(api: UpdatesApi): StreamEntry {
   const { key } = api.context as { key: string }
   return must(api.data.streams.get(key), `${api.id} is in its manager's data`)
 }
 
 /** Has the agent forward the oldest update to the master, and schedules a retry after `retryMs`. */
-function send(api: UpdatesApi, retryMs: number): void {
-  const entry = entryOf(api)
-  const update = must(entry.pending[0], 'a pending stream has a head')
-  entry.retryMs = retryMs
-  if (update.uuid !== undefined) entry.inFlight.add(update.uuid)
+function forwardOldest(api: UpdatesApi, retryMs: number): void {
+  const stream = currentStream(api)
+  const update = must(stream.pending[0], 'a pending stream has a head')
+  stream.retryMs = retryMs
+  if (update.uuid !== undefined) stream.inFlight.add(update.uuid)
   api.send(api.data.agent, 'forward', { update })
   api.startTimer('statusUpdateRetry', retryMs)
 }
 
 export const STREAM_EFFECTS = {
   append: (api, event) => {
-    const entry = entryOf(api)
+    const stream = currentStream(api)
     const { update } = event as unknown as { update: StreamEntry['pending'][number] }
-    entry.pending.push(update)
-    entry.received.add(must(update.uuid, 'a stored update has a uuid'))
-    if (entry.checkpoint) streamFiles(api.disk)[entry.key]?.records.push({ type: 'UPDATE', update })
-    recordPendingCount(api, entry)
+    stream.pending.push(update)
+    stream.received.add(must(update.uuid, 'a stored update has a uuid'))
+    if (stream.checkpoint) streamFiles(api.disk)[stream.key]?.records.push({ type: 'UPDATE', update })
+    recordPendingCount(api, stream)
   },
-  forward: (api) => send(api, RETRY_MIN_MS),
-  forwardAgain: (api) => send(api, Math.min(entryOf(api).retryMs * 2, RETRY_MAX_MS)),
+  forward: (api) => forwardOldest(api, RETRY_MIN_MS),
+  forwardAgain: (api) => forwardOldest(api, Math.min(currentStream(api).retryMs * 2, RETRY_MAX_MS)),
   stopRetry: (api) => api.cancelTimer('statusUpdateRetry'),
   pop: (api, event) => {
-    const entry = entryOf(api)
+    const stream = currentStream(api)
     const uuid = event['uuid'] as string
-    entry.pending.shift()
-    entry.inFlight.delete(uuid)
-    if (entry.checkpoint) streamFiles(api.disk)[entry.key]?.records.push({ type: 'ACK', uuid })
-    recordPendingCount(api, entry)
+    stream.pending.shift()
+    stream.inFlight.delete(uuid)
+    if (stream.checkpoint) streamFiles(api.disk)[stream.key]?.records.push({ type: 'ACK', uuid })
+    recordPendingCount(api, stream)
   },
   /** Closes a stream after its final update. Queued updates are deleted too, because they will not be acknowledged. */
   close: (api) => {
-    const entry = entryOf(api)
-    const { pending } = entry
-    api.data.streams.delete(entry.key)
-    delete streamFiles(api.disk)[entry.key]
-    if (pending.length > 0) api.recordPoint(updatesSeries(api.data.agent, entry.taskId), 0)
+    const stream = currentStream(api)
+    const { pending } = stream
+    api.data.streams.delete(stream.key)
+    delete streamFiles(api.disk)[stream.key]
+    if (pending.length > 0) api.recordPoint(updatesSeries(api.data.agent, stream.taskId), 0)
     api.removeMachine(api.id)
   },
 } satisfies Effects<UpdatesApi>

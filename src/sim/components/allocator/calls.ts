@@ -24,6 +24,7 @@ import {
   startFilterTimer,
 } from './filterTimers.ts'
 import { markShareChanged, markAllSharesChanged, writeQuotas, writeShares, writeSuppressed } from './series.ts'
+import { DEFAULT_REFUSE_MS } from '../../allocator/filters.ts'
 
 type Call<Name extends keyof AllocatorCalls> = (api: AllocatorApi, body: AllocatorCalls[Name]) => void
 
@@ -68,22 +69,17 @@ function leavePause(api: AllocatorApi): void {
   api.sendEvent(api.id, { type: 'resumed' })
 }
 
-/** The allocator replaces a negative duration with the default. */
-const INVALID_REFUSE_MS = -1
-
-/** Filters.refuse_seconds in whole ms; 5 s by default, undefined without filters. */
-function refuseMsOf(filters: AllocatorCalls['recoverResources']['filters']): number | undefined {
-  if (!filters) return undefined
-  const { refuseSeconds = 5 } = filters
-  if (Number.isNaN(refuseSeconds) || refuseSeconds < 0) return INVALID_REFUSE_MS
+/** Filters.refuse_seconds in whole ms. A missing or invalid value means the default. */
+function refuseMsOf({ refuseSeconds }: NonNullable<AllocatorCalls['recoverResources']['filters']>): number {
+  if (refuseSeconds === undefined || Number.isNaN(refuseSeconds) || refuseSeconds < 0) return DEFAULT_REFUSE_MS
   return refuseSeconds === 0 ? 0 : Math.max(1, Math.round(refuseSeconds * 1000))
 }
 
 function rolesOrAll(api: AllocatorApi, frameworkId: string, roles: readonly string[]): readonly string[] {
   if (roles.length > 0) return roles
   const { state } = api.data
-  const row = state.frameworkIndex.get(frameworkId)
-  return [...(row?.roles ?? [])].map((role) => state.roles[role]?.name ?? '')
+  const framework = state.frameworkIndex.get(frameworkId)
+  return [...(framework?.roles ?? [])].map((role) => state.roles[role]?.name ?? '')
 }
 
 /** Calls that change the data and may queue a run. */
@@ -178,13 +174,12 @@ export const MASTER_CALL_EFFECTS = {
 
   recoverResources: effect('recoverResources', (api, body) => {
     const { frameworkId, agent, role, resources, filters, isAllocated } = body
-    const refuseMs = refuseMsOf(filters)
     const { filter } = frameworks.recoverResources(api.data.state, api.now, {
       framework: frameworkId,
       role,
       agent,
       resources: toResources(resources),
-      refuseMs,
+      refuseMs: filters ? refuseMsOf(filters) : 0,
       wasAllocated: isAllocated,
     })
     if (filter) startFilterTimer(api, filter, resources)
@@ -193,8 +188,8 @@ export const MASTER_CALL_EFFECTS = {
 
   updateAllocation: effect('updateAllocation', (api, body) => {
     const { frameworkId, agent, role, from, to } = body
-    const what = { framework: frameworkId, role, agent }
-    agents.updateAllocation(api.data.state, what, toResources(from), toResources(to))
+    const held = { framework: frameworkId, role, agent }
+    agents.updateAllocation(api.data.state, held, toResources(from), toResources(to))
   }),
 
   updateAvailable: effect('updateAvailable', (api, { agent, from, to }) => {
@@ -204,8 +199,8 @@ export const MASTER_CALL_EFFECTS = {
 
   transitionOfferedToAllocated: effect('transitionOfferedToAllocated', (api, body) => {
     const { frameworkId, agent, role, resources } = body
-    const what = { framework: frameworkId, agent, role, resources: toResources(resources) }
-    frameworks.transitionOfferedToAllocated(api.data.state, what)
+    const held = { framework: frameworkId, agent, role, resources: toResources(resources) }
+    frameworks.transitionOfferedToAllocated(api.data.state, held)
   }),
 
   suppressOffers: effect('suppressOffers', (api, { frameworkId, roles }) => {
@@ -244,7 +239,7 @@ export const MASTER_CALL_EFFECTS = {
 
   updateInverseOffer: effect('updateInverseOffer', (api, { frameworkId, agent, status, filters }) => {
     const refuseMs = status === undefined ? 0 : refuseMsOf(filters ?? {})
-    answerInverseOffer(api, frameworkId, agent, refuseMs ?? 0)
+    answerInverseOffer(api, frameworkId, agent, refuseMs)
   }),
 }
 

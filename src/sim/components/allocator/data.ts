@@ -28,8 +28,8 @@ export interface FilterEntry extends SimEvent {
   readonly setAfterRun: number
   /** Null until the timer is armed. */
   timer: AnonymousTimer | null
-  /** Position in its framework's window in `AllocatorData.filters`; -1 once it has ended. */
-  windowIndex: number
+  /** Position in its framework's window in `AllocatorData.filters`; null once it has ended. */
+  windowIndex: number | null
 }
 
 /** What filters share if their names differ only in the agent, such as `filter/marathon/web/AGENT/0`. */
@@ -39,10 +39,8 @@ export interface FilterFamily {
   /** The framework's id in the scenario. */
   readonly scenarioId: string
   readonly role: string
-  /** All active filters of the framework. */
-  readonly filters: SlidingWindow<FilterEntry>
   /** Distinguishes simultaneous filters for the same agent: 0 for the first. */
-  readonly duplicateIndex: number
+  readonly suffix: number
   /** The name without its agent, under which the string ids of the family's names are cached. */
   readonly key: string
 }
@@ -65,7 +63,7 @@ export class AllocatorData {
   /** Maintenance by agent. */
   readonly maintenance = new Map<string, Maintenance>()
 
-  // Offer filters (`filterTimers.ts`).
+  // Offer filters (`filterTimers.ts`, `filterNames.ts`).
   /** Active filters by framework id. */
   readonly filters = new Map<string, SlidingWindow<FilterEntry>>()
   readonly filtersExpiringAfterRun: FilterEntry[] = []

@@ -6,7 +6,7 @@
 import { pushTo } from '#base/collections.ts'
 import type { InverseOfferCallback } from '#model/messages/allocatorBodies.ts'
 import type { Unavailability } from '#model/messages/objects.ts'
-import { DEFAULT_REFUSE_MS, LONGEST_REFUSE_MS } from '../../allocator/filters.ts'
+import { LONGEST_REFUSE_MS } from '../../allocator/filters.ts'
 import { heldOn } from '../../allocator/views.ts'
 import type { SimEvent } from '../../kernel/definition.ts'
 import type { AllocatorApi } from './data.ts'
@@ -32,7 +32,7 @@ export function answerInverseOffer(api: AllocatorApi, frameworkId: string, agent
   const scheduled = api.data.maintenance.get(agent)
   if (!scheduled) return
   scheduled.outstanding.delete(frameworkId)
-  const waitMs = refuseMs < 0 ? DEFAULT_REFUSE_MS : Math.min(refuseMs, LONGEST_REFUSE_MS)
+  const waitMs = Math.min(refuseMs, LONGEST_REFUSE_MS)
   if (waitMs === 0) return
   scheduled.filtered.add(frameworkId)
   api.startTimer(timerOf(api, frameworkId, agent), waitMs, { type: 'inverseFilter', frameworkId, agent })

@@ -79,8 +79,8 @@ function makeOffer(
 /** Begins an offer's series, and sets `offer.series` (-1 until now) to the id of its name in the trace's strings. */
 function writeFirstPoint(api: MasterApi, offer: OfferRecord): void {
   // The name exists already if an earlier master made an offer with this number.
-  const knownId = api.bulk.nameNumber('offer/O', offer.number)
-  offer.series = knownId >= 0 ? knownId : api.bulk.addName('offer/O', offer.number, offerSeries(offer.key))
+  const knownId = api.bulk.findNameId('offer/O', offer.number)
+  offer.series = knownId ?? api.bulk.addName('offer/O', offer.number, offerSeries(offer.key))
   api.recordPoint(offer.series, 1, pointOf(offer))
 }
 

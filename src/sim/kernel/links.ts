@@ -1,0 +1,77 @@
+/**
+ * Latency and faults of the links between components. A link is named by components or by their hosts. Each ordered
+ * pair of components draws latencies from its own random stream, and its messages keep their order, as over one TCP
+ * connection.
+ */
+import { getOrAdd } from '#base/collections.ts'
+import { makeRng, nextInt } from '#base/rng.ts'
+import type { Span } from '#model/scenario/types.ts'
+import { namesComponent } from '#model/roles.ts'
+import { hostOf, type Sim } from './sim.ts'
+import type { MessageFault, Pair } from './world.ts'
+
+/** Key of one direction of a link in `faults.cuts`. */
+export function directionKey(from: string, to: string): string {
+  return `${from}>${to}`
+}
+
+export function isCut(sim: Sim, from: string, to: string): boolean {
+  const { cuts } = sim.world.faults
+  if (cuts.size === 0) return false
+  const fromHost = hostOf(sim, from)
+  const toHost = hostOf(sim, to)
+  return [from, fromHost].some((x) => [to, toHost].some((y) => cuts.has(directionKey(x, y))))
+}
+
+function latencyOf(sim: Sim, from: string, to: string): Span {
+  const { faults } = sim.world
+  if (faults.linkLatencies.length === 0) return faults.latency
+  const isEnd = (name: string, id: string): boolean => name === id || name === hostOf(sim, id)
+  const connects = (x: string, y: string): boolean => isEnd(x, from) && isEnd(y, to)
+  const rule = faults.linkLatencies.findLast(({ between: [x, y] }) => connects(x, y) || connects(y, x))
+  return rule ? rule.latency : faults.latency
+}
+
+export function pairOf({ world, scenario }: Sim, from: string, to: string): Pair {
+  const pairs = getOrAdd(world.pairs, from, () => new Map())
+  return getOrAdd(pairs, to, () => ({ rng: makeRng(scenario.seed, `link ${from}>${to}`), lastArrival: 0 }))
+}
+
+/** Returns the arrival time of a message sent now, and advances the pair's random stream. */
+export function drawArrivalTime(sim: Sim, from: string, to: string, extraMs = 0, pair = pairOf(sim, from, to)): number {
+  const [low, high] = latencyOf(sim, from, to)
+  const at = Math.max(sim.world.now + nextInt(pair.rng, low, high) + extraMs, pair.lastArrival)
+  pair.lastArrival = at
+  return at
+}
+
+/** When `to` notices that the stream of `from` is closed. The OS closes it, so within the shortest latency. */
+export function drawStreamCloseTime(sim: Sim, from: string, to: string): number {
+  const [shortest] = latencyOf(sim, from, to)
+  return sim.world.now + nextInt(pairOf(sim, from, to).rng, 0, shortest)
+}
+
+/** Returns the first pending fault that matches the message, and uses up one of the messages that it applies to. */
+export function consumeFault(sim: Sim, from: string, to: string, name: string): MessageFault | null {
+  const rules = sim.world.faults.pending
+  if (rules.length === 0) return null
+  const index = rules.findIndex(
+    (rule) =>
+      namesComponent(rule.from, from) &&
+      namesComponent(rule.to, to) &&
+      (rule.name === null || rule.name === name) &&
+      rule.messagesLeft > 0,
+  )
+  const rule = rules[index]
+  if (!rule) return null
+  rule.messagesLeft -= 1
+  if (rule.messagesLeft === 0) rules.splice(index, 1)
+  return rule
+}
+
+/** Arrival time that a `deliverAt` action sets for the sender's n-th message, but not before now. */
+export function forcedArrival({ world }: Sim, from: string, number: number): number | undefined {
+  const { deliverAt } = world.faults
+  const planned = deliverAt.size === 0 ? undefined : deliverAt.get(`${from}#${number}`)
+  return planned === undefined ? undefined : Math.max(world.now, planned)
+}
