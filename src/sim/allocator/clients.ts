@@ -1,7 +1,6 @@
 /**
  * A client is a framework in one role, identified by its row in `state.clients`. This file keeps the DRF sorters and
  * the quota sums up to date for it. `state.roleSorter` orders the roles, and each role has a sorter for its frameworks.
- * Source: hierarchical.cpp, trackFrameworkUnderRole, tryUntrackFrameworkUnderRole.
  */
 import { must } from '#base/assert.ts'
 import { allScalars } from './amounts.ts'

@@ -3,7 +3,8 @@
  * is a framework in one role. A holding is a row that says what one client holds on one agent; each agent has a linked
  * list of them. Its "launched" part runs tasks. Resources are split into `plain` (unreserved, non-revocable scalars:
  * `width` numbers per row, one column per resource name) and `rest` (a list of all others, such as ports).
- * Source: hierarchical.cpp, trackAllocatedResources, untrackAllocatedResources.
+ * Source: hierarchical.cpp, trackAllocatedResources, untrackAllocatedResources, trackFrameworkUnderRole,
+ * tryUntrackFrameworkUnderRole.
  */
 import { assert } from '#firstCell/assert.ts'
 import { growColumns } from '#firstCell/collections.ts'

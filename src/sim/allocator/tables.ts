@@ -56,8 +56,8 @@ export class AgentTable {
   filterCount: Int32Array = new Int32Array(0)
   filterCapacity: Int32Array = new Int32Array(0)
   /**
-   * Predicts look-ups by id, which mostly come in the same order as last time, to save hashing the id. For each row: the
-   * row that was looked up after it.
+   * Predicts look-ups by id, which mostly come in the same order as last time, to save hashing the id. For each row:
+   * the row that was looked up after it.
    */
   nextLookedUp: Int32Array = new Int32Array(0)
   lastLookedUp = 0

@@ -3,9 +3,9 @@
  * quota guarantees, and stage 2 fair shares. Amounts are split into `plain` (unreserved scalars, one column per
  * resource name) and `rest` (everything else).
  *
- * A verdict is `Granted`, or the name of the check that refuses the offer. It depends only on a framework's abilities (four
- * capabilities, as bits), so it is cached for each of the 16 combinations. `run.ts` checks filters and constraints.
- * Source: hierarchical.cpp, __generateOffers.
+ * A verdict is `Granted`, or the name of the check that refuses the offer. It depends only on a framework's abilities
+ * (four capabilities, as bits), so it is cached for each of the 16 combinations. `run.ts` checks filters and
+ * constraints. Source: hierarchical.cpp, __generateOffers.
  */
 import type { Resources } from '#model/resources.ts'
 import { allocatableRest, isAllocatable, isEmpty, withoutRevocable } from './amounts.ts'

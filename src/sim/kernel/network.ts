@@ -79,13 +79,8 @@ export function handleArrival(sim: Sim, flight: Flight): void {
 }
 
 function deliver(sim: Sim, receiver: Instance, flight: Flight): void {
-  const delivered = sim.recorder.delivered(
-    sim.world.now,
-    flight.route,
-    receiver.nameId,
-    flight.sentOrdinal,
-    flight.step,
-  )
+  const { route, sentOrdinal, step } = flight
+  const delivered = sim.recorder.delivered(sim.world.now, route, receiver.nameId, sentOrdinal, step)
   const { mail } = receiver
   if (mail === null || mail.serviceMs === 0) return handleMessage(sim, receiver, flight, delivered)
   mail.busyWith = flightId(flight)

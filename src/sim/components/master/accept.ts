@@ -7,13 +7,15 @@ import type { ExecutorInfo, Operation, TaskInfo } from '#model/messages/objects.
 import { addResources, NO_RESOURCES, overlappingEntry, type Resources, subtractResources } from '#model/resources.ts'
 import { resourceText, toResources } from '../resourceText.ts'
 import type { FrameworkRecord, MasterApi, OfferRecord } from './data.ts'
-import { isPartitionAware, findOffer, pidOf } from './lookUp.ts'
+import { isPartitionAware, pidOf } from './lookUp.ts'
 import { callAllocator } from './calls.ts'
 import { endOffer, recordOfferEnd } from './offers.ts'
 import { convert, isValidConversion } from './reservations.ts'
-import { addExecutor, addTask } from './tasks.ts'
+import { addTask } from './tasks.ts'
 import { sendMasterStatus } from './updates.ts'
 import { executorNeeds, groupError, type AcceptContext, taskError } from './validate.ts'
+import { findOffer } from './offerIndex.ts'
+import { addExecutor } from './usage.ts'
 
 /** State of an ACCEPT while its operations are performed. */
 interface AcceptState extends AcceptContext {
@@ -121,21 +123,17 @@ function refuseTask(api: MasterApi, { framework }: AcceptState, task: TaskInfo, 
   sendMasterStatus(api, framework, { taskId, slaveId, state: 'TASK_ERROR', reason, message })
 }
 
-function takeResources(accept: AcceptState, needs: Resources): void {
+function consume(accept: AcceptState, needs: Resources): void {
   accept.remaining = subtractResources(accept.remaining, needs)
   accept.launched = addResources(accept.launched, needs)
 }
 
-function recordLaunch(api: MasterApi, accept: AcceptState, task: TaskInfo, executor: ExecutorInfo | undefined): void {
+function recordLaunch(api: MasterApi, accept: AcceptState, task: TaskInfo): void {
   const { framework, agent, role } = accept
-  addTask(api, framework, agent, {
-    taskId: task.taskId,
-    name: task.name,
-    executorId: executor?.executorId,
-    role,
-    resources: toResources(task.resources),
-    state: 'TASK_STAGING',
-  })
+  const { taskId, name } = task
+  const executorId = task.executor?.executorId
+  const resources = toResources(task.resources)
+  addTask(api, framework, agent, { taskId, name, executorId, role, resources, state: 'TASK_STAGING' })
 }
 
 /**
@@ -156,8 +154,8 @@ function launchTask(api: MasterApi, accept: AcceptState, requested: TaskInfo): v
   if (error !== null) return refuseTask(api, accept, requested, 'REASON_TASK_INVALID', error)
   const executor = requested.executor && withMasterFields(framework, requested.executor, role)
   const task: TaskInfo = { ...requested, ...(executor ? { executor } : {}), allocationInfo: { role } }
-  takeResources(accept, addResources(toResources(task.resources), executorNeeds(accept, executor)))
-  recordLaunch(api, accept, task, executor)
+  consume(accept, addResources(toResources(task.resources), executorNeeds(accept, executor)))
+  recordLaunch(api, accept, task)
   api.send(agent.name, 'RunTaskMessage', {
     framework: framework.info,
     frameworkId: framework.id,
@@ -186,10 +184,10 @@ function launchGroup(
   }
   const executor = withMasterFields(framework, requested, role)
   const tasks = requestedTasks.map((task): TaskInfo => ({ ...task, executor, allocationInfo: { role } }))
-  takeResources(accept, executorNeeds(accept, executor))
-  for (const task of tasks) takeResources(accept, toResources(task.resources))
+  consume(accept, executorNeeds(accept, executor))
+  for (const task of tasks) consume(accept, toResources(task.resources))
   const launchExecutor = recordExecutor(api, accept, executor)
-  for (const task of tasks) recordLaunch(api, accept, task, executor)
+  for (const task of tasks) recordLaunch(api, accept, task)
   const { info, id: frameworkId } = framework
   const body = { framework: info, frameworkId, executor, taskGroup: { tasks }, pid: pidOf(framework), launchExecutor }
   api.send(agent.name, 'RunTaskGroupMessage', body)

@@ -11,12 +11,12 @@ import { agentIds } from '../../kernel/sim.ts'
 import { beforeAndAfter } from '../operations.ts'
 import { SECOND_SUFFIX } from '../schedulerInstances.ts'
 import type { MasterData } from './data.ts'
-import type { OPERATOR_EFFECTS } from './leading.ts'
 import { masterProcess } from './master.ts'
-import { operatorReservation, slaveIdByName, teardownTargets, unusedResources, volumesToDestroy } from './operator.ts'
+import { slaveIdByName, teardownTargets, type OPERATOR_EFFECTS } from './operator.ts'
 import { quotaError } from './quota.ts'
 import { staticReservationError } from './reservations.ts'
 import { roleError } from './roleNames.ts'
+import { operatorReservation, unusedResources, volumesToDestroy } from './operatorReservations.ts'
 
 type Check<A extends ActionName> = (data: MasterData, action: ActionOf<A>) => ActionRefusal | null
 
@@ -75,9 +75,9 @@ function reservationRefusal(data: MasterData, action: ActionOf<'reserve' | 'unre
   return refuseVerbatim(staticReservationError({ name: agent.name, reserved }, operation))
 }
 
-function teardownRefusal(data: MasterData, { framework, frameworkId }: ActionOf<'teardown'>): ActionRefusal | null {
-  const isKnown = teardownTargets(data, { framework, frameworkId }).length > 0
-  return isKnown ? null : refuse('unknownFramework', { framework: frameworkId ?? framework })
+function teardownRefusal(data: MasterData, action: ActionOf<'teardown'>): ActionRefusal | null {
+  const isKnown = teardownTargets(data, action).length > 0
+  return isKnown ? null : refuse('unknownFramework', { framework: action.frameworkId ?? action.framework })
 }
 
 /** States of a driver or agent without a leader. The others keep the old one until its ZooKeeper session expires. */

@@ -1,6 +1,6 @@
 /**
  * Handles the registration and disconnection of agents on the master. The master runs one state machine per agent
- * (`machines/agent.ts`); in its actions, the `own…` functions return that agent. A registration goes from
+ * (`machines/agent.ts`); in its actions, the `current…` functions return that agent. A registration goes from
  * `RegisterSlaveMessage` to the action `writeAdmit` and, once the registry is written, to the action `admit`.
  *
  * An agent has a `name` (its host and address, `agent-1`), an `id` (the slave id, `MASTER-S3`) and a `key` in the id of
@@ -18,49 +18,19 @@ import {
   frameworkMachineId,
   unusedMachineKey,
   isAgentConnected,
-  observerOf,
-  offersOn,
+  observerId,
   idSuffix,
 } from './lookUp.ts'
 import { callAllocator } from './calls.ts'
-import { usageByRole } from './usage.ts'
+import { usageByRole, removeExecutorsOf } from './usage.ts'
 import type { AgentContext } from './machines/agent.ts'
 import { rejectIfDown } from './maintenance.ts'
 import { endOffer } from './offers.ts'
 import { writeRegistry } from './registrar.ts'
 import { unavailabilityOf } from './schedule.ts'
-import { checkDrained, removeExecutorsOf } from './tasks.ts'
+import { checkDrained } from './tasks.ts'
 import { endTaskAndNotify } from './updates.ts'
-
-/** Slave id of the agent whose state machine is running the current action. */
-export function ownSlaveId(api: MasterApi): string {
-  return (api.context as AgentContext).id
-}
-
-export function ownAgent(api: MasterApi): AgentRecord {
-  const id = ownSlaveId(api)
-  return must(api.data.agents.get(id), `the agent ${id} is registered`)
-}
-
-/** The agent's part of its state machine's id, `master/agent:KEY`. */
-export function ownAgentKey(api: MasterApi): string {
-  return api.id.slice('master/agent:'.length)
-}
-
-/**
- * Starts the state machine of an agent with an unknown id, and returns its key. The state machine of an earlier agent
- * with the same name is removed if that agent has left.
- */
-export function spawnAgent(api: MasterApi, name: string, slaveId: string): string {
-  const namesakeMachine = agentMachineId({ key: name })
-  const namesakeState = api.stateOf(namesakeMachine)
-  if (namesakeState !== null && FORMER_AGENT_STATES.has(namesakeState)) api.removeMachine(namesakeMachine)
-  const key = unusedMachineKey(api, 'agent', name, idSuffix(slaveId))
-  const input: AgentContext = { id: slaveId, reregisterTimeoutMs: api.scenario.master.agentReregisterTimeoutMs }
-  api.data.agentNames.set(slaveId, name)
-  api.spawn('master/agent', agentMachineId({ key }), input)
-  return key
-}
+import { offersOn } from './offerIndex.ts'
 
 const FORMER_AGENT_STATES: ReadonlySet<string> = new Set(['removed', 'gone', 'unreachable'])
 
@@ -84,6 +54,36 @@ export function RegisterSlaveMessage(api: MasterApi, event: Received<'master', '
   api.sendEvent(agentMachineId({ key }), { ...event, body: { ...event.body, slave: { ...slave, id: slaveId } } })
 }
 
+/** Slave id of the agent whose state machine is running the current action. */
+export function currentSlaveId(api: MasterApi): string {
+  return (api.context as AgentContext).id
+}
+
+export function currentAgent(api: MasterApi): AgentRecord {
+  const id = currentSlaveId(api)
+  return must(api.data.agents.get(id), `the agent ${id} is registered`)
+}
+
+/** The agent's part of its state machine's id, `master/agent:KEY`. */
+export function currentAgentKey(api: MasterApi): string {
+  return api.id.slice('master/agent:'.length)
+}
+
+/**
+ * Starts the state machine of an agent with an unknown id, and returns its key. The state machine of an earlier agent
+ * with the same name is removed if that agent has left.
+ */
+export function spawnAgent(api: MasterApi, name: string, slaveId: string): string {
+  const namesakeMachine = agentMachineId({ key: name })
+  const namesakeState = api.stateOf(namesakeMachine)
+  if (namesakeState !== null && FORMER_AGENT_STATES.has(namesakeState)) api.removeMachine(namesakeMachine)
+  const key = unusedMachineKey(api, 'agent', name, idSuffix(slaveId))
+  const input: AgentContext = { id: slaveId, reregisterTimeoutMs: api.scenario.master.agentReregisterTimeoutMs }
+  api.data.agentNames.set(slaveId, name)
+  api.spawn('master/agent', agentMachineId({ key }), input)
+  return key
+}
+
 /**
  * Whether the agent may register. The master ignores agents older than MINIMUM_AGENT_VERSION (1.0), and agents with a
  * domain if it has none itself; they keep trying. Source: master.cpp, _registerSlave, _reregisterSlave.
@@ -97,10 +97,16 @@ export function isAcceptable(
 
 /** Writes the new agent to the registry. `admit` then gets the `eventFields` in the event `written`. */
 export function writeAdmit(api: MasterApi, event: Received<'master', 'RegisterSlaveMessage'>): void {
-  const body = event.body
-  const slaveId = ownSlaveId(api)
+  const { body } = event
+  const slaveId = currentSlaveId(api)
   const agent = { name: event.from ?? '', info: body.slave }
-  writeRegistry(api, { kind: 'admit', key: ownAgentKey(api), slaveId, agent, eventFields: { body, name: agent.name } })
+  writeRegistry(api, {
+    kind: 'admit',
+    key: currentAgentKey(api),
+    slaveId,
+    agent,
+    eventFields: { body, name: agent.name },
+  })
 }
 
 /**
@@ -126,14 +132,14 @@ export function addAgentRecord(api: MasterApi, name: string, body: MessageBodies
     registered: true,
     name,
     machine: null, // A cache of the state machine, filled on first use.
-    id: ownSlaveId(api),
+    id: currentSlaveId(api),
     // Outstanding offers: the oldest, and a list only if there are more.
     offer: null,
     furtherOffers: null,
     executors: new Map(),
     attributes: info.attributes,
     domain: info.domain,
-    key: ownAgentKey(api),
+    key: currentAgentKey(api),
     info,
     total: withReserved(toResources(info.resources), reserved),
     reserved,
@@ -142,7 +148,7 @@ export function addAgentRecord(api: MasterApi, name: string, body: MessageBodies
     killed: new Map(),
     operations: new Set(),
     used: new Map(),
-    series: -1, // No time series in the trace yet.
+    seriesId: null,
     registeredAt: api.now,
     reregisteredAt: null,
   }
@@ -164,7 +170,7 @@ export function watchAgent(api: MasterApi, agent: AgentRecord): void {
     maxPingTimeouts: maxAgentPingTimeouts,
   }
   api.link(agent.name)
-  if (!api.hasMachine(observerOf(agent))) api.spawn('observer', observerOf(agent), input)
+  if (!api.hasMachine(observerId(agent))) api.spawn('observer', observerId(agent), input)
 }
 
 export function addAgentToAllocator(api: MasterApi, agent: AgentRecord): void {
@@ -180,20 +186,20 @@ export function pingSettings(api: MasterApi): { readonly totalPingTimeoutSeconds
 }
 
 export function sendSlaveRegistered(api: MasterApi): void {
-  const { name, id } = ownAgent(api)
+  const { name, id } = currentAgent(api)
   api.send(name, 'SlaveRegisteredMessage', { slaveId: id, connection: pingSettings(api) })
 }
 
 /** Called when the link to the agent broke. Source: master.cpp, exited, disconnect. */
 export function disconnect(api: MasterApi): void {
-  const agent = ownAgent(api)
+  const agent = currentAgent(api)
   callAllocator(api, 'deactivateSlave', { agent: agent.name })
-  api.send(observerOf(agent), 'disconnect', {})
+  api.send(observerId(agent), 'disconnect', {})
 }
 
 /** Ends tasks of frameworks without checkpoints: they are assumed to have ended with the agent. */
 export function loseUncheckpointed(api: MasterApi): void {
-  const agent = ownAgent(api)
+  const agent = currentAgent(api)
   const message = `Agent ${agent.info.hostname} disconnected`
   const outcome = { state: 'TASK_LOST', reason: 'REASON_SLAVE_DISCONNECTED', message }
   for (const { id, info } of api.data.frameworks.values()) {

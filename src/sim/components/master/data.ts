@@ -43,7 +43,7 @@ export class FrameworkRecord {
   /** Ended tasks, newest last. The number is limited. */
   readonly completed = new Map<string, TaskRecord>()
   /** Number of outstanding offers; the offers themselves are in `MasterData.offers`. */
-  offers = 0
+  offerCount = 0
   /**
    * Virtual time in ms at which this master first knew the framework, at which it last subscribed, and at which it was
    * removed (null: it was not).
@@ -100,8 +100,8 @@ export interface AgentRecord {
   /** Virtual times in ms at which the agent registered with this master, and last re-registered (null: never). */
   readonly registeredAt: number
   reregisteredAt: number | null
-  /** Interned name of this record's time series in the trace; -1 before the first point. */
-  series: number
+  /** Cached id of the agent's time series in the trace. */
+  seriesId: number | null
   /** Cached reference to its machine. */
   machine: Machine | null
 }
@@ -132,8 +132,8 @@ export interface TaskRecord {
   /** State and reason last written to the trace, to skip repeats; empty before the first. */
   lastTracedState: string
   /** State and uuid of the last forwarded update. */
-  statusState?: string | undefined
-  statusUuid?: string | undefined
+  forwardedState?: string | undefined
+  forwardedUuid?: string | undefined
   /** Statuses seen by this master or the agent, oldest first. A repeat of the last state replaces the last status. */
   statuses: readonly StoredStatus[]
 }
@@ -151,8 +151,6 @@ export interface OfferRecord {
   readonly resources: Resources
   /** `resources` in the text form that messages carry. */
   readonly resourcesText: string
-  /** Interned name of this record's time series in the trace; -1 before the first point. */
-  series: number
   /** Null until its machine has started. */
   machine: Machine | null
 }

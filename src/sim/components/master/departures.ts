@@ -1,23 +1,24 @@
 /**
- * Removes agents: unreachable, removed or gone. These are actions of a per-agent state machine, whose agent `ownAgent`
- * returns. A `write…` action writes the change to the registry; the matching `become…` action then applies it, and
- * finds the write's `eventFields` in its event. Source: master.cpp, markUnreachable, __removeSlave, removeSlave,
- * markGone.
+ * Removes agents: unreachable, removed or gone. These are actions of a per-agent state machine, whose agent
+ * `currentAgent` returns. A `write…` action writes the change to the registry; the matching `become…` action then
+ * applies it, and finds the write's `eventFields` in its event. Source: master.cpp, markUnreachable, __removeSlave,
+ * removeSlave, markGone.
  */
 import { EPOCH_MS, NANOS_PER_MS } from '#base/units.ts'
 import type { Effects } from '../../kernel/definition.ts'
 import type { Received } from '../../kernel/handlers.ts'
 import { durationText } from '../durationText.ts'
 import type { AgentRecord, MasterApi, TaskRecord } from './data.ts'
-import { agentMachineId, isPartitionAware, observerOf } from './lookUp.ts'
+import { agentMachineId, isPartitionAware, observerId } from './lookUp.ts'
 import { callAllocator } from './calls.ts'
-import { recordRemovedAgent } from './usage.ts'
+import { removeExecutorsOf } from './usage.ts'
 import { rescindAllOn } from './maintenance.ts'
 import { writeRegistry } from './registrar.ts'
-import { markTaskUnreachable, frameworkOf, removeExecutorsOf } from './tasks.ts'
+import { markTaskUnreachable, frameworkOf } from './tasks.ts'
 import { broadcastSlaveLost } from './frameworkMessages.ts'
 import { endTaskAndNotify, sendTaskStatus } from './updates.ts'
-import { ownAgentKey, ownAgent, ownSlaveId } from './agents.ts'
+import { currentAgentKey, currentAgent, currentSlaveId } from './agents.ts'
+import { recordRemovedAgent } from './series.ts'
 
 const REMOVED = 'REASON_SLAVE_REMOVED'
 const MARKED_GONE = { message: 'Agent has been marked gone' }
@@ -40,7 +41,7 @@ function removeAgent(api: MasterApi, agent: AgentRecord, endTask: (task: TaskRec
   agent.registered = false
   if (data.agentsByName.get(agent.name) === agent) data.agentsByName.delete(agent.name)
   api.unlink(agent.name)
-  if (api.hasMachine(observerOf(agent))) api.removeMachine(observerOf(agent))
+  if (api.hasMachine(observerId(agent))) api.removeMachine(observerId(agent))
   for (const task of agent.tasks.values()) endTask(task)
   for (const frameworkId of agent.executors.keys()) removeExecutorsOf(api, agent, frameworkId)
   rescindAllOn(api, agent)
@@ -49,7 +50,12 @@ function removeAgent(api: MasterApi, agent: AgentRecord, endTask: (task: TaskRec
 }
 
 function writeRemoval(api: MasterApi, cause: string): void {
-  writeRegistry(api, { kind: 'remove', key: ownAgentKey(api), slaveId: ownSlaveId(api), eventFields: { cause } })
+  writeRegistry(api, {
+    kind: 'remove',
+    key: currentAgentKey(api),
+    slaveId: currentSlaveId(api),
+    eventFields: { cause },
+  })
 }
 
 export function UnregisterSlaveMessage(api: MasterApi, event: Received<'master', 'UnregisterSlaveMessage'>): void {
@@ -58,7 +64,7 @@ export function UnregisterSlaveMessage(api: MasterApi, event: Received<'master',
   if (agent && agent.name === event.from) api.sendEvent(agentMachineId(agent), event)
 }
 
-function tellTaskGone(api: MasterApi, task: TaskRecord): void {
+function endTaskAsGone(api: MasterApi, task: TaskRecord): void {
   const isAware = isPartitionAware(frameworkOf(api, task))
   const state = isAware ? 'TASK_GONE_BY_OPERATOR' : 'TASK_LOST'
   const reason = isAware ? 'REASON_SLAVE_REMOVED_BY_OPERATOR' : REMOVED
@@ -67,7 +73,7 @@ function tellTaskGone(api: MasterApi, task: TaskRecord): void {
 
 export const DEPARTURE_EFFECTS = {
   writeUnreachable: (api, event) => {
-    const slaveId = ownSlaveId(api)
+    const slaveId = currentSlaveId(api)
     const name = api.data.agentNames.get(slaveId) ?? ''
     const { agentReregisterTimeoutMs } = api.scenario.master
     const cause =
@@ -75,12 +81,19 @@ export const DEPARTURE_EFFECTS = {
         ? `agent did not reregister within ${durationText(agentReregisterTimeoutMs)} after disconnecting`
         : 'health check timed out'
     const eventFields = { atMs: api.now, cause }
-    writeRegistry(api, { kind: 'markUnreachable', key: ownAgentKey(api), slaveId, name, atMs: api.now, eventFields })
+    writeRegistry(api, {
+      kind: 'markUnreachable',
+      key: currentAgentKey(api),
+      slaveId,
+      name,
+      atMs: api.now,
+      eventFields,
+    })
   },
   writeGone: (api) => {
-    const slaveId = ownSlaveId(api)
+    const slaveId = currentSlaveId(api)
     const name = api.data.agentNames.get(slaveId) ?? ''
-    writeRegistry(api, { kind: 'markGone', key: ownAgentKey(api), slaveId, name, atMs: api.now })
+    writeRegistry(api, { kind: 'markGone', key: currentAgentKey(api), slaveId, name, atMs: api.now })
   },
   /**
    * Called when an operator takes the agent's host down: the agent is shut down and removed at once, without a
@@ -88,7 +101,7 @@ export const DEPARTURE_EFFECTS = {
    */
   takeDown: (api) => {
     const message = "Operator initiated 'Machine DOWN'"
-    api.send(ownAgent(api).name, 'ShutdownMessage', { message })
+    api.send(currentAgent(api).name, 'ShutdownMessage', { message })
     writeRemoval(api, message)
   },
   /**
@@ -97,7 +110,7 @@ export const DEPARTURE_EFFECTS = {
    */
   becomeUnreachable: (api, event) => {
     const { data } = api
-    const slaveId = ownSlaveId(api)
+    const slaveId = currentSlaveId(api)
     const agent = data.agents.get(slaveId)
     const atMs = event['atMs'] as number
     data.recovered.delete(slaveId)
@@ -112,7 +125,7 @@ export const DEPARTURE_EFFECTS = {
    */
   becomeGone: (api) => {
     const { data } = api
-    const slaveId = ownSlaveId(api)
+    const slaveId = currentSlaveId(api)
     const agent = data.agents.get(slaveId)
     data.gone.add(slaveId)
     if (data.recovered.has(slaveId)) return
@@ -120,13 +133,13 @@ export const DEPARTURE_EFFECTS = {
     data.deactivated.delete(slaveId)
     if (agent) {
       api.send(agent.name, 'ShutdownMessage', MARKED_GONE)
-      removeAgent(api, agent, (task) => tellTaskGone(api, task))
+      removeAgent(api, agent, (task) => endTaskAsGone(api, task))
       return
     }
     const wasUnreachable = data.unreachable.delete(slaveId)
     if (wasUnreachable)
       for (const framework of data.frameworks.values())
-        for (const task of framework.unreachable.values()) if (task.slaveId === slaveId) tellTaskGone(api, task)
+        for (const task of framework.unreachable.values()) if (task.slaveId === slaveId) endTaskAsGone(api, task)
   },
   /**
    * Called when the removal is written: the agent unregistered, or another one registered from its address. All tasks
@@ -134,7 +147,7 @@ export const DEPARTURE_EFFECTS = {
    */
   becomeRemoved: (api, event) => {
     const { data } = api
-    const agent = ownAgent(api)
+    const agent = currentAgent(api)
     const message = `Agent ${agent.info.hostname} removed: ${event['cause'] as string}`
     data.draining.delete(agent.id)
     data.deactivated.delete(agent.id)

@@ -7,23 +7,25 @@ import { must } from '#base/assert.ts'
 import type { SimEvent, Effects } from '../../kernel/definition.ts'
 import { type Received, on } from '../../kernel/handlers.ts'
 import type { FrameworkRecord, MasterApi } from './data.ts'
-import { recordChangedAgents, usageByRole } from './usage.ts'
-import { frameworkMachineId, offersOf } from './lookUp.ts'
+import { usageByRole, removeExecutorsOf } from './usage.ts'
+import { frameworkMachineId } from './lookUp.ts'
 import { callAllocator } from './calls.ts'
 import { removeInverseOffersOf } from './maintenance.ts'
 import { endOffer } from './offers.ts'
-import { removeTasksOf, dropOldest, removeExecutorsOf } from './tasks.ts'
+import { removeTasksOf, dropOldest } from './tasks.ts'
 import { HEARTBEAT_MS, sendFrameworkError, sendRegistered } from './frameworkMessages.ts'
+import { offersOf } from './offerIndex.ts'
+import { recordChangedAgents } from './series.ts'
 
 /** The framework whose state machine is running the current action. */
-function ownFramework(api: MasterApi): FrameworkRecord {
+function currentFramework(api: MasterApi): FrameworkRecord {
   const { id } = api.context as { readonly id: string }
   return must(api.data.frameworks.get(id), `the master knows the framework ${id}`)
 }
 
 /** Stores the properties of the framework's new subscription. */
 function storeSubscription(api: MasterApi, event: Received<'master', 'SUBSCRIBE'>): void {
-  const framework = ownFramework(api)
+  const framework = currentFramework(api)
   const { frameworkInfo, suppressedRoles, offerConstraints = null } = event.body
   framework.info = frameworkInfo
   framework.reregisteredAt = api.now
@@ -33,7 +35,7 @@ function storeSubscription(api: MasterApi, event: Received<'master', 'SUBSCRIBE'
 
 /** Stores the sender as the framework's scheduler, and links to the sender. */
 function bindSchedulerAddress(api: MasterApi, event: SimEvent): void {
-  const framework = ownFramework(api)
+  const framework = currentFramework(api)
   const { frameworkIdsByPid } = api.data
   if (framework.pid !== '' && framework.pid !== event.from) {
     api.unlink(framework.pid)
@@ -80,7 +82,7 @@ export function updateInAllocator(api: MasterApi, framework: FrameworkRecord): v
 
 /** Sends a v1 scheduler a heartbeat, right after SUBSCRIBED and then every 15 s. Source: framework.cpp, heartbeat. */
 function heartbeat(api: MasterApi): void {
-  api.send(ownFramework(api).pid, 'HEARTBEAT', {})
+  api.send(currentFramework(api).pid, 'HEARTBEAT', {})
   api.startTimer('heartbeat', HEARTBEAT_MS, { type: 'heartbeat' }, { isBackground: true })
 }
 
@@ -91,8 +93,8 @@ export function updateOnAgents(api: MasterApi, { id, pid, info, v1 }: FrameworkR
 }
 
 function endOffers(api: MasterApi, type: 'rescind' | 'discard'): void {
-  for (const offer of offersOf(api.data, ownFramework(api))) endOffer(api, offer, type)
-  removeInverseOffersOf(api, ownFramework(api), type === 'rescind')
+  for (const offer of offersOf(api.data, currentFramework(api))) endOffer(api, offer, type)
+  removeInverseOffersOf(api, currentFramework(api), type === 'rescind')
 }
 
 /**
@@ -101,7 +103,7 @@ function endOffers(api: MasterApi, type: 'rescind' | 'discard'): void {
  */
 function removeFramework(api: MasterApi): void {
   const { data } = api
-  const framework = ownFramework(api)
+  const framework = currentFramework(api)
   api.cancelTimer('heartbeat')
   for (const agent of data.agents.values())
     api.send(agent.name, 'ShutdownFrameworkMessage', { frameworkId: framework.id })
@@ -142,40 +144,40 @@ export function DeactivateFrameworkMessage(
 
 export const FRAMEWORK_EFFECTS = {
   /** Adds a new framework to the allocator, which then visits all agents. */
-  add: (api) => addToAllocator(api, ownFramework(api), /* active */ true),
+  add: (api) => addToAllocator(api, currentFramework(api), /* active */ true),
   /** Adds a framework known only from its tasks. It gets no offers before it subscribes, and has no failover timer. */
-  addRecovered: (api) => addToAllocator(api, ownFramework(api), /* active */ false),
+  addRecovered: (api) => addToAllocator(api, currentFramework(api), /* active */ false),
   adopt: on('SUBSCRIBE', storeSubscription),
   take: bindSchedulerAddress,
   /** Updates a known framework that subscribes. Called before the old instance is notified that it was taken over. */
   update: on('SUBSCRIBE', (api, event: Received<'master', 'SUBSCRIBE'>) => {
     storeSubscription(api, event)
-    updateInAllocator(api, ownFramework(api))
+    updateInAllocator(api, currentFramework(api))
   }),
   /** Activates the framework in the allocator, so that it gets offers at once. */
-  activate: (api) => callAllocator(api, 'activateFramework', { frameworkId: ownFramework(api).id }),
-  deactivate: (api) => callAllocator(api, 'deactivateFramework', { frameworkId: ownFramework(api).id }),
+  activate: (api) => callAllocator(api, 'activateFramework', { frameworkId: currentFramework(api).id }),
+  deactivate: (api) => callAllocator(api, 'deactivateFramework', { frameworkId: currentFramework(api).id }),
   answerRegistered: (api) => {
-    const framework = ownFramework(api)
+    const framework = currentFramework(api)
     sendRegistered(api, framework, /* isReregistration */ false)
     if (framework.v1) heartbeat(api)
   },
-  answerReregistered: (api) => sendRegistered(api, ownFramework(api), /* isReregistration */ true),
-  tellAgents: (api) => updateOnAgents(api, ownFramework(api)),
+  answerReregistered: (api) => sendRegistered(api, currentFramework(api), /* isReregistration */ true),
+  tellAgents: (api) => updateOnAgents(api, currentFramework(api)),
   /** Notifies the old instance that it was taken over, unless it is a v0 driver at the new one's address. */
   tellFailedOver: (api, event) => {
-    const { pid, v1 } = ownFramework(api)
+    const { pid, v1 } = currentFramework(api)
     if (pid !== '' && (v1 || pid !== event.from)) sendFrameworkError(api, pid, v1, 'Framework failed over')
   },
   refuseNewcomer: (api, event) => sendFrameworkError(api, event.from ?? '', /* v1 */ false, 'Framework failed over'),
   refuseDisconnected: (api) => {
-    const { pid, v1 } = ownFramework(api)
+    const { pid, v1 } = currentFramework(api)
     if (v1) api.send(pid, '403', { message: 'Framework is not subscribed' })
     else sendFrameworkError(api, pid, v1, 'Framework disconnected')
   },
   /** Notifies a disconnected v0 framework over the broken link, as Mesos does. */
   tellDisconnected: (api) => {
-    const { pid, v1 } = ownFramework(api)
+    const { pid, v1 } = currentFramework(api)
     api.cancelTimer('heartbeat')
     api.data.frameworkIdsByPid.delete(pid)
     if (!v1) sendFrameworkError(api, pid, v1, 'Framework disconnected')

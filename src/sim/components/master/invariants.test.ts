@@ -6,8 +6,8 @@ import { addAgent } from '../../allocator/agents.ts'
 import type { WorldView } from '../../kernel/definition.ts'
 import { AllocatorData, type FilterEntry } from '../allocator/data.ts'
 import { type AgentRecord, type FrameworkRecord, MasterData, type OfferRecord } from './data.ts'
-import { putOffer } from './lookUp.ts'
 import { MASTER_INVARIANTS } from './invariants.ts'
+import { addOfferToAgent } from './offerIndex.ts'
 
 const parsed = parseScenario({ version: 1, agents: [{ id: 'a', resources: 'cpus:4' }], frameworks: [] })
 if (!parsed.ok) throw new Error(JSON.stringify(parsed.error))
@@ -32,7 +32,7 @@ function anAgent(): AgentRecord {
     operations: new Set(),
     used: new Map(),
     registered: true,
-    series: -1,
+    seriesId: null,
     registeredAt: 0,
     reregisteredAt: null,
     machine: null,
@@ -80,7 +80,7 @@ const FRAMEWORK: FrameworkRecord = {
   registeredAt: 0,
   reregisteredAt: 0,
   unregisteredAt: null,
-  offers: 0,
+  offerCount: 0,
   machine: null,
 }
 
@@ -98,7 +98,6 @@ function anOffer(agent: AgentRecord, id: string): OfferRecord {
     role: '*',
     resources,
     resourcesText: 'cpus:4',
-    series: -1,
   }
 }
 
@@ -118,7 +117,7 @@ describe('the invariants', () => {
     for (const id of ['M-O0', 'M-O1']) {
       const offer = anOffer(agent, id)
       addToWindow(master.offers, offer)
-      putOffer(agent, offer)
+      addOfferToAgent(agent, offer)
     }
     expect(faults()[0]).toBe('a has cpus:4, of which cpus:8 is held')
   })
@@ -127,7 +126,7 @@ describe('the invariants', () => {
     const { master, agent, faults } = aWorld()
     const offer = anOffer(agent, 'M-O0')
     addToWindow(master.offers, offer)
-    putOffer(agent, offer)
+    addOfferToAgent(agent, offer)
     expect(faults().at(-1)).toBe('1 offers are out, frameworks have 0, agents 1')
   })
 

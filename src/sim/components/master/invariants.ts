@@ -8,7 +8,7 @@ import type { AllocatorData } from '../allocator/data.ts'
 import { firstError } from '../define.ts'
 import { resourceText, toResources, sumResources } from '../resourceText.ts'
 import type { AgentRecord, MasterData } from './data.ts'
-import { offersOn, offeredOn } from './lookUp.ts'
+import { offersOn, offeredOn } from './offerIndex.ts'
 
 function dataOf(view: WorldView): MasterData | null {
   return view.dataOf('master') as MasterData | null
@@ -72,7 +72,7 @@ const OFFERS: Invariant = {
     const data = dataOf(view)
     if (!data) return null
     let ofFrameworks = 0
-    for (const framework of data.frameworks.values()) ofFrameworks += framework.offers
+    for (const framework of data.frameworks.values()) ofFrameworks += framework.offerCount
     let ofAgents = 0
     for (const agent of data.agents.values()) ofAgents += offersOn(agent).length
     if (ofFrameworks !== data.offers.size || ofAgents !== data.offers.size)

@@ -19,23 +19,6 @@ import * as reservations from './reservations.ts'
 import * as subscribe from './subscribe.ts'
 import * as updates from './updates.ts'
 
-/** Requests to the operator's HTTP endpoints. */
-export const OPERATOR_EFFECTS = {
-  teardown: operator.teardown,
-  markAgentGone: operator.markAgentGone,
-  deactivateAgent: operator.deactivateAgent,
-  reactivateAgent: operator.reactivateAgent,
-  drainAgent: operator.drainAgent,
-  scheduleMaintenance: maintenance.scheduleMaintenance,
-  cancelMaintenance: maintenance.cancelMaintenance,
-  startMaintenance: maintenance.startMaintenance,
-  stopMaintenance: maintenance.cancelMaintenance, // Both remove the machine from the schedule.
-  reserve: (api, event) => operator.changeReservation(api, event, 'RESERVE'),
-  unreserve: (api, event) => operator.changeReservation(api, event, 'UNRESERVE'),
-  setWeight: operator.setWeight,
-  setQuota: operator.setQuota,
-} satisfies Effects<MasterApi>
-
 export const LEADING_EFFECTS = {
   // Calls of schedulers.
   SUBSCRIBE: on('SUBSCRIBE', subscribe.SUBSCRIBE),
@@ -68,5 +51,5 @@ export const LEADING_EFFECTS = {
   settled: operator.applyWrittenOperation,
   recoveredAgentsTimeout: startup.recoveredAgentsTimeout,
   registryGcInterval: startup.registryGcInterval,
-  ...OPERATOR_EFFECTS,
+  ...operator.OPERATOR_EFFECTS,
 } satisfies Effects<MasterApi>

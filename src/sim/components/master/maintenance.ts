@@ -11,36 +11,18 @@ import type { InverseOffer } from '#model/messages/objects.ts'
 import type { SimEvent } from '../../kernel/definition.ts'
 import type { Received } from '../../kernel/handlers.ts'
 import type { AgentRecord, FrameworkRecord, InverseOfferRecord, MasterApi } from './data.ts'
-import { agentMachineId, isActive, isAgentActive, offersOn } from './lookUp.ts'
+import { agentMachineId, isActive, isAgentActive } from './lookUp.ts'
 import { callAllocator } from './calls.ts'
 import { endOffer } from './offers.ts'
-import { writeRegistry } from './registrar.ts'
 import type { MachineRecord } from './registry.ts'
 import { unavailability } from './schedule.ts'
+import { offersOn } from './offerIndex.ts'
 
 /** Shuts the agent down and returns true if its machine is in the mode DOWN. Source: master.cpp, _registerSlave. */
 export function rejectIfDown(api: MasterApi, agent: string): boolean {
   if (api.data.machines.get(agent)?.mode !== 'DOWN') return false
   api.send(agent, 'ShutdownMessage', { message: 'Machine is `DOWN`' })
   return true
-}
-
-export function scheduleMaintenance(api: MasterApi, event: SimEvent): void {
-  const agent = event['agent'] as string
-  const mode = api.data.machines.get(agent)?.mode ?? 'DRAINING'
-  const durationMs = (event['durationMs'] as number | undefined) ?? null
-  writeRegistry(api, { kind: 'machine', agent, machine: { startMs: event['startMs'] as number, durationMs, mode } })
-}
-
-/** Removes the machine from the schedule: its maintenance is cancelled or finished. */
-export function cancelMaintenance(api: MasterApi, event: SimEvent): void {
-  writeRegistry(api, { kind: 'machine', agent: event['agent'] as string, machine: null })
-}
-
-export function startMaintenance(api: MasterApi, event: SimEvent): void {
-  const agent = event['agent'] as string
-  const machine = api.data.machines.get(agent)
-  if (machine) writeRegistry(api, { kind: 'machine', agent, machine: { ...machine, mode: 'DOWN' } })
 }
 
 /** Called when the change is written to the registry. */
@@ -67,7 +49,12 @@ export function inverseOfferCallback(api: MasterApi, event: Received<'master', '
   for (const { agent: name, unavailability: window } of agents) {
     const agent = data.agentsByName.get(name)
     if (!agent || !isAgentActive(api, agent) || !data.machines.has(name)) continue
-    offers.push({ id: addRecord(api, framework, agent).id, frameworkId, slaveId: agent.id, unavailability: window })
+    offers.push({
+      id: addInverseOffer(api, framework, agent).id,
+      frameworkId,
+      slaveId: agent.id,
+      unavailability: window,
+    })
     pids.push(name)
   }
   if (offers.length === 0) return
@@ -76,30 +63,30 @@ export function inverseOfferCallback(api: MasterApi, event: Received<'master', '
 }
 
 /** Creates an inverse offer. Offers and inverse offers share one sequence of numbers. */
-function addRecord(api: MasterApi, framework: FrameworkRecord, agent: AgentRecord): InverseOfferRecord {
+function addInverseOffer(api: MasterApi, framework: FrameworkRecord, agent: AgentRecord): InverseOfferRecord {
   const { data, scenario } = api
   const key = `O${skipNumber(data.offers)}`
   const record = { id: `${data.info.id}-${key}`, key, framework, agent }
   data.inverseOffers.set(record.id, record)
   const { offerTimeoutMs } = scenario.master
   if (offerTimeoutMs !== null)
-    api.startTimer(timerOf(record), offerTimeoutMs, { type: 'inverseOfferTimeout', inverseOfferId: record.id })
+    api.startTimer(timerName(record), offerTimeoutMs, { type: 'inverseOfferTimeout', inverseOfferId: record.id })
   return record
 }
 
-function timerOf({ key }: InverseOfferRecord): string {
+function timerName({ key }: InverseOfferRecord): string {
   return `offerTimeout/${key}`
 }
 
-function remove(api: MasterApi, record: InverseOfferRecord): void {
+function removeInverseOffer(api: MasterApi, record: InverseOfferRecord): void {
   api.data.inverseOffers.delete(record.id)
-  api.cancelTimer(timerOf(record))
+  api.cancelTimer(timerName(record))
 }
 
 function rescind(api: MasterApi, record: InverseOfferRecord, notify = true): void {
   const { framework, agent } = record
   if (agent.registered) callAllocator(api, 'updateInverseOffer', { frameworkId: framework.id, agent: agent.name })
-  remove(api, record)
+  removeInverseOffer(api, record)
   const name = framework.v1 ? 'RESCIND_INVERSE_OFFER' : 'RescindInverseOfferMessage'
   if (notify && framework.pid !== '') api.send(framework.pid, name, { inverseOfferId: record.id })
 }
@@ -129,7 +116,7 @@ export function answerInverseOffers(status: 'ACCEPT' | 'DECLINE') {
       const record = api.data.inverseOffers.get(id)
       if (record?.framework !== caller) continue
       callAllocator(api, 'updateInverseOffer', { frameworkId: caller.id, agent: record.agent.name, status, filters })
-      remove(api, record)
+      removeInverseOffer(api, record)
     }
   }
 }

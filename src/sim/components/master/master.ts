@@ -11,7 +11,6 @@ import * as agents from './agents.ts'
 import { type MasterApi, MasterData } from './data.ts'
 import { DEPARTURE_EFFECTS } from './departures.ts'
 import { FRAMEWORK_EFFECTS } from './frameworks.ts'
-import { thenRecordAgentUsage } from './usage.ts'
 import * as startup from './startup.ts'
 import { LEADING_EFFECTS } from './leading.ts'
 import { agentMachine } from './machines/agent.ts'
@@ -23,9 +22,10 @@ import { taskMachine } from './machines/task.ts'
 import { rescindAllOn } from './maintenance.ts'
 import * as observers from './observers.ts'
 import { OFFER_EFFECTS } from './offers.ts'
-import * as operator from './operator.ts'
+import { DRAIN_EFFECTS } from './draining.ts'
 import * as reregister from './reregister.ts'
 import { TASK_EFFECTS } from './tasks.ts'
+import { thenRecordAgentUsage } from './series.ts'
 
 export const MASTER_EFFECTS = {
   contend: startup.contend,
@@ -54,20 +54,17 @@ export const AGENT_EFFECTS = {
   reconcile: on('ReregisterSlaveMessage', reregister.reconcile),
   reconnect: reregister.reconnect,
   tellBack: on('ReregisterSlaveMessage', reregister.sendDrainAndFrameworks),
-  activate: reregister.activate,
   disconnect: agents.disconnect,
-  rescindOffers: (api) => rescindAllOn(api, agents.ownAgent(api)),
+  rescindOffers: (api) => rescindAllOn(api, agents.currentAgent(api)),
   loseUncheckpointed: agents.loseUncheckpointed,
   removeWhenPermitted: observers.removeWhenPermitted,
-  deactivate: operator.deactivate,
-  startDraining: operator.startDraining,
-  finishDraining: operator.finishDraining,
+  ...DRAIN_EFFECTS,
 } satisfies Effects<MasterApi>
 
 const OBSERVER = defineComponent<observers.ObserverApi>({
   kind: 'observer',
   machine: observerMachine,
-  data: (input) => ({ ...(input as ObserverInput), asked: false }),
+  data: (input) => ({ ...(input as ObserverInput), hasRequestedRemoval: false }),
   effects: observers.OBSERVER_EFFECTS,
 })
 

@@ -8,7 +8,7 @@ import type { ObserverInput } from './machines/observer.ts'
 
 export interface ObserverData extends ObserverInput {
   /** Whether the observer has requested to mark the agent unreachable and has not cancelled the request. */
-  asked: boolean
+  hasRequestedRemoval: boolean
 }
 
 export type ObserverApi = Api<ObserverData, SentBy['observer']>
@@ -21,15 +21,15 @@ export const OBSERVER_EFFECTS = {
   },
   markUnreachable: (api) => {
     const { data } = api
-    if (data.asked) return
-    data.asked = true
+    if (data.hasRequestedRemoval) return
+    data.hasRequestedRemoval = true
     api.send('master', 'markUnreachable', { agent: data.agent, slaveId: data.slaveId })
   },
   /** Cancels a pending request when the agent answers. */
   pong: (api) => {
     const { data } = api
-    if (!data.asked) return
-    data.asked = false
+    if (!data.hasRequestedRemoval) return
+    data.hasRequestedRemoval = false
     api.send('master', 'ponged', { agent: data.agent, slaveId: data.slaveId })
   },
 } satisfies Effects<ObserverApi>

@@ -12,11 +12,12 @@ import type { SimEvent, Effect } from '../../kernel/definition.ts'
 import type { Received } from '../../kernel/handlers.ts'
 import { toResources } from '../resourceText.ts'
 import type { AgentRecord, FrameworkRecord, MasterApi, OfferRecord } from './data.ts'
-import { thenRecordAgentUsage } from './usage.ts'
-import { findOfferedAgent, dropOffer, isActive, isAgentActive, findOffer, putOffer } from './lookUp.ts'
+import { isActive, isAgentActive } from './lookUp.ts'
 import { callAllocator } from './calls.ts'
 import { unavailabilityOf } from './schedule.ts'
 import { sendOffers } from './frameworkMessages.ts'
+import { removeOfferFromAgent, findOffer, addOfferToAgent } from './offerIndex.ts'
+import { thenRecordAgentUsage } from './series.ts'
 
 /** Sends the allocator's grants for one framework in one message, with one offer for each role and agent. */
 export function offerCallback(api: MasterApi, event: Received<'master', 'offerCallback'>): void {
@@ -29,7 +30,7 @@ export function offerCallback(api: MasterApi, event: Received<'master', 'offerCa
   let allocationInfo: AllocationInfo = { role: '' }
   let positionHint = 0 // Speeds up the look-up: callbacks mostly list the agents in the same order.
   for (const { agent: name, role, resources } of offers) {
-    const agent = findOfferedAgent(data, positionHint, name)
+    const agent = findOfferedAgent(api, positionHint, name)
     positionHint += 1
     if (activeFramework && agent && isAgentActive(api, agent)) {
       if (allocationInfo.role !== role) allocationInfo = { role } // Consecutive offers of a role share one object.
@@ -37,6 +38,15 @@ export function offerCallback(api: MasterApi, event: Received<'master', 'offerCa
     } else callAllocator(api, 'recoverResources', { frameworkId, agent: name, role, resources, isAllocated: false })
   }
   if (activeFramework && offersToSend.length > 0) sendOffers(api, activeFramework, offersToSend)
+}
+
+/** Finds a registered agent. As a fast path, it first tries the agent at this index of the last offer callback. */
+function findOfferedAgent({ data }: MasterApi, index: number, name: string): AgentRecord | undefined {
+  const guess = data.lastOfferedAgents[index]
+  if (guess?.registered && guess.name === name) return guess
+  const agent = data.agentsByName.get(name)
+  if (agent && index <= data.lastOfferedAgents.length) data.lastOfferedAgents[index] = agent // Leaves no holes.
+  return agent
 }
 
 type AllocationInfo = Offer['allocationInfo']
@@ -55,33 +65,19 @@ function makeOffer(
   const key = `O${number}`
   const id = `${data.info.id}-${key}`
   const resources = toResources(resourcesText)
-  const record: OfferRecord = {
-    id,
-    key,
-    number,
-    framework,
-    agent,
-    role,
-    resources,
-    resourcesText,
-    series: -1,
-    machine: null,
-  }
+  const record: OfferRecord = { id, key, number, framework, agent, role, resources, resourcesText, machine: null }
   addToWindow(data.offers, record)
-  framework.offers += 1
-  putOffer(agent, record)
+  framework.offerCount += 1
+  addOfferToAgent(agent, record)
   if (api.recordsSeries) data.changedAgents.add(agent.id)
   record.machine = api.bulk.spawn('master/offer', /* id prefix */ 'master/offer:O', number, /* input */ id)
-  if (api.recordsSeries) writeFirstPoint(api, record)
+  if (api.recordsSeries) api.recordPoint(seriesIdOf(api, record), 1, pointOf(record))
   return messageOf(api, record, allocationInfo)
 }
 
-/** Begins an offer's series, and sets `offer.series` (-1 until now) to the id of its name in the trace's strings. */
-function writeFirstPoint(api: MasterApi, offer: OfferRecord): void {
-  // The name exists already if an earlier master made an offer with this number.
-  const knownId = api.bulk.findNameId('offer/O', offer.number)
-  offer.series = knownId ?? api.bulk.addName('offer/O', offer.number, offerSeries(offer.key))
-  api.recordPoint(offer.series, 1, pointOf(offer))
+/** The id of an offer's series in the trace. It exists already if an earlier master made an offer with this number. */
+function seriesIdOf({ bulk }: MasterApi, { number, key }: OfferRecord): number {
+  return bulk.findNameId('offer/O', number) ?? bulk.addName('offer/O', number, offerSeries(key))
 }
 
 const NO_EXECUTORS: readonly string[] = []
@@ -115,8 +111,8 @@ function removeOffer(api: MasterApi, offer: OfferRecord, end: OfferEnd): void {
   const { data } = api
   const { agent, machine } = offer
   removeFromWindow(data.offers, offer.number)
-  offer.framework.offers -= 1
-  dropOffer(agent, offer)
+  offer.framework.offerCount -= 1
+  removeOfferFromAgent(agent, offer)
   if (api.recordsSeries) data.changedAgents.add(agent.id)
   if (end !== 'accepted') recordOfferEnd(api, offer, { end }) // ACCEPT records it, once it knows what was used.
   if (machine) api.bulk.remove(machine)
@@ -125,22 +121,14 @@ function removeOffer(api: MasterApi, offer: OfferRecord, end: OfferEnd): void {
 /** Writes the last point of an offer's series. `used` is the total of the ACCEPT, even if that has several offers. */
 export function recordOfferEnd(api: MasterApi, offer: OfferRecord, how: Pick<OfferPoint, 'end' | 'used'>): void {
   if (!api.recordsSeries || !api.data.frameworks.has(offer.framework.id)) return
-  api.recordPoint(offer.series, 0, { ...pointOf(offer), ...how })
+  api.recordPoint(seriesIdOf(api, offer), 0, { ...pointOf(offer), ...how })
 }
 
 /** Releases an offer's resources in the allocator, unless its agent was removed. */
-function release(
-  api: MasterApi,
-  { framework, agent, role, resourcesText: resources }: OfferRecord,
-  filters?: Filters,
-): void {
-  if (!agent.registered) return
-  const frameworkId = framework.id
-  const isAllocated = false
-  const body = filters
-    ? { frameworkId, agent: agent.name, role, resources, isAllocated, filters }
-    : { frameworkId, agent: agent.name, role, resources, isAllocated }
-  callAllocator(api, 'recoverResources', body)
+function release(api: MasterApi, offer: OfferRecord, filters: Filters | undefined): void {
+  const { framework, agent, role, resourcesText: resources } = offer
+  const body = { frameworkId: framework.id, agent: agent.name, role, resources, isAllocated: false, filters }
+  if (agent.registered) callAllocator(api, 'recoverResources', body)
 }
 
 type Ending = 'accept' | 'decline' | 'discard' | 'rescind'

@@ -1,34 +1,69 @@
 /**
- * The operator endpoints. Source: http.cpp, teardown, _drainAgent, deactivateAgent, reactivateAgent, markAgentGone,
- * reserveResources; weights_handler.cpp; quota_handler.cpp.
+ * Handles requests to the operator endpoints, which `actions.ts` has validated. Most are first written to the registry;
+ * `applyWrittenOperation` then changes the master's data and notifies the agent's state machine. In maintenance, a
+ * `machine` is an agent's host. Source: http.cpp, teardown, _drainAgent, deactivateAgent, reactivateAgent,
+ * markAgentGone, reserveResources, _destroyVolumes, _operation; weights_handler.cpp; quota_handler.cpp.
  */
 import { windowValues } from '#base/window.ts'
-import {
-  addResources,
-  containsResources,
-  labelsText,
-  NO_RESOURCES,
-  type Resources,
-  subtractResources,
-} from '#model/resources.ts'
+import type { ActionName, ActionOf } from '#model/scenario/types.ts'
 import type { SimEvent, Effect } from '../../kernel/definition.ts'
-import { beforeAndAfter, type Conversion, type Reservation } from '../operations.ts'
-import { resourceText } from '../resourceText.ts'
-import type { AgentRecord, FrameworkRecord, MasterApi } from './data.ts'
-import { frameworkMachineId, offersOn, sendToAgentMachine } from './lookUp.ts'
-import { ownAgentKey, ownAgent } from './agents.ts'
+import type { FrameworkRecord, MasterApi } from './data.ts'
+import { frameworkMachineId, sendToAgentMachine } from './lookUp.ts'
 import { callAllocator } from './calls.ts'
 import { machineChanged } from './maintenance.ts'
 import { endOffer } from './offers.ts'
 import { rescindForQuota } from './quotaOffers.ts'
 import { writeRegistry } from './registrar.ts'
 import type { RegistryOperation } from './registry.ts'
-import { sendDrainConfig } from './reregister.ts'
-import { applyOnAgent, staticReservationError } from './reservations.ts'
-import { checkDrained, forgetUnreachable } from './tasks.ts'
+import { forgetUnreachable } from './tasks.ts'
+import { changeReservation } from './operatorReservations.ts'
 
-/** Filter that operator endpoints set on rescinded offers, with Mesos' default. */
-const OPERATOR_FILTER = { refuseSeconds: 5 }
+export const OPERATOR_EFFECTS = {
+  teardown: onRequest<'teardown'>((api, request) => {
+    for (const framework of teardownTargets(api.data, request))
+      api.sendEvent(frameworkMachineId(framework), { type: 'remove' })
+  }),
+  markAgentGone: withSlaveId((api, slaveId) => sendToAgentMachine(api, slaveId, { type: 'markGone' })),
+  deactivateAgent: withSlaveId((api, slaveId) => writeRegistry(api, { kind: 'deactivate', slaveId })),
+  reactivateAgent: withSlaveId((api, slaveId) => writeRegistry(api, { kind: 'reactivate', slaveId })),
+  drainAgent: onRequest<'drainAgent'>((api, { agent, maxGraceMs = null, markGone = false }) => {
+    const slaveId = slaveIdByName(api.data, agent)
+    if (slaveId) writeRegistry(api, { kind: 'drain', slaveId, drain: { maxGraceMs, markGone, state: 'DRAINING' } })
+  }),
+  scheduleMaintenance: onRequest<'scheduleMaintenance'>((api, { agent, startMs, durationMs = null }) => {
+    const mode = api.data.machines.get(agent)?.mode ?? 'DRAINING'
+    writeRegistry(api, { kind: 'machine', agent, machine: { startMs, durationMs, mode } })
+  }),
+  cancelMaintenance: onRequest<'cancelMaintenance'>(unscheduleMaintenance),
+  startMaintenance: onRequest<'startMaintenance'>((api, { agent }) => {
+    const machine = api.data.machines.get(agent)
+    if (machine) writeRegistry(api, { kind: 'machine', agent, machine: { ...machine, mode: 'DOWN' } })
+  }),
+  stopMaintenance: onRequest<'stopMaintenance'>(unscheduleMaintenance),
+  reserve: onRequest<'reserve'>((api, request) => changeReservation(api, 'RESERVE', request)),
+  unreserve: onRequest<'unreserve'>((api, request) => changeReservation(api, 'UNRESERVE', request)),
+  setWeight: onRequest<'setWeight'>((api, { role, weight }) => writeRegistry(api, { kind: 'weight', role, weight })),
+  setQuota: onRequest<'setQuota'>((api, { role, guarantees, limits }) => {
+    writeRegistry(api, { kind: 'quota', role, quota: { guarantees, limits } })
+  }),
+}
+
+/** Types the event of a request, which has the parameters of the scenario's action. */
+function onRequest<A extends ActionName>(handle: (api: MasterApi, request: ActionOf<A>) => void): Effect<MasterApi> {
+  return (api, event) => handle(api, event as unknown as ActionOf<A>)
+}
+
+/** Wraps the handler of a request about an agent: it gets the slave id, and is skipped for an unknown agent. */
+function withSlaveId(act: (api: MasterApi, slaveId: string) => void): Effect<MasterApi> {
+  return (api, event) => {
+    const slaveId = slaveIdByName(api.data, event['agent'] as string)
+    if (slaveId !== undefined) act(api, slaveId)
+  }
+}
+
+function unscheduleMaintenance(api: MasterApi, { agent }: { readonly agent: string }): void {
+  writeRegistry(api, { kind: 'machine', agent, machine: null })
+}
 
 /** Slave id of an agent by its name. The agent may be registered, recovered or unreachable. */
 export function slaveIdByName(data: MasterApi['data'], name: string): string | undefined {
@@ -44,50 +79,16 @@ export function slaveIdByName(data: MasterApi['data'], name: string): string | u
  */
 export function teardownTargets(
   data: MasterApi['data'],
-  { framework, frameworkId }: Readonly<Record<string, unknown>>,
+  { framework, frameworkId }: ActionOf<'teardown'>,
 ): readonly FrameworkRecord[] {
   // A pid is `driver:ID`, where ID is the framework's id in the scenario; a second instance has a suffix after `~`.
   const ownerOf = ({ pid, name }: FrameworkRecord): string => /^driver:([^~]+)/.exec(pid)?.[1] ?? name
-  return [...data.frameworks.values()].filter((one) =>
-    frameworkId === undefined ? ownerOf(one) === framework : one.id === frameworkId,
+  return [...data.frameworks.values()].filter((record) =>
+    frameworkId === undefined ? ownerOf(record) === framework : record.id === frameworkId,
   )
 }
 
-export function teardown(api: MasterApi, event: SimEvent): void {
-  for (const framework of teardownTargets(api.data, event))
-    api.sendEvent(frameworkMachineId(framework), { type: 'remove' })
-}
-
-/** Wraps the handler of a request about an agent: it gets the slave id, and is skipped for an unknown agent. */
-function withSlaveId(act: (api: MasterApi, slaveId: string, event: SimEvent) => void): Effect<MasterApi> {
-  return (api, event) => {
-    const slaveId = slaveIdByName(api.data, event['agent'] as string)
-    if (slaveId !== undefined) act(api, slaveId, event)
-  }
-}
-
-export const markAgentGone = withSlaveId((api, slaveId) => sendToAgentMachine(api, slaveId, { type: 'markGone' }))
-
-/** The following requests are first written to the registry; `applyWrittenOperation` then applies them. */
-export const deactivateAgent = withSlaveId((api, slaveId) => writeRegistry(api, { kind: 'deactivate', slaveId }))
-export const reactivateAgent = withSlaveId((api, slaveId) => writeRegistry(api, { kind: 'reactivate', slaveId }))
-
-export const drainAgent = withSlaveId((api, slaveId, event) => {
-  const maxGraceMs = (event['maxGraceMs'] as number | undefined) ?? null
-  const drain = { maxGraceMs, markGone: event['markGone'] === true, state: 'DRAINING' as const }
-  writeRegistry(api, { kind: 'drain', slaveId, drain })
-})
-
-export function setWeight(api: MasterApi, event: SimEvent): void {
-  writeRegistry(api, { kind: 'weight', role: event['role'] as string, weight: event['weight'] as number })
-}
-
-export function setQuota(api: MasterApi, event: SimEvent): void {
-  const { role, guarantees, limits } = event as unknown as { role: string; guarantees: string; limits: string }
-  writeRegistry(api, { kind: 'quota', role, quota: { guarantees, limits } })
-}
-
-/** Updates the master's data after a registry write. Writes that an agent's machine waits for do not come here. */
+/** Applies a written operation. Writes that an agent's state machine waits for do not come here. */
 export function applyWrittenOperation(api: MasterApi, event: SimEvent): void {
   const operation = event['operation'] as RegistryOperation
   switch (operation.kind) {
@@ -115,32 +116,7 @@ export function applyWrittenOperation(api: MasterApi, event: SimEvent): void {
         if (api.data.unreachable.delete(id)) forgetUnreachable(api, id)
         api.data.gone.delete(id)
       }
-      return
-    default:
   }
-}
-
-/** This function and the next two are actions of the per-agent state machine, whose agent `ownAgent` returns. */
-export function deactivate(api: MasterApi): void {
-  const agent = ownAgent(api)
-  callAllocator(api, 'deactivateSlave', { agent: agent.name })
-  api.data.changedAgents.add(agent.id)
-}
-
-export function startDraining(api: MasterApi): void {
-  const agent = ownAgent(api)
-  sendDrainConfig(api, agent)
-  checkDrained(api, agent)
-}
-
-export function finishDraining(api: MasterApi): void {
-  const agent = ownAgent(api)
-  const request = api.data.draining.get(agent.id)
-  if (!request) return
-  const drain = { ...request, state: 'DRAINED' as const }
-  api.data.draining.set(agent.id, drain)
-  // With `key`, the agent's machine gets the result, so `applyWrittenOperation` does not start the drain again.
-  if (!drain.markGone) writeRegistry(api, { kind: 'drain', key: ownAgentKey(api), slaveId: agent.id, drain })
 }
 
 /** Sets a weight. All offers are rescinded if the role is in use. Source: weights_handler.cpp. */
@@ -150,67 +126,4 @@ function applyWeight(api: MasterApi, role: string, weight: number): void {
   callAllocator(api, 'updateWeights', { role, weight })
   const isUsed = [...data.frameworks.values()].some(({ info }) => info.roles.includes(role))
   if (isUsed) for (const offer of windowValues(data.offers)) endOffer(api, offer, 'rescind')
-}
-
-type ReservationRequest = Omit<Reservation, 'type'> & { readonly destroyVolumes?: boolean }
-
-export function changeReservation(api: MasterApi, event: SimEvent, type: Reservation['type']): void {
-  const agent = api.data.agentsByName.get(event['agent'] as string)
-  if (!agent) return
-  const request = event as unknown as ReservationRequest
-  const volumes = volumesToDestroy(agent, request)
-  if (volumes.length > 0) convertFree(api, agent, { type: 'DESTROY', volumes: resourceText(volumes) })
-  const operation = operatorReservation(agent, type, request)
-  const isAvailable = containsResources(unusedResources(agent), beforeAndAfter(operation).from)
-  if (isAvailable && staticReservationError(agent, operation) === null) convertFree(api, agent, operation)
-}
-
-/** Unused persistent volumes of a reservation, if the action destroys them. Source: http.cpp, _destroyVolumes. */
-export function volumesToDestroy(agent: AgentRecord, { role, labels, destroyVolumes }: ReservationRequest): Resources {
-  if (destroyVolumes !== true) return NO_RESOURCES
-  const wantedLabels = labelsText(labels ?? {})
-  return unusedResources(agent).filter(
-    (one) => one.volume !== undefined && one.role === role && (one.labels ?? '') === wantedLabels,
-  )
-}
-
-/** Resources that an operator may convert: the agent's total minus those used by tasks and executors. */
-export function unusedResources(agent: AgentRecord): Resources {
-  return [...agent.used.values()].reduce((left, used) => subtractResources(left, used), agent.total)
-}
-
-/**
- * The operation of an operator's action. Absent and empty labels are the same to Mesos, so an UNRESERVE without labels
- * uses the form that the agent's reservation has.
- */
-export function operatorReservation(
-  agent: AgentRecord,
-  type: Reservation['type'],
-  { role, resources, labels }: Omit<Reservation, 'type'>,
-): Reservation {
-  const unlabelled = { type, role, resources }
-  if (type === 'RESERVE' || Object.keys(labels ?? {}).length > 0) return labels ? { ...unlabelled, labels } : unlabelled
-  const withEmptyLabels = { ...unlabelled, labels: {} }
-  return containsResources(unusedResources(agent), beforeAndAfter(withEmptyLabels).from) ? withEmptyLabels : unlabelled
-}
-
-/**
- * Converts free resources for an operator. Offers that contain any of the requested resources are rescinded until they
- * cover the request, even if unoffered resources would suffice: the allocator may be about to offer those. Source:
- * http.cpp, _operation; master.cpp, apply.
- */
-function convertFree(api: MasterApi, agent: AgentRecord, operation: Conversion): void {
-  const { from, to } = beforeAndAfter(operation)
-  let wanted = from
-  let rescinded: Resources = NO_RESOURCES
-  for (const offer of offersOn(agent)) {
-    const left = subtractResources(wanted, offer.resources)
-    if (resourceText(left) === resourceText(wanted)) continue // The offer has none of the wanted resources.
-    wanted = left
-    rescinded = addResources(rescinded, offer.resources)
-    endOffer(api, offer, 'rescind', OPERATOR_FILTER)
-    if (containsResources(rescinded, from)) break
-  }
-  callAllocator(api, 'updateAvailable', { agent: agent.name, from: resourceText(from), to: resourceText(to) })
-  applyOnAgent(api, agent, operation)
 }

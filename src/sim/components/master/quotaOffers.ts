@@ -3,10 +3,10 @@ import { windowValues } from '#base/window.ts'
 import { quantities } from '#model/resources.ts'
 import { quantitiesOf } from '../../allocator/quantities.ts'
 import type { MasterApi, OfferRecord } from './data.ts'
-import { offersOf, offersOn } from './lookUp.ts'
 import { endOffer } from './offers.ts'
 import { consumedQuota, isWithin } from './quota.ts'
 import type { QuotaRecord } from './registry.ts'
+import { offersOf, offersOn } from './offerIndex.ts'
 
 /**
  * First rescinds the role's own offers until its consumed and offered resources are within the limits. Then rescinds

@@ -1,6 +1,7 @@
 /**
  * Re-registration of an agent with an id. `ReregisterSlaveMessage` passes the message to the master's state machine for
- * that agent (`machines/agent.ts`), whose actions are below; `agents.own…` returns their agent. By the agent's state:
+ * that agent (`machines/agent.ts`), whose actions are below; `agents.current…` returns their agent. By the agent's
+ * state:
  * - Unreachable, removed or unknown: `writeReachable` and, once the registry is written, `readmit`.
  * - Recovered from the registry after a failover of the master: `readmit`.
  * - Disconnected: `reconcile`, `reconnect`, `activate` (unless an operator deactivated it), `sendDrainAndFrameworks`.
@@ -8,7 +9,6 @@
  * Source: master.cpp, reregisterSlave … ___reregisterSlave, __reregisterSlave, reconcileKnownSlave.
  */
 import { pushTo } from '#base/collections.ts'
-import { NANOS_PER_MS } from '#base/units.ts'
 import type { MessageBodies } from '#model/messages/bodies.ts'
 import type { AgentInfo } from '#model/messages/objects.ts'
 import { isTerminal } from '#model/taskState.ts'
@@ -16,14 +16,16 @@ import type { MessageEvent, Received } from '../../kernel/handlers.ts'
 import { resourceText, toResources, withReserved } from '../resourceText.ts'
 import { latestHealthField } from '../seenStatuses.ts'
 import type { AgentRecord, FrameworkRecord, MasterApi } from './data.ts'
-import { agentMachineId, frameworkMachineId, observerOf, taskKey, agentKey, pidOf } from './lookUp.ts'
+import { agentMachineId, frameworkMachineId, observerId, taskKey, findAgentKey, pidOf } from './lookUp.ts'
 import * as agents from './agents.ts'
 import { callAllocator } from './calls.ts'
 import { rejectIfDown } from './maintenance.ts'
 import { writeRegistry } from './registrar.ts'
 import { addFrameworkRecord } from './subscribe.ts'
-import { addExecutor, addTask, forgetUnreachable, removeExecutor } from './tasks.ts'
+import { addTask, forgetUnreachable } from './tasks.ts'
 import { sendMasterStatus } from './updates.ts'
+import { sendDrainConfig } from './draining.ts'
+import { addExecutor, removeExecutor } from './usage.ts'
 
 type Reregister = MessageBodies['ReregisterSlaveMessage']
 
@@ -39,7 +41,7 @@ export function ReregisterSlaveMessage(api: MasterApi, event: Received<'master',
   if (registered && registered.name !== name)
     return api.send(name, 'ShutdownMessage', { message: 'Agent attempted to reregister with different IP / hostname' })
   // The agent's state machine: the current one, one left from before it became unregistered, or a new one.
-  const key = registered?.key ?? agentKey(api, name, slaveId) ?? agents.spawnAgent(api, name, slaveId)
+  const key = registered?.key ?? findAgentKey(api, name, slaveId) ?? agents.spawnAgent(api, name, slaveId)
   api.sendEvent(agentMachineId({ key }), { ...event, operatorState: operatorStateOf(api, slaveId) })
 }
 
@@ -54,11 +56,11 @@ export function operatorStateOf(api: MasterApi, slaveId: string): 'drained' | 'd
 /** Marks the agent as reachable in the registry. `readmit` then gets the `eventFields` in the event `written`. */
 export function writeReachable(api: MasterApi, event: Received<'master', 'ReregisterSlaveMessage'>): void {
   const { body } = event
-  const slaveId = agents.ownSlaveId(api)
+  const slaveId = agents.currentSlaveId(api)
   const name = event.from ?? ''
   const agent = { name, info: body.slave }
   const eventFields = { body, from: name, operatorState: operatorStateOf(api, slaveId) }
-  writeRegistry(api, { kind: 'markReachable', key: agents.ownAgentKey(api), slaveId, agent, eventFields })
+  writeRegistry(api, { kind: 'markReachable', key: agents.currentAgentKey(api), slaveId, agent, eventFields })
 }
 
 /**
@@ -69,7 +71,7 @@ export function writeReachable(api: MasterApi, event: Received<'master', 'Reregi
 export function readmit(api: MasterApi, event: MessageEvent<'ReregisterSlaveMessage' | 'written', Reregister>): void {
   const { data } = api
   const { body } = event
-  const slaveId = agents.ownSlaveId(api)
+  const slaveId = agents.currentSlaveId(api)
   const name = event.from ?? ''
   // Schedulers get no updates if the agent merely returns after a failover of the master.
   const isRecovered = data.recovered.has(slaveId)
@@ -78,29 +80,22 @@ export function readmit(api: MasterApi, event: MessageEvent<'ReregisterSlaveMess
   data.unreachable.delete(slaveId)
   const agent = agents.addAgentRecord(api, name, body)
   agent.reregisteredAt = api.now
-  const unknown = addUnknownFrameworks(api, body)
+  const addedIds = addUnknownFrameworks(api, body)
   addReportedTasks(api, agent, body, isRecovered ? null : REREGISTERED)
   forgetUnreachable(api, slaveId)
   agents.addAgentToAllocator(api, agent)
   sendDrainConfig(api, agent)
-  tellReregistered(api, agent, /* reconciliations */ [])
+  sendReregistered(api, agent, /* reconciliations */ [])
   for (const { id } of body.frameworks) shutDownIfCompleted(api, agent, id)
-  sendFrameworksToAgent(api, agent, body, unknown)
+  sendFrameworksToAgent(api, agent, body, addedIds)
   agents.watchAgent(api, agent)
 }
 
-type UnknownFrameworks = ReadonlyMap<string, FrameworkRecord>
-
-/** Creates records of reported frameworks that are neither known nor completed. */
-function addUnknownFrameworks(api: MasterApi, body: Reregister): UnknownFrameworks {
-  const { data } = api
-  const unknown = new Map<string, FrameworkRecord>()
-  for (const info of body.frameworks) {
-    const id = info.id ?? ''
-    if (!data.frameworks.has(id) && !data.completedFrameworks.has(id))
-      unknown.set(id, addFrameworkRecord(api, id, info))
-  }
-  return unknown
+/** Creates records of reported frameworks that are neither known nor completed, and returns their ids. */
+function addUnknownFrameworks(api: MasterApi, body: Reregister): string[] {
+  const { frameworks, completedFrameworks } = api.data
+  const unknown = body.frameworks.filter(({ id = '' }) => !frameworks.has(id) && !completedFrameworks.has(id))
+  return unknown.map((info) => addFrameworkRecord(api, info.id ?? '', info).id)
 }
 
 /**
@@ -123,8 +118,8 @@ function addReportedTasks(api: MasterApi, agent: AgentRecord, body: Reregister, 
       resources: toResources(task.resources),
       state: task.state,
       reason,
-      statusState: task.statusUpdateState,
-      statusUuid: task.statusUpdateUuid,
+      forwardedState: task.statusUpdateState,
+      forwardedUuid: task.statusUpdateUuid,
       statuses: task.statuses ?? [],
     })
   }
@@ -153,32 +148,22 @@ function shutDownIfCompleted(api: MasterApi, agent: AgentRecord, frameworkId: st
 
 type Reconciliations = MessageBodies['SlaveReregisteredMessage']['reconciliations']
 
-function tellReregistered(api: MasterApi, agent: AgentRecord, reconciliations: Reconciliations): void {
+function sendReregistered(api: MasterApi, agent: AgentRecord, reconciliations: Reconciliations): void {
   const body = { slaveId: agent.id, reconciliations, connection: agents.pingSettings(api) }
   api.send(agent.name, 'SlaveReregisteredMessage', body)
 }
 
-/** Sends the drain configuration to a draining or drained agent. */
-export function sendDrainConfig(api: MasterApi, agent: AgentRecord): void {
-  const drain = api.data.draining.get(agent.id)
-  if (!drain) return
-  const { maxGraceMs, markGone } = drain
-  const config = maxGraceMs === null ? { markGone } : { maxGracePeriod: maxGraceMs * NANOS_PER_MS, markGone }
-  api.send(agent.name, 'DrainSlaveMessage', { config })
-}
-
 /**
  * Sends the frameworks' data to the agent, which answers with its pending updates. Frameworks that only the agent knew
- * are recovered instead.
+ * (`addedIds`) are recovered instead.
  */
-function sendFrameworksToAgent(api: MasterApi, agent: AgentRecord, body: Reregister, unknown: UnknownFrameworks): void {
+function sendFrameworksToAgent(api: MasterApi, agent: AgentRecord, body: Reregister, addedIds: string[]): void {
   for (const { id = '' } of body.frameworks) {
-    const unknownFramework = unknown.get(id)
-    if (unknownFramework) api.sendEvent(frameworkMachineId(unknownFramework), { type: 'recover' })
     const framework = api.data.frameworks.get(id)
-    if (!framework || unknownFramework) continue
-    const pid = pidOf(framework)
-    api.send(agent.name, 'UpdateFrameworkMessage', { frameworkId: id, pid, frameworkInfo: framework.info })
+    if (!framework) continue
+    const update = { frameworkId: id, pid: pidOf(framework), frameworkInfo: framework.info }
+    if (addedIds.includes(id)) api.sendEvent(frameworkMachineId(framework), { type: 'recover' })
+    else api.send(agent.name, 'UpdateFrameworkMessage', update)
   }
 }
 
@@ -188,10 +173,10 @@ function sendFrameworksToAgent(api: MasterApi, agent: AgentRecord, body: Reregis
  */
 export function reconcile(api: MasterApi, event: Received<'master', 'ReregisterSlaveMessage'>): void {
   const { body } = event
-  const agent = agents.ownAgent(api)
+  const agent = agents.currentAgent(api)
   agent.reregisteredAt = api.now
   changeInfo(api, agent, body.slave)
-  tellReregistered(api, agent, missingTasks(api, agent, body))
+  sendReregistered(api, agent, missingTasks(api, agent, body))
   dropExecutors(api, agent, body)
   resendKills(api, agent, body)
   for (const id of new Set(body.tasks.map(({ frameworkId }) => frameworkId))) shutDownIfCompleted(api, agent, id)
@@ -200,7 +185,7 @@ export function reconcile(api: MasterApi, event: Received<'master', 'ReregisterS
 /** Sends drain configuration and frameworks. Called after the agent was activated again. */
 export function sendDrainAndFrameworks(api: MasterApi, event: Received<'master', 'ReregisterSlaveMessage'>): void {
   const { body } = event
-  const agent = agents.ownAgent(api)
+  const agent = agents.currentAgent(api)
   sendDrainConfig(api, agent)
   sendFrameworksToAgent(api, agent, body, addUnknownFrameworks(api, body))
 }
@@ -248,14 +233,7 @@ function resendKills(api: MasterApi, agent: AgentRecord, { tasks }: Reregister):
 
 /** Links to the agent again. */
 export function reconnect(api: MasterApi): void {
-  const agent = agents.ownAgent(api)
+  const agent = agents.currentAgent(api)
   api.link(agent.name)
-  api.send(observerOf(agent), 'reconnect', {})
-}
-
-export function activate(api: MasterApi): void {
-  const agent = agents.ownAgent(api)
-  api.data.deactivated.delete(agent.id)
-  callAllocator(api, 'activateSlave', { agent: agent.name })
-  api.data.changedAgents.add(agent.id)
+  api.send(observerId(agent), 'reconnect', {})
 }

@@ -7,7 +7,7 @@ import { sameJson } from '#base/json.ts'
 import { NANOS_PER_MS, EPOCH_MS } from '#base/units.ts'
 import type { MessageBodies } from '#model/messages/bodies.ts'
 import type { FrameworkInfo } from '#model/messages/objects.ts'
-import { type Effects } from '../../kernel/definition.ts'
+import type { Effects } from '../../kernel/definition.ts'
 import { latestHealthField } from '../seenStatuses.ts'
 import { onCall } from './callers.ts'
 import type { FrameworkRecord, MasterApi } from './data.ts'
@@ -18,59 +18,6 @@ import { infoError, principalError, offerSettingsError } from './subscribe.ts'
 import { sendFrameworkError } from './frameworkMessages.ts'
 import { type MasterStatus, sendMasterStatus } from './updates.ts'
 import { recordCause } from '../causes.ts'
-
-/** Whether the framework is subscribed to all the roles. If not, the whole call is ignored. */
-function hasAllRoles(framework: FrameworkRecord, roles: readonly string[]): boolean {
-  return roles.every((role) => framework.info.roles.includes(role))
-}
-
-/**
- * Reconciles one task, with the checks in Mesos' order: known task; an agent that may still re-register;
- * registered, unreachable, gone or unknown agent.
- */
-function reconcileOne(api: MasterApi, framework: FrameworkRecord, taskId: string, slaveId: string | undefined): void {
-  const { agents, recovered, unreachable, gone } = api.data
-  const answer = (state: string, message: string, more?: Partial<MasterStatus>): void => {
-    sendMasterStatus(api, framework, { taskId, slaveId, state, reason: 'REASON_RECONCILIATION', message, ...more })
-  }
-  const task = framework.tasks.get(taskId)
-  if (task) {
-    const details = { slaveId: task.slaveId, executorId: task.executorId, ...latestHealthField(task.statuses) }
-    return answer(task.statusState ?? task.state, 'Reconciliation: Latest task state', details)
-  }
-  const agentMayReregister = slaveId === undefined ? recovered.size > 0 : recovered.has(slaveId)
-  if (agentMayReregister) return // No answer: the scheduler must ask again.
-  const orLost = (state: string): string => (isPartitionAware(framework) ? state : 'TASK_LOST')
-  if (agents.has(slaveId ?? '')) return answer(orLost('TASK_GONE'), 'Reconciliation: Task is unknown to the agent')
-  const unreachableAgent = unreachable.get(slaveId ?? '')
-  if (unreachableAgent) {
-    const unreachableTime = (EPOCH_MS + unreachableAgent.atMs) * NANOS_PER_MS
-    return answer(orLost('TASK_UNREACHABLE'), 'Reconciliation: Task is unreachable', { unreachableTime })
-  }
-  if (gone.has(slaveId ?? '')) answer(orLost('TASK_GONE_BY_OPERATOR'), 'Reconciliation: Task is gone')
-  else answer(orLost('TASK_UNKNOWN'), 'Reconciliation: Task is unknown')
-}
-
-type Update = MessageBodies['UPDATE_FRAMEWORK']
-
-function updateError(api: MasterApi, framework: FrameworkRecord, body: Update): string | null {
-  const requested = { ...body.frameworkInfo, id: framework.id }
-  const invalid = infoError(api, requested)
-  if (invalid !== null) return `Supplied FrameworkInfo is not valid: ${invalid}`
-  const forbiddenChange = principalError(api, requested) ?? immutableError(framework.info, requested)
-  if (forbiddenChange !== null) return `FrameworkInfo update is not valid: ${forbiddenChange}`
-  const settingsError = offerSettingsError(body)
-  return settingsError === null ? null : `'UpdateFramework' call is not valid: ${settingsError}`
-}
-
-/** Source: validation.cpp, framework::validateUpdate. */
-function immutableError(info: FrameworkInfo, requested: FrameworkInfo): string | null {
-  if (requested.user !== info.user)
-    return `Updating 'FrameworkInfo.user' is unsupported; attempted to update from '${info.user}' to '${requested.user}'`
-  if (requested.checkpoint !== info.checkpoint)
-    return `Updating 'FrameworkInfo.checkpoint' is unsupported; attempted to update from '${info.checkpoint}' to '${requested.checkpoint}'`
-  return null
-}
 
 export const CALL_EFFECTS = {
   REVIVE: onCall('REVIVE', (api, framework, { roles }) => {
@@ -141,3 +88,56 @@ export const CALL_EFFECTS = {
     if (framework.v1) api.send(framework.pid, '200', {})
   }),
 } satisfies Effects<MasterApi>
+
+/** Whether the framework is subscribed to all the roles. If not, the whole call is ignored. */
+function hasAllRoles(framework: FrameworkRecord, roles: readonly string[]): boolean {
+  return roles.every((role) => framework.info.roles.includes(role))
+}
+
+/**
+ * Reconciles one task, with the checks in Mesos' order: known task; an agent that may still re-register;
+ * registered, unreachable, gone or unknown agent.
+ */
+function reconcileOne(api: MasterApi, framework: FrameworkRecord, taskId: string, slaveId: string | undefined): void {
+  const { agents, recovered, unreachable, gone } = api.data
+  const answer = (state: string, message: string, more?: Partial<MasterStatus>): void => {
+    sendMasterStatus(api, framework, { taskId, slaveId, state, reason: 'REASON_RECONCILIATION', message, ...more })
+  }
+  const task = framework.tasks.get(taskId)
+  if (task) {
+    const details = { slaveId: task.slaveId, executorId: task.executorId, ...latestHealthField(task.statuses) }
+    return answer(task.forwardedState ?? task.state, 'Reconciliation: Latest task state', details)
+  }
+  const agentMayReregister = slaveId === undefined ? recovered.size > 0 : recovered.has(slaveId)
+  if (agentMayReregister) return // No answer: the scheduler must ask again.
+  const orLost = (state: string): string => (isPartitionAware(framework) ? state : 'TASK_LOST')
+  if (agents.has(slaveId ?? '')) return answer(orLost('TASK_GONE'), 'Reconciliation: Task is unknown to the agent')
+  const unreachableAgent = unreachable.get(slaveId ?? '')
+  if (unreachableAgent) {
+    const unreachableTime = (EPOCH_MS + unreachableAgent.atMs) * NANOS_PER_MS
+    return answer(orLost('TASK_UNREACHABLE'), 'Reconciliation: Task is unreachable', { unreachableTime })
+  }
+  if (gone.has(slaveId ?? '')) answer(orLost('TASK_GONE_BY_OPERATOR'), 'Reconciliation: Task is gone')
+  else answer(orLost('TASK_UNKNOWN'), 'Reconciliation: Task is unknown')
+}
+
+type Update = MessageBodies['UPDATE_FRAMEWORK']
+
+function updateError(api: MasterApi, framework: FrameworkRecord, body: Update): string | null {
+  const requested = { ...body.frameworkInfo, id: framework.id }
+  const invalid = infoError(api, requested)
+  if (invalid !== null) return `Supplied FrameworkInfo is not valid: ${invalid}`
+  const forbiddenChange = principalError(api, requested) ?? immutableError(framework.info, requested)
+  if (forbiddenChange !== null) return `FrameworkInfo update is not valid: ${forbiddenChange}`
+  const settingsError = offerSettingsError(body)
+  return settingsError === null ? null : `'UpdateFramework' call is not valid: ${settingsError}`
+}
+
+/** Source: validation.cpp, framework::validateUpdate. */
+function immutableError(info: FrameworkInfo, requested: FrameworkInfo): string | null {
+  if (requested.user !== info.user)
+    return `Updating 'FrameworkInfo.user' is unsupported; attempted to update from '${info.user}' to '${requested.user}'`
+  if (requested.checkpoint !== info.checkpoint)
+    return `Updating 'FrameworkInfo.checkpoint' is unsupported; attempted to update from '${info.checkpoint}' to '${requested.checkpoint}'`
+  return null
+}

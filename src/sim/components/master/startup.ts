@@ -13,11 +13,12 @@ import { spawnAgent } from './agents.ts'
 import { callAllocator } from './calls.ts'
 import { writeRegistry, registryOf } from './registrar.ts'
 import type { Registry } from './registry.ts'
+import { isV1 } from './subscribe.ts'
 
 const REGISTRY_FETCH_RANGE_MS = [0, 1] as const
 
 /** Time until the session of the last leader expires, ms. */
-function sessionLeft({ data, scenario, now }: MasterApi): number {
+function sessionLeftMs({ data, scenario, now }: MasterApi): number {
   const { detector, zkSessionTimeoutMs } = scenario.master
   const { diedAt } = data.session
   return detector === 'standalone' || diedAt === null ? 0 : Math.max(0, diedAt + zkSessionTimeoutMs - now)
@@ -31,19 +32,14 @@ export function readRegistry(api: MasterApi): void {
   // The simulated disk stands in for ZooKeeper: it carries the last leader's session over a restart.
   api.disk['session'] ??= api.data.session
   api.data.session = api.disk['session'] as Session
-  if (sessionLeft(api) > 0) return void api.sendEvent(api.id, { type: 'outranked' })
+  if (sessionLeftMs(api) > 0) return void api.sendEvent(api.id, { type: 'outranked' })
   api.data.info = { ...api.data.info, id: api.uuid() }
   api.data.startedAt = api.now
   api.startTimer('registryFetch', nextInt(api.rng, ...REGISTRY_FETCH_RANGE_MS), { type: 'registryRead' })
 }
 
 export function contend(api: MasterApi): void {
-  api.startTimer('zkSessionTimeout', sessionLeft(api), { type: 'elected' })
-}
-
-/** Whether the caller uses the v1 API: only a v0 SUBSCRIBE contains `force`. */
-function isV1({ body }: Received<'master', 'SUBSCRIBE'>): boolean {
-  return body.force === undefined
+  api.startTimer('zkSessionTimeout', sessionLeftMs(api), { type: 'elected' })
 }
 
 /** Answers 503 to a v1 scheduler, which then tries again. v0 messages are ignored. */
@@ -63,7 +59,7 @@ export function lead(api: MasterApi): void {
   const registry = registryOf(api)
   recoverSettings(api, registry)
   recoverAgents(api, registry)
-  armGc(api)
+  scheduleRegistryGc(api)
 }
 
 /** Ends the master after a fatal error. Its ZooKeeper session remains until it expires. Source: master.cpp, fail. */
@@ -72,7 +68,7 @@ export function die(api: MasterApi): void {
   api.endProcess('master')
 }
 
-function armGc(api: MasterApi): void {
+function scheduleRegistryGc(api: MasterApi): void {
   const { registryGcIntervalMs } = api.scenario.master
   api.startTimer('registryGcInterval', registryGcIntervalMs, { type: 'registryGcInterval' }, { isBackground: true })
 }
@@ -82,7 +78,7 @@ export function registryGcInterval(api: MasterApi): void {
   const { unreachable, gone } = registryOf(api)
   const slaveIds = [...agentsToPrune(api, unreachable), ...agentsToPrune(api, gone)]
   if (slaveIds.length > 0) writeRegistry(api, { kind: 'prune', slaveIds })
-  armGc(api)
+  scheduleRegistryGc(api)
 }
 
 /** Ids of the agents to remove from a list, the oldest first. */

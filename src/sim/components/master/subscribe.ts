@@ -21,16 +21,21 @@ type Subscribe = Received<'master', 'SUBSCRIBE'>
 export function SUBSCRIBE(api: MasterApi, event: Subscribe): void {
   const body = event.body
   const from = event.from ?? ''
-  const v1 = body.force === undefined // Only a v0 SUBSCRIBE has `force`.
+  const v1 = isV1(event)
   const error = subscribeError(api, body)
   // A v1 request that parses gets HTTP 200 even if it is invalid: the error follows as an event on the stream.
   if (error !== null && v1) api.send(from, '200', {})
   if (error !== null) return sendFrameworkError(api, from, v1, error)
   const id = body.frameworkInfo.id ?? ''
-  if (id === '') return subscribeNew(api, event, v1)
+  if (id === '') return subscribeNew(api, event)
   // The new properties of a known framework are applied only if the subscription is accepted.
   const known = api.data.frameworks.get(id) ?? recover(api, id, body.frameworkInfo)
-  passOn(api, known, event, withImmutableFields(known.info, body.frameworkInfo), v1)
+  sendToMachine(api, known, event, withImmutableFields(known.info, body.frameworkInfo))
+}
+
+/** Whether the caller uses the v1 API: only a v0 SUBSCRIBE contains `force`. */
+export function isV1({ body }: Subscribe): boolean {
+  return body.force === undefined
 }
 
 /** Adds a subscribing framework whose id this master did not create. Source: master.cpp, recoverFramework. */
@@ -46,14 +51,13 @@ function withImmutableFields(before: FrameworkInfo, requested: FrameworkInfo): F
 }
 
 /** Subscribes a framework without an id: a new one, or one that repeats SUBSCRIBE because the answer was lost. */
-function subscribeNew(api: MasterApi, event: Subscribe, v1: boolean): void {
+function subscribeNew(api: MasterApi, event: Subscribe): void {
   const registered = api.data.frameworks.get(api.data.frameworkIdsByPid.get(event.from ?? '') ?? '')
-  if (registered && !v1 && isConnected(api, registered))
+  if (registered && !isV1(event) && isConnected(api, registered))
     return sendRegistered(api, registered, /* isReregistration */ false)
-  const n = api.data.nextFramework
+  const id = `${api.data.info.id}-${String(api.data.nextFramework).padStart(4, '0')}`
   api.data.nextFramework += 1
-  const id = `${api.data.info.id}-${String(n).padStart(4, '0')}`
-  passOn(api, addFrameworkRecord(api, id, event.body.frameworkInfo), event, event.body.frameworkInfo, v1)
+  sendToMachine(api, addFrameworkRecord(api, id, event.body.frameworkInfo), event, event.body.frameworkInfo)
 }
 
 /** Creates the record of an unknown framework, and its state machine in the state `absent`. */
@@ -70,13 +74,13 @@ export function addFrameworkRecord(api: MasterApi, id: string, info: FrameworkIn
 }
 
 /** Passes the subscription on to the framework's state machine, with the facts that its guards need. */
-function passOn(api: MasterApi, framework: FrameworkRecord, event: Subscribe, info: FrameworkInfo, v1: boolean): void {
+function sendToMachine(api: MasterApi, framework: FrameworkRecord, event: Subscribe, info: FrameworkInfo): void {
   api.sendEvent(frameworkMachineId(framework), {
     ...event,
     body: { ...event.body, frameworkInfo: { ...info, id: framework.id } },
-    v1,
+    v1: isV1(event),
     sameAddress: framework.pid === event.from,
-    takesOver: v1 || event.body.force === true,
+    takesOver: isV1(event) || event.body.force === true,
     failoverTimeoutMs: Math.max(0, Math.round(info.failoverTimeout * 1000)),
   })
 }

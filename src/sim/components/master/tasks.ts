@@ -1,5 +1,5 @@
 /**
- * The master's records of tasks and executors. The exported functions update a task's record and send an event to its
+ * The master's records of tasks. The exported functions update a task's record and send an event to its
  * state machine (`machines/task.ts`), which at once runs these actions:
  * - The first live state, such as TASK_STAGING: `hold` counts the task's resources as used.
  * - A terminal state: `release` frees the resources.
@@ -10,53 +10,40 @@
  */
 import { secondsAt } from '#base/units.ts'
 import { must } from '#base/assert.ts'
-import { getOrAdd } from '#base/collections.ts'
-import type { ExecutorInfo } from '#model/messages/objects.ts'
 import { isTerminal } from '#model/taskState.ts'
-import { toResources } from '../resourceText.ts'
 import { appendFullStatus } from '../seenStatuses.ts'
 import type { AgentRecord, FrameworkRecord, MasterApi, TaskRecord } from './data.ts'
 import { agentMachineId, unusedMachineKey, taskKey, taskMachineId } from './lookUp.ts'
-import { addUsedResources, recordTaskChange, releaseResources } from './usage.ts'
+import { addUsedResources, releaseResources } from './usage.ts'
 import type { TaskInput } from './machines/task.ts'
 import { recordCause } from '../causes.ts'
+import { recordTaskChange } from './series.ts'
 
 type NewTask = Pick<TaskRecord, 'taskId' | 'name' | 'executorId' | 'role' | 'resources' | 'state'> &
-  Partial<Pick<TaskRecord, 'reason' | 'statusState' | 'statusUuid' | 'statuses'>>
+  Partial<Pick<TaskRecord, 'reason' | 'forwardedState' | 'forwardedUuid' | 'statuses'>>
 
-/** Adds a task on a registered agent. A task that was lost with its agent keeps its old record. */
+/** Adds a task on a registered agent. A task that returns with its unreachable agent keeps its state machine. */
 export function addTask(api: MasterApi, framework: FrameworkRecord, agent: AgentRecord, newTask: NewTask): void {
-  framework.completed.delete(newTask.taskId)
-  const lost = framework.unreachable.get(newTask.taskId)
-  framework.unreachable.delete(newTask.taskId)
-  const reused = lost && lost.slaveId === agent.id ? lost : undefined
-  if (lost && !reused) api.removeMachine(taskMachineId(lost))
-  const task = reused ?? newRecord(api, framework, agent, newTask)
-  framework.tasks.set(task.taskId, task)
-  agent.tasks.set(taskKey(framework.id, task.taskId), task)
-  task.state = newTask.state
-  task.reason = newTask.reason ?? null
-  // State and uuid of the last update that was forwarded to the scheduler.
-  task.statusState = newTask.statusState
-  task.statusUuid = newTask.statusUuid
-  task.statuses = newTask.statuses ?? []
-  if (!reused) api.spawn('master/task', taskMachineId(task), { frameworkId: framework.id, taskId: task.taskId })
-  api.sendEvent(taskMachineId(task), { type: newTask.state })
-  recordTaskChange(api, task, !isTerminal(newTask.state))
-}
-
-function newRecord(api: MasterApi, framework: FrameworkRecord, agent: AgentRecord, newTask: NewTask): TaskRecord {
-  // `key` is the task's part of the id of its state machine.
-  const ids = { key: unusedMachineKey(api, 'task', newTask.taskId, framework.key), frameworkId: framework.id }
-  return {
-    ...ids,
+  const { taskId, state, reason = null, statuses = [], forwardedState, forwardedUuid } = newTask
+  const lost = framework.unreachable.get(taskId)
+  const returned = lost?.slaveId === agent.id ? lost : undefined
+  if (lost && !returned) api.removeMachine(taskMachineId(lost))
+  framework.unreachable.delete(taskId)
+  framework.completed.delete(taskId)
+  const identity = returned ?? {
+    key: unusedMachineKey(api, 'task', taskId, framework.key),
+    frameworkId: framework.id,
     slaveId: agent.id,
     holdsResources: false,
-    reason: null,
     lastTracedState: '',
-    statuses: [],
     ...newTask,
   }
+  const task: TaskRecord = Object.assign(identity, { state, reason, statuses, forwardedState, forwardedUuid })
+  framework.tasks.set(taskId, task)
+  agent.tasks.set(taskKey(framework.id, taskId), task)
+  if (!returned) api.spawn('master/task', taskMachineId(task), { frameworkId: framework.id, taskId })
+  api.sendEvent(taskMachineId(task), { type: state })
+  recordTaskChange(api, task, !isTerminal(state))
 }
 
 /** Changes the state of a task's record. A terminal state does not change. */
@@ -115,7 +102,7 @@ export function frameworkOf(api: MasterApi, { frameworkId }: TaskInput): Framewo
 }
 
 /** The records of the task whose state machine runs the current action. */
-function ownRecords(api: MasterApi): { framework: FrameworkRecord; task: TaskRecord } {
+function currentRecords(api: MasterApi): { framework: FrameworkRecord; task: TaskRecord } {
   const { taskId } = api.context as TaskInput
   const framework = frameworkOf(api, api.context as TaskInput)
   const task = framework.tasks.get(taskId) ?? framework.unreachable.get(taskId)
@@ -124,7 +111,7 @@ function ownRecords(api: MasterApi): { framework: FrameworkRecord; task: TaskRec
 
 /** Entry action of live states: counts the task's resources as used on its agent. */
 function hold(api: MasterApi): void {
-  const { task } = ownRecords(api)
+  const { task } = currentRecords(api)
   const agent = api.data.agents.get(task.slaveId)
   task.holdsResources = true
   if (agent) addUsedResources(api, agent, task.frameworkId, task.resources)
@@ -132,14 +119,14 @@ function hold(api: MasterApi): void {
 
 /** Exit action of live states: releases the resources at once, before any acknowledgement. */
 function release(api: MasterApi): void {
-  const { task } = ownRecords(api)
+  const { task } = currentRecords(api)
   const agent = api.data.agents.get(task.slaveId)
   task.holdsResources = false
   if (agent) releaseResources(api, agent, task.frameworkId, task)
 }
 
 function complete(api: MasterApi): void {
-  const { framework, task } = ownRecords(api)
+  const { framework, task } = currentRecords(api)
   leaveAgent(api, task)
   moveToCompleted(api, framework, task)
 }
@@ -154,7 +141,7 @@ function moveToCompleted(api: MasterApi, framework: FrameworkRecord, task: TaskR
 }
 
 function keepUnreachable(api: MasterApi): void {
-  const { framework, task } = ownRecords(api)
+  const { framework, task } = currentRecords(api)
   framework.tasks.delete(task.taskId)
   leaveAgent(api, task)
   framework.unreachable.set(task.taskId, task)
@@ -193,22 +180,6 @@ export function checkDrained(api: MasterApi, agent: AgentRecord): void {
   api.sendEvent(agentMachineId(agent), { type: 'drained', markGone: drain.markGone })
 }
 
-export function addExecutor(api: MasterApi, frameworkId: string, agent: AgentRecord, info: ExecutorInfo, role: string) {
-  const resources = toResources(info.resources)
-  getOrAdd(agent.executors, frameworkId, () => new Map()).set(info.executorId, { info, role, resources })
-  if (resources.length > 0) addUsedResources(api, agent, frameworkId, resources)
-}
-
-/** Removes an executor and releases its own resources. */
-export function removeExecutor(api: MasterApi, agent: AgentRecord, frameworkId: string, executorId: string): void {
-  const executorsById = agent.executors.get(frameworkId)
-  const executor = executorsById?.get(executorId)
-  if (!executorsById || !executor) return
-  executorsById.delete(executorId)
-  if (executorsById.size === 0) agent.executors.delete(frameworkId)
-  releaseResources(api, agent, frameworkId, executor)
-}
-
 /** Records a removed framework's tasks as TASK_KILLED; sends no updates. Source: master.cpp, removeFramework. */
 export function removeTasksOf(api: MasterApi, framework: FrameworkRecord): void {
   for (const task of framework.tasks.values()) endTask(api, task, 'TASK_KILLED', 'REASON_FRAMEWORK_REMOVED')
@@ -231,8 +202,4 @@ export function forgetUnreachable(api: MasterApi, slaveId: string): void {
         framework.unreachable.delete(task.taskId)
         api.removeMachine(taskMachineId(task))
       }
-}
-
-export function removeExecutorsOf(api: MasterApi, agent: AgentRecord, frameworkId: string): void {
-  for (const id of agent.executors.get(frameworkId)?.keys() ?? []) removeExecutor(api, agent, frameworkId, id)
 }

@@ -9,10 +9,11 @@ import { isTerminal } from '#model/taskState.ts'
 import type { Received } from '../../kernel/handlers.ts'
 import type { FrameworkRecord, MasterApi, TaskRecord } from './data.ts'
 import { isAgentConnected, isConnected, taskKey } from './lookUp.ts'
-import { applyReportedState, checkDrained, completeTask, removeExecutor, endTask, frameworkOf } from './tasks.ts'
+import { applyReportedState, checkDrained, completeTask, endTask, frameworkOf } from './tasks.ts'
 import { appendFullStatus } from '../seenStatuses.ts'
 import { forwardUpdate } from './frameworkMessages.ts'
 import { recordCause } from '../causes.ts'
+import { removeExecutor } from './usage.ts'
 
 /** Forwards the update first, then changes the task's record. Reports of removed and unknown agents are ignored. */
 export function StatusUpdateMessage(api: MasterApi, event: Received<'master', 'StatusUpdateMessage'>): void {
@@ -37,8 +38,8 @@ export function StatusUpdateMessage(api: MasterApi, event: Received<'master', 'S
 
 /** Stores the forwarded state, for reconciliation and to match the acknowledgement. Source: master.cpp, forward. */
 function noteForwarded(task: TaskRecord, { status, uuid }: StatusUpdate): void {
-  task.statusState = status.state
-  task.statusUuid = uuid ?? status.uuid
+  task.forwardedState = status.state
+  task.forwardedUuid = uuid ?? status.uuid
 }
 
 export interface MasterStatus {
@@ -92,8 +93,8 @@ export function ACKNOWLEDGE(api: MasterApi, _caller: FrameworkRecord, body: Mess
   const agent = api.data.agents.get(slaveId)
   if (!agent || !isAgentConnected(api, agent)) return
   const task = agent.tasks.get(taskKey(frameworkId, taskId))
-  if (task && task.statusState === undefined) return // This master has forwarded no update of the task.
-  if (task && isTerminal(task.statusState ?? '') && task.statusUuid === uuid) completeTask(api, task)
+  if (task && task.forwardedState === undefined) return // This master has forwarded no update of the task.
+  if (task && isTerminal(task.forwardedState ?? '') && task.forwardedUuid === uuid) completeTask(api, task)
   api.send(agent.name, 'StatusUpdateAcknowledgementMessage', { slaveId, frameworkId, taskId, uuid })
   checkDrained(api, agent)
 }

@@ -6,10 +6,11 @@ import type { Resources } from '#model/resources.ts'
 import { resourcesProtobuf } from '#model/scheduler/resources.ts'
 import { sumResources } from '../../resourceText.ts'
 import type { AgentRecord } from '../data.ts'
-import { agentMachineId, offeredOn } from '../lookUp.ts'
+import { agentMachineId } from '../lookUp.ts'
 import type { RegistryDrain } from '../registry.ts'
 import { attributesJson, domainJson, reservedByRole, resourcesJson, unreservedOf } from './values.ts'
 import { addressOf, type MasterView } from './view.ts'
+import { offeredOn } from '../offerIndex.ts'
 
 /** Version of the Mesos build that the simulator reproduces. */
 export const MESOS_VERSION = '1.12.0'

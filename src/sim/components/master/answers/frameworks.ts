@@ -4,10 +4,11 @@ import type { Json, JsonObject } from '#model/marathon/jsonText.ts'
 import { type Resources, NO_RESOURCES } from '#model/resources.ts'
 import { sumResources } from '../../resourceText.ts'
 import type { FrameworkRecord } from '../data.ts'
-import { frameworkMachineId, offersOf } from '../lookUp.ts'
+import { frameworkMachineId } from '../lookUp.ts'
 import { executorJson, offerJson, taskJson } from './tasks.ts'
 import { resourcesJson } from './values.ts'
 import { addressOf, type MasterView } from './view.ts'
+import { offersOf } from '../offerIndex.ts'
 
 export function usedBy({ data }: MasterView, id: string): Resources {
   return sumResources([...data.agents.values()].map(({ used }) => used.get(id) ?? NO_RESOURCES))

@@ -8,12 +8,13 @@ import { attributeJson, masterInfoJson, wrapId } from '#model/scheduler/events.t
 import { resourcesProtobuf } from '#model/scheduler/resources.ts'
 import { toResources, sumResources } from '../../resourceText.ts'
 import type { AgentRecord, FrameworkRecord } from '../data.ts'
-import { agentMachineId, frameworkMachineId, offersOf, offeredOn } from '../lookUp.ts'
+import { agentMachineId, frameworkMachineId } from '../lookUp.ts'
 import { drainJson, MESOS_VERSION } from './agents.ts'
 import { rolesJson, usedBy } from './frameworks.ts'
 import { rolesAnswer } from './roles.ts'
 import { domainJson } from './values.ts'
 import { addressOf, masterInfoOf, type MasterView } from './view.ts'
+import { offersOf, offeredOn } from '../offerIndex.ts'
 
 const timeAt = (at: SimTime) => ({ nanoseconds: (EPOCH_MS + at) * NANOS_PER_MS })
 
@@ -50,7 +51,7 @@ export function agentResponse(view: MasterView, record: AgentRecord): object {
 export function agentsResponse(view: MasterView): object {
   const { agents, recovered } = view.data
   return {
-    agents: [...agents.values()].map((one) => agentResponse(view, one)),
+    agents: [...agents.values()].map((record) => agentResponse(view, record)),
     recovered_agents: [...recovered].map(([id, { info }]) => agentInfo(view, id, info)),
   }
 }
@@ -95,8 +96,8 @@ export function frameworkResponse(view: MasterView, record: FrameworkRecord): ob
 export function frameworksResponse(view: MasterView): object {
   const { frameworks, completedFrameworks } = view.data
   return {
-    frameworks: [...frameworks.values()].map((one) => frameworkResponse(view, one)),
-    completed_frameworks: [...completedFrameworks.values()].map((one) => frameworkResponse(view, one)),
+    frameworks: [...frameworks.values()].map((record) => frameworkResponse(view, record)),
+    completed_frameworks: [...completedFrameworks.values()].map((record) => frameworkResponse(view, record)),
   }
 }
 

@@ -37,7 +37,7 @@ export function taskResponse(view: MasterView, record: TaskRecord): object {
     resources: resourcesProtobuf(resources, role),
     statuses: statuses.map((status) => statusResponse(view, record, status)),
     ...view.served?.detailsOf(frameworkId, taskId).members, // Labels etc. of the launch; only the live server has them.
-    ...(record.statusState === undefined ? {} : { status_update_state: record.statusState }),
+    ...(record.forwardedState === undefined ? {} : { status_update_state: record.forwardedState }),
   }
 }
 

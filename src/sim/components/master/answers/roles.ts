@@ -15,7 +15,7 @@ import { type MasterView, allFrameworks, allTasks } from './view.ts'
 
 /** Mesos' ResourceQuantities: sums by name regardless of role, without ports and without amounts of 0. */
 function quantities(resources: Resources): JsonObject {
-  const scalars = resources.filter(({ ranges }) => ranges === null).map((one) => ({ ...one, role: '*' }))
+  const scalars = resources.filter(({ ranges }) => ranges === null).map((entry) => ({ ...entry, role: '*' }))
   const all = resourcesJson(scalars)
   return Object.fromEntries(Object.entries(all).filter(([, amount]) => amount !== 0))
 }
