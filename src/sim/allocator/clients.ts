@@ -17,7 +17,7 @@ export function clientRole(state: AllocatorState, client: number): RoleState {
   return must(state.roles[state.clients.role[client] as number], 'a client has a role')
 }
 
-export function frameworkSorter(role: RoleState): Sorter {
+export function sorterOfRole(role: RoleState): Sorter {
   return must(role.sorter, 'a role with tracked clients has a sorter')
 }
 
@@ -38,7 +38,7 @@ export function trackInSorters(state: AllocatorState, client: number): void {
 export function untrackIfUnused(state: AllocatorState, client: number): void {
   if (!state.clients.tracked[client] || (state.clients.holdingCount[client] as number) > 0) return
   const role = clientRole(state, client)
-  const sorter = frameworkSorter(role)
+  const sorter = sorterOfRole(role)
   removeClient(sorter, clientFramework(state, client).id)
   state.clients.tracked[client] = false
   if (sorter.leaves.size > 0) return
@@ -51,7 +51,7 @@ export function updateSorterActivation(state: AllocatorState, client: number): v
   if (!state.clients.tracked[client]) return
   const framework = clientFramework(state, client)
   const role = state.clients.role[client] as number
-  const sorter = frameworkSorter(clientRole(state, client))
+  const sorter = sorterOfRole(clientRole(state, client))
   const served = framework.active && framework.roles.has(role) && !framework.suppressed.has(role)
   if (served) activate(sorter, framework.id)
   else deactivate(sorter, framework.id)
@@ -63,14 +63,14 @@ export function charge(state: AllocatorState, client: number, amounts: Amounts, 
   const role = clientRole(state, client)
   const sums = allScalars(state, amounts)
   allocated(state.roleSorter, role.name, sums)
-  allocated(frameworkSorter(role), clientFramework(state, client).id, sums, indexHint)
+  allocated(sorterOfRole(role), clientFramework(state, client).id, sums, indexHint)
   countQuota(state, role, amounts, 1)
 }
 
 export function uncharge(state: AllocatorState, client: number, amounts: Amounts): void {
   const role = clientRole(state, client)
   const sums = allScalars(state, amounts)
-  unallocated(frameworkSorter(role), clientFramework(state, client).id, sums)
+  unallocated(sorterOfRole(role), clientFramework(state, client).id, sums)
   unallocated(state.roleSorter, role.name, sums)
   countQuota(state, role, amounts, -1)
 }
@@ -80,7 +80,7 @@ export function replaceCharge(state: AllocatorState, client: number, from: Amoun
   const role = clientRole(state, client)
   const fromSums = allScalars(state, from)
   const toSums = allScalars(state, to)
-  reallocated(frameworkSorter(role), clientFramework(state, client).id, fromSums, toSums)
+  reallocated(sorterOfRole(role), clientFramework(state, client).id, fromSums, toSums)
   reallocated(state.roleSorter, role.name, fromSums, toSums)
   countQuota(state, role, from, -1)
   countQuota(state, role, to, 1)

@@ -40,7 +40,7 @@ describe('triggers of a run', () => {
     const state = makeAllocator()
     const isQueued = (act: () => boolean | void) => {
       const answer = act()
-      const { queued } = state
+      const queued = state.triggers.length > 0
       expect(answer ?? false).toBe(queued)
       runAllocation(state, rng)
       return queued

@@ -6,8 +6,8 @@
  * Source: hierarchical.cpp, trackAllocatedResources, untrackAllocatedResources, trackFrameworkUnderRole,
  * tryUntrackFrameworkUnderRole.
  */
-import { assert } from '#firstCell/assert.ts'
-import { growColumns } from '#firstCell/collections.ts'
+import { assert } from '#base/assert.ts'
+import { growColumns } from '#base/collections.ts'
 import { NO_RESOURCES, type Resources, addResources, subtractResources } from '#model/resources.ts'
 import { containsRest, isEmptyRow } from './amounts.ts'
 import { type AllocatorState, roleAt } from './state.ts'

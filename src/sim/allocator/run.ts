@@ -20,7 +20,7 @@ import type { SorterNode } from './sorterTree.ts'
 import { type AllocatorState, roleAt } from './state.ts'
 import { type RoleState, HAS_OWN_OFFER_RULES } from './tables.ts'
 import { candidateFor, buildAndCheckOffer, beginVisit, cachedVerdict, Visit } from './visit.ts'
-import { clientFramework, frameworkSorter } from './clients.ts'
+import { clientFramework, sorterOfRole } from './clients.ts'
 
 interface Run {
   readonly state: AllocatorState
@@ -62,7 +62,7 @@ export function runAllocation(state: AllocatorState, rng: RngState): AllocationP
  * also for an agent without free resources, but not in a run without agents.
  */
 function sortAll(state: AllocatorState): void {
-  for (const role of sortedTags(state.roleSorter)) sortIfNeeded(frameworkSorter(roleAt(state, role)))
+  for (const role of sortedTags(state.roleSorter)) sortIfNeeded(sorterOfRole(roleAt(state, role)))
 }
 
 /** Candidate agents that are active and whitelisted. */
@@ -119,7 +119,7 @@ function serveFairly(run: Run, agent: number): void {
  */
 function serveRole(run: Run, role: RoleState): void {
   const { state, visit, decisions } = run
-  const order = liveOrder(frameworkSorter(role))
+  const order = liveOrder(sorterOfRole(role))
   let movedBack: number[] | null = null
   let index = 0
   while (index < order.length) {

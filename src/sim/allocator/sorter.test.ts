@@ -89,7 +89,7 @@ describe('the sorter', () => {
     removeClient(sorter, 'a/b')
     expect(leaves(sorter)).toEqual(['a'])
     expect(countOf(sorter, 'a')).toBe(2)
-    expect(sorter.root.held).toEqual([1000])
+    expect(sorter.root.alloc).toEqual([1000])
   })
 
   it('keeps an inactive client inactive when it gets children and when they are removed', () => {

@@ -24,7 +24,7 @@ export function setWeight(sorter: Sorter, path: string, weight: number): void {
 function weightedShareOfNode(sorter: Sorter, node: SorterNode): number {
   const isWeightLookedUp = node.weight !== 0
   if (!isWeightLookedUp) node.weight = sorter.weights.get(node.path) ?? 1
-  return shareOf(sorter.totals, node.held, node.weight)
+  return shareOf(sorter.totals, node.alloc, node.weight)
 }
 
 /**
@@ -32,22 +32,22 @@ function weightedShareOfNode(sorter: Sorter, node: SorterNode): number {
  * that the cluster lacks are skipped. Doubles and order of the divisions are those of Mesos, so that ties are the same.
  * Source: sorter.cpp, calculateShare.
  */
-export function shareOf(totals: ClusterTotals, held: readonly number[], weight: number): number {
-  const column = dominantColumn(totals, held)
-  return column < 0 ? 0 : fractionOf(totals, held, column) / weight
+export function shareOf(totals: ClusterTotals, alloc: readonly number[], weight: number): number {
+  const column = dominantColumn(totals, alloc)
+  return column < 0 ? 0 : fractionOf(totals, alloc, column) / weight
 }
 
-function fractionOf({ milli }: ClusterTotals, held: readonly number[], column: number): number {
-  return (held[column] ?? 0) / 1000 / ((milli[column] as number) / 1000) // Not cancelled, to round as Mesos does.
+function fractionOf({ milli }: ClusterTotals, alloc: readonly number[], column: number): number {
+  return (alloc[column] ?? 0) / 1000 / ((milli[column] as number) / 1000) // Not cancelled, to round as Mesos does.
 }
 
 /** The column of the dominant share, or -1 if the share is 0. */
-export function dominantColumn(totals: ClusterTotals, held: readonly number[]): number {
+export function dominantColumn(totals: ClusterTotals, alloc: readonly number[]): number {
   let best = -1
   let share = 0
   for (let col = 0; col < totals.milli.length; col += 1) {
     if ((totals.milli[col] as number) <= 0 || !totals.counted[col]) continue
-    const fraction = fractionOf(totals, held, col)
+    const fraction = fractionOf(totals, alloc, col)
     if (fraction > share) {
       share = fraction
       best = col

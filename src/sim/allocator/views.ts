@@ -81,13 +81,13 @@ export interface ShareView {
 }
 
 function viewLeaf(state: AllocatorState, leaf: SorterNode, weight: number): ShareView {
-  const column = dominantColumn(state.totals, leaf.held)
+  const column = dominantColumn(state.totals, leaf.alloc)
   return {
-    share: shareOf(state.totals, leaf.held, weight),
+    share: shareOf(state.totals, leaf.alloc, weight),
     weight,
     count: leaf.count,
     resource: column < 0 ? null : (state.names[column] ?? null),
-    held: leaf.held,
+    held: leaf.alloc,
   }
 }
 

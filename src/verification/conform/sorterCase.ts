@@ -138,7 +138,7 @@ const expectShares = step(
     for (const [client, share] of Object.entries(wanted)) {
       const leaf = harness.sorter.leaves.get(client)
       if (leaf === undefined) return `there is no client ${client}`
-      const actual = shareOf(harness.sorter.totals, leaf.held, harness.sorter.weights.get(client) ?? 1)
+      const actual = shareOf(harness.sorter.totals, leaf.alloc, harness.sorter.weights.get(client) ?? 1)
       if (!isNear(actual, share, tolerance)) return `the share of ${client} is ${actual}; expected ${share}`
     }
     return null
@@ -161,7 +161,7 @@ const expectClients = step(
 /** The sorter keeps only a client's sums, so expectations by agent read `held`, which must add up to those sums. */
 function sorterAgreesOn(harness: Harness, client: string): boolean {
   const held = [...(harness.held.get(client)?.values() ?? [])].flat()
-  const sums = harness.sorter.leaves.get(client)?.held
+  const sums = harness.sorter.leaves.get(client)?.alloc
   return amountsByColumn(harness, held).every((milli, column) => milli === (sums?.[column] ?? 0))
 }
 

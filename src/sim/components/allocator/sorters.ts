@@ -20,7 +20,7 @@ function membersOf({ children, inactive }: SorterNode): SorterNode[] {
 
 function frameworkEntry(api: AllocatorApi, leaf: SorterNode, columns: readonly number[]): SorterEntry {
   const { frameworks, clients } = api.data.state
-  const held = columns.map((column) => leaf.held[column] ?? 0)
+  const held = columns.map((column) => leaf.alloc[column] ?? 0)
   const entry = { name: scenarioFrameworkId(api, leaf.path), weight: 1, count: leaf.count, held }
   if (leaf.active) return entry
   const framework = frameworks[clients.framework[leaf.row] as number]
@@ -34,7 +34,7 @@ function roleEntry(api: AllocatorApi, node: SorterNode, columns: readonly number
     name: node.path,
     weight: node.weight,
     count: node.count,
-    held: columns.map((column) => node.held[column] ?? 0),
+    held: columns.map((column) => node.alloc[column] ?? 0),
     children: frameworks
       ? membersOf(frameworks.root).map((leaf) => frameworkEntry(api, leaf, columns))
       : membersOf(node).map((child) => roleEntry(api, child, columns)),

@@ -127,8 +127,12 @@ export function recordOfferEnd(api: MasterApi, offer: OfferRecord, how: Pick<Off
 /** Releases an offer's resources in the allocator, unless its agent was removed. */
 function release(api: MasterApi, offer: OfferRecord, filters: Filters | undefined): void {
   const { framework, agent, role, resourcesText: resources } = offer
-  const body = { frameworkId: framework.id, agent: agent.name, role, resources, isAllocated: false, filters }
-  if (agent.registered) callAllocator(api, 'recoverResources', body)
+  if (!agent.registered) return
+  // Two literals, because a spread would allocate a second object.
+  const body = filters
+    ? { frameworkId: framework.id, agent: agent.name, role, resources, isAllocated: false, filters }
+    : { frameworkId: framework.id, agent: agent.name, role, resources, isAllocated: false }
+  callAllocator(api, 'recoverResources', body)
 }
 
 type Ending = 'accept' | 'decline' | 'discard' | 'rescind'

@@ -29,7 +29,7 @@ function agentAndFrameworkMetrics({ data, stateOf }: MasterView): Metrics {
     'master/slaves_unreachable': data.unreachable.size,
     ...gaugePair('frameworks_connected', 'frameworks_disconnected', frameworks, 'connected'),
     ...gaugePair('frameworks_active', 'frameworks_inactive', frameworks, 'connected.active'),
-    'master/outstanding_offers': [...data.frameworks.values()].reduce((sum, { offers }) => sum + offers, 0),
+    'master/outstanding_offers': [...data.frameworks.values()].reduce((sum, { offerCount }) => sum + offerCount, 0),
   }
 }
 
