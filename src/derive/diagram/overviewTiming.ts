@@ -43,8 +43,8 @@ export function withArrival(context: OverviewContext, source: DiagramRow): Diagr
   return row.stop <= context.cursor ? { ...row, atMs: context.run.timeOf(row.stop) } : row
 }
 
-/** Whether a row is the note on the wait for the next allocation round, which has `/round-` in its id. */
-const isOfferWait = (row: DiagramRow): boolean => row.shape === 'note' && row.id.includes('/round-')
+/** Whether a row is the note on the wait for the next allocation round, which has `/offerWait-` in its id. */
+const isOfferWait = (row: DiagramRow): boolean => row.shape === 'note' && row.id.includes('/offerWait-')
 
 /** Sorts rows by `stop`. The wait for an offer moves above the extra rows that come late in it, such as a REVIVE. */
 export function sortedByArrival(regularRows: readonly DiagramRow[], extraRows: readonly DiagramRow[]): DiagramRow[] {
