@@ -14,6 +14,8 @@ export interface NearApp {
   readonly app: App
   /** Delivers the pending messages to the simulator and runs it until it is idle. */
   readonly work: () => void
+  /** Delivers them and runs one time slice, in which each reading of the clock takes `tickMs`. */
+  readonly workOneSlice: (tickMs: number) => void
 }
 
 /** Parts of the browser's window that the store uses. */
@@ -39,8 +41,9 @@ export function nearApp(browser: Browser = FORGETFUL): NearApp {
     terminate: () => undefined,
   }
   let clock = 0
+  let clockTickMs = 1
   const runManager = new RunManager(CLUSTER, {
-    nowMs: () => (clock += 1),
+    nowMs: () => (clock += clockTickMs),
     post: (data) => worker.onmessage?.({ data }),
   })
   const app = makeApp({
@@ -50,12 +53,20 @@ export function nearApp(browser: Browser = FORGETFUL): NearApp {
   })
   app.client.start()
   onTestFinished(() => app.client.stop())
-  const work = (): void => {
+  const deliver = (): void => {
     for (const message of said.splice(0)) {
       if (message.type === 'open') runManager.open(message)
       if (message.type === 'goal') runManager.setGoal(message.run, message.untilMs, message.records)
     }
+  }
+  const work = (): void => {
+    deliver()
     while (runManager.busy) runManager.work()
   }
-  return { app, work }
+  const workOneSlice = (tickMs: number): void => {
+    clockTickMs = tickMs
+    deliver()
+    runManager.work()
+  }
+  return { app, work, workOneSlice }
 }

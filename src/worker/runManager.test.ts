@@ -72,6 +72,20 @@ describe('RunManager', () => {
     }
   })
 
+  it('sends its last records when a lower goal stops it between two chunks', () => {
+    const advance = vi.spyOn(Run.prototype, 'advance')
+    const page = aPage()
+    page.runManager.open(open('main', 1, textOf(600_000)))
+    for (let n = 0; n < 3; n += 1) {
+      page.runManager.setGoal('main', 600_000, 1_000_000)
+      page.runManager.work()
+      page.runManager.setGoal('main', 1, 1)
+      page.finish()
+      expect(page.traces.get('main').count).toBe(advance.mock.contexts[0].records)
+    }
+    advance.mockRestore()
+  })
+
   it('computes a run up to its goal and no further', () => {
     const page = aPage()
     page.runManager.open(open('main', 1, textOf(60_000)))

@@ -131,11 +131,12 @@ export class RunManager {
     if (evicted) this.open(evicted, parseScenario(evicted.text), isCompared)
     const managed = this.runs.get(id)
     if (!managed) return
+    const owesReport = managed.reportedAt === null || hasWork(managed)
     managed.goal = { untilMs, records }
     if (!isCompared) this.shownId = id
     else this.comparedId = id
-    // A branch that resumed beyond its goal has no work, but the page waits to hear how far it reaches.
-    if (managed.reportedAt === null && !hasWork(managed)) postChunk(managed, this.host)
+    // A run that is already beyond its new goal gets no further slice, which would send its progress and last records.
+    if (owesReport && !hasWork(managed)) postChunk(managed, this.host)
   }
 
   close(id: string): void {
