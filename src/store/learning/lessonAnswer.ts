@@ -67,15 +67,16 @@ function outcomeSearch({ store }: App, { moment }: Answer, askedAt: Cursor): () 
   }
 }
 
-/** Records the answer at once, then plays to its outcome. */
+/** Records the answer and where it was given (`from`) at once. Then finds its outcome (`stop`), and plays to there. */
 export async function chooseAnswer(app: App, index: number): Promise<void> {
   const { panels, store, intents } = app
   const { lesson, part } = panels.getState()
   const question = lesson?.parts[part]?.question
   const answer = question?.answers?.[index]
   undoAnswer(app)
-  if (!question || (!answer?.actions && !answer?.moment))
-    return panels.setState({ answer: { index, from: null, stop: null } })
+  const movesRun = question && answer && (answer.actions ?? answer.moment)
+  if (!movesRun) return panels.setState({ answer: { index, from: null, stop: null } })
+
   intents.setPlaying(false)
   uncoverSubjects(app, answer)
   const { current: branch, cursor } = store.getState()
@@ -83,8 +84,10 @@ export async function chooseAnswer(app: App, index: number): Promise<void> {
   panels.setState({ answer: chosen })
   if (!performAnswerActions(app, question, answer)) return
   if (!answer.moment) return intents.setPlaying(true)
+
   const stop = await simulateUntil(app, outcomeSearch(app, answer, cursor), answer.moment)
-  if (stop === 'cancelled' || stop === 'missing' || panels.getState().answer !== chosen) return
+  const isStillChosen = panels.getState().answer === chosen
+  if (stop === 'cancelled' || stop === 'missing' || !isStillChosen) return
   panels.setState({ answer: { ...chosen, stop } })
   playTo(app, stop)
 }

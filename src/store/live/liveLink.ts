@@ -2,9 +2,7 @@
  * Mirrors the live cluster of `mesoscope serve` in the page. The server sends only its clock and its edits, which are
  * actions such as a submitted app. We append them to a local copy of the scenario document and move its end time to the
  * present. The simulation is deterministic, so the page's worker then produces the same trace as the server.
- *
- * `liveStore.follows` says that the cursor stays at the cluster's present. A run is `halted` once the worker has
- * simulated it to the document's end, or to the limit of records (`budget`).
+ * A run is `halted` once the worker has simulated it to that end, or to the limit of records (`budget`).
  */
 import type { Action } from '#model/scenario/document.ts'
 import type { App } from '../app.ts'
@@ -13,6 +11,7 @@ import { applyLiveDocument } from '../session/edits.ts'
 import { currentBranch } from '../session/session.ts'
 import { DocumentMirror } from './documentMirror.ts'
 import { isLive, liveStore, type LiveClusterState, type LoggedApiRequest } from './live.ts'
+import { playFrom } from './playFrom.ts'
 
 /** Interval at which the document is extended to the present. */
 const EXTEND_INTERVAL_MS = 1000
@@ -68,7 +67,10 @@ export class LiveLink {
     onEvent<LoggedApiRequest>('talk', (request) =>
       liveStore.setState({ talks: [...liveStore.getState().talks, request].slice(-MAX_REQUESTS) }),
     )
-    onEvent('reset', () => void this.onReset())
+    onEvent('reset', () => {
+      this.mirror.document = null
+      if (isLive(this.app.store.getState())) void this.showCluster()
+    })
     liveStore.setState({ watch: () => void this.showCluster(), send: (action) => void this.send(action) })
     setInterval(() => {
       if (isLive(this.app.store.getState())) this.mirror.loadIfMissing()
@@ -78,6 +80,7 @@ export class LiveLink {
       window.addEventListener(name, () => (this.hasUserInteracted = true), { once: true, capture: true })
     this.app.store.subscribe((session, before) => {
       if (this.isExtensionPending && currentBranch(session).halted !== null) this.extendIfDue()
+      // A paused cursor no longer follows the cluster's present.
       if (before.playing && !session.playing && liveStore.getState().follows) liveStore.setState({ follows: false })
     })
   }
@@ -88,11 +91,6 @@ export class LiveLink {
     this.mirror.document = null
     if (isLive(this.app.store.getState())) this.mirror.loadInBackground()
     else if (edits > 0 || serverAsksToShowCluster()) this.announce()
-  }
-
-  private async onReset(): Promise<void> {
-    this.mirror.document = null
-    if (isLive(this.app.store.getState())) await this.showCluster()
   }
 
   private onClock(state: Clock & Partial<LiveClusterState>): void {
@@ -129,40 +127,20 @@ export class LiveLink {
     const untilMs = document.untilMs ?? this.now
     if (isLive(store.getState())) {
       this.extendToPresent()
-      return this.playFrom(untilMs)
+      return this.startPlaying(untilMs)
     }
     const issues = intents.openDocument(document, { name: '', base: null })
     if (issues.length > 0) return intents.notify({ key: 'notice.refused', params: {}, tone: 'error', details: issues })
     const { workspace, current } = store.getState()
     liveStore.setState({ shownIn: { workspace, branch: current } })
-    // If the cluster has no recent edit, playing starts at the present.
-    const newestEditMs = document.actions?.at(-1)?.atMs ?? Number.NEGATIVE_INFINITY
-    this.playFrom(untilMs - newestEditMs < RECENT_EDIT_MS ? Math.max(0, newestEditMs - BEFORE_EDIT_MS) : untilMs)
+    const newestEditMs = document.actions?.at(-1)?.atMs
+    const hasRecentEdit = newestEditMs !== undefined && untilMs - newestEditMs < RECENT_EDIT_MS
+    this.startPlaying(hasRecentEdit ? Math.max(0, newestEditMs - BEFORE_EDIT_MS) : untilMs)
   }
 
-  /** Moves the cursor to a moment and plays from there once the run has reached it. */
-  private playFrom(atMs: number): void {
-    const { intents, store } = this.app
+  private startPlaying(atMs: number): void {
     this.stopWaiting?.()
-    const isReached = (): boolean => {
-      const { halted, simulatedUntilMs } = currentBranch(store.getState())
-      return halted !== null || simulatedUntilMs >= atMs
-    }
-    const seek = () => intents.seek({ ordinal: currentBranch(store.getState()).trace.ordinalAt(atMs), at: atMs })
-    // Playing would move the cursor back to the last simulated record, and the run would stop short of the moment.
-    if (!isReached()) intents.setPlaying(false)
-    liveStore.setState({ follows: true })
-    seek()
-    if (isReached()) return intents.setPlaying(true)
-    this.stopWaiting = store.subscribe((session) => {
-      const canPlay = isLive(session) && isReached()
-      const hasUserLeft = !isLive(session) || session.cursor.at !== atMs
-      if (!canPlay && !hasUserLeft) return
-      this.stopWaiting?.()
-      if (!canPlay) return liveStore.setState({ follows: false })
-      seek()
-      intents.setPlaying(true)
-    })
+    this.stopWaiting = playFrom(this.app, atMs) ?? null
   }
 
   /**

@@ -14,15 +14,7 @@ export const HAS_WORKSPACES_KEY = 'mesoscope.kept'
 /** Legacy key, under which an earlier release stored its single workspace. It is read, never written. */
 export const LEGACY_WORKSPACE_KEY = 'mesoscope.branches'
 
-export interface Persistence {
-  readonly workspaceStore: () => Promise<WorkspaceStore>
-  /** The storage itself, for the user's own lessons. */
-  readonly entries: () => Promise<KeyValueStorage>
-  /** Whether there may be stored workspaces; a first visit does not wait for storage. */
-  readonly mayHaveWorkspaces: () => boolean
-  /** Notifies the user, once for each kind of problem. */
-  readonly reportProblem: (problem: StorageProblem, count?: number) => void
-}
+export type Persistence = ReturnType<typeof makePersistence>
 
 export interface PersistenceOptions {
   readonly storage: LocalStorage
@@ -36,13 +28,10 @@ function buttonFor(problem: StorageProblem, panels: OpenPanelsStore): Pick<Notic
   return {}
 }
 
-export function makePersistence(
-  writer: SessionWriter,
-  panels: OpenPanelsStore,
-  options: PersistenceOptions,
-): Persistence {
+export function makePersistence(writer: SessionWriter, panels: OpenPanelsStore, options: PersistenceOptions) {
   const { storage } = options
   const reported = new Set<StorageProblem>()
+  /** Notifies the user, once for each kind of problem. */
   const reportProblem = (problem: StorageProblem, count = 0): void => {
     if (reported.has(problem) || writer.session.embed) return
     reported.add(problem)
@@ -58,7 +47,9 @@ export function makePersistence(
   }
   return {
     workspaceStore: once(loadWorkspaceStore),
+    /** The storage itself, for the user's own lessons. */
     entries,
+    /** Whether there may be stored workspaces; a first visit does not wait for storage. */
     mayHaveWorkspaces: () =>
       [HAS_WORKSPACES_KEY, LEGACY_WORKSPACE_KEY].some((key) => tryStorage(() => storage.getItem(key))),
     reportProblem,

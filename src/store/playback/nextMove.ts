@@ -41,22 +41,29 @@ export function nextMove(session: Session, stopsIn: (session: Session) => Diagra
   const { playing, playUntil, cursor, view } = session
   const branch = currentBranch(session)
   const isWorkerAhead = branch.halted !== null || branch.simulatedUntilMs > cursor.at
-  // A large cluster writes more records within one millisecond than the worker simulates ahead.
+  // In a large cluster the worker may stop within the cursor's millisecond. Then one more record is enough to go on.
   if (!isWorkerAhead && !isSimulated(branch, cursor.ordinal + 1)) return WAIT
 
   const stops = stopsIn(session)
   const next = stops.nextStop(cursor.ordinal)
   const stop = next && isSimulated(branch, next.ordinal) ? next : null
+
+  // A lesson, for example, plays up to a target record and pauses there.
   const target = playing ? playUntil : null
   const lastMove = target === null ? null : lastMoveToTarget(session, stop, target)
   if (lastMove) return lastMove
+
   const followsLiveCluster = playing && liveStore.getState().follows && isLive(session)
   if (followsLiveCluster) return moveInLiveRun(branch, cursor, backlogOf(stops, stop, Infinity))
   if (!stop) return moveWithoutRow(branch, cursor)
   // The Overview, the least detailed diagram, never speeds up: it has few rows, and all of them matter.
-  const backlog = target === null || view.figure === 'overview' ? [] : backlogOf(stops, stop, target)
-  const skipTo = backlog.length === SKIP_ROWS ? backlog.at(-1) : null
-  return { kind: 'animateRow', stop: skipTo ?? stop, speedUp: speedUpFor(backlog) }
+  if (target === null || view.figure === 'overview') return { kind: 'animateRow', stop, speedUp: 1 }
+  return hurryThrough(stop, backlogOf(stops, stop, target))
+}
+
+/** Animates the next row, the faster the more rows are left. With too many, skips to the last of the backlog. */
+function hurryThrough(next: PlaybackStop, backlog: readonly PlaybackStop[]): Move {
+  return { kind: 'animateRow', stop: backlog[SKIP_ROWS - 1] ?? next, speedUp: Math.max(1, backlog.length / HURRY_ROWS) }
 }
 
 /** The move that ends on the record `target`, if that comes before the next stop; else null. */
@@ -65,6 +72,7 @@ function lastMoveToTarget(session: Session, stop: PlaybackStop | null, target: n
   const { cursor, view } = session
   const branch = currentBranch(session)
   const { trace } = branch
+  // A row can span several records of one millisecond. If the target is among them, the row is played up to it.
   const isInsideNextRow = stop !== null && cursor.ordinal < target && trace.at[target] === trace.at[stop.ordinal]
   if (isInsideNextRow && view.figure !== 'overview')
     return { kind: 'animateRow', stop: { ...stop, ordinal: target }, speedUp: 1 }
@@ -81,14 +89,10 @@ function backlogOf(stops: DiagramStops, first: PlaybackStop | null, target: numb
   return backlog
 }
 
-function speedUpFor(backlog: readonly PlaybackStop[]): number {
-  return Math.max(1, backlog.length / HURRY_ROWS)
-}
-
 /** A live run halts at the cluster's present and is then extended, so playback waits at its end instead of pausing. */
 function moveInLiveRun({ trace, halted }: Branch, cursor: Cursor, backlog: readonly PlaybackStop[]): Move {
   const [stop] = backlog
-  if (stop && backlog.length < SKIP_ROWS) return { kind: 'animateRow', stop, speedUp: speedUpFor(backlog) }
+  if (stop && backlog.length < SKIP_ROWS) return hurryThrough(stop, backlog)
   // The last record only marks the end, and is replaced when the run grows. The cursor stays before it.
   const end = cursorAtRecord(trace, trace.count - 1)
   const present = { ordinal: end.ordinal - 1, at: end.at }

@@ -93,7 +93,7 @@ export class RowPlayer {
     this.animateRow(stop, speedFactor(session))
   }
 
-  /** Ends the current animation if something else has moved the cursor or changed the run, then continues. */
+  /** An interruption drops the animated row; a pause or another view completes it at once. Then playback continues. */
   private onChange(session: Session, before: Session): void {
     if (this.isOwnSeek || session.branchIds.length === 0) return
     const isViewChanged = session.view.depth !== before.view.depth || session.view.figure !== before.view.figure
@@ -101,8 +101,9 @@ export class RowPlayer {
     if (isInterrupted(session, before)) this.enter({ name: 'idle' })
     else if (hasPaused || isViewChanged) this.finishFlight()
     if (isViewChanged || hasLoadingProgressed(session, before)) this.showInstanceAtCursor()
-    // When records arrive during playback, other subscribers go first: a lesson may pause at one of the new records.
-    if (session.playing && session.cursor === before.cursor) queueMicrotask(() => this.proceed())
+    // Other subscribers must see new records first, because a lesson may pause playback at one of them.
+    const mayHaveNewRecords = session.playing && session.cursor === before.cursor
+    if (mayHaveNewRecords) queueMicrotask(() => this.proceed())
     else this.proceed()
   }
 
@@ -190,7 +191,7 @@ export class RowPlayer {
         if (session.playing) this.rest(REST_MS)
         return
       case 'pauseInQuietRun':
-        // The user has pressed Play again after such a pause.
+        // The first time, playback only pauses. If the user presses Play again there, the clock skips ahead.
         if (playback.isAutoPaused) this.seek(trace.ordinalAt(cursor.at + QUIET_SKIP_MS), cursor.at + QUIET_SKIP_MS)
         return this.pauseAsQuiet()
       case 'pauseAtEnd':

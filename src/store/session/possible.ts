@@ -4,12 +4,12 @@
  */
 import { historyOf } from '#derive/history/history.ts'
 import { stepsUntil } from '#derive/history/steps.ts'
-import type { ComponentState } from '#derive/history/types.ts'
+import type { Component, ComponentState } from '#derive/history/types.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import { blockedDirections } from '#model/actions/cutWays.ts'
 import { agentOf } from '#model/roles.ts'
 import type { ActionKeys } from '#model/actions/actions.ts'
-import type { ActionName, Scenario } from '#model/scenario/types.ts'
+import type { ActionName } from '#model/scenario/types.ts'
 import { RECORD } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { addedAgents } from './scenarioFacts.ts'
@@ -17,49 +17,44 @@ import { addedAgents } from './scenarioFacts.ts'
 /** An action without its time. */
 export type ActionDraft = { [A in ActionName]: { readonly do: A } & ActionKeys[A] }[ActionName]
 
-export interface ClusterStatus {
-  readonly scenario: Scenario
-  /** Components whose process does not run, and frameworks that the master has removed. */
-  readonly down: ReadonlySet<string>
-  readonly draining: ReadonlySet<string>
-  readonly deactivated: ReadonlySet<string>
-  readonly gone: ReadonlySet<string>
-  /** Directions of links that are cut, `FROM>TO`. */
-  readonly cut: ReadonlySet<string>
-  readonly agents: readonly string[]
-}
+export type ClusterStatus = ReturnType<typeof clusterStatusAt>
 
-function directionKey([from, to]: readonly string[]): string {
-  return `${from}>${to}`
+const directionKey = ([from, to]: readonly string[]): string => `${from}>${to}`
+const isAway = (state: ComponentState): boolean => state === 'disconnected' || state === 'unreachable'
+
+/** What holds for a master, agent or scheduler at a trace record. Each of its `steps` is one change of its states. */
+function conditionAt({ kind, steps }: Component, ordinal: number) {
+  const pastSteps = stepsUntil(steps, ordinal)
+  const { states = [], down: whyNotServing, isMarkedGone } = pastSteps.at(-1) ?? {}
+  const isProcessDown = whyNotServing !== undefined && whyNotServing !== 'recovering'
+  // A drain or deactivation stays in force while the agent is disconnected or unreachable.
+  const lastConnectedStates = pastSteps.findLast((step) => !step.states.some(isAway))?.states ?? []
+  return {
+    down: isProcessDown || (kind === 'scheduler' && states.includes('removed')),
+    gone: isMarkedGone,
+    draining: lastConnectedStates.includes('draining'),
+    deactivated: lastConnectedStates.includes('draining') || lastConnectedStates.includes('deactivated'),
+  }
 }
 
 /** State of the cluster at the end of the cursor's millisecond, where a new action would be inserted. */
-export function clusterStatusAt(moment: TraceMoment): ClusterStatus {
+export function clusterStatusAt(moment: TraceMoment) {
   const { trace, scenario, at } = moment
   const ordinal = Math.max(moment.ordinal, trace.ordinalAt(at))
   const { components, links } = historyOf(moment)
-  const sets = {
-    down: new Set<string>(),
-    draining: new Set<string>(),
-    deactivated: new Set<string>(),
-    gone: new Set<string>(),
+  const conditions = components.map((component) => ({ id: component.id, is: conditionAt(component, ordinal) }))
+  const idsThatAre = (name: keyof ReturnType<typeof conditionAt>) =>
+    new Set(conditions.filter(({ is }) => is[name]).map(({ id }) => id))
+  return {
+    scenario,
+    agents: [...scenario.agents.map(({ id }) => id), ...addedAgents(scenario, at)],
+    down: idsThatAre('down'),
+    draining: idsThatAre('draining'),
+    deactivated: idsThatAre('deactivated'),
+    gone: idsThatAre('gone'),
+    /** Directions of links that are cut, `FROM>TO`. */
+    cut: new Set(links.waysCutAt(ordinal).map(directionKey)),
   }
-  const isAway = (state: ComponentState): boolean => state === 'disconnected' || state === 'unreachable'
-  for (const { id, kind, steps: all } of components) {
-    // Each step is one change in the component's history; `down` tells why its process is not serving.
-    const steps = stepsUntil(all, ordinal)
-    const { states = [], down, isMarkedGone } = steps.at(-1) ?? {}
-    if (down !== undefined && down !== 'recovering') sets.down.add(id)
-    if (kind === 'scheduler' && states.includes('removed')) sets.down.add(id)
-    if (isMarkedGone) sets.gone.add(id)
-    // A drain or deactivation stays in force while the agent is disconnected or unreachable.
-    const lastConnectedStates = steps.findLast((step) => !step.states.some(isAway))?.states ?? []
-    if (lastConnectedStates.includes('draining')) sets.draining.add(id)
-    if (lastConnectedStates.includes('draining') || lastConnectedStates.includes('deactivated'))
-      sets.deactivated.add(id)
-  }
-  const agents = [...scenario.agents.map(({ id }) => id), ...addedAgents(scenario, at)]
-  return { scenario, agents, ...sets, cut: new Set(links.waysCutAt(ordinal).map(directionKey)) }
 }
 
 export type NoEffectReason =
@@ -76,8 +71,8 @@ function agentNoEffectReason(draft: ActionDraft, status: ClusterStatus): NoEffec
   if (!('agent' in draft) || typeof draft.agent !== 'string') return null
   const { down, gone, draining, deactivated } = status
   const { agent } = draft
-  if (gone.has(agent) && draft.do !== 'restartAgent') return 'isGone'
   if (draft.do === 'restartAgent') return down.has(agent) ? null : 'isUp'
+  if (gone.has(agent)) return 'isGone'
   if (draft.do === 'reactivateAgent') return deactivated.has(agent) ? null : 'isActive'
   if (draft.do === 'drainAgent' && draining.has(agent)) return 'isDraining'
   if (draft.do === 'deactivateAgent' && deactivated.has(agent)) return 'isInactive'

@@ -1,9 +1,10 @@
 /**
  * Undo and redo. Each branch (a variant of the scenario) has its own stack of documents. If an edit created the branch,
- * undoing that edit closes it. Closing a branch can be undone too: a `BranchStep` keeps the closed branch. Its `to`
- * is the command that performs the step, and `does` says whether the step reopens or closes the branch.
+ * undoing that edit closes it. Closing or reopening a branch leaves a `BranchStep`, which reverses that change:
  *
- *     crash an agent (creates branch B), scale an app, undo, undo (closes B), redo (reopens B)
+ *     the user closes B   leaves { to: 'undo', does: 'reopen' }, read as "to undo this, reopen B"
+ *     undo reopens B      leaves { to: 'redo', does: 'close' }
+ *     undo closes B       leaves { to: 'redo', does: 'reopen' }
  */
 import { TraceStore } from '#model/trace/store.ts'
 import { unusedBranchId, switchBranch, undoOrRedoEdit } from './edits.ts'
@@ -76,11 +77,11 @@ function reopen(writer: SessionWriter, step: BranchStep): void {
  */
 function isStepDue(step: BranchStep, { id, undo, redo }: Branch): boolean {
   const depthAtStep = step.edits[id]
-  const didBranchExist = depthAtStep !== undefined
-  const areLaterEditsUndone = didBranchExist && undo.length <= depthAtStep
-  const areEarlierEditsRedone = didBranchExist && undo.length >= depthAtStep
-  if (step.to === 'undo') return areLaterEditsUndone
-  if (step.does === 'reopen') return areEarlierEditsRedone || redo.length === 0
+  const redoesCreation = step.to === 'redo' && step.does === 'reopen'
+  if (redoesCreation && redo.length === 0) return true // No edit competes with the step.
+  if (depthAtStep === undefined) return false // The current branch is newer than the step.
+  if (step.to === 'undo') return undo.length <= depthAtStep // All later edits are undone.
+  if (redoesCreation) return undo.length >= depthAtStep // All earlier edits are redone.
   // Redo closes a reopened branch again only while that branch is shown and unchanged.
   return step.branch.id === id && undo.length === depthAtStep
 }

@@ -1,0 +1,100 @@
+/**
+ * Writes the link of the open workspace (a scenario with the user's variants of it) into the browser's history.
+ * `addressBar.ts` decides when. A new entry is added at once; the current one is rewritten at most once a second.
+ *
+ * If the user steps to record 40 and opens another workspace before that is written, `write` first puts `at=40` into
+ * the old entry, so that Back leads there, and then adds the new entry.
+ */
+import type { Session, SessionStore } from '../session/session.ts'
+import { workspaceIdInHistory } from './workspaceAddress.ts'
+import { addressBarFragment, type PlayingLesson } from './writeLink.ts'
+
+/** Safari refuses more than 100 changes of the history in 30 s. */
+const MIN_INTERVAL_MS = 1000
+const DEBOUNCE_MS = 250
+
+export class HistoryWriter {
+  /** Whether the next write adds an entry instead of rewriting the current one. */
+  addsEntry = false
+  private currentEntry = { fragment: '', workspace: '' }
+  private wroteAt = -Infinity
+  private pendingWrite: ReturnType<typeof setTimeout> | undefined
+  /** The write that was pending when the user left a workspace. */
+  private unwritten: { session: Session; lesson: PlayingLesson; addsEntry: boolean } | null = null
+  /** Incremented to cancel a write that is still packing its link. */
+  private generation = 0
+  private readonly store: SessionStore
+  private readonly page: Window
+  private readonly lessonOf: (workspace: string) => PlayingLesson
+
+  constructor(store: SessionStore, page: Window, lessonOf: (workspace: string) => PlayingLesson) {
+    this.store = store
+    this.page = page
+    this.lessonOf = lessonOf
+  }
+
+  schedule(): void {
+    if (this.pendingWrite !== undefined && !this.addsEntry) return
+    clearTimeout(this.pendingWrite)
+    const delayMs = Math.max(DEBOUNCE_MS, this.wroteAt + MIN_INTERVAL_MS - this.page.performance.now())
+    this.pendingWrite = setTimeout(() => void this.write(), this.addsEntry ? 0 : delayMs)
+  }
+
+  stop(): void {
+    clearTimeout(this.pendingWrite)
+  }
+
+  onWorkspaceLeft(session: Session): void {
+    if (this.pendingWrite === undefined || session.branchIds.length === 0) return
+    this.unwritten ??= { session, lesson: this.lessonOf(session.workspace), addsEntry: this.addsEntry }
+  }
+
+  /** Adopts the entry that Back or Forward has led to. Returns false if it is the current one. */
+  adoptBrowserEntry(): boolean {
+    const fragment = this.page.location.hash
+    const workspace = workspaceIdInHistory(this.page.history.state)
+    if (this.isCurrent(fragment, workspace ?? this.currentEntry.workspace)) return false
+    this.generation += 1
+    this.unwritten = null
+    this.currentEntry = { fragment, workspace: workspace ?? '' }
+    return true
+  }
+
+  /** Stores the workspace that was opened from the current entry, and that therefore needs no new one. */
+  setEntryWorkspace(workspace: string): void {
+    this.addsEntry = false
+    this.currentEntry.workspace = workspace
+    this.page.history.replaceState({ workspace }, '')
+  }
+
+  private isCurrent(fragment: string, workspace: string): boolean {
+    return fragment === this.currentEntry.fragment && workspace === this.currentEntry.workspace
+  }
+
+  private async write(): Promise<void> {
+    this.pendingWrite = undefined
+    this.generation += 1
+    const { generation, unwritten } = this
+    const session = this.store.getState()
+    if (session.opening) return this.schedule() // The run has no records yet.
+    if (unwritten) {
+      this.unwritten = null
+      const oldFragment = await addressBarFragment(unwritten.session, unwritten.lesson)
+      if (generation !== this.generation) return
+      if (oldFragment !== null) this.writeEntry(oldFragment, unwritten.session.workspace, unwritten.addsEntry)
+      this.addsEntry = true // The open workspace follows in an entry of its own.
+    }
+    const fragment = await addressBarFragment(session, this.lessonOf(session.workspace))
+    if (generation !== this.generation || fragment === null) return
+    if (!this.isCurrent(fragment, session.workspace)) this.writeEntry(fragment, session.workspace, this.addsEntry)
+  }
+
+  private writeEntry(fragment: string, workspace: string, addsEntry: boolean): void {
+    const { history, performance } = this.page
+    if (addsEntry && fragment !== this.currentEntry.fragment) history.pushState({ workspace }, '', fragment)
+    else history.replaceState({ workspace }, '', fragment)
+    this.wroteAt = performance.now()
+    this.addsEntry = false
+    this.currentEntry = { fragment, workspace }
+  }
+}
