@@ -38,6 +38,7 @@ function bufferTypeAhead({ panels }: App, event: KeyboardEvent): boolean {
   const key = event.key === 'Enter' && isPalette ? ENTER : event.key
   if (key.length !== 1 || event.ctrlKey || event.metaKey || event.altKey) return false
   const isSearchLoading = find.open && !document.querySelector('search')
+  // The palette's `about` is its initial query.
   if (isPalette) panels.setState({ dialog: { ...dialog, about: (dialog.about ?? '') + key } })
   else if (isSearchLoading) panels.setState({ find: { open: true, text: find.text + key } })
   return isPalette || isSearchLoading
@@ -46,10 +47,6 @@ function bufferTypeAhead({ panels }: App, event: KeyboardEvent): boolean {
 /** In comparison mode, commands for the selection act on the focused side. */
 function targetApp(app: App, { id }: Command): App {
   return SELECTION_COMMANDS.has(id) ? (comparisonStore.getState().appWithSelection?.() ?? app) : app
-}
-
-function isDialogRendered(): boolean {
-  return document.querySelector('[role=dialog]') !== null
 }
 
 /** Maximum time between the two keys of a sequence. */
@@ -63,10 +60,10 @@ class KeySequence {
 
   commandFor(app: App, chords: readonly string[], timeMs: number): Command | 'awaitsSecondKey' | null {
     if (chords.some((chord) => MODIFIERS.has(chord))) return null
-    const first =
-      this.firstPress !== null && timeMs - this.firstPress.timeMs < SEQUENCE_TIMEOUT_MS ? this.firstPress.key : null
+    const { firstPress } = this
     this.firstPress = null
-    const sequences = first === null ? [] : chords.map((chord) => `${first} ${chord}`)
+    const isSecondKey = firstPress !== null && timeMs - firstPress.timeMs < SEQUENCE_TIMEOUT_MS
+    const sequences = isSecondKey ? chords.map((chord) => `${firstPress.key} ${chord}`) : []
     const completed = commandForChords(app, sequences)
     if (completed) return completed
     const key = sequencePrefixOf(app, chords)
@@ -85,13 +82,15 @@ export function useKeys(): void {
     if (isHandledByElement(target, event)) return
     if (bufferTypeAhead(app, event)) return event.preventDefault()
     const chords = chordsOf(event)
-    const isDialogOpen = app.panels.getState().dialog !== null
     const command = sequence.commandFor(app, chords, event.timeStamp)
     if (!command) return
-    if (command === 'awaitsSecondKey') return isDialogOpen ? undefined : event.preventDefault()
-    // An open dialog handles Esc itself; a dialog that is still loading is cancelled here.
-    if (isDialogOpen && command.id === 'escape') return isDialogRendered() ? undefined : closeDialog(app.panels)
-    if (isDialogOpen && chords.some(isSingleKey)) return
+    if (app.panels.getState().dialog !== null) {
+      if (command === 'awaitsSecondKey') return
+      // An open dialog handles Esc itself; a dialog that is still loading is cancelled here.
+      if (command.id === 'escape' && !document.querySelector('[role=dialog]')) closeDialog(app.panels)
+      if (command.id === 'escape' || chords.some(isSingleKey)) return
+    }
+    if (command === 'awaitsSecondKey') return event.preventDefault()
     // The browser also uses Esc, to close its own layers.
     if (command.id !== 'escape') event.preventDefault()
     const commandApp = targetApp(app, command)

@@ -8,10 +8,11 @@
  *     │││││           ││          where the map is stacked above the sequence diagram, quotes stand between the
  *     master ═══════ agent        two columns.
  */
+import { clamp } from '#base/clamp.ts'
 import type { StoryMessage } from '#derive/story/messages.ts'
 import { arrow, type Arrow } from '../diagram/arrow.ts'
 import { type SvgNode, svgNode } from '../diagram/nodes.ts'
-import type { StoryLayout } from './places.ts'
+import type { Bounds, StoryLayout } from './places.ts'
 import { widthOf } from '../widgets/textWidth.ts'
 import { trackWidth, trackEnds } from './tracks.ts'
 
@@ -67,48 +68,47 @@ const OUTER_TRACK = { aboveScheduler: 1.36, aboveMaster: 2 }
 /** Minimum distance between two columns at which a text between them does not cover the first column's tracks. */
 const MIN_COLUMN_GAP = 130
 
-/** Text position on a stacked map: between the columns, just above the middle of its track. */
-function stackedQuotePosition(message: StoryMessage, layout: StoryLayout): TextPosition {
-  const { master, agent } = layout.boxes
-  const { x1, y1, x2, y2 } = trackEnds(message, layout)
+const middleX = ({ left, right }: Bounds): number => (left + right) / 2
+const isInRightColumn = ({ from, to }: StoryMessage): boolean => from === 'executor' || to === 'executor'
+
+function quotePosition(message: StoryMessage, layout: StoryLayout): TextPosition {
+  const { x1, x2 } = trackEnds(message, layout)
   const isHorizontal = x1 !== x2
-  if (isHorizontal) {
-    const isBelow = x2 < x1 || agent.left - master.right < MIN_COLUMN_GAP
-    const y = isBelow ? agent.bottom + STACKED.belowBox : agent.top - STACKED.aboveBox
-    return { x: (x1 + x2) / 2, y, anchor: 'middle' }
-  }
-  const y = (y1 + y2) / 2 - STACKED.aboveMiddle
-  const trackPx = trackWidth(master)
-  const minX = (master.left + master.right) / 2 + OUTER_TRACK.aboveMaster * trackPx + STACKED.besideTracks
-  const maxX = (agent.left + agent.right) / 2 - trackPx - STACKED.besideTracks
-  const isInRightColumn = message.from === 'executor' || message.to === 'executor'
-  return isInRightColumn
-    ? { x: maxX, y, anchor: 'end', maxWidth: maxX - minX }
-    : { x: Math.max(minX, Math.min(master.right, maxX - MIN_COLUMN_GAP)), y, anchor: 'start', maxWidth: maxX - minX }
+  if (isHorizontal) return { x: (x1 + x2) / 2, y: horizontalQuoteY(message, layout), anchor: 'middle' }
+  return layout.isStacked ? betweenColumns(message, layout) : besideBundle(message, layout)
 }
 
-/** Text position of a message: next to its track, on the side with more room. */
-function quotePosition(message: StoryMessage, layout: StoryLayout): TextPosition {
-  if (layout.isStacked) return stackedQuotePosition(message, layout)
-  const { client, scheduler, agent, executor } = layout.boxes
-  const { x1, y1, x2, y2 } = trackEnds(message, layout)
+/** Between master and agent, the launch is quoted above the two tracks if there is room, and the report below them. */
+function horizontalQuoteY(message: StoryMessage, layout: StoryLayout): number {
+  const { master, agent } = layout.boxes
+  const isReport = message.to === 'master'
+  if (!layout.isStacked) return isReport ? trackEnds(message, layout).y1 + WIDE.belowStart : agent.top - WIDE.aboveBox
+  const isBelow = isReport || agent.left - master.right < MIN_COLUMN_GAP
+  return isBelow ? agent.bottom + STACKED.belowBox : agent.top - STACKED.aboveBox
+}
+
+/** For a vertical track on a stacked map: just above the track's middle, aligned towards its column. */
+function betweenColumns(message: StoryMessage, layout: StoryLayout): TextPosition {
+  const { master, agent } = layout.boxes
+  const { y1, y2 } = trackEnds(message, layout)
+  const y = (y1 + y2) / 2 - STACKED.aboveMiddle
+  const minX = middleX(master) + OUTER_TRACK.aboveMaster * trackWidth(master) + STACKED.besideTracks
+  const maxX = middleX(agent) - trackWidth(master) - STACKED.besideTracks
+  if (isInRightColumn(message)) return { x: maxX, y, anchor: 'end', maxWidth: maxX - minX }
+  return { x: clamp(master.right, minX, maxX - MIN_COLUMN_GAP), y, anchor: 'start', maxWidth: maxX - minX }
+}
+
+/** For a vertical track on a wide map: offers and the executor's messages left of their bundle, others right of it. */
+function besideBundle(message: StoryMessage, layout: StoryLayout): TextPosition {
+  const { client, scheduler, executor } = layout.boxes
+  const { y1, y2 } = trackEnds(message, layout)
   const trackPx = trackWidth(client)
-  const leftColumnX = (client.left + client.right) / 2
-  const isHorizontal = x1 !== x2
-  if (isHorizontal) {
-    // The report to the master has the lower of two horizontal tracks, so its text stands below them.
-    const y = x2 < x1 ? y1 + WIDE.belowStart : agent.top - WIDE.aboveBox
-    return { x: (x1 + x2) / 2, y, anchor: 'middle' }
-  }
-  const upper = Math.min(y1, y2)
-  const isAboveScheduler = upper < scheduler.top
-  const y = isAboveScheduler ? (y1 + y2) / 2 + WIDE.belowMiddle : upper + WIDE.belowStart
-  if (message.from === 'executor' || message.to === 'executor')
-    return { x: (executor.left + executor.right) / 2 - trackPx - WIDE.leftOfTracks, y, anchor: 'end' }
-  if (message.meaning === 'offers')
-    return { x: leftColumnX - OUTER_TRACK.aboveMaster * trackPx - WIDE.leftOfTracks, y, anchor: 'end' }
-  const tracksToClear = isAboveScheduler ? OUTER_TRACK.aboveScheduler : OUTER_TRACK.aboveMaster
-  return { x: leftColumnX + tracksToClear * trackPx + WIDE.rightOfTracks, y, anchor: 'start' }
+  const isAboveScheduler = Math.min(y1, y2) < scheduler.top
+  const y = isAboveScheduler ? (y1 + y2) / 2 + WIDE.belowMiddle : Math.min(y1, y2) + WIDE.belowStart
+  if (isInRightColumn(message)) return { x: middleX(executor) - trackPx - WIDE.leftOfTracks, y, anchor: 'end' }
+  const halfBundlePx = trackPx * (isAboveScheduler ? OUTER_TRACK.aboveScheduler : OUTER_TRACK.aboveMaster)
+  if (message.meaning === 'offers') return { x: middleX(client) - halfBundlePx - WIDE.leftOfTracks, y, anchor: 'end' }
+  return { x: middleX(client) + halfBundlePx + WIDE.rightOfTracks, y, anchor: 'start' }
 }
 
 /** Whether the texts of two messages have the same position. */

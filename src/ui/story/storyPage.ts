@@ -2,6 +2,8 @@
  * Controller of the landing page, which has three phases. `opening` loops an animation over a map of component boxes.
  * `told` explains one launch message by message, on a card; `state.n` is that message's number, from 1. `end` shows the
  * whole launch. `narrated` are the twelve explained messages. `laterUpdates` report TASK_RUNNING and are only animated.
+ * `send` applies an event to the state (`player.ts`), renders it, and schedules the next event. `state.isMoving` is set
+ * while an arrow is animated; the card appears when it has arrived.
  */
 import { FIRST_MESSAGE, type StoryMessage, storyOf } from '#derive/story/messages.ts'
 import type { LabHandover } from '#store/session/handover.ts'
@@ -40,14 +42,14 @@ export class StoryPage {
   words: StoryWords
   narrated: readonly StoryMessage[] = [FIRST_MESSAGE]
   private laterUpdates: readonly StoryMessage[] = []
+  /** The opening's newest message; the index is -1 before the first. */
   private loopView: LoopView = { index: -1, hasLastArrived: false }
-  private timer: ReturnType<typeof setTimeout> | null = null
+  private timer: ReturnType<typeof setTimeout> | undefined
   /** Whether the map (component boxes) is sliding from the opening's layout to the story's; it has no arrows then. */
   private isGliding = false
   private readonly loop: Loop
   readonly host: HTMLElement
   readonly run: StoryRun
-  /** Whether the user prefers reduced motion. */
   private readonly isMotionReduced: boolean
 
   constructor(host: HTMLElement, run: StoryRun, lang: Lang, isMotionReduced: boolean) {
@@ -115,7 +117,7 @@ export class StoryPage {
 
   /** Schedules a message's arrival or, while playing, the next message after the sentence's reading time. */
   private scheduleNext(): void {
-    if (this.timer !== null) clearTimeout(this.timer)
+    clearTimeout(this.timer)
     const { phase, isMoving, isPlaying, n } = this.state
     const after = (ms: number, event: StoryEvent): void => {
       this.timer = setTimeout(() => this.send(event), ms)
@@ -167,14 +169,21 @@ export class StoryPage {
     return stepPicture({ narrated, grid, n, isMoving, laterUpdates }, layout, words, place)
   }
 
+  /** The newest message on the screen, and all messages that have arrived (`past`). */
+  private progress() {
+    const { state, loopView, narrated } = this
+    const storyView = { index: state.n - 1, hasLastArrived: !state.isMoving || state.phase === 'end' }
+    const { index, hasLastArrived } = state.phase === 'opening' ? loopView : storyView
+    return {
+      currentMessage: narrated[index],
+      past: narrated.filter((_, i) => (hasLastArrived ? i <= index : i < index)),
+    }
+  }
+
   private writeBoxes(): void {
-    const { host, state, narrated } = this
-    const isOpening = state.phase === 'opening'
-    const currentIndex = isOpening ? this.loopView.index : state.n - 1
-    const hasCurrentArrived = isOpening ? this.loopView.hasLastArrived : !state.isMoving || state.phase === 'end'
-    const past = narrated.slice(0, hasCurrentArrived ? currentIndex + 1 : Math.max(0, currentIndex))
-    const texts = boxTexts({ trace: this.run.trace, past, isOpening }, this.words)
-    const currentMessage = narrated[currentIndex]
+    const { host, state } = this
+    const { currentMessage, past } = this.progress()
+    const texts = boxTexts({ trace: this.run.trace, past, isOpening: state.phase === 'opening' }, this.words)
     for (const box of host.querySelectorAll<HTMLElement>('.box')) {
       const text = find(box, 'small')
       // In story.html, `data-at` names the component that a box's text is about.
@@ -189,10 +198,9 @@ export class StoryPage {
     }
   }
 
-  /** Stops all timers. */
   stopTimers(): void {
     this.loop.stop()
-    if (this.timer !== null) clearTimeout(this.timer)
+    clearTimeout(this.timer)
   }
 
   /** The trace record at which the full simulator (the lab) should open; empty during the opening. */

@@ -1,4 +1,8 @@
-/** The translated texts of the landing page's guided tour (the story), which explains one launch message by message. */
+/**
+ * The translated texts of the landing page's guided tour (the story), which explains one launch message by message.
+ * A message's `meaning` is a verb such as `offers`. Its texts have keys such as `tell.offers`, with these prefixes:
+ * `tell` is the narrator's sentence, `said` the sender's quote, `means` the arrow's label, `brief` its short form.
+ */
 import { STEP_TEXTS } from '#content/locales/features/steps.ts'
 import { STORY_TEXTS } from '#content/locales/features/story.ts'
 import { UNIT_TEXTS } from '#content/locales/features/units.ts'
@@ -37,13 +41,12 @@ export function storyWords(lang: Lang) {
     key === 'language' ? LANGUAGES[nextLang(lang)].name : texts.maybe(key, params, key)
   const units = wordsFor(lang, UNIT_TEXTS)
   const cpus = (count: number): string => amountText(units, 'cpus', count)
-  const amount = ({ cpus: count, memMb }: CpusAndMemory): string => cpusAndMemoryText(units, count, memMb)
+  const amount = (size: CpusAndMemory): string => cpusAndMemoryText(units, size.cpus, size.memMb)
   const paramsOf = (message: StoryMessage): Params => ({
     ...(message.app && { app: message.app }),
     ...(message.state && { state: say(`state.${stateOf(message)}`) }),
     ...(message.offered && { cpus: cpus(message.offered.cpus), amount: amount(message.offered) }),
   })
-  // `said`: the sender's quote. `means`: the arrow's label. `brief`: its short form.
   const meaningText = (kind: 'said' | 'means' | 'brief', message: StoryMessage): string =>
     say(`${kind}.${keySuffix(message)}` as StoryKey, paramsOf(message))
   return {

@@ -1,7 +1,9 @@
 /**
  * The landing page's final sequence diagram of a whole launch, with brackets for offer, decision, launch and report.
  * `narrated`: the messages that were explained; `laterUpdates`: the reports of TASK_RUNNING.
- * Labels stand above their arrows. In the tight layout, for small areas and low rows, they stand right of the lanes.
+ *
+ *     roomy:  │  2 offer  │ ┐ Offer        tight, for small areas:  │◀──────│  2 offer  ] Offer
+ *             │◀──────────│ ┘                                     start    end labelX   bracketX
  */
 import { bracketsOf, type Bracket } from '#derive/story/brackets.ts'
 import type { StoryMessage } from '#derive/story/messages.ts'
@@ -23,9 +25,17 @@ const TIGHT = { headY: 8, headStagger: 14, lifeTop: 36, radius: 9, bracketWidth:
 const MIN_ROOMY_PX = { width: 640, height: 520, row: 34 }
 const ROWS_PX = { smallArea: { firstY: 60, maxHeight: 40 }, largeArea: { firstY: 70, maxHeight: 43 } }
 const BELOW_LAST_ROW_PX = 14
+/** A bracket overhangs its first and last row, but keeps a clearance from the middle between two rows. */
 const BRACKET_PX = { afterLanes: 34, maxOverhang: 13, clearance: 4, textLine: 18, baseline: 5 }
-
+/** Extra space that separates the phases of the launch, in row heights. */
 const GAP_ROWS = { beforeRequest: 0.36, beforeReport: 0.2 }
+/** Gaps around a label in the tight layout, where labels stand to the right of the lanes, px. */
+const SIDE_LABEL = { beforeBracket: 10, afterLane: 16, afterNumber: 5 }
+
+/** Labels of the brackets; in the tight layout, both decisions have the same label. */
+const BRACKET_LABELS = ['bracket.offer', 'bracket.no', 'bracket.yes', 'bracket.launch', 'bracket.report'] as const
+const SHORT_BRACKET_LABELS = ['bracket.offer', 'bracket.decision', 'bracket.launch', 'bracket.report'] as const
+const SUBTITLES: Readonly<Record<string, StoryKey>> = { launch: 'bracket.launch.by', report: 'bracket.report.twice' }
 
 export function wholePicture(
   narrated: readonly StoryMessage[],
@@ -59,20 +69,12 @@ function cumulativeGaps(messages: readonly StoryMessage[]): readonly number[] {
   })
 }
 
-/** Gaps around a label in the tight layout, where labels stand to the right of the lanes, px. */
-const SIDE_LABEL = { beforeBracket: 10, afterLane: 16, afterNumber: 5 }
-
 /** Width of the widest text, px. */
 function widest(texts: readonly string[], font: string): number {
   return Math.max(...texts.map((text) => widthOf(text, font)))
 }
 
-/** Labels of the brackets; in the tight layout, both decisions have the same label. */
-const BRACKET_LABELS = ['bracket.offer', 'bracket.no', 'bracket.yes', 'bracket.launch', 'bracket.report'] as const
-const SHORT_BRACKET_LABELS = ['bracket.offer', 'bracket.decision', 'bracket.launch', 'bracket.report'] as const
-const SUBTITLES: Readonly<Record<string, StoryKey>> = { launch: 'bracket.launch.by', report: 'bracket.report.twice' }
-
-/** The x of the first and last lane (`start`, `end`), labels and brackets, depending on the widths of their texts. */
+/** Works from the right: brackets and side labels take the width of their texts, and the lanes get the rest. */
 function columnsOf({ left, right }: Bounds, isTight: boolean, messages: readonly StoryMessage[], words: StoryWords) {
   const { say, labelFor } = words
   const start = left + headWidth('client', isTight, words) / 2

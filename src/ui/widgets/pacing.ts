@@ -1,11 +1,15 @@
-/** Throttles the updates of panels while the cursor moves, so that the diagram drops no frames. Used by moment.ts. */
+/**
+ * Throttles the updates of panels while the playback cursor moves, so that the diagram drops no frames. Each panel has
+ * - an `UpdateThrottle`, which times its renders: a light panel updates a few times a second, a heavy one less often;
+ * - a `SeekTracker`, which decides whether a seek (a jump of the cursor) is throttled too, or shown at once.
+ */
 
-/** A seek is a jump of the cursor. `drag`: a series of seeks, by the slider or a held key. */
+/** `drag`: a series of seeks, by the slider or a held key. */
 type Movement = 'play' | 'drag'
 
-/** After this long without a move the cursor rests. */
+/** A drag that pauses for this long updates the panel, even if no update is due. */
 const REST_MS = 120
-/** Moves that are further apart are single steps. */
+/** If playback's moves are further apart than this, a heavy panel is treated as a light one. */
 const STEP_MS = 400
 /** Interval of a panel's updates while the cursor moves. */
 const EVERY_MS = { play: 240, drag: 120 }
@@ -53,8 +57,7 @@ export class UpdateThrottle {
 
   /** Each move restarts the timer, so that it fires when the update is due or when the drag rests. */
   private scheduleWhileDragging(now: number, isHeavy: boolean): void {
-    const isOverdue = this.dueAt !== null && this.dueAt <= now
-    if (isOverdue) return
+    if (this.dueAt !== null && this.dueAt <= now) return // The timer is about to fire.
     this.dueAt ??= this.nextUpdateTime('drag', now, isHeavy)
     clearTimeout(this.timer)
     this.timer = setTimeout(() => this.renderAndMeasure(), Math.min(this.dueAt - now, REST_MS))

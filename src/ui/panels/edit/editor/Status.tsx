@@ -23,11 +23,6 @@ const MAX_SHOWN = 5
 /** Pasted texts that the footer names instead of listing their errors. `foreign`: a format that is not a scenario. */
 const IMPORT_KINDS: readonly Recognised['kind'][] = ['apps', 'group', 'cluster', 'foreign']
 
-function recogniseImport(text: string): Recognised | null {
-  const recognised = recogniseText(text)
-  return IMPORT_KINDS.includes(recognised.kind) ? recognised : null
-}
-
 function IssueList({ issues }: { readonly issues: readonly ParseIssue[] }): ReactNode {
   const words = useWords()
   const errors = issues.slice(0, MAX_SHOWN).map((issue) => (
@@ -58,7 +53,8 @@ export function Status({ text, document, issues, write, discard, isCodeEditor }:
   const { opener } = useApp()
   const { t } = useWords(EDITOR_TEXTS)
   const importText = useWords(IMPORT_TEXTS).t
-  const importCandidate = issues.length > 0 ? recogniseImport(text) : null
+  const recognised = issues.length > 0 ? recogniseText(text) : null
+  const importCandidate = recognised && IMPORT_KINDS.includes(recognised.kind) ? recognised : null
   // Of the foreign formats, only a file of Marathon pods can be run.
   const isUnconvertible = importCandidate?.kind === 'foreign' && !importCandidate.pods
   const verdict = (): string => {

@@ -14,19 +14,10 @@ function childValues(node: Node): readonly Node[] {
   return [...VALUE_NODES].flatMap((name) => node.getChildren(name)).sort((a, b) => a.from - b.from)
 }
 
-function textOf(state: EditorState, { from, to }: Node): string {
-  const raw = state.sliceDoc(from, to)
-  return String(parseOrUndefined(raw) ?? raw.replaceAll('"', ''))
-}
-
 function keyOf(state: EditorState, property: Node): string {
   const name = property.getChild('PropertyName')
-  return name ? textOf(state, name) : ''
-}
-
-function rootOf(state: EditorState): Node | null {
-  const tree = ensureSyntaxTree(state, state.doc.length, MAX_PARSE_MS)
-  return tree ? (childValues(tree.topNode)[0] ?? null) : null
+  const quoted = name ? state.sliceDoc(name.from, name.to) : ''
+  return String(parseOrUndefined(quoted) ?? quoted.replaceAll('"', ''))
 }
 
 /** The item of an array, or the `"key": value` property of an object. A property as `node` stands for its value. */
@@ -38,7 +29,8 @@ function childAt(state: EditorState, node: Node, key: string): Node | undefined 
 
 /** Range of the value that a JSON pointer refers to, or of its closest existing parent. */
 export function rangeOfJsonPointer(state: EditorState, pointer: string): Pick<Node, 'from' | 'to'> {
-  let found = rootOf(state)
+  const tree = ensureSyntaxTree(state, state.doc.length, MAX_PARSE_MS)
+  let found = tree && childValues(tree.topNode)[0]
   if (!found) return { from: 0, to: Math.min(1, state.doc.length) }
   for (const escapedKey of pointer.split('/').slice(1)) {
     if (escapedKey === '') break

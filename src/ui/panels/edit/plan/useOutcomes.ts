@@ -1,8 +1,12 @@
-/** Simulates ahead of the cursor to find out what becomes of each imported app. */
+/**
+ * Simulates ahead of the cursor to find out what becomes of each imported app. The outcomes are read at the horizon: a
+ * minute after the last submit, or when the upgrades end of the running apps that the import has `changed`.
+ */
 import { appsAt } from '#derive/trace/seriesIndex.ts'
 import { historyOf } from '#derive/history/history.ts'
 import { type Upgrade, measureUpgrade } from '#derive/history/service.ts'
 import { type AppState, appStateAt, classifyAppStatus } from '#derive/history/appState.ts'
+import type { TraceStore } from '#model/trace/store.ts'
 import type { ImportPlan } from '#store/links/importPlan.ts'
 import { useEffect } from 'react'
 import { useApp, useGrowingBranch, useSession, useWords } from '../../../widgets/context.ts'
@@ -14,7 +18,9 @@ const HORIZON_MS = 60_000
 const UPGRADE_HORIZON_MS = 900_000
 const RECORDS_AT_ONCE = 20_000
 
-/** The virtual time at which the outcome is read. It moves as the simulation finds that an upgrade starts or ends. */
+const lastRecordMs = (trace: TraceStore): number => trace.at[trace.count - 1] ?? 0
+
+/** The horizon moves as the simulation finds that an upgrade starts or ends. */
 function outcomeHorizonMs(upgrades: readonly (Upgrade | null)[], changedAtMs: number, lastSubmitMs: number): number {
   const upgradeEnds = upgrades.map((upgrade) => {
     if (upgrade === null) return changedAtMs // Not started.
@@ -28,8 +34,8 @@ function outcomeHorizonMs(upgrades: readonly (Upgrade | null)[], changedAtMs: nu
 function useSimulatedUntil(horizon: number): boolean {
   const { opener } = useApp()
   const { trace, halted, revision } = useGrowingBranch()
-  const settled = halted !== null || (trace.at[trace.count - 1] ?? 0) >= horizon
-  // Each move of the cursor replaces the worker's target with a nearer one, so the request is repeated.
+  const settled = halted !== null || lastRecordMs(trace) >= horizon
+  // Asks again when records arrive (`revision`), and when the cursor moves, which resets the worker's target.
   const cursor = useSession((session) => (settled ? null : session.cursor))
   useEffect(() => {
     if (!settled) opener.writer.lookAhead.simulateUpTo(trace.count + RECORDS_AT_ONCE)
@@ -62,7 +68,7 @@ export function useOutcomes({ apps, changed, changedAtMs }: ImportPlan) {
   )
   const horizon = outcomeHorizonMs([...upgrades.values()], changedAtMs, document.actions?.at(-1)?.atMs ?? 0)
   // The worker may be far beyond the horizon; the outcome must not depend on its speed.
-  const at = Math.min(horizon, trace.at[trace.count - 1] ?? 0)
+  const at = Math.min(horizon, lastRecordMs(trace))
   const moment = { trace, scenario, at, ordinal: trace.ordinalAt(at) }
   const states = new Map(appsAt(trace, moment.ordinal).map((app) => [app.point.id, appStateAt(moment, app)]))
   const settled = useSimulatedUntil(horizon)

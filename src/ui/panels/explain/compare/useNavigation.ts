@@ -1,6 +1,7 @@
 /**
  * Steps through the differences of two compared runs, and decides which chapter (an episode, such as a deployment) each
- * diagram has open. A `pair` is the same chapter in both runs. The open pair is the first of these that applies:
+ * diagram has open. A difference is a diagram row that differs between the `left` and the `right` run, or that one
+ * lacks. A `pair` is the same chapter in both runs. The open pair is the first of these that applies:
  * 1. the pair that the user chose, directly or by going to a difference;
  * 2. at the end of the runs, the pair that differs most;
  * 3. the pair at the playback cursor, which is a position in the left run.
@@ -48,16 +49,22 @@ function viewOfDifference(marked: Difference | null, pair: ChapterPair | null): 
   return { marked, openChapterIds }
 }
 
-function viewOfMostDifferent({ mostDifferentPair: pair, differences }: Comparison, cursor: Cursor): View {
-  const past = differences.list.filter(({ atMs }) => atMs <= cursor.at)
-  // A difference can be listed under a pair although its rows lie in a later chapter, such as a relaunch in one run.
-  const marked = pair && past.find((difference) => isInChapter(difference, pair) || difference.pair === pair)
-  return viewOfDifference(marked ?? null, pair)
+/** The view while the user has chosen nothing: rules 2 and 3 above. */
+function defaultView(comparison: Comparison, cursor: Cursor, isAtEnd: boolean): View {
+  const { runs, pairs, differences, mostDifferentPair: pair } = comparison
+  if (isAtEnd) {
+    const past = differences.list.filter(({ atMs }) => atMs <= cursor.at)
+    // A difference can be listed under a pair although its rows lie in a later chapter, such as a relaunch in one run.
+    const marked = pair && past.find((difference) => isInChapter(difference, pair) || difference.pair === pair)
+    return viewOfDifference(marked ?? null, pair)
+  }
+  const chapterAtCursor = runs.left.diagram.openAt(cursor.ordinal)
+  const pairAtCursor = pairs.find(({ left }) => left?.id === chapterAtCursor)
+  return viewOfPair(comparison, pairAtCursor, cursor)
 }
 
-function pairAtCursor({ runs, pairs }: Comparison, cursor: Cursor): ChapterPair | undefined {
-  const openChapterId = runs.left.diagram.openAt(cursor.ordinal)
-  return pairs.find(({ left }) => left?.id === openChapterId)
+function chosenView({ comparison, cursor, pair, difference }: Choice): View {
+  return difference ? viewOfDifference(difference, pair) : viewOfPair(comparison, pair, cursor)
 }
 
 export function useNavigation(comparison: Comparison) {
@@ -67,13 +74,7 @@ export function useNavigation(comparison: Comparison) {
   const [lastChoice, setChoice] = useState<Choice | null>(null)
   const choice = lastChoice?.comparison === comparison && lastChoice.cursor === cursor ? lastChoice : null
   const isAtEnd = cursor.at >= comparison.runs.left.at
-  const currentView = (): View => {
-    if (choice?.difference) return viewOfDifference(choice.difference, choice.pair)
-    if (choice) return viewOfPair(comparison, choice.pair, cursor)
-    if (isAtEnd) return viewOfMostDifferent(comparison, cursor)
-    return viewOfPair(comparison, pairAtCursor(comparison, cursor), cursor)
-  }
-  const { openChapterIds, marked } = currentView()
+  const { openChapterIds, marked } = choice ? chosenView(choice) : defaultView(comparison, cursor, isAtEnd)
   const goTo = (difference: Difference | undefined): void => {
     if (!difference) return
     const target = cursorAt(comparison, difference)

@@ -4,7 +4,7 @@ import { type Launch, launchOfTask, newestLaunch } from '#derive/cluster/launch.
 import { taskMarksAt, tasksOn } from '#derive/cluster/tasks.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import { isTerminal } from '#model/taskState.ts'
-import { isHighlighted } from '#store/session/highlight.ts'
+import { type Highlight, isHighlighted } from '#store/session/highlight.ts'
 import { type ActionDraft, noEffectReason, clusterStatusAt } from '#store/session/possible.ts'
 import { openMachine } from '#store/session/machineChoice.ts'
 import { type CSSProperties, type ReactNode, useEffect, useRef } from 'react'
@@ -159,16 +159,16 @@ function TaskDetails({ moment, launch }: LaunchProps): ReactNode {
 }
 
 /** A chart of the phases of a task's launch. If the user selected the task, its details come first. */
-function Instance({ moment, launch }: LaunchProps): ReactNode {
+function LaunchSection({ moment, launch }: LaunchProps): ReactNode {
   const context = useSceneContext()
   const { t } = context.words
   const { owner, phases, progress } = launch
   const isSelected = context.highlight.task === launch.id
   if (!isSelected && phases.length === 0) return null
-  const isProcess = frameworkKindById(moment.scenario, owner.framework) === 'bcs'
+  const isBcsProcess = frameworkKindById(moment.scenario, owner.framework) === 'bcs'
   const time = phaseTime(context.words, (phases.at(-1)?.toMs ?? 0) - (phases[0]?.fromMs ?? 0))
   const title = t(owner.app === null ? 'selected.task' : 'selected.instance', { name: ownerName(owner) })
-  const layout = (width: number) => phasesScene(launch, { ...context, width }, isProcess)
+  const layout = (width: number) => phasesScene(launch, { ...context, width }, isBcsProcess)
   return (
     <section className={styles.section} aria-label={t('selected.title')}>
       <Head title={isSelected ? title : t(`newest.${progress}`, { time })} isSelected={isSelected} />
@@ -179,15 +179,18 @@ function Instance({ moment, launch }: LaunchProps): ReactNode {
   )
 }
 
+/** The selected task's launch; else the newest of the selected owner (an app or framework), or of `defaultApp`. */
+function launchToShow(moment: TraceMoment, selected: Highlight, defaultApp: Highlight['owner']) {
+  if (selected.owner && selected.task !== null) return launchOfTask(moment, selected.owner.framework, selected.task)
+  const owner = selected.owner ?? defaultApp
+  return owner && newestLaunch(moment, (candidate) => isHighlighted(owner, candidate))
+}
+
 export function Selected(): ReactNode {
   const moment = useShownMoment()
-  const { owner, task, agent } = useSceneContext().highlight
+  const selected = useSceneContext().highlight
   const ownerInDiagram = useStore(useApp().playback.status, (status) => status.owner)
-  const shownOwner = owner ?? (ownerInDiagram?.app ? ownerInDiagram : null)
-  if (agent !== null) return <SelectedAgent moment={moment} id={agent} />
-  const launch =
-    owner && task !== null
-      ? launchOfTask(moment, owner.framework, task)
-      : shownOwner && newestLaunch(moment, (candidate) => isHighlighted(shownOwner, candidate))
-  return launch ? <Instance moment={moment} launch={launch} /> : null
+  if (selected.agent !== null) return <SelectedAgent moment={moment} id={selected.agent} />
+  const launch = launchToShow(moment, selected, ownerInDiagram?.app ? ownerInDiagram : null)
+  return launch ? <LaunchSection moment={moment} launch={launch} /> : null
 }

@@ -1,4 +1,9 @@
-/** Lays out a small cluster as SVG boxes and labels: a card per agent, then the waiting instances at the same scale. */
+/**
+ * Lays out a small cluster as a `Scene` (boxes, labels and a height): a card per agent, then the waiting instances.
+ *
+ *     agent-1            1 CPU, 2 GB free     head: title and summary
+ *     4 CPUs [/web][/web][/db ][         ]    a bar per resource (`measure`), at the same scale in all cards
+ */
 import type { AgentView } from '#derive/cluster/agents.ts'
 import type { Amounts, Measure } from '#derive/cluster/amounts.ts'
 import type { Waiting } from '#derive/cluster/waiting.ts'
@@ -6,7 +11,8 @@ import { ownerKey } from '#derive/trace/owners.ts'
 import { amountText } from '#derive/text/amounts.ts'
 import { max } from 'd3'
 import { textWidth, truncate } from '../../../widgets/textWidth.ts'
-import { barScale, agentBar, type Bar, firstTextThatFits, isDimmed, barSegment, waitingKey } from './bars.ts'
+import { barScale, type Bar, firstTextThatFits, isDimmed, barSegment, waitingKey } from './bars.ts'
+import { agentBar } from './taskBlocks.ts'
 import { amountsText, nonZeroAmountsText, ownerName } from './clusterText.ts'
 import { resourcesToDraw, type ClusterView } from './model.ts'
 import { agentCardNotes, statusTone } from './notes.ts'
@@ -99,7 +105,8 @@ function agentCardScene(view: ClusterView, scales: Scales, agent: AgentView): Sc
   const body = shifted(stackVertically([...rows, stackVertically(lines)], BAR_GAP), 0, HEAD_HEIGHT)
   // Room for one note is always kept, so that the cards do not jump with each offer.
   const height = body.height + (notes.length === 0 ? TEXT_LINE_HEIGHT + BAR_GAP : 0) + BOTTOM_PADDING
-  const title = truncate(id, (width - 3 * CARD_PADDING - textWidth(summary)) / TITLE_WIDTH_FACTOR)
+  const titleRoom = width - textWidth(summary) - 3 * CARD_PADDING // At both edges, and before the summary.
+  const title = truncate(id, titleRoom / TITLE_WIDTH_FACTOR)
   const tone = statusTone(agent.status)
   const labels: Label[] = [
     { key, x: CARD_PADDING, y: HEAD_TEXT_Y, text: title, tone: 'title' },
@@ -108,6 +115,13 @@ function agentCardScene(view: ClusterView, scales: Scales, agent: AgentView): Sc
   ]
   const facts = [amountsText(words, total, [...scales.keys()]), summary, ...notes.map(({ text }) => text)]
   return onCard({ ...body, height, labels }, key, width, { isTrouble: tone === 'trouble' }, agentArea(view, id, facts))
+}
+
+/** A label between a box and the picture's right edge: `text` if it fits, else `shortText`. */
+function labelBeside(key: string, rect: Rect, text: string, shortText: string, rightEdge: number): Label {
+  const x = rect.x + rect.width + LABEL_GAP
+  const fitted = truncate(textWidth(text) <= rightEdge - x ? text : shortText, rightEdge - x)
+  return { key, x, y: rect.y + rect.height / 2, text: fitted, tone: 'strong' }
 }
 
 /** What one waiting instance of an app or framework needs, as bars. A title that does not fit goes beside its bar. */
@@ -121,11 +135,6 @@ function waitingRows(view: ClusterView, scales: Scales, { owner, count, need }: 
     ? words.t('waiting.each', { name: nameWithCount, amount: amountText(words, 'mem', need.mem) })
     : nameWithCount
   const tip = words.t('waiting.described', { name: ownerName(owner), count, need: nonZeroAmountsText(words, need) })
-  const titleBeside = (rect: Rect): Label => {
-    const x = rect.x + rect.width + LABEL_GAP
-    const text = truncate(textWidth(title) <= width - x ? title : nameWithCount, width - x)
-    return { key, x, y: rect.y + rect.height / 2, text, tone: 'strong' }
-  }
   const appearance = { variant: 'pending', color: view.color(owner), isDimmed: isDimmed(view, owner) } as const
   const target = { kind: 'owner', owner } as const
   const rows = barsFor(scales, key, need).map((bar) => {
@@ -135,7 +144,7 @@ function waitingRows(view: ClusterView, scales: Scales, { owner, count, need }: 
     if (bar.measure !== 'cpus') return labelledRow(view, bar, need, [box])
     // Only the CPU bar has the title and an accessible name.
     const row = labelledRow(view, bar, need, [{ ...box, name: tip }])
-    return label ? row : { ...row, labels: [...row.labels, titleBeside(rect)] }
+    return label ? row : { ...row, labels: [...row.labels, labelBeside(key, rect, title, nameWithCount, width)] }
   })
   return stackVertically(isFrameworkQueue ? rows.slice(0, 1) : rows, BAR_GAP)
 }

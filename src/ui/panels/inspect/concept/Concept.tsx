@@ -10,7 +10,6 @@ import { flightsAtCursor } from '#derive/concept/flights.ts'
 import { componentsOf } from '#derive/trace/components.ts'
 import { transcriptOf } from '#derive/panels/transcript.ts'
 import { runCommand } from '#store/commands/commands.ts'
-import { currentBranch } from '#store/session/session.ts'
 import { useMemo, useRef, useState, type ReactNode, type Ref } from 'react'
 import { useSize } from '../../../widgets/useSize.ts'
 import { Button, IconButton } from '../../../widgets/Button.tsx'
@@ -18,7 +17,7 @@ import { useApp, useBranch, useGrowingBranch, useSession, useWords } from '../..
 import { useThrottledCursor } from '../../../widgets/moment.ts'
 import { BoxButton } from './BoxButton.tsx'
 import styles from './concept.module.css'
-import { type FigureContext, useMessageAnimation } from './useMessageAnimation.ts'
+import { useMessageAnimation } from './useMessageAnimation.ts'
 import { dockerTasks, type BoxTextContext } from './words.ts'
 import { roundedSvgPath } from './drawing.ts'
 
@@ -39,16 +38,18 @@ export function Concept(): ReactNode {
     [scenario, columns, expanded],
   )
   const layout = useMemo(() => conceptLayout(components, width, height), [components, width, height])
-  const moment = useThrottledCursor('atOnce')
+  const throttledCursor = useThrottledCursor('atOnce')
   const { trace } = useGrowingBranch()
-  useSession((session) => session.view) // Only to render again when the view's options change.
+  const view = useSession((session) => session.view)
   const loading = useSession((session) => session.opening)
-  const session = app.store.getState()
   // The throttled cursor lags: after a jump back it may point at records that the run no longer has.
-  const ordinal = Math.min(moment.ordinal, session.cursor.ordinal)
+  const { cursor: exactCursor } = app.store.getState()
+  const ordinal = Math.min(throttledCursor.ordinal, exactCursor.ordinal)
+  // What the names of the boxes and messages depend on.
   const naming: BoxTextContext = { words, scenario, docker: dockerTasks(trace, ordinal) }
-  const states = boxStates({ trace, scenario, ordinal, at: moment.at }, components)
+  const states = boxStates({ trace, scenario, ordinal, at: throttledCursor.at }, components)
   const { arrowLayer, labelLayer } = useMessageAnimation({ components, layout, naming })
+  const { more: undrawnMessages } = flightsAtCursor(transcriptOf(trace, scenario, view), components, exactCursor)
   const onExpand = (group: Group): void => setExpanded([...expanded, group])
   return (
     <section
@@ -68,7 +69,10 @@ export function Concept(): ReactNode {
           <section className={styles.chips} aria-label={t('concept.messages')} ref={labelLayer} />
         </div>
       </div>
-      <Notes naming={naming} components={components} />
+      <div className={styles.now}>
+        {undrawnMessages > 0 ? <small>{t('concept.more', { count: undrawnMessages })}</small> : null}
+        {naming.docker.size > 0 ? <small>{t('concept.note')}</small> : null}
+      </div>
       <div className={styles.buttons}>
         {expanded.length > 0 ? <Button onClick={() => setExpanded([])}>{t('concept.fold')}</Button> : null}
         <IconButton icon="cross" label={t('concept.close')} onClick={() => runCommand(app, 'nextView')} />
@@ -109,18 +113,5 @@ function Background({ layout, arrowLayer }: { layout: ConceptLayout; arrowLayer:
         <g ref={arrowLayer} />
       </svg>
     </>
-  )
-}
-
-/** Notes below the figure about what it leaves out. */
-function Notes({ naming: { words, docker }, components }: Omit<FigureContext, 'layout'>): ReactNode {
-  const session = useApp().store.getState()
-  const { trace, scenario } = currentBranch(session)
-  const { more } = flightsAtCursor(transcriptOf(trace, scenario, session.view), components, session.cursor)
-  return (
-    <div className={styles.now}>
-      {more > 0 ? <small>{words.t('concept.more', { count: more })}</small> : null}
-      {docker.size > 0 ? <small>{words.t('concept.note')}</small> : null}
-    </div>
   )
 }

@@ -69,9 +69,6 @@ function Row({ table, index, topPx, isSelected, isAtCursor, isTabStop, onKeyDown
   )
 }
 
-/** Number of rows that Page Up and Page Down move by. */
-const PAGE = 10
-
 /** Scrolls to the active row (the selected one, else the cursor's) when it changes. */
 function useScrolledTo(list: RefObject<HTMLDivElement | null>, activeRow: number, count: number): void {
   const scrolledRow = useRef(-1)
@@ -84,14 +81,8 @@ function useScrolledTo(list: RefObject<HTMLDivElement | null>, activeRow: number
   }, [list, activeRow, count])
 }
 
-const MOVES: Readonly<Record<string, (row: number, count: number) => number>> = {
-  ArrowDown: (row) => row + 1,
-  ArrowUp: (row) => row - 1,
-  PageDown: (row) => row + PAGE,
-  PageUp: (row) => row - PAGE,
-  Home: () => 0,
-  End: (_, count) => count - 1,
-}
+/** The number of rows by which each key moves. */
+const MOVES = { ArrowDown: 1, ArrowUp: -1, PageDown: 10, PageUp: -10, End: Infinity, Home: -Infinity }
 
 /** Keyboard navigation: arrows, Home, End and page keys select a row and focus it; Enter moves the cursor there. */
 function useKeys(list: RefObject<HTMLDivElement | null>, table: Table, activeRow: number) {
@@ -105,16 +96,14 @@ function useKeys(list: RefObject<HTMLDivElement | null>, table: Table, activeRow
     button.focus({ preventScroll: true })
   })
   return (event: KeyboardEvent): void => {
-    const move = MOVES[event.key]
+    const move: number | undefined = MOVES[event.key as keyof typeof MOVES]
     if (event.altKey || event.ctrlKey || event.metaKey || event.shiftKey) return
     if ((!move && event.key !== 'Enter') || table.length === 0) return
     event.preventDefault()
     event.stopPropagation()
-    if (move) {
-      wantsFocus.current = true
-      const to = clamp(move(activeRow, table.length), 0, table.length - 1)
-      intents.select({ kind: 'record', ordinal: table.ordinals.at(to) })
-    } else if (activeRow >= 0) playback.jumpToRecord(table.ordinals.at(activeRow))
+    if (!move) return playback.jumpToRecord(table.ordinals.at(activeRow))
+    wantsFocus.current = true
+    intents.select({ kind: 'record', ordinal: table.ordinals.at(clamp(activeRow + move, 0, table.length - 1)) })
   }
 }
 

@@ -24,6 +24,8 @@ interface Help {
   readonly text: LessonText
 }
 
+const REVEAL_LABELS = { hint: 'goal.hint', cause: 'goal.showCause', solution: 'goal.watch' } as const
+
 /** The help of a goal in the order in which it is revealed. */
 function helpOf({ hints = [], cause, solution }: Goal): readonly Help[] {
   return [
@@ -111,13 +113,27 @@ function useOpeningFocus(lesson: Lesson): Ref<HTMLDivElement> {
   return panel
 }
 
-/** The help on the card: what was revealed, or only the cause once the goal is reached. */
-function useShownHelp(goal: Goal, revealedCount: number, isSolved: boolean): readonly Help[] {
-  const shown = helpOf(goal).filter(({ kind }, i) => (isSolved ? kind === 'cause' : i < revealedCount))
+/** Reveals the help piece by piece. `shown` is what was revealed, or only the cause once the goal is reached. */
+function useHelp(goal: Goal, isSolved: boolean, openSolution: () => boolean) {
+  const { t } = useWords(CHALLENGE_TEXTS)
+  const [revealedCount, setRevealedCount] = useState(() => revealedHelp(goal))
+  const [isSolutionInvalid, setSolutionInvalid] = useState(false)
+  const all = helpOf(goal)
+  const shown = all.filter(({ kind }, i) => (isSolved ? kind === 'cause' : i < revealedCount))
   const hasCause = shown.some(({ kind }) => kind === 'cause')
   // Tells other panels that the cause is revealed. `true` replaces the state instead of merging it.
   useEffect(() => explainedGoal.setState(hasCause ? goal : null, true), [goal, hasCause])
-  return shown
+
+  // When all is revealed, the solution can be watched again.
+  const next = all[revealedCount] ?? all.find(({ kind }) => kind === 'solution')
+  const revealNext = (): void => {
+    const count = Math.min(revealedCount + 1, all.length)
+    setRevealedCount(count)
+    saveRevealedHelp(goal, count)
+    if (next?.kind === 'solution') setSolutionInvalid(!openSolution())
+  }
+  const nextLabel = next && t(REVEAL_LABELS[next.kind], { n: revealedCount + 1, total: goal.hints?.length ?? 0 })
+  return { shown, nextLabel, revealNext, isSolutionInvalid }
 }
 
 /** `children`: the text of the lesson page that sets the goal. */
@@ -127,27 +143,14 @@ export function GoalPanel({ lesson, goal, children }: GoalProps & { readonly chi
   const openSolution = useSampleSolution({ lesson, goal }, attempt)
   const panel = useOpeningFocus(lesson)
   const canUndo = useSession((session) => canUndoOrRedo(session, 'undo'))
-  const [revealedCount, setRevealedCount] = useState(() => revealedHelp(goal))
-  const [isSolutionInvalid, setSolutionInvalid] = useState(false)
   const { outcome, verdict } = attempt
-  const help = helpOf(goal)
-  const shown = useShownHelp(goal, revealedCount, outcome === 'solved')
-  // The solution can be watched again.
-  const nextHelp = help[revealedCount] ?? help.find(({ kind }) => kind === 'solution')
-  const reveal = (): void => {
-    const count = Math.min(revealedCount + 1, help.length)
-    setRevealedCount(count)
-    saveRevealedHelp(goal, count)
-    if (nextHelp?.kind === 'solution') setSolutionInvalid(!openSolution())
-  }
-  const labels = { cause: t('goal.showCause'), solution: t('goal.watch') }
-  const hint = t('goal.hint', { n: revealedCount + 1, total: goal.hints?.length ?? 0 })
+  const help = useHelp(goal, outcome === 'solved', openSolution)
   return (
     <div ref={panel} tabIndex={-1} className={styles.goal}>
       <div className={styles.story}>
         {children}
-        <HelpList shown={shown} />
-        {isSolutionInvalid ? <p role="alert">{t('goal.badSolution')}</p> : null}
+        <HelpList shown={help.shown} />
+        {help.isSolutionInvalid ? <p role="alert">{t('goal.badSolution')}</p> : null}
       </div>
       <div className={styles.judged}>
         <Status {...attempt} />
@@ -166,8 +169,8 @@ export function GoalPanel({ lesson, goal, children }: GoalProps & { readonly chi
             <CommandButton id="editor" variant="outline">
               {t('goal.edit')}
             </CommandButton>
-            {nextHelp && outcome !== 'watched' ? (
-              <Button onClick={reveal}>{nextHelp.kind === 'hint' ? hint : labels[nextHelp.kind]}</Button>
+            {help.nextLabel && outcome !== 'watched' ? (
+              <Button onClick={help.revealNext}>{help.nextLabel}</Button>
             ) : null}
           </>
         )}

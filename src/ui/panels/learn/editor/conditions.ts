@@ -15,6 +15,7 @@ interface ConditionFields {
   /** The name may be left out, which means any app. */
   readonly isOptional?: true
   readonly hasCount?: true
+  /** The key of its time: a deadline, or the time from which it must hold. */
   readonly time: 'byMs' | 'fromMs'
 }
 
@@ -39,17 +40,13 @@ export function namesInRun({ trace, scenario }: Run): RunNames {
   }
 }
 
-/** A new condition. Its name and count are taken from `preset` where given. */
+/** A condition such as `{ kind: 'instances', app: '/web', count: 1 }`. `preset` overrides its name and count. */
 export function newCondition(kind: ConditionKind, names: RunNames, preset: object = {}): GoalCondition {
   const { about, isOptional, hasCount } = CONDITION_FIELDS[kind]
   const values: Partial<Record<string, unknown>> = preset
-  const defaultName = about && !isOptional ? (names[about][0] ?? '') : null
-  const name = about && (values[about] ?? defaultName)
-  return {
-    kind,
-    ...(about && name !== null ? { [about]: name } : {}),
-    ...(hasCount ? { count: values['count'] ?? 1 } : {}),
-  } as GoalCondition
+  const count = hasCount && { count: values['count'] ?? 1 }
+  if (about === null || (isOptional && values[about] === undefined)) return { kind, ...count } as GoalCondition
+  return { kind, [about]: values[about] ?? names[about][0] ?? '', ...count } as GoalCondition
 }
 
 /** A goal about `subject` (what the lesson highlights), or else about the newest app or the first framework. */

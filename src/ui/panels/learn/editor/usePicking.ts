@@ -42,14 +42,18 @@ function pick(app: App, subject: Subject | null, press: Press, rowEnd?: number):
   const { draft, part, run } = editor.getState()
   // Picking is off while the author records a solution or previews the lesson.
   if (!draft || run === 'solution' || run === 'detached') return
-  const session = app.store.getState()
-  const { cursor } = session
-  const { trace } = currentBranch(session)
+  const { cursor } = app.store.getState()
+  const { trace } = currentBranch(app.store.getState())
+  const isCursorPastRow = rowEnd !== undefined && rowEnd < cursor.ordinal
   const isAtPart = part !== null && stopOfPart(draft.lesson, trace, part)?.ordinal === cursor.ordinal
-  const keptSubjects = isAtPart ? subjectsToKeep(subjectsOf(draft.lesson.parts[part]), press) : []
-  const rewindsToRow = keptSubjects.length === 0 && rowEnd !== undefined && rowEnd < cursor.ordinal
+  if (!subject || !isAtPart) {
+    if (isCursorPastRow) app.playback.jumpToRecord(rowEnd)
+    return editor.setState({ pickedSubject: subject })
+  }
+
+  const keptSubjects = subjectsToKeep(subjectsOf(draft.lesson.parts[part]), press)
+  const rewindsToRow = isCursorPastRow && keptSubjects.length === 0
   if (rewindsToRow) app.playback.jumpToRecord(rowEnd)
-  if (!subject || !isAtPart) return editor.setState({ pickedSubject: subject })
   const subjects = [...keptSubjects.filter((kept) => subjectKey(kept) !== subjectKey(subject)), subject]
   changeLesson(app, (lesson) => {
     const moved = rewindsToRow ? withMomentAndView(lesson, part, currentMomentAndView(app.store.getState())) : lesson

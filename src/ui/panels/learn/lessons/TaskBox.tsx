@@ -41,7 +41,7 @@ interface TaskProps {
   readonly say: SayText
 }
 
-export function TaskBox({ task, state, isPlayBlocked, say }: TaskProps): ReactNode {
+export function TaskBox({ task, state, isPlayBlocked, say: lessonText }: TaskProps): ReactNode {
   const { panels, intents } = useApp()
   const words = useWords(LESSON_TEXTS)
   const { t } = words
@@ -50,15 +50,17 @@ export function TaskBox({ task, state, isPlayBlocked, say }: TaskProps): ReactNo
   useEffect(() => {
     if (isPlayBlocked) box.current?.scrollIntoView({ block: 'nearest' })
   }, [isPlayBlocked])
-  const form = formOf(task.solution)
-  // `say` translates the hint; `words.say` then fills in its `{act}` placeholder.
-  const hint = words.say(say(task.hint), { act: actionLabel(words, task.solution) })
+  // A hint may contain `{act}`, which stands for the name of the solution's action in the menus.
+  const hint = words.say(lessonText(task.hint), { act: actionLabel(words, task.solution) })
+
   // Published in a store, so that a dialog that covers this box can repeat the task. `true` replaces the state.
-  const reminder = isOpen ? [t('lesson.goal'), say(task.text), hint].join(words.gap) : null
+  const reminder = isOpen ? [t('lesson.goal'), lessonText(task.text), hint].join(words.gap) : null
   useEffect(() => {
     openTaskText.setState(reminder, true)
     return () => openTaskText.setState(null, true)
   }, [reminder])
+
+  const form = formOf(task.solution)
   const openForm = (name: DialogName, about: string | null): void => {
     // A built-in task spells out its action. Another author's task may be a puzzle, which the form must not solve.
     const isBuiltIn = panels.getState().lesson?.id !== undefined
@@ -69,7 +71,7 @@ export function TaskBox({ task, state, isPlayBlocked, say }: TaskProps): ReactNo
     <div ref={box} className={styles.task} data-state={state}>
       <div>
         <p>
-          <strong>{t('lesson.goal')}</strong> {say(task.text)} {isOpen ? '' : <span>{t('done')}</span>}
+          <strong>{t('lesson.goal')}</strong> {lessonText(task.text)} {isOpen ? '' : <span>{t('done')}</span>}
         </p>
         {isOpen && hint ? <p className={styles.hint}>{hint}</p> : null}
         {isOpen && isPlayBlocked ? <p className={styles.hint}>{t('held')}</p> : null}
