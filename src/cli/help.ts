@@ -9,11 +9,6 @@ export const FROM_CHECKOUT = 'npm run -s mesoscope --'
 export const SCENARIO_HELP =
   'SCENARIO is a file, the id of a built-in scenario, a link, or - (standard input). Files with apps and answers of a cluster are accepted too.'
 
-/** `program` is set only in an installed package, which omits the commands that need the project's sources. */
-function availableCommands({ program }: CliContext): readonly (readonly [string, Command])[] {
-  return [...COMMANDS].filter(([, command]) => program === undefined || !command.isForDevelopers)
-}
-
 /** Aligns `first` in a column. */
 function columns(rows: readonly (readonly [first: string, second: string])[]): string[] {
   const width = Math.max(0, ...rows.map(([first]) => first.length))
@@ -22,10 +17,12 @@ function columns(rows: readonly (readonly [first: string, second: string])[]): s
 
 export function helpText(context: CliContext): string {
   const program = context.program ?? FROM_CHECKOUT
+  // `context.program` is set only in an installed package, which omits the commands that need the project's sources.
+  const commands = [...COMMANDS].filter(([, command]) => context.program === undefined || !command.isForDevelopers)
   return [
     `${program} COMMAND`,
     '',
-    ...columns(availableCommands(context).map(([name, { purpose }]) => [name, purpose])),
+    ...columns(commands.map(([name, { purpose }]) => [name, purpose])),
     '',
     SCENARIO_HELP,
     ...columns([

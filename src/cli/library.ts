@@ -163,9 +163,7 @@ export class Simulation {
 
   /** The trace as JSON lines: the output of `mesoscope run --format jsonl`. */
   jsonl(): string {
-    let text = ''
-    for (let i = 0; i < this.count; i += 1) text += `${jsonLine(this.trace, i)}\n`
-    return text
+    return Array.from({ length: this.count }, (_, i) => `${jsonLine(this.trace, i)}\n`).join('')
   }
 
   /** The fragment that opens the page with this run, at record `i` if given. */

@@ -1,17 +1,16 @@
 /**
  * Produces the events of the operator API's stream (TASK_ADDED, AGENT_REMOVED, …). The simulated master emits none, so
- * after each step of the simulation we compare its state with what subscribers were last told. The step's trace records
- * mark tasks and agents as touched, which spares us comparing all of them. Source: master.cpp, updateTask, addSlave,
+ * after each step of the simulation we compare its state with what subscribers were last told. Each generator below
+ * yields one kind of difference, and updates its `known…` table. Source: master.cpp, updateTask, addSlave,
  * removeFramework; framework.cpp, addTask.
  */
 import { sameJson } from '#base/json.ts'
-import { RECORD } from '#model/trace/records.ts'
 import { agentResponse, frameworkResponse } from '#sim/components/master/answers/operator.ts'
 import { statusResponse, taskResponse } from '#sim/components/master/answers/operatorTasks.ts'
 import type { MasterView } from '#sim/components/master/answers/view.ts'
 import type { FrameworkRecord, MasterData, TaskRecord } from '#sim/components/master/data.ts'
 import type { StoredStatus } from '#sim/components/seenStatuses.ts'
-import type { RecordWatcher } from '../run.ts'
+import { Touched } from './touched.ts'
 
 /** Builds an event's JSON for one subscriber. Must be called before the simulation goes on. */
 export type MasterEvent = (view: MasterView) => object
@@ -24,17 +23,14 @@ interface KnownTask {
 }
 
 export class MasterEvents {
+  /** The tasks and agents that may have changed since the last `drain`. */
+  private readonly touched = new Touched()
+  readonly onRecord = this.touched.onRecord
   private readonly data: MasterData
   private readonly knownAgents: Set<string>
   private readonly knownFrameworks = new Map<FrameworkRecord, Pick<FrameworkRecord, 'info' | 'reregisteredAt'>>()
   /** Tasks that may still change, by task id. Different frameworks may use the same id. */
   private readonly knownTasks = new Map<string, Map<TaskRecord, KnownTask>>()
-  /** Task ids of status updates in flight, by the ordinals (indexes in the trace) of their `sent` records. */
-  private readonly updatesInFlight = new Map<number, string>()
-  private readonly touchedTaskIds = new Set<string>()
-  /** Set when an update arrives that was sent before we began to watch, so that we do not know its task. */
-  private isUnknownTaskTouched = false
-  private isAgentTouched = false
 
   constructor(data: MasterData) {
     this.data = data
@@ -45,44 +41,20 @@ export class MasterEvents {
     }
   }
 
-  readonly onRecord: RecordWatcher = (records, i) => {
-    const type = records.type[i]
-    // The `to` of a task record is the task's id.
-    if (type === RECORD.task) this.touchedTaskIds.add(records.toAt(i))
-    else if (type === RECORD.state) this.isAgentTouched ||= records.fromAt(i).startsWith('master/agent:')
-    else if (records.nameAt(i) === 'StatusUpdateMessage' && records.toAt(i) === 'master') this.onUpdate(records, i)
-  }
-
-  /** An update touches its task when it is delivered, but only the record of its sending names the task. */
-  private readonly onUpdate: RecordWatcher = (records, i) => {
-    const type = records.type[i]
-    const sentOrdinal = records.link[i] as number
-    if (type === RECORD.sent) this.updatesInFlight.set(records.first + i, taskIdIn(records.bodyText(i)))
-    else if (type === RECORD.lost) this.updatesInFlight.delete(sentOrdinal)
-    else if (type === RECORD.delivered) {
-      const taskId = this.updatesInFlight.get(sentOrdinal)
-      this.updatesInFlight.delete(sentOrdinal)
-      if (taskId === undefined) this.isUnknownTaskTouched = true
-      else this.touchedTaskIds.add(taskId)
-    }
-  }
-
   /** Events since the last call, in the master's order: additions, changes of tasks, removals. */
   drain(): readonly MasterEvent[] {
     const added = [...this.agentsAdded(), ...this.frameworksChanged()]
     const removed = [...this.frameworksRemoved(), ...this.agentsRemoved()]
     // A removal adds a status even to tasks that have ended, which leaves no record.
-    const mustCompareAll = this.isUnknownTaskTouched || removed.length > 0
-    const taskIds = new Set([...this.touchedTaskIds, ...(mustCompareAll ? this.knownTasks.keys() : [])])
+    const mustCompareAll = this.touched.hasUnknownTask || removed.length > 0
+    const taskIds = new Set([...this.touched.taskIds, ...(mustCompareAll ? this.knownTasks.keys() : [])])
     const taskEvents = [...taskIds].flatMap((id) => [...this.tasksChanged(id)])
-    this.touchedTaskIds.clear()
-    this.isUnknownTaskTouched = false
-    this.isAgentTouched = false
+    this.touched.clear()
     return [...added, ...taskEvents, ...removed]
   }
 
   private *agentsAdded(): Generator<MasterEvent> {
-    if (!this.isAgentTouched) return
+    if (!this.touched.hasAgent) return
     for (const [id, agent] of this.data.agents) {
       if (this.knownAgents.has(id)) continue
       this.knownAgents.add(id)
@@ -146,10 +118,6 @@ export class MasterEvents {
     if (withSameId.size === 0) this.knownTasks.delete(taskId)
     else this.knownTasks.set(taskId, withSameId)
   }
-}
-
-function taskIdIn(body: string): string {
-  return (JSON.parse(body) as { update: { status: { taskId: string } } }).update.status.taskId
 }
 
 /**

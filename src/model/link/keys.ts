@@ -5,6 +5,7 @@ import { linkProblem } from './pack.ts'
 
 /** Maximum length of a key's value. */
 const MAX_VALUE = 2000
+const BAD_POSITION = 'the moment that this link names cannot be read; the run opens at its start'
 
 /** Converts values to strings and drops the undefined ones. */
 export function paramsOf(values: Readonly<Record<string, string | number | undefined>>): Params {
@@ -14,8 +15,8 @@ export function paramsOf(values: Readonly<Record<string, string | number | undef
 }
 
 /** Parameters: `at` is the trace record's index, `t` its time in ms, `n` its name, `r` its type, `k` a checksum. */
-export function positionParams({ ordinal, at, name, type, checksum }: LinkPosition): Params {
-  const t = at === UNTIMED ? undefined : at
+export function positionParams({ ordinal, at: timeMs, name, type, checksum }: LinkPosition): Params {
+  const t = timeMs === UNTIMED ? undefined : timeMs
   return paramsOf({ at: ordinal, t, n: name || undefined, r: type, k: checksum ?? undefined })
 }
 
@@ -25,21 +26,18 @@ function parseWholeNumber(text: string | undefined): number | null {
 
 /** Position in the link, a problem, or null if the link names no record. */
 export function readPosition(params: Params): LinkPosition | LinkProblem | null {
-  const { at, t, n, r, k } = params
-  if (at === undefined && t === undefined) return null
-  const [ordinal, time] = [parseWholeNumber(at), t === undefined ? UNTIMED : parseWholeNumber(t)]
-  if (ordinal === null || time === null || (n ?? '').length > MAX_VALUE)
-    return linkProblem(
-      'position',
-      at ?? '',
-      'the moment that this link names cannot be read; the run opens at its start',
-    )
+  const { at: ordinalText, t: timeText, n: name = '', r: type = '', k: checksum = '' } = params
+  if (ordinalText === undefined && timeText === undefined) return null
+  const ordinal = parseWholeNumber(ordinalText)
+  const timeMs = timeText === undefined ? UNTIMED : parseWholeNumber(timeText)
+  if (ordinal === null || timeMs === null || name.length > MAX_VALUE)
+    return linkProblem('position', ordinalText ?? '', BAD_POSITION)
   return {
     ordinal,
-    at: time,
-    name: n ?? '',
-    ...(r !== undefined && /^[a-zA-Z]{1,40}$/.test(r) ? { type: r } : {}),
-    checksum: k !== undefined && /^[0-9a-f]{8}$/.test(k) ? k : null,
+    at: timeMs,
+    name,
+    ...(/^[a-zA-Z]{1,40}$/.test(type) && { type }),
+    checksum: /^[0-9a-f]{8}$/.test(checksum) ? checksum : null,
   }
 }
 
@@ -51,12 +49,12 @@ export function viewParams(settings: LinkView): Params {
 
 /** The inverse of `viewParams`; appends invalid values to `problems`. `depth` is the level of detail, 1 to 3. */
 export function readView(params: Params, problems: LinkProblem[]): LinkView {
-  const { depth, lang, view, ts, sel, hide, follow, m } = params
+  const { depth, lang, view, ts: timeScale, sel: selection, hide, follow, m: markers } = params
   const isValidDepth = depth === '1' || depth === '2' || depth === '3'
   if (depth !== undefined && !isValidDepth)
     problems.push(linkProblem('view', 'depth', `there is no depth "${depth.slice(0, 20)}"`))
   const texts: Record<string, string> = {}
-  for (const [name, value = ''] of Object.entries({ lang, view, timeScale: ts, selection: sel, follow, markers: m })) {
+  for (const [name, value = ''] of Object.entries({ lang, view, timeScale, selection, follow, markers })) {
     if (value.length > MAX_VALUE) problems.push(linkProblem('view', name, `the ${name} in this link is too long`))
     else if (value !== '') texts[name] = value
   }

@@ -19,7 +19,7 @@ export interface Unattributed {
   readonly subject: string | null
   /** Number of further matching lines after which the guess is reported. */
   linesNeeded: number
-  /** Whether one of the finding's lines matched a pattern with `isFinal`, so that no later line ends it. */
+  /** Whether the finding stays even if a later line shows recovery. */
   isFinal: boolean
 }
 
@@ -37,19 +37,24 @@ export class UnattributedFindings {
 
   add(given: Finding, subject: string | null, minLines = 1): void {
     const finding = CAUSES[given.cause].isDecline ? this.mergeDeclineLines(given) : given
-    const { cause, app, isGuess, line } = finding
+    const { cause, line } = finding
     // A command that exits by itself also explains the failed health checks in the same log.
-    if (cause === 'command-failed') this.remove('health-check-failed', (entry) => entry.finding.line.file === line.file)
-    const entries = getOrAdd(this.byCause, cause, () => new Map())
-    const key = `${app} ${isGuess} ${subject}`
+    if (cause === 'command-failed') this.remove('health-check-failed', (other) => other.finding.line.file === line.file)
     const entry = { finding, subject, linesNeeded: minLines - 1, isFinal: finding.isFinal === true }
-    const known = entries.get(key)
-    if (known) {
-      // This line counts as one more, and its pattern may need fewer lines than the earlier ones.
-      known.linesNeeded = Math.min(known.linesNeeded, minLines) - 1
-      known.isFinal ||= entry.isFinal
-    } else if (entries.size < MAX_UNATTRIBUTED) entries.set(key, entry)
+    this.storeOrCount(entry)
     if (CAUSES[cause].failsTask) this.latestTaskFailures.set(cause, entry)
+  }
+
+  /** Stores the first of equal findings. A repetition counts as one more line, and its pattern may need fewer. */
+  private storeOrCount(entry: Unattributed): void {
+    const { cause, app, isGuess } = entry.finding
+    const entries = getOrAdd(this.byCause, cause, () => new Map())
+    const key = `${app} ${isGuess} ${entry.subject}`
+    const first = entries.get(key)
+    if (first) {
+      first.linesNeeded = Math.min(first.linesNeeded - 1, entry.linesNeeded)
+      first.isFinal ||= entry.isFinal
+    } else if (entries.size < MAX_UNATTRIBUTED) entries.set(key, entry)
   }
 
   /**

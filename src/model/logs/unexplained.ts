@@ -11,8 +11,6 @@ const [SPACE, QUOTE, BRACKET, SLASH, NINE] = [codeOf(' '), codeOf("'"), codeOf('
 const GLOG_HEADER = /\b([IWEF])\d{4}(?:\d{4})? \d\d:[\d:.]+(?: +\d+)?(?: \S+:\d+\])? */
 const LEVEL_WORD = /(?:\b|_)(TRACE|DEBUG|INFO|WARN|WARNING|ERROR|SEVERE|FATAL)\b[\]: ]*/
 const LOG_LEVEL = new RegExp(`${GLOG_HEADER.source}|${LEVEL_WORD.source}`)
-/** The initials of TRACE, DEBUG and INFO. */
-const HARMLESS_LEVELS = 'TDI'
 const FATAL = /^(?:EXIT with status|ABORT: |Check failed|\*\*\* Aborted|terminate called|panic: )/
 /** Matches prose around a pasted log, such as "I get an ERROR". */
 const PROSE = /^(?:[A-Za-z',.]+ ){2,}(?:ERROR|FATAL|SEVERE|WARN)/
@@ -27,7 +25,7 @@ export class UnexplainedErrors {
   add(entry: LogEntry, errorOffset: number): void {
     const { text } = entry
     const { levelInitial, offset } = readHeader(text, errorOffset)
-    if (HARMLESS_LEVELS.includes(levelInitial)) return
+    if ('TDI'.includes(levelInitial)) return // TRACE, DEBUG or INFO
     if (levelInitial === 'W') {
       this.warning = { toLine: entry.toLine, offset, count: (this.warning?.count ?? 0) + 1 }
       return
@@ -72,8 +70,9 @@ function hashOfWording(text: string, offset: number): number {
   let hashedLength = 0
   let wordStart = offset
   while (wordStart < text.length && hashedLength < WORDING_LENGTH) {
+    // Each word is hashed on trial, and the result is dropped if the word turns out to be variable.
     let wordEnd = skipQuoted(text, wordStart)
-    let isVariable = wordEnd > wordStart
+    let isVariable = wordEnd > wordStart // It begins with a quoted part.
     let hashWithWord = hash
     for (; wordEnd < text.length; wordEnd += 1) {
       const code = text.charCodeAt(wordEnd)

@@ -55,7 +55,6 @@ export function either<T extends readonly unknown[]>(...readers: { [K in keyof T
 /** Records an error and returns `undefined`, the result of a reader that has failed. */
 export function reportError(errors: ValidationErrors, path: string, error: string): undefined {
   errors.add(path, error)
-  return undefined
 }
 
 /** A reader whose value is converted if it succeeds. */

@@ -35,13 +35,11 @@ export function unknownKeysOf(document: unknown, kind: Kind): readonly UnknownKe
   return [...accessesOf(document, kind)].flatMap(([value, { path, readKeys, acceptsAnyKey }]) => {
     // If the parser asked for no key, it expected no object here: that is a type error, not an unknown key.
     if (acceptsAnyKey || readKeys.size === 0) return []
-    const belongs = (key: string): string | null =>
-      kind === 'group' ? null : findProperParent(document, [...path, key], kind)
     const unknown = Object.keys(value).filter((key) => !readKeys.has(key))
     return unknown.map((key) => ({
       path: [...path, key],
       meant: closestName(key, [...readKeys]),
-      belongs: belongs(key),
+      belongs: kind === 'group' ? null : findProperParent(document, [...path, key], kind),
     }))
   })
 }

@@ -2,7 +2,7 @@
  * Converts resources between the JSON of Mesos' HTTP API and the simulator's text form, such as
  * `cpus:1;disk(prod){key:value}[ID:PATH]:10`. Source: include/mesos/v1/mesos.proto, Resource.
  */
-import { asObject, asObjects, asText, type Fields } from '#base/json.ts'
+import { asObject, asObjects, asText, type Fields, memberAt } from '#base/json.ts'
 import { parseDiskSource, diskSourceJson } from '../diskJson.ts'
 import type { JsonObject } from '../marathon/jsonText.ts'
 import { reservationJson } from '../reservations.ts'
@@ -30,13 +30,15 @@ export function readResources(errors: ParseErrors, list: unknown): string {
   return overlappingEntry(given) === undefined ? formatResources(normalise(entries)) : given
 }
 
+const rangeOf = ({ begin, end }: Fields): Range => [Number(begin), Number(end)]
+
 /** Parses one resource. An invalid one adds an error and gives `[]`, which `flatMap` drops. */
 function readResource(errors: ParseErrors, entry: Fields): Resource | [] {
   const name = asText(entry['name']) ?? ''
   const role = roleIn(entry)
   const isRanges = entry['type'] === 'RANGES' || entry['ranges'] !== undefined
-  const ranges = isRanges ? rangesOf(entry) : null
-  const value = Number((entry['scalar'] as Fields | undefined)?.['value'] ?? 0)
+  const ranges = isRanges ? asObjects(memberAt(entry, ['ranges', 'range'])).map(rangeOf) : null
+  const value = Number(memberAt(entry, ['scalar', 'value']) ?? 0)
   const isValidAmount = value >= 0 && Number.isFinite(value) && (ranges ?? []).every(([begin, end]) => begin <= end)
   const [labels, volume, source] = [labelsIn(errors, entry), volumeIn(entry), parseDiskSource(entry['disk'])]
   // The text form puts a volume between square brackets, so the volume must not contain any.
@@ -57,11 +59,6 @@ function readResource(errors: ParseErrors, entry: Fields): Resource | [] {
   }
 }
 
-function rangesOf(entry: Fields): readonly Range[] {
-  const { range } = (entry['ranges'] ?? {}) as Fields
-  return asObjects(range).map((one): Range => [Number(one['begin']), Number(one['end'])])
-}
-
 /** Role of a resource; the newer `reservations` take precedence over `role`. */
 function roleIn(entry: Fields): string {
   const last = asObjects(entry['reservations']).at(-1)
@@ -78,9 +75,8 @@ function labelsIn(errors: ParseErrors, entry: Fields): string | undefined {
 }
 
 function volumeIn(entry: Fields): string | undefined {
-  const disk = (entry['disk'] ?? {}) as Fields
-  const id = asText((disk['persistence'] as Fields | undefined)?.['id'])
-  const path = asText((disk['volume'] as Fields | undefined)?.['container_path']) ?? ''
+  const id = asText(memberAt(entry, ['disk', 'persistence', 'id']))
+  const path = asText(memberAt(entry, ['disk', 'volume', 'container_path'])) ?? ''
   return id === undefined ? undefined : `${id}:${path}`
 }
 

@@ -84,6 +84,7 @@ type Rules = Readonly<Record<string, Rule | undefined>>
 function defaultRule(expected: Rule, { key }: Position): TextRule {
   if (expected === CREDENTIAL || isSecretName(key)) return CREDENTIAL
   if (Array.isArray(expected)) return defaultRule(expected[0], ROOT)
+  // Rules such as KEEP have the kind `credential` only for the passwords in URIs; the whole value is none.
   return expected instanceof TextRule && expected.kind !== 'credential' ? redactAs(expected.kind) : REDACT
 }
 
@@ -127,14 +128,18 @@ class Redactor {
   }
 
   #redactObject(parent: Fields, rule: Rule, at: Position): Fields {
-    const rules = (rule instanceof TextRule || Array.isArray(rule) ? { '*': defaultRule(rule, at) } : rule) as Rules
+    const isUnexpected = rule instanceof TextRule || Array.isArray(rule)
+    const rules = (isUnexpected ? { '*': defaultRule(rule, at) } : rule) as Rules
     const { id, name, key: pairKey } = parent
+    // Replacements within an app are reported under its id, itself cleaned of credentials.
     const owner = rules['id'] === APP_ID && typeof id === 'string' ? this.placeholders.urisIn(id) : at.owner
     // In `{ name, value }` or `{ key, value }`, the value is reported under that name or key.
     const pairName = [name, pairKey].find((text) => typeof text === 'string') ?? at.name
     const members = Object.entries(parent).map(([originalKey, value]) => {
       const namedRule = Object.hasOwn(rules, originalKey) && originalKey !== '*' ? rules[originalKey] : undefined
-      const key = namedRule ? originalKey : this.placeholders.key(originalKey, value === null || value === '')
+      // A key that the rules do not name may itself hold a secret, as in `{ 'PASSWORD=x': null }`.
+      const lacksValue = value === null || value === ''
+      const key = namedRule ? originalKey : this.placeholders.key(originalKey, lacksValue)
       const inner = { path: childPath(at.path, key), owner, name: key === 'value' ? pairName : key, key, parent }
       if (key !== originalKey) this.#record('credential', inner, originalKey)
       return [key, this.#walk(value, namedRule ?? rules['*'] ?? defaultRule(REDACT, inner), inner)]

@@ -2,8 +2,8 @@
  * Warns of the actions of a run that did nothing: they were impossible at their time, or got an HTTP error. To find the
  * response to an action, we follow each trace record's `cause`: action, request sent, delivered, response sent.
  */
-import { sameJson } from '#base/json.ts'
-import { type ActionRefusal, refusalAt } from '../errors/refusal.ts'
+import { type Fields, sameJson } from '#base/json.ts'
+import { refusalAt } from '../errors/refusal.ts'
 import type { Action, ScenarioDocument } from '../scenario/document.ts'
 import type { TraceChunk } from '../trace/chunk.ts'
 import { TracePiece } from '../trace/piece.ts'
@@ -15,13 +15,14 @@ const CLIENT = 'client'
 
 interface PerformedAction {
   readonly atMs: number
-  /** The action's record, as JSON. */
-  readonly body: string
+  /** The action as the trace has it. */
+  readonly record: Fields
 }
 
 export class RunWarnings {
   readonly found: Warning[] = []
   readonly #actions: readonly Action[]
+  /** The trace's string table, which each chunk extends. */
   readonly #strings: string[] = []
   /** The actions that await a response, by the ordinal (index in the trace) of the latest record that each caused. */
   readonly #awaitingResponse = new Map<number, PerformedAction>()
@@ -39,7 +40,7 @@ export class RunWarnings {
       this.add(new TracePiece(chunk, this.#strings), chunk.first, chunk.count)
   }
 
-  /** Reads `count` records; `first` is the ordinal of the first. */
+  /** Reads `count` records. `trace` may be a piece of the run, whose record `i` has the ordinal `first + i`. */
   add(trace: RecordColumns, first: number, count: number): this {
     for (let i = 0; i < count; i += 1) {
       const type = trace.type[i]
@@ -51,32 +52,29 @@ export class RunWarnings {
   }
 
   #readAction(trace: RecordColumns, i: number, ordinal: number): void {
-    const performed = { atMs: trace.at[i] ?? 0, body: trace.bodyText(i) }
-    const { framework } = JSON.parse(performed.body) as { framework?: string }
+    const performed: PerformedAction = { atMs: trace.at[i] ?? 0, record: JSON.parse(trace.bodyText(i)) }
     const refusal = refusalAt(trace, i)
-    if (refusal) this.#report('didNothing', performed, {}, refusal)
-    else if (framework !== undefined) this.#awaitingResponse.set(ordinal, performed)
+    if (refusal) this.found.push({ ...this.#warningFor('didNothing', performed), refusal })
+    else if ('framework' in performed.record) this.#awaitingResponse.set(ordinal, performed)
   }
 
   #readMessage(trace: RecordColumns, i: number, ordinal: number): void {
     const cause = trace.cause[i] ?? -1
     const performed = this.#awaitingResponse.get(cause)
     if (!performed) return
-    const isRequest = trace.fromAt(i) === CLIENT
     const name = trace.nameAt(i)
-    const isAnswer = trace.toAt(i) === CLIENT && /^\d{3}$/.test(name) // A response is named by its HTTP status.
-    if (isRequest || isAnswer) this.#awaitingResponse.delete(cause)
-    if (isRequest) this.#awaitingResponse.set(ordinal, performed)
-    else if (isAnswer && Number(name) >= 400) this.#report('requestRefused', performed, { status: name })
+    if (trace.fromAt(i) === CLIENT) {
+      // The request was sent or delivered. The next record in the chain names this one as its cause.
+      this.#awaitingResponse.delete(cause)
+      this.#awaitingResponse.set(ordinal, performed)
+    } else if (trace.toAt(i) === CLIENT && /^\d{3}$/.test(name)) {
+      // The response, which is named by its HTTP status.
+      this.#awaitingResponse.delete(cause)
+      if (Number(name) >= 400) this.found.push(this.#warningFor('requestRefused', performed, { status: name }))
+    }
   }
 
-  #report(
-    code: Warning['code'],
-    { atMs, body }: PerformedAction,
-    params: Warning['params'],
-    refusal?: ActionRefusal,
-  ): void {
-    const record = JSON.parse(body) as Readonly<Record<string, unknown>>
+  #warningFor(code: Warning['code'], { atMs, record }: PerformedAction, params: Warning['params'] = {}): Warning {
     // Finds the scenario's action by the record's keys: a record omits defaults, and may add `impossible`.
     const index = this.#actions.findIndex(
       (action, n) =>
@@ -86,8 +84,7 @@ export class RunWarnings {
     )
     this.#reported.add(index)
     const path = index < 0 ? '/actions' : `/actions/${index}`
-    const found = warning(code, path, { action: String(record['do']), at: atMs / 1000, ...params })
-    this.found.push(refusal ? { ...found, refusal } : found)
+    return warning(code, path, { action: String(record['do']), at: atMs / 1000, ...params })
   }
 }
 

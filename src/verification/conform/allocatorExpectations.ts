@@ -33,11 +33,6 @@ function offersText(offers: readonly Offer[]): string {
 
 const drainOffers = (harness: Harness): string => offersText(harness.offers.splice(0))
 
-const expectOffers = step({ offers: required(OFFERS) }, (harness: Harness, { offers }) => {
-  const [got, wanted] = [drainOffers(harness), offersText(offers)]
-  return got === wanted ? null : `offers ${got}; expected ${wanted}`
-})
-
 const expectOneOf = step({ alternatives: required(unlimitedList(OFFERS)) }, (harness: Harness, { alternatives }) => {
   const [got, wanted] = [drainOffers(harness), alternatives.map(offersText)]
   return wanted.includes(got) ? null : `offers ${got}; expected one of ${wanted.join(' | ')}`
@@ -55,44 +50,41 @@ function compareResources(actual: Resources, wanted: Resources): string | null {
   return equalResources(got, wanted) ? null : `'${formatResources(got)}'; expected '${formatResources(wanted)}'`
 }
 
-const expectAllocated = step(
-  { framework: optional(TEXT), role: optional(TEXT), agent: optional(TEXT), resources: required(RESOURCES) },
-  (harness: Harness, { resources: wanted, ...only }) => {
-    const rows = heldRows(harness.state).filter((row) => isSelected(row, only))
-    const sum = rows.reduce<Resources>((all, row) => addResources(all, row.resources), [])
-    const difference = compareResources(sum, wanted)
-    return difference === null ? null : `held: ${difference}`
-  },
-)
-
-const expectShares = step(
-  { shares: required(unlimitedMap(nullable(NUMBER))), tolerance: required(NUMBER) },
-  (harness: Harness, { shares: wanted, tolerance }) => {
-    for (const [role, share] of Object.entries(wanted)) {
-      const actual = roleShare(harness.state, role)?.share ?? null
-      const isSame = actual === null || share === null ? actual === share : isNear(actual, share, tolerance)
-      if (!isSame) return `the share of ${role} is ${actual}; expected ${share}`
-    }
-    return null
-  },
-)
-
-const expectFilters = step({ counts: required(unlimitedMap(NUMBER)) }, (harness: Harness, { counts: wanted }) => {
-  for (const [role, count] of Object.entries(wanted)) {
-    const actual = filterCount(harness.state, role)
-    if (actual !== count) return `${actual} filters in ${role}; expected ${count}`
-  }
-})
-
 const EXPECTATIONS: Readonly<Record<string, Step<Harness>>> = {
-  offers: expectOffers,
+  offers: step({ offers: required(OFFERS) }, (harness, { offers }) => {
+    const [got, wanted] = [drainOffers(harness), offersText(offers)]
+    return got === wanted ? null : `offers ${got}; expected ${wanted}`
+  }),
   oneOf: (harness, fields) => alternativesError(fields.alternatives) ?? expectOneOf(harness, fields),
-  allocated: expectAllocated,
+  allocated: step(
+    { framework: optional(TEXT), role: optional(TEXT), agent: optional(TEXT), resources: required(RESOURCES) },
+    (harness, { resources: wanted, ...only }) => {
+      const rows = heldRows(harness.state).filter((row) => isSelected(row, only))
+      const sum = rows.reduce<Resources>((all, row) => addResources(all, row.resources), [])
+      const difference = compareResources(sum, wanted)
+      return difference === null ? null : `held: ${difference}`
+    },
+  ),
   total: step({ resources: required(RESOURCES) }, (harness: Harness, { resources }) =>
     compareResources(totalResources(harness.state), resources),
   ),
-  shares: expectShares,
-  filters: expectFilters,
+  shares: step(
+    { shares: required(unlimitedMap(nullable(NUMBER))), tolerance: required(NUMBER) },
+    (harness, { shares: wanted, tolerance }) => {
+      for (const [role, share] of Object.entries(wanted)) {
+        const actual = roleShare(harness.state, role)?.share ?? null
+        const isSame = actual === null || share === null ? actual === share : isNear(actual, share, tolerance)
+        if (!isSame) return `the share of ${role} is ${actual}; expected ${share}`
+      }
+      return null
+    },
+  ),
+  filters: step({ counts: required(unlimitedMap(NUMBER)) }, (harness, { counts: wanted }) => {
+    for (const [role, count] of Object.entries(wanted)) {
+      const actual = filterCount(harness.state, role)
+      if (actual !== count) return `${actual} filters in ${role}; expected ${count}`
+    }
+  }),
   allocationRuns: step({ count: required(NUMBER) }, ({ state }: Harness, { count }) =>
     state.runs === count ? null : `${state.runs} runs; expected ${count}`,
   ),

@@ -64,32 +64,6 @@ function unknownClient(harness: Harness, client: string): string | null {
 const clientStep = (act: (harness: Harness, client: string) => void) =>
   step({ client: NAME }, (harness: Harness, { client }) => unknownClient(harness, client) ?? act(harness, client))
 
-const doAddAgent = step({ agent: NAME, resources: required(RESOURCES) }, (harness: Harness, { agent, resources }) => {
-  harness.agents.set(agent, addResources(harness.agents.get(agent) ?? [], resources))
-  addTotal(harness, resources, 1)
-})
-
-const doRemoveAgent = step({ agent: NAME }, (harness: Harness, { agent }) => {
-  const resources = harness.agents.get(agent)
-  if (resources === undefined) return `there is no agent ${agent}`
-  harness.agents.delete(agent)
-  addTotal(harness, resources, -1)
-})
-
-const doAddClient = step(
-  { client: NAME, active: withDefault(boolean(), true) },
-  (harness: Harness, { client, active: isActive }) => {
-    if (harness.sorter.leaves.has(client)) return `${client} is there already`
-    addClient(harness.sorter, client, harness.clients.push(client) - 1)
-    if (isActive) activate(harness.sorter, client)
-  },
-)
-
-const doRemoveClient = clientStep((harness, client) => {
-  removeClient(harness.sorter, client)
-  harness.held.delete(client)
-})
-
 /** Replaces a part of what a client holds on an agent. Returns the error if the client does not hold it, else null. */
 function exchangeHeld(harness: Harness, client: string, agent: string, from: Resources, to: Resources): string | null {
   if (!harness.sorter.leaves.has(client)) return unknownClient(harness, client)
@@ -102,62 +76,6 @@ function exchangeHeld(harness: Harness, client: string, agent: string, from: Res
 
 const ALLOCATION = { client: NAME, agent: NAME, resources: required(RESOURCES) }
 
-const doAllocate = step(ALLOCATION, (harness: Harness, { client, agent, resources }) => {
-  const error = exchangeHeld(harness, client, agent, [], resources)
-  return error ?? allocated(harness.sorter, client, amountsByColumn(harness, resources))
-})
-
-const doUnallocate = step(ALLOCATION, (harness: Harness, { client, agent, resources }) => {
-  const error = exchangeHeld(harness, client, agent, resources, [])
-  return error ?? unallocated(harness.sorter, client, amountsByColumn(harness, resources))
-})
-
-const doUpdateAllocation = step(
-  { client: NAME, agent: NAME, from: required(RESOURCES), to: required(RESOURCES) },
-  (harness: Harness, { client, agent, from, to }) =>
-    exchangeHeld(harness, client, agent, from, to) ??
-    reallocated(harness.sorter, client, amountsByColumn(harness, from), amountsByColumn(harness, to)),
-)
-
-const doUpdateWeight = step({ client: NAME, weight: required(NUMBER) }, (harness: Harness, { client, weight }) =>
-  weight > 0 ? setWeight(harness.sorter, client, weight) : 'the weight is not above 0',
-)
-
-const expectOrder = step(
-  { clients: required(TEXTS), anyOrder: withDefault(boolean(), false) },
-  (harness: Harness, { clients: wanted, anyOrder }) => {
-    const order = sortedTags(harness.sorter).map((tag) => harness.clients[tag] ?? '')
-    const text = (names: readonly string[]) => (anyOrder ? sortedListText(names) : names.join(', '))
-    return text(order) === text(wanted) ? null : `the order is ${order.join(', ')}; expected ${wanted.join(', ')}`
-  },
-)
-
-const expectShares = step(
-  { shares: required(unlimitedMap(NUMBER)), tolerance: required(NUMBER) },
-  (harness: Harness, { shares: wanted, tolerance }) => {
-    for (const [client, share] of Object.entries(wanted)) {
-      const leaf = harness.sorter.leaves.get(client)
-      if (leaf === undefined) return `there is no client ${client}`
-      const actual = shareOf(harness.sorter.totals, leaf.alloc, harness.sorter.weights.get(client) ?? 1)
-      if (!isNear(actual, share, tolerance)) return `the share of ${client} is ${actual}; expected ${share}`
-    }
-    return null
-  },
-)
-
-const expectClients = step(
-  { has: withDefault(TEXTS, []), lacks: withDefault(TEXTS, []), count: optional(NUMBER) },
-  ({ sorter }: Harness, { has: present, lacks: lacking, count }) => {
-    const missing = present.find((client) => !sorter.leaves.has(client))
-    if (missing !== undefined) return `${missing} is not a client`
-    const extra = lacking.find((client) => sorter.leaves.has(client))
-    if (extra !== undefined) return `${extra} is a client`
-    return count === undefined || count === sorter.leaves.size
-      ? null
-      : `${sorter.leaves.size} clients; expected ${count}`
-  },
-)
-
 /** The sorter keeps only a client's sums, so expectations by agent read `held`, which must add up to those sums. */
 function sorterAgreesOn(harness: Harness, client: string): boolean {
   const held = [...(harness.held.get(client)?.values() ?? [])].flat()
@@ -165,37 +83,95 @@ function sorterAgreesOn(harness: Harness, client: string): boolean {
   return amountsByColumn(harness, held).every((milli, column) => milli === (sums?.[column] ?? 0))
 }
 
-const expectAllocation = step(
-  { client: optional(TEXT), agent: optional(TEXT), resources: required(RESOURCES) },
-  (harness: Harness, { client, agent, resources: wanted }) => {
-    const miscounted = [...harness.held.keys()].find((name) => !sorterAgreesOn(harness, name))
-    if (miscounted !== undefined) return `the sorter's sums for ${miscounted} differ from its allocations`
-    let sum: Resources = []
-    for (const [name, byAgent] of harness.held) {
-      for (const [heldOn, resources] of byAgent) {
-        const isSelected = (client === undefined || client === name) && (agent === undefined || agent === heldOn)
-        if (isSelected) sum = addResources(sum, resources)
-      }
-    }
-    return equalResources(sum, wanted) ? null : `'${formatResources(sum)}'; expected '${formatResources(wanted)}'`
-  },
-)
-
 const STEPS: Readonly<Record<string, Step<Harness>>> = {
-  'do addAgent': doAddAgent,
-  'do removeAgent': doRemoveAgent,
-  'do addClient': doAddClient,
-  'do removeClient': doRemoveClient,
+  'do addAgent': step({ agent: NAME, resources: required(RESOURCES) }, (harness, { agent, resources }) => {
+    harness.agents.set(agent, addResources(harness.agents.get(agent) ?? [], resources))
+    addTotal(harness, resources, 1)
+  }),
+  'do removeAgent': step({ agent: NAME }, (harness, { agent }) => {
+    const resources = harness.agents.get(agent)
+    if (resources === undefined) return `there is no agent ${agent}`
+    harness.agents.delete(agent)
+    addTotal(harness, resources, -1)
+  }),
+  'do addClient': step(
+    { client: NAME, active: withDefault(boolean(), true) },
+    (harness, { client, active: isActive }) => {
+      if (harness.sorter.leaves.has(client)) return `${client} is there already`
+      addClient(harness.sorter, client, harness.clients.push(client) - 1)
+      if (isActive) activate(harness.sorter, client)
+    },
+  ),
+  'do removeClient': clientStep((harness, client) => {
+    removeClient(harness.sorter, client)
+    harness.held.delete(client)
+  }),
   'do activate': clientStep(({ sorter }, client) => activate(sorter, client)),
   'do deactivate': clientStep(({ sorter }, client) => deactivate(sorter, client)),
-  'do allocated': doAllocate,
-  'do unallocated': doUnallocate,
-  'do updateAllocation': doUpdateAllocation,
-  'do updateWeight': doUpdateWeight,
-  'expect order': expectOrder,
-  'expect shares': expectShares,
-  'expect clients': expectClients,
-  'expect allocation': expectAllocation,
+  'do allocated': step(ALLOCATION, (harness, { client, agent, resources }) => {
+    const error = exchangeHeld(harness, client, agent, [], resources)
+    return error ?? allocated(harness.sorter, client, amountsByColumn(harness, resources))
+  }),
+  'do unallocated': step(ALLOCATION, (harness, { client, agent, resources }) => {
+    const error = exchangeHeld(harness, client, agent, resources, [])
+    return error ?? unallocated(harness.sorter, client, amountsByColumn(harness, resources))
+  }),
+  'do updateAllocation': step(
+    { client: NAME, agent: NAME, from: required(RESOURCES), to: required(RESOURCES) },
+    (harness, { client, agent, from, to }) =>
+      exchangeHeld(harness, client, agent, from, to) ??
+      reallocated(harness.sorter, client, amountsByColumn(harness, from), amountsByColumn(harness, to)),
+  ),
+  'do updateWeight': step({ client: NAME, weight: required(NUMBER) }, (harness, { client, weight }) =>
+    weight > 0 ? setWeight(harness.sorter, client, weight) : 'the weight is not above 0',
+  ),
+  'expect order': step(
+    { clients: required(TEXTS), anyOrder: withDefault(boolean(), false) },
+    (harness, { clients: wanted, anyOrder }) => {
+      const order = sortedTags(harness.sorter).map((tag) => harness.clients[tag] ?? '')
+      const text = (names: readonly string[]) => (anyOrder ? sortedListText(names) : names.join(', '))
+      return text(order) === text(wanted) ? null : `the order is ${order.join(', ')}; expected ${wanted.join(', ')}`
+    },
+  ),
+  'expect shares': step(
+    { shares: required(unlimitedMap(NUMBER)), tolerance: required(NUMBER) },
+    (harness, { shares: wanted, tolerance }) => {
+      for (const [client, share] of Object.entries(wanted)) {
+        const leaf = harness.sorter.leaves.get(client)
+        if (leaf === undefined) return `there is no client ${client}`
+        const actual = shareOf(harness.sorter.totals, leaf.alloc, harness.sorter.weights.get(client) ?? 1)
+        if (!isNear(actual, share, tolerance)) return `the share of ${client} is ${actual}; expected ${share}`
+      }
+      return null
+    },
+  ),
+  'expect clients': step(
+    { has: withDefault(TEXTS, []), lacks: withDefault(TEXTS, []), count: optional(NUMBER) },
+    ({ sorter }, { has: present, lacks: lacking, count }) => {
+      const missing = present.find((client) => !sorter.leaves.has(client))
+      if (missing !== undefined) return `${missing} is not a client`
+      const extra = lacking.find((client) => sorter.leaves.has(client))
+      if (extra !== undefined) return `${extra} is a client`
+      return count === undefined || count === sorter.leaves.size
+        ? null
+        : `${sorter.leaves.size} clients; expected ${count}`
+    },
+  ),
+  'expect allocation': step(
+    { client: optional(TEXT), agent: optional(TEXT), resources: required(RESOURCES) },
+    (harness, { client, agent, resources: wanted }) => {
+      const miscounted = [...harness.held.keys()].find((name) => !sorterAgreesOn(harness, name))
+      if (miscounted !== undefined) return `the sorter's sums for ${miscounted} differ from its allocations`
+      let sum: Resources = []
+      for (const [name, byAgent] of harness.held) {
+        for (const [heldOn, resources] of byAgent) {
+          const isSelected = (client === undefined || client === name) && (agent === undefined || agent === heldOn)
+          if (isSelected) sum = addResources(sum, resources)
+        }
+      }
+      return equalResources(sum, wanted) ? null : `'${formatResources(sum)}'; expected '${formatResources(wanted)}'`
+    },
+  ),
 }
 
 export function runSorterCase(json: Readonly<Record<string, unknown>>): string | null {

@@ -28,11 +28,6 @@ export function frameworkIdsOfKind(document: ScenarioDocument, kind: string): st
   return document.frameworks.filter((framework) => framework.kind === kind).map(({ id }) => id)
 }
 
-function agents({ document }: FuzzContext): string[] {
-  const added = (document.actions ?? []).flatMap((action) => (action.do === 'addAgent' ? [action.agent.id] : []))
-  return [...document.agents.map(({ id }) => id), ...added]
-}
-
 function healthCheck(rng: RngState): Keys {
   const protocol = pick(rng, ['HTTP', 'TCP', 'COMMAND', 'MESOS_HTTP'])
   const timing = { intervalSeconds: 2, gracePeriodSeconds: 2, delaySeconds: 1, timeoutSeconds: 1 }
@@ -136,6 +131,7 @@ function bcsProcess(rng: RngState): Keys {
 function chooserAt(context: FuzzContext): Chooser {
   const { rng, document, seen, at } = context
   const pickOrNull = <T>(items: readonly T[]): T | null => (items.length === 0 ? null : pick(rng, items))
+  const addedAgents = (document.actions ?? []).flatMap((action) => (action.do === 'addAgent' ? [action.agent] : []))
   const cuts = (document.actions ?? []).flatMap(blockedDirections)
   return {
     at,
@@ -143,12 +139,10 @@ function chooserAt(context: FuzzContext): Chooser {
     chance: (percent) => chance(rng, percent),
     whole: (low, high) => nextInt(rng, low, high),
     framework: (kind) => {
-      const id = pickOrNull(
-        kind === undefined ? document.frameworks.map((framework) => framework.id) : frameworkIdsOfKind(document, kind),
-      )
-      return id === null ? null : { framework: id }
+      const chosen = pickOrNull(document.frameworks.filter((other) => kind === undefined || other.kind === kind))
+      return chosen && { framework: chosen.id }
     },
-    agent: () => ({ agent: pick(rng, agents(context)) }),
+    agent: () => ({ agent: pick(rng, [...document.agents, ...addedAgents]).id }),
     app: () => app(context),
     appId: () => pick(rng, ['/web', '/web', '/db', '/shop/cart']),
     task: (of) => pickOrNull(seen.tasks.filter(({ framework }) => of === undefined || framework === of)),

@@ -1,17 +1,16 @@
 /**
- * Computes the earliest time at which an offer was possible. The offer follows at most one batch interval later: a
- * filter of 5 s lasts 5 to 6 s, because only the batch run offers the resources again. Source: hierarchical.cpp,
- * recoverResources, expire.
- *
- * A batch is the allocator's periodic run. Example: a task ends at 3 s and releases its CPUs, and the framework has
- * declined that agent until 7 s. An offer is possible from the later of the two, 7 s.
+ * Computes from a log of messages the earliest time at which an offer was possible. The allocator's periodic run (the
+ * batch) makes the offer at most one interval later. Example: a task releases its CPUs at 3 s, and the framework has
+ * declined that agent until 7 s; an offer is possible from the later of the two. A message's `effectiveTime` is that of
+ * its reception, if it has one. Source: hierarchical.cpp, recoverResources, expire.
  */
 import { containsResources, parseResources, type Resources } from '#model/resources.ts'
+import { isTerminal } from '#model/taskState.ts'
 import { effectiveTime, isUpdate, type LoggedEvent, type LoggedOffer } from './eventLog.ts'
 import { agentEndpoint, taskKey } from './nameIndex.ts'
 import type { ComparedLog } from './names.ts'
 
-const TERMINAL = /^TASK_(FINISHED|FAILED|KILLED|ERROR|LOST|DROPPED|GONE|GONE_BY_OPERATOR|UNREACHABLE)$/
+const freesResources = (state: string): boolean => isTerminal(state) || state === 'TASK_UNREACHABLE'
 /** Calls that ask for offers and clear the framework's filters. */
 const SUBSCRIPTIONS: ReadonlySet<string> = new Set(['SUBSCRIBE', 'REVIVE', 'UPDATE_FRAMEWORK'])
 const ADMISSIONS: ReadonlySet<string> = new Set([
@@ -22,7 +21,7 @@ const ADMISSIONS: ReadonlySet<string> = new Set([
   'SlaveReregisteredMessage',
 ])
 
-function resources(text: string): Resources {
+function resourcesIn(text: string): Resources {
   const parsed = parseResources(text)
   return parsed.ok ? parsed.value : []
 }
@@ -43,8 +42,9 @@ type SentOffer = LoggedOffer & Pick<LoggedEvent, 'framework'>
 function isFilteredBy(answer: LoggedEvent, answered: SentOffer, later: SentOffer): boolean {
   if (!answer.refuseMs || answered.agent !== later.agent || answered.framework !== later.framework) return false
   // Simplified: each of several offers accepted together is charged with all launches. Ports are not subtracted.
-  const used = resources(answer.launches.map((launch) => launch.resources).join(';'))
-  return containsResources(subtractScalars(resources(answered.resources), used), resources(later.resources))
+  const used = resourcesIn(answer.launches.map((launch) => launch.resources).join(';'))
+  const refused = subtractScalars(resourcesIn(answered.resources), used)
+  return containsResources(refused, resourcesIn(later.resources))
 }
 
 /** An event that names no agent or framework may concern any. */
@@ -53,6 +53,7 @@ const mayConcern = (named: string | null, id: string | null): boolean => named =
 /** Makes a function that tells when an offer of this log became possible, or null if that is unknown. */
 export function makeEarliestOfferTime({ log: { items }, index }: ComparedLog, intervalMs: number) {
   const offersById = new Map<string, SentOffer>()
+  /** The offers that each event answers or rescinds. */
   const endedOffers = new Map<LoggedEvent, readonly SentOffer[]>()
   for (const event of items) {
     for (const offer of event.offers) offersById.set(offer.id, { ...offer, framework: event.framework })
@@ -62,14 +63,14 @@ export function makeEarliestOfferTime({ log: { items }, index }: ComparedLog, in
 
   /** The time at which an event may have made the offer's resources available; null if it cannot have. */
   function releaseTime(event: LoggedEvent, { agent, framework }: SentOffer): number | null {
-    if (isUpdate(event) && TERMINAL.test(event.latestState ?? event.state ?? ''))
+    if (isUpdate(event) && freesResources(event.latestState ?? event.state ?? ''))
       return mayConcern(index.agentByTaskKey.get(taskKey(event.framework, event.task)) ?? null, agent) ? event.at : null
     const isRelease =
       endedOffers.get(event)?.some((ended) => ended.agent === agent) ||
       (SUBSCRIPTIONS.has(event.name) && mayConcern(event.framework, framework)) ||
       (ADMISSIONS.has(event.name) && mayConcern(agentEndpoint(event), agent)) ||
       event.name === 'TEARDOWN' ||
-      event.kind === 'broken'
+      event.kind === 'broken' // A closed connection can end any offer.
     return isRelease ? effectiveTime(event) : null
   }
 

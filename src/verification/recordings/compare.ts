@@ -9,7 +9,7 @@
 import type { Scenario } from '#model/scenario/types.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { withoutLastCall, withoutLateShutdowns } from './lastCall.ts'
-import { matchLogs, type Difference, type Sides } from './matching.ts'
+import { matchLogs, type Difference } from './matching.ts'
 import { indexNames, withExecutorFrameworks } from './nameIndex.ts'
 import { type Pairing, UNTRANSLATED_NAMES, pairAllNames } from './names.ts'
 import { recordedLog } from './recorded.ts'
@@ -26,16 +26,19 @@ export function compareRecording(trace: TraceStore, scenario: Scenario, recordin
   const real = prepareLog(read.value, read.value.endMs)
   const sim = prepareLog(simulatedLog(trace, scenario), read.value.endMs)
   const differences = fewestDifferences([...real.index.tasksByFramework.keys()], (pairing) => {
-    const names = pairAllNames(real.index, sim.index, pairing)
-    const ownNames = { ...UNTRANSLATED_NAMES, distinguishesSchedulers: names.distinguishesSchedulers }
-    return differencesOf({ trace, scenario, real: { ...real, names }, sim: { ...sim, names: ownNames } })
+    // The recording's ids are translated to the simulation's. Both sides must treat a scheduler's failover alike.
+    const realNames = pairAllNames(real.index, sim.index, pairing)
+    const simNames = { ...UNTRANSLATED_NAMES, distinguishesSchedulers: realNames.distinguishesSchedulers }
+    const sides = { trace, scenario, real: { ...real, names: realNames }, sim: { ...sim, names: simNames } }
+    const { pairs, differences: unmatched } = matchLogs(sides)
+    return unmatched.concat(firstOffersDifference(sides), timeDifferences(sides, pairs), offerDifferences(sides, pairs))
   })
   return [...differences].sort((a, b) => a.at - b.at).map(({ text }) => text)
 }
 
 /**
- * Tries other pairings of equal tasks and agents, and returns the fewest differences: it is random which of several
- * equal tasks ends first, and which of several equal agents gets it. A change is kept if it helps.
+ * It is random which of several equal tasks ends first, and which of several equal agents gets it. So this also tries
+ * to pair agents by their tasks, and each framework's tasks by the order of their ends. A change is kept if it helps.
  */
 function fewestDifferences(
   frameworks: readonly string[],
@@ -58,11 +61,6 @@ function fewestDifferences(
 function prepareLog(raw: EventLog, recordingEndMs: number) {
   const log = withExecutorFrameworks(withoutLateShutdowns(withoutLastCall(raw, recordingEndMs)))
   return { log, index: indexNames(log) }
-}
-
-function differencesOf(sides: Sides): readonly Difference[] {
-  const { pairs, differences } = matchLogs(sides)
-  return differences.concat(firstOffersDifference(sides), timeDifferences(sides, pairs), offerDifferences(sides, pairs))
 }
 
 /**

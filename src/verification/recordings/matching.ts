@@ -1,6 +1,7 @@
 /**
  * Pairs the messages of a recording with those of a simulated run, and lists the messages without a counterpart.
  * Messages are compared by strand: those from one actor to another about one subject, such as a task (`topics.ts`).
+ * Two strands are aligned like the lines of a diff, by `signature`, such as `StatusUpdateMessage TASK_RUNNING`.
  */
 import { median } from '#base/collections.ts'
 import type { Scenario } from '#model/scenario/types.ts'
@@ -45,16 +46,18 @@ const AFTER_LAUNCH: ReadonlySet<string> = new Set([
   'ACKNOWLEDGE',
 ])
 
-export function matchLogs({ trace, scenario, real, sim }: Sides) {
+export function matchLogs(sides: Sides) {
+  const { real, sim } = sides
   const strands = comparableStrands(real, sim)
   const pairs = strands.flatMap(({ realItems, simItems }) => pairStrands(realItems, simItems))
   const paired = new Set(pairs.flatMap((pair) => [pair.real, pair.sim]))
   const isUnpaired = (item: StrandItem): boolean => !paired.has(item)
   // If the simulation runs ahead of the recording, the recording's end corresponds to an earlier simulated time.
-  const isLate = makeIsLate(trace, scenario, real.log.endMs + Math.min(0, medianShiftMs(pairs)))
+  const simDelayMs = median(pairs.map((pair) => pair.sim.event.at - pair.real.event.at)) || 0
+  const endInSimMs = real.log.endMs + Math.min(0, simDelayMs)
   const differences = strands.flatMap(({ realItems, simItems }) => {
     // Leaves out the simulated messages at the end of a strand that are later than the recording's end.
-    const lastInTime = simItems.findLastIndex((item) => paired.has(item) || !isLate(item))
+    const lastInTime = simItems.findLastIndex((item) => paired.has(item) || !mayFallAfter(endInSimMs, item, sides))
     const inTime = simItems.slice(0, lastInTime + 1)
     return strandDifferences(realItems.filter(isUnpaired), inTime.filter(isUnpaired))
   })
@@ -78,11 +81,6 @@ export function secondsLabel(ms: number): string {
 
 export function describeMessage({ strand, signature }: StrandItem): string {
   return `${strand}: ${signature}`
-}
-
-/** Median delay of the simulated messages relative to the recorded ones; below 0 if the simulation is ahead. */
-function medianShiftMs(pairs: readonly Pair[]): number {
-  return median(pairs.map(({ real, sim }) => sim.event.at - real.event.at)) || 0
 }
 
 type Strand = readonly StrandItem[]
@@ -114,6 +112,7 @@ function strandDifferences(real: Strand, sim: Strand): readonly Difference[] {
   return [...differences, ...extra]
 }
 
+/** Paired messages that were received on only one side, unless they may still be under way at the end. */
 function receptionDifferences(pairs: readonly Pair[], endMs: number, simEndMs: number): readonly Difference[] {
   return pairs.flatMap(({ real, sim }): readonly Difference[] => {
     const [recorded, simulated] = [real.event, sim.event]
@@ -126,17 +125,15 @@ function receptionDifferences(pairs: readonly Pair[], endMs: number, simEndMs: n
 }
 
 /**
- * Makes a test of whether a simulated message may fall after the recording's end. The real cluster's periodic
+ * Whether a simulated message may fall after the recording's end. The real cluster's periodic
  * allocation (batch) may be up to an interval later, and so may all its effects.
  */
-function makeIsLate(trace: TraceStore, scenario: Scenario, endMs: number): (item: StrandItem) => boolean {
+function mayFallAfter(endMs: number, { event }: StrandItem, { trace, scenario }: Sides): boolean {
+  if (event.at > endMs - TAIL_MS) return true
   const lastIntervalStartMs = endMs - scenario.master.allocationIntervalMs
-  return ({ event }) => {
-    if (event.at > endMs - TAIL_MS) return true
-    if (event.at <= lastIntervalStartMs) return false
-    const { root, at } = rootCauseOf(trace, event.position)
-    return root === BATCH_TIMER && at > lastIntervalStartMs
-  }
+  if (event.at <= lastIntervalStartMs) return false
+  const cause = rootCauseOf(trace, event.position)
+  return cause.root === BATCH_TIMER && cause.at > lastIntervalStartMs
 }
 
 /** Each strand in both logs, without the kinds of messages that the recorder left out. */

@@ -5,26 +5,13 @@ import { isUpdate, type LoggedEvent, type EventLog } from './eventLog.ts'
 
 type Lists = ReadonlyMap<string, readonly string[]>
 
-/** Lists are in order of appearance, unless noted. */
-export interface NameIndex {
-  readonly frameworks: readonly string[]
-  /** Scheduler processes; the second is one that took over. */
-  readonly schedulersByFramework: Lists
-  /** By the resources with which the agents registered. */
-  readonly agentsByResources: Lists
-  readonly tasksByFramework: Lists
-  /** The same tasks in the order in which their framework was informed of their end; running ones are last. */
-  readonly endOrderByFramework: Lists
-  /** The `executorKey`s of the executors that are not made for a single task. */
-  readonly executorsByFramework: Lists
-  readonly agentByTaskKey: ReadonlyMap<string, string>
-  readonly frameworkByExecutorKey: ReadonlyMap<string, string>
-}
+export type NameIndex = ReturnType<typeof indexNames>
 
 /** Several frameworks may have tasks with the same id. */
 export const taskKey = (framework: string | null, task: string | null): string => `${framework ?? ''}/${task ?? ''}`
 
-export function indexNames({ items }: EventLog): NameIndex {
+/** Lists are in order of appearance, unless noted. */
+export function indexNames({ items }: EventLog) {
   const schedulersByFramework = new Map<string, string[]>()
   const agentsByResources = new Map<string, string[]>()
   const tasksByFramework = new Map<string, string[]>()
@@ -37,10 +24,14 @@ export function indexNames({ items }: EventLog): NameIndex {
   }
   return {
     frameworks: frameworksOf(items),
+    /** Scheduler processes; the second is one that took over. */
     schedulersByFramework,
+    /** By the resources with which the agents registered. */
     agentsByResources,
     tasksByFramework,
+    /** The same tasks in the order in which their framework was informed of their end; running ones are last. */
     endOrderByFramework: inOrderOfEnd(items, tasksByFramework),
+    /** The `executorKey`s of the executors that are not made for a single task. */
     executorsByFramework: customExecutors(items, tasksByFramework),
     agentByTaskKey: agentsByTask(items),
     frameworkByExecutorKey: frameworksByExecutor(items),

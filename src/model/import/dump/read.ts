@@ -48,11 +48,6 @@ function readState(answer: Fields) {
   }
 }
 
-/** Attributes by name: texts unchanged, numbers formatted as in a flag. */
-function attributesOf(attributes: Fields): Readonly<Record<string, string>> {
-  return Object.fromEntries(Object.entries(attributes).map(([name, value]) => [name, String(value)]))
-}
-
 /**
  * Unreserved resources with their mount and path disks. The answer does not say which disk a task uses, so if more
  * disk is in use than the root disk has, we drop the sources and count all disks as root disk.
@@ -88,6 +83,7 @@ function totalOf(agent: Fields): Resources {
 }
 
 function agentOf(agent: Fields) {
+  const attributes = Object.entries(objectAt(agent, 'attributes'))
   const reservationsByRole = Object.values(objectAt(agent, 'reserved_resources_full'))
   return {
     id: textAt(agent, 'id'),
@@ -98,7 +94,7 @@ function agentOf(agent: Fields) {
     reserved: normalise(reservationsByRole.flatMap(dynamicReservations)),
     /** Used resources by name only; null if the dump does not contain them. */
     used: 'used_resources' in agent ? parseSummaryResources(agent['used_resources']) : null,
-    attributes: attributesOf(objectAt(agent, 'attributes')),
+    attributes: Object.fromEntries(attributes.map(([name, value]) => [name, String(value)])),
     domain: domainOf(agent['domain']),
     active: booleanAt(agent, 'active', true),
     deactivated: booleanAt(agent, 'deactivated', false),
@@ -112,6 +108,7 @@ function frameworkOf(framework: Fields) {
   const roles = textsAt(framework, 'roles')
   // Older masters list unreachable tasks among the others, and newer ones apart.
   const tasks = objectsAt(framework, 'tasks').map(taskOf)
+  const isUnreachable = ({ state }: DumpedTask) => state === 'TASK_UNREACHABLE'
   const listedSeparately = objectsAt(framework, 'unreachable_tasks').map(taskOf)
   return {
     id: textAt(framework, 'id'),
@@ -121,11 +118,9 @@ function frameworkOf(framework: Fields) {
     active: booleanAt(framework, 'active', true) && booleanAt(framework, 'connected', true),
     failoverTimeoutMs: (numberOf(framework['failover_timeout']) ?? 0) * 1000,
     checkpoint: booleanAt(framework, 'checkpoint', false),
-    tasks: tasks.filter(({ state }) => state !== 'TASK_UNREACHABLE'),
+    tasks: tasks.filter((task) => !isUnreachable(task)),
     /** Ids of tasks on unreachable agents; these tasks are not simulated. */
-    unreachable: [...tasks.filter(({ state }) => state === 'TASK_UNREACHABLE'), ...listedSeparately].map(
-      ({ id }) => id,
-    ),
+    unreachable: [...tasks.filter(isUnreachable), ...listedSeparately].map(({ id }) => id),
     executors: objectsAt(framework, 'executors').map(executorOf),
   }
 }

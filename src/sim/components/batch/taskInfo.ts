@@ -69,25 +69,21 @@ function tasksOf(data: BatchData, { batch, first, resources }: Launch, slaveId: 
   }))
 }
 
-function groupExecutor({ store }: BatchData, { batch: { spec }, executorResources = '' }: Launch): ExecutorInfo {
-  return {
+function launchGroup(data: BatchData, launch: Launch, slaveId: string): Operation {
+  const executor: ExecutorInfo = {
     type: 'DEFAULT',
-    executorId: `${spec.id}-executor`,
-    ...(store.frameworkId === null ? {} : { frameworkId: store.frameworkId }),
-    resources: executorResources,
+    executorId: `${launch.batch.spec.id}-executor`,
+    ...(data.store.frameworkId === null ? {} : { frameworkId: data.store.frameworkId }),
+    resources: launch.executorResources ?? '',
     api: 'v1',
   }
+  return { type: 'LAUNCH_GROUP', executor, taskGroup: { tasks: tasksOf(data, launch, slaveId) } }
 }
 
 /** One LAUNCH for all single tasks, and one LAUNCH_GROUP for each group. */
 export function operationsOf(data: BatchData, launches: readonly Launch[], slaveId: string): readonly Operation[] {
   const single = launches.filter(({ batch }) => !batch.spec.group)
   const taskInfos = single.flatMap((launch) => tasksOf(data, launch, slaveId))
-  const groups = launches
-    .filter(({ batch }) => batch.spec.group)
-    .map((launch): Operation => {
-      const tasks = tasksOf(data, launch, slaveId)
-      return { type: 'LAUNCH_GROUP', executor: groupExecutor(data, launch), taskGroup: { tasks } }
-    })
+  const groups = launches.filter(({ batch }) => batch.spec.group).map((launch) => launchGroup(data, launch, slaveId))
   return taskInfos.length === 0 ? groups : [{ type: 'LAUNCH', taskInfos }, ...groups]
 }

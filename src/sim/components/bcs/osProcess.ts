@@ -111,18 +111,16 @@ function reportExitToDaemon(api: OsApi, of: Exit['of'], { exitCode, gone }: Pick
   api.send(daemonId(agent), 'exit', { id, of, exitCode, gone })
 }
 
-function startClock(api: OsApi): void {
-  const { runMs } = contextOf(api).behaviour
-  if (runMs !== null) api.startTimer(RUN_TIME_ELAPSED, runMs)
-}
-
 const EFFECTS = {
   runStartCmd: (api) => api.startTimer(START_SCRIPT_ENDED, contextOf(api).behaviour.startMs),
   startCmdDone: (api) => reportExitToDaemon(api, 'StartCmd', { exitCode: 0, gone: false }),
   startCmdFailed: (api) =>
     reportExitToDaemon(api, 'StartCmd', { exitCode: contextOf(api).behaviour.startExitCode, gone: true }),
   foregroundDone: (api) => reportExitToDaemon(api, 'StartCmd', { exitCode: contextOf(api).exitCode, gone: true }),
-  startClock,
+  startClock: (api) => {
+    const { runMs } = contextOf(api).behaviour
+    if (runMs !== null) api.startTimer(RUN_TIME_ELAPSED, runMs)
+  },
   stopClock: (api) => api.cancelTimer(RUN_TIME_ELAPSED),
   runStopCmd: (api) => api.startTimer(STOP_SCRIPT_ENDED, contextOf(api).behaviour.stopMs),
   stopCmdDone: (api) => reportExitToDaemon(api, 'StopCmd', { exitCode: 0, gone: false }),

@@ -22,12 +22,9 @@ export function execDriverData(input: unknown): ExecDriverData {
   return { input: input as ExecutorInput, updates: new Map(), tasks: new Map() }
 }
 
-/** Properties of an executor that decide about its connection. */
-type ExecDriverContext = Pick<ExecutorInput, 'agent' | 'checkpoint'>
-
 /** XState setup with the guards that the driver's and the library's machines share. */
 export function execDriverSetup<Table>() {
-  return setupMachine<Table, ExecDriverContext, ExecutorInput>().extend({
+  return setupMachine<Table, ReturnType<typeof execDriverContext>, ExecutorInput>().extend({
     guards: {
       isAgent: ({ context, event }) => event.peer === context.agent,
       checkpoints: ({ context }) => context.checkpoint,
@@ -35,7 +32,8 @@ export function execDriverSetup<Table>() {
   })
 }
 
-export function execDriverContext({ input }: { input: ExecutorInput }): ExecDriverContext {
+/** Properties of an executor that decide about its connection. */
+export function execDriverContext({ input }: { input: ExecutorInput }) {
   return { agent: input.agent, checkpoint: input.checkpoint }
 }
 

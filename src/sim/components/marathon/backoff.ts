@@ -28,18 +28,10 @@ export function isDelayed(data: MarathonData, spec: RunSpec, now: SimTime): bool
 export function addDelay(data: MarathonData, spec: RunSpec, now: SimTime): void {
   const { id, backoffSeconds, backoffFactor, maxLaunchDelaySeconds } = spec.app
   const maxNs = maxLaunchDelaySeconds * NANOS_PER_SECOND
-  const delay = data.delays.get(keyOf(spec))
-  if (delay) {
-    delay.delayNs = Math.min(maxNs, Math.floor(delay.delayNs * backoffFactor))
-    delay.reference = now
-    return
-  }
-  data.delays.set(keyOf(spec), {
-    app: id,
-    maxMs: maxLaunchDelaySeconds * 1000,
-    delayNs: Math.min(backoffSeconds * NANOS_PER_SECOND, maxNs),
-    reference: now,
-  })
+  const previous = data.delays.get(keyOf(spec))
+  const uncappedNs = previous ? Math.floor(previous.delayNs * backoffFactor) : backoffSeconds * NANOS_PER_SECOND
+  const maxMs = previous?.maxMs ?? maxLaunchDelaySeconds * 1000
+  data.delays.set(keyOf(spec), { app: id, maxMs, delayNs: Math.min(uncappedNs, maxNs), reference: now })
 }
 
 export function dropDelay(data: MarathonData, spec: RunSpec): boolean {
@@ -64,11 +56,7 @@ export function updateBackoff(api: MarathonApi, { condition, spec }: InstanceRec
 
 /** Removes delays older than their maximum and returns the ids of the apps. */
 export function cleanDelays(data: MarathonData, now: SimTime): readonly string[] {
-  const apps: string[] = []
-  for (const [key, delay] of data.delays) {
-    if (now <= delay.reference + delay.maxMs) continue
-    data.delays.delete(key)
-    apps.push(delay.app)
-  }
-  return apps
+  const expired = [...data.delays].filter(([, { reference, maxMs }]) => now > reference + maxMs)
+  for (const [key] of expired) data.delays.delete(key)
+  return expired.map(([, { app }]) => app)
 }

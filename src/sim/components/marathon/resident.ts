@@ -106,21 +106,17 @@ function tryReserve(api: MarathonApi, round: OfferRound, instance: InstanceRecor
 
 /** The app's volumes on the disks of an offer that fits. A volume on a mount disk grows to the size of the disk. */
 function makeVolumes(api: MarathonApi, app: App, offered: Resources): readonly LocalVolume[] {
-  const match = matchDisks(
-    prepareRequirements(app, api.data).demand.disks,
-    offered.filter(({ role }) => role === '*'),
-  )
+  const unreserved = offered.filter(({ role }) => role === '*')
+  const match = matchDisks(prepareRequirements(app, api.data).demand.disks, unreserved)
   // One path or mount disk for each volume that is not on the root disk, in the order of the volumes.
   const disks = match.fits ? [...match.taken] : []
   const volumes = (app.container?.volumes ?? []).filter((volume) => volume.kind === 'persistent')
-  const localVolumes: LocalVolume[] = []
-  for (const { containerPath, persistent } of volumes) {
+  return volumes.map(({ containerPath, persistent }) => {
     const id = `${safePath(app.id)}#${containerPath}#${timeBased(api.uuid())}`
     const disk = persistent.type === 'root' ? undefined : disks.shift()
-    if (disk?.source === undefined) localVolumes.push({ id, containerPath, sizeMilli: persistent.size * 1000 })
-    else localVolumes.push({ id, containerPath, sizeMilli: disk.milli, source: disk.source })
-  }
-  return localVolumes
+    if (disk?.source === undefined) return { id, containerPath, sizeMilli: persistent.size * 1000 }
+    return { id, containerPath, sizeMilli: disk.milli, source: disk.source }
+  })
 }
 
 /** Adds RESERVE of all resources and CREATE of the volumes to the answer. The launch follows with a later offer. */
@@ -192,11 +188,6 @@ export function releaseOperations(
 
 /** Ids of apps with a reservation in the offer, whose launchers are asked first. */
 export function appsWithReservations(data: MarathonData, offered: string): ReadonlySet<string> {
-  const apps = new Set<string>()
-  for (const entry of toResources(offered)) {
-    const instance = reservedFor(data, entry)
-    const app = instance === null ? undefined : data.store.instances.get(instance)?.spec.app.id
-    if (app !== undefined) apps.add(app)
-  }
-  return apps
+  const instanceIds = toResources(offered).flatMap((entry) => reservedFor(data, entry) ?? [])
+  return new Set(instanceIds.flatMap((id) => data.store.instances.get(id)?.spec.app.id ?? []))
 }

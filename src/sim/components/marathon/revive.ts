@@ -98,25 +98,37 @@ function announce(api: MarathonApi, next: OffersWanted): void {
   const { data } = api
   const previous = data.revive.announced
   data.revive.announced = next
-  const maySuppress = !data.spec.flags.disableSuppressOffers
   const roles = [...next.keys()].sort()
   const addedRoles = roles.filter((role) => !previous.has(role))
-  const toggledRoles = roles.filter((role) => wantsOffers(next, role) !== wantsOffers(previous, role))
   const haveRolesChanged = addedRoles.length > 0 || roles.length !== previous.size
-  if (haveRolesChanged || (maySuppress && toggledRoles.length > 0)) {
-    const suppressedRoles = roles.filter((role) => isSuppressed(data, role))
-    api.send(data.driver, 'updateFramework', { frameworkInfo: frameworkInfo(data, roles), suppressedRoles })
+  const hasNewRequest = (role: string) => wantsOffers(next, role) && next.get(role) !== previous.get(role)
+
+  if (data.spec.flags.disableSuppressOffers) {
+    if (haveRolesChanged) sendUpdateFramework(api, roles)
+    sendRevive(api, roles.filter(hasNewRequest))
+    return repeatLater(data, [...roles.filter(hasNewRequest), ...addedRoles])
   }
 
-  const rolesWithNewRequest = roles.filter((role) => wantsOffers(next, role) && next.get(role) !== previous.get(role))
-  // Ending a role's suppression has revived it already.
-  const unsuppressedRoles = maySuppress ? toggledRoles.filter((role) => wantsOffers(next, role)) : []
-  const rolesToRevive = rolesWithNewRequest.filter((role) => !unsuppressedRoles.includes(role))
-  if (rolesToRevive.length > 0) api.send(data.driver, 'reviveOffers', { roles: rolesToRevive })
+  const isToggled = (role: string) => wantsOffers(next, role) !== wantsOffers(previous, role)
+  if (haveRolesChanged || roles.some(isToggled)) sendUpdateFramework(api, roles)
+  // UPDATE_FRAMEWORK has revived the roles whose suppression it ended, so those get only the repeated REVIVE.
+  const unsuppressedRoles = roles.filter((role) => hasNewRequest(role) && isToggled(role))
+  const rolesToRevive = roles.filter((role) => hasNewRequest(role) && !isToggled(role))
+  sendRevive(api, rolesToRevive)
+  repeatLater(data, [...unsuppressedRoles, ...rolesToRevive])
+}
 
-  // A role that UPDATE_FRAMEWORK has revived, by unsuppressing or by adding it, also gets the repeated REVIVE.
-  const rolesToRepeat = maySuppress ? [...unsuppressedRoles, ...rolesToRevive] : [...rolesToRevive, ...addedRoles]
-  for (const role of rolesToRepeat) data.revive.ticksUntilRepeat.set(role, REPEAT_TICKS)
+function sendUpdateFramework(api: MarathonApi, roles: readonly string[]): void {
+  const suppressedRoles = roles.filter((role) => isSuppressed(api.data, role))
+  api.send(api.data.driver, 'updateFramework', { frameworkInfo: frameworkInfo(api.data, roles), suppressedRoles })
+}
+
+function sendRevive(api: MarathonApi, roles: readonly string[]): void {
+  if (roles.length > 0) api.send(api.data.driver, 'reviveOffers', { roles })
+}
+
+function repeatLater({ revive }: MarathonData, roles: readonly string[]): void {
+  for (const role of roles) revive.ticksUntilRepeat.set(role, REPEAT_TICKS)
 }
 
 /** Arms the next tick while a revive is to be repeated. Ticks are whole intervals after the snapshot was loaded. */
@@ -139,7 +151,7 @@ export function reviveRepeat(api: MarathonApi): void {
     else due.push(role)
   }
   for (const role of due) ticksUntilRepeat.delete(role)
-  if (due.length > 0) api.send(data.driver, 'reviveOffers', { roles: due })
+  sendRevive(api, due)
 }
 
 /** Queues the first demand, and closes the limiter for one interval. */

@@ -18,6 +18,7 @@ const process = setupMachine<typeof PROCESS_EFFECTS, { readonly id: string }>().
   guards: {
     isCached: ({ event }) => event['cached'] === true,
     needsRegistry: ({ event }) => event['needsRegistry'] === true,
+    // The periodic `check` says whether the process is within its `startGracePeriod`, and whether it was found running.
     isInGrace: ({ event }) => event['inGrace'] === true,
     isFound: ({ event }) => event['found'] === true,
     isGone: ({ event }) => event['gone'] === true,
@@ -63,6 +64,7 @@ export const processMachine = process.createMachine({
           entry: 'takeLock',
           on: { locked: [{ guard: 'needsRegistry', target: 'metadata' }, { target: 'executing' }] },
         },
+        // Asks the registry for the package's MD5, to find out whether the cached copy can be used.
         metadata: {
           entry: 'askMetadata',
           on: { md5: [{ guard: 'isCached', target: 'executing' }, { target: 'downloading' }] },
@@ -88,7 +90,7 @@ export const processMachine = process.createMachine({
       exit: 'stopGrace',
       on: {
         check: [
-          { guard: 'isInGrace' },
+          { guard: 'isInGrace' }, // Too early to judge.
           { guard: 'isFound', target: 'running', actions: 'noteRunning' },
           { target: 'stopped', actions: 'noteFailed' },
         ],
