@@ -136,13 +136,8 @@ function checkTarget(app: App, ports: readonly Port[]): Fields {
   if (check.protocol === 'COMMAND') return { command: { shell: true, value: check.command?.value ?? '' } }
   const port = check.port ?? ports[check.portIndex ?? 0]?.containerPort ?? 0
   if (check.protocol === 'MESOS_TCP') return { tcp: { port } }
-  return {
-    http: omitUndefined({
-      scheme: check.protocol === 'MESOS_HTTP' ? 'http' : 'https',
-      port,
-      path: check.path ?? undefined,
-    }),
-  }
+  const scheme = check.protocol === 'MESOS_HTTP' ? 'http' : 'https'
+  return { http: omitUndefined({ scheme, port, path: check.path ?? undefined }) }
 }
 
 /** Fields of a Marathon task: those of its launch, completed from its app. */

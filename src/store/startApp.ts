@@ -54,7 +54,7 @@ function openInitialLink(app: App, window: Window, isFromStory: boolean): Promis
   window.addEventListener('pagehide', () => savePosition(window, app.store.getState()))
   void app.page.ready.then(() => clearSavedPosition(window))
   return openLink(app.opener, hash, {
-    restore: true,
+    restore: true, // Continues the user's stored work on the scenario, if there is any.
     workspace: workspaceIdInHistory(window.history.state),
     isPageLoad: true,
     savedPosition: readSavedPosition(window),
@@ -71,6 +71,12 @@ function saveSettingsOnChange({ store, opener }: App): void {
   })
 }
 
+/** Opens what the user navigated to. Only a history entry (Back, Forward) has a `workspace`; it opens paused. */
+function openNavigatedLink(app: App, fragment: string, workspace: string | null): Promise<void> {
+  return openLink(app.opener, fragment, { restore: true, workspace, autoplay: workspace === null && mayAutoplay(app) })
+}
+
+/** The second stage. `AddressBar` writes the session to the URL, and calls `onNavigate` if the user changes the URL. */
 async function startAutosaveAndAddressBar(app: App, window: Window, opened: Opened): Promise<void> {
   const { store, opener } = app
   const { history, location } = window
@@ -86,17 +92,15 @@ async function startAutosaveAndAddressBar(app: App, window: Window, opened: Open
   const onNavigate = (fragment: string, workspace: string | null): void => {
     if (isStoryAddress(fragment)) return location.reload() // The user went back to the story, a separate page.
     // A workspace gets a new id when its changes conflict with another tab's; the history still has the old id.
-    const visit = { restore: true, workspace: workspace && workspaceStore.currentIdOf(workspace) }
-    // An entry of the history has a workspace, and opens as it was left.
-    void openLink(opener, fragment, { ...visit, autoplay: workspace === null && mayAutoplay(app) }).finally(() =>
-      addressBar.finishNavigation(),
-    )
+    const currentId = workspace && workspaceStore.currentIdOf(workspace)
+    void openNavigatedLink(app, fragment, currentId).finally(() => addressBar.finishNavigation())
   }
   // Read first, because `AddressBar` overwrites the state of the history entry.
   const entryWorkspace = workspaceIdInHistory(history.state)
   // At a URL without a fragment, a lesson (`?lesson=ID`) replaces the default scenario without a history entry.
   const startsInLesson = opened.hash === '' && app.panels.getState().lesson !== null
-  const addressBar = new AddressBar(app, window, onNavigate, startsInLesson ? store.getState() : opened.session)
+  const sessionOfEntry = startsInLesson ? store.getState() : opened.session
+  const addressBar = new AddressBar(app, window, onNavigate, sessionOfEntry)
   const hasNavigatedWhileLoading = location.hash !== opened.hash
   if (hasNavigatedWhileLoading) onNavigate(location.hash, entryWorkspace)
   else if (opened.isFromStory || startsInLesson) addressBar.schedule() // Replaces the URL with that of the open run.

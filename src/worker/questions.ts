@@ -30,7 +30,7 @@ import { MAX_LOOK_MS } from '#analysis/why/goal.ts'
 import { whyAgent, whyFramework } from '#analysis/why/offer.ts'
 import { Replay } from '#analysis/why/replay.ts'
 
-/** A computation in steps. It may yield partial answers, and returns the complete one. */
+/** A computation in steps. Each `yield` ends a step, and may give a partial answer. Returns the complete answer. */
 type Steps<T> = Generator<T | void, T>
 
 type AnswerTo<Kind extends QuestionKind> = QuestionMap[Kind]['answer']
@@ -64,18 +64,19 @@ function* simulateUntil(text: string, untilMs: number | null): Generator<void, T
 /** Which changes would help the waiting app or framework? `record` is the index of the trace record at the cursor. */
 function* answerFixes({ text, subject, at, record }: Question<'fixes'>): Steps<AnswerTo<'fixes'>> {
   const { document, scenario: parsedScenario } = parseOrThrow(text)
-  // A large cluster is too slow to rerun for each candidate fix, so its fixes are tried from the paused moment.
-  if (budgetOf(parsedScenario).fromMoment) {
-    const large = yield* explainLarge(parsedScenario, subject, at)
-    return yield* searchFixes(document, large.moment, large.explanation, { paused: large.replay })
+  const isLargeCluster = budgetOf(parsedScenario).fromMoment
+  if (isLargeCluster) {
+    // Rerunning from the start is too slow, so each candidate fix is tried on a fork of one run, paused at `at`.
+    const { moment, explanation, replay } = yield* explainLarge(parsedScenario, subject, at)
+    return yield* searchFixes(document, moment, explanation, { paused: replay })
   }
-  // The run pauses at `at`. Trials of fixes may continue it for at most `MAX_LOOK_MS`.
-  const pausedRun = yield* Replay.runToQuestion(document, at, at + MAX_LOOK_MS)
-  if (!pausedRun) throw new Error('the scenario has mistakes')
-  const { trace, scenario } = pausedRun.replay
+  // Simulates up to `at` to explain the wait. The search reuses this run, and may continue it for `MAX_LOOK_MS`.
+  const runAtQuestion = yield* Replay.runToQuestion(document, at, at + MAX_LOOK_MS)
+  if (!runAtQuestion) throw new Error('the scenario has mistakes')
+  const { trace, scenario } = runAtQuestion.replay
   const ordinal = Math.min(record ?? trace.ordinalAt(at), trace.count - 1)
   const moment = { trace, scenario, ordinal, at }
-  return yield* searchFixes(document, moment, explain(moment, subject), { runAtQuestion: pausedRun })
+  return yield* searchFixes(document, moment, explain(moment, subject), { runAtQuestion })
 }
 
 /** Why did an offer go to this framework, and why was it for this agent? */
@@ -156,7 +157,7 @@ function* answerGoal(question: Question<'goal'>): Steps<AnswerTo<'goal'>> {
 
 /** What is the state chart of the machine with the id `of`? `states` and `events` are those seen in the trace. */
 function* answerChart(question: Question<'chart'>): Steps<AnswerTo<'chart'>> {
-  yield
+  yield // The chart takes only one step, but all answers are generators.
   return chartOf(CLUSTER, question)
 }
 

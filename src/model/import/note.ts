@@ -40,26 +40,19 @@ export interface Note {
   readonly params: Readonly<Record<string, string | number>>
 }
 
-/** Notes about tasks and agents, of which a dump can have thousands. They list at most `FIRST_FEW` names. */
-const BULK_NOTES: ReadonlySet<NoteKey> = new Set([
-  'taskTooLarge',
-  'taskUnreadable',
-  'taskWithoutAgent',
-  'unreachable',
-  'usedWithoutTasks',
-])
-const FIRST_FEW = 3
-/** Maximum names in the note about unneeded files: a diagnostics bundle has thousands of logs. */
-const MAX_UNNEEDED = 50
-
-function maxNamesOf(key: NoteKey): number {
-  if (BULK_NOTES.has(key)) return FIRST_FEW
-  return key === 'unneeded' ? MAX_UNNEEDED : Infinity
+/** How many names a note lists, if there can be thousands: tasks and agents of a dump, or logs of a bundle. */
+const MAX_NAMES: Readonly<Partial<Record<NoteKey, number>>> = {
+  taskTooLarge: 3,
+  taskUnreadable: 3,
+  taskWithoutAgent: 3,
+  unreachable: 3,
+  usedWithoutTasks: 3,
+  unneeded: 50,
 }
 
 /** The first names, followed by the number of the others. */
-export function abbreviateNames(names: readonly string[], max: number): string {
-  return [...names.slice(0, max), ...(names.length > max ? [`… (+${names.length - max})`] : [])].join(', ')
+export function abbreviateNames(names: readonly string[], max: number, separator = ', '): string {
+  return [...names.slice(0, max), ...(names.length > max ? [`… (+${names.length - max})`] : [])].join(separator)
 }
 
 /** Collects notes. Notes with the same key are merged into one with a count and the first names. */
@@ -72,7 +65,7 @@ export class Notes {
 
   all(maxNames = Infinity): readonly Note[] {
     return [...this.#names].map(([key, names]) => {
-      const max = Math.min(maxNamesOf(key), maxNames)
+      const max = Math.min(MAX_NAMES[key] ?? Infinity, maxNames)
       return { key, params: { count: names.length, names: abbreviateNames(names, max) } }
     })
   }

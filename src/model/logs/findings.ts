@@ -3,7 +3,7 @@
  *
  * - A finding is a cause, such as `agent-lost`, with the log line that shows it. Each task keeps its best finding.
  * - A finding is unattributed if it belongs to no known task. Its subject is the id that its line names.
- * - A guess is a finding that its line only suggests.
+ * - A guess is a finding that its line only suggests. A final finding is one that no later line can resolve.
  * - A recovery is a later line that resolves a finding: "Re-registered agent S1" resolves "Agent S1 disconnected".
  */
 import { causesEndedBy, type Recovery } from './patterns/recoveries.ts'
@@ -23,7 +23,8 @@ interface RecoveryLine {
 
 /** The paths in a line, without the parts that Marathon's API adds: `/v2/apps/shop/restart` gives `/shop`. */
 function appIdsIn(text: string): readonly string[] {
-  return (text.match(/\/[\w./-]*\w/g) ?? []).map((path) => path.replace(/^.*?\/v2\/\w+\/*(?=\/)|\/restart$/g, ''))
+  const paths = text.match(/\/[\w./-]*\w/g) ?? []
+  return paths.map((path) => path.replace(/^.*?\/v2\/\w+\/*(?=\/)|\/restart$/g, ''))
 }
 
 /** Whether a text names a subject: agent `S1` is not `S10`, and Marathon's instance has the UUID of its task. */
@@ -35,24 +36,25 @@ function mentions(text: string, subject: string): boolean {
   return false
 }
 
+function canResolveForTask(recovery: Recovery, file: number, { finding, isKilled }: LoggedTask): boolean {
+  if (finding?.isFinal) return false
+  if (recovery === 'taskEnded') return true // The end of a task comes after all of its findings, in any log.
+  if (recovery === 'taskHealthy' && isKilled) return false // A passed check does not stop a kill that has begun.
+  return finding?.line.file === file
+}
+
 export class Findings {
   /** The first resolved finding of each cause, except for guesses. */
   readonly resolved = new Map<LogCause, Finding>()
   readonly unattributed = new UnattributedFindings()
 
-  /**
-   * Removes the findings that a recovery resolves. The line must be in the same log: another may be older, or of
-   * another host. The exception is the end of a task, which comes after all of its findings.
-   */
+  /** Removes the findings that a recovery resolves in its own log. Another log may be older, or of another host. */
   applyRecovery(recovery: Recovery, { file, text }: RecoveryLine, tasks: readonly LoggedTask[]): void {
     const isResolved = ({ finding, subject, isFinal }: Unattributed): boolean =>
       !isFinal && finding.line.file === file && (subject === null || text === null || mentions(text, subject))
     for (const cause of causesEndedBy(recovery)) {
       for (const task of tasks) {
-        if (task.finding?.cause !== cause || task.finding.isFinal) continue
-        if (task.finding.line.file !== file && recovery !== 'taskEnded') continue
-        // A check that passes does not save a task whose kill has begun.
-        if (recovery === 'taskHealthy' && task.isKilled) continue
+        if (task.finding?.cause !== cause || !canResolveForTask(recovery, file, task)) continue
         this.recordResolved(task.finding)
         task.finding = null
       }

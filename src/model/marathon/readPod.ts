@@ -83,13 +83,11 @@ const exec = object({
   overrideEntrypoint: optional(bool),
 })
 
-const pullConfig = object({ secret: anyText })
-
 const image = object({
   kind: enumValue('DOCKER'),
   id: path,
   forcePull: optional(bool),
-  pullConfig: optional(pullConfig),
+  pullConfig: optional(object({ secret: anyText })),
   labels: optional(labels),
 })
 
@@ -98,8 +96,6 @@ const volumeMount = object({
   mountPath: path,
   readOnly: optional(bool),
 })
-
-const lifecycle = object({ killGracePeriodSeconds: optional(amount) })
 
 const container = object({
   name,
@@ -117,7 +113,7 @@ const container = object({
   volumeMounts: withDefault(list(volumeMount), []),
   artifacts: withDefault(list(app.artifact), []),
   labels: withDefault(labels, {}),
-  lifecycle: optional(lifecycle),
+  lifecycle: optional(object({ killGracePeriodSeconds: optional(amount) })),
 })
 
 /** The first kind that matches is used, so a volume with an invalid `persistent` is read as an ephemeral one. */

@@ -79,11 +79,7 @@ export function checkNetworks(networks: readonly Network[], settings: Settings, 
   const [hosts, bridges, containers] = [withMode('host'), withMode('container/bridge'), withMode('container')]
   const areHostsBare = hosts.every(({ name, labels }) => name === null && Object.keys(labels).length === 0)
   errors.demand(areHostsBare, path, 'Host networks may not have names or labels')
-  errors.demand(
-    bridges.every(({ name }) => name === null),
-    path,
-    'Bridge networks may not have names',
-  )
+  errors.demand(names(bridges).length === 0, path, 'Bridge networks may not have names')
   const unnamedCount = containers.filter(({ name }) => name === null).length
   errors.demand(unnamedCount < 2 && areUnique(names(networks)), path, 'Duplicate networks are not allowed')
   const modeCount = [hosts, bridges, containers].filter((some) => some.length > 0).length

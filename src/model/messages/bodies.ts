@@ -44,12 +44,7 @@ export interface MessageBodies {
   SUPPRESS: { readonly frameworkId: string; readonly roles: readonly string[] }
   KILL: MessageBodies['KillTaskMessage'] & { readonly slaveId?: string }
   SHUTDOWN: OfExecutor
-  ACKNOWLEDGE: {
-    readonly frameworkId: string
-    readonly slaveId: string
-    readonly taskId: string
-    readonly uuid: string
-  }
+  ACKNOWLEDGE: MessageBodies['ACKNOWLEDGED'] & { readonly frameworkId: string; readonly slaveId: string }
   RECONCILE: {
     readonly frameworkId: string
     readonly tasks: readonly { readonly taskId: string; readonly slaveId?: string }[]
@@ -145,12 +140,9 @@ export interface MessageBodies {
     readonly pid?: string
     readonly launchExecutor?: boolean
   }
-  RunTaskGroupMessage: {
-    readonly framework: FrameworkInfo
-    readonly frameworkId: string
+  RunTaskGroupMessage: Omit<MessageBodies['RunTaskMessage'], 'task'> & {
     readonly executor: ExecutorInfo
     readonly taskGroup: TaskGroupInfo
-    readonly pid?: string
     readonly launchExecutor: boolean
   }
   KillTaskMessage: {
@@ -171,9 +163,7 @@ export interface MessageBodies {
   }
   ExecutorReregisteredMessage: { readonly slaveId: string; readonly slaveInfo: AgentInfo }
   ReconnectExecutorMessage: { readonly slaveId: string }
-  ReregisterExecutorMessage: {
-    readonly executorId: string
-    readonly frameworkId: string
+  ReregisterExecutorMessage: MessageBodies['RegisterExecutorMessage'] & {
     readonly tasks: readonly TaskInfo[]
     readonly updates: readonly StatusUpdate[]
   }

@@ -53,12 +53,9 @@ function timeOf(action: Action): number {
 export function identicalUntilMs(a: ScenarioDocument, b: ScenarioDocument): number {
   const { title: _title, untilMs: _untilMs, actions: _actions, ...settings } = { ...a, ...b }
   if (Object.keys(settings).some((key) => !sameJson(fieldOf(a, key), fieldOf(b, key)))) return 0
-  return Math.min(endsDifferFromMs(a, b), listsDifferFromMs(sortedActions(a), sortedActions(b)))
-}
-
-function endsDifferFromMs(a: ScenarioDocument, b: ScenarioDocument): number {
   const [endA, endB] = [a.untilMs ?? Infinity, b.untilMs ?? Infinity]
-  return endA === endB ? Infinity : Math.min(endA, endB)
+  const endsDifferFromMs = endA === endB ? Infinity : Math.min(endA, endB)
+  return Math.min(endsDifferFromMs, listsDifferFromMs(sortedActions(a), sortedActions(b)))
 }
 
 /** A `call` action is sent again for each entry of `repeats`: `[ms since the previous call, …]`. */

@@ -15,7 +15,7 @@ import { RecordColumns } from './readable.ts'
 /** The JSON bodies of one chunk: their UTF-8 bytes (`arena`), and the offset of each body. */
 type BodyChunk = Pick<TraceChunk, 'first' | 'count' | 'bodyStart' | 'arena'>
 
-/** Points of one series, ascending by ordinal. */
+/** Points of one series, ascending by ordinal, as parallel arrays: each point's record, virtual time and value. */
 export interface Series {
   readonly name: string
   readonly ordinals: number[]
@@ -71,19 +71,16 @@ export class TraceStore extends RecordColumns {
     this.fate.fill(IN_FLIGHT, first, first + chunk.count)
     this.bodyChunks.push({ first, count: chunk.count, bodyStart: chunk.bodyStart, arena: chunk.arena })
     this.count += chunk.count
-    this.linkMessageOutcomes(first)
+    for (let i = first; i < this.count; i += 1) if (this.endsMessage(i)) this.fate[this.link[i] as number] = i
     this.appendPoints(chunk)
   }
 
-  private linkMessageOutcomes(first: number): void {
-    for (let i = first; i < this.count; i += 1) {
-      const type = this.type[i]
-      if (type === RECORD.delivered || type === RECORD.lost) this.fate[this.link[i] as number] = i
-    }
+  /** Whether a record is the delivery or loss of a message. Its `link` is then the ordinal of the `sent` record. */
+  private endsMessage(i: number): boolean {
+    return this.type[i] === RECORD.delivered || this.type[i] === RECORD.lost
   }
 
-  private appendPoints(chunk: TraceChunk): void {
-    const points = chunk.points
+  private appendPoints({ points }: TraceChunk): void {
     for (let k = 0; k < points.count; k += 1) {
       const name = this.strings[points.series[k] as number] as string
       const [ordinal, at, value] = [points.ordinal[k] as number, points.at[k] as number, points.value[k] as number]
@@ -109,18 +106,15 @@ export class TraceStore extends RecordColumns {
 
   /** Keeps the first `count` records and the first `stringCount` interned strings, to simulate the rest anew. */
   truncate(count: number, stringCount = this.strings.length): void {
-    for (const text of this.strings.splice(stringCount))
-      if (this.indexedCount > stringCount) this.stringIndexes.delete(text)
+    const removedStrings = this.strings.splice(stringCount)
+    if (this.indexedCount > stringCount) for (const text of removedStrings) this.stringIndexes.delete(text)
     this.indexedCount = Math.min(this.indexedCount, stringCount)
     if (count >= this.count) return
     this.cuts += 1
-    for (let i = count; i < this.count; i += 1) {
-      const type = this.type[i]
-      if (type === RECORD.delivered || type === RECORD.lost) this.fate[this.link[i] as number] = IN_FLIGHT
-    }
+    for (let i = count; i < this.count; i += 1) if (this.endsMessage(i)) this.fate[this.link[i] as number] = IN_FLIGHT
     this.fate.fill(IN_FLIGHT, count, this.count)
     this.count = count
-    this.bodyChunks = this.bodyChunks.filter((arena) => arena.first < count)
+    this.bodyChunks = this.bodyChunks.filter(({ first }) => first < count)
     for (const series of this.series.values()) {
       const kept = this.pointAt(series, count - 1) + 1
       for (const column of [series.ordinals, series.ats, series.values, series.points]) column.length = kept

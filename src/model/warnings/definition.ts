@@ -16,11 +16,11 @@ import { closestName } from '../scenario/closest.ts'
 import type { JsonDocument } from '../scenario/document.ts'
 import { suggestionParam, warning, type Warning } from './warning.ts'
 
-/** For a group, only its own keys are checked, not those of its apps and subgroups. */
+/** Warns of misspelt keys, and of those that belong in another object. A group's apps and subgroups are skipped. */
 export function keyWarnings(document: JsonDocument, kind: LocatedDefinition['kind']): readonly Warning[] {
-  const own = kind === 'group' ? { ...document, apps: [], groups: [] } : document
-  return unknownKeysOf(withoutStatusFields(own), kind).map(({ path, belongs, meant }) =>
-    warning('unknownKey', pointer(...path), belongs === null ? suggestionParam(meant) : { belongs }),
+  const checked = kind === 'group' ? { ...document, apps: [], groups: [] } : document
+  return unknownKeysOf(withoutStatusFields(checked), kind).map(({ path, belongs, meant: similarKey }) =>
+    warning('unknownKey', pointer(...path), belongs === null ? suggestionParam(similarKey) : { belongs }),
   )
 }
 
@@ -31,7 +31,7 @@ const PORT_MAPPING_PATHS = [
 
 /** Source: AppNormalization.scala, maybeDropPortMappings; PortsMatcher.scala, createPortsResources. */
 function* portWarnings(document: JsonDocument, app: App): Generator<Warning> {
-  const servicePort = servicePortOnly(app)
+  const servicePort = servicePortOnly(app) // The app seems to listen there, but its health check goes elsewhere.
   if (servicePort !== null) yield warning('servicePort', '', { port: String(servicePort) })
   const keys = PORT_MAPPING_PATHS.find((path) => asObjects(valueAt(document, path)).length > 0)
   if (!keys) return
@@ -66,16 +66,10 @@ export interface KnownIds {
   readonly groups: ReadonlySet<string>
 }
 
-export function knownIds(
-  members: readonly { readonly id: string; readonly kind?: LocatedDefinition['kind'] }[],
-): KnownIds {
-  return {
-    apps: new Set(members.flatMap(({ id, kind = 'app' }) => (kind === 'app' ? id : []))),
-    groups: new Set([
-      '/',
-      ...members.flatMap(({ id, kind }) => [...groupsAbove(id), ...(kind === 'group' ? [id] : [])]),
-    ]),
-  }
+export function knownIds(members: readonly { id: string; kind?: LocatedDefinition['kind'] }[]): KnownIds {
+  const apps = members.flatMap(({ id, kind = 'app' }) => (kind === 'app' ? id : []))
+  const groups = members.flatMap(({ id, kind }) => (kind === 'group' ? [...groupsAbove(id), id] : groupsAbove(id)))
+  return { apps: new Set(apps), groups: new Set(['/', ...groups]) }
 }
 
 /** Among more ids than this, the search for a similar one would take too long. */
@@ -95,7 +89,7 @@ export function* dependencyWarnings(members: readonly LocatedDefinition[], known
   const { apps, groups } = known
   for (const member of members.filter(({ kind }) => kind !== 'pod'))
     for (const [k, given] of asTexts(member.document['dependencies']).entries()) {
-      const id = canonicalPath(given, member.base)
+      const id = canonicalPath(given, /* relative to the group */ member.base)
       if (groups.has(id) || (apps.has(id) && member.kind === 'app')) continue
       const path = member.path + pointer('dependencies', k)
       yield apps.has(id)

@@ -58,9 +58,8 @@ export function scenarioWarnings(document: ScenarioDocument, scenario: Scenario,
 
 /** Whether a key has a value other than null, false or empty. */
 function isSet(value: unknown): boolean {
-  return Array.isArray(value)
-    ? value.length > 0
-    : value !== undefined && value !== null && value !== false && value !== ''
+  if (Array.isArray(value)) return value.length > 0
+  return value !== undefined && value !== null && value !== false && value !== ''
 }
 
 function keysWithValue(object: object | undefined, keys: readonly string[]): readonly string[] {
@@ -103,12 +102,7 @@ function* addedAgentWarnings(agent: AgentDocument, path: string, context: Contex
     }
 }
 
-function* taskWarnings(
-  tasks: readonly TaskDocument[],
-  path: string,
-  owner: unknown,
-  context: Context,
-): Generator<Warning> {
+function* taskWarnings(tasks: readonly TaskDocument[], path: string, owner: string, context: Context) {
   const roles = context.scenario.frameworks.find(({ id }) => id === owner)?.roles ?? []
   for (const [n, task] of tasks.entries()) {
     yield* afterEnd(task.atMs, `${path}/${n}/atMs`, context)

@@ -4,8 +4,10 @@
  *
  *     null -- openDraft --> 'writing' -- previewLesson --> 'preview' -- endLesson --> 'writing'
  *
- * Opening another lesson or scenario closes the editor. The draft itself is in `lessonEditorStore`, whose run mode is
- * 'scenario' while edits of the run on the screen also change the draft.
+ * Opening another lesson or scenario closes the editor. Three stores take part:
+ * - `app.store` has the session, with the run on the screen.
+ * - `app.panels` has the state above, and the `lesson` that the player shows (null if none).
+ * - `lessonEditorStore` has the draft. Its `run` is 'scenario' while edits of the run also change the draft.
  */
 import { combineCallbacks } from '#base/collections.ts'
 import type { Lesson } from '#model/lesson/document.ts'
@@ -77,13 +79,9 @@ function newDraft({ store }: App, lesson: Lesson, id = randomWorkspaceId()): Dra
   return { id, edition: 0, savedAtMs: 0, lesson, isImported }
 }
 
-interface CopyOptions {
-  readonly part?: number
-  readonly isImported?: boolean
-}
-
 /** Opens a copy of any lesson. It is stored at its first change. */
-export function editLesson(app: App, { id: _id, ...lesson }: Lesson, options: CopyOptions): Promise<void> {
+export function editLesson(app: App, original: Lesson, options: { part?: number; isImported?: boolean }) {
+  const { id: _id, ...lesson } = original
   const draft = newDraft(app, lesson)
   return openDraft(app, { ...draft, isImported: options.isImported ?? draft.isImported }, options.part ?? 0)
 }
@@ -93,15 +91,15 @@ export function startNewDraft(app: App): Promise<void> {
   return openDraft(app, newDraft(app, { version: 1, kind: 'lesson', title: '', scenario, parts: [] }), null)
 }
 
-/** Edits the open run's lesson: its storyboard (an older format), or else its newest draft, or else a new one. */
+/** Edits the newest draft for the open run, or else a new one. */
 export async function openLessonEditor(app: App): Promise<void> {
-  if (app.panels.getState().editor === 'preview') return endLesson(app)
+  if (app.panels.getState().editor === 'preview') return endLesson(app) // Returns to 'writing'.
   await lessonEditorStore(app).allSaved
   const storage = await app.opener.persistence.entries()
   const session = app.store.getState()
   const storyboard = storyboardLesson(session, app.opener.storage)
   const hasDraft = async (id: string): Promise<boolean> => (await loadDraft(storage, id).catch(() => null)) !== null
-  // A storyboard becomes a draft with the same id when it is first opened.
+  // Earlier releases stored lessons as storyboards. One becomes a draft with the same id when it is first opened.
   if (storyboard && !(await hasDraft(storyboard.id))) {
     await openDraft(app, newDraft(app, storyboard.lesson, storyboard.id), null)
     return saveOpenDraft(app)

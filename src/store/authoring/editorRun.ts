@@ -1,4 +1,7 @@
-/** Shows one part (step) of the lesson being edited: opens its run, applies its view and seeks to its moment. */
+/**
+ * Shows one part (page) of the lesson being edited: opens its run, applies its view and moves the cursor to its moment,
+ * the point at which the part pauses the run. A part's `task` is an exercise for the learner, not a Mesos task.
+ */
 import { documentText } from '#content/locales/documentText.ts'
 import { findPartPositions } from '#derive/lessons/lessonProgress.ts'
 import { viewOfPart } from '#derive/lessons/lessonView.ts'
@@ -31,7 +34,8 @@ export function showRunInEditor(app: App, document: ScenarioDocument, run: Edito
   const { writer } = app.opener
   // While `run` is 'detached', the editor does not mistake the switch for an edit of the lesson's scenario.
   editor.setState({ run: 'detached' })
-  if (!switchToDocument(app, document)) {
+  const hasSwitched = switchToDocument(app, document)
+  if (!hasSwitched) {
     const name = documentText(editor.getState().draft?.lesson.title, writer.session.lang)
     switchBranch(writer, addBranch(writer, document, name || null) ?? writer.session.current)
   }
@@ -42,15 +46,13 @@ export function showRunInEditor(app: App, document: ScenarioDocument, run: Edito
 export function stopOfPart(lesson: Lesson, trace: TraceStore, index: number): Cursor | null {
   const moment = lesson.parts[index]?.moment
   const isFixed = moment && ('ordinal' in moment || 'atMs' in moment)
-  return isFixed ? searchMoment(trace, moment, RUN_START)() : (findPartPositions(lesson, trace)[index]?.stop ?? null)
+  if (!isFixed) return findPartPositions(lesson, trace)[index]?.stop ?? null
+  const findStop = searchMoment(trace, moment, RUN_START)
+  return findStop()
 }
 
 /** Returns the lesson's scenario plus the actions that solve the exercises before part `index`. */
-async function scenarioWithEarlierSolutions(
-  { makeWorker }: App,
-  lesson: Lesson,
-  index: number,
-): Promise<ScenarioDocument | null> {
+async function solveExercisesBefore({ makeWorker }: App, lesson: Lesson, index: number) {
   const runs = new OffscreenRuns(makeWorker)
   const played = await simulateLesson(lesson, (document) => runs.run(document), index).finally(() => runs.stop())
   return played?.document ?? null
@@ -61,7 +63,7 @@ async function showPart(app: App, lesson: Lesson, index: number): Promise<void> 
   const editor = lessonEditorStore(app)
   const isStale = (): boolean => editor.getState().part !== index || app.panels.getState().editor !== 'writing'
   const followsExercise = lesson.parts.slice(0, index).some(({ task }) => task)
-  const solvedScenario = followsExercise ? await scenarioWithEarlierSolutions(app, lesson, index) : null
+  const solvedScenario = followsExercise ? await solveExercisesBefore(app, lesson, index) : null
   if (isStale()) return
   showRunInEditor(app, solvedScenario ?? lesson.scenario, solvedScenario ? 'afterTask' : 'scenario')
   intents.setPlaying(false)
@@ -84,7 +86,7 @@ export function openPart(app: App, index: number | null): void {
   else void showPart(app, lesson, part)
 }
 
-/** Describes a record by index, time and name, so that it is still found if the run replays differently. */
+/** Describes a record of the run's log (`trace`) by index, time and name, to find it even in a changed run. */
 export function momentOfRecord(trace: TraceStore, ordinal: number): NonNullable<Part['moment']> {
   return momentOfPosition({ ordinal, at: trace.at[ordinal] as number, name: recordName(trace, ordinal) })
 }

@@ -29,9 +29,9 @@ export interface EditorState {
    * the editor is switching runs, or a preview plays.
    */
   readonly run: 'scenario' | 'afterTask' | 'solution' | 'detached'
-  /** What the user clicked while the cursor was not at the open part's moment: the subject of the next new part. */
+  /** What the next new part will highlight: what the user clicked at a time other than that of the open part. */
   readonly pickedSubject: Subject | null
-  /** Whether the run lacks the moment of the open part. */
+  /** Whether the run never reaches the event at which the open part should pause. */
   readonly isMomentMissing: boolean
   readonly saving: 'new' | 'pending' | 'saved' | 'failed'
 }
@@ -51,10 +51,7 @@ export const CLOSED_EDITOR: EditorState = {
 interface Editor extends StoreApi<EditorState> {
   /** Resolves when all changes so far are stored. */
   allSaved: Promise<void>
-  /**
-   * The draft as last saved, by the id that it has in the editor. Each save raises its `edition`. If another tab has
-   * changed the draft meanwhile, it is saved under a new id.
-   */
+  /** The result of each draft's last save, by the id that the draft has in the editor. */
   readonly stored: Map<string, Draft>
   /** Ends the subscriptions of the draft that was opened last. */
   stopWatching?: () => void
@@ -67,7 +64,10 @@ export function lessonEditorStore({ store }: Pick<App, 'store'>): Editor {
   return getOrAdd(EDITORS, store, create)
 }
 
-/** The draft with the id and edition under which this tab stored it last. */
+/**
+ * Adds what saving has changed, which the open draft does not show: each save raises the `edition` (a counter that
+ * detects other tabs' changes), and a conflict with another tab gives the stored draft a new id.
+ */
 export function withStoredEdition(app: App, draft: Draft): Draft {
   const last = lessonEditorStore(app).stored.get(draft.id)
   return last && last.edition > draft.edition ? { ...draft, id: last.id, edition: last.edition } : draft

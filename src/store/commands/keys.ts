@@ -50,25 +50,20 @@ const KEY_CAPS: Readonly<Record<string, string>> = {
   ArrowUp: '↑',
   ArrowDown: '↓',
   Escape: 'Esc',
+  Shift: '⇧',
 }
 
 /** Text of a chord or sequence as on the key caps; `mac`: with the symbols of macOS. */
 export function chordText(chord: string, mac: boolean): string {
-  return chord
-    .split(' ')
-    .map((one) => singleChordText(one, mac))
-    .join(' ')
+  const keyCap = (key: string): string => {
+    if (key === 'Mod') return mac ? '⌘' : 'Ctrl'
+    if (key.startsWith('code:')) return key.replace(/^code:(Key|Digit)?/, '').toLowerCase()
+    return KEY_CAPS[key] ?? key
+  }
+  return chord.split(' ').flatMap(keysOf).map(keyCap).join(' ')
 }
 
-function singleChordText(chord: string, mac: boolean): string {
-  const parts = chord.split('+').filter((part) => part !== '')
-  if (chord.endsWith('+')) parts.push('+') // The plus key itself, not a separator.
-  return parts
-    .map((part) => {
-      if (part === 'Mod') return mac ? '⌘' : 'Ctrl'
-      if (part === 'Shift') return '⇧'
-      if (part.startsWith('code:')) return part.replace(/^code:(Key|Digit)?/, '').toLowerCase()
-      return KEY_CAPS[part] ?? part
-    })
-    .join(' ')
+function keysOf(chord: string): readonly string[] {
+  const keys = chord.split('+').filter((key) => key !== '')
+  return chord.endsWith('+') ? [...keys, '+'] : keys // A final plus is the key itself, not a separator.
 }

@@ -32,7 +32,10 @@ export async function playToNextPart(app: App): Promise<NextResult> {
   const { lesson, isSeekingPart } = app.panels.getState()
   const { playing, playUntil } = app.store.getState()
   if (!lesson) return 'handled'
-  if (isSeekingPart) return (await waitForJump(app, lesson)) ? playToNextPart(app) : 'handled'
+  if (isSeekingPart) {
+    const shouldContinue = await waitForJump(app, lesson)
+    return shouldContinue ? playToNextPart(app) : 'handled'
+  }
   if (playing && playUntil !== null) {
     app.playback.jumpToRecord(playUntil)
     return 'handled'
@@ -42,7 +45,7 @@ export async function playToNextPart(app: App): Promise<NextResult> {
   return part === lesson.parts.length - 1 ? 'handled' : playOnFrom(app, lesson, part)
 }
 
-/** Waits for `goToPart`. Resolves to false if the user has left, or it ends at an exercise that they had not seen. */
+/** Resolves when the running jump ends: to false if the user went elsewhere, or now has a new exercise to read. */
 async function waitForJump(app: App, lesson: Lesson): Promise<boolean> {
   const { part, task: taskBefore } = currentLessonProgress(app, lesson)
   const hasArrived = await new Promise<boolean>((resolve) => {
@@ -58,10 +61,11 @@ async function waitForJump(app: App, lesson: Lesson): Promise<boolean> {
   return !hasRevealedExercise
 }
 
+/** Finds where the part after `part` pauses the run, simulating further if necessary, and plays to there. */
 async function playOnFrom(app: App, lesson: Lesson, part: number): Promise<NextResult> {
-  // Pausing comes first: while the run plays, `syncLessonWithPlayback` asks for the next part on every change.
+  // Pause first, or each change below would make `syncLessonWithPlayback` ask for the next part again.
   app.intents.setPlaying(false)
-  undoAnswer(app) // A quiz answer may have played on another branch.
+  undoAnswer(app) // Returns to the lesson's own run, if the user's answer to a quiz has changed it.
   uncoverSubjects(app, lesson.parts[part + 1]) // Closes panels that hide what the next part points at.
   const stop = currentLessonProgress(app, lesson).next ?? (await simulateToPart(app, lesson, part + 1))
   if (stop === 'cancelled') return 'handled'
@@ -70,7 +74,7 @@ async function playOnFrom(app: App, lesson: Lesson, part: number): Promise<NextR
   // Moving the cursor normally turns the page. If it would not (two parts may share a stop), open the part directly.
   const partAtStop = lessonProgress(lesson, currentBranch(session).trace, { ordinal: stop.ordinal, shown: part }).part
   if (partAtStop !== part + 1) await goToPart(app, part + 1)
-  // An earlier press has started playback during the simulation.
+  // If Next was pressed twice while we simulated, the first press is playing already, and this one skips ahead.
   else if (session.playing) app.playback.pauseAt(stop)
   else playTo(app, stop)
   return 'handled'

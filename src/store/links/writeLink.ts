@@ -26,12 +26,12 @@ const checksumsOf = memoizePerTrace<TraceChecksums>((trace) => new TraceChecksum
 
 export type PlayingLesson = LinkLesson<Lesson> | null
 
-/** All parts of the session that a link contains. */
+/** What a link contains. `base` is the built-in scenario that the user began with, if any. */
 function partsOf(session: Session, lesson: PlayingLesson): LinkParts {
   const branch = currentBranch(session)
   const { trace, document } = branch
   const { ordinal } = session.cursor
-  const other = branchBeside(session)
+  const other = branchBeside(session) // The second run, while two are compared.
   const original = builtIn(session.base)
   return {
     document,
@@ -43,6 +43,7 @@ function partsOf(session: Session, lesson: PlayingLesson): LinkParts {
   }
 }
 
+/** Null for the original branch (variant of the scenario), unless the user has named it. */
 function customNameOf({ parent, isNamed, name }: Branch): string | null {
   return parent !== null || isNamed === true ? name : null
 }
@@ -80,7 +81,8 @@ function redactedParts(parts: LinkParts): LinkParts {
     const redacted = redactLesson(lesson.source, documents)
     return { ...withDocuments(parts, redacted.runs), lesson: { ...lesson, source: redacted.lesson } }
   }
-  return withDocuments(parts, compared ? redactTogether(documents) : [redactForSharing(document).document])
+  if (compared) return withDocuments(parts, redactTogether(documents))
+  return withDocuments(parts, [redactForSharing(document).document]) // A single document's result is cached.
 }
 
 /** Whether the default link to the session has placeholders. */

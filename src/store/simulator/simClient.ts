@@ -1,7 +1,10 @@
 /**
- * Client of the simulation worker: sends requests, drops answers to outdated ones, detects a dead worker and restarts
- * it with the same documents. No call blocks the page. A run's `epoch` rises with each edit of its document; its `goal`
- * says how far to simulate.
+ * Client of the simulation worker. The page `open`s a run with a scenario's text and sets its `goal` (how far
+ * to simulate); the worker answers with chunks of trace records, which go to `SimHandlers`. A `run` is always an id.
+ * - Edits: a run's `epoch` rises with each one, and messages of an older epoch are dropped.
+ * - Crashes: `restart` replaces a dead or hung worker, and reopens each run after the records that the page has.
+ * - Page load: `startWith` supplies records before the worker exists, and `holdRecords` delays records until the code
+ *   that draws them has loaded.
  */
 import type { Question, QuestionKind, Reply } from '#model/questions.ts'
 import type { FromWorker, Halt, ToWorker } from '#model/protocol.ts'
@@ -38,6 +41,8 @@ interface OpenRun {
   goal: { readonly untilMs: number; readonly records: number; readonly beside?: boolean } | null
 }
 
+const endOfChunk = ({ first, count }: TraceChunk): number => first + count
+
 export class SimClient {
   private worker: Worker | null = null
   private readonly runs = new Map<string, OpenRun>()
@@ -53,7 +58,7 @@ export class SimClient {
   /** Id of the run on the screen, which the worker advances first. */
   private shownRunId: string | null = null
   /** Where the worker hung last, and how often in a row. */
-  private lastHang: { readonly run: OpenRun; readonly records: number; readonly count: number } | null = null
+  private lastHang: { readonly openRun: OpenRun; readonly records: number; readonly count: number } | null = null
   private readonly makeWorker: () => Worker
   private readonly handlers: SimHandlers
   private readonly watchdog: ReturnType<typeof createWatchdog>
@@ -126,13 +131,13 @@ export class SimClient {
   /** Stops the shown run if the worker hangs at the same record after each restart; returns whether it did. */
   private giveUpIfStuck(): boolean {
     const { shownRunId, lastHang } = this
-    const run = shownRunId === null ? undefined : this.runs.get(shownRunId)
-    if (shownRunId === null || !run || run.isStuck) return false
-    const isSamePlace = lastHang?.run === run && lastHang.records === run.records
-    this.lastHang = { run, records: run.records, count: isSamePlace ? lastHang.count + 1 : 1 }
+    const openRun = shownRunId === null ? undefined : this.runs.get(shownRunId)
+    if (shownRunId === null || !openRun || openRun.isStuck) return false
+    const isSamePlace = lastHang?.openRun === openRun && lastHang.records === openRun.records
+    this.lastHang = { openRun, records: openRun.records, count: isSamePlace ? lastHang.count + 1 : 1 }
     if (this.lastHang.count <= MAX_RESTARTS) return false
-    run.isStuck = true
-    this.handlers.onStuck?.(shownRunId, run.records)
+    openRun.isStuck = true
+    this.handlers.onStuck?.(shownRunId, openRun.records)
     return true
   }
 
@@ -150,14 +155,14 @@ export class SimClient {
     const prebuilt = from === null && this.prebuiltRecords?.text === text ? this.prebuiltRecords : null
     this.prebuiltRecords = null
     const lastChunk = prebuilt?.parts.at(-1)?.chunk
-    this.post({ type: 'open', run, epoch, text, from, have: lastChunk ? lastChunk.first + lastChunk.count : records })
+    this.post({ type: 'open', run, epoch, text, from, have: lastChunk ? endOfChunk(lastChunk) : records })
     if (prebuilt) queueMicrotask(() => this.deliverPrebuilt(run, epoch, prebuilt))
   }
 
   private deliverPrebuilt(run: string, epoch: number, { parts }: FirstRecords): void {
     for (const { chunk, aheadMs } of parts) {
       this.onRunMessage({ type: 'chunk', run, epoch, chunk })
-      this.onRunMessage({ type: 'progress', run, epoch, aheadMs, records: chunk.first + chunk.count, halted: null })
+      this.onRunMessage({ type: 'progress', run, epoch, aheadMs, records: endOfChunk(chunk), halted: null })
     }
   }
 
@@ -211,16 +216,15 @@ export class SimClient {
 
   private onRunMessage(message: RunMessage): void {
     const openRun = this.runs.get(message.run)
-    // An answer with an older epoch belongs to a request that a newer one has replaced.
     if (openRun?.epoch !== message.epoch) return
-    if ((message.type === 'chunk' && this.mustWait?.(message.run, message.chunk)) || this.heldMessages.length > 0)
-      return void this.heldMessages.push(message)
+    const startsHold = message.type === 'chunk' && this.mustWait?.(message.run, message.chunk)
+    if (startsHold || this.heldMessages.length > 0) return void this.heldMessages.push(message)
     switch (message.type) {
       case 'reset':
         openRun.records = message.records
         return this.handlers.onReset(message.run, message.records, message.strings)
       case 'chunk':
-        openRun.records = message.chunk.first + message.chunk.count
+        openRun.records = endOfChunk(message.chunk)
         return this.handlers.onChunk(message.run, message.chunk)
       case 'progress':
         return this.handlers.onProgress(message.run, message.aheadMs, message.halted)

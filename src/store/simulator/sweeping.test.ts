@@ -98,8 +98,8 @@ describe('a sweep in the page', () => {
     const pool = aPool(1)
     const small = await shrink(SWEEP, Number(first?.['seed']), pool)
     pool.stop()
-    if (!small.ok) throw new Error(small.why)
-    const { document, hit } = small.value
+    if (!small.ok) throw new Error(String(small.answer))
+    const { document, hit } = small.answer
     const link = await encodeLink({ document, base: null, position: hit.position }, deflate)
     expect(link).toMatchObject({ ok: true, value: first?.['link'] })
   })

@@ -5,7 +5,7 @@
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { withEnd } from '#model/scenario/edit.ts'
 import { printScenario } from '#model/scenario/print.ts'
-import { MAX_SEEDS_ASKED, type HitFound, type ShrinkAnswer, type TrialsAnswer } from '#model/sweep/answers.ts'
+import { MAX_SEEDS_ASKED, type HitFound, type TrialsAnswer } from '#model/sweep/answers.ts'
 import type { WorkerPool } from './workerPool.ts'
 
 export interface Sweep {
@@ -91,12 +91,6 @@ export async function sweep(
 }
 
 /** Returns the smallest scenario that still has the hit of a seed, or the reason why it cannot be shrunk. */
-export async function shrink(
-  { document, find, vary }: Sweep,
-  seed: number,
-  pool: WorkerPool,
-): Promise<{ ok: true; value: ShrinkAnswer } | { ok: false; why: string }> {
-  const text = printScenario(withEnd(document))
-  const reply = await pool.ask({ kind: 'shrink', text, find, vary, seed })
-  return reply.ok ? { ok: true, value: reply.answer } : { ok: false, why: String(reply.answer) }
+export function shrink({ document, find, vary }: Sweep, seed: number, pool: WorkerPool) {
+  return pool.ask({ kind: 'shrink', text: printScenario(withEnd(document)), find, vary, seed })
 }

@@ -1,6 +1,6 @@
 /**
  * Performs a user's action: adds it to the scenario one millisecond after the cursor, from where the run is simulated
- * again and played to the action's outcome.
+ * again and played to the action's outcome. A `draft` is an action that has no time yet.
  */
 import { translatedError } from '#content/locales/errorText.ts'
 import { explainErrorKeys } from '#content/locales/jsonErrorText.ts'
@@ -28,11 +28,12 @@ export function performOrReturnErrors(app: App, words: Words, draft: ActionDraft
   const issues = app.intents.act(draft as Omit<Action, 'atMs'>, branchNameFromAction(words, draft))
   if (issues.length > 0) return issues
   const { dialog, lesson } = app.panels.getState()
-  // The form of an app predicts Marathon's response and reports it itself.
-  const isAppRequest = draft.do === 'submitApp' || draft.do === 'updateApp' || podOfAction(draft) !== null
-  const formReportsRefusal = isAppRequest && dialog?.name === 'submit'
+  // The dialog `submit` predicts Marathon's response to an app or pod, and reports a refusal itself.
+  const isAppOrPod = draft.do === 'submitApp' || draft.do === 'updateApp' || podOfAction(draft) !== null
+  const formReportsRefusal = isAppOrPod && dialog?.name === 'submit'
   if (!formReportsRefusal) void reportRefusal(app, words, draft, atMs)
-  if (TRAITS[draft.do].subject === 'role' && lesson === null) showOutcomeInShares(app, atMs)
+  const setsWeightOrQuota = TRAITS[draft.do].subject === 'role'
+  if (setsWeightOrQuota && lesson === null) showOutcomeInShares(app, atMs)
   else showOutcome(app, atMs)
   return []
 }
@@ -61,7 +62,7 @@ export function actionMenuEntry(
 export function showOutcome(app: App, atMs: number, { isInSharesPanel = false } = {}): void {
   const { sheet, editor, dialog } = app.panels.getState()
   if (dialog !== null) focusResultAfterDialog()
-  // The lesson editor lives in the sheet, so a half-open sheet stays while a lesson is being edited.
+  // A half-open (`low`) sheet is in the way only on a phone, and stays even there while it holds the lesson editor.
   const sheetCoversDiagram = sheet.size === 'high' || (sheet.size === 'low' && editor === null && isPhone())
   // The sheet has the shares panel in its Cluster tab.
   const sheetShowsOutcome = isInSharesPanel && sheet.tab === 'cluster'
@@ -97,6 +98,7 @@ async function reportRefusal(app: App, words: Words, draft: ActionDraft, atMs: n
   )
   const why = words.series(texts).replace(/\.$/, '')
   const params = { action: actionLabel(words, draft), why }
+  // `status` is the HTTP status, if a request was refused.
   if (status === null) app.intents.notify({ key: 'notice.actionImpossible', params, tone: 'warning' })
   else app.intents.notify({ key: 'notice.actionRefused', params: { ...params, status }, tone: 'warning' })
 }

@@ -11,6 +11,7 @@ import { latestRoleChange } from '#derive/drf/change.ts'
 import { type Experiment, experimentsAt, subjectToFix } from '#derive/experiments.ts'
 import type { Chapter } from '#derive/overview/chapter.ts'
 import type { UntimedAction } from '#derive/repairs.ts'
+import type { TraceMoment } from '#derive/trace/moment.ts'
 import type { Fix } from '#model/fixes.ts'
 import type { Subject } from '#model/explanation.ts'
 import { openDialog } from '#store/session/openPanels.ts'
@@ -44,10 +45,10 @@ function TestedFixes({ subject, repairs }: { readonly subject: Subject; readonly
   const cursor = useSession((session) => session.cursor)
   const document = useBranch((branch) => branch.document)
   const name = 'app' in subject ? subject.app : subject.framework
-  const isOffered = (fix: Fix): boolean => repairs.some((repair) => duplicatesRepair(fix, repair))
+  const hasRepairButton = (fix: Fix): boolean => repairs.some((repair) => duplicatesRepair(fix, repair))
   return (
     <div className={styles.fixes}>
-      <Fixes subject={subject} cursor={cursor} document={document} isOffered={isOffered} />
+      <Fixes subject={subject} cursor={cursor} document={document} isOffered={hasRepairButton} />
       <Button variant="link" onClick={() => openDialog(panels, 'why', name)}>
         {t('evidence')}
       </Button>
@@ -66,6 +67,12 @@ function experimentsToShow(all: readonly Experiment[], subject: Subject | null):
   return [...repairs, ...others.slice(0, 1)]
 }
 
+/** Smaller screens have no panel for the DRF order, so its last change is shown here unless the sheet shows it. */
+function useShowsDrfOrder(moment: TraceMoment): boolean {
+  const isInSheet = useOpenPanels(({ sheet }) => sheet.tab === 'cluster' && sheet.size !== 'closed')
+  return useScreenSize() !== 'desktop' && !isInSheet && latestRoleChange(moment) !== null
+}
+
 interface ExperimentsProps {
   readonly chapter: Chapter
   /** Whether the caption explains one row instead of the whole chapter. */
@@ -79,15 +86,14 @@ export function Experiments({ chapter, isAtRow }: ExperimentsProps): ReactNode {
   const controls = useRef<HTMLDivElement>(null)
   // A click starts playback, which unmounts these buttons; the focus must not be lost with them.
   useRefocusOnRemoval(controls)
-  // On smaller screens, the last change of the DRF order is shown here unless the bottom sheet shows the order.
-  const sheetShowsDrfOrder = useOpenPanels(({ sheet }) => sheet.tab === 'cluster' && sheet.size !== 'closed')
-  const showsDrfOrder = useScreenSize() !== 'desktop' && !sheetShowsDrfOrder && latestRoleChange(moment) !== null
-  const isChapterSummary = !isAtRow || chapter.outcome !== null
+  const showsDrfOrder = useShowsDrfOrder(moment)
+  // While the user steps through the diagram's rows of an unfinished chapter, we offer only repairs.
+  const isMidChapter = isAtRow && chapter.outcome === null
   const subject = isAtRow ? null : subjectToFix(moment, chapter)
   const all = experimentsAt(moment)
   const repairs = all.filter((experiment) => experiment.kind === 'repair')
-  const shown = isChapterSummary ? experimentsToShow(all, subject) : repairs
-  const entries = experimentEntries(app, words, moment, shown, { mayCompare: isChapterSummary && !subject })
+  const shown = isMidChapter ? repairs : experimentsToShow(all, subject)
+  const entries = experimentEntries(app, words, moment, shown, { mayCompare: !isMidChapter && !subject })
   return (
     <div ref={controls} className={styles.controls} data-controls>
       {showsDrfOrder ? <OrderChange moment={moment} /> : null}

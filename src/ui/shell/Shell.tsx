@@ -1,6 +1,7 @@
 /**
  * The simulator's page: top bar, the caption (which explains the current step) and apps on the left, the diagram, a
  * panel on the right, timeline and play bar. Smaller screens have a separate caption, and the panels in a bottom sheet.
+ * Three modes show less: `embed` (inside another site), `presenting` (a lesson as slides), and comparing two runs.
  */
 import { comparedBranch, comparisonStore } from '#store/compare/comparing.ts'
 import { isLive, liveStore } from '#store/live/live.ts'
@@ -89,20 +90,24 @@ function Centre({ compared, hasStrip, hasRightColumn }: CentreProps): ReactNode 
 /** The regions around the diagram. The strip is a compact picture of the cluster above it. */
 const NO_REGIONS = { hasLeftColumn: false, hasRightColumn: false, hasSheet: false, hasStrip: false }
 
-function useRegions(mode: { embed: boolean; presenting: boolean; isSingleRun: boolean }): typeof NO_REGIONS {
-  const isDesktop = useScreenSize() === 'desktop'
-  // Undefined outside a lesson.
-  const lessonUsesCluster = useOpenPanels(({ lessonPanels }) => lessonPanels?.cluster)
-  const lessonUsesDrfOrder = useOpenPanels(({ lessonPanels }) => lessonPanels?.order === true)
+/** A presentation shows only what its lesson needs: a state chart or the DRF order on the right, and the cluster. */
+function usePresentationRegions(isDesktop: boolean): typeof NO_REGIONS {
+  const needsCluster = useOpenPanels(({ lessonPanels }) => lessonPanels?.cluster === true)
+  const needsDrfOrder = useOpenPanels(({ lessonPanels }) => lessonPanels?.order === true)
   const hasStateChart = useDock(({ tab }) => tab === 'machine')
-  if (!mode.isSingleRun) return { ...NO_REGIONS, hasLeftColumn: isDesktop && !mode.embed && !mode.presenting }
-  if (mode.presenting) {
-    const hasRightColumn = isDesktop && (hasStateChart || lessonUsesDrfOrder)
-    const columnShowsCluster = hasRightColumn && !hasStateChart
-    return { ...NO_REGIONS, hasRightColumn, hasStrip: lessonUsesCluster === true && !columnShowsCluster }
-  }
+  if (isDesktop && hasStateChart) return { ...NO_REGIONS, hasRightColumn: true, hasStrip: needsCluster }
+  if (isDesktop && needsDrfOrder) return { ...NO_REGIONS, hasRightColumn: true } // The column shows the cluster too.
+  return { ...NO_REGIONS, hasStrip: needsCluster }
+}
+
+function useRegions(mode: { embed: boolean; presenting: boolean; isComparing: boolean }): typeof NO_REGIONS {
+  const isDesktop = useScreenSize() === 'desktop'
+  const presentationRegions = usePresentationRegions(isDesktop)
+  const lessonHidesCluster = useOpenPanels(({ lessonPanels }) => lessonPanels?.cluster === false)
+  if (mode.isComparing) return { ...NO_REGIONS, hasLeftColumn: isDesktop && !mode.embed && !mode.presenting }
+  if (mode.presenting) return presentationRegions
   if (isDesktop) return mode.embed ? NO_REGIONS : { ...NO_REGIONS, hasLeftColumn: true, hasRightColumn: true }
-  return { ...NO_REGIONS, hasSheet: !mode.embed, hasStrip: lessonUsesCluster ?? true }
+  return { ...NO_REGIONS, hasSheet: !mode.embed, hasStrip: !lessonHidesCluster }
 }
 
 export function Shell(): ReactNode {
@@ -112,10 +117,10 @@ export function Shell(): ReactNode {
   const hasNoRun = useSession((session) => session.branchIds.length === 0)
   const requestedBranch = useStore(comparisonStore, (state) => state.with)
   const compared = useSession((session) => comparedBranch(session, requestedBranch))
-  const isSingleRun = compared === null
+  const isComparing = compared !== null
   // A comparison has its own caption.
-  const hasCaptionOrLesson = useOpenPanels(({ lesson }) => lesson !== null || isSingleRun) && !presenting
-  const { hasLeftColumn, hasRightColumn, hasSheet, hasStrip } = useRegions({ embed, presenting, isSingleRun })
+  const hasCaptionOrLesson = useOpenPanels(({ lesson }) => lesson !== null || !isComparing) && !presenting
+  const { hasLeftColumn, hasRightColumn, hasSheet, hasStrip } = useRegions({ embed, presenting, isComparing })
   if (hasNoRun) return <Opening />
   return (
     <>
@@ -124,7 +129,7 @@ export function Shell(): ReactNode {
         data-room={screenSize}
         data-embed={embed || undefined}
         data-presenting={presenting || undefined}
-        data-compare={compared !== null || undefined}
+        data-compare={isComparing || undefined}
       >
         {embed || presenting ? null : <TopBar screenSize={screenSize} />}
         {hasLeftColumn && hasCaptionOrLesson ? (

@@ -17,34 +17,35 @@ export function withHttpEndpoints(lines: readonly Line[]): readonly Line[] {
 }
 
 /** Whether a line is the SUBSCRIBED event of a scheduler, not of an executor. */
-function isSubscribedEvent(line: Line, frameworkId: string | null): boolean {
-  const isAnswer = nameOf(line) === 'SUBSCRIBED' && roleOf(line['to']) === 'framework'
-  return isAnswer && (frameworkId === null || (text(line['framework']) ?? frameworkId) === frameworkId)
-}
+const isSchedulerSubscribed = (line: Line) => nameOf(line) === 'SUBSCRIBED' && roleOf(line['to']) === 'framework'
 
-/** Label of the receiver of the next SUBSCRIBED from line `index` on, for `frameworkId` (null: for any). */
+/** Label of the receiver of the next SUBSCRIBED from line `index` on. A missing framework id matches any other. */
 function nextSubscribed(lines: readonly Line[], index: number, frameworkId: string | null): string | null {
-  const answer = lines.slice(index).find((line) => isSubscribedEvent(line, frameworkId))
+  const matches = (id: string | null) => id === null || frameworkId === null || id === frameworkId
+  const answer = lines.slice(index).find((line) => isSchedulerSubscribed(line) && matches(text(line['framework'])))
   return labelOf(answer?.['to'])
 }
 
+/** Label of the last process before line `index` that subscribed as this framework. */
+function lastSubscribed(lines: readonly Line[], index: number, frameworkId: string): string | null {
+  const isAnswer = (line: Line) => isSchedulerSubscribed(line) && line['framework'] === frameworkId
+  return labelOf(lines.slice(0, index).findLast(isAnswer)?.['to'])
+}
+
 /** Label of the scheduler that makes the call in line `index`. */
-function callerOf(lines: readonly Line[], index: number, { frameworks }: Labels): string | null {
+function callerOf(lines: readonly Line[], index: number, { frameworks: idByLabel }: Labels): string | null {
   const line = lines[index] as Line
   const frameworkId = text(line['framework'])
   const isSubscribe = nameOf(line) === 'SUBSCRIBE'
   if (frameworkId !== null) {
-    // A SUBSCRIBE is from the process that gets the next answer. Other calls are from the last subscriber.
-    const isOwnAnswer = (other: Line) => other['framework'] === frameworkId && isSubscribedEvent(other, frameworkId)
-    const lastSubscriber = labelOf(lines.slice(0, index).findLast(isOwnAnswer)?.['to'])
-    const subscriber = isSubscribe ? nextSubscribed(lines, index, frameworkId) : lastSubscriber
-    // If no SUBSCRIBED was recorded, take any process of that framework.
-    return subscriber ?? [...frameworks.keys()].find((label) => frameworks.get(label) === frameworkId) ?? null
+    const caller = isSubscribe ? nextSubscribed(lines, index, frameworkId) : lastSubscribed(lines, index, frameworkId)
+    const anyProcessOfFramework = [...idByLabel.keys()].find((label) => idByLabel.get(label) === frameworkId)
+    return caller ?? anyProcessOfFramework ?? null
   }
   if (!isSubscribe) return null
   // A first SUBSCRIBE has no id yet. Its framework's name may be a known label; else the next answer tells the caller.
   const frameworkName = text(line['fw_name'])
-  if (frameworkName !== null && frameworks.has(frameworkName)) return frameworkName
+  if (frameworkName !== null && idByLabel.has(frameworkName)) return frameworkName
   return nextSubscribed(lines, index, null) ?? frameworkName
 }
 

@@ -1,7 +1,8 @@
 /**
  * Compares the times of offers in a real cluster's recording (`real`) and the simulated run (`sim`). A batch is the
  * allocator's periodic run. The batches of the two are not in step, so we check only that an offer comes with the first
- * batch after it became possible, and that the recorded batches are whole intervals apart.
+ * batch after it became possible, and that the recorded batches are whole intervals apart. A `Pair` is the same
+ * message in both logs.
  */
 import { makeEarliestOfferTime } from './batches.ts'
 import { BATCH_TIMER, rootCauseOf } from './causes.ts'
@@ -26,30 +27,30 @@ interface BatchOffer {
 
 export function offerDifferences({ trace, scenario, real, sim }: Sides, pairs: readonly Pair[]): Difference[] {
   const intervalMs = scenario.master.allocationIntervalMs
-  const recorded = makeEarliestOfferTime(real, intervalMs)
-  const simulated = makeEarliestOfferTime(sim, intervalMs)
-  const batches = pairs
+  const realWaitOf = makeWaitMeasurer(real, intervalMs)
+  const simWaitOf = makeWaitMeasurer(sim, intervalMs)
+  const batchOffers = pairs
     .filter(({ sim: { offer, event } }) => offer !== null && rootCauseOf(trace, event.position).root === BATCH_TIMER)
-    .map((pair) => ({
-      pair,
-      realWaitMs: waitedFor(recorded, pair.real),
-      simWaitMs: waitedFor(simulated, pair.sim),
-    }))
-  const late = batches.flatMap((batch) => batchDifference(batch, intervalMs) ?? [])
-  return [...late, ...phaseDifferences(batches, intervalMs)]
+    .map((pair) => ({ pair, realWaitMs: realWaitOf(pair.real), simWaitMs: simWaitOf(pair.sim) }))
+  const late = batchOffers.flatMap((offer) => waitDifference(offer, intervalMs) ?? [])
+  return [...late, ...phaseDifferences(batchOffers, intervalMs)]
 }
 
-function waitedFor(earliestTime: ReturnType<typeof makeEarliestOfferTime>, { event, offer }: Pair['sim']) {
-  const since = offer && earliestTime(event, offer)
-  return since === null ? null : event.at - since
+/** Returns a function that tells how many ms after it became possible an offer of this log was sent. */
+function makeWaitMeasurer(log: Sides['real'], intervalMs: number) {
+  const earliestTimeOf = makeEarliestOfferTime(log, intervalMs)
+  return ({ event, offer }: Pair['real']): number | null => {
+    const possibleAt = offer && earliestTimeOf(event, offer)
+    return possibleAt === null ? null : event.at - possibleAt
+  }
 }
 
-function batchDifference({ pair, realWaitMs, simWaitMs }: BatchOffer, intervalMs: number): Difference | null {
+function waitDifference({ pair, realWaitMs, simWaitMs }: BatchOffer, intervalMs: number): Difference | null {
   if (realWaitMs === null || simWaitMs === null) return null
-  const maxWaitMs = intervalMs + LATENCY_MS / 2
-  const inBatch = (wait: number): boolean => wait >= -EARLY_MS && wait <= maxWaitMs
+  const maxWaitMs = intervalMs + LATENCY_MS / 2 // One interval, plus a tolerance for the real cluster's delays.
+  const isFirstBatch = (wait: number): boolean => wait >= -EARLY_MS && wait <= maxWaitMs
   // If the simulated offer missed the first batch too, the two waits need only be within one batch of each other.
-  const alike = inBatch(simWaitMs) ? inBatch(realWaitMs) : Math.abs(realWaitMs - simWaitMs) <= maxWaitMs
+  const alike = isFirstBatch(simWaitMs) ? isFirstBatch(realWaitMs) : Math.abs(realWaitMs - simWaitMs) <= maxWaitMs
   if (alike) return null
   const { at } = pair.real.event
   const waits = `offered ${secondsLabel(realWaitMs)} after it could be, ours after ${secondsLabel(simWaitMs)}`

@@ -1,7 +1,8 @@
 /**
  * Parses a recording of a real cluster into an event log. README.md describes its JSON lines, such as
  * `{ "kind": "msg", "t": 120, "from": "master", "to": "fw:shop", "msg": "ResourceOffersMessage", "offers": […] }`.
- * `Labels` relates Mesos' ids to the recording's names for processes.
+ * `t` is the time in ms. `Labels` maps agent ids to the recording's names (`agent1`), its names of schedulers to
+ * framework ids, and the uuids of status updates to their states.
  */
 import { asTexts, asList, asObjects } from '#base/json.ts'
 import { err, ok, type Result } from '#base/result.ts'
@@ -26,7 +27,7 @@ export function recordedLog(source: string): Result<EventLog, string> {
   if (!read.ok) return read
   const all = withHttpEndpoints(read.value)
   const labels = labelsOf(all)
-  const cleanupIndex = all.findIndex(isCleanup)
+  const cleanupIndex = all.findIndex((line) => line['kind'] === 'mark' && text(line['text'])?.startsWith('cleanup'))
   const lines = cleanupIndex < 0 ? all : all.slice(0, cleanupIndex)
   const endMs = number((cleanupIndex < 0 ? all.at(-1) : all[cleanupIndex])?.['t']) ?? 0
   const items = lines.flatMap((line, position) => eventOf(line, position, labels) ?? [])
@@ -89,10 +90,11 @@ function executorOf(line: Line, from: Actor, to: Actor): string | null {
 function messageEventOf(line: Line, position: number, at: number, labels: Labels): LoggedEvent | null {
   const sender = line['from'] ?? (line['kind'] === 'http_event' ? 'master' : null)
   const receiver = line['to'] ?? line['at'] // The key `at` names the process that recorded the line.
-  const [from, to] = [actorOf(sender, receiver), actorOf(receiver, sender)]
+  const [from, to] = [actorOf(sender, /* otherEnd */ receiver), actorOf(receiver, /* otherEnd */ sender)]
   const name = nameOf(line)
   if (!from || !to || name === null) return null
   const scheduler = [from, to].find(({ role }) => role === 'framework')?.id
+  const schedulersFramework = scheduler === undefined ? null : (labels.frameworks.get(scheduler) ?? scheduler)
   const agent = text(line['agent'])
   const uuid = text(line['uuid'])
   const refuseSeconds = number(line['refuse_s']) ?? (isOfferAnswer(name) ? DEFAULT_REFUSE_SECONDS : null)
@@ -104,8 +106,7 @@ function messageEventOf(line: Line, position: number, at: number, labels: Labels
     from,
     to,
     name,
-    framework:
-      text(line['framework']) ?? (scheduler === undefined ? null : (labels.frameworks.get(scheduler) ?? scheduler)),
+    framework: text(line['framework']) ?? schedulersFramework,
     task: text(line['task']),
     executor: executorOf(line, from, to),
     agent: agent === null ? null : (labels.agents.get(agent) ?? agent),
@@ -115,7 +116,7 @@ function messageEventOf(line: Line, position: number, at: number, labels: Labels
     acknowledges: uuid !== null && isAcknowledgement({ name }) ? (labels.states.get(uuid) ?? null) : null,
     latestState: text(line['latest_state']),
     offers: offersOf(line, labels),
-    offerIds: asTexts([...asList(line['offers']), line['offer']]),
+    offerIds: asTexts([...asList(line['offers']), line['offer']]), // In an answer, `offers` lists only ids.
     refuseMs: refuseSeconds === null ? null : refuseSeconds * 1000,
     launches: launchesOf(line),
     resources: canonical(line['resources']),
@@ -130,9 +131,4 @@ function eventOf(line: Line, position: number, labels: Labels): LoggedEvent | nu
   if (kind === 'link_broken') return brokenLinkEvent(position, at, actorOf(from, to), actorOf(to, from))
   const isMessage = kind === 'msg' || kind === 'http_event' || (kind === 'http_call' && isOfCluster(line))
   return isMessage ? messageEventOf(line, position, at, labels) : null
-}
-
-/** Whether a line begins the test's clean-up after the recording. */
-function isCleanup(line: Line): boolean {
-  return line['kind'] === 'mark' && (text(line['text']) ?? '').startsWith('cleanup')
 }

@@ -2,14 +2,7 @@
  * Reduces an agent's free resources as an import assigns tasks to it. `/state` lists a task's amounts without their
  * roles, so we take resources reserved for the task's role first, as a scheduler would, then unreserved ones.
  */
-import {
-  normalise,
-  type Range,
-  type Resource,
-  type Resources,
-  subtractRanges,
-  subtractResources,
-} from '../../resources.ts'
+import { normalise, type Resource, type Resources, subtractRanges, subtractResources } from '../../resources.ts'
 
 /** Tolerance in thousandths: amounts are sums of floating-point numbers. */
 export const ROUNDING_ERROR_MILLI = 10
@@ -18,10 +11,6 @@ export const ROUNDING_ERROR_MILLI = 10
 function roleAndAncestors(role: string): readonly string[] {
   const parts = role.split('/')
   return parts.map((_, n) => parts.slice(0, parts.length - n).join('/'))
-}
-
-function overlap(a: readonly Range[], b: readonly Range[]): readonly Range[] {
-  return subtractRanges(a, subtractRanges(a, b))
 }
 
 /** Subtracts `wanted` from `agent.free` and returns what was taken. If too little is left: null, and no change. */
@@ -53,7 +42,8 @@ function findFree(available: Resources, wanted: Resource, role: string): readonl
     )
     if (!free) continue
     if (ranges && free.ranges) {
-      const shared = overlap(ranges, free.ranges)
+      const notFree = subtractRanges(ranges, free.ranges)
+      const shared = subtractRanges(ranges, notFree)
       if (shared.length > 0) parts.push({ ...wanted, role: sourceRole, ranges: shared })
       ranges = subtractRanges(ranges, shared)
     } else if (!ranges && milli > 0) {

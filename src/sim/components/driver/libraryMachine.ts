@@ -1,5 +1,7 @@
 /**
  * The v1 scheduler library: two HTTP connections to the leading master, one for the event stream and one for calls.
+ * Events: `detected` and `leaderLost` come from the leader detector, `send` is a call of the scheduler, `bothUp` says
+ * that both connections are open. Numbers are the master's HTTP statuses, and names in capitals its v1 events.
  * Source: docs/reference/mesos.md#drivers-and-connections, #scheduler-and-executor-timers.
  */
 import { isMessage } from '../../kernel/handlers.ts'
@@ -12,7 +14,7 @@ const library = setupMachine<typeof LIBRARY_EFFECTS>().extend({
   guards: {
     fromMaster: ({ event }) => event.from === MASTER,
     masterOf: ({ event }) => event.peer === MASTER, // The link that broke (`exited`) was to the master.
-    leads: ({ event }) => event['leader'] === MASTER,
+    leads: ({ event }) => event['leader'] === MASTER, // The detector has found a leader.
     isSubscribe: ({ event }) => isMessage(event, 'driver', 'send') && event.body.type === 'SUBSCRIBE',
   },
 })
@@ -36,6 +38,7 @@ export const libraryMachine = library.createMachine({
         disconnected: {
           on: { detected: { guard: 'leads', target: 'delayed' } },
         },
+        // Waits for a random time before it connects.
         delayed: {
           entry: 'awaitConnection',
           exit: cancel('connectDelay'),

@@ -102,17 +102,14 @@ const LOCKED =
   'App is locked by one or more deployments. Override with the option ' +
   `'?force=true'. View details at '/v2/deployments/<DEPLOYMENT_ID>'.`
 
-function tooMany(limit: number): string {
-  return (
+function limitRefusal({ spec, store }: MarathonData): Refusal | null {
+  const limit = spec.flags.maxRunningDeployments
+  if (store.deployments.size < limit) return null
+  const message =
     `Max number (${limit}) of running deployments is achieved. Wait for existing deployments to complete or cancel one` +
     'using force=true parameter. You can increase max deployment number by using --max_running_deployments parameter ' +
     'but be advised that this can have negative effects on the performance.'
-  )
-}
-
-function limitRefusal({ spec, store }: MarathonData): Refusal | null {
-  const limit = spec.flags.maxRunningDeployments
-  return store.deployments.size >= limit ? { status: 403, message: tooMany(limit) } : null
+  return { status: 403, message }
 }
 
 /** Running deployments of the same apps (`conflicting`) block a change, unless it is forced. */

@@ -3,6 +3,8 @@
  * strategy. Each new instance that becomes ready has one old instance killed, and each old instance that ends makes
  * room for a new one. With 4 instances, minimumHealthCapacity 0.5 and maximumOverCapacity 0, two old instances are
  * killed at once, and the other two as their first replacements become ready.
+ * The action tracks old instances in `killQueue` (not killed yet) and `awaitingEnd` (not ended yet), and new ones in
+ * `started` and `ready`. It ends when no old instance is left and enough new ones are ready.
  * Source: TaskReplaceActor.scala; docs/reference/marathon.md#rolling-upgrade.
  */
 import type { App } from '#model/marathon/shape.ts'
@@ -91,7 +93,7 @@ function adoptStartedInstances(api: MarathonApi, action: ActionOnSpec): void {
   const { healthChecks, readinessChecks } = action.spec.app
   for (const instance of newInstances(api, action)) {
     const isUp = isHealthyAndReady(api.data, instance)
-    if (isUp) action.seenReady.add(instance.id)
+    if (isUp) action.seenReady.add(instance.id) // Not newly ready, so it will not have an old instance killed.
     if (isUp || (healthChecks.length === 0 && readinessChecks.length === 0)) action.ready.add(instance.id)
   }
 }
@@ -107,7 +109,7 @@ function killNext(api: MarathonApi, { killQueue }: ActionOnSpec): void {
   if (next) retire(api, next, 'upgrade')
 }
 
-/** Handles `FIRST_CHECK` and `instanceChanged`, then starts more instances or ends the action. */
+/** The effect `look`: runs once after `plan` (`FIRST_CHECK`), and then whenever an instance changes. */
 function advance(api: MarathonApi, event: SimEvent): void {
   const action = runningAction(api)
   if (event.type === FIRST_CHECK) for (const instance of newInstances(api, action)) watchReadiness(api, instance)
@@ -119,9 +121,10 @@ function advance(api: MarathonApi, event: SimEvent): void {
 
 function onInstanceChanged(api: MarathonApi, action: ActionOnSpec, id: string): void {
   const instance = api.data.store.instances.get(id)
-  if (action.awaitingEnd.has(id)) onOldChanged(api, action, id, instance)
-  else if (instance?.goal !== 'Running') replenish(api, action, id)
-  else if (trackReadiness(api, action, instance, isEndedOrUnreachable(instance))) killNext(api, action)
+  if (action.awaitingEnd.has(id)) return onOldChanged(api, action, id, instance)
+  if (instance?.goal !== 'Running') return replenish(api, action, id)
+  const hasBecomeReady = trackReadiness(api, action, instance, isEndedOrUnreachable(instance))
+  if (hasBecomeReady) killNext(api, action)
 }
 
 function mayStillRun(instance: InstanceRecord): boolean {

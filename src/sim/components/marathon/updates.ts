@@ -84,9 +84,12 @@ function updateOfContainer(
 }
 
 function applyStatus(api: MarathonApi, instance: InstanceRecord, status: TaskStatus): void {
-  const { state, reason } = status
+  const { state, reason, healthy } = status
+  const { task, condition } = instance
   const isInactive = LOST_STATES.has(state) && shouldBecomeInactive(instance, status, api.now)
-  if (!changesInstance(instance, status, isInactive)) return
+  const becomesInactive = condition === 'Unreachable' && isInactive
+  const isNewStatus = task?.state !== state || (healthy !== undefined && healthy !== task.mesosHealthy)
+  if (isTerminalCondition(condition) || !(becomesInactive || isNewStatus)) return
   api.sendEvent(instanceMachineId(api.data, instance.id), {
     type: state,
     status,
@@ -94,16 +97,6 @@ function applyStatus(api: MarathonApi, instance: InstanceRecord, status: TaskSta
     isInactive,
     reserved: instance.reservation !== null,
   })
-}
-
-function changesInstance(
-  { task, condition }: InstanceRecord,
-  { state, healthy }: TaskStatus,
-  isInactive: boolean,
-): boolean {
-  if (isTerminalCondition(condition)) return false
-  if (condition === 'Unreachable' && isInactive) return true
-  return task?.state !== state || (healthy !== undefined && healthy !== task.mesosHealthy)
 }
 
 /**

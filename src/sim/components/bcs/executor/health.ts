@@ -3,7 +3,7 @@
  * but its real code has none, so they are off if the scenario sets `asImplemented` (follow the code, not the design).
  *
  * The exported functions are effects of state machines. A task's machine sends `checkFrom` ("begin checking after
- * `delayMs`") to the executor's machine, which then alternates between `waitToCheck` and `check`. Only a task's first
+ * `delayMs`") to the executor's machine, which then runs `check` once in each interval. Only a task's first
  * health check is used. Source: docs/reference/bcs.md#process-documents, #design-and-code.
  */
 import type { SimEvent } from '../../../kernel/definition.ts'
@@ -11,26 +11,25 @@ import type { Received } from '../../../kernel/handlers.ts'
 import { processId } from '../info.ts'
 import { type ExecutorApi, ownTask, type TaskEntry, taskMachineOf } from './data.ts'
 
-const timerOf = (id: string): string => `healthCheck ${id}`
-
 /** Runs whenever a task becomes RUNNING, but starts the checks only the first time, when `runningAt` is still 0. */
 export function startChecking(api: ExecutorApi): void {
   const task = ownTask(api)
   const [check] = task.process.healthChecks
   if (!check || api.data.asImplemented || task.runningAt > 0) return
   task.runningAt = api.now
-  api.sendEvent(api.data.input.executorComponent, {
-    type: 'checkFrom',
-    task: task.id,
-    delayMs: check.delaySeconds * 1000,
-  })
+  const delayMs = check.delaySeconds * 1000
+  api.sendEvent(api.data.input.executorComponent, { type: 'checkFrom', task: task.id, delayMs })
 }
 
-/** Handles `checkFrom`: sets the timer that calls `check` after `delayMs` plus one interval. */
+/** Handles `checkFrom`. */
 export function waitToCheck(api: ExecutorApi, event: SimEvent): void {
-  const task = event['task'] as string
-  const interval = (api.data.tasks.get(task)?.process.healthChecks[0]?.intervalSeconds ?? 0) * 1000
-  api.startTimer(timerOf(task), (event['delayMs'] as number) + interval, { type: 'healthCheck', task })
+  scheduleCheck(api, event['task'] as string, event['delayMs'] as number)
+}
+
+/** Sets the timer that calls `check` after one interval plus `delayMs`. */
+function scheduleCheck(api: ExecutorApi, taskId: string, delayMs = 0): void {
+  const intervalMs = (api.data.tasks.get(taskId)?.process.healthChecks[0]?.intervalSeconds ?? 0) * 1000
+  api.startTimer(`healthCheck ${taskId}`, delayMs + intervalMs, { type: 'healthCheck', task: taskId })
 }
 
 /** Performs a check. It fails at once if the process has ended; the next check follows after the interval. */
@@ -40,7 +39,7 @@ export function check(api: ExecutorApi, event: SimEvent): void {
   const to = processId(task.id)
   if (api.isUp(to)) api.send(to, 'healthCheck', { type: task.process.healthChecks[0]?.type ?? 'TCP' })
   else recordResult(api, task, /* healthy */ false)
-  waitToCheck(api, { type: 'checkFrom', task: task.id, delayMs: 0 })
+  scheduleCheck(api, task.id)
 }
 
 /** Handles the process's answer to a check. */

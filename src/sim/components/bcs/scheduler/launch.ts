@@ -121,18 +121,12 @@ function variableExpander({ spec, index, offer }: GroupLaunch, { template, ports
   return (text: string) => expandKnown(text.replaceAll('${workPath}', workPath).replaceAll('${pidFile}', pidFile))
 }
 
-/** Environment variables from secrets and config maps of type `env`. Their values are not part of a scenario. */
-function mountedVariables({ secrets, configmaps }: ProcessTemplate): readonly string[] {
-  const items = [...secrets, ...configmaps].flatMap((source) => source.items)
-  return items.filter(({ type }) => type === 'env').map(({ keyOrPath, dataKey }) => `${keyOrPath}=${dataKey}`)
-}
-
-function environment(assigned: AssignedProcess, expand: (text: string) => string): readonly string[] {
-  const { template, ports } = assigned
-  const declared = template.env.map(({ name, value }) => `${name}=${expand(value)}`)
+function environment({ template, ports }: AssignedProcess, expand: (text: string) => string): readonly string[] {
+  // The values of secrets and config maps are not part of a scenario, so their keys stand in for them.
+  const mounted = [...template.secrets, ...template.configmaps].flatMap((source) => source.items)
   return [
-    ...declared,
-    ...mountedVariables(template),
+    ...template.env.map(({ name, value }) => `${name}=${expand(value)}`),
+    ...mounted.filter(({ type }) => type === 'env').map(({ keyOrPath, dataKey }) => `${keyOrPath}=${dataKey}`),
     ...Object.entries(ports).map(([name, port]) => `PORT_${name}=${port}`),
   ]
 }

@@ -1,7 +1,7 @@
 /**
  * Opens dropped, pasted or selected files, in three steps:
  * 1. `openSources` (files) or `openText` (a paste) reads the input. A file's `found.kind` is its recognized type.
- * 2. `openWithLogs` sends logs to the log viewer.
+ * 2. `openWithLogs` sends logs to the log viewer. A `post` is a mail or an issue that quotes an app and perhaps a log.
  * 3. `openFiles` opens the rest as a link, lesson, scenario, cluster dump or apps, and reports what it skipped.
  */
 import '#model/errors/reporting.ts' // Loads the texts of the parser's errors.
@@ -9,7 +9,7 @@ import { IMPORT_TEXTS } from '#content/locales/features/import.ts'
 import { LOGS_TEXTS } from '#content/locales/features/logs.ts'
 import type { Words } from '#content/locales/words.ts'
 import { type ReadFile, type ReadFiles, readFiles, readPasted } from '#model/import/files.ts'
-import { Notes, notePosts } from '#model/import/note.ts'
+import { abbreviateNames, Notes, notePosts } from '#model/import/note.ts'
 import { isLogFile, isLogName } from '#model/logs/readLogs.ts'
 import type { LogFileRef } from '#model/logs/request.ts'
 import type { Source } from '#store/links/sources.ts'
@@ -53,23 +53,24 @@ export async function openText(app: App, words: Words, text: string, isFirst = f
 const isLogOnly = ({ found }: ReadFile): boolean => found.kind === 'foreign' && found.what === 'log'
 const containsLog = (file: ReadFile): boolean => isLogOnly(file) || Boolean(file.post?.log)
 
-/** Shows the logs at once or offers them in a notice. A `post` is prose that quotes an app and perhaps a log. */
+/** Logs alone are shown at once. Beside other files they are only offered in a notice, unless a post quotes them. */
 function openWithLogs(app: App, words: Words, input: ReadFiles, logs: readonly LogFileRef[], isFirst: boolean): void {
   if (logs.length === 0) return openFiles(app, words, input, isFirst)
-  const showLogs = (): void => openLogs(app, logs)
   const otherFiles = input.files.filter((file) => !isLogOnly(file))
-  if (otherFiles.every(({ found }) => found.kind === 'unknown')) return showLogs()
+  if (otherFiles.every(({ found }) => found.kind === 'unknown')) return openLogs(app, logs)
   openFiles(app, words, { ...input, files: otherFiles }, isFirst)
-  const { t } = words.with(LOGS_TEXTS)
-  if (!input.files.some(({ post }) => post?.log))
-    return showNotice(app, t('offer'), 'info', { label: 'notice.import.logs', run: showLogs })
-  // `openFiles` may have opened a dialog about the post's app. The log tells what really happened, so it replaces that
-  // dialog, and a notice leads back to it.
+  if (input.files.some(({ post }) => post?.log)) return showLogOfPost(app, words, logs)
+  const button = { label: 'notice.import.logs', run: () => openLogs(app, logs) } as const
+  showNotice(app, words.with(LOGS_TEXTS).t('offer'), 'info', button)
+}
+
+/** The log tells what really happened, so it replaces any dialog about the post's app. A notice leads back to that. */
+function showLogOfPost(app: App, words: Words, logs: readonly LogFileRef[]): void {
   const { dialog } = app.panels.getState()
-  showLogs()
+  openLogs(app, logs)
   if (!dialog || dialog.name === 'logs') return
   const reopenDialog = (): void => openDialog(app.panels, dialog.name)
-  showNotice(app, t('postedApp'), 'warning', { label: 'notice.import.show', run: reopenDialog })
+  showNotice(app, words.with(LOGS_TEXTS).t('postedApp'), 'warning', { label: 'notice.import.show', run: reopenDialog })
 }
 
 function openFiles(app: App, words: Words, input: ReadFiles, isFirst: boolean): void {
@@ -101,10 +102,5 @@ function reportImport(app: App, words: Words, { files, unreadable, unneeded }: R
   const noteTexts = allNotes.map(({ key, params }) => maybe(`note.${key}`, params, key))
   if (noteTexts.length > 0) showNotice(app, noteTexts.join(gap), isHarmless ? 'info' : 'warning')
   const errors = unreadable.map(({ name, reason }) => maybe(`unread.${reason.why}`, { name, ...reason }, name))
-  if (errors.length > 0) showNotice(app, joinWithLimit(errors, gap), 'error')
-}
-
-function joinWithLimit(sentences: readonly string[], gap: string): string {
-  const more = sentences.length > MAX_NAMES ? [`… (+${sentences.length - MAX_NAMES})`] : []
-  return [...sentences.slice(0, MAX_NAMES), ...more].join(gap)
+  if (errors.length > 0) showNotice(app, abbreviateNames(errors, MAX_NAMES, gap), 'error')
 }

@@ -16,7 +16,7 @@ import { recogniseText } from '#model/import/recognise.ts'
 import { mergeAppUpdate, type ClusterView } from '#model/marathon/answer.ts'
 import { canonicalPath } from '#model/marathon/ids.ts'
 import { podRequest } from '#model/marathon/podDocument.ts'
-import type { Action, JsonDocument } from '#model/scenario/document.ts'
+import type { JsonDocument } from '#model/scenario/document.ts'
 import type { App } from '#store/app.ts'
 import type { RefusedApp, UnknownFile } from '#store/links/importPlan.ts'
 import { withActionAfter } from '#store/session/userEdits.ts'
@@ -34,6 +34,7 @@ export interface Submission {
   readonly isChange: boolean
 }
 
+/** What becomes of an imported definition: a request to send, or Marathon's errors to show. */
 type Outcome = Submission | RefusedApp
 
 export interface ValidatedImport {
@@ -52,7 +53,8 @@ export function mayHaveApps({ found }: ReadFile): boolean {
 }
 
 function unknownFile({ name, found }: ReadFile): UnknownFile {
-  return { name, what: found.kind === 'foreign' ? found.what : found.kind === 'run' ? 'run' : 'unknown' }
+  if (found.kind === 'foreign') return { name, what: found.what } // Another format, such as Docker Compose.
+  return { name, what: found.kind === 'run' ? 'run' : 'unknown' }
 }
 
 /** Requests for imported files, each validated against Marathon at the cursor. `found` is a file's parsed content. */
@@ -114,35 +116,31 @@ function podOutcome({ name }: ReadFile, pod: JsonDocument, cluster: ClusterView)
 function groupOutcomes({ name, text }: ReadFile, group: JsonDocument, cluster: ClusterView): readonly Outcome[] {
   const pods = new Set(podsInGroup(group).map(idOf))
   const validated = validateAppsText(text, cluster).apps
-  const invalid = validated.filter(({ id, problems }) => problems.length > 0 && !pods.has(id))
-  if (invalid.length === 0) {
+  const invalidAsNew = validated.filter(({ id, problems }) => problems.length > 0 && !pods.has(id))
+  if (invalidAsNew.length === 0) {
     const submits = groupSubmits(groupWithoutStatusFields(group))
     return submits.map((request) => ({ ids: appsOfSubmit(request).map(idOf), request, isChange: false }))
   }
   const apps = appsInGroup(group).map((app) => withoutStatusFields(app))
-  const refused = invalid.flatMap(({ id, problems }) => {
+  const refused = invalidAsNew.flatMap(({ id, problems }) => {
     const app = apps.find((member) => idOf(member) === canonicalPath(id)) ?? { id }
-    if (isValidUpdate(app, cluster)) return [] // Invalid as a new app, but it exists and can be updated.
+    if (isValidUpdate(app, cluster)) return [] // The app exists, and is updated instead.
     return { id: canonicalPath(id), name, text: toIndentedJson(app), problems }
   })
   const valid = apps.filter((app) => !refused.some(({ id }) => id === idOf(app)))
   return [...refused, ...valid.map((app) => appSubmission(app, { isChange: isValidUpdate(app, cluster) }))]
 }
 
-function actionOf({ request, isChange }: Submission, framework: string): Omit<Action, 'atMs'> {
-  if (request.do === 'submitApp' && isChange) return { ...request, do: 'updateApp', framework } as Omit<Action, 'atMs'>
-  return { ...request, framework } as unknown as Omit<Action, 'atMs'>
-}
-
 /** Adds all requests in one edit, one millisecond after the cursor; returns false if the scenario refuses it. */
 export function submitAll(app: App, words: Words, framework: string, { accepted }: ValidatedImport): boolean {
   if (accepted.length === 0) return true
   const { store, intents } = app
-  const { cursor } = store.getState()
-  const document = accepted.reduce(
-    (before, submission) => withActionAfter(before, actionOf(submission, framework), cursor.at),
-    currentBranch(store.getState()).document,
-  )
+  const session = store.getState()
+  let { document } = currentBranch(session)
+  for (const { request, isChange } of accepted) {
+    const actionName = request.do === 'submitApp' && isChange ? 'updateApp' : request.do
+    document = withActionAfter(document, { ...request, do: actionName, framework }, session.cursor.at)
+  }
   const errors = intents.edit(
     withCapacityForDeployments(document, framework), // Raises Marathon's limit of running deployments if necessary.
     branchNameFromAction(words, { do: 'submitApp', framework, app: { id: accepted[0]?.ids[0] ?? '/' } } as ActionDraft),

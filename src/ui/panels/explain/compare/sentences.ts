@@ -18,6 +18,8 @@ import { componentName, frameworkName } from '../../../widgets/names.ts'
 import { causeText } from '../../inspect/apps/causeText.ts'
 
 export type CompareWords = FeatureWords<typeof COMPARE_TEXTS.en>
+type Outcome = NonNullable<WorkloadComparison[SideName]>
+type Subject = { readonly name: string; readonly side: string }
 
 /** Number of differing workloads that get sentences, and of names in a list. */
 const MAX_LISTED = 3
@@ -52,24 +54,29 @@ function headlineOf({ t, duration }: CompareWords, comparison: WorkloadCompariso
 }
 
 /** "In B, /big has 0 of 2 instances running. By 60 s it has waited 48 s: no agent has 6 CPUs." */
-function sideSentences(words: CompareWords, moment: TraceMoment, comparison: WorkloadComparison, sideName: SideName) {
+function countSentences(words: CompareWords, moment: TraceMoment, outcome: Outcome, subject: Subject): string[] {
   const { t, duration, number } = words
+  const { counts, shortfallFromMs, shortfallUntilMs, workload } = outcome
+  if (counts.wanted === 0) return [t('outcome.none', subject)]
+  const untilMs = shortfallUntilMs ?? moment.at
+  const waitedMs = untilMs - shortfallFromMs
+  const wait = { s: number(untilMs / 1000, 1), span: duration(waitedMs) }
+  const facts = { ...subject, ...wait, running: counts.running, count: counts.wanted }
+  const isWaitOver = shortfallUntilMs !== null
+  if (isWaitOver) return [t('outcome.running', facts), ...(waitedMs >= 1000 ? [t('outcome.took', wait)] : [])]
+  const why = causeText(words, moment, workload)
+  return [t('outcome.short', facts), why === null ? t('outcome.waited', wait) : t('outcome.why', { ...wait, why })]
+}
+
+/** The paragraph about one workload in one run: its count of instances, then whatever else is notable. */
+function sideSentences(words: CompareWords, moment: TraceMoment, comparison: WorkloadComparison, sideName: SideName) {
+  const { t } = words
   const { mainDifference, [sideName]: outcome } = comparison
   const subject = { name: workloadName(comparison.workload), side: t(sideName) }
   if (!outcome) return [t('outcome.absent', subject)]
-  const { counts, shortfallFromMs, shortfallUntilMs, failures, version, agents, workload } = outcome
-  const facts = { ...subject, running: counts.running, count: counts.wanted }
-  const untilMs = shortfallUntilMs ?? moment.at
-  const wait = { s: number(untilMs / 1000, 1), span: duration(untilMs - shortfallFromMs) }
-  const describeCount = () => {
-    if (counts.wanted === 0) return [t('outcome.none', subject)]
-    if (shortfallUntilMs !== null)
-      return [t('outcome.running', { ...facts, ...wait }), untilMs - shortfallFromMs >= 1000 && t('outcome.took', wait)]
-    const why = causeText(words, moment, workload)
-    return [t('outcome.short', facts), why === null ? t('outcome.waited', wait) : t('outcome.why', { ...wait, why })]
-  }
+  const { counts, failures, version, agents } = outcome
   return [
-    ...describeCount(),
+    ...countSentences(words, moment, outcome, subject),
     counts.unconfirmed > 0 && t('outcome.unconfirmed', { count: counts.unconfirmed }),
     failures > 0 && t('outcome.failures', { count: failures }),
     mainDifference === 'version' && t('outcome.version', { version }),

@@ -57,14 +57,16 @@ function watchEnd(app: App, ids: Both<string>, onEnd: (ms: number) => void): () 
   const update = ({ isStalled = false } = {}): void => {
     const session = app.store.getState()
     const isStillCompared = session.current === ids.left && session.branches[ids.right] !== undefined
-    if (!isStillCompared || (session.playing && reportedMs !== null)) return
+    const waitsForPause = session.playing && reportedMs !== null // Only the first end is reported during playback.
+    if (!isStillCompared || waitsForPause) return
     clearTimeout(stallTimer)
     const branches = branchesOf(session, ids)
     if (branches.left.trace.count === 0 || branches.right.trace.count === 0) return
     const { endMs, isGrowing } = comparableRange(branches, Math.max(settledMs, session.cursor.at))
-    const isLater = reportedMs === null ? endMs >= 0 : endMs > reportedMs
-    if (!isLater) return
+    const hasEndAdvanced = reportedMs === null ? endMs >= 0 : endMs > reportedMs
+    if (!hasEndAdvanced) return
     if (isGrowing && !isStalled) {
+      // Wait for the worker: its next progress calls `update` again, which cancels this timer.
       stallTimer = setTimeout(() => update({ isStalled: true }), STALLED_MS)
       return
     }

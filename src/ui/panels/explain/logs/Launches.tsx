@@ -35,16 +35,17 @@ const PROGRAM_BY_LANE: Readonly<Record<string, Program>> = {
   executors: 'executor',
 }
 
+/** Says how a launch ended. Its `finding` is the cause of failure that the logs show, if any. */
 function Verdict({ report, logCase }: { readonly report: LogReport; readonly logCase: LogCase }): ReactNode {
   const app = useApp()
   const { t } = useWords(LOGS_TEXTS)
   const { headline, sentences } = buildLogCaption(t, report, logCase)
-  const failure = logCase.finding && simulatedFailure(logCase.finding.cause)
+  const similarScenario = logCase.finding && simulatedFailure(logCase.finding.cause)
   /** Leaves the logs, and opens and plays a scenario that fails in the same way. */
   const simulate = (): void => {
     closeDialog(app.panels)
     app.intents.setView({ figure: 'overview' })
-    void applyHandover(app, failure ?? {})
+    void applyHandover(app, similarScenario ?? {})
   }
   return (
     <div className={styles.finding} data-trouble={logCase.finding !== null || undefined}>
@@ -54,7 +55,7 @@ function Verdict({ report, logCase }: { readonly report: LogReport; readonly log
           <p key={sentence}>{sentence}</p>
         ))}
       </div>
-      {failure ? (
+      {similarScenario ? (
         <Button variant="primary" onClick={simulate}>
           {t('simulate')}
         </Button>
@@ -114,6 +115,7 @@ function LogLines({ report, rows, selectedRowId, cases, caseIndex, onChooseCase 
   )
 }
 
+/** Reuses the simulator's `Sequence` diagram: it lists the chapters, and draws the chosen case of the open one. */
 function LaunchDiagram({ report, chapters }: { report: LogReport; chapters: readonly LogChapter[] }): ReactNode {
   const { t } = useWords(LOGS_TEXTS)
   const [chapterId, setChapterId] = useState(mainChapter(chapters)?.id)
@@ -128,7 +130,7 @@ function LaunchDiagram({ report, chapters }: { report: LogReport; chapters: read
   const logCase = chapter.cases[caseIndex] ?? chapter.cases[0]
   const rows = logRows(t, logCase)
   const lanes = overviewLanes(useWords(OVERVIEW_TEXTS), ONE_SCHEDULER, rows)
-  // The diagram scrolls again when a target's `key` changes; this one never does.
+  // The constant `key` makes the diagram scroll to the last row only once.
   const lastRowTarget = { key: '', from: rows.length - 1, to: rows.length - 1, align: 'bottom' } as const
   const logFileOfLane = (lane: string): string => {
     const file = report.files.find(({ programs }) => programs.includes(PROGRAM_BY_LANE[lane] ?? 'scheduler'))
@@ -175,6 +177,7 @@ function Unexplained({ errors }: { readonly errors: UnexplainedSummary }): React
   )
 }
 
+/** Errors that match no known cause come before the diagram (`isFirst`) if no cause is proven, else after it. */
 export function Launches({ report }: { readonly report: LogReport }): ReactNode {
   const { t } = useWords(LOGS_TEXTS)
   const chapters = useMemo(() => logChapters(t, report), [t, report])

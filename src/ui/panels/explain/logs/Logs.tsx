@@ -19,7 +19,7 @@ import { openedLogs, openLogs } from './openLogs.ts'
 
 /** The worker's result, or its progress: `part` is the fraction read so far. */
 function useAnswer(files: readonly LogFileRef[]): LogAnswer {
-  const [answer, setAnswer] = useStateFor<LogAnswer>(files)
+  const [answer, setAnswer] = useStateFor<LogAnswer>(files) // Undefined again when the files change.
   useEffect(() => {
     const worker = new Worker(new URL('../../../../worker/logs.ts', import.meta.url), { type: 'module', name: 'logs' })
     worker.onmessage = ({ data }: MessageEvent<LogAnswer>) => setAnswer(data)
@@ -30,12 +30,15 @@ function useAnswer(files: readonly LogFileRef[]): LogAnswer {
   return answer ?? { state: 'reading', part: 0 }
 }
 
+/** A file that the user gave directly, not one found inside a folder or an archive. */
+const chosenFile = (name: string, blob: Blob): LogFileRef => ({ name, isInside: false, blob })
+
 function AddLog(): ReactNode {
   const app = useApp()
   const { t } = useWords(LOGS_TEXTS)
   const field = useRef<HTMLInputElement>(null)
   const add = (input: HTMLInputElement): void => {
-    const files = [...(input.files ?? [])].map((blob) => ({ name: blob.name, isInside: false, blob }))
+    const files = [...(input.files ?? [])].map((blob) => chosenFile(blob.name, blob))
     input.value = '' // Otherwise choosing the same file again fires no change event.
     openLogs(app, files)
   }
@@ -58,7 +61,7 @@ function PasteLog(): ReactNode {
   const openPasted = (): void => {
     // A text that also quotes app definitions, such as a forum post, goes through the general import.
     if (documentsInPost(text).length === 0)
-      return openLogs(app, [{ name: words.t('import.pasted'), isInside: false, blob: new Blob([text]) }])
+      return openLogs(app, [chosenFile(words.t('import.pasted'), new Blob([text]))])
     closeDialog(app.panels)
     void import('../../edit/import/openFiles.ts').then(({ openText }) => openText(app, words, text))
   }
@@ -85,7 +88,7 @@ export function Logs(): ReactNode {
   const notes = [
     ...errors,
     ...(parsed ? [...readingSummary(t, parsed), ...logSideNotes(t, parsed.report)] : []),
-    ...(parsed && logChapters(t, parsed.report).length > 0 ? [t('pale')] : []),
+    ...(parsed && logChapters(t, parsed.report).length > 0 ? [t('pale')] : []), // Explains the diagram's pale steps.
     t('private'),
   ]
   const actions = (

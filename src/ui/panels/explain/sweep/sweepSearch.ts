@@ -108,10 +108,10 @@ export async function shrinkHit({ makeWorker }: App, seed: number): Promise<void
   if (!search) return
   setShrinkState(seed, { state: 'working' })
   const pool = new WorkerPool(makeWorker, 1)
-  const answer = await shrink(search, seed, pool)
+  const reply = await shrink(search, seed, pool)
   pool.stop()
   if (searchStore.getState().sweep !== search) return
-  setShrinkState(seed, answer.ok ? { state: 'done', ...answer.value } : { state: 'failed', why: answer.why })
+  setShrinkState(seed, reply.ok ? { state: 'done', ...reply.answer } : { state: 'failed', why: String(reply.answer) })
 }
 
 /** Scenario and moment of a group of hits, from the shrunk scenario if there is one. */

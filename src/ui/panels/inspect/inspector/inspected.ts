@@ -1,5 +1,5 @@
 /**
- * Collects what the inspector shows of a trace record and its diagram row. An ordinal is a record's index. A `Receipt`
+ * Collects what the inspector shows of a trace record and its diagram row. An ordinal is a record's index. A receipt
  * is a citation of the real source code, and has nothing to do with receiving a message.
  */
 import type { Words } from '#content/locales/words.ts'
@@ -10,7 +10,6 @@ import type { DiagramRow } from '#derive/diagram/types.ts'
 import { historyOf } from '#derive/history/history.ts'
 import { stepsUntil } from '#derive/history/steps.ts'
 import { readStateRecord } from '#derive/trace/stateIndex.ts'
-import type { Receipt } from '#model/messages/catalogue.ts'
 import { recordReceipt, refusalReceipt, taskReasonReceipt, timerReceipt } from '#model/receipts.ts'
 import type { Role } from '#model/roles.ts'
 import { recordAt } from '#model/trace/decode.ts'
@@ -29,9 +28,9 @@ export type InspectedRecord = NonNullable<ReturnType<typeof inspectRecord>>
 /** A row of the Overview (the least detailed diagram) may stand for thousands of messages. */
 const MAX_SIBLINGS = 24
 
-/** The selected record, or else the newest row at the cursor. */
+/** Inspects the selected record, or else the newest row at `cursor`, the ordinal of the playback position. */
 export function inspectRecord(session: Session, words: Words, cursor: number) {
-  const subject = findSubject(session, words, cursor)
+  const subject = recordToInspect(session, words, cursor)
   if (!subject) return null
   const { ordinal, rowMessages } = subject
   const branch = currentBranch(session)
@@ -44,7 +43,8 @@ export function inspectRecord(session: Session, words: Words, cursor: number) {
   const { record, messageType } = withMessageType(ordinal)
   const cause = findShownCause(trace, ordinal)
   const siblings = rowMessages.includes(ordinal) ? rowMessages : [ordinal]
-  const changes = siblings.flatMap((i) => (trace.typeOf(i) === 'state' ? [i] : statesCausedBy(trace, scenario, i)))
+  const stateRecords = siblings.flatMap((i) => (trace.typeOf(i) === 'state' ? [i] : statesCausedBy(trace, scenario, i)))
+  const receipts = receiptsOf(record, messageType, () => run.from(ordinal).role).filter((found) => found !== undefined)
   return {
     record,
     messageType,
@@ -55,8 +55,8 @@ export function inspectRecord(session: Session, words: Words, cursor: number) {
     /** The message or action that caused it. */
     cause: cause < 0 ? null : withMessageType(cause),
     /** The changes of state that the messages of its row have caused. */
-    states: [...new Set(changes)].map((i) => readStateRecord(trace, i)),
-    receipts: distinct(receiptsOf(record, messageType, () => run.from(ordinal).role)),
+    states: [...new Set(stateRecords)].map((i) => readStateRecord(trace, i)),
+    receipts: [...new Map(receipts.map((receipt) => [receipt.source, receipt])).values()], // Each source once.
     /** Maps a component to the one whose lane represents it in this view. */
     standsFor: (id: string) => run.shownAs(id, session.view.depth),
     /** Whether the user selected the record; false if it is the one at the cursor. */
@@ -65,7 +65,7 @@ export function inspectRecord(session: Session, words: Words, cursor: number) {
 }
 
 /** The ordinal of the record to inspect, and those of the messages in its row; null if there is no record. */
-function findSubject(session: Session, words: Words, cursor: number) {
+function recordToInspect(session: Session, words: Words, cursor: number) {
   const { trace } = currentBranch(session)
   const { selection } = session
   if (selection?.kind === 'record' && selection.ordinal >= trace.count) return null
@@ -90,7 +90,7 @@ function rowOf(session: Session, words: Words, cursor: number, selected: number 
   return index < 0 ? undefined : rows.slice(index, index + 1)[0]
 }
 
-/** Time of the last `loseNext` action whose `from`, `to` and `name`, where given, match the message. */
+/** When the user had this message dropped: the last `loseNext` action whose `from`, `to` and `name` allow it. */
 function droppedAtMs(branch: Branch, sent: Extract<TraceRecord, { type: 'sent' }>): number | null {
   const fits = (filter: Readonly<Record<string, unknown>>): boolean =>
     (['from', 'to', 'name'] as const).every((key) => !(key in filter) || filter[key] === sent[key])
@@ -116,10 +116,4 @@ function receiptsOf(record: TraceRecord, messageType: MessageType | null, roleOf
   if (record.type === 'task' && record.reason !== null) return [taskReasonReceipt(record.reason)]
   const refusals = record.type === 'allocation' ? record.refusals : []
   return [recordReceipt(record.type), ...refusals.map(({ reason }) => refusalReceipt(reason))]
-}
-
-/** Removes missing and duplicate receipts. */
-function distinct(receipts: readonly (Receipt | undefined)[]): readonly Receipt[] {
-  const bySource = new Map(receipts.flatMap((receipt) => (receipt ? [[receipt.source, receipt] as const] : [])))
-  return [...bySource.values()]
 }

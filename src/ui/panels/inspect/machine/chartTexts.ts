@@ -17,6 +17,9 @@ const MAX_LABEL = 28
 /** The event of a transition that needs none. */
 const EVENTLESS = ''
 
+const translateOr = (words: Words, key: string, fallback: string): string =>
+  words.with(CHART_WORDS_TEXTS).maybe(key, {}, fallback)
+
 /** Label of an event. Task states and HTTP statuses keep their original names. */
 export function eventText(words: Words, event: string): string {
   const { t } = words.with(MACHINE_TEXTS)
@@ -24,26 +27,26 @@ export function eventText(words: Words, event: string): string {
   // An event `was STATE` restores a saved state.
   if (event.startsWith('was ')) return t('machine.saved')
   if (/^\d+$/.test(event)) return `HTTP ${event}`
-  return words.with(CHART_WORDS_TEXTS).maybe(`chartEvent.${event}`, {}, event)
+  return translateOr(words, `chartEvent.${event}`, event)
 }
 
 /** The guard `and(not(isDocker), hasUris)` joins the texts `chartGuard.not.isDocker` and `chartGuard.hasUris`. */
 export function guardText(words: Words, guard: string): string {
   const terms = (/^and\((.*)\)$/.exec(guard)?.[1] ?? guard).split(', ')
   const keyOf = (term: string): string => `chartGuard.${term.replace(/^not\((.*)\)$/, 'not.$1')}`
-  const texts = terms.map((term) => words.with(CHART_WORDS_TEXTS).maybe(keyOf(term), {}, term))
+  const texts = terms.map((term) => translateOr(words, keyOf(term), term))
   return texts.reduce((a, b) => words.with(MACHINE_TEXTS).t('machine.and', { a, b }))
 }
 
 export function groupText(words: Words, name: string): string {
-  return words.with(CHART_WORDS_TEXTS).maybe(`chartGroup.${name}`, {}, stateText(words, name))
+  return translateOr(words, `chartGroup.${name}`, stateText(words, name))
 }
 
 export function boxName(words: Words, { id, kind, states }: Box): string {
   return kind === 'state' ? stateText(words, states[0] ?? id) : groupText(words, id)
 }
 
-/** The events of some moves, with each guard once: `TASK_LOST / TASK_UNREACHABLE, if it is away too long`. */
+/** The full description of moves, with each guard once: `TASK_LOST / TASK_UNREACHABLE, if it is away too long`. */
 export function movesText(words: Words, moves: readonly Move[]): string {
   const { t } = words.with(MACHINE_TEXTS)
   const nameOf = ({ transition }: Move): string => eventText(words, eventOf(transition))
@@ -58,8 +61,8 @@ export function movesText(words: Words, moves: readonly Move[]): string {
     .join('; ')
 }
 
-/** Label of one transition: its event, or its guard if the same event can also lead to another state. */
-function shortText(words: Words, chart: Chart, move: Move): string {
+/** A move's name on an arrow: its event, or "if GUARD" where the event is absent or can also lead to another state. */
+function moveLabel(words: Words, chart: Chart, move: Move): string {
   const { t } = words.with(MACHINE_TEXTS)
   const event = eventOf(move.transition)
   const { guard } = move.transition
@@ -76,11 +79,11 @@ function movesToName(moves: readonly Move[]): readonly Move[] {
   return [...unguarded, ...moves.filter(({ transition }) => !unguardedEvents.has(eventOf(transition)))]
 }
 
-/** An arrow's hand-written name, or else its moves: one, two if they are short, or the first and a hint at more. */
+/** The short label on an arrow: its hand-written name, else one move, two short ones, or the first of several. */
 export function arrowText(words: Words, chart: Chart, { name, moves }: Arrow): string {
   if (name !== null) return eventText(words, name)
   const { t } = words.with(MACHINE_TEXTS)
-  const labels = new Set(movesToName(moves).map((move) => shortText(words, chart, move)))
+  const labels = new Set(movesToName(moves).map((move) => moveLabel(words, chart, move)))
   const [first = '', second] = labels
   if (second === undefined) return first
   const both = t('machine.or', { a: first, b: second })

@@ -37,11 +37,11 @@ export function machineName(words: Words, id: string): string {
   return words.with(MACHINE_TEXTS).t('machine.keptBy', { name, owner: componentName(words, owner) })
 }
 
-/** Ids without the names of agents and tasks: `agent-2/executor:web.1` and `agent-1/executor:db.7` are one kind. */
+/** An id without its names: `agent-2/executor:web.1` and `agent-1/executor:db.7` both give `agent/executor`. */
 function kindOf(id: string, agents: ReadonlySet<string>): string {
-  const owner = ownerOf(id) ?? id
-  const inner = id.slice(owner.length).replace(/:.*/s, '')
-  return (agents.has(owner) ? 'agent' : owner.replace(/:.*/s, '')) + inner
+  const beforeColon = (text: string): string => text.replace(/:.*/s, '')
+  const component = ownerOf(id) ?? id
+  return (agents.has(component) ? 'agent' : beforeColon(component)) + beforeColon(id.slice(component.length))
 }
 
 /** The machines that exist at a record, and `shown` even if it has ended. */
@@ -63,13 +63,10 @@ export function machineShortlist(trace: TraceStore, agents: ReadonlySet<string>,
   const related = new Set(live.filter((id) => id.includes(sharedIdPart)))
   const agent = [...related].map(groupOf).find((group) => agents.has(group))
   const isOfSameAgent = (id: string): boolean => groupOf(id) === agent || id.endsWith(`:${agent}`)
-  const nearness = (id: string): number => {
-    if (id === shown) return 3
-    if (related.has(id)) return 2
-    return isOfSameAgent(id) ? 1 : 0
-  }
   const changedAt = (id: string): number => index.at(id, ordinal)?.ordinal ?? -1
-  const nearestFirst = live.toSorted((a, b) => nearness(b) - nearness(a) || changedAt(b) - changedAt(a))
+  const newestFirst = live.toSorted((a, b) => changedAt(b) - changedAt(a))
+  const ofSameTask = newestFirst.filter((id) => related.has(id))
+  const nearestFirst = new Set([shown, ...ofSameTask, ...newestFirst.filter(isOfSameAgent), ...newestFirst])
   return groups(nearestFirst, (id) => kindOf(id, agents)).flatMap(([, idsOfKind]) => {
     if (idsOfKind.includes(shown)) return idsOfKind.slice(0, MAX_SIBLINGS)
     return idsOfKind.slice(0, 1).filter((id) => !INTERNAL.test(id))

@@ -1,7 +1,8 @@
 /**
  * Lists subjects for the lesson editor's drop-downs. A subject is what one part of a lesson highlights: a diagram
  * `row`, an app, agent or task, a framework's DRF `share`, a timeline `track` or task `bar`, or a state `chart`.
- * A component's `lane` or `state` in the diagram has a name here, but is not listed.
+ * A component's `lane` or `state` in the diagram has a name here, but is not listed. A row is given by the `ordinal`
+ * (index) of its trace record, or by a pattern (`match`) for that record's type and fields (`where`).
  */
 import { agentViews } from '#derive/cluster/agents.ts'
 import { tasksOn } from '#derive/cluster/tasks.ts'
@@ -50,7 +51,9 @@ export function subjectOptions(words: EditorWords, moment: TraceMoment, view: Le
   const competing = scenario.frameworks.length > 1 ? scenario.frameworks : []
   const history = historyOf(moment)
   const workloads = workloadsUntil(history, ordinal)
-  const tracks = [...componentsUntil(history, ordinal), ...workloads]
+  // The timeline has a track for the user's actions, one for DRF shares, and one for each component, app and job.
+  const fixedTracks = competing.length > 0 ? [{ id: 'actions' }, { id: 'shares' }] : [{ id: 'actions' }]
+  const tracks = [...fixedTracks, ...componentsUntil(history, ordinal), ...workloads]
   const bars = workloads.flatMap((workload) => tasksUntil(workload, ordinal))
   return [
     ...rowOptions(words, moment, view),
@@ -58,7 +61,7 @@ export function subjectOptions(words: EditorWords, moment: TraceMoment, view: Le
     ...optionsFor('agent', agents),
     ...tasks.slice(0, MAX_OPTIONS),
     ...optionsFor('share', competing),
-    ...optionsFor('track', [{ id: 'actions' }, ...(competing.length > 0 ? [{ id: 'shares' }] : []), ...tracks]),
+    ...optionsFor('track', tracks),
     ...optionsFor('bar', bars.slice(-MAX_OPTIONS)),
     ...chartOptions(words, moment),
   ]

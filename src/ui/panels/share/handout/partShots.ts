@@ -32,6 +32,12 @@ export async function simulateLessonForPrint(
   return isOpen ? branch : null
 }
 
+/** The panel to draw beside the diagram: the DRF order for a share, the cluster for an app, agent or task. */
+function sidePanelFor(subjects: readonly Subject[]): Pick<Shot, 'panel'> {
+  if (subjects.some(({ kind }) => kind === 'share')) return { panel: 'order' }
+  return subjects.some(({ kind }) => ['app', 'agent', 'task'].includes(kind)) ? { panel: 'cluster' } : {}
+}
+
 /** The picture of part `n`, with the panels that it highlights; null if there is none. `figure`: the default view. */
 export function pictureSpecOfPart(
   lesson: Lesson,
@@ -39,15 +45,15 @@ export function pictureSpecOfPart(
   { trace, scenario }: SimulatedLesson,
   figure: Figure,
 ): Shot | null {
-  const ordinal = stopOfPart(lesson, trace, n)?.ordinal ?? -1
+  const ordinal = stopOfPart(lesson, trace, n)?.ordinal ?? -1 // The last event to show; -1 for none.
   const subjects = subjectsOf(lesson.parts[n])
-  const has = (...kinds: Subject['kind'][]): boolean => subjects.some(({ kind }) => kinds.includes(kind))
   const timeline = timelineTargets({ trace, scenario }, ordinal, subjects)
   const chart = subjects.find((subject) => subject.kind === 'chart')
   const machine = chart && machineOfSubject(trace, ordinal, chart.id)
-  const panel = has('share') ? 'order' : has('app', 'agent', 'task') ? 'cluster' : null
+  // If the only subject is in the timeline or a state chart, that is the whole picture: a shot without `subjects`.
   const omitsDiagram = subjects.length === 1 && (timeline.length > 0 || Boolean(machine))
   if (ordinal < 0 && !omitsDiagram) return null
+  const panelSelectors = subjects.flatMap((subject) => panelSelector(subject) ?? [])
   return {
     trace,
     scenario,
@@ -57,10 +63,7 @@ export function pictureSpecOfPart(
     ...(omitsDiagram ? {} : { subjects }),
     ...(timeline.length > 0 ? { timelineTargets: timeline } : {}),
     ...(machine ? { machine } : {}),
-    ...(panel ? { panel } : {}),
-    framed: [
-      ...subjects.flatMap((subject) => panelSelector(subject) ?? []),
-      ...(machine ? [stateSelector(chart.state)] : []),
-    ],
+    ...sidePanelFor(subjects),
+    framed: machine ? [...panelSelectors, stateSelector(chart.state)] : panelSelectors, // These elements get a border.
   }
 }
