@@ -38,7 +38,7 @@ function MoveAndDeleteButtons({ lesson, index }: PartProps): ReactNode {
     changeLesson(app, (current) => removePart(current, index), { part: null })
     openPart(app, null)
     const lastAfterRemoval = lesson.parts.length - 2
-    focusAfterRender(`[data-part="${Math.min(n, lastAfterRemoval)}"]`, '[name=addPart]')
+    focusAfterRender(`[data-part="${Math.min(index, lastAfterRemoval)}"]`, '[name=addPart]')
   }
   return (
     <span className={styles.order}>
