@@ -40,14 +40,6 @@ const RECENT_MS = 200
 /** Number of transcript (message list) rows before the cursor that are searched for messages in flight. */
 const MAX_SEARCHED_ROWS = 2000
 
-/** The `sent` records of the last messages up to a record, oldest first. */
-function sentUntil(transcript: Transcript, ordinal: number): readonly number[] {
-  const end = transcript.rowAt(ordinal) + 1
-  const from = Math.max(0, end - MAX_SEARCHED_ROWS)
-  const rows = Array.from({ length: end - from }, (_, k) => transcript.ordinals.at(from + k))
-  return rows.filter((row) => transcript.trace.typeOf(row) === 'sent')
-}
-
 export function flightsAtCursor(transcript: Transcript, components: ConceptComponents, cursor: Cursor): Flights {
   const { trace } = transcript
   // `trace.fate` holds the index of the record at which a message arrives or is lost; negative if there is none yet.
@@ -71,6 +63,14 @@ export function flightsAtCursor(transcript: Transcript, components: ConceptCompo
     return flightOf(transcript, components, { sent, pathFraction: isLost ? LOST_AT_PATH_FRACTION : 1, phase, age })
   })
   return { flights: [...arrived.toReversed(), ...flying], more: Math.max(0, underWay.length - MAX_FLYING) }
+}
+
+/** The `sent` records of the last messages up to a record, oldest first. */
+function sentUntil(transcript: Transcript, ordinal: number): readonly number[] {
+  const end = transcript.rowAt(ordinal) + 1
+  const from = Math.max(0, end - MAX_SEARCHED_ROWS)
+  const rows = Array.from({ length: end - from }, (_, k) => transcript.ordinals.at(from + k))
+  return rows.filter((row) => transcript.trace.typeOf(row) === 'sent')
 }
 
 /**

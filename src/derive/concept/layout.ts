@@ -4,7 +4,6 @@
  * messages move along them. Positions are in px from the top left corner.
  */
 import { clamp } from '#base/clamp.ts'
-import { pairs, sum } from 'd3'
 import type { Point } from '../charts/geometry.ts'
 import { LAYERS, type Box, type ConceptComponents, type Layer } from './components.ts'
 
@@ -39,8 +38,6 @@ export interface ConceptLayout {
 }
 
 const NARROW_BELOW = 560
-/** Offset in px of a message to the right of its path, so that opposite messages do not overlap. */
-export const MESSAGE_OFFSET_PX = 8
 
 /** Sizes in px on a wide screen. The side gap separates the left half of the figure from the right half. */
 const WIDE = {
@@ -71,7 +68,6 @@ const BOX_HEIGHT = { min: 62, max: 96, shareOfRow: 0.46 }
 /** A narrow figure has each layer's name above the boxes, which move down by this much. */
 const NARROW_BOX_SHIFT = 6
 const DETOUR = { shareOfSideGap: 0.36, shareOfRowGap: 0.28, maxDepth: 26 }
-const LOOP = { inset: 18, width: 34, height: 18 }
 
 /** Number of columns of both sides together that fit with readable boxes. */
 export function columnsThatFit(width: number): number {
@@ -80,13 +76,12 @@ export function columnsThatFit(width: number): number {
   return Math.max(2, Math.floor(available / sizes.minColumn))
 }
 
-/** In px: the width of a column, the side gap, the left edge of the first column and the height of a band. */
 interface Grid {
   readonly sizes: Sizes
-  readonly column: number
-  readonly gap: number
+  readonly columnWidth: number
+  readonly sideGap: number
   readonly left: number
-  readonly row: number
+  readonly bandHeight: number
 }
 
 export function conceptLayout(components: ConceptComponents, widthPx: number, heightPx: number): ConceptLayout {
@@ -96,34 +91,41 @@ export function conceptLayout(components: ConceptComponents, widthPx: number, he
   const fixed = sizes.layerNameWidth + 2 * sizes.margin
   const freeWidth = widthPx - fixed
   const preferred = Math.min(sizes.maxSideGap, freeWidth * SIDE_GAP_SHARE, freeWidth - columns * sizes.minColumn)
-  const gap = Math.max(sizes.minSideGap, preferred)
-  const column = clamp((freeWidth - gap) / columns, sizes.minColumn, sizes.maxColumn)
-  const used = fixed + columns * column + gap
+  const sideGap = Math.max(sizes.minSideGap, preferred)
+  const columnWidth = clamp((freeWidth - sideGap) / columns, sizes.minColumn, sizes.maxColumn)
+  const used = fixed + columns * columnWidth + sideGap
   const width = Math.max(widthPx, used)
   // The figure is centred in the room beside the names.
   const left = sizes.layerNameWidth + sizes.margin + Math.max(0, (width - used) / 2)
-  const row = Math.max(MIN_ROW_PX, (heightPx - sizes.footerHeight) / LAYERS.length)
-  const grid = { sizes, column, gap, left, row }
+  const bandHeight = Math.max(MIN_ROW_PX, (heightPx - sizes.footerHeight) / LAYERS.length)
+  const grid = { sizes, columnWidth, sideGap, left, bandHeight }
   const rects = new Map(components.boxes.map((box) => [box.id, rectOf(box, components, grid)]))
-  const height = Math.max(heightPx, row * LAYERS.length + sizes.footerHeight)
+  const height = Math.max(heightPx, bandHeight * LAYERS.length + sizes.footerHeight)
   const bands = LAYERS.map((layer, i) => ({
     layer,
-    y: i * row,
-    height: i === LAYERS.length - 1 ? height - i * row : row,
+    y: i * bandHeight,
+    height: i === LAYERS.length - 1 ? height - i * bandHeight : bandHeight,
   }))
   const wires = wiresOf(components, rects, grid)
   return { narrow, width, height, bands, rects, wires, nameWidth: sizes.layerNameWidth }
 }
 
-function rectOf(box: Box, components: ConceptComponents, { sizes, column, gap, left, row }: Grid): Rect {
-  const height = clamp(row * BOX_HEIGHT.shareOfRow, BOX_HEIGHT.min, BOX_HEIGHT.max)
-  const y = LAYERS.indexOf(box.layer) * row + (row - height) / 2 + (sizes === NARROW ? NARROW_BOX_SHIFT : 0)
-  const sideLeft = box.side === 'control' ? left : left + components.controlColumns * column + gap
+function rectOf(
+  box: Box,
+  components: ConceptComponents,
+  { sizes, columnWidth, sideGap, left, bandHeight }: Grid,
+): Rect {
+  const height = clamp(bandHeight * BOX_HEIGHT.shareOfRow, BOX_HEIGHT.min, BOX_HEIGHT.max)
+  const y =
+    LAYERS.indexOf(box.layer) * bandHeight + (bandHeight - height) / 2 + (sizes === NARROW ? NARROW_BOX_SHIFT : 0)
+  const sideLeft = box.side === 'control' ? left : left + components.controlColumns * columnWidth + sideGap
   const spansSide = box.column < 0
-  const x = spansSide ? sideLeft : sideLeft + box.column * column
-  const width = (spansSide ? components.controlColumns * column : column) - sizes.boxGap
+  const x = spansSide ? sideLeft : sideLeft + box.column * columnWidth
+  const width = (spansSide ? components.controlColumns * columnWidth : columnWidth) - sizes.boxGap
   return { x: x + sizes.boxGap / 2, y, width, height }
 }
+
+export const centre = ({ x, y, width, height }: Rect): Point => ({ x: x + width / 2, y: y + height / 2 })
 
 /** Vertical line between two boxes of one column, from edge to edge. */
 function verticalLine(upper: Rect, lower: Rect): readonly Point[] {
@@ -144,8 +146,9 @@ function horizontalLine(left: Rect, right: Rect): readonly Point[] {
 /** Line to one of several agents: down beside the master, along below the row, and up. */
 function lineBelowRow(master: Rect, agent: Rect, grid: Grid): readonly Point[] {
   const y = master.y + master.height / 2
-  const x = master.x + master.width + grid.gap * DETOUR.shareOfSideGap
-  const below = master.y + master.height + Math.min(DETOUR.maxDepth, (grid.row - master.height) * DETOUR.shareOfRowGap)
+  const x = master.x + master.width + grid.sideGap * DETOUR.shareOfSideGap
+  const below =
+    master.y + master.height + Math.min(DETOUR.maxDepth, (grid.bandHeight - master.height) * DETOUR.shareOfRowGap)
   const up = centre(agent).x
   return [
     { x: master.x + master.width, y },
@@ -157,7 +160,7 @@ function lineBelowRow(master: Rect, agent: Rect, grid: Grid): readonly Point[] {
 }
 
 function wiresOf(components: ConceptComponents, rects: ReadonlyMap<string, Rect>, grid: Grid): Wire[] {
-  const at = (id: string): Rect => rects.get(id) as Rect
+  const rect = (id: string): Rect => rects.get(id) as Rect
   const wires: Wire[] = []
   const add = (a: string, b: string, points: readonly Point[], label: WireLabel | null): void => {
     const logical = label === null
@@ -165,19 +168,21 @@ function wiresOf(components: ConceptComponents, rects: ReadonlyMap<string, Rect>
     wires.push({ a, b, points, dashed: logical || label === 'internalApi', logical, label: shown })
   }
   const boxesIn = (layer: Layer, side: Box['side']) =>
-    components.boxes.filter((it) => it.layer === layer && it.side === side)
+    components.boxes.filter((box) => box.layer === layer && box.side === side)
   const agents = boxesIn('core', 'execution')
   for (const box of boxesIn('service', 'control')) {
-    add('client', box.id, verticalLine(at('client'), at(box.id)), 'rest')
-    add(box.id, 'master', verticalLine(at(box.id), at('master')), 'schedulerApi')
+    add('client', box.id, verticalLine(rect('client'), rect(box.id)), 'rest')
+    add(box.id, 'master', verticalLine(rect(box.id), rect('master')), 'schedulerApi')
   }
   for (const agent of agents) {
     const name = agent.agent ?? '*'
     const [task, executor] = [`task@${name}`, `executor@${name}`]
-    add(task, executor, verticalLine(at(task), at(executor)), 'bash')
-    add(executor, agent.id, verticalLine(at(executor), at(agent.id)), 'executorApi')
+    add(task, executor, verticalLine(rect(task), rect(executor)), 'bash')
+    add(executor, agent.id, verticalLine(rect(executor), rect(agent.id)), 'executorApi')
     const points =
-      agents.length === 1 ? horizontalLine(at('master'), at(agent.id)) : lineBelowRow(at('master'), at(agent.id), grid)
+      agents.length === 1
+        ? horizontalLine(rect('master'), rect(agent.id))
+        : lineBelowRow(rect('master'), rect(agent.id), grid)
     add('master', agent.id, points, 'internalApi')
   }
   // Logical lines between the sides of the upper layers; the actual messages go down, across and up again.
@@ -185,7 +190,7 @@ function wiresOf(components: ConceptComponents, rects: ReadonlyMap<string, Rect>
   for (const layer of ['application', 'service'] as const) {
     const left = boxesIn(layer, 'control').at(-1)
     const [right] = boxesIn(layer, 'execution')
-    if (left && right) add(left.id, right.id, horizontalLine(at(left.id), at(right.id)), null)
+    if (left && right) add(left.id, right.id, horizontalLine(rect(left.id), rect(right.id)), null)
   }
   return wires
 }
@@ -212,81 +217,4 @@ export function obstacles({ rects, wires, bands, narrow }: ConceptLayout): reado
   // A narrow figure has the name of each band in its corner.
   const corners = narrow ? bands.map(({ y }) => ({ x: 8, y: y + 5, width: 64, height: 16 })) : []
   return [...rects.values(), ...nameRects, ...corners]
-}
-
-/** Path of a message between boxes, on the right-hand side of a line; straight if the figure has no line. */
-export function messagePath(layout: ConceptLayout, from: Box, to: Box): readonly Point[] {
-  const a = layout.rects.get(from.id) as Rect
-  if (from.id === to.id) return loop(a)
-  const isEnd = (id: string): boolean => id === from.id || id === to.id
-  const wire = layout.wires.find((one) => !one.logical && isEnd(one.a) && isEnd(one.b))
-  if (wire) return offsetPath(wire.a === from.id ? wire.points : wire.points.toReversed(), MESSAGE_OFFSET_PX)
-  const b = layout.rects.get(to.id) as Rect
-  return offsetPath([edgeTowards(a, centre(b)), edgeTowards(b, centre(a))], MESSAGE_OFFSET_PX)
-}
-
-/** Path within one box: out at its upper edge and in again. */
-function loop({ x, y, width }: Rect): readonly Point[] {
-  const right = x + width - LOOP.inset
-  return [
-    { x: right, y },
-    { x: right, y: y - LOOP.height },
-    { x: right - LOOP.width, y: y - LOOP.height },
-    { x: right - LOOP.width, y },
-  ]
-}
-
-function centre({ x, y, width, height }: Rect): Point {
-  return { x: x + width / 2, y: y + height / 2 }
-}
-
-/** Point at which the line from a box's centre to a point crosses the edge. */
-function edgeTowards(rect: Rect, to: Point): Point {
-  const from = centre(rect)
-  const dx = to.x - from.x
-  const dy = to.y - from.y
-  const fractionToEdge = (size: number, delta: number): number => size / 2 / Math.max(1e-9, Math.abs(delta))
-  const part = Math.min(1, fractionToEdge(rect.width, dx), fractionToEdge(rect.height, dy))
-  return { x: from.x + dx * part, y: from.y + dy * part }
-}
-
-/** A path shifted to the right of its direction; corners stay right angles. */
-export function offsetPath(points: readonly Point[], by: number): readonly Point[] {
-  const normals = pairs(points, normalOf)
-  return points.map(({ x, y }, i) => {
-    const before = normals[Math.max(0, i - 1)] as Point
-    const after = normals[i] ?? before
-    const isCorner = before.x !== after.x || before.y !== after.y
-    const shift = isCorner ? { x: before.x + after.x, y: before.y + after.y } : after
-    return { x: x + shift.x * by, y: y + shift.y * by }
-  })
-}
-
-function normalOf(p: Point, q: Point): Point {
-  const length = Math.hypot(q.x - p.x, q.y - p.y) || 1
-  return { x: (p.y - q.y) / length, y: (q.x - p.x) / length }
-}
-
-export interface PathPoint extends Point {
-  /** Direction as a unit vector. */
-  readonly ux: number
-  readonly uy: number
-  /** Corners of the part that is already travelled. */
-  readonly travelled: readonly Point[]
-}
-
-/** Position at a fraction, 0..1, of a path's length. */
-export function pointAlongPath(points: readonly Point[], fraction: number): PathPoint {
-  const lengths = pairs(points, (p, q) => Math.hypot(q.x - p.x, q.y - p.y))
-  let remaining = clamp(fraction, 0, 1) * sum(lengths)
-  let i = 0
-  while (i < lengths.length - 1 && remaining > (lengths[i] as number)) {
-    remaining -= lengths[i] as number
-    i += 1
-  }
-  const [p, q] = [points[i] as Point, points[i + 1] as Point]
-  const length = lengths[i] || 1
-  const [ux, uy] = [(q.x - p.x) / length, (q.y - p.y) / length]
-  const at = { x: p.x + ux * remaining, y: p.y + uy * remaining }
-  return { ...at, ux, uy, travelled: [...points.slice(0, i + 1), at] }
 }

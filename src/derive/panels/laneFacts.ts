@@ -28,6 +28,17 @@ export interface LaneFacts {
 
 type Run = Pick<TraceMoment, 'trace' | 'scenario'>
 
+export function laneFacts(run: Run, ordinal: number): LaneFacts {
+  const { joins, leaves } = agentChanges(run.trace)
+  const history = historyOf(run)
+  return {
+    // The difference of the two indexes is the number of joins minus the number of leaves so far.
+    agents: lastAtMost(joins, ordinal) - lastAtMost(leaves, ordinal),
+    ...getOrAdd(COUNTS, history, () => new TaskCounts()).at(history, ordinal),
+    ...downAt(run, ordinal),
+  }
+}
+
 function downAt(run: Run, ordinal: number): Pick<LaneFacts, 'agentsDown' | 'down'> {
   const down = new Map<LaneId, number>()
   const agentDownOrdinals: number[] = []
@@ -63,9 +74,9 @@ class TaskCounts {
 
   at(history: History, ordinal: number): Pick<LaneFacts, 'runningTasks' | 'outOfContact'> {
     this.readUntil(history, ordinal)
-    const k = this.ordinals.lastAtMost(ordinal)
-    if (k < 0) return { runningTasks: 0, outOfContact: 0 }
-    return { runningTasks: this.columns.running.at(k), outOfContact: this.columns.outOfContact.at(k) }
+    const index = this.ordinals.lastAtMost(ordinal)
+    if (index < 0) return { runningTasks: 0, outOfContact: 0 }
+    return { runningTasks: this.columns.running.at(index), outOfContact: this.columns.outOfContact.at(index) }
   }
 
   /** Merges two lists in the order of the trace: the master's view of the tasks, and the starts and exits of processes. */
@@ -110,10 +121,10 @@ const agentChanges = memoizePerTrace((trace) => {
     if (pointsRead === trace.pointCount) return
     for (const { points, ordinals, values } of seriesIndex(trace).withTopic('agent')) {
       const firstUnread = lastAtMost(points, pointsRead - 1) + 1
-      for (let k = firstUnread; k < points.length; k += 1) {
-        const [wasActive, isActive] = [values[k - 1] === 1, values[k] === 1]
-        if (isActive && !wasActive) joins.push(ordinals[k] as number)
-        if (wasActive && !isActive) leaves.push(ordinals[k] as number)
+      for (let index = firstUnread; index < points.length; index += 1) {
+        const [wasActive, isActive] = [values[index - 1] === 1, values[index] === 1]
+        if (isActive && !wasActive) joins.push(ordinals[index] as number)
+        if (wasActive && !isActive) leaves.push(ordinals[index] as number)
       }
     }
     for (const list of [joins, leaves]) list.sort((a, b) => a - b)
@@ -121,14 +132,3 @@ const agentChanges = memoizePerTrace((trace) => {
   }
   return { joins, leaves, grow }
 })
-
-export function laneFacts(run: Run, ordinal: number): LaneFacts {
-  const { joins, leaves } = agentChanges(run.trace)
-  const history = historyOf(run)
-  return {
-    // The difference of the two indexes is the number of joins minus the number of leaves so far.
-    agents: lastAtMost(joins, ordinal) - lastAtMost(leaves, ordinal),
-    ...getOrAdd(COUNTS, history, () => new TaskCounts()).at(history, ordinal),
-    ...downAt(run, ordinal),
-  }
-}

@@ -2,7 +2,8 @@ import { describe, expect, it } from 'vitest'
 import { simulate } from '#sim/simulate.ts'
 import { SCENARIO } from '../trace.fixture.ts'
 import { DEFAULT_VIEW } from '../view.ts'
-import { transcriptOf, markdownTable, visibleRowWindow, scrollOffsetForRow } from './transcript.ts'
+import { transcriptOf, markdownTable } from './transcript.ts'
+import { visibleRowWindow, scrollOffsetForRow } from './virtualScroll.ts'
 
 describe('the visible rows', () => {
   it('are exact to the pixel while the table is short', () => {

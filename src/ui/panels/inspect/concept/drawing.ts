@@ -8,7 +8,8 @@
  */
 import type { Point } from '#derive/charts/geometry.ts'
 import { placeMessageLabels, type PlacedLabel, type LabelRequest } from '#derive/concept/messageLabels.ts'
-import { pointAlongPath, obstacles, messagePath, type PathPoint, type ConceptLayout } from '#derive/concept/layout.ts'
+import { obstacles, type ConceptLayout } from '#derive/concept/layout.ts'
+import { pointAlongPath, messagePath, type PathPoint } from '#derive/concept/paths.ts'
 import type { Flight } from '#derive/concept/flights.ts'
 import { select, type Selection, sort } from 'd3'
 import { textMeasurer } from '../../../widgets/textWidth.ts'

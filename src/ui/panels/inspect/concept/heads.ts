@@ -1,6 +1,6 @@
 /** The arrowheads of the architecture diagram. The shape tells the kind of a message, as does its colour. */
 import type { Point } from '#derive/charts/geometry.ts'
-import type { PathPoint } from '#derive/concept/layout.ts'
+import type { PathPoint } from '#derive/concept/paths.ts'
 import type { MessageType } from '#derive/diagram/runIndex.ts'
 import type { MessageKind } from '#model/messages/catalogue.ts'
 

@@ -1,12 +1,8 @@
 /** The run as a table with a row for each event. The selected row and the row at the cursor are highlighted. */
 import { clamp } from '#base/clamp.ts'
 import { INSPECTOR_TEXTS } from '#content/locales/features/inspector.ts'
-import {
-  visibleRowWindow,
-  scrollOffsetForRow,
-  transcriptOf,
-  type Transcript as Table,
-} from '#derive/panels/transcript.ts'
+import { transcriptOf, type Transcript as Table } from '#derive/panels/transcript.ts'
+import { visibleRowWindow, scrollOffsetForRow } from '#derive/panels/virtualScroll.ts'
 import { sentRecordOrSelf } from '#store/playback/causeAndEffect.ts'
 import { range } from 'd3'
 import { type KeyboardEvent, type ReactNode, type RefObject, useEffect, useRef, useState } from 'react'

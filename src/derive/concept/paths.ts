@@ -1,0 +1,83 @@
+/** The paths along which messages move in the concept figure, an animated architecture diagram, in px. */
+import { clamp } from '#base/clamp.ts'
+import { pairs, sum } from 'd3'
+import type { Point } from '../charts/geometry.ts'
+import type { Box } from './components.ts'
+import { centre, type ConceptLayout, type Rect } from './layout.ts'
+
+/** Offset in px of a message to the right of its path, so that opposite messages do not overlap. */
+const MESSAGE_OFFSET_PX = 8
+const LOOP = { inset: 18, width: 34, height: 18 }
+
+/** Path of a message between boxes, on the right-hand side of a line; straight if the figure has no line. */
+export function messagePath(layout: ConceptLayout, from: Box, to: Box): readonly Point[] {
+  const a = layout.rects.get(from.id) as Rect
+  if (from.id === to.id) return loop(a)
+  const isEnd = (id: string): boolean => id === from.id || id === to.id
+  const wire = layout.wires.find((line) => !line.logical && isEnd(line.a) && isEnd(line.b))
+  if (wire) return offsetPath(wire.a === from.id ? wire.points : wire.points.toReversed(), MESSAGE_OFFSET_PX)
+  const b = layout.rects.get(to.id) as Rect
+  return offsetPath([edgeTowards(a, centre(b)), edgeTowards(b, centre(a))], MESSAGE_OFFSET_PX)
+}
+
+/** Path within one box: out at its upper edge and in again. */
+function loop({ x, y, width }: Rect): readonly Point[] {
+  const right = x + width - LOOP.inset
+  return [
+    { x: right, y },
+    { x: right, y: y - LOOP.height },
+    { x: right - LOOP.width, y: y - LOOP.height },
+    { x: right - LOOP.width, y },
+  ]
+}
+
+/** Point at which the line from a box's centre to a point crosses the edge. */
+function edgeTowards(rect: Rect, to: Point): Point {
+  const from = centre(rect)
+  const dx = to.x - from.x
+  const dy = to.y - from.y
+  const fractionToEdge = (size: number, delta: number): number => size / 2 / Math.max(1e-9, Math.abs(delta))
+  const part = Math.min(1, fractionToEdge(rect.width, dx), fractionToEdge(rect.height, dy))
+  return { x: from.x + dx * part, y: from.y + dy * part }
+}
+
+/** A path shifted to the right of its direction; corners stay right angles. */
+export function offsetPath(points: readonly Point[], by: number): readonly Point[] {
+  const normals = pairs(points, normalOf)
+  return points.map(({ x, y }, i) => {
+    const before = normals[Math.max(0, i - 1)] as Point
+    const after = normals[i] ?? before
+    const isCorner = before.x !== after.x || before.y !== after.y
+    const shift = isCorner ? { x: before.x + after.x, y: before.y + after.y } : after
+    return { x: x + shift.x * by, y: y + shift.y * by }
+  })
+}
+
+function normalOf(p: Point, q: Point): Point {
+  const length = Math.hypot(q.x - p.x, q.y - p.y) || 1
+  return { x: (p.y - q.y) / length, y: (q.x - p.x) / length }
+}
+
+export interface PathPoint extends Point {
+  /** Direction as a unit vector. */
+  readonly ux: number
+  readonly uy: number
+  /** Corners of the part that is already travelled. */
+  readonly travelled: readonly Point[]
+}
+
+/** Position at a fraction, 0..1, of a path's length. */
+export function pointAlongPath(points: readonly Point[], fraction: number): PathPoint {
+  const lengths = pairs(points, (p, q) => Math.hypot(q.x - p.x, q.y - p.y))
+  let remaining = clamp(fraction, 0, 1) * sum(lengths)
+  let i = 0
+  while (i < lengths.length - 1 && remaining > (lengths[i] as number)) {
+    remaining -= lengths[i] as number
+    i += 1
+  }
+  const [p, q] = [points[i] as Point, points[i + 1] as Point]
+  const length = lengths[i] || 1
+  const [ux, uy] = [(q.x - p.x) / length, (q.y - p.y) / length]
+  const at = { x: p.x + ux * remaining, y: p.y + uy * remaining }
+  return { ...at, ux, uy, travelled: [...points.slice(0, i + 1), at] }
+}

@@ -1,0 +1,46 @@
+/** The arithmetic of virtual scrolling through rows of equal height. */
+
+/**
+ * Maximum height of the scrolled element: browsers limit the height of elements. Above it, one pixel of scrolling
+ * moves the rows by more than a pixel.
+ */
+const MAX_PX = 8_000_000
+
+export interface RowWindow {
+  /** Height of the scrolled element, px. */
+  readonly height: number
+  /** First row to draw; `end` is the row after the last. */
+  readonly first: number
+  readonly end: number
+  /** Position of the first row, px. */
+  readonly top: number
+}
+
+/** Rows that are visible in a view of `viewPx` scrolled by `scrollPx`. Every row can be reached. */
+export function visibleRowWindow(count: number, rowPx: number, viewPx: number, scrollPx: number): RowWindow {
+  const height = Math.min(count * rowPx, MAX_PX)
+  const fullHeight = count * rowPx
+  const maxScroll = Math.max(1, height - viewPx)
+  const scroll = Math.max(0, Math.min(scrollPx, maxScroll))
+  const offset = fullHeight <= height ? scroll : (scroll / maxScroll) * (fullHeight - viewPx)
+  const first = Math.max(0, Math.floor(offset / rowPx))
+  const end = Math.min(count, Math.ceil((offset + viewPx) / rowPx))
+  return { height, first, end, top: scroll - (offset - first * rowPx) }
+}
+
+/** Scroll position nearest to the current one at which a row is completely visible. */
+export function scrollOffsetForRow(
+  row: number,
+  count: number,
+  rowPx: number,
+  viewPx: number,
+  scrollPx: number,
+): number {
+  const fullHeight = count * rowPx
+  const height = Math.min(fullHeight, MAX_PX)
+  const factor = fullHeight <= height ? 1 : (fullHeight - viewPx) / Math.max(1, height - viewPx)
+  const offset = scrollPx * factor
+  if (row * rowPx < offset) return (row * rowPx) / factor
+  if ((row + 1) * rowPx > offset + viewPx) return ((row + 1) * rowPx - viewPx) / factor
+  return scrollPx
+}
