@@ -1,8 +1,9 @@
 /**
- * The master's calls to the allocator about frameworks. A client is a framework in one role; a "run" is an allocation
- * cycle. A holding is what one client has been offered or uses on one agent; if it is charged, it counts in shares.
- * Source: hierarchical.cpp, addFramework, removeFramework, activateFramework, deactivateFramework,
- * updateFramework, suppressOffers, reviveOffers, recoverResources.
+ * The master's calls to the allocator about frameworks, under their names in Mesos. Source: hierarchical.cpp.
+ *
+ * Agents, roles, clients and holdings are row numbers in the tables of `state`. A client is a framework in one role. A
+ * holding is what a client has been offered or uses on one agent; if it is charged, it counts in shares.
+ * A function that queues an allocation run returns true if none was queued yet. The caller must then dispatch the run.
  */
 import { assert } from '#base/assert.ts'
 import type { OfferConstraints } from '#model/offerConstraints.ts'
@@ -53,7 +54,7 @@ export interface FrameworkSpec extends FrameworkInfo {
   readonly used?: readonly { readonly agent: string; readonly role: string; readonly resources: Resources }[]
 }
 
-/** Adds a framework. An active one queues a run for all agents. Returns true if a run must be dispatched now. */
+/** Adds a framework. An active one queues a run for all agents. */
 export function addFramework(state: AllocatorState, spec: FrameworkSpec): boolean {
   const framework = ensureFramework(state, spec.framework)
   assert(!framework.isAdded, `the framework ${spec.framework} must not be added twice`)
@@ -71,13 +72,9 @@ function byRole<T>(state: AllocatorState, record: Readonly<Record<string, T>> | 
   return new Map(Object.entries(record ?? {}).map(([role, value]) => [ensureRoleRow(state, role), value]))
 }
 
-/** Converts capability names to a bit set. */
-function abilitiesOf(capabilities: readonly string[]): number {
-  return Object.entries(ABILITY).reduce((bits, [name, bit]) => (capabilities.includes(name) ? bits | bit : bits), 0)
-}
-
 function setInfo(state: AllocatorState, framework: FrameworkState, info: FrameworkInfo): void {
-  framework.abilities = abilitiesOf(info.capabilities ?? [])
+  framework.abilities = 0 // The capabilities as a bit set.
+  for (const [name, bit] of Object.entries(ABILITY)) if (info.capabilities?.includes(name)) framework.abilities |= bit
   framework.minAllocatable = byRole(state, info.minAllocatable)
   framework.constraints = byRole(state, info.offerConstraints)
   for (const [role, client] of framework.clients) updateClientAbilities(state, framework, role, client)
@@ -118,7 +115,7 @@ export function removeFramework(state: AllocatorState, id: string): void {
   const { agents, holdings, clients } = state
   const framework = requireFramework(state, id)
   for (let agent = 0; agent < agents.rowCount; agent += 1) {
-    let holding = agents.firstHolding[agent] as number
+    let holding = agents.firstHolding[agent] as number // A linked list, which ends with -1.
     while (holding >= 0) {
       const next = holdings.next[holding] as number
       if (clients.framework[holdings.client[holding] as number] === framework.row) releaseHolding(state, agent, holding)
@@ -252,10 +249,7 @@ export function recoverResources(state: AllocatorState, nowMs: number, part: Rec
   return { filter: { id, framework: part.framework, role: part.role, agent: part.agent, agentRow: agent, untilMs } }
 }
 
-/**
- * Marks offered resources as running a task. Shares do not change. Source: hierarchical.cpp,
- * transitionOfferedToAllocated.
- */
+/** Marks offered resources as running a task. Shares do not change. */
 export function transitionOfferedToAllocated(state: AllocatorState, part: Use & { readonly framework: string }): void {
   const agent = requireAgentRow(state, part.agent)
   const client = ensureClientRow(state, requireFramework(state, part.framework), ensureRoleRow(state, part.role))

@@ -32,20 +32,14 @@ export function dropCandidate(state: AllocatorState, agent: number): void {
   state.candidates.splice(state.candidates.indexOf(agent), 1)
 }
 
-/**
- * Queues a run for one agent; ignored while paused. Returns true if no run was queued yet, so that one must be
- * dispatched.
- */
+/** Queues a run for one agent, unless paused. Returns true if none was queued yet, so that one must be dispatched. */
 export function queueAgent(state: AllocatorState, agent: number, trigger: Trigger): boolean {
   if (state.paused) return false
   addCandidate(state, agent)
   return queue(state, trigger)
 }
 
-/**
- * Queues a run for all known agents; ignored while paused. Returns true if no run was queued yet, so that one must be
- * dispatched.
- */
+/** Like `queueAgent`, for all known agents. */
 export function queueAll(state: AllocatorState, trigger: Trigger): boolean {
   if (state.paused) return false
   for (const agent of state.agents.index.values()) addCandidate(state, agent)

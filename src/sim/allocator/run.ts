@@ -1,8 +1,6 @@
 /**
  * One run of the allocator: two stages over the candidate agents. Stage 1 serves quota guarantees, stage 2 fair shares.
- * A client is a framework in one role. Agents, roles and clients are row numbers. A
- * `CandidateOffer` is the resources that a client would be offered. For speed, resources are split into `plain` (a row
- * of `width` numbers: unreserved, non-revocable scalars) and `rest` (a list of all others, such as ports).
+ * A client is a framework in one role. Agents, roles and clients are row numbers in the tables of `state`.
  * Source: hierarchical.cpp, __generateOffers.
  */
 import { type RngState, shuffle } from '#base/rng.ts'
@@ -51,9 +49,9 @@ export function runAllocation(state: AllocatorState, rng: RngState): AllocationP
     filters: new FilterLookup(state),
   }
   shuffle(rng, agents)
-  if (state.roles.some((role) => role.quota?.hasGuarantees)) for (const agent of agents) serveGuarantees(run, agent)
+  if (state.roles.some((role) => role.quota?.hasGuarantees)) for (const agent of agents) serveAgent(run, agent, 1)
   shuffle(rng, agents)
-  for (const agent of agents) serveFairly(run, agent)
+  for (const agent of agents) serveAgent(run, agent, 2)
   return finishPlan(state, run.decisions, triggers)
 }
 
@@ -73,74 +71,54 @@ function takeOfferableAgents(state: AllocatorState): number[] {
   )
 }
 
+/** For speed, an agent's unreserved scalars (`freePlain`) are kept apart from its other resources (`freeRest`). */
 function isAgentEmpty(state: AllocatorState, agent: number): boolean {
   const { agents } = state
   return (agents.freeRest[agent] as Resources).length === 0 && isEmptyRow(state, agents.freePlain, agent)
 }
 
-/**
- * Stage 1: roles with an unmet guarantee get the resources that it lacks, and the rest of the agent as far as quota
- * allows.
- */
-function serveGuarantees(run: Run, agent: number): void {
+/** Offers an agent to the roles in DRF order: in stage 1 only to those with an unmet guarantee, in stage 2 to all. */
+function serveAgent(run: Run, agent: number, stage: 1 | 2): void {
   const { state, visit } = run
   if (isAgentEmpty(state, agent)) return
   run.filters.indexAgent(agent)
-  visit.stage = 1
+  visit.stage = stage
   for (const role of sortedTags(state.roleSorter)) {
     const roleState = roleAt(state, role)
-    if (!roleState.quota?.hasGuarantees) continue
-    if (isAgentEmpty(state, agent)) return
-    if (!computeUnmetGuarantee(visit, role, roleState.quota)) continue
+    const { quota } = roleState
+    if (stage === 1 && !(quota?.hasGuarantees && computeUnmetGuarantee(visit, role, quota))) continue
     beginVisit(state, visit, agent, role)
+    if (stage === 2) noteSkippedFrameworks(state, run.decisions, visit, roleState)
     serveRole(run, roleState)
-  }
-}
-
-/** Stage 2: offers the whole agent to each role in order and to each of its frameworks in order. */
-function serveFairly(run: Run, agent: number): void {
-  const { state, visit } = run
-  if (isAgentEmpty(state, agent)) return
-  run.filters.indexAgent(agent)
-  visit.stage = 2
-  for (const role of sortedTags(state.roleSorter)) {
     if (isAgentEmpty(state, agent)) return
-    beginVisit(state, visit, agent, role)
-    const roleState = roleAt(state, role)
-    noteSkippedFrameworks(state, run.decisions, visit, roleState)
-    serveRole(run, roleState)
   }
 }
 
 /**
  * Serves each framework of a role once, in DRF order. A grant raises the framework's share and moves it back in the
- * very list that is being walked: after a grant to A, [A, B, C] may be [B, A, C]. So the index stays where it is after
- * a grant, and A is skipped when it comes up again.
+ * very list that is being walked: after a grant to A, [A, B, C] may be [B, A, C]. A is skipped when it comes up again.
  */
 function serveRole(run: Run, role: RoleState): void {
   const { state, visit, decisions } = run
   const order = liveOrder(sorterOfRole(role))
   let movedBack: number[] | null = null
-  let index = 0
-  while (index < order.length) {
+  for (let index = 0; index < order.length; index += 1) {
     const client = (order[index] as SorterNode).row
-    if (movedBack?.includes(client)) {
-      index += 1
-      continue
-    }
+    if (movedBack?.includes(client)) continue
     const verdict = verdictForClient(run, client)
     if (verdict !== 'Granted') {
       noteRefusal(state, decisions, visit, client, verdict)
       if (verdict === 'NothingAllocatable') return
-      index += 1
       continue
     }
     grant(run, client, index)
     const isGuaranteeMet = visit.stage === 1 && !computeUnmetGuarantee(visit, visit.role, role.quota)
     if (isGuaranteeMet) return
     beginVisit(state, visit, visit.agent, visit.role)
-    if (order[index]?.row === client) index += 1
-    else (movedBack ??= []).push(client)
+    if (order[index]?.row === client) continue
+    movedBack ??= []
+    movedBack.push(client)
+    index -= 1 // Another framework has moved up to this index.
   }
 }
 
@@ -168,6 +146,7 @@ function verdictByOwnRules({ state, visit }: Run, client: number, abilities: num
   return buildAndCheckOffer(state, visit, abilities, minima)
 }
 
+/** Records the client's offer, counts it towards quota, and charges it to the client's share. */
 function grant({ state, visit, decisions }: Run, client: number, indexInOrder: number): void {
   const candidate = candidateFor(visit, state.clients.abilities[client] as number)
   const framework = clientFramework(state, client)

@@ -47,9 +47,7 @@ export function heldRows(state: AllocatorState): HeldRow[] {
 
 /** Sum of the resources of all agents. */
 export function totalResources(state: AllocatorState): Resources {
-  let sum: Resources = []
-  for (const row of state.agents.index.values()) sum = addResources(sum, state.agents.total[row] as Resources)
-  return sum
+  return [...state.agents.index.values()].map((row) => state.agents.total[row] as Resources).reduce(addResources, [])
 }
 
 export interface AgentUsage {

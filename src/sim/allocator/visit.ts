@@ -43,6 +43,7 @@ export class CandidateOffer {
   }
 }
 
+/** One object is reused for all visits of a run, to avoid garbage. `agent` and `role` are table rows. */
 export class Visit {
   agent = -1
   role = -1
@@ -88,7 +89,7 @@ export function cachedVerdict(state: AllocatorState, visit: Visit, abilities: nu
   return (visit.verdicts[abilities] ??= buildAndCheckOffer(state, visit, abilities, state.options.minAllocatable))
 }
 
-/** Overwrites the visit's candidate offer for these abilities, and returns the verdict on it. */
+/** Overwrites the visit's candidate offer for these abilities and judges it. It must contain one of `minima`. */
 export function buildAndCheckOffer(
   state: AllocatorState,
   visit: Visit,
@@ -123,29 +124,27 @@ function applyQuota(
   minima: readonly Quantities[],
 ): Verdict {
   const { runQuota, quota } = visit
+  const { plain } = candidate
   if (visit.stage === 1 && !computeGuaranteed(visit, candidate)) return 'GuaranteeUnserved'
   if (quota?.hasLimits) {
     const consumed = runQuota.consumed.get(visit.role) ?? []
-    // The guaranteed part counts towards the limit too.
-    const belowLimit = (col: number) => (quota.limits[col] ?? Infinity) - (consumed[col] ?? 0)
-    capBeyondGuarantee(visit, candidate, (col, guaranteed) => belowLimit(col) - guaranteed)
+    for (let col = 0; col < plain.length; col += 1) {
+      const belowLimit = (quota.limits[col] ?? Infinity) - (consumed[col] ?? 0)
+      plain[col] = Math.min(plain[col] as number, Math.max(guaranteedPart(visit, candidate, col), belowLimit))
+    }
     if (!isAllocatable(state, candidate, minima)) return 'QuotaLimit'
   }
   if (runQuota.needsHeadroom) {
-    capBeyondGuarantee(
-      visit,
-      candidate,
-      (col) => (runQuota.availableHeadroom[col] ?? 0) - (runQuota.requiredHeadroom[col] ?? 0),
-    )
+    for (let col = 0; col < plain.length; col += 1) {
+      const surplus = Math.max(0, (runQuota.availableHeadroom[col] ?? 0) - (runQuota.requiredHeadroom[col] ?? 0))
+      plain[col] = Math.min(plain[col] as number, guaranteedPart(visit, candidate, col) + surplus)
+    }
     if (!isAllocatable(state, candidate, minima)) return 'Headroom'
   }
   return 'Granted'
 }
 
-/**
- * Stage 1: computes the part for the guarantee, which is granted regardless of headroom. Returns false if that part is
- * empty.
- */
+/** Stage 1: fills `candidate.guaranteed`. Returns false if the agent has nothing that the guarantee lacks. */
 function computeGuaranteed(visit: Visit, candidate: CandidateOffer): boolean {
   let serves = false
   for (let col = 0; col < candidate.plain.length; col += 1) {
@@ -156,15 +155,7 @@ function computeGuaranteed(visit: Visit, candidate: CandidateOffer): boolean {
   return serves
 }
 
-/** Reduces the part of each resource that exceeds the guarantee to what is `allowed`. */
-function capBeyondGuarantee(
-  visit: Visit,
-  candidate: CandidateOffer,
-  allowed: (col: number, guaranteed: number) => number,
-): void {
-  for (let col = 0; col < candidate.plain.length; col += 1) {
-    const guaranteedPart = visit.stage === 1 ? (candidate.guaranteed[col] as number) : 0
-    const extra = (candidate.plain[col] as number) - guaranteedPart
-    candidate.plain[col] = guaranteedPart + Math.min(extra, Math.max(0, allowed(col, guaranteedPart)))
-  }
+/** The amount of one resource that neither a limit nor the headroom may take away. */
+function guaranteedPart({ stage }: Visit, { guaranteed }: CandidateOffer, col: number): number {
+  return stage === 1 ? (guaranteed[col] as number) : 0
 }

@@ -4,6 +4,9 @@
  * 1. `sendMessage` queues the flight: within a process for the same instant, else after the link's latency.
  * 2. `handleArrival` takes it when it is due. It waits in the inbox while the receiver is busy.
  * 3. The receiver's state machine gets it: at once, or in `finishService` if the receiver has a service time.
+ *
+ * An `Instance` is a running state machine, and `mail` its mailbox if it is a component. Each stage writes a record to
+ * the trace; `cause` is the index (ordinal) of the record that led to it.
  */
 import type { MessageEntry } from '#model/messages/catalogue.ts'
 import { stepInstance } from './machines.ts'
@@ -17,12 +20,12 @@ export function sendMessage(sim: Sim, from: Instance, to: string, name: string, 
   const number = (counter.count += 1)
   const route = routeOf(sim, from, to, name)
   if (route.isLocal) {
-    const at = forcedArrival(sim, from.id, number) ?? sim.world.now
+    const at = forcedArrival(sim, from.id, number) ?? sim.world.now // The scenario may dictate a message's arrival.
     addToQueue(sim.world, recordSent(sim, route, number, at, body))
   } else sendOverNetwork(sim, route, number, body)
 }
 
-/** Writes the `sent` record and returns the flight, which arrives at `at`. */
+/** Writes the `sent` record and returns the flight, which arrives at `at`. The queue assigns its `seq`. */
 function recordSent(sim: Sim, route: Route, number: number, at: number, body: unknown, isLost = false): Flight {
   const { world, recorder, cause } = sim
   const step = route.step === undefined ? 0 : launchStepOf(sim, route.step, route.to, body)
@@ -36,7 +39,7 @@ function sendOverNetwork(sim: Sim, route: Route, number: number, body: unknown):
   const { from, to, name } = route
   const fault = consumeFault(sim, from, to, name)
   const why = lossReason(sim, from, to, fault)
-  route.pair ??= pairOf(sim, from, to)
+  route.pair ??= pairOf(sim, from, to) // The link's random numbers and its last arrival, to keep messages in order.
   const drawn = drawArrivalTime(sim, from, to, fault?.what === 'delay' ? fault.byMs : 0, route.pair)
   const at = forcedArrival(sim, from, number) ?? drawn
   const flight = recordSent(sim, route, number, at, body, /* isLost */ why !== null)
@@ -115,8 +118,8 @@ function launchStepOf(sim: Sim, step: NonNullable<MessageEntry['step']>, to: str
   if (step === LAUNCH_STEP) return isLaunch(body) ? step : 0
   if (step !== 'offer') return step
   const scheduler = to.startsWith('driver:') ? to.slice('driver:'.length) : to
-  const data = instanceOf(sim, scheduler)?.data as { pending?: number } | null | undefined
-  return (data?.pending ?? 0) > 0 ? WANTED_OFFER_STEP : IDLE_OFFER_STEP
+  const tasksToLaunch = (instanceOf(sim, scheduler)?.data as { pending?: number } | null | undefined)?.pending ?? 0
+  return tasksToLaunch > 0 ? WANTED_OFFER_STEP : IDLE_OFFER_STEP
 }
 
 /** Whether an ACCEPT launches tasks. It may also only reserve or unreserve resources. */

@@ -49,7 +49,7 @@ export function peekEntry(queue: DueQueue): QueueEntry | undefined {
   for (;;) {
     const instant = queue.heap[0]
     if (instant === undefined) return undefined
-    if (instant.head < instant.entries.length) return entryAt(instant, instant.head)
+    if (instant.head < instant.entries.length) return instant.entries[instant.head] as QueueEntry
     popDue(queue.heap)
     queue.instants.delete(instant.at)
     if (queue.newest === instant) queue.newest = null
@@ -64,11 +64,6 @@ export function dropFirst(queue: DueQueue): void {
   instant.head += 1
 }
 
-/** Entry at or after the head. */
-function entryAt({ entries }: Instant, index: number): QueueEntry {
-  return entries[index] as QueueEntry
-}
-
 /** Whether an entry that matches is queued. O(n). */
 export function hasEntry(queue: DueQueue, matches: (entry: QueueEntry) => boolean): boolean {
   return queue.heap.some(({ entries }) => entries.some((entry) => entry !== null && matches(entry)))
@@ -80,10 +75,9 @@ export function moveEntry(queue: DueQueue, matches: (entry: QueueEntry) => boole
     const found = entries.findIndex((entry) => entry !== null && matches(entry))
     if (found < 0) continue
     const [entry] = entries.splice(found, 1) as [QueueEntry]
-    const instant = instantAt(queue, at)
-    let index = instant.entries.length
-    while (index > instant.head && entryAt(instant, index - 1).seq > entry.seq) index -= 1
-    instant.entries.splice(index, 0, { ...entry, at })
+    const target = instantAt(queue, at).entries
+    const lastEarlier = target.findLastIndex((other) => other === null || other.seq <= entry.seq)
+    target.splice(lastEarlier + 1, 0, { ...entry, at })
     return true
   }
   return false

@@ -1,10 +1,10 @@
 /**
  * Buffers for the part of the trace that is being written: one typed array per field, for records (events) and for
- * points (samples of time series). The body of row `i` is the JSON in `arena` from `bodyStart[i]` to `bodyStart[i +
- * 1]`.
+ * points (samples of time series). `model/trace/chunk.ts` has the meaning of the fields, which does not matter here.
+ * A row may also have a JSON body. That of row `i` is in `arena`, from `bodyStart[i]` to `bodyStart[i + 1]`.
  */
 import { ByteText } from '#base/byteText.ts'
-import { growColumns, enlargedCopy } from '#base/collections.ts'
+import { getOrAdd, growColumns, enlargedCopy } from '#base/collections.ts'
 import { POINT_COLUMNS, RECORD_COLUMNS } from '#model/trace/chunk.ts'
 
 const INITIAL_CAPACITY = 4096
@@ -63,16 +63,13 @@ export function drainColumns<C extends RecordColumns | PointColumns, K extends k
 const MANY_OFFERS = 8
 const offersText = new WeakMap<object, string>()
 
-/** The body as JSON. The text of a long list of offers is cached, because the driver forwards the same list. */
+/** `JSON.stringify` for a row's body. A long list of offers is cached, because a scheduler's driver sends it again. */
 export function bodyText(body: unknown): string {
   const offers = (body as { readonly offers?: unknown } | null)?.offers
   if (!Array.isArray(offers) || offers.length < MANY_OFFERS) return JSON.stringify(body)
-  let offersJson = offersText.get(offers)
-  if (offersJson === undefined) offersText.set(offers, (offersJson = JSON.stringify(offers)))
-  const members: string[] = []
-  for (const [key, value] of Object.entries(body as object)) {
-    if (value !== undefined)
-      members.push(`${JSON.stringify(key)}:${value === offers ? offersJson : JSON.stringify(value)}`)
-  }
+  const offersJson = getOrAdd(offersText, offers, () => JSON.stringify(offers))
+  const members = Object.entries(body as object)
+    .filter(([, value]) => value !== undefined)
+    .map(([key, value]) => `${JSON.stringify(key)}:${value === offers ? offersJson : JSON.stringify(value)}`)
   return `{${members.join(',')}}`
 }

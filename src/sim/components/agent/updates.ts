@@ -171,10 +171,9 @@ export const STREAM_EFFECTS = {
   /** Closes a stream after its final update. Queued updates are deleted too, because they will not be acknowledged. */
   close: (api) => {
     const stream = currentStream(api)
-    const { pending } = stream
     api.data.streams.delete(stream.key)
     delete streamFiles(api.disk)[stream.key]
-    if (pending.length > 0) api.recordPoint(updatesSeries(api.data.agent, stream.taskId), 0)
+    if (stream.pending.length > 0) api.recordPoint(updatesSeries(api.data.agent, stream.taskId), 0)
     api.removeMachine(api.id)
   },
 } satisfies Effects<UpdatesApi>

@@ -6,7 +6,7 @@ import type { MessageBodies } from '#model/messages/bodies.ts'
 import type { ExecutorInfo, Operation, TaskInfo } from '#model/messages/objects.ts'
 import { addResources, NO_RESOURCES, overlappingEntry, type Resources, subtractResources } from '#model/resources.ts'
 import { resourceText, toResources } from '../resourceText.ts'
-import type { FrameworkRecord, MasterApi, OfferRecord } from './data.ts'
+import type { FrameworkRecord, MasterApi } from './data.ts'
 import { isPartitionAware, pidOf } from './lookUp.ts'
 import { callAllocator } from './calls.ts'
 import { endOffer, recordOfferEnd } from './offers.ts'
@@ -59,12 +59,9 @@ function offersError(api: MasterApi, framework: FrameworkRecord, ids: readonly s
   if (ids.length === 0) return 'No offers specified'
   const repeated = ids.find((id, index) => ids.indexOf(id) < index)
   if (repeated !== undefined) return `Duplicate offer ${repeated} in offer list`
-  const offers: OfferRecord[] = []
-  for (const id of ids) {
-    const offer = findOffer(api.data, id)
-    if (!offer) return `Offer ${id} is no longer valid`
-    offers.push(offer)
-  }
+  const expired = ids.find((id) => !findOffer(api.data, id))
+  if (expired !== undefined) return `Offer ${expired} is no longer valid`
+  const offers = ids.flatMap((id) => findOffer(api.data, id) ?? [])
   const foreign = offers.find((offer) => offer.framework.id !== framework.id)
   if (foreign)
     return `Offer ${foreign.id} has invalid framework ${foreign.framework.id} while framework ${framework.id} is expected`

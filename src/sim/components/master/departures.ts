@@ -49,13 +49,12 @@ function removeAgent(api: MasterApi, agent: AgentRecord, endTask: (task: TaskRec
   broadcastSlaveLost(api, agent.id)
 }
 
+/** The fields that identify the current agent in a write to the registry. */
+const agentIds = (api: MasterApi) => ({ key: currentAgentKey(api), slaveId: currentSlaveId(api) })
+const agentName = (api: MasterApi): string => api.data.agentNames.get(currentSlaveId(api)) ?? ''
+
 function writeRemoval(api: MasterApi, cause: string): void {
-  writeRegistry(api, {
-    kind: 'remove',
-    key: currentAgentKey(api),
-    slaveId: currentSlaveId(api),
-    eventFields: { cause },
-  })
+  writeRegistry(api, { kind: 'remove', ...agentIds(api), eventFields: { cause } })
 }
 
 export function UnregisterSlaveMessage(api: MasterApi, event: Received<'master', 'UnregisterSlaveMessage'>): void {
@@ -73,28 +72,15 @@ function endTaskAsGone(api: MasterApi, task: TaskRecord): void {
 
 export const DEPARTURE_EFFECTS = {
   writeUnreachable: (api, event) => {
-    const slaveId = currentSlaveId(api)
-    const name = api.data.agentNames.get(slaveId) ?? ''
     const { agentReregisterTimeoutMs } = api.scenario.master
     const cause =
       event.type === 'notBack'
         ? `agent did not reregister within ${durationText(agentReregisterTimeoutMs)} after disconnecting`
         : 'health check timed out'
     const eventFields = { atMs: api.now, cause }
-    writeRegistry(api, {
-      kind: 'markUnreachable',
-      key: currentAgentKey(api),
-      slaveId,
-      name,
-      atMs: api.now,
-      eventFields,
-    })
+    writeRegistry(api, { kind: 'markUnreachable', ...agentIds(api), name: agentName(api), atMs: api.now, eventFields })
   },
-  writeGone: (api) => {
-    const slaveId = currentSlaveId(api)
-    const name = api.data.agentNames.get(slaveId) ?? ''
-    writeRegistry(api, { kind: 'markGone', key: currentAgentKey(api), slaveId, name, atMs: api.now })
-  },
+  writeGone: (api) => writeRegistry(api, { kind: 'markGone', ...agentIds(api), name: agentName(api), atMs: api.now }),
   /**
    * Called when an operator takes the agent's host down: the agent is shut down and removed at once, without a
    * timeout. Source: http.cpp, _startMaintenance.
@@ -114,7 +100,7 @@ export const DEPARTURE_EFFECTS = {
     const agent = data.agents.get(slaveId)
     const atMs = event['atMs'] as number
     data.recovered.delete(slaveId)
-    data.unreachable.set(slaveId, { name: data.agentNames.get(slaveId) ?? '', atMs })
+    data.unreachable.set(slaveId, { name: agentName(api), atMs })
     if (agent) removeAgent(api, agent, (task) => loseTask(api, task, event['cause'] as string, atMs))
     else broadcastSlaveLost(api, slaveId) // Known only from the registry: it never re-registered after a failover.
   },
