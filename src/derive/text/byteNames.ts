@@ -3,10 +3,17 @@ import { ByteText } from '#base/byteText.ts'
 import { enlargedCopy } from '#base/collections.ts'
 
 const FIRST_CAPACITY = 1 << 12
+const MAX_NUMBER_BYTES = 32
+
+/** Appends a number, padded on the left to `width`, growing the buffer as needed. */
+export function writeNumber(to: ByteText, value: number, width = 0): void {
+  to.reserve(MAX_NUMBER_BYTES + width)
+  to.number(value, width)
+}
 
 export class ByteNames {
   /** All formatted strings, concatenated. */
-  readonly out = new ByteText(FIRST_CAPACITY)
+  private readonly out = new ByteText(FIRST_CAPACITY)
   private readonly strings: readonly string[]
   private readonly format: (text: string) => string
   /** Where each string is in `out`. Its length is 0 until it has been formatted. */
@@ -29,18 +36,16 @@ export class ByteNames {
   }
 
   private formatAndStore(index: number): void {
-    if (index >= this.starts.length) this.grow()
+    if (index >= this.starts.length) {
+      const capacity = Math.max(FIRST_CAPACITY, Math.floor(this.strings.length * 1.5))
+      this.starts = enlargedCopy(this.starts, capacity)
+      this.lengths = enlargedCopy(this.lengths, capacity)
+    }
     const { out } = this
     const start = out.used
     out.text(this.format(this.strings[index] as string))
     this.lengths[index] = out.used - start
     this.starts[index] = start
-  }
-
-  private grow(): void {
-    const capacity = Math.max(FIRST_CAPACITY, this.strings.length + (this.strings.length >> 1))
-    this.starts = enlargedCopy(this.starts, capacity)
-    this.lengths = enlargedCopy(this.lengths, capacity)
   }
 }
 

@@ -15,20 +15,11 @@ export interface DiagramSyntax {
 /** Maximum length of a text that Mermaid draws, unless the page sets a higher `maxTextSize`. */
 export const MERMAID_MAX_TEXT_SIZE = 50_000
 
-/** Escapes `;`, `#`, control characters, `<br>` and `$$`, which have a meaning in Mermaid. */
-function mermaidEscaped(text: string): string {
-  return text.replace(/[#;<$]/g, (letter) => `#${letter.charCodeAt(0)};`).replace(/\p{Cc}/gu, ' ')
-}
-
 /**
  * Special characters of PlantUML, single or doubled (`__`, `**`, `//`, `--`); written as code points they have no
  * effect.
  */
 const MARKUP = /[\\"~<>%&$#]|([*_/\-='^])\1+/g
-
-function plantumlEscaped(text: string): string {
-  return text.replace(/\p{Cc}/gu, ' ').replace(MARKUP, (signs) => [...signs].map(codePoint).join(''))
-}
 
 function codePoint(sign: string): string {
   return `<U+${sign.charCodeAt(0).toString(16).toUpperCase().padStart(4, '0')}>`
@@ -38,7 +29,8 @@ const MERMAID: DiagramSyntax = {
   head: ['sequenceDiagram'],
   foot: [],
   indent: '  ',
-  escaped: mermaidEscaped,
+  // `;`, `#`, control characters, `<br>` and `$$` have a meaning in Mermaid.
+  escaped: (text) => text.replace(/[#;<$]/g, (letter) => `#${letter.charCodeAt(0)};`).replace(/\p{Cc}/gu, ' '),
   lane: (id, name) => `participant ${id} as ${name}`,
   chapter: (text, lanes) => `Note over ${[...new Set([lanes[0], lanes.at(-1)])].join(',')}: ${text}`,
   note: (lane, text) => `Note over ${lane}: ${text}`,
@@ -50,7 +42,7 @@ const PLANTUML: DiagramSyntax = {
   head: ['@startuml', 'hide footbox'],
   foot: ['@enduml'],
   indent: '',
-  escaped: plantumlEscaped,
+  escaped: (text) => text.replace(/\p{Cc}/gu, ' ').replace(MARKUP, (signs) => [...signs].map(codePoint).join('')),
   lane: (id, name) => `participant "${name}" as ${id}`,
   chapter: (text) => `== ${text} ==`,
   note: (lane, text) => `note over ${lane} : ${text}`,

@@ -4,22 +4,18 @@
  *     {"i":7,"at":12,"type":"delivered","cause":5,"id":"master#2","from":"master","to":"agent-1","name":"…"}
  *
  * For speed it assembles the bytes by hand from the trace's columns, and copies message bodies, which are already
- * stored as JSON. `i` is a record's index. Columns hold texts as string ids, and their meaning depends on the record's
- * type.
- *
- * `writeTo` and `out.text` make room for themselves. `out.byte`, `out.number` and `out.longRange` do not, so
- * `out.reserve` must be called between any text of unknown length and them.
+ * stored as JSON. `i` is a record's index. A column holds a text as its index in the trace's table of strings.
  */
 import { ByteText } from '#base/byteText.ts'
 import type { TraceChunk } from '#model/trace/chunk.ts'
 import { recordAt } from '#model/trace/decode.ts'
 import { RECORD, RECORD_TYPES, TIMER_WHATS } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
-import { ByteLiteral, ByteNames } from './byteNames.ts'
+import { ByteLiteral, ByteNames, writeNumber } from './byteNames.ts'
 
 const I = new ByteLiteral('{"i":')
 const AT = new ByteLiteral(',"at":')
-const TYPES = RECORD_TYPES.map((type) => new ByteLiteral(`,"type":"${type}","cause":`))
+const TYPE_AND_CAUSE = RECORD_TYPES.map((type) => new ByteLiteral(`,"type":"${type}","cause":`))
 const IS_FREQUENT = RECORD_TYPES.map((type) => ['sent', 'delivered', 'state', 'timer', 'allocation'].includes(type))
 const NULL = new ByteLiteral('null')
 const ID = new ByteLiteral(',"id":"')
@@ -32,15 +28,12 @@ const STEP = new ByteLiteral(',"step":')
 const BODY = new ByteLiteral(',"body":')
 const OF = new ByteLiteral(',"of":')
 const EVENT = new ByteLiteral(',"event":')
-const TIMER_EVENT_TEXTS = TIMER_WHATS.map((what) => new ByteLiteral(`,"what":"${what}","dueAt":`))
+const WHAT_AND_DUE = TIMER_WHATS.map((what) => new ByteLiteral(`,"what":"${what}","dueAt":`))
 const EMPTY = new ByteLiteral('""')
-const HASH = 35
-const QUOTE = 34
-const COMMA = 44
-const CLOSING_BRACE = 125
-const LINE_END = 10
-/** Room for the fixed texts and numbers of a line, without names and body. */
-const RESERVED_BYTES = 256
+const HASH = new ByteLiteral('#')
+const QUOTE_AND_FROM = new ByteLiteral('","from":')
+const COMMA = new ByteLiteral(',')
+const RECORD_END = new ByteLiteral('}\n')
 
 export class JsonWriter {
   /** All lines so far, each with its line end. The caller resets `used` after writing them. */
@@ -61,44 +54,24 @@ export class JsonWriter {
   line(chunk: TraceChunk, i: number): void {
     const { out, trace } = this
     const type = chunk.type[i - chunk.first] as number
-    if (!IS_FREQUENT[type]) {
-      // Rare types take the slow path.
-      out.text(JSON.stringify(recordAt(trace, i)))
-    } else {
-      out.reserve(RESERVED_BYTES)
-      I.writeTo(out)
-      out.number(i)
-      AT.writeTo(out)
-      out.number(trace.at[i] as number)
-      ;(TYPES[type] as ByteLiteral).writeTo(out)
-      this.writeNumberOrNull(trace.cause[i] as number)
-      this.writeFields(chunk, type, i)
-      out.reserve(2)
-      out.byte(CLOSING_BRACE)
-    }
-    out.reserve(1)
-    out.byte(LINE_END)
-  }
-
-  private writeFields(chunk: TraceChunk, type: number, i: number): void {
+    if (!IS_FREQUENT[type]) return out.text(`${JSON.stringify(recordAt(trace, i))}\n`)
+    this.writeNumberField(I, i)
+    this.writeNumberField(AT, trace.at[i] as number)
+    this.writeNumberField(TYPE_AND_CAUSE[type] as ByteLiteral, trace.cause[i] as number)
     if (type === RECORD.sent) this.writeSent(chunk, i)
     else if (type === RECORD.delivered) this.writeMessageHeader(i)
     else if (type === RECORD.state) this.writeStateChange(i)
     else if (type === RECORD.timer) this.writeTimer(i)
     else this.writeAllocation(chunk, i)
+    RECORD_END.writeTo(out)
   }
 
   private writeSent(chunk: TraceChunk, i: number): void {
     const { out, trace } = this
     this.writeMessageHeader(i)
-    ARRIVES.writeTo(out)
-    this.writeNumberOrNull(trace.due[i] as number)
-    DEPTH.writeTo(out)
-    out.number(trace.depthOf(i))
-    if (trace.stepOf(i) > 0) {
-      STEP.writeTo(out)
-      out.number(trace.stepOf(i))
-    }
+    this.writeNumberField(ARRIVES, trace.due[i] as number)
+    this.writeNumberField(DEPTH, trace.depthOf(i))
+    if (trace.stepOf(i) > 0) this.writeNumberField(STEP, trace.stepOf(i))
     BODY.writeTo(out)
     const [start, end] = bodyRange(chunk, i)
     if (start === end) NULL.writeTo(out)
@@ -106,14 +79,14 @@ export class JsonWriter {
   }
 
   private copy({ arena }: TraceChunk, start: number, end: number): void {
-    this.out.reserve(end - start + RESERVED_BYTES)
+    this.out.reserve(end - start)
     this.out.longRange(arena, start, end)
   }
 
   /** The body's fields become fields of the record, so it is copied without its braces. */
   private writeAllocation(chunk: TraceChunk, i: number): void {
     const [start, end] = bodyRange(chunk, i)
-    this.out.byte(COMMA)
+    COMMA.writeTo(this.out)
     this.copy(chunk, start + 1, end - 1)
   }
 
@@ -125,45 +98,41 @@ export class JsonWriter {
     const messageNumber = trace.link[sentIndex] as number
     ID.writeTo(out)
     this.unquotedNames.writeTo(out, trace.from[sentIndex] as number)
-    out.reserve(RESERVED_BYTES)
-    out.byte(HASH)
-    out.number(messageNumber)
-    out.byte(QUOTE)
-    this.writeString(FROM, trace.from[i] as number)
-    this.writeString(TO, trace.to[i] as number)
-    this.writeString(NAME, trace.name[i] as number)
-    out.reserve(RESERVED_BYTES)
+    this.writeNumberField(HASH, messageNumber)
+    this.writeStringField(QUOTE_AND_FROM, trace.from[i] as number)
+    this.writeStringField(TO, trace.to[i] as number)
+    this.writeStringField(NAME, trace.name[i] as number)
   }
 
   private writeStateChange(i: number): void {
     const { trace } = this
     const machine = trace.from[i] as number
     const previousState = trace.link[i] as number
-    this.writeString(OF, machine)
-    this.writeString(FROM, previousState)
-    this.writeString(TO, trace.to[i] as number)
-    this.writeString(EVENT, trace.name[i] as number)
+    this.writeStringField(OF, machine)
+    this.writeStringField(FROM, previousState)
+    this.writeStringField(TO, trace.to[i] as number)
+    this.writeStringField(EVENT, trace.name[i] as number)
   }
 
   private writeTimer(i: number): void {
-    const { out, trace } = this
+    const { trace } = this
     const owner = trace.from[i] as number
-    this.writeString(OF, owner)
-    this.writeString(NAME, trace.name[i] as number)
-    ;(TIMER_EVENT_TEXTS[TIMER_WHATS.indexOf(trace.timerEventOf(i))] as ByteLiteral).writeTo(out)
-    out.reserve(RESERVED_BYTES)
-    this.writeNumberOrNull(trace.due[i] as number)
+    this.writeStringField(OF, owner)
+    this.writeStringField(NAME, trace.name[i] as number)
+    const what = TIMER_WHATS.indexOf(trace.timerEventOf(i))
+    this.writeNumberField(WHAT_AND_DUE[what] as ByteLiteral, trace.due[i] as number)
   }
 
-  private writeString(key: ByteLiteral, stringId: number): void {
+  private writeStringField(key: ByteLiteral, stringId: number): void {
     key.writeTo(this.out)
     if (stringId < 0) EMPTY.writeTo(this.out)
     else this.names.writeTo(this.out, stringId)
   }
 
-  /** Writes an ordinal or a time; -1 and NaN become null. */
-  private writeNumberOrNull(value: number): void {
-    if (value >= 0) this.out.number(value)
+  /** The columns have -1 or NaN for a missing number, which becomes null. */
+  private writeNumberField(key: ByteLiteral, value: number): void {
+    key.writeTo(this.out)
+    if (value >= 0) writeNumber(this.out, value)
     else NULL.writeTo(this.out)
   }
 }

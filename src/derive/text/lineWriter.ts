@@ -7,7 +7,7 @@ import { ByteText } from '#base/byteText.ts'
 import { escapeControls } from '#base/controls.ts'
 import type { RecordColumns } from '#model/trace/readable.ts'
 import { RECORD, TIMER_WHATS } from '#model/trace/records.ts'
-import { ByteNames, ByteLiteral } from './byteNames.ts'
+import { ByteNames, ByteLiteral, writeNumber } from './byteNames.ts'
 import { NONE, recordLine, type Widths } from './recordText.ts'
 
 export interface LineOptions {
@@ -27,10 +27,8 @@ const ON = new ByteLiteral('  on ')
 const HAS_TIMER = new ByteLiteral(': timer ')
 const TIMER_EVENT_TEXTS = TIMER_WHATS.map((what) => new ByteLiteral(` ${what}, due `))
 const MS = new ByteLiteral(' ms')
+const LINE_END = new ByteLiteral('\n')
 const SPACE = 32
-const LINE_END = 10
-/** `out.number` and `out.byte` do not make room for themselves. */
-const NUMBER_BYTES = 32
 
 export class LineWriter {
   /** All lines so far, each with its line end. The caller resets `used` after writing them. */
@@ -58,16 +56,14 @@ export class LineWriter {
   /** Writes the line of record `i` of a piece of the trace; `ordinal` is the record's index in the whole trace. */
   line(trace: RecordColumns, i: number, ordinal: number): void {
     const { out, widths } = this
-    out.reserve(2 * NUMBER_BYTES)
     if (this.ordinals) {
-      out.number(ordinal, widths.ordinal)
+      writeNumber(out, ordinal, widths.ordinal)
       BLANKS.writeTo(out)
     }
-    out.number(trace.at[i] as number, widths.at)
+    writeNumber(out, trace.at[i] as number, widths.at)
     TIME.writeTo(out)
     if (!this.writeFast(trace, i)) out.text(escapeControls(recordLine(trace, i, widths, this.stepText).trimEnd()))
-    out.reserve(1)
-    out.byte(LINE_END)
+    LINE_END.writeTo(out)
   }
 
   /** Fast path for most records whose line does not end in a space. Returns false if nothing was written. */
@@ -131,8 +127,7 @@ export class LineWriter {
     HAS_TIMER.writeTo(out)
     names.writeTo(out, nameId)
     ;(TIMER_EVENT_TEXTS[TIMER_WHATS.indexOf(trace.timerEventOf(i))] as ByteLiteral).writeTo(out)
-    out.reserve(NUMBER_BYTES)
-    out.number(trace.due[i] as number)
+    writeNumber(out, trace.due[i] as number)
     MS.writeTo(out)
   }
 }

@@ -26,6 +26,7 @@ export interface NamingFormats extends Formats {
 
 /** A cause in sentences. `framework`: the waiting framework, used if the cause does not name another one. */
 export function whyText(words: NamingFormats, why: Why, facts: WhyFacts, framework: string): string {
+  // `near` is the cause on the agent that comes closest to fitting.
   const resource = insufficientResource(facts.near ?? why)
   const params = factsToParams(words, { framework, ...(resource && { resource }), ...facts })
   // The added sentences are about the waiting framework; `params.framework` may name those that hold the offers.
@@ -47,24 +48,21 @@ function causeSentences(words: NamingFormats, why: Why, facts: WhyFacts, params:
   return facts.near ? [noAgentHasAll, nearText(words, facts.near, params)] : [noAgentHasAll]
 }
 
+/** The main sentence. Each lack of a resource has a special text; other causes have theirs under `textKeyOf`. */
 function causeText(words: NamingFormats, why: Why, facts: WhyFacts, params: Params): string {
-  if (facts.near !== undefined) return nearText(words, facts.near, params)
   const say = translator(words)
-  const instances = say('instances', { count: facts.count ?? 1 })
-  const standing = facts.how === 'volume' && facts.standing ? say(`standing.${facts.standing}`) : ''
-  const allParams = { ...params, count: params['count'] ?? 1, instances, standing }
-  return shortageText(words, why, facts, params) ?? say(textKeyOf(why, facts), allParams)
-}
-
-/** The sentence for a lack of CPUs, memory, GPUs, disk or ports; null for any other cause. */
-function shortageText(words: NamingFormats, why: Why, facts: WhyFacts, params: Params): string | null {
-  const say = translator(words)
-  const { disk: diskType, withheld: agentNotOfferingAll, needed = '', offered = 0 } = facts
+  const { near: causeOnClosestAgent, disk: diskType, withheld: agentNotOfferingAll, needed = '', offered = 0 } = facts
+  if (causeOnClosestAgent !== undefined) return nearText(words, causeOnClosestAgent, params)
   if (diskType) return say('why.InsufficientDisk.typed', { ...params, size: exactSizeText(words, needed) })
   if (agentNotOfferingAll) return say('why.InsufficientWithheld', params)
   if (why === 'InsufficientPorts') return portText(words, textKeyOf(why, facts), params)
-  if (!insufficientResource(why)) return null
-  return say(Number(offered) > 0 ? 'why.Insufficient' : 'why.InsufficientNothing', params)
+  if (insufficientResource(why))
+    return say(Number(offered) > 0 ? 'why.Insufficient' : 'why.InsufficientNothing', params)
+
+  const instances = say('instances', { count: facts.count ?? 1 })
+  // For an instance that is bound to its volume's agent, `standing` says why that agent is unavailable.
+  const standing = facts.how === 'volume' && facts.standing ? say(`standing.${facts.standing}`) : ''
+  return say(textKeyOf(why, facts), { ...params, count: params['count'] ?? 1, instances, standing })
 }
 
 /**
@@ -80,7 +78,7 @@ const VARIANT_BY_CAUSE: Partial<Record<Why, (facts: WhyFacts) => string | false 
   UnfulfilledConstraint: ({ how, needed: constraints }) => how ?? (constraints?.includes(', ') && 'several'),
   ClusterFull: ({ offered }) => offered === '0' && 'nothing',
   MasterUnreachable: ({ direction: cutDirection }) => cutDirection,
-  // `check` says why no good news comes from the instance, such as `cutOff`.
+  // `check` says why the instance has not passed its check or confirmed its kill, such as `cutOff`.
   Unhealthy: ({ check }) => check,
   NotReady: ({ check }) => check,
   KillUnanswered: ({ check }) => check,
