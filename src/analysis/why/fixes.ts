@@ -57,10 +57,10 @@ export function* searchFixes(
   explanation: Explanation,
   { budget = budgetOf(moment.scenario), runAtQuestion, paused }: SearchOptions = {},
 ): Generator<Remedies | void, Remedies> {
-  // The budget of a large cluster allows no test runs from the start.
+  // A large cluster is too slow to simulate from the start for each trial. Its budget says to fork one paused run.
   if (budget.fromMoment) paused ??= yield* runTo(moment.scenario, explanation, moment.at)
-  const next = yield* searchNext(moment.scenario, explanation, budget, paused ?? runAtQuestion?.replay)
-  const baseResult = { ...next, ...NO_REMEDIES }
+  const outlook = yield* searchNext(moment.scenario, explanation, budget, paused ?? runAtQuestion?.replay)
+  const baseResult = { ...outlook, ...NO_REMEDIES }
   const plan = planSearch(document, moment, explanation, budget)
   const runs = plan && (yield* testRunsFor(plan, { runAtQuestion, paused }))
   if (!plan || !runs) return baseResult
@@ -80,32 +80,44 @@ export function findFixes(
   return runToCompletion(searchFixes(document, moment, explanation, { budget }))
 }
 
-function harmOf(fix: Fix): number {
-  if (fix.displaces.length > 0) return HARM.displacesApps
-  // Nobody misses the tasks of an abandoned framework.
-  return fix.displacesTasksOf.length > 0 && fix.does !== 'removeAbandoned' ? HARM.displacesBatchTasks : HARM.none
+/** Prepares the source of the trials' simulations, which share the work up to the question where they can. */
+function* testRunsFor({ problem, goal, candidates }: Plan, { runAtQuestion, paused }: SearchOptions) {
+  const untilMs = goal.questionMs + MAX_LOOK_MS
+  // To save time, test runs record only the waiting app, and its details only once more instances serve.
+  const focus = 'app' in goal.subject ? { app: goal.subject.app, serving: problem.pending.serving } : null
+  if (paused) return forkedTestRuns(paused, untilMs, focus)
+  const edited = candidates.map(({ document }) => document)
+  const options = { questionMs: goal.questionMs, untilMs, focus, existing: runAtQuestion }
+  return yield* prepareTestRuns(problem.document, edited, options)
 }
 
-const leastHarmful = (fixes: readonly Fix[]) => fixes.toSorted((a, b) => harmOf(a) - harmOf(b)).slice(0, MAX_FIXES)
-
-/** Whether enough harmless fixes are known, or one that supersedes the change or needs only a part of its patch. */
-function isNeedless({ operations, supersededBy }: Change, fixes: readonly Fix[]): boolean {
-  const harmless = fixes.filter((fix) => harmOf(fix) === HARM.none)
-  const ownOperations = new Set(operations.map((operation) => JSON.stringify(operation)))
-  const isSubset = (patch: Fix['change']): boolean =>
-    patch.every((operation) => ownOperations.has(JSON.stringify(operation)))
-  return harmless.length === MAX_FIXES || harmless.some((fix) => fix.does === supersededBy || isSubset(fix.change))
-}
-
-/** The result if the subject needs no help, or else null. */
+/** Returns a result without fixes if the unchanged run launches soon anyway, or else null. */
 function* resultWithoutHelp({ plan, unchanged, isBudgetSpent, baseResult }: Search): Generator<void, Remedies | null> {
   const { why, facts, waiting, at } = plan.problem.explanation
   const willPullTimeOut = facts.how === 'aborts'
   if (!TRANSIENT_CAUSES.has(why) || willPullTimeOut) return null
   const launchMs = yield* unchanged.findLaunch(isBudgetSpent, at + SOON_MS)
   if (launchMs === null) return null
-  if (!waiting) return baseResult
+  if (!waiting) return baseResult // The app has only failed earlier, so there is no launch to announce.
   return launchMs <= at + SOON_MS ? { ...baseResult, launchesAnywayAtMs: launchMs } : null
+}
+
+/** Tries the candidates, and then finds out when the wait would end without them. */
+function* resultOfTrials(search: Search): Generator<Remedies | void, Remedies> {
+  const { waiting, at } = search.plan.problem.explanation
+  const { fixes, changesTried, changesSkipped, lastFailure } = yield* tryCandidates(search)
+  const result = { ...search.baseResult, fixes, changesTried }
+  yield { ...result, changesPlanned: changesTried }
+  const unchangedMs = yield* search.unchanged.findLaunch(search.isBudgetSpent)
+  // More tasks of a job may have run before the question, which says nothing about the end of this wait.
+  const isInThePast = waiting && unchangedMs !== null && unchangedMs < at
+  const isHopeless = fixes.length === 0 && unchangedMs === null
+  return {
+    ...result,
+    launchesAnywayAtMs: isInThePast ? null : unchangedMs,
+    ...(changesSkipped > 0 && { changesSkipped }),
+    ...(isHopeless && lastFailure !== undefined && { failsAnyway: lastFailure }),
+  }
 }
 
 /** Tries the candidates in order, until the budget is spent. `lastFailure`: why a launched task did not stay up. */
@@ -136,30 +148,19 @@ function* tryCandidates({ plan, runs, unchanged, isBudgetSpent, baseResult }: Se
   return { fixes: leastHarmful(fixes), changesTried, changesSkipped, lastFailure }
 }
 
-/** Tries the candidates, and then finds out when the wait would end without them. */
-function* resultOfTrials(search: Search): Generator<Remedies | void, Remedies> {
-  const { waiting, at } = search.plan.problem.explanation
-  const { fixes, changesTried, changesSkipped, lastFailure } = yield* tryCandidates(search)
-  const result = { ...search.baseResult, fixes, changesTried }
-  yield { ...result, changesPlanned: changesTried }
-  const unchangedMs = yield* search.unchanged.findLaunch(search.isBudgetSpent)
-  // More tasks of a job may have run before the question, which says nothing about the end of this wait.
-  const isInThePast = waiting && unchangedMs !== null && unchangedMs < at
-  const isHopeless = fixes.length === 0 && unchangedMs === null
-  return {
-    ...result,
-    launchesAnywayAtMs: isInThePast ? null : unchangedMs,
-    ...(changesSkipped > 0 && { changesSkipped }),
-    ...(isHopeless && lastFailure !== undefined && { failsAnyway: lastFailure }),
-  }
+function harmOf(fix: Fix): number {
+  if (fix.displaces.length > 0) return HARM.displacesApps
+  // Nobody misses the tasks of an abandoned framework.
+  return fix.displacesTasksOf.length > 0 && fix.does !== 'removeAbandoned' ? HARM.displacesBatchTasks : HARM.none
 }
 
-function* testRunsFor({ problem, goal, candidates }: Plan, { runAtQuestion, paused }: SearchOptions) {
-  const untilMs = goal.questionMs + MAX_LOOK_MS
-  // To save time, test runs record only the waiting app, and its details only once more instances serve.
-  const focus = 'app' in goal.subject ? { app: goal.subject.app, serving: problem.pending.serving } : null
-  if (paused) return forkedTestRuns(paused, untilMs, focus)
-  const edited = candidates.map(({ document }) => document)
-  const options = { questionMs: goal.questionMs, untilMs, focus, existing: runAtQuestion }
-  return yield* prepareTestRuns(problem.document, edited, options)
+const leastHarmful = (fixes: readonly Fix[]) => fixes.toSorted((a, b) => harmOf(a) - harmOf(b)).slice(0, MAX_FIXES)
+
+/** Whether enough harmless fixes are known, or one that supersedes the change or needs only a part of its patch. */
+function isNeedless({ operations, supersededBy }: Change, fixes: readonly Fix[]): boolean {
+  const harmless = fixes.filter((fix) => harmOf(fix) === HARM.none)
+  const ownOperations = new Set(operations.map((operation) => JSON.stringify(operation)))
+  const isSubset = (patch: Fix['change']): boolean =>
+    patch.every((operation) => ownOperations.has(JSON.stringify(operation)))
+  return harmless.length === MAX_FIXES || harmless.some((fix) => fix.does === supersededBy || isSubset(fix.change))
 }

@@ -41,17 +41,25 @@ function hasGivenUpAgent(moment: TraceMoment, fromMs: number): boolean {
     .some(({ state, since }) => since >= fromMs && /unreachable/i.test(state ?? ''))
 }
 
-/** Follows the records of the moment's millisecond back through their causes, to a fired timer of `EVENT_BY_TIMER`. */
+/** The event for the trace record with index `i`, if that record fires a timer of `EVENT_BY_TIMER`. */
+function timerEventAt(moment: TraceMoment, i: number): Event | null {
+  const { trace } = moment
+  if (trace.typeOf(i) !== 'timer' || trace.timerEventOf(i) !== 'fired') return null
+  const event = EVENT_BY_TIMER[/^\w+/.exec(trace.nameAt(i))?.[0] ?? '']
+  const eventAtMs = trace.at[i] as number
+  // The ping timer also sends the next ping, which can bring an agent back.
+  if (event === 'markedUnreachable' && !hasGivenUpAgent(moment, eventAtMs)) return null
+  return event ? { event, eventAtMs } : null
+}
+
+/** Each record links to the one that caused it. We follow these links from every record of the moment's millisecond. */
 function timerThatLedTo(moment: TraceMoment, afterMs: number): Event | null {
-  const { trace, ordinal, at } = moment
+  const { trace, ordinal: lastRecord, at } = moment
   const earliestMs = Math.max(afterMs, at - EFFECT_MS)
-  for (let effect = ordinal; effect >= 0 && trace.at[effect] === at; effect -= 1)
+  for (let effect = lastRecord; trace.at[effect] === at; effect -= 1)
     for (let i = effect; i >= 0 && (trace.at[i] as number) > earliestMs; i = trace.cause[i] as number) {
-      if (trace.typeOf(i) !== 'timer' || trace.timerEventOf(i) !== 'fired') continue
-      const event = EVENT_BY_TIMER[/^\w+/.exec(trace.nameAt(i))?.[0] ?? '']
-      // The ping timer also sends the next ping, which can bring an agent back.
-      if (event === 'markedUnreachable' && !hasGivenUpAgent(moment, trace.at[i] as number)) continue
-      if (event) return { event, eventAtMs: trace.at[i] as number }
+      const event = timerEventAt(moment, i)
+      if (event) return event
     }
   return null
 }
@@ -67,7 +75,7 @@ export function eventThatEndedCause(
   hasProgress: boolean,
 ): Event {
   const { at } = moment
-  // The end that the cause has announced: of its delay, its decline filter or its maintenance window.
+  // First, the end that the cause has announced: of its delay, its decline filter or its maintenance window.
   const { untilMs = Infinity } = facts
   const isAgentInMaintenance = facts.standing === 'maintenance'
   // Further failures set further delays, which are not the delay that the explanation names.
@@ -75,8 +83,8 @@ export function eventThatEndedCause(
     return { event: 'backoffEnds', eventAtMs: untilMs }
   if (why === 'Filtered' && untilMs <= at) return { event: 'filterEnds', eventAtMs: untilMs }
   if (isAgentInMaintenance && untilMs <= at) return { event: 'maintenanceEnds', eventAtMs: untilMs }
-  // After a master's restart, the allocator's pause ends in the same ms as the timeout for the missing agents. That
-  // timer would be found, although it is not what ends the pause.
+
+  // Next, a timer. The allocator's pause after a failover only coincides with the timeout for the missing agents.
   const isAllocatorRecovering = facts.how === 'recovers'
   const timer = isAllocatorRecovering ? null : timerThatLedTo(moment, asked.at)
   // Marathon's timer for overdue tasks also times out reservations.
@@ -84,6 +92,7 @@ export function eventThatEndedCause(
   if (timer?.event === 'launchTimeout' && awaitsReservation) return { ...timer, event: 'reservationTimeout' }
   // Every launch begins with a download, which says nothing about the end of a crash loop.
   if (timer && !(timer.event === 'downloadEnds' && why === 'Backoff')) return timer
+
   const awaitsCheck = (why === 'Unhealthy' || why === 'NotReady') && canStillPassCheck(facts)
   return { event: awaitsCheck && hasProgress ? 'checkPasses' : 'other', eventAtMs: at }
 }

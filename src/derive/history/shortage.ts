@@ -54,11 +54,12 @@ export class Shortage {
     })
   }
 
-  /** The waits that are known before a time. A wait without a cause fills any gap at the start. */
+  /** Samples up to a time and returns the waits. A wait without a cause fills any gap at the start. */
   private detectWaits(untilMs: number): DetectedWait[] {
     const { start } = this.period
     const plainLaunchMs = this.sampler.isLargeCluster ? LARGE_CLUSTER_LAUNCH_MS : LASTING_MS
     if (untilMs - start.atMs > plainLaunchMs) this.detector.sampleUntil(untilMs)
+    // After a rewind the detector is ahead of the cursor, so we hide what it has learnt from later samples.
     const waits = this.detector.waits.filter(({ knownAtMs }) => knownAtMs < untilMs)
     if (waits[0]?.start !== start) waits.unshift({ start, knownAtMs: 0, why: null, samples: [] })
     return waits
@@ -69,9 +70,11 @@ export class Shortage {
     const { sampler } = this
     const previous = lastDetected && this.lastSampleOf(lastDetected, endMs)
     const justBeforeEndMs = endMs - PRECISION_MS
-    if (!previous || sampler.isLargeCluster || justBeforeEndMs - previous.atMs <= LASTING_MS) return null
+    const hasTimeForAnotherWait = previous && justBeforeEndMs - previous.atMs > LASTING_MS
+    if (!hasTimeForAnotherWait || sampler.isLargeCluster) return null
     const sample = sampler.sampleAt(justBeforeEndMs)
-    if (sample.why === null || sample.why === previous.why || !sampler.heldJustBefore(sample)) return null
+    const isNewCause = sample.why !== null && sample.why !== previous.why
+    if (!isNewCause || !sampler.heldJustBefore(sample)) return null
     return { start: sampler.findEndOfCause(previous, sample), knownAtMs: endMs, why: sample.why, samples: [sample] }
   }
 

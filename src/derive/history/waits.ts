@@ -1,11 +1,11 @@
 /**
- * Lists the waits of a workload, for the timeline and run summary. A wait is a period with one cause (`why`) in which
- * the workload lacks instances (a shortage), or an old instance does not stop (a stuck stop). Waits are computed on
- * demand and cached, because a diagnosis checks every agent.
+ * Lists the waits of a workload up to the playback position (`cursor`), for the timeline and the run summary. A wait is
+ * a period with one cause (`why`), in which the workload lacks instances (a shortage) or an old one does not stop:
  *
- * The cursor is the playback position: a trace record (`ordinal`) and a time in ms (`at`). A `Span<Wait>` is a wait
- * (`step`) with its period, and is `open` if the wait still lasts at the cursor. A sample is one diagnosis, and
- * `wait.seen` is the record and time of the last sample that found the wait's cause.
+ *     { fromMs: 5000, toMs: 42000, open: true, step: { why: 'InsufficientCpus', facts, seen: { atMs: 37000 } } }
+ *
+ * Diagnosing a cause checks every agent, so it is only sampled now and then, and cached. This wait still lasts at the
+ * cursor (it is `open`), and its cause was last `seen` in the sample at 37 s.
  */
 import { getOrAdd } from '#base/collections.ts'
 import type { TraceMoment } from '../trace/moment.ts'
@@ -67,6 +67,7 @@ export function waitCauseAt(cursor: TraceMoment, workload: Workload): Diagnosis 
 
 function updatedCache(cursor: TraceMoment, workload: Workload): WaitCache {
   const cache = getOrAdd(CACHES, workload, () => {
+    // With 300 agents, samples are three times as far apart as in a small cluster.
     const intervalFactor = Math.max(1, Math.ceil(cursor.scenario.agents.length / SMALL_CLUSTER_AGENTS))
     const sampler = new CauseSampler(cursor, workload, intervalFactor)
     return { sampler, shortages: [], finalWaits: [], cursorSample: null }
@@ -86,21 +87,19 @@ function shortageWaits({ shortages, finalWaits }: WaitCache, cursor: TraceMoment
 }
 
 /**
- * A large cluster is not diagnosed at every frame: the end of the previous second stands in for the cursor. Returns null
- * if that would be outdated, because the workload has just changed or no further second follows.
+ * The time and the index (`ordinal`) of the trace record to diagnose. A large cluster is not diagnosed at every frame:
+ * the end of the previous second stands in for the cursor, unless the workload has just changed or the run has ended.
  */
-function roundedCursor({ trace, ordinal, at }: TraceMoment, workload: Workload): RecordStamp | null {
+function momentToSample({ trace, ordinal, at }: TraceMoment, workload: Workload, sampler: CauseSampler): RecordStamp {
   const previousSecondEndMs = at - (at % SECOND_MS) - 1
   const lastChangeMs = stepAt(workload.counts, ordinal)?.atMs ?? at
   const hasJustChanged = lastChangeMs + SETTLE_MS >= previousSecondEndMs
-  const isEndOfRun = trace.typeOf(ordinal) === 'halted'
-  if (hasJustChanged || isEndOfRun) return null
+  if (!sampler.isLargeCluster || hasJustChanged || trace.typeOf(ordinal) === 'halted') return { ordinal, atMs: at }
   return { ordinal: trace.ordinalAt(previousSecondEndMs), atMs: previousSecondEndMs }
 }
 
 function sampleAtCursor(cache: WaitCache, cursor: TraceMoment, workload: Workload): CauseSample {
-  const rounded = cache.sampler.isLargeCluster ? roundedCursor(cursor, workload) : null
-  const { ordinal, atMs } = rounded ?? { ordinal: cursor.ordinal, atMs: cursor.at }
+  const { ordinal, atMs } = momentToSample(cursor, workload, cache.sampler)
   if (cache.cursorSample?.ordinal !== ordinal || cache.cursorSample.atMs !== atMs)
     cache.cursorSample = cache.sampler.sampleAt(atMs, ordinal)
   return cache.cursorSample

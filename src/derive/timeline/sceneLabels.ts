@@ -1,7 +1,8 @@
 /**
  * Places the texts in a row of the timeline, a Gantt chart, in px. A `Box` is a drawn bar, and a `Glyph` the symbol of
  * one or more marks (instants). Each offers several texts, longest first, of which the first that fits is drawn.
- * Bars end at `seenMs`, the furthest time that the user has seen.
+ * Bars end at `seenMs`, the furthest time that the user has seen. Rows show a workload (an app or job), one of its
+ * instances, a component such as an agent, the user's actions, and so on.
  */
 import { greatest, min, pairs } from 'd3'
 import type { Owner } from '../trace/owners.ts'
@@ -57,8 +58,9 @@ type Slot = Pick<Glyph, 'mark' | 'marks'> & { readonly place: Place }
 /** All labels of a row with bars or marks. Those of the marks have priority. */
 export function rowLabels(row: TrackRow, shapes: RowShapes, context: SceneContext): readonly Label[] {
   const ofMarks = markLabels(row, shapes, context)
-  const taken = ofMarks.map(({ x, width }) => ({ x, width: width + GAP_PX.normal }))
-  const labels = [...ofMarks, ...barLabels(row, shapes.boxes, [...shapes.glyphs, ...taken, ...shapes.slivers], context)]
+  const markTextExtents = ofMarks.map(({ x, width }) => ({ x, width: width + GAP_PX.normal }))
+  const covers = [...shapes.glyphs, ...markTextExtents, ...shapes.slivers]
+  const labels = [...ofMarks, ...barLabels(row, shapes.boxes, covers, context)]
   if (row.kind !== 'workload' && row.kind !== 'component') return labels
   return [...labels, ...newestLabel(row.content().bars ?? [], shapes.band, labels, context)]
 }
@@ -126,6 +128,7 @@ function truncations(text: string): readonly string[] {
   return [...text.matchAll(/ /g)].map(({ index }) => `${text.slice(0, index)}…`).reverse()
 }
 
+/** Labels each bar in its widest part that is free of `covers`, the things that are drawn over the bars. */
 function barLabels(row: TrackRow, boxes: readonly Box[], covers: readonly Extent[], context: SceneContext): Label[] {
   const found = boxes.flatMap((box) => {
     if (box.width < MIN_LABELLED_PX.bar) return []
@@ -143,7 +146,6 @@ function barLabels(row: TrackRow, boxes: readonly Box[], covers: readonly Extent
   return row.kind === 'instance' ? sorted : sorted.filter(({ text }, index) => text !== sorted[index - 1]?.text)
 }
 
-/** The widest part of a box that nothing is drawn over. */
 function widestGap({ x, width }: Extent, covers: readonly Extent[]): Gap {
   const inside = covers.filter((cover) => cover.x + cover.width > x && cover.x < x + width).sort((a, b) => a.x - b.x)
   const edges = [{ x, width: 0 }, ...inside, { x: x + width, width: 0 }]
@@ -151,7 +153,7 @@ function widestGap({ x, width }: Extent, covers: readonly Extent[]): Gap {
   return greatest(gaps, ({ left, right }) => right - left) as Gap
 }
 
-/** The newest numbers of a workload, to the right of a bar that is still too short for them. */
+/** Puts the label of the bar that is still growing to its right, as long as the bar is too short to hold it. */
 function newestLabel(bars: readonly Bar[], band: Band, labels: readonly Label[], context: SceneContext): Label[] {
   const { axis, seenMs } = context
   const bar = bars.find(({ toMs }) => toMs > seenMs)

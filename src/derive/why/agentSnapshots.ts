@@ -45,6 +45,32 @@ export const agentSnapshots = memoizePerMoment((moment, framework: string, which
   }),
 )
 
+/** The part of a snapshot that is the same for all frameworks. */
+type Usage = ReturnType<typeof usagesAt>[number]
+
+const usagesAt = memoizePerMoment((moment) => {
+  // The history lists only the components that had an outage, and the step that ends an outage has no states.
+  const history = historyOf(moment)
+  const hasMasterRestarted = stepAt(history.component('master')?.steps ?? [], moment.ordinal)?.states.length === 0
+  return agentsStartedBy(moment).flatMap((spec) => {
+    const agent = spec.id
+    const hadOutage = history.component(agent) !== undefined
+    if (hadOutage && hasLeftCluster(moment, agent) && !maintenanceOf(moment, agent).isDown) return []
+    const mustReregister = hasMasterRestarted && !stateInMaster(moment, 'agent', agent).state?.startsWith('registered')
+    const { point, isActive } = masterRecordOf(moment, agent)
+    return {
+      agent,
+      point,
+      hadOutage,
+      mustReregister,
+      isActiveInMaster: isActive && !mustReregister,
+      heldOffers: heldOffersOf(moment, agent, point),
+      site: getOrAdd(sites, spec, () => siteOf(spec)),
+      amounts: amountsOf(spec, point),
+    }
+  })
+})
+
 function snapshotOf(usage: Usage, framework: string, availability: AgentAvailability): AgentSnapshot {
   const { agent, point, amounts, heldOffers, site } = usage
   const ofOthers = heldOffers.filter(([holder]) => holder !== framework)
@@ -91,33 +117,26 @@ export function sitesOfAgents(moment: TraceMoment, agents: readonly string[] = [
   return agents.flatMap((agent) => specs.get(agent) ?? []).map(siteOf)
 }
 
-const REMOVED_STATES = /^(?:markingGone|gone|removing|removed)/
-
 /** Whether an agent was marked gone, or was removed by the master and has not restarted. */
 export function hasLeftCluster(moment: TraceMoment, agent: string): boolean {
   const state = stateInMaster(moment, 'agent', agent).state ?? ''
-  return state === 'gone' || (hasExited(moment, agent) && REMOVED_STATES.test(state))
-}
-
-/** An agent that is active in the master may still be missing from the whitelist, or be avoided by Marathon. */
-function activeAvailability(moment: TraceMoment, agent: string, framework: string): AgentAvailability {
-  const { master, frameworks } = moment.scenario
-  if (master.whitelist?.includes(agent) === false) return 'unlisted'
-  const spec = frameworks.find(({ id }) => id === framework)
-  return spec?.kind === 'marathon' && isAvoided(moment, agent, spec) ? 'maintenance' : 'active'
+  return state === 'gone' || (hasExited(moment, agent) && /^(?:markingGone|gone|removing|removed)/.test(state))
 }
 
 /** Null while the agent is registering. */
 function availabilityOf(moment: TraceMoment, usage: Usage, framework: string): AgentAvailability | null {
   const { agent, isActiveInMaster, hadOutage } = usage
-  // A shortcut for most agents of a large cluster.
-  if (isActiveInMaster && !hadOutage) return activeAvailability(moment, agent, framework)
-  if (maintenanceOf(moment, agent).isDown) return 'down'
-  if (unreachableSince(moment, agent) !== null) return 'unreachable'
-  if (isActiveInMaster) return activeAvailability(moment, agent, framework)
-  const state = stateInMaster(moment, 'agent', agent).state ?? ''
-  if (state.endsWith('deactivated')) return 'deactivated'
-  return state.includes('drain') ? 'draining' : null
+  const mayBeAway = hadOutage || !isActiveInMaster // Spares most agents of a large cluster the next two look-ups.
+  if (mayBeAway && maintenanceOf(moment, agent).isDown) return 'down'
+  if (mayBeAway && unreachableSince(moment, agent) !== null) return 'unreachable'
+  if (!isActiveInMaster) {
+    const state = stateInMaster(moment, 'agent', agent).state ?? ''
+    if (state.endsWith('deactivated')) return 'deactivated'
+    return state.includes('drain') ? 'draining' : null
+  }
+  if (moment.scenario.master.whitelist?.includes(agent) === false) return 'unlisted'
+  const spec = moment.scenario.frameworks.find(({ id }) => id === framework)
+  return spec?.kind === 'marathon' && isAvoided(moment, agent, spec) ? 'maintenance' : 'active'
 }
 
 // Caches: most agents are alike, and most are the same at the next moment.
@@ -141,6 +160,7 @@ function masterRecordOf({ trace, ordinal }: TraceMoment, agent: string) {
   return { point, isActive: point !== null && series.values[index] === ACTIVE }
 }
 
+/** Until the master has recorded the agent, the amounts come from the scenario. */
 function amountsOf(spec: AgentSpec, point: AgentPoint | null) {
   if (!point) {
     const used = [...spec.executors, ...spec.tasks].map(({ resources }) => resources).reduce(addResources, NO_RESOURCES)
@@ -164,32 +184,6 @@ function heldOffersOf(moment: TraceMoment, agent: string, point: AgentPoint | nu
   const holders = [...frameworksNotAnswering(moment, agent, ANSWER_MS), ...offerHoardingFrameworks(moment)]
   return offers.filter(([framework]) => holders.includes(framework))
 }
-
-/** The part of a snapshot that is the same for all frameworks. */
-type Usage = ReturnType<typeof usagesAt>[number]
-
-const usagesAt = memoizePerMoment((moment) => {
-  // The history lists only the components that had an outage, and the step that ends an outage has no states.
-  const history = historyOf(moment)
-  const hasMasterRestarted = stepAt(history.component('master')?.steps ?? [], moment.ordinal)?.states.length === 0
-  return agentsStartedBy(moment).flatMap((spec) => {
-    const agent = spec.id
-    const hadOutage = history.component(agent) !== undefined
-    if (hadOutage && hasLeftCluster(moment, agent) && !maintenanceOf(moment, agent).isDown) return []
-    const mustReregister = hasMasterRestarted && !stateInMaster(moment, 'agent', agent).state?.startsWith('registered')
-    const { point, isActive } = masterRecordOf(moment, agent)
-    return {
-      agent,
-      point,
-      hadOutage,
-      mustReregister,
-      isActiveInMaster: isActive && !mustReregister,
-      heldOffers: heldOffersOf(moment, agent, point),
-      site: getOrAdd(sites, spec, () => siteOf(spec)),
-      amounts: amountsOf(spec, point),
-    }
-  })
-})
 
 /** An agent that is about to register with a restarted master. */
 export function returningAgent(moment: TraceMoment): string | undefined {

@@ -12,15 +12,16 @@ const OOM_KILL_EXIT_CODE = 137
 /** Marathon measures a task's run time between two status updates, and the first may be late. */
 const RUN_TIME_TOLERANCE_MS = 2000
 
-/** Whether the app fails like this wherever it runs, whatever its resources and timeouts. */
-function isBroken({ kind, ranMs }: AppFailures, { steps, exit, memoryMb, startupMs }: Behavior): boolean {
+/** Whether the scenario scripts the app's process to fail like this, whatever its agent, resources and timeouts. */
+function isBroken({ kind, ranMs }: AppFailures, scripted: Behavior): boolean {
+  const { steps: failingLaunchSteps, exit, memoryMb, startupMs } = scripted
   // A task that ended earlier than its command would, or with another result, was ended by the user.
   const ownExitCode = exit && ranMs >= exit.afterMs - RUN_TIME_TOLERANCE_MS ? exit.exitCode : null
   if (kind === 'exit') return ownExitCode !== null && ownExitCode !== 0
   if (kind === 'finished') return ownExitCode === 0
-  if (kind === 'memory') return memoryMb === Infinity || ownExitCode === OOM_KILL_EXIT_CODE
-  if (kind === 'health') return startupMs === null
-  return steps.some((step) => step === kind)
+  if (kind === 'memory') return memoryMb === Infinity /* a leak */ || ownExitCode === OOM_KILL_EXIT_CODE
+  if (kind === 'health') return startupMs === null // It never becomes healthy.
+  return failingLaunchSteps.some((step) => step === kind)
 }
 
 /** An app has recovered once it stays up for twice as long as its last failed task ran, plus this time. */
@@ -31,8 +32,8 @@ export function isLooping(moment: TraceMoment, app: AppSnapshot): boolean {
   const { failures, wanted } = app.point
   if (!failures || failures.count < 2 || failures.kind === 'lost' || wanted === 0) return false
   const { trace, ordinal, at } = moment
-  const since = servingSince(trace, trace.series.get(appSeries(app.framework, app.point.id)), ordinal, 'all')
-  const uptimeMs = since === null ? 0 : at - (trace.at[since] ?? at)
+  const sinceOrdinal = servingSince(trace, trace.series.get(appSeries(app.framework, app.point.id)), ordinal, 'all')
+  const uptimeMs = sinceOrdinal === null ? 0 : at - (trace.at[sinceOrdinal] ?? at)
   return uptimeMs < 2 * failures.ranMs + RECOVERY_MS
 }
 

@@ -50,6 +50,7 @@ export function forecast(
   const demand = demandOfApp(app, spec.flags)
   const wanted = demand.instances
   const { role } = app as { readonly role?: string }
+  // We pretend that all instances wait for an offer, and test the agents as for a real wait.
   const pending: PendingWorkload = {
     ...idlePendingWorkload(spec),
     roles: role === undefined ? spec.roles : [role],
@@ -58,14 +59,9 @@ export function forecast(
     demand,
   }
   const search = makeFitSearch(moment, pending, demand, candidates)
-  const { worst, best } = packings(search)
-  const { allowed: fitAtBest, quotaCause } = withinQuota(search, packedInstanceCount(best))
-  const fit = Math.min(fitAtBest, packedInstanceCount(worst))
-  const isQuotaLimited = fit < packedInstanceCount(worst)
-  let causeOfRest: Cause | null = null
-  if (fit < wanted) causeOfRest = isQuotaLimited ? quotaCause : causeAfter(search, worst)
+  const { fit, fitAtBest, causeOfRest, packing } = placeInstances(search)
   const cause = fit === 0 && wanted > 0 ? (noRoomCause(search) ?? causeOfRest) : null
-  const placed = [...worst].flatMap(([{ site }, count]) => Array.from({ length: count }, () => site))
+  const placed = agentPerInstance(packing).map(({ site }) => site)
   const shortage = { demand, missing: wanted - fit, placed, roles: pending.roles }
   // A framework that holds all offers would hold those of a new agent too.
   const wouldAgentHelp = fit < wanted && causeOfRest?.why !== 'HeldByOthers'
@@ -74,6 +70,18 @@ export function forecast(
   const hoarders = offerHoardingFrameworks(moment)
   return { wanted, fit, fitAtBest, cause, causeOfRest, asks: formatDemand(demand), agents, newAgent, hoarders }
 }
+
+/** A packing is a count of instances per agent. The forecast relies on the one for the worst order of offers. */
+function placeInstances(search: FitSearch) {
+  const { worst: packing, best } = packings(search)
+  const { allowed: fitAtBest, quotaCause } = withinQuota(search, packedInstanceCount(best))
+  const withRoom = packedInstanceCount(packing)
+  if (fitAtBest < withRoom) return { packing, fitAtBest, fit: fitAtBest, causeOfRest: quotaCause }
+  const causeOfRest = withRoom < search.pending.wanted ? causeAfter(search, packing) : null
+  return { packing, fitAtBest, fit: withRoom, causeOfRest }
+}
+
+const agentPerInstance = (packing: Packing) => [...packing].flatMap(([agent, n]) => Array<AgentSnapshot>(n).fill(agent))
 
 /** Returns the part taken from each entry in turn, until the demand is met. `milli` is an amount in thousandths. */
 function takeScalars({ scalars }: Demand, entries: Resources): Resources {
@@ -112,12 +120,12 @@ function afterLaunches(demand: Demand, { snapshot, free }: AgentFit, count: numb
   return { ...snapshot, freeInAnyRole: subtractResources(snapshot.freeInAnyRole, normalise(taken)) }
 }
 
-/** Reason why one more instance does not fit after those of `packing` (a count per agent) are placed. */
+/** Reason why one more instance does not fit after those of `packing` are placed. */
 function causeAfter({ moment, pending, demand, agentFits }: FitSearch, packing: Packing): Cause | null {
   const candidates = agentFits.map((fit) => afterLaunches(demand, fit, packing.get(fit.snapshot) ?? 0))
-  const placedOn = [...packing].flatMap(([{ agent }, count]) => Array.from({ length: count }, () => agent))
+  const placedOn = agentPerInstance(packing).map(({ agent }) => agent)
   const cause = noRoomCause(makeFitSearch(moment, { ...pending, placedOn }, demand, candidates))
-  // The agent is busy with the app's own instances, which is not worth a sentence.
+  // We drop the fact that an agent is `busy`, because it is busy with the app's own instances.
   const { busy: _busy, ...facts } = cause?.facts ?? {}
   return cause && { ...cause, facts }
 }

@@ -35,13 +35,14 @@ export function launchCause(moment: TraceMoment, { placed, framework }: PendingW
   return { why: 'Starting', facts: { agent, task, ...(isUndelivered && { how: 'unheard' }) } }
 }
 
-/** The agent's state of a task's executor, named after its task, group or pod, or `custom` if a framework shares it. */
+/** The last change of the agent's state machine for a task's executor: the machine's id (`of`) and its new `state`. */
 function executorOf({ trace, ordinal }: TraceMoment, { agent, task, instance = task }: PlacedInstance) {
+  // An executor is named after its task, its taskgroup or its pod, or `custom` if a framework's tasks share it.
   const ids = [task, instance, podExecutorId(instance), 'custom']
   return ids.flatMap((id) => stateIndex(trace).at(`${agent}/executor:${id}`, ordinal) ?? [])[0]
 }
 
-const DOWNLOAD_STATES = /pulling|fetching/
+const isDownloadState = (state?: string | null): boolean => /pulling|fetching/.test(state ?? '')
 /** The trace has no index of timers, but a state's timers are armed within this many records of the change of state. */
 const NEAR_RECORDS = 12
 /** Enough states of a downloading executor to reach back to its start. */
@@ -57,10 +58,10 @@ function* recentlyArmedTimers({ trace, ordinal }: TraceMoment, machine: string):
   }
 }
 
-/** Whether the executor's registration will time out first. Its only other timers so far simulate the downloads. */
+/** A download is simulated by a timer. Returns whether the executor's registration timeout is due before that timer. */
 function timesOutDuringDownload(moment: TraceMoment, placed: PlacedInstance): boolean {
   const executor = executorOf(moment, placed)
-  if (!executor || !DOWNLOAD_STATES.test(executor.state)) return false
+  if (!executor || !isDownloadState(executor.state)) return false
   const timers = [...recentlyArmedTimers(moment, executor.of)]
   const isTimeout = ({ name }: TimerRecord): boolean => name === 'executorRegistrationTimeout'
   const timeoutAtMs = timers.findLast(isTimeout)?.dueAt ?? Infinity
@@ -70,11 +71,11 @@ function timesOutDuringDownload(moment: TraceMoment, placed: PlacedInstance): bo
 /** Whether a download is under way: for the executor, by BCS' process daemon, or for one of a pod's containers. */
 function isDownloading(moment: TraceMoment, placed: PlacedInstance): boolean {
   const { agent, task } = placed
-  if (DOWNLOAD_STATES.test(executorOf(moment, placed)?.state ?? '')) return true
-  if (/download|unpack/.test(machineStateAt(moment, `daemon:${agent}/process:${task}`).state ?? '')) return true
+  const bcsProcessState = machineStateAt(moment, `daemon:${agent}/process:${task}`).state ?? ''
+  if (isDownloadState(executorOf(moment, placed)?.state) || /download|unpack/.test(bcsProcessState)) return true
   const pod = parsePodTaskId(task)
   const slowest = pod && slowestContainer(moment, agent, podExecutorId(pod.instance), task)
-  return slowest !== null && DOWNLOAD_STATES.test(machineStateAt(moment, slowest.machine).state ?? '')
+  return slowest !== null && isDownloadState(machineStateAt(moment, slowest.machine).state)
 }
 
 /** A launch that takes longer than this to reach its agent is worth telling. */

@@ -4,7 +4,7 @@
  */
 import { isTerminal } from '#model/taskState.ts'
 import type { WhyFacts } from '#model/whyFacts.ts'
-import { addResources, type Resources, resourcesOf, subtractResources, withRole } from '#model/resources.ts'
+import { addResources, normalise, type Resources, resourcesOf, subtractResources, withRole } from '#model/resources.ts'
 import { hasStarted, isSchedulerGone } from './connections.ts'
 import { agentsStartedBy } from './agentSnapshots.ts'
 import {
@@ -28,7 +28,7 @@ export interface Leftover {
   readonly reserved: Resources
 }
 
-/** Whether the instance would fit on an agent if `released` became free there. */
+/** Whether the instance would fit on an agent if `released` became free there, and others returned their offers. */
 function fitsWith({ misfitsOn }: FitSearch, { snapshot, ifOffersReturn }: AgentFit, released: Resources): boolean {
   return misfitsOn(snapshot, addResources(ifOffersReturn.free, released)).length === 0
 }
@@ -37,32 +37,28 @@ export function leftoversOf(search: FitSearch): readonly Leftover[] {
   const { moment, agentFits, pending } = search
   if (agentFits.some(canTakeInstance)) return []
   const { frameworks } = moment.scenario
-  const isDown = (id: string): boolean => hasStarted(moment, id) && isSchedulerGone(moment, id)
-  const downFrameworks = frameworks.filter(({ id }) => id !== pending.framework && isDown(id))
-  const liveRoles = frameworks.flatMap((spec) => (downFrameworks.includes(spec) ? [] : spec.roles))
-  const isOrphaned = ({ role }: Resources[number]): boolean => !isOpenToRoles(liveRoles, role)
+  const downIds = frameworks
+    .map(({ id }) => id)
+    .filter((id) => id !== pending.framework && hasStarted(moment, id) && isSchedulerGone(moment, id))
+  const liveRoles = frameworks.flatMap(({ id, roles }) => (downIds.includes(id) ? [] : roles))
   const configured = new Map(agentsStartedBy(moment).map(({ id, resources }) => [id, resources]))
-  // Static reservations, which are part of the agent's configuration, cannot be released.
-  const releasable = (agent: string, resources: Resources): Resources =>
-    resources.some(isOrphaned) ? subtractResources(resources, configured.get(agent) ?? []).filter(isOrphaned) : []
 
-  const byUnreserving = (fit: AgentFit): Leftover | null => {
-    const { agent, freeInAnyRole } = fit.snapshot
-    const reserved = releasable(agent, freeInAnyRole)
-    const helps = reserved.length > 0 && fitsWith(search, fit, withRole(reserved, '*'))
-    return helps ? { agent, frameworks: [], reserved } : null
-  }
-  const byTeardown = (fit: AgentFit): Leftover | null => {
+  /** Ends the tasks of the frameworks `tornDown` and releases the orphaned reservations. Null if that does not help. */
+  function tryFreeing(fit: AgentFit, tornDown: readonly string[]): Leftover | null {
     const { agent, freeInAnyRole, used } = fit.snapshot
-    const owners = downFrameworks.map(({ id }) => id).filter((id) => used[id])
-    if (owners.length === 0) return null
-    const ofTasks = resourcesOf(owners.map((id) => used[id]).join(';'))
-    const reserved = releasable(agent, addResources(freeInAnyRole, ofTasks))
-    const unreserved = ofTasks.filter(({ role }) => role === '*')
-    const helps = fitsWith(search, fit, addResources(withRole(reserved, '*'), unreserved))
-    return helps ? { agent, frameworks: owners, reserved } : null
+    const ofTasks = tornDown.flatMap((id) => resourcesOf(used[id] ?? ''))
+    const orphaned = [...freeInAnyRole, ...ofTasks].filter(({ role }) => !isOpenToRoles(liveRoles, role))
+    if (orphaned.length === 0 && tornDown.length === 0) return null
+    // Static reservations, which are part of the agent's configuration, cannot be released.
+    const reserved = subtractResources(normalise(orphaned), configured.get(agent) ?? [])
+    const released = normalise([...withRole(reserved, '*'), ...ofTasks.filter(({ role }) => role === '*')])
+    const freesAnything = reserved.length > 0 || tornDown.length > 0
+    return freesAnything && fitsWith(search, fit, released) ? { agent, frameworks: tornDown, reserved } : null
   }
-  return agentFits.filter(isActive).flatMap((fit) => byUnreserving(fit) ?? byTeardown(fit) ?? [])
+  return agentFits.filter(isActive).flatMap((fit) => {
+    const downOnAgent = downIds.filter((id) => fit.snapshot.used[id])
+    return tryFreeing(fit, []) ?? tryFreeing(fit, downOnAgent) ?? []
+  })
 }
 
 /** Names the agent that is easiest to free (`leftOn`), and its `abandoned` frameworks or `orphaned` roles. */

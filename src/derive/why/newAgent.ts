@@ -33,8 +33,6 @@ export interface Shortage {
   readonly roles: readonly string[]
 }
 
-const isHost = (field: string): boolean => field === 'hostname' || field === '@hostname'
-
 /** Returns a copy of an existing agent if it is sufficient for all waiting instances, else a custom one. */
 export function designAgent(shortage: Shortage, scenario: Scenario, document: ScenarioDocument): NewAgent {
   const perAgent = instancesPerAgent(shortage)
@@ -52,7 +50,8 @@ export function designAgent(shortage: Shortage, scenario: Scenario, document: Sc
   const traits = traitsFor(shortage, scenario)
   const { attributes, domain, name, role } = traits
   const scalars = scalarsFor(demand, scenario.agents[0])
-  const unreserved = [...scalars, ...disksFor(demand), portsFor(demand)]
+  const disks = demand.disks.map(({ type, size }, index) => `disk[${type.toUpperCase()}:/dcos/volume${index}]:${size}`)
+  const unreserved = [...scalars, ...disks, portsFor(demand)]
   const resources = unreserved.map((text) => (role ? text.replace(/^\w+/, (kind) => `${kind}(${role})`) : text))
   const agent = {
     ...identityOf(scenario, count, name),
@@ -66,13 +65,11 @@ export function designAgent(shortage: Shortage, scenario: Scenario, document: Sc
 
 /** A constraint or a static port may limit the number of instances on one agent. */
 function instancesPerAgent({ demand, missing }: Shortage): number {
-  const { constraints, fixedPorts } = demand
-  const hostLimits = constraints.flatMap(({ field, operator, value }) => {
-    if (!isHost(field)) return []
-    if (operator === 'UNIQUE') return [1]
-    return operator === 'MAX_PER' ? [Number(value)] : []
-  })
-  return Math.max(1, Math.min(missing, ...hostLimits, fixedPorts.length > 0 ? 1 : missing))
+  if (demand.fixedPorts.length > 0) return 1
+  const perHost = demand.constraints.filter(({ field }) => field === 'hostname' || field === '@hostname')
+  if (perHost.some(({ operator }) => operator === 'UNIQUE')) return 1
+  const limits = perHost.filter(({ operator }) => operator === 'MAX_PER').map(({ value }) => Number(value))
+  return Math.max(1, Math.min(missing, ...limits))
 }
 
 /** A value of a constraint's field that allows one more instance. */
@@ -118,10 +115,6 @@ function scalarsFor({ scalars }: Demand, first: AgentSpec | undefined): readonly
     const milli = name === 'cpus' || name === 'mem' ? Math.max(needed, usual.get(name) ?? 0) : needed
     return milli === 0 ? [] : [`${name}:${formatMilli(milli)}`]
   })
-}
-
-function disksFor({ disks }: Demand): readonly string[] {
-  return disks.map(({ type, size }, k) => `disk[${type.toUpperCase()}:/dcos/volume${k}]:${size}`)
 }
 
 function portsFor({ fixedPorts }: Demand): string {

@@ -49,9 +49,8 @@ function unheardAt({ trace }: TraceMoment, i: number, app: string): WhyFacts | n
 
 /** Facts of the newest refusal from the record `from` on, or null. */
 export function rejectedSubmissionFacts(moment: TraceMoment, app: string, from = 0): WhyFacts | null {
-  const { trace, ordinal } = moment
-  for (let i = ordinal; i >= from; i -= 1) {
-    const type = trace.type[i]
+  for (let i = moment.ordinal; i >= from; i -= 1) {
+    const type = moment.trace.type[i]
     if (type !== RECORD.sent && type !== RECORD.action) continue
     const found = type === RECORD.sent ? refusedAt(moment, i, app) : unheardAt(moment, i, app)
     if (found) return found

@@ -55,6 +55,7 @@ function agentsUnavailable(search: FitSearch): Cause | null {
   const quota = blockingQuota(search, first.ifOffersReturn.free)
   if (quota?.why === 'QuotaLimit') return quota
   const { agent, availability } = first.snapshot
+  // The sentence also says what the active agents lack, and which of them only a constraint rules out.
   const active = agentFits.filter(isActive)
   const shortageElsewhere = jointShortageFacts(active)
   const excluded = active.find(({ misfits }) => misfits.length === 1 && misfits[0]?.reason === 'UnfulfilledConstraint')
@@ -63,22 +64,22 @@ function agentsUnavailable(search: FitSearch): Cause | null {
   if (excluded && availability === 'unreachable' && SPREADS.test(needed))
     return { why: 'UnfulfilledConstraint', facts: { agent: excluded.snapshot.agent, needed, unreachable: agent } }
   const facts = { agent, standing: availability, framework: pending.framework, count: withRoom.length }
-  const window = availability === 'maintenance' && windowFacts(moment, agent)
+  const maintenance = availability === 'maintenance' && windowFacts(moment, agent)
   const exclusion = excluded && { excluded: excluded.snapshot.agent }
-  return { why: 'AgentsUnavailable', facts: { ...facts, ...shortageElsewhere, ...window, ...exclusion } }
+  return { why: 'AgentsUnavailable', facts: { ...facts, ...shortageElsewhere, ...maintenance, ...exclusion } }
 }
 
 /** Cause if an agent would have room but for reservations of other roles. */
 function otherRole({ agentFits, demand, pending: { roles }, misfitsOn }: FitSearch): Cause | null {
   if (agentFits.some(canTakeInstance)) return null
-  const anyRole = { ...demand, accepted: null, sparesGpus: false, staysInRegion: false }
+  const demandInAnyRole = { ...demand, accepted: null, sparesGpus: false, staysInRegion: false }
   for (const { snapshot, free, ifOffersReturn } of agentFits.filter(isActive)) {
     const isAllOpenToUs = snapshot.held.length === 0 && free.length === snapshot.freeInAnyRole.length
     if (isAllOpenToUs || insufficientScalars(demand, ifOffersReturn.free).length === 0) continue
     const unused = addResources(snapshot.freeInAnyRole, snapshot.held)
-    // Labelled reservations of our own roles belong to other instances.
+    // We retry with all reservations, except the labelled ones of our own roles: those belong to other instances.
     const usable = unused.filter(({ labels, role, revocable }) => !revocable && !(labels && isOpenToRoles(roles, role)))
-    if (misfitsOn(snapshot, withoutVolumes(withoutLabels(usable)), anyRole).length > 0) continue
+    if (misfitsOn(snapshot, withoutVolumes(withoutLabels(usable)), demandInAnyRole).length > 0) continue
     const allocatable = allocatableToRoles(roles, unused)
     const owners = [...new Set(unused.filter((entry) => !allocatable.includes(entry)).map(({ role }) => role))]
     return { why: 'OtherRole', facts: { agent: snapshot.agent, role: roles.join(', '), others: owners.join(', ') } }
@@ -116,6 +117,6 @@ function refusedByAllocator(search: FitSearch): Cause | null {
     if (agentFit.misfits.length === 1 && agentFit.misfits[0]?.reason === 'Region') return { why: 'Region', facts }
   }
   // No agent has room, and the role's limit would not allow its use either.
-  const quotaCause = blockingQuota(search, [])
+  const quotaCause = blockingQuota(search, /* free */ [])
   return quotaCause?.why === 'QuotaLimit' ? quotaCause : null
 }

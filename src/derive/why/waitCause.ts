@@ -18,7 +18,7 @@ import type { Cause } from './cause.ts'
 
 /** `search` tests the agents for room; it is null if no instance waits for an offer. */
 export function waitCause(moment: TraceMoment, pending: PendingWorkload, search: FitSearch | null): Cause {
-  const { framework, appState, awaitingOffer } = pending
+  const { framework, appState, awaitingOffer, serving, wanted } = pending
   const outage = schedulerConnectionCause(moment, framework)
   if (outage?.why === 'SchedulerGone') return outage
   if (outage) return marathonCheckCause(moment, pending) ?? outage
@@ -29,30 +29,32 @@ export function waitCause(moment: TraceMoment, pending: PendingWorkload, search:
   }
   const cause =
     deploymentWaits(moment, pending) ??
-    (pending.serving < pending.wanted ? notRescheduled(pending) : stuckStop(moment, pending)) ??
-    (search && offerCause(search)) ??
-    placedCause(moment, pending) ??
+    (serving < wanted ? notRescheduled(pending) : stuckStop(moment, pending)) ?? // The scheduler will not launch.
+    (search && offerCause(search)) ?? // The scheduler gets no offer that it can use.
+    placedCause(moment, pending) ?? // An instance has an agent, but does not serve.
     (search && unusedRoomCause(search))
   return cause ?? { why: 'NoOffers', facts: awaitingOffer === 0 ? { framework, how: 'unscheduled' } : {} }
 }
 
-/** Cause for missing instances that are not scheduled, because the deployment has not reached them. */
-function deploymentWaits({ trace, ordinal }: TraceMoment, pending: PendingWorkload): Cause | null {
+/** Marathon has a state machine, `FRAMEWORK/ACTION:APP`, for each action of a deployment. It has no state once gone. */
+function isBeingDeployed({ trace, ordinal }: TraceMoment, framework: string, app: string): boolean {
+  return ['scale', 'replace', 'stop']
+    .map((action) => stateIndex(trace).at(`${framework}/${action}:${app}`, ordinal)?.state)
+    .some((state) => state && !['planned', 'scaled', 'replaced', 'stopped', 'cancelled'].includes(state))
+}
+
+/** Cause for missing instances that are not scheduled, because the deployment has not reached their app. */
+function deploymentWaits(moment: TraceMoment, pending: PendingWorkload): Cause | null {
   const { framework, appState, wanted, placed, awaitingOffer } = pending
   if (!appState || appState.deployments.length === 0 || awaitingOffer > 0) return null
-  if (placed.filter(({ isOutgoing }) => !isOutgoing).length + appState.tasksOmitted >= wanted) return null
-  const isBeingDeployed = (app: string): boolean =>
-    ['scale', 'replace', 'stop'].some((kind) => {
-      const found = stateIndex(trace).at(`${framework}/${kind}:${app}`, ordinal)
-      // The deployment step is at work unless it has not begun or is over (the empty state means that it has ended).
-      return found !== null && !/^(?:|scaled|replaced|stopped|cancelled|planned)$/.test(found.state)
-    })
-  if (isBeingDeployed(appState.id)) return null
-  const others = appsAt(trace, ordinal).filter(
-    (other) => other.framework === framework && other.point.deployments.some((id) => appState.deployments.includes(id)),
-  )
-  const first = others.find((other) => other.point.id !== appState.id && isBeingDeployed(other.point.id))
-  return { why: 'DeploymentWaits', facts: { app: first?.point.id ?? '' } }
+  // The trace lists only some of a large app's tasks, and counts the others.
+  const scheduledCount = placed.filter(({ isOutgoing }) => !isOutgoing).length + appState.tasksOmitted
+  if (scheduledCount >= wanted || isBeingDeployed(moment, framework, appState.id)) return null
+  const blockingApp = appsAt(moment.trace, moment.ordinal)
+    .flatMap((app) => (app.framework === framework ? app.point : []))
+    .filter(({ deployments }) => deployments.some((id) => appState.deployments.includes(id)))
+    .find(({ id }) => isBeingDeployed(moment, framework, id))
+  return { why: 'DeploymentWaits', facts: { app: blockingApp?.id ?? '' } }
 }
 
 /** Cause if every missing instance runs and lacks only a check that Marathon makes itself, without the master. */

@@ -3,8 +3,10 @@
  * texts `do.ACTION` are for the chapter's summary, and `row.do.ACTION` for the first row of its sequence diagram.
  */
 import { fieldOf } from '#base/json.ts'
+import type { Params } from '#content/locales/words.ts'
 import { TRAITS } from '#model/actions/traits.ts'
 import { changedFields } from '../../history/changes.ts'
+import type { Version } from '../../history/types.ts'
 import { cpusAndMemoryText } from '../../text/amounts.ts'
 import type { OverviewContext } from '../context.ts'
 import { countsAt, versionCreatedBy } from '../facts.ts'
@@ -24,22 +26,27 @@ export function actionText(context: OverviewContext, { isBrief = false } = {}): 
   const params = actionTextParams(context, action)
   const version = versionOfOwnRequest(context)
   if (version?.cause === 'rollback') return phrases.tUnchecked('do.rollBack', params)
+  if (action.do === 'updateApp' && version) return updateText(context, version, params, isBrief)
   if (action.do === 'scaleApp' && chapter.workload) {
     const before = countsAt(chapter.workload, chapter.firstOrdinal)?.wanted
     if (before !== undefined && before !== params['count'])
       return phrases.tUnchecked('do.scaleApp.from', { ...params, before })
   }
-  if (action.do === 'updateApp' && version) {
-    const changes = changesText(context, version)
-    const [first, ...others] = changedFields(version)
-    if (isBrief && first && others.length > 0 && changes.length > MAX_CHANGES_LENGTH)
-      return phrases.tUnchecked('do.updateApp.many', { ...params, first: first.name, count: others.length })
-    if (first) return phrases.tUnchecked('do.updateApp.changes', { ...params, changes })
-  }
   return phrases.tUnchecked(specialTextKey(chapter, action) ?? `do.${action.do}`, params)
 }
 
-/** Looks no further than the app's next chapter, whose request may have made another version. */
+/** Describes an update by the fields that the app's new version changes. */
+function updateText(context: OverviewContext, version: Version, params: Params, isBrief: boolean): string {
+  const { phrases } = context
+  const [first, ...others] = changedFields(version)
+  if (!first) return phrases.tUnchecked('do.updateApp', params)
+  const changes = changesText(context, version)
+  return isBrief && others.length > 0 && changes.length > MAX_CHANGES_LENGTH
+    ? phrases.tUnchecked('do.updateApp.many', { ...params, first: first.name, count: others.length })
+    : phrases.tUnchecked('do.updateApp.changes', { ...params, changes })
+}
+
+/** The app version that the action has created by the playback position, and before the app's next chapter. */
 function versionOfOwnRequest({ cursor, chapter }: OverviewContext) {
   return versionCreatedBy(chapter, chapter.next ? Math.min(cursor, chapter.next.firstOrdinal - 1) : cursor)
 }
@@ -72,7 +79,7 @@ export function actionRowLabel(context: OverviewContext): string {
   return context.phrases.tOrEmpty(`row.do.${isRestart ? 'restart' : action.do}`, params)
 }
 
-/** What a submission asks for: `/api × 3, each 2 CPUs, 1 GB`; null for other chapters. */
+/** What a submitted batch job, BCS process or app asks for: `/api × 3, each 2 CPUs, 1 GB`; null for other chapters. */
 export function submissionText(context: OverviewContext): string | null {
   const { action, workload, kind } = context.chapter
   if (workload?.kind === 'job')

@@ -5,12 +5,11 @@
  *
  * `moment` is what the summary describes: a trace record (its index is the `ordinal`) and a time (`atMs`).
  */
-import { launchOfTask, type Phase } from '../../cluster/launch.ts'
+import { launchOfTask } from '../../cluster/launch.ts'
 import type { Task } from '../../history/types.ts'
-import { lastingWaitsOf, SMALL_CLUSTER_AGENTS } from '../../history/waits.ts'
+import { SMALL_CLUSTER_AGENTS } from '../../history/waits.ts'
 import { runningTasks, taskStepAt } from '../facts.ts'
-import { isObstacle } from '../waits.ts'
-import { isResourceShortage } from './why.ts'
+import { dominantPhaseText } from './dominantPhase.ts'
 import type { WorkloadContext } from './workloadStatus.ts'
 
 /** A shorter time needs no explanation. */
@@ -66,58 +65,4 @@ function launchMs({ scan, workload, chapter, moment }: WorkloadContext, lastToRu
   const { phases = [] } = launchOfTask(scan.runAt(moment), workload.framework, lastLaunched.id) ?? {}
   const panelMs = (phases.at(-1)?.toMs ?? 0) - (phases[0]?.fromMs ?? 0)
   return Math.abs(panelMs - ms) < SAME_LAUNCH_TOLERANCE_MS ? panelMs : ms
-}
-
-/** What took more than half of the total time, as `pulling nginx`; null if nothing did. */
-function dominantPhaseText(context: WorkloadContext, task: Task, totalMs: number): string | null {
-  const { scan, phrases, workload, chapter, moment } = context
-  // After failures, the phases of the last launch do not explain the total.
-  if (chapter.failures.length > 0) return null
-  const minMs = totalMs / 2
-  const launch = launchOfTask(scan.runAt(moment), workload.framework, task.id)
-  const startMs = scan.timeOf(chapter.firstOrdinal)
-  const phases = launch?.phases.map((whole) => ({ ...whole, fromMs: Math.max(whole.fromMs, startMs) }))
-  const phase = phases?.find(({ fromMs, toMs }) => toMs - fromMs > minMs)
-  if (!launch || !phase) return waitOutsidePhasesText(context, minMs)
-  if (phase.kind === 'offer') return offerPhaseText(context, phase)
-  if (phase.kind === 'starting' && workload.kind === 'process') return phrases.t('phase.process')
-  // In a pod, the launch may have awaited another container, with another image.
-  const awaitedTask = scan.history.tasksWithId(launch.awaited, moment.ordinal).at(-1) ?? task
-  // A backoff, and the phases that only pass messages on, have no text.
-  return (
-    phrases.tOrEmpty(`phase.${phase.kind}`, { image: awaitedTask.image ?? '' }) || waitOutsidePhasesText(context, minMs)
-  )
-}
-
-/** Names a long wait outside the phases of a launch: for the deployment, or for a launch that missed its agent. */
-function waitOutsidePhasesText(context: WorkloadContext, minMs: number): string | null {
-  const { scan, phrases, chapter } = context
-  const startMs = scan.timeOf(chapter.firstOrdinal)
-  const cause = waitsSoFar(context).find(({ fromMs, toMs }) => toMs - Math.max(fromMs, startMs) > minMs)
-  if (cause?.why === 'DeploymentWaits') return phrases.t('phase.deployment')
-  const hasMissedAgent = cause?.why === 'Starting' && cause.facts.how === 'unheard'
-  return hasMissedAgent ? phrases.t('phase.unheard') : null
-}
-
-/** Returns the workload's waits with their causes. Empty in a large cluster, where diagnosing them costs too much. */
-function waitsSoFar({ scan, workload: { history }, moment }: WorkloadContext) {
-  if (!history || scan.scenario.agents.length > SMALL_CLUSTER_AGENTS) return []
-  const spans = lastingWaitsOf(scan.runAt(moment), history)
-  return spans.map(({ fromMs, toMs, step: { why, facts } }) => ({ fromMs, toMs, why, facts }))
-}
-
-/** Names what a launch waited for before it got its offer, by the cause in the middle of that phase. */
-function offerPhaseText(context: WorkloadContext, { fromMs, toMs }: Phase): string | null {
-  const { scan, phrases, events } = context
-  const middleMs = (fromMs + toMs) / 2
-  const { why, facts } = waitsSoFar(context).findLast((wait) => wait.fromMs <= middleMs) ?? {}
-  if (why === 'DeploymentWaits') return phrases.t('phase.deployment')
-  const oldInstancesHoldRoom = facts?.oldOn !== undefined
-  if (why && isResourceShortage(why)) return phrases.t(oldInstancesHoldRoom ? 'phase.oldInstances' : 'phase.room')
-  // For other obstacles, such as a master that is down, "waiting for an offer" would mislead.
-  if (why && isObstacle(why)) return null
-  const hasDeclined = events.some(
-    ({ round }) => round && round.declines.length > 0 && scan.timeOf(round.sentOrdinal) <= middleMs,
-  )
-  return phrases.t(hasDeclined ? 'phase.fittingOffer' : 'phase.offer')
 }

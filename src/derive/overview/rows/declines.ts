@@ -1,6 +1,7 @@
 /**
  * Explains why a scheduler declined offers, for a row of the Overview's diagram. A round is one offers message and the
- * answers to it. An ordinal is the index of a trace record.
+ * answers to it. An ordinal is the index of a trace record. A `misfit` is an offer that does not meet an app's needs.
+ * The texts `lack.*` are brief reasons, and `no.*` full ones.
  */
 import { getOrAdd } from '#base/collections.ts'
 import { ARROW_TEXTS } from '#content/locales/features/arrows.ts'
@@ -34,9 +35,7 @@ export function declineRow(context: RowContext): RowTexts {
   const reason = groups.length === 1 ? (groups[0]?.text ?? '') : phrases.words.series(briefs)
   const params = { scheduler, agents: phrases.agents(agents), reason }
   const details = groups.map((group) => phrases.sentence(phrases.withDetail(phrases.agents(group.agents), group.text)))
-  const ms = refuseMs(context, firstEvent.ordinal)
-  const filter =
-    ms > 0 ? phrases.t('tell.filter', { scheduler, time: phrases.duration(ms) }) : phrases.t('tell.noFilter')
+  const filter = filterSentence(context, scheduler)
   const sentences = groups.length > 1 ? [...details.slice(0, 2), filter] : [filter]
   const shortLabel = phrases.t('short.decline', { reason: briefs[0] ?? '' })
   const texts = { ...rowTexts(phrases, 'decline', params, sentences), shortLabel, agents }
@@ -46,6 +45,13 @@ export function declineRow(context: RowContext): RowTexts {
     phrases.t('offer.part', { agent: phrases.agents(group.agents), amount: group.brief }),
   )
   return { ...texts, label: phrases.t('row.declineEach', { list: phrases.words.series(each) }) }
+}
+
+/** Says for how long the declined resources will not be offered again. */
+function filterSentence(context: RowContext, scheduler: string): string {
+  const { phrases, firstEvent } = context
+  const ms = refuseMs(context, firstEvent.ordinal)
+  return ms > 0 ? phrases.t('tell.filter', { scheduler, time: phrases.duration(ms) }) : phrases.t('tell.noFilter')
 }
 
 /** The declined offers of a row by reason, the most frequent first. */
@@ -87,12 +93,12 @@ function describeReasons({ phrases, chapter: { workload } }: RowContext, reasons
   const brief = ARROW_TEXTS[phrases.words.lang][first.reason]
   const resource = insufficientResource(first.reason)
   if (resource === undefined) return { brief, text: phrases.tOrEmpty(`no.${first.reason}`, { name }) || brief }
+  // A lack of CPUs, memory or the like compares the need with the group's largest offer.
   const amounts = reasons.map((reason) => (reason?.kind === 'misfit' ? Number(reason.offered ?? 0) : 0))
   const largestOffer = amounts.reduce((a, b) => Math.max(a, b))
-  const [offered, needed] = [phrases.amount(resource, largestOffer), phrases.amount(resource, Number(first.needed))]
-  if (largestOffer === 0 && resource === 'cpus')
-    return { brief, text: phrases.t('no.cpus', { name, count: reasons.length, needed }) }
-  return { brief, text: phrases.t('no.short', { name, count: reasons.length, offered, needed }) }
+  const params = { name, count: reasons.length, needed: phrases.amount(resource, Number(first.needed)) }
+  if (largestOffer === 0 && resource === 'cpus') return { brief, text: phrases.t('no.cpus', params) }
+  return { brief, text: phrases.t('no.short', { ...params, offered: phrases.amount(resource, largestOffer) }) }
 }
 
 export function refuseMs({ scan }: OverviewContext, declineOrdinal: number): number {

@@ -1,7 +1,8 @@
 /**
  * Explains why a task ended or is being stopped, for the Overview. There are two sources: the cause that the task's
  * history has for each of its states (steps), and the report (state, reason, message) in Mesos' status update. The
- * cause is preferred, unless it is as vague as "failed".
+ * cause is preferred, unless it is as vague as "failed". An ordinal is the index of a trace record. `update.messages`
+ * has the ordinals of an update's hops, of which those up to the playback position (`cursor`) count.
  */
 import { failureKind, isLaunchFailure } from '#model/failureKind.ts'
 import type { TaskStatus } from '#model/messages/objects.ts'
@@ -44,18 +45,20 @@ function isVague(cause: EndCause): boolean {
   return cause === 'failed' || cause === 'finished' || cause === 'invalid' || cause === 'lost'
 }
 
-/** What a report says beyond its state: `exited with code 1`. */
+/** What a report says beyond its state, by the kind of failure, else by its reason, else by its message; or empty. */
 function reportText(context: OverviewContext, task: Task, report: Report, ordinal: number): string {
   const { phrases } = context
-  const { state } = report
   // Mesos' v1 API says `REASON_AGENT_…` where v0 and our text keys say `REASON_SLAVE_…`.
-  const [reason, message] = [report.reason?.replace('_AGENT_', '_SLAVE_') ?? '', report.message ?? '']
-  const kind = failureKind({ state, reason, message })
+  const reason = report.reason?.replace('_AGENT_', '_SLAVE_') ?? ''
+  const kind = failureKind({ state: report.state, reason, message: report.message ?? '' })
   if (isWithheld(phrases, report)) return phrases.t('end.hidden')
   if (isLaunchFailure(kind) || kind === 'memory') return phrases.t(`end.${kind}`, { image: task.image ?? '' })
-  const reasonText =
-    (reason === 'REASON_SLAVE_REMOVED' && agentOutageText(context, task, ordinal)) || phrases.tOrEmpty(`end.${reason}`)
-  if (reasonText !== '') return reasonText
+  const outage = reason === 'REASON_SLAVE_REMOVED' && agentOutageText(context, task, ordinal)
+  return outage || phrases.tOrEmpty(`end.${reason}`) || messageText(context, task, report)
+}
+
+/** "Command exited with status 1" becomes "exited with code 1". Other errors are quoted by their first line. */
+function messageText({ phrases }: OverviewContext, task: Task, { state, message = '' }: Report): string {
   // A message that spells out the task's long id, as that of BCS does when a process exits, is unfit for a label.
   const mentionsTaskId = message.includes(task.id)
   if (state === 'TASK_FAILED' && task.workload.kind === 'process' && mentionsTaskId)

@@ -10,6 +10,7 @@ import { naturalOrder } from '#base/naturalOrder.ts'
 import { type QuotaPoint, quotaSeries } from '#model/trace/series.ts'
 import { firstGrant, type GrantOrder } from '../../drf/order.ts'
 import { parseCpusAndMemory } from '../../story/amount.ts'
+import type { TraceMoment } from '../../trace/moment.ts'
 import { readSeriesAt } from '../../trace/seriesIndex.ts'
 import { allocatorRefusals } from '../../why/refusals.ts'
 import type { OptionalTexts } from '../phrases.ts'
@@ -72,6 +73,7 @@ function describeWithOrder(context: RowContext, round: OfferRound, offers: Offer
   }
 }
 
+/** The label has the sum of the offers, or for a few offers the CPUs of each. `notes` are added to the caption. */
 function describeOffers(context: RowContext, framework: string, offers: Offers, notes: OptionalTexts = []): RowTexts {
   const { phrases, chapter } = context
   const agents = offers.map(({ agent }) => agent)
@@ -79,52 +81,47 @@ function describeOffers(context: RowContext, framework: string, offers: Offers, 
   const scheduler = phrases.framework(framework)
   const params = { scheduler, agents: phrases.agents(agents), amount, count: offers.length }
   const toList = offers.length > MAX_IN_CAPTION ? [] : offers.toSorted((a, b) => naturalOrder(a.agent, b.agent))
-  const each = toList.map(({ agent, resources }) =>
+  const amountPerAgent = toList.map(({ agent, resources }) =>
     phrases.t('offer.each', { agent, amount: phrases.totalResources([resources]) }),
   )
-  const listed = toList.length > 1 && phrases.sentence(each.join(phrases.t('semicolon')))
+  const listed = toList.length > 1 && phrases.sentence(amountPerAgent.join(phrases.t('semicolon')))
   // Where no app or job needs the offer, as at the start of the cluster, the caption introduces offers in general.
   const rule = phrases.t(chapter.workload ? 'tell.offer' : 'tell.firstOffer')
   const texts = { ...rowTexts(phrases, 'offer', params, [listed, ...notes, rule]), agents }
   if (offers.length <= 1 || offers.length > MAX_IN_LABEL) return texts
-  const cpus = toList.map(({ agent, resources }) =>
+  const cpusPerAgent = toList.map(({ agent, resources }) =>
     phrases.t('offer.part', { agent, amount: phrases.amount('cpus', parseCpusAndMemory(resources).cpus) }),
   )
-  return { ...texts, label: phrases.t('row.offers', { list: phrases.words.series(cpus) }) }
+  return { ...texts, label: phrases.t('row.offers', { list: phrases.words.series(cpusPerAgent) }) }
 }
 
 /** What keeps free resources out of an offer: earlier declines, or the quota of the framework's role. */
-function withheldSentences(
-  { scan, phrases, firstEvent }: RowContext,
-  framework: string,
-  offers: Offers,
-): OptionalTexts {
+function withheldSentences(context: RowContext, framework: string, offers: Offers): OptionalTexts {
+  const { scan, phrases, firstEvent } = context
   const moment = scan.runAt(firstEvent.ordinal)
   const offered = new Set(offers.map(({ agent }) => agent))
   const filtered = allocatorRefusals(moment, scan.history.frameworkName(framework)).flatMap(({ agent, at, reason }) =>
     reason === 'Filtered' && at === moment.at && !offered.has(agent) ? [agent] : [],
   )
   const params = { agents: phrases.agents(filtered), count: filtered.length, scheduler: phrases.framework(framework) }
-  const roleAtLimit = scan.frameworks.get(framework)?.roles.find((role) => {
-    const series = scan.trace.series.get(quotaSeries(role))
-    const { limits = {}, consumed = {} } =
-      (series && readSeriesAt<QuotaPoint | null>(scan.trace, series, firstEvent.ordinal)?.body) ?? {}
-    return Object.entries(limits).some(([resource, limit]) => (consumed[resource] ?? 0) >= limit)
-  })
+  const roleAtLimit = scan.frameworks.get(framework)?.roles.find((role) => isAtQuotaLimit(moment, role))
   return [
     filtered.length > 0 && phrases.t('tell.withheld', params),
     roleAtLimit && phrases.t('tell.limited', { role: roleAtLimit }),
   ]
 }
 
+function isAtQuotaLimit({ trace, ordinal }: TraceMoment, role: string): boolean {
+  const series = trace.series.get(quotaSeries(role))
+  const quota = series && readSeriesAt<QuotaPoint | null>(trace, series, ordinal)?.body
+  return Object.entries(quota?.limits ?? {}).some(([resource, limit]) => (quota?.consumed[resource] ?? 0) >= limit)
+}
+
+/** Compares the frameworks' shares as they were at the allocation's first grant. */
 function shareComparisonRow(context: RowContext): RowTexts {
-  const { phrases } = context
-  const round = context.firstEvent.round as OfferRound
-  const order = orderForGrant(
-    context,
-    round.allocation.ordinal,
-    firstGrant(context.scan.trace, round.allocation.ordinal),
-  )
+  const { phrases, scan, firstEvent } = context
+  const { allocation } = firstEvent.round as OfferRound
+  const order = orderForGrant(context, allocation.ordinal, firstGrant(scan.trace, allocation.ordinal))
   const { clause = '', figures = '', sentences = [] } = order ? explainOrder(context, order) : {}
   const caption = phrases.caption(clause, ...sentences)
   return { label: phrases.t('row.compare', { figures }), shortLabel: figures, caption }

@@ -60,10 +60,12 @@ class Planner {
   private readonly chapter: ChapterLog
   /** The playback position, as the index of a trace record. */
   private readonly cursor: number
+  /** Whether an event belongs to a launch that followed a failure and failed too. */
   private readonly isFailedRetry: (event: ChapterEvent) => boolean
   private readonly rowsBySimilarity = new Map<string, RowPlan[]>()
   private readonly lastRowByKind = new Map<EventKind, RowPlan>()
   private readonly subjectsByKind = new Map<EventKind, Set<string>>()
+  /** Which rows show the offers and the answers of each round. */
   private readonly rounds = new RoundRows()
 
   constructor(scan: Scan, chapter: ChapterLog, cursor: number) {
@@ -76,10 +78,7 @@ class Planner {
   add(event: ChapterEvent): void {
     const { kind, subject, round } = event
     const requestRow = this.rowOfAnsweredRequest(event)
-    if (requestRow) {
-      this.merge(requestRow, event)
-      return
-    }
+    if (requestRow) return void requestRow.events.push(event)
     const row = this.foldIfRoundRepeats(event) ?? this.addToSimilarRows(event)
     if (subject !== undefined) getOrAdd(this.subjectsByKind, kind, () => new Set()).add(subject)
     if (round) this.rounds.add(round, row)
@@ -91,7 +90,8 @@ class Planner {
     if (!round || !isPartOfRound(kind) || this.isFailedRetry(event)) return undefined
     const key = unusedRoundKey(this.chapter, round, this.cursor)
     if (key === null) return undefined
-    const row = this.rounds.rowOf(this.rounds.originalOf(round, key), kind)
+    const earlierRound = this.rounds.originalOf(round, key)
+    const row = this.rounds.rowOf(earlierRound, kind)
     return row && this.fold(row, event, 'unusedOffers')
   }
 

@@ -6,7 +6,8 @@
  *     /web is submitted                     an agent is added, /web is launched
  *     |-- "waits: no agent has 4 CPUs" -----|-- sequel: "3 of 3 running" --|
  *
- * An ordinal is the index of a trace record. Playback shows each change from the record being scanned on.
+ * An ordinal is the index of a trace record. A `Check` judges the run at its `moment`, and playback shows the result
+ * from its `scanOrdinal` on. `chapter.recordedWait` is set once the chapter reports a lasting wait.
  */
 import type { Task } from '../../history/types.ts'
 import { servingSince } from '../../trace/seriesIndex.ts'
@@ -45,7 +46,7 @@ function addRecoverySequel(check: Check, chapter: WorkloadChapter): void {
   const lastFailure = chapter.failures.at(-1)
   const recovery = lastFailure ? momentOfRecovery(check, chapter.workload, lastFailure.ordinal) : check.moment
   const launchOrdinal = lastFailure ? startOfLastLaunch(chapter, lastFailure.ordinal + 1) : null
-  const firstOrdinal = launchOrdinal === null ? recovery.ordinal : Math.min(launchOrdinal, recovery.ordinal)
+  const firstOrdinal = Math.min(launchOrdinal ?? Infinity, recovery.ordinal)
   const sequel = beginNextChapter(scan, chapter.workload, scanOrdinal, { origin: 'sequel', firstOrdinal })
   if (launchOrdinal === null) sequel.addEvent({ ordinal: scanOrdinal, kind: 'runsAgain' })
   sequel.close(scanOrdinal, { ...recovery, state: 'running' })

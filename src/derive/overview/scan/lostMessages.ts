@@ -15,6 +15,7 @@ const OBSERVER = 'observer:'
 const TASK = 'task:'
 /** Attempts to register are shown when they are sent, whether or not they arrive. */
 const REGISTRATION = /^(?:Reregister|Register)Slave|^SUBSCRIBE$/
+const EFFECTS: Partial<Record<ActionBody['do'], ClusterEventKind>> = { loseNext: 'lost', duplicateNext: 'doubled' }
 
 /** A message does not arrive, because a link is cut or its receiver is down. */
 export function scanLostMessage(scan: Scan, ordinal: number): void {
@@ -61,7 +62,7 @@ export function scanMessageFault(scan: Scan, ordinal: number): void {
   for (const fault of waiting) {
     if (!isAimedAtMessage(scan, fault.action, ordinal)) continue
     const subject = scan.trace.nameAt(ordinal)
-    fault.chapter.addEvent({ ordinal, kind: effectOnMessage(fault.action), messages: [ordinal], subject })
+    fault.chapter.addEvent({ ordinal, kind: EFFECTS[fault.action.do] ?? 'late', messages: [ordinal], subject })
     fault.messagesLeft -= 1
     if (fault.messagesLeft === 0) waiting.splice(waiting.indexOf(fault), 1)
     return
@@ -73,9 +74,4 @@ function isAimedAtMessage({ trace }: Scan, action: ActionBody, ordinal: number):
   const { from, to, name } = action
   if (!namesComponent(from, trace.fromAt(ordinal)) || !namesComponent(to, trace.toAt(ordinal))) return false
   return typeof name !== 'string' || name === trace.nameAt(ordinal)
-}
-
-function effectOnMessage(action: ActionBody): ClusterEventKind {
-  if (action.do === 'loseNext') return 'lost'
-  return action.do === 'duplicateNext' ? 'doubled' : 'late'
 }

@@ -47,7 +47,7 @@ export class OfferScan {
 
   onOffers(ordinal: number): void {
     const { scan } = this
-    if (scan.senderOf(ordinal) !== 'master') return
+    if (scan.senderOf(ordinal) !== 'master') return // A driver only passes the master's offers on to its scheduler.
     const round = new OfferRound(scan, ordinal, this.latestAllocation, this.unsentOffers)
     this.unsentOffers = 0
     this.roundsByOrdinal.set(ordinal, round)
@@ -64,6 +64,7 @@ export class OfferScan {
     if (!round.allocation.isContested && workloads.length === 0 && !answerChapter) this.showUnneededRound(round)
   }
 
+  /** Case 4 of the header. */
   private showUnneededRound(round: OfferRound): void {
     const { scan } = this
     const { actionChapter } = scan.latest
@@ -82,25 +83,6 @@ export class OfferScan {
     if (action?.do !== 'addAgent') return false
     const hasAddedAgent = (other: OfferRound): boolean => offersAgent(other, fieldOf(action['agent'], 'id'))
     return hasAddedAgent(round) && round === rounds.find((other) => isAfterAction(other) && hasAddedAgent(other))
-  }
-
-  private findRoundWithOffer(framework: string, offerId: string | undefined): OfferRound | undefined {
-    const rounds = this.roundsByFramework.get(framework)
-    return rounds?.findLast((round) => round.offers.some(({ id }) => id === offerId))
-  }
-
-  /** The round that an ACCEPT or a DECLINE answers. */
-  private findAnsweredRound(ordinal: number): OfferRound | undefined {
-    const { scan } = this
-    const framework = scan.sendingFramework(ordinal)
-    const kind = scan.frameworks.get(framework)?.kind
-    // These schedulers answer at once, so the chain of causes leads to the round without decoding any message.
-    if (kind === 'marathon' || kind === 'batch') {
-      const round = scan.causes.findNearest(ordinal, this.roundsByOrdinal)
-      if (round?.framework === framework) return round
-    }
-    const { offerIds } = scan.trace.body(ordinal) as MessageBodies['ACCEPT' | 'DECLINE']
-    return this.findRoundWithOffer(framework, offerIds[0])
   }
 
   onDecline(ordinal: number): void {
@@ -136,6 +118,25 @@ export class OfferScan {
     }
     const { offerId } = scan.trace.body(ordinal) as MessageBodies['RESCIND']
     recordAnswer(this.findRoundWithOffer(framework, offerId), 'rescinds', ordinal)
+  }
+
+  private findRoundWithOffer(framework: string, offerId: string | undefined): OfferRound | undefined {
+    const rounds = this.roundsByFramework.get(framework)
+    return rounds?.findLast((round) => round.offers.some(({ id }) => id === offerId))
+  }
+
+  /** The round that an ACCEPT or a DECLINE answers. */
+  private findAnsweredRound(ordinal: number): OfferRound | undefined {
+    const { scan } = this
+    const framework = scan.sendingFramework(ordinal)
+    const kind = scan.frameworks.get(framework)?.kind
+    // These schedulers answer at once, so the chain of causes leads to the round without decoding any message.
+    if (kind === 'marathon' || kind === 'batch') {
+      const round = scan.causes.findNearest(ordinal, this.roundsByOrdinal)
+      if (round?.framework === framework) return round
+    }
+    const { offerIds } = scan.trace.body(ordinal) as MessageBodies['ACCEPT' | 'DECLINE']
+    return this.findRoundWithOffer(framework, offerIds[0])
   }
 }
 

@@ -6,7 +6,7 @@
  * - once per simulated second, because time alone can make a wait lasting or end a crash loop;
  * - at the end of the run.
  *
- * `ordinal` is the index of the record being scanned. A check judges the state at that record, or just before it.
+ * `ordinal` is the index of the record being scanned. A check judges the state at a `moment`: then, or just before.
  */
 import { pushTo } from '#base/collections.ts'
 import { RECORD } from '#model/trace/records.ts'
@@ -27,10 +27,12 @@ const SCHEDULING_AGE_MS = NORMAL_WAIT_MS - 2000
 
 export class ChapterProgress {
   private readonly scan: Scan
+  /** Our position in `history.events`, the list of all changes of tasks, workloads and components. */
   private historyEventsRead = 0
   private nextTickMs = 0
   /** Workloads whose chapter has not reached its outcome. */
   private readonly unfinished = new Set<WorkloadLog>()
+  /** Watches the other workloads, and begins a new chapter for one that changes or whose deployment hangs. */
   private readonly finished = new FinishedWorkloads()
   /** Workloads to check, by the ordinal of their next snapshot. */
   private readonly scheduledChecks = new Map<number, WorkloadLog[]>()
@@ -52,6 +54,7 @@ export class ChapterProgress {
     this.onTick({ scan: this.scan, scanOrdinal: ordinal, moment: justBefore, isEndOfRun: false })
   }
 
+  /** Collects the workloads that the record affects in `dueForCheck`, and then checks each of them once. */
   afterRecord(ordinal: number): void {
     const { history, workloads, trace } = this.scan
     let event = history.events[this.historyEventsRead]

@@ -8,7 +8,8 @@
  *     chapters    |-- current -----------------------|-- sequel ----------|
  *
  * Periodic samples give the estimate, 20 s, and bisecting with the diagnosis corrects it to 23 s. An obstacle is a
- * cause that does not usually end by itself.
+ * cause that does not usually end by itself. `chapter.recordedWait` is the cause that the chapter reports so far, and
+ * an ordinal is the index of a trace record.
  */
 import type { Why } from '#model/explanation.ts'
 import { countsAt } from '../facts.ts'
@@ -61,10 +62,12 @@ export function causeBeganMs(check: Check, chapter: WorkloadChapter, why: Why): 
 function estimateStartMs(check: Check, chapter: WorkloadChapter, why: Why): number {
   const waits = sampledWaitsInChapter(check.scan, chapter, check.moment)
   const lastWait = waits.at(-1)
-  // The samples may have missed the brief cause that the chapter reports. Their last wait then begins too early.
   const recordedAt = chapter.recordedWait?.diagnosedAt
-  const isSampled = lastWait?.why === why && lastWait.isOpen
-  if (isSampled && (!recordedAt || lastWait.fromMs > recordedAt.atMs)) return lastWait.fromMs
+  if (lastWait?.why === why && lastWait.isOpen) {
+    // If the samples have missed the brief cause that the chapter reports, their last wait begins too early.
+    const hasMissedCause = recordedAt && lastWait.fromMs <= recordedAt.atMs
+    if (!hasMissedCause) return lastWait.fromMs
+  }
   // Without a usable sample, we search from the last moment at which another cause is known to have held.
   const otherCauseAt = waits.findLast((wait) => wait.why !== why)?.diagnosedAt ?? recordedAt
   return otherCauseAt ? firstMsWithCause(check, chapter.workload, why, otherCauseAt) : check.moment.atMs
