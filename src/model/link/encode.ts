@@ -1,5 +1,9 @@
-/** Builds the URL fragment of a shareable link from a scenario, a position in its run and the view settings. */
-import { type Result, err, ok } from '#base/result.ts'
+/**
+ * Builds the URL fragment of a shareable link from a scenario, a position in its run and the view. Its `source`
+ * is the id of a built-in scenario, or a packed (compressed) document. Its parameters include `v`, the version;
+ * `x`, a packed patch to the built-in scenario; and `c`, a packed second scenario to compare with.
+ */
+import { type Result, ok } from '#base/result.ts'
 import type { ScenarioDocument } from '../scenario/document.ts'
 import { minimalDocument } from '../scenario/print.ts'
 import { packedCompared } from './compared.ts'
@@ -19,17 +23,17 @@ type EncodedScenario = Result<RawLink, LinkProblem>
  */
 export async function encodeLink(parts: LinkParts, deflate: Deflate): Promise<Result<string, LinkProblem>> {
   const scenario = await encodeScenarioCached(parts, deflate)
-  if (!scenario.ok) return err(scenario.error)
+  if (!scenario.ok) return scenario
   const { source, params } = scenario.value
-  const { seed, x: patch } = params
   const comparison = parts.compared ? await packedCompared(parts.document, parts.compared, deflate) : ''
   const lesson = parts.lesson ? await lessonParams(parts.document, parts.lesson, deflate) : ok({})
   if (!lesson.ok) return lesson
+  // The short, readable parameters come before the packed ones.
   const allParams = {
-    ...paramsOf({ v: LINK_VERSION, seed }),
+    ...paramsOf({ v: LINK_VERSION, seed: params['seed'] }),
     ...(parts.position ? positionParams(parts.position) : {}),
     ...viewParams(parts.view ?? {}),
-    ...paramsOf({ x: patch, c: comparison || undefined }),
+    ...paramsOf({ x: params['x'], c: comparison || undefined }),
     ...lesson.value,
   }
   return ok(formatFragment({ source, params: allParams }))
@@ -39,7 +43,7 @@ interface CacheEntry {
   /** The built-in scenario. */
   readonly base: ScenarioDocument | null
   readonly deflate: Deflate
-  readonly source: Promise<EncodedScenario>
+  readonly encoded: Promise<EncodedScenario>
 }
 
 /** The page encodes a link for every position of its cursor, mostly with the same document. */
@@ -47,20 +51,20 @@ const CACHE = new WeakMap<ScenarioDocument, CacheEntry>()
 
 /** Memoized `encodeScenario`. Documents are never modified. */
 function encodeScenarioCached(parts: LinkParts, deflate: Deflate): Promise<EncodedScenario> {
-  const { document } = parts
   const base = parts.base?.document ?? null
-  const cached = CACHE.get(document)
-  if (cached?.base === base && cached.deflate === deflate) return cached.source
-  const source = encodeScenario(parts, deflate)
-  CACHE.set(document, { base, deflate, source })
-  return source
+  const cached = CACHE.get(parts.document)
+  if (cached?.base === base && cached.deflate === deflate) return cached.encoded
+  const encoded = encodeScenario(parts, deflate)
+  CACHE.set(parts.document, { base, deflate, encoded })
+  return encoded
 }
 
 /** Picks the shorter encoding of the scenario: a patch against a built-in one, or the whole document. */
 async function encodeScenario({ document, base }: LinkParts, deflate: Deflate): Promise<EncodedScenario> {
   const minimal = minimalDocument(document)
   const asPatch = base ? await encodeAsPatch(minimal, base, deflate) : null
-  if (asPatch?.ok && asPatch.value.params['x'] === undefined) return asPatch
+  const isPatchEmpty = asPatch?.ok && asPatch.value.params['x'] === undefined
+  if (isPatchEmpty) return asPatch
   const whole = await encodeWholeDocument(minimal, deflate)
   if (!asPatch?.ok) return whole
   return whole.ok && sizeOf(whole.value) < sizeOf(asPatch.value) ? whole : asPatch

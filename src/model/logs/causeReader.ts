@@ -1,6 +1,7 @@
 /**
  * Turns the lines of one log file that state a cause of failure, such as "Memory limit exceeded", into findings: it
  * works out which tasks and which app each line is about. `StepReader` knows what the file's normal lines have said.
+ * Substrings that are kept go through `copyOutOfChunk`, so that the rest of the file's text can be freed.
  */
 import { canResultFromKill, CAUSES, STEP } from './causes.ts'
 import type { LineMatch } from './matchLine.ts'
@@ -43,7 +44,7 @@ function announcesKill({ cause, isFinal, line, offset }: Finding): boolean {
 export class CauseReader {
   /** Old versions of Marathon print a declined offer in the lines after the decline. They are collected here. */
   private pendingDecline: { readonly decline: CauseEntry; offerText: string } | null = null
-  /** Some patterns count only after `minLines` matches. These are the matches so far, by pattern and task. */
+  /** Some patterns count only after `minLines` matches. These are the counts, by pattern (its `rank`) and task. */
   private readonly matchCounts = new Map<string, number>()
   private readonly shared: SharedState
   private readonly stepReader: StepReader
@@ -67,9 +68,10 @@ export class CauseReader {
     const line = toLine()
     const offset = hasMessage ? text.lastIndexOf(message) : text.indexOf(state)
     const cause = causeOfFailedState(state, hasMessage)
-    const nearby =
-      cause === 'reason-not-logged' ? this.shared.findings.unattributed.bestFindingBefore(line, task) : null
-    task.finding = nearby ?? { cause, line, offset, app: task.app, isGuess: false }
+    // If the status gives no reason, a failure that was logged just before it, for no known task, may explain it.
+    const { unattributed } = this.shared.findings
+    const earlierFailure = cause === 'reason-not-logged' ? unattributed.bestFindingBefore(line, task) : null
+    task.finding = earlierFailure ?? { cause, line, offset, app: task.app, isGuess: false }
   }
 
   /** Collects a line of a declined offer. Returns false if the line belongs to none. */
@@ -88,33 +90,35 @@ export class CauseReader {
     this.addFinding(decline, findOfferShortage(offerText) ? { isGuess: false, context: copyOutOfChunk(offerText) } : {})
   }
 
-  /** Gives the finding to the tasks that the entry is about. Without any, it is stored under the id that it names. */
-  private addFinding(causeEntry: CauseEntry, overrides?: Partial<Finding>): void {
-    const { match, entry } = causeEntry
+  private findingOf({ match, entry }: CauseEntry, defaultApp: Finding['app']): Finding {
     const { rule, groups } = match
-    const { findings } = this.shared
     const { disconnectedLine } = this.stepReader
-    const { id, tasks } = this.findTasks(causeEntry)
-    const finding: Finding = {
+    return {
       cause: rule.cause,
       isGuess: rule.isGuess === true,
       isFinal: rule.isFinal === true,
-      app: groups['app'] ? copyOutOfChunk(groups['app']) : (tasks[0]?.app ?? appOfMarathonId(id ?? '')),
+      app: groups['app'] ? copyOutOfChunk(groups['app']) : defaultApp,
       offset: match.index,
       line: entry.toLine(),
       ...(disconnectedLine && { context: disconnectedLine }), // A lost master explains Marathon's later exit.
-      ...overrides,
     }
+  }
+
+  /** Gives a finding to the entry's tasks. Without any, stores it under the agent, framework or id it names. */
+  private addFinding(causeEntry: CauseEntry, overrides?: Partial<Finding>): void {
+    const { rule, groups } = causeEntry.match
+    const { id, tasks } = this.findTasks(causeEntry)
+    const finding = { ...this.findingOf(causeEntry, tasks[0]?.app ?? appOfMarathonId(id ?? '')), ...overrides }
     if (canResultFromKill(finding) && this.isDeliberateEnd(causeEntry, tasks)) return
     this.shared.hasResentUpdate ||= rule.cause === 'update-unacknowledged'
     for (const task of tasks) {
-      if (this.countTowardsMinLines(match, task)) keepBetterFinding(task, finding)
+      if (this.countTowardsMinLines(causeEntry.match, task)) keepBetterFinding(task, finding)
       task.isKilled ||= announcesKill(finding)
     }
     if (tasks.length > 0) return
     const subject = rule.subject ?? groups['subject'] ?? id
     const unattributed = this.reclassifyEarlyDisconnect(finding)
-    findings.unattributed.add(unattributed, subject ? copyOutOfChunk(subject) : null, rule.minLines)
+    this.shared.findings.unattributed.add(unattributed, subject ? copyOutOfChunk(subject) : null, rule.minLines)
   }
 
   /** The known tasks that an entry is about, and the id in its text by which they were looked up. */

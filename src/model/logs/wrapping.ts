@@ -1,6 +1,7 @@
 /**
  * Undoes the line breaks that a terminal or a mail program has put into a pasted log: "Launching ta" and "sk t" become
  * "Launching task t". An entry is one message of the logging program, which may now span several lines.
+ * Two lines belong together if joining them completes a word or a pattern (a regular expression for a known message).
  */
 import { matchLine } from './matchLine.ts'
 import { STEP_PATTERNS } from './patterns/steps.ts'
@@ -39,8 +40,6 @@ const WORDS: ReadonlySet<string> = new Set([
   ),
 ])
 
-const isPatternWord = (word: string): boolean => WORDS.has(word)
-
 /** Appends the line that follows a line of the terminal's full width. Null if it begins a new entry. */
 export function joinAtFixedWidth(
   entry: string,
@@ -53,7 +52,7 @@ export function joinAtFixedWidth(
   return isNewEntry ? null : entry + line.slice(indent)
 }
 
-/** Appends a line whose words continue the entry; else returns null. `triesPatterns` allows the slowest test. */
+/** Appends a line that continues the entry; else returns null. `triesPatterns` enables the slow `findSeparator`. */
 export function joinByWords(entry: string, line: string, wrapping: Wrapping, triesPatterns: boolean): string | null {
   if (ENTRY_START.test(line)) return null
   const words = line.replace(MAIL_QUOTE, '').trim()
@@ -62,9 +61,8 @@ export function joinByWords(entry: string, line: string, wrapping: Wrapping, tri
   const withSpace = /[-\s]/.test(entry.slice(-1)) ? entry + words : `${entry} ${words}`
   // The lines of a stack trace or of a printed message are indented, and too many to try.
   if (triesPatterns && !INDENTED.test(line)) {
-    const completesPattern = patternTest(entry.slice(-SEARCHED_LENGTH).trimEnd(), words)
-    if (completesPattern(' ')) return withSpace
-    if (completesPattern('')) return entry.trimEnd() + words
+    const separator = findSeparator(entry.slice(-SEARCHED_LENGTH).trimEnd(), words)
+    if (separator !== undefined) return separator === ' ' ? withSpace : entry.trimEnd() + words
   }
   return wrapping.kind === 'words' && TIME.test(entry) ? withSpace : null
 }
@@ -74,17 +72,17 @@ function splitsWord(before: string, after: string): boolean {
   const end = before.slice(-35) // One less than a UUID's length, so that a match must span the break.
   if (UUID.test(end + after.slice(0, 35))) return true
   const [head = '', tail = ''] = [/[A-Za-z_]*$/.exec(end)?.[0], /^[A-Za-z_]*/.exec(after)?.[0]]
-  return head !== '' && tail !== '' && isPatternWord(head + tail) && !(isPatternWord(head) && isPatternWord(tail))
+  return head !== '' && tail !== '' && WORDS.has(head + tail) && !(WORDS.has(head) && WORDS.has(tail))
 }
 
-/** Makes a test of whether two lines, joined by a separator, match a better (lower-ranked) pattern than either alone. */
-function patternTest(before: string, after: string): (separator: string) => boolean {
-  const [first, second] = [matchLine(before), matchLine(after)]
-  return (separator) => {
+/** The separator with which two lines match a better (lower-ranked) pattern than either does alone, if there is one. */
+function findSeparator(before: string, after: string): string | undefined {
+  const matchesAlone = [matchLine(before), matchLine(after)]
+  return [' ', ''].find((separator) => {
     const joined = matchLine(before + separator + after)
     return (['step', 'cause'] as const).some((table) => {
-      const match = joined?.[table]
-      return match && [first?.[table], second?.[table]].every((alone) => !alone || match.rank < alone.rank)
+      const rank = joined?.[table]?.rank ?? Infinity
+      return matchesAlone.every((alone) => rank < (alone?.[table]?.rank ?? Infinity))
     })
-  }
+  })
 }

@@ -19,7 +19,7 @@ import { beginLesson } from './lessonOpening.ts'
 import { goToPart } from './lessonPlay.ts'
 import { playTo, simulateUntil } from './lessonSearch.ts'
 
-/** The sample solution's branch is recognized by this name, stored in its `made.from`. It must not be reworded. */
+/** The sample solution's branch is recognized by the source of its name (`made.from`), so never reword this. */
 const SAMPLE_NAME = { is: 'sentence', en: 'Sample solution', zh: '参考解法' } as const
 
 /** Whether the current branch is the sample solution, or was made from it. */
@@ -39,23 +39,30 @@ export function solvedScenario(scenario: ScenarioDocument, { change }: GoalSolut
   return patched.ok && parseScenario(patched.value).ok ? (patched.value as ScenarioDocument) : null
 }
 
-/** Opens the sample solution as a branch, just before its change. Returns false if it does not apply. */
+/** Opens the sample solution as a branch, just before its change or the cursor. Returns false if it does not apply. */
 export function openSampleSolution(app: App, { scenario }: Lesson, solution: GoalSolution): boolean {
   const document = solvedScenario(scenario, solution)
   if (!document) return false
-  const { lang } = app.store.getState()
-  const atMs = Math.max(0, Math.min(identicalUntilMs(scenario, document), app.store.getState().cursor.at) - 1)
+  const { lang, cursor } = app.store.getState()
+  const changeAtMs = identicalUntilMs(scenario, document)
+  const atMs = Math.max(0, Math.min(changeAtMs, cursor.at) - 1)
   openBranch(app, document, { text: CHALLENGE_TEXTS[lang]['goal.solution'], lang, from: SAMPLE_NAME }, { atMs })
   return true
+}
+
+/** Replaces the scenario of the current branch, without making a new branch. */
+function editInPlace({ store, intents }: App, document: ScenarioDocument): void {
+  const { id, name } = currentBranch(store.getState())
+  intents.edit(document, name, id)
 }
 
 /** Plays the current run up to a virtual time, beyond the end of its scenario if necessary. */
 export async function playToTime(app: App, atMs: number): Promise<void> {
   const { store, intents } = app
-  const { document, id, name } = currentBranch(store.getState())
+  const { document } = currentBranch(store.getState())
   intents.setPlaying(false)
-  // Passing the branch's own id edits it in place, without a new branch.
-  if ((document.untilMs ?? Infinity) <= atMs) intents.edit({ ...document, untilMs: null }, name, id)
+  if ((document.untilMs ?? Infinity) <= atMs) editInPlace(app, { ...document, untilMs: null })
+  // The worker simulates on until this callback returns a position.
   const stop = await simulateUntil(app, () => {
     const { trace, simulatedUntilMs } = currentBranch(store.getState())
     return simulatedUntilMs > atMs ? { ordinal: trace.ordinalAt(atMs), at: atMs } : null
@@ -69,8 +76,7 @@ export async function retryChallenge(app: App, { scenario }: Lesson): Promise<vo
   const [root = ''] = store.getState().branchIds
   intents.switchBranch(root)
   intents.select(null)
-  const { document, name } = currentBranch(store.getState())
-  if (!sameJson(document, scenario)) intents.edit(scenario, name, root)
+  if (!sameJson(currentBranch(store.getState()).document, scenario)) editInPlace(app, scenario)
   await goToPart(app, panels.getState().part)
   // Mark the rest of the run as unseen, so that the next action changes this branch instead of making another one.
   if (store.getState().current === root) opener.writer.setBranch(root, { seen: store.getState().cursor.ordinal })

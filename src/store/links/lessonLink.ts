@@ -1,5 +1,5 @@
 /** Plays the lesson of a link or a file, or reports why it cannot. A lesson is a guided run divided into parts. */
-import '#model/errors/reporting.ts'
+import '#model/errors/reporting.ts' // Loads the texts of parse errors, which the page starts without.
 import { sameJson } from '#base/json.ts'
 import type { Result } from '#base/result.ts'
 import { lessonProgress } from '#derive/lessons/lessonProgress.ts'
@@ -48,7 +48,8 @@ export function isLessonText(text: string): boolean {
 
 export async function playLessonFile(app: App, text: string, name: string): Promise<void> {
   const lesson = await readOrReport(app, text, name)
-  if (lesson && beginLesson(app, lesson).length === 0) markImported(app.opener.writer)
+  const scenarioErrors = lesson && beginLesson(app, lesson)
+  if (scenarioErrors?.length === 0) markImported(app.opener.writer) // Keeps the file's content out of the URL.
 }
 
 /** A link holds a whole lesson, the id of a built-in one, or a briefing (the sender's note), made into a lesson. */
@@ -61,22 +62,23 @@ async function lessonIn(app: App, { lesson, briefing, position, scenario }: Deco
   return builtIn
 }
 
-/** Starts a lesson at `part` on the open run. Going to a part changes view, cursor and selection: restore them. */
+/** Starts a lesson at `part` on the open run, then restores the view, cursor and selection, which that changes. */
 export async function playLessonOnOpenRun(app: App, lesson: Lesson, part: number): Promise<void> {
   const { store, panels, intents } = app
   const { cursor, selection, view } = store.getState()
   beginLesson(app, lesson, { part, keepRun: true })
-  await goToPart(app, panels.getState().part)
+  await goToPart(app, panels.getState().part) // `beginLesson` has limited `part` to the lesson's length.
   if (panels.getState().lesson !== lesson) return // The user has left the lesson meanwhile.
   intents.setView(view)
   // A link of an earlier release may point before the part's record. The cursor then stays at the part.
   const shown = panels.getState().part
   const atCursor = lessonProgress(lesson, currentBranch(store.getState()).trace, { ordinal: cursor.ordinal, shown })
-  if (atCursor.part >= shown) intents.seek(cursor)
+  const hasCursorReachedPart = atCursor.part >= shown
+  if (hasCursorReachedPart) intents.seek(cursor)
   intents.select(selection)
 }
 
-/** Plays a link's lesson. `positionReached` is null if the link has no position for the cursor. */
+/** Plays a link's lesson. `positionReached` resolves when the cursor is at the link's position; null without one. */
 export async function playLinkedLesson(
   app: App,
   link: DecodedLink,

@@ -32,11 +32,11 @@ function persistenceRequest(page: Window): (session: Session) => void {
   }
 }
 
-export function startAutosave(store: SessionStore, workspaceStore: WorkspaceStore, page: Window): Autosave {
+/** Times the writes: `schedule` plans one, unless an earlier one is planned; `flush` writes at once. */
+function createSaver(store: SessionStore, workspaceStore: WorkspaceStore) {
   let timer: ReturnType<typeof setTimeout> | undefined
   let scheduledAtMs: number | null = null
   let backoffUntilMs = 0
-  const askToPersist = persistenceRequest(page)
   const save = async (session: Session): Promise<void> => {
     const startMs = Date.now()
     await workspaceStore.save(session)
@@ -58,15 +58,21 @@ export function startAutosave(store: SessionStore, workspaceStore: WorkspaceStor
     scheduledAtMs = saveAtMs
     timer = setTimeout(() => void flush(), saveAtMs - Date.now())
   }
+  return { save, flush, schedule, cancel: () => clearTimeout(timer) }
+}
+
+export function startAutosave(store: SessionStore, workspaceStore: WorkspaceStore, page: Window): Autosave {
+  const { save, flush, schedule, cancel } = createSaver(store, workspaceStore)
+  const askToPersist = persistenceRequest(page)
   const onWorkspaceSwitch = (session: Session, before: Session): void => {
     const hasOnlyIdChanged = workspaceStore.currentIdOf(before.workspace) === session.workspace
     if (hasOnlyIdChanged) return
     if (before.branchIds.length > 0) void save(before)
-    workspaceStore.recordOpenedState(session)
+    workspaceStore.recordOpenedState(session) // Later changes are compared with this state.
     schedule(0)
   }
   const onChange = (session: Session, before: Session): void => {
-    if (session.branchIds.length === 0) return
+    if (session.branchIds.length === 0) return // No scenario is open yet.
     if (session.workspace !== before.workspace) return onWorkspaceSwitch(session, before)
     const isTouched = USER_WORK_KEYS.some((part) => session[part] !== before[part])
     if (isTouched && !isSameWork(userWork(session), userWork(before))) {
@@ -89,6 +95,5 @@ export function startAutosave(store: SessionStore, workspaceStore: WorkspaceStor
   // On phones, the only sign that the page may close is that it is hidden.
   const onVisibilityChange = (): void => (page.document.visibilityState === 'hidden' ? onLeave() : undefined)
   page.document.addEventListener('visibilitychange', onVisibilityChange, { signal })
-  const stopListening = (): void => listening.abort()
-  return { flush, stop: combineCallbacks(unsubscribe, stopListening, () => clearTimeout(timer)) }
+  return { flush, stop: combineCallbacks(unsubscribe, cancel, () => listening.abort()) }
 }

@@ -24,15 +24,22 @@ const MAX_FRAME_PX = 20_000
 /** Number of edits that can be undone after a reload. */
 const MAX_UNDO_EDITS = 50
 
-type SavedAsIs = 'id' | 'name' | 'isNamed' | 'made' | 'parent' | 'forkedAtMs' | 'document' | 'markers' | 'frames'
-
-/**
- * The parts of a branch that a run cannot compute again. Entries of the first release lack some of them.
- * - `isNamed`: the user typed the name. `made`: what a generated name was made from, so that it can be translated.
- * - `cursor`: the user's position, as the index (`ordinal`) and time of a trace record.
- * - `seen`: the highest ordinal that the cursor has reached.
- */
-export type SavedBranch = Pick<Branch, SavedAsIs | 'cursor'> & Partial<Pick<Branch, 'seen' | 'undo' | 'redo'>>
+/** The parts of a branch that a run cannot compute again. Entries of the first release lack the optional ones. */
+export interface SavedBranch extends Pick<
+  Branch,
+  'id' | 'name' | 'parent' | 'forkedAtMs' | 'document' | 'markers' | 'frames'
+> {
+  /** Whether the user typed the name. */
+  readonly isNamed?: boolean
+  /** What a generated name was made from, so that it can be translated. */
+  readonly made?: Branch['made']
+  /** The user's position, as the index (`ordinal`) and time of a trace record. */
+  readonly cursor: Cursor
+  /** The highest ordinal that the cursor has reached. */
+  readonly seen?: number
+  readonly undo?: readonly ScenarioDocument[]
+  readonly redo?: readonly ScenarioDocument[]
+}
 
 /**
  * A closed branch, which the command `to` (undo or redo) reopens at position `index` in the list of branches. `edits`
@@ -102,6 +109,7 @@ export function savedWork(session: Session): Omit<Workspace, 'id' | 'edition' | 
   const { base, current, drafts, branchIds, cursor, isImported = false, branchSteps = [] } = session
   const openBranches = branchIds.flatMap((id) => session.branches[id] ?? [])
   const branches = openBranches.map((branch) => savedBranch(branch, branch.id === current ? cursor : branch.cursor))
+  // `branchSteps` are the undo and redo steps that close or reopen a branch. Only the latter hold work to save.
   const closed = branchSteps
     .filter((step) => step.does === 'reopen')
     .map(({ to, index, edits, branch }) => ({ to, index, edits, branch: savedBranch(branch, branch.cursor) }))
@@ -166,11 +174,6 @@ function parseClosedBranch(value: Fields): ClosedBranch[] {
   return branch ? [{ branch, to, index: integerOr(value['index'], 0), edits }] : []
 }
 
-function parseDrafts(value: unknown): Readonly<Record<string, string>> {
-  const entries = Object.entries(asObject(value) ?? {})
-  return Object.fromEntries(entries.filter((entry): entry is [string, string] => typeof entry[1] === 'string'))
-}
-
 /** Whether a newer version wrote the entry, which must then stay unchanged. */
 export function isFromNewerVersion(value: unknown): boolean {
   return isPlainObject(value) && typeof value['version'] === 'number' && value['version'] > WORKSPACE_VERSION
@@ -184,6 +187,7 @@ export function parseWorkspace(value: unknown, id: string): Workspace | null {
   const unreadable = asList(value['branches']).filter((_, i) => parsed[i] === null)
   const first = branches[0]
   if (!first) return null
+  const drafts = Object.entries(asObject(value['drafts']) ?? {})
   return {
     id,
     edition: integerOr(value['edition'], 1),
@@ -191,7 +195,7 @@ export function parseWorkspace(value: unknown, id: string): Workspace | null {
     savedAtMs: integerOr(value['savedAtMs'], 0),
     current: branches.some((branch) => branch.id === value['current']) ? String(value['current']) : first.id,
     branches,
-    drafts: parseDrafts(value['drafts']),
+    drafts: Object.fromEntries(drafts.filter((entry): entry is [string, string] => typeof entry[1] === 'string')),
     isImported: value['isImported'] === true,
     closed: asObjects(value['closed']).flatMap(parseClosedBranch),
     unread: [...asList(value['unread']), ...unreadable],

@@ -1,4 +1,8 @@
-/** Finds each action's valid targets at a moment, as action parameters: `{ agent: 'agent-1' }` for `crashAgent`. */
+/**
+ * Finds each action's valid targets at a moment, as action parameters: `{ agent: 'agent-1' }` for `crashAgent`.
+ * In the context, `at` is the time in ms, `down` has the ids of the components that do not run, and a `point` is the
+ * latest recorded state of an app or agent.
+ */
 import { canHaveQuota } from '#derive/drf/settings.ts'
 import { type ActionName, ACTIONS } from '#model/actions/actions.ts'
 import { launchFaultsAt } from '#model/launchFaults.ts'
@@ -27,6 +31,7 @@ type TargetFinder = (cluster: ActionContext, name: ActionName) => readonly Actio
 const NEW_ROLE = 'new-role'
 const MILLI_PER_CPU = 1000
 const DEFAULT_DELAY_MS = 5000
+const SAMPLE_REQUEST = { method: 'POST', path: '/v2/tasks/delete', body: { ids: [] } }
 
 /** Empty if the action is not possible now. An action without a target has one empty entry. */
 export function validActionTargets(name: ActionName, cluster: ActionContext): readonly ActionTarget[] {
@@ -70,12 +75,12 @@ const findTasks: TargetFinder = ({ tasks, scenario, down }, name) =>
     .filter(({ framework, state }) => (name === 'killTask' ? !down.has(framework) : state === 'TASK_RUNNING'))
     .map(({ task, framework }) => ({ framework: baseComponentOf(framework), task }))
 
-/** Agents whose latest action among `related` is one of `wanted`; `null` stands for none. */
-function agentsByLastAction(related: readonly ActionName[], wanted: readonly (ActionName | null)[]): TargetFinder {
+/** Finds the agents whose most recent action of the `related` ones is among `wanted`. */
+function agentsByLastAction(related: readonly ActionName[], wanted: readonly (ActionName | 'none')[]): TargetFinder {
   return ({ agents, scenario, at }) => {
     const past = scenario.actions.filter((action) => action.atMs <= at && related.includes(action.do))
-    const latest = (agent: string) => past.findLast((action) => 'agent' in action && action.agent === agent)?.do ?? null
-    return agents.filter((agent) => wanted.includes(latest(agent))).map((agent) => ({ agent }))
+    const latest = (agent: string) => past.findLast((action) => 'agent' in action && action.agent === agent)?.do
+    return agents.filter((agent) => wanted.includes(latest(agent) ?? 'none')).map((agent) => ({ agent }))
   }
 }
 
@@ -91,10 +96,7 @@ function unreservedMilliCpus(resources: string): number {
 const agentsWithUnreservedCpus: TargetFinder = (cluster) =>
   cluster.registered.flatMap(({ agent, point: { used, total } }) => {
     const role = rolesOf(cluster).find((name) => name !== '*') ?? NEW_ROLE
-    const free = Object.values(used).reduce(
-      (rest, text) => rest - unreservedMilliCpus(text),
-      unreservedMilliCpus(total),
-    )
+    const free = unreservedMilliCpus(total) - unreservedMilliCpus(Object.values(used).join(';'))
     return free > 0 ? [{ agent, role, resources: `cpus:${Math.min(free, MILLI_PER_CPU) / MILLI_PER_CPU}` }] : []
   })
 
@@ -132,13 +134,7 @@ const FINDERS: Readonly<Partial<Record<ActionName, TargetFinder>>> = {
   destroyApp: appFinder(({ id }) => ({ app: id, force: true })),
   resetDelay: appFinder(({ id, queued }) => (queued > 0 ? { app: id } : null)),
   cancelDeployment: appFinder(({ id, deployments }) => (deployments.length > 0 ? { app: id } : null)),
-  request: (cluster, name) =>
-    findFrameworks(cluster, name).map((params) => ({
-      ...params,
-      method: 'POST',
-      path: '/v2/tasks/delete',
-      body: { ids: [] },
-    })),
+  request: (cluster, name) => findFrameworks(cluster, name).map((params) => ({ ...params, ...SAMPLE_REQUEST })),
   failLaunches: () => [{}],
   repairLaunches: ({ scenario, at }) => (launchFaultsAt(scenario.actions, at).length > 0 ? [{}] : []),
   teardown: findConnected,
@@ -150,9 +146,9 @@ const FINDERS: Readonly<Partial<Record<ActionName, TargetFinder>>> = {
   reloadProcess: findProcesses,
   restartProcess: findProcesses,
   crashExecutor: ({ executors }) => executors.map((executor) => ({ executor })),
-  crashDaemon: agentsByLastAction(DAEMON, [null, 'restartDaemon']),
+  crashDaemon: agentsByLastAction(DAEMON, ['none', 'restartDaemon']),
   restartDaemon: agentsByLastAction(DAEMON, ['crashDaemon']),
-  scheduleMaintenance: agentsByLastAction(MAINTENANCE, [null, 'cancelMaintenance', 'stopMaintenance']),
+  scheduleMaintenance: agentsByLastAction(MAINTENANCE, ['none', 'cancelMaintenance', 'stopMaintenance']),
   cancelMaintenance: agentsByLastAction(MAINTENANCE, ['scheduleMaintenance']),
   startMaintenance: agentsByLastAction(MAINTENANCE, ['scheduleMaintenance']),
   stopMaintenance: agentsByLastAction(MAINTENANCE, ['startMaintenance']),

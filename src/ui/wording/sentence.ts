@@ -89,18 +89,18 @@ function messageSentence(record: Record<'from' | 'to' | 'name', string>, context
   if (lost !== null) return words.t('sentence.lost', { from, to, message, why: words.maybe(`lost.${lost}`, {}, lost) })
   const placeholders = placeholdersOf(words, body)
   const params = { ...placeholders, from, to, message, name: record.name }
-  // The most specific sentence wins: for the message's label (`figure`), for its wire name, or the generic one.
+  // The most specific sentence wins: for the arrow's label (`figure`), for the wire name, or the generic one.
+  // `words.maybe` returns its last argument if there is no text with that key.
   const generic = words.t('sentence.message', { from, to, message })
   const fallback = words.maybe(`sentence.${record.name}`, params, generic)
   const figure = messageType?.figure ?? record.name
   // An ACCEPT may reserve resources without launching a task.
-  if (figure === 'acceptOffer' && placeholders['task'] === '') {
-    const reservation = items(object(body)['operations']).find(({ type }) => type === 'RESERVE' || type === 'UNRESERVE')
-    if (!reservation) return fallback
-    const what = resourcesText(words, text(reservation['resources']))
-    return words.maybe(`sentence.${text(reservation['type'])}`, { ...params, what }, fallback)
-  }
-  return words.maybe(`sentence.${figure}`, params, fallback)
+  const isAcceptWithoutTasks = figure === 'acceptOffer' && placeholders['task'] === ''
+  if (!isAcceptWithoutTasks) return words.maybe(`sentence.${figure}`, params, fallback)
+  const reservation = items(object(body)['operations']).find(({ type }) => type === 'RESERVE' || type === 'UNRESERVE')
+  if (!reservation) return fallback
+  const what = resourcesText(words, text(reservation['resources']))
+  return words.maybe(`sentence.${text(reservation['type'])}`, { ...params, what }, fallback)
 }
 
 export function recordSentence(context: SentenceContext): string {
@@ -111,7 +111,7 @@ export function recordSentence(context: SentenceContext): string {
     case 'delivered':
     case 'lost':
       return messageSentence(record, context)
-    case 'state':
+    case 'state': // `to` is the new state of the component `of`; it is empty once the component has ended.
       return record.to === ''
         ? t('sentence.ended', { of: subjectName(words, record.of) })
         : t('sentence.state', { of: subjectName(words, record.of), state: stateText(words, record.to) })

@@ -2,6 +2,7 @@
  * Sequences that produce rare messages: a lost answer to a re-registration, a scheduler takeover, a reservation that
  * never reached its agent, tasks that return when their framework has forgotten them.
  * `step(rng, [minMs, maxMs], action, keys)` is one action of the fuzzer after a random delay, with its fixed arguments.
+ * The fuzzer draws the missing arguments. Reordering any calls with `rng` changes the scenario that a seed generates.
  */
 import { nextInt } from '#base/rng.ts'
 import type { FrameworkDocument, ScenarioDocument } from '#model/scenario/document.ts'
@@ -20,15 +21,11 @@ const lostRegistration: Sequence = (rng, document) => {
   const framework =
     chance(rng, 70) && marathons.length > 0 ? pick(rng, marathons) : pick(rng, v0Frameworks(document))?.id
   if (framework === undefined) return []
-  const lost = {
-    from: 'master',
-    to: `driver:${framework}`,
-    name: 'FrameworkRegisteredMessage',
-    count: nextInt(rng, 1, 2),
-  }
+  const answer = { from: 'master', to: `driver:${framework}`, name: 'FrameworkRegisteredMessage' }
+  const count = nextInt(rng, 1, 2)
   return [
     step(rng, [0, 4000], 'crashMaster'),
-    step(rng, NOW, 'loseNext', lost),
+    step(rng, NOW, 'loseNext', { ...answer, count }),
     step(rng, [200, 4000], 'restartMaster'),
   ]
 }
@@ -75,12 +72,9 @@ const unknownTasks: Sequence = (rng, document) => {
 
 /** Two or three nearly simultaneous requests: a lock or too many deployments may get a later one refused. */
 const simultaneousRequests = forFramework('marathon', (rng, framework) => {
-  return ['/one', '/two', '/three'].slice(0, nextInt(rng, 2, 3)).map((id) =>
-    step(rng, [0, 400], 'submitApp', {
-      framework,
-      app: { id, cmd: 'sleep 600', cpus: 0.1, mem: 32, portDefinitions: [{ port: 0 }, { port: 0 }] },
-    }),
-  )
+  const app = { cmd: 'sleep 600', cpus: 0.1, mem: 32, portDefinitions: [{ port: 0 }, { port: 0 }] }
+  const ids = ['/one', '/two', '/three'].slice(0, nextInt(rng, 2, 3))
+  return ids.map((id) => step(rng, [0, 400], 'submitApp', { framework, app: { id, ...app } }))
 })
 
 /** Health checks over the network fail. */
@@ -90,11 +84,9 @@ const failingChecks = forFramework('marathon', (rng, framework) => {
   const healthChecks = [{ protocol, portIndex: 0, ...timing, maxConsecutiveFailures: pick(rng, [0, 2]) }]
   const app = { id: '/unwell', cmd: 'sleep 600', cpus: 0.1, mem: 32, healthChecks }
   const failures = Array.from({ length: 3 }, () => step(rng, [500, 3000], 'setHealth', { healthy: false }))
-  return [
-    step(rng, NOW, 'submitApp', { framework, app }),
-    ...delayedBy(nextInt(rng, 4000, 7000), failures.slice(0, 1)),
-    ...failures,
-  ]
+  const submit = step(rng, NOW, 'submitApp', { framework, app })
+  const failureAfterLaunch = step(rng, [4000, 7000], 'setHealth', { healthy: false })
+  return [submit, failureAfterLaunch, ...failures]
 })
 
 /** App fields that add a persistent volume. Marathon refuses them in the role `*`. */
@@ -156,7 +148,7 @@ const oneWay: Sequence = (rng, document) => {
 /** The user answers an offer in place of the scheduler. */
 const manualOfferAnswers: Sequence = (rng) => [step(rng, NOW, 'answerOffer'), step(rng, [500, 5000], 'answerOffer')]
 
-/** Maintenance of a machine is scheduled, and sometimes cancelled. */
+/** Maintenance of a machine is scheduled, and then cancelled or carried out. */
 const maintenance: Sequence = (rng, document) => {
   const agent = pick(rng, document.agents).id
   const scheduled = step(rng, NOW, 'scheduleMaintenance', { agent, startMs: 60_000 })
@@ -166,7 +158,7 @@ const maintenance: Sequence = (rng, document) => {
     step(rng, [500, 9000], 'startMaintenance', { agent }),
     step(rng, [500, 5000], 'stopMaintenance', { agent }),
     step(rng, [0, 3000], 'restartAgent', { agent }),
-    // The agent has no tasks, so that frameworks with offers of it can leave.
+    // A second maintenance, now of an agent without tasks.
     step(rng, [500, 4000], 'scheduleMaintenance', { agent, startMs: 90_000 }),
   ]
 }

@@ -1,6 +1,8 @@
 /**
  * Builds the rules that redact a document before it is shared (`../rules.ts`). The allowlist says which strings to
  * keep. The schema adds enum values, which are always kept, and the validity checks that a placeholder must respect.
+ * A `Rule` mirrors the document: a `TextRule` for a string, `[rule]` for a list's items, an object of rules (`*` for
+ * any key), or a function that picks a rule by the value. The allowlist is such a rule, with gaps.
  */
 import { isPlainObject } from '#base/json.ts'
 import type { Spec, SpecOfKind } from '../../scenario/shape.ts'
@@ -9,6 +11,7 @@ import { preserveTooLong, KEEP, oneOf, REDACT, type Rule, TextRule, preserveInva
 /** Rule for a string that the allowlist does not name. */
 type DefaultRule = (spec: SpecOfKind<'text' | 'parsedText'>) => TextRule
 
+/** A `TextRule` on a list or an object applies to every string in it. */
 function childRule(allowlist: Rule | undefined, key: string): Rule | undefined {
   return allowlist instanceof TextRule ? allowlist : (allowlist as Readonly<Record<string, Rule>> | undefined)?.[key]
 }
@@ -28,10 +31,9 @@ export function rulesFromSchema(
   switch (spec.kind) {
     case 'text': {
       const rule = allowlist instanceof TextRule ? allowlist : defaultRule(spec)
-      return preserveTooLong(
-        spec.max,
-        rule === KEEP ? rule : preserveInvalidity((text) => spec.validate(text) === null, rule),
-      )
+      // A string that is invalid or too long gets a placeholder with the same fault.
+      const isValid = (text: string): boolean => spec.validate(text) === null
+      return preserveTooLong(spec.max, rule === KEEP ? rule : preserveInvalidity(isValid, rule))
     }
     case 'parsedText': // a string with its own grammar, such as resources
       return defaultRule(spec)

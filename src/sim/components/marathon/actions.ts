@@ -53,9 +53,9 @@ const submitGroup: ActionDefinition<ActionOf<'submitGroup'>> = {
   perform: (api, action) => {
     const id = canonicalPath(typeof action.group['id'] === 'string' ? action.group['id'] : '/')
     const store = schedulerData<MarathonData>(api, action.framework)?.store
-    const isThere =
+    const exists =
       id === '/' || store?.groups.has(id) || [...(store?.apps.keys() ?? [])].some((app) => isBelow(app, id))
-    passToClient(api, action, { isThere })
+    passToClient(api, action, { isThere: exists }) // The client then sends a PUT instead of a POST.
   },
 }
 
@@ -80,7 +80,7 @@ function tasksAtMaster(api: ActionApi, app: string): readonly string[] {
 
 /**
  * Finds the task that an action names: by its id or, if the name begins with a slash, by the id of an app that has
- * exactly one task.
+ * exactly one task. Without `framework`, the app is looked up in every Marathon.
  */
 export function taskNamed(
   api: ActionApi,
@@ -89,8 +89,9 @@ export function taskNamed(
 ): { task: string } | { problem: ActionRefusal } {
   if (!name.startsWith('/')) return { task: name }
   const app = canonicalPath(name)
-  const marathons = api.scenario.frameworks.filter(({ id, kind }) => kind === 'marathon' && id === (framework ?? id))
+  const marathons = api.scenario.frameworks.filter(({ kind }) => kind === 'marathon')
   const tasks = marathons.flatMap(({ id }) => {
+    if (framework !== undefined && id !== framework) return []
     const data = schedulerData<MarathonData>(api, id)
     if (!data) return tasksAtMaster(api, app)
     const active = instancesOf(data, app).filter(isActive)
@@ -116,6 +117,7 @@ export function onTaskNamed<A extends Action & { readonly task: string; readonly
   }
 }
 
+/** The actions that only Marathon has. */
 export const MARATHON_ACTIONS = {
   submitApp: REQUEST,
   updateApp: REQUEST,
@@ -141,6 +143,7 @@ const ALWAYS_REFUSED: ActionDefinition<OnFramework> = {
   perform: () => undefined,
 }
 
+/** Marathon's variants of the actions that other kinds of schedulers have too. */
 export const MARATHON_CALLS: ActionTable<'killTask' | 'suppress' | 'revive' | 'reconcile'> = {
   killTask: {
     whyNot: (api, action) => notLeading(api, action) ?? killRefusal(api, action),

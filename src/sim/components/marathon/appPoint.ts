@@ -24,7 +24,7 @@ export function appPoint(api: MarathonApi, id: string): AppPoint {
     running: counts.tasksRunning,
     healthy: counts.tasksHealthy,
     unhealthy: counts.tasksUnhealthy,
-    serving: countServing(api, id),
+    serving: countServing(api, id), // Running, up-to-date instances that pass their checks.
     queued: queued.count,
     unmatched: data.launchers.get(id)?.scheduled.size ?? 0, // Queued instances that still wait for an offer.
     since: queued.since,
@@ -51,8 +51,8 @@ export function appPoint(api: MarathonApi, id: string): AppPoint {
 }
 
 /**
- * Whether to list tasks, offers and placements. A rerun that tries a fix for one app (`focus`), such as a new agent,
- * skips these long lists until more instances serve than without the fix (`focus.serving`), or all do.
+ * Whether to list tasks, offers and placements. Normal runs have no `focus`, and always do. A rerun that tests a fix
+ * skips these lists until the fix works: more instances serve than without it (`focus.serving`), or all do.
  */
 function needsDetails({ focus }: MarathonApi, serving: number, wanted: number): boolean {
   return focus === null || serving > focus.serving || serving >= wanted
@@ -109,10 +109,12 @@ function isLeaving({ store }: MarathonData, { goal, spec }: InstanceRecord): boo
 function holdOf(instance: InstanceRecord): Pick<AppTask, 'hold' | 'holdUntilMs'> {
   const { reservation, lostSince, condition, spec } = instance
   const isReachable = lostSince === null
+  // Waits for an offer of its own reservation.
   if (isReachable) return reservation !== null && isScheduled(instance) ? { hold: 'reservation' } : {}
   const strategy = spec.app.unreachableStrategy
-  if (reservation !== null) return { hold: 'volume' }
+  if (reservation !== null) return { hold: 'volume' } // Its data is on the unreachable agent.
   if (strategy === 'disabled') return { hold: 'forever' }
+  // The strategy first delays the replacement, and then the expunging.
   return condition === 'Unreachable'
     ? { hold: 'strategy', holdUntilMs: lostSince + strategy.inactiveAfterSeconds * 1000 }
     : { hold: 'expunge', holdUntilMs: lostSince + strategy.expungeAfterSeconds * 1000 }

@@ -1,6 +1,7 @@
 /**
  * Assembles the simulated Marathon from its state machines and their effects, the functions that the machines' actions
  * name. Each instance, launcher, deployment, kill and check has a child machine, and all share one `MarathonData`.
+ * After an event's effects, `settle` does their follow-up work once: scale checks, revives, and writes to the trace.
  */
 import { must } from '#base/assert.ts'
 import type { Definition, Effects } from '../../kernel/definition.ts'
@@ -78,6 +79,7 @@ function scheduleMissing(api: MarathonApi, spec: RunSpec): void {
 /** Exits after the loss of the master. The supervisor starts a new process, which reads the store from the disk. */
 function exitForRestart(api: MarathonApi): void {
   const { spec } = api.data
+  // The scenario's timer for the teardown ends with this process, so `stopIfDue` needs a note on the disk.
   api.disk['isStopDue'] = (api.timerDueAt('stopAt') ?? Infinity) < api.now + spec.restartDelayMs
   api.restartProcess(must(frameworkProcess(spec, api.id), 'Marathon has a process'), spec.restartDelayMs)
 }

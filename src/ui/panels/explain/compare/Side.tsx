@@ -41,30 +41,42 @@ function differenceProps(difference: Navigation['marked'], side: SideName) {
   return record === undefined ? { marked: [], anchor: difference.scrollTargets[side]?.record } : { marked: [record] }
 }
 
+/** The diagram's props for its chapters. Each chapter is paired with its counterpart in the other run. */
+function useChapterProps(side: SideName, { comparison: { pairs }, openChapterIds, openChapter }: Navigation) {
+  const { t } = useWords(COMPARE_TEXTS)
+  const lastBegun = useSession(({ cursor }) => pairs.findLastIndex((pair) => eitherChapter(pair).fromMs <= cursor.at))
+  const onlyInOtherRun = pairs.slice(0, lastBegun + 1).filter((pair) => pair[side] === null)
+  const placeholders = onlyInOtherRun.map((pair) => chapterOrPlaceholder(pair, side))
+  const pairById = useMemo(
+    () => new Map(pairs.map((pair) => [chapterOrPlaceholder(pair, side).id, pair])),
+    [pairs, side],
+  )
+  /** Remarks that this run lacks a chapter, or that a closed chapter ends the same way in both runs. */
+  const remarkOf = ({ id }: Chapter): string | undefined => {
+    const pair = pairById.get(id)
+    if (pair?.[side] === null) return t('absent', { side: t(side) })
+    return pair && id !== openChapterIds[side] && isSameOutcome(pair) ? t('sameInBoth') : undefined
+  }
+  const onOpenChapter = ({ id }: Pick<Chapter, 'id'>): void => {
+    const pair = pairById.get(id)
+    if (pair) openChapter(pair)
+  }
+  return { chapter: openChapterIds[side], placeholders, remarkOf, onOpenChapter }
+}
+
 export function Side({ side, navigation, children }: SideProps): ReactNode {
   const { intents, panels } = useApp()
   const { t } = useWords(COMPARE_TEXTS)
-  const { ids, runs, pairs, view } = navigation.comparison
+  const { ids, runs, view } = navigation.comparison
   const name = useBranchName()(ids[side])
   const { trace, scenario } = runs[side]
   const ordinal = useSession(({ cursor }) => cursor.ordinal)
   useRerenderOnRecordsUpTo(ordinal)
   const selection = useSession((session) => (session.selection?.kind === 'record' ? session.selection.ordinal : null))
-  const lastBegun = useSession(({ cursor }) => pairs.findLastIndex((pair) => eitherChapter(pair).fromMs <= cursor.at))
+  const chapterProps = useChapterProps(side, navigation)
   const isActive = useStore(comparisonStore, (state) => state.side === side)
   // The transition that the open state chart shows; the active run's diagram highlights it.
   const chartTransition = useStore(machineChoice, (choice) => (isActive ? choice.transition : null))
-  const pairById = useMemo(
-    () => new Map(pairs.map((pair) => [chapterOrPlaceholder(pair, side).id, pair])),
-    [pairs, side],
-  )
-  const begun = pairs.slice(0, lastBegun + 1)
-  const placeholders = begun.filter((pair) => pair[side] === null).map((pair) => chapterOrPlaceholder(pair, side))
-  const remarkOf = (chapter: Chapter): string | undefined => {
-    const pair = pairById.get(chapter.id)
-    if (pair?.[side] === null) return t('absent', { side: t(side) })
-    return pair && chapter.id !== navigation.openChapterIds[side] && isSameOutcome(pair) ? t('sameInBoth') : undefined
-  }
   const otherSide = side === 'left' ? 'right' : 'left'
   // The diagram needs the other run to give both the same lanes.
   const otherRun = { ...runs[otherSide], chapter: navigation.openChapterIds[otherSide] }
@@ -78,17 +90,13 @@ export function Side({ side, navigation, children }: SideProps): ReactNode {
       </header>
       <div>
         <Diagram
-          {...{ trace, scenario, view, selection, remarkOf, placeholders }}
+          {...{ trace, scenario, view, selection }}
           {...differenceProps(navigation.marked, side)}
           transition={chartTransition}
           name={t('name', { side: t(side), name })}
           ordinal={Math.min(ordinal, trace.count - 1)}
           alongside={otherRun}
-          chapter={navigation.openChapterIds[side]}
-          onOpenChapter={({ id }) => {
-            const pair = pairById.get(id)
-            if (pair) navigation.openChapter(pair)
-          }}
+          {...chapterProps}
           onSelect={(chosen) => intents.select(chosen === null ? null : { kind: 'record', ordinal: chosen })}
           onState={(change) => openMachine(change.machine, change.ordinal)}
           onLane={(lane) => openMachine(lane.component ?? lane.id)}

@@ -6,10 +6,11 @@ import { canonicalPath } from '#model/marathon/ids.ts'
 import { parseStoredFields } from '../../../widgets/useDraft.ts'
 import { shellWord } from '../../share/dialog/curl.ts'
 
+/** Kinds of conditions; `findOptionText` shows what each means. With `own`, the user types an expression. */
 export const KINDS = ['waits', 'lostStatus', 'rescinded', 'share', 'task', 'own'] as const
 export type Kind = (typeof KINDS)[number]
 
-/** A varied value as typed. `path`: whether the name is a JSON pointer. */
+/** A setting to vary and its range, as typed. `path`: whether the name is a JSON pointer into the scenario. */
 export interface ParameterDraft {
   readonly name: string
   readonly path: boolean
@@ -52,8 +53,9 @@ export function defaultSweepDraft({ apps, roles }: Choices) {
     percent: '50',
     /** A task state. Empty means any state; the kind `task` needs one, see `chosenState`. */
     state: 'TASK_FAILED',
-    /** The expression that the user typed, for the kind `own`. `from` and `to` are the range of seeds. */
+    /** The expression that the user typed, for the kind `own`. */
     own: 'lost and count(RECONCILE) >= 1',
+    /** The first and the last seed. */
     from: '1',
     to: '200',
     parameters: [] as readonly ParameterDraft[],
@@ -126,10 +128,9 @@ const DEFAULT_RANGES: Readonly<Record<string, readonly [string, string]>> = {
   instances: ['1', '8'],
 }
 
-/** A further row: the first value that does not vary yet, else a path. */
+/** The parameter for a new row of the form: the first of `names` that is not varied yet, else an empty JSON pointer. */
 export function nextParameter(names: readonly string[], parameters: readonly ParameterDraft[]): ParameterDraft {
-  const taken = new Set(parameters.map(({ name }) => name))
-  const name = names.find((candidate) => !taken.has(candidate))
+  const name = names.find((candidate) => parameters.every((varied) => varied.name !== candidate))
   if (name === undefined) return { name: '', path: true, from: '0', to: '10' }
   return parameterNamed(name)
 }

@@ -19,32 +19,34 @@ export interface FigureContext {
   readonly naming: BoxTextContext
 }
 
-/** Redraws when the cursor or the data changes, and while a step is played. Returns refs for the layers to draw in. */
+/** Playback glides the cursor from one trace record to a later one (`endOrdinal`). `progress` goes from 0 to 1. */
+type Glide = { readonly endOrdinal: number; readonly progress: number }
+
+/** Redraws when the cursor or the data changes, and during a glide. Returns refs for the layers to draw in. */
 export function useMessageAnimation(figure: FigureContext) {
   const { store, intents, playback } = useApp()
   const arrowLayer = useRef<SVGGElement>(null)
   const labelLayer = useRef<HTMLElement>(null)
-  const playingStep = useRef<StepUnderWay | null>(null)
+  const glide = useRef<Glide | null>(null)
   const draw = useEffectEvent((): void => {
     const session = store.getState()
     if (!arrowLayer.current || !labelLayer.current || figure.layout.width === 0 || session.branchIds.length === 0)
       return
     const onSelect = (ordinal: number): void => intents.select({ kind: 'record', ordinal })
-    const picture = pictureOf(figure, session, playingStep.current)
+    const picture = pictureOf(figure, session, glide.current)
     drawMessages(arrowLayer.current, labelLayer.current, { ...picture, onSelect })
   })
   useLayoutEffect(() => draw())
   useLayoutEffect(() => {
     let animation: Timer | undefined
-    const unsubscribePlayback = playback.status.subscribe((status, before) => {
-      if (status.flight === before.flight) return
-      const nextMove = status.flight // Not a message: the cursor's timed move to its next stop.
+    const unsubscribePlayback = playback.status.subscribe(({ flight: plannedGlide }, before) => {
+      if (plannedGlide === before.flight) return
       animation?.stop()
-      playingStep.current = null
-      if (!nextMove) return draw()
+      glide.current = null
+      if (!plannedGlide) return draw()
       animation = timer((elapsedMs) => {
-        const progress = Math.min(1, elapsedMs / nextMove.durationMs)
-        playingStep.current = { endOrdinal: nextMove.stop.ordinal, progress }
+        const progress = Math.min(1, elapsedMs / plannedGlide.durationMs)
+        glide.current = { endOrdinal: plannedGlide.stop.ordinal, progress }
         draw()
       })
     })
@@ -54,17 +56,11 @@ export function useMessageAnimation(figure: FigureContext) {
   return { arrowLayer, labelLayer }
 }
 
-/** A step that is being played: the record at which it ends, and how far it is, 0 to 1. */
-interface StepUnderWay {
-  readonly endOrdinal: number
-  readonly progress: number
-}
-
-function pictureOf({ components, layout, naming }: FigureContext, session: Session, step: StepUnderWay | null) {
+function pictureOf({ components, layout, naming }: FigureContext, session: Session, glide: Glide | null) {
   const { selection, view, cursor } = session
   const { trace, scenario } = currentBranch(session)
   const transcript = transcriptOf(trace, scenario, view)
-  const shownCursor = step ? cursorDuringAnimation(transcript, cursor, step.endOrdinal, step.progress) : cursor
+  const shownCursor = glide ? cursorDuringAnimation(transcript, cursor, glide.endOrdinal, glide.progress) : cursor
   const { flights } = flightsAtCursor(transcript, components, shownCursor)
   const selectedMessage =
     selection?.kind === 'record' && selection.ordinal < trace.count ? sentRecordOrSelf(trace, selection.ordinal) : null

@@ -1,6 +1,10 @@
 /**
  * Lays out the allocator's DRF order as SVG boxes and labels: a card per framework, with a bar for its share of each
  * resource. `winner` indexes the framework that gets the offer; an entry's `sorterPath` is its roles, then itself.
+ *
+ *     1. spark                 BADGE  33 %     `cardHead`
+ *     CPUs  [used][offered]   3 of 9 = 33 %    `resourceRow`, for each resource
+ *     Remarks on roles and quota               `cardTextLines`
  */
 import type { NamedAmounts, Usage } from '#derive/cluster/agents.ts'
 import { isMeasure } from '#derive/cluster/amounts.ts'
@@ -41,6 +45,7 @@ const BAR_LEFT = 64
 const MIN_SHARE_TEXT_WIDTH = 118
 const MIN_BAR_WIDTH = 20
 const BAR_HEIGHT = 14
+const BAR_TEXT_GAP = 6
 const CARD = { headHeight: 30, headTextY: 16, rowGap: 4, bottomPadding: 6, badgeGap: 8, gap: 6 }
 /** Widths of a card's larger fonts relative to the normal text that `textWidth` measures. */
 const WIDTH_FACTOR = { title: 1.2, share: 1.3 }
@@ -105,8 +110,8 @@ function cardBody(view: OrderView, entry: RankedFramework) {
 }
 
 /**
- * The part of a framework's allocation (`held`) that no task uses. `granted` is what the current allocation run has
- * just given it, which the master's `usage` does not list as an offer yet.
+ * The hatched part of a bar: what the allocator counts for a framework (`held`), but no task uses. That is at least the
+ * master's open offers, plus what this allocation run has just `granted`, which the master does not know yet.
  */
 function offeredAmount({ usage }: OrderView, { framework }: RankedFramework, amount: HeldResource): number {
   const { resource, held, granted } = amount
@@ -115,7 +120,7 @@ function offeredAmount({ usage }: OrderView, { framework }: RankedFramework, amo
   const amountIn = (parts: NamedAmounts): number => parts.find(([name]) => name === framework)?.[1][resource] ?? 0
   const onOffer = granted + amountIn(usage.offeredTo)
   // More than `onOffer` while the allocator has not yet recovered the resources of an answered offer.
-  const unused = Math.round((held - amountIn(usage.usedBy)) * 1000) / 1000
+  const unused = Math.round((held - amountIn(usage.usedBy)) * 1000) / 1000 // Rounds off floating-point errors.
   return Math.min(held, Math.max(onOffer, unused))
 }
 
@@ -135,7 +140,7 @@ function shownAmounts({ entries }: DrfOrder, { amounts }: RankedFramework): read
 function barEnd({ order, words, width }: OrderView): number {
   const amounts = shownEntries(order).flatMap((entry) => shownAmounts(order, entry))
   const widest = Math.max(MIN_SHARE_TEXT_WIDTH, ...amounts.map((amount) => textWidth(shareText(words, amount))))
-  return Math.max(BAR_LEFT + MIN_BAR_WIDTH, width - CARD_PADDING - widest - 6)
+  return Math.max(BAR_LEFT + MIN_BAR_WIDTH, width - CARD_PADDING - widest - BAR_TEXT_GAP)
 }
 
 const firstShown = ({ winner }: DrfOrder): number => Math.max(0, winner - MAX_AHEAD)

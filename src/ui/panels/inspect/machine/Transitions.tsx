@@ -19,26 +19,31 @@ import styles from './machine.module.css'
 /** A way out of a state: the events, and the name of the state or group that they lead to. */
 type Exit = { readonly events: string; readonly target: string }
 
-/** The ways out of a state, one for each target. `mergesGroups`: all states of another group count as one target. */
-function exitsOf(words: Words, chart: Chart, state: string, drawing: Drawing, { mergesGroups = false } = {}): Exit[] {
-  const sourceBox = boxWithState(drawing, state)
-  const targetOf = ({ to }: Move): string => {
-    const box = boxWithState(drawing, to)
-    return mergesGroups && box && box !== sourceBox ? boxName(words, box) : stateText(words, to)
-  }
-  // Lists every event and guard (“TASK_LOST, if it is away too long”), unless the arrow's short label serves better.
-  const exitLabel = (moves: readonly Move[]): string => {
-    const first = moves[0] as Move
-    const isFirst = ({ transition }: Move): boolean => transition === first.transition
-    const arrow = drawing.arrows.find((candidate) => candidate.moves.some(isFirst))
-    if (!arrow) return movesText(words, moves)
-    const leadsToSeveralStates = moves.some(({ to }) => to !== first.to)
-    // The hand-written name of an arrow into a group describes that whole group, not one of its states.
-    const targetIsWholeBox = mergesGroups || boxWithState(drawing, first.to)?.kind === 'state'
-    const hasFittingName = arrow.name !== null && targetIsWholeBox
-    return leadsToSeveralStates || hasFittingName ? arrowText(words, chart, arrow) : movesText(words, moves)
-  }
-  return groups(movesFrom(chart, state), targetOf).map(([target, moves]) => ({ events: exitLabel(moves), target }))
+/** Labels moves by their events and guards (“TASK_LOST, if it is away too long”), or by their arrow if that fits. */
+function exitLabel(
+  words: Words,
+  { chart, drawing }: MachineProps,
+  moves: readonly Move[],
+  by: 'state' | 'box',
+): string {
+  const first = moves[0] as Move
+  const arrow = drawing.arrows.find((drawn) => drawn.moves.some((move) => move.transition === first.transition))
+  if (!arrow) return movesText(words, moves)
+  const leadsToSeveralStates = moves.some(({ to }) => to !== first.to)
+  // The hand-written name of an arrow into a group describes that whole group, not one of its states.
+  const targetIsWholeBox = by === 'box' || boxWithState(drawing, first.to)?.kind === 'state'
+  const hasFittingName = arrow.name !== null && targetIsWholeBox
+  return leadsToSeveralStates || hasFittingName ? arrowText(words, chart, arrow) : movesText(words, moves)
+}
+
+/** The ways out of a state: one for each target state or, by `box`, a single one for all states of another box. */
+function exitsOf(words: Words, machine: MachineProps, state: string, by: 'state' | 'box'): Exit[] {
+  const sourceBox = boxWithState(machine.drawing, state)
+  const movesByTarget = groups(movesFrom(machine.chart, state), ({ to }) => {
+    const box = boxWithState(machine.drawing, to)
+    return by === 'box' && box && box !== sourceBox ? boxName(words, box) : stateText(words, to)
+  })
+  return movesByTarget.map(([target, moves]) => ({ events: exitLabel(words, machine, moves, by), target }))
 }
 
 function Exits({ exits }: { readonly exits: readonly Exit[] }): ReactNode {
@@ -73,36 +78,36 @@ interface MachineProps {
   readonly last: MachineStep | undefined
 }
 
-export function LastAndNext({ chart, drawing, last }: MachineProps): ReactNode {
+export function LastAndNext(machine: MachineProps): ReactNode {
   const words = useWords(MACHINE_TEXTS)
-  if (!last) return <p className={styles.below}>{words.t('machine.gone')}</p>
+  if (!machine.last) return <p className={styles.below}>{words.t('machine.gone')}</p>
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- the keyboard must be able to scroll it
     <dl className={styles.below} tabIndex={0}>
       <dt>{words.t('machine.lastTitle')}</dt>
       <dd>
-        <b>{stepText(words, last)}</b>
+        <b>{stepText(words, machine.last)}</b>
       </dd>
       <dt>{words.t('machine.next')}</dt>
       <dd>
-        <Exits exits={exitsOf(words, chart, last.state, drawing, { mergesGroups: true })} />
+        <Exits exits={exitsOf(words, machine, machine.last.state, 'box')} />
       </dd>
     </dl>
   )
 }
 
-export function AllStates({ chart, drawing, last }: MachineProps): ReactNode {
+export function AllStates(machine: MachineProps): ReactNode {
   const words = useWords(MACHINE_TEXTS)
   return (
     <Table className={styles.table} columns={[words.t('machine.state'), words.t('machine.leadsTo')]}>
-      {allLeafStates(chart).map((state) => (
-        <tr key={state} aria-current={state === last?.state || undefined}>
+      {allLeafStates(machine.chart).map((state) => (
+        <tr key={state} aria-current={state === machine.last?.state || undefined}>
           <th scope="row">
             {stateText(words, state)}
             <code>{state}</code>
           </th>
           <td>
-            <Exits exits={exitsOf(words, chart, state, drawing)} />
+            <Exits exits={exitsOf(words, machine, state, 'state')} />
           </td>
         </tr>
       ))}

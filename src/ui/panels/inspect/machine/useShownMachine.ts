@@ -1,4 +1,10 @@
-/** Picks the state machine that the chart shows: the user's choice, else the selection, else the newest instance. */
+/**
+ * Picks the state machine that the chart shows. The first of these that exists decides:
+ * 1. a transition that the user clicked (`pinned`, its index in the trace), shown at its own moment;
+ * 2. the user's choice of a machine, or of `FOLLOW`;
+ * 3. the component selected in the diagram, or the app, task or agent that the user highlighted in any view;
+ * 4. the machine with which the chart opened.
+ */
 import { combineCallbacks } from '#base/collections.ts'
 import {
   mainStateChange,
@@ -7,7 +13,7 @@ import {
   resolveLaneToMachine,
   newestTaskMachine,
 } from '#derive/charts/changedMachine.ts'
-import { type StateAt, stateIndex } from '#derive/trace/stateIndex.ts'
+import { stateIndex } from '#derive/trace/stateIndex.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { sentRecordOrSelf } from '#store/playback/causeAndEffect.ts'
 import type { Highlight } from '#store/session/highlight.ts'
@@ -40,20 +46,16 @@ export function useShownMachine(): ShownMachine {
   // The cursor stops at the arrival of a message; the chart shows what that arrival does.
   const ordinal = endOfEvent(trace, Math.min(moment.ordinal, trace.count - 1))
   const openedWith = useInitialMachine(trace, ordinal)
-  // `pinned` is the trace index of a transition that the user clicked; the chart shows that moment, not the cursor's.
   if (choice !== null && pinned !== null && pinned < trace.count) {
     const isPast = pinned !== stateIndex(trace).at(choice, ordinal)?.ordinal
     return { machineId: choice, ordinal: pinned, isPast }
   }
   if (choice === FOLLOW) return followedMachine(trace, selection, ordinal) ?? { machineId: openedWith, ordinal }
-  const id =
-    choice ?? (selection?.kind === 'component' ? selection.id : highlightedMachineId(trace, highlight, ordinal))
+  const selectedId = selection?.kind === 'component' ? selection.id : null
+  const id = choice ?? selectedId ?? highlightedMachineId(trace, highlight, ordinal) ?? openedWith
+  // `id` may name a lane (column) of the diagram, which is not always a machine itself.
   const agents = new Set([...scenario.agents.map((agent) => agent.id), ...addedAgents(scenario, moment.at)])
-  return { machineId: resolveLaneToMachine(trace, id ?? openedWith, ordinal, agents), ordinal }
-}
-
-function machineOfChange(change: StateAt | null): ShownMachine | null {
-  return change && { machineId: change.of, ordinal: change.ordinal }
+  return { machineId: resolveLaneToMachine(trace, id, ordinal, agents), ordinal }
 }
 
 /** The machine that a record changed; for a message without such an effect so far, its receiver. */
@@ -64,7 +66,7 @@ function machineOfRecord(trace: TraceStore, selected: number, cursor: number): S
   if (type === 'state' || type === 'timer') return { machineId: trace.fromAt(record), ordinal: cursor }
   const arrival = type === 'sent' ? (trace.fate[record] as number) : record
   const change = arrival >= 0 && arrival <= cursor ? mainStateChange(trace, arrival) : null
-  if (change) return machineOfChange(change)
+  if (change) return { machineId: change.of, ordinal: change.ordinal }
   return type === 'sent' ? { machineId: trace.toAt(record), ordinal: cursor } : null
 }
 
@@ -72,7 +74,9 @@ function machineOfRecord(trace: TraceStore, selected: number, cursor: number): S
 function followedMachine(trace: TraceStore, selection: Session['selection'], cursor: number): ShownMachine | null {
   const isRecord = selection?.kind === 'record' && selection.ordinal < trace.count
   const selected = isRecord ? machineOfRecord(trace, selection.ordinal, cursor) : null
-  return selected ?? machineOfChange(latestChange(trace, cursor))
+  if (selected) return selected
+  const change = latestChange(trace, cursor)
+  return change && { machineId: change.of, ordinal: change.ordinal }
 }
 
 /** Ids look like `agent-1`, `master/task:ID`, or `marathon/instance:shop_web.ID` for an instance of `/shop/web`. */

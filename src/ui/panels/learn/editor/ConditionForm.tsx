@@ -18,21 +18,24 @@ interface ConditionFormProps {
   readonly onRemove: (() => void) | null
 }
 
+type NumberKey = 'count' | 'byMs' | 'fromMs'
+const COUNT = { toShown: (count: number) => count, toStored: Math.floor }
+const SECONDS = { toShown: (ms: number) => ms / 1000, toStored: (seconds: number) => Math.round(seconds * 1000) }
+
 export function ConditionForm({ condition, n, names, onChange, onRemove }: ConditionFormProps): ReactNode {
   const { t } = useEditorWords()
-  // `about` and `time` are keys of the condition, such as 'app' and 'byMs'.
-  const { about, isOptional, hasCount, time } = CONDITION_FIELDS[condition.kind]
-  const values = condition as Partial<Record<keyof RunNames, string> & Record<'count' | typeof time, number>>
+  // Each kind has its own keys. In `{ app: '/web', count: 3, byMs: 60000 }`, the name's is `app` and the time's `byMs`.
+  const { about: nameKey, isOptional, hasCount, time: timeKey } = CONDITION_FIELDS[condition.kind]
+  const values = condition as Partial<Record<keyof RunNames, string> & Record<NumberKey, number>>
   // The second argument names the field, so that typing in it is a single undo step.
   const set = (key: string, value: string | number | undefined): void =>
     onChange(withChangedKeys(condition, { [key]: value }), `condition${n} ${key}`)
-  /** The field shows the value in `unit`s; `round` makes the stored value a whole number. */
-  const numberProps = (key: 'count' | typeof time, unit: number, round: (value: number) => number) => ({
+  const numberProps = (key: NumberKey, { toShown, toStored }: typeof COUNT) => ({
     type: 'number',
     min: 0,
     step: 'any',
-    value: values[key] === undefined ? '' : String(values[key] / unit),
-    onChange: (text: string) => set(key, text === '' ? undefined : round(Math.max(0, Number(text)) * unit)),
+    value: values[key] === undefined ? '' : String(toShown(values[key])),
+    onChange: (text: string) => set(key, text === '' ? undefined : toStored(Math.max(0, Number(text)))),
   })
   const countLabel = t(condition.kind === 'declines' ? 'field.declines' : 'field.count')
   return (
@@ -48,22 +51,18 @@ export function ConditionForm({ condition, n, names, onChange, onRemove }: Condi
       />
       {onRemove ? <IconButton icon="trash" label={t('condition.remove', { n })} onClick={onRemove} /> : null}
       <div className={styles.values}>
-        {about ? (
+        {nameKey ? (
           <TextField
-            label={t(`field.${about}`)}
-            suggestions={names[about]}
+            label={t(`field.${nameKey}`)}
+            suggestions={names[nameKey]}
             maxLength={200}
             placeholder={isOptional ? t('field.anyApp') : undefined}
-            value={values[about] ?? ''}
-            onChange={(name) => set(about, isOptional && name === '' ? undefined : name.trim())}
+            value={values[nameKey] ?? ''}
+            onChange={(name) => set(nameKey, isOptional && name === '' ? undefined : name.trim())}
           />
         ) : null}
-        {hasCount ? <TextField label={countLabel} {...numberProps('count', 1, Math.floor)} /> : null}
-        <TextField
-          label={t(`field.${time}`)}
-          placeholder={t('field.optional')}
-          {...numberProps(time, 1000, Math.round)}
-        />
+        {hasCount ? <TextField label={countLabel} {...numberProps('count', COUNT)} /> : null}
+        <TextField label={t(`field.${timeKey}`)} placeholder={t('field.optional')} {...numberProps(timeKey, SECONDS)} />
       </div>
     </li>
   )

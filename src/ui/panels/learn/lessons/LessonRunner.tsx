@@ -47,13 +47,26 @@ const Terms = memo(function Terms({ lesson, part }: { readonly lesson: Lesson; r
 /** A flag that is cleared when the run is edited (which changes its `epoch`) or the part changes. */
 function useFlagForPart(): readonly [isSet: boolean, set: () => void] {
   const { store, panels } = useApp()
-  const [flaggedKey, setFlaggedKey] = useState('')
+  const [setAt, remember] = useState<{ epoch: number; part: number }>()
   const set = useCallback(
-    () => setFlaggedKey(`${currentBranch(store.getState()).epoch} ${panels.getState().part}`),
+    () => remember({ epoch: currentBranch(store.getState()).epoch, part: panels.getState().part }),
     [store, panels],
   )
-  const currentKey = `${useBranch(({ epoch }) => epoch)} ${useOpenPanels(({ part }) => part)}`
-  return [flaggedKey === currentKey, set]
+  const epoch = useBranch((branch) => branch.epoch)
+  const part = useOpenPanels((open) => open.part)
+  return [setAt?.epoch === epoch && setAt.part === part, set]
+}
+
+/** Makes playback follow the lesson, and returns which of the learner's attempts to go on have failed in this part. */
+function useLessonPlayback(lesson: Lesson) {
+  const app = useApp()
+  // Set when Next finds no further part in this run; each such press raises `failedNextCount`.
+  const [isNextPartMissing, onNextFailed] = useFlagForPart()
+  useEffect(() => failedNextCount.subscribe(onNextFailed), [onNextFailed])
+  // Set when the learner presses Play while the part's task is still open.
+  const [isPlayBlocked, onPlayBlocked] = useFlagForPart()
+  useEffect(() => syncLessonWithPlayback(app, lesson, onPlayBlocked), [app, lesson, onPlayBlocked])
+  return { isNextPartMissing, isPlayBlocked }
 }
 
 export function LessonRunner({ lesson }: { readonly lesson: Lesson }): ReactNode {
@@ -65,16 +78,11 @@ export function LessonRunner({ lesson }: { readonly lesson: Lesson }): ReactNode
   const { title, text, task, question, goal } = part
   const partText = usePartTexts(lesson, partIndex)
   const subjects = useSubjects(lesson, progress)
-  usePanelsOf(part, subjects)
-  // Set when Next finds no further part in this run; each such press raises `failedNextCount`.
-  const [isNextPartMissing, onNextFailed] = useFlagForPart()
-  useEffect(() => failedNextCount.subscribe(onNextFailed), [onNextFailed])
-  // Set when the learner presses Play while the part's task is still open.
-  const [isPlayBlocked, onPlayBlocked] = useFlagForPart()
-  useEffect(() => syncLessonWithPlayback(app, lesson, onPlayBlocked), [app, lesson, onPlayBlocked])
+  usePanelsOf(part, subjects) // Opens the panels that show the subjects.
+  const { isNextPartMissing, isPlayBlocked } = useLessonPlayback(lesson)
   useEffect(() => {
-    const entry = LESSONS.find(({ id }) => id === lesson.id)
-    if (entry) saveReachedPart(learnerProgressStore(app), entry.id, partIndex, lesson.parts.length)
+    const builtIn = LESSONS.find(({ id }) => id === lesson.id)
+    if (builtIn) saveReachedPart(learnerProgressStore(app), builtIn.id, partIndex, lesson.parts.length)
   }, [app, lesson, partIndex])
   // Once an answer has moved the run on, the part's text no longer describes the picture.
   const isAnswered = usePlayedAnswer() !== null
