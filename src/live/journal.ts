@@ -66,9 +66,7 @@ export class Journal {
       open: (sink) => {
         sink.write(`event: session\ndata: ${JSON.stringify(state())}\n\n`)
         this.sinks.add(sink)
-        return () => {
-          this.sinks.delete(sink)
-        }
+        return () => void this.sinks.delete(sink)
       },
     }
   }

@@ -13,14 +13,8 @@ import { serveFiles } from '../serve/files.ts'
 import { type ServedSession, sessionInFile, sessionInMemory } from '../serve/servedSession.ts'
 import { listen, type Listening, type ListenOptions } from '../serve/listen.ts'
 import { LiveServer } from '../serve/live.ts'
-import type { InitialScenario } from '../serve/initialScenario.ts'
 import { requestUrl } from '../serve/target.ts'
 import { print, type CliContext } from '../io.ts'
-
-/** Element that tells the page that the server also has a live cluster, and whether to show it at once. */
-function liveMetaTag({ isLiveShown }: InitialScenario): string {
-  return `<meta name="mesoscope-live" content="${isLiveShown ? 'shown' : 'live'}" />`
-}
 
 export const DEFAULT_PORT = 4173
 
@@ -47,7 +41,8 @@ async function startServer(page: string, settings: Options, served: ServedSessio
   const { cluster, initial, save } = served
   const { host, jsonp = null } = settings
   const live = new LiveServer(cluster, { names: hostNames(host, hostname()), host, jsonp, save, warn: console.error })
-  const files = serveFiles(page, liveMetaTag(initial))
+  // The tag tells the page that the server also has a live cluster, and whether to show it at once.
+  const files = serveFiles(page, `<meta name="mesoscope-live" content="${initial.isLiveShown ? 'shown' : 'live'}" />`)
   const listening = await listen((request, response) => {
     const answer = isClusterPath(requestUrl(request).pathname) ? live.answer : files
     answer(request, response).catch((error: unknown) => {

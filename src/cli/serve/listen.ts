@@ -21,11 +21,6 @@ export interface ListenOptions {
 /** Number of further ports that are tried. */
 const MORE_PORTS = 20
 
-/** Addresses of a host. `localhost` has two, and clients differ in which one they try. */
-function addressesOf(host: string): readonly string[] {
-  return host === 'localhost' ? ['127.0.0.1', '::1'] : [host]
-}
-
 function codeOf(error: unknown): string {
   return (error as NodeJS.ErrnoException).code ?? ''
 }
@@ -43,7 +38,8 @@ function portOf([server]: readonly Server[]): number | null {
 /** Listens on all addresses of a host; a machine without IPv6 has one less. */
 async function listenAll(answer: RequestListener, host: string, port: number): Promise<readonly Server[]> {
   const servers: Server[] = []
-  for (const address of addressesOf(host)) {
+  // `localhost` has two addresses, and clients differ in which one they try.
+  for (const address of host === 'localhost' ? ['127.0.0.1', '::1'] : [host]) {
     try {
       const server = createServer(answer).listen(portOf(servers) ?? port, address)
       await once(server, 'listening')

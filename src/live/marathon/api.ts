@@ -16,7 +16,7 @@ import { READS } from './reads.ts'
 
 export function marathonApi(session: Session, streams: EventStreams, httpRequest: HttpRequest): Response {
   const { method, path } = httpRequest
-  const framework = marathonOf(session)
+  const framework = session.startScenario.frameworks.find(({ kind }) => kind === 'marathon')?.id ?? null
   if (framework !== null && isDown(session, framework)) return refuseWithoutLeader(session, framework, httpRequest)
   // A running Marathon answers these two even if it does not lead. `view` is null without a leader.
   if (path === '/ping') return ping(httpRequest)
@@ -34,11 +34,6 @@ export function marathonApi(session: Session, streams: EventStreams, httpRequest
     if (match !== undefined) return read(view, { ...httpRequest, name, id: canonicalPath(name), rest })
   }
   return noRoute(httpRequest)
-}
-
-/** Id of the Marathon framework, or null if this cluster has none. */
-function marathonOf(session: Session): string | null {
-  return session.startScenario.frameworks.find(({ kind }) => kind === 'marathon')?.id ?? null
 }
 
 /** Whether no instance of Marathon runs, so that a real port would refuse the connection. */

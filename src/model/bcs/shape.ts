@@ -3,7 +3,7 @@
  * the commands, the package and the process behave in the simulation. Source: docs/reference/bcs.md#process-documents.
  * The numbers are limits: `text(kind, maxLength)`, `list(item, maxItems)`, `integer(min, max)`.
  */
-import { type CodedError, coded } from '../errors/coded.ts'
+import { coded } from '../errors/coded.ts'
 import {
   type ParsedKeys,
   boolean,
@@ -26,16 +26,11 @@ import {
 
 const shortText = () => text('text', 500)
 
-function badName(name: string): CodedError | null {
-  return /^[A-Za-z][A-Za-z0-9-]*$/.test(name) ? null : coded('badName')
-}
-const nameText = () => text('name', 100, badName)
+const nameText = () => text('name', 100, (name) => (/^[A-Za-z][A-Za-z0-9-]*$/.test(name) ? null : coded('badName')))
 
-/** Error in an amount that is written as text, such as `"0.5"`, or null. */
-function badAmount(value: string): CodedError | null {
-  return /^\d+(\.\d+)?$/.test(value) ? null : coded('badAmountText')
-}
-const amount = () => textOr(text('amount', 20, badAmount), number(0, 1e6))
+/** An amount may also be written as text, such as `"0.5"`. */
+const amountText = () => text('amount', 20, (value) => (/^\d+(\.\d+)?$/.test(value) ? null : coded('badAmountText')))
+const amount = () => textOr(amountText(), number(0, 1e6))
 
 const PORT = object({
   name: required(nameText()),
@@ -71,7 +66,7 @@ const CHECK = object({
   tcp: optional(object({ port: withDefault(integer(0, 65_535), 0), portName: withDefault(shortText(), '') })),
 })
 
-const DATA_ITEM_KEYS = {
+const DATA_ITEM = object({
   type: required(choice('env', 'file')),
   dataKey: required(shortText()),
   dataKeyAlias: optional(shortText()),
@@ -79,7 +74,8 @@ const DATA_ITEM_KEYS = {
   subPath: optional(shortText()),
   readOnly: withDefault(boolean(), false),
   user: withDefault(shortText(), 'root'),
-}
+})
+const DATA_ITEMS = withDefault(list(DATA_ITEM, 100), [])
 
 /** Simulated behaviour; durations in ms. */
 const SIMULATE = object({
@@ -133,14 +129,8 @@ const PROCESS_KEYS = {
     {},
   ),
   env: withDefault(list(object({ name: required(shortText()), value: withDefault(text('text', 1000), '') }), 1000), []),
-  secrets: withDefault(
-    list(object({ secretName: required(shortText()), items: withDefault(list(object(DATA_ITEM_KEYS), 100), []) }), 100),
-    [],
-  ),
-  configmaps: withDefault(
-    list(object({ name: required(shortText()), items: withDefault(list(object(DATA_ITEM_KEYS), 100), []) }), 100),
-    [],
-  ),
+  secrets: withDefault(list(object({ secretName: required(shortText()), items: DATA_ITEMS }), 100), []),
+  configmaps: withDefault(list(object({ name: required(shortText()), items: DATA_ITEMS }), 100), []),
   simulate: withDefault(SIMULATE, {}),
 }
 

@@ -19,9 +19,7 @@ const LABEL = /^[a-z0-9-]+$/
  * exponential time.
  */
 export function isPathText(text: string): boolean {
-  return text
-    .split('/')
-    .every((part) => part === '' || part === '..' || (WORD_CHARS.test(part) && WORD_ENDS.test(part)))
+  return segments(text).every((part) => part === '..' || (WORD_CHARS.test(part) && WORD_ENDS.test(part)))
 }
 
 /** Whether a text is a valid port or network name: lower-case letters, digits, inner dashes. */
@@ -115,14 +113,10 @@ export function parseTaskId(id: string): TaskName | null {
     const [, path = '', uuid = ''] = old
     return { app: appOfSafePath(path), instance: `${path}.marathon-${uuid}`, incarnation: 1 }
   }
-  const match = /^([^.]+(?:\.[^.]+)*)\.(?:instance|marathon)-([0-9a-f-]{36})\._app(?:\.(\d+))?$/.exec(id)
+  const match = /^([^.]+(?:\.[^.]+)*)\.(?:instance|marathon)-[0-9a-f-]{36}\._app(?:\.(\d+))?$/.exec(id)
   if (!match) return null
-  const [, path = '', , incarnation] = match
-  return {
-    app: appOfSafePath(path),
-    instance: id.slice(0, id.indexOf('._app')),
-    incarnation: Number(incarnation ?? 1),
-  }
+  const [, path = '', incarnation = 1] = match
+  return { app: appOfSafePath(path), instance: id.slice(0, id.indexOf('._app')), incarnation: Number(incarnation) }
 }
 
 const POD_TASK = /\.instance-[0-9a-f-]{36}\.[a-z0-9-]+(?:\.\d+)?$/

@@ -22,12 +22,11 @@ export function isObject(value: Json | undefined): value is JsonObject {
 
 export function parseJson(text: string): Result<Json, JsonParseError> {
   const tooDeepAt = firstTooDeep(text)
-  if (tooDeepAt !== null) return err(errorAt(text, tooDeepAt, `nested deeper than ${MAX_DEPTH} levels`))
+  if (tooDeepAt !== null) return failure(text, { offset: tooDeepAt, what: `nested deeper than ${MAX_DEPTH} levels` })
   try {
     return ok(JSON.parse(text) as Json)
   } catch {
-    const { offset, what } = locateError(text)
-    return err(errorAt(text, offset, what))
+    return failure(text, locateError(text))
   }
 }
 
@@ -36,9 +35,9 @@ export function describeJsonError(fault: JsonParseError): string {
   return `${fault.what} (line ${fault.line}, column ${fault.column})`
 }
 
-function errorAt(text: string, offset: number, what: string): JsonParseError {
+function failure(text: string, { offset, what }: ErrorAtOffset): Result<never, JsonParseError> {
   const before = text.slice(0, offset)
-  return { offset, line: before.split('\n').length, column: offset - before.lastIndexOf('\n'), what }
+  return err({ offset, line: before.split('\n').length, column: offset - before.lastIndexOf('\n'), what })
 }
 
 function firstTooDeep(text: string): number | null {

@@ -134,15 +134,10 @@ export function assignServicePorts(app: App, old: App | null, cluster: ClusterVi
 }
 
 function withServicePorts(app: App, ports: readonly number[]): App {
-  if (isHostMode(app.networks)) {
-    return { ...app, portDefinitions: app.portDefinitions.map((each, i) => ({ ...each, port: ports[i] ?? each.port })) }
-  }
-  const container = app.container && {
-    ...app.container,
-    portMappings: (app.container.portMappings ?? []).map((each, i) => ({
-      ...each,
-      servicePort: ports[i] ?? each.servicePort,
-    })),
-  }
-  return { ...app, container }
+  const { networks, portDefinitions, container } = app
+  const portAt = (index: number) => ports[index] as number // -- there is one for each declared port
+  if (isHostMode(networks))
+    return { ...app, portDefinitions: portDefinitions.map((definition, i) => ({ ...definition, port: portAt(i) })) }
+  const portMappings = (container?.portMappings ?? []).map((mapping, i) => ({ ...mapping, servicePort: portAt(i) }))
+  return { ...app, container: container && { ...container, portMappings } }
 }

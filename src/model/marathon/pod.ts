@@ -115,13 +115,6 @@ function total({ executorResources, containers }: Pod, name: keyof PodResources)
   return parts.reduce((sum, part) => sum + Math.round(part[name] * 1000), 0) / 1000
 }
 
-/** The executor holds a pod's persistent volumes, under their names. */
-function persistentVolumes({ volumes }: Pod): readonly Volume[] {
-  return volumes.flatMap(({ name, persistent }) =>
-    persistent === null ? [] : [{ kind: 'persistent', containerPath: name, persistent, mode: 'RW' }],
-  )
-}
-
 /** Endpoints as port mappings, the only form of an app's ports that can mix fixed, dynamic and no host ports. */
 function containerAndPortsOf(pod: Pod): Pick<App, 'container' | 'networks' | 'portDefinitions'> {
   const portMappings = pod.containers
@@ -135,7 +128,10 @@ function containerAndPortsOf(pod: Pod): Pick<App, 'container' | 'networks' | 'po
       labels: {},
       networkNames: [],
     }))
-  const volumes = persistentVolumes(pod)
+  // The executor holds a pod's persistent volumes, under their names.
+  const volumes = pod.volumes.flatMap(({ name, persistent }): Volume[] =>
+    persistent === null ? [] : [{ kind: 'persistent', containerPath: name, persistent, mode: 'RW' }],
+  )
   // An app has only one image, so the duration and failure of a pull are simulated with the pod's first image.
   const image = pod.containers.find((member) => member.image)?.image
   const docker = image

@@ -60,7 +60,7 @@ export function normalisedApp(app: App, info?: VersionInfo): JsonObject {
     tty: app.tty,
     upgradeStrategy: app.upgradeStrategy,
     user: app.user,
-    ...writeVersion(info),
+    ...(info && writeVersion(info)),
     killSelection: app.killSelection,
     unreachableStrategy: app.unreachableStrategy,
   } satisfies Record<Exclude<keyof App, 'pod'>, unknown>)
@@ -72,9 +72,7 @@ export function createdApp(app: App, version: SimTime, deployment: string): Json
   return { ...normalisedApp(app, { version }), ...counts, deployments: [{ id: deployment }] }
 }
 
-function writeVersion(info: VersionInfo | undefined): Fields {
-  if (info === undefined) return {}
-  const { version, lastScalingAt, lastConfigChangeAt } = info
+function writeVersion({ version, lastScalingAt, lastConfigChangeAt }: VersionInfo): Fields {
   const hasBothTimes = lastScalingAt !== undefined && lastConfigChangeAt !== undefined
   return {
     version: formatIso(version),

@@ -1,5 +1,4 @@
 /** JSON Schema (draft 2020-12) of a scenario, generated from the parser's tables. */
-import { assertNever } from '#base/assert.ts'
 import { noun } from '../errors/coded.ts'
 import { errorText } from '../errors/text.ts'
 import type { ActionName } from '../actions/actions.ts'
@@ -85,8 +84,6 @@ function schemaOf(defs: Definitions, spec: Spec, path: string, { isInlined = fal
       return { type: 'object', required: spec.required }
     case 'textOr':
       return { anyOf: [schemaOf(defs, spec.text, path), schemaOf(defs, spec.other, path)] }
-    default:
-      return assertNever(spec)
   }
 }
 

@@ -18,7 +18,7 @@ export function checkWithinEntries(document: Fields, issues: Issues): void {
   if (countRepeatNumbers(asList(document['actions'])) > MAX_REPEAT_NUMBERS)
     report(issues, '/actions', coded('tooManyRepeats', { max: MAX_REPEAT_NUMBERS }))
   for (const [role, rules] of Object.entries(objectAt(document, 'roles'))) {
-    const quota = isPlainObject(rules) ? rules['quota'] : undefined
+    const quota = fieldOf(rules, 'quota')
     if (!isPlainObject(quota)) continue
     const { guarantees = '', limits = '' } = quota
     checkQuota(role, guarantees, limits, `${childPath('/roles', role)}/quota`, issues)

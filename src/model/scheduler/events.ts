@@ -23,12 +23,14 @@ export function attributeJson(name: string, text: string): object {
     : { name, type: 'TEXT', text: { value: text } }
 }
 
+function offerIdsJson({ id, frameworkId, agentId }: Evolved<Offer> | Evolved<InverseOffer>): object {
+  return { id: wrapId(id), framework_id: wrapId(frameworkId), agent_id: wrapId(agentId) }
+}
+
 function offerJson(offer: Evolved<Offer>): object {
   const { hostname, domain, allocationInfo, unavailability } = offer
   return {
-    id: wrapId(offer.id),
-    framework_id: wrapId(offer.frameworkId),
-    agent_id: wrapId(offer.agentId),
+    ...offerIdsJson(offer),
     hostname,
     url: { scheme: 'http', address: { hostname, ip: IP, port: AGENT_PORT }, path: '/slave(1)', query: [] },
     ...(domain ? { domain: { fault_domain: { region: { name: domain.region }, zone: { name: domain.zone } } } } : {}),
@@ -45,14 +47,8 @@ export function unavailabilityJson({ start, duration }: Unavailability): object 
   return { start: { nanoseconds: start }, ...end }
 }
 
-function inverseOfferJson({ id, frameworkId, agentId, unavailability }: Evolved<InverseOffer>): object {
-  return {
-    id: wrapId(id),
-    framework_id: wrapId(frameworkId),
-    agent_id: wrapId(agentId),
-    unavailability: unavailabilityJson(unavailability),
-    resources: [],
-  }
+function inverseOfferJson(offer: Evolved<InverseOffer>): object {
+  return { ...offerIdsJson(offer), unavailability: unavailabilityJson(offer.unavailability), resources: [] }
 }
 
 function statusJson(status: Evolved<TaskStatus>): object {

@@ -41,14 +41,6 @@ function reportRefusal(api: LibraryApi, { type, body }: Refusal, call: string): 
   toScheduler(api, 'ERROR', { message })
 }
 
-/**
- * Reports a refused call. The master refuses calls of a removed framework; the scheduler learns of its removal only
- * this way.
- */
-function callRefused(api: LibraryApi, event: Refusal): void {
-  reportRefusal(api, event, api.data.unansweredCalls.shift() ?? '')
-}
-
 export const LIBRARY_EFFECTS = {
   findLeader,
   awaitConnection: (api) => api.startTimer('connectDelay', nextInt(api.rng, 0, CONNECT_DELAY_MS)),
@@ -64,7 +56,10 @@ export const LIBRARY_EFFECTS = {
   received: (api, event) => toScheduler(api, event.type, event.body),
   answered: (api) => void api.data.unansweredCalls.shift(),
   refused: on(['400', '401', '403'], (api: LibraryApi, event: Refusal) => reportRefusal(api, event, 'SUBSCRIBE')),
-  callRefused: on(['400', '401', '403'], callRefused),
+  /** The master refuses calls of a removed framework; the scheduler learns of its removal only this way. */
+  callRefused: on(['400', '401', '403'], (api: LibraryApi, event: Refusal) =>
+    reportRefusal(api, event, api.data.unansweredCalls.shift() ?? ''),
+  ),
 } satisfies Effects<LibraryApi>
 
 export const LIBRARY: Definition = defineComponent<LibraryApi>({

@@ -6,7 +6,7 @@ import { type ActionRefusal, refuse, refuseVerbatim } from '#model/errors/refusa
 import type { SentBy } from '#model/messages/channels.ts'
 import { readCall } from '#model/scheduler/calls.ts'
 import type { ActionOf } from '#model/scenario/types.ts'
-import type { ActionApi, ActionTable, Api, Effects, ProcessPlan } from '../../kernel/definition.ts'
+import type { ActionApi, ActionTable, Api, Effects } from '../../kernel/definition.ts'
 import { on, type Received } from '../../kernel/handlers.ts'
 import { defineComponent } from '../define.ts'
 import { MASTER } from '../detector.ts'
@@ -60,11 +60,6 @@ function findOpenConnection(api: ActionApi, framework: string): string | null {
   return instanceIds(framework).map(connectionOf).find(isOpen) ?? null
 }
 
-function connectionProcess(framework: string, instance: string): ProcessPlan {
-  const members = [{ kind: 'external', id: connectionOf(instance), input: { framework } }]
-  return { process: instance, host: instance, members }
-}
-
 function callRefusal(api: ActionApi, { framework, call }: ActionOf<'call'>): ActionRefusal | null {
   const read = readCall(call)
   if (!read.ok) return refuseVerbatim(read.error)
@@ -84,7 +79,8 @@ function performCall(api: ActionApi, { framework, call }: ActionOf<'call'>): voi
   }
   const instance = nextInstance((process) => api.processUp(process), framework)
   if (instance === null) return
-  api.startProcess(connectionProcess(framework, instance))
+  const members = [{ kind: 'external', id: connectionOf(instance), input: { framework } }]
+  api.startProcess({ process: instance, host: instance, members })
   api.sendEvent(connectionOf(instance), { type: 'call', call })
 }
 

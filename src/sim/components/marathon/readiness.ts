@@ -5,7 +5,7 @@
  * #done-in-a-deployment.
  */
 import { isHostMode } from '#model/marathon/migrate.ts'
-import type { App, ReadinessCheck } from '#model/marathon/shape.ts'
+import type { ReadinessCheck } from '#model/marathon/shape.ts'
 import { parseTaskId } from '#model/marathon/ids.ts'
 import type { SimEvent } from '../../kernel/definition.ts'
 import { setupMachine } from '../define.ts'
@@ -108,18 +108,15 @@ function isBeingDeployed(api: MarathonApi, app: string): boolean {
   return [...api.data.deploymentActions.values()].some(({ spec }) => spec?.app.id === app)
 }
 
-/** Declared ports: those of the host or, with container networks, of the container. */
-function declaredPorts({ networks, portDefinitions, container }: App): readonly { readonly name: string | null }[] {
-  return isHostMode(networks) ? portDefinitions : (container?.portMappings ?? [])
-}
-
 /** Sends the next probe, or ends the check if no deployment waits for it. */
 function probe(api: MarathonApi): void {
   const found = ownCheck(api)
   if (!found || !isBeingDeployed(api, found.instance.spec.app.id)) return endMachine(api, api.id, 'remove')
   const { instance, check } = found
   // `hostPorts` has an entry for each declared port: null for a mapping without a host port.
-  const index = declaredPorts(instance.spec.app).findIndex(({ name }) => name === check.portName)
+  const { networks, portDefinitions, container } = instance.spec.app
+  const declaredPorts = isHostMode(networks) ? portDefinitions : (container?.portMappings ?? [])
+  const index = declaredPorts.findIndex(({ name }) => name === check.portName)
   api.send(`task:${ownTaskId(api)}`, 'GET {path}', {
     path: check.path,
     port: instance.task?.hostPorts[Math.max(0, index)] ?? null,

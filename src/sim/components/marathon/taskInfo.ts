@@ -36,10 +36,9 @@ export function taskInfo({ spec, task, resources, mesosUser }: Launch): TaskInfo
 function commandLine({ cmd, args, container }: App): Pick<CommandInfo, 'shell' | 'value' | 'arguments'> {
   if (cmd !== null) return { shell: true, value: cmd }
   const [program] = args
-  const hasNoImage = container?.docker === undefined || container.docker === null
   return {
     shell: false,
-    ...(hasNoImage && program !== undefined ? { value: program } : {}),
+    ...(!container?.docker && program !== undefined ? { value: program } : {}),
     ...(args.length > 0 ? { arguments: args } : {}),
   }
 }

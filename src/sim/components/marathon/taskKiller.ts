@@ -84,18 +84,14 @@ export function deleteTasksOfApp(api: MarathonApi, request: Request): void {
   killAll(api, request, new Map([[app, victims]]))
 }
 
-/** Text of Scala's MatchError for an invalid id. Source: TasksResource.scala, killTasks; Task.scala, parse. */
-function matchErrorText(id: string): string {
-  return `taskId ${id} no valid identifier (of class java.lang.String)`
-}
-
-/** `POST /v2/tasks/delete` */
+/** `POST /v2/tasks/delete`. Source: TasksResource.scala, killTasks; Task.scala, parse. */
 export function deleteTasks(api: MarathonApi, request: Request): void {
   const { ids = [] } = (request.body ?? {}) as { readonly ids?: readonly string[] }
   const instances = new Set<InstanceRecord>() // Several ids may name the same instance.
   for (const id of ids) {
     const name = parseTaskId(id)
-    if (!name) return refuse(api, request, 400, `Invalid task id '${id}'. [${matchErrorText(id)}]`)
+    const scalaMatchError = `taskId ${id} no valid identifier (of class java.lang.String)`
+    if (!name) return refuse(api, request, 400, `Invalid task id '${id}'. [${scalaMatchError}]`)
     const instance = api.data.store.instances.get(name.instance)
     if (instance) instances.add(instance)
   }

@@ -4,7 +4,7 @@ import { ok, type Result } from '#base/result.ts'
 import { formatIso, type SimTime } from '#base/units.ts'
 import type { MarathonError } from '#model/marathon/errors.ts'
 import { changeGroup } from '#model/marathon/group.ts'
-import { isBelow } from '#model/marathon/ids.ts'
+import { isBelow, segments } from '#model/marathon/ids.ts'
 import { appSpecs, type RunSpec } from '../store.ts'
 import { validationContext } from '../cluster.ts'
 import { withNewVersions } from '../groupRequests.ts'
@@ -42,33 +42,24 @@ function treeOf({ data: { store } }: MarathonView): Group {
     }
     return group
   }
-  for (const spec of store.apps.values()) ensurePath(spec.app.id.split('/').slice(1, -1), spec.version).apps.push(spec)
+  for (const spec of store.apps.values()) ensurePath(segments(spec.app.id).slice(0, -1), spec.version).apps.push(spec)
   for (const id of store.groups.keys()) {
-    const names = id.split('/').filter(Boolean)
+    const names = segments(id)
     const hasNoVersion = ensurePath(names, /* version */ 0).version === 0
     if (hasNoVersion) ensurePath(names, store.lastVersion)
   }
   return root
 }
 
-function groupAt(view: MarathonView, id: string): Group | null {
-  let group: Group | undefined = treeOf(view)
-  for (const name of id.split('/').filter(Boolean)) group = group?.groups.get(name)
-  return group ?? null
-}
-
 function groupJson(view: MarathonView, group: Group, members: ReadonlySet<string>, embeds: ReadonlySet<Embed>): object {
+  const apps = group.apps.filter(({ app }) => !app.pod)
+  const pods = group.apps.filter(({ app }) => app.pod)
+  const subgroupJson = (subgroup: Group) => groupJson(view, subgroup, members, embeds)
   return {
     id: group.id,
-    ...(members.has('group.apps')
-      ? { apps: group.apps.filter(({ app }) => !app.pod).map((spec) => appInfo(view, spec, embeds)) }
-      : {}),
-    ...(members.has('group.pods')
-      ? { pods: group.apps.filter(({ app }) => app.pod).map((spec) => podStatus(view, spec)) }
-      : {}),
-    ...(members.has('group.groups')
-      ? { groups: [...group.groups.values()].map((subgroup) => groupJson(view, subgroup, members, embeds)) }
-      : {}),
+    ...(members.has('group.apps') && { apps: apps.map((spec) => appInfo(view, spec, embeds)) }),
+    ...(members.has('group.pods') && { pods: pods.map((spec) => podStatus(view, spec)) }),
+    ...(members.has('group.groups') && { groups: [...group.groups.values()].map(subgroupJson) }),
     dependencies: view.data.store.groups.get(group.id) ?? [], // The store keeps only a group's dependencies.
     version: formatIso(group.version),
   }
@@ -78,7 +69,8 @@ const DEFAULT_EMBEDS = ['group.apps', 'group.pods', 'group.groups']
 
 /** `GET /v2/groups/{id}`, or null if there is no such group. The root always exists. */
 export function groupAnswer(view: MarathonView, id: string, embedValues: readonly string[]): object | null {
-  const group = groupAt(view, id)
+  let group: Group | undefined = treeOf(view)
+  for (const name of segments(id)) group = group?.groups.get(name)
   if (!group) return null
   const embeds = embedsOf(embedValues.filter((word) => word.startsWith('group.apps.')))
   return groupJson(view, group, new Set(embedValues.length === 0 ? DEFAULT_EMBEDS : embedValues), embeds)

@@ -81,11 +81,8 @@ export function withAttributes(document: ScenarioDocument, index: number, text: 
     const [name = '', ...value] = pair.split(':')
     return [name.trim(), value.join(':').trim()] as const
   })
-  return withValue(
-    document,
-    ['agents', index, 'attributes'],
-    entries.length > 0 ? Object.fromEntries(entries) : undefined,
-  )
+  const attributes = entries.length > 0 ? Object.fromEntries(entries) : undefined
+  return withValue(document, ['agents', index, 'attributes'], attributes)
 }
 
 /** Renames a role and keeps its position; returns the document unchanged if the name is taken. */
