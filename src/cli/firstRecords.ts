@@ -13,9 +13,12 @@ import { parseScenarioOrFail } from './scenario.ts'
 /** Covers the first task launch, and the virtual time at which the playground scenario opens. */
 const LIMITS = { records: 250, untilMs: 15_000 }
 
+/**
+ * A chunk must end right at its last record, where the worker will take over. A run that stops at a time goes further,
+ * and may add time-series points. So `countingRun` counts the records up to that time, and `run` stops after that many.
+ */
 function firstRecordsOf(document: ScenarioDocument): string {
   const scenario = parseScenarioOrFail(document)
-  // `countingRun` goes ahead to count the records up to a time; `run` then produces exactly that many.
   const [countingRun, run] = [startRun(scenario), startRun(scenario)]
   // End a separate chunk just before the first action, so that the idle start can be shown alone.
   const idleMs = idleUntilMs(scenario) - 1
@@ -23,8 +26,6 @@ function firstRecordsOf(document: ScenarioDocument): string {
   const parts = chunkEndsMs.flatMap((untilMs) => {
     countingRun.advance({ ...LIMITS, untilMs })
     if (countingRun.records === run.records) return []
-    // Stop by record count, not by time. The worker resumes right after the last record, and a later event that writes
-    // no record could still add time-series points to this chunk.
     run.advance({ records: countingRun.records })
     return { chunk: run.takeChunk(), aheadMs: countingRun.now }
   })

@@ -12,21 +12,19 @@ function textsIn(value: unknown): readonly string[] {
 }
 
 /** The texts, grouped by their heading in the translators' file. A text is listed once, at its first use. */
-async function builtInTexts(): Promise<ReadonlyMap<string, readonly string[]>> {
-  const groups: readonly (readonly [string, unknown])[] = [
-    ['Scenarios', BUILT_IN],
-    ...[...(await loadLessons()), LOST_REPORT].map(
-      (lesson) => [`Lesson ${lesson.id ?? 'after the story'}`, lesson] as const,
-    ),
-    ...INCIDENT_LESSONS.map((lesson) => {
-      const incident = INCIDENTS.find(({ id }) => id === lesson.id)
-      return [`Incident ${lesson.id}`, [lesson, incident?.title, incident?.story]] as const
-    }),
-  ]
-  const listed = new Set<string>()
-  const isNew = (text: string): boolean => !listed.has(text) && Boolean(listed.add(text))
-  return new Map(groups.map(([heading, documents]) => [heading, textsIn(documents).filter(isNew)]))
+export const BUILT_IN_TEXTS = new Map<string, readonly string[]>()
+
+function addGroup(heading: string, documents: unknown): void {
+  const listed = new Set([...BUILT_IN_TEXTS.values()].flat())
+  const newTexts = textsIn(documents).filter((text) => !listed.has(text))
+  BUILT_IN_TEXTS.set(heading, [...new Set(newTexts)])
 }
 
-/** Loaded with the module: the tool's loader closes before a later import. */
-export const BUILT_IN_TEXTS = await builtInTexts()
+// This runs on import: `tools/texts.mjs` closes its module loader afterwards, and `loadLessons` needs that loader.
+addGroup('Scenarios', BUILT_IN)
+for (const lesson of [...(await loadLessons()), LOST_REPORT])
+  addGroup(`Lesson ${lesson.id ?? 'after the story'}`, lesson)
+for (const lesson of INCIDENT_LESSONS) {
+  const incident = INCIDENTS.find(({ id }) => id === lesson.id)
+  addGroup(`Incident ${lesson.id}`, [lesson, incident?.title, incident?.story])
+}

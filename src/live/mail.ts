@@ -2,6 +2,7 @@
  * Lets the HTTP layer subscribe to the messages that a simulated component receives, to forward them to a real client.
  * It reads them from the trace records (`model/trace/chunk.ts` explains the columns).
  */
+import { getOrAdd } from '#base/collections.ts'
 import type { SimTime } from '#base/units.ts'
 import { RECORD } from '#model/trace/records.ts'
 import type { TracePiece } from '#model/trace/piece.ts'
@@ -21,11 +22,8 @@ export class Mailbox {
   private readonly bodies = new Map<number, string>()
 
   listen(component: string, listener: MailListener): () => void {
-    const known = this.listeners.get(component) ?? new Set<MailListener>()
-    this.listeners.set(component, known.add(listener))
-    return () => {
-      known.delete(listener)
-    }
+    const listeners = getOrAdd(this.listeners, component, () => new Set()).add(listener)
+    return () => listeners.delete(listener)
   }
 
   /** Call for each new record: saves a message's body when it is sent, and calls the listeners when it is delivered. */
@@ -42,12 +40,8 @@ export class Mailbox {
     const text = this.bodies.get(sent)
     this.bodies.delete(sent)
     if (type === RECORD.lost || text === undefined) return
-    const mail = {
-      at: piece.at[i] as number,
-      from: piece.fromAt(i),
-      name: piece.nameAt(i),
-      body: text === '' ? null : (JSON.parse(text) as unknown),
-    }
+    const body: unknown = text === '' ? null : JSON.parse(text)
+    const mail = { at: piece.at[i] as number, from: piece.fromAt(i), name: piece.nameAt(i), body }
     for (const listener of listeners) listener(mail)
   }
 }

@@ -1,6 +1,7 @@
 /**
  * Keeps the worker's simulations, one for each variant of the scenario, and decides which advances next. In a request
  * to open a run, `from` names a run that begins alike, and `have` is the number of valid records that the page holds.
+ * A run first replays, simulating those records again without sending them, and then sends new ones up to its goal.
  */
 import type { ClusterDefinition } from '#sim/kernel/definition.ts'
 import { Run, type Checkpoint } from '#sim/kernel/run.ts'
@@ -46,6 +47,7 @@ export class RunManager {
     this.host = host
   }
 
+  /** Starts a run, or replaces it after an edit. `epoch` counts the edits. */
   open(request: Open, parsed = parseScenario(request.text), isCompared = false): void {
     const { run: id, epoch } = request
     if (!parsed.ok) return this.host.post({ type: 'issues', run: id, epoch, issues: parsed.error }, [])
@@ -97,7 +99,7 @@ export class RunManager {
     return atCursor && isUsable(atCursor) && atCursor.records > (last?.records ?? 0) ? atCursor : last
   }
 
-  /** Prepares a checkpoint at a time that the run has passed, after its first checkpoint. */
+  /** Speeds up an edit where playback has paused: a copy of the run simulates up to there and makes a checkpoint. */
   prepareCheckpointAt(id: string, atMs: number): void {
     const managed = this.runs.get(id)
     if (!managed || managed.run.now <= atMs) return
@@ -131,12 +133,12 @@ export class RunManager {
     if (evicted) this.open(evicted, parseScenario(evicted.text), isCompared)
     const managed = this.runs.get(id)
     if (!managed) return
-    const owesReport = managed.reportedAt === null || hasWork(managed)
+    const mayHaveUnsentProgress = managed.reportedAt === null || hasWork(managed)
     managed.goal = { untilMs, records }
     if (!isCompared) this.shownId = id
     else this.comparedId = id
-    // A run that is already beyond its new goal gets no further slice, which would send its progress and last records.
-    if (owesReport && !hasWork(managed)) postChunk(managed, this.host)
+    // `work` skips a run that is already beyond its new goal, so its progress and last records are sent here.
+    if (mayHaveUnsentProgress && !hasWork(managed)) postChunk(managed, this.host)
   }
 
   close(id: string): void {
@@ -153,11 +155,8 @@ export class RunManager {
   }
 
   private nextRunWithWork(): ManagedRun | null {
-    for (const id of [this.shownId, this.comparedId]) {
-      const managed = id === null ? undefined : this.runs.get(id)
-      if (managed && hasWork(managed)) return managed
-    }
-    return null
+    const byPriority = [this.shownId, this.comparedId].flatMap((id) => this.runs.get(id ?? '') ?? [])
+    return byPriority.find(hasWork) ?? null
   }
 
   /** Advances one run by one slice and posts the new records. */

@@ -4,11 +4,15 @@
  * placeholders of each sentence.
  */
 import { getOrAdd } from '#base/collections.ts'
+import type { ParamsOf } from '#model/errors/coded.ts'
 import type { en } from './en/index.ts'
 import { UNIT_TEXTS } from './features/units.ts'
 import { type DocumentLang, documentLang, type Lang, LANGUAGES } from './languages.ts'
+import { filled, filledChinese, joinedChinese, type Params, type Value } from './placeholders.ts'
 
 export { type Lang, LANGS } from './languages.ts'
+export type { PlaceholderNames } from '#model/errors/coded.ts'
+export { filled, filledChinese, type Params, type Value }
 
 /** A sentence, or its plural and, where the language has one, its form for a `count` of 1. */
 export type Sentence = string | { readonly one?: string; readonly other: string }
@@ -18,20 +22,12 @@ export type Key = keyof typeof en
 /** The shared texts of a language. */
 export type Dictionary = Translation<typeof en>
 
-export type PlaceholderNames<S> = S extends `${string}{${infer Name}}${infer Rest}`
-  ? Name | PlaceholderNames<Rest>
-  : never
-type TextOf<S> = S extends { readonly other: infer Other } ? Other | (S extends { one: infer One } ? One : never) : S
-type PlaceholdersOf<K extends Key> = PlaceholderNames<TextOf<(typeof en)[K]>>
-export type Value = string | number
+/** The text of a sentence, or those of its singular and plural. */
+type TextOf<S> = S extends string ? S : S[keyof S]
+/** The arguments that follow the key of the sentence `S`: none, or a value for each placeholder. */
+type ArgumentsOf<S> = ParamsOf<TextOf<S>, Value>
 /** Keys of sentences without placeholders. */
-export type PlainKey = { [K in Key]: [PlaceholdersOf<K>] extends [never] ? K : never }[Key]
-/** Parameters of a sentence; none if it has no placeholders. */
-export type ParamsOf<K extends Key> = [PlaceholdersOf<K>] extends [never]
-  ? readonly []
-  : readonly [params: { readonly [P in PlaceholdersOf<K>]: Value }]
-
-export type Params = Readonly<Record<string, Value>>
+export type PlainKey = { [K in Key]: ArgumentsOf<(typeof en)[K]> extends readonly [] ? K : never }[Key]
 
 export type Texts = Readonly<Record<string, Sentence>>
 /** The English texts `D` in another language: a missing key is a type error. */
@@ -41,12 +37,7 @@ export type FeatureTexts<D extends Texts> = { readonly en: D } & {
   readonly [L in Exclude<Lang, 'en'>]: Translation<D>
 }
 /** Fills in one of the texts `D`. */
-export type Say<D extends Texts> = <K extends keyof D>(
-  key: K,
-  ...params: [PlaceholderNames<TextOf<D[K]>>] extends [never]
-    ? readonly []
-    : readonly [params: { readonly [P in PlaceholderNames<TextOf<D[K]>>]: Value }]
-) => string
+export type Say<D extends Texts> = <K extends keyof D>(key: K, ...params: ArgumentsOf<D[K]>) => string
 
 export interface Words {
   readonly lang: Lang
@@ -54,7 +45,7 @@ export interface Words {
   readonly documentLang: DocumentLang
   /** BCP 47 tag of the language. */
   readonly locale: string
-  readonly t: <K extends Key>(key: K, ...params: ParamsOf<K>) => string
+  readonly t: Say<typeof en>
   /** For keys that are made from data; returns the fallback if there is no such key. */
   readonly maybe: (key: string, params: Params, fallback: string) => string
   /** The same words, with the texts of a feature too. */
@@ -79,53 +70,6 @@ export interface Words {
 /** Words whose `t` and `maybe` look in the texts `D` of a feature before the shared ones. */
 export interface FeatureWords<D extends Texts> extends Omit<Words, 't'> {
   readonly t: Words['t'] & Say<D>
-}
-
-export function filled(text: string, params: Params): string {
-  return text.replace(/\{(\w+)\}/g, (whole, name: string) => (name in params ? String(params[name]) : whole))
-}
-
-const HAN = /[\u3400-\u9fff]/
-const LATIN = /[\p{Script=Latin}\d]/u
-const WIDE_PUNCTUATION = /[\u3000-\u303f\uff01-\uff65“”‘’…]/
-
-/**
- * Space between two characters that meet at a placeholder of a Chinese sentence: one between Chinese and Latin, none
- * between Chinese characters.
- */
-function spaceBetween(before: string, after: string, written: string): string {
-  if (before === '' || after === '') return written
-  if (WIDE_PUNCTUATION.test(before) || WIDE_PUNCTUATION.test(after)) return ''
-  const isHan = [HAN.test(before), HAN.test(after)]
-  if (isHan[0] && isHan[1]) return ''
-  return (isHan[0] && LATIN.test(after)) || (isHan[1] && LATIN.test(before)) ? ' ' : written
-}
-
-/** Joins two items of a Chinese list: `/web 和 /search`, but `代理节点和执行器`. */
-function joinedChinese(before: string, after: string): string {
-  const [last = '', first = ''] = [[...before].at(-1), [...after][0]]
-  const needsSpace = last !== '' && !WIDE_PUNCTUATION.test(last + first) && HAN.test(last) !== HAN.test(first)
-  return `${before}${needsSpace ? ' ' : ''}${after}`
-}
-
-/** `filled` for Chinese. Changes only spaces of the sentence itself, never those inside a value. */
-export function filledChinese(text: string, params: Params): string {
-  if (!HAN.test(text)) return filled(text, params)
-  let out = ''
-  let pendingSpace = ''
-  for (const piece of text.split(/(\{\w+\})/)) {
-    const place = /^\{(\w+)\}$/.exec(piece)?.[1]
-    const isValue = place !== undefined && place in params
-    const words = isValue ? String(params[place]) : piece.trim()
-    if (words === '') {
-      pendingSpace ||= isValue ? '' : piece
-      continue
-    }
-    pendingSpace ||= isValue ? '' : (/^\s*/.exec(piece)?.[0] ?? '')
-    out += (out === '' ? pendingSpace : spaceBetween([...out].at(-1) ?? '', [...words][0] ?? '', pendingSpace)) + words
-    pendingSpace = isValue ? '' : (/\s*$/.exec(piece)?.[0] ?? '')
-  }
-  return out + pendingSpace
 }
 
 /**
@@ -159,7 +103,7 @@ export function makeWords(lang: Lang, dictionary: Dictionary): Words {
     const format = getOrAdd(formats, digits, () => new Intl.NumberFormat(locale, { maximumFractionDigits: digits }))
     return format.format(value)
   }
-  let items: Intl.ListFormat | null = null
+  let listFormat: Intl.ListFormat | null = null
   const formatNumbers = (params: Params): Params =>
     Object.fromEntries(Object.entries(params).map(([k, v]) => [k, typeof v === 'number' ? number(v) : v]))
   const fill = isWide ? filledChinese : filled
@@ -173,10 +117,8 @@ export function makeWords(lang: Lang, dictionary: Dictionary): Words {
     lang,
     documentLang: documentLang(lang),
     locale,
-    with: <D extends Texts>(texts: FeatureTexts<D>) => {
-      if (!features.has(texts)) features.set(texts, makeWords(lang, { ...dictionary, ...texts[lang] }))
-      return features.get(texts) as FeatureWords<D>
-    },
+    with: <D extends Texts>(texts: FeatureTexts<D>) =>
+      getOrAdd(features, texts, () => makeWords(lang, { ...dictionary, ...texts[lang] })) as FeatureWords<D>,
     t: (key, ...[params]) => say(dictionary[key], params ?? {}),
     maybe: (key, params, fallback) => {
       const sentence = (dictionary as Readonly<Record<string, Sentence | undefined>>)[key]
@@ -188,8 +130,8 @@ export function makeWords(lang: Lang, dictionary: Dictionary): Words {
     duration: (ms) => durationText(ms, number, dictionary),
     list: (texts) => {
       if (lang === 'en') return englishList(texts)
-      items ??= new Intl.ListFormat(locale, { type: 'conjunction' })
-      const pieces = items.formatToParts(texts).map(({ value }) => value)
+      listFormat ??= new Intl.ListFormat(locale, { type: 'conjunction' })
+      const pieces = listFormat.formatToParts(texts).map(({ value }) => value)
       return isWide ? pieces.reduce(joinedChinese, '') : pieces.join('')
     },
     series: (texts) => texts.join(isWide ? '、' : ', '),

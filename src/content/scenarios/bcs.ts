@@ -1,6 +1,6 @@
 /**
- * The BCS scenarios. All have one host, latencies of 10 ms, a local latency of 1 ms, a cached package.
- * Source: docs/reference/bcs.md#timelines.
+ * Scenarios of Tencent's BCS, a framework whose executor has a daemon on the host start, check and stop the user's
+ * process. Latencies are fixed, so that the runs follow docs/reference/bcs.md#timelines.
  */
 import type { Action, BcsDocument, JsonDocument, ScenarioDocument } from '#model/scenario/document.ts'
 
@@ -12,55 +12,42 @@ interface ProcessOptions {
   readonly graceSeconds?: number
 }
 
-/** The Process document of the BCS scenarios. */
+/** A Process document, BCS' counterpart of a Marathon app. BCS fills in the `${…}` variables. */
 export function gameProcess({ process, simulate, restartPolicy, graceSeconds = 10 }: ProcessOptions = {}) {
+  const workPath = '${work_base_dir}/${namespace}.${processname}.${instanceid}'
+  const gameServer = {
+    procName: 'gamesvr',
+    user: 'game',
+    workPath,
+    pidFile: '${run_base_dir}/${namespace}.${processname}.${instanceid}/gamesvr.pid',
+    uris: [{ value: 'http://registry.example.com/play/gamesvr.tar.gz', outputDir: workPath }],
+    ports: [{ name: 'play', hostPort: 0, protocol: 'TCP' }],
+    startCmd: './start.sh',
+    startGracePeriod: 10,
+    stopCmd: './stop.sh',
+    resources: { limits: { cpu: '1', memory: '512' } },
+    ...process,
+    simulate: { startMs: 1000, stopMs: 200, cached: true, ...simulate },
+  }
   return {
     apiVersion: 'v4',
     kind: 'process',
     metadata: { name: 'game', namespace: 'play' },
     restartPolicy: restartPolicy ?? { policy: 'OnFailure', interval: 5, backoff: 10 },
     killPolicy: { gracePeriod: graceSeconds },
-    spec: {
-      instance: 1,
-      template: {
-        spec: {
-          processes: [
-            {
-              procName: 'gamesvr',
-              user: 'game',
-              workPath: '${work_base_dir}/${namespace}.${processname}.${instanceid}',
-              pidFile: '${run_base_dir}/${namespace}.${processname}.${instanceid}/gamesvr.pid',
-              uris: [
-                {
-                  value: 'http://registry.example.com/play/gamesvr.tar.gz',
-                  outputDir: '${work_base_dir}/${namespace}.${processname}.${instanceid}',
-                },
-              ],
-              ports: [{ name: 'play', hostPort: 0, protocol: 'TCP' }],
-              startCmd: './start.sh',
-              startGracePeriod: 10,
-              stopCmd: './stop.sh',
-              resources: { limits: { cpu: '1', memory: '512' } },
-              ...process,
-              simulate: { startMs: 1000, stopMs: 200, cached: true, ...simulate },
-            },
-          ],
-        },
-      },
-    },
+    spec: { instance: 1, template: { spec: { processes: [gameServer] } } },
   }
 }
 
 interface Host {
+  /** Time of the daemon's first periodic check. */
   readonly checkPhaseMs: number
   readonly shutdownGraceMs?: number
+  /** Follows BCS' code, with its bugs, instead of its design. */
   readonly asImplemented?: boolean
 }
 
-/**
- * The cluster of the BCS scenarios. LAUNCH_GROUP reaches the executor 2 s after the document is submitted for every
- * seed, because only the library's first connection is random.
- */
+/** One host, with launch times chosen so that LAUNCH_GROUP reaches the executor 2 s after the document is submitted. */
 export function bcsCluster({ checkPhaseMs, shutdownGraceMs, asImplemented = false }: Host) {
   const bcs: BcsDocument = {
     id: 'bcs',

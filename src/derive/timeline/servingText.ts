@@ -22,7 +22,8 @@ export function barTextOf(run: SeenRun, segment: Segment, variant: BarVariant, w
 function causeTexts({ names, words }: SeenRun, wait: Wait | null, workload: Workload | null): readonly string[] {
   const cause = wait && workload ? names.cause(wait, workload) : null
   if (cause === null) return []
-  return /^hostname\W+UNIQUE$/.test(String(wait?.facts['needed'])) ? [cause, words.t('count.unique')] : [cause]
+  const isOnePerHost = /^hostname\W+UNIQUE$/.test(String(wait?.facts['needed'])) // This constraint has a short text.
+  return isOnePerHost ? [cause, words.t('count.unique')] : [cause]
 }
 
 /** The alternative labels of a job's bar, longest first. */
@@ -36,18 +37,18 @@ function jobLabels({ words: { t, colon } }: SeenRun, { serving, wanted }: Segmen
 function appLabels(run: SeenRun, segment: Segment, variant: BarVariant, causes: readonly string[], durationMs: number) {
   const { t, colon } = run.words
   const { serving, running, wanted, unconfirmed, old } = segment
-  const counts = t('count.short', { serving, wanted })
+  const counts = t('count.short', { serving, wanted }) // “2 of 4”
   if (unconfirmed > 0) {
     const params = { counted: counts, count: unconfirmed, who: whoCountsAsRunning(run, segment.toMs) }
-    return [t('count.doubted', params), t('count.doubtedShort', params)]
+    return [t('count.doubted', params), t('count.doubtedShort', params)] // “…; 1 out of contact”
   }
   // During an upgrade, old and new instances are counted apart, to agree with the page's list of apps.
   const versions = { old: serving - running, running, wanted }
   if (serving > running && old > 0) return [t('count.old', versions), t('count.oldShort', versions)]
-  if (serving > Math.min(running, wanted)) return [t('count.surplus', { serving, wanted })]
+  if (serving > Math.min(running, wanted)) return [t('count.surplus', { serving, wanted })] // “5 serving, 4 wanted”
   if (serving === wanted) return [t('count.serving', { serving, wanted }), counts]
   // A past bar labelled “0 of 4” would seem to contradict the list of apps, which says “4 of 4” by now.
-  if (serving === 0 && variant === 'starting') return [t('count.starting')]
+  if (serving === 0 && variant === 'starting') return [t('count.starting')] // “not serving yet”
   const time = lengthText(run.words, durationMs)
   const countsAndTime = durationMs < 1000 ? counts : t('lasting', { what: counts, time })
   // Without the duration, which the bar's length shows too, the cause may still fit.

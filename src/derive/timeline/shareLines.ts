@@ -9,15 +9,18 @@ const MAX_LINES = 7
 /** An offer raises a share until it is answered. If that takes less than this, the spike is left out. */
 const QUICK_ANSWER_MS = 100
 
-/** The corners of a share's line, up to the series' point `last`. */
+/**
+ * The corners `[time, share]` of a line, up to the series' point `last`. If offers raise the share to 0.9 at 1000 ms,
+ * and their answers lower it to 0.6 at 1004 ms and 0.2 at 1006 ms, the only corner is [1006, 0.2].
+ */
 function stepsOf(trace: TraceStore, series: Series, last: number, now: number): ShareLine['steps'] {
   const { ats, values, ordinals } = series
   const steps: [number, number][] = []
   let offeredAt = -Infinity
   for (let k = 0; k <= last; k += 1) {
     const [at, share] = [ats[k] as number, values[k] as number]
-    if (share > (values[k - 1] ?? 0) && trace.typeOf(ordinals[k] as number) === 'allocation') offeredAt = at
-    // The answers to several offers lower the share step by step; only the last value counts.
+    const isOffer = share > (values[k - 1] ?? 0) && trace.typeOf(ordinals[k] as number) === 'allocation'
+    if (isOffer) offeredAt = at
     const isSoonReplaced = k < last && (ats[k + 1] as number) - offeredAt < QUICK_ANSWER_MS
     const awaitsAnswer = k === last && at === offeredAt && now - at < QUICK_ANSWER_MS
     if (!isSoonReplaced && !awaitsAnswer && share !== steps.at(-1)?.[1]) steps.push([at, share])

@@ -9,25 +9,30 @@ import type { TraceMoment } from '../trace/moment.ts'
 import type { PlacedInstance } from './instances.ts'
 import { masterTaskLookup, isDeadUnnoticed } from './taskReality.ts'
 
-/** Tasks that are due and have not ended; with `job`, only those of that job. `missing` ones are not launched yet. */
+/** Tasks that are due and have not ended. A job is one `TaskSpec`, of `count` equal tasks; `job` selects one by id. */
 export function summarizeBatchTasks(moment: TraceMoment, spec: BatchSpec, job?: string) {
   const taskInMaster = masterTaskLookup(moment, spec.id)
-  const jobs = dueTasks(moment, spec).filter(({ id }) => job === undefined || id === job)
-  const due = jobs.map((task) => ({ task, launched: taskIdsOf(task).flatMap((id) => taskInMaster(id) ?? []) }))
-  const missing = due
+  const launchedAmong = (ids: readonly string[]) => ids.flatMap((id) => taskInMaster(id) ?? [])
+  const jobs = dueJobs(moment, spec).filter(({ id }) => job === undefined || id === job)
+  const byJob = jobs.map((task) => ({ task, launched: launchedAmong(taskIdsOf(task)) }))
+  const missing = byJob
     .map(({ task, launched }) => ({ task, count: (task.count ?? 1) - launched.length }))
     .filter(({ count }) => count > 0)
-  const otherIds = job === undefined ? preexistingTaskIds(moment, spec, jobs) : []
-  const known = [...due.flatMap(({ launched }) => launched), ...otherIds.flatMap((id) => taskInMaster(id) ?? [])]
+  const preexisting = job === undefined ? launchedAmong(preexistingTaskIds(moment, spec, jobs)) : []
+  const known = [...byJob.flatMap(({ launched }) => launched), ...preexisting]
   const placed = known.filter(({ state }) => !isTerminal(state)).map(placedTask)
+  const wanted = placed.length + missing.reduce((sum, { count }) => sum + count, 0)
+  const isDone = missing.length === 0 && known.length > 0 && known.every(({ state }) => state === 'TASK_FINISHED')
+  return { wanted, ...countRunning(moment, spec, placed), placed, missing, isDone }
+}
+
+/** `running` is what the master believes, `serving` what is true. Unlike apps, jobs have no old versions. */
+function countRunning(moment: TraceMoment, spec: BatchSpec, placed: readonly PlacedInstance[]) {
   const running = placed.filter(({ stage }) => stage === 'running')
   const reachable = running.filter(({ agent }) => unreachableSince(moment, agent) === null)
   const dead = reachable.filter((task) => isDeadUnnoticed(moment, spec.id, task))
   const serving = reachable.length - dead.length
-  const wanted = placed.length + missing.reduce((sum, { count }) => sum + count, 0)
-  const counts = { wanted, serving, running: running.length, runningNewest: serving, runningOld: 0 }
-  const isDone = missing.length === 0 && known.length > 0 && known.every(({ state }) => state === 'TASK_FINISHED')
-  return { ...counts, placed, missing, endMissedByMaster: dead[0], isDone }
+  return { serving, running: running.length, runningNewest: serving, runningOld: 0, endMissedByMaster: dead[0] }
 }
 
 /** Tasks that belong to no job, because they ran on agents before the scenario began. */
@@ -37,7 +42,7 @@ function preexistingTaskIds(moment: TraceMoment, spec: BatchSpec, jobs: readonly
   return workloads.flatMap(({ tasks }) => tasks.map(({ id }) => id)).filter((id) => !jobTaskIds.has(id))
 }
 
-function dueTasks({ scenario, at }: TraceMoment, spec: BatchSpec): readonly TaskSpec[] {
+function dueJobs({ scenario, at }: TraceMoment, spec: BatchSpec): readonly TaskSpec[] {
   const later = scenario.actions.flatMap((action) =>
     action.do === 'submitTasks' && action.framework === spec.id && action.atMs <= at ? submittedTasks(action) : [],
   )

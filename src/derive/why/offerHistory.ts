@@ -49,7 +49,6 @@ export function frameworksServedFirst(
 
 /** Frameworks that have started and keep every offer: BCS, and the demo framework of kind `hoarder`. */
 export function offerHoardingFrameworks({ scenario, at }: TraceMoment): readonly string[] {
-  return scenario.frameworks.flatMap(({ id, kind, startAtMs }) =>
-    (kind === 'bcs' || kind === 'hoarder') && startAtMs <= at ? [id] : [],
-  )
+  const hoarders = scenario.frameworks.filter(({ kind }) => kind === 'bcs' || kind === 'hoarder')
+  return hoarders.filter(({ startAtMs }) => startAtMs <= at).map(({ id }) => id)
 }

@@ -1,6 +1,5 @@
 /** The failures of a batch framework's tasks or of a BCS process, which their schedulers do not count. */
 import { failureKind } from '#model/failureKind.ts'
-import type { Findings } from '#model/explanation.ts'
 import { historyOf } from '../history/history.ts'
 import { stepAt, tasksUntil } from '../history/steps.ts'
 import type { EndCause, EndStep, Task } from '../history/types.ts'
@@ -10,11 +9,7 @@ import type { TraceMoment } from '../trace/moment.ts'
 const FAILED: ReadonlySet<EndCause> = new Set(['failed', 'memory', 'health', 'lost', 'invalid'])
 
 /** Without `process`, all tasks of the framework count. The details are those of the latest failure. */
-export function taskFailuresAt(
-  moment: TraceMoment,
-  framework: string,
-  process?: string,
-): Pick<Findings, 'failures' | 'facts'> | null {
+export function taskFailuresAt(moment: TraceMoment, framework: string, process?: string) {
   const { ordinal } = moment
   const tasks = historyOf(moment)
     .workloads.filter((workload) => workload.framework === framework && workload.id === (process ?? workload.id))
@@ -35,12 +30,9 @@ export function taskFailuresAt(
   const isRepeated = process !== undefined && failed.length > 1 && kind !== 'lost'
   // A crash loop is over once the process has not failed for twice its last run time, plus a margin.
   const looping = isRepeated && moment.at - step.atMs < 2 * lastRun.ranMs + RECOVERY_MS
+  const timeoutFacts = kind === 'register' ? registrationTimeoutFacts(moment, task.agent) : {}
   return {
     failures: { ...counts, state, reason, message, kind, ...lastRun, looping, broken: false },
-    facts: {
-      failures: failed.length,
-      lastFailure: message,
-      ...(kind === 'register' ? registrationTimeoutFacts(moment, task.agent) : {}),
-    },
+    facts: { failures: failed.length, lastFailure: message, ...timeoutFacts },
   }
 }

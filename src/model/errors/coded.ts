@@ -3,7 +3,10 @@ import type { ENGLISH_ERRORS } from './english.ts'
 
 type English = typeof ENGLISH_ERRORS
 export type WithoutPrefix<Prefix extends string, K> = K extends `${Prefix}${infer Rest}` ? Rest : never
-type Placeholders<S> = S extends `${string}{${infer Name}}${infer Rest}` ? Name | Placeholders<Rest> : never
+/** `'a' | 'b'` for the text `'{a} of {b}'`. */
+export type PlaceholderNames<S> = S extends `${string}{${infer Name}}${infer Rest}`
+  ? Name | PlaceholderNames<Rest>
+  : never
 
 export type ErrorCode = WithoutPrefix<'error.', keyof English>
 /** The name of a kind of value in an error, such as `agentId` for "the id of an agent". */
@@ -17,7 +20,7 @@ export interface CodedError {
 }
 
 /** The arguments that a text needs: none, or a value for each placeholder. */
-export type ParamsOf<Text, Value, Names extends string = Placeholders<Text>> = [Names] extends [never]
+export type ParamsOf<Text, Value, Names extends string = PlaceholderNames<Text>> = [Names] extends [never]
   ? readonly []
   : readonly [params: Readonly<Record<Names, Value>>]
 

@@ -6,14 +6,11 @@ import { findNodeAtLocation, getLocation, type Node, parseTree } from 'jsonc-par
  * of its validators.
  */
 export function pathParts(path: string): readonly string[] {
-  return path
-    .split('/')
-    .filter((part) => part !== '')
-    .flatMap((part) => {
-      const indexes = [...part.matchAll(/\((\d+)\)/g)].map(([, index = '']) => index)
-      const name = part.replace(/(?:\(\d+\))+$/, '')
-      return name === '' ? indexes : [name, ...indexes]
-    })
+  return path.split('/').flatMap((part) => {
+    const indexes = [...part.matchAll(/\((\d+)\)/g)].map(([, index = '']) => index)
+    const name = part.replace(/(?:\(\d+\))+$/, '')
+    return name === '' ? indexes : [name, ...indexes]
+  })
 }
 
 /** Returns a function that finds the offset of the value at a path, or of its deepest existing ancestor. */

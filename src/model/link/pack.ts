@@ -33,10 +33,7 @@ export async function unpack(
     const text = await inflate(packed, MAX_UNPACKED)
     return ok(JSON.parse(readUtf8(text, 0, text.length)))
   } catch (caught) {
-    return err(
-      caught instanceof RangeError
-        ? linkProblem('tooLarge', what, `${part} more than 2 MB when unpacked`)
-        : linkProblem('damaged', what, `${part} damaged and cannot be unpacked`),
-    )
+    if (caught instanceof RangeError) return err(linkProblem('tooLarge', what, `${part} more than 2 MB when unpacked`))
+    return err(linkProblem('damaged', what, `${part} damaged and cannot be unpacked`))
   }
 }

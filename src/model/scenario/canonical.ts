@@ -4,12 +4,12 @@
  */
 import { isPlainObject, sameJson } from '#base/json.ts'
 import { compareText } from '#base/naturalOrder.ts'
-import { type Key, type ObjectSpec, type Spec, variantOf } from './shape.ts'
+import { type ObjectSpec, type Spec, variantOf } from './shape.ts'
 
 export function canonical(spec: Spec, value: unknown): unknown {
   switch (spec.kind) {
     case 'nullable':
-      return value === null ? null : canonical(spec.of, value)
+      return canonical(spec.of, value)
     case 'list':
       return Array.isArray(value) ? value.map((item: unknown) => canonical(spec.of, item)) : value
     case 'map':
@@ -44,15 +44,12 @@ function canonicalObject(spec: ObjectSpec, value: Readonly<Record<string, unknow
   for (const [name, key] of Object.entries(spec.keys)) {
     if (!Object.hasOwn(value, name) || value[name] === undefined) continue
     const part = canonical(key.shape, value[name])
-    if (!isDefault(key, part)) entries.push([name, part])
+    const isDefault = key.default !== undefined && sameJson(part, canonical(key.shape, key.default))
+    if (!isDefault) entries.push([name, part])
   }
   // Unknown keys are kept, so that validation can still report them.
   for (const name of Object.keys(value)) {
     if (!Object.hasOwn(spec.keys, name) && value[name] !== undefined) entries.push([name, value[name]])
   }
   return Object.fromEntries(entries)
-}
-
-function isDefault(key: Key<unknown>, part: unknown): boolean {
-  return key.default !== undefined && sameJson(part, canonical(key.shape, key.default))
 }

@@ -23,33 +23,26 @@ export interface BeforeAndAfter {
   readonly to: Resources
 }
 
-/** Resources before and after an operation. Their amounts are equal. */
-export function beforeAndAfter(operation: Conversion): BeforeAndAfter {
-  switch (operation.type) {
-    case 'RESERVE':
-      return { from: withRole(toResources(operation.resources), '*'), to: reservedBy(operation) }
-    case 'UNRESERVE':
-      return { from: reservedBy(operation), to: withRole(toResources(operation.resources), '*') }
-    case 'CREATE': {
-      const volumes = toResources(operation.volumes)
-      return { from: withoutVolumes(volumes), to: volumes }
-    }
-    case 'DESTROY': {
-      const volumes = toResources(operation.volumes)
-      return { from: volumes, to: withoutVolumes(volumes) }
-    }
-  }
+function isAboutVolumes(operation: Conversion): operation is VolumeOperation {
+  return operation.type === 'CREATE' || operation.type === 'DESTROY'
 }
 
-function reservedBy({ resources, role, labels }: Reservation): Resources {
-  const amounts = toResources(resources)
-  return labels === undefined ? withRole(amounts, role) : withLabels(amounts, role, labelsText(labels))
+/** Resources before and after an operation. Their amounts are equal. */
+export function beforeAndAfter(operation: Conversion): BeforeAndAfter {
+  if (isAboutVolumes(operation)) {
+    const volumes = toResources(operation.volumes)
+    const disk = withoutVolumes(volumes)
+    return operation.type === 'CREATE' ? { from: disk, to: volumes } : { from: volumes, to: disk }
+  }
+  const amounts = toResources(operation.resources)
+  const { role, labels } = operation
+  const unreserved = withRole(amounts, '*')
+  const reserved = labels === undefined ? withRole(amounts, role) : withLabels(amounts, role, labelsText(labels))
+  return operation.type === 'RESERVE' ? { from: unreserved, to: reserved } : { from: reserved, to: unreserved }
 }
 
 /** Dynamic reservations and volumes in an agent's checkpoint after an operation. */
 export function checkpointedAfter(reserved: Resources, { from, to }: BeforeAndAfter): Resources {
-  return addResources(
-    subtractResources(reserved, from),
-    to.filter(({ role }) => role !== '*'), // Unreserved resources are not checkpointed.
-  )
+  const added = to.filter(({ role }) => role !== '*') // Unreserved resources are not checkpointed.
+  return addResources(subtractResources(reserved, from), added)
 }

@@ -29,8 +29,7 @@ export const comparisonStore = createStore<ComparisonState>(() => ({
 }))
 
 /** The parent of the current branch, else its last child, else the last other branch. */
-export function defaultComparedBranch(session: Session): string | null {
-  const { branches, current, branchIds } = session
+export function defaultComparedBranch({ branches, current, branchIds }: Session): string | null {
   const parent = branches[current]?.parent
   if (parent && branches[parent]) return parent
   const child = branchIds.findLast((id) => branches[id]?.parent === current)

@@ -4,6 +4,7 @@
  */
 import { findPartPositions, isScripted, TASK_EFFECT_MS } from '#derive/lessons/lessonProgress.ts'
 import type { Lesson, Task } from '#model/lesson/document.ts'
+import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
 import type { App } from '../app.ts'
 import { currentBranch, type Cursor } from '../session/session.ts'
 import { branchNameFromText, performAction } from './lessonAnswer.ts'
@@ -24,6 +25,15 @@ export function performSolution(app: App, lesson: Lesson, part: number): void {
   performAction(app, task.solution, branchNameFromText(app, task.text, FINAL_FULL_STOP))
 }
 
+/**
+ * The user's attempt at an exercise: the first action after its stop, if it is of the solution's kind. We trust it,
+ * except in a built-in lesson, whose stored run may have input that only an earlier release accepted.
+ */
+function findAttempt({ actions }: ScenarioDocument, task: Task, stop: Cursor): Action | null {
+  const nextAction = actions?.find(({ atMs }) => atMs > stop.at)
+  return nextAction?.do === task.solution.do ? nextAction : null
+}
+
 /** Leaves the user's run as it is, and continues on a copy without their actions after `stop`. */
 function branchBeforeAttempt(app: App, lesson: Lesson, task: Task, stop: Cursor): void {
   const { document } = currentBranch(app.store.getState())
@@ -36,28 +46,25 @@ function branchBeforeAttempt(app: App, lesson: Lesson, task: Task, stop: Cursor)
 /** Solves the open exercises before a part. Returns the part's stop, or a string that says why there is none. */
 export async function reachPart(app: App, lesson: Lesson, part: number): Promise<SearchResult> {
   const branch = () => currentBranch(app.store.getState())
-  for (const [n, { task }] of lesson.parts.slice(0, part).entries()) {
+  const isBuiltIn = lesson.id !== undefined
+  for (const [earlierPart, { task }] of lesson.parts.slice(0, part).entries()) {
     if (!task) continue
-    const stop = await simulateToPart(app, lesson, n)
+    const stop = await simulateToPart(app, lesson, earlierPart)
     if (typeof stop === 'string') return stop
-    const isDone = () => findPartPositions(lesson, branch().trace)[n]?.done !== null
-    if (isDone()) continue
+    const isDone = () => findPartPositions(lesson, branch().trace)[earlierPart]?.done !== null
     const { document } = branch()
-    const nextAction = document.actions?.find(({ atMs }) => atMs > stop.at)
-    const isAttempted = nextAction?.do === task.solution.do
-    if (isAttempted) {
-      // Usually the attempt's effect is just not simulated yet. But a stored run of a built-in lesson may have input
-      // that an earlier version accepted, and this one does not.
-      const isBuiltIn = lesson.id !== undefined
-      if (!isBuiltIn) continue
-      const isDecided = () => isDone() || branch().simulatedUntilMs > nextAction.atMs + TASK_EFFECT_MS
-      if ((await simulateUntil(app, () => (isDecided() ? stop : null))) === 'cancelled') return 'cancelled'
-      const isSolvedByOtherCall = branch().document !== document
-      if (isDone() || isSolvedByOtherCall) continue
+    const attempt = findAttempt(document, task, stop)
+    if (isDone() || (attempt && !isBuiltIn)) continue
+    if (attempt) {
+      const isDecided = () => isDone() || branch().simulatedUntilMs > attempt.atMs + TASK_EFFECT_MS
+      const search = await simulateUntil(app, () => (isDecided() ? stop : null))
+      if (search === 'cancelled') return search
+      const isSolvedByConcurrentCall = branch().document !== document
+      if (isDone() || isSolvedByConcurrentCall) continue
     }
     app.playback.pauseAt(stop)
-    if (isAttempted) branchBeforeAttempt(app, lesson, task, stop)
-    performSolution(app, lesson, n)
+    if (attempt) branchBeforeAttempt(app, lesson, task, stop)
+    performSolution(app, lesson, earlierPart)
   }
   return simulateToPart(app, lesson, part)
 }

@@ -14,14 +14,14 @@ const MIN_INTERVAL_MS = 1000
 const DEBOUNCE_MS = 250
 
 export class HistoryWriter {
-  /** Whether the next write adds an entry instead of rewriting the current one. */
+  /** Makes the next write add an entry instead of rewriting the current one. Set by `addressBar.ts` after an edit. */
   addsEntry = false
   private currentEntry = { fragment: '', workspace: '' }
   private wroteAt = -Infinity
   private pendingWrite: ReturnType<typeof setTimeout> | undefined
-  /** The write that was pending when the user left a workspace. */
-  private unwritten: { session: Session; lesson: PlayingLesson; addsEntry: boolean } | null = null
-  /** Incremented to cancel a write that is still packing its link. */
+  /** The last state of a workspace that the user left while its write was pending. */
+  private leftWorkspace: { session: Session; lesson: PlayingLesson; addsEntry: boolean } | null = null
+  /** A write awaits the compression of its link, and gives up if this counter has grown in the meantime. */
   private generation = 0
   private readonly store: SessionStore
   private readonly page: Window
@@ -33,6 +33,7 @@ export class HistoryWriter {
     this.lessonOf = lessonOf
   }
 
+  /** A pending write reads the newest session anyway, so it is replaced only to add an entry at once. */
   schedule(): void {
     if (this.pendingWrite !== undefined && !this.addsEntry) return
     clearTimeout(this.pendingWrite)
@@ -46,7 +47,7 @@ export class HistoryWriter {
 
   onWorkspaceLeft(session: Session): void {
     if (this.pendingWrite === undefined || session.branchIds.length === 0) return
-    this.unwritten ??= { session, lesson: this.lessonOf(session.workspace), addsEntry: this.addsEntry }
+    this.leftWorkspace ??= { session, lesson: this.lessonOf(session.workspace), addsEntry: this.addsEntry }
   }
 
   /** Adopts the entry that Back or Forward has led to. Returns false if it is the current one. */
@@ -55,7 +56,7 @@ export class HistoryWriter {
     const workspace = workspaceIdInHistory(this.page.history.state)
     if (this.isCurrent(fragment, workspace ?? this.currentEntry.workspace)) return false
     this.generation += 1
-    this.unwritten = null
+    this.leftWorkspace = null
     this.currentEntry = { fragment, workspace: workspace ?? '' }
     return true
   }
@@ -74,14 +75,14 @@ export class HistoryWriter {
   private async write(): Promise<void> {
     this.pendingWrite = undefined
     this.generation += 1
-    const { generation, unwritten } = this
+    const { generation, leftWorkspace: left } = this
     const session = this.store.getState()
     if (session.opening) return this.schedule() // The run has no records yet.
-    if (unwritten) {
-      this.unwritten = null
-      const oldFragment = await addressBarFragment(unwritten.session, unwritten.lesson)
+    if (left) {
+      this.leftWorkspace = null
+      const oldFragment = await addressBarFragment(left.session, left.lesson)
       if (generation !== this.generation) return
-      if (oldFragment !== null) this.writeEntry(oldFragment, unwritten.session.workspace, unwritten.addsEntry)
+      if (oldFragment !== null) this.writeEntry(oldFragment, left.session.workspace, left.addsEntry)
       this.addsEntry = true // The open workspace follows in an entry of its own.
     }
     const fragment = await addressBarFragment(session, this.lessonOf(session.workspace))
@@ -89,9 +90,9 @@ export class HistoryWriter {
     if (!this.isCurrent(fragment, session.workspace)) this.writeEntry(fragment, session.workspace, this.addsEntry)
   }
 
-  private writeEntry(fragment: string, workspace: string, addsEntry: boolean): void {
+  private writeEntry(fragment: string, workspace: string, asNewEntry: boolean): void {
     const { history, performance } = this.page
-    if (addsEntry && fragment !== this.currentEntry.fragment) history.pushState({ workspace }, '', fragment)
+    if (asNewEntry && fragment !== this.currentEntry.fragment) history.pushState({ workspace }, '', fragment)
     else history.replaceState({ workspace }, '', fragment)
     this.wroteAt = performance.now()
     this.addsEntry = false

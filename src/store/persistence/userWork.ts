@@ -1,6 +1,7 @@
 /**
  * Detects whether the user has changed anything that must be saved. A snapshot lists the immutable values that the user
  * can edit, so two snapshots can be compared by reference. The cursor and the trace are not among them.
+ * `drafts` are unsubmitted forms, `branchSteps` the undo history of closed branches, `frames` an old storyboard.
  */
 import { builtIn } from '../links/builtIn.ts'
 import { sameDocument } from '../links/opening.ts'
@@ -21,16 +22,16 @@ export function isSameWork(a: UserWork, b: UserWork): boolean {
   return a.length === b.length && a.every((part, i) => part === b[i])
 }
 
+function hasEdits({ markers, frames = [], isNamed, undo, redo }: Branch): boolean {
+  return isNamed === true || [markers, frames, undo, redo].some((list) => list.length > 0)
+}
+
 /** Whether a session needs to be stored: an unchanged built-in scenario does not. */
 export function isWorthKeeping(session: Session): boolean {
-  const { base, branchIds, branches, drafts, embed, branchSteps = [] } = session
+  const { base, branchIds, drafts, embed, branchSteps = [] } = session
   if (branchIds.length === 0) return false
-  const hasEdits = (id: string): boolean => {
-    const { markers, frames = [], isNamed, undo, redo } = branches[id] as Branch
-    return markers.length > 0 || frames.length > 0 || isNamed === true || undo.length > 0 || redo.length > 0
-  }
-  if (branchIds.length > 1 || branchSteps.length > 0 || Object.keys(drafts).length > 0 || branchIds.some(hasEdits))
-    return true
+  const hasBranched = branchIds.length > 1 || branchSteps.length > 0
+  if (hasBranched || Object.keys(drafts).length > 0 || hasEdits(currentBranch(session))) return true
   // An embedded page opens its scenario again on each load.
   if (embed) return false
   const original = builtIn(base)

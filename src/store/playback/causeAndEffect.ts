@@ -17,13 +17,11 @@ const all: Shown = () => true
 
 /** The message or user action that caused a record and is shown; -1 if there is none. */
 export function findShownCause(trace: TraceStore, ordinal: number, shown: Shown = all): number {
-  let i = trace.cause[sentRecordOrSelf(trace, ordinal)] as number
-  while (i >= 0) {
-    const type = trace.typeOf(i)
-    const isMessage = type === 'sent' || type === 'delivered' || type === 'lost'
-    const origin = isMessage ? sentRecordOrSelf(trace, i) : i
-    if ((isMessage || type === 'action') && shown(origin)) return origin
-    i = trace.cause[i] as number
+  const causeOf = (record: number) => trace.cause[record] as number
+  for (let i = causeOf(sentRecordOrSelf(trace, ordinal)); i >= 0; i = causeOf(i)) {
+    const origin = sentRecordOrSelf(trace, i)
+    const type = trace.typeOf(origin)
+    if ((type === 'sent' || type === 'action') && shown(origin)) return origin
   }
   return -1
 }

@@ -9,36 +9,38 @@ import { seekToLinkPosition } from '../links/linkPosition.ts'
 import { playToOutcome } from '../playback/outcome.ts'
 import { currentBranch, type Branch, type Cursor } from './session.ts'
 
-/** A record of the branch's own run, or the virtual time at which its change takes effect. */
+/** Where the branch opens: paused at a record of its run, or playing up to the time of its change's effect. */
 export type BranchPosition = { readonly position: LinkPosition } | { readonly atMs: number }
 
 /** A cursor with only a time. Its record (`ordinal`) is filled in once the worker has simulated that far. */
 const cursorAtTime = (at: number): Cursor => ({ ordinal: -1, at })
 
-function cursorOf(moment: BranchPosition): Cursor {
-  return 'atMs' in moment ? cursorAtTime(moment.atMs) : { ordinal: moment.position.ordinal, at: moment.position.at }
-}
-
 /** For a change in the past, playback starts this long before its effect, to include the offer for the launch. */
 const LEAD_MS = 1200
 
-/** Playback starts just before the runs diverge; for a change in the past, shortly before the change works. */
-function playbackStart(parent: Branch, cursor: Cursor, divergesAtMs: number, worksAtMs: number): Cursor {
+/**
+ * Playback starts just before the runs diverge, at the change. If that is before the cursor, it skips the wait for the
+ * effect: with the cursor at 60 s, a change at 0 s that has its effect at 30 s plays from 28.8 s.
+ */
+function playbackStart(parent: Branch, cursor: Cursor, divergesAtMs: number, effectAtMs: number): Cursor {
+  if (effectAtMs < divergesAtMs) return cursorAtTime(effectAtMs) // The runs are still alike there: nothing to play.
   const lastSharedMs = Math.max(0, divergesAtMs - 1)
   const isPastChange = divergesAtMs < cursor.at
-  if (isPastChange && worksAtMs - LEAD_MS > lastSharedMs) return cursorAtTime(worksAtMs - LEAD_MS)
+  if (isPastChange && effectAtMs - LEAD_MS > lastSharedMs) return cursorAtTime(effectAtMs - LEAD_MS)
   return divergesAtMs === 0 ? cursorAtTime(0) : { ordinal: parent.trace.ordinalAt(lastSharedMs), at: lastSharedMs }
 }
 
 /** Opens the document as a child of the current branch. An invalid one changes nothing; its issues are returned. */
-export function openBranch(app: App, document: ScenarioDocument, name: BranchName, moment: BranchPosition) {
+export function openBranch(app: App, document: ScenarioDocument, name: BranchName, target: BranchPosition) {
   const { writer } = app.opener
   const { session } = writer
   return ifValid(document, (parsed) => {
     const parent = currentBranch(session)
     const divergesAtMs = identicalUntilMs(parent.document, document)
-    const playsToEffect = 'atMs' in moment && divergesAtMs <= moment.atMs
-    const cursor = playsToEffect ? playbackStart(parent, session.cursor, divergesAtMs, moment.atMs) : cursorOf(moment)
+    const cursor =
+      'position' in target
+        ? { ordinal: target.position.ordinal, at: target.position.at }
+        : playbackStart(parent, session.cursor, divergesAtMs, target.atMs)
     const branch: Branch = {
       ...createBranch(unusedBranchId(writer), name, parsed),
       // The parent's records stay on the screen until the worker replaces them.
@@ -47,7 +49,7 @@ export function openBranch(app: App, document: ScenarioDocument, name: BranchNam
       cursor,
     }
     switchToNewChild(writer, branch, PAUSED_AND_DESELECTED)
-    if ('position' in moment) void seekToLinkPosition(app.opener, moment.position)
-    if (playsToEffect) playToOutcome(app, { worksAtMs: moment.atMs })
+    if ('position' in target) void seekToLinkPosition(app.opener, target.position)
+    else if (target.atMs >= divergesAtMs) playToOutcome(app, { worksAtMs: target.atMs })
   })
 }

@@ -11,13 +11,15 @@ import { WithTerms } from './WithTerms.tsx'
 
 const Experiments = lazily(async () => (await import('./Experiments.tsx')).Experiments)
 
-function Text({ open, pause, flight }: CaptionState): ReactNode {
+/** `open`: the open chapter, null before the first. `row`: the row that is explained, null for the whole chapter. */
+function Text({ open, pause: pauseReason, flight: animatedStep }: CaptionState): ReactNode {
   const { t, gap } = useWords(OVERVIEW_TEXTS)
-  const { headline, sentences } = open?.caption ?? { headline: t('before'), sentences: [t('before.how')] }
+  const { chapter, current: row, caption } = open ?? {}
+  const { headline, sentences } = caption ?? { headline: t('before'), sentences: [t('before.how')] }
   const isPausedOnFullPage = useSession(({ playing, embed }) => !playing && !embed)
   const isScrubbingOrPresenting = useOpenPanels(({ scrubbing, presenting }) => scrubbing || presenting)
-  const isTrouble = open !== null && (open.current ?? open.chapter).isTrouble
-  const isAtRest = isPausedOnFullPage && !isScrubbingOrPresenting && !flight // `flight`: a step that is being animated.
+  const isTrouble = (row ?? chapter)?.isTrouble
+  const isAtRest = isPausedOnFullPage && !isScrubbingOrPresenting && !animatedStep
   return (
     <>
       <div className={styles.text} aria-live="polite" aria-atomic="true" data-trouble={isTrouble || undefined}>
@@ -28,10 +30,10 @@ function Text({ open, pause, flight }: CaptionState): ReactNode {
         <p key={headline}>
           <WithTerms text={sentences.join(gap)} />
         </p>
-        {pause === null ? null : <small>{t(`paused.${pause}`)}</small>}
+        {pauseReason === null ? null : <small>{t(`paused.${pauseReason}`)}</small>}
       </div>
-      {open && open.chapter.kind !== 'start' && isAtRest ? (
-        <Experiments chapter={open.chapter} isAtRow={open.current !== null} />
+      {chapter && chapter.kind !== 'start' && isAtRest ? (
+        <Experiments chapter={chapter} isAtRow={row !== null} />
       ) : null}
     </>
   )

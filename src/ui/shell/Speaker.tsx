@@ -8,13 +8,16 @@ import { eventText } from './momentText.ts'
 /** Time, ms, that the cursor must rest before its event is announced. */
 const REST_MS = 250
 
-/** Ordinal of the message just sent at the cursor, or else of the newest row's last record; -1 if there is none. */
-function newest(session: Session): number {
+/** The index (ordinal) of the trace record to announce, or -1: a message just sent, else the last that has arrived. */
+function recordToAnnounce(session: Session): number {
   const { ordinal } = session.cursor
-  const body = rowsOfOpenChapter({ ...session, selection: null })
-  const row = body?.slice(body.newest, body.newest + 1)[0]
-  const isJustSent = row?.stop !== ordinal && (body?.indexOf(ordinal) ?? -1) > (body?.newest ?? -1)
-  return isJustSent ? ordinal : (row?.records.at(-1) ?? -1)
+  const rows = rowsOfOpenChapter({ ...session, selection: null }) // The diagram at the cursor, not at the selection.
+  if (!rows) return -1
+  const lastArrivedIndex = rows.newest
+  const [lastArrived] = rows.slice(lastArrivedIndex, lastArrivedIndex + 1)
+  const isAtArrival = lastArrived?.stop === ordinal
+  const isInFlight = rows.indexOf(ordinal) > lastArrivedIndex
+  return isInFlight && !isAtArrival ? ordinal : (lastArrived?.records.at(-1) ?? -1)
 }
 
 function EventSpeaker(): ReactNode {
@@ -26,7 +29,7 @@ function EventSpeaker(): ReactNode {
     if (resting === null) return undefined
     const timer = setTimeout(() => {
       const session = store.getState()
-      setAnnouncement(eventText(words, currentBranch(session), newest(session)))
+      setAnnouncement(eventText(words, currentBranch(session), recordToAnnounce(session)))
     }, REST_MS)
     return () => clearTimeout(timer)
   }, [resting, store, words])

@@ -3,7 +3,7 @@ import { getOrAdd } from '#base/collections.ts'
 import { clearSearchResults, searchResultsStore } from '#store/search/searchResults.ts'
 import { Search } from '#store/search/search.ts'
 import { currentBranch } from '#store/session/session.ts'
-import { useEffect, useState } from 'react'
+import { useEffect } from 'react'
 import { useApp, useBranch, useSessionShallow, useOpenPanels, useWords } from '../widgets/context.ts'
 import { messageText } from '../widgets/names.ts'
 
@@ -32,25 +32,27 @@ function searchInSlices(search: Search, text: string): () => void {
   return () => clearTimeout(timer)
 }
 
+/** Lets a search continue where it was when the run grows, instead of starting again. */
+const SEARCH_BY_INPUTS = new WeakMap<object, Search>()
+
 /** Runs the search while the search field is open. */
 export function useSearching(): void {
   const { store } = useApp()
   const words = useWords()
   const text = useOpenPanels((s) => s.find.text)
-  const revision = useBranch((branch) => branch.revision)
-  // While these stay the same, the search goes on where it was. `cuts` counts the edits that truncated the trace.
+  const revision = useBranch((branch) => branch.revision) // Changes with new records, and so reruns the effect.
+  // The same object until one of its values changes. `cuts` counts the edits that truncated the trace.
   const inputs = useSessionShallow((session) => {
     const { trace } = currentBranch(session)
     // The result of `is:` filters, such as unanswered offers, depends on the cursor.
     const ordinal = text.includes('is:') ? session.cursor.ordinal : -1
     return { text, words, view: session.view, trace, cuts: trace.cuts, ordinal }
   })
-  const [searches] = useState(() => new WeakMap<typeof inputs, Search>())
   useEffect(() => {
     let stop: (() => void) | undefined
     const create = () => new Search(store.getState(), text, (type) => messageText(words, type, inputs.view.dialect))
     const begin = (): void => {
-      const search = getOrAdd(searches, inputs, create)
+      const search = getOrAdd(SEARCH_BY_INPUTS, inputs, create)
       if (search.isEmpty) clearSearchResults()
       else stop = searchInSlices(search, text)
     }
@@ -59,6 +61,6 @@ export function useSearching(): void {
       clearTimeout(timer)
       stop?.()
     }
-  }, [text, inputs, searches, revision, store, words])
+  }, [text, inputs, revision, store, words])
   useEffect(() => clearSearchResults, [])
 }

@@ -3,15 +3,11 @@
  * grow with the product of the lengths, so the common prefix and suffix are paired first.
  */
 export function align(first: readonly string[], second: readonly string[]): readonly (readonly [number, number])[] {
+  const shorter = Math.min(first.length, second.length)
   let prefix = 0
-  while (prefix < first.length && prefix < second.length && first[prefix] === second[prefix]) prefix += 1
+  while (prefix < shorter && first[prefix] === second[prefix]) prefix += 1
   let suffix = 0
-  while (
-    suffix < first.length - prefix &&
-    suffix < second.length - prefix &&
-    first[first.length - 1 - suffix] === second[second.length - 1 - suffix]
-  )
-    suffix += 1
+  while (prefix + suffix < shorter && first.at(-1 - suffix) === second.at(-1 - suffix)) suffix += 1
   const pairs: [number, number][] = Array.from({ length: prefix }, (_, at) => [at, at])
   const middle = alignByTable(first.slice(prefix, first.length - suffix), second.slice(prefix, second.length - suffix))
   pairs.push(...middle.map(([a, b]): [number, number] => [a + prefix, b + prefix]))

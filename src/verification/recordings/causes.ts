@@ -24,9 +24,8 @@ export interface Cause {
 export function causeOf(trace: TraceStore, i: number, isCompared: (ordinal: number) => boolean): Cause {
   const timers: string[] = []
   let ordinal = i
-  let next = trace.cause[i] as number
-  while (next >= 0) {
-    ordinal = next
+  while ((trace.cause[ordinal] as number) >= 0) {
+    ordinal = trace.cause[ordinal] as number
     const type = trace.type[ordinal]
     const time = trace.at[ordinal] as number
     const sentOrdinal = trace.link[ordinal] as number // Only valid for a delivery.
@@ -35,7 +34,6 @@ export function causeOf(trace: TraceStore, i: number, isCompared: (ordinal: numb
     if (type === RECORD.exited && isCompared(ordinal)) return { trigger: ordinal, at: time, root: '', timers }
     if (trace.typeOf(ordinal) === 'timer' && trace.timerEventOf(ordinal) === 'fired') timers.push(trace.nameAt(ordinal))
     if (timers.at(-1) === BATCH_TIMER) return { trigger: null, at: time, root: BATCH_TIMER, timers }
-    next = trace.cause[ordinal] as number
   }
   const root = trace.type[ordinal] === RECORD.action ? `action ${ordinal}` : `start of ${trace.fromAt(ordinal)}`
   return { trigger: null, at: trace.at[ordinal] as number, root, timers }

@@ -1,4 +1,10 @@
-/** A line is the summary of an Overview chapter (one cause and its outcome) at the playback position. */
+/**
+ * A line is the summary of an Overview chapter (one cause and its outcome) at the playback position, in three forms:
+ *
+ *     in the page's list    label: result     Submit /api: running after 7.1 s
+ *     on the command line   title (remark)    /api is running: 2 on agent-2 (took 7.1 s)
+ *     beside the diagram    caption           a headline and a few sentences
+ */
 import type { Caption, Chapter } from '../chapter.ts'
 import type { OptionalTexts } from '../phrases.ts'
 import type { EventKind } from '../scan/eventKinds.ts'
@@ -11,6 +17,7 @@ export interface ChapterLine extends Pick<Chapter, 'label' | 'title'>, Partial<P
   readonly caption: () => Caption
   /** The sentences that follow `title` in the command-line summary; by default those of the caption. */
   readonly details?: () => OptionalTexts
+  /** The code of the cause for which the app waits, such as `InsufficientCpus`. */
   readonly why?: () => string | null
   /** Set if time alone can change the line. */
   readonly dependsOnTime?: boolean

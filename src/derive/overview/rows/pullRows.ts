@@ -1,30 +1,31 @@
 /** Describes image pulls and fetches for the Overview, up to the trace record with the index (ordinal) `cursor`. */
 import { eventsUntil, type OverviewContext, tasksOf, unique } from '../context.ts'
 import { taskStepAt } from '../facts.ts'
-import { isKind } from '../scan/eventKinds.ts'
 import type { ChapterLog } from '../scan/types.ts'
 import { type RowContext, type RowTexts, rowTexts } from './rowTexts.ts'
 import { taskTextParams } from './taskRows.ts'
 
-/** An agent pulls an image or fetches files: with the time that it took, once the tasks have moved on. */
+/** An agent pulls an image or fetches files. Once all tasks have moved on, the label adds the time that it took. */
 export function pullRow(context: RowContext<'pull' | 'fetch'>): RowTexts {
-  const { phrases, scan, chapter, tasks, firstEvent, cursor, plan } = context
-  const ofOwnTasks = progressUntil(chapter, cursor).filter(({ task }) => task && tasks.includes(task))
-  // The launches and pulls of the row's other tasks may follow its first event too.
-  const afterPull = ofOwnTasks.filter(
-    ({ ordinal, kind }) => ordinal > firstEvent.ordinal && !isKind(kind, plan.kind, 'launch'),
-  )
+  const { phrases, scan, tasks, firstEvent, kind } = context
   const count = unique(tasks.map(({ agent }) => agent)).length
   const params = { ...taskTextParams(context), image: tasks[0]?.image ?? '', count }
-  const texts = { ...rowTexts(phrases, context.kind, params), dependsOnLaterEvents: true }
-  // A pull ends with its task's next event. The list is reversed so that the map keeps the earliest one per task.
-  const endOrdinals = new Map(afterPull.toReversed().map(({ task, ordinal }) => [task, ordinal]))
-  if (endOrdinals.size < tasks.length) return texts
-  const durationsMs = [...endOrdinals.values()].map((end) => scan.timeOf(end) - scan.timeOf(firstEvent.ordinal))
+  const texts = { ...rowTexts(phrases, kind, params), dependsOnLaterEvents: true }
+  const afterPull = eventsAfterPull(context)
+  const endMsByTask = new Map<unknown, number>() // A pull ends with its task's next event.
+  for (const { task, ordinal } of afterPull) if (!endMsByTask.has(task)) endMsByTask.set(task, scan.timeOf(ordinal))
+  if (endMsByTask.size < tasks.length) return texts
+  const durationsMs = [...endMsByTask.values()].map((endMs) => endMs - scan.timeOf(firstEvent.ordinal))
   const [least, most] = [phrases.duration(Math.min(...durationsMs)), phrases.duration(Math.max(...durationsMs))]
   const label = phrases.withDetail(texts.label, least === most ? most : phrases.t('range', { least, most }))
   const ledOnlyToFailures = afterPull.every(({ update }) => update?.state === 'TASK_FAILED')
   return { ...texts, label, isTrouble: ledOnlyToFailures }
+}
+
+/** What has happened to the row's tasks since its first pull began, except the other tasks' launches and pulls. */
+function eventsAfterPull({ chapter, cursor, tasks, firstEvent, kind: rowKind }: RowContext): ChapterLog['events'] {
+  const ofOwnTasks = progressUntil(chapter, cursor).filter(({ task }) => task && tasks.includes(task))
+  return ofOwnTasks.filter(({ ordinal, kind }) => ordinal > firstEvent.ordinal && kind !== rowKind && kind !== 'launch')
 }
 
 /** `agent-3 is still pulling nginx: 3 s so far.`, if the newest event of any task is the pull of its image. */

@@ -1,7 +1,8 @@
 /**
  * Watches the workloads (apps) whose Overview chapter is over, and begins a new chapter if one does not stay as it was:
  * its instance counts change without a request, as in a group's rollback, or its deployment hangs. An ordinal is the
- * index of a trace record.
+ * index of a trace record. While the trace is read, `progress.ts` reports to the `on…` methods, and now and then calls
+ * `beginChapters` with a `Check`: the record being read (`scanOrdinal`), and the `moment` to judge.
  */
 import { countsAt, hasTooFewRunning } from '../facts.ts'
 import { beginNextChapter } from './chapters.ts'
@@ -41,8 +42,7 @@ function beginIfChangedUnasked({ scan, scanOrdinal }: Check, workload: WorkloadL
   const isRescaled = countsAt(workload, lastScanned)?.wanted !== countsAt(workload, end.ordinal)?.wanted
   if (!isRescaled && !hasTooFewRunning(workload, lastScanned)) return
   const firstOrdinal = Math.max(changeOrdinal, end.ordinal + 1)
-  beginNextChapter(scan, workload, scanOrdinal, { origin: 'demand', firstOrdinal }).addEvent({
-    ordinal: scanOrdinal,
-    kind: 'demand',
-  })
+  // `demand`: the scheduler wants tasks without a request.
+  const chapter = beginNextChapter(scan, workload, scanOrdinal, { origin: 'demand', firstOrdinal })
+  chapter.addEvent({ ordinal: scanOrdinal, kind: 'demand' })
 }

@@ -10,17 +10,13 @@ import { beginNextChapter } from './chapters.ts'
 import { isKind } from './eventKinds.ts'
 import { NORMAL_WAIT_MS, type Scan } from './scan.ts'
 import { isLaunchState } from './taskEvents.ts'
-import type { ChapterEvent, ChapterLog, WorkloadChapter } from './types.ts'
+import type { ChapterEvent, ChapterLog } from './types.ts'
 
 /** What one fault does to the tasks of an agent happens within this time. */
 export const SAME_FAULT_MS = 1000
 
-export function beginChapterAtIncident(
-  scan: Scan,
-  task: Task,
-  ordinal: number,
-  origin: 'loss' | 'sequel',
-): WorkloadChapter {
+/** `origin`: a running app loses the task (`loss`), or an app's wait or crash loop is over or changes (`sequel`). */
+export function beginChapterAtIncident(scan: Scan, task: Task, ordinal: number, origin: 'loss' | 'sequel') {
   const { workload } = scan.taskLog(task)
   const nowMs = scan.timeOf(ordinal)
   const events = workload.chapter ? recentEvents(scan, workload.chapter, nowMs) : []
@@ -28,7 +24,7 @@ export function beginChapterAtIncident(
   return beginNextChapter(scan, workload, ordinal, { origin, firstOrdinal: sign?.ordinal ?? ordinal })
 }
 
-/** The events of the last few seconds, without those that the chapter must keep because they precede its end. */
+/** The old chapter's events that the new one may take over: those of the last 7 s, since it last ended or reopened. */
 function recentEvents(scan: Scan, chapter: ChapterLog, nowMs: number): readonly ChapterEvent[] {
   const endOrdinal = chapter.endHistory.at(-1)?.visibleFromOrdinal ?? chapter.firstOrdinal
   const lastKeptOrdinal = Math.max(endOrdinal, scan.firstOrdinalAtTime(nowMs - NORMAL_WAIT_MS))
@@ -38,5 +34,5 @@ function recentEvents(scan: Scan, chapter: ChapterLog, nowMs: number): readonly 
 function isSignOfLoss({ kind, update }: ChapterEvent, ageMs: number): boolean {
   if (kind === 'status' && update) return !isLaunchState(update.state)
   if (isKind(kind, 'unhealthyUpdate', 'unhealthy')) return ageMs < SAME_FAULT_MS
-  return isKind(kind, 'kill', 'processExits', 'removedWith')
+  return isKind(kind, 'kill', 'processExits', 'removedWith') // `removedWith`: with its framework, in a teardown.
 }

@@ -1,7 +1,7 @@
 /**
- * Adds the events of a task to the Overview's chapters. An event goes to the current chapter of the task's app or job,
- * and also to the chapter of its cause, if there is one. Each function returns the chapters that got the event. An
- * ordinal is the index of a trace record.
+ * Adds the events of a task to the Overview's chapters, which each tell one cause and its outcome. If an agent's crash
+ * ends a task of /web, that event goes both to the chapter of the crash and to the current chapter of /web (the task's
+ * workload). Each function returns the chapters that got the event. An ordinal is the index of a trace record.
  */
 import type { Task } from '../../history/types.ts'
 import { isKilledOnReturn } from '../facts.ts'
@@ -36,7 +36,7 @@ export function addLaunchEvent(scan: Scan, event: TaskEvent): readonly ChapterLo
 export function addTaskEvent(scan: Scan, event: TaskEvent, fault: ChapterLog | null = null): readonly ChapterLog[] {
   const { workload, actionChapter } = scan.taskLog(event.task)
   const current = chapterForEvent(scan, workload, event.ordinal)
-  // An action aimed at the task of an app is one of the app's own chapters. One aimed at a job's task stands apart.
+  // The chapter of a user's action, such as a kill, belongs to the app. For a job's task it belongs to no workload.
   const separateActionChapter = actionChapter?.workload === null ? actionChapter : null
   const cause = separateActionChapter ?? fault
   if (!cause) return addTo(event, current ?? beginNextChapter(scan, workload, event.ordinal, { origin: 'loss' }))
@@ -54,5 +54,6 @@ export function addMinorTaskEvent(
   const { workload } = scan.taskLog(event.task)
   const chapter = chapterForEvent(scan, workload, event.ordinal)
   if (!fault) return chapter ? addTo(event, chapter) : []
-  return chapter && !chapter.end ? addTo(event, fault, chapter) : addTo(event, fault)
+  const unfinishedChapter = chapter?.end ? null : chapter
+  return addTo(event, fault, unfinishedChapter)
 }

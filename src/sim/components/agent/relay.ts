@@ -31,11 +31,8 @@ export const RELAY_EFFECTS = {
     if (executor.info.api === 'v1') api.send(executor.pid, 'MESSAGE', { data: body.data })
     else api.send(executor.pid, 'FrameworkToExecutorMessage', body)
   }),
-  relayToMaster: on('ExecutorToFrameworkMessage', (api, event) => {
-    relay(api, event.body)
-  }),
-  relayCallToMaster: on('MESSAGE', (api, event) => {
-    const { frameworkId, executorId, data } = event.body
+  relayToMaster: on('ExecutorToFrameworkMessage', (api, { body }) => relay(api, body)),
+  relayCallToMaster: on('MESSAGE', (api, { body: { frameworkId, executorId, data } }) => {
     relay(api, { slaveId: api.data.info.id ?? '', frameworkId, executorId, data })
   }),
 } satisfies Effects<AgentApi>

@@ -18,9 +18,8 @@ function notLaunched(api: ActionApi, { framework, task }: ActionOf<'killTask'>):
   const { store } = api.dataOf(currentScheduler(api, framework)) as BatchData
   if (store.tasks.has(task)) return null
   const [, batchId = task] = /^(.*)-\d+$/.exec(task) ?? [] // Task ids are `BATCH-N`, or `BATCH` for a single task.
-  return store.batches.some(({ spec }) => spec.id === batchId || spec.id === task)
-    ? refuse('taskNotLaunched', { task })
-    : null
+  const isPlanned = store.batches.some(({ spec }) => spec.id === batchId || spec.id === task)
+  return isPlanned ? refuse('taskNotLaunched', { task }) : null
 }
 
 const submitTasks: ActionDefinition<ActionOf<'submitTasks'>> = {

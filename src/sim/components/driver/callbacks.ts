@@ -5,13 +5,10 @@ import { forgetOffer, saveOffer } from './savedOffers.ts'
 
 export const CALLBACK_EFFECTS = {
   resourceOffers: on('ResourceOffersMessage', (api, { body: { offers, pids } }) => {
-    const { savedOffers } = api.data
-    let at = 0
-    for (const { id, slaveId } of offers) {
-      const pid = pids[at] // `pids` has the agents' addresses, in the order of `offers`.
-      if (pid !== undefined) saveOffer(savedOffers, { id, slaveId, pid })
-      at += 1
-    }
+    offers.forEach(({ id, slaveId }, index) => {
+      const pid = pids[index] // `pids` has the agents' addresses, in the order of `offers`.
+      if (pid !== undefined) saveOffer(api.data.savedOffers, { id, slaveId, pid })
+    })
     callBack(api, 'resourceOffers', { offers })
   }),
   offerRescinded: on('RescindResourceOfferMessage', (api, { body: { offerId } }) => {

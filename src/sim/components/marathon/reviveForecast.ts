@@ -1,6 +1,7 @@
 /**
  * Writes to the trace when Marathon will next revive each role (`revive.ts`). A revive clears the role's offer filters,
- * so this tells how long an app will still wait behind a filter.
+ * so this tells how long an app will still wait behind a filter. Marathon makes no call until it has loaded its
+ * instances (`SNAPSHOT_MS`). It repeats a revive after `REPEAT_TICKS` ticks of `--min_revive_offers_interval`.
  */
 import { reviveSeries } from '#model/trace/series.ts'
 import type { MarathonApi } from './data.ts'

@@ -17,15 +17,14 @@ import styles from './submit.module.css'
 export function useForecast(app: App | null, framework: string): Forecast | null {
   const { store } = useApp()
   const cursor = useThrottledCursor()
-  const revision = useBranch((branch) => branch.revision)
+  const revision = useBranch((branch) => branch.revision) // The trace grows in place; this changes when it does.
   const clusterAtCursor = useMemo(() => {
     const { document } = currentBranch(store.getState())
     const moment = shownMoment(store.getState(), cursor)
-    // The trace grows in place. `revision` is read here only so that the memo is recomputed when it does.
-    return revision < 0 ? null : { moment, document, candidates: forecastCandidates(moment, framework) }
+    return { moment, document, candidates: forecastCandidates(moment, framework), revision }
   }, [store, cursor, revision, framework])
   return useMemo(() => {
-    if (app === null || clusterAtCursor === null) return null
+    if (app === null) return null
     const request = { framework, app: normalisedApp(app), candidates: clusterAtCursor.candidates }
     return forecast(clusterAtCursor.moment, request, clusterAtCursor.document)
   }, [app, framework, clusterAtCursor])

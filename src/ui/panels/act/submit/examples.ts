@@ -1,5 +1,6 @@
 /** Example apps offered by the short form (NewApp.tsx) and the full dialog (SubmitDialog.tsx). */
 import { scalarMilli } from '#model/resources.ts'
+import type { JsonDocument } from '#model/scenario/document.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 
 /** The short form submits these with one click. */
@@ -25,10 +26,7 @@ function largestAgentCpus({ agents }: Scenario): number {
   return agents.reduce((most, { resources }) => Math.max(most, scalarMilli(resources, 'cpus') / 1000), 0)
 }
 
-export function exampleAppDocument(
-  example: Example,
-  scenario: Scenario,
-): { readonly id: string } & Record<string, unknown> {
+export function exampleAppDocument(example: Example, scenario: Scenario): JsonDocument & { readonly id: string } {
   const sleeps = { cmd: 'sleep infinity', mem: 256 }
   if (example === 'pod') return POD
   if (example === 'plain') return { id: '/hello', ...sleeps, cpus: 0.5, instances: 3 }

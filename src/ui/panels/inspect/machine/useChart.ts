@@ -1,4 +1,7 @@
-/** Asks the worker for the definition of the state machine with the id `of`, and caches the answer. */
+/**
+ * Asks the worker for the definition (chart) of the state machine with the id `of`. The trace does not record its
+ * kind, so the question describes the machine: by its owner, and by the states and events that it has shown.
+ */
 import { stateIndex } from '#derive/trace/stateIndex.ts'
 import type { Chart, ChartQuestion } from '#model/chart.ts'
 import { ownerOf, roleOf } from '#model/roles.ts'
@@ -22,14 +25,14 @@ function questionOf(session: Session, of: string): ChartQuestion {
   return { kind: 'chart', of, role, framework, states, events }
 }
 
-/** Cache of charts by question. */
+/** By the question as JSON, which also serves as the effect's dependency. */
 const CHART_CACHE = new Map<string, Chart | null>()
 
 /** The chart of a component; undefined while it is loading, null if there is none. */
 export function useChart(of: string): Chart | null | undefined {
   const { store, client } = useApp()
   const key = JSON.stringify(questionOf(store.getState(), of))
-  const [last, setLast] = useStateFor<Chart | null>(of)
+  const [last, setLast] = useStateFor<Chart | null>(of) // Undefined again when `of` changes.
   useEffect(() => {
     if (CHART_CACHE.has(key)) return
     void client.ask(JSON.parse(key) as ChartQuestion).then((reply) => {

@@ -36,10 +36,8 @@ function textOf(format: Format, words: Words, session: Session, table: Transcrip
     const row = cellsOf(words, table, k)
     return COLUMNS.map((column) => row[column])
   })
-  return markdownTable(
-    COLUMNS.map((column) => words.with(INSPECTOR_TEXTS).t(`transcript.${column}`)),
-    cells,
-  )
+  const headings = COLUMNS.map((column) => words.with(INSPECTOR_TEXTS).t(`transcript.${column}`))
+  return markdownTable(headings, cells)
 }
 
 export function CopyRun({ table }: { readonly table: Transcript }): ReactNode {

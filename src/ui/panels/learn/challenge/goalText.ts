@@ -1,5 +1,4 @@
 /** Texts of a challenge's checklist. An item is a condition or rule; a finding tells when or why it was (not) met. */
-import { assertNever } from '#base/assert.ts'
 import { CHALLENGE_TEXTS } from '#content/locales/features/challenge.ts'
 import type { Words } from '#content/locales/words.ts'
 import type { Finding, GoalItem } from '#model/lesson/goal.ts'
@@ -36,8 +35,6 @@ function untimedText(item: GoalItem, words: Words): string {
     case 'editEvents':
     case 'removeWork':
       return t(`item.${item.kind}`)
-    default:
-      return assertNever(item)
   }
 }
 
@@ -49,16 +46,15 @@ export function itemText(item: GoalItem, words: Words): string {
   return text
 }
 
+/** A finding has a name ("/web was removed"), a final count ("ends with 2"), or a time ("only at 40 s"). */
 export function findingText(item: GoalItem, finding: Finding, words: Words): string {
   const { t } = words.with(CHALLENGE_TEXTS)
   if ('name' in finding) return t(`found.${finding.is}`, { name: finding.name })
   if (!('atMs' in finding))
     return item.kind === 'deployed' ? t('found.deploying') : t(`found.${finding.is}`, { count: finding.count })
   const time = timeText(finding.atMs, words)
-  const needsExactCount = 'exactly' in item && item.exactly
-  if (finding.is === 'interrupted' && 'count' in item && !needsExactCount)
-    return t('found.below', { count: item.count, time })
-  return 'count' in finding
-    ? t(`found.${finding.is}`, { count: finding.count, time })
-    : t(`found.${finding.is}`, { time })
+  if ('count' in finding) return t(`found.${finding.is}`, { count: finding.count, time })
+  const asksForMinimum = 'count' in item && !('exactly' in item && item.exactly)
+  if (finding.is === 'interrupted' && asksForMinimum) return t('found.below', { count: item.count, time })
+  return t(`found.${finding.is}`, { time })
 }

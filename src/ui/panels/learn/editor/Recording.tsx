@@ -1,4 +1,4 @@
-/** Shown while an author records the sample solution for the goal of lesson part `n`: verdict, Save and Cancel. */
+/** Shown while an author records the sample solution for the goal of lesson part `index`: verdict, Save and Cancel. */
 import type { Lesson } from '#model/lesson/document.ts'
 import type { Goal } from '#model/lesson/goal.ts'
 import { makePatch } from '#model/patch.ts'

@@ -4,6 +4,7 @@ import type { Subject } from '#model/lesson/document.ts'
 import type { Highlight } from '#store/session/highlight.ts'
 import type { Selection } from '#store/session/session.ts'
 
+/** An `owner` is an app, or a framework as a whole, which a lesson shows by its DRF share. */
 export function highlightedSubject({ task, agent, owner }: Highlight): Subject | null {
   if (task !== null) return { kind: 'task', id: task }
   if (agent !== null) return { kind: 'agent', id: agent }
@@ -39,14 +40,12 @@ export function selectedSubject(selection: Selection | null): Subject | null {
 }
 
 /** The subject for a row of the sequence diagram, and the index of the trace record that completes the row. */
-export function rowSubject(
-  { model, cursor }: DisplayedRun,
-  element: Element,
-): { readonly subject: Subject; readonly stop: number | undefined } | null {
+export function rowSubject({ model: diagram, cursor }: DisplayedRun, element: Element) {
   const records = (element.getAttribute('data-records') ?? '').split(' ').filter(Boolean).map(Number)
-  const body = model.bodyAt(element.closest('[data-chapter]')?.getAttribute('data-chapter') ?? '', cursor)
-  const rowOf = (record: number) => rowAt(body, body.indexOf(record))
-  // Rows can share records, so prefer a record that leads back to the clicked row.
+  const chapterId = element.closest('[data-chapter]')?.getAttribute('data-chapter') ?? ''
+  const rows = diagram.bodyAt(chapterId, cursor)
+  const rowOf = (record: number) => rowAt(rows, rows.indexOf(record))
+  // A lesson names a row by one of its records. Rows can share records, so prefer one that leads back to this row.
   const ordinal = records.findLast((record) => rowOf(record)?.id === element.getAttribute('data-row')) ?? records.at(-1)
-  return ordinal === undefined ? null : { subject: { kind: 'row', ordinal }, stop: rowOf(ordinal)?.stop }
+  return ordinal === undefined ? null : { subject: { kind: 'row', ordinal } as const, stop: rowOf(ordinal)?.stop }
 }

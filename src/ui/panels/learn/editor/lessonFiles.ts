@@ -18,11 +18,8 @@ export function lessonFileName({ title }: Lesson): string {
 export async function saveLessonFile(lesson: Lesson): Promise<void> {
   const base = await findBuiltInOrigin(lesson.scenario)
   const scenario = base && sameJson(base.document, lesson.scenario) ? base.id : lesson.scenario
-  saveText(
-    `${lessonFileName(lesson)}.lesson.json`,
-    'application/json',
-    `${JSON.stringify({ ...lesson, scenario }, null, 2)}\n`,
-  )
+  const json = JSON.stringify({ ...lesson, scenario }, null, 2)
+  saveText(`${lessonFileName(lesson)}.lesson.json`, 'application/json', `${json}\n`)
 }
 
 async function editLessonFile(app: App, file: File): Promise<void> {
@@ -31,8 +28,7 @@ async function editLessonFile(app: App, file: File): Promise<void> {
     return app.intents.notify({ key: 'notice.import.lessonTooLarge', params: { name: file.name, max }, tone: 'error' })
   const text = textOfBytes(new Uint8Array(await file.arrayBuffer()))
   const lesson = await readOrReport(app, text.ok ? text.value : await file.text(), file.name)
-  if (!lesson) return
-  await editLesson(app, lesson, { isImported: true })
+  if (lesson) await editLesson(app, lesson, { isImported: true })
 }
 
 /** Must be called during a click or a key press. */

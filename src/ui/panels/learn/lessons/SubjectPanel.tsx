@@ -21,18 +21,19 @@ export function SubjectPanels({ subjects, part }: SubjectPanelsProps): ReactNode
   const isEmbedded = useSession((session) => session.embed)
   const presenting = useOpenPanels((panels) => panels.presenting)
   const isSheetOpen = useOpenPanels(({ sheet }) => sheet.size !== 'closed') && !isDesktop
-  const hasColumns = isDesktop && !isEmbedded && !presenting
-  const has = (...kinds: Subject['kind'][]): boolean => hasSubjectKind({ subjects }, ...kinds)
-  // A chart takes the right column. Small screens and presentations have the cluster above the diagram.
-  const pageHasRightColumn = (hasColumns || (isDesktop && presenting)) && !has('chart')
-  const pageHasCluster = pageHasRightColumn || !isDesktop || presenting
-  if (isSheetOpen) return null
+  if (isSheetOpen) return null // A small screen's sheet of panels.
+  const needs = (...kinds: Subject['kind'][]): boolean => hasSubjectKind({ subjects }, ...kinds)
+  // What the page shows already. The app list is in the left column, which a lesson fills unless it sets a goal.
+  const showsApps = isDesktop && !isEmbedded && !presenting && part.goal !== undefined
+  // The right column has the DRF order and the cluster, unless a state chart takes their place.
+  const showsDrfOrder = isDesktop && (!isEmbedded || presenting) && !needs('chart')
+  // Small screens and presentations have the cluster above the diagram.
+  const showsCluster = showsDrfOrder || !isDesktop || presenting
   const apps = subjects.flatMap((subject) => (subject.kind === 'app' ? subject.id : []))
-  const pageHasAppList = hasColumns && part.goal !== undefined
   const panels = {
-    app: apps.length > 0 && !pageHasAppList && <Apps only={apps.length === 1 && !isEmbedded ? apps[0] : undefined} />,
-    share: has('share') && !pageHasRightColumn && <DrfOrder onlyTab="latest" />,
-    agent: has('agent', 'task') && !pageHasCluster && <Strip />,
+    app: needs('app') && !showsApps && <Apps only={apps.length === 1 && !isEmbedded ? apps[0] : undefined} />,
+    share: needs('share') && !showsDrfOrder && <DrfOrder onlyTab="latest" />,
+    agent: needs('agent', 'task') && !showsCluster && <Strip />,
   }
   return Object.entries(panels).map(([kind, panel]) =>
     panel ? (

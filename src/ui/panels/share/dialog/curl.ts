@@ -21,11 +21,10 @@ export function windowsWord(text: string): string {
 
 /** `command` is for a POSIX shell (Linux, macOS, WSL); `windows` is for the Windows command prompt, on one line. */
 function commandsOf(method: string, path: string, document: unknown) {
-  const words = (quoted: (text: string) => string, indent: number): string =>
-    [
-      `curl -X ${method} -H ${quoted('Content-Type: application/json')}`,
-      `${quoted(MARATHON + path)} -d ${quoted(JSON.stringify(document, null, indent))}`,
-    ].join(' ')
+  const words = (quoted: (text: string) => string, indent: number): string => {
+    const body = quoted(JSON.stringify(document, null, indent))
+    return `curl -X ${method} -H ${quoted('Content-Type: application/json')} ${quoted(MARATHON + path)} -d ${body}`
+  }
   return { command: words(shellWord, 2), windows: words(windowsWord, 0) }
 }
 

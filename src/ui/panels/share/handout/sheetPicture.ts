@@ -29,10 +29,7 @@ export function wrapCaption(text: string, width: number): readonly string[] {
 
 /** Prefixes each `id="…"` and `url(#…)` with the picture's number, so that ids stay unique in the combined SVG. */
 function prefixIds(svg: string, n: number): string {
-  return svg.replace(
-    /(\bid="|url\((?:'|&quot;)?#)([^"'&)]+)/g,
-    (_, before: string, id: string) => `${before}f${n}-${id}`,
-  )
+  return svg.replace(/(\bid="|url\((?:'|&quot;)?#)([^"'&)]+)/g, `$1f${n}-$2`)
 }
 
 /** Combines the frames into one picture, arranged vertically with their captions above them. */
