@@ -25,17 +25,13 @@ const MAX_WEIGHT = 10
 const ROUNDING_TOLERANCE = 1e-9
 
 /** `name`: the action's target. `amount`: the new weight, or the CPU limit. */
-export type Experiment =
-  | { readonly kind: 'repair'; readonly action: UntimedAction }
-  | { readonly kind: 'crash'; readonly action: UntimedAction }
-  | { readonly kind: 'brokenVersion' | 'cutLink'; readonly action: UntimedAction; readonly name: string }
-  | {
-      readonly kind: 'weight' | 'limit'
-      readonly action: UntimedAction
-      readonly name: string
-      readonly amount: number
-    }
-  | { readonly kind: 'addFramework' }
+export type Experiment = Readonly<
+  | { kind: 'repair'; action: UntimedAction }
+  | { kind: 'crash'; action: UntimedAction }
+  | { kind: 'brokenVersion' | 'cutLink'; action: UntimedAction; name: string }
+  | { kind: 'weight' | 'limit'; action: UntimedAction; name: string; amount: number }
+  | { kind: 'addFramework' }
+>
 
 /** A command check needs no port. No instance is killed within the long grace period, so the upgrade stays stuck. */
 const HEALTH_CHECK = {

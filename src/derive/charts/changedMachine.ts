@@ -51,15 +51,9 @@ export function latestChange(trace: TraceStore, ordinal: number): StateAt | null
   return null
 }
 
-/** Maps each diagram lane that stands for several components to the role of those components. */
-const LANE_ROLES: ReadonlyMap<string, Role> = new Map([
-  ...(['observer', 'updates', 'execdriver', 'executor', 'task', 'daemon', 'process'] as const).map(
-    (role) => [role, role] as const,
-  ),
-  ['agents', 'agent'],
-  ['executors', 'executor'],
-  ['process-executor', 'executor'],
-])
+/** The diagram's lanes that stand for all components of a role. Most are named after that role. */
+const ROLE_LANES: readonly Role[] = ['observer', 'updates', 'execdriver', 'executor', 'task', 'daemon', 'process']
+const LANE_ALIASES = new Map(Object.entries({ agents: 'agent', executors: 'executor', 'process-executor': 'executor' }))
 
 /** The machine for the id of a component or a lane. For a lane of many components it is the one that changed last. */
 export function resolveLaneToMachine(
@@ -70,7 +64,7 @@ export function resolveLaneToMachine(
 ): string {
   const index = stateIndex(trace)
   if (id.startsWith('framework:')) return id.slice('framework:'.length)
-  const role = LANE_ROLES.get(id)
+  const role = LANE_ALIASES.get(id) ?? ROLE_LANES.find((lane) => lane === id)
   if (role === undefined) return id
   const hasRole = (machine: string): boolean => roleOf(machine, (name) => agents.has(name)) === role
   const components = index.ids.filter((machine) => !machine.includes('/') && hasRole(machine))

@@ -2,6 +2,7 @@
  * Routes an arrow of a state chart by listing candidates in order of cost. A route has right angles and at most two
  * bends. Its cost is its length plus penalties: 100 px with a bend and a crossing (235) lose to 130 px with two bends
  * (220). A straight route wins unless it is blocked. A port is a position on a box's edge where an arrow can end.
+ * The helpers only make routes that leave a box sideways. For the others, we flip (swap x and y) before and after.
  */
 import { clamp } from '#base/clamp.ts'
 import { flippedRect, inflateRect, isHorizontal, overlaps, type Point, type Rect, segmentsOf } from './geometry.ts'
@@ -95,18 +96,20 @@ function bentRoutes(a: Rect, b: Rect, channels: readonly number[]): readonly Rou
   const usableChannels = channels.filter((x) => gapTo(a, x) >= MIN_SEGMENT && gapTo(b, x) >= MIN_SEGMENT)
   for (const y of ports(a.top, a.bottom)) {
     const startCost = offCentre(y, a.top, a.bottom) + COST.bend
-    const oneBend = (x: number, endY: number) => [point(edgeFacing(a, x), y), point(x, y), point(x, endY)]
+    const toFirstBend = (x: number) => [point(edgeFacing(a, x), y), point(x, y)]
+    // One bend: across to a port of the top or bottom of `b`, then to that edge.
     const edgeY = clamp(y, b.top, b.bottom)
     for (const x of Math.abs(edgeY - y) >= MIN_SEGMENT ? topPorts : []) {
       const cost = startCost + gapTo(a, x) + Math.abs(edgeY - y) + offCentre(x, b.left, b.right)
-      routes.push({ points: oneBend(x, edgeY), cost })
+      routes.push({ points: [...toFirstBend(x), point(x, edgeY)], cost })
     }
+    // Two bends: across to a channel, along it, and across to a port of the side of `b`.
     const sidePorts = ports(b.top, b.bottom).filter((endY) => Math.abs(endY - y) >= MIN_SEGMENT)
     for (const x of usableChannels)
       for (const endY of sidePorts) {
         const cost =
           startCost + COST.bend + gapTo(a, x) + Math.abs(endY - y) + gapTo(b, x) + offCentre(endY, b.top, b.bottom)
-        routes.push({ points: [...oneBend(x, endY), point(edgeFacing(b, x), endY)], cost })
+        routes.push({ points: [...toFirstBend(x), point(x, endY), point(edgeFacing(b, x), endY)], cost })
       }
   }
   return routes

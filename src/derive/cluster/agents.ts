@@ -92,26 +92,29 @@ function unregistered({ id, resources }: AgentSpec): AgentView {
 
 /** In the scenario's order. An unchanged agent is the same object as in the last call. */
 export const agentViews = memoizePerMoment((moment): readonly AgentView[] => {
-  const { trace, ordinal } = moment
-  const byId = agentCache(trace)
+  const byId = agentCache(moment.trace)
   const history = historyOf(moment)
   return agentsStartedBy(moment).map((spec) => {
-    const { id } = spec
-    const cached = getOrAdd(byId, id, () => ({ series: undefined, point: -1, view: unregistered(spec) }))
-    const series = (cached.series ??= trace.series.get(agentSeries(id)))
-    const pointIndex = series ? trace.pointAt(series, ordinal) : -1
-    const component = history.component(id)
-    const isActive = series?.values[pointIndex] === 1 // An agent's series has the value 1 while it is active.
+    const cached = getOrAdd(byId, spec.id, () => ({ series: undefined, point: -1, view: unregistered(spec) }))
+    updateUsage(cached, spec, moment)
+    const component = history.component(spec.id)
+    const isActive = cached.series?.values[cached.point] === 1 // An agent's series has the value 1 while it is active.
     const status = (component && troubleOf(moment, component)) ?? (isActive ? 'active' : 'joining')
-    if (pointIndex !== cached.point) {
-      const usage =
-        series && pointIndex >= 0 ? usageOf(trace.pointBody(series, pointIndex) as AgentPoint) : unregistered(spec)
-      cached.view = { ...usage, id, status }
-      cached.point = pointIndex
-    } else if (status !== cached.view.status) cached.view = { ...cached.view, status }
+    if (status !== cached.view.status) cached.view = { ...cached.view, status }
     return cached.view
   })
 })
+
+/** Decodes the agent's snapshot at the moment, unless the cached view shows it already. */
+function updateUsage(cached: CachedAgent, spec: AgentSpec, { trace, ordinal }: TraceMoment): void {
+  cached.series ??= trace.series.get(agentSeries(spec.id))
+  if (!cached.series) return
+  const point = trace.pointAt(cached.series, ordinal)
+  if (point === cached.point) return
+  const usage = point < 0 ? unregistered(spec) : usageOf(trace.pointBody(cached.series, point) as AgentPoint)
+  cached.view = { ...cached.view, ...usage }
+  cached.point = point
+}
 
 const OUT_OF_REACH: ReadonlySet<AgentStatus> = new Set(['cutOff', 'down', 'unreachable', 'maintenance', 'gone'])
 

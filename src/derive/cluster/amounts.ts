@@ -1,4 +1,5 @@
 /** Resources as plain numbers, summed over roles: CPUs, MB, GPUs, and the number of ports. */
+import { getOrAdd } from '#base/collections.ts'
 import { quantities, type Resources, resourcesOf } from '#model/resources.ts'
 
 export const MEASURES = ['cpus', 'mem', 'gpus', 'disk', 'ports'] as const
@@ -27,12 +28,8 @@ const parsed = new Map<string, Amounts>()
 
 /** Parses text like `cpus:1;mem:128`. Cached, because equal agents and the tasks of an app repeat the same text. */
 export function parseAmounts(text: string): Amounts {
-  const known = parsed.get(text)
-  if (known) return known
-  if (parsed.size >= MAX_PARSED) parsed.clear()
-  const amounts = amountsOf(resourcesOf(text))
-  parsed.set(text, amounts)
-  return amounts
+  if (parsed.size > MAX_PARSED) parsed.clear()
+  return getOrAdd(parsed, text, () => amountsOf(resourcesOf(text)))
 }
 
 export function sumAmounts(all: readonly Amounts[]): Amounts {

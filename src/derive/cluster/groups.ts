@@ -1,4 +1,5 @@
 /** Groups of similar agents, for large clusters: the same size, status and load. */
+import { getOrAdd } from '#base/collections.ts'
 import { flatGroup, group } from 'd3'
 import { type AgentStatus, type AgentView, sumUsage, type Usage } from './agents.ts'
 import type { Amounts } from './amounts.ts'
@@ -26,9 +27,7 @@ function loadOf({ used, total }: AgentView): AgentGroup['load'] {
 const sizeKeys = new WeakMap<Amounts, string>()
 
 function sizeKey({ total }: AgentView): string {
-  const key = sizeKeys.get(total) ?? `${total.cpus} ${total.mem} ${total.gpus}`
-  sizeKeys.set(total, key)
-  return key
+  return getOrAdd(sizeKeys, total, () => `${total.cpus} ${total.mem} ${total.gpus}`)
 }
 
 /** The most common sizes first; within a size, agents in trouble first. */

@@ -78,9 +78,9 @@ export class ConceptComponents {
     this.executionColumns = Math.max(1, agents.length) + (hasRegistry ? 1 : 0)
     this.boxes = [
       singleBox('client', 'client', ALL_COLUMNS),
-      ...schedulers.map((id, column) => schedulerBox(id, column, frameworks.length - schedulers.length + 1)),
+      ...schedulers.map((id, column) => schedulerBox(id, column, frameworks.length - column)),
       singleBox('master', 'master', ALL_COLUMNS),
-      ...agents.flatMap((id, column) => executionBoxes(id, column, components.agents.length - agents.length + 1)),
+      ...agents.flatMap((id, column) => executionBoxes(id, column, components.agents.length - column)),
       ...(hasRegistry ? [singleBox('registry', 'registry', agents.length)] : []),
     ]
     this.byId = new Map(this.boxes.map((box) => [box.id, box]))
@@ -90,7 +90,10 @@ export class ConceptComponents {
     return this.byId.get(id)
   }
 
-  /** Box of one end of a message. `other` is the other end, which determines the agent of a task or a process. */
+  /**
+   * The box of one end of a message: `marathon` for `driver:marathon~2`, `executor@agent-1` for `execdriver:E@agent-1`.
+   * The id of a task or process names no agent, so that comes from `agentOfTask` or from the message's `other` end.
+   */
   boxOf(component: string, other: string, agentOfTask: (task: string) => string | null): Box | null {
     // A suffix such as `~2` tells instances of one component apart; they share a box.
     const id = (ownerOf(component) ?? component).replace(/~\d+(?=$|@)/, '')

@@ -69,8 +69,7 @@ export function flightsAtCursor(transcript: Transcript, components: ConceptCompo
 function sentUntil(transcript: Transcript, ordinal: number): readonly number[] {
   const end = transcript.rowAt(ordinal) + 1
   const from = Math.max(0, end - MAX_SEARCHED_ROWS)
-  const rows = Array.from({ length: end - from }, (_, k) => transcript.ordinals.at(from + k))
-  return rows.filter((row) => transcript.trace.typeOf(row) === 'sent')
+  return [...transcript.ordinals.data.subarray(from, end)].filter((record) => transcript.run.isSent(record))
 }
 
 /**

@@ -110,11 +110,8 @@ export function conceptLayout(components: ConceptComponents, widthPx: number, he
   return { narrow, width, height, bands, rects, wires, nameWidth: sizes.layerNameWidth }
 }
 
-function rectOf(
-  box: Box,
-  components: ConceptComponents,
-  { sizes, columnWidth, sideGap, left, bandHeight }: Grid,
-): Rect {
+function rectOf(box: Box, components: ConceptComponents, grid: Grid): Rect {
+  const { sizes, columnWidth, sideGap, left, bandHeight } = grid
   const height = clamp(bandHeight * BOX_HEIGHT.shareOfRow, BOX_HEIGHT.min, BOX_HEIGHT.max)
   const y =
     LAYERS.indexOf(box.layer) * bandHeight + (bandHeight - height) / 2 + (sizes === NARROW ? NARROW_BOX_SHIFT : 0)
@@ -162,10 +159,10 @@ function lineBelowRow(master: Rect, agent: Rect, grid: Grid): readonly Point[] {
 function wiresOf(components: ConceptComponents, rects: ReadonlyMap<string, Rect>, grid: Grid): Wire[] {
   const rect = (id: string): Rect => rects.get(id) as Rect
   const wires: Wire[] = []
-  const add = (a: string, b: string, points: readonly Point[], label: WireLabel | null): void => {
-    const logical = label === null
-    const shown = wires.some((wire) => wire.label === label) ? null : label
-    wires.push({ a, b, points, dashed: logical || label === 'internalApi', logical, label: shown })
+  const add = (a: string, b: string, points: readonly Point[], kind: WireLabel | 'logical'): void => {
+    const logical = kind === 'logical'
+    const label = logical || wires.some((wire) => wire.label === kind) ? null : kind
+    wires.push({ a, b, points, dashed: logical || kind === 'internalApi', logical, label })
   }
   const boxesIn = (layer: Layer, side: Box['side']) =>
     components.boxes.filter((box) => box.layer === layer && box.side === side)
@@ -179,18 +176,15 @@ function wiresOf(components: ConceptComponents, rects: ReadonlyMap<string, Rect>
     const [task, executor] = [`task@${name}`, `executor@${name}`]
     add(task, executor, verticalLine(rect(task), rect(executor)), 'bash')
     add(executor, agent.id, verticalLine(rect(executor), rect(agent.id)), 'executorApi')
-    const points =
-      agents.length === 1
-        ? horizontalLine(rect('master'), rect(agent.id))
-        : lineBelowRow(rect('master'), rect(agent.id), grid)
-    add('master', agent.id, points, 'internalApi')
+    const lineToAgent = agents.length === 1 ? horizontalLine : lineBelowRow
+    add('master', agent.id, lineToAgent(rect('master'), rect(agent.id), grid), 'internalApi')
   }
   // Logical lines between the sides of the upper layers; the actual messages go down, across and up again.
   // Source: docs/reference/launch-steps.md#layers.
   for (const layer of ['application', 'service'] as const) {
     const left = boxesIn(layer, 'control').at(-1)
     const [right] = boxesIn(layer, 'execution')
-    if (left && right) add(left.id, right.id, horizontalLine(rect(left.id), rect(right.id)), null)
+    if (left && right) add(left.id, right.id, horizontalLine(rect(left.id), rect(right.id)), 'logical')
   }
   return wires
 }
@@ -203,16 +197,16 @@ export function wireLabelPosition({ points }: Wire): Point & { readonly anchor: 
   return p.y === q.y ? { x, y: y - 26, anchor: 'middle' } : { x: x + 15, y: y - 6, anchor: 'start' }
 }
 
-const WIRE_NAME_WIDTH = 104
+const WIRE_NAME = { width: 104, height: 17, aboveBaseline: 13 }
 
 /** Areas that labels of messages avoid: boxes, and the names of the interfaces. */
 export function obstacles({ rects, wires, bands, narrow }: ConceptLayout): readonly Rect[] {
   const names = narrow ? [] : wires.filter(({ label }) => label !== null).map(wireLabelPosition)
   const nameRects = names.map(({ x, y, anchor }) => ({
-    x: anchor === 'start' ? x : x - WIRE_NAME_WIDTH / 2,
-    y: y - 13,
-    width: WIRE_NAME_WIDTH,
-    height: 17,
+    x: anchor === 'start' ? x : x - WIRE_NAME.width / 2,
+    y: y - WIRE_NAME.aboveBaseline,
+    width: WIRE_NAME.width,
+    height: WIRE_NAME.height,
   }))
   // A narrow figure has the name of each band in its corner.
   const corners = narrow ? bands.map(({ y }) => ({ x: 8, y: y + 5, width: 64, height: 16 })) : []

@@ -60,7 +60,9 @@ function candidates({ x, y, ux, uy, width, isOptional }: LabelRequest, area: Are
   const rectBeside = (side: number, extraOffset: number): Rect => {
     const distance = GAP_PX + (isVertical ? width : LABEL_HEIGHT_PX) / 2
     const cx = x - uy * side * distance
-    const cy = y + ux * side * (distance + extraOffset) + (isVertical ? extraOffset * side : 0)
+    // The extra offset always moves the label up or down: away from a horizontal path, but along a vertical one.
+    const alongPath = isVertical ? extraOffset * side : 0
+    const cy = y + ux * side * (distance + extraOffset) + alongPath
     const left = clamp(cx - width / 2, MARGIN.x, area.width - width - MARGIN.x)
     const top = clamp(cy - LABEL_HEIGHT_PX / 2, MARGIN.y, area.height - LABEL_HEIGHT_PX - MARGIN.y)
     return { x: left, y: top, width, height: LABEL_HEIGHT_PX }

@@ -43,7 +43,7 @@ export function detailBody(base: Context, view: ViewOptions, sections: Sections,
       return event <= cursor ? list.rowOf(event) : -1
     },
     markOf: (state) => buildStateMark(run, base.words, state, list.visibility.laneOf(run.from(state))),
-    hidden: list.visibility.filteredOut.lastAtMost(cursor) + 1,
+    hidden: list.visibility.filteredOut.lastAtMost(cursor) + 1, // Their number up to the cursor.
     lanes,
     follow: followMenuOf(base.words, run.trace, section),
   }
@@ -56,10 +56,8 @@ function messagesInFlight({ run, list, cursor, end, revealed }: RowContext, newe
   const willFold = (sent: number): boolean =>
     (run.messageTypeOf(sent).isPeriodic || isClientEvent(run, sent)) && run.delayMsOf(sent) === 0
   const hasHalted = run.trace.typeOf(cursor) === 'halted'
-  const shown = run
-    .inFlight(cursor)
-    .filter((sent) => (hasHalted || !willFold(sent)) && list.visibility.showsMessage(sent))
-  const inFlight = new Set(shown)
+  const isShown = (sent: number): boolean => (hasHalted || !willFold(sent)) && list.visibility.showsMessage(sent)
+  const inFlight = new Set(run.inFlight(cursor).filter(isShown))
   // A shared URL may point at the sending of a ping or of an instant call, which the filter above leaves out.
   const isAtNextButtonStop = newest >= 0 && list.stopOf(newest, end) === cursor
   if (!isAtNextButtonStop && run.isSent(cursor) && list.visibility.showsMessage(cursor)) inFlight.add(cursor)
@@ -87,6 +85,14 @@ function inFlightAndLanesOf(context: RowContext, newest: number): InFlightAndLan
   const cached = IN_FLIGHT_CACHE.get(list)
   if (cached?.key === key) return cached
   const inFlight = messagesInFlight(context, newest)
+  const lanes = buildLanes(context, run.scenario, usedLanes(context, inFlight))
+  const computed = { key, inFlight, lanes: cached && sameJson(cached.lanes, lanes) ? cached.lanes : lanes }
+  IN_FLIGHT_CACHE.set(list, computed)
+  return computed
+}
+
+/** The lanes of the chapter's rows, plus those that only a message in flight or a revealed state needs. */
+function usedLanes({ run, list, revealed }: RowContext, inFlight: readonly number[]) {
   const laneUses = new Map(list.lanes)
   // A message that arrives within the chapter has its lanes already.
   const lacksOwnRow = (sent: number): boolean => !list.hasOwnRow(run.arrivalOrLossOf(sent))
@@ -94,8 +100,5 @@ function inFlightAndLanesOf(context: RowContext, newest: number): InFlightAndLan
   for (const record of [...inFlight.filter(lacksOwnRow), ...revealedStates])
     for (const participant of list.visibility.participantsOf(record))
       getOrAdd(laneUses, list.visibility.laneOf(participant), () => ({ participant, rows: 0 }))
-  const lanes = buildLanes(context, run.scenario, laneUses)
-  const computed = { key, inFlight, lanes: cached && sameJson(cached.lanes, lanes) ? cached.lanes : lanes }
-  IN_FLIGHT_CACHE.set(list, computed)
-  return computed
+  return laneUses
 }

@@ -1,7 +1,8 @@
 /**
  * Finds where the Next and Back buttons land in the detailed sequence diagram. A stop is the trace record at which a
  * row is complete; `cursor` is the user's current record. The trace is divided into sections, each with a list of
- * rows, which are searched one after the other. A fold is a row of collapsed repetitions.
+ * rows, which are searched one after the other. Sections can overlap, so each counts only until the next one starts
+ * (`end`). A fold is a row of collapsed repetitions.
  */
 import type { PlaybackStop } from '../overview/chapter.ts'
 import { effectsOf } from './effects.ts'
@@ -28,8 +29,7 @@ export function nextDetailStop(sections: Sections, cursor: number): PlaybackStop
     const lastDrawnRow = list.rowAt(cursor)
     const isFullyDrawn = lastDrawnRow >= 0 && (list.eventsOf(lastDrawnRow, end - 1).at(-1) as number) <= cursor
     const firstCandidate = isFullyDrawn ? lastDrawnRow + 1 : Math.max(0, lastDrawnRow)
-    for (let row = firstCandidate; row < list.kinds.length; row += 1) {
-      if (list.firstEventOf(row) >= end) break
+    for (let row = firstCandidate; row < list.kinds.length && list.firstEventOf(row) < end; row += 1) {
       const stop = stopAt(list, row, section, end)
       if (stop && stop.ordinal > cursor) return stop
     }
@@ -62,7 +62,8 @@ export function launchStop(sections: Sections, cursor: number, direction: 1 | -1
   const { trace } = run
   const start = Math.min(cursor + direction, trace.count - 1)
   for (let i = start; i >= 0 && i < trace.count && Math.abs(i - start) < MAX_SEARCHED; i += direction) {
-    const list = trace.typeOf(i) === 'delivered' && trace.stepOf(i) > 0 ? sections.rowListAt(i) : null
+    if (trace.typeOf(i) !== 'delivered' || trace.stepOf(i) === 0) continue
+    const list = sections.rowListAt(i)
     if (!list?.hasOwnRow(i)) continue
     const { last: lastEffect, sent } = effectsOf(run, i, list.visibility.depth)
     const nextStepSent = sent.find((record) => trace.stepOf(record) > 0) ?? Infinity

@@ -59,7 +59,8 @@ function overviewQueries(trace: TraceStore, scenario: Scenario, view: ViewOption
     const { cursor } = context
     const app = chapterStarts(trace, scenario).find(({ id }) => id === chapter)?.owner?.app
     // Where the Next button has stopped, hide rows that have not arrived, unless the user asked to see (revealed) them.
-    const isAtStop = overview.previousStop(cursor + 1)?.ordinal === cursor
+    const lastStopUpToCursor = overview.previousStop(cursor + 1)
+    const isAtStop = lastStopUpToCursor?.ordinal === cursor
     const revealed = view.revealed?.filter((i) => i >= 0 && i <= cursor && chapterOf(i, cursor) === chapter) ?? []
     const isShown = (row: OverviewRow): boolean =>
       !isAtStop || row.stop <= cursor || revealed.some((record) => row.records.includes(record))
@@ -86,7 +87,10 @@ function detailQueries(trace: TraceStore, scenario: Scenario, view: ViewOptions,
   return { openAt, chapterOf, bodyAt }
 }
 
-/** Deep zoom levels follow one instance. Returns a filter that keeps the cursor's record visible; null: the default. */
+/**
+ * The zoom levels beyond Messages show one instance at a time. If the cursor's record is about another one, returns
+ * a filter for that instance; otherwise the view's own filter. Null leaves each chapter its default filter.
+ */
 export function instanceToFollowAt(
   trace: TraceStore,
   scenario: Scenario,
@@ -106,13 +110,13 @@ export function instanceToFollowAt(
 
 /** Returns the id of the Overview chapter that has a row for a record, or else of the one open at that record. */
 function overviewChapterOf(overview: Overview, record: number, cursor: number): string | null {
-  const openChapterId = overview.openAt(Math.min(record, cursor))
   const hasRowForRecord = (id: string): boolean =>
     overview.bodyAt(id, cursor).rows.some(({ records }) => records.includes(record))
   const earlier = overview.chaptersAt(cursor).filter(({ first }) => first <= record)
   const recentIds = earlier.slice(-MAX_SEARCHED_CHAPTERS).map(({ id }) => id)
-  const candidates = [overview.openAt(cursor) ?? [], recentIds.reverse()].flat()
-  return candidates.find(hasRowForRecord) ?? openChapterId
+  const openId = overview.openAt(cursor)
+  if (openId !== null && hasRowForRecord(openId)) return openId
+  return recentIds.findLast(hasRowForRecord) ?? overview.openAt(Math.min(record, cursor))
 }
 
 function contextAt(trace: TraceStore, scenario: Scenario, words: ModelWords, cursor: number) {

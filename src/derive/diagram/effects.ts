@@ -7,6 +7,9 @@
  *
  *     ResourceOffersMessage → resourceOffers() → state "instance provisioned"
  *                                              → acceptOffers() → sent ACCEPT
+ *
+ * A scheduler's restart has no record of its own. Its first `state` record stands for it (`run.restarts`), and all its
+ * effects name the scheduler's earlier exit as their cause.
  */
 import type { Scenario } from '#model/scenario/types.ts'
 import { type Depth, RECORD } from '#model/trace/records.ts'
@@ -25,14 +28,13 @@ export interface Effects {
 
 export function effectsOf(run: RunIndex, event: number, depth: Depth): Effects {
   const { type, count } = run.trace
-  // A restart is a `state` record, and so is its own first effect.
-  const states = type[event] === RECORD.state ? [event] : []
+  const isOwnEffect = type[event] === RECORD.state
+  const states = isOwnEffect ? [event] : []
   const sent: number[] = []
   // Hidden calls and hidden timers are appended to this list, because their effects count too.
   const workList = [event]
   let last = event
   for (const current of workList) {
-    // The effects of a restart name the scheduler's earlier exit as their cause.
     const cause = run.restarts.has(current) ? run.causeOf(current) : current
     last = Math.max(last, current)
     // Effects directly follow their event. Only the losses of messages that are dropped on sending come between.
@@ -64,8 +66,9 @@ export function causingEventOf(run: RunIndex, record: number, depth: Depth): num
   // An event without a row is itself an effect of what made the call or armed the timer.
   for (;;) {
     const sent = run.sentRecordOf(event)
+    const armed = run.causeOf(event)
     if (type[event] === RECORD.delivered && isHiddenCall(run, sent, depth)) event = run.causeOf(sent)
-    else if (type[event] === RECORD.timer && isHiddenTimer(run, event, depth)) event = run.causeOf(run.causeOf(event))
+    else if (type[event] === RECORD.timer && isHiddenTimer(run, event, depth)) event = run.causeOf(armed)
     else return event
   }
 }

@@ -2,6 +2,7 @@
  * Lists the details that follow a message's name in the sequence diagram, such as the agent, the reason and the filter
  * of a DECLINE. `sent` is the index of the trace record at which the message was sent, and `arrival` that of its
  * delivery, or null if it is lost or in flight. `textsIn` returns all values of a field in the message's body.
+ * A `role` is a kind of component: `driver` is a scheduler's library, `execdriver` an executor's.
  */
 import { fieldOf } from '#base/json.ts'
 import { maskCredentials } from '#model/secrets/mask.ts'
@@ -78,7 +79,7 @@ function filterText({ run, words }: LabelContext, sent: number): string[] {
   return seconds ? [words.t('filter', { span: words.duration(seconds * 1000) })] : []
 }
 
-/** For a call that answers an offer: its agent, and for a decline the reason and the filter. */
+/** For an ACCEPT: the offer's agent. For a DECLINE: the agent, "nothing to launch", "filtered for 5 s". */
 function answerDetails(context: LabelContext, sent: number, id: string): string[] {
   const { run, words } = context
   const { trace, scenario } = run
@@ -91,6 +92,7 @@ function answerDetails(context: LabelContext, sent: number, id: string): string[
   return [agent, ...(reason ? [reasonText(words, reason)] : []), ...filterText(context, sent)]
 }
 
+/** The agent, the CPUs and the filter; for a call without an agent, the framework. */
 function allocatorDetails(context: LabelContext, sent: number): string[] {
   const { run, words } = context
   const [agent] = textsIn(run.trace, sent, 'agent')
@@ -111,6 +113,7 @@ function launchedApps(run: RunIndex, sent: number): string[] {
   return [...new Set(instancesInMessage(run, sent).flatMap((id) => appOfId(id) ?? []))].slice(0, MAX_NAMES)
 }
 
+/** "3 instances", or the short id of a single one. The id is left out if the diagram shows no other instance. */
 function instanceDetails({ run, words, isOneInstance }: LabelContext, sent: number): string[] {
   const ids = instancesInMessage(run, sent)
   if (ids.length > 1)
@@ -125,6 +128,7 @@ function acknowledgementDetails({ run, words }: LabelContext, sent: number, arri
   return text === undefined ? [] : [text]
 }
 
+/** For example "unhealthy", "sent again", or "queued behind the previous update". */
 function updateDetails({ run, words }: LabelContext, sent: number, arrival: number | null): string[] {
   const { trace } = run
   const { role } = run.from(sent)

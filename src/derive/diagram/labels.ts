@@ -51,12 +51,13 @@ export function messageLabel(context: LabelContext, sent: number, arrival: numbe
 export function messageNameInDialect({ run, dialect }: Pick<LabelContext, 'run' | 'dialect'>, sent: number): string {
   const { name, entry } = run.messageTypeOf(sent)
   const bcsCall = dialect === 'http' ? undefined : bcsCallOf(run.trace, sent)
-  const shownName = bcsCall ?? fillInPath(run, sent, dialect === 'figure' ? name : (entry?.[dialect] ?? name))
+  if (bcsCall !== undefined) return `${bcsCall}()`
+  const shownName = fillInPath(run, sent, dialect === 'figure' ? name : (entry?.[dialect] ?? name))
   const isDriverCall =
     run.isInternalCall(sent) && (DRIVER_ROLES.has(run.from(sent).role) || DRIVER_ROLES.has(run.to(sent).role))
   // The HTTP API's client library passes everything through send() and received(), so add the type: `send(ACCEPT)`.
   const [type = ''] = name === 'send' || name === 'received' ? textsIn(run.trace, sent, 'type') : []
-  return isDriverCall || bcsCall !== undefined ? `${shownName}(${type})` : shownName
+  return isDriverCall ? `${shownName}(${type})` : shownName
 }
 
 /** `GET {path}` becomes `GET /health`, `PUT /v2/apps/{id}` `PUT /v2/apps/web`. A route whose body has no path stays. */

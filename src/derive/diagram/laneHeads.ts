@@ -52,7 +52,10 @@ function buildLane(naming: Naming, id: string, { participant, rows }: LaneUse): 
   }
 }
 
-/** The lanes from left to right: programs, and the components within each, in the order that a launch visits them. */
+/**
+ * The lanes from left to right: programs, and the components within each, in the order that a launch visits them:
+ * client | marathon, driver | master, allocator | agent-2 | agent-10 | agents | execdriver, executor, task
+ */
 export function buildLanes(naming: Naming, scenario: Scenario, uses: ReadonlyMap<string, LaneUse>): readonly Lane[] {
   // A lane's `role` is a coarse group. `agents`, and the programs in the group `executor`, rank by their own id.
   const kindRank = ({ role, program }: Lane): number =>

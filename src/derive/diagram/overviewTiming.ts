@@ -46,7 +46,10 @@ export function withArrival(context: OverviewContext, source: DiagramRow): Diagr
 /** Whether a row is the note on the wait for the next allocation round, which has `/offerWait-` in its id. */
 const isOfferWait = (row: DiagramRow): boolean => row.shape === 'note' && row.id.includes('/offerWait-')
 
-/** Sorts rows by `stop`. The wait for an offer moves above the extra rows that come late in it, such as a REVIVE. */
+/**
+ * Merges the Overview's own rows with those added for single records, by `stop`. The note on a wait for an offer is the
+ * exception: if a REVIVE comes 4 s into a wait of 5 s, the note stands above the REVIVE, although it ends later.
+ */
 export function sortedByArrival(regularRows: readonly DiagramRow[], extraRows: readonly DiagramRow[]): DiagramRow[] {
   const positionOf = (row: DiagramRow): number => {
     const waitStartMs = isOfferWait(row) ? regularRows[regularRows.indexOf(row) - 1]?.atMs : undefined

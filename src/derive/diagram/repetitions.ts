@@ -55,21 +55,21 @@ export class Repetitions {
   /** Counts a message's arrival or loss, and returns whether to fold it. A late message or a copy is never folded. */
   observeMessage(event: number, depth: Depth): boolean {
     const { run } = this
-    const isLaterRound = this.exceedsRounds(event)
+    const isLaterRound = this.countRound(event) > SHOWN_ROUNDS
     if (isLateOrCopy(run, event)) return false
     if (isLaterRound && !effectsOf(run, event, depth).states.some(this.isSignificantChange)) return true
     if (run.trace.type[event] === RECORD.lost) return false
-    return isClientEvent(run, event) || this.overfillsRound(event)
+    return isClientEvent(run, event) || this.countWithinRound(event) > SHOWN_PER_ROUND
   }
 
   /** Counts a fired timer, given the `sent` and `state` records that it visibly caused. Returns whether to fold it. */
   observeTimer(event: number, messages: readonly number[], states: readonly number[]): boolean {
     const isLaterRound = (sent: number): boolean => {
       const arrival = this.run.arrivalOrLossOf(sent)
-      return arrival >= 0 && this.exceedsRounds(arrival)
+      return arrival >= 0 && this.countRound(arrival) > SHOWN_ROUNDS
     }
     const onlyRepeats = !states.some(this.isSignificantChange) && messages.length > 0 && messages.every(isLaterRound)
-    return onlyRepeats || this.overfillsRound(event)
+    return onlyRepeats || this.countWithinRound(event) > SHOWN_PER_ROUND
   }
 
   /** Changes of offers are not significant: offers come and go in every round. */
@@ -79,11 +79,11 @@ export class Repetitions {
     return machine.kind === 'health' || stateChangeRank(this.run, stateRecord) >= MAJOR_RANK
   }
 
-  /** Counts an arrival or loss (idempotent), and returns whether it is a ping or comes after the shown rounds. */
-  private exceedsRounds(event: number): boolean {
+  /** Counts an arrival or loss (idempotent), and returns the number of its round; Infinity for a ping. */
+  private countRound(event: number): number {
     const { trace } = this.run
     const isLost = trace.type[event] === RECORD.lost
-    if (!isLost && this.isPeriodic(event)) return true
+    if (!isLost && this.isPeriodic(event)) return Infinity
     // Hashes sender, receiver, name and loss into a 30-bit integer. A collision only folds a row early.
     const hash = Math.imul(trace.from[event] as number, 0x9e3779b1) ^ Math.imul(trace.to[event] as number, 0x85ebca6b)
     const key = (hash + (trace.name[event] as number) * 2 + Number(isLost)) & 0x3fffffff
@@ -91,15 +91,16 @@ export class Repetitions {
     const rounds = getOrAdd(this.roundsByMessage, key, newCounter)
     if (now - rounds.lastMs >= ROUND_MS) rounds.count += 1
     rounds.lastMs = now
-    return rounds.count > SHOWN_ROUNDS
+    return rounds.count
   }
 
   /** Whether a message is a ping or heartbeat, or the call by which a driver passes one on to its scheduler. */
   private isPeriodic(event: number): boolean {
     const { run } = this
     if (run.messageTypeOf(event).isPeriodic) return true
-    const cause = run.from(event).role === 'driver' ? run.sentRecordOf(run.causeOf(run.sentRecordOf(event))) : -1
-    return cause >= 0 && run.messageTypeOf(cause).isPeriodic
+    if (run.from(event).role !== 'driver') return false
+    const cause = run.causeOf(run.sentRecordOf(event))
+    return run.isMessage(cause) && run.messageTypeOf(run.sentRecordOf(cause)).isPeriodic
   }
 
   /** The key for counting within a round: a message's type, or a timer's name. Null if it is not counted. */
@@ -111,15 +112,15 @@ export class Repetitions {
     return type.kind === 'decline' || run.to(event).role === 'allocator' || isAgentRegistration ? type : null
   }
 
-  /** Counts an arrival or timer, and returns whether its round has more of that type than are shown. */
-  private overfillsRound(event: number): boolean {
+  /** Counts an arrival or timer, and returns how many of its type the round has had; 0 if it is not counted. */
+  private countWithinRound(event: number): number {
     const { run } = this
     const key = this.inRoundKeyOf(event)
-    if (key === null) return false
+    if (key === null) return 0
     const now = run.timeOf(event)
     const inRound = getOrAdd(this.countsInRound, key, newCounter)
     inRound.count = now - inRound.lastMs >= ROUND_MS ? 1 : inRound.count + 1
     inRound.lastMs = now
-    return inRound.count > SHOWN_PER_ROUND
+    return inRound.count
   }
 }

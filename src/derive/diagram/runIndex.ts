@@ -8,7 +8,7 @@ import { agentOf } from '#model/roles.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import { type Depth, RECORD } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
-import { ByteColumn } from '../trace/columns.ts'
+import { IntColumn } from '../trace/columns.ts'
 import { memoizePerTrace } from '../trace/perTrace.ts'
 import { componentsOf } from '../trace/components.ts'
 import { classifyMessage, type MessageType } from './messageTypes.ts'
@@ -31,10 +31,8 @@ export class RunIndex {
   private agents: ReadonlySet<string> = new Set()
   private readonly participants: (TraceParticipant | undefined)[] = []
   private readonly types = new Map<number, MessageType>()
-  /** 1 for a `sent` record whose message has been delivered or lost. */
-  private readonly hasEnded = new ByteColumn()
-  /** The first `delivered` or `lost` record of each duplicated message; `trace.fate` has the last. */
-  private readonly firstCopyOutcomes = new Map<number, number>()
+  /** By `sent` record: its first `delivered` or `lost` record, or 0. A duplicated message has two. */
+  private readonly firstOutcomes = new IntColumn()
   /** For each block of records, the latest time at which one of its messages is due. `inFlight` skips old blocks. */
   private readonly latestDueMs: number[] = []
 
@@ -50,35 +48,29 @@ export class RunIndex {
 
   /** Indexes the records that were appended since the last call. `memoizePerTrace` calls this on every access. */
   grow(): void {
-    const { type, at, due, link, cause, count } = this.trace
-    for (let i = this.hasEnded.length; i < count; i += 1) {
-      this.hasEnded.push(0)
+    const { type, due, count } = this.trace
+    for (let i = this.firstOutcomes.length; i < count; i += 1) {
+      this.firstOutcomes.push(0)
       const block = Math.floor(i / BLOCK_SIZE)
-      if (block === this.latestDueMs.length) this.latestDueMs.push(0)
-      if (type[i] === RECORD.sent) {
-        this.latestDueMs[block] = Math.max(this.latestDueMs[block] as number, due[i] || 0)
-      } else if (type[i] === RECORD.delivered || type[i] === RECORD.lost) this.indexArrivalOrLoss(link[i] as number)
-      else if (type[i] === RECORD.state) {
-        // Only a restart changes a state later than its cause, which is the scheduler's exit.
-        const exit = cause[i] as number
-        const isAfterRestart = exit >= 0 && at[exit] !== at[i]
-        const isFirstEffect = cause[i - 1] !== exit
-        if (isAfterRestart && isFirstEffect) this.restarts.add(i)
-      } else if (type[i] === RECORD.timer && this.trace.timerEventOf(i) === 'fired') {
-        const armed = cause[i] as number
-        if ((at[i] as number) - (at[armed] as number) <= SHORT_TIMER_MS) this.shortTimers.set(armed, i)
-      }
+      this.latestDueMs[block] ??= 0
+      if (type[i] === RECORD.sent) this.latestDueMs[block] = Math.max(this.latestDueMs[block], due[i] || 0)
+      else if (this.isMessage(i)) this.firstOutcomes.data[this.sentRecordOf(i)] ||= i
+      else if (type[i] === RECORD.state && this.isRestart(i)) this.restarts.add(i)
+      else if (type[i] === RECORD.timer && this.hasFiredAtOnce(i)) this.shortTimers.set(this.causeOf(i), i)
     }
   }
 
-  /** A message that ends a second time was duplicated; only then is its first outcome looked up and stored. */
-  private indexArrivalOrLoss(sent: number): void {
-    if (this.hasEnded.at(sent) === 1 && !this.firstCopyOutcomes.has(sent)) {
-      let first = sent + 1
-      while (this.sentRecordOf(first) !== sent) first += 1
-      this.firstCopyOutcomes.set(sent, first)
-    }
-    this.hasEnded.data[sent] = 1
+  /** Only a restart changes a state later than its cause, which is the scheduler's exit. */
+  private isRestart(state: number): boolean {
+    const exit = this.causeOf(state)
+    const isFirstEffect = this.causeOf(state - 1) !== exit
+    return exit >= 0 && this.timeOf(exit) !== this.timeOf(state) && isFirstEffect
+  }
+
+  private hasFiredAtOnce(timer: number): boolean {
+    if (this.trace.timerEventOf(timer) !== 'fired') return false
+    const armed = this.causeOf(timer)
+    return this.timeOf(timer) - this.timeOf(armed) <= SHORT_TIMER_MS
   }
 
   /** The `sent` record of a `sent`, `delivered` or `lost` record; -1 for any other. */
@@ -90,7 +82,8 @@ export class RunIndex {
 
   /** The record at which a message arrives or is lost; -1 if the trace does not reach so far. */
   arrivalOrLossOf(sent: number): number {
-    return this.firstCopyOutcomes.get(sent) ?? (this.trace.fate[sent] as number)
+    // The trace's own column has the last outcome, and also covers records that are not indexed yet.
+    return this.firstOutcomes.at(sent) || (this.trace.fate[sent] as number)
   }
 
   /** Whether a message has arrived or was lost at or before the record `cursor`. */
@@ -150,6 +143,7 @@ export class RunIndex {
     const { trace } = this
     const from = this.from(sent)
     const to = this.to(sent)
+    // Packs the name and both roles into one number, which is faster to look up than a string.
     const key = ((trace.name[sent] as number) * ROLES.length + from.roleIndex) * ROLES.length + to.roleIndex
     const known = this.types.get(key)
     if (known) return known
@@ -164,12 +158,8 @@ export class RunIndex {
     const transitMs = (trace.due[sent] as number) - (trace.at[sent] as number)
     const maxLatencyMs = scenario.network.latencyMs[1]
     if (Number.isNaN(transitMs) || transitMs <= maxLatencyMs) return 0
-    const endpointIds = [this.from(sent), this.to(sent)].flatMap(({ component, program, framework }) => [
-      component,
-      program,
-      framework,
-      agentOf(component),
-    ])
+    const idsOf = (end: TraceParticipant) => [end.component, end.program, end.framework, agentOf(end.component)]
+    const endpointIds = [this.from(sent), this.to(sent)].flatMap(idsOf)
     const link = scenario.network.links.findLast(({ between }) => between.every((end) => endpointIds.includes(end)))
     return link && transitMs <= link.latencyMs[1] ? 0 : transitMs
   }

@@ -9,6 +9,11 @@
  *
  * A section begins at `chapter.listed`, the record at which the chapter is recognised. Its launches are searched from
  * `chapter.first`, its first record, which may be earlier.
+ *
+ * A chapter's filter is the first of these that exists:
+ * 1. an instance that is followed in this chapter alone (`filteredSection`);
+ * 2. the user's choice, if it is "all" or its app (`followedApp`) is relevant to the chapter;
+ * 3. `defaultFilter`.
  */
 import { getOrAdd } from '#base/collections.ts'
 import { partitionPoint } from '#base/search.ts'

@@ -31,6 +31,7 @@ const DEFAULT_RANK = 2
 const PROGRAMS: ReadonlySet<string> = new Set(['master', 'agent', 'scheduler'])
 const PROGRAM_STATE_RANK = 7
 const START_OR_END_RANK = 11
+const PREFERRED_RANK = Infinity
 /** Minimum rank for a mark in the Overview, the diagram's summary. */
 export const MAJOR_RANK = 5
 
@@ -39,9 +40,8 @@ const TROUBLE_STATES =
 /** States whose substates only say whether a timer runs or a message is out. The groups capture the part to keep. */
 const HIDDEN_SUBSTATES = /\b(registering)\.(?:starting|waiting)$|\b(pending)\.sent$/
 
-function shownStatePath(run: RunIndex, stringId: number): string {
-  return run.trace.text(stringId).replace(HIDDEN_SUBSTATES, '$1$2')
-}
+/** A state is a dotted path; it is '' before its machine starts and after it ends. */
+const shownStatePath = (path: string): string => path.replace(HIDDEN_SUBSTATES, '$1$2')
 
 /** Importance of a `state` record; 0 if the change is not marked. */
 export function stateChangeRank(run: RunIndex, ordinal: number): number {
@@ -50,8 +50,8 @@ export function stateChangeRank(run: RunIndex, ordinal: number): number {
   // The allocator passes through `queued` in every round.
   if (kind === 'allocator') return trace.toAt(ordinal) === 'paused' ? MINOR_RANK : 0
   // In a `state` record, the column `to` holds the new state and `link` the previous one.
-  const newState = shownStatePath(run, trace.to[ordinal] as number)
-  const oldState = shownStatePath(run, trace.link[ordinal] as number)
+  const newState = shownStatePath(trace.toAt(ordinal))
+  const oldState = shownStatePath(trace.text(trace.link[ordinal] as number))
   if (newState === oldState || newState === 'absent') return 0
   const hasStarted = oldState === ''
   const hasEnded = newState === ''
@@ -68,7 +68,7 @@ export function buildStateMark(run: RunIndex, words: Words, ordinal: number, lan
   const { trace } = run
   const { kind, key } = run.from(ordinal)
   const { t } = words.with(ARROW_TEXTS)
-  const path = shownStatePath(run, trace.to[ordinal] as number)
+  const path = shownStatePath(trace.toAt(ordinal))
   const isDown = path === '' && kind !== 'executor'
   return {
     lane,
@@ -88,23 +88,23 @@ export interface MarkOptions {
   readonly preferred: readonly number[]
 }
 
-/** Marks the highest-ranking `state` record of each lane. In a tie the first machine wins, with its last state. */
+/** On each lane, marks a preferred state, or else the last state of the first machine with the highest rank. */
 export function chooseStateMarks(
   run: RunIndex,
   words: Words,
   ordinals: readonly number[],
   options: MarkOptions,
 ): StateMark[] {
-  const bestByLane = new Map<string, { readonly ordinal: number; readonly rank: number }>()
+  const bestByLane = new Map<string, { ordinal: number; readonly rank: number }>()
   const isSameMachine = (a: number, b: number): boolean => run.from(a) === run.from(b)
   for (const ordinal of ordinals) {
-    const rank = options.preferred.includes(ordinal) ? Infinity : stateChangeRank(run, ordinal)
+    const rank = options.preferred.includes(ordinal) ? PREFERRED_RANK : stateChangeRank(run, ordinal)
     const lane = rank < options.minRank ? null : options.laneOf(run.from(ordinal))
     if (lane === null) continue
     const best = bestByLane.get(lane)
-    if (best && options.preferred.includes(best.ordinal)) continue
-    if (!best || rank > best.rank) bestByLane.set(lane, { ordinal, rank })
-    else if (isSameMachine(ordinal, best.ordinal)) bestByLane.set(lane, { ordinal, rank: best.rank })
+    const outranksBest = !best || rank > best.rank
+    if (outranksBest) bestByLane.set(lane, { ordinal, rank })
+    else if (best.rank !== PREFERRED_RANK && isSameMachine(ordinal, best.ordinal)) best.ordinal = ordinal
   }
   return [...bestByLane].map(([lane, { ordinal }]) => {
     const mark = buildStateMark(run, words, ordinal, lane)

@@ -64,17 +64,18 @@ export class Visibility {
   passesFilter(sent: number): boolean {
     const { run, followFilter } = this
     if (this.isLaneHidden(run.from(sent)) || this.isLaneHidden(run.to(sent))) return false
-    return !followFilter || (!this.relaysUnfollowedEvent(sent) && followFilter.acceptsMessage(sent))
+    return !followFilter || (!this.isCauseFilteredOut(sent) && followFilter.acceptsMessage(sent))
   }
 
   /** A shortcut that avoids decoding most bodies: a relayed status or an allocator call is hidden if its cause was. */
-  private relaysUnfollowedEvent(sent: number): boolean {
+  private isCauseFilteredOut(sent: number): boolean {
     const { run } = this
     // With hidden lanes, the cause may have been filtered out for its lane alone.
     if (this.hiddenLanes.length > 0) return false
-    const isRelayedStatus = run.messageTypeOf(sent).kind === 'status' && !run.from(sent).framework
-    if (!isRelayedStatus && run.to(sent).role !== 'allocator') return false
-    return this.filteredOut.includes(causingEventOf(run, sent, this.depth))
+    const isFromScheduler = Boolean(run.from(sent).framework)
+    const isRelayedStatus = run.messageTypeOf(sent).kind === 'status' && !isFromScheduler
+    const isAllocatorCall = run.to(sent).role === 'allocator'
+    return (isRelayedStatus || isAllocatorCall) && this.filteredOut.includes(causingEventOf(run, sent, this.depth))
   }
 
   /** Whether a message has a row once it has arrived. */
@@ -93,7 +94,8 @@ export class Visibility {
   participantsOf(event: number): readonly TraceParticipant[] {
     const { run } = this
     if (run.isMessage(event)) return [run.from(event), run.to(event)]
-    if ((run.trace.from[event] as number) >= 0) return [run.from(event)]
+    const namesComponent = (run.trace.from[event] as number) >= 0
+    if (namesComponent) return [run.from(event)]
     // A user's action names no component, so it stands where its most important effect happens.
     const { states, sent } = effectsOf(run, event, this.depth)
     const [mainEffect] = [...states.toSorted((a, b) => stateChangeRank(run, b) - stateChangeRank(run, a)), ...sent]

@@ -42,6 +42,7 @@ export function lessonProgress(lesson: Lesson, trace: TraceStore, screen: Screen
   const { ordinal, shown, isPinned = false } = screen
   const { positions, strayActions } = scanParts(lesson, trace)
   const stops = positions.flatMap(({ stop }) => stop?.ordinal ?? [])
+  // The shown part follows the cursor, which is possible only if the parts stop in the order of the run.
   const isOrdered = stops.every((stop, i) => stop >= (stops[i - 1] ?? stop))
   // An action cuts the trace at the cursor; a moment given as a time is unknown until the run has passed it again.
   const awaitsResimulation = !positions[shown]?.stop && ordinal >= trace.count - 1
@@ -65,6 +66,7 @@ export function isScripted({ scenario }: Lesson, action: { readonly atMs: number
   return (scenario.actions ?? []).some((scripted) => scripted.atMs === action.atMs && scripted.do === action.do)
 }
 
+/** Like `await` for a search: suspends the calling generator, and tries again whenever that is resumed. */
 function* waitForMatch(search: MomentSearch): Generator<void, Cursor> {
   for (;;) {
     const match = search()

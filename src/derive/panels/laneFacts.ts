@@ -63,6 +63,7 @@ function setMembership(tasks: Set<Task>, task: Task, isMember: boolean): void {
 
 /** Stores the task counts after every change, because counting 50,000 tasks at each move of the cursor is too slow. */
 class TaskCounts {
+  /** A table with a row for each change: its record, and the sizes that the two sets below had after it. */
   private readonly ordinals = new IntColumn()
   private readonly columns = { running: new IntColumn(), outOfContact: new IntColumn() }
   private readonly running = new Set<Task>()
@@ -114,7 +115,8 @@ const COUNTS = new WeakMap<History, TaskCounts>()
 const agentChanges = memoizePerTrace((trace) => {
   const joins: number[] = []
   const leaves: number[] = []
-  // Each agent has a time series, with the value 1 while it is active. `points` are numbered across the whole trace.
+  // Each agent has a time series, with the value 1 while it is active. Its arrays have one entry for each sample;
+  // `points` holds the samples' ascending numbers in the whole trace, of which the first `pointsRead` are done.
   let pointsRead = 0
   /** Reads the new points. `memoizePerTrace` calls it at every access. */
   function grow(): void {

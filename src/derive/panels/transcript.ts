@@ -75,7 +75,5 @@ export function transcriptOf(trace: TraceStore, scenario: Scenario, view: ViewOp
 export function markdownTable(head: readonly string[], rows: Iterable<readonly string[]>): string {
   const line = (cells: readonly string[]): string =>
     `| ${cells.map((cell) => cell.replaceAll('|', '\\|').replace(/\s*\n\s*/g, ' ')).join(' | ')} |`
-  const lines = [line(head), line(head.map(() => '---'))]
-  for (const row of rows) lines.push(line(row))
-  return `${lines.join('\n')}\n`
+  return `${[head, head.map(() => '---'), ...rows].map(line).join('\n')}\n`
 }

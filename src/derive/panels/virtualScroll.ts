@@ -1,9 +1,10 @@
-/** The arithmetic of virtual scrolling through rows of equal height. */
-
 /**
- * Maximum height of the scrolled element: browsers limit the height of elements. Above it, one pixel of scrolling
- * moves the rows by more than a pixel.
+ * The arithmetic of virtual scrolling through rows of equal height. `scroll` is a position in the scrolled element, and
+ * `offset` one in the full list of rows. They are equal unless the list is higher than `MAX_PX`; then the element's
+ * range of scrolling is stretched over the whole list.
  */
+
+/** Browsers limit the height of an element. */
 const MAX_PX = 8_000_000
 
 export interface RowWindow {
@@ -38,9 +39,9 @@ export function scrollOffsetForRow(
 ): number {
   const fullHeight = count * rowPx
   const height = Math.min(fullHeight, MAX_PX)
-  const factor = fullHeight <= height ? 1 : (fullHeight - viewPx) / Math.max(1, height - viewPx)
-  const offset = scrollPx * factor
-  if (row * rowPx < offset) return (row * rowPx) / factor
-  if ((row + 1) * rowPx > offset + viewPx) return ((row + 1) * rowPx - viewPx) / factor
+  const offsetPerScrollPx = fullHeight <= height ? 1 : (fullHeight - viewPx) / Math.max(1, height - viewPx)
+  const offset = scrollPx * offsetPerScrollPx
+  if (row * rowPx < offset) return (row * rowPx) / offsetPerScrollPx
+  if ((row + 1) * rowPx > offset + viewPx) return ((row + 1) * rowPx - viewPx) / offsetPerScrollPx
   return scrollPx
 }

@@ -99,10 +99,8 @@ function textTest(trace: TraceStore, text: string): Matcher {
   const wanted = text.toLowerCase()
   // The trace interns names as numbers, so each name is tested only once.
   const hits: (boolean | undefined)[] = []
-  const isHit = (nameId: number): boolean => {
-    if (nameId < 0) return false
-    return (hits[nameId] ??= trace.text(nameId).toLowerCase().includes(wanted))
-  }
+  const isHit = (nameId: number): boolean =>
+    nameId >= 0 && (hits[nameId] ??= trace.text(nameId).toLowerCase().includes(wanted))
   return (i) => {
     if (isHit(trace.from[i] as number) || isHit(trace.to[i] as number) || isHit(trace.name[i] as number)) return true
     return trace.bodyText(i).toLowerCase().includes(wanted)

@@ -18,13 +18,7 @@ export type Condition =
   /** A message that contains the text is sent or lost, of one kind or of any. */
   | { readonly kind: 'message'; readonly text: string; readonly messageKind: MessageKind | null }
 
-export const CONDITIONS = [
-  'running',
-  'declined',
-  'share',
-  'broken',
-  'message',
-] as const satisfies readonly Condition['kind'][]
+export const CONDITIONS: readonly Condition['kind'][] = ['running', 'declined', 'share', 'broken', 'message']
 
 /**
  * Returns the index (ordinal) of the first record in [from, to) at which the condition holds, or -1. Call it in slices

@@ -1,7 +1,4 @@
-/**
- * Typed arrays that grow by doubling. Derived data is stored in columns, as the trace is. Each type of array has its own
- * class, because the JavaScript engine optimises a method best if the method sees only one array type.
- */
+/** A typed array that grows by doubling. Derived data is stored in columns, as the trace is. */
 import { enlargedCopy } from '#base/collections.ts'
 
 export class IntColumn {
@@ -40,24 +37,5 @@ export class IntColumn {
   /** The entries must be ascending. */
   includes(value: number): boolean {
     return this.at(this.lastAtMost(value)) === value
-  }
-}
-
-export class ByteColumn {
-  data: Uint8Array
-  length = 0
-
-  constructor(capacity = 1024) {
-    this.data = new Uint8Array(capacity)
-  }
-
-  push(value: number): void {
-    if (this.length === this.data.length) this.data = enlargedCopy(this.data, this.data.length * 2)
-    this.data[this.length] = value
-    this.length += 1
-  }
-
-  at(i: number): number {
-    return this.data[i] as number
   }
 }

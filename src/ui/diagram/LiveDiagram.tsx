@@ -1,6 +1,8 @@
 /**
  * Connects `Diagram` to the session, and publishes the state of the caption, the text that explains the current step.
  * `ordinal` is the last trace record shown: the cursor's or, while a message is animated (`flight`), its arrival.
+ * The caption is made from the rows of the Overview, the coarsest view. While that view is shown, the rows are at hand
+ * and the caption follows every step. In finer views they cost extra, so `ThrottledCaption` updates it less often.
  */
 import { diagramModelOf } from '#derive/diagram/diagram.ts'
 import { allEffectsOf, causeChainOf } from '#derive/search/causality.ts'
@@ -35,7 +37,6 @@ function PublishedCaption(state: CaptionState): null {
   return null
 }
 
-/** The caption needs the rows of the Overview, the coarsest view. They cost extra in finer views, so throttle it. */
 const ThrottledCaption = memo(
   ({ chapterId, flight }: Pick<CaptionState, 'flight'> & { readonly chapterId: string | undefined }) => {
     const { open, pause } = useCaptionState(chapterId)

@@ -1,4 +1,9 @@
-/** Draws a message as a horizontal or vertical arrow, in flight or delivered, with the number of its step. */
+/**
+ * Draws a message of the landing page as a horizontal or vertical arrow, with the number of its step. The arrow is
+ * built pointing right, with its middle at the origin, and is then rotated and moved into place; its number stays
+ * upright. `story/arrows.css` animates it. Its classes: `way` is the dotted path ahead, `band` the highlight, `n` the
+ * number, and `echo` an arrow that waits for its `turn`.
+ */
 import type { MessageKind } from '#model/messages/catalogue.ts'
 import { type SvgNode, svgNode } from './nodes.ts'
 
@@ -20,9 +25,7 @@ export interface Arrow {
 }
 
 /** Arrow heads point to the right, with their tips at 0. `tipGap`: distance between the end of the line and the tip. */
-const HEADS: Readonly<
-  Record<MessageKind, { readonly shape: string; readonly isOpen: boolean; readonly tipGap: number }>
-> = {
+const HEADS: Readonly<Record<MessageKind, { shape: string; isOpen: boolean; tipGap: number }>> = {
   control: { shape: 'M-9.5-4.5 0 0-9.5 4.5Z', isOpen: true, tipGap: 9.5 },
   offer: { shape: 'M-13 0-6.5-5.5 0 0-6.5 5.5Z', isOpen: false, tipGap: 11 },
   launch: { shape: 'M-11.5-5.5 0 0-11.5 5.5Z', isOpen: false, tipGap: 10.5 },

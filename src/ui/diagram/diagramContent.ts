@@ -81,6 +81,7 @@ function openChapterOf(model: DiagramModel, request: ContentRequest, words: Diag
   return { chapters, openId, body }
 }
 
+/** Only the detailed views bring their own lanes. The Overview, and a diagram without rows, get a standard set. */
 function lanesOf({ scenario, view }: ContentRequest, body: DiagramBody | null, words: DiagramWords): readonly Lane[] {
   if (body && body.lanes.length > 0) return body.lanes
   return overviewLanes(words, scenario.frameworks, view.figure === 'overview' && body ? body.slice(0, body.count) : [])
@@ -104,6 +105,7 @@ function cropForImage(body: DiagramBody, { subjects, marked = [] }: ContentReque
   const highlighted = [...(subjects?.records ?? []), ...marked].map(body.indexOf).filter((index) => index >= 0)
   const lastRow = highlighted.length > 0 ? Math.max(maxRows - 1, Math.max(...highlighted) + 1) : body.newest
   const end = Math.min(body.count, lastRow + 1)
+  // The image grows upwards to the first highlighted row, as far as `MAX_STRETCH` allows.
   const wantedFirst = Math.min(end - maxRows, ...highlighted)
   const first = Math.max(0, end - MAX_STRETCH * maxRows, wantedFirst)
   // `sentAfter` is the index of the row at which a slanted arrow begins.

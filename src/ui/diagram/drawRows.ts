@@ -136,5 +136,5 @@ function layer(svg: SVGSVGElement, name: string) {
   return found.empty() ? select(svg).append('g').attr('class', name) : found
 }
 
-const isBold = ({ current, selected, marked, subject, related }: Emphasis = {}): boolean =>
+const isBold = ({ current, selected, marked, subject, related }: Emphasis): boolean =>
   Boolean(current || selected || marked || subject || related)

@@ -33,12 +33,12 @@ export function emphasize(body: DiagramBody, highlights: Highlights, isSelection
   const { selection, selectedRow, anchor, matches, related, isDimmed } = highlights
   const [marked, subjects] = [rowIndexesOf(body, highlights.marked), rowIndexesOf(body, highlights.subjects?.records)]
   const [selected] = rowIndexesOf(body, [selection])
+  const isComparison = highlights.marked !== undefined
   const emphasisOf = (row: DiagramRow, index: number): Emphasis => {
     const isRelated = related !== undefined && row.records.some((record) => related.has(record))
     const isSelected = selectedRow ? row.id === selectedRow : index === selected
     return {
-      current:
-        subjects.length > 0 ? subjects.includes(index) : index === body.newest && highlights.marked === undefined,
+      current: subjects.length > 0 ? subjects.includes(index) : index === body.newest && !isComparison,
       selected: isSelected,
       marked: marked.includes(index),
       subject: subjects.includes(index),
@@ -51,14 +51,16 @@ export function emphasize(body: DiagramBody, highlights: Highlights, isSelection
     const [from, to] = [Math.min(...indexes), Math.max(...indexes)]
     return { from, to, align, key: `${from} ${to} ${body.count} ${align}` }
   }
+  // What the user has just clicked comes first, then what a lesson or a comparison points at, then the newest row.
   const chooseScrollTarget = (): ScrollTarget => {
     const anchored = rowIndexesOf(body, [anchor])
-    if (anchored.length > 0 && highlights.marked === undefined) return targetOf(anchored, 'nearest')
+    if (anchored.length > 0 && !isComparison) return targetOf(anchored, 'nearest')
     if (selected !== undefined && isSelectionNew) return targetOf([selected], 'nearest')
     if (subjects.length > 0) return targetOf(subjects, 'middle')
     if (marked.length + anchored.length > 0) return targetOf([...marked, ...anchored].slice(0, 1), 'middle')
     // Up to three of the messages in flight stay in view under the newest row.
     const newest = targetOf([Math.max(0, body.newest), Math.min(body.count - 1, body.newest + 3)], 'bottom')
+    // Clearing the selection should move the view as little as possible.
     return isSelectionNew ? { ...newest, align: 'nearest' } : newest
   }
   return { emphasisOf, target: chooseScrollTarget() }

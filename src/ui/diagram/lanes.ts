@@ -8,7 +8,6 @@ import type { DiagramRow, Lane, LaneGroup } from '#derive/diagram/types.ts'
 import type { LaneId } from '#derive/overview/chapter.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import type { TraceStore } from '#model/trace/store.ts'
-import { rollup } from 'd3'
 import { frameworkName } from '../widgets/names.ts'
 
 export type DiagramWords = FeatureWords<typeof OVERVIEW_TEXTS.en>
@@ -25,15 +24,12 @@ export function overviewLanes(
   rows: readonly DiagramRow[],
 ): readonly Lane[] {
   const touchedLanes = rows.flatMap(({ hops, lane }) => (lane ? [lane] : hops.flatMap(({ from, to }) => [from, to])))
-  const counts = rollup(
-    touchedLanes,
-    ({ length }) => length,
-    (id) => id,
-  )
   const laneOf = (id: LaneId, role: LaneGroup, name: string, framework: string | null = null): Lane => {
-    return { id, name, program: id, programName: name, role, framework, component: id, rows: counts.get(id) ?? 0 }
+    const rowCount = touchedLanes.filter((lane) => lane === id).length
+    return { id, name, program: id, programName: name, role, framework, component: id, rows: rowCount }
   }
-  const hasClient = counts.has('client') || frameworks.some(({ kind }) => kind === 'marathon' || kind === 'bcs')
+  const hasClient =
+    touchedLanes.includes('client') || frameworks.some(({ kind }) => kind === 'marathon' || kind === 'bcs')
   // In an imported log, the framework has the placeholder id `scheduler`.
   const nameOf = (id: string): string => (id === 'scheduler' ? t('lane.anyScheduler') : frameworkName(id))
   return [

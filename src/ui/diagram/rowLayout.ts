@@ -77,6 +77,7 @@ export function layoutRow(row: DiagramRow, time: string, ctx: LayoutContext): Ro
   const hops = placeHops(row, marks, columns)
   const input: RowInput = { row, time, marks, hops, texts: textsOf(row, ctx), range: [minX, maxX] }
   if (hops.length > 0) return layoutArrowRow(input, ctx)
+  // A timer or note has a `lane`. A message gets here if both ends share a column, or one end is not shown.
   const x = columns.x(row.lane ?? row.hops[0]?.to ?? '') ?? columns.x(row.hops[0]?.from ?? '')
   const isTextOnly = row.shape === 'pause' || row.shape === 'fold' || (row.shape === 'note' && marks.length === 0)
   if (x !== undefined && !isTextOnly) return layoutSingleLaneRow(input, x, ctx)
@@ -88,8 +89,9 @@ function layoutArrowRow({ texts, range, marks, hops }: RowInput, ctx: LayoutCont
   const [left, right] = extent(hops.flatMap(({ tailX, tipX }) => [tailX, tipX])) as Range
   const late = hops.find(({ hop }) => hop.sentAfter !== undefined)
   // A late message is drawn as a curve from an earlier row, which would cross a centred label.
-  const pastArrowTip = late && late.tipX + (late.direction * unwrappedWidth(texts, ctx)) / 2
-  const label = placeLabel(range, pastArrowTip ?? (left + right) / 2, texts, ctx)
+  // Its label therefore begins at the arrow's tip.
+  const lateLabelMiddle = late && late.tipX + (late.direction * unwrappedWidth(texts, ctx)) / 2
+  const label = placeLabel(range, lateLabelMiddle ?? (left + right) / 2, texts, ctx)
   const hasBadge = hops.some(({ step }) => step !== null)
   return { marks, hops, ...labelAbove(label, marks, hasBadge ? BADGE_RADIUS : HALF_ARROWHEAD_PX) }
 }
@@ -100,6 +102,7 @@ function layoutSingleLaneRow(input: RowInput, x: number, ctx: LayoutContext): Ro
   const [minX, maxX] = range
   const { direction, symbol, labelX } = lineUp(input, x, ctx)
   const parts = { marks, hops, ...(symbol && { symbol }) }
+  // If a mark or the symbol reaches the time at the left, the time needs a line above them, with the label.
   const timeEndX = minX - GAP_PX.normal
   const symbolCoversTime = ctx.columns.gutter === 0 && time !== '' && x - SYMBOL_PX < timeEndX
   const coversTime = symbolCoversTime || marks.some(({ left }) => left < timeEndX)

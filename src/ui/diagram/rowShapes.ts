@@ -69,7 +69,7 @@ function arrowShapes({ hops, y }: PlacedRow, progress: number): readonly SvgNode
   })
 }
 
-/** `flown`: fraction of the way. A late message gets only its tip here; `drawRows.ts` draws its sloping line. */
+/** `flown`: fraction of the way. A late message gets only its tip here; `backgroundShapes.ts` draws its line. */
 function hopShape({ hop, direction, tailX, tipX, step }: PlacedHop, index: number, y: number, flown: number): SvgNode {
   const isSloped = hop.sentAfter !== undefined && hop.fate === 'arrived'
   const firstTipX = tailX + direction * Math.min(MIN_ARROW_PX, Math.abs(tipX - tailX))

@@ -35,8 +35,8 @@ export function OffscreenRenderer({ shot, onDrawn }: OffscreenRendererProps): Re
     let frame = requestAnimationFrame(function poll() {
       frames += 1
       const root = container.current?.firstElementChild
-      const isIdle = root instanceof HTMLElement && root.querySelector('[aria-busy=true]') === null
-      if (frames > WARM_UP_FRAMES && isIdle && root.getAttribute('aria-busy') !== 'true') notify(root)
+      const isIdle = root instanceof HTMLElement && !container.current?.querySelector('[aria-busy=true]')
+      if (frames > WARM_UP_FRAMES && isIdle) notify(root)
       else if (frames > MAX_WAIT_FRAMES) notify(null)
       else frame = requestAnimationFrame(poll)
     })

@@ -30,6 +30,7 @@ import { useDragZoom } from './useZoom.ts'
 
 /** Rows outside the view that still have a button, so that Tab goes on to them. */
 const OVERSCAN_PX = 60
+const CARD_GAP_PX = 4
 
 interface TracksProps {
   readonly rows: readonly PlacedRow[]
@@ -62,10 +63,11 @@ export function Tracks({ rows, branches, context, namesWidth, width, height }: T
   const isCurrent = (card: PointedItem | null): card is PointedItem => branches.some(({ run }) => run === card?.run)
   const itemUnderPointer = ({ clientX, clientY, currentTarget }: PointerEvent): PointedItem | null => {
     const box = currentTarget.getBoundingClientRect()
-    const scene = scenes.find((row) => clientY - box.top + scrollTop < row.top + row.height)
+    const firstRowY = box.top - scrollTop // In the window, like `clientY`.
+    const scene = scenes.find((row) => clientY < firstRowY + row.top + row.height)
     const item = scene && itemAt(scene, clientX - box.left - namesWidth)
     const run = (branches.find(({ id }) => id === scene?.row.branchId) ?? branches[0])?.run
-    return item && run ? { item, run, row: scene.row, x: clientX, y: box.top + scene.top - scrollTop - 4 } : null
+    return item && run ? { item, run, row: scene.row, x: clientX, y: firstRowY + scene.top - CARD_GAP_PX } : null
   }
   const { dragged, onPointerMove, ...drag } = useDragZoom(context.axis, namesWidth, (event) => {
     const pointed = itemUnderPointer(event)
