@@ -25,10 +25,6 @@ function costOfTask(policy: DivisionPolicy, user: DivisionUser, capacity: Readon
   return cost
 }
 
-function needs(user: DivisionUser, name: string): boolean {
-  return (user.demand.get(name) ?? 0) > 0
-}
-
 /**
  * Tasks per user. The shares of all users, divided by their weights, rise together as one "level". When a resource is
  * exhausted, the users that need it stop and the others continue. A user that needs a missing resource, or nothing at
@@ -57,7 +53,7 @@ export function divide(
     const exhausted = used.find((name) => riseUntilExhausted(name) === levelRise) ?? ''
     rising.forEach((user, i) => tasks.set(user.name, (tasks.get(user.name) ?? 0) + levelRise * (rates[i] as number)))
     for (const [name, amount] of left) left.set(name, name === exhausted ? 0 : amount - levelRise * usage(name))
-    rising = rising.filter((user) => !needs(user, exhausted))
+    rising = rising.filter(({ demand }) => (demand.get(exhausted) ?? 0) <= 0)
   }
   return tasks
 }

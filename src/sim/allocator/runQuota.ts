@@ -4,7 +4,6 @@
  * unreserved, non-revocable scalars; the "rest" are all others. A `Visit` is the agent and role that the run is
  * serving, in stage 1 for guarantees and in stage 2 for fair shares. Source: hierarchical.cpp, __generateOffers.
  */
-import type { Resources } from '#model/resources.ts'
 import type { AllocatorState } from './state.ts'
 import type { Quota } from './tables.ts'
 import type { CandidateOffer, RunQuotaState, Visit } from './visit.ts'
@@ -21,7 +20,7 @@ function plus(a: readonly number[], b: readonly number[], width: number): number
 function freeRevocable(state: AllocatorState): number[] {
   const sums: number[] = []
   for (const rest of state.agents.freeRest) {
-    for (const resource of rest as Resources) {
+    for (const resource of rest) {
       const column = resource.revocable ? state.columns.get(resource.name) : undefined
       if (column !== undefined) sums[column] = (sums[column] ?? 0) + resource.milli
     }
@@ -53,12 +52,8 @@ export function makeRunQuotaState(state: AllocatorState): RunQuotaState {
     requiredHeadroom = plus(requiredHeadroom, minus(role.quota.guarantees, sums, width), width)
   })
   const needsHeadroom = requiredHeadroom.some((milli) => milli > 0)
-  return {
-    consumed,
-    requiredHeadroom,
-    availableHeadroom: needsHeadroom ? computeAvailableHeadroom(state) : [],
-    needsHeadroom,
-  }
+  const availableHeadroom = needsHeadroom ? computeAvailableHeadroom(state) : []
+  return { consumed, requiredHeadroom, availableHeadroom, needsHeadroom }
 }
 
 /** Computes into `visit.unmet` the resources that the role's guarantee still lacks. Returns false if it lacks none. */

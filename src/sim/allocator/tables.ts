@@ -1,6 +1,9 @@
 /**
  * The tables of the allocator's state. For speed, most are parallel arrays that a row number indexes. Members named
  * `…Plain` hold unreserved scalars, one column per resource name; those named `…Rest` hold all other resources.
+ * Tables refer to agents, roles and clients (a framework in one role) by row. An offer filter spans three tables:
+ *
+ *     FilterTable (agent, expiry)  ⇄  FilterEntryTable (client)  →  ShapeTable (the refused resources)
  */
 import type { OfferConstraints } from '#model/offerConstraints.ts'
 import type { Resources } from '#model/resources.ts'
@@ -41,7 +44,6 @@ export class AgentTable {
   multiRole: Uint8Array = new Uint8Array(0)
   hierarchicalRole: Uint8Array = new Uint8Array(0)
   total: Resources[] = []
-  /** Unreserved scalars that are not revocable. */
   totalPlain: Float64Array = new Float64Array(0)
   usedPlain: Float64Array = new Float64Array(0)
   freePlain: Float64Array = new Float64Array(0)
@@ -49,16 +51,13 @@ export class AgentTable {
   totalRest: Resources[] = []
   usedRest: Resources[] = []
   freeRest: Resources[] = []
-  /** First row of the agent's list of holdings, or -1. */
+  /** First row of the agent's list in `HoldingTable`, or -1. */
   firstHolding: Int32Array = new Int32Array(0)
   /** The agent's block in `FilterEntryTable`: its start, the entries in use, and its size (0: no block). */
   filterBlock: Int32Array = new Int32Array(0)
   filterCount: Int32Array = new Int32Array(0)
   filterCapacity: Int32Array = new Int32Array(0)
-  /**
-   * Predicts look-ups by id, which mostly come in the same order as last time, to save hashing the id. For each row:
-   * the row that was looked up after it.
-   */
+  /** The row that was last looked up after this one. Look-ups by id mostly repeat their order, so it is tried first. */
   nextLookedUp: Int32Array = new Int32Array(0)
   lastLookedUp = 0
   /** Ranks of the ids in byte order, for the order of grants; valid while `areRanksValid`. */
@@ -69,10 +68,7 @@ export class AgentTable {
 /** Capabilities that the allocator uses, as bits. */
 export const ABILITY = { GPU_RESOURCES: 1, REVOCABLE_RESOURCES: 2, REGION_AWARE: 4, MULTI_ROLE: 8 } as const
 
-/**
- * Flag next to the abilities: the client has constraints or minima of its own, so it cannot share the cached results
- * of the offer checks with other clients.
- */
+/** A further bit: the client has its own constraints or minima, so it cannot share cached offer checks with others. */
 export const HAS_OWN_OFFER_RULES = 16
 
 export class FrameworkState {
@@ -181,7 +177,7 @@ export class FilterTable {
   /** The neighbours in the client's doubly linked list, or -1. */
   nextOfClient: Int32Array = new Int32Array(0)
   prevOfClient: Int32Array = new Int32Array(0)
-  /** How often the row was freed. */
+  /** How often the row was freed. It is part of a filter's id, so that an old id does not match a reused row. */
   generation: Int32Array = new Int32Array(0)
   untilMs: Float64Array = new Float64Array(0)
 }

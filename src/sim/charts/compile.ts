@@ -49,16 +49,18 @@ function makeStepper(machine: AnyStateMachine): Stepper {
     if (chosen === null && leaf.always.length === 0) return { state, effects: NO_EFFECTS, taken: false }
     const effects = chosen && constantEffects(chosen)
     if (chosen && effects) return constantStep(state, leaf, chosen, effects)
+    return computedStep(state, leaf, chosen, event)
+  }
 
+  /** The general case: runs the actions of the chosen transition, if any, and then the `always` transitions. */
+  const computedStep = (state: ChartState, leaf: Leaf, chosen: Candidate | null, event: ChartEvent): ChartStep => {
     const macrostep: Macrostep = { context: state.context, effects: [] }
     if (chosen !== null) runProgram(chosen.program, macrostep, event)
     const nextLeaf = followAlways(machine, chosen?.next ?? leaf, macrostep, event)
-    const hasChanged = nextLeaf !== leaf || macrostep.context !== state.context
-    return {
-      state: hasChanged ? { value: nextLeaf.value, context: macrostep.context } : state,
-      effects: macrostep.effects,
-      taken: hasChanged || macrostep.effects.length > 0 || chosen?.hasTargetOrActions === true,
-    }
+    const { context, effects } = macrostep
+    const hasChanged = nextLeaf !== leaf || context !== state.context
+    if (hasChanged) return { state: { value: nextLeaf.value, context }, effects, taken: true }
+    return { state, effects, taken: effects.length > 0 || chosen?.hasTargetOrActions === true }
   }
 
   return { machine, initial: (input) => sharedStart ?? firstStep(machine, start, input), step }
@@ -94,7 +96,7 @@ function constantEffects({ program, next }: Pick<Candidate, 'program' | 'next'>)
   return next.always.length === 0 || next.isFinal ? program.constantEffects : null
 }
 
-/** Takes a transition with constant effects. Reuses its last result where that is equal, to avoid allocating. */
+/** The fast case: a transition with constant effects. Reuses its last result if that is equal, to avoid allocating. */
 function constantStep(state: ChartState, leaf: Leaf, chosen: Candidate, effects: readonly ChartEffect[]): ChartStep {
   const { cachedStep, next } = chosen
   const stays = next === leaf

@@ -8,13 +8,15 @@
  *     delivered  sender   receiver   message  ordinal of `sent`
  *     state      machine  new state  event    previous state
  *     timer      machine             timer                               firing time
+ *
+ * Bodies are JSON in one buffer, the `arena`. A row's body is whatever was appended there since the previous row.
  */
 import { FLAG_STEP_SHIFT, FLAG_WHAT_SHIFT, POINT_COLUMNS, RECORD_COLUMNS, type TraceChunk } from '#model/trace/chunk.ts'
 import { RECORD, TIMER_WHATS, type Depth, type RecordType, type TimerWhat } from '#model/trace/records.ts'
 import { StringTable } from './stringTable.ts'
 import { bodyText, drainColumns, PointColumns, RecordColumns } from './traceColumns.ts'
 
-const TIMER_EVENT_CODES = new Map<TimerWhat, number>(TIMER_WHATS.map((what, code) => [what, code]))
+const timerFlags = (what: TimerWhat): number => TIMER_WHATS.indexOf(what) << FLAG_WHAT_SHIFT
 
 export interface RecordFields {
   readonly at: number
@@ -27,7 +29,7 @@ export interface RecordFields {
   /** Depends on `type`: for example, the ordinal of a lost message's `sent` record. */
   readonly link?: number
   readonly due?: number | null
-  /** Packed into `flags`: a message's level of detail, its step in the DC/OS launch figure, and a timer's event. */
+  /** Packed into `flags`: a message's level of detail, its number in the launch diagram, and a timer's event. */
   readonly depth?: Depth
   readonly step?: number
   readonly what?: TimerWhat
@@ -78,20 +80,12 @@ export class Recorder {
 
   /** Appends a record and returns its ordinal. */
   add(fields: RecordFields): number {
-    if (fields.json !== undefined) for (const piece of fields.json) this.records.arena.text(piece)
-    const what = fields.what === undefined ? 0 : (TIMER_EVENT_CODES.get(fields.what) as number)
-    return this.write(
-      fields.at,
-      RECORD[fields.type],
-      fields.from === undefined ? -1 : this.intern(fields.from),
-      fields.to === undefined ? -1 : this.intern(fields.to),
-      fields.name === undefined ? -1 : this.intern(fields.name),
-      fields.cause,
-      fields.link ?? -1,
-      fields.due ?? Number.NaN,
-      (fields.depth ?? 0) | ((fields.step ?? 0) << FLAG_STEP_SHIFT) | (what << FLAG_WHAT_SHIFT),
-      fields.body,
-    )
+    const { at, type, cause, link = -1, due, depth = 0, step = 0, what, body, json = [] } = fields
+    const idOf = (text?: string): number => (text === undefined ? -1 : this.intern(text))
+    const [from, to, name] = [idOf(fields.from), idOf(fields.to), idOf(fields.name)]
+    const flags = depth | (step << FLAG_STEP_SHIFT) | (what ? timerFlags(what) : 0)
+    for (const piece of json) this.records.arena.text(piece)
+    return this.write(at, RECORD[type], from, to, name, cause, link, due ?? Number.NaN, flags, body)
   }
 
   /**
@@ -106,7 +100,7 @@ export class Recorder {
   /** Appends a `delivered` record. `to`: the component that has the receiver's id when the message arrives. */
   delivered(at: number, { fromId, nameId, depth }: RouteIds, to: number, sent: number, step: number): number {
     const flags = depth | (step << FLAG_STEP_SHIFT)
-    return this.write(at, RECORD.delivered, fromId, to, nameId, sent, sent, Number.NaN, flags, undefined)
+    return this.write(at, RECORD.delivered, fromId, to, nameId, /* cause */ sent, /* link */ sent, Number.NaN, flags)
   }
 
   state(at: number, machineId: number, before: string, after: string, event: string, cause: number): number {
@@ -118,12 +112,11 @@ export class Recorder {
       change.beforeId = this.intern(before)
     }
     const { beforeId, afterId, eventId } = change
-    return this.write(at, RECORD.state, machineId, afterId, eventId, cause, beforeId, Number.NaN, 0, undefined)
+    return this.write(at, RECORD.state, machineId, afterId, eventId, cause, beforeId, Number.NaN, /* flags */ 0)
   }
 
   timer(at: number, machineId: number, name: number, what: TimerWhat, due: number, cause: number): number {
-    const flags = (TIMER_EVENT_CODES.get(what) as number) << FLAG_WHAT_SHIFT
-    return this.write(at, RECORD.timer, machineId, -1, name, cause, -1, due, flags, undefined)
+    return this.write(at, RECORD.timer, machineId, /* to */ -1, name, cause, /* link */ -1, due, timerFlags(what))
   }
 
   /** Appends one row. An unused column holds -1, or NaN for `due`. */
@@ -137,7 +130,7 @@ export class Recorder {
     link: number,
     due: number,
     flags: number,
-    body: unknown,
+    body?: unknown,
   ): number {
     const { records } = this
     const row = records.count

@@ -11,17 +11,7 @@ import type { ChartState, ChartStep } from '../charts/stepper.ts'
 import type { MemberPlan } from './definition.ts'
 import { performEffects, recordState } from './machines.ts'
 import { kindNamed, componentRole, type Sim } from './sim.ts'
-import {
-  API,
-  KIND,
-  LAST_ROUTE,
-  ROUTE_BY_NAME,
-  sentCounterOf,
-  type Instance,
-  isComponent,
-  type Kind,
-  type Mailbox,
-} from './world.ts'
+import { API, KIND, LAST_ROUTE, ROUTE_BY_NAME, sentCounterOf, type Instance, isComponent, type Kind } from './world.ts'
 import { addName, findNameId } from './numberedNames.ts'
 
 const START = { type: 'start' } as const
@@ -29,7 +19,7 @@ const START = { type: 'start' } as const
 /** Starts a machine under its id. If `owner` is that id, it is a component with a mailbox; else a child of one. */
 export function spawnMachine(sim: Sim, member: MemberPlan, process: string, owner: string): void {
   const { world } = sim
-  const { id, input, state } = member
+  const { id, input, state, serviceMs = 0 } = member
   if (world.instances.has(id)) assert(false, `${id} must not be started twice`)
   const kind = kindNamed(sim, member.kind)
   const initial = firstStep(kind, input, state)
@@ -38,23 +28,11 @@ export function spawnMachine(sim: Sim, member: MemberPlan, process: string, owne
   instance.nameId = sim.recorder.intern(id)
   if (isComponent(instance)) {
     instance.ownerInstance = instance
-    instance.mail = newMailbox(sim, member)
+    const [sent, role] = [sentCounterOf(world, id), componentRole(sim, id)]
+    instance.mail = { role, sent, serviceMs, busyWith: null, inbox: null, [LAST_ROUTE]: null, [ROUTE_BY_NAME]: null }
   }
   world.instances.set(id, instance)
   registerAndEnter(sim, instance, initial, input)
-}
-
-function newMailbox(sim: Sim, { id, serviceMs = 0 }: MemberPlan): Mailbox {
-  const sent = sentCounterOf(sim.world, id)
-  return {
-    role: componentRole(sim, id),
-    sent,
-    serviceMs,
-    busyWith: null,
-    inbox: null,
-    [LAST_ROUTE]: null,
-    [ROUTE_BY_NAME]: null,
-  }
 }
 
 /** Initial step of a machine. With `state` the machine starts there and performs no entry actions. */

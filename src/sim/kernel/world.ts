@@ -36,14 +36,11 @@ export class World {
   readonly sentBy = new Map<string, SentCounter>()
   /** Latency stream and last arrival, per ordered pair: sender, then receiver. */
   readonly pairs = new Map<string, Map<string, Pair>>()
-  /** Watchers of each component, notified when its process ends. */
+  /** As with libprocess' `link`, a component may watch a peer, and gets the event `exited` when that ends. */
   readonly watchersByPeer = new Map<string, Set<string>>()
   /** Inverse of `watchersByPeer`: the components that each watcher watches. */
   readonly peersByWatcher = new Map<string, Set<string>>()
-  /**
-   * Links whose end may arrive before the watched component's last message (`Api.linkStream`), by `directionKey` of
-   * watched and watcher.
-   */
+  /** Watched HTTP event streams, as `PEER>WATCHER`. Their `exited` may overtake the peer's last message. */
   readonly streamLinks = new Set<string>()
   /** Random streams of components. They outlive the process, so that a restarted component continues its stream. */
   readonly rngs = new Map<string, RngState>()
@@ -52,14 +49,15 @@ export class World {
   nextActionIndex = 0
   /** Number of queue entries that are not background timers. At 0 the run may end as `quiet`. */
   foregroundEntries = 0
-  /** The last time at which something was pending. */
+  /** The last time at which `foregroundEntries` was above 0. */
   busyUntil: SimTime = 0
   /** Number of events processed so far. */
   events = 0
   /** Names of violated invariants, so that each is recorded only once. */
   readonly brokenInvariants = new Set<string>()
-  /** String ids of names such as `master/offer:O7`, by prefix (`numberedNames.ts`). */
+  /** String ids of names such as `master/offer:O7`: by prefix (`master/offer:O`), then by number. */
   readonly numberedNameIds = new Map<string, Int32Array>()
+  /** Why the run has ended: it reached the scenario's end, had nothing left to do, or grew too large. */
   halted: 'until' | 'quiet' | 'budget' | null = null
 
   constructor(latency: Span, linkLatencies: Faults['linkLatencies']) {
@@ -89,7 +87,7 @@ export interface Instance {
   indexInProcess: number
   /** Whether the machine was removed. */
   gone: boolean
-  /** Whether the machine is not registered by id (`BulkApi.spawn`). */
+  /** Set for machines that are too many to be kept in `World.instances`, such as those of offers. */
   isAnonymous: boolean
   /** Number of running timers without a name (`BulkApi.startTimer`). */
   anonymousTimers: number
@@ -142,7 +140,7 @@ export interface Route {
   readonly nameId: number
   /** Level of detail at which the UI shows the message. */
   readonly depth: Depth
-  /** Step in the DC/OS launch figure; for `offer` it depends on whether the framework has tasks to launch. */
+  /** The message's number in the UI's twelve-step diagram of a launch. That of an `offer` is decided per message. */
   readonly step: MessageEntry['step']
   pair: Pair | null
 }
@@ -183,7 +181,7 @@ export interface Flight extends Queued {
   readonly body: unknown
   /** Ordinal of its `sent` record. */
   readonly sentOrdinal: number
-  /** Step in the DC/OS launch figure, for the `delivered` and `lost` records. */
+  /** `route.step` as decided for this message. */
   readonly step: number
 }
 
@@ -203,9 +201,9 @@ export interface Timer extends Queued {
   live: boolean
 }
 
-/** Queue entries other than messages and timers. */
+/** Queue entries other than messages and timers. `cause` is the ordinal of the record that led to the job. */
 export type KernelJob =
-  /** `isPeerAlive`: only the connection ended; the peer still runs. */
+  /** Tells a watcher that its peer has ended or, with `isPeerAlive`, that only their connection has. */
   | {
       readonly kind: 'exited'
       readonly watcher: string
@@ -232,7 +230,7 @@ export interface MessageFault {
 }
 
 export interface Faults {
-  /** Directions that no message passes, as `directionKey`. */
+  /** Directions that no message passes, as `FROM>TO`. */
   readonly cuts: Set<string>
   readonly pending: MessageFault[]
   /** Message id to the virtual time at which it is delivered. */

@@ -140,18 +140,14 @@ function recordTermination(make: (api: AgentApi, executor: ExecutorEntry, event:
   }
 }
 
-/** Simplified: 9 (SIGKILL) if the container was killed or has live tasks, else 0. */
-function waitStatus({ destroyed, launched }: ExecutorEntry): number {
-  return destroyed || launched.size > 0 ? 9 : 0
-}
-
 /** Source: slave.cpp, executorTerminated, sendExecutorTerminatedStatusUpdate. */
 function executorTerminated(api: AgentApi): void {
   const executor = currentExecutor(api)
   const framework = frameworkOf(api, executor)
   const { termination, executorId, frameworkId } = executor
   delete agentDisk(api).containers[executor.key]
-  const status = termination?.status ?? waitStatus(executor)
+  // Simplified: the wait status is 9 (SIGKILL) if the container was killed or has live tasks.
+  const status = termination?.status ?? (executor.destroyed || executor.launched.size > 0 ? 9 : 0)
   const state = termination?.state ?? 'TASK_FAILED'
   const reason = termination?.reason ?? 'REASON_EXECUTOR_TERMINATED'
   const message = termination?.message ?? 'Executor terminated'

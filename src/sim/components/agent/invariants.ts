@@ -39,11 +39,9 @@ function frameworkError(framework: FrameworkEntry): string | null {
   for (const executor of framework.executors.values()) {
     const wrong = executorError(executor)
     if (wrong !== null) return wrong
-    for (const bucket of [executor.queued, executor.launched, executor.terminated]) {
-      for (const taskId of bucket.keys()) {
-        if (seen.has(taskId)) return `${taskId} is in two buckets`
-        seen.add(taskId)
-      }
+    for (const taskId of [...executor.queued.keys(), ...executor.launched.keys(), ...executor.terminated.keys()]) {
+      if (seen.has(taskId)) return `${taskId} is in two buckets`
+      seen.add(taskId)
     }
   }
   return null

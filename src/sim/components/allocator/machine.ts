@@ -1,8 +1,14 @@
 /**
- * The allocator's states. Calls of the master change its data, and some queue a run. A run is dispatched separately,
- * so that calls of the same instant share it. While paused, triggers are ignored and a queued run does nothing. The
- * events `pause` and `resume` are calls; `paused` and `resumed` report the allocator's own pause after a failover.
- * `filter` means that an offer filter has expired. Source: hierarchical.cpp, initialize, generateOffers, pause, resume.
+ * The allocator's states say whether an allocation run is queued and whether the allocator is paused. While paused, no
+ * run is queued, and one that was queued before does nothing. `allocator.ts` implements the actions. The events are:
+ *
+ *     queued                  a call of the master, or the periodic `batch`, asks for a run
+ *     allocate                the run is due: `dispatch` defers it, so that calls of the same instant share it
+ *     pause, resume           calls of the master
+ *     paused, resumed         the allocator has paused or resumed by itself, while agents return after a failover
+ *     filter, inverseFilter   the filter of an offer or an inverse offer has expired
+ *
+ * Source: hierarchical.cpp, initialize, generateOffers, pause, resume.
  */
 import { setupMachine, sameNameTransitions } from '../define.ts'
 import type { ALLOCATOR_EFFECTS } from './allocator.ts'

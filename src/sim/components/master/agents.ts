@@ -100,13 +100,8 @@ export function writeAdmit(api: MasterApi, event: Received<'master', 'RegisterSl
   const { body } = event
   const slaveId = currentSlaveId(api)
   const agent = { name: event.from ?? '', info: body.slave }
-  writeRegistry(api, {
-    kind: 'admit',
-    key: currentAgentKey(api),
-    slaveId,
-    agent,
-    eventFields: { body, name: agent.name },
-  })
+  const eventFields = { body, name: agent.name }
+  writeRegistry(api, { kind: 'admit', key: currentAgentKey(api), slaveId, agent, eventFields })
 }
 
 /**
@@ -162,13 +157,8 @@ export function addAgentRecord(api: MasterApi, name: string, body: MessageBodies
 
 /** Starts the observer that pings the agent, and links to the agent to be notified of the end of its process. */
 export function watchAgent(api: MasterApi, agent: AgentRecord): void {
-  const { agentPingTimeoutMs, maxAgentPingTimeouts } = api.scenario.master
-  const input = {
-    agent: agent.name,
-    slaveId: agent.id,
-    pingTimeoutMs: agentPingTimeoutMs,
-    maxPingTimeouts: maxAgentPingTimeouts,
-  }
+  const { agentPingTimeoutMs: pingTimeoutMs, maxAgentPingTimeouts: maxPingTimeouts } = api.scenario.master
+  const input = { agent: agent.name, slaveId: agent.id, pingTimeoutMs, maxPingTimeouts }
   api.link(agent.name)
   if (!api.hasMachine(observerId(agent))) api.spawn('observer', observerId(agent), input)
 }

@@ -27,11 +27,11 @@ export function offerCallback(api: MasterApi, event: Received<'master', 'offerCa
   const framework = data.frameworks.get(frameworkId)
   const activeFramework = framework && isActive(api, framework) ? framework : null
   const offersToSend: Offer[] = []
-  let allocationInfo: AllocationInfo = { role: '' }
-  let positionHint = 0 // Speeds up the look-up: callbacks mostly list the agents in the same order.
+  let allocationInfo = { role: '' }
+  let index = 0
   for (const { agent: name, role, resources } of offers) {
-    const agent = findOfferedAgent(api, positionHint, name)
-    positionHint += 1
+    const agent = findOfferedAgent(api, index, name)
+    index += 1
     if (activeFramework && agent && isAgentActive(api, agent)) {
       if (allocationInfo.role !== role) allocationInfo = { role } // Consecutive offers of a role share one object.
       offersToSend.push(makeOffer(api, activeFramework, agent, allocationInfo, resources))
@@ -40,7 +40,7 @@ export function offerCallback(api: MasterApi, event: Received<'master', 'offerCa
   if (activeFramework && offersToSend.length > 0) sendOffers(api, activeFramework, offersToSend)
 }
 
-/** Finds a registered agent. As a fast path, it first tries the agent at this index of the last offer callback. */
+/** `agentsByName.get(name)` with a fast path: a callback mostly has the same agent at an `index` as the last one. */
 function findOfferedAgent({ data }: MasterApi, index: number, name: string): AgentRecord | undefined {
   const guess = data.lastOfferedAgents[index]
   if (guess?.registered && guess.name === name) return guess
@@ -49,13 +49,11 @@ function findOfferedAgent({ data }: MasterApi, index: number, name: string): Age
   return agent
 }
 
-type AllocationInfo = Offer['allocationInfo']
-
 function makeOffer(
   api: MasterApi,
   framework: FrameworkRecord,
   agent: AgentRecord,
-  allocationInfo: AllocationInfo,
+  allocationInfo: Offer['allocationInfo'],
   resourcesText: string,
 ): Offer {
   const { data } = api
@@ -83,7 +81,7 @@ function seriesIdOf({ bulk }: MasterApi, { number, key }: OfferRecord): number {
 const NO_EXECUTORS: readonly string[] = []
 
 /** The offer as it is sent to the framework, with its unavailability if maintenance is planned. */
-function messageOf(api: MasterApi, offer: OfferRecord, allocationInfo: AllocationInfo): Offer {
+function messageOf(api: MasterApi, offer: OfferRecord, allocationInfo: Offer['allocationInfo']): Offer {
   const { id, framework, agent, resourcesText: resources } = offer
   const { attributes, domain, name: hostname, id: slaveId, executors } = agent
   const frameworkId = framework.id
@@ -106,18 +104,6 @@ function armOfferTimeout(api: MasterApi, event: SimEvent): void {
   if (offerTimeoutMs !== null) api.startTimer('offerTimeout', offerTimeoutMs, { type: 'offerTimeout', id: event.body })
 }
 
-/** Removes an offer from the master's data. The caller releases its resources. */
-function removeOffer(api: MasterApi, offer: OfferRecord, end: OfferEnd): void {
-  const { data } = api
-  const { agent, machine } = offer
-  removeFromWindow(data.offers, offer.number)
-  offer.framework.offerCount -= 1
-  removeOfferFromAgent(agent, offer)
-  if (api.recordsSeries) data.changedAgents.add(agent.id)
-  if (end !== 'accepted') recordOfferEnd(api, offer, { end }) // ACCEPT records it, once it knows what was used.
-  if (machine) api.bulk.remove(machine)
-}
-
 /** Writes the last point of an offer's series. `used` is the total of the ACCEPT, even if that has several offers. */
 export function recordOfferEnd(api: MasterApi, offer: OfferRecord, how: Pick<OfferPoint, 'end' | 'used'>): void {
   if (!api.recordsSeries || !api.data.frameworks.has(offer.framework.id)) return
@@ -137,26 +123,32 @@ function release(api: MasterApi, offer: OfferRecord, filters: Filters | undefine
 
 type Ending = 'accept' | 'decline' | 'discard' | 'rescind'
 
-/** Sends the event `type` to the offer's state machine, which at once runs the matching `endEffect`. */
+/** Sends the event `type` to the offer's state machine, which at once runs the matching one of `OFFER_EFFECTS`. */
 export function endOffer(api: MasterApi, offer: OfferRecord, type: Ending, filters?: Filters): void {
   if (offer.machine) api.bulk.step(offer.machine, { type, filters, offer })
 }
 
-/**
- * Builds the state machine action that ends an offer. Its event contains the offer itself or, for its timer, the
- * offer's id. The unused resources of an accepted offer are released by the launch. Operator endpoints rescind with a
- * filter of 5 s.
- */
+/** Builds the action that ends an offer. The event of `endOffer` has the `offer`; that of the timeout only its `id`. */
 function endEffect(end: OfferEnd): Effect<MasterApi> {
   return (api, event) => {
     const offer = (event['offer'] as OfferRecord | undefined) ?? findOffer(api.data, event['id'] as string)
-    if (!offer) return
-    const { framework } = offer
-    if (end !== 'accepted') release(api, offer, event['filters'] as Filters | undefined)
-    if (end === 'rescinded' && api.data.frameworks.has(framework.id) && framework.pid !== '')
-      api.send(framework.pid, framework.v1 ? 'RESCIND' : 'RescindResourceOfferMessage', { offerId: offer.id })
-    removeOffer(api, offer, end)
+    if (offer) removeOffer(api, offer, end, event['filters'] as Filters | undefined)
   }
+}
+
+/** For an accepted offer, the handler of ACCEPT releases the rest and records the end, once it knows what was used. */
+function removeOffer(api: MasterApi, offer: OfferRecord, end: OfferEnd, filters: Filters | undefined): void {
+  const { data } = api
+  const { framework, agent, machine } = offer
+  if (end !== 'accepted') release(api, offer, filters)
+  if (end === 'rescinded' && data.frameworks.has(framework.id) && framework.pid !== '')
+    api.send(framework.pid, framework.v1 ? 'RESCIND' : 'RescindResourceOfferMessage', { offerId: offer.id })
+  removeFromWindow(data.offers, offer.number)
+  framework.offerCount -= 1
+  removeOfferFromAgent(agent, offer)
+  if (api.recordsSeries) data.changedAgents.add(agent.id)
+  if (end !== 'accepted') recordOfferEnd(api, offer, { end })
+  if (machine) api.bulk.remove(machine)
 }
 
 export const OFFER_EFFECTS = {
