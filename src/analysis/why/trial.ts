@@ -1,4 +1,8 @@
-/** Simulates a proposed fix for a waiting app, to find its "launch": when more instances run and stay up. */
+/**
+ * Simulates a proposed fix to find its "launch": the time from which the waiting app or framework (`goal.subject`) has
+ * more serving instances than without the fix (`goal.pending`). The run (`replay`) advances in steps. If the app fails
+ * soon after a launch, the search goes on for a later one. Methods yield so that the caller can pause them.
+ */
 import { appAt } from '#derive/trace/seriesIndex.ts'
 import { actsOn, takesDown } from '#model/actions/traits.ts'
 import type { Action } from '#model/scenario/types.ts'

@@ -20,11 +20,13 @@ const ANSWER_MS = 1000
 
 /** A launch after 90 s of waiting, for example, gains enough only if the unchanged run waits for at least 100 s. */
 function minUnchangedLaunchMs(launchesAtMs: number, waitsSinceMs: number): number {
+  // The second term solves `unchanged - launch = MIN_GAIN_SHARE * (unchanged - waitsSince)` for `unchanged`.
   return Math.max(launchesAtMs + MIN_GAIN_MS, (launchesAtMs - waitsSinceMs * MIN_GAIN_SHARE) / (1 - MIN_GAIN_SHARE))
 }
 
-/** Whether Marathon rejected more requests as invalid in a test run than the original run can account for. */
+/** Whether Marathon has rejected the change: the test run has more 422 answers than the original run can explain. */
 function isRejected({ trace, scenario, at }: TraceMoment, { replay }: Trial): boolean {
+  // The original is counted only up to `at`, the time asked about. Requests around that time may be rejected later.
   const requestsInFlight = scenario.actions.filter(({ atMs }) => Math.abs(atMs - at) <= ANSWER_MS).length
   const rejectionsBy = (run: TraceStore, ms: number): number =>
     recordsNamed(run, 'sent', '422', run.ordinalAt(ms)).length
@@ -51,10 +53,11 @@ export function* fixOf(
   const fromMs = identicalUntilMs(problem.document, candidate.document)
   // A launch before the change took effect was not caused by the change.
   if (launchesAtMs < fromMs) return null
-  // A change that ends failed attempts is worth making even if it gains no time.
+  // A change that ends failed attempts is worth making even if it gains no time, so it has no threshold to beat.
   const thresholdMs = endsFailures ? 0 : minUnchangedLaunchMs(launchesAtMs, goal.waitStartMs)
   const unchangedMs = yield* unchanged.findLaunch(() => unchanged.replay.events > MAX_EVENTS, thresholdMs)
   if (unchangedMs !== null && unchangedMs < thresholdMs) return null
+  // Side effects are instances that are lost by others than the `helped` apps.
   const atMs = comparisonTime(plan, launchesAtMs)
   const comparison = { changed, unchanged, helped, fromMs, atMs, confirmMs: budget.horizonMs }
   const { isRace, ...sideEffects } = yield* findSideEffects(comparison)

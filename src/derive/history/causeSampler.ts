@@ -12,13 +12,13 @@ import type { History, RecordStamp, Workload } from './types.ts'
 
 /** In a small cluster, the end of a cause is dated to within this time. */
 export const PRECISION_MS = 500
-/** How long before a sample `heldJustBefore` checks the cause again. */
+/** How long before a sample `heldJustBefore` checks the cause again: out of step with allocations every second. */
 const RECHECK_OFFSETS_MS = [650, 1300]
 
 /** A diagnosis with its time, and the index (`ordinal`) of the last trace record up to that time. */
 export interface CauseSample extends RecordStamp, Diagnosis {}
 
-/** Whether a lack of offers is about to end: an agent is named, and nothing (`how`) holds back its offer. */
+/** Whether an offer of `facts.agent` is about to come. Otherwise `facts.how` says what prevents it, such as 'slow'. */
 function isOfferDue({ why, facts }: Diagnosis): boolean {
   return why === 'NoOffers' && !facts.how && Boolean(facts.agent)
 }
@@ -78,7 +78,7 @@ export class CauseSampler {
 
   /** Dates the end of the cause of `earlier`, given a later sample with another cause. */
   findEndOfCause(earlier: CauseSample, later: CauseSample): RecordStamp {
-    if (earlier.why === null) return later
+    if (earlier.why === null) return later // There is no cause whose end could be searched for.
     const lowerMs = this.lastSampleWithCause(earlier, later.atMs).atMs
     const upperMs = Math.min(later.atMs, lowerMs + PRECISION_MS * this.intervalFactor)
     // A change in the cluster between the two bounds is most likely what ended the cause.
@@ -97,12 +97,12 @@ export class CauseSampler {
   /** The first change of any task, workload or component after a time. */
   clusterChangeAfter(atMs: number): RecordStamp | undefined {
     const { events } = this.history
-    return events[partitionPoint(0, events.length, (k) => (events[k]?.step.atMs as number) <= atMs)]?.step
+    return events[partitionPoint(0, events.length, (index) => (events[index]?.step.atMs as number) <= atMs)]?.step
   }
 
   /** The first change of this workload's instance counts after a time. */
   workloadChangeAfter(atMs: number): RecordStamp | undefined {
     const { counts } = this.workload
-    return counts[partitionPoint(0, counts.length, (k) => (counts[k]?.atMs as number) <= atMs)]
+    return counts[partitionPoint(0, counts.length, (index) => (counts[index]?.atMs as number) <= atMs)]
   }
 }

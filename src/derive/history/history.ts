@@ -2,7 +2,7 @@
  * Builds the history of a run: what happened to each workload, task and component (see types.ts). The input is the
  * trace, the simulator's log of records; an `ordinal` is an index into it. All views read this one history.
  */
-import { fieldOf } from '#base/json.ts'
+import { memberAt } from '#base/json.ts'
 import { partitionPoint } from '#base/search.ts'
 import { baseComponentOf } from '#model/roles.ts'
 import { addedAgent } from '#model/scenario/action.ts'
@@ -21,11 +21,11 @@ import { isEndStatus, taskStatusAt } from './records.ts'
 import { TaskWriter } from './tasks.ts'
 import type { Component, History, Task, UserAction, Workload } from './types.ts'
 
-const readerOf = memoizePerTrace((trace) => ({ reader: new HistoryReader(trace), grow: () => undefined }))
+const readerOf = memoizePerTrace((trace) => new HistoryReader(trace))
 
 /** Returns the same object, extended by any new records; it is rebuilt when an edit truncates the trace. */
 export function historyOf({ trace, scenario }: { readonly trace: TraceStore; readonly scenario: Scenario }): History {
-  const { reader } = readerOf(trace)
+  const reader = readerOf(trace)
   reader.read(scenario)
   return reader
 }
@@ -142,7 +142,7 @@ class HistoryReader extends HistoryLog implements History {
   private readSubscribe(ordinal: number): void {
     const framework = baseComponentOf(this.trace.fromAt(ordinal))
     if (this.frameworkKinds.get(framework) !== 'external') return
-    const name = fieldOf(fieldOf(this.trace.body(ordinal), 'frameworkInfo'), 'name')
+    const name = memberAt(this.trace.body(ordinal), ['frameworkInfo', 'name'])
     if (typeof name === 'string') this.subscribedNames.set(framework, name)
   }
 
@@ -165,5 +165,3 @@ class HistoryReader extends HistoryLog implements History {
     tracked?.task.records.push(ordinal)
   }
 }
-
-// The cache calls `grow` to read new records. Here that needs the scenario, so `historyOf` does it instead.

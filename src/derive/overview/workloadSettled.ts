@@ -3,7 +3,7 @@
  * pause there. That is the first of these: the workload is stuck, it fails for the third time, or it reaches its goal.
  *
  * Records are given by their index (ordinal), and null means "not in the trace so far". A sequel is a chapter that
- * continues the previous one.
+ * continues the previous one. At its `takeoverOrdinal`, the workload's `next` chapter replaces this one.
  */
 import { lastProgressOrdinal, unique } from './context.ts'
 import { countsAt } from './facts.ts'
@@ -20,7 +20,8 @@ const STUCK_AFTER_MS = 70_000
 const REPORT_MS = 200
 
 export function workloadSettledAt(scan: Scan, chapter: ChapterLog): number | null {
-  const { end } = chapter
+  const { end, next } = chapter
+  // The record that revealed the end. A chapter may be reopened, so its last end counts.
   const endOrdinal = end && (chapter.endHistory.at(-1)?.visibleFromOrdinal ?? null)
   const thirdFailure = thirdFailureAt(scan, chapter)
   const stuck = stuckAt(scan, chapter, earliestOf(endOrdinal, thirdFailure))
@@ -28,7 +29,6 @@ export function workloadSettledAt(scan: Scan, chapter: ChapterLog): number | nul
   if (thirdFailure !== null) return thirdFailure
   if (!end || endOrdinal === null) return null
   // An interrupted chapter has no outcome. It settles with its sequel, or just before an unrelated chapter replaces it.
-  const { next } = chapter
   if (end.state === 'interrupted' && next)
     return next.isSequel ? workloadSettledAt(scan, next) : next.takeoverOrdinal - 1
   const goal = end.state === 'running' ? deploymentOverAt(scan, chapter, endOrdinal) : endOrdinal
@@ -36,31 +36,31 @@ export function workloadSettledAt(scan: Scan, chapter: ChapterLog): number | nul
 }
 
 function thirdFailureAt(scan: Scan, chapter: ChapterLog): number | null {
-  const [_second, third] = stopsOfChapter(scan, chapter).rows.filter(({ kind }) => kind === 'failedAgain')
+  // The chapter's diagram has a `failedAgain` row for the second failure, and one for the third.
+  const [, third] = stopsOfChapter(scan, chapter).rows.filter(({ kind }) => kind === 'failedAgain')
   return third && isComplete(third) ? third.completeOrdinal : null
 }
 
 /** The first record before any other outcome at which the workload waits for a known cause, or has long stood still. */
 function stuckAt(scan: Scan, chapter: ChapterLog, outcomeOrdinal: number | null): number | null {
-  const { events, recordedWait } = chapter
   // A wait is recorded once it has lasted. Shorter waits on the way to an outcome are normal, as in an upgrade.
-  const areWaitsBrief = recordedWait === null && outcomeOrdinal !== null
+  const areWaitsBrief = chapter.recordedWait === null && outcomeOrdinal !== null
   const isStuck = (ordinal: number): boolean => {
     if (scan.timeOf(ordinal) - scan.timeOf(lastProgressOrdinal(chapter, ordinal)) >= STUCK_AFTER_MS) return true
     if (areWaitsBrief) return false
     const why = workloadStatusAt(scan, chapter, ordinal).diagnosis?.why
     return why ? !isLaunchPhase(why) : false
   }
-  // A diagnosis is costly, so we try only the records at which playback would pause. Offers are no progress.
-  const timeouts = events.filter(({ kind }) => kind !== 'offer').map(({ ordinal }) => stuckTimeoutAfter(scan, ordinal))
-  const candidates = unique([
-    ...rowOrdinalsOf(scan, chapter),
-    ...timeouts,
-    ...(recordedWait ? [recordedWait.visibleFromOrdinal] : []),
-  ])
-    .filter((ordinal) => ordinal >= chapter.visibleFromOrdinal && ordinal < (outcomeOrdinal ?? scan.trace.count))
-    .sort((a, b) => a - b)
-  return candidates.find(isStuck) ?? null
+  const limit = outcomeOrdinal ?? scan.trace.count
+  return ordinalsToCheck(scan, chapter).find((ordinal) => ordinal < limit && isStuck(ordinal)) ?? null
+}
+
+/** A diagnosis is costly, so we check only where a row completes, a standstill may time out, or a wait is recorded. */
+function ordinalsToCheck(scan: Scan, chapter: ChapterLog): readonly number[] {
+  const progress = chapter.events.filter(({ kind }) => kind !== 'offer')
+  const ordinals = [...rowOrdinalsOf(scan, chapter), ...progress.map(({ ordinal }) => stuckTimeoutAfter(scan, ordinal))]
+  if (chapter.recordedWait) ordinals.push(chapter.recordedWait.visibleFromOrdinal)
+  return unique(ordinals.filter((ordinal) => ordinal >= chapter.visibleFromOrdinal)).sort((a, b) => a - b)
 }
 
 function stuckTimeoutAfter(scan: Scan, ordinal: number): number {

@@ -3,12 +3,14 @@ import { FIXES_TEXTS } from '#content/locales/features/fixes.ts'
 import type { Params, Sentence } from '#content/locales/words.ts'
 import { FIX_KINDS, type Fix, type FixFacts, type FixLabel, FIX_WITH_ADDED_AGENT } from '#model/fixes.ts'
 import type { NamingFormats } from './whyText.ts'
+import { sizeText } from './amounts.ts'
 import { factsToParams, capacityText } from './factText.ts'
 
 type Key = keyof (typeof FIXES_TEXTS)['en']
 
-/** The whole label of a fix. A combined kind such as `raiseAndAdd` is worded as its parts, joined by “and”. */
+/** Joins the label of a fix's first part (`does`, `facts`) and those of its further parts (`also`) by “and”. */
 export function fixText(words: NamingFormats, { does, facts, also }: FixLabel): string {
+  // If a further part adds an agent, `does` may name both: `raiseAndAdd`, whose first part is `raiseLimit`.
   const firstKind = FIX_KINDS.find((kind) => FIX_WITH_ADDED_AGENT[kind] === does)
   // A label restored from a saved branch may lack `also`; the added agent then gets a generic text.
   const furtherParts = also?.map((part) => partText(words, part)) ?? (firstKind ? [say(words, 'anotherAgent')] : [])
@@ -25,8 +27,8 @@ function say(words: NamingFormats, key: Key, params: Params = {}): string {
 /** Label of a fix that adds agents: their number, name, role and resources. */
 function agentText(words: NamingFormats, { count = 1, name, role, what, disk, mb, port, resources }: FixFacts): string {
   const features = [
-    what,
-    disk && say(words, 'agent.disk', { disk, amount: capacityText(words, `mem:${mb}`) }),
+    what, // What a constraint of the app asks for.
+    disk && say(words, 'agent.disk', { disk, amount: sizeText(words, Number(mb), { exact: true }) }),
     port && say(words, 'agent.port', { port }),
     resources && capacityText(words, String(resources)),
   ]

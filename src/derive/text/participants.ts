@@ -44,7 +44,7 @@ const ORDER = [
 
 /** Returns the participant that stands for a component at a level of detail (`depth`, from 1 to 3). */
 export function participantFor(source: TraceParticipant, components: Components, depth: Depth): Participant {
-  // This is the id of the component's program, unless the depth is great enough to show the component by itself.
+  // At a low depth this is the program (`marathon`), and at a greater one its component (`driver:marathon`).
   const id = laneIdAtDepth(source, depth)
   if (GROUP_BY_ROLE[source.role] === 'scheduler') return schedulerParticipant(id, source, components)
   if (GROUP_BY_ROLE[source.role] === 'agent') return agentParticipant(id, source, components)
@@ -75,13 +75,13 @@ function schedulerParticipant(
   const frameworkIndex = knownIndex < 0 ? frameworks.length : knownIndex
   // A second scheduler of the framework `marathon` is named `marathon~2`.
   const schedulerNumber = Number(program.split('~')[1] ?? 1)
-  const isDriver = id !== program
+  const isDriver = id !== program // The scheduler itself has the id of its program.
   const sortKey = [ORDER.indexOf('scheduler'), frameworkIndex, schedulerNumber, isDriver ? 1 : 0]
   return { id, role: isDriver ? 'driver' : 'scheduler', sortKey }
 }
 
 function agentParticipant(id: string, { program }: TraceParticipant, { agents }: Components): Participant {
-  const isStatusUpdateManager = id !== program
+  const isStatusUpdateManager = id !== program // `updates:agent-1` in the program `agent-1`.
   if (isStatusUpdateManager) return shared('updates')
   const agentIndex = agents.slice(0, SHOWN_AGENTS).indexOf(id)
   return agentIndex < 0 ? shared('agents') : { id, role: 'agent', sortKey: [ORDER.indexOf('agent'), agentIndex] }

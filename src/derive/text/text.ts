@@ -32,7 +32,7 @@ export class TextLog {
   private readonly strings: string[] = []
   private readonly selection: RecordSelection
   /** Chunks that wait until the column widths are known. */
-  private pending: TracePiece[] = []
+  private readonly pending: TracePiece[] = []
   private count = 0
   private writer: LineWriter | null = null
 
@@ -63,9 +63,7 @@ export class TextLog {
 
   private *flushPending(minWidths?: NumberWidths): Generator<Uint8Array> {
     this.writer = this.selection.writer(this.strings, minWidths)
-    const pieces = this.pending
-    this.pending = []
-    for (const piece of pieces) yield* this.lines(piece, this.writer)
+    for (const piece of this.pending.splice(0)) yield* this.lines(piece, this.writer)
   }
 
   private *lines(piece: TracePiece, writer: LineWriter): Generator<Uint8Array> {

@@ -37,26 +37,21 @@ export function declineFacts(search: FitSearch, why: NoMatchReason, fits: readon
   }
   if (!why.startsWith('Insufficient')) return best
   const takenPort = why === 'InsufficientPorts' ? takenPortFacts(fits, search) : null
+  // A taken port or a near miss is a better example, and replaces the agent and its amounts.
+  const facts = { ...best, ...(takenPort ?? nearMissFacts(why, fits)) }
   const scalar = insufficientResource(why) // Undefined for ports.
-  const someAgentHasEnough = fits.some((fit) => !misfitFor(fit, why))
-  return {
-    ...best,
-    // A taken port or a near miss is a better example, and replaces the agent and its amounts.
-    ...(takenPort ?? nearMissFacts(why, fits)),
-    ...(someAgentHasEnough && jointShortageFacts(fits)),
-    // `withheldFacts` cannot measure mount or path disks.
-    ...(!someAgentHasEnough && scalar && !best.disk && withheldFacts(search, scalar, best.offered ?? '0')),
-    ...(scalar && busyAgentFacts(search, fits)),
-    ...unacceptedRoleFacts(search, fits),
-  }
+  // If an agent has enough of this resource, other needs rule it out. If none has, more may exist than is offered.
+  if (fits.some((fit) => !misfitFor(fit, why))) Object.assign(facts, jointShortageFacts(fits))
+  else if (scalar && !best.disk) Object.assign(facts, withheldFacts(search, scalar, best.offered ?? '0'))
+  return { ...facts, ...(scalar && busyAgentFacts(search, fits)), ...unacceptedRoleFacts(search, fits) }
 }
 
 /** Of the agents declined for `reason`, the one that comes closest. `disk` is a missing disk's type: mount or path. */
 function bestAgentFacts(reason: NoMatchReason, fits: readonly AgentFit[]): WhyFacts {
   const amount = (fit: AgentFit): number => Number(misfitFor(fit, reason)?.offered) || 0
-  const [best] = fits
-    .filter((fit) => misfitFor(fit, reason))
-    .sort((a, b) => amount(b) - amount(a) || (insufficientResource(reason) ? 0 : byShortfall(a, b)))
+  // For a scalar only its amount counts. Otherwise the agent that lacks the least overall wins a tie.
+  const breakTie = insufficientResource(reason) ? () => 0 : byShortfall
+  const [best] = fits.filter((fit) => misfitFor(fit, reason)).sort((a, b) => amount(b) - amount(a) || breakTie(a, b))
   if (!best) return {}
   const { needed = '', offered = '', disk } = misfitFor(best, reason) ?? {}
   return { agent: best.snapshot.agent, needed, offered, ...(disk && { disk }) }
@@ -105,6 +100,7 @@ function unacceptedRoleFacts({ misfitsOn, demand }: FitSearch, fits: readonly Ag
 export function jointShortageFacts(fits: readonly AgentFit[]): WhyFacts {
   const shortages = new Map<string, Misfit>()
   const constraints = new Set<string>()
+  // Greedy: agents with few misfits leave the least choice, so they come first.
   for (const fit of fits.toSorted((a, b) => misfitsOf(a).length - misfitsOf(b).length)) {
     const isRuledOut = misfitsOf(fit).some(({ reason }) => shortages.has(reason))
     if (isRuledOut) continue

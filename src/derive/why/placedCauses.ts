@@ -2,6 +2,7 @@
  * Finds out why instances that already have an agent (`placed`) do not serve. In a cause, `why` is its code, `facts`
  * fill in its sentence, and `facts.how` selects a variant. `appState` is what the scheduler recorded about the app. An
  * outgoing instance has an older version or is being stopped. `hold` is the scheduler's reason for not replacing one.
+ * `stage` is the scheduler's view, in which 'lost' means unreachable. `waitCause.ts` ranks the exported causes.
  */
 import type { WhyFacts } from '#model/whyFacts.ts'
 import { historyOf } from '../history/history.ts'
@@ -15,19 +16,20 @@ import { stepOfTask } from './taskReality.ts'
 import { type Cause, firstCause } from './cause.ts'
 
 /** The first that applies wins: instances on their way up, then those that are away, then those that should be gone. */
-const CAUSES = [launchCause, stopsProcess, pendingCheck, unreachableCause, killUnanswered, oldVersion, missedUpdate]
+const CAUSES = [launchCause, bcsStop, pendingCheck, unreachableCause, killUnanswered, oldVersion, missedUpdate]
 
 export function placedCause(moment: TraceMoment, pending: PendingWorkload): Cause | null {
   return firstCause(CAUSES, moment, pending)
 }
 
 /** BCS stops the process of a task to restart it, or to end the task. */
-function stopsProcess(moment: TraceMoment, { placed, framework }: PendingWorkload): Cause | null {
+function bcsStop(moment: TraceMoment, { placed, framework }: PendingWorkload): Cause | null {
   const found = placed.find(({ stage }) => stage === 'stopping')
   if (!found || unreachableSince(moment, found.agent) !== null) return null
   const { agent, task } = found
   const step = stepOfTask(moment, framework, task)
-  return step?.state === 'ended' || step?.stopping
+  const isTaskEnding = step?.state === 'ended' || step?.stopping
+  return isTaskEnding
     ? { why: 'KillUnanswered', facts: { agent, task, how: 'slow' } }
     : { why: 'Starting', facts: { agent, task, how: 'restarts' } }
 }
@@ -55,13 +57,9 @@ export function pendingCheck(moment: TraceMoment, { placed, framework }: Pending
   if (!found) return null
   const { agent, task, lacks } = found
   const check = whyCheckIsPending(moment, framework, found)
-  const count = staying.filter(
-    (one) => one.lacks === lacks && whyCheckIsPending(moment, framework, one) === check,
-  ).length
-  return {
-    why: lacks === 'health' ? 'Unhealthy' : 'NotReady',
-    facts: { framework, agent, task, count, ...(check && { check }) },
-  }
+  const alike = staying.filter((one) => one.lacks === lacks && whyCheckIsPending(moment, framework, one) === check)
+  const facts = { framework, agent, task, count: alike.length, ...(check && { check }) }
+  return { why: lacks === 'health' ? 'Unhealthy' : 'NotReady', facts }
 }
 
 /** Who knows that an instance's agent is away, and why the scheduler does not replace the instance. */
@@ -69,7 +67,7 @@ function unreachableFacts(moment: TraceMoment, instance: PlacedInstance): WhyFac
   const { agent, stage, hold, holdUntilMs: untilMs = 0 } = instance
   // Marathon waits for the end of `inactiveAfterSeconds` ('strategy') or of `expungeAfterSeconds` ('expunge').
   if (hold === 'strategy' || hold === 'expunge') return { how: untilMs > moment.at ? hold : 'overdue', untilMs }
-  // The scheduler never replaces the instance, for example because it has a volume.
+  // The other holds are permanent, except for the wait for an offer of the instance's own 'reservation'.
   if (hold !== undefined && hold !== 'reservation') return { how: hold }
   if (stage === 'lost') return { how: 'lost' }
   // The scheduler does not know yet. If the master does, its update is on the way ('justLost') or never arrived.
@@ -110,8 +108,8 @@ export function stuckStop(moment: TraceMoment, { placed, appState, isStuck }: Pe
   const fromMs = appState?.stopSinceMs
   if (!isStuck || fromMs === undefined) return null
   const { agent = '', task = '' } = placed.find(({ isOutgoing, stage }) => isOutgoing && stage !== 'lost') ?? {}
-  const check = unreachableSince(moment, agent) !== null && ({ check: 'cutOff' } as const)
-  return { why: 'KillUnanswered', facts: { agent, task, how: 'stuck', fromMs, ...check } }
+  const isCutOff = unreachableSince(moment, agent) !== null
+  return { why: 'KillUnanswered', facts: { agent, task, how: 'stuck', fromMs, ...(isCutOff && { check: 'cutOff' }) } }
 }
 
 /** Cause for a KILL without an update that the task has ended. */
@@ -123,12 +121,11 @@ function killUnanswered(moment: TraceMoment, pending: PendingWorkload): Cause | 
     // A queued instance does not wait for the kill of an unreachable one.
     if (stage === 'lost' && awaitingOffer > 0) continue
     const kill = machineStateAt(moment, `${framework}/kill:${task}`)
-    if (kill.state !== 'issued') continue
+    if (kill.state !== 'issued') continue // Marathon has a state machine for each of its kills.
     // The kill has worked, and `missedUpdate` reports that the scheduler does not know.
     if (endMissedByScheduler && hasDied(stepOfTask(moment, framework, task))) continue
     const isReached = unreachableSince(moment, agent) === null
-    const facts: WhyFacts = { agent, task, ...(isReached ? { how: 'slow' } : {}) }
-    return { why: 'KillUnanswered', facts, since: kill.since }
+    return { why: 'KillUnanswered', facts: { agent, task, ...(isReached && { how: 'slow' }) }, since: kill.since }
   }
   return null
 }

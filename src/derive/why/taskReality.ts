@@ -20,6 +20,7 @@ export type Reality = 'asListed' | 'ended' | 'agentUnreachable' | 'dead'
 export const isServing = ({ stage, isOutgoing, lacks }: PlacedInstance): boolean =>
   stage === 'running' && !isOutgoing && !lacks
 
+/** Returns a function that finds the `Reality` of each instance. Its calls share their look-ups. */
 export function makeRealityCheck(moment: TraceMoment, framework: string, isSchedulerConnected: boolean) {
   const taskInMaster = masterTaskLookup(moment, framework)
   const hasEnded = (listed: PlacedInstance): boolean => {
@@ -30,10 +31,10 @@ export function makeRealityCheck(moment: TraceMoment, framework: string, isSched
     // A connected scheduler is about to get the update, so its count stands unless it has missed that update.
     return !isSchedulerConnected || (isServing(listed) && hasMissedEnd(moment, framework, task))
   }
-  const isUnreachable = new Map<string, boolean>()
+  const isUnreachableByAgent = new Map<string, boolean>()
   return (listed: PlacedInstance): Reality => {
     if (hasEnded(listed)) return 'ended'
-    if (getOrAdd(isUnreachable, listed.agent, () => unreachableSince(moment, listed.agent) !== null))
+    if (getOrAdd(isUnreachableByAgent, listed.agent, () => unreachableSince(moment, listed.agent) !== null))
       return 'agentUnreachable'
     return isServing(listed) && isDeadUnnoticed(moment, framework, listed) ? 'dead' : 'asListed'
   }
@@ -43,11 +44,12 @@ export function makeRealityCheck(moment: TraceMoment, framework: string, isSched
 export function masterTaskLookup({ trace, ordinal }: TraceMoment, framework: string) {
   const registration = registrationAt(trace, 'framework', framework, ordinal)
   if (!registration) return () => null
-  const begin = registrationStartOrdinal(trace, registration)
+  const startOrdinal = registrationStartOrdinal(trace, registration)
   return (task: string): TaskPoint | null => {
     const series = trace.series.get(taskSeries(registration.key, task))
-    const index = series ? trace.pointAt(series, ordinal) : -1
-    return series && index >= 0 && (series.ordinals[index] as number) >= begin ? taskPoint(trace, series, index) : null
+    if (!series) return null
+    const index = trace.pointAt(series, ordinal) // The newest of the task's recorded states, or -1.
+    return index >= 0 && (series.ordinals[index] as number) >= startOrdinal ? taskPoint(trace, series, index) : null
   }
 }
 
@@ -69,7 +71,7 @@ function decidingTask(moment: TraceMoment, framework: string, taskId: string): s
 export function isDeadUnnoticed(moment: TraceMoment, framework: string, { task }: PlacedInstance): boolean {
   const deciding = historyOf(moment).task(decidingTask(moment, framework, task), framework)
   const [last, before] = stepsUntil(deciding?.steps ?? [], moment.ordinal).toReversed()
-  // The master has just heard of the end, and its update is on the way to the scheduler.
+  // If the master has just heard of such a death, it still counts: the update has yet to reach the scheduler.
   if (last?.state === 'ended') return before?.discrepancy === 'dead'
   if (!deciding || last?.discrepancy !== 'dead') return false
   if (deciding.workload.kind !== 'pod') return true

@@ -55,19 +55,26 @@ function sequelLabel(context: WorkloadContext, name: string): string {
   return phrases.t(workload.isAppOrProcess ? 'label.newInstances' : 'label.newTasks', { name, count })
 }
 
+/** The chapter's first loss, with its `cause` as a text, and all `tasks` that were lost for the same cause. */
+function findMainLoss(context: WorkloadContext) {
+  const { chapter, cursor } = context
+  // Only tasks that were launched before the chapter count. The end of a replacement is reported as a failure.
+  const incidents = eventsUntil(chapter.losses, cursor).filter(({ task }) => task.acceptOrdinal < chapter.firstOrdinal)
+  const losses = incidents.map((incident) => {
+    const step = stepExplainingLoss(context, incident)
+    return { task: incident.task, step, cause: notServingReason(context, incident.task, step) }
+  })
+  // Prefer the task that caused the loss to a `sibling`, which only ended with the rest of its group.
+  const first = losses.find(({ step }) => endCauseOfStep(step) !== 'sibling') ?? losses[0]
+  return first && { ...first, tasks: tasksOf(losses.filter(({ cause }) => cause === first.cause)) }
+}
+
 /** Null if the chapter has lost nothing. */
 export function describeLoss(context: WorkloadContext): Loss | null {
-  const { phrases, chapter, workload, cursor } = context
-  // Only tasks that were launched before the chapter count. The end of a replacement is reported as a failure.
-  const losses = eventsUntil(chapter.losses, cursor).filter(({ task }) => task.acceptOrdinal < chapter.firstOrdinal)
-  // Prefer the task that caused the loss to a `sibling`, which only ended with the rest of its group.
-  const first = losses.find((loss) => endCauseOfStep(stepExplainingLoss(context, loss)) !== 'sibling') ?? losses[0]
-  if (!first) return null
-  const step = stepExplainingLoss(context, first)
-  const cause = notServingReason(context, first.task, step)
-  const tasks = tasksOf(
-    losses.filter((loss) => notServingReason(context, loss.task, stepExplainingLoss(context, loss)) === cause),
-  )
+  const { phrases, workload } = context
+  const loss = findMainLoss(context)
+  if (!loss) return null
+  const { step, cause, tasks } = loss
   const params = { name: phrases.nameOf(workload), agents: phrases.agentsOf(tasks) }
   if (step?.state === 'unhealthy' && step.stopping === null) {
     const label = phrases.t('line.unhealthy', params)

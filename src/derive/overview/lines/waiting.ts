@@ -32,12 +32,12 @@ export function describeWaiting(context: WorkloadContext, diagnosis: Diagnosis):
   const key = textKeyOf(context)
   // The chapter's diagram already shows a wait for a check, so the result reports the progress: "1 of 3 healthy".
   const awaitsCheck = (why === 'Unhealthy' || why === 'NotReady') && !phrases.words.hidesCauses
-  const keyUnlessFailed = awaitsCheck ? why : key
-  const headlineKey = hasFailedCheck(context) ? 'notServing' : keyUnlessFailed
+  const headlineKey = awaitsCheck ? why : key
   return {
     result: awaitsCheck ? phrases.t(`brief.${why}`, { running, wanted }) : resultWithCause(context, causeText),
     statement: (name) => phrases.t(`line.${key}`, { name, why: causeText, count: running, wanted }),
-    headline: (name) => phrases.t(`head.${headlineKey}`, { name, count: running, wanted }),
+    headline: (name) =>
+      phrases.t(hasFailedCheck(context) ? 'head.notServing' : `head.${headlineKey}`, { name, count: running, wanted }),
     outcome: 'waiting',
     why: () => why,
     isTrouble: true,
@@ -46,6 +46,7 @@ export function describeWaiting(context: WorkloadContext, diagnosis: Diagnosis):
   }
 }
 
+/** "/web is running unmanaged", "is running, but …", "is waiting", or some instances run and the rest wait. */
 function textKeyOf(context: WorkloadContext) {
   const { diagnosis, counts, workload } = context
   if (diagnosis?.why === 'SchedulerGone' && counts.running >= counts.wanted) return 'unmanaged'
@@ -61,10 +62,8 @@ export function isDeploymentHanging({ diagnosis }: WorkloadContext): boolean {
 
 /** Whether a first launch has placed some instances. They may be why the rest wait, so the title mentions them. */
 function isPartlyLaunched(context: WorkloadContext): boolean {
-  const { chapter } = context
-  return (
-    chapter.kind === 'launch' && !chapter.isSequel && runningCount(context) > 0 && newRunningTasks(context).length > 0
-  )
+  const isFirstLaunch = context.chapter.kind === 'launch' && !context.chapter.isSequel
+  return isFirstLaunch && runningCount(context) > 0 && newRunningTasks(context).length > 0
 }
 
 /** The cause `Unhealthy` also covers instances that have only not passed their check yet. */
@@ -130,17 +129,16 @@ function fragmentationText(context: WorkloadContext, { why, facts, agents }: Exp
 /** The unused amount of a resource on all active agents, in its own unit. */
 function totalFree({ scan, moment }: WorkloadContext, resource: string): number {
   const milliIn = (text: string): number => quantities(resourcesOf(text)).get(resource) ?? 0
-  const freeMilli = agentsAt(scan.trace, moment.ordinal).map(({ active, point: usage }) =>
-    active ? Object.values(usage.used).reduce((rest, used) => rest - milliIn(used), milliIn(usage.total)) : 0,
-  )
-  return freeMilli.reduce((sum, milli) => sum + milli, 0) / 1000
+  const sumMilli = (texts: readonly string[]): number => texts.reduce((sum, text) => sum + milliIn(text), 0)
+  const agents = agentsAt(scan.trace, moment.ordinal).flatMap(({ active, point }) => (active ? point : []))
+  const usedMilli = sumMilli(agents.flatMap(({ used }) => Object.values(used)))
+  return (sumMilli(agents.map(({ total }) => total)) - usedMilli) / 1000
 }
 
 /** Says when the next filter expires, if the workload waits because its scheduler declines the offers. */
 function nextOfferText({ phrases, isOver }: WorkloadContext, { why, filters }: Explanation): string | false {
   const isDeclining = why === 'ClusterFull' || NO_MATCH_REASONS.some((reason) => reason === why)
   const filterEndMs = filters.reduce((earliest, { untilMs }) => Math.min(earliest, untilMs), Infinity)
-  return (
-    !isOver && isDeclining && filterEndMs < Infinity && phrases.t('tell.due', { at: phrases.timestamp(filterEndMs) })
-  )
+  if (isOver || !isDeclining || filterEndMs === Infinity) return false
+  return phrases.t('tell.due', { at: phrases.timestamp(filterEndMs) })
 }

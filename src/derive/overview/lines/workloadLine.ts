@@ -73,9 +73,10 @@ function workloadName(context: WorkloadContext): string {
 function isOneOfSeveralJobs({ scan, workload, chapter }: WorkloadContext): boolean {
   const framework = scan.frameworks.get(workload.framework)
   if (workload.kind !== 'job' || framework?.kind !== 'batch') return false
-  // `framework.tasks` has the parts of all jobs, except of those that an action has submitted.
-  const otherPartCount = framework.tasks.length - (chapter.root.action ? 0 : workload.jobParts.length)
-  return otherPartCount > 0
+  // `framework.tasks` lists the task specs of all jobs in the scenario, except of jobs that an action submits.
+  const isSubmittedByAction = chapter.root.action !== null
+  const ownSpecCount = isSubmittedByAction ? 0 : workload.jobParts.length
+  return framework.tasks.length > ownSpecCount
 }
 
 function titleOf(context: WorkloadContext, opening: string | null, { statement }: WorkloadLineParts): string {
@@ -119,7 +120,7 @@ function captionOf(context: WorkloadContext, parts: WorkloadLineParts): Caption 
   )
 }
 
-/** Cuts a quoted message of 100 characters or more to its last words, which have the cause. */
+/** Cuts a quoted message of 100 characters or more to the words in its last 60, which have the cause: “… not found”. */
 function shortenQuotation(sentence: string): string {
   return sentence.replace(/“(?=[^”]{100})[^”]*? ([^”]{1,60})”/, '“… $1”')
 }

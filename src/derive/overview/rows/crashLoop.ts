@@ -5,7 +5,7 @@
  * An ordinal is the index of a trace record, and `cursor` is the ordinal of the playback position.
  */
 import { isTerminal } from '#model/taskState.ts'
-import { eventsUntil, ordinalsUntil, type OverviewContext, tasksOf } from '../context.ts'
+import { eventsUntil, type OverviewContext, tasksOf } from '../context.ts'
 import { launchKey } from '../facts.ts'
 import { NO_MESSAGES, type Scan } from '../scan/scan.ts'
 import type { ChapterEvent, ChapterLog } from '../scan/types.ts'
@@ -24,12 +24,13 @@ export function failedRetryPredicate(chapter: ChapterLog, cursor: number): (even
   const [firstFailure] = failures
   if (!firstFailure) return () => false
   const retriedTasks = tasksOf(failures).filter((task) => task.acceptOrdinal > firstFailure.ordinal)
-  const retriedLaunches = new Set(retriedTasks.map(launchKey))
+  const retriedLaunches = new Set(retriedTasks.map(launchKey)) // The containers of a pod share their key.
   const lastRetryOrdinal = retriedTasks.reduce((last, task) => Math.max(last, task.acceptOrdinal), 0)
   return (event) => {
     if (event.task) return retriedLaunches.has(launchKey(event.task))
-    // Other events count if they lie between the first failure and the last retry. A decline counts if its offer does.
-    return event.ordinal > firstFailure.ordinal && (event.round?.sentOrdinal ?? event.ordinal) < lastRetryOrdinal
+    // Other events count if they lie between the first failure and the last retry. A decline begins with its offer.
+    const beginOrdinal = event.round?.sentOrdinal ?? event.ordinal
+    return event.ordinal > firstFailure.ordinal && beginOrdinal < lastRetryOrdinal
   }
 }
 
@@ -37,10 +38,8 @@ export function failedRetryPredicate(chapter: ChapterLog, cursor: number): (even
 export function failedAgainNotes(scan: Scan, chapter: ChapterLog, cursor: number): readonly ChapterEvent[] {
   const [, ...laterFailures] = chapter.firstFailurePerAttempt(cursor, CRASH_LOOP_FAILURES)
   return laterFailures.map(({ ordinal, task }) => {
-    const { updates } = scan.taskLog(task)
-    const update = updates.find(
-      ({ state, messages }) => isTerminal(state) && ordinalsUntil(messages, ordinal).length > 0,
-    )
+    const updatesSoFar = scan.taskLog(task).updates.filter(({ messages }) => messages.some((sent) => sent <= ordinal))
+    const update = updatesSoFar.find(({ state }) => isTerminal(state))
     return { ordinal, kind: 'failedAgain', task, messages: update?.messages ?? NO_MESSAGES, isSkippedByNext: false }
   })
 }

@@ -28,15 +28,14 @@ export const TASK_ROWS = {
 export function taskTextParams(context: RowContext) {
   const { phrases, tasks, firstEvent, scan } = context
   const [task] = tasks
-  const isOneOfMany =
-    task?.app &&
-    instanceCount(tasks) === 1 &&
-    (countsAt(scan.taskLog(task).workload, firstEvent.ordinal)?.wanted ?? 0) > 1
+  const counts = task && countsAt(scan.taskLog(task).workload, firstEvent.ordinal)
+  // The app's name alone would suggest that the sentence is about all of its instances.
+  const isOneOfMany = task?.app && instanceCount(tasks) === 1 && (counts?.wanted ?? 0) > 1
   return {
     what: phrases.tasks(tasks, ageOf(context)),
     who: isOneOfMany ? phrases.t('instancesOf', { count: 1, name: task.app }) : phrases.tasksAsSubject(tasks),
     agents: phrases.agentsOf(tasks),
-    scheduler: phrases.framework(tasks[0]?.framework ?? ''),
+    scheduler: phrases.framework(task?.framework ?? ''),
     count: instanceCount(tasks),
     state: firstEvent.update ? mesosStateText(context, firstEvent.update.state) : '',
   }
@@ -92,30 +91,30 @@ function acceptRow(context: RowContext<'accept'>): RowTexts {
 
 /** A launch that fails after an earlier one, with the time between them. */
 function failedAgainRow(context: RowContext): RowTexts {
-  const { phrases, firstEvent, chapter, scan } = context
+  const { phrases, firstEvent, scan } = context
   const task = firstEvent.task as Task
   const step = taskStepAt(task, firstEvent.ordinal)
   const name = phrases.nameOf(scan.taskLog(task).workload)
-  const backoff = eventsUntil(chapter.events, task.acceptOrdinal).findLast(({ kind }) => kind === 'backoff')
-  const delayMs = backoff ? scan.delayMs(backoff.ordinal) : 0
-  const offerWaitMs = backoff ? scan.timeOf(task.acceptOrdinal) - scan.timeOf(backoff.ordinal) - delayMs : 0
-  const times = { time: phrases.duration(delayMs), more: phrases.duration(offerWaitMs) }
-  // After the backoff, a wait for an offer below 100 ms is not worth a mention.
-  const waitText = delayMs > 0 && phrases.t(offerWaitMs >= 100 ? 'tell.failedAgain.offer' : 'tell.failedAgain', times)
-  const report = step?.state === 'ended' && quoteTaskEnd(context, step.end)
-  return rowTexts(phrases, 'failedAgain', { name, cause: notServingReason(context, task, step) }, [waitText, report])
+  const sentences = [relaunchDelayText(context, task), step?.state === 'ended' && quoteTaskEnd(context, step.end)]
+  return rowTexts(phrases, 'failedAgain', { name, cause: notServingReason(context, task, step) }, sentences)
+}
+
+/** "It was launched again after a delay of {time} and {more} of waiting for an offer." */
+function relaunchDelayText({ phrases, chapter, scan }: RowContext, { acceptOrdinal }: Task): string | false {
+  const backoff = eventsUntil(chapter.events, acceptOrdinal).findLast(({ kind }) => kind === 'backoff')
+  if (!backoff) return false
+  const delayMs = scan.delayMs(backoff.ordinal)
+  const offerWaitMs = scan.timeOf(acceptOrdinal) - (scan.timeOf(backoff.ordinal) + delayMs)
+  const key = offerWaitMs >= 100 ? 'tell.failedAgain.offer' : 'tell.failedAgain' // Less is not worth a mention.
+  return delayMs > 0 && phrases.t(key, { time: phrases.duration(delayMs), more: phrases.duration(offerWaitMs) })
 }
 
 function backoffRow(context: RowContext): RowTexts {
   const { phrases, scan, plan, chapter } = context
   const workload = chapter.workload as WorkloadLog
   const timerOrdinal = lastEventOf(plan).ordinal
-  const params = {
-    scheduler: phrases.framework(workload.framework),
-    time: phrases.duration(scan.delayMs(timerOrdinal)),
-  }
-  return rowTexts(phrases, 'backoff', params, [
-    phrases.t('tell.backoff'),
-    backoffRuleText(context, workload, timerOrdinal),
-  ])
+  const scheduler = phrases.framework(workload.framework)
+  const time = phrases.duration(scan.delayMs(timerOrdinal))
+  const rule = backoffRuleText(context, workload, timerOrdinal)
+  return rowTexts(phrases, 'backoff', { scheduler, time }, [phrases.t('tell.backoff'), rule])
 }

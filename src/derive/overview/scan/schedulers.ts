@@ -1,6 +1,7 @@
 /**
  * Sorts the schedulers' own activity into the Overview's chapters: Marathon's launch queue, backoff and health checks,
- * and batch jobs that become due. `ordinal` is the index of the trace record being read.
+ * and batch jobs that become due. `ordinal` is the index of the trace record being read. A 'demand' is a scheduler's
+ * own wish for tasks, without a user's request. A chapter lists the chapters that it led to in `affectedChapters`.
  */
 import { baseComponentOf } from '#model/roles.ts'
 import type { Scenario, TaskSpec } from '#model/scenario/types.ts'
@@ -30,7 +31,7 @@ export function scanLauncher(scan: Scan, ordinal: number): void {
   scan.workloads.setNeedsOffers(workload, needsOffers)
   if (!needsOffers) return
   const current = chapterForEvent(scan, workload, ordinal)
-  if (current) return current.invalidateSummary(ordinal)
+  if (current) return current.invalidateSummary(ordinal) // There is no event to show, but its text may change.
   // No request has named this app: Marathon may have had it from the start.
   const chapter = beginNextChapter(scan, workload, ordinal, { origin: 'demand' })
   chapter.addEvent({ ordinal, kind: 'demand' })
@@ -43,10 +44,10 @@ export function scanBackoffTimer(scan: Scan, ordinal: number): void {
   const workload = appOfMachine(scan, timerOwner)
   if (!workload) return
   const current = chapterForEvent(scan, workload, ordinal)
-  // Each version has its own backoff, and only that of the newest version delays a launch.
+  // Each version has its own backoff, and only the newest delays a launch. It has one once a task of it has ended.
   const newestVersion = versionAt(workload, ordinal)?.number
-  const endedOfNewest = workload.tasks.findLast((task) => task.version === newestVersion && hasEnded(task, ordinal))
-  if (current && endedOfNewest) current.addEvent({ ordinal, kind: 'backoff' })
+  const endedNewTask = workload.tasks.findLast((task) => task.version === newestVersion && hasEnded(task, ordinal))
+  if (current && endedNewTask) current.addEvent({ ordinal, kind: 'backoff' })
 }
 
 /** Marathon's `health_status_changed_event` or `failed_health_check_event`. Failures are taken from the latter only. */

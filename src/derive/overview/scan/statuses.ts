@@ -2,14 +2,13 @@
  * Sorts status updates into the Overview's chapters. All messages (hops) of one update become a single event, whose
  * kind says what is new about the update:
  *
- *     executor → agent → master → scheduler   TASK_RUNNING            `update`: the first with this state
+ *     executor → agent → master → scheduler   TASK_RUNNING            `status`: the first with this state
  *     executor → agent → master → scheduler   TASK_RUNNING, healthy   `healthyUpdate` or `unhealthyUpdate`
  *     executor → agent → master → scheduler   TASK_RUNNING            `report`: the executor repeats itself
  *                agent → master → scheduler   TASK_RUNNING            `resend`: no acknowledgement came
  *                        master → scheduler   TASK_RUNNING            `confirm`: the answer to a reconciliation
  *
- * `ordinal` is the index of the trace record that sends the hop being read; `trace.member` reads a field of its
- * message.
+ * `ordinal` is the index of the trace record that sends the hop being read; `trace.member` reads a message's field.
  */
 import { isTerminal } from '#model/taskState.ts'
 import type { Task } from '../../history/types.ts'
@@ -102,12 +101,15 @@ function addToChapters(scan: Scan, event: TaskEvent, update: TrackedUpdate): rea
   const { task, state, firstHop } = update
   if (event.kind === 'confirm') return addConfirmation(scan, event, update)
   const isNewState = event.kind === 'status'
-  const isAliveOnAgent = isLaunchState(state) && firstHop !== 'toScheduler'
-  if (isAliveOnAgent && isNewState) return addLaunchEvent(scan, event)
-  if (isAliveOnAgent && endCauseOf(task, event.ordinal) === null) return addMinorTaskEvent(scan, event)
+  const isAlive = isLaunchState(state) // Staging, starting or running.
+  if (isAlive && firstHop !== 'toScheduler') {
+    // The agent reports a step of the launch, or a routine update of a task that nobody is stopping.
+    if (isNewState) return addLaunchEvent(scan, event)
+    if (endCauseOf(task, event.ordinal) === null) return addMinorTaskEvent(scan, event)
+  }
   // The task is or was in trouble, so the chapter of the fault behind that shows the update too.
   const faultChapter = findFaultChapter(scan, task, event.ordinal)
-  const mayBeginChapter = isNewState && !isLaunchState(state)
+  const mayBeginChapter = isNewState && !isAlive // A minor event is only added to chapters that exist.
   return mayBeginChapter ? addTaskEvent(scan, event, faultChapter) : addMinorTaskEvent(scan, event, faultChapter)
 }
 

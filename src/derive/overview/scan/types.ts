@@ -16,13 +16,14 @@ import type { WorkloadLog } from './workloads.ts'
 
 export type { ChapterLog, WorkloadLog }
 
-/** The body of an `action` record. */
+/** A user's action as the trace records it. `impossible` is set if the simulator could not perform it. */
 export interface ActionBody {
   readonly do: ActionName
   readonly impossible?: string
   readonly [key: string]: unknown
 }
 
+/** One kind of task of a batch job. */
 export interface JobPart {
   readonly spec: TaskSpec
   /** Set at the record `ordinal`, at which the scheduler receives the submission. */
@@ -32,7 +33,7 @@ export interface JobPart {
 /** One message on the way of a status update, by its receiver. */
 export type UpdateHop = 'toAgent' | 'toMaster' | 'toScheduler' | 'toClient'
 
-/** A status update on its way. */
+/** A status update on its way from the executor to the user. `messages` has one entry for each hop so far. */
 export interface TrackedUpdate {
   readonly task: Task
   readonly state: string
@@ -55,8 +56,9 @@ export interface ChapterEvent {
   readonly subject?: string
   readonly task?: Task
   readonly update?: TrackedUpdate
+  /** The offers message that it sends or answers. */
   readonly round?: OfferRound
-  /** The earlier record that it refers to: the start of a wait, or the request for the group of a `member`. */
+  /** The earlier record that it refers to: the start of a wait, or the request that changed the app's whole group. */
   readonly sinceOrdinal?: number
 }
 
@@ -84,7 +86,7 @@ export interface ChapterEnd extends Moment {
   readonly state: 'running' | 'stopped' | 'ended' | 'interrupted'
 }
 
-/** What happened to a task at a record of the history. */
+/** The failure or loss of a task. */
 export interface TaskIncident {
   readonly ordinal: number
   readonly task: Task
@@ -103,7 +105,7 @@ export interface WorkloadChapter extends ChapterLog {
   readonly workload: WorkloadLog
 }
 
-/** One occasion on which the scan judges the state of workloads. */
+/** The input when the scan checks whether workloads have reached their goal, or why they wait. */
 export interface Check {
   readonly scan: Scan
   /** The record being read, from which on the conclusions are visible in playback. */
