@@ -79,13 +79,11 @@ function skipToken(reader: Reader, pattern: RegExp, expected: Token): void {
 }
 
 const WORD = /true|false|null|-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?/y
-const STRING_START = /"/y
 /** Plain characters, the control characters that JSON allows unescaped, or one escape sequence. */
 const STRING_PART = /[^"\\\p{Cc}]+|[\u007f-\u009f]+|\\(?:["\\/bfnrt]|u[0-9a-fA-F]{4})/uy
-const COLON = /:/y
 
 function skipString(reader: Reader, expected: Token): void {
-  skipToken(reader, STRING_START, expected)
+  if (!skipIfNext(reader, '"')) throw new ScanError(expected)
   while (reader.text[reader.at] !== '"') skipToken(reader, STRING_PART, 'character')
   reader.at += 1
 }
@@ -99,26 +97,24 @@ function skipValue(reader: Reader, depth: number): void {
   else skipToken(reader, WORD, 'value')
 }
 
+/** Skips blanks, and then `character` if it comes next. Returns whether it did. */
+function skipIfNext(reader: Reader, character: string): boolean {
+  skipBlanks(reader)
+  const isNext = reader.text[reader.at] === character
+  if (isNext) reader.at += 1
+  return isNext
+}
+
 function skipMembers(reader: Reader, depth: number, close: '}' | ']'): void {
   if (depth >= 1000) throw new ScanError('depth')
   reader.at += 1
-  skipBlanks(reader)
-  if (reader.text[reader.at] === close) {
-    reader.at += 1
-    return
-  }
-  for (;;) {
-    skipBlanks(reader)
+  if (skipIfNext(reader, close)) return
+  do {
     if (close === '}') {
       skipString(reader, 'key')
-      skipBlanks(reader)
-      skipToken(reader, COLON, 'colon')
+      if (!skipIfNext(reader, ':')) throw new ScanError('colon')
     }
     skipValue(reader, depth + 1)
-    skipBlanks(reader)
-    const next = reader.text[reader.at]
-    if (next !== ',' && next !== close) throw new ScanError(close === '}' ? 'objectEnd' : 'listEnd')
-    reader.at += 1
-    if (next === close) return
-  }
+  } while (skipIfNext(reader, ','))
+  if (!skipIfNext(reader, close)) throw new ScanError(close === '}' ? 'objectEnd' : 'listEnd')
 }

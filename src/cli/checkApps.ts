@@ -1,7 +1,6 @@
 /**
  * `mesoscope app --check`: prints the errors and warnings of app definitions, each with its file and line.
- * `ReadFile.found` is the recognised kind of document. For YAML, `ReadFile.text` is the conversion to JSON, and
- * `lineAt` maps an offset in that JSON to a line of the original.
+ * Errors go to standard output and fail the command; warnings and notes do neither. `found` is the kind of a document.
  */
 import { escapeControls } from '#base/controls.ts'
 import { parseOrUndefined } from '#base/json.ts'
@@ -38,33 +37,29 @@ const { t: say, maybe: sayOrFallback } = wordsFor('en', IMPORT_TEXTS)
 export async function checkApps(args: Args, cluster: ClusterView, context: CliContext): Promise<number> {
   const input = await readNamedFiles(args.values, context)
   const errors = input.unreadable.map(unreadFileError)
-  const known = knownIds(input.files.flatMap(definitionsIn))
-  let checked = 0
+  const idsInAllFiles = knownIds(input.files.flatMap(definitionsIn))
+  let appCount = 0
   for (const file of input.files) {
     const { name, found } = file
     const { apps, errorLines } = validateFile(file, cluster)
     for (const line of errorLines) errors.push(line)
-    printWarnings(file, apps, known)
+    printWarnings(file, apps, idsInAllFiles)
     if (['scenario', 'cluster', 'run'].includes(found.kind))
       printNote(`${name}: note: not checked for errors, since it is no app or group`)
-    checked += apps.length
+    appCount += apps.length
   }
   printNotes(input)
-  if (checked === 0 && errors.length === 0 && input.files.every(({ found }) => found.kind !== 'scenario'))
+  if (appCount === 0 && errors.length === 0 && input.files.every(({ found }) => found.kind !== 'scenario'))
     printNote('note: no app was found, so nothing was checked')
   for (const line of errors) await print(`${escapeControls(line)}\n`)
   return errors.length === 0 ? 0 : 1
 }
 
-/** Formats `file:line: path: message; advice`. */
-function errorLine(
-  { name: file, lineAt }: ReadFile,
-  { line: jsonLine, offset, path, words, advice }: AppError,
-): string {
-  const line = lineAt?.(offset) ?? jsonLine
+/** Formats `file:line: path: message; advice`. YAML is checked as JSON; `lineAt` gives the line in the original. */
+function errorLine(file: ReadFile, { line, offset, path, words: message, advice }: AppError): string {
   const where = path === '' ? '' : `${path}: `
   const hint = advice ? `; ${sayOrFallback(`advice.${advice.key}`, advice.params, advice.key)}` : ''
-  return `${file}:${line}: ${where}${words}${hint}`
+  return `${file.name}:${file.lineAt?.(offset) ?? line}: ${where}${message}${hint}`
 }
 
 /** The apps and pods of a file, and its distinct errors by line. Of the `foreign` formats, only pods can be checked. */
@@ -101,7 +96,7 @@ function groupKeyWarnings({ kind, path, document }: LocatedDefinition): readonly
 }
 
 /** Warns of values that Marathon accepts but that are probably mistakes: in each app, then in the file as a whole. */
-function printWarnings(file: ReadFile, apps: readonly ValidatedApp[], known: KnownIds): void {
+function printWarnings(file: ReadFile, apps: readonly ValidatedApp[], idsInAllFiles: KnownIds): void {
   const printWarning = warningPrinter(file)
   for (const validated of apps) {
     const { id, app, definition } = validated
@@ -111,7 +106,7 @@ function printWarnings(file: ReadFile, apps: readonly ValidatedApp[], known: Kno
   }
   const definitions = definitionsIn(file)
   for (const warning of definitions.flatMap(groupKeyWarnings)) printWarning(warning)
-  for (const warning of dependencyWarnings(definitions, known)) printWarning(warning)
+  for (const warning of dependencyWarnings(definitions, idsInAllFiles)) printWarning(warning)
   for (const warning of scenarioAppWarnings(file)) printWarning(warning)
 }
 
@@ -122,7 +117,6 @@ function scenarioAppWarnings({ found }: ReadFile): Iterable<Warning> {
 }
 
 function definitionsIn({ text, found }: ReadFile): readonly LocatedDefinition[] {
-  return found.kind === 'apps' || found.kind === 'group'
-    ? listDefinitions(parseOrUndefined(text.replace(/^\uFEFF/, '')))
-    : []
+  if (found.kind !== 'apps' && found.kind !== 'group') return []
+  return listDefinitions(parseOrUndefined(text.replace(/^\uFEFF/, '')))
 }

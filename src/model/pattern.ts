@@ -1,8 +1,10 @@
 /**
- * Regular expressions that cannot hang: Java's syntax, matched by simulating all states at once (Thompson), in time
- * proportional to text × pattern. Patterns come from users and from links. Not supported: back references, possessive
- * repeats, atomic groups, flags other than `i` and `s`, Unicode scripts and blocks.
+ * Regular expressions that cannot hang, for patterns from users and links, in Java's or RE2's syntax. Not supported:
+ * back references, possessive repeats, atomic groups, flags other than `i` and `s`, Unicode scripts and blocks.
+ * A pattern compiles to steps: `a*b` is 0: jump to 1 and 3, 1: char a, 2: jump to 0, 3: char b, 4: match. The matcher
+ * follows all possible steps at once (Thompson's algorithm), in time proportional to text × pattern.
  */
+import { getOrAdd } from '#base/collections.ts'
 import { type Result, err, ok } from '#base/result.ts'
 import { compileSteps, type LookAround, type Step } from './patternCompile.ts'
 import { type Anchor, parsePattern, PatternError, type Syntax, UnsupportedPattern } from './patternParse.ts'
@@ -42,55 +44,56 @@ export function javaPatternError(source: string, invalid: string): string | null
 /** Whether the pattern matches the whole text, as Java's `matches`. O(text × states). */
 export function matchesWhole(pattern: Pattern, text: string): boolean {
   const codes = Array.from(text, (char) => char.codePointAt(0) ?? 0)
-  return new Matcher(codes).matchEnds(pattern)[codes.length] === 1
+  return matchEnds(pattern, { codes, lookAroundEnds: new Map() })[codes.length] === 1
 }
 
-class Matcher {
-  readonly #codes: readonly number[]
-  readonly #lookAroundCache = new Map<LookAround, Uint8Array>()
+interface Input {
+  readonly codes: readonly number[]
+  /** Caches `matchEnds` of each look-around. */
+  readonly lookAroundEnds: Map<LookAround, Uint8Array>
+}
 
-  constructor(codes: readonly number[]) {
-    this.#codes = codes
-  }
-
-  /** Has a 1 at each text position where a match ends. A match begins at position 0; for a look-around, anywhere. */
-  matchEnds(steps: readonly Step[], lookAround?: LookAround): Uint8Array {
-    const { length } = this.#codes
-    const ends = new Uint8Array(length + 1)
-    // A state is an index into `steps`. Each round reads one character and visits a state at most once.
-    const visitedInRound = new Int32Array(steps.length).fill(-1)
-    let activeStates = [0]
-    for (let round = 0; round <= length && activeStates.length > 0; round += 1) {
-      const position = lookAround?.isAhead ? length - round : round
-      const code = this.#codes[lookAround?.isAhead ? position - 1 : position]
-      const nextStates = lookAround ? [0] : [] // A look-around starts anew at each position.
-      for (let state = activeStates.pop(); state !== undefined; state = activeStates.pop()) {
-        if (visitedInRound[state] === round) continue
-        visitedInRound[state] = round
-        const step = steps[state] as Step
-        if (step.op === 'jump') activeStates.push(...step.to)
-        else if (step.op === 'match') ends[position] = 1
-        else if (step.op === 'char' && code !== undefined && step.set(code)) nextStates.push(state + 1)
-        else if (step.op === 'look' && this.#matchesLookAround(step, position)) activeStates.push(state + 1)
-        else if (step.op === 'assert' && this.#isAt(step.at, position)) activeStates.push(state + 1)
-      }
-      activeStates = nextStates
+/**
+ * Has a 1 at each text position where a match ends. A match begins at position 0; for a look-around, anywhere. A
+ * look-ahead is compiled in reverse and reads the text backwards, so its matches too end where the look-around holds.
+ */
+function matchEnds(steps: readonly Step[], input: Input, lookAround?: LookAround): Uint8Array {
+  const { codes } = input
+  const isBackwards = lookAround?.isAhead === true
+  const ends = new Uint8Array(codes.length + 1)
+  // A state is an index into `steps`. Each round reads one character and visits a state at most once.
+  const visitedInRound = new Int32Array(steps.length).fill(-1)
+  let activeStates = [0]
+  for (let round = 0; round <= codes.length && activeStates.length > 0; round += 1) {
+    const position = isBackwards ? codes.length - round : round
+    const code = codes[isBackwards ? position - 1 : position]
+    const nextStates = lookAround ? [0] : [] // A look-around starts anew at each position.
+    for (let state = activeStates.pop(); state !== undefined; state = activeStates.pop()) {
+      if (visitedInRound[state] === round) continue
+      visitedInRound[state] = round
+      const step = steps[state] as Step
+      // Only `char` consumes the character; the other steps continue within this round.
+      if (step.op === 'jump') activeStates.push(...step.to)
+      else if (step.op === 'match') ends[position] = 1
+      else if (step.op === 'char' && code !== undefined && step.set(code)) nextStates.push(state + 1)
+      else if (step.op === 'look' && lookAroundHolds(step, input, position)) activeStates.push(state + 1)
+      else if (step.op === 'assert' && anchorHolds(step.at, input, position)) activeStates.push(state + 1)
     }
-    return ends
+    activeStates = nextStates
   }
+  return ends
+}
 
-  #matchesLookAround(lookAround: LookAround, position: number): boolean {
-    const ends = this.#lookAroundCache.get(lookAround) ?? this.matchEnds(lookAround.steps, lookAround)
-    this.#lookAroundCache.set(lookAround, ends)
-    return (ends[position] === 1) !== lookAround.isNegated
-  }
+function lookAroundHolds(lookAround: LookAround, input: Input, position: number): boolean {
+  const ends = getOrAdd(input.lookAroundEnds, lookAround, () => matchEnds(lookAround.steps, input, lookAround))
+  return lookAround.isNegated ? ends[position] === 0 : ends[position] === 1
+}
 
-  #isAt(anchor: Anchor, position: number): boolean {
-    const [before, after] = [this.#codes[position - 1], this.#codes[position]]
-    if (anchor === 'start') return before === undefined
-    if (anchor === 'end') return after === undefined
-    if (anchor === 'lastLine') return after === undefined || (position === this.#codes.length - 1 && LINE_END(after))
-    const isWordBoundary = WORD(before ?? 0) !== WORD(after ?? 0)
-    return isWordBoundary === (anchor === 'word')
-  }
+function anchorHolds(anchor: Anchor, { codes }: Input, position: number): boolean {
+  const [before, after] = [codes[position - 1], codes[position]]
+  if (anchor === 'start') return before === undefined
+  if (anchor === 'end') return after === undefined
+  if (anchor === 'lastLine') return after === undefined || (position === codes.length - 1 && LINE_END(after))
+  const isWordBoundary = WORD(before ?? 0) !== WORD(after ?? 0)
+  return anchor === 'word' ? isWordBoundary : !isWordBoundary
 }

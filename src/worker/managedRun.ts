@@ -66,7 +66,7 @@ export function runSlice(managed: ManagedRun, host: RunHost): void {
   }
   if (managed.isReplaying) return
   if (!hasWork(managed) || isChunkDue(managed, host.nowMs())) postChunk(managed, host)
-  if (run.halted !== null) run.release()
+  if (run.halted !== null) run.release() // Frees the cluster's memory.
 }
 
 /** Simulates some events whose records the page has already, and discards these records. */
@@ -77,7 +77,7 @@ function replay(managed: ManagedRun, host: RunHost): void {
   const canContinue = run.advance({ events: EVENTS_PER_CLOCK_READ, records: recordsOnPage })
   // After an edit removes the last action, the run may end before the page's last record. Send its final records.
   if (!canContinue) return endReplay(managed, host, sizeBefore)
-  run.takeChunk()
+  run.takeChunk() // Discards the records.
 }
 
 export function hasMoreToReplay({ run, recordsOnPage }: ManagedRun): boolean {
@@ -92,19 +92,25 @@ export function endReplay(managed: ManagedRun, host: RunHost, size = traceSize(m
   host.post({ type: 'reset', run: managed.id, epoch: managed.epoch, ...size }, [])
 }
 
-/** Simulates some events whose records are new to the page. Records that the user waits for are posted at once. */
+/** While the user waits for a run's first records, the limit of a shorter step that produces them; otherwise null. */
+function urgentLimit({ run, chunksSent, epoch }: ManagedRun, untilMs: number) {
+  const isFirstAfterEdit = chunksSent === 0 && run.records > 0
+  if (isFirstAfterEdit) return { events: EVENTS_AFTER_EDIT, untilMs }
+  const isPageLoad = run.records === 0 && epoch === 1
+  if (!isPageLoad) return null
+  // The page can draw the part before the first action while the rest of its code is still loading.
+  const beforeActionMs = idleUntilMs(run.scenario) - 1
+  return beforeActionMs > 0 ? { events: EVENTS_PER_CLOCK_READ, untilMs: Math.min(beforeActionMs, untilMs) } : null
+}
+
+/** Simulates some events whose records are new to the page. Urgent records are posted at once. */
 function advance(managed: ManagedRun, host: RunHost): void {
   const { run, goal } = managed
   const recordsBefore = run.records
   const untilMs = Math.max(goal.untilMs, run.now + MIN_ADVANCE_MS)
-  const isFirstAfterEdit = managed.chunksSent === 0 && recordsBefore > 0
-  const isPageLoad = recordsBefore === 0 && managed.epoch === 1
-  // The page can draw the part before the first action while the rest of its code is still loading.
-  const beforeActionMs = isPageLoad ? idleUntilMs(run.scenario) - 1 : 0
-  const events = isFirstAfterEdit ? EVENTS_AFTER_EDIT : EVENTS_PER_CLOCK_READ
-  run.advance({ events, untilMs: beforeActionMs > 0 ? Math.min(beforeActionMs, untilMs) : untilMs })
-  const isUrgent = isFirstAfterEdit || beforeActionMs > 0
-  if (isUrgent && run.records > recordsBefore) postChunk(managed, host)
+  const urgent = urgentLimit(managed, untilMs)
+  run.advance(urgent ?? { events: EVENTS_PER_CLOCK_READ, untilMs })
+  if (urgent && run.records > recordsBefore) postChunk(managed, host)
 }
 
 function isChunkDue({ chunksSent, reportedAt }: ManagedRun, now: number): boolean {

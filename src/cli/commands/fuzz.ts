@@ -23,19 +23,13 @@ function remark(name: string, count: number, runs: number): string {
   return isRare(count, runs) ? '  rare' : ''
 }
 
-async function printCoverageTable(
-  title: string,
-  names: readonly string[],
-  counts: ReadonlyMap<string, number>,
-  runs: number,
-): Promise<void> {
-  await print(`\n${title}, in how many of ${runs} runs\n`)
+function coverageTable(title: string, names: readonly string[], counts: ReadonlyMap<string, number>, runs: number) {
   const width = Math.max(...names.map((name) => name.length))
-  const sorted = [...new Set(names)].sort((a, b) => (counts.get(b) ?? 0) - (counts.get(a) ?? 0))
-  for (const name of sorted) {
-    const count = counts.get(name) ?? 0
-    await print(`  ${name.padEnd(width)}  ${String(count).padStart(6)}${remark(name, count, runs)}\n`)
-  }
+  const rows = [...new Set(names)]
+    .map((name) => ({ name, count: counts.get(name) ?? 0 }))
+    .sort((a, b) => b.count - a.count)
+    .map(({ name, count }) => `  ${name.padEnd(width)}  ${String(count).padStart(6)}${remark(name, count, runs)}\n`)
+  return `\n${title}, in how many of ${runs} runs\n${rows.join('')}`
 }
 
 const MAX_FAILURES = 3
@@ -73,8 +67,8 @@ async function fuzz(args: Args): Promise<number> {
   progress.clear()
   process.off('SIGINT', interrupt).off('SIGTERM', interrupt)
   if (isInterrupted) await print(`cut off after ${coverage.runs} of ${runs} runs\n`)
-  await printCoverageTable('messages', MESSAGES, coverage.messages, coverage.runs)
-  await printCoverageTable('actions', ACTION_NAMES, coverage.actions, coverage.runs)
+  await print(coverageTable('messages', MESSAGES, coverage.messages, coverage.runs))
+  await print(coverageTable('actions', ACTION_NAMES, coverage.actions, coverage.runs))
   const gaps = coverageGaps(coverage, MESSAGES, ACTION_NAMES)
   await print(`\n${gaps.map((gap) => `FAIL ${gap}\n`).join('')}`)
   await print(`${coverage.runs} runs, ${failures} broke an invariant\n`)

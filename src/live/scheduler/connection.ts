@@ -31,7 +31,7 @@ export class Connection {
   hasReceivedEvent = false
   private readonly served: LiveServerInfo
   private sink: Sink | null = null
-  private waiting: string[] = []
+  private readonly waiting: string[] = []
 
   constructor(scenarioId: string, component: string, streamId: string, served: LiveServerInfo) {
     this.served = served
@@ -67,8 +67,7 @@ export class Connection {
 
   open(sink: Sink): void {
     this.sink = sink
-    for (const record of this.waiting) sink.write(record)
-    this.waiting = []
+    for (const record of this.waiting.splice(0)) sink.write(record)
   }
 
   close(): void {

@@ -5,7 +5,7 @@
  */
 import { sameJson } from '#base/json.ts'
 import { canonicalPath } from '../marathon/ids.ts'
-import type { JsonDocument, ScenarioDocument } from '../scenario/document.ts'
+import type { JsonDocument } from '../scenario/document.ts'
 import { withoutStatusFields } from './apps.ts'
 import { DCOS_CLUSTER } from './dcos.ts'
 import { scenarioFromDump } from './dump/document.ts'
@@ -19,15 +19,10 @@ import type { RecognisedFile } from './recognise.ts'
 import { type Submit, appsOfSubmit, podsOf, submitOf, submitsOf, withSubmits } from './submits.ts'
 import { responsesOfKind, clusterIn, rolesIn } from './masterResponses.ts'
 
-export interface ImportedScenario {
-  readonly document: ScenarioDocument
-  readonly notes: Notes
-}
-
 const idOf = (app: JsonDocument): string => canonicalPath(textAt(app, 'id'))
 
 /** Combined scenario, or null if no document is a cluster, an app, a pod or a group. */
-export function scenarioFromFiles(files: readonly RecognisedFile[], notes = new Notes()): ImportedScenario | null {
+export function scenarioFromFiles(files: readonly RecognisedFile[], notes = new Notes()) {
   const cluster = clusterIn(files, notes)
   for (const file of files) noteUnused(file, notes)
   const waiting = waitingApps(files, notes)

@@ -62,11 +62,10 @@ export function validateAppsText(given: string, cluster: ClusterView = EMPTY_CLU
 
 /** Reports Marathon's syntax error at each comment, stray comma and unquoted placeholder, or else at its own offset. */
 function syntaxErrors(text: string, found: Extract<Recognised, { kind: 'notJson' }>): readonly AppError[] {
-  const parsed = parseJson(text)
-  const fault = parsed.ok ? null : parsed.error
-  const words = fault ? `Invalid JSON: ${describeJsonError(fault)}` : found.fault
-  const offset = fault?.offset ?? 0
-  const { commas, comments, placeholders } = found.near
+  const parsed = parseJson(text) // Marathon's parser. If it accepts the text, we report our own error.
+  const words = parsed.ok ? found.fault : `Invalid JSON: ${describeJsonError(parsed.error)}`
+  const offset = parsed.ok ? 0 : parsed.error.offset
+  const { commas, comments, placeholders } = found.near // The text's deviations from JSON.
   const causes: { offset: number; advice: Advice | null }[] = [
     ...comments.map(({ from }) => ({ offset: from, advice: advice('comment') })),
     ...commas.map((at) => ({ offset: at, advice: advice('comma') })),
@@ -84,19 +83,19 @@ function validateApps(text: string, cluster: ClusterView): readonly ValidatedApp
   const offsetOf = createOffsetFinder(text)
   const definitions = listDefinitions(JSON.parse(text)).filter(({ kind }) => kind !== 'group')
   return definitions.map((definition): ValidatedApp => {
-    const { document: app, path } = definition
+    const { document, path: pathInFile } = definition
     const clusterSoFar = { ...cluster, apps: acceptedApps, pods }
-    const parsed = parseRunSpec(withoutStatusFields(app), clusterSoFar)
+    const parsed = parseRunSpec(withoutStatusFields(document), clusterSoFar)
     if (parsed.ok) {
       if (parsed.value.pod) pods.push(parsed.value.id)
       else acceptedApps.push(parsed.value)
       return { id: parsed.value.id, app: parsed.value, problems: [], definition }
     }
-    const problems = appErrorsOf(parsed.error, app, clusterSoFar).map(({ parts, ...problem }) => {
-      const offset = offsetOf([...(pointerParts(path) ?? []), ...parts])
+    const problems = appErrorsOf(parsed.error, document, clusterSoFar).map(({ parts: pathInApp, ...problem }) => {
+      const offset = offsetOf([...(pointerParts(pathInFile) ?? []), ...pathInApp])
       return { ...problem, offset, line: lineNumberAt(text, offset) }
     })
-    return { id: asText(app['id']) ?? '', app: null, problems, definition }
+    return { id: asText(document['id']) ?? '', app: null, problems, definition }
   })
 }
 

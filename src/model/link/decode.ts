@@ -1,4 +1,7 @@
-/** Decodes a shared URL into a scenario, a position and view settings. Valid parts are returned even if others fail. */
+/**
+ * Decodes a shared URL into a scenario, a position and view settings: `#/s/ID?at=37` names a built-in scenario, and
+ * `#/d/DATA?at=37` contains a compressed one. A faulty part is listed in `problems`; the others are still returned.
+ */
 import { type Result, err, ok } from '#base/result.ts'
 import type { ScenarioDocument } from '../scenario/document.ts'
 import { readScenario } from '../scenario/parse.ts'
@@ -43,9 +46,10 @@ async function decodeParts(link: RawLink, inflate: Inflate, builtIn: BuiltIn): P
   const problems: LinkProblem[] = []
   const view = readView(params, problems)
   const position = readPosition(params)
-  if (position && 'code' in position) problems.push(position)
+  const isBadPosition = position !== null && 'code' in position
+  if (isBadPosition) problems.push(position)
   const briefing = readBriefing(params) // The author's title, note and question.
-  const settings = { ...(briefing && { briefing }), ...(position && 'ordinal' in position && { position }), view }
+  const settings = { ...(briefing && { briefing }), ...(position && !isBadPosition && { position }), view }
   const scenario = valueOrReport(await scenarioOf(link, inflate, builtIn, problems), problems)
   if (!scenario) return { ...settings, problems }
   const branch = params['c'] // A second branch of the scenario, to compare with.
@@ -70,8 +74,9 @@ async function scenarioOf({ source, params }: RawLink, inflate: Inflate, builtIn
   const shortId = source.id.slice(0, 60)
   if (!original) return err(linkProblem('unknownScenario', shortId, `there is no built-in scenario "${shortId}"`))
   const changed = parseDocument(await withChanges(original, params, inflate), source.id)
-  // If the link's changes are invalid, fall back to the built-in scenario.
-  return valueOrReport(changed, problems) ? changed : parseDocument(ok(original), source.id)
+  if (changed.ok) return changed
+  problems.push(changed.error)
+  return parseDocument(ok(original), source.id)
 }
 
 /** Applies the parameters `seed` and `x` (a compressed JSON Patch) to the built-in scenario. */

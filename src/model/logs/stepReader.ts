@@ -1,7 +1,10 @@
 /**
  * Reads the lines of normal operation in one log file, such as "Launching task t", and stores them with their tasks.
- * A step is one of the twelve messages of a launch (`STEP`). A finding is a problem that an earlier line has shown, and a
- * recovery is a sign that such a problem is over.
+ * A step is the number of one of the twelve messages of a launch (`STEP`), and decides where its line is stored:
+ * - 1 to 6, from SUBSCRIBE to ACCEPT, name no task: in `recentSteps`, until the next launched task inherits them;
+ * - 7 and 8, the task's way to its agent and executor: in the task's `steps`;
+ * - 9 to 12, a status update's way back: in the `steps` of that update.
+ * A finding is a problem that an earlier line has shown, and a recovery is a sign that such a problem is over.
  */
 import type { Findings } from './findings.ts'
 import type { LineMatch } from './matchLine.ts'
@@ -31,6 +34,8 @@ export interface SharedState {
 
 type Groups = LineMatch['groups']
 type ProgressPattern = Extract<StepPattern, { kind: 'progress' }>
+
+const taskIdsIn = ({ task, tasks }: Groups) => tasks?.split(/,\s*/) ?? (task === undefined ? [] : [task])
 
 // Details in the line of a status update.
 const isReconciliation = ({ text }: LogEntry): boolean => text.includes('Reconciliation')
@@ -113,12 +118,11 @@ export class StepReader {
 
   private readProgress(rule: ProgressPattern, groups: Groups, entry: LogEntry): readonly LoggedTask[] {
     const { step, recovery, program } = rule
-    const { task: taskId, tasks: taskIds, state, executor } = groups
+    const { state, executor } = groups
     if (recovery) this.shared.findings.applyRecovery(recovery, entry, [])
     if (recovery === 'schedulerSubscribed') this.disconnectedLine = undefined
     if (step !== undefined && step <= STEP.accept) this.addStepWithoutTask(step, entry.toLine())
-    const ids = taskIds?.split(/,\s*/) ?? (taskId === undefined ? [] : [taskId])
-    const tasks = ids.flatMap((id) => this.shared.tasks.byId.get(id) ?? this.addTask(id, entry) ?? [])
+    const tasks = taskIdsIn(groups).flatMap((id) => this.shared.tasks.byId.get(id) ?? this.addTask(id, entry) ?? [])
     for (const task of tasks) {
       this.inheritRecentSteps(task, rule, entry)
       if (state !== undefined) this.addUpdate(task, state, step, entry)

@@ -1,4 +1,5 @@
 /** Error bodies of Marathon. Source: docs/reference/marathon.md#errors. */
+import { getOrAdd } from '#base/collections.ts'
 import { err, ok, type Result } from '#base/result.ts'
 import type { StatusCode } from '../messages/marathon.ts'
 
@@ -19,12 +20,10 @@ export interface MarathonError {
 
 /** Collects errors by path; equal errors at the same path are stored once. */
 export class ValidationErrors {
-  readonly #byPath = new Map<string, string[]>()
+  readonly #byPath = new Map<string, Set<string>>()
 
   add(path: string, error: string): void {
-    const errors = this.#byPath.get(path)
-    if (errors === undefined) this.#byPath.set(path, [error])
-    else if (!errors.includes(error)) errors.push(error)
+    getOrAdd(this.#byPath, path, () => new Set()).add(error)
   }
 
   /** Adds the error if `condition` is false. */
@@ -37,7 +36,7 @@ export class ValidationErrors {
   }
 
   details(): readonly ErrorDetail[] {
-    return [...this.#byPath].map(([path, errors]) => ({ path, errors }))
+    return [...this.#byPath].map(([path, errors]) => ({ path, errors: [...errors] }))
   }
 }
 

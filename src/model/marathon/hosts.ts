@@ -1,13 +1,12 @@
 /**
- * Evaluates Marathon constraints on `hostname`. An agent's host name is its id, unless the scenario sets `hostname`;
- * `Hosts` maps the ids of such agents to their names. A `Site` is the place of an instance: host, zone and attributes.
- * For compatibility with older scenarios, a constraint that matches no host name but an agent's id is checked by id.
+ * Evaluates Marathon constraints on `hostname`. A `Site` is the place of an instance: host, zone and attributes.
+ * An agent's host name is its id, unless `Hosts` maps the id to another name, such as `agent-1` to `10.0.0.7`. Then
+ * `hostname LIKE 10.*` selects that agent. For older scenarios `hostname IS agent-1` does too: a constraint whose value
+ * matches no host name, but an agent's id, is checked against the ids.
  */
 import { getOrAdd } from '#base/collections.ts'
 import { fieldAttribute, meetsConstraint, type PreparedConstraint, type Site } from './constraints.ts'
 import type { Hosts } from './hostnames.ts'
-
-const NO_HOSTS: Hosts = new Map()
 
 /** The simulation's own sites have the agent's id in `hostname`. `withRealHostname` converts them. */
 type SiteByAgentId = Site
@@ -17,11 +16,16 @@ function withRealHostname(site: SiteByAgentId, hosts: Hosts): Site {
   return { ...site, hostname: hosts.get(agentId) ?? agentId }
 }
 
-const MATCHERS: ReadonlySet<string> = new Set(['CLUSTER', 'IS', 'LIKE', 'UNLIKE'])
+const SELECTING_OPERATORS: ReadonlySet<string> = new Set(['CLUSTER', 'IS', 'LIKE', 'UNLIKE'])
 
 /** Whether a constraint compares the host name with a given name or pattern, and not with other instances. */
 function selectsHosts({ field, operator, value }: PreparedConstraint): boolean {
-  return (field === 'hostname' || field === '@hostname') && MATCHERS.has(operator) && value !== null && value !== ''
+  return (
+    (field === 'hostname' || field === '@hostname') &&
+    SELECTING_OPERATORS.has(operator) &&
+    value !== null &&
+    value !== ''
+  )
 }
 
 /** Whether a name fits the value of a constraint that selects hosts, be it to require or to exclude that host. */
@@ -52,12 +56,12 @@ export function distinctFieldValues(field: string, sites: readonly SiteByAgentId
 /** The constraints that one more instance at `site` would violate. `placed`: the app's other instances. */
 export function unmetConstraints(
   constraints: readonly PreparedConstraint[],
-  { site, placed, hosts = NO_HOSTS }: { site: SiteByAgentId; placed: readonly SiteByAgentId[]; hosts?: Hosts },
+  { site, placed, hosts }: { site: SiteByAgentId; placed: readonly SiteByAgentId[]; hosts?: Hosts },
   instances: number,
 ): readonly PreparedConstraint[] {
   return constraints.filter((constraint) => {
     const usesHostnames =
-      hosts.size > 0 && constraint.field.endsWith('hostname') && agentIdUsedAsHostname(constraint, hosts) === null
+      hosts?.size && constraint.field.endsWith('hostname') && agentIdUsedAsHostname(constraint, hosts) === null
     if (!usesHostnames) return !meetsConstraint(constraint, site, placed, instances)
     // A constraint that selects hosts ignores the other instances, so converting them would only cost time.
     const others = selectsHosts(constraint) ? [] : placed.map((other) => withRealHostname(other, hosts))

@@ -49,7 +49,7 @@ export function checkCanonical(
 function checkCommand(app: CanonicalApp, errors: ValidationErrors): void {
   const hasCmd = app.cmd !== null
   const hasArgs = app.args.length > 0
-  const hasImage = app.container?.docker !== undefined && app.container.docker !== null
+  const hasImage = Boolean(app.container?.docker)
   errors.demand(
     hasCmd !== hasArgs || (!hasCmd && !hasArgs && hasImage),
     '/',
@@ -70,9 +70,8 @@ function checkCommand(app: CanonicalApp, errors: ValidationErrors): void {
 const NO_SUCH_PORT = 'Health check port indices must address an element of the ports array or container port mappings.'
 
 function checkHealth(app: CanonicalApp, errors: ValidationErrors): void {
-  const portCount = (app.container?.portMappings ?? app.portDefinitions ?? []).length
   app.healthChecks.forEach((check, index) => {
-    errors.demand(isMesosLevel(check) || hasPort(check, portCount), `/healthChecks(${index})`, NO_SUCH_PORT)
+    errors.demand(isMesosLevel(check) || hasPort(check, app), `/healthChecks(${index})`, NO_SUCH_PORT)
     const supportsIpv6 = check.protocol.startsWith('MESOS_') && app.container?.type === 'DOCKER'
     errors.demand(
       check.ipProtocol === 'IPv4' || supportsIpv6,
@@ -85,7 +84,8 @@ function checkHealth(app: CanonicalApp, errors: ValidationErrors): void {
   errors.demand(byMesos.length <= 1, '/', 'AppDefinition can contain at most one Mesos health check')
 }
 
-function hasPort(check: HealthCheck, portCount: number): boolean {
+function hasPort(check: HealthCheck, app: App | CanonicalApp): boolean {
+  const portCount = (app.container?.portMappings ?? app.portDefinitions ?? []).length
   if (check.command !== null) return true
   return check.portIndex === null ? check.port !== null || portCount === 1 : check.portIndex < portCount
 }
@@ -221,9 +221,8 @@ function checkPath(path: string, at: string, errors: ValidationErrors): void {
 /** Stage 5: rules for the app with all defaults set. Source: AppDefinition.scala, UnreachableStrategy.scala. */
 export function checkDefinition(app: App, errors: ValidationErrors): void {
   // Stage 4 tests only the ports of Marathon's own checks; this stage also tests those of Mesos (portIndexIsValid).
-  const portCount = (app.container?.portMappings ?? app.portDefinitions ?? []).length
   app.healthChecks.forEach((check, index) =>
-    errors.demand(hasPort(check, portCount), `/healthChecks(${index})`, NO_SUCH_PORT),
+    errors.demand(hasPort(check, app), `/healthChecks(${index})`, NO_SUCH_PORT),
   )
   const strategy = app.unreachableStrategy
   if (strategy !== 'disabled') {

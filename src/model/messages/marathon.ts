@@ -8,18 +8,8 @@ import type { Source } from '../sources.ts'
 import { defineMessages } from './defineMessages.ts'
 
 /** HTTP statuses of Marathon's answers; error statuses are drawn like faults. */
-export const ANSWERS = [
-  ['200', 'control'],
-  ['201', 'control'],
-  ['202', 'control'],
-  ['204', 'control'],
-  ['400', 'fault'],
-  ['403', 'fault'],
-  ['404', 'fault'],
-  ['409', 'fault'],
-  ['422', 'fault'],
-  ['500', 'fault'],
-] as const satisfies readonly (readonly [status: string, kind: MessageKind])[]
+const SUCCESSES = ['200', '201', '202', '204'] as const
+const ERRORS = ['400', '403', '404', '409', '422', '500'] as const
 
 /** Types of events except `status_update_event`, which is a step of the launch figure and has its own row below. */
 export const EVENTS = [
@@ -53,14 +43,10 @@ export const EVENTS = [
 
 /** Types of events that a client of `GET /v2/events` receives. */
 export type EventType = (typeof EVENTS)[number][0] | 'status_update_event'
-export type AnswerStatus = (typeof ANSWERS)[number][0]
+export type AnswerStatus = (typeof SUCCESSES | typeof ERRORS)[number]
 /** HTTP status of an answer, as a number. */
 export type StatusCode = AnswerStatus extends `${infer Code extends number}` ? Code : never
 
-const ANSWER_SOURCES = {
-  control: 'RestResource.scala: ok',
-  fault: 'MarathonExceptionMapper.scala: exceptionStatusEntity',
-} as const
 const UNBUFFERED = { simplified: 'noEventBuffer' } as const
 const PROBE = { simplified: 'healthAnswer' } as const
 
@@ -97,7 +83,8 @@ export const MARATHON_ENTRIES = [
     ['DELETE /v2/leader', 'control', 2, 'LeaderResource.scala: delete'],
   ]),
   ...defineMessages('scheduler', 'client', [
-    ...ANSWERS.map(([name, kind]) => [name, kind, 2, ANSWER_SOURCES[kind]] as const),
+    ...SUCCESSES.map((name) => [name, 'control', 2, 'RestResource.scala: ok'] as const),
+    ...ERRORS.map((name) => [name, 'fault', 2, 'MarathonExceptionMapper.scala: exceptionStatusEntity'] as const),
     ...EVENTS.map(([name, kind, source]) => [name, kind, 2, source, UNBUFFERED] as const),
   ]),
   // Health and readiness checks over the network.

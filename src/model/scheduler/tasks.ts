@@ -2,7 +2,7 @@
  * Parses tasks and executors of an ACCEPT. Source: include/mesos/v1/mesos.proto, TaskInfo, ExecutorInfo,
  * CommandInfo, ContainerInfo.
  */
-import { asObject, asObjects, asText, asTexts, type Fields } from '#base/json.ts'
+import { asObject, asObjects, asText, asTexts, type Fields, memberAt } from '#base/json.ts'
 import type { Evolved } from '../dialects.ts'
 import type {
   CommandInfo,
@@ -87,22 +87,19 @@ function readExecutor(errors: ParseErrors, fields: Fields | undefined): Executor
   }) as ExecutorInfo
 }
 
-type Pairs = Readonly<Record<string, string>>
-
-function pairsOf(list: unknown, nameField: string): Pairs | undefined {
+function pairsOf(list: unknown, nameField: string): Record<string, string> | undefined {
   if (!Array.isArray(list)) return undefined
   return Object.fromEntries(asObjects(list).map((one) => [String(one[nameField]), String(one['value'] ?? '')]))
 }
 
 function readCommand(fields: Fields | undefined): CommandInfo | undefined {
   if (!fields) return undefined
-  const environment = pairsOf(asObject(fields['environment'])?.['variables'], 'name')
   const uris = asObjects(fields['uris']).map((uri) => String(uri['value'] ?? ''))
   return omitUndefined({
     shell: fields['shell'] !== false,
     value: asText(fields['value']),
     arguments: Array.isArray(fields['arguments']) ? asTexts(fields['arguments']) : undefined,
-    environment,
+    environment: pairsOf(memberAt(fields, ['environment', 'variables']), 'name'),
     uris: uris.length === 0 ? undefined : uris,
     user: asText(fields['user']),
   }) as CommandInfo
@@ -111,12 +108,9 @@ function readCommand(fields: Fields | undefined): CommandInfo | undefined {
 function readContainer(fields: Fields | undefined): ContainerInfo | undefined {
   if (!fields) return undefined
   const docker = asObject(fields['docker'])
-  const mesosImage = asObject(asObject(fields['mesos'])?.['image'])
-  const image = asText(docker?.['image']) ?? asText(asObject(mesosImage?.['docker'])?.['name'])
-  const type = fields['type'] === 'DOCKER' ? 'DOCKER' : 'MESOS'
   return omitUndefined({
-    type,
-    image,
+    type: fields['type'] === 'DOCKER' ? 'DOCKER' : 'MESOS',
+    image: asText(docker?.['image']) ?? asText(memberAt(fields, ['mesos', 'image', 'docker', 'name'])),
     forcePullImage: docker?.['force_pull_image'] === true ? true : undefined,
   }) as ContainerInfo
 }

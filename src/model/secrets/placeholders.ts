@@ -10,10 +10,12 @@ const SCHEME = /^[A-Za-z][\w+.:-]{0,40}:\/\//
 const IPV6_ADDRESS = /\[[^[]*\]/
 const COLON_WITHOUT_PORT = /:(?!\d+$)/
 const QUERY_AND_FRAGMENT = /(?<=[?#]).+/s
+const AFTER_EQUALS_SIGN = /(?<==).+/s
 
 /** The command of a task whose real command an import does not know. It runs until it is killed. */
 export const UNKNOWN_COMMAND = '# the command is not in the dump'
 
+/** Whether the simulator understands a part of a command: `sleep 5`, `exit 1`, or a separator (`;`, `&&`). */
 function isSimulated(step: string): boolean {
   return parseCommand(step).runMs !== null || /^sleep\s+infinity$/.test(step)
 }
@@ -62,7 +64,7 @@ export class Placeholders {
     return `redacted-${number}`
   }
 
-  /** Keeps the simulated steps of a command, such as `sleep 5` and `exit 1`, and replaces each other step. */
+  /** Keeps the simulated steps of a command: `login -p x && sleep 5` becomes `redacted-1 && sleep 5`. */
   command(command: string): string {
     // Marathon refuses a command of one character; a placeholder would make it valid.
     if (command === UNKNOWN_COMMAND || command.length < 2) return command
@@ -99,11 +101,12 @@ export class Placeholders {
 
   /** Cleans a user's key. YAML can turn `PASSWORD=x` into a key without a value: the part after `=` is replaced. */
   key(key: string, lacksValue: boolean): string {
-    return lacksValue ? this.urisIn(key).replace(/(?<==).+/s, (value) => this.replace(value)) : this.urisIn(key)
+    return lacksValue ? this.urisIn(key).replace(AFTER_EQUALS_SIGN, (value) => this.replace(value)) : this.urisIn(key)
   }
 
-  /** Replaces the credentials of all addresses within a text. `x` is a temporary scheme, for `uri` to parse them. */
+  /** Replaces the credentials of all addresses within a text. */
   urisIn(text: string): string {
-    return text.includes('://') ? text.replace(/:\/\/\S+/g, (rest) => this.uri(`x${rest}`).slice(1).trim()) : text
+    // A match begins at `://`, but `uri` expects a scheme: put any scheme before the match, and cut it off afterwards.
+    return text.replace(/:\/\/\S+/g, (match) => this.uri(`x${match}`).slice('x'.length).trim())
   }
 }

@@ -94,19 +94,16 @@ export function printLearning(learning: Learning): string {
   return JSON.stringify({ version: VERSION, ...learning })
 }
 
-function read(storage: LocalStorage): Learning {
-  return sanitizeLearning(readVersioned(storage, KEY, VERSION) ?? {})
-}
-
 /**
  * Creates the store of the progress. Each change is merged with the changes of other tabs before it is written;
  * `follow` merges what another tab stored. The failure `aside` means that unreadable stored data was backed up.
  */
 export function createLearningStore(storage: LocalStorage, reportFailure: (trouble: StorageFailure | 'aside') => void) {
-  let lastMerged = read(storage)
+  const readStored = () => sanitizeLearning(readVersioned(storage, KEY, VERSION) ?? {})
+  let lastMerged = readStored()
   const store = createStore<Learning>(() => lastMerged)
   const follow = (): void => {
-    lastMerged = mergedLearning(lastMerged, store.getState(), read(storage))
+    lastMerged = mergedLearning(lastMerged, store.getState(), readStored())
     store.setState(lastMerged, /* replace */ true)
   }
   store.subscribe((learning) => {

@@ -1,6 +1,7 @@
 /**
  * Moves playback to the moment at which a lesson pauses next. The worker simulates only a little ahead of the cursor,
- * so we first ask it for more records until the trace contains that moment.
+ * so we first ask it for more records until the trace contains that moment. A cursor is a virtual time (`at`)
+ * and the index of a trace record (`ordinal`).
  */
 import type { Moment } from '#model/lesson/document.ts'
 import type { App } from '../app.ts'
@@ -27,32 +28,38 @@ function hasMoved(session: Session, from: Cursor): boolean {
   return at !== from.at || (ordinal !== from.ordinal && ordinal !== currentBranch(session).trace.ordinalAt(at))
 }
 
-/** Has the worker simulate on until `find` returns a position. `moment` only limits how far to search. */
-export async function simulateUntil(
-  { store, opener, panels }: App,
-  find: () => Cursor | null,
-  moment?: Moment,
-): Promise<SearchResult> {
-  const { cursor, current, workspace } = store.getState()
-  const { epoch } = currentBranch(store.getState()) // Changes with each edit of the scenario.
+/** Returns a test of whether the user has since moved, edited the scenario, or opened another run or lesson. */
+function watchForInterruption({ store, panels }: App): () => boolean {
+  const before = store.getState()
   const { lesson } = panels.getState()
-  const isPattern = moment !== undefined && 'type' in moment
-  const endMs = isPattern ? Math.max(cursor.at, moment.fromMs ?? 0) + SEARCH_WINDOW_MS : Infinity
-  const result = (): SearchResult | null => {
-    const session = store.getState()
-    const branch = currentBranch(session)
-    const isSameRun = session.workspace === workspace && session.current === current && branch.epoch === epoch
-    if (!isSameRun || hasMoved(session, cursor) || panels.getState().lesson !== lesson) return 'cancelled'
-    const isSearchExhausted =
-      branch.halted !== null || branch.simulatedUntilMs > endMs || branch.trace.count - cursor.ordinal > MAX_RECORDS
-    return find() ?? (isSearchExhausted ? 'missing' : null)
+  return () => {
+    const now = store.getState()
+    const isOtherRun = now.workspace !== before.workspace || now.current !== before.current
+    const isEdited = currentBranch(now).epoch !== currentBranch(before).epoch
+    return isOtherRun || isEdited || hasMoved(now, before.cursor) || panels.getState().lesson !== lesson
   }
-  await waitForSession(opener.writer, () => {
-    if (result() !== null) return true
-    opener.writer.lookAhead.simulateUpTo(currentBranch(store.getState()).trace.count + BATCH)
-    return false
+}
+
+/** Has the worker simulate on until `find` returns a position. `moment` only limits how far to search. */
+export async function simulateUntil(app: App, find: () => Cursor | null, moment?: Moment): Promise<SearchResult> {
+  const { writer } = app.opener
+  const start = writer.session.cursor
+  const isInterrupted = watchForInterruption(app)
+  // A pattern, such as `{ type: 'task' }`, may never match. Other moments are times or ordinals, and need no window.
+  const endMs = moment && 'type' in moment ? Math.max(start.at, moment.fromMs ?? 0) + SEARCH_WINDOW_MS : Infinity
+  const resultSoFar = (): SearchResult | null => {
+    if (isInterrupted()) return 'cancelled'
+    const { halted, simulatedUntilMs, trace } = currentBranch(writer.session)
+    const isExhausted = halted !== null || simulatedUntilMs > endMs || trace.count - start.ordinal > MAX_RECORDS
+    return find() ?? (isExhausted ? 'missing' : null)
+  }
+  // The callback runs now, and again whenever the session changes, as it does when records arrive.
+  await waitForSession(writer, () => {
+    const isDone = resultSoFar() !== null
+    if (!isDone) writer.lookAhead.simulateUpTo(currentBranch(writer.session).trace.count + BATCH)
+    return isDone
   })
-  return result() ?? 'cancelled'
+  return resultSoFar() ?? 'cancelled'
 }
 
 /** Plays up to a later moment. */

@@ -1,7 +1,8 @@
 /**
- * Stores workspaces (a scenario with the user's branches and markers), each in its own entry. An entry is overwritten
- * only if its `edition`, a change counter, is the one that this tab knows; otherwise this tab's version is stored under
- * a new id. If the browser denies storage, workspaces last as long as the page.
+ * Stores workspaces (a scenario with the user's branches and markers) under the keys `workspace/ID` and `summary/ID`.
+ * Tabs never overwrite each other's work, because each edit raises the `edition`: if two tabs open edition 3 and the
+ * first saves edition 4, then the second finds 4 instead of 3, and saves its version under a new id (a fork).
+ * If the browser denies storage, workspaces stay in `failedWrites` for as long as the page lives.
  */
 import { parseOrUndefined } from '#base/json.ts'
 import { hashText } from '#base/rng.ts'
@@ -33,6 +34,7 @@ const LEGACY_ID_PREFIX = 'v1-'
 /** `unread`: some stored branches cannot be parsed. `aside`: an unreadable entry was copied to a backup key. */
 export type StorageProblem = StorageFailure | 'unread' | 'aside'
 
+/** What this tab last read or wrote of a workspace. */
 interface KnownEdition {
   readonly edition: number
   /** Stored branches that this version cannot parse; they are written back unchanged. */
@@ -47,7 +49,7 @@ interface Write {
 }
 
 export interface WorkspaceStoreOptions {
-  /** IndexedDB, which holds the workspaces. */
+  /** IndexedDB. Its `change(keys, update)` reads the keys and writes what `update` returns, in one transaction. */
   readonly entryStorage: KeyValueStorage
   readonly storage: LocalStorage
   readonly nowMs: () => number
@@ -163,10 +165,10 @@ export class WorkspaceStore {
   forget(id: string): Promise<void> {
     return this.enqueue(async () => {
       this.failedWrites.delete(id)
-      const gone = { [`workspace/${id}`]: undefined, [`summary/${id}`]: undefined }
+      const deletions = { [`workspace/${id}`]: undefined, [`summary/${id}`]: undefined }
       // A migrated workspace gets a tombstone, or the next page load would migrate it again.
-      const isLegacy = id.startsWith(LEGACY_ID_PREFIX)
-      await this.options.entryStorage.change([], () => (isLegacy ? { ...gone, [`forgotten/${id}`]: true } : gone))
+      const tombstone = id.startsWith(LEGACY_ID_PREFIX) ? { [`forgotten/${id}`]: true } : {}
+      await this.options.entryStorage.change([], () => ({ ...deletions, ...tombstone }))
     })
   }
 
@@ -177,12 +179,14 @@ export class WorkspaceStore {
     return done
   }
 
-  /** Runs `read` after the migration, this page's pending writes and the recovery of closed pages' backups. */
+  /** Runs `read` after the migration, this page's pending writes and an attempt to recover closed pages' backups. */
   private async afterWrites<T>(read: () => Promise<T>): Promise<T> {
     await this.migration
     await this.flushBeforeRead()
     const { entryStorage, freshId } = this.options
-    return this.enqueue(() => this.unloadBackups.recoverInto(entryStorage, freshId).then(read, read))
+    return this.enqueue(() =>
+      this.unloadBackups.recoverInto(entryStorage, freshId).then(read, /* also on failure */ read),
+    )
   }
 
   private read(key: string): Promise<unknown> {
@@ -228,14 +232,11 @@ export class WorkspaceStore {
 
   private async commit(write: Write): Promise<void> {
     const formerId = write.workspace.id
-    // The transaction may run more than once; its last attempt counts.
-    const attempts: (Workspace | null)[] = []
+    let saved = null as Workspace | null
     await this.options.entryStorage.change([`workspace/${formerId}`], ([stored]) => {
-      const resolved = this.resolveConflict(write, stored)
-      attempts.push(resolved)
-      return resolved ? entriesOf({ ...resolved, tab: this.tab }) : {}
+      saved = this.resolveConflict(write, stored)
+      return saved ? entriesOf({ ...saved, tab: this.tab }) : {}
     })
-    const saved = attempts.at(-1)
     if (!saved) return
     this.known.set(saved.id, { edition: saved.edition, unread: saved.unread, snapshot: write.snapshot })
     if (saved.id !== formerId) this.forkedIds.set(formerId, saved.id)
@@ -248,13 +249,13 @@ export class WorkspaceStore {
     if (text === null) return
     const id = `${LEGACY_ID_PREFIX}${hashText(text).toString(36)}`
     const value = parseOrUndefined(text)
-    const read = parseWorkspace(value, id)
-    const workspace = read && withLegacyStoryboards(read, storage)
-    if (!workspace) {
-      if (!isFromNewerVersion(value) && tryStorage(() => backUpUnreadable(storage, LEGACY_WORKSPACE_KEY, text)))
-        reportProblem('aside', 1)
-      return
+    const parsed = parseWorkspace(value, id)
+    if (!parsed) {
+      if (isFromNewerVersion(value)) return
+      const isBackedUp = tryStorage(() => backUpUnreadable(storage, LEGACY_WORKSPACE_KEY, text))
+      return isBackedUp ? reportProblem('aside', 1) : undefined
     }
+    const workspace = withLegacyStoryboards(parsed, storage)
     const puts = entriesOf({ ...workspace, savedAtMs: nowMs() })
     await entryStorage
       .change([`workspace/${id}`, `forgotten/${id}`], ([stored, tombstone]) => (stored || tombstone ? {} : puts))

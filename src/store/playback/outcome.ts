@@ -45,23 +45,23 @@ export function playToOutcome(
   })
 }
 
-/** Stops playback at the outcome. A branch's `epoch` changes with each edit, and its `revision` with new records. */
+/**
+ * Watches the session in two phases: searches each new `revision` of the trace until it has the outcome, then waits
+ * for playback to stop there. Gives up if the user pauses, or edits again, which changes the branch's `epoch`.
+ */
 function pauseAtOutcome(app: App, modules: SearchModules, change: Change, epoch: number): void {
   let outcome: number | null = null
   let searchedRevision: number | null = null
-  const onPause = (): void => {
-    unsubscribe()
-    // Playback may stop just before it moves the cursor, so read the cursor in a microtask.
-    queueMicrotask(() => {
-      if (outcome !== null) explainPause(app, modules, outcome)
-    })
-  }
   const onSessionChange = (): void => {
     const session = app.store.getState()
     const branch = currentBranch(session)
     const isEditedAgain = branch.epoch !== epoch
     if (isEditedAgain) return unsubscribe()
-    if (!session.playing) return onPause()
+    if (!session.playing) {
+      // Playback may stop just before it moves the cursor, so read the cursor in a microtask.
+      queueMicrotask(() => outcome !== null && explainPause(app, modules, outcome))
+      return unsubscribe()
+    }
     if (outcome !== null || branch.revision === searchedRevision) return
     searchedRevision = branch.revision
     const found = searchOutcome(modules, branch, change)

@@ -9,7 +9,6 @@ import { bcsCallOf, sourceNameOf } from '#derive/diagram/sourceNames.ts'
 import { presetRecords, parseSearchText } from '#derive/search/query.ts'
 import { queryMatcher } from '#derive/search/select.ts'
 import { RECORD } from '#model/trace/records.ts'
-import type { TraceStore } from '#model/trace/store.ts'
 import type { SearchMatches } from './searchResults.ts'
 import { currentBranch, type Session } from '../session/session.ts'
 
@@ -20,11 +19,13 @@ type Test = (ordinal: number) => boolean
 
 /** A message matches if it contains all words, ignoring case, and satisfies all filters. */
 export class Search {
+  readonly isEmpty: boolean
   /** Indexes of the matching records: in order, and as a set for fast lookup. */
   private matches: number[] = []
   private hits = new Set<number>()
-  private readonly trace: TraceStore
-  private readonly tests: readonly Test[]
+  private readonly run: RunIndex
+  /** For the filters and the words. */
+  private readonly tests: Test[] = []
   /** Computes the matches of each preset, which a later record can change: a message may be lost after it was sent. */
   private readonly matchPresets: () => readonly ReadonlySet<number>[]
   private presetMatches: readonly ReadonlySet<number>[] = []
@@ -36,29 +37,25 @@ export class Search {
   /** `label`: returns the label of a message in the diagram. */
   constructor(session: Session, text: string, label: (messageType: MessageType) => string) {
     const { trace, scenario } = currentBranch(session)
-    const run = runIndex(trace, scenario)
-    this.trace = trace
+    this.run = runIndex(trace, scenario)
     this.depth = session.view.depth
     const { words, query, presets } = parseSearchText(text)
     this.matchPresets = () => presets.map((preset) => new Set(presetRecords(trace, preset, session.cursor.ordinal)))
-    const isAtDepth = (i: number): boolean => run.messageTypeOf(i).depth <= this.depth
-    const tests = [
-      ...(presets.length > 0 ? [(i: number) => this.presetMatches.every((set) => set.has(i))] : []),
-      ...(Object.keys(query).length > 0 ? [queryMatcher({ trace, scenario }, query)] : []),
-      ...(words.length > 0 ? [wordTest(run, words, label)] : []),
-    ]
-    this.tests = tests.length > 0 ? [isAtDepth, ...tests] : []
+    if (Object.keys(query).length > 0) this.tests.push(queryMatcher({ trace, scenario }, query))
+    if (words.length > 0) this.tests.push(wordTest(this.run, words, label))
+    this.isEmpty = this.tests.length === 0 && presets.length === 0
   }
 
-  /** Whether the query is empty. */
-  get isEmpty(): boolean {
-    return this.tests.length === 0
+  private isMatch(ordinal: number): boolean {
+    const { run, depth, presetMatches, tests } = this
+    const isShownMessage = run.trace.type[ordinal] === RECORD.sent && run.messageTypeOf(ordinal).depth <= depth
+    return isShownMessage && presetMatches.every((set) => set.has(ordinal)) && tests.every((test) => test(ordinal))
   }
 
   /** Starts a search with presets again if the run has grown. */
   private restartIfPresetsOutdated(): void {
-    if (this.presetsMatchedUpTo === this.trace.count) return
-    this.presetsMatchedUpTo = this.trace.count
+    if (this.presetsMatchedUpTo === this.run.trace.count) return
+    this.presetsMatchedUpTo = this.run.trace.count
     this.presetMatches = this.matchPresets()
     if (this.presetMatches.length === 0) return
     this.matches = []
@@ -68,14 +65,13 @@ export class Search {
 
   /** Scans up to `limit` further records. Returns whether all were scanned. */
   scan(limit: number): boolean {
-    const { trace } = this
+    const { trace } = this.run
     this.restartIfPresetsOutdated()
     const end = Math.min(trace.count, this.scannedCount + limit)
     for (; this.scannedCount < end; this.scannedCount += 1) {
-      const i = this.scannedCount
-      if (trace.type[i] !== RECORD.sent || !this.tests.every((test) => test(i))) continue
-      this.matches.push(i)
-      this.hits.add(i)
+      if (!this.isMatch(this.scannedCount)) continue
+      this.matches.push(this.scannedCount)
+      this.hits.add(this.scannedCount)
     }
     if (this.scannedCount < trace.count) return false
     if (this.matches.length > 0 || this.depth === FULL_DEPTH) return true
@@ -86,8 +82,8 @@ export class Search {
   }
 
   get found(): SearchMatches {
-    const { matches, hits, scannedCount, trace } = this
-    return { matches, hits, part: trace.count === 0 ? 1 : scannedCount / trace.count }
+    const { matches, hits, scannedCount, run } = this
+    return { matches, hits, part: run.trace.count === 0 ? 1 : scannedCount / run.trace.count }
   }
 }
 
@@ -97,16 +93,16 @@ export class Search {
  */
 function wordTest(run: RunIndex, words: readonly string[], label: (messageType: MessageType) => string): Test {
   const { trace } = run
-  const textCache: string[] = []
-  const textOf = (stringId: number): string =>
-    (textCache[stringId] ??= `${trace.text(stringId)} ${sourceNameOf(trace.text(stringId))}`.toLowerCase())
+  const namesById: string[] = []
+  const namesOf = (stringId: number): string =>
+    (namesById[stringId] ??= `${trace.text(stringId)} ${sourceNameOf(trace.text(stringId))}`.toLowerCase())
   const labelCache = new Map<MessageType, string>()
   const labelOf = (messageType: MessageType): string =>
     getOrAdd(labelCache, messageType, () =>
       [label(messageType), messageType.entry?.driver, messageType.entry?.http].join(' ').toLowerCase(),
     )
   return (i) => {
-    const names = [trace.name, trace.from, trace.to].map((column) => textOf(column[i] as number))
+    const names = [trace.name, trace.from, trace.to].map((column) => namesOf(column[i] as number)) // Interned strings.
     const shown = `${labelOf(run.messageTypeOf(i))} ${bcsCallOf(trace, i)?.toLowerCase() ?? ''}`
     const unmatched = words.filter((word) => !shown.includes(word) && !names.some((name) => name.includes(word)))
     if (unmatched.length === 0) return true

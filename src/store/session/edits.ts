@@ -1,6 +1,7 @@
 /**
  * Creates, changes and switches branches, and keeps the simulation worker in step. A branch is one variant of the
- * scenario with its own trace. Each document sent to the worker gets a new `epoch` (0: not sent yet).
+ * scenario with its own trace. Each document sent to the worker gets a new `epoch` (0: not sent yet), by
+ * which outdated results are dropped. With `resumeFrom`, the worker reuses another run instead of starting from 0 ms.
  */
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { identicalUntilMs } from '#model/scenario/edit.ts'
@@ -38,13 +39,12 @@ export function createBranch(id: string, name: BranchName, parsed: Parsed): Bran
     revision: 0,
     simulatedUntilMs: 0,
     halted: null,
-    seen: -1,
+    seen: -1, // No record has been viewed yet.
     markers: [],
     cursor: START_CURSOR,
   }
 }
 
-/** How a document is opened. */
 export interface OpenDocumentOptions {
   /** Name of its branch. */
   readonly name: string
@@ -55,7 +55,7 @@ export interface OpenDocumentOptions {
 }
 
 /** Closes all branches, and starts simulating `current`. By default it is the only branch of a new workspace. */
-export function replaceBranches(writer: SessionWriter, current: Branch, state: Partial<Session>): void {
+export function replaceBranches(writer: SessionWriter, current: Branch, overrides: Partial<Session>): void {
   for (const id of writer.session.branchIds) writer.close(id)
   const branch = { ...current, epoch: writer.nextEpoch() }
   writer.set({
@@ -65,8 +65,8 @@ export function replaceBranches(writer: SessionWriter, current: Branch, state: P
     isImported: false,
     branchSteps: [],
     drafts: {},
-    ...state,
-    branches: { ...state.branches, [branch.id]: branch },
+    ...overrides,
+    branches: { ...overrides.branches, [branch.id]: branch },
     current: branch.id,
     opening: true,
   })
@@ -87,9 +87,11 @@ export function openDocument(writer: SessionWriter, document: ScenarioDocument, 
 /** Number of records before `ms` that an edited run can reuse. Excludes the end marker, which an edit may move. */
 export function sharedRecords(trace: TraceStore, ms: number): number {
   const count = trace.ordinalAt(ms - 1) + 1
-  return ms < Infinity && count > 0 && trace.typeOf(count - 1) === 'halted' ? count - 1 : count
+  const includesEndMarker = count > 0 && trace.typeOf(count - 1) === 'halted'
+  return includesEndMarker && ms < Infinity ? count - 1 : count
 }
 
+/** Gives a branch an edited document, and has the worker simulate it again from the first difference. */
 export function replaceDocument(writer: SessionWriter, branch: Branch, document: ScenarioDocument) {
   return ifValid(document, (parsed) => {
     const sameUntilMs = identicalUntilMs(branch.document, document)
@@ -117,13 +119,13 @@ export function unusedBranchId(writer: SessionWriter): string {
 export function switchToNewChild(
   writer: SessionWriter,
   child: Branch,
-  state: Partial<Session>,
+  overrides: Partial<Session>,
   validRecords = 0,
 ): void {
   const { cursor, branchIds, branches, current } = writer.session
   const branch = { ...child, parent: current, epoch: writer.nextEpoch() }
   writer.set({
-    ...state,
+    ...overrides,
     branches: { ...branches, [current]: { ...currentBranch(writer.session), cursor }, [branch.id]: branch },
     branchIds: [...branchIds, branch.id],
     current: branch.id,

@@ -21,9 +21,10 @@ const WORDS = makeWords('en', en)
 export function rowsOfOpenChapter(session: Session, viewOverrides: Partial<ViewOptions> = {}): DiagramBody | null {
   const { trace, scenario, ordinal } = shownMoment(session)
   const { view, selection } = session
-  const revealed = selection?.kind === 'record' && selection.ordinal <= ordinal ? [selection.ordinal] : []
+  const selected = selection?.kind === 'record' && selection.ordinal <= ordinal ? selection.ordinal : null
+  const revealed = selected === null ? [] : [selected] // These records get a row even if the view would hide them.
   const diagram = diagramModelOf(trace, scenario, { ...view, revealed, ...viewOverrides }, WORDS)
-  const chapter = revealed[0] === undefined ? diagram.openAt(ordinal) : diagram.chapterOf(revealed[0], ordinal)
+  const chapter = selected === null ? diagram.openAt(ordinal) : diagram.chapterOf(selected, ordinal)
   return chapter === null ? null : diagram.bodyAt(chapter, ordinal)
 }
 
@@ -31,9 +32,11 @@ export function rowsOfOpenChapter(session: Session, viewOverrides: Partial<ViewO
 export function makeHasRowPredicate(session: Session): (ordinal: number) => boolean {
   const { trace, scenario } = currentBranch(session)
   const view = session.view.figure === 'overview' ? { ...session.view, depth: 1 as const } : session.view
-  return (ordinal) =>
-    trace.typeOf(ordinal) !== 'sent' ||
-    (new Sections(trace, scenario, view).rowListAt(ordinal)?.visibility.showsMessage(ordinal) ?? true)
+  return (ordinal) => {
+    if (trace.typeOf(ordinal) !== 'sent') return true
+    const rowsOfChapter = new Sections(trace, scenario, view).rowListAt(ordinal)
+    return rowsOfChapter === null || rowsOfChapter.visibility.showsMessage(ordinal)
+  }
 }
 
 /** The records on which the Next and Back buttons land. */
@@ -43,14 +46,11 @@ export function stopsIn(session: Session): DiagramStops {
 }
 
 /** The next (1) or previous (-1) of a task launch's twelve numbered steps. In the Overview: the adjacent row. */
-export function findLaunchStep(
-  session: Session,
-  by: 1 | -1,
-): { readonly ordinal: number; readonly step?: number } | null {
+export function findLaunchStep(session: Session, by: 1 | -1): { ordinal: number; step?: number } | null {
   const { trace, scenario } = currentBranch(session)
   const { view, cursor } = session
   if (view.figure !== 'overview') return launchStop(new Sections(trace, scenario, view), cursor.ordinal, by)
-  return stopsIn(session)[by === 1 ? 'nextStop' : 'previousStop'](cursor.ordinal)
+  return by === 1 ? stopsIn(session).nextStop(cursor.ordinal) : stopsIn(session).previousStop(cursor.ordinal)
 }
 
 /**

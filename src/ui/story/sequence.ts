@@ -12,7 +12,7 @@ export interface Grid {
   /** The x of a lane, and the y of a row. */
   readonly laneX: (role: StoryRole) => number
   readonly rowY: (n: number) => number
-  /** Baseline of a lane's name. */
+  /** Baseline of a lane's name. It depends on the lane only in `wholeView.ts`, which staggers close names. */
   readonly headY: (role: StoryRole) => number
   /** The y at which lifelines start and end. */
   readonly lifeTop: number
@@ -31,20 +31,25 @@ export function headWidth(role: StoryRole, isTight: boolean, { say }: StoryWords
   return isTight ? widthOf(say(role), '600 12px') : widthOf(say(role), '600 15px') + DOT.room
 }
 
+/** Distances from the top of the area, and the maximum height of a row, px. */
+const SMALL_AREA = { headY: 14, lifeTop: 28, firstRowY: 56, maxRowHeight: 44 }
+const LARGE_AREA = { headY: 32, lifeTop: 46, firstRowY: 76, maxRowHeight: 48 }
+const BOTTOM_MARGIN = 16
+const MIN_ROW_HEIGHT_FOR_LABEL = 40
+
 /** Positions of heads, rows and lanes within an area, for a number of rows. The outer names end at its edges. */
 export function gridOf({ left, right, top, bottom }: Bounds, rows: number, words: StoryWords): Grid {
-  const width = right - left
-  const isSmallArea = width < 480 || bottom - top < 560
-  const firstRowY = top + (isSmallArea ? 56 : 76)
-  const rowHeight = Math.min(isSmallArea ? 44 : 48, (bottom - firstRowY - 16) / (rows - 1))
-  const isTight = rowHeight < 40
+  const sizes = right - left < 480 || bottom - top < 560 ? SMALL_AREA : LARGE_AREA
+  const firstRowY = top + sizes.firstRowY
+  const rowHeight = Math.min(sizes.maxRowHeight, (bottom - BOTTOM_MARGIN - firstRowY) / (rows - 1))
+  const isTight = rowHeight < MIN_ROW_HEIGHT_FOR_LABEL
   const start = left + headWidth('client', isTight, words) / 2
   const end = right - headWidth('executor', isTight, words) / 2
   return {
     laneX: (role) => start + (LANES.indexOf(role) * (end - start)) / (LANES.length - 1),
     rowY: (n) => firstRowY + (n - 1) * rowHeight,
-    headY: () => top + (isSmallArea ? 14 : 32),
-    lifeTop: top + (isSmallArea ? 28 : 46),
+    headY: () => top + sizes.headY,
+    lifeTop: top + sizes.lifeTop,
     lifeEnd: Math.min(bottom, firstRowY + rows * rowHeight + (isTight ? 0 : 24)),
     isTight,
     radius: isTight ? 9 : 10,

@@ -38,19 +38,21 @@ type Parsed<K extends Schema> = Present<ParsedKeys<K>>
 const isListOfTexts = (value: unknown) => Array.isArray(value) && value.every((item) => typeof item === 'string')
 
 /**
- * Follows the `path` of a parser's error down through schema and value, and adds a phrase for each level: `/shares/a`
- * gives "'shares' 'a' is not a number". `name` is undefined at the faulty level. Scripts may match these texts.
+ * Words a parser's error by following its `path` through the schema (`spec`) and the value. Each outer level adds
+ * its key, and the faulty level says what it is not: `/shares/a` gives "'shares' 'a' is not a number". Scripts may
+ * match these texts.
  */
 function errorAt(spec: Spec, value: unknown, path: readonly string[], message: string): string {
-  const [name, ...rest] = path
+  const [name = '', ...rest] = path
+  const isFaultyLevel = path.length === 0
   const childError = (child: Spec): string => errorAt(child, valueAt(value, path.slice(0, 1)), rest, message)
   switch (spec.kind) {
     case 'nullable':
       return errorAt(spec.of, value, path, message)
     case 'map':
-      return name === undefined ? 'is not an object' : `'${name}' ${childError(spec.of)}`
+      return isFaultyLevel ? 'is not an object' : `'${name}' ${childError(spec.of)}`
     case 'object': {
-      if (name === undefined) return 'is not an object'
+      if (isFaultyLevel) return 'is not an object'
       const key = Object.hasOwn(spec.keys, name) ? spec.keys[name] : undefined
       return key ? `'${name}' ${childError(key.shape)}` : `has a key '${name}' that means nothing here`
     }
@@ -58,7 +60,7 @@ function errorAt(spec: Spec, value: unknown, path: readonly string[], message: s
       // Cases have lists of objects, of lists and of texts, but none of numbers or booleans.
       const expectsTexts = spec.of.kind !== 'object' && spec.of.kind !== 'list'
       if (expectsTexts) return isListOfTexts(value) ? childError(spec.of) : 'is not a list of texts'
-      return name === undefined ? 'is not a list' : `has an entry that is wrong: ${childError(spec.of)}`
+      return isFaultyLevel ? 'is not a list' : `has an entry that is wrong: ${childError(spec.of)}`
     }
     case 'choice':
       return `names ${String(value)}, which is none`
@@ -88,6 +90,7 @@ export function parseRecord<K extends Schema>(schema: K, value: unknown): Result
 /** Performs a step. Returns null if it passes; else why its fields are invalid, or how the result is not as expected. */
 export type Step<Harness> = (harness: Harness, fields: Readonly<Record<string, unknown>>) => string | null
 
+/** Defines a step that parses its fields by `schema`, and then runs `act`. */
 export function step<Harness, K extends Schema>(
   schema: K,
   act: (harness: Harness, parsed: Parsed<K>) => string | null | void,

@@ -91,7 +91,7 @@ const MATCHES: Readonly<Record<string, Match>> = {
 }
 
 function errorDifference(expected: Fields, body: Fields): string | null {
-  const rule = typeof expected['errorMatch'] === 'string' ? expected['errorMatch'] : 'exact'
+  const rule = asText(expected['errorMatch']) ?? 'exact'
   const match = Object.hasOwn(MATCHES, rule) ? MATCHES[rule] : undefined
   if (match === undefined) return `errorMatch ${rule} is not known`
   const { message, details } = body

@@ -45,9 +45,8 @@ const failover: Sequence = (rng, document) => {
 }
 
 const cut: Sequence = (rng, document) => {
-  const ends = [pick(rng, document.agents).id, pick(rng, ['master', pick(rng, document.frameworks).id])]
-  const keys = { between: ends }
-  return [step(rng, NOW, 'cutLink', keys), step(rng, chance(rng, 50) ? SOON : LATER, 'healLink', keys)]
+  const between = [pick(rng, document.agents).id, pick(rng, ['master', pick(rng, document.frameworks).id])]
+  return [step(rng, NOW, 'cutLink', { between }), step(rng, chance(rng, 50) ? SOON : LATER, 'healLink', { between })]
 }
 
 /** All agents become unreachable and return about when the master removes them. */

@@ -53,7 +53,7 @@ interface AnyBody {
 
 interface ScanState {
   readonly trace: TraceStore
-  readonly isAgent: (id: string) => boolean
+  readonly agentNames: ReadonlySet<string>
   /** Filled while reading: the scenario's names by Mesos' framework and agent ids, and task states by update uuid. */
   readonly frameworks: Map<string, string>
   readonly agents: Map<string, string>
@@ -62,14 +62,8 @@ interface ScanState {
 
 /** Creates the log; `position` of an item is the index of its trace record. */
 export function simulatedLog(trace: TraceStore, scenario: Scenario): EventLog {
-  const agents = agentIds(scenario)
-  const scan: ScanState = {
-    trace,
-    isAgent: (id) => agents.has(id),
-    frameworks: new Map(),
-    agents: new Map(),
-    states: new Map(),
-  }
+  const agentNames = agentIds(scenario)
+  const scan: ScanState = { trace, agentNames, frameworks: new Map(), agents: new Map(), states: new Map() }
   const items: (LoggedEvent | null)[] = []
   for (let i = 0; i < trace.count; i += 1) {
     if (trace.type[i] === RECORD.sent) items.push(messageEventAt(scan, i))
@@ -78,8 +72,8 @@ export function simulatedLog(trace: TraceStore, scenario: Scenario): EventLog {
   return { items: items.filter((event) => event !== null), endMs: trace.at[trace.count - 1] ?? 0 }
 }
 
-function actorOf({ isAgent }: ScanState, id: string): Actor | null {
-  const role = roleOf(id, isAgent)
+function actorOf({ agentNames }: ScanState, id: string): Actor | null {
+  const role = roleOf(id, (candidate) => agentNames.has(candidate))
   if (role === 'master') return { role, id: 'master' }
   if (role === 'agent') return { role, id }
   // The other ids are `driver:FRAMEWORK`, `observer:AGENT` and `execdriver:EXECUTOR@AGENT`.

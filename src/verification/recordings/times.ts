@@ -17,7 +17,8 @@ import { pairBrokenLinks } from './brokenLinks.ts'
 export const LATENCY_MS = 400
 /** Timers that stand for the test's own script and not for Mesos, so that their times may differ. */
 const SCRIPT_TIMERS: ReadonlySet<string> = new Set(['stopAt'])
-const SCRIPT_MS = 1500
+const SCRIPT_TOLERANCE_MS = 1500
+
 /** A message or a broken link that occurs in both logs. */
 interface SharedEvent {
   readonly recorded: LoggedEvent
@@ -42,27 +43,29 @@ export function timeDifferences(sides: Sides, pairs: readonly Pair[]): Differenc
   return [...waitDifferences(messages), ...orderDifferences(sides, messages)]
 }
 
-function matchedByOrdinal(sides: Sides, pairs: readonly Pair[]): ReadonlyMap<number, SharedEvent> {
+function sharedEventsByOrdinal(sides: Sides, pairs: readonly Pair[]): ReadonlyMap<number, SharedEvent> {
   const byOrdinal = new Map<number, SharedEvent>()
-  const add = (recorded: LoggedEvent, { position: simOrdinal }: LoggedEvent, label: string, topic: string | null) =>
-    getOrAdd(byOrdinal, simOrdinal, () => ({ recorded, simOrdinal, label, topic }))
-  for (const { real, sim } of pairs) add(real.event, sim.event, describeMessage(real), real.topic)
-  for (const [real, sim] of pairBrokenLinks(sides.real, sides.sim))
-    add(real, sim, `${real.to.role} notices the end of ${real.from.role} ${real.from.id}`, null)
+  const add = (event: SharedEvent) => getOrAdd(byOrdinal, event.simOrdinal, () => event)
+  for (const { real, sim } of pairs)
+    add({ recorded: real.event, simOrdinal: sim.event.position, label: describeMessage(real), topic: real.topic })
+  for (const [recorded, sim] of pairBrokenLinks(sides.real, sides.sim)) {
+    const label = `${recorded.to.role} notices the end of ${recorded.from.role} ${recorded.from.id}`
+    add({ recorded, simOrdinal: sim.position, label, topic: null })
+  }
   return byOrdinal
 }
 
-/** The matched events with their causes, in the order of the simulation. */
+/** The shared events with their causes, in the order of the simulation. */
 function withCauses(sides: Sides, pairs: readonly Pair[]): readonly EventWithCause[] {
   const { trace, scenario } = sides
-  const byOrdinal = matchedByOrdinal(sides, pairs)
+  const byOrdinal = sharedEventsByOrdinal(sides, pairs)
   const isInBothLogs = (ordinal: number): boolean => byOrdinal.has(ordinal)
   const inOrder = [...byOrdinal.values()].sort((a, b) => a.simOrdinal - b.simOrdinal)
-  return inOrder.map((matched) => {
-    const cause = causeOf(trace, matched.simOrdinal, isInBothLogs)
+  return inOrder.map((event) => {
+    const cause = causeOf(trace, event.simOrdinal, isInBothLogs)
     const trigger = cause.trigger === null ? undefined : byOrdinal.get(cause.trigger)
     const randomMs = cause.timers.reduce((sum, timer) => sum + randomWaitMs(timer, scenario), 0)
-    return { ...matched, simMs: trace.at[matched.simOrdinal] as number, cause, trigger, randomMs }
+    return { ...event, simMs: trace.at[event.simOrdinal] as number, cause, trigger, randomMs }
   })
 }
 
@@ -75,23 +78,23 @@ function waitDifference(message: EventWithCause, start: WaitStart): Difference |
   const [realWaitMs, simWaitMs] = [at - start.realMs, message.simMs - start.simMs]
   if (trigger && realWaitMs < 0)
     return { at, text: `${label}: recorded at ${secondsLabel(at)}, before what leads to it (${start.label})` }
-  const scriptMs = cause.timers.some((timer) => SCRIPT_TIMERS.has(timer)) ? SCRIPT_MS : 0
+  const scriptMs = cause.timers.some((timer) => SCRIPT_TIMERS.has(timer)) ? SCRIPT_TOLERANCE_MS : 0
   const toleranceMs = LATENCY_MS + message.randomMs + start.randomMs + scriptMs
   if (Math.abs(realWaitMs - simWaitMs) <= toleranceMs) return null
-  const by = cause.timers.length > 0 ? `by ${[...new Set(cause.timers)].join(', ')}: ` : ''
+  const timersText = cause.timers.length > 0 ? `by ${[...new Set(cause.timers)].join(', ')}: ` : ''
   const waits = `recorded ${secondsLabel(realWaitMs)} after ${start.label}, ours ${secondsLabel(simWaitMs)}`
-  return { at, text: `${label}: ${by}${waits}` }
+  return { at, text: `${label}: ${timersText}${waits}` }
 }
 
 /** Leaves out the offers of periodic allocations, which offerTimes.ts compares. */
 function waitDifferences(messages: readonly EventWithCause[]): readonly Difference[] {
   const firstByRoot = new Map<string, WaitStart>()
   return messages.flatMap((message) => {
-    const { cause, trigger, recorded } = message
+    const { cause, trigger, recorded, label, simMs, randomMs } = message
     if (cause.root === BATCH_TIMER) return []
     const start = trigger
       ? { label: trigger.label, realMs: effectiveTime(trigger.recorded), simMs: cause.at, randomMs: 0 }
-      : getOrAdd(firstByRoot, cause.root, () => ({ ...message, realMs: recorded.at }))
+      : getOrAdd(firstByRoot, cause.root, () => ({ label, realMs: recorded.at, simMs, randomMs }))
     return waitDifference(message, start) ?? []
   })
 }
@@ -107,7 +110,7 @@ function orderDifferences({ trace, real }: Sides, messages: readonly EventWithCa
     const { recorded, label, topic, trigger, simOrdinal, simMs } = message
     if (!trigger || topic === null || heldBack.has(recorded.position)) return []
     const { at, receivedAt, to } = recorded
-    // For HTTP events only the reception is recorded, and two connections may swap them.
+    // Of an HTTP event only the reception is recorded (`at` equals it), so its order holds only within its connection.
     const connection = at === receivedAt ? to.id : null
     const sender = trace.from[simOrdinal]
     const group = JSON.stringify([trigger.simOrdinal, sender, simMs, topic, connection])

@@ -21,18 +21,16 @@ export interface ReservationPlan {
 export function planReservations(launches: readonly Launch[], role: string): ReservationPlan {
   let reserved: Resources = []
   if (role === '*') return { launches, reserved }
-  const planned: Launch[] = []
-  for (const launch of launches) {
-    const resources: string[] = []
-    for (const text of launch.batch.spec.reserve ? launch.resources : []) {
-      const taken = toResources(text)
-      const unreserved = taken.filter((entry) => entry.role === '*')
-      const newlyReserved = withRole(unreserved, role)
-      reserved = addResources(reserved, newlyReserved)
-      resources.push(formatResources(addResources(subtractResources(taken, unreserved), newlyReserved)))
-    }
-    planned.push(launch.batch.spec.reserve ? { ...launch, resources } : launch)
+  const reserveForTask = (text: string): string => {
+    const taken = toResources(text)
+    const unreserved = taken.filter((entry) => entry.role === '*')
+    const newlyReserved = withRole(unreserved, role)
+    reserved = addResources(reserved, newlyReserved)
+    return formatResources(addResources(subtractResources(taken, unreserved), newlyReserved))
   }
+  const planned = launches.map((launch) =>
+    launch.batch.spec.reserve ? { ...launch, resources: launch.resources.map(reserveForTask) } : launch,
+  )
   return { launches: planned, reserved }
 }
 

@@ -26,8 +26,8 @@ function namedRequest(name: RequestName, path: string, query?: Query, body?: unk
   return { name, body: request }
 }
 
-function appPath(app: string): string {
-  return `/v2/apps${canonicalPath(app)}`
+function appPath(app: unknown): string {
+  return `/v2/apps${canonicalPath(String(app))}`
 }
 
 function killRequest(event: SimEvent): NamedRequest {
@@ -36,13 +36,9 @@ function killRequest(event: SimEvent): NamedRequest {
   const flags = ['scale', 'wipe'].filter((flag) => event[flag] === true).map((flag) => [flag, 'true'] as const)
   const query = flags.length > 0 ? Object.fromEntries(flags) : undefined
   const pod = parsePodTaskId(task)
-  if (pod)
-    return namedRequest(
-      'DELETE /v2/pods/{id}::instances/{instanceId}',
-      `/v2/pods${pod.app}::instances/${pod.instance}`,
-      query,
-    )
-  return namedRequest('DELETE /v2/apps/{id}/tasks/{taskId}', `${appPath(app)}/tasks/${task}`, query)
+  if (!pod) return namedRequest('DELETE /v2/apps/{id}/tasks/{taskId}', `${appPath(app)}/tasks/${task}`, query)
+  const instancePath = `/v2/pods${pod.app}::instances/${pod.instance}`
+  return namedRequest('DELETE /v2/pods/{id}::instances/{instanceId}', instancePath, query)
 }
 
 /** Path templates, longer ones first. Source: AppsResource.scala and its neighbours. */
@@ -70,7 +66,7 @@ function customRequest(event: SimEvent): NamedRequest {
 }
 
 function onApp(name: RequestName, suffix = '') {
-  return (event: SimEvent) => namedRequest(name, appPath(String(event['app'])) + suffix, forceQuery(event))
+  return (event: SimEvent) => namedRequest(name, appPath(event['app']) + suffix, forceQuery(event))
 }
 
 /** A request to a BCS scheduler. The paths are ours: BCS names none. Source: docs/reference/bcs.md#connections. */
@@ -82,21 +78,14 @@ function onProcess(name: RequestName, suffix = '') {
 export const REQUESTS: Readonly<Record<string, (event: SimEvent) => NamedRequest>> = {
   submitApp: (event) => namedRequest('POST /v2/apps', '/v2/apps', forceQuery(event), event['app']),
   updateApp: (event) =>
-    namedRequest('PUT /v2/apps/{id}', appPath(String(fieldOf(event['app'], 'id'))), forceQuery(event), event['app']),
+    namedRequest('PUT /v2/apps/{id}', appPath(fieldOf(event['app'], 'id')), forceQuery(event), event['app']),
+  // `isThere`: the group exists already.
   submitGroup: (event) =>
-    namedRequest(
-      // `isThere`: the group exists already.
-      event['isThere'] === true ? 'PUT /v2/groups' : 'POST /v2/groups',
-      '/v2/groups',
-      forceQuery(event),
-      event['group'],
-    ),
+    namedRequest(`${event['isThere'] ? 'PUT' : 'POST'} /v2/groups`, '/v2/groups', forceQuery(event), event['group']),
   cancelDeployment: (event) =>
     namedRequest('DELETE /v2/deployments/{id}', `/v2/deployments/${String(event['deployment'])}`, forceQuery(event)),
   scaleApp: (event) =>
-    namedRequest('PUT /v2/apps/{id}', appPath(String(event['app'])), forceQuery(event), {
-      instances: event['instances'],
-    }),
+    namedRequest('PUT /v2/apps/{id}', appPath(event['app']), forceQuery(event), { instances: event['instances'] }),
   restartApp: onApp('POST /v2/apps/{id}/restart', '/restart'),
   destroyApp: onApp('DELETE /v2/apps/{id}'),
   resetDelay: (event) =>

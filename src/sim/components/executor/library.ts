@@ -106,9 +106,8 @@ export function callRegistered(api: ExecDriverApi, event: Received<'execdriver',
 }
 
 export function callAcknowledged(api: ExecDriverApi, event: Received<'execdriver', 'ACKNOWLEDGED'>): void {
-  const acknowledged = event.body
-  common.forgetUpdate(api, acknowledged)
-  common.callExecutor(api, 'acknowledged', acknowledged)
+  common.forgetUpdate(api, event.body)
+  common.callExecutor(api, 'acknowledged', event.body)
 }
 
 function armHeartbeat(api: ExecDriverApi): void {

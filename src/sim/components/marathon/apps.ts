@@ -37,12 +37,9 @@ export function answerWithError(
 /** `POST /v2/apps`: answers 201, then deploys. */
 export function postApp(api: MarathonApi, request: Request): void {
   const app = parseApp(request.body, validationContext(api.data))
-  if (app.ok) deployApp(api, request, /* before */ undefined, app.value)
-  else answerWithError(api, request, app.error, parentGroup(idIn(request.body)))
-}
-
-function idIn(body: unknown): string {
-  return canonicalPath(asText(fieldOf(body, 'id')) ?? '')
+  if (app.ok) return deployApp(api, request, /* before */ undefined, app.value)
+  const id = canonicalPath(asText(fieldOf(request.body, 'id')) ?? '')
+  answerWithError(api, request, app.error, parentGroup(id))
 }
 
 /**
@@ -123,12 +120,8 @@ export function restartApp(api: MarathonApi, request: Request): void {
 export function deleteApp(api: MarathonApi, request: Request): void {
   const id = canonicalPath(appInPath(request, '/v2/apps'))
   if (!appSpec(api.data.store, id)) return refuseMissingApp(api, request, id)
-  deploy(api, {
-    request,
-    ...appRemovalChange(id),
-    version: nextVersion(api),
-    force: isForced(request, { byDefault: true }),
-  })
+  const force = isForced(request, { byDefault: true })
+  deploy(api, { request, ...appRemovalChange(id), version: nextVersion(api), force })
 }
 
 /** Ends the backoff of an app with queued instances. */

@@ -11,11 +11,6 @@ import { CheckHealth, type MarathonApi, type MarathonData, markAppChanged } from
 import type { InstanceRecord } from './store.ts'
 import { publish, publishHealth } from './events.ts'
 
-function healthOf(data: MarathonData, task: string, index: number): CheckHealth {
-  const checks = getOrAdd(data.healthByTask, task, () => new Map())
-  return getOrAdd(checks, index, () => new CheckHealth())
-}
-
 /** Whether the last success is later than the last failure. */
 export function isAlive({ lastSuccess, lastFailure }: CheckHealth): boolean {
   return lastSuccess !== null && (lastFailure === null || lastSuccess > lastFailure)
@@ -66,7 +61,8 @@ export function applyHealthResult(
   const { app, version } = instance.spec
   const check = app.healthChecks[checkIndex]
   if (!check || !instance.task) return null
-  const health = healthOf(data, instance.task.id, checkIndex)
+  const healthByCheck = getOrAdd(data.healthByTask, instance.task.id, () => new Map())
+  const health = getOrAdd(healthByCheck, checkIndex, () => new CheckHealth())
   const wasAlive = isAlive(health)
   const publishesEvents = !app.pod // Marathon has no events for the single checks of a pod.
   let killOrder: KillOrder | null = null

@@ -1,7 +1,7 @@
 /**
  * The deployment action ScaleApplication: kills surplus instances and waits for their end, then starts the missing
- * instances and waits until they are ready. Source: DeploymentActor.scala, TaskStartActor.scala;
- * docs/reference/marathon.md#scaling.
+ * instances and waits until they are ready. Each phase checks if it is done at its start (`FIRST_CHECK`), and after
+ * each change of an instance. Source: DeploymentActor.scala, TaskStartActor.scala; docs/reference/marathon.md#scaling.
  */
 import { cancel } from 'xstate'
 import type { Effects } from '../../kernel/definition.ts'
@@ -100,10 +100,10 @@ export const SCALE_EFFECTS = {
   },
   startMissing: (api) => {
     const action = runningAction(api)
-    const already = activeOrScheduledInstances(api.data, action.spec.app.id)
-    // Instances that are ready now must not count as newly ready later.
-    for (const instance of already) if (isHealthyAndReady(api.data, instance)) action.seenReady.add(instance.id)
-    action.missingAtStart = Math.max(0, action.spec.app.instances - already.length)
+    const existing = activeOrScheduledInstances(api.data, action.spec.app.id)
+    // Instances that are ready now must not count later: `trackReadiness` never adds those in `seenReady` to `ready`.
+    for (const instance of existing) if (isHealthyAndReady(api.data, instance)) action.seenReady.add(instance.id)
+    action.missingAtStart = Math.max(0, action.spec.app.instances - existing.length)
     startMissingOf(api, action.spec)
     api.startTimer('recount', FIRST_RECOUNT_MS)
     api.sendEvent(api.id, { type: FIRST_CHECK })
@@ -117,14 +117,13 @@ export const SCALE_EFFECTS = {
     const id = event['instance'] as string | undefined
     const instance = api.data.store.instances.get(id ?? '')
     if (instance?.spec.version === action.spec.version)
-      trackReadiness(api, action, instance, isTerminalCondition(instance.condition))
+      trackReadiness(api, action, instance, /* hasEnded */ isTerminalCondition(instance.condition))
     else if (id !== undefined && !instance) action.ready.delete(id) // The instance was expunged.
     if (action.ready.size >= action.missingAtStart) api.sendEvent(api.id, { type: 'allReady' })
   },
   /** Replaces instances that were lost meanwhile. */
   recount: (api) => {
-    const action = runningAction(api)
-    startMissingOf(api, action.spec)
+    startMissingOf(api, runningAction(api).spec)
     api.startTimer('recount', RECOUNT_MS, { type: 'recount' }, { isBackground: true })
   },
   finish: actionDone,

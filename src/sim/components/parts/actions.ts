@@ -28,16 +28,10 @@ function dispatchedAction<A extends ActionName>(
 }
 
 /** Calls of a scheduler, by the kind of its framework. */
-const CALLS = {
-  marathon: MARATHON_CALLS,
-  batch: PLAIN_SCHEDULER_CALLS,
-  hoarder: PLAIN_SCHEDULER_CALLS,
-  bcs: BCS_CALLS,
-  external: PLAIN_SCHEDULER_CALLS,
-} as const
-
-function callsOf({ scenario }: ActionApi, framework: string): (typeof CALLS)[keyof typeof CALLS] {
-  return CALLS[scenario.frameworks.find(({ id }) => id === framework)?.kind ?? 'batch']
+function callsOf({ scenario }: ActionApi, framework: string): typeof BCS_CALLS {
+  const kind = scenario.frameworks.find(({ id }) => id === framework)?.kind
+  if (kind === 'marathon') return MARATHON_CALLS
+  return kind === 'bcs' ? BCS_CALLS : PLAIN_SCHEDULER_CALLS
 }
 
 /** A task is BCS's if a BCS process (a state machine) exists for it. */

@@ -3,6 +3,7 @@
  * driver, the agent, its status-update manager. Source: docs/reference/mesos.md#scheduler-callbacks,
  * #acknowledgements.
  * An ordinal is the index of a trace record; `trace.link` leads from a delivery to the `sent` record with the body.
+ * In a message's records, `from` and `to` are components; in a `state` record, a component and its new state.
  */
 import type { TraceStore } from '#model/trace/store.ts'
 
@@ -23,9 +24,11 @@ export function acknowledgementError(trace: TraceStore): string | null {
   return schedulerError(trace) ?? managerError(trace) ?? agentError(trace)
 }
 
-/** The status in a callback of either API, or null if it needs no acknowledgement. */
-function statusIn(name: string, body: unknown): { readonly taskId: string; readonly uuid: string } | null {
-  if (name !== 'statusUpdate' && name !== 'received') return null
+/** If the delivery is a driver's callback with an update that needs an acknowledgement, returns its task and uuid. */
+function deliveredUpdate(trace: TraceStore, delivery: number): { taskId: string; uuid: string } | null {
+  const name = trace.nameAt(delivery)
+  if (name !== 'statusUpdate' && name !== 'received') return null // The callbacks of v0 and v1.
+  const body = trace.body(trace.link[delivery] as number)
   const callback = body as { status?: Status; events?: readonly { type: string; body: { status?: Status } }[] }
   const status = callback.status ?? callback.events?.find(({ type }) => type === 'UPDATE')?.body.status
   if (status?.uuid === undefined || (status.slaveId ?? status.agentId) === undefined) return null
@@ -44,16 +47,15 @@ function schedulerError(trace: TraceStore): string | null {
   const states = new Map<string, string>()
   let owed: { framework: string; driver: string; taskId: string; uuid: string; dueMs: number }[] = []
   for (let i = 0; i < trace.count; i += 1) {
-    const [type, from, at] = [trace.typeOf(i), trace.fromAt(i), trace.at[i] as number]
+    const [type, from, to, at] = [trace.typeOf(i), trace.fromAt(i), trace.toAt(i), trace.at[i] as number]
     if (type === 'state') {
-      states.set(from, trace.toAt(i))
+      states.set(from, to)
       owed = owed.filter(({ framework, driver }) => from !== framework && from !== driver)
     } else if (type === 'sent' && trace.nameAt(i) === 'ACKNOWLEDGE') {
       owed = owed.filter(({ driver, uuid }) => from !== driver || uuid !== uuidAt(trace, i))
-    } else if (type === 'delivered' && isConnected(states.get(from)) && from === `driver:${trace.toAt(i)}`) {
-      const status = statusIn(trace.nameAt(i), trace.body(trace.link[i] as number))
-      if (status)
-        owed.push({ ...status, framework: trace.toAt(i), driver: from, dueMs: at + CALLBACK_MS + PROCESSING_MS })
+    } else if (type === 'delivered' && isConnected(states.get(from)) && from === `driver:${to}`) {
+      const update = deliveredUpdate(trace, i)
+      if (update) owed.push({ ...update, framework: to, driver: from, dueMs: at + CALLBACK_MS + PROCESSING_MS })
     }
     // A message may itself lead to the acknowledgement, so deadlines are checked only at other records.
     const overdue = type !== 'sent' && type !== 'delivered' && owed.find(({ dueMs }) => dueMs < at)

@@ -71,12 +71,10 @@ export function fromRegistry(api: DaemonApi, event: Received<'daemon', '200'>): 
   const [uri] = entry?.info.uris ?? []
   if (!entry || !uri) return
   const { unpackMs } = entry.info.behaviour
-  if (requested === 'package') {
-    api.sendEvent(processMachineId(api, process), { type: 'package', md5, unpackMs })
-    return
-  }
+  const machine = processMachineId(api, process)
   const alwaysPulls = !asImplemented && uri.pullPolicy === 'Always'
-  api.sendEvent(processMachineId(api, process), { type: 'md5', cached: !alwaysPulls && packages[fileOf(uri)] === md5 })
+  if (requested === 'package') api.sendEvent(machine, { type: 'package', md5, unpackMs })
+  else api.sendEvent(machine, { type: 'md5', cached: !alwaysPulls && packages[fileOf(uri)] === md5 })
 }
 
 /** Adds the unpacked package to the cache, where the next process finds it. */

@@ -2,7 +2,7 @@
  * Assembles BCS' process-executor from its state machines and their effects. It has the host's daemon run the processes
  * (`loops.ts`), and reports their states to Mesos. Source: docs/reference/bcs.md#task-states, #executor-states.
  */
-import { EPOCH_MS } from '#base/units.ts'
+import { secondsAt } from '#base/units.ts'
 import type { TaskStatus } from '#model/messages/objects.ts'
 import { on, type Received } from '../../../kernel/handlers.ts'
 import type { Effects } from '../../../kernel/definition.ts'
@@ -34,6 +34,7 @@ const MESOS_STATE_BY_MACHINE_STATE: Readonly<Record<string, string>> = {
 function report(api: ExecutorApi): void {
   const task = ownTask(api)
   const { input, pendingUpdates } = api.data
+  const { framework, agent } = input
   const state = MESOS_STATE_BY_MACHINE_STATE[api.stateOf(api.id) ?? ''] ?? 'TASK_RUNNING'
   const uuid = api.uuid()
   const status: TaskStatus = {
@@ -43,19 +44,12 @@ function report(api: ExecutorApi): void {
     source: 'SOURCE_EXECUTOR',
     slaveId: input.slaveId,
     executorId: input.executorId,
-    timestamp: Math.floor((EPOCH_MS + api.now) / 1000),
+    timestamp: Math.floor(secondsAt(api.now)),
     uuid,
     ...(task.healthy === null ? {} : { healthy: task.healthy }),
   }
   pendingUpdates.set(task.id, uuid)
-  api.recordTask({
-    framework: input.framework,
-    task: task.id,
-    agent: input.agent,
-    state,
-    seenBy: 'executor',
-    reason: null,
-  })
+  api.recordTask({ framework, task: task.id, agent, state, seenBy: 'executor', reason: null })
   api.send(input.driver, 'sendStatusUpdate', { status })
 }
 

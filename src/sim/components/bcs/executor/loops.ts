@@ -1,8 +1,11 @@
 /**
- * The three loops in which BCS' executor asks its host's daemon to launch, inspect and shut down the tasks' processes.
- * A round is one pass over the tasks, one request at a time. `requestFromDaemon` awaits a response and returns false if
- * the daemon is down; `sendToDaemon` awaits none. `asImplemented`: follow the code of BCS where it differs from its
- * design. Source: docs/reference/bcs.md#executor.
+ * The three loops in which BCS' executor sends requests to its host's daemon:
+ * - launch: creates each task's process, once;
+ * - inspect: asks for each process's status, in a round every second;
+ * - shutdown: asks for each status, then stops or deletes the process, in a round every second.
+ * A loop has a queue of task ids. Its `…Next` function sends one request, and the answer calls that function again.
+ * `requestFromDaemon` returns false if the daemon is down. `asImplemented`: follow BCS' code where it differs from
+ * its design. Source: docs/reference/bcs.md#executor.
  */
 import type { DaemonAnswer, ProcessInfo, StatusInfo } from '#model/messages/bcsBodies.ts'
 import type { SimEvent } from '../../../kernel/definition.ts'
@@ -23,10 +26,8 @@ export function onDaemonAnswer(api: ExecutorApi, { body: answer }: Received<'exe
   const loop = LOOPS.find((name) => api.data.loops[name].openRequest?.id === answer.call)
   const request = loop && finishDaemonRequest(api, loop)
   if (!request) return
-  if (request.loop === 'inspect') return onInspectAnswer(api, request, answer)
-  if (request.loop === 'shutdown') return onShutdownAnswer(api, request, answer)
-  if (answer.result) createNext(api)
-  else createFailed(api, request.task, answer.message)
+  const handlers = { launch: onLaunchAnswer, inspect: onInspectAnswer, shutdown: onShutdownAnswer }
+  handlers[request.loop](api, request, answer)
 }
 
 /** Continues a loop whose request timed out or whose daemon has ended. */
@@ -35,7 +36,7 @@ function continueAfterFailure(api: ExecutorApi, loop: LoopName, message: string)
   if (!request) return
   if (loop === 'inspect') inspectNext(api)
   else if (loop === 'launch') createFailed(api, request.task, message)
-  else if (request.name === 'GET /process/{id}/status') endShutdownRound(api)
+  else if (request.name === 'GET /process/{id}/status') endShutdownRound(api) // See `shutdownRound`.
   else shutdownNext(api)
 }
 
@@ -54,16 +55,15 @@ function addTask(api: ExecutorApi, id: string, process: ProcessInfo, message = '
 
 /** Starts the launch loop, which creates the processes of the executor's only task group. */
 export function launch(api: ExecutorApi, event: Received<'executor', 'launchTaskGroup'>): void {
-  const { taskGroup } = event.body
   const { tasks, loops } = api.data
-  for (const task of taskGroup.tasks) {
+  for (const task of event.body.taskGroup.tasks) {
     const id = task.taskId
     const process = decodeData(task)
     if (!process) return rejectTask(api, id)
     addTask(api, id, process)
   }
   loops.launch.queue = [...tasks.keys()]
-  createNext(api)
+  launchNext(api)
 }
 
 /** Reports a task with unreadable data as TASK_ERROR, and ends the executor. */
@@ -73,15 +73,17 @@ function rejectTask(api: ExecutorApi, id: string): void {
   api.sendEvent(api.id, { type: 'badTask' })
 }
 
-function createNext(api: ExecutorApi): void {
+function launchNext(api: ExecutorApi): void {
   const id = api.data.loops.launch.queue.shift()
   const task = api.data.tasks.get(id ?? '')
-  if (!task) {
-    api.sendEvent(api.id, { type: 'launched' })
-    return
-  }
-  if (!requestFromDaemon(api, 'launch', task.id, 'POST /process', { process: task.process }))
+  if (!task) api.sendEvent(api.id, { type: 'launched' })
+  else if (!requestFromDaemon(api, 'launch', task.id, 'POST /process', { process: task.process }))
     createFailed(api, task.id, 'dial unix /var/run/process.sock: connection refused')
+}
+
+function onLaunchAnswer(api: ExecutorApi, { task }: DaemonRequest, { result: succeeded, message }: DaemonAnswer): void {
+  if (succeeded) launchNext(api)
+  else createFailed(api, task, message)
 }
 
 function createFailed(api: ExecutorApi, id: string, message: string): void {

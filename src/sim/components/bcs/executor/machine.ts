@@ -7,7 +7,7 @@ import { setupMachine } from '../../define.ts'
 import type { EXECUTOR_EFFECTS } from './executor.ts'
 
 const REQUESTED_SHUTDOWN = 'shutdown.busy'
-const SHUTDOWN_AFTER_FAILURE = 'shutdown.free'
+const SHUTDOWN_AFTER_FAILURE = 'shutdown.free' // Also after a task has ended by itself.
 
 /** Polls the daemon for the tasks' status, and sends it heartbeats. */
 const inspecting = {
@@ -37,13 +37,14 @@ export const executorMachine = setupMachine<typeof EXECUTOR_EFFECTS>().createMac
     acknowledged: { actions: 'forgetUpdate' },
   },
   states: {
+    // `unknown` is BCS' name for an executor that has no tasks yet.
     unknown: { on: { launchTaskGroup: 'launching', shutdown: REQUESTED_SHUTDOWN } },
     launching: {
       entry: 'launch',
       on: {
         launched: { target: 'running', actions: 'startInspecting' },
         launchFailed: SHUTDOWN_AFTER_FAILURE,
-        badTask: 'finish',
+        badTask: 'finish', // A task's data cannot be read.
         shutdown: REQUESTED_SHUTDOWN,
       },
     },

@@ -122,7 +122,6 @@ export function taskgroupsOfApp({ store }: BcsData, app: string): readonly Taskg
 }
 
 export function updatePendingCount({ data }: BcsApi): void {
-  let pending = 0
-  for (const { indexesToLaunch } of data.store.transactions.values()) pending += indexesToLaunch.length
-  data.pending = pending
+  data.pending = 0
+  for (const { indexesToLaunch } of data.store.transactions.values()) data.pending += indexesToLaunch.length
 }

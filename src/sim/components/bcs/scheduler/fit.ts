@@ -5,7 +5,6 @@ import type { ProcessSpec, ProcessTemplate } from '#model/bcs/process.ts'
 import {
   addResources,
   containsResources,
-  NO_RESOURCES,
   normalise,
   ports as portResource,
   type Resources,
@@ -61,7 +60,7 @@ export function assignResources(api: BcsApi, { processes }: ProcessSpec, offer: 
   const assigned: AssignedProcess[] = []
   for (const template of processes) {
     const { cpus, mem } = template
-    const part = takeResources(rest, { ...NO_OTHER_NEEDS, cpus, mem }) ?? NO_RESOURCES
+    const part = takeResources(rest, { ...NO_OTHER_NEEDS, cpus, mem }) ?? []
     const ports = choosePorts(api, template, freePorts)
     rest = subtractResources(rest, part)
     assigned.push({ template, ports, resources: addResources(part, claimedPorts(template, ports, rest)) })

@@ -49,9 +49,9 @@ function isUsable(api: BcsApi, { offer, since }: PooledOffer): boolean {
 export function rankedOffers(api: BcsApi): readonly Offer[] {
   const usable = [...api.data.pool.values()].filter((pooled) => isUsable(api, pooled)).map(({ offer }) => offer)
   const totals = new Map(agentsSoFar(api).map(({ id, resources }) => [id, resources]))
-  const scores = new Map(usable.map((offer) => [offer.hostname, score(offer, totals.get(offer.hostname))]))
-  const scoreOf = ({ hostname }: Offer): number => scores.get(hostname) ?? 0
-  return usable.sort((a, b) => scoreOf(b) - scoreOf(a) || (a.hostname < b.hostname ? -1 : 1))
+  const scored = usable.map((offer) => ({ offer, score: score(offer, totals.get(offer.hostname)) }))
+  scored.sort((a, b) => b.score - a.score || (a.offer.hostname < b.offer.hostname ? -1 : 1))
+  return scored.map(({ offer }) => offer)
 }
 
 const on = receiver<BcsApi, 'driver'>()
@@ -84,9 +84,7 @@ export const POOL_EFFECTS = {
     for (const [host, { offer }] of api.data.pool) if (offer.id === offerId) removeFromPool(api, host)
   }),
   /** Called when a transaction uses the offer of a host. */
-  taken: (api, event) => {
-    removeFromPool(api, event['host'] as string)
-  },
+  taken: (api, event) => removeFromPool(api, event['host'] as string),
   clearPool: (api) => {
     for (const host of api.data.pool.keys()) removeFromPool(api, host)
   },

@@ -1,7 +1,7 @@
 /**
- * The model of the dialog that can perform any action. It builds an action's form, with a field for each parameter
- * (key) and the valid targets as choices, and parses the typed texts back into an action. A target is something that
- * the action can apply to now, such as `{ framework: 'marathon', app: '/web' }`.
+ * Builds the form of any action, with one field per key, and parses the entered texts back into the action.
+ * Example: `scaleApp` has the keys `framework`, `app` and `instances`. Its targets, to which it can apply now, may be
+ * `{ framework: 'marathon', app: '/web' }` and the same with `/db`; the field `app` then offers these two choices.
  */
 import { type ActionGroup, ACTION_GROUPS } from '#model/actions/descriptions.ts'
 import { type ActionName, ACTIONS } from '#model/actions/actions.ts'
@@ -49,6 +49,7 @@ const FIXED_CHOICES: Readonly<Record<string, readonly string[]>> = {
 export const TARGET_KEYS = new Set(['framework', 'agent', 'app', 'task', 'executor', 'process', 'step'])
 
 export interface ActionFormField extends ActionKey {
+  /** For `TARGET_KEYS` the allowed values; for other keys, values to pick from. May be empty. */
   readonly choices: readonly string[]
 }
 

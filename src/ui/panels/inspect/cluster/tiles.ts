@@ -32,8 +32,8 @@ const MAX_NAMED = 48
 const MAX_TILES_PER_GROUP = 96
 const GAP = 4
 const SECTION_GAP = 6
-const NAMED_TILE = { width: 66, height: 44, nameY: 11, statusY: 29 }
-const SMALL_TILE = { width: 34, height: 24 }
+const NAMED_TILE = { width: 66, height: 44, inset: 6, nameY: 11, statusY: 29 }
+const SMALL_TILE = { width: 34, height: 24, inset: 3 }
 const TILE_BARS = { height: 18, cpus: { y: 0, height: 10 }, mem: { y: 12, height: 6 } }
 const GROUP_BARS = { cpus: { y: 42, height: 12 }, mem: { y: 57, height: 7 } }
 const GROUP_CARD = { height: 86, titleY: 14, sizeY: 30, noteY: 75 }
@@ -46,6 +46,7 @@ export function tilesScene(view: ClusterView, openGroupKey: string | null): Scen
   const { agents } = view
   const overview = agents.length < MIN_AGENTS_FOR_GROUPS ? [tileGrid(view, agents)] : groupParts(view, openGroupKey)
   const selected = agents.filter(({ id }) => id === view.highlight.agent)
+  // Without a selected agent, the waiting instances are drawn to the scale of the first agents.
   const agentsForScale = selected.length > 0 ? selected : agents.slice(0, MAX_NAMED)
   return stackVertically([...overview, cardsScene({ ...view, agents: agentsForScale }, selected)], SECTION_GAP)
 }
@@ -64,34 +65,46 @@ function tileBar(view: ClusterView, bar: Bar, agent: AgentView): Box[] {
   return [...trackAndOffers, ...blocks].map((box) => ({ ...box, isOverlay: true }))
 }
 
-/** One agent as bars of CPU and memory. A large tile has its name and, if inactive, its status instead of bars. */
-function tile(view: ClusterView, agent: AgentView, width: number, height: number): Scene {
-  const key = `tile ${agent.id}`
-  const [isNamed, isActive] = [height === NAMED_TILE.height, agent.status === 'active']
-  const inset = isNamed ? 6 : 3
-  const bars = MEASURES.flatMap((measure) => {
+/** The bars for CPU and memory, at the bottom of a tile. */
+function tileBars(view: ClusterView, agent: AgentView, { width, height, inset }: typeof SMALL_TILE): Box[] {
+  const top = height - inset - TILE_BARS.height
+  return MEASURES.flatMap((measure) => {
+    const row = TILE_BARS[measure]
     const scale = barScale(agent.total[measure], [inset, width - inset + 1])
-    const y = height - inset - TILE_BARS.height + TILE_BARS[measure].y
-    return tileBar(view, { key: `${key} ${measure}`, measure, scale, y, height: TILE_BARS[measure].height }, agent)
+    const bar = { key: `tile ${agent.id} ${measure}`, measure, scale, y: top + row.y, height: row.height }
+    return tileBar(view, bar, agent)
   })
-  const [summary, tone] = [agentSummary(view, agent), statusTone(agent.status)]
-  const line = (text: string) => ({ x: inset, text: truncate(text, width - 2 * inset), tone })
-  const labels = isNamed ? [{ key, y: NAMED_TILE.nameY, ...line(agent.id) }] : []
-  const showsStatus = isNamed && !isActive
-  if (showsStatus) labels.push({ key: `${key} status`, y: NAMED_TILE.statusY, ...line(summary) })
+}
+
+/** A small tile has only bars. A named one adds the agent's name; an inactive agent's status replaces the bars. */
+function tileContent(view: ClusterView, agent: AgentView, width: number, isNamed: boolean): Scene {
+  if (!isNamed) return { height: SMALL_TILE.height, boxes: tileBars(view, agent, { ...SMALL_TILE, width }), labels: [] }
+  const { height, inset, nameY, statusY } = NAMED_TILE
+  const line = (text: string) => ({ x: inset, text: truncate(text, width - 2 * inset), tone: statusTone(agent.status) })
+  const name = { key: `tile ${agent.id}`, y: nameY, ...line(agent.id) }
+  if (agent.status === 'active')
+    return { height, boxes: tileBars(view, agent, { width, height, inset }), labels: [name] }
+  const status = { key: `tile ${agent.id} status`, y: statusY, ...line(agentSummary(view, agent)) }
+  return { height, boxes: [], labels: [name, status] }
+}
+
+function tile(view: ClusterView, agent: AgentView, width: number, isNamed: boolean): Scene {
   const owners = [...new Set(view.tasksOf(agent).map(({ owner }) => ownerName(owner)))]
-  const area = agentArea(view, agent.id, [summary, ...owners.slice(0, MAX_TIP_OWNERS)])
-  const background = { color: isActive ? undefined : 'var(--text-2)', isTrouble: tone === 'trouble' }
-  return onCard({ height, boxes: showsStatus ? [] : bars, labels }, key, width, background, { ...area, tip: area.name })
+  const area = agentArea(view, agent.id, [agentSummary(view, agent), ...owners.slice(0, MAX_TIP_OWNERS)])
+  const color = agent.status === 'active' ? undefined : 'var(--text-2)'
+  const background = { color, isTrouble: statusTone(agent.status) === 'trouble' }
+  const content = tileContent(view, agent, width, isNamed)
+  return onCard(content, `tile ${agent.id}`, width, background, { ...area, tip: area.name })
 }
 
 function tileGrid(view: ClusterView, agents: readonly AgentView[]): Scene {
-  const { width, height } = agents.length <= MAX_NAMED ? NAMED_TILE : SMALL_TILE
+  const isNamed = agents.length <= MAX_NAMED
+  const { width, height } = isNamed ? NAMED_TILE : SMALL_TILE
   const columns = Math.max(1, Math.floor(view.width / width))
   const step = (view.width + GAP) / columns
   const tiles = agents.map((agent, i) => {
     const [column, row] = [i % columns, Math.floor(i / columns)]
-    return shifted(tile(view, agent, step - GAP, height), column * step, row * (height + GAP))
+    return shifted(tile(view, agent, step - GAP, isNamed), column * step, row * (height + GAP))
   })
   return combined(tiles)
 }
@@ -112,7 +125,7 @@ function groupCard(view: ClusterView, group: AgentGroup, isOpen: boolean): Scene
   const size = group.size
     ? words.t('group.each', { amount: amountsText(words, group.size, MEASURES) })
     : words.t('group.others')
-  const { note, ...color } = groupNote(view, group)
+  const { note, ...ownerColor } = groupNote(view, group)
   const bars = MEASURES.flatMap((measure) => {
     const scale = barScale(group.total[measure], [CARD_PADDING, width - CARD_PADDING])
     const bar = { key: `${key} ${measure}`, measure, scale, ...GROUP_BARS[measure] }
@@ -122,10 +135,10 @@ function groupCard(view: ClusterView, group: AgentGroup, isOpen: boolean): Scene
   const [x, innerWidth] = [CARD_PADDING, width - 2 * CARD_PADDING]
   const labels: Label[] = [
     { key, x, y: GROUP_CARD.titleY, text: truncate(title, innerWidth / TITLE_WIDTH_FACTOR), tone: 'title' },
-    { key: `${key} note`, x, y: GROUP_CARD.noteY, text: truncate(note, innerWidth), ...color },
+    { key: `${key} note`, x, y: GROUP_CARD.noteY, text: truncate(note, innerWidth), ...ownerColor },
     { key: `${key} size`, x, y: GROUP_CARD.sizeY, text: size },
   ]
-  const background = { ...color, isTrouble: statusTone(group.status) === 'trouble' }
+  const background = { ...ownerColor, isTrouble: statusTone(group.status) === 'trouble' }
   const area = { name, target: { kind: 'group', key: group.key }, isSelected: isOpen } as const
   return onCard({ height: GROUP_CARD.height, boxes: bars, labels }, key, width, background, area)
 }

@@ -61,7 +61,10 @@ function contenderName(words: DrfWords, order: DrfOrder, contender: SorterNodeSh
   return members.length === 1 ? frameworkName(members[0]?.framework ?? '') : words.t('role', { role: contender.name })
 }
 
-/** Why the winner precedes the next framework that wants offers; null if there is none. */
+/**
+ * Why the winner precedes the next framework that wants offers; null if there is none. Mesos sorts by weighted share,
+ * then by count of allocations, then by name. Example: "{first} has the lower share: {a}, against {b} for {second}."
+ */
 function comparisonText(words: DrfWords, order: DrfOrder): string | null {
   const { t } = words
   const [winner, ...behind] = order.entries.slice(order.winner)

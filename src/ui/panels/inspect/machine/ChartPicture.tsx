@@ -29,7 +29,7 @@ interface PictureProps {
 const PRECISE_UNTIL_MS = 1_000_000
 /** The path of the state that contains all others. */
 const ROOT_STATE = ''
-/** Size of an arrowhead, by the role of its line. */
+/** Size of an arrowhead, by its line's role: leaves the current state, was taken, was taken last, or none of these. */
 const HEAD_PX = { other: 9, next: 9, taken: 9, last: 12 }
 const HEAD_MARKER = { viewBox: '0 0 8 8', refX: 7, refY: 4, markerUnits: 'userSpaceOnUse', orient: 'auto' }
 
@@ -46,38 +46,40 @@ interface BoxProps extends Pick<PictureProps, 'chart' | 'steps' | 'onOpen'> {
   readonly texts: ChartTexts
 }
 
-/** A box is a `state`, a `fold`, or a `frame`: a part of the chart that is collapsed while a fold is open. */
-function StateBox({ box, chart, steps, layout, texts, onOpen }: BoxProps): ReactNode {
+/** The last line of a box: when and how often the machine was in it, or else how the machine can get there or leave. */
+function Footnote({ box: { states, note }, chart, steps }: BoxProps): ReactNode {
+  const { t, seconds, number } = useWords(MACHINE_TEXTS)
+  const lastVisit = steps.findLast(({ state }) => states.includes(state))
+  if (!lastVisit && note) return t(note === 'fromAny' ? 'machine.fromAny' : 'machine.restores')
+  if (!lastVisit) return states.includes(initialLeafState(chart, ROOT_STATE)) ? t('machine.start') : null
+  const s = lastVisit.atMs < PRECISE_UNTIL_MS ? seconds(lastVisit.atMs) : number(lastVisit.atMs / 1000, 1)
+  if (lastVisit === steps.at(-1)) return t('machine.since', { s })
+  const entries = steps.filter(({ before, state }) => !states.includes(before) && states.includes(state))
+  return t(entries.length > 1 ? 'machine.times' : 'machine.at', { s, count: entries.length })
+}
+
+/** A box is one state, or a button for a collapsed group: a `fold` opens, and any other group closes the open fold. */
+function StateBox(props: BoxProps): ReactNode {
+  const { box, chart, steps, layout, texts, onOpen } = props
   const words = useWords(MACHINE_TEXTS)
-  const { t } = words
-  const { kind, states, note } = box
-  const visits = steps.filter(({ state }) => states.includes(state))
-  const lastVisit = visits.at(-1)
+  const { kind, states } = box
+  const lastVisit = steps.findLast(({ state }) => states.includes(state))
   const isStart = states.includes(initialLeafState(chart, ROOT_STATE))
   const isCurrent = lastVisit !== undefined && lastVisit === steps.at(-1)
-  /** Says when the machine was last in the box, and how often. */
-  const visitText = ({ atMs }: MachineStep): string => {
-    const s = atMs < PRECISE_UNTIL_MS ? words.seconds(atMs) : words.number(atMs / 1000, 1)
-    const count = visits.filter(({ before }) => !states.includes(before)).length
-    return isCurrent ? t('machine.since', { s }) : t(count > 1 ? 'machine.times' : 'machine.at', { s, count })
-  }
-  const footnote = (): ReactNode => {
-    if (lastVisit) return visitText(lastVisit)
-    if (note) return t(note === 'fromAny' ? 'machine.fromAny' : 'machine.restores')
-    return isStart ? t('machine.start') : null
-  }
   const members = states.map((state, i) => (
     <Fragment key={state}>
       {i > 0 ? BETWEEN_STATES : null}
-      {visits.some((step) => step.state === state) ? <u>{stateText(words, state)}</u> : stateText(words, state)}
+      {steps.some((step) => step.state === state) ? <u>{stateText(words, state)}</u> : stateText(words, state)}
     </Fragment>
   ))
-  const summary = lastVisit ? stateText(words, lastVisit.state) : t('machine.count', { count: states.length })
+  const summary = lastVisit ? stateText(words, lastVisit.state) : words.t('machine.count', { count: states.length })
   const content = (
     <>
       <b>{texts.name(box)}</b>
       {kind === 'state' ? null : <span>{layout.groupsListingStates.has(box.id) ? members : summary}</span>}
-      <span className={styles.time}>{footnote()}</span>
+      <span className={styles.time}>
+        <Footnote {...props} />
+      </span>
     </>
   )
   const boxProps = {

@@ -10,6 +10,7 @@ import { openDialog } from '#store/session/openPanels.ts'
 import { type MouseEvent, type ReactNode, useEffect, useRef } from 'react'
 import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useWords } from '../../../widgets/context.ts'
+import { useListener } from '../../../widgets/useListener.ts'
 import styles from './lesson.module.css'
 
 /** Time after reaching the last part during which Next is ignored, so that the part is not skipped. */
@@ -18,19 +19,28 @@ const LEAVE_GUARD_MS = 800
 /** Page Down and Page Up step through the lesson regardless of the focus, unless a dialog is open. */
 function usePresenterKeys(): void {
   const app = useApp()
-  useEffect(() => {
-    const onKeyDown = (event: KeyboardEvent): void => {
-      const { dialog, presenting } = app.panels.getState()
-      // The presentation handles these keys itself.
-      if ((event.key !== 'PageDown' && event.key !== 'PageUp') || dialog !== null || presenting) return
-      event.preventDefault()
-      event.stopPropagation()
-      if (event.key === 'PageUp') pressBack(app)
-      else void pressNext(app)
-    }
-    window.addEventListener('keydown', onKeyDown, true)
-    return () => window.removeEventListener('keydown', onKeyDown, true)
-  }, [app])
+  const onKeyDown = (event: KeyboardEvent): void => {
+    const { dialog, presenting } = app.panels.getState()
+    // The presentation handles these keys itself.
+    if ((event.key !== 'PageDown' && event.key !== 'PageUp') || dialog !== null || presenting) return
+    event.preventDefault()
+    event.stopPropagation()
+    if (event.key === 'PageUp') pressBack(app)
+    else void pressNext(app)
+  }
+  useListener(window, 'keydown', onKeyDown, { capture: true })
+}
+
+/** What Next does at the end: closes a user's lesson, or opens the next built-in one, or the gallery of incidents. */
+function useExit(lesson: Lesson): { label: string; run: () => void } {
+  const app = useApp()
+  const { t } = useWords(LESSON_TEXTS)
+  const builtInIndex = LESSONS.findIndex(({ id }) => id === lesson.id)
+  if (builtInIndex < 0) return { label: t('finish'), run: () => endLesson(app) }
+  const nextLesson = LESSONS[builtInIndex + 1]
+  if (!nextLesson) return { label: t('real'), run: () => openDialog(app.panels, 'gallery') }
+  const run = () => void loadLesson(nextLesson.id).then((loaded) => loaded && beginLesson(app, loaded))
+  return { label: t('lesson.following'), run }
 }
 
 interface ButtonsProps {
@@ -52,25 +62,19 @@ export function LessonButtons({ lesson, progress: { part, task } }: ButtonsProps
   useEffect(() => {
     endReachedAt.current = performance.now()
   }, [isEnd])
-  const builtInIndex = LESSONS.findIndex(({ id }) => id === lesson.id)
-  const nextLesson = builtInIndex < 0 ? undefined : LESSONS[builtInIndex + 1]
+  const exit = useExit(lesson)
   const leave = (): void => {
-    if (performance.now() - endReachedAt.current < LEAVE_GUARD_MS) return
-    if (nextLesson) void loadLesson(nextLesson.id).then((other) => other && beginLesson(app, other))
-    else if (builtInIndex >= 0) openDialog(app.panels, 'gallery')
-    else endLesson(app)
+    if (performance.now() - endReachedAt.current >= LEAVE_GUARD_MS) exit.run()
   }
   // `detail` counts clicks. The second click of a double click must not solve an exercise that has just appeared.
   const advance = ({ detail }: MouseEvent) => (detail > 1 ? playToNextPart(app) : pressNext(app))
-  const lastLessonKey = builtInIndex >= 0 ? 'real' : 'finish' // `real` names the gallery of real incidents.
-  const endLabel = t(nextLesson ? 'lesson.following' : lastLessonKey)
   const nextLabel = task === 'open' ? t('lesson.do') : t('narration.next')
   if (lesson.parts.length === 1 && isEnd) return null
   return (
     <div className={styles.actions}>
       <Button onClick={() => pressBack(app)}>{t('narration.back')}</Button>
       <Button variant={task === 'open' ? 'outline' : 'primary'} ref={nextButton} onClick={isEnd ? leave : advance}>
-        {isEnd ? endLabel : nextLabel}
+        {isEnd ? exit.label : nextLabel}
       </Button>
     </div>
   )

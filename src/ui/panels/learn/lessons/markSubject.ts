@@ -31,14 +31,18 @@ function showInDiagram(shown: DisplayedRun, subjects: readonly Subject[]): boole
   return Object.values(found).some((list) => list.length > 0)
 }
 
-/** Returns a function that puts the right column back as it was. */
-function showChart(machine: string): () => void {
-  const [panel, choice] = [dockStore.getState(), machineChoice.getState()]
+/** Opens the state chart that a subject names, if any. Returns its state's selector, and a function to close it. */
+function openChart({ trace, cursor }: DisplayedRun, subjects: readonly Subject[]) {
+  const subject = subjects.find((candidate) => candidate.kind === 'chart')
+  const machine = subject && machineOfSubject(trace, cursor, subject.id)
+  if (!machine) return null
+  const [panelBefore, choiceBefore] = [dockStore.getState(), machineChoice.getState()]
   openMachine(machine)
-  return () => {
-    dockStore.setState(panel)
-    machineChoice.setState(choice)
+  const close = (): void => {
+    dockStore.setState(panelBefore)
+    machineChoice.setState(choiceBefore)
   }
+  return { selector: `[data-machine="${CSS.escape(machine)}"] ${stateSelector(subject.state)}`, close }
 }
 
 /**
@@ -47,20 +51,20 @@ function showChart(machine: string): () => void {
  */
 export function markSubjects({ store }: App, words: Words, subjects: readonly Subject[]): () => void {
   const shown = displayedRun(store.getState(), words)
-  const targets = timelineTargets(shown, shown.cursor, subjects)
-  pointAtTimeline(targets)
-  const chart = subjects.find((subject) => subject.kind === 'chart')
-  const machine = chart && machineOfSubject(shown.trace, shown.cursor, chart.id)
-  const hideChart = machine ? showChart(machine) : null
-  const inChart = machine ? [`[data-machine="${CSS.escape(machine)}"] ${stateSelector(chart.state)}`] : []
-  const isShownOutsidePanels = showInDiagram(shown, subjects) || targets.length > 0 || inChart.length > 0
-  const inPanels = subjects.flatMap((subject) => panelSelector(subject) ?? [])
-  const unmark = markElements([...inPanels, ...inChart], (markedCount) => {
-    if (!isShownOutsidePanels) showInDiagram(shown, markedCount > 0 ? [] : [{ kind: 'row' }])
+  const inTimeline = timelineTargets(shown, shown.cursor, subjects)
+  pointAtTimeline(inTimeline)
+  const chart = openChart(shown, subjects)
+  const isInDiagram = showInDiagram(shown, subjects)
+  const selectors = subjects.flatMap((subject) => panelSelector(subject) ?? [])
+  if (chart) selectors.push(chart.selector)
+  // Panels may render later, so only this callback knows whether the fallback is needed.
+  const unmark = markElements(selectors, (markedCount) => {
+    if (isInDiagram || inTimeline.length > 0 || chart) return
+    showInDiagram(shown, markedCount > 0 ? [] : [{ kind: 'row' }])
   })
   return () => {
     unmark()
-    hideChart?.()
+    chart?.close()
     pointAtTimeline([])
     diagramSubjectsStore.setState(NO_SUBJECTS)
   }

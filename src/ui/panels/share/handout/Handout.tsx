@@ -26,12 +26,16 @@ import styles from './handout.module.css'
 import { Sheets } from './Sheets.tsx'
 import { usePictures } from './usePictures.tsx'
 
-/** The lesson that plays or is being written; else one made of the run's saved pictures, or of a launch's steps. */
+/** The lesson that plays or is being written; else one made from the run. */
 function lessonOnPage(app: App, words: EditorWords): Lesson {
   const playing = app.panels.getState().lesson
   if (playing) return playing
   const draft = lessonEditorStore(app).getState().draft?.lesson
-  if (draft?.parts.length) return playableLesson(draft)
+  return draft?.parts.length ? playableLesson(draft) : lessonFromRun(app, words)
+}
+
+/** The parts (pages) are the run's saved pictures; without any, the steps of a launch; without one, the cursor. */
+function lessonFromRun(app: App, words: EditorWords): Lesson {
   const session = app.store.getState()
   const { document: scenario, trace } = currentBranch(session)
   const title = titleOf(scenario, words.lang) || 'Mesoscope'
@@ -55,12 +59,13 @@ function Paper({ lesson }: { readonly lesson: Lesson }): ReactNode {
   const address = useAddress()
   const sharing = useSharing(lessonDocuments(lesson), useSession(isPrivate))
   const hasQuestions = Boolean(lesson.review?.length) || lesson.parts.some(({ question, goal }) => question ?? goal)
+  const failureText = trace.count === 0 ? t('none') : ''
   const progressText = t('drawingOf', { n: pictures.length + 1, of: lesson.parts.length })
   return (
     <>
       <div className={styles.bar}>
         <Dialog.Title>{t('title')}</Dialog.Title>
-        <output className={styles.progress}>{isDone ? (trace.count > 0 ? '' : t('none')) : progressText}</output>
+        <output className={styles.progress}>{isDone ? failureText : progressText}</output>
         <CheckField label={t('lines')} checked={isLined} onChange={setLined} />
         {hasQuestions ? <CheckField label={t('answers')} checked={hasAnswers} onChange={setAnswers} /> : null}
         <Button variant="primary" disabled={!isDone} onClick={() => window.print()}>

@@ -7,17 +7,19 @@ import { OffscreenRenderer } from '../../../pictures/OffscreenRenderer.tsx'
 import type { Picture } from '../../../pictures/picture.ts'
 import type { Shot } from '../../../pictures/shot.ts'
 import { useApp } from '../../../widgets/context.ts'
-import { type SimulatedLesson, simulateLessonForPrint, pictureSpecOfPart } from './partShots.ts'
+import { simulateLessonForPrint, pictureSpecOfPart } from './partShots.ts'
 import { unpackPicture } from './storedPicture.ts'
 
 const MAX_RECORDS = 200_000
 const EMPTY_TRACE = new TraceStore()
 
 interface Prepared {
-  readonly played: SimulatedLesson | null
-  /** By part: its stored picture, what to draw, or nothing. */
+  readonly trace: TraceStore | undefined
+  /** By part: its stored picture, a description of the picture to draw (`Shot`), or nothing. */
   readonly sources: readonly (Picture | Shot | null)[]
 }
+
+const needsDrawing = (source: Picture | Shot | null): source is Shot => source !== null && 'trace' in source
 
 function usePrepared(lesson: Lesson): Prepared | null {
   const { makeWorker, store } = useApp()
@@ -33,7 +35,7 @@ function usePrepared(lesson: Lesson): Prepared | null {
       const sources = stored.map(
         (picture, n) => picture ?? (played && pictureSpecOfPart(lesson, n, played, session.view.figure)),
       )
-      if (isWanted) setPrepared({ played, sources })
+      if (isWanted) setPrepared({ trace: played?.trace, sources })
     }
     void prepare()
     return () => {
@@ -48,14 +50,16 @@ function usePrepared(lesson: Lesson): Prepared | null {
 export function usePictures(lesson: Lesson) {
   const prepared = usePrepared(lesson)
   const [drawn, setDrawn] = useState<readonly (Picture | null)[]>([])
-  // Stored and missing pictures need no drawing, so we take them as they are, up to the next `Shot`.
-  const rest = prepared?.sources.slice(drawn.length) ?? []
-  const next = rest.findIndex((source) => source !== null && 'trace' in source)
-  const pictures = [...drawn, ...(rest.slice(0, next < 0 ? undefined : next) as readonly (Picture | null)[])]
-  const shot = rest[next] as Shot | undefined
+  const remaining = prepared?.sources.slice(drawn.length) ?? []
+  const shot = remaining.find(needsDrawing)
+  const pictures = [...drawn]
+  for (const source of remaining) {
+    if (needsDrawing(source)) break
+    pictures.push(source)
+  }
   return {
     /** The lesson's run. Empty until it is simulated, and if that fails. */
-    trace: prepared?.played?.trace ?? EMPTY_TRACE,
+    trace: prepared?.trace ?? EMPTY_TRACE,
     /** The finished pictures, by part. */
     pictures,
     isDone: prepared !== null && !shot,
