@@ -31,8 +31,6 @@ import {
 } from './state.ts'
 import { type AgentCapability, type AgentDomain, AGENT_CAPABILITIES } from './tables.ts'
 
-const NO_ATTRIBUTES: Readonly<Record<string, string>> = {}
-
 export interface AgentUse {
   readonly framework: string
   readonly role: string
@@ -59,12 +57,12 @@ export function addAgent(state: AllocatorState, spec: AgentSpec): boolean {
   const { agents } = state
   assert(!agents.index.has(spec.agent), `the agent ${spec.agent} must not be added twice`)
   ensureColumnsFor(state, spec.resources)
-  const row = newRow(state)
+  const row = agents.freeRows.pop() ?? appendRow(state)
   agents.index.set(spec.agent, row)
   agents.id[row] = spec.agent
   resetRow(state, row)
-  agents.areRanksValid = false
-  const { hostname = spec.agent, attributes = NO_ATTRIBUTES, domain = null, capabilities = AGENT_CAPABILITIES } = spec
+  agents.areRanksValid = false // The ranks cache the alphabetical order of the ids.
+  const { hostname = spec.agent, attributes = {}, domain = null, capabilities = AGENT_CAPABILITIES } = spec
   setInfo(state, row, { hostname, attributes, domain, capabilities })
   setTotal(state, row, spec.resources)
   for (const use of spec.used ?? []) holdReportedUse(state, row, use)
@@ -73,10 +71,9 @@ export function addAgent(state: AllocatorState, spec: AgentSpec): boolean {
   return queueAgent(state, row, 'addSlave')
 }
 
-function newRow(state: AllocatorState): number {
+/** Adds a row to the table, and enlarges all its typed arrays if they are full. */
+function appendRow(state: AllocatorState): number {
   const { agents, width } = state
-  const reused = agents.freeRows.pop()
-  if (reused !== undefined) return reused
   if (agents.rowCount === agents.active.length) {
     const capacity = Math.max(16, 2 * agents.rowCount)
     growColumns(agents, ['active', 'candidate', 'gpu', 'remote', 'multiRole', 'hierarchicalRole'], capacity)
@@ -95,7 +92,7 @@ function newRow(state: AllocatorState): number {
 function resetRow(state: AllocatorState, row: number): void {
   const { agents } = state
   agents.active[row] = 1
-  agents.candidate[row] = 0
+  agents.candidate[row] = 0 // Not queued for a run.
   agents.usedPlain.fill(0, row * state.width, (row + 1) * state.width)
   agents.usedRest[row] = NO_RESOURCES
   agents.firstHolding[row] = -1
@@ -111,11 +108,13 @@ function changeClusterTotals(state: AllocatorState, row: number, factor: 1 | -1)
   for (let col = 0; col < totals.milli.length; col += 1) {
     totals.milli[col] = (totals.milli[col] as number) + factor * (sums[col] ?? 0)
   }
-  totals.version += 1
+  totals.version += 1 // Makes the DRF sorters compute their shares again.
   for (const entry of total.rest) {
-    if (entry.ranges !== null || entry.role === '*') continue
+    const isReservedScalar = entry.ranges === null && entry.role !== '*'
+    if (!isReservedScalar) continue
     const column = ensureResourceColumn(state, entry.name)
-    const topLevelRole = roleAt(state, roleAt(state, ensureRoleRow(state, entry.role)).topLevelRow)
+    const role = roleAt(state, ensureRoleRow(state, entry.role))
+    const topLevelRole = roleAt(state, role.topLevelRow) // A reservation of `eng/web` counts for `eng`.
     topLevelRole.reserved[column] = (topLevelRole.reserved[column] ?? 0) + factor * entry.milli
     state.reserved[column] = (state.reserved[column] ?? 0) + factor * entry.milli
   }
@@ -178,17 +177,12 @@ export function removeAgent(state: AllocatorState, agentId: string): void {
   agents.freeRows.push(row)
 }
 
-function changesInfo(state: AllocatorState, row: number, update: AgentUpdate): boolean {
-  const { agents } = state
-  const domain = agents.domain[row] ?? null
-  const capabilities = agents.capabilities[row] ?? []
-  return (
-    (update.hostname !== undefined && update.hostname !== agents.hostname[row]) ||
-    (update.domain !== undefined &&
-      (update.domain?.region !== domain?.region || update.domain?.zone !== domain?.zone)) ||
-    (update.capabilities !== undefined &&
-      AGENT_CAPABILITIES.some((each) => update.capabilities?.includes(each) !== capabilities.includes(each)))
-  )
+function changesInfo({ agents }: AllocatorState, row: number, update: AgentUpdate): boolean {
+  const old = { hostname: agents.hostname[row], domain: agents.domain[row], capabilities: agents.capabilities[row] }
+  const { hostname = old.hostname, domain = old.domain, capabilities = old.capabilities } = update
+  if (hostname !== old.hostname) return true
+  if (domain?.region !== old.domain?.region || domain?.zone !== old.domain?.zone) return true
+  return AGENT_CAPABILITIES.some((name) => capabilities?.includes(name) !== old.capabilities?.includes(name))
 }
 
 /**
@@ -198,16 +192,15 @@ function changesInfo(state: AllocatorState, row: number, update: AgentUpdate): b
 export function updateAgent(state: AllocatorState, agentId: string, update: AgentUpdate): boolean {
   const { agents } = state
   const row = requireAgentRow(state, agentId)
-  let changed = changesInfo(state, row, update)
-  if (update.attributes !== undefined && !sameJson(agents.attributes[row] ?? {}, update.attributes)) {
-    changed = true
-    dropAgentFilters(state, row)
-  }
+  const hasNewInfo = changesInfo(state, row, update)
+  const hasNewAttributes = update.attributes !== undefined && !sameJson(agents.attributes[row], update.attributes)
+  if (hasNewAttributes) dropAgentFilters(state, row)
   setInfo(state, row, update)
-  if (update.resources !== undefined && replaceTotal(state, row, update.resources)) changed = true
-  return changed && queueAgent(state, row, 'updateSlave')
+  const hasNewTotal = update.resources !== undefined && replaceTotal(state, row, update.resources)
+  return (hasNewInfo || hasNewAttributes || hasNewTotal) && queueAgent(state, row, 'updateSlave')
 }
 
+/** Returns whether the total has changed. */
 function replaceTotal(state: AllocatorState, row: number, total: Resources): boolean {
   if (equalResources(total, state.agents.total[row] as Resources)) return false
   ensureColumnsFor(state, total)

@@ -20,10 +20,9 @@ export class FilterLookup {
   private end = 0
 
   constructor(state: AllocatorState) {
-    const clientCount = state.clients.framework.length
     this.state = state
-    this.shapeByClient = new Int32Array(clientCount)
-    this.generationByClient = new Int32Array(clientCount)
+    this.shapeByClient = new Int32Array(state.clients.framework.length)
+    this.generationByClient = new Int32Array(state.clients.framework.length)
   }
 
   indexAgent(agent: number): void {

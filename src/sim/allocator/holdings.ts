@@ -1,17 +1,20 @@
 /**
- * Resources held by frameworks on agents, from the moment at which they are offered until they are released. A client
- * is a framework in one role. A holding is a row that says what one client holds on one agent; each agent has a linked
- * list of them. Its "launched" part runs tasks. Resources are split into `plain` (unreserved, non-revocable scalars:
- * `width` numbers per row, one column per resource name) and `rest` (a list of all others, such as ports).
- * Source: hierarchical.cpp, trackAllocatedResources, untrackAllocatedResources, trackFrameworkUnderRole,
- * tryUntrackFrameworkUnderRole.
+ * Accounts for the resources that frameworks hold on agents, from the offer until their release.
+ *
+ * A client is a framework in one role, and a holding is what one client holds on one agent. Its "launched" part runs
+ * tasks; the remainder is on offer. For speed, all are rows in parallel arrays: the parameters `agent`, `client` and
+ * `row` (a holding) are indexes. An agent's holdings are linked through `next` (-1: the end), and so are unused rows.
+ *
+ * Resources are split into `plain` (unreserved, non-revocable scalars: `width` numbers per row, one column per resource
+ * name) and `rest` (a list of all others, such as ports). Source: hierarchical.cpp, trackAllocatedResources,
+ * untrackAllocatedResources, trackFrameworkUnderRole, tryUntrackFrameworkUnderRole.
  */
 import { assert } from '#base/assert.ts'
 import { growColumns } from '#base/collections.ts'
 import { NO_RESOURCES, type Resources, addResources, subtractResources } from '#model/resources.ts'
 import { containsRest, isEmptyRow } from './amounts.ts'
 import { type AllocatorState, roleAt } from './state.ts'
-import type { Amounts, HoldingTable } from './tables.ts'
+import type { Amounts } from './tables.ts'
 import { charge, clientFramework, clientRole, replaceCharge, uncharge, untrackIfUnused } from './clients.ts'
 
 /**
@@ -22,7 +25,7 @@ export const CHARGED = 1
 export const UNCHARGED = 0
 type Charging = typeof CHARGED | typeof UNCHARGED
 
-/** Adds resources to a client's holding. `indexHint`: probable index of the framework in the order of its role. */
+/** Adds resources to a client's holding. `indexHint` only speeds up finding the client in the DRF order. */
 export function holdResources(
   state: AllocatorState,
   agent: number,
@@ -66,12 +69,14 @@ export function releaseHolding(
 
 /** Subtracts resources from a row, and drops the row once it is empty. The caller must call `refreshFree`. */
 export function subtractFromHolding(state: AllocatorState, agent: number, row: number, amounts: Amounts): void {
-  const { holdings, width } = state
-  assert(rowContains(holdings, row, width, amounts), 'what is given back was held')
+  const { holdings } = state
+  assert(rowContains(state, row, amounts), 'what is given back was held')
   changeRow(state, agent, row, amounts, -1)
   if (holdings.charged[row] === CHARGED) uncharge(state, holdings.client[row] as number, amounts)
-  const empty = (holdings.rest[row] as Resources).length === 0 && isEmptyRow(state, holdings.plain, row)
-  if (empty) dropRow(state, agent, row)
+  const isEmpty = (holdings.rest[row] as Resources).length === 0 && isEmptyRow(state, holdings.plain, row)
+  if (!isEmpty) return
+  unlinkFromAgent(state, agent, row)
+  recycleRow(state, row)
 }
 
 /** Marks a part of the held resources as running tasks (`factor` 1) or as on offer again (-1). */
@@ -90,7 +95,7 @@ export function convertHeldResources(
   to: Amounts,
 ): void {
   const row = findHolding(state, agent, client, CHARGED)
-  assert(row >= 0 && rowContains(state.holdings, row, state.width, from), 'what is converted is held')
+  assert(row >= 0 && rowContains(state, row, from), 'what is converted is held')
   changeRow(state, agent, row, from, -1)
   changeRow(state, agent, row, to, 1)
   replaceCharge(state, client, from, to)
@@ -99,11 +104,8 @@ export function convertHeldResources(
 /** Row of the resources that a client holds on an agent, or -1. */
 export function findHolding(state: AllocatorState, agent: number, client: number, charging: Charging): number {
   const { holdings } = state
-  let row = state.agents.firstHolding[agent] as number
-  while (row >= 0) {
+  for (let row = state.agents.firstHolding[agent] as number; row >= 0; row = holdings.next[row] as number)
     if (holdings.client[row] === client && holdings.charged[row] === charging) return row
-    row = holdings.next[row] as number
-  }
   return -1
 }
 
@@ -116,7 +118,7 @@ export function refreshFree(state: AllocatorState, agent: number): void {
   for (let col = agent * width; col < (agent + 1) * width; col += 1) {
     agents.freePlain[col] = Math.max(0, (agents.totalPlain[col] as number) - (agents.usedPlain[col] as number))
   }
-  agents.freeRest[agent] = changeRest(agents.totalRest[agent] as Resources, agents.usedRest[agent] as Resources, -1)
+  agents.freeRest[agent] = subtractResources(agents.totalRest[agent] as Resources, agents.usedRest[agent] as Resources)
 }
 
 /** Adds (1) or subtracts (-1) resources in a row. The caller updates the agent's free resources. */
@@ -135,8 +137,7 @@ function addVectorAt(matrix: Float64Array, firstCell: number, plain: ArrayLike<n
 }
 
 function changeRest(rest: Resources, by: Resources, factor: 1 | -1): Resources {
-  if (factor === 1) return rest.length === 0 ? by : addResources(rest, by)
-  return rest === by ? NO_RESOURCES : subtractResources(rest, by)
+  return factor === 1 ? addResources(rest, by) : subtractResources(rest, by)
 }
 
 function newRow(state: AllocatorState): number {
@@ -181,8 +182,7 @@ function addLaunched(state: AllocatorState, row: number, column: number, milli: 
   launchedInSubtree[column] = (launchedInSubtree[column] ?? 0) + milli
 }
 
-function dropRow(state: AllocatorState, agent: number, row: number): void {
-  const { agents, clients, holdings, width } = state
+function unlinkFromAgent({ agents, holdings }: AllocatorState, agent: number, row: number): void {
   const next = holdings.next[row] as number
   let previous = agents.firstHolding[agent] as number
   if (previous === row) agents.firstHolding[agent] = next
@@ -190,18 +190,21 @@ function dropRow(state: AllocatorState, agent: number, row: number): void {
     while (holdings.next[previous] !== row) previous = holdings.next[previous] as number
     holdings.next[previous] = next
   }
+}
+
+/** Resets the numbers of an empty holding, and adds its row to the unused ones. */
+function recycleRow(state: AllocatorState, row: number): void {
+  const { clients, holdings, width } = state
   holdings.plain.fill(0, row * width, (row + 1) * width)
   for (let col = 0; col < width; col += 1)
     addLaunched(state, row, col, -(holdings.launchedPlain[row * width + col] as number))
-  holdings.rest[row] = NO_RESOURCES
-  holdings.launchedRest[row] = NO_RESOURCES
   holdings.next[row] = holdings.firstFreeRow
   holdings.firstFreeRow = row
   const client = holdings.client[row] as number
   if (holdings.charged[row] === CHARGED) clients.holdingCount[client] = (clients.holdingCount[client] as number) - 1
 }
 
-function rowContains(holdings: HoldingTable, row: number, width: number, amounts: Amounts): boolean {
+function rowContains({ holdings, width }: AllocatorState, row: number, amounts: Amounts): boolean {
   for (let col = 0; col < width; col += 1) {
     if ((holdings.plain[row * width + col] as number) < (amounts.plain[col] ?? 0)) return false
   }

@@ -9,10 +9,8 @@ import { containsRest, splitResources } from './amounts.ts'
 import type { AllocatorState } from './state.ts'
 import type { Amounts } from './tables.ts'
 
-function newShapeRow(state: AllocatorState): number {
+function appendRow(state: AllocatorState): number {
   const { shapes } = state
-  const reused = shapes.freeRows.pop()
-  if (reused !== undefined) return reused
   const needed = (shapes.rowCount + 1) * state.width
   if (shapes.plain.length < needed) shapes.plain = enlargedCopy(shapes.plain, Math.max(16 * state.width, 2 * needed))
   shapes.rowCount += 1
@@ -32,9 +30,9 @@ export function retainShape(state: AllocatorState, resources: Resources): number
 }
 
 function addShape(state: AllocatorState, resources: Resources, text: string): number {
-  const { plain, rest } = splitResources(state, resources)
-  const shape = newShapeRow(state)
   const { shapes } = state
+  const { plain, rest } = splitResources(state, resources)
+  const shape = shapes.freeRows.pop() ?? appendRow(state)
   shapes.plain.set(plain, shape * state.width)
   shapes.rest[shape] = rest
   shapes.text[shape] = text

@@ -2,7 +2,7 @@
  * The order of a DRF sorter: clients by dominant share within each subtree, and the allocations that change it. Clients
  * are the leaves of a tree of paths such as `eng/web`; a `flat` sorter, that of a role's frameworks, has only one
  * level. A leaf's `row` is the caller's number for the client. Inactive leaves are not among their parent's `children`,
- * and so not in the order. Amounts are thousandths, one column per resource name.
+ * and so not in the order. Amounts are thousandths, one column per resource name. `count` is the number of grants.
  * Source: sorter/drf/sorter.cpp and sorter.hpp.
  */
 import { assert } from '#base/assert.ts'
@@ -22,8 +22,7 @@ export function setWeight(sorter: Sorter, path: string, weight: number): void {
 }
 
 function weightedShareOfNode(sorter: Sorter, node: SorterNode): number {
-  const isWeightLookedUp = node.weight !== 0
-  if (!isWeightLookedUp) node.weight = sorter.weights.get(node.path) ?? 1
+  node.weight ||= sorter.weights.get(node.path) ?? 1 // The weight is 0 until it is first looked up.
   return shareOf(sorter.totals, node.alloc, node.weight)
 }
 
@@ -73,16 +72,14 @@ function isUnsorted(sorter: Sorter): boolean {
   return sorter.needsSort || sorter.sortedTotalsVersion !== sorter.totals.version
 }
 
-/** Appends the rows of the leaves to the first `count` elements of `order`. Returns the new number of elements. */
-function listLeaves(node: SorterNode, order: number[], count: number): number {
-  let listed = count
+/** Writes the rows of a subtree's leaves into `order`, from the index `start` on. Returns the index after the last. */
+function writeLeafRows(node: SorterNode, order: number[], start: number): number {
+  let end = start
   for (const child of node.children) {
-    if (child.leaf) {
-      order[listed] = child.row
-      listed += 1
-    } else listed = listLeaves(child, order, listed)
+    if (child.leaf) order[end++] = child.row
+    else end = writeLeafRows(child, order, end)
   }
-  return listed
+  return end
 }
 
 /** Sorts the tree if something changed. O(n log n) when dirty, else O(1). */
@@ -102,7 +99,7 @@ export function sortedTags(sorter: Sorter): readonly number[] {
   sortIfNeeded(sorter)
   if (sorter.isOrderListOutdated) {
     // Overwrites the old elements: an emptied array would be allocated again for each grant.
-    const count = listLeaves(sorter.root, sorter.order, 0)
+    const count = writeLeafRows(sorter.root, sorter.order, 0)
     if (count < sorter.order.length) sorter.order.length = count
     sorter.isOrderListOutdated = false
   }
@@ -129,19 +126,16 @@ function lowerBound(children: readonly SorterNode[], node: SorterNode, low: numb
   return low
 }
 
-/**
- * Sets the new share and count of a node and moves it back to its place among its sorted siblings; neither value falls.
- * `indexHint`: probable index of the node.
- */
+/** Counts a grant, sets the node's new share, and moves it towards the end of its sorted siblings. */
 function countAndReposition(children: SorterNode[], node: SorterNode, share: number, indexHint: number): void {
-  let at = children[indexHint] === node ? indexHint : lowerBound(children, node, 0, children.length)
-  assert(children[at] === node, 'a sorted node is found where its share puts it')
+  const oldIndex = children[indexHint] === node ? indexHint : lowerBound(children, node, 0, children.length)
+  assert(children[oldIndex] === node, 'a sorted node is found where its share puts it')
   assert(share >= node.share, 'what is given makes no share smaller')
   node.share = share
   node.count += 1
-  const to = lowerBound(children, node, at + 1, children.length) - 1
-  for (; at < to; at += 1) children[at] = children[at + 1] as SorterNode
-  children[to] = node
+  const newIndex = lowerBound(children, node, oldIndex + 1, children.length) - 1
+  for (let index = oldIndex; index < newIndex; index += 1) children[index] = children[index + 1] as SorterNode
+  children[newIndex] = node
 }
 
 /**
@@ -150,15 +144,12 @@ function countAndReposition(children: SorterNode[], node: SorterNode, share: num
  * Source: sorter.cpp, allocated.
  */
 export function allocated(sorter: Sorter, client: string, amounts: ArrayLike<number>, indexHint = 0): void {
-  const sorted = !isUnsorted(sorter)
+  const isSorted = !isUnsorted(sorter)
   for (let node: SorterNode | null = leafOf(sorter, client); node; node = node.parent) {
     changeHeld(node, amounts, 1)
-    const inOrder: boolean = !node.leaf || node.active
-    if (sorted && inOrder && node.parent !== null) {
-      countAndReposition(node.parent.children, node, weightedShareOfNode(sorter, node), indexHint)
-    } else {
-      node.count += 1
-    }
+    const isInactiveLeaf: boolean = node.leaf && !node.active
+    if (!isSorted || isInactiveLeaf || node.parent === null) node.count += 1
+    else countAndReposition(node.parent.children, node, weightedShareOfNode(sorter, node), indexHint)
   }
   sorter.isOrderListOutdated = true
 }

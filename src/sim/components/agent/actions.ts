@@ -73,11 +73,9 @@ const crashExecutor: ActionDefinition<ActionOf<'crashExecutor'>> = {
     return api.processUp(containerOf(executor)) || isLaunching ? null : refuse('executorNotRunning', { executor })
   },
   perform: (api, { executor }) => {
-    if (api.processUp(containerOf(executor))) api.endProcess(containerOf(executor))
-    else {
-      const during = LAUNCHING[api.stateOf(machineOf(executor)) ?? '']
-      api.sendEvent(machineOf(executor), { type: 'launchFailed', during })
-    }
+    if (api.processUp(containerOf(executor))) return api.endProcess(containerOf(executor))
+    const during = LAUNCHING[api.stateOf(machineOf(executor)) ?? '']
+    api.sendEvent(machineOf(executor), { type: 'launchFailed', during })
   },
 }
 

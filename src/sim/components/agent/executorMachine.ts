@@ -1,6 +1,8 @@
 /**
- * The state machine with which an agent tracks one executor. Its actions are in `executorEffects.ts`, where those named
- * `note…` store why the container ended. Source: slave.cpp.
+ * The state machine with which an agent tracks one executor: registering, running, terminating, terminated, as in
+ * Mesos. `registering` includes the container's launch: pulling the image, fetching URIs, starting, and waiting for the
+ * executor's first message. The actions are in `executorEffects.ts`; those named `note…` store why the container ended.
+ * Source: slave.cpp.
  */
 import { and, assign, not } from 'xstate'
 import type { ContainerStep } from '#model/launchFailures.ts'
@@ -24,8 +26,8 @@ export interface ExecutorMachineInput {
 
 const executor = setupMachine<typeof EXECUTOR_EFFECTS, ExecutorMachineInput>().extend({
   actions: {
-    // The exception among the `note…` actions: the scenario has changed which launch steps fail.
-    noteFaults: assign({ failing: ({ event }) => event['steps'] as readonly ContainerStep[] }),
+    // The scenario may inject or repair faults during the launch.
+    setFailingSteps: assign({ failing: ({ event }) => event['steps'] as readonly ContainerStep[] }),
   },
   guards: {
     isRecovered: ({ context }) => context.recovered,
@@ -36,7 +38,7 @@ const executor = setupMachine<typeof EXECUTOR_EFFECTS, ExecutorMachineInput>().e
     fetchFails: ({ context }) => context.failing.includes('fetch'),
     startFails: ({ context }) => context.failing.includes('start'),
     executorHangs: ({ context }) => context.failing.includes('register'),
-    hasWork: ({ event }) => event['hasWork'] === true,
+    hasWork: ({ event }) => event['hasWork'] === true, // Whether the executor has queued tasks, or was ever sent one.
     // Whether the executor registers with a SUBSCRIBE call of the v1 HTTP API.
     isCall: ({ event }) => event['v1'] === true,
   },
@@ -47,6 +49,9 @@ const executor = setupMachine<typeof EXECUTOR_EFFECTS, ExecutorMachineInput>().e
   },
 })
 
+const RUNNING = '#agentExecutor.running'
+const ASKED_TO_SHUT_DOWN = '#agentExecutor.terminating.asked'
+const TERMINATED = '#agentExecutor.terminated'
 const DESTROYED = '#agentExecutor.terminating.destroyed'
 
 export const executorMachine = executor.createMachine({
@@ -65,7 +70,7 @@ export const executorMachine = executor.createMachine({
         containerEnded: 'terminated',
         launchFailed: { target: 'terminated', actions: 'noteLaunchFailed' },
         stepFailed: { target: 'terminated', actions: 'noteStepFailed' },
-        faults: { actions: 'noteFaults' },
+        faults: { actions: 'setFailingSteps' },
       },
       states: {
         preparing: {
@@ -80,7 +85,7 @@ export const executorMachine = executor.createMachine({
           on: { executorRegistrationTimeout: { target: DESTROYED, actions: 'notePullCutShort' } },
           after: {
             imagePull: [
-              { guard: 'pullFails', target: '#agentExecutor.terminated', actions: 'notePullFailed' },
+              { guard: 'pullFails', target: TERMINATED, actions: 'notePullFailed' },
               { guard: and([not('isDocker'), 'hasUris']), target: 'fetching' },
               { target: 'starting' },
             ],
@@ -90,7 +95,7 @@ export const executorMachine = executor.createMachine({
           on: { executorRegistrationTimeout: { target: DESTROYED, actions: 'noteFetchCutShort' } },
           after: {
             fetch: [
-              { guard: 'fetchFails', target: '#agentExecutor.terminated', actions: 'noteFetchFailed' },
+              { guard: 'fetchFails', target: TERMINATED, actions: 'noteFetchFailed' },
               { guard: and(['isDocker', 'hasImage']), target: 'pulling' },
               { target: 'starting' },
             ],
@@ -100,7 +105,7 @@ export const executorMachine = executor.createMachine({
           on: { executorRegistrationTimeout: { target: DESTROYED, actions: 'noteStartCutShort' } },
           after: {
             containerLaunch: [
-              { guard: 'startFails', target: '#agentExecutor.terminated', actions: 'noteStartFailed' },
+              { guard: 'startFails', target: TERMINATED, actions: 'noteStartFailed' },
               { guard: 'executorHangs', target: 'waiting' },
               { target: 'waiting', actions: 'startContainer' },
             ],
@@ -110,20 +115,17 @@ export const executorMachine = executor.createMachine({
           on: {
             executorRegistrationTimeout: { target: DESTROYED, actions: 'noteRegistrationTimeout' },
             registers: [
-              { guard: and(['hasWork', 'isCall']), target: '#agentExecutor.running', actions: 'subscribed' },
-              { guard: 'hasWork', target: '#agentExecutor.running', actions: 'registered' },
-              { target: '#agentExecutor.terminating.asked' },
+              { guard: and(['hasWork', 'isCall']), target: RUNNING, actions: 'subscribed' },
+              { guard: 'hasWork', target: RUNNING, actions: 'registered' },
+              { target: ASKED_TO_SHUT_DOWN },
             ],
           },
         },
         // After a restart of the agent: waits for the executor to re-register.
         returning: {
           on: {
-            reregisters: { target: '#agentExecutor.running', actions: 'reregistered' },
-            registers: [
-              { guard: 'isCall', target: '#agentExecutor.running', actions: 'subscribed' },
-              { target: '#agentExecutor.terminating.asked' },
-            ],
+            reregisters: { target: RUNNING, actions: 'reregistered' },
+            registers: [{ guard: 'isCall', target: RUNNING, actions: 'subscribed' }, { target: ASKED_TO_SHUT_DOWN }],
             notReturned: { target: DESTROYED, actions: 'noteReregistrationTimeout' },
           },
         },
@@ -133,7 +135,7 @@ export const executorMachine = executor.createMachine({
       exit: 'stopRunning',
       on: {
         registers: { guard: 'isCall', actions: 'subscribed' },
-        queued: { actions: 'updateContainer' },
+        queued: { actions: 'updateContainer' }, // A further task: the container grows before the task is sent.
         containerUpdate: { actions: 'sendQueued' },
         heartbeat: { actions: 'beat' },
         memoryGrowth: { actions: 'memoryGrown' },

@@ -37,24 +37,15 @@ export function runTask(api: AgentApi, event: Received<'agent', 'RunTaskMessage'
 }
 
 export function runTaskGroup(api: AgentApi, event: Received<'agent', 'RunTaskGroupMessage'>): void {
-  const { executor, taskGroup: group, launchExecutor } = event.body
-  addPendingLaunch(api, event.body, {
-    tasks: group.tasks,
-    group,
-    executor: withApiVersion(executor),
-    isForCommandTask: false,
-    launchExecutor,
-  })
+  const { taskGroup: group, launchExecutor } = event.body
+  const executor = withApiVersion(event.body.executor)
+  addPendingLaunch(api, event.body, { tasks: group.tasks, group, executor, isForCommandTask: false, launchExecutor })
 }
 
-type RunMessage = Received<'agent', 'RunTaskMessage' | 'RunTaskGroupMessage'>
+type RunMessage = Received<'agent', 'RunTaskMessage' | 'RunTaskGroupMessage'>['body']
 
 /** Adds a launch. A duplicate message is ignored; Mesos relies on TCP and would fail a check. */
-function addPendingLaunch(
-  api: AgentApi,
-  { frameworkId, framework: info, pid }: RunMessage['body'],
-  launch: Launch,
-): void {
+function addPendingLaunch(api: AgentApi, { frameworkId, framework: info, pid }: RunMessage, launch: Launch): void {
   const [first] = launch.tasks
   if (!first || first.slaveId !== api.data.info.id) return
   const framework = getOrAddFramework(api, frameworkId, info, pid ?? '')
@@ -151,12 +142,7 @@ function unknownResources(api: AgentApi, { tasks, executor }: Launch, isNewExecu
     : 'The checkpointed resources being used by the executor are unknown to the agent'
 }
 
-function queueOnExecutor(
-  api: AgentApi,
-  framework: FrameworkEntry,
-  launch: Launch,
-  known: ExecutorEntry | undefined,
-): void {
+function queueOnExecutor(api: AgentApi, framework: FrameworkEntry, launch: Launch, known?: ExecutorEntry): void {
   const executor = known ?? addExecutor(api, framework, launch.executor, launch.isForCommandTask)
   for (const task of launch.tasks) {
     executor.queued.set(task.taskId, task)

@@ -15,8 +15,6 @@ import { checkpointedField } from './reservations.ts'
 /** REGISTER_RETRY_INTERVAL_MAX. Source: slave/constants.hpp. */
 const BACKOFF_CAP_MS = 60_000
 
-const VERSION = '1.12.0'
-
 /** Capabilities of an agent of this version. Source: slave/constants.hpp, AGENT_CAPABILITIES. */
 const CAPABILITIES = [
   'MULTI_ROLE',
@@ -28,6 +26,7 @@ const CAPABILITIES = [
   'AGENT_DRAINING',
   'TASK_RESOURCE_LIMITS',
 ]
+const VERSION_FIELDS = { version: '1.12.0', agentCapabilities: CAPABILITIES }
 
 const updateManagerOf = (api: AgentApi): string => `updates:${agentId(api)}`
 
@@ -54,7 +53,7 @@ function reregistration(api: AgentApi): MessageBodies['ReregisterSlaveMessage'] 
     for (const task of executor.queued.values()) tasks.push(taskRecord(executor, task, 'TASK_STAGING'))
     if (!executor.isForCommandTask && executorPhase(api, executor) !== 'terminated') executorInfos.push(executor.info)
   }
-  const fixedFields = { version: VERSION, agentCapabilities: CAPABILITIES, completedFrameworks: [] }
+  const fixedFields = { ...VERSION_FIELDS, completedFrameworks: [] }
   return { slave: info, tasks, executorInfos, frameworks: frameworkInfos, ...fixedFields, ...checkpointedField(api) }
 }
 
@@ -92,14 +91,9 @@ export const REGISTRATION_EFFECTS = {
   },
   /** Registers, and retries with randomized exponential backoff. Source: slave.cpp, doReliableRegistration. */
   register: (api) => {
-    if (api.data.info.id === undefined) {
-      api.send(MASTER, 'RegisterSlaveMessage', {
-        slave: api.data.info,
-        version: VERSION,
-        agentCapabilities: CAPABILITIES,
-        ...checkpointedField(api),
-      })
-    } else api.send(MASTER, 'ReregisterSlaveMessage', reregistration(api))
+    if (api.data.info.id === undefined)
+      api.send(MASTER, 'RegisterSlaveMessage', { slave: api.data.info, ...VERSION_FIELDS, ...checkpointedField(api) })
+    else api.send(MASTER, 'ReregisterSlaveMessage', reregistration(api))
     const bound = Math.min(api.data.backoffMs, BACKOFF_CAP_MS)
     api.startTimer('registrationBackoff', nextInt(api.rng, 0, bound))
     api.data.backoffMs = bound * 2

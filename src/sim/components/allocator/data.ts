@@ -86,11 +86,7 @@ export class AllocatorData {
   sortersChanged = false
 
   // For the checks of invariants.
-  lastRun: { readonly run: number; readonly at: number; readonly grants: readonly Grant[] } = {
-    run: 0,
-    at: 0,
-    grants: [],
-  }
+  lastRun = { run: 0, at: 0, grants: [] as readonly Grant[] }
   callsHandled = 0
   callbacksToMaster = 0
 

@@ -19,8 +19,7 @@ export function scenarioFrameworkId(api: AllocatorApi, frameworkId: string): str
 
 /** Marks the shares of a role, and of a framework in it, as possibly changed. */
 export function markShareChanged(api: AllocatorApi, role: string, frameworkId: string): void {
-  if (!api.recordsSeries) return
-  getOrAdd(api.data.changedShares, role, () => new Set()).add(frameworkId)
+  if (api.recordsSeries) getOrAdd(api.data.changedShares, role, () => new Set()).add(frameworkId)
 }
 
 /** Marks all shares as possibly changed: after changes of the cluster's total, a weight, or the frameworks. */
@@ -51,11 +50,8 @@ export function writeShares(api: AllocatorApi): void {
   const { data } = api
   if (data.changedShares.size === 0) return
   for (const [role, frameworks] of data.changedShares) {
-    const ofRole = roleShare(data.state, role)
-    writeShare(api, shareSeries(role), ofRole?.share ?? 0, {
-      resource: ofRole?.resource ?? null,
-      weight: ofRole?.weight ?? 1,
-    })
+    const { share = 0, resource = null, weight = 1 } = roleShare(data.state, role) ?? {}
+    writeShare(api, shareSeries(role), share, { resource, weight })
     for (const id of frameworks) {
       const ofFramework = frameworkShare(data.state, id, role)
       const held = data.state.names.map((_, column) => ofFramework?.held[column] ?? 0)

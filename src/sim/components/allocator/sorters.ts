@@ -1,6 +1,8 @@
 /**
- * Writes snapshots of the DRF sorters to the trace, from which `derive/drf` computes the order of offers. A column is
- * the index of a resource name. A leaf's `row` is the index of its role, or of its client (a framework in a role).
+ * Writes snapshots of the DRF sorters to the trace, from which `derive/drf` computes the order of offers. One sorter
+ * has the tree of roles, and each of its leaves has another sorter for that role's frameworks. A snapshot joins them
+ * into one tree: `eng` > `eng/web` > `marathon`. A node's `count` is its number of grants. A leaf's `row` is the index
+ * of its role, or of its client (a framework in a role). A column is the index of a resource name.
  */
 import {
   changedSortersSeries,
@@ -14,7 +16,7 @@ import type { SorterNode } from '../../allocator/sorterTree.ts'
 import type { AllocatorApi } from './data.ts'
 import { scenarioFrameworkId } from './series.ts'
 
-function membersOf({ children, inactive }: SorterNode): SorterNode[] {
+function childrenByPath({ children, inactive }: SorterNode): SorterNode[] {
   return [...children, ...inactive].sort((a, b) => (a.path < b.path ? -1 : 1))
 }
 
@@ -29,36 +31,36 @@ function frameworkEntry(api: AllocatorApi, leaf: SorterNode, columns: readonly n
 }
 
 function roleEntry(api: AllocatorApi, node: SorterNode, columns: readonly number[]): SorterEntry {
-  const frameworks = node.leaf ? api.data.state.roles[node.row]?.sorter : null
+  const frameworkSorter = node.leaf ? api.data.state.roles[node.row]?.sorter : null
   return {
     name: node.path,
     weight: node.weight,
     count: node.count,
     held: columns.map((column) => node.alloc[column] ?? 0),
-    children: frameworks
-      ? membersOf(frameworks.root).map((leaf) => frameworkEntry(api, leaf, columns))
-      : membersOf(node).map((child) => roleEntry(api, child, columns)),
+    children: frameworkSorter
+      ? childrenByPath(frameworkSorter.root).map((leaf) => frameworkEntry(api, leaf, columns))
+      : childrenByPath(node).map((child) => roleEntry(api, child, columns)),
   }
 }
 
-function sortersOf(api: AllocatorApi): Sorters {
+function snapshotOf(api: AllocatorApi): Sorters {
   const { roleSorter, totals, names } = api.data.state
+  // Only the resources that the cluster has, and that are not excluded from fair sharing.
   const columns = [...names.keys()].filter((column) => totals.counted[column] && (totals.milli[column] ?? 0) > 0)
   return {
     resources: columns.map((column) => ({ name: names[column] as string, total: totals.milli[column] as number })),
-    roles: membersOf(roleSorter.root).map((node) => roleEntry(api, node, columns)),
+    roles: childrenByPath(roleSorter.root).map((node) => roleEntry(api, node, columns)),
   }
 }
 
 /** Writes the snapshot of an allocation run, unless it offered nothing or had no two clients to choose between. */
 export function writeSortersOfRun(api: AllocatorApi, plan: AllocationPlan): void {
   if (!api.recordsSeries || plan.grants.length === 0) return
-  if (api.data.state.roles.reduce((sum, role) => sum + (role.sorter?.leaves.size ?? 0), 0) < 2) return
-  const point: SortersPoint = {
-    ...sortersOf(api),
-    turns: plan.turns,
-    firstStageRefusals: plan.refusals.filter(({ stage }) => stage === 1).length,
-  }
+  const clientCount = api.data.state.roles.reduce((sum, role) => sum + (role.sorter?.leaves.size ?? 0), 0)
+  if (clientCount < 2) return
+  // To replay the run, a reader needs the order of its grants (`turns`), and where the quota stage (1) ended.
+  const firstStageRefusals = plan.refusals.filter(({ stage }) => stage === 1).length
+  const point: SortersPoint = { ...snapshotOf(api), turns: plan.turns, firstStageRefusals }
   api.data.sortersChanged = false
   api.recordPoint(sortersSeries(), plan.run, point)
 }
@@ -66,5 +68,5 @@ export function writeSortersOfRun(api: AllocatorApi, plan: AllocationPlan): void
 export function writeChangedSorters(api: AllocatorApi): void {
   if (!api.recordsSeries || !api.data.sortersChanged) return
   api.data.sortersChanged = false
-  api.recordPoint(changedSortersSeries(), /* value */ 1, sortersOf(api))
+  api.recordPoint(changedSortersSeries(), 1, snapshotOf(api)) // Only the body matters, not the numeric value.
 }

@@ -1,6 +1,6 @@
 /** Consistency checks of the master and the allocator, which tests and the fuzzer run after every event. */
 import { windowValues } from '#base/window.ts'
-import { addResources, containsResources, equalResources, NO_RESOURCES, subtractResources } from '#model/resources.ts'
+import { addResources, containsResources, equalResources, subtractResources } from '#model/resources.ts'
 import type { Grant } from '../../allocator/plan.ts'
 import { agentUsage } from '../../allocator/views.ts'
 import type { Invariant, WorldView } from '../../kernel/definition.ts'
@@ -22,10 +22,9 @@ function heldError(agent: AgentRecord): string | null {
 }
 
 function usedError(agent: AgentRecord): string | null {
-  let sum = NO_RESOURCES
-  for (const task of agent.tasks.values()) if (task.holdsResources) sum = addResources(sum, task.resources)
-  for (const executors of agent.executors.values())
-    for (const { resources } of executors.values()) sum = addResources(sum, resources)
+  const tasks = [...agent.tasks.values()].filter((task) => task.holdsResources)
+  const executors = [...agent.executors.values()].flatMap((byId) => [...byId.values()])
+  const sum = sumResources([...tasks, ...executors].map(({ resources }) => resources))
   const used = sumResources(agent.used.values())
   return equalResources(sum, used) ? null : `${agent.name} uses ${resourceText(used)}, its tasks ${resourceText(sum)}`
 }
@@ -71,10 +70,8 @@ const OFFERS: Invariant = {
   check: (view) => {
     const data = dataOf(view)
     if (!data) return null
-    let ofFrameworks = 0
-    for (const framework of data.frameworks.values()) ofFrameworks += framework.offerCount
-    let ofAgents = 0
-    for (const agent of data.agents.values()) ofAgents += offersOn(agent).length
+    const ofFrameworks = [...data.frameworks.values()].reduce((sum, { offerCount }) => sum + offerCount, 0)
+    const ofAgents = [...data.agents.values()].flatMap(offersOn).length
     if (ofFrameworks !== data.offers.size || ofAgents !== data.offers.size)
       return `${data.offers.size} offers are out, frameworks have ${ofFrameworks}, agents ${ofAgents}`
     for (const offer of windowValues(data.offers)) {

@@ -49,12 +49,8 @@ export function inverseOfferCallback(api: MasterApi, event: Received<'master', '
   for (const { agent: name, unavailability: window } of agents) {
     const agent = data.agentsByName.get(name)
     if (!agent || !isAgentActive(api, agent) || !data.machines.has(name)) continue
-    offers.push({
-      id: addInverseOffer(api, framework, agent).id,
-      frameworkId,
-      slaveId: agent.id,
-      unavailability: window,
-    })
+    const { id } = addInverseOffer(api, framework, agent)
+    offers.push({ id, frameworkId, slaveId: agent.id, unavailability: window })
     pids.push(name)
   }
   if (offers.length === 0) return

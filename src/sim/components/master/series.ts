@@ -1,5 +1,5 @@
 /** Records changes of agents and tasks as points (samples) of time series, from which the page draws the cluster. */
-import { addResources, type Resources } from '#model/resources.ts'
+import { addResources, NO_RESOURCES, type Resources } from '#model/resources.ts'
 import { type AgentPoint, agentSeries, type TaskPoint, taskSeries } from '#model/trace/series.ts'
 import type { Effect } from '../../kernel/definition.ts'
 import { withEventsOf } from '../../kernel/handlers.ts'
@@ -64,8 +64,7 @@ function byName(api: MasterApi, held: Iterable<readonly [id: string, Resources]>
   const sums = new Map<string, Resources>()
   for (const [id, resources] of held) {
     const name = frameworkName(api, id)
-    const before = sums.get(name)
-    sums.set(name, before ? addResources(before, resources) : resources)
+    sums.set(name, addResources(sums.get(name) ?? NO_RESOURCES, resources))
   }
   const texts: Record<string, string> = {}
   for (const [name, resources] of sums) texts[name] = resourceText(resources)

@@ -19,8 +19,7 @@ const LONGEST_TIMEOUT_S = 9_223_372_036.85
 type Subscribe = Received<'master', 'SUBSCRIBE'>
 
 export function SUBSCRIBE(api: MasterApi, event: Subscribe): void {
-  const body = event.body
-  const from = event.from ?? ''
+  const { body, from = '' } = event
   const v1 = isV1(event)
   const error = subscribeError(api, body)
   // A v1 request that parses gets HTTP 200 even if it is invalid: the error follows as an event on the stream.

@@ -25,25 +25,24 @@ type NewTask = Pick<TaskRecord, 'taskId' | 'name' | 'executorId' | 'role' | 'res
 /** Adds a task on a registered agent. A task that returns with its unreachable agent keeps its state machine. */
 export function addTask(api: MasterApi, framework: FrameworkRecord, agent: AgentRecord, newTask: NewTask): void {
   const { taskId, state, reason = null, statuses = [], forwardedState, forwardedUuid } = newTask
-  const lost = framework.unreachable.get(taskId)
-  const returned = lost?.slaveId === agent.id ? lost : undefined
-  if (lost && !returned) api.removeMachine(taskMachineId(lost))
+  const unreachable = framework.unreachable.get(taskId)
+  // An unreachable task with this id on another agent is a different task, and is forgotten.
+  const isReturning = unreachable?.slaveId === agent.id
+  if (unreachable && !isReturning) api.removeMachine(taskMachineId(unreachable))
   framework.unreachable.delete(taskId)
   framework.completed.delete(taskId)
-  const identity = returned ?? {
-    key: unusedMachineKey(api, 'task', taskId, framework.key),
-    frameworkId: framework.id,
-    slaveId: agent.id,
-    holdsResources: false,
-    lastTracedState: '',
-    ...newTask,
-  }
-  const task: TaskRecord = Object.assign(identity, { state, reason, statuses, forwardedState, forwardedUuid })
+  const record = isReturning ? unreachable : newRecord(api, framework, agent, newTask)
+  const task: TaskRecord = Object.assign(record, { state, reason, statuses, forwardedState, forwardedUuid })
   framework.tasks.set(taskId, task)
   agent.tasks.set(taskKey(framework.id, taskId), task)
-  if (!returned) api.spawn('master/task', taskMachineId(task), { frameworkId: framework.id, taskId })
+  if (!isReturning) api.spawn('master/task', taskMachineId(task), { frameworkId: framework.id, taskId })
   api.sendEvent(taskMachineId(task), { type: state })
   recordTaskChange(api, task, !isTerminal(state))
+}
+
+function newRecord(api: MasterApi, framework: FrameworkRecord, agent: AgentRecord, newTask: NewTask) {
+  const key = unusedMachineKey(api, 'task', newTask.taskId, framework.key)
+  return { key, frameworkId: framework.id, slaveId: agent.id, holdsResources: false, lastTracedState: '', ...newTask }
 }
 
 /** Changes the state of a task's record. A terminal state does not change. */
@@ -66,12 +65,8 @@ export function completeTask(api: MasterApi, task: TaskRecord): void {
 
 /** Adds a status created by the master to the task's statuses, even if the task has ended. Source: updateTask. */
 function appendMasterStatus(api: MasterApi, task: TaskRecord, state: string, reason: string): void {
-  task.statuses = appendFullStatus(task.statuses, {
-    state,
-    timestamp: secondsAt(api.now),
-    source: 'SOURCE_MASTER',
-    reason,
-  })
+  const timestamp = secondsAt(api.now)
+  task.statuses = appendFullStatus(task.statuses, { state, timestamp, source: 'SOURCE_MASTER', reason })
 }
 
 /** Ends a task by decision of the master, regardless of the agent. */

@@ -50,10 +50,8 @@ export function usageByRole(agent: AgentRecord, only?: string): UsedPart[] {
   const sums = new Map<string, { frameworkId: string; role: string; resources: Resources }>()
   const add = (frameworkId: string, role: string, resources: Resources): void => {
     if (only !== undefined && only !== frameworkId) return
-    const key = `${frameworkId}/${role}`
-    const sum = sums.get(key)
-    if (sum) sum.resources = addResources(sum.resources, resources)
-    else sums.set(key, { frameworkId, role, resources })
+    const sum = getOrAdd(sums, `${frameworkId}/${role}`, () => ({ frameworkId, role, resources: NO_RESOURCES }))
+    sum.resources = addResources(sum.resources, resources)
   }
   for (const task of agent.tasks.values()) if (task.holdsResources) add(task.frameworkId, task.role, task.resources)
   for (const [id, executors] of agent.executors)

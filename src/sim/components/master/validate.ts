@@ -73,14 +73,13 @@ function prefixed(prefix: string, error: string | null | undefined): string | nu
 
 /** Source: common/validation.cpp, validateHealthCheck. */
 function healthError(check: HealthCheckInfo): string | null {
-  const { delaySeconds, gracePeriodSeconds, intervalSeconds, timeoutSeconds } = check
-  const times = [
-    ['delay_seconds', delaySeconds],
-    ['grace_period_seconds', gracePeriodSeconds],
-    ['interval_seconds', intervalSeconds],
-    ['timeout_seconds', timeoutSeconds],
-  ] as const
-  const wrong = times.find(([, seconds]) => !(seconds >= 0))
+  const times = {
+    delay_seconds: check.delaySeconds,
+    grace_period_seconds: check.gracePeriodSeconds,
+    interval_seconds: check.intervalSeconds,
+    timeout_seconds: check.timeoutSeconds,
+  }
+  const wrong = Object.entries(times).find(([, seconds]) => !(seconds >= 0))
   return wrong ? `Expecting '${wrong[0]}' to be non-negative` : null
 }
 

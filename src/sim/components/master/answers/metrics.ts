@@ -3,14 +3,13 @@
  * master/metrics.cpp; master.cpp, _slaves_active to _resources_percent.
  */
 import { type Resources, scalarMilli } from '#model/resources.ts'
+import { SCALARS } from '#model/shortages.ts'
 import { sumResources } from '../../resourceText.ts'
-import type { AgentRecord, FrameworkRecord } from '../data.ts'
 import { agentMachineId, frameworkMachineId } from '../lookUp.ts'
 import { type MasterView, allFrameworks, allTasks } from './view.ts'
 
 const LIVE = ['STAGING', 'STARTING', 'RUNNING', 'KILLING'] as const
 const ENDED = ['FINISHED', 'FAILED', 'KILLED', 'LOST', 'ERROR', 'DROPPED', 'GONE', 'GONE_BY_OPERATOR'] as const
-const RESOURCE_NAMES = ['cpus', 'mem', 'disk', 'gpus'] as const
 
 type Metrics = Record<string, number>
 
@@ -21,8 +20,8 @@ function gaugePair(inside: string, outside: string, states: readonly (string | n
 }
 
 function agentAndFrameworkMetrics({ data, stateOf }: MasterView): Metrics {
-  const agents = [...data.agents.values()].map((agent: AgentRecord) => stateOf(agentMachineId(agent)))
-  const frameworks = [...data.frameworks.values()].map((one: FrameworkRecord) => stateOf(frameworkMachineId(one)))
+  const agents = [...data.agents.values()].map((agent) => stateOf(agentMachineId(agent)))
+  const frameworks = [...data.frameworks.values()].map((one) => stateOf(frameworkMachineId(one)))
   return {
     ...gaugePair('slaves_connected', 'slaves_disconnected', agents, 'registered.connected'),
     ...gaugePair('slaves_active', 'slaves_inactive', agents, 'registered.connected.active'),
@@ -34,14 +33,11 @@ function agentAndFrameworkMetrics({ data, stateOf }: MasterView): Metrics {
 }
 
 function taskMetrics(view: MasterView): Metrics {
-  const counts = new Map<string, number>()
-  for (const { state } of allFrameworks(view).flatMap(allTasks)) counts.set(state, (counts.get(state) ?? 0) + 1)
-  return Object.fromEntries(
-    [...LIVE, 'UNREACHABLE', ...ENDED].map((state) => [
-      `master/tasks_${state.toLowerCase()}`,
-      counts.get(`TASK_${state}`) ?? 0,
-    ]),
-  )
+  const tasks = allFrameworks(view).flatMap(allTasks)
+  const metrics: Metrics = {}
+  for (const name of [...LIVE, 'UNREACHABLE', ...ENDED])
+    metrics[`master/tasks_${name.toLowerCase()}`] = tasks.filter(({ state }) => state === `TASK_${name}`).length
+  return metrics
 }
 
 function resourceMetrics(name: string, total: Resources, used: Resources): Metrics {
@@ -64,7 +60,7 @@ export function metricsAnswer(view: MasterView, now: number): Readonly<Metrics> 
     'master/uptime_secs': (now - view.data.startedAt) / 1000,
     ...agentAndFrameworkMetrics(view),
     ...taskMetrics(view),
-    ...Object.assign({}, ...RESOURCE_NAMES.map((name) => resourceMetrics(name, total, used))),
+    ...Object.assign({}, ...SCALARS.map((name) => resourceMetrics(name, total, used))),
   }
   return Object.fromEntries(Object.entries(metrics).sort(([one], [other]) => (one < other ? -1 : 1)))
 }

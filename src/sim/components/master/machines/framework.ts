@@ -1,10 +1,6 @@
 /**
- * The master's state machine of a framework. Its flag *active* is a substate of CONNECTED. The actions that apply a
- * SUBSCRIBE are:
- * - `keepTimeout` stores its failover timeout, and `take` stores its sender as the scheduler's address.
- * - For a new framework, `adopt` stores its FrameworkInfo, and `add` adds the framework to the allocator.
- * - For a known framework, `update` stores its FrameworkInfo and passes it to the allocator.
- * Source: master.hpp, Framework::State; master.cpp, _subscribe, failoverFramework, _exited, removeFramework.
+ * The master's state machine of a framework. Mesos' flag *active* is a substate of `connected`. Source: master.hpp,
+ * Framework::State; master.cpp, _subscribe, failoverFramework, _exited, removeFramework.
  */
 import { assign } from 'xstate'
 import { setupMachine } from '../../define.ts'
@@ -17,17 +13,20 @@ interface FrameworkContext {
   readonly failoverTimeoutMs: number
 }
 
-/**
- * Actions of a failover. They do not include `activate`, which only an inactive framework needs: an active one gets its
- * next offers from the next allocation run.
- */
-const FAIL_OVER = ['keepTimeout', 'update', 'tellFailedOver', 'take', 'discardOffers'] as const
+/** Stores the sender of a SUBSCRIBE as the scheduler's address. */
+const STORE_ADDRESS = 'take'
+/** Both store the failover timeout and the FrameworkInfo. An update also passes the info to the allocator. */
+const STORE_INFO = ['keepTimeout', 'adopt'] as const
+const UPDATE_INFO = ['keepTimeout', 'update'] as const
+/** Actions when another scheduler takes over. */
+const FAIL_OVER = [...UPDATE_INFO, 'tellFailedOver', STORE_ADDRESS, 'discardOffers'] as const
 /** Actions when the same scheduler subscribes again. */
-const RESUBSCRIBE = ['keepTimeout', 'update', 'rescindOffers', 'take'] as const
+const RESUBSCRIBE = [...UPDATE_INFO, 'rescindOffers', STORE_ADDRESS] as const
 const REGISTERED = ['answerRegistered', 'tellAgents'] as const
 const REREGISTERED = ['answerReregistered', 'tellAgents'] as const
 /** A scheduler subscribes for a framework that has none. */
-const CONNECT = { target: 'connected', actions: ['keepTimeout', 'update', 'take', 'activate', ...REGISTERED] } as const
+const CONNECT = { target: 'connected', actions: [...UPDATE_INFO, STORE_ADDRESS, 'activate', ...REGISTERED] } as const
+const REMOVE = { target: 'completed', actions: 'removeFramework' } as const
 
 const framework = setupMachine<typeof FRAMEWORK_EFFECTS, FrameworkContext, string>().extend({
   delays: { failoverTimeout: ({ context }) => context.failoverTimeoutMs },
@@ -50,16 +49,12 @@ export const frameworkMachine = framework.createMachine({
   states: {
     absent: {
       on: {
-        SUBSCRIBE: { target: 'connected', actions: ['keepTimeout', 'adopt', 'take', 'add', 'answerRegistered'] },
+        SUBSCRIBE: { target: 'connected', actions: [...STORE_INFO, STORE_ADDRESS, 'add', 'answerRegistered'] },
         recover: { target: 'recovered', actions: 'addRecovered' },
       },
     },
-    recovered: {
-      on: {
-        SUBSCRIBE: CONNECT,
-        remove: { target: 'completed', actions: 'removeFramework' },
-      },
-    },
+    // Known from before the master's failover; its scheduler has not subscribed again.
+    recovered: { on: { SUBSCRIBE: CONNECT, remove: REMOVE } },
     connected: {
       initial: 'active',
       states: {
@@ -71,14 +66,8 @@ export const frameworkMachine = framework.createMachine({
               { actions: 'refuseNewcomer' },
             ],
             DeactivateFrameworkMessage: { target: 'inactive', actions: ['deactivate', 'rescindOffers'] },
-            exited: {
-              target: '#framework.disconnected',
-              actions: ['tellDisconnected', 'deactivate', 'rescindOffers'],
-            },
-            remove: {
-              target: '#framework.completed',
-              actions: ['deactivate', 'discardOffers', 'removeFramework'],
-            },
+            exited: { target: '#framework.disconnected', actions: ['tellDisconnected', 'deactivate', 'rescindOffers'] },
+            remove: { target: '#framework.completed', actions: ['deactivate', 'discardOffers', 'removeFramework'] },
           },
         },
         inactive: {
@@ -94,23 +83,19 @@ export const frameworkMachine = framework.createMachine({
       on: {
         heartbeat: { actions: 'heartbeat' },
         exited: { target: 'disconnected', actions: 'tellDisconnected' },
-        remove: { target: 'completed', actions: 'removeFramework' },
+        remove: REMOVE,
       },
     },
     disconnected: {
-      after: { failoverTimeout: { target: 'completed', actions: 'removeFramework' } },
+      after: { failoverTimeout: REMOVE },
       on: {
         SUBSCRIBE: [
           { guard: 'takesOver', ...CONNECT },
-          {
-            guard: 'isSameAddress',
-            target: 'connected',
-            actions: [...RESUBSCRIBE, 'activate', ...REREGISTERED],
-          },
+          { guard: 'isSameAddress', target: 'connected', actions: [...RESUBSCRIBE, 'activate', ...REREGISTERED] },
           { actions: 'refuseNewcomer' },
         ],
         call: { actions: 'refuseDisconnected' },
-        remove: { target: 'completed', actions: 'removeFramework' },
+        remove: REMOVE,
       },
     },
     completed: { type: 'final' },
