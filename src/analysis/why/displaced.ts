@@ -2,6 +2,7 @@
  * Finds the side effects of a fix by comparing its test run (trial) with the unchanged run. An app or a batch framework
  * is displaced if it lastingly has fewer tasks with the fix than without it.
  */
+import { getOrAdd } from '#base/collections.ts'
 import { taskPoint } from '#derive/trace/seriesIndex.ts'
 import type { Fix } from '#model/fixes.ts'
 import { ownerOfTaskId } from '#model/taskOwner.ts'
@@ -19,6 +20,26 @@ const PLACED: ReadonlySet<string> = new Set(['TASK_STAGING', 'TASK_STARTING', 'T
 /** A batch framework launches each task once, so that one which ran to its end counts too. */
 const PLACED_OR_DONE: ReadonlySet<string> = new Set([...PLACED, 'TASK_FINISHED', 'TASK_FAILED'])
 
+export interface Comparison {
+  readonly changed: Trial
+  readonly unchanged: Trial
+  /** The apps or frameworks that the change is meant to help, by `ownerKey`. */
+  readonly helped: readonly string[]
+  /** Virtual time from which the runs differ. */
+  readonly fromMs: number
+  /** Virtual time of the first comparison. */
+  readonly atMs: number
+  /** Virtual ms by which the runs may be continued to confirm a difference. */
+  readonly confirmMs: number
+}
+
+export interface SideEffects extends Pick<Fix, 'displaces' | 'displacesTasksOf'> {
+  /** Whether the helped app merely wins an offer for which a displaced app of the same scheduler was waiting too. */
+  readonly isRace: boolean
+}
+
+const NO_SIDE_EFFECTS: SideEffects = { displaces: [], displacesTasksOf: [], isRace: false }
+
 /** The instances of an app, or the tasks of a batch framework, that got an agent, as the master sees them. */
 interface Placements {
   readonly framework: string
@@ -31,8 +52,9 @@ interface Placements {
 /** Key of an app or a batch framework. The prefix separates a framework from a BCS process of the same name. */
 export const ownerKey = (framework: string, app: string | null | undefined): string => app ?? `framework:${framework}`
 
+/** Each comparison keeps only those losers of the previous one that are still behind. Yields while it simulates. */
 export function* findSideEffects(comparison: Comparison): Generator<void, SideEffects> {
-  const { changed, unchanged, atMs, confirmMs } = comparison
+  const { changed, unchanged, helped, fromMs, atMs, confirmMs } = comparison
   const times = CONFIRM_AFTER_MS.filter((ms) => ms <= confirmMs).map((ms) => atMs + ms)
   let losers: readonly Placements[] = []
   for (const ms of times) {
@@ -44,11 +66,45 @@ export function* findSideEffects(comparison: Comparison): Generator<void, SideEf
     if (losers.length === 0) return NO_SIDE_EFFECTS
   }
   const inChanged = placementsAt(changed.replay.trace, Math.max(...times))
+  const winners = helped.flatMap((owner) => inChanged.get(owner) ?? [])
   return {
     displaces: losers.flatMap(({ app }) => app ?? []).sort(),
     displacesTasksOf: losers.flatMap(({ framework, app }) => (app === null ? [framework] : [])).sort(),
-    isRace: losers.some((loser) => winsRace(comparison, inChanged, loser)),
+    isRace: losers.some((loser) => winners.some((winner) => isRaceBetween(winner, loser, fromMs))),
   }
+}
+
+/** The keys of the other apps and frameworks whose tasks have changed in either run since the runs diverged. */
+function affectedOwners({ changed, unchanged, helped, fromMs }: Comparison): readonly string[] {
+  const tasks = [changed, unchanged].flatMap(({ replay }) => [...taskSeriesOf(replay.trace, fromMs)])
+  return [...new Set(tasks.map(({ owner }) => owner))].filter((owner) => !helped.includes(owner))
+}
+
+/** The unchanged run's placements of those suspects that have fewer instances in the changed run at a time. */
+function losersAt({ changed, unchanged }: Comparison, suspects: readonly string[], atMs: number): Placements[] {
+  // Most changes affect nobody else, and then nothing needs to be counted.
+  if (suspects.length === 0) return []
+  const inChanged = placementsAt(changed.replay.trace, atMs)
+  const inUnchanged = placementsAt(unchanged.replay.trace, atMs)
+  return suspects.flatMap((owner) => {
+    const placements = inUnchanged.get(owner)
+    if (!placements) return []
+    // An upgrade that the change lets finish ends with fewer instances, but none is missing.
+    const wanted = placements.app === null ? null : changed.replay.wantedInstances(placements.framework, placements.app)
+    const expectedCount = Math.min(placements.launches.size, wanted ?? Infinity)
+    return (inChanged.get(owner)?.launches.size ?? 0) < expectedCount ? [placements] : []
+  })
+}
+
+/**
+ * Whether the loser was already waiting when a helped app launched: without the fix, it launches in that round of
+ * offers or before it. Marathon matches an offer with its waiting apps in random order, so either could have won.
+ */
+function isRaceBetween(winner: Placements, loser: Placements, divergedAtMs: number): boolean {
+  if (loser.app === null || loser.framework !== winner.framework) return false
+  const loserLaunchMs = [...loser.launches.values()].reduce((last, ms) => Math.max(last, ms), 0)
+  if (loserLaunchMs < divergedAtMs) return false
+  return [...winner.launches.values()].some((winnerLaunchMs) => loserLaunchMs <= winnerLaunchMs + SAME_ROUND_MS)
 }
 
 /** The recorded histories, named `task/<framework>/<task id>`, of the tasks that changed at or after a time. */
@@ -68,71 +124,8 @@ function placementsAt(trace: TraceStore, atMs: number): ReadonlyMap<string, Plac
     const index = trace.pointAt(series, ordinal)
     const point = index < 0 ? null : taskPoint(trace, series, index)
     if (!point || !(app === null ? PLACED_OR_DONE : PLACED).has(point.state)) continue
-    const placements = byOwner.get(owner) ?? { framework: point.framework, app, launches: new Map() }
-    byOwner.set(owner, placements)
+    const placements = getOrAdd(byOwner, owner, () => ({ framework: point.framework, app, launches: new Map() }))
     placements.launches.set(instance, series.ats[0] as number)
   }
   return byOwner
-}
-
-export interface Comparison {
-  readonly changed: Trial
-  readonly unchanged: Trial
-  /** The apps or frameworks that the change is meant to help, by `ownerKey`. */
-  readonly helped: readonly string[]
-  /** Virtual time from which the runs differ, and of the first comparison. */
-  readonly fromMs: number
-  readonly atMs: number
-  /** Virtual ms by which the runs may be continued to confirm a difference. */
-  readonly confirmMs: number
-}
-
-export interface SideEffects extends Pick<Fix, 'displaces' | 'displacesTasksOf'> {
-  /** Whether the helped app merely wins an offer for which a displaced app of the same scheduler was waiting too. */
-  readonly isRace: boolean
-}
-
-const NO_SIDE_EFFECTS: SideEffects = { displaces: [], displacesTasksOf: [], isRace: false }
-
-/**
- * Whether the loser was already waiting when a helped app launched: without the fix, it launches in that round of
- * offers or before it. Marathon matches an offer with its waiting apps in random order, so either could have won.
- */
-function winsRace(
-  { helped, fromMs }: Comparison,
-  inChanged: ReadonlyMap<string, Placements>,
-  loser: Placements,
-): boolean {
-  const winners = helped.flatMap((app) => inChanged.get(app) ?? []).filter((one) => one.framework === loser.framework)
-  const winnerLaunchTimes = winners.flatMap(({ launches }) => [...launches.values()])
-  const lastLaunchMs = [...loser.launches.values()].reduce((last, ms) => Math.max(last, ms), 0)
-  return (
-    loser.app !== null && lastLaunchMs >= fromMs && winnerLaunchTimes.some((ms) => lastLaunchMs <= ms + SAME_ROUND_MS)
-  )
-}
-
-/** The keys of the other apps and frameworks whose tasks have changed in either run since the runs diverged. */
-function affectedOwners({ changed, unchanged, helped, fromMs }: Comparison): readonly string[] {
-  const tasks = [changed, unchanged].flatMap(({ replay }) => [...taskSeriesOf(replay.trace, fromMs)])
-  return [...new Set(tasks.map(({ owner }) => owner))].filter((owner) => !helped.includes(owner))
-}
-
-/** The unchanged run's placements of those suspects that have fewer instances in the changed run at a time. */
-function losersAt(
-  { changed, unchanged }: Comparison,
-  suspects: readonly string[],
-  atMs: number,
-): readonly Placements[] {
-  // Most changes affect nobody else, and then nothing needs to be counted.
-  if (suspects.length === 0) return []
-  const inChanged = placementsAt(changed.replay.trace, atMs)
-  const inUnchanged = placementsAt(unchanged.replay.trace, atMs)
-  return suspects.flatMap((owner) => {
-    const placements = inUnchanged.get(owner)
-    if (!placements) return []
-    // An upgrade that the change lets finish ends with fewer instances, but none is missing.
-    const wanted = placements.app === null ? null : changed.replay.wantedInstances(placements.framework, placements.app)
-    const expectedCount = Math.min(placements.launches.size, wanted ?? Infinity)
-    return (inChanged.get(owner)?.launches.size ?? 0) < expectedCount ? [placements] : []
-  })
 }

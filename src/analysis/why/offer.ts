@@ -40,13 +40,10 @@ export function whyFramework(trace: TraceStore, offer: string): WhyFramework | n
     .filter(({ agent, framework }) => agent === about.agent && framework !== about.framework)
     .map(({ framework, role, reason }) => ({ framework, role, reason }))
   const entries = drfOrderForGrant(trace, about.ordinal, allocation.grants.findIndex(isGrantOf(about)))?.entries ?? []
-  const order = entries.map(({ role, framework, share, sorterPath: levels }) => ({
-    role,
-    framework,
-    share,
-    // The framework's number of allocations, which breaks ties between equal shares.
-    count: levels.at(-1)?.count ?? 0,
-  }))
+  const order = entries.map(({ role, framework, share, sorterPath }) => {
+    // `count` is the framework's number of allocations, which breaks ties between equal shares.
+    return { role, framework, share, count: sorterPath.at(-1)?.count ?? 0 }
+  })
   return { ...about, order, passedOver }
 }
 

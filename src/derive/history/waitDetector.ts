@@ -96,6 +96,7 @@ export class WaitDetector {
     return this.sampler.sampleAt(atMs)
   }
 
+  /** Another cause begins a transition. If the old one ended long ago, sampling goes back (16 s in the example). */
   private onSteadySample(sample: CauseSample): void {
     const wait = this.waits.at(-1)
     if (wait?.why === sample.why) return this.continueWait(wait, sample)
@@ -112,10 +113,11 @@ export class WaitDetector {
     if (oldWait?.why === sample.why) return this.continueWait(oldWait, sample)
     const { start, candidate } = transition
     const elapsedMs = sample.atMs - start.atMs
+    // Two equal samples could be a coincidence in a crash loop, so the time just before the second is checked too.
     const isConfirmed = candidate?.why === sample.why && this.sampler.heldJustBefore(sample)
     if (!isConfirmed) {
       transition.candidate = sample
-      if (oldWait?.why && elapsedMs >= MAX_TRANSITION_MS) this.beginWait(start, null, sample)
+      if (oldWait?.why && elapsedMs >= MAX_TRANSITION_MS) this.beginWaitWithoutCause(start, sample)
     } else if (elapsedMs >= LASTING_MS) this.beginConfirmedWait(start, candidate, sample)
   }
 
@@ -126,8 +128,8 @@ export class WaitDetector {
     const earliest = !hadCause && candidate.atMs - start.atMs > LASTING_MS ? candidate : start
     // 2. It does not begin before the action that caused it. A wait without a cause fills the gap.
     const action = this.sampler.actionBehind(candidate, earliest.atMs + PRECISION_MS)
-    if (action && hadCause) this.beginWait(start, null, sample)
-    this.beginWait(action ?? earliest, sample.why, sample)
+    if (action && hadCause) this.beginWaitWithoutCause(start, sample)
+    this.beginWait(action ?? earliest, sample.why, [sample])
   }
 
   private continueWait(wait: DetectedWait, sample: CauseSample): void {
@@ -137,8 +139,13 @@ export class WaitDetector {
     if (!first || !hasOfferBecomeDue(first, sample)) wait.samples.push(sample)
   }
 
-  private beginWait(start: RecordStamp, why: Why | null, sample: CauseSample): void {
+  /** Ends the previous wait. A sample that has a cause does not describe the new one. */
+  private beginWaitWithoutCause(start: RecordStamp, sample: CauseSample): void {
+    this.beginWait(start, null, sample.why === null ? [sample] : [])
+  }
+
+  private beginWait(start: RecordStamp, why: Why | null, samples: CauseSample[]): void {
     this.transition = null
-    this.waits.push({ start, knownAtMs: this.furthestMs, why, samples: why === sample.why ? [sample] : [] })
+    this.waits.push({ start, knownAtMs: this.furthestMs, why, samples })
   }
 }

@@ -21,7 +21,7 @@ import { nextStop, previousStop } from './stops.ts'
 
 const NO_BODY: ChapterBody = { rows: [], caption: { headline: '', sentences: [] } }
 
-/** Everything that is computed from one trace. */
+/** Everything that is computed from one trace. All languages share the scan, but each has its own summary lines. */
 interface Index {
   readonly scanner: Scanner
   starts: readonly ChapterStart[]
@@ -50,20 +50,18 @@ function makeOverview(trace: TraceStore, scenario: Scenario, words: Formats): Ov
     return getOrAdd(linesByWording, wordingKey(words), () => new ChapterLineCache(scanner.scan, new Phrases(words)))
   }
   const clampToTrace = (cursor: number): number => Math.min(cursor, trace.count - 1)
-  const visibleChapter = ({ chaptersById }: Scan, id: string, cursor: number) => {
-    const chapter = chaptersById.get(id)
+  const visibleChapter = (id: string, cursor: number) => {
+    const chapter = scanOf(trace, scenario).chaptersById.get(id)
     return chapter && chapter.visibleFromOrdinal <= clampToTrace(cursor) ? chapter : null
   }
   const lineAt = (id: string, cursor: number) => {
-    const lines = updatedLines()
-    const chapter = visibleChapter(lines.scan, id, cursor)
-    return chapter && lines.lineAt(chapter, clampToTrace(cursor))
+    const chapter = visibleChapter(id, cursor)
+    return chapter && updatedLines().lineAt(chapter, clampToTrace(cursor))
   }
   const captionAt = (id: string, cursor: number) => truncateCaption(lineAt(id, cursor)?.caption() ?? NO_BODY.caption)
-  /** Returned again while no chapter changes, so that React can skip the list. */
-  let lastChapters: readonly Chapter[] = []
-  /** The newest body: the diagram and the caption ask for the same one. */
-  let cachedBody: { readonly key: readonly unknown[]; readonly body: ChapterBody } | null = null
+  // React skips a list that is the same object as before. The diagram and the caption ask for the same body.
+  const cachedList = lastValueCache<readonly Chapter[]>()
+  const cachedBody = lastValueCache<ChapterBody>()
   return {
     chaptersAt: (cursor) => {
       const lines = updatedLines()
@@ -71,18 +69,16 @@ function makeOverview(trace: TraceStore, scenario: Scenario, words: Formats): Ov
       const chapters = lines.scan.chapters
         .filter(({ visibleFromOrdinal }) => visibleFromOrdinal <= ordinal)
         .map((chapter) => lines.chapterAt(chapter, ordinal))
-      if (!hasSameItems(chapters, lastChapters)) lastChapters = chapters
-      return lastChapters
+      return cachedList(chapters, () => chapters)
     },
     bodyAt: (id, cursor) => {
       const { scan, phrases } = updatedLines()
-      const chapter = visibleChapter(scan, id, cursor)
+      const chapter = visibleChapter(id, cursor)
       if (!chapter) return NO_BODY
-      const key = [chapter, clampToTrace(cursor), trace.count]
-      if (cachedBody && hasSameItems(key, cachedBody.key)) return cachedBody.body
-      const rows = buildChapterRows({ scan, phrases, chapter, cursor: clampToTrace(cursor) })
-      cachedBody = { key, body: { rows, caption: captionAt(id, cursor) } }
-      return cachedBody.body
+      return cachedBody([chapter, clampToTrace(cursor), trace.count], () => ({
+        rows: buildChapterRows({ scan, phrases, chapter, cursor: clampToTrace(cursor) }),
+        caption: captionAt(id, cursor),
+      }))
     },
     captionAt,
     detailsAt: (id, cursor) => {
@@ -112,8 +108,14 @@ function updatedIndex(trace: TraceStore, scenario: Scenario): Index {
   return index
 }
 
-function hasSameItems(a: readonly unknown[], b: readonly unknown[]): boolean {
-  return a.length === b.length && a.every((item, index) => item === b[index])
+/** Like React's `useMemo`: computes a value again only if its inputs differ from those of the last call. */
+function lastValueCache<T>() {
+  let last: { readonly inputs: readonly unknown[]; readonly value: T } | undefined
+  return (inputs: readonly unknown[], compute: () => T): T => {
+    if (last?.inputs.length !== inputs.length || last.inputs.some((input, index) => input !== inputs[index]))
+      last = { inputs, value: compute() }
+    return last.value
+  }
 }
 
 /** @internal Exported for tests. */

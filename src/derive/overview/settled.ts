@@ -53,7 +53,11 @@ function consequencesOverAt(scan: Scan, chapter: ChapterLog): number | null {
   return reactions.every((ordinal) => ordinal !== null) ? Math.max(lastOrdinal, ...reactions) : null
 }
 
-/** Follows the rows of the chapter's diagram until the next one is overdue, and returns the end of the last one. */
+/**
+ * Follows the rows of the chapter's diagram until the next one is overdue, and returns the end of the last one. How
+ * long a row may take depends on the events so far: after an agent's crash, the ping timeouts are awaited only until
+ * the agent is marked unreachable.
+ */
 function lastRowBeforeSilence(scan: Scan, chapter: ChapterLog): number | null {
   const seenKinds = new Set<EventKind>()
   let lastOrdinal = chapter.visibleFromOrdinal
@@ -73,7 +77,8 @@ function lastRowBeforeSilence(scan: Scan, chapter: ChapterLog): number | null {
 function chaptersUnblockedBy(scan: Scan, actionChapter: ChapterLog): readonly ChapterLog[] {
   if (actionChapter.origin !== 'action' || actionChapter.kind === 'fault') return []
   const actionOrdinal = actionChapter.firstOrdinal
-  const beganBefore = (chapter: ChapterLog): boolean => chapter.root.firstOrdinal < actionOrdinal
+  // A follow-up chapter counts from the beginning of the one that it continues, its `root`.
+  const beganBefore = ({ root }: ChapterLog): boolean => root.firstOrdinal < actionOrdinal
   const isLaunchSoonAfter = ({ kind, ordinal }: ChapterEvent): boolean =>
     kind === 'accept' && ordinal > actionOrdinal && scan.timeOf(ordinal) - scan.timeOf(actionOrdinal) < NORMAL_WAIT_MS
   return scan.chapters.filter(

@@ -1,7 +1,7 @@
 /**
  * Finds where the Back and Next buttons stop in the Overview, which shows a run as chapters (one cause and its outcome
  * each) made of diagram rows. They stop at each trace record that completes a row. An ordinal is the index of a trace
- * record, and `cursor` is the ordinal of the playback position.
+ * record, and `cursor` is the ordinal of the playback position (-1 before the first record).
  */
 import type { PlaybackStop } from './chapter.ts'
 import { completionsOf, isComplete, type RowCompletion } from './rows/completion.ts'
@@ -16,9 +16,6 @@ interface ChapterStops {
   readonly rows: readonly RowCompletion[]
   /** In ascending order. Rows that are incomplete, routine or copied from another chapter have no stop. */
   readonly stops: readonly PlaybackStop[]
-}
-
-interface CachedStops extends ChapterStops {
   /** The length of the trace and the number of changes to the chapter when the stops were computed. */
   readonly recordCount: number
   readonly changeCount: number
@@ -26,7 +23,7 @@ interface CachedStops extends ChapterStops {
   readonly isStable: boolean
 }
 
-const CACHE = new WeakMap<ChapterLog, CachedStops>()
+const CACHE = new WeakMap<ChapterLog, ChapterStops>()
 
 /** If several rows stop at the same record, the last row of the latest chapter wins. */
 export function nextStop(scan: Scan, cursor: number): PlaybackStop | null {
@@ -40,7 +37,17 @@ export function nextStop(scan: Scan, cursor: number): PlaybackStop | null {
   return nearest
 }
 
-/** A cheap test that saves building the rows of old chapters. It fails after an offer, whose answer may come late. */
+export function previousStop(scan: Scan, cursor: number): PlaybackStop | null {
+  let nearest: PlaybackStop | null = null
+  for (const chapter of scan.chapters.toReversed()) {
+    if (chapter.firstOrdinal >= cursor || (nearest && cannotStopAfter(scan, chapter, nearest.ordinal))) continue
+    const stop = stopsOfChapter(scan, chapter).stops.findLast(({ ordinal }) => ordinal < cursor)
+    if (stop && (!nearest || stop.ordinal > nearest.ordinal)) nearest = stop
+  }
+  return nearest
+}
+
+/** Saves building the rows of dormant chapters, except after an offer, whose answer may come at any time. */
 function cannotStopAfter(scan: Scan, chapter: ChapterLog, ordinal: number): boolean {
   const endsWithOffer = chapter.events.at(-1)?.round !== undefined
   return isDormant(scan, chapter, ordinal) && !endsWithOffer
@@ -55,7 +62,8 @@ export function stopsOfChapter(scan: Scan, chapter: ChapterLog): ChapterStops {
   const recordCount = scan.trace.count
   const changeCount = chapter.changeOrdinals.length
   const cached = CACHE.get(chapter)
-  if (cached?.recordCount === recordCount || (cached?.isStable && cached.changeCount === changeCount)) return cached
+  if (cached?.recordCount === recordCount) return cached
+  if (cached?.isStable && cached.changeCount === changeCount) return cached
   const rows = allRowsOf(scan, chapter)
   const isStable = isDormant(scan, chapter, recordCount - 1) && rows.every(isComplete)
   const fresh = { rows, stops: stopsOfRows(chapter, rows), recordCount, changeCount, isStable }
@@ -82,14 +90,4 @@ function stopsOfRows(chapter: ChapterLog, rows: readonly RowCompletion[]): reado
     .filter((row) => isComplete(row) && row.completeOrdinal >= chapter.visibleFromOrdinal && !row.isSkippedByNext)
     .map((row) => ({ ordinal: row.completeOrdinal, chapter: chapter.id, row: `${chapter.id}/${row.id}` }))
     .sort((a, b) => a.ordinal - b.ordinal)
-}
-
-export function previousStop(scan: Scan, cursor: number): PlaybackStop | null {
-  let nearest: PlaybackStop | null = null
-  for (const chapter of scan.chapters.toReversed()) {
-    if (chapter.firstOrdinal >= cursor || (nearest && cannotStopAfter(scan, chapter, nearest.ordinal))) continue
-    const stop = stopsOfChapter(scan, chapter).stops.findLast(({ ordinal }) => ordinal < cursor)
-    if (stop && (!nearest || stop.ordinal > nearest.ordinal)) nearest = stop
-  }
-  return nearest
 }

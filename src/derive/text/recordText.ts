@@ -42,10 +42,8 @@ export function recordLine(
     }
     case 'allocation':
       return allocationText(trace.bodyText(i))
-    case 'exited': {
-      const [observer, peer] = [from, to]
-      return `${observer}: ${peer} exited`
-    }
+    case 'exited':
+      return `${from}: ${to} exited`
     case 'timer':
       return `${from}: timer ${name} ${trace.timerEventOf(i)}${Number.isNaN(due) ? '' : `, due ${due} ms`}`
     case 'task': {

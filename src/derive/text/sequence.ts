@@ -27,38 +27,48 @@ export interface SequenceOptions {
   readonly to?: number
 }
 
-/** A message is labelled `[ordinal] time ms step name`. Only the twelve steps of a launch have a step number. */
+/** Several components may share a lane. `role` is the type of the component, such as master or agent. */
+type Endpoint = { readonly role: Role; readonly lane: Participant }
+type Message = { readonly ordinal: number; readonly from: Endpoint; readonly to: Endpoint }
+
 export function sequenceDiagram(format: ExportFormat, trace: TraceStore, options: SequenceOptions): string {
-  const { components, depth = 3, dialect, words = (key) => key, to: endOrdinal = trace.count } = options
-  const { depthOf = (i: number) => trace.depthOf(i) } = options
   const syntax = DIAGRAM_SYNTAX[format]
-  const agents = new Set(components.agents)
-  // The trace's columns hold a sender or receiver as the id of a string.
-  const endpoints = new Map<number, { readonly role: Role; readonly lane: Participant }>()
-  const endpointOf = (stringId: number) =>
-    getOrAdd(endpoints, stringId, () => {
-      const component = parseParticipant(trace.text(stringId), agents)
-      return { role: component.role, lane: participantFor(component, components, depth) }
-    })
-  const sender = (i: number) => endpointOf(trace.from[i] as number)
-  const receiver = (i: number) => endpointOf(trace.to[i] as number)
-  const messages: number[] = []
-  for (let i = 0; i < Math.min(endOrdinal, trace.count); i += 1)
-    if (trace.type[i] === RECORD.sent && depthOf(i) <= depth && sender(i).lane.id !== receiver(i).lane.id)
-      messages.push(i)
-  const used = new Map([...messages.map(sender), ...messages.map(receiver)].map(({ lane }) => [lane.id, lane]))
-  const lanes = [...used.values()].sort(leftToRight)
+  const messages = [...messagesBetweenLanes(trace, options)]
+  const endpoints = [...messages.map(({ from }) => from), ...messages.map(({ to }) => to)]
+  const lanesById = new Map(endpoints.map(({ lane }) => [lane.id, lane]))
+  const lanes = [...lanesById.values()].sort(leftToRight)
   // Numbered ids cannot collide with Mermaid's keywords.
   const idOf = ({ id }: Participant): string => `p${lanes.findIndex((lane) => lane.id === id)}`
   const heads = lanes.map((lane) => syntax.lane(idOf(lane), syntax.escaped(options.laneName?.(lane) ?? lane.id)))
-  const arrows = messages.map((i) => {
-    const wireName = trace.nameAt(i)
-    const name = (dialect && messageEntry(wireName, sender(i).role, receiver(i).role)?.[dialect]) ?? wireName
-    const text = dialect === 'figure' ? words(name) : name
-    const label = syntax.escaped(trace.stepOf(i) > 0 ? `${trace.stepOf(i)} ${text}` : text)
-    const deliveryOrLoss = trace.fate[i] as number // An ordinal; -1 while the message is in flight.
-    const line = { isDashed: false, isLost: trace.type[deliveryOrLoss] === RECORD.lost }
-    return syntax.arrow(idOf(sender(i).lane), idOf(receiver(i).lane), line, `[${i}] ${trace.at[i]} ms ${label}`)
+  const arrows = messages.map((message) => {
+    const { ordinal, from, to } = message
+    const isLost = trace.type[trace.fate[ordinal] as number] === RECORD.lost
+    const label = `[${ordinal}] ${trace.at[ordinal]} ms ${syntax.escaped(nameOf(trace, message, options))}`
+    return syntax.arrow(idOf(from.lane), idOf(to.lane), { isDashed: false, isLost }, label)
   })
   return assembleDiagram(syntax, [...heads, ...arrows])
+}
+
+function* messagesBetweenLanes(trace: TraceStore, options: SequenceOptions): Generator<Message> {
+  const { components, depth = 3, depthOf = (ordinal) => trace.depthOf(ordinal), to: endOrdinal = Infinity } = options
+  const agents = new Set(components.agents)
+  const cache = new Map<string, Endpoint>()
+  const endpointOf = (id: string) =>
+    getOrAdd(cache, id, () => {
+      const component = parseParticipant(id, agents)
+      return { role: component.role, lane: participantFor(component, components, depth) }
+    })
+  for (let ordinal = 0; ordinal < Math.min(endOrdinal, trace.count); ordinal += 1) {
+    if (trace.type[ordinal] !== RECORD.sent || depthOf(ordinal) > depth) continue
+    const message = { ordinal, from: endpointOf(trace.fromAt(ordinal)), to: endpointOf(trace.toAt(ordinal)) }
+    if (message.from.lane.id !== message.to.lane.id) yield message
+  }
+}
+
+/** The name in the chosen dialect. Each of the twelve steps of a launch also has its number: `7 RunTaskMessage`. */
+function nameOf(trace: TraceStore, { ordinal, from, to }: Message, { dialect, words }: SequenceOptions): string {
+  const wireName = trace.nameAt(ordinal)
+  const name = (dialect && messageEntry(wireName, from.role, to.role)?.[dialect]) ?? wireName
+  const text = dialect === 'figure' && words ? words(name) : name
+  return trace.stepOf(ordinal) > 0 ? `${trace.stepOf(ordinal)} ${text}` : text
 }

@@ -39,11 +39,7 @@ export function workloadContent(run: SeenRun, workload: Workload): RowContent {
 }
 
 /** Splits the counts into periods wherever the cause of a shortage changes, and merges equal neighbours. */
-function splitIntoSegments(
-  run: SeenRun,
-  countSteps: readonly CountsStep[],
-  waits: readonly Span<Wait>[] = [],
-): readonly Segment[] {
+function splitIntoSegments(run: SeenRun, countSteps: readonly CountsStep[], waits: readonly Span<Wait>[]): Segment[] {
   const segments: Segment[] = []
   for (const span of stepsToSpans(countSteps, run)) {
     const counts = span.step
@@ -91,24 +87,24 @@ function failuresNote({ words: { t }, ordinal }: SeenRun, workload: Workload, fa
 function barsOf(
   run: SeenRun,
   segments: readonly Segment[],
-  workload: Workload | null = null,
-  failures: readonly Mark[] = [],
+  workload: Workload | null,
+  failures: readonly Mark[],
 ): Bar[] {
   const failuresBefore = (ms: number) => partitionPoint(0, failures.length, (k) => (failures[k] as Mark).fromMs < ms)
   const bars: Bar[] = []
-  let peakServing = 0
-  let shortageStartMs = 0
+  let peakServing = 0 // The most instances that have served so far; a scale-down lowers it.
+  let fullyServedUntilMs = 0
   for (const segment of segments) {
     const { toMs, serving, wanted, unconfirmed, wait } = segment
     peakServing = Math.min(wanted, Math.max(peakServing, serving))
     if (serving >= wanted) {
-      shortageStartMs = toMs
+      fullyServedUntilMs = toMs
       if (serving > 0) bars.push(barOf(run, segment, unconfirmed > 0 ? 'unconfirmed' : 'serving', workload))
       continue
     }
     // Fewer instances than before mean a loss, except for a job, whose tasks are meant to end.
     const hasLost = serving < peakServing && workload?.kind !== 'job'
-    const hasFailed = failuresBefore(toMs) > failuresBefore(shortageStartMs)
+    const hasFailed = failuresBefore(toMs) > failuresBefore(fullyServedUntilMs)
     const isStuck = wait?.why && !NORMAL_LAUNCH_CAUSES.has(wait.why)
     bars.push(barOf(run, segment, hasLost || hasFailed || isStuck ? 'missing' : 'starting', workload))
   }
@@ -121,22 +117,23 @@ function barOf(run: SeenRun, segment: Segment, variant: BarVariant, workload: Wo
   return { variant, fromMs: atMs, toMs, ordinal, text, level: serving < wanted ? serving / wanted : 0 }
 }
 
+/** Replays the changes of the workloads' counts in order, and adds the difference that each makes to the totals. */
 export function sumContent(run: SeenRun, workloads: readonly Workload[]): RowContent {
-  const newest = new Map<Workload, InstanceCounts | null>(workloads.map((workload) => [workload, null]))
+  const contributions = new Map(workloads.map((workload) => [workload, { wanted: 0, serving: 0, unconfirmed: 0 }]))
   const countSteps: CountsStep[] = []
-  let [wanted, serving, unconfirmed] = [0, 0, 0]
+  const total = { wanted: 0, serving: 0, unconfirmed: 0 }
   for (const event of run.history.events) {
     if (event.step.ordinal > run.ordinal) break
-    if (event.kind !== 'counts' || !newest.has(event.workload)) continue
-    const { step } = event
-    const before = newest.get(event.workload)
-    newest.set(event.workload, step)
+    if (event.kind !== 'counts') continue
+    const { step, workload } = event
+    const before = contributions.get(workload)
+    if (!before) continue
     // One workload's surplus must not hide another's shortage.
-    serving += Math.min(step.serving, step.wanted) - Math.min(before?.serving ?? 0, before?.wanted ?? 0)
-    wanted += step.wanted - (before?.wanted ?? 0)
-    unconfirmed += step.unconfirmed - (before?.unconfirmed ?? 0)
+    const after = { wanted: step.wanted, serving: Math.min(step.serving, step.wanted), unconfirmed: step.unconfirmed }
+    contributions.set(workload, after)
+    for (const key of ['wanted', 'serving', 'unconfirmed'] as const) total[key] += after[key] - before[key]
     if (countSteps.at(-1)?.atMs === step.atMs) countSteps.pop()
-    countSteps.push({ ordinal: step.ordinal, atMs: step.atMs, wanted, running: serving, serving, unconfirmed, old: 0 })
+    countSteps.push({ ordinal: step.ordinal, atMs: step.atMs, ...total, running: total.serving, old: 0 })
   }
-  return { bars: barsOf(run, splitIntoSegments(run, countSteps)) }
+  return { bars: barsOf(run, splitIntoSegments(run, countSteps, []), /* workload */ null, /* failures */ []) }
 }

@@ -25,7 +25,7 @@ interface PodDocument {
   }[]
 }
 
-/** What the scenario says about an app's process, on whichever agent it runs. */
+/** An app's process on any agent. It inherits the failing launch `steps`, the `exit` and the final `memoryMb`. */
 export interface Behavior extends LaunchFailures {
   /** Ms from the start until the process is healthy and ready; null for never. */
   readonly startupMs: number | null
@@ -69,13 +69,15 @@ function readProcess({ scenario, at }: TraceMoment, id: string, { cmd, args = []
   const faults = launchFaultsAt(scenario.actions, at).filter((fault) => fault.app !== undefined)
   // Only faults injected for an app count here, so no agent is named.
   const injected = failuresOfLaunch(faults, '', environment)
+
+  // The process ends with its command (`sleep 5; exit 1`), unless an injected exit comes first.
   const { runMs, exitCode } = parseCommand((cmd ?? args.join(' ')) || 'sleep infinity')
-  const commandExit =
-    runMs !== null && runMs <= (injected.exit?.afterMs ?? Infinity) ? { afterMs: runMs, exitCode } : null
-  const exit = commandExit ?? injected.exit
+  const endsByCommand = runMs !== null && runMs <= (injected.exit?.afterMs ?? Infinity)
+  const exit = endsByCommand ? { afterMs: runMs, exitCode } : injected.exit
+
   const { healthyAfterMs, readyAfterMs } = behaviourInEnvironment(environment)
   const startupMs = healthyAfterMs === null || readyAfterMs === null ? null : Math.max(healthyAfterMs, readyAfterMs)
   const outOfMemoryMs = injected.memoryMb === null ? 0 : MEMORY_GROWTH_MS
-  const errorExitMs = exit && exit.exitCode !== 0 ? exit.afterMs + 1 : 0
+  const errorExitMs = exit && exit.exitCode !== 0 ? exit.afterMs + 1 : 0 // Above 0 even for an immediate exit.
   return { ...injected, exit, startupMs, failsWithinMs: Math.max(outOfMemoryMs, errorExitMs) }
 }

@@ -6,7 +6,6 @@ import { stateIndex } from '../trace/stateIndex.ts'
 import { registrationAt } from './registrations.ts'
 import type { Cause } from './cause.ts'
 
-const MASTER = ['master'] as const
 /** Maximum duration of a registration; after it, a scheduler without one is considered disconnected. */
 const REGISTRATION_MS = 1000
 
@@ -24,10 +23,8 @@ export function machineStateAt({ trace, ordinal }: TraceMoment, id: string): Sta
 /** Whether a component's process has started and is no longer running. */
 export const hasExited = (moment: TraceMoment, id: string): boolean => machineStateAt(moment, id).state === ''
 
-/** Instances of a framework's scheduler; the second one takes over (`restartScheduler`). */
-function schedulersOf(framework: string): readonly string[] {
-  return [`${framework}~2`, framework]
-}
+/** Ids of a framework's scheduler processes. `marathon~2` is a second one, started to take over from the first. */
+const schedulersOf = (framework: string): readonly string[] => [`${framework}~2`, framework]
 
 /** The running instance of the scheduler, or null. */
 export function runningScheduler(moment: TraceMoment, framework: string): string | null {
@@ -48,55 +45,54 @@ export function stateInMaster({ trace, ordinal }: TraceMoment, kind: 'framework'
 }
 
 function schedulerGone(moment: TraceMoment, framework: string): Cause | null {
-  const inMaster = stateInMaster(moment, 'framework', framework)
   const isRunning = runningScheduler(moment, framework) !== null
-  const since = Math.max(...schedulersOf(framework).map((id) => machineStateAt(moment, id).since))
-  if (inMaster.state === 'completed') {
-    const goneSince = isRunning ? inMaster.since : Math.min(since, inMaster.since)
-    return { why: 'SchedulerGone', facts: { framework, how: 'removed' }, since: goneSince }
+  const lastChangeMs = Math.max(...schedulersOf(framework).map((id) => machineStateAt(moment, id).since))
+  const { state, since: removedAtMs } = stateInMaster(moment, 'framework', framework)
+  if (state === 'completed') {
+    const since = isRunning ? removedAtMs : Math.min(lastChangeMs, removedAtMs)
+    return { why: 'SchedulerGone', facts: { framework, how: 'removed' }, since }
   }
   if (isRunning) return null
-  // A Marathon that exited because the leading master changed waits for its supervisor.
-  const isRestarting =
-    stepAt(historyOf(moment).component(framework)?.steps ?? [], moment.ordinal)?.down === 'restarting'
+  return { why: 'SchedulerGone', facts: exitFacts(moment, framework, lastChangeMs), since: lastChangeMs }
+}
+
+/** A Marathon that exited because the leading master changed will be restarted by its supervisor. */
+function exitFacts(moment: TraceMoment, framework: string, exitedAtMs: number): Cause['facts'] {
+  const outage = stepAt(historyOf(moment).component(framework)?.steps ?? [], moment.ordinal)
   const spec = moment.scenario.frameworks.find(({ id }) => id === framework)
-  if (!isRestarting || spec?.kind !== 'marathon')
-    return { why: 'SchedulerGone', facts: { framework, how: 'ended' }, since }
-  return { why: 'SchedulerGone', facts: { framework, how: 'restarting', untilMs: since + spec.restartDelayMs }, since }
+  if (outage?.down !== 'restarting' || spec?.kind !== 'marathon') return { framework, how: 'ended' }
+  return { framework, how: 'restarting', untilMs: exitedAtMs + spec.restartDelayMs }
 }
 
-function masterGone(moment: TraceMoment): Cause | null {
-  const { state, since } = machineStateAt(moment, 'master')
-  return state === 'leading' ? null : { why: 'MasterGone', facts: {}, since }
+function linkCut(moment: TraceMoment, framework: string, scheduler: string): Cause | null {
+  const { links } = historyOf(moment)
+  const schedulerSide = [scheduler, `driver:${scheduler}`, framework]
+  const cutOrdinal = links.cutAt(schedulerSide, ['master'], moment.ordinal)
+  if (cutOrdinal === null) return null
+  const direction = links.directionAt(schedulerSide, moment.ordinal)
+  const facts = { framework, how: 'cut', ...(direction && direction !== 'both' && { direction }) } as const
+  return { why: 'MasterUnreachable', facts, since: moment.trace.at[cutOrdinal] as number }
 }
 
-/**
- * Cause for a cut link to the master; also for a restored link if one end has not noticed that the other had lost
- * the connection.
- */
-function masterUnreachable(moment: TraceMoment, framework: string): Cause | null {
-  const { trace, ordinal, at } = moment
-  const id = runningScheduler(moment, framework) ?? framework
-  const ends = [id, `driver:${id}`, framework]
-  const cut = historyOf(moment).links.cutAt(ends, MASTER, ordinal)
-  if (cut !== null) {
-    const direction = historyOf(moment).links.directionAt(ends, ordinal)
-    const facts = { framework, how: 'cut', ...(direction && direction !== 'both' && { direction }) } as const
-    return { why: 'MasterUnreachable', facts, since: trace.at[cut] as number }
-  }
+/** The link works, but the master does not count the scheduler as connected, and a registration is overdue. */
+function notSubscribed(moment: TraceMoment, framework: string, scheduler: string): Cause | null {
   const masterView = stateInMaster(moment, 'framework', framework)
   const master = machineStateAt(moment, 'master')
   // A restarted master does not know a framework until it subscribes again.
   if (masterView.state?.startsWith('connected') === true && masterView.since >= master.since) return null
-  const since = Math.max(masterView.since, machineStateAt(moment, `driver:${id}`).since, master.since)
-  return at - since < REGISTRATION_MS ? null : { why: 'MasterUnreachable', facts: { framework, how: 'unheard' }, since }
+  const since = Math.max(masterView.since, machineStateAt(moment, `driver:${scheduler}`).since, master.since)
+  if (moment.at - since < REGISTRATION_MS) return null
+  return { why: 'MasterUnreachable', facts: { framework, how: 'unheard' }, since }
 }
 
 /** The first obstacle between a scheduler and its master. A missing master outranks the Marathon restart it causes. */
 export function schedulerConnectionCause(moment: TraceMoment, framework: string): Cause | null {
   const gone = schedulerGone(moment, framework)
   if (gone && gone.facts.how !== 'restarting') return gone
-  return masterGone(moment) ?? gone ?? masterUnreachable(moment, framework)
+  const master = machineStateAt(moment, 'master')
+  if (master.state !== 'leading') return { why: 'MasterGone', facts: {}, since: master.since }
+  const scheduler = runningScheduler(moment, framework) ?? framework
+  return gone ?? linkCut(moment, framework, scheduler) ?? notSubscribed(moment, framework, scheduler)
 }
 
 /** Whether the scheduler stays away unless someone acts. */
@@ -111,9 +107,8 @@ const OUT_OF_REACH_STATES =
 /** Time since which the master cannot reach an agent; null if it can. */
 export function unreachableSince(moment: TraceMoment, agent: string): number | null {
   const { trace, ordinal } = moment
-  const process = machineStateAt(moment, agent)
-  if (process.state === '') return process.since
-  const cut = historyOf(moment).links.cutAt([agent], MASTER, ordinal)
+  if (hasExited(moment, agent)) return machineStateAt(moment, agent).since
+  const cut = historyOf(moment).links.cutAt([agent], ['master'], ordinal)
   if (cut !== null) return trace.at[cut] as number
   const masterView = stateInMaster(moment, 'agent', agent)
   return masterView.state !== null && OUT_OF_REACH_STATES.test(masterView.state) ? masterView.since : null

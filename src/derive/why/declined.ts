@@ -6,7 +6,7 @@
 import { countsInstances } from '#model/demand.ts'
 import type { Misfit } from '#model/explanation.ts'
 import { insufficientResource } from '#model/shortages.ts'
-import { NO_MATCH_REASONS, type NoMatchReason } from '#model/trace/series.ts'
+import { NO_MATCH_REASONS } from '#model/trace/series.ts'
 import { declineFacts } from './declineFacts.ts'
 import {
   acceptingAnyRole,
@@ -20,10 +20,14 @@ import type { Cause } from './cause.ts'
 
 const roleMisfitOf = (fit: AgentFit) => fit.ifOffersReturn.misfits.find(({ reason }) => reason === 'UnfulfilledRole')
 
+/** The first reason, in Marathon's order, on the agents with the fewest misfits. */
 export function declinedOffersCause(search: FitSearch): Cause | null {
   const fits = activeOrElseAll(search.agentFits)
   if (fits.some(fitsIfOffersReturn)) return null
-  const why = decisiveReason(search, fits)
+  const misfitsByAgent = relevantAgents(search, fits).map((fit) => independentMisfits(search, fit))
+  const fewest = misfitsByAgent.reduce((min, { length }) => Math.min(min, length), Infinity)
+  const misfitsOfClosest = misfitsByAgent.filter(({ length }) => length === fewest).flat()
+  const why = NO_MATCH_REASONS.find((reason) => misfitsOfClosest.some((misfit) => misfit.reason === reason))
   return why ? { why, facts: declineFacts(search, why, fits) } : null
 }
 
@@ -49,12 +53,4 @@ function relevantAgents(search: FitSearch, fits: readonly AgentFit[]): readonly 
   if (!wouldRoleHelp) return inAcceptedRole
   const wouldRoomHelp = inAcceptedRole.some((fit) => isOnlyTooSmallOrBusy(search, fit))
   return wouldRoomHelp ? inAcceptedRole : fits
-}
-
-/** The first reason, in Marathon's order, on the agents with the fewest misfits. */
-function decisiveReason(search: FitSearch, fits: readonly AgentFit[]): NoMatchReason | undefined {
-  const misfitsByAgent = relevantAgents(search, fits).map((fit) => independentMisfits(search, fit))
-  const fewest = misfitsByAgent.reduce((min, { length }) => Math.min(min, length), Infinity)
-  const closest = misfitsByAgent.filter(({ length }) => length === fewest)
-  return NO_MATCH_REASONS.find((reason) => closest.some((misfits) => misfits.some((one) => one.reason === reason)))
 }

@@ -26,6 +26,7 @@ import { waitingSinceMs } from '../history/waitPeriods.ts'
 import type { Workload } from '../history/types.ts'
 import type { Cause } from './cause.ts'
 
+/** A funnel is Marathon's statistic of how many offers each matching step has processed and declined. */
 const EMPTY_FUNNEL: readonly FunnelStep[] = NO_MATCH_REASONS.map((reason) => ({ reason, processed: 0, declined: 0 }))
 
 /** The cause of a wait without its evidence. */
@@ -72,19 +73,24 @@ function assess(moment: TraceMoment, pending: PendingWorkload) {
   const facts: WhyFacts = {
     ...(appState && failureFacts(moment, framework, appState)),
     ...cause?.facts,
-    ...(search && { ...leftoverFacts(search), ...oldInstanceFacts(search) }),
-    ...(search && appState?.outdated && { outdated: true }),
+    ...(search && { ...leftoverFacts(search), ...oldInstanceFacts(search) }), // What takes up the room.
+    ...(search && appState?.outdated && { outdated: true }), // The instance was queued with an older definition.
   }
   return { cause, search, diagnosis: { why: cause?.why ?? null, facts } }
 }
 
-/** Start of the current wait according to the history; if that has none, according to the scheduler's counts. */
-function waitStartMs(moment: TraceMoment, { framework, appState, isStuck }: PendingWorkload, cause: Cause): number {
-  const { trace, ordinal, at } = moment
-  const history = historyOf(moment)
-  const own = history.workloads.filter((one) => one.framework === framework && (!appState || one.id === appState.id))
-  const starts = own.flatMap((workload) => waitingSinceMs(moment, workload) ?? [])
-  if (starts.length > 0) return Math.min(...starts)
+/** Start of the wait according to the run's history, if that shows one. Of a framework's waits, the oldest counts. */
+function waitStartInHistory(moment: TraceMoment, { framework, appState }: PendingWorkload): number | null {
+  const isSubject = (workload: Workload) =>
+    workload.framework === framework && (!appState || workload.id === appState.id)
+  const workloads = historyOf(moment).workloads.filter(isSubject)
+  const starts = workloads.flatMap((workload) => waitingSinceMs(moment, workload) ?? [])
+  return starts.length > 0 ? Math.min(...starts) : null
+}
+
+/** When the deployment began to hang on a stop; else when too few instances served or the cause began, if earlier. */
+function estimatedWaitStart({ trace, ordinal, at }: TraceMoment, pending: PendingWorkload, cause: Cause): number {
+  const { framework, appState, isStuck } = pending
   if (isStuck && appState?.stopSinceMs !== undefined) return appState.stopSinceMs + STUCK_MS
   const series = appState ? trace.series.get(appSeries(framework, appState.id)) : undefined
   const tooFewOrdinal = servingSince(trace, series, ordinal, 'tooFew')
@@ -95,14 +101,14 @@ function waitStartMs(moment: TraceMoment, { framework, appState, isStuck }: Pend
 function explainPending(moment: TraceMoment, pending: PendingWorkload): Findings {
   const { wanted, serving, runningNewest, runningOld, framework, roles, appState, kind, demand } = pending
   const { cause, search, diagnosis } = assess(moment, pending)
-  const agents = agentsStartedBy(moment).map(({ id }) => id)
+  const { offers = [] } = appState ?? {}
   // Only Marathon counts failures itself.
   const taskFailures = kind === 'marathon' ? null : taskFailuresAt(moment, framework, appState?.id)
   return {
     at: moment.at,
     scheduler: framework,
     waiting: cause !== null,
-    since: cause && waitStartMs(moment, pending, cause),
+    since: cause && (waitStartInHistory(moment, pending) ?? estimatedWaitStart(moment, pending, cause)),
     instances: {
       wanted,
       // In the answer, only instances that serve count as running.
@@ -116,14 +122,10 @@ function explainPending(moment: TraceMoment, pending: PendingWorkload): Findings
     failures: taskFailures?.failures ?? (appState && failuresAt(moment, framework, appState)),
     funnel: appState?.funnel ?? EMPTY_FUNNEL,
     funnelLastOffers: appState?.funnelLastOffers ?? EMPTY_FUNNEL,
-    offers: (appState?.offers ?? []).map(({ agent, at, reasons }) => ({
-      agent,
-      at,
-      reasons: reasons.map(({ reason }) => reason),
-    })),
+    offers: offers.map(({ agent, at, reasons }) => ({ agent, at, reasons: reasons.map(({ reason }) => reason) })),
     refusals: allocatorRefusals(moment, framework),
-    filters: agents
-      .flatMap((agent) => roles.flatMap((role) => filtersOn(moment, framework, role, agent)))
+    filters: agentsStartedBy(moment)
+      .flatMap(({ id: agent }) => roles.flatMap((role) => filtersOn(moment, framework, role, agent)))
       .map(({ agent, role, untilMs }) => ({ agent, role, untilMs })),
     asks: search && demand ? formatDemand(demand) : '',
     agents: search ? bestFittingAgents(search, cause) : [],

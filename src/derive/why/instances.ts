@@ -6,7 +6,7 @@ import type { AppPoint, AppTask } from '#model/trace/series.ts'
 import type { AppSnapshot } from '../trace/seriesIndex.ts'
 import { isSchedulerGone, schedulerConnectionCause } from './connections.ts'
 import type { TraceMoment } from '../trace/moment.ts'
-import { type Reality, isServing, makeRealityCheck } from './taskReality.ts'
+import { isServing, makeRealityCheck } from './taskReality.ts'
 
 /** An instance that has an agent. `hold` is the scheduler's reason for not replacing it, if it is unreachable. */
 export interface PlacedInstance extends Pick<AppTask, 'hold' | 'holdUntilMs'> {
@@ -72,28 +72,28 @@ const STAGES: Readonly<Record<string, PlacedInstance['stage']>> = {
 export function summarizeInstances(moment: TraceMoment, { framework, point }: AppSnapshot): InstanceSummary {
   const listed = listedInstances(point)
   const isSchedulerConnected = schedulerConnectionCause(moment, framework) === null
-  const realities = listed.map(makeRealityCheck(moment, framework, isSchedulerConnected))
-  const listedThatAre = (...kinds: Reality[]) =>
-    listed.filter((_, index) => kinds.some((kind) => kind === realities[index]))
-  const ended = listedThatAre('ended')
-  const notEnded = listedThatAre('asListed', 'agentUnreachable', 'dead')
-  const outOfService = listedThatAre('agentUnreachable', 'dead')
+  const realityOf = makeRealityCheck(moment, framework, isSchedulerConnected)
+  const realities = new Map(listed.map((instance) => [instance, realityOf(instance)]))
+  // The master knows that an `ended` instance is over. A `dead` one has ended without the master's knowledge.
+  const ended = listed.filter((instance) => realities.get(instance) === 'ended')
+  const notEnded = listed.filter((instance) => realities.get(instance) !== 'ended')
+  const deadOrCutOff = notEnded.filter((instance) => realities.get(instance) !== 'asListed')
 
   const running = Math.max(0, point.running - ended.filter(isRunning).length)
   const runningOld = notEnded.filter((one) => isRunning(one) && one.isOutgoing).length
-  const newestOutOfService = outOfService.filter((one) => isRunning(one) && !one.isOutgoing).length
-  const wronglyServing = [...ended, ...outOfService].filter(isServing).length
+  const newestDeadOrCutOff = deadOrCutOff.filter((one) => isRunning(one) && !one.isOutgoing).length
+  const wronglyServing = [...ended, ...deadOrCutOff].filter(isServing).length
   return {
     wanted: point.wanted,
     serving: Math.max(0, (point.serving ?? point.running) - wronglyServing),
     running,
-    runningNewest: Math.max(0, running - runningOld - newestOutOfService),
+    runningNewest: Math.max(0, running - runningOld - newestDeadOrCutOff),
     runningOld,
     isStuck: point.stopSinceMs !== undefined && moment.at >= point.stopSinceMs + STUCK_MS,
     // A connected scheduler places further instances by what it believes.
     placed: isSchedulerConnected ? listed : notEnded,
     endMissedByScheduler: isSchedulerConnected ? ended[0] : undefined,
-    endMissedByMaster: listedThatAre('dead')[0],
+    endMissedByMaster: listed.find((instance) => realities.get(instance) === 'dead'),
   }
 }
 

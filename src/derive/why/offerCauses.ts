@@ -21,18 +21,21 @@ const CAUSES = [
   ...NO_ROOM_CAUSES,
 ]
 
-/** Causes that end when the scheduler requests offers again. */
-const TRANSIENT: ReadonlySet<string> = new Set(['OffersSuppressed', 'Filtered'])
-
 /** Cause for missing offers, or null if nothing prevents the next one from being used. */
 export function offerCause(search: FitSearch): Cause | null {
   const cause = firstCause(CAUSES, search)
-  const isAboutVolume = cause?.why === 'AgentsUnavailable' || cause?.why === 'UnfulfilledConstraint'
-  if (isAboutVolume && search.pending.awaitingReservation) return { ...cause, facts: { ...cause.facts, how: 'volume' } }
-  if (cause && !TRANSIENT.has(cause.why)) return cause
-  // If a program fails repeatedly, the failure is the cause, also in the seconds between delay and launch.
-  const recentBackoff = backoffCause(search.moment, search.pending, { isOver: true })
-  return recentBackoff && search.agentFits.length > 0 && !noRoomCause(search) ? recentBackoff : cause
+  const endsWithNextRevive = cause?.why === 'OffersSuppressed' || cause?.why === 'Filtered'
+  if (!cause || endsWithNextRevive) return recentBackoff(search) ?? cause
+  // An instance with a persistent volume can use only the agent with its reservation, and the sentence must say so.
+  const isAgentRuledOut = cause.why === 'AgentsUnavailable' || cause.why === 'UnfulfilledConstraint'
+  if (!isAgentRuledOut || !search.pending.awaitingReservation) return cause
+  return { ...cause, facts: { ...cause.facts, how: 'volume' } }
+}
+
+/** Between the end of a launch delay and the next offer, the delay remains the cause, provided that there is room. */
+function recentBackoff(search: FitSearch): Cause | null {
+  const backoff = backoffCause(search.moment, search.pending, { isOver: true })
+  return backoff && search.agentFits.length > 0 && !noRoomCause(search) ? backoff : null
 }
 
 /** Cause if the scheduler itself holds the launch back. */
@@ -53,21 +56,20 @@ function allocatorPaused({ moment }: FitSearch): Cause | null {
   return state !== null && /[pP]aused/.test(state) ? { why: 'NoOffers', facts: { how: 'recovers' } } : null
 }
 
-/** Cause in the moments after the master's restart in which it knows no agent with room, and not all agents. */
+/** Cause if no registered agent has room, and another agent has yet to re-register with a restarted master. */
 function agentsReregistering({ moment, agentFits }: FitSearch): Cause | null {
   const agent = agentFits.some(canTakeInstance) ? undefined : returningAgent(moment)
   return agent === undefined ? null : { why: 'NoOffers', facts: { agent, how: 'returning' } }
 }
 
+/** Cause if an agent has room, and only the framework's own decline filter keeps the allocator from offering it. */
 function hiddenByFilter(search: FitSearch): Cause | null {
   const { moment, pending, agentFits } = search
-  for (const agentFit of agentFits) {
-    const { agent } = agentFit.snapshot
-    if (!canTakeInstance(agentFit) || blockingQuota(search, agentFit.free) || search.allocatorVeto(agent)) continue
-    // A filter matters only if it hides enough for an instance, and no such offer is out already.
+  for (const { snapshot, free } of agentFits.filter(canTakeInstance)) {
+    const { agent, ownOffer: outstandingOffer } = snapshot
     const isEnough = (text: string): boolean =>
-      text !== '' && search.misfitsOn(agentFit.snapshot, resourcesOf(text)).length === 0
-    if (isEnough(agentFit.snapshot.ownOffer)) continue
+      text !== '' && search.misfitsOn(snapshot, resourcesOf(text)).length === 0
+    if (blockingQuota(search, free) || search.allocatorVeto(agent) || isEnough(outstandingOffer)) continue
     const filters = pending.roles.flatMap((role) => filtersOn(moment, pending.framework, role, agent))
     const filter = filters.find(({ resources }) => isEnough(resources))
     if (!filter) continue
@@ -82,7 +84,8 @@ function reservationMissing({ pending, agentFits }: FitSearch): Cause | null {
   if (!pending.awaitingReservation?.agent) return null
   const { agent, instance } = pending.awaitingReservation
   const snapshot = agentFits.find((fit) => fit.snapshot.agent === agent)?.snapshot
-  if (snapshot?.total.some(({ labels }) => labels?.includes(instance))) return null
+  const hasReservation = snapshot?.total.some(({ labels }) => labels?.includes(instance))
+  if (hasReservation) return null
   const wasOffered = pending.appState?.offers?.some((offer) => offer.agent === agent)
   return !snapshot || wasOffered ? { why: 'NoCorrespondingReservationFound', facts: { agent } } : null
 }

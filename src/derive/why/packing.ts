@@ -27,9 +27,8 @@ export function packings(search: FitSearch): { readonly worst: Packing; readonly
     .filter((agentFit) => canTakeInstance(agentFit) && isOffered(search, agentFit))
     .map(({ snapshot, free }) => ({ snapshot, capacity: capacityOf(demand, free) }))
   const orders = demand.constraints.some(countsInstances) ? ordersOf(slots) : [slots]
-  const all = orders
-    .map((order) => packInOrder(search, order))
-    .toSorted((a, b) => packedInstanceCount(a) - packedInstanceCount(b))
+  const all = orders.map((order) => packInOrder(search, order))
+  all.sort((a, b) => packedInstanceCount(a) - packedInstanceCount(b))
   return { worst: all[0] ?? new Map(), best: all.at(-1) ?? new Map() }
 }
 

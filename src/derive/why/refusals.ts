@@ -13,8 +13,6 @@ import type { WhyFacts } from '#model/whyFacts.ts'
 /** Limit of the search back to the last batch run, which considers every agent; other runs are for single agents. */
 const MAX_RUNS = 30
 
-type Refused = Findings['refusals'][number]
-
 /** The newest runs, back to the last batch. Their bodies may be megabytes long, and all frameworks read the same ones. */
 const newestRuns = memoizePerMoment(({ trace, ordinal }) => {
   const runs: { readonly at: number; readonly refusals: AllocationRecord['refusals'] }[] = []
@@ -28,12 +26,11 @@ const newestRuns = memoizePerMoment(({ trace, ordinal }) => {
 })
 
 /** One refusal for each agent, as of the last batch. */
-export function allocatorRefusals(moment: TraceMoment, framework: string): readonly Refused[] {
-  const newest = new Map<string, Refused>()
-  for (const { at, refusals } of newestRuns(moment)) {
+export function allocatorRefusals(moment: TraceMoment, framework: string): Findings['refusals'] {
+  const newest = new Map<string, Findings['refusals'][number]>()
+  for (const { at, refusals } of newestRuns(moment))
     for (const { framework: to, agent, reason } of refusals)
       if (to === framework && !newest.has(agent)) newest.set(agent, { agent, at, reason })
-  }
   return [...newest.values()].sort((a, b) => (a.agent < b.agent ? -1 : 1))
 }
 

@@ -36,7 +36,7 @@ export interface FitSearch {
   readonly misfitsOn: (snapshot: AgentSnapshot, free: Resources, demand?: Demand) => readonly Misfit[]
 }
 
-/** The agents are looked at only when a cause needs them. A forecast passes `assumedAgents` in place of the real ones. */
+/** `once` defers each costly part until it is read. A forecast passes `assumedAgents` in place of the real ones. */
 export function makeFitSearch(
   moment: TraceMoment,
   pending: PendingWorkload,
@@ -45,17 +45,7 @@ export function makeFitSearch(
 ): FitSearch {
   const demand = pending.awaitingReservation ? onReservation(fullDemand) : fullDemand
   const snapshots = once(() => assumedAgents ?? agentSnapshots(moment, pending.framework, 'registered'))
-  const placed = once(() => sitesOfAgents(moment, pending.placedOn))
-  const mastersRegion = moment.scenario.master.domain?.region ?? null
-  const hosts = once(() => hostnamesAt(moment.scenario, moment.at))
-  // Agents that the scheduler itself has ruled out, each with the constraint that it fails.
-  const excluded = new Map(Object.entries(pending.appState?.excluded ?? {}))
-  const misfitsOn: FitSearch['misfitsOn'] = ({ agent, site }, free, testedDemand = demand) => {
-    const misfits = misfitsOf(testedDemand, free, { site, placed: placed(), hosts: hosts(), mastersRegion })
-    const needed = excluded.get(agent)
-    if (needed === undefined || misfits.some(({ reason }) => reason === 'UnfulfilledConstraint')) return misfits
-    return [{ reason: 'UnfulfilledConstraint', needed }, ...misfits]
-  }
+  const misfitsOn = makeMisfitTest(moment, pending, demand)
   const lazyAgentFits = once(() => agentFitsOf(snapshots(), { pending, demand, misfitsOn }))
   const refusals = once(() => new Map(allocatorRefusals(moment, pending.framework).map((one) => [one.agent, one])))
   const lazyQuotaCheck = once(() => makeQuotaCheck(moment, snapshots()))
@@ -69,6 +59,21 @@ export function makeFitSearch(
     get agentFits() {
       return lazyAgentFits()
     },
+  }
+}
+
+/** Tests resources and constraints. Constraints depend on where the other instances are placed. */
+function makeMisfitTest(moment: TraceMoment, pending: PendingWorkload, demand: Demand): FitSearch['misfitsOn'] {
+  const placed = once(() => sitesOfAgents(moment, pending.placedOn))
+  const mastersRegion = moment.scenario.master.domain?.region ?? null
+  const hosts = once(() => hostnamesAt(moment.scenario, moment.at))
+  // Agents that the scheduler itself has ruled out, each with the constraint that it fails.
+  const excluded = new Map(Object.entries(pending.appState?.excluded ?? {}))
+  return ({ agent, site }, free, testedDemand = demand) => {
+    const misfits = misfitsOf(testedDemand, free, { site, placed: placed(), hosts: hosts(), mastersRegion })
+    const needed = excluded.get(agent)
+    if (needed === undefined || misfits.some(({ reason }) => reason === 'UnfulfilledConstraint')) return misfits
+    return [{ reason: 'UnfulfilledConstraint', needed }, ...misfits]
   }
 }
 
@@ -89,9 +94,8 @@ const VETOES = ['Gpus', 'Region', 'OfferConstraints', 'MinAllocatable', 'AgentCa
 function vetoOf(moment: TraceMoment, refusal: Findings['refusals'][number] | undefined): Why | undefined {
   const why = VETOES.find((reason) => reason === refusal?.reason)
   if (!refusal || why !== 'MinAllocatable') return why
-  const steps = historyOf(moment)
-    .tasksOn(refusal.agent)
-    .map((task) => stepAt(task.steps, moment.ordinal))
+  const tasks = historyOf(moment).tasksOn(refusal.agent)
+  const steps = tasks.map((task) => stepAt(task.steps, moment.ordinal))
   return steps.some((step) => step?.state === 'ended' && step.atMs >= refusal.at) ? undefined : why
 }
 
@@ -105,10 +109,10 @@ type FitTest = Pick<FitSearch, 'pending' | 'demand' | 'misfitsOn'>
 
 function fitOf(snapshot: AgentSnapshot, { pending, misfitsOn }: FitTest): AgentFit {
   const free = allocatableToRoles(pending.roles, snapshot.freeInAnyRole)
-  const held = allocatableToRoles(pending.roles, snapshot.held)
+  const offeredToOthers = allocatableToRoles(pending.roles, snapshot.held)
   const misfits = misfitsOn(snapshot, free)
-  const both = addResources(free, held)
-  const ifOffersReturn = { free: both, misfits: held.length === 0 ? misfits : misfitsOn(snapshot, both) }
+  const both = addResources(free, offeredToOthers)
+  const ifOffersReturn = { free: both, misfits: offeredToOthers.length === 0 ? misfits : misfitsOn(snapshot, both) }
   return { snapshot, free, misfits, ifOffersReturn }
 }
 
@@ -126,8 +130,7 @@ function agentFitsOf(snapshots: readonly AgentSnapshot[], test: FitTest): readon
   return asSchedulerSees(snapshots, test.pending).map((snapshot) => {
     const dependsOnlyOnResources = isUnconstrained && snapshot.held.length === 0 && snapshot.site.region === null
     if (!dependsOnlyOnResources) return fitOf(snapshot, test)
-    const { free, misfits, ifOffersReturn } = getOrAdd(cache, snapshot.freeInAnyRole, () => fitOf(snapshot, test))
-    return { snapshot, free, misfits, ifOffersReturn }
+    return { ...getOrAdd(cache, snapshot.freeInAnyRole, () => fitOf(snapshot, test)), snapshot }
   })
 }
 
@@ -148,7 +151,7 @@ export function fitsWhenEmpty(search: FitSearch, { snapshot }: AgentFit, demand 
 
 export const acceptingAnyRole = (demand: Demand): Demand => ({ ...demand, accepted: null })
 
-/** Total lack of an agent: 0 if the instance fits, and up to 1 for each misfit. */
+/** How far an agent is from fitting: 3 of 4 needed CPUs add 0.25; a misfit without amounts (a constraint) adds 1. */
 export function shortfallScore({ ifOffersReturn }: AgentFit): number {
   return ifOffersReturn.misfits.reduce((sum, { needed = '', offered = '' }) => {
     const share = Number(offered) / Number(needed)

@@ -26,16 +26,18 @@ export function definitionsAt(parent: unknown, path: Path, key: string): readonl
 
 const idOf = ({ values }: Definition, base = '/'): string => canonicalPath(String(values['id'] ?? ''), base)
 
-/** Apps of a group document, including those of its subgroups. */
-function appsIn(group: Fields, path: Path, base: string, app: string): readonly Definition[] {
+/** The definitions of `app` in a group and its subgroups. Relative ids are resolved against the parent's id, `base`. */
+function definitionsInGroup(group: Fields, path: Path, base: string, app: string): readonly Definition[] {
   const groupId = canonicalPath(String(group['id'] ?? '/'), base)
-  const inSubgroups = definitionsAt(group, path, 'groups').flatMap((one) => appsIn(one.values, one.path, groupId, app))
-  return [...definitionsAt(group, path, 'apps').filter((one) => idOf(one, groupId) === app), ...inSubgroups]
+  return [
+    ...definitionsAt(group, path, 'apps').filter((member) => idOf(member, groupId) === app),
+    ...definitionsAt(group, path, 'groups').flatMap((sub) => definitionsInGroup(sub.values, sub.path, groupId, app)),
+  ]
 }
 
-function definitionsIn(action: Fields, index: number, app: string): readonly Definition[] {
+function definitionsInAction(action: Fields, index: number, app: string): readonly Definition[] {
   const group = action['group'] as Fields | undefined
-  if (group) return appsIn(group, ['actions', index, 'group'], '/', app)
+  if (group) return definitionsInGroup(group, ['actions', index, 'group'], '/', app)
   const values = action['app'] as Fields | undefined
   const hasDefinition = action['do'] === 'submitApp' || action['do'] === 'updateApp'
   if (!hasDefinition || !values) return []
@@ -49,16 +51,16 @@ export function findAppSettings(
   untilMs: number,
   refused: readonly number[] = [],
 ): AppSettings | null {
-  const stored = document.frameworks
+  // A Marathon may have the app in its store before any action.
+  let definitions = document.frameworks
     .flatMap((framework, index) => definitionsAt(framework, ['frameworks', index], 'apps'))
-    .filter((one) => idOf(one) === app)
-  const actions = (document.actions ?? []) as readonly Fields[]
-  const fromActions = actions.flatMap((action, index) =>
-    Number(action['atMs']) <= untilMs && !refused.includes(index) ? definitionsIn(action, index, app) : [],
-  )
-  // A submission replaces all earlier definitions, while an update adds to them. `path[1]` is the action's index.
-  const lastSubmission = fromActions.findLastIndex(({ path }) => actions[Number(path[1])]?.['do'] !== 'updateApp')
-  const definitions = lastSubmission < 0 ? [...stored, ...fromActions] : fromActions.slice(lastSubmission)
+    .filter((stored) => idOf(stored) === app)
+  for (const [index, action] of (document.actions ?? []).entries()) {
+    if (action.atMs > untilMs || refused.includes(index)) continue
+    // A submission replaces all earlier definitions, while an update adds to them.
+    for (const definition of definitionsInAction(action, index, app))
+      definitions = action.do === 'updateApp' ? [...definitions, definition] : [definition]
+  }
   return mergeDefinitions(definitions)
 }
 

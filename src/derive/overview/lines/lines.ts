@@ -78,8 +78,8 @@ export class ChapterLineCache {
   private isLargeRunAt(cursor: number): boolean {
     const { scenario, chapters } = this.scan
     const maxChapters = Math.floor(MAX_AGENTS_TIMES_CHAPTERS / Math.max(1, scenario.agents.length))
-    const firstExcessChapter = chapters[maxChapters]
-    return firstExcessChapter !== undefined && firstExcessChapter.visibleFromOrdinal <= cursor
+    // The run is large once playback has reached the first chapter beyond that number.
+    return cursor >= (chapters[maxChapters]?.visibleFromOrdinal ?? Infinity)
   }
 
   private lineOfMemo(log: ChapterLog, memo: Memo): ChapterLine {
@@ -98,21 +98,20 @@ export class ChapterLineCache {
     return Math.max(lastChangeOrdinal, scan.trace.ordinalAt(wholeSecondMs - 1))
   }
 
+  /** A line holds until the chapter's next change or, if it depends on time, only for its own cursor. */
   private memoAt(log: ChapterLog, cursor: number): Memo {
     const lastChangeOrdinal = log.changeOrdinals[lastAtMost(log.changeOrdinals, cursor)] ?? log.visibleFromOrdinal
     const cached = this.memos.get(log)
-    if (cached?.lastChangeOrdinal === lastChangeOrdinal) {
-      const holdsUntilNextChange = cached.line !== null && !cached.line.dependsOnTime
-      if (holdsUntilNextChange && cached.cursor <= cursor) return cached
-      const isForSameCursor = cached.cursor === this.coarseCursor(cursor, lastChangeOrdinal)
-      if (isForSameCursor) return cached
-    }
-    const memo = { lastChangeOrdinal, cursor: this.coarseCursor(cursor, lastChangeOrdinal), line: null, chapter: null }
+    const isUnchanged = cached?.lastChangeOrdinal === lastChangeOrdinal
+    if (isUnchanged && cached.line && !cached.line.dependsOnTime && cached.cursor <= cursor) return cached
+    const lineCursor = this.coarseCursor(cursor, lastChangeOrdinal)
+    if (isUnchanged && cached.cursor === lineCursor) return cached
+    const memo = { lastChangeOrdinal, cursor: lineCursor, line: null, chapter: null }
     this.memos.set(log, memo)
     return memo
   }
 
-  /** The getters compute the line only for the chapters that somebody reads. */
+  /** Defines each of `LINE_FIELDS` as a getter, so that the line is written only if somebody reads such a field. */
   private lazyChapter(log: ChapterLog, line: () => ChapterLine): Chapter {
     const { id, kind, firstOrdinal, subject } = log
     const fromMs = this.scan.timeOf(firstOrdinal)

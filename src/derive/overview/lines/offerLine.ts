@@ -3,7 +3,8 @@
  * a framework gets an offer that it can use, and the line says why it came first in DRF order. An "idle" chapter
  * collects the offers that nobody uses. A round is one offers message and the answers to it. A grant gives one agent's
  * resources to one framework. An ordinal is the index of a trace record, and `cursor` the playback position.
- * A `GrantOrder` lists the frameworks in DRF order for one grant.
+ * A `GrantOrder` lists the frameworks in DRF order for one grant. A line has a short form (`label` and `result`), a
+ * long form (`title` and `remark`), and a `caption` that explains it.
  */
 import { shareSeries } from '#model/trace/series.ts'
 import { firstGrant, type GrantOrder } from '../../drf/order.ts'
@@ -19,20 +20,19 @@ import type { ChapterLine } from './line.ts'
 export function offerLine(context: LineContext): ChapterLine {
   const { scan, chapter, events, cursor } = context
   const rounds = events.flatMap(({ kind, round }) => (kind === 'offer' && round ? [round] : []))
-  const firstGrantOrder = orderForGrant(context, chapter.firstOrdinal, firstGrant(scan.trace, chapter.firstOrdinal))
-  const line = chapter.origin === 'idle' ? idleLine(context, rounds) : contestLine(context, rounds, firstGrantOrder)
+  // The chapter begins with an allocation run. Its first grant need not go to the framework that uses its offer.
+  const firstOrder = orderForGrant(context, chapter.firstOrdinal, firstGrant(scan.trace, chapter.firstOrdinal))
+  const line = chapter.origin === 'idle' ? idleLine(context, rounds) : contestLine(context, rounds, firstOrder)
   const messages = rounds.flatMap((round) => [[round.sentOrdinal], round.accepts, round.declines, round.rescinds])
   const toMs = scan.timeOf(latestOrdinal(messages, cursor))
-  return { ...line, toMs, ...(firstGrantOrder && { order: activeOrderEntries(firstGrantOrder) }) }
+  return { ...line, toMs, ...(firstOrder && { order: activeOrderEntries(firstOrder) }) }
 }
 
 /** `Unused offers: a and b decline 6 offers` */
 function idleLine({ phrases, cursor, scan }: OverviewContext, rounds: readonly OfferRound[]): ChapterLine {
   const names = (subset: readonly OfferRound[]) => frameworkParams(phrases, subset)
-  const heldRounds = rounds.filter(
-    (round) =>
-      keepsOffers(scan, round) && round.count('declines', cursor) === 0 && round.count('accepts', cursor) === 0,
-  )
+  const isUnanswered = (round: OfferRound) => round.count('declines', cursor) + round.count('accepts', cursor) === 0
+  const heldRounds = rounds.filter((round) => keepsOffers(scan, round) && isUnanswered(round))
   const declined = rounds.filter((round) => round.count('declines', cursor) > 0)
   const count = declined.reduce((sum, round) => sum + round.count('declines', cursor), 0)
   const parts = presentTexts([
@@ -65,11 +65,7 @@ function keepsOffers({ frameworks }: Scan, { framework }: OfferRound): boolean {
 }
 
 /** `It is a's turn: starts task a-0; share 0 % → 22 %`. */
-function contestLine(
-  context: LineContext,
-  rounds: readonly OfferRound[],
-  firstGrantOrder: GrantOrder | null,
-): ChapterLine {
+function contestLine(context: LineContext, rounds: readonly OfferRound[], firstOrder: GrantOrder | null): ChapterLine {
   const { phrases, cursor, chapter } = context
   // The chapter's subject is the winner, so there is a round for it.
   const round = rounds.find(({ framework }) => framework === chapter.subject) as OfferRound
@@ -77,9 +73,7 @@ function contestLine(
   // `clause` says in a few words why the winner came first, and `sentences` say it in full.
   const { clause = '', sentences = [] } = winnerOrder ? explainOrder(context, winnerOrder) : {}
 
-  const tasks = acceptedTasks(chapter, cursor)
-  const winnerTasks = tasks.filter(({ framework }) => framework === round.framework)
-  const otherTasks = tasks.filter(({ framework }) => framework !== round.framework)
+  const winnerTasks = acceptedTasks(chapter, cursor).filter(({ framework }) => framework === round.framework)
   const hasLaunched = winnerTasks.length > 0
   const outcome = hasLaunched ? launchOutcome(context, winnerTasks) : unusedOfferOutcome(context, round)
   const shares = winnerOrder && hasLaunched ? shareChange(context, winnerOrder, round) : null
@@ -87,18 +81,23 @@ function contestLine(
   // Each outcome's text uses only some of these placeholders, so the types cannot check them.
   const params = { clause, ...launchParams(context, winnerTasks), ...shares }
   const statement = phrases.tUnchecked(`line.${outcome}`, params)
-  const others = { ...frameworkParams(phrases, otherTasks), tasks: phrases.t('tasks', { count: otherTasks.length }) }
-  const othersStartToo = otherTasks.length > 0 && phrases.t('line.alsoStart', others)
   return {
     label: phrases.t('label.offer', { who: phrases.framework(round.framework) }),
     result: phrases.tUnchecked(shares && outcome === 'starts' ? 'brief.share' : `brief.${outcome}`, params),
     isResultTrouble: outcome === 'launchLost' || outcome === 'launchRefused' || outcome === 'offerLost',
-    title: phrases.paragraph([quotaFirstText(context, round, firstGrantOrder), statement, othersStartToo]),
+    title: phrases.paragraph([quotaFirstText(context, round, firstOrder), statement, othersStartText(context, round)]),
     remark: shares ? phrases.t('remark.share', shares) : '',
     // The line is final once it has the new share, or else all answers.
     dependsOnTime: hasLaunched ? shares === null : round.hasOpenOffers(cursor),
     caption: () => phrases.caption(clause || statement, ...sentences),
   }
+}
+
+/** Says that frameworks other than the round's launch tasks too, if they do. */
+function othersStartText({ phrases, chapter, cursor }: OverviewContext, round: OfferRound): string | null {
+  const launched = acceptedTasks(chapter, cursor).filter(({ framework }) => framework !== round.framework)
+  const tasks = phrases.t('tasks', { count: launched.length })
+  return launched.length > 0 ? phrases.t('line.alsoStart', { ...frameworkParams(phrases, launched), tasks }) : null
 }
 
 /** Whether the master refused the tasks, they were lost on the way to agents that are down or cut off, or they start. */
@@ -120,21 +119,17 @@ function unusedOfferOutcome({ scan, cursor }: OverviewContext, round: OfferRound
 }
 
 /** The winner's share before and after its launch; null until the master has taken back the rest of the offers. */
-function shareChange(
-  { scan, phrases, cursor }: OverviewContext,
-  { grant, entries, winner }: GrantOrder,
-  round: OfferRound,
-) {
+function shareChange({ scan, phrases, cursor }: OverviewContext, order: GrantOrder, round: OfferRound) {
   const { trace } = scan
   const answerLists = keepsOffers(scan, round) ? [round.accepts] : [round.accepts, round.declines]
   const arrivalOrdinal = scan.arrivalOrLoss(latestOrdinal(answerLists, cursor))
   // The new share is final once the millisecond in which the last answer arrived is over.
   if (arrivalOrdinal > cursor || scan.timeOf(arrivalOrdinal) === scan.timeOf(cursor)) return null
-  const series = trace.series.get(shareSeries(grant.role, grant.framework))
+  const series = trace.series.get(shareSeries(order.grant.role, order.grant.framework))
   const lastOrdinalOfMs = trace.ordinalAt(scan.timeOf(arrivalOrdinal))
   const newShare = series?.values[trace.pointAt(series, lastOrdinalOfMs)]
   if (newShare === undefined) return null
-  const { framework = '', share = 0 } = entries[winner] ?? {}
+  const { framework = '', share = 0 } = order.entries[order.winner] ?? {}
   return { who: phrases.framework(framework), before: phrases.percent(share), after: phrases.percent(newShare) }
 }
 

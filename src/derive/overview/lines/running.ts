@@ -25,7 +25,7 @@ import { replacementSentences } from './versions.ts'
 import { endCountsText, tasksShownAsRunning, type WorkloadContext } from './workloadStatus.ts'
 
 export function describeRunning(context: WorkloadContext): WorkloadLineParts {
-  const { phrases, chapter, cursor } = context
+  const { phrases } = context
   const key = runningKey(context)
   const tasks = tasksShownAsRunning(context)
   const places = phrases.placement(tasks)
@@ -39,31 +39,28 @@ export function describeRunning(context: WorkloadContext): WorkloadLineParts {
     ...incidentSentences(context),
     ...replacementSentences(context),
   ]
-  const shared = {
+  const usualParts: WorkloadLineParts = {
     outcome: 'running',
-    headline: (name: string) => phrases.t(`head.now.${key}`, { name }),
+    // Instances that could not be killed matter more than the launch.
+    result: pendingKills ? pendingKills.remark : launchResult(context, timing),
+    statement: (name) => phrases.t(`line.${key}`, { name, places }),
+    remark: pendingKills?.remark || endCountsText(context) || timing?.remark || '',
+    headline: (name) => phrases.t(`head.now.${key}`, { name }),
     // A caption shows three sentences, so the timing is left out if two others follow.
     captionIntro: () => [placesSentence(context, tasks), presentTexts(sentences()).length < 2 && timing?.sentence()],
     sentences,
-  } as const
-  if (chapter.hasFailedRepeatedly(cursor)) {
-    const count = eventsUntil(chapter.failures, cursor).length
-    return {
-      ...shared,
-      statement: (name) => phrases.t('line.relaunched', { name, places }),
-      result: phrases.t('brief.relaunched', { count }),
-      remark: phrases.t('remark.times', { count }),
-    }
   }
-  const remark = pendingKills?.remark || endCountsText(context) || timing?.remark || ''
-  const replacement = describeReplacement(context)
-  if (replacement) return { ...shared, ...replacement, remark }
+  return { ...usualParts, ...(describeRelaunches(context, places) ?? describeReplacement(context)) }
+}
+
+/** Says how often instances failed before they ran. Returns null unless they failed repeatedly. */
+function describeRelaunches({ phrases, chapter, cursor }: WorkloadContext, places: string) {
+  if (!chapter.hasFailedRepeatedly(cursor)) return null
+  const count = eventsUntil(chapter.failures, cursor).length
   return {
-    ...shared,
-    statement: (name) => phrases.t(`line.${key}`, { name, places }),
-    // Instances that could not be killed matter more than the launch, so they also take the place of its result.
-    result: pendingKills ? pendingKills.remark : launchResult(context, timing),
-    remark,
+    statement: (name: string) => phrases.t('line.relaunched', { name, places }),
+    result: phrases.t('brief.relaunched', { count }),
+    remark: phrases.t('remark.times', { count }),
   }
 }
 
@@ -92,9 +89,8 @@ function beganWithTask({ events }: ChapterLog): boolean {
 function reloadText({ phrases, chapter, events }: WorkloadContext): string | false {
   const agents = events.flatMap(({ kind, task }) => (kind === 'daemonReloads' && task ? [task.agent] : []))
   if (chapter.action?.do !== 'reloadProcess') return false
-  return agents.length > 0
-    ? phrases.t('tell.reloaded', { agents: phrases.agents(agents) })
-    : phrases.t('tell.notReloaded')
+  if (agents.length === 0) return phrases.t('tell.notReloaded')
+  return phrases.t('tell.reloaded', { agents: phrases.agents(agents) })
 }
 
 /** Says how an earlier instance ended. A chapter that began with a loss says that in its opening instead. */
@@ -140,7 +136,6 @@ function launchResult(context: WorkloadContext, timing: LaunchTime | null): stri
   if (timing && chapter.isSequel)
     return phrases.t('brief.runningOn', { agents: phrases.agentsOf(newRunningTasks(context)) })
   if (timing) return phrases.t('brief.running', { time: timing.time })
-  return runningKey(context) === 'restarted'
-    ? phrases.t('brief.restarted')
-    : phrases.t('brief.count', { count: counts.running })
+  if (runningKey(context) === 'restarted') return phrases.t('brief.restarted')
+  return phrases.t('brief.count', { count: counts.running })
 }

@@ -1,7 +1,7 @@
 /**
- * Decides which state the summary of an Overview chapter reports for its app or job, and for which moment. A
- * chapter that is over reports its last moment; any other reports the playback position. A moment is a trace
- * record, given by its index (`ordinal`), and a time (`atMs`).
+ * Gathers what the summary of an Overview chapter reports about its app or job: the moment, the state, and the tasks at
+ * that moment. A chapter that is over reports its last moment; any other reports the playback position. A moment is a
+ * trace record, given by its index (`ordinal`), and a time (`atMs`). A step is one state in a task's history.
  */
 import type { InstanceCounts, Task } from '../../history/types.ts'
 import { appAt } from '../../trace/seriesIndex.ts'
@@ -27,7 +27,7 @@ interface WorkloadStatus {
 
 /** The input of the summary. */
 export interface WorkloadContext extends LineContext, WorkloadStatus {
-  /** The record of the reported `moment`. Only `events` go on to the playback position. */
+  /** Equal to `moment.ordinal`, so that a finished chapter keeps its text while playback goes on. */
   readonly cursor: number
   readonly workload: WorkloadLog
   readonly counts: Pick<InstanceCounts, 'wanted' | 'running' | 'confirmedRunning' | 'old' | 'presence'>
@@ -41,7 +41,7 @@ export function workloadContext({ scan, phrases, cursor: playbackOrdinal, chapte
   const isOver = chapter.endAt(playbackOrdinal) !== null
   const counts = countsAt(workload, status.moment.ordinal) ?? NO_COUNTS
   const events = chapter.ownEventsUntil(playbackOrdinal)
-  return { ...status, scan, phrases, cursor: status.moment.ordinal, chapter, workload, counts, isOver: isOver, events }
+  return { ...status, scan, phrases, cursor: status.moment.ordinal, chapter, workload, counts, isOver, events }
 }
 
 /** Only for a chapter with a workload. */
@@ -69,7 +69,8 @@ function isFailing({ scan, chapter, workload, now, isOver }: WaitQuery): boolean
   const isFinal = isOver || scan.isEndOfRun(now.ordinal)
   if (workload.kind !== 'app' || !isFinal) return true
   // A final summary must agree with Marathon, for which an instance that finishes after a long run has not failed.
-  return appAt(scan.trace, workload.framework, workload.id, now.ordinal)?.point.failures !== undefined
+  const inMarathon = appAt(scan.trace, workload.framework, workload.id, now.ordinal)?.point
+  return inMarathon?.failures !== undefined
 }
 
 export function tasksInStates({ workload, cursor }: WorkloadContext, ...states: readonly string[]): readonly Task[] {

@@ -16,18 +16,14 @@ import type { ChapterEvent, ChapterLog } from '../scan/types.ts'
 /** A shorter wait for an offer gets no note. */
 export const NEGLIGIBLE_WAIT_MS = 50
 
+type OptionalNote = ChapterEvent | null
+
 /** The chapter's own and derived events up to the cursor, in the order of their records. */
 export function withDerivedEvents(scan: Scan, chapter: ChapterLog, cursor: number): readonly ChapterEvent[] {
   const events: (ChapterEvent | null)[] = []
-  const tasksCheckedByMesos = new Set<Task | undefined>()
   let previous: ChapterEvent | null = null
-  for (const event of chapter.ownEventsUntil(cursor)) {
-    const { kind, round, task } = event
-    // If Mesos runs a health check, its status update has a row, which Marathon's own event would only repeat.
-    const isMesosHealthUpdate = isKind(kind, 'healthyUpdate', 'unhealthyUpdate')
-    const isMarathonHealthEvent = isKind(kind, 'healthy', 'unhealthy')
-    if (isMesosHealthUpdate) tasksCheckedByMesos.add(task)
-    if (isMarathonHealthEvent && tasksCheckedByMesos.has(task)) continue
+  for (const event of withoutRepeatedHealth(chapter.ownEventsUntil(cursor))) {
+    const { kind, round } = event
     if (previous) events.push(pauseNote(scan, chapter, previous, event))
     events.push(offerSourceNote(chapter, previous, event), event)
     if (kind === 'offer' && round) events.push(...answerEvents(scan, event, round, cursor))
@@ -39,8 +35,17 @@ export function withDerivedEvents(scan: Scan, chapter: ChapterLog, cursor: numbe
   return events.filter((event) => event !== null).sort((a, b) => a.ordinal - b.ordinal)
 }
 
+/** If Mesos runs a task's health check, its status update has a row, which Marathon's own event would only repeat. */
+function withoutRepeatedHealth(events: readonly ChapterEvent[]): readonly ChapterEvent[] {
+  const tasksCheckedByMesos = new Set<Task | undefined>()
+  return events.filter(({ kind, task }) => {
+    if (isKind(kind, 'healthyUpdate', 'unhealthyUpdate')) tasksCheckedByMesos.add(task)
+    return !(isKind(kind, 'healthy', 'unhealthy') && tasksCheckedByMesos.has(task))
+  })
+}
+
 /** A note on the pause between two events: a long wait, or a wait that an offer has ended. */
-function pauseNote(scan: Scan, chapter: ChapterLog, previous: ChapterEvent, event: ChapterEvent): ChapterEvent | null {
+function pauseNote(scan: Scan, chapter: ChapterLog, previous: ChapterEvent, event: ChapterEvent): OptionalNote {
   const pauseMs = scan.timeOf(event.ordinal) - scan.timeOf(previous.ordinal)
   if (pauseMs < NEGLIGIBLE_WAIT_MS) return null
   const longWait = pauseMs >= NORMAL_WAIT_MS ? longWaitNote(scan, chapter, previous, event.ordinal - 1) : null
@@ -51,21 +56,16 @@ function pauseNote(scan: Scan, chapter: ChapterLog, previous: ChapterEvent, even
 }
 
 /** A note if the workload still lacks instances `NORMAL_WAIT_MS` after an event, and no later than `maxOrdinal`. */
-function longWaitNote(
-  scan: Scan,
-  chapter: ChapterLog,
-  previous: ChapterEvent,
-  maxOrdinal: number,
-): ChapterEvent | null {
+function longWaitNote(scan: Scan, chapter: ChapterLog, previous: ChapterEvent, maxOrdinal: number): OptionalNote {
   const { kind, round, update, task, messages } = previous
   const ordinal = scan.firstOrdinalAtTime(scan.timeOf(previous.ordinal) + NORMAL_WAIT_MS)
   const isRequestAccepted = ordinal >= chapter.currentSinceOrdinal
   if (!chapter.workload || ordinal > maxOrdinal || !isRequestAccepted) return null
-  const isDeclinedOffer = kind === 'offer' && ordinalsUntil(round?.declines ?? [], ordinal).length > 0
+  const isDeclinedOffer = kind === 'offer' && round && round.count('declines', ordinal) > 0
   const isExplainedByRow = isDeclinedOffer || EVENT_TRAITS[kind].explainsPause
   if (isExplainedByRow || !hasTooFewRunning(chapter.workload, ordinal)) return null
   const note = { ordinal, sinceOrdinal: previous.ordinal, messages: NO_MESSAGES, isSkippedByNext: false }
-  // The note `unheard` says that the scheduler has not heard of a status update.
+  // If the event is a status update that was never passed on to the scheduler, the note (`unheard`) says that instead.
   const isUpdateHeldUp =
     update && task && !hasEnded(task, previous.ordinal) && !scan.isSentToScheduler(messages, ordinal)
   return isUpdateHeldUp ? { ...note, kind: 'unheard', task } : { ...note, kind: 'longWait' }
@@ -77,7 +77,7 @@ function noteAt(event: ChapterEvent, kind: EventKind, fields: Partial<ChapterEve
 }
 
 /** A note that says where an offer comes from: the scheduler has held it, or it has won it in DRF order. */
-function offerSourceNote(chapter: ChapterLog, previous: ChapterEvent | null, event: ChapterEvent): ChapterEvent | null {
+function offerSourceNote(chapter: ChapterLog, previous: ChapterEvent | null, event: ChapterEvent): OptionalNote {
   const { kind, round, task } = event
   if (!round) return null
   if (chapter.workload) {

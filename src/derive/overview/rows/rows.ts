@@ -21,11 +21,11 @@ import type { RowContext } from './rowTexts.ts'
 export function buildChapterRows(context: OverviewContext): readonly OverviewRow[] {
   const { scan, cursor, chapter } = context
   const plans = planRows(scan, chapter, cursor)
-  // Where the whole trace has the same row, its completion wins: a row that will gain more events is still under way.
-  const completions = [...completionsOf(scan, plans), ...stopsOfChapter(scan, chapter).rows]
-  const ordinalsByRowId = new Map(completions.map(({ id, completeOrdinal }) => [id, completeOrdinal]))
+  const completeOrdinals = new Map(completionsOf(scan, plans).map((row) => [row.id, row.completeOrdinal]))
+  // A row may look complete at the cursor, but gain events later. So the rows of the whole trace take precedence.
+  for (const row of stopsOfChapter(scan, chapter).rows) completeOrdinals.set(row.id, row.completeOrdinal)
   const rows = plans.flatMap((plan) => {
-    const completeOrdinal = ordinalsByRowId.get(plan.id) as number
+    const completeOrdinal = completeOrdinals.get(plan.id) as number
     const { kind, events } = plan
     const rowContext = { ...context, plan, kind, firstEvent: events[0], tasks: unique(tasksOf(events)) }
     return rowsOfPlan(rowContext, plans, completeOrdinal <= cursor ? completeOrdinal : Infinity)
@@ -35,18 +35,15 @@ export function buildChapterRows(context: OverviewContext): readonly OverviewRow
 }
 
 /** Usually one row. An offer may be split into a row per agent, of which the last keeps the plan's id. */
-function rowsOfPlan(
-  context: RowContext,
-  allPlans: readonly RowPlan[],
-  completeOrdinal: number,
-): readonly OverviewRow[] {
+function rowsOfPlan(context: RowContext, allPlans: readonly RowPlan[], completeOrdinal: number): OverviewRow[] {
   const { phrases, cursor, chapter, plan, tasks } = context
-  const hops = arrowsOf(context)
-  const isLost = hops.some(({ fate }) => fate === 'lost')
+  const arrows = arrowsOf(context)
+  const isLost = arrows.some(({ fate }) => fate === 'lost')
+  // `folded` are repetitions of the row's events, which `repeat` sums up: "5 times".
   const records = [...plan.events, ...plan.folded].flatMap((event) => recordsOfEvent(event, cursor))
   const shared = {
-    shape: shapeOf(context, hops),
-    hops,
+    shape: shapeOf(context, arrows),
+    hops: arrows,
     stop: completeOrdinal,
     owner: ownerOfRow(context),
     tasks: tasks.map(({ id }) => id),
@@ -56,7 +53,7 @@ function rowsOfPlan(
   const id = `${chapter.id}/${plan.id}`
   return describeRow(context).map((texts, index, all) => ({
     ...shared,
-    ...texts.allocatorOrder, // `stage` and `order`
+    ...texts.allocatorOrder, // Only for a row about the frameworks' DRF order.
     id: index === all.length - 1 ? id : `${id}/${index}`,
     label: texts.label,
     shortLabel: phrases.truncateLabel(texts.shortLabel || texts.label),
@@ -75,8 +72,8 @@ function recordsOfEvent({ ordinal, messages, kind, round }: ChapterEvent, cursor
   return messages.length > 0 ? ordinalsUntil(messages, cursor) : [ordinal]
 }
 
-function shapeOf({ kind, firstEvent }: RowContext, hops: readonly OverviewArrow[]): OverviewRow['shape'] {
-  if (hops.length === 0) return 'note'
+function shapeOf({ kind, firstEvent }: RowContext, arrows: readonly OverviewArrow[]): OverviewRow['shape'] {
+  if (arrows.length === 0) return 'note'
   if (kind === 'decline') return 'decline'
   return firstEvent.update ? 'status' : 'message'
 }
@@ -104,7 +101,6 @@ function noteLane({ kind, chapter: { workload }, firstEvent: { round, task, subj
 
 function captionOfLostMessage({ phrases, kind }: RowContext, caption: Caption): Caption {
   const alreadyTellsOfLoss = isKind(kind, 'lost', 'ping', 'probe', 'readinessProbe')
-  return alreadyTellsOfLoss
-    ? caption
-    : { ...caption, sentences: [phrases.t('tell.neverArrives'), ...caption.sentences] }
+  if (alreadyTellsOfLoss) return caption
+  return { ...caption, sentences: [phrases.t('tell.neverArrives'), ...caption.sentences] }
 }

@@ -14,6 +14,7 @@ import {
 } from '../../drf/order.ts'
 import type { OrderEntry } from '../chapter.ts'
 import type { OverviewContext } from '../context.ts'
+import type { Phrases } from '../phrases.ts'
 import type { OfferRound } from '../scan/offers.ts'
 
 /** A framework that the allocator skips for these reasons wants no offers, and is left out of the order. */
@@ -30,8 +31,7 @@ export interface OrderExplanation {
   readonly sentences: readonly string[]
 }
 
-export function explainOrder(context: OverviewContext, order: GrantOrder): OrderExplanation {
-  const { phrases } = context
+export function explainOrder({ phrases }: OverviewContext, order: GrantOrder): OrderExplanation {
   const { entries, grant } = order
   const winnerIndex = order.winner
   const winner = entries[winnerIndex] as RankedFramework
@@ -47,22 +47,17 @@ export function explainOrder(context: OverviewContext, order: GrantOrder): Order
   const ahead = entries.slice(0, winnerIndex).filter(isRival)
   const runnerUp = entries.slice(winnerIndex + 1).find(isRival)
   return ahead.length === 0 && runnerUp
-    ? explainAgainstRival(context, winner, runnerUp)
-    : explainUnopposed(context, winner, ahead)
+    ? explainAgainstRival(phrases, winner, runnerUp)
+    : explainUnopposed(phrases, winner, ahead)
 }
 
 /** The winner came before its nearest rival by a lower share or, in a tie, by fewer grants so far or by name. */
-function explainAgainstRival(
-  context: OverviewContext,
-  winner: RankedFramework,
-  rival: RankedFramework,
-): OrderExplanation {
-  const { phrases } = context
+function explainAgainstRival(phrases: Phrases, winner: RankedFramework, rival: RankedFramework): OrderExplanation {
   // `first` and `second` are what the sorter compared for the winner and the rival: their roles, or themselves.
   const { by, first, second } = explainPrecedence(winner, rival)
   const isWeighted = first.weight !== second.weight
   const figures = [first, second]
-    .map((node) => shareText(context, node, isWeighted))
+    .map((node) => shareText(phrases, node, isWeighted))
     .join(by === 'share' ? ' < ' : ' = ')
   const [who, other] = [phrases.framework(winner.framework), phrases.framework(rival.framework)]
   // For a tie, `own` and `others` are the numbers of grants that the winner and the rival have had so far.
@@ -70,8 +65,8 @@ function explainAgainstRival(
   const nameKind = first.kind === 'role' ? 'roleName' : 'frameworkId'
   const decidedBy = by === 'name' ? nameKind : by
   const sentences = [
-    holdingsSentence(context, first, winner),
-    holdingsSentence(context, second, rival),
+    holdingsSentence(phrases, first, winner),
+    holdingsSentence(phrases, second, rival),
     decidedBy === 'share'
       ? phrases.t(isWeighted ? 'tell.weighted' : 'tell.drf')
       : phrases.t(`tell.tie.${decidedBy}`, params),
@@ -79,13 +74,13 @@ function explainAgainstRival(
   return { clause: phrases.tUnchecked(`share.by.${decidedBy}`, params), figures, sentences }
 }
 
-function shareText({ phrases }: OverviewContext, { share, weight }: SorterNodeShare, isWeighted: boolean): string {
+function shareText(phrases: Phrases, { share, weight }: SorterNodeShare, isWeighted: boolean): string {
   return isWeighted ? `${phrases.percent(share)} ÷ ${phrases.words.number(weight)}` : phrases.percent(share)
 }
 
 /** `X holds 33 % of the CPUs and 6 % of the memory: CPUs are its dominant resource.` */
 function holdingsSentence(
-  { phrases }: OverviewContext,
+  phrases: Phrases,
   { kind, name, share, dominant, amounts }: SorterNodeShare,
   ranked: RankedFramework,
 ): string {
@@ -104,11 +99,10 @@ function holdingsSentence(
 
 /** The winner beat nobody: the allocator skipped the frameworks ahead of it, or it has no rival. */
 function explainUnopposed(
-  context: OverviewContext,
+  phrases: Phrases,
   winner: RankedFramework,
   ahead: readonly RankedFramework[],
 ): OrderExplanation {
-  const { phrases } = context
   const who = phrases.framework(winner.framework)
   const aheadIds = ahead.map(({ framework }) => framework)
   const params = { who, others: phrases.namesOrCount(aheadIds, 'frameworks'), count: ahead.length }
@@ -119,7 +113,7 @@ function explainUnopposed(
   return {
     clause: phrases.t(ahead.length > 0 ? 'share.next' : 'share.alone', params),
     figures: phrases.t('share.isNext', { who }),
-    sentences: [...skipSentences, holdingsSentence(context, winner.sorterPath.at(-1) as SorterNodeShare, winner)],
+    sentences: [...skipSentences, holdingsSentence(phrases, winner.sorterPath.at(-1) as SorterNodeShare, winner)],
   }
 }
 

@@ -139,6 +139,5 @@ export const CLUSTER_MESSAGES: Readonly<Record<string, Handler>> = {
 
 /** A new weight or quota has reached the allocator. */
 export function scanRoleChangeArrival(scan: Scan, ordinal: number): void {
-  const chapter = roleChangeChapterBehind(scan, ordinal)
-  if (chapter) chapter.addEvent({ ordinal, kind: 'applied' })
+  roleChangeChapterBehind(scan, ordinal)?.addEvent({ ordinal, kind: 'applied' })
 }

@@ -97,11 +97,8 @@ function lastTaskIdOf({ id, count }: TaskSpec): string {
 }
 
 /** What one more instance of a workload needs at a record; null if only its scheduler knows. */
-export function demandAt(
-  scan: Scan,
-  { kind, framework, id, jobParts, tasks }: WorkloadLog,
-  ordinal: number,
-): Demand | null {
+export function demandAt(scan: Scan, workload: WorkloadLog, ordinal: number): Demand | null {
+  const { kind, framework, id, jobParts, tasks } = workload
   if (kind === 'process') return demandOfProcess(scan.runAt(ordinal), framework, id)
   const scheduler = scan.frameworks.get(framework)
   if (scheduler?.kind === 'marathon')

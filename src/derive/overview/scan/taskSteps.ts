@@ -5,12 +5,13 @@
  * - A failure is a task that ends by its own fault, whether or not it has served. Failures add up to a crash loop.
  *
  * Both go to the current chapter of the task's workload (its app or job). An outage, such as "Crash agent-1", has a
- * chapter of its own. An ordinal is the index of a trace record.
+ * chapter of its own. A task has an `actionChapter` if the user aimed an action at that very task, such as a kill; its
+ * end then counts as a loss, but never as a failure. An ordinal is the index of a trace record.
  */
 import { stepAt } from '../../history/steps.ts'
 import type { EndCause, Task, TaskStep } from '../../history/types.ts'
 import { schedulerConnectionCause } from '../../why/connections.ts'
-import { endCauseOfStep, isServing, versionAt } from '../facts.ts'
+import { endCauseOfStep, isServing, launchKey, versionAt } from '../facts.ts'
 import { chapterForEvent, minStableRunMs } from './chapters.ts'
 import { findFaultChapter } from './faults.ts'
 import { beginChapterAtIncident, SAME_FAULT_MS } from './incidentStart.ts'
@@ -19,7 +20,7 @@ import type { Scan } from './scan.ts'
 import { addTaskEvent } from './taskEvents.ts'
 import type { ChapterLog, TaskIncident, WorkloadChapter, WorkloadLog } from './types.ts'
 
-/** Kills that the chapter of a request, or of a returning agent, already reports. */
+/** Kills that another chapter reports: that of a request or, for the last two, that of the task's returning agent. */
 const REQUESTED_KILLS = new Set<EndCause | null>(['upgrade', 'scale', 'destroy', 'user', 'givenUp', 'surplus'])
 /** `finished` is among them because the task of an app is meant to run for ever. */
 const OWN_FAULTS = new Set<EndCause | null>(['failed', 'memory', 'health', 'overdue', 'invalid', 'finished'])
@@ -64,9 +65,9 @@ function recordLoss(scan: Scan, task: Task, step: TaskStep): void {
   const { workload, actionChapter } = scan.taskLog(task)
   const { ordinal } = step
   const outage = outageChapterBehind(scan, task, step)
-  // The task of a job is not replaced, so there is no recovery to add to the chapter of the action or the fault.
-  const hasOtherChapter = actionChapter !== null || (outage !== null && workload.chapter === null)
-  if (!workload.isAppOrProcess && hasOtherChapter) return
+  // A job does not replace a task, so there is no recovery to add to the chapter of the action or the outage.
+  const isReportedElsewhere = actionChapter !== null || (outage !== null && workload.chapter === null)
+  if (!workload.isAppOrProcess && isReportedElsewhere) return
 
   let chapter = chapterForEvent(scan, workload, ordinal)
   if (!chapter || !belongsToChapter(scan, chapter, task, step))
@@ -121,8 +122,7 @@ function recordFailure(scan: Scan, task: Task, ordinal: number): void {
   // The failure must not overwrite the wait that the chapter reports, so it goes into a follow-up chapter.
   if (chapter.recordedWait) chapter = beginChapterAtIncident(scan, task, ordinal, 'sequel')
   // The containers of a pod that fail together are one failure.
-  const isSibling = ({ task: other }: TaskIncident): boolean =>
-    other.instance === task.instance && other.acceptOrdinal === task.acceptOrdinal
+  const isSibling = (failure: TaskIncident): boolean => launchKey(failure.task) === launchKey(task)
   if (task.workload.kind !== 'pod' || !chapter.failures.some(isSibling)) chapter.failures.push({ ordinal, task })
   chapter.invalidateSummary(ordinal)
 }

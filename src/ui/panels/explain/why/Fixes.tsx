@@ -43,10 +43,11 @@ interface FixesProps {
 export function Fixes(props: FixesProps): ReactNode {
   const { t } = useWords(WHY_TEXTS)
   const isLessonChallenge = useOpenPanels(({ lesson, part }) => lesson?.parts[part]?.goal !== undefined)
-  return isLessonChallenge ? <p className="muted">{t('fixesHidden')}</p> : <Search {...props} />
+  return isLessonChallenge ? <p className="muted">{t('fixesHidden')}</p> : <FixSearch {...props} />
 }
 
-function Search(props: FixesProps): ReactNode {
+/** Shows the worker's results as they come in. The user may stop the search. */
+function FixSearch(props: FixesProps): ReactNode {
   const { subject, cursor, document } = props
   const words = useWords(WHY_TEXTS)
   const { trace, scenario } = currentBranch(useApp().store.getState())
@@ -54,19 +55,19 @@ function Search(props: FixesProps): ReactNode {
   // The ordinal is the index of a trace record; it is negative before the first record.
   const record = cursor.ordinal < 0 ? {} : { record: cursor.ordinal }
   const question = { kind: 'fixes', text, subject, at: Math.floor(cursor.at), ...record } as const
-  // The fixes that had been found when the user stopped the search.
+  // The fixes that had been found when the user stopped the search; undefined again for another question.
   const [fixesAtStop, stopWith] = useStateFor<readonly Fix[]>(JSON.stringify([subject, cursor]) + text)
   const request = useWorkerAnswer(fixesAtStop ? null : question)
   if (request.state === 'failed') return <output className="muted">{words.t('failed', { why: request.why })}</output>
   const { why } = diagnose({ trace, scenario, ...cursor }, subject)
-  const remedies = request.state === 'answered' ? request.answer : request.part
+  const remedies = request.state === 'answered' ? request.answer : request.part // `part`: the results so far
   const found = fixesAtStop ?? remedies?.fixes ?? []
   const note = request.state === 'answered' ? resultNote(words, request.answer, why === 'Backoff') : ''
   return (
     <>
       {why !== null && remedies?.next !== undefined ? <NextChange next={remedies.next} atMs={cursor.at} /> : null}
       <FixList {...props} found={found} />
-      {request.state === 'asking' && !fixesAtStop ? <Progress part={remedies} onStop={() => stopWith(found)} /> : null}
+      {request.state === 'asking' && !fixesAtStop ? <Progress {...remedies} onStop={() => stopWith(found)} /> : null}
       {fixesAtStop || note ? <output className="muted">{note || words.t('stopped')}</output> : null}
     </>
   )
@@ -89,6 +90,7 @@ function FixButton({ document, cursor, fix }: FixesProps & { readonly fix: Fix }
     if (!patched.ok) return
     closeDialog(app.panels)
     const changed = extendPastLaunch(patched.value as ScenarioDocument, fix.launchesAtMs)
+    // `from` keeps the parts of the fix's label, so that the branch's name can be translated later.
     const from = { is: 'fix', does: fix.does, facts: fix.facts, ...(fix.also && { also: fix.also }) } as const
     openBranch(app, changed, { text, lang: words.lang, from }, { atMs: fix.launchesAtMs })
   }
@@ -148,29 +150,27 @@ function NextChange({ next, atMs }: { readonly next: Next | null; readonly atMs:
   )
 }
 
-/** Says that the wait ends by itself, or that no change helped. `isFailing`: the failure is already quoted above. */
-function resultNote(words: Words, remedies: Remedies, isFailing: boolean): string {
+/** Says that the wait ends by itself, or that no change helped. */
+function resultNote(words: Words, remedies: Remedies, isFailureQuotedAbove: boolean): string {
   const { t, number, gap } = words.with(WHY_TEXTS)
-  const { fixes, launchesAnywayAtMs, changesTried, changesSkipped = 0, failsAnyway } = remedies
-  // When it would launch without any fix; null if never, or if `NextChange` already tells of that launch.
-  const anywayMs = launchBeyondNext(remedies)
-  if (anywayMs !== null) return t('byItself', { s: number(anywayMs / 1000, 1) })
-  if (launchesAnywayAtMs !== null) return ''
-  const noFixText =
-    failsAnyway === undefined || isFailing
-      ? t('none', { count: changesTried })
-      : t('noneLasts', { message: failsAnyway })
-  const notes = [
-    ...(fixes.length === 0 && changesTried > 0 ? [noFixText] : []),
-    ...(changesSkipped > 0 ? [t('skipped', { count: changesSkipped })] : []),
-  ]
+  const { fixes, launchesAnywayAtMs, changesTried, changesSkipped = 0, failsAnyway: failureMessage } = remedies
+  if (launchesAnywayAtMs !== null) {
+    const isToldByNextChange = launchBeyondNext(remedies) === null
+    return isToldByNextChange ? '' : t('byItself', { s: number(launchesAnywayAtMs / 1000, 1) })
+  }
+  const notes: string[] = []
+  if (fixes.length === 0 && changesTried > 0) {
+    const quotesFailure = failureMessage !== undefined && !isFailureQuotedAbove
+    notes.push(quotesFailure ? t('noneLasts', { message: failureMessage }) : t('none', { count: changesTried }))
+  }
+  if (changesSkipped > 0) notes.push(t('skipped', { count: changesSkipped }))
   return notes.join(gap)
 }
 
 /** Progress of the search, with a button that ends it. */
-function Progress({ part, onStop }: { readonly part: Remedies | undefined; readonly onStop: () => void }): ReactNode {
+function Progress(props: Partial<Remedies> & { readonly onStop: () => void }): ReactNode {
+  const { changesTried = 0, changesPlanned = 0, onStop } = props
   const { t } = useWords(WHY_TEXTS)
-  const { changesTried = 0, changesPlanned = 0 } = part ?? {}
   return (
     <p className="muted">
       <output>
