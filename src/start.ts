@@ -6,13 +6,9 @@ import type { PageApi } from '#store/api/pageApi.ts'
 import { startFirstWorker } from './simulator.ts'
 
 /** Resolves to null if the file is missing: the worker then computes the same records. */
-async function fetchRecords(url: string): Promise<string | null> {
-  try {
-    const response = await fetch(url)
-    return response.ok ? await response.text() : null
-  } catch {
-    return null
-  }
+function fetchRecords(url: string): Promise<string | null> {
+  const text = fetch(url).then((response) => (response.ok ? response.text() : null))
+  return text.catch(() => null)
 }
 
 async function openLab(recordsUrl: string | undefined): Promise<PageApi> {

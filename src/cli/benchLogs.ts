@@ -45,11 +45,9 @@ export async function benchLogs(): Promise<readonly BenchRow[]> {
   const read = (log: Buffer) => () =>
     readLogs([{ name: 'log', size: log.length, isInside: false, bytes: async (from, to) => log.subarray(from, to) }])
   const [large, small] = [logOf(64), logOf(16)]
+  const splitLines = () => large.toString().split('\n')
   const baselineMs = await fastestOfThreeMs(() =>
-    large
-      .toString()
-      .split('\n')
-      .filter((line) => /TASK_[A-Z]+ .* for task (\S+)/.test(line)),
+    splitLines().filter((line) => /TASK_[A-Z]+ .* for task (\S+)/.test(line)),
   )
   const [largeMs, smallMs] = [await fastestOfThreeMs(read(large)), await fastestOfThreeMs(read(small))]
   const row = rowMaker('logs')

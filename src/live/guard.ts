@@ -18,16 +18,12 @@ export function hostNames(host: string, machineName: string): HostNames {
 
 const ADDRESS = /^(?:\d+\.\d+\.\d+\.\d+|\[[\da-f:.]+\])$/i
 
-function nameOf(host: string): string {
-  return host.toLowerCase().replace(/:\d+$/, '')
-}
-
 /**
  * Whether a request names this machine as its host. Unknown names are refused, because anyone can point a name to
  * this address (DNS rebinding); IP addresses cannot be abused that way. `*`: bound to all addresses.
  */
 function isOwnHost(host: string, names: HostNames): boolean {
-  const name = nameOf(host)
+  const name = host.toLowerCase().replace(/:\d+$/, '')
   return names.has(name) || (names.has('*') && ADDRESS.test(name))
 }
 

@@ -7,6 +7,7 @@
 import { ok, type Result } from '#base/result.ts'
 import type { HttpAnswer } from '#model/messages/marathonBodies.ts'
 import { RECORD } from '#model/trace/records.ts'
+import type { RecordWatcher } from './run.ts'
 import type { ActionRequest, Refusal, Session } from './session.ts'
 
 /** The client's timeout in virtual ms, equal to Marathon's own. Source: MarathonConf.scala, zk_timeout. */
@@ -17,6 +18,13 @@ interface SimulatedResponse {
   readonly headers: Readonly<Record<string, string>>
   /** Absent if the answer has no body. */
   readonly body?: unknown
+}
+
+interface Exchange {
+  readonly requester: string
+  readonly actionRecord: number
+  state: 'waiting' | 'answered' | 'lost'
+  response?: SimulatedResponse
 }
 
 /**
@@ -30,28 +38,34 @@ export function sendRequest(
 ): Result<SimulatedResponse | null, Refusal> {
   // Events of the current millisecond may still be due, and their records come before that of the action.
   session.advance(session.now)
-  // Indexes of the records that cause each other; -1 while unknown.
-  const chain = { action: session.records, request: -1, arrival: -1, answer: -1 }
-  let responseInFlight: SimulatedResponse | null = null
-  // Undefined while we wait; null if the request or the response was lost.
-  let outcome: SimulatedResponse | null | undefined
-  const stopWatching = session.watch((batch, i) => {
-    const [type, cause, link, record] = [batch.type[i], batch.cause[i], batch.link[i], batch.first + i]
-    const [isSent, isDelivered] = [type === RECORD.sent, type === RECORD.delivered]
-    if (isSent && chain.request < 0 && cause === chain.action && batch.fromAt(i) === requester) chain.request = record
-    if (isDelivered && chain.arrival < 0 && link === chain.request) chain.arrival = record
-    if (isSent && chain.answer < 0 && chain.arrival >= 0 && cause === chain.arrival) {
-      const status = Number(batch.nameAt(i)) // A response is named after its HTTP status; other messages give NaN.
-      if (!(status >= 100) || batch.toAt(i) !== requester) return
-      const { headers = {}, body } = JSON.parse(batch.bodyText(i)) as HttpAnswer
-      chain.answer = record
-      responseInFlight = { status, headers, body }
-    }
-    if (isDelivered && link === chain.answer && outcome !== null) outcome = responseInFlight
-    if (type === RECORD.lost && (link === chain.request || link === chain.answer)) outcome = null
-  })
+  const exchange: Exchange = { requester, actionRecord: session.records, state: 'waiting' }
+  const stopWatching = session.watch(followExchange(exchange))
   const done = session.perform(actionRequest)
-  if (done.ok) session.advanceUntil(() => outcome !== undefined, TIMEOUT_MS)
+  if (done.ok) session.advanceUntil(() => exchange.state !== 'waiting', TIMEOUT_MS)
   stopWatching()
-  return done.ok ? ok(outcome ?? null) : done
+  if (!done.ok) return done
+  return ok(exchange.state === 'answered' ? (exchange.response ?? null) : null)
+}
+
+/** Returns a function that updates `exchange` with each new record, which is row `i` of a batch. */
+function followExchange(exchange: Exchange): RecordWatcher {
+  // Indexes of the records found so far: 41, 45 and 47 in the example.
+  const found: { request?: number; arrival?: number; response?: number } = {}
+  return (batch, i) => {
+    const record = batch.first + i
+    const type = batch.type[i]
+    const link = batch.link[i]
+    if (type === RECORD.lost && (link === found.request || link === found.response)) exchange.state = 'lost'
+    if (type === RECORD.delivered && link === found.request) found.arrival ??= record
+    if (type === RECORD.delivered && link === found.response && exchange.state !== 'lost') exchange.state = 'answered'
+    if (type !== RECORD.sent || exchange.response) return
+
+    if (batch.cause[i] === exchange.actionRecord && batch.fromAt(i) === exchange.requester) found.request ??= record
+    if (batch.cause[i] !== found.arrival || batch.toAt(i) !== exchange.requester) return
+    const status = Number(batch.nameAt(i)) // A response is named after its HTTP status.
+    if (Number.isNaN(status)) return
+    const { headers = {}, body } = JSON.parse(batch.bodyText(i)) as HttpAnswer
+    found.response = record
+    exchange.response = { status, headers, body }
+  }
 }

@@ -3,12 +3,13 @@ import { actsOn, takesDown } from '#model/actions/traits.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import type { WorldView } from '#sim/kernel/definition.ts'
 
-/** States in which a master, an agent or a scheduler of any kind has finished starting. */
+/** States of a master, agent or scheduler that has started. `hoarding` is that of a scheduler that keeps all offers. */
 const UP = /^(?:running|serving|leading)(?:\.registered)?$|^hoarding$/
 
 /** Ids of the agents and frameworks that the document itself stops before a given time; they are not waited for. */
 function stoppedByScenario({ actions = [] }: ScenarioDocument, now: number): ReadonlySet<unknown> {
   const outages = actions.filter((action) => (action.atMs ?? 0) <= now && takesDown(action))
+  // `agentUse` is the subject of actions such as deactivating an agent.
   const stops = outages.filter((action) => actsOn(action, 'agent', 'agentUse', 'machine', 'scheduler'))
   return new Set(stops.flatMap((action) => [action['agent'], action['framework']]))
 }
@@ -22,11 +23,9 @@ export function isSettled(world: WorldView, start: ScenarioDocument): boolean {
   // External schedulers may connect and disconnect at any time.
   const frameworks = world.scenario.frameworks.filter((framework) => framework.kind !== 'external' && isDue(framework))
   const isUp = (id: string) => UP.test(world.stateOf(id) ?? '')
-  return (
-    isUp('master') &&
-    // `ID~2` is the second instance of a scheduler, which has taken over.
-    [...agents, ...frameworks].every(({ id }) => isUp(id) || isUp(`${id}~2`)) &&
-    agents.every(({ id }) => world.stateOf(`master/agent:${id}`) === 'registered.connected.active') &&
-    frameworks.every(({ id, kind }) => kind !== 'marathon' || world.stateOf(`client/connection:${id}`) === 'listening')
-  )
+  const isUpOrReplaced = (id: string) => isUp(id) || isUp(`${id}~2`) // The scheduler instance that has taken over.
+  if (!isUp('master') || ![...agents, ...frameworks].every(({ id }) => isUpOrReplaced(id))) return false
+  const areActive = agents.every(({ id }) => world.stateOf(`master/agent:${id}`) === 'registered.connected.active')
+  const marathons = frameworks.filter(({ kind }) => kind === 'marathon')
+  return areActive && marathons.every(({ id }) => world.stateOf(`client/connection:${id}`) === 'listening')
 }

@@ -3,7 +3,6 @@
  * reasons, the v1 APIs use "agent". Source: internal/evolve.cpp, devolve.cpp.
  */
 const TO_V1 = { slaveId: 'agentId', slaveInfo: 'agentInfo' } as const
-const TO_V0 = { agentId: 'slaveId', agentInfo: 'slaveInfo' } as const
 
 type Names = typeof TO_V1
 
@@ -35,7 +34,7 @@ function renameDeep(value: unknown, names: Renaming, mapText: (key: string, text
 }
 
 const toV1: Renaming = new Map(Object.entries(TO_V1))
-const toV0: Renaming = new Map(Object.entries(TO_V0))
+const toV0: Renaming = new Map(Object.entries(TO_V1).map(([v0, v1]) => [v1, v0]))
 
 const ENUMS: ReadonlySet<string> = new Set(['reason', 'source'])
 

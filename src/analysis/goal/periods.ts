@@ -15,14 +15,14 @@ const FAILED = ['TASK_FAILED', 'TASK_ERROR', 'TASK_LOST', 'TASK_DROPPED', 'TASK_
 const KILLED = ['TASK_KILLED', 'TASK_GONE_BY_OPERATOR']
 
 function judgeUptime({ app, count, fromMs }: ConditionOf<'available'>, run: JudgedRun, untilMs: number): ItemVerdict {
-  // `serving`: instances of any version that run and pass their checks.
-  const steps = appCounts(run, app, ({ serving }) => serving)
-  // Without a time, the period begins when the app first has that many instances.
-  const start = fromMs ?? steps.find((step) => (step.count ?? 0) >= count)?.atMs ?? untilMs
-  // A step lasts until the next one, so the step in force at `start` is included.
-  const inPeriod = steps.filter(({ atMs }, i) => atMs <= untilMs && (steps[i + 1]?.atMs ?? Infinity) > start)
-  const dip = inPeriod.find((step) => (step.count ?? 0) < count)
-  return dip ? { met: false, finding: { is: 'dropped', count: dip.count ?? 0, atMs: Math.max(dip.atMs, start) } } : MET
+  // A step function of the instances of any version that run and pass their checks.
+  const steps = appCounts(run, app, ({ serving }) => serving).map((step) => ({ ...step, serving: step.count ?? 0 }))
+  // Without `fromMs`, the period begins when the app first has the required `count`.
+  const startMs = fromMs ?? steps.find(({ serving }) => serving >= count)?.atMs ?? untilMs
+  // A step lasts until the next one, so the step in force at `startMs` is included.
+  const inPeriod = steps.filter(({ atMs }, i) => atMs <= untilMs && (steps[i + 1]?.atMs ?? Infinity) > startMs)
+  const dip = inPeriod.find(({ serving }) => serving < count)
+  return dip ? { met: false, finding: { is: 'dropped', count: dip.serving, atMs: Math.max(dip.atMs, startMs) } } : MET
 }
 
 function judgeTaskEnds(condition: ConditionOf<'noFailures' | 'noKills'>, run: JudgedRun, untilMs: number): ItemVerdict {

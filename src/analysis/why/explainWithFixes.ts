@@ -43,8 +43,7 @@ export function isKnown(subject: Subject, document: ScenarioDocument, { series }
   // `appSubject` leaves a name without a slash only if the scenario submits a BCS process of that name.
   const isBcsProcess = !subject.app.startsWith('/')
   const isInTrace = frameworks.some(({ id }) => series.has(appSeries(id, subject.app)))
-  const untilMs = Infinity
-  return isBcsProcess || isInTrace || findAppSettings(document, subject.app, untilMs) !== null
+  return isBcsProcess || isInTrace || findAppSettings(document, subject.app, /* untilMs */ Infinity) !== null
 }
 
 /** The error message for an unknown app or framework. */

@@ -1,6 +1,7 @@
 /**
- * Computes how long the test run of a proposed fix waits for a launch (its horizon), and how long the launched task
- * must stay up. `appState` is what the scheduler recorded about the waiting app; it is null for batch tasks.
+ * A proposed fix for a waiting app is tested by simulating it from `moment`, the point of the run that the user asks
+ * about. The test passes if a task launches within a time limit (the horizon) and then stays up. This file adapts both
+ * durations to the app. `appState` is the scheduler's record of the app; it is null for batch tasks.
  */
 import { listOf, memberAt } from '#base/json.ts'
 import { agentsStartedBy } from '#derive/why/agentSnapshots.ts'
@@ -12,12 +13,12 @@ import type { AppPoint } from '#model/trace/series.ts'
 import { FULL_BUDGET } from './budget.ts'
 import type { WaitProblem } from './changes/change.ts'
 
-/** Upper limit of the time that is added for a slow launch, and of the time that a launch has to last. */
+/** Upper limit of `slowLaunchExtraMs`, and of the failure times that `requiredUptimeMs` waits for. */
 const MAX_EXTRA_MS = 1_800_000
 /** Longest test run after the time asked about: the horizon, plus a slow launch, the uptime and a margin. */
 export const MAX_LOOK_MS = FULL_BUDGET.horizonMs + 3 * MAX_EXTRA_MS
 /** Launches that take less than this fit into the horizon as it is. */
-const QUICK_MS = 10_000
+const QUICK_LAUNCH_MS = 10_000
 /** Time for the status of a failed task to reach its scheduler. */
 const REPORT_MS = 3000
 
@@ -35,14 +36,14 @@ export function slowestContainerMs(moment: WaitProblem['moment'], appState: AppP
 export function slowLaunchExtraMs({ moment, pending: { appState } }: WaitProblem): number {
   if (!appState) return 0
   const slowMs = slowestContainerMs(moment, appState) + (instanceBehavior(moment, appState).startupMs ?? 0)
-  return slowMs < QUICK_MS ? 0 : Math.min(slowMs, MAX_EXTRA_MS)
+  return slowMs < QUICK_LAUNCH_MS ? 0 : Math.min(slowMs, MAX_EXTRA_MS)
 }
 
 /** Longer than any time after which the app's process can fail by itself; 0 if it cannot. */
 export function requiredUptimeMs({ moment, pending: { appState } }: WaitProblem): number {
   if (!appState) return 0
   const { failsWithinMs } = instanceBehavior(moment, appState)
-  // An injected fault may concern only some agents. Allow for the slow kind, a process that outgrows its memory.
+  // If the scenario injects any launch fault, assume the slowest kind: a process that outgrows its memory.
   const faultMs = launchFaultsAt(moment.scenario.actions, moment.at).length > 0 ? MEMORY_GROWTH_MS : 0
   // For Marathon, a task that finishes has failed too.
   const finishMs = appState.failures?.kind === 'finished' ? appState.failures.ranMs + 1 : 0

@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs'
 import path from 'node:path'
 import type { Args } from '../args.ts'
-import { type BenchRow, formatTable, withBaseline } from '../bench.ts'
+import { formatTable, withBaseline } from '../bench.ts'
 import { measureIn, withCheckout } from '../benchBaseline.ts'
 import { BENCH_PARTS, type BenchPart } from '../benchParts.ts'
 import type { Command } from '../command.ts'
@@ -15,20 +15,24 @@ function partNamed(name: string): BenchPart {
   throw new CliError(`${name}: there is no such benchmark; there are ${Object.keys(BENCH_PARTS).join(', ')}`)
 }
 
+/** `baseline`: the folder of the checkout to compare with. A part with `runInTurn` measures both sides itself. */
+function measure(name: string, part: BenchPart, context: CliContext, baseline: string | null) {
+  if (baseline === null) return part.run(context)
+  return part.runInTurn?.(context, baseline) ?? withBaseline(measureIn(context.root, name), measureIn(baseline, name))
+}
+
 async function bench(args: Args, context: CliContext): Promise<number> {
   if (!existsSync(path.join(context.root, 'tools', 'bench')))
     throw new CliError('bench: an installed package has no benchmarks; run it in a checkout')
   const names = args.values.length > 0 ? args.values : Object.keys(BENCH_PARTS)
-  const parts = names.map((name) => ({ name, ...partNamed(name) }))
+  const parts = names.map((name) => ({ name, part: partNamed(name) }))
   const asJson = args.flags.has('json')
   const inDetail = asJson || args.values.length > 0
 
   async function measureAll(baseline: string | null): Promise<void> {
-    for (const { name, run, runInTurn, headlines } of parts) {
-      const select: BenchPart['headlines'] = inDetail ? (rows) => rows : headlines
-      const compare = (checkout: string): readonly BenchRow[] =>
-        runInTurn?.(context, checkout) ?? withBaseline(measureIn(context.root, name), measureIn(checkout, name))
-      const rows = select(baseline === null ? await run(context) : compare(baseline))
+    for (const { name, part } of parts) {
+      const allRows = await measure(name, part, context, baseline)
+      const rows = inDetail ? allRows : part.headlines(allRows)
       await print(asJson ? rows.map((row) => `${JSON.stringify(row)}\n`).join('') : formatTable(rows))
     }
   }

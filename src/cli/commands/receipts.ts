@@ -1,7 +1,4 @@
-/**
- * `receipts`: prints the source of every simulated rule, one per line: kind, name, file and function,
- * simplification, link.
- */
+/** `receipts`: prints where each simulated rule is found in the real programs' source code. */
 import { MESSAGE_ENTRIES } from '#model/messages/index.ts'
 import { ruleReceipts, taskReasonReceipt } from '#model/receipts.ts'
 import { sourceOf } from '#model/sources.ts'

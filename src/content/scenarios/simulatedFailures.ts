@@ -31,13 +31,8 @@ const APPS: Partial<Record<LogCause, object>> = {
   'agent-lost': { instances: 3, constraints: [['hostname', 'UNIQUE']] },
 }
 
-export interface SimulatedFailure {
-  readonly document: ScenarioDocument
-  /** Time of the action that fails. */
-  readonly actionAtMs: number
-}
-
-export function simulatedFailure(cause: LogCause): SimulatedFailure | null {
+/** `actionAtMs` is the time of the action that fails. */
+export function simulatedFailure(cause: LogCause): { document: ScenarioDocument; actionAtMs: number } | null {
   const app = APPS[cause]
   if (!app) return null
   const faults: Action[] = cause === 'agent-lost' ? [{ atMs: FAULT_MS, do: 'crashAgent', agent: 'agent-1' }] : []

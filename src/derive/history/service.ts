@@ -1,4 +1,4 @@
-/** Measures how many instances of an app served over time, for upgrade summaries. */
+/** Measures an app's upgrade from its `counts`: an entry per change, with its time and trace index (`ordinal`). */
 import { countStepsUntil } from './steps.ts'
 import type { InstanceCounts, Workload } from './types.ts'
 
@@ -9,7 +9,8 @@ export function confirmedServingCount({ serving, unconfirmed }: InstanceCounts):
 
 /** The counts that held just before the record `from`, and their changes up to the record `to`. */
 export function countsDuring({ counts }: Workload, from: number, to: number): readonly InstanceCounts[] {
-  return counts.slice(Math.max(0, countStepsUntil(counts, from - 1) - 1), countStepsUntil(counts, to))
+  const lastIndexBefore = countStepsUntil(counts, from - 1) - 1
+  return counts.slice(Math.max(0, lastIndexBefore), countStepsUntil(counts, to))
 }
 
 export interface Upgrade {
@@ -23,14 +24,14 @@ export interface Upgrade {
 /** Null if no deployment of the workload started since that time. */
 export function measureUpgrade(workload: Workload, sinceMs: number): Upgrade | null {
   const { counts, versions } = workload
-  const version = versions.find(({ atMs }) => atMs >= sinceMs)
-  const isStart = ({ atMs, ordinal, deploying, wanted }: InstanceCounts, index: number): boolean => {
+  const newVersionOrdinal = versions.find(({ atMs }) => atMs >= sinceMs)?.ordinal ?? Infinity
+  const startsDeployment = ({ atMs, ordinal, deploying, wanted }: InstanceCounts, index: number): boolean => {
     if (atMs < sinceMs || !deploying) return false
     const before = counts[index - 1]
     // A forced change replaces a deployment without a pause, so a new instance count or version also marks a start.
-    return !before?.deploying || before.wanted !== wanted || (version !== undefined && ordinal >= version.ordinal)
+    return !before?.deploying || before.wanted !== wanted || ordinal >= newVersionOrdinal
   }
-  const start = counts.find(isStart)
+  const start = counts.find(startsDeployment)
   if (!start) return null
   const end = counts.find(({ ordinal, deploying }) => ordinal > start.ordinal && !deploying)
   const served = countsDuring(workload, start.ordinal, end?.ordinal ?? Infinity).map(confirmedServingCount)

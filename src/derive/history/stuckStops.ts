@@ -34,7 +34,7 @@ function partsOutside(period: Period, shortages: readonly ShortagePeriod[]): rea
   return parts.filter((part) => part.fromMs < part.toMs)
 }
 
-/** Divides a period into one wait per cause. `changesMs` are the times at which the cause may change. */
+/** Cuts a period at `changesMs`, diagnoses the cause (`why`) of each piece, and joins neighbours of equal cause. */
 function splitByCause(
   cursor: TraceMoment,
   period: Period,
@@ -45,10 +45,13 @@ function splitByCause(
   const endsMs = [...innerChangesMs, period.toMs].sort((a, b) => a - b)
   // Each piece is diagnosed in its last millisecond.
   const pieces = endsMs.map((toMs) => ({ toMs, sample: sampler.sampleAt(Math.min(toMs - 1, cursor.at)) }))
-  const lastOfEachCause = pieces.filter(({ sample }, index) => sample.why !== pieces[index + 1]?.sample.why)
-  return lastOfEachCause.map(({ toMs, sample }, index) => {
-    const fromMs = lastOfEachCause[index - 1]?.toMs ?? period.fromMs
-    const step = waitStartingAt({ ordinal: cursor.trace.ordinalAt(fromMs), atMs: fromMs }, sample.why, sample)
-    return { step, fromMs, toMs: Math.min(toMs, cursor.at), open: toMs > cursor.at }
-  })
+  const waits: Span<Wait>[] = []
+  let { fromMs } = period
+  for (const [index, { toMs, sample }] of pieces.entries()) {
+    if (pieces[index + 1]?.sample.why === sample.why) continue
+    const wait = waitStartingAt({ ordinal: cursor.trace.ordinalAt(fromMs), atMs: fromMs }, sample.why, sample)
+    waits.push({ step: wait, fromMs, toMs: Math.min(toMs, cursor.at), open: toMs > cursor.at })
+    fromMs = toMs
+  }
+  return waits
 }

@@ -14,7 +14,7 @@ export function brokenText(words: Formats, { kind }: Failures): string {
 }
 
 function failureCountKey({ reported, launched, count }: Failures): Key {
-  if (reported) return 'failures.reported'
+  if (reported) return 'failures.reported' // Imported from a real Marathon; this run does not repeat it.
   // Only a batch framework has a count of launched tasks.
   if (launched === undefined) return 'failures'
   return launched === count ? 'failures.allTasks' : 'failures.tasks'
@@ -25,13 +25,12 @@ export function hasNoTasksLeft({ waiting, instances, failures }: Findings): bool
   return !waiting && instances.wanted === 0 && failures?.launched !== undefined
 }
 
-/** How often and how the app failed, Mesos' message, and a conclusion if no setting can cure the app (`broken`). */
+/** "It failed once: its task was lost.", Mesos' message, and a conclusion if no setting can cure the app (`broken`). */
 export function failureSentences(words: Formats, failures: Failures, facts: WhyFacts): readonly string[] {
   const say = (key: Key, params: Params = {}): string => words.say(WHY_TEXTS[words.lang][key], params)
   const { count, kind, state, message, broken } = failures
-  const how = say(`failure.${failures.wasHealthy ? 'turnedUnhealthy' : kind}`, {
-    s: Number(facts['timeoutMs'] ?? 0) / 1000,
-  })
+  const timeoutSeconds = Number(facts['timeoutMs'] ?? 0) / 1000 // Only the texts about a time limit use it.
+  const how = say(`failure.${failures.wasHealthy ? 'turnedUnhealthy' : kind}`, { s: timeoutSeconds })
   return [
     say(failureCountKey(failures), { count, how, launched: failures.launched ?? count }),
     message === '' ? state : say('failures.message', { state, message }),

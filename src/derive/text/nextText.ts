@@ -8,7 +8,7 @@ import { frameworkName } from './names.ts'
 /** Two times this close together are reported as the same launch. */
 const SAME_MS = 100
 
-/** The time at which more instances run in the scenario as it is, unless `next` already tells it. */
+/** When the app launches without any fix. Null if it does not, or if the text for `next` already names that time. */
 export function launchBeyondNext({ launchesAnywayAtMs: atMs, next }: Remedies): number | null {
   return atMs !== null && next && Math.abs(atMs - next.atMs) < SAME_MS ? null : atMs
 }
@@ -26,10 +26,10 @@ export function nextText(words: NamingFormats, next: Next | null): string {
     wanted,
   }
   const say = (key: keyof typeof texts, more = {}): string => words.say(texts[key], { ...params, ...more })
-  // An event, such as a filter's expiry, leads to an outcome. If both show the same time, it is named once.
+  const newCause = why !== null && outcome === 'cause' ? [whyText(words, why, facts, framework)] : []
+  // Without a known event: "If nobody acts, the wait is over at 9 s."
+  if (event === 'other') return [say(`next.${outcome}.alone`), ...newCause].join(words.gap)
+  // "If nobody acts, EVENT at 8 s.", then "That ends the wait." or, if it is later, "At 9 s the wait is over."
   const result = say(params.at === params.eventAt ? `next.${outcome}.then` : `next.${outcome}`)
-  const sentences =
-    event === 'other' ? [say(`next.${outcome}.alone`)] : [say('next.event', { event: say(`event.${event}`) }), result]
-  const cause = why !== null && outcome === 'cause' ? [whyText(words, why, facts, framework)] : []
-  return [...sentences, ...cause].join(words.gap)
+  return [say('next.event', { event: say(`event.${event}`) }), result, ...newCause].join(words.gap)
 }

@@ -7,6 +7,7 @@ import type { Bar, BarVariant, ItemText, SeenRun } from './types.ts'
 const ACTUAL_OUTAGES: readonly ComponentState[] = ['down', 'cutOff']
 const NOTICED_BY_MASTER: readonly ComponentState[] = ['disconnected', 'unreachable', 'removed']
 
+/** A step has all `states` that hold until the next step. With the state 'down', the field `down` gives the reason. */
 function variantOf({ kind }: Component, { states, down }: ComponentStep): BarVariant {
   if (states.includes('maintenance') || down === 'shutdown' || down === 'restarting') return 'planned'
   if (states.some((state) => NOTICED_BY_MASTER.includes(state))) return 'outage'
@@ -15,17 +16,20 @@ function variantOf({ kind }: Component, { states, down }: ComponentStep): BarVar
   return kind === 'master' ? 'outage' : 'unnoticed'
 }
 
+function outageNames({ t, series: joinList }: SeenRun['words'], { states, down }: ComponentStep, variant: BarVariant) {
+  const isUnreachable = states.includes('unreachable')
+  const names = states
+    .filter((state) => !(isUnreachable && state === 'disconnected'))
+    .map((state) => t(`trouble.${state === 'down' && down === 'recovering' ? 'recovering' : state}`))
+  const what = joinList(names)
+  if (variant === 'unnoticed') return { full: t('trouble.unnoticed', { what }), short: t('trouble.short.unnoticed') }
+  return { full: what, short: isUnreachable ? t('trouble.short.unreachable') : (names[0] ?? '') }
+}
+
+/** `detail` is the tooltip. The bar shows the first of the `labels` that fits. */
 function textOf({ words }: SeenRun, step: ComponentStep, variant: BarVariant, durationMs: number): ItemText {
-  const { t, series } = words
-  const isUnreachable = step.states.includes('unreachable')
-  const states = step.states.filter((state) => !(isUnreachable && state === 'disconnected'))
-  const texts = states.map((state) =>
-    t(`trouble.${state === 'down' && step.down === 'recovering' ? step.down : state}`),
-  )
+  const { full, short } = outageNames(words, step, variant)
   const time = lengthText(words, durationMs)
-  const full = variant === 'unnoticed' ? t('trouble.unnoticed', { what: series(texts) }) : series(texts)
-  const shortState = isUnreachable ? t('trouble.short.unreachable') : (texts[0] ?? '')
-  const short = variant === 'unnoticed' ? t('trouble.short.unnoticed') : shortState
   const detail = `${full} · ${time}`
   // Playing pauses where an outage begins, and “down · 0 ms” would read as if it were over.
   return { detail, labels: durationMs < 1000 ? [full, short] : [detail, `${short} · ${time}`, short] }

@@ -4,16 +4,16 @@ import { findFoldedPeriods, type Period } from './axis.ts'
 import { timelineIndexOf } from './timelineIndex.ts'
 import type { SeenRun } from './types.ts'
 
-/** Minimum length of the axis: `IDLE_MS` before the first action or workload, `MIN_MS` counted from it. */
-const IDLE_MS = 15_000
-const MIN_MS = 2500
+/** Minimum length of the axis while the cluster is idle, and from its first activity on. */
+const MIN_IDLE_LENGTH_MS = 15_000
+const MIN_ACTIVE_LENGTH_MS = 2500
 const GROWTH = 1.6
 /** Part of the axis that stays free before the first action, and after the cursor for the newest labels. */
 const MARGIN = 0.12
 /** An idle beginning is left out if it would take more than this part of the axis. */
 const MAX_IDLE_SHARE = 0.2
 
-/** The time of the first action or workload that the user has seen. */
+/** The time of the first action, app or job, unless it lies after `at`, the latest time that the user has seen. */
 function firstActivityMs({ history, at }: SeenRun): number | undefined {
   const firstMs = min([history.actions[0], history.workloads[0]?.counts[0]], (stamp) => stamp?.atMs)
   return firstMs !== undefined && firstMs <= at ? firstMs : undefined
@@ -24,8 +24,9 @@ function axisEndMs(run: SeenRun, isLive: boolean): number {
   const { untilMs, actions } = run.scenario
   if (untilMs !== null && !isLive) return Math.max(untilMs, run.at, 1)
   const firstMs = firstActivityMs(run)
-  const [fromMs, minLengthMs] = firstMs === undefined ? [0, IDLE_MS] : [firstMs, MIN_MS]
+  const [fromMs, minLengthMs] = firstMs === undefined ? [0, MIN_IDLE_LENGTH_MS] : [firstMs, MIN_ACTIVE_LENGTH_MS]
   const neededMs = (1 + MARGIN) * (Math.max(run.at, actions.at(-1)?.atMs ?? 0) - fromMs)
+  // The fewest multiplications by `GROWTH` that make the axis long enough.
   const steps = Math.max(0, Math.ceil(Math.log(neededMs / minLengthMs) / Math.log(GROWTH)))
   return Math.round(fromMs + minLengthMs * GROWTH ** steps)
 }

@@ -2,7 +2,7 @@
 import { allRows } from './rows.ts'
 import { shareText } from './shareLines.ts'
 import { periodText } from './times.ts'
-import type { Bar, Mark, TrackRow, SeenRun } from './types.ts'
+import type { TrackRow, SeenRun } from './types.ts'
 
 export interface TimelineTableRow {
   readonly track: string
@@ -11,31 +11,30 @@ export interface TimelineTableRow {
   readonly fromMs: number
 }
 
-function factsOfRow({ words, at }: SeenRun, row: TrackRow): readonly TimelineTableRow[] {
-  const { bars = [], marks = [], lines = [] } = row.content()
-  const track = row.kind === 'instance' ? `${row.track} · ${row.name}` : row.name
-  const items: readonly (Bar | Mark)[] = [...bars, ...marks]
-  const facts = items.map((item) => {
-    const { fromMs } = item
-    const toMs = 'toMs' in item ? item.toMs : undefined
-    const what = item.text(Math.min(toMs ?? fromMs, at) - fromMs).detail
+function tableRowsOf({ words, at: seenUntilMs }: SeenRun, trackRow: TrackRow): readonly TimelineTableRow[] {
+  const { bars = [], marks = [], lines = [] } = trackRow.content()
+  const track = trackRow.kind === 'instance' ? `${trackRow.track} · ${trackRow.name}` : trackRow.name
+  const tableRow = (what: string, fromMs: number, toMs?: number) => {
     return { track, fromMs, what, time: periodText(words, fromMs, toMs) }
+  }
+  const ofBars = bars.map(({ text, fromMs, toMs }) => {
+    const durationMs = Math.min(toMs, seenUntilMs) - fromMs
+    return tableRow(text(durationMs).detail, fromMs, toMs)
   })
+  const ofMarks = marks.map(({ text, fromMs }) => tableRow(text().detail, fromMs))
   // A line's first step is an artificial zero from which the picture draws it.
-  const shares = lines.flatMap(({ name, steps }) =>
-    steps.slice(1).map(([fromMs, share]) => {
-      return { track, fromMs, what: `${name} ${shareText(words, share)}`, time: periodText(words, fromMs) }
-    }),
+  const ofShares = lines.flatMap(({ name, steps }) =>
+    steps.slice(1).map(([fromMs, share]) => tableRow(`${name} ${shareText(words, share)}`, fromMs)),
   )
-  return [...facts, ...shares].sort((a, b) => a.fromMs - b.fromMs)
+  return [...ofBars, ...ofMarks, ...ofShares].sort((a, b) => a.fromMs - b.fromMs)
 }
 
 /** The first `limit` table rows, ordered by track (a row of the picture) and then by time. */
 export function timelineTableRows(run: SeenRun, limit: number): readonly TimelineTableRow[] {
-  let facts: readonly TimelineTableRow[] = []
-  for (const row of allRows(run)) {
-    if (facts.length >= limit) break
-    facts = facts.concat(factsOfRow(run, row))
+  let table: readonly TimelineTableRow[] = []
+  for (const trackRow of allRows(run)) {
+    if (table.length >= limit) break
+    table = table.concat(tableRowsOf(run, trackRow))
   }
-  return facts.slice(0, limit)
+  return table.slice(0, limit)
 }

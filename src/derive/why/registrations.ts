@@ -8,7 +8,6 @@ import { type StateAt, stateIndex } from '../trace/stateIndex.ts'
 import { memoizePerTrace } from '../trace/perTrace.ts'
 
 type Kind = 'framework' | 'agent'
-
 const BASE_ID = /^master\/(?:framework|agent):[^~]+/
 
 /** The ids of the state machines, by base id. `memoizePerTrace` calls `grow` at each use, to read the new ids. */
@@ -16,16 +15,17 @@ const registrationIndex = memoizePerTrace((trace) => {
   const machines = new Map<string, string[]>()
   let idsRead = 0
   const grow = (): void => {
-    for (const { ids } = stateIndex(trace); idsRead < ids.length; idsRead += 1) {
-      const [baseId] = BASE_ID.exec(ids[idsRead] as string) ?? []
-      if (baseId !== undefined) pushTo(machines, baseId, ids[idsRead] as string)
+    for (const id of stateIndex(trace).ids.slice(idsRead)) {
+      const [baseId] = BASE_ID.exec(id) ?? []
+      if (baseId !== undefined) pushTo(machines, baseId, id)
+      idsRead += 1
     }
   }
   return { machines, grow }
 })
 
 export interface Registration {
-  /** Name of the registration in the series of a framework's tasks. */
+  /** `A` or `A~S7` in the example. The trace lists a framework's tasks under this key. */
   readonly key: string
   readonly machine: string
   readonly lastChange: StateAt

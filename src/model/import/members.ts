@@ -8,7 +8,6 @@ export interface LocatedDefinition {
   readonly kind: 'app' | 'pod' | 'group'
   /** Absolute and canonical. */
   readonly id: string
-  /** An app or pod in a group has its absolute id here, so that it can be validated alone. */
   readonly document: JsonDocument
   /** JSON pointer. */
   readonly path: string
@@ -31,8 +30,9 @@ function appOrPod(value: unknown, path: string, group?: string): readonly Locate
   const kind = isPodDocument(value) ? 'pod' : 'app'
   const base = group ?? '/'
   const id = absoluteId(value, base)
-  const getsAbsoluteId = typeof value['id'] === 'string' && group !== undefined && (group !== '/' || kind === 'pod')
-  return [{ kind, id: canonicalPath(id), document: getsAbsoluteId ? { ...value, id } : value, path, base }]
+  // To be validated alone, a group's member needs its absolute id. Only an app in the root group keeps the written one.
+  const keepsId = group === undefined || (group === '/' && kind === 'app') || typeof value['id'] !== 'string'
+  return [{ kind, id: canonicalPath(id), document: keepsId ? value : { ...value, id }, path, base }]
 }
 
 /** An entry of a group's `pods` is a pod even without a list of `containers`, and is then refused as one. */

@@ -13,6 +13,7 @@ import type { Deflate, Inflate, LinkCompared, LinkProblem } from './types.ts'
 /** Maximum length of the packed comparison; a longer one is left out, so that the link can still be pasted. */
 const MAX_PACKED_LENGTH = 4000
 const MAX_NAME_LENGTH = 200
+const UNREADABLE = 'the branch that this link compares with cannot be read'
 
 /** Value of the link parameter `c`; empty if it is too long for a link. */
 export async function packedCompared(
@@ -36,10 +37,7 @@ export async function readCompared(
   inflate: Inflate,
 ): Promise<Result<LinkCompared, LinkProblem>> {
   const fail = (about: string, more: Pick<LinkProblem, 'cause'> = {}): Result<LinkCompared, LinkProblem> =>
-    err({
-      ...linkProblem('compared', about, `the branch that this link compares with cannot be read: ${about}`),
-      ...more,
-    })
+    err({ ...linkProblem('compared', about, `${UNREADABLE}: ${about}`), ...more })
   const unpacked = packed.length > MAX_PACKED_LENGTH ? null : await unpack(packed, 'changes', inflate)
   if (!unpacked?.ok) return fail(unpacked?.error.message ?? 'it is too long')
   if (!Array.isArray(unpacked.value)) return fail('it is no list')

@@ -1,5 +1,6 @@
 /** Shortens a JSON Patch for use in a URL: `{ op: 'replace', path: '/seed', value: 7 }` becomes `[2, '/seed', 7]`. */
-import { applyPatch, makePatch, parsePatch, type PatchOperation } from '../patch.ts'
+import { asList } from '#base/json.ts'
+import { applyPatch, makePatch, parsePatch } from '../patch.ts'
 import type { ScenarioDocument } from '../scenario/document.ts'
 import { minimalDocument } from '../scenario/print.ts'
 
@@ -16,18 +17,13 @@ export function packedChanges(from: ScenarioDocument, to: unknown): readonly Pac
   })
 }
 
-/** Operations with their names restored, not yet parsed. */
-function unpackedOperations(value: unknown): unknown {
-  if (!Array.isArray(value)) return value
-  return value.map((one: unknown): unknown => {
-    const [op, path, written] = Array.isArray(one) ? (one as unknown[]) : []
-    const name = typeof op === 'number' ? PACKED_OPS[op] : undefined
-    return name === 'remove' ? { op: name, path } : ({ op: name, path, value: written } as PatchOperation)
-  })
+function unpackOperation(packed: unknown): unknown {
+  const [number, path, value] = asList(packed)
+  return { op: typeof number === 'number' ? PACKED_OPS[number] : undefined, path, value }
 }
 
 /** The inverse of `packedChanges`. The result is not validated yet. */
 export function withPackedChanges(from: ScenarioDocument, packed: unknown) {
-  const operations = parsePatch(unpackedOperations(packed))
+  const operations = parsePatch(Array.isArray(packed) ? packed.map(unpackOperation) : packed)
   return operations.ok ? applyPatch(minimalDocument(from), operations.value) : operations
 }

@@ -14,26 +14,28 @@ const isStartFailure = ({ cause }: Finding): boolean => CAUSES[cause].step === S
 
 /** Whether a later finding should replace the one that the task has. */
 function isBetterExplanation(later: Finding, { finding: known, updates }: LoggedTask): boolean {
-  // An executor ends after its task did; that is not why the task ended, unless the terminal update itself says so.
+  // If another line has already reported the task's end, the executor's exit is only a consequence.
   const hasEnded = updates.some(({ state, firstLine }) => isTerminal(state) && firstLine !== later.line)
   if (later.cause === 'executor-exited' && hasEnded) return false
   if (!known) return true
-  // A launch that fails or is aborted ends its executor too, whichever log comes first.
-  const isOneAnExecutorExit = (later.cause === 'executor-exited') !== (known.cause === 'executor-exited')
-  if (isOneAnExecutorExit && [later, known].every(isStartFailure)) return known.cause === 'executor-exited'
-  // After a timeout the launch is aborted, so that its current step fails too.
+  // Any other start failure explains the executor's exit, whichever of the two was logged first.
+  if (later.cause !== known.cause && isStartFailure(later) && isStartFailure(known)) {
+    if (later.cause === 'executor-exited') return false
+    if (known.cause === 'executor-exited') return true
+  }
+  // A timeout aborts the launch, so a pull or fetch that then fails in the same log is only a consequence.
   const isAborted = !known.isGuess && (known.cause === 'executor-timeout' || known.cause === 'staging-timeout')
   if (isAborted && known.line.file === later.line.file && isStartFailure(later)) return false
-  // A task that ends without a kill did not end for its health check.
+  // The command exited by itself, so the task was not killed for its failed health check.
   if (known.cause === 'health-check-failed' && later.cause === 'command-failed') return true
   return byPriority(later, known) < 0
 }
 
 /** Whether a failed status says more than the finding that its task has. */
 export function isStatusMoreTelling({ finding, isKilled }: LoggedTask, hasMessage: boolean): boolean {
-  // A resent update is no reason for a failure, and a failed health check is none unless it led to a kill.
-  if (!finding || finding.cause === 'update-unacknowledged') return true
-  return hasMessage && (finding.cause === 'reason-not-logged' || (finding.cause === 'health-check-failed' && !isKilled))
+  if (!finding || finding.cause === 'update-unacknowledged') return true // A resent update explains no failure.
+  const isHarmlessCheck = finding.cause === 'health-check-failed' && !isKilled
+  return hasMessage && (finding.cause === 'reason-not-logged' || isHarmlessCheck)
 }
 
 /** The cause for a failed status whose message matches no pattern. */

@@ -6,21 +6,15 @@ import type { AgentSpec, Scenario } from '../scenario/types.ts'
 /** Host names by agent id, of the agents whose host name is not their id. */
 export type Hosts = ReadonlyMap<string, string>
 
-type Addition = { readonly atMs: number; readonly agent: AgentSpec }
+/** Every offer needs the host names, so they are cached per scenario. */
+const CACHES = new WeakMap<Scenario, ReturnType<typeof newCache>>()
 
-// Every offer needs the host names, so they are cached. `actionCount` detects actions appended during a run.
-const ADDITIONS = new WeakMap<Scenario, { readonly actionCount: number; readonly additions: readonly Addition[] }>()
-const HOSTS_BY_ADDED_COUNT = new WeakMap<Scenario, Map<number, Hosts>>()
-
-/** The agents with a host name that the scenario's actions add. */
-function additionsOf(scenario: Scenario): readonly Addition[] {
-  const cached = ADDITIONS.get(scenario)
-  if (cached?.actionCount === scenario.actions.length) return cached.additions
-  const additions = scenario.actions.flatMap((action) =>
+/** The host names change only at the `additions` of agents, so the number of past additions identifies a result. */
+function newCache({ actions }: Scenario) {
+  const additions = actions.flatMap((action) =>
     action.do === 'addAgent' && action.agent.hostname ? [{ atMs: action.atMs, agent: addedAgent(action) }] : [],
   )
-  ADDITIONS.set(scenario, { actionCount: scenario.actions.length, additions })
-  return additions
+  return { actionCount: actions.length, additions, hostsByAddedCount: new Map<number, Hosts>() }
 }
 
 function hostsOf(agents: readonly AgentSpec[]): Hosts {
@@ -29,7 +23,9 @@ function hostsOf(agents: readonly AgentSpec[]): Hosts {
 
 /** The host names at a virtual time, with those of the agents added until then. */
 export function hostnamesAt(scenario: Scenario, atMs: number): Hosts {
-  const cache = getOrAdd(HOSTS_BY_ADDED_COUNT, scenario, () => new Map())
-  const added = additionsOf(scenario).filter((addition) => addition.atMs <= atMs)
-  return getOrAdd(cache, added.length, () => hostsOf([...scenario.agents, ...added.map(({ agent }) => agent)]))
+  // Actions can be appended during a run.
+  if (CACHES.get(scenario)?.actionCount !== scenario.actions.length) CACHES.delete(scenario)
+  const { additions, hostsByAddedCount } = getOrAdd(CACHES, scenario, () => newCache(scenario))
+  const added = additions.filter((addition) => addition.atMs <= atMs).map(({ agent }) => agent)
+  return getOrAdd(hostsByAddedCount, added.length, () => hostsOf([...scenario.agents, ...added]))
 }

@@ -1,5 +1,5 @@
 /** Recognises and reads Marathon pod definitions in JSON that is not validated yet. */
-import { type Fields, isPlainObject } from '#base/json.ts'
+import { asObjects, type Fields, isPlainObject } from '#base/json.ts'
 
 export function isPodDocument(document: unknown): document is Fields {
   return isPlainObject(document) && Array.isArray(document['containers'])
@@ -39,9 +39,8 @@ function numberIn(holder: unknown, key: string, otherwise: number): number {
 export function podSummary(document: unknown): Fields | null {
   if (!isPodDocument(document)) return null
   const total = (name: 'cpus' | 'mem'): number => {
-    const containers = (document['containers'] as readonly unknown[]).filter(isPlainObject)
     const executor = numberIn(document['executorResources'], name, DEFAULT_EXECUTOR_RESOURCES[name])
-    const parts = [executor, ...containers.map(({ resources }) => numberIn(resources, name, 0))]
+    const parts = [executor, ...asObjects(document['containers']).map(({ resources }) => numberIn(resources, name, 0))]
     // Sums in thousandths, as Mesos does, to avoid floating-point errors.
     return parts.reduce((sum, part) => sum + Math.round(part * 1000), 0) / 1000
   }

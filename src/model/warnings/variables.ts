@@ -28,13 +28,11 @@ export function* variableWarnings(env: unknown, skipped: SkippedSteps = {}): Gen
   for (const [name, value] of Object.entries(variables)) {
     if (!/^MESOSCOPE_/i.test(name) || typeof value !== 'string') continue
     const valid = VARIABLES.get(name)
-    if (valid?.pattern.test(value.trim())) continue
-    yield valid
-      ? warning('badVariable', pointer(name), { name, examples: valid.examples })
-      : warning('unknownVariable', pointer(name), {
-          name,
-          ...suggestionParam(closestName(name, [...VARIABLES.keys()])),
-        })
+    if (!valid) {
+      const suggestion = suggestionParam(closestName(name, [...VARIABLES.keys()]))
+      yield warning('unknownVariable', pointer(name), { name, ...suggestion })
+    } else if (!valid.pattern.test(value.trim()))
+      yield warning('badVariable', pointer(name), { name, examples: valid.examples })
   }
   // A variable cannot make a skipped step fail.
   const failingSteps = failuresFromEnvironment(variables).steps

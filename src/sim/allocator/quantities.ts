@@ -16,9 +16,7 @@ export function parseQuantities(text: string): Result<Quantities, CodedError> {
     if (!/^[A-Za-z][\w.-]*$/.test(name)) return err(coded('badQuantity', { text: part.trim() }))
     const parsed = parseResources(part)
     if (!parsed.ok) return parsed
-    const entry = parsed.value[0] // Undefined for an amount of 0, which `parseResources` drops.
-    const amount = entry?.ranges ? countRanges(entry.ranges) * 1000 : (entry?.milli ?? 0)
-    amounts.set(name, (amounts.get(name) ?? 0) + amount)
+    amounts.set(name, (amounts.get(name) ?? 0) + amountIn(parsed.value, name))
   }
   return ok(amounts)
 }

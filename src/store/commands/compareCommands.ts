@@ -11,18 +11,14 @@ import {
 
 const isComparing = ({ store }: App): boolean => branchBeside(store.getState()) !== undefined
 
-/** Whether no comparison is open. */
-export function isSingleRun(app: App): boolean {
-  return !isComparing(app)
-}
+export const isSingleRun = (app: App): boolean => !isComparing(app)
 
 function toggle(app: App): void {
-  const session = app.store.getState()
-  const other = isComparing(app) ? null : defaultComparedBranch(session)
-  if (other === null) compareWith(null)
-  else startComparison(app, other)
-  if (!isComparing(app) && session.branchIds.length < 2)
-    app.intents.notify({ key: 'notice.onlyBranch', params: {}, tone: 'info' })
+  if (isComparing(app)) return compareWith(null)
+  const otherBranch = defaultComparedBranch(app.store.getState())
+  if (otherBranch !== null) return startComparison(app, otherBranch)
+  compareWith(null)
+  app.intents.notify({ key: 'notice.onlyBranch', params: {}, tone: 'info' })
 }
 
 export const COMPARE_COMMANDS: readonly Command[] = defineCommands('view', {

@@ -2,17 +2,23 @@
 import { printScenario } from '#model/scenario/print.ts'
 import type { App } from '../app.ts'
 import { LOOK_AHEAD_MS } from '../session/lookAhead.ts'
-import { currentBranch } from '../session/session.ts'
+import { type Branch, currentBranch } from '../session/session.ts'
 
 /** A goal is a time and a record count; the worker stops at either. This many records past the cursor are allowed. */
 const AHEAD_RECORDS = 20_000
 /** The worker gets a new goal only when the target time has moved by this much. */
 const SLACK_MS = 2000
 
+function openInWorker({ store, client, opener: { writer } }: App, { id, document }: Branch): void {
+  const epoch = writer.nextEpoch()
+  // The worker must know the run first, because changing the store can trigger `updateGoal`.
+  client.openBeside(id, epoch, printScenario(document), store.getState().current)
+  writer.setBranch(id, { epoch })
+}
+
 /** Keeps the goal of branch `id` up to date. The returned function ends the updates; the last goal stays in force. */
 export function simulateComparedBranch(app: App, id: string): () => void {
-  const { store, client, opener } = app
-  const { writer } = opener
+  const { store, client } = app
   let requested: { readonly epoch: number; readonly untilMs: number } | null = null
   const updateGoal = (): void => {
     const session = store.getState()
@@ -20,10 +26,7 @@ export function simulateComparedBranch(app: App, id: string): () => void {
     if (!branch || session.current === id) return
     // `epoch` numbers the versions of a branch that the worker was given; 0 means none yet.
     if (branch.epoch === 0) {
-      const epoch = writer.nextEpoch()
-      // Open the run before changing the store, which may call this function: an unknown run's goal is dropped.
-      client.openBeside(id, epoch, printScenario(branch.document), session.current)
-      writer.setBranch(id, { epoch })
+      openInWorker(app, branch)
       return updateGoal()
     }
     const untilMs = Math.max(session.cursor.at + LOOK_AHEAD_MS, currentBranch(session).simulatedUntilMs)

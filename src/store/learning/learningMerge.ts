@@ -3,45 +3,31 @@ import type { Learning, LessonRecord } from './learning.ts'
 
 type Lessons = Learning['lessons']
 
-function keysOf(...records: readonly object[]): readonly string[] {
-  return [...new Set(records.flatMap((record) => Object.keys(record)))]
+/** All entries of two records. `combine` decides for the keys that both have. */
+function mergeRecords<T>(a: Readonly<Record<string, T>>, b: typeof a, combine: (a: T, b: T) => T): typeof a {
+  const shared = Object.entries(a).filter(([key]) => Object.hasOwn(b, key))
+  return { ...a, ...b, ...Object.fromEntries(shared.map(([key, value]) => [key, combine(value, b[key] as T)])) }
 }
 
-function furthest(a: Lessons, b: Lessons): Lessons {
-  const further = (id: string): LessonRecord => {
-    const [one, other] = [a[id], b[id]]
-    const run = one?.run ?? other?.run
-    return {
-      reached: Math.max(one?.reached ?? 0, other?.reached ?? 0),
-      done: one?.done === true || other?.done === true,
-      ...(run === undefined ? {} : { run }),
-    }
-  }
-  return Object.fromEntries(keysOf(a, b).map((id) => [id, further(id)]))
+/** Other fields, such as the id of the lesson's stored run, come from `a` if it has them. */
+function further(a: LessonRecord, b: LessonRecord): LessonRecord {
+  return { ...b, ...a, reached: Math.max(a.reached, b.reached), done: a.done || b.done }
 }
 
 function grownSince(base: Lessons, mine: Lessons): Lessons {
   return Object.fromEntries(Object.entries(mine).filter(([id, { reached }]) => reached > (base[id]?.reached ?? 0)))
 }
 
-/** Merges more progress: the higher value of each counts, and questions missed in either stay missed. */
+/** Keeps the further step of each lesson, the higher counts of quiz answers (`predicted`), and all missed questions. */
 export function withProgress(learning: Learning, more: Learning): Learning {
-  const [a, b] = [learning.predicted, more.predicted]
-  const higherCount = (kind: string, side: 'right' | 'wrong'): number =>
-    Math.max(a[kind]?.[side] ?? 0, b[kind]?.[side] ?? 0)
-  const predicted = keysOf(a, b).map((kind) => [
-    kind,
-    { right: higherCount(kind, 'right'), wrong: higherCount(kind, 'wrong') },
-  ])
-  const missed = keysOf(learning.missed, more.missed).map((key) => [
-    key,
-    [...new Set([...(learning.missed[key] ?? []), ...(more.missed[key] ?? [])])],
-  ])
   return {
     ...learning,
-    lessons: furthest(learning.lessons, more.lessons),
-    predicted: Object.fromEntries(predicted),
-    missed: Object.fromEntries(missed),
+    lessons: mergeRecords(learning.lessons, more.lessons, further),
+    predicted: mergeRecords(learning.predicted, more.predicted, (a, b) => ({
+      right: Math.max(a.right, b.right),
+      wrong: Math.max(a.wrong, b.wrong),
+    })),
+    missed: mergeRecords(learning.missed, more.missed, (a, b) => [...new Set([...a, ...b])]),
   }
 }
 

@@ -12,8 +12,8 @@ import { uncoverSubjects } from './uncover.ts'
 export function currentLessonProgress({ store, panels }: App, lesson: Lesson): LessonProgress {
   const session = store.getState()
   const { part: shown, answer, isSeekingPart } = panels.getState()
-  // During a jump to a part, or while a quiz answer is tried out, the shown part does not follow the cursor.
-  const isPinned = isSeekingPart || Boolean(answer?.from)
+  const isPlayingQuizAnswer = Boolean(answer?.from)
+  const isPinned = isSeekingPart || isPlayingQuizAnswer // A pinned part stays shown wherever the cursor is.
   return lessonProgress(lesson, currentBranch(session).trace, { ordinal: session.cursor.ordinal, shown, isPinned })
 }
 
@@ -23,6 +23,7 @@ export function showPart({ panels, intents, store }: App, lesson: Lesson, part: 
   if (before === part) return
   panels.setState({ part, answer: null })
   const view = viewOfPart(lesson, part)
+  // Passing the present `figure` (kind of diagram) keeps `setView` from switching it along with the level of detail.
   if (!sameJson(view, viewOfPart(lesson, before))) intents.setView({ figure: store.getState().view.figure, ...view })
 }
 
@@ -37,7 +38,7 @@ export async function goToPart(app: App, part: number): Promise<void> {
   showPart(app, lesson, part)
   const stop = await reachPart(app, lesson, part)
   const now = panels.getState()
-  if (now.lesson !== lesson || now.part !== part) return
+  if (now.lesson !== lesson || now.part !== part) return // The user has moved on meanwhile.
   if (stop !== 'cancelled' && stop !== 'missing') app.playback.pauseAt(stop)
   panels.setState({ isSeekingPart: false })
 }
@@ -47,8 +48,8 @@ export function pressBack(app: App): void {
   const { lesson } = app.panels.getState()
   if (!lesson) return
   const { part, places } = currentLessonProgress(app, lesson)
-  const isPast = app.store.getState().cursor.ordinal > (places[part]?.stop?.ordinal ?? Infinity)
-  const target = isPast ? part : Math.max(0, part - 1)
+  const isPastStop = app.store.getState().cursor.ordinal > (places[part]?.stop?.ordinal ?? Infinity)
+  const target = isPastStop ? part : Math.max(0, part - 1)
   uncoverSubjects(app, lesson.parts[target])
   void goToPart(app, target)
 }

@@ -1,4 +1,4 @@
-/** Simulates a lesson off screen, solving each part's exercise (`task`) as soon as that part begins. */
+/** Simulates a lesson off screen. Each part (page) pauses the run at its `stop`, and may set an exercise (`task`). */
 import { findPartPositions, type PartPosition } from '#derive/lessons/lessonProgress.ts'
 import type { Lesson } from '#model/lesson/document.ts'
 import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
@@ -23,9 +23,11 @@ async function simulateToPart(
   { part, fromMs }: { readonly part: number; readonly fromMs: number },
   run: RunScenario,
 ): Promise<LessonRun | null> {
-  const fixedMs = lesson.parts.slice(0, part + 1).map(({ moment }) => (moment && 'atMs' in moment ? moment.atMs : 0))
+  const partsSoFar = lesson.parts.slice(0, part + 1)
+  // A part's `moment` is either an event to wait for or a fixed time.
+  const fixedTimesMs = partsSoFar.map(({ moment }) => (moment && 'atMs' in moment ? moment.atMs : 0))
   for (const lookaheadMs of LOOKAHEADS_MS) {
-    const untilMs = Math.max(fromMs, ...fixedMs) + lookaheadMs
+    const untilMs = Math.max(fromMs, ...fixedTimesMs) + lookaheadMs
     const trace = await run({ ...document, untilMs })
     const places = trace ? findPartPositions(lesson, trace) : []
     const stop = places[part]?.stop
@@ -34,7 +36,7 @@ async function simulateToPart(
   return null
 }
 
-/** Simulates a lesson up to the start of the part `last`, whose task stays open. Null if that part is not reachable. */
+/** Simulates up to the part `last`, solving each earlier exercise at once. Null if that part is not reachable. */
 export async function simulateLesson(
   lesson: Lesson,
   run: RunScenario,
@@ -42,12 +44,12 @@ export async function simulateLesson(
 ): Promise<LessonRun | null> {
   let document = lesson.scenario
   let fromMs = 0
-  for (const [part, { task }] of lesson.parts.entries()) {
-    if (!task && part !== last) continue
+  for (const [part, { task }] of lesson.parts.slice(0, last).entries()) {
+    if (!task) continue
     const reached = await simulateToPart(lesson, document, { part, fromMs }, run)
-    if (!reached || !task || part === last) return reached
+    if (!reached) return null
     fromMs = reached.places[part]?.stop?.at ?? 0
     document = withAction(document, { ...task.solution, atMs: fromMs + 1 } as Action)
   }
-  return null
+  return lesson.parts[last] ? simulateToPart(lesson, document, { part: last, fromMs }, run) : null
 }

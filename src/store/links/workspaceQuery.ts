@@ -1,6 +1,7 @@
 /**
  * Writes and parses the query of `#/kept/ID`, the address of a scenario that is stored only in this browser. The query
  * restores the position and the view after a reload or Back. It must not contain names from the private scenario.
+ * Its keys are those of a share link, plus `b` (branch id), `with` (compared branch) and `doc` (the scenario's hash).
  */
 import { DEFAULT_VIEW, FIGURES, type ViewOptions } from '#derive/view.ts'
 import { positionParams, readPosition, readView, viewParams } from '#model/link/keys.ts'
@@ -15,7 +16,7 @@ import { workspaceFragment } from './workspaceAddress.ts'
 
 export interface WorkspaceQuery {
   readonly position: LinkPosition | null
-  /** Null for an address without a query, as earlier releases wrote it. */
+  /** Level of detail, filter and kind of diagram. Null for an address without a query, as earlier releases wrote it. */
   readonly view: Pick<ViewOptions, 'depth' | 'follow' | 'figure'> | null
   readonly selection: Selection | null
   /** Ids of the branch, and of the branch that it is compared with. */
@@ -29,16 +30,18 @@ export function workspaceAddressOf(session: Session): string {
   const { document, trace } = currentBranch(session)
   const { ordinal } = session.cursor
   const at = trace.at[ordinal]
-  // These three can contain the names of hosts and apps. Only a selected record (`ev:` and a number) is written.
-  const { hidden: _hidden, markers: _markers, selection, ...view } = linkViewOf(session)
-  const compared = branchBeside(session)?.id
+  const position = at === undefined || ordinal >= trace.count ? null : { ordinal, at, name: '', checksum: null }
+  // Hidden lanes, markers and a selection can name hosts and apps, except for a selected record such as `ev:37`.
+  const { hidden: _hidden, markers: _markers, selection, ...publicOptions } = linkViewOf(session)
+  const publicSelection = selection?.startsWith('ev:') ? { selection } : {}
+  const compared = branchBeside(session)
   const query = new URLSearchParams({
     b: session.current,
     // The document of a live cluster grows every second.
-    ...(isLive(session) ? {} : { doc: documentHash(document).toString(36) }),
-    ...(at === undefined || ordinal >= trace.count ? {} : positionParams({ ordinal, at, name: '', checksum: null })),
-    ...viewParams({ ...view, view: session.view.figure, ...(selection?.startsWith('ev:') ? { selection } : {}) }),
-    ...(compared === undefined ? {} : { with: compared }),
+    ...(!isLive(session) && { doc: documentHash(document).toString(36) }),
+    ...(position && positionParams(position)),
+    ...viewParams({ ...publicOptions, ...publicSelection, view: session.view.figure }),
+    ...(compared && { with: compared.id }),
   })
   return `${workspaceFragment(session.workspace)}?${query}`
 }
@@ -47,10 +50,9 @@ export function parseWorkspaceQuery(fragment: string): WorkspaceQuery {
   const params = Object.fromEntries(new URLSearchParams(fragment.split('?')[1] ?? ''))
   const position = readPosition(params)
   const { b: branch = null, doc, with: comparedWith = null } = params
-  // The second argument collects parse problems, which are ignored here.
-  const linkView = readView(params, [])
-  const { depth = DEFAULT_VIEW.depth, view, selection } = linkView
-  const figure = FIGURES.find((name) => name === view)
+  const linkView = readView(params, /* collected problems, ignored */ [])
+  const { depth = DEFAULT_VIEW.depth, view: figureName, selection } = linkView
+  const figure = FIGURES.find((name) => name === figureName)
   return {
     position: position && 'ordinal' in position ? position : null,
     view: figure ? { depth, follow: followFromLink(linkView), figure } : null,

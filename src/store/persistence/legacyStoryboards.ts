@@ -20,14 +20,14 @@ export interface BoardOwner {
 }
 
 /**
- * Finds a storyboard by the `hash` of the branch's scenario. An action can edit that scenario in place, so the second
- * choice is the same branch id in the same built-in scenario or cluster: `start` is the hash without the actions.
+ * A stored board has its `frames`, its `branch` id, its `base`, and two hashes of the scenario: `hash` of all of it,
+ * and `start` of the cluster without actions. If the user has acted since, `hash` is outdated and the rest must match.
  */
-function boardOf(all: readonly Fields[], { id, document, base }: BoardOwner): Fields | undefined {
-  const { actions: _, untilMs: __, ...cluster } = document
-  const isSameBranch = (board: Fields): boolean =>
-    board['branch'] === id && board['base'] === base && (base !== null || board['start'] === documentHash(cluster))
-  return all.find(({ hash }) => hash === documentHash(document)) ?? all.find(isSameBranch)
+function boardOf(boards: readonly Fields[], { id, document, base }: BoardOwner): Fields | undefined {
+  const { actions: _actions, untilMs: _untilMs, ...cluster } = document
+  const ofBranch = boards.filter((board) => board['branch'] === id && board['base'] === base)
+  const closest = base === null ? ofBranch.find(({ start }) => start === documentHash(cluster)) : ofBranch[0]
+  return boards.find(({ hash }) => hash === documentHash(document)) ?? closest
 }
 
 /** Frames of a branch's storyboard; undefined if the earlier release stored none. */
@@ -40,9 +40,8 @@ export function legacyStoryboardFrames(storage: LocalStorage, owner: BoardOwner)
 
 /** Adds the earlier release's storyboards to the branches of its workspace. */
 export function withLegacyStoryboards(workspace: Workspace, storage: LocalStorage): Workspace {
-  const { base } = workspace
   const branches = workspace.branches.map((branch) => {
-    const frames = branch.frames ?? legacyStoryboardFrames(storage, { ...branch, base })
+    const frames = branch.frames ?? legacyStoryboardFrames(storage, { ...branch, base: workspace.base })
     return frames ? { ...branch, frames } : branch
   })
   return { ...workspace, branches }

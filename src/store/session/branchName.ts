@@ -3,7 +3,7 @@
  * generated from, so that the name can be translated when the language changes. A typed name stays as it is.
  */
 import type { DocumentLang } from '#content/locales/languages.ts'
-import { isPlainObject } from '#base/json.ts'
+import { asObject, isPlainObject } from '#base/json.ts'
 import { LANGS, type Lang, type Params, type Sentence, type Value } from '#content/locales/words.ts'
 import type { FixLabel } from '#model/fixes.ts'
 import type { Action } from '#model/scenario/types.ts'
@@ -11,14 +11,17 @@ import type { Action } from '#model/scenario/types.ts'
 /** A value of a placeholder: text, a list of names, or the key of a sentence. */
 export type BranchNameParam = Value | readonly string[] | { readonly key: string }
 
-/** The cause of a branch, from which its name can be derived in each language. */
+/** What a name is generated from: an action, a proposed fix, a translation key, or a template in each language. */
 export type BranchNameOrigin =
   | { readonly is: 'action'; readonly action: Omit<Action, 'atMs'> }
   | ({ readonly is: 'fix' } & FixLabel)
   | { readonly is: 'key'; readonly key: string; readonly params: Params }
-  | ({ readonly is: 'sentence'; readonly parts?: Readonly<Record<string, BranchNameParam>> } & Readonly<
-      Record<DocumentLang, Sentence>
-    >)
+  | SentenceOrigin
+
+export interface SentenceOrigin extends Readonly<Record<DocumentLang, Sentence>> {
+  readonly is: 'sentence'
+  readonly parts?: Readonly<Record<string, BranchNameParam>>
+}
 
 export interface GeneratedName {
   /** Language of the branch's present name. */
@@ -26,7 +29,7 @@ export interface GeneratedName {
   readonly from: BranchNameOrigin
 }
 
-/** A name as text, with its cause if the page made it. */
+/** A name that the user typed, or a generated one with its origin. */
 export type BranchName = string | ({ readonly text: string } & GeneratedName)
 
 export function branchNameFields(name: BranchName): { readonly name: string; readonly made?: GeneratedName } {
@@ -35,10 +38,9 @@ export function branchNameFields(name: BranchName): { readonly name: string; rea
 
 const KINDS: readonly unknown[] = ['action', 'fix', 'key', 'sentence'] satisfies readonly BranchNameOrigin['is'][]
 
-/** Parses the stored reason for a branch's name. If the reason is invalid, the branch keeps its stored name. */
+/** Parses the `made` field of a stored branch. If that is invalid, the branch keeps its stored name. */
 export function parseGeneratedName(value: unknown): GeneratedName | undefined {
-  if (!isPlainObject(value)) return undefined
-  const { lang, from } = value
+  const { lang, from } = asObject(value) ?? {}
   const known = LANGS.find((one) => one === lang)
   if (!known || !isPlainObject(from) || !KINDS.includes(from['is'])) return undefined
   return { lang: known, from: from as unknown as BranchNameOrigin }

@@ -1,6 +1,6 @@
 /** The app, framework, task or agent that the user selected. Every view highlights it. */
 import { ownerKey, type Owner } from '#derive/trace/owners.ts'
-import { createStore, type StoreApi } from 'zustand/vanilla'
+import { createStore } from 'zustand/vanilla'
 import type { SessionStore } from './session.ts'
 
 export interface Highlight {
@@ -11,13 +11,7 @@ export interface Highlight {
   readonly agent: string | null
 }
 
-export interface HighlightStore extends StoreApi<Highlight> {
-  /** Each setter replaces the whole selection; selecting the same thing again clears it. */
-  readonly toggleOwner: (owner: Owner) => void
-  readonly toggleTask: (task: string, owner: Owner) => void
-  readonly toggleAgent: (agent: string) => void
-  readonly clear: () => void
-}
+export type HighlightStore = ReturnType<typeof makeHighlight>
 
 const NOTHING: Highlight = { owner: null, task: null, agent: null }
 
@@ -27,8 +21,8 @@ export function isHighlighted(selected: Owner | null, owner: Owner | null): bool
   return ownerKey(selected) === ownerKey(selected.app === null ? { ...owner, app: null } : owner)
 }
 
-/** The selection is cleared when another scenario opens. */
-export function makeHighlight(session: SessionStore): HighlightStore {
+/** Each toggle replaces the whole selection. Selecting the same thing again clears it, as does another scenario. */
+export function makeHighlight(session: SessionStore) {
   const store = createStore<Highlight>(() => NOTHING)
   const toggle = (isSame: boolean, next: Partial<Highlight>): void =>
     store.setState(isSame ? NOTHING : { ...NOTHING, ...next })
@@ -37,12 +31,12 @@ export function makeHighlight(session: SessionStore): HighlightStore {
   })
   return {
     ...store,
-    toggleOwner: (owner) => {
+    toggleOwner: (owner: Owner) => {
       const now = store.getState()
       toggle(now.task === null && now.owner !== null && ownerKey(now.owner) === ownerKey(owner), { owner })
     },
-    toggleTask: (task, owner) => toggle(store.getState().task === task, { task, owner }),
-    toggleAgent: (agent) => toggle(store.getState().agent === agent, { agent }),
+    toggleTask: (task: string, owner: Owner) => toggle(store.getState().task === task, { task, owner }),
+    toggleAgent: (agent: string) => toggle(store.getState().agent === agent, { agent }),
     clear: () => store.setState(NOTHING),
   }
 }

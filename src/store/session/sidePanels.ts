@@ -32,15 +32,16 @@ export function isPanelOpen(name: SidePanel, session: Session): boolean {
 
 /** Opens or closes a panel at the user's request, and stores that choice. */
 export function togglePanel({ store, intents }: App, name: SidePanel): void {
-  const session = store.getState()
-  const key = STORAGE_KEY_BY_PANEL[name]
-  const { [key]: choice, ...others } = session.settings.panels
-  const open = !isPanelOpen(name, session)
-  // In two cases the inspector goes back to opening with each selection, and no choice is stored.
-  const opensForSelection = open && session.selection !== null
-  const closesWhileEmpty = choice === true && session.selection === null
-  const staysAutomatic = name === 'inspector' && (opensForSelection || closesWhileEmpty)
-  // The order of offers is part of the cluster column, so opening it opens that column too.
-  const column = name === 'shares' && open ? { cluster: true } : {}
-  intents.setSettings({ panels: staysAutomatic ? others : { ...others, ...column, [key]: open } })
+  intents.setSettings({ panels: choicesAfterToggle(name, store.getState()) })
+}
+
+function choicesAfterToggle(name: SidePanel, session: Session): PanelChoices {
+  const choices = session.settings.panels
+  const opens = !isPanelOpen(name, session)
+  if (name === 'capacity') return { ...choices, cluster: opens }
+  // The DRF order is shown within the cluster panel, so opening it opens that panel too.
+  if (name === 'shares') return { ...choices, ...(opens && { cluster: true }), drf: opens }
+  // If the user chooses what the inspector would do by itself, it goes back to opening with each selection.
+  const { inspector: _inspector, ...otherChoices } = choices
+  return opens === hasContent(name, session) ? otherChoices : { ...otherChoices, inspector: opens }
 }

@@ -1,18 +1,13 @@
 /** Builds names of branches (forks of a run). Each keeps its origin in `from`, so that it can be translated later. */
 import type { Key, FeatureTexts, Sentence, Texts, Words } from '#content/locales/words.ts'
 import type { Action } from '#model/scenario/types.ts'
-import type { BranchName, BranchNameOrigin, BranchNameParam } from '#store/session/branchName.ts'
+import type { BranchName, BranchNameParam, SentenceOrigin } from '#store/session/branchName.ts'
 import type { ActionDraft } from '#store/session/possible.ts'
 import { actionLabel } from './actionLabel.ts'
 
-type SentenceOrigin = Extract<BranchNameOrigin, { readonly is: 'sentence' }>
-
 export function branchNameFromAction(words: Words, action: ActionDraft): BranchName {
-  return {
-    text: actionLabel(words, action),
-    lang: words.lang,
-    from: { is: 'action', action: action as Omit<Action, 'atMs'> },
-  }
+  const from = { is: 'action', action: action as Omit<Action, 'atMs'> } as const
+  return { text: actionLabel(words, action), lang: words.lang, from }
 }
 
 /** Names a branch by a key of the shared translations. */

@@ -13,10 +13,10 @@ export function DropOverlay(): ReactNode {
   const words = useWords()
   const [isDragging, setDragging] = useState(false)
   useLayoutEffect(() => {
-    const importData = async ({ sources, text }: DroppedData, alone = false): Promise<void> => {
+    const importData = async ({ sources, text }: DroppedData, inNewCluster = false): Promise<void> => {
       const { openSources, openText } = await import('../panels/edit/import/openFiles.ts')
-      if (sources) await openSources(app, words, await sources, alone)
-      else if (text !== '') await openText(app, words, text, alone)
+      if (sources) await openSources(app, words, await sources, inNewCluster)
+      else if (text !== '') await openText(app, words, text, inNewCluster)
     }
     const onDragOver = (event: DragEvent): void => {
       if (isField(event.target)) return
@@ -29,8 +29,8 @@ export function DropOverlay(): ReactNode {
       event.preventDefault()
       void importData(readDroppedData(data))
     }
-    const droppedOnLandingPage = takePendingDrop()
-    if (droppedOnLandingPage) void app.page.ready.then(() => importData(droppedOnLandingPage, /* alone */ true))
+    const landingPageDrop = takePendingDrop()
+    if (landingPageDrop) void app.page.ready.then(() => importData(landingPageDrop, /* inNewCluster */ true))
     const stop = new AbortController()
     const { signal } = stop
     document.addEventListener('dragover', onDragOver, { signal })

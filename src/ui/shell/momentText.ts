@@ -13,16 +13,15 @@ export function eventText(words: Words, branch: Branch, ordinal: number): string
   const sent = sentRecordOrSelf(trace, ordinal)
   if (trace.typeOf(sent) !== 'sent') return ''
   const run = runIndex(trace, branch.scenario)
-  const message = messageText(words, run.messageTypeOf(sent), 'figure')
-  const step = trace.stepOf(sent)
-  // The ends of a step are named by their lanes, as in the diagram, without drivers and executor ids.
-  const nameOf = ({ role, program, component }: TraceParticipant): string =>
-    step > 0 && GROUP_BY_ROLE[role] === 'executor'
-      ? words.t('lane.executor')
-      : componentName(words, step > 0 ? program : component)
-  const [from, to] = [nameOf(run.from(sent)), nameOf(run.to(sent))]
-  const name = words.t('message.name', { message, from, to })
-  return step > 0 ? words.t('message.withStep', { n: step, name }) : name
+  const message = messageText(words, run.messageTypeOf(sent), /* naming as in the DC/OS launch figure */ 'figure')
+  const describe = (nameOf: (participant: TraceParticipant) => string): string =>
+    words.t('message.name', { message, from: nameOf(run.from(sent)), to: nameOf(run.to(sent)) })
+  const step = trace.stepOf(sent) // The message's number in that figure, or 0.
+  if (step === 0) return describe(({ component }) => componentName(words, component))
+  // The figure names whole programs: a driver counts as its scheduler, and an executor has no id.
+  const programName = ({ role, program }: TraceParticipant): string =>
+    GROUP_BY_ROLE[role] === 'executor' ? words.t('lane.executor') : componentName(words, program)
+  return words.t('message.withStep', { n: step, name: describe(programName) })
 }
 
 export function momentText(words: Words, branch: Branch, ordinal: number): string {

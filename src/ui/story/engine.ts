@@ -9,17 +9,7 @@ const EPOCH = 1
 const PARENT_RUN = null
 const NO_LIMIT = Number.MAX_SAFE_INTEGER
 
-export interface StoryRun {
-  readonly trace: TraceStore
-  /** Resolves when the run has its first records. */
-  readonly ready: Promise<void>
-  /** Resolves when the run has ended. */
-  readonly finished: Promise<void>
-  /** Returns the worker without ending it, so that the lab can use it. */
-  readonly release: () => Worker | null
-  /** Resolves `ready` for a run that was released before it had records. */
-  readonly markReady: () => void
-}
+export type StoryRun = ReturnType<typeof startRun>
 
 /** `Promise.withResolvers`, which ES2023 lacks. */
 function deferred() {
@@ -28,7 +18,7 @@ function deferred() {
   return { promise, ...settle }
 }
 
-export function startRun(makeWorker: () => Worker): StoryRun {
+export function startRun(makeWorker: () => Worker) {
   const trace = new TraceStore()
   const ready = deferred()
   const finished = deferred()
@@ -50,9 +40,13 @@ export function startRun(makeWorker: () => Worker): StoryRun {
   client.goal(RUN, NO_LIMIT, NO_LIMIT)
   return {
     trace,
+    /** Resolves when the run has its first records. */
     ready: ready.promise,
+    /** Resolves when the run has ended. */
     finished: finished.promise,
+    /** Returns the worker without ending it, so that the lab can use it. */
     release: () => client.release(),
+    /** Resolves `ready` for a run that was released before it had records. */
     markReady: ready.resolve,
   }
 }

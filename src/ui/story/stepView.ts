@@ -9,6 +9,7 @@ import { upcomingNumberNode, type Grid, laneNode, LANES, rowNode } from './seque
 import type { StoryWords } from './storyWords.ts'
 
 export interface StepView {
+  /** The launch's messages. Each step explains one of them on a card, which lies over the diagram. */
   readonly narrated: readonly StoryMessage[]
   readonly grid: Grid
   /** Number of the explained message, from 1. */
@@ -27,8 +28,8 @@ function variantOf({ n, isMoving, laterUpdates }: StepView, index: number): Arro
 function narratedRows(view: StepView, words: StoryWords, card: CardPlace | null): readonly SvgNode[] {
   const { narrated, grid, n } = view
   return narrated.slice(0, n).flatMap((message, i) => {
-    // Rows whose number is partly covered by the explanation card are hidden.
-    if (card && i < n - 1 && isCovered(message, grid, card)) return []
+    const isEarlier = i < n - 1
+    if (isEarlier && card && isCovered(message, grid, card)) return []
     const variant = variantOf(view, i)
     const label = variant === 'past' ? words.labelFor(message) : words.term(message)
     return rowNode({ key: `told ${i}`, message, variant, label: grid.isTight ? '' : label }, grid)
@@ -42,17 +43,16 @@ export function stepPicture(view: StepView, layout: StoryLayout, words: StoryWor
   const isInvolved = (role: string): boolean => laterUpdates.length > 0 || role === current.from || role === current.to
   const until = grid.rowY(n) + 16 // Lifelines are solid down to just below the current row.
   const upcoming = narrated.slice(n).filter((message) => !card || !isCovered(message, grid, card))
+  const sent = narrated.slice(0, n)
   return [
-    ...narrated
-      .slice(0, n)
-      .map((message, i) => mapArrow(message, layout, { key: `map ${i}`, variant: variantOf(view, i) })),
-    ...laterUpdates.map((message, i) =>
-      mapArrow(message, layout, { key: `map echo ${i}`, variant: 'flying', turn: i }),
+    ...sent.map((message, i) => mapArrow(message, layout, { key: `map ${i}`, variant: variantOf(view, i) })),
+    ...laterUpdates.map((message, turn) =>
+      mapArrow(message, layout, { key: `map echo ${turn}`, variant: 'flying', turn }),
     ),
     ...LANES.map((role) => laneNode(role, grid, words, { until, isDimmed: !isInvolved(role) })),
     ...upcoming.map((message) => upcomingNumberNode(message, grid)),
     ...narratedRows(view, words, card),
-    // The later updates are animated over the arrows of the first ones.
+    // The later updates fly over the arrows of the first ones, one after the other in the order of `turn`.
     ...laterUpdates.map((message, turn) => rowNode({ key: `echo ${turn}`, message, variant: 'flying', turn }, grid)),
   ]
 }

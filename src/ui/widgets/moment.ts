@@ -14,14 +14,16 @@ export function useThrottledCursor(how: 'throttled' | 'atOnce' = 'throttled'): C
   const { panels } = useApp()
   const store = useSessionStore()
   const [shownCursor, setShownCursor] = useState(() => store.getState().cursor)
+  // Times the jumps and this panel's renders, to defer updates if jumps come in a series or the panel is slow.
   const [seeks] = useState(() => new SeekTracker())
   useLayoutEffect(() => seeks.markRenderEnd(), [seeks, shownCursor])
   useEffect(() => {
-    let shown = store.getState().cursor
+    let lastSet = store.getState().cursor
     const show = (): void => {
       const { cursor } = store.getState()
-      if (cursor !== shown) seeks.markRenderStart()
-      setShownCursor((shown = cursor))
+      if (cursor !== lastSet) seeks.markRenderStart()
+      lastSet = cursor
+      setShownCursor(cursor)
     }
     const throttle = new UpdateThrottle(() => flushSync(show))
     // The cursor may have moved since the first render.
@@ -29,9 +31,9 @@ export function useThrottledCursor(how: 'throttled' | 'atOnce' = 'throttled'): C
     const stop = store.subscribe((session, before) => {
       const hasPaused = before.playing && !session.playing
       if (session.cursor === before.cursor && !hasPaused) return
-      const isThrottled =
-        how === 'throttled' && !hasPaused && (seeks.shouldDeferUpdate() || panels.getState().scrubbing)
-      if (session.playing || isThrottled) return throttle.scheduleUpdate(session.playing ? 'play' : 'drag')
+      const isDragged = how === 'throttled' && !hasPaused && (seeks.shouldDeferUpdate() || panels.getState().scrubbing)
+      if (session.playing) return throttle.scheduleUpdate('play')
+      if (isDragged) return throttle.scheduleUpdate('drag')
       throttle.cancel()
       show()
     })
@@ -45,8 +47,9 @@ export function useThrottledCursor(how: 'throttled' | 'atOnce' = 'throttled'): C
 
 /** Renders a panel again when the run changes up to a record, but not for each chunk of later records. */
 export function useRerenderOnRecordsUpTo(ordinal: number): void {
-  // `epoch` and `cuts` change with edits; `revision` changes whenever the worker delivers records.
-  useBranch(({ epoch, trace, revision }) => `${epoch} ${trace.cuts} ${trace.count > ordinal + 1 ? '' : revision}`)
+  useBranch(({ epoch, trace }) => `${epoch} ${trace.cuts}`) // Changes when the scenario is edited.
+  // `revision` changes whenever the worker delivers records.
+  useBranch(({ trace, revision }) => (trace.count > ordinal + 1 ? 'complete' : revision))
 }
 
 /** Returns the run at the throttled cursor, and renders again when either changes. */

@@ -21,13 +21,9 @@ const MAX_MESSAGES = 40
 
 /** Tasks that have not ended: the last value of their series `task/…` is 1. */
 function liveTasks(trace: TraceStore): TaskPoint[] {
-  const live: TaskPoint[] = []
-  for (const series of trace.series.values()) {
-    if (!series.name.startsWith('task/') || series.values.at(-1) !== 1) continue
-    const point = trace.pointBody(series, series.points.length - 1) as TaskPoint | null
-    if (point) live.push(point)
-  }
-  return live
+  return [...trace.series.values()]
+    .filter(({ name, values }) => name.startsWith('task/') && values.at(-1) === 1)
+    .flatMap((series) => (trace.pointBody(series, series.points.length - 1) as TaskPoint | null) ?? [])
 }
 
 /** Scans the whole trace, because fuzz runs are short. */
@@ -43,15 +39,10 @@ export function findActionTargets(trace: TraceStore): ActionTargets {
       if (trace.toAt(i) === '') alive.delete(from)
       else alive.add(from)
     }
-    const isWithinProcess = trace.due[i] === trace.at[i] // Such a message has no latency.
+    const due = trace.due[i] as number
+    const isWithinProcess = due === trace.at[i] // Such a message has no latency.
     if (type !== 'sent' || isWithinProcess) continue
-    messages.push({
-      from,
-      to: trace.toAt(i),
-      name: trace.nameAt(i),
-      id: trace.messageId(i),
-      due: trace.due[i] as number,
-    })
+    messages.push({ from, to: trace.toAt(i), name: trace.nameAt(i), id: trace.messageId(i), due })
   }
   return { tasks: liveTasks(trace), components: [...alive], messages: messages.slice(-MAX_MESSAGES) }
 }

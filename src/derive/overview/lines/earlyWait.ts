@@ -1,6 +1,6 @@
 /**
- * Every launch lacks instances for a while, so the summary of an Overview chapter normally says "waiting" only once a
- * cause (`why`) has lasted and has been recorded. This module finds the exceptions:
+ * Decides whether the summary of a launch (an Overview chapter) says "waiting" early. Every launch lacks instances for
+ * a while, so normally one cause (`why`) must first last for `NORMAL_WAIT_MS`. The exceptions:
  *
  * - The cause is an obstacle: it rarely ends by itself, like a lack of CPUs.
  * - A phase of the launch, such as an image pull, takes unusually long.
@@ -19,17 +19,17 @@ import type { WaitQuery } from './reportedWait.ts'
 const SLOW_PHASE_MS = 20_000
 
 export function isWaitReportedEarly(query: WaitQuery): boolean {
-  const { scan, chapter, workload, now, isOver } = query
-  const sampledWaits = sampledWaitsInChapter(scan, chapter, now)
-  const phase = phaseToReport(query, sampledWaits.at(-1))
+  const { scan, chapter, workload, now, isOver: isChapterOver } = query
+  const waitsSoFar = sampledWaitsInChapter(scan, chapter, now)
+  const phase = phaseToReport(query, waitsSoFar.at(-1))
   const hasRunEnded = scan.isEndOfRun(now.ordinal)
-  const mayHaveObstacle = (): boolean => isRecordingOverdue(query) || hasDeclined(scan, chapter, now.ordinal)
+  const mayHaveObstacle = (): boolean => isDiagnosisOverdue(query) || hasDeclined(scan, chapter, now.ordinal)
   // A diagnosis is costly, so it is skipped unless one of the exceptions can apply.
   if (!hasRunEnded && phase === null && !mayHaveObstacle()) return false
   const { why } = diagnoseAt(scan, workload, now)
   if (why === null) return false
   // A final summary names a cause only if that has held throughout.
-  if (isOver && sampledWaits.some((sample) => sample.why !== why)) return false
+  if (isChapterOver && waitsSoFar.some((wait) => wait.why !== why)) return false
   return hasRunEnded || why === phase || isObstacle(why)
 }
 
@@ -42,8 +42,8 @@ function phaseToReport({ isOver }: WaitQuery, lastWait: SampledWait | undefined)
   return isSlow || hasNeverLaunched ? lastWait.why : null
 }
 
-/** Whether a wait would have been recorded by now, had the size of the run not postponed its diagnosis. */
-function isRecordingOverdue({ scan, chapter, now, isOver }: WaitQuery): boolean {
+/** A large run postpones the regular diagnosis of waits. Returns whether a small run would have had it by now. */
+function isDiagnosisOverdue({ scan, chapter, now, isOver }: WaitQuery): boolean {
   const isPostponed = (chapter.diagnoseAfterMs ?? 0) > NORMAL_WAIT_MS
   return !isOver && isPostponed && now.atMs - scan.timeOf(chapter.firstOrdinal) >= NORMAL_WAIT_MS
 }

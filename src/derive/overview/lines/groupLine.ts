@@ -9,7 +9,7 @@ import type { ChapterLine } from './line.ts'
 
 const MAX_TROUBLED_APPS_IN_CAPTION = 3
 
-/** Null unless the chapter has group members by the cursor. */
+/** Null unless the chapter has children by the cursor that begin with `member`: an app's change as part of a group. */
 export function groupLine(context: LineContext, lineOf: (child: ChapterLog) => ChapterLine): ChapterLine | null {
   const { phrases, cursor, chapter } = context
   const members = chapter.affectedChapters
@@ -22,9 +22,7 @@ export function groupLine(context: LineContext, lineOf: (child: ChapterLog) => C
   const troubled = lines.filter(({ isTrouble }) => isTrouble).slice(0, MAX_TROUBLED_APPS_IN_CAPTION)
   const isCancelled = members.some((member) => member.root.action?.do === 'cancelDeployment')
   const label = actionText(context)
-  const keyIfNoneStopped = isCancelled ? 'line.group.cancelled' : 'line.group'
-  const resultKey = stopped > 0 ? 'line.group.stopped' : keyIfNoneStopped
-  const result = phrases.t(resultKey, { done: running, stopped, count: lines.length })
+  const result = phrases.t(resultKey(stopped, isCancelled), { done: running, stopped, count: lines.length })
   const completion = running + stopped < lines.length ? 'underWay' : 'done'
   const progress = troubled.length > 0 ? 'stuck' : completion
   return {
@@ -39,6 +37,11 @@ export function groupLine(context: LineContext, lineOf: (child: ChapterLog) => C
     caption: () =>
       phrases.caption(phrases.t(`head.group.${progress}`), ...troubled.map((line) => phrases.sentence(line.title))),
   }
+}
+
+function resultKey(stoppedCount: number, isCancelled: boolean) {
+  if (stoppedCount > 0) return 'line.group.stopped'
+  return isCancelled ? 'line.group.cancelled' : 'line.group'
 }
 
 /** The chapter that has an app's outcome: a continuation (sequel) or a later request may have taken over. */

@@ -1,6 +1,7 @@
 /**
- * Labels the loop frame around the rows that repeat in an Overview chapter's diagram: "3 times so far". Repetitions get
- * no rows; they are the `folded` events of the first row. A round is one offers message and its answers.
+ * Labels the loop frame around repeating rows in the sequence diagram of an Overview chapter (one episode of a run).
+ * A `RowPlan` has the events of one row. Repetitions get no rows: they are `folded` into the row that they repeat.
+ * A round is one offers message and its answers. `cursor` is the playback position.
  */
 import type { OverviewRow } from '../chapter.ts'
 import { eventsUntil, ordinalsUntil, type OverviewContext } from '../context.ts'
@@ -21,6 +22,7 @@ export function repeatOf(context: RowContext, allPlans: readonly RowPlan[]): Ove
     const label = phrases.t(delays === '' ? 'repeat.relaunched' : 'repeat.retries', { count, delays })
     return { id: `${chapter.id}/retries`, count, label }
   }
+  // The chapter has too many rows.
   const label = phrases.t('repeat.more', { count: plan.folded.length })
   return { id: `${chapter.id}/${plan.id}`, count: plan.folded.length + 1, label }
 }
@@ -41,8 +43,10 @@ function repeatOfUnusedOffers(context: RowContext, allPlans: readonly RowPlan[])
 /** When the filter of the last decline expires; null unless the chapter's app or job still waits for that. */
 function awaitedFilterEndMs(context: OverviewContext, offerPlan: RowPlan): number | null {
   const { scan, cursor, chapter } = context
-  const lastDecline = ordinalsUntil(offerPlan.folded.at(-1)?.round?.declines ?? [], cursor).at(-1)
-  if (lastDecline === undefined || !chapter.workload || chapter.nextAt(cursor)) return null
+  const isSuperseded = chapter.nextAt(cursor) !== null
+  const lastRound = offerPlan.folded.at(-1)?.round
+  const lastDecline = lastRound && ordinalsUntil(lastRound.declines, cursor).at(-1)
+  if (lastDecline === undefined || !chapter.workload || isSuperseded) return null
   const endsWithOffer = eventsUntil(chapter.events, cursor).at(-1)?.kind === 'offer'
   const filterEndMs = scan.timeOf(lastDecline) + refuseMs(context, lastDecline)
   return endsWithOffer && filterEndMs > scan.timeOf(cursor) ? filterEndMs : null

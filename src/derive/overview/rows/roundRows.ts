@@ -1,4 +1,7 @@
-/** Remembers which rows of an Overview chapter's diagram show each round: one offers message and its answers. */
+/**
+ * Remembers which rows of the Overview's sequence diagram show each round: one offers message and its answers. Rounds
+ * share rows in two ways. Offers of different agents are merged into one sum, and repetitions are only counted.
+ */
 import { getOrAdd } from '#base/collections.ts'
 import type { EventKind } from '../scan/eventKinds.ts'
 import type { OfferRound } from '../scan/offers.ts'
@@ -23,16 +26,17 @@ export class RoundRows {
     return round && this.rowsByRound.get(round)?.get(kind)
   }
 
-  /** Rounds with the same key repeat the first of them. Returns that first round, or undefined if this is it. */
+  /** The earlier round with the same `key` (see `unusedRoundKey`). If there is none, remembers this one. */
   originalOf(round: OfferRound, key: string): OfferRound | undefined {
     const first = getOrAdd(this.firstRoundByKey, key, () => round)
     return first === round ? undefined : first
   }
 
-  /** Whether each offer of a round would add another agent to the row. */
+  /** Whether a round can be merged into the row without counting an agent's resources twice. */
   repeatsNoAgent(offerRow: RowPlan, { offers, offerCount }: OfferRound): boolean {
     const known = this.agentsOf(offerRow)
-    return new Set(offers.map(({ agent }) => agent).filter((agent) => !known.has(agent))).size === offerCount
+    const newAgents = new Set(offers.map(({ agent }) => agent).filter((agent) => !known.has(agent)))
+    return newAgents.size === offerCount
   }
 
   private agentsOf(row: RowPlan): Set<string> {

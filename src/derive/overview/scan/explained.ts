@@ -1,6 +1,7 @@
 /**
- * Cheap tests of whether an app waits in its scheduler's view, as the full diagnosis (`explain`) would report. They
- * read the snapshots that a scheduler records of each app. A moment is a time and the index (`ordinal`) of a record.
+ * Tells whether an app waits in its scheduler's view, without the costly search for the cause. A scheduler records a
+ * snapshot of an app at each change; `pointAt` finds the newest one, and `appHead` parses its first fields.
+ * A moment is a time and the index (`ordinal`) of a trace record.
  */
 import { partitionPoint } from '#base/search.ts'
 import { appHead } from '#model/trace/appPoints.ts'
@@ -34,17 +35,17 @@ function schedulerCountsAt(scan: Scan, workload: WorkloadLog, ordinal: number) {
   return index < 0 ? null : servingCountsAt(scan.trace, snapshots, index)
 }
 
-/** The scheduler learns later than the master that instances run. Always false for a job. */
+/** Whether instances are missing or a deployment hangs, as far as the scheduler has heard. Always false for a job. */
 export function waitsInSchedulerView(scan: Scan, workload: WorkloadLog, moment: Moment): boolean {
   if (!workload.isAppOrProcess) return false
   // The snapshot's counts suffice, except after an outage: they may then include instances that are cut off or dead.
-  const hasHadOutage = componentsUntil(scan.history, moment.ordinal).length > 0
-  const counts = hasHadOutage ? null : schedulerCountsAt(scan, workload, moment.ordinal)
+  const componentsWithOutage = componentsUntil(scan.history, moment.ordinal)
+  const counts = componentsWithOutage.length > 0 ? null : schedulerCountsAt(scan, workload, moment.ordinal)
   if (counts) return counts.serving < counts.wanted || deploymentHangsSinceMs(scan, workload, moment) !== null
-  const traceMoment = scan.runAt(moment)
-  const app = pendingWorkloadOf(traceMoment, explainSubjectOf(workload))
+  const run = scan.runAt(moment)
+  const app = pendingWorkloadOf(run, explainSubjectOf(workload))
   const isUnknownToScheduler = app === null
-  return isUnknownToScheduler || isWaiting(traceMoment, workload.framework, app)
+  return isUnknownToScheduler || isWaiting(run, workload.framework, app)
 }
 
 /** The time at which the scheduler notices a task's failure. If that takes unusually long, the time of the failure. */
@@ -52,6 +53,6 @@ export function failureNoticedMs(scan: Scan, workload: WorkloadLog, failureOrdin
   const failureMs = scan.timeOf(failureOrdinal)
   const limitMs = Math.min(failureMs + DELIVERY_MS, now.atMs)
   const isUnnoticedAt = (atMs: number): boolean => !waitsInSchedulerView(scan, workload, scan.momentAtTime(atMs))
-  const noticedMs = partitionPoint(failureMs, limitMs, isUnnoticedAt)
+  const noticedMs = partitionPoint(failureMs, limitMs, isUnnoticedAt) // A binary search over the milliseconds.
   return noticedMs < limitMs ? noticedMs : failureMs
 }

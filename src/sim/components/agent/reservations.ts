@@ -40,16 +40,11 @@ export function hasReservedResources(api: AgentApi, resources: readonly string[]
  */
 function coversTasks(api: AgentApi, reserved: Resources, more: Resources = []): boolean {
   const known = withReserved(toResources(api.data.info.resources), reserved)
-  return containsResources(known, normalise([...more, ...reservedIn(inUse(api))]))
+  const consumers = [...executorsOf(api.data)].flatMap(({ info, launched }) => [info, ...launched.values()])
+  const inUse = reservedIn(consumers.map(({ resources }) => resources))
+  return containsResources(known, normalise([...more, ...inUse]))
 }
 
 function reservedIn(resources: readonly string[]): Resources {
   return resources.flatMap((text) => toResources(text).filter(({ role }) => role !== '*'))
-}
-
-function inUse({ data }: AgentApi): readonly string[] {
-  return [...executorsOf(data)].flatMap(({ info, launched }) => [
-    info.resources,
-    ...[...launched.values()].map((task) => task.resources),
-  ])
 }

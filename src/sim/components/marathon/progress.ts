@@ -15,12 +15,13 @@ export interface ActionEntry {
   readonly awaitingEnd: Set<string>
   /** Ids of the healthy and ready instances that count towards the action's end. */
   readonly ready: Set<string>
-  /** Ids of the instances in `ready`, and of those that were ready before the action began but do not count. */
+  /** Ids of the instances seen healthy and ready, also at the action's start. Only others can become "newly ready". */
   readonly seenReady: Set<string>
 
   // Only for scaling.
   /** Ids of the instances that the request asked to kill. */
   readonly requestedVictims: readonly string[]
+  /** Number of instances to add. The action is done when `ready` has this many. */
   missingAtStart: number
 
   // Only for replacing.
@@ -48,7 +49,7 @@ export function actionMachineId(data: { readonly id: string }, kind: ActionKind,
   return `${data.id}/${kind}:${app}`
 }
 
-/** Tells the running action of an instance's app, if there is one, that the instance has changed. */
+/** Tells the app's running action that an instance has changed. Events to machines that do not exist are dropped. */
 export function notifyDeployment(api: MarathonApi, { id, spec }: InstanceRecord): void {
   if (api.data.store.deployments.size === 0) return
   for (const kind of ACTIONS) {

@@ -1,6 +1,7 @@
 /**
  * Activates, deactivates and drains agents. The effects are actions of the master's per-agent state machine
- * (`machines/agent.ts`), whose agent `currentAgent` returns.
+ * (`machines/agent.ts`), whose agent `currentAgent` returns. An operator's request is first written to the registry;
+ * `applyWrittenOperation` then adds the agent to `deactivated` or `draining` and tells that machine.
  */
 import { NANOS_PER_MS } from '#base/units.ts'
 import type { Effects } from '../../kernel/definition.ts'
@@ -33,8 +34,9 @@ export const DRAIN_EFFECTS = {
     if (!request) return
     const drain = { ...request, state: 'DRAINED' as const }
     api.data.draining.set(agent.id, drain)
-    // With `key`, the agent's machine gets the result, so `applyWrittenOperation` does not start the drain again.
-    if (!drain.markGone) writeRegistry(api, { kind: 'drain', key: currentAgentKey(api), slaveId: agent.id, drain })
+    if (drain.markGone) return // The machine's next action writes the agent as gone instead.
+    // A write with a `key` bypasses `applyWrittenOperation`, which would start the drain again.
+    writeRegistry(api, { kind: 'drain', key: currentAgentKey(api), slaveId: agent.id, drain })
   },
 } satisfies Effects<MasterApi>
 

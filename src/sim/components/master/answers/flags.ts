@@ -5,7 +5,6 @@ import { durationText } from '../../durationText.ts'
 
 /** Settings that are not flags of Mesos, or that have a format of their own. */
 const SKIPPED_SETTINGS: ReadonlySet<string> = new Set(['detector', 'domain', 'agentRemovalRateLimit'])
-const PERCENT_FLAGS: ReadonlySet<string> = new Set(['recoveryAgentRemovalLimit'])
 
 /** `agentPingTimeoutMs` becomes `agent_ping_timeout`. */
 function flagName(name: string): string {
@@ -17,7 +16,7 @@ function flagText(name: string, value: unknown): string | null {
   const separator = name === 'minAllocatableResources' ? '|' : ',' // Mesos separates alternative minimums with `|`.
   if (Array.isArray(value)) return value.length === 0 ? null : value.join(separator)
   if (name.endsWith('Ms')) return durationText(value as number)
-  return PERCENT_FLAGS.has(name) ? `${(value as number) * 100}%` : String(value)
+  return name === 'recoveryAgentRemovalLimit' ? `${(value as number) * 100}%` : String(value)
 }
 
 /** `GET /flags`. */

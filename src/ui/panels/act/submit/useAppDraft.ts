@@ -15,9 +15,9 @@ import { marathonViewAtCursor, predictResponse, parseAppJson } from './predictRe
 export type AppDraft = ReturnType<typeof useAppDraft>
 
 export function useAppDraft(idToUpdate: string | null) {
-  const app = useApp()
+  const page = useApp()
   const words = useWords()
-  const session = app.store.getState()
+  const session = page.store.getState()
   const isNew = idToUpdate === null
   const [existing] = useState(() => (isNew ? undefined : findAppAtCursor(session, idToUpdate)))
   const [firstMarathon = ''] = frameworksOf(currentBranch(session).scenario, 'marathon')
@@ -29,11 +29,11 @@ export function useAppDraft(idToUpdate: string | null) {
     isNew ? newAppText(session) : appUpdateText(session, idToUpdate),
   )
   const parsed = parseAppJson(draft.text)
-  // The dialog can change the cluster's settings, so `scenarioDocument` is read only to recompute `cluster` then.
+  // Marathon's apps and flags. `scenarioDocument` is always set: it only renews the memo when the dialog edits a flag.
   const scenarioDocument = useBranch((branch) => branch.document)
   const cluster = useMemo(
-    () => (scenarioDocument ? marathonViewAtCursor(app.store.getState(), framework) : EMPTY_CLUSTER),
-    [app, framework, scenarioDocument],
+    () => (scenarioDocument ? marathonViewAtCursor(page.store.getState(), framework) : EMPTY_CLUSTER),
+    [page, framework, scenarioDocument],
   )
   const response = useMemo(() => predictResponse(draft.text, cluster, idToUpdate), [draft.text, cluster, idToUpdate])
   const isAccepted = response.app !== null
@@ -42,17 +42,17 @@ export function useAppDraft(idToUpdate: string | null) {
     const isPod = isNew ? isPodDocument(definition) : cluster.pods.includes(idToUpdate)
     if (isPod) return { ...podRequest(definition, idToUpdate, force), framework }
     if (isNew) return { do: 'submitApp', framework, app: definition } as const
-    const update = withDefaultsForRemovedKeys(app.store.getState(), idToUpdate, definition)
+    const update = withDefaultsForRemovedKeys(page.store.getState(), idToUpdate, definition)
     return { do: 'updateApp', framework, app: update, ...(force ? { force } : {}) } as const
   }
   /** Sends the request, even one that Marathon will refuse, and closes the dialog. */
   const send = (): void => {
-    if (!parsed.doc || !performUserAction(app, words, buildRequest(parsed.doc))) return
+    if (!parsed.doc || !performUserAction(page, words, buildRequest(parsed.doc))) return
     // A refused text is kept as a draft, so that it can be corrected.
     if (isAccepted) draft.clear()
-    closeDialog(app.panels)
+    closeDialog(page.panels)
     // During a guided lesson, playback resumes; it pauses by itself at the lesson's next step.
-    if (isAccepted && app.panels.getState().lesson !== null) app.intents.setPlaying(true)
+    if (isAccepted && page.panels.getState().lesson !== null) page.intents.setPlaying(true)
   }
   return { ...draft, isNew, parsed, framework, setFramework, force, setForce, cluster, response, isAccepted, send }
 }

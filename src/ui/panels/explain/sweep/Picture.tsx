@@ -26,6 +26,14 @@ export function Picture({ moment }: { readonly moment: TraceMoment | undefined }
 /** Number of thumbnails; later entries of the list have none. */
 const MAX_THUMBNAILS = 12
 
+async function simulateHit(runs: OffscreenRuns, { document, hit: { position } }: ShownRun) {
+  const parsed = readScenario(document)
+  const trace = await runs.run(document)
+  if (!trace || !parsed.ok) return null
+  const ordinal = Math.min(position.ordinal, trace.count - 1)
+  return { trace, scenario: parsed.value.scenario, ordinal, at: position.at }
+}
+
 /** For each hit, its trace and the position of the match. The hits are rerun one by one in a separate worker. */
 export function useThumbnails(shown: readonly ShownRun[]): ReadonlyMap<HitFound, TraceMoment> {
   const { makeWorker } = useApp()
@@ -41,19 +49,16 @@ export function useThumbnails(shown: readonly ShownRun[]): ReadonlyMap<HitFound,
     },
     [search],
   )
+  // After each render, appends the hits that are new to `queue`, a chain of promises.
   useEffect(() => {
-    for (const { document, hit } of shown) {
+    for (const run of shown) {
       simulator.current ??= { runs: new OffscreenRuns(makeWorker), started: new Set(), queue: Promise.resolve() }
       const { runs, started, queue } = simulator.current
-      if (started.has(hit) || started.size >= MAX_THUMBNAILS) continue
-      started.add(hit)
+      if (started.has(run.hit) || started.size >= MAX_THUMBNAILS) continue
+      started.add(run.hit)
       simulator.current.queue = queue.then(async () => {
-        const parsed = readScenario(document)
-        const trace = await runs.run(document)
-        if (!trace || !parsed.ok) return
-        const ordinal = Math.min(hit.position.ordinal, trace.count - 1)
-        const moment = { trace, scenario: parsed.value.scenario, ordinal, at: hit.position.at }
-        setMoments((before) => new Map(before).set(hit, moment))
+        const moment = await simulateHit(runs, run)
+        if (moment) setMoments((before) => new Map(before).set(run.hit, moment))
       })
     }
   })

@@ -17,15 +17,13 @@ export function fitNote(words: ClusterWords, fit: Fit | null, agent: AgentView):
   const candidate = fit?.candidates.find((capacity) => capacity.agent === agent.id)
   if (!fit || !candidate || agent.status !== 'active' || !needsFitNotes(fit)) return null
   const name = ownerName(fit.owner)
-  if (hasRoom(candidate)) {
-    if (candidate.heldBy !== undefined) return null // Its resources are on offer, which has its own note.
-    if (fit.filtered?.includes(agent.id)) return { text: words.t('fit.filtered', { name }) }
-  }
+  if (hasRoom(candidate) && candidate.heldBy !== undefined) return null // An open offer has its own note.
+  if (hasRoom(candidate) && fit.filtered?.includes(agent.id)) return { text: words.t('fit.filtered', { name }) }
   const appFitsNowhere = fit.owner.app !== null && !fit.candidates.some(hasRoom)
   return { text: fitText(words, name, candidate), tone: appFitsNowhere ? 'trouble' : undefined }
 }
 
-function misfitText(words: ClusterWords, name: string, { reason, needed = '' }: Misfit): string {
+function refusalText(words: ClusterWords, name: string, { reason, needed = '' }: Misfit): string {
   const { t } = words
   if (reason === 'InsufficientPorts') {
     // `needed` is a comma-separated list, in which fixed ports are plain numbers.
@@ -41,7 +39,8 @@ function misfitText(words: ClusterWords, name: string, { reason, needed = '' }: 
 
 /** `misfits`: the checks that the waiting instance fails on this agent. `standing`: whether Mesos offers the agent. */
 function fitText(words: ClusterWords, name: string, { standing, misfits }: AgentCapacity): string {
-  if (standing === 'unlisted' || standing === 'avoided') return words.t(`fit.${standing}`)
+  if (standing === 'unlisted') return words.t('fit.unlisted') // Not on the master's whitelist.
+  if (standing === 'avoided') return words.t('fit.avoided') // Avoided since it was lost.
   if (standing === 'maintenance') return words.t('fit.maintenance', { name })
   const refusal = misfits.find(({ reason }) => !insufficientResource(reason))
   const shortages = misfits.flatMap(({ reason, needed, offered }) => {
@@ -49,16 +48,16 @@ function fitText(words: ClusterWords, name: string, { standing, misfits }: Agent
     return resource ? [amountText(words, resource, Math.round((Number(needed) - Number(offered)) * 1000) / 1000)] : []
   })
   // A refusal (such as a role or constraint) is named if it is the first failed check, or if no amount is short.
-  if (refusal && (refusal === misfits[0] || shortages.length === 0)) return misfitText(words, name, refusal)
+  if (refusal && (refusal === misfits[0] || shortages.length === 0)) return refusalText(words, name, refusal)
   if (shortages.length === 0) return words.t('fit.room', { name })
   return words.t('fit.short', { amounts: words.list(shortages), name })
 }
 
 const hasRoom = ({ standing, misfits }: AgentCapacity): boolean => standing === 'active' && misfits.length === 0
 
-/** False if no agent is to blame, or if a batch framework (which always has more tasks queued) fits somewhere. */
+/** Notes are shown if the instance fits nowhere. For an app they are also shown if only some agents are ruled out. */
 function needsFitNotes({ owner, candidates, filtered = [] }: Fit): boolean {
   if (!candidates.some(hasRoom)) return true
-  const isAnyAgentToBlame = filtered.length > 0 || candidates.some(({ misfits }) => misfits.length > 0)
-  return owner.app !== null && isAnyAgentToBlame
+  const isAnyRuledOut = filtered.length > 0 || candidates.some(({ misfits }) => misfits.length > 0)
+  return owner.app !== null && isAnyRuledOut
 }

@@ -3,9 +3,9 @@ import type { Launch } from '#derive/cluster/launch.ts'
 import { greatest, max, scaleLinear } from 'd3'
 import { textWidth } from '../../../widgets/textWidth.ts'
 import type { SceneLayoutContext } from './model.ts'
-import { type Box, type Scene, stackVertically } from './scene.ts'
+import { type Box, type Label, type Scene, stackVertically } from './scene.ts'
 
-const ROW = 14
+const ROW_HEIGHT = 14
 const ROW_GAP = 5
 const TIME_WIDTH = 52
 
@@ -25,18 +25,18 @@ export function phasesScene({ id, phases, owner }: Launch, context: SceneLayoutC
   const nameColumnWidth = (max(names, textWidth) ?? 0) + 8
   const x = scaleLinear([from, Math.max(to, from + 1)], [nameColumnWidth, width - TIME_WIDTH])
   const longest = greatest(phases, ({ fromMs, toMs }) => toMs - fromMs)
-  const rows = phases.map((phase, n): Scene => {
-    const [key, text, time] = [`${id} ${n}`, names[n] ?? '', phaseTime(words, phase.toMs - phase.fromMs)]
-    const rect = { x: x(phase.fromMs), y: 0, width: Math.max(2, x(phase.toMs) - x(phase.fromMs)), height: ROW }
-    const isWait = phase.kind === 'offer' || phase.kind === 'backoff'
-    const fill = color(isWait ? null : owner) // Null gives the neutral colour.
-    const box: Box = { key, ...rect, variant: 'solid', color: fill, name: text + words.colon + time }
-    const line = { y: ROW / 2, tone: phase === longest ? ('strong' as const) : undefined }
-    const labels = [
-      { key, x: 0, text, ...line },
-      { key: `${key} time`, x: width, text: time, anchor: 'end' as const, ...line },
-    ]
-    return { height: ROW, boxes: [box], labels }
+  const rows = phases.map((phase, index): Scene => {
+    const { kind, fromMs, toMs } = phase
+    const key = `${id} ${index}`
+    const name = names[index] ?? ''
+    const time = phaseTime(words, toMs - fromMs)
+    const rect = { x: x(fromMs), y: 0, width: Math.max(2, x(toMs) - x(fromMs)), height: ROW_HEIGHT }
+    const fill = color(kind === 'offer' || kind === 'backoff' ? null : owner) // Waits get the neutral colour.
+    const bar: Box = { key, ...rect, variant: 'solid', color: fill, name: name + words.colon + time }
+    const tone = phase === longest ? 'strong' : undefined
+    const nameLabel: Label = { key, x: 0, y: ROW_HEIGHT / 2, text: name, tone }
+    const timeLabel: Label = { ...nameLabel, key: `${key} time`, x: width, text: time, anchor: 'end' }
+    return { height: ROW_HEIGHT, boxes: [bar], labels: [nameLabel, timeLabel] }
   })
   return stackVertically(rows, ROW_GAP)
 }

@@ -8,30 +8,34 @@ import { recordSentence, recordTitle } from '../../../wording/sentence.ts'
 
 export const COLUMNS = ['event', 'time', 'from', 'to', 'message', 'arrives', 'sentence'] as const
 
-/** The text of each column in row `k`, and whether the row's message was lost. */
-export function cellsOf(words: Words, { trace, run, view, ordinals }: Transcript, k: number) {
-  const record = recordAt(trace, ordinals.at(k))
+function timeText(words: Words, ms: number | null = null): string {
+  return ms === null ? '' : words.t('time.s', { s: words.seconds(ms) })
+}
+
+/** The text of each column in a row, and whether the row's message was lost. */
+export function cellsOf(words: Words, { trace, run, view, ordinals }: Transcript, row: number) {
+  const record = recordAt(trace, ordinals.at(row))
   const sent = record.type === 'sent' ? record : null
   const messageType = sent && run.messageTypeOf(sent.i)
   // At a coarse level of detail, a hidden component such as a driver is shown as the one that it belongs to.
   const standsFor = (id: string): string => run.shownAs(id, view.depth)
   const context = { words, record, messageType, body: sent?.body, standsFor }
   const title = messageType ? messageText(words, messageType, view.dialect) : recordTitle(context)
+
   const brokenLinkEnds = record.type === 'exited' ? [record.of, record.peer] : []
   const ends = sent ? [sent.from, sent.to] : brokenLinkEnds
   const [from = '', to = ''] = ends.map((id) => componentName(words, standsFor(id)))
-  const timeText = (ms: number | null): string => (ms === null ? '' : words.t('time.s', { s: words.seconds(ms) }))
-  // `fate` is the index of the record that delivers or loses the message; negative if there is none yet.
-  const fate = trace.fate[record.i] as number
-  const isLost = fate >= 0 && trace.typeOf(fate) === 'lost'
-  const ended = timeText(trace.at[fate] ?? sent?.arrivesAt ?? null)
+
+  const arrivalOrLoss = trace.fate[record.i] as number // The index of that record; negative if there is none yet.
+  const isLost = arrivalOrLoss >= 0 && trace.typeOf(arrivalOrLoss) === 'lost'
+  const endTime = timeText(words, trace.at[arrivalOrLoss] ?? sent?.arrivesAt)
   return {
     event: String(record.i + 1),
-    time: timeText(record.at),
+    time: timeText(words, record.at),
     from,
     to,
     message: sent?.step ? `${sent.step} ${title}` : title, // `step`: its number in the DC/OS launch figure.
-    arrives: isLost ? words.with(INSPECTOR_TEXTS).t('transcript.lost', { when: ended }) : ended,
+    arrives: isLost ? words.with(INSPECTOR_TEXTS).t('transcript.lost', { when: endTime }) : endTime,
     sentence: recordSentence(context),
     isLost,
   }

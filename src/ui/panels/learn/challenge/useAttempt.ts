@@ -1,3 +1,4 @@
+/** The state of a learner's attempt at a challenge: a lesson whose `goal` the edited scenario must meet. */
 import type { Lesson } from '#model/lesson/document.ts'
 import type { Goal, Verdict } from '#model/lesson/goal.ts'
 import { isSampleSolution } from '#store/learning/challenge.ts'
@@ -24,6 +25,12 @@ function outcomeOf(verdict: Verdict | null, goal: Goal, isWatched: boolean): Out
   return rules.every(({ met }) => met) ? 'open' : 'ruleBroken'
 }
 
+function attemptOf(reply: ReturnType<typeof useVerdict>, goal: Goal, isWatched: boolean): Attempt {
+  if (reply.state === 'asking') return { outcome: 'checking', verdict: null, why: '' }
+  if (reply.state === 'failed') return { outcome: 'error', verdict: null, why: reply.why }
+  return { outcome: outcomeOf(reply.answer, goal, isWatched), verdict: reply.answer, why: '' }
+}
+
 /**
  * Judges the current branch, and saves a challenge as solved. A run that is already solved when it opens came from a
  * shared link, so it does not count as this user's progress.
@@ -31,17 +38,13 @@ function outcomeOf(verdict: Verdict | null, goal: Goal, isWatched: boolean): Out
 export function useAttempt(lesson: Lesson, goal: Goal): Attempt {
   const app = useApp()
   const document = useBranch((branch) => branch.document)
-  const asked = useVerdict(goal, lesson.scenario)
-  const isWatched = useSession(isSampleSolution)
-  const verdict = asked.state === 'answered' ? asked.answer : null
-  const pending = asked.state === 'failed' ? 'error' : 'checking'
-  const outcome = asked.state === 'answered' ? outcomeOf(verdict, goal, isWatched) : pending
-  const [opened] = useState(document)
-  const isEdited = document !== opened
+  const attempt = attemptOf(useVerdict(goal, lesson.scenario), goal, useSession(isSampleSolution))
+  const [initialDocument] = useState(document)
+  const isSolvedByUser = attempt.outcome === 'solved' && document !== initialDocument
   useEffect(() => {
-    // Progress is kept for built-in challenges. Each has a single part, so reaching part 0 marks it as done.
-    if (outcome === 'solved' && isEdited && lesson.id !== undefined && lesson.difficulty)
+    // Only built-in challenges, with an id and a difficulty, are saved. Each has one part, so part 0 completes it.
+    if (isSolvedByUser && lesson.id !== undefined && lesson.difficulty)
       saveReachedPart(learnerProgressStore(app), lesson.id, 0, lesson.parts.length)
-  }, [app, lesson, outcome, isEdited])
-  return { outcome, verdict, why: asked.state === 'failed' ? asked.why : '' }
+  }, [app, lesson, isSolvedByUser])
+  return attempt
 }

@@ -7,21 +7,23 @@ import { solvedScenario } from '#store/learning/challenge.ts'
 import { isConditionComplete } from './conditions.ts'
 import type { EditorWords } from './useEditor.ts'
 
-function incompleteFieldOf({ question, goal }: Part, { scenario }: Lesson) {
-  if (question && !nonBlankText(question.text)) return 'question'
+/** The text key of what is unfinished in a part (page) with a quiz question or a challenge's goal, or null. */
+function problemKeyOf({ question, goal }: Part, { scenario }: Lesson) {
+  if (question && !nonBlankText(question.text)) return 'problem.question'
   const answers = question?.answers ?? []
   const isOpenQuestion = answers.every(({ text }) => !nonBlankText(text))
-  if (!isOpenQuestion && answers.some(({ text, correct }) => correct && !nonBlankText(text))) return 'correct'
-  if (goal?.solution && !solvedScenario(scenario, goal.solution)) return 'solution'
-  return goal && !goal.conditions.every(isConditionComplete) ? 'name' : null
+  if (!isOpenQuestion && answers.some(({ text, correct }) => correct && !nonBlankText(text))) return 'problem.correct'
+  const isSolutionOutdated = goal?.solution && !solvedScenario(scenario, goal.solution)
+  if (isSolutionOutdated) return 'problem.solution'
+  return goal && !goal.conditions.every(isConditionComplete) ? 'problem.name' : null
 }
 
 /** Each problem has the index of its `part`, or null if it concerns the lesson as a whole. */
 export function findDraftProblems(words: EditorWords, lesson: Lesson) {
   const { t } = words
-  const incompleteParts = lesson.parts.flatMap((one, part) => {
-    const field = incompleteFieldOf(one, lesson)
-    return field ? [{ part, text: t(`problem.${field}`, { n: part + 1 }) }] : []
+  const incompleteParts = lesson.parts.flatMap((part, index) => {
+    const key = problemKeyOf(part, lesson)
+    return key ? [{ part: index, text: t(key, { n: index + 1 }) }] : []
   })
   const parsed = parseLesson(playableLesson(lesson))
   if (incompleteParts.length > 0 || parsed.ok) return incompleteParts
@@ -29,7 +31,7 @@ export function findDraftProblems(words: EditorWords, lesson: Lesson) {
     // A path such as `/parts/2/title` gives the part's index and the path within the part.
     const [, index, path = issue.path] = /^\/parts\/(\d+)\/?(.*)$/.exec(issue.path) ?? []
     const message = `${path} ${translatedError(words, issue)}`
-    const part = index === undefined ? null : Number(index)
-    return { part, text: part === null ? message : t('problem.other', { n: part + 1, message }) }
+    if (index === undefined) return { part: null, text: message }
+    return { part: Number(index), text: t('problem.other', { n: Number(index) + 1, message }) }
   })
 }

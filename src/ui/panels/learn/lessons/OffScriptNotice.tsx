@@ -17,7 +17,7 @@ import { usePlayedAnswer } from './useLesson.ts'
 interface NoticeProps {
   readonly lesson: Lesson
   readonly progress: LessonProgress
-  /** Whether Next was pressed and no further step was found. */
+  /** Whether Next was pressed and the run never reaches the lesson's next part (page). */
   readonly isNextPartMissing: boolean
 }
 
@@ -27,7 +27,7 @@ export function OffScriptNotice({ lesson, progress, isNextPartMissing }: NoticeP
   const document = useBranch((branch) => branch.document)
   // `strayActions`: trace indexes of the user's actions that the lesson did not ask for.
   const { part, strayActions } = progress
-  // Playing the answer to a question may itself change the scenario.
+  // A changed scenario is expected while a quiz answer is played, and in the parts that invite experiments.
   const mayEdit = usePlayedAnswer() !== null || isFreePlay(lesson, part)
   const isOtherScenario = useMemo(() => !mayEdit && !usesLessonScenario(lesson, document), [mayEdit, lesson, document])
   const isShown = strayActions.length > 0 || isNextPartMissing || isOtherScenario
@@ -41,13 +41,15 @@ export function OffScriptNotice({ lesson, progress, isNextPartMissing }: NoticeP
   // A near miss is the kind of action that the open exercise asks for, with the wrong arguments.
   const expectedAction = lesson.parts[part]?.task?.solution.do
   const isNearMiss = progress.task === 'open' && strayActions.every((i) => trace.nameAt(i) === expectedAction)
+  const deviations = (
+    <>
+      {strayActions.length > 0 ? <p>{isNearMiss ? words.t('nearMiss') : words.t('strayActions', { list })}</p> : null}
+      {isNextPartMissing ? <p>{words.t('nextPartMissing')}</p> : null}
+    </>
+  )
   return (
     <output ref={box} className={styles.apart}>
-      {isOtherScenario ? <p>{words.t('otherCluster')}</p> : null}
-      {strayActions.length > 0 && !isOtherScenario ? (
-        <p>{isNearMiss ? words.t('nearMiss') : words.t('strayActions', { list })}</p>
-      ) : null}
-      {isNextPartMissing && !isOtherScenario ? <p>{words.t('nextPartMissing')}</p> : null}
+      {isOtherScenario ? <p>{words.t('otherCluster')}</p> : deviations}
       <Button onClick={() => returnToLesson(app, lesson, branchNameFromFeatureText(words, LESSON_TEXTS, 'back'))}>
         {words.t(isOtherScenario ? 'toLesson' : 'takeBack')}
       </Button>
