@@ -87,7 +87,7 @@ const STANDINGS: Readonly<Record<AgentAvailability, (world: World, agent: string
     view.scenario.actions.some((one) => one.do === 'startMaintenance' && one.agent === agent),
   unreachable: (world, agent) => !world.isReachable(agent),
   unlisted: ({ view }, agent) => view.scenario.master.whitelist?.includes(agent) === false,
-  avoided: (world, agent) => world.bcs?.lost.has(agent) === true,
+  avoided: (world, agent) => world.bcs?.lostAt.has(agent) === true,
   maintenance: (world, agent, { how, fromMs, untilMs = Infinity }) => {
     const [startMs = NaN, endMs] = world.windowOf(agent) ?? []
     return (
@@ -149,7 +149,7 @@ const CLAIMS: Readonly<Record<Exclude<Why, keyof typeof NEVER>, Claim>> = {
     return toMaster === (direction !== 'fromMaster') && fromMaster === (direction !== 'toMaster')
   },
   DeploymentWaits: ({ marathon, workload }, { app }) => {
-    const acting = [...(marathon?.progress.values() ?? [])].flatMap(({ open }) => [...open])
+    const acting = [...(marathon?.progress.values() ?? [])].flatMap(({ unfinishedApps }) => [...unfinishedApps])
     return marathon?.store.locks.has(workload.id) === true && (!app || acting.includes(app))
   },
   NotRescheduled: ({ bcs, workload, groups }, { how, agent, state, maxtimes = 0 }) => {
@@ -170,7 +170,7 @@ const CLAIMS: Readonly<Record<Exclude<Why, keyof typeof NEVER>, Claim>> = {
       (one) => marathon && isScheduled(one) && (how === 'over' || delayedUntil(marathon, one.spec) === untilMs),
     )
   },
-  LaunchTokens: ({ marathon }) => marathon !== null && marathon.tokens <= 0,
+  LaunchTokens: ({ marathon }) => marathon !== null && marathon.launchTokens <= 0,
   OffersSuppressed: ({ registration, role }) => registration?.suppressed.includes(role) === true,
   HeldByOthers: (world, { agent, framework = '', how }) => {
     const { offer, furtherOffers } = recordOf(world, agent) ?? {}

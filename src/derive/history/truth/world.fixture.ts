@@ -11,7 +11,7 @@ import { type BatchData, batchSize } from '#sim/components/batch/data.ts'
 import { firstFit } from '#sim/components/batch/fit.ts'
 import { unmetConstraint } from '#sim/components/bcs/scheduler/constraints.ts'
 import { type BcsData, type Offer as BcsOffer, taskgroupsOfApp } from '#sim/components/bcs/scheduler/data.ts'
-import { fits } from '#sim/components/bcs/scheduler/launch.ts'
+import { fits } from '#sim/components/bcs/scheduler/fit.ts'
 import { LOST_AGENT_MS } from '#sim/components/bcs/scheduler/pool.ts'
 import { isFinalStatus } from '#sim/components/bcs/scheduler/status.ts'
 import { isScheduled } from '#sim/components/marathon/conditions.ts'
@@ -123,7 +123,7 @@ export class World {
 
   /** Whether the scheduler stays away from an agent that it is offered. */
   avoids(agent: string): boolean {
-    if (this.bcs) return this.now - (this.bcs.lost.get(agent) ?? -Infinity) < LOST_AGENT_MS
+    if (this.bcs) return this.now - (this.bcs.lostAt.get(agent) ?? -Infinity) < LOST_AGENT_MS
     const [startMs = Infinity, endMs = 0] = this.windowOf(agent) ?? []
     return (
       this.marathon !== null &&
