@@ -55,11 +55,11 @@ export async function checkApps(args: Args, cluster: ClusterView, context: CliCo
   return errors.length === 0 ? 0 : 1
 }
 
-/** Formats `file:line: path: message; advice`. YAML is checked as JSON; `lineAt` gives the line in the original. */
+/** Formats `file:line: path: message; advice`. YAML is checked as JSON; `sourceLineAt` gives the original line. */
 function errorLine(file: ReadFile, { line, offset, path, words: message, advice }: AppError): string {
   const where = path === '' ? '' : `${path}: `
   const hint = advice ? `; ${sayOrFallback(`advice.${advice.key}`, advice.params, advice.key)}` : ''
-  return `${file.name}:${file.lineAt?.(offset) ?? line}: ${where}${message}${hint}`
+  return `${file.name}:${file.sourceLineAt?.(offset) ?? line}: ${where}${message}${hint}`
 }
 
 /** The apps and pods of a file, and its distinct errors by line. Of the `foreign` formats, only pods can be checked. */
@@ -79,12 +79,12 @@ function servicePortOffset(text: string, { code, params }: Warning): number | nu
 }
 
 /** Makes a function that prints a warning with its line. The warning's path is relative to `app`, if one is given. */
-function warningPrinter({ name, text, lineAt }: ReadFile): (warning: Warning, app?: ValidatedApp) => void {
+function warningPrinter({ name, text, sourceLineAt }: ReadFile): (warning: Warning, app?: ValidatedApp) => void {
   const offsetOfPath = createOffsetFinder(text)
   return (warning, app) => {
     const pathInFile = (app?.definition.path ?? '') + warning.path
     const offset = servicePortOffset(text, warning) ?? offsetOfPath(pointerParts(pathInFile) ?? [])
-    const line = lineAt?.(offset) ?? lineNumberAt(text, offset)
+    const line = sourceLineAt?.(offset) ?? lineNumberAt(text, offset)
     printNote(`${name}:${line}: warning: ${warning.path || (app?.id ?? '')}: ${warningText('en')(warning)}`)
   }
 }

@@ -17,7 +17,7 @@ import type { TaskDetails } from '#sim/components/served.ts'
 import type { LiveRun, RecordWatcher } from './run.ts'
 import { marathonTaskFields, simulatedTaskFields, networkOf, externalTaskFields } from './taskFields.ts'
 
-const NO_DETAILS: TaskDetails = { members: {}, network: null }
+const NO_DETAILS: TaskDetails = { jsonFields: {}, network: null }
 /** Number of container addresses, 127.1.0.1 to 127.254.255.254: all loopback, so clients never reach another host. */
 const ADDRESS_COUNT = 254 * 256 * 254
 
@@ -100,7 +100,7 @@ export class Launches {
 
   private remember(key: string, fields: Fields): TaskDetails {
     const network = networkOf(fields)
-    const details = { members: fields, network: network && { ...network, ip: this.allocateAddress(key) } }
+    const details = { jsonFields: fields, network: network && { ...network, ip: this.allocateAddress(key) } }
     this.details.set(key, details)
     return details
   }

@@ -31,13 +31,13 @@ export interface Demand {
   /** Number of wanted instances, which GROUP_BY needs. */
   readonly instances: number
   /** Roles whose reservations Marathon accepts; null for all roles of the framework. */
-  readonly accepted: readonly string[] | null
+  readonly acceptedRoles: readonly string[] | null
   /** Whether agents with GPUs are reserved for apps that need them. */
-  readonly sparesGpus: boolean
+  readonly avoidsGpuAgents: boolean
   /** Whether Marathon uses only agents in the master's region. */
   readonly staysInRegion: boolean
   /** Number of tasks in this demand; more than one if they are launched together. */
-  readonly together: number
+  readonly taskCount: number
 }
 
 /** Normalised document of a Marathon app, in the form of `GET /v2/apps`. */
@@ -95,10 +95,10 @@ export function demandOfApp(document: unknown, flags: MarathonSpec['flags'] | nu
     constraints: prepareConstraints(app.constraints ?? []),
     instances: app.instances ?? 1,
     // An app with volumes reserves only unreserved resources, whatever roles it accepts.
-    accepted: volumes.length > 0 ? ['*'] : acceptedRolesOf(app, flags),
-    sparesGpus: behavior === 'restricted' && (app.gpus ?? 0) === 0,
+    acceptedRoles: volumes.length > 0 ? ['*'] : acceptedRolesOf(app, flags),
+    avoidsGpuAgents: behavior === 'restricted' && (app.gpus ?? 0) === 0,
     staysInRegion: flags !== null,
-    together: 1,
+    taskCount: 1,
   }
 }
 
@@ -121,10 +121,10 @@ export function demandOfTask({ cpus, mem, disk, gpus, ports, group }: TaskSpec, 
     anyPorts: ports * taskCount,
     constraints: [],
     instances: count,
-    accepted: null,
-    sparesGpus: false,
+    acceptedRoles: null,
+    avoidsGpuAgents: false,
     staysInRegion: false,
-    together: taskCount,
+    taskCount,
   }
 }
 
@@ -149,18 +149,18 @@ export interface PlacementSite {
 /** Reasons why an instance does not fit into the free resources of an agent, in Marathon's order; empty if it fits. */
 export function misfitsOf(demand: Demand, free: Resources, place: PlacementSite): readonly Misfit[] {
   const { site, mastersRegion } = place
-  const { accepted, sparesGpus, constraints, staysInRegion } = demand
+  const { acceptedRoles, avoidsGpuAgents, constraints, staysInRegion } = demand
   const usable = acceptedResources(demand, free)
   const misfits = [
     ...constraintMisfits(demand, place),
     ...insufficientScalars(demand, usable),
     ...insufficientPorts(demand, usable),
   ]
-  if (accepted !== null && free.length > 0 && usable.length === 0) {
+  if (acceptedRoles !== null && free.length > 0 && usable.length === 0) {
     const offeredRoles = [...new Set(free.map(({ role }) => role))]
-    misfits.push({ reason: 'UnfulfilledRole', needed: accepted.join(', '), offered: offeredRoles.join(', ') })
+    misfits.push({ reason: 'UnfulfilledRole', needed: acceptedRoles.join(', '), offered: offeredRoles.join(', ') })
   }
-  const gpus = sparesGpus ? (quantities(free).get('gpus') ?? 0) : 0
+  const gpus = avoidsGpuAgents ? (quantities(free).get('gpus') ?? 0) : 0
   if (gpus > 0) misfits.push({ reason: 'DeclinedScarceResources', needed: '0', offered: formatMilli(gpus) })
   if (staysInRegion && !regionAllowed(constraints, site.region, mastersRegion))
     misfits.push({ reason: 'Region', needed: mastersRegion ?? '', offered: site.region ?? '' })
@@ -168,8 +168,8 @@ export function misfitsOf(demand: Demand, free: Resources, place: PlacementSite)
 }
 
 /** Resources of the roles that the app accepts. */
-export function acceptedResources({ accepted }: Demand, free: Resources): Resources {
-  return accepted === null ? free : free.filter(({ role }) => accepted.includes(role))
+export function acceptedResources({ acceptedRoles }: Demand, free: Resources): Resources {
+  return acceptedRoles === null ? free : free.filter(({ role }) => acceptedRoles.includes(role))
 }
 
 /** Insufficient scalars, as Marathon's reasons. */

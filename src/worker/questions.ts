@@ -26,7 +26,7 @@ import { positionOfHit, shrinkHit, runTrial, type Hit } from '#analysis/sweep/sw
 import { searchFixes } from '#analysis/why/fixes.ts'
 import { budgetOf } from '#analysis/why/budget.ts'
 import { explainLarge } from '#analysis/why/forks.ts'
-import { MAX_LOOK_MS } from '#analysis/why/goal.ts'
+import { MAX_TEST_RUN_MS } from '#analysis/why/goal.ts'
 import { whyAgent, whyFramework } from '#analysis/why/offer.ts'
 import { Replay } from '#analysis/why/replay.ts'
 
@@ -70,8 +70,8 @@ function* answerFixes({ text, subject, at, record }: Question<'fixes'>): Steps<A
     const { moment, explanation, replay } = yield* explainLarge(parsedScenario, subject, at)
     return yield* searchFixes(document, moment, explanation, { paused: replay })
   }
-  // Simulates up to `at` to explain the wait. The search reuses this run, and may continue it for `MAX_LOOK_MS`.
-  const runAtQuestion = yield* Replay.runToQuestion(document, at, at + MAX_LOOK_MS)
+  // Simulates up to `at` to explain the wait. The search reuses this run, and may continue it for `MAX_TEST_RUN_MS`.
+  const runAtQuestion = yield* Replay.runToQuestion(document, at, at + MAX_TEST_RUN_MS)
   if (!runAtQuestion) throw new Error('the scenario has mistakes')
   const { trace, scenario } = runAtQuestion.replay
   const ordinal = Math.min(record ?? trace.ordinalAt(at), trace.count - 1)

@@ -57,7 +57,7 @@ export function* simulateForJudging(scenario: Scenario, endMs: number): Generato
 export function appVersions({ trace, scenario }: JudgedRun, app: string) {
   const series = scenario.frameworks.map(({ id }) => trace.series.get(appSeries(id, app))).find(Boolean)
   if (!series) return []
-  return series.ats.flatMap((atMs, index) => {
+  return series.timesMs.flatMap((atMs, index) => {
     const definition = (trace.pointBody(series, index) as AppPoint | null)?.app as JsonDocument | undefined
     return definition === undefined ? [] : [{ atMs, definition }]
   })

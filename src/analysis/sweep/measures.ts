@@ -87,7 +87,7 @@ function rescindedDuringAccept(trace: TraceStore): Measurement {
   return count(trace, (i) => {
     if (!isAccept(i)) return false
     const { offerIds } = trace.body(i) as { offerIds: readonly string[] }
-    const arrivalOrdinal = trace.fate[i] as number
+    const arrivalOrdinal = trace.outcomeOrdinal[i] as number
     return offerIds.some((offer) => endedBetween(trace, offer, i, arrivalOrdinal))
   })
 }

@@ -20,7 +20,7 @@ export function seriesOfApp(trace: TraceStore, app: string): readonly Series[] {
 export function periodsBelowWanted(trace: TraceStore, series: Series): readonly Period[] {
   const periods: Period[] = []
   let fromMs: number | null = null
-  for (const [index, atMs] of series.ats.entries()) {
+  for (const [index, atMs] of series.timesMs.entries()) {
     const app = trace.pointBody(series, index) as AppPoint | null
     if (app && app.running < app.wanted) fromMs ??= atMs
     else if (fromMs !== null) {

@@ -34,16 +34,16 @@ export function* appPeriods(
 ): Generator<Period> {
   const series = run.trace.series.get(appSeries(pending.framework, app))
   if (!series) return
-  const timeOf = (index: number): number => series.ats[index] ?? lastRecordMs(run)
+  const timeOf = (index: number): number => series.timesMs[index] ?? lastRecordMs(run)
   const countsAreBetter = (index: number): boolean => {
     const counts = servingCountsAt(run.trace, series, index)
     return counts !== null && (counts.serving > pending.serving || counts.serving >= counts.wanted)
   }
-  const questionIndex = Math.max(0, lastAtMost(series.ats, questionMs))
+  const questionIndex = Math.max(0, lastAtMost(series.timesMs, questionMs))
   // The counts may have been better since before the question.
   let startIndex = questionIndex
   while (startIndex > 0 && timeOf(startIndex) > waitStartMs && countsAreBetter(startIndex - 1)) startIndex -= 1
-  for (let index = questionIndex; index < series.ats.length; index += 1) {
+  for (let index = questionIndex; index < series.timesMs.length; index += 1) {
     if (countsAreBetter(index)) yield { startMs: Math.max(timeOf(startIndex), waitStartMs), endMs: timeOf(index + 1) }
     else startIndex = index + 1
   }
@@ -57,7 +57,7 @@ function runningCountChanges({ trace }: Replay, framework: string) {
   for (const [name, series] of trace.series) {
     if (!name.startsWith(prefix)) continue
     let wasRunning = false
-    for (const [index, atMs] of series.ats.entries()) {
+    for (const [index, atMs] of series.timesMs.entries()) {
       const isRunning = (trace.pointBody(series, index) as TaskPoint | null)?.state === 'TASK_RUNNING'
       if (isRunning !== wasRunning) changes.push({ atMs, by: isRunning ? 1 : -1 })
       wasRunning = isRunning

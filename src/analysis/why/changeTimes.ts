@@ -1,6 +1,6 @@
 /**
  * Lists the times at which a run recorded a change, so that `next.ts`, which predicts when a waiting app starts, can
- * skip all other times. `asked` is the diagnosis of that app or framework. `Series.ats` holds a time series' times.
+ * skip all other times. `asked` is the diagnosis of that app or framework.
  */
 import { lastAtMost } from '#base/search.ts'
 import { historyOf } from '#derive/history/history.ts'
@@ -19,8 +19,8 @@ function historyEventsAfter(run: Replay, afterMs: number) {
   return events.slice(events.findLastIndex(({ step }) => step.atMs <= afterMs) + 1)
 }
 
-function timesAfter({ ats }: Series, afterMs: number): readonly number[] {
-  return ats.slice(lastAtMost(ats, afterMs) + 1)
+function timesAfter({ timesMs }: Series, afterMs: number): readonly number[] {
+  return timesMs.slice(lastAtMost(timesMs, afterMs) + 1)
 }
 
 /** When anything was recorded, or a maintenance window began or ended. */
@@ -40,7 +40,7 @@ function timesOfHigherCounts({ trace }: Replay, asked: Explanation, afterMs: num
   }
   const series = trace.series.get(appSeries(asked.scheduler ?? '', asked.app))
   if (!series) return []
-  return series.ats.filter((atMs, index) => {
+  return series.timesMs.filter((atMs, index) => {
     if (atMs <= afterMs) return false
     const counts = servingCountsAt(trace, series, index)
     return !counts || counts.serving > asked.instances.running || counts.serving >= counts.wanted

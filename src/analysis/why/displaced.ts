@@ -110,7 +110,7 @@ function isRaceBetween(winner: Placements, loser: Placements, divergedAtMs: numb
 /** The recorded histories, named `task/<framework>/<task id>`, of the tasks that changed at or after a time. */
 function* taskSeriesOf(trace: TraceStore, changedFromMs = 0) {
   for (const [name, series] of trace.series) {
-    if (!name.startsWith('task/') || (series.ats.at(-1) ?? -1) < changedFromMs) continue
+    if (!name.startsWith('task/') || (series.timesMs.at(-1) ?? -1) < changedFromMs) continue
     const task = name.slice(name.indexOf('/', 'task/'.length) + 1)
     const { app = null, instance = task } = ownerOfTaskId(task) ?? {}
     yield { series, app, instance, owner: app ?? ownerKey(taskPoint(trace, series, 0).framework, null) }
@@ -125,7 +125,7 @@ function placementsAt(trace: TraceStore, atMs: number): ReadonlyMap<string, Plac
     const point = index < 0 ? null : taskPoint(trace, series, index)
     if (!point || !(app === null ? PLACED_OR_DONE : PLACED).has(point.state)) continue
     const placements = getOrAdd(byOwner, owner, () => ({ framework: point.framework, app, launches: new Map() }))
-    placements.launches.set(instance, series.ats[0] as number)
+    placements.launches.set(instance, series.timesMs[0] as number)
   }
   return byOwner
 }

@@ -246,7 +246,7 @@ describe('a constraint on hostname', () => {
   ])('%j places the app on %j', (constraint, expected) => {
     const { trace } = momentOf(cluster(agents, [web({ instances: 2, constraints: [constraint] })]), 60_000)
     const series = trace.series.get('app/marathon//web')
-    const { tasks, running } = trace.pointBody(series, series.ats.length - 1)
+    const { tasks, running } = trace.pointBody(series, series.timesMs.length - 1)
     expect([running, ...new Set(tasks.map(({ agent }) => agent))]).toEqual([2, ...expected])
   })
 

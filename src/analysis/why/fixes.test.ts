@@ -152,7 +152,7 @@ describe('a cause with precedence over the offers', () => {
     const { trace } = moment
     const empty = trace.series.get('app/marathon//b')
     const k = empty?.points.findIndex((_, n) => (trace.pointBody(empty, n) as { tokens: number }).tokens === 0) ?? -1
-    const at = empty?.ats[k] as number
+    const at = empty?.timesMs[k] as number
     const then = { ...moment, ordinal: empty?.ordinals[k] as number, at }
     expect(explain(then, { app: '/b' })).toMatchObject({ why: 'LaunchTokens' })
   })

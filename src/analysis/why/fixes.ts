@@ -14,7 +14,7 @@ import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { type Budget, budgetOf, MAX_EVENTS, MAX_EVENTS_PER_RUN } from './budget.ts'
 import type { Change } from './changes/change.ts'
 import { forkedTestRuns, runTo } from './forks.ts'
-import { MAX_LOOK_MS } from './goal.ts'
+import { MAX_TEST_RUN_MS } from './goal.ts'
 import { searchNext } from './next.ts'
 import { type Plan, planSearch } from './plan.ts'
 import type { RunAtQuestion, Replay } from './replay.ts'
@@ -82,7 +82,7 @@ export function findFixes(
 
 /** Prepares the source of the trials' simulations, which share the work up to the question where they can. */
 function* testRunsFor({ problem, goal, candidates }: Plan, { runAtQuestion, paused }: SearchOptions) {
-  const untilMs = goal.questionMs + MAX_LOOK_MS
+  const untilMs = goal.questionMs + MAX_TEST_RUN_MS
   // To save time, test runs record only the waiting app, and its details only once more instances serve.
   const focus = 'app' in goal.subject ? { app: goal.subject.app, serving: problem.pending.serving } : null
   if (paused) return forkedTestRuns(paused, untilMs, focus)

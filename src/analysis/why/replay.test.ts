@@ -91,7 +91,7 @@ describe('a replay of a changed document', () => {
     const { trace } = replay as Replay
     expect([...trace.series.keys()].filter((name) => name.startsWith('app/'))).toEqual(['app/marathon//one'])
     const series = trace.series.get('app/marathon//one')
-    const points = series?.ats.map((_, k) => trace.pointBody(series, k) as AppPoint) ?? []
+    const points = series?.timesMs.map((_, k) => trace.pointBody(series, k) as AppPoint) ?? []
     expect(points.map(({ serving = 0, tasks }) => tasks.length > 0 === serving > 0)).not.toContain(false)
     expect(points.at(-1)?.serving).toBe(1)
   })

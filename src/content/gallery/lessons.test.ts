@@ -29,7 +29,7 @@ it.each([...INCIDENT_LESSONS.filter((lesson) => !CHALLENGES.includes(lesson)), L
   '$title.en reaches each of its parts',
   async (lesson) => {
     const played = await simulateLesson(lesson, run)
-    expect(played?.places.filter(({ stop }) => stop !== null)).toHaveLength(lesson.parts.length)
+    expect(played?.partPositions.filter(({ stop }) => stop !== null)).toHaveLength(lesson.parts.length)
   },
 )
 

@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, it } from 'vitest'
 import { diagramModelOf } from '#derive/diagram/diagram.ts'
 import { historyOf } from '#derive/history/history.ts'
-import { componentsUntil, workloadsUntil } from '#derive/history/steps.ts'
+import { troubledComponentsUntil, workloadsUntil } from '#derive/history/steps.ts'
 import { lessonProgress } from '#derive/lessons/lessonProgress.ts'
 import { diagramSubjects, machineOfSubject, type DisplayedRun, timelineTargets } from '#derive/lessons/lessonSubject.ts'
 import { termsOfParts } from '#derive/lessons/lessonTerms.ts'
@@ -44,7 +44,7 @@ async function played(lesson: Lesson): Promise<LessonRun> {
 
 const ENGLISH = makeWords('en', await loadDictionary('en'))
 
-function shownAt(lesson: Lesson, { trace, places, document }: LessonRun, part: number): DisplayedRun {
+function shownAt(lesson: Lesson, { trace, partPositions: places, document }: LessonRun, part: number): DisplayedRun {
   const [scenario, view] = [scenarioOf(document), { ...DEFAULT_VIEW, ...viewOfPart(lesson, part) }]
   const model = diagramModelOf(trace, scenario, view, ENGLISH)
   return { trace, scenario, model, cursor: places[part].stop.ordinal, isOverview: view.figure === 'overview' }
@@ -81,7 +81,10 @@ describe.each(lessons)('lesson $id', (lesson) => {
   })
 
   it('plays to its end: the parts stop in order, and each solution completes its task', () => {
-    const order = run.places.flatMap(({ stop, done }, n) => [stop?.ordinal, ...(lesson.parts[n].task ? [done] : [])])
+    const order = run.partPositions.flatMap(({ stop, done }, n) => [
+      stop?.ordinal,
+      ...(lesson.parts[n].task ? [done] : []),
+    ])
     expect(order.every((ordinal) => typeof ordinal === 'number')).toBe(true)
     expect(order).toEqual(order.toSorted((a, b) => a - b))
   })
@@ -96,7 +99,7 @@ describe.each(lessons)('lesson $id', (lesson) => {
   })
 
   it('opens on a picture, and has a value for each placeholder', async () => {
-    expect(run.places[0].stop.ordinal).toBeGreaterThanOrEqual(0)
+    expect(run.partPositions[0].stop.ordinal).toBeGreaterThanOrEqual(0)
     for (const lang of ['en', 'zh'] as const) {
       const words = makeWords(lang, await loadDictionary(lang))
       for (const [n, { title, text }] of lesson.parts.entries()) {
@@ -118,7 +121,7 @@ describe.each(lessons)('lesson $id', (lesson) => {
       const history = historyOf(shown)
       const tracks = [
         ...workloadsUntil(history, shown.cursor),
-        ...componentsUntil(history, shown.cursor),
+        ...troubledComponentsUntil(history, shown.cursor),
         { id: 'shares' },
       ]
       for (const { id } of ofKind('track'))
@@ -133,7 +136,7 @@ describe.each(lessons)('lesson $id', (lesson) => {
 
   it('ends with a prediction that can be wrong, whose answers each have their outcome in the run', () => {
     const { task, question } = lesson.parts.at(-1)
-    const { stop } = run.places.at(-1)
+    const { stop } = run.partPositions.at(-1)
     expect(task).toBeUndefined()
     expect(new Set(question.answers.map(({ correct }) => correct === true))).toEqual(new Set([true, false]))
     // The answers of a prediction share one experiment.
@@ -203,7 +206,7 @@ it.each([
 ])('the number that lesson %s calls correct, %s, is what happens', async (id, wanted, framework, count) => {
   const lesson = lessons.find((one) => one.id === id)
   const { text, actions, moment } = lesson.parts.at(-1).question.answers.find(({ correct }) => correct)
-  const { document, places } = await played(lesson)
+  const { document, partPositions: places } = await played(lesson)
   const { at } = places.at(-1).stop
   const acted = withAction(document, { ...actions[0], atMs: at + 1 } as Action)
   const trace = traceOf({ ...acted, untilMs: at + moment.afterMs })
@@ -224,7 +227,7 @@ it.each([
 ])('the task of %s, part %i, stays open after %j, which would make later texts false', async (id, n, change) => {
   const lesson = lessons.find((one) => one.id === id)
   const part = n - 1
-  const { document, places } = await simulateLesson(lesson, (one) => Promise.resolve(traceOf(one)), part)
+  const { document, partPositions: places } = await simulateLesson(lesson, (one) => Promise.resolve(traceOf(one)), part)
   const atMs = places[part].stop.at + 1
   const acted = withAction(document, { ...lesson.parts[part].task.solution, ...change, atMs } as Action)
   const position = { ordinal: places[part].stop.ordinal, shown: part }

@@ -6,7 +6,7 @@
 import { type Role, roleOf } from '#model/roles.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { greatest } from 'd3'
-import { type StateAt, stateIndex, readStateRecord } from '../trace/stateIndex.ts'
+import { type StateChange, stateIndex, readStateRecord } from '../trace/stateIndex.ts'
 
 /** Number of records that are searched back for a change of state. */
 const MAX_LOOKBACK = 20_000
@@ -27,14 +27,14 @@ export function endOfEvent(trace: TraceStore, ordinal: number): number {
 }
 
 /** Lower is better. A machine that was just created (`before` is '') ranks after all others. */
-function rankOf({ of: machineId, before }: StateAt): number {
+function rankOf({ of: machineId, before }: StateChange): number {
   const rank = PREFERRED.findIndex((pattern) => pattern.test(machineId))
   return (rank < 0 ? PREFERRED.length : rank) + (before === '' ? PREFERRED.length + 1 : 0)
 }
 
 /** The best-ranked state change in a record's event, or null. Ignores machines that ended (`state` is ''). */
-export function mainStateChange(trace: TraceStore, ordinal: number): StateAt | null {
-  const changes: StateAt[] = []
+export function mainStateChange(trace: TraceStore, ordinal: number): StateChange | null {
+  const changes: StateChange[] = []
   for (let i = endOfEvent(trace, ordinal); i >= 0; i -= 1) {
     if (trace.typeOf(i) === 'state') changes.push(readStateRecord(trace, i))
     if (beginsEvent(trace, i)) break
@@ -43,7 +43,7 @@ export function mainStateChange(trace: TraceStore, ordinal: number): StateAt | n
 }
 
 /** The change of the event at a record, or else of the latest event before it that changed a state. */
-export function latestChange(trace: TraceStore, ordinal: number): StateAt | null {
+export function latestChange(trace: TraceStore, ordinal: number): StateChange | null {
   for (let i = endOfEvent(trace, ordinal); i >= Math.max(0, ordinal - MAX_LOOKBACK); i -= 1) {
     const entersState = trace.typeOf(i) === 'state' && trace.toAt(i) !== ''
     if (entersState) return mainStateChange(trace, i)

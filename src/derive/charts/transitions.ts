@@ -4,7 +4,7 @@
  */
 import type { Chart, PictureTransition } from '#model/chart.ts'
 import type { TraceStore } from '#model/trace/store.ts'
-import { type StateAt, stateIndex } from '../trace/stateIndex.ts'
+import { type StateChange, stateIndex } from '../trace/stateIndex.ts'
 
 /** A transition as it acts in one leaf state, with the leaf state that it leads to. */
 export interface Move {
@@ -41,7 +41,7 @@ export function eventOf({ kind, event, delay }: PictureTransition): string {
 }
 
 /** A change of state, with its time. */
-export interface MachineStep extends StateAt {
+export interface MachineStep extends StateChange {
   readonly atMs: number
 }
 

@@ -23,7 +23,7 @@ export function healthCheckPhases(moment: TraceMoment, { framework, app }: Owner
   const starts: CheckStart[] = []
   for (let k = first; k <= last; k += 1) {
     const task = appTask(trace, series, k, id)
-    const atMs = series.ats[k] as number
+    const atMs = series.timesMs[k] as number
     const isRunning = task?.condition === 'Running'
     if (isRunning && task.lacks) {
       if (starts.at(-1)?.[0] !== task.lacks) starts.push([task.lacks, atMs])

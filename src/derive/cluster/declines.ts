@@ -30,7 +30,7 @@ export function declinedBy({ trace, ordinal, at }: TraceMoment, agent: string): 
   for (let n = offersSoFar - 1; n >= 0; n -= 1) {
     const offer = series[n] as Series
     const k = trace.pointAt(offer, ordinal)
-    if (at - (offer.ats[k] as number) > RECENT_MS) break
+    if (at - (offer.timesMs[k] as number) > RECENT_MS) break
     const point = trace.pointBody(offer, k) as OfferPoint
     if (point.end === 'accepted') return null
     if (point.end === 'declined') framework ??= point.framework

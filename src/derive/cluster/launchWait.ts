@@ -71,8 +71,8 @@ function backoffsBefore({ trace }: TraceMoment, owner: Owner, wantedMs: number, 
   const first = Math.max(0, last - MAX_HISTORY, lastBeforeWanted)
   const backoffs: Interval[] = []
   for (let index = first; index <= last; index += 1) {
-    const fromMs = Math.max(wantedMs, series.ats[index] as number)
-    const nextSnapshotMs = index < last ? (series.ats[index + 1] as number) : Infinity
+    const fromMs = Math.max(wantedMs, series.timesMs[index] as number)
+    const nextSnapshotMs = index < last ? (series.timesMs[index + 1] as number) : Infinity
     const toMs = Math.min(appHead(trace, series, index)?.delayUntilMs ?? 0, nextSnapshotMs)
     // A delay that outlasts the launch belongs to later launches.
     if (fromMs < toMs && toMs <= staging.at) backoffs.push({ fromMs, toMs })

@@ -10,12 +10,12 @@ import { seriesIndex } from '../trace/seriesIndex.ts'
 const OVERDUE_MS = 1000
 
 /**
- * Counts the overdue updates of one task from the lengths of its queue (`values`) over time (`ats`). If the queue held
- * 3 updates a second ago and 1 has left since, 2 are overdue.
+ * Counts the overdue updates of one task from the lengths of its queue (`values`) over time (`timesMs`). If the queue
+ * held 3 updates a second ago and 1 has left since, 2 are overdue.
  */
-function overdueIn({ values, ats }: Series, last: number, at: number): number {
+function overdueIn({ values, timesMs }: Series, last: number, at: number): number {
   let [k, dequeued] = [last, 0]
-  for (; k >= 0 && at - (ats[k] as number) <= OVERDUE_MS; k -= 1)
+  for (; k >= 0 && at - (timesMs[k] as number) <= OVERDUE_MS; k -= 1)
     dequeued += Math.max(0, (values[k - 1] ?? 0) - (values[k] as number))
   return Math.max(0, (values[k] ?? 0) - dequeued)
 }

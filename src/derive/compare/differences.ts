@@ -124,7 +124,7 @@ function collectRows(run: ComparedRun, chapters: readonly Chapter[]) {
 function comparedRow({ trace, ordinal }: ComparedRun, chapter: string, row: DiagramRow): ComparedRow[] {
   const [record] = row.records
   if (record === undefined || row.shape === 'pause') return []
-  const stop = Math.min(row.stop, ordinal)
+  const stop = Math.min(row.completeOrdinal, ordinal)
   const stopMs = trace.at[stop] as number
   const { label, remark } = row
   const hops = row.hops.map(({ from, to }) => `${from}>${to}`)

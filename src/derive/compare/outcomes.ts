@@ -4,7 +4,7 @@
  */
 import { sameJson } from '#base/json.ts'
 import { historyOf } from '../history/history.ts'
-import { componentsUntil, stepAt, stepsUntil, tasksUntil, workloadsUntil } from '../history/steps.ts'
+import { troubledComponentsUntil, stepAt, stepsUntil, tasksUntil, workloadsUntil } from '../history/steps.ts'
 import type { ComponentState, InstanceCounts, Workload } from '../history/types.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { type Both, forBothSides, SIDES } from './chapters.ts'
@@ -60,7 +60,7 @@ export function compareOutcomes(moments: Both<TraceMoment>): Outcomes {
   })
   const rank = ({ mainDifference }: WorkloadComparison): number =>
     mainDifference ? KINDS.indexOf(mainDifference) : KINDS.length
-  const componentsOfBoth = SIDES.flatMap((side) => componentsUntil(histories[side], moments[side].ordinal))
+  const componentsOfBoth = SIDES.flatMap((side) => troubledComponentsUntil(histories[side], moments[side].ordinal))
   const components = [...new Set(componentsOfBoth.map(({ id }) => id))].map((id) => ({
     id,
     ...forBothSides((side) => stepAt(histories[side].component(id)?.steps ?? [], moments[side].ordinal)?.states ?? []),

@@ -42,9 +42,9 @@ const MAX_SEARCHED_ROWS = 2000
 
 export function flightsAtCursor(transcript: Transcript, components: ConceptComponents, cursor: Cursor): Flights {
   const { trace } = transcript
-  // `trace.fate` holds the index of the record at which a message arrives or is lost; negative if there is none yet.
+  // `trace.outcomeOrdinal` is the record at which a message arrives or is lost; negative if there is none yet.
   const arrivalRecord = (sent: number): number =>
-    (trace.fate[sent] as number) < 0 ? Infinity : (trace.fate[sent] as number)
+    (trace.outcomeOrdinal[sent] as number) < 0 ? Infinity : (trace.outcomeOrdinal[sent] as number)
   const endMs = (sent: number): number => trace.at[arrivalRecord(sent)] ?? Infinity
   const messages = sentUntil(transcript, cursor.ordinal)
   const underWay = messages.filter((sent) => arrivalRecord(sent) > cursor.ordinal)
@@ -79,7 +79,7 @@ function sentUntil(transcript: Transcript, ordinal: number): readonly number[] {
 export function cursorDuringAnimation(transcript: Transcript, cursor: Cursor, stop: number, fraction: number): Cursor {
   const { trace } = transcript
   const arrives = (sent: number): boolean =>
-    (trace.fate[sent] as number) > cursor.ordinal && (trace.fate[sent] as number) <= stop
+    (trace.outcomeOrdinal[sent] as number) > cursor.ordinal && (trace.outcomeOrdinal[sent] as number) <= stop
   const fromMs = Math.max(cursor.at, trace.at[sentUntil(transcript, stop).find(arrives) ?? stop] as number)
   const at = fromMs + fraction * ((trace.at[stop] as number) - fromMs)
   return { ordinal: Math.max(cursor.ordinal, Math.min(stop, trace.ordinalAt(at))), at }

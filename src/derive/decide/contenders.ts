@@ -5,7 +5,7 @@
 import type { Scenario } from '#model/scenario/types.ts'
 import type { Grant } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
-import { firstGrant, drfOrderForGrant, type RankedFramework } from '../drf/order.ts'
+import { firstGrantIndex, drfOrderForGrant, type RankedFramework } from '../drf/order.ts'
 import type { CpusAndMemory } from '../story/amount.ts'
 
 export interface Contender {
@@ -31,7 +31,7 @@ function amountOf(entry: RankedFramework | undefined, part: 'held' | 'total'): C
 
 /** The order before the first grant of an allocation run, for a cluster of CPUs and memory with roles of weight 1. */
 export function contendersAt(trace: TraceStore, allocation: number): Contenders {
-  const entries = drfOrderForGrant(trace, allocation, firstGrant(trace, allocation))?.entries ?? []
+  const entries = drfOrderForGrant(trace, allocation, firstGrantIndex(trace, allocation))?.entries ?? []
   const frameworks = entries.map((entry): Contender => {
     const { framework, role, share, dominant } = entry
     return { framework, role, used: amountOf(entry, 'held'), share, resource: dominant === 'mem' ? 'memMb' : 'cpus' }

@@ -16,7 +16,7 @@ function stopAt(list: RowList, row: number, { chapter }: Section, end: number): 
   const first = list.firstEventOf(row)
   if (first >= end || kind === 'pause' || kind === 'foldHeading') return null
   if (kind === 'fold' && row === list.kinds.length - 1 && end === Infinity) return null
-  return { ordinal: list.stopOf(row, end), chapter: chapter.id, row: rowId(first) }
+  return { ordinal: list.stopOf(row, end), chapterId: chapter.id, rowId: rowId(first) }
 }
 
 export function nextDetailStop(sections: Sections, cursor: number): PlaybackStop | null {

@@ -63,7 +63,7 @@ function overviewQueries(trace: TraceStore, scenario: Scenario, view: ViewOption
     const isAtStop = lastStopUpToCursor?.ordinal === cursor
     const revealed = view.revealed?.filter((i) => i >= 0 && i <= cursor && chapterOf(i, cursor) === chapter) ?? []
     const isShown = (row: OverviewRow): boolean =>
-      !isAtStop || row.stop <= cursor || revealed.some((record) => row.records.includes(record))
+      !isAtStop || row.completeOrdinal <= cursor || revealed.some((record) => row.records.includes(record))
     return overviewBody({ ...context, app, revealed }, view, overview.bodyAt(chapter, cursor).rows.filter(isShown))
   }
   return { openAt: overview.openAt, chapterOf, bodyAt }
@@ -112,7 +112,7 @@ export function instanceToFollowAt(
 function overviewChapterOf(overview: Overview, record: number, cursor: number): string | null {
   const hasRowForRecord = (id: string): boolean =>
     overview.bodyAt(id, cursor).rows.some(({ records }) => records.includes(record))
-  const earlier = overview.chaptersAt(cursor).filter(({ first }) => first <= record)
+  const earlier = overview.chaptersAt(cursor).filter(({ firstOrdinal: first }) => first <= record)
   const recentIds = earlier.slice(-MAX_SEARCHED_CHAPTERS).map(({ id }) => id)
   const openId = overview.openAt(cursor)
   if (openId !== null && hasRowForRecord(openId)) return openId

@@ -20,7 +20,7 @@ const MAX_CHOICES = 20
 export function followMenuOf(words: RowWords, trace: TraceStore, section: Section) {
   const { chapter, end, follow } = section
   const shownOwner = followedOwner(trace, follow) ?? chapter.owner
-  const instances = once(() => knownInstances(trace).launchedIn(chapter.first, end, { owner: shownOwner }))
+  const instances = once(() => knownInstances(trace).launchedIn(chapter.firstOrdinal, end, { owner: shownOwner }))
   const choiceOf = (value: Follow): FollowChoice => {
     if (value.kind === 'all') return { value, label: words.t('follow.all') }
     if (value.kind === 'app') return { value, label: value.owner.app ?? frameworkName(value.owner.framework) }
@@ -31,7 +31,7 @@ export function followMenuOf(words: RowWords, trace: TraceStore, section: Sectio
   }
   const choices = (): readonly FollowChoice[] => {
     const owners = knownInstances(trace)
-      .launchedIn(chapter.first, end)
+      .launchedIn(chapter.firstOrdinal, end)
       .map(({ owner }) => owner)
     if (chapter.owner) owners.unshift(chapter.owner)
     const distinctOwners = [...new Map(owners.map((owner) => [ownerKey(owner), owner])).values()]

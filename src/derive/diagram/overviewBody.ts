@@ -1,7 +1,7 @@
 /**
  * Prepares one chapter of the Overview, the least detailed sequence diagram, for drawing. A row summarizes the trace
- * records whose indexes are in `records`, and is complete at the record `stop`. It has hops (arrows), or is a note on
- * one lane (lifeline). Marks are the state changes that it shows on its lanes.
+ * records whose indexes are in `records`, and is complete at the record `completeOrdinal`. It has hops (arrows), or is
+ * a note on one lane (lifeline). Marks are the state changes that it shows on its lanes.
  */
 import { RECORD } from '#model/trace/records.ts'
 import type { OverviewRow } from '../overview/chapter.ts'
@@ -35,7 +35,7 @@ export function overviewBody(context: OverviewContext, view: ViewOptions, source
       const messageRow = rows.findIndex((row) => row.hops.length > 0 && showsRecord(context, row, record))
       return messageRow >= 0 ? messageRow : rows.findIndex((row) => showsRecord(context, row, record))
     },
-    newest: rows.findLastIndex(({ stop }) => stop <= cursor),
+    newest: rows.findLastIndex(({ completeOrdinal }) => completeOrdinal <= cursor),
     markOf: (state) => buildStateMark(run, words, state, overviewLane(run.from(state))),
     hidden: 0,
     lanes: NO_LANES,
@@ -63,7 +63,9 @@ function extraRow(context: OverviewContext, { dialect }: ViewOptions, record: nu
 
 /** Drops the marks of an extra row that would stand above an earlier state of the same machine. */
 function withoutEarlyMarks(row: DiagramRow, regularRows: readonly DiagramRow[]): DiagramRow {
-  const below = regularRows.flatMap(({ stop, marks = [] }) => (stop > row.stop ? marks : []))
+  const below = regularRows.flatMap(({ completeOrdinal, marks = [] }) =>
+    completeOrdinal > row.completeOrdinal ? marks : [],
+  )
   const marks = (row.marks ?? []).filter(
     (mark) => !below.some(({ machine, ordinal }) => machine === mark.machine && ordinal < mark.ordinal),
   )

@@ -28,8 +28,8 @@ function releasingAcknowledgement(context: OverviewContext, row: DiagramRow): nu
 function isAboutRestart({ run }: OverviewContext, row: DiagramRow, restart: number): boolean {
   const schedulerLane = overviewLane(run.from(restart))
   const exit = run.causeOf(restart)
-  // `stop` is the record at which the row is complete.
-  if (row.lane === schedulerLane) return Math.abs(run.timeOf(row.stop) - run.timeOf(exit)) <= SHORT_TIMER_MS
+  // `completeOrdinal` is the record at which the row is complete.
+  if (row.lane === schedulerLane) return Math.abs(run.timeOf(row.completeOrdinal) - run.timeOf(exit)) <= SHORT_TIMER_MS
   const [sent] = row.records
   if (sent === undefined || sent <= restart || row.hops[0]?.from !== schedulerLane) return false
   return run.trace.nameAt(sent) === 'SUBSCRIBE' && run.timeOf(sent) - run.timeOf(restart) < RESUBSCRIBE_MS

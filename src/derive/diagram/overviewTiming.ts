@@ -1,7 +1,8 @@
 /**
  * Shows the passing of time in the Overview, the least detailed sequence diagram: the order of rows, pauses between
- * them, and delays. `row.records` and `row.stop` are indexes of trace records: those that the row summarizes, and the
- * one at which it is complete. While its message is in flight, `stop` is Infinity and `atMs` is absent.
+ * them, and delays. `row.records` and `row.completeOrdinal` are indexes of trace records: those that the row
+ * summarizes, and the one at which it is complete. While its message is in flight, `completeOrdinal` is Infinity and
+ * `atMs` is absent.
  */
 import { DEPTH } from './depths.ts'
 import { causingEventOf } from './effects.ts'
@@ -30,8 +31,10 @@ function withRemark(context: OverviewContext, row: DiagramRow): DiagramRow {
   const messages = sampledMessages(context, row)
   const delayed = messages.findLast((sent) => run.delayMsOf(sent) > 0)
   if (delayed !== undefined) {
-    const stop = run.hasEndedBy(delayed, cursor) ? Math.max(row.stop, run.arrivalOrLossOf(delayed)) : Infinity
-    return { ...row, stop, remark: words.t('delayed', { span: words.duration(run.delayMsOf(delayed)) }) }
+    const completeOrdinal = run.hasEndedBy(delayed, cursor)
+      ? Math.max(row.completeOrdinal, run.arrivalOrLossOf(delayed))
+      : Infinity
+    return { ...row, completeOrdinal, remark: words.t('delayed', { span: words.duration(run.delayMsOf(delayed)) }) }
   }
   const queuedMs = isStatus ? queuedMsOf(context, messages) : 0
   return queuedMs >= PAUSE_MS ? { ...row, remark: words.t('queuedFor', { span: words.duration(queuedMs) }) } : row
@@ -40,22 +43,23 @@ function withRemark(context: OverviewContext, row: DiagramRow): DiagramRow {
 /** Adds the remark and, once the row is complete, its time. */
 export function withArrival(context: OverviewContext, source: DiagramRow): DiagramRow {
   const row = withRemark(context, source)
-  return row.stop <= context.cursor ? { ...row, atMs: context.run.timeOf(row.stop) } : row
+  return row.completeOrdinal <= context.cursor ? { ...row, atMs: context.run.timeOf(row.completeOrdinal) } : row
 }
 
 /** Whether a row is the note on the wait for the next allocation round, which has `/offerWait-` in its id. */
 const isOfferWait = (row: DiagramRow): boolean => row.shape === 'note' && row.id.includes('/offerWait-')
 
 /**
- * Merges the Overview's own rows with those added for single records, by `stop`. The note on a wait for an offer is the
- * exception: if a REVIVE comes 4 s into a wait of 5 s, the note stands above the REVIVE, although it ends later.
+ * Merges the Overview's own rows with those added for single records, by `completeOrdinal`. The note on a wait for an
+ * offer is the exception: if a REVIVE comes 4 s into a wait of 5 s, the note stands above the REVIVE, although it ends
+ * later.
  */
 export function sortedByArrival(regularRows: readonly DiagramRow[], extraRows: readonly DiagramRow[]): DiagramRow[] {
   const positionOf = (row: DiagramRow): number => {
     const waitStartMs = isOfferWait(row) ? regularRows[regularRows.indexOf(row) - 1]?.atMs : undefined
-    if (waitStartMs === undefined) return row.stop
+    if (waitStartMs === undefined) return row.completeOrdinal
     const lateRows = extraRows.filter(({ atMs }) => atMs !== undefined && atMs >= waitStartMs + PAUSE_MS)
-    return Math.min(row.stop, ...lateRows.map(({ stop }) => stop))
+    return Math.min(row.completeOrdinal, ...lateRows.map(({ completeOrdinal }) => completeOrdinal))
   }
   // Two rows in flight give Infinity - Infinity, and `sort` takes NaN as equal.
   return [...regularRows, ...extraRows].sort((a, b) => positionOf(a) - positionOf(b))
@@ -74,11 +78,11 @@ export function withPauses({ run, words }: OverviewContext, rows: readonly Diagr
     // Repeated rows are drawn in a frame, with no pause next to them.
     if (above?.atMs === undefined || row.repeat || above.repeat) return [row]
     // A pause normally ends when the row begins. If its message was lost or held up, the pause includes that time.
-    const pauseEnd = row.remark !== undefined ? row.stop : (row.records[0] ?? above.stop)
+    const pauseEnd = row.remark !== undefined ? row.completeOrdinal : (row.records[0] ?? above.completeOrdinal)
     if (pauseEnd === Infinity) return [row]
     const pauseMs = run.timeOf(pauseEnd) - Math.max(above.atMs, offerWaitEndMs)
     if (pauseMs < PAUSE_MS) return [row]
-    return [labelledPause(`pause-${row.id}`, words.duration(Math.round(pauseMs / 100) * 100), row.stop), row]
+    return [labelledPause(`pause-${row.id}`, words.duration(Math.round(pauseMs / 100) * 100), row.completeOrdinal), row]
   })
 }
 

@@ -85,11 +85,11 @@ describe.each([...SEEDS, ...BUILT_IN])('the diagram of cluster %s', (seed) => {
     let before = -1
     for (let stop = model.nextStop(-1), n = 0; stop && n < 300; stop = model.nextStop(stop.ordinal), n += 1) {
       const { ordinal } = stop
-      expect(model.openAt(ordinal)).toBe(stop.chapter)
+      expect(model.openAt(ordinal)).toBe(stop.chapterId)
       expect(model.previousStop(ordinal)?.ordinal ?? -1).toBe(before)
-      const body = model.bodyAt(stop.chapter, ordinal)
+      const body = model.bodyAt(stop.chapterId, ordinal)
       const rows = body.slice(body.newest, body.count)
-      expect(rows[0].id).toBe(stop.row)
+      expect(rows[0].id).toBe(stop.rowId)
       const lanes = body.lanes.map(({ id }) => id)
       for (const { hops, lane, records, marks = [], label } of rows) {
         expect(lanes).toEqual(

@@ -1,7 +1,8 @@
 /**
  * Builds the rows of the detailed sequence diagram, with their labels, arrows (hops) and state changes (marks). A
  * `RowList` has already decided which events get a row: arrivals and losses of messages, timers, and user actions.
- * Trace records are passed by index: `sent` is a message's sending, and `stop` where the Next button lands for a row.
+ * Trace records are passed by index: `sent` is a message's sending, and `completeOrdinal` where the Next button lands
+ * for a row.
  */
 import { getOrAdd } from '#base/collections.ts'
 import { RECORD } from '#model/trace/records.ts'
@@ -39,10 +40,12 @@ export function buildRow(context: RowContext, row: number): DiagramRow {
   const first = list.firstEventOf(row)
   if (kind === 'foldHeading') return foldRow(context, list.eventsOfOpenFold(row, last), first, { isOpen: true })
   const events = list.eventsOf(row, last)
-  const stop = list.stopOf(row, end)
+  const completeOrdinal = list.stopOf(row, end)
   const isSingleClientEvent = events.length === 1 && isClientEvent(run, first)
-  if (kind === 'fold' && !isSingleClientEvent) return foldRow(context, events, stop)
-  return run.isMessage(first) ? messageRow(context, [...events], stop) : eventRow(context, first, stop)
+  if (kind === 'fold' && !isSingleClientEvent) return foldRow(context, events, completeOrdinal)
+  return run.isMessage(first)
+    ? messageRow(context, [...events], completeOrdinal)
+    : eventRow(context, first, completeOrdinal)
 }
 
 /** Builds a single row for a message (by its `sent` record), a timer or a restart, at the zoom level `messages`. */
@@ -51,12 +54,14 @@ export function standaloneRow(labels: LabelContext, record: number): DiagramRow 
   const emptyList = new RowList(new Visibility(run, DEPTH.messages, [], null), record)
   const context = { ...labels, list: emptyList, end: Infinity, revealed: [] }
   if (!run.isMessage(record)) return eventRow(context, record, record)
-  const stop = run.arrivalOrLossOf(record)
-  return run.hasEndedBy(record, cursor) ? messageRow(context, [stop], stop) : inFlightRow(context, record)
+  const completeOrdinal = run.arrivalOrLossOf(record)
+  return run.hasEndedBy(record, cursor)
+    ? messageRow(context, [completeOrdinal], completeOrdinal)
+    : inFlightRow(context, record)
 }
 
 /** `events`: the message's arrival or loss; for a relayed status update, one for each hop. */
-function messageRow(context: RowContext, events: readonly number[], stop: number): DiagramRow {
+function messageRow(context: RowContext, events: readonly number[], completeOrdinal: number): DiagramRow {
   const { run, words } = context
   const first = events[0] as number
   const isLost = run.trace.type[first] === RECORD.lost
@@ -68,7 +73,7 @@ function messageRow(context: RowContext, events: readonly number[], stop: number
     id: rowId(first),
     hops,
     records: events.map((event) => (isCopy(event) ? event : run.sentRecordOf(event))),
-    stop,
+    completeOrdinal,
     marks: events.flatMap((event, i) => (hops[i]?.fate === 'arrived' ? marksAt(context, event, hops[i].to) : [])),
     atMs: run.timeOf(first),
   }
@@ -80,11 +85,11 @@ export function inFlightRow(context: RowContext, sent: number): DiagramRow {
   // The row takes the id of its arrival, if that is simulated, so that it keeps its id when it arrives.
   const id = rowId(Math.max(sent, context.run.arrivalOrLossOf(sent)))
   const hops = [arrowOf(context, sent, 'sent')]
-  return { ...messageParts(context, sent, null), id, hops, records: [sent], stop: Infinity, marks: [] }
+  return { ...messageParts(context, sent, null), id, hops, records: [sent], completeOrdinal: Infinity, marks: [] }
 }
 
 /** The row of a timer, an action or a broken connection. */
-function eventRow(context: RowContext, event: number, stop: number): DiagramRow {
+function eventRow(context: RowContext, event: number, completeOrdinal: number): DiagramRow {
   const { run, list } = context
   const [participant] = list.visibility.participantsOf(event)
   const lane = participant ? list.visibility.laneOf(participant) : null
@@ -97,7 +102,7 @@ function eventRow(context: RowContext, event: number, stop: number): DiagramRow 
     owner: knownInstances(run.trace).byId.get(participant?.instance ?? '')?.owner ?? null,
     isTrouble: run.trace.type[event] === RECORD.exited,
     records: [event],
-    stop,
+    completeOrdinal,
     atMs: run.timeOf(event),
     marks: marksAt(context, event, lane),
   }
@@ -110,7 +115,12 @@ function pauseRow(context: RowContext, row: number): DiagramRow {
   return { ...labelledPause(`pause-${next}`, span, next), label: pauseLabel(context, next, span) }
 }
 
-function foldRow(context: RowContext, events: Int32Array, stop: number, { isOpen = false } = {}): DiagramRow {
+function foldRow(
+  context: RowContext,
+  events: Int32Array,
+  completeOrdinal: number,
+  { isOpen = false } = {},
+): DiagramRow {
   const { run } = context
   const { type } = run.trace
   const [first, last] = [events[0] as number, events.at(-1) as number]
@@ -124,7 +134,7 @@ function foldRow(context: RowContext, events: Int32Array, stop: number, { isOpen
     shape: 'fold',
     isTrouble: sample.some((event) => type[event] === RECORD.lost),
     records: isOpen ? [] : sample.map((event) => (run.isMessage(event) ? run.sentRecordOf(event) : event)),
-    stop,
+    completeOrdinal,
     atMs: run.timeOf(first),
     fold: { ordinal: first, isOpen },
   }
@@ -202,6 +212,6 @@ function lossRemark({ run, words }: RowContext, loss: number): string {
 }
 
 /** Returns a row that is only a dotted line across the diagram, with a text. */
-export function labelledPause(id: string, label: string, stop: number): DiagramRow {
-  return { ...ROW_DEFAULTS, ...sameLabels(label), id, shape: 'pause', stop }
+export function labelledPause(id: string, label: string, completeOrdinal: number): DiagramRow {
+  return { ...ROW_DEFAULTS, ...sameLabels(label), id, shape: 'pause', completeOrdinal }
 }

@@ -83,7 +83,7 @@ export class RunIndex {
   /** The record at which a message arrives or is lost; -1 if the trace does not reach so far. */
   arrivalOrLossOf(sent: number): number {
     // The trace's own column has the last outcome, and also covers records that are not indexed yet.
-    return this.firstOutcomes.at(sent) || (this.trace.fate[sent] as number)
+    return this.firstOutcomes.at(sent) || (this.trace.outcomeOrdinal[sent] as number)
   }
 
   /** Whether a message has arrived or was lost at or before the record `cursor`. */

@@ -7,8 +7,8 @@
  *     following all      [------------)[-----------)[----------
  *     following /web     [-------------------------)[----------
  *
- * A section begins at `chapter.listed`, the record at which the chapter is recognised. Its launches are searched from
- * `chapter.first`, its first record, which may be earlier.
+ * A section begins at `chapter.visibleFromOrdinal`, the record at which the chapter is recognised. Its launches are
+ * searched from `chapter.firstOrdinal`, its first record, which may be earlier.
  *
  * A chapter's filter is the first of these that exists:
  * 1. an instance that is followed in this chapter alone (`filteredSection`);
@@ -53,7 +53,7 @@ function concerns(followedApp: Owner | null, { owner }: ChapterStart): boolean {
 export class Sections {
   readonly run: RunIndex
   private readonly view: ViewOptions
-  /** Sorted by `listed`. */
+  /** Sorted by `visibleFromOrdinal`. */
   private readonly chapters: readonly ChapterStart[]
   /** The app that the user follows across chapters, or the app of the followed instance. */
   private readonly followedApp: Owner | null = null
@@ -78,12 +78,12 @@ export class Sections {
   private endOf(index: number, owner: Owner | null): number {
     let next = index + 1
     while (next < this.chapters.length && !concerns(owner, this.chapters[next] as ChapterStart)) next += 1
-    return this.chapters[next]?.listed ?? Infinity
+    return this.chapters[next]?.visibleFromOrdinal ?? Infinity
   }
 
   /** What a chapter is filtered by unless the user has chosen a filter that applies to it. */
   private defaultFilter(index: number): Follow {
-    const { owner, first } = this.chapters[index] as ChapterStart
+    const { owner, firstOrdinal: first } = this.chapters[index] as ChapterStart
     if (!owner) return EVERYTHING
     const instances = knownInstances(this.run.trace)
     const firstLaunchBefore = (end: number) => instances.launchedIn(first, end, { owner, limit: 1 })[0]
@@ -112,9 +112,13 @@ export class Sections {
   /** The section of the newest chapter at a record that concerns what the user follows. */
   at(record: number): Section | null {
     const { chapters, filteredSection } = this
-    if (filteredSection && record >= filteredSection.chapter.listed && record < filteredSection.end)
+    if (filteredSection && record >= filteredSection.chapter.visibleFromOrdinal && record < filteredSection.end)
       return filteredSection
-    const begunCount = partitionPoint(0, chapters.length, (i) => (chapters[i] as ChapterStart).listed <= record)
+    const begunCount = partitionPoint(
+      0,
+      chapters.length,
+      (i) => (chapters[i] as ChapterStart).visibleFromOrdinal <= record,
+    )
     let index = Math.max(0, begunCount - 1)
     while (index > 0 && !concerns(this.followedApp, chapters[index] as ChapterStart)) index -= 1
     return this.section(index)
@@ -123,8 +127,10 @@ export class Sections {
   /** The first record after this one at which `at` gives another section. */
   nextStart(record: number): number {
     if (this.filteredSection && this.at(record) === this.filteredSection) return this.filteredSection.end
-    const next = this.chapters.find((chapter) => chapter.listed > record && concerns(this.followedApp, chapter))
-    return next?.listed ?? Infinity
+    const next = this.chapters.find(
+      (chapter) => chapter.visibleFromOrdinal > record && concerns(this.followedApp, chapter),
+    )
+    return next?.visibleFromOrdinal ?? Infinity
   }
 
   /** The rows of a section, up to date with the trace. */
@@ -146,7 +152,7 @@ export class Sections {
 
   private cachedList({ chapter, end, follow }: Section, revealed: readonly number[]): RowList {
     const { run, view } = this
-    const first = chapter === this.chapters[0] ? 0 : chapter.listed
+    const first = chapter === this.chapters[0] ? 0 : chapter.visibleFromOrdinal
     const openFolds = view.open.filter((ordinal) => ordinal >= first && ordinal < end)
     const key = JSON.stringify([first, view.depth, follow, view.hidden, openFolds, revealed])
     const builders = getOrAdd(LIST_CACHE, run, () => new Map<string, RowListBuilder>())

@@ -61,7 +61,7 @@ export interface DiagramRow extends Pick<OverviewRow, 'id' | 'label' | 'owner' |
   /** The records that the row stands for; of a message, its `sent` record. */
   readonly records: readonly Ordinal[]
   /** The record at which the row is complete, and the Next button stops. Infinity while its message is in flight. */
-  readonly stop: Ordinal
+  readonly completeOrdinal: Ordinal
   /** The Overview has no folds. It draws a repeating exchange once, in a frame with a count. */
   readonly repeat: OverviewRow['repeat']
   /** `timer` and `note` stand on `lane`; `pause` and `fold` are lines across all lanes. */

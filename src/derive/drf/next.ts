@@ -49,7 +49,7 @@ export function nextOffer(moment: TraceMoment): NextOffer | null {
   const order = drfOrderAfter(moment.trace, moment.ordinal)
   if (!order) return null
   const unmetGuaranteeIndex = order.entries.findIndex(
-    (entry) => entry.skipped === null && quotaUse(moment, entry, 'guarantees').some(({ isReached }) => !isReached),
+    (entry) => entry.skipReason === null && quotaUse(moment, entry, 'guarantees').some(({ isReached }) => !isReached),
   )
   const winner = unmetGuaranteeIndex < 0 ? order.winner : unmetGuaranteeIndex
   const next = order.entries[winner]

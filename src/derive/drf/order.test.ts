@@ -6,7 +6,7 @@ import { simulate } from '#sim/simulate.ts'
 import { fuzzRun } from '#verification/fuzz/fuzz.ts'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { explainPrecedence, firstGrant, drfOrderForGrant, drfOrderAfter } from './order.ts'
+import { explainPrecedence, firstGrantIndex, drfOrderForGrant, drfOrderAfter } from './order.ts'
 import { indexedAllocationAt } from './allocationIndex.ts'
 
 function run(document) {
@@ -21,7 +21,7 @@ function ordersOf(trace) {
     .flatMap((allocation) =>
       trace.body(allocation).grants.flatMap((_, index) => {
         const order = drfOrderForGrant(trace, allocation, index)
-        return order ? [{ ...order, allocation, isFirst: index === firstGrant(trace, allocation) }] : []
+        return order ? [{ ...order, allocation, isFirst: index === firstGrantIndex(trace, allocation) }] : []
       }),
     )
 }

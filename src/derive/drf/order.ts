@@ -60,7 +60,7 @@ export interface RankedFramework extends OrderEntry {
    * unmet guarantees), or `Unrecorded` (past the record's limit of refusals). Behind the winner only `Suppressed` and
    * `Inactive` occur. Otherwise null.
    */
-  readonly skipped: string | null
+  readonly skipReason: string | null
 }
 
 export interface DrfOrder {
@@ -79,7 +79,7 @@ export function drfOrderAfter(trace: TraceStore, ordinal: number): DrfOrder | nu
   const sorters = sortersAt(trace, ordinal)
   if (!sorters) return null
   const entries = rankFrameworks(sorters, ({ count, held }) => ({ count, held, granted: [] }))
-  return { entries, winner: entries.findIndex(({ skipped }) => skipped === null) }
+  return { entries, winner: entries.findIndex(({ skipReason }) => skipReason === null) }
 }
 
 /** The order for the grant with this index in an `allocation` record; null if no frameworks competed. */
@@ -98,13 +98,13 @@ export function drfOrderForGrant(trace: TraceStore, allocationOrdinal: number, g
   for (const [index, entry] of entries.slice(0, winner).entries()) {
     const outcome = allocation.outcomes.get(outcomeKey(stage, { ...entry, agent }))
     if (outcome === 'NothingAllocatable') exhausted.add(entry.role)
-    const skipped = entry.skipped ?? outcome ?? (exhausted.has(entry.role) ? 'NothingAllocatable' : defaultReason)
-    entries[index] = { ...entry, skipped }
+    const skipReason = entry.skipReason ?? outcome ?? (exhausted.has(entry.role) ? 'NothingAllocatable' : defaultReason)
+    entries[index] = { ...entry, skipReason }
   }
   return { grant, entries, winner }
 }
 
-/** Lists the frameworks below the entries in DRF order. Sets `skipped` only for suppressed and inactive ones. */
+/** Lists the frameworks below the entries in DRF order. Sets `skipReason` only for suppressed and inactive ones. */
 function rankFrameworks(
   sorters: Sorters,
   holdingOf: (entry: SorterEntry) => Holding,
@@ -122,7 +122,7 @@ function rankFrameworks(
       // A role with child roles is in the path twice, as `a` and as `a/.`. The outer entry has its weight.
       const weight = above.find(({ name }) => name === role)?.weight ?? 1
       const { name: framework, share, dominant, amounts } = node
-      return [{ framework, role, weight, share, dominant, amounts, sorterPath, skipped: entry.idle ?? null }]
+      return [{ framework, role, weight, share, dominant, amounts, sorterPath, skipReason: entry.idle ?? null }]
     })
 }
 
@@ -145,7 +145,7 @@ function weightedShare({ share, weight }: SorterNodeShare): number {
 }
 
 /** Index of the grant that an allocation made first; -1 if no frameworks competed. */
-export function firstGrant(trace: TraceStore, allocationOrdinal: number): number {
+export function firstGrantIndex(trace: TraceStore, allocationOrdinal: number): number {
   return indexedAllocationAt(trace, allocationOrdinal)?.grantOrder[0] ?? -1
 }
 

@@ -21,9 +21,9 @@ export interface LiveTask extends Pick<LiveStep, 'state' | 'discrepancy'> {
 export interface AppState {
   readonly counts: InstanceCounts
   readonly tasks: readonly LiveTask[]
-  readonly scheduler: SchedulerOutage | null
+  readonly schedulerOutage: SchedulerOutage | null
   /** Whether the app is in a crash loop, also in the seconds in which an instance runs. */
-  readonly isLooping: boolean
+  readonly isCrashLooping: boolean
   /** Whether the app's deployment hangs because an old instance does not stop. */
   readonly isHanging: boolean
 }
@@ -58,9 +58,9 @@ export function appStateAt(moment: TraceMoment, app: AppSnapshot): AppState | nu
   return {
     counts,
     tasks,
-    scheduler: schedulerOutageAt(moment, app.framework),
+    schedulerOutage: schedulerOutageAt(moment, app.framework),
     isHanging: moment.at >= (app.point.stopSinceMs ?? Infinity) + STUCK_MS,
-    isLooping: counts.wanted > 0 && isLooping(moment, app),
+    isCrashLooping: counts.wanted > 0 && isLooping(moment, app),
   }
 }
 
@@ -73,7 +73,12 @@ export function countInstancesInState({ tasks }: AppState, state: LiveTask['stat
 export function classifyAppStatus(state: AppState): AppStatus {
   const { wanted, running, unconfirmed } = state.counts
   if (wanted === 0) return 'stopped'
-  if (state.scheduler !== null || state.isLooping || unconfirmed > 0 || countInstancesInState(state, 'unhealthy') > 0)
+  if (
+    state.schedulerOutage !== null ||
+    state.isCrashLooping ||
+    unconfirmed > 0 ||
+    countInstancesInState(state, 'unhealthy') > 0
+  )
     return 'unhealthy'
   if (running >= wanted) return state.isHanging ? 'waits' : 'runs'
   if (countInstancesInState(state, 'launching') + countInstancesInState(state, 'checking') > 0) return 'starts'

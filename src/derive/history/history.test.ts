@@ -3,7 +3,7 @@ import { parseScenario } from '#model/scenario/parse.ts'
 import { simulate } from '#sim/simulate.ts'
 import { describe, expect, it } from 'vitest'
 import { historyOf } from './history.ts'
-import { componentsUntil, outagesOf, stepAt, tasksUntil, workloadsUntil } from './steps.ts'
+import { troubledComponentsUntil, outagesOf, stepAt, tasksUntil, workloadsUntil } from './steps.ts'
 import { timelineOf } from './timeline.ts'
 import { userRun } from './userRuns.fixture.ts'
 import { waitsOf } from './waits.ts'
@@ -157,7 +157,7 @@ describe('the timeline of a built-in scenario', () => {
       const newest = new Map(tasks)
       for (const series of trace.series.values()) {
         if (!series.name.startsWith('task/')) continue
-        const { framework: owner, task, state } = trace.pointBody(series, series.ats.length - 1)
+        const { framework: owner, task, state } = trace.pointBody(series, series.timesMs.length - 1)
         const isOpen = series.values.at(-1) === 1 || state === 'TASK_UNREACHABLE'
         expect(newest.get(`${owner} ${task}`).endedBy === null, `${task} ${state}`).toBe(isOpen)
       }
@@ -180,7 +180,7 @@ describe('a cursor', () => {
         waits: waitsOf(cursor, workload),
         tasks: tasksUntil(workload, ordinal).map(({ id, version, steps }) => [id, version, stepAt(steps, ordinal)]),
       })),
-      outages: componentsUntil(history, ordinal).map((component) => outagesOf(component, cursor)),
+      outages: troubledComponentsUntil(history, ordinal).map((component) => outagesOf(component, cursor)),
     }
   }
 

@@ -91,7 +91,7 @@ export function taskAt(history: History, framework: string, id: string, ordinal:
 }
 
 /** Components that have had trouble up to a record. */
-export function componentsUntil({ components }: History, ordinal: number): readonly Component[] {
+export function troubledComponentsUntil({ components }: History, ordinal: number): readonly Component[] {
   return begunUntil(components, ({ steps }) => steps[0], ordinal)
 }
 

@@ -96,7 +96,7 @@ class WaitPeriods {
   readStuckStops(workload: Workload, trace: TraceStore): void {
     const snapshots = trace.series.get(appSeries(workload.framework, workload.id))
     for (; snapshots && this.snapshotsRead < snapshots.ordinals.length; this.snapshotsRead += 1) {
-      const snapshotMs = snapshots.ats[this.snapshotsRead] as number
+      const snapshotMs = snapshots.timesMs[this.snapshotsRead] as number
       const fromMs = stuckFromMs(trace, workload, snapshots, this.snapshotsRead)
       const last = this.stuckStops.at(-1)
       if (last?.toMs === Infinity) {

@@ -20,7 +20,7 @@ export interface LessonProgress {
   /** Index of the part to show. */
   readonly part: number
   /** Where each part stops, and where its task is done. */
-  readonly places: readonly PartPosition[]
+  readonly partPositions: readonly PartPosition[]
   /** `none`: the part has no task; `ahead`: a record after the cursor completes it. */
   readonly task: 'none' | 'open' | 'ahead' | 'done'
   /** Where the next part stops; null if that is not simulated yet, or the task is open. */
@@ -51,7 +51,7 @@ export function lessonProgress(lesson: Lesson, trace: TraceStore, screen: Screen
   const task = lesson.parts[part]?.task ? taskState(positions[part]?.done ?? null, ordinal) : 'none'
   const isFree = isPinned || isFreePlay(lesson, part)
   const strays = isFree ? [] : strayActions.filter((action) => shouldReportStray(trace, action, ordinal))
-  return { part, places: positions, task, next: positions[part + 1]?.stop ?? null, strayActions: strays }
+  return { part, partPositions: positions, task, next: positions[part + 1]?.stop ?? null, strayActions: strays }
 }
 
 /** The action that caused a record, or -1. */
@@ -89,7 +89,7 @@ class PartScanner {
   constructor(lesson: Lesson, trace: TraceStore) {
     this.lesson = lesson
     this.trace = trace
-    this.cuts = trace.cuts
+    this.cuts = trace.truncationCount
     this.positions = lesson.parts.map(() => ({ stop: null, done: null }))
   }
 
@@ -134,7 +134,8 @@ const SCANNERS = new WeakMap<TraceStore, PartScanner>()
 
 function scanParts(lesson: Lesson, trace: TraceStore): PartScanner {
   const known = SCANNERS.get(trace)
-  const scanner = known?.lesson === lesson && known.cuts === trace.cuts ? known : new PartScanner(lesson, trace)
+  const scanner =
+    known?.lesson === lesson && known.cuts === trace.truncationCount ? known : new PartScanner(lesson, trace)
   SCANNERS.set(trace, scanner)
   scanner.scanNewRecords()
   return scanner

@@ -96,7 +96,7 @@ function recordOfNearestRow({ trace, model, cursor }: DisplayedRun, record: numb
   const [firstBody] = bodies
   if (!firstBody) return undefined
   const newestRowIndex = Math.max(0, firstBody.newest)
-  const lastRecordOfNewestRow = rowAt(firstBody, newestRowIndex)?.stop
+  const lastRecordOfNewestRow = rowAt(firstBody, newestRowIndex)?.completeOrdinal
   if (lastRecordOfNewestRow === record) return recordOfRow(firstBody, newestRowIndex)
   const fromMs = (trace.at[record] ?? 0) - CAUSE_LOOKBACK_MS
   for (let i = record; i >= 0 && (trace.at[i] as number) >= fromMs; i = trace.cause[i] as number) {

@@ -78,7 +78,7 @@ function buildChapter(say: SayLogs, cases: LogChapter['cases'], index: number): 
     id: `log-${index}`,
     kind: 'launch',
     // The list is shared with simulated runs. Logs have no trace records and no common clock, so these are placeholders.
-    first: index,
+    firstOrdinal: index,
     fromMs: 0,
     toMs: 0,
     label: title,

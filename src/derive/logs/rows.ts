@@ -78,7 +78,16 @@ function buildRow(
   const textWithTime = time ? say('row.time', { label: text, time }) : text
   const label = line || parts.isTrouble ? textWithTime : say('row.unseen', { label: text })
   // Rows have the type of a simulated run's rows. Logs have no trace records, so those fields stay empty.
-  const empty = { lane: null, owner: null, isTrouble: false, agents: [], tasks: [], records: [], stop: 0, repeat: null }
+  const empty = {
+    lane: null,
+    owner: null,
+    isTrouble: false,
+    agents: [],
+    tasks: [],
+    records: [],
+    completeOrdinal: 0,
+    repeat: null,
+  }
   return { ...empty, label, shortLabel: label, caption: { headline: text, sentences: [] }, ...parts }
 }
 

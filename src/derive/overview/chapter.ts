@@ -61,7 +61,7 @@ export interface OverviewRow {
   /** The ordinals of the row's messages or events, in ascending order. */
   readonly records: readonly number[]
   /** The record at which the row is complete, where Next stops; Infinity while a message is under way. */
-  readonly stop: number
+  readonly completeOrdinal: number
   readonly caption: Caption
   /** Rows with the same `id` here are one exchange that repeats: "3 times so far; declined until 166 s". */
   readonly repeat: { readonly id: string; readonly count: number; readonly label: string } | null
@@ -76,7 +76,7 @@ export interface Chapter {
   readonly id: string
   readonly kind: ChapterKind
   /** Its first record, and that record's time. */
-  readonly first: number
+  readonly firstOrdinal: number
   readonly fromMs: number
   /** The time at which the summary, `outcome` and `why` hold: the chapter's end, or the cursor's time before that. */
   readonly toMs: number
@@ -103,22 +103,22 @@ export interface Chapter {
 
 /** The content of an open chapter, as at the cursor. */
 export interface ChapterBody {
-  /** Ascending by `stop`. */
+  /** Ascending by `completeOrdinal`. */
   readonly rows: readonly OverviewRow[]
   /** Where the chapter stands at the cursor; once it has an outcome, that outcome and its cause. */
   readonly caption: Caption
 }
 
-export interface ChapterStart extends Pick<Chapter, 'id' | 'first' | 'owner'> {
+export interface ChapterStart extends Pick<Chapter, 'id' | 'firstOrdinal' | 'owner'> {
   /** The record at which the chapter appears in the list. A long wait, for example, appears only once it has lasted. */
-  readonly listed: number
+  readonly visibleFromOrdinal: number
 }
 
 /** A place where Back, Next and playing stop. */
 export interface PlaybackStop {
   readonly ordinal: number
-  readonly chapter: string
-  readonly row: string
+  readonly chapterId: string
+  readonly rowId: string
 }
 
 /** The chapters of one trace. It reads records as the trace grows; no answer for a cursor reveals a later record. */

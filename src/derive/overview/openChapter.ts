@@ -15,7 +15,7 @@ export function defaultOpenChapter(scan: Scan, cursor: number): string | null {
   )
   // Each completed row is a stop. The `+ 1` includes a row that is completed at the cursor itself.
   const lastRow = previousStop(scan, cursor + 1)
-  const rowChapter = lastRow && scan.chaptersById.get(lastRow.chapter)
+  const rowChapter = lastRow && scan.chaptersById.get(lastRow.chapterId)
   if (!lastRow || !rowChapter) return actionChapter?.id ?? null
   const isActionChapterNewer = actionChapter !== undefined && actionChapter.firstOrdinal > rowChapter.firstOrdinal
   if (!isActionChapterNewer) return rowChapter.id

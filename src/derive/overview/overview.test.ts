@@ -34,7 +34,7 @@ describe('an app with a slow health check, and a later one that waits', () => {
   })
 
   it('opens the latest action again after the earlier chapter has ended', () => {
-    const end = body(shop).rows.at(-1).stop
+    const end = body(shop).rows.at(-1).completeOrdinal
     expect(trace.at[end]).toBeGreaterThan(reports.fromMs)
     expect([end, trace.ordinalAt(30_000)].map(overview.openAt)).toEqual([shop.id, reports.id])
   })
@@ -72,7 +72,7 @@ describe('the chapters of three apps', () => {
         'declines agent-1: it offers 1 CPU, /api needs 2 CPUs',
       ]),
     )
-    const { id, stop } = rows.find(({ label }) => label === '/api × 2 running on agent-2')
+    const { id, completeOrdinal: stop } = rows.find(({ label }) => label === '/api × 2 running on agent-2')
     expect(body(api, stop).rows.find((row) => row.id === id).caption.sentences[0]).toBe(
       'agent-3 is still pulling nginx: 2.9 s so far.',
     )
@@ -89,9 +89,9 @@ describe('the chapters of three apps', () => {
     expect(rows.map(({ repeat }) => repeat?.count)).toEqual([undefined, undefined, 2, 2])
     expect(rows.at(-1).repeat.label).toMatch(/^2 times so far; declined until 171\.\d s$/)
     expect(caption.sentences).toContain('The cluster has 3 CPUs free in total, but a task cannot span machines.')
-    expect(overview.settledAt(db.id)).toBe(rows.at(-1).stop)
+    expect(overview.settledAt(db.id)).toBe(rows.at(-1).completeOrdinal)
     expect(settled(db).outcome).toBe('waiting')
-    expect(overview.nextStop(rows.at(-1).stop)).toBeNull()
+    expect(overview.nextStop(rows.at(-1).completeOrdinal)).toBeNull()
   })
 
   it('introduce scheduler and task once', () => {

@@ -139,10 +139,10 @@ export function chapterStarts(trace: TraceStore, scenario: Scenario): readonly C
     index.starts = chapters
       .map((log) => ({
         id: log.id,
-        first: log.firstOrdinal,
-        listed: log.visibleFromOrdinal,
+        firstOrdinal: log.firstOrdinal,
+        visibleFromOrdinal: log.visibleFromOrdinal,
         owner: ownerOfChapter(log),
       }))
-      .sort((a, b) => a.listed - b.listed)
+      .sort((a, b) => a.visibleFromOrdinal - b.visibleFromOrdinal)
   return index.starts
 }

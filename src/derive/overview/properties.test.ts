@@ -13,11 +13,11 @@ import { chapterRecords } from './summary.ts'
 const FIRST = Number(process.env['FIRST_SEED'] ?? 1)
 const SEEDS = Array.from({ length: Number(process.env['SEEDS'] ?? 6) }, (_, k) => FIRST + k)
 
-/** Everything that the page shows at a cursor. `stop` tells whether more will merge into a row, and is left out. */
+/** Everything that the page shows at a cursor. `completeOrdinal` tells whether more will merge into a row, and is left out. */
 function shownAt(overview, cursor) {
   return overview.chaptersAt(cursor).map((chapter) => {
     const { rows, caption } = overview.bodyAt(chapter.id, cursor)
-    const own = rows.map((row) => ({ ...row, stop: 0, hops: row.hops.map((hop) => ({ ...hop, step: 0 })) }))
+    const own = rows.map((row) => ({ ...row, completeOrdinal: 0, hops: row.hops.map((hop) => ({ ...hop, step: 0 })) }))
     return { ...chapter, caption, rows: own.sort((a, b) => (a.id < b.id ? -1 : 1)) }
   })
 }
@@ -123,9 +123,9 @@ describe.each(SEEDS)('the Overview of random cluster %i', (seed) => {
     const { overview, end, chapters } = run()
     const stops = stopsOf(overview)
     expect(stops.slice(0, -1)).toEqual(stops.slice(1).map(({ ordinal }) => overview.previousStop(ordinal)))
-    for (const { ordinal, chapter, row } of stops.filter((_, k) => k % 3 === 0)) {
+    for (const { ordinal, chapterId: chapter, rowId: row } of stops.filter((_, k) => k % 3 === 0)) {
       expect(overview.openAt(ordinal)).toBe(chapter)
-      expect(overview.bodyAt(chapter, ordinal).rows.find(({ id }) => id === row)?.stop, row).toBe(ordinal)
+      expect(overview.bodyAt(chapter, ordinal).rows.find(({ id }) => id === row)?.completeOrdinal, row).toBe(ordinal)
     }
     for (const { id, first } of chapters) expect(overview.settledAt(id) ?? end, id).toBeGreaterThanOrEqual(first)
   })

@@ -38,8 +38,8 @@ describe.each(['en', 'zh'])('an upgrade, a rollback, two crashes and their repai
 
   it('have short lines, and captions that repeat neither the line nor the row', () => {
     for (let stop = overview.nextStop(-1); stop; stop = overview.nextStop(stop.ordinal)) {
-      const { label, result } = overview.chaptersAt(stop.ordinal).find(({ id }) => id === stop.chapter)
-      const { rows, caption } = overview.bodyAt(stop.chapter, stop.ordinal)
+      const { label, result } = overview.chaptersAt(stop.ordinal).find(({ id }) => id === stop.chapterId)
+      const { rows, caption } = overview.bodyAt(stop.chapterId, stop.ordinal)
       expect(`${label} ${result}`.length, label).toBeLessThan(100)
       const shown = [label, result, ...rows.map((row) => row.label)].map((text) => text.toLowerCase())
       expect(shown.slice(2).filter((text) => text === shown[0] || text === shown[1])).toEqual([])

@@ -88,6 +88,6 @@ function allRowsOf(scan: Scan, chapter: ChapterLog): readonly RowCompletion[] {
 function stopsOfRows(chapter: ChapterLog, rows: readonly RowCompletion[]): readonly PlaybackStop[] {
   return rows
     .filter((row) => isComplete(row) && row.completeOrdinal >= chapter.visibleFromOrdinal && !row.isSkippedByNext)
-    .map((row) => ({ ordinal: row.completeOrdinal, chapter: chapter.id, row: `${chapter.id}/${row.id}` }))
+    .map((row) => ({ ordinal: row.completeOrdinal, chapterId: chapter.id, rowId: `${chapter.id}/${row.id}` }))
     .sort((a, b) => a.ordinal - b.ordinal)
 }

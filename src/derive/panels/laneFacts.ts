@@ -6,7 +6,7 @@ import { getOrAdd } from '#base/collections.ts'
 import { lastAtMost } from '#base/search.ts'
 import { componentsOf } from '../trace/components.ts'
 import { historyOf } from '../history/history.ts'
-import { componentsUntil, isProcessRunning, stepAt } from '../history/steps.ts'
+import { troubledComponentsUntil, isProcessRunning, stepAt } from '../history/steps.ts'
 import type { History, Task } from '../history/types.ts'
 import type { LaneId } from '../overview/chapter.ts'
 import type { TraceMoment } from '../trace/moment.ts'
@@ -42,7 +42,7 @@ export function laneFacts(run: Run, ordinal: number): LaneFacts {
 function downAt(run: Run, ordinal: number): Pick<LaneFacts, 'agentsDown' | 'down'> {
   const down = new Map<LaneId, number>()
   const agentDownOrdinals: number[] = []
-  for (const { id, kind, steps } of componentsUntil(historyOf(run), ordinal)) {
+  for (const { id, kind, steps } of troubledComponentsUntil(historyOf(run), ordinal)) {
     const step = stepAt(steps, ordinal)
     if (!step?.states.includes('down') || step.down === 'recovering') continue
     if (kind === 'agent') agentDownOrdinals.push(step.ordinal)

@@ -60,8 +60,8 @@ const CACHE = new WeakMap<TraceStore, { key: string; transcript: Transcript }>()
 
 /** The transcript of a run in a view. The last one of each trace is memoized, and extended with new records. */
 export function transcriptOf(trace: TraceStore, scenario: Scenario, view: ViewOptions): Transcript {
-  // `cuts` changes whenever the trace is truncated.
-  const key = JSON.stringify([trace.cuts, view.depth, view.hidden, view.dialect])
+  // `truncationCount` changes whenever the trace is truncated.
+  const key = JSON.stringify([trace.truncationCount, view.depth, view.hidden, view.dialect])
   let cached = CACHE.get(trace)
   if (cached?.key !== key || cached.transcript.scenario !== scenario) {
     cached = { key, transcript: new Transcript(trace, scenario, view) }

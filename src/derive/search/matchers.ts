@@ -18,7 +18,7 @@ export function recordTypeMatcher(trace: TraceStore, type: RecordType, name?: st
   const code = RECORD[type]
   if (name === undefined) return (i) => trace.type[i] === code
   // The trace stores each name as an index into its string table.
-  const nameIndex = trace.numberOf(name)
+  const nameIndex = trace.stringIndexOf(name)
   return (i) => trace.type[i] === code && trace.name[i] === nameIndex
 }
 

@@ -57,8 +57,8 @@ function storyMessages(trace: TraceStore): readonly StoryMessage[] {
   const found: StoryMessage[] = []
   for (let i = 0; i < trace.count; i += 1) {
     const step = trace.type[i] === RECORD.sent ? STEPS[trace.stepOf(i) - 1] : undefined
-    // `fate` is the index of the message's `delivered` or `lost` record, or -1. We assume that none is lost.
-    const delivered = trace.fate[i] as number
+    // `outcomeOrdinal` is the index of the message's `delivered` or `lost` record, or -1. We assume that none is lost.
+    const delivered = trace.outcomeOrdinal[i] as number
     if (!step || delivered < 0) continue
     const body = (trace.body(i) ?? {}) as Bodies // -- a body is untyped JSON
     app = appIn(body) ?? app

@@ -42,7 +42,7 @@ export function sequenceDiagram(format: ExportFormat, trace: TraceStore, options
   const heads = lanes.map((lane) => syntax.lane(idOf(lane), syntax.escaped(options.laneName?.(lane) ?? lane.id)))
   const arrows = messages.map((message) => {
     const { ordinal, from, to } = message
-    const isLost = trace.type[trace.fate[ordinal] as number] === RECORD.lost
+    const isLost = trace.type[trace.outcomeOrdinal[ordinal] as number] === RECORD.lost
     const label = `[${ordinal}] ${trace.at[ordinal]} ms ${syntax.escaped(nameOf(trace, message, options))}`
     return syntax.arrow(idOf(from.lane), idOf(to.lane), { isDashed: false, isLost }, label)
   })

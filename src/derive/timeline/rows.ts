@@ -3,7 +3,7 @@
  * workloads (apps or jobs, which unfold into instance rows), one `rest` row that sums further workloads, and shares.
  */
 import { once } from '#base/once.ts'
-import { componentsUntil, workloadOwner, stepAt, tasksUntil, workloadsUntil } from '../history/steps.ts'
+import { troubledComponentsUntil, workloadOwner, stepAt, tasksUntil, workloadsUntil } from '../history/steps.ts'
 import type { Component, Workload } from '../history/types.ts'
 import { actionMarks } from './actionMarks.ts'
 import { componentBars } from './componentBars.ts'
@@ -126,7 +126,7 @@ function nameOf({ history, ordinal, names, words }: SeenRun, workload: Workload)
 
 /** The rows of outages, above and below the workloads. On overflow only the last current outage is above. */
 function componentRows(run: SeenRun, { isOverflowing }: Unfolding) {
-  const all = componentsUntil(run.history, run.ordinal)
+  const all = troubledComponentsUntil(run.history, run.ordinal)
   const isInOutage = ({ steps }: Component): boolean => (stepAt(steps, run.ordinal)?.states.length ?? 0) > 0
   const above = isOverflowing ? all.filter(isInOutage).slice(-1) : all
   const below = isOverflowing ? all.filter((component) => !above.includes(component)) : []

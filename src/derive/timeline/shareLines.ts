@@ -14,18 +14,18 @@ const QUICK_ANSWER_MS = 100
  * and their answers lower it to 0.6 at 1004 ms and 0.2 at 1006 ms, the only corner is [1006, 0.2].
  */
 function stepsOf(trace: TraceStore, series: Series, last: number, now: number): ShareLine['steps'] {
-  const { ats, values, ordinals } = series
+  const { timesMs, values, ordinals } = series
   const steps: [number, number][] = []
   let offeredAt = -Infinity
   for (let k = 0; k <= last; k += 1) {
-    const [at, share] = [ats[k] as number, values[k] as number]
+    const [at, share] = [timesMs[k] as number, values[k] as number]
     const isOffer = share > (values[k - 1] ?? 0) && trace.typeOf(ordinals[k] as number) === 'allocation'
     if (isOffer) offeredAt = at
-    const isSoonReplaced = k < last && (ats[k + 1] as number) - offeredAt < QUICK_ANSWER_MS
+    const isSoonReplaced = k < last && (timesMs[k + 1] as number) - offeredAt < QUICK_ANSWER_MS
     const awaitsAnswer = k === last && at === offeredAt && now - at < QUICK_ANSWER_MS
     if (!isSoonReplaced && !awaitsAnswer && share !== steps.at(-1)?.[1]) steps.push([at, share])
   }
-  return [[ats[0] as number, 0], ...steps]
+  return [[timesMs[0] as number, 0], ...steps]
 }
 
 /** One line for each of the first frameworks that have had a share. A series without a framework is a role's. */

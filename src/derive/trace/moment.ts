@@ -18,8 +18,8 @@ export function memoizePerMoment<A extends readonly (string | null)[], T>(
   const newest = new WeakMap<TraceStore, { readonly key: string; readonly scenario: Scenario; readonly result: T }>()
   return (moment, ...args) => {
     const { trace, scenario, ordinal, at } = moment
-    // `trace.cuts` counts how often an edit has truncated the trace.
-    const key = JSON.stringify([trace.cuts, Math.min(ordinal, trace.count - 1), at, args])
+    // `trace.truncationCount` counts how often an edit has truncated the trace.
+    const key = JSON.stringify([trace.truncationCount, Math.min(ordinal, trace.count - 1), at, args])
     const cached = newest.get(trace)
     if (cached?.key === key && cached.scenario === scenario) return cached.result
     const result = compute(moment, ...args)

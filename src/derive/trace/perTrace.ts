@@ -8,7 +8,7 @@ interface Growing {
 
 /**
  * Returns a function that memoizes an index per trace and extends it at each call. The index is rebuilt when an edit
- * truncates the trace, which changes `trace.cuts`.
+ * truncates the trace, which changes `trace.truncationCount`.
  */
 export function memoizePerTrace<T extends object>(
   createIndex: (trace: TraceStore) => T & Growing,
@@ -16,8 +16,8 @@ export function memoizePerTrace<T extends object>(
   const cache = new WeakMap<TraceStore, { readonly index: T & Growing; readonly cuts: number }>()
   return (trace) => {
     let cached = cache.get(trace)
-    if (cached?.cuts !== trace.cuts) {
-      cached = { index: createIndex(trace), cuts: trace.cuts }
+    if (cached?.cuts !== trace.truncationCount) {
+      cached = { index: createIndex(trace), cuts: trace.truncationCount }
       cache.set(trace, cached)
     }
     cached.index.grow?.()

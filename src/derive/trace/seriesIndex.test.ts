@@ -21,10 +21,10 @@ it('reads wanted and serving instances as in the parsed point, until the app is 
   const trace = runOf(parsed.value)
   const series = trace.series.get(appSeries('marathon', '/web'))
   if (!series) throw new Error('the app has a timeline')
-  const whole = series.ats.map((_, k) => {
+  const whole = series.timesMs.map((_, k) => {
     const { wanted = 0, serving, gone } = (trace.pointBody(series, k) ?? { gone: true }) as Partial<AppPoint>
     return gone === true ? null : { wanted, serving }
   })
   expect(whole).toContainEqual({ wanted: 1, serving: 1 })
-  expect(series.ats.map((_, k) => servingCountsAt(trace, series, k))).toEqual(whole)
+  expect(series.timesMs.map((_, k) => servingCountsAt(trace, series, k))).toEqual(whole)
 })

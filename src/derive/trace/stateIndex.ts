@@ -8,7 +8,7 @@ import { RECORD } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { memoizePerTrace } from './perTrace.ts'
 
-export interface StateAt {
+export interface StateChange {
   /** Id of the component or machine. */
   readonly of: string
   /** Dotted path of the state; empty if the machine has ended. */
@@ -20,7 +20,7 @@ export interface StateAt {
 }
 
 /** Decodes a `state` record, which reuses the trace's message columns (`from`, `to`, `link`, `name`). */
-export function readStateRecord(trace: TraceStore, i: number): StateAt {
+export function readStateRecord(trace: TraceStore, i: number): StateChange {
   return {
     of: trace.fromAt(i),
     state: trace.toAt(i),
@@ -64,14 +64,14 @@ export class StateIndex {
   }
 
   /** Last transition at or before a record, or null. */
-  at(id: string, ordinal: number): StateAt | null {
+  at(id: string, ordinal: number): StateChange | null {
     const ordinals = this.ordinalsById.get(id)
     const position = ordinals ? lastAtMost(ordinals, ordinal) : -1
     return ordinals && position >= 0 ? readStateRecord(this.trace, ordinals[position] as number) : null
   }
 
   /** The last transitions up to a record, newest first. */
-  history(id: string, ordinal: number, limit: number): readonly StateAt[] {
+  history(id: string, ordinal: number, limit: number): readonly StateChange[] {
     const ordinals = this.ordinalsById.get(id) ?? []
     const end = lastAtMost(ordinals, ordinal) + 1
     const newestFirst = ordinals.slice(Math.max(0, end - limit), end).reverse()
@@ -90,7 +90,7 @@ export class StateIndex {
 
   /** Ids of the live machines within some components at a record: of each component the `limit` that changed last. */
   childMachineIds(owners: ReadonlySet<string>, ordinal: number, limit: number): readonly string[] {
-    const found = new Map<string, StateAt[]>([...owners].map((owner) => [owner, []]))
+    const found = new Map<string, StateChange[]>([...owners].map((owner) => [owner, []]))
     for (const id of this.ids) {
       const list = found.get(ownerOf(id) ?? '')
       const state = list && this.at(id, ordinal)
@@ -101,7 +101,7 @@ export class StateIndex {
   }
 
   /** Live machines within a component's state (`OWNER/…`: offers, tasks and so on) at a record. */
-  childMachineStates(owner: string, ordinal: number, limit = Infinity): readonly StateAt[] {
+  childMachineStates(owner: string, ordinal: number, limit = Infinity): readonly StateChange[] {
     return this.childMachineIds(new Set([owner]), ordinal, limit).flatMap((id) => this.at(id, ordinal) ?? [])
   }
 }

@@ -19,7 +19,7 @@ function recentDelayEnd({ trace, scenario, ordinal, at }: TraceMoment, series: S
   for (let index = trace.pointAt(series, ordinal); index >= 0; index -= 1) {
     const { delayUntilMs = null, unmatched } = appHead(trace, series, index) ?? {}
     if (delayUntilMs !== null) return fromMs <= delayUntilMs && delayUntilMs <= at ? delayUntilMs : null
-    if (unmatched === 0 || (series.ats[index] as number) < fromMs) return null
+    if (unmatched === 0 || (series.timesMs[index] as number) < fromMs) return null
   }
   return null
 }

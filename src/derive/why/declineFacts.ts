@@ -87,7 +87,7 @@ function busyAgentFacts(search: FitSearch, fits: readonly AgentFit[]): WhyFacts 
 /** `unaccepted`: an agent on which the instance would fit if the app accepted the role of its resources. */
 function unacceptedRoleFacts({ misfitsOn, demand }: FitSearch, fits: readonly AgentFit[]): WhyFacts {
   const found = fits.find(({ snapshot, ifOffersReturn: { free } }) => {
-    const hasRefusedRole = free.some(({ role }) => demand.accepted?.includes(role) === false)
+    const hasRefusedRole = free.some(({ role }) => demand.acceptedRoles?.includes(role) === false)
     return hasRefusedRole && misfitsOn(snapshot, free, acceptingAnyRole(demand)).length === 0
   })
   return found ? { unaccepted: found.snapshot.agent } : {}

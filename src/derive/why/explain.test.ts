@@ -304,7 +304,7 @@ describe('the first run', () => {
   const document = cluster(ONE, [submit(3000, { id: '/my-app' })])
   const moment = momentOf(document, 20_000)
   const at = (ms: number) => explain({ ...moment, ordinal: moment.trace.ordinalAt(ms), at: ms }, { app: '/my-app' })
-  const running = moment.trace.series.get('app/marathon//my-app')?.ats.at(-1) ?? 0
+  const running = moment.trace.series.get('app/marathon//my-app')?.timesMs.at(-1) ?? 0
 
   it('reports a launch in progress from the accepted offer to the running task', () => {
     for (let ms = running - 60; ms < running; ms += 10) expect(at(ms).why, `${ms} ms`).toMatch(/Starting|NoOffers/)

@@ -101,7 +101,7 @@ function traitsFor({ demand, placed }: Shortage, { master }: Scenario): Traits {
   const needsDomain = home !== null || region !== undefined || zone !== undefined
   return {
     name: hostnames.find((name) => name !== undefined && name !== NEW_VALUE) ?? null,
-    role: demand.accepted?.includes('*') === false ? (demand.accepted[0] ?? null) : null,
+    role: demand.acceptedRoles?.includes('*') === false ? (demand.acceptedRoles[0] ?? null) : null,
     attributes: Object.fromEntries([...wanted].filter(([field]) => !field.startsWith('@') && field !== 'hostname')),
     domain: needsDomain ? { region: region ?? home?.region ?? NEW_VALUE, zone: zone ?? home?.zone ?? NEW_VALUE } : null,
   }

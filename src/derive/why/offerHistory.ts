@@ -8,7 +8,10 @@ function* offersBackFrom({ trace, ordinal }: TraceMoment, agent: string) {
   const series = trace.series.get(agentSeries(agent))
   if (!series) return
   for (let k = trace.pointAt(series, ordinal); k >= 0; k -= 1)
-    yield { atMs: series.ats[k] as number, offers: (trace.pointBody(series, k) as AgentPoint | null)?.offered ?? {} }
+    yield {
+      atMs: series.timesMs[k] as number,
+      offers: (trace.pointBody(series, k) as AgentPoint | null)?.offered ?? {},
+    }
 }
 
 /** The frameworks that have left an offer of the agent unanswered for at least `forMs`. */

@@ -8,5 +8,5 @@ export function demandOfProcess({ trace, ordinal }: TraceMoment, framework: stri
   const { needs, wanted = 0 } = appAt(trace, framework, name, ordinal)?.point ?? {}
   if (!needs) return null
   const { ports, ...amounts } = needs
-  return { ...demandOfApp({ ...amounts, instances: wanted }, null), anyPorts: ports, accepted: null }
+  return { ...demandOfApp({ ...amounts, instances: wanted }, null), anyPorts: ports, acceptedRoles: null }
 }

@@ -39,12 +39,12 @@ export function filtersOn(moment: TraceMoment, framework: string, role: string, 
   const { trace, ordinal, at } = moment
   const found: FilterPoint[] = []
   const leadsSince = machineStateAt(moment, 'master').since
-  // Simultaneous filters have numbered series in the trace. A point's value is the expiry, and `ats` has its own time.
+  // Simultaneous filters have numbered series in the trace. A point's value is the expiry, and `timesMs` has its own time.
   for (let filterNumber = 0; ; filterNumber += 1) {
     const series = trace.series.get(filterSeries(framework, role, agent, filterNumber))
     if (!series) return found
     const index = trace.pointAt(series, ordinal)
-    if (index < 0 || (series.values[index] as number) <= at || (series.ats[index] as number) < leadsSince) continue
+    if (index < 0 || (series.values[index] as number) <= at || (series.timesMs[index] as number) < leadsSince) continue
     const body = trace.pointBody(series, index) as FilterPoint | null
     if (body) found.push(body)
   }

@@ -4,7 +4,7 @@
  */
 import { pushTo } from '#base/collections.ts'
 import type { TraceStore } from '#model/trace/store.ts'
-import { type StateAt, stateIndex } from '../trace/stateIndex.ts'
+import { type StateChange, stateIndex } from '../trace/stateIndex.ts'
 import { memoizePerTrace } from '../trace/perTrace.ts'
 
 type Kind = 'framework' | 'agent'
@@ -28,7 +28,7 @@ export interface Registration {
   /** `A` or `A~S7` in the example. The trace lists a framework's tasks under this key. */
   readonly key: string
   readonly machine: string
-  readonly lastChange: StateAt
+  readonly lastChange: StateChange
 }
 
 const CONNECTED = /^(?:registered\.)?connected/

@@ -102,7 +102,7 @@ function vetoOf(moment: TraceMoment, refusal: Findings['refusals'][number] | und
 /** An instance with a reservation has its resources already; only its constraints are checked again. */
 function onReservation(demand: Demand): Demand {
   const scalars = { cpus: 0, mem: 0, disk: 0, gpus: 0 }
-  return { ...acceptingAnyRole(demand), scalars, disks: [], fixedPorts: [], anyPorts: 0, sparesGpus: false }
+  return { ...acceptingAnyRole(demand), scalars, disks: [], fixedPorts: [], anyPorts: 0, avoidsGpuAgents: false }
 }
 
 type FitTest = Pick<FitSearch, 'pending' | 'demand' | 'misfitsOn'>
@@ -149,7 +149,7 @@ export function fitsWhenEmpty(search: FitSearch, { snapshot }: AgentFit, demand 
   return search.misfitsOn(snapshot, allocatableToRoles(search.pending.roles, snapshot.total), demand).length === 0
 }
 
-export const acceptingAnyRole = (demand: Demand): Demand => ({ ...demand, accepted: null })
+export const acceptingAnyRole = (demand: Demand): Demand => ({ ...demand, acceptedRoles: null })
 
 /** How far an agent is from fitting: 3 of 4 needed CPUs add 0.25; a misfit without amounts (a constraint) adds 1. */
 export function shortfallScore({ ifOffersReturn }: AgentFit): number {

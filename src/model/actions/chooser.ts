@@ -7,11 +7,11 @@ export type Keys = Readonly<Record<string, unknown>>
 /** Picks targets, mostly ones that exist at the time of the action. A method returns null if it has no candidate. */
 export interface Chooser {
   /** Virtual time of the action, ms. */
-  readonly at: number
+  readonly atMs: number
   pick<T>(items: readonly T[]): T
   chance(percent: number): boolean
   /** Whole number in [low, high], both included. */
-  whole(low: number, high: number): number
+  integer(low: number, high: number): number
   framework(kind?: FrameworkDocument['kind']): { readonly framework: string } | null
   agent(): { readonly agent: string }
   app(): Keys

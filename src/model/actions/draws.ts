@@ -61,7 +61,7 @@ export const ACTION_GENERATORS: Readonly<Record<ActionName, ActionGenerator>> = 
   }),
   scaleApp: onFramework('marathon', (random) => ({
     app: random.appId(),
-    instances: random.whole(0, 4),
+    instances: random.integer(0, 4),
     force: random.chance(60),
   })),
   restartApp: onFramework('marathon', (random) => ({ app: random.appId(), force: random.chance(60) })),
@@ -71,7 +71,7 @@ export const ACTION_GENERATORS: Readonly<Record<ActionName, ActionGenerator>> = 
   call: () => null, // Only a real scheduler sends calls.
   cancelDeployment: onFramework('marathon', (random) => ({ app: random.appId(), force: random.chance(50) })),
   submitTasks: onFramework('batch', (random) => ({
-    tasks: [{ id: `x${random.at}`, cpus: 0.1, mem: 32, runMs: random.pick([null, 1000]) }],
+    tasks: [{ id: `x${random.atMs}`, cpus: 0.1, mem: 32, runMs: random.pick([null, 1000]) }],
   })),
   submitProcess: onFramework('bcs', (random) => ({ process: random.process() })),
   stopProcess: drawProcess,
@@ -114,7 +114,7 @@ export const ACTION_GENERATORS: Readonly<Record<ActionName, ActionGenerator>> = 
   unreserve: (random) => ({ ...random.agent(), role: 'prod', resources: 'cpus:0.5' }),
   crashMaster: () => ({}),
   restartMaster: () => ({}),
-  addAgent: (random) => ({ agent: { id: `late-${random.at}`, resources: 'cpus:2;mem:1024;ports:[31000-31009]' } }),
+  addAgent: (random) => ({ agent: { id: `late-${random.atMs}`, resources: 'cpus:2;mem:1024;ports:[31000-31009]' } }),
   unregisterAgent: (random) => random.agent(),
   crashAgent: (random) => random.agent(),
   restartAgent: (random) => random.agent(),
@@ -128,7 +128,7 @@ export const ACTION_GENERATORS: Readonly<Record<ActionName, ActionGenerator>> = 
   }),
   scheduleMaintenance: (random) => ({
     ...random.agent(),
-    startMs: random.whole(0, 60_000),
+    startMs: random.integer(0, 60_000),
     ...(random.chance(50) ? { durationMs: 10_000 } : {}),
   }),
   cancelMaintenance: (random) => random.agent(),
@@ -148,11 +148,11 @@ export const ACTION_GENERATORS: Readonly<Record<ActionName, ActionGenerator>> = 
     return { of, peer }
   },
   setLatency: (random) => ({ latencyMs: random.chance(50) ? [0, 1] : [1, 50] }),
-  loseNext: (random) => drawMessageRoute(random, { count: random.whole(1, 2) }),
+  loseNext: (random) => drawMessageRoute(random, { count: random.integer(1, 2) }),
   duplicateNext: (random) => random.messageRoute(),
-  delayNext: (random) => drawMessageRoute(random, { byMs: random.whole(10, 3000) }),
+  delayNext: (random) => drawMessageRoute(random, { byMs: random.integer(10, 3000) }),
   deliverAt: (random) => {
     const message = random.message()
-    return message === null ? null : { message, deliverMs: random.at + random.whole(1, 500) }
+    return message === null ? null : { message, deliverMs: random.atMs + random.integer(1, 500) }
   },
 }

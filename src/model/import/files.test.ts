@@ -118,7 +118,7 @@ describe('YAML', () => {
   })
 
   it('knows the line of a value', async () => {
-    const { text, lineAt } = await read('id: /a\n---\nid: /b\n\nenv:\n  PORT: 8080\n')
+    const { text, sourceLineAt: lineAt } = await read('id: /a\n---\nid: /b\n\nenv:\n  PORT: 8080\n')
     expect(lineAt(text.indexOf('8080'))).toBe(6)
   })
 

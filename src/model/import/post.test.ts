@@ -33,7 +33,7 @@ it('keeps the log of a post, before or after its app, and takes no app from it',
 })
 
 it('gives the errors of a posted app the lines of the post', async () => {
-  const [{ text, lineAt }] = await read('Hello,\n```\n{\n  "id": "/a",\n  "cmd": "x",\n}\n```')
+  const [{ text, sourceLineAt: lineAt }] = await read('Hello,\n```\n{\n  "id": "/a",\n  "cmd": "x",\n}\n```')
   expect(validateAppsText(text).problems.map(({ offset, advice }) => [lineAt(offset), advice.key])).toEqual([
     [5, 'comma'],
   ])

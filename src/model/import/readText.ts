@@ -12,7 +12,7 @@ export interface ReadFile {
   /** The kind of document, with its parsed content. */
   readonly found: Recognised
   /** For YAML and posts: the file's own line for an offset in `text`. */
-  readonly lineAt?: (offset: number) => number
+  readonly sourceLineAt?: (offset: number) => number
   /** For a document found in a mail or issue (post.ts): its first line, and the whole text if that has a log too. */
   readonly post?: { readonly line: number; readonly log: string | null }
 }
@@ -40,7 +40,13 @@ async function readPosted(name: string, { text, line, isYaml }: PostedDocument, 
   const post = { line, log }
   // Empty lines before the YAML give its errors the post's line numbers.
   if (isYaml) return { ...(await readYaml(name, '\n'.repeat(line - 1) + text)), post }
-  return { name, text, found: recogniseText(text), lineAt: (offset) => line - 1 + lineNumberAt(text, offset), post }
+  return {
+    name,
+    text,
+    found: recogniseText(text),
+    sourceLineAt: (offset) => line - 1 + lineNumberAt(text, offset),
+    post,
+  }
 }
 
 /** Whether the first line with content is `key:` or an item of a list. */

@@ -27,11 +27,11 @@ export class ValidationErrors {
   }
 
   /** Adds the error if `condition` is false. */
-  demand(condition: boolean, path: string, error: string): void {
+  require(condition: boolean, path: string, error: string): void {
     if (!condition) this.add(path, error)
   }
 
-  get any(): boolean {
+  get hasErrors(): boolean {
     return this.#byPath.size > 0
   }
 
@@ -79,7 +79,7 @@ export function catchRejection<T>(handle: () => T): Result<T, MarathonError> {
 export function validate(check: (errors: ValidationErrors) => void): void {
   const errors = new ValidationErrors()
   check(errors)
-  if (errors.any) throw new Rejection(notValid(errors))
+  if (errors.hasErrors) throw new Rejection(notValid(errors))
 }
 
 /** Marathon answers with 500 if it cannot convert an app. Source: MarathonExceptionMapper.scala. */

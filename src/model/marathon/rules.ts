@@ -23,7 +23,7 @@ export function checkCanonical(
   checkDefinitions(app.portDefinitions, errors)
   checkCommand(app, errors)
   checkHealth(app, errors)
-  app.fetch.forEach(({ uri }, index) => errors.demand(isUri(uri), `/fetch(${index})/uri`, 'URI has invalid syntax.'))
+  app.fetch.forEach(({ uri }, index) => errors.require(isUri(uri), `/fetch(${index})/uri`, 'URI has invalid syntax.'))
   checkSecrets(app.secrets, settings, errors)
   checkEnvironment(app.env, app.secrets, '/env', settings, errors)
   checkRoles(app, validRoles, errors)
@@ -42,25 +42,25 @@ export function checkCanonical(
   checkPath(app.id, '/id', errors)
   app.dependencies.forEach((path, index) => checkPath(path, `/dependencies(${index})`, errors))
   // Marathon reports the id `/` twice, at two paths.
-  errors.demand(app.id !== '/', '/id', 'Path must contain at least one path element')
-  errors.demand(app.id !== '/', '/', 'must not be root')
+  errors.require(app.id !== '/', '/id', 'Path must contain at least one path element')
+  errors.require(app.id !== '/', '/', 'must not be root')
 }
 
 function checkCommand(app: CanonicalApp, errors: ValidationErrors): void {
   const hasCmd = app.cmd !== null
   const hasArgs = app.args.length > 0
   const hasImage = Boolean(app.container?.docker)
-  errors.demand(
+  errors.require(
     hasCmd !== hasArgs || (!hasCmd && !hasArgs && hasImage),
     '/',
     "AppDefinition must either contain one of 'cmd' or 'args', and/or a 'container'.",
   )
   // Despite the message, a command of one character is refused too.
-  errors.demand(app.cmd === null || app.cmd.length > 1, '/', 'must not be an empty string')
+  errors.require(app.cmd === null || app.cmd.length > 1, '/', 'must not be an empty string')
   const isDocker = app.container?.type === 'DOCKER'
-  errors.demand(app.check === null || !isDocker, '/', "AppDefinition must not use 'checks' if using docker")
+  errors.require(app.check === null || !isDocker, '/', "AppDefinition must not use 'checks' if using docker")
   const containerNetworkCount = app.networks.filter(({ mode }) => mode === 'container').length
-  errors.demand(
+  errors.require(
     !isDocker || containerNetworkCount <= 1,
     '/',
     'may only specify a single container network when using the Docker container engine',
@@ -71,9 +71,9 @@ const NO_SUCH_PORT = 'Health check port indices must address an element of the p
 
 function checkHealth(app: CanonicalApp, errors: ValidationErrors): void {
   app.healthChecks.forEach((check, index) => {
-    errors.demand(isMesosLevel(check) || hasPort(check, app), `/healthChecks(${index})`, NO_SUCH_PORT)
+    errors.require(isMesosLevel(check) || hasPort(check, app), `/healthChecks(${index})`, NO_SUCH_PORT)
     const supportsIpv6 = check.protocol.startsWith('MESOS_') && app.container?.type === 'DOCKER'
-    errors.demand(
+    errors.require(
       check.ipProtocol === 'IPv4' || supportsIpv6,
       `/healthChecks(${index})`,
       'IPv6 can only be used for container type DOCKER and Mesos http/https/tcp health checks',
@@ -81,7 +81,7 @@ function checkHealth(app: CanonicalApp, errors: ValidationErrors): void {
   })
   // A check with a command is not counted, because older versions allowed several of them.
   const byMesos = app.healthChecks.filter((check) => check.command === null && isMesosLevel(check))
-  errors.demand(byMesos.length <= 1, '/', 'AppDefinition can contain at most one Mesos health check')
+  errors.require(byMesos.length <= 1, '/', 'AppDefinition can contain at most one Mesos health check')
 }
 
 function hasPort(check: HealthCheck, app: App | CanonicalApp): boolean {
@@ -92,7 +92,7 @@ function hasPort(check: HealthCheck, app: App | CanonicalApp): boolean {
 
 function requireNames(members: object, path: string, errors: ValidationErrors): void {
   Object.keys(members).forEach((name, index) =>
-    errors.demand(name !== '', `${path}/keys(${index})`, 'must not be empty'),
+    errors.require(name !== '', `${path}/keys(${index})`, 'must not be empty'),
   )
 }
 
@@ -110,29 +110,29 @@ export function checkEnvironment(
 ): void {
   requireNames(env, path, errors)
   const references = Object.entries(env).filter(([, value]) => typeof value !== 'string')
-  errors.demand(
+  errors.require(
     settings.features.has('secrets') || references.length === 0,
     path,
     'use of secret-references in the environment requires the secrets feature to be enabled',
   )
   for (const [name, value] of references) {
     const known = typeof value === 'string' || Object.hasOwn(secrets, value.secret)
-    errors.demand(known, `${path}/${name}/secret`, 'references an undefined secret')
+    errors.require(known, `${path}/${name}/secret`, 'references an undefined secret')
   }
 }
 
 function checkRoles(app: CanonicalApp, validRoles: readonly string[], errors: ValidationErrors): void {
-  errors.demand(validRoles.includes(app.role), '/role', `got ${app.role}, expected one of: [${validRoles.join(', ')}]`)
+  errors.require(validRoles.includes(app.role), '/role', `got ${app.role}, expected one of: [${validRoles.join(', ')}]`)
   if (app.acceptedResourceRoles === null) return
   const path = '/acceptedResourceRoles'
-  errors.demand(app.acceptedResourceRoles.length > 0, path, 'must not be empty')
-  errors.demand(
+  errors.require(app.acceptedResourceRoles.length > 0, path, 'must not be empty')
+  errors.require(
     !hasVolumes(app, 'persistent') || app.acceptedResourceRoles.join() === '*',
     path,
     'A resident app must have `acceptedResourceRoles = ["*"]`.',
   )
   const allowed = [...new Set(['*', app.role])]
-  errors.demand(
+  errors.require(
     app.acceptedResourceRoles.every((role) => allowed.includes(role)),
     path,
     `acceptedResourceRoles can only contain ${allowed.join(' and ')}`,
@@ -141,14 +141,14 @@ function checkRoles(app: CanonicalApp, validRoles: readonly string[], errors: Va
 
 function checkGpus(app: CanonicalApp, settings: Settings, errors: ValidationErrors): void {
   if (app.gpus === 0) return
-  errors.demand(app.container?.type !== 'DOCKER', '/', 'GPU resources only work with the Mesos containerizer')
+  errors.require(app.container?.type !== 'DOCKER', '/', 'GPU resources only work with the Mesos containerizer')
   requireFeature('gpu_resources', settings, '/', errors)
 }
 
 function checkDcosMigrationLabels({ labels }: CanonicalApp, errors: ValidationErrors): void {
   const version = labels['DCOS_MIGRATION_API_VERSION']
   const hasNameAndPath = Boolean(labels['DCOS_PACKAGE_FRAMEWORK_NAME'] && labels['DCOS_MIGRATION_API_PATH'])
-  errors.demand(
+  errors.require(
     !version || (version === 'v1' && hasNameAndPath),
     '/',
     'DCOS_PACKAGE_FRAMEWORK_NAME and DCOS_MIGRATION_API_PATH must be defined when using DCOS_MIGRATION_API_VERSION',
@@ -157,13 +157,13 @@ function checkDcosMigrationLabels({ labels }: CanonicalApp, errors: ValidationEr
 
 function checkReadiness(app: CanonicalApp, errors: ValidationErrors): void {
   const count = app.readinessChecks.length
-  errors.demand(count <= 1, '/readinessChecks/size', `got ${count}, expected 1 or less`)
+  errors.require(count <= 1, '/readinessChecks/size', `got ${count}, expected 1 or less`)
   const ports = app.container?.portMappings ?? app.portDefinitions ?? []
   app.readinessChecks.forEach((check, index) => {
     const path = `/readinessChecks(${index})`
     const known = ports.some(({ name }) => name === check.portName)
-    errors.demand(known, `${path}/portName`, `No port definition reference for portName ${check.portName}`)
-    errors.demand(
+    errors.require(known, `${path}/portName`, `No port definition reference for portName ${check.portName}`)
+    errors.require(
       check.timeoutSeconds < check.intervalSeconds,
       `${path}/timeoutSeconds`,
       `got ${check.timeoutSeconds}, expected less than ${check.intervalSeconds}`,
@@ -173,11 +173,11 @@ function checkReadiness(app: CanonicalApp, errors: ValidationErrors): void {
 
 function checkUpgrade(app: CanonicalApp, errors: ValidationErrors): void {
   const single = app.labels['MARATHON_SINGLE_INSTANCE_APP'] === 'true'
-  errors.demand(!single || app.instances <= 1, '/', 'Single instance app may only have one instance')
+  errors.require(!single || app.instances <= 1, '/', 'Single instance app may only have one instance')
   if (app.upgradeStrategy === null) return
   const { minimumHealthCapacity, maximumOverCapacity } = app.upgradeStrategy
   const requireZero = (value: number, name: string) =>
-    errors.demand(value === 0, `/upgradeStrategy/${name}`, `got ${javaDouble(value)}, expected 0.0`)
+    errors.require(value === 0, `/upgradeStrategy/${name}`, `got ${javaDouble(value)}, expected 0.0`)
   if (single) requireZero(minimumHealthCapacity, 'minimumHealthCapacity')
   if (single || hasVolumes(app, 'persistent')) requireZero(maximumOverCapacity, 'maximumOverCapacity')
 }
@@ -185,7 +185,7 @@ function checkUpgrade(app: CanonicalApp, errors: ValidationErrors): void {
 function checkResident(app: CanonicalApp, errors: ValidationErrors): void {
   const enabled = app.unreachableStrategy !== null && app.unreachableStrategy !== 'disabled'
   const isConflict = hasVolumes(app, 'persistent') && enabled
-  errors.demand(!isConflict, '/', 'unreachableStrategy must be disabled for resident tasks')
+  errors.require(!isConflict, '/', 'unreachableStrategy must be disabled for resident tasks')
 }
 
 /** `at`: path of the app, or of a pod's container. */
@@ -199,19 +199,19 @@ export function checkLimits(
     const path = `${at}/resourceLimits/${name}`
     if (typeof limit === 'string') {
       const message = `'${limit}' is an invalid resource limit. It must be 'unlimited' or a number`
-      errors.demand(limit === 'unlimited', path, message)
+      errors.require(limit === 'unlimited', path, message)
     } else if (limit !== null) {
       const message = `resource limit must be greater than or equal to requested resource (${javaDouble(app[name])})`
-      errors.demand(limit >= app[name], path, message)
+      errors.require(limit >= app[name], path, message)
     }
   }
 }
 
 function checkPath(path: string, at: string, errors: ValidationErrors): void {
   const parts = segments(path)
-  errors.demand(parts.every(isSegment), at, `must fully match regular expression '${SEGMENT_PATTERN}'`)
+  errors.require(parts.every(isSegment), at, `must fully match regular expression '${SEGMENT_PATTERN}'`)
   const last = parts.at(-1) ?? ''
-  errors.demand(
+  errors.require(
     !(RESERVED_SEGMENTS as readonly string[]).includes(last),
     at,
     `must not end with any of the following reserved keywords: ${RESERVED_SEGMENTS.join(', ')}`,
@@ -222,17 +222,17 @@ function checkPath(path: string, at: string, errors: ValidationErrors): void {
 export function checkDefinition(app: App, errors: ValidationErrors): void {
   // Stage 4 tests only the ports of Marathon's own checks; this stage also tests those of Mesos (portIndexIsValid).
   app.healthChecks.forEach((check, index) =>
-    errors.demand(hasPort(check, app), `/healthChecks(${index})`, NO_SUCH_PORT),
+    errors.require(hasPort(check, app), `/healthChecks(${index})`, NO_SUCH_PORT),
   )
   const strategy = app.unreachableStrategy
   if (strategy !== 'disabled') {
     const { inactiveAfterSeconds: inactive, expungeAfterSeconds: expunge } = strategy
-    errors.demand(
+    errors.require(
       inactive <= expunge,
       '/unreachableStrategy/inactiveAfterSeconds',
       `inactiveAfterSeconds (${inactive}) must be less or equal to expungeAfterSeconds, which is ${expunge}`,
     )
   }
-  errors.demand(!hasVolumes(app, 'persistent') || app.role !== '*', '/role', 'Resident apps cannot have the role *')
+  errors.require(!hasVolumes(app, 'persistent') || app.role !== '*', '/role', 'Resident apps cannot have the role *')
   checkCsiApp(app, errors)
 }

@@ -10,7 +10,7 @@ export function checkContainer(app: CanonicalApp, settings: Settings, errors: Va
   if (container === null) return
   if (container.portMappings !== null) checkMappings(container.portMappings, app.networks, errors)
   checkVolumes(container, app.secrets, settings, errors)
-  if (container.type === 'DOCKER') errors.demand(container.docker !== null, '/container/docker', 'not defined')
+  if (container.type === 'DOCKER') errors.require(container.docker !== null, '/container/docker', 'not defined')
   const pullConfig = container.docker?.pullConfig
   const path = '/container/docker/pullConfig'
   if (pullConfig && container.type === 'DOCKER')
@@ -30,15 +30,15 @@ export function checkLinux({ seccomp, ipcInfo }: LinuxInfo, path: string, errors
       profileName === null
         ? 'Seccomp unconfined must be true when Profile is NOT defined'
         : 'Seccomp unconfined can NOT be true when Profile is defined'
-    errors.demand(unconfined === (profileName === null), `${path}/seccomp`, error)
+    errors.require(unconfined === (profileName === null), `${path}/seccomp`, error)
   }
   const sizesParentMemory = ipcInfo !== null && ipcInfo.mode === 'SHARE_PARENT' && ipcInfo.shmSize !== null
-  errors.demand(!sizesParentMemory, `${path}/ipcInfo`, 'ipcInfo shmSize can NOT be set when mode is SHARE_PARENT')
+  errors.require(!sizesParentMemory, `${path}/ipcInfo`, 'ipcInfo shmSize can NOT be set when mode is SHARE_PARENT')
 }
 
 export function checkPullSecret(isKnown: boolean, path: string, settings: Settings, errors: ValidationErrors): void {
   requireSecrets(settings, path, errors)
-  errors.demand(isKnown, path, 'pullConfig.secret must refer to an existing secret')
+  errors.require(isKnown, path, 'pullConfig.secret must refer to an existing secret')
 }
 
 export const ONE_NETWORK_NAME =
@@ -46,14 +46,14 @@ export const ONE_NETWORK_NAME =
 
 function checkMappings(mappings: readonly PortMapping[], networks: readonly Network[], errors: ValidationErrors): void {
   const path = '/container/portMappings'
-  errors.demand(areUnique(names(mappings)), path, 'Port names must be unique.')
+  errors.require(areUnique(names(mappings)), path, 'Port names must be unique.')
   const known = names(networks)
   const hasSeveralNetworks = networks.filter(({ mode }) => mode === 'container').length > 1
   mappings.forEach((mapping, index) => {
     const isUnambiguous = !hasSeveralNetworks || mapping.hostPort === null || mapping.networkNames.length === 1
-    errors.demand(isUnambiguous, `${path}(${index})`, ONE_NETWORK_NAME)
+    errors.require(isUnambiguous, `${path}(${index})`, ONE_NETWORK_NAME)
     mapping.networkNames.forEach((name, nameIndex) =>
-      errors.demand(
+      errors.require(
         known.includes(name),
         `${path}(${index})/networkNames(${nameIndex})`,
         `is not one of (${known.join(',')})`,
@@ -64,9 +64,9 @@ function checkMappings(mappings: readonly PortMapping[], networks: readonly Netw
 
 export function checkDefinitions(definitions: readonly PortDefinition[] | null, errors: ValidationErrors): void {
   if (definitions === null) return
-  errors.demand(areUnique(names(definitions)), '/portDefinitions', 'Port names must be unique.')
+  errors.require(areUnique(names(definitions)), '/portDefinitions', 'Port names must be unique.')
   const fixed = definitions.map(({ port }) => port).filter((port) => port !== 0)
-  errors.demand(areUnique(fixed), '/portDefinitions', 'Ports must be unique.')
+  errors.require(areUnique(fixed), '/portDefinitions', 'Ports must be unique.')
 }
 
 function names(items: readonly { readonly name: string | null }[]): readonly string[] {
@@ -78,17 +78,17 @@ export function checkNetworks(networks: readonly Network[], settings: Settings, 
   const withMode = (mode: Network['mode']) => networks.filter((network) => network.mode === mode)
   const [hosts, bridges, containers] = [withMode('host'), withMode('container/bridge'), withMode('container')]
   const areHostsBare = hosts.every(({ name, labels }) => name === null && Object.keys(labels).length === 0)
-  errors.demand(areHostsBare, path, 'Host networks may not have names or labels')
-  errors.demand(names(bridges).length === 0, path, 'Bridge networks may not have names')
+  errors.require(areHostsBare, path, 'Host networks may not have names or labels')
+  errors.require(names(bridges).length === 0, path, 'Bridge networks may not have names')
   const unnamedCount = containers.filter(({ name }) => name === null).length
-  errors.demand(unnamedCount < 2 && areUnique(names(networks)), path, 'Duplicate networks are not allowed')
+  errors.require(unnamedCount < 2 && areUnique(names(networks)), path, 'Duplicate networks are not allowed')
   const modeCount = [hosts, bridges, containers].filter((some) => some.length > 0).length
-  errors.demand(
+  errors.require(
     modeCount <= 1 && hosts.length <= 1 && bridges.length <= 1,
     path,
     'May specify a single host network, single bridge network, or else 1-to-n container networks',
   )
-  errors.demand(
+  errors.require(
     unnamedCount === 0 || settings.defaultNetworkName !== null,
     path,
     'Network name must be specified when container network is selected.',

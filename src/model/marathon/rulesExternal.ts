@@ -18,7 +18,7 @@ const DRIVER = 'dvdi/driver'
 
 function requireMatch(value: string | null, pattern: RegExp, path: string, errors: ValidationErrors): void {
   if (value === null) return errors.add(path, 'not defined')
-  errors.demand(pattern.test(value), path, `must match regular expression '${pattern.source.replaceAll('\\/', '/')}'`)
+  errors.require(pattern.test(value), path, `must match regular expression '${pattern.source.replaceAll('\\/', '/')}'`)
 }
 
 export function checkExternal(
@@ -32,7 +32,7 @@ export function checkExternal(
   if (volume.kind === 'csi') return
   const { name, provider, options } = volume.external
   if (name === null) errors.add(`${path}/external/name`, 'not defined')
-  else errors.demand(name !== '', `${path}/external/name`, 'must not be empty')
+  else errors.require(name !== '', `${path}/external/name`, 'must not be empty')
   requireMatch(provider, LABEL, `${path}/external/provider`, errors)
   Object.keys(options).forEach((key, index) =>
     requireMatch(key, OPTION, `${path}/external/options/keys(${index})`, errors),
@@ -56,14 +56,14 @@ function checkMount(
   path: string,
   errors: ValidationErrors,
 ): void {
-  errors.demand(!['.', '..'].includes(containerPath), `${path}/containerPath`, 'can not be one of (.,..)')
+  errors.require(!['.', '..'].includes(containerPath), `${path}/containerPath`, 'can not be one of (.,..)')
   if (engine === 'MESOS') {
-    errors.demand(mode === 'RW', `${path}/mode`, 'does not equal RW')
+    errors.require(mode === 'RW', `${path}/mode`, 'does not equal RW')
     return
   }
   const hasOnlyDriver = Object.keys(external.options).every((key) => key === DRIVER)
-  errors.demand(hasOnlyDriver, `${path}/external/options`, `must only contain ${DRIVER}`)
-  errors.demand(external.size === null, `${path}/external/size`, 'must be undefined for Docker containers')
+  errors.require(hasOnlyDriver, `${path}/external/options`, `must only contain ${DRIVER}`)
+  errors.require(external.size === null, `${path}/external/size`, 'must be undefined for Docker containers')
 }
 
 /**
@@ -78,10 +78,10 @@ function checkRexRay(options: Labels, path: string, errors: ValidationErrors): v
   const iops = options['dvdi/iops'] ?? null
   const isPositiveInteger = iops !== null && /^\+?\d{1,18}$/.test(iops) && Number(iops) > 0
   const message = `Expected a valid, positive integer instead of ${iops}`
-  errors.demand(iops === null || isPositiveInteger, `${path}/"dvdi/iops"`, message)
+  errors.require(iops === null || isPositiveInteger, `${path}/"dvdi/iops"`, message)
   const overwrite = options['dvdi/overwritefs'] ?? null
   const isValidOverwrite = overwrite === null || overwrite.toLowerCase() === 'true'
-  errors.demand(isValidOverwrite, `${path}/"dvdi/overwritefs"`, 'Expected a valid boolean')
+  errors.require(isValidOverwrite, `${path}/"dvdi/overwritefs"`, 'Expected a valid boolean')
 }
 
 export const isExternal = (volume: Volume): volume is External => volume.kind === 'external' || volume.kind === 'csi'
@@ -110,7 +110,7 @@ export function checkDvdiApp(app: CanonicalApp, errors: ValidationErrors): void 
   const names = volumes.flatMap((volume) => (isDvdi(volume) && isExclusive(volume) ? [volume.external.name ?? ''] : []))
   for (const name of names.filter((each, index) => names.indexOf(each) < index))
     errors.add('/', `Requested DVDI volume '${name}' is declared more than once within app ${app.id}`)
-  errors.demand(
+  errors.require(
     app.instances <= 1,
     '/',
     `Number of instances is limited to 1 when declaring DVDI volumes in app [${app.id}]`,
@@ -120,7 +120,7 @@ export function checkDvdiApp(app: CanonicalApp, errors: ValidationErrors): void 
     if (isDvdi(volume)) checkMount(volume, engine, `/container/volumes(${index})`, errors)
   })
   const over = app.upgradeStrategy?.maximumOverCapacity ?? 0
-  errors.demand(over === 0, '/upgradeStrategy/maximumOverCapacity', `got ${javaDouble(over)}, expected 0.0`)
+  errors.require(over === 0, '/upgradeStrategy/maximumOverCapacity', `got ${javaDouble(over)}, expected 0.0`)
 }
 
 function accessMode({ options }: CsiVolume): string {
@@ -136,14 +136,14 @@ export function checkCsiApp(app: App, errors: ValidationErrors): void {
   const volumes = app.container?.volumes ?? []
   const csi = volumes.flatMap((volume) => (volume.kind === 'csi' ? [volume] : []))
   const requireOneInstance = (reason: string) =>
-    errors.demand(app.instances <= 1, '/instances', `got ${app.instances}, expected 1 or less ${reason}`)
+    errors.require(app.instances <= 1, '/instances', `got ${app.instances}, expected 1 or less ${reason}`)
   if (csi.some(({ external }) => !isShareable(external)))
     requireOneInstance('while non-shareable CSI volumes are defined')
   else if (csi.some(isExclusive))
     requireOneInstance('while a multi-node single-writer volume is defined mounted as read/write')
   volumes.forEach((volume, index) => {
     const readOnly = volume.kind === 'csi' && accessMode(volume.external).endsWith('_READER_ONLY')
-    errors.demand(
+    errors.require(
       !readOnly || volume.mode === 'RO',
       `/container/volumes(${index})/volume`,
       'CSI volume must be mounted readonly with a read-only access mode',

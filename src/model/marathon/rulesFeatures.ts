@@ -18,12 +18,12 @@ export interface Settings {
 
 export function requireFeature(feature: string, settings: Settings, path: string, errors: ValidationErrors): void {
   const message = `Feature ${feature} is not enabled. Enable with --enable_features ${feature})` // the stray bracket is Marathon's
-  errors.demand(settings.features.has(feature), path, message)
+  errors.require(settings.features.has(feature), path, message)
 }
 
 /** Reports a use of secrets, unless the feature is enabled. */
 export function requireSecrets(settings: Settings, path: string, errors: ValidationErrors): void {
-  errors.demand(settings.features.has('secrets'), path, 'must be empty')
+  errors.require(settings.features.has('secrets'), path, 'must be empty')
   requireFeature('secrets', settings, path, errors)
 }
 

@@ -11,8 +11,8 @@ import type { App } from './shape.ts'
 
 export function checkPod(pod: Pod, settings: Settings, errors: ValidationErrors): void {
   const { containers, linuxInfo } = pod
-  errors.demand(pod.id.startsWith('/'), '/id', 'Path needs to be absolute')
-  errors.demand(pod.user !== '', '/user', 'must not be empty')
+  errors.require(pod.id.startsWith('/'), '/id', 'Path needs to be absolute')
+  errors.require(pod.user !== '', '/user', 'must not be empty')
   checkEnvironment(pod.environment, pod.secrets, '/environment', settings, errors)
   checkVolumes(pod, settings, errors)
   containers.forEach((container, index) => {
@@ -23,25 +23,25 @@ export function checkPod(pod: Pod, settings: Settings, errors: ValidationErrors)
       checkPullSecret(Object.hasOwn(pod.secrets, secret), `${path}/image/pullConfig`, settings, errors)
     checkEnvironment(container.environment, pod.secrets, `${path}/environment`, settings, errors)
   })
-  errors.demand(areUnique(containers.map(({ name }) => name)), '/containers', 'container names must be unique')
+  errors.require(areUnique(containers.map(({ name }) => name)), '/containers', 'container names must be unique')
   checkSecrets(pod.secrets, settings, errors)
   checkNetworks(pod.networks, settings, errors)
   checkConstraints(pod, errors)
   const endpoints = containers.flatMap((container) => container.endpoints)
   // "nust" is Marathon's spelling.
-  errors.demand(
+  errors.require(
     areUnique(endpoints.map(({ name }) => name)),
     '/',
     'endpoint names nust be unique across all containers',
   )
   for (const kind of ['container', 'host'] as const) {
     const ports = endpoints.map((endpoint) => endpoint[`${kind}Port`]).filter((port) => port !== null && port !== 0)
-    errors.demand(areUnique(ports), '/', `${kind} ports must be unique across all containers`)
+    errors.require(areUnique(ports), '/', `${kind} ports must be unique across all containers`)
   }
   if (isResidentPod(pod)) checkResident(pod, errors)
   if (linuxInfo === null) return
   const error = 'Seccomp configuration on executor level is not supported'
-  errors.demand(linuxInfo.seccomp === null, '/linuxInfo/seccomp', error)
+  errors.require(linuxInfo.seccomp === null, '/linuxInfo/seccomp', error)
   checkLinux({ ...linuxInfo, seccomp: null }, '/linuxInfo', errors)
 }
 
@@ -53,13 +53,17 @@ function checkEndpoints({ networks }: Pod, { endpoints }: PodContainer, path: st
     const at = `${path}/endpoints(${index})`
     networkNames?.forEach((name, nameIndex) => {
       const error = `got ${name}, expected one of: [${known.join(', ')}]`
-      errors.demand(known.includes(name), `${at}/networkNames(${nameIndex})`, error)
+      errors.require(known.includes(name), `${at}/networkNames(${nameIndex})`, error)
     })
-    errors.demand(!hasSeveralNetworks || hostPort === null || networkNames?.length === 1, at, ONE_NETWORK_NAME)
+    errors.require(!hasSeveralNetworks || hostPort === null || networkNames?.length === 1, at, ONE_NETWORK_NAME)
     if (containerPort === null)
-      errors.demand(!hasNetwork('container'), `${at}/containerPort`, 'is required when using container-mode networking')
-    else errors.demand(!hasNetwork('host'), `${at}/containerPort`, 'is not allowed when using host-mode networking')
-    errors.demand(
+      errors.require(
+        !hasNetwork('container'),
+        `${at}/containerPort`,
+        'is required when using container-mode networking',
+      )
+    else errors.require(!hasNetwork('host'), `${at}/containerPort`, 'is not allowed when using host-mode networking')
+    errors.require(
       areUnique(protocol ?? []),
       `${at}/protocol`,
       'Duplicate protocols within the same endpoint are not allowed',
@@ -71,19 +75,19 @@ function checkHealth({ healthCheck: check, endpoints }: PodContainer, path: stri
   if (check === null) return
   const { http, tcp, exec, timeoutSeconds, intervalSeconds } = check
   const tooLong = `got ${timeoutSeconds}, expected less than ${intervalSeconds}`
-  errors.demand(timeoutSeconds < intervalSeconds, `${path}/timeoutSeconds`, tooLong)
+  errors.require(timeoutSeconds < intervalSeconds, `${path}/timeoutSeconds`, tooLong)
   for (const [kind, probe] of Object.entries({ http, tcp })) {
     const isKnown = probe === null || endpoints.some(({ name }) => name === probe.endpoint)
-    errors.demand(isKnown, `${path}/${kind}/endpoint`, 'contained in the container endpoints')
+    errors.require(isKnown, `${path}/${kind}/endpoint`, 'contained in the container endpoints')
   }
   const kinds = [http, tcp, exec].filter((kind) => kind !== null)
-  errors.demand(kinds.length === 1, path, 'Only one of http, tcp, or command may be specified')
+  errors.require(kinds.length === 1, path, 'Only one of http, tcp, or command may be specified')
 }
 
 function checkContainer(pod: Pod, container: PodContainer, path: string, errors: ValidationErrors): void {
   const { resources, resourceLimits, linuxInfo } = container
   checkLimits({ ...resources, resourceLimits }, path, errors)
-  errors.demand(
+  errors.require(
     pod.legacySharedCgroups !== true || resourceLimits === null,
     `${path}/resourceLimits`,
     'resourceLimits cannot be defined if legacySharedCgroups is enabled',
@@ -93,7 +97,7 @@ function checkContainer(pod: Pod, container: PodContainer, path: string, errors:
   checkHealth(container, `${path}/healthCheck`, errors)
   container.volumeMounts.forEach((mount, index) => {
     const isKnown = pod.volumes.some(({ name }) => name === mount.name)
-    errors.demand(isKnown, `${path}/volumeMounts(${index})/name`, 'Referenced Volume in VolumeMount should exist')
+    errors.require(isKnown, `${path}/volumeMounts(${index})/name`, 'Referenced Volume in VolumeMount should exist')
   })
 }
 
@@ -104,16 +108,16 @@ function checkVolumes({ volumes, containers, secrets }: Pod, settings: Settings,
   if (references.length > 0) requireSecrets(settings, secretsPath, errors)
   references.forEach((secret, index) => {
     const error = 'volume.secret must refer to an existing secret'
-    errors.demand(Object.hasOwn(secrets, secret), `${secretsPath}(${index})/secret`, error)
+    errors.require(Object.hasOwn(secrets, secret), `${secretsPath}(${index})/secret`, error)
   })
   const mounted = new Set(containers.flatMap(({ volumeMounts }) => volumeMounts.map(({ name }) => name)))
   volumes.forEach(({ name, persistent }, index) => {
     const path = `/volumes(${index})`
-    errors.demand(mounted.has(name), path, 'volume must be referenced by at least one container')
+    errors.require(mounted.has(name), path, 'volume must be referenced by at least one container')
     // Simplified: Marathon has no rule for these constraints, but fails to convert an invalid one.
     if (persistent !== null) checkDiskConstraints(persistent, `${path}/persistent`, errors)
   })
-  errors.demand(areUnique(volumes.map(({ name }) => name)), '/volumes', 'volume names must be unique')
+  errors.require(areUnique(volumes.map(({ name }) => name)), '/volumes', 'volume names must be unique')
 }
 
 /** A pod's constraint in the form of an app's. */
@@ -136,13 +140,13 @@ export function isResidentPod({ volumes }: Pod): boolean {
 function checkResident({ scheduling }: Pod, errors: ValidationErrors): void {
   const { upgrade, unreachableStrategy, placement } = scheduling
   const overCapacity = upgrade?.maximumOverCapacity ?? 0
-  errors.demand(overCapacity === 0, '/upgrade/maximumOverCapacity', `got ${javaDouble(overCapacity)}, expected 0.0`)
-  errors.demand(
+  errors.require(overCapacity === 0, '/upgrade/maximumOverCapacity', `got ${javaDouble(overCapacity)}, expected 0.0`)
+  errors.require(
     unreachableStrategy === null || unreachableStrategy === 'disabled',
     '/',
     'unreachableStrategy must be disabled for pods with persistent volumes',
   )
-  errors.demand(
+  errors.require(
     placement.acceptedResourceRoles.every((role) => role === '*'),
     '/acceptedResourceRoles',
     'A resident pod must have `acceptedResourceRoles = ["*"]`.',
@@ -151,8 +155,8 @@ function checkResident({ scheduling }: Pod, errors: ValidationErrors): void {
 
 /** `oldRole`: the role that the pod must keep, or null. Source: RoleSettings.scala. */
 export function checkResidentRole(role: string, oldRole: string | null, errors: ValidationErrors): void {
-  errors.demand(role !== '*', '/role', 'Resident pods cannot have the role *')
-  errors.demand(
+  errors.require(role !== '*', '/role', 'Resident pods cannot have the role *')
+  errors.require(
     oldRole === null || oldRole === role,
     '/role',
     'It is not possible to change the role for existing reservations. If you proceed with this change, all existing ' +
@@ -175,9 +179,9 @@ export function checkPodUpdate(from: App, to: App, errors: ValidationErrors): vo
   if (!from.pod || !to.pod || (!isResidentPod(from.pod) && !isResidentPod(to.pod))) return
   const path = '/pod(0)'
   const hasSameVolumes = sameJson(persistentVolumesOf(from.pod), persistentVolumesOf(to.pod))
-  errors.demand(hasSameVolumes, path, 'persistent volumes cannot be updated')
+  errors.require(hasSameVolumes, path, 'persistent volumes cannot be updated')
   const locked = (what: string) => `${what} cannot be updated if a pod has persistent volumes`
   for (const name of ['cpus', 'mem', 'disk', 'gpus'] as const)
-    errors.demand(from[name] === to[name], path, locked(name))
-  errors.demand(sameJson(hostPortsOf(from.pod), hostPortsOf(to.pod)), path, locked('host ports'))
+    errors.require(from[name] === to[name], path, locked(name))
+  errors.require(sameJson(hostPortsOf(from.pod), hostPortsOf(to.pod)), path, locked('host ports'))
 }

@@ -15,12 +15,12 @@ export function checkAppInTree(app: App, cluster: ClusterView, errors: Validatio
   const above = groupsAbove(app.id)
   const isGroup = groups.includes(app.id) || pods.some((id) => id.startsWith(prefix))
   const isAboveOrBelowApp = apps.some(({ id }) => id.startsWith(prefix) || above.includes(id))
-  errors.demand(!isGroup && !isAboveOrBelowApp, '/', 'Groups and Applications may not have the same identifier.')
-  errors.demand(!pods.some((id) => above.includes(id)), '/', 'Groups and Pods may not have the same identifier.')
-  errors.demand(!pods.includes(app.id), '/', 'Applications and Pods may not share the same id')
+  errors.require(!isGroup && !isAboveOrBelowApp, '/', 'Groups and Applications may not have the same identifier.')
+  errors.require(!pods.some((id) => above.includes(id)), '/', 'Groups and Pods may not have the same identifier.')
+  errors.require(!pods.includes(app.id), '/', 'Applications and Pods may not share the same id')
   const appsAfterChange = () => [...apps.filter(({ id }) => id !== app.id), app]
   if (app.dependencies.length > 0 || groupDependencies?.size)
-    errors.demand(!hasCycle(appsAfterChange(), groupDependencies), '/', 'Dependency graph has cyclic dependencies.')
+    errors.require(!hasCycle(appsAfterChange(), groupDependencies), '/', 'Dependency graph has cyclic dependencies.')
   if (externalVolumesOf(app).length > 0) checkSharing(appsAfterChange(), errors)
 }
 
@@ -31,9 +31,9 @@ export function checkPodInTree(id: string, { apps, groups, pods }: ClusterView, 
   const isGroup = groups.includes(id) || [...appIds, ...pods].some((other) => groupsAbove(other).includes(id))
   const isInPod = pods.some((other) => above.includes(other))
   const isInApp = appIds.some((other) => above.includes(other))
-  errors.demand(!isInApp, '/', 'Groups and Applications may not have the same identifier.')
-  errors.demand(!isGroup && !isInPod, '/', 'Groups and Pods may not have the same identifier.')
-  errors.demand(!appIds.includes(id), '/', 'Applications and Pods may not share the same id')
+  errors.require(!isInApp, '/', 'Groups and Applications may not have the same identifier.')
+  errors.require(!isGroup && !isInPod, '/', 'Groups and Pods may not have the same identifier.')
+  errors.require(!appIds.includes(id), '/', 'Applications and Pods may not share the same id')
 }
 
 function hasCycle(apps: readonly Dependent[], groupDependencies?: GroupDependencies): boolean {

@@ -8,13 +8,13 @@ import type { Container, PersistentVolume, Volume } from './shape.ts'
 export function checkVolumes(container: Container, secrets: object, settings: Settings, errors: ValidationErrors) {
   const path = '/container/volumes'
   const names = container.volumes.filter(isExternal).flatMap(({ external }) => external.name ?? [])
-  errors.demand(areUnique(names), path, 'Volume names must be unique')
+  errors.require(areUnique(names), path, 'Volume names must be unique')
   container.volumes.forEach((volume, index) => {
     const at = `${path}(${index})`
     if (isExternal(volume)) checkExternal(volume, container.type, at, settings, errors)
     else if (volume.kind === 'persistent') checkPersistentMount(volume, at, errors)
     else if (volume.kind === 'secret')
-      errors.demand(Object.hasOwn(secrets, volume.secret), at, 'volume.secret must refer to an existing secret')
+      errors.require(Object.hasOwn(secrets, volume.secret), at, 'volume.secret must refer to an existing secret')
   })
   // Marathon reports the source text of a Scala expression as the path of this error.
   if (container.volumes.some(({ kind }) => kind === 'secret'))
@@ -23,21 +23,21 @@ export function checkVolumes(container: Container, secrets: object, settings: Se
 
 function checkPersistentMount(volume: Volume & { kind: 'persistent' }, path: string, errors: ValidationErrors): void {
   const { containerPath } = volume
-  errors.demand(!['.', '..'].includes(containerPath), `${path}/containerPath`, 'can not be one of (.,..)')
-  errors.demand(!containerPath.includes('/'), `${path}/containerPath`, 'value must not contain "/"')
-  errors.demand(volume.mode === 'RW', `${path}/mode`, 'does not equal RW')
+  errors.require(!['.', '..'].includes(containerPath), `${path}/containerPath`, 'can not be one of (.,..)')
+  errors.require(!containerPath.includes('/'), `${path}/containerPath`, 'value must not contain "/"')
+  errors.require(volume.mode === 'RW', `${path}/mode`, 'does not equal RW')
   checkPersistent(volume.persistent, `${path}/persistent`, errors)
 }
 
 function checkPersistent(info: PersistentVolume, path: string, errors: ValidationErrors): void {
-  errors.demand(info.size > 0, `${path}/size`, `got ${info.size}, expected more than 0`)
-  errors.demand(info.type === 'mount' || info.maxSize === null, path, 'Only mount volumes can have maxSize')
-  errors.demand(
+  errors.require(info.size > 0, `${path}/size`, `got ${info.size}, expected more than 0`)
+  errors.require(info.type === 'mount' || info.maxSize === null, path, 'Only mount volumes can have maxSize')
+  errors.require(
     info.type !== 'root' || info.constraints.length === 0,
     path,
     'Constraints on root volumes are not supported',
   )
-  errors.demand(info.maxSize === null || info.maxSize > info.size, path, 'Max size must be larger than size')
+  errors.require(info.maxSize === null || info.maxSize > info.size, path, 'Max size must be larger than size')
   checkDiskConstraints(info, path, errors)
 }
 

@@ -78,9 +78,9 @@ function configOf(app: App): object {
  */
 export function checkResidentUpdate(from: App, to: App, errors: ValidationErrors): void {
   if (!hasVolumes(from, 'persistent') && !hasVolumes(to, 'persistent')) return
-  errors.demand(sameJson(volumesOf(from), volumesOf(to)), '/app(0)', 'Persistent volumes can not be changed!')
+  errors.require(sameJson(volumesOf(from), volumesOf(to)), '/app(0)', 'Persistent volumes can not be changed!')
   const hasSameAmounts = sameJson(amountsOf(from), amountsOf(to))
-  errors.demand(hasSameAmounts, '/app(0)', 'Resident Tasks may not change resource requirements!')
+  errors.require(hasSameAmounts, '/app(0)', 'Resident Tasks may not change resource requirements!')
 }
 
 /** Persistent volumes keyed by container path. */

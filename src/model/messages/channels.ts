@@ -24,7 +24,7 @@ import type {
   ExecutorMethods,
   TaskExit,
   TaskSignals,
-  UpdatesLocals,
+  UpdateManagerCalls,
 } from './executorBodies.ts'
 import type { MESSAGE_ENTRIES } from './index.ts'
 import type { AnswerStatus, EventType } from './marathon.ts'
@@ -60,8 +60,8 @@ interface Bodies {
   'agent observer': MessageBodies
   'agent driver': MessageBodies
   'agent execdriver': With<ExecutorEvents & HttpStatuses, MessageBodies>
-  'agent updates': UpdatesLocals
-  'updates agent': UpdatesLocals
+  'agent updates': UpdateManagerCalls
+  'updates agent': UpdateManagerCalls
   'execdriver agent': With<ExecutorCalls, MessageBodies>
   'execdriver executor': ExecutorCallbacks
   'executor execdriver': ExecutorMethods

@@ -87,7 +87,7 @@ export interface TaskExit {
 }
 
 /** Calls between an agent and its status-update manager. */
-export interface UpdatesLocals {
+export interface UpdateManagerCalls {
   /** `pid`: executor that receives the acknowledgement once the update is stored; empty for the agent's own updates. */
   update: {
     readonly update: StatusUpdate

@@ -1,7 +1,7 @@
 /** The schema of a scenario's timed actions (`{ atMs, do: 'addAgent', … }`), and parsers of their agents and tasks. */
 import { must } from '#base/assert.ts'
 import { ACTION_NAMES, ACTIONS, type ActionName } from '../actions/actions.ts'
-import { AGENT, type AgentRead, agentSpecs, expandedIds } from './agent.ts'
+import { AGENT, type ParsedAgent, agentSpecs, expandedIds } from './agent.ts'
 import { TASKS } from './framework.ts'
 import { read } from './read.ts'
 import { repetitions } from './repeats.ts'
@@ -32,7 +32,7 @@ export function expandAction(action: Action): readonly Action[] {
 
 /** Agent of an `addAgent`, with defaults. Only for actions of a parsed scenario. */
 export function addedAgent(action: ActionOf<'addAgent'>): AgentSpec {
-  const agent = read<AgentRead>(AGENT, action.agent, /* path */ '', /* issues */ [])
+  const agent = read<ParsedAgent>(AGENT, action.agent, /* path */ '', /* issues */ [])
   return must(agentSpecs(agent)[0], 'an added agent is one agent')
 }
 

@@ -106,14 +106,14 @@ export const AGENT = object({
   executors: withDefault(list(EXECUTOR, MAX_RUNNING), []),
   tasks: withDefault(list(RUNNING, MAX_RUNNING), []),
 })
-export type AgentRead = Parsed<typeof AGENT>
-export type AgentSpec = Omit<AgentRead, 'count'>
+export type ParsedAgent = Parsed<typeof AGENT>
+export type AgentSpec = Omit<ParsedAgent, 'count'>
 
 /** Ids of the agents for which one entry of `agents` stands: `node` with count 3 gives `node-1`, `node-2`, `node-3`. */
 export function expandedIds(id: string, count: number | undefined): readonly string[] {
   return count === undefined ? [id] : Array.from({ length: count }, (_, i) => `${id}-${i + 1}`)
 }
 
-export function agentSpecs({ count, ...agent }: AgentRead): readonly AgentSpec[] {
+export function agentSpecs({ count, ...agent }: ParsedAgent): readonly AgentSpec[] {
   return expandedIds(agent.id, count).map((id) => ({ ...agent, id }))
 }

@@ -4,7 +4,7 @@
  */
 import type { ActionKeys, ActionName } from '../actions/actions.ts'
 import type { AGENT, EXECUTOR, RUNNING } from './agent.ts'
-import type { DocumentOf, FrameworkRead, TASK } from './framework.ts'
+import type { DocumentOf, ParsedFramework, TASK } from './framework.ts'
 import type { Written } from './shape.ts'
 import type { ROLE, SCENARIO } from './table.ts'
 
@@ -15,7 +15,7 @@ export type AgentDocument = Written<typeof AGENT>
 export type ExecutorDocument = Written<typeof EXECUTOR>
 export type RunningDocument = Written<typeof RUNNING>
 export type TaskDocument = Written<typeof TASK>
-export type FrameworkDocument = DocumentOf<FrameworkRead['kind']>
+export type FrameworkDocument = DocumentOf<ParsedFramework['kind']>
 export type MarathonDocument = DocumentOf<'marathon'>
 export type BcsDocument = DocumentOf<'bcs'>
 

@@ -197,7 +197,7 @@ const BCS = object({
 const KINDS = { marathon: MARATHON, batch: BATCH, hoarder: HOARDER, bcs: BCS, external: EXTERNAL }
 type Kinds = typeof KINDS
 
-export type FrameworkRead = Parsed<Kinds[keyof Kinds]>
+export type ParsedFramework = Parsed<Kinds[keyof Kinds]>
 export type DocumentOf<K extends keyof Kinds> = Written<Kinds[K]>
 
 /** A parsed framework whose keys for roles are merged into `roles`. */
@@ -214,13 +214,13 @@ export type MarathonSpec = Omit<SpecOf<'marathon'>, 'flags'> & {
 
 export type FrameworkSpec = MarathonSpec | SpecOf<'batch'> | SpecOf<'hoarder'> | SpecOf<'bcs'> | SpecOf<'external'>
 
-export const FRAMEWORK = variants<FrameworkRead, DocumentOf<keyof Kinds>>('kind', KINDS)
+export const FRAMEWORK = variants<ParsedFramework, DocumentOf<keyof Kinds>>('kind', KINDS)
 
-function rolesOf({ role: singleRole, roles }: FrameworkRead, byFlag?: string): readonly string[] {
+function rolesOf({ role: singleRole, roles }: ParsedFramework, byFlag?: string): readonly string[] {
   return roles ?? [singleRole ?? byFlag ?? '*']
 }
 
-export function frameworkSpec(parsed: FrameworkRead): FrameworkSpec {
+export function frameworkSpec(parsed: ParsedFramework): FrameworkSpec {
   if (parsed.kind !== 'marathon') {
     const { role: _role, ...rest } = parsed
     return { ...rest, roles: rolesOf(parsed) }

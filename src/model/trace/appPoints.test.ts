@@ -16,7 +16,7 @@ describe.each(Object.entries(SCENARIOS))('in a run of %s', (_name, scenario) => 
 
   it('the parts of every point of an app equal those of its whole body', () => {
     const apps = [...trace.series.values()].filter(({ name }) => name.startsWith('app/'))
-    const points = apps.flatMap((series) => series.ats.map((_, k) => ({ series, k })))
+    const points = apps.flatMap((series) => series.timesMs.map((_, k) => ({ series, k })))
     expect(points.length).toBeGreaterThan(3)
     for (const { series, k } of points) {
       const body = trace.pointBody(series, k)

@@ -19,7 +19,7 @@ type BodyChunk = Pick<TraceChunk, 'first' | 'count' | 'bodyStart' | 'arena'>
 export interface Series {
   readonly name: string
   readonly ordinals: number[]
-  readonly ats: number[]
+  readonly timesMs: number[]
   readonly values: number[]
   /** Index of the point over the whole trace, to decode its body. */
   readonly points: number[]
@@ -30,14 +30,14 @@ export const NO_STRING = -1
 /** Growth factor of the columns. Unused capacity costs no memory until it is written, but copying does. */
 const GROWTH = 4
 const INITIAL_CAPACITY = 1024
-const COLUMNS = [...RECORD_COLUMNS, 'fate'] as const
+const COLUMNS = [...RECORD_COLUMNS, 'outcomeOrdinal'] as const
 const IN_FLIGHT = -1
 
 /** Growing columns, append-only except for `truncate`. Readers must not write to the columns. */
 export class TraceStore extends RecordColumns {
   override count = 0
   /** Number of truncations. Memoized derivations are invalid when it changes. */
-  cuts = 0
+  truncationCount = 0
   override at = new Float64Array(INITIAL_CAPACITY)
   override type = new Uint8Array(INITIAL_CAPACITY)
   override from = new Int32Array(INITIAL_CAPACITY)
@@ -59,7 +59,7 @@ export class TraceStore extends RecordColumns {
   private pointBodyChunks: BodyChunk[] = []
   pointCount = 0
   /** For a `sent` record, the ordinal of its `delivered` or `lost` record; -1 while it is in flight. */
-  fate = new Int32Array(INITIAL_CAPACITY)
+  outcomeOrdinal = new Int32Array(INITIAL_CAPACITY)
 
   append(chunk: TraceChunk): void {
     assert(chunk.first === this.count, `chunk starts at ${chunk.first}, the trace ends at ${this.count}`)
@@ -68,10 +68,10 @@ export class TraceStore extends RecordColumns {
     this.reserve(this.count + chunk.count)
     const first = this.count
     for (const key of RECORD_COLUMNS) this[key].set(chunk[key], first)
-    this.fate.fill(IN_FLIGHT, first, first + chunk.count)
+    this.outcomeOrdinal.fill(IN_FLIGHT, first, first + chunk.count)
     this.bodyChunks.push({ first, count: chunk.count, bodyStart: chunk.bodyStart, arena: chunk.arena })
     this.count += chunk.count
-    for (let i = first; i < this.count; i += 1) if (this.endsMessage(i)) this.fate[this.link[i] as number] = i
+    for (let i = first; i < this.count; i += 1) if (this.endsMessage(i)) this.outcomeOrdinal[this.link[i] as number] = i
     this.appendPoints(chunk)
   }
 
@@ -87,11 +87,11 @@ export class TraceStore extends RecordColumns {
       const point = this.pointCount + k
       const series: MutableSeries | undefined = this.series.get(name)
       if (!series) {
-        this.series.set(name, { name, ordinals: [ordinal], ats: [at], values: [value], points: [point] })
+        this.series.set(name, { name, ordinals: [ordinal], timesMs: [at], values: [value], points: [point] })
         continue
       }
       series.ordinals = appendCompact(series.ordinals, ordinal)
-      series.ats = appendCompact(series.ats, at)
+      series.timesMs = appendCompact(series.timesMs, at)
       series.values = appendCompact(series.values, value)
       series.points = appendCompact(series.points, point)
     }
@@ -110,14 +110,15 @@ export class TraceStore extends RecordColumns {
     if (this.indexedCount > stringCount) for (const text of removedStrings) this.stringIndexes.delete(text)
     this.indexedCount = Math.min(this.indexedCount, stringCount)
     if (count >= this.count) return
-    this.cuts += 1
-    for (let i = count; i < this.count; i += 1) if (this.endsMessage(i)) this.fate[this.link[i] as number] = IN_FLIGHT
-    this.fate.fill(IN_FLIGHT, count, this.count)
+    this.truncationCount += 1
+    for (let i = count; i < this.count; i += 1)
+      if (this.endsMessage(i)) this.outcomeOrdinal[this.link[i] as number] = IN_FLIGHT
+    this.outcomeOrdinal.fill(IN_FLIGHT, count, this.count)
     this.count = count
     this.bodyChunks = this.bodyChunks.filter(({ first }) => first < count)
     for (const series of this.series.values()) {
       const kept = this.pointAt(series, count - 1) + 1
-      for (const column of [series.ordinals, series.ats, series.values, series.points]) column.length = kept
+      for (const column of [series.ordinals, series.timesMs, series.values, series.points]) column.length = kept
       if (kept === 0) this.series.delete(series.name)
     }
   }
@@ -132,14 +133,20 @@ export class TraceStore extends RecordColumns {
     copy.bodyChunks = [...this.bodyChunks]
     copy.pointBodyChunks = [...this.pointBodyChunks]
     copy.pointCount = this.pointCount
-    for (const { name, ordinals, ats, values, points } of this.series.values())
-      copy.series.set(name, { name, ordinals: [...ordinals], ats: [...ats], values: [...values], points: [...points] })
+    for (const { name, ordinals, timesMs, values, points } of this.series.values())
+      copy.series.set(name, {
+        name,
+        ordinals: [...ordinals],
+        timesMs: [...timesMs],
+        values: [...values],
+        points: [...points],
+      })
     copy.truncate(count, stringCount)
     return copy
   }
 
   /** Index of a string in the table of interned strings, or -1. */
-  numberOf(text: string): number {
+  stringIndexOf(text: string): number {
     for (; this.indexedCount < this.strings.length; this.indexedCount += 1)
       this.stringIndexes.set(this.strings[this.indexedCount] as string, this.indexedCount)
     return this.stringIndexes.get(text) ?? NO_STRING

@@ -4,7 +4,7 @@
  */
 import { must } from '#base/assert.ts'
 import { allScalars } from './amounts.ts'
-import { allocated, reallocated, unallocated } from './sorter.ts'
+import { addAllocation, replaceAllocation, subtractAllocation } from './sorter.ts'
 import { activate, addClient, deactivate, removeClient, Sorter } from './sorterTree.ts'
 import { type AllocatorState, roleAt } from './state.ts'
 import type { Amounts, FrameworkState, RoleState } from './tables.ts'
@@ -62,16 +62,16 @@ export function charge(state: AllocatorState, client: number, amounts: Amounts, 
   trackInSorters(state, client)
   const role = clientRole(state, client)
   const sums = allScalars(state, amounts)
-  allocated(state.roleSorter, role.name, sums)
-  allocated(sorterOfRole(role), clientFramework(state, client).id, sums, indexHint)
+  addAllocation(state.roleSorter, role.name, sums)
+  addAllocation(sorterOfRole(role), clientFramework(state, client).id, sums, indexHint)
   countQuota(state, role, amounts, 1)
 }
 
 export function uncharge(state: AllocatorState, client: number, amounts: Amounts): void {
   const role = clientRole(state, client)
   const sums = allScalars(state, amounts)
-  unallocated(sorterOfRole(role), clientFramework(state, client).id, sums)
-  unallocated(state.roleSorter, role.name, sums)
+  subtractAllocation(sorterOfRole(role), clientFramework(state, client).id, sums)
+  subtractAllocation(state.roleSorter, role.name, sums)
   countQuota(state, role, amounts, -1)
 }
 
@@ -80,8 +80,8 @@ export function replaceCharge(state: AllocatorState, client: number, from: Amoun
   const role = clientRole(state, client)
   const fromSums = allScalars(state, from)
   const toSums = allScalars(state, to)
-  reallocated(sorterOfRole(role), clientFramework(state, client).id, fromSums, toSums)
-  reallocated(state.roleSorter, role.name, fromSums, toSums)
+  replaceAllocation(sorterOfRole(role), clientFramework(state, client).id, fromSums, toSums)
+  replaceAllocation(state.roleSorter, role.name, fromSums, toSums)
   countQuota(state, role, from, -1)
   countQuota(state, role, to, 1)
 }

@@ -13,7 +13,7 @@ import { RunDecisions, finishPlan, offeredResources, noteSkippedFrameworks, note
 import type { AllocationPlan, Verdict } from './plan.ts'
 import { takeCandidates } from './queue.ts'
 import { recordGrant, makeRunQuotaState, computeUnmetGuarantee } from './runQuota.ts'
-import { liveOrder, sortedTags, sortIfNeeded } from './sorter.ts'
+import { liveOrder, sortedRows, sortIfNeeded } from './sorter.ts'
 import type { SorterNode } from './sorterTree.ts'
 import { type AllocatorState, roleAt } from './state.ts'
 import { type RoleState, HAS_OWN_OFFER_RULES } from './tables.ts'
@@ -60,7 +60,7 @@ export function runAllocation(state: AllocatorState, rng: RngState): AllocationP
  * also for an agent without free resources, but not in a run without agents.
  */
 function sortAll(state: AllocatorState): void {
-  for (const role of sortedTags(state.roleSorter)) sortIfNeeded(sorterOfRole(roleAt(state, role)))
+  for (const role of sortedRows(state.roleSorter)) sortIfNeeded(sorterOfRole(roleAt(state, role)))
 }
 
 /** Candidate agents that are active and whitelisted. */
@@ -83,7 +83,7 @@ function serveAgent(run: Run, agent: number, stage: 1 | 2): void {
   if (isAgentEmpty(state, agent)) return
   run.filters.indexAgent(agent)
   visit.stage = stage
-  for (const role of sortedTags(state.roleSorter)) {
+  for (const role of sortedRows(state.roleSorter)) {
     const roleState = roleAt(state, role)
     const { quota } = roleState
     if (stage === 1 && !(quota?.hasGuarantees && computeUnmetGuarantee(visit, role, quota))) continue

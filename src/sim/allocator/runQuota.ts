@@ -31,7 +31,7 @@ function freeRevocable(state: AllocatorState): number[] {
 /** Free resources that can serve guarantees: the total minus held, unheld reserved, and free revocable ones. */
 function computeAvailableHeadroom(state: AllocatorState): number[] {
   const { width, totals, roleSorter, reserved, reservedHeld } = state
-  const free = minus(totals.milli, roleSorter.root.alloc, width)
+  const free = minus(totals.milli, roleSorter.root.held, width)
   const freeReserved = minus(reserved, reservedHeld, width)
   const freeUnreserved = minus(free, freeReserved, width)
   return minus(freeUnreserved, freeRevocable(state), width)

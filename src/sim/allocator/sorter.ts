@@ -23,7 +23,7 @@ export function setWeight(sorter: Sorter, path: string, weight: number): void {
 
 function weightedShareOfNode(sorter: Sorter, node: SorterNode): number {
   node.weight ||= sorter.weights.get(node.path) ?? 1 // The weight is 0 until it is first looked up.
-  return shareOf(sorter.totals, node.alloc, node.weight)
+  return shareOf(sorter.totals, node.held, node.weight)
 }
 
 /**
@@ -95,7 +95,7 @@ export function sortIfNeeded(sorter: Sorter): void {
  * Rows of the active clients in the order in which they are served. The sorter owns the list and changes it only in the
  * next call of this function, regardless of allocations in between.
  */
-export function sortedTags(sorter: Sorter): readonly number[] {
+export function sortedRows(sorter: Sorter): readonly number[] {
   sortIfNeeded(sorter)
   if (sorter.isOrderListOutdated) {
     // Overwrites the old elements: an emptied array would be allocated again for each grant.
@@ -143,7 +143,7 @@ function countAndReposition(children: SorterNode[], node: SorterNode, share: num
  * that contains it. A sorted tree stays sorted. O(siblings). `indexHint`: the client's likely index among its siblings.
  * Source: sorter.cpp, allocated.
  */
-export function allocated(sorter: Sorter, client: string, amounts: ArrayLike<number>, indexHint = 0): void {
+export function addAllocation(sorter: Sorter, client: string, amounts: ArrayLike<number>, indexHint = 0): void {
   const isSorted = !isUnsorted(sorter)
   for (let node: SorterNode | null = leafOf(sorter, client); node; node = node.parent) {
     changeHeld(node, amounts, 1)
@@ -155,13 +155,18 @@ export function allocated(sorter: Sorter, client: string, amounts: ArrayLike<num
 }
 
 /** Subtracts released resources of a client. Counts do not change. */
-export function unallocated(sorter: Sorter, client: string, amounts: ArrayLike<number>): void {
+export function subtractAllocation(sorter: Sorter, client: string, amounts: ArrayLike<number>): void {
   for (let node: SorterNode | null = leafOf(sorter, client); node; node = node.parent) changeHeld(node, amounts, -1)
   sorter.needsSort = true
 }
 
 /** Replaces a part of a client's allocation. Counts do not change. Source: sorter.cpp, update. */
-export function reallocated(sorter: Sorter, client: string, from: ArrayLike<number>, to: ArrayLike<number>): void {
-  unallocated(sorter, client, from)
+export function replaceAllocation(
+  sorter: Sorter,
+  client: string,
+  from: ArrayLike<number>,
+  to: ArrayLike<number>,
+): void {
+  subtractAllocation(sorter, client, from)
   for (let node: SorterNode | null = leafOf(sorter, client); node; node = node.parent) changeHeld(node, to, 1)
 }

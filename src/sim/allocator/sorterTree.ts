@@ -35,7 +35,7 @@ export class SorterNode {
   /** Number of allocations to the node or its descendants; never falls. */
   count = 0
   /** Thousandths by column, over the subtree; a missing column is 0. */
-  alloc: number[] = []
+  held: number[] = []
   /** Inner nodes and active leaves; sorted unless the sorter needs a sort. */
   children: SorterNode[] = []
   /** Inactive leaves, in no order. */
@@ -110,7 +110,7 @@ function childNamed(node: SorterNode, name: string): SorterNode | undefined {
  */
 function makeInner(sorter: Sorter, node: SorterNode): void {
   const virtualLeaf = attach(node, '.', /* leaf */ true, node.row)
-  changeNode(virtualLeaf, { active: node.active, alloc: [...node.alloc], count: node.count })
+  changeNode(virtualLeaf, { active: node.active, held: [...node.held], count: node.count })
   changeNode(node, { leaf: false, active: false })
   sorter.leaves.set(node.path, virtualLeaf)
 }
@@ -132,8 +132,8 @@ export function addClient(sorter: Sorter, client: string, row: number): void {
   sorter.needsSort = true
 }
 
-export function changeHeld({ alloc }: SorterNode, amounts: ArrayLike<number>, factor: 1 | -1): void {
-  for (let col = 0; col < amounts.length; col += 1) alloc[col] = (alloc[col] ?? 0) + factor * (amounts[col] as number)
+export function changeHeld({ held }: SorterNode, amounts: ArrayLike<number>, factor: 1 | -1): void {
+  for (let col = 0; col < amounts.length; col += 1) held[col] = (held[col] ?? 0) + factor * (amounts[col] as number)
 }
 
 /**
@@ -159,7 +159,7 @@ export function leafOf(sorter: Sorter, client: string): SorterNode {
 export function removeClient(sorter: Sorter, client: string): void {
   const leaf = leafOf(sorter, client)
   sorter.leaves.delete(client)
-  const amounts = leaf.alloc
+  const amounts = leaf.held
   let node: SorterNode = leaf
   while (node.parent !== null) {
     const parent: SorterNode = node.parent

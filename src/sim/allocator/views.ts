@@ -79,13 +79,13 @@ export interface ShareView {
 }
 
 function viewLeaf(state: AllocatorState, leaf: SorterNode, weight: number): ShareView {
-  const column = dominantColumn(state.totals, leaf.alloc)
+  const column = dominantColumn(state.totals, leaf.held)
   return {
-    share: shareOf(state.totals, leaf.alloc, weight),
+    share: shareOf(state.totals, leaf.held, weight),
     weight,
     count: leaf.count,
     resource: column < 0 ? null : (state.names[column] ?? null),
-    held: leaf.alloc,
+    held: leaf.held,
   }
 }
 

@@ -1,5 +1,5 @@
 import { SCENARIOS } from '#content/scenarios/index.ts'
-import { type StateAt, stateIndex } from '#derive/trace/stateIndex.ts'
+import { type StateChange, stateIndex } from '#derive/trace/stateIndex.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import { ownerOf, roleOf } from '#model/roles.ts'
@@ -9,7 +9,7 @@ import { chartOf } from './chartOf.ts'
 import { CLUSTER } from './index.ts'
 
 /** The page's question about a component, made only from the trace and the scenario. */
-function asked(id: string, seen: readonly StateAt[], scenario: Scenario) {
+function asked(id: string, seen: readonly StateChange[], scenario: Scenario) {
   const owner = ownerOf(id) ?? id
   const role = roleOf(owner, (component) => scenario.agents.some((agent) => agent.id === component))
   const framework = scenario.frameworks.find((spec) => spec.id === owner.split('~')[0])?.kind ?? null

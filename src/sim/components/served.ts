@@ -2,7 +2,7 @@
 
 export interface TaskDetails {
   /** Members of Mesos' `Task` as protobuf JSON: `labels`, `discovery`, `container`, `health_check` and the like. */
-  readonly members: Readonly<Record<string, unknown>>
+  readonly jsonFields: Readonly<Record<string, unknown>>
   /** The container's own network; null if the task uses that of its agent. */
   readonly network: { readonly ip: string; readonly name?: string } | null
 }

@@ -11,12 +11,18 @@
  *
  * Bodies are JSON in one buffer, the `arena`. A row's body is whatever was appended there since the previous row.
  */
-import { FLAG_STEP_SHIFT, FLAG_WHAT_SHIFT, POINT_COLUMNS, RECORD_COLUMNS, type TraceChunk } from '#model/trace/chunk.ts'
+import {
+  FLAG_STEP_SHIFT,
+  FLAG_TIMER_EVENT_SHIFT,
+  POINT_COLUMNS,
+  RECORD_COLUMNS,
+  type TraceChunk,
+} from '#model/trace/chunk.ts'
 import { RECORD, TIMER_WHATS, type Depth, type RecordType, type TimerWhat } from '#model/trace/records.ts'
 import { StringTable } from './stringTable.ts'
 import { bodyText, drainColumns, PointColumns, RecordColumns } from './traceColumns.ts'
 
-const timerFlags = (what: TimerWhat): number => TIMER_WHATS.indexOf(what) << FLAG_WHAT_SHIFT
+const timerFlags = (what: TimerWhat): number => TIMER_WHATS.indexOf(what) << FLAG_TIMER_EVENT_SHIFT
 
 export interface RecordFields {
   readonly at: number

@@ -134,7 +134,7 @@ export function makePageApi(opener: Opener, playback: Playback): PageApi {
       intents.setPlaying(false)
       await waitForRecord(opener, ordinal)
       // Cancel a pending jump to the time in an opened link, which would move the cursor again.
-      if (typeof writer.session.replayTarget === 'number') writer.set({ replayTarget: null })
+      if (typeof writer.session.awaitedLinkOrdinal === 'number') writer.set({ awaitedLinkOrdinal: null })
       playback.jumpToRecord(ordinal)
     },
     play: () => intents.setPlaying(true),

@@ -16,7 +16,7 @@ import { compareWith } from '../compare/comparing.ts'
 import { beginLesson, endLesson } from '../learning/lessonOpening.ts'
 import { sameDocument } from '../links/opening.ts'
 import { isLive } from '../live/live.ts'
-import { randomWorkspaceId, markImported } from '../session/edits.ts'
+import { randomWorkspaceId, markImported } from '../session/branches.ts'
 import { currentBranch, type Session } from '../session/session.ts'
 import { type Draft, listDrafts, loadDraft } from './draftStorage.ts'
 import { openPart, openScenario, showRunInEditor } from './editorRun.ts'
@@ -117,10 +117,10 @@ export async function editPlayingLesson(app: App): Promise<void> {
   else if (lesson) await editLesson(app, lesson, { part })
 }
 
-/** Opens the editor if necessary. Its footer sees `addsPart` and adds a part at the cursor. */
+/** Opens the editor if necessary. Its footer sees `isNewPartRequested` and adds a part at the cursor. */
 export async function requestNewPart(app: App): Promise<void> {
   if (app.panels.getState().editor === null) await openLessonEditor(app)
-  app.panels.setState({ addsPart: true, dialog: null })
+  app.panels.setState({ isNewPartRequested: true, dialog: null })
 }
 
 /** Plays the draft from its start in the presentation that has just begun, and returns to the editor after it. */

@@ -4,7 +4,7 @@ import type { Lesson, Subject } from '#model/lesson/document.ts'
 import { createStore, type StoreApi } from 'zustand/vanilla'
 import type { App } from '../app.ts'
 import { failureOf } from '../persistence/failure.ts'
-import { randomWorkspaceId } from '../session/edits.ts'
+import { randomWorkspaceId } from '../session/branches.ts'
 import { type Draft, saveDraft } from './draftStorage.ts'
 
 const MAX_UNDO = 200

@@ -51,7 +51,7 @@ const hasSelectedRecord = (app: App): boolean => selectedOrdinal(app) >= 0
 function goToArrival(app: App): void {
   const { trace } = currentBranch(app.store.getState())
   const sent = sentRecordOrSelf(trace, selectedOrdinal(app))
-  const arrivalOrLoss = trace.type[sent] === RECORD.sent ? (trace.fate[sent] as number) : sent
+  const arrivalOrLoss = trace.type[sent] === RECORD.sent ? (trace.outcomeOrdinal[sent] as number) : sent
   app.playback.jumpToRecord(arrivalOrLoss < 0 ? sent : arrivalOrLoss)
 }
 

@@ -1,7 +1,7 @@
 import { must } from '#base/assert.ts'
 import { expect, it, onTestFinished } from 'vitest'
 import { nearApp } from '../nearApp.fixture.ts'
-import { addBranch } from '../session/edits.ts'
+import { addBranch } from '../session/branches.ts'
 import { simulateComparedBranch } from './comparedRun.ts'
 
 it('gives a new compared branch its goal without waiting for another change of the store', () => {

@@ -34,7 +34,7 @@ export function simulateComparedBranch(app: App, id: string): () => void {
     requested = { epoch: branch.epoch, untilMs }
     const cursorOrdinal = branch.trace.ordinalAt(session.cursor.at)
     const records = Math.max(currentBranch(session).trace.count, cursorOrdinal + AHEAD_RECORDS)
-    client.goal(id, untilMs, records, /* at lower priority */ true)
+    client.setGoal(id, untilMs, records, /* at lower priority */ true)
   }
   updateGoal()
   return store.subscribe(updateGoal)

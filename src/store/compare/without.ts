@@ -3,7 +3,7 @@ import { sameJson } from '#base/json.ts'
 import type { Action } from '#model/scenario/document.ts'
 import type { App } from '../app.ts'
 import { findBranchByDocument } from '../links/opening.ts'
-import { addBranch } from '../session/edits.ts'
+import { addBranch } from '../session/branches.ts'
 import { currentBranch } from '../session/session.ts'
 import { startComparison } from './comparing.ts'
 

@@ -5,7 +5,7 @@
 import { sameJson } from '#base/json.ts'
 import { documentText } from '#content/locales/documentText.ts'
 import { type MomentSearch, searchMoment } from '#derive/lessons/momentSearch.ts'
-import { uncoverSubjects } from './uncover.ts'
+import { closePanelsOverSubjects } from './uncover.ts'
 import type { Answer, LessonAction, Question } from '#model/lesson/document.ts'
 import { lessonText, type LessonText } from '#model/lesson/text.ts'
 import type { Action } from '#model/scenario/document.ts'
@@ -78,7 +78,7 @@ export async function chooseAnswer(app: App, index: number): Promise<void> {
   if (!movesRun) return panels.setState({ answer: { index, from: null, stop: null } })
 
   intents.setPlaying(false)
-  uncoverSubjects(app, answer)
+  closePanelsOverSubjects(app, answer)
   const { current: branch, cursor } = store.getState()
   const chosen = { index, from: { branch, cursor }, stop: null }
   panels.setState({ answer: chosen })

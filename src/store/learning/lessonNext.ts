@@ -15,7 +15,7 @@ import { currentLessonProgress, goToPart } from './lessonPlay.ts'
 import { playTo, simulateUntil } from './lessonSearch.ts'
 import { failedNextCount } from './lessonStores.ts'
 import { performSolution, simulateToPart } from './reachPart.ts'
-import { uncoverSubjects } from './uncover.ts'
+import { closePanelsOverSubjects } from './uncover.ts'
 
 /** `handled`: nothing is left to do. `task`: an open exercise blocks the way. `missing`: the run lacks the next part. */
 export type NextResult = 'handled' | 'task' | 'missing'
@@ -66,7 +66,7 @@ async function playOnFrom(app: App, lesson: Lesson, part: number): Promise<NextR
   // Pause first, or each change below would make `syncLessonWithPlayback` ask for the next part again.
   app.intents.setPlaying(false)
   undoAnswer(app) // Returns to the lesson's own run, if the user's answer to a quiz has changed it.
-  uncoverSubjects(app, lesson.parts[part + 1]) // Closes panels that hide what the next part points at.
+  closePanelsOverSubjects(app, lesson.parts[part + 1]) // Closes panels that hide what the next part points at.
   const stop = currentLessonProgress(app, lesson).next ?? (await simulateToPart(app, lesson, part + 1))
   if (stop === 'cancelled') return 'handled'
   if (stop === 'missing') return showStrayAction(app, lesson)

@@ -21,11 +21,11 @@ export function syncLessonWithPlayback(app: App, lesson: Lesson, onPlayBlocked: 
     if (openLesson !== lesson || isSeekingPart || isTryingQuizAnswer) return void (openTask = null)
     const { current, cursor, playing, playUntil } = store.getState()
     const progress = currentLessonProgress(app, lesson)
-    const { part, places, task } = progress
+    const { part, partPositions, task } = progress
     const wasOpen = openTask?.branch === current && openTask.part === part
     openTask = task === 'open' ? { branch: current, part } : null
     showPart(app, lesson, part)
-    const stop = places[part]?.stop
+    const stop = partPositions[part]?.stop
     // Playback pauses only at trace records, but a part's stop may lie between two of them.
     if (part !== shown && stop?.ordinal === cursor.ordinal && cursor.at < stop.at) return intents.seek(stop)
     const isTaskJustDone = wasOpen && task !== 'open'

@@ -144,7 +144,7 @@ it('opens at a later part by performing the tasks before it, once', async () => 
   const last = SAYING_NO.parts.length - 1
   beginLesson(user.app, SAYING_NO, { part: last })
   for (let n = 0; n < 4; n += 1) await user.watch()
-  expect(position(user)).toMatchObject({ part: last, ...user.progress.places[last].stop })
+  expect(position(user)).toMatchObject({ part: last, ...user.progress.partPositions[last].stop })
   await goToPart(user.app, 0)
   await goToPart(user.app, last)
   expect(user.document.actions).toHaveLength(SAYING_NO.parts.filter(({ task }) => task).length)
@@ -168,8 +168,8 @@ it.each(['workspace', 'link'])(
     if (source === 'link') void playLessonOnOpenRun(user.app, SAYING_NO, last)
     else beginLesson(user.app, SAYING_NO, { part: last, keepRun: true })
     await settle()
-    expect(user.progress.places[last].stop).not.toBeNull()
-    expect(position(user)).toMatchObject({ part: last, ...user.progress.places[last].stop })
+    expect(user.progress.partPositions[last].stop).not.toBeNull()
+    expect(position(user)).toMatchObject({ part: last, ...user.progress.partPositions[last].stop })
     expect(Object.values(user.app.store.getState().branches).map(({ document }) => document)).toEqual([stored, solved])
   },
 )

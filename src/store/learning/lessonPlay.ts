@@ -7,7 +7,7 @@ import type { App } from '../app.ts'
 import { currentBranch } from '../session/session.ts'
 import { undoAnswer } from './lessonAnswer.ts'
 import { reachPart } from './reachPart.ts'
-import { uncoverSubjects } from './uncover.ts'
+import { closePanelsOverSubjects } from './uncover.ts'
 
 export function currentLessonProgress({ store, panels }: App, lesson: Lesson): LessonProgress {
   const session = store.getState()
@@ -47,9 +47,9 @@ export async function goToPart(app: App, part: number): Promise<void> {
 export function pressBack(app: App): void {
   const { lesson } = app.panels.getState()
   if (!lesson) return
-  const { part, places } = currentLessonProgress(app, lesson)
-  const isPastStop = app.store.getState().cursor.ordinal > (places[part]?.stop?.ordinal ?? Infinity)
+  const { part, partPositions } = currentLessonProgress(app, lesson)
+  const isPastStop = app.store.getState().cursor.ordinal > (partPositions[part]?.stop?.ordinal ?? Infinity)
   const target = isPastStop ? part : Math.max(0, part - 1)
-  uncoverSubjects(app, lesson.parts[target])
+  closePanelsOverSubjects(app, lesson.parts[target])
   void goToPart(app, target)
 }

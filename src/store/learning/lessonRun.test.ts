@@ -15,8 +15,8 @@ function run(document: ScenarioDocument): Promise<TraceStore | null> {
 describe('a lesson simulated in the background', () => {
   it.each([SAYING_NO, CRASHES])('reaches every step and completes every task: $id', async (lesson) => {
     const played = await simulateLesson(lesson, run)
-    expect(played?.places.map(({ stop }) => stop)).not.toContain(null)
-    const tasks = lesson.parts.flatMap(({ task }, step) => (task ? [played?.places[step]?.done ?? null] : []))
+    expect(played?.partPositions.map(({ stop }) => stop)).not.toContain(null)
+    const tasks = lesson.parts.flatMap(({ task }, step) => (task ? [played?.partPositions[step]?.done ?? null] : []))
     expect(tasks.length).toBeGreaterThan(1)
     expect(tasks).not.toContain(null)
     expect(played?.document.actions).toHaveLength((lesson.scenario.actions?.length ?? 0) + tasks.length)
@@ -25,8 +25,8 @@ describe('a lesson simulated in the background', () => {
   it('stops at a given step with its task open, so that the user can continue there', async () => {
     const step = SAYING_NO.parts.findLastIndex(({ task }) => task)
     const played = await simulateLesson(SAYING_NO, run, step)
-    expect(played?.places[step]).toMatchObject({ stop: expect.any(Object), done: null })
-    expect(played?.places[step - 1]?.stop).not.toBeNull()
+    expect(played?.partPositions[step]).toMatchObject({ stop: expect.any(Object), done: null })
+    expect(played?.partPositions[step - 1]?.stop).not.toBeNull()
   })
 
   it('is null if a step never begins', async () => {

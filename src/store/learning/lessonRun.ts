@@ -8,7 +8,7 @@ import type { TraceStore } from '#model/trace/store.ts'
 export interface LessonRun {
   readonly document: ScenarioDocument
   readonly trace: TraceStore
-  readonly places: readonly PartPosition[]
+  readonly partPositions: readonly PartPosition[]
 }
 
 export type RunScenario = (document: ScenarioDocument) => Promise<TraceStore | null>
@@ -29,9 +29,9 @@ async function simulateToPart(
   for (const lookaheadMs of LOOKAHEADS_MS) {
     const untilMs = Math.max(fromMs, ...fixedTimesMs) + lookaheadMs
     const trace = await run({ ...document, untilMs })
-    const places = trace ? findPartPositions(lesson, trace) : []
-    const stop = places[part]?.stop
-    if (trace && stop && stop.at < untilMs) return { document, trace, places }
+    const partPositions = trace ? findPartPositions(lesson, trace) : []
+    const stop = partPositions[part]?.stop
+    if (trace && stop && stop.at < untilMs) return { document, trace, partPositions }
   }
   return null
 }
@@ -48,7 +48,7 @@ export async function simulateLesson(
     if (!task) continue
     const reached = await simulateToPart(lesson, document, { part, fromMs }, run)
     if (!reached) return null
-    fromMs = reached.places[part]?.stop?.at ?? 0
+    fromMs = reached.partPositions[part]?.stop?.at ?? 0
     document = withAction(document, { ...task.solution, atMs: fromMs + 1 } as Action)
   }
   return lesson.parts[last] ? simulateToPart(lesson, document, { part: last, fromMs }, run) : null

@@ -24,7 +24,7 @@ export function usesLessonScenario(lesson: Lesson, document: ScenarioDocument): 
 
 /** The stop to return to, and the time from which the user's actions are undone. */
 function returnPoint(app: App, lesson: Lesson) {
-  const { strayActions: strayOrdinals, places: parts } = currentLessonProgress(app, lesson)
+  const { strayActions: strayOrdinals, partPositions: parts } = currentLessonProgress(app, lesson)
   const [firstStray] = strayOrdinals
   if (firstStray !== undefined) {
     const { trace } = currentBranch(app.store.getState())

@@ -5,7 +5,7 @@ import type { Action } from '#model/scenario/types.ts'
 import type { App } from '../app.ts'
 import { findBranchByDocument, sameDocument } from '../links/opening.ts'
 import type { BranchName } from '../session/branchName.ts'
-import { switchBranch, undoOrRedoTo } from '../session/edits.ts'
+import { switchBranch, undoOrRedoTo } from '../session/branches.ts'
 import { currentBranch } from '../session/session.ts'
 
 /** Minimum length of the run after the decision, ms. */

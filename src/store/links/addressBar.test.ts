@@ -1,7 +1,7 @@
 import { expect, it, onTestFinished, vi } from 'vitest'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { nearApp } from '../nearApp.fixture.ts'
-import { markImported } from '../session/edits.ts'
+import { markImported } from '../session/branches.ts'
 import { AddressBar } from './addressBar.ts'
 
 const scenario = (title: string): ScenarioDocument => ({

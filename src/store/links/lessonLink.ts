@@ -13,7 +13,7 @@ import type { ParseIssue } from '#model/scenario/types.ts'
 import type { App } from '../app.ts'
 import { goToPart } from '../learning/lessonPlay.ts'
 import { beginLesson, endLesson, loadLesson, resolveLesson } from '../learning/lessonOpening.ts'
-import { markImported } from '../session/edits.ts'
+import { markImported } from '../session/branches.ts'
 import { currentBranch } from '../session/session.ts'
 import { lessonForAddressBar } from './playingLesson.ts'
 

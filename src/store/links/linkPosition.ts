@@ -15,11 +15,11 @@ export async function seekToLinkPosition({ writer, intents }: Opener, position: 
   const findRecord = () => (hasLeftBranch() ? null : locateInBranch(currentBranch(writer.session), position))
   const isCancelled = (): boolean => hasLeftBranch() || !isReplaying(writer.session)
   if (findRecord() === null) {
-    // While `replayTarget` is set, the worker simulates up to that record and `isReplaying` is true.
-    writer.set({ replayTarget: position.ordinal })
+    // While `awaitedLinkOrdinal` is set, the worker simulates up to that record and `isReplaying` is true.
+    writer.set({ awaitedLinkOrdinal: position.ordinal })
     await waitForSession(writer, () => isCancelled() || findRecord() !== null)
     const wasCancelled = isCancelled()
-    writer.set({ replayTarget: null })
+    writer.set({ awaitedLinkOrdinal: null })
     if (wasCancelled) return
   }
   const found = findRecord()

@@ -27,9 +27,9 @@ describe('opening a link', () => {
 
   it('replays the run until it reaches the linked record', async () => {
     const { work, session } = await opened('#/s/first-app?v=1&at=240')
-    await vi.waitFor(() => expect(session().replayTarget).toBe(240))
+    await vi.waitFor(() => expect(session().awaitedLinkOrdinal).toBe(240))
     work()
-    await vi.waitFor(() => expect(session().replayTarget).toBe(null))
+    await vi.waitFor(() => expect(session().awaitedLinkOrdinal).toBe(null))
     expect(session().cursor.ordinal).toBe(240)
     expect(session().notices).toEqual([])
   })

@@ -15,7 +15,7 @@ export interface LiveClusterState {
   /** Ids of the scenario and its variant that show the live cluster; null if another scenario is open. */
   readonly shownIn: { readonly workspace: string; readonly branch: string } | null
   /** Whether the cursor stays at the cluster's present. */
-  readonly follows: boolean
+  readonly followsPresent: boolean
   /** Current virtual ms of the cluster; speed and pause of its clock. */
   readonly now: number
   readonly speed: number
@@ -32,7 +32,7 @@ export interface LiveClusterState {
 
 export const liveStore = createStore<LiveClusterState>(() => ({
   shownIn: null,
-  follows: false,
+  followsPresent: false,
   now: 0,
   speed: 1,
   paused: false,
@@ -49,6 +49,6 @@ export function isLive({ workspace, current }: Session, { shownIn }: LiveCluster
 
 /** Whether the cursor is at the cluster's present, so that the user's actions are sent to the cluster. */
 export function isAtPresent(session: Session): boolean {
-  const { follows } = liveStore.getState()
-  return isLive(session) && (follows || session.cursor.ordinal >= currentBranch(session).trace.count - 1)
+  const { followsPresent } = liveStore.getState()
+  return isLive(session) && (followsPresent || session.cursor.ordinal >= currentBranch(session).trace.count - 1)
 }

@@ -46,7 +46,7 @@ describe('a page that follows a live cluster', () => {
     return () => {
       vi.useRealTimers()
       vi.unstubAllGlobals()
-      liveStore.setState({ shownIn: null, follows: false })
+      liveStore.setState({ shownIn: null, followsPresent: false })
     }
   })
 

@@ -7,7 +7,7 @@
 import type { Action } from '#model/scenario/document.ts'
 import type { App } from '../app.ts'
 import { PLAYGROUND } from '../links/builtIn.ts'
-import { applyLiveDocument } from '../session/edits.ts'
+import { applyLiveDocument } from '../session/branches.ts'
 import { currentBranch } from '../session/session.ts'
 import { DocumentMirror } from './documentMirror.ts'
 import { isLive, liveStore, type LiveClusterState, type LoggedApiRequest } from './live.ts'
@@ -81,7 +81,8 @@ export class LiveLink {
     this.app.store.subscribe((session, before) => {
       if (this.isExtensionPending && currentBranch(session).halted !== null) this.extendIfDue()
       // A paused cursor no longer follows the cluster's present.
-      if (before.playing && !session.playing && liveStore.getState().follows) liveStore.setState({ follows: false })
+      if (before.playing && !session.playing && liveStore.getState().followsPresent)
+        liveStore.setState({ followsPresent: false })
     })
   }
 
@@ -116,7 +117,7 @@ export class LiveLink {
     this.isAnnounced = true
     if (!this.hasUserInteracted && showsOnlyDemo(this.app)) return void this.showCluster()
     const act = { label: 'notice.live.watch', run: () => void this.showCluster() } as const
-    this.app.intents.notify({ key: 'notice.live', params: {}, tone: 'info', act })
+    this.app.intents.notify({ key: 'notice.live', params: {}, tone: 'info', button: act })
   }
 
   /** Opens the live cluster in the page, or returns to its present if it is open. */

@@ -15,7 +15,7 @@ export function playFrom({ intents, store }: App, atMs: number): (() => void) | 
   const seek = () => intents.seek({ ordinal: currentBranch(store.getState()).trace.ordinalAt(atMs), at: atMs })
   // Playing would move the cursor back to the last simulated record, and the run would stop short of the moment.
   if (!isReached()) intents.setPlaying(false)
-  liveStore.setState({ follows: true })
+  liveStore.setState({ followsPresent: true })
   seek()
   if (isReached()) return intents.setPlaying(true)
   const stopWaiting = store.subscribe((session) => {
@@ -23,7 +23,7 @@ export function playFrom({ intents, store }: App, atMs: number): (() => void) | 
     const hasUserLeft = !isLive(session) || session.cursor.at !== atMs
     if (!canPlay && !hasUserLeft) return
     stopWaiting()
-    if (!canPlay) return liveStore.setState({ follows: false })
+    if (!canPlay) return liveStore.setState({ followsPresent: false })
     seek()
     intents.setPlaying(true)
   })

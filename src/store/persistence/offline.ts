@@ -67,7 +67,7 @@ function takeOver(registration: ServiceWorkerRegistration, container: ServiceWor
 
 function watchUpdates(registration: ServiceWorkerRegistration, container: ServiceWorkerContainer, intents: Intents) {
   const act = { label: 'notice.fresh.use', run: () => takeOver(registration, container) } as const
-  const announceUpdate = (): void => intents.notify({ key: 'notice.fresh', params: {}, tone: 'info', act })
+  const announceUpdate = (): void => intents.notify({ key: 'notice.fresh', params: {}, tone: 'info', button: act })
   if (registration.waiting && container.controller) announceUpdate()
   registration.addEventListener('updatefound', () => {
     const newWorker = registration.installing

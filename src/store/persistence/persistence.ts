@@ -1,6 +1,6 @@
 /** Gives lazy access to the stored workspaces (scenarios with the user's changes), and reports storage problems. */
 import { once } from '#base/once.ts'
-import { randomWorkspaceId } from '../session/edits.ts'
+import { randomWorkspaceId } from '../session/branches.ts'
 import { openDialog, type OpenPanelsStore } from '../session/openPanels.ts'
 import type { SessionWriter } from '../session/sessionWriter.ts'
 import type { Notice } from '../session/session.ts'
@@ -22,9 +22,9 @@ export interface PersistenceOptions {
   readonly entryStorage?: KeyValueStorage
 }
 
-function buttonFor(problem: StorageProblem, panels: OpenPanelsStore): Pick<Notice, 'act'> {
-  if (problem === 'full') return { act: { label: 'notice.keep.runs', run: () => openDialog(panels, 'runs') } }
-  if (problem === 'refused') return { act: { label: 'notice.keep.share', run: () => openDialog(panels, 'share') } }
+function buttonFor(problem: StorageProblem, panels: OpenPanelsStore): Pick<Notice, 'button'> {
+  if (problem === 'full') return { button: { label: 'notice.keep.runs', run: () => openDialog(panels, 'runs') } }
+  if (problem === 'refused') return { button: { label: 'notice.keep.share', run: () => openDialog(panels, 'share') } }
   return {}
 }
 

@@ -1,7 +1,7 @@
 /** Opens a stored workspace: a scenario with the user's variants (branches). Only the current branch is simulated. */
 import { parseScenario } from '#model/scenario/parse.ts'
 import type { SessionWriter } from '../session/sessionWriter.ts'
-import { createBranch, replaceBranches } from '../session/edits.ts'
+import { createBranch, replaceBranches } from '../session/branches.ts'
 import type { Branch, Cursor } from '../session/session.ts'
 import type { SavedBranch, Workspace } from './workspace.ts'
 

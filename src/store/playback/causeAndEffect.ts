@@ -29,9 +29,8 @@ export function findShownCause(trace: TraceStore, ordinal: number, shown: Shown 
 /** The first shown message that a record caused; -1 if there is none or it is not simulated yet. */
 export function findShownEffect(trace: TraceStore, ordinal: number, shown: Shown = all): number {
   const origin = sentRecordOrSelf(trace, ordinal)
-  // A message's `fate` is the index of its `delivered` or `lost` record.
-  const fate = trace.type[origin] === RECORD.sent ? (trace.fate[origin] as number) : -1
-  const consequences = new Set([origin, fate].filter((i) => i >= 0))
+  const arrivalOrLoss = trace.type[origin] === RECORD.sent ? (trace.outcomeOrdinal[origin] as number) : -1
+  const consequences = new Set([origin, arrivalOrLoss].filter((i) => i >= 0))
   const end = Math.min(trace.count, origin + MAX_SEARCHED_RECORDS)
   for (let i = origin + 1; i < end; i += 1) {
     if (!consequences.has(trace.cause[i] as number)) continue

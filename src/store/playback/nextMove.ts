@@ -53,7 +53,7 @@ export function nextMove(session: Session, stopsIn: (session: Session) => Diagra
   const lastMove = target === null ? null : lastMoveToTarget(session, stop, target)
   if (lastMove) return lastMove
 
-  const followsLiveCluster = playing && liveStore.getState().follows && isLive(session)
+  const followsLiveCluster = playing && liveStore.getState().followsPresent && isLive(session)
   if (followsLiveCluster) return moveInLiveRun(branch, cursor, backlogOf(stops, stop, Infinity))
   if (!stop) return moveWithoutRow(branch, cursor)
   // The Overview, the least detailed diagram, never speeds up: it has few rows, and all of them matter.

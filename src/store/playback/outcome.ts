@@ -35,7 +35,7 @@ export function playToOutcome(
   if (lesson !== null && !lesson.parts[part]?.goal) return
   intents.setPlaying(true)
   // A live cluster cannot pause at the outcome, so playback follows its present instead.
-  if (isLive(store.getState())) return liveStore.setState({ follows: true })
+  if (isLive(store.getState())) return liveStore.setState({ followsPresent: true })
   const { epoch } = currentBranch(store.getState())
   const { lang } = store.getState()
   if (cachedModules?.words.lang === lang) return pauseAtOutcome(app, cachedModules, change, epoch)

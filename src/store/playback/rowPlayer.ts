@@ -38,7 +38,9 @@ function isInterrupted(session: Session, before: Session): boolean {
 
 /** Whether a new run's first records have arrived, or the wait for a link's record has begun or ended. */
 function hasLoadingProgressed(session: Session, before: Session): boolean {
-  return (before.opening && !session.opening) || (before.replayTarget ?? null) !== (session.replayTarget ?? null)
+  return (
+    (before.opening && !session.opening) || (before.awaitedLinkOrdinal ?? null) !== (session.awaitedLinkOrdinal ?? null)
+  )
 }
 
 function speedFactor({ speed, view }: Session): number {

@@ -77,10 +77,10 @@ describe('searching the messages of a run', () => {
     const here = session()
     const search = new Search(here, 'refuseseconds kind:decline', label)
     const parts: number[] = []
-    while (!search.scan(50)) parts.push(search.found.part)
+    while (!search.scan(50)) parts.push(search.found.progress)
     expect(parts.length).toBeGreaterThan(3)
     expect(parts.toSorted((a, b) => a - b)).toEqual(parts)
-    expect(search.found.part).toBe(1)
+    expect(search.found.progress).toBe(1)
     expect(search.found.matches).toEqual(searched(here, 'refuseseconds kind:decline', label))
     expect([...search.found.hits]).toEqual(search.found.matches)
   })

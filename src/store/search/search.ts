@@ -83,7 +83,7 @@ export class Search {
 
   get found(): SearchMatches {
     const { matches, hits, scannedCount, run } = this
-    return { matches, hits, part: run.trace.count === 0 ? 1 : scannedCount / run.trace.count }
+    return { matches, hits, progress: run.trace.count === 0 ? 1 : scannedCount / run.trace.count }
   }
 }
 

@@ -7,7 +7,7 @@ export interface SearchMatches {
   readonly matches: readonly number[]
   readonly hits: ReadonlySet<number>
   /** Share (0..1) of the run's messages that were searched. */
-  readonly part: number
+  readonly progress: number
 }
 
 export interface SearchResults extends SearchMatches {
@@ -15,7 +15,7 @@ export interface SearchResults extends SearchMatches {
   readonly text: string
 }
 
-const NOTHING: SearchResults = { text: '', matches: [], hits: new Set(), part: 1 }
+const NOTHING: SearchResults = { text: '', matches: [], hits: new Set(), progress: 1 }
 
 /** Global: the page has only one search. */
 export const searchResultsStore = createStore<SearchResults>(() => NOTHING)

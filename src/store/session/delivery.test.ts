@@ -25,8 +25,8 @@ const delivery = deliveryOf(trace, launch) as Delivery
 
 describe('a delivery', () => {
   it('is the same for the `sent` and the `delivered` record of a message', () => {
-    expect(delivery.arrivesAt).toBe(trace.at[trace.fate[launch] as number])
-    expect(deliveryOf(trace, trace.fate[launch] as number)).toEqual(delivery)
+    expect(delivery.arrivesAt).toBe(trace.at[trace.outcomeOrdinal[launch] as number])
+    expect(deliveryOf(trace, trace.outcomeOrdinal[launch] as number)).toEqual(delivery)
     expect(deliveryOf(trace, 0)).toBe(null)
     expect(deliveryOf(trace, -1)).toBe(null)
   })
@@ -47,7 +47,7 @@ describe('a delivery', () => {
       const i = Array.from({ length: moved.count }, (_, k) => k).find(
         (k) => moved.type[k] === 0 && moved.messageId(k) === delivery.message,
       ) as number
-      expect(moved.at[moved.fate[i] as number]).toBe(deliverMs)
+      expect(moved.at[moved.outcomeOrdinal[i] as number]).toBe(deliverMs)
     }
   })
 

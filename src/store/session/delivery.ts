@@ -18,8 +18,8 @@ function arrivalMs(trace: TraceStore, sent: number): number | null {
   const dueMs = trace.due[sent] ?? Number.NaN
   const wasLostWhenSent = Number.isNaN(dueMs)
   if (wasLostWhenSent) return null
-  // `fate` is the index of the message's `delivered` or `lost` record, or -1 while it is in flight.
-  const outcome = trace.fate[sent] ?? -1
+  // `outcomeOrdinal` is the index of the message's `delivered` or `lost` record, or -1 while it is in flight.
+  const outcome = trace.outcomeOrdinal[sent] ?? -1
   return outcome < 0 ? dueMs : (trace.at[outcome] as number)
 }
 

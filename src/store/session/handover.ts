@@ -48,7 +48,7 @@ export async function applyHandover(app: App, handover: LabHandover): Promise<vo
     beginLesson(app, lesson)
   }
   // A wide window already shows the form for a new app; a narrow one needs a dialog.
-  if (opensForm && matchMedia('(min-width: 1101px)').matches) app.panels.setState({ focusesForm: true })
+  if (opensForm && matchMedia('(min-width: 1101px)').matches) app.panels.setState({ isFormFocusRequested: true })
   else if (opensForm) openDialog(app.panels, 'newApp')
   if (dialog) openDialog(app.panels, dialog.name, dialog.about)
   if (command !== undefined) {

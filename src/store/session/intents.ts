@@ -7,7 +7,7 @@ import type { ViewOptions } from '#derive/view.ts'
 import type { Action, ParseIssue } from '#model/scenario/types.ts'
 import type { BranchName } from './branchName.ts'
 import type { SessionWriter } from './sessionWriter.ts'
-import { extendEndedRun, openDocument, switchBranch } from './edits.ts'
+import { extendEndedRun, openDocument, switchBranch } from './branches.ts'
 import {
   currentBranch,
   cursorAtRecord,
@@ -40,7 +40,7 @@ function seek(writer: SessionWriter, cursor: Cursor): void {
 /** Stops waiting for a link's record, and puts the cursor on the last record that is simulated. */
 function stopReplaying(writer: SessionWriter): void {
   const { trace } = currentBranch(writer.session)
-  writer.set({ replayTarget: null })
+  writer.set({ awaitedLinkOrdinal: null })
   seek(writer, cursorAtRecord(trace, trace.count - 1))
 }
 

@@ -39,17 +39,17 @@ export class LookAhead {
     this.client = client
   }
 
-  /** Sets a goal ahead of the cursor, or ahead of the record that an opening link waits for (`replayTarget`). */
+  /** Sets a goal ahead of the cursor, or ahead of the record that an opening link waits for. */
   update(): void {
-    const { cursor, current, branches, replayTarget } = this.store.getState()
+    const { cursor, current, branches, awaitedLinkOrdinal } = this.store.getState()
     const branch = branches[current]
-    const ordinal = Math.max(cursor.ordinal, replayTarget ?? -1)
+    const ordinal = Math.max(cursor.ordinal, awaitedLinkOrdinal ?? -1)
     const isCatchingUp = branch !== undefined && branch.halted === null && branch.simulatedUntilMs < cursor.at
     const position = { branchId: current, epoch: branch?.epoch, at: cursor.at, ordinal, isCatchingUp }
     if (this.lastPosition && isNear(this.lastPosition, position)) return
     this.lastPosition = position
     // The number of records before the cursor's time is unknown, and may be very large in a big cluster.
-    if (isCatchingUp) this.client().goal(current, cursor.at + SLACK_MS, UNLIMITED)
+    if (isCatchingUp) this.client().setGoal(current, cursor.at + SLACK_MS, UNLIMITED)
     else this.sendGoal(cursor.at + LOOK_AHEAD_MS, Math.max(0, ordinal) + LOOK_AHEAD_RECORDS)
   }
 
@@ -75,6 +75,6 @@ export class LookAhead {
   private sendGoal(untilMs: number, records: number): void {
     const { current } = this.store.getState()
     const required = [...this.required].filter(({ branchId }) => branchId === current).map((request) => request.records)
-    this.client().goal(current, required.length > 0 ? UNLIMITED : untilMs, Math.max(records, ...required))
+    this.client().setGoal(current, required.length > 0 ? UNLIMITED : untilMs, Math.max(records, ...required))
   }
 }

@@ -55,9 +55,9 @@ export interface OpenPanels {
   /** The mode of the lesson editor, or null while it is closed. A preview shows the player instead of the editor. */
   readonly editor: 'writing' | 'preview' | null
   /** Whether the editor is about to add a part at the cursor. */
-  readonly addsPart: boolean
+  readonly isNewPartRequested: boolean
   /** Whether the form for a new app is to take the focus as soon as it is shown. */
-  readonly focusesForm: boolean
+  readonly isFormFocusRequested: boolean
   /** Whether the user holds the timeline slider. */
   readonly scrubbing: boolean
 }
@@ -97,8 +97,8 @@ export function makeOpenPanels(sheet: 'closed' | 'low'): OpenPanelsStore {
     answer: null,
     presenting: false,
     editor: null,
-    addsPart: false,
-    focusesForm: false,
+    isNewPartRequested: false,
+    isFormFocusRequested: false,
     scrubbing: false,
   }))
 }

@@ -97,7 +97,7 @@ export interface Notice {
   /** Code of the error whose English text is the parameter `about`. */
   readonly cause?: CodedError | undefined
   /** Action offered with the notice; the notice stays until the user uses it or dismisses it. */
-  readonly act?: { readonly label: Key & `notice.${string}`; readonly run: () => void }
+  readonly button?: { readonly label: Key & `notice.${string}`; readonly run: () => void }
 }
 
 export interface Session {
@@ -132,7 +132,7 @@ export interface Session {
   /** Whether the page still waits for the scenario or its first records. */
   readonly opening: boolean
   /** Ordinal of a link's record that the run has not reached yet; null or absent: none. */
-  readonly replayTarget?: number | null
+  readonly awaitedLinkOrdinal?: number | null
 }
 
 export type Selection =
@@ -146,8 +146,8 @@ export function makeSession(initial: Session): SessionStore {
 }
 
 /** Whether the worker is still simulating up to the record that a link points at. */
-export function isReplaying({ replayTarget }: Session): boolean {
-  return typeof replayTarget === 'number'
+export function isReplaying({ awaitedLinkOrdinal }: Session): boolean {
+  return typeof awaitedLinkOrdinal === 'number'
 }
 
 export function currentBranch(session: Session): Branch {

@@ -4,7 +4,7 @@ import { currentBranch } from './session.ts'
 
 it("simulates up to the cursor's time regardless of the number of records, and limits the records only after that", () => {
   const { app, work } = nearApp()
-  const goal = vi.spyOn(app.client, 'goal')
+  const goal = vi.spyOn(app.client, 'setGoal')
   app.intents.openDocument(
     { version: 1, agents: [{ id: 'node' }], frameworks: [{ id: 'marathon', kind: 'marathon' }], untilMs: 900_000 },
     { name: '', base: null },

@@ -7,7 +7,7 @@
  *     undo closes B       leaves { to: 'redo', does: 'reopen' }
  */
 import { TraceStore } from '#model/trace/store.ts'
-import { unusedBranchId, switchBranch, undoOrRedoEdit } from './edits.ts'
+import { unusedBranchId, switchBranch, undoOrRedoEdit } from './branches.ts'
 import { type Branch, type BranchStep, currentBranch, type Session } from './session.ts'
 import type { SessionWriter } from './sessionWriter.ts'
 

@@ -7,7 +7,7 @@ import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { identicalUntilMs, withAction } from '#model/scenario/edit.ts'
 import type { Action } from '#model/scenario/types.ts'
 import type { BranchName } from './branchName.ts'
-import { createBranch, ifValid, replaceDocument, sharedRecords, switchToNewChild, unusedBranchId } from './edits.ts'
+import { createBranch, ifValid, replaceDocument, sharedRecords, switchToNewChild, unusedBranchId } from './branches.ts'
 import { currentBranch, type Branch } from './session.ts'
 import type { SessionWriter } from './sessionWriter.ts'
 

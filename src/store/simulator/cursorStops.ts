@@ -10,6 +10,6 @@ export function reportCursorStops(store: SessionStore, client: SimClient): void 
   store.subscribe(({ cursor, current, playing }, before) => {
     if (cursor.at === before.cursor.at && current === before.current && playing === before.playing) return
     clearTimeout(timer)
-    if (!playing) timer = setTimeout(() => client.rest(current, Math.floor(cursor.at)), REST_MS)
+    if (!playing) timer = setTimeout(() => client.reportPause(current, Math.floor(cursor.at)), REST_MS)
   })
 }

@@ -96,17 +96,17 @@ describe('the worker watchdog', () => {
   it('stops a run that hangs again after two restarts at the same record, until the run is edited', () => {
     const { client, look, clock, restarts, stuck, posted } = watching()
     client.open('b0', 1, '{}', null)
-    client.goal('b0', 1000, 10)
+    client.setGoal('b0', 1000, 10)
     clock.answers = false
     for (let n = 0; n < 200 && stuck.length === 0; n += 1) look(1)
     expect(restarts).toHaveLength(2)
     expect(stuck).toEqual([['b0', 0]])
     clock.answers = true
     posted.length = 0
-    client.goal('b0', 2000, 10)
+    client.setGoal('b0', 2000, 10)
     expect(posted).toEqual([])
     client.open('b0', 2, '{}', null)
-    client.goal('b0', 2000, 10)
+    client.setGoal('b0', 2000, 10)
     expect(posted).toEqual(['open', 'goal'])
   })
 })

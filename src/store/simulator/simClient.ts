@@ -173,7 +173,7 @@ export class SimClient {
   }
 
   /** Sets the target of a run. `beside`: a compared run, which advances only while the shown run is idle. */
-  goal(run: string, untilMs: number, records: number, beside = false): void {
+  setGoal(run: string, untilMs: number, records: number, beside = false): void {
     const openRun = this.runs.get(run)
     if (!openRun) return
     openRun.goal = { untilMs, records, ...(beside ? { beside } : {}) }
@@ -182,7 +182,7 @@ export class SimClient {
   }
 
   /** Tells the worker where playback has paused, so that it prepares a checkpoint for an edit there. */
-  rest(run: string, atMs: number): void {
+  reportPause(run: string, atMs: number): void {
     this.post({ type: 'rest', run, atMs })
   }
 

@@ -47,7 +47,7 @@ function TextAtCursor(): ReactNode {
 export function Caption(): ReactNode {
   const { t } = useWords(OVERVIEW_TEXTS)
   const state = useDiagramCaption()
-  const isBusy = useSession(({ opening, replayTarget }) => opening || typeof replayTarget === 'number')
+  const isBusy = useSession(({ opening, awaitedLinkOrdinal }) => opening || typeof awaitedLinkOrdinal === 'number')
   const text = state ? <Text {...state} /> : <TextAtCursor />
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- it scrolls, and gets the focus after an action

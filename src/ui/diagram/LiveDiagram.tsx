@@ -89,7 +89,9 @@ export function LiveDiagram(): ReactNode {
   const pauseReason = usePauseReason()
   const pause = flight ? null : pauseReason
   const [clickedRow, setClickedRow] = useState<string | null>(null)
-  const isLoadingRun = useSession(({ opening, replayTarget }) => opening || typeof replayTarget === 'number')
+  const isLoadingRun = useSession(
+    ({ opening, awaitedLinkOrdinal }) => opening || typeof awaitedLinkOrdinal === 'number',
+  )
   const position = { ordinal, clickedRow, selectedRecord: highlights.selection }
   const captioned =
     isOverview && chapter

@@ -32,9 +32,11 @@ export function Rows(props: RowsProps): ReactNode {
   const rowWindow = useRowWindow(body.count, height, target)
   const { first, end, above, below } = rowWindow
   const rows = body.slice(first, end)
-  // The last row that is complete (`stop`) at a trace record; null if that may be a row below the drawn ones.
+  // The last row that is complete at a trace record; null if that may be a row below the drawn ones.
   const rowBefore = (ordinal: number) =>
-    end < body.count && ordinal > (rows.at(-1)?.stop ?? 0) ? null : rows.findLast(({ stop }) => stop <= ordinal)
+    end < body.count && ordinal > (rows.at(-1)?.completeOrdinal ?? 0)
+      ? null
+      : rows.findLast(({ completeOrdinal }) => completeOrdinal <= ordinal)
   const layout = layoutRows(rows, {
     columns,
     times,

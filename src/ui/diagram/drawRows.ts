@@ -75,7 +75,7 @@ export function drawRows(svg: SVGSVGElement, scene: Scene): void {
       const [element, emphasis = {}] = [elements[i] as SVGGElement, emphases[i]]
       setAttributes(element, { ...attributesOf(placed, emphasis, scene), tabindex: i === tabStop ? 0 : -1 })
       const named = { ...placed, isBold: isBold(emphasis), name: scene.nameOf(placed.row) }
-      if (flight && placed.row.id === flight.stop.row) animateRow(element, named, scene, flight)
+      if (flight && placed.row.id === flight.stop.rowId) animateRow(element, named, scene, flight)
       else paintStaticRow(element, named, scene)
     })
 }

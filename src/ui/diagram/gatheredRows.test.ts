@@ -4,7 +4,9 @@ import { gatheredRows } from './gatheredRows.ts'
 
 /** A chapter with one row for each record. */
 function bodyOf(records: readonly number[]): DiagramBody {
-  const rows = records.map((stop) => ({ id: `${stop}`, label: `${stop}`, stop, hops: [] }) as unknown as DiagramRow)
+  const rows = records.map(
+    (stop) => ({ id: `${stop}`, label: `${stop}`, completeOrdinal: stop, hops: [] }) as unknown as DiagramRow,
+  )
   return {
     count: rows.length,
     newest: rows.length - 1,
@@ -30,7 +32,9 @@ it.each([
 })
 
 it('drops the pause into which a row of another chapter falls', () => {
-  const rows = OPEN.slice(0, 3).map((row) => (row.stop === 10 ? { ...row, shape: 'pause', stop: 20 } : row))
+  const rows = OPEN.slice(0, 3).map((row) =>
+    row.completeOrdinal === 10 ? { ...row, shape: 'pause', completeOrdinal: 20 } : row,
+  )
   const open = { ...bodyOf([0, 10, 20]), slice: (from, to) => rows.slice(from, to) }
   const body = gatheredRows(open, { records: [15, 16], maxRows: 9, bodyOf: () => bodyOf([15, 16]), gapLabel: String })
   expect(body.slice(0, body.count).map(({ label }) => label)).toEqual(['0', '15', '16', '20'])

@@ -36,7 +36,9 @@ const rowAt = (body: DiagramBody, index: number): DiagramRow | undefined => body
 export function gatheredRows(body: DiagramBody, gathering: Gathering): DiagramBody {
   const found = gathering.records.flatMap((record) => findAnchor(body, record, gathering) ?? [])
   const fromOtherChapters = found.filter(({ source }) => source !== body)
-  const anchors = found.toSorted((a, b) => a.from - b.from || a.to - b.to || a.row.stop - b.row.stop)
+  const anchors = found.toSorted(
+    (a, b) => a.from - b.from || a.to - b.to || a.row.completeOrdinal - b.row.completeOrdinal,
+  )
   const distinct = anchors.filter(({ row }, i) => row.id !== anchors[i - 1]?.row.id)
   // `gapSizes[n]` counts the rows between anchor n and the one before it.
   const gapSizes = distinct.map(({ from }, i) => Math.max(0, from - (distinct[i - 1]?.to ?? from)))
@@ -44,7 +46,7 @@ export function gatheredRows(body: DiagramBody, gathering: Gathering): DiagramBo
   if (omitted.size === 0 && fromOtherChapters.length === 0) return body
   const newRows = distinct.flatMap(({ row, from }, i) => {
     const size = gapSizes[i] ?? 0
-    if (omitted.has(i)) return [labelledPause(`gap-${from}`, gathering.gapLabel(size), row.stop), row]
+    if (omitted.has(i)) return [labelledPause(`gap-${from}`, gathering.gapLabel(size), row.completeOrdinal), row]
     return [...body.slice(from - size, from), row]
   })
   const lanes = fromOtherChapters.reduce((merged, { source }) => mergedLanes(merged, source.lanes), body.lanes)
@@ -58,14 +60,14 @@ function findAnchor(body: DiagramBody, record: number, { bodyOf }: Gathering): A
   const row = index < 0 ? undefined : rowAt(source, index)
   if (!row) return null
   if (source === body) return { row, record, source, from: index, to: index + 1 }
-  const from = rowsUntil(body, row.stop)
+  const from = rowsUntil(body, row.completeOrdinal)
   // An anchor replaces a pause into which it falls, because the pause's length would no longer be true.
   return { row, record, source, from, to: rowAt(body, from)?.shape === 'pause' ? from + 1 : from }
 }
 
-/** Number of the rows that are complete at a record. `stop` is the record at which a row is complete. */
+/** Number of the rows that are complete at a record. `completeOrdinal` is the record at which a row is complete. */
 function rowsUntil(body: DiagramBody, record: number): number {
-  return partitionPoint(0, body.count, (index) => (rowAt(body, index)?.stop ?? Infinity) <= record)
+  return partitionPoint(0, body.count, (index) => (rowAt(body, index)?.completeOrdinal ?? Infinity) <= record)
 }
 
 /** Drops `sentAfter`, the index of the row where a slanted arrow begins. It is wrong once the rows have moved. */

@@ -1,6 +1,6 @@
 /**
  * Chooses the open chapter (an episode of the run) and the row that the caption text explains. Rows are those of the
- * Overview, the least detailed diagram. `ordinal` is the current trace record; a row is complete at the record `stop`.
+ * Overview, the least detailed diagram. `ordinal` is the current trace record.
  */
 import type { Caption, Chapter, Overview, OverviewRow } from '#derive/overview/chapter.ts'
 
@@ -43,11 +43,13 @@ export function defaultChapter(overview: Overview, chapters: readonly Chapter[],
 
 export function captionedChapter(overview: Overview, chapter: Chapter, position: Position): OpenChapter {
   const { ordinal } = position
-  if (position.hasFinerSteps && ordinal - chapter.first > MAX_RECORDS)
+  if (position.hasFinerSteps && ordinal - chapter.firstOrdinal > MAX_RECORDS)
     return { chapter, rows: [], current: null, selected: null, caption: overview.captionAt(chapter.id, ordinal) }
   const body = overview.bodyAt(chapter.id, ordinal)
   // Where the Next button has landed, hide the rows still in flight: later presses will show them.
-  const rows = isAtStop(overview, ordinal) ? body.rows.filter(({ stop }) => stop <= ordinal) : body.rows
+  const rows = isAtStop(overview, ordinal)
+    ? body.rows.filter(({ completeOrdinal }) => completeOrdinal <= ordinal)
+    : body.rows
   const current = explainedRow(chapter, rows, position)
   return { chapter, rows, current, selected: selectedRow(rows, position), caption: (current ?? body).caption }
 }
@@ -73,8 +75,9 @@ function selectedRow(rows: readonly OverviewRow[], { selectedRecord, clickedRow 
   return citing.find(({ id }) => id === clickedRow) ?? citing.find(({ shape }) => shape !== 'note') ?? citing[0] ?? null
 }
 
-/** The last row that has just arrived or is in flight (`stop` is Infinity). With finer steps: the first such row. */
+/** The last row that has just arrived or is in flight (Infinity). With finer steps: the first such row. */
 function newestRow(rows: readonly OverviewRow[], { ordinal, hasFinerSteps }: Position): OverviewRow | null {
-  if (hasFinerSteps) return rows[rows.findLastIndex(({ stop }) => stop < ordinal) + 1] ?? rows.at(-1) ?? null
-  return rows.findLast(({ stop }) => stop === ordinal || stop === Infinity) ?? null
+  if (hasFinerSteps)
+    return rows[rows.findLastIndex(({ completeOrdinal }) => completeOrdinal < ordinal) + 1] ?? rows.at(-1) ?? null
+  return rows.findLast(({ completeOrdinal }) => completeOrdinal === ordinal || completeOrdinal === Infinity) ?? null
 }

@@ -1,6 +1,7 @@
 /**
  * Mouse, touch and keyboard handlers for the sequence diagram's rows. A fold is a row that collapses repetitions, and a
- * mark labels a state change. `row.stop` is the trace record at which its message arrives, or Infinity until then.
+ * mark labels a state change. `row.completeOrdinal` is the trace record at which its message arrives, or Infinity until
+ * then.
  */
 import type { DiagramRow, StateMark } from '#derive/diagram/types.ts'
 import { select } from 'd3'
@@ -46,7 +47,8 @@ function onKey(event: KeyboardEvent, { onRow, onSelectRow, onSeek, onState }: Ro
     next?.focus()
     if (next) onSelectRow?.(rowOf(next) as DiagramRow)
   } else if (key === 'Enter' && shiftKey && mark) onState?.(mark)
-  else if (key === 'Enter' && onSeek && element.matches('.selected:not(.fold)') && row.stop < Infinity) onSeek(row.stop)
+  else if (key === 'Enter' && onSeek && element.matches('.selected:not(.fold)') && row.completeOrdinal < Infinity)
+    onSeek(row.completeOrdinal)
   else if (key === 'Enter' || key === ' ') onRow?.(row)
   else return
   event.preventDefault()
@@ -74,7 +76,7 @@ export function useRowEvents(handlers: RowHandlers): DOMAttributes<SVGSVGElement
     },
     onDoubleClick: (event) => {
       const row = rowOf(elementOf(event))
-      if (row && !row.fold && row.stop < Infinity) onSeek?.(row.stop)
+      if (row && !row.fold && row.completeOrdinal < Infinity) onSeek?.(row.completeOrdinal)
     },
     onKeyDown: (event) => onKey(event, handlers),
     onContextMenu: openMenu,

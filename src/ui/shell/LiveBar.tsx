@@ -18,8 +18,8 @@ const BEHIND_S = 5
 
 export function LiveBar(): ReactNode {
   const { t } = useWords(LIVE_TEXTS)
-  // `follows`: playback tracks the live cluster. `talks`: its latest requests. `watch`: returns to the present.
-  const { follows, talks, watch, now, full } = useStore(liveStore)
+  // `talks`: the cluster's latest requests. `watch`: returns to the present.
+  const { followsPresent: follows, talks, watch, now, full } = useStore(liveStore)
   const behind = useSession((session) => (follows ? Math.floor(playbackLagMs(session, now) / 1000) : 0))
   const last = talks.at(-1)
   const isPresent = follows && behind < BEHIND_S

@@ -11,8 +11,8 @@ const SHORT_MS = 8000
 const LONG_MS = 20_000
 const MAX_DETAILS = 8
 
-/** How long a notice shows, ms. Null (until closed) for errors, and for those with a button (`act`) except imports. */
-function lifetimeOf({ key, tone, act, details }: Notice): number | null {
+/** How long a notice shows, ms. Null (until closed) for errors, and for those with a button except imports. */
+function lifetimeOf({ key, tone, button: act, details }: Notice): number | null {
   if (tone === 'error' || (act && !key.startsWith('notice.import.'))) return null
   return tone === 'info' && !act && !details ? SHORT_MS : LONG_MS
 }
@@ -20,7 +20,7 @@ function lifetimeOf({ key, tone, act, details }: Notice): number | null {
 function Card({ notice }: { readonly notice: Notice }): ReactNode {
   const { intents } = useApp()
   const words = useWords()
-  const { n: id, tone, details, params, act } = notice
+  const { n: id, tone, details, params, button: act } = notice
   const about = notice.cause && translatedError(words, { message: String(params['about']), cause: notice.cause })
   const card = useRef<HTMLLIElement>(null)
   const lifetime = lifetimeOf(notice)

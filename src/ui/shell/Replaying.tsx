@@ -11,7 +11,7 @@ const STEPS = 50
 export function Replaying(): ReactNode {
   const { intents } = useApp()
   const { t, number } = useWords()
-  const count = useSession((session) => (session.replayTarget ?? 0) + 1)
+  const count = useSession((session) => (session.awaitedLinkOrdinal ?? 0) + 1)
   const step = useSession((session) => Math.floor((currentBranch(session).trace.count / count) * STEPS))
   const part = Math.min(1, step / STEPS)
   return (

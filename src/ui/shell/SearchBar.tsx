@@ -35,7 +35,7 @@ export function SearchBar(): ReactNode {
   const input = useRef<HTMLInputElement>(null)
   const text = useOpenPanels((s) => s.find.text)
   useSearching()
-  const { matches, part: progress, text: searchedText } = useStore(searchResultsStore)
+  const { matches, progress, text: searchedText } = useStore(searchResultsStore)
   const hasResults = searchedText === text && (matches.length > 0 || progress === 1)
   const selected = useSession((session) => (session.selection?.kind === 'record' ? session.selection.ordinal : -1))
   const matchIndex = matches.indexOf(selected)

@@ -15,7 +15,7 @@ function recordToAnnounce(session: Session): number {
   if (!rows) return -1
   const lastArrivedIndex = rows.newest
   const [lastArrived] = rows.slice(lastArrivedIndex, lastArrivedIndex + 1)
-  const isAtArrival = lastArrived?.stop === ordinal
+  const isAtArrival = lastArrived?.completeOrdinal === ordinal
   const isInFlight = rows.indexOf(ordinal) > lastArrivedIndex
   return isInFlight && !isAtArrival ? ordinal : (lastArrived?.records.at(-1) ?? -1)
 }

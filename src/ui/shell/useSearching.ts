@@ -41,12 +41,12 @@ export function useSearching(): void {
   const words = useWords()
   const text = useOpenPanels((s) => s.find.text)
   const revision = useBranch((branch) => branch.revision) // Changes with new records, and so reruns the effect.
-  // The same object until one of its values changes. `cuts` counts the edits that truncated the trace.
+  // The same object until one of its values changes. `truncationCount` counts the edits that truncated the trace.
   const inputs = useSessionShallow((session) => {
     const { trace } = currentBranch(session)
     // The result of `is:` filters, such as unanswered offers, depends on the cursor.
     const ordinal = text.includes('is:') ? session.cursor.ordinal : -1
-    return { text, words, view: session.view, trace, cuts: trace.cuts, ordinal }
+    return { text, words, view: session.view, trace, cuts: trace.truncationCount, ordinal }
   })
   useEffect(() => {
     let stop: (() => void) | undefined

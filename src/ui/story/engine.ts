@@ -37,7 +37,7 @@ export function startRun(makeWorker: () => Worker) {
   client.start()
   client.open(RUN, EPOCH, JSON.stringify(FIRST_APP), PARENT_RUN)
   // Simulate to the end: neither virtual time nor the number of records is limited.
-  client.goal(RUN, NO_LIMIT, NO_LIMIT)
+  client.setGoal(RUN, NO_LIMIT, NO_LIMIT)
   return {
     trace,
     /** Resolves when the run has its first records. */

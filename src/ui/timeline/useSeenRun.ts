@@ -1,7 +1,7 @@
 /**
  * Provides the timeline's data. The worker simulates ahead of the user, but the timeline must not give away what comes
- * next, so it shows a run only up to the furthest position that the cursor has reached. `trace.cuts` counts the edits
- * that truncated the trace, and so invalidates caches.
+ * next, so it shows a run only up to the furthest position that the cursor has reached. `trace.truncationCount` counts
+ * the edits that truncated the trace, and so invalidates caches.
  */
 import { TIMELINE_TEXTS } from '#content/locales/features/timeline.ts'
 import { historyOf } from '#derive/history/history.ts'
@@ -59,7 +59,7 @@ export function useSeenRun(branch: string, furthest: Cursor): SeenRun {
     const at = isCurrent ? furthest.at : Math.min(furthest.at, simulatedUntilMs)
     const ordinal = isCurrent ? Math.min(furthest.ordinal, trace.count - 1) : trace.ordinalAt(at)
     const hasShares = panelChoice('shares', session) ?? scenario.frameworks.length > 1
-    return { trace, cuts: trace.cuts, scenario, markers, hasShares, ordinal, at }
+    return { trace, cuts: trace.truncationCount, scenario, markers, hasShares, ordinal, at }
   })
   return useMemo(() => {
     const markers = parts.markers.map((marker, n) => ({ ...marker, name: markerName(words, marker, n) }))
@@ -72,7 +72,7 @@ function useFurthest(): Cursor {
   const { store } = useApp()
   // These two hooks are called only to render again when the cursor, the branch or the replay changes.
   useThrottledCursor()
-  useSession((session) => `${session.current} ${session.replayTarget}`)
+  useSession((session) => `${session.current} ${session.awaitedLinkOrdinal}`)
   const { ordinal, at } = furthestOf(store.getState())
   useRerenderOnRecordsUpTo(ordinal)
   return useMemo(() => ({ ordinal, at }), [ordinal, at])
@@ -83,11 +83,11 @@ function furthestOf(session: Session): Cursor {
   const { trace, seen, halted, simulatedUntilMs } = currentBranch(session)
   const ordinal = Math.min(Math.max(seen, session.cursor.ordinal), trace.count - 1)
   const cached = FURTHEST.get(trace)
-  const cachedMs = cached?.ordinal === ordinal && cached.cuts === trace.cuts ? cached.at : 0
+  const cachedMs = cached?.ordinal === ordinal && cached.cuts === trace.truncationCount ? cached.at : 0
   // The cursor's time counts only up to `simulatedUntilMs`, the time simulated so far, unless the run has ended.
   const cursorMs = halted ? session.cursor.at : Math.min(session.cursor.at, simulatedUntilMs)
   const at = Math.max(trace.at[ordinal] ?? 0, cachedMs, cursorMs)
-  FURTHEST.set(trace, { ordinal, at, cuts: trace.cuts })
+  FURTHEST.set(trace, { ordinal, at, cuts: trace.truncationCount })
   return { ordinal, at }
 }
 

@@ -47,7 +47,7 @@ export function useThrottledCursor(how: 'throttled' | 'atOnce' = 'throttled'): C
 
 /** Renders a panel again when the run changes up to a record, but not for each chunk of later records. */
 export function useRerenderOnRecordsUpTo(ordinal: number): void {
-  useBranch(({ epoch, trace }) => `${epoch} ${trace.cuts}`) // Changes when the scenario is edited.
+  useBranch(({ epoch, trace }) => `${epoch} ${trace.truncationCount}`) // Changes when the scenario is edited.
   // `revision` changes whenever the worker delivers records.
   useBranch(({ trace, revision }) => (trace.count > ordinal + 1 ? 'complete' : revision))
 }

@@ -13,7 +13,14 @@ import {
   subtractResources,
 } from '#model/resources.ts'
 import { boolean, optional, required, withDefault } from '#model/scenario/shape.ts'
-import { allocated, reallocated, setWeight, shareOf, sortedTags, unallocated } from '#sim/allocator/sorter.ts'
+import {
+  addAllocation,
+  replaceAllocation,
+  setWeight,
+  shareOf,
+  sortedRows,
+  subtractAllocation,
+} from '#sim/allocator/sorter.ts'
 import { activate, addClient, deactivate, makeTotals, removeClient, Sorter } from '#sim/allocator/sorterTree.ts'
 import { isNear, sortedListText, firstDifference } from './caseResult.ts'
 import { NUMBER, RESOURCES, type Step, TEXT, TEXTS, unlimitedMap, splitStep, step } from './caseShapes.ts'
@@ -79,7 +86,7 @@ const ALLOCATION = { client: NAME, agent: NAME, resources: required(RESOURCES) }
 /** The sorter keeps only a client's sums, so expectations by agent read `held`, which must add up to those sums. */
 function sorterAgreesOn(harness: Harness, client: string): boolean {
   const held = [...(harness.held.get(client)?.values() ?? [])].flat()
-  const sums = harness.sorter.leaves.get(client)?.alloc
+  const sums = harness.sorter.leaves.get(client)?.held
   return amountsByColumn(harness, held).every((milli, column) => milli === (sums?.[column] ?? 0))
 }
 
@@ -110,17 +117,17 @@ const STEPS: Readonly<Record<string, Step<Harness>>> = {
   'do deactivate': clientStep(({ sorter }, client) => deactivate(sorter, client)),
   'do allocated': step(ALLOCATION, (harness, { client, agent, resources }) => {
     const error = exchangeHeld(harness, client, agent, [], resources)
-    return error ?? allocated(harness.sorter, client, amountsByColumn(harness, resources))
+    return error ?? addAllocation(harness.sorter, client, amountsByColumn(harness, resources))
   }),
   'do unallocated': step(ALLOCATION, (harness, { client, agent, resources }) => {
     const error = exchangeHeld(harness, client, agent, resources, [])
-    return error ?? unallocated(harness.sorter, client, amountsByColumn(harness, resources))
+    return error ?? subtractAllocation(harness.sorter, client, amountsByColumn(harness, resources))
   }),
   'do updateAllocation': step(
     { client: NAME, agent: NAME, from: required(RESOURCES), to: required(RESOURCES) },
     (harness, { client, agent, from, to }) =>
       exchangeHeld(harness, client, agent, from, to) ??
-      reallocated(harness.sorter, client, amountsByColumn(harness, from), amountsByColumn(harness, to)),
+      replaceAllocation(harness.sorter, client, amountsByColumn(harness, from), amountsByColumn(harness, to)),
   ),
   'do updateWeight': step({ client: NAME, weight: required(NUMBER) }, (harness, { client, weight }) =>
     weight > 0 ? setWeight(harness.sorter, client, weight) : 'the weight is not above 0',
@@ -128,7 +135,7 @@ const STEPS: Readonly<Record<string, Step<Harness>>> = {
   'expect order': step(
     { clients: required(TEXTS), anyOrder: withDefault(boolean(), false) },
     (harness, { clients: wanted, anyOrder }) => {
-      const order = sortedTags(harness.sorter).map((tag) => harness.clients[tag] ?? '')
+      const order = sortedRows(harness.sorter).map((tag) => harness.clients[tag] ?? '')
       const text = (names: readonly string[]) => (anyOrder ? sortedListText(names) : names.join(', '))
       return text(order) === text(wanted) ? null : `the order is ${order.join(', ')}; expected ${wanted.join(', ')}`
     },
@@ -139,7 +146,7 @@ const STEPS: Readonly<Record<string, Step<Harness>>> = {
       for (const [client, share] of Object.entries(wanted)) {
         const leaf = harness.sorter.leaves.get(client)
         if (leaf === undefined) return `there is no client ${client}`
-        const actual = shareOf(harness.sorter.totals, leaf.alloc, harness.sorter.weights.get(client) ?? 1)
+        const actual = shareOf(harness.sorter.totals, leaf.held, harness.sorter.weights.get(client) ?? 1)
         if (!isNear(actual, share, tolerance)) return `the share of ${client} is ${actual}; expected ${share}`
       }
       return null

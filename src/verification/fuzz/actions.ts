@@ -134,10 +134,10 @@ function chooserAt(context: FuzzContext): Chooser {
   const addedAgents = (document.actions ?? []).flatMap((action) => (action.do === 'addAgent' ? [action.agent] : []))
   const cuts = (document.actions ?? []).flatMap(blockedDirections)
   return {
-    at,
+    atMs: at,
     pick: (items) => pick(rng, items),
     chance: (percent) => chance(rng, percent),
-    whole: (low, high) => nextInt(rng, low, high),
+    integer: (low, high) => nextInt(rng, low, high),
     framework: (kind) => {
       const chosen = pickOrNull(document.frameworks.filter((other) => kind === undefined || other.kind === kind))
       return chosen && { framework: chosen.id }

@@ -171,7 +171,7 @@ function messageEventAt(scan: ScanState, i: number): LoggedEvent | null {
   if (!from || !to || isHttpStatus || (isInMasterProcess(from) && isInMasterProcess(to))) return null
   const body = devolve<AnyBody>((trace.body(i) ?? {}) as AnyBody) // From v1 to v0 field names.
   collectIds(scan, to, name, body)
-  const fate = trace.fate[i] as number // Index of the record of its delivery or loss; negative if none.
+  const fate = trace.outcomeOrdinal[i] as number // Index of the record of its delivery or loss; negative if none.
   const delivered = fate >= 0 && trace.type[fate] === RECORD.delivered
   return makeLoggedEvent({
     position: i,

@@ -80,7 +80,7 @@ async function opening(document_, messages) {
 async function whole(document_) {
   const { run, ordinal, chapter } = launchOf(document_, 1000)
   const ours = await repeated(7, () => drawn(run, { ordinal, height: 60_000, view: WIRE, chapter: chapter.id }))
-  const options = { components: run.components, from: chapter.first }
+  const options = { components: run.components, from: chapter.firstOrdinal }
   const text = sequenceDiagram('mermaid', run.trace, options)
   const arrows = [...text.matchAll(/(p\d+)-[^p]+(p\d+): (.*)/g)]
   const messages = arrows.map(([, from, to, label], ordinal) => ({ ordinal, from, to, label }))

@@ -34,7 +34,7 @@ export function anotherAgent(problem: WaitProblem): readonly Change[] {
   // Instances of an older version may wait for an offer too, so the count is capped at what the app lacks.
   const missingTasks = Math.min(awaitingOffer, Math.max(1, wanted - serving))
   // The demand of a task group covers all of its tasks.
-  const tasksPerGroup = demand.together
+  const tasksPerGroup = demand.taskCount
   const missing = Math.ceil(missingTasks / tasksPerGroup)
   const { agent, does, facts } = designAgent(
     { demand, missing, placed: sitesOfAgents(moment, pending.placedOn), roles: pending.roles },

@@ -115,7 +115,7 @@ export class ChapterLineCache {
   private lazyChapter(log: ChapterLog, line: () => ChapterLine): Chapter {
     const { id, kind, firstOrdinal, subject } = log
     const fromMs = this.scan.timeOf(firstOrdinal)
-    const chapter = { id, kind, first: firstOrdinal, fromMs, subject, owner: ownerOfChapter(log) }
+    const chapter = { id, kind, firstOrdinal, fromMs, subject, owner: ownerOfChapter(log) }
     for (const field of CHANGING_FIELDS)
       Object.defineProperty(chapter, field, { enumerable: true, get: () => LINE_FIELDS[field](line(), fromMs) })
     if (kind === 'offer') Object.defineProperty(chapter, 'order', { enumerable: true, get: () => line().order })

@@ -7,7 +7,7 @@
  * long form (`title` and `remark`), and a `caption` that explains it.
  */
 import { shareSeries } from '#model/trace/series.ts'
-import { firstGrant, type GrantOrder } from '../../drf/order.ts'
+import { firstGrantIndex, type GrantOrder } from '../../drf/order.ts'
 import { stepAt } from '../../history/steps.ts'
 import type { Task } from '../../history/types.ts'
 import { acceptedTasks, type LineContext, ordinalsUntil, type OverviewContext, unique } from '../context.ts'
@@ -21,7 +21,7 @@ export function offerLine(context: LineContext): ChapterLine {
   const { scan, chapter, events, cursor } = context
   const rounds = events.flatMap(({ kind, round }) => (kind === 'offer' && round ? [round] : []))
   // The chapter begins with an allocation run. Its first grant need not go to the framework that uses its offer.
-  const firstOrder = orderForGrant(context, chapter.firstOrdinal, firstGrant(scan.trace, chapter.firstOrdinal))
+  const firstOrder = orderForGrant(context, chapter.firstOrdinal, firstGrantIndex(scan.trace, chapter.firstOrdinal))
   const line = chapter.origin === 'idle' ? idleLine(context, rounds) : contestLine(context, rounds, firstOrder)
   const messages = rounds.flatMap((round) => [[round.sentOrdinal], round.accepts, round.declines, round.rescinds])
   const toMs = scan.timeOf(latestOrdinal(messages, cursor))

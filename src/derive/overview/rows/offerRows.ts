@@ -8,7 +8,7 @@
  */
 import { naturalOrder } from '#base/naturalOrder.ts'
 import { type QuotaPoint, quotaSeries } from '#model/trace/series.ts'
-import { firstGrant, type GrantOrder } from '../../drf/order.ts'
+import { firstGrantIndex, type GrantOrder } from '../../drf/order.ts'
 import { parseCpusAndMemory } from '../../story/amount.ts'
 import type { TraceMoment } from '../../trace/moment.ts'
 import { readSeriesAt } from '../../trace/seriesIndex.ts'
@@ -121,7 +121,7 @@ function isAtQuotaLimit({ trace, ordinal }: TraceMoment, role: string): boolean 
 function shareComparisonRow(context: RowContext): RowTexts {
   const { phrases, scan, firstEvent } = context
   const { allocation } = firstEvent.round as OfferRound
-  const order = orderForGrant(context, allocation.ordinal, firstGrant(scan.trace, allocation.ordinal))
+  const order = orderForGrant(context, allocation.ordinal, firstGrantIndex(scan.trace, allocation.ordinal))
   const { clause = '', figures = '', sentences = [] } = order ? explainOrder(context, order) : {}
   const caption = phrases.caption(clause, ...sentences)
   return { label: phrases.t('row.compare', { figures }), shortLabel: figures, caption }

@@ -141,7 +141,7 @@ class Planner {
     const maxPauseMs = this.chapter.origin === 'start' ? PARALLEL_AT_START_MS : PARALLEL_MS
     if (row.folded.length > 0 || this.pauseMs(row, event) > maxPauseMs) return false
     // An offer among competing frameworks has its own DRF order, and no agent's resources may be summed twice.
-    if (kind === 'offer' && round) return !round.allocation.isContested && this.rounds.repeatsNoAgent(row, round)
+    if (kind === 'offer' && round) return !round.allocation.isContested && this.rounds.hasOnlyNewAgents(row, round)
     // Declines share a row only if the offers that they answer do.
     if (kind === 'decline') return this.rounds.rowOf(round, 'offer') === this.rounds.rowOf(row.events[0].round, 'offer')
     // These notes cannot merge, because each shows its own numbers.

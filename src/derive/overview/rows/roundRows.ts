@@ -33,7 +33,7 @@ export class RoundRows {
   }
 
   /** Whether a round can be merged into the row without counting an agent's resources twice. */
-  repeatsNoAgent(offerRow: RowPlan, { offers, offerCount }: OfferRound): boolean {
+  hasOnlyNewAgents(offerRow: RowPlan, { offers, offerCount }: OfferRound): boolean {
     const known = this.agentsOf(offerRow)
     const newAgents = new Set(offers.map(({ agent }) => agent).filter((agent) => !known.has(agent)))
     return newAgents.size === offerCount

@@ -30,7 +30,7 @@ export function buildChapterRows(context: OverviewContext): readonly OverviewRow
     const rowContext = { ...context, plan, kind, firstEvent: events[0], tasks: unique(tasksOf(events)) }
     return rowsOfPlan(rowContext, plans, completeOrdinal <= cursor ? completeOrdinal : Infinity)
   })
-  rows.sort((a, b) => (a.stop === b.stop ? 0 : a.stop - b.stop)) // Infinity minus Infinity would be NaN.
+  rows.sort((a, b) => (a.completeOrdinal === b.completeOrdinal ? 0 : a.completeOrdinal - b.completeOrdinal)) // Infinity minus Infinity would be NaN.
   return hideUnorderedStepNumbers(rows, chapter)
 }
 
@@ -44,7 +44,7 @@ function rowsOfPlan(context: RowContext, allPlans: readonly RowPlan[], completeO
   const shared = {
     shape: shapeOf(context, arrows),
     hops: arrows,
-    stop: completeOrdinal,
+    completeOrdinal,
     owner: ownerOfRow(context),
     tasks: tasks.map(({ id }) => id),
     records: unique(records).sort((a, b) => a - b),

@@ -42,7 +42,7 @@ export function explainOrder({ phrases }: OverviewContext, order: GrantOrder): O
       figures: phrases.t('share.quotaFirst'),
       sentences: [phrases.t('tell.quota')],
     }
-  const isRival = ({ framework, skipped }: RankedFramework): boolean =>
+  const isRival = ({ framework, skipReason: skipped }: RankedFramework): boolean =>
     framework !== winner.framework && !IDLE.test(skipped ?? '')
   const ahead = entries.slice(0, winnerIndex).filter(isRival)
   const runnerUp = entries.slice(winnerIndex + 1).find(isRival)
@@ -106,7 +106,7 @@ function explainUnopposed(
   const who = phrases.framework(winner.framework)
   const aheadIds = ahead.map(({ framework }) => framework)
   const params = { who, others: phrases.namesOrCount(aheadIds, 'frameworks'), count: ahead.length }
-  const skipSentences = ahead.slice(0, MAX_EXPLAINED_SKIPS).map(({ framework, skipped }) => {
+  const skipSentences = ahead.slice(0, MAX_EXPLAINED_SKIPS).map(({ framework, skipReason: skipped }) => {
     const reason = phrases.tOrEmpty(`skip.${skipped}`) || phrases.t('skip.other')
     return phrases.t('share.skipped', { other: phrases.framework(framework), reason })
   })
@@ -119,7 +119,7 @@ function explainUnopposed(
 
 export function activeOrderEntries({ entries }: GrantOrder): readonly OrderEntry[] {
   return entries
-    .filter(({ skipped }) => !IDLE.test(skipped ?? ''))
+    .filter(({ skipReason: skipped }) => !IDLE.test(skipped ?? ''))
     .map(({ framework, role, weight, share }) => ({ framework, role, weight, share }))
 }
 

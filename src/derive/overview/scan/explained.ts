@@ -5,7 +5,7 @@
  */
 import { partitionPoint } from '#base/search.ts'
 import { appHead } from '#model/trace/appPoints.ts'
-import { componentsUntil } from '../../history/steps.ts'
+import { troubledComponentsUntil } from '../../history/steps.ts'
 import { servingCountsAt } from '../../trace/seriesIndex.ts'
 import { pendingWorkloadOf } from '../../why/explain.ts'
 import { isWaiting, STUCK_MS } from '../../why/instances.ts'
@@ -39,7 +39,7 @@ function schedulerCountsAt(scan: Scan, workload: WorkloadLog, ordinal: number) {
 export function waitsInSchedulerView(scan: Scan, workload: WorkloadLog, moment: Moment): boolean {
   if (!workload.isAppOrProcess) return false
   // The snapshot's counts suffice, except after an outage: they may then include instances that are cut off or dead.
-  const componentsWithOutage = componentsUntil(scan.history, moment.ordinal)
+  const componentsWithOutage = troubledComponentsUntil(scan.history, moment.ordinal)
   const counts = componentsWithOutage.length > 0 ? null : schedulerCountsAt(scan, workload, moment.ordinal)
   if (counts) return counts.serving < counts.wanted || deploymentHangsSinceMs(scan, workload, moment) !== null
   const run = scan.runAt(moment)

@@ -123,7 +123,7 @@ export class Scan {
 
   /** Returns the record at which a message arrives or is lost; Infinity if the trace has neither yet. */
   arrivalOrLoss(sent: number): number {
-    const end = this.trace.fate[sent] ?? -1
+    const end = this.trace.outcomeOrdinal[sent] ?? -1
     return end < 0 ? Infinity : end
   }
 

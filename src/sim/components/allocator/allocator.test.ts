@@ -112,7 +112,7 @@ describe('SUPPRESS', () => {
     const { lines, trace } = play({ says, untilMs: 4000 })
     expect(offersTo(lines, 'f').map((line) => line.split(' ')[0])).toEqual(['101', '3501'])
     const series = trace.series.get('suppressed/f/*')
-    expect([series?.ats, series?.values]).toEqual([
+    expect([series?.timesMs, series?.values]).toEqual([
       [101, 301, 3501],
       [0, 1, 0],
     ])

@@ -22,7 +22,7 @@ function childrenByPath({ children, inactive }: SorterNode): SorterNode[] {
 
 function frameworkEntry(api: AllocatorApi, leaf: SorterNode, columns: readonly number[]): SorterEntry {
   const { frameworks, clients } = api.data.state
-  const held = columns.map((column) => leaf.alloc[column] ?? 0)
+  const held = columns.map((column) => leaf.held[column] ?? 0)
   const entry = { name: scenarioFrameworkId(api, leaf.path), weight: 1, count: leaf.count, held }
   if (leaf.active) return entry
   const framework = frameworks[clients.framework[leaf.row] as number]
@@ -36,7 +36,7 @@ function roleEntry(api: AllocatorApi, node: SorterNode, columns: readonly number
     name: node.path,
     weight: node.weight,
     count: node.count,
-    held: columns.map((column) => node.alloc[column] ?? 0),
+    held: columns.map((column) => node.held[column] ?? 0),
     children: frameworkSorter
       ? childrenByPath(frameworkSorter.root).map((leaf) => frameworkEntry(api, leaf, columns))
       : childrenByPath(node).map((child) => roleEntry(api, child, columns)),

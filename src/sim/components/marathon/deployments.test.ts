@@ -256,7 +256,7 @@ describe('a deployment of a group', () => {
     const back = at(30_000, { do: 'request', method: 'PUT', path: '/v2/groups/s', body: { version: formatIso(4000) } })
     const { trace } = runMarathon({ actions: [group(3000, {}), group(15_000, { mem: 64 }), back], untilMs: 31_000 })
     const series = trace.series.get('causes')
-    const causes = series.ats.flatMap((_, k) => trace.pointBody(series, k).definition?.cause ?? [])
+    const causes = series.timesMs.flatMap((_, k) => trace.pointBody(series, k).definition?.cause ?? [])
     expect(causes).toEqual(['created', 'created', 'update', 'rollback'])
   })
 })

@@ -127,7 +127,7 @@ describe('the default app on an agent of the same size', () => {
 
   it('is Waiting while it is queued, Deploying until it runs, then Running', () => {
     const series = run.trace.series.get('app/marathon//my-app')
-    const states = series?.ats.map((_, k) => (run.trace.pointBody(series, k) as { status: string }).status) ?? []
+    const states = series?.timesMs.map((_, k) => (run.trace.pointBody(series, k) as { status: string }).status) ?? []
     expect(states.filter((state, k) => state !== states[k - 1])).toEqual(['Waiting', 'Deploying', 'Running'])
   })
 })

@@ -70,7 +70,7 @@ export class MarathonRun {
   /** The app's state in its timeline at a given time. */
   app(id: string, at: number, framework = 'marathon'): AppPoint {
     const series = this.trace.series.get(appSeries(framework, id))
-    const k = series ? series.ats.findLastIndex((time) => time <= at) : -1
+    const k = series ? series.timesMs.findLastIndex((time) => time <= at) : -1
     if (!series || k < 0) throw new Error(`${id} has no point at ${at}`)
     return this.trace.pointBody(series, k) as AppPoint
   }

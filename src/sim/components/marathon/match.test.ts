@@ -67,7 +67,9 @@ describe('matching an offer', () => {
 
   it('takes resources of several accepted roles together, and of no other role', () => {
     const offered = 'cpus:0.4;cpus(prod):0.6;cpus(dev):4;mem(prod):128;ports:[1-1]'
-    expect(taken({}, offered, { accepted: ['prod', '*'] })).toBe('cpus:0.4;cpus(prod):0.6;mem(prod):128;ports:[1-1]')
+    expect(taken({}, offered, { acceptedRoles: ['prod', '*'] })).toBe(
+      'cpus:0.4;cpus(prod):0.6;mem(prod):128;ports:[1-1]',
+    )
     expect(reasons({}, offered)).toEqual(['InsufficientCpus 1 0.4', 'InsufficientMemory 128 0'])
   })
 
@@ -98,14 +100,14 @@ describe('matching an offer', () => {
   it('reserves agents with GPUs for apps that need them', () => {
     const offered = 'cpus:1;gpus:2;mem:128;ports:[1-1]'
     expect(reasons({}, offered)).toEqual(['DeclinedScarceResources 0 2'])
-    expect(reasons({}, offered, { sparesGpus: false })).toEqual(['fits'])
+    expect(reasons({}, offered, { avoidsGpuAgents: false })).toEqual(['fits'])
     expect(taken({ gpus: 1, container: { type: 'MESOS' } }, offered)).toBe('cpus:1;gpus:1;mem:128;ports:[1-1]')
     expect(reasons({ gpus: 3, container: { type: 'MESOS' } }, offered)).toEqual(['InsufficientGpus 3 2'])
   })
 
   it('reads from the app’s label whether GPUs are scarce', () => {
     const areGpusScarce = (app: object, gpuSchedulingBehavior: string) =>
-      demandOfApp(app, { gpuSchedulingBehavior }).sparesGpus
+      demandOfApp(app, { gpuSchedulingBehavior }).avoidsGpuAgents
     const labels = (value: string) => ({ labels: { GPU_SCHEDULING_BEHAVIOR: value } })
     expect(areGpusScarce(labels('unrestricted'), 'restricted')).toBe(false)
     expect(areGpusScarce(labels('restricted'), 'unrestricted')).toBe(true)

@@ -58,7 +58,7 @@ export function matchOffer(request: MatchRequest, offered: Resources): MatchResu
   const nonPortMisfits = misfits.filter(({ reason }) => reason !== 'InsufficientPorts')
   // An offer that earlier launches have used up has no role at all.
   if (offered.length === 0)
-    nonPortMisfits.push({ reason: 'UnfulfilledRole', needed: demand.accepted?.join(', ') ?? '', offered: '' })
+    nonPortMisfits.push({ reason: 'UnfulfilledRole', needed: demand.acceptedRoles?.join(', ') ?? '', offered: '' })
   // Maintenance counts as a constraint too. Source: ResourceMatcher.scala, checkAvailability.
   if (inMaintenance) nonPortMisfits.push({ reason: 'UnfulfilledConstraint' }, { reason: 'AgentMaintenance' })
   if (nonPortMisfits.length > 0) return noMatch(nonPortMisfits)

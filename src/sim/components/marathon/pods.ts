@@ -101,8 +101,8 @@ export function deletePodInstances(api: MarathonApi, request: Request): void {
   const wanted = readUniqueStrings(json, /* path */ '', errors)
   if (wanted === undefined) return answerWithError(api, request, invalidJson(errors))
   // The JSON has the right shape; now each id that does not match adds a validation error.
-  wanted.forEach((instanceId, index) => errors.demand(INSTANCE_ID.test(instanceId), `/(${index})`, BAD_INSTANCE_ID))
-  if (errors.any) return answerWithError(api, request, notValid(errors))
+  wanted.forEach((instanceId, index) => errors.require(INSTANCE_ID.test(instanceId), `/(${index})`, BAD_INSTANCE_ID))
+  if (errors.hasErrors) return answerWithError(api, request, notValid(errors))
   const id = podInPath(request)
   if (!podSpec(data.store, id)) return refuse(api, request, 404, `Pod '${id}' does not exist`)
   const victims = instancesOf(data, id).filter((instance) => wanted.includes(instance.id))

@@ -86,7 +86,7 @@ function tryLaunch(api: MarathonApi, round: OfferRound, instance: InstanceRecord
   // Overrides the app's demand: the volumes exist already, and the resources are now reserved for the app's role.
   const { app } = instance.spec
   const scalars = { ...prepareRequirements(app, api.data).demand.scalars, disk: toMilli(app.disk) }
-  const result = tryFit(api, round, instance, { offered, scalars, disks: [], accepted: [app.role] })
+  const result = tryFit(api, round, instance, { offered, scalars, disks: [], acceptedRoles: [app.role] })
   if (!result.fits) return { kind: 'none', result }
   const volumes = reserved.filter(({ volume }) => volume !== undefined)
   // The launch must name the reservation's labels, and take the volumes too.

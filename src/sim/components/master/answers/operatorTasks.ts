@@ -36,7 +36,7 @@ export function taskResponse(view: MasterView, record: TaskRecord): object {
     state,
     resources: resourcesProtobuf(resources, role),
     statuses: statuses.map((status) => statusResponse(view, record, status)),
-    ...view.served?.detailsOf(frameworkId, taskId).members, // Labels etc. of the launch; only the live server has them.
+    ...view.served?.detailsOf(frameworkId, taskId).jsonFields, // Labels etc. of the launch; only the live server has them.
     ...(record.forwardedState === undefined ? {} : { status_update_state: record.forwardedState }),
   }
 }

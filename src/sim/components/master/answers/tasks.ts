@@ -18,7 +18,7 @@ function statusJson(view: MasterView, task: TaskRecord, status: StoredStatus): J
 
 /** Fields of the launched TaskInfo, without the kill policy. The protobuf's `labels.labels` becomes a plain list. */
 function launchJson({ served }: MasterView, { frameworkId, taskId }: TaskRecord): JsonObject {
-  const { labels, kill_policy: _killPolicy, ...members } = served?.detailsOf(frameworkId, taskId).members ?? {}
+  const { labels, kill_policy: _killPolicy, ...members } = served?.detailsOf(frameworkId, taskId).jsonFields ?? {}
   const list = labels === undefined ? {} : { labels: (labels as JsonObject)['labels'] ?? [] }
   return { ...list, ...(members as JsonObject) }
 }

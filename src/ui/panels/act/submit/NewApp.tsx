@@ -103,13 +103,13 @@ function Form(): ReactNode {
 export function NewApp(): ReactNode {
   const { t } = useWords(NEW_APP_TEXTS)
   const { panels } = useApp()
-  const shouldFocus = useOpenPanels(({ focusesForm }) => focusesForm)
+  const shouldFocus = useOpenPanels(({ isFormFocusRequested }) => isFormFocusRequested)
   const section = useRef<HTMLElement>(null)
   useRefocusOnRemoval(section)
   useEffect(() => {
     if (!shouldFocus) return
     section.current?.querySelector('input')?.focus()
-    panels.setState({ focusesForm: false })
+    panels.setState({ isFormFocusRequested: false })
   }, [shouldFocus, panels])
   return (
     <section ref={section} className={styles.panel} aria-label={t('title')}>

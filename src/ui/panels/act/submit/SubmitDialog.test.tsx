@@ -42,7 +42,7 @@ describe('the submit dialog', () => {
     await user.click(screen.getByRole('button', { name: 'Submit anyway' }))
     work()
     const { trace } = branch()
-    expect(trace.name.includes(trace.numberOf('422'))).toBe(true)
+    expect(trace.name.includes(trace.stringIndexOf('422'))).toBe(true)
   })
 
   it('submits the example of a pod, and shows the errors of a pod with their lines', async () => {

@@ -12,7 +12,7 @@ import type { Notes } from '#model/import/note.ts'
 import type { App } from '#store/app.ts'
 import { openScenarioInput } from '#store/links/opening.ts'
 import { importPlanStore, type ImportPlan } from '#store/links/importPlan.ts'
-import { markImported } from '#store/session/edits.ts'
+import { markImported } from '#store/session/branches.ts'
 import { openDialog } from '#store/session/openPanels.ts'
 import { currentBranch, type Notice } from '#store/session/session.ts'
 import { notifyOfWarnings } from './warnings.ts'
@@ -21,8 +21,8 @@ import { mayHaveApps, submitAll, prepareSubmissions, type ValidatedImport } from
 const MAX_SEPARATE_NOTICES = 3
 
 /** Shows a notice with a sentence that is already translated. */
-export function showNotice(app: App, text: string, tone: Notice['tone'], act?: Notice['act']): void {
-  app.intents.notify({ key: 'notice.import.said', params: { text }, tone, ...(act && { act }) })
+export function showNotice(app: App, text: string, tone: Notice['tone'], act?: Notice['button']): void {
+  app.intents.notify({ key: 'notice.import.said', params: { text }, tone, ...(act && { button: act }) })
 }
 
 /** Reports a file that is not an app, with its recognized type. */
@@ -41,14 +41,14 @@ export function openApps(app: App, words: Words, files: readonly ReadFile[], not
   else for (const file of files) reportUnknownFile(app, words, file)
 }
 
-/** A notice's button (`act`) that opens the apps in a DC/OS cluster. */
+/** A notice's button that opens the apps in a DC/OS cluster. */
 const dcosButton = (run: () => void) => ({ label: 'notice.import.dcos', run }) as const
 
 function submitToOpenCluster(app: App, words: Words, files: readonly ReadFile[]): void {
   const marathon = currentBranch(app.store.getState()).scenario.frameworks.find(({ kind }) => kind === 'marathon')
   const openInNewCluster = (): void => openInDcos(app, files)
   const act = dcosButton(openInNewCluster)
-  if (!marathon) return app.intents.notify({ key: 'notice.import.noMarathon', params: {}, tone: 'error', act })
+  if (!marathon) return app.intents.notify({ key: 'notice.import.noMarathon', params: {}, tone: 'error', button: act })
   const submissions = prepareSubmissions(app.store.getState(), marathon.id, files)
   const { at } = app.store.getState().cursor
   markImported(app.opener.writer)
@@ -94,6 +94,6 @@ function showImportResult(
     openDialog(panels, 'submit')
   } else if (accepted.length === 1 && unknownFiles.length === 0 && planOptions.openInNewCluster) {
     const act = dcosButton(planOptions.openInNewCluster)
-    intents.notify({ key: 'notice.import.submitted', params: { name: apps[0] ?? '/' }, tone: 'info', act })
+    intents.notify({ key: 'notice.import.submitted', params: { name: apps[0] ?? '/' }, tone: 'info', button: act })
   }
 }

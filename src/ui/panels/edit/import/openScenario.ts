@@ -6,7 +6,7 @@ import type { ScenarioDocument } from '#model/scenario/document.ts'
 import type { App } from '#store/app.ts'
 import { titleOf } from '#store/links/builtIn.ts'
 import { openScenarioInput, waitForSession } from '#store/links/opening.ts'
-import { markImported } from '#store/session/edits.ts'
+import { markImported } from '#store/session/branches.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { notifyOfWarnings } from './warnings.ts'
 

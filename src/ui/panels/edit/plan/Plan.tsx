@@ -21,7 +21,7 @@ function ImportedAppRow({ id, app, cause, upgrade, settled }: AppOutcome & { set
   const statusText = (): string => {
     if (!app) return words.t(settled ? 'plan.none' : 'plan.soon')
     if (wanted === 0) return words.t('plan.stopped')
-    if (app.isLooping) return words.t('plan.crashLoop')
+    if (app.isCrashLooping) return words.t('plan.crashLoop')
     if (cause !== null) return words.t('plan.waits', { running, wanted, why: cause })
     if (state !== 'runs') return words.t(settled ? 'plan.stuck' : 'plan.starts', { running, wanted })
     const agents = [...new Set(app.tasks.filter((task) => task.state === 'running').map(({ agent }) => agent))]

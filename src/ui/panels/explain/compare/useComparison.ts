@@ -63,7 +63,7 @@ function useRun(id: string, untilMs: number | null) {
     const branch = branches[id] as Branch
     const { trace, scenario, document } = branch
     const at = Math.min(untilMs ?? 0, simulatedEndMs(branch))
-    // The trace changes in place. `cuts` counts its truncations, so that a rewritten trace gives a new object.
-    return { trace, scenario, document, cuts: trace.cuts, ordinal: trace.ordinalAt(at), at }
+    // The trace changes in place. `truncationCount` counts its truncations, so that a rewritten trace gives a new object.
+    return { trace, scenario, document, cuts: trace.truncationCount, ordinal: trace.ordinalAt(at), at }
   })
 }

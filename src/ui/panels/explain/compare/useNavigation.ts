@@ -31,7 +31,7 @@ interface Choice {
   readonly difference: Difference | null
 }
 
-/** The first moment at which both diagrams show the rows of a difference. A row is complete at its `stop` record. */
+/** The first moment at which both diagrams show the rows of a difference. */
 function cursorAt({ runs }: Comparison, { left, right }: Difference): Cursor {
   const at = Math.max(left?.stopMs ?? 0, right?.stopMs ?? 0)
   return { ordinal: left?.stopMs === at ? left.stop : runs.left.trace.ordinalAt(at), at }

@@ -44,7 +44,7 @@ function missingText(words: Words, state: AppState, cause: string | null): strin
 function troubleText(words: Words, state: AppState, { framework, cause }: Names): string | null {
   const { t } = words.with(APP_TEXTS)
   const { running, old, wanted } = state.counts
-  const { scheduler: schedulerOutage, isLooping: isCrashLooping, isHanging: oldInstanceWontStop } = state
+  const { schedulerOutage, isCrashLooping, isHanging: oldInstanceWontStop } = state
   if (schedulerOutage !== null) return t(`scheduler.${schedulerOutage}`, { framework })
   if (isCrashLooping) return t('failing')
   if (oldInstanceWontStop && running >= wanted && state.counts.unconfirmed === 0) return t('hanging')

@@ -68,7 +68,7 @@ function contenderName(words: DrfWords, order: DrfOrder, contender: SorterNodeSh
 function comparisonText(words: DrfWords, order: DrfOrder): string | null {
   const { t } = words
   const [winner, ...behind] = order.entries.slice(order.winner)
-  const next = behind.find(({ skipped }) => skipped === null)
+  const next = behind.find(({ skipReason: skipped }) => skipped === null)
   if (!winner || !next) return null
   const { by, first, second } = explainPrecedence(winner, next)
   const names = { first: contenderName(words, order, first), second: contenderName(words, order, second) }
@@ -109,7 +109,7 @@ export function explainGrant(words: DrfWords, order: GrantOrder): HeadlineAndRea
   const headline = t('gets', { framework: frameworkName(grant.framework), amount, agent: grant.agent })
   if (grant.stage === QUOTA_STAGE) return [headline, t('why.guarantee', { role: grant.role })]
   // Every entry ahead of the winner either got another part of the agent (`Served`) or was skipped.
-  const served = entries.filter(({ skipped }) => skipped === 'Served').length
+  const served = entries.filter(({ skipReason: skipped }) => skipped === 'Served').length
   const skippedCount = winner - served
   const reasons = [
     served > 0 && t('why.served'),

@@ -95,7 +95,7 @@ function cardHead(view: OrderView, entry: RankedFramework, index: number) {
 function cardBody(view: OrderView, entry: RankedFramework) {
   const { words, width, order } = view
   const amounts = shownAmounts(order, entry)
-  const skipped = entry.skipped === null ? [] : [skipText(words, entry.skipped)]
+  const skipped = entry.skipReason === null ? [] : [skipText(words, entry.skipReason)]
   const lines = [...cardTextLines(view, entry), ...skipped]
   const paragraphs = lines.map((text, n) => {
     const tone = skipped.includes(text) ? 'strong' : undefined

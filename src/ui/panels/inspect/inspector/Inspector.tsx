@@ -1,7 +1,7 @@
 /** The inspector panel: details of the selected record or component, or else of the diagram row at the cursor. */
 import { INSPECTOR_TEXTS } from '#content/locales/features/inspector.ts'
 import { LAB_TEXTS } from '#content/locales/features/lab.ts'
-import { type StateAt, stateIndex } from '#derive/trace/stateIndex.ts'
+import { type StateChange, stateIndex } from '#derive/trace/stateIndex.ts'
 import { togglePanel } from '#store/session/sidePanels.ts'
 import { openMachine } from '#store/session/machineChoice.ts'
 import { currentBranch } from '#store/session/session.ts'
@@ -79,7 +79,7 @@ function Related({ inspected, relation }: { inspected: InspectedRecord; relation
 }
 
 /** State changes; the state '' means that the machine does not exist. A click opens the chart at that transition. */
-function States({ states, title }: { readonly states: readonly StateAt[]; readonly title?: string }): ReactNode {
+function States({ states, title }: { readonly states: readonly StateChange[]; readonly title?: string }): ReactNode {
   const words = useWords(INSPECTOR_TEXTS)
   const { t } = words
   if (states.length === 0) return null

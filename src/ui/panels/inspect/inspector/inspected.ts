@@ -102,7 +102,7 @@ function droppedAtMs(branch: Branch, sent: Extract<TraceRecord, { type: 'sent' }
 function fateOf(branch: Branch, record: TraceRecord) {
   if (record.type !== 'sent') return { endedAt: null, lost: null, droppedAtMs: null }
   // The ordinal of the delivery or loss; negative until that is simulated.
-  const endOrdinal = branch.trace.fate[record.i] as number
+  const endOrdinal = branch.trace.outcomeOrdinal[record.i] as number
   const end = endOrdinal >= 0 ? recordAt(branch.trace, endOrdinal) : null
   if (end?.type !== 'lost') return { endedAt: end?.at ?? record.arrivesAt, lost: null, droppedAtMs: null }
   const isDropped = end.why === 'lost by an action'

@@ -62,9 +62,9 @@ export function useShownMachine(): ShownMachine {
 function machineOfRecord(trace: TraceStore, selected: number, cursor: number): ShownMachine | null {
   const record = sentRecordOrSelf(trace, selected)
   const type = trace.typeOf(record)
-  // The `from` of a state change or a timer is its machine. The `fate` of a sent message is its arrival, or -1.
+  // The `from` of a state change or a timer is its machine. The `outcomeOrdinal` of a sent message is its arrival, or -1.
   if (type === 'state' || type === 'timer') return { machineId: trace.fromAt(record), ordinal: cursor }
-  const arrival = type === 'sent' ? (trace.fate[record] as number) : record
+  const arrival = type === 'sent' ? (trace.outcomeOrdinal[record] as number) : record
   const change = arrival >= 0 && arrival <= cursor ? mainStateChange(trace, arrival) : null
   if (change) return { machineId: change.of, ordinal: change.ordinal }
   return type === 'sent' ? { machineId: trace.toAt(record), ordinal: cursor } : null

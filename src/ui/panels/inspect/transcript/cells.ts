@@ -26,7 +26,7 @@ export function cellsOf(words: Words, { trace, run, view, ordinals }: Transcript
   const ends = sent ? [sent.from, sent.to] : brokenLinkEnds
   const [from = '', to = ''] = ends.map((id) => componentName(words, standsFor(id)))
 
-  const arrivalOrLoss = trace.fate[record.i] as number // The index of that record; negative if there is none yet.
+  const arrivalOrLoss = trace.outcomeOrdinal[record.i] as number // The index of that record; negative if there is none yet.
   const isLost = arrivalOrLoss >= 0 && trace.typeOf(arrivalOrLoss) === 'lost'
   const endTime = timeText(words, trace.at[arrivalOrLoss] ?? sent?.arrivesAt)
   return {

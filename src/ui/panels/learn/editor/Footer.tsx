@@ -38,10 +38,10 @@ function AddPart({ lesson: { parts }, onShowForm }: FooterProps): ReactNode {
     focusAfterRender('[name=text]')
   }
   // A command can request a new part. The effect rereads the store so that it handles each request only once.
-  const isAddRequested = useOpenPanels(({ addsPart }) => addsPart)
+  const isAddRequested = useOpenPanels(({ isNewPartRequested }) => isNewPartRequested)
   useEffect(() => {
-    if (!isAddRequested || !app.panels.getState().addsPart) return
-    app.panels.setState({ addsPart: false })
+    if (!isAddRequested || !app.panels.getState().isNewPartRequested) return
+    app.panels.setState({ isNewPartRequested: false })
     add()
   })
   return (

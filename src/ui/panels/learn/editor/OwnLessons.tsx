@@ -4,7 +4,7 @@ import { deleteDraft, type Draft, listDrafts, saveDraft } from '#store/authoring
 import { closeEditor, openDraft, startNewDraft } from '#store/authoring/editorOpening.ts'
 import { lessonEditorStore } from '#store/authoring/editorState.ts'
 import { UNTITLED } from '#store/authoring/lessonEdits.ts'
-import { randomWorkspaceId } from '#store/session/edits.ts'
+import { randomWorkspaceId } from '#store/session/branches.ts'
 import { type ReactNode, useCallback, useEffect, useState } from 'react'
 import { Button } from '../../../widgets/Button.tsx'
 import { useApp } from '../../../widgets/context.ts'

@@ -47,5 +47,7 @@ export function rowSubject({ model: diagram, cursor }: DisplayedRun, element: El
   const rowOf = (record: number) => rowAt(rows, rows.indexOf(record))
   // A lesson names a row by one of its records. Rows can share records, so prefer one that leads back to this row.
   const ordinal = records.findLast((record) => rowOf(record)?.id === element.getAttribute('data-row')) ?? records.at(-1)
-  return ordinal === undefined ? null : { subject: { kind: 'row', ordinal } as const, stop: rowOf(ordinal)?.stop }
+  return ordinal === undefined
+    ? null
+    : { subject: { kind: 'row', ordinal } as const, stop: rowOf(ordinal)?.completeOrdinal }
 }

@@ -7,7 +7,7 @@
 import { agentViews } from '#derive/cluster/agents.ts'
 import { tasksOn } from '#derive/cluster/tasks.ts'
 import { historyOf } from '#derive/history/history.ts'
-import { componentsUntil, tasksUntil, workloadsUntil } from '#derive/history/steps.ts'
+import { troubledComponentsUntil, tasksUntil, workloadsUntil } from '#derive/history/steps.ts'
 import { diagramModelOf } from '#derive/diagram/diagram.ts'
 import { recordOfRow } from '#derive/lessons/lessonSubject.ts'
 import { DEFAULT_VIEW } from '#derive/view.ts'
@@ -53,7 +53,7 @@ export function subjectOptions(words: EditorWords, moment: TraceMoment, view: Le
   const workloads = workloadsUntil(history, ordinal)
   // The timeline has a track for the user's actions, one for DRF shares, and one for each component, app and job.
   const fixedTracks = competing.length > 0 ? [{ id: 'actions' }, { id: 'shares' }] : [{ id: 'actions' }]
-  const tracks = [...fixedTracks, ...componentsUntil(history, ordinal), ...workloads]
+  const tracks = [...fixedTracks, ...troubledComponentsUntil(history, ordinal), ...workloads]
   const bars = workloads.flatMap((workload) => tasksUntil(workload, ordinal))
   return [
     ...rowOptions(words, moment, view),

@@ -23,12 +23,12 @@ export function usePanelsOf({ goal }: Part, subjects: readonly Subject[]): void 
 }
 
 /** Marks the subjects of the part, or of the chosen answer's outcome, while the run stands there. Returns them. */
-export function useSubjects(lesson: Lesson, { part: partIndex, places }: LessonProgress): readonly Subject[] {
+export function useSubjects(lesson: Lesson, { part: partIndex, partPositions }: LessonProgress): readonly Subject[] {
   const app = useApp()
   const words = useWords()
   const answer = usePlayedAnswer()
   const currentPart = lesson.parts[partIndex] as Part
-  const stop = answer ? answer.stop : places[partIndex]?.stop
+  const stop = answer ? answer.stop : partPositions[partIndex]?.stop
   const subjectSource = answer ? currentPart.question?.answers?.[answer.index] : currentPart
   const subjects = useMemo(() => subjectsOf(subjectSource), [subjectSource])
   // Another view draws new elements, which have to be marked again.
