@@ -126,7 +126,7 @@ function portsFor({ fixedPorts }: Demand): string {
 /** Whether an empty copy of an agent, with another host name, would be offered and have room for `demand`. */
 function copyFits({ placed, roles }: Shortage, demand: Demand, agent: AgentSpec, scenario: Scenario): boolean {
   // An agent with GPUs that the app does not need, or in another region, might not be offered, so it is ruled out.
-  const strict = { ...demand, sparesGpus: demand.scalars.gpus === 0, staysInRegion: true }
+  const strict = { ...demand, avoidsGpuAgents: demand.scalars.gpus === 0, staysInRegion: true }
   const mastersRegion = scenario.master.domain?.region ?? null
   const hosts = hostnamesAt(scenario, Infinity)
   const site = { ...siteOf(agent), hostname: NEW_VALUE }

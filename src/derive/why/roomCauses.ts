@@ -72,7 +72,7 @@ function agentsUnavailable(search: FitSearch): Cause | null {
 /** Cause if an agent would have room but for reservations of other roles. */
 function otherRole({ agentFits, demand, pending: { roles }, misfitsOn }: FitSearch): Cause | null {
   if (agentFits.some(canTakeInstance)) return null
-  const demandInAnyRole = { ...demand, accepted: null, sparesGpus: false, staysInRegion: false }
+  const demandInAnyRole = { ...demand, acceptedRoles: null, avoidsGpuAgents: false, staysInRegion: false }
   for (const { snapshot, free, ifOffersReturn } of agentFits.filter(isActive)) {
     const isAllOpenToUs = snapshot.held.length === 0 && free.length === snapshot.freeInAnyRole.length
     if (isAllOpenToUs || insufficientScalars(demand, ifOffersReturn.free).length === 0) continue

@@ -9,7 +9,7 @@ const MAX_ALIASES = 20_000
 export interface Converted {
   readonly text: string
   /** The line of the YAML file for an offset in `text`. */
-  readonly lineAt: (offset: number) => number
+  readonly sourceLineAt: (offset: number) => number
 }
 
 /** Web pages keep indentation with no-break spaces, which YAML takes for letters. Those in quotes stay. */
@@ -33,7 +33,7 @@ export function yamlAsJson(given: string): Converted {
   } catch {
     throw new UnreadableFile({ why: 'yaml', line: 1, error: 'An alias is unknown, circular or used too often' })
   }
-  const lineAt = (offset: number): number => {
+  const sourceLineAt = (offset: number): number => {
     const path = [...pathAt(text, offset)]
     const source = documents[isList ? Number(path.shift()) : 0]
     // A value that came from an alias has no node of its own, so fall back to the nearest ancestor.
@@ -43,5 +43,5 @@ export function yamlAsJson(given: string): Converted {
     }
     return 1
   }
-  return { text, lineAt }
+  return { text, sourceLineAt }
 }

@@ -69,7 +69,10 @@ describe('a page that follows a live cluster', () => {
     expect(app.store.getState().playing).toBe(false)
     work()
     const cursor = { at: 1_800_000, ordinal: branch().trace.ordinalAt(1_800_000) }
-    expect([app.store.getState(), liveStore.getState()]).toMatchObject([{ playing: true, cursor }, { follows: true }])
+    expect([app.store.getState(), liveStore.getState()]).toMatchObject([
+      { playing: true, cursor },
+      { followsPresent: true },
+    ])
   })
 
   it('extends its document every second while the simulation keeps up', async () => {

@@ -62,6 +62,10 @@ it('says “stopping” between the request and the end of the last task', () =>
 })
 
 it('does not take a surplus instance for an old version', () => {
-  const state = { counts: { wanted: 2, running: 2, serving: 3, old: 0, unconfirmed: 0 }, tasks: [], scheduler: null }
+  const state = {
+    counts: { wanted: 2, running: 2, serving: 3, old: 0, unconfirmed: 0 },
+    tasks: [],
+    schedulerOutage: null,
+  }
   expect(appStatusLine(words, state, { cause: null })).toBe('2 of 2 running; 1 more about to be stopped')
 })
