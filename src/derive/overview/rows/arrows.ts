@@ -1,7 +1,8 @@
 /**
  * Turns the messages of a row in the Overview's sequence diagram into arrows (`hops`) between lifelines (lanes). An
- * arrow's `step` is its number in the classic twelve-step diagram of a launch, whose last four steps are a status
- * update.
+ * arrow's `step` is its number in the classic DC/OS diagram of a launch (`LAUNCH_STEP`), whose steps 9 to 12 are a
+ * status update. `plan.events` are the row's events; their `messages` are ordinals, the indexes of trace records. Only
+ * those up to the playback position, `cursor`, are drawn.
  */
 import { getOrAdd } from '#base/collections.ts'
 import type { LaneId, OverviewArrow, OverviewRow } from '../chapter.ts'
@@ -17,7 +18,7 @@ type Fate = OverviewArrow['fate']
 /** One arrow for each pair of lanes between which the row has sent messages so far. */
 export function arrowsOf(context: RowContext): readonly OverviewArrow[] {
   const { scan, cursor, kind, plan } = context
-  // A repeated failure is drawn as a note. Its messages only decide when the row is complete.
+  // A repeated failure has messages, but is drawn as a note without arrows.
   if (kind === 'failedAgain') return []
   const laneCache = new Map<string, LaneId>()
   const laneOf = (component: string) => getOrAdd(laneCache, component, () => overviewLaneOf(context, component))
@@ -33,7 +34,8 @@ export function arrowsOf(context: RowContext): readonly OverviewArrow[] {
 
 export function overviewLaneOf({ scan }: OverviewContext, component: string): LaneId {
   const { kind, id } = linkEndOf(scan, component)
-  if (kind !== 'agent') return kind === 'framework' ? `framework:${id}` : kind
+  if (kind === 'framework') return `framework:${id}`
+  if (kind !== 'agent') return kind
   // `updates` is the agent's status update manager.
   return ['agent', 'updates'].includes(scan.role(component)) ? 'agents' : 'executors'
 }
@@ -45,14 +47,13 @@ function combinedFate(a: Fate, b: Fate): Fate {
 }
 
 function stepNumber({ scan, chapter, kind }: RowContext, sentOrdinal: number): number | null {
-  const isMessageFault = EVENT_TRAITS[kind].about === 'message'
-  if (isMessageFault) return null
-  // Of the classic diagram's two offers, the early, declined one occurs only at the cluster's start.
+  if (EVENT_TRAITS[kind].subjectKind === 'message') return null // A lost, late or duplicated message is no step.
+  // The classic diagram has two offers. Only the cluster's start shows the first, so other offers count as the second.
   if (kind === 'offer' && chapter.origin !== 'start') return LAUNCH_STEP.offer
-  return scan.trace.stepOf(sentOrdinal) || null
+  return scan.trace.stepOf(sentOrdinal) || null // 0 for a message that is no step of a launch.
 }
 
-/** Hides the step numbers that would look out of order: rows with 9, 5, 6, 5, 7, 9, 5 show –, 5, 6, –, 7, 9, 5. */
+/** Hides steps that go back in a launch, and updates before any launch: 9, 5, 6, 5, 9, 5 becomes –, 5, 6, –, 9, 5. */
 export function hideUnorderedStepNumbers(rows: readonly OverviewRow[], chapter: ChapterLog): readonly OverviewRow[] {
   const mayShowLaunch = chapter.workload !== null || chapter.origin === 'start' || chapter.kind === 'offer'
   let hasLaunchBegun = false

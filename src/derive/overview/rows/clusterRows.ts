@@ -1,7 +1,7 @@
 /**
  * Writes the texts for the rows of the Overview's sequence diagram that are about agents, frameworks and the master.
  * Each kind of event has a label `row.KIND`, a caption headline `head.KIND`, and may have an explanation `tell.KIND`. A
- * row merges events of one kind; their subjects are the agents or frameworks that they are about.
+ * row merges events of one kind (`plan.events`); their subjects are the agents or frameworks that they are about.
  */
 import { fieldOf } from '#base/json.ts'
 import type { Params } from '#content/locales/words.ts'
@@ -13,17 +13,14 @@ import { type RowContext, rowTexts, type RowTexts } from './rowTexts.ts'
 import { unreachableRuleText } from './rules.ts'
 
 /** The placeholder values for a text about several subjects. The time and the error message are those of `event`. */
-export function clusterEventParams(
-  { phrases, scan, chapter }: OverviewContext,
-  event: ChapterEvent,
-  subjects: readonly string[],
-) {
+export function clusterEventParams(context: OverviewContext, event: ChapterEvent, subjects: readonly string[]) {
+  const { phrases, scan, chapter } = context
   const { kind, ordinal, messages } = event
-  const sentOrdinal = messages[0] ?? ordinal
-  // A late message shows its own delay (NaN if it is dropped). Other events show the time since the chapter began.
-  const ms = kind === 'late' ? scan.delayMs(sentOrdinal) || 0 : scan.timeOf(ordinal) - scan.timeOf(chapter.firstOrdinal)
+  const sentOrdinal = messages[0] ?? ordinal // Ordinals, like the entries of `messages`, are indexes of trace records.
+  const sinceChapterStartMs = scan.timeOf(ordinal) - scan.timeOf(chapter.firstOrdinal)
+  const ms = kind === 'late' ? scan.delayMs(sentOrdinal) || 0 : sinceChapterStartMs // A dropped message has no delay.
   return {
-    who: phrases.namesOrCount(subjects, EVENT_TRAITS[kind].about === 'framework' ? 'frameworks' : 'agents'),
+    who: phrases.namesOrCount(subjects, EVENT_TRAITS[kind].subjectKind === 'framework' ? 'frameworks' : 'agents'),
     count: subjects.length,
     ms,
     time: phrases.duration(ms),
@@ -40,7 +37,7 @@ export function eventExplanation(context: OverviewContext, { kind, ordinal }: Ch
 
 export function clusterRow(context: RowContext<ClusterEventKind>): RowTexts {
   const { phrases, plan, scan, firstEvent, chapter, kind } = context
-  const { about = 'agent' } = EVENT_TRAITS[kind]
+  const { subjectKind = 'agent' } = EVENT_TRAITS[kind]
   const subjects = subjectsOf(plan.events)
   const sentOrdinal = firstEvent.messages[0] ?? firstEvent.ordinal
   const sender = scan.trace.fromAt(sentOrdinal)
@@ -52,7 +49,7 @@ export function clusterRow(context: RowContext<ClusterEventKind>): RowTexts {
   }
   const reregistersOverCutLink =
     kind === 'reregister' && scan.history.links.cutAt([sender], ['master'], sentOrdinal) !== null
-  const key = reregistersOverCutLink ? 'reregister.lost' : kind
-  const texts = rowTexts(phrases, key, params, [eventExplanation(context, firstEvent, params)])
-  return { ...texts, agents: about === 'agent' ? subjects : [] }
+  const textName = reregistersOverCutLink ? 'reregister.lost' : kind
+  const texts = rowTexts(phrases, textName, params, [eventExplanation(context, firstEvent, params)])
+  return { ...texts, agents: subjectKind === 'agent' ? subjects : [] }
 }

@@ -1,6 +1,7 @@
 /**
- * How the diagram of an Overview chapter shows a crash loop. The first launch and its failure are drawn in full. Later
- * launches that fail too (failed retries) are only counted, and the second and third failure get a note each.
+ * How the diagram of an Overview chapter shows a crash loop. An attempt is a launch of the app's missing instances, and
+ * every attempt but the first is a retry. The first attempt and its failure are drawn in full. Failed retries are only
+ * counted, and the first two of them get a note each (a row without arrows).
  *
  * An ordinal is the index of a trace record, and `cursor` is the ordinal of the playback position.
  */
@@ -10,8 +11,7 @@ import { launchKey } from '../facts.ts'
 import { NO_MESSAGES, type Scan } from '../scan/scan.ts'
 import type { ChapterEvent, ChapterLog } from '../scan/types.ts'
 
-/** After this many failed attempts, an app counts as failing for good. */
-const CRASH_LOOP_FAILURES = 3
+const MAX_NOTED_RETRIES = 2
 const MAX_LISTED_DELAYS = 4
 
 export function isAfterFirstFailure({ failures: [firstFailure] }: ChapterLog, event: ChapterEvent): boolean {
@@ -28,16 +28,17 @@ export function failedRetryPredicate(chapter: ChapterLog, cursor: number): (even
   const lastRetryOrdinal = retriedTasks.reduce((last, task) => Math.max(last, task.acceptOrdinal), 0)
   return (event) => {
     if (event.task) return retriedLaunches.has(launchKey(event.task))
-    // Other events count if they lie between the first failure and the last retry. A decline begins with its offer.
-    const beginOrdinal = event.round?.sentOrdinal ?? event.ordinal
+    // Other events count if they lie between the first failure and the last retry.
+    const offerOrdinal = event.round?.sentOrdinal // An answer to an offer counts from the time of that offer.
+    const beginOrdinal = offerOrdinal ?? event.ordinal
     return event.ordinal > firstFailure.ordinal && beginOrdinal < lastRetryOrdinal
   }
 }
 
-/** The notes on the second and third failure. Each is complete when the failure's status update has arrived. */
+/** A note gets the `messages` (ordinals) of its failure's status update, so that it appears once they have arrived. */
 export function failedAgainNotes(scan: Scan, chapter: ChapterLog, cursor: number): readonly ChapterEvent[] {
-  const [, ...laterFailures] = chapter.firstFailurePerAttempt(cursor, CRASH_LOOP_FAILURES)
-  return laterFailures.map(({ ordinal, task }) => {
+  const [, ...retryFailures] = chapter.firstFailurePerAttempt(cursor, 1 + MAX_NOTED_RETRIES)
+  return retryFailures.map(({ ordinal, task }) => {
     const updatesSoFar = scan.taskLog(task).updates.filter(({ messages }) => messages.some((sent) => sent <= ordinal))
     const update = updatesSoFar.find(({ state }) => isTerminal(state))
     return { ordinal, kind: 'failedAgain', task, messages: update?.messages ?? NO_MESSAGES, isSkippedByNext: false }
@@ -46,7 +47,7 @@ export function failedAgainNotes(scan: Scan, chapter: ChapterLog, cursor: number
 
 /** `1 s, 1.2 s, … 5.2 s`: Marathon's delays before the launches of a crash loop; empty if it had none. */
 export function backoffDelaysText({ phrases, cursor, scan, chapter }: OverviewContext): string {
-  // A timer before the first failure is the rest of an earlier delay.
+  // A timer before the first failure is the rest of an earlier chapter's delay, so it is left out.
   const timers = eventsUntil(chapter.events, cursor).filter(
     (event) => event.kind === 'backoff' && isAfterFirstFailure(chapter, event),
   )

@@ -1,7 +1,10 @@
 /**
  * Explains why a scheduler declined offers, for a row of the Overview's diagram. A round is one offers message and the
- * answers to it. An ordinal is the index of a trace record. A `misfit` is an offer that does not meet an app's needs.
- * The texts `lack.*` are brief reasons, and `no.*` full ones.
+ * answers to it. An ordinal is the index of a trace record. The row's events (`plan.events`) have one round each.
+ *
+ * The kinds of `DeclineReason` are `idle` (nothing is left to launch), `backoff`, and `misfit`, whose `reason` names
+ * the need that the offer does not meet. The texts `lack.*` are brief reasons, and `no.*` full ones. `hidesCauses` is
+ * set in an exercise in which the user must find the reason.
  */
 import { getOrAdd } from '#base/collections.ts'
 import { ARROW_TEXTS } from '#content/locales/features/arrows.ts'
@@ -14,6 +17,8 @@ import { type RowContext, type RowTexts, rowTexts } from './rowTexts.ts'
 
 /** Mesos' filter if a DECLINE names none. */
 const DEFAULT_REFUSE_S = 5
+/** The label pairs exactly this many reasons with their agents, and the caption details at most this many. */
+const DETAILED_REASONS = 2
 
 /** Declined offers with the same reason. */
 interface DeclineGroup {
@@ -21,7 +26,7 @@ interface DeclineGroup {
   /** `too few CPUs` */
   readonly brief: string
   /** `it offers 1 CPU, /api needs 2 CPUs` */
-  readonly text: string
+  readonly full: string
 }
 
 /** The label has one reason in full, two reasons each with its agents, or else a brief list of all reasons. */
@@ -32,19 +37,19 @@ export function declineRow(context: RowContext): RowTexts {
   const groups = groupDeclinesByReason(context)
   const agents = groups.flatMap((group) => group.agents)
   const briefs = groups.map(({ brief }) => brief)
-  const reason = groups.length === 1 ? (groups[0]?.text ?? '') : phrases.words.series(briefs)
+  const reason = groups.length === 1 ? (groups[0]?.full ?? '') : phrases.words.series(briefs)
   const params = { scheduler, agents: phrases.agents(agents), reason }
-  const details = groups.map((group) => phrases.sentence(phrases.withDetail(phrases.agents(group.agents), group.text)))
-  const filter = filterSentence(context, scheduler)
-  const sentences = groups.length > 1 ? [...details.slice(0, 2), filter] : [filter]
+  const details = groups.map((group) => phrases.sentence(phrases.withDetail(phrases.agents(group.agents), group.full)))
+  const filterText = filterSentence(context, scheduler)
+  const sentences = groups.length > 1 ? [...details.slice(0, DETAILED_REASONS), filterText] : [filterText]
   const shortLabel = phrases.t('short.decline', { reason: briefs[0] ?? '' })
   const texts = { ...rowTexts(phrases, 'decline', params, sentences), shortLabel, agents }
-  if (groups.length !== 2) return texts
+  if (groups.length !== DETAILED_REASONS) return texts
   // `offer.part` only pairs agents with a text, which here is a reason.
-  const each = groups.map((group) =>
+  const reasonsWithAgents = groups.map((group) =>
     phrases.t('offer.part', { agent: phrases.agents(group.agents), amount: group.brief }),
   )
-  return { ...texts, label: phrases.t('row.declineEach', { list: phrases.words.series(each) }) }
+  return { ...texts, label: phrases.t('row.declineEach', { list: phrases.words.series(reasonsWithAgents) }) }
 }
 
 /** Says for how long the declined resources will not be offered again. */
@@ -59,14 +64,14 @@ function groupDeclinesByReason(context: RowContext): readonly DeclineGroup[] {
   const { scan, plan } = context
   const { workload } = context.chapter
   const groups = new Map<string, { agents: string[]; reasons: (DeclineReason | null)[] }>()
-  for (const { round, messages: declines, ordinal } of plan.events) {
+  for (const { round, messages: declineOrdinals, ordinal } of plan.events) {
     if (!round) continue
-    const candidate = workload ? { id: workload.id, demand: demandAt(scan, workload, ordinal) } : undefined
-    const reasonFor = declineReasonFinder(scan.runAt(ordinal), round.framework, candidate)
-    for (const offer of round.declinedOffers(declines.length)) {
+    const waitingWorkload = workload ? { id: workload.id, demand: demandAt(scan, workload, ordinal) } : undefined
+    const reasonFor = declineReasonFinder(scan.runAt(ordinal), round.framework, waitingWorkload)
+    for (const offer of round.declinedOffers(declineOrdinals.length)) {
       const reason = reasonFor(offer)
-      const isReasonShown = reason?.kind === 'misfit' && !context.phrases.words.hidesCauses
-      const key = isReasonShown ? reason.reason : (reason?.kind ?? '')
+      const isSplitByNeed = reason?.kind === 'misfit' && !context.phrases.words.hidesCauses
+      const key = isSplitByNeed ? reason.reason : (reason?.kind ?? '')
       const group = getOrAdd(groups, key, () => ({ agents: [], reasons: [] }))
       group.agents.push(offer.agent)
       group.reasons.push(reason)
@@ -80,25 +85,23 @@ function groupDeclinesByReason(context: RowContext): readonly DeclineGroup[] {
 /** Describes one group. Its reasons, one per offer, are of one kind, so the first one chooses the text. */
 function describeReasons({ phrases, chapter: { workload } }: RowContext, reasons: readonly (DeclineReason | null)[]) {
   const [first] = reasons
-  const briefOnly = (brief: string) => ({ brief, text: brief })
+  const briefOnly = (brief: string) => ({ brief, full: brief })
   if (!first) return briefOnly(phrases.t('lack.other'))
-  // `idle`: the scheduler has nothing left to launch.
   if (first.kind === 'idle') return briefOnly(phrases.t(workload ? 'lack.placed' : 'lack.idle'))
-  // In a challenge, the user must find the cause.
   if (phrases.words.hidesCauses) return briefOnly(phrases.t('why.hidden'))
   const workloadName = workload ? phrases.nameOf(workload) : first.subject
   if (first.kind === 'backoff')
-    return { brief: phrases.t('lack.backoff'), text: phrases.t('no.backoff', { name: workloadName }) }
+    return { brief: phrases.t('lack.backoff'), full: phrases.t('no.backoff', { name: workloadName }) }
   const name = first.isOldVersion ? phrases.t('no.oldVersion', { name: workloadName }) : workloadName
   const brief = ARROW_TEXTS[phrases.words.lang][first.reason]
   const resource = insufficientResource(first.reason)
-  if (resource === undefined) return { brief, text: phrases.tOrEmpty(`no.${first.reason}`, { name }) || brief }
+  if (resource === undefined) return { brief, full: phrases.tOrEmpty(`no.${first.reason}`, { name }) || brief }
   // A lack of CPUs, memory or the like compares the need with the group's largest offer.
   const amounts = reasons.map((reason) => (reason?.kind === 'misfit' ? Number(reason.offered ?? 0) : 0))
   const largestOffer = amounts.reduce((a, b) => Math.max(a, b))
   const params = { name, count: reasons.length, needed: phrases.amount(resource, Number(first.needed)) }
-  if (largestOffer === 0 && resource === 'cpus') return { brief, text: phrases.t('no.cpus', params) }
-  return { brief, text: phrases.t('no.short', { ...params, offered: phrases.amount(resource, largestOffer) }) }
+  if (largestOffer === 0 && resource === 'cpus') return { brief, full: phrases.t('no.cpus', params) }
+  return { brief, full: phrases.t('no.short', { ...params, offered: phrases.amount(resource, largestOffer) }) }
 }
 
 export function refuseMs({ scan }: OverviewContext, declineOrdinal: number): number {

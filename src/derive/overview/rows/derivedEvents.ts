@@ -3,7 +3,8 @@
  * the answers to offers, and notes (rows without an arrow) on waits and on where an offer comes from.
  *
  * A round is one offers message and its answers. An ordinal is the index of a trace record, and `cursor` is the ordinal
- * of the playback position. Next is the button that steps through rows.
+ * of the playback position. Next is the button that steps through rows. `chapter.workload` is the app or job that the
+ * chapter is about; a chapter without one is about the cluster, or about frameworks that compete for offers.
  */
 import type { Task } from '../../history/types.ts'
 import { ordinalsUntil } from '../context.ts'
@@ -35,7 +36,7 @@ export function withDerivedEvents(scan: Scan, chapter: ChapterLog, cursor: numbe
   return events.filter((event) => event !== null).sort((a, b) => a.ordinal - b.ordinal)
 }
 
-/** If Mesos runs a task's health check, its status update has a row, which Marathon's own event would only repeat. */
+/** If Mesos runs a task's health check, its status update has a row, so Marathon's own event is dropped. */
 function withoutRepeatedHealth(events: readonly ChapterEvent[]): readonly ChapterEvent[] {
   const tasksCheckedByMesos = new Set<Task | undefined>()
   return events.filter(({ kind, task }) => {
@@ -50,17 +51,17 @@ function pauseNote(scan: Scan, chapter: ChapterLog, previous: ChapterEvent, even
   if (pauseMs < NEGLIGIBLE_WAIT_MS) return null
   const longWait = pauseMs >= NORMAL_WAIT_MS ? longWaitNote(scan, chapter, previous, event.ordinal - 1) : null
   if (longWait) return longWait
-  const hasAwaitedOffer =
-    chapter.workload && event.kind === 'offer' && !isKind(previous.kind, 'offer', 'backoff', 'longWait')
+  const isExplainedByRow = isKind(previous.kind, 'offer', 'backoff', 'longWait')
+  const hasAwaitedOffer = chapter.workload && event.kind === 'offer' && !isExplainedByRow
   return hasAwaitedOffer ? noteAt(event, 'offerWait', { sinceOrdinal: previous.ordinal }) : null
 }
 
-/** A note if the workload still lacks instances `NORMAL_WAIT_MS` after an event, and no later than `maxOrdinal`. */
-function longWaitNote(scan: Scan, chapter: ChapterLog, previous: ChapterEvent, maxOrdinal: number): OptionalNote {
+/** A note if the pause lasts `NORMAL_WAIT_MS`, and the workload then still lacks instances. */
+function longWaitNote(scan: Scan, chapter: ChapterLog, previous: ChapterEvent, pauseEndOrdinal: number): OptionalNote {
   const { kind, round, update, task, messages } = previous
   const ordinal = scan.firstOrdinalAtTime(scan.timeOf(previous.ordinal) + NORMAL_WAIT_MS)
-  const isRequestAccepted = ordinal >= chapter.currentSinceOrdinal
-  if (!chapter.workload || ordinal > maxOrdinal || !isRequestAccepted) return null
+  const isRequestAccepted = ordinal >= chapter.currentSinceOrdinal // From then on the chapter gets its app's events.
+  if (!chapter.workload || ordinal > pauseEndOrdinal || !isRequestAccepted) return null
   const isDeclinedOffer = kind === 'offer' && round && round.count('declines', ordinal) > 0
   const isExplainedByRow = isDeclinedOffer || EVENT_TRAITS[kind].explainsPause
   if (isExplainedByRow || !hasTooFewRunning(chapter.workload, ordinal)) return null
@@ -88,7 +89,7 @@ function offerSourceNote(chapter: ChapterLog, previous: ChapterEvent | null, eve
   return isFirstOfAllocation && round.allocation.isContested ? noteAt(event, 'shareComparison', { round }) : null
 }
 
-/** One event for the declines of a round, and one for its rescinded offers. */
+/** One event for the declines of a round, and one for its rescinded offers (`offerTimeout`, whatever the reason). */
 function answerEvents(scan: Scan, offer: ChapterEvent, round: OfferRound, cursor: number): readonly ChapterEvent[] {
   return (['decline', 'offerTimeout'] as const).flatMap((kind) => {
     const messages = ordinalsUntil(kind === 'decline' ? round.declines : round.rescinds, cursor)

@@ -18,7 +18,7 @@ import { plainTaskRow, TASK_ROWS } from './taskRows.ts'
 const DESCRIBERS = { ...TASK_ROWS, ...OFFER_ROWS, ...OPENING_ROWS, status: statusRow, pull: pullRow, fetch: pullRow }
 const hasDescriber = (kind: EventKind): kind is keyof typeof DESCRIBERS => kind in DESCRIBERS
 
-/** By `Phrases`, of which each run has its own for each language, and then by chapter and row. */
+/** By `Phrases` (the translator for one run and language), and then by chapter and row. */
 const CACHE = new WeakMap<Phrases, Map<string, { readonly stamp: string; readonly texts: readonly RowTexts[] }>>()
 
 /** Returns one entry, except for an offer among competing frameworks, which may be split into a row per agent. */
@@ -28,7 +28,7 @@ export function describeRow(context: RowContext): readonly RowTexts[] {
   const stamp = cacheStampOf(context)
   const cached = cache.get(key)
   if (cached?.stamp === stamp) return cached.texts
-  const texts = writeTexts(context)
+  const texts = describeUncached(context)
   if (!texts.some(({ dependsOnLaterEvents }) => dependsOnLaterEvents)) cache.set(key, { stamp, texts })
   return texts
 }
@@ -36,15 +36,16 @@ export function describeRow(context: RowContext): readonly RowTexts[] {
 /** Encodes how many events and messages the row has so far. Cached texts are valid while this string is unchanged. */
 function cacheStampOf({ plan: { kind, events }, cursor }: RowContext): string {
   const growingMessageLists = events.flatMap(({ round, update, messages }) => {
-    // A `round` is one message of offers. Its lists of outcomes, like `messages`, may reach past the cursor.
+    // A `round`, one message with offers, gains an entry with each answer.
     if (round && isKind(kind, 'decline', 'offerTimeout')) return [round.declines, round.accepts, round.rescinds]
     // A status update gains a message with each hop.
     return update ? [messages] : []
   })
+  // The lists hold indexes of trace records and may reach past the cursor, so only the entries up to it count.
   return [events.length, ...growingMessageLists.map((ordinals) => lastAtMost(ordinals, cursor))].join()
 }
 
-function writeTexts(context: RowContext): readonly RowTexts[] {
+function describeUncached(context: RowContext): readonly RowTexts[] {
   const { kind } = context
   if (kind === 'offer') return offerRows(context)
   if (isClusterKind(kind)) return [clusterRow({ ...context, kind })]

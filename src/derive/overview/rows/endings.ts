@@ -2,7 +2,8 @@
  * Explains why a task ended or is being stopped, for the Overview. There are two sources: the cause that the task's
  * history has for each of its states (steps), and the report (state, reason, message) in Mesos' status update. The
  * cause is preferred, unless it is as vague as "failed". An ordinal is the index of a trace record. `update.messages`
- * has the ordinals of an update's hops, of which those up to the playback position (`cursor`) count.
+ * has the ordinals of an update's hops (executor → agent → master → scheduler → user), of which those up to the
+ * playback position (`cursor`) count.
  */
 import { failureKind, isLaunchFailure } from '#model/failureKind.ts'
 import type { TaskStatus } from '#model/messages/objects.ts'
@@ -20,10 +21,13 @@ interface Report {
   readonly message?: string | undefined
 }
 
+/** Depending on the hop, the status is wrapped in `update` or stands alone. */
 interface UpdateBody {
   readonly update?: { readonly status: TaskStatus }
   readonly status?: TaskStatus
 }
+
+const VAGUE_CAUSES = new Set<EndCause>(['failed', 'finished', 'invalid', 'lost'])
 
 /** Why a task does not serve at a step of the history. Never empty: "killed" stands in if nothing is known. */
 export function notServingReason(context: OverviewContext, task: Task, step: TaskStep | undefined): string {
@@ -31,18 +35,14 @@ export function notServingReason(context: OverviewContext, task: Task, step: Tas
   if (!step) return phrases.t('end.killed')
   if (step.state === 'unreachable') return phrases.t('end.unreachable')
   const cause = endCauseOfStep(step)
-  if (cause === null)
-    return phrases.t(step.state === 'unhealthy' || step.state === 'checking' ? 'end.health' : 'end.killed')
-  if (step.state === 'ended' && isVague(cause)) {
+  const lacksPassedCheck = step.state === 'unhealthy' || step.state === 'checking'
+  if (cause === null) return phrases.t(lacksPassedCheck ? 'end.health' : 'end.killed')
+  if (step.state === 'ended' && VAGUE_CAUSES.has(cause)) {
     const reported = reportText(context, task, { ...step.end, state: step.end.status }, step.ordinal)
     if (reported !== '') return reported
   }
   if (cause === 'lost') return agentOutageText(context, task, step.ordinal) || phrases.t('end.lost')
   return phrases.t(`end.${cause}`)
-}
-
-function isVague(cause: EndCause): boolean {
-  return cause === 'failed' || cause === 'finished' || cause === 'invalid' || cause === 'lost'
 }
 
 /** What a report says beyond its state, by the kind of failure, else by its reason, else by its message; or empty. */
@@ -51,10 +51,10 @@ function reportText(context: OverviewContext, task: Task, report: Report, ordina
   // Mesos' v1 API says `REASON_AGENT_…` where v0 and our text keys say `REASON_SLAVE_…`.
   const reason = report.reason?.replace('_AGENT_', '_SLAVE_') ?? ''
   const kind = failureKind({ state: report.state, reason, message: report.message ?? '' })
-  if (isWithheld(phrases, report)) return phrases.t('end.hidden')
+  if (isHiddenByExercise(phrases, report)) return phrases.t('end.hidden')
   if (isLaunchFailure(kind) || kind === 'memory') return phrases.t(`end.${kind}`, { image: task.image ?? '' })
-  const outage = reason === 'REASON_SLAVE_REMOVED' && agentOutageText(context, task, ordinal)
-  return outage || phrases.tOrEmpty(`end.${reason}`) || messageText(context, task, report)
+  const outageText = reason === 'REASON_SLAVE_REMOVED' && agentOutageText(context, task, ordinal)
+  return outageText || phrases.tOrEmpty(`end.${reason}`) || messageText(context, task, report)
 }
 
 /** "Command exited with status 1" becomes "exited with code 1". Other errors are quoted by their first line. */
@@ -69,33 +69,33 @@ function messageText({ phrases }: OverviewContext, task: Task, { state, message 
   return hasUsefulMessage ? (message.split('\n')[0] ?? '') : ''
 }
 
-/** Whether to hide why a launch failed, because the user is to find that out in a challenge. */
-function isWithheld({ words }: OverviewContext['phrases'], report: Report): boolean {
+/** Whether to hide why a launch failed, because the user is to find that out in an exercise. */
+function isHiddenByExercise({ words }: OverviewContext['phrases'], report: Report): boolean {
   return words.hidesCauses === true && isLaunchFailure(failureKind(report))
 }
 
 /** Says that the task's agent is in maintenance, shut down or unreachable at a record; otherwise empty. */
 function agentOutageText({ scan, phrases }: OverviewContext, { agent }: Task, ordinal: number): string {
   const agentHistory = stepsUntil(scan.history.component(agent)?.steps ?? [], ordinal)
-  const current = agentHistory.at(-1)
-  if (current?.states.includes('maintenance')) return phrases.t('end.maintenance')
-  // An agent unregisters before its process ends. A later entry without any special state means that it is back.
-  const unregisteredOrdinal = ordinalsUntil(scan.unregistered.get(agent) ?? [], ordinal).at(-1)
+  const agentNow = agentHistory.at(-1)
+  if (agentNow?.states.includes('maintenance')) return phrases.t('end.maintenance')
+  // An agent unregisters before its process ends. It is back once a later entry lists no abnormal `states`.
+  const unregisteredOrdinal = ordinalsUntil(scan.unregisterOrdinals.get(agent) ?? [], ordinal).at(-1)
   const hasLeft =
     unregisteredOrdinal !== undefined &&
     !agentHistory.some((entry) => entry.ordinal > unregisteredOrdinal && entry.states.length === 0)
-  if (current?.down === 'shutdown' || hasLeft) return phrases.t('end.shutdown')
-  return current?.states.includes('unreachable') ? phrases.t('end.unreachable') : ''
+  if (agentNow?.down === 'shutdown' || hasLeft) return phrases.t('end.shutdown')
+  return agentNow?.states.includes('unreachable') ? phrases.t('end.unreachable') : ''
 }
 
-/** Why a status update ends a task. The text follows the update's state, so it is empty if it has nothing to add. */
+/** Why a status update ends a task. It is shown after the state ("failed: …"), and is empty if it would add nothing. */
 export function updateCauseText(context: OverviewContext, task: Task, update: TrackedUpdate): string {
   if (update.state === 'TASK_UNREACHABLE') return ''
   const killCause = update.state === 'TASK_KILLED' ? endCauseOfStep(taskStepAtUpdate(context, task, update)) : null
-  const addsToState = killCause !== null && killCause !== 'killed'
-  if (addsToState && !isVague(killCause)) return context.phrases.t(`end.${killCause}`)
+  const addsToState = killCause !== null && killCause !== 'killed' && !VAGUE_CAUSES.has(killCause)
+  if (addsToState) return context.phrases.t(`end.${killCause}`)
   const report = statusReportOf(context, update)
-  if (isWithheld(context.phrases, report)) return ''
+  if (isHiddenByExercise(context.phrases, report)) return ''
   return reportText(context, task, report, ordinalsUntil(update.messages, context.cursor).at(-1) ?? 0)
 }
 
@@ -106,7 +106,7 @@ export function taskStepAtUpdate({ cursor }: OverviewContext, task: Task, { mess
 
 /** Returns the status from the update's latest hop towards the scheduler, because the agent may add the reason. */
 export function statusReportOf({ scan: { trace }, cursor }: OverviewContext, { messages }: TrackedUpdate): Report {
-  // The last hop, to the client, is an event of Marathon. All others are Mesos messages, which have the status.
+  // The last hop, to the user's client, is an event of Marathon. All others are Mesos messages, which have the status.
   const isMesosMessage = (ordinal: number): boolean => trace.stepOf(ordinal) < LAUNCH_STEP.updateToClient
   const latestOrdinal = ordinalsUntil(messages, cursor).findLast(isMesosMessage) as number
   const { update, status } = trace.body(latestOrdinal) as UpdateBody
@@ -121,7 +121,7 @@ export function mesosStateText({ phrases }: OverviewContext, state: string): str
 /** The state, reason and message as Mesos sends them. */
 export function quoteMesosStatus({ phrases }: OverviewContext, report: Report): string {
   const { state, reason, message } = report
-  if (isWithheld(phrases, report)) return phrases.t('mesos.state', { what: state })
+  if (isHiddenByExercise(phrases, report)) return phrases.t('mesos.state', { what: state })
   const what = reason ? `${state} (${reason})` : state
   const text = message?.split('\n')[0]
   return text ? phrases.t('mesos.message', { what, message: text }) : phrases.t('mesos.state', { what })

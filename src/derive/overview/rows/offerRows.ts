@@ -1,7 +1,7 @@
 /**
  * Writes the texts for the rows of the Overview's sequence diagram that are about offers. A row merges events of one
  * kind (`plan.events`), each of which has a round: one offers message and the answers to it. A grant is the allocator's
- * decision to give one agent's resources to a framework.
+ * decision to give one agent's resources to a framework. An allocation `isContested` if frameworks compete.
  *
  * Text keys begin with their place: `row.` is the label, `short.` the label on a phone, `head.` the caption's headline
  * and `tell.` a sentence under it.
@@ -20,7 +20,7 @@ import { type RowContext, type RowDescribers, type RowTexts, rowTexts } from './
 import { activeOrderEntries, explainOrder, grantIndexesOf, orderForGrant, orderForRound } from './shares.ts'
 import { endedWaitRow, ongoingWaitRow } from './waitRows.ts'
 
-/** Larger rounds among competing frameworks have one row for all agents. */
+/** A round with more grants than this gets one row for all agents. */
 const MAX_GRANT_ROWS = 24
 /** Up to these numbers, offers are listed one by one. */
 const MAX_IN_LABEL = 3
@@ -46,7 +46,7 @@ export function offerRows(context: RowContext): readonly RowTexts[] {
   return [describeOffers(context, round.framework, offers, withheldSentences(context, round.framework, offers))]
 }
 
-/** The allocator sorts competing frameworks anew for each agent. In a chapter about shares, each agent gets a row. */
+/** The DRF order may differ for each agent, so a chapter about shares has a row per agent. Empty without an order. */
 function contestedOfferRows(context: RowContext, round: OfferRound, offers: Offers): RowTexts[] {
   const { workload, origin } = context.chapter
   const grantIndexes = grantIndexesOf(context, round)
@@ -80,16 +80,17 @@ function describeOffers(context: RowContext, framework: string, offers: Offers, 
   const amount = phrases.totalResources(offers.map(({ resources }) => resources))
   const scheduler = phrases.framework(framework)
   const params = { scheduler, agents: phrases.agents(agents), amount, count: offers.length }
-  const toList = offers.length > MAX_IN_CAPTION ? [] : offers.toSorted((a, b) => naturalOrder(a.agent, b.agent))
-  const amountPerAgent = toList.map(({ agent, resources }) =>
+  const listedOffers = offers.length > MAX_IN_CAPTION ? [] : offers.toSorted((a, b) => naturalOrder(a.agent, b.agent))
+  const amountPerAgent = listedOffers.map(({ agent, resources }) =>
     phrases.t('offer.each', { agent, amount: phrases.totalResources([resources]) }),
   )
-  const listed = toList.length > 1 && phrases.sentence(amountPerAgent.join(phrases.t('semicolon')))
+  const listSentence = listedOffers.length > 1 && phrases.sentence(amountPerAgent.join(phrases.t('semicolon')))
   // Where no app or job needs the offer, as at the start of the cluster, the caption introduces offers in general.
-  const rule = phrases.t(chapter.workload ? 'tell.offer' : 'tell.firstOffer')
-  const texts = { ...rowTexts(phrases, 'offer', params, [listed, ...notes, rule]), agents }
-  if (offers.length <= 1 || offers.length > MAX_IN_LABEL) return texts
-  const cpusPerAgent = toList.map(({ agent, resources }) =>
+  const explanation = phrases.t(chapter.workload ? 'tell.offer' : 'tell.firstOffer')
+  const texts = { ...rowTexts(phrases, 'offer', params, [listSentence, ...notes, explanation]), agents }
+  const isListedInLabel = offers.length > 1 && offers.length <= MAX_IN_LABEL
+  if (!isListedInLabel) return texts
+  const cpusPerAgent = listedOffers.map(({ agent, resources }) =>
     phrases.t('offer.part', { agent, amount: phrases.amount('cpus', parseCpusAndMemory(resources).cpus) }),
   )
   return { ...texts, label: phrases.t('row.offers', { list: phrases.words.series(cpusPerAgent) }) }
@@ -99,10 +100,11 @@ function describeOffers(context: RowContext, framework: string, offers: Offers, 
 function withheldSentences(context: RowContext, framework: string, offers: Offers): OptionalTexts {
   const { scan, phrases, firstEvent } = context
   const moment = scan.runAt(firstEvent.ordinal)
-  const offered = new Set(offers.map(({ agent }) => agent))
-  const filtered = allocatorRefusals(moment, scan.history.frameworkName(framework)).flatMap(({ agent, at, reason }) =>
-    reason === 'Filtered' && at === moment.at && !offered.has(agent) ? [agent] : [],
-  )
+  const offeredAgents = new Set(offers.map(({ agent }) => agent))
+  // The agents that the allocator has skipped in this very allocation because of a decline filter.
+  const filtered = allocatorRefusals(moment, scan.history.frameworkName(framework))
+    .filter(({ agent, at, reason }) => reason === 'Filtered' && at === moment.at && !offeredAgents.has(agent))
+    .map(({ agent }) => agent)
   const params = { agents: phrases.agents(filtered), count: filtered.length, scheduler: phrases.framework(framework) }
   const roleAtLimit = scan.frameworks.get(framework)?.roles.find((role) => isAtQuotaLimit(moment, role))
   return [

@@ -1,11 +1,11 @@
 /**
- * Writes the texts for the rows that open the sequence diagram of an Overview chapter: an action, its refusal, or a
- * scheduler's own demand for tasks. A row without an arrow stands on a lifeline (`lane`). An ordinal is the index of a
- * trace record.
+ * Writes the texts for the rows that open the sequence diagram of an Overview chapter: an action, a scheduler's refusal
+ * of its request, a scheduler's own demand for tasks, or an app that runs again. An action that cannot be performed is
+ * impossible. A row without an arrow stands on a lifeline (`lane`). An ordinal is the index of a trace record.
  *
  * Text keys begin with their place: `row.` is the label, `head.` the caption's headline and `tell.` a sentence under
  * it. Some actions have their own headline, `after.ACTION`, and sentence, `about.ACTION`. `rowTexts` looks up
- * all of them for one kind of row.
+ * the first three by the name of the row.
  */
 import { explainErrorKeys } from '#content/locales/jsonErrorText.ts'
 import { actsOn } from '#model/actions/traits.ts'
@@ -33,10 +33,9 @@ export const OPENING_ROWS = {
 
 /** The message with which a scheduler refuses an HTTP request, or its list of errors, or else its HTTP status. */
 export function refusalText({ scan, phrases }: OverviewContext, responseOrdinal: number): string {
-  return (
-    explainErrorKeys(phrases.words, maskCredentials(errorsOf(scan.trace, responseOrdinal).message)) ||
-    scan.trace.nameAt(responseOrdinal)
-  )
+  const { message } = errorsOf(scan.trace, responseOrdinal)
+  const httpStatus = scan.trace.nameAt(responseOrdinal)
+  return explainErrorKeys(phrases.words, maskCredentials(message)) || httpStatus
 }
 
 /** The first sentence of a refusal. */
@@ -63,7 +62,7 @@ function actionRow(context: RowContext): RowTexts {
     const reason = phrases.sentence(phrases.refusal(whyImpossible))
     return { ...rowTexts(phrases, 'impossible', { action: actionText(context) }, [reason]), lane, isTrouble: true }
   }
-  // The texts cannot be cached, because the label may name the app version that the request goes on to create.
+  // The label depends on later events: it may name the app version that the request goes on to create.
   return { ...performedActionTexts(context, action), lane, isTrouble: isFault(chapter), dependsOnLaterEvents: true }
 }
 
@@ -72,11 +71,11 @@ function performedActionTexts(context: RowContext, action: ActionBody): RowTexts
   const params = actionTextParams(context, action)
   const scheduler = phrases.framework(String(action['framework']))
   const explanation = phrases.tOrEmpty(`about.${action.do}`, params)
-  const submitted = submissionText(context)
-  if (submitted !== null) {
+  const submittedText = submissionText(context)
+  if (submittedText !== null) {
     // The first submission of a run also explains what a scheduler is.
     const introduction = chapter.firstOrdinal === scan.firstSubmitOrdinal && phrases.t('tell.scheduler', { scheduler })
-    return rowTexts(phrases, 'submit', { scheduler, what: submitted }, [explanation, introduction])
+    return rowTexts(phrases, 'submit', { scheduler, what: submittedText }, [explanation, introduction])
   }
   const isSentToScheduler = typeof action['framework'] === 'string'
   const defaultHeadline = phrases.t(isSentToScheduler ? 'head.request.sent' : 'after.other', { scheduler })
@@ -98,9 +97,9 @@ function demandRow(context: RowContext): RowTexts {
   const { phrases, chapter, scan, cursor, firstEvent } = context
   const workload = chapter.workload as WorkloadLog
   const scheduler = phrases.framework(workload.framework)
-  // The scheduler reports the wanted count a few records later, within the same millisecond.
-  const endOfInstant = scan.trace.ordinalAt(scan.timeOf(firstEvent.ordinal))
-  const count = countsAt(workload, Math.min(cursor, endOfInstant))?.wanted ?? 1
+  // The scheduler reports the wanted count a few records later, so we read it at the end of this millisecond.
+  const lastOrdinalOfMs = scan.trace.ordinalAt(scan.timeOf(firstEvent.ordinal))
+  const count = countsAt(workload, Math.min(cursor, lastOrdinalOfMs))?.wanted ?? 1
   const what = submissionText(context) ?? `${workload.id} × ${count}`
   return { ...rowTexts(phrases, 'wants', { scheduler, what }), dependsOnLaterEvents: true }
 }

@@ -13,6 +13,7 @@
  *     9 s  launch on agent-3    merged into row 3: "launch /web × 2"
  *
  * A round is one offers message and its answers. An event's `subject` is the agent or framework that it is about.
+ * `chapter.origin` is what began the chapter. A note is a row without arrows.
  */
 import { getOrAdd } from '#base/collections.ts'
 import { EVENT_TRAITS, type EventKind, isKind } from '../scan/eventKinds.ts'
@@ -30,7 +31,7 @@ const PARALLEL_AT_START_MS = 1200
 /** Further similar events fold into the last of these rows. */
 const MAX_SIMILAR_ROWS = 4
 
-/** The master's acceptance of a registration shares the row of that registration. */
+/** The master's answer to a request to register shares the row of that request. */
 const REQUEST_BY_ANSWER: Partial<Record<EventKind, EventKind>> = { agentBack: 'reregister', frameworkBack: 'subscribe' }
 
 type FoldReason = 'unusedOffers' | 'failedRetries' | 'tooManyRows'
@@ -66,7 +67,7 @@ class Planner {
   private readonly lastRowByKind = new Map<EventKind, RowPlan>()
   private readonly subjectsByKind = new Map<EventKind, Set<string>>()
   /** Which rows show the offers and the answers of each round. */
-  private readonly rounds = new RoundRows()
+  private readonly roundRows = new RoundRows()
 
   constructor(scan: Scan, chapter: ChapterLog, cursor: number) {
     this.scan = scan
@@ -78,20 +79,20 @@ class Planner {
   add(event: ChapterEvent): void {
     const { kind, subject, round } = event
     const requestRow = this.rowOfAnsweredRequest(event)
-    if (requestRow) return void requestRow.events.push(event)
+    if (requestRow) return void this.merge(requestRow, event)
     const row = this.foldIfRoundRepeats(event) ?? this.addToSimilarRows(event)
     if (subject !== undefined) getOrAdd(this.subjectsByKind, kind, () => new Set()).add(subject)
-    if (round) this.rounds.add(round, row)
+    if (round) this.roundRows.add(round, row)
   }
 
-  /** Folds the event into the row of an earlier round that was unused too, and returns that row, if there is one. */
+  /** If no offer of the event's round was accepted, folds it into the row of an equal earlier round, if any. */
   private foldIfRoundRepeats(event: ChapterEvent): RowPlan | undefined {
     const { kind, round } = event
     if (!round || !isPartOfRound(kind) || this.isFailedRetry(event)) return undefined
     const key = unusedRoundKey(this.chapter, round, this.cursor)
     if (key === null) return undefined
-    const earlierRound = this.rounds.originalOf(round, key)
-    const row = this.rounds.rowOf(earlierRound, kind)
+    const earlierRound = this.roundRows.findOrRegisterOriginal(round, key)
+    const row = this.roundRows.rowOf(earlierRound, kind)
     return row && this.fold(row, event, 'unusedOffers')
   }
 
@@ -124,7 +125,7 @@ class Planner {
 
   private merge(row: RowPlan, event: ChapterEvent): RowPlan {
     row.events.push(event)
-    if (event.kind === 'offer' && event.round) this.rounds.addMergedOffers(event.round, row)
+    if (event.kind === 'offer' && event.round) this.roundRows.addMergedOffers(event.round, row)
     return row
   }
 
@@ -137,13 +138,15 @@ class Planner {
   private canMerge(row: RowPlan, event: ChapterEvent): boolean {
     const { kind, round } = event
     // Kinds such as registrations merge however far apart they are, but only once per subject.
-    if (this.rowRule(row, event) === 'merged') return !this.hasSeen(event.kind, event.subject)
-    const maxPauseMs = this.chapter.origin === 'start' ? PARALLEL_AT_START_MS : PARALLEL_MS
-    if (row.folded.length > 0 || this.pauseMs(row, event) > maxPauseMs) return false
-    // An offer among competing frameworks has its own DRF order, and no agent's resources may be summed twice.
-    if (kind === 'offer' && round) return !round.allocation.isContested && this.rounds.hasOnlyNewAgents(row, round)
+    if (this.ruleOnRepeat(row, event) === 'merge') return !this.hasEventAbout(event.kind, event.subject)
+    const parallelMs = this.chapter.origin === 'start' ? PARALLEL_AT_START_MS : PARALLEL_MS
+    const isParallel = row.folded.length === 0 && this.msSinceRow(row, event) <= parallelMs
+    if (!isParallel) return false
+    // Offers merge into a sum, unless each has a DRF order to show, or an agent's resources would count twice.
+    if (kind === 'offer' && round) return !round.allocation.isContested && this.roundRows.hasOnlyNewAgents(row, round)
     // Declines share a row only if the offers that they answer do.
-    if (kind === 'decline') return this.rounds.rowOf(round, 'offer') === this.rounds.rowOf(row.events[0].round, 'offer')
+    if (kind === 'decline')
+      return this.roundRows.rowOf(round, 'offer') === this.roundRows.rowOf(row.events[0].round, 'offer')
     // These notes cannot merge, because each shows its own numbers.
     return !isKind(kind, 'offerWait', 'longWait', 'shareComparison')
   }
@@ -154,7 +157,7 @@ class Planner {
     if (this.chapter.origin === 'contest') return Infinity
     // A chapter about offers that nobody needs shows the DRF order once.
     if (this.chapter.origin === 'idle' && event.kind === 'shareComparison') return 1
-    return this.rowRule(lastRow, event) === 'several' ? MAX_SIMILAR_ROWS : 1
+    return this.ruleOnRepeat(lastRow, event) === 'newRow' ? MAX_SIMILAR_ROWS : 1
   }
 
   /** The reason under which an event is counted that would exceed `maxRows`. */
@@ -163,25 +166,25 @@ class Planner {
     return this.chapter.origin === 'idle' && isPartOfRound(event.kind) ? 'unusedOffers' : 'tooManyRows'
   }
 
-  /** Whether similar events that are far apart are merged into one row, shown once and counted, or get several rows. */
-  private rowRule(row: RowPlan, event: ChapterEvent): 'merged' | 'once' | 'several' {
+  /** What becomes of an event that is similar to those of `row`, but not parallel to them. */
+  private ruleOnRepeat(row: RowPlan, event: ChapterEvent): 'merge' | 'fold' | 'newRow' {
     // After a failover, Marathon subscribes much later than other frameworks, and gets a row of its own.
-    const isLateSubscribe = event.kind === 'subscribe' && this.pauseMs(row, event) >= NORMAL_WAIT_MS
-    if (isLateSubscribe && !this.hasSeen(event.kind, event.subject)) return 'several'
-    return EVENT_TRAITS[event.kind].rows ?? 'several'
+    const isLateSubscribe = event.kind === 'subscribe' && this.msSinceRow(row, event) >= NORMAL_WAIT_MS
+    if (isLateSubscribe && !this.hasEventAbout(event.kind, event.subject)) return 'newRow'
+    return EVENT_TRAITS[event.kind].onRepeat ?? 'newRow'
   }
 
-  private hasSeen(kind: EventKind, subject: string | undefined): boolean {
+  private hasEventAbout(kind: EventKind, subject: string | undefined): boolean {
     return subject !== undefined && this.subjectsByKind.get(kind)?.has(subject) === true
   }
 
-  private pauseMs(row: RowPlan, event: ChapterEvent): number {
+  private msSinceRow(row: RowPlan, event: ChapterEvent): number {
     return this.scan.timeOf(event.ordinal) - this.scan.timeOf(lastEventOf(row).ordinal)
   }
 
   private rowOfAnsweredRequest({ kind, subject }: ChapterEvent): RowPlan | undefined {
-    const request = REQUEST_BY_ANSWER[kind]
-    return request && this.hasSeen(request, subject) ? this.lastRowByKind.get(request) : undefined
+    const requestKind = REQUEST_BY_ANSWER[kind]
+    return requestKind && this.hasEventAbout(requestKind, subject) ? this.lastRowByKind.get(requestKind) : undefined
   }
 }
 

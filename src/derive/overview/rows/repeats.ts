@@ -11,24 +11,24 @@ import { refuseMs } from './declines.ts'
 import type { RowPlan } from './plan.ts'
 import type { RowContext } from './rowTexts.ts'
 
-/** Rows with the same `id` in the result share a frame. */
-export function repeatOf(context: RowContext, allPlans: readonly RowPlan[]): OverviewRow['repeat'] {
+/** The frame of the row `context.plan`; null if the row does not repeat. Rows that get the same `id` share a frame. */
+export function loopFrameOf(context: RowContext, allPlans: readonly RowPlan[]): OverviewRow['repeat'] {
   const { phrases, cursor, chapter, plan } = context
   if (plan.foldReason === null) return null
-  if (plan.foldReason === 'unusedOffers') return repeatOfUnusedOffers(context, allPlans)
+  if (plan.foldReason === 'unusedOffers') return frameOfUnusedOffers(context, allPlans)
   if (plan.foldReason === 'failedRetries') {
     const count = eventsUntil(chapter.failures, cursor).length
     const delays = backoffDelaysText(context)
     const label = phrases.t(delays === '' ? 'repeat.relaunched' : 'repeat.retries', { count, delays })
     return { id: `${chapter.id}/retries`, count, label }
   }
-  // The chapter has too many rows.
+  // `tooManyRows`: the label counts the hidden events ("3 more"), while `count` includes the shown one.
   const label = phrases.t('repeat.more', { count: plan.folded.length })
   return { id: `${chapter.id}/${plan.id}`, count: plan.folded.length + 1, label }
 }
 
 /** The row of an offer and the row of its answer share the offer's frame. */
-function repeatOfUnusedOffers(context: RowContext, allPlans: readonly RowPlan[]): OverviewRow['repeat'] {
+function frameOfUnusedOffers(context: RowContext, allPlans: readonly RowPlan[]): OverviewRow['repeat'] {
   const { phrases, chapter, plan, firstEvent } = context
   const isSameRound = ({ round }: ChapterEvent): boolean => round === firstEvent.round
   const offerPlan = allPlans.find(({ kind, events }) => kind === 'offer' && events.some(isSameRound)) ?? plan
@@ -43,11 +43,11 @@ function repeatOfUnusedOffers(context: RowContext, allPlans: readonly RowPlan[])
 /** When the filter of the last decline expires; null unless the chapter's app or job still waits for that. */
 function awaitedFilterEndMs(context: OverviewContext, offerPlan: RowPlan): number | null {
   const { scan, cursor, chapter } = context
-  const isSuperseded = chapter.nextAt(cursor) !== null
+  const hasNextChapterBegun = chapter.nextAt(cursor) !== null
   const lastRound = offerPlan.folded.at(-1)?.round
-  const lastDecline = lastRound && ordinalsUntil(lastRound.declines, cursor).at(-1)
-  if (lastDecline === undefined || !chapter.workload || isSuperseded) return null
-  const endsWithOffer = eventsUntil(chapter.events, cursor).at(-1)?.kind === 'offer'
-  const filterEndMs = scan.timeOf(lastDecline) + refuseMs(context, lastDecline)
-  return endsWithOffer && filterEndMs > scan.timeOf(cursor) ? filterEndMs : null
+  const declineOrdinal = lastRound && ordinalsUntil(lastRound.declines, cursor).at(-1)
+  if (declineOrdinal === undefined || !chapter.workload || hasNextChapterBegun) return null
+  const isOfferLastEvent = eventsUntil(chapter.events, cursor).at(-1)?.kind === 'offer'
+  const filterEndMs = scan.timeOf(declineOrdinal) + refuseMs(context, declineOrdinal)
+  return isOfferLastEvent && filterEndMs > scan.timeOf(cursor) ? filterEndMs : null
 }

@@ -10,7 +10,7 @@ import type { RowPlan } from './plan.ts'
 export class RoundRows {
   private readonly rowsByRound = new Map<OfferRound, Map<EventKind, RowPlan>>()
   private readonly firstRoundByKey = new Map<string, OfferRound>()
-  /** Filled on first use, because decoding offers is costly. */
+  /** The agents whose offers a row sums up. Filled on first use, because decoding offers is costly. */
   private readonly agentsByOfferRow = new Map<RowPlan, Set<string>>()
 
   /** Notes that a row shows the round's offers, its declines, or another kind of its events. */
@@ -26,16 +26,16 @@ export class RoundRows {
     return round && this.rowsByRound.get(round)?.get(kind)
   }
 
-  /** The earlier round with the same `key` (see `unusedRoundKey`). If there is none, remembers this one. */
-  originalOf(round: OfferRound, key: string): OfferRound | undefined {
+  /** The earlier round that this one repeats, which has the same `key`. If there is none, remembers this one. */
+  findOrRegisterOriginal(round: OfferRound, key: string): OfferRound | undefined {
     const first = getOrAdd(this.firstRoundByKey, key, () => round)
     return first === round ? undefined : first
   }
 
-  /** Whether a round can be merged into the row without counting an agent's resources twice. */
+  /** Whether each offer is for a different agent that the row lacks, so that merging counts no resources twice. */
   hasOnlyNewAgents(offerRow: RowPlan, { offers, offerCount }: OfferRound): boolean {
-    const known = this.agentsOf(offerRow)
-    const newAgents = new Set(offers.map(({ agent }) => agent).filter((agent) => !known.has(agent)))
+    const rowAgents = this.agentsOf(offerRow)
+    const newAgents = new Set(offers.map(({ agent }) => agent).filter((agent) => !rowAgents.has(agent)))
     return newAgents.size === offerCount
   }
 

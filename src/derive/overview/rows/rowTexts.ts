@@ -9,17 +9,18 @@ import type { RowPlan } from './plan.ts'
 
 export interface RowContext<Kind extends EventKind = EventKind> extends OverviewContext {
   readonly kind: Kind
+  /** The row's events, all of this `kind`. */
   readonly plan: RowPlan
   readonly firstEvent: ChapterEvent
   /** The tasks of the row's events, without those of repetitions that are only counted. */
   readonly tasks: readonly Task[]
 }
 
-/** `lane` and `isTrouble` default to the traits of the row's kind. */
+/** `lane` (the lifeline of a row without arrows) and `isTrouble` default to the `EVENT_TRAITS` of the row's kind. */
 export interface RowTexts extends Partial<Pick<OverviewRow, 'shortLabel' | 'lane' | 'isTrouble' | 'agents'>> {
   readonly label: string
   readonly caption: Caption
-  /** Only for an offer among competing frameworks. */
+  /** The DRF order behind an offer among competing frameworks. */
   readonly allocatorOrder?: Pick<OverviewRow, 'stage' | 'order'>
   /** Must be set if events outside the row can still change these texts, which are otherwise cached. */
   readonly dependsOnLaterEvents?: boolean
@@ -33,7 +34,7 @@ type NamesAfter<Prefix extends string, Key = TextKey> = Key extends `${Prefix}.$
 
 /**
  * Looks up the texts of a row by their common name: the label `row.NAME` and the caption's headline `head.NAME`, and,
- * if they exist, the label for a phone `short.NAME` and the explanation `tell.NAME`. `sentences` replace the latter.
+ * if they exist, the label for a phone `short.NAME` and the explanation `tell.NAME`. `sentences` replace `tell.NAME`.
  */
 export function rowTexts<Name extends NamesAfter<'row'> & NamesAfter<'head'>>(
   phrases: Phrases,

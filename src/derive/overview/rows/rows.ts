@@ -1,7 +1,7 @@
 /**
  * Builds the sequence diagram of an Overview chapter (one cause and its outcome) up to the playback position, `cursor`.
- * `planRows` groups the chapter's events into rows. Here each row gets its texts, its arrows and its colour. An ordinal
- * is the index of a trace record. A round is one offers message and its answers.
+ * `planRows` groups the chapter's events into plans, one per row. Here each row gets its texts, its arrows and its
+ * colour. An ordinal is the index of a trace record. A round is one offers message and its answers.
  */
 import type { Owner } from '../../trace/owners.ts'
 import type { Caption, LaneId, OverviewArrow, OverviewRow } from '../chapter.ts'
@@ -14,15 +14,15 @@ import { arrowsOf, hideUnorderedStepNumbers } from './arrows.ts'
 import { completionsOf } from './completion.ts'
 import { describeRow } from './describeRow.ts'
 import { planRows, type RowPlan } from './plan.ts'
-import { repeatOf } from './repeats.ts'
+import { loopFrameOf } from './repeats.ts'
 import type { RowContext } from './rowTexts.ts'
 
-/** Returns the rows in the order in which they complete. That ordinal is Infinity for a row that is still under way. */
+/** Sorts the rows by `completeOrdinal`: the record at which a row's messages have arrived, or Infinity until then. */
 export function buildChapterRows(context: OverviewContext): readonly OverviewRow[] {
   const { scan, cursor, chapter } = context
   const plans = planRows(scan, chapter, cursor)
   const completeOrdinals = new Map(completionsOf(scan, plans).map((row) => [row.id, row.completeOrdinal]))
-  // A row may look complete at the cursor, but gain events later. So the rows of the whole trace take precedence.
+  // A row may look complete at the cursor, but gain events later. So `stopsOfChapter`, which sees them all, wins.
   for (const row of stopsOfChapter(scan, chapter).rows) completeOrdinals.set(row.id, row.completeOrdinal)
   const rows = plans.flatMap((plan) => {
     const completeOrdinal = completeOrdinals.get(plan.id) as number
@@ -30,7 +30,7 @@ export function buildChapterRows(context: OverviewContext): readonly OverviewRow
     const rowContext = { ...context, plan, kind, firstEvent: events[0], tasks: unique(tasksOf(events)) }
     return rowsOfPlan(rowContext, plans, completeOrdinal <= cursor ? completeOrdinal : Infinity)
   })
-  rows.sort((a, b) => (a.completeOrdinal === b.completeOrdinal ? 0 : a.completeOrdinal - b.completeOrdinal)) // Infinity minus Infinity would be NaN.
+  rows.sort((a, b) => a.completeOrdinal - b.completeOrdinal || 0) // Infinity minus Infinity is NaN.
   return hideUnorderedStepNumbers(rows, chapter)
 }
 
@@ -38,35 +38,35 @@ export function buildChapterRows(context: OverviewContext): readonly OverviewRow
 function rowsOfPlan(context: RowContext, allPlans: readonly RowPlan[], completeOrdinal: number): OverviewRow[] {
   const { phrases, cursor, chapter, plan, tasks } = context
   const arrows = arrowsOf(context)
-  const isLost = arrows.some(({ fate }) => fate === 'lost')
+  const hasLostMessage = arrows.some(({ fate }) => fate === 'lost')
   // `folded` are repetitions of the row's events, which `repeat` sums up: "5 times".
   const records = [...plan.events, ...plan.folded].flatMap((event) => recordsOfEvent(event, cursor))
-  const shared = {
+  const commonFields = {
     shape: shapeOf(context, arrows),
     hops: arrows,
     completeOrdinal,
     owner: ownerOfRow(context),
     tasks: tasks.map(({ id }) => id),
     records: unique(records).sort((a, b) => a - b),
-    repeat: repeatOf(context, allPlans),
+    repeat: loopFrameOf(context, allPlans),
   }
   const id = `${chapter.id}/${plan.id}`
-  return describeRow(context).map((texts, index, all) => ({
-    ...shared,
+  return describeRow(context).map((texts, index, allTexts) => ({
+    ...commonFields,
     ...texts.allocatorOrder, // Only for a row about the frameworks' DRF order.
-    id: index === all.length - 1 ? id : `${id}/${index}`,
+    id: index === allTexts.length - 1 ? id : `${id}/${index}`,
     label: texts.label,
     shortLabel: phrases.truncateLabel(texts.shortLabel || texts.label),
-    lane: shared.shape === 'note' ? (texts.lane ?? noteLane(context)) : null,
-    isTrouble: texts.isTrouble || EVENT_TRAITS[plan.kind].isTrouble || isLost,
+    lane: commonFields.shape === 'note' ? (texts.lane ?? noteLane(context)) : null,
+    isTrouble: texts.isTrouble || EVENT_TRAITS[plan.kind].isTrouble || hasLostMessage,
     agents: unique(texts.agents ?? tasks.map(({ agent }) => agent)),
-    caption: truncateCaption(isLost ? captionOfLostMessage(context, texts.caption) : texts.caption),
+    caption: truncateCaption(hasLostMessage ? captionOfLostMessage(context, texts.caption) : texts.caption),
   }))
 }
 
 /** The ordinals of the records that an event stands for. */
 function recordsOfEvent({ ordinal, messages, kind, round }: ChapterEvent, cursor: number): readonly number[] {
-  // Two kinds of notes are about earlier records.
+  // These notes (rows without arrows) point back to the allocation or the offer that they explain.
   if (round && kind === 'shareComparison') return [round.allocation.ordinal]
   if (round && kind === 'heldOffer') return [round.sentOrdinal]
   return messages.length > 0 ? ordinalsUntil(messages, cursor) : [ordinal]

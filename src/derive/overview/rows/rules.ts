@@ -1,4 +1,4 @@
-/** Explains rules of Marathon and Mesos in the Overview's captions, with the settings of the app at hand. */
+/** Explains rules of Marathon and Mesos in the Overview, with the settings in force at the trace record `ordinal`. */
 import { asObjects, fieldOf } from '#base/json.ts'
 import { appAt } from '../../trace/seriesIndex.ts'
 import { stateIndex } from '../../trace/stateIndex.ts'
@@ -6,10 +6,11 @@ import type { OverviewContext } from '../context.ts'
 import type { WorkloadLog } from '../scan/types.ts'
 
 /** Protocols of the health checks that Marathon runs itself. */
-const BY_MARATHON = /^(?:HTTPS?|TCP)$/
+const MARATHON_PROTOCOL = /^(?:HTTPS?|TCP)$/
 /** How many states to look back from `unreachable` to find out whether the agent was registered or only recovered. */
-const MAX_STATES = 4
+const MAX_STATES_BACK = 4
 
+/** The app's JSON definition, from Marathon's newest snapshot (`point`) of it. */
 export function definitionOf({ scan }: OverviewContext, { framework, id }: WorkloadLog, ordinal: number): unknown {
   return appAt(scan.trace, framework, id, ordinal)?.point.app
 }
@@ -23,22 +24,22 @@ export function backoffRuleText(context: OverviewContext, workload: WorkloadLog,
 
 /** What follows from a failed health check. With `maxConsecutiveFailures: 0`, Marathon's own checks never kill. */
 export function healthCheckRuleText(context: OverviewContext, workload: WorkloadLog, ordinal: number): string {
+  const { phrases } = context
   const checks = asObjects(fieldOf(definitionOf(context, workload, ordinal), 'healthChecks'))
-  const limits = checks.map(({ protocol = 'HTTP', maxConsecutiveFailures: limit }) =>
-    limit === 0 && BY_MARATHON.test(String(protocol)) ? Infinity : Math.max(1, Number(limit)),
+  const failuresUntilKill = checks.map(({ protocol = 'HTTP', maxConsecutiveFailures: limit }) =>
+    limit === 0 && MARATHON_PROTOCOL.test(String(protocol)) ? Infinity : Math.max(1, Number(limit)),
   )
-  // The text names a number of failures only if all checks agree on it.
-  const [count = NaN] = limits
-  if (Number.isNaN(count) || limits.some((limit) => limit !== count)) return context.phrases.t('tell.unhealthy')
-  return count === Infinity
-    ? context.phrases.t('tell.unhealthy.never')
-    : context.phrases.t('tell.unhealthy.limit', { count })
+  const [count] = failuresUntilKill
+  const doChecksAgree = count !== undefined && failuresUntilKill.every((limit) => limit === count)
+  if (!doChecksAgree) return phrases.t('tell.unhealthy')
+  return count === Infinity ? phrases.t('tell.unhealthy.never') : phrases.t('tell.unhealthy.limit', { count })
 }
 
-/** Why the master marks an agent unreachable. A new master does not ping an agent that has not registered with it. */
+/** Why an agent is unreachable: it missed its pings, or did not reregister with a new master that had recovered it. */
 export function unreachableRuleText({ scan, phrases }: OverviewContext, ordinal: number): string {
-  const states = stateIndex(scan.trace).history(scan.trace.fromAt(ordinal), ordinal, MAX_STATES)
-  const before = states.find(({ state }) => /^(?:registered|recovered)/.test(state))?.state
+  const agentMachine = scan.trace.fromAt(ordinal) // The master's state machine for the agent.
+  const recentStates = stateIndex(scan.trace).history(agentMachine, ordinal, MAX_STATES_BACK)
+  const before = recentStates.find(({ state }) => /^(?:registered|recovered)/.test(state))?.state
   const time = phrases.duration(scan.scenario.master.agentReregisterTimeoutMs)
   return before?.startsWith('recovered') ? phrases.t('tell.agentMissed', { time }) : phrases.t('tell.agentUnreachable')
 }

@@ -18,10 +18,13 @@ import type { Phrases } from '../phrases.ts'
 import type { OfferRound } from '../scan/offers.ts'
 
 /** A framework that the allocator skips for these reasons wants no offers, and is left out of the order. */
-const IDLE = /^(?:Suppressed|Inactive)$/
+const isIdle = ({ skipReason }: RankedFramework): boolean => skipReason === 'Suppressed' || skipReason === 'Inactive'
+
+/** The allocator's first stage serves quota guarantees, before any fair shares. */
+const QUOTA_STAGE = 1
 const MAX_EXPLAINED_SKIPS = 2
 
-const GRANTS = new WeakMap<OfferRound, readonly number[]>()
+const GRANT_INDEXES_BY_ROUND = new WeakMap<OfferRound, readonly number[]>()
 
 export interface OrderExplanation {
   /** `cpu-hungry has the lower share (33 % < 44 %)` */
@@ -32,41 +35,38 @@ export interface OrderExplanation {
 }
 
 export function explainOrder({ phrases }: OverviewContext, order: GrantOrder): OrderExplanation {
-  const { entries, grant } = order
-  const winnerIndex = order.winner
+  const { entries, grant, winner: winnerIndex } = order
   const winner = entries[winnerIndex] as RankedFramework
-  // The allocator's first stage serves quota guarantees, before any fair shares.
-  if (grant.stage === 1)
+  if (grant.stage === QUOTA_STAGE)
     return {
       clause: phrases.t('share.quota', { who: phrases.framework(winner.framework), role: grant.role }),
       figures: phrases.t('share.quotaFirst'),
       sentences: [phrases.t('tell.quota')],
     }
-  const isRival = ({ framework, skipReason: skipped }: RankedFramework): boolean =>
-    framework !== winner.framework && !IDLE.test(skipped ?? '')
-  const ahead = entries.slice(0, winnerIndex).filter(isRival)
+  const isRival = (entry: RankedFramework): boolean => entry.framework !== winner.framework && !isIdle(entry)
+  const skipped = entries.slice(0, winnerIndex).filter(isRival)
   const runnerUp = entries.slice(winnerIndex + 1).find(isRival)
-  return ahead.length === 0 && runnerUp
+  return skipped.length === 0 && runnerUp
     ? explainAgainstRival(phrases, winner, runnerUp)
-    : explainUnopposed(phrases, winner, ahead)
+    : explainUnopposed(phrases, winner, skipped)
 }
 
 /** The winner came before its nearest rival by a lower share or, in a tie, by fewer grants so far or by name. */
 function explainAgainstRival(phrases: Phrases, winner: RankedFramework, rival: RankedFramework): OrderExplanation {
-  // `first` and `second` are what the sorter compared for the winner and the rival: their roles, or themselves.
-  const { by, first, second } = explainPrecedence(winner, rival)
-  const isWeighted = first.weight !== second.weight
-  const figures = [first, second]
-    .map((node) => shareText(phrases, node, isWeighted))
-    .join(by === 'share' ? ' < ' : ' = ')
+  // The sorter compared two nodes of its tree: the frameworks' roles or, within one role, the frameworks themselves.
+  const { by, first: winnerNode, second: rivalNode } = explainPrecedence(winner, rival)
+  const isWeighted = winnerNode.weight !== rivalNode.weight
+  const shareText = ({ share, weight }: SorterNodeShare): string =>
+    isWeighted ? `${phrases.percent(share)} ÷ ${phrases.words.number(weight)}` : phrases.percent(share)
+  const figures = `${shareText(winnerNode)} ${by === 'share' ? '<' : '='} ${shareText(rivalNode)}`
   const [who, other] = [phrases.framework(winner.framework), phrases.framework(rival.framework)]
   // For a tie, `own` and `others` are the numbers of grants that the winner and the rival have had so far.
-  const params = { who, other, figures, own: first.count, others: second.count }
-  const nameKind = first.kind === 'role' ? 'roleName' : 'frameworkId'
+  const params = { who, other, figures, own: winnerNode.count, others: rivalNode.count }
+  const nameKind = winnerNode.kind === 'role' ? 'roleName' : 'frameworkId'
   const decidedBy = by === 'name' ? nameKind : by
   const sentences = [
-    holdingsSentence(phrases, first, winner),
-    holdingsSentence(phrases, second, rival),
+    holdingsSentence(phrases, winnerNode, winner),
+    holdingsSentence(phrases, rivalNode, rival),
     decidedBy === 'share'
       ? phrases.t(isWeighted ? 'tell.weighted' : 'tell.drf')
       : phrases.t(`tell.tie.${decidedBy}`, params),
@@ -74,16 +74,9 @@ function explainAgainstRival(phrases: Phrases, winner: RankedFramework, rival: R
   return { clause: phrases.tUnchecked(`share.by.${decidedBy}`, params), figures, sentences }
 }
 
-function shareText(phrases: Phrases, { share, weight }: SorterNodeShare, isWeighted: boolean): string {
-  return isWeighted ? `${phrases.percent(share)} ÷ ${phrases.words.number(weight)}` : phrases.percent(share)
-}
-
 /** `X holds 33 % of the CPUs and 6 % of the memory: CPUs are its dominant resource.` */
-function holdingsSentence(
-  phrases: Phrases,
-  { kind, name, share, dominant, amounts }: SorterNodeShare,
-  ranked: RankedFramework,
-): string {
+function holdingsSentence(phrases: Phrases, node: SorterNodeShare, ranked: RankedFramework): string {
+  const { kind, name, share, dominant, amounts } = node
   // `sorterPath` leads through the roles to the framework. If the role's share equals its own, name the framework.
   const isFrameworkShare = kind === 'framework' || ranked.sorterPath.at(-1)?.share === share
   const who = isFrameworkShare ? phrases.framework(ranked.framework) : phrases.t('role', { name })
@@ -98,20 +91,16 @@ function holdingsSentence(
 }
 
 /** The winner beat nobody: the allocator skipped the frameworks ahead of it, or it has no rival. */
-function explainUnopposed(
-  phrases: Phrases,
-  winner: RankedFramework,
-  ahead: readonly RankedFramework[],
-): OrderExplanation {
+function explainUnopposed(phrases: Phrases, winner: RankedFramework, skipped: RankedFramework[]): OrderExplanation {
   const who = phrases.framework(winner.framework)
-  const aheadIds = ahead.map(({ framework }) => framework)
-  const params = { who, others: phrases.namesOrCount(aheadIds, 'frameworks'), count: ahead.length }
-  const skipSentences = ahead.slice(0, MAX_EXPLAINED_SKIPS).map(({ framework, skipReason: skipped }) => {
-    const reason = phrases.tOrEmpty(`skip.${skipped}`) || phrases.t('skip.other')
+  const skippedIds = skipped.map(({ framework }) => framework)
+  const params = { who, others: phrases.namesOrCount(skippedIds, 'frameworks'), count: skipped.length }
+  const skipSentences = skipped.slice(0, MAX_EXPLAINED_SKIPS).map(({ framework, skipReason }) => {
+    const reason = phrases.tOrEmpty(`skip.${skipReason}`) || phrases.t('skip.other')
     return phrases.t('share.skipped', { other: phrases.framework(framework), reason })
   })
   return {
-    clause: phrases.t(ahead.length > 0 ? 'share.next' : 'share.alone', params),
+    clause: phrases.t(skipped.length > 0 ? 'share.next' : 'share.alone', params),
     figures: phrases.t('share.isNext', { who }),
     sentences: [...skipSentences, holdingsSentence(phrases, winner.sorterPath.at(-1) as SorterNodeShare, winner)],
   }
@@ -119,13 +108,13 @@ function explainUnopposed(
 
 export function activeOrderEntries({ entries }: GrantOrder): readonly OrderEntry[] {
   return entries
-    .filter(({ skipReason: skipped }) => !IDLE.test(skipped ?? ''))
+    .filter((entry) => !isIdle(entry))
     .map(({ framework, role, weight, share }) => ({ framework, role, weight, share }))
 }
 
 /** The indexes of an allocation's grants to the framework of a round, in the order in which they were made. */
 export function grantIndexesOf({ scan }: OverviewContext, round: OfferRound): readonly number[] {
-  return getOrAdd(GRANTS, round, () => {
+  return getOrAdd(GRANT_INDEXES_BY_ROUND, round, () => {
     const allocation = indexedAllocationAt(scan.trace, round.allocation.ordinal)
     const name = scan.history.frameworkName(round.framework)
     const indexes = (allocation?.record.grants ?? []).flatMap(({ framework }, index) =>
@@ -136,13 +125,9 @@ export function grantIndexesOf({ scan }: OverviewContext, round: OfferRound): re
   })
 }
 
-/** The order for one grant, with the scenario's ids of the frameworks. */
-export function orderForGrant(
-  { scan }: OverviewContext,
-  allocationOrdinal: number,
-  grantIndex: number,
-): GrantOrder | null {
-  const order = drfOrderForGrant(scan.trace, allocationOrdinal, grantIndex)
+/** The order for one grant, with the allocator's names of the frameworks replaced by their ids in the scenario. */
+export function orderForGrant({ scan }: OverviewContext, allocationOrdinal: number, index: number): GrantOrder | null {
+  const order = drfOrderForGrant(scan.trace, allocationOrdinal, index)
   if (!order) return null
   const entries = order.entries.map((rank) => ({ ...rank, framework: scan.history.frameworkIdOfName(rank.framework) }))
   return { ...order, entries }

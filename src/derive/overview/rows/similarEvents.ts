@@ -11,16 +11,17 @@ import type { ChapterEvent, ChapterLog } from '../scan/types.ts'
 /** Events with the same key may share a row. */
 export function similarityKey(scan: Scan, chapter: ChapterLog, event: ChapterEvent, cursor: number): string {
   const { kind, update, round, task } = event
-  // A workload has only one framework, and the note on the DRF order is about all of them.
-  const framework = chapter.workload || kind === 'shareComparison' ? '' : (task?.framework ?? round?.framework ?? '')
-  return `${kind} ${update?.state ?? ''} ${framework} ${labelDetail(scan, chapter, event, cursor)}`
+  // A workload has only one framework, and the note on the DRF order is about all of them, so neither is split.
+  const isSplitByFramework = !chapter.workload && kind !== 'shareComparison'
+  const framework = isSplitByFramework ? (task?.framework ?? round?.framework ?? '') : ''
+  return `${kind} ${update?.state ?? ''} ${framework} ${distinguishingDetail(scan, chapter, event, cursor)}`
 }
 
-/** What must be equal for two events of one kind to have the same label. */
-function labelDetail(scan: Scan, chapter: ChapterLog, event: ChapterEvent, cursor: number): string {
+/** What must be equal for two events of one kind to share a row; empty if nothing more must be. */
+function distinguishingDetail(scan: Scan, chapter: ChapterLog, event: ChapterEvent, cursor: number): string {
   const { kind, update, round, task, subject, ordinal } = event
-  // Lost, late and duplicated messages are labelled with the message's name.
-  if (EVENT_TRAITS[kind].about === 'message') return subject ?? ''
+  // Lost, late and duplicated messages are labelled with the message's name, their `subject`.
+  if (EVENT_TRAITS[kind].subjectKind === 'message') return subject ?? ''
   // An offer that is used must not be counted as a repetition of unused ones: its ACCEPT would have no offer.
   if (kind === 'offer' && chapter.workload) return round?.count('accepts', cursor) ? 'used' : ''
   if (!task) return ''
@@ -29,7 +30,7 @@ function labelDetail(scan: Scan, chapter: ChapterLog, event: ChapterEvent, curso
     return scan.history.links.cutAt([task.framework, task.agent], ['master'], ordinal) === null ? '' : 'lost'
   const isKnownToMaster = taskStepAt(task, ordinal) !== undefined
   if (!isKnownToMaster) return ''
-  // The labels about a kill say whether the instance is an old or a new one.
+  // The labels about a kill say whether the instance is an old or a new one, so its app version must be equal.
   if (kind === 'kill') return `${task.version} ${endCauseOf(task, ordinal)}`
   return update?.state === 'TASK_KILLING' || update?.state === 'TASK_KILLED' ? String(task.version) : ''
 }
@@ -39,13 +40,12 @@ export function isPartOfRound(kind: EventKind): boolean {
   return isKind(kind, 'offer', 'decline', 'offerTimeout', 'shareComparison')
 }
 
-/** Unused rounds with the same key are drawn as one exchange that repeats. Null if a round must have its own rows. */
+/** Rounds without an accept that have the same key are drawn once, as a loop. Null if a round needs its own rows. */
 export function unusedRoundKey(chapter: ChapterLog, round: OfferRound, cursor: number): string | null {
   // A chapter about competing frameworks shows each of the allocator's decisions.
   if (chapter.origin === 'contest') return null
-  // A chapter about offers that nobody needs has one exchange per framework.
+  // A chapter about offers that nobody needs has one loop per framework.
   if (chapter.origin === 'idle') return round.framework
   const isUnused = round.count('accepts', cursor) === 0 && !round.hasOpenOffers(cursor)
-  // The signature is equal for rounds that offer the same.
-  return isUnused ? round.signature : null
+  return isUnused ? round.contentKey : null
 }

@@ -1,7 +1,8 @@
 /**
  * Writes the texts for a row of status updates in the Overview's sequence diagram. The row merges updates with the same
  * state (`plan.events`). The texts `row.*` are labels, `head.*` the headlines of captions, and `tell.*` their
- * sentences.
+ * sentences. An update's `messages` are the indexes (ordinals) of the trace records of its hops, which count up to the
+ * playback position, `cursor`. Until the scheduler is told, the headline only says that the state is reported.
  */
 import { isTerminal } from '#model/taskState.ts'
 import type { Task } from '../../history/types.ts'
@@ -23,22 +24,22 @@ export function statusRow(context: RowContext<'status'>): RowTexts {
   return isActive ? activeStatusRow(context, update) : endStatusRow(context, update)
 }
 
-/** An update about a task that is on its way or runs. */
+/** An update about a task that is being launched, runs or is being killed. */
 function activeStatusRow(context: RowContext, { state, messages }: TrackedUpdate): RowTexts {
   const { phrases, scan, firstEvent, cursor } = context
   const params = taskTextParams(context)
   const headline = scan.isSentToScheduler(messages, cursor)
     ? phrases.tOrEmpty(`head.${state}`, params) || phrases.t('head.status', params)
     : phrases.t('head.reported', params)
-  // The master itself reports the tasks of an agent that is back.
+  // An update that begins with the hop to the scheduler is the master's own: it reports the tasks of a returned agent.
   const isFromMaster = scan.trace.stepOf(firstEvent.ordinal) === LAUNCH_STEP.updateToScheduler
   const explanation = phrases.tOrEmpty(isFromMaster ? 'tell.back' : `tell.${state}`, params)
-  const mentionsSlowerTasks = state === 'TASK_RUNNING'
+  const mentionsOngoingPulls = state === 'TASK_RUNNING'
   return {
     label: phrases.t('row.statusOn', params),
     shortLabel: phrases.t('row.status', params),
-    caption: phrases.caption(headline, mentionsSlowerTasks && stillPullingText(context), explanation),
-    dependsOnLaterEvents: mentionsSlowerTasks,
+    caption: phrases.caption(headline, mentionsOngoingPulls && stillPullingText(context), explanation),
+    dependsOnLaterEvents: mentionsOngoingPulls,
   }
 }
 
@@ -54,11 +55,11 @@ function endStatusRow(context: RowContext, update: TrackedUpdate): RowTexts {
     phrases.tOrEmpty(`tell.${state}`, params) || (isTerminal(state) && phrases.t('tell.ended')),
   )
   const [label, causes] = [phrases.t('row.status', params), causesText(context)]
-  if (!isPlanned(context, firstEvent))
+  if (!isPlannedEnd(context, firstEvent))
     return { label: phrases.withDetail(label, causes), shortLabel: causes, caption, isTrouble: true }
-  // The row of an earlier kill has already given the cause.
-  const killMessages = scan.taskLog(firstEvent.task as Task).killMessages ?? []
-  const hasKillRow = ordinalsUntil(killMessages, firstEvent.ordinal).length > 0
+  // The row of an earlier kill has already given the cause, so this label omits it.
+  const killOrdinals = scan.taskLog(firstEvent.task as Task).killOrdinals ?? []
+  const hasKillRow = ordinalsUntil(killOrdinals, firstEvent.ordinal).length > 0
   return { label: hasKillRow ? label : phrases.withDetail(label, causes), shortLabel: label, caption }
 }
 
@@ -70,11 +71,11 @@ function causesText(context: RowContext): string {
 }
 
 /** Whether somebody wanted the end that a status update reports. */
-function isPlanned(context: OverviewContext, { task, update }: ChapterEvent): boolean {
-  const step = task && update && taskStepAtUpdate(context, task, update)
-  if (step?.state === 'ended') return step.end.planned
-  // The update has not reached the master, so the history has no verdict yet. An app is not meant to finish.
+function isPlannedEnd(context: OverviewContext, { task, update }: ChapterEvent): boolean {
+  const masterView = task && update && taskStepAtUpdate(context, task, update)
+  if (masterView?.state === 'ended') return masterView.end.planned
+  // The update has not reached the master, so we judge by its state. Only an app's tasks are not meant to finish.
   if (update?.state === 'TASK_FINISHED') return task?.workload.kind !== 'app'
-  const isKilledForOwnFault = step?.state === 'unhealthy' || /^(?:health|overdue)$/.test(endCauseOfStep(step) ?? '')
-  return update?.state === 'TASK_KILLED' && !isKilledForOwnFault
+  const hasFailed = masterView?.state === 'unhealthy' || /^(?:health|overdue)$/.test(endCauseOfStep(masterView) ?? '')
+  return update?.state === 'TASK_KILLED' && !hasFailed
 }

@@ -13,6 +13,8 @@ import { lastEventOf } from './plan.ts'
 import { type RowContext, type RowDescribers, type RowTexts, rowTexts } from './rowTexts.ts'
 import { backoffRuleText, healthCheckRuleText } from './rules.ts'
 
+const MIN_MENTIONED_WAIT_MS = 100
+
 export const TASK_ROWS = {
   accept: acceptRow,
   kill: killRow,
@@ -29,10 +31,10 @@ export function taskTextParams(context: RowContext) {
   const { phrases, tasks, firstEvent, scan } = context
   const [task] = tasks
   const counts = task && countsAt(scan.taskLog(task).workload, firstEvent.ordinal)
-  // The app's name alone would suggest that the sentence is about all of its instances.
+  // The app's name alone would suggest all of its instances, so a single one is called "an instance of /web".
   const isOneOfMany = task?.app && instanceCount(tasks) === 1 && (counts?.wanted ?? 0) > 1
   return {
-    what: phrases.tasks(tasks, ageOf(context)),
+    what: phrases.tasks(tasks, oldOrNew(context)),
     who: isOneOfMany ? phrases.t('instancesOf', { count: 1, name: task.app }) : phrases.tasksAsSubject(tasks),
     agents: phrases.agentsOf(tasks),
     scheduler: phrases.framework(task?.framework ?? ''),
@@ -42,7 +44,7 @@ export function taskTextParams(context: RowContext) {
 }
 
 /** Whether the tasks of a row are old or new ones, in a chapter that replaces them. */
-function ageOf({ chapter, firstEvent: { ordinal, task } }: RowContext): 'old' | 'new' | null {
+function oldOrNew({ chapter, firstEvent: { ordinal, task } }: RowContext): 'old' | 'new' | null {
   const version = versionCreatedBy(chapter, ordinal)
   if (!version || !task) return null
   const isKnownToMaster = taskStepAt(task, ordinal) !== undefined // If not, the task is only just being launched.
@@ -65,18 +67,20 @@ function unhealthyRow(context: RowContext): RowTexts {
 /** A kill with its reason; in an upgrade, with the number of new instances that run. */
 function killRow(context: RowContext<'kill'>): RowTexts {
   const { phrases, firstEvent, plan } = context
-  const plain = rowTexts(phrases, 'kill', taskTextParams(context))
+  const texts = rowTexts(phrases, 'kill', taskTextParams(context))
   const task = firstEvent.task as Task
   const cause = endCauseOf(task, firstEvent.ordinal)
-  if (cause === null || cause === 'killed') return plain
+  const isReasonUnknown = cause === null || cause === 'killed'
+  if (isReasonUnknown) return texts
   const { running = 0, wanted = 0 } = countsAt(context.scan.taskLog(task).workload, lastEventOf(plan).ordinal) ?? {}
   const reason = phrases.t(`end.${cause}`)
-  if (cause !== 'upgrade' || running === 0) return { ...plain, label: phrases.withDetail(plain.label, reason) }
+  const showsProgress = cause === 'upgrade' && running > 0
+  if (!showsProgress) return { ...texts, label: phrases.withDetail(texts.label, reason) }
   // The label shows the upgrade's progress, so the reason moves to the caption.
   return {
-    ...plain,
-    label: phrases.withDetail(plain.label, phrases.t('remark.replaced', { running, wanted })),
-    caption: phrases.caption(plain.caption.headline, phrases.sentence(reason), ...plain.caption.sentences),
+    ...texts,
+    label: phrases.withDetail(texts.label, phrases.t('remark.replaced', { running, wanted })),
+    caption: phrases.caption(texts.caption.headline, phrases.sentence(reason), ...texts.caption.sentences),
   }
 }
 
@@ -85,7 +89,7 @@ function acceptRow(context: RowContext<'accept'>): RowTexts {
   const amount = phrases.totalResources(tasks.map((task) => task.resources))
   return rowTexts(phrases, 'accept', taskTextParams(context), [
     phrases.t('tell.accept', { amount, places: phrases.placement(tasks) }),
-    firstEvent.ordinal === scan.firstAcceptOrdinal && phrases.t('tell.instance'),
+    firstEvent.ordinal === scan.firstAcceptOrdinal && phrases.t('tell.instance'), // Introduces the term, once per run.
   ])
 }
 
@@ -105,7 +109,7 @@ function relaunchDelayText({ phrases, chapter, scan }: RowContext, { acceptOrdin
   if (!backoff) return false
   const delayMs = scan.delayMs(backoff.ordinal)
   const offerWaitMs = scan.timeOf(acceptOrdinal) - (scan.timeOf(backoff.ordinal) + delayMs)
-  const key = offerWaitMs >= 100 ? 'tell.failedAgain.offer' : 'tell.failedAgain' // Less is not worth a mention.
+  const key = offerWaitMs >= MIN_MENTIONED_WAIT_MS ? 'tell.failedAgain.offer' : 'tell.failedAgain'
   return delayMs > 0 && phrases.t(key, { time: phrases.duration(delayMs), more: phrases.duration(offerWaitMs) })
 }
 

@@ -3,7 +3,7 @@
  * have such notes. A note stands on a lifeline (`lane`). An ordinal is the index of a trace record.
  *
  * Text keys begin with their place: `row.` is the label, `head.` the caption's headline and `tell.` a sentence under
- * it.
+ * it. `rowTexts` looks them up by a common name, such as `round` for the wait for the next allocation.
  */
 import { whyText } from '../../text/whyText.ts'
 import { eventsUntil, ordinalsUntil } from '../context.ts'
@@ -19,25 +19,25 @@ const INTERVAL_SLACK = 1.1
 export function ongoingWaitRow({ phrases, scan, firstEvent, chapter }: RowContext): RowTexts {
   const workload = chapter.workload as WorkloadLog
   const diagnosis = diagnoseAt(scan, workload, firstEvent.ordinal)
-  const { why, facts } = diagnosis
-  // The chapter's summary names a cause that does not end by itself (an obstacle), unless it reports failures.
+  const { why: cause, facts } = diagnosis
+  // The label does not repeat a cause that the chapter's summary names. The summary names an obstacle (a cause that
+  // does not end by itself), unless it reports failures.
   const isNamedInSummary =
-    why !== null && isObstacle(why) && eventsUntil(chapter.failures, firstEvent.ordinal).length === 0
+    cause !== null && isObstacle(cause) && eventsUntil(chapter.failures, firstEvent.ordinal).length === 0
+  const labelKey = isNamedInSummary ? 'row.stalled' : 'row.wait'
   const headline = phrases.t('head.waiting', { name: phrases.nameOf(workload) })
   return {
-    label: phrases.t(isNamedInSummary ? 'row.stalled' : 'row.wait', {
-      why: shortCauseText(phrases, diagnosis, workload),
-    }),
-    caption: phrases.caption(headline, why && whyText(phrases.words, why, facts, workload.framework)),
+    label: phrases.t(labelKey, { why: shortCauseText(phrases, diagnosis, workload) }),
+    caption: phrases.caption(headline, cause && whyText(phrases.words, cause, facts, workload.framework)),
   }
 }
 
 /** A wait that an offer has ended. It was for the next allocation, for Marathon's next REVIVE, or has another cause. */
 export function endedWaitRow({ phrases, scan, firstEvent, chapter }: RowContext): RowTexts {
   const workload = chapter.workload as WorkloadLog
-  const offerOrdinal = firstEvent.ordinal
+  const { ordinal: offerOrdinal, sinceOrdinal: waitStartOrdinal = offerOrdinal } = firstEvent
   const offerMs = scan.timeOf(offerOrdinal)
-  const waitedMs = offerMs - scan.timeOf(firstEvent.sinceOrdinal ?? offerOrdinal)
+  const waitedMs = offerMs - scan.timeOf(waitStartOrdinal)
   const [name, time] = [phrases.nameOf(workload), phrases.duration(waitedMs)]
   const { allocationIntervalMs } = scan.scenario.master
   const isWithinOneInterval = (ms: number): boolean => ms <= allocationIntervalMs * INTERVAL_SLACK
@@ -48,15 +48,15 @@ export function endedWaitRow({ phrases, scan, firstEvent, chapter }: RowContext)
   }
 
   const framework = scan.frameworks.get(workload.framework)
-  const lastRevive = ordinalsUntil(scan.revives.get(workload.framework) ?? [], offerOrdinal).at(-1)
-  const offerFollowsRevive = lastRevive !== undefined && isWithinOneInterval(offerMs - scan.timeOf(lastRevive))
+  const reviveOrdinal = ordinalsUntil(scan.reviveOrdinals.get(workload.framework) ?? [], offerOrdinal).at(-1)
+  const offerFollowsRevive = reviveOrdinal !== undefined && isWithinOneInterval(offerMs - scan.timeOf(reviveOrdinal))
   if (framework?.kind === 'marathon' && offerFollowsRevive) {
     const rule = phrases.t('tell.reviveInterval', { time: phrases.duration(framework.flags.minReviveOffersIntervalMs) })
     return rowTexts(phrases, 'reviveWait', { name, time, scheduler: phrases.framework(framework.id) }, [rule])
   }
 
   // The cause is gone at the end of the wait, so we diagnose its midpoint.
-  const midpoint = Math.min(offerOrdinal, scan.firstOrdinalAtTime(offerMs - waitedMs / 2))
-  const why = shortCauseText(phrases, diagnoseAt(scan, workload, midpoint), workload)
-  return rowTexts(phrases, 'waited', { name, time, why }, [])
+  const midpointOrdinal = Math.min(offerOrdinal, scan.firstOrdinalAtTime(offerMs - waitedMs / 2))
+  const why = shortCauseText(phrases, diagnoseAt(scan, workload, midpointOrdinal), workload)
+  return rowTexts(phrases, 'waited', { name, time, why }, /* sentences */ [])
 }

@@ -1,4 +1,4 @@
-/** Finds what an action of the scenario is aimed at: tasks, a workload (an app or job), or a component. */
+/** Finds what the action at the trace record `ordinal` is aimed at: tasks, a workload (app or job), or a component. */
 import { fieldOf, listOf } from '#base/json.ts'
 import { actsOn } from '#model/actions/traits.ts'
 import { canonicalPath } from '#model/marathon/ids.ts'
@@ -24,24 +24,22 @@ export function endpointsOfAction(action: ActionBody): readonly string[] {
   return [...listOf(action, 'between'), from, to, of, peer, sender].filter((end) => typeof end === 'string')
 }
 
-/** An action names tasks by their executor, or in `task`, which holds the id of a task or of a whole app. */
-export function tasksNamedBy(
-  scan: Scan,
-  { task: name, executor, framework }: ActionBody,
-  ordinal: number,
-): readonly Task[] {
+/** The live tasks that an action names: by their executor, or in `task`, which holds the id of a task or of an app. */
+export function tasksNamedBy(scan: Scan, action: ActionBody, ordinal: number): readonly Task[] {
+  const { task: taskOrAppId, executor, framework } = action
   if (typeof executor === 'string') return tasksOfExecutor(scan, ordinal, executor)
-  if (typeof name !== 'string') return []
-  let tasks = scan.history.tasksWithId(name, ordinal)
+  if (typeof taskOrAppId !== 'string') return []
+  let tasks = scan.history.tasksWithId(taskOrAppId, ordinal)
   if (tasks.length === 0)
-    tasks = scan.workloads.all().find(({ id }) => id === name || id === canonicalPath(name))?.tasks ?? []
+    tasks = scan.workloads.all().find(({ id }) => id === taskOrAppId || id === canonicalPath(taskOrAppId))?.tasks ?? []
   return tasks.filter((task) => !hasEnded(task, ordinal) && (!framework || task.framework === framework))
 }
 
+/** The workload that the action's chapter in the Overview is about; created if new. `task` is a task that it names. */
 export function ensureWorkloadOfAction(scan: Scan, action: ActionBody, task: Task | undefined): WorkloadLog | null {
   const { framework } = action
   if (task) {
-    // The task of a job is not replaced, so an action on it does not interrupt the job's own chapter.
+    // A job does not replace a task, so there is no recovery to tell: the action gets a chapter without a workload.
     const { workload } = scan.taskLog(task)
     return workload.isAppOrProcess ? workload : null
   }

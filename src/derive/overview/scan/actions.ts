@@ -1,13 +1,16 @@
 /**
  * Opens a chapter of the Overview for each action of the scenario, and routes the action's consequences to it: after
  * "Crash agent-1", the events of agent-1 go to that chapter. `ordinal` is the index of the action's trace record.
+ *
+ * To route is to store the chapter where the handlers of later records look it up: by cause in `scan.causes`, by part
+ * of the cluster in `scan.latest`, by task in its `taskLog`, and by workload (app or job) as its current chapter.
  */
 import { getOrAdd } from '#base/collections.ts'
 import { fieldOf } from '#base/json.ts'
 import { actsOn, TRAITS } from '#model/actions/traits.ts'
 import type { Task } from '../../history/types.ts'
 import { agentIdOf, endpointsOfAction, ensureWorkloadOfAction, idOfTarget, tasksNamedBy } from './actionTargets.ts'
-import { createChapter, hasWorkload, makeCurrent } from './chapters.ts'
+import { createChapter, hasWorkload, makeCurrentChapter } from './chapters.ts'
 import { linkEndOf, linkIdOf } from './latestChapters.ts'
 import { normalizeRequestAction } from './requests.ts'
 import type { Scan } from './scan.ts'
@@ -27,17 +30,20 @@ export function scanAction(scan: Scan, ordinal: number): void {
   scan.latest.actionChapter = chapter
   if (!wasCarriedOut(action)) return
   // The chapter gets the records that the action causes, and side effects in the same instant, such as a rescind.
-  scan.causes.actions.set(ordinal, chapter)
+  scan.causes.chaptersByAction.set(ordinal, chapter)
   scan.latest.sideEffectChapter = chapter
   routeTaskEvents(scan, chapter, action, tasks)
   routeClusterEvents(scan, chapter, action)
-  if (hasWorkload(chapter)) routeWorkloadEvents(scan, chapter, action, ordinal)
+  if (!hasWorkload(chapter)) return
+  routeWorkloadEvents(scan, chapter, action, ordinal)
+  // Remember the run's first submitted app, because its caption introduces the terms.
+  if (chapter.kind === 'launch' && chapter.workload.kind === 'app') scan.firstSubmitOrdinal ??= ordinal
 }
 
-/** An outside scheduler makes these calls all the time. They share a chapter, and the Next button skips them. */
+/** A real scheduler makes these calls all the time, so they share a chapter, and playback's Next button skips them. */
 function addRoutineCall(scan: Scan, action: ActionBody, callType: string, ordinal: number): void {
   const framework = String(action['framework'])
-  const chapter = getOrAdd(scan.latest.routineCalls, `${callType} ${framework}`, () =>
+  const chapter = getOrAdd(scan.latest.routineCallChapters, `${callType} ${framework}`, () =>
     createChapter(scan, ordinal, { kind: 'other', origin: 'action', subject: framework, action }),
   )
   chapter.addEvent({ ordinal, kind: 'action', subject: framework, isSkippedByNext: true })
@@ -52,10 +58,9 @@ function chapterOfAgentsAddedTogether(scan: Scan, action: ActionBody, ordinal: n
 
 function openActionChapter(scan: Scan, action: ActionBody, task: Task | undefined, ordinal: number): ChapterLog {
   const workload = ensureWorkloadOfAction(scan, action, task)
-  // A job has an empty id, and goes by its framework.
-  const subject = workload ? workload.id || workload.framework : idOfTarget(scan, action, task)
+  const subject = workload ? workload.subjectId : idOfTarget(scan, action, task)
   // Updating an app that does not exist yet creates it.
-  const createsApp = action.do === 'updateApp' && workload?.chapter === null && workload.tasks.length === 0
+  const createsApp = action.do === 'updateApp' && workload?.currentChapter === null && workload.tasks.length === 0
   const kind = createsApp ? 'launch' : TRAITS[action.do].kind
   return createChapter(scan, ordinal, { kind, origin: 'action', subject, action, workload })
 }
@@ -71,16 +76,16 @@ function routeTaskEvents(scan: Scan, chapter: ChapterLog, action: ActionBody, na
 /** The chapter gets the later events of the part of the cluster that its action acts on. */
 function routeClusterEvents(scan: Scan, chapter: ChapterLog, action: ActionBody): void {
   const { latest } = scan
-  const target = TRAITS[action.do].subject
-  if (target === 'master') latest.masterChapter = chapter
-  if (target === 'role') latest.roleChangeChapter = chapter
-  if (target === 'offer') latest.manualAnswerChapters.set(String(action['framework']), chapter)
-  if (target === 'scheduler') latest.setChapterAbout('framework', String(action['framework']), chapter)
-  const isOperatorCall = target === 'agentUse' // Such as a drain or a reservation.
+  if (actsOn(action, 'master')) latest.masterChapter = chapter
+  if (actsOn(action, 'role')) latest.roleChangeChapter = chapter
+  if (actsOn(action, 'offer')) latest.manualAnswerChapters.set(String(action['framework']), chapter)
+  if (actsOn(action, 'scheduler')) latest.setChapterAbout('framework', String(action['framework']), chapter)
+  const isOperatorCall = actsOn(action, 'agentUse') // Such as a drain or a reservation.
   if (isOperatorCall) latest.setChapterAbout('operatorCall', agentIdOf(action), chapter)
   if (actsOn(action, 'agent', 'machine', 'daemon')) latest.setChapterAbout('agent', agentIdOf(action), chapter)
-  if (target === 'message') latest.messageFaults.push({ chapter, action, messagesLeft: Number(action['count'] ?? 1) })
-  if (target === 'link') routeLinkEvents(scan, chapter, action)
+  if (actsOn(action, 'message'))
+    latest.messageFaults.push({ chapter, action, messagesLeft: Number(action['count'] ?? 1) })
+  if (actsOn(action, 'link')) routeLinkEvents(scan, chapter, action)
 }
 
 function routeLinkEvents(scan: Scan, chapter: ChapterLog, action: ActionBody): void {
@@ -96,15 +101,14 @@ function routeLinkEvents(scan: Scan, chapter: ChapterLog, action: ActionBody): v
 /** The chapter gets the events of its workload: at once, or for an HTTP request once accepted (requestScan.ts). */
 function routeWorkloadEvents(scan: Scan, chapter: WorkloadChapter, action: ActionBody, ordinal: number): void {
   const { workload } = chapter
-  // The caption of the run's first submitted app introduces the terms.
-  if (chapter.kind === 'launch' && workload.kind === 'app') scan.firstSubmitOrdinal ??= ordinal
   const isHttpRequest = actsOn(action, 'workload') || (action.do === 'killTask' && workload.kind === 'app')
   if (isHttpRequest) return
-  makeCurrent(scan, chapter, ordinal)
-  if (workload.kind === 'job') scan.workloads.setNeedsOffers(workload, true)
+  makeCurrentChapter(scan, chapter, ordinal)
+  if (workload.kind === 'job') scan.workloads.setNeedsOffers(workload, true) // Routes its framework's offers here too.
 }
 
-/** Whether a chapter begins with something that goes wrong, not with an operator's planned stop. */
+/** Whether a chapter begins with something that goes wrong. The kind `fault` alone also covers planned stops. */
 export function isFault({ kind, action }: ChapterLog): boolean {
-  return kind === 'fault' && (!action || TRAITS[action.do].fault !== undefined)
+  const isPlannedStop = action !== null && TRAITS[action.do].fault === undefined
+  return kind === 'fault' && !isPlannedStop
 }

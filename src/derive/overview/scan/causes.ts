@@ -6,16 +6,16 @@ import { RECORD } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import type { ChapterLog } from './types.ts'
 
-/** How many records back to look for the message that another one answers or forwards. */
-const MAX_DIRECT_CAUSES = 10
+/** How many records back to look for a direct cause: an action, or the message that another one answers. */
+const MAX_DIRECT_DEPTH = 10
 /** How many records back to look for a chapter, which may be several exchanges of messages away. */
-const MAX_INDIRECT_CAUSES = 24
+const MAX_INDIRECT_DEPTH = 24
 
 export class CauseIndex {
   /** The chapters of actions, by the ordinal of the action and by that of its HTTP request. */
-  readonly actions = new Map<number, ChapterLog>()
+  readonly chaptersByAction = new Map<number, ChapterLog>()
   /** The chapters that show a message about the cluster, such as a registration, by the ordinal of that message. */
-  readonly clusterMessages = new Map<number, ChapterLog>()
+  readonly chaptersByMessage = new Map<number, ChapterLog>()
   private readonly trace: TraceStore
 
   constructor(trace: TraceStore) {
@@ -28,9 +28,9 @@ export class CauseIndex {
   }
 
   /** Returns the entry for the nearest cause of a record that `byOrdinal` has. */
-  findNearest<T>(ordinal: number, byOrdinal: ReadonlyMap<number, T>): T | undefined {
+  lookUpByCause<T>(ordinal: number, byOrdinal: ReadonlyMap<number, T>): T | undefined {
     let cause = this.causeOf(ordinal)
-    for (let depth = 0; cause >= 0 && depth < MAX_DIRECT_CAUSES; depth += 1) {
+    for (let depth = 0; cause >= 0 && depth < MAX_DIRECT_DEPTH; depth += 1) {
       const found = byOrdinal.get(cause)
       if (found !== undefined) return found
       cause = this.causeOf(cause)
@@ -40,21 +40,21 @@ export class CauseIndex {
 
   /** The chapter of the action from which a record follows directly. */
   actionChapterBehind(ordinal: number): ChapterLog | undefined {
-    return this.findNearest(ordinal, this.actions)
+    return this.lookUpByCause(ordinal, this.chaptersByAction)
   }
 
   /** The chapter of the action, or of the message about the cluster, from which a record follows even indirectly. */
   chapterBehind(ordinal: number): ChapterLog | null {
     const { trace } = this
-    let lastTimer: string | null = null
+    let lastTimerName: string | null = null
     let cause = this.causeOf(ordinal)
-    for (let depth = 0; cause >= 0 && depth < MAX_INDIRECT_CAUSES; depth += 1) {
-      const chapter = this.actions.get(cause) ?? this.clusterMessages.get(cause)
+    for (let depth = 0; cause >= 0 && depth < MAX_INDIRECT_DEPTH; depth += 1) {
+      const chapter = this.chaptersByAction.get(cause) ?? this.chaptersByMessage.get(cause)
       if (chapter) return chapter
       if (trace.type[cause] === RECORD.timer && trace.timerEventOf(cause) === 'fired') {
-        // What a periodic timer does is routine, whatever first started the timer.
-        if (trace.nameAt(cause) === lastTimer) return null
-        lastTimer = trace.nameAt(cause)
+        // A timer that follows itself is periodic. What it does belongs to no chapter, whatever first started it.
+        if (trace.nameAt(cause) === lastTimerName) return null
+        lastTimerName = trace.nameAt(cause)
       }
       cause = this.causeOf(cause)
     }

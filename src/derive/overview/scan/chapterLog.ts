@@ -1,8 +1,8 @@
 /**
  * The events of one chapter of the Overview (one cause and its outcome), and what the scan of the trace has concluded
  * about it. An ordinal is the index of a trace record, and `cursor` that of the playback position. Playback must not
- * reveal the future, so each conclusion has a `visibleFromOrdinal`: the record that revealed it. Two chapters of one
- * app, for example:
+ * reveal the future, so each conclusion has a `visibleFromOrdinal`: the record that revealed it. Each workload (an app
+ * or job) has one current chapter, which gets its events. Two chapters of one app, for example:
  *
  *     "Scale /web to 5"          100   the action                        `firstOrdinal`, `visibleFromOrdinal`
  *                                104   Marathon accepts the request      `currentSinceOrdinal`
@@ -28,7 +28,9 @@ export type NewChapter = Pick<ChapterLog, 'kind' | 'origin' | 'subject'> & Parti
 
 export class ChapterLog {
   readonly id: string
+  /** What it is about, such as a launch or a fault. */
   readonly kind: ChapterKind
+  /** What began it, such as an action or the loss of a task. */
   readonly origin: ChapterOrigin
   readonly firstOrdinal: number
   /** Later than `firstOrdinal` if the chapter was recognized only afterwards, and backdated. */
@@ -37,7 +39,7 @@ export class ChapterLog {
   /** The id of the app, group, agent or framework that it is about, or `master`. */
   readonly subject: string | null
   readonly workload: WorkloadLog | null
-  /** For a sequel, the launch, change or loss that it continues. Any other chapter is its own root. */
+  /** For a sequel (see `isSequel`), the first chapter of its series. Any other chapter is its own root. */
   readonly root: ChapterLog
   readonly events: ChapterEvent[] = []
   /** The records at which the chapter's one-line summary may change. */
@@ -54,7 +56,7 @@ export class ChapterLog {
   recordedWait: RecordedWait | null = null
   /** Whether all instances have run at some time, but only between repeated failures. */
   hadCrashLoop = false
-  /** Diagnose waits once the chapter is this old; null in its first seconds. */
+  /** The chapter's age from which on we look for the cause of a wait; null until progress.ts has chosen it. */
   diagnoseAfterMs: number | null = null
   /** The record from which the chapter gets its workload's events; Infinity until its request is accepted. */
   currentSinceOrdinal = Infinity
@@ -97,6 +99,10 @@ export class ChapterLog {
     return this.endHistory.at(-1)?.end ?? null
   }
 
+  get hasEnded(): boolean {
+    return this.end !== null
+  }
+
   endAt(cursor: number): ChapterEnd | null {
     return this.endHistory.findLast((entry) => entry.visibleFromOrdinal <= cursor)?.end ?? null
   }
@@ -113,12 +119,12 @@ export class ChapterLog {
 
   /** Returns the first failure of each attempt, up to `limit`. A task launched after that failure is a new attempt. */
   firstFailurePerAttempt(cursor: number, limit: number): readonly TaskIncident[] {
-    const firsts: TaskIncident[] = []
+    const firstFailures: TaskIncident[] = []
     for (const failure of this.failures) {
-      if (firsts.length === limit || failure.ordinal > cursor) break
-      if (failure.task.acceptOrdinal > (firsts.at(-1)?.ordinal ?? -Infinity)) firsts.push(failure)
+      if (firstFailures.length === limit || failure.ordinal > cursor) break
+      if (failure.task.acceptOrdinal > (firstFailures.at(-1)?.ordinal ?? -Infinity)) firstFailures.push(failure)
     }
-    return firsts
+    return firstFailures
   }
 
   hasFailedRepeatedly(cursor: number): boolean {

@@ -9,10 +9,10 @@ import { ChapterLog, type NewChapter } from './chapterLog.ts'
 import type { Scan } from './scan.ts'
 import type { WorkloadChapter, WorkloadLog } from './types.ts'
 
-/** An app that fails within this time of running has not reached its outcome: its chapter goes on. */
+/** If an instance fails within this time after all have run, the launch has not succeeded, and its chapter goes on. */
 const BRIEF_RUN_MS = 15_000
 /** An instance that lived longer did not fail in a loop. */
-const LONG_LIFE_MS = 120_000
+const MAX_CRASH_LOOP_LIFE_MS = 120_000
 
 /** Adds a chapter to the scan. Its `firstOrdinal` may be in the past. */
 export function createChapter(scan: Scan, ordinal: number, fields: NewChapter): ChapterLog {
@@ -44,9 +44,9 @@ function interrupt(scan: Scan, chapter: ChapterLog, successor: ChapterLog, ordin
 }
 
 /** Makes a chapter get its workload's events from now on, or from its first record if that is past (backdated). */
-export function makeCurrent(scan: Scan, chapter: WorkloadChapter, ordinal: number): void {
+export function makeCurrentChapter(scan: Scan, chapter: WorkloadChapter, ordinal: number): void {
   const { workload, firstOrdinal } = chapter
-  const previous = workload.chapter
+  const previous = workload.currentChapter
   if (previous) {
     interrupt(scan, previous, chapter, ordinal)
     // The events are copied, not moved: until `ordinal`, playback shows them in the previous chapter.
@@ -54,8 +54,8 @@ export function makeCurrent(scan: Scan, chapter: WorkloadChapter, ordinal: numbe
     previous.next = chapter
     previous.invalidateSummary(ordinal)
   }
-  workload.chapter = chapter
-  workload.pendingChapter = null
+  workload.currentChapter = chapter
+  workload.unansweredChapter = null
   workload.cachedDemand = null
   chapter.currentSinceOrdinal = chapter.isBackdated ? firstOrdinal : ordinal
   chapter.invalidateSummary(ordinal)
@@ -63,15 +63,15 @@ export function makeCurrent(scan: Scan, chapter: WorkloadChapter, ordinal: numbe
 }
 
 /**
- * Returns the chapter for a new event of a workload. A scheduler acts on a request before it answers, so the event
- * shows that any unanswered request was accepted. That request's chapter therefore becomes the current one.
+ * Returns the chapter for a new event of a workload; null if it has none yet. A scheduler acts on a request before it
+ * answers, so the event shows that any unanswered request was accepted. So that request's chapter becomes current.
  */
-export function chapterForEvent(scan: Scan, workload: WorkloadLog, ordinal: number): WorkloadChapter | null {
-  if (workload.pendingChapter) makeCurrent(scan, workload.pendingChapter, ordinal)
-  return workload.chapter
+export function resolveCurrentChapter(scan: Scan, workload: WorkloadLog, ordinal: number): WorkloadChapter | null {
+  if (workload.unansweredChapter) makeCurrentChapter(scan, workload.unansweredChapter, ordinal)
+  return workload.currentChapter
 }
 
-interface Beginning {
+interface NextChapterOptions {
   /** `demand`: the scheduler wants tasks. `loss`: a running task is lost. `sequel`: the last chapter is continued. */
   readonly origin: 'demand' | 'loss' | 'sequel'
   /** An earlier record to which the chapter is backdated. */
@@ -84,26 +84,25 @@ export function beginNextChapter(
   scan: Scan,
   workload: WorkloadLog,
   ordinal: number,
-  beginning: Beginning,
+  { origin, firstOrdinal = ordinal, kind: givenKind }: NextChapterOptions,
 ): WorkloadChapter {
-  const { origin, firstOrdinal = ordinal } = beginning
-  const root = origin === 'sequel' && workload.chapter ? workload.chapter.root : null
+  const root = origin === 'sequel' && workload.currentChapter ? workload.currentChapter.root : null
+  // A sequel has the kind of its `root`, the first chapter of its series.
   // Further demand changes an existing app, whereas a job's tasks are always a launch.
-  const demandKind = workload.chapter && workload.isAppOrProcess ? 'change' : 'launch'
-  const kind = beginning.kind ?? root?.kind ?? (origin === 'loss' ? 'recovery' : demandKind)
-  const subject = workload.id || workload.framework // A job has an empty id.
-  const fields = { kind, origin, subject, workload, firstOrdinal, ...(root && { root }) }
+  const demandKind = workload.currentChapter && workload.isAppOrProcess ? 'change' : 'launch'
+  const kind = givenKind ?? root?.kind ?? (origin === 'loss' ? 'recovery' : demandKind)
+  const fields = { kind, origin, subject: workload.subjectId, workload, firstOrdinal, ...(root && { root }) }
   const chapter = createChapter(scan, ordinal, fields) as WorkloadChapter // It has a workload.
-  makeCurrent(scan, chapter, ordinal)
+  makeCurrentChapter(scan, chapter, ordinal)
   return chapter
 }
 
 /** How long the instances of a chapter must run before a failure begins a new chapter. */
-export function minStableRunMs(scan: Scan, { failures }: ChapterLog, cursor: number): number {
-  const failure = eventsUntil(failures, cursor).at(-1)
+export function minStableRunMs(scan: Scan, { failures }: ChapterLog, ordinal: number): number {
+  const failure = eventsUntil(failures, ordinal).at(-1)
   // An imported task has no ACCEPT call in the trace, so its lifetime is unknown.
   if (!failure || failure.task.acceptOrdinal < 0) return BRIEF_RUN_MS
   const lifeMs = scan.timeOf(failure.ordinal) - scan.timeOf(failure.task.acceptOrdinal)
-  // An app that crashes after 30 s looks sound for 30 s each time, so it must clearly outlive the failed instance.
-  return BRIEF_RUN_MS + (lifeMs > LONG_LIFE_MS ? 0 : 2 * lifeMs)
+  // An app that crashes after 30 s looks sound for 30 s each time, so it must run twice as long as the failed instance.
+  return BRIEF_RUN_MS + (lifeMs > MAX_CRASH_LOOP_LIFE_MS ? 0 : 2 * lifeMs)
 }

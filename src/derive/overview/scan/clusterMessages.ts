@@ -1,13 +1,14 @@
 /**
  * Sorts the messages between the master, agents and schedulers, apart from those about offers and tasks, into the
  * Overview's chapters. Each handler picks the chapter that explains its message; a message that no chapter explains is
- * routine and is not shown. `ordinal` is the index of the message's trace record.
+ * routine and is not shown. `ordinal` is the index of the message's trace record. Literals such as 'drain' are kinds of
+ * events (eventKinds.ts). `scan.latest` has the latest chapter about each part of the cluster.
  */
 import { pushTo } from '#base/collections.ts'
 import { listOf } from '#base/json.ts'
 import type { ActionName } from '#model/actions/actions.ts'
 import {
-  chapterActiveNow,
+  chapterOfSameInstant,
   ensureRegistrationChapter,
   isClusterStarting,
   openDepartureChapter,
@@ -20,7 +21,7 @@ import type { ChapterLog } from './types.ts'
 
 export type Handler = (scan: Scan, ordinal: number) => void
 
-/** Null unless the user made the scheduler send this call, with the action `actionName` or the generic action `call`. */
+/** The chapter of the user's action (`actionName`, or the generic `call`) that made the scheduler send this call. */
 function userCallChapter(scan: Scan, ordinal: number, actionName: ActionName = 'call'): ChapterLog | null {
   const cause = scan.causes.chapterBehind(ordinal)
   return cause?.action?.do === actionName || cause?.action?.do === 'call' ? cause : null
@@ -31,27 +32,27 @@ function startChapterIfStarting(scan: Scan, ordinal: number): ChapterLog | null 
 }
 
 function showFromScheduler(scan: Scan, ordinal: number, kind: ClusterEventKind, chapter: ChapterLog | null): void {
-  showIfExplained(scan, chapter, ordinal, kind, scan.sendingFramework(ordinal))
+  showIfExplained(scan, chapter, { ordinal, kind, subject: scan.sendingFramework(ordinal) })
 }
 
 function showToScheduler(scan: Scan, ordinal: number, kind: ClusterEventKind, chapter: ChapterLog | null): void {
-  showIfExplained(scan, chapter, ordinal, kind, scan.receivingFramework(ordinal))
+  showIfExplained(scan, chapter, { ordinal, kind, subject: scan.receivingFramework(ordinal) })
 }
 
 function scanAgentRegistration(scan: Scan, ordinal: number, kind: 'register' | 'reregister' | 'unregister'): void {
   const agent = scan.senderOf(ordinal)
-  if (kind === 'unregister') pushTo(scan.unregistered, agent, ordinal)
-  showIfExplained(scan, ensureRegistrationChapter(scan, ordinal, 'agent', agent), ordinal, kind, agent)
+  if (kind === 'unregister') pushTo(scan.unregisterOrdinals, agent, ordinal)
+  showIfExplained(scan, ensureRegistrationChapter(scan, ordinal, 'agent', agent), { ordinal, kind, subject: agent })
 }
 
-/** The master tells the schedulers at once when it loses an agent. */
+/** The master tells the schedulers at once when it loses an agent, so the cause lies in the same millisecond. */
 function scanAgentLost(scan: Scan, ordinal: number): void {
-  showToScheduler(scan, ordinal, 'agentLost', chapterActiveNow(scan, ordinal))
+  showToScheduler(scan, ordinal, 'agentLost', chapterOfSameInstant(scan, ordinal))
 }
 
 /** An error refuses or ends a subscription, so it goes to the chapter that would show the subscription. */
 function scanFrameworkError(scan: Scan, ordinal: number): void {
-  if (scan.senderOf(ordinal) !== 'master') return
+  if (scan.senderOf(ordinal) !== 'master') return // A driver only passes the error on.
   const chapter = ensureRegistrationChapter(scan, ordinal, 'framework', scan.receivingFramework(ordinal))
   showToScheduler(scan, ordinal, 'frameworkError', chapter)
 }
@@ -74,20 +75,20 @@ export const CLUSTER_MESSAGES: Readonly<Record<string, Handler>> = {
   UnregisterSlaveMessage: (scan, ordinal) => scanAgentRegistration(scan, ordinal, 'unregister'),
   ShutdownMessage(scan, ordinal) {
     const agent = scan.receiverOf(ordinal)
-    showIfExplained(scan, scan.latest.chapterAbout('agent', agent), ordinal, 'shutdown', agent)
+    showIfExplained(scan, scan.latest.chapterAbout('agent', agent), { ordinal, kind: 'shutdown', subject: agent })
   },
   DrainSlaveMessage(scan, ordinal) {
     const agent = scan.receiverOf(ordinal)
-    showIfExplained(scan, scan.latest.chapterAbout('operatorCall', agent), ordinal, 'drain', agent)
+    showIfExplained(scan, scan.latest.chapterAbout('operatorCall', agent), { ordinal, kind: 'drain', subject: agent })
   },
   ApplyOperationMessage(scan, ordinal) {
     const agent = scan.receiverOf(ordinal)
     const chapter = scan.latest.chapterAbout('operatorCall', agent)
     const isReservation = chapter?.action?.do === 'reserve' || chapter?.action?.do === 'unreserve'
-    if (isReservation) showIfExplained(scan, chapter, ordinal, 'operation', agent)
+    if (isReservation) showIfExplained(scan, chapter, { ordinal, kind: 'operation', subject: agent })
   },
 
-  // To a scheduler. With the first of these, the client finds out whether Marathon is there.
+  // To a scheduler. With `GET /v2/info`, the user's client finds out whether Marathon is there.
   'GET /v2/info': (scan, ordinal) => showToScheduler(scan, ordinal, 'find', startChapterIfStarting(scan, ordinal)),
   LostSlaveMessage: scanAgentLost,
   FAILURE(scan, ordinal) {
@@ -107,17 +108,17 @@ export const CLUSTER_MESSAGES: Readonly<Record<string, Handler>> = {
     showFromScheduler(scan, ordinal, 'subscribe', chapter)
   },
   TEARDOWN(scan, ordinal) {
-    const byUser = userCallChapter(scan, ordinal, 'teardown')
-    const chapter = byUser ?? openDepartureChapter(scan, ordinal, 'framework', scan.sendingFramework(ordinal))
+    const userChapter = userCallChapter(scan, ordinal, 'teardown')
+    const chapter = userChapter ?? openDepartureChapter(scan, ordinal, 'framework', scan.sendingFramework(ordinal))
     showFromScheduler(scan, ordinal, 'teardown', chapter)
   },
   RECONCILE(scan, ordinal) {
     const cause = scan.causes.chapterBehind(ordinal)
-    const followsRepair = cause?.kind === 'recovery'
-    showFromScheduler(scan, ordinal, 'reconcile', followsRepair ? cause : userCallChapter(scan, ordinal, 'reconcile'))
+    const followsRecovery = cause?.kind === 'recovery'
+    showFromScheduler(scan, ordinal, 'reconcile', followsRecovery ? cause : userCallChapter(scan, ordinal, 'reconcile'))
   },
   REVIVE(scan, ordinal) {
-    pushTo(scan.revives, scan.sendingFramework(ordinal), ordinal)
+    pushTo(scan.reviveOrdinals, scan.sendingFramework(ordinal), ordinal)
     showFromScheduler(scan, ordinal, 'revive', userCallChapter(scan, ordinal, 'revive'))
   },
   REQUEST(scan, ordinal) {
@@ -128,7 +129,7 @@ export const CLUSTER_MESSAGES: Readonly<Record<string, Handler>> = {
   // Marathon revives and suppresses offers by updating its list of suppressed roles.
   UPDATE_FRAMEWORK(scan, ordinal) {
     const isRevive = listOf(scan.trace.body(ordinal), 'suppressedRoles').length === 0
-    if (isRevive) pushTo(scan.revives, scan.sendingFramework(ordinal), ordinal)
+    if (isRevive) pushTo(scan.reviveOrdinals, scan.sendingFramework(ordinal), ordinal)
     else if (isClusterStarting(scan, ordinal)) scanSuppress(scan, ordinal)
   },
   ACCEPT_INVERSE_OFFERS: (scan, ordinal) =>

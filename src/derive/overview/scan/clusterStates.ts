@@ -1,20 +1,19 @@
 /**
- * Sorts changes in the master's view of agents and frameworks into the Overview's chapters. A change goes to the latest
- * chapter about that component or about the master: "agent-1 is unreachable" goes to "Crash agent-1". A departure that
- * no chapter explains opens its own. `ordinal` is the index of the trace record being read.
+ * Sorts changes in the master's view of agents and frameworks, and changes of the leading master, into the Overview's
+ * chapters. A change goes to the latest chapter about that component or about the master: "agent-1 is unreachable" goes
+ * to "Crash agent-1". A departure without such a `cause` opens a chapter. `ordinal` is the index of a trace record.
  */
 import { baseComponentOf } from '#model/roles.ts'
 import { type StateChange, stateChangeAt } from '../../history/records.ts'
 import { openDepartureChapter, showIfExplained } from './cluster.ts'
 import type { ClusterEventKind } from './eventKinds.ts'
 import type { Scan } from './scan.ts'
-import type { ChapterLog } from './types.ts'
 
 /** The master's state machine for an agent or a framework: `master/agent:agent-1`, with `~2` if registered anew. */
-const MASTER_VIEW = /^master\/(agent|framework):([^~]+)/
+const MASTER_VIEW_MACHINE = /^master\/(agent|framework):([^~]+)/
 
 /** The events for the states that those machines enter. */
-const AGENT_STATES: Readonly<Record<string, ClusterEventKind>> = {
+const EVENT_BY_AGENT_STATE: Readonly<Record<string, ClusterEventKind>> = {
   'registered.disconnected': 'agentDisconnected',
   'registered.connected.active': 'agentActive',
   'registered.connected.deactivated': 'agentDeactivated',
@@ -24,64 +23,62 @@ const AGENT_STATES: Readonly<Record<string, ClusterEventKind>> = {
   gone: 'agentGone',
   removed: 'agentRemoved',
 }
-const FRAMEWORK_STATES: Readonly<Record<string, ClusterEventKind>> = {
+const EVENT_BY_FRAMEWORK_STATE: Readonly<Record<string, ClusterEventKind>> = {
   disconnected: 'frameworkDisconnected',
   'connected.active': 'frameworkBack',
   completed: 'frameworkRemoved',
 }
-export const MASTER_VIEW_STATES = [...Object.keys(AGENT_STATES), ...Object.keys(FRAMEWORK_STATES)]
+export const MASTER_VIEW_STATES = [...Object.keys(EVENT_BY_AGENT_STATE), ...Object.keys(EVENT_BY_FRAMEWORK_STATE)]
 
 const isConnected = (agentState: string): boolean => agentState.startsWith('registered.connected')
 
 export function scanMasterView(scan: Scan, ordinal: number): void {
   const change = stateChangeAt(scan.trace, ordinal)
-  const [, kind, name = ''] = MASTER_VIEW.exec(change.machine) ?? []
-  if (kind === 'agent') scanAgentState(scan, ordinal, name, change)
-  if (kind === 'framework') scanFrameworkState(scan, ordinal, scan.history.frameworkIdOfName(name), change)
+  const [, memberKind, name = ''] = MASTER_VIEW_MACHINE.exec(change.machine) ?? []
+  if (memberKind === 'agent') scanAgentState(scan, ordinal, name, change)
+  if (memberKind === 'framework') scanFrameworkState(scan, ordinal, scan.history.frameworkIdOfName(name), change)
 }
 
 function scanAgentState(scan: Scan, ordinal: number, agent: string, { oldState, newState }: StateChange): void {
-  const kind = AGENT_STATES[newState]
+  const kind = EVENT_BY_AGENT_STATE[newState]
   const isFirstRegistration = oldState === 'registering' || oldState === 'unknown'
   if (kind === undefined || isFirstRegistration) return
-  const cause = scan.latest.aboutMasterOr('agent', agent)
+  const cause = scan.latest.chapterAboutMasterOr('agent', agent)
+  const event = { ordinal, kind, subject: agent }
   if (!isConnected(newState)) {
-    showIfExplained(scan, cause ?? openDepartureChapter(scan, ordinal, 'agent', agent), ordinal, kind, agent)
+    showIfExplained(scan, cause ?? openDepartureChapter(scan, ordinal, 'agent', agent), event)
   } else if (isConnected(oldState)) {
-    showIfExplained(scan, scan.latest.chapterAbout('operatorCall', agent) ?? cause, ordinal, kind, agent)
+    // An operator has drained, deactivated or reactivated the agent.
+    showIfExplained(scan, scan.latest.chapterAbout('operatorCall', agent) ?? cause, event)
   } else {
-    // The agent may return as deactivated or draining, but the news is that it is back.
+    // The agent may return as deactivated or draining, but we only show that it is back.
     if (cause) scan.latest.agentReturnChapter = cause
-    showIfExplained(scan, cause, ordinal, 'agentBack', agent)
+    showIfExplained(scan, cause, { ordinal, kind: 'agentBack', subject: agent })
   }
 }
 
 function scanFrameworkState(scan: Scan, ordinal: number, framework: string, { oldState, newState }: StateChange): void {
-  const kind = FRAMEWORK_STATES[newState]
+  const kind = EVENT_BY_FRAMEWORK_STATE[newState]
   if (kind === undefined) return
-  const cause = scan.latest.aboutMasterOr('framework', framework)
+  const cause = scan.latest.chapterAboutMasterOr('framework', framework)
   if (kind === 'frameworkBack') {
     const isFirstSubscription = oldState === 'absent'
-    if (!isFirstSubscription) showIfExplained(scan, cause, ordinal, kind, framework)
+    if (!isFirstSubscription) showIfExplained(scan, cause, { ordinal, kind, subject: framework })
   } else {
-    const chapter =
-      cause && canExplainDeparture(cause) ? cause : openDepartureChapter(scan, ordinal, 'framework', framework)
-    showIfExplained(scan, chapter, ordinal, kind, framework)
+    // A join, a suppress or a revive (kind `other`) ends no connection, but an arbitrary call of the scheduler API may.
+    const isExplained = cause && (cause.kind !== 'other' || cause.action?.do === 'call')
+    const chapter = isExplained ? cause : openDepartureChapter(scan, ordinal, 'framework', framework)
+    showIfExplained(scan, chapter, { ordinal, kind, subject: framework })
   }
 }
 
-/** A join, a suppress or a revive (kind `other`) ends no connection, but an arbitrary call of the scheduler API may. */
-function canExplainDeparture({ kind, action }: ChapterLog): boolean {
-  return kind !== 'other' || action?.do === 'call'
-}
-
 export function scanMasterLeads(scan: Scan, ordinal: number): void {
-  const { machine } = stateChangeAt(scan.trace, ordinal)
-  if (machine === 'master') showIfExplained(scan, scan.latest.masterChapter, ordinal, 'masterLeads', 'master')
+  const subject = stateChangeAt(scan.trace, ordinal).machine
+  if (subject === 'master') showIfExplained(scan, scan.latest.masterChapter, { ordinal, kind: 'masterLeads', subject })
 }
 
 /** Marathon exits because the leading master has changed. */
 export function scanAbdication(scan: Scan, ordinal: number): void {
   const { machine } = stateChangeAt(scan.trace, ordinal)
-  showIfExplained(scan, scan.latest.masterChapter, ordinal, 'abdicates', baseComponentOf(machine))
+  showIfExplained(scan, scan.latest.masterChapter, { ordinal, kind: 'abdicates', subject: baseComponentOf(machine) })
 }

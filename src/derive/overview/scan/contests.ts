@@ -5,8 +5,7 @@
  * - a contest chapter for that allocation, if a workload (an app or job) can use one of the offers;
  * - otherwise an idle chapter, which collects the fruitless rounds of many allocations.
  *
- * The playback's Next button stops at each event that is not marked `isSkippedByNext`. An ordinal is the index of a
- * trace record.
+ * The playback's Next button stops at each event without `isSkippedByNext`. An ordinal is a trace record's index.
  */
 import { insufficientScalars } from '#model/demand.ts'
 import { resourcesOf } from '#model/resources.ts'
@@ -23,7 +22,7 @@ export class Contests {
   private readonly scan: Scan
   private lastContestChapter: ChapterLog | null = null
   private idleChapter: ChapterLog | null = null
-  /** When offers were last all declined in a contest, by `signature`: their framework, agents and resources. */
+  /** When a contest's round was last declined in full, by `contentKey`: its framework, agents and resources. */
   private readonly declineOrdinals = new Map<string, number>()
 
   constructor(scan: Scan) {
@@ -35,11 +34,11 @@ export class Contests {
     const { allocation } = round
     if (!allocation.contestChapter && this.seemsUsable(round, workloads)) this.openContest(round, round.sentOrdinal)
     allocation.rounds.push(round)
-    // Next stops for the offer in the chapter of the user's request, if there is one.
-    const isAwaitedByUser = workloads.some(({ chapter }) => chapter?.isBegunByUser)
-    const isDistraction = !allocation.contestChapter && this.isSoonAfterAction(round)
+    // If a user's request awaits the offer, Next stops for it in that request's chapter, and skips it here.
+    const isAwaitedByUser = workloads.some(({ currentChapter }) => currentChapter?.isBegunByUser)
+    const wouldDistractFromAction = !allocation.contestChapter && this.isSoonAfterAction(round)
     const chapter = allocation.contestChapter ?? this.ensureIdleChapter(round)
-    showRound(chapter, round, { isSkippedByNext: isAwaitedByUser || isDistraction })
+    showRound(chapter, round, { isSkippedByNext: isAwaitedByUser || wouldDistractFromAction })
   }
 
   /** A launch proves that a round was usable, even if it did not seem so. */
@@ -48,8 +47,8 @@ export class Contests {
   }
 
   onDecline(round: OfferRound, ordinal: number): void {
-    if (!round.allocation.contestChapter || round.declines.length !== round.offerCount) return
-    this.declineOrdinals.set(round.signature, ordinal)
+    const isFullyDeclined = round.declines.length === round.offerCount
+    if (round.allocation.contestChapter && isFullyDeclined) this.declineOrdinals.set(round.contentKey, ordinal)
   }
 
   private openContest(usableRound: OfferRound, ordinal: number): void {
@@ -61,7 +60,7 @@ export class Contests {
   }
 
   private ensureIdleChapter(round: OfferRound): ChapterLog {
-    if (!this.idleChapter || this.hasSituationChangedSince(this.idleChapter))
+    if (!this.idleChapter || this.isOutdated(this.idleChapter))
       this.idleChapter = this.openOfferChapter('idle', round, round.sentOrdinal)
     return this.idleChapter
   }
@@ -71,8 +70,8 @@ export class Contests {
     return createChapter(this.scan, ordinal, { kind: 'offer', origin, subject, firstOrdinal: allocation.ordinal })
   }
 
-  /** A join changes the situation. An action counts only if there has been a contest too, since most affect no offer. */
-  private hasSituationChangedSince(chapter: ChapterLog): boolean {
+  /** Whether an agent or a framework has joined since, or there have been both an action and a contest. */
+  private isOutdated(chapter: ChapterLog): boolean {
     const { joinChapter, actionChapter } = this.scan.latest
     const isLater = (other: ChapterLog | null): boolean => other !== null && other.firstOrdinal > chapter.firstOrdinal
     return isLater(joinChapter) || (isLater(actionChapter) && isLater(this.lastContestChapter))
@@ -84,7 +83,7 @@ export class Contests {
     return chapter !== null && scan.timeOf(round.sentOrdinal) - scan.timeOf(chapter.firstOrdinal) < USER_ATTENTION_MS
   }
 
-  /** Whether an offer is large enough for a workload. Constraints are ignored, but a repeated refusal is foreseen. */
+  /** Whether an offer is large enough for a workload, and was not just declined. Constraints are ignored. */
   private seemsUsable(round: OfferRound, workloads: readonly WorkloadLog[]): boolean {
     const { scan } = this
     if (workloads.length === 0 || this.wasDeclinedSinceLastAction(round)) return false
@@ -96,19 +95,19 @@ export class Contests {
   }
 
   private wasDeclinedSinceLastAction(round: OfferRound): boolean {
-    if (this.declineOrdinals.size === 0) return false // Avoids computing the signature.
-    const declineOrdinal = this.declineOrdinals.get(round.signature)
+    if (this.declineOrdinals.size === 0) return false // Avoids computing the key.
+    const declineOrdinal = this.declineOrdinals.get(round.contentKey)
     return declineOrdinal !== undefined && declineOrdinal > (this.scan.latest.actionChapter?.firstOrdinal ?? 0)
   }
 }
 
-/** Shows a round in a chapter that is about the offers themselves, and so also follows the answers. */
+/** Shows a round in a chapter that is about the offers themselves, whose summary each answer then updates. */
 export function showRound(chapter: ChapterLog, round: OfferRound, { isSkippedByNext = false } = {}): void {
-  round.chapters.push(chapter)
+  round.offerChapters.push(chapter)
   chapter.addEvent({ ...round.toEvent(), isSkippedByNext })
 }
 
-/** Reads the snapshot of its DRF sorters that the allocator records with an allocation. */
+/** Whether an allocation is contested, by the snapshot (point) of the DRF sorters that the trace has for it. */
 export function hasSeveralContenders({ trace, frameworks }: Scan, allocationOrdinal: number): boolean {
   const snapshots = frameworks.size > 1 ? trace.series.get(sortersSeries()) : undefined
   if (!snapshots) return false
@@ -119,7 +118,7 @@ export function hasSeveralContenders({ trace, frameworks }: Scan, allocationOrdi
 }
 
 /** The frameworks that want offers, below an entry of the allocator's tree of roles. */
-function contendersIn({ name, children, idle }: SorterEntry): readonly string[] {
+function contendersIn({ name, children, idle: wantsNoOffers }: SorterEntry): readonly string[] {
   if (children) return children.flatMap(contendersIn)
-  return idle ? [] : [name]
+  return wantsNoOffers ? [] : [name]
 }

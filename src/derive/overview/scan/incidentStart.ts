@@ -9,17 +9,17 @@ import type { Task } from '../../history/types.ts'
 import { beginNextChapter } from './chapters.ts'
 import { isKind } from './eventKinds.ts'
 import { NORMAL_WAIT_MS, type Scan } from './scan.ts'
-import { isLaunchState } from './taskEvents.ts'
+import { isStartingOrRunning } from './taskEvents.ts'
 import type { ChapterEvent, ChapterLog } from './types.ts'
 
 /** What one fault does to the tasks of an agent happens within this time. */
 export const SAME_FAULT_MS = 1000
 
-/** `origin`: a running app loses the task (`loss`), or an app's wait or crash loop is over or changes (`sequel`). */
+/** `origin`: a running app loses the task (`loss`), or the task's end continues the previous chapter (`sequel`). */
 export function beginChapterAtIncident(scan: Scan, task: Task, ordinal: number, origin: 'loss' | 'sequel') {
   const { workload } = scan.taskLog(task)
   const nowMs = scan.timeOf(ordinal)
-  const events = workload.chapter ? recentEvents(scan, workload.chapter, nowMs) : []
+  const events = workload.currentChapter ? recentEvents(scan, workload.currentChapter, nowMs) : []
   const sign = events.find((event) => event.task === task && isSignOfLoss(event, nowMs - scan.timeOf(event.ordinal)))
   return beginNextChapter(scan, workload, ordinal, { origin, firstOrdinal: sign?.ordinal ?? ordinal })
 }
@@ -32,7 +32,7 @@ function recentEvents(scan: Scan, chapter: ChapterLog, nowMs: number): readonly 
 }
 
 function isSignOfLoss({ kind, update }: ChapterEvent, ageMs: number): boolean {
-  if (kind === 'status' && update) return !isLaunchState(update.state)
+  if (kind === 'status' && update) return !isStartingOrRunning(update.state)
   if (isKind(kind, 'unhealthyUpdate', 'unhealthy')) return ageMs < SAME_FAULT_MS
   return isKind(kind, 'kill', 'processExits', 'removedWith') // `removedWith`: with its framework, in a teardown.
 }

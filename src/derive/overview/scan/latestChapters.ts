@@ -15,6 +15,9 @@ interface LinkEnd {
   readonly id: string
 }
 
+/** An agent counts as two parts: `operatorCall` for calls such as a drain, and `agent` for its outages. */
+type PartKind = LinkEnd['kind'] | 'link' | 'operatorCall'
+
 /** Where a simulated component runs: the allocator in the master, an executor on its agent, and so on. */
 export function linkEndOf(scan: Scan, component: string): LinkEnd {
   const role = scan.role(component)
@@ -41,7 +44,7 @@ export function newestOf(...chapters: readonly (ChapterLog | null)[]): ChapterLo
 export class LatestChapters {
   /** The chapter of the latest action of any kind. */
   actionChapter: ChapterLog | null = null
-  /** The chapter that last got an action with an effect, or an event of the master, an agent or a framework. */
+  /** The chapter of the latest performed action or cluster event. It gets side effects, such as a rescinded offer. */
   sideEffectChapter: ChapterLog | null = null
   /** The latest action on the master, such as a crash or a restart. */
   masterChapter: ChapterLog | null = null
@@ -51,25 +54,24 @@ export class LatestChapters {
   joinChapter: ChapterLog | null = null
   /** The chapter in which an agent last came back from an outage. */
   agentReturnChapter: ChapterLog | null = null
-  /** By framework: an action that answers an offer by hand, until that offer is made. */
+  /** By framework: the chapter of an action that waits for an offer, to answer it by hand. */
   readonly manualAnswerChapters = new Map<string, ChapterLog>()
-  /** By call type and framework: the chapter that collects an outside scheduler's routine calls. */
-  readonly routineCalls = new Map<string, ChapterLog>()
+  /** By call type and framework: the chapter that collects a real scheduler's ACKNOWLEDGE or DECLINE calls. */
+  readonly routineCallChapters = new Map<string, ChapterLog>()
   /** The actions that wait for messages to lose, repeat or delay. */
   readonly messageFaults: { readonly chapter: ChapterLog; readonly action: ActionBody; messagesLeft: number }[] = []
-  private readonly byPart = new Map<string, ChapterLog>()
+  private readonly chaptersByPart = new Map<string, ChapterLog>()
 
-  setChapterAbout(kind: LinkEnd['kind'] | 'link' | 'operatorCall', id: string, chapter: ChapterLog): void {
-    this.byPart.set(`${kind}:${id}`, chapter)
+  setChapterAbout(kind: PartKind, id: string, chapter: ChapterLog): void {
+    this.chaptersByPart.set(`${kind}:${id}`, chapter)
   }
 
-  /** An operator's calls on an agent, such as a drain, are kept apart from the agent's outages. */
-  chapterAbout(kind: MemberKind | 'link' | 'operatorCall', id: string): ChapterLog | null {
-    return this.byPart.get(`${kind}:${id}`) ?? null
+  chapterAbout(kind: PartKind, id: string): ChapterLog | null {
+    return this.chaptersByPart.get(`${kind}:${id}`) ?? null
   }
 
-  /** What happens between the master and an agent or a framework may be due to either side. */
-  aboutMasterOr(kind: MemberKind, id: string): ChapterLog | null {
+  /** What happens between the master and an agent or a framework may be due to either side: the newer chapter wins. */
+  chapterAboutMasterOr(kind: MemberKind, id: string): ChapterLog | null {
     return newestOf(this.chapterAbout(kind, id), this.masterChapter)
   }
 }

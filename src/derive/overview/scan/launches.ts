@@ -1,7 +1,8 @@
 /**
- * Sorts the steps of a launch into the Overview's chapters, from the ACCEPT until the executor gets the task. `ordinal`
- * is the index of the trace record being read, and `round` the message with the accepted offer. If several chapters
- * show an event, the playback's Next button skips it in all but one (`isSkippedByNext`).
+ * Sorts the steps of a launch into the Overview's chapters, from the ACCEPT until the executor gets the task, and
+ * ACCEPTs that only reserve. A workload is an app or job. `ordinal` is the index of the trace record being read, and
+ * `round` the message with the accepted offer. If several chapters show an event, the playback's Next button skips it
+ * in all but one (`isSkippedByNext`).
  */
 import type { MessageBodies } from '#model/messages/bodies.ts'
 import type { Operation } from '#model/messages/objects.ts'
@@ -16,6 +17,8 @@ import { addLaunchEvent, type TaskEvent } from './taskEvents.ts'
 import { findTaskOnAgent, tasksOfExecutorMachine } from './tasks.ts'
 import type { ChapterLog, NewEvent, WorkloadLog } from './types.ts'
 
+type Accept = MessageBodies['ACCEPT']
+
 /** The id of a Marathon instance, such as `db.instance-UUID`. */
 const INSTANCE_ID = /[\w.-]+\.(?:instance|marathon)-[0-9a-f-]{36}/
 /** The state machine of a pod's container: `…@AGENT/container:TASK`. */
@@ -25,12 +28,12 @@ const CONTAINER_MACHINE = /@([^@/]+)\/container:(.+)$/
 export function scanLaunches(scan: Scan, ordinal: number, round?: OfferRound): void {
   const manualChapters = manualAcceptChapters(scan, ordinal, round)
   for (const task of scan.history.launchedBy(ordinal)) {
-    const log = scan.taskLog(task)
-    updateWorkloadForLaunch(scan, log.workload, ordinal)
-    // The caption of the run's first ACCEPT for an app introduces the terms.
-    if (log.workload.kind === 'app') scan.firstAcceptOrdinal ??= ordinal
+    const taskLog = scan.taskLog(task)
+    updateWorkloadForLaunch(scan, taskLog.workload, ordinal)
+    // Remember the run's first ACCEPT for an app, because its caption introduces the terms.
+    if (taskLog.workload.kind === 'app') scan.firstAcceptOrdinal ??= ordinal
     // If frameworks competed for the offer, the chapter of that contest shows all steps of the launch.
-    log.contestChapter = round?.allocation.contestChapter ?? null
+    taskLog.contestChapter = round?.allocation.contestChapter ?? null
     const event: TaskEvent = { ordinal, kind: 'accept', messages: [ordinal], task, ...(round && { round }) }
     const shownIn = addLaunchEvent(scan, event)
     for (const chapter of manualChapters)
@@ -40,54 +43,49 @@ export function scanLaunches(scan: Scan, ordinal: number, round?: OfferRound): v
 
 /** The chapters of the actions with which the user has sent this ACCEPT, or has answered its offer by hand. */
 function manualAcceptChapters(scan: Scan, ordinal: number, round?: OfferRound): readonly ChapterLog[] {
-  const cause = scan.causes.actionChapterBehind(ordinal)
-  if (cause?.action?.do === 'call') return [cause]
-  return round?.chapters.filter(({ action }) => action?.do === 'answerOffer') ?? []
+  const actionChapter = scan.causes.actionChapterBehind(ordinal)
+  if (actionChapter?.action?.do === 'call') return [actionChapter]
+  return round?.offerChapters.filter(({ action }) => action?.do === 'answerOffer') ?? []
 }
 
 function updateWorkloadForLaunch(scan: Scan, workload: WorkloadLog, ordinal: number): void {
   if (workload.kind === 'job') {
-    // The job's next task, if it has one, may need other resources.
+    // The job's next task, if it has one, may need other resources, so the cached need is dropped.
     workload.cachedDemand = null
     scan.workloads.setNeedsOffers(workload, unplacedCountAt(scan, workload, ordinal) > 0)
   }
   // A scheduler outside the simulator does not reveal what it wants, so the launch itself begins its next chapter.
-  if (workload.kind === 'outside' && workload.chapter?.end)
+  if (workload.kind === 'outside' && workload.currentChapter?.hasEnded)
     beginNextChapter(scan, workload, ordinal, { origin: 'demand' })
 }
 
 /** An ACCEPT that launches nothing, but reserves resources or gives them back. */
-export function scanReservation(
-  scan: Scan,
-  ordinal: number,
-  accept: MessageBodies['ACCEPT'],
-  round?: OfferRound,
-): void {
+export function scanReservation(scan: Scan, ordinal: number, accept: Accept, round?: OfferRound): void {
   const { operations, offerIds } = accept
   const app = appOfReservation(operations)
-  const appChapter = app === null ? null : scan.workloads.ensure(scan.sendingFramework(ordinal), app).chapter
+  const appChapter = app === null ? null : scan.workloads.ensure(scan.sendingFramework(ordinal), app).currentChapter
   const kind = operations.some(({ type }) => type === 'RESERVE' || type === 'CREATE') ? 'reserve' : 'unreserve'
   const offer = round?.offers.find(({ id }) => id === offerIds[0])
   const event: NewEvent = { ordinal, kind, messages: [ordinal], subject: offer?.agent ?? '' }
   if (appChapter) appChapter.addEvent(event)
-  for (const chapter of round?.chapters ?? []) chapter.addEvent({ ...event, isSkippedByNext: appChapter !== null })
+  for (const chapter of round?.offerChapters ?? []) chapter.addEvent({ ...event, isSkippedByNext: appChapter !== null })
 }
 
 /** Marathon writes the id of an instance into the labels of its reservations and the ids of its volumes. */
 function appOfReservation(operations: readonly Operation[]): string | null {
-  const texts = operations.flatMap((operation) => {
+  const labelsAndVolumeIds = operations.flatMap((operation) => {
     if ('volumes' in operation) return operation.volumes
     return 'role' in operation ? Object.values(operation.labels ?? {}) : []
   })
-  const instanceId = INSTANCE_ID.exec(texts.join(' '))?.[0]
+  const instanceId = INSTANCE_ID.exec(labelsAndVolumeIds.join(' '))?.[0]
   return instanceId === undefined ? null : appOfId(instanceId)
 }
 
 /** The master sends a task or a task group to its agent, or the agent sends it to the executor. */
 export function scanRunTask(scan: Scan, ordinal: number): void {
-  const step = scan.trace.stepOf(ordinal)
-  const isToAgent = step === LAUNCH_STEP.taskToAgent
-  if (!isToAgent && step !== LAUNCH_STEP.taskToExecutor) return
+  const launchStep = scan.trace.stepOf(ordinal)
+  const isToAgent = launchStep === LAUNCH_STEP.taskToAgent
+  if (!isToAgent && launchStep !== LAUNCH_STEP.taskToExecutor) return
   const agent = isToAgent ? scan.receiverOf(ordinal) : scan.senderOf(ordinal)
   for (const id of taskIdsOfRunMessage(scan, ordinal)) {
     const task = findTaskOnAgent(scan, ordinal, agent, id)

@@ -1,24 +1,23 @@
 /**
  * Sorts offers and their answers into the Overview's chapters, each of which tells one cause and its outcome. A round
- * is one message with offers, together with the answers. A round is shown:
+ * is one message with offers, together with the answers: accepts, declines and the master's rescinds. A round is shown:
  *
  * 1. in a chapter about the competition, if several frameworks wanted offers (contests.ts);
  * 2. in the current chapter of each workload (app or job) of its framework that needs offers;
  * 3. in the chapter of an action with which the user answers one of its offers by hand;
  * 4. failing all these, only if it results from the latest action or from the start of the cluster.
  *
- * The playback's Next button stops at each event that is not marked `isSkippedByNext`. `ordinal` is the index of the
- * trace record being read.
+ * The playback's Next button stops at each event without `isSkippedByNext`. An ordinal is a trace record's index.
  */
 import { pushTo } from '#base/collections.ts'
 import { fieldOf } from '#base/json.ts'
 import type { MessageBodies } from '#model/messages/bodies.ts'
 import { unplacedCountAt } from '../facts.ts'
-import { chapterForEvent, msSinceLastEvent } from './chapters.ts'
-import { chapterActiveNow, isClusterStarting, roleChangeChapterBehind } from './cluster.ts'
+import { resolveCurrentChapter, msSinceLastEvent } from './chapters.ts'
+import { chapterOfSameInstant, isClusterStarting, roleChangeChapterBehind } from './cluster.ts'
 import { Contests, hasSeveralContenders, showRound, USER_ATTENTION_MS } from './contests.ts'
 import { scanLaunches, scanReservation } from './launches.ts'
-import { type Allocation, OfferRound } from './offers.ts'
+import { type Allocation, type AnswerKind, OfferRound } from './offers.ts'
 import type { Scan } from './scan.ts'
 import type { ChapterLog, WorkloadLog } from './types.ts'
 
@@ -29,7 +28,7 @@ export class OfferScan {
   private readonly roundsByFramework = new Map<string, OfferRound[]>()
   private latestAllocation: Allocation = { ordinal: 0, isContested: false, rounds: [], contestChapter: null }
   /** The offers created since the last round. Counting them gives the next round's size without decoding it. */
-  private unsentOffers = 0
+  private unsentOfferCount = 0
 
   constructor(scan: Scan) {
     this.scan = scan
@@ -42,17 +41,17 @@ export class OfferScan {
   }
 
   onOfferCreated(): void {
-    this.unsentOffers += 1
+    this.unsentOfferCount += 1
   }
 
   onOffers(ordinal: number): void {
     const { scan } = this
     if (scan.senderOf(ordinal) !== 'master') return // A driver only passes the master's offers on to its scheduler.
-    const round = new OfferRound(scan, ordinal, this.latestAllocation, this.unsentOffers)
-    this.unsentOffers = 0
+    const round = new OfferRound(scan, ordinal, this.latestAllocation, this.unsentOfferCount)
+    this.unsentOfferCount = 0
     this.roundsByOrdinal.set(ordinal, round)
     pushTo(this.roundsByFramework, round.framework, round)
-    // A BCS process is always listed as needing offers, because it may be rescheduled at any time.
+    // A BCS process is always listed as needing offers, so it counts only while it has instances to place.
     const workloads = scan.workloads
       .needingOffers(round.framework)
       .filter((workload) => workload.kind !== 'process' || unplacedCountAt(scan, workload, ordinal) > 0)
@@ -70,8 +69,8 @@ export class OfferScan {
     const { actionChapter } = scan.latest
     if (actionChapter && this.isFirstResultOf(actionChapter, round)) return showRound(actionChapter, round)
     if (!isClusterStarting(scan, round.sentOrdinal)) return
-    const hasHadWork = scan.chapters.some(({ workload }) => workload?.framework === round.framework)
-    if (!hasHadWork) showRound(scan.startChapter, round)
+    const hasHadWorkload = scan.chapters.some(({ workload }) => workload?.framework === round.framework)
+    if (!hasHadWorkload) showRound(scan.startChapter, round)
   }
 
   /** Whether a round is the first that an action has brought its framework: after a revive, or with an added agent. */
@@ -81,8 +80,8 @@ export class OfferScan {
     const hasRevived = action?.['framework'] === round.framework && events.some(({ kind }) => kind === 'revive')
     if (hasRevived) return round === rounds.find(isAfterAction)
     if (action?.do !== 'addAgent') return false
-    const hasAddedAgent = (other: OfferRound): boolean => offersAgent(other, fieldOf(action['agent'], 'id'))
-    return hasAddedAgent(round) && round === rounds.find((other) => isAfterAction(other) && hasAddedAgent(other))
+    const offersNewAgent = (other: OfferRound): boolean => hasOfferForAgent(other, fieldOf(action['agent'], 'id'))
+    return offersNewAgent(round) && round === rounds.find((other) => isAfterAction(other) && offersNewAgent(other))
   }
 
   onDecline(ordinal: number): void {
@@ -108,10 +107,10 @@ export class OfferScan {
 
   onRescind(ordinal: number): void {
     const { scan } = this
-    if (scan.senderOf(ordinal) !== 'master') return
+    if (scan.senderOf(ordinal) !== 'master') return // As in `onOffers`.
     const framework = scan.receivingFramework(ordinal)
-    // Most events rescind offers in the same instant. A new weight or quota does so once the master has stored it.
-    const chapter = chapterActiveNow(scan, ordinal) ?? roleChangeChapterBehind(scan, ordinal)
+    // The cause lies in the same millisecond, or is a new weight or quota. Without one, the offer has timed out.
+    const chapter = chapterOfSameInstant(scan, ordinal) ?? roleChangeChapterBehind(scan, ordinal)
     if (chapter) {
       scan.rescindedByAction.add(ordinal)
       chapter.addEvent({ ordinal, kind: 'rescind', messages: [ordinal], subject: framework })
@@ -132,7 +131,7 @@ export class OfferScan {
     const kind = scan.frameworks.get(framework)?.kind
     // These schedulers answer at once, so the chain of causes leads to the round without decoding any message.
     if (kind === 'marathon' || kind === 'batch') {
-      const round = scan.causes.findNearest(ordinal, this.roundsByOrdinal)
+      const round = scan.causes.lookUpByCause(ordinal, this.roundsByOrdinal)
       if (round?.framework === framework) return round
     }
     const { offerIds } = scan.trace.body(ordinal) as MessageBodies['ACCEPT' | 'DECLINE']
@@ -141,10 +140,10 @@ export class OfferScan {
 }
 
 function showInWorkloadChapter(scan: Scan, workload: WorkloadLog, round: OfferRound): void {
-  const chapter = chapterForEvent(scan, workload, round.sentOrdinal)
+  const chapter = resolveCurrentChapter(scan, workload, round.sentOrdinal)
   if (!chapter) return
-  const stopsInContestChapter = round.allocation.contestChapter !== null && !chapter.isBegunByUser
-  const isSkippedByNext = stopsInContestChapter || hasUserMovedOn(scan, chapter, round.sentOrdinal)
+  const doesNextStopInContest = round.allocation.contestChapter !== null && !chapter.isBegunByUser
+  const isSkippedByNext = doesNextStopInContest || hasUserMovedOn(scan, chapter, round.sentOrdinal)
   chapter.addEvent({ ...round.toEvent(), isSkippedByNext })
 }
 
@@ -159,17 +158,17 @@ function hasUserMovedOn(scan: Scan, chapter: ChapterLog, ordinal: number): boole
 /** The chapter of an action that has waited to answer one of these offers by hand. Each action answers only once. */
 function consumeManualAnswer({ latest }: Scan, round: OfferRound): ChapterLog | null {
   const chapter = latest.manualAnswerChapters.get(round.framework)
-  if (!chapter || !offersAgent(round, chapter.action?.['agent'])) return null
+  if (!chapter || !hasOfferForAgent(round, chapter.action?.['agent'])) return null
   latest.manualAnswerChapters.delete(round.framework)
   return chapter
 }
 
-function offersAgent(round: OfferRound, agent: unknown): boolean {
+function hasOfferForAgent(round: OfferRound, agent: unknown): boolean {
   return round.offers.some((offer) => offer.agent === agent)
 }
 
-function recordAnswer(round: OfferRound | undefined, list: 'declines' | 'accepts' | 'rescinds', ordinal: number): void {
+function recordAnswer(round: OfferRound | undefined, answerKind: AnswerKind, ordinal: number): void {
   if (!round) return
-  round[list].push(ordinal)
-  for (const chapter of round.chapters) chapter.invalidateSummary(ordinal)
+  round[answerKind].push(ordinal)
+  for (const chapter of round.offerChapters) chapter.invalidateSummary(ordinal)
 }

@@ -18,10 +18,12 @@ export interface OfferSummary {
   readonly resources: string
 }
 
+export type AnswerKind = 'declines' | 'accepts' | 'rescinds'
+
 /** One run of the allocator. */
 export interface Allocation {
   readonly ordinal: number
-  /** Whether several frameworks wanted offers. Only then are the other fields filled. */
+  /** Whether several frameworks wanted offers. Only then are the two fields below filled. */
   readonly isContested: boolean
   readonly rounds: OfferRound[]
   /** The chapter about the frameworks' competition, once one of the offers has seemed usable. */
@@ -33,15 +35,15 @@ export class OfferRound {
   readonly sentOrdinal: number
   readonly allocation: Allocation
   readonly offerCount: number
-  /** The ordinals of the answers. */
+  /** The ordinals of the answers. The master's rescind of an offer counts as one. */
   readonly declines: number[] = []
   readonly accepts: number[] = []
   readonly rescinds: number[] = []
   /** The Overview's chapters that show the round, other than those about a workload. */
-  readonly chapters: ChapterLog[] = []
-  private readonly cachedIdsByDecline: (readonly string[])[] = []
+  readonly offerChapters: ChapterLog[] = []
+  private readonly cachedOfferIdsByDecline: (readonly string[])[] = []
   private cachedOffers: readonly OfferSummary[] | null = null
-  private cachedSignature: string | null = null
+  private cachedContentKey: string | null = null
   private readonly trace: TraceStore
 
   constructor(scan: Scan, sentOrdinal: number, allocation: Allocation, offerCount: number) {
@@ -60,26 +62,27 @@ export class OfferRound {
   }
 
   /** Equal for rounds that offer a framework the same resources. */
-  get signature(): string {
-    if (this.cachedSignature) return this.cachedSignature
+  get contentKey(): string {
+    if (this.cachedContentKey) return this.cachedContentKey
     const offers = this.offers.map(({ agent, resources }) => `${agent}=${resources}`)
-    return (this.cachedSignature = `${this.framework} ${offers.sort().join(' ')}`)
+    return (this.cachedContentKey = `${this.framework} ${offers.sort().join(' ')}`)
   }
 
   /** The number of answers of one kind up to a record. */
-  count(answers: 'declines' | 'accepts' | 'rescinds', ordinal: number): number {
+  count(answers: AnswerKind, ordinal: number): number {
     return lastAtMost(this[answers], ordinal) + 1
   }
 
   /** The offers that the first `declineCount` DECLINE calls answer. */
   declinedOffers(declineCount: number): readonly OfferSummary[] {
-    if (declineCount === this.offers.length) return this.offers
-    const idsOf = (ordinal: number, index: number): readonly string[] =>
-      (this.cachedIdsByDecline[index] ??= (this.trace.body(ordinal) as MessageBodies['DECLINE']).offerIds)
-    const ids = new Set(this.declines.slice(0, declineCount).flatMap(idsOf))
-    return this.offers.filter(({ id }) => ids.has(id))
+    if (declineCount === this.offers.length) return this.offers // One call per offer: no need to decode the calls.
+    const offerIdsOf = (ordinal: number, index: number): readonly string[] =>
+      (this.cachedOfferIdsByDecline[index] ??= (this.trace.body(ordinal) as MessageBodies['DECLINE']).offerIds)
+    const declinedIds = new Set(this.declines.slice(0, declineCount).flatMap(offerIdsOf))
+    return this.offers.filter(({ id }) => declinedIds.has(id))
   }
 
+  /** Whether some offers are unanswered at a record, assuming one answer per offer. */
   hasOpenOffers(ordinal: number): boolean {
     const answered = this.count('declines', ordinal) + this.count('accepts', ordinal) + this.count('rescinds', ordinal)
     return answered < this.offerCount
@@ -99,7 +102,7 @@ function lastTaskIdOf({ id, count }: TaskSpec): string {
 /** What one more instance of a workload needs at a record; null if only its scheduler knows. */
 export function demandAt(scan: Scan, workload: WorkloadLog, ordinal: number): Demand | null {
   const { kind, framework, id, jobParts, tasks } = workload
-  if (kind === 'process') return demandOfProcess(scan.runAt(ordinal), framework, id)
+  if (kind === 'process') return demandOfProcess(scan.runAt(ordinal), framework, id) // A BCS process.
   const scheduler = scan.frameworks.get(framework)
   if (scheduler?.kind === 'marathon')
     return demandOfApp(appAt(scan.trace, framework, id, ordinal)?.point.app, scheduler.flags)

@@ -3,7 +3,7 @@
  * cause and its outcome. Checking every workload at every trace record would be too slow, so a workload is checked:
  *
  * - after a record that changes it, or at which its scheduler records a snapshot of it;
- * - once per simulated second, because time alone can make a wait lasting or end a crash loop;
+ * - once per simulated second, because time alone can make a wait worth reporting or end a crash loop;
  * - at the end of the run.
  *
  * `ordinal` is the index of the record being scanned. A check judges the state at a `moment`: then, or just before.
@@ -16,13 +16,13 @@ import { beginSequelIfJobEnded, beginSequelIfWaitEnded, endIfOutcomeReached } fr
 import { FinishedWorkloads } from './finishedWorkloads.ts'
 import { NORMAL_WAIT_MS, type Scan } from './scan.ts'
 import { scanTaskStep } from './taskSteps.ts'
-import type { Check, WorkloadChapter, WorkloadLog } from './types.ts'
+import type { ProgressCheck, WorkloadChapter, WorkloadLog } from './types.ts'
 import { recordFinalWait, recordLastingWait, recordObstacleBeforeAction } from './waitChapters.ts'
 
 const TICK_MS = 1000
-/** Diagnosing a wait checks every agent. This product of agents and unfinished chapters is still affordable. */
+/** A diagnosis (the search for a wait's cause) visits every agent. Above this agents × workloads, it is postponed. */
 const DIAGNOSIS_BUDGET = 1000
-/** A chapter's first diagnosis is scheduled only shortly before it is due, because a high load then postpones it. */
+/** The chapter's age at which we choose the time of its first diagnosis: late, so that the load by then is known. */
 const SCHEDULING_AGE_MS = NORMAL_WAIT_MS - 2000
 
 export class ChapterProgress {
@@ -35,7 +35,7 @@ export class ChapterProgress {
   /** Watches the other workloads, and begins a new chapter for one that changes or whose deployment hangs. */
   private readonly finished = new FinishedWorkloads()
   /** Workloads to check, by the ordinal of their next snapshot. */
-  private readonly scheduledChecks = new Map<number, WorkloadLog[]>()
+  private readonly workloadsBySnapshotOrdinal = new Map<number, WorkloadLog[]>()
 
   constructor(scan: Scan) {
     this.scan = scan
@@ -63,17 +63,17 @@ export class ChapterProgress {
       this.historyEventsRead += 1
       event = history.events[this.historyEventsRead]
     }
-    if (this.scheduledChecks.size > 0)
-      for (const workload of this.scheduledChecks.get(ordinal) ?? []) workloads.dueForCheck.add(workload)
+    if (this.workloadsBySnapshotOrdinal.size > 0)
+      for (const workload of this.workloadsBySnapshotOrdinal.get(ordinal) ?? []) workloads.dueForCheck.add(workload)
     if (workloads.dueForCheck.size > 0) this.checkDueWorkloads(ordinal)
     if (trace.type[ordinal] === RECORD.halted) this.onEndOfRun(ordinal)
   }
 
-  private onTick(check: Check): void {
+  private onTick(check: ProgressCheck): void {
     this.finished.beginChapters(check)
     for (const workload of this.unfinished) {
       this.checkOutcome(check, workload)
-      const chapter = chapterUnderWay(workload)
+      const chapter = unfinishedChapterOf(workload)
       if (!chapter) continue
       const ageMs = check.moment.atMs - this.scan.timeOf(chapter.firstOrdinal)
       if (ageMs >= SCHEDULING_AGE_MS) chapter.diagnoseAfterMs ??= NORMAL_WAIT_MS * this.diagnosisSlowdown()
@@ -85,13 +85,13 @@ export class ChapterProgress {
     const { scan } = this
     const check = { scan, scanOrdinal: ordinal, moment: scan.momentOfRecord(ordinal), isEndOfRun: false }
     for (const workload of scan.workloads.dueForCheck) {
-      if (!chapterUnderWay(workload)) continue
+      if (!unfinishedChapterOf(workload)) continue
       this.unfinished.add(workload)
       this.checkOutcome(check, workload)
       if (this.unfinished.has(workload)) this.checkAtNextSnapshot(workload, ordinal)
     }
     scan.workloads.dueForCheck.clear()
-    this.scheduledChecks.delete(ordinal)
+    this.workloadsBySnapshotOrdinal.delete(ordinal)
   }
 
   /** The last chapter of each workload must report the state that the workload is left in. */
@@ -100,24 +100,24 @@ export class ChapterProgress {
     const check = { scan, scanOrdinal: ordinal, moment: scan.momentOfRecord(ordinal), isEndOfRun: true }
     this.finished.beginChapters(check)
     for (const workload of scan.workloads.all()) {
-      if (chapterUnderWay(workload)) this.checkOutcome(check, workload)
-      if (workload.chapter) recordFinalWait(check, workload.chapter)
+      if (unfinishedChapterOf(workload)) this.checkOutcome(check, workload)
+      if (workload.currentChapter) recordFinalWait(check, workload.currentChapter)
     }
   }
 
-  private checkOutcome(check: Check, workload: WorkloadLog): void {
-    const chapter = chapterUnderWay(workload)
+  private checkOutcome(check: ProgressCheck, workload: WorkloadLog): void {
+    const chapter = unfinishedChapterOf(workload)
     if (chapter) endIfOutcomeReached(check, chapter)
-    if (chapterUnderWay(workload)) return
+    if (unfinishedChapterOf(workload)) return // It has not ended just now.
     this.unfinished.delete(workload)
-    this.finished.onChapterOver(workload, check.scanOrdinal)
+    this.finished.onChapterEnded(workload, check.scanOrdinal)
   }
 
   private checkAtNextSnapshot(workload: WorkloadLog, afterOrdinal: number): void {
     const snapshots = appSnapshotsOf(this.scan, workload)
     const nextOrdinal = snapshots?.ordinals[this.scan.trace.pointAt(snapshots, afterOrdinal) + 1]
-    if (nextOrdinal === undefined || this.scheduledChecks.get(nextOrdinal)?.includes(workload)) return
-    pushTo(this.scheduledChecks, nextOrdinal, workload)
+    if (nextOrdinal === undefined || this.workloadsBySnapshotOrdinal.get(nextOrdinal)?.includes(workload)) return
+    pushTo(this.workloadsBySnapshotOrdinal, nextOrdinal, workload)
   }
 
   private onHistoryEvent(event: HistoryEvent, ordinal: number): void {
@@ -140,9 +140,11 @@ export class ChapterProgress {
     const { scan } = this
     const { actionChapter } = scan.latest
     const isNewClusterAction = actionChapter?.firstOrdinal === ordinal && actionChapter.workload === null
-    if (!isNewClusterAction || this.diagnosisSlowdown() > 1) return
+    const isOverBudget = this.diagnosisSlowdown() > 1
+    if (!isNewClusterAction || isOverBudget) return
     const check = { scan, scanOrdinal: ordinal, moment: scan.momentAtTime(scan.timeOf(ordinal) - 1), isEndOfRun: false }
-    for (const { chapter } of this.unfinished) if (chapter && !chapter.end) recordObstacleBeforeAction(check, chapter)
+    for (const { currentChapter } of this.unfinished)
+      if (currentChapter && !currentChapter.hasEnded) recordObstacleBeforeAction(check, currentChapter)
   }
 
   private onTaskChange(task: Task, step: TaskStep, ordinal: number): void {
@@ -159,9 +161,9 @@ export class ChapterProgress {
     // The progress of a job is followed by its tasks alone.
     if (!workload.isAppOrProcess) return
     this.scan.workloads.dueForCheck.add(workload)
-    if (!workload.chapter) return
-    workload.chapter.invalidateSummary(ordinal)
-    if (workload.chapter.end) this.finished.onChange(workload, ordinal)
+    if (!workload.currentChapter) return
+    workload.currentChapter.invalidateSummary(ordinal)
+    if (workload.currentChapter.hasEnded) this.finished.onChange(workload, ordinal)
   }
 
   /** The factor by which diagnoses are delayed if `DIAGNOSIS_BUDGET` is exceeded; otherwise 1. */
@@ -170,6 +172,6 @@ export class ChapterProgress {
   }
 }
 
-function chapterUnderWay({ chapter }: WorkloadLog): WorkloadChapter | null {
-  return chapter && !chapter.end ? chapter : null
+function unfinishedChapterOf({ currentChapter }: WorkloadLog): WorkloadChapter | null {
+  return currentChapter?.hasEnded ? null : currentChapter
 }

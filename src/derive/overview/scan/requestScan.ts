@@ -1,16 +1,16 @@
 /**
  * Follows the HTTP request of an action to the scheduler's answer, for the action's chapter in the Overview. The events
- * of an app go to its current chapter, which a refused request must not interrupt. For "Scale /web to 5":
+ * of an app (`workload`) go to its current chapter, which a refused request must not interrupt. For "Scale /web to 5":
  *
  *     the PUT is sent      the new chapter shows it; events of /web still go to the previous chapter
- *     the PUT arrives      the new chapter becomes `workload.pendingChapter`
+ *     the PUT arrives      the new chapter becomes `workload.unansweredChapter`
  *     Marathon answers     200: the new chapter becomes the current one; 409: it only gets the refusal
  *
  * `ordinal` is the index of the trace record being read.
  */
 import { hasEnded } from '../facts.ts'
-import { beginNextChapter, hasWorkload, makeCurrent } from './chapters.ts'
-import { appsOfAction } from './requests.ts'
+import { beginNextChapter, hasWorkload, makeCurrentChapter } from './chapters.ts'
+import { appsOfBulkAction } from './requests.ts'
 import type { Scan } from './scan.ts'
 import type { ActionBody, ChapterLog } from './types.ts'
 
@@ -18,33 +18,33 @@ export function scanRequest(scan: Scan, ordinal: number): void {
   if (scan.senderOf(ordinal) !== 'client') return
   const chapter = scan.causes.actionChapterBehind(ordinal)
   if (!chapter) return
-  scan.causes.actions.set(ordinal, chapter)
+  scan.causes.chaptersByAction.set(ordinal, chapter) // The two handlers below find the chapter by this request.
   chapter.addEvent({ ordinal, kind: 'action', messages: [ordinal] })
 }
 
 export function scanRequestArrival(scan: Scan, ordinal: number): void {
-  const chapter = scan.causes.actions.get(scan.sentOrdinalOf(ordinal))
+  const chapter = scan.causes.chaptersByAction.get(scan.sentOrdinalOf(ordinal))
   if (!chapter || !hasWorkload(chapter)) return
   const wasEverCurrent = chapter.currentSinceOrdinal !== Infinity
-  if (!wasEverCurrent) chapter.workload.pendingChapter = chapter
+  if (!wasEverCurrent) chapter.workload.unansweredChapter = chapter
 }
 
-export function scanAnswer(scan: Scan, ordinal: number): void {
+export function scanHttpAnswer(scan: Scan, ordinal: number): void {
   if (scan.receiverOf(ordinal) !== 'client') return
   const arrivalOrdinal = scan.causes.causeOf(ordinal)
   const requestOrdinal = scan.causes.causeOf(arrivalOrdinal)
-  const chapter = scan.causes.actions.get(requestOrdinal)
+  const chapter = scan.causes.chaptersByAction.get(requestOrdinal)
   if (!chapter?.action) return
   const { workload, action } = chapter
   const statusCode = Number(scan.trace.nameAt(ordinal))
   if (statusCode >= 400) {
-    if (workload?.pendingChapter === chapter) workload.pendingChapter = null
+    if (workload?.unansweredChapter === chapter) workload.unansweredChapter = null
     return chapter.addEvent({ ordinal, kind: 'refusal', messages: [ordinal] })
   }
   chapter.invalidateSummary(ordinal)
   if (!workload) return beginChapterPerApp(scan, chapter, action, ordinal)
-  if (workload.pendingChapter) makeCurrent(scan, workload.pendingChapter, ordinal)
-  // A BCS process needs offers from now on. For a Marathon app, a state change of its launcher sets this flag.
+  if (workload.unansweredChapter) makeCurrentChapter(scan, workload.unansweredChapter, ordinal)
+  // The chapter of a BCS process shows offers from now on. For a Marathon app, `scanLauncher` decides that.
   if (workload.kind === 'process') scan.workloads.setNeedsOffers(workload, true)
 }
 
@@ -56,13 +56,13 @@ function beginChapterPerApp(scan: Scan, parent: ChapterLog, action: ActionBody, 
     return apps.filter(({ tasks }) => tasks.some((task) => !hasEnded(task, ordinal))).map(({ id }) => id)
   }
   const kindIfExisting = action['method'] === 'DELETE' ? 'kill' : 'change'
-  for (const id of appsOfAction(action, listRunningApps)) {
+  for (const id of appsOfBulkAction(action, listRunningApps)) {
     const workload = scan.workloads.ensure(framework, id)
     const kind = workload.tasks.length === 0 ? 'launch' : kindIfExisting
-    const child = beginNextChapter(scan, workload, ordinal, { origin: 'demand', kind })
-    // The playback's Next button stops for the request only in the parent.
+    const appChapter = beginNextChapter(scan, workload, ordinal, { origin: 'demand', kind })
+    // A `member` event says that the app is changed with its group. Playback's Next button stops only in the parent.
     const subject = parent.subject ?? ''
-    child.addEvent({ ordinal, kind: 'member', subject, sinceOrdinal: parent.firstOrdinal, isSkippedByNext: true })
-    parent.affectedChapters.push(child)
+    appChapter.addEvent({ ordinal, kind: 'member', subject, sinceOrdinal: parent.firstOrdinal, isSkippedByNext: true })
+    parent.affectedChapters.push(appChapter)
   }
 }

@@ -1,4 +1,4 @@
-/** Finds the apps that a user's request to Marathon or BCS is about. The request is a scenario action of kind `do`. */
+/** Finds the apps that a user's request to Marathon or BCS is about. A request is an action, whose kind is in `do`. */
 import { fieldOf, listOf } from '#base/json.ts'
 import { canonicalPath, parseTaskId } from '#model/marathon/ids.ts'
 import { podSummary } from '#model/marathon/podDocument.ts'
@@ -19,23 +19,24 @@ export function normalizeRequestAction(action: ActionBody): ActionBody {
   const [, collection, path = ''] = APP_ROUTE.exec(String(action['path']).replace(/\/$/, '')) ?? []
   if (collection === undefined) return action
   const { method } = action
+  // A pod's definition is converted to the form of an app's.
   const body = (collection === 'pods' ? podSummary(action['body']) : null) ?? action['body']
   const [subresource, taskId] = SUBRESOURCE.exec(path) ?? []
   const app = canonicalPath(path.replace(SUBRESOURCE, ''))
-  if (app === '/') return method === 'POST' && body ? { ...action, do: 'submitApp', app: body } : action
+  const isWholeCollection = app === '/'
+  if (isWholeCollection) return method === 'POST' && body ? { ...action, do: 'submitApp', app: body } : action
   if (subresource === '/restart') return { ...action, do: 'restartApp', app }
   if (subresource === '/delay') return { ...action, do: 'resetDelay', app }
-  // `killTask` also takes the id of an app in place of a task's.
+  // The rest, `/tasks` and `::instances`, are kills. `killTask` also takes the id of an app in place of a task's.
   if (subresource !== undefined) return { ...action, do: 'killTask', app, task: taskId ?? app }
   if (method === 'DELETE') return { ...action, do: 'destroyApp', app }
   const { id: _id, instances, ...rest } = (body ?? {}) as Readonly<Record<string, unknown>>
-  // An update that sets nothing but `instances` is a scaling.
-  if (typeof instances === 'number' && Object.keys(rest).length === 0)
-    return { ...action, do: 'scaleApp', app, instances }
+  const setsOnlyInstances = typeof instances === 'number' && Object.keys(rest).length === 0
+  if (setsOnlyInstances) return { ...action, do: 'scaleApp', app, instances }
   return { ...action, do: 'updateApp', app: { ...(body as object), id: app } }
 }
 
-/** Id of the one app or process that an action names, or null. */
+/** Id of the one app or process that an action names, or null. `app` and `process` hold an id or a definition. */
 export function appOfAction({ app, process, task, framework }: ActionBody): string | null {
   if (typeof app === 'string') return canonicalPath(app)
   if (app !== undefined) return idOfDefinition(app)
@@ -48,23 +49,25 @@ export function appOfAction({ app, process, task, framework }: ActionBody): stri
 /** Id of the group that an action names, or null. */
 export function groupOfAction(action: ActionBody): string | null {
   if (action.do === 'submitGroup') return idOfDefinition(action['group']) ?? '/'
-  const [whole, path = ''] = /^\/v2\/groups(\/.*)?$/.exec(String(action['path'])) ?? []
-  return whole === undefined ? null : (idOfDefinition(action['body'], canonicalPath(path)) ?? canonicalPath(path))
+  const route = /^\/v2\/groups(\/.*)?$/.exec(String(action['path']))
+  if (!route) return null
+  const idInPath = canonicalPath(route[1] ?? '')
+  return idOfDefinition(action['body'], idInPath) ?? idInPath
 }
 
 /** Ids of the apps that a request about several apps changes. */
-export function appsOfAction(action: ActionBody, listRunningApps: () => readonly string[]): readonly string[] {
+export function appsOfBulkAction(action: ActionBody, listRunningApps: () => readonly string[]): readonly string[] {
   const { path, body, group } = action
   const groupId = groupOfAction(action)
   if (groupId === null) {
     // PUT or PATCH /v2/apps has an array of definitions as its body, which the action holds in `list`.
-    const updated = listOf(action, 'list').flatMap((app) => idOfDefinition(app) ?? [])
+    const updatedApps = listOf(action, 'list').flatMap((app) => idOfDefinition(app) ?? [])
     // POST /v2/tasks/delete has the ids of tasks.
-    const withKills = listOf(body, 'ids').flatMap((id) => parseTaskId(String(id))?.app ?? [])
-    return [...new Set([...updated, ...withKills])]
+    const appsOfKilledTasks = listOf(body, 'ids').flatMap((id) => parseTaskId(String(id))?.app ?? [])
+    return [...new Set([...updatedApps, ...appsOfKilledTasks])]
   }
-  const defined = appsOfGroup(group ?? body, canonicalPath(String(path ?? '').slice('/v2/groups'.length)))
-  if (defined.length > 0) return defined
+  const definedApps = appsOfGroup(group ?? body, canonicalPath(String(path ?? '').slice('/v2/groups'.length)))
+  if (definedApps.length > 0) return definedApps
   // A request that deletes, scales or rolls back a group defines no apps, and affects all that the group has.
   return listRunningApps().filter((id) => groupId === '/' || id.startsWith(`${groupId}/`))
 }

@@ -37,13 +37,13 @@ export class Scan {
   /** The status updates that may still be forwarded, by the ordinal of their newest message. */
   readonly updatesInFlight = new Map<number, TrackedUpdate>()
 
-  // The remaining fields hold records that the texts of chapters refer to.
+  // The remaining fields hold the ordinals of records that the texts of chapters refer to.
   /** The messages that rescind an offer because of an action or an event in the cluster, not after a timeout. */
   readonly rescindedByAction = new Set<number>()
   /** The calls with which each framework has asked for offers again. */
-  readonly revives = new Map<string, number[]>()
+  readonly reviveOrdinals = new Map<string, number[]>()
   /** The messages with which each agent has said that it shuts down. */
-  readonly unregistered = new Map<string, number[]>()
+  readonly unregisterOrdinals = new Map<string, number[]>()
   /** The first request to run an app and the first ACCEPT for one, whose captions introduce terms. */
   firstSubmitOrdinal: number | null = null
   firstAcceptOrdinal: number | null = null
@@ -57,7 +57,7 @@ export class Scan {
     this.frameworks = new Map(scenario.frameworks.map((spec) => [spec.id, spec]))
   }
 
-  /** Takes a later scenario of the same trace, as a live session has; false if it adds agents or changes frameworks. */
+  /** Switches to an edited scenario of the same trace, unless it adds agents or changes frameworks (false). */
   adoptScenario(scenario: Scenario): boolean {
     const clusterOf = ({ agents, frameworks }: Scenario): string => JSON.stringify([agents.length, frameworks])
     if (scenario !== this.scenario && clusterOf(scenario) !== clusterOf(this.scenario)) return false
@@ -84,7 +84,7 @@ export class Scan {
     return this.trace.ordinalAt(atMs - 1) + 1
   }
 
-  /** The run at a record, or at a moment between two records, in the form that `explain` and the history take. */
+  /** Bundles an ordinal or a moment with the trace and the scenario, as the modules outside the Overview expect it. */
   runAt(when: number | Moment): TraceMoment {
     const { ordinal, atMs } = typeof when === 'number' ? this.momentOfRecord(when) : when
     return { trace: this.trace, scenario: this.scenario, ordinal, at: atMs }
@@ -116,29 +116,30 @@ export class Scan {
     return this.trace.link[ordinal] as number
   }
 
-  /** Returns the delay of the timer that a record arms, or of the message that it sends (NaN if that is dropped). */
+  /** The planned delay of the timer that a record arms, or of the message that it sends (NaN if that is dropped). */
   delayMs(ordinal: number): number {
     return (this.trace.due[ordinal] as number) - this.timeOf(ordinal)
   }
 
   /** Returns the record at which a message arrives or is lost; Infinity if the trace has neither yet. */
-  arrivalOrLoss(sent: number): number {
-    const end = this.trace.outcomeOrdinal[sent] ?? -1
-    return end < 0 ? Infinity : end
+  arrivalOrLoss(sentOrdinal: number): number {
+    const endOrdinal = this.trace.outcomeOrdinal[sentOrdinal] ?? -1
+    return endOrdinal < 0 ? Infinity : endOrdinal
   }
 
-  /** What has become of the message of the record `sent` by the record `cursor`. */
-  deliveryAt(sent: number, cursor = this.trace.count): 'sent' | 'arrived' | 'lost' {
-    const end = this.arrivalOrLoss(sent)
-    if (end > cursor) return 'sent'
-    return this.trace.typeOf(end) === 'lost' ? 'lost' : 'arrived'
+  /** What has become of a message by the record `cursor`. 'sent' means that it is still in flight. */
+  deliveryAt(sentOrdinal: number, cursor = this.trace.count): 'sent' | 'arrived' | 'lost' {
+    const endOrdinal = this.arrivalOrLoss(sentOrdinal)
+    if (endOrdinal > cursor) return 'sent'
+    return this.trace.typeOf(endOrdinal) === 'lost' ? 'lost' : 'arrived'
   }
 
   /** Whether the master has forwarded the status update with these messages to the scheduler. */
-  isSentToScheduler(messages: readonly number[], cursor: number): boolean {
-    return messages.some((sent) => sent <= cursor && this.trace.stepOf(sent) === LAUNCH_STEP.updateToScheduler)
+  isSentToScheduler(sentOrdinals: readonly number[], cursor: number): boolean {
+    return sentOrdinals.some((sent) => sent <= cursor && this.trace.stepOf(sent) === LAUNCH_STEP.updateToScheduler)
   }
 
+  /** The kind of a simulated component, such as `agent` or `scheduler`; not a Mesos role. */
   role(component: string): Role {
     return roleOf(component, (id) => !this.frameworks.has(baseComponentOf(id)))
   }

@@ -1,8 +1,7 @@
 /**
  * Reads each record of a trace once, and passes it to the handlers that sort it into the Overview's chapters. They
  * collect their results in a `Scan`. Handlers are found by the name of the message, state or timer, so most records are
- * skipped without parsing their bodies. A handler gets the record's index, `ordinal`, and must not look at later
- * records.
+ * skipped without parsing their bodies. A handler gets the record's index, `ordinal`, and must not look ahead.
  */
 import type { Scenario } from '#model/scenario/types.ts'
 import { RECORD } from '#model/trace/records.ts'
@@ -25,7 +24,7 @@ import { scanContainerPull, scanExecutorPull, scanRunTask } from './launches.ts'
 import { scanLostMessage, scanMessageFault } from './lostMessages.ts'
 import { OfferScan } from './offerScan.ts'
 import { ChapterProgress } from './progress.ts'
-import { scanAnswer, scanRequest, scanRequestArrival } from './requestScan.ts'
+import { scanHttpAnswer, scanRequest, scanRequestArrival } from './requestScan.ts'
 import { Scan } from './scan.ts'
 import { beginJob, type Job, jobsOf, scanBackoffTimer, scanHealthEvent, scanLauncher } from './schedulers.ts'
 import { scanStatusMessage } from './statuses.ts'
@@ -36,22 +35,21 @@ const HTTP_REQUEST = /^(?:POST|PUT|PATCH|DELETE) /
 /** An HTTP answer is named by its status code. */
 const HTTP_ANSWER = /^\d{3}$/
 
-/** Calls the handlers for the name that a record has in one of the trace's columns. */
+/** Calls the handlers for the name that a record has in a column of the trace, which stores each field as an array. */
 type Dispatch = (scan: Scan, column: Int32Array, ordinal: number) => void
-
-const ARRIVAL_RULES: readonly Rule[] = [
-  [HTTP_REQUEST, scanRequestArrival],
-  [['updateWeights', 'updateQuota'], scanRoleChangeArrival],
-]
 
 export class Scanner {
   readonly scan: Scan
-  private readonly offers: OfferScan
-  /** The jobs that have no chapter yet. */
+  private readonly offerScan: OfferScan
+  /** The batch jobs that are not due yet, earliest first. */
   private readonly jobs: Job[]
+  /** Ends the chapters that have reached their outcome. */
   private readonly progress: ChapterProgress
   private readonly dispatchSent: Dispatch
-  private readonly dispatchArrival = dispatcherFor(ARRIVAL_RULES)
+  private readonly dispatchArrival = dispatcherFor([
+    [HTTP_REQUEST, scanRequestArrival],
+    [['updateWeights', 'updateQuota'], scanRoleChangeArrival],
+  ])
   private readonly dispatchEnteredState: Dispatch
   private readonly dispatchExitedState = dispatcherFor([[['matching'], scanLauncher]])
   private readonly dispatchTimer = dispatcherFor([[['backoff'], scanBackoffTimer]])
@@ -59,11 +57,11 @@ export class Scanner {
 
   constructor(trace: TraceStore, scenario: Scenario, history: History) {
     this.scan = new Scan(trace, scenario, history)
-    this.offers = new OfferScan(this.scan)
+    this.offerScan = new OfferScan(this.scan)
     this.jobs = jobsOf(scenario)
     this.progress = new ChapterProgress(this.scan)
-    this.dispatchSent = dispatcherFor(sentMessageRules(this.offers))
-    this.dispatchEnteredState = dispatcherFor(enteredStateRules(this.offers))
+    this.dispatchSent = dispatcherFor(sentMessageRules(this.offerScan))
+    this.dispatchEnteredState = dispatcherFor(enteredStateRules(this.offerScan))
   }
 
   /** Reads the records that the trace has gained since the last call. */
@@ -73,8 +71,8 @@ export class Scanner {
     if (this.recordsRead === trace.count) return
     progress.onTraceGrown(this.recordsRead)
     if (this.recordsRead === 0) {
-      const isImport = scenario.agents.some(({ agentId, tasks }) => agentId !== null || tasks.length > 0)
-      createChapter(scan, 0, { kind: isImport ? 'import' : 'start', origin: 'start', subject: null })
+      const isImportedCluster = scenario.agents.some(({ agentId, tasks }) => agentId !== null || tasks.length > 0)
+      createChapter(scan, 0, { kind: isImportedCluster ? 'import' : 'start', origin: 'start', subject: null })
     }
     for (let ordinal = this.recordsRead; ordinal < trace.count; ordinal += 1) {
       progress.beforeRecord(ordinal)
@@ -103,7 +101,7 @@ export class Scanner {
       case RECORD.timer:
         return this.dispatchTimer(scan, names, ordinal)
       case RECORD.allocation:
-        return this.offers.onAllocation(ordinal)
+        return this.offerScan.onAllocation(ordinal)
       case RECORD.action:
         return scanAction(scan, ordinal)
     }
@@ -114,27 +112,27 @@ function dispatcherFor(rules: readonly Rule[]): Dispatch {
   const rulesFor = (name: string) =>
     rules.filter(([names]) => (names instanceof RegExp ? names.test(name) : names.includes(name)))
   /** By the name's index in the trace's string table. */
-  const cache: (readonly Handler[])[] = []
+  const handlersByName: (readonly Handler[])[] = []
   return (scan, column, ordinal) => {
     const nameIndex = column[ordinal] as number
-    const handlers = (cache[nameIndex] ??= rulesFor(scan.trace.text(nameIndex)).map(([, handler]) => handler))
+    const handlers = (handlersByName[nameIndex] ??= rulesFor(scan.trace.text(nameIndex)).map(([, handler]) => handler))
     for (const handler of handlers) handler(scan, ordinal)
   }
 }
 
-function sentMessageRules(offers: OfferScan): readonly Rule[] {
+function sentMessageRules(offerScan: OfferScan): readonly Rule[] {
   return [
     ...Object.entries(CLUSTER_MESSAGES).map(([name, handler]): Rule => [[name], handler]),
     [HTTP_REQUEST, scanRequest],
-    [HTTP_ANSWER, scanAnswer],
-    [['ResourceOffersMessage', 'OFFERS'], (_, ordinal) => offers.onOffers(ordinal)],
-    [['DECLINE'], (_, ordinal) => offers.onDecline(ordinal)],
-    [['ACCEPT'], (_, ordinal) => offers.onAccept(ordinal)],
-    [['RescindResourceOfferMessage', 'RESCIND'], (_, ordinal) => offers.onRescind(ordinal)],
+    [HTTP_ANSWER, scanHttpAnswer],
+    [['ResourceOffersMessage', 'OFFERS'], (_, ordinal) => offerScan.onOffers(ordinal)],
+    [['DECLINE'], (_, ordinal) => offerScan.onDecline(ordinal)],
+    [['ACCEPT'], (_, ordinal) => offerScan.onAccept(ordinal)],
+    [['RescindResourceOfferMessage', 'RESCIND'], (_, ordinal) => offerScan.onRescind(ordinal)],
     [['RunTaskMessage', 'RunTaskGroupMessage', 'LAUNCH', 'LAUNCH_GROUP'], scanRunTask],
     [['StatusUpdateMessage', 'UPDATE', 'status_update_event'], scanStatusMessage],
     [['KILL', 'KillTaskMessage', 'SHUTDOWN', 'ShutdownExecutorMessage'], scanKill],
-    [['SIGKILL'], messageToProcess('sigkill')],
+    [['SIGKILL'], handlerForProcessMessage('sigkill')],
     [['health_status_changed_event', 'failed_health_check_event'], scanHealthEvent],
     // BCS: from the scheduler to the executor, from there to the daemon, and from the daemon to the process.
     [['MESSAGE', 'FrameworkToExecutorMessage'], scanFrameworkMessage],
@@ -142,22 +140,22 @@ function sentMessageRules(offers: OfferScan): readonly Rule[] {
       ['PUT /process/{id}/reload', 'PUT /process/{id}/restart'],
       (scan, ordinal) => scanProcessEvent(scan, ordinal, scan.trace.member(ordinal, 'id') ?? '', 'daemonAsked'),
     ],
-    [['StartCmd'], messageToProcess('daemonStarts')],
-    [['StopCmd'], messageToProcess('daemonStops')],
-    [['ReloadCmd'], messageToProcess('daemonReloads')],
+    [['StartCmd'], handlerForProcessMessage('daemonStarts')],
+    [['StopCmd'], handlerForProcessMessage('daemonStops')],
+    [['ReloadCmd'], handlerForProcessMessage('daemonReloads')],
   ]
 }
 
-function messageToProcess(kind: TaskEventKind): Handler {
+function handlerForProcessMessage(kind: TaskEventKind): Handler {
   return (scan, ordinal) => scanProcessEvent(scan, ordinal, scan.receiverOf(ordinal), kind)
 }
 
 /** By the state that one of the simulator's state machines enters. The comments name that machine. */
-function enteredStateRules(offers: OfferScan): readonly Rule[] {
+function enteredStateRules(offerScan: OfferScan): readonly Rule[] {
   return [
     [['leading'], scanMasterLeads], // the master
     [MASTER_VIEW_STATES, scanMasterView], // an agent or a framework in the master
-    [['outstanding'], () => offers.onOfferCreated()], // an offer in the master
+    [['outstanding'], () => offerScan.onOfferCreated()], // an offer in the master
     [['abdicating'], scanAbdication], // Marathon
     [['matching'], scanLauncher], // Marathon's launcher for an app
     [['registering.pulling', 'registering.fetching'], scanExecutorPull], // an executor in its agent

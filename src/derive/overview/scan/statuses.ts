@@ -15,14 +15,14 @@ import type { Task } from '../../history/types.ts'
 import { endCauseOf, hasEnded } from '../facts.ts'
 import { LAUNCH_STEP } from '../launchStep.ts'
 import type { TaskEventKind } from './eventKinds.ts'
-import { findFaultChapter } from './faults.ts'
+import { findCauseChapter } from './causeChapters.ts'
 import type { Scan } from './scan.ts'
-import { addLaunchEvent, addMinorTaskEvent, addTaskEvent, isLaunchState, type TaskEvent } from './taskEvents.ts'
+import { addLaunchEvent, addMinorTaskEvent, addTaskEvent, isStartingOrRunning, type TaskEvent } from './taskEvents.ts'
 import { findFrameworkTask, findTaskOnAgent } from './tasks.ts'
 import type { ChapterLog, TrackedUpdate, UpdateHop } from './types.ts'
 
-/** By the number with which the trace labels a message. The hop to the client is Marathon's `status_update_event`. */
-const HOPS: Readonly<Record<number, UpdateHop>> = {
+/** By a message's step number in a launch. The hop to the client is Marathon's `status_update_event`. */
+const HOP_BY_STEP: Readonly<Record<number, UpdateHop>> = {
   [LAUNCH_STEP.updateToAgent]: 'toAgent',
   [LAUNCH_STEP.updateToMaster]: 'toMaster',
   [LAUNCH_STEP.updateToScheduler]: 'toScheduler',
@@ -30,16 +30,18 @@ const HOPS: Readonly<Record<number, UpdateHop>> = {
 }
 const PREVIOUS_HOP = { toMaster: 'toAgent', toScheduler: 'toMaster', toClient: 'toScheduler' } as const
 
+const isFromMaster = ({ firstHop }: TrackedUpdate): boolean => firstHop === 'toScheduler'
+
 export function scanStatusMessage(scan: Scan, ordinal: number): void {
-  const hop = HOPS[scan.trace.stepOf(ordinal)]
+  const hop = HOP_BY_STEP[scan.trace.stepOf(ordinal)]
   if (!hop) return
   const forwarded = findForwardedUpdate(scan, hop, ordinal)
   if (forwarded) return addHop(scan, forwarded, hop, ordinal)
-  if (hop === 'toClient') return
+  if (hop === 'toClient') return // Marathon's event never begins an update.
   const task = taskOfHop(scan, hop, ordinal)
   if (!task) return
   const state = scan.trace.member(ordinal, 'state') ?? ''
-  // An agent queues an update until the previous one is acknowledged, which breaks the chain of causes.
+  // An agent queues an update until the previous one is acknowledged, so it is found by its state, not by its cause.
   const isQueued = (update: TrackedUpdate): boolean => update.state === state && update.lastHop === 'toAgent'
   const queued = hop === 'toMaster' ? scan.taskLog(task).updates.find(isQueued) : undefined
   if (queued) addHop(scan, queued, hop, ordinal)
@@ -49,7 +51,7 @@ export function scanStatusMessage(scan: Scan, ordinal: number): void {
 /** The update whose previous hop caused this one. */
 function findForwardedUpdate(scan: Scan, hop: UpdateHop, ordinal: number): TrackedUpdate | null {
   if (hop === 'toAgent') return null
-  const update = scan.causes.findNearest(ordinal, scan.updatesInFlight)
+  const update = scan.causes.lookUpByCause(ordinal, scan.updatesInFlight)
   return update?.lastHop === PREVIOUS_HOP[hop] ? update : null
 }
 
@@ -80,44 +82,44 @@ function beginUpdate(scan: Scan, update: TrackedUpdate, ordinal: number): void {
 
 /** Compares a new update with the earlier updates of its task. */
 function classifyUpdate(scan: Scan, { task, state, firstHop }: TrackedUpdate, ordinal: number): TaskEventKind {
-  const { updates: earlier, reportedState } = scan.taskLog(task)
-  // A scheduler knows without an update that a task it has launched is staging.
+  const { updates: earlierUpdates, reportedState } = scan.taskLog(task)
+  // A scheduler knows without an update that its new task is staging, so that state only confirms.
   if (firstHop === 'toScheduler') return state === reportedState || state === 'TASK_STAGING' ? 'confirm' : 'status'
-  if (!earlier.some((update) => update.state === state)) return 'status'
+  if (!earlierUpdates.some((update) => update.state === state)) return 'status'
   const isHealthy = scan.trace.flag(ordinal, 'healthy')
-  const checkResult = isHealthy ? 'healthyUpdate' : 'unhealthyUpdate'
+  const healthKind = isHealthy ? 'healthyUpdate' : 'unhealthyUpdate'
   if (firstHop === 'toMaster') {
     // The result of a check is news if only the master has reported this state so far.
-    const hasAgentSentIt = earlier.some((update) => update.state === state && update.firstHop !== 'toScheduler')
-    return hasAgentSentIt || isHealthy === undefined ? 'resend' : checkResult
+    const hasAgentSentState = earlierUpdates.some((update) => update.state === state && !isFromMaster(update))
+    return hasAgentSentState || isHealthy === undefined ? 'resend' : healthKind
   }
-  // BCS reports a process that it restarts as being killed, and then as running again.
-  if (state === 'TASK_RUNNING' && earlier.at(-1)?.state === 'TASK_KILLING') return 'status'
-  return isHealthy === undefined ? 'report' : checkResult
+  // BCS reports a process that it restarts as being killed, and then as running again, which is a new state.
+  if (state === 'TASK_RUNNING' && earlierUpdates.at(-1)?.state === 'TASK_KILLING') return 'status'
+  return isHealthy === undefined ? 'report' : healthKind
 }
 
 /** Adds the update to the chapter of the task's app, and to that of its cause. Returns the chapters that got it. */
 function addToChapters(scan: Scan, event: TaskEvent, update: TrackedUpdate): readonly ChapterLog[] {
-  const { task, state, firstHop } = update
+  const { task, state } = update
   if (event.kind === 'confirm') return addConfirmation(scan, event, update)
   const isNewState = event.kind === 'status'
-  const isAlive = isLaunchState(state) // Staging, starting or running.
-  if (isAlive && firstHop !== 'toScheduler') {
+  const isAlive = isStartingOrRunning(state)
+  if (isAlive && !isFromMaster(update)) {
     // The agent reports a step of the launch, or a routine update of a task that nobody is stopping.
     if (isNewState) return addLaunchEvent(scan, event)
     if (endCauseOf(task, event.ordinal) === null) return addMinorTaskEvent(scan, event)
   }
   // The task is or was in trouble, so the chapter of the fault behind that shows the update too.
-  const faultChapter = findFaultChapter(scan, task, event.ordinal)
+  const causeChapter = findCauseChapter(scan, task, event.ordinal)
   const mayBeginChapter = isNewState && !isAlive // A minor event is only added to chapters that exist.
-  return mayBeginChapter ? addTaskEvent(scan, event, faultChapter) : addMinorTaskEvent(scan, event, faultChapter)
+  return mayBeginChapter ? addTaskEvent(scan, event, causeChapter) : addMinorTaskEvent(scan, event, causeChapter)
 }
 
 /** A confirmation is shown only in the chapter of the repair or the call that prompted it. */
 function addConfirmation(scan: Scan, event: TaskEvent, { task, state }: TrackedUpdate): readonly ChapterLog[] {
-  const chapter = findFaultChapter(scan, task, event.ordinal)
+  const chapter = findCauseChapter(scan, task, event.ordinal)
   if (!chapter) return []
-  // An agent that returns also lists the tasks that had ended before.
+  // An agent that returns also lists the tasks that had ended before, which we leave out.
   const isOldNews = chapter.subject === task.agent && isTerminal(state) && hasEnded(task, chapter.firstOrdinal)
   if (isOldNews) return []
   chapter.addEvent(event)

@@ -1,59 +1,56 @@
 /**
  * Adds the events of a task to the Overview's chapters, which each tell one cause and its outcome. If an agent's crash
  * ends a task of /web, that event goes both to the chapter of the crash and to the current chapter of /web (the task's
- * workload). Each function returns the chapters that got the event. An ordinal is the index of a trace record.
+ * workload). The current chapter is null before the workload's first, and stays current after it has ended, until the
+ * next begins. Each `add…` function returns the chapters that got the event. An ordinal is the index of a trace record.
  */
 import type { Task } from '../../history/types.ts'
 import { isKilledOnReturn } from '../facts.ts'
-import { beginNextChapter, chapterForEvent } from './chapters.ts'
+import { beginNextChapter, resolveCurrentChapter } from './chapters.ts'
 import type { Scan } from './scan.ts'
 import type { ChapterLog, NewEvent } from './types.ts'
 
 export type TaskEvent = NewEvent & { readonly task: Task }
 
-export function isLaunchState(state: string): boolean {
+export function isStartingOrRunning(state: string): boolean {
   return state === 'TASK_STAGING' || state === 'TASK_STARTING' || state === 'TASK_RUNNING'
 }
 
-/** The playback's Next button must stop at an event only once, so it skips the copy in the second chapter. */
-function addTo(event: TaskEvent, main: ChapterLog, second: ChapterLog | null = null): readonly ChapterLog[] {
-  if (second) second.addEvent({ ...event, isSkippedByNext: true })
+/** The playback's Next button must stop at an event only once: it stops in `main`, and skips the event in `copy`. */
+function addTo(event: TaskEvent, { main, copy }: { main: ChapterLog; copy?: ChapterLog | null }): ChapterLog[] {
+  copy?.addEvent({ ...event, isSkippedByNext: true })
   main.addEvent(event)
-  return second ? [main, second] : [main]
+  return copy ? [main, copy] : [main]
 }
 
 /** A step of a task's launch. If frameworks competed for the task's offer, the chapter of that contest shows it too. */
-export function addLaunchEvent(scan: Scan, event: TaskEvent): readonly ChapterLog[] {
+export function addLaunchEvent(scan: Scan, event: TaskEvent): ChapterLog[] {
   const { workload, contestChapter } = scan.taskLog(event.task)
-  const current = chapterForEvent(scan, workload, event.ordinal)
+  const current = resolveCurrentChapter(scan, workload, event.ordinal)
   const chapter = current ?? beginNextChapter(scan, workload, event.ordinal, { origin: 'demand' })
-  if (!contestChapter) return addTo(event, chapter)
   // A user who has asked for the launch follows it in the chapter of that request.
-  return chapter.isBegunByUser ? addTo(event, chapter, contestChapter) : addTo(event, contestChapter, chapter)
+  if (!contestChapter || chapter.isBegunByUser) return addTo(event, { main: chapter, copy: contestChapter })
+  return addTo(event, { main: contestChapter, copy: chapter })
 }
 
-/** What happens to a launched task, such as a kill or its end. `fault` is the chapter of the outage behind it. */
-export function addTaskEvent(scan: Scan, event: TaskEvent, fault: ChapterLog | null = null): readonly ChapterLog[] {
+/** What happens to a launched task, such as a kill or its end. `fault` is the chapter of the fault behind it. */
+export function addTaskEvent(scan: Scan, event: TaskEvent, fault: ChapterLog | null = null): ChapterLog[] {
   const { workload, actionChapter } = scan.taskLog(event.task)
-  const current = chapterForEvent(scan, workload, event.ordinal)
-  // The chapter of a user's action, such as a kill, belongs to the app. For a job's task it belongs to no workload.
+  const current = resolveCurrentChapter(scan, workload, event.ordinal)
+  // The chapter of an action on an app's task is already `current`. That for a job's task is separate, so we add it.
   const separateActionChapter = actionChapter?.workload === null ? actionChapter : null
-  const cause = separateActionChapter ?? fault
-  if (!cause) return addTo(event, current ?? beginNextChapter(scan, workload, event.ordinal, { origin: 'loss' }))
-  // An app that has recovered is not concerned with a task that comes back only to be killed.
-  const isLeftover = current?.end && isKilledOnReturn(event.task, event.ordinal)
-  return isLeftover ? addTo(event, cause) : addTo(event, cause, current)
+  const causeChapter = separateActionChapter ?? fault
+  if (!causeChapter)
+    return addTo(event, { main: current ?? beginNextChapter(scan, workload, event.ordinal, { origin: 'loss' }) })
+  // Once the app has recovered, its chapter omits an unreachable task that comes back only to be killed.
+  const isLeftover = current?.hasEnded && isKilledOnReturn(event.task, event.ordinal)
+  return addTo(event, { main: causeChapter, copy: isLeftover ? null : current })
 }
 
 /** An event that needs no recovery, such as a repeated status update, and so never begins a chapter. */
-export function addMinorTaskEvent(
-  scan: Scan,
-  event: TaskEvent,
-  fault: ChapterLog | null = null,
-): readonly ChapterLog[] {
+export function addMinorTaskEvent(scan: Scan, event: TaskEvent, fault: ChapterLog | null = null): ChapterLog[] {
   const { workload } = scan.taskLog(event.task)
-  const chapter = chapterForEvent(scan, workload, event.ordinal)
-  if (!fault) return chapter ? addTo(event, chapter) : []
-  const unfinishedChapter = chapter?.end ? null : chapter
-  return addTo(event, fault, unfinishedChapter)
+  const current = resolveCurrentChapter(scan, workload, event.ordinal)
+  if (!fault) return current ? addTo(event, { main: current }) : []
+  return addTo(event, { main: fault, copy: current?.hasEnded ? null : current })
 }

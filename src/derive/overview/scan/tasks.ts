@@ -1,6 +1,7 @@
 /**
  * Finds the tasks that a trace record is about. A task id alone is not enough: two frameworks may use the same id, and
  * one framework may use it again. `ordinal` is the record's index; tasks launched after it are never returned.
+ * `trace.member` reads a field of the record's message.
  */
 import { agentOf } from '#model/roles.ts'
 import type { Task } from '../../history/types.ts'
@@ -18,7 +19,7 @@ export function findFrameworkTask({ history }: Scan, ordinal: number, framework:
 export function findTaskOnAgent(scan: Scan, ordinal: number, agent: string, id: string): Task | undefined {
   const withId = scan.history.tasksWithId(id, ordinal)
   if (withId.length <= 1) return withId[0]
-  const frameworkId = scan.trace.member(ordinal, 'frameworkId')
+  const frameworkId = scan.trace.member(ordinal, 'frameworkId') // Mesos' id; `task.framework` is the scenario's.
   const onAgent = withId.filter((task) => task.agent === agent)
   return onAgent.findLast((task) => task.frameworkId === frameworkId) ?? onAgent.at(-1)
 }
@@ -53,7 +54,7 @@ export function addressedTasks(scan: Scan, ordinal: number): readonly Task[] {
   if (receiver.startsWith(EXECUTOR_DRIVER))
     return tasksOfExecutor(scan, ordinal, receiver.slice(EXECUTOR_DRIVER.length))
   const tasks = scan.history.tasksOfExecutor(scan.trace.member(ordinal, 'executorId') ?? '', ordinal)
-  // On the way to the master, the agent on which the executor first ran is assumed.
+  // Several agents may have an executor with this id. For a call to the master, we assume the agent of its first task.
   const agent = receiver === 'master' ? tasks[0]?.agent : receiver
   return tasks.filter((task) => task.agent === agent)
 }

@@ -1,7 +1,7 @@
 /**
  * What one pass over a trace collects for the Overview, which tells a run as chapters: one cause and its outcome each.
  * An ordinal is the index of a trace record, and a message is given by the ordinal at which it is sent. Lists only
- * grow, in ordinal order. `Task` and `Workload` come from the run's history (../../history), which all views share.
+ * grow, in ordinal order. `Task` and `Workload` (an app or job) come from the run's history (../../history).
  */
 import type { ActionName } from '#model/actions/actions.ts'
 import type { Why } from '#model/explanation.ts'
@@ -26,7 +26,7 @@ export interface ActionBody {
 /** One kind of task of a batch job. */
 export interface JobPart {
   readonly spec: TaskSpec
-  /** Set at the record `ordinal`, at which the scheduler receives the submission. */
+  /** Null until the scheduler receives the submission; then the tasks' history, and the record of the receipt. */
   received: { readonly history: Workload; readonly ordinal: number } | null
 }
 
@@ -48,7 +48,7 @@ export interface TrackedUpdate {
 export interface ChapterEvent {
   readonly ordinal: number
   readonly kind: EventKind
-  /** Empty for an event within one component. */
+  /** The ordinals of its messages. Empty for an event within one component. */
   readonly messages: readonly number[]
   /** Set if the playback's Next button stops for this event in another chapter, or nowhere. */
   readonly isSkippedByNext: boolean
@@ -71,11 +71,11 @@ export type NewEvent = Omit<ChapterEvent, 'messages' | 'isSkippedByNext'> & Part
  * - `loss`: a running workload loses a task
  * - `sequel`: a workload's wait or crash loop is over, or has another cause
  * - `join`, `leave`: an agent or a framework comes or goes
- * - `contest`, `idle`: frameworks compete for offers, and one of them or none can use them
+ * - `contest`, `idle`: frameworks compete for offers, which one of them can use (`contest`) or none (`idle`)
  */
 export type ChapterOrigin = 'start' | 'action' | 'demand' | 'loss' | 'sequel' | 'join' | 'leave' | 'contest' | 'idle'
 
-/** A record, and a time at or after it. */
+/** A time, together with the record that is the newest at that time. */
 export interface Moment {
   readonly ordinal: number
   readonly atMs: number
@@ -95,6 +95,7 @@ export interface TaskIncident {
 /** The cause for which a workload has waited for some seconds. */
 export interface RecordedWait {
   readonly why: Why
+  /** The numbers and names for the text about the cause. */
   readonly facts: WhyFacts
   readonly diagnosedAt: Moment
   readonly visibleFromOrdinal: number
@@ -105,8 +106,8 @@ export interface WorkloadChapter extends ChapterLog {
   readonly workload: WorkloadLog
 }
 
-/** The input when the scan checks whether workloads have reached their goal, or why they wait. */
-export interface Check {
+/** The input when the scan checks whether workloads have reached their outcome, or why they wait. */
+export interface ProgressCheck {
   readonly scan: Scan
   /** The record being read, from which on the conclusions are visible in playback. */
   readonly scanOrdinal: number

@@ -5,89 +5,87 @@
  * - an obstacle, such as too few CPUs, does not usually end by itself;
  * - a launch phase, such as an image pull, does, and is never stored in `recordedWait`.
  *
- * Each function judges the run at `check.moment`. Its change is visible from the trace record `check.scanOrdinal` on.
+ * `diagnoseAt` finds the cause at one moment. `sampledWaitsInChapter` lists the waits that periodic diagnoses have
+ * found; the last `isOpen` if it still lasts. Each function judges the run at `check.moment`. Its change is visible
+ * from the trace record `check.scanOrdinal` on.
  */
 import type { Why } from '#model/explanation.ts'
 import type { WhyFacts } from '#model/whyFacts.ts'
 import { diagnoseAt, isLaunchPhase, isObstacle, sampledWaitsInChapter } from '../waits.ts'
 import { beginNextChapter, minStableRunMs } from './chapters.ts'
-import { deploymentHangsSinceMs, waitsInSchedulerView } from './explained.ts'
+import { deploymentHangsSinceMs, waitsInSchedulerView } from './schedulerView.ts'
 import { NORMAL_WAIT_MS } from './scan.ts'
-import type { ChapterEnd, Check, WorkloadChapter, WorkloadLog } from './types.ts'
-import { causeBeganMs, needsSequel, wasNotWaitingBefore } from './waitStart.ts'
+import type { ChapterEnd, ProgressCheck, WorkloadChapter, WorkloadLog } from './types.ts'
+import { causeBeganMs, needsSequel, hadStretchWithoutWait } from './waitStart.ts'
 
-/** Marathon pauses between its requests for offers (revives). A plain launch may sit out two such pauses. */
+/** Marathon pauses between its requests for offers (revives). A wait of two pauses is normal, and not recorded. */
 const MAX_REVIVE_WAIT_MS = 2 * NORMAL_WAIT_MS
 
 /** Called once per simulated second. Records a cause that has lasted for some seconds and still holds. */
-export function recordLastingWait(check: Check, chapter: WorkloadChapter): void {
+export function recordLastingWait(check: ProgressCheck, chapter: WorkloadChapter): void {
   const { scan, scanOrdinal, moment } = check
   if (mayBeCrashLoop(check, chapter)) return
-  const sampled = sampledWaitsInChapter(scan, chapter, moment).at(-1)
-  if (!sampled?.isOpen || !isNews(chapter, sampled.why)) return
+  const lastWait = sampledWaitsInChapter(scan, chapter, moment).at(-1)
+  if (!lastWait?.isOpen || !isWorthReporting(chapter, lastWait.why)) return
   // Samples are only taken now and then, so a fresh diagnosis must confirm the cause.
   const { why, facts } = diagnoseAt(scan, chapter.workload, moment)
-  if (why !== sampled.why) return
-  const isReviveDue = facts.revivesAtMs !== undefined && facts.revivesAtMs - sampled.fromMs < MAX_REVIVE_WAIT_MS
-  const isPlainLaunch = isReviveDue && !chapter.recordedWait
-  if (isPlainLaunch) return
+  if (why !== lastWait.why) return
+  const isReviveDue = facts.revivesAtMs !== undefined && facts.revivesAtMs - lastWait.fromMs < MAX_REVIVE_WAIT_MS
+  const isNormalWait = isReviveDue && !chapter.recordedWait
+  if (isNormalWait) return
   const waitChapter = beginSequelIfNeeded(check, chapter, why)
   if (isLaunchPhase(why)) waitChapter.invalidateSummary(scanOrdinal)
   else setWait(check, waitChapter, why, facts)
 }
 
 /** Soon after a failure, a wait may be part of a crash loop, which stays in one chapter. */
-function mayBeCrashLoop({ scan, scanOrdinal, moment }: Check, chapter: WorkloadChapter): boolean {
+function mayBeCrashLoop({ scan, scanOrdinal, moment }: ProgressCheck, chapter: WorkloadChapter): boolean {
   const failure = chapter.failures.at(-1)
   if (!failure) return false
   return moment.atMs - scan.timeOf(failure.ordinal) < minStableRunMs(scan, chapter, scanOrdinal)
 }
 
 /** Whether a cause adds to what the chapter reports. */
-function isNews(chapter: WorkloadChapter, why: Why): boolean {
+function isWorthReporting(chapter: WorkloadChapter, why: Why): boolean {
   if (why === chapter.recordedWait?.why) return false
-  // A backoff and another launch are to be expected after a failure.
+  // A backoff and another launch are to be expected after a failure, so only an obstacle counts.
   if (chapter.failures.length > 0) return isObstacle(why)
   // A launch phase matters only because it shows that an earlier wait is over.
-  return isLaunchPhase(why) ? chapter.recordedWait !== null : true
+  return !isLaunchPhase(why) || chapter.recordedWait !== null
 }
 
 /** Returns the chapter that reports the cause: the new sequel, or the given chapter. */
-function beginSequelIfNeeded(check: Check, chapter: WorkloadChapter, why: Why): WorkloadChapter {
+function beginSequelIfNeeded(check: ProgressCheck, chapter: WorkloadChapter, why: Why): WorkloadChapter {
   if (!needsSequel(check, chapter, why)) return chapter
   return beginWaitChapter(check, chapter.workload, 'sequel', causeBeganMs(check, chapter, why))
 }
 
 /** Begins the workload's next chapter with a wait, dated back to `fromMs`. */
-function beginWaitChapter(
-  { scan, scanOrdinal }: Check,
-  workload: WorkloadLog,
-  origin: 'sequel' | 'loss',
-  fromMs: number,
-): WorkloadChapter {
+function beginWaitChapter(check: ProgressCheck, workload: WorkloadLog, origin: 'sequel' | 'loss', fromMs: number) {
+  const { scan, scanOrdinal } = check
   const firstOrdinal = Math.min(scanOrdinal, scan.firstOrdinalAtTime(fromMs))
   const chapter = beginNextChapter(scan, workload, scanOrdinal, { origin, firstOrdinal })
   chapter.addEvent({ ordinal: scanOrdinal, kind: 'longWait' })
   return chapter
 }
 
-function setWait({ scanOrdinal, moment }: Check, chapter: WorkloadChapter, why: Why, facts: WhyFacts): void {
+function setWait({ scanOrdinal, moment }: ProgressCheck, chapter: WorkloadChapter, why: Why, facts: WhyFacts): void {
   chapter.recordedWait = { why, facts, diagnosedAt: moment, visibleFromOrdinal: scanOrdinal }
   chapter.invalidateSummary(scanOrdinal)
 }
 
-/** Called before an action that may remove an obstacle. Records the obstacle if the chapter has had nothing else. */
-export function recordObstacleBeforeAction(check: Check, chapter: WorkloadChapter): void {
+/** Called before an action that may remove an obstacle. Records the obstacle if it is the chapter's only trouble. */
+export function recordObstacleBeforeAction(check: ProgressCheck, chapter: WorkloadChapter): void {
   const { scan, moment } = check
   if (chapter.recordedWait || chapter.failures.length > 0 || chapter.firstOrdinal > moment.ordinal) return
   const { why, facts } = diagnoseAt(scan, chapter.workload, moment)
   if (why === null || !isObstacle(why)) return
   const isOnlyCause = sampledWaitsInChapter(scan, chapter, moment).every((wait) => wait.why === why)
-  if (isOnlyCause && !wasNotWaitingBefore(scan, chapter, moment.atMs)) setWait(check, chapter, why, facts)
+  if (isOnlyCause && !hadStretchWithoutWait(scan, chapter, moment.atMs)) setWait(check, chapter, why, facts)
 }
 
 /** Begins a sequel for an app that has run since `previousEnd`, but whose deployment hangs. */
-export function recordHangingDeployment(check: Check, workload: WorkloadLog, previousEnd: ChapterEnd): void {
+export function recordHangingDeployment(check: ProgressCheck, workload: WorkloadLog, previousEnd: ChapterEnd): void {
   const sinceMs = deploymentHangsSinceMs(check.scan, workload, check.moment)
   if (sinceMs === null) return
   const { why, facts } = diagnoseAt(check.scan, workload, check.moment)
@@ -100,7 +98,7 @@ export function recordHangingDeployment(check: Check, workload: WorkloadLog, pre
  * At the end of the run, makes sure that a workload that is left waiting has a last chapter for that cause. The chapter
  * needs no `recordedWait`, because a summary at the end of the run reports any cause that it finds.
  */
-export function recordFinalWait(check: Check, chapter: WorkloadChapter): void {
+export function recordFinalWait(check: ProgressCheck, chapter: WorkloadChapter): void {
   const { end } = chapter
   if (end?.state === 'running') return recordFinalOutage(check, chapter, end)
   if (end || chapter.failures.length > 0) return
@@ -109,7 +107,7 @@ export function recordFinalWait(check: Check, chapter: WorkloadChapter): void {
 }
 
 /** Begins a last chapter for an app that was running, but whose instances are now cut off or have no scheduler. */
-function recordFinalOutage(check: Check, chapter: WorkloadChapter, end: ChapterEnd): void {
+function recordFinalOutage(check: ProgressCheck, chapter: WorkloadChapter, end: ChapterEnd): void {
   const { scan, moment } = check
   if (!waitsInSchedulerView(scan, chapter.workload, moment)) return
   const { why } = diagnoseAt(scan, chapter.workload, moment)

@@ -2,7 +2,7 @@
  * Keeps a log for each workload and each task while a trace is sorted into the Overview's chapters. A workload is a
  * Marathon app or pod, a BCS process, a job (the tasks given to a batch scheduler at one time), or all tasks of an
  * outside (not simulated) scheduler. Its log exists from the first request on, and is linked to its history (the type
- * `Workload`) once the scheduler has accepted that request.
+ * `Workload`) once the scheduler has accepted that request. An ordinal is the index of a trace record.
  */
 import { getOrAdd } from '#base/collections.ts'
 import type { Demand } from '#model/demand.ts'
@@ -19,16 +19,18 @@ export class WorkloadLog {
   readonly framework: string
   /** Id of the app or process; empty otherwise. */
   readonly id: string
-  /** Its versions and instance counts over time. Null until the scheduler has stored it; a job has one per part. */
+  /** The id by which chapters name it: its own, or else that of its framework. */
+  readonly subjectId: string
+  /** Its versions and instance counts over time. Null until the scheduler has stored it; for a job, see `jobParts`. */
   history: Workload | null = null
   /** For a job: the kinds of tasks that were submitted together. */
   readonly jobParts: readonly JobPart[]
   /** The tasks that its chapters tell about, in order of launch. */
   readonly tasks: Task[] = []
   /** The chapter that gets new events. */
-  chapter: WorkloadChapter | null = null
+  currentChapter: WorkloadChapter | null = null
   /** The chapter of a request that has arrived and is not answered yet. */
-  pendingChapter: WorkloadChapter | null = null
+  unansweredChapter: WorkloadChapter | null = null
   /** What one more instance needs, cached until the next request. */
   cachedDemand: Demand | null = null
 
@@ -36,6 +38,7 @@ export class WorkloadLog {
     this.kind = kind
     this.framework = framework
     this.id = id
+    this.subjectId = id || framework
     this.jobParts = parts
   }
 
@@ -51,11 +54,11 @@ export class TaskLog {
   readonly updates: TrackedUpdate[] = []
   /** The newest state that was sent to the scheduler. */
   reportedState: string | null = null
-  /** The messages of the newest kill. */
-  killMessages: number[] | null = null
-  /** The messages of the newest RELOAD or RESTART of a BCS process. */
-  commandMessages: number[] | null = null
-  /** The chapter of the offer among competing frameworks that launched the task. */
+  /** The ordinals of the messages of the newest kill. */
+  killOrdinals: number[] | null = null
+  /** The ordinals of the messages of the newest RELOAD or RESTART of a BCS process. */
+  commandOrdinals: number[] | null = null
+  /** If frameworks competed for the task's offer, the chapter about that contest. */
   contestChapter: ChapterLog | null = null
   /** The chapter of an action that is aimed at the task. */
   actionChapter: ChapterLog | null = null
@@ -75,7 +78,7 @@ export class WorkloadLogs {
   private readonly scan: Scan
   private readonly jobs: WorkloadLog[] = []
   /** All workloads but the jobs, by framework and id. */
-  private readonly byKey = new Map<string, WorkloadLog>()
+  private readonly nonJobsByKey = new Map<string, WorkloadLog>()
   /** The newest job with each task spec, by framework and spec id. */
   private readonly jobsBySpec = new Map<string, { readonly job: WorkloadLog; readonly part: JobPart }>()
   private readonly taskLogs = new Map<Task, TaskLog>()
@@ -86,12 +89,12 @@ export class WorkloadLogs {
   }
 
   all(): readonly WorkloadLog[] {
-    return [...this.byKey.values(), ...this.jobs]
+    return [...this.nonJobsByKey.values(), ...this.jobs]
   }
 
   /** The log of an app, a pod or a process. `NO_ID` stands for all tasks of an outside scheduler. */
   ensure(framework: string, id: string): WorkloadLog {
-    return getOrAdd(this.byKey, keyOf(framework, id), () => {
+    return getOrAdd(this.nonJobsByKey, keyOf(framework, id), () => {
       if (id === NO_ID) return new WorkloadLog('outside', framework, id)
       return new WorkloadLog(this.scan.frameworks.get(framework)?.kind === 'bcs' ? 'process' : 'app', framework, id)
     })

@@ -1,7 +1,7 @@
 /**
- * Tells whether an app waits in its scheduler's view, without the costly search for the cause. A scheduler records a
- * snapshot of an app at each change; `pointAt` finds the newest one, and `appHead` parses its first fields.
- * A moment is a time and the index (`ordinal`) of a trace record.
+ * Tells whether and since when an app (`workload`) waits in its scheduler's view, without the costly search for the
+ * cause. A scheduler records a snapshot of an app at each change; `pointAt` finds the newest one, and `appHead` parses
+ * its first fields. A moment is a time and the index (`ordinal`) of a trace record.
  */
 import { partitionPoint } from '#base/search.ts'
 import { appHead } from '#model/trace/appPoints.ts'
@@ -15,7 +15,7 @@ import type { Scan } from './scan.ts'
 import type { Moment, WorkloadLog } from './types.ts'
 
 /** Time within which a status update gets from the master to a connected scheduler. */
-const DELIVERY_MS = 50
+const MAX_DELIVERY_MS = 50
 
 /** The time since which a deployment hangs because an old instance does not stop; null if it does not hang. */
 export function deploymentHangsSinceMs(scan: Scan, workload: WorkloadLog, moment: Moment): number | null {
@@ -39,9 +39,10 @@ function schedulerCountsAt(scan: Scan, workload: WorkloadLog, ordinal: number) {
 export function waitsInSchedulerView(scan: Scan, workload: WorkloadLog, moment: Moment): boolean {
   if (!workload.isAppOrProcess) return false
   // The snapshot's counts suffice, except after an outage: they may then include instances that are cut off or dead.
-  const componentsWithOutage = troubledComponentsUntil(scan.history, moment.ordinal)
-  const counts = componentsWithOutage.length > 0 ? null : schedulerCountsAt(scan, workload, moment.ordinal)
+  const hasHadOutage = troubledComponentsUntil(scan.history, moment.ordinal).length > 0
+  const counts = hasHadOutage ? null : schedulerCountsAt(scan, workload, moment.ordinal)
   if (counts) return counts.serving < counts.wanted || deploymentHangsSinceMs(scan, workload, moment) !== null
+  // The slow way: look at each instance that the scheduler has.
   const run = scan.runAt(moment)
   const app = pendingWorkloadOf(run, explainSubjectOf(workload))
   const isUnknownToScheduler = app === null
@@ -51,7 +52,7 @@ export function waitsInSchedulerView(scan: Scan, workload: WorkloadLog, moment: 
 /** The time at which the scheduler notices a task's failure. If that takes unusually long, the time of the failure. */
 export function failureNoticedMs(scan: Scan, workload: WorkloadLog, failureOrdinal: number, now: Moment): number {
   const failureMs = scan.timeOf(failureOrdinal)
-  const limitMs = Math.min(failureMs + DELIVERY_MS, now.atMs)
+  const limitMs = Math.min(failureMs + MAX_DELIVERY_MS, now.atMs)
   const isUnnoticedAt = (atMs: number): boolean => !waitsInSchedulerView(scan, workload, scan.momentAtTime(atMs))
   const noticedMs = partitionPoint(failureMs, limitMs, isUnnoticedAt) // A binary search over the milliseconds.
   return noticedMs < limitMs ? noticedMs : failureMs

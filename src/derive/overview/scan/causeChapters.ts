@@ -1,8 +1,8 @@
 /**
- * Finds the Overview chapter of the fault, repair or operator's call that is behind an event of a task: a
- * TASK_UNREACHABLE update, for example, belongs to the chapter "Crash agent-1". `scan.latest` has the latest chapter
- * about each part of the cluster, so the rules here only decide which part is to blame. They return null if the task
- * has reasons of its own. `ordinal` is the index of the event's trace record.
+ * Finds the Overview chapter of the fault, the repair (kind `recovery`) or the operator's call that is behind an event
+ * of a task: a TASK_UNREACHABLE update, for example, belongs to the chapter "Crash agent-1". `scan.latest` has the
+ * latest chapter about each part of the cluster, so the rules here only decide which part is to blame. They return null
+ * if the task has reasons of its own. `ordinal` is the index of the event's trace record; `member` reads its fields.
  */
 import type { Task } from '../../history/types.ts'
 import { endCauseOf, isKilledOnReturn, taskStepAt } from '../facts.ts'
@@ -12,40 +12,40 @@ import type { Scan } from './scan.ts'
 import type { ChapterLog } from './types.ts'
 
 /** Reasons with which an agent that has restarted reports what became of its tasks. */
-const AFTER_RESTART = /^REASON_(?:(?:SLAVE|AGENT)_RESTARTED|EXECUTOR_REREGISTRATION_TIMEOUT)$/
+const REASON_AFTER_RESTART = /^REASON_(?:(?:SLAVE|AGENT)_RESTARTED|EXECUTOR_REREGISTRATION_TIMEOUT)$/
 
-export function findFaultChapter(scan: Scan, task: Task, ordinal: number): ChapterLog | null {
+export function findCauseChapter(scan: Scan, task: Task, ordinal: number): ChapterLog | null {
   const { latest, trace } = scan
   const endCause = endCauseOf(task, ordinal)
   const isStoppingOrEnded = endCause !== null
 
   // First, the deliberate stops. All events of such a task go to the same chapter.
-  if (endCause === 'teardown') return latest.aboutMasterOr('framework', task.framework)
+  if (endCause === 'teardown') return latest.chapterAboutMasterOr('framework', task.framework)
   if (endCause === 'drain') return latest.chapterAbout('operatorCall', task.agent)
   if (isKilledOnReturn(task, ordinal)) return chapterOfReturn(scan, task)
   const repair = isStoppingOrEnded ? repairThatDeliversKill(scan, task) : null
   if (repair) return repair
 
-  // Next, what the master concludes by itself.
+  // Next, what the master concludes by itself. Its own status updates begin with the hop to the scheduler.
   const isMessage = trace.typeOf(ordinal) === 'sent'
-  if (isMessage && trace.stepOf(ordinal) === LAUNCH_STEP.updateToScheduler)
-    return causeOfMasterUpdate(scan, task, ordinal)
+  const isMasterUpdate = isMessage && trace.stepOf(ordinal) === LAUNCH_STEP.updateToScheduler
+  if (isMasterUpdate) return chapterOfMasterUpdate(scan, task, ordinal)
   const isLostWithAgent =
     endCause === 'lost' || endCause === 'maintenance' || taskStepAt(task, ordinal)?.state === 'unreachable'
-  if (isLostWithAgent) return latest.aboutMasterOr('agent', task.agent)
+  if (isLostWithAgent) return latest.chapterAboutMasterOr('agent', task.agent)
 
   // Last, what the agent reports while the master still has the task as running.
-  return isMessage && !isStoppingOrEnded ? causeOfAgentUpdate(scan, task, ordinal) : null
+  return isMessage && !isStoppingOrEnded ? chapterOfAgentUpdate(scan, task, ordinal) : null
 }
 
 /**
- * A scheduler kills a task because one that it had given up or replaced is back. Whatever restored the contact last is
- * the cause. That may be the return of another agent, since the scheduler may kill the replacement instead.
+ * An unreachable task is back, so its scheduler kills either that task or its replacement. The cause is the latest
+ * chapter that may have restored contact. For a replacement, that is the return of an agent other than its own.
  */
 function chapterOfReturn({ latest }: Scan, { agent, framework }: Task): ChapterLog | null {
   return newestOf(
     latest.chapterAbout('agent', agent),
-    latest.aboutMasterOr('framework', framework),
+    latest.chapterAboutMasterOr('framework', framework),
     latest.agentReturnChapter,
   )
 }
@@ -54,12 +54,13 @@ function chapterOfReturn({ latest }: Scan, { agent, framework }: Task): ChapterL
 function repairThatDeliversKill({ latest }: Scan, task: Task): ChapterLog | null {
   const repair = latest.chapterAbout('agent', task.agent)
   if (repair?.kind !== 'recovery') return null
-  const atRepair = taskStepAt(task, repair.firstOrdinal)
-  return atRepair?.state === 'unreachable' && atRepair.stopping !== null ? repair : null
+  const taskAtRepair = taskStepAt(task, repair.firstOrdinal)
+  const wasKillPending = taskAtRepair?.state === 'unreachable' && taskAtRepair.stopping !== null
+  return wasKillPending ? repair : null
 }
 
-/** The master creates a status update to answer a reconciliation, to refuse a launch, or because of the task's agent. */
-function causeOfMasterUpdate({ trace, latest, causes }: Scan, task: Task, ordinal: number): ChapterLog | null {
+/** The master creates an update to answer a reconciliation, to refuse a launch, or because of the task's agent. */
+function chapterOfMasterUpdate({ trace, latest, causes }: Scan, task: Task, ordinal: number): ChapterLog | null {
   const reason = trace.member(ordinal, 'reason')
   if (reason === 'REASON_RECONCILIATION') {
     const trigger = causes.chapterBehind(ordinal)
@@ -67,12 +68,12 @@ function causeOfMasterUpdate({ trace, latest, causes }: Scan, task: Task, ordina
     return isAskedByUser || trigger?.kind === 'recovery' ? trigger : null
   }
   const isRefusedLaunch = trace.member(ordinal, 'state') === 'TASK_ERROR' || reason === 'REASON_INVALID_OFFERS'
-  return isRefusedLaunch ? null : latest.aboutMasterOr('agent', task.agent)
+  return isRefusedLaunch ? null : latest.chapterAboutMasterOr('agent', task.agent)
 }
 
-function causeOfAgentUpdate(scan: Scan, { agent }: Task, ordinal: number): ChapterLog | null {
+function chapterOfAgentUpdate(scan: Scan, { agent }: Task, ordinal: number): ChapterLog | null {
   const isKill = scan.trace.member(ordinal, 'state')?.startsWith('TASK_KILL')
   if (isKill && scan.isAgentInState(agent, 'draining', ordinal)) return scan.latest.chapterAbout('operatorCall', agent)
-  const followsRestart = AFTER_RESTART.test(scan.trace.member(ordinal, 'reason') ?? '')
+  const followsRestart = REASON_AFTER_RESTART.test(scan.trace.member(ordinal, 'reason') ?? '')
   return followsRestart || scan.isAgentInState(agent, 'down', ordinal) ? scan.latest.chapterAbout('agent', agent) : null
 }
