@@ -28,8 +28,8 @@ function ordersOf(trace) {
 
 /** Checks an order against the record's refusals and the series of shares, which are written independently. */
 function expectExplained(trace, { grant, entries, winner, allocation, isFirst }) {
-  expect(entries[winner]).toMatchObject({ framework: grant.framework, role: grant.role, skipped: null })
-  for (const { skipped } of entries.slice(0, winner)) expect([null, 'Unrecorded']).not.toContain(skipped)
+  expect(entries[winner]).toMatchObject({ framework: grant.framework, role: grant.role, skipReason: null })
+  for (const { skipReason } of entries.slice(0, winner)) expect([null, 'Unrecorded']).not.toContain(skipReason)
   const { record, sorters } = indexedAllocationAt(trace, allocation)
   const visited = record.refusals
     .filter((_, index) => index < sorters.firstStageRefusals === (grant.stage === 1))
@@ -106,7 +106,7 @@ describe('drfOrderForGrant', () => {
       const trace = run(document)
       for (const order of ordersOf(trace)) {
         expectExplained(trace, order)
-        for (const { skipped } of order.entries) reasons.add(skipped)
+        for (const { skipReason } of order.entries) reasons.add(skipReason)
       }
     }
     fc.assert(fc.property(cluster, explains), { numRuns: 40, seed: 29 })

@@ -48,7 +48,7 @@ describe.each(SEEDS)('the Overview of random cluster %i', (seed) => {
   it('cites real records, among them every action and every launch', () => {
     const { records, chapters, rows } = run()
     expect(chapters.map(({ fromMs }) => fromMs)).toEqual(
-      chapters.map(({ first }) => records[first].at).sort((a, b) => a - b),
+      chapters.map(({ firstOrdinal }) => records[firstOrdinal].at).sort((a, b) => a - b),
     )
     expect(new Set(rows.map(({ id }) => id)).size).toBe(rows.length)
     for (const row of rows) {
@@ -127,7 +127,8 @@ describe.each(SEEDS)('the Overview of random cluster %i', (seed) => {
       expect(overview.openAt(ordinal)).toBe(chapter)
       expect(overview.bodyAt(chapter, ordinal).rows.find(({ id }) => id === row)?.completeOrdinal, row).toBe(ordinal)
     }
-    for (const { id, first } of chapters) expect(overview.settledAt(id) ?? end, id).toBeGreaterThanOrEqual(first)
+    for (const { id, firstOrdinal } of chapters)
+      expect(overview.settledAt(id) ?? end, id).toBeGreaterThanOrEqual(firstOrdinal)
   })
 
   it('shows at a cursor what a trace that ends there shows', () => {

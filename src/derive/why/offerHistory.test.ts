@@ -5,7 +5,7 @@ import { frameworksServedFirst } from './offerHistory.ts'
 /** The answer for an agent with ten recorded changes, at which another framework has an offer or not. */
 function servedFirst(hasOffer: (change: number) => boolean) {
   const trace = {
-    series: new Map([[agentSeries('a'), { ats: Array.from({ length: 10 }, (_, k) => k) }]]),
+    series: new Map([[agentSeries('a'), { timesMs: Array.from({ length: 10 }, (_, k) => k) }]]),
     pointAt: () => 9,
     pointBody: (_, k) => ({ offered: hasOffer(k) ? { other: 'cpus:1' } : {} }),
   }

@@ -34,8 +34,13 @@ function boot(scenario: Scenario): readonly Boot[] {
     return plan ? [{ ...plan, startAtMs: spec.startAtMs }] : []
   })
   const client = clientProcess(scenario)
-  const master = { ...masterProcess(scenario), startAtMs: 0 }
-  return [master, ...bcsHosts(scenario), ...agents, ...frameworks, ...(client ? [client] : [])]
+  return [
+    { ...masterProcess(scenario), startAtMs: 0 },
+    ...bcsHosts(scenario),
+    ...agents,
+    ...frameworks,
+    ...(client ? [client] : []),
+  ]
 }
 
 const byKind = (definitions: readonly Definition[]) => new Map(definitions.map((one) => [one.kind, one]))
@@ -55,7 +60,12 @@ export interface Part {
 }
 
 export function withParts(cluster: ClusterDefinition, parts: readonly Part[]): ClusterDefinition {
-  const definitions = byKind([...cluster.definitions.values(), ...parts.flatMap((part) => part.definitions ?? [])])
-  const actions = parts.reduce((all, part) => ({ ...all, ...part.actions }), cluster.actions)
-  return { ...cluster, definitions, actions }
+  return parts.reduce<ClusterDefinition>(
+    (sum, { definitions = [], actions }) => ({
+      ...sum,
+      definitions: byKind([...sum.definitions.values(), ...definitions]),
+      actions: { ...sum.actions, ...actions },
+    }),
+    cluster,
+  )
 }

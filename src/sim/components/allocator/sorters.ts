@@ -31,14 +31,14 @@ function frameworkEntry(api: AllocatorApi, leaf: SorterNode, columns: readonly n
 }
 
 function roleEntry(api: AllocatorApi, node: SorterNode, columns: readonly number[]): SorterEntry {
-  const frameworkSorter = node.leaf ? api.data.state.roles[node.row]?.sorter : null
+  const sorterOfRole = node.leaf ? api.data.state.roles[node.row]?.sorter : null
   return {
     name: node.path,
     weight: node.weight,
     count: node.count,
     held: columns.map((column) => node.held[column] ?? 0),
-    children: frameworkSorter
-      ? childrenByPath(frameworkSorter.root).map((leaf) => frameworkEntry(api, leaf, columns))
+    children: sorterOfRole
+      ? childrenByPath(sorterOfRole.root).map((leaf) => frameworkEntry(api, leaf, columns))
       : childrenByPath(node).map((child) => roleEntry(api, child, columns)),
   }
 }
