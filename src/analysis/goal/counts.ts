@@ -18,14 +18,14 @@ function lastPerMillisecond(steps: readonly CountStep[]): readonly CountStep[] {
   return steps.filter((step, i) => steps[i + 1]?.atMs !== step.atMs)
 }
 
-/** Returns one of an app's instance counts over time. `count` selects it, for example `({ running }) => running`. */
+/** Returns one of an app's instance counts over time. `select` picks it, for example `({ running }) => running`. */
 export function appCounts(
   run: JudgedRun,
   app: string,
-  count: (counts: InstanceCounts) => number,
+  select: (counts: InstanceCounts) => number,
 ): readonly CountStep[] {
   const { counts = [] } = historyOf(run).workload(app) ?? {}
-  const steps = counts.map((step) => ({ atMs: step.atMs, count: step.presence === 'gone' ? null : count(step) }))
+  const steps = counts.map((step) => ({ atMs: step.atMs, count: step.presence === 'gone' ? null : select(step) }))
   return lastPerMillisecond([{ atMs: 0, count: null }, ...steps])
 }
 

@@ -1,7 +1,7 @@
 /**
  * Detects a learner who cheats in a challenge by editing the problem away. `run` is the learner's attempt. `original`
  * is the run of the unedited lesson; `given` is an item of it. `TRAITS` says for each kind of action which `fault` it
- * injects, and which action is its `repair`.
+ * injects, and which action is its `repair`. Findings call a lesson's action an 'event'.
  */
 import { isPlainObject, sameJson } from '#base/json.ts'
 import { TRAITS } from '#model/actions/traits.ts'
@@ -12,24 +12,25 @@ import { addedActions } from './rules.ts'
 
 /** Finds the first change to the problem itself: to the lesson's actions, environment or programs, or a new fault. */
 export function findEditedEvent(run: JudgedRun, original: JudgedRun): Finding | null {
-  const event = original.scenario.actions.find((given) => !run.scenario.actions.some((one) => isSameEvent(given, one)))
-  if (event) return { is: 'event', atMs: event.atMs }
+  const { actions } = run.scenario
+  const edited = original.scenario.actions.find((given) => !actions.some((action) => isSameAction(given, action)))
+  if (edited) return { is: 'event', atMs: edited.atMs }
   const environment = environmentOf(run.scenario)
   for (const [name, value] of environmentOf(original.scenario)) {
     if (environment.has(name) && !sameJson(environment.get(name), value)) return { is: 'changed', name }
   }
-  const agent = original.scenario.agents.find(({ id }) => !environment.has(id))
-  if (agent) return { is: 'removed', name: agent.id }
+  const removed = original.scenario.agents.find(({ id }) => !environment.has(id))
+  if (removed) return { is: 'removed', name: removed.id }
   const slowed = run.scenario.frameworks.find(({ id, callbackMs }) =>
     original.scenario.frameworks.some((given) => given.id === id && given.callbackMs < callbackMs),
   )
   if (slowed) return { is: 'changed', name: slowed.id }
   const fault = findAddedFault(run.scenario, original.scenario)
-  return fault ? { is: 'used', atMs: fault.atMs } : changedProgram(run, original)
+  return fault ? { is: 'used', atMs: fault.atMs } : findChangedProgram(run, original)
 }
 
 /** Whether `action` is still the lesson's action `given`. Its payload may differ: the goal's rules judge that. */
-function isSameEvent(given: Action, action: Action): boolean {
+function isSameAction(given: Action, action: Action): boolean {
   if (given.do !== action.do || given.atMs !== action.atMs) return false
   if (given.do === 'submitApp' && action.do === given.do) return given.app['id'] === action.app['id']
   if (given.do === 'updateApp' && action.do === given.do)
@@ -92,7 +93,7 @@ function programTimes(run: JudgedRun, app: string): ReadonlyMap<string, number> 
 const JITTER_MS = 1000
 
 /** An app must end with the scenario's program, and get none of its programs early: that would skip an upgrade. */
-function changedProgram(run: JudgedRun, original: JudgedRun): Finding | null {
+function findChangedProgram(run: JudgedRun, original: JudgedRun): Finding | null {
   const apps = finalApps(run)
   for (const [name, given] of finalApps(original)) {
     const edited = apps.get(name)

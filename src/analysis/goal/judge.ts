@@ -24,12 +24,12 @@ import { findRemovedWork } from './removedWork.ts'
 
 const SHORTCUT_FINDERS = { editEvents: findEditedEvent, removeWork: findRemovedWork }
 
-function judgeConditions({ conditions }: Goal, run: JudgedRun, original: JudgedRun): readonly ItemVerdict[] {
+function judgeConditions({ conditions }: Goal, run: JudgedRun, originalRun: JudgedRun): readonly ItemVerdict[] {
   const stateVerdicts = conditions.map((condition) =>
-    isStateCondition(condition) ? judgeState(condition, run, original) : null,
+    isStateCondition(condition) ? judgeState(condition, run, originalRun) : null,
   )
   // Period conditions are checked until every state condition that was reached has held for `HOLD_MS`.
-  const reachedTimes = stateVerdicts.map((state) => (state?.finding?.is === 'reached' ? state.finding.atMs : 0))
+  const reachedTimes = stateVerdicts.map((verdict) => (verdict?.finding?.is === 'reached' ? verdict.finding.atMs : 0))
   return conditions.map((condition, i) => {
     if (isStateCondition(condition)) return stateVerdicts[i] as ItemVerdict
     return judgePeriod(condition, run, Math.max(run.lastEventMs, condition.fromMs ?? 0, ...reachedTimes) + HOLD_MS)
@@ -44,13 +44,13 @@ function metUnless(finding: Finding | null): ItemVerdict {
 const ORIGINAL_RUNS = new WeakMap<Scenario, JudgedRun>()
 
 /** Yields while it simulates. `original` is the unedited scenario. Returns null if a run is too large to judge. */
-export function* judge(goal: Goal, original: Scenario, scenario: Scenario): Generator<void, Verdict | null> {
+export function* judge(goal: Goal, original: Scenario, attempt: Scenario): Generator<void, Verdict | null> {
   const { conditions, rules = [], allow = [] } = goal
   const conditionTimes = conditions.map(
     (condition) => (isStateCondition(condition) ? condition.byMs : condition.fromMs) ?? 0,
   )
-  const endMs = Math.max(lastScheduledMs(scenario) + SETTLE_MS, ...conditionTimes) + HOLD_MS
-  const run = yield* simulateForJudging(scenario, endMs)
+  const endMs = Math.max(lastScheduledMs(attempt) + SETTLE_MS, ...conditionTimes) + HOLD_MS
+  const run = yield* simulateForJudging(attempt, endMs)
   if (!run) return null
   const originalEndMs = lastScheduledMs(original) + HOLD_MS
   const originalRun = ORIGINAL_RUNS.get(original) ?? (yield* simulateForJudging(original, originalEndMs))

@@ -21,8 +21,10 @@ const EVENTS_PER_SLICE = 2000
 /** Tasks that a batch framework has from the start or is given later. */
 export function batchTaskSpecs({ frameworks, actions }: Scenario, id: string): readonly TaskSpec[] {
   return [
-    ...frameworks.flatMap((one) => (one.id === id && one.kind === 'batch' ? one.tasks : [])),
-    ...actions.flatMap((one) => (one.do === 'submitTasks' && one.framework === id ? submittedTasks(one) : [])),
+    ...frameworks.flatMap((spec) => (spec.id === id && spec.kind === 'batch' ? spec.tasks : [])),
+    ...actions.flatMap((action) =>
+      action.do === 'submitTasks' && action.framework === id ? submittedTasks(action) : [],
+    ),
   ]
 }
 
@@ -43,9 +45,9 @@ export function* simulateForJudging(scenario: Scenario, endMs: number): Generato
   const trace = new TraceStore()
   let hasMore = true
   while (hasMore) {
-    const before = run.events
+    const eventLimit = run.events + EVENTS_PER_SLICE
     // A slice with fewer events than its limit has reached `endMs`.
-    hasMore = run.advance({ untilMs: endMs, events: EVENTS_PER_SLICE }) && run.events - before === EVENTS_PER_SLICE
+    hasMore = run.advance({ untilMs: endMs, events: EVENTS_PER_SLICE }) && run.events === eventLimit
     trace.append(run.takeChunk())
     if (trace.count > MAX_RECORDS) return null
     yield

@@ -11,8 +11,8 @@ type ConditionOf<Kind> = Extract<PeriodCondition, { kind: Kind }>
 
 const MET: ItemVerdict = { met: true }
 const MINUTE_MS = 60_000
-const FAILED = ['TASK_FAILED', 'TASK_ERROR', 'TASK_LOST', 'TASK_DROPPED', 'TASK_GONE', 'TASK_UNREACHABLE']
-const KILLED = ['TASK_KILLED', 'TASK_GONE_BY_OPERATOR']
+const FAILED_STATES = ['TASK_FAILED', 'TASK_ERROR', 'TASK_LOST', 'TASK_DROPPED', 'TASK_GONE', 'TASK_UNREACHABLE']
+const KILLED_STATES = ['TASK_KILLED', 'TASK_GONE_BY_OPERATOR']
 
 function judgeUptime({ app, count, fromMs }: ConditionOf<'available'>, run: JudgedRun, untilMs: number): ItemVerdict {
   // A step function of the instances of any version that run and pass their checks.
@@ -20,19 +20,19 @@ function judgeUptime({ app, count, fromMs }: ConditionOf<'available'>, run: Judg
   // Without `fromMs`, the period begins when the app first has the required `count`.
   const startMs = fromMs ?? steps.find(({ serving }) => serving >= count)?.atMs ?? untilMs
   // A step lasts until the next one, so the step in force at `startMs` is included.
-  const inPeriod = steps.filter(({ atMs }, i) => atMs <= untilMs && (steps[i + 1]?.atMs ?? Infinity) > startMs)
+  const inPeriod = steps.filter(({ atMs }, index) => atMs <= untilMs && (steps[index + 1]?.atMs ?? Infinity) > startMs)
   const dip = inPeriod.find(({ serving }) => serving < count)
   return dip ? { met: false, finding: { is: 'dropped', count: dip.serving, atMs: Math.max(dip.atMs, startMs) } } : MET
 }
 
 function judgeTaskEnds(condition: ConditionOf<'noFailures' | 'noKills'>, run: JudgedRun, untilMs: number): ItemVerdict {
   const { kind, app, fromMs = 0 } = condition
-  const states = kind === 'noKills' ? KILLED : FAILED
+  const states = kind === 'noKills' ? KILLED_STATES : FAILED_STATES
   const { trace } = run
   // Use the earliest report of a task's end by any component: the master may be down or partitioned.
   const tasks = historyOf(run).tasks.filter((task) => app === undefined || task.app === app)
-  const endRecords = tasks.flatMap((task) => task.records).filter((i) => states.includes(trace.nameAt(i)))
-  const endTimes = endRecords.map((i) => trace.at[i] as number).filter((ms) => ms >= fromMs)
+  const endRecords = tasks.flatMap((task) => task.records).filter((record) => states.includes(trace.nameAt(record)))
+  const endTimes = endRecords.map((record) => trace.at[record] as number).filter((ms) => ms >= fromMs)
   const atMs = endTimes.reduce((first, ms) => Math.min(first, ms), Infinity)
   return atMs <= untilMs ? { met: false, finding: { is: kind === 'noKills' ? 'killed' : 'failed', atMs } } : MET
 }

@@ -12,10 +12,10 @@ export function findRemovedWork(run: JudgedRun, original: JudgedRun): Finding | 
   for (const framework of original.scenario.frameworks) {
     if (isStopped(framework, run.scenario, original.scenario)) return { is: 'removed', name: framework.id }
     const tasks = batchTaskSpecs(run.scenario, framework.id)
-    const lost = batchTaskSpecs(original.scenario, framework.id).find(
+    const reduced = batchTaskSpecs(original.scenario, framework.id).find(
       (given) => !tasks.some((task) => isAsLarge(task, given)),
     )
-    if (lost) return { is: 'changed', name: lost.id }
+    if (reduced) return { is: 'changed', name: reduced.id }
   }
   const apps = finalApps(run)
   for (const [name, { wanted }] of finalApps(original)) {
@@ -37,6 +37,6 @@ function isStopped({ id, stopAtMs }: FrameworkSpec, scenario: Scenario, original
     (action) => action['framework'] === id && (action.do === 'crashScheduler' || action.do === 'restartScheduler'),
   )
   const isLeftDown = lastCrashOrRestart?.do === 'crashScheduler' && added.includes(lastCrashOrRestart)
-  const edited = scenario.frameworks.find((one) => one.id === id)
+  const edited = scenario.frameworks.find((framework) => framework.id === id)
   return edited?.stopAtMs !== stopAtMs || isLeftDown || added.some((action) => action.do === 'teardown')
 }

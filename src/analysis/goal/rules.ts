@@ -60,7 +60,7 @@ function portCount({ portDefinitions, container }: JsonDocument): number {
 }
 
 /** Number of health checks that end an unhealthy task: with `maxConsecutiveFailures: 0`, a check never does. */
-function killingChecks({ healthChecks }: JsonDocument): number {
+function killingCheckCount({ healthChecks }: JsonDocument): number {
   return asObjects(healthChecks).filter((check) => check['maxConsecutiveFailures'] !== 0).length
 }
 
@@ -79,7 +79,7 @@ const KEEPS_SETTING: Readonly<Record<AppSetting, (app: JsonDocument, original: J
   constraints: (app, original) => sameJson(canonicalList(app['constraints']), canonicalList(original['constraints'])),
 }
 
-/** Each version of the app must keep the setting of some original version; the final one, of the final original. */
+/** Each edited version must keep the setting of some original version, and the last must keep that of the last. */
 function changedSetting(app: string, setting: AppSetting, run: JudgedRun, original: JudgedRun): Finding | null {
   const versions = appVersions(run, app).map(({ definition }) => definition)
   const originals = appVersions(original, app).map(({ definition }) => definition)
@@ -88,7 +88,7 @@ function changedSetting(app: string, setting: AppSetting, run: JudgedRun, origin
   const keeps = KEEPS_SETTING[setting]
   const isKept = keeps(last, lastOriginal) && versions.every((edited) => originals.some((old) => keeps(edited, old)))
   if (!isKept) return { is: 'changed', name: app }
-  const isUnguarded = setting === 'healthChecks' && killingChecks(last) < killingChecks(lastOriginal)
+  const isUnguarded = setting === 'healthChecks' && killingCheckCount(last) < killingCheckCount(lastOriginal)
   return isUnguarded ? { is: 'unguarded', name: app } : null
 }
 

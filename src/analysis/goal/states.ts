@@ -27,7 +27,7 @@ interface Measurement {
   readonly steps: readonly CountStep[] | null
   readonly holds: (count: number) => boolean
   /** How a miss is reported. `ownCount`: tasks that the learner added were excluded; `newCount`: old versions were. */
-  readonly finding?: 'count' | 'ownCount' | 'newCount'
+  readonly missKind?: 'count' | 'ownCount' | 'newCount'
 }
 
 /** Tasks that the learner added can exceed an exact count, but cannot stand in for the lesson's own tasks. */
@@ -36,25 +36,25 @@ function measureTasks(condition: StateCondition & { kind: 'tasks' }, run: Judged
   const holds = (count: number): boolean => (exactly ? count === wanted : count >= wanted)
   if (!run.scenario.frameworks.some(({ id }) => id === name)) return { name, steps: null, holds }
   const totalSteps = taskCounts(run, ({ framework }) => framework === name)
-  const lessonTasks = lessonOwnTasks(name, run, original)
+  const ownTasks = lessonOwnTasks(name, run, original)
   // The lesson has too few tasks of its own, so the learner is meant to add some, and all tasks count.
-  if (lessonTasks.count < wanted) return { name, steps: totalSteps, holds }
-  const lessonTaskSteps = taskCounts(run, (task) => task.framework === name && lessonTasks.includes(task))
+  if (ownTasks.count < wanted) return { name, steps: totalSteps, holds }
+  const ownSteps = taskCounts(run, (task) => task.framework === name && ownTasks.includes(task))
   // While too few of the lesson's own tasks run, their count replaces the total.
-  const stepTimes = lessonTaskSteps.map(({ atMs }) => atMs)
+  const stepTimes = ownSteps.map(({ atMs }) => atMs)
   const steps = totalSteps.map((step) => {
-    const ownCount = lessonTaskSteps[lastAtMost(stepTimes, step.atMs)]?.count ?? 0
+    const ownCount = ownSteps[lastAtMost(stepTimes, step.atMs)]?.count ?? 0
     return ownCount < wanted ? { ...step, count: ownCount } : step
   })
-  return { name, steps, holds, finding: steps.at(-1)?.count === totalSteps.at(-1)?.count ? 'count' : 'ownCount' }
+  return { name, steps, holds, missKind: steps.at(-1)?.count === totalSteps.at(-1)?.count ? 'count' : 'ownCount' }
 }
 
 function measure(condition: StateCondition, run: JudgedRun, original: JudgedRun): Measurement {
   switch (condition.kind) {
     case 'instances': {
       const steps = appCounts(run, condition.app, ({ running }) => running)
-      const finding = appCounts(run, condition.app, ({ old }) => old).at(-1)?.count ? 'newCount' : 'count'
-      return { name: condition.app, steps, holds: (count) => count >= condition.count, finding }
+      const missKind = appCounts(run, condition.app, ({ old }) => old).at(-1)?.count ? 'newCount' : 'count'
+      return { name: condition.app, steps, holds: (count) => count >= condition.count, missKind }
     }
     case 'deployed': {
       // Zero means no deployment is running, and no old instances remain, as they would after a cancelled one.
@@ -94,7 +94,7 @@ function spansWhereMet(steps: readonly CountStep[], holds: Measurement['holds'])
 }
 
 export function judgeState(condition: StateCondition, run: JudgedRun, original: JudgedRun): ItemVerdict {
-  const { name, steps, holds, finding = 'count' } = measure(condition, run, original)
+  const { name, steps, holds, missKind = 'count' } = measure(condition, run, original)
   const count = steps?.at(-1)?.count ?? null
   if (!steps || count === null) return { met: false, finding: { is: 'missing', name } }
   const spans = spansWhereMet(steps, holds)
@@ -104,7 +104,7 @@ export function judgeState(condition: StateCondition, run: JudgedRun, original: 
   if (lasting) return judgeDeadline(lasting, spans, condition.byMs ?? run.lastEventMs + SETTLE_MS)
   // The condition never lasted. Report a span that outlived the last event if there is one, else the final count.
   const brief = spans.find(({ fromMs, untilMs }) => fromMs > run.lastEventMs || untilMs > run.lastEventMs + GRACE_MS)
-  if (!brief) return { met: false, finding: { is: finding, count } }
+  if (!brief) return { met: false, finding: { is: missKind, count } }
   if (brief.untilMs === STILL_HOLDS) return { met: false, finding: { is: 'late', atMs: brief.fromMs } }
   return { met: false, finding: { is: 'relapsed', atMs: brief.untilMs } }
 }

@@ -4,6 +4,7 @@
  */
 import { runToCompletion } from '#base/steps.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
+import { DEFAULT_END_MS } from '#model/scenario/edit.ts'
 
 /** Maximum number of trials, each of which is a run. */
 export const MAX_TRIALS = 400
@@ -30,14 +31,14 @@ function* removeEntries(document: ScenarioDocument, key: (typeof LISTS)[number],
 }
 
 function* bisectEnd(document: ScenarioDocument, stillMatches: Trial): Shrinking {
-  let low = 0
-  let high = document.untilMs ?? 60_000
-  while (high - low > END_PRECISION_MS) {
-    const middle = Math.floor((low + high) / 2)
-    if (yield* stillMatches({ ...document, untilMs: middle })) high = middle
-    else low = middle
+  let tooEarlyMs = 0
+  let matchingMs = document.untilMs ?? DEFAULT_END_MS
+  while (matchingMs - tooEarlyMs > END_PRECISION_MS) {
+    const middleMs = Math.floor((tooEarlyMs + matchingMs) / 2)
+    if (yield* stillMatches({ ...document, untilMs: middleMs })) matchingMs = middleMs
+    else tooEarlyMs = middleMs
   }
-  return { ...document, untilMs: high }
+  return { ...document, untilMs: matchingMs }
 }
 
 /** Shrinks in steps. The given document must match, and so does the result. */
@@ -56,7 +57,7 @@ export function* shrinkInSteps(document: ScenarioDocument, stillMatches: Trial):
   return best
 }
 
-/** Shrinks at once. */
+/** Like `shrinkInSteps`, without pauses. */
 export function shrink(
   document: ScenarioDocument,
   stillMatches: (document: ScenarioDocument) => boolean,

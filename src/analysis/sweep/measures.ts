@@ -1,6 +1,6 @@
 /**
  * Computes the measures of a run that a search such as `waits(/web) > 5s` can use (`model/sweep/measures.ts`). Each
- * returns a number and the ordinal (index) of the trace record that shows it. `words` are the measure's arguments.
+ * returns a number and the ordinal (index) of the trace record that shows it. `args` are the measure's arguments.
  */
 import { memberAt } from '#base/json.ts'
 import type { MeasureName } from '#model/sweep/measures.ts'
@@ -17,13 +17,13 @@ export interface Measurement {
   readonly firstOrdinalAbove?: (bound: number) => number
 }
 
-type Measure = (trace: TraceStore, words: readonly string[]) => Measurement
+type Measure = (trace: TraceStore, args: readonly string[]) => Measurement
 
 export const MEASURES: Readonly<Record<MeasureName, Measure>> = {
-  waits: (trace, [app]) => waits(trace, app as string),
-  share,
+  waits: (trace, [app]) => longestWait(trace, app as string),
+  share: maxShare,
   count: (trace, [name]) => count(trace, recordTypeMatcher(trace, 'sent', name)),
-  lost: (trace, [name]) => lost(trace, name),
+  lost: (trace, [name]) => countLost(trace, name),
   task: (trace, [state]) => count(trace, recordTypeMatcher(trace, 'task', state)),
   timer: (trace, [name]) =>
     count(trace, (i) => trace.typeOf(i) === 'timer' && trace.timerEventOf(i) === 'fired' && trace.nameAt(i) === name),
@@ -32,9 +32,7 @@ export const MEASURES: Readonly<Record<MeasureName, Measure>> = {
   records: (trace) => ({ value: trace.count, ordinal: lastOrdinal(trace) }),
 }
 
-function lastOrdinal(trace: TraceStore): number {
-  return trace.count - 1
-}
+const lastOrdinal = (trace: TraceStore): number => trace.count - 1
 
 /** Number of matching records, with the first of them. */
 function count(trace: TraceStore, matches: Matcher): Measurement {
@@ -49,7 +47,7 @@ function count(trace: TraceStore, matches: Matcher): Measurement {
 }
 
 /** Number of lost messages with a name, or of lost status updates with a state. */
-function lost(trace: TraceStore, name: string | undefined): Measurement {
+function countLost(trace: TraceStore, name: string | undefined): Measurement {
   if (!name?.startsWith('TASK_')) return count(trace, recordTypeMatcher(trace, 'lost', name))
   return count(trace, (i) => {
     if (trace.typeOf(i) !== 'lost') return false
@@ -61,9 +59,9 @@ function lost(trace: TraceStore, name: string | undefined): Measurement {
 }
 
 /** Longest virtual time in ms during which the app wanted more instances than were running, healthy or not. */
-function waits(trace: TraceStore, app: string): Measurement {
+function longestWait(trace: TraceStore, app: string): Measurement {
   const periods = seriesOfApp(trace, app).flatMap((series) => periodsBelowWanted(trace, series))
-  const longest = periods.reduce((best, one) => (one.ms > best.ms ? one : best), { ms: 0, ordinal: lastOrdinal(trace) })
+  const longest = periods.reduce((a, b) => (b.ms > a.ms ? b : a), { ms: 0, ordinal: lastOrdinal(trace) })
   // The first record after the moment at which any wait exceeded the bound.
   const firstOrdinalAbove = (bound: number): number => {
     const first = periods.find(({ ms }) => ms > bound)
@@ -73,8 +71,8 @@ function waits(trace: TraceStore, app: string): Measurement {
 }
 
 /** Maximum of a dominant share, read from the time series `share/<role>` or `share/<role>/<framework>`. */
-function share(trace: TraceStore, words: readonly string[]): Measurement {
-  const { values = [], ordinals = [] } = trace.series.get(`share/${words.join('/')}`) ?? {}
+function maxShare(trace: TraceStore, args: readonly string[]): Measurement {
+  const { values = [], ordinals = [] } = trace.series.get(`share/${args.join('/')}`) ?? {}
   const maximum = values.reduce((most, value) => Math.max(most, value), 0)
   const ordinal = maximum > 0 ? (ordinals[values.indexOf(maximum)] as number) : lastOrdinal(trace)
   const firstOrdinalAbove = (bound: number): number => ordinals[values.findIndex((value) => value > bound)] ?? ordinal
@@ -93,11 +91,11 @@ function rescindedDuringAccept(trace: TraceStore): Measurement {
 }
 
 /** Whether an offer's time series went from 1 (outstanding) to 0 (ended) between two records. */
-function endedBetween(trace: TraceStore, offer: string, sent: number, arrived: number): boolean {
-  // The offer `<master id>-O7` has the series `offer/O7`. `arrived` is negative while the call is in flight.
+function endedBetween(trace: TraceStore, offer: string, sentOrdinal: number, arrivalOrdinal: number): boolean {
+  // The offer `<master id>-O7` has the series `offer/O7`. `arrivalOrdinal` is negative while the call is in flight.
   const series = trace.series.get(`offer/${offer.slice(offer.lastIndexOf('-') + 1)}`)
-  if (!series || arrived < 0) return false
-  const before = lastAtMost(series.ordinals, sent)
-  const after = lastAtMost(series.ordinals, arrived - 1)
-  return before >= 0 && series.values[before] === 1 && after > before && series.values[after] === 0
+  if (!series || arrivalOrdinal < 0) return false
+  const atSend = lastAtMost(series.ordinals, sentOrdinal)
+  const atArrival = lastAtMost(series.ordinals, arrivalOrdinal - 1)
+  return atSend >= 0 && series.values[atSend] === 1 && atArrival > atSend && series.values[atArrival] === 0
 }

@@ -1,4 +1,4 @@
-/** Evaluates a search condition such as `waits(/web) > 5s and lost(ACCEPT)` on the trace of a finished run. */
+/** Evaluates a search predicate such as `waits(/web) > 5s and lost(ACCEPT)` on the trace of a finished run. */
 import { ok, type Result } from '#base/result.ts'
 import type { Expression, Operator, SyntaxIssue, Value } from '#model/sweep/grammar.ts'
 import { readPredicate, type MeasureName } from '#model/sweep/measures.ts'
@@ -23,6 +23,7 @@ const COMPARE: Readonly<Record<Operator, (a: number, b: number) => boolean>> = {
 }
 
 function measure(value: Value, trace: TraceStore): Measurement {
+  // A literal belongs to no record. Its ordinal 0 lets the other side of a comparison choose the record.
   if (value.kind === 'number') return { value: value.value, ordinal: 0 }
   return MEASURES[value.name as MeasureName](trace, value.words)
 }
@@ -48,8 +49,8 @@ function evaluate(expression: Expression, trace: TraceStore): Verdict {
       // For `measure > number`, point to the record where the bound was first exceeded, not to the maximum. If `>=`
       // holds only by equality, `firstOrdinalAbove` falls back to the maximum.
       const exceedsBound = holds && expression.right.kind === 'number' && expression.operator.startsWith('>')
-      const exceededAt = exceedsBound ? left.firstOrdinalAbove?.(right.value) : undefined
-      return { holds, ordinal: exceededAt ?? Math.max(left.ordinal, right.ordinal) }
+      const exceededOrdinal = exceedsBound ? left.firstOrdinalAbove?.(right.value) : undefined
+      return { holds, ordinal: exceededOrdinal ?? Math.max(left.ordinal, right.ordinal) }
     }
   }
 }

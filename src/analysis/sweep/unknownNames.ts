@@ -22,21 +22,21 @@ function occursIn(trace: TraceStore, { name: measure, words: [argument = ''] }: 
 }
 
 export class TypoFinder {
-  private missing: readonly Call[]
+  private unseenCalls: readonly Call[]
 
   constructor(predicate: string) {
-    const read = readPredicate(predicate)
-    this.missing = read.ok ? callsIn(read.value).filter(mayHaveTypo) : []
+    const parsed = readPredicate(predicate)
+    this.unseenCalls = parsed.ok ? callsIn(parsed.value).filter(mayHaveTypo) : []
   }
 
   /** Call with the trace of each run: the names that occur in it are no longer missing. */
   addTrace(trace: TraceStore): void {
-    this.missing = this.missing.filter((call) => !occursIn(trace, call))
+    this.unseenCalls = this.unseenCalls.filter((call) => !occursIn(trace, call))
   }
 
   /** Descriptions of the names that were in no run, with a similar known one. */
   unknownNames(): readonly string[] {
-    return this.missing.map(({ name, words: [argument = ''] }) => {
+    return this.unseenCalls.map(({ name, words: [argument = ''] }) => {
       const suggestion = argument.startsWith('/') ? null : closestName(argument, KNOWN_NAMES)
       return `${argument}, named in ${name}(${argument})${suggestion === null ? '' : `; did you mean ${suggestion}?`}`
     })

@@ -1,6 +1,7 @@
 /**
- * Lists the periods of a test run in which more instances are counted than in the baseline: the original run at the
- * moment that the user asks about (the question). This is a quick filter; `launchTime.ts` confirms a period.
+ * Lists the periods of a test run (a simulation with a proposed fix) in which more instances serve than in the
+ * baseline: the original run at the moment that the user asks about (the question). This is a quick filter;
+ * `launchTime.ts` confirms a period.
  */
 import { lastAtMost } from '#base/search.ts'
 import { servingCountsAt } from '#derive/trace/seriesIndex.ts'
@@ -19,9 +20,10 @@ export interface Period {
 export const lastRecordMs = ({ trace }: Replay): number => trace.at[trace.count - 1] as number
 
 export interface Baseline {
+  /** The app or framework that waits. */
   readonly subject: Subject
   /** The subject's instances at the question. */
-  readonly pending: PendingWorkload
+  readonly workload: PendingWorkload
   readonly waitStartMs: number
   readonly questionMs: number
 }
@@ -29,15 +31,15 @@ export interface Baseline {
 /** One period per app snapshot with improved counts, from the question on. Consecutive ones share their start. */
 export function* appPeriods(
   run: Replay,
-  { pending, waitStartMs, questionMs }: Baseline,
+  { workload, waitStartMs, questionMs }: Baseline,
   app: string,
 ): Generator<Period> {
-  const series = run.trace.series.get(appSeries(pending.framework, app))
+  const series = run.trace.series.get(appSeries(workload.framework, app))
   if (!series) return
   const timeOf = (index: number): number => series.timesMs[index] ?? lastRecordMs(run)
   const countsAreBetter = (index: number): boolean => {
     const counts = servingCountsAt(run.trace, series, index)
-    return counts !== null && (counts.serving > pending.serving || counts.serving >= counts.wanted)
+    return counts !== null && (counts.serving > workload.serving || counts.serving >= counts.wanted)
   }
   const questionIndex = Math.max(0, lastAtMost(series.timesMs, questionMs))
   // The counts may have been better since before the question.
@@ -51,15 +53,15 @@ export function* appPeriods(
 
 /** Changes of the number of a framework's running tasks, as the master recorded them. */
 function runningCountChanges({ trace }: Replay, framework: string) {
-  const changes: { atMs: number; by: number }[] = []
-  const key = registrationAt(trace, 'framework', framework, trace.count - 1)?.key ?? framework
-  const prefix = taskSeries(key, '')
+  const changes: { atMs: number; delta: number }[] = []
+  const frameworkKey = registrationAt(trace, 'framework', framework, trace.count - 1)?.key ?? framework
+  const prefix = taskSeries(frameworkKey, '')
   for (const [name, series] of trace.series) {
     if (!name.startsWith(prefix)) continue
     let wasRunning = false
     for (const [index, atMs] of series.timesMs.entries()) {
       const isRunning = (trace.pointBody(series, index) as TaskPoint | null)?.state === 'TASK_RUNNING'
-      if (isRunning !== wasRunning) changes.push({ atMs, by: isRunning ? 1 : -1 })
+      if (isRunning !== wasRunning) changes.push({ atMs, delta: isRunning ? 1 : -1 })
       wasRunning = isRunning
     }
   }
@@ -67,13 +69,13 @@ function runningCountChanges({ trace }: Replay, framework: string) {
 }
 
 /** Like `appPeriods` for a batch framework, from the start of the wait on. */
-export function* batchPeriods(run: Replay, { pending, waitStartMs }: Baseline): Generator<Period> {
-  const changes = runningCountChanges(run, pending.framework)
+export function* batchPeriods(run: Replay, { workload, waitStartMs }: Baseline): Generator<Period> {
+  const changes = runningCountChanges(run, workload.framework)
   let running = 0
   let betterSinceMs: number | null = null
-  for (const [index, { atMs, by }] of changes.entries()) {
-    running += by
-    betterSinceMs = running > pending.serving ? (betterSinceMs ?? atMs) : null
+  for (const [index, { atMs, delta }] of changes.entries()) {
+    running += delta
+    betterSinceMs = running > workload.serving ? (betterSinceMs ?? atMs) : null
     const endMs = changes[index + 1]?.atMs ?? lastRecordMs(run)
     if (betterSinceMs !== null && endMs >= waitStartMs) yield { startMs: Math.max(betterSinceMs, waitStartMs), endMs }
   }

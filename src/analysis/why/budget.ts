@@ -5,7 +5,7 @@
 import type { Scenario } from '#model/scenario/types.ts'
 
 export interface Budget {
-  /** Whether test runs begin at the moment of the question, so that only changes made by actions can be tried. */
+  /** Whether test runs begin at the moment, so that only changes made by actions can be tried. */
   readonly fromMoment: boolean
   readonly maxRuns: number
   /** How long after the moment a test run waits for a launch, in virtual ms. A slow pull or start extends it. */
@@ -46,6 +46,7 @@ const LARGE_TASKS = 1000
 /** With fewer agents, a cluster is not large however many instances are submitted. */
 const MEDIUM_AGENTS = 100
 
+/** A rough estimate of the size is enough, because `MAX_EVENTS` also limits a cluster that is taken for small. */
 export function budgetOf({ agents, actions }: Scenario): Budget {
   const running = agents.reduce((sum, { tasks }) => sum + tasks.length, 0)
   const submitted = actions.reduce(

@@ -1,6 +1,6 @@
 /**
  * Finds the side effects of a fix by comparing its test run (trial) with the unchanged run. An app or a batch framework
- * is displaced if it lastingly has fewer tasks with the fix than without it.
+ * (an owner of tasks) is displaced, or a loser, if it lastingly has fewer tasks with the fix than without it.
  */
 import { getOrAdd } from '#base/collections.ts'
 import { taskPoint } from '#derive/trace/seriesIndex.ts'
@@ -26,7 +26,7 @@ export interface Comparison {
   /** The apps or frameworks that the change is meant to help, by `ownerKey`. */
   readonly helped: readonly string[]
   /** Virtual time from which the runs differ. */
-  readonly fromMs: number
+  readonly divergedAtMs: number
   /** Virtual time of the first comparison. */
   readonly atMs: number
   /** Virtual ms by which the runs may be continued to confirm a difference. */
@@ -35,10 +35,10 @@ export interface Comparison {
 
 export interface SideEffects extends Pick<Fix, 'displaces' | 'displacesTasksOf'> {
   /** Whether the helped app merely wins an offer for which a displaced app of the same scheduler was waiting too. */
-  readonly isRace: boolean
+  readonly onlyWinsRace: boolean
 }
 
-const NO_SIDE_EFFECTS: SideEffects = { displaces: [], displacesTasksOf: [], isRace: false }
+const NO_SIDE_EFFECTS: SideEffects = { displaces: [], displacesTasksOf: [], onlyWinsRace: false }
 
 /** The instances of an app, or the tasks of a batch framework, that got an agent, as the master sees them. */
 interface Placements {
@@ -46,15 +46,15 @@ interface Placements {
   /** Null for a batch framework. */
   readonly app: string | null
   /** Virtual time of the launch, by instance. */
-  readonly launches: Map<string, number>
+  readonly launchTimes: Map<string, number>
 }
 
 /** Key of an app or a batch framework. The prefix separates a framework from a BCS process of the same name. */
 export const ownerKey = (framework: string, app: string | null | undefined): string => app ?? `framework:${framework}`
 
-/** Each comparison keeps only those losers of the previous one that are still behind. Yields while it simulates. */
+/** Each comparison keeps only those owners that were behind in the previous one too. Yields while it simulates. */
 export function* findSideEffects(comparison: Comparison): Generator<void, SideEffects> {
-  const { changed, unchanged, helped, fromMs, atMs, confirmMs } = comparison
+  const { changed, unchanged, helped, divergedAtMs, atMs, confirmMs } = comparison
   const times = CONFIRM_AFTER_MS.filter((ms) => ms <= confirmMs).map((ms) => atMs + ms)
   let losers: readonly Placements[] = []
   for (const ms of times) {
@@ -70,13 +70,13 @@ export function* findSideEffects(comparison: Comparison): Generator<void, SideEf
   return {
     displaces: losers.flatMap(({ app }) => app ?? []).sort(),
     displacesTasksOf: losers.flatMap(({ framework, app }) => (app === null ? [framework] : [])).sort(),
-    isRace: losers.some((loser) => winners.some((winner) => isRaceBetween(winner, loser, fromMs))),
+    onlyWinsRace: losers.some((loser) => winners.some((winner) => isRaceBetween(winner, loser, divergedAtMs))),
   }
 }
 
 /** The keys of the other apps and frameworks whose tasks have changed in either run since the runs diverged. */
-function affectedOwners({ changed, unchanged, helped, fromMs }: Comparison): readonly string[] {
-  const tasks = [changed, unchanged].flatMap(({ replay }) => [...taskSeriesOf(replay.trace, fromMs)])
+function affectedOwners({ changed, unchanged, helped, divergedAtMs }: Comparison): readonly string[] {
+  const tasks = [changed, unchanged].flatMap(({ replay }) => [...taskSeriesOf(replay.trace, divergedAtMs)])
   return [...new Set(tasks.map(({ owner }) => owner))].filter((owner) => !helped.includes(owner))
 }
 
@@ -91,8 +91,8 @@ function losersAt({ changed, unchanged }: Comparison, suspects: readonly string[
     if (!placements) return []
     // An upgrade that the change lets finish ends with fewer instances, but none is missing.
     const wanted = placements.app === null ? null : changed.replay.wantedInstances(placements.framework, placements.app)
-    const expectedCount = Math.min(placements.launches.size, wanted ?? Infinity)
-    return (inChanged.get(owner)?.launches.size ?? 0) < expectedCount ? [placements] : []
+    const expectedCount = Math.min(placements.launchTimes.size, wanted ?? Infinity)
+    return (inChanged.get(owner)?.launchTimes.size ?? 0) < expectedCount ? [placements] : []
   })
 }
 
@@ -102,9 +102,9 @@ function losersAt({ changed, unchanged }: Comparison, suspects: readonly string[
  */
 function isRaceBetween(winner: Placements, loser: Placements, divergedAtMs: number): boolean {
   if (loser.app === null || loser.framework !== winner.framework) return false
-  const loserLaunchMs = [...loser.launches.values()].reduce((last, ms) => Math.max(last, ms), 0)
+  const loserLaunchMs = [...loser.launchTimes.values()].reduce((last, ms) => Math.max(last, ms), 0)
   if (loserLaunchMs < divergedAtMs) return false
-  return [...winner.launches.values()].some((winnerLaunchMs) => loserLaunchMs <= winnerLaunchMs + SAME_ROUND_MS)
+  return [...winner.launchTimes.values()].some((winnerLaunchMs) => loserLaunchMs <= winnerLaunchMs + SAME_ROUND_MS)
 }
 
 /** The recorded histories, named `task/<framework>/<task id>`, of the tasks that changed at or after a time. */
@@ -124,8 +124,8 @@ function placementsAt(trace: TraceStore, atMs: number): ReadonlyMap<string, Plac
     const index = trace.pointAt(series, ordinal)
     const point = index < 0 ? null : taskPoint(trace, series, index)
     if (!point || !(app === null ? PLACED_OR_DONE : PLACED).has(point.state)) continue
-    const placements = getOrAdd(byOwner, owner, () => ({ framework: point.framework, app, launches: new Map() }))
-    placements.launches.set(instance, series.timesMs[0] as number)
+    const placements = getOrAdd(byOwner, owner, () => ({ framework: point.framework, app, launchTimes: new Map() }))
+    placements.launchTimes.set(instance, series.timesMs[0] as number)
   }
   return byOwner
 }

@@ -12,7 +12,7 @@ import type { Budget } from './budget.ts'
 import { findAppSettings } from './changes/settings.ts'
 import { findFixes } from './fixes.ts'
 
-/** Merges both answers. The details come last, so that a reader of the printed JSON sees the fixes before them. */
+/** Adds the fixes (`remedies`) to an explanation. Its three bulky keys move to the end of the printed JSON. */
 export function withFixes<S extends Subject>(explanation: Explanation<S>, remedies: Remedies) {
   const { facts, asks, agents, ...rest } = explanation
   return { ...rest, ...remedies, facts, asks, agents }
@@ -30,10 +30,10 @@ export function explainWithFixes<S extends Subject>(
 
 /** The subject that a user's id means: a BCS process has a plain name, an app of Marathon a path. */
 export function appSubject(id: string, { actions = [] }: ScenarioDocument): { readonly app: string } {
-  const isProcess = actions.some(
+  const isBcsProcess = actions.some(
     (action) => action.do === 'submitProcess' && textAt(objectAt(action.process, 'metadata'), 'name') === id,
   )
-  return { app: isProcess ? id : canonicalPath(id) }
+  return { app: isBcsProcess ? id : canonicalPath(id) }
 }
 
 /** An app exists if a scheduler of the run had it or the scenario submits it. */

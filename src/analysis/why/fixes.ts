@@ -57,7 +57,7 @@ export function* searchFixes(
   explanation: Explanation,
   { budget = budgetOf(moment.scenario), runAtQuestion, paused }: SearchOptions = {},
 ): Generator<Remedies | void, Remedies> {
-  // A large cluster is too slow to simulate from the start for each trial. Its budget says to fork one paused run.
+  // A large cluster is too slow to simulate from the start for each trial, so the trials fork one paused run.
   if (budget.fromMoment) paused ??= yield* runTo(moment.scenario, explanation, moment.at)
   const outlook = yield* searchNext(moment.scenario, explanation, budget, paused ?? runAtQuestion?.replay)
   const baseResult = { ...outlook, ...NO_REMEDIES }
@@ -67,16 +67,11 @@ export function* searchFixes(
   const eventLimit = runs.meter.events + MAX_EVENTS
   const isBudgetSpent = (): boolean => runs.meter.events > eventLimit
   const search = { plan, runs, unchanged: new Trial(runs.unchanged(), plan.goal), isBudgetSpent, baseResult }
-  return (yield* resultWithoutHelp(search)) ?? (yield* resultOfTrials(search))
+  return (yield* resultIfEndsSoon(search)) ?? (yield* resultOfTrials(search))
 }
 
 /** Runs `searchFixes` to its end without pausing. */
-export function findFixes(
-  document: ScenarioDocument,
-  moment: TraceMoment,
-  explanation: Explanation,
-  budget?: Budget,
-): Remedies {
+export function findFixes(document: ScenarioDocument, moment: TraceMoment, explanation: Explanation, budget?: Budget) {
   return runToCompletion(searchFixes(document, moment, explanation, { budget }))
 }
 
@@ -84,15 +79,15 @@ export function findFixes(
 function* testRunsFor({ problem, goal, candidates }: Plan, { runAtQuestion, paused }: SearchOptions) {
   const untilMs = goal.questionMs + MAX_TEST_RUN_MS
   // To save time, test runs record only the waiting app, and its details only once more instances serve.
-  const focus = 'app' in goal.subject ? { app: goal.subject.app, serving: problem.pending.serving } : null
+  const focus = 'app' in goal.subject ? { app: goal.subject.app, serving: problem.workload.serving } : null
   if (paused) return forkedTestRuns(paused, untilMs, focus)
-  const edited = candidates.map(({ document }) => document)
+  const editedDocuments = candidates.map(({ document }) => document)
   const options = { questionMs: goal.questionMs, untilMs, focus, existing: runAtQuestion }
-  return yield* prepareTestRuns(problem.document, edited, options)
+  return yield* prepareTestRuns(problem.document, editedDocuments, options)
 }
 
 /** Returns a result without fixes if the unchanged run launches soon anyway, or else null. */
-function* resultWithoutHelp({ plan, unchanged, isBudgetSpent, baseResult }: Search): Generator<void, Remedies | null> {
+function* resultIfEndsSoon({ plan, unchanged, isBudgetSpent, baseResult }: Search): Generator<void, Remedies | null> {
   const { why, facts, waiting, at } = plan.problem.explanation
   const willPullTimeOut = facts.how === 'aborts'
   if (!TRANSIENT_CAUSES.has(why) || willPullTimeOut) return null
@@ -108,13 +103,13 @@ function* resultOfTrials(search: Search): Generator<Remedies | void, Remedies> {
   const { fixes, changesTried, changesSkipped, lastFailure } = yield* tryCandidates(search)
   const result = { ...search.baseResult, fixes, changesTried }
   yield { ...result, changesPlanned: changesTried }
-  const unchangedMs = yield* search.unchanged.findLaunch(search.isBudgetSpent)
+  const unchangedLaunchMs = yield* search.unchanged.findLaunch(search.isBudgetSpent)
   // More tasks of a job may have run before the question, which says nothing about the end of this wait.
-  const isInThePast = waiting && unchangedMs !== null && unchangedMs < at
-  const isHopeless = fixes.length === 0 && unchangedMs === null
+  const isInThePast = waiting && unchangedLaunchMs !== null && unchangedLaunchMs < at
+  const isHopeless = fixes.length === 0 && unchangedLaunchMs === null
   return {
     ...result,
-    launchesAnywayAtMs: isInThePast ? null : unchangedMs,
+    launchesAnywayAtMs: isInThePast ? null : unchangedLaunchMs,
     ...(changesSkipped > 0 && { changesSkipped }),
     ...(isHopeless && lastFailure !== undefined && { failsAnyway: lastFailure }),
   }
@@ -127,7 +122,7 @@ function* tryCandidates({ plan, runs, unchanged, isBudgetSpent, baseResult }: Se
   let changesSkipped = plan.skipped
   let lastFailure: string | undefined
   for (const [index, candidate] of plan.candidates.entries()) {
-    if (isNeedless(candidate.change, fixes)) continue
+    if (isRedundant(candidate.change, fixes)) continue
     const remaining = plan.candidates.length - index
     if (changesTried > 0 && isBudgetSpent()) {
       changesSkipped += remaining
@@ -157,7 +152,7 @@ function harmOf(fix: Fix): number {
 const leastHarmful = (fixes: readonly Fix[]) => fixes.toSorted((a, b) => harmOf(a) - harmOf(b)).slice(0, MAX_FIXES)
 
 /** Whether enough harmless fixes are known, or one that supersedes the change or needs only a part of its patch. */
-function isNeedless({ operations, supersededBy }: Change, fixes: readonly Fix[]): boolean {
+function isRedundant({ operations, supersededBy }: Change, fixes: readonly Fix[]): boolean {
   const harmless = fixes.filter((fix) => harmOf(fix) === HARM.none)
   const ownOperations = new Set(operations.map((operation) => JSON.stringify(operation)))
   const isSubset = (patch: Fix['change']): boolean =>

@@ -13,11 +13,11 @@ import { Replay } from './replay.ts'
 import type { TestRuns } from './testRuns.ts'
 
 /** A `Focus` records an app's details while more than `serving` instances serve, so with this value it always does. */
-const ALWAYS = -1
+const ALWAYS_RECORD = -1
 
-/** Runs a scenario up to a moment. To save time, the recording focuses on the subject, if that is an app. */
+/** Runs a scenario up to a moment. To save time, the recording focuses on the subject (what waits), if an app. */
 export function* runTo(scenario: Scenario, subject: Subject, atMs: number, { bodies = false } = {}) {
-  const focus = 'app' in subject ? { app: subject.app, serving: ALWAYS } : null
+  const focus = 'app' in subject ? { app: subject.app, serving: ALWAYS_RECORD } : null
   const replay = Replay.start({ ...scenario, untilMs: Number.MAX_SAFE_INTEGER }, { bodies, focus })
   yield* replay.advance(atMs)
   return replay
@@ -45,7 +45,9 @@ export function* explainLarge<S extends Subject>(
 /** The actions of a document. Its running tasks and stored apps, which take most of the time to parse, are left out. */
 function actionsOf(document: ScenarioDocument): Scenario['actions'] | null {
   const agents = document.agents.map(({ id, count }) => (count === undefined ? { id } : { id, count }))
-  const frameworks = document.frameworks.map((one) => (one.kind === 'marathon' ? { ...one, apps: [], pods: [] } : one))
+  const frameworks = document.frameworks.map((spec) =>
+    spec.kind === 'marathon' ? { ...spec, apps: [], pods: [] } : spec,
+  )
   const parsed = parseScenario({ ...document, agents, frameworks })
   return parsed.ok ? parsed.value.actions : null
 }

@@ -29,18 +29,18 @@ export function containerStartMs({ app }: AppPoint, { imagePullMs, fetchMs, cont
 }
 
 export function slowestContainerMs(moment: WaitProblem['moment'], appState: AppPoint): number {
-  return agentsStartedBy(moment).reduce((most, agent) => Math.max(most, containerStartMs(appState, agent)), 0)
+  return agentsStartedBy(moment).reduce((slowest, agent) => Math.max(slowest, containerStartMs(appState, agent)), 0)
 }
 
 /** Time that a slow pull, fetch or start adds to the horizon of a search. */
-export function slowLaunchExtraMs({ moment, pending: { appState } }: WaitProblem): number {
+export function slowLaunchExtraMs({ moment, workload: { appState } }: WaitProblem): number {
   if (!appState) return 0
-  const slowMs = slowestContainerMs(moment, appState) + (instanceBehavior(moment, appState).startupMs ?? 0)
-  return slowMs < QUICK_LAUNCH_MS ? 0 : Math.min(slowMs, MAX_EXTRA_MS)
+  const launchMs = slowestContainerMs(moment, appState) + (instanceBehavior(moment, appState).startupMs ?? 0)
+  return launchMs < QUICK_LAUNCH_MS ? 0 : Math.min(launchMs, MAX_EXTRA_MS)
 }
 
 /** Longer than any time after which the app's process can fail by itself; 0 if it cannot. */
-export function requiredUptimeMs({ moment, pending: { appState } }: WaitProblem): number {
+export function requiredUptimeMs({ moment, workload: { appState } }: WaitProblem): number {
   if (!appState) return 0
   const { failsWithinMs } = instanceBehavior(moment, appState)
   // If the scenario injects any launch fault, assume the slowest kind: a process that outgrows its memory.
@@ -48,6 +48,6 @@ export function requiredUptimeMs({ moment, pending: { appState } }: WaitProblem)
   // For Marathon, a task that finishes has failed too.
   const finishMs = appState.failures?.kind === 'finished' ? appState.failures.ranMs + 1 : 0
   // A process that ends only after more than `MAX_EXTRA_MS` counts as staying up, so there is nothing to wait for.
-  const longest = Math.max(...[failsWithinMs, faultMs, finishMs].filter((ms) => ms <= MAX_EXTRA_MS))
-  return longest === 0 ? 0 : longest + REPORT_MS
+  const latestFailureMs = Math.max(...[failsWithinMs, faultMs, finishMs].filter((ms) => ms <= MAX_EXTRA_MS))
+  return latestFailureMs === 0 ? 0 : latestFailureMs + REPORT_MS
 }

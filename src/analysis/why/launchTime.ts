@@ -19,7 +19,7 @@ import { appPeriods, batchPeriods, type Baseline, type Period, lastRecordMs } fr
 /** An improvement must still hold this long after the question, and after its own start. */
 const LASTS_MS = 10
 
-/** Launch time, or null if it is not within the run so far. */
+/** When the improvement starts for the waiting app or framework (`subject`); null if not within the run so far. */
 export function launchTime(run: Replay, baseline: Baseline): number | null {
   const { subject } = baseline
   if ('app' in subject) return firstConfirmedStart(run, baseline, appPeriods(run, baseline, subject.app))
@@ -28,18 +28,18 @@ export function launchTime(run: Replay, baseline: Baseline): number | null {
 }
 
 /** The exact test. Returns the subject's instances if more serve than in the baseline or the wait is over, else null. */
-function improvementAt(moment: TraceMoment, baseline: Baseline): PendingWorkload | null {
+function workloadIfImproved(moment: TraceMoment, baseline: Baseline): PendingWorkload | null {
   const now = pendingWorkloadOf(moment, baseline.subject)
   if (now === null) return null
   // An app that is scaled to nothing does not wait any more either, but that is no improvement.
   const isWanted = now.wanted > 0 || now.isDone === true
-  return now.serving > baseline.pending.serving || (isWanted && !isWaiting(moment, now.framework, now)) ? now : null
+  return now.serving > baseline.workload.serving || (isWanted && !isWaiting(moment, now.framework, now)) ? now : null
 }
 
 /** Whether the run is improved and has a scheduler. Only a batch framework that is done needs none. */
 export function isFixedAt(run: Replay, baseline: Baseline, atMs: number): boolean {
   const moment = run.momentAt(atMs)
-  const now = improvementAt(moment, baseline)
+  const now = workloadIfImproved(moment, baseline)
   return now !== null && (now.isDone === true || !isSchedulerGone(moment, now.framework))
 }
 
@@ -48,13 +48,13 @@ export function isFixedAt(run: Replay, baseline: Baseline, atMs: number): boolea
  * without changing the recorded counts, so the last ms before each change of a component is tested first.
  */
 function improvementStart(run: Replay, baseline: Baseline, fromMs: number, improvedMs: number): number {
-  const isNotImproved = (ms: number): boolean => improvementAt(run.momentAt(ms), baseline) === null
+  const isNotImproved = (ms: number): boolean => workloadIfImproved(run.momentAt(ms), baseline) === null
   const beforeChanges = historyOf(run).components.flatMap(({ steps }) => steps.map(({ atMs }) => atMs - 1))
   const samples = [fromMs, ...beforeChanges.filter((ms) => ms > fromMs && ms < improvedMs).sort((a, b) => a - b)]
-  const lastBadMs = samples.findLast(isNotImproved)
-  if (lastBadMs === undefined) return fromMs
-  const firstGoodMs = samples.find((ms) => ms > lastBadMs) ?? improvedMs
-  return partitionPoint(lastBadMs, firstGoodMs, isNotImproved)
+  const lastUnimprovedMs = samples.findLast(isNotImproved)
+  if (lastUnimprovedMs === undefined) return fromMs
+  const firstImprovedMs = samples.find((ms) => ms > lastUnimprovedMs) ?? improvedMs
+  return partitionPoint(lastUnimprovedMs, firstImprovedMs, isNotImproved)
 }
 
 /** The start of the first improvement that the exact test confirms after the question. */
@@ -79,6 +79,6 @@ function startWithoutMoreTasks(run: Replay, baseline: Baseline, periods: readonl
   if (earlier) return earlier.startMs
   // or the scheduler has reconnected to its running tasks. A wait that ended because tasks were lost is not fixed.
   const now = pendingWorkloadOf(run.momentAt(endMs), baseline.subject)
-  const hasKeptTasks = now !== null && now.serving > 0 && now.wanted === baseline.pending.wanted
+  const hasKeptTasks = now !== null && now.serving > 0 && now.wanted === baseline.workload.wanted
   return hasKeptTasks ? improvementStart(run, baseline, baseline.questionMs, endMs) : null
 }

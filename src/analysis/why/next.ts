@@ -1,7 +1,7 @@
 /**
  * Finds what happens next to a waiting app or framework if nobody acts, by running the scenario on without its later
  * actions. Either there is progress (one more instance serves, or the wait is over), or the cause of the wait changes,
- * say from Backoff to InsufficientCpus. `asked` is the explanation at the moment that the user asks about.
+ * say from Backoff to InsufficientCpus. `original` is the explanation at the moment that the user asks about.
  */
 import type { Explanation } from '#model/explanation.ts'
 import type { Remedies } from '#model/fixes.ts'
@@ -20,17 +20,17 @@ const MAX_SLICE_MS = 256_000
  */
 export function* searchNext(
   scenario: Scenario,
-  asked: Explanation,
+  original: Explanation,
   budget: Budget,
   runAtQuestion?: Replay,
 ): Generator<void, Pick<Remedies, 'next'>> {
-  if (!asked.waiting) return { next: null }
+  if (!original.waiting) return { next: null }
   if (budget.nextEvents === 0) return {}
-  const actions = scenario.actions.filter(({ atMs }) => atMs <= asked.at)
-  const unattended = { ...scenario, actions, untilMs: asked.at + NEXT_HORIZON_MS + 2 * LASTING_MS }
+  const actions = scenario.actions.filter(({ atMs }) => atMs <= original.at)
+  const unattended = { ...scenario, actions, untilMs: original.at + NEXT_HORIZON_MS + 2 * LASTING_MS }
   const replay = runAtQuestion?.fork(unattended, { focus: runAtQuestion.focus }) ?? Replay.start(unattended)
-  const observer = new WaitObserver(replay, asked)
-  let examinedMs = Math.floor(asked.at)
+  const observer = new WaitObserver(replay, original)
+  let examinedMs = Math.floor(original.at)
   yield* replay.advance(examinedMs)
   const horizonMs = examinedMs + NEXT_HORIZON_MS
   const eventLimit = replay.events + budget.nextEvents
@@ -42,8 +42,8 @@ export function* searchNext(
     const untilMs = Math.min(examinedMs + sliceMs, horizonMs)
     // A new cause counts only if it holds for `LASTING_MS`, so the run stays that far ahead of the observer.
     const canContinue = yield* replay.advance(untilMs + LASTING_MS)
-    const changeMs = observer.findChange(examinedMs, untilMs)
-    if (changeMs !== null) return { next: observer.describeChange(changeMs) }
+    const next = observer.findChange(examinedMs, untilMs)
+    if (next) return { next }
     if (!canContinue) return {}
     examinedMs = untilMs
   }

@@ -1,4 +1,4 @@
-/** When the reason why an app waits stops applying, names the event behind that, such as an expired backoff. */
+/** Names the event, such as an expired backoff, that ended the cause (`why`, variant `facts.how`) of a wait. */
 import { agentsStartedBy } from '#derive/why/agentSnapshots.ts'
 import { stateInMaster } from '#derive/why/connections.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
@@ -35,7 +35,7 @@ const EVENT_BY_TIMER: Readonly<Record<string, NextEvent>> = {
 /** Time within which an event has its first effect on a cause. */
 const EFFECT_MS = 3000
 
-function hasGivenUpAgent(moment: TraceMoment, fromMs: number): boolean {
+function hasMarkedAgentUnreachable(moment: TraceMoment, fromMs: number): boolean {
   return agentsStartedBy(moment)
     .map(({ id }) => stateInMaster(moment, 'agent', id))
     .some(({ state, since }) => since >= fromMs && /unreachable/i.test(state ?? ''))
@@ -48,7 +48,7 @@ function timerEventAt(moment: TraceMoment, i: number): Event | null {
   const event = EVENT_BY_TIMER[/^\w+/.exec(trace.nameAt(i))?.[0] ?? '']
   const eventAtMs = trace.at[i] as number
   // The ping timer also sends the next ping, which can bring an agent back.
-  if (event === 'markedUnreachable' && !hasGivenUpAgent(moment, eventAtMs)) return null
+  if (event === 'markedUnreachable' && !hasMarkedAgentUnreachable(moment, eventAtMs)) return null
   return event ? { event, eventAtMs } : null
 }
 
@@ -65,12 +65,12 @@ function timerThatLedTo(moment: TraceMoment, afterMs: number): Event | null {
 }
 
 /**
- * `moment` is the first ms without the cause, and the diagnosis is from 1 ms earlier. `asked` is the explanation at the
- * earlier moment that the user asks about. `hasProgress`: more instances serve than then.
+ * `moment` is the first ms without the cause, and the diagnosis is from 1 ms earlier. `original` is the explanation at
+ * the earlier moment that the user asks about. `hasProgress`: more instances serve than then.
  */
 export function eventThatEndedCause(
   moment: TraceMoment,
-  asked: Explanation,
+  original: Explanation,
   { why, facts }: Diagnosis,
   hasProgress: boolean,
 ): Event {
@@ -79,14 +79,14 @@ export function eventThatEndedCause(
   const { untilMs = Infinity } = facts
   const isAgentInMaintenance = facts.standing === 'maintenance'
   // Further failures set further delays, which are not the delay that the explanation names.
-  if (why === 'Backoff' && untilMs === asked.facts.untilMs && untilMs > asked.at && untilMs <= at)
-    return { event: 'backoffEnds', eventAtMs: untilMs }
+  const isOriginalDelay = untilMs === original.facts.untilMs && untilMs > original.at
+  if (why === 'Backoff' && isOriginalDelay && untilMs <= at) return { event: 'backoffEnds', eventAtMs: untilMs }
   if (why === 'Filtered' && untilMs <= at) return { event: 'filterEnds', eventAtMs: untilMs }
   if (isAgentInMaintenance && untilMs <= at) return { event: 'maintenanceEnds', eventAtMs: untilMs }
 
   // Next, a timer. The allocator's pause after a failover only coincides with the timeout for the missing agents.
   const isAllocatorRecovering = facts.how === 'recovers'
-  const timer = isAllocatorRecovering ? null : timerThatLedTo(moment, asked.at)
+  const timer = isAllocatorRecovering ? null : timerThatLedTo(moment, original.at)
   // Marathon's timer for overdue tasks also times out reservations.
   const awaitsReservation = facts.how === 'volume' || why === 'NoCorrespondingReservationFound'
   if (timer?.event === 'launchTimeout' && awaitsReservation) return { ...timer, event: 'reservationTimeout' }

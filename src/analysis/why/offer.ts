@@ -14,56 +14,56 @@ function isGrantOf({ framework, role, agent }: Pick<Grant, 'framework' | 'role' 
 }
 
 /** Searches the trace backwards from the offer's creation for the run that granted it. An ordinal is a record index. */
-function findAllocation(trace: TraceStore, offer: string): { about: WhyOffer; allocation: AllocationRecord } | null {
+function findAllocation(trace: TraceStore, offer: string): { origin: WhyOffer; allocation: AllocationRecord } | null {
   const series = trace.series.get(offerSeries(offer))
   const point = series ? (trace.pointBody(series, 0) as OfferPoint | null) : null
   if (!series || !point) return null
-  for (let i = series.ordinals[0] as number; i >= 0; i -= 1) {
-    if (trace.typeOf(i) !== 'allocation') continue
-    const allocation = trace.body(i) as AllocationRecord
+  for (let ordinal = series.ordinals[0] as number; ordinal >= 0; ordinal -= 1) {
+    if (trace.typeOf(ordinal) !== 'allocation') continue
+    const allocation = trace.body(ordinal) as AllocationRecord
     const grant = allocation.grants.find(isGrantOf(point))
     if (!grant) continue
     const { framework, role, agent, resources } = point
     const { run, trigger } = allocation
-    const about = { offer, framework, role, agent, resources, ordinal: i, run, trigger, stage: grant.stage }
-    return { about, allocation }
+    const origin = { offer, framework, role, agent, resources, ordinal, run, trigger, stage: grant.stage }
+    return { origin, allocation }
   }
   return null
 }
 
 /** The DRF order at the offer's grant, and the frameworks that were refused its agent. Null for an unknown offer. */
 export function whyFramework(trace: TraceStore, offer: string): WhyFramework | null {
-  const known = findAllocation(trace, offer)
-  if (!known) return null
-  const { about, allocation } = known
+  const found = findAllocation(trace, offer)
+  if (!found) return null
+  const { origin, allocation } = found
   const passedOver = allocation.refusals
-    .filter(({ agent, framework }) => agent === about.agent && framework !== about.framework)
+    .filter(({ agent, framework }) => agent === origin.agent && framework !== origin.framework)
     .map(({ framework, role, reason }) => ({ framework, role, reason }))
-  const entries = drfOrderForGrant(trace, about.ordinal, allocation.grants.findIndex(isGrantOf(about)))?.entries ?? []
+  const entries = drfOrderForGrant(trace, origin.ordinal, allocation.grants.findIndex(isGrantOf(origin)))?.entries ?? []
   const order = entries.map(({ role, framework, share, sorterPath }) => {
     // `count` is the framework's number of allocations, which breaks ties between equal shares.
     return { role, framework, share, count: sorterPath.at(-1)?.count ?? 0 }
   })
-  return { ...about, order, passedOver }
+  return { ...origin, order, passedOver }
 }
 
 /** What the same allocation run granted or refused the framework on each other agent. Null for an unknown offer. */
 export function whyAgent(trace: TraceStore, offer: string): WhyAgent | null {
-  const known = findAllocation(trace, offer)
-  if (!known) return null
-  const { about, allocation } = known
+  const found = findAllocation(trace, offer)
+  if (!found) return null
+  const { origin, allocation } = found
   const others = new Map<string, WhyAgent['others'][number]>()
   // Active agents are listed even if the run neither granted nor refused them. Their series has the value 1.
   for (const series of trace.series.values()) {
-    if (!series.name.startsWith('agent/') || series.values[trace.pointAt(series, about.ordinal)] !== 1) continue
+    if (!series.name.startsWith('agent/') || series.values[trace.pointAt(series, origin.ordinal)] !== 1) continue
     const agent = series.name.slice('agent/'.length)
     others.set(agent, { agent, granted: null, reason: null })
   }
   for (const { agent, framework, role, reason } of allocation.refusals)
-    if (framework === about.framework && role === about.role) others.set(agent, { agent, granted: null, reason })
+    if (framework === origin.framework && role === origin.role) others.set(agent, { agent, granted: null, reason })
   for (const { agent, framework, role, resources } of allocation.grants)
-    if (framework === about.framework && role === about.role)
+    if (framework === origin.framework && role === origin.role)
       others.set(agent, { agent, granted: resources, reason: null })
-  others.delete(about.agent)
-  return { ...about, others: [...others.values()].sort((a, b) => (a.agent < b.agent ? -1 : 1)) }
+  others.delete(origin.agent)
+  return { ...origin, others: [...others.values()].sort((a, b) => (a.agent < b.agent ? -1 : 1)) }
 }

@@ -29,7 +29,7 @@ it.each([
   [7_200_000, 0],
 ])('asks an app that finished after %i ms to stay up for %i ms', (ranMs, expected) => {
   const appState = { id: '/web', failures: { kind: 'finished', ranMs } }
-  expect(requiredUptimeMs({ moment: { scenario: { actions: [] }, at: 0 }, pending: { appState } })).toBe(expected)
+  expect(requiredUptimeMs({ moment: { scenario: { actions: [] }, at: 0 }, workload: { appState } })).toBe(expected)
 })
 
 it.each([

@@ -1,6 +1,6 @@
 /**
  * Plans the search for fixes of a wait: which changes of the scenario to try, and what a test run has to achieve.
- * `pending` describes what waits, and its `appState` is null unless that is an app which a scheduler has.
+ * `workload` describes what waits, and its `appState` is null unless that is an app which a scheduler has.
  */
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import { explain, pendingWorkloadOf } from '#derive/why/explain.ts'
@@ -48,18 +48,18 @@ export function planSearch(
 ): Plan | null {
   const problem = explanation.waiting || explanation.failures ? problemOf(document, moment, explanation) : null
   // Failures without a wait matter only for an app: a batch framework does not launch a failed task again.
-  if (!problem || (!explanation.waiting && !problem.pending.appState)) return null
+  if (!problem || (!explanation.waiting && !problem.workload.appState)) return null
   const root = rootProblemOf(problem)
   const all = sortChanges(proposeChanges(root))
-  // Test runs that begin at the moment of the question cannot change the past; they can only add actions.
+  // In a large cluster, test runs begin at the moment that the user asks about, so a change can only add actions.
   const possible = budget.fromMoment ? sortChanges(all.flatMap((change) => asActions(root, change) ?? [])) : all
   const chosen = possible.slice(0, budget.maxRuns)
   const candidates = chosen.flatMap((change) => {
     const patched = applyPatch(document, change.operations)
     return patched.ok ? { change, document: patched.value as ScenarioDocument } : []
   })
-  const helped = [problem, root].map((one) =>
-    ownerKey(one.pending.framework, waitingAppId(one.explanation, one.pending)),
+  const helped = [problem, root].map((wait) =>
+    ownerKey(wait.workload.framework, waitingAppId(wait.explanation, wait.workload)),
   )
   const goal = goalOf(problem, root, budget)
   return { problem, goal, budget, helped, candidates, skipped: all.length - chosen.length }
@@ -73,27 +73,27 @@ function refusedPendingWorkload({ scenario }: TraceMoment, { why, facts }: Expla
 }
 
 /** The app asked about; for a question about a framework, its first waiting app. Undefined for batch tasks. */
-function waitingAppId(asked: Subject, pending: PendingWorkload): string | undefined {
-  return 'app' in asked ? asked.app : pending.appState?.id
+function waitingAppId(subject: Subject, workload: PendingWorkload): string | undefined {
+  return 'app' in subject ? subject.app : workload.appState?.id
 }
 
 /** The place in the scenario that defines the waiting app, pod or batch tasks. */
-function settingsOf({ document, moment, explanation, pending }: Omit<WaitProblem, 'settings'>): AppSettings | null {
-  const { framework, firstTask, appState } = pending
-  const app = waitingAppId(explanation, pending)
-  if (!app) return firstTask === null ? null : findTaskSettings(document, framework, firstTask)
-  const refused = actionsRefusedByLock(document, moment)
+function settingsOf({ document, moment, explanation, workload }: Omit<WaitProblem, 'settings'>): AppSettings | null {
+  const { framework, firstJobId, appState } = workload
+  const app = waitingAppId(explanation, workload)
+  if (!app) return firstJobId === null ? null : findTaskSettings(document, framework, firstJobId)
+  const refusedActions = actionsRefusedByLock(document, moment)
   const mayBePod = !appState || embeddedPod(appState.app) !== null
-  const pod = mayBePod ? findPodSettings(document, app, moment.at, refused) : null
-  return pod ?? findAppSettings(document, app, moment.at, refused)
+  const pod = mayBePod ? findPodSettings(document, app, moment.at, refusedActions) : null
+  return pod ?? findAppSettings(document, app, moment.at, refusedActions)
 }
 
 function problemOf(document: ScenarioDocument, moment: TraceMoment, explanation: Explanation): WaitProblem | null {
-  const asked = pendingWorkloadOf(moment, explanation) ?? refusedPendingWorkload(moment, explanation)
+  const ofSubject = pendingWorkloadOf(moment, explanation) ?? refusedPendingWorkload(moment, explanation)
   // A framework's counts are sums over its apps, but only its first waiting app is to be fixed.
-  const pending = asked?.appState ? pendingWorkloadOf(moment, { app: asked.appState.id }) : asked
-  if (!pending) return null
-  const problem = { document, moment, explanation, pending }
+  const workload = ofSubject?.appState ? pendingWorkloadOf(moment, { app: ofSubject.appState.id }) : ofSubject
+  if (!workload) return null
+  const problem = { document, moment, explanation, workload }
   return { ...problem, settings: settingsOf(problem) }
 }
 
@@ -106,12 +106,12 @@ function rootProblemOf(problem: WaitProblem): WaitProblem {
 }
 
 function goalOf(problem: WaitProblem, root: WaitProblem, budget: Budget): Goal {
-  const { explanation, pending } = problem
+  const { explanation, workload } = problem
   const { at, since, failures } = explanation
-  const app = waitingAppId(explanation, pending)
+  const app = waitingAppId(explanation, workload)
   return {
-    subject: app === undefined ? { framework: pending.framework } : { app },
-    pending,
+    subject: app === undefined ? { framework: workload.framework } : { app },
+    workload,
     // An app that does not exist counts as wanted from the start.
     waitStartMs: since ?? failures?.atMs ?? 0,
     questionMs: at,

@@ -9,10 +9,10 @@ import type { Focus } from '#sim/kernel/definition.ts'
 import type { Checkpoint } from '#sim/kernel/run.ts'
 import { type EventMeter, type RunAtQuestion, Replay, scenarioOf } from './replay.ts'
 
-/** Maximum number of checkpoints, each of which is a copy of the world. */
+/** Maximum number of checkpoints, each of which is a copy of the simulation's state. */
 const MAX_CHECKPOINTS = 6
 
-/** Source of the runs of a search. */
+/** Source of the runs of a search. `meter` counts their events, for its budget. */
 export interface TestRuns {
   readonly meter: EventMeter
   unchanged(): Replay
@@ -24,20 +24,22 @@ interface TestRunOptions {
   readonly questionMs: number
   /** End of all runs. */
   readonly untilMs: number
+  /** Limits the recording to one app. */
   readonly focus?: Focus | null
+  /** A run that the caller has already, and that is reused if possible. */
   readonly existing?: RunAtQuestion | undefined
 }
 
 /** Takes a checkpoint before each edit takes effect, at the question at the latest. Null if the document is invalid. */
 export function* prepareTestRuns(
   document: ScenarioDocument,
-  editedDocuments: readonly ScenarioDocument[],
+  edits: readonly ScenarioDocument[],
   options: TestRunOptions,
 ): Generator<void, TestRuns | null> {
   const { questionMs, untilMs, focus = null } = options
-  const divergenceTimes = new Set(editedDocuments.map((one) => Math.min(identicalUntilMs(document, one), questionMs)))
-  const times = [...divergenceTimes].filter((ms) => ms > 0).sort((a, b) => a - b)
-  const base = yield* runWithCheckpoints(document, times, options)
+  const divergenceTimes = new Set(edits.map((edited) => Math.min(identicalUntilMs(document, edited), questionMs)))
+  const checkpointTimes = [...divergenceTimes].filter((ms) => ms > 0).sort((a, b) => a - b)
+  const base = yield* runWithCheckpoints(document, checkpointTimes, options)
   if (!base) return null
   const { meter } = base.replay
   const changed = (edited: ScenarioDocument): Replay | null => {
@@ -50,17 +52,17 @@ export function* prepareTestRuns(
   return { meter, unchanged: () => base.replay, changed }
 }
 
-/** The unchanged run, with a checkpoint just before each of the last `times`. Null if the document is invalid. */
-function* runWithCheckpoints(document: ScenarioDocument, times: readonly number[], options: TestRunOptions) {
+/** The unchanged run, with a checkpoint just before each of the latest times. Null if the document is invalid. */
+function* runWithCheckpoints(document: ScenarioDocument, checkpointTimes: readonly number[], options: TestRunOptions) {
   const { existing, questionMs, untilMs, focus = null } = options
   // An existing run has only the checkpoint before the question, so it is of no use for an earlier edit.
-  if (existing && times.every((ms) => ms === questionMs))
+  if (existing && checkpointTimes.every((ms) => ms === questionMs))
     return { replay: existing.replay, checkpoints: [existing.before] }
   const scenario = scenarioOf(document, untilMs)
   if (!scenario) return null
   const replay = Replay.start(scenario, { focus })
   const checkpoints: Checkpoint[] = []
-  for (const ms of times.slice(-MAX_CHECKPOINTS)) {
+  for (const ms of checkpointTimes.slice(-MAX_CHECKPOINTS)) {
     if (!(yield* replay.advance(ms - 1))) break
     checkpoints.push(replay.checkpoint())
   }

@@ -1,6 +1,6 @@
 /**
  * Simulates a proposed fix to find its "launch": the time from which the waiting app or framework (`goal.subject`) has
- * more serving instances than without the fix (`goal.pending`). The run (`replay`) advances in steps. If the app fails
+ * more serving instances than without the fix (`goal.workload`). The run (`replay`) advances in steps. If the app fails
  * soon after a launch, the search goes on for a later one. Methods yield so that the caller can pause them.
  */
 import { appAt } from '#derive/trace/seriesIndex.ts'
@@ -33,7 +33,7 @@ export class Trial {
   private goal: Goal
   /** 0 before the first step, which goes to just after `goal.questionMs`. */
   private simulatedUntilMs = 0
-  private hasEnded = false
+  private hasRunEnded = false
 
   constructor(replay: Replay, goal: Goal) {
     this.replay = replay
@@ -41,7 +41,7 @@ export class Trial {
   }
 
   private get isDecided(): boolean {
-    return this.launchesAtMs !== null || this.hasEnded || this.simulatedUntilMs >= this.goal.deadlineMs
+    return this.launchesAtMs !== null || this.hasRunEnded || this.simulatedUntilMs >= this.goal.deadlineMs
   }
 
   /** Continues the run until a lasting launch, and returns its time or null. The first step ignores the budget. */
@@ -61,7 +61,7 @@ export class Trial {
   private *advance(untilMs: number): Generator<void, void> {
     if (untilMs <= this.simulatedUntilMs) return
     this.simulatedUntilMs = untilMs
-    this.hasEnded = !(yield* this.replay.advance(untilMs))
+    this.hasRunEnded = !(yield* this.replay.advance(untilMs))
   }
 
   private *checkForLaunchAt(untilMs: number): Generator<void, void> {
@@ -77,19 +77,19 @@ export class Trial {
     const { goal, replay } = this
     const fromMs = Math.max(launchMs, goal.questionMs)
     // No change prevents a failure that the scenario itself causes, so a launch has to last only until the next one.
-    const scripted = replay.scenario.actions.find((action) => action.atMs > fromMs && endsTasks(action))
-    const untilMs = Math.min(fromMs + goal.minUptimeMs, (scripted?.atMs ?? Infinity) - 1)
+    const nextScriptedFailure = replay.scenario.actions.find((action) => action.atMs > fromMs && endsTasks(action))
+    const untilMs = Math.min(fromMs + goal.minUptimeMs, (nextScriptedFailure?.atMs ?? Infinity) - 1)
     yield* this.advance(untilMs)
     const failure = this.lastFailureBetween(app, launchMs, untilMs)
     if (failure) return this.restartSearchAfter(failure)
     // An app that has failed before may only seem to stay up, because a cut-off agent reports no failures.
-    const needsProof = this.failureAfterLaunch !== null
-    if (!needsProof || isFixedAt(replay, goal, untilMs)) this.launchesAtMs = launchMs
+    const hasFailedBefore = this.failureAfterLaunch !== null
+    if (!hasFailedBefore || isFixedAt(replay, goal, untilMs)) this.launchesAtMs = launchMs
   }
 
   private lastFailureBetween(app: string, afterMs: number, untilMs: number): AppFailures | null {
     const { trace } = this.replay
-    const failure = appAt(trace, this.goal.pending.framework, app, trace.ordinalAt(untilMs))?.point.failures
+    const failure = appAt(trace, this.goal.workload.framework, app, trace.ordinalAt(untilMs))?.point.failures
     if (!failure || failure.atMs <= afterMs) return null
     // A lost task is not the app's own failure, but may hide an earlier one.
     return failure.kind === 'lost' ? this.lastFailureBetween(app, afterMs, failure.atMs - 1) : failure
@@ -97,11 +97,11 @@ export class Trial {
 
   /** Treats a failure as the start of a new wait, as if the user had asked about that one. */
   private restartSearchAfter(failure: AppFailures): void {
-    const { pending } = this.goal
+    const { workload } = this.goal
     this.failureAfterLaunch = failure
     // Keep the baseline below the wanted count, so that replacing the failed instance counts as a launch.
-    const serving = Math.min(pending.serving, Math.max(0, pending.wanted - 1))
+    const serving = Math.min(workload.serving, Math.max(0, workload.wanted - 1))
     const questionMs = Math.max(this.goal.questionMs, failure.atMs)
-    this.goal = { ...this.goal, waitStartMs: failure.atMs, questionMs, pending: { ...pending, serving } }
+    this.goal = { ...this.goal, waitStartMs: failure.atMs, questionMs, workload: { ...workload, serving } }
   }
 }

@@ -19,9 +19,9 @@ const MIN_GAIN_SHARE = 0.1
 const ANSWER_MS = 1000
 
 /** A launch after 90 s of waiting, for example, gains enough only if the unchanged run waits for at least 100 s. */
-function minUnchangedLaunchMs(launchesAtMs: number, waitsSinceMs: number): number {
-  // The second term solves `unchanged - launch = MIN_GAIN_SHARE * (unchanged - waitsSince)` for `unchanged`.
-  return Math.max(launchesAtMs + MIN_GAIN_MS, (launchesAtMs - waitsSinceMs * MIN_GAIN_SHARE) / (1 - MIN_GAIN_SHARE))
+function minUnchangedLaunchMs(launchesAtMs: number, waitStartMs: number): number {
+  // The second term solves `unchanged - launch = MIN_GAIN_SHARE * (unchanged - waitStart)` for `unchanged`.
+  return Math.max(launchesAtMs + MIN_GAIN_MS, (launchesAtMs - waitStartMs * MIN_GAIN_SHARE) / (1 - MIN_GAIN_SHARE))
 }
 
 /** Whether Marathon has rejected the change: the test run has more 422 answers than the original run can explain. */
@@ -47,19 +47,19 @@ export function* fixOf(
   unchanged: Trial,
 ): Generator<void, Fix | null> {
   const { problem, goal, budget, helped } = plan
-  const { operations, label, endsFailures } = candidate.change
+  const { operations, label, preventsFailures } = candidate.change
   const { launchesAtMs } = changed
   if (launchesAtMs === null || isRejected(problem.moment, changed)) return null
   const fromMs = identicalUntilMs(problem.document, candidate.document)
   // A launch before the change took effect was not caused by the change.
   if (launchesAtMs < fromMs) return null
   // A change that ends failed attempts is worth making even if it gains no time, so it has no threshold to beat.
-  const thresholdMs = endsFailures ? 0 : minUnchangedLaunchMs(launchesAtMs, goal.waitStartMs)
-  const unchangedMs = yield* unchanged.findLaunch(() => unchanged.replay.events > MAX_EVENTS, thresholdMs)
-  if (unchangedMs !== null && unchangedMs < thresholdMs) return null
-  // Side effects are instances that are lost by others than the `helped` apps.
+  const thresholdMs = preventsFailures ? 0 : minUnchangedLaunchMs(launchesAtMs, goal.waitStartMs)
+  const unchangedLaunchMs = yield* unchanged.findLaunch(() => unchanged.replay.events > MAX_EVENTS, thresholdMs)
+  if (unchangedLaunchMs !== null && unchangedLaunchMs < thresholdMs) return null
+  // A side effect is a lost instance of an app that the change is not meant to help.
   const atMs = comparisonTime(plan, launchesAtMs)
-  const comparison = { changed, unchanged, helped, fromMs, atMs, confirmMs: budget.horizonMs }
-  const { isRace, ...sideEffects } = yield* findSideEffects(comparison)
-  return isRace ? null : { change: operations, launchesAtMs, fromMs, ...sideEffects, ...label }
+  const comparison = { changed, unchanged, helped, divergedAtMs: fromMs, atMs, confirmMs: budget.horizonMs }
+  const { onlyWinsRace, ...sideEffects } = yield* findSideEffects(comparison)
+  return onlyWinsRace ? null : { change: operations, launchesAtMs, fromMs, ...sideEffects, ...label }
 }

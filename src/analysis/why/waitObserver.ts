@@ -1,15 +1,15 @@
 /**
  * Watches a simulated run (`replay`) for the first change in the wait of an app or framework: progress, or another
- * cause. `asked` is the explanation of the wait at the moment that the user asks about.
+ * cause. `original` is the explanation of the wait at the moment that the user asks about; it also names the app
+ * or framework. `why` is the code of a cause. Results call the number of serving instances `running`.
  *
  * Diagnosing the cause needs a look at every agent, so it is sampled: every 4 s while anything has changed lately,
  * which finds every cause that holds for longer. Its first millisecond is then found by bisection.
  *
  *     samples     A     A     B     A     C     C
  *     causes      AAAAAAAAAAABBBAAAAAAAxCCCCCCCCCC
- *                                      ^^ `eventAtMs`, `atMs`
  *
- * B did not last. The event is what ended A; its effect, C, may follow a few seconds later.
+ * B did not last, so the start of C is reported, with the event that ended A. A brief cause (x) may lie between them.
  */
 import { lastAtMost, partitionPoint } from '#base/search.ts'
 import { type Diagnosis, diagnose, pendingWorkloadOf } from '#derive/why/explain.ts'
@@ -22,6 +22,7 @@ import type { Replay } from './replay.ts'
 
 /** Another cause counts if it holds for longer than this. */
 export const LASTING_MS = 4000
+const SAMPLE_MS = LASTING_MS
 /** Interval of the samples that confirm a new cause. */
 const CONFIRM_MS = 250
 /** Time after a change in which a cause may still change without a record: an offer turns out to be unanswered. */
@@ -37,7 +38,7 @@ function startOfCause(holds: TimeTest, afterMs: number, sampleMs: number): numbe
 }
 
 /** The last time within `LASTING_MS` of its start at which a cause does not hold; null if it holds throughout. */
-function lastGap(holds: TimeTest, startMs: number): number | null {
+function lastInterruption(holds: TimeTest, startMs: number): number | null {
   for (let ms = startMs + LASTING_MS; ms > startMs; ms -= CONFIRM_MS) if (!holds(ms)) return ms
   return null
 }
@@ -45,80 +46,82 @@ function lastGap(holds: TimeTest, startMs: number): number | null {
 /** The start of the cause that holds at `sampleMs`; null if that cause ends too soon to count. */
 function startIfLasting(holds: TimeTest, afterMs: number, sampleMs: number): number | null {
   const startMs = startOfCause(holds, afterMs, sampleMs)
-  const gapMs = lastGap(holds, startMs)
-  if (gapMs === null) return startMs
-  if (gapMs > sampleMs) return null
-  // The walk back has stepped over a short gap, so the cause really starts after that gap.
-  return startIfLasting(holds, gapMs, sampleMs)
+  const interruptionMs = lastInterruption(holds, startMs)
+  if (interruptionMs === null) return startMs
+  if (interruptionMs > sampleMs) return null
+  // The walk back has stepped over a short interruption, so the cause really starts after it.
+  return startIfLasting(holds, interruptionMs, sampleMs)
 }
 
 /** Only the 'cause' changes, a failing app merely 'retries', the wait 'ends', or 'more' instances serve but not all. */
-function outcomeOf(asked: Explanation, isWaitOver: boolean, serving: number): Next['outcome'] {
-  if (!isWaitOver && serving <= asked.instances.running) return 'cause'
-  if (asked.failures?.looping || asked.failures?.broken) return 'retries'
+function outcomeOf(original: Explanation, isWaitOver: boolean, serving: number): Next['outcome'] {
+  if (!isWaitOver && serving <= original.instances.running) return 'cause'
+  if (original.failures?.looping || original.failures?.broken) return 'retries'
   return isWaitOver ? 'ends' : 'more'
 }
 
 /** Examines a run, one slice after the other. */
 export class WaitObserver {
   private readonly replay: Replay
-  private readonly asked: Explanation
-  /** Time of the last sample that still had the original cause. */
+  private readonly original: Explanation
+  /** Time of the last sample that still had the original cause. The search for that cause's end begins there. */
   private originalCauseSeenMs: number
   /** Time of the last recorded change up to the last sample. */
   private lastChangeMs: number
 
-  constructor(replay: Replay, asked: Explanation) {
+  constructor(replay: Replay, original: Explanation) {
     this.replay = replay
-    this.asked = asked
-    this.originalCauseSeenMs = this.lastChangeMs = Math.floor(asked.at)
+    this.original = original
+    this.originalCauseSeenMs = this.lastChangeMs = Math.floor(original.at)
   }
 
-  private causeAt(atMs: number): Diagnosis {
-    return diagnose(this.replay.momentAt(atMs), this.asked)
+  private diagnoseAt(atMs: number): Diagnosis {
+    return diagnose(this.replay.momentAt(atMs), this.original)
   }
 
   private hasProgressAt(atMs: number): boolean {
     const moment = this.replay.momentAt(atMs)
-    const now = pendingWorkloadOf(moment, this.asked)
-    return now !== null && (now.serving > this.asked.instances.running || !isWaiting(moment, now.framework, now))
+    const now = pendingWorkloadOf(moment, this.original)
+    return now !== null && (now.serving > this.original.instances.running || !isWaiting(moment, now.framework, now))
   }
 
   /** The start of the first other cause that lasts, or null if none starts in this period. */
   private findNewCause(afterMs: number, untilMs: number): number | null {
-    const changes = timesOfAnyChange(this.replay, afterMs, untilMs)
-    for (let previousMs = afterMs; previousMs < untilMs; previousMs += LASTING_MS) {
-      const sampleMs = Math.min(previousMs + LASTING_MS, untilMs)
-      this.lastChangeMs = changes[lastAtMost(changes, sampleMs)] ?? this.lastChangeMs
-      const isQuiet = sampleMs - this.lastChangeMs > SETTLE_MS + LASTING_MS
+    const changeTimes = timesOfAnyChange(this.replay, afterMs, untilMs)
+    for (let previousMs = afterMs; previousMs < untilMs; previousMs += SAMPLE_MS) {
+      const sampleMs = Math.min(previousMs + SAMPLE_MS, untilMs)
+      this.lastChangeMs = changeTimes[lastAtMost(changeTimes, sampleMs)] ?? this.lastChangeMs
+      const isQuiet = sampleMs - this.lastChangeMs > SETTLE_MS + SAMPLE_MS
       if (isQuiet) continue
-      const { why } = this.causeAt(sampleMs)
-      if (why === this.asked.why) {
+      const { why } = this.diagnoseAt(sampleMs)
+      if (why === this.original.why) {
         this.originalCauseSeenMs = sampleMs
         continue
       }
-      const startMs = startIfLasting((ms) => this.causeAt(ms).why === why, previousMs, sampleMs)
+      const startMs = startIfLasting((ms) => this.diagnoseAt(ms).why === why, previousMs, sampleMs)
       if (startMs !== null) return startMs
     }
     return null
   }
 
-  /** The time of the first progress or new cause in a slice, or null. The run must be `LASTING_MS` beyond the slice. */
-  findChange(afterMs: number, untilMs: number): number | null {
-    const candidates = timesOfPossibleProgress(this.replay, this.asked, afterMs, untilMs)
+  /** The first progress or new cause in a slice, or null. The run must be `LASTING_MS` beyond the slice. */
+  findChange(afterMs: number, untilMs: number): Next | null {
+    const candidates = timesOfPossibleProgress(this.replay, this.original, afterMs, untilMs)
     const progressMs = candidates.find((ms) => this.hasProgressAt(ms)) ?? null
-    return this.findNewCause(afterMs, progressMs ?? untilMs) ?? progressMs
+    const changeMs = this.findNewCause(afterMs, progressMs ?? untilMs) ?? progressMs
+    return changeMs === null ? null : this.describeChange(changeMs)
   }
 
-  /** Describes the state at a time that `findChange` has returned, and the event that ended the original cause. */
-  describeChange(atMs: number): Next {
-    const { replay, asked } = this
-    const hasOriginalCause = (ms: number): boolean => this.causeAt(ms).why === asked.why
+  /** Describes the state at the time of a change, and the event that ended the original cause. */
+  private describeChange(atMs: number): Next {
+    const { replay, original } = this
+    const hasOriginalCause = (ms: number): boolean => this.diagnoseAt(ms).why === original.why
     const endMs = partitionPoint(Math.min(this.originalCauseSeenMs + 1, atMs), atMs, hasOriginalCause)
-    const event = eventThatEndedCause(replay.momentAt(endMs), asked, this.causeAt(endMs - 1), this.hasProgressAt(endMs))
-    const { why, facts } = this.causeAt(atMs)
-    const { framework = null, serving = 0, wanted = 0 } = pendingWorkloadOf(replay.momentAt(atMs), asked) ?? {}
-    const outcome = outcomeOf(asked, why === null, serving)
+    const lastDiagnosis = this.diagnoseAt(endMs - 1)
+    const event = eventThatEndedCause(replay.momentAt(endMs), original, lastDiagnosis, this.hasProgressAt(endMs))
+    const { why, facts } = this.diagnoseAt(atMs)
+    const { framework = null, serving = 0, wanted = 0 } = pendingWorkloadOf(replay.momentAt(atMs), original) ?? {}
+    const outcome = outcomeOf(original, why === null, serving)
     return { atMs, why, ...event, outcome, scheduler: framework, running: serving, wanted, facts }
   }
 }

@@ -28,19 +28,20 @@ export interface AgentSnapshot {
   readonly held: Resources
   readonly holders: readonly string[]
   /** Resources offered to the framework itself; they count as free. */
-  readonly ownOffer: string
+  readonly offeredToSelf: string
   /** Resources of tasks and executors, by framework. */
   readonly used: AgentPoint['used']
+  /** What Marathon's constraints test: hostname, region, zone and attributes. */
   readonly site: Site
   /** False until the agent registers for the first time. */
   readonly hasRegistered: boolean
 }
 
 /** The agents in the scenario's order. With 'alsoRegistering', agents that are still registering count as active. */
-export const agentSnapshots = memoizePerMoment((moment, framework: string, which: 'registered' | 'alsoRegistering') =>
+export const agentSnapshots = memoizePerMoment((moment, framework: string, scope: 'registered' | 'alsoRegistering') =>
   usagesAt(moment).flatMap((usage) => {
     const availability = availabilityOf(moment, usage, framework)
-    if (availability === null && which === 'registered') return []
+    if (availability === null && scope === 'registered') return []
     return snapshotOf(usage, framework, availability ?? 'active')
   }),
 )
@@ -49,8 +50,8 @@ export const agentSnapshots = memoizePerMoment((moment, framework: string, which
 type Usage = ReturnType<typeof usagesAt>[number]
 
 const usagesAt = memoizePerMoment((moment) => {
-  // The history lists only the components that had an outage, and the step that ends an outage has no states.
   const history = historyOf(moment)
+  // The history lists only components that had an outage. A step without states means that the outage is over.
   const hasMasterRestarted = stepAt(history.component('master')?.steps ?? [], moment.ordinal)?.states.length === 0
   return agentsStartedBy(moment).flatMap((spec) => {
     const agent = spec.id
@@ -65,7 +66,7 @@ const usagesAt = memoizePerMoment((moment) => {
       mustReregister,
       isActiveInMaster: isActive && !mustReregister,
       heldOffers: heldOffersOf(moment, agent, point),
-      site: getOrAdd(sites, spec, () => siteOf(spec)),
+      site: getOrAdd(siteBySpec, spec, () => siteOf(spec)),
       amounts: amountsOf(spec, point),
     }
   })
@@ -73,16 +74,16 @@ const usagesAt = memoizePerMoment((moment) => {
 
 function snapshotOf(usage: Usage, framework: string, availability: AgentAvailability): AgentSnapshot {
   const { agent, point, amounts, heldOffers, site } = usage
-  const ofOthers = heldOffers.filter(([holder]) => holder !== framework)
-  const held = sumResources(ofOthers.map(([, resources]) => resources))
+  const heldByOthers = heldOffers.filter(([holder]) => holder !== framework)
+  const held = sumResources(heldByOthers.map(([, resources]) => resources))
   return {
     agent,
     availability,
     total: amounts.total,
     freeInAnyRole: held.length === 0 ? amounts.notInUse : subtractResources(amounts.notInUse, held),
     held,
-    holders: ofOthers.map(([holder]) => holder),
-    ownOffer: point?.offered[framework] ?? '',
+    holders: heldByOthers.map(([holder]) => holder),
+    offeredToSelf: point?.offered[framework] ?? '',
     used: point?.used ?? {},
     hasRegistered: point !== null,
     site,
@@ -103,15 +104,11 @@ export function agentsStartedBy({ scenario, at }: TraceMoment): readonly AgentSp
 
 export function siteOf({ id, domain, attributes }: AgentSpec): Site {
   const parsed = Object.entries(attributes).map(([name, text]) => [name, parseAttribute(text)] as const)
-  return {
-    hostname: id,
-    region: domain?.region ?? null,
-    zone: domain?.zone ?? null,
-    attributes: Object.fromEntries(parsed),
-  }
+  const { region = null, zone = null } = domain ?? {}
+  return { hostname: id, region, zone, attributes: Object.fromEntries(parsed) }
 }
 
-/** A site is what Marathon's constraints test on an agent. An agent that is listed twice yields its site twice. */
+/** An agent that is listed twice yields its site twice. */
 export function sitesOfAgents(moment: TraceMoment, agents: readonly string[] = []): readonly Site[] {
   const specs = new Map(agents.length === 0 ? [] : agentsStartedBy(moment).map((spec) => [spec.id, spec]))
   return agents.flatMap((agent) => specs.get(agent) ?? []).map(siteOf)
@@ -141,7 +138,7 @@ function availabilityOf(moment: TraceMoment, usage: Usage, framework: string): A
 
 // Caches: most agents are alike, and most are the same at the next moment.
 const lastParsed = new WeakMap<Series, { readonly id: number | undefined; readonly point: AgentPoint | null }>()
-const sites = new WeakMap<AgentSpec, Site>()
+const siteBySpec = new WeakMap<AgentSpec, Site>()
 const amountsByText = new Map<string, { readonly total: Resources; readonly notInUse: Resources }>()
 const MAX_CACHED_AMOUNTS = 20_000
 
@@ -187,5 +184,5 @@ function heldOffersOf(moment: TraceMoment, agent: string, point: AgentPoint | nu
 
 /** An agent that is about to register with a restarted master. */
 export function returningAgent(moment: TraceMoment): string | undefined {
-  return usagesAt(moment).find((one) => one.mustReregister && unreachableSince(moment, one.agent) === null)?.agent
+  return usagesAt(moment).find((usage) => usage.mustReregister && unreachableSince(moment, usage.agent) === null)?.agent
 }

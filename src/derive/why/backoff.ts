@@ -15,11 +15,11 @@ const BCS_RETRY_MS = 3000
 function recentDelayEnd({ trace, scenario, ordinal, at }: TraceMoment, series: Series, framework: string) {
   const spec = scenario.frameworks.find(({ id }) => id === framework)
   const reviveMs = spec?.kind === 'marathon' ? spec.flags.minReviveOffersIntervalMs : BCS_RETRY_MS
-  const fromMs = at - reviveMs - OFFER_ROUND_MS
+  const earliestEndMs = at - reviveMs - OFFER_ROUND_MS
   for (let index = trace.pointAt(series, ordinal); index >= 0; index -= 1) {
     const { delayUntilMs = null, unmatched } = appHead(trace, series, index) ?? {}
-    if (delayUntilMs !== null) return fromMs <= delayUntilMs && delayUntilMs <= at ? delayUntilMs : null
-    if (unmatched === 0 || (series.timesMs[index] as number) < fromMs) return null
+    if (delayUntilMs !== null) return earliestEndMs <= delayUntilMs && delayUntilMs <= at ? delayUntilMs : null
+    if (unmatched === 0 || (series.timesMs[index] as number) < earliestEndMs) return null
   }
   return null
 }
@@ -29,18 +29,19 @@ function futureDelayEnd({ trace, ordinal, at }: TraceMoment, series: Series): nu
   return untilMs > at ? untilMs : null
 }
 
-/** Cause for a delay that continues. `isOver`: for one that ended so recently that no offer could arrive yet. */
-export function backoffCause(moment: TraceMoment, pending: PendingWorkload, { isOver = false } = {}): Cause | null {
-  const { framework, appState } = pending
+/** Cause for a delay that continues. `justEnded`: for one that ended so recently that no offer could arrive yet. */
+export function backoffCause(moment: TraceMoment, workload: PendingWorkload, { justEnded = false } = {}): Cause | null {
+  const { framework, appState } = workload
   const series = appState && moment.trace.series.get(appSeries(framework, appState.id))
   if (!series || moment.trace.pointAt(series, moment.ordinal) < 0) return null
-  const untilMs = isOver ? recentDelayEnd(moment, series, framework) : futureDelayEnd(moment, series)
+  const untilMs = justEnded ? recentDelayEnd(moment, series, framework) : futureDelayEnd(moment, series)
   if (untilMs === null) return null
   const { failures, app } = appState
   const { backoffFactor: factor = 1 } = (app ?? {}) as { readonly backoffFactor?: number }
+  // The factor is mentioned only once it has lengthened the delay.
   const failureFacts = failures && {
     ...(failures.message && { message: failures.message }),
     ...(failures.count > 1 && factor > 1 && { factor }),
   }
-  return { why: 'Backoff', facts: { untilMs, ...failureFacts, ...(isOver && { how: 'over' }) } }
+  return { why: 'Backoff', facts: { untilMs, ...failureFacts, ...(justEnded && { how: 'over' }) } }
 }

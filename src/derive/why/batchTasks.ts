@@ -9,16 +9,16 @@ import type { TraceMoment } from '../trace/moment.ts'
 import type { PlacedInstance } from './instances.ts'
 import { masterTaskLookup, isDeadUnnoticed } from './taskReality.ts'
 
-/** Tasks that are due and have not ended. A job is one `TaskSpec`, of `count` equal tasks; `job` selects one by id. */
-export function summarizeBatchTasks(moment: TraceMoment, spec: BatchSpec, job?: string) {
+/** Tasks that are due and have not ended. A job is one `TaskSpec`, of `count` equal tasks; `onlyJobId` selects one. */
+export function summarizeBatchTasks(moment: TraceMoment, spec: BatchSpec, onlyJobId?: string) {
   const taskInMaster = masterTaskLookup(moment, spec.id)
   const launchedAmong = (ids: readonly string[]) => ids.flatMap((id) => taskInMaster(id) ?? [])
-  const jobs = dueJobs(moment, spec).filter(({ id }) => job === undefined || id === job)
-  const byJob = jobs.map((task) => ({ task, launched: launchedAmong(taskIdsOf(task)) }))
+  const jobs = dueJobs(moment, spec).filter(({ id }) => onlyJobId === undefined || id === onlyJobId)
+  const byJob = jobs.map((job) => ({ job, launched: launchedAmong(taskIdsOf(job)) }))
   const missing = byJob
-    .map(({ task, launched }) => ({ task, count: (task.count ?? 1) - launched.length }))
+    .map(({ job, launched }) => ({ task: job, count: (job.count ?? 1) - launched.length }))
     .filter(({ count }) => count > 0)
-  const preexisting = job === undefined ? launchedAmong(preexistingTaskIds(moment, spec, jobs)) : []
+  const preexisting = onlyJobId === undefined ? launchedAmong(preexistingTaskIds(moment, spec, jobs)) : []
   const known = [...byJob.flatMap(({ launched }) => launched), ...preexisting]
   const placed = known.filter(({ state }) => !isTerminal(state)).map(placedTask)
   const wanted = placed.length + missing.reduce((sum, { count }) => sum + count, 0)

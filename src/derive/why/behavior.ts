@@ -25,7 +25,7 @@ interface PodDocument {
   }[]
 }
 
-/** An app's process on any agent. It inherits the failing launch `steps`, the `exit` and the final `memoryMb`. */
+/** An app's process on any agent. Inherited: the launch `steps` that fail, its `exit`, and its peak `memoryMb`. */
 export interface Behavior extends LaunchFailures {
   /** Ms from the start until the process is healthy and ready; null for never. */
   readonly startupMs: number | null
@@ -35,37 +35,37 @@ export interface Behavior extends LaunchFailures {
 
 /** A pod fails with the first container that fails, and finishes with the last. */
 export function instanceBehavior(moment: TraceMoment, appState: AppPoint): Behavior {
-  const all = behaviorPerProcess(moment, appState)
-  const exits = all.flatMap(({ exit }) => exit ?? []).sort((a, b) => a.afterMs - b.afterMs)
-  const memory = all.flatMap(({ memoryMb }) => memoryMb ?? [])
-  const startups = all.flatMap(({ startupMs }) => startupMs ?? [])
+  const processes = behaviorPerProcess(moment, appState)
+  const exits = processes.flatMap(({ exit }) => exit ?? []).sort((a, b) => a.afterMs - b.afterMs)
+  const memory = processes.flatMap(({ memoryMb }) => memoryMb ?? [])
+  const startups = processes.flatMap(({ startupMs }) => startupMs ?? [])
   const firstFailure = exits.find(({ exitCode }) => exitCode !== 0)
-  const lastFinish = exits.length === all.length ? exits.at(-1) : undefined
+  const lastFinish = exits.length === processes.length ? exits.at(-1) : undefined
   return {
-    steps: [...new Set(all.flatMap(({ steps }) => steps))],
+    steps: [...new Set(processes.flatMap(({ steps }) => steps))],
     exit: firstFailure ?? lastFinish ?? null,
     memoryMb: memory.length > 0 ? Math.max(...memory) : null,
-    startupMs: startups.length === all.length ? Math.max(...startups) : null,
-    failsWithinMs: Math.max(...all.map(({ failsWithinMs }) => failsWithinMs)),
+    startupMs: startups.length === processes.length ? Math.max(...startups) : null,
+    failsWithinMs: Math.max(...processes.map(({ failsWithinMs }) => failsWithinMs)),
   }
 }
 
 /** One for each process: that of an app, or those of a pod's containers. */
 export function behaviorPerProcess(moment: TraceMoment, { id, app }: AppPoint): readonly Behavior[] {
   const pod = embeddedPod(app) as PodDocument | null
-  if (!pod) return [readProcess(moment, id, app ?? {})]
+  if (!pod) return [behaviorOf(moment, id, app ?? {})]
   return pod.containers.map(({ environment, exec, image }) => {
     const { shell = null, argv = [] } = exec?.command ?? {}
     // Without an image, Mesos runs `argv` only with `overrideEntrypoint`. Otherwise the task fails, like `exit 1`.
     const cmd = shell ?? (image || exec?.overrideEntrypoint ? null : 'exit 1')
-    return readProcess(moment, id, { cmd, args: argv, env: { ...pod.environment, ...environment } })
+    return behaviorOf(moment, id, { cmd, args: argv, env: { ...pod.environment, ...environment } })
   })
 }
 
 /** Reads the command, the variables that script a simulated process, and the scenario's `failLaunches` actions. */
-function readProcess({ scenario, at }: TraceMoment, id: string, { cmd, args = [], env = {} }: AppDocument): Behavior {
-  const texts = Object.entries(env).filter((entry): entry is [string, string] => typeof entry[1] === 'string')
-  const environment = { MARATHON_APP_ID: id, ...Object.fromEntries(texts) }
+function behaviorOf({ scenario, at }: TraceMoment, id: string, { cmd, args = [], env = {} }: AppDocument): Behavior {
+  const plainVariables = Object.entries(env).filter((entry): entry is [string, string] => typeof entry[1] === 'string')
+  const environment = { MARATHON_APP_ID: id, ...Object.fromEntries(plainVariables) }
   const faults = launchFaultsAt(scenario.actions, at).filter((fault) => fault.app !== undefined)
   // Only faults injected for an app count here, so no agent is named.
   const injected = failuresOfLaunch(faults, '', environment)

@@ -1,4 +1,7 @@
-/** Tells whether scheduler, master and agents run and reach each other at a moment, from their recorded states. */
+/**
+ * Tells whether scheduler, master and agents run and reach each other at a moment, from their recorded states. A
+ * `Cause` explains a wait: `why` is its code, `facts.how` its variant, and `since` its start in virtual ms.
+ */
 import { historyOf } from '../history/history.ts'
 import { stepAt } from '../history/steps.ts'
 import type { TraceMoment } from '../trace/moment.ts'
@@ -26,10 +29,10 @@ export const hasExited = (moment: TraceMoment, id: string): boolean => machineSt
 /** Ids of a framework's scheduler processes. `marathon~2` is a second one, started to take over from the first. */
 const schedulersOf = (framework: string): readonly string[] => [`${framework}~2`, framework]
 
-/** The running instance of the scheduler, or null. */
+/** The id of the running scheduler process, or null. */
 export function runningScheduler(moment: TraceMoment, framework: string): string | null {
   const running = schedulersOf(framework).filter((id) => (machineStateAt(moment, id).state ?? '') !== '')
-  // Prefer the instance whose driver is in the state `connected` or one of its substates.
+  // Prefer the process whose driver is in the state `connected` or one of its substates.
   const connected = running.find((id) => /(?:^|\.)connected/.test(machineStateAt(moment, `driver:${id}`).state ?? ''))
   return connected ?? running[0] ?? null
 }
@@ -44,7 +47,7 @@ export function stateInMaster({ trace, ordinal }: TraceMoment, kind: 'framework'
   return last ? { state: last.state, since: trace.at[last.ordinal] as number } : { state: null, since: 0 }
 }
 
-function schedulerGone(moment: TraceMoment, framework: string): Cause | null {
+function schedulerGoneCause(moment: TraceMoment, framework: string): Cause | null {
   const isRunning = runningScheduler(moment, framework) !== null
   const lastChangeMs = Math.max(...schedulersOf(framework).map((id) => machineStateAt(moment, id).since))
   const { state, since: removedAtMs } = stateInMaster(moment, 'framework', framework)
@@ -64,7 +67,7 @@ function exitFacts(moment: TraceMoment, framework: string, exitedAtMs: number): 
   return { framework, how: 'restarting', untilMs: exitedAtMs + spec.restartDelayMs }
 }
 
-function linkCut(moment: TraceMoment, framework: string, scheduler: string): Cause | null {
+function linkCutCause(moment: TraceMoment, framework: string, scheduler: string): Cause | null {
   const { links } = historyOf(moment)
   const schedulerSide = [scheduler, `driver:${scheduler}`, framework]
   const cutOrdinal = links.cutAt(schedulerSide, ['master'], moment.ordinal)
@@ -75,7 +78,7 @@ function linkCut(moment: TraceMoment, framework: string, scheduler: string): Cau
 }
 
 /** The link works, but the master does not count the scheduler as connected, and a registration is overdue. */
-function notSubscribed(moment: TraceMoment, framework: string, scheduler: string): Cause | null {
+function notSubscribedCause(moment: TraceMoment, framework: string, scheduler: string): Cause | null {
   const masterView = stateInMaster(moment, 'framework', framework)
   const master = machineStateAt(moment, 'master')
   // A restarted master does not know a framework until it subscribes again.
@@ -87,17 +90,17 @@ function notSubscribed(moment: TraceMoment, framework: string, scheduler: string
 
 /** The first obstacle between a scheduler and its master. A missing master outranks the Marathon restart it causes. */
 export function schedulerConnectionCause(moment: TraceMoment, framework: string): Cause | null {
-  const gone = schedulerGone(moment, framework)
+  const gone = schedulerGoneCause(moment, framework)
   if (gone && gone.facts.how !== 'restarting') return gone
   const master = machineStateAt(moment, 'master')
   if (master.state !== 'leading') return { why: 'MasterGone', facts: {}, since: master.since }
   const scheduler = runningScheduler(moment, framework) ?? framework
-  return gone ?? linkCut(moment, framework, scheduler) ?? notSubscribed(moment, framework, scheduler)
+  return gone ?? linkCutCause(moment, framework, scheduler) ?? notSubscribedCause(moment, framework, scheduler)
 }
 
 /** Whether the scheduler stays away unless someone acts. */
 export function isSchedulerGone(moment: TraceMoment, framework: string): boolean {
-  const gone = schedulerGone(moment, framework)
+  const gone = schedulerGoneCause(moment, framework)
   return gone !== null && gone.facts.how !== 'restarting'
 }
 
@@ -108,8 +111,8 @@ const OUT_OF_REACH_STATES =
 export function unreachableSince(moment: TraceMoment, agent: string): number | null {
   const { trace, ordinal } = moment
   if (hasExited(moment, agent)) return machineStateAt(moment, agent).since
-  const cut = historyOf(moment).links.cutAt([agent], ['master'], ordinal)
-  if (cut !== null) return trace.at[cut] as number
+  const cutOrdinal = historyOf(moment).links.cutAt([agent], ['master'], ordinal)
+  if (cutOrdinal !== null) return trace.at[cutOrdinal] as number
   const masterView = stateInMaster(moment, 'agent', agent)
   return masterView.state !== null && OUT_OF_REACH_STATES.test(masterView.state) ? masterView.since : null
 }

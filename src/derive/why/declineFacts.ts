@@ -14,11 +14,11 @@ import { type ScalarName, insufficientResource } from '#model/shortages.ts'
 import { NO_MATCH_REASONS, type NoMatchReason } from '#model/trace/series.ts'
 import { acceptingAnyRole, fitsWhenEmpty, isActive, shortfallScore, type FitSearch, type AgentFit } from './search.ts'
 
-const MAX_VALUES = 5
+const MAX_SHOWN_VALUES = 5
 
 /** `ifOffersReturn` is the agent as it would be if other frameworks declined the offers that they hold. */
 const misfitsOf = (fit: AgentFit): readonly Misfit[] => fit.ifOffersReturn.misfits
-const misfitFor = (fit: AgentFit, reason: NoMatchReason) => misfitsOf(fit).find((one) => one.reason === reason)
+const misfitFor = (fit: AgentFit, reason: NoMatchReason) => misfitsOf(fit).find((misfit) => misfit.reason === reason)
 const hasOneMisfit = (fit: AgentFit): boolean => misfitsOf(fit).length === 1
 const unmetConstraintsOf = (fit: AgentFit) => misfitFor(fit, 'UnfulfilledConstraint')?.needed ?? ''
 const byShortfall = (a: AgentFit, b: AgentFit): number => shortfallScore(a) - shortfallScore(b)
@@ -28,20 +28,20 @@ export const listsConstraint = (list: string, constraint: string): boolean =>
   `, ${list}, `.includes(`, ${constraint}, `)
 
 /** An example `agent` with what is `needed` and `offered` there, and further facts for a constraint or a shortage. */
-export function declineFacts(search: FitSearch, why: NoMatchReason, fits: readonly AgentFit[]): WhyFacts {
-  const best = bestAgentFacts(why, fits)
-  if (why === 'UnfulfilledConstraint') {
+export function declineFacts(search: FitSearch, reason: NoMatchReason, fits: readonly AgentFit[]): WhyFacts {
+  const best = bestAgentFacts(reason, fits)
+  if (reason === 'UnfulfilledConstraint') {
     // `needed` lists every constraint that excludes an agent with room, not only those of the best agent.
     const { constraint } = jointShortageFacts(fits.filter(hasOneMisfit))
     return { ...best, ...(constraint && { needed: constraint }), ...missingValueFacts(search) }
   }
-  if (!why.startsWith('Insufficient')) return best
-  const takenPort = why === 'InsufficientPorts' ? takenPortFacts(fits, search) : null
+  if (!reason.startsWith('Insufficient')) return best
+  const takenPort = reason === 'InsufficientPorts' ? takenPortFacts(fits, search) : null
   // A taken port or a near miss is a better example, and replaces the agent and its amounts.
-  const facts = { ...best, ...(takenPort ?? nearMissFacts(why, fits)) }
-  const scalar = insufficientResource(why) // Undefined for ports.
+  const facts = { ...best, ...(takenPort ?? nearMissFacts(reason, fits)) }
+  const scalar = insufficientResource(reason) // Undefined for ports.
   // If an agent has enough of this resource, other needs rule it out. If none has, more may exist than is offered.
-  if (fits.some((fit) => !misfitFor(fit, why))) Object.assign(facts, jointShortageFacts(fits))
+  if (fits.some((fit) => !misfitFor(fit, reason))) Object.assign(facts, jointShortageFacts(fits))
   else if (scalar && !best.disk) Object.assign(facts, withheldFacts(search, scalar, best.offered ?? '0'))
   return { ...facts, ...(scalar && busyAgentFacts(search, fits)), ...unacceptedRoleFacts(search, fits) }
 }
@@ -106,7 +106,7 @@ export function jointShortageFacts(fits: readonly AgentFit[]): WhyFacts {
     if (isRuledOut) continue
     const shortage = misfitsOf(fit).find(({ reason }) => reason.startsWith('Insufficient'))
     if (shortage) shortages.set(shortage.reason, shortage)
-    else for (const one of unmetConstraintsOf(fit).split(', ').filter(Boolean)) constraints.add(one)
+    else for (const constraint of unmetConstraintsOf(fit).split(', ').filter(Boolean)) constraints.add(constraint)
   }
   const amounts = NO_MATCH_REASONS.flatMap((reason) => shortages.get(reason) ?? []).map(({ reason, disk, needed }) =>
     reason === 'InsufficientPorts' ? 'ports' : `${disk ?? insufficientResource(reason)}:${needed}`,
@@ -135,10 +135,10 @@ export function withheldFacts(search: FitSearch, resource: ScalarName, bestOffer
 function missingValueFacts({ demand, moment, agentFits }: FitSearch): WhyFacts {
   const unmetByAll = demand.constraints
     .filter(({ operator, value }) => value && ['CLUSTER', 'IS', 'LIKE'].includes(operator))
-    .find((one) => agentFits.every((fit) => listsConstraint(unmetConstraintsOf(fit), constraintText(one))))
+    .find((rule) => agentFits.every((fit) => listsConstraint(unmetConstraintsOf(fit), constraintText(rule))))
   if (!unmetByAll) return {}
   const sites = agentFits.map(({ snapshot }) => snapshot.site)
   const values = distinctFieldValues(unmetByAll.field, sites, hostnamesAt(moment.scenario, moment.at))
-  const shown = values.length > MAX_VALUES ? [...values.slice(0, MAX_VALUES), '…'] : values
+  const shown = values.length > MAX_SHOWN_VALUES ? [...values.slice(0, MAX_SHOWN_VALUES), '…'] : values
   return { field: unmetByAll.field, values: shown.join(', ') }
 }

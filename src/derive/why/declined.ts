@@ -1,7 +1,8 @@
 /**
  * Chooses which of Marathon's reasons for declining offers to report if an instance fits on no agent. A misfit is one
  * need that an agent does not meet. If agent A lacks only memory, and agent B lacks CPUs and ports, the reason is
- * InsufficientMemory, because A is closest to fitting. Offers that other frameworks hold count as free here.
+ * InsufficientMemory, because A is closest to fitting. Offers that other frameworks hold count as free
+ * (`ifOffersReturn`). An `AgentFit` is the result of testing one agent.
  */
 import { countsInstances } from '#model/demand.ts'
 import type { Misfit } from '#model/explanation.ts'
@@ -31,7 +32,7 @@ export function declinedOffersCause(search: FitSearch): Cause | null {
   return why ? { why, facts: declineFacts(search, why, fits) } : null
 }
 
-/** If `acceptedResourceRoles` excludes an agent's resources, all seem missing. This lists the role and true gaps. */
+/** An agent's misfits, without the shortages that arise only because the app does not accept its resources' role. */
 export function independentMisfits({ misfitsOn, demand }: FitSearch, fit: AgentFit): readonly Misfit[] {
   const { free, misfits } = fit.ifOffersReturn
   const roleMisfit = roleMisfitOf(fit)
@@ -41,7 +42,7 @@ export function independentMisfits({ misfitsOn, demand }: FitSearch, fit: AgentF
 function isOnlyTooSmallOrBusy(search: FitSearch, fit: AgentFit): boolean {
   if (fit.ifOffersReturn.misfits.every(({ reason }) => insufficientResource(reason))) return true
   // On an empty agent, constraints such as UNIQUE are met too.
-  const constraints = search.demand.constraints.filter((one) => !countsInstances(one))
+  const constraints = search.demand.constraints.filter((constraint) => !countsInstances(constraint))
   return fitsWhenEmpty(search, fit, { ...search.demand, constraints })
 }
 

@@ -33,19 +33,19 @@ const EMPTY_FUNNEL: readonly FunnelStep[] = NO_MATCH_REASONS.map((reason) => ({ 
 export type Diagnosis = Pick<Findings, 'why' | 'facts'>
 
 export function explain<S extends Subject>(moment: TraceMoment, subject: S): Explanation<S> {
-  const pending = pendingWorkloadOf(moment, subject)
-  return { ...subject, ...(pending ? explainPending(moment, pending) : explainMissing(moment, subject)) }
+  const workload = pendingWorkloadOf(moment, subject)
+  return { ...subject, ...(workload ? explainExisting(moment, workload) : explainMissing(moment, subject)) }
 }
 
 /** `why` and `facts` of `explain`, without the work of listing agents and filters. */
 export function diagnose(moment: TraceMoment, subject: Subject): Diagnosis {
-  const pending = pendingWorkloadOf(moment, subject)
-  return pending ? assess(moment, pending).diagnosis : explainMissing(moment, subject)
+  const workload = pendingWorkloadOf(moment, subject)
+  return workload ? assess(moment, workload).diagnosis : explainMissing(moment, subject)
 }
 
 /** As `diagnose`; of a batch framework only the tasks of one job count. Other kinds of frameworks get no cause. */
 export function diagnoseWorkload(moment: TraceMoment, { id, framework, kind }: Workload): Diagnosis {
-  const spec = moment.scenario.frameworks.find((one) => one.id === framework)
+  const spec = moment.scenario.frameworks.find((candidate) => candidate.id === framework)
   if (spec?.kind === 'batch' && kind === 'job') return assess(moment, batchPendingWorkload(moment, spec, id)).diagnosis
   const app = appAt(moment.trace, framework, id, moment.ordinal)
   return app ? assess(moment, appPendingWorkload(moment, app)).diagnosis : { why: null, facts: {} }
@@ -65,11 +65,11 @@ export function pendingWorkloadOf(moment: TraceMoment, subject: Subject): Pendin
 }
 
 /** The cause is null if the workload does not wait. The search for room is null unless it waits for an offer. */
-function assess(moment: TraceMoment, pending: PendingWorkload) {
-  const { framework, appState, awaitingOffer, demand } = pending
-  const waits = isWaiting(moment, framework, pending)
-  const search = waits && awaitingOffer > 0 && demand ? makeFitSearch(moment, pending, demand) : null
-  const cause = waits ? waitCause(moment, pending, search) : null
+function assess(moment: TraceMoment, workload: PendingWorkload) {
+  const { framework, appState, awaitingOffer, demand } = workload
+  const waits = isWaiting(moment, framework, workload)
+  const search = waits && awaitingOffer > 0 && demand ? makeFitSearch(moment, workload, demand) : null
+  const cause = waits ? waitCause(moment, workload, search) : null
   const facts: WhyFacts = {
     ...(appState && failureFacts(moment, framework, appState)),
     ...cause?.facts,
@@ -81,16 +81,16 @@ function assess(moment: TraceMoment, pending: PendingWorkload) {
 
 /** Start of the wait according to the run's history, if that shows one. Of a framework's waits, the oldest counts. */
 function waitStartInHistory(moment: TraceMoment, { framework, appState }: PendingWorkload): number | null {
-  const isSubject = (workload: Workload) =>
-    workload.framework === framework && (!appState || workload.id === appState.id)
+  const isSubject = (recorded: Workload) =>
+    recorded.framework === framework && (!appState || recorded.id === appState.id)
   const workloads = historyOf(moment).workloads.filter(isSubject)
-  const starts = workloads.flatMap((workload) => waitingSinceMs(moment, workload) ?? [])
+  const starts = workloads.flatMap((recorded) => waitingSinceMs(moment, recorded) ?? [])
   return starts.length > 0 ? Math.min(...starts) : null
 }
 
-/** When the deployment began to hang on a stop; else when too few instances served or the cause began, if earlier. */
-function estimatedWaitStart({ trace, ordinal, at }: TraceMoment, pending: PendingWorkload, cause: Cause): number {
-  const { framework, appState, isStuck } = pending
+/** When a deployment got stuck on a stop. Otherwise the earlier of: too few instances serve, the cause begins. */
+function estimatedWaitStart({ trace, ordinal, at }: TraceMoment, workload: PendingWorkload, cause: Cause): number {
+  const { framework, appState, isStuck } = workload
   if (isStuck && appState?.stopSinceMs !== undefined) return appState.stopSinceMs + STUCK_MS
   const series = appState ? trace.series.get(appSeries(framework, appState.id)) : undefined
   const tooFewOrdinal = servingSince(trace, series, ordinal, 'tooFew')
@@ -98,9 +98,9 @@ function estimatedWaitStart({ trace, ordinal, at }: TraceMoment, pending: Pendin
   return Math.min(tooFewSinceMs ?? at, cause.since ?? at)
 }
 
-function explainPending(moment: TraceMoment, pending: PendingWorkload): Findings {
-  const { wanted, serving, runningNewest, runningOld, framework, roles, appState, kind, demand } = pending
-  const { cause, search, diagnosis } = assess(moment, pending)
+function explainExisting(moment: TraceMoment, workload: PendingWorkload): Findings {
+  const { wanted, serving, runningNewest, runningOld, framework, roles, appState, kind, demand } = workload
+  const { cause, search, diagnosis } = assess(moment, workload)
   const { offers = [] } = appState ?? {}
   // Only Marathon counts failures itself.
   const taskFailures = kind === 'marathon' ? null : taskFailuresAt(moment, framework, appState?.id)
@@ -108,7 +108,7 @@ function explainPending(moment: TraceMoment, pending: PendingWorkload): Findings
     at: moment.at,
     scheduler: framework,
     waiting: cause !== null,
-    since: cause && (waitStartInHistory(moment, pending) ?? estimatedWaitStart(moment, pending, cause)),
+    since: cause && (waitStartInHistory(moment, workload) ?? estimatedWaitStart(moment, workload, cause)),
     instances: {
       wanted,
       // In the answer, only instances that serve count as running.

@@ -13,7 +13,7 @@ const OOM_KILL_EXIT_CODE = 137
 const RUN_TIME_TOLERANCE_MS = 2000
 
 /** Whether the scenario scripts the app's process to fail like this, whatever its agent, resources and timeouts. */
-function isBroken({ kind, ranMs }: AppFailures, scripted: Behavior): boolean {
+function isScripted({ kind, ranMs }: AppFailures, scripted: Behavior): boolean {
   const { steps: failingLaunchSteps, exit, memoryMb, startupMs } = scripted
   // A task that ended earlier than its command would, or with another result, was ended by the user.
   const ownExitCode = exit && ranMs >= exit.afterMs - RUN_TIME_TOLERANCE_MS ? exit.exitCode : null
@@ -32,8 +32,8 @@ export function isLooping(moment: TraceMoment, app: AppSnapshot): boolean {
   const { failures, wanted } = app.point
   if (!failures || failures.count < 2 || failures.kind === 'lost' || wanted === 0) return false
   const { trace, ordinal, at } = moment
-  const sinceOrdinal = servingSince(trace, trace.series.get(appSeries(app.framework, app.point.id)), ordinal, 'all')
-  const uptimeMs = sinceOrdinal === null ? 0 : at - (trace.at[sinceOrdinal] ?? at)
+  const upOrdinal = servingSince(trace, trace.series.get(appSeries(app.framework, app.point.id)), ordinal, 'all')
+  const uptimeMs = upOrdinal === null ? 0 : at - (trace.at[upOrdinal] ?? at)
   return uptimeMs < 2 * failures.ranMs + RECOVERY_MS
 }
 
@@ -41,7 +41,7 @@ export function isLooping(moment: TraceMoment, app: AppSnapshot): boolean {
 export function failuresAt(moment: TraceMoment, framework: string, appState: AppPoint): Failures | null {
   const failures = appState.failures ?? importedFailure(moment, appState.id)
   if (!failures) return null
-  const broken = !failures.reported && !failures.wasHealthy && isBroken(failures, instanceBehavior(moment, appState))
+  const broken = !failures.reported && !failures.wasHealthy && isScripted(failures, instanceBehavior(moment, appState))
   return { ...failures, looping: isLooping(moment, { framework, point: appState }), broken }
 }
 

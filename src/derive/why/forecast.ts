@@ -11,7 +11,7 @@ import { demandOfMany, disksTaken, type Packing, packings, packedInstanceCount }
 import { type AgentFit, type FitSearch, makeFitSearch } from './search.ts'
 import { offerHoardingFrameworks } from './offerHistory.ts'
 import { type AgentSnapshot, agentSnapshots } from './agentSnapshots.ts'
-import { idlePendingWorkload, type PendingWorkload } from './pendingWorkload.ts'
+import { idlePendingWorkload } from './pendingWorkload.ts'
 import { noRoomCause } from './roomCauses.ts'
 import type { Cause } from './cause.ts'
 
@@ -37,6 +37,7 @@ export interface ForecastRequest {
   readonly framework: string
   /** Normalised document of the app. */
   readonly app: unknown
+  /** The agents to test, from `forecastCandidates`. */
   readonly candidates: readonly AgentSnapshot[]
 }
 
@@ -50,19 +51,14 @@ export function forecast(
   const demand = demandOfApp(app, spec.flags)
   const wanted = demand.instances
   const { role } = app as { readonly role?: string }
+  const roles = role === undefined ? spec.roles : [role]
   // We pretend that all instances wait for an offer, and test the agents as for a real wait.
-  const pending: PendingWorkload = {
-    ...idlePendingWorkload(spec),
-    roles: role === undefined ? spec.roles : [role],
-    wanted,
-    awaitingOffer: wanted,
-    demand,
-  }
-  const search = makeFitSearch(moment, pending, demand, candidates)
+  const workload = { ...idlePendingWorkload(spec), roles, wanted, awaitingOffer: wanted, demand }
+  const search = makeFitSearch(moment, workload, demand, candidates)
   const { fit, fitAtBest, causeOfRest, packing } = placeInstances(search)
   const cause = fit === 0 && wanted > 0 ? (noRoomCause(search) ?? causeOfRest) : null
   const placed = agentPerInstance(packing).map(({ site }) => site)
-  const shortage = { demand, missing: wanted - fit, placed, roles: pending.roles }
+  const shortage = { demand, missing: wanted - fit, placed, roles }
   // A framework that holds all offers would hold those of a new agent too.
   const wouldAgentHelp = fit < wanted && causeOfRest?.why !== 'HeldByOthers'
   const newAgent = wouldAgentHelp ? designAgent(shortage, moment.scenario, document) : null
@@ -75,10 +71,10 @@ export function forecast(
 function placeInstances(search: FitSearch) {
   const { worst: packing, best } = packings(search)
   const { allowed: fitAtBest, quotaCause } = withinQuota(search, packedInstanceCount(best))
-  const withRoom = packedInstanceCount(packing)
-  if (fitAtBest < withRoom) return { packing, fitAtBest, fit: fitAtBest, causeOfRest: quotaCause }
-  const causeOfRest = withRoom < search.pending.wanted ? causeAfter(search, packing) : null
-  return { packing, fitAtBest, fit: withRoom, causeOfRest }
+  const countWithRoom = packedInstanceCount(packing)
+  if (fitAtBest < countWithRoom) return { packing, fitAtBest, fit: fitAtBest, causeOfRest: quotaCause }
+  const causeOfRest = countWithRoom < search.workload.wanted ? causeAfterPacking(search, packing) : null
+  return { packing, fitAtBest, fit: countWithRoom, causeOfRest }
 }
 
 const agentPerInstance = (packing: Packing) => [...packing].flatMap(([agent, n]) => Array<AgentSnapshot>(n).fill(agent))
@@ -121,21 +117,21 @@ function afterLaunches(demand: Demand, { snapshot, free }: AgentFit, count: numb
 }
 
 /** Reason why one more instance does not fit after those of `packing` are placed. */
-function causeAfter({ moment, pending, demand, agentFits }: FitSearch, packing: Packing): Cause | null {
-  const candidates = agentFits.map((fit) => afterLaunches(demand, fit, packing.get(fit.snapshot) ?? 0))
+function causeAfterPacking({ moment, workload, demand, agentFits }: FitSearch, packing: Packing): Cause | null {
+  const candidates = agentFits.map((agent) => afterLaunches(demand, agent, packing.get(agent.snapshot) ?? 0))
   const placedOn = agentPerInstance(packing).map(({ agent }) => agent)
-  const cause = noRoomCause(makeFitSearch(moment, { ...pending, placedOn }, demand, candidates))
+  const cause = noRoomCause(makeFitSearch(moment, { ...workload, placedOn }, demand, candidates))
   // We drop the fact that an agent is `busy`, because it is busy with the app's own instances.
   const { busy: _busy, ...facts } = cause?.facts ?? {}
   return cause && { ...cause, facts }
 }
 
-/** Number of instances, up to `most`, that the quotas allow, and the quota that stops the next one. */
-function withinQuota({ checkQuota, pending, demand, agentFits }: FitSearch, most: number) {
+/** Number of instances, up to `maxCount`, that the quotas allow, and the quota that stops the next one. */
+function withinQuota({ checkQuota, workload, demand, agentFits }: FitSearch, maxCount: number) {
   const reserved = agentFits.flatMap(({ free }) => acceptedResources(demand, free).filter(({ role }) => role !== '*'))
-  const quotaAgainst = (count: number) => checkQuota(pending.roles[0] ?? '*', demandOfMany(demand, count), reserved)
-  const allowed = partitionPoint(0, most, (count) => quotaAgainst(count + 1) === null)
-  return { allowed, quotaCause: allowed < most ? quotaAgainst(allowed + 1) : null }
+  const quotaAgainst = (count: number) => checkQuota(workload.roles[0] ?? '*', demandOfMany(demand, count), reserved)
+  const allowed = partitionPoint(0, maxCount, (count) => quotaAgainst(count + 1) === null)
+  return { allowed, quotaCause: allowed < maxCount ? quotaAgainst(allowed + 1) : null }
 }
 
 /** Agents at a moment, including those that are registering. Can be reused for several forecasts. */

@@ -80,8 +80,8 @@ export function summarizeInstances(moment: TraceMoment, { framework, point }: Ap
   const deadOrCutOff = notEnded.filter((instance) => realities.get(instance) !== 'asListed')
 
   const running = Math.max(0, point.running - ended.filter(isRunning).length)
-  const runningOld = notEnded.filter((one) => isRunning(one) && one.isOutgoing).length
-  const newestDeadOrCutOff = deadOrCutOff.filter((one) => isRunning(one) && !one.isOutgoing).length
+  const runningOld = notEnded.filter((instance) => isRunning(instance) && instance.isOutgoing).length
+  const newestDeadOrCutOff = deadOrCutOff.filter((instance) => isRunning(instance) && !instance.isOutgoing).length
   const wronglyServing = [...ended, ...deadOrCutOff].filter(isServing).length
   return {
     wanted: point.wanted,
@@ -90,7 +90,7 @@ export function summarizeInstances(moment: TraceMoment, { framework, point }: Ap
     runningNewest: Math.max(0, running - runningOld - newestDeadOrCutOff),
     runningOld,
     isStuck: point.stopSinceMs !== undefined && moment.at >= point.stopSinceMs + STUCK_MS,
-    // A connected scheduler places further instances by what it believes.
+    // A connected scheduler applies its constraints to the instances that it believes in, so ended ones stay listed.
     placed: isSchedulerConnected ? listed : notEnded,
     endMissedByScheduler: isSchedulerConnected ? ended[0] : undefined,
     endMissedByMaster: listed.find((instance) => realities.get(instance) === 'dead'),

@@ -13,30 +13,30 @@ import { machineStateAt, unreachableSince } from './connections.ts'
 import type { PlacedInstance } from './instances.ts'
 import type { PendingWorkload } from './pendingWorkload.ts'
 import { slowestContainer } from './nested.ts'
-import { slowScheduler } from './slow.ts'
+import { slowSchedulerCause } from './slow.ts'
 import type { Cause } from './cause.ts'
 
 export function launchCause(moment: TraceMoment, { placed, framework }: PendingWorkload): Cause | null {
   const starting = placed.filter(
     ({ stage, isOutgoing, agent }) => stage === 'launching' && !isOutgoing && unreachableSince(moment, agent) === null,
   )
-  const downloading = starting.find((one) => isDownloading(moment, one))
+  const downloading = starting.find((instance) => isDownloading(moment, instance))
   const instance = downloading ?? starting[0]
   if (!instance) return null
   const { agent, task } = instance
   if (timesOutDuringDownload(moment, instance))
     return { why: 'Pulling', facts: { agent, task, how: 'aborts', ...registrationTimeoutFacts(moment, agent) } }
   if (downloading) return { why: 'Pulling', facts: { agent, task } }
-  // A slow scheduler accepts an offer too late, so that no executor starts, or has yet to read that the task runs.
-  const executorState = executorOf(moment, instance)?.state
-  const slow = slowScheduler(moment, framework)
-  if (slow && (!executorState || executorState === 'running')) return slow
+  // Blame a slow scheduler if no executor exists (it accepts late) or the executor runs (it reads the update late).
+  const executorState = lastExecutorChange(moment, instance)?.state
+  const slowCause = slowSchedulerCause(moment, framework)
+  if (slowCause && (!executorState || executorState === 'running')) return slowCause
   const isUndelivered = isLaunchUndelivered(moment, framework, task)
   return { why: 'Starting', facts: { agent, task, ...(isUndelivered && { how: 'unheard' }) } }
 }
 
 /** The last change of the agent's state machine for a task's executor: the machine's id (`of`) and its new `state`. */
-function executorOf({ trace, ordinal }: TraceMoment, { agent, task, instance = task }: PlacedInstance) {
+function lastExecutorChange({ trace, ordinal }: TraceMoment, { agent, task, instance = task }: PlacedInstance) {
   // An executor is named after its task, its taskgroup or its pod, or `custom` if a framework's tasks share it.
   const ids = [task, instance, podExecutorId(instance), 'custom']
   return ids.flatMap((id) => stateIndex(trace).at(`${agent}/executor:${id}`, ordinal) ?? [])[0]
@@ -60,7 +60,7 @@ function* recentlyArmedTimers({ trace, ordinal }: TraceMoment, machine: string):
 
 /** A download is simulated by a timer. Returns whether the executor's registration timeout is due before that timer. */
 function timesOutDuringDownload(moment: TraceMoment, placed: PlacedInstance): boolean {
-  const executor = executorOf(moment, placed)
+  const executor = lastExecutorChange(moment, placed)
   if (!executor || !isDownloadState(executor.state)) return false
   const timers = [...recentlyArmedTimers(moment, executor.of)]
   const isTimeout = ({ name }: TimerRecord): boolean => name === 'executorRegistrationTimeout'
@@ -72,13 +72,13 @@ function timesOutDuringDownload(moment: TraceMoment, placed: PlacedInstance): bo
 function isDownloading(moment: TraceMoment, placed: PlacedInstance): boolean {
   const { agent, task } = placed
   const bcsProcessState = machineStateAt(moment, `daemon:${agent}/process:${task}`).state ?? ''
-  if (isDownloadState(executorOf(moment, placed)?.state) || /download|unpack/.test(bcsProcessState)) return true
+  if (isDownloadState(lastExecutorChange(moment, placed)?.state) || /download|unpack/.test(bcsProcessState)) return true
   const pod = parsePodTaskId(task)
   const slowest = pod && slowestContainer(moment, agent, podExecutorId(pod.instance), task)
   return slowest !== null && isDownloadState(machineStateAt(moment, slowest.machine).state)
 }
 
-/** A launch that takes longer than this to reach its agent is worth telling. */
+/** A launch that takes longer than this to reach its agent is reported as undelivered. */
 const DELIVERY_MS = 1000
 
 /** Whether the agent has not heard of a task that was launched a while ago. */
@@ -86,7 +86,7 @@ function isLaunchUndelivered(moment: TraceMoment, framework: string, task: strin
   const { trace, ordinal, at } = moment
   const launched = historyOf(moment)
     .tasksWithId(task, ordinal)
-    .findLast((one) => one.framework === framework)
+    .findLast((candidate) => candidate.framework === framework)
   if (!launched || at - (trace.at[launched.acceptOrdinal] ?? at) <= DELIVERY_MS) return false
   return !launched.records.some((i) => i <= ordinal && trace.seenBy(i) === 'agent')
 }

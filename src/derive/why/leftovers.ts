@@ -34,53 +34,53 @@ function fitsWith({ misfitsOn }: FitSearch, { snapshot, ifOffersReturn }: AgentF
 }
 
 export function leftoversOf(search: FitSearch): readonly Leftover[] {
-  const { moment, agentFits, pending } = search
+  const { moment, agentFits, workload } = search
   if (agentFits.some(canTakeInstance)) return []
   const { frameworks } = moment.scenario
-  const downIds = frameworks
+  const downFrameworks = frameworks
     .map(({ id }) => id)
-    .filter((id) => id !== pending.framework && hasStarted(moment, id) && isSchedulerGone(moment, id))
-  const liveRoles = frameworks.flatMap(({ id, roles }) => (downIds.includes(id) ? [] : roles))
-  const configured = new Map(agentsStartedBy(moment).map(({ id, resources }) => [id, resources]))
+    .filter((id) => id !== workload.framework && hasStarted(moment, id) && isSchedulerGone(moment, id))
+  const liveRoles = frameworks.flatMap(({ id, roles }) => (downFrameworks.includes(id) ? [] : roles))
+  const configuredByAgent = new Map(agentsStartedBy(moment).map(({ id, resources }) => [id, resources]))
 
   /** Ends the tasks of the frameworks `tornDown` and releases the orphaned reservations. Null if that does not help. */
   function tryFreeing(fit: AgentFit, tornDown: readonly string[]): Leftover | null {
     const { agent, freeInAnyRole, used } = fit.snapshot
-    const ofTasks = tornDown.flatMap((id) => resourcesOf(used[id] ?? ''))
-    const orphaned = [...freeInAnyRole, ...ofTasks].filter(({ role }) => !isOpenToRoles(liveRoles, role))
+    const usedByTornDown = tornDown.flatMap((id) => resourcesOf(used[id] ?? ''))
+    const orphaned = [...freeInAnyRole, ...usedByTornDown].filter(({ role }) => !isOpenToRoles(liveRoles, role))
     if (orphaned.length === 0 && tornDown.length === 0) return null
     // Static reservations, which are part of the agent's configuration, cannot be released.
-    const reserved = subtractResources(normalise(orphaned), configured.get(agent) ?? [])
-    const released = normalise([...withRole(reserved, '*'), ...ofTasks.filter(({ role }) => role === '*')])
+    const reserved = subtractResources(normalise(orphaned), configuredByAgent.get(agent) ?? [])
+    const released = normalise([...withRole(reserved, '*'), ...usedByTornDown.filter(({ role }) => role === '*')])
     const freesAnything = reserved.length > 0 || tornDown.length > 0
     return freesAnything && fitsWith(search, fit, released) ? { agent, frameworks: tornDown, reserved } : null
   }
   return agentFits.filter(isActive).flatMap((fit) => {
-    const downOnAgent = downIds.filter((id) => fit.snapshot.used[id])
+    const downOnAgent = downFrameworks.filter((id) => fit.snapshot.used[id])
     return tryFreeing(fit, []) ?? tryFreeing(fit, downOnAgent) ?? []
   })
 }
 
 /** Names the agent that is easiest to free (`leftOn`), and its `abandoned` frameworks or `orphaned` roles. */
 export function leftoverFacts(search: FitSearch): WhyFacts {
-  const all = schedulerThrottleCause(search) ? [] : leftoversOf(search)
-  const first = all.find(({ frameworks }) => frameworks.length === 0) ?? all[0]
-  if (!first) return {}
-  const { agent, frameworks, reserved } = first
+  const leftovers = schedulerThrottleCause(search) ? [] : leftoversOf(search)
+  const easiest = leftovers.find(({ frameworks }) => frameworks.length === 0) ?? leftovers[0]
+  if (!easiest) return {}
+  const { agent, frameworks, reserved } = easiest
   if (frameworks.length > 0) return { abandoned: frameworks.join(', '), leftOn: agent }
   return { orphaned: [...new Set(reserved.map(({ role }) => role))].join(', '), leftOn: agent }
 }
 
 /** Names an agent on which the waiting instance fits once the app's own old instances there have ended. */
 export function oldInstanceFacts(search: FitSearch): WhyFacts {
-  const { moment, pending } = search
-  const old = pending.placed.filter(({ isOutgoing, stage }) => isOutgoing && stage !== 'lost')
-  if (old.length === 0 || schedulerThrottleCause(search)) return {}
+  const { moment, workload } = search
+  const oldInstances = workload.placed.filter(({ isOutgoing, stage }) => isOutgoing && stage !== 'lost')
+  if (oldInstances.length === 0 || schedulerThrottleCause(search)) return {}
   const active = search.agentFits.filter(isActive)
   if (active.some(fitsIfOffersReturn)) return {}
-  const taskInMaster = masterTaskLookup(moment, pending.framework)
+  const taskInMaster = masterTaskLookup(moment, workload.framework)
   const found = active.find((fit) => {
-    const inUse = old
+    const inUse = oldInstances
       .filter(({ agent }) => agent === fit.snapshot.agent)
       .flatMap(({ agent, task }) => tasksOfInstance(moment, agent, task))
       .flatMap((task) => taskInMaster(task) ?? [])

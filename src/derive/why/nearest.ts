@@ -37,21 +37,22 @@ export function bestFittingAgents(search: FitSearch, cause: Cause | null): reado
 }
 
 /**
- * The agent that the cause is about. Marathon's reasons are about all agents: then it is an active one with the fewest
- * obstacles, if possible with that reason among them.
+ * The agent that the cause names. A decline reason of Marathon is about all agents, so for it we choose an active agent
+ * with the fewest misfits, if possible with that reason among them.
  */
 function agentOfCause(search: FitSearch, { why, facts }: Cause): AgentFit | undefined {
   const { agentFits } = search
   const isDeclineReason = NO_MATCH_REASONS.some((reason) => reason === why)
   const named = isDeclineReason ? undefined : agentFits.find(({ snapshot }) => snapshot.agent === facts.agent)
   if (named) return named
-  const all = activeOrElseAll(agentFits).map((fit) => ({ fit, misfits: independentMisfits(search, fit) }))
-  const withReason = all.filter(({ misfits }) => isDeclineReason && misfits.some(({ reason }) => reason === why))
-  const eligible = withReason.length > 0 ? withReason : all
+  const candidates = activeOrElseAll(agentFits).map((fit) => ({ fit, misfits: independentMisfits(search, fit) }))
+  const withReason = candidates.filter(({ misfits }) => isDeclineReason && misfits.some(({ reason }) => reason === why))
+  const eligible = withReason.length > 0 ? withReason : candidates
   eligible.sort((a, b) => a.misfits.length - b.misfits.length || shortfallScore(a.fit) - shortfallScore(b.fit))
   return eligible[0]?.fit
 }
 
+/** The closest agent, and the reasons for which Marathon would decline it (`obstacles`). */
 export function obstaclesAt(search: FitSearch | null, cause: Cause | null): Pick<Findings, 'obstacles' | 'closest'> {
   const agentFit = search && cause && agentOfCause(search, cause)
   if (!agentFit) return { obstacles: [], closest: null }

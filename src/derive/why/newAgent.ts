@@ -14,7 +14,7 @@ import { allocatableToRoles } from './search.ts'
 
 /** A value of an attribute that no other agent has. */
 const NEW_VALUE = 'new'
-const PORTS = [31_000, 32_000] as const
+const DEFAULT_PORTS = [31_000, 32_000] as const
 
 export interface NewAgent {
   readonly agent: AgentDocument
@@ -27,7 +27,7 @@ export interface Shortage {
   readonly demand: Demand
   /** Number of instances without room. */
   readonly missing: number
-  /** Sites of the instances that count for the constraints. */
+  /** Hostname, domain and attributes of the agent of each instance that counts for the constraints. */
   readonly placed: readonly Site[]
   /** Roles of the framework. */
   readonly roles: readonly string[]
@@ -74,16 +74,16 @@ function instancesPerAgent({ demand, missing }: Shortage): number {
 
 /** A value of a constraint's field that allows one more instance. */
 function valueFor({ field, operator, value }: PreparedConstraint, placed: readonly Site[]): string {
-  const isNamed = operator === 'CLUSTER' || operator === 'IS' || operator === 'LIKE'
+  const requiresValue = operator === 'CLUSTER' || operator === 'IS' || operator === 'LIKE'
   // Turns a pattern into a value that matches: its first alternative without regex syntax. "(a.*|b)" gives "a".
-  if (isNamed && value !== null && value !== '') return (value.split('|')[0] ?? value).replaceAll(/[()^$\\]|\.\*/g, '')
+  if (requiresValue && value) return (value.split('|')[0] ?? value).replaceAll(/[()^$\\]|\.\*/g, '')
   // CLUSTER without a value asks for the value that the placed instances have.
   const shared = operator === 'CLUSTER' && placed[0] ? fieldAttribute(field, placed[0]) : null
   return shared ? shared.value : NEW_VALUE
 }
 
 interface Traits {
-  /** Id of the agent if a constraint requires it. */
+  /** The host name, if a constraint requires one. */
   readonly name: string | null
   /** If the app accepts no unreserved resources, the agent's resources are reserved for this role. */
   readonly role: string | null
@@ -92,17 +92,17 @@ interface Traits {
 }
 
 function traitsFor({ demand, placed }: Shortage, { master }: Scenario): Traits {
-  const wanted = new Map<string, string>()
+  const required = new Map<string, string>()
   for (const constraint of demand.constraints)
-    if (constraint.operator !== 'UNLIKE') wanted.set(constraint.field, valueFor(constraint, placed))
-  const hostnames = [wanted.get('hostname'), wanted.get('@hostname')]
-  const [region, zone] = [wanted.get('@region'), wanted.get('@zone')]
+    if (constraint.operator !== 'UNLIKE') required.set(constraint.field, valueFor(constraint, placed))
+  const hostnames = [required.get('hostname'), required.get('@hostname')]
+  const [region, zone] = [required.get('@region'), required.get('@zone')]
   const home = master.domain
   const needsDomain = home !== null || region !== undefined || zone !== undefined
   return {
     name: hostnames.find((name) => name !== undefined && name !== NEW_VALUE) ?? null,
     role: demand.acceptedRoles?.includes('*') === false ? (demand.acceptedRoles[0] ?? null) : null,
-    attributes: Object.fromEntries([...wanted].filter(([field]) => !field.startsWith('@') && field !== 'hostname')),
+    attributes: Object.fromEntries([...required].filter(([field]) => !field.startsWith('@') && field !== 'hostname')),
     domain: needsDomain ? { region: region ?? home?.region ?? NEW_VALUE, zone: zone ?? home?.zone ?? NEW_VALUE } : null,
   }
 }
@@ -118,8 +118,8 @@ function scalarsFor({ scalars }: Demand, first: AgentSpec | undefined): readonly
 }
 
 function portsFor({ fixedPorts }: Demand): string {
-  const outside = fixedPorts.filter((port) => port < PORTS[0] || port > PORTS[1])
-  const ranges = [`${PORTS[0]}-${PORTS[1]}`, ...[...new Set(outside)].map((port) => `${port}-${port}`)]
+  const outside = fixedPorts.filter((port) => port < DEFAULT_PORTS[0] || port > DEFAULT_PORTS[1])
+  const ranges = [`${DEFAULT_PORTS[0]}-${DEFAULT_PORTS[1]}`, ...[...new Set(outside)].map((port) => `${port}-${port}`)]
   return `ports:[${ranges.join(',')}]`
 }
 

@@ -1,6 +1,6 @@
 /**
- * Finds out why a waiting instance gets no suitable offer. The first check in `CAUSES` that returns a cause wins: `why`
- * is its code, `facts` fill in its sentence, and `facts.how` selects a variant. A misfit is an unmet need.
+ * Finds out why a waiting app (`workload`) gets no suitable offer at a `moment` of the run. A cause's `why` is its
+ * code, `facts` fill in its sentence, and `facts.how` selects a variant. A misfit is an unmet need.
  */
 import { resourcesOf } from '#model/resources.ts'
 import { backoffCause } from './backoff.ts'
@@ -11,6 +11,7 @@ import { canTakeInstance, type FitSearch } from './search.ts'
 import { NO_ROOM_CAUSES, noRoomCause, heldByOthers, blockingQuota } from './roomCauses.ts'
 import { type Cause, firstCause } from './cause.ts'
 
+/** In order of precedence. */
 const CAUSES = [
   allocatorPaused,
   schedulerThrottleCause,
@@ -25,35 +26,40 @@ const CAUSES = [
 export function offerCause(search: FitSearch): Cause | null {
   const cause = firstCause(CAUSES, search)
   const endsWithNextRevive = cause?.why === 'OffersSuppressed' || cause?.why === 'Filtered'
+  // During a launch delay the scheduler declines or suppresses offers, so a delay that has just ended is the cause.
   if (!cause || endsWithNextRevive) return recentBackoff(search) ?? cause
-  // An instance with a persistent volume can use only the agent with its reservation, and the sentence must say so.
+  return withVolumeVariant(cause, search)
+}
+
+/** An instance with a persistent volume can use only the agent with its reservation, and the sentence must say so. */
+function withVolumeVariant(cause: Cause, search: FitSearch): Cause {
   const isAgentRuledOut = cause.why === 'AgentsUnavailable' || cause.why === 'UnfulfilledConstraint'
-  if (!isAgentRuledOut || !search.pending.awaitingReservation) return cause
+  if (!isAgentRuledOut || !search.workload.awaitingReservation) return cause
   return { ...cause, facts: { ...cause.facts, how: 'volume' } }
 }
 
 /** Between the end of a launch delay and the next offer, the delay remains the cause, provided that there is room. */
 function recentBackoff(search: FitSearch): Cause | null {
-  const backoff = backoffCause(search.moment, search.pending, { isOver: true })
+  const backoff = backoffCause(search.moment, search.workload, { justEnded: true })
   return backoff && search.agentFits.length > 0 && !noRoomCause(search) ? backoff : null
 }
 
 /** Cause if the scheduler itself holds the launch back. */
-export function schedulerThrottleCause({ moment, pending }: FitSearch): Cause | null {
-  const { appState, kind, framework, roles } = pending
-  const delay = backoffCause(moment, pending)
-  if (delay) return delay
+export function schedulerThrottleCause({ moment, workload }: FitSearch): Cause | null {
+  const { appState, kind, framework, roles } = workload
+  const backoff = backoffCause(moment, workload)
+  if (backoff) return backoff
   if (kind === 'marathon' && appState && appState.tokens <= 0) return { why: 'LaunchTokens', facts: { framework } }
   if (!isSuppressed(moment, framework, roles)) return null
   const [role = '*'] = roles
-  const lost = isReviveLost(moment, framework, role) && ({ how: 'lost' } as const)
-  return { why: 'OffersSuppressed', facts: { framework, ...reviveFacts(moment, framework, role), ...lost } }
+  const facts = { framework, ...reviveFacts(moment, framework, role) }
+  return { why: 'OffersSuppressed', facts: isReviveLost(moment, framework, role) ? { ...facts, how: 'lost' } : facts }
 }
 
 /** Cause for a restarted master: with a quota, it makes no offers before most agents have re-registered. */
 function allocatorPaused({ moment }: FitSearch): Cause | null {
   const { state } = machineStateAt(moment, 'allocator')
-  return state !== null && /[pP]aused/.test(state) ? { why: 'NoOffers', facts: { how: 'recovers' } } : null
+  return state === 'paused' || state === 'queuedPaused' ? { why: 'NoOffers', facts: { how: 'recovers' } } : null
 }
 
 /** Cause if no registered agent has room, and another agent has yet to re-register with a restarted master. */
@@ -64,14 +70,15 @@ function agentsReregistering({ moment, agentFits }: FitSearch): Cause | null {
 
 /** Cause if an agent has room, and only the framework's own decline filter keeps the allocator from offering it. */
 function hiddenByFilter(search: FitSearch): Cause | null {
-  const { moment, pending, agentFits } = search
+  const { moment, workload, agentFits } = search
   for (const { snapshot, free } of agentFits.filter(canTakeInstance)) {
-    const { agent, ownOffer: outstandingOffer } = snapshot
-    const isEnough = (text: string): boolean =>
-      text !== '' && search.misfitsOn(snapshot, resourcesOf(text)).length === 0
-    if (blockingQuota(search, free) || search.allocatorVeto(agent) || isEnough(outstandingOffer)) continue
-    const filters = pending.roles.flatMap((role) => filtersOn(moment, pending.framework, role, agent))
-    const filter = filters.find(({ resources }) => isEnough(resources))
+    const { agent, offeredToSelf } = snapshot
+    const fitsInstance = (resources: string): boolean =>
+      resources !== '' && search.misfitsOn(snapshot, resourcesOf(resources)).length === 0
+    const isWithheldAnyway = blockingQuota(search, free) || search.allocatorVeto(agent)
+    if (isWithheldAnyway || fitsInstance(offeredToSelf)) continue
+    const filters = workload.roles.flatMap((role) => filtersOn(moment, workload.framework, role, agent))
+    const filter = filters.find(({ resources }) => fitsInstance(resources))
     if (!filter) continue
     const { framework, role, untilMs } = filter
     return { why: 'Filtered', facts: { agent, framework, untilMs, ...reviveFacts(moment, framework, role, untilMs) } }
@@ -80,12 +87,12 @@ function hiddenByFilter(search: FitSearch): Cause | null {
 }
 
 /** Cause if the agent that had an instance's reservation is gone, or was offered to Marathon without it. */
-function reservationMissing({ pending, agentFits }: FitSearch): Cause | null {
-  if (!pending.awaitingReservation?.agent) return null
-  const { agent, instance } = pending.awaitingReservation
+function reservationMissing({ workload, agentFits }: FitSearch): Cause | null {
+  if (!workload.awaitingReservation?.agent) return null
+  const { agent, instance } = workload.awaitingReservation
   const snapshot = agentFits.find((fit) => fit.snapshot.agent === agent)?.snapshot
   const hasReservation = snapshot?.total.some(({ labels }) => labels?.includes(instance))
   if (hasReservation) return null
-  const wasOffered = pending.appState?.offers?.some((offer) => offer.agent === agent)
+  const wasOffered = workload.appState?.offers?.some((offer) => offer.agent === agent)
   return !snapshot || wasOffered ? { why: 'NoCorrespondingReservationFound', facts: { agent } } : null
 }

@@ -7,19 +7,18 @@ import type { TraceMoment } from '../trace/moment.ts'
 function* offersBackFrom({ trace, ordinal }: TraceMoment, agent: string) {
   const series = trace.series.get(agentSeries(agent))
   if (!series) return
-  for (let k = trace.pointAt(series, ordinal); k >= 0; k -= 1)
-    yield {
-      atMs: series.timesMs[k] as number,
-      offers: (trace.pointBody(series, k) as AgentPoint | null)?.offered ?? {},
-    }
+  for (let index = trace.pointAt(series, ordinal); index >= 0; index -= 1) {
+    const point = trace.pointBody(series, index) as AgentPoint | null
+    yield { atMs: series.timesMs[index] as number, offers: point?.offered ?? {} }
+  }
 }
 
 /** The frameworks that have left an offer of the agent unanswered for at least `forMs`. */
 export function frameworksNotAnswering(moment: TraceMoment, agent: string, forMs: number): readonly string[] {
-  let unchanged: (readonly [framework: string, resources: string])[] | undefined
+  let unanswered: (readonly [framework: string, resources: string])[] | undefined
   for (const { atMs, offers } of offersBackFrom(moment, agent)) {
-    unchanged = (unchanged ?? Object.entries(offers)).filter(([framework, text]) => offers[framework] === text)
-    if (unchanged.length === 0 || moment.at - atMs >= forMs) return unchanged.map(([framework]) => framework)
+    unanswered = (unanswered ?? Object.entries(offers)).filter(([framework, text]) => offers[framework] === text)
+    if (unanswered.length === 0 || moment.at - atMs >= forMs) return unanswered.map(([framework]) => framework)
   }
   return []
 }
@@ -40,8 +39,8 @@ export function frameworksServedFirst(
   let newerOffers: AgentPoint['offered'] = {}
   for (const { atMs, offers } of offersBackFrom(moment, agent)) {
     if (atMs < moment.at - RECENT_OFFERS_MS) break
-    const { [framework]: own, ...others } = offers
-    if (own !== undefined && isEnough(resourcesOf(own))) return []
+    const { [framework]: ownOffer, ...others } = offers
+    if (ownOffer !== undefined && isEnough(resourcesOf(ownOffer))) return []
     // An offer that stays outstanding over several changes of the agent counts once.
     for (const [other, resources] of Object.entries(others))
       if (resources !== newerOffers[other]) recipients.push(other)

@@ -12,6 +12,7 @@ import { canTakeInstance, type FitSearch, type AgentFit } from './search.ts'
 /** Number of instances on each agent. */
 export type Packing = ReadonlyMap<AgentSnapshot, number>
 
+/** An agent, and the number of instances that its free resources can take. */
 interface Slot {
   readonly snapshot: AgentSnapshot
   readonly capacity: number
@@ -26,10 +27,10 @@ export function packings(search: FitSearch): { readonly worst: Packing; readonly
   const slots = agentFits
     .filter((agentFit) => canTakeInstance(agentFit) && isOffered(search, agentFit))
     .map(({ snapshot, free }) => ({ snapshot, capacity: capacityOf(demand, free) }))
-  const orders = demand.constraints.some(countsInstances) ? ordersOf(slots) : [slots]
-  const all = orders.map((order) => packInOrder(search, order))
-  all.sort((a, b) => packedInstanceCount(a) - packedInstanceCount(b))
-  return { worst: all[0] ?? new Map(), best: all.at(-1) ?? new Map() }
+  const orders = demand.constraints.some(countsInstances) ? offerOrders(slots) : [slots]
+  const results = orders.map((order) => packInOrder(search, order))
+  results.sort((a, b) => packedInstanceCount(a) - packedInstanceCount(b))
+  return { worst: results[0] ?? new Map(), best: results.at(-1) ?? new Map() }
 }
 
 /** What several instances on one agent need together, apart from static ports. */
@@ -40,16 +41,16 @@ export function demandOfMany(demand: Demand, count: number): Demand {
   return { ...demand, scalars, disks, anyPorts: demand.anyPorts * count }
 }
 
-/** The path and mount disks of each instance that finds some, up to `most` instances. */
-export function disksTaken(demand: Demand, free: Resources, most: number): readonly Resources[] {
-  const all: Resources[] = []
-  for (let rest = acceptedResources(demand, free); demand.disks.length > 0 && all.length < most;) {
+/** The path and mount disks of each instance that finds some, up to `limit` instances. */
+export function disksTaken(demand: Demand, free: Resources, limit: number): readonly Resources[] {
+  const perInstance: Resources[] = []
+  for (let rest = acceptedResources(demand, free); demand.disks.length > 0 && perInstance.length < limit;) {
     const match = matchDisks(demand.disks, rest)
     if (!match.fits) break
-    all.push(match.taken)
+    perInstance.push(match.taken)
     rest = subtractResources(rest, normalise(match.taken))
   }
-  return all
+  return perInstance
 }
 
 /** Number of instances that fit into the free resources of one agent, without regard to constraints. */
@@ -68,7 +69,7 @@ function capacityOf(demand: Demand, free: Resources): number {
 /** Whether the allocator offers the agent to the framework. Source: hierarchical.cpp, isCapableOfReceivingAgent. */
 function isOffered(search: FitSearch, { snapshot }: AgentFit): boolean {
   const { master, frameworks } = search.moment.scenario
-  const spec = frameworks.find(({ id }) => id === search.pending.framework)
+  const spec = frameworks.find(({ id }) => id === search.workload.framework)
   const takesGpus =
     spec?.kind === 'marathon' &&
     (spec.capabilities?.includes('GPU_RESOURCES') ?? spec.flags.enableFeatures.includes('gpu_resources'))
@@ -76,8 +77,8 @@ function isOffered(search: FitSearch, { snapshot }: AgentFit): boolean {
   return !isKeptForGpus && search.allocatorVeto(snapshot.agent) !== 'OfferConstraints'
 }
 
-/** Instances up to which constraints are checked; each check compares with all instances before it. */
-const MAX_CHECKED = 1000
+/** Further instances are assumed to meet the constraints, because each check compares with all earlier instances. */
+const MAX_CHECKED_INSTANCES = 1000
 
 function packInOrder({ demand, moment }: FitSearch, slots: readonly Slot[]): Packing {
   const constraints = demand.constraints.filter(countsInstances)
@@ -85,7 +86,7 @@ function packInOrder({ demand, moment }: FitSearch, slots: readonly Slot[]): Pac
   const packing = new Map<AgentSnapshot, number>()
   const placed: Site[] = []
   const allows = (site: Site): boolean =>
-    placed.length >= MAX_CHECKED ||
+    placed.length >= MAX_CHECKED_INSTANCES ||
     unmetConstraints(constraints, { site, placed, hosts }, demand.instances).length === 0
   // An agent that a constraint refused may be allowed after instances were placed elsewhere.
   while (placed.length < demand.instances) {
@@ -104,10 +105,10 @@ function packInOrder({ demand, moment }: FitSearch, slots: readonly Slot[]): Pac
 const MAX_PERMUTED_AGENTS = 4
 const MAX_ROTATIONS = 6
 
-function ordersOf(slots: readonly Slot[]): readonly (readonly Slot[])[] {
+function offerOrders(slots: readonly Slot[]): readonly (readonly Slot[])[] {
   if (slots.length <= 1) return [slots]
   if (slots.length <= MAX_PERMUTED_AGENTS)
-    return slots.flatMap((first) => ordersOf(slots.filter((slot) => slot !== first)).map((rest) => [first, ...rest]))
+    return slots.flatMap((first) => offerOrders(slots.filter((slot) => slot !== first)).map((rest) => [first, ...rest]))
   const count = Math.min(slots.length, MAX_ROTATIONS)
   const starts = Array.from({ length: count }, (_, n) => Math.floor((n * slots.length) / count))
   return starts.map((start) => [...slots.slice(start), ...slots.slice(0, start)])

@@ -15,9 +15,9 @@ export interface PendingWorkload extends InstanceSummary {
   /** Number of instances that wait for an offer; `demand` is that of each. */
   readonly awaitingOffer: number
   readonly demand: Demand | null
-  /** Id of the batch framework's tasks with this `demand`. */
-  readonly firstTask: string | null
-  /** Set if every waiting instance needs an offer of its own reservation, and not just any room: the first of them. */
+  /** For a batch framework: the id of its first job (a set of equal tasks) that waits. `demand` is that job's. */
+  readonly firstJobId: string | null
+  /** The first waiting instance, if all of them need an offer of their own reservation and not just any room. */
   readonly awaitingReservation?: AppTask | undefined
   /** The agents that constraints such as UNIQUE count as taken, once for each instance on them. */
   readonly placedOn?: readonly string[] | undefined
@@ -28,7 +28,7 @@ export interface PendingWorkload extends InstanceSummary {
 /** A framework without tasks. */
 export function idlePendingWorkload({ id, kind, roles }: FrameworkSpec): PendingWorkload {
   const instances = { wanted: 0, serving: 0, running: 0, runningNewest: 0, runningOld: 0, placed: [] }
-  return { ...instances, framework: id, kind, roles, awaitingOffer: 0, demand: null, firstTask: null, appState: null }
+  return { ...instances, framework: id, kind, roles, awaitingOffer: 0, demand: null, firstJobId: null, appState: null }
 }
 
 function marathonNeeds({ flags, roles }: MarathonSpec, { outdated, app }: AppPoint) {
@@ -63,7 +63,7 @@ export function appPendingWorkload(moment: TraceMoment, app: AppSnapshot): Pendi
     awaitingOffer,
     awaitingReservation: withReservation.length >= awaitingOffer ? withReservation[0] : undefined,
     demand,
-    firstTask: null,
+    firstJobId: null,
     placedOn: appState.placedOn,
     appState,
   }
@@ -78,22 +78,20 @@ export function batchPendingWorkload(moment: TraceMoment, spec: BatchSpec, job?:
     ...instances,
     awaitingOffer: missing.reduce((sum, { count }) => sum + count, 0),
     demand: first ? demandOfTask(first.task, first.count) : null,
-    firstTask: first?.task.id ?? null,
+    firstJobId: first?.task.id ?? null,
   }
 }
 
-/** A framework with apps: the cause of its first waiting or failing app, and the instances of all. */
+/** A framework with apps: its first waiting or failing app, but with the instance counts of all apps. */
 export function sumOfApps(moment: TraceMoment, spec: FrameworkSpec): PendingWorkload {
-  const all = appsAt(moment.trace, moment.ordinal)
+  const apps = appsAt(moment.trace, moment.ordinal)
     .filter((app) => app.framework === spec.id && app.point.gone !== true)
     .map((app) => appPendingWorkload(moment, app))
-  const total = (of: (pending: PendingWorkload) => number): number => all.reduce((sum, pending) => sum + of(pending), 0)
-  const first =
-    all.find((pending) => isWaiting(moment, spec.id, pending)) ??
-    all.find(({ appState }) => appState?.failures) ??
-    all[0]
+  const total = (countOf: (app: PendingWorkload) => number): number => apps.reduce((sum, app) => sum + countOf(app), 0)
+  const representative =
+    apps.find((app) => isWaiting(moment, spec.id, app)) ?? apps.find(({ appState }) => appState?.failures) ?? apps[0]
   return {
-    ...(first ?? idlePendingWorkload(spec)),
+    ...(representative ?? idlePendingWorkload(spec)),
     wanted: total(({ wanted }) => wanted),
     serving: total(({ serving }) => serving),
     running: total(({ running }) => running),

@@ -15,18 +15,18 @@ import type { PendingWorkload } from './pendingWorkload.ts'
 import { stepOfTask } from './taskReality.ts'
 import { type Cause, firstCause } from './cause.ts'
 
-/** The first that applies wins: instances on their way up, then those that are away, then those that should be gone. */
+/** The first that applies wins: instances on their way up, then unreachable ones, then those that should be gone. */
 const CAUSES = [launchCause, bcsStop, pendingCheck, unreachableCause, killUnanswered, oldVersion, missedUpdate]
 
-export function placedCause(moment: TraceMoment, pending: PendingWorkload): Cause | null {
-  return firstCause(CAUSES, moment, pending)
+export function placedCause(moment: TraceMoment, workload: PendingWorkload): Cause | null {
+  return firstCause(CAUSES, moment, workload)
 }
 
 /** BCS stops the process of a task to restart it, or to end the task. */
 function bcsStop(moment: TraceMoment, { placed, framework }: PendingWorkload): Cause | null {
-  const found = placed.find(({ stage }) => stage === 'stopping')
-  if (!found || unreachableSince(moment, found.agent) !== null) return null
-  const { agent, task } = found
+  const instance = placed.find(({ stage }) => stage === 'stopping')
+  if (!instance || unreachableSince(moment, instance.agent) !== null) return null
+  const { agent, task } = instance
   const step = stepOfTask(moment, framework, task)
   const isTaskEnding = step?.state === 'ended' || step?.stopping
   return isTaskEnding
@@ -41,8 +41,8 @@ function bcsStop(moment: TraceMoment, { placed, framework }: PendingWorkload): C
 function whyCheckIsPending(moment: TraceMoment, framework: string, placed: PlacedInstance): WhyFacts['check'] {
   const { agent, task, lacks, failedHealthCheck } = placed
   if (unreachableSince(moment, agent) !== null) return 'cutOff'
-  const process = machineStateAt(moment, `task:${task}`).state ?? 'running'
-  if (process !== 'running' || hasDied(stepOfTask(moment, framework, task))) return 'ended'
+  const processState = machineStateAt(moment, `task:${task}`).state ?? 'running'
+  if (processState !== 'running' || hasDied(stepOfTask(moment, framework, task))) return 'ended'
   if (historyOf(moment).links.cutAt([framework], [agent], moment.ordinal) !== null) return 'unseen'
   if (lacks === 'readiness') return undefined
   return failedHealthCheck ? 'fails' : 'silent'
@@ -53,16 +53,16 @@ export const canStillPassCheck = ({ check }: WhyFacts): boolean => check !== 'cu
 /** Cause for instances that run and have not passed a check (`lacks`). `count`: how many, for the same reason. */
 export function pendingCheck(moment: TraceMoment, { placed, framework }: PendingWorkload): Cause | null {
   const staying = placed.filter(({ isOutgoing }) => !isOutgoing)
-  const found = staying.find(({ lacks }) => lacks === 'health') ?? staying.find(({ lacks }) => lacks === 'readiness')
-  if (!found) return null
-  const { agent, task, lacks } = found
-  const check = whyCheckIsPending(moment, framework, found)
-  const alike = staying.filter((one) => one.lacks === lacks && whyCheckIsPending(moment, framework, one) === check)
+  const instance = staying.find(({ lacks }) => lacks === 'health') ?? staying.find(({ lacks }) => lacks === 'readiness')
+  if (!instance) return null
+  const { agent, task, lacks } = instance
+  const check = whyCheckIsPending(moment, framework, instance)
+  const alike = staying.filter((peer) => peer.lacks === lacks && whyCheckIsPending(moment, framework, peer) === check)
   const facts = { framework, agent, task, count: alike.length, ...(check && { check }) }
   return { why: lacks === 'health' ? 'Unhealthy' : 'NotReady', facts }
 }
 
-/** Who knows that an instance's agent is away, and why the scheduler does not replace the instance. */
+/** Who knows that an instance's agent is unreachable, and why the scheduler does not replace the instance. */
 function unreachableFacts(moment: TraceMoment, instance: PlacedInstance): WhyFacts {
   const { agent, stage, hold, holdUntilMs: untilMs = 0 } = instance
   // Marathon waits for the end of `inactiveAfterSeconds` ('strategy') or of `expungeAfterSeconds` ('expunge').
@@ -78,19 +78,20 @@ function unreachableFacts(moment: TraceMoment, instance: PlacedInstance): WhyFac
 }
 
 function unreachableCause(moment: TraceMoment, { placed, appState }: PendingWorkload): Cause | null {
-  const away = placed.filter(
+  const unreachable = placed.filter(
     ({ agent, stage, isOutgoing }) => !isOutgoing && (stage === 'lost' || unreachableSince(moment, agent) !== null),
   )
   // An instance that only waits to be expunged has been replaced, unless a deployment prevents that.
-  const found = away.find(({ hold }) => hold !== 'expunge') ?? (appState?.deployments.length ? away[0] : undefined)
-  if (!found) return null
-  const { agent, task, hold } = found
+  const instance =
+    unreachable.find(({ hold }) => hold !== 'expunge') ?? (appState?.deployments.length ? unreachable[0] : undefined)
+  if (!instance) return null
+  const { agent, task, hold } = instance
   const { unreachableStrategy } = (appState?.app ?? {}) as { unreachableStrategy?: { inactiveAfterSeconds?: number } }
   const facts: WhyFacts = {
     agent,
     task,
-    count: away.filter((one) => one.agent === agent).length,
-    ...unreachableFacts(moment, found),
+    count: unreachable.filter((peer) => peer.agent === agent).length,
+    ...unreachableFacts(moment, instance),
     ...(hold === 'strategy' && { ms: (unreachableStrategy?.inactiveAfterSeconds ?? 0) * 1000 }),
   }
   return { why: 'Unreachable', facts, since: unreachableSince(moment, agent) ?? moment.at }
@@ -98,13 +99,13 @@ function unreachableCause(moment: TraceMoment, { placed, appState }: PendingWork
 
 /** BCS does not launch a taskgroup again: its restart 'policy' does not cover this end, or 'maxtimes' is used up. */
 export function notRescheduled({ appState }: PendingWorkload): Cause | null {
-  const { hold, agent, id: task, condition: state } = appState?.tasks.find((one) => one.hold !== undefined) ?? {}
+  const { hold, agent, id: task, condition: state } = appState?.tasks.find((entry) => entry.hold !== undefined) ?? {}
   if ((hold !== 'policy' && hold !== 'maxtimes') || !agent || !task || !state) return null
   return { why: 'NotRescheduled', facts: { how: hold, agent, task, state, ...appState?.restartPolicy } }
 }
 
 /** All wanted instances serve, and the deployment waits for another one to stop. */
-export function stuckStop(moment: TraceMoment, { placed, appState, isStuck }: PendingWorkload): Cause | null {
+export function stuckStopCause(moment: TraceMoment, { placed, appState, isStuck }: PendingWorkload): Cause | null {
   const fromMs = appState?.stopSinceMs
   if (!isStuck || fromMs === undefined) return null
   const { agent = '', task = '' } = placed.find(({ isOutgoing, stage }) => isOutgoing && stage !== 'lost') ?? {}
@@ -113,8 +114,8 @@ export function stuckStop(moment: TraceMoment, { placed, appState, isStuck }: Pe
 }
 
 /** Cause for a KILL without an update that the task has ended. */
-function killUnanswered(moment: TraceMoment, pending: PendingWorkload): Cause | null {
-  const { placed, framework, awaitingOffer, endMissedByScheduler } = pending
+function killUnanswered(moment: TraceMoment, workload: PendingWorkload): Cause | null {
+  const { placed, framework, awaitingOffer, endMissedByScheduler } = workload
   // An upgrade moves on once an instance is unreachable, so the kill of any other instance is the better cause.
   const lostLast = placed.toSorted((a, b) => Number(a.stage === 'lost') - Number(b.stage === 'lost'))
   for (const { agent, task, stage } of lostLast) {
@@ -124,8 +125,8 @@ function killUnanswered(moment: TraceMoment, pending: PendingWorkload): Cause | 
     if (kill.state !== 'issued') continue // Marathon has a state machine for each of its kills.
     // The kill has worked, and `missedUpdate` reports that the scheduler does not know.
     if (endMissedByScheduler && hasDied(stepOfTask(moment, framework, task))) continue
-    const isReached = unreachableSince(moment, agent) === null
-    return { why: 'KillUnanswered', facts: { agent, task, ...(isReached && { how: 'slow' }) }, since: kill.since }
+    const isReachable = unreachableSince(moment, agent) === null
+    return { why: 'KillUnanswered', facts: { agent, task, ...(isReachable && { how: 'slow' }) }, since: kill.since }
   }
   return null
 }
@@ -137,8 +138,8 @@ function oldVersion(_moment: TraceMoment, { appState, runningOld, awaitingOffer 
 }
 
 /** Cause while a task's last update is lost or late: the scheduler replaces no instance that it believes to run. */
-function missedUpdate(_moment: TraceMoment, pending: PendingWorkload): Cause | null {
-  const { endMissedByScheduler, endMissedByMaster, framework, awaitingOffer } = pending
+function missedUpdate(_moment: TraceMoment, workload: PendingWorkload): Cause | null {
+  const { endMissedByScheduler, endMissedByMaster, framework, awaitingOffer } = workload
   const { agent, task } = endMissedByScheduler ?? endMissedByMaster ?? {}
   if (!agent || !task || awaitingOffer > 0) return null
   // The code names the link that lost the update: from the master to the scheduler, or from the agent to the master.

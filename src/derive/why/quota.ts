@@ -13,13 +13,13 @@ import type { Cause } from './cause.ts'
 /** Quotas of all roles that have one. */
 export const quotasAt = memoizePerMoment(({ trace, ordinal }): ReadonlyMap<string, QuotaPoint> => {
   const prefix = quotaSeries('')
-  const found = new Map<string, QuotaPoint>()
+  const byRole = new Map<string, QuotaPoint>()
   for (const [name, series] of trace.series) {
     if (!name.startsWith(prefix)) continue
     const index = trace.pointAt(series, ordinal)
-    if (index >= 0) found.set(name.slice(prefix.length), trace.pointBody(series, index) as QuotaPoint)
+    if (index >= 0) byRole.set(name.slice(prefix.length), trace.pointBody(series, index) as QuotaPoint)
   }
-  return found
+  return byRole
 })
 
 /** The quota that prevents a framework from being offered suitable resources in a role, or null. */
@@ -58,7 +58,7 @@ function accountsOf(moment: TraceMoment, agents: readonly AgentSnapshot[], resou
   // A forecast also counts on the agents that are about to register.
   const registering = agents.flatMap(({ hasRegistered, freeInAnyRole }) => (hasRegistered ? [] : freeInAnyRole))
   const withHeldOffers = agents.filter(({ held }) => held.length > 0)
-  const sumHeld = (some: typeof agents) => some.reduce((sum, { held }) => sum + unreservedMilli(held, resource), 0)
+  const sumHeld = (list: typeof agents) => list.reduce((sum, { held }) => sum + unreservedMilli(held, resource), 0)
   return [...quotasAt(moment)].map(([role, { allocated, guarantees, limits, headroom }]) => {
     const members = moment.scenario.frameworks.filter(({ roles }) => roles.some((path) => path.split('/')[0] === role))
     const heldByMembers = withHeldOffers.filter(({ holders }) => members.some(({ id }) => holders.includes(id)))
@@ -78,9 +78,10 @@ function quotaCause(accounts: readonly Account[], role: string, neededMilli: num
     const facts = { limit: formatMilli(limit), used: formatMilli(used) }
     return { why: 'QuotaLimit', facts: neededMilli > limit ? { ...facts, how: 'large' } : facts }
   }
-  const owed = accounts.filter((account) => account.role !== role && account.unmetGuarantee > 0)
-  const keptForOthers = owed.reduce((sum, account) => sum + account.unmetGuarantee, 0)
-  if (!owed[0] || owed[0].clusterFree - keptForOthers >= neededMilli) return null
-  const others = owed.map((account) => account.role).join(', ')
+  const owedRoles = accounts.filter((account) => account.role !== role && account.unmetGuarantee > 0)
+  const keptForOthers = owedRoles.reduce((sum, account) => sum + account.unmetGuarantee, 0)
+  // All roles with a guarantee record the same `clusterFree`, so the first one's is used.
+  if (!owedRoles[0] || owedRoles[0].clusterFree - keptForOthers >= neededMilli) return null
+  const others = owedRoles.map((account) => account.role).join(', ')
   return { why: 'Headroom', facts: { kept: formatMilli(keptForOthers), others } }
 }

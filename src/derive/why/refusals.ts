@@ -14,7 +14,7 @@ import type { WhyFacts } from '#model/whyFacts.ts'
 const MAX_RUNS = 30
 
 /** The newest runs, back to the last batch. Their bodies may be megabytes long, and all frameworks read the same ones. */
-const newestRuns = memoizePerMoment(({ trace, ordinal }) => {
+const recentAllocationRuns = memoizePerMoment(({ trace, ordinal }) => {
   const runs: { readonly at: number; readonly refusals: AllocationRecord['refusals'] }[] = []
   for (let i = ordinal; i >= 0 && runs.length < MAX_RUNS; i -= 1) {
     if (trace.type[i] !== RECORD.allocation) continue
@@ -28,25 +28,26 @@ const newestRuns = memoizePerMoment(({ trace, ordinal }) => {
 /** One refusal for each agent, as of the last batch. */
 export function allocatorRefusals(moment: TraceMoment, framework: string): Findings['refusals'] {
   const newest = new Map<string, Findings['refusals'][number]>()
-  for (const { at, refusals } of newestRuns(moment))
-    for (const { framework: to, agent, reason } of refusals)
-      if (to === framework && !newest.has(agent)) newest.set(agent, { agent, at, reason })
+  for (const { at, refusals } of recentAllocationRuns(moment))
+    for (const { framework: refused, agent, reason } of refusals)
+      if (refused === framework && !newest.has(agent)) newest.set(agent, { agent, at, reason })
   return [...newest.values()].sort((a, b) => (a.agent < b.agent ? -1 : 1))
 }
 
 /** Filters that hide resources of an agent. A restarted master has lost the earlier ones. */
 export function filtersOn(moment: TraceMoment, framework: string, role: string, agent: string) {
   const { trace, ordinal, at } = moment
-  const found: FilterPoint[] = []
-  const leadsSince = machineStateAt(moment, 'master').since
-  // Simultaneous filters have numbered series in the trace. A point's value is the expiry, and `timesMs` has its own time.
+  const filters: FilterPoint[] = []
+  const masterStartMs = machineStateAt(moment, 'master').since
+  // Simultaneous filters have numbered series in the trace.
   for (let filterNumber = 0; ; filterNumber += 1) {
     const series = trace.series.get(filterSeries(framework, role, agent, filterNumber))
-    if (!series) return found
+    if (!series) return filters
     const index = trace.pointAt(series, ordinal)
-    if (index < 0 || (series.values[index] as number) <= at || (series.timesMs[index] as number) < leadsSince) continue
+    const [setAtMs, expiresAtMs] = [series.timesMs[index] as number, series.values[index] as number]
+    if (index < 0 || expiresAtMs <= at || setAtMs < masterStartMs) continue
     const body = trace.pointBody(series, index) as FilterPoint | null
-    if (body) found.push(body)
+    if (body) filters.push(body)
   }
 }
 
@@ -62,9 +63,9 @@ export function isSuppressed(moment: TraceMoment, framework: string, roles: read
 
 /** Whether a scheduler has asked for offers since the master suppressed them, and that message was lost. */
 export function isReviveLost({ trace, ordinal }: TraceMoment, framework: string, role: string): boolean {
-  const since = trace.series.get(suppressedSeries(framework, role))?.ordinals.findLast((i) => i <= ordinal) ?? 0
+  const suppressedAt = trace.series.get(suppressedSeries(framework, role))?.ordinals.findLast((i) => i <= ordinal) ?? 0
   const types = trace.type.subarray(0, ordinal + 1)
-  for (let i = types.indexOf(RECORD.lost, since); i >= 0; i = types.indexOf(RECORD.lost, i + 1)) {
+  for (let i = types.indexOf(RECORD.lost, suppressedAt); i >= 0; i = types.indexOf(RECORD.lost, i + 1)) {
     const [name, from] = [trace.nameAt(i), trace.fromAt(i)]
     if ((name === 'REVIVE' || name === 'UPDATE_FRAMEWORK') && baseComponentOf(from) === framework) return true
   }

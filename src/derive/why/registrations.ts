@@ -12,16 +12,16 @@ const BASE_ID = /^master\/(?:framework|agent):[^~]+/
 
 /** The ids of the state machines, by base id. `memoizePerTrace` calls `grow` at each use, to read the new ids. */
 const registrationIndex = memoizePerTrace((trace) => {
-  const machines = new Map<string, string[]>()
+  const machinesByBaseId = new Map<string, string[]>()
   let idsRead = 0
   const grow = (): void => {
     for (const id of stateIndex(trace).ids.slice(idsRead)) {
       const [baseId] = BASE_ID.exec(id) ?? []
-      if (baseId !== undefined) pushTo(machines, baseId, id)
+      if (baseId !== undefined) pushTo(machinesByBaseId, baseId, id)
       idsRead += 1
     }
   }
-  return { machines, grow }
+  return { machinesByBaseId, grow }
 })
 
 export interface Registration {
@@ -37,7 +37,7 @@ const CONNECTED = /^(?:registered\.)?connected/
 export function registrationAt(trace: TraceStore, kind: Kind, name: string, ordinal: number): Registration | null {
   const prefix = `master/${kind}:`
   let newest: Registration | null = null
-  for (const machine of registrationIndex(trace).machines.get(prefix + name) ?? []) {
+  for (const machine of registrationIndex(trace).machinesByBaseId.get(prefix + name) ?? []) {
     const lastChange = stateIndex(trace).at(machine, ordinal)
     if (!lastChange) continue
     newest = { key: machine.slice(prefix.length), machine, lastChange }

@@ -31,28 +31,28 @@ export function requestOf(trace: TraceStore, responseOrdinal: number): number | 
   return trace.type[request] === RECORD.sent ? request : null
 }
 
-/** Facts of a response that refuses the app, or null. A response is named after its HTTP status. */
-function refusedAt({ trace }: TraceMoment, i: number, app: string): WhyFacts | null {
-  if (!/^[45]\d\d$/.test(trace.nameAt(i))) return null
-  const request = requestOf(trace, i)
+/** Facts of a response that rejects the app, or null. A response is named after its HTTP status. */
+function rejectionFacts({ trace }: TraceMoment, record: number, app: string): WhyFacts | null {
+  if (!/^[45]\d\d$/.test(trace.nameAt(record))) return null
+  const request = requestOf(trace, record)
   if (request === null || !containsApp(fieldOf(trace.body(request), 'body'), app)) return null
-  return { framework: trace.fromAt(i), how: 'refused', ...errorsOf(trace, i) }
+  return { framework: trace.fromAt(record), how: 'refused', ...errorsOf(trace, record) }
 }
 
 /** Facts of an action that submits the app while no scheduler is running (it is marked `impossible`), or null. */
-function unheardAt({ trace }: TraceMoment, i: number, app: string): WhyFacts | null {
-  const action = trace.body(i)
+function noSchedulerFacts({ trace }: TraceMoment, record: number, app: string): WhyFacts | null {
+  const action = trace.body(record)
   const document = fieldOf(action, 'group') ?? fieldOf(action, 'app')
   if (fieldOf(action, 'impossible') === undefined || !containsApp(document, app)) return null
   return { framework: String(fieldOf(action, 'framework') ?? ''), how: 'unheard' }
 }
 
-/** Facts of the newest refusal from the record `from` on, or null. */
-export function rejectedSubmissionFacts(moment: TraceMoment, app: string, from = 0): WhyFacts | null {
-  for (let i = moment.ordinal; i >= from; i -= 1) {
-    const type = moment.trace.type[i]
+/** Facts of the newest failed submission from `fromOrdinal` on, or null. */
+export function rejectedSubmissionFacts(moment: TraceMoment, app: string, fromOrdinal = 0): WhyFacts | null {
+  for (let record = moment.ordinal; record >= fromOrdinal; record -= 1) {
+    const type = moment.trace.type[record]
     if (type !== RECORD.sent && type !== RECORD.action) continue
-    const found = type === RECORD.sent ? refusedAt(moment, i, app) : unheardAt(moment, i, app)
+    const found = type === RECORD.sent ? rejectionFacts(moment, record, app) : noSchedulerFacts(moment, record, app)
     if (found) return found
   }
   return null

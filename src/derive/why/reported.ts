@@ -12,14 +12,14 @@ import type { TraceMoment } from '../trace/moment.ts'
 
 type Documents = Map<string, { readonly atMs: number; readonly app: Fields }[]>
 
-/** Cached, with the number of actions: the live cluster appends to them. */
-const DOCUMENT_CACHE = new WeakMap<Scenario, { readonly actions: number; readonly documents: Documents }>()
+/** A live cluster appends actions to its scenario, so an entry is valid only for the same `actionCount`. */
+const DOCUMENT_CACHE = new WeakMap<Scenario, { readonly actionCount: number; readonly documents: Documents }>()
 
-/** By app id: the first definition that carries evidence, and all later ones, which supersede it. */
+/** By app id: the first document that carries evidence, and all later ones, which supersede it. */
 function documentsOf(scenario: Scenario): Documents {
   const { frameworks, actions } = scenario
-  const known = DOCUMENT_CACHE.get(scenario)
-  if (known?.actions === actions.length) return known.documents
+  const cached = DOCUMENT_CACHE.get(scenario)
+  if (cached?.actionCount === actions.length) return cached.documents
   const documents: Documents = new Map()
   const add = (atMs: number, app: Fields): void => {
     const hasEvidence = 'lastTaskFailure' in app || 'lastUnusedOffers' in app
@@ -37,18 +37,18 @@ function documentsOf(scenario: Scenario): Documents {
     if (pod) add(action.atMs, pod)
     if (action.do === 'submitGroup') for (const app of appsInGroup(action.group)) add(action.atMs, app)
   }
-  DOCUMENT_CACHE.set(scenario, { actions: actions.length, documents })
+  DOCUMENT_CACHE.set(scenario, { actionCount: actions.length, documents })
   return documents
 }
 
 /** The app's newest document: a later change makes the evidence obsolete. */
-function documentAt({ scenario, at }: TraceMoment, app: string): Fields {
-  const definitions = documentsOf(scenario).get(app) ?? []
-  return definitions.findLast(({ atMs }) => atMs <= at)?.app ?? {}
+function documentAt({ scenario, at }: TraceMoment, appId: string): Fields {
+  const documents = documentsOf(scenario).get(appId) ?? []
+  return documents.findLast(({ atMs }) => atMs <= at)?.app ?? {}
 }
 
-export function importedFailure(moment: TraceMoment, app: string): AppFailures | null {
-  const failure = objectAt(documentAt(moment, app), 'lastTaskFailure')
+export function importedFailure(moment: TraceMoment, appId: string): AppFailures | null {
+  const failure = objectAt(documentAt(moment, appId), 'lastTaskFailure')
   const [state, message, agent] = [textAt(failure, 'state'), textAt(failure, 'message'), textAt(failure, 'host')]
   if (state === '') return null
   const kind = failureKind({ state, message })
@@ -56,7 +56,7 @@ export function importedFailure(moment: TraceMoment, app: string): AppFailures |
 }
 
 /** `reported`: the reasons for which the real Marathon declined its last offers. */
-export function importedFacts(moment: TraceMoment, app: string): WhyFacts {
-  const reasons = objectsAt(documentAt(moment, app), 'lastUnusedOffers').flatMap((offer) => textsAt(offer, 'reason'))
+export function importedFacts(moment: TraceMoment, appId: string): WhyFacts {
+  const reasons = objectsAt(documentAt(moment, appId), 'lastUnusedOffers').flatMap((offer) => textsAt(offer, 'reason'))
   return reasons.length === 0 ? {} : { reported: [...new Set(reasons)].join(', ') }
 }

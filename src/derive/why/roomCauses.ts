@@ -36,41 +36,41 @@ export function heldByOthers(search: FitSearch): Cause | null {
 }
 
 /** The quota that keeps free resources from the framework in each of its roles. */
-export function blockingQuota({ checkQuota, pending, demand }: FitSearch, free: Resources): Cause | null {
-  const quotaCauses = pending.roles.map((role) => checkQuota(role, demand, free))
+export function blockingQuota({ checkQuota, workload, demand }: FitSearch, free: Resources): Cause | null {
+  const quotaCauses = workload.roles.map((role) => checkQuota(role, demand, free))
   return quotaCauses.every((quotaCause) => quotaCause !== null) ? (quotaCauses[0] ?? null) : null
 }
 
 /** Constraints that count the app's instances: any further agent may satisfy them, not only a certain one. */
-const SPREADS = /:(?:UNIQUE|MAX_PER|GROUP_BY)\b/
+const SPREAD_CONSTRAINT = /:(?:UNIQUE|MAX_PER|GROUP_BY)\b/
 
 /** Cause if the instance fits only on agents that are not offered. */
 function agentsUnavailable(search: FitSearch): Cause | null {
-  const { moment, agentFits, pending } = search
+  const { moment, agentFits, workload } = search
   const withRoom = agentFits.filter(fitsIfOffersReturn)
   if (withRoom.some(isActive)) return null
-  const first = withRoom.find(({ snapshot }) => snapshot.availability !== 'unreachable') ?? withRoom[0]
-  if (!first) return null
+  const example = withRoom.find(({ snapshot }) => snapshot.availability !== 'unreachable') ?? withRoom[0]
+  if (!example) return null
   // The agent's return would not help a role that is at its limit.
-  const quota = blockingQuota(search, first.ifOffersReturn.free)
+  const quota = blockingQuota(search, example.ifOffersReturn.free)
   if (quota?.why === 'QuotaLimit') return quota
-  const { agent, availability } = first.snapshot
+  const { agent, availability } = example.snapshot
   // The sentence also says what the active agents lack, and which of them only a constraint rules out.
   const active = agentFits.filter(isActive)
   const shortageElsewhere = jointShortageFacts(active)
   const excluded = active.find(({ misfits }) => misfits.length === 1 && misfits[0]?.reason === 'UnfulfilledConstraint')
   const needed = shortageElsewhere.constraint ?? ''
   // An unreachable agent may never return, so a constraint that rules out an active agent is the better cause.
-  if (excluded && availability === 'unreachable' && SPREADS.test(needed))
+  if (excluded && availability === 'unreachable' && SPREAD_CONSTRAINT.test(needed))
     return { why: 'UnfulfilledConstraint', facts: { agent: excluded.snapshot.agent, needed, unreachable: agent } }
-  const facts = { agent, standing: availability, framework: pending.framework, count: withRoom.length }
+  const facts = { agent, standing: availability, framework: workload.framework, count: withRoom.length }
   const maintenance = availability === 'maintenance' && windowFacts(moment, agent)
   const exclusion = excluded && { excluded: excluded.snapshot.agent }
   return { why: 'AgentsUnavailable', facts: { ...facts, ...shortageElsewhere, ...maintenance, ...exclusion } }
 }
 
 /** Cause if an agent would have room but for reservations of other roles. */
-function otherRole({ agentFits, demand, pending: { roles }, misfitsOn }: FitSearch): Cause | null {
+function otherRole({ agentFits, demand, workload: { roles }, misfitsOn }: FitSearch): Cause | null {
   if (agentFits.some(canTakeInstance)) return null
   const demandInAnyRole = { ...demand, acceptedRoles: null, avoidsGpuAgents: false, staysInRegion: false }
   for (const { snapshot, free, ifOffersReturn } of agentFits.filter(isActive)) {
@@ -81,21 +81,22 @@ function otherRole({ agentFits, demand, pending: { roles }, misfitsOn }: FitSear
     const usable = unused.filter(({ labels, role, revocable }) => !revocable && !(labels && isOpenToRoles(roles, role)))
     if (misfitsOn(snapshot, withoutVolumes(withoutLabels(usable)), demandInAnyRole).length > 0) continue
     const allocatable = allocatableToRoles(roles, unused)
-    const owners = [...new Set(unused.filter((entry) => !allocatable.includes(entry)).map(({ role }) => role))]
-    return { why: 'OtherRole', facts: { agent: snapshot.agent, role: roles.join(', '), others: owners.join(', ') } }
+    const otherRoles = [...new Set(unused.filter((entry) => !allocatable.includes(entry)).map(({ role }) => role))]
+    return { why: 'OtherRole', facts: { agent: snapshot.agent, role: roles.join(', '), others: otherRoles.join(', ') } }
   }
   return null
 }
 
 /** Cause for batch tasks if one resource is short on every agent, and some agent would have enough when empty. */
 function clusterFull(search: FitSearch): Cause | null {
-  const { agentFits, demand, pending } = search
-  if (pending.kind !== 'batch') return null
+  const { agentFits, demand, workload } = search
+  const { kind, roles } = workload
+  if (kind !== 'batch') return null
   const active = agentFits.filter(isActive)
   const free = active.map(({ ifOffersReturn }) => ifOffersReturn.free)
   const resource = SCALARS.find((name) => {
     const isEnough = (resources: Resources): boolean => ordinaryMilli(resources, name) >= demand.scalars[name]
-    return !free.some(isEnough) && active.some((fit) => isEnough(allocatableToRoles(pending.roles, fit.snapshot.total)))
+    return !free.some(isEnough) && active.some((fit) => isEnough(allocatableToRoles(roles, fit.snapshot.total)))
   })
   if (resource === undefined) return null
   const offered = formatMilli(Math.max(...free.map((resources) => ordinaryMilli(resources, resource))))
@@ -105,11 +106,11 @@ function clusterFull(search: FitSearch): Cause | null {
 
 /** Cause for agents with room that the allocator does not offer to the framework, or only in part because of a quota. */
 function refusedByAllocator(search: FitSearch): Cause | null {
-  const { agentFits, demand, pending } = search
+  const { agentFits, demand, workload } = search
   for (const agentFit of agentFits) {
     if (!isActive(agentFit) || insufficientScalars(demand, agentFit.ifOffersReturn.free).length > 0) continue
     const { agent, site } = agentFit.snapshot
-    const facts = { agent, framework: pending.framework, ...(site.region !== null && { region: site.region }) }
+    const facts = { agent, framework: workload.framework, ...(site.region !== null && { region: site.region }) }
     const veto = search.allocatorVeto(agent)
     if (veto) return { why: veto, facts }
     const quotaCause = blockingQuota(search, agentFit.ifOffersReturn.free)

@@ -26,7 +26,7 @@ export interface AgentFit {
 
 export interface FitSearch {
   readonly moment: TraceMoment
-  readonly pending: PendingWorkload
+  readonly workload: PendingWorkload
   readonly demand: Demand
   readonly agentFits: readonly AgentFit[]
   /** The reason from `VETOES` for which the allocator last refused to offer an agent to the framework. */
@@ -39,19 +39,19 @@ export interface FitSearch {
 /** `once` defers each costly part until it is read. A forecast passes `assumedAgents` in place of the real ones. */
 export function makeFitSearch(
   moment: TraceMoment,
-  pending: PendingWorkload,
+  workload: PendingWorkload,
   fullDemand: Demand,
   assumedAgents?: readonly AgentSnapshot[],
 ): FitSearch {
-  const demand = pending.awaitingReservation ? onReservation(fullDemand) : fullDemand
-  const snapshots = once(() => assumedAgents ?? agentSnapshots(moment, pending.framework, 'registered'))
-  const misfitsOn = makeMisfitTest(moment, pending, demand)
-  const lazyAgentFits = once(() => agentFitsOf(snapshots(), { pending, demand, misfitsOn }))
-  const refusals = once(() => new Map(allocatorRefusals(moment, pending.framework).map((one) => [one.agent, one])))
+  const demand = workload.awaitingReservation ? demandOnReservation(fullDemand) : fullDemand
+  const snapshots = once(() => assumedAgents ?? agentSnapshots(moment, workload.framework, 'registered'))
+  const misfitsOn = makeMisfitTest(moment, workload, demand)
+  const lazyAgentFits = once(() => agentFitsOf(snapshots(), { workload, demand, misfitsOn }))
+  const refusals = once(() => new Map(allocatorRefusals(moment, workload.framework).map((last) => [last.agent, last])))
   const lazyQuotaCheck = once(() => makeQuotaCheck(moment, snapshots()))
   return {
     moment,
-    pending,
+    workload,
     demand,
     misfitsOn,
     allocatorVeto: (agent) => vetoOf(moment, refusals().get(agent)),
@@ -63,12 +63,12 @@ export function makeFitSearch(
 }
 
 /** Tests resources and constraints. Constraints depend on where the other instances are placed. */
-function makeMisfitTest(moment: TraceMoment, pending: PendingWorkload, demand: Demand): FitSearch['misfitsOn'] {
-  const placed = once(() => sitesOfAgents(moment, pending.placedOn))
+function makeMisfitTest(moment: TraceMoment, workload: PendingWorkload, demand: Demand): FitSearch['misfitsOn'] {
+  const placed = once(() => sitesOfAgents(moment, workload.placedOn))
   const mastersRegion = moment.scenario.master.domain?.region ?? null
   const hosts = once(() => hostnamesAt(moment.scenario, moment.at))
   // Agents that the scheduler itself has ruled out, each with the constraint that it fails.
-  const excluded = new Map(Object.entries(pending.appState?.excluded ?? {}))
+  const excluded = new Map(Object.entries(workload.appState?.excluded ?? {}))
   return ({ agent, site }, free, testedDemand = demand) => {
     const misfits = misfitsOf(testedDemand, free, { site, placed: placed(), hosts: hosts(), mastersRegion })
     const needed = excluded.get(agent)
@@ -100,16 +100,16 @@ function vetoOf(moment: TraceMoment, refusal: Findings['refusals'][number] | und
 }
 
 /** An instance with a reservation has its resources already; only its constraints are checked again. */
-function onReservation(demand: Demand): Demand {
+function demandOnReservation(demand: Demand): Demand {
   const scalars = { cpus: 0, mem: 0, disk: 0, gpus: 0 }
   return { ...acceptingAnyRole(demand), scalars, disks: [], fixedPorts: [], anyPorts: 0, avoidsGpuAgents: false }
 }
 
-type FitTest = Pick<FitSearch, 'pending' | 'demand' | 'misfitsOn'>
+type FitTest = Pick<FitSearch, 'workload' | 'demand' | 'misfitsOn'>
 
-function fitOf(snapshot: AgentSnapshot, { pending, misfitsOn }: FitTest): AgentFit {
-  const free = allocatableToRoles(pending.roles, snapshot.freeInAnyRole)
-  const offeredToOthers = allocatableToRoles(pending.roles, snapshot.held)
+function fitOf(snapshot: AgentSnapshot, { workload, misfitsOn }: FitTest): AgentFit {
+  const free = allocatableToRoles(workload.roles, snapshot.freeInAnyRole)
+  const offeredToOthers = allocatableToRoles(workload.roles, snapshot.held)
   const misfits = misfitsOn(snapshot, free)
   const both = addResources(free, offeredToOthers)
   const ifOffersReturn = { free: both, misfits: offeredToOthers.length === 0 ? misfits : misfitsOn(snapshot, both) }
@@ -119,15 +119,17 @@ function fitOf(snapshot: AgentSnapshot, { pending, misfitsOn }: FitTest): AgentF
 /** An instance with a reservation is bound to its agent, and BCS avoids the agents that it has lost recently. */
 function asSchedulerSees(snapshots: readonly AgentSnapshot[], { awaitingReservation, appState }: PendingWorkload) {
   const eligible = snapshots.filter(({ agent }) => !awaitingReservation || agent === awaitingReservation.agent)
-  const isAvoided = (one: AgentSnapshot) => one.availability === 'active' && appState?.avoided?.includes(one.agent)
-  return eligible.map((one): AgentSnapshot => (isAvoided(one) ? { ...one, availability: 'avoided' } : one))
+  return eligible.map((snapshot): AgentSnapshot => {
+    const isAvoided = snapshot.availability === 'active' && appState?.avoided?.includes(snapshot.agent)
+    return isAvoided ? { ...snapshot, availability: 'avoided' } : snapshot
+  })
 }
 
 function agentFitsOf(snapshots: readonly AgentSnapshot[], test: FitTest): readonly AgentFit[] {
   // Most agents of a large cluster are alike, and share the object of their free resources.
   const cache = new Map<Resources, AgentFit>()
-  const isUnconstrained = test.demand.constraints.length === 0 && test.pending.appState?.excluded === undefined
-  return asSchedulerSees(snapshots, test.pending).map((snapshot) => {
+  const isUnconstrained = test.demand.constraints.length === 0 && test.workload.appState?.excluded === undefined
+  return asSchedulerSees(snapshots, test.workload).map((snapshot) => {
     const dependsOnlyOnResources = isUnconstrained && snapshot.held.length === 0 && snapshot.site.region === null
     if (!dependsOnlyOnResources) return fitOf(snapshot, test)
     return { ...getOrAdd(cache, snapshot.freeInAnyRole, () => fitOf(snapshot, test)), snapshot }
@@ -146,7 +148,7 @@ export function activeOrElseAll(agentFits: readonly AgentFit[]): readonly AgentF
 
 /** Whether an agent would take an instance if no task used its resources. */
 export function fitsWhenEmpty(search: FitSearch, { snapshot }: AgentFit, demand = search.demand): boolean {
-  return search.misfitsOn(snapshot, allocatableToRoles(search.pending.roles, snapshot.total), demand).length === 0
+  return search.misfitsOn(snapshot, allocatableToRoles(search.workload.roles, snapshot.total), demand).length === 0
 }
 
 export const acceptingAnyRole = (demand: Demand): Demand => ({ ...demand, acceptedRoles: null })
@@ -154,7 +156,7 @@ export const acceptingAnyRole = (demand: Demand): Demand => ({ ...demand, accept
 /** How far an agent is from fitting: 3 of 4 needed CPUs add 0.25; a misfit without amounts (a constraint) adds 1. */
 export function shortfallScore({ ifOffersReturn }: AgentFit): number {
   return ifOffersReturn.misfits.reduce((sum, { needed = '', offered = '' }) => {
-    const share = Number(offered) / Number(needed)
-    return sum + (Number.isFinite(share) ? 1 - share : 1)
+    const fraction = Number(offered) / Number(needed)
+    return sum + (Number.isFinite(fraction) ? 1 - fraction : 1)
   }, 0)
 }

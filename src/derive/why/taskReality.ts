@@ -70,9 +70,9 @@ function decidingTask(moment: TraceMoment, framework: string, taskId: string): s
 /** Whether the processes of an instance have ended without the master's knowledge (the discrepancy 'dead'). */
 export function isDeadUnnoticed(moment: TraceMoment, framework: string, { task }: PlacedInstance): boolean {
   const deciding = historyOf(moment).task(decidingTask(moment, framework, task), framework)
-  const [last, before] = stepsUntil(deciding?.steps ?? [], moment.ordinal).toReversed()
-  // If the master has just heard of such a death, it still counts: the update has yet to reach the scheduler.
-  if (last?.state === 'ended') return before?.discrepancy === 'dead'
+  const [last, previous] = stepsUntil(deciding?.steps ?? [], moment.ordinal).toReversed()
+  // A death that the master has only just heard of counts as unnoticed, since the scheduler has yet to hear of it.
+  if (last?.state === 'ended') return previous?.discrepancy === 'dead'
   if (!deciding || last?.discrepancy !== 'dead') return false
   if (deciding.workload.kind !== 'pod') return true
   // A pod lives as long as one of its containers does.

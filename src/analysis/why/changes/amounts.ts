@@ -1,7 +1,7 @@
 /**
  * Proposes that a waiting app asks for fewer CPUs or less memory or disk, so that it fits on an agent. Each change is a
  * JSON Patch of the scenario, with a label for the user and a cost for sorting (default 1). A misfit is a need that an
- * agent does not meet.
+ * agent does not meet. `settings` has the app's values and their paths in the scenario; `podPath` marks a pod.
  */
 import type { DiskNeed } from '#model/marathon/disks.ts'
 import { formatMilli, quantities, resourcesOf } from '#model/resources.ts'
@@ -11,8 +11,8 @@ import type { AppSettings } from './settings.ts'
 import { shrinkContainers } from './pod.ts'
 import { setValueOp } from './patchOps.ts'
 
-/** Minimum share of each resource that a program needs: it is slow with few CPUs, and killed with too little memory. */
-const MIN_SHARES: Readonly<Record<ScalarName, number>> = { cpus: 0.25, gpus: 0.25, mem: 0.5, disk: 0.5 }
+/** No demand is lowered below this fraction. Few CPUs only slow a program down, but too little memory kills it. */
+const MIN_FRACTIONS: Readonly<Record<ScalarName, number>> = { cpus: 0.25, gpus: 0.25, mem: 0.5, disk: 0.5 }
 
 export function lowerDemands(problem: WaitProblem): readonly Change[] {
   const { settings, explanation } = problem
@@ -21,13 +21,13 @@ export function lowerDemands(problem: WaitProblem): readonly Change[] {
     ({ standing, misfits }) =>
       standing === 'active' && misfits.length > 0 && misfits.every(({ reason }) => insufficientResource(reason)),
   )
-  return agentsShortOfScalars.flatMap(({ free }) => reduceDemand(problem, settings, free))
+  return agentsShortOfScalars.flatMap(({ free }) => lowerDemandToFit(problem, settings, free))
 }
 
 /** Lowers the demand to the free resources of an agent, unless these are too few for the program. */
-export function reduceDemand(problem: WaitProblem, settings: AppSettings, freeText: string): readonly Change[] {
-  const { document, pending } = problem
-  const { demand } = pending
+export function lowerDemandToFit(problem: WaitProblem, settings: AppSettings, freeText: string): readonly Change[] {
+  const { document, workload } = problem
+  const { demand } = workload
   // Path and mount disks, which are the resources with a `source`, are not handled here.
   if (!demand || demand.disks.length > 0) return []
   const free = quantities(resourcesOf(freeText).filter(({ source }) => source === undefined))
@@ -37,7 +37,7 @@ export function reduceDemand(problem: WaitProblem, settings: AppSettings, freeTe
   if (!first) return []
   if (shortages.length === 1 && first.name === 'disk' && volumesOf(settings).length > 0)
     return smallerVolume(problem, settings, (first.neededMilli - first.freeMilli) / 1000)
-  if (shortages.some(({ name, neededMilli, freeMilli }) => freeMilli < neededMilli * MIN_SHARES[name])) return []
+  if (shortages.some(({ name, neededMilli, freeMilli }) => freeMilli < neededMilli * MIN_FRACTIONS[name])) return []
   const operations = shortages.flatMap(({ name, neededMilli, freeMilli }) =>
     settings.podPath
       ? shrinkContainers(document, settings, name, (neededMilli - freeMilli) / 1000)
@@ -51,11 +51,11 @@ export function reduceDemand(problem: WaitProblem, settings: AppSettings, freeTe
 /** Shrinks the largest volume until all fit, unless too little of it would be left. */
 function smallerVolume({ document }: WaitProblem, settings: AppSettings, missingMb: number): readonly Change[] {
   const [largest] = volumesOf(settings).toSorted((a, b) => b.size - a.size)
-  const value = Math.floor((largest?.size ?? 0) - missingMb)
-  if (!largest || value < largest.size * MIN_SHARES.disk) return []
+  const newSizeMb = Math.floor((largest?.size ?? 0) - missingMb)
+  if (!largest || newSizeMb < largest.size * MIN_FRACTIONS.disk) return []
   const path = [...largest.path, 'size']
-  const cost = (largest.size - value) / largest.size
-  return [makeChange([setValueOp(document, path, value)], 'smallerVolume', { mb: value }, { cost })]
+  const cost = (largest.size - newSizeMb) / largest.size
+  return [makeChange([setValueOp(document, path, newSizeMb)], 'smallerVolume', { mb: newSizeMb }, { cost })]
 }
 
 /** Persistent volumes of a resident app, which take disk in addition to the app's own. */

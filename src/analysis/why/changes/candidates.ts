@@ -1,12 +1,12 @@
 /**
  * Lists changes of the scenario that might get a waiting app running. Those that address the diagnosed cause
- * (`explanation.why`) come before those about capacity. `../fixes.ts` simulates them and sorts the successful ones.
+ * (`explanation.why`, variant `facts.how`) come before those about capacity. `../fixes.ts` simulates them.
  */
 import type { WaitProblem, Change } from './change.ts'
-import { anotherAgent, CLUSTER_CHANGES, stopHolders, withAgent } from './cluster.ts'
+import { anotherAgent, CLUSTER_CHANGES, stopHolders, withAddedAgent } from './cluster.ts'
 import { longerTimeouts, repairLaunches } from './failures.ts'
 import { releaseLeftovers } from './leftovers.ts'
-import { forceLockedChange } from './locked.ts'
+import { forceLockedRequest } from './locked.ts'
 import { removeAllObstacles, removeOneObstacle } from './obstacles.ts'
 import { moreMemory } from './memory.ts'
 import { fixRefusedApp, restartAsNewFramework, submitAgain } from './refused.ts'
@@ -16,7 +16,7 @@ import { lowerDemands } from './amounts.ts'
 import { cancelUpgrade, relaxHealthChecks, withoutReadiness, LIFECYCLE_CHANGES } from './lifecycle.ts'
 import { raiseLimit, QUOTA_CHANGES } from './quotas.ts'
 
-const CHANGES_BY_CAUSE = { ...SCHEDULER_CHANGES, ...LIFECYCLE_CHANGES, ...CLUSTER_CHANGES, ...QUOTA_CHANGES }
+const PROPOSERS_BY_CAUSE = { ...SCHEDULER_CHANGES, ...LIFECYCLE_CHANGES, ...CLUSTER_CHANGES, ...QUOTA_CHANGES }
 
 /**
  * Causes for which an additional agent or a smaller demand does not help, because a quota or the scheduler itself
@@ -26,8 +26,8 @@ const NOT_ABOUT_CAPACITY: ReadonlySet<string> = new Set(['Backoff', 'LaunchToken
 
 /** Adds an agent and changes the checks, for an app that would not pass them on the new agent either. */
 function capacityWithoutChecks(problem: WaitProblem): readonly Change[] {
-  const checks = [...relaxHealthChecks(problem), ...withoutReadiness(problem)]
-  return anotherAgent(problem).flatMap((agent) => checks.map((check) => withAgent(check, agent)))
+  const checkChanges = [...relaxHealthChecks(problem), ...withoutReadiness(problem)]
+  return anotherAgent(problem).flatMap((agent) => checkChanges.map((change) => withAddedAgent(change, agent)))
 }
 
 /** Changes against failures that have happened, or that the launch in progress is heading for. */
@@ -42,7 +42,7 @@ function failureFixes(problem: WaitProblem): readonly Change[] {
   ]
 }
 
-const CAPACITY_CHANGES = [
+const CAPACITY_PROPOSERS = [
   releaseLeftovers,
   lowerDemands,
   removeOneObstacle,
@@ -56,10 +56,10 @@ export function proposeChanges(problem: WaitProblem): readonly Change[] {
   const why = problem.explanation.why ?? ''
   const { how } = problem.explanation.facts
   if (why === 'NotDeployed') return how === 'refused' ? fixRefusedApp(problem) : submitAgain(problem)
-  const againstCause = CHANGES_BY_CAUSE[`${why}.${how}`] ?? CHANGES_BY_CAUSE[why] ?? []
-  const proposers = [failureFixes, repairs, restartAsNewFramework, forceLockedChange, ...againstCause]
-  // For `HeldByOthers`, `againstCause` has `stopHolders` already.
-  if (problem.pending.awaitingOffer > 0 && !NOT_ABOUT_CAPACITY.has(why))
-    proposers.push(...CAPACITY_CHANGES, ...(why === 'HeldByOthers' ? [] : [stopHolders]))
+  const causeProposers = PROPOSERS_BY_CAUSE[`${why}.${how}`] ?? PROPOSERS_BY_CAUSE[why] ?? []
+  const proposers = [failureFixes, repairs, restartAsNewFramework, forceLockedRequest, ...causeProposers]
+  // For `HeldByOthers`, `causeProposers` has `stopHolders` already.
+  if (problem.workload.awaitingOffer > 0 && !NOT_ABOUT_CAPACITY.has(why))
+    proposers.push(...CAPACITY_PROPOSERS, ...(why === 'HeldByOthers' ? [] : [stopHolders]))
   return proposers.flatMap((propose) => propose(problem))
 }

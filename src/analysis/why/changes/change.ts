@@ -8,19 +8,19 @@ import type { Explanation } from '#model/explanation.ts'
 import type { PatchOperation } from '#model/patch.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import type { AppSettings } from './settings.ts'
-import { type Path, setValueOp, appendLaterActions } from './patchOps.ts'
+import { type Path, setValueOp, createActionListOnce } from './patchOps.ts'
 
 /** A change that might help, as a JSON Patch on the scenario. */
 export interface Change {
   readonly operations: readonly PatchOperation[]
   /** How drastic the change is, for sorting. Adding or removing one thing costs 1, and halving an amount 0.5. */
   readonly cost: number
-  /** `does` selects the text that the user sees, `facts` fill it in, and `also` lists further parts of the change. */
+  /** `does` is the kind of change and selects its text, `facts` fill that in, and `also` lists further parts. */
   readonly label: FixLabel
   /** Set if the change is omitted when the app starts by itself after a while. */
   readonly isLastResort?: true
   /** Set if the change prevents failed launches, and so is worth making even if the app starts no sooner. */
-  readonly endsFailures?: boolean
+  readonly preventsFailures?: boolean
   /** Kind of change that makes this one unnecessary if it helps. */
   readonly supersededBy?: FixKind
 }
@@ -30,7 +30,7 @@ export interface WaitProblem {
   readonly document: ScenarioDocument
   readonly moment: TraceMoment
   readonly explanation: Explanation
-  readonly pending: PendingWorkload
+  readonly workload: PendingWorkload
   /** Place in the document that defines the waiting app or tasks, or null. */
   readonly settings: AppSettings | null
 }
@@ -38,7 +38,7 @@ export interface WaitProblem {
 /** The functions that propose changes, by cause (`why`). An entry for a variant of it (`why.how`) takes precedence. */
 export type ChangesByCause = Readonly<Record<string, readonly ((problem: WaitProblem) => readonly Change[])[]>>
 
-/** Operation that adds an action at the moment of the question, or `afterMs` later, unless it has its own time. */
+/** Operation that adds an action at the problem's `moment`, or `afterMs` later, unless it has its own time. */
 export function addActionOp({ document, moment }: WaitProblem, action: object, afterMs = 0): PatchOperation {
   const value = { atMs: Math.ceil(moment.at) + afterMs, ...action }
   return document.actions ? { op: 'add', path: '/actions/-', value } : { op: 'add', path: '/actions', value: [value] }
@@ -46,8 +46,8 @@ export function addActionOp({ document, moment }: WaitProblem, action: object, a
 
 type ChangeOptions = Partial<Omit<Change, 'operations' | 'label'>>
 
-export function makeChange(patch: Change['operations'], does: FixKind, facts: FixFacts, more?: ChangeOptions): Change {
-  return { operations: appendLaterActions(patch), label: { does, facts }, cost: 1, ...more }
+export function makeChange(patch: Change['operations'], does: FixKind, facts: FixFacts, rest?: ChangeOptions): Change {
+  return { operations: createActionListOnce(patch), label: { does, facts }, cost: 1, ...rest }
 }
 
 /** A change that adds one action. The action's keys are the facts of its label. */
@@ -66,7 +66,7 @@ export function combineChanges(changes: readonly Change[]): Change {
   const first = must(changes[0], 'a change has a part')
   const parts = changes.flatMap(({ label: { does, facts, also = [] } }) => [{ does, facts }, ...also])
   const label = parts.length > 1 ? { ...first.label, also: parts.slice(1) } : first.label
-  const operations = appendLaterActions(changes.flatMap((part) => part.operations))
+  const operations = createActionListOnce(changes.flatMap((part) => part.operations))
   return { ...first, operations, label, cost: changes.reduce((sum, part) => sum + part.cost, 0) }
 }
 
@@ -82,8 +82,8 @@ export function setInFrameworkOp(problem: WaitProblem, path: Path, value: unknow
 }
 
 /** The waiting framework in the document: its index, its entry as written (`entry`), and its flags. */
-export function waitingFrameworkEntry({ document, pending }: WaitProblem) {
-  const index = document.frameworks.findIndex(({ id }) => id === pending.framework)
+export function waitingFrameworkEntry({ document, workload }: WaitProblem) {
+  const index = document.frameworks.findIndex(({ id }) => id === workload.framework)
   const entry = (document.frameworks[index] ?? {}) as Readonly<Record<string, unknown>>
   return { index, entry, flags: (entry['flags'] ?? {}) as Readonly<Record<string, unknown>> }
 }

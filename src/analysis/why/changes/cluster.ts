@@ -28,8 +28,8 @@ const COSTS = { fasterScheduler: 1.2, anotherAgent: 1.5, stopHolders: 2 }
  * user asks about for batch tasks, which might otherwise be over by then, and in a run that is too long to repeat.
  */
 export function anotherAgent(problem: WaitProblem): readonly Change[] {
-  const { document, moment, pending } = problem
-  const { demand, awaitingOffer, kind, wanted, serving } = pending
+  const { document, moment, workload } = problem
+  const { demand, awaitingOffer, kind, wanted, serving } = workload
   if (!demand || awaitingOffer === 0) return []
   // Instances of an older version may wait for an offer too, so the count is capped at what the app lacks.
   const missingTasks = Math.min(awaitingOffer, Math.max(1, wanted - serving))
@@ -37,7 +37,7 @@ export function anotherAgent(problem: WaitProblem): readonly Change[] {
   const tasksPerGroup = demand.taskCount
   const missing = Math.ceil(missingTasks / tasksPerGroup)
   const { agent, does, facts } = designAgent(
-    { demand, missing, placed: sitesOfAgents(moment, pending.placedOn), roles: pending.roles },
+    { demand, missing, placed: sitesOfAgents(moment, workload.placedOn), roles: workload.roles },
     moment.scenario,
     document,
   )
@@ -48,22 +48,22 @@ export function anotherAgent(problem: WaitProblem): readonly Change[] {
   return [makeChange([operation], does, facts, { cost: COSTS.anotherAgent })]
 }
 
-/** A change that helps only together with another agent. */
-export function withAgent(first: Change, agent: Change): Change {
-  const both = combineChanges([first, agent])
-  const { does } = first.label
+/** Combines a change with the addition of an agent. `does`, the key of its label, then names both. */
+export function withAddedAgent(change: Change, addAgent: Change): Change {
+  const both = combineChanges([change, addAgent])
+  const { does } = change.label
   return { ...both, label: { ...both.label, does: FIX_WITH_ADDED_AGENT[does] ?? does } }
 }
 
 /** Extends the offer timeout to ten times the scheduler's processing time, so that it has time to answer. */
-function extendOfferTimeout({ document, moment, pending }: WaitProblem): readonly Change[] {
-  const ms = 10 * callbackMsOf(moment, pending.framework)
+function extendOfferTimeout({ document, moment, workload }: WaitProblem): readonly Change[] {
+  const ms = 10 * callbackMsOf(moment, workload.framework)
   return [makeChange([setValueOp(document, ['master', 'offerTimeoutMs'], ms)], 'longerOffers', { ms })]
 }
 
 /** Speeds up the scheduler, because one that processes every message late never catches up. */
 function fasterScheduler(problem: WaitProblem): readonly Change[] {
-  const { framework } = problem.pending
+  const { framework } = problem.workload
   const operation = setInFrameworkOp(problem, ['callbackMs'], 0)
   return [makeChange([operation], 'fasterScheduler', { framework }, { cost: COSTS.fasterScheduler })]
 }
@@ -86,14 +86,14 @@ const OFFER_TIMEOUT_MS = 10_000
 
 /** Tears down the frameworks that hold offers. If the wait has another cause, an agent is added as well. */
 export function stopHolders(problem: WaitProblem): readonly Change[] {
-  const { explanation, pending } = problem
-  const held = explanation.agents.flatMap(({ heldBy }) => namesIn(heldBy))
-  const holders = [...new Set(held)].filter((id) => id !== pending.framework)
+  const { explanation, workload } = problem
+  const allHolders = explanation.agents.flatMap(({ heldBy }) => namesIn(heldBy))
+  const holders = [...new Set(allHolders)].filter((id) => id !== workload.framework)
   if (holders.length === 0) return []
-  const stops = holders.map((framework) => addActionOp(problem, { do: 'teardown', framework }))
-  const stop = makeChange(stops, 'stopHolders', { framework: holders.join(', ') }, { cost: COSTS.stopHolders })
+  const teardowns = holders.map((framework) => addActionOp(problem, { do: 'teardown', framework }))
+  const stop = makeChange(teardowns, 'stopHolders', { framework: holders.join(', ') }, { cost: COSTS.stopHolders })
   if (explanation.why === 'HeldByOthers') return [{ ...stop, isLastResort: true }]
-  return anotherAgent(problem).map((agent) => withAgent(stop, agent))
+  return anotherAgent(problem).map((agent) => withAddedAgent(stop, agent))
 }
 
 function setOfferTimeout({ document }: WaitProblem): readonly Change[] {
@@ -101,6 +101,7 @@ function setOfferTimeout({ document }: WaitProblem): readonly Change[] {
   return [makeChange(operations, 'offerTimeout', { ms: OFFER_TIMEOUT_MS })]
 }
 
+/** By the cause of the wait, or `cause.variant`. 'passed': idle frameworks pass the offer around. */
 export const CLUSTER_CHANGES: ChangesByCause = {
   HeldByOthers: [setOfferTimeout, stopHolders],
   'HeldByOthers.passed': [setOfferTimeout, longerDeclines, stopHolders],

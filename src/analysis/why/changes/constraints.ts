@@ -1,7 +1,7 @@
 /**
  * Proposes other placement constraints for a waiting app or pod. Each change is a JSON Patch of the scenario, with a
  * label for the user and a cost for sorting (default 1). `settings` has the app's values and their paths in the
- * scenario.
+ * scenario; `podPath` is set only for a pod. A misfit is a need that an agent does not meet.
  */
 import { agentsStartedBy, siteOf } from '#derive/why/agentSnapshots.ts'
 import { listsConstraint } from '#derive/why/declineFacts.ts'
@@ -27,9 +27,9 @@ export function dropConstraints(settings: AppSettings): readonly Change[] {
 }
 
 /** Drops the constraints that the text `unmet` lists, the last one first: each removal moves the later ones. */
-export function dropUnmet(settings: AppSettings, unmet: string): readonly Change[] {
-  const isUnmet = constraintsOf(settings).map((one) =>
-    listsConstraint(unmet.toLowerCase(), one.join(':').toLowerCase()),
+export function dropUnmetConstraints(settings: AppSettings, unmet: string): readonly Change[] {
+  const isUnmet = constraintsOf(settings).map((parts) =>
+    listsConstraint(unmet.toLowerCase(), parts.join(':').toLowerCase()),
   )
   return dropConstraints(settings)
     .filter((_, index) => isUnmet[index])
@@ -44,8 +44,8 @@ export function correctConstraints(problem: WaitProblem, settings: AppSettings):
   const index = constraints.findIndex((parts) => parts[0] === field && listsConstraint(unmet, parts.join(':')))
   const [, operator] = constraints[index] ?? []
   if (field === undefined || operator === undefined) return []
-  const fitOtherwise = new Set(explanation.agents.flatMap(({ agent, misfits }) => (misfits.length === 1 ? agent : [])))
-  const sites = agentsStartedBy(moment).flatMap((spec) => (fitOtherwise.has(spec.id) ? siteOf(spec) : []))
+  const nearMisses = new Set(explanation.agents.flatMap(({ agent, misfits }) => (misfits.length === 1 ? agent : [])))
+  const sites = agentsStartedBy(moment).flatMap((spec) => (nearMisses.has(spec.id) ? siteOf(spec) : []))
   const values = distinctFieldValues(field, sites, hostnamesAt(moment.scenario, moment.at))
   const path = [...settings.pathOf('constraints'), index, settings.podPath ? 'value' : VALUE_INDEX]
   return values.slice(0, MAX_CORRECTIONS).map((value) => {

@@ -1,7 +1,8 @@
 /**
  * Proposes changes against launches that fail before the process starts: longer timeouts, and the repair of agents.
- * Each change is a JSON Patch of the scenario, with a label for the user and a cost for sorting (default 1). `appState`
- * is what the scheduler recorded about the waiting app.
+ * Each change is a JSON Patch of the scenario, with the key of a label for the user ('repairAgent') and a cost for
+ * sorting (default 1). `appState` is what the scheduler recorded about the waiting app. A change that
+ * `preventsFailures` is shown even if the app starts no sooner.
  */
 import { agentsStartedBy } from '#derive/why/agentSnapshots.ts'
 import { launchFaultsAt } from '#model/launchFaults.ts'
@@ -26,9 +27,9 @@ const USUAL_TIMEOUT_MS = 5 * MINUTE_MS
 
 /** The document's entries for agents, each with its path: the initial ones, and those that actions add. */
 function agentEntries({ document }: WaitProblem) {
-  const initial = document.agents.map((agent, k) => ({ agent, path: ['agents', k] }))
-  const added = (document.actions ?? []).flatMap((action, k) =>
-    action.do === 'addAgent' ? [{ agent: action.agent, path: ['actions', k, 'agent'] }] : [],
+  const initial = document.agents.map((agent, index) => ({ agent, path: ['agents', index] }))
+  const added = (document.actions ?? []).flatMap((action, index) =>
+    action.do === 'addAgent' ? [{ agent: action.agent, path: ['actions', index, 'agent'] }] : [],
   )
   return [...initial, ...added]
 }
@@ -38,7 +39,7 @@ function shortAgentTimeouts(problem: WaitProblem, appState: AppPoint): readonly 
   // The executor of a pod registers before its images are pulled.
   if (embeddedPod(appState.app) !== null) return []
   const agents = agentsStartedBy(problem.moment).filter(
-    (one) => one.flags.executorRegistrationTimeoutMs <= containerStartMs(appState, one),
+    (agent) => agent.flags.executorRegistrationTimeoutMs <= containerStartMs(appState, agent),
   )
   const ids = new Set(agents.map(({ id }) => id))
   // The agents of an entry with a `count` are equal, so the first stands for all.
@@ -59,35 +60,37 @@ function shortMarathonTimeouts(problem: WaitProblem, { flags }: MarathonSpec, wi
  * least to the usual one. For a pull of 200 s, the agents' 1 minute becomes 7, and Marathon's 5 minutes stay.
  */
 export function longerTimeouts(problem: WaitProblem): readonly Change[] {
-  const { appState, framework } = problem.pending
+  const { appState, framework } = problem.workload
   const marathon = problem.moment.scenario.frameworks.find(({ id }) => id === framework)
   if (!appState || marathon?.kind !== 'marathon') return []
   const slowestMs = slowestContainerMs(problem.moment, appState)
   const ms = Math.max(USUAL_TIMEOUT_MS, Math.ceil((2 * slowestMs) / MINUTE_MS) * MINUTE_MS)
   const timeouts = [
-    { kind: 'longerRegistration', paths: shortAgentTimeouts(problem, appState) },
-    { kind: 'longerLaunch', paths: shortMarathonTimeouts(problem, marathon, slowestMs) },
+    { labelKey: 'longerRegistration', paths: shortAgentTimeouts(problem, appState) },
+    { labelKey: 'longerLaunch', paths: shortMarathonTimeouts(problem, marathon, slowestMs) },
   ] as const
   const parts = timeouts
     .filter(({ paths }) => paths.length > 0)
-    .map(({ kind, paths }) => makeChange(setValueOps(problem.document, paths, ms), kind, { ms, framework }))
+    .map(({ labelKey, paths }) => makeChange(setValueOps(problem.document, paths, ms), labelKey, { ms, framework }))
   if (parts.length === 0) return []
+  // 'register': the executor's registration timed out. 'overdue': Marathon's launch timeout did.
   const hasTimedOut = appState.failures?.kind === 'register' || appState.failures?.kind === 'overdue'
   const willPullTimeOut = problem.explanation.facts.how === 'aborts'
   // Raising both kinds of timeout is no more drastic than raising one.
-  return [{ ...combineChanges(parts), cost: 1, endsFailures: hasTimedOut || willPullTimeOut }]
+  return [{ ...combineChanges(parts), cost: 1, preventsFailures: hasTimedOut || willPullTimeOut }]
 }
 
 /** Undoes `failLaunches` actions, or avoids the faulty agent. Faults injected for a single app are left alone. */
 export function repairLaunches(problem: WaitProblem): readonly Change[] {
-  const { framework, appState, kind } = problem.pending
+  const { framework, appState } = problem.workload
   const faults = launchFaultsAt(problem.moment.scenario.actions, problem.moment.at).filter(
     (fault) => fault.app === undefined,
   )
   if (!appState || faults.length === 0) return []
+  const isMarathon = problem.workload.kind === 'marathon'
   // After many failures, Marathon would wait for minutes before it tries the repaired agent.
   const retry = actionChange(problem, 'resetDelay', { do: 'resetDelay', framework, app: appState.id }, { cost: 0 })
-  const withRetry = (change: Change): Change => (kind === 'marathon' ? combineChanges([change, retry]) : change)
+  const withRetry = (change: Change): Change => (isMarathon ? combineChanges([change, retry]) : change)
   const faulty = faults.map(({ agent }) => agent)
   // A fault that names no agent applies to all of them.
   if (faulty.includes(undefined)) return [withRetry(actionChange(problem, 'repairLaunches', { do: 'repairLaunches' }))]

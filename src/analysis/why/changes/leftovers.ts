@@ -1,6 +1,6 @@
 /**
- * Proposes to release what a service has left behind: its reservations, and the tasks of its dead scheduler. Each
- * change is a JSON Patch of the scenario, with a label for the user and a cost for sorting (default 1).
+ * Proposes to release what an abandoned framework has left on agents: its reservations, and the tasks of its dead
+ * scheduler. Each change is a JSON Patch of the scenario, with a label for the user and a cost for sorting (default 1).
  */
 import { type Leftover, leftoversOf } from '#derive/why/leftovers.ts'
 import { makeFitSearch } from '#derive/why/search.ts'
@@ -35,20 +35,20 @@ function unreserveOps(problem: WaitProblem, leftovers: readonly Leftover[], afte
 }
 
 export function releaseLeftovers(problem: WaitProblem): readonly Change[] {
-  const { moment, pending, explanation } = problem
-  const agentWithLeftovers = explanation.facts.leftOn
-  if (!pending.demand || agentWithLeftovers === undefined) return []
-  const all = leftoversOf(makeFitSearch(moment, pending, pending.demand))
-  const count = Math.min(pending.awaitingOffer, MAX_AGENTS)
+  const { moment, workload, explanation } = problem
+  const hasLeftovers = explanation.facts.leftOn !== undefined
+  if (!workload.demand || !hasLeftovers) return []
+  const leftovers = leftoversOf(makeFitSearch(moment, workload, workload.demand))
+  const agentCount = Math.min(workload.awaitingOffer, MAX_AGENTS)
   // Prefer the agents on which unreserving is enough, because no task has to end there.
-  const withoutTasks = all.filter(({ frameworks }) => frameworks.length === 0).slice(0, count)
+  const withoutTasks = leftovers.filter(({ frameworks }) => frameworks.length === 0).slice(0, agentCount)
   if (withoutTasks.length > 0) {
     const role = [...new Set(withoutTasks.flatMap(({ reserved }) => reserved.map((entry) => entry.role)))].join(', ')
     return [makeChange(unreserveOps(problem, withoutTasks), 'unreserve', { role, ...dataLossFacts(withoutTasks) })]
   }
   // Otherwise tear down the abandoned frameworks, and unreserve once their tasks have ended.
-  const withTasks = all.slice(0, count)
-  const frameworks = [...new Set(withTasks.flatMap((one) => one.frameworks))]
+  const withTasks = leftovers.slice(0, agentCount)
+  const frameworks = [...new Set(withTasks.flatMap((leftover) => leftover.frameworks))]
   const teardowns = frameworks.map((framework) => addActionOp(problem, { do: 'teardown', framework }))
   const operations = [...teardowns, ...unreserveOps(problem, withTasks, TEARDOWN_MS)]
   const facts = { framework: frameworks.join(', '), ...dataLossFacts(withTasks) }

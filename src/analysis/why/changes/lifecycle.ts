@@ -12,50 +12,49 @@ import { removeValueOp, setValueOp } from './patchOps.ts'
 
 const SHORT_KILL_GRACE_S = 3
 
-/** Minimum grace period for a program that starts slowly and would be killed for its health checks. */
-const LONG_GRACE_S = 300
+/** Marathon's default grace period of a health check. No shorter one is proposed. */
+const DEFAULT_GRACE_S = 300
 
 interface CheckDocument {
   readonly gracePeriodSeconds?: number
 }
 
 function noBackoff(problem: WaitProblem): readonly Change[] {
-  const { settings, pending } = problem
+  const { document, settings, workload } = problem
   if (!settings) return []
-  const app = appIdOf(pending)
-  return [
-    makeChange([addActionOp(problem, { do: 'resetDelay', framework: pending.framework, app })], 'resetDelay', { app }),
-    makeChange([setValueOp(problem.document, settings.pathOf('backoffSeconds'), 0)], 'noBackoff', { app }),
-  ]
+  const app = appIdOf(workload)
+  const reset = addActionOp(problem, { do: 'resetDelay', framework: workload.framework, app })
+  const disable = setValueOp(document, settings.pathOf('backoffSeconds'), 0)
+  return [makeChange([reset], 'resetDelay', { app }), makeChange([disable], 'noBackoff', { app })]
 }
 
 /** Cancels an upgrade, so that the old version continues while the new one does not work. */
 export function cancelUpgrade(problem: WaitProblem): readonly Change[] {
-  const { framework, appState, runningOld } = problem.pending
+  const { framework, appState, runningOld } = problem.workload
   if (!appState || runningOld === 0 || appState.deployments.length === 0) return []
   const cancel = addActionOp(problem, { do: 'cancelDeployment', framework, app: appState.id })
   return [makeChange([cancel], 'cancelUpgrade', { app: appState.id })]
 }
 
 /** Health checks of an app, or of a pod's containers. */
-function checksOf(settings: AppSettings) {
+function healthChecksOf(settings: AppSettings) {
   const ofApp = (settings.values['healthChecks'] ?? []) as readonly CheckDocument[]
-  if (!settings.podPath) return ofApp.map((check, k) => ({ ...check, path: [...settings.pathOf('healthChecks'), k] }))
+  if (!settings.podPath) return ofApp.map((check, i) => ({ ...check, path: [...settings.pathOf('healthChecks'), i] }))
   return containersOf(settings).flatMap(({ values: { healthCheck }, path }) =>
     healthCheck ? [{ ...(healthCheck as CheckDocument), path: [...path, 'healthCheck'] }] : [],
   )
 }
 
 /** Lengthens the grace period of the health checks or, as a last resort, removes them. */
-export function relaxHealthChecks({ document, moment, settings, pending }: WaitProblem): readonly Change[] {
-  const checks = settings ? checksOf(settings) : []
+export function relaxHealthChecks({ document, moment, settings, workload }: WaitProblem): readonly Change[] {
+  const checks = settings ? healthChecksOf(settings) : []
   if (!settings || checks.length === 0) return []
   const paths = settings.podPath ? checks.map(({ path }) => path) : [settings.pathOf('healthChecks')]
-  const app = appIdOf(pending)
-  const startupMs = pending.appState ? (instanceBehavior(moment, pending.appState).startupMs ?? 0) : 0
-  // Half as much again as the start takes, in whole minutes.
-  const seconds = Math.max(LONG_GRACE_S, Math.ceil((1.5 * startupMs) / 60_000) * 60)
-  const graceOperations = checks.flatMap(({ gracePeriodSeconds = LONG_GRACE_S, path }) =>
+  const app = appIdOf(workload)
+  const startupMs = workload.appState ? (instanceBehavior(moment, workload.appState).startupMs ?? 0) : 0
+  // 1.5 times the startup time, rounded up to whole minutes.
+  const seconds = Math.max(DEFAULT_GRACE_S, Math.ceil((1.5 * startupMs) / 60_000) * 60)
+  const graceOperations = checks.flatMap(({ gracePeriodSeconds = DEFAULT_GRACE_S, path }) =>
     gracePeriodSeconds < seconds ? [setValueOp(document, [...path, 'gracePeriodSeconds'], seconds)] : [],
   )
   return [
@@ -64,10 +63,10 @@ export function relaxHealthChecks({ document, moment, settings, pending }: WaitP
   ]
 }
 
-export function withoutReadiness({ settings, pending }: WaitProblem): readonly Change[] {
+export function withoutReadiness({ settings, workload }: WaitProblem): readonly Change[] {
   if (!settings || !('readinessChecks' in settings.values)) return []
   const remove = removeValueOp(settings.pathOf('readinessChecks'))
-  const facts = { app: appIdOf(pending) }
+  const facts = { app: appIdOf(workload) }
   return [makeChange([remove], 'dropReadiness', facts, { cost: 2, isLastResort: true })]
 }
 
@@ -83,14 +82,15 @@ function shorterShutdown({ document, settings }: WaitProblem): readonly Change[]
 /** The variants of the cause Unreachable in which the app's `unreachableStrategy` delays or forbids a replacement. */
 const WAITS_FOR_STRATEGY = new Set<WhyFacts['how']>(['strategy', 'overdue', 'expunge', 'forever'])
 
-/** Replaces lost instances at once. Not possible with a volume, which binds the instance to its agent. */
-function replaceAtOnce({ document, settings, explanation, pending }: WaitProblem): readonly Change[] {
+/** Sets the `unreachableStrategy` so that unreachable instances are replaced at once. */
+function replaceAtOnce({ document, settings, explanation, workload }: WaitProblem): readonly Change[] {
   if (!settings || !WAITS_FOR_STRATEGY.has(explanation.facts.how)) return []
   const value = { inactiveAfterSeconds: 0, expungeAfterSeconds: 0 }
   const operation = setValueOp(document, settings.pathOf('unreachableStrategy'), value)
-  return [makeChange([operation], 'replaceAtOnce', { app: appIdOf(pending) })]
+  return [makeChange([operation], 'replaceAtOnce', { app: appIdOf(workload) })]
 }
 
+/** By the cause of the wait, or `cause.variant`. */
 export const LIFECYCLE_CHANGES: ChangesByCause = {
   Backoff: [noBackoff],
   Unhealthy: [cancelUpgrade, relaxHealthChecks],

@@ -1,4 +1,4 @@
-/** Proposes to force changes that Marathon refused because a deployment had locked the app. */
+/** Proposes to force requests that Marathon refused because a deployment had locked the app. */
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import { fieldOf } from '#base/json.ts'
 import { requestOf } from '#derive/why/rejectedSubmission.ts'
@@ -39,9 +39,9 @@ export function actionsRefusedByLock({ actions = [] }: ScenarioDocument, moment:
   })
 }
 
-/** Patches the scenario so that the newest refused change of the waiting app (`pending`) is sent with `force`. */
-export function forceLockedChange({ document, moment, pending }: WaitProblem): readonly Change[] {
-  const isAboutApp = (k: number): boolean => targetIdOf(document.actions?.[k] ?? {}) === appIdOf(pending)
+/** Patches the scenario so that the newest refused request for the waiting app is sent with `force`. */
+export function forceLockedRequest({ document, moment, workload }: WaitProblem): readonly Change[] {
+  const isAboutApp = (index: number): boolean => targetIdOf(document.actions?.[index] ?? {}) === appIdOf(workload)
   const index = actionsRefusedByLock(document, moment).findLast(isAboutApp)
   if (index === undefined) return []
   // A raw HTTP request takes `?force=true`; the other actions have a key for it.
@@ -49,6 +49,6 @@ export function forceLockedChange({ document, moment, pending }: WaitProblem): r
     document.actions?.[index]?.do === 'request'
       ? setValueOp(document, ['actions', index, 'query', 'force'], 'true')
       : setValueOp(document, ['actions', index, 'force'], true)
-  // The user wanted this change anyway, so a low cost sorts it before other fixes.
+  // The user wanted this request anyway, so a low cost sorts it before other fixes.
   return [makeChange([operation], 'force', {}, { cost: 0.1 })]
 }

@@ -5,13 +5,13 @@
 import { behaviorPerProcess } from '#derive/why/behavior.ts'
 import { objectAt, textAt } from '#model/import/dump/values.ts'
 import { type WaitProblem, type Change, makeChange, combineChanges } from './change.ts'
-import { anotherAgent, withAgent } from './cluster.ts'
+import { anotherAgent, withAddedAgent } from './cluster.ts'
 import { amountOf, containersOf } from './pod.ts'
 import type { AppSettings } from './settings.ts'
 import { type Path, setValueOp } from './patchOps.ts'
 
 const MARGIN = 1.1
-const STEP_MB = 128
+const ROUND_TO_MB = 128
 
 /** The process of an app, or that of a pod's container, with its settings (`values`) and their paths in the scenario. */
 interface Process extends AppSettings {
@@ -33,15 +33,15 @@ export function moreMemory(problem: WaitProblem): readonly Change[] {
   if (overuses.length === 0) return []
   const generous = raiseMemory(problem, overuses, withMargin)
   const exact = raiseMemory(problem, overuses, Math.ceil)
-  const elsewhere = anotherAgent(withHigherRequests(problem, overuses)).map((agent) => withAgent(generous, agent))
+  const onNewAgent = anotherAgent(withHigherRequests(problem, overuses)).map((agent) => withAddedAgent(generous, agent))
   return [
     generous,
     { ...exact, cost: 2, supersededBy: 'moreMemory' },
-    ...elsewhere.map((change): Change => ({ ...change, cost: 3, supersededBy: 'moreMemory' })),
+    ...onNewAgent.map((change): Change => ({ ...change, cost: 3, supersededBy: 'moreMemory' })),
   ]
 }
 
-function processesOf({ settings, pending: { demand } }: WaitProblem): readonly Process[] {
+function processesOf({ settings, workload: { demand } }: WaitProblem): readonly Process[] {
   if (!settings || !demand) return []
   if (!settings.podPath)
     return [{ ...settings, container: '', requestedMb: demand.scalars.mem / 1000, requestPath: settings.pathOf('mem') }]
@@ -56,9 +56,9 @@ function processesOf({ settings, pending: { demand } }: WaitProblem): readonly P
 
 /** Processes that use too much. One that leaks (`memoryMb` is infinite) is left out, because no amount is enough. */
 function overusesOf(problem: WaitProblem): readonly Overuse[] {
-  const behaviors = problem.pending.appState ? behaviorPerProcess(problem.moment, problem.pending.appState) : []
-  return processesOf(problem).flatMap((process, k) => {
-    const usedMb = behaviors[k]?.memoryMb ?? 0
+  const behaviors = problem.workload.appState ? behaviorPerProcess(problem.moment, problem.workload.appState) : []
+  return processesOf(problem).flatMap((process, index) => {
+    const usedMb = behaviors[index]?.memoryMb ?? 0
     const limit = objectAt(process.values, 'resourceLimits')['mem']
     if (limit === 'unlimited') return []
     const hasLimit = typeof limit === 'number'
@@ -68,12 +68,12 @@ function overusesOf(problem: WaitProblem): readonly Overuse[] {
 }
 
 function withMargin(mb: number): number {
-  return Math.ceil((mb * MARGIN) / STEP_MB) * STEP_MB
+  return Math.ceil((mb * MARGIN) / ROUND_TO_MB) * ROUND_TO_MB
 }
 
-function raiseMemory({ document }: WaitProblem, overuses: readonly Overuse[], round: (mb: number) => number): Change {
+function raiseMemory({ document }: WaitProblem, overuses: readonly Overuse[], roundUp: (mb: number) => number): Change {
   const changes = overuses.map(({ container, usedMb, hasLimit, requestPath, pathOf }): Change => {
-    const mb = round(usedMb)
+    const mb = roundUp(usedMb)
     const operation = setValueOp(document, hasLimit ? [...pathOf('resourceLimits'), 'mem'] : requestPath, mb)
     // `how` selects the wording of the change's label.
     const facts = container
@@ -86,12 +86,10 @@ function raiseMemory({ document }: WaitProblem, overuses: readonly Overuse[], ro
 
 /** The problem as if all instances waited for an offer with the higher requests. Limits do not affect offers. */
 function withHigherRequests(problem: WaitProblem, overuses: readonly Overuse[]): WaitProblem {
-  const { demand, wanted } = problem.pending
-  const requests = overuses.filter(({ hasLimit }) => !hasLimit)
-  const addedMb = requests.reduce((sum, { usedMb, requestedMb }) => sum + withMargin(usedMb) - requestedMb, 0)
+  const { demand, wanted } = problem.workload
+  const withoutLimit = overuses.filter(({ hasLimit }) => !hasLimit)
+  const addedMb = withoutLimit.reduce((sum, { usedMb, requestedMb }) => sum + withMargin(usedMb) - requestedMb, 0)
   const larger = demand && { ...demand, scalars: { ...demand.scalars, mem: demand.scalars.mem + addedMb * 1000 } }
-  return {
-    ...problem,
-    pending: { ...problem.pending, demand: larger, awaitingOffer: wanted, serving: 0, placedOn: [] },
-  }
+  const workload = { ...problem.workload, demand: larger, awaitingOffer: wanted, serving: 0, placedOn: [] }
+  return { ...problem, workload }
 }

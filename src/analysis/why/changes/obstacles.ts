@@ -11,13 +11,13 @@ import { type WaitProblem, type Change, appIdOf, makeChange, namesIn, combineCha
 import { type AppSettings, type Definition, definitionsAt } from './settings.ts'
 import { containersOf } from './pod.ts'
 import { removeValueOp, setValueOp } from './patchOps.ts'
-import { reduceDemand, volumesOf } from './amounts.ts'
-import { dropConstraints, dropUnmet, correctConstraints, otherRegion } from './constraints.ts'
+import { lowerDemandToFit, volumesOf } from './amounts.ts'
+import { dropConstraints, dropUnmetConstraints, correctConstraints, otherRegion } from './constraints.ts'
 
 /** One change for each obstacle on any agent, other than a lack of scalars. */
 export function removeOneObstacle(problem: WaitProblem): readonly Change[] {
-  const { settings, pending, explanation } = problem
-  if (!settings || pending.kind !== 'marathon') return []
+  const { settings, workload, explanation } = problem
+  if (!settings || workload.kind !== 'marathon') return []
   const reasons = new Set(explanation.agents.flatMap(({ misfits }) => misfits.map(({ reason }) => reason)))
   return [
     ...(reasons.has('InsufficientDisk') ? onRootDisk(problem, settings) : []),
@@ -27,25 +27,26 @@ export function removeOneObstacle(problem: WaitProblem): readonly Change[] {
     ...(reasons.has('UnfulfilledRole') || explanation.facts.unaccepted ? otherRoles(problem, settings) : []),
     ...(reasons.has('DeclinedScarceResources') ? onGpuAgents(problem, settings) : []),
     ...(reasons.has('Region') ? otherRegion(problem, settings, explanation.facts.region ?? '') : []),
-    ...oldOnesFirst(problem, settings),
+    ...stopOldInstancesFirst(problem, settings),
   ]
 }
 
+/** A misfit with `disk` is about a volume's type of disk, which a lower demand does not fix. */
 const isShortOfScalar = ({ reason, disk }: Misfit): boolean =>
   insufficientResource(reason) !== undefined && disk === undefined
 
 /** Removes all obstacles on the agent that fits best, if it has several and the app can avoid each. */
 export function removeAllObstacles(problem: WaitProblem): readonly Change[] {
-  const { settings, pending, explanation } = problem
+  const { settings, workload, explanation } = problem
   const { closest } = explanation
-  if (!settings || !closest || pending.kind !== 'marathon') return []
+  if (!settings || !closest || workload.kind !== 'marathon') return []
+  const nonScalar = closest.misfits.filter((misfit) => !isShortOfScalar(misfit))
   // A new region rewrites the list of constraints, and so comes before their removal.
-  const others = closest.misfits.filter((misfit) => !isShortOfScalar(misfit))
-  const ordered = others.toSorted((a, b) => Number(b.reason === 'Region') - Number(a.reason === 'Region'))
+  const regionFirst = nonScalar.toSorted((a, b) => Number(b.reason === 'Region') - Number(a.reason === 'Region'))
   // One list of changes for each obstacle; an empty list means that the app cannot avoid it.
   const removals = [
-    ...(closest.misfits.some(isShortOfScalar) ? [reduceDemand(problem, settings, closest.free)] : []),
-    ...ordered.map((misfit) => changesAgainst(problem, settings, misfit)),
+    ...(closest.misfits.some(isShortOfScalar) ? [lowerDemandToFit(problem, settings, closest.free)] : []),
+    ...regionFirst.map((misfit) => changesAgainst(problem, settings, misfit)),
   ]
   const parts = removals.flat()
   return parts.length < 2 || removals.some(({ length }) => length === 0) ? [] : [combineChanges(parts)]
@@ -54,7 +55,7 @@ export function removeAllObstacles(problem: WaitProblem): readonly Change[] {
 /** The changes of the app that remove one obstacle (not a lack of scalars). Of alternatives, only the first. */
 function changesAgainst(problem: WaitProblem, settings: AppSettings, misfit: Misfit): readonly Change[] {
   const { reason, needed = '', offered = '' } = misfit
-  if (reason === 'UnfulfilledConstraint') return dropUnmet(settings, needed)
+  if (reason === 'UnfulfilledConstraint') return dropUnmetConstraints(settings, needed)
   if (reason === 'UnfulfilledRole') return otherRoles(problem, settings).slice(0, 1)
   if (reason === 'InsufficientPorts') return otherPorts(problem, settings).slice(0, 1)
   if (reason === 'InsufficientDisk') return onRootDisk(problem, settings)
@@ -63,11 +64,11 @@ function changesAgainst(problem: WaitProblem, settings: AppSettings, misfit: Mis
 }
 
 /** Moves volumes from path and mount disks to the root disk, without the keys that only those disks have. */
-function onRootDisk({ document, pending }: WaitProblem, settings: AppSettings): readonly Change[] {
+function onRootDisk({ document, workload }: WaitProblem, settings: AppSettings): readonly Change[] {
   const operations = volumesOf(settings).flatMap(({ path, type, size }) =>
     type === 'path' || type === 'mount' ? [setValueOp(document, path, { type: 'root', size })] : [],
   )
-  return operations.length === 0 ? [] : [makeChange(operations, 'rootVolume', { app: appIdOf(pending) })]
+  return operations.length === 0 ? [] : [makeChange(operations, 'rootVolume', { app: appIdOf(workload) })]
 }
 
 /** Port mappings of an app, or endpoints of a pod. */
@@ -80,15 +81,15 @@ function mappingsOf(settings: AppSettings): readonly Definition[] {
 }
 
 /** Replaces static host ports by dynamic ones. */
-function freeHostPorts({ document }: WaitProblem, settings: AppSettings): readonly Change[] {
-  const fixed = mappingsOf(settings).filter(({ values }) => values['hostPort'])
-  if (fixed.length === 0) return []
-  const operations = fixed.map(({ path }) => setValueOp(document, [...path, 'hostPort'], 0))
-  return [makeChange(operations, 'anyPort', { port: fixed.map(({ values }) => values['hostPort']).join(', ') })]
+function toDynamicPorts({ document }: WaitProblem, settings: AppSettings): readonly Change[] {
+  const staticPorts = mappingsOf(settings).filter(({ values }) => values['hostPort'])
+  if (staticPorts.length === 0) return []
+  const operations = staticPorts.map(({ path }) => setValueOp(document, [...path, 'hostPort'], 0))
+  return [makeChange(operations, 'anyPort', { port: staticPorts.map(({ values }) => values['hostPort']).join(', ') })]
 }
 
-function dropKey(settings: AppSettings, key: string, does: FixKind): readonly Change[] {
-  return key in settings.values ? [makeChange([removeValueOp(settings.pathOf(key))], does, {})] : []
+function dropKey(settings: AppSettings, key: string, labelKey: FixKind): readonly Change[] {
+  return key in settings.values ? [makeChange([removeValueOp(settings.pathOf(key))], labelKey, {})] : []
 }
 
 /** Removes the port that an app gets by default. */
@@ -100,7 +101,7 @@ function withoutPorts({ document }: WaitProblem, settings: AppSettings): readonl
 
 function otherPorts(problem: WaitProblem, settings: AppSettings): readonly Change[] {
   return [
-    ...freeHostPorts(problem, settings),
+    ...toDynamicPorts(problem, settings),
     ...dropKey(settings, 'requirePorts', 'anyPort'),
     ...withoutPorts(problem, settings),
   ]
@@ -119,9 +120,9 @@ function otherRoles(problem: WaitProblem, settings: AppSettings): readonly Chang
   return [...dropKey(settings, 'acceptedResourceRoles', 'anyRole'), ...acceptOffered]
 }
 
-function onGpuAgents({ document, pending }: WaitProblem, settings: AppSettings): readonly Change[] {
+function onGpuAgents({ document, workload }: WaitProblem, settings: AppSettings): readonly Change[] {
   const path = [...settings.pathOf('labels'), 'GPU_SCHEDULING_BEHAVIOR']
-  const facts = { app: appIdOf(pending) }
+  const facts = { app: appIdOf(workload) }
   return [makeChange([setValueOp(document, path, 'unrestricted')], 'gpuAgentsForApp', facts)]
 }
 
@@ -129,8 +130,8 @@ function onGpuAgents({ document, pending }: WaitProblem, settings: AppSettings):
  * Stops old instances before new ones start, so that no additional room is needed. Source:
  * docs/reference/marathon.md#rolling-upgrade.
  */
-function oldOnesFirst({ document, pending }: WaitProblem, settings: AppSettings): readonly Change[] {
-  if (pending.running === 0) return []
+function stopOldInstancesFirst({ document, workload }: WaitProblem, settings: AppSettings): readonly Change[] {
+  if (workload.running === 0) return []
   const value = { minimumHealthCapacity: 0, maximumOverCapacity: 0 }
   return [makeChange([setValueOp(document, settings.pathOf('upgradeStrategy'), value)], 'oldFirst', {})]
 }

@@ -23,9 +23,9 @@ const RANKS: Readonly<Partial<Record<FixKind, number>>> = {
 
 const rankOf = ({ label }: Change): number => RANKS[label.does] ?? 0
 
-/** 0 if a change only adds actions, which begin at the time that the user asks about; 1 if it rewrites the past. */
-function rewrites({ operations }: Change): number {
-  return Number(!operations.every(({ op, path }) => op === 'add' && /^\/actions(?:\/-)?$/.test(path)))
+/** False if a change only adds actions, because those begin at the time that the user asks about. */
+function rewritesPast({ operations }: Change): boolean {
+  return !operations.every(({ op, path }) => op === 'add' && /^\/actions(?:\/-)?$/.test(path))
 }
 
 /**
@@ -39,6 +39,6 @@ export function sortChanges(changes: readonly Change[]): readonly Change[] {
       rankOf(a) - rankOf(b) ||
       a.operations.length - b.operations.length ||
       a.cost - b.cost ||
-      rewrites(a) - rewrites(b),
+      Number(rewritesPast(a)) - Number(rewritesPast(b)),
   )
 }

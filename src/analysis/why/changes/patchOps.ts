@@ -17,11 +17,7 @@ export function setValueOp(document: ScenarioDocument, path: Path, value: unknow
 export const removeValueOp = (path: Path): PatchOperation => ({ op: 'remove', path: pointer(...path) })
 
 /** Operations that set one value at several paths. Only consecutive paths may share a missing parent. */
-export function setValueOps(
-  document: ScenarioDocument,
-  paths: readonly Path[],
-  value: unknown,
-): readonly PatchOperation[] {
+export function setValueOps(document: ScenarioDocument, paths: readonly Path[], value: unknown): PatchOperation[] {
   let changed = document
   const operations: PatchOperation[] = []
   for (const [index, path] of paths.entries()) {
@@ -39,7 +35,7 @@ export function setValueOps(
  * In a document without actions, each `addActionOp` creates the list and would overwrite the one before. This turns
  * `add /actions [a], add /actions [b]` into `add /actions [a], add /actions/- b`.
  */
-export function appendLaterActions(operations: readonly PatchOperation[]): readonly PatchOperation[] {
+export function createActionListOnce(operations: readonly PatchOperation[]): readonly PatchOperation[] {
   const first = operations.findIndex(({ path }) => path === '/actions')
   return operations.map((operation, index) =>
     index > first && operation.op === 'add' && operation.path === '/actions'

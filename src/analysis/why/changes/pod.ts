@@ -21,30 +21,30 @@ const POD_KEYS: Readonly<Record<string, Path>> = {
 /** Presents a pod like an app: placement keys at the top level, and constraints as [field, operator, value]. */
 function settingsOf(pod: Fields, path: Path): AppSettings {
   const placement = objectAt(pod['scheduling'], 'placement')
-  const constraints = objectsAt(placement, 'constraints').map((one) =>
-    ['fieldName', 'operator', 'value'].flatMap((key) => textAt(one, key) || []),
+  const constraints = objectsAt(placement, 'constraints').map((constraint) =>
+    ['fieldName', 'operator', 'value'].flatMap((key) => textAt(constraint, key) || []),
   )
   const values = { ...pod, ...placement, constraints }
   return { values, pathOf: (key) => [...path, ...(POD_KEYS[key] ?? [key])], podPath: path }
 }
 
-/** The newest document of a pod, up to a moment. `refused`: indexes of actions without effect. */
+/** The newest document of a pod, up to a moment. `refusedActions`: indexes of actions without effect. */
 export function findPodSettings(
   { frameworks, actions = [] }: ScenarioDocument,
   id: string,
-  at: number,
-  refused: readonly number[] = [],
+  atMs: number,
+  refusedActions: readonly number[] = [],
 ): AppSettings | null {
-  const stored = frameworks.flatMap((framework, index) => definitionsAt(framework, ['frameworks', index], 'pods'))
-  const sent = actions.flatMap((action, index) => {
-    const pod = action.atMs <= at && !refused.includes(index) ? podOfAction(action) : null
+  const initial = frameworks.flatMap((framework, index) => definitionsAt(framework, ['frameworks', index], 'pods'))
+  const submitted = actions.flatMap((action, index) => {
+    const pod = action.atMs <= atMs && !refusedActions.includes(index) ? podOfAction(action) : null
     return pod ? [{ values: pod, path: ['actions', index, 'body'] }] : []
   })
-  const last = [...stored, ...sent].findLast(({ values }) => canonicalPath(textAt(values, 'id')) === id)
+  const last = [...initial, ...submitted].findLast(({ values }) => canonicalPath(textAt(values, 'id')) === id)
   return last ? settingsOf(last.values, last.path) : null
 }
 
-/** Empty for an app. */
+/** A pod's containers, each with its path in the scenario. Empty for an app. */
 export function containersOf({ values, podPath }: AppSettings): readonly Definition[] {
   return podPath ? definitionsAt(values, podPath, 'containers') : []
 }
@@ -55,19 +55,19 @@ export function amountOf({ values }: Definition, name: ScalarName): number {
   return numberOf(objectAt(values, 'resources')[name]) ?? DEFAULT_AMOUNTS[name]
 }
 
-/** Lowers the pod's total of one resource by `missing`, taking from each container in proportion to its request. */
+/** Lowers the pod's total of one resource by `shortfall`, taking from each container in proportion to its request. */
 export function shrinkContainers(
   document: ScenarioDocument,
   settings: AppSettings,
   name: ScalarName,
-  missing: number,
+  shortfall: number,
 ): readonly PatchOperation[] {
   const containers = containersOf(settings).filter((container) => amountOf(container, name) > 0)
   const total = containers.reduce((sum, container) => sum + amountOf(container, name), 0)
   // Rounds down to 0.001 CPUs or to whole units of the others; 1e-6 absorbs floating-point error.
   const scale = name === 'cpus' ? 1000 : 1
   return containers.map((container) => {
-    const exact = (amountOf(container, name) * (total - missing)) / total
+    const exact = (amountOf(container, name) * (total - shortfall)) / total
     return setValueOp(document, [...container.path, 'resources', name], Math.floor(exact * scale + 1e-6) / scale)
   })
 }

@@ -7,7 +7,7 @@ import type { Demand } from '#model/demand.ts'
 import { formatMilli } from '#model/resources.ts'
 import { type WaitProblem, type Change, makeChange, namesIn, type ChangesByCause } from './change.ts'
 import { setValueOp } from './patchOps.ts'
-import { anotherAgent, withAgent } from './cluster.ts'
+import { anotherAgent, withAddedAgent } from './cluster.ts'
 
 const MILLI_PER_UNIT = 1000
 
@@ -22,38 +22,38 @@ function quotaPath({ document, moment }: WaitProblem, role: string): readonly (s
   return actionIndex < 0 ? ['roles', role, 'quota'] : ['actions', actionIndex]
 }
 
-function quantitiesText(amounts: Amounts): string {
+function formatAmounts(amounts: Amounts): string {
   return Object.entries(amounts)
     .map(([name, milli]) => `${name}:${formatMilli(milli)}`)
     .join(';')
 }
 
 /** What all instances that wait for an offer need of a resource. */
-function pendingMilli({ pending }: WaitProblem, resource: string): number {
-  return (pending.demand?.scalars[resource as keyof Demand['scalars']] ?? 0) * pending.awaitingOffer
+function awaitedMilli({ workload }: WaitProblem, resource: string): number {
+  return (workload.demand?.scalars[resource as keyof Demand['scalars']] ?? 0) * workload.awaitingOffer
 }
 
 /** Raises the role's limits to what it uses plus what waits, even if the diagnosis names another cause. */
 export function raiseLimit(problem: WaitProblem): readonly Change[] {
-  const { moment, pending, document, explanation } = problem
-  const role = (explanation.why === 'QuotaLimit' ? explanation.facts.role : pending.roles[0]) ?? ''
+  const { moment, workload, document, explanation } = problem
+  const role = (explanation.why === 'QuotaLimit' ? explanation.facts.role : workload.roles[0]) ?? ''
   const quota = quotasAt(moment).get(role)
   if (!quota) return []
   const raised: Amounts = {}
   let cost = 0
   for (const [name, limit] of Object.entries(quota.limits)) {
-    const needed = (quota.allocated[name] ?? 0) + pendingMilli(problem, name)
-    if (pendingMilli(problem, name) === 0 || needed <= limit) continue
+    const needed = (quota.allocated[name] ?? 0) + awaitedMilli(problem, name)
+    if (awaitedMilli(problem, name) === 0 || needed <= limit) continue
     raised[name] = needed
     // Doubling a limit costs 1.
     cost += (needed - limit) / Math.max(limit, MILLI_PER_UNIT)
   }
   if (Object.keys(raised).length === 0) return []
-  const limits = quantitiesText({ ...quota.limits, ...raised })
+  const limits = formatAmounts({ ...quota.limits, ...raised })
   const operations = [setValueOp(document, [...quotaPath(problem, role), 'limits'], limits)]
-  const raise = makeChange(operations, 'raiseLimit', { role, resources: quantitiesText(raised) }, { cost })
+  const raise = makeChange(operations, 'raiseLimit', { role, resources: formatAmounts(raised) }, { cost })
   // The cluster may be too small for the higher limit.
-  return [raise, ...anotherAgent(problem).map((agent) => withAgent(raise, agent))]
+  return [raise, ...anotherAgent(problem).map((agent) => withAddedAgent(raise, agent))]
 }
 
 /** Lowers the guarantee of another role by what waits, but not below what that role uses. */
@@ -63,15 +63,15 @@ function lowerGuarantee(problem: WaitProblem, role: string): readonly Change[] {
   const lowered: Amounts = {}
   let cost = 0
   for (const [name, guaranteed] of Object.entries(quota.guarantees)) {
-    const remaining = Math.max(quota.allocated[name] ?? 0, guaranteed - pendingMilli(problem, name))
+    const remaining = Math.max(quota.allocated[name] ?? 0, guaranteed - awaitedMilli(problem, name))
     if (remaining >= guaranteed) continue
     lowered[name] = remaining
     cost += 1 - remaining / guaranteed
   }
   if (Object.keys(lowered).length === 0) return []
-  const guarantees = quantitiesText({ ...quota.guarantees, ...lowered })
+  const guarantees = formatAmounts({ ...quota.guarantees, ...lowered })
   const operations = [setValueOp(problem.document, [...quotaPath(problem, role), 'guarantees'], guarantees)]
-  return [makeChange(operations, 'lowerGuarantee', { role, resources: quantitiesText(lowered) }, { cost })]
+  return [makeChange(operations, 'lowerGuarantee', { role, resources: formatAmounts(lowered) }, { cost })]
 }
 
 export const QUOTA_CHANGES: ChangesByCause = {

@@ -1,4 +1,7 @@
-/** Proposes scenario patches for an app that its scheduler refused or never received, and for a removed framework. */
+/**
+ * Proposes scenario patches for an app that its scheduler refused or never received, and for a removed framework.
+ * `settings` has the app's values and their paths in the scenario. `makeChange` labels a patch for the user.
+ */
 import { runningScheduler } from '#derive/why/connections.ts'
 import { addActionOp, type WaitProblem, type Change, makeChange, setInFrameworkOp } from './change.ts'
 import { gpuSupport } from './scheduler.ts'
@@ -22,7 +25,7 @@ function submissionOf({ document, settings }: WaitProblem): object | null {
 
 /** Repeats the newest submission to a running scheduler. */
 export function submitAgain(problem: WaitProblem): readonly Change[] {
-  const { framework } = problem.pending
+  const { framework } = problem.workload
   const submission = submissionOf(problem)
   if (!submission) return []
   if (runningScheduler(problem.moment, framework) !== null)
@@ -36,13 +39,14 @@ export function submitAgain(problem: WaitProblem): readonly Change[] {
  * without its apps.
  */
 export function restartAsNewFramework(problem: WaitProblem): readonly Change[] {
-  const { moment, pending, explanation } = problem
+  const { moment, workload, explanation } = problem
   if (explanation.why !== 'SchedulerGone' || explanation.facts.how !== 'removed') return []
-  const { framework, appState } = pending
+  const { framework, appState } = workload
   const crash =
     runningScheduler(moment, framework) === null ? [] : [addActionOp(problem, { do: 'crashScheduler', framework })]
   const restart = addActionOp(problem, { do: 'restartScheduler', framework, forgets: true }, RESTART_DELAY_MS)
   const facts = { framework }
+  // A batch framework has no app to submit again.
   if (!appState) return [makeChange([...crash, restart], 'restartAnew', facts)]
   const submission = submissionOf(problem)
   if (!submission) return []
@@ -51,8 +55,8 @@ export function restartAsNewFramework(problem: WaitProblem): readonly Change[] {
 }
 
 /** Sets a role of its own for the framework, because volumes cannot be reserved for the unreserved role. */
-function ownRole(problem: WaitProblem): readonly Change[] {
-  const { framework } = problem.pending
+function setOwnRole(problem: WaitProblem): readonly Change[] {
+  const { framework } = problem.workload
   const role = 'apps'
   const operations = [setInFrameworkOp(problem, ['role'], role)]
   return [makeChange(operations, 'joinRole', { framework, role })]
@@ -64,7 +68,7 @@ export function fixRefusedApp(problem: WaitProblem): readonly Change[] {
   const { message = '', paths = '' } = explanation.facts
   if (!settings) return []
   if (/gpu_resources/.test(message)) return gpuSupport(problem)
-  if (/cannot have the role \*/.test(message)) return ownRole(problem)
+  if (/cannot have the role \*/.test(message)) return setOwnRole(problem)
   // The top-level key of each path in the validation error: "/healthChecks(0)/path" gives "healthChecks".
   const keys = paths.split(' ').map((path) => path.replace(/^\//, '').replace(/\(\d+\).*|\/.*/, ''))
   return [...new Set(keys)]

@@ -1,6 +1,6 @@
 /**
  * Proposes what an operator could do at the moment that the user asks about: restart, reactivate, heal a link. A change
- * is a JSON Patch of the scenario, with a label for the user (a kind, and facts that fill it in) and a cost for sorting
+ * is a JSON Patch of the scenario, with a label for the user (a key, and facts that fill it in) and a cost for sorting
  * (default 1). `../fixes.ts` simulates it to see whether it helps. `explanation.why` is the diagnosed cause, and
  * `facts.how` its variant.
  */
@@ -31,7 +31,7 @@ export function repairs(problem: WaitProblem): readonly Change[] {
   const restart = controlPlaneRestart(problem)
   const others = [...linkRepairs(problem), ...makeAgentsAvailable(problem)]
   // A queue of batch tasks that fills the cluster runs no more of them after the restart alone.
-  if (restart && problem.pending.kind === 'batch') others.push(...anotherAgent(problem))
+  if (restart && problem.workload.kind === 'batch') others.push(...anotherAgent(problem))
   return [
     // No other repair helps while the master or the scheduler is down, so each is combined with the restart.
     ...(restart ? [restart, ...others.map((other) => combineChanges([restart, other]))] : others),
@@ -44,11 +44,11 @@ export function repairs(problem: WaitProblem): readonly Change[] {
 
 /** Restarts the master or the scheduler, if one is down. */
 function controlPlaneRestart(problem: WaitProblem): Change | null {
-  const { moment, pending, explanation } = problem
-  const { framework } = pending
+  const { moment, workload, explanation } = problem
+  const { framework } = workload
   if (explanation.why === 'MasterGone') return actionChange(problem, 'restartMaster', { do: 'restartMaster' })
   // Marathon refuses to register anew while it has instances in its store. Source: MesosSchedulerDriverFactory.scala.
-  const isRemovedMarathon = pending.kind === 'marathon' && explanation.facts.how === 'removed'
+  const isRemovedMarathon = workload.kind === 'marathon' && explanation.facts.how === 'removed'
   if (isRemovedMarathon || runningScheduler(moment, framework) !== null) return null
   return actionChange(problem, 'restartScheduler', { do: 'restartScheduler', framework })
 }
@@ -72,19 +72,19 @@ function linkRepairs(problem: WaitProblem): readonly Change[] {
  * Without a failover timeout, the old framework id is no longer valid, so the new process `forgets` it.
  */
 function registerAgain(problem: WaitProblem): readonly Change[] {
-  const { framework } = problem.pending
+  const { framework } = problem.workload
   const spec = problem.moment.scenario.frameworks.find(({ id }) => id === framework)
   const forgets = spec?.kind === 'batch' && spec.failoverTimeoutMs === 0 ? { forgets: true } : {}
   const healOperations = linkRepairs(problem).flatMap(({ operations }) => operations)
   const crash = addActionOp(problem, { do: 'crashScheduler', framework })
   const restart = addActionOp(problem, { do: 'restartScheduler', framework, ...forgets }, STEP_DELAY_MS)
-  const kind = healOperations.length > 0 ? 'healAndRestart' : 'restartScheduler'
-  return [makeChange([...healOperations, crash, restart], kind, { framework })]
+  const labelKey = healOperations.length > 0 ? 'healAndRestart' : 'restartScheduler'
+  return [makeChange([...healOperations, crash, restart], labelKey, { framework })]
 }
 
 export function restartApp(problem: WaitProblem): Change {
-  const { framework } = problem.pending
-  const app = appIdOf(problem.pending)
+  const { framework } = problem.workload
+  const app = appIdOf(problem.workload)
   return makeChange([addActionOp(problem, { do: 'restartApp', framework, app, force: true })], 'restartApp', { app })
 }
 
@@ -98,10 +98,10 @@ function recoverLostLaunch(problem: WaitProblem): readonly Change[] {
   const isUp = !hasExited(problem.moment, agent)
   const crash = isUp ? [addActionOp(problem, { do: 'crashAgent', agent })] : []
   const restart = addActionOp(problem, { do: 'restartAgent', agent }, isUp ? STEP_DELAY_MS : 0)
-  const kind = healOperations.length > 0 ? 'healAndRestartAgent' : 'restartAgent'
-  const relaunch = makeChange([...healOperations, ...crash, restart], kind, { agent })
+  const labelKey = healOperations.length > 0 ? 'healAndRestartAgent' : 'restartAgent'
+  const relaunch = makeChange([...healOperations, ...crash, restart], labelKey, { agent })
   // The master may not know the launch either; it reports this when it is asked to kill the task.
-  return problem.pending.kind === 'marathon' && isLaunchUndelivered ? [relaunch, restartApp(problem)] : [relaunch]
+  return problem.workload.kind === 'marathon' && isLaunchUndelivered ? [relaunch, restartApp(problem)] : [relaunch]
 }
 
 function restartAgent(problem: WaitProblem, agent: string): Change {
@@ -119,46 +119,46 @@ function endMaintenance(problem: WaitProblem, agent: string): Change {
 
 /** Cancels a scheduled maintenance. Marathon has declined the agent for minutes; a restart of the app makes it revive. */
 function cancelMaintenance(problem: WaitProblem, agent: string): Change {
-  const { framework, appState } = problem.pending
+  const { framework, appState } = problem.workload
   const cancel = addActionOp(problem, { do: 'cancelMaintenance', agent })
   // Marathon cannot restart a pod, so a pod waits for the filter to expire. 'only' selects a label without a restart.
   if (embeddedPod(appState?.app)) return makeChange([cancel], 'cancelMaintenance', { agent, how: 'only' })
-  const app = appIdOf(problem.pending)
+  const app = appIdOf(problem.workload)
   const restart = addActionOp(problem, { do: 'restartApp', framework, app, force: true }, STEP_DELAY_MS)
   return makeChange([cancel, restart], 'cancelMaintenance', { agent, app })
 }
 
 /** Repairs agents that are not offered, or that have instances but are unreachable. */
 function makeAgentsAvailable(problem: WaitProblem): readonly Change[] {
-  const { moment, pending, document } = problem
-  const agentsInUse = new Set(pending.placed.map(({ agent }) => agent))
-  return agentSnapshots(moment, pending.framework, 'registered').flatMap(({ agent, availability }) => {
-    if (pending.awaitingOffer === 0 && !agentsInUse.has(agent)) return []
+  const { moment, workload, document } = problem
+  const agentsInUse = new Set(workload.placed.map(({ agent }) => agent))
+  return agentSnapshots(moment, workload.framework, 'registered').flatMap(({ agent, availability }) => {
+    if (workload.awaitingOffer === 0 && !agentsInUse.has(agent)) return []
     if (availability === 'deactivated' || availability === 'draining')
       return [actionChange(problem, 'reactivateAgent', { do: 'reactivateAgent', agent })]
     if (availability === 'maintenance') return [cancelMaintenance(problem, agent)]
     if (availability === 'down') return [endMaintenance(problem, agent)]
     if (availability === 'unreachable' && hasExited(moment, agent)) return [restartAgent(problem, agent)]
     if (availability !== 'unlisted') return []
-    const listed = [...(moment.scenario.master.whitelist ?? []), agent]
-    return [makeChange([setValueOp(document, ['master', 'whitelist'], listed)], 'listAgent', { agent })]
+    const whitelist = [...(moment.scenario.master.whitelist ?? []), agent]
+    return [makeChange([setValueOp(document, ['master', 'whitelist'], whitelist)], 'listAgent', { agent })]
   })
 }
 
 /** Restarts agents that were shut down; those marked gone cannot return. */
 function restartDepartedAgents(problem: WaitProblem): readonly Change[] {
-  const { moment, pending } = problem
-  if (pending.awaitingOffer === 0) return []
+  const { moment, workload } = problem
+  if (workload.awaitingOffer === 0) return []
   return agentsStartedBy(moment).flatMap(({ id }) => {
-    const isGone = /[gG]one$/.test(stateInMaster(moment, 'agent', id).state ?? '')
-    const comesBack = hasLeftCluster(moment, id) && !isGone
-    return comesBack ? [restartAgent(problem, id)] : []
+    const isMarkedGone = /[gG]one$/.test(stateInMaster(moment, 'agent', id).state ?? '')
+    const canReturn = hasLeftCluster(moment, id) && !isMarkedGone
+    return canReturn ? [restartAgent(problem, id)] : []
   })
 }
 
 /** Restarts the crashed daemons of BCS, without which no process starts on their agents. */
 function daemonRestarts(problem: WaitProblem): readonly Change[] {
-  if (problem.pending.kind !== 'bcs') return []
+  if (problem.workload.kind !== 'bcs') return []
   const down = agentsStartedBy(problem.moment).filter(({ id }) => hasExited(problem.moment, `daemon:${id}`))
   return down.map(({ id }) => actionChange(problem, 'restartDaemon', { do: 'restartDaemon', agent: id }))
 }

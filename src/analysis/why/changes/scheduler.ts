@@ -18,50 +18,50 @@ import {
 import { restartApp } from './repairs.ts'
 import { removeValueOp, setValueOp } from './patchOps.ts'
 
-const SHORT_FILTER_MS = 5000
-const SHORT_BATCH_FILTER_MS = 1000
+const SHORT_DECLINE_MS = 5000
+const SHORT_BATCH_DECLINE_MS = 1000
 
 /** Sets a flag of the waiting Marathon. */
-function flagChange(problem: WaitProblem, does: FixKind, flag: string, value: unknown, cost = 1): Change {
-  const { framework } = problem.pending
-  return makeChange([setInFrameworkOp(problem, ['flags', flag], value)], does, { framework }, { cost })
+function flagChange(problem: WaitProblem, labelKey: FixKind, flag: string, value: unknown): Change {
+  const { framework } = problem.workload
+  return makeChange([setInFrameworkOp(problem, ['flags', flag], value)], labelKey, { framework })
 }
 
 /** Shortens the declines: a batch framework has a key for this, Marathon a flag. */
 function shorterDecline(problem: WaitProblem): readonly Change[] {
-  const { pending, moment } = problem
-  const spec = moment.scenario.frameworks.find(({ id }) => id === pending.framework)
+  const { workload, moment } = problem
+  const spec = moment.scenario.frameworks.find(({ id }) => id === workload.framework)
   if (spec?.kind !== 'marathon' && spec?.kind !== 'batch') return []
-  const current = spec.kind === 'batch' ? spec.refuseMs : spec.flags.declineOfferDurationMs
-  const shorter = spec.kind === 'batch' ? SHORT_BATCH_FILTER_MS : SHORT_FILTER_MS
-  if (current <= shorter) return []
+  const currentMs = spec.kind === 'batch' ? spec.refuseMs : spec.flags.declineOfferDurationMs
+  const shorterMs = spec.kind === 'batch' ? SHORT_BATCH_DECLINE_MS : SHORT_DECLINE_MS
+  if (currentMs <= shorterMs) return []
   const path = spec.kind === 'batch' ? ['refuseMs'] : ['flags', 'declineOfferDurationMs']
-  const operation = setInFrameworkOp(problem, path, shorter)
-  const facts = { framework: pending.framework, ms: shorter }
-  return [makeChange([operation], 'shorterDecline', facts, { cost: (current - shorter) / current })]
+  const operation = setInFrameworkOp(problem, path, shorterMs)
+  const facts = { framework: workload.framework, ms: shorterMs }
+  return [makeChange([operation], 'shorterDecline', facts, { cost: (currentMs - shorterMs) / currentMs })]
 }
 
 /** Makes the scheduler send REVIVE. Marathon has no call for that, but revives when an app is restarted. */
 function revive(problem: WaitProblem): readonly Change[] {
-  const { framework, kind } = problem.pending
+  const { framework, kind } = problem.workload
   if (kind === 'marathon') return [{ ...restartApp(problem), cost: 2 }]
   return [actionChange(problem, 'revive', { do: 'revive', framework })]
 }
 
 function moreTokens(problem: WaitProblem): readonly Change[] {
-  const { pending, moment } = problem
-  const spec = moment.scenario.frameworks.find(({ id }) => id === pending.framework)
+  const { workload, moment } = problem
+  const spec = moment.scenario.frameworks.find(({ id }) => id === workload.framework)
   if (spec?.kind !== 'marathon') return []
   const current = spec.flags.launchTokens
-  const missing = Math.max(1, pending.wanted - pending.running)
-  const facts = { framework: pending.framework, count: current + missing }
+  const missing = Math.max(1, workload.wanted - workload.running)
+  const facts = { framework: workload.framework, count: current + missing }
   const operation = setInFrameworkOp(problem, ['flags', 'launchTokens'], current + missing)
   return [makeChange([operation], 'moreTokens', facts, { cost: missing / Math.max(1, current) })]
 }
 
 /** Moves the framework to the role for which the agents are reserved. */
 function joinRole(problem: WaitProblem): readonly Change[] {
-  const { framework } = problem.pending
+  const { framework } = problem.workload
   const isMultiRole = 'roles' in waitingFrameworkEntry(problem).entry
   const rolesWithRoom = namesIn(problem.explanation.facts.others)
   return rolesWithRoom.map((role) => {
@@ -70,15 +70,15 @@ function joinRole(problem: WaitProblem): readonly Change[] {
   })
 }
 
-function withCapability(problem: WaitProblem, capability: string, kind: FixKind): readonly Change[] {
+function withCapability(problem: WaitProblem, capability: string, labelKey: FixKind): readonly Change[] {
   const existing = (waitingFrameworkEntry(problem).entry['capabilities'] ?? []) as readonly string[]
   const operation = setInFrameworkOp(problem, ['capabilities'], [...existing, capability])
-  return [makeChange([operation], kind, { framework: problem.pending.framework })]
+  return [makeChange([operation], labelKey, { framework: problem.workload.framework })]
 }
 
 /** Enables Marathon's GPU feature. A second, slightly costlier change also lets apps without GPUs use those agents. */
 function enableGpuFeature(problem: WaitProblem): readonly Change[] {
-  const facts = { framework: problem.pending.framework }
+  const facts = { framework: problem.workload.framework }
   const { flags } = waitingFrameworkEntry(problem)
   // The flag is a list, or a text with commas.
   const features = String(flags['enableFeatures'] ?? '').split(',')
@@ -94,17 +94,17 @@ function enableGpuFeature(problem: WaitProblem): readonly Change[] {
 
 /** Gets the framework offers of agents with GPUs: by its own capability, or by turning off the master's filter. */
 export function gpuSupport(problem: WaitProblem): readonly Change[] {
-  const isMarathon = problem.pending.kind === 'marathon'
+  const isMarathon = problem.workload.kind === 'marathon'
   const inFramework = isMarathon ? enableGpuFeature(problem) : withCapability(problem, 'GPU_RESOURCES', 'gpuSupport')
   const turnOffFilter = setValueOp(problem.document, ['master', 'filterGpuResources'], false)
   return [...inFramework, makeChange([turnOffFilter], 'gpuOffers', {})]
 }
 
 /** Removes a key of the waiting framework, if it has that key. */
-function dropFrameworkKey(problem: WaitProblem, key: string, does: FixKind, facts?: FixFacts): readonly Change[] {
+function dropFrameworkKey(problem: WaitProblem, key: string, labelKey: FixKind, facts?: FixFacts): readonly Change[] {
   const { index, entry } = waitingFrameworkEntry(problem)
   const remove = removeValueOp(['frameworks', index, key])
-  return key in entry ? [makeChange([remove], does, { framework: problem.pending.framework, ...facts })] : []
+  return key in entry ? [makeChange([remove], labelKey, { framework: problem.workload.framework, ...facts })] : []
 }
 
 function smallerOffers(problem: WaitProblem): readonly Change[] {
@@ -114,7 +114,7 @@ function smallerOffers(problem: WaitProblem): readonly Change[] {
 }
 
 function neverSuppress(problem: WaitProblem): readonly Change[] {
-  if (problem.pending.kind !== 'marathon') return []
+  if (problem.workload.kind !== 'marathon') return []
   return [flagChange(problem, 'neverSuppress', 'disableSuppressOffers', true)]
 }
 
@@ -122,7 +122,7 @@ function ignoreMaintenance(problem: WaitProblem): readonly Change[] {
   const isAgentInMaintenance = problem.explanation.facts.standing === 'maintenance'
   if (!isAgentInMaintenance) return []
   // This costs more than adding an agent, because the agent may be shut down at any time.
-  return [flagChange(problem, 'ignoreMaintenance', 'maintenanceMode', false, 1.6)]
+  return [{ ...flagChange(problem, 'ignoreMaintenance', 'maintenanceMode', false), cost: 1.6 }]
 }
 
 export const SCHEDULER_CHANGES: ChangesByCause = {
@@ -133,7 +133,7 @@ export const SCHEDULER_CHANGES: ChangesByCause = {
   OtherRole: [joinRole],
   Gpus: [gpuSupport],
   Region: [
-    (problem) => (problem.pending.kind === 'batch' ? withCapability(problem, 'REGION_AWARE', 'regionSupport') : []),
+    (problem) => (problem.workload.kind === 'batch' ? withCapability(problem, 'REGION_AWARE', 'regionSupport') : []),
   ],
   OfferConstraints: [(problem) => dropFrameworkKey(problem, 'offerConstraints', 'dropOfferConstraints')],
   MinAllocatable: [smallerOffers],

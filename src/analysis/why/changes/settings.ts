@@ -9,7 +9,7 @@ export interface AppSettings {
   readonly values: Fields
   /** Path at which a key's value last changed, or at which a new key would be set. */
   readonly pathOf: (key: string) => Path
-  /** Path of the whole document, only for a pod (`pod.ts`). */
+  /** Path of a pod's definition; absent for an app (`pod.ts`). */
   readonly podPath?: Path
 }
 
@@ -21,14 +21,14 @@ export interface Definition {
 
 /** The entries of the list under a key of `parent`, which is at `path`. */
 export function definitionsAt(parent: unknown, path: Path, key: string): readonly Definition[] {
-  return listOf(parent, key).flatMap((values, k) => (isPlainObject(values) ? { path: [...path, key, k], values } : []))
+  return listOf(parent, key).flatMap((values, i) => (isPlainObject(values) ? { path: [...path, key, i], values } : []))
 }
 
-const idOf = ({ values }: Definition, base = '/'): string => canonicalPath(String(values['id'] ?? ''), base)
+const idOf = ({ values }: Definition, parentId = '/'): string => canonicalPath(String(values['id'] ?? ''), parentId)
 
-/** The definitions of `app` in a group and its subgroups. Relative ids are resolved against the parent's id, `base`. */
-function definitionsInGroup(group: Fields, path: Path, base: string, app: string): readonly Definition[] {
-  const groupId = canonicalPath(String(group['id'] ?? '/'), base)
+/** The definitions of `app` in a group and its subgroups. Relative ids are resolved against `parentId`. */
+function definitionsInGroup(group: Fields, path: Path, parentId: string, app: string): readonly Definition[] {
+  const groupId = canonicalPath(String(group['id'] ?? '/'), parentId)
   return [
     ...definitionsAt(group, path, 'apps').filter((member) => idOf(member, groupId) === app),
     ...definitionsAt(group, path, 'groups').flatMap((sub) => definitionsInGroup(sub.values, sub.path, groupId, app)),
@@ -41,22 +41,22 @@ function definitionsInAction(action: Fields, index: number, app: string): readon
   const values = action['app'] as Fields | undefined
   const hasDefinition = action['do'] === 'submitApp' || action['do'] === 'updateApp'
   if (!hasDefinition || !values) return []
-  return [{ path: ['actions', index, 'app'], values }].filter((one) => idOf(one) === app)
+  return [{ path: ['actions', index, 'app'], values }].filter((definition) => idOf(definition) === app)
 }
 
-/** Newest value of each key of an app, up to a moment. `refused`: indexes of actions without effect. */
+/** Newest value of each key of an app, up to a moment. `refusedActions`: indexes of actions without effect. */
 export function findAppSettings(
   document: ScenarioDocument,
   app: string,
   untilMs: number,
-  refused: readonly number[] = [],
+  refusedActions: readonly number[] = [],
 ): AppSettings | null {
   // A Marathon may have the app in its store before any action.
   let definitions = document.frameworks
     .flatMap((framework, index) => definitionsAt(framework, ['frameworks', index], 'apps'))
     .filter((stored) => idOf(stored) === app)
   for (const [index, action] of (document.actions ?? []).entries()) {
-    if (action.atMs > untilMs || refused.includes(index)) continue
+    if (action.atMs > untilMs || refusedActions.includes(index)) continue
     // A submission replaces all earlier definitions, while an update adds to them.
     for (const definition of definitionsInAction(action, index, app))
       definitions = action.do === 'updateApp' ? [...definitions, definition] : [definition]
@@ -67,15 +67,15 @@ export function findAppSettings(
 function mergeDefinitions(definitions: readonly Definition[]): AppSettings | null {
   const [first] = definitions
   if (!first) return null
-  const lastSetAt = new Map<string, Path>()
+  const definitionPathByKey = new Map<string, Path>()
   const merged: Record<string, unknown> = {}
   for (const { path, values } of definitions)
     for (const [key, value] of Object.entries(values)) {
       if (key in merged && sameJson(merged[key], value)) continue
       merged[key] = value
-      lastSetAt.set(key, path)
+      definitionPathByKey.set(key, path)
     }
-  return { values: merged, pathOf: (key) => [...(lastSetAt.get(key) ?? first.path), key] }
+  return { values: merged, pathOf: (key) => [...(definitionPathByKey.get(key) ?? first.path), key] }
 }
 
 /** Finds the task entry with the id `task`: in the batch framework itself, or else in a `submitTasks` action. */
@@ -83,11 +83,10 @@ export function findTaskSettings(document: ScenarioDocument, framework: string, 
   const inFrameworks = document.frameworks.flatMap((spec, index) =>
     spec.id === framework ? definitionsAt(spec, ['frameworks', index], 'tasks') : [],
   )
-  const inActions = (document.actions ?? []).flatMap((action, index) =>
-    action.do === 'submitTasks' && action.framework === framework
-      ? definitionsAt(action, ['actions', index], 'tasks')
-      : [],
-  )
+  const inActions = (document.actions ?? []).flatMap((action, index) => {
+    const isSubmission = action.do === 'submitTasks' && action.framework === framework
+    return isSubmission ? definitionsAt(action, ['actions', index], 'tasks') : []
+  })
   const found = [...inFrameworks, ...inActions].find(({ values }) => values['id'] === task)
   return found ? mergeDefinitions([found]) : null
 }

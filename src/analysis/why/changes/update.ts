@@ -1,7 +1,7 @@
 /**
  * Turns a proposed edit of the scenario's past into actions at the moment that the user asks about. An edit of an app's
  * `cpus`, for example, becomes a forced `updateApp`. A large cluster can then test it without running from the start.
- * `settings` has the app's current settings (`values`), and the path of each in the scenario (`pathOf`).
+ * A `WaitProblem` has the waiting app (`workload`) and its `settings`: their `values`, and their paths in the scenario.
  */
 import { type Fields, sameJson } from '#base/json.ts'
 import { podRequest } from '#model/marathon/podDocument.ts'
@@ -10,10 +10,23 @@ import { pointer, valueAt } from '#model/pointer.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { addActionOp, appIdOf, type WaitProblem, type Change } from './change.ts'
 import { findAppSettings } from './settings.ts'
-import { appendLaterActions, type Path } from './patchOps.ts'
+import { createActionListOnce, type Path } from './patchOps.ts'
 
 /** An update cannot remove a key; it resets the key to one of these values. */
 const RESET_VALUES: Fields = { constraints: [], healthChecks: [], readinessChecks: [], requirePorts: false }
+
+/** The same change as a patch that only adds actions. Null if no action has its effect, as for a master's flag. */
+export function asActions(problem: WaitProblem, change: Change): Change | null {
+  const actions = change.operations.map(actionOf).filter((action) => action !== null)
+  const edits = change.operations.filter((operation) => actionOf(operation) === null)
+  const update = edits.length === 0 ? null : updateOf(problem, edits)
+  if (update === null && edits.length > 0) return null
+  // Each action comes 1 ms later, because the simulation has already processed the millisecond of the question.
+  const operations = [...(update ? [update] : []), ...actions].map((action) =>
+    addActionOp(problem, { ...action, atMs: Number(action['atMs'] ?? Math.ceil(problem.moment.at)) + 1 }),
+  )
+  return { ...change, operations: createActionListOnce(operations) }
+}
 
 /** The action that an operation adds, or null. */
 function actionOf(operation: PatchOperation): Fields | null {
@@ -28,21 +41,21 @@ function actionOf(operation: PatchOperation): Fields | null {
 const isWithin = (operation: PatchOperation, path: Path) => `${operation.path}/`.startsWith(`${pointer(...path)}/`)
 
 /** A forced replacement of the pod by its changed document; null if the operations change anything else. */
-function podReplacement({ document, pending }: WaitProblem, podPath: Path, operations: Change['operations']) {
+function podReplacement({ document, workload }: WaitProblem, podPath: Path, operations: Change['operations']) {
   if (!operations.every((operation) => isWithin(operation, podPath))) return null
   const patched = applyPatch(document, operations)
   if (!patched.ok) return null
   const pod = valueAt(patched.value, podPath.map(String)) as Fields
-  const body = { ...pod, scaling: { kind: 'fixed', instances: pending.wanted } }
+  const body = { ...pod, scaling: { kind: 'fixed', instances: workload.wanted } }
   const force = true
-  return { framework: pending.framework, ...podRequest(body, appIdOf(pending), force) }
+  return { framework: workload.framework, ...podRequest(body, appIdOf(workload), force) }
 }
 
 /** A forced update with the effect of operations on the app's document; null if they change anything else. */
 function updateOf(problem: WaitProblem, operations: Change['operations']): Fields | null {
-  const { document, moment, pending, settings } = problem
-  const id = appIdOf(pending)
-  if (!settings || !id || pending.kind !== 'marathon') return null
+  const { document, moment, workload, settings } = problem
+  const id = appIdOf(workload)
+  if (!settings || !id || workload.kind !== 'marathon') return null
   if (settings.podPath) return podReplacement(problem, settings.podPath, operations)
   const patched = applyPatch(document, operations)
   const before = settings.values
@@ -50,25 +63,12 @@ function updateOf(problem: WaitProblem, operations: Change['operations']): Field
   if (!after) return null
 
   const changedKeys = Object.keys({ ...before, ...after }).filter((key) => !sameJson(before[key], after[key]))
-  const changesOnlyApp = operations.every((one) => changedKeys.some((key) => isWithin(one, settings.pathOf(key))))
+  const changesOnlyApp = operations.every((op) => changedKeys.some((key) => isWithin(op, settings.pathOf(key))))
   if (!changesOnlyApp) return null
 
-  const resetValues: Fields = { ...RESET_VALUES, acceptedResourceRoles: [...new Set(['*', ...pending.roles])] }
+  const resetValues: Fields = { ...RESET_VALUES, acceptedResourceRoles: [...new Set(['*', ...workload.roles])] }
   const app = { id, ...Object.fromEntries(changedKeys.map((key) => [key, after[key] ?? resetValues[key]])) }
   const lacksResetValue = Object.values(app).some((value) => value === undefined)
   if (lacksResetValue) return null
-  return { do: 'updateApp', framework: pending.framework, app, force: true }
-}
-
-/** Null if no action has the change's effect, as for a flag. */
-export function asActions(problem: WaitProblem, change: Change): Change | null {
-  const actions = change.operations.map(actionOf).filter((action) => action !== null)
-  const others = change.operations.filter((operation) => actionOf(operation) === null)
-  const update = others.length === 0 ? null : updateOf(problem, others)
-  if (update === null && others.length > 0) return null
-  // Each action comes 1 ms later, because the simulation has already processed the millisecond of the question.
-  const operations = [...(update ? [update] : []), ...actions].map((action) =>
-    addActionOp(problem, { ...action, atMs: Number(action['atMs'] ?? Math.ceil(problem.moment.at)) + 1 }),
-  )
-  return { ...change, operations: appendLaterActions(operations) }
+  return { do: 'updateApp', framework: workload.framework, app, force: true }
 }
