@@ -1,4 +1,4 @@
-/** Computes the status that the app list and the app cards show for an app at the playback position. */
+/** Computes the status that the app list and the app cards show for an app at the `moment` of playback. */
 import { historyOf } from './history.ts'
 import { stepAt } from './steps.ts'
 import type { InstanceCounts, LiveStep, Workload } from './types.ts'
@@ -36,15 +36,15 @@ export function schedulerOutageAt(moment: TraceMoment, framework: string): Sched
 }
 
 /** Returns the app's tasks that have not ended. We start from the scheduler's list, which omits the many ended ones. */
-function liveTasks(moment: TraceMoment, workload: Workload, { point }: AppSnapshot): readonly LiveTask[] {
+function liveTasks(moment: TraceMoment, workload: Workload, app: AppSnapshot): readonly LiveTask[] {
   const history = historyOf(moment)
-  const version = stepAt(workload.versions, moment.ordinal)?.number
-  return point.tasks.flatMap(({ id }) => {
+  const newest = stepAt(workload.versions, moment.ordinal)?.number
+  return app.point.tasks.flatMap(({ id }) => {
     const task = history.task(id, workload.framework)
     const step = task && stepAt(task.steps, moment.ordinal)
     if (!task || !step || step.state === 'ended') return []
     const { agent, instance } = task
-    return [{ agent, instance, state: step.state, discrepancy: step.discrepancy, isCurrent: task.version === version }]
+    return [{ agent, instance, state: step.state, discrepancy: step.discrepancy, isCurrent: task.version === newest }]
   })
 }
 
@@ -55,11 +55,12 @@ export function appStateAt(moment: TraceMoment, app: AppSnapshot): AppState | nu
   if (!workload || !counts || counts.presence === 'gone') return null
   const tasks = liveTasks(moment, workload, app)
   if (counts.presence === 'deleted' && tasks.length === 0) return null
+  const stopSinceMs = app.point.stopSinceMs ?? null
   return {
     counts,
     tasks,
     schedulerOutage: schedulerOutageAt(moment, app.framework),
-    isHanging: moment.at >= (app.point.stopSinceMs ?? Infinity) + STUCK_MS,
+    isHanging: stopSinceMs !== null && moment.at >= stopSinceMs + STUCK_MS,
     isCrashLooping: counts.wanted > 0 && isLooping(moment, app),
   }
 }
@@ -69,18 +70,14 @@ export function countInstancesInState({ tasks }: AppState, state: LiveTask['stat
   return new Set(tasks.filter((task) => task.isCurrent && task.state === state).map(({ instance }) => instance)).size
 }
 
-/** `unconfirmed` instances serve in the master's view, but are really dead or cut off. */
-export function classifyAppStatus(state: AppState): AppStatus {
-  const { wanted, running, unconfirmed } = state.counts
+/** `unconfirmed` instances run in the master's view, but are really dead or cut off. */
+export function classifyAppStatus(app: AppState): AppStatus {
+  const { wanted, running, unconfirmed } = app.counts
+  const hasInstanceIn = (state: LiveTask['state']): boolean => countInstancesInState(app, state) > 0
   if (wanted === 0) return 'stopped'
-  if (
-    state.schedulerOutage !== null ||
-    state.isCrashLooping ||
-    unconfirmed > 0 ||
-    countInstancesInState(state, 'unhealthy') > 0
-  )
-    return 'unhealthy'
-  if (running >= wanted) return state.isHanging ? 'waits' : 'runs'
-  if (countInstancesInState(state, 'launching') + countInstancesInState(state, 'checking') > 0) return 'starts'
-  return countInstancesInState(state, 'unreachable') > 0 ? 'unhealthy' : 'waits'
+  if (app.schedulerOutage !== null || app.isCrashLooping) return 'unhealthy'
+  if (unconfirmed > 0 || hasInstanceIn('unhealthy')) return 'unhealthy'
+  if (running >= wanted) return app.isHanging ? 'waits' : 'runs'
+  if (hasInstanceIn('launching') || hasInstanceIn('checking')) return 'starts'
+  return hasInstanceIn('unreachable') ? 'unhealthy' : 'waits'
 }

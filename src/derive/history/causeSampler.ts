@@ -27,7 +27,7 @@ export function hasOfferBecomeDue(earlier: Diagnosis, later: Diagnosis): boolean
   return isOfferDue(later) && !isOfferDue(earlier)
 }
 
-/** Whether an earlier cause still holds. Stricter than an equal `why`: an offer that becomes due ends a lack of offers. */
+/** Whether an earlier cause still holds. A due offer ends a lack of offers, although both are `NoOffers`. */
 export function hasSameCause(earlier: Diagnosis, later: Diagnosis): boolean {
   return earlier.why === later.why && !hasOfferBecomeDue(earlier, later)
 }
@@ -65,15 +65,15 @@ export class CauseSampler {
     return this.isLargeCluster || RECHECK_OFFSETS_MS.every((ms) => this.sampleAt(atMs - ms).why === why)
   }
 
-  /** Bisects for the last sample with the cause of `known`, given that this cause is over at `overAtMs`. */
-  lastSampleWithCause(known: CauseSample, overAtMs: number): CauseSample {
-    let [last, upperMs] = [known, overAtMs]
-    while (upperMs - last.atMs > PRECISION_MS * this.intervalFactor) {
-      const middle = this.sampleAt(Math.floor((last.atMs + upperMs) / 2))
-      if (hasSameCause(known, middle)) last = middle
+  /** Bisects for the last sample with the cause of `earlier`, given that this cause is over at `overAtMs`. */
+  lastSampleWithCause(earlier: CauseSample, overAtMs: number): CauseSample {
+    let [lastWithCause, upperMs] = [earlier, overAtMs]
+    while (upperMs - lastWithCause.atMs > PRECISION_MS * this.intervalFactor) {
+      const middle = this.sampleAt(Math.floor((lastWithCause.atMs + upperMs) / 2))
+      if (hasSameCause(earlier, middle)) lastWithCause = middle
       else upperMs = middle.atMs
     }
-    return last
+    return lastWithCause
   }
 
   /** Dates the end of the cause of `earlier`, given a later sample with another cause. */
@@ -88,10 +88,10 @@ export class CauseSampler {
   }
 
   /** The last user action since `sinceMs` that began the sample's cause: 1 ms earlier, the cause was another. */
-  actionBehind({ ordinal, why }: CauseSample, sinceMs: number): RecordStamp | undefined {
+  actionThatBeganCause({ ordinal, why }: CauseSample, sinceMs: number): RecordStamp | undefined {
     if (this.isLargeCluster) return undefined // One more diagnosis per action would be too slow.
-    const recent = this.history.actions.filter((action) => action.atMs >= sinceMs && action.ordinal <= ordinal)
-    return recent.findLast(({ atMs }) => this.sampleAt(atMs - 1).why !== why)
+    const recentActions = this.history.actions.filter((action) => action.atMs >= sinceMs && action.ordinal <= ordinal)
+    return recentActions.findLast(({ atMs }) => this.sampleAt(atMs - 1).why !== why)
   }
 
   /** The first change of any task, workload or component after a time. */

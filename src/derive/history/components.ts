@@ -11,10 +11,10 @@ import type { Component, ComponentState, ComponentStep, UserAction } from './typ
 type MasterView = Exclude<ComponentState, 'down' | 'cutOff' | 'maintenance'> | null
 
 /**
- * Maps the states of the master's state machines for agents and frameworks to its view; null means healthy. Other
+ * The master's view for each state of its state machines for agents and frameworks; null means healthy. Other machine
  * states are transitional, such as a pending registry write, and leave the view unchanged.
  */
-const MASTER_VIEW_BY_STATE: Readonly<Record<string, MasterView>> = {
+const VIEW_BY_MACHINE_STATE: Readonly<Record<string, MasterView>> = {
   'registered.connected.active': null,
   'registered.connected.deactivated': 'deactivated',
   'registered.connected.draining': 'draining',
@@ -38,32 +38,34 @@ interface ComponentEntry {
   /** Undefined while the link to the master works. */
   cutDirection: ComponentStep['cut']
   isInMaintenance: boolean
-  /** The master's registrations of the component. Only the last one determines `view`. */
+  /** The master's registrations of the component. Only the last one determines `masterView`. */
   readonly registrations: string[]
-  view: MasterView
+  masterView: MasterView
+  /** Whether an operator has removed the agent with MARK_AGENT_GONE. */
   isMarkedGone: boolean
 }
 
 const NO_STATES: readonly ComponentState[] = []
 
-/** Names by which an action may refer to a component's end of its link to the master. `~2` is a second process. */
+/** Names by which an action may refer to a component's end of its link to the master. `~2`: a second process. */
 function linkEndpointsOf({ id, kind }: Component): readonly string[] {
   return kind === 'scheduler' ? [id, `driver:${id}`, `${id}~2`, `driver:${id}~2`] : [id]
 }
 
-/** A component that returns without its Mesos id is registered anew: as `agent-1`, then `agent-1~2`, and so on. */
+/** A component that returns without its Mesos id is registered anew. Here `~2` numbers registrations: `agent-1~2`. */
 export function componentOfRegistration(registration: string): string {
   return registration.replace(/~.*/, '')
 }
 
 /** The states that hold, in the order in which `ComponentState` declares them, with `removed` last. */
-function currentStates({ downReason, cutDirection, view, isInMaintenance }: ComponentEntry): readonly ComponentState[] {
+function currentStates(entry: ComponentEntry): readonly ComponentState[] {
+  const { downReason, cutDirection, masterView, isInMaintenance } = entry
   const states: ComponentState[] = []
   if (downReason) states.push('down')
   if (cutDirection) states.push('cutOff')
-  if (view !== null && view !== 'removed') states.push(view)
+  if (masterView !== null && masterView !== 'removed') states.push(masterView)
   if (isInMaintenance) states.push('maintenance')
-  if (view === 'removed') states.push(view)
+  if (masterView === 'removed') states.push(masterView)
   return states
 }
 
@@ -94,8 +96,8 @@ export class ComponentWriter {
   /** Whether a component is down, or was restarted in this millisecond. */
   wasDownUntilNow(id: string): boolean {
     const steps = this.entries.get(id)?.component.steps ?? []
-    const before = steps.findLast(({ atMs }) => atMs < this.log.atMs)
-    return (steps.at(-1)?.down ?? before?.down) !== undefined
+    const previous = steps.findLast(({ atMs }) => atMs < this.log.atMs)
+    return (steps.at(-1)?.down ?? previous?.down) !== undefined
   }
 
   private entryOf(id: string, kind: Component['kind']): ComponentEntry {
@@ -106,7 +108,7 @@ export class ComponentWriter {
       cutDirection: undefined,
       isInMaintenance: false,
       registrations: [],
-      view: null,
+      masterView: null,
       isMarkedGone: false,
     }))
   }
@@ -126,19 +128,19 @@ export class ComponentWriter {
   }
 
   /** The master's state machine for one registration of an agent or a framework enters a state. */
-  onMasterViewChange(registration: string, kind: Component['kind'], state: string): void {
+  onMasterViewChange(registration: string, kind: Component['kind'], machineState: string): void {
     const entry = this.entryOf(componentOfRegistration(registration), kind)
     if (registration !== entry.registrations.at(-1)) {
       // A replaced registration lingers until it times out. It counts again only if the component reconnects with it.
       const isReplaced = entry.registrations.includes(registration)
-      const isConnected = state.includes('connected.') // The dot excludes `disconnected`, which has no substates.
+      const isConnected = machineState.includes('connected.') // The dot excludes `disconnected`.
       if (isReplaced && !isConnected) return
       entry.registrations.push(registration)
     }
-    const view = MASTER_VIEW_BY_STATE[state]
-    if (view === undefined) return
-    entry.view = view
-    entry.isMarkedGone = state === 'gone'
+    const masterView = VIEW_BY_MACHINE_STATE[machineState]
+    if (masterView === undefined) return
+    entry.masterView = masterView
+    entry.isMarkedGone = machineState === 'gone'
     this.recordStep(entry)
   }
 
@@ -147,7 +149,7 @@ export class ComponentWriter {
     this.recordMaintenance(userAction)
     if (action.do === 'cutLink' || action.do === 'healLink') this.onLinkChange(userAction, ...action.between)
     if (action.do === 'cutOneWay') this.onLinkChange(userAction, action.from, action.to)
-    // A scheduler that waits for its restart has no process whose exit would show the crash.
+    // A scheduler that waits for its restart has no process whose exit would show the crash, so we record it here.
     if (action.do === 'crashScheduler' && this.entries.get(action.framework)?.downReason === 'restarting')
       this.onProcessDown(action.framework, 'scheduler', 'crash')
     if (action.do === 'startMaintenance' || action.do === 'stopMaintenance') {
@@ -171,15 +173,15 @@ export class ComponentWriter {
   private recordMaintenance({ action, ordinal, atMs }: UserAction): void {
     if (!('agent' in action) || typeof action.agent !== 'string') return
     const { agent } = action
-    const before = this.log.maintenance.get(agent)?.at(-1) ?? { window: null, isDown: false }
-    const add = (change: Partial<typeof before>): void =>
-      pushTo(this.log.maintenance, agent, { ...before, ...change, ordinal, atMs })
+    const previous = this.log.maintenance.get(agent)?.at(-1) ?? { window: null, isDown: false }
+    const appendStep = (change: Partial<typeof previous>): void =>
+      pushTo(this.log.maintenance, agent, { ...previous, ...change, ordinal, atMs })
     if (action.do === 'scheduleMaintenance')
-      add({ window: [action.startMs, action.startMs + (action.durationMs ?? Infinity)] })
-    else if (action.do === 'startMaintenance') add({ isDown: true })
-    else if (action.do === 'cancelMaintenance' || action.do === 'stopMaintenance') add({ window: null })
+      appendStep({ window: [action.startMs, action.startMs + (action.durationMs ?? Infinity)] })
+    else if (action.do === 'startMaintenance') appendStep({ isDown: true })
+    else if (action.do === 'cancelMaintenance' || action.do === 'stopMaintenance') appendStep({ window: null })
     // A restart brings the agent back only after the maintenance; until then the master shuts it down again.
-    else if (action.do === 'restartAgent' && before.window === null) add({ isDown: false })
+    else if (action.do === 'restartAgent' && previous.window === null) appendStep({ isDown: false })
   }
 
   /** Appends a step if the component has changed. */

@@ -1,7 +1,7 @@
 /**
  * Creates the workloads (apps, pods, jobs) and the tasks of each framework in the history of a run. A task is created
- * when its scheduler sends the ACCEPT, but is listed only when the master hears of it, because the ACCEPT may be lost.
- * A note is an entry in the trace in which a component records what no Mesos message tells.
+ * when its scheduler sends the ACCEPT, but is listed and tracked only when the master hears of it, because the ACCEPT
+ * may be lost. A note is an entry in the trace in which a component records what no Mesos message tells.
  */
 import { getOrAdd, pushTo } from '#base/collections.ts'
 import { ownerOfTaskId } from '#model/taskOwner.ts'
@@ -22,7 +22,7 @@ interface CreatedTask {
 export interface TrackedTask extends CreatedTask {
   readonly known: TaskKnowledge
   /** How often the master had crashed when it last reported the task. */
-  masterCrashes: number
+  masterCrashesAtLastStatus: number
 }
 
 /** Stands in for the ACCEPT of a task that ran before the scenario began. */
@@ -33,7 +33,7 @@ class FrameworkWriter {
   /** The newest task with each id; a framework may use an id again. */
   readonly tasks = new Map<string, TrackedTask>()
   /** Notes about tasks that the master has not heard of yet, by task id. */
-  readonly earlyNotes = new Map<string, Note[]>()
+  readonly notesOfUnlistedTasks = new Map<string, Note[]>()
   /** Tasks whose ACCEPT has not reached the master yet, by task id. */
   private readonly tasksInFlight = new Map<string, CreatedTask>()
   /** The instances that several tasks share: those of pods, and BCS taskgroups. */
@@ -50,7 +50,7 @@ class FrameworkWriter {
     return getOrAdd(this.workloads, id, () => new WorkloadWriter(this.log, this.name, id, kind))
   }
 
-  /** Whether this is a batch or an outside framework that has had tasks, all of which have ended. */
+  /** Whether this is a batch or an external framework that has had tasks, all of which have ended. */
   isDone(): boolean {
     const kind = this.log.frameworkKind(this.name)
     if ((kind !== 'batch' && kind !== 'external') || this.workloads.size === 0) return false
@@ -61,21 +61,21 @@ class FrameworkWriter {
   onAccept(request: LaunchRequest): void {
     const created = this.createTask(request)
     this.tasksInFlight.set(request.id, created)
-    pushTo(this.log.tasksByAccept, request.acceptOrdinal, created.task)
+    pushTo(this.log.tasksByAcceptOrdinal, request.acceptOrdinal, created.task)
   }
 
   /** Lists a task that the master has just heard of. `agent` is empty if the master names none. */
-  listTask(id: string, agent: string, process: TaskProcess): TrackedTask {
+  trackNewTask(id: string, agent: string, process: TaskProcess): TrackedTask {
     const { task, workloadWriter, instance } =
       this.tasksInFlight.get(id) ?? this.createTask({ ...WITHOUT_ACCEPT, id, agent, executor: id })
     this.tasksInFlight.delete(id)
-    // An ACCEPT with an invalid offer names no agent, so the master's word counts.
+    // An ACCEPT with an invalid offer names no agent, so we take the agent that the master names.
     if (agent !== '' && agent !== task.agent) Object.assign(task, { agent })
     const known = initialKnowledge(process)
-    for (const note of this.earlyNotes.get(id) ?? []) applyNote(known, note)
-    this.earlyNotes.delete(id)
+    for (const note of this.notesOfUnlistedTasks.get(id) ?? []) applyNote(known, note)
+    this.notesOfUnlistedTasks.delete(id)
 
-    const tracked = { task, workloadWriter, instance, known, masterCrashes: 0 }
+    const tracked = { task, workloadWriter, instance, known, masterCrashesAtLastStatus: 0 }
     this.tasks.set(id, tracked)
     workloadWriter.addTask(task, instance)
     this.log.tasks.push(task)
@@ -91,7 +91,8 @@ class FrameworkWriter {
     const marathonKind = owner && 'container' in owner ? 'pod' : 'app'
     const kind = log.frameworkKind(name) === 'bcs' ? 'process' : marathonKind
     const workloadWriter = owner ? this.ensureWorkload(owner.app, kind) : this.workloadOfBatchTask(id)
-    const launchNote = this.earlyNotes.get(id)?.find((note) => note.note === 'launch')
+    // The note's `key` identifies the version of the app that is launched.
+    const launchNote = this.notesOfUnlistedTasks.get(id)?.find((note) => note.note === 'launch')
     const task: Appendable<Task> = {
       workload: workloadWriter.workload,
       framework: log.frameworkIdOfName(name),
@@ -104,7 +105,8 @@ class FrameworkWriter {
     }
     pushTo(log.tasksById, id, task)
     if (executor !== id) pushTo(log.tasksByExecutor, executor, task)
-    if (!owner || kind === 'app') return { task, workloadWriter, instance: newInstance() }
+    const isAloneInInstance = !owner || kind === 'app'
+    if (isAloneInInstance) return { task, workloadWriter, instance: newInstance() }
     const instance = getOrAdd(this.sharedInstances, `${owner.instance} ${owner.incarnation}`, newInstance)
     return { task, workloadWriter, instance }
   }

@@ -23,14 +23,14 @@ import type { Component, History, Task, UserAction, Workload } from './types.ts'
 
 const readerOf = memoizePerTrace((trace) => new HistoryReader(trace))
 
-/** Returns the same object, extended by any new records; it is rebuilt when an edit truncates the trace. */
+/** Returns one object per trace, extended by any new records; it is rebuilt when an edit truncates the trace. */
 export function historyOf({ trace, scenario }: { readonly trace: TraceStore; readonly scenario: Scenario }): History {
   const reader = readerOf(trace)
   reader.read(scenario)
   return reader
 }
 
-/** The record of a task's ACCEPT. A task that ran before the scenario began has none, so its first state counts. */
+/** The record of a task's ACCEPT. A task that ran before the scenario began has none, so we use its first step. */
 function launchOrdinalOf(task: Task): number {
   return task.acceptOrdinal >= 0 ? task.acceptOrdinal : (task.steps[0]?.ordinal ?? 0)
 }
@@ -38,7 +38,7 @@ function launchOrdinalOf(task: Task): number {
 /** The tasks of a list that were launched up to a record. Lists are in order of launch. */
 function launchedUntil(tasks: readonly Task[] | undefined, ordinal: number): readonly Task[] {
   if (!tasks) return []
-  const count = partitionPoint(0, tasks.length, (k) => launchOrdinalOf(tasks[k] as Task) <= ordinal)
+  const count = partitionPoint(0, tasks.length, (index) => launchOrdinalOf(tasks[index] as Task) <= ordinal)
   return count === tasks.length ? tasks : tasks.slice(0, count)
 }
 
@@ -79,8 +79,8 @@ class HistoryReader extends HistoryLog implements History {
     return this.tasksByAgent.get(agent) ?? []
   }
 
-  launchedBy(accept: number): readonly Task[] {
-    return this.tasksByAccept.get(accept) ?? []
+  launchedBy(acceptOrdinal: number): readonly Task[] {
+    return this.tasksByAcceptOrdinal.get(acceptOrdinal) ?? []
   }
 
   tasksWithId(id: string, ordinal: number): readonly Task[] {
@@ -95,7 +95,7 @@ class HistoryReader extends HistoryLog implements History {
     return this.componentWriter.component(id)
   }
 
-  /** The scenario may gain agents and frameworks while its trace continues, as in a live session. */
+  /** Reads the records that are new. In a live session, the scenario may also have gained agents and frameworks. */
   read(scenario: Scenario): void {
     if (scenario !== this.scenario) {
       this.scenario = scenario
@@ -138,7 +138,7 @@ class HistoryReader extends HistoryLog implements History {
     for (const request of launchRequests(this.trace, ordinal)) this.frameworks.ensure(name).onAccept(request)
   }
 
-  /** An outside scheduler chooses the name under which the master knows its framework. */
+  /** An external scheduler chooses the name under which the master knows its framework. */
   private readSubscribe(ordinal: number): void {
     const framework = baseComponentOf(this.trace.fromAt(ordinal))
     if (this.frameworkKinds.get(framework) !== 'external') return
@@ -151,17 +151,17 @@ class HistoryReader extends HistoryLog implements History {
     const userAction = { ordinal, atMs: this.atMs, action }
     this.actions.push(userAction)
     this.events.push({ kind: 'action', step: userAction })
-    if (action.impossible !== undefined) return
+    if (action.impossible !== undefined) return // The simulator has refused the action.
     if (action.do === 'addAgent') this.agentIds.add(addedAgent(action).id)
     this.componentWriter.onAction(userAction)
   }
 
   private readTaskStatus(ordinal: number): void {
-    const record = taskStatusAt(this.trace, ordinal)
+    const update = taskStatusAt(this.trace, ordinal)
     const seenBy = this.trace.seenBy(ordinal)
-    if (seenBy === 'master') this.taskWriter.onMasterStatus(record)
-    else if (seenBy === 'scheduler' && isEndStatus(record.status)) this.taskWriter.onSchedulerSeesEnd(record)
-    const tracked = this.frameworks.byName.get(record.framework)?.tasks.get(record.taskId)
+    if (seenBy === 'master') this.taskWriter.onMasterStatus(update)
+    else if (seenBy === 'scheduler' && isEndStatus(update.status)) this.taskWriter.onSchedulerSeesEnd(update)
+    const tracked = this.frameworks.byName.get(update.framework)?.tasks.get(update.taskId)
     tracked?.task.records.push(ordinal)
   }
 }

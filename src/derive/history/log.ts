@@ -19,14 +19,14 @@ export class HistoryLog {
   readonly workloads: Workload[] = []
   readonly tasks: Task[] = []
   readonly tasksByAgent = new Map<string, Task[]>()
-  readonly tasksByAccept = new Map<number, Task[]>()
+  readonly tasksByAcceptOrdinal = new Map<number, Task[]>()
   readonly tasksById = new Map<string, Task[]>()
   /** Omits an executor whose id is that of its task, since `tasksById` covers it. */
   readonly tasksByExecutor = new Map<string, Task[]>()
   /** The scenario's agents and frameworks, by id. */
   readonly agentIds = new Set<string>()
   readonly frameworkKinds = new Map<string, FrameworkSpec['kind']>()
-  /** Framework names of outside schedulers (real programs connected to the simulated master), by id. */
+  /** Framework names of external schedulers (real programs connected to the simulated master), by id. */
   readonly subscribedNames = new Map<string, string>()
   readonly components: Component[] = []
   readonly actions: UserAction[] = []
@@ -39,7 +39,7 @@ export class HistoryLog {
   ordinal = 0
   atMs = 0
 
-  /** The master knows an outside scheduler's framework by the name that it subscribed with, and any other by its id. */
+  /** The master knows an external scheduler's framework by its subscribed name, and any other by its id. */
   frameworkName(id: string): string {
     return this.subscribedNames.get(id) ?? id
   }
@@ -50,6 +50,7 @@ export class HistoryLog {
     return [...this.subscribedNames.keys()].findLast((id) => this.subscribedNames.get(id) === name) ?? name
   }
 
+  /** Only an external framework has a name that is not an id. */
   frameworkKind(name: string): FrameworkSpec['kind'] {
     return this.frameworkKinds.get(name) ?? 'external'
   }

@@ -3,10 +3,10 @@
  * run, and what the master believes about agents and frameworks. A machine's id tells what it stands for:
  *
  *     master, agent-1, marathon      the process of a component; `marathon~2` is a second process of that scheduler
- *     driver:spark                   the connection of an outside scheduler, whose process is not simulated
+ *     driver:spark                   the connection of an external scheduler, whose process is not simulated
  *     master/agent:agent-1           the master's view of an agent
  *     master/framework:marathon      the master's view of a framework
- *     task:ID, process:ID            the process of a task (the second form is BCS')
+ *     task:ID, process:ID            the process of a task (the second form is for the BCS scheduler)
  */
 import { enlargedCopy } from '#base/collections.ts'
 import { TRAITS } from '#model/actions/traits.ts'
@@ -37,7 +37,7 @@ export class MachineReader {
   private readonly log: HistoryLog
   private readonly writers: Writers
   /** Cache of `classify`, indexed by the position of a machine's id in the trace's string table. */
-  private kinds = new Uint8Array(1024)
+  private kindCache = new Uint8Array(1024)
   /** Frameworks that left because all their tasks had ended. That is not an outage. */
   private readonly finishedFrameworks = new Set<string>()
 
@@ -63,8 +63,8 @@ export class MachineReader {
 
   private kindAt(ordinal: number): number {
     const idIndex = this.trace.from[ordinal] as number
-    if (idIndex >= this.kinds.length) this.kinds = enlargedCopy(this.kinds, 2 * idIndex)
-    return (this.kinds[idIndex] ||= this.classify(this.trace.text(idIndex)))
+    if (idIndex >= this.kindCache.length) this.kindCache = enlargedCopy(this.kindCache, 2 * idIndex)
+    return (this.kindCache[idIndex] ||= this.classify(this.trace.text(idIndex)))
   }
 
   private classify(machine: string): number {
@@ -136,8 +136,8 @@ export class MachineReader {
 
   /** Only an action of the scenario crashes an agent or a scheduler; any other exit is orderly. */
   private isCausedByCrashAction(): boolean {
-    const last = this.log.actions.at(-1)
-    if (!last || this.trace.cause[this.log.ordinal] !== last.ordinal) return false
-    return TRAITS[last.action.do].fault === 'crash'
+    const lastAction = this.log.actions.at(-1)
+    if (!lastAction || this.trace.cause[this.log.ordinal] !== lastAction.ordinal) return false
+    return TRAITS[lastAction.action.do].fault === 'crash'
   }
 }

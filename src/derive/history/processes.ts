@@ -1,6 +1,6 @@
 /**
  * Follows the real processes of tasks while a trace is read, so that the history can tell where the master is wrong: a
- * task may be dead while the master has it as running, and the other way round.
+ * task may be dead while the master has it as running, and the other way round. Results go to `tracked.known`.
  */
 import type { ComponentWriter } from './components.ts'
 import type { Frameworks, TrackedTask } from './frameworks.ts'
@@ -23,9 +23,9 @@ export class ProcessTracker {
   private readonly frameworks: Frameworks
   private readonly onChange: (tracked: TrackedTask) => void
   /** Task ids of processes that started before the master knew their task, as in an imported cluster. */
-  private readonly unclaimed = new Set<string>()
+  private readonly unclaimedTaskIds = new Set<string>()
   /** The times of the exits whose status update may still be on its way to the master, oldest first. */
-  private readonly recentExits = new Map<TrackedTask, number>()
+  private readonly recentExitMsByTask = new Map<TrackedTask, number>()
 
   constructor(
     log: HistoryLog,
@@ -39,41 +39,41 @@ export class ProcessTracker {
     this.onChange = onChange
   }
 
-  /** Hands over the process of a task that the master has just heard of. */
+  /** Returns the process of a task that the master has just heard of, and takes it off the unclaimed ones. */
   claim(taskId: string): TaskProcess {
-    const hasStarted = this.unclaimed.delete(taskId)
+    const hasStarted = this.unclaimedTaskIds.delete(taskId)
     return hasStarted ? ALIVE : NOT_STARTED
   }
 
   onStart(id: ProcessId): void {
     const tracked = this.findTask(id, (process) => process.state !== 'alive')
     if (!tracked) {
-      this.unclaimed.add(id.taskId)
+      this.unclaimedTaskIds.add(id.taskId)
       return
     }
     const { agent, workload } = tracked.task
     // A pod's executor ignores kills while it launches containers, so one that starts during a drain keeps running.
     tracked.known.hasIgnoredDrain = workload.kind === 'pod' && this.components.statesOf(agent).includes('draining')
-    this.recentExits.delete(tracked)
+    this.recentExitMsByTask.delete(tracked)
     this.setProcess(tracked, ALIVE)
   }
 
   onExit(id: ProcessId): void {
     const tracked = this.findTask(id, (process) => process.state === 'alive')
     if (!tracked) {
-      this.unclaimed.delete(id.taskId)
+      this.unclaimedTaskIds.delete(id.taskId)
       return
     }
     const wasAgentDown = this.components.wasDownUntilNow(tracked.task.agent)
-    this.recentExits.set(tracked, this.log.atMs)
+    this.recentExitMsByTask.set(tracked, this.log.atMs)
     this.setProcess(tracked, { state: 'dead', wasAgentDown, isUpdateOverdue: false })
   }
 
   /** Marks the tasks that the master still has as running although their processes ended a while ago. */
   onTimePassed(): void {
-    for (const [tracked, exitMs] of this.recentExits) {
+    for (const [tracked, exitMs] of this.recentExitMsByTask) {
       if (this.log.atMs - exitMs <= IN_FLIGHT_MS) return
-      this.recentExits.delete(tracked)
+      this.recentExitMsByTask.delete(tracked)
       const { status, process } = tracked.known
       if (status !== 'TASK_RUNNING' || process.state !== 'dead') continue
       process.isUpdateOverdue = true
@@ -81,12 +81,9 @@ export class ProcessTracker {
     }
   }
 
-  private findTask(
-    { taskId, framework }: ProcessId,
-    matches: (process: TaskProcess) => boolean,
-  ): TrackedTask | undefined {
-    return this.frameworks.find(framework, ({ tasks }) => {
-      const tracked = tasks.get(taskId)
+  private findTask(id: ProcessId, matches: (process: TaskProcess) => boolean): TrackedTask | undefined {
+    return this.frameworks.find(id.framework, ({ tasks }) => {
+      const tracked = tasks.get(id.taskId)
       return tracked && matches(tracked.known.process) && !hasEndedForGood(tracked.known) ? tracked : undefined
     })
   }

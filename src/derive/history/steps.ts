@@ -37,13 +37,13 @@ export function stepsUntil<Step extends RecordStamp>(steps: readonly Step[], ord
   return steps.slice(0, countStepsUntil(steps, ordinal))
 }
 
-/** One span for each step up to the cursor. Steps within one millisecond give spans without length. */
+/** The period of each step up to the playback position. The last one is `open`: it has not ended. */
 export function stepsToSpans<Step extends RecordStamp>(
   steps: readonly Step[],
   { ordinal, at }: Cursor,
 ): readonly Span<Step>[] {
-  return stepsUntil(steps, ordinal).map((step, index, seen) => {
-    const next = seen[index + 1]
+  return stepsUntil(steps, ordinal).map((step, index, pastSteps) => {
+    const next = pastSteps[index + 1]
     return { step, fromMs: step.atMs, toMs: next?.atMs ?? Math.max(at, step.atMs), open: next === undefined }
   })
 }
@@ -61,8 +61,8 @@ export function hasDied(step: TaskStep | undefined): boolean {
 /** Whether the process of a task runs at a record, even if the master does not know. */
 export function isProcessRunning({ steps }: Task, ordinal: number): boolean {
   // `stopping` says nothing about the process: a kill takes time, and may be aimed at a task that never started.
-  const tellsOfProcess = (step: TaskStep): boolean => step.state !== 'stopping' || step.discrepancy !== null
-  const step = steps.findLast((one) => one.ordinal <= ordinal && tellsOfProcess(one))
+  const revealsProcessState = (step: TaskStep): boolean => step.state !== 'stopping' || step.discrepancy !== null
+  const step = steps.findLast((candidate) => candidate.ordinal <= ordinal && revealsProcessState(candidate))
   if (step?.discrepancy) return step.discrepancy !== 'dead'
   return step?.state === 'checking' || step?.state === 'running' || step?.state === 'unhealthy'
 }
@@ -90,7 +90,7 @@ export function taskAt(history: History, framework: string, id: string, ordinal:
   return tasksUntil(newest.workload, ordinal).findLast((task) => task.id === id)
 }
 
-/** Components that have had trouble up to a record. */
+/** Components that have had an outage up to a record. */
 export function troubledComponentsUntil({ components }: History, ordinal: number): readonly Component[] {
   return begunUntil(components, ({ steps }) => steps[0], ordinal)
 }

@@ -13,13 +13,13 @@ import { type Period, type ShortagePeriod, waitPeriodsOf } from './waitPeriods.t
 export function stuckStopWaits(cursor: TraceMoment, workload: Workload, sampler: CauseSampler): readonly Span<Wait>[] {
   const { shortages, stuckStops } = waitPeriodsOf(cursor, workload)
   if (stuckStops.length === 0) return []
-  // Why a stop hangs changes only with an outage of the master or the scheduler.
+  // Why a stop hangs changes only with an outage of the master or the scheduler, so we diagnose it only there.
   const outageSteps = ['master', workload.framework].flatMap((id) => historyOf(cursor).component(id)?.steps ?? [])
-  const changesMs = outageSteps.map(({ atMs }) => atMs)
+  const cutTimesMs = outageSteps.map(({ atMs }) => atMs)
   return stuckStops
     .flatMap((stop) => partsOutside(stop, shortages))
     .filter(({ fromMs }) => fromMs <= cursor.at)
-    .flatMap((period) => splitByCause(cursor, period, changesMs, sampler))
+    .flatMap((period) => splitByCause(cursor, period, cutTimesMs, sampler))
 }
 
 /** The parts of a period that lie before, between and after the shortages. */
@@ -34,17 +34,17 @@ function partsOutside(period: Period, shortages: readonly ShortagePeriod[]): rea
   return parts.filter((part) => part.fromMs < part.toMs)
 }
 
-/** Cuts a period at `changesMs`, diagnoses the cause (`why`) of each piece, and joins neighbours of equal cause. */
+/** Cuts a period at `cutTimesMs`, diagnoses the cause (`why`) of each piece, and joins neighbours of equal cause. */
 function splitByCause(
   cursor: TraceMoment,
   period: Period,
-  changesMs: readonly number[],
+  cutTimesMs: readonly number[],
   sampler: CauseSampler,
 ): readonly Span<Wait>[] {
-  const innerChangesMs = new Set(changesMs.filter((ms) => ms > period.fromMs && ms < Math.min(period.toMs, cursor.at)))
-  const endsMs = [...innerChangesMs, period.toMs].sort((a, b) => a - b)
+  const innerCutsMs = new Set(cutTimesMs.filter((ms) => ms > period.fromMs && ms < Math.min(period.toMs, cursor.at)))
+  const pieceEndsMs = [...innerCutsMs, period.toMs].sort((a, b) => a - b)
   // Each piece is diagnosed in its last millisecond.
-  const pieces = endsMs.map((toMs) => ({ toMs, sample: sampler.sampleAt(Math.min(toMs - 1, cursor.at)) }))
+  const pieces = pieceEndsMs.map((toMs) => ({ toMs, sample: sampler.sampleAt(Math.min(toMs - 1, cursor.at)) }))
   const waits: Span<Wait>[] = []
   let { fromMs } = period
   for (const [index, { toMs, sample }] of pieces.entries()) {

@@ -1,4 +1,4 @@
-/** Decides why a task has ended, from the master's final status and what else the trace has revealed (`known`). */
+/** Decides the cause of a task's end, from what the trace has revealed (`known`). A `reason` is Mesos' `REASON_…`. */
 import { failureKind } from '#model/failureKind.ts'
 import type { TaskKnowledge } from './taskKnowledge.ts'
 import type { ComponentState, EndCause, TaskEnd, WorkloadKind } from './types.ts'
@@ -21,35 +21,33 @@ const IS_PLANNED: Readonly<Record<EndCause, boolean>> = {
   failed: false,
   memory: false,
   lost: false,
-  sibling: false,
+  sibling: false, // Another container of the pod has ended.
   invalid: false,
 }
 
-export function deriveTaskEnd(
-  known: TaskKnowledge,
-  kind: WorkloadKind,
-  agentStates: readonly ComponentState[],
-): TaskEnd {
+type AgentStates = readonly ComponentState[]
+
+export function deriveTaskEnd(known: TaskKnowledge, workloadKind: WorkloadKind, agentStates: AgentStates): TaskEnd {
   const cause = causeOf(known, agentStates)
-  // An app is meant to run for ever.
-  const planned = IS_PLANNED[cause] && !(cause === 'finished' && kind === 'app')
+  // An app is meant to run for ever, so a clean exit is unplanned too.
+  const planned = IS_PLANNED[cause] && !(cause === 'finished' && workloadKind === 'app')
   return { cause, planned, status: known.status, reason: endReasonOf(known), message: known.endNote?.message ?? '' }
 }
 
-function causeOf(known: TaskKnowledge, agentStates: readonly ComponentState[]): EndCause {
+function causeOf(known: TaskKnowledge, agentStates: AgentStates): EndCause {
   const { status } = known
   if (isKillReportedAsExit(known)) return known.killCause ?? 'killed'
   if (status === 'TASK_FINISHED') return 'finished'
   if (status === 'TASK_ERROR') return 'invalid'
-  // These two causes would otherwise pass for a plain kill or failure. Only the master knows of the first.
+  // These two come with TASK_KILLED or TASK_FAILED, so we test for them first.
   if (known.reason === 'REASON_FRAMEWORK_REMOVED') return 'teardown'
   if (hasDiedWithAgent(known)) return 'lost'
   if (status === 'TASK_FAILED') return causeOfFailed(known)
   if (status === 'TASK_KILLED') return causeOfKilled(known, agentStates)
-  return causeOnAgent(known, agentStates)
+  return causeFromAgentState(known, agentStates)
 }
 
-/** Mesos' reason for the end. The agent's note on the end is closer to the event than the master's status. */
+/** We prefer the agent's own record of the end (`endNote`) to the master's status. */
 function endReasonOf({ endNote, reason }: TaskKnowledge): string | null {
   return endNote?.reason ?? reason
 }
@@ -67,21 +65,21 @@ function hasDiedWithAgent(known: TaskKnowledge): boolean {
 }
 
 function causeOfFailed(known: TaskKnowledge): EndCause {
-  const kind = failureKind({ ...known.endNote, state: known.status, reason: endReasonOf(known) })
-  return kind === 'memory' ? 'memory' : 'failed'
+  const failure = failureKind({ ...known.endNote, state: known.status, reason: endReasonOf(known) })
+  return failure === 'memory' ? 'memory' : 'failed'
 }
 
 /** The cause of an end that neither the task nor its scheduler brought about. */
-function causeOnAgent(known: TaskKnowledge, agentStates: readonly ComponentState[]): EndCause {
+function causeFromAgentState(known: TaskKnowledge, agentStates: AgentStates): EndCause {
   if (endReasonOf(known) === 'REASON_SLAVE_DRAINING') return 'drain'
   return agentStates.includes('maintenance') ? 'maintenance' : 'lost'
 }
 
-function causeOfKilled(known: TaskKnowledge, agentStates: readonly ComponentState[]): EndCause {
+function causeOfKilled(known: TaskKnowledge, agentStates: AgentStates): EndCause {
   const { killCause, endNote, isKillReceived } = known
   // An executor stops its checks when a kill arrives, so a failed check came before any other kill.
   if (endNote?.healthy === false) return 'health'
-  const agentCause = causeOnAgent(known, agentStates)
+  const agentCause = causeFromAgentState(known, agentStates)
   // In a drain, a pod's first container may end, and take its siblings along, before their own kills arrive.
   if (agentCause === 'drain' && (killCause === null || killCause === 'sibling')) return 'drain'
   return killCause ?? (isKillReceived ? 'killed' : agentCause)

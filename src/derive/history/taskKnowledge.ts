@@ -1,5 +1,5 @@
 /**
- * What the trace has revealed about one task so far. It has three sources: the master's task states, the task's real
+ * What the trace has revealed about one task so far. It has three sources: the master's task statuses, the task's real
  * process, and notes. A note is an entry in the trace in which a component records what no Mesos message tells, such as
  * a scheduler's reason for a kill.
  */
@@ -19,7 +19,7 @@ export type TaskProcess =
     }
 
 export interface TaskKnowledge {
-  /** The master's last state of the task, such as `TASK_RUNNING`, and the reason that came with it. */
+  /** The master's last status of the task, such as `TASK_RUNNING`, and the reason that came with it. */
   status: string
   reason: string | null
   process: TaskProcess
@@ -27,7 +27,7 @@ export interface TaskKnowledge {
   hasIgnoredDrain: boolean
   /** The results of health and readiness checks, by who runs them; `passed` if there is no check. */
   readonly checks: Record<'executor' | 'scheduler', CheckResult>
-  /** The first reason for which somebody decided to kill the task. */
+  /** Why somebody decided to kill the task; the first decision counts. */
   killCause: EndCause | null
   /** Whether the master has received a KILL for the task, or drains the task's agent. */
   isKillReceived: boolean
@@ -60,7 +60,7 @@ export function applyNote(known: TaskKnowledge, note: Note): void {
     known.isKillReceived = true
     if (known.process.state !== 'dead' && known.endNote === null) known.wasKillBeforeExit = true
   }
-  // The master forgets an unreachable task without a status update.
+  // The master forgets an unreachable task without a status update, so we set the status ourselves.
   if (note.note === 'dropped' && known.status === 'TASK_UNREACHABLE') known.status = 'TASK_UNKNOWN'
 }
 

@@ -16,6 +16,7 @@ import type { ComponentState, Discrepancy, RecordStamp, Task, TaskState, TaskSte
 /** A task and its surroundings at the trace record that is being read. */
 interface Situation extends RecordStamp {
   readonly task: Task
+  /** What the trace has revealed so far; `status` is the master's. */
   readonly known: TaskKnowledge
   readonly agentStates: readonly ComponentState[]
   readonly isMasterDown: boolean
@@ -24,29 +25,30 @@ interface Situation extends RecordStamp {
 /** Returns the step to append to the task's history, or null if the last step still holds. */
 export function nextTaskStep(now: Situation): TaskStep | null {
   const { ordinal, atMs, task, known, agentStates } = now
-  const last = task.steps.at(-1)
+  const lastStep = task.steps.at(-1)
   const discrepancy = discrepancyOf(now)
   if (isEndStatus(known.status)) {
     // The cause of an end is decided once; what happens to the agent afterwards must not change it.
-    const isSameEnd = last?.state === 'ended' && last.end.status === known.status
-    if (isSameEnd && last.discrepancy === discrepancy) return null
-    const end = isSameEnd ? last.end : deriveTaskEnd(known, task.workload.kind, agentStates)
+    const isSameEnd = lastStep?.state === 'ended' && lastStep.end.status === known.status
+    if (isSameEnd && lastStep.discrepancy === discrepancy) return null
+    const end = isSameEnd ? lastStep.end : deriveTaskEnd(known, task.workload.kind, agentStates)
     return { ordinal, atMs, state: 'ended', discrepancy, end }
   }
   const isDrained = isStoppedByDrain(now)
   const state = isDrained ? 'stopping' : liveStateOf(known)
-  let stopping = known.killCause
-  if (isDrained) stopping ??= 'drain'
-  if (known.isKillReceived) stopping ??= 'killed'
-  const isUnchanged = last?.state === state && last.discrepancy === discrepancy && last.stopping === stopping
-  return isUnchanged ? null : { ordinal, atMs, state, discrepancy, stopping }
+  let stopCause = known.killCause
+  if (isDrained) stopCause ??= 'drain'
+  if (known.isKillReceived) stopCause ??= 'killed'
+  const isUnchanged =
+    lastStep?.state === state && lastStep.discrepancy === discrepancy && lastStep.stopping === stopCause
+  return isUnchanged ? null : { ordinal, atMs, state, discrepancy, stopping: stopCause }
 }
 
 function isAgentAway({ agentStates }: Situation): boolean {
   return agentStates.includes('down') || agentStates.includes('cutOff')
 }
 
-/** Whether the process has ended and the news is held up, as opposed to just being on its way to the master. */
+/** Whether the process has ended and its status update is held up, and not just on its way to the master. */
 function hasMasterMissedExit(now: Situation): boolean {
   const { process } = now.known
   if (process.state !== 'dead') return false
@@ -79,6 +81,6 @@ function isStoppedByDrain(now: Situation): boolean {
   // The executor of a BCS process does not handle KILL. Source: docs/reference/bcs.md#executor.
   if (task.workload.kind === 'process') return false
   // The order to drain does not reach an agent that is away, but one that arrived earlier stays in force.
-  const last = task.steps.at(-1)
-  return !isAgentAway(now) || (last?.state === 'stopping' && last.stopping === 'drain')
+  const lastStep = task.steps.at(-1)
+  return !isAgentAway(now) || (lastStep?.state === 'stopping' && lastStep.stopping === 'drain')
 }

@@ -42,20 +42,20 @@ export class TaskWriter {
 
   onMasterStatus(record: TaskStatusRecord): void {
     const tracked = this.frameworks.ensure(record.framework).tasks.get(record.taskId)
-    this.setStatus(tracked && !isIdReused(tracked, record) ? tracked : this.listTask(record), record)
+    this.setStatus(tracked && !isIdReused(tracked, record) ? tracked : this.trackNewTask(record), record)
   }
 
   /**
-   * A scheduler is told that a task has ended. That is news only if the master has no state for the task: it has refused
-   * the launch, or has forgotten the task in a failover.
+   * A scheduler is told that a task has ended. We record that only if the master has no status for the task: it has
+   * refused the launch, or has forgotten the task in a failover.
    */
   onSchedulerSeesEnd(record: TaskStatusRecord): void {
     const { framework, taskId, agent, status } = record
     const tracked = this.frameworks.ensure(framework).tasks.get(taskId)
     if (!tracked) {
-      // A scheduler may also ask about an id that it has never launched.
+      // A scheduler may also ask about an id that it has never launched; the answer then names no agent.
       const wasLaunched = agent !== '' || status === 'TASK_ERROR' || status === 'TASK_DROPPED'
-      if (wasLaunched) this.setStatus(this.listTask(record), record)
+      if (wasLaunched) this.setStatus(this.trackNewTask(record), record)
     } else if (this.isForgottenByMaster(tracked) && tracked.known.status !== 'TASK_UNREACHABLE') {
       this.setStatus(tracked, record)
     }
@@ -66,15 +66,15 @@ export class TaskWriter {
     const framework = this.frameworks.ensure(note.framework)
     if (note.note === 'workload') return framework.ensureWorkload(note.id, note.kind).setDesiredState(note)
     if (note.note === 'job') return framework.ensureWorkload(note.id, 'job').setUnlaunched(note.unlaunched)
-    // The scheduler has started without its stored state.
+    // `fresh`: the scheduler has started without its stored state, so it wants nothing any more.
     if (note.note === 'fresh') return framework.workloads.forEach((workload) => workload.clearDesiredState())
     const tracked = framework.tasks.get(note.task)
-    if (!tracked) return pushTo(framework.earlyNotes, note.task, note)
+    if (!tracked) return pushTo(framework.notesOfUnlistedTasks, note.task, note)
     applyNote(tracked.known, note)
     this.recordStep(tracked)
   }
 
-  /** An outage of an agent or of the master changes what the master can know about tasks. */
+  /** An outage of an agent or of the master changes what the master can know, so we review the affected tasks. */
   onComponentChange({ id, kind }: Component, step: ComponentStep): void {
     if (kind === 'agent') this.onAgentChange(id, step.states)
     if (kind !== 'master') return
@@ -94,16 +94,16 @@ export class TaskWriter {
   }
 
   /** After a failover, the master does not know a task until the task's agent reregisters. */
-  private isForgottenByMaster({ known, masterCrashes }: TrackedTask): boolean {
-    return masterCrashes < this.masterCrashes && !isEndStatus(known.status)
+  private isForgottenByMaster({ known, masterCrashesAtLastStatus }: TrackedTask): boolean {
+    return masterCrashesAtLastStatus < this.masterCrashes && !isEndStatus(known.status)
   }
 
-  private listTask({ framework, taskId, agent }: TaskStatusRecord): TrackedTask {
-    return this.frameworks.ensure(framework).listTask(taskId, agent, this.processes.claim(taskId))
+  private trackNewTask({ framework, taskId, agent }: TaskStatusRecord): TrackedTask {
+    return this.frameworks.ensure(framework).trackNewTask(taskId, agent, this.processes.claim(taskId))
   }
 
   private setStatus(tracked: TrackedTask, { status, reason }: TaskStatusRecord): void {
-    tracked.masterCrashes = this.masterCrashes
+    tracked.masterCrashesAtLastStatus = this.masterCrashes
     tracked.known.status = status
     tracked.known.reason = reason
     // If the task returns, it counts as running until the master gets another KILL.

@@ -68,8 +68,8 @@ export function timelineOf(run: Pick<TraceMoment, 'trace' | 'scenario'>): Timeli
   const { workloads, components } = historyOf(run)
   return {
     endMs: end.at,
-    workloads: workloads.map((workload) => workloadRecord(workload, end)),
-    components: components.map((component) => componentRecord(component, end)).filter(({ spans }) => spans.length > 0),
+    workloads: workloads.map((workload) => workloadJson(workload, end)),
+    components: components.map((component) => componentJson(component, end)).filter(({ spans }) => spans.length > 0),
   }
 }
 
@@ -90,7 +90,7 @@ function spansBy<Step extends RecordStamp, State>(
   return spans
 }
 
-function taskRecord({ id, agent, version, steps }: Task, end: TraceMoment): TimelineTask {
+function taskJson({ id, agent, version, steps }: Task, end: TraceMoment): TimelineTask {
   const last = steps.at(-1)
   return {
     id,
@@ -103,20 +103,20 @@ function taskRecord({ id, agent, version, steps }: Task, end: TraceMoment): Time
 }
 
 /** The changes of the wanted count: takes the last step of each millisecond, then drops those that repeat the count. */
-function wantedOf({ counts }: Workload): TimelineWorkload['wanted'] {
+function wantedCountChanges({ counts }: Workload): TimelineWorkload['wanted'] {
   return counts
     .filter(({ atMs }, index) => counts[index + 1]?.atMs !== atMs)
     .filter(({ wanted }, index, all) => all[index - 1]?.wanted !== wanted)
     .map(({ atMs, wanted }) => ({ fromMs: atMs, instances: wanted }))
 }
 
-function workloadRecord(workload: Workload, end: TraceMoment): TimelineWorkload {
+function workloadJson(workload: Workload, end: TraceMoment): TimelineWorkload {
   const { id, framework, kind, versions, tasks } = workload
   return {
     id,
     framework,
     kind,
-    wanted: wantedOf(workload),
+    wanted: wantedCountChanges(workload),
     versions: versions.map(({ atMs, number, cause, changes }) => ({
       fromMs: atMs,
       version: number,
@@ -124,12 +124,12 @@ function workloadRecord(workload: Workload, end: TraceMoment): TimelineWorkload 
       changed: changes.map(({ path }) => path),
     })),
     waits: waitsOf(end, workload).flatMap(({ fromMs, toMs, step: { why } }) => (why ? [{ fromMs, toMs, why }] : [])),
-    tasks: tasks.map((task) => taskRecord(task, end)),
+    tasks: tasks.map((task) => taskJson(task, end)),
   }
 }
 
 /** The outages in the states that the format has. A restarted master that does not lead yet is not listed as down. */
-function componentRecord(component: Component, end: TraceMoment): TimelineComponent {
+function componentJson(component: Component, end: TraceMoment): TimelineComponent {
   const { id, kind } = component
   const steps = component.steps.map((step) => (step.down === 'recovering' ? { ...step, states: [] } : step))
   const spans = outagesOf({ id, kind, steps }, end).flatMap(({ fromMs, toMs, state }) =>

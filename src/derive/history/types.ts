@@ -15,7 +15,7 @@ export interface RecordStamp {
   readonly atMs: number
 }
 
-/** `job`: tasks of a batch framework. `tasks`: of a scheduler whose intentions are unknown, such as an outside one. */
+/** `job`: of a batch framework. `process`: of the BCS scheduler. `tasks`: of a scheduler with unknown intentions. */
 export type WorkloadKind = 'app' | 'pod' | 'job' | 'process' | 'tasks'
 
 /** An app, pod, job or process. One that is destroyed and submitted again stays the same workload. */
@@ -30,7 +30,7 @@ export interface Workload {
   readonly tasks: readonly Task[]
 }
 
-/** A definition of a workload. Scaling makes none; a rollback and a restart do. */
+/** A definition of a workload. A rollback or a restart creates a version; scaling does not. */
 export interface Version extends RecordStamp {
   /** From 1. */
   readonly number: number
@@ -63,7 +63,7 @@ export interface InstanceCounts extends RecordStamp {
 
 /**
  * The last state that the master knew, refined by the scheduler's checks and kills. `checking`: it runs, but has not
- * passed its health or readiness check yet. `stopping`: its kill has been decided.
+ * passed its health or readiness check yet. `stopping`: it is being killed.
  */
 export type TaskState = 'launching' | 'checking' | 'running' | 'unhealthy' | 'stopping' | 'unreachable'
 
@@ -200,13 +200,13 @@ export interface Component {
 }
 
 export interface UserAction extends RecordStamp {
-  /** With `impossible` if it had no effect. */
+  /** `impossible` is set if the simulator refused the action, and says why. */
   readonly action: Action & { readonly impossible?: string }
 }
 
 /** What an operator has announced for an agent's machine. */
 export interface MaintenanceStep extends RecordStamp {
-  /** In virtual ms; null if it was cancelled or is over. */
+  /** In simulated ms; null if it was cancelled or is over. */
   readonly window: readonly [startMs: number, endMs: number] | null
   /** Whether the agent was shut down for maintenance and not restarted. */
   readonly isDown: boolean
@@ -226,7 +226,7 @@ export interface History {
   readonly tasks: readonly Task[]
   readonly components: readonly Component[]
   readonly actions: readonly UserAction[]
-  /** The allocator's runs. `drfOrderForGrant` of `derive/drf` gives the order for each of their grants. */
+  /** The allocator's runs. */
   readonly allocations: readonly RecordStamp[]
   readonly links: Pick<CutLinks, 'cutAt' | 'directionAt' | 'waysCutAt'>
   /** By agent. */
@@ -241,12 +241,12 @@ export interface History {
   task(id: string, framework?: string): Task | undefined
   tasksOn(agent: string): readonly Task[]
   /** The tasks that one ACCEPT launches. */
-  launchedBy(accept: number): readonly Task[]
+  launchedBy(acceptOrdinal: number): readonly Task[]
   /** The tasks with this id that were launched up to a record, in any framework, oldest first. */
   tasksWithId(id: string, ordinal: number): readonly Task[]
   /** The same for the id of an executor, on any agent. */
   tasksOfExecutor(executor: string, ordinal: number): readonly Task[]
-  /** Master and allocator call an outside scheduler's framework by the name that it subscribed with, not by its id. */
+  /** The master calls an external scheduler's framework by the name that it subscribed with, not by its id. */
   frameworkName(id: string): string
   frameworkIdOfName(name: string): string
   component(id: string): Component | undefined
@@ -256,8 +256,9 @@ export interface History {
 export interface Span<Step> {
   readonly step: Step
   readonly fromMs: number
-  /** The cursor's time if it is still open. */
+  /** The cursor's time if `open`. */
   readonly toMs: number
+  /** Whether the period still lasts at the cursor. */
   readonly open: boolean
 }
 

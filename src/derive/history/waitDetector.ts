@@ -24,7 +24,7 @@ export const LASTING_MS = 4000
 /** If no cause has lasted after this time, as in a crash loop, a wait without a cause replaces the outdated one. */
 const MAX_TRANSITION_MS = 2 * LASTING_MS
 /** The shortest time between samples. */
-const SAMPLE_MS = 2000
+const MIN_GAP_MS = 2000
 /** While nothing changes, the time between samples doubles from the first value up to the second. */
 const MIN_QUIET_MS = 4000
 const MAX_QUIET_MS = 16_000
@@ -53,22 +53,22 @@ export class WaitDetector {
   private readonly sampler: CauseSampler
   /** Null in the steady state. */
   private transition: Transition | null
-  /** The time from which sampling goes on. It is before `furthestMs` after sampling has gone back. */
-  private positionMs: number
-  private furthestMs = 0
+  /** The time from which sampling goes on. It is before `furthestSampleMs` after sampling has gone back. */
+  private lastSampleMs: number
+  private furthestSampleMs = 0
   private quietIntervalMs = MIN_QUIET_MS
 
   constructor(start: RecordStamp, sampler: CauseSampler) {
     this.sampler = sampler
     this.transition = { start, candidate: null }
-    this.positionMs = start.atMs
+    this.lastSampleMs = start.atMs
   }
 
   /** The times of samples depend only on earlier records, so it does not matter in which portions a run is sampled. */
   sampleUntil(endMs: number): void {
     const maxQuietMs = MAX_QUIET_MS * this.sampler.intervalFactor
     for (let atMs = this.nextSampleMs(); atMs < endMs; atMs = this.nextSampleMs()) {
-      const wasQuiet = atMs - this.positionMs >= this.quietIntervalMs
+      const wasQuiet = atMs - this.lastSampleMs >= this.quietIntervalMs
       this.quietIntervalMs = wasQuiet ? Math.min(2 * this.quietIntervalMs, maxQuietMs) : MIN_QUIET_MS
       const sample = this.takeSampleAt(atMs)
       if (this.transition) this.onSampleInTransition(sample, this.transition)
@@ -77,22 +77,22 @@ export class WaitDetector {
   }
 
   private nextSampleMs(): number {
-    const { sampler, positionMs } = this
-    if (this.transition) return positionMs + SAMPLE_MS
-    // A change just before the last sample had not taken effect in that sample.
-    const settledMs = positionMs - SETTLE_MS
-    const workloadChangeMs = sampler.workloadChangeAfter(settledMs)?.atMs ?? Infinity
-    const clusterChangeMs = sampler.clusterChangeAfter(settledMs)?.atMs ?? Infinity
+    const { sampler, lastSampleMs } = this
+    if (this.transition) return lastSampleMs + MIN_GAP_MS
+    // A change just before the last sample had not taken effect in that sample, so we look back a little.
+    const lookBackMs = lastSampleMs - SETTLE_MS
+    const workloadChangeMs = sampler.workloadChangeAfter(lookBackMs)?.atMs ?? Infinity
+    const clusterChangeMs = sampler.clusterChangeAfter(lookBackMs)?.atMs ?? Infinity
     // A change is sampled once it has settled, but not too soon after the last sample.
-    const dueForWorkloadMs = Math.max(workloadChangeMs + SETTLE_MS, positionMs + SAMPLE_MS)
-    const dueForClusterMs = Math.max(clusterChangeMs + SETTLE_MS, positionMs + SAMPLE_MS * sampler.intervalFactor)
-    const dueAnywayMs = positionMs + this.quietIntervalMs
+    const dueForWorkloadMs = Math.max(workloadChangeMs + SETTLE_MS, lastSampleMs + MIN_GAP_MS)
+    const dueForClusterMs = Math.max(clusterChangeMs + SETTLE_MS, lastSampleMs + MIN_GAP_MS * sampler.intervalFactor)
+    const dueAnywayMs = lastSampleMs + this.quietIntervalMs
     return Math.min(dueForWorkloadMs, dueForClusterMs, dueAnywayMs)
   }
 
   private takeSampleAt(atMs: number): CauseSample {
-    this.positionMs = atMs
-    this.furthestMs = Math.max(this.furthestMs, atMs)
+    this.lastSampleMs = atMs
+    this.furthestSampleMs = Math.max(this.furthestSampleMs, atMs)
     return this.sampler.sampleAt(atMs)
   }
 
@@ -104,7 +104,7 @@ export class WaitDetector {
     const start = previous ? this.sampler.findEndOfCause(previous, sample) : sample
     this.transition = { start, candidate: null }
     const mayHaveSkippedWait = sample.atMs - start.atMs > LASTING_MS
-    const firstSample = mayHaveSkippedWait ? this.takeSampleAt(start.atMs + SAMPLE_MS) : sample
+    const firstSample = mayHaveSkippedWait ? this.takeSampleAt(start.atMs + MIN_GAP_MS) : sample
     this.onSampleInTransition(firstSample, this.transition)
   }
 
@@ -125,27 +125,28 @@ export class WaitDetector {
   private beginConfirmedWait(start: RecordStamp, candidate: CauseSample, sample: CauseSample): void {
     const hadCause = Boolean(this.waits.at(-1)?.why)
     // 1. The wait does not claim a long period for which no cause was known.
-    const earliest = !hadCause && candidate.atMs - start.atMs > LASTING_MS ? candidate : start
+    const wasLongWithoutCause = !hadCause && candidate.atMs - start.atMs > LASTING_MS
+    const earliest = wasLongWithoutCause ? candidate : start
     // 2. It does not begin before the action that caused it. A wait without a cause fills the gap.
-    const action = this.sampler.actionBehind(candidate, earliest.atMs + PRECISION_MS)
+    const action = this.sampler.actionThatBeganCause(candidate, earliest.atMs + PRECISION_MS)
     if (action && hadCause) this.beginWaitWithoutCause(start, sample)
     this.beginWait(action ?? earliest, sample.why, [sample])
   }
 
   private continueWait(wait: DetectedWait, sample: CauseSample): void {
     this.transition = null
-    // At the very end of a wait for offers, a sample says that an offer is coming, and no longer why there was none.
+    // A sample that says that an offer is coming no longer says why there was none, so we drop it.
     const [first] = wait.samples
     if (!first || !hasOfferBecomeDue(first, sample)) wait.samples.push(sample)
   }
 
-  /** Ends the previous wait. A sample that has a cause does not describe the new one. */
+  /** Ends the previous wait. The new one keeps the sample only if that has no cause either. */
   private beginWaitWithoutCause(start: RecordStamp, sample: CauseSample): void {
     this.beginWait(start, null, sample.why === null ? [sample] : [])
   }
 
   private beginWait(start: RecordStamp, why: Why | null, samples: CauseSample[]): void {
     this.transition = null
-    this.waits.push({ start, knownAtMs: this.furthestMs, why, samples })
+    this.waits.push({ start, knownAtMs: this.furthestSampleMs, why, samples })
   }
 }

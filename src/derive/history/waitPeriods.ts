@@ -24,11 +24,11 @@ export interface Period {
   toMs: number
 }
 
-const PERIODS = new WeakMap<Workload, WaitPeriods>()
+const PERIODS_BY_WORKLOAD = new WeakMap<Workload, WaitPeriods>()
 
 /** Returns the periods in the whole trace so far, also those after the moment. */
 export function waitPeriodsOf(moment: TraceMoment, workload: Workload): Pick<WaitPeriods, 'shortages' | 'stuckStops'> {
-  const periods = getOrAdd(PERIODS, workload, () => new WaitPeriods())
+  const periods = getOrAdd(PERIODS_BY_WORKLOAD, workload, () => new WaitPeriods())
   periods.readShortages(workload, historyOf(moment).component(workload.framework)?.steps ?? [])
   periods.readStuckStops(workload, moment.trace)
   return periods
@@ -49,10 +49,10 @@ export function waitingSinceMs(moment: TraceMoment, workload: Workload): number 
 }
 
 /** Whether too few instances run on reachable agents, or the workload's scheduler is gone. */
-function lacksInstances(counts: InstanceCounts | undefined, scheduler: ComponentStep | undefined): boolean {
+function lacksInstances(counts: InstanceCounts | undefined, schedulerStep: ComponentStep | undefined): boolean {
   if (!counts || counts.wanted === 0) return false
-  const isGone = scheduler?.states.some((state) => state === 'down' || state === 'removed') ?? false
-  return isGone || counts.confirmedRunning < counts.wanted
+  const isSchedulerGone = schedulerStep?.states.some((state) => state === 'down' || state === 'removed') ?? false
+  return isSchedulerGone || counts.confirmedRunning < counts.wanted
 }
 
 /**
@@ -61,7 +61,7 @@ function lacksInstances(counts: InstanceCounts | undefined, scheduler: Component
  */
 function stuckFromMs(trace: TraceStore, workload: Workload, snapshots: Series, index: number): number | null {
   const counts = stepAt(workload.counts, snapshots.ordinals[index] as number)
-  // Most snapshots are those of a launch, and need not be parsed.
+  // Parsing is costly, so we skip the snapshots without a deployment, and the many of a launch.
   if (!counts?.deploying || counts.running < counts.wanted) return null
   const snapshot = appHead(trace, snapshots, index)
   return snapshot?.stopSinceMs === undefined ? null : snapshot.stopSinceMs + STUCK_MS
@@ -70,7 +70,7 @@ function stuckFromMs(trace: TraceStore, workload: Workload, snapshots: Series, i
 /** Each call of a `read…` method continues where the last one stopped. */
 class WaitPeriods {
   readonly shortages: ShortagePeriod[] = []
-  /** The last one may begin in the future. It is taken back if its instance stops in time. */
+  /** The last one may begin in the future. It is removed if its instance stops in time. */
   readonly stuckStops: Period[] = []
   private countsRead = 0
   private schedulerStepsRead = 0
@@ -86,10 +86,10 @@ class WaitPeriods {
       if (areCountsFirst) this.countsRead += 1
       else this.schedulerStepsRead += 1
       const isLacking = lacksInstances(counts[this.countsRead - 1], schedulerSteps[this.schedulerStepsRead - 1])
-      const last = this.shortages.at(-1)
-      const wasLacking = last?.end === null
+      const lastPeriod = this.shortages.at(-1)
+      const wasLacking = lastPeriod?.end === null
       if (isLacking && !wasLacking) this.shortages.push({ start: change, end: null })
-      if (wasLacking && !isLacking) last.end = change
+      if (wasLacking && !isLacking) lastPeriod.end = change
     }
   }
 
@@ -98,13 +98,13 @@ class WaitPeriods {
     for (; snapshots && this.snapshotsRead < snapshots.ordinals.length; this.snapshotsRead += 1) {
       const snapshotMs = snapshots.timesMs[this.snapshotsRead] as number
       const fromMs = stuckFromMs(trace, workload, snapshots, this.snapshotsRead)
-      const last = this.stuckStops.at(-1)
-      if (last?.toMs === Infinity) {
-        const isSameStop = last.fromMs === fromMs
+      const lastPeriod = this.stuckStops.at(-1)
+      if (lastPeriod?.toMs === Infinity) {
+        const isSameStop = lastPeriod.fromMs === fromMs
         if (isSameStop) continue
-        const hasStoppedInTime = snapshotMs < last.fromMs
+        const hasStoppedInTime = snapshotMs < lastPeriod.fromMs
         if (hasStoppedInTime) this.stuckStops.pop()
-        else last.toMs = snapshotMs
+        else lastPeriod.toMs = snapshotMs
       }
       if (fromMs !== null) this.stuckStops.push({ fromMs, toMs: Infinity })
     }

@@ -45,12 +45,12 @@ export function lastingWaitsOf(cursor: TraceMoment, workload: Workload): readonl
 /** As `lastingWaitsOf`, but an open wait has the cause at the cursor, however new that cause is. */
 export function waitsOf(cursor: TraceMoment, workload: Workload): readonly Span<Wait>[] {
   const waits = lastingWaitsOf(cursor, workload)
-  const last = waits.at(-1)
-  if (!last?.open || last.step.why === null) return waits
-  const isUpToDate = last.step.seen.atMs >= cursor.at
+  const lastWait = waits.at(-1)
+  if (!lastWait?.open || lastWait.step.why === null) return waits
+  const isUpToDate = lastWait.step.seen.atMs >= cursor.at
   if (isUpToDate) return waits
   const cache = updatedCache(cursor, workload)
-  return [...waits.slice(0, -1), ...refreshOpenWait(last, sampleAtCursor(cache, cursor, workload), cache.sampler)]
+  return [...waits.slice(0, -1), ...refreshOpenWait(lastWait, sampleAtCursor(cache, cursor, workload), cache.sampler)]
 }
 
 /** The cause for which a workload waits at the cursor; null if it has none. */
@@ -58,8 +58,8 @@ export function waitCauseAt(cursor: TraceMoment, workload: Workload): Diagnosis 
   const cache = updatedCache(cursor, workload)
   if (cache.sampler.isLargeCluster) {
     // Hundreds of launches may be under way, so only those that already have a lasting wait are diagnosed.
-    const last = waitsOf(cursor, workload).at(-1)
-    return last?.open && last.step.why ? last.step : null
+    const lastWait = waitsOf(cursor, workload).at(-1)
+    return lastWait?.open && lastWait.step.why ? lastWait.step : null
   }
   const sample = sampleAtCursor(cache, cursor, workload)
   return sample.why ? sample : null
@@ -81,9 +81,9 @@ function updatedCache(cursor: TraceMoment, workload: Workload): WaitCache {
 
 function shortageWaits({ shortages, finalWaits }: WaitCache, cursor: TraceMoment): Span<Wait>[] {
   const begun = shortages.filter(({ period }) => period.start.ordinal <= cursor.ordinal)
-  // Only the last shortage may still go on at the cursor.
-  const over = begun.slice(0, -1).flatMap((shortage, index) => (finalWaits[index] ??= shortage.waitsUntil(cursor)))
-  return [...over, ...(begun.at(-1)?.waitsUntil(cursor) ?? [])]
+  // Only the last shortage may still go on at the cursor, so the waits of the others are cached.
+  const ended = begun.slice(0, -1).flatMap((shortage, index) => (finalWaits[index] ??= shortage.waitsUntil(cursor)))
+  return [...ended, ...(begun.at(-1)?.waitsUntil(cursor) ?? [])]
 }
 
 /**
@@ -94,7 +94,8 @@ function momentToSample({ trace, ordinal, at }: TraceMoment, workload: Workload,
   const previousSecondEndMs = at - (at % SECOND_MS) - 1
   const lastChangeMs = stepAt(workload.counts, ordinal)?.atMs ?? at
   const hasJustChanged = lastChangeMs + SETTLE_MS >= previousSecondEndMs
-  if (!sampler.isLargeCluster || hasJustChanged || trace.typeOf(ordinal) === 'halted') return { ordinal, atMs: at }
+  const hasRunEnded = trace.typeOf(ordinal) === 'halted'
+  if (!sampler.isLargeCluster || hasJustChanged || hasRunEnded) return { ordinal, atMs: at }
   return { ordinal: trace.ordinalAt(previousSecondEndMs), atMs: previousSecondEndMs }
 }
 
@@ -106,14 +107,14 @@ function sampleAtCursor(cache: WaitCache, cursor: TraceMoment, workload: Workloa
 }
 
 /** Updates an open wait with a fresh sample. Another cause splits the wait in two. */
-function refreshOpenWait(span: Span<Wait>, fresh: CauseSample, sampler: CauseSampler): readonly Span<Wait>[] {
+function refreshOpenWait(span: Span<Wait>, newSample: CauseSample, sampler: CauseSampler): readonly Span<Wait>[] {
   const wait = span.step
   const lastSample = { ...wait.seen, why: wait.why, facts: wait.facts }
-  if (fresh.atMs <= lastSample.atMs) return [span]
-  if (fresh.why === wait.why) return [{ ...span, step: waitStartingAt(wait, wait.why, fresh) }]
-  const change = sampler.findEndOfCause(lastSample, fresh)
+  if (newSample.atMs <= lastSample.atMs) return [span]
+  if (newSample.why === wait.why) return [{ ...span, step: waitStartingAt(wait, wait.why, newSample) }]
+  const causeEnd = sampler.findEndOfCause(lastSample, newSample)
   return [
-    { ...span, toMs: change.atMs, open: false },
-    { ...span, fromMs: change.atMs, step: waitStartingAt(change, fresh.why, fresh) },
+    { ...span, toMs: causeEnd.atMs, open: false },
+    { ...span, fromMs: causeEnd.atMs, step: waitStartingAt(causeEnd, newSample.why, newSample) },
   ]
 }

@@ -36,7 +36,7 @@ function tallyOf(tasks: readonly Task[]): Tally {
   const tally = { open: false, active: true, serving: true, unconfirmed: false, leaving: false }
   for (const { steps } of tasks) {
     const step = steps.at(-1)
-    // A pod goes on without a container that has finished.
+    // A pod goes on without a container that has finished, so we skip it.
     if (!step || (step.state === 'ended' && step.end.cause === 'finished')) continue
     if (step.state !== 'running') tally.serving = false
     if (step.state === 'stopping' || step.state === 'unreachable' || step.state === 'ended') tally.active = false
@@ -48,41 +48,34 @@ function tallyOf(tasks: readonly Task[]): Tally {
   return tally.open ? tally : NO_TALLY
 }
 
+const COUNT_FIELDS = ['wanted', 'running', 'serving', 'old', 'unconfirmed', 'confirmedRunning'] as const
+
 function sameCounts(a: InstanceCounts, b: InstanceCounts): boolean {
-  const sameInstances = a.wanted === b.wanted && a.running === b.running && a.serving === b.serving && a.old === b.old
-  return (
-    sameInstances &&
-    a.unconfirmed === b.unconfirmed &&
-    a.confirmedRunning === b.confirmedRunning &&
-    a.deploying === b.deploying &&
-    a.presence === b.presence
-  )
+  return a.deploying === b.deploying && a.presence === b.presence && COUNT_FIELDS.every((key) => a[key] === b[key])
 }
+
+type DesiredState = Pick<WorkloadNote, 'wanted' | 'deploying' | 'presence'>
 
 export class WorkloadWriter {
   readonly workload: Appendable<Workload>
   /** Whether the history lists the workload. An ACCEPT alone does not list it: the master may never get that call. */
   isListed = false
   /** Tasks of a job that are due and not launched. */
-  private unlaunched = 0
+  private unlaunchedCount = 0
   private readonly log: HistoryLog
-  private desiredState: Pick<WorkloadNote, 'wanted' | 'deploying' | 'presence'> = {
-    wanted: 0,
-    deploying: false,
-    presence: 'present',
-  }
+  private desiredState: DesiredState = { wanted: 0, deploying: false, presence: 'present' }
   /** Maps the scheduler's key for a definition to the version number, which counts from 1. */
   private readonly versionByKey = new Map<number, number>()
-  private readonly allVersions = { open: 0, active: 0, serving: 0, servingUnconfirmed: 0 }
-  /** Sums over the newest version only. An instance is staying if it serves and is not leaving. */
-  private newest = { active: 0, staying: 0, stayingConfirmed: 0 }
+  private readonly totalSums = { open: 0, active: 0, serving: 0, servingUnconfirmed: 0 }
+  /** Sums over the newest version only. An instance counts as running if it serves and is not leaving. */
+  private newestSums = { active: 0, running: 0, confirmedRunning: 0 }
 
   constructor(log: HistoryLog, framework: string, id: string, kind: WorkloadKind) {
     this.log = log
     this.workload = { id, framework, kind, versions: [], counts: [], tasks: [] }
   }
 
-  /** Only Marathon and BCS declare versions and a number of instances; batch jobs and loose tasks have neither. */
+  /** Only Marathon and BCS declare versions and a number of instances; other schedulers declare neither. */
   private get hasDefinition(): boolean {
     return this.workload.kind !== 'job' && this.workload.kind !== 'tasks'
   }
@@ -105,14 +98,14 @@ export class WorkloadWriter {
 
   addTask(task: Task, instance: Instance): void {
     this.ensureListed()
-    if (this.unlaunched > 0) this.unlaunched -= 1
+    if (this.unlaunchedCount > 0) this.unlaunchedCount -= 1
     this.workload.tasks.push(task)
     instance.tasks.push(task)
   }
 
   setUnlaunched(count: number): void {
     this.ensureListed()
-    this.unlaunched = count
+    this.unlaunchedCount = count
     this.recordCounts()
   }
 
@@ -137,7 +130,7 @@ export class WorkloadWriter {
     const step = { ordinal: log.ordinal, atMs: log.atMs, number, cause, changes, ...(restores && { restores }) }
     this.versionByKey.set(key, number)
     // All existing instances become old, except at the first definition: earlier tasks already count as version 1.
-    if (number > 1) this.newest = { active: 0, staying: 0, stayingConfirmed: 0 }
+    if (number > 1) this.newestSums = { active: 0, running: 0, confirmedRunning: 0 }
     workload.versions.push(step)
     log.events.push({ kind: 'version', step, workload })
   }
@@ -151,30 +144,30 @@ export class WorkloadWriter {
   }
 
   private addTally({ open, active, serving, unconfirmed, leaving }: Tally, version: number, sign: 1 | -1): void {
-    const { allVersions, newest } = this
-    if (open) allVersions.open += sign
-    if (active) allVersions.active += sign
-    if (serving) allVersions.serving += sign
-    if (serving && unconfirmed) allVersions.servingUnconfirmed += sign
+    const { totalSums, newestSums } = this
+    if (open) totalSums.open += sign
+    if (active) totalSums.active += sign
+    if (serving) totalSums.serving += sign
+    if (serving && unconfirmed) totalSums.servingUnconfirmed += sign
     if (version !== this.newestVersion) return
-    if (active) newest.active += sign
-    if (serving && !leaving) newest.staying += sign
-    if (serving && !leaving && !unconfirmed) newest.stayingConfirmed += sign
+    if (active) newestSums.active += sign
+    if (serving && !leaving) newestSums.running += sign
+    if (serving && !leaving && !unconfirmed) newestSums.confirmedRunning += sign
   }
 
   /** Appends the counts to the history if any has changed. */
   private recordCounts(): void {
-    const { workload, log, allVersions, newest, desiredState } = this
+    const { workload, log, totalSums, newestSums, desiredState } = this
     const step: InstanceCounts = {
       ordinal: log.ordinal,
       atMs: log.atMs,
-      wanted: this.hasDefinition ? desiredState.wanted : this.unlaunched + allVersions.open,
+      wanted: this.hasDefinition ? desiredState.wanted : this.unlaunchedCount + totalSums.open,
       // The first number of "3 of 5 running", which shows the progress towards the newest version.
-      running: newest.staying,
-      serving: allVersions.serving,
-      unconfirmed: allVersions.servingUnconfirmed,
-      confirmedRunning: newest.stayingConfirmed,
-      old: allVersions.active - newest.active,
+      running: newestSums.running,
+      serving: totalSums.serving,
+      unconfirmed: totalSums.servingUnconfirmed,
+      confirmedRunning: newestSums.confirmedRunning,
+      old: totalSums.active - newestSums.active,
       deploying: desiredState.deploying,
       presence: desiredState.presence,
     }

@@ -50,17 +50,18 @@ export interface OverviewRow {
   readonly label: string
   /** The label for a phone: at most about 36 characters. */
   readonly shortLabel: string
-  /** Empty for a note. */
+  /** The row's arrows, one for each hop of the message. Empty for a note. */
   readonly hops: readonly OverviewArrow[]
   /** The lane that a note stands on; null for other rows. */
   readonly lane: LaneId | null
+  /** The framework and app that the row is about. */
   readonly owner: Owner | null
   readonly isTrouble: boolean
   readonly agents: readonly string[]
   readonly tasks: readonly string[]
   /** The ordinals of the row's messages or events, in ascending order. */
   readonly records: readonly number[]
-  /** The record at which the row is complete, where Next stops; Infinity while a message is under way. */
+  /** The record at which the row is complete, where playback stops; Infinity while a message is under way. */
   readonly completeOrdinal: number
   readonly caption: Caption
   /** Rows with the same `id` here are one exchange that repeats: "3 times so far; declined until 166 s". */
@@ -93,7 +94,7 @@ export interface Chapter {
   readonly owner: Owner | null
   /** Null while it is under way, and where no outcome applies. */
   readonly outcome: Outcome | null
-  /** The code of the cause for which the app waits, such as `InsufficientCpus`. */
+  /** The code of the reason why the app waits, such as `InsufficientCpus`. */
   readonly why: string | null
   /** Whether the chapter as a whole is about a fault, a failure, a refusal or a wait. */
   readonly isTrouble: boolean
@@ -114,7 +115,7 @@ export interface ChapterStart extends Pick<Chapter, 'id' | 'firstOrdinal' | 'own
   readonly visibleFromOrdinal: number
 }
 
-/** A place where Back, Next and playing stop. */
+/** A place where playback and its buttons Back and Next stop. */
 export interface PlaybackStop {
   readonly ordinal: number
   readonly chapterId: string
@@ -125,11 +126,11 @@ export interface PlaybackStop {
 export interface Overview {
   /** The chapters that began at or before the cursor, by their start. An unchanged chapter is the same object. */
   readonly chaptersAt: (cursor: number) => readonly Chapter[]
-  readonly bodyAt: (chapter: string, cursor: number) => ChapterBody
+  readonly bodyAt: (chapterId: string, cursor: number) => ChapterBody
   /** The caption of `bodyAt`, without the cost of the rows. */
-  readonly captionAt: (chapter: string, cursor: number) => Caption
+  readonly captionAt: (chapterId: string, cursor: number) => Caption
   /** All sentences that explain a chapter's `title`. */
-  readonly detailsAt: (chapter: string, cursor: number) => readonly string[]
+  readonly detailsAt: (chapterId: string, cursor: number) => readonly string[]
   /** Id of the chapter that is open unless the user selects another; at a stop, the chapter of that stop. */
   readonly openAt: (cursor: number) => string | null
   /** The nearest stop after or before the cursor; null if the trace has none so far. Repetitions have no stops. */
@@ -139,5 +140,5 @@ export interface Overview {
    * The first record at which a chapter has its outcome: all instances run, it waits for a named reason that lasts, it
    * has failed three times, or the consequences of a fault are over. Null if the trace does not reach so far.
    */
-  readonly settledAt: (chapter: string) => number | null
+  readonly settledAt: (chapterId: string) => number | null
 }

@@ -13,6 +13,7 @@ import type { ChapterEvent, ChapterLog, WorkloadLog } from './scan/types.ts'
 export interface OverviewContext {
   /** The trace, sorted into chapters. */
   readonly scan: Scan
+  /** Translates texts, and formats names and times. */
   readonly phrases: Phrases
   /** The chapter that is described. */
   readonly chapter: ChapterLog
@@ -31,11 +32,8 @@ export function ordinalsUntil(ordinals: readonly number[], cursor: number): read
   return (ordinals.at(-1) ?? -1) <= cursor ? ordinals : ordinals.slice(0, lastAtMost(ordinals, cursor) + 1)
 }
 
-export function eventsUntil<T extends { readonly ordinal: number }>(
-  events: readonly T[],
-  cursor: number,
-): readonly T[] {
-  const count = partitionPoint(0, events.length, (k) => (events[k] as T).ordinal <= cursor)
+export function eventsUntil<T extends { ordinal: number }>(events: readonly T[], cursor: number): readonly T[] {
+  const count = partitionPoint(0, events.length, (index) => (events[index] as T).ordinal <= cursor)
   return count === events.length ? events : events.slice(0, count)
 }
 
@@ -53,11 +51,12 @@ export function acceptedTasks({ events }: ChapterLog, cursor: number): readonly 
   return tasksOf(eventsUntil(events, cursor).filter(({ kind }) => kind === 'accept'))
 }
 
-/** The newest event other than an offer. */
+/** Offers alone are no progress, so this is the chapter's newest other event, or else its beginning. */
 export function lastProgressOrdinal({ events, firstOrdinal }: ChapterLog, cursor: number): number {
   return events.findLast(({ ordinal, kind }) => ordinal <= cursor && kind !== 'offer')?.ordinal ?? firstOrdinal
 }
 
+/** A workload that is no app or process has an empty id. */
 export function ownerOfWorkload({ framework, id }: WorkloadLog): Owner {
   return { framework, app: id === '' ? null : id }
 }

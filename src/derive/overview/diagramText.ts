@@ -40,17 +40,17 @@ function rowLines(syntax: DiagramSyntax, rows: readonly OverviewRow[], idOf: (la
   const { escaped } = syntax
   return rows.flatMap((row, rowIndex) => {
     const { repeat, lane, hops, shape } = row
-    const opens = repeat && rows[rowIndex - 1]?.repeat?.id !== repeat.id ? [`loop ${escaped(repeat.label)}`] : []
-    const ends = repeat && rows[rowIndex + 1]?.repeat?.id !== repeat.id ? ['end'] : []
+    const loopStart = repeat && rows[rowIndex - 1]?.repeat?.id !== repeat.id ? [`loop ${escaped(repeat.label)}`] : []
+    const loopEnd = repeat && rows[rowIndex + 1]?.repeat?.id !== repeat.id ? ['end'] : []
     const arrows = hops.map((hop, index) => {
       const style = { isDashed: shape !== 'message', isLost: hop.fate === 'lost' }
       return syntax.arrow(idOf(hop.from), idOf(hop.to), style, escaped(hopText(row, hop, index)))
     })
-    return [...opens, ...(lane ? [syntax.note(idOf(lane), escaped(row.label))] : arrows), ...ends]
+    return [...loopStart, ...(lane ? [syntax.note(idOf(lane), escaped(row.label))] : arrows), ...loopEnd]
   })
 }
 
-/** The label stands on the first arrow of a row; the others have their step number only. */
+/** The label stands on the first arrow of a row; the others have only their number in the twelve steps of a launch. */
 function hopText({ label }: OverviewRow, { step }: OverviewArrow, index: number): string {
   return [step === null ? '' : `(${step})`, index === 0 ? label : ''].join(' ').trim() || '…'
 }

@@ -29,12 +29,13 @@ export function explanationLines(
   const cause =
     findings.why === null ? null : whyText(words, findings.why, factsWithoutFailureMessage(findings), framework)
   const failures = findings.failures && failureSentences(words, findings.failures, findings.facts).join(words.gap)
+  const hasWaitBegun = findings.since !== null
   return presentTexts([
     statusText(words, name, findings),
     cause,
     obstaclesText(words, findings),
     failures,
-    findings.since === null || findings.next === undefined ? null : nextText(words, findings.next),
+    hasWaitBegun && findings.next !== undefined && nextText(words, findings.next),
     endsAnywayText(words, findings),
     ...(findings.fixes.length > 0 ? fixLines(words, findings) : noFixLines(words, findings)),
     findings.changesSkipped ? translate(words, 'skipped', { count: findings.changesSkipped }) : null,
@@ -48,8 +49,8 @@ function statusText(words: Formats, name: string, findings: Findings): string {
   if (hasNoTasksLeft(findings)) return words.say(WHY_TEXTS[words.lang].noTasksLeft, { name })
   const params = { name, running, wanted, at: timeText(words, at) }
   if (!waiting) return translate(words, 'running', params)
-  const hasNoWaitStart = since === null
-  if (hasNoWaitStart) return translate(words, 'missing', params)
+  // Instances are missing, but we do not know since when.
+  if (since === null) return translate(words, 'missing', params)
   const sentences = [translate(words, 'waiting', { ...params, since: timeText(words, since) })]
   const causeStatesUnreadyCount = (why === 'Unhealthy' || why === 'NotReady') && facts.count === unready
   if (unready && !causeStatesUnreadyCount) sentences.push(translate(words, 'unready', { count: unready }))

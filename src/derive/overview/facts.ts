@@ -84,7 +84,7 @@ export function versionAt(workload: WorkloadLog, ordinal: number): Version | und
   return workload.isAppOrProcess && workload.history ? stepAt(workload.history.versions, ordinal) : undefined
 }
 
-/** The app version created by the request that began a chapter or its series. Undefined for a new app. */
+/** The app version created by the request behind a chapter; its `root` has that request. Undefined for a new app. */
 export function versionCreatedBy(chapter: ChapterLog, ordinal: number): Version | undefined {
   const { workload, origin, events, firstOrdinal, currentSinceOrdinal: acceptedOrdinal } = chapter.root
   const beganWithRequest = origin !== 'loss'
@@ -97,7 +97,7 @@ export function versionCreatedBy(chapter: ChapterLog, ordinal: number): Version 
 
 /**
  * The tasks of a workload's newest version that run and have passed their checks. Tasks that are about to be killed are
- * left out as surplus, but only if enough instances run.
+ * left out, but only if enough instances run without them.
  */
 export function runningTasks(workload: WorkloadLog, ordinal: number): readonly Task[] {
   const newest = versionAt(workload, ordinal)?.number ?? 0
@@ -105,15 +105,15 @@ export function runningTasks(workload: WorkloadLog, ordinal: number): readonly T
   return hasTooFewRunning(workload, ordinal) ? all : all.filter((task) => isServing(taskStepAt(task, ordinal)))
 }
 
-/** Number of instances that wait for an offer at a record. For a job, that must be the record being scanned. */
+/** Number of instances that wait for an offer at a record. For a job, only valid at the newest scanned record. */
 export function unplacedCountAt({ trace }: Scan, workload: WorkloadLog, ordinal: number): number {
   if (workload.kind === 'job') {
     const submittedCount = workload.jobParts.reduce((sum, { spec }) => sum + (spec.count ?? 1), 0)
     return submittedCount - workload.tasks.length
   }
-  const report = appAt(trace, workload.framework, workload.id, ordinal)?.point
+  const snapshot = appAt(trace, workload.framework, workload.id, ordinal)?.point
   // `unmatched` counts the queued instances that lack an offer. The scheduler omits it if all of them do.
-  return report?.unmatched ?? report?.queued ?? 0
+  return snapshot?.unmatched ?? snapshot?.queued ?? 0
 }
 
 /** Equal for the containers of one pod. A relaunch may reuse the instance's id, so the key includes the ACCEPT call. */

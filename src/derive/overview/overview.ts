@@ -22,13 +22,14 @@ import { nextStop, previousStop } from './stops.ts'
 const NO_BODY: ChapterBody = { rows: [], caption: { headline: '', sentences: [] } }
 
 /** Everything that is computed from one trace. All languages share the scan, but each has its own summary lines. */
-interface Index {
+interface TraceCache {
   readonly scanner: Scanner
+  /** The cached result of `chapterStarts`. */
   starts: readonly ChapterStart[]
   readonly linesByWording: Map<string, ChapterLineCache>
 }
 
-const INDEXES = new WeakMap<TraceStore, Index>()
+const TRACE_CACHES = new WeakMap<TraceStore, TraceCache>()
 const OVERVIEWS = new WeakMap<TraceStore, Map<string, { readonly scenario: Scenario; readonly overview: Overview }>>()
 
 /** Memoized. The result reads new records at each call, and starts again when an edit truncates the trace. */
@@ -46,7 +47,7 @@ function wordingKey({ lang, hidesCauses }: Formats): string {
 
 function makeOverview(trace: TraceStore, scenario: Scenario, words: Formats): Overview {
   const updatedLines = (): ChapterLineCache => {
-    const { scanner, linesByWording } = updatedIndex(trace, scenario)
+    const { scanner, linesByWording } = updatedCache(trace, scenario)
     return getOrAdd(linesByWording, wordingKey(words), () => new ChapterLineCache(scanner.scan, new Phrases(words)))
   }
   const clampToTrace = (cursor: number): number => Math.min(cursor, trace.count - 1)
@@ -59,7 +60,7 @@ function makeOverview(trace: TraceStore, scenario: Scenario, words: Formats): Ov
     return chapter && updatedLines().lineAt(chapter, clampToTrace(cursor))
   }
   const captionAt = (id: string, cursor: number) => truncateCaption(lineAt(id, cursor)?.caption() ?? NO_BODY.caption)
-  // React skips a list that is the same object as before. The diagram and the caption ask for the same body.
+  // We reuse the list so that React can skip it, and the body because two views ask for it.
   const cachedList = lastValueCache<readonly Chapter[]>()
   const cachedBody = lastValueCache<ChapterBody>()
   return {
@@ -96,16 +97,16 @@ function makeOverview(trace: TraceStore, scenario: Scenario, words: Formats): Ov
 }
 
 /** Scans the trace's new records. Starts anew if an edit has replaced the history, or the cluster has changed. */
-function updatedIndex(trace: TraceStore, scenario: Scenario): Index {
+function updatedCache(trace: TraceStore, scenario: Scenario): TraceCache {
   const history = historyOf({ trace, scenario })
-  const oldScan = INDEXES.get(trace)?.scanner.scan
+  const oldScan = TRACE_CACHES.get(trace)?.scanner.scan
   // A live session appends actions to its scenario. The scan can adopt such a scenario and go on.
   const wasAdopted = oldScan?.history === history && oldScan.adoptScenario(scenario)
   if (!wasAdopted)
-    INDEXES.set(trace, { scanner: new Scanner(trace, scenario, history), starts: [], linesByWording: new Map() })
-  const index = INDEXES.get(trace) as Index
-  index.scanner.grow()
-  return index
+    TRACE_CACHES.set(trace, { scanner: new Scanner(trace, scenario, history), starts: [], linesByWording: new Map() })
+  const cache = TRACE_CACHES.get(trace) as TraceCache
+  cache.scanner.grow()
+  return cache
 }
 
 /** Like React's `useMemo`: computes a value again only if its inputs differ from those of the last call. */
@@ -120,7 +121,7 @@ function lastValueCache<T>() {
 
 /** @internal Exported for tests. */
 export function scanOf(trace: TraceStore, scenario: Scenario): Scan {
-  return updatedIndex(trace, scenario).scanner.scan
+  return updatedCache(trace, scenario).scanner.scan
 }
 
 /** The stops of the Overview, which are the same in every language. */
@@ -133,16 +134,16 @@ export function overviewStops(trace: TraceStore, scenario: Scenario): Pick<Overv
 
 /** All chapters of the trace so far, in the order in which they appear during playback. */
 export function chapterStarts(trace: TraceStore, scenario: Scenario): readonly ChapterStart[] {
-  const index = updatedIndex(trace, scenario)
-  const { chapters } = index.scanner.scan
-  if (index.starts.length !== chapters.length)
-    index.starts = chapters
-      .map((log) => ({
-        id: log.id,
-        firstOrdinal: log.firstOrdinal,
-        visibleFromOrdinal: log.visibleFromOrdinal,
-        owner: ownerOfChapter(log),
+  const cache = updatedCache(trace, scenario)
+  const { chapters } = cache.scanner.scan
+  if (cache.starts.length !== chapters.length)
+    cache.starts = chapters
+      .map((chapter) => ({
+        id: chapter.id,
+        firstOrdinal: chapter.firstOrdinal,
+        visibleFromOrdinal: chapter.visibleFromOrdinal,
+        owner: ownerOfChapter(chapter),
       }))
       .sort((a, b) => a.visibleFromOrdinal - b.visibleFromOrdinal)
-  return index.starts
+  return cache.starts
 }

@@ -34,7 +34,7 @@ export type ParamsFor<Key> = Params & Record<PlaceholderNames<WithCountPlacehold
 
 /** Longer lists of names are cut. */
 const MAX_NAMES = 3
-const MAX_SHORT_LABEL = 36
+const MAX_SHORT_LABEL_LENGTH = 36
 const MAX_SENTENCES = 3
 
 /** The English words with which our lowercase texts begin. Texts that begin with a name must keep its case. */
@@ -60,7 +60,7 @@ function sentenceCount(text: string): number {
   return text.replace(/“[^”]*”/g, '').match(/[.?!](?: |$)|[。？！]/g)?.length ?? 1
 }
 
-/** Cuts a caption to what the page shows. An entry may hold several sentences; the first entry is always kept. */
+/** Cuts a caption to `MAX_SENTENCES`. An entry may hold several sentences; the first entry is always kept. */
 export function truncateCaption({ headline, sentences }: Caption): Caption {
   let total = 0
   for (const [index, text] of sentences.entries()) {
@@ -97,9 +97,9 @@ export class Phrases {
 
   /** Begins a label with a capital. Names keep their case. */
   capitalize(label: string): string {
-    const isOurText =
+    const beginsWithCommonWord =
       COMMON_FIRST_WORD.test(label) && CAPITALIZABLE_BEGINNINGS.some((beginning) => label.startsWith(beginning))
-    return isOurText ? label.charAt(0).toUpperCase() + label.slice(1) : label
+    return beginsWithCommonWord ? label.charAt(0).toUpperCase() + label.slice(1) : label
   }
 
   sentence(label: string): string {
@@ -123,7 +123,7 @@ export class Phrases {
   }
 
   truncateLabel(label: string): string {
-    return label.length <= MAX_SHORT_LABEL ? label : `${label.slice(0, MAX_SHORT_LABEL - 1).trimEnd()}…`
+    return label.length <= MAX_SHORT_LABEL_LENGTH ? label : `${label.slice(0, MAX_SHORT_LABEL_LENGTH - 1).trimEnd()}…`
   }
 
   /** Says why an action had no effect. If the first word is a scheduler's id, it is replaced by the display name. */
@@ -157,8 +157,8 @@ export class Phrases {
   /** `3 instances of /web`, for a sentence. */
   tasksAsSubject(tasks: readonly Task[]): string {
     const all = oneTaskPerInstance(tasks)
-    const [name, ...others] = unique(all.map(({ app }) => app))
-    if (others.length > 0) return this.t('tasks', { count: unique(tasks).length })
+    const [name, ...otherApps] = unique(all.map(({ app }) => app))
+    if (otherApps.length > 0) return this.t('tasks', { count: unique(tasks).length })
     if (name) return all.length > 1 ? this.t('instancesOf', { count: all.length, name }) : name
     return all.length > 2
       ? this.t('tasks', { count: all.length })

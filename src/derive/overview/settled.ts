@@ -44,7 +44,7 @@ function refusedAt(scan: Scan, chapter: ChapterLog): number | null {
   return isRequestLost ? scan.arrivalOrLoss(request.ordinal) : null
 }
 
-/** The chapter must have fallen silent, and the workloads that it changed or unblocked have reacted. */
+/** Consequences are over when the chapter gets no more rows, and the workloads that it affected have reacted. */
 function consequencesOverAt(scan: Scan, chapter: ChapterLog): number | null {
   const lastOrdinal = lastRowBeforeSilence(scan, chapter)
   if (lastOrdinal === null) return null
@@ -69,15 +69,15 @@ function lastRowBeforeSilence(scan: Scan, chapter: ChapterLog): number | null {
     for (const { kind } of eventsUntil(chapter.events, lastOrdinal)) seenKinds.add(kind)
     deadlineMs = scan.timeOf(lastOrdinal) + maxSilenceMs(scan, chapter, seenKinds)
   }
-  const lastRecord = scan.trace.count - 1
-  return scan.isEndOfRun(lastRecord) || scan.timeOf(lastRecord) >= deadlineMs ? lastOrdinal : null
+  const traceEndOrdinal = scan.trace.count - 1
+  return scan.isEndOfRun(traceEndOrdinal) || scan.timeOf(traceEndOrdinal) >= deadlineMs ? lastOrdinal : null
 }
 
 /** The chapters of waiting workloads that launch soon after an action, such as the addition of an agent. */
 function chaptersUnblockedBy(scan: Scan, actionChapter: ChapterLog): readonly ChapterLog[] {
   if (actionChapter.origin !== 'action' || actionChapter.kind === 'fault') return []
   const actionOrdinal = actionChapter.firstOrdinal
-  // A follow-up chapter counts from the beginning of the one that it continues, its `root`.
+  // A sequel counts from the beginning of the chapter that it continues, its `root`.
   const beganBefore = ({ root }: ChapterLog): boolean => root.firstOrdinal < actionOrdinal
   const isLaunchSoonAfter = ({ kind, ordinal }: ChapterEvent): boolean =>
     kind === 'accept' && ordinal > actionOrdinal && scan.timeOf(ordinal) - scan.timeOf(actionOrdinal) < NORMAL_WAIT_MS
@@ -87,12 +87,12 @@ function chaptersUnblockedBy(scan: Scan, actionChapter: ChapterLog): readonly Ch
 }
 
 function reactionOverAt(scan: Scan, workloadChapter: ChapterLog, actionOrdinal: number): number | null {
-  const settled = settledAt(scan, workloadChapter)
-  if (settled === null || settled > actionOrdinal) return settled
-  // The chapter had settled as waiting before the action. The reaction is in a follow-up chapter, or in its last rows.
+  const settledOrdinal = settledAt(scan, workloadChapter)
+  if (settledOrdinal === null || settledOrdinal > actionOrdinal) return settledOrdinal
+  // The chapter had settled as waiting before the action. The reaction is in a sequel, or in its last rows.
   const { next } = workloadChapter
   if (next?.isSequel && next.firstOrdinal > actionOrdinal) return reactionOverAt(scan, next, actionOrdinal)
   const deadlineMs = scan.timeOf(actionOrdinal) + MAX_REACTION_MS
   const { stops } = stopsOfChapter(scan, workloadChapter)
-  return stops.findLast(({ ordinal }) => scan.timeOf(ordinal) < deadlineMs)?.ordinal ?? settled
+  return stops.findLast(({ ordinal }) => scan.timeOf(ordinal) < deadlineMs)?.ordinal ?? settledOrdinal
 }

@@ -9,7 +9,7 @@ import { planRows } from './rows/plan.ts'
 import type { Scan } from './scan/scan.ts'
 import type { ChapterLog } from './scan/types.ts'
 
-/** A chapter that has not changed for this long, far longer than a message takes, has only complete rows. */
+/** A chapter is dormant if it has not changed for this long, which is far longer than any message takes. */
 const DORMANT_AFTER_MS = 70_000
 
 interface ChapterStops {
@@ -47,15 +47,15 @@ export function previousStop(scan: Scan, cursor: number): PlaybackStop | null {
   return nearest
 }
 
-/** Saves building the rows of dormant chapters, except after an offer, whose answer may come at any time. */
+/** A cheap test that spares building rows. A dormant chapter has no later stop, unless an offer may yet be answered. */
 function cannotStopAfter(scan: Scan, chapter: ChapterLog, ordinal: number): boolean {
   const endsWithOffer = chapter.events.at(-1)?.round !== undefined
   return isDormant(scan, chapter, ordinal) && !endsWithOffer
 }
 
 function isDormant(scan: Scan, chapter: ChapterLog, ordinal: number): boolean {
-  const lastChange = chapter.changeOrdinals.at(-1) ?? chapter.visibleFromOrdinal
-  return scan.timeOf(ordinal) - scan.timeOf(lastChange) > DORMANT_AFTER_MS
+  const lastChangeOrdinal = chapter.changeOrdinals.at(-1) ?? chapter.visibleFromOrdinal
+  return scan.timeOf(ordinal) - scan.timeOf(lastChangeOrdinal) > DORMANT_AFTER_MS
 }
 
 export function stopsOfChapter(scan: Scan, chapter: ChapterLog): ChapterStops {

@@ -2,11 +2,11 @@
 import type { Chapter, OrderEntry, Outcome, Overview, OverviewRow } from './chapter.ts'
 
 /** For a chapter that lasts at least this long, the summary prints the start and the end. */
-const PERIOD_MS = 2500
+const MIN_PRINTED_PERIOD_MS = 2500
 
 export interface RowRecord {
   readonly label: string
-  /** Ordinals of the trace, with the `sent` record of each merged or repeated message. */
+  /** The indexes of the trace records that the row stands for, one for each message. */
   readonly records: readonly number[]
   readonly shape: OverviewRow['shape']
   readonly agents: readonly string[]
@@ -69,12 +69,12 @@ export function summaryLines(overview: Overview, cursor: number, gap: string): r
       if (!isRepeatedRule) details.push(sentence)
       printed.add(sentence)
     }
-    const heading = `${startTimeText(chapter).padStart(width)}  ${chapterHeading(chapter)}${periodOf(chapter)}`
+    const heading = `${startTimeText(chapter).padStart(width)}  ${chapterHeading(chapter)}${periodText(chapter)}`
     return details.length === 0 ? [heading] : [heading, ' '.repeat(width + 4) + details.join(gap)]
   })
 }
 
-/** Virtual time in seconds with one decimal. */
+/** Simulated time in seconds with one decimal. */
 export function startTimeText({ fromMs }: Chapter): string {
   return `${seconds(fromMs)} s`
 }
@@ -100,8 +100,8 @@ export function chapterHeading({ title, remark }: Chapter): string {
 }
 
 /** ` [5.0–90.0 s]`; empty for a brief chapter. */
-function periodOf({ fromMs, toMs, outcome }: Chapter): string {
-  if (toMs - fromMs < PERIOD_MS) return ''
+function periodText({ fromMs, toMs, outcome }: Chapter): string {
+  if (toMs - fromMs < MIN_PRINTED_PERIOD_MS) return ''
   // We round the end of a launch to match "took 7.1 s". We floor other ends, so that a wait still holds at that time.
   return ` [${seconds(fromMs)}–${seconds(toMs, outcome === 'running' ? Math.round : Math.floor)} s]`
 }

@@ -22,7 +22,7 @@ const MAX_CACHED_ANSWERS = 8
 /** Causes that are phases of a launch. They get no chapter of their own, however long they take. */
 const LAUNCH_PHASES: ReadonlySet<Why> = new Set(['Pulling', 'Starting', 'Unhealthy', 'NotReady', 'DeploymentWaits'])
 /** Causes that a plain launch has for some seconds. */
-const TRANSIENT: ReadonlySet<Why> = new Set([
+const TRANSIENT_CAUSES: ReadonlySet<Why> = new Set([
   'NoOffers',
   'Filtered',
   'OffersSuppressed',
@@ -37,7 +37,7 @@ export function isLaunchPhase(why: Why): boolean {
 
 /** Whether a cause does not usually end by itself. */
 export function isObstacle(why: Why): boolean {
-  return !LAUNCH_PHASES.has(why) && !TRANSIENT.has(why)
+  return !LAUNCH_PHASES.has(why) && !TRANSIENT_CAUSES.has(why)
 }
 
 export interface SampledWait {
@@ -53,12 +53,12 @@ export interface SampledWait {
 /** A job has one history per kind of task (part); we take the last that still lacks tasks. */
 function historyToDiagnose({ history, jobParts }: WorkloadLog, { ordinal }: Moment): Workload | undefined {
   if (history) return history
-  const all = jobParts.flatMap(({ received }) => received?.history ?? [])
+  const partHistories = jobParts.flatMap(({ received }) => received?.history ?? [])
   const lacksTasks = ({ counts }: Workload): boolean => {
     const step = stepAt(counts, ordinal)
     return step !== undefined && step.running < step.wanted
   }
-  return all.findLast(lacksTasks) ?? all.at(-1)
+  return partHistories.findLast(lacksTasks) ?? partHistories.at(-1)
 }
 
 /** The obstacle for which a workload waits at a moment, however new it is. */
@@ -68,7 +68,7 @@ export function currentObstacle(scan: Scan, workload: WorkloadLog, moment: Momen
   return diagnosis?.why && isObstacle(diagnosis.why) ? diagnosis : null
 }
 
-/** The waits within a chapter that have lasted, up to a moment. */
+/** The waits within a chapter up to a moment, except brief ones. */
 export function sampledWaitsInChapter(scan: Scan, chapter: ChapterLog, moment: Moment): readonly SampledWait[] {
   const { workload, firstOrdinal, diagnoseAfterMs } = chapter
   const startMs = scan.timeOf(firstOrdinal)
@@ -78,22 +78,18 @@ export function sampledWaitsInChapter(scan: Scan, chapter: ChapterLog, moment: M
   return lastingWaitsOf(scan.runAt(moment), history).flatMap(({ step, toMs, open, ...span }) => {
     const { why, seen } = step
     const fromMs = Math.max(span.fromMs, startMs)
-    if (why === null || toMs - fromMs < (TRANSIENT.has(why) ? NORMAL_WAIT_MS : LASTING_MS)) return []
-    return [{ why, fromMs, toMs, isOpen: open, diagnosedAt: seen }]
+    if (why === null) return []
+    const minDurationMs = TRANSIENT_CAUSES.has(why) ? NORMAL_WAIT_MS : LASTING_MS
+    return toMs - fromMs < minDurationMs ? [] : [{ why, fromMs, toMs, isOpen: open, diagnosedAt: seen }]
   })
 }
 
 /** Bisects for the last moment before `now` at which a condition holds. It must hold at `earlier`. */
-export function findLastMomentWhere(
-  { trace }: Scan,
-  earlier: Moment,
-  now: Moment,
-  holds: (moment: Moment) => boolean,
-): Moment {
+export function findLastMomentWhere(scan: Scan, earlier: Moment, now: Moment, holds: (at: Moment) => boolean): Moment {
   let [last, upperMs] = [earlier, now.atMs]
   while (upperMs - last.atMs > PRECISION_MS) {
     const middleMs = Math.floor((last.atMs + upperMs) / 2)
-    const middle: Moment = { ordinal: trace.ordinalAt(middleMs), atMs: middleMs }
+    const middle: Moment = { ordinal: scan.trace.ordinalAt(middleMs), atMs: middleMs }
     if (holds(middle)) last = middle
     else upperMs = middleMs
   }
@@ -110,13 +106,13 @@ export function explainSubjectOf(workload: WorkloadLog): Subject {
 }
 
 /** Caches the newest answers for each workload: on a large cluster, one costs as much as reading 10,000 records. */
-function cachedPerWorkload<T>(ask: (moment: TraceMoment, subject: Subject) => T) {
+function cachedPerWorkload<T>(compute: (moment: TraceMoment, subject: Subject) => T) {
   const answers = new WeakMap<WorkloadLog, Map<string, T>>()
-  return (scan: Scan, workload: WorkloadLog, when: number | Moment): T => {
+  return (scan: Scan, workload: WorkloadLog, ordinalOrMoment: number | Moment): T => {
     const cache = getOrAdd(answers, workload, () => new Map<string, T>())
-    const moment = scan.runAt(when)
+    const moment = scan.runAt(ordinalOrMoment)
     const key = `${moment.ordinal} ${moment.at}`
-    const found = cache.get(key) ?? ask(moment, explainSubjectOf(workload))
+    const found = cache.get(key) ?? compute(moment, explainSubjectOf(workload))
     // Inserting the key again keeps the map in order of last use.
     cache.delete(key)
     cache.set(key, found)

@@ -1,6 +1,7 @@
 /**
- * Finds the trace record at which an Overview chapter about a workload (an app or job) is settled, so that playback can
- * pause there. That is the first of these: the workload is stuck, it fails for the third time, or it reaches its goal.
+ * Finds the trace record at which a chapter (an episode of a run) about a workload (an app or job) is settled, so that
+ * playback can pause there. That is the first of these: the workload is stuck, it fails for the third time, or it
+ * reaches its goal.
  *
  * Records are given by their index (ordinal), and null means "not in the trace so far". A sequel is a chapter that
  * continues the previous one. At its `takeoverOrdinal`, the workload's `next` chapter replaces this one.
@@ -17,22 +18,22 @@ import { isLaunchPhase } from './waits.ts'
 /** A launch or deployment is stuck after this time without progress, which exceeds an executor's time to register. */
 const STUCK_AFTER_MS = 70_000
 /** Time for a status update to get from the scheduler to the user. */
-const REPORT_MS = 200
+const TRANSIT_MS = 200
 
 export function workloadSettledAt(scan: Scan, chapter: ChapterLog): number | null {
   const { end, next } = chapter
   // The record that revealed the end. A chapter may be reopened, so its last end counts.
   const endOrdinal = end && (chapter.endHistory.at(-1)?.visibleFromOrdinal ?? null)
   const thirdFailure = thirdFailureAt(scan, chapter)
-  const stuck = stuckAt(scan, chapter, earliestOf(endOrdinal, thirdFailure))
-  if (stuck !== null) return afterPendingRows(scan, chapter, stuck)
+  const stuckOrdinal = stuckAt(scan, chapter, earliestOf(endOrdinal, thirdFailure))
+  if (stuckOrdinal !== null) return afterPendingRows(scan, chapter, stuckOrdinal)
   if (thirdFailure !== null) return thirdFailure
   if (!end || endOrdinal === null) return null
   // An interrupted chapter has no outcome. It settles with its sequel, or just before an unrelated chapter replaces it.
   if (end.state === 'interrupted' && next)
     return next.isSequel ? workloadSettledAt(scan, next) : next.takeoverOrdinal - 1
-  const goal = end.state === 'running' ? deploymentOverAt(scan, chapter, endOrdinal) : endOrdinal
-  return goal === null ? null : afterPendingRows(scan, chapter, goal)
+  const goalOrdinal = end.state === 'running' ? deploymentOverAt(scan, chapter, endOrdinal) : endOrdinal
+  return goalOrdinal === null ? null : afterPendingRows(scan, chapter, goalOrdinal)
 }
 
 function thirdFailureAt(scan: Scan, chapter: ChapterLog): number | null {
@@ -41,7 +42,7 @@ function thirdFailureAt(scan: Scan, chapter: ChapterLog): number | null {
   return third && isComplete(third) ? third.completeOrdinal : null
 }
 
-/** The first record before any other outcome at which the workload waits for a known cause, or has long stood still. */
+/** The first record before any other outcome at which the workload waits for a known cause, or makes no progress. */
 function stuckAt(scan: Scan, chapter: ChapterLog, outcomeOrdinal: number | null): number | null {
   // A wait is recorded once it has lasted. Shorter waits on the way to an outcome are normal, as in an upgrade.
   const areWaitsBrief = chapter.recordedWait === null && outcomeOrdinal !== null
@@ -51,11 +52,11 @@ function stuckAt(scan: Scan, chapter: ChapterLog, outcomeOrdinal: number | null)
     const why = workloadStatusAt(scan, chapter, ordinal).diagnosis?.why
     return why ? !isLaunchPhase(why) : false
   }
-  const limit = outcomeOrdinal ?? scan.trace.count
-  return ordinalsToCheck(scan, chapter).find((ordinal) => ordinal < limit && isStuck(ordinal)) ?? null
+  const limitOrdinal = outcomeOrdinal ?? scan.trace.count
+  return ordinalsToCheck(scan, chapter).find((ordinal) => ordinal < limitOrdinal && isStuck(ordinal)) ?? null
 }
 
-/** A diagnosis is costly, so we check only where a row completes, a standstill may time out, or a wait is recorded. */
+/** A diagnosis is costly, so we check only where a row completes, `STUCK_AFTER_MS` runs out, or a wait is recorded. */
 function ordinalsToCheck(scan: Scan, chapter: ChapterLog): readonly number[] {
   const progress = chapter.events.filter(({ kind }) => kind !== 'offer')
   const ordinals = [...rowOrdinalsOf(scan, chapter), ...progress.map(({ ordinal }) => stuckTimeoutAfter(scan, ordinal))]
@@ -78,7 +79,7 @@ function earliestOf(a: number | null, b: number | null): number | null {
 
 /** Moves past the rows that complete just after a record, so that playback does not pause amid a status update. */
 function afterPendingRows(scan: Scan, chapter: ChapterLog, ordinal: number): number {
-  const soon = rowOrdinalsOf(scan, chapter).filter((later) => scan.timeOf(later) - scan.timeOf(ordinal) <= REPORT_MS)
+  const soon = rowOrdinalsOf(scan, chapter).filter((later) => scan.timeOf(later) - scan.timeOf(ordinal) <= TRANSIT_MS)
   return Math.max(ordinal, ...soon)
 }
 

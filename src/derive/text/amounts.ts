@@ -13,9 +13,10 @@ interface Options {
   readonly exact?: boolean
 }
 
-/** Whole quarters of a GB are shown in GB: 1,280 MB are 1.25 GB; 1,000 MB stay in MB. */
+/** Large sizes and whole quarters of a GB are shown in GB: 1,280 MB are 1.25 GB; 1,000 MB stay in MB. */
 function isInGb(mb: number, { exact = false }: Options = {}): boolean {
-  return mb >= MB_PER_GB && (Number.isInteger((mb / MB_PER_GB) * 4) || (!exact && mb >= ROUNDED_FROM_MB))
+  const isWholeQuarters = Number.isInteger((mb / MB_PER_GB) * 4)
+  return mb >= MB_PER_GB && (isWholeQuarters || (!exact && mb >= ROUNDED_FROM_MB))
 }
 
 /** `512 MB`, `1.25 GB` */

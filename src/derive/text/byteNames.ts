@@ -6,17 +6,17 @@ const FIRST_CAPACITY = 1 << 12
 const MAX_NUMBER_BYTES = 32
 
 /** Appends a number, padded on the left to `width`, growing the buffer as needed. */
-export function writeNumber(to: ByteText, value: number, width = 0): void {
-  to.reserve(MAX_NUMBER_BYTES + width)
-  to.number(value, width)
+export function writeNumber(target: ByteText, value: number, width = 0): void {
+  target.reserve(MAX_NUMBER_BYTES + width)
+  target.number(value, width)
 }
 
 export class ByteNames {
   /** All formatted strings, concatenated. */
-  private readonly out = new ByteText(FIRST_CAPACITY)
+  private readonly encoded = new ByteText(FIRST_CAPACITY)
   private readonly strings: readonly string[]
   private readonly format: (text: string) => string
-  /** Where each string is in `out`. Its length is 0 until it has been formatted. */
+  /** Where each string is in `encoded`. Its length is 0 until it has been formatted. */
   private starts = new Int32Array(0)
   private lengths = new Int32Array(0)
 
@@ -26,13 +26,13 @@ export class ByteNames {
     this.format = format
   }
 
-  /** Appends the formatted `strings[index]` to `to`, growing that buffer as needed. The index -1 appends nothing. */
-  writeTo(to: ByteText, index: number): void {
+  /** Appends the formatted `strings[index]` to `target`, which grows as needed. The index -1 appends nothing. */
+  writeTo(target: ByteText, index: number): void {
     if (index < 0) return
     if (!this.lengths[index]) this.formatAndStore(index)
     const length = this.lengths[index] as number
-    to.reserve(length)
-    to.shortRange(this.out.bytes, this.starts[index] as number, length)
+    target.reserve(length)
+    target.shortRange(this.encoded.bytes, this.starts[index] as number, length)
   }
 
   private formatAndStore(index: number): void {
@@ -41,10 +41,10 @@ export class ByteNames {
       this.starts = enlargedCopy(this.starts, capacity)
       this.lengths = enlargedCopy(this.lengths, capacity)
     }
-    const { out } = this
-    const start = out.used
-    out.text(this.format(this.strings[index] as string))
-    this.lengths[index] = out.used - start
+    const { encoded } = this
+    const start = encoded.used
+    encoded.text(this.format(this.strings[index] as string))
+    this.lengths[index] = encoded.used - start
     this.starts[index] = start
   }
 }
@@ -54,14 +54,14 @@ export class ByteLiteral {
   private readonly bytes: Uint8Array
 
   constructor(text: string) {
-    const out = new ByteText(64)
-    out.text(text)
-    this.bytes = out.bytes.slice(0, out.used)
+    const encoded = new ByteText(64)
+    encoded.text(text)
+    this.bytes = encoded.bytes.slice(0, encoded.used)
   }
 
-  /** Appends the text to `to`, growing that buffer as needed. */
-  writeTo(to: ByteText): void {
-    to.reserve(this.bytes.length)
-    to.shortRange(this.bytes, 0, this.bytes.length)
+  /** Appends the text to `target`, which grows as needed. */
+  writeTo(target: ByteText): void {
+    target.reserve(this.bytes.length)
+    target.shortRange(this.bytes, 0, this.bytes.length)
   }
 }

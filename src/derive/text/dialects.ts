@@ -9,20 +9,17 @@ export interface DiagramSyntax {
   readonly lane: (id: string, name: string) => string
   readonly chapter: (text: string, lanes: readonly string[]) => string
   readonly note: (lane: string, text: string) => string
-  readonly arrow: (from: string, to: string, look: { isDashed: boolean; isLost: boolean }, text: string) => string
+  readonly arrow: (from: string, to: string, style: { isDashed: boolean; isLost: boolean }, text: string) => string
 }
 
 /** Maximum length of a text that Mermaid draws, unless the page sets a higher `maxTextSize`. */
 export const MERMAID_MAX_TEXT_SIZE = 50_000
 
-/**
- * Special characters of PlantUML, single or doubled (`__`, `**`, `//`, `--`); written as code points they have no
- * effect.
- */
-const MARKUP = /[\\"~<>%&$#]|([*_/\-='^])\1+/g
+/** Special characters, single or doubled (`__`, `**`). We write them as code points, which have no effect. */
+const PLANTUML_MARKUP = /[\\"~<>%&$#]|([*_/\-='^])\1+/g
 
-function codePoint(sign: string): string {
-  return `<U+${sign.charCodeAt(0).toString(16).toUpperCase().padStart(4, '0')}>`
+function codePoint(char: string): string {
+  return `<U+${char.charCodeAt(0).toString(16).toUpperCase().padStart(4, '0')}>`
 }
 
 const MERMAID: DiagramSyntax = {
@@ -30,7 +27,7 @@ const MERMAID: DiagramSyntax = {
   foot: [],
   indent: '  ',
   // `;`, `#`, control characters, `<br>` and `$$` have a meaning in Mermaid.
-  escaped: (text) => text.replace(/[#;<$]/g, (letter) => `#${letter.charCodeAt(0)};`).replace(/\p{Cc}/gu, ' '),
+  escaped: (text) => text.replace(/[#;<$]/g, (char) => `#${char.charCodeAt(0)};`).replace(/\p{Cc}/gu, ' '),
   lane: (id, name) => `participant ${id} as ${name}`,
   chapter: (text, lanes) => `Note over ${[...new Set([lanes[0], lanes.at(-1)])].join(',')}: ${text}`,
   note: (lane, text) => `Note over ${lane}: ${text}`,
@@ -42,7 +39,8 @@ const PLANTUML: DiagramSyntax = {
   head: ['@startuml', 'hide footbox'],
   foot: ['@enduml'],
   indent: '',
-  escaped: (text) => text.replace(/\p{Cc}/gu, ' ').replace(MARKUP, (signs) => [...signs].map(codePoint).join('')),
+  escaped: (text) =>
+    text.replace(/\p{Cc}/gu, ' ').replace(PLANTUML_MARKUP, (chars) => [...chars].map(codePoint).join('')),
   lane: (id, name) => `participant "${name}" as ${id}`,
   chapter: (text) => `== ${text} ==`,
   note: (lane, text) => `note over ${lane} : ${text}`,

@@ -1,4 +1,4 @@
-/** Formats the facts of a wait or a fix (names, times, amounts) for the placeholders of translated sentences. */
+/** Formats facts, the details of why a task waits or of a suggested remedy, for the placeholders of sentences. */
 import { WHY_TEXTS } from '#content/locales/features/why.ts'
 import type { Params, Sentence } from '#content/locales/words.ts'
 import type { FixFacts } from '#model/fixes.ts'
@@ -8,63 +8,77 @@ import { amountText, MB_PER_GB, sizeText } from './amounts.ts'
 import { frameworkName } from './names.ts'
 import type { Formats, NamingFormats } from './whyText.ts'
 
-/** Facts that hold an amount, if the fact `resource` is set. Without it, `needed` lists ports, roles or constraints. */
-const AMOUNT_FACTS: ReadonlySet<string> = new Set(['needed', 'offered', 'limit', 'used', 'kept'])
-
-/** Facts that hold an agent's id, and those that hold the two ends of a link. */
-const AGENT_FACTS: ReadonlySet<string> = new Set(['agent', 'busy', 'leftOn'])
-const LINK_END_FACTS: ReadonlySet<string> = new Set(['one', 'other'])
-/** Facts in ms, with the placeholders that show them in seconds. Times are rounded; durations are exact. */
-const TIME_PLACEHOLDERS: Readonly<Record<string, string>> = { fromMs: 'from', untilMs: 'until', revivesAtMs: 'revives' }
-const DURATION_PLACEHOLDERS: Readonly<Record<string, string>> = { ms: 's', timeoutMs: 'timeout' }
+/** The placeholders of points in time, which are shown in rounded seconds. */
+const TIME_PLACEHOLDERS = { fromMs: 'from', untilMs: 'until', revivesAtMs: 'revives' }
 
 /** Converts facts to the placeholder values of a sentence: `{ untilMs: 5000 }` becomes `{ until: '5' }`. */
-export function factsToParams(words: NamingFormats, facts: FixFacts | WhyFacts): Params {
+export function factsToParams(formats: NamingFormats, facts: FixFacts | WhyFacts): Params {
   const { resource, used } = facts
-  const params = Object.fromEntries(Object.entries(facts).map((fact) => placeholderOf(words, fact, resource)))
-  // `count` selects the plural form: “1 CPU is in use”, “2 are in use”.
-  if (used !== undefined) params['count'] ??= Number(used) / (resource === 'mem' || resource === 'disk' ? MB_PER_GB : 1)
+  const params = Object.fromEntries(Object.entries(facts).map((fact) => placeholderOf(formats, fact, resource)))
+  // `count` selects the plural form (“1 GB is in use”, “2 GB are in use”), so a size is converted to the unit shown.
+  const isSizeInMb = resource === 'mem' || resource === 'disk'
+  if (used !== undefined) params['count'] ??= Number(used) / (isSizeInMb ? MB_PER_GB : 1)
   return params
 }
 
-type Entry<Value> = readonly [name: string, value: Value]
+type Placeholder = readonly [name: string, value: string | number]
 
-function placeholderOf(words: NamingFormats, [name, value]: Entry<unknown>, resource: unknown): Entry<string | number> {
+function placeholderOf(formats: NamingFormats, [name, value]: [string, unknown], resource: unknown): Placeholder {
   const text = String(value)
-  if (AGENT_FACTS.has(name)) return [name, words.names?.agent(text) ?? text]
-  if (LINK_END_FACTS.has(name)) return [name, words.names?.component(text) ?? text]
-  if (TIME_PLACEHOLDERS[name]) return [TIME_PLACEHOLDERS[name], words.number(Number(value) / 1000, 1)]
-  if (DURATION_PLACEHOLDERS[name]) return [DURATION_PLACEHOLDERS[name], Number(value) / 1000]
-  if (AMOUNT_FACTS.has(name) && resource !== undefined)
-    return [name, factAmount(words, name, String(resource), Number(value))]
-  if (name === 'framework') return [name, text.split(', ').map(frameworkName).join(', ')]
-  if (name === 'resources') return ['amount', capacityText(words, text)]
-  if (name === 'mb') return ['amount', exactSizeText(words, value)]
+  switch (name) {
+    case 'agent':
+    case 'busy': // the agent that would fit if it were free
+    case 'leftOn': // the agent on which a departed framework holds resources
+      return [name, formats.names?.agent(text) ?? text]
+    case 'one': // the two ends of a link
+    case 'other':
+      return [name, formats.names?.component(text) ?? text]
+    case 'framework':
+      return [name, text.split(', ').map(frameworkName).join(', ')]
+    case 'fromMs':
+    case 'untilMs':
+    case 'revivesAtMs':
+      return [TIME_PLACEHOLDERS[name], formats.number(Number(value) / 1000, 1)]
+    case 'ms':
+      return ['s', Number(value) / 1000]
+    case 'timeoutMs':
+      return ['timeout', Number(value) / 1000]
+    case 'resources':
+      return ['amount', capacityText(formats, text)]
+    case 'mb':
+      return ['amount', exactSizeText(formats, value)]
+    case 'needed': // without a `resource`, it is no amount but a list of ports, roles or constraints
+    case 'offered':
+    case 'limit':
+    case 'used':
+    case 'kept': // held back for the quotas of other roles
+      if (resource !== undefined) return [name, factAmount(formats, name, String(resource), Number(value))]
+  }
   return [name, typeof value === 'number' ? value : text]
 }
 
 /** In English, the second number of CPUs in a sentence has no unit: “may use 2 CPUs, and 2 are in use”. */
-function factAmount(words: NamingFormats, name: string, resource: string, value: number): string {
+function factAmount(formats: NamingFormats, name: string, resource: string, value: number): string {
   const isSecondAmount = name === 'used' || name === 'offered'
-  const omitsUnit = words.lang === 'en' && isSecondAmount && (resource === 'cpus' || resource === 'gpus')
-  return omitsUnit ? words.number(value) : capacityText(words, `${resource}:${value}`)
+  const omitsUnit = formats.lang === 'en' && isSecondAmount && (resource === 'cpus' || resource === 'gpus')
+  return omitsUnit ? formats.number(value) : capacityText(formats, `${resource}:${value}`)
 }
 
 /** `cpus:2;mem:2048;ports:[…]` becomes `2 CPUs, 2 GB`. */
-export function capacityText(words: NamingFormats, resources: string): string {
+export function capacityText(formats: NamingFormats, resources: string): string {
   const parts = resources.split(';').flatMap((part) => {
     const [, name, value] = /^(\w+)[^:]*:([\d.]+)$/.exec(part) ?? [] // `cpus:2` or `cpus(role):2`
     const scalar = SCALARS.find((known) => known === name)
-    return scalar ? amountText(words, scalar, Number(value), { exact: true }) : []
+    return scalar ? amountText(formats, scalar, Number(value), { exact: true }) : []
   })
-  return parts.length === 0 ? translator(words)('nothing') : words.series(parts)
+  return parts.length === 0 ? whyTranslator(formats)('nothing') : formats.series(parts)
 }
 
-export function exactSizeText(words: NamingFormats, mb: unknown): string {
-  return sizeText(words, Number(mb), { exact: true })
+export function exactSizeText(formats: NamingFormats, mb: unknown): string {
+  return sizeText(formats, Number(mb), { exact: true })
 }
 
-export function translator({ lang, say }: Formats): (key: string, params?: Params) => string {
+export function whyTranslator({ lang, say }: Formats): (key: string, params?: Params) => string {
   const texts = WHY_TEXTS[lang] as Readonly<Record<string, Sentence>>
   return (key, params = {}) => say(texts[key] ?? key, params)
 }

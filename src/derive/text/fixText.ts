@@ -1,4 +1,4 @@
-/** Words a fix that `analysis/why` found for a waiting app: what it changes, when it acts, and who loses tasks. */
+/** Describes a fix that `analysis/why` found for a waiting app: what it changes, when it acts, and who loses tasks. */
 import { FIXES_TEXTS } from '#content/locales/features/fixes.ts'
 import type { Params, Sentence } from '#content/locales/words.ts'
 import { FIX_KINDS, type Fix, type FixFacts, type FixLabel, FIX_WITH_ADDED_AGENT } from '#model/fixes.ts'
@@ -12,7 +12,7 @@ type Key = keyof (typeof FIXES_TEXTS)['en']
 export function fixText(words: NamingFormats, { does, facts, also }: FixLabel): string {
   // If a further part adds an agent, `does` may name both: `raiseAndAdd`, whose first part is `raiseLimit`.
   const firstKind = FIX_KINDS.find((kind) => FIX_WITH_ADDED_AGENT[kind] === does)
-  // A label restored from a saved branch may lack `also`; the added agent then gets a generic text.
+  // A label restored from the user's saved work may lack `also`; the added agent then gets a generic text.
   const furtherParts = also?.map((part) => partText(words, part)) ?? (firstKind ? [say(words, 'anotherAgent')] : [])
   return furtherParts.reduce(
     (one, other) => say(words, 'and', { one, other: other.charAt(0).toLowerCase() + other.slice(1) }),

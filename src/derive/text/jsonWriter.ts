@@ -4,7 +4,8 @@
  *     {"i":7,"at":12,"type":"delivered","cause":5,"id":"master#2","from":"master","to":"agent-1","name":"…"}
  *
  * For speed it assembles the bytes by hand from the trace's columns, and copies message bodies, which are already
- * stored as JSON. `i` is a record's index. A column holds a text as its index in the trace's table of strings.
+ * stored as JSON. `i` is a record's index. A column holds a text as its index in the trace's table of strings. A chunk
+ * is a run of records with their bodies. `ByteLiteral` and `ByteNames` append text that is encoded only once.
  */
 import { ByteText } from '#base/byteText.ts'
 import type { TraceChunk } from '#model/trace/chunk.ts'
@@ -13,10 +14,10 @@ import { RECORD, RECORD_TYPES, TIMER_WHATS } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { ByteLiteral, ByteNames, writeNumber } from './byteNames.ts'
 
-const I = new ByteLiteral('{"i":')
+const RECORD_START = new ByteLiteral('{"i":')
 const AT = new ByteLiteral(',"at":')
 const TYPE_AND_CAUSE = RECORD_TYPES.map((type) => new ByteLiteral(`,"type":"${type}","cause":`))
-const IS_FREQUENT = RECORD_TYPES.map((type) => ['sent', 'delivered', 'state', 'timer', 'allocation'].includes(type))
+const HAS_FAST_PATH = RECORD_TYPES.map((type) => ['sent', 'delivered', 'state', 'timer', 'allocation'].includes(type))
 const NULL = new ByteLiteral('null')
 const ID = new ByteLiteral(',"id":"')
 const FROM = new ByteLiteral(',"from":')
@@ -29,14 +30,14 @@ const BODY = new ByteLiteral(',"body":')
 const OF = new ByteLiteral(',"of":')
 const EVENT = new ByteLiteral(',"event":')
 const WHAT_AND_DUE = TIMER_WHATS.map((what) => new ByteLiteral(`,"what":"${what}","dueAt":`))
-const EMPTY = new ByteLiteral('""')
+const EMPTY_STRING = new ByteLiteral('""')
 const HASH = new ByteLiteral('#')
 const QUOTE_AND_FROM = new ByteLiteral('","from":')
 const COMMA = new ByteLiteral(',')
 const RECORD_END = new ByteLiteral('}\n')
 
 export class JsonWriter {
-  /** All lines so far, each with its line end. The caller resets `used` after writing them. */
+  /** All lines so far, each with its line end. The caller empties the buffer after printing them. */
   readonly out = new ByteText(1 << 12)
   private readonly trace: TraceStore
   private readonly names: ByteNames
@@ -54,8 +55,8 @@ export class JsonWriter {
   line(chunk: TraceChunk, i: number): void {
     const { out, trace } = this
     const type = chunk.type[i - chunk.first] as number
-    if (!IS_FREQUENT[type]) return out.text(`${JSON.stringify(recordAt(trace, i))}\n`)
-    this.writeNumberField(I, i)
+    if (!HAS_FAST_PATH[type]) return out.text(`${JSON.stringify(recordAt(trace, i))}\n`)
+    this.writeNumberField(RECORD_START, i)
     this.writeNumberField(AT, trace.at[i] as number)
     this.writeNumberField(TYPE_AND_CAUSE[type] as ByteLiteral, trace.cause[i] as number)
     if (type === RECORD.sent) this.writeSent(chunk, i)
@@ -75,19 +76,19 @@ export class JsonWriter {
     BODY.writeTo(out)
     const [start, end] = bodyRange(chunk, i)
     if (start === end) NULL.writeTo(out)
-    else this.copy(chunk, start, end)
+    else this.copyBody(chunk, start, end)
   }
 
-  private copy({ arena }: TraceChunk, start: number, end: number): void {
+  private copyBody({ arena: bodyBytes }: TraceChunk, start: number, end: number): void {
     this.out.reserve(end - start)
-    this.out.longRange(arena, start, end)
+    this.out.longRange(bodyBytes, start, end)
   }
 
   /** The body's fields become fields of the record, so it is copied without its braces. */
   private writeAllocation(chunk: TraceChunk, i: number): void {
     const [start, end] = bodyRange(chunk, i)
     COMMA.writeTo(this.out)
-    this.copy(chunk, start + 1, end - 1)
+    this.copyBody(chunk, start + 1, end - 1)
   }
 
   /** Writes a message's id, which is `SENDER#NUMBER`, and its sender, receiver and name. */
@@ -125,7 +126,7 @@ export class JsonWriter {
 
   private writeStringField(key: ByteLiteral, stringId: number): void {
     key.writeTo(this.out)
-    if (stringId < 0) EMPTY.writeTo(this.out)
+    if (stringId < 0) EMPTY_STRING.writeTo(this.out)
     else this.names.writeTo(this.out, stringId)
   }
 

@@ -1,7 +1,8 @@
 /**
  * Writes a line for each trace record: `12 ms  master -> agent-1  RunTaskMessage  step 7`. Millions are printed, so
  * frequent records go from the trace's columns straight to bytes; the result must equal that of `recordLine`.
- * The columns hold texts as indexes into `strings`, or -1 for none.
+ * The columns hold texts as indexes into `strings`, or -1 for none. `ByteText` is a growing UTF-8 buffer;
+ * `ByteLiteral` (one text) and `ByteNames` (all of `strings`) append text to it that is encoded only once.
  */
 import { ByteText } from '#base/byteText.ts'
 import { escapeControls } from '#base/controls.ts'
@@ -18,25 +19,25 @@ export interface LineOptions {
 }
 
 const BLANKS = new ByteLiteral('  ')
-const TIME = new ByteLiteral(' ms  ')
+const AFTER_TIME = new ByteLiteral(' ms  ')
 const ARROW = new ByteLiteral(' -> ')
 const DELIVERED_ARROW = new ByteLiteral(' >> ')
 const COLON = new ByteLiteral(': ')
 const NO_STATE = new ByteLiteral(NONE)
 const ON = new ByteLiteral('  on ')
-const HAS_TIMER = new ByteLiteral(': timer ')
+const TIMER_PREFIX = new ByteLiteral(': timer ')
 const TIMER_EVENT_TEXTS = TIMER_WHATS.map((what) => new ByteLiteral(` ${what}, due `))
 const MS = new ByteLiteral(' ms')
 const LINE_END = new ByteLiteral('\n')
-const SPACE = 32
+const SPACE_CHAR_CODE = 32
 
 export class LineWriter {
-  /** All lines so far, each with its line end. The caller resets `used` after writing them. */
+  /** All lines so far, each with its line end. The caller empties the buffer after printing them. */
   readonly out = new ByteText(1 << 12)
   private readonly widths: Widths
   private readonly ordinals: boolean
   private readonly stepText: (step: number) => string
-  private readonly steps: ByteLiteral[] = []
+  private readonly stepLiterals: ByteLiteral[] = []
   private readonly senders: ByteNames
   private readonly receivers: ByteNames
   private readonly names: ByteNames
@@ -61,18 +62,19 @@ export class LineWriter {
       BLANKS.writeTo(out)
     }
     writeNumber(out, trace.at[i] as number, widths.at)
-    TIME.writeTo(out)
+    AFTER_TIME.writeTo(out)
     if (!this.writeFast(trace, i)) out.text(escapeControls(recordLine(trace, i, widths, this.stepText).trimEnd()))
     LINE_END.writeTo(out)
   }
 
-  /** Fast path for most records whose line does not end in a space. Returns false if nothing was written. */
+  /** Writes a message, state change or timer. Returns false, and writes nothing, if the record needs `recordLine`. */
   private writeFast(trace: RecordColumns, i: number): boolean {
     const nameId = trace.name[i] as number
+    // Most lines end with the name, and only the slow path trims a line.
     if (nameId < 0 || !needsNoTrim(this.strings[nameId] as string)) return false
     switch (trace.type[i]) {
       case RECORD.sent:
-        if (Number.isNaN(trace.due[i])) return false // a lost message
+        if (Number.isNaN(trace.due[i])) return false // A lost message has no time of arrival.
         this.writeMessage(trace, i, ARROW, nameId)
         if (trace.stepOf(i) !== 0) this.writeStep(trace.stepOf(i))
         return true
@@ -83,7 +85,7 @@ export class LineWriter {
         this.writeStateChange(trace, i, nameId)
         return true
       case RECORD.timer:
-        if (Number.isNaN(trace.due[i])) return false
+        if (Number.isNaN(trace.due[i])) return false // The record has no deadline.
         this.writeTimer(trace, i, nameId)
         return true
       default:
@@ -101,17 +103,19 @@ export class LineWriter {
   }
 
   private writeStep(step: number): void {
-    ;(this.steps[step] ??= new ByteLiteral(`  ${this.stepText(step).trimEnd()}`)).writeTo(this.out)
+    const literal = (this.stepLiterals[step] ??= new ByteLiteral(`  ${this.stepText(step).trimEnd()}`))
+    literal.writeTo(this.out)
   }
 
-  /** `MACHINE: OLD -> NEW  on EVENT`, from the columns `from`, `link`, `to` and `name`. */
+  /** `MACHINE: OLD -> NEW  on EVENT` */
   private writeStateChange(trace: RecordColumns, i: number, nameId: number): void {
     const { out, names } = this
-    names.writeTo(out, trace.from[i] as number)
+    const { from: machines, link: oldStates, to: newStates } = trace
+    names.writeTo(out, machines[i] as number)
     COLON.writeTo(out)
-    this.writeState(trace.link[i] as number)
+    this.writeState(oldStates[i] as number)
     ARROW.writeTo(out)
-    this.writeState(trace.to[i] as number)
+    this.writeState(newStates[i] as number)
     ON.writeTo(out)
     names.writeTo(out, nameId)
   }
@@ -121,12 +125,14 @@ export class LineWriter {
     else this.names.writeTo(this.out, stringId)
   }
 
+  /** `OWNER: timer NAME armed, due 500 ms` */
   private writeTimer(trace: RecordColumns, i: number, nameId: number): void {
     const { out, names } = this
     names.writeTo(out, trace.from[i] as number)
-    HAS_TIMER.writeTo(out)
+    TIMER_PREFIX.writeTo(out)
     names.writeTo(out, nameId)
-    ;(TIMER_EVENT_TEXTS[TIMER_WHATS.indexOf(trace.timerEventOf(i))] as ByteLiteral).writeTo(out)
+    const event = TIMER_EVENT_TEXTS[TIMER_WHATS.indexOf(trace.timerEventOf(i))] as ByteLiteral
+    event.writeTo(out)
     writeNumber(out, trace.due[i] as number)
     MS.writeTo(out)
   }
@@ -134,7 +140,7 @@ export class LineWriter {
 
 /** Whether a text is not empty and does not end in a space. */
 function needsNoTrim(text: string): boolean {
-  return text !== '' && text.charCodeAt(text.length - 1) !== SPACE
+  return text !== '' && text.charCodeAt(text.length - 1) !== SPACE_CHAR_CODE
 }
 
 const plainStep = (step: number): string => `step ${step}`

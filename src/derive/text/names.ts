@@ -43,26 +43,31 @@ function splitId(id: string): readonly [string, string?] {
   return colon < 0 ? [id] : [id.slice(0, colon), id.slice(colon + 1)]
 }
 
-/**
- * Shortens task ids: Marathon's `web.instance-1234….` becomes `web.1234`; BCS' `TIME.0.2.game.…` and its group
- * `2.game.….TIME` become `game.2`.
- */
+/** Ids of the BCS scheduler: `NANOSECONDS.0.2.game.ns.10001` is a task of the group `2.game.ns.10001.NANOSECONDS`. */
+const BCS_TASK_ID = /^\d{19}\.\d+\.(?<index>\d+)\.(?<app>[^.]+)\./
+const BCS_GROUP_ID = /^(?<index>\d+)\.(?<app>[^.]+)\..*\.\d{19}$/
+/** `web.instance-UUID._app.3`. The last number, the incarnation, counts the launches of the instance. */
+const MARATHON_TASK_ID = /^(?<app>.+?)[._]instance-(?<uuidStart>[0-9a-f]{4})[0-9a-f-]*.*?(?:\.(?<incarnation>\d+))?$/
+const MAX_ID_LENGTH = 28
+
+/** Shortens the ids above to `game.2` and `web.1a2b.3`. A first incarnation is omitted, and other ids are truncated. */
 export function shortTask(id: string): string {
-  const bcs = /^\d{19}\.\d+\.(\d+)\.([^.]+)\./.exec(id) ?? /^(\d+)\.([^.]+)\..*\.\d{19}$/.exec(id)
-  if (bcs) return `${bcs[2]}.${bcs[1]}`
-  const match = /^(.+?)[._]instance-([0-9a-f]{4})[0-9a-f-]*.*?(?:\.(\d+))?$/.exec(id)
-  if (!match) return id.length > 28 ? `${id.slice(0, 26)}…` : id
-  const [, app = '', uuid = '', incarnation] = match
-  return `${app}.${uuid}${incarnation && incarnation !== '1' ? `.${incarnation}` : ''}`
+  const bcs = (BCS_TASK_ID.exec(id) ?? BCS_GROUP_ID.exec(id))?.groups
+  if (bcs) return `${bcs['app']}.${bcs['index']}`
+  const marathon = MARATHON_TASK_ID.exec(id)?.groups
+  if (!marathon) return id.length > MAX_ID_LENGTH ? `${id.slice(0, MAX_ID_LENGTH - 2)}…` : id
+  const { app, uuidStart, incarnation = '1' } = marathon
+  return incarnation === '1' ? `${app}.${uuidStart}` : `${app}.${uuidStart}.${incarnation}`
 }
 
+/** Drops the `@AGENT` at the end of an executor's id, and shortens the rest like a task's. */
 function shortExecutor(id: string): string {
   const at = id.lastIndexOf('@')
-  // The executor of a pod has the parts of its instance's id in another order.
+  // A pod's executor is `instance-POD.UUID`, which we reorder to `POD.instance-UUID`.
   return shortTask((at < 0 ? id : id.slice(0, at)).replace(/^instance-(.+)\.([0-9a-f-]{36})$/, '$1.instance-$2'))
 }
 
-/** `…-O13` becomes `O-13`. */
+/** An offer's id `…-O13` becomes `O-13`. Mesos' agent ids, `…-S2`, are shortened alike. */
 export function shortOffer(id: string): string {
   const match = /-?([OS])(\d+)$/.exec(id)
   return match ? `${match[1]}-${match[2]}` : id

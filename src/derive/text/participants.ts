@@ -1,6 +1,6 @@
 /**
- * The participants of Mermaid and PlantUML diagrams. Those cannot fold lanes to fit a width, so they differ from the
- * page's lanes: only four agents have their own, and all status update managers share one.
+ * The participants of Mermaid and PlantUML diagrams. Those cannot be folded to fit a width, as the page's lanes
+ * can. So only four agents have their own participant, and all status update managers share one.
  *
  * The input (`TraceParticipant`) is a component of the simulation, and the output (`Participant`) a diagram's lifeline.
  * A component's `program` is the process that contains it: a driver's is its scheduler, and a status update manager's
@@ -50,28 +50,25 @@ export function participantFor(source: TraceParticipant, components: Components,
   if (GROUP_BY_ROLE[source.role] === 'agent') return agentParticipant(id, source, components)
   // `registry` is where BCS downloads packages from. The lowest depth shows it as part of the daemon.
   if (id === 'daemon' || (source.role === 'registry' && depth === 1))
-    return { ...shared('daemon'), name: PROCESS_DAEMON }
+    return { ...sharedBy('daemon'), name: PROCESS_DAEMON }
   if (id === 'executor' && isBcsExecutor(source.component)) return bcsExecutorParticipant(components)
-  // The ids of all other lanes are roles.
-  return shared(id as Role)
+  // The ids of all other participants are roles.
+  return sharedBy(id as Role)
 }
 
 export function leftToRight(a: Participant, b: Participant): number {
-  const differences = a.sortKey.map((value, k) => value - (b.sortKey[k] ?? 0))
+  const differences = a.sortKey.map((value, index) => value - (b.sortKey[index] ?? 0))
   return differences.find((difference) => difference !== 0) ?? 0
 }
 
 /** The one participant for all components of a role. */
-function shared(role: Participant['role']): Participant {
+function sharedBy(role: Participant['role']): Participant {
   return { id: role, role, sortKey: [ORDER.indexOf(role)] }
 }
 
-function schedulerParticipant(
-  id: string,
-  { program, framework }: TraceParticipant,
-  { frameworks }: Components,
-): Participant {
-  const knownIndex = frameworks.findIndex((one) => one.id === framework)
+function schedulerParticipant(id: string, source: TraceParticipant, { frameworks }: Components): Participant {
+  const { program, framework } = source
+  const knownIndex = frameworks.findIndex((candidate) => candidate.id === framework)
   const frameworkIndex = knownIndex < 0 ? frameworks.length : knownIndex
   // A second scheduler of the framework `marathon` is named `marathon~2`.
   const schedulerNumber = Number(program.split('~')[1] ?? 1)
@@ -82,9 +79,9 @@ function schedulerParticipant(
 
 function agentParticipant(id: string, { program }: TraceParticipant, { agents }: Components): Participant {
   const isStatusUpdateManager = id !== program // `updates:agent-1` in the program `agent-1`.
-  if (isStatusUpdateManager) return shared('updates')
+  if (isStatusUpdateManager) return sharedBy('updates')
   const agentIndex = agents.slice(0, SHOWN_AGENTS).indexOf(id)
-  return agentIndex < 0 ? shared('agents') : { id, role: 'agent', sortKey: [ORDER.indexOf('agent'), agentIndex] }
+  return agentIndex < 0 ? sharedBy('agents') : { id, role: 'agent', sortKey: [ORDER.indexOf('agent'), agentIndex] }
 }
 
 /** Beside other frameworks, the executor of BCS is a participant of its own. */

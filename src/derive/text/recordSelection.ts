@@ -20,6 +20,7 @@ export interface TextOptions extends LineOptions {
 export type NumberWidths = Pick<Widths, 'ordinal' | 'at'>
 /** Maximum column width; longer names do not widen the column. */
 const MAX_NAME_WIDTH = 28
+const FULL_DEPTH = 3
 
 /** The records from index `start` to before `end` in a piece of the trace. */
 interface RecordRange {
@@ -32,7 +33,7 @@ interface RecordRange {
 
 export class RecordSelection {
   private readonly options: TextOptions
-  private readonly roles: (component: string) => Role
+  private readonly cachedRoleOf: (component: string) => Role
   private senderWidth = 0
   private receiverWidth = 0
   private lastOrdinal = 0
@@ -41,13 +42,13 @@ export class RecordSelection {
   constructor(options: TextOptions) {
     this.options = options
     const agents = new Set(options.components?.agents)
-    const known = new Map<string, Role>()
-    this.roles = (component) => getOrAdd(known, component, () => roleOf(component, (id) => agents.has(id)))
+    const roleById = new Map<string, Role>()
+    this.cachedRoleOf = (component) => getOrAdd(roleById, component, () => roleOf(component, (id) => agents.has(id)))
   }
 
-  private isSelected(trace: RecordColumns, i: number, ordinal: number): boolean {
-    const { depth = 3, to = Infinity } = this.options
-    return ordinal < to && (depth === 3 || recordDepth(trace, i, this.roles) <= depth)
+  private isSelected(records: RecordColumns, i: number, ordinal: number): boolean {
+    const { depth = FULL_DEPTH, to: endOrdinal = Infinity } = this.options
+    return ordinal < endOrdinal && (depth === FULL_DEPTH || recordDepth(records, i, this.cachedRoleOf) <= depth)
   }
 
   /** Widens the columns to fit the selected records of a range. */

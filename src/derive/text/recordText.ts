@@ -1,6 +1,6 @@
 /**
  * Prints a trace record without its index and time: `master -> agent-1  RunTaskMessage  step 7`. All types of records
- * share the trace's columns `from`, `to`, `name` and `link`, so each case below names what they hold for its type.
+ * share the trace's columns `from`, `to`, `name` and `link`, whose meaning depends on the type. `i` is an index.
  */
 import type { RecordColumns } from '#model/trace/readable.ts'
 import type { AllocationRecord } from '#model/trace/records.ts'
@@ -16,16 +16,13 @@ export interface Widths {
 /** Printed in place of a missing state. */
 export const NONE = '·'
 
-export function recordLine(
-  trace: RecordColumns,
-  i: number,
-  widths: Widths,
-  stepText: (step: number) => string,
-): string {
+type StepText = (step: number) => string
+
+export function recordLine(trace: RecordColumns, i: number, widths: Widths, stepText: StepText): string {
   const from = trace.fromAt(i)
   const to = trace.toAt(i)
   const name = trace.nameAt(i)
-  const due = trace.due[i] as number
+  const due = trace.due[i] as number // When a message arrives or a timer fires; NaN if it does not.
   switch (trace.typeOf(i)) {
     case 'sent': {
       const step = trace.stepOf(i)
@@ -53,7 +50,7 @@ export function recordLine(
     }
     case 'action':
       return `action ${actionText(bodyOf<object>(trace, i))}`
-    case 'broken':
+    case 'broken': // An invariant of the simulation is violated.
       return `broken ${name}: ${bodyOf<{ detail: string }>(trace, i).detail}`
     case 'halted':
       return `halted: ${name}`
@@ -74,15 +71,15 @@ const GRANT =
   /\{"framework":"([^"\\]*)","role":"([^"\\]*)","agent":"([^"\\]*)","resources":"([^"\\]*)","stage":[12]\},?/y
 
 const UUID = /([0-9a-f]{8})-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}/g
-const LABELS = /\{marathon_framework_id:[^,}]*,marathon_task_id:([^}]*)\}/g
+const RESERVATION_LABELS = /\{marathon_framework_id:[^,}]*,marathon_task_id:([^}]*)\}/g
 
-/** The last resources that were abbreviated: equal agents are granted equal amounts, one after the other. */
+/** A cache of one entry, because equal agents are granted equal amounts, one after the other. */
 let lastResources = { full: '', abbreviated: '' }
 
 /** Shortens the ids of reservations and volumes: `disk(prod){db.instance-5c728edb}[db#data#7f26e1c4:data]:10`. */
 function grantText(framework: string, role: string, agent: string, resources: string): string {
   if (resources !== lastResources.full)
-    lastResources = { full: resources, abbreviated: resources.replace(LABELS, '{$1}').replace(UUID, '$1') }
+    lastResources = { full: resources, abbreviated: resources.replace(RESERVATION_LABELS, '{$1}').replace(UUID, '$1') }
   return `${framework}[${role}] ${agent} ${lastResources.abbreviated}`
 }
 
@@ -108,18 +105,18 @@ function allocationText(json: string): string {
   // Grants remain only if one of them has an escaped character.
   for (const { framework, role, agent, resources } of rest.grants)
     grantTexts.push(grantText(framework, role, agent, resources))
-  const reasons = new Map<string, number>()
-  for (const { reason } of rest.refusals) reasons.set(reason, (reasons.get(reason) ?? 0) + 1)
-  if (rest.refusalsOmitted > 0) reasons.set('omitted', rest.refusalsOmitted)
-  const refused = [...reasons].map(([reason, count]) => `${reason} × ${count}`)
+  const countByReason = new Map<string, number>()
+  for (const { reason } of rest.refusals) countByReason.set(reason, (countByReason.get(reason) ?? 0) + 1)
+  if (rest.refusalsOmitted > 0) countByReason.set('omitted', rest.refusalsOmitted)
+  const refused = [...countByReason].map(([reason, count]) => `${reason} × ${count}`)
   const what = [...(grantTexts.length > 0 ? grantTexts : ['nothing granted']), ...refused].join(', ')
   return `allocation ${rest.run}, ${rest.trigger}: ${what}`
 }
 
 function actionText(body: object): string {
   const { do: name, ...rest } = body as { readonly do: string }
-  const keys = Object.entries(rest).map(
+  const fields = Object.entries(rest).map(
     ([key, value]) => `${key}=${typeof value === 'string' ? value : JSON.stringify(value)}`,
   )
-  return [name, ...keys].join(' ')
+  return [name, ...fields].join(' ')
 }

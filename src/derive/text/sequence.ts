@@ -1,6 +1,6 @@
 /**
  * Exports the messages of a run as a Mermaid or PlantUML sequence diagram. `depth` is the level of detail, from 1 to 3,
- * and a lane is a participant. Each message shows the index of its trace record (ordinal), whatever the depth.
+ * and a lane (`Participant`) is a lifeline. Each arrow shows the index of its trace record (ordinal).
  */
 import { getOrAdd } from '#base/collections.ts'
 import { messageEntry } from '#model/messages/index.ts'
@@ -9,7 +9,7 @@ import { type Depth, RECORD } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { parseParticipant } from '../diagram/participants.ts'
 import type { Components } from '../trace/components.ts'
-import type { Dialect as MessageNaming } from '../view.ts'
+import type { Dialect } from '../view.ts'
 import { assembleDiagram, DIAGRAM_SYNTAX, type ExportFormat } from './dialects.ts'
 import { participantFor, leftToRight, type Participant } from './participants.ts'
 
@@ -17,8 +17,8 @@ export interface SequenceOptions {
   readonly components: Components
   readonly depth?: Depth
   /** Message names of DC/OS' launch diagram (`figure`), the v0 API (`driver`) or v1 (`http`). Default: wire names. */
-  readonly dialect?: MessageNaming
-  /** The names of the dialect `figure` are text keys. Without this function the keys are printed. */
+  readonly dialect?: Dialect
+  /** Translates the names of the dialect `figure`, which are text keys. Default: the keys are printed. */
   readonly words?: (key: string) => string
   readonly laneName?: (lane: Participant) => string
   /** The lowest `depth` at which a message is shown. Default: the depth stored in its record. */
@@ -39,14 +39,14 @@ export function sequenceDiagram(format: ExportFormat, trace: TraceStore, options
   const lanes = [...lanesById.values()].sort(leftToRight)
   // Numbered ids cannot collide with Mermaid's keywords.
   const idOf = ({ id }: Participant): string => `p${lanes.findIndex((lane) => lane.id === id)}`
-  const heads = lanes.map((lane) => syntax.lane(idOf(lane), syntax.escaped(options.laneName?.(lane) ?? lane.id)))
+  const laneLines = lanes.map((lane) => syntax.lane(idOf(lane), syntax.escaped(options.laneName?.(lane) ?? lane.id)))
   const arrows = messages.map((message) => {
     const { ordinal, from, to } = message
     const isLost = trace.type[trace.outcomeOrdinal[ordinal] as number] === RECORD.lost
     const label = `[${ordinal}] ${trace.at[ordinal]} ms ${syntax.escaped(nameOf(trace, message, options))}`
     return syntax.arrow(idOf(from.lane), idOf(to.lane), { isDashed: false, isLost }, label)
   })
-  return assembleDiagram(syntax, [...heads, ...arrows])
+  return assembleDiagram(syntax, [...laneLines, ...arrows])
 }
 
 function* messagesBetweenLanes(trace: TraceStore, options: SequenceOptions): Generator<Message> {

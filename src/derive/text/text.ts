@@ -16,8 +16,7 @@ export function traceText(trace: TraceStore, options: TextOptions = {}): string 
   return decodeText(writer.out.bytes, 0, Math.max(0, writer.out.used - 1))
 }
 
-/** Number of records per block of lines. */
-const BLOCK = 4096
+const RECORDS_PER_BLOCK = 4096
 
 /**
  * Number of records that determine the column widths of a run that is printed while it is computed. A shorter run is
@@ -31,9 +30,9 @@ const LONG_RUN_WIDTHS: NumberWidths = { ordinal: 7, at: 6 }
 export class TextLog {
   private readonly strings: string[] = []
   private readonly selection: RecordSelection
-  /** Chunks that wait until the column widths are known. */
+  /** The chunks, as readable pieces, that wait until the column widths are known. */
   private readonly pending: TracePiece[] = []
-  private count = 0
+  private pendingRecordCount = 0
   private writer: LineWriter | null = null
 
   constructor(options: TextOptions = {}) {
@@ -49,11 +48,11 @@ export class TextLog {
     const piece = new TracePiece(chunk, this.strings)
     const { writer } = this
     if (writer) return yield* this.lines(piece, writer)
-    const end = Math.min(piece.count, WIDTH_SAMPLE_RECORDS - this.count)
+    const end = Math.min(piece.count, WIDTH_SAMPLE_RECORDS - this.pendingRecordCount)
     this.selection.measure({ records: piece, firstOrdinal: piece.first, start: 0, end })
     this.pending.push(piece)
-    this.count += piece.count
-    if (this.count > WIDTH_SAMPLE_RECORDS) yield* this.flushPending(LONG_RUN_WIDTHS)
+    this.pendingRecordCount += piece.count
+    if (this.pendingRecordCount > WIDTH_SAMPLE_RECORDS) yield* this.flushPending(LONG_RUN_WIDTHS)
   }
 
   /** Yields the remaining lines at the end of the run. */
@@ -68,8 +67,8 @@ export class TextLog {
 
   private *lines(piece: TracePiece, writer: LineWriter): Generator<Uint8Array> {
     const { out } = writer
-    for (let start = 0; start < piece.count; start += BLOCK) {
-      const end = Math.min(piece.count, start + BLOCK)
+    for (let start = 0; start < piece.count; start += RECORDS_PER_BLOCK) {
+      const end = Math.min(piece.count, start + RECORDS_PER_BLOCK)
       this.selection.write({ records: piece, firstOrdinal: piece.first, start, end }, writer)
       if (out.used > 0) yield out.bytes.subarray(0, out.used)
       out.used = 0

@@ -11,7 +11,7 @@ import type { Findings, Misfit, Why } from '#model/explanation.ts'
 import { insufficientResource } from '#model/shortages.ts'
 import type { WhyFacts } from '#model/whyFacts.ts'
 import { frameworkName } from './names.ts'
-import { factsToParams, capacityText, exactSizeText, translator } from './factText.ts'
+import { factsToParams, capacityText, exactSizeText, whyTranslator } from './factText.ts'
 
 /** How to word texts: the formatting functions of a language, and whether to give causes away. */
 export type Formats = Omit<Words, 't' | 'with'> & {
@@ -31,28 +31,28 @@ export function whyText(words: NamingFormats, why: Why, facts: WhyFacts, framewo
   const params = factsToParams(words, { framework, ...(resource && { resource }), ...facts })
   // The added sentences are about the waiting framework; `params.framework` may name those that hold the offers.
   const ownParams = { ...params, framework: frameworkName(framework) }
-  const added = sideFactNames(facts).map((name) => translator(words)(`why.${name}`, ownParams))
-  return [...causeSentences(words, why, facts, params), ...added].join(words.gap)
+  const sideSentences = sideFactNames(facts).map((name) => whyTranslator(words)(`why.${name}`, ownParams))
+  return [...causeSentences(words, why, facts, params), ...sideSentences].join(words.gap)
 }
 
 /** Step 1. The fact `together` has needs that agents meet one by one, but none at once: `cpus:2;mem:2048`. */
 function causeSentences(words: NamingFormats, why: Why, facts: WhyFacts, params: Params): readonly string[] {
   if (!facts.together) return [causeText(words, why, facts, params)]
-  const say = translator(words)
+  const say = whyTranslator(words)
   const suffix = facts.constraint === undefined ? '' : '.constraint'
   const withNeeds = { ...params, needs: togetherText(words, facts.together) }
   // First the agent that is unavailable, and then what the other agents lack.
   if (why === 'AgentsUnavailable')
     return [causeText(words, why, facts, params), say(`why.together.others${suffix}`, withNeeds)]
   const noAgentHasAll = say(`why.together${suffix}`, withNeeds)
-  return facts.near ? [noAgentHasAll, nearText(words, facts.near, params)] : [noAgentHasAll]
+  return facts.near ? [noAgentHasAll, closestAgentText(words, facts.near, params)] : [noAgentHasAll]
 }
 
 /** The main sentence. Each lack of a resource has a special text; other causes have theirs under `textKeyOf`. */
 function causeText(words: NamingFormats, why: Why, facts: WhyFacts, params: Params): string {
-  const say = translator(words)
+  const say = whyTranslator(words)
   const { near: causeOnClosestAgent, disk: diskType, withheld: agentNotOfferingAll, needed = '', offered = 0 } = facts
-  if (causeOnClosestAgent !== undefined) return nearText(words, causeOnClosestAgent, params)
+  if (causeOnClosestAgent !== undefined) return closestAgentText(words, causeOnClosestAgent, params)
   if (diskType) return say('why.InsufficientDisk.typed', { ...params, size: exactSizeText(words, needed) })
   if (agentNotOfferingAll) return say('why.InsufficientWithheld', params)
   if (why === 'InsufficientPorts') return portText(words, textKeyOf(why, facts), params)
@@ -94,11 +94,12 @@ function textKeyOf(why: Why, facts: WhyFacts): string {
 }
 
 /** Says what rules out the agent that comes closest to fitting. `near` is that agent's own cause. */
-function nearText(words: NamingFormats, near: string, params: Params): string {
+function closestAgentText(words: NamingFormats, near: string, params: Params): string {
   if (near === 'InsufficientPorts') return portText(words, 'near.InsufficientPorts', params)
-  if (near === 'InsufficientDisk' && 'disk' in params) return translator(words)('near.InsufficientDisk.typed', params)
+  if (near === 'InsufficientDisk' && 'disk' in params)
+    return whyTranslator(words)('near.InsufficientDisk.typed', params)
   const key = insufficientResource(near) ? 'near.Insufficient' : `near.${near}`
-  return translator(words)(key in WHY_TEXTS.en ? key : `why.${near}`, params)
+  return whyTranslator(words)(key in WHY_TEXTS.en ? key : `why.${near}`, params)
 }
 
 /** Side facts that say who holds the room on an agent. Only the first one present is shown. */
@@ -139,12 +140,12 @@ export function parsePortDemand(needed: string): { readonly port: string; readon
 /** The key's `.any` variant is used if no fixed port is needed. */
 function portText(words: NamingFormats, key: string, params: Params): string {
   const { port, count } = parsePortDemand(String(params['needed'] ?? ''))
-  return translator(words)(port === '' ? `${key}.any` : key, { ...params, needed: port, count })
+  return whyTranslator(words)(port === '' ? `${key}.any` : key, { ...params, needed: port, count })
 }
 
 /** `cpus:2;mem:2048` becomes `2 CPUs and 2 GB together`. */
 export function togetherText(words: NamingFormats, together: string): string {
-  const say = translator(words)
+  const say = whyTranslator(words)
   const needs = together.split(';').map((part) => {
     const [name = '', mb] = part.split(':')
     if (name === 'mount' || name === 'path') return say('needs.disk', { disk: name, size: exactSizeText(words, mb) })
@@ -159,8 +160,8 @@ export function factsWithoutFailureMessage({ facts, failures }: Pick<Findings, '
   return failures ? others : facts
 }
 
-function obstacleText(words: NamingFormats, { reason, needed = '', offered = '', disk }: Misfit): string {
-  const say = translator(words)
+function misfitText(words: NamingFormats, { reason, needed = '', offered = '', disk }: Misfit): string {
+  const say = whyTranslator(words)
   const resource = insufficientResource(reason)
   if (disk !== undefined) return say('obstacle.InsufficientDisk.typed', { disk })
   if (resource !== undefined) return say('obstacle.Insufficient', factsToParams(words, { resource, needed, offered }))
@@ -168,10 +169,10 @@ function obstacleText(words: NamingFormats, { reason, needed = '', offered = '',
   return say(`obstacle.${reason}`, { needed, offered })
 }
 
-/** Names all obstacles on the agent that fits best; null if there is at most one, which the cause tells. */
+/** Names all unmet needs (misfits) on the closest agent; null for a single one, which the cause already names. */
 export function obstaclesText(words: NamingFormats, { closest }: Pick<Findings, 'closest'>): string | null {
   if (!closest || closest.misfits.length < 2) return null
   const { agent, misfits } = closest
-  const all = misfits.map((misfit) => obstacleText(words, misfit)).join(translator(words)('obstacles.and'))
-  return translator(words)('obstacles', { agent, count: misfits.length, all })
+  const all = misfits.map((misfit) => misfitText(words, misfit)).join(whyTranslator(words)('obstacles.and'))
+  return whyTranslator(words)('obstacles', { agent, count: misfits.length, all })
 }

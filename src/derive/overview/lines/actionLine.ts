@@ -1,6 +1,6 @@
 /**
- * Writes the summary (line) of an Overview chapter about the cluster: a fault, a repair, an operator's action, or an
- * agent or framework (the chapter's `subject`) that joins or leaves.
+ * Writes the summary (line) of a chapter (an episode of a run) about the cluster: a fault, a repair, an operator's
+ * action, or an agent or framework (the chapter's `subject`) that joins or leaves.
  *
  *     label     what was done           agent-1 crashes
  *     result    its main consequence    marked unreachable after 75 s
@@ -49,13 +49,13 @@ export function actionLine(context: LineContext): ChapterLine {
   const consequences = [unnoticedConsequences, clusterConsequences, statusConsequences, returnedTaskConsequences]
     .flatMap((find) => find(context))
     .sort((a, b) => a.ordinal - b.ordinal)
-  const cause = causeText(context)
+  const whatWasDone = whatWasDoneText(context)
   const main = mainConsequence(consequences)
   return {
-    label: cause ?? phrases.capitalize(consequences[0]?.text ?? phrases.framework(chapter.subject ?? '')),
+    label: whatWasDone ?? phrases.capitalize(consequences[0]?.text ?? phrases.framework(chapter.subject ?? '')),
     result: main ? main.brief : resultWithoutConsequence(context),
     isResultTrouble: main?.isTrouble ?? false,
-    title: phrases.paragraph([cause, ...consequences.map(({ text }) => text)]),
+    title: phrases.paragraph([whatWasDone, ...consequences.map(({ text }) => text)]),
     toMs: scan.timeOf(consequences.at(-1)?.ordinal ?? chapter.firstOrdinal),
     outcome: outcomeOf(context),
     isTrouble: isFault(chapter),
@@ -65,7 +65,7 @@ export function actionLine(context: LineContext): ChapterLine {
 }
 
 /** What was done; null if the chapter began with a consequence, such as a framework's timeout. */
-function causeText(context: LineContext): string | null {
+function whatWasDoneText(context: LineContext): string | null {
   const { phrases, chapter, events } = context
   if (chapter.action) return actionText(context)
   const who = phrases.framework(chapter.subject ?? '')
@@ -82,11 +82,11 @@ function resultWithoutConsequence(context: LineContext): string {
   const { phrases, chapter, events } = context
   const isJoin = chapter.action?.do === 'addAgent' || chapter.origin === 'join'
   const hasJoined = isJoin && events.some(({ kind }) => isKind(kind, 'register', 'subscribe'))
-  return hasJoined ? phrases.t('brief.joined') : textOfAction(context, 'brief')
+  return hasJoined ? phrases.t('brief.joined') : standInText(context, 'brief')
 }
 
 /** Empty if the action has no such text. A chapter without an action uses its origin, `join` or `leave`. */
-function textOfAction(context: LineContext, prefix: 'brief' | 'after' | 'about'): string {
+function standInText(context: LineContext, prefix: 'brief' | 'after' | 'about'): string {
   const { phrases, chapter } = context
   const { action, origin } = chapter
   if (!action) return phrases.tOrEmpty(`${prefix}.${origin}`)
@@ -105,13 +105,13 @@ function captionOf(context: LineContext, consequences: readonly Consequence[]): 
   const main = mainConsequence(consequences)
   // When agents return to a restarted master, the headline is that it leads again. The sentences stay the same.
   const masterLeads = consequences.find(({ kind }) => kind === 'masterLeads')
-  const featured = main?.kind === 'agentBack' && masterLeads ? masterLeads : main
+  const inHeadline = main?.kind === 'agentBack' && masterLeads ? masterLeads : main
   const isImpliedByMain = ({ kind }: Consequence): boolean =>
     kind === 'agentBack' && main?.kind === 'returnedTasksKilled'
   // The page cuts a caption after three sentences, so the newest consequences come first.
   const others = consequences.filter((other) => other !== main && !isImpliedByMain(other)).toReversed()
   return phrases.caption(
-    (featured?.headline ?? textOfAction(context, 'after')) || phrases.t('after.other'),
+    (inHeadline?.headline ?? standInText(context, 'after')) || phrases.t('after.other'),
     ...duplicateProcessSentences(context),
     main?.explanation || generalExplanation(context),
     ...others.map(({ text }) => phrases.sentence(text)),
@@ -128,5 +128,5 @@ function generalExplanation(context: LineContext): string {
     task.workload.kind === 'process' && isServing(taskStepAt(task, chapter.firstOrdinal))
   const isDrainIgnored =
     chapter.action?.do === 'drainAgent' && scan.history.tasksOn(chapter.subject ?? '').some(isServingBcsTask)
-  return isDrainIgnored ? phrases.t('tell.drainIgnored') : textOfAction(context, 'about')
+  return isDrainIgnored ? phrases.t('tell.drainIgnored') : standInText(context, 'about')
 }

@@ -12,10 +12,7 @@ import { endpointsOfAction } from '../scan/actionTargets.ts'
 import { appOfAction, groupOfAction } from '../scan/requests.ts'
 import type { ActionBody } from '../scan/types.ts'
 
-/**
- * The action's own fields, such as `agent` and `role`, and readable names for what it acts on. A text uses those that
- * apply.
- */
+/** The action's own fields, such as `agent`, and readable names for what it acts on. A text uses those that apply. */
 export function actionTextParams(context: OverviewContext, action: ActionBody): Params {
   const { phrases, chapter } = context
   const ownFields = Object.entries(action).filter(
@@ -28,7 +25,7 @@ export function actionTextParams(context: OverviewContext, action: ActionBody): 
     name: chapter.workload?.id || appOfAction(action) || groupOfAction(action) || phrases.t('anApp'),
     scheduler: phrases.framework(String(action['framework'])),
     count: Number(action['instances'] ?? action['count'] ?? 1),
-    task: targetText(context, action),
+    task: targetTaskText(context, action),
     one,
     other,
     ...specificParams(context, action),
@@ -82,13 +79,13 @@ function specificParams(context: OverviewContext, action: ActionBody): Params {
 }
 
 function endpointName({ phrases, scan }: OverviewContext, component: string): string {
-  const role = scan.role(component)
-  if (role === 'master') return phrases.t('master')
-  return role === 'driver' || role === 'scheduler' ? phrases.framework(baseComponentOf(component)) : component
+  const kind = scan.role(component)
+  if (kind === 'master') return phrases.t('master')
+  return kind === 'driver' || kind === 'scheduler' ? phrases.framework(baseComponentOf(component)) : component
 }
 
-/** The task that an action has hit, or else the id that the action names. */
-function targetText({ phrases, cursor, chapter }: OverviewContext, action: ActionBody): string {
+/** The task that an action has hit (the chapter's first event has it), or else the id that the action names. */
+function targetTaskText({ phrases, cursor, chapter }: OverviewContext, action: ActionBody): string {
   const task = eventsUntil(chapter.events, cursor)[0]?.task
   const wasPerformed = action.impossible === undefined
   if (!task || !wasPerformed) return shortTask(String(action['task'] ?? action['executor']))

@@ -1,6 +1,7 @@
 /**
  * Describes a scenario's action for the Overview, as in "Scale /web from 2 to 4". Each action begins a chapter. The
  * texts `do.ACTION` are for the chapter's summary, and `row.do.ACTION` for the first row of its sequence diagram.
+ * `tUnchecked` translates a text whose placeholders the compiler cannot check.
  */
 import { fieldOf } from '#base/json.ts'
 import type { Params } from '#content/locales/words.ts'
@@ -14,10 +15,9 @@ import type { ActionBody, ChapterLog } from '../scan/types.ts'
 import { actionTextParams } from './actionParams.ts'
 import { changesText } from './versions.ts'
 
-/** Length of the longest list of changes in a line. */
+/** A brief text shortens a list of changed fields that has more characters than this. */
 const MAX_CHANGES_LENGTH = 46
-/** Marathon's defaults. */
-const DEFAULTS = { instances: 1, cpus: 1, mem: 128 }
+const MARATHON_DEFAULTS = { instances: 1, cpus: 1, mem: 128 }
 
 /** `isBrief` shortens a long list of changed fields, for which the page has no room. */
 export function actionText(context: OverviewContext, { isBrief = false } = {}): string {
@@ -59,13 +59,13 @@ function specialTextKey({ events }: ChapterLog, action: ActionBody) {
   if (action.do === 'setHealth' && action['healthy'] === true) return 'do.setHealth.yes'
   if (action.do === 'restartScheduler' && action['takeover'] === true) return 'do.restartScheduler.yes'
   // An HTTP request (it has a `method`) can kill all tasks of an app. `task` is then the app's path.
-  if (action.do === 'killTask' && action['method'] !== undefined && String(action['task']).startsWith('/'))
-    return 'do.killTasks'
+  const targetsWholeApp = action['method'] !== undefined && String(action['task']).startsWith('/')
+  if (action.do === 'killTask' && targetsWholeApp) return 'do.killTasks'
   const hasHitTask = events[0]?.task !== undefined
   return action.do === 'crashExecutor' && !hasHitTask ? 'do.crashExecutor.idle' : null
 }
 
-/** The label of an action's row, which stands right under the line that names the action; empty if it has none. */
+/** The label of an action's row, which stands right under the summary that names the action; empty if it has none. */
 export function actionRowLabel(context: OverviewContext): string {
   const action = context.chapter.action as ActionBody
   const params = actionTextParams(context, action)
@@ -92,7 +92,7 @@ export function submissionText(context: OverviewContext): string | null {
     return count === 1 ? workload.id : `${workload.id} × ${count}`
   }
   const [count, cpus, mem] = (['instances', 'cpus', 'mem'] as const).map(
-    (key) => fieldOf(action['app'], key) ?? DEFAULTS[key],
+    (key) => fieldOf(action['app'], key) ?? MARATHON_DEFAULTS[key],
   )
   const isValid =
     typeof count === 'number' && typeof cpus === 'number' && typeof mem === 'number' && Math.min(count, cpus, mem) >= 0

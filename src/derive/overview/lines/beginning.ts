@@ -1,9 +1,9 @@
 /**
- * Names an Overview chapter about a workload (an app or job) after what began it, its `origin`:
+ * Names a chapter (an episode of a run) about a workload (an app or job) after what began it, its `origin`:
  *
  *     action   the user does something                      "Scale /web from 2 to 4"
  *     loss     running instances end or become unreachable  "/web loses 2 instances on agent-1"
- *     demand   the scheduler wants tasks by itself
+ *     demand   the scheduler launches without a user's action
  *     sequel   the previous chapter is continued after a wait
  *
  * An ordinal is the index of a trace record, and `cursor` is the ordinal of the playback position.
@@ -21,7 +21,7 @@ import type { WorkloadContext } from './workloadStatus.ts'
 /** Ends that a task has not brought about itself. */
 const EXTERNAL_CAUSES: ReadonlySet<EndCause | null> = new Set(['drain', 'maintenance', 'lost', 'teardown', 'sibling'])
 
-interface Loss {
+interface LossTexts {
   /** `/web loses 2 instances on agent-1` */
   readonly label: string
   /** Why, for the caption; empty while the instances only fail their health check. */
@@ -29,7 +29,7 @@ interface Loss {
   readonly labelWithCause: string
 }
 
-/** The first part of the chapter's summary line, such as "Scale /web from 2 to 4". `name` names the workload. */
+/** The first part of the chapter's summary, such as "Scale /web from 2 to 4". `name` names the workload. */
 export function chapterLabel(context: WorkloadContext, name: string): string {
   const { phrases, chapter, workload } = context
   if (chapter.action) return actionText(context, { isBrief: true })
@@ -55,7 +55,7 @@ function sequelLabel(context: WorkloadContext, name: string): string {
   return phrases.t(workload.isAppOrProcess ? 'label.newInstances' : 'label.newTasks', { name, count })
 }
 
-/** The chapter's first loss, with its `cause` as a text, and all `tasks` that were lost for the same cause. */
+/** The main loss is the chapter's first, with its `cause` as a text, and all `tasks` lost for the same cause. */
 function findMainLoss(context: WorkloadContext) {
   const { chapter, cursor } = context
   // Only tasks that were launched before the chapter count. The end of a replacement is reported as a failure.
@@ -64,13 +64,13 @@ function findMainLoss(context: WorkloadContext) {
     const step = stepExplainingLoss(context, incident)
     return { task: incident.task, step, cause: notServingReason(context, incident.task, step) }
   })
-  // Prefer the task that caused the loss to a `sibling`, which only ended with the rest of its group.
-  const first = losses.find(({ step }) => endCauseOfStep(step) !== 'sibling') ?? losses[0]
-  return first && { ...first, tasks: tasksOf(losses.filter(({ cause }) => cause === first.cause)) }
+  // Prefer the task that caused the loss to a `sibling`, which only ended with the rest of its pod.
+  const main = losses.find(({ step }) => endCauseOfStep(step) !== 'sibling') ?? losses[0]
+  return main && { ...main, tasks: tasksOf(losses.filter(({ cause }) => cause === main.cause)) }
 }
 
 /** Null if the chapter has lost nothing. */
-export function describeLoss(context: WorkloadContext): Loss | null {
+export function describeLoss(context: WorkloadContext): LossTexts | null {
   const { phrases, workload } = context
   const loss = findMainLoss(context)
   if (!loss) return null
@@ -82,15 +82,15 @@ export function describeLoss(context: WorkloadContext): Loss | null {
   }
   const what = phrases.t(workload.isAppOrProcess ? 'instances' : 'tasks', { count: instanceCount(tasks) })
   const label = phrases.t('line.loss', { ...params, what })
-  const isFromOutside = step?.state === 'unreachable' || EXTERNAL_CAUSES.has(endCauseOfStep(step))
+  const hasExternalCause = step?.state === 'unreachable' || EXTERNAL_CAUSES.has(endCauseOfStep(step))
   // "It lost 2 instances on agent-1 when the agent was drained", or "An earlier instance ended: exited with code 1".
-  const sentence = isFromOutside
+  const sentence = hasExternalCause
     ? phrases.t('tell.loss', { what, cause, agents: params.agents })
     : phrases.t('tell.failedBefore', { cause })
   return { label, sentence, labelWithCause: phrases.withDetail(label, cause) }
 }
 
-/** The entry of a task's history that explains its loss. If the task has ended since, that end tells more. */
+/** The entry of a task's history that explains its loss. We prefer a later end, unless it was unreachable. */
 export function stepExplainingLoss({ cursor }: WorkloadContext, { task, ordinal }: TaskIncident) {
   const [stepAtLoss, stepNow] = [taskStepAt(task, ordinal), taskStepAt(task, cursor)]
   if (stepAtLoss?.state === 'unreachable') return stepAtLoss

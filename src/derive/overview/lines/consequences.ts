@@ -17,19 +17,20 @@ const CONSEQUENCE_GROUPS: readonly (readonly ReportedKind[])[] = [
   ['agentDisconnected', 'agentUnreachable', 'agentGone', 'agentRemoved'],
   ['agentDrained', 'agentBack'],
   ['frameworkDisconnected', 'frameworkBack', 'frameworkRemoved', 'frameworkError'],
+  // What became of single messages, checks and signals.
   ['lost', 'late', 'doubled', 'probe', 'readinessProbe', 'inverseDecline', 'sigkill'],
 ]
 /** A consequence that follows its action by at least this time is reported with its delay. */
-const MENTIONED_DELAY_MS = 1000
+const MIN_MENTIONED_DELAY_MS = 1000
 
 export function clusterConsequences(context: LineContext): readonly Consequence[] {
   const { chapter, events } = context
-  // In other kinds of chapters the scheduler has crashed or left, and does not get the master's error.
+  // We omit the master's error in the chapters in which the scheduler has crashed or left.
   const canReceiveError = chapter.kind === 'recovery' || chapter.kind === 'other'
   const reported = canReceiveError ? events : events.filter(({ kind }) => kind !== 'frameworkError')
   return CONSEQUENCE_GROUPS.flatMap((kinds) => {
     const newest = reported.findLast(({ kind }) => isKind(kind, ...kinds))
-    // Every fault loses messages. That is news only if the action was to lose one.
+    // Every fault loses messages, so we report a loss only if the action was to lose one.
     if (!newest || (newest.kind === 'lost' && chapter.action?.do !== 'loseNext')) return []
     const sameKind = reported.filter(({ kind }) => kind === newest.kind)
     // What repeats, such as a lost health check, is dated by its first occurrence.
@@ -47,10 +48,10 @@ function describeEvents(context: LineContext, event: ChapterEvent, sameKind: rea
     what: phrases.tasks(tasksOf(sameKind)),
     at: phrases.timestamp(scan.timeOf(event.ordinal)),
   }
-  // Some texts have a variant `.later`, which mentions the delay.
+  // Some texts have a variant `.later`, which mentions the delay since the action, `params.ms`.
   const textWithDelay = (key: string): string =>
-    (params.ms >= MENTIONED_DELAY_MS && phrases.tOrEmpty(`${key}.later`, params)) || phrases.tOrEmpty(key, params)
-  // After a restart of the master, the news is who has not come back.
+    (params.ms >= MIN_MENTIONED_DELAY_MS && phrases.tOrEmpty(`${key}.later`, params)) || phrases.tOrEmpty(key, params)
+  // After a restart of the master, an unreachable agent is reported as one that has not come back.
   const hasNotReturned = kind === 'agentUnreachable' && chapter.action?.do === 'restartMaster'
   return {
     kind,

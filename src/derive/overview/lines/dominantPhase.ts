@@ -14,29 +14,29 @@ export function dominantPhaseText(context: WorkloadContext, task: Task, totalMs:
   const { scan, phrases, workload, chapter, moment } = context
   // After failures, the phases of the last launch do not explain the total.
   if (chapter.failures.length > 0) return null
-  const minMs = totalMs / 2
+  const halfMs = totalMs / 2
   const launch = launchOfTask(scan.runAt(moment), workload.framework, task.id)
-  const startMs = scan.timeOf(chapter.firstOrdinal)
-  const phases = launch?.phases.map((whole) => ({ ...whole, fromMs: Math.max(whole.fromMs, startMs) }))
-  const phase = phases?.find(({ fromMs, toMs }) => toMs - fromMs > minMs)
-  if (!launch || !phase) return waitOutsidePhasesText(context, minMs)
+  const chapterStartMs = scan.timeOf(chapter.firstOrdinal)
+  const phases = launch?.phases.map((whole) => ({ ...whole, fromMs: Math.max(whole.fromMs, chapterStartMs) }))
+  const phase = phases?.find(({ fromMs, toMs }) => toMs - fromMs > halfMs)
+  if (!launch || !phase) return waitOutsidePhasesText(context, halfMs)
   if (phase.kind === 'offer') return offerPhaseText(context, phase)
   if (phase.kind === 'starting' && workload.kind === 'process') return phrases.t('phase.process')
   // In a pod, the launch may have awaited another container, with another image.
   const awaitedTask = scan.history.tasksWithId(launch.awaited, moment.ordinal).at(-1) ?? task
   // A backoff, and the phases that only pass messages on, have no text.
   const phaseText = phrases.tOrEmpty(`phase.${phase.kind}`, { image: awaitedTask.image ?? '' })
-  return phaseText || waitOutsidePhasesText(context, minMs)
+  return phaseText || waitOutsidePhasesText(context, halfMs)
 }
 
-/** Names a long wait outside the phases of a launch: for the deployment, or for a launch that missed its agent. */
-function waitOutsidePhasesText(context: WorkloadContext, minMs: number): string | null {
+/** Names a long wait outside the launch phases: for the deployment, or for a launch that never reached its agent. */
+function waitOutsidePhasesText(context: WorkloadContext, halfMs: number): string | null {
   const { scan, phrases, chapter } = context
-  const startMs = scan.timeOf(chapter.firstOrdinal)
-  const cause = waitsSoFar(context).find(({ fromMs, toMs }) => toMs - Math.max(fromMs, startMs) > minMs)
-  if (cause?.why === 'DeploymentWaits') return phrases.t('phase.deployment')
-  const hasMissedAgent = cause?.why === 'Starting' && cause.facts.how === 'unheard'
-  return hasMissedAgent ? phrases.t('phase.unheard') : null
+  const chapterStartMs = scan.timeOf(chapter.firstOrdinal)
+  const longWait = waitsSoFar(context).find(({ fromMs, toMs }) => toMs - Math.max(fromMs, chapterStartMs) > halfMs)
+  if (longWait?.why === 'DeploymentWaits') return phrases.t('phase.deployment')
+  const neverReachedAgent = longWait?.why === 'Starting' && longWait.facts.how === 'unheard'
+  return neverReachedAgent ? phrases.t('phase.unheard') : null
 }
 
 /** Returns the workload's waits with their causes. Empty in a large cluster, where diagnosing them costs too much. */
@@ -52,10 +52,11 @@ function offerPhaseText(context: WorkloadContext, { fromMs, toMs }: Phase): stri
   const middleMs = (fromMs + toMs) / 2
   const { why, facts } = waitsSoFar(context).findLast((wait) => wait.fromMs <= middleMs) ?? {}
   if (why === 'DeploymentWaits') return phrases.t('phase.deployment')
-  const oldInstancesHoldRoom = facts?.oldOn !== undefined
-  if (why && isResourceShortage(why)) return phrases.t(oldInstancesHoldRoom ? 'phase.oldInstances' : 'phase.room')
+  const oldInstancesHoldResources = facts?.oldOn !== undefined
+  if (why && isResourceShortage(why)) return phrases.t(oldInstancesHoldResources ? 'phase.oldInstances' : 'phase.room')
   // For other obstacles, such as a master that is down, "waiting for an offer" would mislead.
   if (why && isObstacle(why)) return null
+  // A `round` is one offers message and its answers.
   const hasDeclined = events.some(
     ({ round }) => round && round.declines.length > 0 && scan.timeOf(round.sentOrdinal) <= middleMs,
   )

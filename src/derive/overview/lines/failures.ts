@@ -1,10 +1,10 @@
 /**
- * Writes the summary of an Overview chapter in which the instances of an app end by their own fault: "/web
+ * Writes the summary of a chapter (an episode of a run) in which the instances of an app end by their own fault: "/web
  * keeps failing: exited with code 1". A step is one state in a task's history, and an ordinal is the index of a trace
- * record. `diagnoseAt` finds why the app lacks instances; `explainAt` adds a summary of its failures.
+ * record. `diagnoseAt` finds why the app lacks instances; `explainAt` adds an analysis of its failures.
  *
- * Text keys begin with their place: `brief.` is the short result, `line.` the long title, `head.` the caption's
- * headline and `tell.` a sentence under it.
+ * The summary's parts and their text keys: the short `result` (`brief.*`), the longer `statement` (`line.*`) with a
+ * `remark` in parentheses, and a caption with a `headline` (`head.*`) and `sentences` (`tell.*`).
  */
 import { asList, listOf } from '#base/json.ts'
 import { insufficientScalars } from '#model/demand.ts'
@@ -32,24 +32,24 @@ const MIN_FAILURES_ON_ONE_AGENT = 3
 export function describeFailing(context: WorkloadContext): WorkloadLineParts {
   const { phrases, chapter, cursor, workload, scan, moment, counts } = context
   const failures = eventsUntil(chapter.failures, cursor)
-  const last = failures.at(-1) as TaskIncident
+  const lastFailure = failures.at(-1) as TaskIncident
   const count = failures.length
-  const cause = failureText(context, last)
+  const cause = failureText(context, lastFailure)
   const agent = findFaultyAgent(context, failures)
-  const shared = {
+  const commonParts = {
     outcome: 'failing',
     isTrouble: true,
     why: () => diagnoseAt(scan, workload, moment).why,
     sentences: () => [
-      agent && phrases.t('tell.oneAgent', { count, agent }) + phrases.words.gap + sameAgentText(context, last),
-      ...lastFailureSentences(context, last),
+      agent && phrases.t('tell.oneAgent', { count, agent }) + phrases.words.gap + sameAgentText(context, lastFailure),
+      ...lastFailureSentences(context, lastFailure),
       ...(count > 1 ? backoffSentences(context) : []),
     ],
   } as const
   // An app must run forever, so a clean exit is a failure too.
-  if (endCauseOf(last.task, last.ordinal) === 'finished')
+  if (endCauseOf(lastFailure.task, lastFailure.ordinal) === 'finished')
     return {
-      ...shared,
+      ...commonParts,
       result: phrases.t('brief.finishes', { count }),
       statement: (name) => phrases.t('line.finishes', { name }),
       headline: (name) => phrases.t('head.finishes', { name }),
@@ -59,7 +59,7 @@ export function describeFailing(context: WorkloadContext): WorkloadLineParts {
   const keepsFailing = agent !== null || count > counts.wanted
   const key = keepsFailing ? 'failing' : 'failed'
   return {
-    ...shared,
+    ...commonParts,
     result: phrases.t('brief.failures', { count, cause }),
     statement: (name) =>
       agent ? phrases.t('line.failingOn', { name, agent, cause }) : phrases.t(`line.${key}`, { name, cause }),
@@ -77,10 +77,11 @@ export function failureText(context: WorkloadContext, { task, ordinal }: TaskInc
 function findFaultyAgent(context: WorkloadContext, failures: readonly TaskIncident[]): string | null {
   const { scan, workload, moment } = context
   const [agent, ...others] = unique(failures.map(({ task }) => task.agent))
-  if (failures.length < MIN_FAILURES_ON_ONE_AGENT || others.length > 0 || scan.scenario.agents.length < 2) return null
-  const summary = explainAt(scan, workload, moment).failures
+  const keepsFailingOnOneAgent = failures.length >= MIN_FAILURES_ON_ONE_AGENT && others.length === 0
+  if (!keepsFailingOnOneAgent || scan.scenario.agents.length < 2) return null
+  const analysis = explainAt(scan, workload, moment).failures
   // `broken`: the app's own program, image or files are the cause, so it would fail on any agent.
-  return agent && summary && !summary.broken && isLaunchFailure(summary.kind) ? agent : null
+  return agent && analysis && !analysis.broken && isLaunchFailure(analysis.kind) ? agent : null
 }
 
 /** Why the launches keep going to one agent: a constraint, the lack of other offers, or the scheduler's choice. */
@@ -105,14 +106,14 @@ function sameAgentText(context: WorkloadContext, { task }: TaskIncident): string
 function lastFailureSentences(context: WorkloadContext, { task, ordinal }: TaskIncident): OptionalTexts {
   const { phrases, scan, workload, moment } = context
   const step = taskStepAt(task, ordinal)
-  const summary = explainAt(scan, workload, moment).failures
-  // The message of a kill names only the signal.
+  const analysis = explainAt(scan, workload, moment).failures
+  // The message of a kill names only the signal, so we do not quote it.
   const isWorthQuoting = step?.state === 'ended' && step.end.status !== 'TASK_KILLED'
   // A task without an image shares its container, and so its memory limit, with its executor.
   const hitSharedMemoryLimit = endCauseOfStep(step) === 'memory' && task.workload.kind === 'app' && task.image === null
   return [
-    isWorthQuoting && quoteTaskEnd(context, { ...step.end, message: step.end.message || (summary?.message ?? '') }),
-    summary?.broken && brokenText(phrases.words, summary),
+    isWorthQuoting && quoteTaskEnd(context, { ...step.end, message: step.end.message || (analysis?.message ?? '') }),
+    analysis?.broken && brokenText(phrases.words, analysis),
     noOldInstanceLeftText(context),
     outlookText(context),
     hitSharedMemoryLimit && phrases.t('tell.memoryLimit'),

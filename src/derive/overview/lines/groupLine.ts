@@ -1,6 +1,7 @@
 /**
- * Writes the summary (line) of an Overview chapter about a request for a group of apps: "Submit the group /shop: 2 of 3
- * apps are done". Each app has a child chapter, whose lines are combined here. `cursor` is the playback position.
+ * Writes the summary (line) of a chapter (an episode of a run) about a request for a group of apps: "Submit the group
+ * /shop: 2 of 3 apps are done". Each app (member) has its own chapter, whose lines we combine. `cursor` is the playback
+ * position.
  */
 import type { LineContext } from '../context.ts'
 import type { ChapterLog } from '../scan/types.ts'
@@ -9,12 +10,12 @@ import type { ChapterLine } from './line.ts'
 
 const MAX_TROUBLED_APPS_IN_CAPTION = 3
 
-/** Null unless the chapter has children by the cursor that begin with `member`: an app's change as part of a group. */
-export function groupLine(context: LineContext, lineOf: (child: ChapterLog) => ChapterLine): ChapterLine | null {
+/** Null if the chapter has no members so far. The chapter of a member begins with a `member` event. */
+export function groupLine(context: LineContext, lineOf: (member: ChapterLog) => ChapterLine): ChapterLine | null {
   const { phrases, cursor, chapter } = context
   const members = chapter.affectedChapters
     .filter(({ visibleFromOrdinal, events }) => visibleFromOrdinal <= cursor && events[0]?.kind === 'member')
-    .map((member) => decidingChapter(member, cursor))
+    .map((member) => chapterWithOutcome(member, cursor))
   if (!chapter.action || members.length === 0) return null
   const lines = members.map(lineOf)
   const running = lines.filter(({ outcome }) => outcome === 'running').length
@@ -32,7 +33,7 @@ export function groupLine(context: LineContext, lineOf: (child: ChapterLog) => C
     title: phrases.paragraph([label, result]),
     toMs: lines.reduce((latestMs, { toMs = 0 }) => Math.max(latestMs, toMs), 0),
     ...combinedOutcome(lines),
-    // The members' lines change without any event in this chapter.
+    // The members' lines change without any event in this chapter, so the line must not be cached.
     dependsOnTime: true,
     caption: () =>
       phrases.caption(phrases.t(`head.group.${progress}`), ...troubled.map((line) => phrases.sentence(line.title))),
@@ -45,10 +46,10 @@ function resultKey(stoppedCount: number, isCancelled: boolean) {
 }
 
 /** The chapter that has an app's outcome: a continuation (sequel) or a later request may have taken over. */
-function decidingChapter(chapter: ChapterLog, cursor: number): ChapterLog {
+function chapterWithOutcome(chapter: ChapterLog, cursor: number): ChapterLog {
   const next = chapter.nextAt(cursor)
   const isTakenOver = next && (next.isSequel || chapter.endAt(cursor)?.state === 'interrupted')
-  return isTakenOver ? decidingChapter(next, cursor) : chapter
+  return isTakenOver ? chapterWithOutcome(next, cursor) : chapter
 }
 
 /** One failing or waiting app decides the group's outcome. Otherwise the group has none until every app has one. */

@@ -1,7 +1,7 @@
 /**
- * Describes what went wrong on the way in an Overview chapter, even if its app or job has reached its goal. A
- * step is one state in a task's history. An ordinal is the index of a trace record, and `cursor` is the ordinal of the
- * playback position.
+ * Describes what went wrong on the way in a chapter (an episode of a run), even if its app or job has reached its goal.
+ * A step is one state in a task's history. An ordinal is the index of a trace record, and `cursor` is the ordinal of
+ * the playback position.
  */
 import type { Task, TaskStep } from '../../history/types.ts'
 import { schedulerConnectionCause } from '../../why/connections.ts'
@@ -30,10 +30,10 @@ export function incidentSentences(context: WorkloadContext): readonly string[] {
 function resendText({ phrases, events, scan, cursor }: WorkloadContext): string | false {
   const resend = events.find(({ kind }) => kind === 'resend')
   if (!resend?.task || resend.ordinal > cursor) return false
-  const originalHops = originalOfResend(scan, resend, resend.task)?.messages ?? []
-  const delayMs = scan.timeOf(resend.ordinal) - scan.timeOf(originalHops[0] ?? resend.ordinal)
+  const originalMessageOrdinals = originalOfResend(scan, resend, resend.task)?.messages ?? []
+  const delayMs = scan.timeOf(resend.ordinal) - scan.timeOf(originalMessageOrdinals[0] ?? resend.ordinal)
   if (delayMs < NOTABLE_DELAY_MS) return false
-  const wasLost = originalHops.some((hop) => scan.deliveryAt(hop) === 'lost')
+  const wasLost = originalMessageOrdinals.some((ordinal) => scan.deliveryAt(ordinal) === 'lost')
   return phrases.t(wasLost ? 'mishap.lostUpdate' : 'mishap.resend', {
     agents: resend.task.agent,
     time: phrases.duration(delayMs),
@@ -50,13 +50,13 @@ function originalOfResend(scan: Scan, resend: ChapterEvent, task: Task): Tracked
 
 /** What became of the lost instances that a chapter has replaced, if they have come back meanwhile. */
 export function returnedInstancesText({ phrases, chapter, workload, cursor }: WorkloadContext): string | false {
-  const lost = eventsUntil(chapter.root.losses, cursor).map(({ task }) => task)
+  const lostTasks = eventsUntil(chapter.root.losses, cursor).map(({ task }) => task)
   const isKilled = (step: TaskStep | undefined): boolean => step?.state === 'ended' && step.end.status === 'TASK_KILLED'
-  const tasks = oneTaskPerInstance(
-    lost.filter((task) => isKilledOnReturn(task, cursor) && isKilled(taskStepAt(task, cursor))),
+  const returnedTasks = oneTaskPerInstance(
+    lostTasks.filter((task) => isKilledOnReturn(task, cursor) && isKilled(taskStepAt(task, cursor))),
   )
-  const params = { agents: phrases.agentsOf(tasks), scheduler: phrases.framework(workload.framework) }
-  return tasks.length > 0 && phrases.t('tell.returned', { ...params, count: tasks.length })
+  const params = { agents: phrases.agentsOf(returnedTasks), scheduler: phrases.framework(workload.framework) }
+  return returnedTasks.length > 0 && phrases.t('tell.returned', { ...params, count: returnedTasks.length })
 }
 
 /** The instances that run on because their scheduler cannot deliver their kill, and why; null if there are none. */

@@ -1,10 +1,12 @@
 /**
- * Writes the summary of an Overview chapter whose app or job lacks instances but is not stuck: "/web is launching",
- * "/web is waiting for an offer". `cursor` is the index (ordinal) of the trace record that is described.
+ * Writes the summary of a chapter (an episode of a run) whose app or job lacks instances, but not for long yet: "/web
+ * is launching", "/web is waiting for an offer". `moment` is the trace record that is described, and `cursor` its
+ * index.
  *
- * Text keys begin with their place: `brief.` is the short result, `line.` the long title, `head.` the caption's
- * headline and `tell.` a sentence under it.
+ * The summary's parts and their text keys: the short `result` (`brief.*`), the longer `statement` (`line.*`) with a
+ * `remark` in parentheses, and a caption with a `headline` (`head.*`) and `sentences` (`tell.*`).
  */
+import type { Task } from '../../history/types.ts'
 import { whyText } from '../../text/whyText.ts'
 import { endCauseOf, instanceCount, runningTasks, taskStepAt } from '../facts.ts'
 import type { OptionalTexts } from '../phrases.ts'
@@ -42,7 +44,8 @@ function textKeyOf(context: WorkloadContext) {
   const isStarting = tasksInStates(context, 'launching', 'checking').length > 0
   // The next chapter has interrupted this one, so these two texts are in the past tense.
   if (isOver) return !isStarting && awaitsKill(context) ? 'notKilled' : 'unfinished'
-  if (chapter.root.action?.do === 'restartProcess') return 'restarting'
+  const originalAction = chapter.root.action
+  if (originalAction?.do === 'restartProcess') return 'restarting'
   if (isStarting || counts.running >= counts.wanted || isAcceptInFlight(context)) return 'launching'
   if (failsHealthCheck(context)) return 'failsCheck'
   return awaitsKill(context) ? 'awaitsKill' : 'awaitsOffer'
@@ -50,15 +53,16 @@ function textKeyOf(context: WorkloadContext) {
 
 /** Instances that are being killed may still fill the wanted count, so that nothing is launched until they end. */
 function awaitsKill(context: WorkloadContext): boolean {
+  const isBeingKilled = (task: Task): boolean => endCauseOf(task, context.cursor) !== null
   const live = tasksInStates(context, 'running', 'unhealthy', 'stopping')
-  return live.some((task) => endCauseOf(task, context.cursor) !== null) && instanceCount(live) === context.counts.wanted
+  return live.some(isBeingKilled) && instanceCount(live) === context.counts.wanted
 }
 
 /** Whether the scheduler has launched a task in this chapter of which the master has not heard yet. */
 function isAcceptInFlight({ workload, chapter, cursor }: WorkloadContext): boolean {
-  return workload.tasks.some(
-    (task) => task.acceptOrdinal >= chapter.firstOrdinal && task.acceptOrdinal <= cursor && !taskStepAt(task, cursor),
-  )
+  const isLaunchedHere = ({ acceptOrdinal }: Task) => acceptOrdinal >= chapter.firstOrdinal && acceptOrdinal <= cursor
+  const isKnownToMaster = (task: Task): boolean => taskStepAt(task, cursor) !== undefined
+  return workload.tasks.some((task) => isLaunchedHere(task) && !isKnownToMaster(task))
 }
 
 /** Whether an instance fails its health check, and has not been killed for that yet. */

@@ -20,8 +20,8 @@ import { startLine } from './startLine.ts'
 import { workloadLine } from './workloadLine.ts'
 
 /**
- * Above this product of agents and chapters, diagnosing waits is too slow for every step. Lines are then computed when
- * they are read, and time alone changes them once a virtual second.
+ * Above this product of agents and chapters, diagnosing waits is too slow at every cursor. In such a large run, lines
+ * are written only when they are read, and refreshed once per simulated second.
  */
 const MAX_AGENTS_TIMES_CHAPTERS = 400
 
@@ -46,7 +46,7 @@ const LINE_FIELDS = {
   why: (line) => line.why?.() ?? null,
   isTrouble: (line) => line.isTrouble ?? false,
 } satisfies { [Field in keyof Chapter]?: (line: ChapterLine, fromMs: number) => Chapter[Field] }
-const CHANGING_FIELDS = Object.keys(LINE_FIELDS) as (keyof typeof LINE_FIELDS)[]
+const LINE_FIELD_NAMES = Object.keys(LINE_FIELDS) as (keyof typeof LINE_FIELDS)[]
 
 export class ChapterLineCache {
   readonly scan: Scan
@@ -70,7 +70,7 @@ export class ChapterLineCache {
     const chapter = this.lazyChapter(log, () => this.lineOfMemo(log, memo))
     // The comparison calls the getters and thus computes the line, so a large run does without it.
     const isSame =
-      previous && !this.isLargeRunAt(cursor) && CHANGING_FIELDS.every((field) => previous[field] === chapter[field])
+      previous && !this.isLargeRunAt(cursor) && LINE_FIELD_NAMES.every((field) => previous[field] === chapter[field])
     memo.chapter = isSame ? previous : chapter
     return memo.chapter
   }
@@ -103,7 +103,8 @@ export class ChapterLineCache {
     const lastChangeOrdinal = log.changeOrdinals[lastAtMost(log.changeOrdinals, cursor)] ?? log.visibleFromOrdinal
     const cached = this.memos.get(log)
     const isUnchanged = cached?.lastChangeOrdinal === lastChangeOrdinal
-    if (isUnchanged && cached.line && !cached.line.dependsOnTime && cached.cursor <= cursor) return cached
+    const isTimeless = cached?.line && !cached.line.dependsOnTime
+    if (isUnchanged && isTimeless && cached.cursor <= cursor) return cached
     const lineCursor = this.coarseCursor(cursor, lastChangeOrdinal)
     if (isUnchanged && cached.cursor === lineCursor) return cached
     const memo = { lastChangeOrdinal, cursor: lineCursor, line: null, chapter: null }
@@ -116,7 +117,7 @@ export class ChapterLineCache {
     const { id, kind, firstOrdinal, subject } = log
     const fromMs = this.scan.timeOf(firstOrdinal)
     const chapter = { id, kind, firstOrdinal, fromMs, subject, owner: ownerOfChapter(log) }
-    for (const field of CHANGING_FIELDS)
+    for (const field of LINE_FIELD_NAMES)
       Object.defineProperty(chapter, field, { enumerable: true, get: () => LINE_FIELDS[field](line(), fromMs) })
     if (kind === 'offer') Object.defineProperty(chapter, 'order', { enumerable: true, get: () => line().order })
     return chapter as typeof chapter & Pick<Chapter, keyof typeof LINE_FIELDS>
@@ -132,8 +133,8 @@ function writeLine(context: LineContext, lineOfChild: (child: ChapterLog) => Cha
   if (chapter.workload) return workloadLine(context)
   const line = groupLine(context, lineOfChild) ?? actionLine(context)
   // A challenge asks the user to find a cause, so the line hides a network fault and says "open it to find out".
-  const isWithheld = phrases.words.hidesCauses && chapter.action && isNetworkFault(chapter.action)
-  return isWithheld ? { ...line, label: phrases.t('fault.hidden'), result: phrases.t('fault.open') } : line
+  const isFaultHidden = phrases.words.hidesCauses && chapter.action && isNetworkFault(chapter.action)
+  return isFaultHidden ? { ...line, label: phrases.t('fault.hidden'), result: phrases.t('fault.open') } : line
 }
 
 export function ownerOfChapter({ workload, subject, origin, action }: ChapterLog): Owner | null {

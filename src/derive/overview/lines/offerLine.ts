@@ -1,10 +1,12 @@
 /**
- * Writes the summary line of an Overview chapter about offers while several frameworks compete. In a "contest" chapter
- * a framework gets an offer that it can use, and the line says why it came first in DRF order. An "idle" chapter
- * collects the offers that nobody uses. A round is one offers message and the answers to it. A grant gives one agent's
- * resources to one framework. An ordinal is the index of a trace record, and `cursor` the playback position.
- * A `GrantOrder` lists the frameworks in DRF order for one grant. A line has a short form (`label` and `result`), a
- * long form (`title` and `remark`), and a `caption` that explains it.
+ * Writes the summary line of a chapter (an episode of a run) about offers while several frameworks compete. In a
+ * "contest" chapter a framework gets an offer that it can use, and the line says why it came first in DRF order. An
+ * "idle" chapter collects the offers that nobody uses.
+ *
+ * A round is one offers message and the answers to it. A grant gives one agent's resources to one framework. An ordinal
+ * is the index of a trace record, and `cursor` the playback position. A `GrantOrder` lists the frameworks in DRF order
+ * for one grant. A line has a short form (`label` and `result`), a long form (`title` and `remark`), and a `caption`
+ * that explains it.
  */
 import { shareSeries } from '#model/trace/series.ts'
 import { firstGrantIndex, type GrantOrder } from '../../drf/order.ts'
@@ -32,7 +34,7 @@ export function offerLine(context: LineContext): ChapterLine {
 function idleLine({ phrases, cursor, scan }: OverviewContext, rounds: readonly OfferRound[]): ChapterLine {
   const names = (subset: readonly OfferRound[]) => frameworkParams(phrases, subset)
   const isUnanswered = (round: OfferRound) => round.count('declines', cursor) + round.count('accepts', cursor) === 0
-  const heldRounds = rounds.filter((round) => keepsOffers(scan, round) && isUnanswered(round))
+  const heldRounds = rounds.filter((round) => mayHoldOffers(scan, round) && isUnanswered(round))
   const declined = rounds.filter((round) => round.count('declines', cursor) > 0)
   const count = declined.reduce((sum, round) => sum + round.count('declines', cursor), 0)
   const parts = presentTexts([
@@ -40,8 +42,8 @@ function idleLine({ phrases, cursor, scan }: OverviewContext, rounds: readonly O
     declined.length > 0 && phrases.t('line.declineAll', { ...names(declined), offers: phrases.t('offers', { count }) }),
   ])
   const title = parts.length === 0 ? phrases.t('line.offered', names(rounds)) : phrases.paragraph(parts)
-  const takenBack = rounds.reduce((sum, round) => sum + round.count('rescinds', cursor), 0)
-  const remark = takenBack > 0 ? phrases.t('remark.takenBack', { count: takenBack }) : ''
+  const rescindCount = rounds.reduce((sum, round) => sum + round.count('rescinds', cursor), 0)
+  const remark = rescindCount > 0 ? phrases.t('remark.takenBack', { count: rescindCount }) : ''
   const textKey = heldRounds.length > 0 ? 'held' : 'idle'
   return {
     label: phrases.t('label.idle'),
@@ -60,8 +62,8 @@ function frameworkParams(phrases: Phrases, items: readonly (Task | OfferRound)[]
 }
 
 /** Whether this kind of scheduler may hold offers instead of answering them at once. */
-function keepsOffers({ frameworks }: Scan, { framework }: OfferRound): boolean {
-  return /^(?:hoarder|bcs|external)$/.test(frameworks.get(framework)?.kind ?? '')
+function mayHoldOffers({ frameworks }: Scan, { framework }: OfferRound): boolean {
+  return ['hoarder', 'bcs', 'external'].includes(frameworks.get(framework)?.kind ?? '')
 }
 
 /** `It is a's turn: starts task a-0; share 0 % → 22 %`. */
@@ -102,7 +104,8 @@ function othersStartText({ phrases, chapter, cursor }: OverviewContext, round: O
 
 /** Whether the master refused the tasks, they were lost on the way to agents that are down or cut off, or they start. */
 function launchOutcome({ scan, cursor }: OverviewContext, tasks: readonly Task[]) {
-  if (tasks.every(({ steps: [first] }) => first?.state === 'ended' && first.ordinal <= cursor)) return 'launchRefused'
+  const hasEndedAtOnce = ({ steps: [first] }: Task): boolean => first?.state === 'ended' && first.ordinal <= cursor
+  if (tasks.every(hasEndedAtOnce)) return 'launchRefused'
   const isLost = ({ agent, acceptOrdinal }: Task): boolean => {
     const { down, cut } = stepAt(scan.history.component(agent)?.steps ?? [], acceptOrdinal) ?? {}
     const isCutTowardsAgent = cut !== undefined && cut !== 'toMaster'
@@ -121,7 +124,7 @@ function unusedOfferOutcome({ scan, cursor }: OverviewContext, round: OfferRound
 /** The winner's share before and after its launch; null until the master has taken back the rest of the offers. */
 function shareChange({ scan, phrases, cursor }: OverviewContext, order: GrantOrder, round: OfferRound) {
   const { trace } = scan
-  const answerLists = keepsOffers(scan, round) ? [round.accepts] : [round.accepts, round.declines]
+  const answerLists = mayHoldOffers(scan, round) ? [round.accepts] : [round.accepts, round.declines]
   const arrivalOrdinal = scan.arrivalOrLoss(latestOrdinal(answerLists, cursor))
   // The new share is final once the millisecond in which the last answer arrived is over.
   if (arrivalOrdinal > cursor || scan.timeOf(arrivalOrdinal) === scan.timeOf(cursor)) return null

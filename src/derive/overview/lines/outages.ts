@@ -34,7 +34,7 @@ export function unnoticedConsequences({ phrases, cursor, scan, chapter }: LineCo
     text: phrases.t(`result.${key}`, { count }),
     brief: phrases.t(`brief.${key}`, { count }),
   })
-  // A cut link kills no task, so a death behind one is a coincidence.
+  // A cut link kills no task, so a death behind one is a coincidence, and we do not report it.
   const isCutLink = chapter.action !== null && TRAITS[chapter.action.do].fault === 'cut'
   const consequences: Consequence[] = []
   if (aliveCount > 0) consequences.push({ kind: 'tasksSurvive', ...texts('keepRunning', aliveCount), ordinal })
@@ -50,13 +50,13 @@ export function killsOfReturnedTasks(events: readonly ChapterEvent[]): readonly 
 /** `Marathon kills 2 instances that it had already replaced`, or nothing. */
 export function returnedTaskConsequences({ phrases, events }: LineContext): readonly Consequence[] {
   const kills = killsOfReturnedTasks(events)
-  const last = kills.at(-1)
-  if (!last?.task) return []
-  const params = { scheduler: phrases.framework(last.task.framework), count: instanceCount(tasksOf(kills)) }
-  const wasGivenUp = endCauseOf(last.task, last.ordinal) === 'givenUp'
+  const lastKill = kills.at(-1)
+  if (!lastKill?.task) return []
+  const params = { scheduler: phrases.framework(lastKill.task.framework), count: instanceCount(tasksOf(kills)) }
+  const wasGivenUp = endCauseOf(lastKill.task, lastKill.ordinal) === 'givenUp'
   const text = phrases.t(wasGivenUp ? 'result.givenUp' : 'result.surplus', params)
   const brief = phrases.t('brief.lateKills', params)
-  return [{ kind: 'returnedTasksKilled', text, headline: text, brief, ordinal: last.ordinal }]
+  return [{ kind: 'returnedTasksKilled', text, headline: text, brief, ordinal: lastKill.ordinal }]
 }
 
 /** Sentences about the apps that ran twice while an agent was unreachable. */
@@ -64,10 +64,10 @@ export function duplicateProcessSentences(context: LineContext): readonly string
   const { events } = context
   const isAgentReturn = ({ kind, subject }: ChapterEvent): boolean =>
     kind === 'reregister' && events.some((event) => event.kind === 'agentBack' && event.subject === subject)
-  const returns = events.filter(isAgentReturn)
+  const agentReturns = events.filter(isAgentReturn)
   const workloads = unique(events.flatMap(({ task }) => (task?.app ? [context.scan.taskLog(task).workload] : [])))
   const firstTextOf = (workload: WorkloadLog) =>
-    returns.flatMap(({ ordinal }) => duplicateProcessText(context, workload, ordinal) ?? []).slice(0, 1)
+    agentReturns.flatMap(({ ordinal }) => duplicateProcessText(context, workload, ordinal) ?? []).slice(0, 1)
   const texts = workloads.flatMap(firstTextOf).slice(0, MAX_APPS_WITH_DUPLICATES)
   return texts.length === 0 ? [] : [context.phrases.t('tell.neverStopped'), ...texts]
 }

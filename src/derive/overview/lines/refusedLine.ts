@@ -1,7 +1,7 @@
 /**
- * Writes the summary of an Overview chapter whose action came to nothing: the scheduler rejected the request, the
- * request was lost, or the simulator could not perform the action. An ordinal is the index of a trace record, and
- * `cursor` is the ordinal of the playback position.
+ * Writes the summary of a chapter (an episode of a run) whose action came to nothing: the scheduler refused the
+ * request, the request was lost, or the simulator could not perform the action. An ordinal is the index of a trace
+ * record, and `cursor` is the ordinal of the playback position.
  */
 import { refusalAt } from '#model/errors/refusal.ts'
 import type { LineContext } from '../context.ts'
@@ -9,7 +9,7 @@ import { briefRefusal, refusalText } from '../rows/openingRows.ts'
 import { actionText } from './actionText.ts'
 import type { ChapterLine } from './line.ts'
 
-/** The action, its HTTP request and the refusal are the first events of a chapter. */
+/** The action, its HTTP request (both of kind `action`) and any refusal are a chapter's first events. */
 const OPENING_EVENT_COUNT = 3
 
 /** Null if the chapter has no action, or nothing has gone wrong with it up to the cursor. */
@@ -17,8 +17,8 @@ export function refusedLine(context: LineContext): ChapterLine | null {
   const { phrases, cursor, scan, chapter } = context
   if (!chapter.action) return null
   const events = context.events.slice(0, OPENING_EVENT_COUNT)
-  const rejection = events.find(({ kind }) => kind === 'refusal')
-  if (rejection) return rejectedLine(context, rejection.ordinal)
+  const refusal = events.find(({ kind }) => kind === 'refusal')
+  if (refusal) return schedulerRefusalLine(context, refusal.ordinal)
   const whyImpossible = refusalAt(scan.trace, chapter.firstOrdinal)
   if (whyImpossible) return noEffectLine(context, phrases.refusal(whyImpossible), chapter.firstOrdinal)
   const request = events.find(({ kind, messages }) => kind === 'action' && messages.length > 0)
@@ -27,7 +27,7 @@ export function refusedLine(context: LineContext): ChapterLine | null {
 }
 
 /** `Submit /web: rejected` */
-function rejectedLine(context: LineContext, responseOrdinal: number): ChapterLine {
+function schedulerRefusalLine(context: LineContext, responseOrdinal: number): ChapterLine {
   const { phrases, chapter } = context
   const scheduler = phrases.framework(String(chapter.action?.['framework']))
   const fullMessage = refusalText(context, responseOrdinal)
@@ -40,7 +40,7 @@ function rejectedLine(context: LineContext, responseOrdinal: number): ChapterLin
   }
 }
 
-/** The fields of both kinds of summary below. `why` names the reason why a submitted app is not running. */
+/** The fields of `schedulerRefusalLine` and `noEffectLine`. `why` encodes why a submitted app is not running. */
 function sharedFields(context: LineContext, statement: string, ordinal: number) {
   const { chapter } = context
   const label = actionText(context)

@@ -1,8 +1,8 @@
 /**
- * Chooses the cause (`why`) that the summary of an Overview chapter names for its waiting app or job, and the moment
- * whose facts it quotes. The scan of the trace records a cause once it has lasted, but the cause may be gone since:
- * after an agent is added, the summary must still say "waited: no agent has 3 CPUs free". A moment is a trace record,
- * given by its index (`ordinal`), and a time (`atMs`).
+ * Chooses the cause (`why`) that the summary of a chapter (an episode of a run) names for its waiting app or job, and
+ * the moment whose facts it quotes. The scan of the trace records a cause once it has lasted, but the cause may be gone
+ * since: after an agent is added, the summary must still say "waited: no agent has 3 CPUs free". A moment is a trace
+ * record, given by its index (`ordinal`), and a time (`atMs`).
  */
 import { hasSameCause } from '../../history/causeSampler.ts'
 import { stepAt } from '../../history/steps.ts'
@@ -12,7 +12,7 @@ import type { ChapterLog, Moment, RecordedWait, WorkloadLog } from '../scan/type
 import { diagnoseAt, findLastMomentWhere, isLaunchPhase, sampledWaitsInChapter } from '../waits.ts'
 import { isWaitReportedEarly } from './earlyWait.ts'
 
-export interface WaitQuery {
+export interface ChapterQuery {
   readonly scan: Scan
   readonly chapter: ChapterLog
   readonly workload: WorkloadLog
@@ -28,20 +28,20 @@ interface WaitReport {
   readonly isCauseGone?: boolean
 }
 
-/** Null if the summary should not mention a wait. `cursor`, the playback position, may be after `query.now`. */
-export function reportedWait(query: WaitQuery, cursor: number): WaitReport | null {
+/** Null if the summary should not mention a wait. Playback may be after `query.now`. */
+export function reportedWait(query: ChapterQuery, playbackOrdinal: number): WaitReport | null {
   const { recordedWait } = query.chapter
-  if (!recordedWait || recordedWait.visibleFromOrdinal > cursor)
-    return isWaitReportedEarly(query) ? reportAt(query, query.now) : null
+  const isRecorded = recordedWait && recordedWait.visibleFromOrdinal <= playbackOrdinal
+  if (!isRecorded) return isWaitReportedEarly(query) ? reportAt(query, query.now) : null
   return query.isOver ? reportForEndedChapter(query, recordedWait) : reportForOngoingChapter(query, recordedWait)
 }
 
-function reportAt({ scan, workload }: WaitQuery, moment: Moment): WaitReport {
+function reportAt({ scan, workload }: ChapterQuery, moment: Moment): WaitReport {
   return { moment, diagnosis: diagnoseAt(scan, workload, moment) }
 }
 
 /** A chapter that is over keeps reporting its recorded cause. */
-function reportForEndedChapter(query: WaitQuery, wait: RecordedWait): WaitReport | null {
+function reportForEndedChapter(query: ChapterQuery, wait: RecordedWait): WaitReport | null {
   const { scan, now } = query
   const actionMs = recentActionMs(query)
   if (actionMs !== null) {
@@ -54,21 +54,21 @@ function reportForEndedChapter(query: WaitQuery, wait: RecordedWait): WaitReport
 }
 
 /** The time of the user's latest action during the chapter; null unless that may still be taking effect. */
-function recentActionMs({ scan, chapter, now }: WaitQuery): number | null {
+function recentActionMs({ scan, chapter, now }: ChapterQuery): number | null {
   const action = stepAt(scan.history.actions, now.ordinal)
   if (!action || action.ordinal <= chapter.firstOrdinal || scan.isEndOfRun(now.ordinal)) return null
   return scan.timeOf(now.ordinal) - action.atMs < NORMAL_WAIT_MS ? action.atMs : null
 }
 
-function holdsAt({ scan, workload }: WaitQuery, wait: RecordedWait, moment: Moment): boolean {
+function holdsAt({ scan, workload }: ChapterQuery, wait: RecordedWait, moment: Moment): boolean {
   return hasSameCause(wait, diagnoseAt(scan, workload, moment))
 }
 
-/** Reports a cause that is gone at the last moment at which it held; null if no such moment is found. */
-function reportOfPastCause(query: WaitQuery, wait: RecordedWait): WaitReport | null {
+/** For a cause that is gone, reports the last moment at which it held; null if no such moment is found. */
+function reportOfPastCause(query: ChapterQuery, wait: RecordedWait): WaitReport | null {
   const { scan, chapter, now } = query
   const holds = (moment: Moment): boolean => holdsAt(query, wait, moment)
-  // The search starts from the later of two sightings of the cause: the latest periodic sample, and the recording.
+  // The search starts from the later of two sightings of the cause: the latest periodic sample, and the recorded wait.
   const sample = sampledWaitsInChapter(scan, chapter, now).findLast(({ why }) => why === wait.why)
   const sightings = sample ? [sample.diagnosedAt, wait.diagnosedAt] : [wait.diagnosedAt]
   const start = sightings.sort((a, b) => b.atMs - a.atMs).find((moment) => moment.atMs < now.atMs && holds(moment))
@@ -76,7 +76,7 @@ function reportOfPastCause(query: WaitQuery, wait: RecordedWait): WaitReport | n
 }
 
 /** A chapter that is under way reports the current cause; null once its launch goes ahead. */
-function reportForOngoingChapter(query: WaitQuery, wait: RecordedWait): WaitReport | null {
+function reportForOngoingChapter(query: ChapterQuery, wait: RecordedWait): WaitReport | null {
   const current = reportAt(query, query.now)
   if (holdsAt(query, wait, query.now)) return current
   const { why } = current.diagnosis

@@ -1,7 +1,7 @@
 /**
- * Writes the summary of an Overview chapter that ends with all instances of its app or job running. A sequel
- * is a chapter that continues an earlier one (its root) after a wait. A chapter's `action` is what the user did to
- * begin it, if anything. A text is `false` if there is nothing to say. These are the parts, with their text keys:
+ * Writes the summary of a chapter (an episode of a run) that ends with all instances of its app or job running. A
+ * sequel is a chapter that continues an earlier one (its root) after a wait. A chapter's `action` is what the user did
+ * to begin it, if anything. A text is `false` if there is nothing to say. These are the parts, with their text keys:
  *
  *     result         brief.*     running after 7.1 s
  *     statement      line.*      /web is running: 3 instances on agent-1
@@ -30,10 +30,10 @@ export function describeRunning(context: WorkloadContext): WorkloadLineParts {
   const tasks = tasksShownAsRunning(context)
   const places = phrases.placement(tasks)
   const timing = describeLaunchTime(context)
-  const pendingKills = undeliveredKills(context)
+  const failedKills = undeliveredKills(context)
   const sentences = () => [
     reloadText(context),
-    pendingKills?.sentence,
+    failedKills?.sentence,
     returnedInstancesText(context),
     earlierEndText(context),
     ...incidentSentences(context),
@@ -42,9 +42,9 @@ export function describeRunning(context: WorkloadContext): WorkloadLineParts {
   const usualParts: WorkloadLineParts = {
     outcome: 'running',
     // Instances that could not be killed matter more than the launch.
-    result: pendingKills ? pendingKills.remark : launchResult(context, timing),
+    result: failedKills ? failedKills.remark : launchResult(context, timing),
     statement: (name) => phrases.t(`line.${key}`, { name, places }),
-    remark: pendingKills?.remark || endCountsText(context) || timing?.remark || '',
+    remark: failedKills?.remark || endCountsText(context) || timing?.remark || '',
     headline: (name) => phrases.t(`head.now.${key}`, { name }),
     // A caption shows three sentences, so the timing is left out if two others follow.
     captionIntro: () => [placesSentence(context, tasks), presentTexts(sentences()).length < 2 && timing?.sentence()],
@@ -71,6 +71,7 @@ function runningKey(context: WorkloadContext) {
   const { action, origin, losses } = root
   if (action?.do === 'reloadProcess') return 'keepsRunning'
   const hasLaunched = newRunningTasks(context).length > 0
+  // The BCS scheduler restarts a process through a daemon on the agent, without a new task.
   const hasRestarted = events.some(({ kind, ordinal }) => kind === 'daemonStarts' && ordinal <= cursor)
   if (action?.do === 'restartProcess' && !hasLaunched) return hasRestarted ? 'restarted' : 'keepsRunning'
   // An action on a task may have no effect on it, as a kill that cannot be delivered.
@@ -93,7 +94,7 @@ function reloadText({ phrases, chapter, events }: WorkloadContext): string | fal
   return phrases.t('tell.reloaded', { agents: phrases.agents(agents) })
 }
 
-/** Says how an earlier instance ended. A chapter that began with a loss says that in its opening instead. */
+/** Says how an earlier instance ended. A chapter that began with a loss says that in its label instead. */
 function earlierEndText(context: WorkloadContext): string | false {
   const { phrases, chapter, cursor } = context
   if (chapter.origin === 'loss') return false
@@ -111,8 +112,8 @@ function placesSentence({ phrases, workload }: WorkloadContext, tasks: readonly 
   const places = phrases.placement(tasks)
   const all = phrases.t(workload.isAppOrProcess ? 'instances' : 'tasks', { count: instanceCount(tasks) })
   // The text of the places begins with the total, unless it counts the instances per agent.
-  const statesTotal = places.includes(all)
-  return phrases.t(statesTotal ? 'tell.places' : 'tell.placesOfAll', { all, places })
+  const includesTotal = places.includes(all)
+  return phrases.t(includesTotal ? 'tell.places' : 'tell.placesOfAll', { all, places })
 }
 
 /** Says where lost instances were replaced. Returns null if the chapter is not about a loss. */
@@ -122,7 +123,7 @@ function describeReplacement(context: WorkloadContext): Pick<WorkloadLineParts, 
   const launched = newRunningTasks(context)
   const beganWithLoss = !chapter.isSequel && (chapter.origin === 'loss' || beganWithTask(chapter))
   if (!workload.isAppOrProcess || !beganWithLoss || launched.length === 0) return null
-  // A chapter that began with a loss names the cause in its opening. One that began with an action must do so here.
+  // A chapter that began with a loss names the cause in its label. One that began with an action must do so here.
   const mentionsMemory =
     chapter.action !== null && losses.some((loss) => endCauseOfStep(stepExplainingLoss(context, loss)) === 'memory')
   const params = { agents: phrases.agentsOf(launched), count: instanceCount(launched) }

@@ -42,10 +42,10 @@ export function startLine(context: LineContext): ChapterLine {
 function importLine({ phrases, scan: { scenario } }: OverviewContext): ChapterLine {
   const agents = scenario.agents.filter(({ startAtMs }) => startAtMs === 0)
   const tasks = agents.flatMap((agent) => agent.tasks.filter(({ state }) => !isTerminal(state)))
-  const used = [...tasks, ...agents.flatMap(({ executors }) => executors)]
-  const sumMilli = (all: typeof used | typeof agents, name: string): number =>
-    all.reduce((milli, { resources }) => milli + (quantities(resources).get(name) ?? 0), 0)
-  const unused = (name: string): number => Math.max(0, sumMilli(agents, name) - sumMilli(used, name)) / 1000
+  const consumers = [...tasks, ...agents.flatMap(({ executors }) => executors)]
+  const sumMilli = (holders: typeof consumers | typeof agents, name: string): number =>
+    holders.reduce((milli, { resources }) => milli + (quantities(resources).get(name) ?? 0), 0)
+  const unused = (name: string): number => Math.max(0, sumMilli(agents, name) - sumMilli(consumers, name)) / 1000
   const free = cpusAndMemoryText(phrases.words, unused('cpus'), unused('mem'))
   const result = phrases.words.series([
     phrases.t('agents', { count: agents.length }),
@@ -70,26 +70,22 @@ function importLine({ phrases, scan: { scenario } }: OverviewContext): ChapterLi
 
 /** `3 agents and Marathon join`. One agent and up to two frameworks are named; more are only counted. */
 export function joinText({ phrases, events }: LineContext): string | null {
-  const [agents, frameworks] = [subjects(events, 'register', 'reregister'), subjects(events, 'subscribe')]
-  const names = [
-    ...(agents.length > 1 ? [phrases.t('agents', { count: agents.length })] : agents),
-    ...(frameworks.length > 2
-      ? [phrases.t('frameworks', { count: frameworks.length })]
-      : frameworks.map((id) => phrases.framework(id))),
-  ]
-  return names.length === 0
-    ? null
-    : phrases.t('line.join', { who: phrases.words.list(names), count: agents.length + frameworks.length })
+  const [agents, frameworks] = [sendersOf(events, 'register', 'reregister'), sendersOf(events, 'subscribe')]
+  const agentNames = agents.length > 1 ? [phrases.t('agents', { count: agents.length })] : agents
+  const countedFrameworks = frameworks.length > 2 ? [phrases.t('frameworks', { count: frameworks.length })] : null
+  const names = [...agentNames, ...(countedFrameworks ?? frameworks.map((id) => phrases.framework(id)))]
+  if (names.length === 0) return null
+  return phrases.t('line.join', { who: phrases.words.list(names), count: agents.length + frameworks.length })
 }
 
-function subjects(events: readonly ChapterEvent[], ...kinds: readonly EventKind[]): readonly string[] {
+function sendersOf(events: readonly ChapterEvent[], ...kinds: readonly EventKind[]): readonly string[] {
   return subjectsOf(events.filter(({ kind }) => kinds.includes(kind)))
 }
 
 function startCaption({ phrases, cursor, scan, events }: LineContext, heldRound: OfferRound | undefined): Caption {
-  const hasAgents = subjects(events, 'register').length > 0
-  // A scheduler may ask for resources with Mesos' REQUEST call, which the allocator ignores.
-  const [requester] = subjects(events, 'request')
+  const hasAgents = sendersOf(events, 'register').length > 0
+  // A scheduler may ask for resources with Mesos' REQUEST call, which the allocator ignores; we say so.
+  const [requester] = sendersOf(events, 'request')
   const [firstRescind] = ordinalsUntil(heldRound?.rescinds ?? [], cursor)
   return phrases.caption(
     phrases.t(hasAgents ? 'head.cluster' : 'head.noAgents'),

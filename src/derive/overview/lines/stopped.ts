@@ -1,10 +1,10 @@
 /**
- * Writes the summary of an Overview chapter whose app is stopping or has stopped, or whose job has ended. A
+ * Writes the summary of a chapter (an episode of a run) whose app is stopping or has stopped, or whose job has ended. A
  * step is one state in a task's history. `moment` is what the summary describes: a trace record (its index is the
  * `ordinal`, also given as `cursor`) and a time (`atMs`).
  *
- * Text keys begin with their place: `brief.` is the short result, `line.` the long title, `head.` the caption's
- * headline and `tell.` a sentence under it.
+ * The summary's parts and their text keys: the short `result` (`brief.*`), the longer `statement` (`line.*`) with a
+ * `remark` in parentheses, and a caption with a `headline` (`head.*`) and `sentences` (`tell.*`).
  */
 import { isServing, taskStepAt } from '../facts.ts'
 import { quoteTaskEnd } from '../rows/endings.ts'
@@ -46,6 +46,7 @@ export function describeStopped(context: WorkloadContext): WorkloadLineParts {
   }
 }
 
+/** A sequel, which continues an earlier chapter, does not cover the whole job. */
 export function describeEnded(context: WorkloadContext): WorkloadLineParts {
   const { phrases, chapter, moment } = context
   const ends = taskEnds(context)

@@ -27,7 +27,7 @@ export function statusConsequences(context: LineContext): readonly Consequence[]
   const { phrases } = context
   const latest = latestChanges(context)
   const ordinal = latest.reduce((last, change) => Math.max(last, change.ordinal), 0)
-  // The master repeats the last acknowledged state, so it may say TASK_RUNNING of a task that has died since.
+  // The master repeats the last acknowledged state, so it may say TASK_RUNNING of a task that has died. We omit that.
   const isStale = ({ task, state }: StateChange): boolean =>
     state === 'TASK_RUNNING' && hasDied(taskStepAt(task, ordinal))
   const changes = latest.filter((change) => !isStale(change))
@@ -57,6 +57,7 @@ function latestChanges(context: LineContext): StateChange[] {
     const change = stateChangeOf(context, event)
     if (change) latestByTask.set(change.task, change)
   }
+  // The kills of tasks that have returned after an outage are a consequence of their own.
   for (const task of tasksOf(killsOfReturnedTasks(events))) latestByTask.delete(task)
   // If the fault has cut tasks off, the chapter already says that their agent is unreachable.
   const hasCutOffTasks = chapter.losses.length > 0
@@ -70,7 +71,7 @@ function stateChangeOf({ scan, cursor }: OverviewContext, event: ChapterEvent): 
   // When the master removes a framework, it kills the tasks without sending any update.
   if (kind === 'removedWith') return { task, state: 'TASK_KILLED', ordinal: event.ordinal }
   if (!update || !scan.isSentToScheduler(messages, cursor)) return null
-  // `confirm`: the master repeats a known state, as in a reconciliation. A task that has ended then did so earlier.
+  // `confirm`: the master repeats a known state, as in a reconciliation. A repeated end is not due to this action.
   const isNews = kind === 'status' || (kind === 'confirm' && !isTerminal(update.state))
   if (!isNews) return null
   // An old instance may return as running while an upgrade waits to kill it. We show it as being killed.

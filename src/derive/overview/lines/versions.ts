@@ -23,10 +23,8 @@ export function changesText({ phrases }: OverviewContext, version: Version): str
   const fields = changedFields(version)
   const amounts = fields.flatMap(({ name, values }) => (values ? `${name} ${values.join(' → ')}` : []))
   const others = fields.flatMap(({ name, values }) => (values ? [] : name))
-  return phrases.truncatedList([
-    ...amounts,
-    ...(others.length > 0 ? [phrases.t('changed', { fields: phrases.truncatedList(others) })] : []),
-  ])
+  const othersText = others.length > 0 ? [phrases.t('changed', { fields: phrases.truncatedList(others) })] : []
+  return phrases.truncatedList([...amounts, ...othersText])
 }
 
 /** @internal Exported for tests. The confirmed serving tasks of older versions. */
@@ -40,8 +38,8 @@ export function oldServingTasks({ workload, cursor }: WorkloadContext): readonly
 
 /** Tasks of older versions than the newest at a record. */
 function oldTasks(workload: WorkloadLog, ordinal: number): readonly Task[] {
-  const newest = versionAt(workload, ordinal)?.number ?? 0
-  return newest > 1 ? workload.tasks.filter(({ version }) => version < newest) : []
+  const newestVersion = versionAt(workload, ordinal)?.number ?? 0
+  return newestVersion > 1 ? workload.tasks.filter(({ version }) => version < newestVersion) : []
 }
 
 /** The number of the version that a chapter speaks of; null if the app has only one in use. */
@@ -65,7 +63,7 @@ export function runningCount({ scan, workload, moment, state, counts }: Workload
 /** `2 of 5 replaced`, or else `2 of 5 running`; empty if there is nothing to count. */
 export function progressText(context: WorkloadContext): string {
   const [running, wanted] = [runningCount(context), context.counts.wanted]
-  // With fewer old instances than are wanted, some of the new ones replace nothing.
+  // With fewer old instances than are wanted, some of the new ones replace nothing, so we say "running".
   if (instanceCount(replacedTasks(context)) >= wanted) return context.phrases.t('remark.replaced', { running, wanted })
   return running > 0 ? context.phrases.t('remark.running', { running, wanted }) : ''
 }
@@ -83,10 +81,10 @@ export function oldVersionServesText(context: WorkloadContext): string {
   const tasks = oldServingTasks(context)
   if (tasks.length === 0) return ''
   if (versionToName(context) === null) return context.phrases.t('line.oldServe', { count: instanceCount(tasks) })
-  return context.phrases.t('line.oldVersionServes', versionsText(context, tasks))
+  return context.phrases.t('line.oldVersionServes', versionParams(context, tasks))
 }
 
-function versionsText({ phrases }: OverviewContext, tasks: readonly Task[]) {
+function versionParams({ phrases }: OverviewContext, tasks: readonly Task[]) {
   const numbers = unique(tasks.map(({ version }) => version)).sort((a, b) => a - b)
   return { versions: phrases.words.list(numbers.map(String)), count: numbers.length }
 }
@@ -105,10 +103,10 @@ export function blockedByOldText({ phrases, workload, cursor, counts, diagnosis 
   const lacksResources = insufficientResource(diagnosis?.why ?? '') !== undefined
   const agentFilledByOld = diagnosis?.facts.oldOn
   if (!lacksResources || counts.old === 0 || agentFilledByOld === undefined) return ''
-  const newest = versionAt(workload, cursor)?.number
+  const newestVersion = versionAt(workload, cursor)?.number
   const isPlaced = (task: Task): boolean =>
-    /^(?:launching|checking|running)$/.test(taskStepAt(task, cursor)?.state ?? '')
-  const count = instanceCount(workload.tasks.filter((task) => task.version === newest && isPlaced(task)))
+    ['launching', 'checking', 'running'].includes(taskStepAt(task, cursor)?.state ?? '')
+  const count = instanceCount(workload.tasks.filter((task) => task.version === newestVersion && isPlaced(task)))
   return count > 0 ? phrases.t('tell.roomBeside', { count, wanted: counts.wanted }) : ''
 }
 
@@ -133,14 +131,14 @@ export function replacementSentences(context: WorkloadContext): OptionalTexts {
   const { number, restores, cause } = version
   const replaced = replacedTasks(context)
   return [
-    serviceText(context),
+    availabilityText(context),
     restores !== undefined && phrases.t('tell.restores', { number, restores }),
-    cause !== 'restart' && replaced.length > 0 && phrases.t('tell.replaces', versionsText(context, replaced)),
+    cause !== 'restart' && replaced.length > 0 && phrases.t('tell.replaces', versionParams(context, replaced)),
   ]
 }
 
 /** How many instances served during a replacement, or for how long none did. */
-function serviceText(context: WorkloadContext): string {
+function availabilityText(context: WorkloadContext): string {
   const { phrases, workload } = context
   const [name, count] = [phrases.nameOf(workload), minServingCount(context)]
   if (count === null) return ''

@@ -1,10 +1,10 @@
 /**
- * Writes the summary of an Overview chapter whose app or job waits: "/web is waiting: no agent has 3 CPUs
+ * Writes the summary of a chapter (an episode of a run) whose app or job waits: "/web is waiting: no agent has 3 CPUs
  * free". A diagnosis has the code of the cause (`why`) and its details (`facts`); an explanation adds the state of each
  * agent. A sequel is a chapter that continues an earlier one. `hidesCauses` is set while the user must find the cause.
  *
- * Text keys begin with their place: `brief.` is the short result, `line.` the long title, `head.` the caption's
- * headline and `tell.` a sentence under it.
+ * The summary's parts and their text keys: the short `result` (`brief.*`), the longer `statement` (`line.*`) with a
+ * `remark` in parentheses, and a caption with a `headline` (`head.*`) and `sentences` (`tell.*`).
  */
 import { TRAITS } from '#model/actions/traits.ts'
 import type { Explanation } from '#model/explanation.ts'
@@ -66,7 +66,7 @@ function isPartlyLaunched(context: WorkloadContext): boolean {
   return isFirstLaunch && runningCount(context) > 0 && newRunningTasks(context).length > 0
 }
 
-/** The cause `Unhealthy` also covers instances that have only not passed their check yet. */
+/** The cause `Unhealthy` also covers instances that still await their first check, so we look at the tasks. */
 function hasFailedCheck(context: WorkloadContext): boolean {
   return context.diagnosis?.why === 'Unhealthy' && tasksInStates(context, 'unhealthy').length > 0
 }
@@ -92,8 +92,8 @@ function causeBeganText({ scan, chapter, workload, moment, phrases, diagnosis }:
     ({ action, atMs }) => atMs > startMs && atMs <= untilMs && TRAITS[action.do].kind === 'fault',
   )
   if (!fault) return ''
-  const before = diagnoseAt(scan, workload, { ordinal: fault.ordinal - 1, atMs: fault.atMs })
-  return before.why === diagnosis?.why ? '' : phrases.t('remark.causeBegan', { at: phrases.timestamp(fault.atMs) })
+  const beforeFault = diagnoseAt(scan, workload, { ordinal: fault.ordinal - 1, atMs: fault.atMs })
+  return beforeFault.why === diagnosis?.why ? '' : phrases.t('remark.causeBegan', { at: phrases.timestamp(fault.atMs) })
 }
 
 function waitSentences(context: WorkloadContext): OptionalTexts {
@@ -114,14 +114,14 @@ function fragmentationText(context: WorkloadContext, { why, facts, agents }: Exp
   const resource = insufficientResource(why ?? '')
   // Disks are of different types, so their sum would say little.
   if (resource === undefined || resource === 'disk' || phrases.words.hidesCauses) return false
-  const betterReasons = [
+  const betterExplanations = [
     facts.near, // The best agent fails another requirement.
     facts.oldOn, // The app's old instances hold the room.
     facts.withheld, // An agent has more, but does not offer it.
     facts.unaccepted, // The room is in a role that the app does not accept.
     agents.find(({ closed }) => closed !== ''), // Free resources are reserved for other roles.
   ]
-  if (betterReasons.some((reason) => reason !== undefined)) return false
+  if (betterExplanations.some((reason) => reason !== undefined)) return false
   const free = totalFree(context, resource)
   return free >= Number(facts.needed) && phrases.t('tell.scattered', { free: phrases.amount(resource, free) })
 }

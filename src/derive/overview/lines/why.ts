@@ -9,6 +9,7 @@
 import type { Why } from '#model/explanation.ts'
 import { type INSUFFICIENT, insufficientResource, type ScalarName } from '#model/shortages.ts'
 import type { WhyFacts } from '#model/whyFacts.ts'
+import type { Workload } from '../../history/types.ts'
 import { sizeText } from '../../text/amounts.ts'
 import { parsePortDemand, togetherText } from '../../text/whyText.ts'
 import type { Diagnosis } from '../../why/explain.ts'
@@ -17,12 +18,8 @@ import type { Phrases } from '../phrases.ts'
 type Shortage = (typeof INSUFFICIENT)[ScalarName] | 'ClusterFull'
 
 /** Returns the most specific text that applies. */
-export function shortCauseText(
-  phrases: Phrases,
-  diagnosis: Diagnosis,
-  workload: { readonly framework: string },
-): string {
-  // In a challenge, the user must find the cause.
+export function shortCauseText(phrases: Phrases, diagnosis: Diagnosis, workload: Pick<Workload, 'framework'>): string {
+  // In a challenge, the user must find the cause, so we hide it.
   if (phrases.words.hidesCauses) return phrases.t('why.hidden')
   const why = diagnosis.why ?? 'NoOffers'
   const { facts } = diagnosis
@@ -60,8 +57,9 @@ function specialNeedText(phrases: Phrases, facts: WhyFacts): string | null {
 function commonCaseText(phrases: Phrases, why: Why, { needed = '', how, agent }: WhyFacts): string | null {
   const fixedPort = why === 'InsufficientPorts' && parsePortDemand(needed).port
   if (fixedPort) return phrases.t('why.port', { port: fixedPort })
-  if (why === 'UnfulfilledConstraint' && !how && /^hostname\W+UNIQUE$/.test(needed)) return phrases.t('why.unique')
-  return why === 'NoOffers' && !how && agent === undefined ? phrases.t('why.noAgent') : null
+  if (how) return null // A variant has a text of its own.
+  if (why === 'UnfulfilledConstraint' && /^hostname\W+UNIQUE$/.test(needed)) return phrases.t('why.unique')
+  return why === 'NoOffers' && agent === undefined ? phrases.t('why.noAgent') : null
 }
 
 export function isResourceShortage(why: Why): why is Shortage {
@@ -81,6 +79,7 @@ function generalText(phrases: Phrases, why: Exclude<Why, Shortage>, facts: WhyFa
   const { agent = '', role = '', others = '', needed = '', policy = '', how = '' } = facts
   // The cause may name other frameworks, such as those that hold the offers.
   const frameworks = (facts.framework ?? ownFramework).split(', ')
+  // `count` selects the plural form: it counts unreachable instances, or else frameworks.
   const count = why === 'Unreachable' ? (facts.count ?? 1) : frameworks.length
   const framework = phrases.namesOrCount(frameworks, 'frameworks')
   const params = { agent, role, others, needed, policy, count, framework }

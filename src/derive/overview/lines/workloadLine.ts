@@ -1,7 +1,7 @@
 /**
- * Writes the summary (line) of an Overview chapter about an app, a BCS process or a job (a workload). A chapter begins
- * with a request or with the loss of instances. Each state of the workload has a `describe…` function, whose parts are
- * combined here with that beginning:
+ * Writes the summary (line) of a chapter (an episode of a run) about an app, a BCS process or a job (a workload). A
+ * chapter begins with a request or with the loss of instances. Each state of the workload has a `describe…` function,
+ * whose parts are combined here with a sentence on that beginning, the opening:
  *
  *     label: result     Scale /web from 2 to 3: running after 7.1 s
  *     title (remark)    Scale /web from 2 to 3. It is running: 3 instances on agent-1 (took 7.1 s)
@@ -23,8 +23,8 @@ import { oldVersionServesText, versionToName } from './versions.ts'
 import { describeWaiting } from './waiting.ts'
 import { workloadContext, type WorkloadContext } from './workloadStatus.ts'
 
-export function workloadLine(overview: OverviewContext): ChapterLine {
-  const context = workloadContext(overview)
+export function workloadLine(atPlayback: OverviewContext): ChapterLine {
+  const context = workloadContext(atPlayback)
   const parts = describeState(context)
   const opening = openingSentence(context)
   const labelSaysUnhealthy = opening !== null && isOnlyUnhealthy(context)
@@ -108,14 +108,14 @@ function captionOf(context: WorkloadContext, parts: WorkloadLineParts): Caption 
   const name = nameWithVersion(context)
   if (state === 'requested') return phrases.caption(phrases.t('head.asked', { name }))
   const [mainSentence, ...otherSentences] = [...captionIntro(), ...presentTexts(sentences()).map(shortenQuotation)]
-  // The sentences about a failing app already say why it loses instances.
+  // The sentences about a failing app already say why it loses instances, so we do not repeat that.
   const needsCauseOfLoss = chapter.origin === 'loss' && state !== 'failing'
-  const oldServes = oldVersionServesText(context)
+  const oldVersionText = oldVersionServesText(context)
   return phrases.caption(
     isOnlyUnhealthy(context) ? phrases.t('head.notServing', { name }) : headline(name),
     mainSentence,
     needsCauseOfLoss && describeLoss(context)?.sentence,
-    oldServes && phrases.sentence(oldServes),
+    oldVersionText && phrases.sentence(oldVersionText),
     ...otherSentences,
   )
 }

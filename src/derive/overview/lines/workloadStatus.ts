@@ -1,7 +1,8 @@
 /**
- * Gathers what the summary of an Overview chapter reports about its app or job: the moment, the state, and the tasks at
- * that moment. A chapter that is over reports its last moment; any other reports the playback position. A moment is a
- * trace record, given by its index (`ordinal`), and a time (`atMs`). A step is one state in a task's history.
+ * Gathers what the summary of a chapter (an episode of a run) reports about its app or job: the moment, the state, and
+ * the tasks at that moment. A chapter that is over reports its last moment; any other reports the playback position. A
+ * moment is a trace record, given by its index (`ordinal`), and a time (`atMs`). A step is one state in a task's
+ * history.
  */
 import type { InstanceCounts, Task } from '../../history/types.ts'
 import { appAt } from '../../trace/seriesIndex.ts'
@@ -11,7 +12,7 @@ import { countsAt, NO_COUNTS, runningTasks, taskStepAt } from '../facts.ts'
 import { mesosStateText } from '../rows/endings.ts'
 import type { Scan } from '../scan/scan.ts'
 import type { ChapterLog, Moment, WorkloadLog } from '../scan/types.ts'
-import { reportedWait, type WaitQuery } from './reportedWait.ts'
+import { reportedWait, type ChapterQuery } from './reportedWait.ts'
 
 /** `requested`: the action has had no effect yet. `ended` is for a job, and `stopped` for an app. */
 type State = 'requested' | 'launching' | 'stopping' | 'running' | 'waiting' | 'failing' | 'ended' | 'stopped'
@@ -27,21 +28,23 @@ interface WorkloadStatus {
 
 /** The input of the summary. */
 export interface WorkloadContext extends LineContext, WorkloadStatus {
-  /** Equal to `moment.ordinal`, so that a finished chapter keeps its text while playback goes on. */
+  /** Frozen at the reported `moment`, so that a chapter that is over keeps its text. `events` are not frozen. */
   readonly cursor: number
   readonly workload: WorkloadLog
   readonly counts: Pick<InstanceCounts, 'wanted' | 'running' | 'confirmedRunning' | 'old' | 'presence'>
-  /** Whether the chapter has ended, so that its line is final. */
+  /** Whether the chapter has ended, so that its summary is final. */
   readonly isOver: boolean
 }
 
-export function workloadContext({ scan, phrases, cursor: playbackOrdinal, chapter }: OverviewContext): WorkloadContext {
+export function workloadContext(atPlayback: OverviewContext): WorkloadContext {
+  const { scan, phrases, cursor: playbackOrdinal, chapter } = atPlayback
   const workload = chapter.workload as WorkloadLog
   const status = workloadStatusAt(scan, chapter, playbackOrdinal)
+  const reportedOrdinal = status.moment.ordinal
   const isOver = chapter.endAt(playbackOrdinal) !== null
-  const counts = countsAt(workload, status.moment.ordinal) ?? NO_COUNTS
+  const counts = countsAt(workload, reportedOrdinal) ?? NO_COUNTS
   const events = chapter.ownEventsUntil(playbackOrdinal)
-  return { ...status, scan, phrases, cursor: status.moment.ordinal, chapter, workload, counts, isOver, events }
+  return { ...status, scan, phrases, cursor: reportedOrdinal, chapter, workload, counts, isOver, events }
 }
 
 /** Only for a chapter with a workload. */
@@ -52,6 +55,7 @@ export function workloadStatusAt(scan: Scan, chapter: ChapterLog, playbackOrdina
   // An interrupted chapter was ended by the next one before it had an outcome, so its state is found below.
   if (end && end.state !== 'interrupted') return { state: end.state, moment }
   const counts = countsAt(workload, moment.ordinal)
+  // A chapter becomes its workload's current one when the scheduler accepts the request.
   const isRequestAccepted = moment.ordinal >= chapter.currentSinceOrdinal
   if (!isRequestAccepted || !counts) return { state: 'requested', moment }
   const query = { scan, chapter, workload, now: moment, isOver: end !== null }
@@ -64,13 +68,13 @@ export function workloadStatusAt(scan: Scan, chapter: ChapterLog, playbackOrdina
   return { state: isLaunching ? 'launching' : 'requested', moment }
 }
 
-function isFailing({ scan, chapter, workload, now, isOver }: WaitQuery): boolean {
+function isFailing({ scan, chapter, workload, now, isOver }: ChapterQuery): boolean {
   if (eventsUntil(chapter.failures, now.ordinal).length === 0) return false
   const isFinal = isOver || scan.isEndOfRun(now.ordinal)
   if (workload.kind !== 'app' || !isFinal) return true
   // A final summary must agree with Marathon, for which an instance that finishes after a long run has not failed.
-  const inMarathon = appAt(scan.trace, workload.framework, workload.id, now.ordinal)?.point
-  return inMarathon?.failures !== undefined
+  const marathonSnapshot = appAt(scan.trace, workload.framework, workload.id, now.ordinal)?.point
+  return marathonSnapshot?.failures !== undefined // Marathon omits the field if it counts none.
 }
 
 export function tasksInStates({ workload, cursor }: WorkloadContext, ...states: readonly string[]): readonly Task[] {
