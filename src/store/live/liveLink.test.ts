@@ -87,6 +87,16 @@ describe('a page that follows a live cluster', () => {
     expect(branch().halted).toBe('until')
   })
 
+  it.each([
+    ['notice.live.unreachable', () => Promise.reject(new TypeError('Failed to fetch'))],
+    ['notice.live.refused', async () => new Response('<h1>Bad Gateway</h1>', { status: 502 })],
+  ])('shows %s if an action does not reach the server', async (key, fetch) => {
+    const { app } = await beside()
+    vi.stubGlobal('fetch', fetch)
+    liveStore.getState().send(submitted(0, '/second'))
+    await vi.waitFor(() => expect(app.store.getState().notices.at(-1)?.key).toBe(key))
+  })
+
   it('loads the document again after a failed download', async () => {
     const { tell } = await beside()
     const fetch = vi.fn(() => Promise.reject(new TypeError('Failed to fetch')))

@@ -176,9 +176,11 @@ export class LiveLink {
   }
 
   private async send(action: Omit<Action, 'atMs'>): Promise<void> {
-    const response = await fetch('live/actions', { method: 'POST', body: JSON.stringify(action) })
+    const { notify } = this.app.intents
+    const response = await fetch('live/actions', { method: 'POST', body: JSON.stringify(action) }).catch(() => null)
+    if (!response) return notify({ key: 'notice.live.unreachable', params: {}, tone: 'error' })
     if (response.ok) return
-    const { message = response.statusText } = (await response.json()) as { readonly message?: string }
-    this.app.intents.notify({ key: 'notice.live.refused', params: { message }, tone: 'error' })
+    const { message = `HTTP ${response.status}` }: { message?: string } = await response.json().catch(() => ({}))
+    notify({ key: 'notice.live.refused', params: { message }, tone: 'error' })
   }
 }

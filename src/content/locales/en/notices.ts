@@ -69,6 +69,7 @@ export default {
   'notice.keep.share': 'Share',
   'notice.live': 'A client is sending requests to the live cluster.',
   'notice.live.watch': 'Watch',
+  'notice.live.unreachable': 'The cluster did not answer. Is mesoscope serve still running?',
   'notice.live.refused': 'The cluster rejected this: {message}',
   'notice.actionImpossible': '“{action}” had no effect: {why}.',
   'notice.actionRefused': '“{action}” was refused with status {status}: {why}.',

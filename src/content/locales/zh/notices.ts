@@ -59,6 +59,7 @@ export default {
   'notice.keep.share': '分享',
   'notice.live': '有程序正在与实时集群通信。',
   'notice.live.watch': '观看',
+  'notice.live.unreachable': '集群没有响应。mesoscope serve 是否仍在运行？',
   'notice.live.refused': '集群拒绝了此操作：{message}',
   'notice.actionImpossible': '“{action}”没有生效：{why}。',
   'notice.actionRefused': '“{action}”被拒绝，状态码 {status}：{why}。',
