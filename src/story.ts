@@ -61,7 +61,7 @@ export function openStory(): PageApi {
   // The listeners open the lab, which in turn removes them.
   const openLab = (handover: LabHandover): Promise<PageApi> => (lab ??= leave(story, removeListeners, handover))
   const removeListeners = addStoryListeners(story, openLab)
-  const page = storyApi(story, () => openLab(story.handoverHere()))
+  const page = storyApi(story, () => openLab(story.currentHandover()))
   window.mesoscope = Object.assign(window.mesoscope ?? {}, page)
   story.start(phaseInAddress())
   // Under `mesoscope serve`, the first API request that changes the cluster opens the lab.

@@ -46,7 +46,7 @@ export interface BrowserEnvironment extends PersistenceOptions {
 /** Media query for screens, such as an upright tablet, that fit both the diagram and the open bottom sheet. */
 const ROOM_FOR_SHEET = '(min-width: 601px) and (min-height: 1000px)'
 
-function startSession(browser: BrowserEnvironment): Session {
+function initialSession(browser: BrowserEnvironment): Session {
   const settings = readSettings(browser.storage)
   const lang = startLang(settings.lang, browser.window.navigator.languages)
   const embed = new URLSearchParams(browser.window.location.search).get('embed') === '1'
@@ -73,7 +73,7 @@ function startSession(browser: BrowserEnvironment): Session {
 }
 
 export function makeApp(browser: BrowserEnvironment): App {
-  const store = makeSession(startSession(browser))
+  const store = makeSession(initialSession(browser))
   const panels = makeOpenPanels(browser.window.matchMedia(ROOM_FOR_SHEET).matches ? 'low' : 'closed')
   const writer: SessionWriter = new SessionWriter(store, () => client)
   const client: SimClient = new SimClient(browser.makeWorker, makeWorkerHandlers(writer))
@@ -82,7 +82,7 @@ export function makeApp(browser: BrowserEnvironment): App {
   const openLesson: Opener['openLesson'] = (link, positionReached) => {
     // A link with a lesson or briefing starts it; any other link may have to end the lesson that is open.
     if (link.lesson ?? link.briefing ?? panels.getState().lesson)
-      void import('./links/lessonLink.ts').then((it) => it.playLinkedLesson(app, link, positionReached))
+      void import('./links/lessonLink.ts').then((code) => code.playLinkedLesson(app, link, positionReached))
   }
   const opener: Opener = { writer, intents, storage: browser.storage, persistence, openLesson }
   const reducedMotionQuery = browser.window.matchMedia('(prefers-reduced-motion: reduce)')

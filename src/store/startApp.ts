@@ -16,7 +16,7 @@ import type { LocalStorage } from './persistence/versioned.ts'
 import { reportCursorStops } from './simulator/cursorStops.ts'
 
 /** What the first stage opened. */
-interface Opened {
+interface FirstStage {
   readonly hash: string
   readonly session: Session
   readonly isFromStory: boolean
@@ -30,22 +30,22 @@ export async function startApp(
 ): Promise<void> {
   const { store, client } = app
   if (!store.getState().embed) recordVisits(store, storage)
-  reportCursorStops(store, client)
+  reportCursorStops(store, client) // The worker prepares a checkpoint wherever playback pauses.
   const { hash } = window.location // Read before any `await`, during which the user may navigate.
   const isFromStory = continueFromStory !== null
   await openInitialLink(app, window, isFromStory)
   await continueFromStory?.()
-  const opened = { hash, session: store.getState(), isFromStory }
+  const firstStage = { hash, session: store.getState(), isFromStory }
   saveSettingsOnChange(app)
   await app.firstDiagramDrawn
-  await startAutosaveAndAddressBar(app, window, opened)
+  await startAutosaveAndAddressBar(app, window, firstStage)
 }
 
 /** Remembers which pages the user has seen, which decides what an empty address opens next time. */
 function recordVisits(store: SessionStore, storage: LocalStorage): void {
   saveLabVisit(storage)
-  store.subscribe(({ base }, before) => {
-    if (base === PLAYGROUND && before.base !== base) savePlaygroundVisit(storage)
+  store.subscribe(({ base: builtInId }, before) => {
+    if (builtInId === PLAYGROUND && before.base !== PLAYGROUND) savePlaygroundVisit(storage)
   })
 }
 
@@ -77,7 +77,7 @@ function openNavigatedLink(app: App, fragment: string, workspace: string | null)
 }
 
 /** The second stage. `AddressBar` writes the session to the URL, and calls `onNavigate` if the user changes the URL. */
-async function startAutosaveAndAddressBar(app: App, window: Window, opened: Opened): Promise<void> {
+async function startAutosaveAndAddressBar(app: App, window: Window, firstStage: FirstStage): Promise<void> {
   const { store, opener } = app
   const { history, location } = window
   const [{ AddressBar }, { startAutosave }, { keepLessonThroughReload }, workspaceStore] = await Promise.all([
@@ -98,10 +98,10 @@ async function startAutosaveAndAddressBar(app: App, window: Window, opened: Open
   // Read first, because `AddressBar` overwrites the state of the history entry.
   const entryWorkspace = workspaceIdInHistory(history.state)
   // At a URL without a fragment, a lesson (`?lesson=ID`) replaces the default scenario without a history entry.
-  const startsInLesson = opened.hash === '' && app.panels.getState().lesson !== null
-  const sessionOfEntry = startsInLesson ? store.getState() : opened.session
+  const startsInLesson = firstStage.hash === '' && app.panels.getState().lesson !== null
+  const sessionOfEntry = startsInLesson ? store.getState() : firstStage.session
   const addressBar = new AddressBar(app, window, onNavigate, sessionOfEntry)
-  const hasNavigatedWhileLoading = location.hash !== opened.hash
+  const hasNavigatedWhileLoading = location.hash !== firstStage.hash
   if (hasNavigatedWhileLoading) onNavigate(location.hash, entryWorkspace)
-  else if (opened.isFromStory || startsInLesson) addressBar.schedule() // Replaces the URL with that of the open run.
+  else if (firstStage.isFromStory || startsInLesson) addressBar.schedule() // Writes the URL of the open run.
 }

@@ -19,26 +19,26 @@ const runManager = new RunManager(CORE, { nowMs, post })
 // Compiles the state machines while the page is still starting, so that the first run need not wait for that.
 for (const { machine } of CORE.definitions.values()) compiledStepper(machine)
 
-const SLICE_MS = 10
+const QUESTION_SLICE_MS = 10
 
 /** The queue of the page's analysis requests, such as a search for fixes. `n` pairs an answer with its request. */
 let questions: Questions | null = null
 
 /** Yields through a `MessageChannel`, so that queued messages of the page are handled between two slices. */
-const nextSlice = new MessageChannel()
+const sliceChannel = new MessageChannel()
 let isScheduled = false
 
-function schedule(): void {
+function scheduleSlice(): void {
   if (isScheduled || !(runManager.busy || questions?.busy)) return
   isScheduled = true
-  nextSlice.port2.postMessage(null)
+  sliceChannel.port2.postMessage(null)
 }
 
-nextSlice.port1.onmessage = () => {
+sliceChannel.port1.onmessage = () => {
   isScheduled = false
   runManager.work()
-  questions?.work(SLICE_MS)
-  schedule()
+  questions?.work(QUESTION_SLICE_MS)
+  scheduleSlice()
 }
 
 /** Loads the analysis layer with the first question, so that the first run does not wait for it. */
@@ -47,14 +47,14 @@ async function ask(n: number, question: Question): Promise<void> {
     const module = await import('./questions.ts')
     questions ??= new module.Questions(nowMs, post)
     questions.ask(n, question)
-    schedule()
+    scheduleSlice()
   } catch (error) {
     post({ type: 'answer', n, ok: false, answer: String(error) })
   }
 }
 
 /** Starts a run, or starts it again after an edit. `epoch` numbers the edits, so that the page can drop old replies. */
-async function open(request: Open): Promise<void> {
+async function openRun(request: Open): Promise<void> {
   const parsed = parseScenario(request.text)
   try {
     if (parsed.ok) runManager.cluster = await componentLoader.loadFor(parsed.value)
@@ -68,7 +68,7 @@ async function open(request: Open): Promise<void> {
 function handle(message: ToWorker): Promise<void> | void {
   switch (message.type) {
     case 'open':
-      return open(message)
+      return openRun(message)
     case 'goal':
       // How far to simulate. `beside` marks the second run of a comparison, which has the lower priority.
       return runManager.setGoal(message.run, message.untilMs, message.records, message.beside)
@@ -90,6 +90,6 @@ let messageQueue = Promise.resolve()
 scope.onmessage = ({ data }: MessageEvent<ToWorker>) => {
   messageQueue = messageQueue
     .then(() => handle(data))
-    .then(schedule)
+    .then(scheduleSlice)
     .catch(reportError)
 }

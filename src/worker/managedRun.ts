@@ -26,6 +26,7 @@ export interface ManagedRun {
   readonly checkpoints: Checkpoints
   /** Number of valid records that the page held when the run was opened. */
   readonly recordsOnPage: number
+  /** Whether the run is in step 1 above. */
   isReplaying: boolean
   /** Wall time of the last progress message; null before the first. */
   reportedAt: number | null
@@ -45,8 +46,8 @@ const EVENTS_AFTER_EDIT = 16
  */
 const EARLY_CHUNK_INTERVAL_MS = 32
 const CHUNK_INTERVAL_MS = 160
-const FIRST_CHUNKS = 20
-/** Virtual time that a step may always cover, even beyond the goal. */
+const EARLY_CHUNKS = 20
+/** Virtual time that one call of `run.advance` may always cover, even beyond the goal. */
 const MIN_ADVANCE_MS = 1000
 
 export function hasWork({ run, goal, isReplaying }: ManagedRun): boolean {
@@ -86,13 +87,13 @@ export function hasMoreToReplay({ run, recordsOnPage }: ManagedRun): boolean {
 
 const traceSize = (run: Run) => ({ records: run.records, strings: run.strings.length })
 
-/** Has the page truncate its trace to `size`. */
+/** Has the page truncate its trace to `size`: a number of records, and of their interned strings. */
 export function endReplay(managed: ManagedRun, host: RunHost, size = traceSize(managed.run)): void {
   managed.isReplaying = false
   host.post({ type: 'reset', run: managed.id, epoch: managed.epoch, ...size }, [])
 }
 
-/** While the user waits for a run's first records, the limit of a shorter step that produces them; otherwise null. */
+/** While the user waits for a run's first records, a lower limit for `run.advance`, to send them early; else null. */
 function urgentLimit({ run, chunksSent, epoch }: ManagedRun, untilMs: number) {
   const isFirstAfterEdit = chunksSent === 0 && run.records > 0
   if (isFirstAfterEdit) return { events: EVENTS_AFTER_EDIT, untilMs }
@@ -114,7 +115,7 @@ function advance(managed: ManagedRun, host: RunHost): void {
 }
 
 function isChunkDue({ chunksSent, reportedAt }: ManagedRun, now: number): boolean {
-  const intervalMs = chunksSent < FIRST_CHUNKS ? EARLY_CHUNK_INTERVAL_MS : CHUNK_INTERVAL_MS
+  const intervalMs = chunksSent < EARLY_CHUNKS ? EARLY_CHUNK_INTERVAL_MS : CHUNK_INTERVAL_MS
   return reportedAt === null || now - reportedAt >= intervalMs
 }
 

@@ -45,7 +45,7 @@ function parseOrThrow(text: string): { readonly scenario: Scenario; readonly doc
   return { scenario: parsed.value, document: JSON.parse(text) as ScenarioDocument }
 }
 
-/** Runs a scenario up to a virtual time, or else to its end, and yields after every slice. */
+/** Runs a scenario up to a virtual time, or else to its end, and yields after every step. */
 function* simulateUntil(text: string, untilMs: number | null): Generator<void, TraceStore> {
   const { scenario } = parseOrThrow(text)
   // The scenario's own end is part of the run, so it stays; `untilMs` only says where to stop simulating.
@@ -53,10 +53,11 @@ function* simulateUntil(text: string, untilMs: number | null): Generator<void, T
   const run = startRun({ ...scenario, untilMs: end }, { budget: MAX_RECORDS })
   const trace = new TraceStore()
   for (;;) {
-    const before = run.events
+    const eventsBefore = run.events
     const canContinue = run.advance({ untilMs: untilMs ?? end, events: EVENTS_PER_STEP })
     trace.append(run.takeChunk())
-    if (!canContinue || run.events - before < EVENTS_PER_STEP) return trace
+    const hasReachedTime = run.events - eventsBefore < EVENTS_PER_STEP
+    if (!canContinue || hasReachedTime) return trace
     yield
   }
 }
@@ -93,7 +94,7 @@ function predicateOf(find: string): Predicate {
 }
 
 /** Returns a function that makes the scenario for a seed, with the parameters named in `vary` drawn from that seed. */
-function variantsOf(text: string, vary: string): (seed: number) => ScenarioDocument {
+function scenarioFactory(text: string, vary: string): (seed: number) => ScenarioDocument {
   const document = withEnd(parseOrThrow(text).document)
   const parameters = readParameters(vary, document)
   if (!parameters.ok) throw new Error(`vary: at ${parameters.error.at + 1}: ${parameters.error.message}`)
@@ -119,13 +120,13 @@ function toHitFound(hit: Hit): HitFound {
 /** Runs each seed. A hit is a run that satisfies the predicate; `impossible` counts invalid scenarios. */
 function* answerTrials({ text, find, vary, seeds }: Question<'trials'>): Steps<AnswerTo<'trials'>> {
   const predicate = predicateOf(find)
-  const variant = variantsOf(text, vary)
+  const scenarioForSeed = scenarioFactory(text, vary)
   if (seeds.length > MAX_SEEDS_ASKED || !seeds.every((seed) => Number.isInteger(seed) && seed >= 0))
     throw new Error(`seeds: at most ${MAX_SEEDS_ASKED} whole numbers from 0`)
   const hits: HitFound[] = []
   let impossible = 0
   for (const seed of seeds) {
-    const hit = yield* runTrial(variant(seed), predicate)
+    const hit = yield* runTrial(scenarioForSeed(seed), predicate)
     yield
     if (hit === 'impossible') impossible += 1
     if (typeof hit === 'object') hits.push(toHitFound(hit))
@@ -136,7 +137,7 @@ function* answerTrials({ text, find, vary, seeds }: Question<'trials'>): Steps<A
 /** Which smaller scenario still satisfies the predicate that this seed's run satisfies? */
 function* answerShrink({ text, find, vary, seed }: Question<'shrink'>): Steps<AnswerTo<'shrink'>> {
   const predicate = predicateOf(find)
-  const hit = yield* runTrial(variantsOf(text, vary)(seed), predicate)
+  const hit = yield* runTrial(scenarioFactory(text, vary)(seed), predicate)
   if (typeof hit !== 'object') throw new Error('seed: this run does not show it')
   const shrunk = yield* shrinkHit(hit, predicate)
   return { document: shrunk.document, hit: toHitFound(shrunk) }
@@ -155,13 +156,13 @@ function* answerGoal(question: Question<'goal'>): Steps<AnswerTo<'goal'>> {
   return yield* judge(goal, parseOrThrow(question.original).scenario, parseOrThrow(question.text).scenario)
 }
 
-/** What is the state chart of the machine with the id `of`? `states` and `events` are those seen in the trace. */
+/** What is the state chart of a component's machine? */
 function* answerChart(question: Question<'chart'>): Steps<AnswerTo<'chart'>> {
   yield // The chart takes only one step, but all answers are generators.
   return chartOf(CLUSTER, question)
 }
 
-const ANSWERS: { readonly [Kind in QuestionKind]: (question: Question<Kind>) => Steps<AnswerTo<Kind>> } = {
+const ANSWERERS: { readonly [Kind in QuestionKind]: (question: Question<Kind>) => Steps<AnswerTo<Kind>> } = {
   fixes: answerFixes,
   offer: answerOffer,
   trials: answerTrials,
@@ -172,7 +173,7 @@ const ANSWERS: { readonly [Kind in QuestionKind]: (question: Question<Kind>) => 
 }
 
 function* answerTo<Kind extends QuestionKind>(question: Question<Kind>): Steps<AnswerTo<Kind>> {
-  return yield* ANSWERS[question.kind](question)
+  return yield* ANSWERERS[question.kind](question)
 }
 
 /** Queue of questions; they are answered one after the other. */

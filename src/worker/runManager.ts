@@ -12,20 +12,13 @@ import type { Scenario } from '#model/scenario/types.ts'
 import type { ToWorker } from '#model/protocol.ts'
 import { Checkpoints } from './checkpoints.ts'
 import { CursorCheckpoint } from './cursorCheckpoint.ts'
-import {
-  endReplay,
-  hasMoreToReplay,
-  hasWork,
-  type ManagedRun,
-  postChunk,
-  type RunHost,
-  runSlice,
-} from './managedRun.ts'
+import { endReplay, hasMoreToReplay, hasWork, postChunk, runSlice } from './managedRun.ts'
+import type { ManagedRun, RunHost } from './managedRun.ts'
 
 export type Open = Extract<ToWorker, { type: 'open' }>
 
-/** Above this number of state machines, a checkpoint wherever playback pauses would cost too much time and memory. */
-const MAX_WEIGHT_AT_CURSOR = 5000
+/** A checkpoint's `weight` is its number of state machines. Above this, one at every pause would cost too much. */
+const MAX_MACHINES_AT_CURSOR = 5000
 export const MAX_RUNS = 12
 
 export class RunManager {
@@ -38,7 +31,7 @@ export class RunManager {
   private comparedId: string | null = null
   private cursorCheckpoint: CursorCheckpoint | null = null
 
-  /** The components of the runs that start from now on. */
+  /** The code of the simulated components, for the runs that start from now on. */
   cluster: ClusterDefinition
   private readonly host: RunHost
 
@@ -75,15 +68,15 @@ export class RunManager {
     const recordsOnPage = request.from === null || sameUntilMs > 0 ? request.have : 0
     const isUsable = (checkpoint: Checkpoint): boolean =>
       checkpoint.at < sameUntilMs && checkpoint.records <= recordsOnPage
-    const last = base && this.lastCheckpoint(base, isUsable)
+    const latest = base && this.lastCheckpoint(base, isUsable)
     const run =
-      base && last ? Run.resume(scenario, this.cluster, last, base.run.strings) : Run.start(scenario, this.cluster)
+      base && latest ? Run.resume(scenario, this.cluster, latest, base.run.strings) : Run.start(scenario, this.cluster)
     return {
       id,
       epoch,
       document,
       run,
-      checkpoints: base?.checkpoints.inherit(isUsable, last) ?? new Checkpoints(),
+      checkpoints: base?.checkpoints.inherit(isUsable, latest) ?? new Checkpoints(),
       recordsOnPage,
       isReplaying: true,
       reportedAt: null,
@@ -94,19 +87,19 @@ export class RunManager {
 
   /** The latest usable one among the checkpoints of a run and the one prepared where playback paused. */
   private lastCheckpoint(managed: ManagedRun, isUsable: (checkpoint: Checkpoint) => boolean): Checkpoint | undefined {
-    const last = managed.checkpoints.list.findLast(isUsable)
+    const latest = managed.checkpoints.list.findLast(isUsable)
     const atCursor = this.cursorCheckpoint?.of === managed.run ? this.cursorCheckpoint.checkpoint : null
-    return atCursor && isUsable(atCursor) && atCursor.records > (last?.records ?? 0) ? atCursor : last
+    return atCursor && isUsable(atCursor) && atCursor.records > (latest?.records ?? 0) ? atCursor : latest
   }
 
   /** Speeds up an edit where playback has paused: a copy of the run simulates up to there and makes a checkpoint. */
   prepareCheckpointAt(id: string, atMs: number): void {
     const managed = this.runs.get(id)
     if (!managed || managed.run.now <= atMs) return
-    const last = this.lastCheckpoint(managed, ({ at }) => at <= atMs)
-    if (!last || managed.checkpoints.list.some(({ weight }) => weight > MAX_WEIGHT_AT_CURSOR)) return
+    const latest = this.lastCheckpoint(managed, ({ at }) => at <= atMs)
+    if (!latest || managed.checkpoints.list.some(({ weight }) => weight > MAX_MACHINES_AT_CURSOR)) return
     const { run } = managed
-    this.cursorCheckpoint = new CursorCheckpoint(run, Run.resume(run.scenario, this.cluster, last, run.strings), atMs)
+    this.cursorCheckpoint = new CursorCheckpoint(run, Run.resume(run.scenario, this.cluster, latest, run.strings), atMs)
   }
 
   private evictOldest(): void {

@@ -9,17 +9,19 @@ import { plainDataError } from '#model/scenario/plain.ts'
 import type { PageApi } from './pageApi.ts'
 
 /** Longest text or document that is accepted, in characters. */
-const MAX_LENGTH = 2 * 1024 * 1024
+const MAX_SCENARIO_LENGTH = 2 * 1024 * 1024
 const MAX_ID_LENGTH = 200
-/** Upper limit of the records in one answer. */
+/** Most trace records that one call of `lines` returns. */
 export const MAX_LINES = 100_000
 
 export interface Call {
   readonly id: string | number
+  /** Name of the function. */
   readonly call: string
   readonly args: unknown
 }
 
+/** `mesoscope: 1` marks the messages of this protocol, in both directions. */
 export type Answer =
   | { readonly mesoscope: 1; readonly id: string | number; readonly ok: true; readonly value: unknown }
   | { readonly mesoscope: 1; readonly id: string | number; readonly ok: false; readonly error: string }
@@ -42,7 +44,7 @@ function checkedScenario(value: unknown): unknown {
   const problem = plainDataError(value)
   if (problem !== null) throw new Error(`/: ${errorText(problem)}`)
   const text = typeof value === 'string' ? value : JSON.stringify(value ?? null)
-  if (text.length > MAX_LENGTH) throw new Error('too large')
+  if (text.length > MAX_SCENARIO_LENGTH) throw new Error('too large')
   return value
 }
 
@@ -51,14 +53,14 @@ const CALLS = new Map<string, (page: PageApi, args: readonly unknown[]) => unkno
   ['goto', (page, [record]) => page.goto(integer(record))],
   ['play', (page) => page.play()],
   ['pause', (page) => page.pause()],
-  ['load', (page, [given]) => page.load(checkedScenario(given))],
+  ['load', (page, [scenario]) => page.load(checkedScenario(scenario))],
   ['lines', (page, [from, to]) => page.lines(integer(from), Math.min(integer(to), integer(from) + MAX_LINES - 1))],
 ])
 
 function performCall(page: PageApi, { call, args }: Call): unknown {
   if (!Array.isArray(args) || args.length > 2) throw new Error('args: expected a list of at most two')
-  const run = CALLS.get(call)
-  if (run) return run(page, args)
+  const handler = CALLS.get(call)
+  if (handler) return handler(page, args)
   throw new Error(`unknown call ${JSON.stringify(call.slice(0, 100))}: expected one of ${[...CALLS.keys()].join(', ')}`)
 }
 

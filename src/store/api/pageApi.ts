@@ -16,7 +16,7 @@ import { currentBranch, type Lang, type Session } from '../session/session.ts'
 import type { Playback } from '../playback/playback.ts'
 
 export interface PageState {
-  /** Argument with which `load` opens the same scenario: the id of a built-in one, or its shortest document. */
+  /** Argument with which `load` opens the same scenario: the id of a built-in one, or its document without defaults. */
   readonly scenario: string | ScenarioDocument
   /** Ordinal of the record at the cursor; -1 before the first record. */
   readonly record: number
@@ -24,7 +24,7 @@ export interface PageState {
   readonly records: number
   /** Virtual ms. */
   readonly at: number
-  /** `sequence`: the diagram at `depth`. */
+  /** The kind of diagram. `depth` is the level of detail of the `sequence` diagram. */
   readonly view: Figure
   readonly depth: Depth
   readonly playing: boolean
@@ -57,18 +57,18 @@ function waitUntilOpen({ writer }: Opener): Promise<void> {
   return waitForSession(writer, () => writer.session.branchIds.length > 0 && !writer.session.opening)
 }
 
-/** The id of the built-in scenario if the document is unchanged, else the shortest document. */
-function scenarioOf({ base }: Session, document: ScenarioDocument): string | ScenarioDocument {
-  const original = builtIn(base)
-  return base !== null && original && sameDocument(original, document) ? base : minimalDocument(document)
+/** The id of the built-in scenario if the document is unchanged, else the document without default values. */
+function scenarioOf({ base: builtInId }: Session, document: ScenarioDocument): string | ScenarioDocument {
+  const original = builtIn(builtInId)
+  return builtInId && original && sameDocument(original, document) ? builtInId : minimalDocument(document)
 }
 
-function stateOf({ writer }: Opener): PageState {
+function pageStateOf({ writer }: Opener): PageState {
   const { session } = writer
   if (session.branchIds.length === 0) throw new Error('No scenario is open yet: await mesoscope.ready first.')
   const { document, trace } = currentBranch(session)
   const { cursor, view, playing, lang } = session
-  const other = branchBeside(session)
+  const compared = branchBeside(session)
   return {
     scenario: scenarioOf(session, document),
     record: cursor.ordinal,
@@ -78,7 +78,7 @@ function stateOf({ writer }: Opener): PageState {
     depth: view.depth,
     playing,
     lang,
-    compared: other ? { name: other.name, scenario: scenarioOf(session, other.document) } : null,
+    compared: compared ? { name: compared.name, scenario: scenarioOf(session, compared.document) } : null,
   }
 }
 
@@ -92,8 +92,8 @@ async function waitForRecord({ writer }: Opener, ordinal: number): Promise<void>
   const id = writer.session.current
   const isSimulated = (): boolean => {
     const branch = writer.session.branches[id]
-    if (!branch || branch.halted !== null) return true
-    // After an edit, records beyond `simulatedUntilMs` belong to the former run.
+    if (!branch || branch.halted !== null) return true // No more records will come.
+    // After an edit, records beyond `simulatedUntilMs` belong to the former run, so they do not count.
     return branch.trace.count > ordinal && (branch.trace.at[ordinal] as number) <= branch.simulatedUntilMs
   }
   const release = isSimulated() ? null : writer.lookAhead.requireRecord(Math.min(ordinal, Number.MAX_SAFE_INTEGER - 1))
@@ -109,12 +109,11 @@ function throwLinkErrors({ notices }: Session, afterNumber: number): void {
 
 async function load(opener: Opener, scenario: unknown): Promise<void> {
   const fragment = typeof scenario === 'string' ? findLinkFragment(scenario) : null
-  const hasOpenedBuiltIn = fragment === null && typeof scenario === 'string' && (await openBuiltIn(opener, scenario))
   if (fragment !== null) {
     const lastNoticeNumber = opener.writer.session.notices.at(-1)?.n ?? 0
     await openLink(opener, fragment, { restore: false })
     throwLinkErrors(opener.writer.session, lastNoticeNumber)
-  } else if (!hasOpenedBuiltIn) {
+  } else if (typeof scenario !== 'string' || !(await openBuiltIn(opener, scenario))) {
     if (typeof scenario === 'string' && !/^\s*[[{]/.test(scenario))
       throw new Error('/: neither a link, nor the id of a built-in scenario, nor JSON')
     const { openApiInput } = await import('./documentOf.ts')
@@ -128,7 +127,7 @@ export function makePageApi(opener: Opener, playback: Playback): PageApi {
   const { intents, writer } = opener
   return {
     ready: waitUntilOpen(opener),
-    getState: () => stateOf(opener),
+    getState: () => pageStateOf(opener),
     goto: async (record) => {
       const ordinal = ordinalOf(record)
       intents.setPlaying(false)

@@ -36,7 +36,7 @@ function copyScenarioToDraft(app: App, session: Session, before: Session): void 
   const lesson = { ...draft.lesson, scenario: document }
   // A draft without parts is not worth storing yet, so it changes only in memory.
   if (lesson.parts.length === 0) return lessonEditorStore(app).setState({ draft: { ...draft, lesson } })
-  // A live cluster changes its document every second. Naming a field merges these changes into one undo step.
+  // A live cluster changes its document every second. Changes with the same `field` share one undo step.
   changeLesson(app, () => lesson, isLive(session) ? { field: 'scenario' } : {})
 }
 
@@ -47,14 +47,14 @@ function subscribeEditor(app: App): () => void {
     app.panels.subscribe(({ lesson, editor }, before) => {
       if (lesson === before.lesson) return
       const isPreviewStarting = editor !== 'writing' && before.lesson === null
-      if (lesson === null) resumeWriting(app, before.part)
+      if (lesson === null) resumeWriting(app, before.part) // The preview has ended.
       else if (!isPreviewStarting) closeEditor(app)
     }),
   )
 }
 
 export function closeEditor(app: App): void {
-  lessonEditorStore(app).stopWatching?.()
+  lessonEditorStore(app).unsubscribe?.()
   app.panels.setState({ editor: null })
   lessonEditorStore(app).setState(CLOSED_EDITOR)
 }
@@ -65,12 +65,12 @@ export async function openDraft(app: App, draft: Draft, part: number | null): Pr
   endLesson(app)
   await openScenario(app, draft.lesson.scenario)
   if (draft.isImported) markImported(app.opener.writer)
-  // `edition` counts how often the draft was saved.
-  const saving = draft.edition > 0 ? 'saved' : 'new'
+  const wasEverSaved = draft.edition > 0
+  const saving = wasEverSaved ? 'saved' : 'new'
   lessonEditorStore(app).setState({ ...CLOSED_EDITOR, draft, part, saving, run: 'scenario' })
   compareWith(null)
   app.panels.setState({ editor: 'writing', dialog: null })
-  lessonEditorStore(app).stopWatching = subscribeEditor(app)
+  lessonEditorStore(app).unsubscribe = subscribeEditor(app)
   if (part !== null) openPart(app, part)
 }
 
@@ -129,9 +129,9 @@ export async function presentDraft(app: App): Promise<void> {
   const lesson = lessonEditorStore(app).getState().draft?.lesson
   if (!lesson?.parts.length || !app.panels.getState().presenting) return
   previewLesson(app, playableLesson(lesson), 0)
-  const stop = app.panels.subscribe(({ presenting, editor }) => {
+  const unsubscribe = app.panels.subscribe(({ presenting, editor }) => {
     if (presenting) return
-    stop()
+    unsubscribe()
     if (editor === 'preview') endLesson(app)
   })
 }

@@ -21,32 +21,32 @@ import { currentBranch, type Cursor, type Session } from '../session/session.ts'
 import { OffscreenRuns } from '../simulator/offscreenRuns.ts'
 import { lessonEditorStore, type EditorState } from './editorState.ts'
 
-/** Opens a lesson's scenario, unless the open workspace has it. */
+/** Opens a lesson's scenario, unless an open branch (variant of the run) has it. */
 export async function openScenario(app: App, document: ScenarioDocument): Promise<void> {
   if (switchToDocument(app, document)) return
-  const base = (await findBuiltInOrigin(document))?.id ?? null
-  app.intents.openDocument(document, { name: titleOf(document, app.store.getState().lang), base })
+  const builtInId = (await findBuiltInOrigin(document))?.id ?? null
+  app.intents.openDocument(document, { name: titleOf(document, app.store.getState().lang), base: builtInId })
 }
 
-/** Switches to the branch with `document`, adding one if needed. `run` tells the editor what that branch is for. */
-export function showRunInEditor(app: App, document: ScenarioDocument, run: EditorState['run']): void {
+/** Switches to the branch with `document`, adding one if needed. `runMode` tells the editor what that branch is for. */
+export function showRunInEditor(app: App, document: ScenarioDocument, runMode: EditorState['run']): void {
   const editor = lessonEditorStore(app)
   const { writer } = app.opener
-  // While `run` is 'detached', the editor does not mistake the switch for an edit of the lesson's scenario.
+  // While the mode is 'detached', the editor does not mistake the switch for an edit of the lesson's scenario.
   editor.setState({ run: 'detached' })
   const hasSwitched = switchToDocument(app, document)
   if (!hasSwitched) {
     const name = documentText(editor.getState().draft?.lesson.title, writer.session.lang)
     switchBranch(writer, addBranch(writer, document, name || null) ?? writer.session.current)
   }
-  editor.setState({ run })
+  editor.setState({ run: runMode })
 }
 
-/** Where a part stops in a run. A part with a fixed moment is found even if an earlier one is not. */
+/** The cursor position (stop) of a part's moment. A relative moment needs the stops of all earlier parts. */
 export function stopOfPart(lesson: Lesson, trace: TraceStore, index: number): Cursor | null {
   const moment = lesson.parts[index]?.moment
-  const isFixed = moment && ('ordinal' in moment || 'atMs' in moment)
-  if (!isFixed) return findPartPositions(lesson, trace)[index]?.stop ?? null
+  const isAbsolute = moment && ('ordinal' in moment || 'atMs' in moment)
+  if (!isAbsolute) return findPartPositions(lesson, trace)[index]?.stop ?? null
   const findStop = searchMoment(trace, moment, RUN_START)
   return findStop()
 }
@@ -54,8 +54,8 @@ export function stopOfPart(lesson: Lesson, trace: TraceStore, index: number): Cu
 /** Returns the lesson's scenario plus the actions that solve the exercises before part `index`. */
 async function solveExercisesBefore({ makeWorker }: App, lesson: Lesson, index: number) {
   const runs = new OffscreenRuns(makeWorker)
-  const played = await simulateLesson(lesson, (document) => runs.run(document), index).finally(() => runs.stop())
-  return played?.document ?? null
+  const solved = await simulateLesson(lesson, (document) => runs.run(document), index).finally(() => runs.stop())
+  return solved?.document ?? null
 }
 
 async function showPart(app: App, lesson: Lesson, index: number): Promise<void> {
@@ -67,9 +67,10 @@ async function showPart(app: App, lesson: Lesson, index: number): Promise<void> 
   if (isStale()) return
   showRunInEditor(app, solvedScenario ?? lesson.scenario, solvedScenario ? 'afterTask' : 'scenario')
   intents.setPlaying(false)
+  // The kind of diagram (`figure`) stays unless the lesson names one.
   intents.setView({ figure: store.getState().view.figure, ...viewOfPart(lesson, index) })
-  const find = (): Cursor | null => stopOfPart(lesson, currentBranch(store.getState()).trace, index)
-  const stop = await simulateUntil(app, find, lesson.parts[index]?.moment)
+  const findStop = (): Cursor | null => stopOfPart(lesson, currentBranch(store.getState()).trace, index)
+  const stop = await simulateUntil(app, findStop, lesson.parts[index]?.moment)
   if (isStale()) return
   if (stop === 'missing') editor.setState({ isMomentMissing: true })
   else if (stop !== 'cancelled') app.playback.pauseAt(stop)

@@ -22,11 +22,13 @@ export interface EditorState {
   readonly undo: readonly Snapshot[]
   readonly redo: readonly Snapshot[]
   /** The text field that was changed last, as `<part> <name>`. Consecutive edits of one field are one undo step. */
-  readonly field: string | null
+  readonly lastEditedField: string | null
   /**
-   * What the run on the screen is. `scenario`: the lesson's own, so changes to it change the lesson. `afterTask`: it
-   * includes the solutions of earlier exercises. `solution`: changes are recorded for the open part's goal. `detached`:
-   * the editor is switching runs, or a preview plays.
+   * What the run on the screen is:
+   * - `scenario`: the lesson's own run, so changes to it change the lesson.
+   * - `afterTask`: that run with the solutions of earlier exercises.
+   * - `solution`: a run whose changes are recorded as the sample solution of the open part.
+   * - `detached`: none of these, because the editor is switching runs or a preview plays.
    */
   readonly run: 'scenario' | 'afterTask' | 'solution' | 'detached'
   /** What the next new part will highlight: what the user clicked at a time other than that of the open part. */
@@ -41,7 +43,7 @@ export const CLOSED_EDITOR: EditorState = {
   part: null,
   undo: [],
   redo: [],
-  field: null,
+  lastEditedField: null,
   run: 'detached',
   pickedSubject: null,
   isMomentMissing: false,
@@ -54,7 +56,7 @@ interface Editor extends StoreApi<EditorState> {
   /** The result of each draft's last save, by the id that the draft has in the editor. */
   readonly stored: Map<string, Draft>
   /** Ends the subscriptions of the draft that was opened last. */
-  stopWatching?: () => void
+  unsubscribe?: () => void
 }
 
 const EDITORS = new WeakMap<App['store'], Editor>()
@@ -65,12 +67,12 @@ export function lessonEditorStore({ store }: Pick<App, 'store'>): Editor {
 }
 
 /**
- * Adds what saving has changed, which the open draft does not show: each save raises the `edition` (a counter that
- * detects other tabs' changes), and a conflict with another tab gives the stored draft a new id.
+ * Returns the draft with the id and `edition` of its last save, because saving does not update the open draft. Each
+ * save raises the edition, to detect changes by other tabs. A conflict with another tab gives the draft a new id.
  */
 export function withStoredEdition(app: App, draft: Draft): Draft {
-  const last = lessonEditorStore(app).stored.get(draft.id)
-  return last && last.edition > draft.edition ? { ...draft, id: last.id, edition: last.edition } : draft
+  const saved = lessonEditorStore(app).stored.get(draft.id)
+  return saved && saved.edition > draft.edition ? { ...draft, id: saved.id, edition: saved.edition } : draft
 }
 
 /** Queues the open draft for storage. A newer change of the same draft replaces a waiting one. */
@@ -78,7 +80,7 @@ export function saveOpenDraft(app: App): void {
   const editor = lessonEditorStore(app)
   const { draft } = editor.getState()
   if (!draft) return
-  const report = (saving: EditorState['saving']): void => {
+  const setSaveStatus = (saving: EditorState['saving']): void => {
     if (editor.getState().draft === draft) editor.setState({ saving })
   }
   const save = async (): Promise<void> => {
@@ -88,11 +90,11 @@ export function saveOpenDraft(app: App): void {
     const storage = await app.opener.persistence.entries()
     const idOnConflict = randomWorkspaceId()
     editor.stored.set(draft.id, await saveDraft(storage, withStoredEdition(app, draft), idOnConflict))
-    report('saved')
+    setSaveStatus('saved')
   }
-  report('pending')
+  setSaveStatus('pending')
   editor.allSaved = editor.allSaved.then(save).catch((error: unknown) => {
-    report('failed')
+    setSaveStatus('failed')
     app.opener.persistence.reportProblem(failureOf(error))
   })
 }
@@ -106,19 +108,19 @@ interface ChangeOptions {
 
 export function changeLesson(app: App, change: (lesson: Lesson) => Lesson, options: ChangeOptions = {}): void {
   const editor = lessonEditorStore(app)
-  const { draft, part, undo, field: lastField } = editor.getState()
+  const { draft, part, undo, lastEditedField } = editor.getState()
   if (!draft) return
   const lesson = change(draft.lesson)
   if (lesson === draft.lesson) return
-  const field = options.field === undefined ? null : `${part} ${options.field}`
-  const continuesTyping = field !== null && field === lastField
+  const editedField = options.field === undefined ? null : `${part} ${options.field}`
+  const continuesTyping = editedField !== null && editedField === lastEditedField
   editor.setState({
-    // Imported data must stay out of the URL, also when the draft is opened again later.
+    // Data from the user's own cluster must stay out of the URL, so the draft remembers that it has some.
     draft: { ...draft, lesson, isImported: draft.isImported || app.store.getState().isImported === true },
     part: options.part === undefined ? part : options.part,
     undo: continuesTyping ? undo : [...undo, { lesson: draft.lesson, part }].slice(-MAX_UNDO),
     redo: [],
-    field,
+    lastEditedField: editedField,
   })
   saveOpenDraft(app)
 }
@@ -130,13 +132,13 @@ export function undoOrRedoLesson(app: App, direction: 'undo' | 'redo'): boolean 
   const { draft } = state
   const target = state[direction].at(-1)
   if (!draft || !target) return false
-  const other = direction === 'undo' ? 'redo' : 'undo'
+  const opposite = direction === 'undo' ? 'redo' : 'undo'
   editor.setState({
     draft: { ...draft, lesson: target.lesson },
     part: target.part,
-    field: null,
+    lastEditedField: null,
     [direction]: state[direction].slice(0, -1),
-    [other]: [...state[other], { lesson: draft.lesson, part: state.part }],
+    [opposite]: [...state[opposite], { lesson: draft.lesson, part: state.part }],
   })
   saveOpenDraft(app)
   return true

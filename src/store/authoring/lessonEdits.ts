@@ -6,9 +6,9 @@ import type { Lesson, Part, HasSubjects, Question, Subject } from '#model/lesson
 import type { Goal } from '#model/lesson/goal.ts'
 import type { Bilingual, LessonText } from '#model/lesson/text.ts'
 
-/** Stand in for required texts that were left blank. */
+/** Defaults for required texts that were left blank. */
 export const UNTITLED: Bilingual = { en: 'Untitled lesson', zh: '未命名课程' }
-const SOLUTION: Bilingual = { en: 'One way to reach the goal.', zh: '达成目标的一种方法。' }
+const DEFAULT_SOLUTION_TEXT: Bilingual = { en: 'One way to reach the goal.', zh: '达成目标的一种方法。' }
 
 /** A change of some keys; `undefined` removes a key. */
 export type Changes<T> = { readonly [K in keyof T]?: T[K] | undefined }
@@ -32,37 +32,37 @@ export function partFieldsFor(subjects: readonly Subject[]): HasSubjects {
 }
 
 /** The parts with their inherited views and moments written out, so that they keep them in another order. */
-function independentParts({ view: initialView, parts }: Lesson): readonly Part[] {
+function explicitParts({ view: initialView, parts }: Lesson): readonly Part[] {
   let view = initialView
   let moment: Part['moment'] = { ordinal: -1 } // The start of the run.
-  const independent: Part[] = []
+  const explicit: Part[] = []
   for (const part of parts) {
     view = part.view ? { ...view, ...part.view } : view
     // Only an absolute moment is copied. A relative one (next matching record, delay) would move on a second time.
     const isPreviousAbsolute: boolean = moment !== undefined && ('ordinal' in moment || 'atMs' in moment)
     moment = part.moment ?? (isPreviousAbsolute ? moment : undefined)
-    independent.push(withChangedKeys(part, { view, moment }))
+    explicit.push(withChangedKeys(part, { view, moment }))
   }
-  return independent
+  return explicit
 }
 
 export function insertParts(lesson: Lesson, index: number, parts: readonly Part[]): Lesson {
-  return { ...lesson, parts: independentParts(lesson).toSpliced(index, 0, ...parts) }
+  return { ...lesson, parts: explicitParts(lesson).toSpliced(index, 0, ...parts) }
 }
 
 export function removePart(lesson: Lesson, index: number): Lesson {
-  return { ...lesson, parts: independentParts(lesson).toSpliced(index, 1) }
+  return { ...lesson, parts: explicitParts(lesson).toSpliced(index, 1) }
 }
 
 export function movePart(lesson: Lesson, index: number, by: 1 | -1): Lesson {
-  const parts = independentParts(lesson)
+  const parts = explicitParts(lesson)
   const [moved, neighbour] = [parts[index], parts[index + by]]
   return moved && neighbour ? { ...lesson, parts: parts.with(index, neighbour).with(index + by, moved) } : lesson
 }
 
 /** Sets a part to another moment and view. Its stored picture shows the old one, so it is removed. */
 export function withMomentAndView(lesson: Lesson, index: number, place: Pick<Part, 'moment' | 'view'>): Lesson {
-  return withPart({ ...lesson, parts: independentParts(lesson) }, index, { ...place, picture: undefined })
+  return withPart({ ...lesson, parts: explicitParts(lesson) }, index, { ...place, picture: undefined })
 }
 
 /** Undefined for a blank text; a blank translation is replaced by the other one. */
@@ -91,7 +91,7 @@ function goalWithoutBlanks(goal: Goal): Goal {
   return withChangedKeys(goal, {
     hints: hints.length > 0 ? hints : undefined,
     cause: nonBlankText(goal.cause),
-    solution: solution && { ...solution, text: nonBlankText(solution.text) ?? SOLUTION },
+    solution: solution && { ...solution, text: nonBlankText(solution.text) ?? DEFAULT_SOLUTION_TEXT },
   })
 }
 

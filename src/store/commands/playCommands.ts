@@ -21,7 +21,7 @@ function selectRecord({ intents }: App, ordinal: number): void {
 function selectNeighbour(app: App, by: 1 | -1): void {
   const chapter = diagramModuleIfLoaded()?.rowsOfOpenChapter(app.store.getState())
   if (!chapter) return
-  // `indexOf` finds the row that shows a record.
+  // A chapter is the episode of the run that the diagram shows. `indexOf` gives a record's row, or -1.
   const selectedRow = chapter.indexOf(selectedOrdinal(app))
   const firstRow = selectedRow < 0 ? chapter.newest : selectedRow + by
   const direction = selectedRow < 0 ? -1 : by
@@ -33,13 +33,13 @@ function selectNeighbour(app: App, by: 1 | -1): void {
   }
 }
 
-function selectCauseOrEffect(app: App, where: 'cause' | 'effect'): void {
+function selectCauseOrEffect(app: App, which: 'cause' | 'effect'): void {
   const session = app.store.getState()
   const { trace } = currentBranch(session)
-  const from = selectedOrdinal(app)
-  if (from < 0 || from >= trace.count) return
+  const selected = selectedOrdinal(app)
+  if (selected < 0 || selected >= trace.count) return
   const hasRow = diagramModuleIfLoaded()?.makeHasRowPredicate(session)
-  const found = where === 'cause' ? findShownCause(trace, from, hasRow) : findShownEffect(trace, from, hasRow)
+  const found = which === 'cause' ? findShownCause(trace, selected, hasRow) : findShownEffect(trace, selected, hasRow)
   // If the effect is after the cursor, the cursor moves to it.
   if (found > session.cursor.ordinal) app.playback.pauseAt(cursorAtRecord(trace, found))
   selectRecord(app, found)
@@ -47,7 +47,7 @@ function selectCauseOrEffect(app: App, where: 'cause' | 'effect'): void {
 
 const hasSelectedRecord = (app: App): boolean => selectedOrdinal(app) >= 0
 
-/** Moves the cursor to the arrival of the selected message. */
+/** Moves the cursor to the arrival of the selected message, or else to the selected record itself. */
 function goToArrival(app: App): void {
   const { trace } = currentBranch(app.store.getState())
   const sent = sentRecordOrSelf(trace, selectedOrdinal(app))
@@ -55,7 +55,7 @@ function goToArrival(app: App): void {
   app.playback.jumpToRecord(arrivalOrLoss < 0 ? sent : arrivalOrLoss)
 }
 
-/** Users' key bindings are stored under these ids. A "beat" is one of the numbered steps of a task's launch. */
+/** Users' key bindings are stored under these ids. A "beat" is a launch step, such as the offer. */
 export const PLAY_COMMANDS: readonly Command[] = [
   ...defineCommands('play', {
     play: {

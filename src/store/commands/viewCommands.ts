@@ -30,8 +30,10 @@ function nextOf<T>(list: readonly T[], value: T): T {
 
 const isDetailed = ({ store }: App): boolean => store.getState().view.figure === 'sequence'
 
-/** The zoom level of the diagram: 0 Overview, 1 Messages, 2 Inside, 3 Wire. */
-const levelNow = ({ store }: App): Level => levelOf(store.getState())
+/** The levels of the diagram with the least and the most detail. */
+const OVERVIEW_LEVEL = 0
+const WIRE_LEVEL = 3
+const currentLevel = ({ store }: App): Level => levelOf(store.getState())
 
 /** The lanes of the open chapter (episode of the run), except those in `hidden`. */
 function lanesOf({ store }: App, hidden: readonly string[] = []): readonly Lane[] {
@@ -54,7 +56,8 @@ function soloLane(app: App, laneIndex: number): void {
   const hops = chapter.slice(Math.max(0, chapter.count - RECENT_ROWS), chapter.count).flatMap((row) => row.hops)
   const partners = new Set(hops.flatMap(({ from, to }) => (from === id || to === id ? [from, to] : [])))
   const others = chapter.lanes.map((lane) => lane.id).filter((other) => other !== id && !partners.has(other))
-  app.intents.setView({ hidden: others.join() === session.view.hidden.join() ? [] : others })
+  const isSoloAlready = others.join() === session.view.hidden.join()
+  app.intents.setView({ hidden: isSoloAlready ? [] : others })
 }
 
 /** Selects the newest row of a lane; the diagram scrolls to the selection. */
@@ -81,15 +84,15 @@ async function copyLink({ store, intents, panels, opener }: App): Promise<void> 
   const lesson = lessonForSharedLink(panels.getState())
   const session = store.getState()
   const fragment = await linkOf(session, lesson)
-  const page = sharedAddress(readPublicAddress(opener.storage), globalThis.location)
-  const copied = fragment !== null && (await copyText(`${page}${fragment}`))
+  const pageUrl = sharedAddress(readPublicAddress(opener.storage), globalThis.location)
+  const copied = fragment !== null && (await copyText(`${pageUrl}${fragment}`))
   const copiedNotice = isRedacted(session, lesson) ? 'notice.copiedRedacted' : 'notice.copied'
   intents.notify({ key: copied ? copiedNotice : 'notice.notCopied', params: {}, tone: copied ? 'info' : 'warning' })
-  if (copied && isLocalAddress(page)) intents.notify({ key: 'notice.copiedLocal', params: {}, tone: 'info' })
+  if (copied && isLocalAddress(pageUrl)) intents.notify({ key: 'notice.copiedLocal', params: {}, tone: 'info' })
 }
 
 /** Closes the topmost dialog, menu or search; else clears the selection; else ends the comparison. */
-function escape({ panels, intents, store }: App): void {
+function closeTopmost({ panels, intents, store }: App): void {
   const { dialog, menu, find } = panels.getState()
   if (dialog) closeDialog(panels)
   else if (menu) panels.setState({ menu: null })
@@ -100,14 +103,14 @@ function escape({ panels, intents, store }: App): void {
 }
 
 /** Commands for each of the lanes 1 to 9; `prefix` stands before the digit in their keys. */
-const PER_LANE = [
+const LANE_COMMAND_TEMPLATES = [
   { id: 'lane', group: 'view', prefix: '', run: toggleLane },
   { id: 'solo', group: 'view', prefix: 'Shift+', run: soloLane },
   { id: 'goLane', group: 'select', prefix: 'g ', run: goToLane },
 ] as const
 
 const LANE_COMMANDS: readonly Command[] = Array.from({ length: 9 }, (_, laneIndex) =>
-  PER_LANE.map(({ id, group, prefix, run }): Command => ({
+  LANE_COMMAND_TEMPLATES.map(({ id, group, prefix, run }): Command => ({
     id: `${id}${laneIndex + 1}`,
     name: `command.${id}`,
     lane: laneIndex + 1,
@@ -124,13 +127,13 @@ export const VIEW_COMMANDS: readonly Command[] = [
   ...defineCommands('view', {
     deeper: {
       keys: ['P'],
-      when: (app) => levelNow(app) < 3,
-      run: (app) => chooseLevel(app, (levelNow(app) + 1) as Level),
+      when: (app) => currentLevel(app) < WIRE_LEVEL,
+      run: (app) => chooseLevel(app, (currentLevel(app) + 1) as Level),
     },
     shallower: {
       keys: ['p'],
-      when: (app) => levelNow(app) > 0,
-      run: (app) => chooseLevel(app, (levelNow(app) - 1) as Level),
+      when: (app) => currentLevel(app) > OVERVIEW_LEVEL,
+      run: (app) => chooseLevel(app, (currentLevel(app) - 1) as Level),
     },
     nextView: {
       keys: ['v'],
@@ -141,7 +144,7 @@ export const VIEW_COMMANDS: readonly Command[] = [
       },
     },
     dialect: {
-      when: (app) => levelNow(app) > 0,
+      when: (app) => currentLevel(app) > OVERVIEW_LEVEL,
       run: (app) => chooseDialect(app, nextOf(DIALECTS, app.store.getState().view.dialect)),
     },
   }),
@@ -172,6 +175,6 @@ export const VIEW_COMMANDS: readonly Command[] = [
     logs: { run: dialogOpener('logs') },
     runs: { run: dialogOpener('runs') },
     find: { keys: ['R'], run: dialogOpener('find') },
-    escape: { keys: ['Escape'], run: escape },
+    escape: { keys: ['Escape'], run: closeTopmost },
   }),
 ]

@@ -19,13 +19,13 @@ import { beginLesson } from './lessonOpening.ts'
 import { goToPart } from './lessonPlay.ts'
 import { playTo, simulateUntil } from './lessonSearch.ts'
 
-/** The sample solution's branch is recognized by the source of its name (`made.from`), so never reword this. */
+/** The sample solution's branch is recognized by this name, stored in `branch.made.from`. Never reword it. */
 const SAMPLE_NAME = { is: 'sentence', en: 'Sample solution', zh: '参考解法' } as const
 
 /** Whether the current branch is the sample solution, or was made from it. */
 export function isSampleSolution({ branches, current, branchIds }: Session): boolean {
   let branch: Branch | undefined = branches[current]
-  // The id of a closed parent may have gone to a later branch, so the chain can be a cycle.
+  // Ids of closed branches are reused, so the chain of parents can be a cycle. Hence the limit on its depth.
   for (let depth = 0; branch && depth < branchIds.length; depth += 1) {
     if (sameJson(branch.made?.from, SAMPLE_NAME)) return true
     branch = branch.parent === null ? undefined : branches[branch.parent]
@@ -73,21 +73,21 @@ export async function playToTime(app: App, atMs: number): Promise<void> {
 /** Returns to the lesson's own scenario at the current part. Undo or the other branches keep the attempts. */
 export async function retryChallenge(app: App, { scenario }: Lesson): Promise<void> {
   const { store, intents, panels, opener } = app
-  const [root = ''] = store.getState().branchIds
-  intents.switchBranch(root)
+  const [rootId = ''] = store.getState().branchIds
+  intents.switchBranch(rootId)
   intents.select(null)
   if (!sameJson(currentBranch(store.getState()).document, scenario)) editInPlace(app, scenario)
   await goToPart(app, panels.getState().part)
-  // Mark the rest of the run as unseen, so that the next action changes this branch instead of making another one.
-  if (store.getState().current === root) opener.writer.setBranch(root, { seen: store.getState().cursor.ordinal })
+  // An action before the last `seen` record makes a new branch. Reset it, so that the next action edits this one.
+  if (store.getState().current === rootId) opener.writer.setBranch(rootId, { seen: store.getState().cursor.ordinal })
 }
 
 /** Opens the next unsolved challenge after `id`, or the list if all are solved. */
 export async function openNextChallenge(app: App, id: string): Promise<void> {
   const { CHALLENGES } = await import('#content/gallery/lessons.ts')
   const { lessons } = learnerProgressStore(app).getState()
-  const after = CHALLENGES.findIndex((other) => other.id === id) + 1
-  const next = [...CHALLENGES.slice(after), ...CHALLENGES].find((other) => other.id !== id && !lessons[other.id]?.done)
+  const start = CHALLENGES.findIndex((other) => other.id === id) + 1
+  const next = [...CHALLENGES.slice(start), ...CHALLENGES].find((other) => other.id !== id && !lessons[other.id]?.done)
   if (next) beginLesson(app, next)
   else openDialog(app.panels, 'gallery')
 }

@@ -44,16 +44,16 @@ export type LearningStore = StoreApi<Learning>
 
 export const NOTHING_LEARNT: Learning = { current: null, lessons: {}, predicted: {}, missed: {}, predicting: false }
 
-const isShort = (id: string): boolean => id.length <= MAX_ID_LENGTH
+const isValidId = (id: string): boolean => id.length <= MAX_ID_LENGTH
 
 function toCount(value: unknown): number {
   return Number.isInteger(value) ? Math.min(1_000_000, Math.max(0, value as number)) : 0
 }
 
-function entriesOf<T>(value: unknown, read: (entry: Readonly<Record<string, unknown>>) => T): Record<string, T> {
+function sanitizeEntries<T>(value: unknown, read: (entry: Readonly<Record<string, unknown>>) => T): Record<string, T> {
   const entries = Object.entries(asObject(value) ?? {}).slice(0, MAX_ENTRIES)
   return Object.fromEntries(
-    entries.flatMap(([id, entry]) => (isShort(id) && isPlainObject(entry) ? [[id, read(entry)]] : [])),
+    entries.flatMap(([id, entry]) => (isValidId(id) && isPlainObject(entry) ? [[id, read(entry)]] : [])),
   )
 }
 
@@ -61,24 +61,24 @@ function entriesOf<T>(value: unknown, read: (entry: Readonly<Record<string, unkn
 const MAX_SCENARIOS = 40
 const MAX_MISSED = 60
 
-function missedOf(value: unknown): Record<string, readonly string[]> {
-  const lists = Object.entries(asObject(value) ?? {}).filter(([key, ids]) => isShort(key) && Array.isArray(ids))
+function sanitizeMissed(value: unknown): Record<string, readonly string[]> {
+  const lists = Object.entries(asObject(value) ?? {}).filter(([key, ids]) => isValidId(key) && Array.isArray(ids))
   return Object.fromEntries(
-    lists.slice(-MAX_SCENARIOS).map(([key, ids]) => [key, asTexts(ids).filter(isShort).slice(-MAX_MISSED)]),
+    lists.slice(-MAX_SCENARIOS).map(([key, ids]) => [key, asTexts(ids).filter(isValidId).slice(-MAX_MISSED)]),
   )
 }
 
 function sanitizeLearning(value: Readonly<Record<string, unknown>>): Learning {
   const { current, lessons, predicted, missed, predicting, cleared } = value
   return {
-    current: typeof current === 'string' && isShort(current) ? current : null,
-    lessons: entriesOf(lessons, ({ reached, done, run }) => ({
+    current: typeof current === 'string' && isValidId(current) ? current : null,
+    lessons: sanitizeEntries(lessons, ({ reached, done, run }) => ({
       reached: toCount(reached),
       done: done === true,
-      ...(typeof run === 'string' && isShort(run) ? { run } : {}),
+      ...(typeof run === 'string' && isValidId(run) ? { run } : {}),
     })),
-    predicted: entriesOf(predicted, ({ right, wrong }) => ({ right: toCount(right), wrong: toCount(wrong) })),
-    missed: missedOf(missed),
+    predicted: sanitizeEntries(predicted, ({ right, wrong }) => ({ right: toCount(right), wrong: toCount(wrong) })),
+    missed: sanitizeMissed(missed),
     predicting: predicting === true,
     ...(toCount(cleared) > 0 ? { cleared: toCount(cleared) } : {}),
   }
@@ -98,7 +98,7 @@ export function printLearning(learning: Learning): string {
  * Creates the store of the progress. Each change is merged with the changes of other tabs before it is written;
  * `follow` merges what another tab stored. The failure `aside` means that unreadable stored data was backed up.
  */
-export function createLearningStore(storage: LocalStorage, reportFailure: (trouble: StorageFailure | 'aside') => void) {
+export function createLearningStore(storage: LocalStorage, reportFailure: (failure: StorageFailure | 'aside') => void) {
   const readStored = () => sanitizeLearning(readVersioned(storage, KEY, VERSION) ?? {})
   let lastMerged = readStored()
   const store = createStore<Learning>(() => lastMerged)
@@ -109,8 +109,8 @@ export function createLearningStore(storage: LocalStorage, reportFailure: (troub
   store.subscribe((learning) => {
     if (learning === lastMerged) return
     follow()
-    const trouble = writeVersioned(storage, KEY, VERSION, lastMerged)
-    if (trouble) reportFailure(trouble)
+    const failure = writeVersioned(storage, KEY, VERSION, lastMerged)
+    if (failure) reportFailure(failure)
   })
   return { store, follow }
 }

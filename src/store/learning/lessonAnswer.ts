@@ -35,22 +35,22 @@ export function branchNameFromText({ store }: App, text: LessonText, ending: Reg
 
 /** Performs an action at the cursor. Returns false if it was refused; a notice then shows the reason. */
 export function performAction({ intents }: App, action: LessonAction, name: BranchName): boolean {
-  const details = intents.act(action as Omit<Action, 'atMs'>, name)
-  if (details.length > 0) intents.notify({ key: 'notice.refused', params: {}, tone: 'error', details })
-  return details.length === 0
+  const errors = intents.act(action as Omit<Action, 'atMs'>, name)
+  if (errors.length > 0) intents.notify({ key: 'notice.refused', params: {}, tone: 'error', details: errors })
+  return errors.length === 0
 }
 
 /** Returns false if an action was refused. */
 function performAnswerActions(app: App, question: Question, { text, actions = [] }: Answer): boolean {
-  const { text: asked, answers = [] } = question
+  const { text: prompt, answers = [] } = question
   if (actions.length === 0) return true
   const { intents, store } = app
   // If all answers run the same actions, the learner only predicts the result. Name the branch after the question's
   // first sentence then, because the chosen answer may be wrong.
   const isPrediction = answers.length > 1 && answers.every((other) => sameJson(other.actions, actions))
-  const name = isPrediction ? branchNameFromText(app, asked, AFTER_FIRST_SENTENCE) : branchNameFromText(app, text)
+  const name = isPrediction ? branchNameFromText(app, prompt, AFTER_FIRST_SENTENCE) : branchNameFromText(app, text)
   intents.branchHere(name)
-  // The other answers already lead back to the former run, so the notice about the new branch is redundant.
+  // Dismiss the notice that offers a way back from the new branch: choosing another answer does that.
   for (const { n, key } of store.getState().notices) if (key === 'notice.branched') intents.dismiss(n)
   return actions.every((action) => performAction(app, action, name))
 }

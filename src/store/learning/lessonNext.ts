@@ -40,24 +40,24 @@ export async function playToNextPart(app: App): Promise<NextResult> {
     app.playback.jumpToRecord(playUntil)
     return 'handled'
   }
-  const { part, task } = currentLessonProgress(app, lesson)
-  if (task === 'open') return 'task'
+  const { part, task: exercise } = currentLessonProgress(app, lesson)
+  if (exercise === 'open') return 'task'
   return part === lesson.parts.length - 1 ? 'handled' : playOnFrom(app, lesson, part)
 }
 
 /** Resolves when the running jump ends: to false if the user went elsewhere, or now has a new exercise to read. */
 async function waitForJump(app: App, lesson: Lesson): Promise<boolean> {
-  const { part, task: taskBefore } = currentLessonProgress(app, lesson)
+  const { part, task: exerciseBefore } = currentLessonProgress(app, lesson)
   const hasArrived = await new Promise<boolean>((resolve) => {
-    const unsubscribe = app.panels.subscribe((now) => {
-      const isSamePart = now.lesson === lesson && now.part === part
-      if (isSamePart && now.isSeekingPart) return
+    const unsubscribe = app.panels.subscribe((panels) => {
+      const isSamePart = panels.lesson === lesson && panels.part === part
+      if (isSamePart && panels.isSeekingPart) return
       unsubscribe()
       resolve(isSamePart)
     })
   })
   if (!hasArrived) return false
-  const hasRevealedExercise = taskBefore !== 'open' && currentLessonProgress(app, lesson).task === 'open'
+  const hasRevealedExercise = exerciseBefore !== 'open' && currentLessonProgress(app, lesson).task === 'open'
   return !hasRevealedExercise
 }
 
@@ -69,7 +69,7 @@ async function playOnFrom(app: App, lesson: Lesson, part: number): Promise<NextR
   closePanelsOverSubjects(app, lesson.parts[part + 1]) // Closes panels that hide what the next part points at.
   const stop = currentLessonProgress(app, lesson).next ?? (await simulateToPart(app, lesson, part + 1))
   if (stop === 'cancelled') return 'handled'
-  if (stop === 'missing') return showStrayAction(app, lesson)
+  if (stop === 'missing') return playToStrayAction(app, lesson)
   const session = app.store.getState()
   // Moving the cursor normally turns the page. If it would not (two parts may share a stop), open the part directly.
   const partAtStop = lessonProgress(lesson, currentBranch(session).trace, { ordinal: stop.ordinal, shown: part }).part
@@ -81,14 +81,14 @@ async function playOnFrom(app: App, lesson: Lesson, part: number): Promise<NextR
 }
 
 /** The next part is unreachable: plays to the user's next action that departs from the lesson, if there is one. */
-function showStrayAction(app: App, lesson: Lesson): NextResult {
+function playToStrayAction(app: App, lesson: Lesson): NextResult {
   const session = app.store.getState()
   const { trace } = currentBranch(session)
   const shown = app.panels.getState().part
   const { strayActions } = lessonProgress(lesson, trace, { ordinal: trace.count - 1, shown })
-  const ordinal = strayActions.find((action) => action > session.cursor.ordinal)
+  const ordinal = strayActions.find((actionOrdinal) => actionOrdinal > session.cursor.ordinal)
   if (ordinal === undefined) {
-    failedNextCount.setState((count) => count + 1)
+    failedNextCount.setState((count) => count + 1) // Makes the lesson card explain why Next did nothing.
     return 'missing'
   }
   playTo(app, cursorAtRecord(trace, ordinal))
@@ -107,7 +107,7 @@ async function solveExercise(app: App, lesson: Lesson): Promise<void> {
   const { cursor } = app.store.getState()
   const reached = await simulateUntil(app, () => (isSimulatedPastCursor(app) ? cursor : null))
   if (reached === 'cancelled' || reached === 'missing') return
-  const { part, task } = currentLessonProgress(app, lesson)
+  const { part, task: exercise } = currentLessonProgress(app, lesson)
   // Another press of Next may have performed the solution meanwhile, which restarts the simulation.
-  if (task === 'open' && isSimulatedPastCursor(app)) performSolution(app, lesson, part)
+  if (exercise === 'open' && isSimulatedPastCursor(app)) performSolution(app, lesson, part)
 }

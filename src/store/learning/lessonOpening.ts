@@ -14,7 +14,7 @@ import { saveLessonWorkspace } from './saveProgress.ts'
 import { goToPart } from './lessonPlay.ts'
 
 /** Stops the subscription that ends the open lesson when another run is opened. */
-const UNWATCH = new WeakMap<App, () => void>()
+const UNSUBSCRIBE_BY_APP = new WeakMap<App, () => void>()
 
 /** A built-in lesson or challenge; null if none has the id. */
 export async function loadLesson(id: string): Promise<Lesson | null> {
@@ -25,8 +25,8 @@ export async function loadLesson(id: string): Promise<Lesson | null> {
 }
 
 /**
- * The lesson with its scenario; null if no built-in scenario has that id. Only a built-in lesson keeps its id, so that
- * an edited copy does not count as its progress.
+ * The lesson with its scenario; null if no built-in scenario has that id. Progress is stored by lesson id, so an edited
+ * copy of a built-in lesson loses its id.
  */
 export async function resolveLesson(document: LessonDocument): Promise<Lesson | null> {
   const { id, scenario: scenarioOrId, ...rest } = document
@@ -39,7 +39,7 @@ export async function resolveLesson(document: LessonDocument): Promise<Lesson | 
   return scenario ? { ...rest, scenario } : null
 }
 
-/** Whether the current branch runs the lesson's cluster; its branches keep the title. */
+/** Whether the lesson's scenario is open. Only titles are compared, because the user may have edited it. */
 function isLessonRunOpen(app: App, lesson: Lesson): boolean {
   return sameJson(currentBranch(app.store.getState()).document.title, lesson.scenario.title)
 }
@@ -59,13 +59,13 @@ function showLessonCard(app: App, lesson: Lesson, part: number, { isSeekingPart 
     sheet: { ...sheet, size: 'closed' }, // A phone's bottom sheet would cover the card.
     dialog: dialog?.name === 'learn' ? null : dialog,
   }))
-  const unwatch = store.subscribe((session) => (session.workspace === workspace ? undefined : endLesson(app)))
-  UNWATCH.get(app)?.()
-  UNWATCH.set(app, unwatch)
+  const unsubscribe = store.subscribe((session) => (session.workspace === workspace ? undefined : endLesson(app)))
+  UNSUBSCRIBE_BY_APP.get(app)?.()
+  UNSUBSCRIBE_BY_APP.set(app, unsubscribe)
 }
 
 export interface PlayOptions {
-  /** Index of the part to open; the tasks before it are performed by their solutions. */
+  /** Index of the part (page) to open; the exercises before it are solved automatically. */
   readonly part?: number
   /** Plays on the open run instead of opening the lesson's scenario. */
   readonly keepRun?: boolean
@@ -93,23 +93,24 @@ export function beginLesson(app: App, lesson: Lesson, options: PlayOptions = {})
 
 /** Shows the lesson that was open before a reload, if its run is open. The card then finds its part from the cursor. */
 export async function restoreLessonAfterReload(app: App): Promise<void> {
-  const { current } = learnerProgressStore(app).getState()
-  const lesson = current === null ? null : await loadLesson(current)
-  if (current === null || app.panels.getState().lesson) return
+  const { current: lessonId } = learnerProgressStore(app).getState()
+  const lesson = lessonId === null ? null : await loadLesson(lessonId)
+  if (lessonId === null || app.panels.getState().lesson) return
   if (lesson && isLessonRunOpen(app, lesson)) showLessonCard(app, lesson, 0)
   else endLesson(app)
 }
 
 /** Reopens the user's own run of a lesson. If the browser no longer has it, opens a new run at the same part. */
 export async function continueLesson(app: App, lesson: Lesson): Promise<void> {
-  const { run: workspace, reached = 1 } = learnerProgressStore(app).getState().lessons[lesson.id ?? ''] ?? {}
+  const { lessons } = learnerProgressStore(app).getState()
+  const { run: workspace, reached: partsReached = 1 } = lessons[lesson.id ?? ''] ?? {}
   const keepRun =
     workspace !== undefined && (await openStoredWorkspace(app.opener, workspace)) && isLessonRunOpen(app, lesson)
-  beginLesson(app, lesson, { part: reached - 1, keepRun })
+  beginLesson(app, lesson, { part: partsReached - 1, keepRun })
 }
 
 export function endLesson(app: App): void {
-  UNWATCH.get(app)?.()
+  UNSUBSCRIBE_BY_APP.get(app)?.()
   app.panels.setState({ lesson: null, part: 0, answer: null, isSeekingPart: false })
   learnerProgressStore(app).setState({ current: null })
 }

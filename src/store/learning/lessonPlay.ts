@@ -6,24 +6,24 @@ import type { Lesson } from '#model/lesson/document.ts'
 import type { App } from '../app.ts'
 import { currentBranch } from '../session/session.ts'
 import { undoAnswer } from './lessonAnswer.ts'
-import { reachPart } from './reachPart.ts'
+import { simulateUntilStop } from './reachPart.ts'
 import { closePanelsOverSubjects } from './uncover.ts'
 
 export function currentLessonProgress({ store, panels }: App, lesson: Lesson): LessonProgress {
   const session = store.getState()
   const { part: shown, answer, isSeekingPart } = panels.getState()
-  const isPlayingQuizAnswer = Boolean(answer?.from)
-  const isPinned = isSeekingPart || isPlayingQuizAnswer // A pinned part stays shown wherever the cursor is.
+  const quizReturnPoint = answer?.from // Set while the run plays the consequences of a quiz answer.
+  const isPinned = isSeekingPart || Boolean(quizReturnPoint) // A pinned part stays shown wherever the cursor is.
   return lessonProgress(lesson, currentBranch(session).trace, { ordinal: session.cursor.ordinal, shown, isPinned })
 }
 
-/** Shows a part's text. The view changes only if the lesson changes it, so that the user's own choice holds. */
+/** Shows a part's text. Its diagram settings replace the user's only if they differ from the previous part's. */
 export function showPart({ panels, intents, store }: App, lesson: Lesson, part: number): void {
   const before = panels.getState().part
   if (before === part) return
   panels.setState({ part, answer: null })
   const view = viewOfPart(lesson, part)
-  // Passing the present `figure` (kind of diagram) keeps `setView` from switching it along with the level of detail.
+  // The kind of diagram (`figure`) stays unless the lesson names one.
   if (!sameJson(view, viewOfPart(lesson, before))) intents.setView({ figure: store.getState().view.figure, ...view })
 }
 
@@ -36,9 +36,10 @@ export async function goToPart(app: App, part: number): Promise<void> {
   undoAnswer(app)
   panels.setState({ isSeekingPart: true })
   showPart(app, lesson, part)
-  const stop = await reachPart(app, lesson, part)
-  const now = panels.getState()
-  if (now.lesson !== lesson || now.part !== part) return // The user has moved on meanwhile.
+  const stop = await simulateUntilStop(app, lesson, part)
+  const latest = panels.getState()
+  // If the user has opened another part or lesson meanwhile, that call owns `isSeekingPart`.
+  if (latest.lesson !== lesson || latest.part !== part) return
   if (stop !== 'cancelled' && stop !== 'missing') app.playback.pauseAt(stop)
   panels.setState({ isSeekingPart: false })
 }
@@ -50,6 +51,6 @@ export function pressBack(app: App): void {
   const { part, partPositions } = currentLessonProgress(app, lesson)
   const isPastStop = app.store.getState().cursor.ordinal > (partPositions[part]?.stop?.ordinal ?? Infinity)
   const target = isPastStop ? part : Math.max(0, part - 1)
-  closePanelsOverSubjects(app, lesson.parts[target])
+  closePanelsOverSubjects(app, lesson.parts[target]) // Uncovers what the part points at, as the Next button does.
   void goToPart(app, target)
 }

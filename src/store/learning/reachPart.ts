@@ -44,7 +44,7 @@ function branchBeforeAttempt(app: App, lesson: Lesson, task: Task, stop: Cursor)
 }
 
 /** Solves the open exercises before a part. Returns the part's stop, or a string that says why there is none. */
-export async function reachPart(app: App, lesson: Lesson, part: number): Promise<SearchResult> {
+export async function simulateUntilStop(app: App, lesson: Lesson, part: number): Promise<SearchResult> {
   const branch = () => currentBranch(app.store.getState())
   const isBuiltIn = lesson.id !== undefined
   for (const [earlierPart, { task }] of lesson.parts.slice(0, part).entries()) {

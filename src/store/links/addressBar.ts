@@ -24,7 +24,7 @@ interface HistoryKey {
 
 function historyKeyOf(session: Session): HistoryKey {
   const { view, current } = session
-  // The document of a live cluster grows every second.
+  // The document of a live cluster grows every second, which must not add entries.
   const document = isLive(session) ? null : currentBranch(session).document
   const compared = branchBeside(session)?.id
   return {
@@ -33,14 +33,14 @@ function historyKeyOf(session: Session): HistoryKey {
   }
 }
 
-const showsSame = (a: HistoryKey, b: HistoryKey): boolean => a.shown.every((part, i) => part === b.shown[i])
+const showsSame = (a: HistoryKey, b: HistoryKey): boolean => a.shown.every((value, i) => value === b.shown[i])
 
 const REPLACE_STATE_KEYS = ['workspace', 'cursor', 'lang', 'selection', 'isImported'] as const
 
-/** Whether parts changed that are written into the current history entry. */
+/** Whether fields changed that are written into the current history entry. */
 function needsReplaceState(session: Session, before: Session): boolean {
   const markersChanged = markersOf(session) !== markersOf(before)
-  return markersChanged || REPLACE_STATE_KEYS.some((part) => session[part] !== before[part])
+  return markersChanged || REPLACE_STATE_KEYS.some((key) => session[key] !== before[key])
 }
 
 /** Opens the fragment of a history entry, and the workspace that was open there, if known. */
@@ -60,12 +60,12 @@ export class AddressBar {
   private readonly store: SessionStore
   private readonly page: Window
 
-  /** `since`: the session that the address describes; it may have changed before this class was loaded. */
-  constructor({ store, panels }: App, page: Window, onNavigate: OnNavigate, since: Session = store.getState()) {
+  /** `addressed`: the session that the address describes; it may have changed before this class was loaded. */
+  constructor({ store, panels }: App, page: Window, onNavigate: OnNavigate, addressed: Session = store.getState()) {
     this.store = store
     this.page = page
     this.writer = new HistoryWriter(store, page, (workspace) => this.lessonOf(workspace))
-    this.historyKey = { ...historyKeyOf(store.getState()), workspace: since.workspace }
+    this.historyKey = { ...historyKeyOf(store.getState()), workspace: addressed.workspace }
     this.addressLesson = { workspace: store.getState().workspace, lesson: lessonForAddressBar(panels.getState()) }
     const listening = new AbortController()
     const { signal } = listening
@@ -79,11 +79,11 @@ export class AddressBar {
       () => listening.abort(),
     )
     // The workspace id is stored at once, so that a reload finds the workspace.
-    page.history.replaceState({ workspace: since.workspace }, '')
+    page.history.replaceState({ workspace: addressed.workspace }, '')
     // Catches up with the changes made while this class was loading.
-    this.onSessionChange(store.getState(), since)
-    if (!showsSame(this.historyKey, historyKeyOf(since))) this.schedule()
-    this.hidePrivate()
+    this.onSessionChange(store.getState(), addressed)
+    if (!showsSame(this.historyKey, historyKeyOf(addressed))) this.schedule()
+    this.hideSecretsInAddress()
   }
 
   stop(): void {
@@ -101,11 +101,11 @@ export class AddressBar {
     this.phase = 'tracking'
     this.historyKey = historyKeyOf(session)
     this.writer.setEntryWorkspace(session.workspace)
-    this.hidePrivate()
+    this.hideSecretsInAddress()
   }
 
-  /** Takes a link with secrets out of the address as soon as it is open. */
-  private hidePrivate(): void {
+  /** Schedules a write that replaces a link with secrets by the workspace's id. */
+  private hideSecretsInAddress(): void {
     if (workspaceIdInFragment(this.page.location.hash) === null && isPrivate(this.store.getState())) this.schedule()
   }
 
@@ -129,7 +129,7 @@ export class AddressBar {
     if (isNewScenario) this.phase = 'loadingScenario'
     const awaitsFirstRecords = session.opening
     if (!awaitsFirstRecords) this.scheduleIfChanged(session, before)
-    // What changes while the page's first scenario loads comes from the address itself.
+    // What changes while the page's first scenario loads comes from the address itself, so it is not written.
     else if (this.phase === 'tracking') this.historyKey = historyKeyOf(session)
   }
 

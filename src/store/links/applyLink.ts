@@ -37,7 +37,7 @@ export interface OpenLinkOptions {
 type LinkedScenario = NonNullable<DecodedLink['scenario']>
 
 interface Destination extends LinkedScenario {
-  /** Null if the link has no position. */
+  /** The link's position in the run; null if it has none. */
   readonly cursor: Cursor | null
 }
 
@@ -55,7 +55,7 @@ export async function applyLink(opener: Opener, link: DecodedLink, options: Open
 
   if (view.markers !== undefined)
     intents.setMarkers(mergeMarkers(currentBranch(writer.session).markers, parseMarkers(view.markers)))
-  const lang = LANGS.find((one) => one === view.lang)
+  const lang = LANGS.find((known) => known === view.lang)
   if (lang) intents.setLang(lang)
   intents.select(parseSelection(view.selection))
   compareWith(link.compared ? ensureComparedBranch(opener, link.compared) : null)
@@ -85,11 +85,11 @@ function tryShowInOpenWorkspace({ writer, intents }: Opener, { document, base, c
 async function showInOtherWorkspace(opener: Opener, destination: Destination, options: OpenLinkOptions): Promise<void> {
   const { writer, persistence } = opener
   const { document, base, cursor } = destination
-  const ofHistoryEntry = options.workspace ? await (await persistence.workspaceStore()).open(options.workspace) : null
-  const isHistoryRestored = ofHistoryEntry !== null && restoreWorkspace(writer, ofHistoryEntry)
+  const historyWorkspace = options.workspace ? await (await persistence.workspaceStore()).open(options.workspace) : null
+  const isHistoryRestored = historyWorkspace !== null && restoreWorkspace(writer, historyWorkspace)
   if (isHistoryRestored) {
     const isAddressOutdated = options.isPageLoad && !sameDocument(currentBranch(writer.session).document, document)
-    if (isAddressOutdated) return
+    if (isAddressOutdated) return // The restored work is newer than the link, so it stays.
     if (tryShowInOpenWorkspace(opener, destination)) return
   }
   const newest = options.restore ? await findWorkspace(opener, document, base) : null

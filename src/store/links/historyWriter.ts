@@ -17,10 +17,10 @@ export class HistoryWriter {
   /** Makes the next write add an entry instead of rewriting the current one. Set by `addressBar.ts` after an edit. */
   addsEntry = false
   private currentEntry = { fragment: '', workspace: '' }
-  private wroteAt = -Infinity
+  private lastWriteMs = -Infinity
   private pendingWrite: ReturnType<typeof setTimeout> | undefined
   /** The last state of a workspace that the user left while its write was pending. */
-  private leftWorkspace: { session: Session; lesson: PlayingLesson; addsEntry: boolean } | null = null
+  private outgoingWorkspace: { session: Session; lesson: PlayingLesson; addsEntry: boolean } | null = null
   /** A write awaits the compression of its link, and gives up if this counter has grown in the meantime. */
   private generation = 0
   private readonly store: SessionStore
@@ -37,7 +37,7 @@ export class HistoryWriter {
   schedule(): void {
     if (this.pendingWrite !== undefined && !this.addsEntry) return
     clearTimeout(this.pendingWrite)
-    const delayMs = Math.max(DEBOUNCE_MS, this.wroteAt + MIN_INTERVAL_MS - this.page.performance.now())
+    const delayMs = Math.max(DEBOUNCE_MS, this.lastWriteMs + MIN_INTERVAL_MS - this.page.performance.now())
     this.pendingWrite = setTimeout(() => void this.write(), this.addsEntry ? 0 : delayMs)
   }
 
@@ -47,16 +47,16 @@ export class HistoryWriter {
 
   onWorkspaceLeft(session: Session): void {
     if (this.pendingWrite === undefined || session.branchIds.length === 0) return
-    this.leftWorkspace ??= { session, lesson: this.lessonOf(session.workspace), addsEntry: this.addsEntry }
+    this.outgoingWorkspace ??= { session, lesson: this.lessonOf(session.workspace), addsEntry: this.addsEntry }
   }
 
   /** Adopts the entry that Back or Forward has led to. Returns false if it is the current one. */
   adoptBrowserEntry(): boolean {
     const fragment = this.page.location.hash
     const workspace = workspaceIdInHistory(this.page.history.state)
-    if (this.isCurrent(fragment, workspace ?? this.currentEntry.workspace)) return false
+    if (this.isCurrentEntry(fragment, workspace ?? this.currentEntry.workspace)) return false
     this.generation += 1
-    this.leftWorkspace = null
+    this.outgoingWorkspace = null
     this.currentEntry = { fragment, workspace: workspace ?? '' }
     return true
   }
@@ -68,33 +68,33 @@ export class HistoryWriter {
     this.page.history.replaceState({ workspace }, '')
   }
 
-  private isCurrent(fragment: string, workspace: string): boolean {
+  private isCurrentEntry(fragment: string, workspace: string): boolean {
     return fragment === this.currentEntry.fragment && workspace === this.currentEntry.workspace
   }
 
   private async write(): Promise<void> {
     this.pendingWrite = undefined
     this.generation += 1
-    const { generation, leftWorkspace: left } = this
+    const { generation, outgoingWorkspace: outgoing } = this
     const session = this.store.getState()
     if (session.opening) return this.schedule() // The run has no records yet.
-    if (left) {
-      this.leftWorkspace = null
-      const oldFragment = await addressBarFragment(left.session, left.lesson)
+    if (outgoing) {
+      this.outgoingWorkspace = null
+      const oldFragment = await addressBarFragment(outgoing.session, outgoing.lesson)
       if (generation !== this.generation) return
-      if (oldFragment !== null) this.writeEntry(oldFragment, left.session.workspace, left.addsEntry)
+      if (oldFragment !== null) this.writeEntry(oldFragment, outgoing.session.workspace, outgoing.addsEntry)
       this.addsEntry = true // The open workspace follows in an entry of its own.
     }
     const fragment = await addressBarFragment(session, this.lessonOf(session.workspace))
     if (generation !== this.generation || fragment === null) return
-    if (!this.isCurrent(fragment, session.workspace)) this.writeEntry(fragment, session.workspace, this.addsEntry)
+    if (!this.isCurrentEntry(fragment, session.workspace)) this.writeEntry(fragment, session.workspace, this.addsEntry)
   }
 
   private writeEntry(fragment: string, workspace: string, asNewEntry: boolean): void {
     const { history, performance } = this.page
     if (asNewEntry && fragment !== this.currentEntry.fragment) history.pushState({ workspace }, '', fragment)
     else history.replaceState({ workspace }, '', fragment)
-    this.wroteAt = performance.now()
+    this.lastWriteMs = performance.now()
     this.addsEntry = false
     this.currentEntry = { fragment, workspace }
   }

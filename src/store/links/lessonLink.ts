@@ -41,7 +41,7 @@ export function isLessonText(text: string): boolean {
   try {
     return (JSON.parse(text) as { readonly kind?: unknown }).kind === 'lesson'
   } catch {
-    // An app may also contain `"kind": "lesson"`, in its labels or environment.
+    // A Marathon app may have `"kind": "lesson"` in its labels or environment, so a match after those does not count.
     return !/"labels"|"env"/.test(text.slice(0, text.indexOf('"lesson"')))
   }
 }
@@ -62,7 +62,7 @@ async function lessonIn(app: App, { lesson, briefing, position, scenario }: Deco
   return builtIn
 }
 
-/** Starts a lesson at `part` on the open run, then restores the view, cursor and selection, which that changes. */
+/** Starts a lesson at `part` on the open run, then restores the view, cursor and selection from before. */
 export async function playLessonOnOpenRun(app: App, lesson: Lesson, part: number): Promise<void> {
   const { store, panels, intents } = app
   const { cursor, selection, view } = store.getState()
@@ -72,8 +72,8 @@ export async function playLessonOnOpenRun(app: App, lesson: Lesson, part: number
   intents.setView(view)
   // A link of an earlier release may point before the part's record. The cursor then stays at the part.
   const shown = panels.getState().part
-  const atCursor = lessonProgress(lesson, currentBranch(store.getState()).trace, { ordinal: cursor.ordinal, shown })
-  const hasCursorReachedPart = atCursor.part >= shown
+  const progress = lessonProgress(lesson, currentBranch(store.getState()).trace, { ordinal: cursor.ordinal, shown })
+  const hasCursorReachedPart = progress.part >= shown
   if (hasCursorReachedPart) intents.seek(cursor)
   intents.select(selection)
 }
@@ -88,10 +88,11 @@ export async function playLinkedLesson(
   if (!link.lesson && !link.briefing) return lessonForAddressBar(app.panels.getState()) ? endLesson(app) : undefined
   const { workspace } = app.store.getState()
   const [lesson] = await Promise.all([lessonIn(app, link), positionReached])
-  if (!lesson || app.store.getState().workspace !== workspace) return
+  const isOtherScenarioOpen = app.store.getState().workspace !== workspace
+  if (!lesson || isOtherScenarioOpen) return
   // Reuse an equal open lesson, so that the browser's Back and Forward keep the answers that the learner revealed.
-  const playing = app.panels.getState().lesson
-  const lessonToPlay = playing && sameJson(playing, lesson) ? playing : lesson
+  const openLesson = app.panels.getState().lesson
+  const lessonToPlay = openLesson && sameJson(openLesson, lesson) ? openLesson : lesson
   const part = link.lesson?.part ?? 0
   if (positionReached) await playLessonOnOpenRun(app, lessonToPlay, part)
   else beginLesson(app, lessonToPlay, { part, keepRun: true })

@@ -19,8 +19,7 @@ import type { WorkspaceQuery } from './workspaceQuery.ts'
 
 /** If the fragment cannot be opened and the page is still empty, opens the default scenario. */
 export async function openLink(opener: Opener, fragment: string, options: OpenLinkOptions): Promise<void> {
-  const isEmptyFragment = /^#?\/?$/.test(fragment)
-  if (isEmptyFragment) {
+  if (['', '#', '/', '#/'].includes(fragment)) {
     await openDefaultScenario(opener)
     if (options.autoplay) playFromStart(opener)
     return
@@ -48,12 +47,7 @@ async function openScenarioLink(opener: Opener, fragment: string, options: OpenL
   await applyLink(opener, link, options)
 }
 
-async function openWorkspaceAddress(
-  opener: Opener,
-  id: string,
-  fragment: string,
-  options: OpenLinkOptions,
-): Promise<void> {
+async function openWorkspaceAddress(opener: Opener, id: string, fragment: string, options: OpenLinkOptions) {
   const [{ parseWorkspaceQuery }] = await Promise.all([loadCodec(), loadBuiltIn()])
   // Another tab may have changed the workspace, which then has a new id in this one.
   const currentId = (await opener.persistence.workspaceStore()).currentIdOf(id)
@@ -80,11 +74,11 @@ function returnToHistoryEntry(opener: Opener, query: WorkspaceQuery): void {
   applyView(opener, query)
   intents.setPlaying(false)
   if (query.position) void seekToLinkPosition(opener, query.position)
-  else if (query.view) intents.seek(START_CURSOR)
+  else if (query.view) intents.seek(START_CURSOR) // An address with a view omits the position at the start.
 }
 
 function applyView({ intents }: Opener, { view, selection, comparedWith }: WorkspaceQuery): void {
-  // An address of an earlier release has only the workspace's id.
+  // An address of an earlier release has only the workspace's id, so the view stays as it is.
   if (!view) return
   intents.setView(view)
   intents.select(selection)

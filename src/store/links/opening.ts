@@ -90,11 +90,11 @@ export async function openStoredWorkspace({ writer, persistence }: Opener, id: s
   return stored !== null && restoreWorkspace(writer, stored)
 }
 
-/** Resolves when `holds` returns true or `signal` aborts. `holds` is called now and after each change of the session. */
-export function waitForSession(writer: SessionWriter, holds: () => boolean, signal?: AbortSignal): Promise<void> {
+/** Resolves when `condition` returns true or `signal` aborts. Checks now and after each change of the session. */
+export function waitForSession(writer: SessionWriter, condition: () => boolean, signal?: AbortSignal): Promise<void> {
   return new Promise((resolve) => {
     const check = (): void => {
-      if (!signal?.aborted && !holds()) return
+      if (!signal?.aborted && !condition()) return
       unsubscribe()
       signal?.removeEventListener('abort', check)
       resolve()

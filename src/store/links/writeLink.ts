@@ -27,7 +27,7 @@ const checksumsOf = memoizePerTrace<TraceChecksums>((trace) => new TraceChecksum
 export type PlayingLesson = LinkLesson<Lesson> | null
 
 /** What a link contains. `base` is the built-in scenario that the user began with, if any. */
-function partsOf(session: Session, lesson: PlayingLesson): LinkParts {
+function linkPartsOf(session: Session, lesson: PlayingLesson): LinkParts {
   const branch = currentBranch(session)
   const { trace, document } = branch
   const { ordinal } = session.cursor
@@ -48,13 +48,13 @@ function customNameOf({ parent, isNamed, name }: Branch): string | null {
   return parent !== null || isNamed === true ? name : null
 }
 
-/** Number of records summed before the page can draw again: a few ms. */
-const RECORDS_AT_ONCE = 8192
+/** Computing the checksum of so many records takes a few ms. */
+const RECORDS_PER_SLICE = 8192
 
 /** Computes the checksum of a long run in slices, so that the page can draw in between. */
 async function prepareChecksums(session: Session): Promise<void> {
   const { trace } = currentBranch(session)
-  while (!checksumsOf(trace).prepare(session.cursor.ordinal, RECORDS_AT_ONCE)) {
+  while (!checksumsOf(trace).prepare(session.cursor.ordinal, RECORDS_PER_SLICE)) {
     await new Promise((resolve) => setTimeout(resolve, 0))
   }
 }
@@ -65,9 +65,9 @@ function isCustomLesson(lesson: LinkParts['lesson']): lesson is LinkLesson<Lesso
 }
 
 /** Replaces the link's own document and, if there is one, the compared document. */
-function withDocuments(parts: LinkParts, [own, other]: readonly ScenarioDocument[]): LinkParts {
+function withDocuments(parts: LinkParts, [main, other]: readonly ScenarioDocument[]): LinkParts {
   const compared = parts.compared && other ? { ...parts.compared, document: other } : null
-  return { ...parts, document: must(own, 'a link has a document'), compared }
+  return { ...parts, document: must(main, 'a link has a document'), compared }
 }
 
 /**
@@ -85,7 +85,7 @@ function redactedParts(parts: LinkParts): LinkParts {
   return withDocuments(parts, [redactForSharing(document).document]) // A single document's result is cached.
 }
 
-/** Whether the default link to the session has placeholders. */
+/** Whether redaction replaces any value in a link to the session. */
 export function isRedacted(session: Session, lesson: PlayingLesson): boolean {
   return sharedDocuments(session, lesson).some((document) => redactForSharing(document).replaced.length > 0)
 }
@@ -105,7 +105,7 @@ export async function linkOfLesson(lesson: Lesson, skipsRedaction: boolean): Pro
   const { scenario: document } = lesson
   const base = await findBuiltInOrigin(document)
   const { figure } = viewOfPart(lesson, 0)
-  const view = figure ? { view: figure } : {}
+  const view = figure ? { view: figure } : {} // The link's `view` parameter is the kind of diagram.
   return encodeFragment({ document, base, view, lesson: { source: lesson, part: 0 } }, skipsRedaction)
 }
 
@@ -116,7 +116,7 @@ export async function linkOf(
   skipsRedaction = false,
 ): Promise<string | null> {
   await prepareChecksums(session)
-  return encodeFragment(partsOf(session, lesson), skipsRedaction)
+  return encodeFragment(linkPartsOf(session, lesson), skipsRedaction)
 }
 
 /**
@@ -127,7 +127,7 @@ export async function linkOf(
 export async function addressBarFragment(session: Session, lesson: PlayingLesson = null): Promise<string | null> {
   // `isPrivate` checks the session's own documents: imported, live, or with likely secrets. A lesson brings further ones.
   const hasLessonSecrets =
-    lesson !== null && sharedDocuments(session, lesson).some((one) => likelySecretsIn(one).length > 0)
+    lesson !== null && sharedDocuments(session, lesson).some((document) => likelySecretsIn(document).length > 0)
   const link = isPrivate(session) || hasLessonSecrets ? null : await linkOf(session, lesson, /* skipsRedaction */ true)
   return link ?? (session.embed ? null : workspaceAddressOf(session))
 }

@@ -32,9 +32,13 @@ export class DocumentMirror {
     else this.loadInBackground()
   }
 
+  invalidate(): void {
+    this.document = null
+  }
+
   /** After a failure the copy is dropped, so that `loadIfMissing` tries again. */
   loadInBackground(): void {
-    this.load().catch(() => (this.document = null))
+    this.load().catch(() => this.invalidate())
   }
 
   loadIfMissing(): void {

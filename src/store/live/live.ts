@@ -23,7 +23,7 @@ export interface LiveClusterState {
   /** Whether the server refuses further changes because its run has grown too large. */
   readonly full: boolean
   /** Newest requests, in order of time. */
-  readonly talks: readonly LoggedApiRequest[]
+  readonly requests: readonly LoggedApiRequest[]
   /** Opens the live session or returns to its present; null without a live cluster. */
   readonly watch: (() => void) | null
   /** Performs an action in the live cluster itself; null without a live cluster. */
@@ -37,7 +37,7 @@ export const liveStore = createStore<LiveClusterState>(() => ({
   speed: 1,
   paused: false,
   full: false,
-  talks: [],
+  requests: [],
   watch: null,
   send: null,
 }))

@@ -2,16 +2,14 @@
  * Mirrors the live cluster of `mesoscope serve` in the page. The server sends only its clock and its edits, which are
  * actions such as a submitted app. We append them to a local copy of the scenario document and move its end time to the
  * present. The simulation is deterministic, so the page's worker then produces the same trace as the server.
- * A run is `halted` once the worker has simulated it to that end, or to the limit of records (`budget`).
  */
 import type { Action } from '#model/scenario/document.ts'
 import type { App } from '../app.ts'
 import { PLAYGROUND } from '../links/builtIn.ts'
-import { applyLiveDocument } from '../session/branches.ts'
-import { currentBranch } from '../session/session.ts'
 import { DocumentMirror } from './documentMirror.ts'
 import { isLive, liveStore, type LiveClusterState, type LoggedApiRequest } from './live.ts'
 import { playFrom } from './playFrom.ts'
+import { createRunExtender } from './runExtender.ts'
 
 /** Interval at which the document is extended to the present. */
 const EXTEND_INTERVAL_MS = 1000
@@ -19,15 +17,13 @@ const EXTEND_INTERVAL_MS = 1000
 const BEFORE_EDIT_MS = 20
 const RECENT_EDIT_MS = 20_000
 const MAX_REQUESTS = 20
-/** Extending a long session is slow, so the next extension waits this many times the duration of the last one. */
-const BACKOFF_FACTOR = 10
 
-/** `full`: the session is too large for further edits. */
+/** `full`: the run is too large for further edits. */
 type Clock = Pick<LiveClusterState, 'now' | 'speed' | 'paused' | 'full'>
 /** `talks`: the latest API requests that the server answered. `edits`: the number of edits so far. */
-type ServerState = Clock & Pick<LiveClusterState, 'talks'> & { readonly edits: number }
+type ServerState = Clock & { readonly talks: readonly LoggedApiRequest[]; readonly edits: number }
 
-/** True if the server was started with a cluster that is too large for a link. */
+/** True if the server was started with a cluster that is too large to pass in the URL. */
 function serverAsksToShowCluster(): boolean {
   return globalThis.document.querySelector<HTMLMetaElement>('meta[name="mesoscope-live"]')?.content === 'shown'
 }
@@ -42,72 +38,75 @@ function showsOnlyDemo({ store, playback }: App): boolean {
 export class LiveLink {
   private readonly app: App
   private readonly mirror = new DocumentMirror()
+  private readonly extender: ReturnType<typeof createRunExtender>
   private isAnnounced = false
   private hasUserInteracted = false
   private clockReceivedWallMs = 0
-  private nextExtensionWallMs = 0
-  /** The end, in virtual ms, that the last extension gave the document. */
-  private extendedToMs = 0
-  /** Whether an extension waits for the worker to reach the document's current end. */
-  private isExtensionPending = false
-  /** Cancels the wait for the moment from which playing starts. */
-  private stopWaiting: (() => void) | null = null
+  private cancelPendingPlay: (() => void) | null = null
 
   constructor(app: App) {
     this.app = app
+    this.extender = createRunExtender(app, {
+      visibleDocument: () => (this.isClusterShown && !globalThis.document.hidden ? this.mirror.document : null),
+      presentMs: () => this.presentMs,
+    })
+  }
+
+  private get isClusterShown(): boolean {
+    return isLive(this.app.store.getState())
   }
 
   connect(): void {
     const source = new EventSource('live/events')
     const onEvent = <T>(name: string, handler: (data: T) => void) =>
       source.addEventListener(name, (event) => handler(JSON.parse((event as MessageEvent<string>).data) as T))
-    onEvent<ServerState>('session', (state) => this.onSession(state))
-    onEvent<Clock>('now', (state) => this.onClock(state))
+    onEvent<ServerState>('session', (state) => this.onConnected(state))
+    onEvent<Clock>('now', (state) => this.setClock(state))
     onEvent<Action>('edit', (action) => this.onEdit(action))
     onEvent<LoggedApiRequest>('talk', (request) =>
-      liveStore.setState({ talks: [...liveStore.getState().talks, request].slice(-MAX_REQUESTS) }),
+      liveStore.setState({ requests: [...liveStore.getState().requests, request].slice(-MAX_REQUESTS) }),
     )
     onEvent('reset', () => {
-      this.mirror.document = null
-      if (isLive(this.app.store.getState())) void this.showCluster()
+      this.mirror.invalidate()
+      if (this.isClusterShown) void this.showCluster()
     })
     liveStore.setState({ watch: () => void this.showCluster(), send: (action) => void this.send(action) })
     setInterval(() => {
-      if (isLive(this.app.store.getState())) this.mirror.loadIfMissing()
-      this.extendIfDue()
+      if (this.isClusterShown) this.mirror.loadIfMissing()
+      this.extender.extendIfDue()
     }, EXTEND_INTERVAL_MS)
     for (const name of ['pointerdown', 'keydown'])
       window.addEventListener(name, () => (this.hasUserInteracted = true), { once: true, capture: true })
     this.app.store.subscribe((session, before) => {
-      if (this.isExtensionPending && currentBranch(session).halted !== null) this.extendIfDue()
       // A paused cursor no longer follows the cluster's present.
       if (before.playing && !session.playing && liveStore.getState().followsPresent)
         liveStore.setState({ followsPresent: false })
     })
   }
 
-  private onSession({ edits, talks, ...clock }: ServerState): void {
-    this.onClock({ ...clock, talks: talks.slice(-MAX_REQUESTS) })
+  private onConnected({ edits, talks, ...clock }: ServerState): void {
+    this.setClock(clock)
+    liveStore.setState({ requests: talks.slice(-MAX_REQUESTS) })
     // The document may have grown during a reload or a lost connection.
-    this.mirror.document = null
-    if (isLive(this.app.store.getState())) this.mirror.loadInBackground()
+    this.mirror.invalidate()
+    if (this.isClusterShown) this.mirror.loadInBackground()
     else if (edits > 0 || serverAsksToShowCluster()) this.announce()
   }
 
-  private onClock(state: Clock & Partial<LiveClusterState>): void {
-    liveStore.setState(state)
+  private setClock(clock: Clock): void {
+    liveStore.setState(clock)
     this.clockReceivedWallMs = performance.now()
   }
 
   /** Current virtual ms of the cluster, extrapolated from the server's last message. */
-  private get now(): number {
+  private get presentMs(): number {
     const { now, speed, paused } = liveStore.getState()
     return paused ? now : Math.floor(now + (performance.now() - this.clockReceivedWallMs) * speed)
   }
 
   private onEdit(action: Action): void {
     this.mirror.addEdit(action)
-    if (isLive(this.app.store.getState())) this.extendIfDue()
+    if (this.isClusterShown) this.extender.extendIfDue()
     else this.announce()
   }
 
@@ -116,8 +115,8 @@ export class LiveLink {
     if (this.isAnnounced) return
     this.isAnnounced = true
     if (!this.hasUserInteracted && showsOnlyDemo(this.app)) return void this.showCluster()
-    const act = { label: 'notice.live.watch', run: () => void this.showCluster() } as const
-    this.app.intents.notify({ key: 'notice.live', params: {}, tone: 'info', button: act })
+    const button = { label: 'notice.live.watch', run: () => void this.showCluster() } as const
+    this.app.intents.notify({ key: 'notice.live', params: {}, tone: 'info', button })
   }
 
   /** Opens the live cluster in the page, or returns to its present if it is open. */
@@ -125,9 +124,9 @@ export class LiveLink {
     const document = await this.mirror.load()
     const { intents, store } = this.app
     for (const { key, n } of store.getState().notices) if (key === 'notice.live') intents.dismiss(n)
-    const untilMs = document.untilMs ?? this.now
-    if (isLive(store.getState())) {
-      this.extendToPresent()
+    const untilMs = document.untilMs ?? this.presentMs
+    if (this.isClusterShown) {
+      this.extender.extendNow()
       return this.startPlaying(untilMs)
     }
     const issues = intents.openDocument(document, { name: '', base: null })
@@ -140,39 +139,8 @@ export class LiveLink {
   }
 
   private startPlaying(atMs: number): void {
-    this.stopWaiting?.()
-    this.stopWaiting = playFrom(this.app, atMs) ?? null
-  }
-
-  /**
-   * Extending the document restarts the run at its last checkpoint, and a large cluster may have none. So that the
-   * run makes progress, we let it reach its current end first.
-   */
-  private extendIfDue(): void {
-    if (!this.extensibleDocument() || performance.now() < this.nextExtensionWallMs) return
-    this.isExtensionPending = currentBranch(this.app.store.getState()).halted === null
-    if (!this.isExtensionPending) this.extendToPresent()
-  }
-
-  /** The server's document, if it is loaded and the user can see the live cluster. */
-  private extensibleDocument() {
-    return isLive(this.app.store.getState()) && !globalThis.document.hidden ? this.mirror.document : null
-  }
-
-  private extendToPresent(): void {
-    const document = this.extensibleDocument()
-    if (!document) return
-    const startedAt = performance.now()
-    const branch = currentBranch(this.app.store.getState())
-    this.isExtensionPending = false
-    if (branch.halted === 'budget') return
-    const untilMs = Math.max(this.now, document.actions?.at(-1)?.atMs ?? 0)
-    // The page shows another end if the cluster was opened anew since the last extension.
-    const showsLastExtension = branch.document.untilMs === this.extendedToMs
-    if (showsLastExtension && untilMs <= this.extendedToMs) return
-    this.extendedToMs = untilMs
-    applyLiveDocument(this.app.opener.writer, { ...document, untilMs })
-    this.nextExtensionWallMs = startedAt + (performance.now() - startedAt) * BACKOFF_FACTOR
+    this.cancelPendingPlay?.()
+    this.cancelPendingPlay = playFrom(this.app, atMs) ?? null
   }
 
   private async send(action: Omit<Action, 'atMs'>): Promise<void> {

@@ -22,7 +22,7 @@ export interface Autosave {
  * Returns a function that asks the browser, once, not to evict the stored work. Firefox asks the user in turn, so it is
  * called only when the user has made or imported something.
  */
-function persistenceRequest(page: Window): (session: Session) => void {
+function createEvictionGuard(page: Window): (session: Session) => void {
   let isAsked = false
   return (session) => {
     if (isAsked || session.embed || !isWorthKeeping(session)) return
@@ -35,7 +35,7 @@ function persistenceRequest(page: Window): (session: Session) => void {
 /** Times the writes: `schedule` plans one, unless an earlier one is planned; `flush` writes at once. */
 function createSaver(store: SessionStore, workspaceStore: WorkspaceStore) {
   let timer: ReturnType<typeof setTimeout> | undefined
-  let scheduledAtMs: number | null = null
+  let dueAtMs: number | null = null
   let backoffUntilMs = 0
   const save = async (session: Session): Promise<void> => {
     const startMs = Date.now()
@@ -48,14 +48,14 @@ function createSaver(store: SessionStore, workspaceStore: WorkspaceStore) {
   }
   const flush = (): Promise<void> => {
     clearTimeout(timer)
-    scheduledAtMs = null
+    dueAtMs = null
     return save(store.getState())
   }
   const schedule = (delayMs: number): void => {
     const saveAtMs = Math.max(Date.now() + delayMs, backoffUntilMs)
-    if (scheduledAtMs !== null && scheduledAtMs <= saveAtMs) return
+    if (dueAtMs !== null && dueAtMs <= saveAtMs) return
     clearTimeout(timer)
-    scheduledAtMs = saveAtMs
+    dueAtMs = saveAtMs
     timer = setTimeout(() => void flush(), saveAtMs - Date.now())
   }
   return { save, flush, schedule, cancel: () => clearTimeout(timer) }
@@ -63,7 +63,7 @@ function createSaver(store: SessionStore, workspaceStore: WorkspaceStore) {
 
 export function startAutosave(store: SessionStore, workspaceStore: WorkspaceStore, page: Window): Autosave {
   const { save, flush, schedule, cancel } = createSaver(store, workspaceStore)
-  const askToPersist = persistenceRequest(page)
+  const preventEviction = createEvictionGuard(page)
   const onWorkspaceSwitch = (session: Session, before: Session): void => {
     const hasOnlyIdChanged = workspaceStore.currentIdOf(before.workspace) === session.workspace
     if (hasOnlyIdChanged) return
@@ -74,15 +74,15 @@ export function startAutosave(store: SessionStore, workspaceStore: WorkspaceStor
   const onChange = (session: Session, before: Session): void => {
     if (session.branchIds.length === 0) return // No scenario is open yet.
     if (session.workspace !== before.workspace) return onWorkspaceSwitch(session, before)
-    const isTouched = USER_WORK_KEYS.some((part) => session[part] !== before[part])
-    if (isTouched && !isSameWork(userWork(session), userWork(before))) {
-      askToPersist(session)
+    const mayBeEdited = USER_WORK_KEYS.some((key) => session[key] !== before[key])
+    if (mayBeEdited && !isSameWork(userWork(session), userWork(before))) {
+      preventEviction(session)
       schedule(0)
     } else if (session.cursor !== before.cursor) schedule(session.playing ? PLAYING_SAVE_MS : CURSOR_SAVE_MS)
   }
   workspaceStore.recordOpenedState(store.getState())
   if (store.getState().branchIds.length > 0) schedule(0)
-  if (store.getState().isImported) askToPersist(store.getState())
+  if (store.getState().isImported) preventEviction(store.getState())
   const unsubscribe = store.subscribe(onChange)
   workspaceStore.flushBeforeRead = flush
   const onLeave = (): void => {
@@ -92,7 +92,7 @@ export function startAutosave(store: SessionStore, workspaceStore: WorkspaceStor
   const listening = new AbortController()
   const { signal } = listening
   page.addEventListener('pagehide', onLeave, { signal })
-  // On phones, the only sign that the page may close is that it is hidden.
+  // On phones, the only sign that the page may close is that it is hidden, so that counts as leaving.
   const onVisibilityChange = (): void => (page.document.visibilityState === 'hidden' ? onLeave() : undefined)
   page.document.addEventListener('visibilitychange', onVisibilityChange, { signal })
   return { flush, stop: combineCallbacks(unsubscribe, cancel, () => listening.abort()) }

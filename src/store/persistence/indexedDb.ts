@@ -3,7 +3,7 @@ import { tryStorage } from './failure.ts'
 import type { Puts, KeyValueStorage } from './storage.ts'
 
 const DATABASE = 'mesoscope'
-const STORE = 'kept'
+const OBJECT_STORE = 'kept'
 
 function resultOf<T>(request: IDBRequest<T>): Promise<T> {
   return new Promise((resolve, reject) => {
@@ -15,7 +15,7 @@ function resultOf<T>(request: IDBRequest<T>): Promise<T> {
 /** Connects anew for each use, so that a connection closed by the browser or cleared storage does no harm. */
 async function openDatabase(page: Window): Promise<IDBDatabase> {
   const request = page.indexedDB.open(DATABASE, 1)
-  request.onupgradeneeded = () => request.result.createObjectStore(STORE)
+  request.onupgradeneeded = () => request.result.createObjectStore(OBJECT_STORE)
   return resultOf(request)
 }
 
@@ -40,7 +40,7 @@ type Transact = <T>(mode: IDBTransactionMode, work: (store: IDBObjectStore) => P
  * Runs transactions, but none while the page is frozen in the back/forward cache: Safari keeps the lock of a frozen
  * transaction, and every later page would wait for it forever. An aborted transaction runs again if the page returns.
  */
-function transactionsOf(page: Window): Transact {
+function createTransact(page: Window): Transact {
   const running = new Set<IDBTransaction>()
   let untilUnfrozen: Promise<unknown> | null = null
   page.addEventListener('pagehide', ({ persisted }) => {
@@ -49,7 +49,7 @@ function transactionsOf(page: Window): Transact {
     untilUnfrozen = shown.then(() => (untilUnfrozen = null))
     for (const transaction of running)
       tryStorage(() => {
-        // Throws if the transaction is already being committed or has ended.
+        // `abort` throws if the commit has begun. The transaction then stays in `running`, and is not retried.
         transaction.abort()
         running.delete(transaction)
       })
@@ -57,10 +57,10 @@ function transactionsOf(page: Window): Transact {
   const transact: Transact = async (mode, work) => {
     const database = await openDatabase(page)
     await untilUnfrozen
-    const transaction = database.transaction(STORE, mode)
+    const transaction = database.transaction(OBJECT_STORE, mode)
     running.add(transaction)
     try {
-      const [, result] = await Promise.all([waitForCommit(transaction), work(transaction.objectStore(STORE))])
+      const [, result] = await Promise.all([waitForCommit(transaction), work(transaction.objectStore(OBJECT_STORE))])
       return result
     } catch (error) {
       // A transaction that is missing from `running` was aborted by `pagehide`, and is retried below.
@@ -75,14 +75,15 @@ function transactionsOf(page: Window): Transact {
 }
 
 export function indexedDbStorage(page: Window): KeyValueStorage {
-  const transact = transactionsOf(page)
+  const transact = createTransact(page)
   return {
     get: (key) => transact('readonly', (store) => resultOf<unknown>(store.get(key))),
     list: (prefix) =>
       transact('readonly', (store) => resultOf<unknown[]>(store.getAll(IDBKeyRange.bound(prefix, `${prefix}\uffff`)))),
-    change: (keys, change) =>
+    change: (keys, update) =>
       transact('readwrite', async (store) => {
-        write(store, change(await Promise.all(keys.map((key) => resultOf<unknown>(store.get(key))))))
+        const values = await Promise.all(keys.map((key) => resultOf<unknown>(store.get(key))))
+        write(store, update(values))
       }),
   }
 }

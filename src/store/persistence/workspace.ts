@@ -24,7 +24,7 @@ const MAX_FRAME_PX = 20_000
 /** Number of edits that can be undone after a reload. */
 const MAX_UNDO_EDITS = 50
 
-/** The parts of a branch that a run cannot compute again. Entries of the first release lack the optional ones. */
+/** The fields of a branch that simulation cannot recompute. Entries of the first release lack the optional ones. */
 export interface SavedBranch extends Pick<
   Branch,
   'id' | 'name' | 'parent' | 'forkedAtMs' | 'document' | 'markers' | 'frames'
@@ -54,6 +54,7 @@ export interface Workspace {
   /** Id of the built-in scenario that the workspace started from. */
   readonly base: string | null
   readonly savedAtMs: number
+  /** Id of the branch on the screen. */
   readonly current: string
   readonly branches: readonly SavedBranch[]
   /** Unsubmitted text of forms, by form. */
@@ -71,6 +72,7 @@ export interface WorkspaceSummary {
   readonly title: ScenarioDocument['title'] | null
   readonly base: string | null
   readonly savedAtMs: number
+  /** Counts of its branches and markers. */
   readonly branches: number
   readonly markers: number
   /** Hashes of the branches' documents. */
@@ -125,13 +127,13 @@ function parseMarker({ ordinal, at, name }: Fields): Marker[] {
   return [{ ordinal: ordinal as number, at: at as number, name: name.slice(0, MAX_MARKER_NAME) }]
 }
 
-function isSize(value: unknown): value is number {
+function isFrameSize(value: unknown): value is number {
   return typeof value === 'number' && value > 0 && value < MAX_FRAME_PX
 }
 
 /** Parses a storyboard frame; returns an empty list if it is invalid. `z`, its picture, stays compressed. */
 export function parseSavedFrame({ caption, ordinal, at, width, height, z }: Fields): SavedFrame[] {
-  if (typeof caption !== 'string' || typeof z !== 'string' || !isSize(width) || !isSize(height)) return []
+  if (typeof caption !== 'string' || typeof z !== 'string' || !isFrameSize(width) || !isFrameSize(height)) return []
   if (!Number.isInteger(ordinal) || typeof at !== 'number') return []
   return [{ caption: caption.slice(0, MAX_CAPTION), ordinal: ordinal as number, at, width, height, z }]
 }
@@ -167,9 +169,9 @@ function parseBranch(value: unknown): SavedBranch | null {
 
 function parseClosedBranch(value: Fields): ClosedBranch[] {
   const branch = parseBranch(value['branch'])
-  const counts = Object.entries(asObject(value['edits']) ?? {})
+  const lengths = Object.entries(asObject(value['edits']) ?? {})
   // The stored undo stacks are cut to `MAX_UNDO_EDITS`, so their recorded lengths must be too.
-  const edits = Object.fromEntries(counts.map(([id, count]) => [id, Math.min(integerOr(count, 0), MAX_UNDO_EDITS)]))
+  const edits = Object.fromEntries(lengths.map(([id, count]) => [id, Math.min(integerOr(count, 0), MAX_UNDO_EDITS)]))
   const to = value['to'] === 'redo' ? 'redo' : 'undo'
   return branch ? [{ branch, to, index: integerOr(value['index'], 0), edits }] : []
 }

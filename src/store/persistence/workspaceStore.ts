@@ -35,7 +35,7 @@ const LEGACY_ID_PREFIX = 'v1-'
 export type StorageProblem = StorageFailure | 'unread' | 'aside'
 
 /** What this tab last read or wrote of a workspace. */
-interface KnownEdition {
+interface LastSeen {
   readonly edition: number
   /** Stored branches that this version cannot parse; they are written back unchanged. */
   readonly unread: readonly unknown[]
@@ -43,7 +43,7 @@ interface KnownEdition {
   readonly snapshot: UserWork | null
 }
 
-interface Write {
+interface PendingWrite {
   readonly workspace: Workspace
   readonly snapshot: UserWork
 }
@@ -60,22 +60,22 @@ export interface WorkspaceStoreOptions {
 export class WorkspaceStore {
   /** Writes the page's pending changes. Set by the autosave. */
   flushBeforeRead: () => Promise<void> = async () => undefined
-  private readonly known = new Map<string, KnownEdition>()
+  private readonly lastSeen = new Map<string, LastSeen>()
   /** New ids of workspaces that were stored separately because another tab had changed them, by former id. */
   private readonly forkedIds = new Map<string, string>()
   /** Workspaces whose last write failed. */
-  private readonly failedWrites = new Map<string, Write>()
+  private readonly failedWrites = new Map<string, PendingWrite>()
   private queueTail: Promise<unknown> = Promise.resolve()
   private readonly options: WorkspaceStoreOptions
   private readonly migration: Promise<void>
   /** Random id that distinguishes writes of this page from those of other tabs. */
-  private readonly tab: string
+  private readonly tabId: string
   private readonly unloadBackups: UnloadBackups
 
   constructor(options: WorkspaceStoreOptions) {
     this.options = options
-    this.tab = options.freshId()
-    this.unloadBackups = new UnloadBackups(options.storage, this.tab)
+    this.tabId = options.freshId()
+    this.unloadBackups = new UnloadBackups(options.storage, this.tabId)
     this.migration = this.migrateLegacyWorkspace()
   }
 
@@ -92,8 +92,8 @@ export class WorkspaceStore {
 
   /** Records the state of a workspace that was just opened; later changes are compared with it. */
   recordOpenedState(session: Session): void {
-    const known = this.known.get(session.workspace)
-    if (known?.snapshot === null) this.known.set(session.workspace, { ...known, snapshot: userWork(session) })
+    const lastSeen = this.lastSeen.get(session.workspace)
+    if (lastSeen?.snapshot === null) this.lastSeen.set(session.workspace, { ...lastSeen, snapshot: userWork(session) })
   }
 
   /** Resolves when the session is stored or storing has failed. */
@@ -101,20 +101,20 @@ export class WorkspaceStore {
     const snapshot = userWork(session)
     return this.enqueue(async () => {
       const id = this.currentIdOf(session.workspace)
-      if (!this.known.has(id) && !isWorthKeeping(session)) return
+      if (!this.lastSeen.has(id) && !isWorthKeeping(session)) return
       await this.commitOrKeepForRetry({ workspace: this.workspaceOf(id, session), snapshot })
     })
   }
 
   private workspaceOf(id: string, session: Session): Workspace {
-    const { unread = [], edition = 0 } = this.known.get(id) ?? {}
+    const { unread = [], edition = 0 } = this.lastSeen.get(id) ?? {}
     return { id, edition, savedAtMs: this.options.nowMs(), unread, ...savedWork(session) }
   }
 
   /** Copies an unwritten change to `localStorage` as the page closes, when asynchronous writes may not finish. */
   backUpOnUnload(session: Session): void {
     const id = this.currentIdOf(session.workspace)
-    const snapshot = this.known.get(id)?.snapshot
+    const snapshot = this.lastSeen.get(id)?.snapshot
     const isSaved = snapshot && isSameWork(snapshot, userWork(session))
     if (isSaved || !isWorthKeeping(session)) return
     // If it is too large for `localStorage`, the pending write stores it, provided that the browser lets that finish.
@@ -128,10 +128,10 @@ export class WorkspaceStore {
   open(id: string): Promise<Workspace | null> {
     return this.afterWrites(async () => {
       const failed = this.failedWrites.get(id)
-      const found = failed?.workspace ?? parseWorkspace(await this.read(`workspace/${id}`), id)
+      const found = failed?.workspace ?? parseWorkspace(await this.readEntry(`workspace/${id}`), id)
       if (!found) return null
-      this.forkedIds.delete(id)
-      if (!failed) this.known.set(id, { edition: found.edition, unread: found.unread, snapshot: null })
+      this.forkedIds.delete(id) // The user has opened the original, so saves no longer go to its fork.
+      if (!failed) this.lastSeen.set(id, { edition: found.edition, unread: found.unread, snapshot: null })
       if (found.unread.length > 0) this.options.reportProblem('unread', found.unread.length)
       return found
     })
@@ -144,8 +144,8 @@ export class WorkspaceStore {
     for (const { id } of candidates) {
       const found = await this.open(id)
       if (!found) continue
-      const same = found.branches.filter((branch) => sameDocument(branch.document, document))
-      const current = same.find((branch) => branch.id === found.current) ?? same[0]
+      const matching = found.branches.filter((branch) => sameDocument(branch.document, document))
+      const current = matching.find((branch) => branch.id === found.current) ?? matching[0]
       if (current) return { ...found, current: current.id }
     }
     return null
@@ -189,11 +189,11 @@ export class WorkspaceStore {
     )
   }
 
-  private read(key: string): Promise<unknown> {
+  private readEntry(key: string): Promise<unknown> {
     return this.options.entryStorage.get(key).catch((error: unknown) => this.options.reportProblem(failureOf(error)))
   }
 
-  private async commitOrKeepForRetry(write: Write): Promise<void> {
+  private async commitOrKeepForRetry(write: PendingWrite): Promise<void> {
     const { id } = write.workspace
     try {
       await this.commit(write)
@@ -206,9 +206,9 @@ export class WorkspaceStore {
       return
     }
     // Storage works, so retry the writes that failed earlier.
-    for (const [other, failed] of this.failedWrites) {
+    for (const [failedId, failed] of this.failedWrites) {
       await this.commit(failed).then(
-        () => this.failedWrites.delete(other),
+        () => this.failedWrites.delete(failedId),
         () => undefined,
       )
     }
@@ -220,25 +220,25 @@ export class WorkspaceStore {
   }
 
   /** The workspace with the id and edition to write, given the entry that is stored now. Null: nothing is written. */
-  private resolveConflict({ workspace, snapshot }: Write, stored: unknown): Workspace | null {
-    const known = this.known.get(workspace.id)
-    const edition = known?.edition ?? 0
-    const isEdited = !known?.snapshot || !isSameWork(known.snapshot, snapshot)
+  private resolveConflict({ workspace, snapshot }: PendingWrite, stored: unknown): Workspace | null {
+    const lastSeen = this.lastSeen.get(workspace.id)
+    const edition = lastSeen?.edition ?? 0
+    const isEdited = !lastSeen?.snapshot || !isSameWork(lastSeen.snapshot, snapshot)
     const isConflict = stored !== undefined && (isFromNewerVersion(stored) || editionOf(stored) !== edition)
     if (!isConflict) return { ...workspace, edition: isEdited ? edition + 1 : edition }
     // If only the cursor has moved, no separate workspace is created.
     return isEdited ? { ...workspace, id: this.options.freshId(), edition: 1 } : null
   }
 
-  private async commit(write: Write): Promise<void> {
+  private async commit(write: PendingWrite): Promise<void> {
     const formerId = write.workspace.id
     let saved = null as Workspace | null
     await this.options.entryStorage.change([`workspace/${formerId}`], ([stored]) => {
       saved = this.resolveConflict(write, stored)
-      return saved ? entriesOf({ ...saved, tab: this.tab }) : {}
+      return saved ? entriesOf({ ...saved, tab: this.tabId }) : {}
     })
     if (!saved) return
-    this.known.set(saved.id, { edition: saved.edition, unread: saved.unread, snapshot: write.snapshot })
+    this.lastSeen.set(saved.id, { edition: saved.edition, unread: saved.unread, snapshot: write.snapshot })
     if (saved.id !== formerId) this.forkedIds.set(formerId, saved.id)
   }
 

@@ -16,7 +16,7 @@ const SEARCH_RECORDS = 20_000
 const QUIET_MS = 600_000
 /** With more rows than this left until its target, playback speeds up. */
 const HURRY_ROWS = 15
-/** With so many rows left, playback skips rows. */
+/** The backlog is the rows that are left to play. When it reaches this length, playback skips them. */
 const SKIP_ROWS = 60
 
 export type Move =
@@ -41,7 +41,7 @@ export function nextMove(session: Session, stopsIn: (session: Session) => Diagra
   const { playing, playUntil, cursor, view } = session
   const branch = currentBranch(session)
   const isWorkerAhead = branch.halted !== null || branch.simulatedUntilMs > cursor.at
-  // In a large cluster the worker may stop within the cursor's millisecond. Then one more record is enough to go on.
+  // In a large cluster the worker may pause within the cursor's millisecond. Then one more record is enough to go on.
   if (!isWorkerAhead && !isSimulated(branch, cursor.ordinal + 1)) return WAIT
 
   const stops = stopsIn(session)
@@ -50,8 +50,8 @@ export function nextMove(session: Session, stopsIn: (session: Session) => Diagra
 
   // A lesson, for example, plays up to a target record and pauses there.
   const target = playing ? playUntil : null
-  const lastMove = target === null ? null : lastMoveToTarget(session, stop, target)
-  if (lastMove) return lastMove
+  const finalMove = target === null ? null : finalMoveToTarget(session, stop, target)
+  if (finalMove) return finalMove
 
   const followsLiveCluster = playing && liveStore.getState().followsPresent && isLive(session)
   if (followsLiveCluster) return moveInLiveRun(branch, cursor, backlogOf(stops, stop, Infinity))
@@ -67,7 +67,7 @@ function hurryThrough(next: PlaybackStop, backlog: readonly PlaybackStop[]): Mov
 }
 
 /** The move that ends on the record `target`, if that comes before the next stop; else null. */
-function lastMoveToTarget(session: Session, stop: PlaybackStop | null, target: number): Move | null {
+function finalMoveToTarget(session: Session, stop: PlaybackStop | null, target: number): Move | null {
   if (stop && stop.ordinal <= target) return null
   const { cursor, view } = session
   const branch = currentBranch(session)

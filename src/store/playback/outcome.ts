@@ -24,13 +24,13 @@ type SearchModules = Awaited<ReturnType<typeof loadSearchModules>>
 /** Cached: on a busy page, fast playback could pass the outcome while even a repeated `import()` is pending. */
 let cachedModules: SearchModules | null = null
 
-/** Starts playback. `change` tells when the edit takes effect; by default 1 ms after the cursor. */
+/** Starts playback. `change` tells when the action takes effect; by default 1 ms after the cursor. */
 export function playToOutcome(
   app: App,
   change: Change = { atMs: Math.floor(app.store.getState().cursor.at) + 1 },
 ): void {
   const { store, intents, panels } = app
-  // In a lesson the learner advances with Next, unless the current part is a goal to solve.
+  // In a lesson the learner advances with Next, unless the current part is a goal to solve. So nothing plays.
   const { lesson, part } = panels.getState()
   if (lesson !== null && !lesson.parts[part]?.goal) return
   intents.setPlaying(true)
@@ -47,10 +47,10 @@ export function playToOutcome(
 
 /**
  * Watches the session in two phases: searches each new `revision` of the trace until it has the outcome, then waits
- * for playback to stop there. Gives up if the user pauses, or edits again, which changes the branch's `epoch`.
+ * for playback to stop there. Gives up if the user pauses, or acts again, which changes the branch's `epoch`.
  */
 function pauseAtOutcome(app: App, modules: SearchModules, change: Change, epoch: number): void {
-  let outcome: number | null = null
+  let outcomeOrdinal: number | null = null
   let searchedRevision: number | null = null
   const onSessionChange = (): void => {
     const session = app.store.getState()
@@ -59,28 +59,28 @@ function pauseAtOutcome(app: App, modules: SearchModules, change: Change, epoch:
     if (isEditedAgain) return unsubscribe()
     if (!session.playing) {
       // Playback may stop just before it moves the cursor, so read the cursor in a microtask.
-      queueMicrotask(() => outcome !== null && explainPause(app, modules, outcome))
+      queueMicrotask(() => outcomeOrdinal !== null && explainPause(app, modules, outcomeOrdinal))
       return unsubscribe()
     }
-    if (outcome !== null || branch.revision === searchedRevision) return
+    if (outcomeOrdinal !== null || branch.revision === searchedRevision) return
     searchedRevision = branch.revision
     const found = searchOutcome(modules, branch, change)
     if (found === null) return
-    outcome = Math.max(found, session.cursor.ordinal)
-    app.intents.playUntil(outcome)
+    outcomeOrdinal = Math.max(found, session.cursor.ordinal)
+    app.intents.playUntil(outcomeOrdinal)
   }
   const unsubscribe = app.store.subscribe(onSessionChange)
   onSessionChange()
 }
 
 /** Has the diagram say why playback paused, if it paused at the outcome and not at the user's request. */
-function explainPause({ store, playback }: App, { overviewOf, words }: SearchModules, outcome: number): void {
+function explainPause({ store, playback }: App, { overviewOf, words }: SearchModules, outcomeOrdinal: number): void {
   const session = store.getState()
   const { cursor } = session
   const { trace, scenario } = currentBranch(session)
   // If a row was being animated when the outcome became known, playback stopped at the end of that row.
-  const endOfRow = overviewOf(trace, scenario, words).nextStop(outcome)?.ordinal
-  if (cursor.ordinal === outcome || cursor.ordinal === endOfRow)
+  const endOfRow = overviewOf(trace, scenario, words).nextStop(outcomeOrdinal)?.ordinal
+  if (cursor.ordinal === outcomeOrdinal || cursor.ordinal === endOfRow)
     playback.status.setState({ pause: { reason: 'outcome', cursor } })
 }
 

@@ -26,8 +26,8 @@ export class Playback {
   }
 
   /** The player needs the diagram's lazily loaded module. Calls that come earlier wait for it, and keep their order. */
-  private withPlayer(run: (player: RowPlayer) => void): void {
-    whenDiagramLoaded((diagram) => run((this.player ??= new RowPlayer(this.host, diagram))))
+  private withPlayer(callback: (player: RowPlayer) => void): void {
+    whenDiagramLoaded((diagram) => callback((this.player ??= new RowPlayer(this.host, diagram))))
   }
 
   /** Starts the player, which advances while `session.playing` is set. Returns a function that stops it. */
@@ -65,12 +65,12 @@ export class Playback {
     this.pauseAt(cursorAtRecord(trace, trace.count - 1))
   }
 
-  /** Moves to a virtual time and stops playing. If that is not simulated yet, the cursor finds its record later. */
+  /** Moves to a virtual time and stops playing. If that is not simulated yet, the ordinal is corrected when it is. */
   seekTime(atMs: number): void {
     if (atMs <= 0) return this.toStart()
     const { trace, halted, simulatedUntilMs } = currentBranch(this.host.store.getState())
     if (halted === null) return this.pauseAt({ ordinal: trace.ordinalAt(Math.min(atMs, simulatedUntilMs)), at: atMs })
-    // Time goes on in a run that ended only because nothing was left to do (`quiet`); other ended runs limit it.
+    // The cursor may pass the end of a run only if that ended because nothing was left to do (`quiet`).
     const at = halted === 'quiet' ? atMs : Math.min(atMs, simulatedUntilMs)
     this.pauseAt({ ordinal: trace.ordinalAt(at), at })
   }
@@ -83,11 +83,11 @@ export class Playback {
   /** Plays to the next of the twelve steps and stops there; a second call on the way jumps to it. */
   playLaunchStep(reducedMotion: boolean): void {
     const { playUntil, playing, view } = this.host.store.getState()
-    const isOnTheWay = playing && playUntil !== null
-    const target = isOnTheWay ? playUntil : (this.findLaunchStep(1)?.ordinal ?? null)
+    const isPlayingToTarget = playing && playUntil !== null
+    const target = isPlayingToTarget ? playUntil : (this.findLaunchStep(1)?.ordinal ?? null)
     // The Overview, the least detailed diagram, always moves by its own rows.
     if (target === null || view.figure === 'overview') this.step(1)
-    else if (reducedMotion || isOnTheWay) this.jumpToRecord(target)
+    else if (reducedMotion || isPlayingToTarget) this.jumpToRecord(target)
     else this.host.intents.playUntil(target)
   }
 

@@ -16,7 +16,7 @@ import { type Move, nextMove } from './nextMove.ts'
 /** Real ms at speed 1 in the Overview (the least detailed diagram): an arrow is animated, then playback waits. */
 export const FLIGHT_MS = 700
 export const REST_MS = 350
-/** Speed factor by depth, relative to the Overview: a detailed row has less to read. */
+/** Speed factor by level of detail (`depth`), relative to the Overview: a detailed row has less to read. */
 const SPEED_BY_DEPTH = { 1: 1.25, 2: 2, 3: 2 } as const
 /** Virtual ms that each press of Play skips in a run in which nothing happens any more. */
 const QUIET_SKIP_MS = 120_000
@@ -30,7 +30,7 @@ type Phase =
   | { readonly name: 'flying'; readonly timer: Timer; readonly stop: PlaybackStop }
   | { readonly name: 'resting'; readonly timer: Timer }
 
-/** Whether the cursor has moved, or the run was switched or edited. The constant growth of a live run is no edit. */
+/** Whether the cursor has moved, or the run was switched or edited. A new `epoch` is an edit, except in a live run. */
 function isInterrupted(session: Session, before: Session): boolean {
   const isEdited = !isLive(session) && currentBranch(session).epoch !== before.branches[before.current]?.epoch
   return session.cursor !== before.cursor || session.current !== before.current || isEdited
@@ -52,7 +52,7 @@ export class RowPlayer {
   /** Set while the player itself moves the cursor, which is no interruption. */
   private isOwnSeek = false
   /** The cursor for which more records were last requested, so that the worker is asked only once. */
-  private searchedFrom: Cursor | null = null
+  private lastRequestCursor: Cursor | null = null
   private readonly app: Host
   private readonly diagram: DiagramModule
 
@@ -65,10 +65,10 @@ export class RowPlayer {
   start(): () => void {
     const unsubscribe = this.app.store.subscribe((session, before) => this.onChange(session, before))
     this.showInstanceAtCursor()
-    this.proceed()
+    this.makeNextMove()
     return () => {
       unsubscribe()
-      this.enter({ name: 'idle' })
+      this.setPhase({ name: 'idle' })
     }
   }
 
@@ -76,8 +76,8 @@ export class RowPlayer {
     this.app.intents.setPlaying(false)
     this.finishFlight()
     if (direction === 1) {
-      this.enter({ name: 'stepRequested' })
-      return this.proceed()
+      this.setPhase({ name: 'stepRequested' })
+      return this.makeNextMove()
     }
     const session = this.app.store.getState()
     this.seek(this.diagram.stopsIn(session).previousStop(session.cursor.ordinal)?.ordinal ?? -1)
@@ -100,13 +100,13 @@ export class RowPlayer {
     if (this.isOwnSeek || session.branchIds.length === 0) return
     const isViewChanged = session.view.depth !== before.view.depth || session.view.figure !== before.view.figure
     const hasPaused = before.playing && !session.playing
-    if (isInterrupted(session, before)) this.enter({ name: 'idle' })
+    if (isInterrupted(session, before)) this.setPhase({ name: 'idle' })
     else if (hasPaused || isViewChanged) this.finishFlight()
     if (isViewChanged || hasLoadingProgressed(session, before)) this.showInstanceAtCursor()
     // Other subscribers must see new records first, because a lesson may pause playback at one of them.
     const mayHaveNewRecords = session.playing && session.cursor === before.cursor
-    if (mayHaveNewRecords) queueMicrotask(() => this.proceed())
-    else this.proceed()
+    if (mayHaveNewRecords) queueMicrotask(() => this.makeNextMove())
+    else this.makeNextMove()
   }
 
   /** A detailed diagram shows the rows of one app instance. Chooses the instance that the cursor's record is about. */
@@ -115,7 +115,7 @@ export class RowPlayer {
   }
 
   /** Changes the phase, and stops the timer and the animation of the previous one. */
-  private enter(phase: Phase): void {
+  private setPhase(phase: Phase): void {
     const previous = this.phase
     this.phase = phase
     if ('timer' in previous) clearTimeout(previous.timer)
@@ -124,50 +124,50 @@ export class RowPlayer {
 
   private finishFlight(): void {
     if (this.phase.name === 'flying') this.seek(this.phase.stop.ordinal)
-    this.enter({ name: 'idle' })
+    this.setPhase({ name: 'idle' })
   }
 
   private seek(ordinal: number, notBeforeMs = 0): void {
     const { trace } = currentBranch(this.app.store.getState())
-    const last = Math.min(ordinal, trace.count - 1)
+    const clamped = Math.min(ordinal, trace.count - 1)
     this.isOwnSeek = true
-    this.app.intents.seek({ ordinal: last, at: Math.max(notBeforeMs, trace.at[last] ?? 0) })
+    this.app.intents.seek({ ordinal: clamped, at: Math.max(notBeforeMs, trace.at[clamped] ?? 0) })
     this.isOwnSeek = false
   }
 
   private rest(ms: number): void {
     const resume = (): void => {
-      this.enter({ name: 'idle' })
-      this.proceed()
+      this.setPhase({ name: 'idle' })
+      this.makeNextMove()
     }
-    this.enter({ name: 'resting', timer: setTimeout(resume, ms) })
+    this.setPhase({ name: 'resting', timer: setTimeout(resume, ms) })
   }
 
   private animateRow(stop: PlaybackStop, speed: number): void {
     if (this.app.reducedMotion()) return this.arrive(stop, (FLIGHT_MS + REST_MS) / speed)
     const durationMs = FLIGHT_MS / speed
-    this.enter({ name: 'flying', stop, timer: setTimeout(() => this.arrive(stop, REST_MS / speed), durationMs) })
+    this.setPhase({ name: 'flying', stop, timer: setTimeout(() => this.arrive(stop, REST_MS / speed), durationMs) })
     this.app.playback.status.setState({ flight: { stop, durationMs } })
   }
 
   /** Moves the cursor to a record. Then pauses if that is playback's target, or else rests. */
   private arrive({ ordinal }: PlaybackStop, restMs: number): void {
     this.seek(ordinal)
-    this.enter({ name: 'idle' })
+    this.setPhase({ name: 'idle' })
     const { playing, playUntil } = this.app.store.getState()
     if (playUntil !== null && ordinal >= playUntil) this.app.intents.setPlaying(false)
     else if (playing) this.rest(restMs)
   }
 
-  /** Makes the next move, if one is wanted. Called again whenever the run grows. */
-  private proceed(): void {
+  /** Does nothing unless a move is wanted. Called again whenever the run grows. */
+  private makeNextMove(): void {
     const session = this.app.store.getState()
     const wantsMove = this.phase.name === 'stepRequested' || (this.phase.name === 'idle' && session.playing)
     if (!wantsMove || session.branchIds.length === 0) return
     const move = nextMove(session, this.diagram.stopsIn)
     const awaitsRecords = move.kind === 'wait' || move.kind === 'simulateUpTo'
     // Any other move answers a requested step.
-    if (!awaitsRecords) this.enter({ name: 'idle' })
+    if (!awaitsRecords) this.setPhase({ name: 'idle' })
     this.perform(move, session)
   }
 
@@ -179,8 +179,8 @@ export class RowPlayer {
       case 'wait':
         return
       case 'simulateUpTo':
-        if (this.searchedFrom !== cursor) opener.writer.lookAhead.simulateUpTo(move.ordinal)
-        this.searchedFrom = cursor
+        if (this.lastRequestCursor !== cursor) opener.writer.lookAhead.simulateUpTo(move.ordinal)
+        this.lastRequestCursor = cursor
         return
       case 'animateRow':
         return this.animateRow(move.stop, speedFactor(session) * move.speedUp)

@@ -1,7 +1,7 @@
 /**
  * Searches the messages shown at the diagram's depth (zoom level, 1 to 3), or all if none of those matches. A query has
- * words, found in names, labels, components and bodies; filters; and presets, which are named patterns of faults. A
- * long run is searched in slices from its start, and the search continues as the run grows.
+ * words, found in names, labels, components and bodies; filters; and presets, which are named patterns of faults.
+ * A long run is searched in slices from its start, and the search continues as the run grows.
  */
 import { getOrAdd } from '#base/collections.ts'
 import { type MessageType, type RunIndex, runIndex } from '#derive/diagram/runIndex.ts'
@@ -15,7 +15,7 @@ import { currentBranch, type Session } from '../session/session.ts'
 /** The depth that shows all messages. */
 const FULL_DEPTH = 3
 
-type Test = (ordinal: number) => boolean
+type RecordTest = (ordinal: number) => boolean
 
 /** A message matches if it contains all words, ignoring case, and satisfies all filters. */
 export class Search {
@@ -25,12 +25,12 @@ export class Search {
   private hits = new Set<number>()
   private readonly run: RunIndex
   /** For the filters and the words. */
-  private readonly tests: Test[] = []
+  private readonly tests: RecordTest[] = []
   /** Computes the matches of each preset, which a later record can change: a message may be lost after it was sent. */
   private readonly matchPresets: () => readonly ReadonlySet<number>[]
   private presetMatches: readonly ReadonlySet<number>[] = []
   /** Length of the trace for which `presetMatches` was computed. */
-  private presetsMatchedUpTo = 0
+  private presetsTraceLength = 0
   private scannedCount = 0
   private depth: number
 
@@ -52,12 +52,12 @@ export class Search {
     return isShownMessage && presetMatches.every((set) => set.has(ordinal)) && tests.every((test) => test(ordinal))
   }
 
-  /** Starts a search with presets again if the run has grown. */
+  /** If the run has grown, computes the presets again and restarts the scan. */
   private restartIfPresetsOutdated(): void {
-    if (this.presetsMatchedUpTo === this.run.trace.count) return
-    this.presetsMatchedUpTo = this.run.trace.count
+    if (this.presetsTraceLength === this.run.trace.count) return
+    this.presetsTraceLength = this.run.trace.count
     this.presetMatches = this.matchPresets()
-    if (this.presetMatches.length === 0) return
+    if (this.presetMatches.length === 0) return // The query has no presets.
     this.matches = []
     this.hits = new Set()
     this.scannedCount = 0
@@ -91,7 +91,7 @@ export class Search {
  * Tests a message for words, under its names in all APIs and in the source code. Each name is looked up once;
  * bodies are read only for words that no name contains.
  */
-function wordTest(run: RunIndex, words: readonly string[], label: (messageType: MessageType) => string): Test {
+function wordTest(run: RunIndex, words: readonly string[], label: (messageType: MessageType) => string): RecordTest {
   const { trace } = run
   const namesById: string[] = []
   const namesOf = (stringId: number): string =>
@@ -101,12 +101,12 @@ function wordTest(run: RunIndex, words: readonly string[], label: (messageType: 
     getOrAdd(labelCache, messageType, () =>
       [label(messageType), messageType.entry?.driver, messageType.entry?.http].join(' ').toLowerCase(),
     )
-  return (i) => {
-    const names = [trace.name, trace.from, trace.to].map((column) => namesOf(column[i] as number)) // Interned strings.
-    const shown = `${labelOf(run.messageTypeOf(i))} ${bcsCallOf(trace, i)?.toLowerCase() ?? ''}`
+  return (ordinal) => {
+    const names = [trace.name, trace.from, trace.to].map((column) => namesOf(column[ordinal] as number))
+    const shown = `${labelOf(run.messageTypeOf(ordinal))} ${bcsCallOf(trace, ordinal)?.toLowerCase() ?? ''}`
     const unmatched = words.filter((word) => !shown.includes(word) && !names.some((name) => name.includes(word)))
     if (unmatched.length === 0) return true
-    const body = trace.bodyText(i).toLowerCase()
+    const body = trace.bodyText(ordinal).toLowerCase()
     return unmatched.every((word) => body.includes(word))
   }
 }

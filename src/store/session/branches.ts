@@ -13,10 +13,10 @@ import { LOOK_AHEAD_MS } from './lookAhead.ts'
 import { START_CURSOR, type SessionWriter } from './sessionWriter.ts'
 import { currentBranch, type Branch, type Cursor, type Session } from './session.ts'
 
-type Parsed = Pick<Branch, 'document' | 'scenario'>
+type ParsedDocument = Pick<Branch, 'document' | 'scenario'>
 
 /** Calls `apply` if the document is valid. Returns its validation issues, so an empty list means success. */
-export function ifValid(document: ScenarioDocument, apply: (parsed: Parsed) => void): readonly ParseIssue[] {
+export function ifValid(document: ScenarioDocument, apply: (parsed: ParsedDocument) => void): readonly ParseIssue[] {
   const parsed = parseScenario(document)
   if (parsed.ok) apply({ document, scenario: parsed.value })
   return parsed.ok ? [] : parsed.error
@@ -25,7 +25,7 @@ export function ifValid(document: ScenarioDocument, apply: (parsed: Parsed) => v
 /** Playback and the selection do not carry over to another run. */
 export const PAUSED_AND_DESELECTED = { playing: false, playUntil: null, selection: null } as const
 
-export function createBranch(id: string, name: BranchName, parsed: Parsed): Branch {
+export function createBranch(id: string, name: BranchName, parsed: ParsedDocument): Branch {
   return {
     id,
     ...branchNameFields(name),
@@ -103,7 +103,7 @@ export function replaceDocument(writer: SessionWriter, branch: Branch, document:
   })
 }
 
-/** Random id for a workspace: unique across browser tabs. */
+/** A workspace is the stored set of a scenario's branches. Its id is random, to be unique across browser tabs. */
 export function randomWorkspaceId(): string {
   return [...crypto.getRandomValues(new Uint32Array(3))].map((part) => part.toString(36)).join('')
 }
@@ -150,13 +150,13 @@ export function addBranch(writer: SessionWriter, document: ScenarioDocument, nam
   return id
 }
 
-/** Undoes or redoes the last edit of the current branch. */
+/** Undoes or redoes the last edit of the current branch, by moving a document between its two stacks. */
 export function undoOrRedoEdit(writer: SessionWriter, from: 'undo' | 'redo'): void {
   const branch = currentBranch(writer.session)
   const document = branch[from].at(-1)
   if (!document) return
-  const other = from === 'undo' ? 'redo' : 'undo'
-  const moved = { ...branch, [from]: branch[from].slice(0, -1), [other]: [...branch[other], branch.document] }
+  const to = from === 'undo' ? 'redo' : 'undo'
+  const moved = { ...branch, [from]: branch[from].slice(0, -1), [to]: [...branch[to], branch.document] }
   replaceDocument(writer, moved, document)
 }
 
@@ -204,7 +204,8 @@ export function switchBranch(writer: SessionWriter, id: string): void {
     cursor: target.cursor,
     ...PAUSED_AND_DESELECTED,
   })
-  if (target.epoch > 0) return writer.lookAhead.update()
+  const isKnownToWorker = target.epoch > 0
+  if (isKnownToWorker) return writer.lookAhead.update()
   const sent = { ...target, epoch: writer.nextEpoch() }
   writer.setBranch(id, sent)
   writer.sendToWorker(sent, { resumeFrom: previous.id })

@@ -8,15 +8,8 @@ import type { Action, ParseIssue } from '#model/scenario/types.ts'
 import type { BranchName } from './branchName.ts'
 import type { SessionWriter } from './sessionWriter.ts'
 import { extendEndedRun, openDocument, switchBranch } from './branches.ts'
-import {
-  currentBranch,
-  cursorAtRecord,
-  type Cursor,
-  type Lang,
-  type Marker,
-  type Notice,
-  type Selection,
-} from './session.ts'
+import { currentBranch, cursorAtRecord } from './session.ts'
+import type { Cursor, Lang, Marker, Notice, Selection } from './session.ts'
 import { closeBranch, undoOrRedoOneStep } from './undo.ts'
 import { withActionAfter, branchHere, edit, editFrom } from './userEdits.ts'
 import { isAtPresent, liveStore } from '../live/live.ts'

@@ -5,14 +5,14 @@
 import type { TraceStore } from '#model/trace/store.ts'
 import { currentBranch, type Branch, type Cursor, type Marker, type Session } from './session.ts'
 
-/** Upper limit: more markers would not fit a link. */
+/** More markers would not fit a link. */
 export const MAX_MARKERS = 50
 export const MAX_MARKER_NAME = 60
 
 /** The marker's moment in a run: its record, or the last record at its time if the run has a different past. */
 export function cursorOfMarker(trace: TraceStore, { ordinal, at }: Marker): Cursor {
-  const same = ordinal < 0 || trace.at[ordinal] === at
-  return same ? { ordinal, at } : { ordinal: trace.count === 0 ? -1 : trace.ordinalAt(at), at }
+  const isRecordUnchanged = ordinal < 0 || trace.at[ordinal] === at
+  return isRecordUnchanged ? { ordinal, at } : { ordinal: trace.count === 0 ? -1 : trace.ordinalAt(at), at }
 }
 
 /** Ascending by moment. */
@@ -42,8 +42,8 @@ export function withMarker({ markers, trace }: Branch, cursor: Cursor, name = ''
 }
 
 export function withMarkerRenamed(markers: readonly Marker[], ordinal: number, name: string): readonly Marker[] {
-  const kept = name.slice(0, MAX_MARKER_NAME)
-  return markers.map((marker) => (marker.ordinal === ordinal ? { ...marker, name: kept } : marker))
+  const truncated = name.slice(0, MAX_MARKER_NAME)
+  return markers.map((marker) => (marker.ordinal === ordinal ? { ...marker, name: truncated } : marker))
 }
 
 export function withoutMarker(markers: readonly Marker[], ordinal: number): readonly Marker[] {
@@ -51,17 +51,17 @@ export function withoutMarker(markers: readonly Marker[], ordinal: number): read
 }
 
 /** The next marker after the cursor, or the last one before it; null if there is none. */
-export function adjacentMarker(session: Session, by: 1 | -1): Marker | null {
+export function adjacentMarker(session: Session, direction: 1 | -1): Marker | null {
   const { ordinal } = session.cursor
   const { trace, markers } = currentBranch(session)
-  const isBeyond = (marker: Marker): boolean => Math.sign(cursorOfMarker(trace, marker).ordinal - ordinal) === by
-  return (by === 1 ? markers.find(isBeyond) : markers.findLast(isBeyond)) ?? null
+  const isBeyond = (marker: Marker): boolean => Math.sign(cursorOfMarker(trace, marker).ordinal - ordinal) === direction
+  return (direction === 1 ? markers.find(isBeyond) : markers.findLast(isBeyond)) ?? null
 }
 
 /** Merges two lists with one marker for each record; names of the second list win. */
-export function mergeMarkers(markers: readonly Marker[], more: readonly Marker[]): readonly Marker[] {
-  const others = markers.filter(({ ordinal }) => more.every((marker) => marker.ordinal !== ordinal))
-  return sorted([...others, ...more]).slice(0, MAX_MARKERS)
+export function mergeMarkers(markers: readonly Marker[], added: readonly Marker[]): readonly Marker[] {
+  const others = markers.filter(({ ordinal }) => added.every((marker) => marker.ordinal !== ordinal))
+  return sorted([...others, ...added]).slice(0, MAX_MARKERS)
 }
 
 /** Longest text of markers in a link. Source: `model/link/keys.ts`. */
@@ -71,9 +71,9 @@ const MAX_TEXT_LENGTH = 2000
 export function markersText(markers: readonly Marker[]): string {
   let text = ''
   for (const { ordinal, at, name } of markers) {
-    const more = `${text === '' ? '' : '~'}${ordinal}@${at}:${name.replaceAll('~', '-')}`
-    if (text.length + more.length > MAX_TEXT_LENGTH) break
-    text += more
+    const added = `${text === '' ? '' : '~'}${ordinal}@${at}:${name.replaceAll('~', '-')}`
+    if (text.length + added.length > MAX_TEXT_LENGTH) break
+    text += added
   }
   return text
 }

@@ -1,4 +1,4 @@
-/** State of the panels around the diagram: the open dialog, the side panels, the search. */
+/** State of the panels around the diagram: the open dialog, the side panels, the search, the lesson. */
 import type { Cursor } from '#derive/view.ts'
 import type { Lesson } from '#model/lesson/document.ts'
 import { createStore, type StoreApi } from 'zustand/vanilla'
@@ -42,12 +42,12 @@ export interface OpenPanels {
   readonly find: { readonly open: boolean; readonly text: string }
   /** Position of the open context menu (of a lane, a message or the faults), or null. */
   readonly menu: ContextMenuState | null
-  /** The lesson that is playing, and the index of its part on the screen. */
+  /** The lesson that is playing, and the index of its part (page) on the screen. */
   readonly lesson: Lesson | null
   readonly part: number
   /** The panels that the lesson's current part opens or closes; null if it does not set them. */
   readonly lessonPanels: Readonly<Record<'order' | 'apps' | 'cluster' | 'timeline', boolean>> | null
-  /** Whether the run is being simulated up to that part. */
+  /** Whether the run is being simulated up to the current part. */
   readonly isSeekingPart: boolean
   readonly answer: ChosenAnswer | null
   /** Presentation mode: only the diagram and its caption, in large type; each key press plays one step. */

@@ -22,8 +22,8 @@ export type ClusterStatus = ReturnType<typeof clusterStatusAt>
 const directionKey = ([from, to]: readonly string[]): string => `${from}>${to}`
 const isAway = (state: ComponentState): boolean => state === 'disconnected' || state === 'unreachable'
 
-/** What holds for a master, agent or scheduler at a trace record. Each of its `steps` is one change of its states. */
-function conditionAt({ kind, steps }: Component, ordinal: number) {
+/** The status flags of a master, agent or scheduler at a trace record. Each of its `steps` is a state change. */
+function flagsAt({ kind, steps }: Component, ordinal: number) {
   const pastSteps = stepsUntil(steps, ordinal)
   const { states = [], down: whyNotServing, isMarkedGone } = pastSteps.at(-1) ?? {}
   const isProcessDown = whyNotServing !== undefined && whyNotServing !== 'recovering'
@@ -42,9 +42,9 @@ export function clusterStatusAt(moment: TraceMoment) {
   const { trace, scenario, at } = moment
   const ordinal = Math.max(moment.ordinal, trace.ordinalAt(at))
   const { components, links } = historyOf(moment)
-  const conditions = components.map((component) => ({ id: component.id, is: conditionAt(component, ordinal) }))
-  const idsThatAre = (name: keyof ReturnType<typeof conditionAt>) =>
-    new Set(conditions.filter(({ is }) => is[name]).map(({ id }) => id))
+  const flagged = components.map((component) => ({ id: component.id, flags: flagsAt(component, ordinal) }))
+  const idsThatAre = (name: keyof ReturnType<typeof flagsAt>) =>
+    new Set(flagged.filter(({ flags }) => flags[name]).map(({ id }) => id))
   return {
     scenario,
     agents: [...scenario.agents.map(({ id }) => id), ...addedAgents(scenario, at)],

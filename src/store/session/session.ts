@@ -52,6 +52,7 @@ export interface Branch {
   /** Virtual ms at which the branch diverges from its parent. */
   readonly forkedAtMs: number | null
   readonly document: ScenarioDocument
+  /** The document, parsed and with its defaults. */
   readonly scenario: Scenario
   readonly undo: readonly ScenarioDocument[]
   readonly redo: readonly ScenarioDocument[]
@@ -64,9 +65,9 @@ export interface Branch {
   readonly simulatedUntilMs: number
   /** Why the run has ended; null while it can continue. */
   readonly halted: Halt | null
-  /** Ordinal of the last record that the user has seen. */
+  /** Ordinal of the furthest record that the user has seen. */
   readonly seen: number
-  /** Ascending by moment. */
+  /** In order of time. */
   readonly markers: readonly Marker[]
   /** The storyboard that an earlier version stored. It opens as a lesson (`authoring/storyboardLesson.ts`). */
   readonly frames?: readonly SavedFrame[]
@@ -104,6 +105,7 @@ export interface Session {
   readonly branches: Readonly<Record<string, Branch>>
   /** Branch ids in order of creation. */
   readonly branchIds: readonly string[]
+  /** Id of the branch on the screen. */
   readonly current: string
   readonly cursor: Cursor
   readonly playing: boolean
@@ -120,7 +122,7 @@ export interface Session {
   readonly base: string | null
   /** Id under which the open scenario is stored with its branches and markers. */
   readonly workspace: string
-  /** Whether the workspace holds imported documents or a live session, which stay out of the address. */
+  /** Whether the workspace holds imported documents or a live session, which stay out of the URL. */
   readonly isImported?: boolean
   /** Closings and reopenings of branches that undo or redo can perform, oldest first. */
   readonly branchSteps?: readonly BranchStep[]

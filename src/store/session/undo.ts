@@ -17,8 +17,8 @@ type Direction = 'undo' | 'redo'
 const MAX_STEPS = 10
 
 export function canUndoOrRedo(session: Session, direction: Direction): boolean {
-  const isEdited = currentBranch(session)[direction].length > 0
-  return isEdited || nextBranchStep(session, direction) !== undefined || (direction === 'undo' && hasParent(session))
+  const hasEdit = currentBranch(session)[direction].length > 0
+  return hasEdit || nextBranchStep(session, direction) !== undefined || (direction === 'undo' && hasOpenParent(session))
 }
 
 /** Undoes or redoes the last edit, the closing of a branch, or the action that made the current one. */
@@ -28,9 +28,9 @@ export function undoOrRedoOneStep(writer: SessionWriter, direction: Direction): 
   if (step) {
     writer.set({ branchSteps: (session.branchSteps ?? []).filter((other) => other !== step) })
     if (step.does === 'reopen') reopen(writer, step)
-    else closeBranch(writer, step.branch.id, 'undo')
+    else closeBranch(writer, step.branch.id, /* reopenedBy */ 'undo')
   } else if (currentBranch(session)[direction].length > 0) undoOrRedoEdit(writer, direction)
-  else if (direction === 'undo' && hasParent(session)) closeBranch(writer, session.current, 'redo')
+  else if (direction === 'undo' && hasOpenParent(session)) closeBranch(writer, session.current, /* reopenedBy */ 'redo')
 }
 
 function pushBranchStep(writer: SessionWriter, direction: Direction, step: Omit<BranchStep, 'edits' | 'to'>): void {
@@ -42,8 +42,8 @@ function pushBranchStep(writer: SessionWriter, direction: Direction, step: Omit<
   writer.set({ branchSteps: [...otherDirection, ...sameDirection.slice(-MAX_STEPS)] })
 }
 
-/** Closes a branch; `direction` is the command that opens it again. */
-export function closeBranch(writer: SessionWriter, id: string, direction: Direction): void {
+/** Closes a branch, unless it is the only one. */
+export function closeBranch(writer: SessionWriter, id: string, reopenedBy: Direction): void {
   const { branchIds, branches, current, cursor } = writer.session
   const branch = branches[id]
   if (!branch || branchIds.length < 2) return
@@ -55,10 +55,10 @@ export function closeBranch(writer: SessionWriter, id: string, direction: Direct
   writer.set({ branches: others, branchIds: otherIds })
   writer.close(id)
   // The trace is dropped and simulated again if the branch comes back.
-  const dormant = { epoch: 0, trace: new TraceStore(), simulatedUntilMs: 0, halted: null }
-  const closed = { ...branch, ...dormant, cursor: id === current ? cursor : branch.cursor }
-  pushBranchStep(writer, direction, { does: 'reopen', branch: closed, index: branchIds.indexOf(id) })
-  writer.notify({ key: `notice.closed.${direction}`, params: { name: branch.name }, tone: 'info' })
+  const withoutRun = { epoch: 0, trace: new TraceStore(), simulatedUntilMs: 0, halted: null }
+  const closed = { ...branch, ...withoutRun, cursor: id === current ? cursor : branch.cursor }
+  pushBranchStep(writer, reopenedBy, { does: 'reopen', branch: closed, index: branchIds.indexOf(id) })
+  writer.notify({ key: `notice.closed.${reopenedBy}`, params: { name: branch.name }, tone: 'info' })
 }
 
 function reopen(writer: SessionWriter, step: BranchStep): void {
@@ -91,9 +91,9 @@ function nextBranchStep(session: Session, direction: Direction): BranchStep | un
   return newest && isStepDue(newest, currentBranch(session)) ? newest : undefined
 }
 
-function hasParent(session: Session): boolean {
+function hasOpenParent(session: Session): boolean {
   const { parent, id } = currentBranch(session)
-  // The id of a closed parent may have gone to a later branch.
+  // Ids of closed branches are reused, so only an older branch can be the real parent.
   const parentIndex = parent === null ? -1 : session.branchIds.indexOf(parent)
   return parentIndex >= 0 && parentIndex < session.branchIds.indexOf(id)
 }

@@ -26,10 +26,11 @@ export interface SimHandlers {
   readonly onStuck?: (run: string, records: number) => void
 }
 
+/** All messages except replies to pings and to questions (`part` is a partial answer). */
 type RunMessage = Exclude<FromWorker, { type: 'pong' | 'answer' | 'part' }>
 
-/** Number of restarts at the same place after which the run is not started again. */
-const MAX_RESTARTS = 2
+/** Number of restarts at the same record after which the run is not started again. */
+const MAX_RESTARTS_PER_RECORD = 2
 
 interface OpenRun {
   readonly epoch: number
@@ -51,7 +52,7 @@ export class SimClient {
   private prebuiltRecords: FirstRecords | null = null
   /** Messages that wait for the worker's start. */
   private readonly unsent: ToWorker[] = []
-  private mustWait: ((run: string, chunk: TraceChunk) => boolean) | null = null
+  private shouldHold: ((run: string, chunk: TraceChunk) => boolean) | null = null
   /** The first chunk that must wait, and all messages about runs since. */
   private readonly heldMessages: RunMessage[] = []
   private lastRequestId = 0
@@ -90,13 +91,13 @@ export class SimClient {
     ready.then(start, start)
   }
 
-  /** Once `mustWait` returns true for a chunk, buffers that chunk and all later run messages until `releaseRecords`. */
-  holdRecords(mustWait: (run: string, chunk: TraceChunk) => boolean): void {
-    this.mustWait = mustWait
+  /** Once `shouldHold` returns true for a chunk, buffers it and all later run messages until `releaseRecords`. */
+  holdRecords(shouldHold: (run: string, chunk: TraceChunk) => boolean): void {
+    this.shouldHold = shouldHold
   }
 
   releaseRecords(): void {
-    this.mustWait = null
+    this.shouldHold = null
     for (const message of this.heldMessages.splice(0)) this.onRunMessage(message)
   }
 
@@ -118,7 +119,7 @@ export class SimClient {
   /** Restarts the worker as after a crash. Also called by tests and the command palette. */
   restart(): void {
     if (!this.giveUpIfStuck()) this.handlers.onRestart()
-    for (const answer of this.pendingQuestions.values()) answer({ ok: false, answer: 'the worker was restarted' })
+    for (const resolve of this.pendingQuestions.values()) resolve({ ok: false, answer: 'the worker was restarted' })
     this.pendingQuestions.clear()
     // The new worker sends these records again.
     this.heldMessages.length = 0
@@ -135,7 +136,7 @@ export class SimClient {
     if (shownRunId === null || !openRun || openRun.isStuck) return false
     const isSamePlace = lastHang?.openRun === openRun && lastHang.records === openRun.records
     this.lastHang = { openRun, records: openRun.records, count: isSamePlace ? lastHang.count + 1 : 1 }
-    if (this.lastHang.count <= MAX_RESTARTS) return false
+    if (this.lastHang.count <= MAX_RESTARTS_PER_RECORD) return false
     openRun.isStuck = true
     this.handlers.onStuck?.(shownRunId, openRun.records)
     return true
@@ -148,9 +149,9 @@ export class SimClient {
     if (goal && !isStuck) this.post({ type: 'goal', run, ...goal })
   }
 
-  /** Opens a run. `have`: number of leading records that it shares with the run `from` and that the page holds. */
-  open(run: string, epoch: number, text: string, from: string | null, have = 0): void {
-    const records = Math.min(have, from === null ? 0 : (this.runs.get(from)?.records ?? 0))
+  /** Opens a run. It may resume the run `from`, of whose trace the page keeps the first `sharedRecords`. */
+  open(run: string, epoch: number, text: string, from: string | null, sharedRecords = 0): void {
+    const records = Math.min(sharedRecords, from === null ? 0 : (this.runs.get(from)?.records ?? 0))
     this.runs.set(run, { epoch, text, records, goal: null })
     const prebuilt = from === null && this.prebuiltRecords?.text === text ? this.prebuiltRecords : null
     this.prebuiltRecords = null
@@ -172,7 +173,7 @@ export class SimClient {
     this.sendGoal(this.shownRunId)
   }
 
-  /** Sets the target of a run. `beside`: a compared run, which advances only while the shown run is idle. */
+  /** Sets the goal of a run. `beside`: a compared run, which advances only while the shown run is idle. */
   setGoal(run: string, untilMs: number, records: number, beside = false): void {
     const openRun = this.runs.get(run)
     if (!openRun) return
@@ -217,7 +218,7 @@ export class SimClient {
   private onRunMessage(message: RunMessage): void {
     const openRun = this.runs.get(message.run)
     if (openRun?.epoch !== message.epoch) return
-    const startsHold = message.type === 'chunk' && this.mustWait?.(message.run, message.chunk)
+    const startsHold = message.type === 'chunk' && this.shouldHold?.(message.run, message.chunk)
     if (startsHold || this.heldMessages.length > 0) return void this.heldMessages.push(message)
     switch (message.type) {
       case 'reset':

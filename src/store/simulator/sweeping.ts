@@ -35,17 +35,17 @@ export interface SweepFindings {
 }
 
 /** Seeds in one request: few enough that every worker gets several requests and stopping wastes little work. */
-function batchSize(total: number, workers: number): number {
+function batchSize(total: number, workerCount: number): number {
   const [maxSize, batchesPerWorker] = [16, 8]
-  return Math.max(1, Math.min(maxSize, MAX_SEEDS_ASKED, Math.floor(total / (workers * batchesPerWorker))))
+  return Math.max(1, Math.min(maxSize, MAX_SEEDS_ASKED, Math.floor(total / (workerCount * batchesPerWorker))))
 }
 
 function withAnswer(found: SweepFindings, { tried, impossible, hits }: TrialsAnswer): SweepFindings {
   const hitGroups = new Map(found.hitGroups.map((group) => [group.hit.likeness, group]))
   for (const hit of hits) {
     const known = hitGroups.get(hit.likeness)
-    const first = known && known.hit.seed < hit.seed ? known.hit : hit
-    hitGroups.set(hit.likeness, { hit: first, runs: (known?.runs ?? 0) + 1 })
+    const representative = known && known.hit.seed < hit.seed ? known.hit : hit
+    hitGroups.set(hit.likeness, { hit: representative, runs: (known?.runs ?? 0) + 1 })
   }
   return {
     ...found,
@@ -56,38 +56,38 @@ function withAnswer(found: SweepFindings, { tried, impossible, hits }: TrialsAns
   }
 }
 
-/** Runs all seeds, with `workers` requests at a time. After each, checks `stopped` and calls `onProgress`. */
+/** Runs all seeds, with `workerCount` requests at a time. After each, checks `isStopped` and calls `onProgress`. */
 export async function sweep(
   { document, find, vary, from, to }: Sweep,
   pool: WorkerPool,
-  workers: number,
+  workerCount: number,
   onProgress: (found: SweepFindings) => void,
-  stopped: () => boolean,
+  isStopped: () => boolean,
 ): Promise<void> {
   const text = printScenario(withEnd(document))
   const total = to - from + 1
-  const size = batchSize(total, workers)
+  const size = batchSize(total, workerCount)
   let found: SweepFindings = { tried: 0, total, hits: 0, impossible: 0, failed: 0, hitGroups: [] }
   let nextSeed = from
-  const work = async (): Promise<void> => {
-    while (nextSeed <= to && !stopped()) {
-      const seeds = Array.from({ length: Math.min(size, to - nextSeed + 1) }, (_, k) => nextSeed + k)
+  const runBatches = async (): Promise<void> => {
+    while (nextSeed <= to && !isStopped()) {
+      const seeds = Array.from({ length: Math.min(size, to - nextSeed + 1) }, (_, offset) => nextSeed + offset)
       nextSeed += seeds.length
-      await tryAll(seeds)
+      await runBatch(seeds)
     }
   }
-  /** If a group of seeds crashes its workers, each seed is tried alone, so that only the crashing run is lost. */
-  const tryAll = async (seeds: readonly number[]): Promise<void> => {
+  /** If a batch of seeds crashes its workers, each seed is tried alone, so that only the crashing run is lost. */
+  const runBatch = async (seeds: readonly number[]): Promise<void> => {
     const reply = await pool.ask({ kind: 'trials', text, find, vary, seeds })
-    if (stopped()) return
+    if (isStopped()) return
     if (!reply.ok && seeds.length > 1) {
-      for (const seed of seeds) await tryAll([seed])
+      for (const seed of seeds) await runBatch([seed])
       return
     }
     found = reply.ok ? withAnswer(found, reply.answer) : { ...found, tried: found.tried + 1, failed: found.failed + 1 }
     onProgress(found)
   }
-  await Promise.all(Array.from({ length: workers }, work))
+  await Promise.all(Array.from({ length: workerCount }, runBatches))
 }
 
 /** Returns the smallest scenario that still has the hit of a seed, or the reason why it cannot be shrunk. */

@@ -7,7 +7,7 @@ import type { Question, QuestionKind, QuestionMap, Reply } from '#model/question
 
 interface Job {
   readonly question: Question
-  readonly done: (reply: Reply) => void
+  readonly resolve: (reply: Reply) => void
   readonly onPartialAnswer: ((answer: unknown) => void) | undefined
   tries: number
 }
@@ -19,7 +19,7 @@ interface Slot {
   missedPings: number
 }
 
-/** Workers that one question may crash before it is rejected. */
+/** A question fails once it has crashed this many workers. */
 const MAX_TRIES = 2
 const PING_MS = 2000
 const MAX_MISSED_PINGS = 8
@@ -34,7 +34,7 @@ export function poolSize(hardwareConcurrency: number | undefined): number {
 export class WorkerPool {
   private slots: Slot[] = []
   private readonly waiting: Job[] = []
-  private timer: ReturnType<typeof setInterval> | null = null
+  private pingTimer: ReturnType<typeof setInterval> | null = null
   private readonly makeWorker: () => Worker
   private readonly size: number
   private stopped = false
@@ -49,8 +49,8 @@ export class WorkerPool {
     question: Question<Kind>,
     onPartialAnswer?: (answer: QuestionMap[Kind]['answer']) => void,
   ): Promise<Reply<Kind>> {
-    return new Promise((done) => {
-      this.waiting.push({ question, done, onPartialAnswer, tries: 0 } as Job)
+    return new Promise((resolve) => {
+      this.waiting.push({ question, resolve, onPartialAnswer, tries: 0 } as Job)
       this.dispatch()
     })
   }
@@ -58,22 +58,22 @@ export class WorkerPool {
   /** Ends all workers at once, including busy ones. */
   stop(): void {
     this.stopped = true
-    if (this.timer !== null) clearInterval(this.timer)
+    if (this.pingTimer !== null) clearInterval(this.pingTimer)
     for (const { worker, job } of this.slots.splice(0)) {
       worker.terminate()
       if (job) this.waiting.unshift(job)
     }
-    this.dispatch()
+    this.dispatch() // Fails all waiting jobs.
   }
 
   /** Assigns queued questions to idle workers; starts workers on demand. */
   private dispatch(): void {
     if (this.stopped) {
-      for (const { done } of this.waiting.splice(0)) done({ ok: false, answer: 'stopped' })
+      for (const { resolve } of this.waiting.splice(0)) resolve({ ok: false, answer: 'stopped' })
       return
     }
     while (this.waiting.length > 0) {
-      const slot = this.slots.find(({ job }) => job === null) ?? this.newSlot()
+      const slot = this.slots.find(({ job }) => job === null) ?? this.tryAddSlot()
       if (!slot) return
       const job = this.waiting.shift() as Job
       job.tries += 1
@@ -83,19 +83,19 @@ export class WorkerPool {
     }
   }
 
-  private newSlot(): Slot | null {
+  private tryAddSlot(): Slot | null {
     if (this.slots.length >= this.size) return null
     const worker = this.makeWorker()
     const slot: Slot = { worker, job: null, missedPings: 0 }
     this.slots.push(slot)
-    this.timer ??= setInterval(() => this.watchdogTick(), PING_MS)
+    this.pingTimer ??= setInterval(() => this.watchdogTick(), PING_MS)
     worker.onmessage = ({ data }: MessageEvent<FromWorker>) => {
       slot.missedPings = 0
       if (data.type === 'part') slot.job?.onPartialAnswer?.(data.answer)
       if (data.type !== 'answer' || !slot.job) return
-      const { done } = slot.job
+      const { resolve } = slot.job
       slot.job = null
-      done(data)
+      resolve(data)
       this.dispatch()
     }
     worker.onerror = () => this.discard(slot)
@@ -111,7 +111,7 @@ export class WorkerPool {
     this.slots = this.slots.filter((other) => other !== slot)
     if (!job) return
     if (job.tries < MAX_TRIES) this.waiting.unshift(job)
-    else job.done({ ok: false, answer: 'the simulator stopped on it twice' })
+    else job.resolve({ ok: false, answer: 'the simulator stopped on it twice' })
     this.dispatch()
   }
 

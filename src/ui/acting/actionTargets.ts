@@ -1,7 +1,7 @@
 /**
  * Finds each action's valid targets at a moment, as action parameters: `{ agent: 'agent-1' }` for `crashAgent`.
- * In the context, `at` is the time in ms, `down` has the ids of the components that do not run, and a `point` is the
- * latest recorded state of an app or agent.
+ * In `cluster`, `at` is the time in ms, `down` has the ids of the components that do not run, and a `point` is the
+ * latest recorded state of an app or agent. An app's `wanted` is its target number of instances.
  */
 import { canHaveQuota } from '#derive/drf/settings.ts'
 import { type ActionName, ACTIONS } from '#model/actions/actions.ts'
@@ -45,7 +45,7 @@ const findFrameworks: TargetFinder = ({ scenario, down, at }, name) =>
     .filter(({ id }) => name === 'restartScheduler' || !down.has(id))
     .map(({ id }) => ({ framework: id }))
 
-const findConnected: TargetFinder = (cluster, name) =>
+const findConnectedFrameworks: TargetFinder = (cluster, name) =>
   findFrameworks(cluster, name).filter(({ framework }) => cluster.connected.includes(String(framework)))
 
 const findAgents: TargetFinder = (cluster) => cluster.agents.map((agent) => ({ agent }))
@@ -75,17 +75,17 @@ const findTasks: TargetFinder = ({ tasks, scenario, down }, name) =>
     .filter(({ framework, state }) => (name === 'killTask' ? !down.has(framework) : state === 'TASK_RUNNING'))
     .map(({ task, framework }) => ({ framework: baseComponentOf(framework), task }))
 
-/** Finds the agents whose most recent action of the `related` ones is among `wanted`. */
-function agentsByLastAction(related: readonly ActionName[], wanted: readonly (ActionName | 'none')[]): TargetFinder {
+/** Finds the agents whose most recent action of the `related` ones is among `allowed`. */
+function agentsByLastAction(related: readonly ActionName[], allowed: readonly (ActionName | 'none')[]): TargetFinder {
   return ({ agents, scenario, at }) => {
     const past = scenario.actions.filter((action) => action.atMs <= at && related.includes(action.do))
     const latest = (agent: string) => past.findLast((action) => 'agent' in action && action.agent === agent)?.do
-    return agents.filter((agent) => wanted.includes(latest(agent) ?? 'none')).map((agent) => ({ agent }))
+    return agents.filter((agent) => allowed.includes(latest(agent) ?? 'none')).map((agent) => ({ agent }))
   }
 }
 
-const MAINTENANCE = ['scheduleMaintenance', 'cancelMaintenance', 'startMaintenance', 'stopMaintenance'] as const
-const DAEMON = ['crashDaemon', 'restartDaemon'] as const
+const MAINTENANCE_ACTIONS = ['scheduleMaintenance', 'cancelMaintenance', 'startMaintenance', 'stopMaintenance'] as const
+const DAEMON_ACTIONS = ['crashDaemon', 'restartDaemon'] as const
 
 function unreservedMilliCpus(resources: string): number {
   const unreserved = resourcesOf(resources).filter(({ role }) => role === '*')
@@ -102,20 +102,20 @@ const agentsWithUnreservedCpus: TargetFinder = (cluster) =>
 
 /** What the scenario's actions have reserved and not yet unreserved, by agent, role and labels. */
 const findReservations: TargetFinder = ({ scenario, at }) => {
-  const held = new Map<string, { readonly target: ActionTarget; readonly amount: Resources }>()
+  const reserved = new Map<string, { readonly target: ActionTarget; readonly amount: Resources }>()
   for (const action of scenario.actions) {
     if (action.atMs > at || (action.do !== 'reserve' && action.do !== 'unreserve')) continue
     const { agent, role, resources, labels } = action
     const key = `${agent} ${role} ${labelsText(labels ?? {})}`
     const parsed = parseResources(resources)
-    const before = held.get(key)?.amount ?? []
+    const before = reserved.get(key)?.amount ?? []
     const isRefused = !parsed.ok || (action.do === 'unreserve' && !containsResources(before, parsed.value))
     if (isRefused) continue
     const amount = (action.do === 'reserve' ? addResources : subtractResources)(before, parsed.value)
-    if (amount.length === 0) held.delete(key)
-    else held.set(key, { target: { agent, role, ...(labels ? { labels } : {}) }, amount })
+    if (amount.length === 0) reserved.delete(key)
+    else reserved.set(key, { target: { agent, role, ...(labels ? { labels } : {}) }, amount })
   }
-  return [...held.values()].map(({ target, amount }) => ({ ...target, resources: formatResources(amount) }))
+  return [...reserved.values()].map(({ target, amount }) => ({ ...target, resources: formatResources(amount) }))
 }
 
 /** The roles of the frameworks, and the roles above them. */
@@ -137,21 +137,21 @@ const FINDERS: Readonly<Partial<Record<ActionName, TargetFinder>>> = {
   request: (cluster, name) => findFrameworks(cluster, name).map((params) => ({ ...params, ...SAMPLE_REQUEST })),
   failLaunches: () => [{}],
   repairLaunches: ({ scenario, at }) => (launchFaultsAt(scenario.actions, at).length > 0 ? [{}] : []),
-  teardown: findConnected,
-  suppress: findConnected,
-  revive: findConnected,
-  reconcile: findConnected,
+  teardown: findConnectedFrameworks,
+  suppress: findConnectedFrameworks,
+  revive: findConnectedFrameworks,
+  reconcile: findConnectedFrameworks,
   deliverAt: ({ nextMessage, at }) => [{ message: nextMessage, deliverMs: Math.floor(at) + DEFAULT_DELAY_MS }],
   stopProcess: findProcesses,
   reloadProcess: findProcesses,
   restartProcess: findProcesses,
   crashExecutor: ({ executors }) => executors.map((executor) => ({ executor })),
-  crashDaemon: agentsByLastAction(DAEMON, ['none', 'restartDaemon']),
-  restartDaemon: agentsByLastAction(DAEMON, ['crashDaemon']),
-  scheduleMaintenance: agentsByLastAction(MAINTENANCE, ['none', 'cancelMaintenance', 'stopMaintenance']),
-  cancelMaintenance: agentsByLastAction(MAINTENANCE, ['scheduleMaintenance']),
-  startMaintenance: agentsByLastAction(MAINTENANCE, ['scheduleMaintenance']),
-  stopMaintenance: agentsByLastAction(MAINTENANCE, ['startMaintenance']),
+  crashDaemon: agentsByLastAction(DAEMON_ACTIONS, ['none', 'restartDaemon']),
+  restartDaemon: agentsByLastAction(DAEMON_ACTIONS, ['crashDaemon']),
+  scheduleMaintenance: agentsByLastAction(MAINTENANCE_ACTIONS, ['none', 'cancelMaintenance', 'stopMaintenance']),
+  cancelMaintenance: agentsByLastAction(MAINTENANCE_ACTIONS, ['scheduleMaintenance']),
+  startMaintenance: agentsByLastAction(MAINTENANCE_ACTIONS, ['scheduleMaintenance']),
+  stopMaintenance: agentsByLastAction(MAINTENANCE_ACTIONS, ['startMaintenance']),
   setWeight: (cluster) => rolesOf(cluster).map((role) => ({ role })),
   setQuota: (cluster) => [...rolesOf(cluster).filter(canHaveQuota), NEW_ROLE].map((role) => ({ role })),
   reserve: agentsWithUnreservedCpus,
@@ -160,7 +160,7 @@ const FINDERS: Readonly<Partial<Record<ActionName, TargetFinder>>> = {
   cutLink: (cluster) => cluster.agents.map((agent) => ({ between: [agent, 'master'] })),
   cutOneWay: (cluster) => cluster.agents.map((agent) => ({ from: agent, to: 'master' })),
   // A cut direction is written `FROM>TO`.
-  healLink: ({ cut }) => [...cut].map((way) => ({ between: way.split('>') })),
+  healLink: ({ cut }) => [...cut].map((direction) => ({ between: direction.split('>') })),
 }
 
 function defaultFinder(name: ActionName): TargetFinder {

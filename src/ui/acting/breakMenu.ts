@@ -19,25 +19,25 @@ const MAX_TARGETS = 8
 
 type Scope = { readonly agent: string } | { readonly app: string }
 
-interface AppDocument {
+interface AppDefinition {
   readonly container?: { readonly docker?: unknown }
   readonly fetch?: readonly unknown[]
 }
 
-/** Why a launch step cannot fail for an app (it has nothing to pull or fetch), or null. An agent has no `document`. */
-function missingStep(step: LaunchStep, document: AppDocument | null): 'noImage' | 'noUris' | null {
-  if (document === null) return null
-  if (step === 'pull' && !document.container?.docker) return 'noImage'
-  return step === 'fetch' && (document.fetch ?? []).length === 0 ? 'noUris' : null
+/** Why a launch step cannot fail for an app (nothing to pull or fetch), or null. An agent has no `definition`. */
+function whyStepCannotFail(step: LaunchStep, definition: AppDefinition | null): 'noImage' | 'noUris' | null {
+  if (definition === null) return null
+  if (step === 'pull' && !definition.container?.docker) return 'noImage'
+  return step === 'fetch' && (definition.fetch ?? []).length === 0 ? 'noUris' : null
 }
 
-function stepGroups(app: App, words: Words, scope: Scope, document: AppDocument | null): readonly MenuGroup[] {
+function stepGroups(app: App, words: Words, scope: Scope, definition: AppDefinition | null): readonly MenuGroup[] {
   const { t } = words.with(LAUNCH_FAULTS_TEXTS)
   const session = app.store.getState()
   const { actions } = currentBranch(session).scenario
   const faults = launchFaultsAt(actions, session.cursor.at).filter((fault) => scopeIncludes(scope, fault))
   const items = LAUNCH_STEPS.map((step): MenuAction => {
-    const refusal = faults.some((fault) => fault.step === step) ? 'alreadyFails' : missingStep(step, document)
+    const refusal = faults.some((fault) => fault.step === step) ? 'alreadyFails' : whyStepCannotFail(step, definition)
     const entry = actionMenuEntry(app, words, { do: 'failLaunches', step, ...scope }, t(`step.${step}`))
     return { ...entry, disabledReason: refusal && t(refusal) }
   })
@@ -49,17 +49,17 @@ function failLaunchesMenu(app: App, words: Words): readonly MenuGroup[] {
   const { t } = words.with(LAUNCH_FAULTS_TEXTS)
   const session = app.store.getState()
   const { trace, scenario } = currentBranch(session)
-  const target = (label: string, scope: Scope, document: AppDocument | null): MenuAction => ({
+  const submenuEntry = (label: string, scope: Scope, definition: AppDefinition | null): MenuAction => ({
     label,
-    submenu: () => stepGroups(app, words, scope, document),
+    submenu: () => stepGroups(app, words, scope, definition),
   })
   const apps = existingApps(trace, session.cursor.ordinal)
     .filter(({ framework }) => frameworkKindById(scenario, framework) === 'marathon')
     .slice(0, MAX_TARGETS)
-    .map(({ point }) => target(point.id, { app: point.id }, point.app ?? {}))
+    .map(({ point }) => submenuEntry(point.id, { app: point.id }, point.app ?? {}))
   const agents = clusterStatusAt({ trace, scenario, ...session.cursor })
     .agents.slice(0, MAX_TARGETS)
-    .map((agent) => target(agent, { agent }, null))
+    .map((agent) => submenuEntry(agent, { agent }, null))
   return [
     { label: t('ofApp'), items: apps },
     { label: t('onAgent'), items: agents },
@@ -67,7 +67,7 @@ function failLaunchesMenu(app: App, words: Words): readonly MenuGroup[] {
 }
 
 /** Each submenu as [translation key, icon, function that builds its entries]. */
-const FAULTS = [
+const FAULT_SUBMENUS = [
   ['crash', 'cross', crashMenu],
   ['cut', 'cut', cutLinkMenu],
   ['lose', 'lose', loseMessageMenu],
@@ -76,7 +76,7 @@ const FAULTS = [
 ] as const
 
 export function breakItMenu(app: App, words: Words): readonly MenuGroup[] {
-  const faults = FAULTS.map(([name, icon, groupsOf]) => ({
+  const faults = FAULT_SUBMENUS.map(([name, icon, groupsOf]) => ({
     label: words.t(`act.${name}`),
     icon,
     submenu: () => groupsOf(app, words),

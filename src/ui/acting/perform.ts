@@ -25,8 +25,8 @@ import { branchNameFromAction } from './branchName.ts'
 /** Returns the errors if the scenario cannot contain the action. If the cluster refuses it later, a notice says why. */
 export function performOrReturnErrors(app: App, words: Words, draft: ActionDraft): readonly ParseIssue[] {
   const atMs = Math.floor(app.store.getState().cursor.at) + 1
-  const issues = app.intents.act(draft as Omit<Action, 'atMs'>, branchNameFromAction(words, draft))
-  if (issues.length > 0) return issues
+  const errors = app.intents.act(draft as Omit<Action, 'atMs'>, branchNameFromAction(words, draft))
+  if (errors.length > 0) return errors
   const { dialog, lesson } = app.panels.getState()
   // The dialog `submit` predicts Marathon's response to an app or pod, and reports a refusal itself.
   const isAppOrPod = draft.do === 'submitApp' || draft.do === 'updateApp' || podOfAction(draft) !== null
@@ -40,9 +40,9 @@ export function performOrReturnErrors(app: App, words: Words, draft: ActionDraft
 
 /** Returns false if the scenario cannot contain the action; a notice then says why. */
 export function performUserAction(app: App, words: Words, draft: ActionDraft): boolean {
-  const issues = performOrReturnErrors(app, words, draft)
-  if (issues.length === 0) return true
-  const why = words.series(issues.map((issue) => translatedError(words, issue)))
+  const errors = performOrReturnErrors(app, words, draft)
+  if (errors.length === 0) return true
+  const why = words.series(errors.map((error) => translatedError(words, error)))
   const params = { action: actionLabel(words, draft), why }
   app.intents.notify({ key: 'notice.actionImpossible', params, tone: 'error' })
   return false
@@ -91,14 +91,13 @@ async function reportRefusal(app: App, words: Words, draft: ActionDraft, atMs: n
   })
   const refusal = isSuperseded() ? null : refusalOfAction(currentBranch(writer.session).trace, draft.do, atMs)
   if (!refusal) return
-  const { status, reasons } = refusal
+  const { status: httpStatus, reasons } = refusal
   const { translatedRefusal } = await import('#content/locales/refusalText.ts')
   const texts = reasons.map((reason) =>
     typeof reason === 'string' ? explainErrorKeys(words, reason) : translatedRefusal(words, reason),
   )
   const why = words.series(texts).replace(/\.$/, '')
   const params = { action: actionLabel(words, draft), why }
-  // `status` is the HTTP status, if a request was refused.
-  if (status === null) app.intents.notify({ key: 'notice.actionImpossible', params, tone: 'warning' })
-  else app.intents.notify({ key: 'notice.actionRefused', params: { ...params, status }, tone: 'warning' })
+  if (httpStatus === null) app.intents.notify({ key: 'notice.actionImpossible', params, tone: 'warning' })
+  else app.intents.notify({ key: 'notice.actionRefused', params: { ...params, status: httpStatus }, tone: 'warning' })
 }

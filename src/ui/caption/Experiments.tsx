@@ -38,7 +38,7 @@ function duplicatesRepair({ change }: Fix, repair: UntimedAction): boolean {
   return !!action && Object.entries(repair).every(([key, value]) => sameJson(sorted(action[key]), sorted(value)))
 }
 
-/** Fixes are searched only while the run is paused: each is tested by a run of its own. */
+/** Lists the fixes for `subject`, except those that a repair button already offers. */
 function TestedFixes({ subject, repairs }: { readonly subject: Subject; readonly repairs: readonly UntimedAction[] }) {
   const { panels } = useApp()
   const { t } = useWords(OVERVIEW_TEXTS)
@@ -57,17 +57,17 @@ function TestedFixes({ subject, repairs }: { readonly subject: Subject; readonly
 }
 
 /** All repairs, then the other experiments that fit beside the fixes for `subject`. */
-function experimentsToShow(all: readonly Experiment[], subject: Subject | null): readonly Experiment[] {
-  const repairs = all.filter(({ kind }) => kind === 'repair')
-  const others = all.filter(({ kind }) => kind !== 'repair')
+function experimentsToShow(experiments: readonly Experiment[], subject: Subject | null): readonly Experiment[] {
+  const repairs = experiments.filter(({ kind }) => kind === 'repair')
+  const others = experiments.filter(({ kind }) => kind !== 'repair')
   if (subject === null) return [...repairs, ...others]
-  // A waiting app with nothing to repair gets only fixes. A batch job keeps an experiment, since its queue is normal.
+  // A waiting app with nothing to repair gets only fixes. A batch job keeps an experiment, since waiting is normal.
   if ('app' in subject && repairs.length === 0) return []
   // Fixes and more than one experiment would push the apps out of sight.
   return [...repairs, ...others.slice(0, 1)]
 }
 
-/** Smaller screens have no panel for the DRF order, so its last change is shown here unless the sheet shows it. */
+/** Smaller screens have no panel for the DRF order, so its last change is shown here unless the bottom sheet has it. */
 function useShowsDrfOrder(moment: TraceMoment): boolean {
   const isInSheet = useOpenPanels(({ sheet }) => sheet.tab === 'cluster' && sheet.size !== 'closed')
   return useScreenSize() !== 'desktop' && !isInSheet && latestRoleChange(moment) !== null
@@ -90,9 +90,9 @@ export function Experiments({ chapter, isAtRow }: ExperimentsProps): ReactNode {
   // While the user steps through the diagram's rows of an unfinished chapter, we offer only repairs.
   const isMidChapter = isAtRow && chapter.outcome === null
   const subject = isAtRow ? null : subjectToFix(moment, chapter)
-  const all = experimentsAt(moment)
-  const repairs = all.filter((experiment) => experiment.kind === 'repair')
-  const shown = isMidChapter ? repairs : experimentsToShow(all, subject)
+  const experiments = experimentsAt(moment)
+  const repairs = experiments.filter((experiment) => experiment.kind === 'repair')
+  const shown = isMidChapter ? repairs : experimentsToShow(experiments, subject)
   const entries = experimentEntries(app, words, moment, shown, { mayCompare: !isMidChapter && !subject })
   return (
     <div ref={controls} className={styles.controls} data-controls>

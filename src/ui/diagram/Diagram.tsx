@@ -20,13 +20,13 @@ import { Sequence } from './Sequence.tsx'
 export interface DiagramProps extends ContentRequest, Highlights {
   /** Replaces the name that a screen reader says. */
   readonly name?: string | undefined
-  /** Further lines without rows, for chapters that only the other run has. */
+  /** In a comparison: the chapters that only the other run has. They are listed without rows. */
   readonly placeholders?: readonly Chapter[] | undefined
   /** Replaces the text at the right of a chapter's line. */
   readonly remarkOf?: ((chapter: Chapter) => string | undefined) | undefined
   /** The message that is being animated. */
   readonly flight?: Flight | null | undefined
-  /** Ordinal of the `state` record that the open chart shows. */
+  /** Ordinal of the `state` record that the open state chart shows. */
   readonly transition?: number | null | undefined
   /** The user's bookmarks. */
   readonly markers?: readonly { readonly ordinal: number; readonly name: string }[] | undefined
@@ -112,13 +112,13 @@ function eventHandlers({ trace, view, selection, selectedRow, onSelect, onView, 
     else if (isSelected) onSelect?.(null, row)
     else onSelectRow(row)
   }
-  const onRowMenu = (row: DiagramRow, place: Omit<ContextMenuState, 'what'>): void => {
+  const onRowMenu = (row: DiagramRow, position: Omit<ContextMenuState, 'what'>): void => {
     onSelectRow(row)
-    onMenu?.({ what: { kind: 'message', ordinal: recordOf(row) ?? -1 }, ...place })
+    onMenu?.({ what: { kind: 'message', ordinal: recordOf(row) ?? -1 }, ...position })
   }
-  const onLaneMenu = ({ id }: Lane, place: Omit<ContextMenuState, 'what'>): void =>
-    onMenu?.({ what: { kind: 'lane', id }, ...place })
-  // Gives each component of a program (such as the master) a column. The last key of `folded` gets room first.
+  const onLaneMenu = ({ id }: Lane, position: Omit<ContextMenuState, 'what'>): void =>
+    onMenu?.({ what: { kind: 'lane', id }, ...position })
+  // Gives each component of a program (such as the master) a column. Its key moves to the end, which has priority.
   const onUnfold = (program: string): void => {
     const { [program]: _, ...others } = view.folded
     onView?.({ folded: { ...others, [program]: false } })
@@ -129,7 +129,7 @@ function eventHandlers({ trace, view, selection, selectedRow, onSelect, onView, 
   }
 }
 
-/** Whether the selection has changed more recently than the cursor, so that the view stays with it. */
+/** Whether the selection has changed more recently than the cursor, in which case the diagram scrolls to it. */
 function useIsSelectionNew(selection: number | null, ordinal: number): boolean {
   const [last, setLast] = useState({ selection, ordinal, isNew: selection !== null })
   if (last.selection === selection && last.ordinal === ordinal) return last.isNew

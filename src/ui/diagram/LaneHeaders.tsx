@@ -18,7 +18,7 @@ import styles from './heads.module.css'
 import type { LaneStatus } from './laneStatus.ts'
 import { nameParts } from './wrap.ts'
 
-/** Entries in the menu of a shared lane. */
+/** Entries in the menu of a shared column. */
 const MAX_CHOICES = 30
 const MAX_UNBROKEN_CHARS = 9
 /** Columns narrower than this get a smaller font. */
@@ -65,10 +65,10 @@ function ProgramHead({ head, ...props }: LaneHeadersProps & { readonly head: Hea
   const color = role === 'scheduler' ? colorOf({ framework: framework ?? '', app: null }) : `var(--lane-${role})`
   const name =
     kind === 'shared' ? t(`lane.shared.${role as 'agent'}`, { count: head.programs.length }) : lane.programName
-  const subjectAttribute = ({ lanes }: Column) => lanes.some((member) => isAmong(subjects, member)) || undefined
+  const subjectFlagOf = ({ lanes }: Column) => lanes.some((member) => isAmong(subjects, member)) || undefined
   const hasOneColumn = kind !== 'unfolded'
-  // Where the components take the second line, the status moves beside the name. One column has room only for an
-  // outage, and the status of the executors is only a count of tasks.
+  // If components fill the second line, the status goes beside the name. A folded head has room only for an outage.
+  // The executors' status, a mere count of tasks, is left out.
   const hasStatusBesideName =
     kind === 'unfolded' ? role !== 'executor' : kind === 'folded' && status.outage !== undefined
   const [firstColumn] = head.columns as [Column]
@@ -76,7 +76,7 @@ function ProgramHead({ head, ...props }: LaneHeadersProps & { readonly head: Hea
     <li
       style={{ width: columns.columnWidth * head.columns.length }}
       data-lane={hasOneColumn ? lane.id : undefined}
-      data-subject={hasOneColumn ? subjectAttribute(firstColumn) : undefined}
+      data-subject={hasOneColumn ? subjectFlagOf(firstColumn) : undefined}
       data-down={status.outage}
     >
       <i
@@ -96,14 +96,14 @@ function ProgramHead({ head, ...props }: LaneHeadersProps & { readonly head: Hea
           <small
             key={column.x}
             data-lane={hasOneColumn ? undefined : column.lanes[0]?.id}
-            data-subject={hasOneColumn ? undefined : subjectAttribute(column)}
+            data-subject={hasOneColumn ? undefined : subjectFlagOf(column)}
           >
             <ColumnLabel {...props} head={head} column={column} status={status.text} />
             {props.states
               ?.filter((mark) => columns.x(mark.lane) === column.x)
-              .map(({ ordinal, of, state }) => (
+              .map(({ ordinal, of: machineName, state }) => (
                 <em key={ordinal} data-transition={ordinal} data-subject>
-                  {of} <b>{state}</b>
+                  {machineName} <b>{state}</b>
                 </em>
               ))}
           </small>
@@ -143,12 +143,12 @@ function ColumnLabel(props: LaneHeadersProps & { head: Head; column: Column; sta
   )
 }
 
-/** A name that may break between its parts. */
+/** A name that may wrap between its words. */
 function BreakableName({ text }: { readonly text: string }): ReactNode {
-  return nameParts(text).map((part, k) => (
+  return nameParts(text).map((part, index) => (
     // oxlint-disable-next-line react/no-array-index-key -- parts may be equal
-    <Fragment key={k}>
-      {k > 0 && text.length > MAX_UNBROKEN_CHARS ? <wbr /> : null}
+    <Fragment key={index}>
+      {index > 0 && text.length > MAX_UNBROKEN_CHARS ? <wbr /> : null}
       {part}
     </Fragment>
   ))

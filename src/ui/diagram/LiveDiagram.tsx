@@ -9,6 +9,7 @@ import { allEffectsOf, causeChainOf } from '#derive/search/causality.ts'
 import { diagramSubjectsStore } from '#store/learning/lessonStores.ts'
 import { isHighlighted } from '#store/session/highlight.ts'
 import { machineChoice, openMachine } from '#store/session/machineChoice.ts'
+import { isReplaying } from '#store/session/session.ts'
 import { memo, type ReactNode, useEffect, useRef, useState } from 'react'
 import { useStore } from 'zustand'
 import { type CaptionState, usePublishedCaption } from '../caption/captionState.ts'
@@ -37,6 +38,7 @@ function PublishedCaption(state: CaptionState): null {
   return null
 }
 
+/** `useCaptionState` does the throttling. */
 const ThrottledCaption = memo(
   ({ chapterId, flight }: Pick<CaptionState, 'flight'> & { readonly chapterId: string | undefined }) => {
     const { open, pause } = useCaptionState(chapterId)
@@ -62,7 +64,7 @@ function useHighlights(ordinal: number, isOverview: boolean) {
     // The state change that the open chart shows. If the user opened the chart by a click on it, its row stays in view.
     transition: useStore(machineChoice, ({ transition }) => transition),
     anchor: useStore(machineChoice, ({ pinned, transition }) => (transition === null ? null : pinned)),
-    markers: markers.map((marker, n) => ({ ...marker, name: markerName(words, marker, n) })),
+    markers: markers.map((marker, index) => ({ ...marker, name: markerName(words, marker, index) })),
     isDimmed: (owner) => owner !== null && highlighted !== null && !isHighlighted(highlighted, owner),
   } satisfies Partial<DiagramProps>
 }
@@ -78,8 +80,8 @@ export function LiveDiagram(): ReactNode {
   const view = useSession((session) => session.view)
   const isOverview = view.figure === 'overview'
   const flight = useStore(playback.status, (status) => status.flight)
-  const cursor = useSession((session) => session.cursor.ordinal)
-  const { overview, ordinal, chapters } = useChaptersAt(flight?.stop.ordinal ?? cursor)
+  const cursorOrdinal = useSession((session) => session.cursor.ordinal)
+  const { overview, ordinal, chapters } = useChaptersAt(flight?.stop.ordinal ?? cursorOrdinal)
   const model = diagramModelOf(trace, scenario, view, useWords())
   const highlights = useHighlights(ordinal, isOverview)
   const [userChapter, setUserChapter] = useUserChapter(model, chapters, ordinal, isOverview)
@@ -89,18 +91,16 @@ export function LiveDiagram(): ReactNode {
   const pauseReason = usePauseReason()
   const pause = flight ? null : pauseReason
   const [clickedRow, setClickedRow] = useState<string | null>(null)
-  const isLoadingRun = useSession(
-    ({ opening, awaitedLinkOrdinal }) => opening || typeof awaitedLinkOrdinal === 'number',
-  )
+  const isLoadingRun = useSession((session) => session.opening || isReplaying(session))
   const position = { ordinal, clickedRow, selectedRecord: highlights.selection }
-  const captioned =
+  const overviewCaption =
     isOverview && chapter
       ? captionedChapter(overview, chapter, { ...position, isFlying: flight !== null, isPaused: pause !== null })
       : null
   return (
     <div ref={element} className={styles.live} data-drawing>
       {isOverview ? (
-        <PublishedCaption open={captioned} {...{ pause, flight }} />
+        <PublishedCaption open={overviewCaption} {...{ pause, flight }} />
       ) : (
         <ThrottledCaption chapterId={chapter?.id} flight={flight} />
       )}
@@ -108,7 +108,7 @@ export function LiveDiagram(): ReactNode {
         {...{ trace, scenario, ordinal, view, flight }}
         {...highlights}
         chapter={chapter?.id}
-        selectedRow={captioned?.selected?.id}
+        selectedRow={overviewCaption?.selected?.id}
         rowsInView={(height - HEIGHT_PX.frame) / (width < NARROW_PX ? HEIGHT_PX.narrowRow : HEIGHT_PX.row)}
         hidesCauses={useHidesCauses()}
         isBusy={isLoadingRun}

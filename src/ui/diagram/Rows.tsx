@@ -17,7 +17,7 @@ export interface RowsProps
   readonly title: string
   readonly body: Pick<DiagramBody, 'count' | 'slice'>
   readonly target: ScrollTarget
-  /** The user's markers in this chapter. */
+  /** The user's bookmarks in this chapter. */
   readonly markers?: readonly { readonly ordinal: number; readonly name: string }[] | undefined
   /** The element that scrolls, and its height. */
   readonly area: RefObject<HTMLElement | null>
@@ -32,11 +32,11 @@ export function Rows(props: RowsProps): ReactNode {
   const rowWindow = useRowWindow(body.count, height, target)
   const { first, end, above, below } = rowWindow
   const rows = body.slice(first, end)
-  // The last row that is complete at a trace record; null if that may be a row below the drawn ones.
-  const rowBefore = (ordinal: number) =>
-    end < body.count && ordinal > (rows.at(-1)?.completeOrdinal ?? 0)
-      ? null
-      : rows.findLast(({ completeOrdinal }) => completeOrdinal <= ordinal)
+  // A marker is drawn under this row. An ordinal is the index of a trace record.
+  const lastRowCompleteAt = (ordinal: number) => {
+    const mayBeBelowWindow = end < body.count && ordinal > (rows.at(-1)?.completeOrdinal ?? 0)
+    return mayBeBelowWindow ? null : rows.findLast(({ completeOrdinal }) => completeOrdinal <= ordinal)
+  }
   const layout = layoutRows(rows, {
     columns,
     times,
@@ -45,7 +45,7 @@ export function Rows(props: RowsProps): ReactNode {
     plainWidthOf: textMeasurer('500 13px'),
     smallWidthOf: textMeasurer('600 12px'),
     timeText: (ms) => words.t('time.s', { s: times === 'all' ? words.seconds(ms) : words.number(ms / 1000, 0) }),
-    markersAfter: (row) => markers.filter(({ ordinal }) => rowBefore(ordinal) === row).map(({ name }) => name),
+    markersAfter: (row) => markers.filter(({ ordinal }) => lastRowCompleteAt(ordinal) === row).map(({ name }) => name),
   })
   useLayoutEffect(() => {
     const lanes = columns.all.flatMap((column) => column.lanes)
@@ -66,7 +66,7 @@ export function Rows(props: RowsProps): ReactNode {
   )
 }
 
-/** `Marathon to Master: accepts agent-1, task staging` */
+/** Reads out a row's arrows (`hops`) and states (`marks`): `Marathon to Master: accepts, task staging`. */
 function rowName(words: DiagramWords, lanes: readonly Lane[], row: DiagramRow): string {
   const laneName = (id: string): string => {
     const lane = lanes.find((candidate) => candidate.id === id)
@@ -80,7 +80,7 @@ function rowName(words: DiagramWords, lanes: readonly Lane[], row: DiagramRow): 
       from && to ? words.t('row', { from: laneName(from), to: laneName(to), label }) : label,
       remark ?? '',
       hops.some(({ fate }) => fate === 'sent') ? words.t('row.inFlight') : '',
-      ...marks.map(({ of, state }) => `${of} ${state}`),
+      ...marks.map(({ of: machineName, state }) => `${machineName} ${state}`),
       repeat?.label ?? '',
     ].filter((part) => part !== ''),
   )

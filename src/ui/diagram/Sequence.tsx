@@ -31,10 +31,10 @@ interface SequenceProps<C> extends ChaptersProps<C> {
   readonly rows: Omit<RowsProps, 'title' | 'columns' | 'colorOf' | 'downSince' | 'area' | 'height'> | null
   /** Whether single messages are shown, with a column of times (the gutter), rather than a summary (the Overview). */
   readonly isDetailed?: boolean
-  /** For a picture: its width. It is then as high as its rows, and nothing scrolls. */
+  /** For an exported image: its width. It is then as high as its rows, and nothing scrolls. */
   readonly fixedWidth?: number | undefined
   readonly isBusy?: boolean | undefined
-  /** Stands under the chapters. */
+  /** Rendered below the chapters. */
   readonly children?: ReactNode
 }
 
@@ -58,7 +58,7 @@ export function Sequence<C extends Chapter>(props: SequenceProps<C>): ReactNode 
     return head && headers.statusOf(head.lane, head.kind).downSince
   }
   // Whenever this key changes, the target rows are scrolled into view again.
-  const key = `${props.open} ${rows?.target.key} ${width} ${size.height}`
+  const scrollKey = `${props.open} ${rows?.target.key} ${width} ${size.height}`
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions -- the keys lead to the rows
     <section
@@ -82,7 +82,7 @@ export function Sequence<C extends Chapter>(props: SequenceProps<C>): ReactNode 
             <Rows
               {...rows}
               {...{ title, columns, colorOf, downSince, area }}
-              target={{ ...rows.target, key }}
+              target={{ ...rows.target, key: scrollKey }}
               height={size.height}
             />
           ) : null}

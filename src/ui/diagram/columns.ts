@@ -17,7 +17,7 @@ export interface Column {
 
 /** The columns under one name: those of a program, or the one that several programs share. */
 export interface Head {
-  /** Several programs in one column; one program's lanes in one column or in one each; a program with one lane. */
+  /** `shared` by programs; a program's lanes `folded` into one column, or `unfolded`; a program's `single` lane. */
   readonly kind: 'shared' | 'folded' | 'unfolded' | 'single'
   /** The first lane under the head, which gives it its colour and status. */
   readonly lane: Lane
@@ -53,21 +53,22 @@ interface Program {
   readonly name: string
   readonly role: LaneGroup
   readonly lanes: readonly Lane[]
-  readonly rows: number
+  /** How busy it is: the sum of the diagram rows of its lanes. */
+  readonly rowCount: number
 }
 
-/** A program's wish for `count` columns. It is granted if all columns stay at least `minStepPx` apart. */
+/** A program's wish for `count` columns. It is granted if all columns stay at least `minSpacingPx` apart. */
 interface Claim {
   readonly program: Program
   readonly count: number
-  readonly minStepPx: number
+  readonly minSpacingPx: number
 }
 
 /** Below this width there is no gutter, and columns stand closer. */
 export const NARROW_PX = 560
 const GUTTER_PX = 62
 /** Least distance between columns: normally, in a narrow diagram, and for a program that the user unfolds. */
-const STEP_PX = { wide: 74, narrow: 66, requested: 52 }
+const SPACING_PX = { wide: 74, narrow: 66, requested: 52 }
 /** Maximum number of programs that are considered for a column of their own; a cluster may have thousands. */
 const MAX_CANDIDATES = 32
 
@@ -98,13 +99,13 @@ export function fitColumns(lanes: readonly Lane[], fit: Fit): Columns {
 
 /** Grants the claims that fit. Returns each program's number of columns; the other programs share one per role. */
 function allotColumns(programs: readonly Program[], availablePx: number, fit: Fit): Map<Program, number> {
-  const roles = [...group(programs, ({ role }) => role).values()]
+  const programsByRole = [...group(programs, ({ role }) => role).values()]
   const allotted = new Map<Program, number>()
-  for (const { program, count, minStepPx } of claimsOf(programs, fit)) {
+  for (const { program, count, minSpacingPx } of claimsOf(programs, fit)) {
     const added = count - (allotted.get(program) ?? 0)
     const wouldShare = (other: Program): boolean => other !== program && !allotted.has(other)
-    const sharedColumns = roles.filter((members) => members.some(wouldShare)).length
-    const maxColumns = Math.max(roles.length, availablePx / minStepPx)
+    const sharedColumns = programsByRole.filter((members) => members.some(wouldShare)).length
+    const maxColumns = Math.max(programsByRole.length, availablePx / minSpacingPx)
     if (added > 0 && sum(allotted.values()) + added + sharedColumns <= maxColumns) allotted.set(program, count)
   }
   return allotted
@@ -113,26 +114,26 @@ function allotColumns(programs: readonly Program[], availablePx: number, fit: Fi
 /** All claims by priority: the requested programs; all non-agents and the busiest agent; the other agents. */
 function claimsOf(programs: readonly Program[], fit: Fit): readonly Claim[] {
   // Each candidate first claims one column of its own. Only then does each claim a column per lane.
-  const claimsFor = (candidates: readonly Program[], minStepPx: number): Claim[] => [
-    ...candidates.map((program) => ({ program, count: 1, minStepPx })),
-    ...candidates.map((program) => ({ program, count: program.lanes.length, minStepPx })),
+  const claimsFor = (candidates: readonly Program[], minSpacingPx: number): Claim[] => [
+    ...candidates.map((program) => ({ program, count: 1, minSpacingPx })),
+    ...candidates.map((program) => ({ program, count: program.lanes.length, minSpacingPx })),
   ]
-  const requested = requestedPrograms(programs, fit).flatMap((program) => claimsFor([program], STEP_PX.requested))
-  const busiest = programs.toSorted((a, b) => b.rows - a.rows).slice(0, MAX_CANDIDATES)
+  const requested = requestedPrograms(programs, fit).flatMap((program) => claimsFor([program], SPACING_PX.requested))
+  const busiest = programs.toSorted((a, b) => b.rowCount - a.rowCount).slice(0, MAX_CANDIDATES)
   const busiestAgent = busiest.find(({ role }) => role === 'agent')
   const main = busiest.filter((program) => program.role !== 'agent' || program === busiestAgent)
-  const stepPx = fit.width < NARROW_PX ? STEP_PX.narrow : STEP_PX.wide
-  const automatic = [...claimsFor(main, stepPx), ...claimsFor(busiest, stepPx)]
+  const spacingPx = fit.width < NARROW_PX ? SPACING_PX.narrow : SPACING_PX.wide
+  const automatic = [...claimsFor(main, spacingPx), ...claimsFor(busiest, spacingPx)]
   return [...requested, ...automatic.filter(({ program, count }) => count === 1 || !fit.folded[program.id])]
 }
 
 function programsOf(lanes: readonly Lane[]): readonly Program[] {
-  return [...group(lanes, ({ program }) => program)].map(([id, parts]) => ({
+  return [...group(lanes, ({ program }) => program)].map(([id, programLanes]) => ({
     id,
-    name: (parts[0] as Lane).programName,
-    role: (parts[0] as Lane).role,
-    lanes: parts,
-    rows: sum(parts, ({ rows }) => rows),
+    name: (programLanes[0] as Lane).programName,
+    role: (programLanes[0] as Lane).role,
+    lanes: programLanes,
+    rowCount: sum(programLanes, ({ rows }) => rows),
   }))
 }
 

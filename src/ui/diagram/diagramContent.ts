@@ -41,14 +41,14 @@ export function diagramContent(request: ContentRequest, words: DiagramWords) {
     openId,
     chapters: request.hidesCauses ? chapters.map(revealFault) : chapters,
     body: body && request.image ? cropForImage(body, request, request.image.maxRows) : body,
-    lanes: sharedLanes(request, body, openId, words),
+    lanes: lanesToDraw(request, body, openId, words),
   }
 }
 
-/** The rows, at the record `ordinal`, of the chapter that a record belongs to. */
-function bodyAround(model: DiagramModel, record: number, ordinal: number): DiagramBody | null {
-  const chapter = model.chapterOf(record, ordinal)
-  return chapter === null ? null : model.bodyAt(chapter, ordinal)
+/** The rows of the chapter that `record` belongs to, as far as they are shown at `shownOrdinal`. */
+function bodyContaining(model: DiagramModel, record: number, shownOrdinal: number): DiagramBody | null {
+  const chapter = model.chapterOf(record, shownOrdinal)
+  return chapter === null ? null : model.bodyAt(chapter, shownOrdinal)
 }
 
 /** The diagram's model, in which the selected record and the subjects have rows even if the view leaves them out. */
@@ -56,7 +56,7 @@ function modelOf(request: ContentRequest, words: DiagramWords): DiagramModel {
   const { trace, scenario, ordinal, view, selection, subjects, hidesCauses } = request
   const textOptions = hidesCauses ? { ...words, hidesCauses } : words
   const model = diagramModelOf(trace, scenario, view, textOptions)
-  const hasRow = (record: number): boolean => (bodyAround(model, record, ordinal)?.indexOf(record) ?? -1) >= 0
+  const hasRow = (record: number): boolean => (bodyContaining(model, record, ordinal)?.indexOf(record) ?? -1) >= 0
   const wanted = [...(subjects?.records ?? []), ...(typeof selection === 'number' ? [selection] : [])]
   const missing = wanted.filter((record) => record <= ordinal && !hasRow(record))
   if (missing.length === 0) return model
@@ -75,7 +75,7 @@ function openChapterOf(model: DiagramModel, request: ContentRequest, words: Diag
   const body = gatheredRows(model.bodyAt(openId, ordinal), {
     records: openId === subjectChapter ? subjects : [],
     maxRows: request.image?.maxRows ?? request.rowsInView ?? Infinity,
-    bodyOf: (record) => bodyAround(model, record, ordinal),
+    bodyOf: (record) => bodyContaining(model, record, ordinal),
     gapLabel: (count) => words.t('row.leftOut', { count }),
   })
   return { chapters, openId, body }
@@ -88,7 +88,7 @@ function lanesOf({ scenario, view }: ContentRequest, body: DiagramBody | null, w
 }
 
 /** Returns the lanes to draw. In a comparison they include those of the other run, so that both sides line up. */
-function sharedLanes(request: ContentRequest, body: DiagramBody | null, openId: string | null, words: DiagramWords) {
+function lanesToDraw(request: ContentRequest, body: DiagramBody | null, openId: string | null, words: DiagramWords) {
   const { alongside, view } = request
   const ownLanes = lanesOf(request, body, words)
   if (!alongside) return ownLanes
@@ -96,8 +96,8 @@ function sharedLanes(request: ContentRequest, body: DiagramBody | null, openId: 
   const other = { chapter: openId, ...alongside, ordinal, view }
   const otherBody = openChapterOf(modelOf(other, words), other, words).body
   if (!otherBody) return ownLanes
-  const lanes = lanesOf(other, otherBody, words)
-  return body ? mergedLanes(ownLanes, lanes) : lanes
+  const otherLanes = lanesOf(other, otherBody, words)
+  return body ? mergedLanes(ownLanes, otherLanes) : otherLanes
 }
 
 /** Keeps `maxRows` rows. They end one row after the last highlighted row, or else at the newest row. */
@@ -108,7 +108,7 @@ function cropForImage(body: DiagramBody, { subjects, marked = [] }: ContentReque
   // The image grows upwards to the first highlighted row, as far as `MAX_STRETCH` allows.
   const wantedFirst = Math.min(end - maxRows, ...highlighted)
   const first = Math.max(0, end - MAX_STRETCH * maxRows, wantedFirst)
-  // `sentAfter` is the index of the row at which a slanted arrow begins.
+  // `sentAfter` is the index of the row at which a slanted arrow begins, so it shifts with the crop.
   const shifted = (row: DiagramRow): DiagramRow => ({
     ...row,
     hops: row.hops.map((hop) => (hop.sentAfter === undefined ? hop : { ...hop, sentAfter: hop.sentAfter - first })),

@@ -1,6 +1,6 @@
 /**
  * Draws the sequence diagram's rows with D3, at the positions from `rowStack.ts`. Each call updates the SVG to match
- * the scene. A hop is an arrow, a mark is a state label on a lifeline, and a flight is the animation of one row.
+ * the scene. A hop is an arrow, whose `fate` is `sent` until it arrives. A flight is the animation of one row.
  */
 import type { DiagramRow } from '#derive/diagram/types.ts'
 import type { Owner } from '#derive/trace/owners.ts'
@@ -59,12 +59,12 @@ export function drawRows(svg: SVGSVGElement, scene: Scene): void {
   const { layout, columns, first, flight } = scene
   setAttributes(svg, { width: columns.width, height: layout.height })
   const emphases = layout.rows.map(({ row }, i) => scene.emphasisOf(row, first + i))
-  const background = layer(svg, 'ground').attr('aria-hidden', true).node() as SVGGElement
+  const background = ensureLayer(svg, 'ground').attr('aria-hidden', true).node() as SVGGElement
   renderSvgNodes(background, backgroundShapes(scene, emphases))
-  // The rows are one stop of the Tab key.
+  // Tab reaches only one row: the selected one, or else the last.
   const selected = emphases.findIndex((emphasis) => emphasis.selected)
   const tabStop = selected < 0 ? emphases.length - 1 : selected
-  const oldRows = layer(svg, 'rows').selectChildren<SVGGElement, PlacedRow>()
+  const oldRows = ensureLayer(svg, 'rows').selectChildren<SVGGElement, PlacedRow>()
   const ids = new Set(layout.rows.map(({ row }) => row.id))
   // After a jump no row stays. Rewriting the old elements in order is then faster than making new ones.
   const isJump = !oldRows.data().some(({ row }) => ids.has(row.id))
@@ -74,9 +74,9 @@ export function drawRows(svg: SVGSVGElement, scene: Scene): void {
     .each((placed, i, elements) => {
       const [element, emphasis = {}] = [elements[i] as SVGGElement, emphases[i]]
       setAttributes(element, { ...attributesOf(placed, emphasis, scene), tabindex: i === tabStop ? 0 : -1 })
-      const named = { ...placed, isBold: isBold(emphasis), name: scene.nameOf(placed.row) }
-      if (flight && placed.row.id === flight.stop.rowId) animateRow(element, named, scene, flight)
-      else paintStaticRow(element, named, scene)
+      const painted = { ...placed, isBold: isBold(emphasis), name: scene.nameOf(placed.row) }
+      if (flight && placed.row.id === flight.stop.rowId) animateRow(element, painted, scene, flight)
+      else paintStaticRow(element, painted, scene)
     })
 }
 
@@ -84,7 +84,7 @@ function attributesOf({ row, top }: PlacedRow, emphasis: Emphasis, scene: Scene)
   const flags = Object.entries({ ...emphasis, trouble: row.isTrouble, bold: isBold(emphasis) })
   return {
     role: 'button',
-    class: ['row', row.shape, ...flags.filter(([, isOn]) => isOn).map(([name]) => name)].join(' '),
+    class: ['row', row.shape, ...flags.filter(([, isSet]) => isSet).map(([name]) => name)].join(' '),
     'data-row': row.id,
     'data-records': row.records.join(' '),
     'data-phase': phaseOf(row),
@@ -109,7 +109,7 @@ function paintStaticRow(element: SVGGElement, placed: PaintedRow, scene: Scene):
   const { row, top: _, ...parts } = placed
   const { width, gutter } = scene.columns
   const content = JSON.stringify([parts, row.shape, row.hops[0], width, gutter, scene.transition, scene.subjects])
-  if (paintedContent.get(element) !== content) renderSvgNodes(element, rowShapes(placed, 1, scene))
+  if (paintedContent.get(element) !== content) renderSvgNodes(element, rowShapes(placed, /* progress */ 1, scene))
   paintedContent.set(element, content)
 }
 
@@ -125,13 +125,13 @@ function animateRow(element: SVGGElement, placed: PaintedRow, scene: Scene, flig
   const animation = { flight, progress: 0, paint }
   animations.set(element, animation)
   paint(0)
-  tween(element, flight.durationMs, (elapsed) => {
-    animation.progress = easeSinInOut(elapsed)
+  tween(element, flight.durationMs, (fraction) => {
+    animation.progress = easeSinInOut(fraction)
     animation.paint(animation.progress)
   })
 }
 
-function layer(svg: SVGSVGElement, name: string) {
+function ensureLayer(svg: SVGSVGElement, name: string) {
   const found = select(svg).selectChild<SVGGElement>(`.${name}`)
   return found.empty() ? select(svg).append('g').attr('class', name) : found
 }

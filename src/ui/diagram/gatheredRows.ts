@@ -39,12 +39,12 @@ export function gatheredRows(body: DiagramBody, gathering: Gathering): DiagramBo
   const anchors = found.toSorted(
     (a, b) => a.from - b.from || a.to - b.to || a.row.completeOrdinal - b.row.completeOrdinal,
   )
-  const distinct = anchors.filter(({ row }, i) => row.id !== anchors[i - 1]?.row.id)
+  const onePerRow = anchors.filter(({ row }, i) => row.id !== anchors[i - 1]?.row.id)
   // `gapSizes[n]` counts the rows between anchor n and the one before it.
-  const gapSizes = distinct.map(({ from }, i) => Math.max(0, from - (distinct[i - 1]?.to ?? from)))
-  const omitted = gapsToOmit(gapSizes, gathering.maxRows - distinct.length)
+  const gapSizes = onePerRow.map(({ from }, i) => Math.max(0, from - (onePerRow[i - 1]?.to ?? from)))
+  const omitted = gapsToOmit(gapSizes, gathering.maxRows - onePerRow.length)
   if (omitted.size === 0 && fromOtherChapters.length === 0) return body
-  const newRows = distinct.flatMap(({ row, from }, i) => {
+  const newRows = onePerRow.flatMap(({ row, from }, i) => {
     const size = gapSizes[i] ?? 0
     if (omitted.has(i)) return [labelledPause(`gap-${from}`, gathering.gapLabel(size), row.completeOrdinal), row]
     return [...body.slice(from - size, from), row]
@@ -60,13 +60,13 @@ function findAnchor(body: DiagramBody, record: number, { bodyOf }: Gathering): A
   const row = index < 0 ? undefined : rowAt(source, index)
   if (!row) return null
   if (source === body) return { row, record, source, from: index, to: index + 1 }
-  const from = rowsUntil(body, row.completeOrdinal)
-  // An anchor replaces a pause into which it falls, because the pause's length would no longer be true.
+  const from = countRowsCompleteAt(body, row.completeOrdinal)
+  // An anchor replaces a pause row (idle time) into which it falls, because its duration would no longer be true.
   return { row, record, source, from, to: rowAt(body, from)?.shape === 'pause' ? from + 1 : from }
 }
 
 /** Number of the rows that are complete at a record. `completeOrdinal` is the record at which a row is complete. */
-function rowsUntil(body: DiagramBody, record: number): number {
+function countRowsCompleteAt(body: DiagramBody, record: number): number {
   return partitionPoint(0, body.count, (index) => (rowAt(body, index)?.completeOrdinal ?? Infinity) <= record)
 }
 

@@ -17,14 +17,14 @@ export const MARK_LINE_PX = 13
 const PADDING_PX = { oneLine: 7, wrapped: 5, vertical: 5 }
 /** From the middle of a badge to whatever stands next to it. */
 const BADGE_REACH_PX = BADGE_RADIUS + 1
-/** From the middle of a step's number to the tip of its arrow: the least length, and the one that marks try to leave. */
+/** From the middle of a badge to the tip of its arrow: the least length, and the one that marks try to leave. */
 const NUMBERED_ARROW_PX = { least: 18, wanted: 30 }
 /** Between two marks there is room for an arrow with its number. */
 const MARK_GAP_PX = NUMBERED_ARROW_PX.least + BADGE_REACH_PX + 1
 /** How far a mark may stand beside the middle of its lifeline to stay on one line. */
 const MAX_OFFSET_PX = 14
 const MIN_WRAP_PX = 84
-/** The distance that a mark keeps. */
+/** Minimum distances from a mark to what is beside it. */
 const CLEARANCE_PX = { toNextColumn: 10, toMiddleBetweenMarks: 18, toFarEndOfArrow: 32, toBorder: 2 }
 
 export interface LayoutContext {
@@ -60,27 +60,27 @@ export interface PlacedHop {
   readonly step: number | null
 }
 
-/** `minX`: the left end of the room for marks. Of several marks in one column, trouble or else the last is shown. */
+/** `minX`: the left end of the room for marks. Of several marks in one column, a failure wins, else the last one. */
 export function placeMarks(row: DiagramRow, minX: number, context: LayoutContext): readonly PlacedMark[] {
-  const { x, columnWidth, width } = context.columns
+  const { x: xOfLane, columnWidth, width } = context.columns
   const maxReach = columnWidth - CLEARANCE_PX.toNextColumn
   const maxX = width - CLEARANCE_PX.toBorder
-  const byColumn = new Map<number, StateMark>()
+  const markByX = new Map<number, StateMark>()
   for (const mark of row.marks ?? []) {
-    const lifelineX = x(mark.lane)
-    if (lifelineX !== undefined && !byColumn.get(lifelineX)?.isTrouble) byColumn.set(lifelineX, mark)
+    const lifelineX = xOfLane(mark.lane)
+    if (lifelineX !== undefined && !markByX.get(lifelineX)?.isTrouble) markByX.set(lifelineX, mark)
   }
-  const ends = row.hops.flatMap(({ from, to }) => [x(from) ?? [], x(to) ?? []].flat())
-  const lifelines = [...new Set([...ends, ...byColumn.keys()])].toSorted((a, b) => a - b)
+  const arrowEnds = row.hops.flatMap(({ from, to }) => [xOfLane(from) ?? [], xOfLane(to) ?? []].flat())
+  const lifelines = [...new Set([...arrowEnds, ...markByX.keys()])].toSorted((a, b) => a - b)
   // The room from a lifeline towards the next one that the row uses, or else towards the border.
   const roomTowards = (lifelineX: number, nextX: number | undefined, borderX: number): number => {
     const distance = Math.abs((nextX ?? borderX) - lifelineX)
     if (nextX === undefined) return Math.min(maxReach, distance)
-    if (byColumn.has(nextX)) return distance / 2 - CLEARANCE_PX.toMiddleBetweenMarks
+    if (markByX.has(nextX)) return distance / 2 - CLEARANCE_PX.toMiddleBetweenMarks
     return Math.min(maxReach, distance - CLEARANCE_PX.toFarEndOfArrow)
   }
   const marks = lifelines.flatMap((lifelineX, i) => {
-    const mark = byColumn.get(lifelineX)
+    const mark = markByX.get(lifelineX)
     const maxWidth = maxMarkWidth(
       roomTowards(lifelineX, lifelines[i - 1], minX),
       roomTowards(lifelineX, lifelines[i + 1], maxX),
@@ -126,7 +126,7 @@ function sizeMark(mark: StateMark, x: number, maxWidth: number, { smallWidthOf, 
   return { mark, x, lines, width, left: x - width / 2, height: lines.length * MARK_LINE_PX + PADDING_PX.vertical }
 }
 
-/** The left side at which a mark leaves room for a numbered arrow to both neighbouring lifelines, if there is one. */
+/** Shifts a mark's left edge so that a numbered arrow fits to both neighbouring lifelines. If none can, it stays. */
 function preferredLeft(mark: PlacedMark, lifelines: readonly number[]): number {
   const minLeft = (lifelines.findLast((x) => x < mark.x) ?? -Infinity) + NUMBERED_ARROW_PX.wanted
   const maxLeft = (lifelines.find((x) => x > mark.x) ?? Infinity) - NUMBERED_ARROW_PX.wanted - mark.width

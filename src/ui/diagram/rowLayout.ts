@@ -5,7 +5,7 @@
  *                  accepts agent-1
  *     11.006 s   (6)─────────▶( task staging )
  *
- * A row without an arrow has its label beside its symbol, if there is room.
+ * A row without an arrow has its label beside its symbol (a clock or a loop), if there is room.
  */
 import { clamp } from '#base/clamp.ts'
 import type { DiagramRow } from '#derive/diagram/types.ts'
@@ -27,6 +27,7 @@ const HALF_ARROWHEAD_PX = 5
 const GAP_PX = { tight: 2, normal: 4, besideSymbol: 7, besideText: 6, aroundText: 10 }
 /** A label that would fill more lines than this is replaced by its short form. */
 const MAX_LABEL_LINES = 2.8
+const MAX_ADDED_NAMES = 2
 
 export interface Label {
   /** `remark` is drawn in red. */
@@ -75,7 +76,7 @@ export function layoutRow(row: DiagramRow, time: string, ctx: LayoutContext): Ro
   // Without a gutter the time stands on the label's line, so marks may use the whole width.
   const marks = placeMarks(row, gutter > 0 ? minX - GAP_PX.normal : GAP_PX.tight, ctx)
   const hops = placeHops(row, marks, columns)
-  const input: RowInput = { row, time, marks, hops, texts: textsOf(row, ctx), range: [minX, maxX] }
+  const input: RowInput = { row, time, marks, hops, texts: labelTextOf(row, ctx), range: [minX, maxX] }
   if (hops.length > 0) return layoutArrowRow(input, ctx)
   // A timer or note has a `lane`. A message gets here if both ends share a column, or one end is not shown.
   const x = columns.x(row.lane ?? row.hops[0]?.to ?? '') ?? columns.x(row.hops[0]?.from ?? '')
@@ -87,10 +88,10 @@ export function layoutRow(row: DiagramRow, time: string, ctx: LayoutContext): Ro
 
 function layoutArrowRow({ texts, range, marks, hops }: RowInput, ctx: LayoutContext): RowParts {
   const [left, right] = extent(hops.flatMap(({ tailX, tipX }) => [tailX, tipX])) as Range
-  const late = hops.find(({ hop }) => hop.sentAfter !== undefined)
+  const lateHop = hops.find(({ hop }) => hop.sentAfter !== undefined)
   // A late message is drawn as a curve from an earlier row, which would cross a centred label.
   // Its label therefore begins at the arrow's tip.
-  const lateLabelMiddle = late && late.tipX + (late.direction * unwrappedWidth(texts, ctx)) / 2
+  const lateLabelMiddle = lateHop && lateHop.tipX + (lateHop.direction * unwrappedWidth(texts, ctx)) / 2
   const label = placeLabel(range, lateLabelMiddle ?? (left + right) / 2, texts, ctx)
   const hasBadge = hops.some(({ step }) => step !== null)
   return { marks, hops, ...labelAbove(label, marks, hasBadge ? BADGE_RADIUS : HALF_ARROWHEAD_PX) }
@@ -100,7 +101,7 @@ function layoutArrowRow({ texts, range, marks, hops }: RowInput, ctx: LayoutCont
 function layoutSingleLaneRow(input: RowInput, x: number, ctx: LayoutContext): RowParts {
   const { texts, range, time, marks, hops } = input
   const [minX, maxX] = range
-  const { direction, symbol, labelX } = lineUp(input, x, ctx)
+  const { direction, symbol, labelX } = arrangeBesideLifeline(input, x, ctx)
   const parts = { marks, hops, ...(symbol && { symbol }) }
   // If a mark or the symbol reaches the time at the left, the time needs a line above them, with the label.
   const timeEndX = minX - GAP_PX.normal
@@ -119,7 +120,7 @@ function layoutSingleLaneRow(input: RowInput, x: number, ctx: LayoutContext): Ro
  *
  *     ( task lost ) ◷ label          label ◷ ( task lost )
  */
-function lineUp({ row, texts, range: [minX, maxX], marks }: RowInput, x: number, ctx: LayoutContext) {
+function arrangeBesideLifeline({ row, texts, range: [minX, maxX], marks }: RowInput, x: number, ctx: LayoutContext) {
   // Without a mark, a clock is centred on the lifeline, and a loop begins there.
   const halfClock = row.shape === 'timer' ? SYMBOL_PX / 2 : 0
   const left = Math.min(x - halfClock, ...marks.map((mark) => mark.left))
@@ -155,13 +156,13 @@ export function placeLabel([from, to]: Range, middle: number, texts: LabelText, 
 }
 
 /** The label and the remark. A column that several programs share does not tell which one is meant, so the label does. */
-function textsOf(row: DiagramRow, { columns, widthOf }: LayoutContext): LabelText {
+function labelTextOf(row: DiagramRow, { columns, widthOf }: LayoutContext): LabelText {
   const label = widthOf(row.label) > MAX_LABEL_LINES * columns.width ? row.shortLabel : row.label
   const lanes = [row.lane ?? '', ...row.hops.flatMap(({ from, to }) => [from, to])]
   const names = [...new Set(lanes.flatMap((lane) => columns.sharedName(lane) ?? []))]
-  const missing = names.filter((name) => !label.includes(name)).slice(0, 2)
-  const fold = row.fold ? (row.fold.isOpen ? '▾ ' : '▸ ') : ''
-  return { text: fold + [label, ...missing].join(' · '), remark: row.remark ?? '' }
+  const missingNames = names.filter((name) => !label.includes(name)).slice(0, MAX_ADDED_NAMES)
+  const foldIcon = row.fold ? (row.fold.isOpen ? '▾ ' : '▸ ') : ''
+  return { text: foldIcon + [label, ...missingNames].join(' · '), remark: row.remark ?? '' }
 }
 
 function labelAbove(label: Label, marks: readonly PlacedMark[], minHalfHeight: number) {

@@ -62,25 +62,25 @@ export function rowShapes(placed: PaintedRow, progress: number, scene: RowScene)
 function arrowShapes({ hops, y }: PlacedRow, progress: number): readonly SvgNode[] {
   const timePerHop = ARROW_PHASE / hops.length
   return hops.flatMap((placed, i) => {
-    const flown = progressOfPart(progress, i * timePerHop, timePerHop)
+    const flown = progressInInterval(progress, i * timePerHop, timePerHop)
     const awaitsItsTurn = flown === 0 && i > 0
     const followsHopInFlight = hops.slice(0, i).some(({ hop }) => hop.fate === 'sent')
     return awaitsItsTurn || followsHopInFlight ? [] : [hopShape(placed, i, y, flown)]
   })
 }
 
-/** `flown`: fraction of the way. A late message gets only its tip here; `backgroundShapes.ts` draws its line. */
+/** `flown` is from 0 to 1. A late message, sent in an earlier row, gets its line from `backgroundShapes.ts`. */
 function hopShape({ hop, direction, tailX, tipX, step }: PlacedHop, index: number, y: number, flown: number): SvgNode {
-  const isSloped = hop.sentAfter !== undefined && hop.fate === 'arrived'
-  const firstTipX = tailX + direction * Math.min(MIN_ARROW_PX, Math.abs(tipX - tailX))
-  const x = isSloped ? tipX : firstTipX + (tipX - firstTipX) * flown * DRAWN_FRACTION[hop.fate]
+  const isLate = hop.sentAfter !== undefined && hop.fate === 'arrived'
+  const initialTipX = tailX + direction * Math.min(MIN_ARROW_PX, Math.abs(tipX - tailX))
+  const x = isLate ? tipX : initialTipX + (tipX - initialTipX) * flown * DRAWN_FRACTION[hop.fate]
   // A lost message keeps an ordinary tip until it stops moving.
-  const fate = hop.fate === 'lost' && flown < 1 ? 'arrived' : hop.fate
-  const line = `M${tailX},${y}H${fate === 'lost' ? x : x - direction * HEAD_PX}`
+  const drawnFate = hop.fate === 'lost' && flown < 1 ? 'arrived' : hop.fate
+  const line = `M${tailX},${y}H${drawnFate === 'lost' ? x : x - direction * HEAD_PX}`
   return svgNode('g', { key: `hop ${index}`, class: hop.fate === 'unseen' ? 'hop assumed' : 'hop' }, [
-    ...(isSloped ? [] : [svgNode('path', { key: 'line', class: 'line', d: line })]),
-    tipShape(x, y, direction, fate),
-    ...(step === null || isSloped ? [] : [badgeShape(tailX, y, step)]),
+    ...(isLate ? [] : [svgNode('path', { key: 'line', class: 'line', d: line })]),
+    tipShape(x, y, direction, drawnFate),
+    ...(step === null || isLate ? [] : [badgeShape(tailX, y, step)]),
   ])
 }
 
@@ -153,13 +153,13 @@ function symbolShapes({ row, symbol, y }: PlacedRow): readonly SvgNode[] {
   return [svgNode('g', { key: 'loop', class: 'hop' }, [svgNode('path', { class: 'line', d: loop }), tip])]
 }
 
-/** How far a part of the animation has come, from 0 to 1, that lasts from `start` for `length`. */
-const progressOfPart = (progress: number, start: number, length: number): number =>
+/** Rescales `progress` so that it is 0 at `start` and 1 at `start + length`. */
+const progressInInterval = (progress: number, start: number, length: number): number =>
   clamp((progress - start) / length, 0, 1)
 
 /** A mark fades in when the hop to its lifeline has arrived; without such a hop, at once. */
 function markOpacity({ x }: PlacedMark, hops: readonly PlacedHop[], progress: number): number {
   const i = hops.findIndex(({ receiverX }) => receiverX === x)
   const arrival = i < 0 ? 0 : (ARROW_PHASE * (i + 1)) / hops.length
-  return progressOfPart(progress, arrival, 1 - ARROW_PHASE)
+  return progressInInterval(progress, arrival, 1 - ARROW_PHASE)
 }

@@ -1,11 +1,11 @@
-/** Stacks the sequence diagram's rows from top to bottom, in px, and adds their times, frames and bookmarks. */
+/** Stacks the sequence diagram's rows from top to bottom, in px, and adds their times, frames and markers. */
 import type { DiagramRow } from '#derive/diagram/types.ts'
 import { extent } from 'd3'
 import type { LayoutContext } from './markLayout.ts'
 import { bottomOf, EDGE_PX, type Label, layoutRow, LINE_PX, placeLabel, type RowParts } from './rowLayout.ts'
 
 const GAP_PX = { tight: 2, normal: 4, aroundFrame: 8, inFrame: 14 }
-/** Without a gutter, only a row that comes this long after the one above it has a time, virtual ms. */
+/** With `times: 'gaps'`, a row shows its time only if it comes this long after the row above it. */
 const LONG_GAP_MS = 5000
 
 export interface PlacedRow extends RowParts {
@@ -30,9 +30,9 @@ export interface RowLayout {
 }
 
 export interface RowLayoutContext extends LayoutContext {
-  /** `all`: whenever the time has changed. `gaps`: after a long gap. */
+  /** Which rows show their time. `all`: whenever it has changed. `gaps`: after a long gap. */
   readonly times: 'all' | 'gaps' | 'none'
-  /** Start of the chapter, from which the first gap is measured. A lesson may add a row from before it. */
+  /** Start of the chapter, from which the first gap is measured. Earlier rows, added by a lesson, count too. */
   readonly fromMs?: number | undefined
   readonly timeText: (ms: number) => string
   /** Names of the markers that follow a row. */
@@ -47,7 +47,7 @@ export function layoutRows(rows: readonly DiagramRow[], ctx: RowLayoutContext): 
     frames.push(frame)
     top = bottomOf(frame.label) + GAP_PX.aroundFrame
   }
-  for (const members of groupsOf(rows)) {
+  for (const members of groupRepeats(rows)) {
     const { repeat } = members.at(-1) as DiagramRow
     if (repeat) top += GAP_PX.aroundFrame
     for (const row of members) {
@@ -98,10 +98,10 @@ function markerLine(name: string, top: number, ctx: LayoutContext): RowGroupFram
 }
 
 /** Groups consecutive rows of the same repeated exchange, which share a frame. Any other row is a group of its own. */
-function groupsOf(rows: readonly DiagramRow[]): readonly DiagramRow[][] {
+function groupRepeats(rows: readonly DiagramRow[]): readonly DiagramRow[][] {
   const groups: DiagramRow[][] = []
-  for (const [k, row] of rows.entries())
-    if (row.repeat && rows[k - 1]?.repeat?.id === row.repeat.id) groups.at(-1)?.push(row)
+  for (const [index, row] of rows.entries())
+    if (row.repeat && rows[index - 1]?.repeat?.id === row.repeat.id) groups.at(-1)?.push(row)
     else groups.push([row])
   return groups
 }

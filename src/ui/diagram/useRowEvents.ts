@@ -1,7 +1,6 @@
 /**
  * Mouse, touch and keyboard handlers for the sequence diagram's rows. A fold is a row that collapses repetitions, and a
- * mark labels a state change. `row.completeOrdinal` is the trace record at which its message arrives, or Infinity until
- * then.
+ * mark labels a state change.
  */
 import type { DiagramRow, StateMark } from '#derive/diagram/types.ts'
 import { select } from 'd3'
@@ -22,7 +21,9 @@ export interface RowHandlers {
   readonly onRowMenu?: ((row: DiagramRow, place: { x: number; y: number }) => void) | undefined
 }
 
-const elementOf = ({ target }: SyntheticEvent): SVGGElement | null => (target as Element).closest('[data-row]')
+/** `completeOrdinal` is the index of the trace record at which the row's message arrives. */
+const hasArrived = (row: DiagramRow): boolean => row.completeOrdinal < Infinity
+const rowElementOf = ({ target }: SyntheticEvent): SVGGElement | null => (target as Element).closest('[data-row]')
 const rowOf = (element: Element | null): DiagramRow | undefined =>
   element ? select<Element, PlacedRow>(element).datum().row : undefined
 
@@ -37,7 +38,7 @@ export function focusRowsOnArrowKey(event: KeyboardEvent<HTMLElement>): void {
 
 /** ↑ and ↓ select the neighbour. Enter selects a row, then seeks to it; with Shift it opens its state chart. */
 function onKey(event: KeyboardEvent, { onRow, onSelectRow, onSeek, onState }: RowHandlers): void {
-  const element = elementOf(event)
+  const element = rowElementOf(event)
   const row = rowOf(element)
   if (!element || !row || event.ctrlKey || event.metaKey || event.altKey) return
   const { key, shiftKey } = event
@@ -47,7 +48,7 @@ function onKey(event: KeyboardEvent, { onRow, onSelectRow, onSeek, onState }: Ro
     next?.focus()
     if (next) onSelectRow?.(rowOf(next) as DiagramRow)
   } else if (key === 'Enter' && shiftKey && mark) onState?.(mark)
-  else if (key === 'Enter' && onSeek && element.matches('.selected:not(.fold)') && row.completeOrdinal < Infinity)
+  else if (key === 'Enter' && onSeek && element.matches('.selected:not(.fold)') && hasArrived(row))
     onSeek(row.completeOrdinal)
   else if (key === 'Enter' || key === ' ') onRow?.(row)
   else return
@@ -56,38 +57,38 @@ function onKey(event: KeyboardEvent, { onRow, onSelectRow, onSeek, onState }: Ro
 
 export function useRowEvents(handlers: RowHandlers): DOMAttributes<SVGSVGElement> {
   const { onRow, onState, onSeek, onRowMenu } = handlers
-  const press = useRef({ timer: 0, hasOpened: false })
-  const cancelPress = (): void => clearTimeout(press.current.timer)
+  const longPress = useRef({ timer: 0, hasOpenedMenu: false })
+  const cancelPress = (): void => clearTimeout(longPress.current.timer)
   const openMenu = (event: MouseEvent): void => {
-    const row = rowOf(elementOf(event))
+    const row = rowOf(rowElementOf(event))
     if (!row || !onRowMenu || row.records.length === 0) return
     event.preventDefault()
     cancelPress()
-    press.current.hasOpened = true
+    longPress.current.hasOpenedMenu = true
     onRowMenu(row, { x: event.clientX, y: event.clientY })
   }
   return {
     onClick: (event) => {
-      const row = rowOf(elementOf(event))
+      const row = rowOf(rowElementOf(event))
       const ordinal = (event.target as Element).closest('[data-transition]')?.getAttribute('data-transition')
       const mark = row?.marks?.find((candidate) => String(candidate.ordinal) === ordinal)
       if (mark && onState) onState(mark)
       else if (row) onRow?.(row)
     },
     onDoubleClick: (event) => {
-      const row = rowOf(elementOf(event))
-      if (row && !row.fold && row.completeOrdinal < Infinity) onSeek?.(row.completeOrdinal)
+      const row = rowOf(rowElementOf(event))
+      if (row && !row.fold && hasArrived(row)) onSeek?.(row.completeOrdinal)
     },
     onKeyDown: (event) => onKey(event, handlers),
     onContextMenu: openMenu,
     onPointerDown: (event) => {
       cancelPress()
       const timer = event.pointerType === 'touch' ? window.setTimeout(() => openMenu(event), LONG_PRESS_MS) : 0
-      press.current = { timer, hasOpened: false }
+      longPress.current = { timer, hasOpenedMenu: false }
     },
     onPointerUp: cancelPress,
     onPointerCancel: cancelPress,
     // The end of a long press is no click.
-    onTouchEnd: (event) => (press.current.hasOpened ? event.preventDefault() : undefined),
+    onTouchEnd: (event) => (longPress.current.hasOpenedMenu ? event.preventDefault() : undefined),
   }
 }

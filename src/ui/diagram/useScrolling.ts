@@ -2,7 +2,7 @@
  * Scrolls the sequence diagram. The scrolling `area` lists chapters; the open one has a sticky header and an `svg`
  * with a window of its rows (`useRowWindow.ts`). Positions are px from the top of that svg.
  *
- * 1. The user scrolls beyond the drawn rows, and `onScroll` moves the window. Or the target changes.
+ * 1. The user scrolls out of the window, and `onScroll` moves it. Or the `target` (the rows to show) changes.
  * 2. React draws the new window. Scroll events are ignored now, because the scroll position belongs to the old one.
  * 3. Before the browser paints, `syncScroll` corrects the scroll position.
  */
@@ -12,7 +12,7 @@ import { estimatedRowPx, type RowWindow, type ScrollTarget } from './useRowWindo
 import { useListener } from '../widgets/useListener.ts'
 import { headerHeightOf, scrollToTarget, topIn } from './scrollToTarget.ts'
 
-interface Scrolled {
+interface ScrollingOptions {
   readonly area: RefObject<HTMLElement | null>
   readonly svg: RefObject<SVGSVGElement | null>
   readonly layout: RowLayout
@@ -20,20 +20,20 @@ interface Scrolled {
   readonly target: ScrollTarget
 }
 
-export type Drawn = Pick<Scrolled, 'layout' | 'rows'>
+export type Drawn = Pick<ScrollingOptions, 'layout' | 'rows'>
 
 /** The empty space at the top of a row, which the header may cover. */
 const ROW_PADDING_PX = 4
 
-export function useScrolling({ area, svg, layout, rows, target }: Scrolled): void {
+export function useScrolling({ area, svg, layout, rows, target }: ScrollingOptions): void {
   const drawn = { layout, rows, targetKey: target.key }
-  // What was drawn when the scroll position was last right.
+  // What was drawn when the scroll position was last right. The empty key forces a first sync.
   const synced = useRef({ ...drawn, targetKey: '' })
   const isSynced = (): boolean => synced.current.targetKey === target.key && synced.current.rows.first === rows.first
   const onScroll = (): void => {
     if (!area.current || !svg.current || !isSynced()) return
     const top = area.current.scrollTop - topIn(area.current, svg.current)
-    markCovered(svg.current, layout, top + headerHeightOf(area.current))
+    hideCoveredRow(svg.current, layout, top + headerHeightOf(area.current))
     const lacksRowsAbove = rows.first > 0 && top < 0
     const lacksRowsBelow = rows.end < rows.count && top + area.current.clientHeight > layout.height
     if (lacksRowsAbove || lacksRowsBelow) rows.moveTo(rowIndexAt(top, drawn))
@@ -42,8 +42,8 @@ export function useScrolling({ area, svg, layout, rows, target }: Scrolled): voi
     const before = synced.current
     synced.current = drawn
     if (!area.current || !svg.current) return
-    const jump = rows.first === before.rows.first ? 0 : jumpBetween(before, drawn)
-    if (jump !== 0) area.current.scrollBy(0, jump)
+    const jumpPx = rows.first === before.rows.first ? 0 : jumpBetween(before, drawn)
+    if (jumpPx !== 0) area.current.scrollBy(0, jumpPx)
     if (target.key !== before.targetKey) scrollToTarget(area.current, svg.current, target, drawn)
     onScroll()
   })
@@ -57,7 +57,7 @@ export function useScrolling({ area, svg, layout, rows, target }: Scrolled): voi
 }
 
 /** Hides the row that the open chapter's sticky header would cut in half. */
-function markCovered(svg: SVGSVGElement, layout: RowLayout, headerBottom: number): void {
+function hideCoveredRow(svg: SVGSVGElement, layout: RowLayout, headerBottom: number): void {
   svg.querySelectorAll('.row').forEach((element, i) => {
     const { top = 0, height = 0 } = layout.rows[i] ?? {}
     element.toggleAttribute('data-covered', top + ROW_PADDING_PX < headerBottom && top + height > headerBottom)

@@ -90,10 +90,10 @@ function DiagramShot({ shot, width }: { readonly shot: Shot; readonly width: num
   )
 }
 
-const [LEFT_PX, RIGHT_PX] = [170, 28]
+const [ROW_NAMES_PX, RIGHT_MARGIN_PX] = [170, 28]
 /** The timeline is large if the shot points at something in it. Otherwise it is a small strip under the diagram. */
-const LARGE = { maxPx: 320, instanceRowBudget: 12 }
-const STRIP = { maxPx: 100, instanceRowBudget: 0 }
+const LARGE = { maxHeightPx: 320, instanceRowBudget: 12 }
+const STRIP = { maxHeightPx: 100, instanceRowBudget: 0 }
 
 /** The timeline (the run's Gantt chart) up to the shot's moment, with its legend. */
 function TimelineShot({ shot }: { readonly shot: Shot }): ReactNode {
@@ -102,13 +102,13 @@ function TimelineShot({ shot }: { readonly shot: Shot }): ReactNode {
   const run = useSeenRun(branchId, cursor)
   const targets = shot.timelineTargets ?? []
   const isStrip = shot.timelineTargets === undefined
-  const { maxPx, instanceRowBudget } = isStrip ? STRIP : LARGE
+  const { maxHeightPx, instanceRowBudget } = isStrip ? STRIP : LARGE
   const allRows = buildTimelineRows(run, { ...FOLDED, instanceRowBudget, isSelected: matchesTargets(targets, run) })
-  const rows = rowsBetween(placeRows(allRows), 0, maxPx)
-  // Before the first workload there is nothing to show but the ruler.
-  if (rows.length < 2 && isStrip) return null
+  const rows = rowsBetween(placeRows(allRows), 0, maxHeightPx)
+  const hasNoWorkloadYet = rows.length < 2
+  if (hasNoWorkloadYet && isStrip) return null
   const { endMs, folds } = extentOf([run])
-  const axis = timeAxis(endMs, folds, WIDTH_PX - LEFT_PX - RIGHT_PX)
+  const axis = timeAxis(endMs, folds, WIDTH_PX - ROW_NAMES_PX - RIGHT_MARGIN_PX)
   const context = { axis, seenMs: run.at, words: run.words, measure: textWidth }
   const scenes = rows.map((row) => rowScene(row, context))
   return (
@@ -116,14 +116,14 @@ function TimelineShot({ shot }: { readonly shot: Shot }): ReactNode {
       <div className={styles.timeline}>
         <TimelinePicture
           {...{ scenes, context, width: WIDTH_PX, targets }}
-          namesWidth={LEFT_PX}
+          namesWidth={ROW_NAMES_PX}
           height={bottomOfRows(rows)}
           scrollTop={0}
           selectedTask={null}
         />
-        <CursorLine axis={axis} left={LEFT_PX} width={WIDTH_PX} at={run.at} />
+        <CursorLine axis={axis} left={ROW_NAMES_PX} width={WIDTH_PX} at={run.at} />
       </div>
-      <div style={{ marginLeft: LEFT_PX }}>
+      <div style={{ marginLeft: ROW_NAMES_PX }}>
         <Legend variants={legendVariants(scenes)} width={axis.width} />
       </div>
     </>

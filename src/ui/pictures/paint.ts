@@ -1,6 +1,6 @@
 /** Copies elements of the page into an SVG: drawings with their computed styles, HTML as rectangles and texts. */
 
-const SVG = 'http://www.w3.org/2000/svg'
+const SVG_NS = 'http://www.w3.org/2000/svg'
 /** Width of an ellipsis, in em. */
 const ELLIPSIS_EM = 0.8
 /** Inherited CSS properties of shapes and texts that are written as attributes. */
@@ -25,36 +25,36 @@ const STYLE_PROPERTIES = [
 ] as const
 
 /** Adds the backgrounds and texts of an HTML element and its descendants to the picture. */
-export function paintInto(element: Element, origin: Origin, into: SVGElement): void {
+export function paintInto(element: Element, origin: Origin, target: SVGElement): void {
   const css = getComputedStyle(element)
   if (css.display === 'none' || css.visibility === 'hidden' || element.matches('[data-not-exported]')) return
   const box = boxIn(origin, element.getBoundingClientRect())
-  // The states and groups of a chart are told apart by their borders.
+  // Borders are copied only in a state chart, where they tell states and groups apart.
   const border = element.matches('[data-chart] > *') ? borderOf(css) : null
   if ((border || !isTransparent(css.backgroundColor)) && box.width > 0) {
     const rx = Math.min(Number.parseFloat(css.borderTopLeftRadius) || 0, box.height / 2)
-    into.append(createSvgElement('rect', { ...box, rx, fill: css.backgroundColor, ...border }))
+    target.append(createSvgElement('rect', { ...box, rx, fill: css.backgroundColor, ...border }))
   }
-  // A legend's sample of a line is a border too.
+  // A legend's sample of a line is a CSS border, which becomes a path.
   if (element.matches('i[data-shape]'))
-    into.append(createSvgElement('path', { d: `M${box.x},${box.y + box.height / 2}h${box.width}`, ...borderOf(css) }))
+    target.append(createSvgElement('path', { d: `M${box.x},${box.y + box.height / 2}h${box.width}`, ...borderOf(css) }))
   for (const child of element.childNodes) {
-    if (child instanceof Text) writeText(child, css, origin, into)
+    if (child instanceof Text) addText(child, css, origin, target)
     else if (child instanceof SVGSVGElement && child.matches('[role=group], [data-picture]'))
-      addDrawing(child, origin, into)
-    else if (child instanceof Element && !(child instanceof SVGElement)) paintInto(child, origin, into)
+      addDrawing(child, origin, target)
+    else if (child instanceof Element && !(child instanceof SVGElement)) paintInto(child, origin, target)
   }
 }
 
 export function createSvgElement(name: string, attributes: Readonly<Record<string, string | number>>): SVGElement {
-  const element = document.createElementNS(SVG, name)
+  const element = document.createElementNS(SVG_NS, name)
   for (const [key, value] of Object.entries(attributes)) element.setAttribute(key, String(value))
   return element
 }
 
 /** An empty picture in the colour behind an element. */
 export function createBlankSvg(width: number, height: number, behind: Element): SVGElement {
-  const picture = createSvgElement('svg', { xmlns: SVG, width, height, viewBox: `0 0 ${width} ${height}` })
+  const picture = createSvgElement('svg', { xmlns: SVG_NS, width, height, viewBox: `0 0 ${width} ${height}` })
   picture.append(createSvgElement('rect', { width, height, fill: backgroundOf(behind) }))
   return picture
 }
@@ -62,14 +62,14 @@ export function createBlankSvg(width: number, height: number, behind: Element): 
 export const serializeSvg = (element: Element): string => new XMLSerializer().serializeToString(element)
 
 /** Copies an SVG element with those styles that it does not inherit; null if it is hidden. */
-function copyWithStyles(source: Element, parent: CSSStyleDeclaration | null): Element | null {
+function copyWithStyles(source: Element, parentCss: CSSStyleDeclaration | null): Element | null {
   const css = getComputedStyle(source)
   if (css.display === 'none') return null
   const copy = source.cloneNode(false) as Element
   for (const name of ['class', 'style', 'color']) copy.removeAttribute(name)
   for (const name of STYLE_PROPERTIES) {
     const value = css.getPropertyValue(name)
-    if (value !== '' && value !== parent?.getPropertyValue(name)) copy.setAttribute(name, value.replaceAll('"', "'"))
+    if (value !== '' && value !== parentCss?.getPropertyValue(name)) copy.setAttribute(name, value.replaceAll('"', "'"))
   }
   if (css.opacity !== '1') copy.setAttribute('opacity', css.opacity)
   else copy.removeAttribute('opacity')
@@ -101,12 +101,12 @@ export function boxIn({ left, top, scale }: Origin, rect: DOMRect): Record<'x' |
   return { x, y, width: rect.width / scale, height: rect.height / scale }
 }
 
-function addDrawing(drawing: SVGSVGElement, origin: Origin, into: SVGElement): void {
+function addDrawing(drawing: SVGSVGElement, origin: Origin, target: SVGElement): void {
   const copy = copyWithStyles(drawing, null)
   if (!copy) return
   for (const [key, value] of Object.entries(boxIn(origin, drawing.getBoundingClientRect())))
     copy.setAttribute(key, String(value))
-  into.append(copy)
+  target.append(copy)
 }
 
 function borderOf({ borderTopStyle: style, borderTopColor, borderTopWidth }: CSSStyleDeclaration) {
@@ -147,21 +147,21 @@ function lineStarts(node: Text): readonly number[] {
   range.selectNodeContents(node)
   const starts = [0]
   if (range.getClientRects().length < 2) return starts
-  let bottom = Number.POSITIVE_INFINITY
-  for (let k = 0; k < node.length; k += 1) {
-    if (node.data[k] === ' ') continue
-    range.setStart(node, k)
-    range.setEnd(node, k + 1)
+  let previousBottom = Number.POSITIVE_INFINITY
+  for (let index = 0; index < node.length; index += 1) {
+    if (node.data[index] === ' ') continue
+    range.setStart(node, index)
+    range.setEnd(node, index + 1)
     const box = range.getBoundingClientRect()
-    if (box.top + box.height / 2 > bottom) starts.push(k)
-    bottom = box.bottom
+    if (box.top + box.height / 2 > previousBottom) starts.push(index)
+    previousBottom = box.bottom
   }
   return starts
 }
 
-function writeText(node: Text, css: CSSStyleDeclaration, origin: Origin, into: SVGElement): void {
-  lineStarts(node).forEach((start, k, starts) => {
-    const line = node.data.slice(start, starts[k + 1])
+function addText(node: Text, css: CSSStyleDeclaration, origin: Origin, target: SVGElement): void {
+  lineStarts(node).forEach((start, index, starts) => {
+    const line = node.data.slice(start, starts[index + 1])
     if (line.trim() === '') return
     const range = document.createRange()
     // Surrounding blanks have a width of their own and are excluded from the range.
@@ -180,7 +180,7 @@ function writeText(node: Text, css: CSSStyleDeclaration, origin: Origin, into: S
       'dominant-baseline': 'central',
     })
     element.textContent = text
-    into.append(element)
+    target.append(element)
   })
 }
 

@@ -16,10 +16,11 @@ const RUN_NAME_HEIGHT_PX = 32
 export function pictureOfDiagram(): Picture | null {
   const queryAll = (selector: string): readonly HTMLElement[] => [...document.querySelectorAll<HTMLElement>(selector)]
   const diagrams = queryAll('main [data-diagram]')
+  // Without a sequence diagram, the page shows the architecture figure.
   const roots = diagrams.length > 0 ? diagrams : queryAll('main [data-drawing]')
   if (roots.length === 0) return null
   const savedScrollTops = roots.flatMap((root) => [...root.children]).map((child) => [child, child.scrollTop] as const)
-  flushSync(() => useExporting.setState(true))
+  flushSync(() => useExporting.setState(true)) // Draws all rows, not only the visible ones.
   for (const root of roots) root.dataset['export'] = ''
   try {
     return pictureOf(roots, document.querySelector<HTMLElement>('[data-caption] > [aria-live]'))
@@ -30,11 +31,11 @@ export function pictureOfDiagram(): Picture | null {
   }
 }
 
-/** A picture of some elements side by side, after their caption. */
+/** A picture of some elements side by side, to the right of their caption. */
 export function pictureOf(roots: readonly HTMLElement[], caption: HTMLElement | null = null): Picture {
   // The runs of a comparison have their names above them.
-  const nameOf = (root: HTMLElement) => root.closest('[data-run]') && root.ariaLabel
-  const top = roots.some(nameOf) ? RUN_NAME_HEIGHT_PX : 0
+  const runNameOf = (root: HTMLElement) => root.closest('[data-run]') && root.ariaLabel
+  const top = roots.some(runNameOf) ? RUN_NAME_HEIGHT_PX : 0
   let left = caption ? caption.offsetWidth + 2 * CAPTION_GAP_PX : 0
   const width = roots.reduce((sum, root) => sum + root.offsetWidth, left)
   const height = Math.max(
@@ -48,7 +49,7 @@ export function pictureOf(roots: readonly HTMLElement[], caption: HTMLElement | 
   for (const root of roots) {
     const { color, fontFamily } = getComputedStyle(root)
     const font = { fill: color, 'font-family': fontFamily, 'font-size': 14, 'font-weight': 600 }
-    if (top > 0) add('text', { x: left + CAPTION_GAP_PX, y: 22, ...font }).append(nameOf(root) ?? '')
+    if (top > 0) add('text', { x: left + CAPTION_GAP_PX, y: 22, ...font }).append(runNameOf(root) ?? '')
     paintAt(root, left, top)
     left += root.offsetWidth
   }
@@ -78,14 +79,14 @@ export function withTimeline(picture: Picture): Picture {
   const width = Math.max(picture.width, timeline.offsetWidth)
   const legendTop = picture.height + timeline.offsetHeight + LEGEND_GAP_PX
   const height = legendTop + (legend ? legend.offsetHeight + LEGEND_GAP_PX : 0)
-  const whole = createBlankSvg(width, height, timeline)
+  const combined = createBlankSvg(width, height, timeline)
   const diagram = new DOMParser().parseFromString(picture.svg, 'image/svg+xml').documentElement
   diagram.setAttribute('x', String(Math.round((width - picture.width) / 2)))
-  whole.append(diagram)
+  combined.append(diagram)
   const origin = originOf(timeline)
-  paintInto(timeline, { ...origin, top: origin.top - picture.height }, whole)
-  if (legend) paintInto(legend, { ...origin, top: originOf(legend).top - legendTop }, whole)
-  return { svg: serializeSvg(whole), width, height }
+  paintInto(timeline, { ...origin, top: origin.top - picture.height }, combined)
+  if (legend) paintInto(legend, { ...origin, top: originOf(legend).top - legendTop }, combined)
+  return { svg: serializeSvg(combined), width, height }
 }
 
 /** Switches to the light theme; returns a function that switches back. */

@@ -18,16 +18,16 @@ const BEHIND_S = 5
 
 export function LiveBar(): ReactNode {
   const { t } = useWords(LIVE_TEXTS)
-  // `talks`: the cluster's latest requests. `watch`: returns to the present.
-  const { followsPresent: follows, talks, watch, now, full } = useStore(liveStore)
-  const behind = useSession((session) => (follows ? Math.floor(playbackLagMs(session, now) / 1000) : 0))
-  const last = talks.at(-1)
-  const isPresent = follows && behind < BEHIND_S
+  // `watch` returns to the present.
+  const { followsPresent, requests, watch, now, full } = useStore(liveStore)
+  const behind = useSession((session) => (followsPresent ? Math.floor(playbackLagMs(session, now) / 1000) : 0))
+  const last = requests.at(-1)
+  const isPresent = followsPresent && behind < BEHIND_S
   return (
     <section className={styles.bar} data-live aria-label={t('live.title')}>
-      {follows ? <b>{isPresent ? t('live.follows') : t('live.behind', { s: behind })}</b> : null}
+      {followsPresent ? <b>{isPresent ? t('live.follows') : t('live.behind', { s: behind })}</b> : null}
       {isPresent ? null : <Button onClick={() => watch?.()}>{t('live.return')}</Button>}
-      <output title={talks.map(({ who, what }) => t('live.talk', { who, what })).join('\n')}>
+      <output title={requests.map(({ who, what }) => t('live.talk', { who, what })).join('\n')}>
         {last ? t('live.talk', { who: last.who, what: last.what }) : t('live.nobody')}
       </output>
       {full ? (

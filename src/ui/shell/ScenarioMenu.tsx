@@ -1,4 +1,4 @@
-/** Menu with the user's stored runs, files, and the built-in scenarios with the question that each answers. */
+/** Menu of the user's stored runs (workspaces), files, and the built-in scenarios by the question that each answers. */
 import { translatedText } from '#content/locales/documentText.ts'
 import type { BuiltInScenario } from '#content/scenarios/index.ts'
 import { loadBuiltIn, titleOf } from '#store/links/builtIn.ts'
@@ -22,14 +22,14 @@ const MAX_RECENT = 4
 function useRecentRuns(): readonly [readonly WorkspaceSummary[], () => void] {
   const { opener, store } = useApp()
   const [runs, setRuns] = useState<readonly WorkspaceSummary[]>([])
-  const read = (): void => {
+  const refresh = (): void => {
     if (!opener.persistence.mayHaveWorkspaces()) return
     void opener.persistence
       .workspaceStore()
       .then((workspaceStore) => workspaceStore.list())
       .then((all) => setRuns(all.filter(({ id }) => id !== store.getState().workspace).slice(0, MAX_RECENT)))
   }
-  return [runs, read]
+  return [runs, refresh]
 }
 
 function recentGroup(app: App, words: Words, runs: readonly WorkspaceSummary[]): MenuGroup {
@@ -42,7 +42,7 @@ function recentGroup(app: App, words: Words, runs: readonly WorkspaceSummary[]):
   return { label: words.t('command.runs'), items: [...items, all] }
 }
 
-async function choose(app: App, id: string): Promise<void> {
+async function openAndPlayBuiltIn(app: App, id: string): Promise<void> {
   await resumeOrOpenBuiltIn(app.opener, id)
   if (mayAutoplay(app)) playFromStart(app.opener)
 }
@@ -57,7 +57,7 @@ export function ScenarioMenu(): ReactNode {
   const [builtIns, setBuiltIns] = useState<readonly BuiltInScenario[]>([])
   // Loaded after the first diagram is drawn, so that they do not delay it.
   useEffect(() => void app.firstDiagramDrawn.then(loadBuiltIn).then(setBuiltIns), [app])
-  const [runs, readRuns] = useRecentRuns()
+  const [runs, refreshRuns] = useRecentRuns()
   const groups = (): readonly MenuGroup[] => [
     ...(runs.length === 0 ? [] : [recentGroup(app, words, runs)]),
     {
@@ -70,10 +70,10 @@ export function ScenarioMenu(): ReactNode {
       label: translatedText(question, lang),
       items: builtIns
         .filter((scenario) => scenario.asks === question)
-        .map(({ id, document: other }) => ({
-          label: titleOf(other, lang) || id,
+        .map(({ id, document: builtInDocument }) => ({
+          label: titleOf(builtInDocument, lang) || id,
           chosen: id === openBuiltInId,
-          run: () => void choose(app, id),
+          run: () => void openAndPlayBuiltIn(app, id),
         })),
     })),
   ]
@@ -84,8 +84,8 @@ export function ScenarioMenu(): ReactNode {
       variant="bare"
       className={styles.scenario}
       aria-label={t('scenario.menu', { title })}
-      onPointerEnter={readRuns}
-      onFocus={readRuns}
+      onPointerEnter={refreshRuns}
+      onFocus={refreshRuns}
     >
       <span>{title}</span>
     </Dropdown>

@@ -1,4 +1,4 @@
-/** Search field for records. Matches are highlighted in the diagram and can be visited one by one. */
+/** Search field for messages. A match is the index (ordinal) of a trace record. The diagram highlights them. */
 import { SEARCH_TEXTS } from '#content/locales/features/search.ts'
 import { useEffect, useRef, type KeyboardEvent, type ReactNode } from 'react'
 import { currentBranch, cursorAtRecord } from '#store/session/session.ts'
@@ -11,21 +11,21 @@ import { useSearching } from './useSearching.ts'
 import { SearchFilters } from './SearchFilters.tsx'
 import styles from './topbar.module.css'
 
-type Step = (by: 1 | -1) => void
+type Step = (direction: 1 | -1) => void
 
-/** Holds a step back until the typed text has results. Further typing cancels the step. */
+/** Defers a step to the next or previous match until the typed text has results. Further typing cancels the step. */
 function useDeferredStep(text: string, hasResults: boolean, step: Step): Step {
-  const pendingStep = useRef<{ readonly text: string; readonly by: 1 | -1 } | null>(null)
+  const pendingStep = useRef<{ readonly text: string; readonly direction: 1 | -1 } | null>(null)
   useEffect(() => {
     if (pendingStep.current?.text !== text) pendingStep.current = null
     if (!pendingStep.current || !hasResults) return
-    const { by } = pendingStep.current
+    const { direction } = pendingStep.current
     pendingStep.current = null
-    step(by)
+    step(direction)
   })
-  return (by) => {
-    if (hasResults) step(by)
-    else pendingStep.current = { text, by }
+  return (direction) => {
+    if (hasResults) step(direction)
+    else pendingStep.current = { text, direction }
   }
 }
 
@@ -34,24 +34,24 @@ export function SearchBar(): ReactNode {
   const { t } = useWords(SEARCH_TEXTS)
   const input = useRef<HTMLInputElement>(null)
   const text = useOpenPanels((s) => s.find.text)
-  useSearching()
+  useSearching() // Fills `searchResultsStore`.
   const { matches, progress, text: searchedText } = useStore(searchResultsStore)
   const hasResults = searchedText === text && (matches.length > 0 || progress === 1)
   const selected = useSession((session) => (session.selection?.kind === 'record' ? session.selection.ordinal : -1))
   const matchIndex = matches.indexOf(selected)
   useFocusWhileOpen(input)
   const close = (): void => panels.setState({ find: { open: false, text: '' } })
-  const goToMatch = useDeferredStep(text, hasResults, (by) => {
+  const goToMatch = useDeferredStep(text, hasResults, (direction) => {
     const { ordinal } = store.getState().cursor
-    const nearCursor = by === 1 ? matches.find((i) => i > ordinal) : matches.findLast((i) => i <= ordinal)
-    const wrappedAround = by === 1 ? matches[0] : matches.at(-1)
-    const next = (matchIndex >= 0 ? matches[matchIndex + by] : nearCursor) ?? wrappedAround
+    const nearCursor = direction === 1 ? matches.find((i) => i > ordinal) : matches.findLast((i) => i <= ordinal)
+    const wrappedAround = direction === 1 ? matches[0] : matches.at(-1)
+    const next = (matchIndex >= 0 ? matches[matchIndex + direction] : nearCursor) ?? wrappedAround
     if (next === undefined) return
     intents.select({ kind: 'record', ordinal: next })
     playback.pauseAt(cursorAtRecord(currentBranch(store.getState()).trace, next))
   })
   const onKeyDown = (event: KeyboardEvent): void => {
-    // Enter first confirms the text of an input method.
+    // While an input method composes text, Enter and Escape belong to it.
     if (event.nativeEvent.isComposing) return
     if (event.key === 'Enter') goToMatch(event.shiftKey ? -1 : 1)
     else if (event.key === 'Escape') close()

@@ -22,7 +22,7 @@ import styles from './shell.module.css'
 import { TopBar } from './TopBar.tsx'
 import { Transport } from './Transport.tsx'
 
-/** The lesson editor takes the place of its children, and shows them in one of its tabs. */
+/** While a lesson is being written, wraps the children in the lesson editor, which shows them in a tab. */
 function LessonEditorOr({ children }: { readonly children: ReactNode }): ReactNode {
   const isWriting = useOpenPanels(({ editor }) => editor === 'writing')
   return isWriting ? <Lazy.LessonEditor fallback={children}>{children}</Lazy.LessonEditor> : children
@@ -35,9 +35,9 @@ function BottomSheet({ isPhone }: { readonly isPhone: boolean }): ReactNode {
 }
 
 /** The sequence diagram, or the concept figure (the DC/OS architecture as boxes). */
-function Stage(): ReactNode {
+function Figure(): ReactNode {
   const figure = useSession((session) => session.view.figure)
-  const replaying = useSession(isReplaying)
+  const isSimulatingToLink = useSession(isReplaying)
   return (
     <div className={styles.stage}>
       {figure === 'concept' ? (
@@ -47,29 +47,29 @@ function Stage(): ReactNode {
       ) : (
         <Lazy.LiveDiagram fallback={<div aria-busy="true" />} />
       )}
-      {replaying ? <Lazy.Replaying /> : null}
+      {isSimulatingToLink ? <Lazy.Replaying /> : null}
     </div>
   )
 }
 
 interface CentreProps {
   /** Id of the branch that is compared with the current one. */
-  readonly compared: string | null
-  readonly hasStrip: boolean
+  readonly comparedId: string | null
+  readonly hasClusterStrip: boolean
   /** Without that column, a chart or the transcript takes the place of the diagram. */
   readonly hasRightColumn: boolean
 }
 
-function Centre({ compared, hasStrip, hasRightColumn }: CentreProps): ReactNode {
+function Centre({ comparedId, hasClusterStrip, hasRightColumn }: CentreProps): ReactNode {
   const hasContextMenu = useOpenPanels((s) => s.menu !== null)
   const hasLiveCluster = useStore(liveStore, (state) => state.shownIn !== null)
   const isShownLive = useSession((session) => hasLiveCluster && isLive(session))
-  const tab = useDock((state) => state.tab)
+  const dockedTab = useDock((state) => state.tab)
   const { t } = useWords()
-  const coveringTab = hasRightColumn || compared !== null ? null : tab
+  const coveringTab = hasRightColumn || comparedId !== null ? null : dockedTab
   return (
     <main className={styles.main} aria-label={t('diagram.title')}>
-      {hasStrip ? (
+      {hasClusterStrip ? (
         <div className={styles.strip}>
           <DeferUntilDiagramDrawn>
             <Lazy.ClusterStrip />
@@ -77,7 +77,7 @@ function Centre({ compared, hasStrip, hasRightColumn }: CentreProps): ReactNode 
         </div>
       ) : null}
       <div className={styles.view} data-covered-view={coveringTab !== null || undefined}>
-        <ErrorBoundary>{compared === null ? <Stage /> : <Lazy.Compare other={compared} />}</ErrorBoundary>
+        <ErrorBoundary>{comparedId === null ? <Figure /> : <Lazy.Compare other={comparedId} />}</ErrorBoundary>
         {coveringTab ? <Lazy.DockedPanel tab={coveringTab} /> : null}
         <Notices />
       </div>
@@ -88,16 +88,16 @@ function Centre({ compared, hasStrip, hasRightColumn }: CentreProps): ReactNode 
 }
 
 /** The regions around the diagram. The strip is a compact picture of the cluster above it. */
-const NO_REGIONS = { hasLeftColumn: false, hasRightColumn: false, hasSheet: false, hasStrip: false }
+const NO_REGIONS = { hasLeftColumn: false, hasRightColumn: false, hasSheet: false, hasClusterStrip: false }
 
 /** A presentation shows only what its lesson needs: a state chart or the DRF order on the right, and the cluster. */
 function usePresentationRegions(isDesktop: boolean): typeof NO_REGIONS {
   const needsCluster = useOpenPanels(({ lessonPanels }) => lessonPanels?.cluster === true)
   const needsDrfOrder = useOpenPanels(({ lessonPanels }) => lessonPanels?.order === true)
   const hasStateChart = useDock(({ tab }) => tab === 'machine')
-  if (isDesktop && hasStateChart) return { ...NO_REGIONS, hasRightColumn: true, hasStrip: needsCluster }
+  if (isDesktop && hasStateChart) return { ...NO_REGIONS, hasRightColumn: true, hasClusterStrip: needsCluster }
   if (isDesktop && needsDrfOrder) return { ...NO_REGIONS, hasRightColumn: true } // The column shows the cluster too.
-  return { ...NO_REGIONS, hasStrip: needsCluster }
+  return { ...NO_REGIONS, hasClusterStrip: needsCluster }
 }
 
 function useRegions(mode: { embed: boolean; presenting: boolean; isComparing: boolean }): typeof NO_REGIONS {
@@ -107,7 +107,7 @@ function useRegions(mode: { embed: boolean; presenting: boolean; isComparing: bo
   if (mode.isComparing) return { ...NO_REGIONS, hasLeftColumn: isDesktop && !mode.embed && !mode.presenting }
   if (mode.presenting) return presentationRegions
   if (isDesktop) return mode.embed ? NO_REGIONS : { ...NO_REGIONS, hasLeftColumn: true, hasRightColumn: true }
-  return { ...NO_REGIONS, hasSheet: !mode.embed, hasStrip: !lessonHidesCluster }
+  return { ...NO_REGIONS, hasSheet: !mode.embed, hasClusterStrip: !lessonHidesCluster }
 }
 
 export function Shell(): ReactNode {
@@ -116,12 +116,12 @@ export function Shell(): ReactNode {
   const presenting = useOpenPanels((s) => s.presenting)
   const hasNoRun = useSession((session) => session.branchIds.length === 0)
   const requestedBranch = useStore(comparisonStore, (state) => state.with)
-  const compared = useSession((session) => comparedBranch(session, requestedBranch))
-  const isComparing = compared !== null
+  const comparedId = useSession((session) => comparedBranch(session, requestedBranch))
+  const isComparing = comparedId !== null
   // A comparison has its own caption.
   const hasCaptionOrLesson = useOpenPanels(({ lesson }) => lesson !== null || !isComparing) && !presenting
-  const { hasLeftColumn, hasRightColumn, hasSheet, hasStrip } = useRegions({ embed, presenting, isComparing })
-  if (hasNoRun) return <Opening />
+  const { hasLeftColumn, hasRightColumn, hasSheet, hasClusterStrip } = useRegions({ embed, presenting, isComparing })
+  if (hasNoRun) return <LoadingScreen />
   return (
     <>
       <div
@@ -137,7 +137,7 @@ export function Shell(): ReactNode {
             <LeftColumn />
           </LessonEditorOr>
         ) : null}
-        <Centre compared={compared} hasStrip={hasStrip} hasRightColumn={hasRightColumn} />
+        <Centre comparedId={comparedId} hasClusterStrip={hasClusterStrip} hasRightColumn={hasRightColumn} />
         {hasCaptionOrLesson && !hasLeftColumn ? <CaptionOrLesson /> : null}
         <DeferUntilDiagramDrawn>
           {hasRightColumn ? <RightColumn /> : null}
@@ -154,7 +154,7 @@ export function Shell(): ReactNode {
 }
 
 /** Shown until the link is decoded. */
-function Opening(): ReactNode {
+function LoadingScreen(): ReactNode {
   const { t } = useWords()
   return (
     <main className={styles.opening}>

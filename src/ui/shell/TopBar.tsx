@@ -1,4 +1,4 @@
-/** The top bar: scenario, branches if there are several, level of detail (“depth”), search, menus and settings. */
+/** The top bar: scenario, its branches (variants), level of detail (“depth”), search, menus and settings. */
 import { LAB_TEXTS } from '#content/locales/features/lab.ts'
 import type { Words } from '#content/locales/words.ts'
 import type { App } from '#store/app.ts'
@@ -20,7 +20,7 @@ import { SearchBar } from './lazyComponents.tsx'
 import styles from './topbar.module.css'
 
 /** The menu “View”: all panels and views of the run, with check marks for the open ones. */
-function viewGroups(app: App, words: Words): readonly MenuGroup[] {
+function viewMenuGroups(app: App, words: Words): readonly MenuGroup[] {
   const { t } = words.with(LAB_TEXTS)
   const entry = (id: string, checked?: boolean) => commandEntry(app, words, id, checked)
   const session = app.store.getState()
@@ -40,19 +40,19 @@ function viewGroups(app: App, words: Words): readonly MenuGroup[] {
 }
 
 /** The menu of the controls that a narrow window has no room for. */
-function moreGroups(app: App, words: Words): readonly MenuGroup[] {
+function overflowMenuGroups(app: App, words: Words): readonly MenuGroup[] {
   const { t } = words
   const entries = (ids: readonly string[]) => ids.flatMap((id) => commandEntry(app, words, id))
-  const depths = LEVELS.map((level) => ({
+  const levelEntries = LEVELS.map((level) => ({
     label: t(`depth.${level}`),
     chosen: level === levelOf(app.store.getState()),
     run: () => chooseLevel(app, level),
   }))
   return [
-    { label: t('depth.label'), items: depths },
+    { label: t('depth.label'), items: levelEntries },
     { items: entries(['search', 'learn', 'logs', 'redo']) },
     // Skip the first group, which toggles side panels: a narrow screen has those as tabs of its bottom sheet.
-    ...viewGroups(app, words).slice(1),
+    ...viewMenuGroups(app, words).slice(1),
     { items: entries(['language', 'theme', 'help']) },
   ]
 }
@@ -72,7 +72,7 @@ function WideControls(): ReactNode {
         onChange={(value) => chooseLevel(app, value)}
       />
       <CommandButton id="search" icon="search" />
-      <Dropdown groups={() => viewGroups(app, words)} variant="bare">
+      <Dropdown groups={() => viewMenuGroups(app, words)} variant="bare">
         {t('view')}
       </Dropdown>
       <CommandButton id="learn" variant="bare">
@@ -98,7 +98,7 @@ function NarrowControls({ screenSize }: { readonly screenSize: ScreenSize }): Re
       <ShareMenu compact={screenSize === 'phone'} />
       {screenSize === 'tablet' ? <CommandButton id="theme" icon="theme" /> : null}
       <MenuButton
-        groups={() => moreGroups(app, words)}
+        groups={() => overflowMenuGroups(app, words)}
         trigger={<IconButton icon="more" label={words.t('top.more')} />}
       />
     </>

@@ -17,7 +17,7 @@ import { useThrottledCursor } from '../widgets/moment.ts'
 import { useSize } from '../widgets/useSize.ts'
 import { DeferUntilDiagramDrawn } from './DeferUntilDiagramDrawn.tsx'
 import { commandEntry } from './commandEntry.ts'
-import { InlineKey, Timeline } from './lazyComponents.tsx'
+import { InlineLegend, Timeline } from './lazyComponents.tsx'
 import styles from './transport.module.css'
 
 const SPEEDS = [1 / 16, 1 / 8, 1 / 4, 1 / 2, 1, 2, 4, 8, 16] as const
@@ -60,7 +60,7 @@ function useSpeeds(): { readonly speed: number; readonly label: string; readonly
   return { speed, label, groups: () => [{ label: t('transport.speed'), items }] }
 }
 
-function Speed(): ReactNode {
+function SpeedMenu(): ReactNode {
   const { speed, label, groups } = useSpeeds()
   return (
     <Dropdown groups={groups} className={styles.speed} aria-label={label}>
@@ -72,8 +72,8 @@ function Speed(): ReactNode {
 function Clock(): ReactNode {
   const { t, seconds } = useWords()
   const { ordinal, at } = useThrottledCursor('atOnce')
-  // The trace grows in place; `revision` is what changes in the store when it does.
-  const count = useBranch((branch) => (branch.revision, branch.trace.count))
+  // The trace grows in place; a new `revision` in the store makes this selector run again.
+  const count = useBranch((branch) => branch.trace.count)
   return (
     <div className={styles.clock} role="timer" aria-live="off" aria-label={t('transport.clock')}>
       <b>{t('time.s', { s: seconds(at) })}</b>
@@ -99,7 +99,7 @@ function ExtendRunButton(): ReactNode {
 }
 
 /** Undo and "Start again"; with names where there is room. */
-function Rewind({ variant }: { readonly variant: 'icon' | 'bare' }): ReactNode {
+function UndoAndRestart({ variant }: { readonly variant: 'icon' | 'bare' }): ReactNode {
   const app = useApp()
   const { t } = useWords()
   const canUndo = useSession(() => commandById('undo').when?.(app) ?? true)
@@ -114,7 +114,7 @@ function Rewind({ variant }: { readonly variant: 'icon' | 'bare' }): ReactNode {
 }
 
 /** The controls that a narrow window has no room for. */
-function More({ screenSize }: { readonly screenSize: ScreenSize }): ReactNode {
+function OverflowMenu({ screenSize }: { readonly screenSize: ScreenSize }): ReactNode {
   const app = useApp()
   const words = useWords()
   const { t } = words
@@ -143,20 +143,20 @@ function More({ screenSize }: { readonly screenSize: ScreenSize }): ReactNode {
 }
 
 /** The main button of a narrow window: it submits an app, a job or a process. */
-function AddApp(): ReactNode {
+function SubmitWorkButton(): ReactNode {
   const app = useApp()
   const { t } = useWords()
-  const [work] = useSubmittableWork()
-  const openForm = (): void => (work === 'app' ? openDialog(app.panels, 'newApp') : openSubmitForm(app.panels, work))
+  const [kind] = useSubmittableWork()
+  const openForm = (): void => (kind === 'app' ? openDialog(app.panels, 'newApp') : openSubmitForm(app.panels, kind))
   return (
     <Button variant="primary" data-command="submit" onClick={openForm}>
-      {work === 'app' ? <Icon name="plus" /> : null}
-      {t(work === 'app' ? 'act.app' : `act.submit.${work}`)}
+      {kind === 'app' ? <Icon name="plus" /> : null}
+      {t(kind === 'app' ? 'act.app' : `act.submit.${kind}`)}
     </Button>
   )
 }
 
-/** A lesson of several parts has its own Back and Next. The arrow keys still step through the run. */
+/** Hidden in a lesson of several parts, which has its own Back and Next. The arrow keys still step through the run. */
 function StepButton({ id, label }: { readonly id: 'back' | 'step'; readonly label: string }): ReactNode {
   if (useOpenPanels(({ lesson }) => (lesson?.parts.length ?? 0) > 1)) return null
   return (
@@ -190,7 +190,7 @@ export function Transport({ screenSize, hasSheet }: TransportProps): ReactNode {
   const embed = useSession((session) => session.embed)
   const footer = useRef<HTMLElement>(null)
   const { height } = useSize(footer)
-  // Notices and other layers stay above the footer, which the user can resize.
+  // Publishes the footer's height to the CSS, so that notices and other layers stay above it.
   useLayoutEffect(() => {
     if (height > 0) document.documentElement.style.setProperty('--size-transport', `${height}px`)
   }, [height])
@@ -206,15 +206,15 @@ export function Transport({ screenSize, hasSheet }: TransportProps): ReactNode {
           <StepButton id="back" label={t('narration.back')} />
           <PlayButton />
           <StepButton id="step" label={t('narration.next')} />
-          {isWide ? <CommandButton id="replay" icon="replay" /> : <More screenSize={screenSize} />}
+          {isWide ? <CommandButton id="replay" icon="replay" /> : <OverflowMenu screenSize={screenSize} />}
         </div>
-        {screenSize === 'phone' ? null : <Speed />}
-        <div className={styles.key}>{isWide ? <InlineKey /> : null}</div>
+        {screenSize === 'phone' ? null : <SpeedMenu />}
+        <div className={styles.key}>{isWide ? <InlineLegend /> : null}</div>
         {screenSize === 'phone' ? null : <ExtendRunButton />}
         <Clock />
-        {screenSize === 'phone' || embed ? null : <Rewind variant={isWide ? 'bare' : 'icon'} />}
+        {screenSize === 'phone' || embed ? null : <UndoAndRestart variant={isWide ? 'bare' : 'icon'} />}
         {screenSize === 'phone' && hasSheet ? <SheetButton /> : null}
-        {isWide || embed ? null : <AddApp />}
+        {isWide || embed ? null : <SubmitWorkButton />}
       </div>
     </footer>
   )

@@ -29,7 +29,7 @@ export const Caption = lazilyAfterDiagram(async () => (await import('../caption/
 export const PresentedCaption = lazily(async () => (await import('../caption/PresentedCaption.tsx')).PresentedCaption)
 export const LiveDiagram = lazily(async () => (await import('../diagram/LiveDiagram.tsx')).LiveDiagram)
 export const Timeline = lazilyAfterDiagram(async () => (await import('../timeline/Timeline.tsx')).Timeline)
-export const InlineKey = lazilyAfterDiagram(async () => (await import('../timeline/Timeline.tsx')).InlineKey)
+export const InlineLegend = lazilyAfterDiagram(async () => (await import('../timeline/Timeline.tsx')).InlineLegend)
 export const NewApp = lazilyAfterDiagram(async () => (await import('../panels/act/submit/NewApp.tsx')).NewApp)
 export const BreakMenu = lazilyAfterDiagram(async () => (await import('../panels/act/buttons/BreakMenu.tsx')).BreakMenu)
 export const ContextMenu = lazily(async () => (await import('../acting/ContextMenu.tsx')).ContextMenu)

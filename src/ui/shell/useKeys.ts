@@ -31,7 +31,7 @@ function isHandledByElement(target: Element, event: KeyboardEvent): boolean {
 /** Represents the Enter key in the buffered text. */
 const ENTER = '\n'
 
-/** Buffers keys typed while the palette or the search is still loading; their field then starts with this text. */
+/** While the palette or the search is loading, appends the key to its initial text. Returns whether it did. */
 function bufferTypeAhead({ panels }: App, event: KeyboardEvent): boolean {
   const { dialog, find } = panels.getState()
   const isPalette = dialog?.name === 'palette'
@@ -52,14 +52,14 @@ function targetApp(app: App, { id }: Command): App {
 /** Maximum time between the two keys of a sequence. */
 const SEQUENCE_TIMEOUT_MS = 1500
 /** The chords (key combinations) that a modifier key produces when it is pressed alone. */
-const MODIFIERS = new Set(['Shift+Shift', 'Mod+Control', 'Mod+Meta'])
+const LONE_MODIFIERS = new Set(['Shift+Shift', 'Mod+Control', 'Mod+Meta'])
 
 /** Recognizes sequences of two keys such as `g 1`; a second key that completes no sequence counts as a single key. */
 class KeySequence {
   private firstPress: { readonly key: string; readonly timeMs: number } | null = null
 
   commandFor(app: App, chords: readonly string[], timeMs: number): Command | 'awaitsSecondKey' | null {
-    if (chords.some((chord) => MODIFIERS.has(chord))) return null
+    if (chords.some((chord) => LONE_MODIFIERS.has(chord))) return null
     const { firstPress } = this
     this.firstPress = null
     const isSecondKey = firstPress !== null && timeMs - firstPress.timeMs < SEQUENCE_TIMEOUT_MS
@@ -88,10 +88,10 @@ export function useKeys(): void {
       if (command === 'awaitsSecondKey') return
       // An open dialog handles Esc itself; a dialog that is still loading is cancelled here.
       if (command.id === 'escape' && !document.querySelector('[role=dialog]')) closeDialog(app.panels)
-      if (command.id === 'escape' || chords.some(isSingleKey)) return
+      if (command.id === 'escape' || chords.some(isSingleKey)) return // Plain keys are off behind a dialog.
     }
     if (command === 'awaitsSecondKey') return event.preventDefault()
-    // The browser also uses Esc, to close its own layers.
+    // Esc keeps its default action, because the browser uses it to close its own layers.
     if (command.id !== 'escape') event.preventDefault()
     const commandApp = targetApp(app, command)
     if (command.when?.(commandApp) ?? true) command.run(commandApp)

@@ -10,10 +10,11 @@ import { LAB_LINKS } from './labLinks.ts'
 import type { StoryEvent } from './player.ts'
 import type { StoryPage } from './storyPage.ts'
 
+/** `handover` tells the lab what to show. */
 type OpenLab = (handover: LabHandover) => unknown
 
 const COPIED_LABEL_MS = 2000
-const LEARN: LabHandover = { isPlayground: true, dialog: { name: 'learn', about: null } }
+const OPEN_LESSON_LIST: LabHandover = { isPlayground: true, dialog: { name: 'learn', about: null } }
 
 /** Keys that open the lab and run the same command as there. */
 const LAB_KEYS: Readonly<Record<string, string>> = { n: 'submit', '?': 'help', '/': 'search' }
@@ -44,8 +45,8 @@ function dispatch(story: StoryPage, event: StoryEvent): void {
 }
 
 async function share(button: HTMLElement, story: StoryPage, openLab: OpenLab): Promise<void> {
-  if (!(await copyText(new URL('#/s/first-app', location.href).href)))
-    return void openLab({ dialog: { name: 'share', about: null } })
+  const isCopied = await copyText(new URL('#/s/first-app', location.href).href)
+  if (!isCopied) return void openLab({ dialog: { name: 'share', about: null } })
   button.textContent = story.words.say('shared')
   setTimeout(() => (button.textContent = story.words.say('share')), COPIED_LABEL_MS)
 }
@@ -61,9 +62,9 @@ function buttonHandlers(story: StoryPage, openLab: OpenLab): Readonly<Record<str
     again: dispatching({ do: 'go', n: 1 }),
     play: () => dispatch(story, { do: story.state.isPlaying ? 'pause' : 'play' }),
     loop: () => story.toggleLoop(),
-    lab: () => openLab(story.state.phase === 'told' ? story.handoverHere() : { isPlayground: true }),
+    lab: () => openLab(story.state.phase === 'told' ? story.currentHandover() : { isPlayground: true }),
     submit: () => openLab({ isPlayground: true, opensForm: true }),
-    learn: () => openLab(LEARN),
+    learn: () => openLab(OPEN_LESSON_LIST),
     share: (button) => void share(button, story, openLab),
     theme: toggleTheme,
     language: () => {
@@ -81,7 +82,7 @@ export function showAddressedPage(story: StoryPage, openLab: OpenLab): boolean {
   const address = parseStoryAddress(location.hash)
   if (location.hash !== '' && !isStoryAddress(location.hash)) return false
   if (address.is === 'submit') openLab({ isPlayground: true, opensForm: true })
-  else if (address.is === 'learn') openLab(LEARN)
+  else if (address.is === 'learn') openLab(OPEN_LESSON_LIST)
   else if (address.is === 'end') story.send({ do: 'whole' })
   else if (address.is === 'step') story.send({ do: 'go', n: address.n })
   else story.send({ do: 'leave' })
@@ -102,20 +103,20 @@ function bindingOf({ key, ctrlKey, metaKey, altKey, target }: KeyboardEvent): st
 export function addStoryListeners(story: StoryPage, openLab: OpenLab): () => void {
   const { host } = story
   const handlers = buttonHandlers(story, openLab)
-  const stop = new AbortController()
-  const { signal } = stop
+  const listening = new AbortController()
+  const { signal } = listening
   const onClick = (event: MouseEvent): void => {
     const button = (event.target as Element).closest<HTMLElement>('[data-do]')
-    const run = handlers[button?.dataset['do'] ?? '']
-    // A click with Ctrl, ⌘ or Shift opens the link in a new tab or window.
-    if (!button || !run || event.ctrlKey || event.metaKey || event.shiftKey) return
+    const handler = handlers[button?.dataset['do'] ?? '']
+    // A click with Ctrl, ⌘ or Shift opens the link in a new tab or window, so it is left to the browser.
+    if (!button || !handler || event.ctrlKey || event.metaKey || event.shiftKey) return
     event.preventDefault()
-    run(button)
+    handler(button)
   }
   const onKey = (event: KeyboardEvent): void => {
     const binding = bindingOf(event)
     if (binding === undefined) return
-    if (typeof binding === 'string') openLab({ ...story.handoverHere(), command: binding })
+    if (typeof binding === 'string') openLab({ ...story.currentHandover(), command: binding })
     else dispatch(story, binding)
     event.preventDefault()
   }
@@ -128,7 +129,8 @@ export function addStoryListeners(story: StoryPage, openLab: OpenLab): () => voi
   document.addEventListener('drop', onFiles, { signal })
   document.addEventListener('paste', onFiles, { signal })
   document.addEventListener('keydown', onKey, { signal })
+  // An address outside the story belongs to the lab, which a reload starts.
   window.addEventListener('popstate', () => showAddressedPage(story, openLab) || location.reload(), { signal })
   window.addEventListener('resize', () => story.render(), { signal })
-  return () => stop.abort()
+  return () => listening.abort()
 }

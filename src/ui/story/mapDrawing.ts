@@ -27,7 +27,7 @@ const NUMBER_RADIUS = { lowBox: 9, normal: 10 }
 function numberOffset({ step, from, to }: StoryMessage, { boxes }: StoryLayout): number {
   const isSchedulerMaster = [from, to].every((role) => role === 'scheduler' || role === 'master')
   if (!isSchedulerMaster || trackWidth(boxes.client) >= CLOSE_TRACKS_PX) return 0
-  // The first offer and its decline have the second and the fourth track.
+  // The first offer and its decline use the second and fourth track, so neighbouring numbers alternate.
   const isFirstRound = step === 2 || step === 3
   return isFirstRound ? NUMBER_OFFSET_PX : -NUMBER_OFFSET_PX
 }
@@ -65,7 +65,7 @@ const STACKED = { besideTracks: 14, aboveBox: 32, belowBox: 24, aboveMiddle: 13,
 /** Distance of the outermost track from the middle of its bundle, in track widths. */
 const OUTER_TRACK = { aboveScheduler: 1.36, aboveMaster: 2 }
 
-/** Minimum distance between two columns at which a text between them does not cover the first column's tracks. */
+/** Minimum distance between two columns at which a quote between them does not cover the first column's tracks. */
 const MIN_COLUMN_GAP = 130
 
 const middleX = ({ left, right }: Bounds): number => (left + right) / 2
@@ -111,7 +111,7 @@ function besideBundle(message: StoryMessage, layout: StoryLayout): TextPosition 
   return { x: middleX(client) + halfBundlePx + WIDE.rightOfTracks, y, anchor: 'start' }
 }
 
-/** Whether the texts of two messages have the same position. */
+/** Whether the quotes of two messages have the same position. */
 export function haveSameQuotePosition(a: StoryMessage, b: StoryMessage, layout: StoryLayout): boolean {
   const [first, second] = [quotePosition(a, layout), quotePosition(b, layout)]
   return first.x === second.x && first.y === second.y
@@ -120,12 +120,12 @@ export function haveSameQuotePosition(a: StoryMessage, b: StoryMessage, layout: 
 /** Minimum distance between boxes for two lines of text. */
 const MIN_GAP_FOR_TWO_LINES_PX = 84
 
-/** Height of a text's middle above its baseline, and the gap between the text and its leader line, px. */
+/** Height of a quote's middle above its baseline, and the gap between the quote and its leader line, px. */
 const LEADER_PX = 5
 const DOT_PATH = 'm-2 0a2 2 0 1 0 4 0a2 2 0 1 0-4 0'
 
-/** Connects a text with its vertical track, because other tracks may lie between them. */
-function leader(message: StoryMessage, { x, y, anchor }: TextPosition, layout: StoryLayout): readonly SvgNode[] {
+/** Connects a quote with its vertical track, because other tracks may lie between them. */
+function leaderLine(message: StoryMessage, { x, y, anchor }: TextPosition, layout: StoryLayout): readonly SvgNode[] {
   const { x1, x2 } = trackEnds(message, layout)
   if (x1 !== x2) return []
   const start = x + (anchor === 'end' ? LEADER_PX : -LEADER_PX)
@@ -137,11 +137,11 @@ export function quoteNode({ message, said, term, isNew }: MapQuote, layout: Stor
   const { x, y, anchor, maxWidth = Infinity } = position
   const place = { x, 'text-anchor': anchor }
   const { client, scheduler } = layout.boxes
-  const hasTerm = scheduler.top - client.bottom >= MIN_GAP_FOR_TWO_LINES_PX && widthOf(term, '400 14px') < maxWidth
+  const termFits = scheduler.top - client.bottom >= MIN_GAP_FOR_TWO_LINES_PX && widthOf(term, '400 14px') < maxWidth
   const termY = y + (layout.isStacked ? STACKED : WIDE).toTerm
   return svgNode('g', { key: `said ${message.step} ${message.sent}`, class: isNew ? 'said' : 'said before' }, [
-    ...leader(message, position, layout),
+    ...leaderLine(message, position, layout),
     svgNode('text', { ...place, y, class: 'words-of' }, said),
-    ...(hasTerm ? [svgNode('text', { ...place, y: termY, class: 'term-of' }, term)] : []),
+    ...(termFits ? [svgNode('text', { ...place, y: termY, class: 'term-of' }, term)] : []),
   ])
 }

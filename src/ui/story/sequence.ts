@@ -26,7 +26,7 @@ export interface Grid {
 /** Radius of the dot before a lane's name, and the space for it, px; same as in the boxes of the map. */
 const DOT = { radius: 4.5, room: 16 }
 
-/** Width of a lane's head. With close rows, the dot is below the name and takes no width. */
+/** Width of a lane's head: its name and dot. In a tight grid, the dot is below the name and takes no width. */
 export function headWidth(role: StoryRole, isTight: boolean, { say }: StoryWords): number {
   return isTight ? widthOf(say(role), '600 12px') : widthOf(say(role), '600 15px') + DOT.room
 }
@@ -38,10 +38,11 @@ const BOTTOM_MARGIN = 16
 const MIN_ROW_HEIGHT_FOR_LABEL = 40
 
 /** Positions of heads, rows and lanes within an area, for a number of rows. The outer names end at its edges. */
-export function gridOf({ left, right, top, bottom }: Bounds, rows: number, words: StoryWords): Grid {
-  const sizes = right - left < 480 || bottom - top < 560 ? SMALL_AREA : LARGE_AREA
+export function gridOf({ left, right, top, bottom }: Bounds, rowCount: number, words: StoryWords): Grid {
+  const isSmall = right - left < 480 || bottom - top < 560
+  const sizes = isSmall ? SMALL_AREA : LARGE_AREA
   const firstRowY = top + sizes.firstRowY
-  const rowHeight = Math.min(sizes.maxRowHeight, (bottom - BOTTOM_MARGIN - firstRowY) / (rows - 1))
+  const rowHeight = Math.min(sizes.maxRowHeight, (bottom - BOTTOM_MARGIN - firstRowY) / (rowCount - 1))
   const isTight = rowHeight < MIN_ROW_HEIGHT_FOR_LABEL
   const start = left + headWidth('client', isTight, words) / 2
   const end = right - headWidth('executor', isTight, words) / 2
@@ -50,7 +51,7 @@ export function gridOf({ left, right, top, bottom }: Bounds, rows: number, words
     rowY: (n) => firstRowY + (n - 1) * rowHeight,
     headY: () => top + sizes.headY,
     lifeTop: top + sizes.lifeTop,
-    lifeEnd: Math.min(bottom, firstRowY + rows * rowHeight + (isTight ? 0 : 24)),
+    lifeEnd: Math.min(bottom, firstRowY + rowCount * rowHeight + (isTight ? 0 : 24)),
     isTight,
     radius: isTight ? 9 : 10,
   }

@@ -24,7 +24,7 @@ import { stepPicture } from './stepView.ts'
 import { wholePicture } from './wholeView.ts'
 import type { Lang } from '#content/locales/words.ts'
 
-const STEPS = 12
+const MESSAGE_COUNT = 12
 /** Index of the message at which the opening stands still if the user prefers reduced motion. */
 const STILL_MESSAGE_INDEX = 5
 /** Same duration as `--time-slow-2` in the theme. */
@@ -45,7 +45,7 @@ export class StoryPage {
   /** The opening's newest message; the index is -1 before the first. */
   private loopView: LoopView = { index: -1, hasLastArrived: false }
   private timer: ReturnType<typeof setTimeout> | undefined
-  /** Whether the map (component boxes) is sliding from the opening's layout to the story's; it has no arrows then. */
+  /** Whether the map is sliding from the opening's layout to that of `told`; it has no arrows then. */
   private isGliding = false
   private readonly loop: Loop
   readonly host: HTMLElement
@@ -67,7 +67,7 @@ export class StoryPage {
     )
   }
 
-  /** Shows the opening, or the layout of the phase in the address until the run is known. */
+  /** Starts the opening. For a later phase only its layout is set, because the messages are not simulated yet. */
   start(phase: StoryState['phase']): void {
     if (phase !== 'opening') this.host.dataset['phase'] = phase
     else {
@@ -77,7 +77,7 @@ export class StoryPage {
     }
   }
 
-  /** Called when the run has ended: the story continues with the run's messages. */
+  /** Called when the launch is simulated: the story continues with the run's messages. */
   onRunFinished(): void {
     const { narrated, laterUpdates } = storyOf(this.run.trace)
     this.narrated = narrated
@@ -101,7 +101,7 @@ export class StoryPage {
 
   send(event: StoryEvent): void {
     const { host, state: before } = this
-    const next = reduceStory(before, event, STEPS)
+    const next = reduceStory(before, event, MESSAGE_COUNT)
     this.state = this.isMotionReduced ? { ...next, isMoving: false } : next
     const { phase, isMoving } = this.state
     const wasOpening = before.phase === 'opening'
@@ -119,13 +119,13 @@ export class StoryPage {
   private scheduleNext(): void {
     clearTimeout(this.timer)
     const { phase, isMoving, isPlaying, n } = this.state
-    const after = (ms: number, event: StoryEvent): void => {
+    const sendAfter = (ms: number, event: StoryEvent): void => {
       this.timer = setTimeout(() => this.send(event), ms)
     }
     const message = this.narrated[n - 1]
     if (this.isGliding) this.timer = setTimeout(() => this.endGlide(), GLIDE_MS)
-    else if (isMoving) after(phase === 'end' ? LATER_UPDATES_MS : FLIGHT_MS, { do: 'arrive' })
-    else if (isPlaying && message) after(readingTimeMs(this.words.sentenceFor(message)), { do: 'next' })
+    else if (isMoving) sendAfter(phase === 'end' ? LATER_UPDATES_MS : FLIGHT_MS, { do: 'arrive' })
+    else if (isPlaying && message) sendAfter(readingTimeMs(this.words.sentenceFor(message)), { do: 'next' })
   }
 
   /** Called when the map has reached its position: the first message is sent. */
@@ -141,16 +141,16 @@ export class StoryPage {
     if (host.dataset['phase'] !== phase) host.dataset['phase'] = phase
     host.dataset['gliding'] = String(this.isGliding)
     host.dataset['loop'] = String(this.loop.isRunning)
-    setControls(host, state, STEPS, words)
-    setDots(find(host, '.loop .dots'), STEPS, this.loopView.index + 1)
+    setControls(host, state, MESSAGE_COUNT, words)
+    setDots(find(host, '.loop .dots'), MESSAGE_COUNT, this.loopView.index + 1)
     setPausable(find(host, '[data-do="loop"]'), this.loop.isRunning, words)
     this.writeBoxes()
     if (phase === 'end') writeEnd(find(host, '.end'), [...this.narrated, ...this.laterUpdates], words)
-    renderSvgNodes(host.querySelector('.picture') as SVGSVGElement, this.layOut(phase))
+    renderSvgNodes(host.querySelector('.picture') as SVGSVGElement, this.layOutCardAndPicture(phase))
   }
 
   /** Writes and places the card, and returns the picture around it. */
-  private layOut(phase: StoryState['phase']): readonly SvgNode[] {
+  private layOutCardAndPicture(phase: StoryState['phase']): readonly SvgNode[] {
     const { host, words, narrated, state } = this
     const layout = measureStoryLayout(host)
     const card = find(host, '.step-card')
@@ -158,7 +158,7 @@ export class StoryPage {
     const message = narrated[n - 1]
     const showsCard = message && phase === 'told' && !isMoving
     const more = showsCard && state.isCardExpanded ? words.explain(message) : ''
-    writeCard(card, showsCard ? { message, n, count: STEPS, more } : null, words)
+    writeCard(card, showsCard ? { message, n, count: MESSAGE_COUNT, more } : null, words)
     if (phase === 'opening') return openingPicture(narrated, this.loopView, layout, words)
     if (phase === 'end') return wholePicture(narrated, this.laterUpdates, layout, words)
     if (this.isGliding || !message) return []
@@ -191,7 +191,7 @@ export class StoryPage {
       if (text.textContent !== texts[role]) text.textContent = texts[role]
       box.toggleAttribute('data-not-started', (role === 'executor' || role === 'task') && past.length < LAUNCH_STEP)
       box.toggleAttribute('data-sending', role === currentMessage?.from)
-      const isRunningTask = role === 'task' && past.length === STEPS
+      const isRunningTask = role === 'task' && past.length === MESSAGE_COUNT
       box.toggleAttribute('data-running', isRunningTask)
       const isInvolved = isRunningTask || role === currentMessage?.from || role === currentMessage?.to
       box.toggleAttribute('data-dim', state.phase === 'told' && !isInvolved)
@@ -204,7 +204,7 @@ export class StoryPage {
   }
 
   /** The trace record at which the full simulator (the lab) should open; empty during the opening. */
-  handoverHere(): LabHandover {
+  currentHandover(): LabHandover {
     const message = this.state.phase === 'opening' ? undefined : this.narrated[this.state.n - 1]
     return message && message.delivered >= 0 ? { record: message.delivered } : {}
   }

@@ -13,7 +13,7 @@ import { type Grid, headWidth, LANES, laneNode, rowNode } from './sequence.ts'
 import type { StoryKey, StoryWords } from './storyWords.ts'
 import { widthOf } from '../widgets/textWidth.ts'
 
-interface Layout extends Grid {
+interface WholeLayout extends Grid {
   readonly rowHeight: number
   readonly labelX: number
   readonly bracketX: number
@@ -40,11 +40,11 @@ const SUBTITLES: Readonly<Record<string, StoryKey>> = { launch: 'bracket.launch.
 export function wholePicture(
   narrated: readonly StoryMessage[],
   laterUpdates: readonly StoryMessage[],
-  places: StoryLayout,
+  { sequenceArea }: StoryLayout,
   words: StoryWords,
 ): readonly SvgNode[] {
   const messages = [...narrated, ...laterUpdates].sort((a, b) => a.sent - b.sent)
-  const layout = layoutOf(places.sequenceArea, messages, words)
+  const layout = layoutOf(sequenceArea, messages, words)
   // The same keys as in `stepView.ts`, so that the rows' elements are reused.
   const keyOf = (message: StoryMessage): string =>
     laterUpdates.includes(message) ? `echo ${laterUpdates.indexOf(message)}` : `told ${narrated.indexOf(message)}`
@@ -83,7 +83,7 @@ function columnsOf({ left, right }: Bounds, isTight: boolean, messages: readonly
     const names = BRACKET_LABELS.map((key) => say(key))
     const textWidth = Math.max(widest(names, '600 15px'), widest(subtitle, '400 13px'))
     const bracketX = right - textWidth - ROOMY.bracketWidth - ROOMY.afterBracket
-    return { start, end: bracketX - BRACKET_PX.afterLanes, labelX: 0, bracketX }
+    return { start, end: bracketX - BRACKET_PX.afterLanes, labelX: 0, bracketX } // `labelX` is unused here.
   }
   const names = SHORT_BRACKET_LABELS.map((key) => say(key))
   const labels = messages.map((message) => labelFor(message, /* isBrief */ true))
@@ -93,16 +93,16 @@ function columnsOf({ left, right }: Bounds, isTight: boolean, messages: readonly
   return { start, end: labelX - SIDE_LABEL.afterLane, labelX, bracketX }
 }
 
-function layoutOf(place: Bounds, messages: readonly StoryMessage[], words: StoryWords): Layout {
-  const { left, top, right, bottom } = place
+function layoutOf(area: Bounds, messages: readonly StoryMessage[], words: StoryWords): WholeLayout {
+  const { left, top, right, bottom } = area
   const isSmallArea = right - left < MIN_ROOMY_PX.width || bottom - top < MIN_ROOMY_PX.height
   const { firstY, maxHeight } = isSmallArea ? ROWS_PX.smallArea : ROWS_PX.largeArea
   const gapsAbove = cumulativeGaps(messages)
-  const rows = messages.length - 1 + (gapsAbove.at(-1) ?? 0)
-  const rowHeight = Math.min(maxHeight, (bottom - top - firstY - BELOW_LAST_ROW_PX) / rows)
+  const heightInRows = messages.length - 1 + (gapsAbove.at(-1) ?? 0)
+  const rowHeight = Math.min(maxHeight, (bottom - top - firstY - BELOW_LAST_ROW_PX) / heightInRows)
   const isTight = isSmallArea || rowHeight < MIN_ROOMY_PX.row
   const sizes = isTight ? TIGHT : ROOMY
-  const { start, end, labelX, bracketX } = columnsOf(place, isTight, messages, words)
+  const { start, end, labelX, bracketX } = columnsOf(area, isTight, messages, words)
   // Rows are numbered from 1.
   const rowY = (n: number): number => top + firstY + (n - 1 + (gapsAbove[n - 1] ?? 0)) * rowHeight
   return {
@@ -119,7 +119,7 @@ function layoutOf(place: Bounds, messages: readonly StoryMessage[], words: Story
   }
 }
 
-function bracketNode({ kind, first, last }: Bracket, index: number, layout: Layout, words: StoryWords): SvgNode {
+function bracketNode({ kind, first, last }: Bracket, index: number, layout: WholeLayout, words: StoryWords): SvgNode {
   const overhang = Math.min(BRACKET_PX.maxOverhang, layout.rowHeight / 2 - BRACKET_PX.clearance)
   const [y1, y2] = [layout.rowY(first + 1) - overhang, layout.rowY(last + 1) + overhang]
   const { bracketWidth, afterBracket } = layout.isTight ? TIGHT : ROOMY
@@ -139,7 +139,7 @@ function bracketNode({ kind, first, last }: Bracket, index: number, layout: Layo
   ])
 }
 
-function labelNode(message: StoryMessage, layout: Layout, words: StoryWords): SvgNode {
+function labelNode(message: StoryMessage, layout: WholeLayout, words: StoryWords): SvgNode {
   const middle = (layout.laneX(message.from) + layout.laneX(message.to)) / 2
   const place = layout.isTight ? { x: layout.labelX, y: 4 } : { x: middle, y: -8, 'text-anchor': 'middle' }
   return svgNode('text', { key: 'meaning', class: 'label meaning', ...place }, [

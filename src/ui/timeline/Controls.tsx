@@ -10,16 +10,16 @@ import styles from './timeline.module.css'
 
 const KEY_STEP_PX = 32
 /** Dragged lower than this, the timeline folds. */
-const MIN_PX = 20
+const MIN_HEIGHT_PX = 20
 const MAX_WINDOW_FRACTION = 0.6
 
-/** A narrow timeline has no room beside its ruler: the play bar's menu holds the other buttons. */
+/** A narrow timeline has no room beside its ruler, so it gets only the button that ends a zoom. */
 export function Tools({ isNarrow }: { readonly isNarrow: boolean }): ReactNode {
   const { panels } = useApp()
   const { t } = useWords(TIMELINE_TEXTS)
   const isFolded = useStore(timelineView, (view) => view.isFolded)
   const isZoomed = useStore(timelineView, (view) => view.zoom !== null)
-  const wholeRun = (
+  const wholeRunButton = (
     <Button
       variant={isZoomed ? 'outline' : 'bare'}
       aria-disabled={!isZoomed || undefined}
@@ -31,7 +31,7 @@ export function Tools({ isNarrow }: { readonly isNarrow: boolean }): ReactNode {
   if (isNarrow)
     return isZoomed ? (
       <div className={styles.above} data-not-exported>
-        {wholeRun}
+        {wholeRunButton}
       </div>
     ) : null
   return (
@@ -43,7 +43,7 @@ export function Tools({ isNarrow }: { readonly isNarrow: boolean }): ReactNode {
       />
       <CommandButton id="toStart" icon="toStart" />
       <CommandButton id="toEnd" icon="toEnd" />
-      {wholeRun}
+      {wholeRunButton}
       <Button variant="bare" onClick={() => openDialog(panels, 'timelineTable')}>
         {t('table')}
       </Button>
@@ -53,13 +53,13 @@ export function Tools({ isNarrow }: { readonly isNarrow: boolean }): ReactNode {
 
 function resize(px: number): void {
   const heightPx = Math.round(Math.min(px, MAX_WINDOW_FRACTION * innerHeight))
-  timelineView.setState(px < MIN_PX ? { isFolded: true, heightPx: null } : { isFolded: false, heightPx })
+  timelineView.setState(px < MIN_HEIGHT_PX ? { isFolded: true, heightPx: null } : { isFolded: false, heightPx })
 }
 
 /** A double click or Enter returns to the usual height. */
 export function ResizeEdge({ height }: { readonly height: number }): ReactNode {
   const { t } = useWords(TIMELINE_TEXTS)
-  const bottom = useRef(0)
+  const bottomEdgeY = useRef(0)
   const reset = (): void => timelineView.setState({ isFolded: false, heightPx: null })
   return (
     <div
@@ -72,11 +72,11 @@ export function ResizeEdge({ height }: { readonly height: number }): ReactNode {
       aria-valuemax={Math.max(height, Math.round(MAX_WINDOW_FRACTION * innerHeight))}
       aria-valuenow={height}
       onPointerDown={(event) => {
-        bottom.current = event.clientY + height
+        bottomEdgeY.current = event.clientY + height
         event.currentTarget.setPointerCapture(event.pointerId)
       }}
       onPointerMove={(event) =>
-        event.currentTarget.hasPointerCapture(event.pointerId) && resize(bottom.current - event.clientY)
+        event.currentTarget.hasPointerCapture(event.pointerId) && resize(bottomEdgeY.current - event.clientY)
       }
       onDoubleClick={reset}
       onKeyDown={(event) => {

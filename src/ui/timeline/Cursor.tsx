@@ -1,4 +1,4 @@
-/** The timeline's playhead, and the ruler as a slider that moves it. Global shortcuts handle arrows, Home and End. */
+/** The timeline's cursor, and the ruler as a slider that moves it. Global shortcuts handle arrows, Home and End. */
 import { clamp } from '#base/clamp.ts'
 import { TIMELINE_TEXTS } from '#content/locales/features/timeline.ts'
 import { type TimeAxis, windowBetween } from '#derive/timeline/axis.ts'
@@ -15,6 +15,7 @@ import styles from './timeline.module.css'
 
 interface Plot {
   readonly axis: TimeAxis
+  /** Offset of the axis from the timeline's left edge, px. */
   readonly left: number
 }
 
@@ -32,15 +33,16 @@ export function CursorLine({ axis, left, width, at, seenMs = at }: CursorProps &
   // Show milliseconds only when zoomed in far enough to tell them apart.
   const decimals = msAroundCursor < 20 ? 3 : 1
   const text = timeText(words, at, decimals)
-  const pillPx = textWidth(text) + 18
-  const pillX = Math.min(width - pillPx, Math.max(0, left + x - pillPx / 2))
+  const labelWidth = textWidth(text) + 18
+  const labelX = Math.min(width - labelWidth, Math.max(0, left + x - labelWidth / 2))
   const isVisible = x >= -0.5 && x <= axis.width + 0.5
-  // In whole pixels, a slow cursor changes nothing in most frames.
+  // Rounded, so that a slow cursor causes no repaint in most frames.
   const translateX = (px: number) => ({ transform: `translateX(${Math.round(px)}px)` })
   const element = useRef<HTMLDivElement>(null)
   useLayoutEffect(() => {
-    const from = isVisible ? pillX - left : Infinity
-    if (element.current?.parentElement) hideRulerLabels(element.current.parentElement, from, from + pillPx)
+    // Hides the ruler's labels under the cursor's label; a range from Infinity hides none.
+    const from = isVisible ? labelX - left : Infinity
+    if (element.current?.parentElement) hideRulerLabels(element.current.parentElement, from, from + labelWidth)
   })
   return (
     <div ref={element} className={styles.cursor} aria-hidden="true">
@@ -50,12 +52,12 @@ export function CursorLine({ axis, left, width, at, seenMs = at }: CursorProps &
         {isVisible ? <rect width="1.5" height="20" fillOpacity="0.2" /> : null}
         {isVisible ? <rect width="1.5" y="20" height="100%" /> : null}
       </svg>
-      {isVisible ? <b style={{ ...translateX(pillX), width: pillPx }}>{text}</b> : null}
+      {isVisible ? <b style={{ ...translateX(labelX), width: labelWidth }}>{text}</b> : null}
     </div>
   )
 }
 
-/** The playhead at the session's time. When it leaves a zoomed view, the view pans to put it 30% from the left. */
+/** The cursor at the session's time. When it leaves a zoomed view, the view pans to put it 30% from the left. */
 export function MovingCursor(props: CursorProps): ReactNode {
   const { axis } = props
   const { store } = useApp()
@@ -64,7 +66,8 @@ export function MovingCursor(props: CursorProps): ReactNode {
     () =>
       store.subscribe(({ cursor }, before) => {
         const x = axis.x(cursor.at)
-        if (cursor.at === before.cursor.at || !timelineView.getState().zoom || (x > -1 && x < axis.width + 1)) return
+        const isInView = x > -1 && x < axis.width + 1
+        if (cursor.at === before.cursor.at || !timelineView.getState().zoom || isInView) return
         timelineView.setState({ zoom: windowBetween(axis, x - 0.3 * axis.width, x + 0.7 * axis.width) })
       }),
     [store, axis],
@@ -80,10 +83,11 @@ export function Slider({ axis, left, onHold }: Plot & { readonly onHold: (isHeld
   const branch = useGrowingBranch()
   const seek = (event: PointerEvent): void => {
     const x = event.clientX - event.currentTarget.getBoundingClientRect().left
-    if (x >= axis.width && axis.window[1] === branch.scenario.untilMs) playback.toEnd()
+    const [, windowEndMs] = axis.window
+    if (x >= axis.width && windowEndMs === branch.scenario.untilMs) playback.toEnd()
     else playback.seekTime(Math.round(axis.timeAt(clamp(x, 0, axis.width))))
   }
-  const hold = (scrubbing: boolean): void => {
+  const setScrubbing = (scrubbing: boolean): void => {
     panels.setState({ scrubbing })
     onHold(scrubbing)
   }
@@ -102,11 +106,11 @@ export function Slider({ axis, left, onHold }: Plot & { readonly onHold: (isHeld
       onPointerDown={(event) => {
         if (event.button !== 0) return
         event.currentTarget.setPointerCapture(event.pointerId)
-        hold(true)
+        setScrubbing(true)
         seek(event)
       }}
       onPointerMove={(event) => event.currentTarget.hasPointerCapture(event.pointerId) && seek(event)}
-      onLostPointerCapture={() => hold(false)}
+      onLostPointerCapture={() => setScrubbing(false)}
     />
   )
 }

@@ -9,11 +9,11 @@ import { useApp, useWords } from '../widgets/context.ts'
 import { DialogFrame } from '../widgets/DialogFrame.tsx'
 import { Table } from '../widgets/Table.tsx'
 import styles from './dialogs.module.css'
-import { LegendEntry, type KeyVariant } from './Key.tsx'
+import { LegendEntry, type LegendVariant } from './Key.tsx'
 import { type TimelineBranch, useTimelineBranches } from './useSeenRun.ts'
 
 const PAGE_ROWS = 200
-const ALL_VARIANTS: readonly KeyVariant[] = ['versions', ...BAR_VARIANTS, ...MARK_VARIANTS, 'fold']
+const ALL_VARIANTS: readonly LegendVariant[] = ['versions', ...BAR_VARIANTS, ...MARK_VARIANTS, 'fold']
 
 export function KeyDialog(): ReactNode {
   const { t } = useWords(TIMELINE_TEXTS)

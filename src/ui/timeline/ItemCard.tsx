@@ -13,6 +13,7 @@ const MAX_MARKS = 5
 const HALF_WIDTH_PX = 176
 
 export interface PointedItem {
+  /** A box draws a bar; a glyph draws one or several marks. */
   readonly item: Box | Glyph
   readonly row: TrackRow
   readonly run: SeenRun
@@ -25,8 +26,8 @@ export function taskOf(item: Box | Glyph) {
   return ('bar' in item ? item.bar : item.mark).task
 }
 
-/** `text` takes the item's duration so far in ms, which is 0 for a mark. A glyph may stand for several marks. */
-function Lines({ item, row, run: { words, at } }: PointedItem): ReactNode {
+/** `text` takes the item's duration so far in ms, which is 0 for a mark. */
+function Description({ item, row, run: { words, at } }: PointedItem): ReactNode {
   if ('marks' in item) {
     const lines = item.marks
       .slice(0, MAX_MARKS)
@@ -58,12 +59,13 @@ export function ItemCard({ pointed, onClose }: ItemCardProps): ReactNode {
   const { item, row, run } = pointed
   const { t } = run.words
   const task = taskOf(item)
+  const isPinned = onClose !== undefined
   const end = task && endStepAt(task, run.ordinal)
   const jumpToItem = (): void => {
     const start = 'bar' in item ? item.bar : item.mark
     // Record indexes of the compared run mean nothing in the current one, so go by time there.
-    if (row.branchId !== undefined && row.branchId !== store.getState().current)
-      playback.seekTime(end?.atMs ?? start.fromMs)
+    const isComparedRun = row.branchId !== undefined && row.branchId !== store.getState().current
+    if (isComparedRun) playback.seekTime(end?.atMs ?? start.fromMs)
     else playback.jumpToRecord((end ?? start).ordinal)
     onClose?.()
   }
@@ -73,15 +75,15 @@ export function ItemCard({ pointed, onClose }: ItemCardProps): ReactNode {
       ref={card}
       className={styles.card}
       style={{ left, bottom: innerHeight - pointed.y }}
-      role={onClose ? 'status' : 'tooltip'}
+      role={isPinned ? 'status' : 'tooltip'}
     >
-      <Lines {...pointed} />
-      {onClose && task && 'bar' in item ? (
+      <Description {...pointed} />
+      {isPinned && task && 'bar' in item ? (
         <p>
           {end ? t('task.ended', { at: momentText(run.words, end.atMs), cause: endText(run, end) }) : t('task.alive')}
         </p>
       ) : null}
-      {onClose ? <Button onClick={jumpToItem}>{t('messages')}</Button> : null}
+      {isPinned ? <Button onClick={jumpToItem}>{t('messages')}</Button> : null}
     </div>
   )
 }

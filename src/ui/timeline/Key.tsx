@@ -15,14 +15,14 @@ import { Patterns } from './Picture.tsx'
 import picture from './picture.module.css'
 import styles from './timeline.module.css'
 
-export type KeyVariant = BarVariant | MarkVariant | 'versions' | 'fold'
+/** The styles that the legend explains. `fold` is a stretch of idle time that the axis compresses. */
+export type LegendVariant = BarVariant | MarkVariant | 'versions' | 'fold'
 
 const SWATCH = { x: 0.5, y: 0.5, width: 23, height: 13 }
-/** A swatch with the gaps before and after its text. */
-const ENTRY_PX = 44
+const SWATCH_WITH_GAPS_PX = 44
 
 /** The variants whose bars have no label that explains them, by importance. */
-const IN_PLAY_BAR = [
+const PLAY_BAR_VARIANTS = [
   'serving',
   'starting',
   'missing',
@@ -35,9 +35,9 @@ const IN_PLAY_BAR = [
   'finished',
 ] as const
 
-const isMark = (variant: KeyVariant): variant is MarkVariant => MARK_VARIANTS.some((mark) => mark === variant)
+const isMark = (variant: LegendVariant): variant is MarkVariant => MARK_VARIANTS.some((mark) => mark === variant)
 
-function swatchRectangles(variant: Exclude<KeyVariant, MarkVariant>, idPrefix: string): StyledRect[] {
+function swatchRectangles(variant: Exclude<LegendVariant, MarkVariant>, idPrefix: string): StyledRect[] {
   if (variant === 'fold') return [{ ...SWATCH, variant }]
   if (variant !== 'versions') return barRectangles(SWATCH, { variant }, idPrefix)
   // Three stripes, in the shades of three successive app versions.
@@ -46,7 +46,7 @@ function swatchRectangles(variant: Exclude<KeyVariant, MarkVariant>, idPrefix: s
   )
 }
 
-export function LegendEntry({ variant }: { readonly variant: KeyVariant }): ReactNode {
+export function LegendEntry({ variant }: { readonly variant: LegendVariant }): ReactNode {
   const { t } = useWords(TIMELINE_TEXTS)
   const idPrefix = useId()
   return (
@@ -58,8 +58,8 @@ export function LegendEntry({ variant }: { readonly variant: KeyVariant }): Reac
             <path d={SYMBOLS[variant]} data-variant={variant} transform="translate(12,7)" />
           </g>
         ) : (
-          swatchRectangles(variant, idPrefix).map(({ variant: part, ...rect }, k) => (
-            <rect key={k} rx="2" data-variant={part} {...rect} />
+          swatchRectangles(variant, idPrefix).map(({ variant: part, ...rect }, index) => (
+            <rect key={index} rx="2" data-variant={part} {...rect} />
           ))
         )}
         {variant === 'fold' ? <path d="M1,0l3,4l-3,4l3,4M20,0l3,4l-3,4l3,4" data-variant="foldEdge" /> : null}
@@ -72,9 +72,9 @@ export function LegendEntry({ variant }: { readonly variant: KeyVariant }): Reac
 /** As many of the variants as fit into two lines. */
 export function Legend({ variants, width }: Readonly<{ variants: readonly string[]; width: number }>): ReactNode {
   const { t } = useWords(TIMELINE_TEXTS)
-  const entryPx = (variant: KeyVariant): number => ENTRY_PX + textWidth(t(`look.${variant}`))
-  const countInLine = (entries: readonly KeyVariant[]) => cumsum(entries, entryPx).filter((px) => px <= width).length
-  const wanted = IN_PLAY_BAR.filter((variant) => variants.includes(variant))
+  const entryPx = (variant: LegendVariant): number => SWATCH_WITH_GAPS_PX + textWidth(t(`look.${variant}`))
+  const countInLine = (entries: readonly LegendVariant[]) => cumsum(entries, entryPx).filter((px) => px <= width).length
+  const wanted = PLAY_BAR_VARIANTS.filter((variant) => variants.includes(variant))
   const inFirstLine = countInLine(wanted)
   const shown = wanted.slice(0, inFirstLine + countInLine(wanted.slice(inFirstLine)))
   return (
@@ -86,18 +86,18 @@ export function Legend({ variants, width }: Readonly<{ variants: readonly string
   )
 }
 
-export function InlineKey(): ReactNode {
+export function InlineLegend(): ReactNode {
   const { panels } = useApp()
   const { t } = useWords()
   const variants = useStore(timelineView, (view) => view.variants)
-  const room = useRef<HTMLDivElement>(null)
-  const { width } = useSize(room)
+  const container = useRef<HTMLDivElement>(null)
+  const { width } = useSize(container)
   return (
     <>
       <Button variant="bare" aria-label={t('timeline.key')} onClick={() => openDialog(panels, 'timelineKey')}>
         {t('timeline.keyShort')}
       </Button>
-      <div ref={room} className={styles.keyRoom}>
+      <div ref={container} className={styles.keyRoom}>
         <Legend variants={variants.split(' ')} width={width} />
       </div>
     </>

@@ -19,7 +19,7 @@ import { useRows } from './useRows.ts'
 import { useTimelineBranches } from './useSeenRun.ts'
 import { useWheelZoom } from './useZoom.ts'
 
-export { InlineKey } from './Key.tsx'
+export { InlineLegend } from './Key.tsx'
 
 /** Space beside the plot. On the left it holds the names; on a desktop it matches the left column. */
 const MARGINS = { desktop: [304, 28], tablet: [132, 28], phone: [92, 22] } as const

@@ -16,9 +16,10 @@ const PLATE_PX = { height: 15, padding: 3 }
 const NOTE_GAP_PX = 8
 /** Successive versions of an app cycle through this many shades. */
 const VERSION_SHADES = 3
+/** Bold text is this much wider than `textWidth` measures. */
 const BOLD_SCALE = 1.1
 
-/** Symbols around their centre. */
+/** SVG paths, centred on the origin. */
 export const SYMBOLS: Readonly<Record<MarkVariant | 'open' | 'closed', string>> = {
   finished: 'M-3.5,0a3.5,3.5 0 1 0 7,0a3.5,3.5 0 1 0-7,0z',
   stopped: 'M-3.5,-3.5h7v7h-7z',
@@ -66,16 +67,17 @@ export const layer = (name: string, children: readonly SvgNode[]) => svgNode('g'
 
 /** `targetAreas`: what a lesson points at. */
 export function drawRows(group: Element, drawing: Drawing, targetAreas: readonly Area[]): void {
-  const tracks = drawing.scenes.map((scene) => trackNode(scene, drawing))
+  const tracks = drawing.scenes.map((scene) => rowNode(scene, drawing))
   const frames = targetAreas.map((area) =>
     svgNode('rect', { ...area, rx: 2, 'data-subject': '', 'data-variant': 'subject', 'data-timeline-subject': '' }),
   )
   renderSvgNodes(group, [layer('tracks', tracks), layer('subject', frames)])
 }
 
-function trackNode(scene: RowScene, drawing: Drawing): SvgNode {
+function rowNode(scene: RowScene, drawing: Drawing): SvgNode {
   const { row, top, curves, labels } = scene
   const { color, namesWidth, axis } = drawing
+  // A `side` row starts a run of a comparison, and gets a rule above it. Curves are DRF shares.
   const lines = [
     ...(row.kind === 'side' ? [{ path: `M${-namesWidth},${top + 0.5}H${axis.width}`, variant: 'grid' }] : []),
     ...curves.map(({ path, owner }) => ({ path, variant: 'share', color: color(owner) })),
@@ -91,7 +93,7 @@ function trackNode(scene: RowScene, drawing: Drawing): SvgNode {
   return svgNode('g', { ...ids, color: color(row.owner) }, [
     layer('lines', lines.map(pathNode)),
     layer('bars', rowRectangles(scene, drawing).map(rectNode)),
-    layer('marks', rowShapes(scene, drawing).map(pathNode)),
+    layer('marks', symbolShapes(scene, drawing).map(pathNode)),
     layer('texts', [...nameTexts(scene, drawing), ...texts].map(textNode)),
   ])
 }
@@ -160,14 +162,13 @@ function nameTexts(scene: RowScene, drawing: Drawing): readonly Text[] {
   if (row.kind === 'instance') return [{ x: right, y, text: truncate(row.name, right - x), variant: 'note' }]
   if (row.kind === 'actions' || row.kind === 'shares')
     return [{ x, y, text: truncate(row.name, right - x), variant: 'heading' }]
-  // Bold letters are wider than the measured ones.
   const name = truncate(row.name, (right - x) / BOLD_SCALE)
   const freePx = right - x - BOLD_SCALE * textWidth(name) - NOTE_GAP_PX
   const note = row.content().notes?.find((text) => textWidth(text) <= freePx)
   return [{ x, y, text: name, variant: 'name' }, ...(note ? [{ x: right, y, text: note, variant: 'note' }] : [])]
 }
 
-function rowShapes(scene: RowScene, drawing: Drawing): readonly Shape[] {
+function symbolShapes(scene: RowScene, drawing: Drawing): readonly Shape[] {
   const { row, glyphs } = scene
   const [x, y] = namePosition(scene, drawing)
   const marks = glyphs.map(({ mark: { variant }, ...area }): Shape => {

@@ -31,7 +31,7 @@ export interface TimelineBranch {
 }
 
 /** The furthest time seen in each trace. `Branch.seen` has only the record; the cursor may have been much later. */
-const FURTHEST = new WeakMap<TraceStore, Cursor & { readonly cuts: number }>()
+const FURTHEST_BY_TRACE = new WeakMap<TraceStore, Cursor & { readonly truncationCount: number }>()
 
 /** The current branch, and the compared one if there is one. */
 export function useTimelineBranches(): readonly [TimelineBranch, ...TimelineBranch[]] {
@@ -49,28 +49,28 @@ export function useTimelineBranches(): readonly [TimelineBranch, ...TimelineBran
   )
 }
 
-/** `branch`: the current one, which is read up to `furthest`, or the compared one, read up to the same time. */
-export function useSeenRun(branch: string, furthest: Cursor): SeenRun {
+/** `branchId`: the current one, which is read up to `furthest`, or the compared one, read up to the same time. */
+export function useSeenRun(branchId: string, furthest: Cursor): SeenRun {
   const words = useWords(TIMELINE_TEXTS)
   const names = useNames(words)
-  const parts = useSessionShallow((session) => {
-    const { trace, scenario, markers, simulatedUntilMs } = session.branches[branch] ?? currentBranch(session)
-    const isCurrent = branch === session.current
+  const snapshot = useSessionShallow((session) => {
+    const { trace, scenario, markers, simulatedUntilMs } = session.branches[branchId] ?? currentBranch(session)
+    const isCurrent = branchId === session.current
     const at = isCurrent ? furthest.at : Math.min(furthest.at, simulatedUntilMs)
     const ordinal = isCurrent ? Math.min(furthest.ordinal, trace.count - 1) : trace.ordinalAt(at)
     const hasShares = panelChoice('shares', session) ?? scenario.frameworks.length > 1
     return { trace, cuts: trace.truncationCount, scenario, markers, hasShares, ordinal, at }
   })
   return useMemo(() => {
-    const markers = parts.markers.map((marker, n) => ({ ...marker, name: markerName(words, marker, n) }))
-    return { ...parts, markers, history: historyOf(parts), words, names }
-  }, [parts, words, names])
+    const markers = snapshot.markers.map((marker, n) => ({ ...marker, name: markerName(words, marker, n) }))
+    return { ...snapshot, markers, history: historyOf(snapshot), words, names }
+  }, [snapshot, words, names])
 }
 
 /** The furthest moment seen. Changes only when the cursor passes it, at most a few times a second. */
 function useFurthest(): Cursor {
   const { store } = useApp()
-  // These two hooks are called only to render again when the cursor, the branch or the replay changes.
+  // These two hooks are called only to render again when the cursor, the branch or the wait for a link changes.
   useThrottledCursor()
   useSession((session) => `${session.current} ${session.awaitedLinkOrdinal}`)
   const { ordinal, at } = furthestOf(store.getState())
@@ -79,18 +79,19 @@ function useFurthest(): Cursor {
 }
 
 function furthestOf(session: Session): Cursor {
-  if (isReplaying(session)) return START_CURSOR
+  if (isReplaying(session)) return START_CURSOR // A link's position is still being simulated.
   const { trace, seen, halted, simulatedUntilMs } = currentBranch(session)
   const ordinal = Math.min(Math.max(seen, session.cursor.ordinal), trace.count - 1)
-  const cached = FURTHEST.get(trace)
-  const cachedMs = cached?.ordinal === ordinal && cached.cuts === trace.truncationCount ? cached.at : 0
+  const cached = FURTHEST_BY_TRACE.get(trace)
+  const cachedMs = cached?.ordinal === ordinal && cached.truncationCount === trace.truncationCount ? cached.at : 0
   // The cursor's time counts only up to `simulatedUntilMs`, the time simulated so far, unless the run has ended.
   const cursorMs = halted ? session.cursor.at : Math.min(session.cursor.at, simulatedUntilMs)
   const at = Math.max(trace.at[ordinal] ?? 0, cachedMs, cursorMs)
-  FURTHEST.set(trace, { ordinal, at, cuts: trace.truncationCount })
+  FURTHEST_BY_TRACE.set(trace, { ordinal, at, truncationCount: trace.truncationCount })
   return { ordinal, at }
 }
 
+/** `hidesCauses`: an exercise asks the user to find the fault, so the labels must not name it. */
 function useNames(words: TimelineWords): Names {
   const hidesCauses = useHidesCauses()
   return useMemo(

@@ -14,11 +14,11 @@ function rescale(axis: TimeAxis, from: number, to: number, factor: number): void
   timelineView.setState({ zoom: windowBetween(axis, left, left + axis.width / factor) })
 }
 
-/** `left`: offset of the plot from the element's left edge, px. */
-export function useWheelZoom(element: RefObject<HTMLElement | null>, axis: TimeAxis, left: number): void {
+/** `plotX`: offset of the plot from the element's left edge, px. */
+export function useWheelZoom(element: RefObject<HTMLElement | null>, axis: TimeAxis, plotX: number): void {
   // React's `onWheel` is passive, and could not keep the browser from zooming the page.
   useListener(element, 'wheel', (event) => {
-    const x = event.clientX - (element.current?.getBoundingClientRect().left ?? 0) - left
+    const x = event.clientX - (element.current?.getBoundingClientRect().left ?? 0) - plotX
     const sideways = event.shiftKey || Math.abs(event.deltaX) > Math.abs(event.deltaY)
     if (event.ctrlKey || event.metaKey) rescale(axis, x, x, Math.exp(-event.deltaY * ZOOM_PER_WHEEL_PX))
     else if (sideways && timelineView.getState().zoom) rescale(axis, x + (event.deltaX || event.deltaY), x, 1)
@@ -34,14 +34,14 @@ interface Gesture {
   isClick: boolean
 }
 
-/** Returns the handlers for the tracks, and the period that is being dragged over, in px. */
-export function useDragZoom(axis: TimeAxis, left: number, onClick: (event: PointerEvent<HTMLElement>) => void) {
+/** Returns the handlers for the tracks, and the span that is being dragged over, in px. */
+export function useDragZoom(axis: TimeAxis, plotX: number, { onClick }: { onClick: (event: PointerEvent) => void }) {
   const gesture = useRef<Gesture | null>(null)
-  const [dragged, setDragged] = useState<readonly [number, number] | null>(null)
-  const xOf = (event: PointerEvent): number => event.clientX - event.currentTarget.getBoundingClientRect().left - left
+  const [span, setSpan] = useState<{ fromX: number; toX: number } | null>(null)
+  const xOf = (event: PointerEvent): number => event.clientX - event.currentTarget.getBoundingClientRect().left - plotX
   const onPointerDown = (event: PointerEvent): void => {
     const x = xOf(event)
-    const isOnScrollbar = x + left >= event.currentTarget.clientWidth
+    const isOnScrollbar = x + plotX >= event.currentTarget.clientWidth
     if (event.button !== 0 || x < -DRAG_PX || isOnScrollbar || event.target instanceof HTMLButtonElement) return
     if (event.isPrimary) gesture.current = { axis, pointers: new Map(), isClick: true }
     gesture.current?.pointers.set(event.pointerId, { first: x, last: x })
@@ -55,7 +55,8 @@ export function useDragZoom(axis: TimeAxis, left: number, onClick: (event: Point
     pointers.set(event.pointerId, { first, last: x })
     gesture.current.isClick &&= pointers.size === 1 && Math.abs(x - first) < DRAG_PX
     const [a, b] = pointers.values()
-    setDragged(b || gesture.current.isClick ? null : [Math.max(0, Math.min(first, x)), Math.max(first, x)])
+    const isDrag = pointers.size === 1 && !gesture.current.isClick
+    setSpan(isDrag ? { fromX: Math.max(0, Math.min(first, x)), toX: Math.max(first, x) } : null)
     if (!a || !b) return
     // Two pointers are a pinch: zoom by the change of their distance, and pan with their midpoint.
     const factor = Math.max(DRAG_PX, Math.abs(a.last - b.last)) / Math.max(DRAG_PX, Math.abs(a.first - b.first))
@@ -63,13 +64,13 @@ export function useDragZoom(axis: TimeAxis, left: number, onClick: (event: Point
   }
   const onPointerCancel = (): void => {
     gesture.current = null
-    setDragged(null)
+    setSpan(null)
   }
   const onPointerUp = (event: PointerEvent<HTMLElement>): void => {
     if (gesture.current?.isClick) onClick(event)
-    else if (dragged && dragged[1] - dragged[0] >= DRAG_PX)
-      timelineView.setState({ zoom: windowBetween(axis, ...dragged) })
+    else if (span && span.toX - span.fromX >= DRAG_PX)
+      timelineView.setState({ zoom: windowBetween(axis, span.fromX, span.toX) })
     onPointerCancel()
   }
-  return { dragged, onPointerDown, onPointerMove, onPointerUp, onPointerCancel }
+  return { span, onPointerDown, onPointerMove, onPointerUp, onPointerCancel }
 }

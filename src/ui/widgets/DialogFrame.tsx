@@ -28,12 +28,12 @@ const INITIAL_FOCUS_SELECTORS = [
 ] as const
 
 /** The dialogs in which the exercise (`task`) of a guided lesson can be done. They repeat its text. */
-const TASK_FORMS: ReadonlySet<string | undefined> = new Set(['submit', 'scale', 'operate'])
+const EXERCISE_DIALOGS: ReadonlySet<string | undefined> = new Set(['submit', 'scale', 'operate'])
 
-function LessonTask(): ReactNode {
+function ExerciseText(): ReactNode {
   const task = useStore(openTaskText)
-  const isForm = useOpenPanels(({ dialog }) => TASK_FORMS.has(dialog?.name))
-  return isForm && task !== null ? <p className={styles.task}>{task}</p> : null
+  const isExerciseDialog = useOpenPanels(({ dialog }) => EXERCISE_DIALOGS.has(dialog?.name))
+  return isExerciseDialog && task !== null ? <p className={styles.task}>{task}</p> : null
 }
 
 /** `children` stand between the title and the close button. */
@@ -52,9 +52,8 @@ export function DialogHead({ title, children }: { readonly title: string; readon
 export function DialogFrame({ title, size = 'medium', isStack, children, actions }: DialogFrameProps): ReactNode {
   const { panels } = useApp()
   const body = useRef<HTMLDivElement>(null)
-
-  const opener = useFocusAfterDialog()
-  const findInitialFocus = (): HTMLElement | true => {
+  const finalFocus = useFocusAfterDialog()
+  const initialFocus = (): HTMLElement | true => {
     const found = INITIAL_FOCUS_SELECTORS.map((selector) => body.current?.querySelector<HTMLElement>(selector))
     return found.find((element) => element) ?? true // `true` leaves the choice to Base UI.
   }
@@ -62,9 +61,9 @@ export function DialogFrame({ title, size = 'medium', isStack, children, actions
     <Dialog.Root open onOpenChange={(open) => (open ? undefined : closeDialog(panels))}>
       <Dialog.Portal>
         <Dialog.Backdrop className={styles.scrim} />
-        <Dialog.Popup className={styles.dialog} data-size={size} initialFocus={findInitialFocus} finalFocus={opener}>
+        <Dialog.Popup className={styles.dialog} data-size={size} initialFocus={initialFocus} finalFocus={finalFocus}>
           <DialogHead title={title} />
-          <LessonTask />
+          <ExerciseText />
           <div className={styles.body} ref={body}>
             {isStack ? <div className="stack">{children}</div> : children}
           </div>
@@ -82,14 +81,8 @@ interface FormDialogProps extends Omit<DialogFrameProps, 'size' | 'isStack'> {
 }
 
 /** A small dialog that is one form. `actions` stand before the submit button, in the place of Cancel. */
-export function FormDialog({
-  title,
-  submitLabel,
-  canSubmit = true,
-  onSubmit,
-  actions,
-  children,
-}: FormDialogProps): ReactNode {
+export function FormDialog(props: FormDialogProps): ReactNode {
+  const { title, submitLabel, canSubmit = true, onSubmit, actions, children } = props
   const { panels } = useApp()
   const { t } = useWords()
   const id = useId()

@@ -13,7 +13,7 @@ interface FieldProps<T> extends Omit<InputHTMLAttributes<HTMLInputElement>, 'val
   readonly hint?: string | undefined
   /** Why the value was refused. Screen readers announce it at once. */
   readonly error?: ReactNode
-  /** Results of checks that run with every key, and so are not announced. */
+  /** Results of checks that run with every keystroke, and so are not announced. */
   readonly errors?: readonly string[] | undefined
   /** For a field whose error is shown elsewhere. */
   readonly isInvalid?: boolean | undefined
@@ -21,7 +21,7 @@ interface FieldProps<T> extends Omit<InputHTMLAttributes<HTMLInputElement>, 'val
   readonly size?: 'narrow' | 'wide' | undefined
 }
 
-function Frame({ tag, className = '', ...field }: FieldProps<string> & { readonly tag: string }): ReactNode {
+function LabelledControl({ tag, className = '', ...field }: FieldProps<string> & { readonly tag: string }): ReactNode {
   const { label, hidesLabel, value, onChange, hint, error, errors = [], isInvalid, size, ...rest } = field
   const invalid = Boolean(isInvalid || error) || errors.length > 0
   return (
@@ -50,7 +50,7 @@ export function TextField({ suggestions = [], ...field }: TextFieldProps): React
   const list = suggestions.length > 0 ? id : undefined
   return (
     <>
-      <Frame tag={field.rows ? 'textarea' : 'input'} {...NO_TYPING_AIDS} list={list} {...field} />
+      <LabelledControl tag={field.rows ? 'textarea' : 'input'} {...NO_TYPING_AIDS} list={list} {...field} />
       {list ? <datalist id={list}>{optionsOf(suggestions)}</datalist> : null}
     </>
   )
@@ -67,10 +67,10 @@ export function SelectField<T extends string>(props: SelectFieldProps<T>): React
   const { options = [], nameOf, onChange, children, ...field } = props
   const choose = (value: string): void => onChange?.(value as T) // -- a select has only the values of its options
   return (
-    <Frame tag="select" {...field} onChange={choose}>
+    <LabelledControl tag="select" {...field} onChange={choose}>
       {optionsOf(options, nameOf)}
       {children}
-    </Frame>
+    </LabelledControl>
   )
 }
 
@@ -108,8 +108,8 @@ export function ErrorList({
   if (errors.length === 0) return null
   return (
     <ul {...list} className={styles.errors}>
-      {errors.map((error, k) => (
-        <li key={k}>{error}</li>
+      {errors.map((error, index) => (
+        <li key={index}>{error}</li>
       ))}
     </ul>
   )

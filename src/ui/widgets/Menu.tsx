@@ -1,6 +1,6 @@
 /**
  * Menus that open from a button or at a position. The browser's popover provides the top layer, Esc, and closing by a
- * click outside; this module handles focus, arrows and letters (ADR 0006).
+ * click outside; `MenuPopup.tsx` handles focus, arrows and letters (ADR 0006).
  */
 import { cloneElement, type ReactElement, type ReactNode, useCallback, useEffect, useId, useRef, useState } from 'react'
 import styles from './menu.module.css'
@@ -18,12 +18,12 @@ const MIN_HEIGHT_PX = 120
 /** Places the menu below a box, or above it if there is more room; always within the window. Then focuses it. */
 function placeAndFocus(menu: HTMLElement, { left, top, bottom }: Pick<DOMRect, 'left' | 'top' | 'bottom'>): void {
   const { style } = menu
-  const below = innerHeight - bottom - 2 * EDGE_PX
-  const above = top - 2 * EDGE_PX
+  const roomBelow = innerHeight - bottom - 2 * EDGE_PX
+  const roomAbove = top - 2 * EDGE_PX
   style.maxHeight = 'none'
   const fullHeight = menu.offsetHeight
-  const opensUp = fullHeight > below && above > below
-  const maxHeight = Math.max(MIN_HEIGHT_PX, opensUp ? above : below)
+  const opensUp = fullHeight > roomBelow && roomAbove > roomBelow
+  const maxHeight = Math.max(MIN_HEIGHT_PX, opensUp ? roomAbove : roomBelow)
   style.maxHeight = `${maxHeight}px`
   style.left = `${Math.max(EDGE_PX, Math.min(left, innerWidth - menu.offsetWidth - EDGE_PX))}px`
   style.top = `${opensUp ? top - Math.min(fullHeight, maxHeight) - GAP_PX : bottom + GAP_PX}px`
@@ -44,15 +44,15 @@ export function MenuButton({ trigger, groups, columns = false }: MenuButtonProps
   const id = useId()
   const menu = useRef<HTMLDivElement>(null)
   const [open, setOpen] = useState(false)
-  const button = () => document.querySelector<HTMLElement>(`[popovertarget="${CSS.escape(id)}"]`)
+  const findTrigger = () => document.querySelector<HTMLElement>(`[popovertarget="${CSS.escape(id)}"]`)
   /** Called once the menu is shown, as it has no size before. */
   const onShown = (): void => {
-    const box = button()?.getBoundingClientRect()
+    const box = findTrigger()?.getBoundingClientRect()
     if (menu.current && box) placeAndFocus(menu.current, box)
   }
   const close = (): void => {
     menu.current?.hidePopover()
-    button()?.focus({ preventScroll: true })
+    findTrigger()?.focus({ preventScroll: true })
   }
   return (
     <>
@@ -65,7 +65,7 @@ export function MenuButton({ trigger, groups, columns = false }: MenuButtonProps
         tabIndex={0}
         className={styles.popup}
         data-columns={columns || undefined}
-        aria-label={open ? String(trigger.props['aria-label'] ?? button()?.textContent ?? '') : undefined}
+        aria-label={open ? String(trigger.props['aria-label'] ?? findTrigger()?.textContent ?? '') : undefined}
         onBeforeToggle={(event) => setOpen(event.newState === 'open')}
         onToggle={(event) => (event.newState === 'open' ? onShown() : menu.current?.removeAttribute('data-placed'))}
         onKeyDown={onMenuKey}
@@ -112,12 +112,12 @@ export function MenuAt({ x, y, label, groups, onClose }: MenuAtProps): ReactNode
     const previousFocus = document.activeElement
     element?.showPopover()
     show()
-    const onPress = ({ target }: PointerEvent): void => {
+    const closeIfOutside = ({ target }: PointerEvent): void => {
       if (!element?.contains(target as Node)) element?.hidePopover()
     }
-    document.addEventListener('pointerdown', onPress, true)
+    document.addEventListener('pointerdown', closeIfOutside, true)
     return () => {
-      document.removeEventListener('pointerdown', onPress, true)
+      document.removeEventListener('pointerdown', closeIfOutside, true)
       returnFocus(previousFocus)
     }
   }, [show])

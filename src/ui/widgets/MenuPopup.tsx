@@ -36,7 +36,7 @@ function itemsOf(menu: Element): HTMLElement[] {
 }
 
 /** Selectors of the entries that the right and left arrows click, to open and close a submenu. */
-const SIDEWAYS: Readonly<Record<string, string>> = {
+const SELECTOR_BY_ARROW: Readonly<Record<string, string>> = {
   ArrowRight: ':focus[aria-haspopup]',
   ArrowLeft: '[data-back]',
 }
@@ -44,11 +44,11 @@ const SIDEWAYS: Readonly<Record<string, string>> = {
 /** A letter moves to the next entry that starts with it; up and down wrap around; Tab closes the menu. */
 export function onMenuKey(event: KeyboardEvent<HTMLElement>): void {
   if (event.key === 'Tab') return event.currentTarget.hidePopover()
-  const sideways = SIDEWAYS[event.key]
-  if (sideways !== undefined) {
+  const selectorToClick = SELECTOR_BY_ARROW[event.key]
+  if (selectorToClick !== undefined) {
     event.preventDefault()
     event.stopPropagation()
-    return event.currentTarget.querySelector<HTMLElement>(sideways)?.click()
+    return event.currentTarget.querySelector<HTMLElement>(selectorToClick)?.click()
   }
   const items = itemsOf(event.currentTarget)
   const focusedIndex = items.indexOf(document.activeElement as HTMLElement)
@@ -81,7 +81,7 @@ interface EntryProps {
   readonly action: MenuAction
   readonly choose: (action: MenuAction) => void
   /** Whether any entry of the menu can have a check mark; all are then indented alike. */
-  readonly hasMarks: boolean
+  readonly hasCheckMarks: boolean
 }
 
 /** ARIA role of an entry: one of several options, an on/off entry, or a plain one. */
@@ -90,7 +90,7 @@ function roleOf({ chosen, checked }: MenuAction): 'menuitem' | 'menuitemradio' |
   return checked !== undefined ? 'menuitemcheckbox' : 'menuitem'
 }
 
-function Entry({ action, choose, hasMarks }: EntryProps): ReactNode {
+function Entry({ action, choose, hasCheckMarks }: EntryProps): ReactNode {
   const { label, icon, note, disabledReason, chord, submenu } = action
   const secondLine = disabledReason ?? note
   const isOn = action.chosen ?? action.checked
@@ -106,7 +106,7 @@ function Entry({ action, choose, hasMarks }: EntryProps): ReactNode {
       onClick={() => (disabledReason ? undefined : choose(action))}
     >
       {icon ? <Icon name={icon} /> : null}
-      {hasMarks && !icon ? <span className={styles.mark}>{isOn ? <Icon name="check" /> : null}</span> : null}
+      {hasCheckMarks && !icon ? <span className={styles.mark}>{isOn ? <Icon name="check" /> : null}</span> : null}
       <span className={styles.words}>
         {label}
         {secondLine ? <span className={styles.note}>{secondLine}</span> : null}
@@ -126,22 +126,22 @@ interface EntriesProps {
 
 export function Entries({ groups, close, show }: EntriesProps): ReactNode {
   const { t } = useWords()
-  const [openEntry, setOpenEntry] = useState<MenuAction | null>(null)
-  const shownEntry = useRef(openEntry)
+  const [submenuParent, setSubmenuParent] = useState<MenuAction | null>(null)
+  const previousParent = useRef(submenuParent)
   useLayoutEffect(() => {
-    if (shownEntry.current !== openEntry) show()
-    shownEntry.current = openEntry
-  }, [openEntry, show])
+    if (previousParent.current !== submenuParent) show()
+    previousParent.current = submenuParent
+  }, [submenuParent, show])
   const choose = (action: MenuAction): void => {
-    if (action.submenu) return setOpenEntry(action)
+    if (action.submenu) return setSubmenuParent(action)
     close()
     action.run?.()
   }
-  const shown = openEntry?.submenu?.() ?? groups
-  const hasMarks = shown.some(({ items }) => items.some((item) => roleOf(item) !== 'menuitem'))
+  const shownGroups = submenuParent?.submenu?.() ?? groups
+  const hasCheckMarks = shownGroups.some(({ items }) => items.some((item) => roleOf(item) !== 'menuitem'))
   return (
     <>
-      {openEntry ? (
+      {submenuParent ? (
         <div className={styles.group}>
           <button
             type="button"
@@ -149,21 +149,21 @@ export function Entries({ groups, close, show }: EntriesProps): ReactNode {
             data-back=""
             tabIndex={-1}
             className={styles.item}
-            aria-label={t('menu.back', { name: openEntry.label })}
-            onClick={() => setOpenEntry(null)}
+            aria-label={t('menu.back', { name: submenuParent.label })}
+            onClick={() => setSubmenuParent(null)}
           >
             <Icon name="left" />
-            <b className={styles.words}>{openEntry.label}</b>
+            <b className={styles.words}>{submenuParent.label}</b>
           </button>
         </div>
       ) : null}
-      {shown
+      {shownGroups
         .filter((group) => group.items.length > 0)
         .map((group, i) => (
           <div key={`${i} ${group.label ?? ''}`} className={styles.group}>
             {group.label ? <div className={styles.label}>{group.label}</div> : null}
             {group.items.map((action, k) => (
-              <Entry key={`${k} ${action.label}`} action={action} choose={choose} hasMarks={hasMarks} />
+              <Entry key={`${k} ${action.label}`} action={action} choose={choose} hasCheckMarks={hasCheckMarks} />
             ))}
           </div>
         ))}

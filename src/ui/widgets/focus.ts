@@ -38,19 +38,19 @@ function focusCaption(): void {
 }
 
 /** Whether the open dialog has started an action, so that the focus goes to its result. */
-let hasActed = false
+let hasDialogActed = false
 
 export function focusResultAfterDialog(): void {
-  hasActed = true
+  hasDialogActed = true
 }
 
 /** What a closing dialog focuses: the caption after an action, else its opener or the diagram; `true`: the default. */
 export function useFocusAfterDialog(): () => HTMLElement | true {
   const [opener] = useState(lastPageFocus)
-  useEffect(() => void (hasActed = false), [])
+  useEffect(() => void (hasDialogActed = false), [])
   return () => {
-    const target = (hasActed && document.querySelector<HTMLElement>('[data-caption]')) || opener
-    // A hidden or removed element has no boxes. Safari has `checkVisibility` only from 17.4 on.
+    const target = (hasDialogActed && document.querySelector<HTMLElement>('[data-caption]')) || opener
+    // A hidden or removed element has no boxes. (`checkVisibility` would need Safari 17.4.)
     if (target && target.getClientRects().length > 0) return target
     return document.querySelector<HTMLElement>(DIAGRAM) ?? true
   }
@@ -60,31 +60,31 @@ export function useFocusAfterDialog(): () => HTMLElement | true {
  * For components that may be removed while they contain the focus. The focus then moves to the caption if the component
  * was in the caption or in the form below it, and otherwise to the diagram.
  */
-export function useRefocusOnRemoval(part: RefObject<HTMLElement | null>): void {
+export function useRefocusOnRemoval(component: RefObject<HTMLElement | null>): void {
   useLayoutEffect(() => {
-    const element = part.current
+    const element = component.current
     const focus = element?.closest('[data-caption], [data-form]') ? focusCaption : focusDiagram
     return () => {
-      // The target may be hidden behind the component until this render is complete.
+      // Deferred, because the target may be hidden behind the component until this render is complete.
       if (element?.contains(document.activeElement)) queueMicrotask(focus)
     }
-  }, [part])
+  }, [component])
 }
 
 /** Returns the focus to the element that had it before, if that can still take it. */
-export function returnFocus(before: Element | null): void {
-  if (before instanceof HTMLElement && before.isConnected && before !== document.body) {
-    before.focus({ preventScroll: true })
+export function returnFocus(previousFocus: Element | null): void {
+  if (previousFocus instanceof HTMLElement && previousFocus.isConnected && previousFocus !== document.body) {
+    previousFocus.focus({ preventScroll: true })
   } else focusDiagram()
 }
 
 /** For fields that take the focus when they appear and return it when they are removed. */
 export function useFocusWhileOpen(field: RefObject<HTMLElement | null>): void {
   useEffect(() => {
-    const before = document.activeElement
+    const previousFocus = document.activeElement
     field.current?.focus()
     return () => {
-      if (document.activeElement === document.body) returnFocus(before)
+      if (document.activeElement === document.body) returnFocus(previousFocus)
     }
   }, [field])
 }

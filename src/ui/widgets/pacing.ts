@@ -8,16 +8,16 @@
 type Movement = 'play' | 'drag'
 
 /** A drag that pauses for this long updates the panel, even if no update is due. */
-const REST_MS = 120
+const DRAG_PAUSE_MS = 120
 /** If playback's moves are further apart than this, a heavy panel is treated as a light one. */
-const STEP_MS = 400
+const SINGLE_STEP_GAP_MS = 400
 /** Interval of a panel's updates while the cursor moves. */
-const EVERY_MS = { play: 240, drag: 120 }
-/** A panel that takes longer than this does not fit into a frame beside the diagram. */
-const HEAVY_MS = 4
+const LIGHT_INTERVAL_MS = { play: 240, drag: 120 }
+/** A panel whose render takes longer is heavy: it does not fit into a frame beside the diagram. */
+const HEAVY_RENDER_MS = 4
 const MIN_HEAVY_UPDATES = 2
 /** Heavy panels update together, at multiples of this: one frame is late, not one for each panel. */
-const HEAVY_EVERY_MS = { play: 1000, drag: 2000 }
+const HEAVY_INTERVAL_MS = { play: 1000, drag: 2000 }
 /** Light panels update at staggered times, so that they do not all render in the same frame. */
 const STAGGER_MS = 20
 const STAGGER_SLOTS = 6
@@ -31,7 +31,7 @@ export class UpdateThrottle {
   private dueAt: number | null = null
   private updatedAt = -Infinity
   private movedAt = -Infinity
-  /** Number of heavy updates in a row: a single one may be a pause of the machine. */
+  /** Heavy updates in a row. One alone does not count, because the computer may have stalled. */
   private heavyUpdates = 0
 
   /** `render` updates the panel before it returns. */
@@ -50,23 +50,23 @@ export class UpdateThrottle {
 
   private scheduleWhilePlaying(now: number, isHeavy: boolean): void {
     if (this.dueAt !== null) return
-    const isSingleStep = now - this.movedAt > STEP_MS
+    const isSingleStep = now - this.movedAt > SINGLE_STEP_GAP_MS
     this.dueAt = this.nextUpdateTime('play', now, isHeavy && !isSingleStep)
     this.timer = setTimeout(() => this.renderAndMeasure(), this.dueAt - now)
   }
 
-  /** Each move restarts the timer, so that it fires when the update is due or when the drag rests. */
+  /** Each move restarts the timer, so that it fires when the update is due or when the drag pauses. */
   private scheduleWhileDragging(now: number, isHeavy: boolean): void {
     if (this.dueAt !== null && this.dueAt <= now) return // The timer is about to fire.
     this.dueAt ??= this.nextUpdateTime('drag', now, isHeavy)
     clearTimeout(this.timer)
-    this.timer = setTimeout(() => this.renderAndMeasure(), Math.min(this.dueAt - now, REST_MS))
+    this.timer = setTimeout(() => this.renderAndMeasure(), Math.min(this.dueAt - now, DRAG_PAUSE_MS))
   }
 
   private nextUpdateTime(movement: Movement, now: number, isHeavy: boolean): number {
-    if (!isHeavy) return Math.max(this.updatedAt + EVERY_MS[movement], now + this.staggerMs)
-    const everyMs = HEAVY_EVERY_MS[movement]
-    return (Math.floor(now / everyMs) + 1) * everyMs
+    if (!isHeavy) return Math.max(this.updatedAt + LIGHT_INTERVAL_MS[movement], now + this.staggerMs)
+    const intervalMs = HEAVY_INTERVAL_MS[movement]
+    return (Math.floor(now / intervalMs) + 1) * intervalMs
   }
 
   /** Drops the scheduled update, because the panel was updated or removed. The next interval starts now. */
@@ -80,7 +80,7 @@ export class UpdateThrottle {
     this.cancel()
     const startedAt = performance.now()
     this.render()
-    this.heavyUpdates = performance.now() - startedAt > HEAVY_MS ? this.heavyUpdates + 1 : 0
+    this.heavyUpdates = performance.now() - startedAt > HEAVY_RENDER_MS ? this.heavyUpdates + 1 : 0
   }
 }
 

@@ -1,4 +1,4 @@
-/** Describes a record of the run's event log in a sentence. A message without its own sentence gets a generic one. */
+/** Describes a trace record in a sentence. `words.maybe(key, params, fallback)` translates a key that may not exist. */
 import { asList, asObject, asText, type Fields } from '#base/json.ts'
 import type { Words } from '#content/locales/words.ts'
 import type { MessageType } from '#derive/diagram/runIndex.ts'
@@ -8,15 +8,15 @@ import { resourcesText } from '#derive/text/amounts.ts'
 import { componentName, messageText, shortOffer, shortTask, stateText } from '../widgets/names.ts'
 import { actionName } from './actionName.ts'
 
-const object = (value: unknown): Fields => asObject(value) ?? {}
-const items = (value: unknown): readonly Fields[] => asList(value).map(object)
-const text = (value: unknown): string => asText(value) ?? ''
+const fieldsOf = (value: unknown): Fields => asObject(value) ?? {}
+const listOf = (value: unknown): readonly Fields[] => asList(value).map(fieldsOf)
+const textOf = (value: unknown): string => asText(value) ?? ''
 
-function offersWords(words: Words, offers: readonly Fields[]): { what: string; agents: string } {
-  const agents = [...new Set(offers.map((offer) => text(offer['hostname']) || text(offer['agent'])))]
+function offerPlaceholders(words: Words, offers: readonly Fields[]): { what: string; agents: string } {
+  const agents = [...new Set(offers.map((offer) => textOf(offer['hostname']) || textOf(offer['agent'])))]
   const count = offers.length
-  const only = count === 1 ? offers[0] : undefined
-  const what = only ? resourcesText(words, text(only['resources'])) : words.t('sentence.offers', { count })
+  const single = count === 1 ? offers[0] : undefined
+  const what = single ? resourcesText(words, textOf(single['resources'])) : words.t('sentence.offers', { count })
   return { what, agents: words.list(agents) }
 }
 
@@ -26,40 +26,40 @@ const DEFAULT_REFUSE_SECONDS = 5
 
 /** Names of the launched tasks, single ones or those of a group. */
 function launchedTaskNames(words: Words, body: Fields): string {
-  const taskHolders = [body, ...items(body['operations'])]
+  const taskHolders = [body, ...listOf(body['operations'])]
   const tasks = taskHolders.flatMap((holder) => [
-    ...items(holder['tasks']),
-    ...items(holder['taskInfos']),
-    ...items(object(holder['taskGroup'])['tasks']),
+    ...listOf(holder['tasks']),
+    ...listOf(holder['taskInfos']),
+    ...listOf(fieldsOf(holder['taskGroup'])['tasks']),
   ])
-  const names = tasks.map((task) => shortTask(text(task['taskId']))).filter(Boolean)
+  const names = tasks.map((task) => shortTask(textOf(task['taskId']))).filter(Boolean)
   return names.length <= MAX_NAMED ? words.list(names) : words.series([...names.slice(0, MAX_NAMED - 1), '…'])
 }
 
 /** Name of the object that a client requests over HTTP: an app's id or a process' name. */
 function requestedName(document: unknown): string {
-  const asked = object(document)
-  return text(asked['id']) || text(object(asked['metadata'])['name'])
+  const fields = fieldsOf(document)
+  return textOf(fields['id']) || textOf(fieldsOf(fields['metadata'])['name'])
 }
 
 /** Placeholder values from a message's body: the first task, the offers, the state, the duration of a filter. */
 function placeholdersOf(words: Words, body: unknown): Readonly<Record<string, string | number>> {
-  const fields = object(body)
-  const task = object(fields['task'])
-  const status = object(fields['status'] ?? object(fields['update'])['status'])
-  const filters = object(fields['filters'])
-  const offerIds = [fields['offerId'], ...asList(fields['offerIds'])].map(text).filter(Boolean)
-  const taskId = text(task['taskId']) || text(status['taskId']) || text(fields['taskId'])
-  const state = text(status['state']) || text(fields['taskStatus'])
-  const refuse = filters['refuseSeconds']
+  const fields = fieldsOf(body)
+  const task = fieldsOf(fields['task'])
+  const status = fieldsOf(fields['status'] ?? fieldsOf(fields['update'])['status'])
+  const filters = fieldsOf(fields['filters'])
+  const offerIds = [fields['offerId'], ...asList(fields['offerIds'])].map(textOf).filter(Boolean)
+  const taskId = textOf(task['taskId']) || textOf(status['taskId']) || textOf(fields['taskId'])
+  const state = textOf(status['state']) || textOf(fields['taskStatus'])
+  const seconds = filters['refuseSeconds']
   return {
-    ...offersWords(words, items(fields['offers'])),
+    ...offerPlaceholders(words, listOf(fields['offers'])),
     offers: words.list(offerIds.map(shortOffer)),
     task: taskId === '' ? launchedTaskNames(words, fields) : shortTask(taskId),
     state: words.maybe(`task.${state}`, {}, state),
-    refuse: words.duration((typeof refuse === 'number' ? refuse : DEFAULT_REFUSE_SECONDS) * 1000),
-    app: text(fields['id']) || text(fields['appId']) || requestedName(fields['body']),
-    trigger: text(fields['trigger']),
+    refuse: words.duration((typeof seconds === 'number' ? seconds : DEFAULT_REFUSE_SECONDS) * 1000),
+    app: textOf(fields['id']) || textOf(fields['appId']) || requestedName(fields['body']),
+    trigger: textOf(fields['trigger']),
   }
 }
 
@@ -90,17 +90,18 @@ function messageSentence(record: Record<'from' | 'to' | 'name', string>, context
   const placeholders = placeholdersOf(words, body)
   const params = { ...placeholders, from, to, message, name: record.name }
   // The most specific sentence wins: for the arrow's label (`figure`), for the wire name, or the generic one.
-  // `words.maybe` returns its last argument if there is no text with that key.
   const generic = words.t('sentence.message', { from, to, message })
   const fallback = words.maybe(`sentence.${record.name}`, params, generic)
   const figure = messageType?.figure ?? record.name
   // An ACCEPT may reserve resources without launching a task.
   const isAcceptWithoutTasks = figure === 'acceptOffer' && placeholders['task'] === ''
   if (!isAcceptWithoutTasks) return words.maybe(`sentence.${figure}`, params, fallback)
-  const reservation = items(object(body)['operations']).find(({ type }) => type === 'RESERVE' || type === 'UNRESERVE')
+  const reservation = listOf(fieldsOf(body)['operations']).find(
+    ({ type }) => type === 'RESERVE' || type === 'UNRESERVE',
+  )
   if (!reservation) return fallback
-  const what = resourcesText(words, text(reservation['resources']))
-  return words.maybe(`sentence.${text(reservation['type'])}`, { ...params, what }, fallback)
+  const what = resourcesText(words, textOf(reservation['resources']))
+  return words.maybe(`sentence.${textOf(reservation['type'])}`, { ...params, what }, fallback)
 }
 
 export function recordSentence(context: SentenceContext): string {
