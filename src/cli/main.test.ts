@@ -219,6 +219,12 @@ describe('conform', () => {
     expect(shell.out).toMatch(/^FAIL torn: [^\n]*line 2, column 1/)
   })
 
+  it('fails if a folder has no case', async () => {
+    shell.file('other.json', {})
+    expect(await shell.run('conform', '.')).toBe(2)
+    expect(shell.problems.join()).toContain('there is no case to run')
+  })
+
   it('reports a case that the list names but that is missing', async () => {
     shell.file('one.json', CASE)
     expect(await shell.run('conform', '.', '--only', shell.file('list', 'three\n'))).toBe(1)

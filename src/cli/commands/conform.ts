@@ -70,6 +70,7 @@ async function conform(args: Args, context: CliContext): Promise<number> {
     .filter((name) => !known.has(name))
     .map((name) => ({ name, difference: 'not found under the paths' }))
   const results: readonly CaseResult[] = [...chosen, ...missing]
+  if (results.length === 0) throw new CliError(`${args.values.join(', ')}: there is no case to run`)
   const failed = results.filter(({ difference }) => difference !== null).length
   for (const { name, difference } of results)
     await print(difference === null ? `ok ${name}\n` : `FAIL ${name}: ${difference}\n`)
