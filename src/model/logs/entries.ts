@@ -48,7 +48,6 @@ export class EntryReader {
   blankLines = 0
   private hasReadSample = false
   private wrapping: Wrapping = { kind: 'none' }
-  private hasWebTypography = false
   private unprocessed = ''
   private pending: PendingEntry | null = null
   private readonly onEntry: OnEntry
@@ -71,14 +70,13 @@ export class EntryReader {
 
   private readSample(): void {
     const sample = this.unprocessed.slice(0, SAMPLE_LENGTH)
-    this.hasWebTypography = normalizeTypography(sample) !== sample
     this.wrapping = detectWrapping(normalizeTypography(sample).replace(COLOUR, ''))
     this.hasReadSample = true
   }
 
   private readCompleteLines(): void {
     if (!this.hasReadSample) this.readSample()
-    const text = this.hasWebTypography ? normalizeTypography(this.unprocessed) : this.unprocessed
+    const text = normalizeTypography(this.unprocessed)
     // A carriage return at the end may be half of a line break.
     const heldReturn = text.endsWith('\r') ? '\r' : ''
     const lines = text.slice(0, text.length - heldReturn.length).split(text.includes('\r') ? /\r\n?|\n/ : '\n')
