@@ -80,8 +80,8 @@ export function demandOfApp(document: unknown, flags: MarathonSpec['flags'] | nu
   const disks = volumes.filter(({ type }) => type === 'path' || type === 'mount')
   const rootDisk = volumes.reduce((sum, volume) => (disks.includes(volume) ? sum : sum + volume.size), app.disk ?? 0)
   const ports = portsOf(app)
-  const label = app.labels?.['GPU_SCHEDULING_BEHAVIOR']
-  const behavior = label === 'restricted' || label === 'unrestricted' ? label : flags?.gpuSchedulingBehavior
+  const gpuLabel = app.labels?.['GPU_SCHEDULING_BEHAVIOR']
+  const behavior = gpuLabel === 'restricted' || gpuLabel === 'unrestricted' ? gpuLabel : flags?.gpuSchedulingBehavior
   return {
     scalars: {
       cpus: toMilli(app.cpus ?? 0),
@@ -135,6 +135,7 @@ export function formatDemand(demand: Demand): string {
   return SCALARS.flatMap((name) => (scalars[name] > 0 ? [`${name}:${formatMilli(scalars[name])}`] : [])).join(';')
 }
 
+/** What constraints are checked against. A site is an agent's host name, region, zone and attributes. */
 export interface PlacementSite {
   readonly site: Site
   /** Sites of the instances that count for the constraints. */
@@ -147,12 +148,12 @@ export interface PlacementSite {
 }
 
 /** Reasons why an instance does not fit into the free resources of an agent, in Marathon's order; empty if it fits. */
-export function misfitsOf(demand: Demand, free: Resources, place: PlacementSite): readonly Misfit[] {
-  const { site, mastersRegion } = place
+export function misfitsOf(demand: Demand, free: Resources, placement: PlacementSite): readonly Misfit[] {
+  const { site, mastersRegion } = placement
   const { acceptedRoles, avoidsGpuAgents, constraints, staysInRegion } = demand
   const usable = acceptedResources(demand, free)
   const misfits = [
-    ...constraintMisfits(demand, place),
+    ...constraintMisfits(demand, placement),
     ...insufficientScalars(demand, usable),
     ...insufficientPorts(demand, usable),
   ]
@@ -167,7 +168,6 @@ export function misfitsOf(demand: Demand, free: Resources, place: PlacementSite)
   return misfits.sort((a, b) => rankInMarathonsOrder(a.reason) - rankInMarathonsOrder(b.reason))
 }
 
-/** Resources of the roles that the app accepts. */
 export function acceptedResources({ acceptedRoles }: Demand, free: Resources): Resources {
   return acceptedRoles === null ? free : free.filter(({ role }) => acceptedRoles.includes(role))
 }
@@ -195,10 +195,11 @@ export function insufficientScalars({ scalars, disks }: Demand, offered: Resourc
   return misfits
 }
 
-/** The amount of a scalar without revocable resources and special disks, in thousandths. */
+/** The amount of a scalar without revocable resources and path or mount disks, in thousandths. */
 export function ordinaryMilli(resources: Resources, name: string): number {
   let milli = 0
-  for (const one of resources) if (one.name === name && !one.revocable && one.source === undefined) milli += one.milli
+  for (const resource of resources)
+    if (resource.name === name && !resource.revocable && resource.source === undefined) milli += resource.milli
   return milli
 }
 
@@ -220,9 +221,10 @@ export function countsInstances({ operator, value }: PreparedConstraint): boolea
   return operator === 'CLUSTER' ? value === null || value === '' : /^(?:UNIQUE|GROUP_BY|MAX_PER)$/.test(operator)
 }
 
-function constraintMisfits({ constraints, instances }: Demand, place: PlacementSite): readonly Misfit[] {
-  const violated = unmetConstraints(constraints, place, instances)
-  const unmet = constraints.filter((one) => violated.includes(one) || (place.asImplemented && dividesByZero(one)))
+function constraintMisfits({ constraints, instances }: Demand, placement: PlacementSite): readonly Misfit[] {
+  const violated = unmetConstraints(constraints, placement, instances)
+  const hitsGroupByBug = (constraint: PreparedConstraint) => placement.asImplemented && dividesByZero(constraint)
+  const unmet = constraints.filter((constraint) => violated.includes(constraint) || hitsGroupByBug(constraint))
   return unmet.length === 0 ? [] : [{ reason: 'UnfulfilledConstraint', needed: unmet.map(constraintText).join(', ') }]
 }
 

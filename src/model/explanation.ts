@@ -68,7 +68,7 @@ export interface Misfit {
   readonly disk?: string
 }
 
-/** Answer about a subject; the subject's own key comes first. */
+/** For example `{ app: '/web', waiting: true, why: 'Backoff', … }`. */
 export type Explanation<S extends Subject = Subject> = S & Findings
 
 /** The agent on which one more instance comes closest to fitting. */
@@ -91,7 +91,7 @@ export interface Findings {
   /** Id of the framework that runs the subject; null if the subject does not exist. */
   readonly scheduler: string | null
   readonly waiting: boolean
-  readonly since: number | null
+  readonly since: number | null // Start of the wait.
   /**
    * `running`: instances of the newest version on reachable agents that are healthy and ready; `unready`: those that
    * have not passed their checks; `old`: instances of older versions. The last two are absent if there are none.

@@ -8,7 +8,7 @@ import type { PatchOperation } from './patch.ts'
 /** Names and amounts that are inserted into the label of a change. */
 export type FixFacts = Readonly<Record<string, string | number>>
 
-/** Kinds of fixes (`Fix.does`); `derive/text/fixText.ts` words their labels. */
+/** Kinds of fixes (`Fix.does`). Those that end in `AndAdd` also add an agent. */
 export const FIX_KINDS = [
   'ask', // Request fewer resources.
   'smallerVolume',
@@ -25,7 +25,7 @@ export const FIX_KINDS = [
   'gpuOffers', // Offer agents with GPUs to every framework.
   'regionSupport',
   'allowRegion',
-  'raiseLimit', // Of a quota. For the kinds that end in `AndAdd`, see `FIX_WITH_ADDED_AGENT`.
+  'raiseLimit', // Of a quota.
   'raiseAndAdd',
   'lowerGuarantee',
   'addAgent',
@@ -124,6 +124,7 @@ export interface Fix extends FixLabel {
   readonly displacesTasksOf: readonly string[]
 }
 
+/** The result of the search. A fix is a change that was tried and has helped. */
 export interface Remedies {
   /**
    * What happens next without any change. Null if the subject does not wait, or nothing happens within an hour; absent
@@ -137,7 +138,7 @@ export interface Remedies {
   readonly changesTried: number
   /** Mesos' message if no change helps because the app fails after each launch that a change brings about. */
   readonly failsAnyway?: string
-  /** Number of changes that were not tried, or not to the end, because the budget of work was spent; absent if none. */
+  /** Number of changes that were not tried, or not to the end, because the budget was spent; absent if none. */
   readonly changesSkipped?: number
   /** Number of changes that the search may try; only in an answer that is not complete yet. */
   readonly changesPlanned?: number

@@ -69,7 +69,6 @@ function addMember(container: unknown, part: string, value: unknown): Result<unk
   return isPlainObject(container) ? ok({ ...container, [part]: value }) : err(coded('patchNoContainer', { part }))
 }
 
-/** Parses operations from an unknown value. */
 export function parsePatch(value: unknown): Result<readonly PatchOperation[], PatchIssue> {
   if (!Array.isArray(value)) return err(withError({ operation: 0 }, coded('patchNoList')))
   for (const [index, operation] of value.entries()) {

@@ -10,7 +10,7 @@ export type Anchor = 'start' | 'end' | 'lastLine' | 'word' | 'inside'
 export type Node =
   | { readonly kind: 'set'; readonly set: CharSet }
   | { readonly kind: 'assert'; readonly at: Anchor }
-  | { readonly kind: 'look'; readonly part: Node; readonly isAhead: boolean; readonly isNegated: boolean }
+  | { readonly kind: 'look'; readonly part: Node; readonly isAhead: boolean; readonly isNegated: boolean } // Look-around.
   | { readonly kind: 'sequence' | 'choice'; readonly parts: readonly Node[] }
   | { readonly kind: 'repeat'; readonly part: Node; readonly min: number; readonly max: number | null }
 
@@ -21,19 +21,20 @@ export class PatternError extends Error {}
 export class UnsupportedPattern extends PatternError {}
 
 /** Highest count in `{n,m}`. */
-const MAX_COUNT = 1000
+const MAX_REPEAT_COUNT = 1000
 const MAX_NESTING = 100
+/** How far `#consumeMatch` looks ahead. */
 const MAX_TOKEN_LENGTH = 64
 
-const CONTROLS: ReadonlyMap<string, number> = new Map(Object.entries({ t: 9, n: 10, r: 13, f: 12, a: 7, e: 27 }))
+const CONTROL_CODES: ReadonlyMap<string, number> = new Map(Object.entries({ t: 9, n: 10, r: 13, f: 12, a: 7, e: 27 }))
 const ANCHORS: Readonly<Record<string, Anchor>> = { b: 'word', B: 'inside', A: 'start', z: 'end', Z: 'lastLine' }
 
 export function parsePattern(source: string, syntax: Syntax): Node {
-  return new Parser([...unquoted(source)], syntax).parseAll()
+  return new Parser([...expandQuotes(source)], syntax).parseAll()
 }
 
 /** Replaces `\Q…\E` by escaped characters, as Java does before it parses. */
-function unquoted(source: string): string {
+function expandQuotes(source: string): string {
   return source.replace(/\\Q(.*?)(?:\\E|$)|\\./gs, (whole, quoted?: string) =>
     quoted === undefined ? whole : [...quoted].map((c) => `\\x{${c.codePointAt(0)?.toString(16)}}`).join(''),
   )
@@ -100,7 +101,7 @@ class Parser {
   #count(): number {
     const digits = this.#consumeMatch(/^\d+/)?.[0]
     if (digits === undefined) throw new PatternError('an illegal repeat')
-    if (Number(digits) > MAX_COUNT) throw new UnsupportedPattern(`a repeat of more than ${MAX_COUNT}`)
+    if (Number(digits) > MAX_REPEAT_COUNT) throw new UnsupportedPattern(`a repeat of more than ${MAX_REPEAT_COUNT}`)
     return Number(digits)
   }
 
@@ -145,7 +146,7 @@ class Parser {
   #group(): Node {
     const outerFlags = this.#flags
     const look = this.#syntax === 'java' ? this.#consumeMatch(/^\?(<?)([=!])/) : null // `?=`, `?!`, `?<=` or `?<!`
-    if (!look && this.#consume('?')) this.#groupKind()
+    if (!look && this.#consume('?')) this.#groupPrefix()
     const part = this.#choice()
     if (!this.#consume(')')) throw new PatternError('an unclosed group')
     this.#flags = outerFlags
@@ -153,7 +154,7 @@ class Parser {
   }
 
   /** Reads what follows `(?`: optional flags and a colon, or `<name>`. */
-  #groupKind(): void {
+  #groupPrefix(): void {
     if (this.#consume('>')) throw new UnsupportedPattern('an atomic group')
     const flags = this.#consumeMatch(/^([a-zA-Z]*)-?([a-zA-Z]*):/)
     if (flags) this.#setFlags(flags)
@@ -182,8 +183,8 @@ class Parser {
     if (set) return letter === lower ? set : not(set) // Upper case negates: `\d`, `\D`.
     if (/[1-9k]/.test(letter)) throw new UnsupportedPattern('a back reference')
     if (/[bGNRX]/.test(letter)) throw new UnsupportedPattern(`the escape \\${letter}`)
-    if (/[A-Za-z0]/.test(letter) && !CONTROLS.has(letter)) throw new PatternError(`an illegal escape: \\${letter}`)
-    return CONTROLS.get(letter) ?? letter.codePointAt(0) ?? 0
+    if (/[A-Za-z0]/.test(letter) && !CONTROL_CODES.has(letter)) throw new PatternError(`an illegal escape: \\${letter}`)
+    return CONTROL_CODES.get(letter) ?? letter.codePointAt(0) ?? 0
   }
 
   /** A character that is given by its code (`\x41`, `\x{41}`, `\u0041`, `\0101`, `\cA`); null for other escapes. */

@@ -113,9 +113,7 @@ export function timerReceipt(role: Role, name: string): Receipt | undefined {
   return TIMERS[`${role} ${word}`] ?? TIMERS[word]
 }
 
-/**
- * Receipts of the allocator's checks that refuse a framework, named as in docs/reference/mesos.md#allocation-checks.
- */
+/** Receipts of the allocator's reasons to refuse a framework (docs/reference/mesos.md#allocation-checks). */
 const REFUSALS: Readonly<Record<string, Receipt>> = {
   Inactive: receiptOf('hierarchical.cpp: deactivateFramework'),
   Suppressed: receiptOf('hierarchical.cpp: suppressRoles'),
@@ -136,7 +134,7 @@ export function refusalReceipt(reason: string): Receipt | undefined {
   return REFUSALS[reason]
 }
 
-/** Marathon's reasons for not using an offer whose simulation is simplified. */
+/** Of Marathon's reasons to decline an offer, those that are simulated in a simplified way. */
 const NO_MATCH_SIMPLIFIED: Readonly<Partial<Record<NoMatchReason, Simplification>>> = {
   NoCorrespondingReservationFound: 'goneReservation',
   InsufficientDisk: 'plainDisks',
@@ -164,7 +162,7 @@ export function recordReceipt(type: string): Receipt | undefined {
   return RECORDS[type]
 }
 
-/** All receipts, for the checks. */
+/** All receipts of the tables above, so that they can be verified against the real sources. */
 export function ruleReceipts(): readonly { kind: string; name: string; receipt: Receipt }[] {
   const match = Object.fromEntries(NO_MATCH_REASONS.map((name) => [name, noMatchReceipt(name)]))
   return Object.entries({ timer: TIMERS, refusal: REFUSALS, match, record: RECORDS }).flatMap(([kind, table]) =>

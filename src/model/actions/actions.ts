@@ -56,6 +56,7 @@ const someRoles = optional(list(role(), 100))
 /** Name of a message; absent for the next message of any name. */
 const name = optional(nonEmptyText('messageName'))
 const exitCode = optional(integer(0, 255))
+/** Later repetitions of a call, in the compact form of `repeats.ts`. */
 const repeats = list(nonEmptyList(integer(-MAX_MS, MAX_MS), MAX_REPEAT_NUMBERS), MAX_REPEAT_NUMBERS)
 /** Launches on an agent, of an app, or both; without either key, all launches. */
 const launchScope = { agent: optional(nonEmptyText('agentId')), app: optional(nonEmptyText('appId')) }
@@ -81,7 +82,7 @@ const TABLE = {
   submitGroup: frameworkAction(['marathon'], { group: required(anyObject()), force }),
   scaleApp: frameworkAction(['marathon'], { app, instances: required(integer(0, 1_000_000)), force }),
   restartApp: frameworkAction(['marathon'], { app, force }),
-  /** The only route on which `force` is true by default (docs/reference/marathon.md#rest-interface). */
+  /** The only action on which `force` is true by default (docs/reference/marathon.md#rest-interface). */
   destroyApp: frameworkAction(['marathon'], { app, force: withDefault(boolean(), true) }),
   resetDelay: frameworkAction(['marathon'], { app, force }),
   /** Any other request to Marathon; `list` is a request body that is a JSON list. */

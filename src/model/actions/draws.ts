@@ -8,22 +8,22 @@ import type { ActionName } from './actions.ts'
 import type { Chooser, Keys } from './chooser.ts'
 
 /** Generates an action on a random framework of this kind, if the scenario has one. */
-function onFramework(kind: 'marathon' | 'batch' | 'bcs', drawKeys: (random: Chooser) => Keys) {
+function onFramework(kind: 'marathon' | 'batch' | 'bcs', generateKeys: (random: Chooser) => Keys) {
   return (random: Chooser): Keys | null => {
     const framework = random.framework(kind)
-    return framework && { ...framework, ...drawKeys(random) }
+    return framework && { ...framework, ...generateKeys(random) }
   }
 }
 
-const drawApp = onFramework('marathon', (random) => ({ app: random.appId() }))
-const drawProcess = onFramework('bcs', (random) => ({ process: random.processName() }))
+const onRandomApp = onFramework('marathon', (random) => ({ app: random.appId() }))
+const onRandomProcess = onFramework('bcs', (random) => ({ process: random.processName() }))
 
-function drawTask(random: Chooser, keys: Keys = {}): Keys | null {
+function onRandomTask(random: Chooser, keys: Keys = {}): Keys | null {
   const target = random.task()
   return target && { task: target.task, ...keys }
 }
 
-function drawMessageRoute(random: Chooser, keys: Keys): Keys | null {
+function onRandomRoute(random: Chooser, keys: Keys): Keys | null {
   const route = random.messageRoute()
   return route && { ...route, ...keys }
 }
@@ -47,7 +47,7 @@ const REQUESTS: readonly ((app: string) => Keys)[] = [
 ]
 
 /** Generates the keys of an action, or null if it has no possible target. `fixed`: keys that the caller has chosen. */
-type ActionGenerator = (chooser: Chooser, fixed: Keys) => Keys | null
+type ActionGenerator = (random: Chooser, fixed: Keys) => Keys | null
 
 export const ACTION_GENERATORS: Readonly<Record<ActionName, ActionGenerator>> = {
   submitApp: onFramework('marathon', (random) => ({ app: random.app() })),
@@ -56,7 +56,7 @@ export const ACTION_GENERATORS: Readonly<Record<ActionName, ActionGenerator>> = 
     force: random.chance(60),
   })),
   submitGroup: onFramework('marathon', (random) => {
-    const apps = ['db', 'cart'].map((id, k) => ({ ...random.app(), id, ...(k > 0 ? { dependencies: ['db'] } : {}) }))
+    const apps = ['db', 'cart'].map((id, i) => ({ ...random.app(), id, ...(i > 0 ? { dependencies: ['db'] } : {}) }))
     return { group: { id: '/shop', apps }, force: random.chance(60) }
   }),
   scaleApp: onFramework('marathon', (random) => ({
@@ -65,8 +65,8 @@ export const ACTION_GENERATORS: Readonly<Record<ActionName, ActionGenerator>> = 
     force: random.chance(60),
   })),
   restartApp: onFramework('marathon', (random) => ({ app: random.appId(), force: random.chance(60) })),
-  destroyApp: drawApp,
-  resetDelay: drawApp,
+  destroyApp: onRandomApp,
+  resetDelay: onRandomApp,
   request: onFramework('marathon', (random) => random.pick(REQUESTS)(random.appId())),
   call: () => null, // Only a real scheduler sends calls.
   cancelDeployment: onFramework('marathon', (random) => ({ app: random.appId(), force: random.chance(50) })),
@@ -74,9 +74,9 @@ export const ACTION_GENERATORS: Readonly<Record<ActionName, ActionGenerator>> = 
     tasks: [{ id: `x${random.atMs}`, cpus: 0.1, mem: 32, runMs: random.pick([null, 1000]) }],
   })),
   submitProcess: onFramework('bcs', (random) => ({ process: random.process() })),
-  stopProcess: drawProcess,
-  reloadProcess: drawProcess,
-  restartProcess: drawProcess,
+  stopProcess: onRandomProcess,
+  reloadProcess: onRandomProcess,
+  restartProcess: onRandomProcess,
   killTask: (random, { framework }) => {
     const task = random.task(framework)
     if (!task) return null
@@ -84,15 +84,15 @@ export const ACTION_GENERATORS: Readonly<Record<ActionName, ActionGenerator>> = 
     if (random.chance(20)) return { ...keys, scale: true }
     return random.chance(20) ? { ...keys, wipe: true } : keys
   },
-  finishTask: (random) => drawTask(random),
-  failTask: (random) => drawTask(random, { exitCode: 1 }),
-  exceedMemory: (random) => drawTask(random),
+  finishTask: (random) => onRandomTask(random),
+  failTask: (random) => onRandomTask(random, { exitCode: 1 }),
+  exceedMemory: (random) => onRandomTask(random),
   failLaunches: (random) => ({
     step: random.pick(LAUNCH_STEPS),
     ...(random.chance(80) ? random.agent() : { app: random.appId() }),
   }),
   repairLaunches: (random) => (random.chance(50) ? random.agent() : {}),
-  setHealth: (random) => drawTask(random, { healthy: random.chance(50) }),
+  setHealth: (random) => onRandomTask(random, { healthy: random.chance(50) }),
   answerOffer: (random) => {
     const launch = random.chance(60) ? [random.appId()] : []
     const framework = random.framework(random.pick(['marathon', 'batch']))
@@ -148,9 +148,9 @@ export const ACTION_GENERATORS: Readonly<Record<ActionName, ActionGenerator>> = 
     return { of, peer }
   },
   setLatency: (random) => ({ latencyMs: random.chance(50) ? [0, 1] : [1, 50] }),
-  loseNext: (random) => drawMessageRoute(random, { count: random.integer(1, 2) }),
+  loseNext: (random) => onRandomRoute(random, { count: random.integer(1, 2) }),
   duplicateNext: (random) => random.messageRoute(),
-  delayNext: (random) => drawMessageRoute(random, { byMs: random.integer(10, 3000) }),
+  delayNext: (random) => onRandomRoute(random, { byMs: random.integer(10, 3000) }),
   deliverAt: (random) => {
     const message = random.message()
     return message === null ? null : { message, deliverMs: random.atMs + random.integer(1, 500) }

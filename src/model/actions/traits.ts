@@ -15,7 +15,7 @@ export type ActionSubject =
   | 'request'
   /** The process of a task or of its executor, bypassing the scheduler. */
   | 'task'
-  | 'launches'
+  | 'launches' // Future launches on an agent or of an app.
   | 'offer'
   | 'scheduler'
   | 'master'
@@ -26,16 +26,16 @@ export type ActionSubject =
   | 'agentUse'
   /** The agent's machine, which the master takes out of the cluster or back into it. */
   | 'machine'
-  | 'daemon'
+  | 'daemon' // The process daemon of BCS (Tencent's framework) on an agent.
   | 'link'
   | 'latency'
   | 'message'
 
 export interface ActionTraits {
-  /** The kind of the action's chapter in the Overview. `fault` also covers an operator's planned stop. */
+  /** How the Overview, the summary of a run, presents the action. `fault` is any outage, even a planned one. */
   readonly kind: ActionKind
   readonly subject: ActionSubject
-  /** The type of fault; absent for a deliberate command of a user or operator. */
+  /** Present only for an accident: `crashAgent` has it, and the planned `drainAgent` does not. */
   readonly fault?: 'crash' | 'cut' | 'failure'
   /** The action that undoes this one when applied to the same agent, framework or link. */
   readonly repair?: ActionName
@@ -45,7 +45,7 @@ export interface ActionTraits {
   readonly worksWith?: readonly FrameworkDocument['kind'][]
 }
 
-const SIMULATED = ['marathon', 'batch', 'hoarder', 'bcs'] as const
+const SIMULATED_FRAMEWORKS = ['marathon', 'batch', 'hoarder', 'bcs'] as const
 
 export const TRAITS: Readonly<Record<ActionName, ActionTraits>> = {
   submitApp: { kind: 'launch', subject: 'workload' },
@@ -81,9 +81,9 @@ export const TRAITS: Readonly<Record<ActionName, ActionTraits>> = {
     subject: 'scheduler',
     fault: 'crash',
     repair: 'restartScheduler',
-    worksWith: SIMULATED,
+    worksWith: SIMULATED_FRAMEWORKS,
   },
-  restartScheduler: { kind: 'recovery', subject: 'scheduler', hasLateEffects: true, worksWith: SIMULATED },
+  restartScheduler: { kind: 'recovery', subject: 'scheduler', hasLateEffects: true, worksWith: SIMULATED_FRAMEWORKS },
   crashMaster: { kind: 'fault', subject: 'master', fault: 'crash', repair: 'restartMaster' },
   restartMaster: { kind: 'recovery', subject: 'master', hasLateEffects: true },
   addAgent: { kind: 'other', subject: 'agent' },

@@ -53,7 +53,7 @@ export function appsInGroup(
 }
 
 /** The pod in a definition or a status (its `spec`), or none. The `spec` beside an `apiVersion` is not Marathon's. */
-export function extractPod(value: JsonDocument): readonly JsonDocument[] {
+export function podsIn(value: JsonDocument): readonly JsonDocument[] {
   const pod = isPlainObject(value['spec']) && !('apiVersion' in value) ? value['spec'] : value
   return isPodDocument(pod) && asObjects(pod['containers']).length > 0 ? [pod] : []
 }

@@ -47,7 +47,7 @@ function utf8(bytes: Uint8Array): Result<string, DecodeError> {
   for (let line = 1, start = 0; ; line += 1) {
     const end = bytes.indexOf(LINE_END, start)
     if (end < 0 || decodeStrictly(bytes.subarray(start, end)) === null)
-      return err({ why: 'encoding', encoding: legacyName(bytes), line })
+      return err({ why: 'encoding', encoding: portName(bytes), line })
     start = end + 1
   }
 }
@@ -56,7 +56,7 @@ function utf8(bytes: Uint8Array): Result<string, DecodeError> {
  * Guess of the code page, only for the error text. Accented Western letters are single bytes above 0x7f,
  * Chinese ones are pairs.
  */
-function legacyName(bytes: Uint8Array): string {
+function portName(bytes: Uint8Array): string {
   let single = 0
   let double = 0
   for (let i = 0; i < bytes.length; i += 1) {

@@ -8,6 +8,7 @@ export interface PostedDocument {
   readonly text: string
   /** The line of the post in which `text` begins, from 1. */
   readonly line: number
+  /** The first `id` in the document; empty if there is none. */
   readonly id: string
   readonly isYaml: boolean
 }
@@ -23,11 +24,12 @@ const JSON_START = /(?:\[\s*)?\{\s*(?:"|\/[/*])/g
 const STRING_OR_BRACKET = /"(?:[^"\\\n]|\\.)*"|[{}[\]]/g
 /** A line of a log or an event may quote an app, but is no document. */
 const LOG_LINE = /\d\d:\d\d:\d\d|^data: /
+const MAX_LOG_PREFIX_LENGTH = 500
 /** A line that no JSON file has: it begins with words, or with the time of a log entry. */
-const PROSE = /^[ \t]*(?:\p{L}[^\s"]* +\S|\p{L}+[,:]\s*$|[^\p{ASCII}\s]|\[?\d{4}-\d\d-\d\d)/mu
+const PROSE_LINE = /^[ \t]*(?:\p{L}[^\s"]* +\S|\p{L}+[,:]\s*$|[^\p{ASCII}\s]|\[?\d{4}-\d\d-\d\d)/mu
 
 /** Before the first document, even one word, a mention or the number of a list item is prose. */
-const GREETING = /^\s*(?:[@*]*\p{L}{2}|\d+[.)] )/u
+const STARTS_WITH_PROSE = /^\s*(?:[@*]*\p{L}{2}|\d+[.)] )/u
 
 /** A key, or a list item with a key, after any comments and `---`. */
 const YAML_START = /^\s*(?:(?:#|---).*\n\s*)*(?:- +)?\w+:/
@@ -45,8 +47,8 @@ export function documentsInPost(given: string): readonly PostedDocument[] {
   const hasFences = blocks.length > 1
   if (!hasFences && isYaml(post)) return []
   const segments = blocks.flatMap(segmentsOf)
-  const isProse = ({ kind, text }: Segment): boolean => kind === 'other' && PROSE.test(text)
-  return hasFences || GREETING.test(post) || segments.some(isProse) ? documentsIn(segments) : []
+  const isProse = ({ kind, text }: Segment): boolean => kind === 'other' && PROSE_LINE.test(text)
+  return hasFences || STARTS_WITH_PROSE.test(post) || segments.some(isProse) ? documentsIn(segments) : []
 }
 
 /** Whether a text is too long to be searched, and seems to have a document between other lines. */
@@ -62,18 +64,18 @@ type Segment = { readonly kind: 'json' | 'yaml' | 'other'; readonly text: string
 function segmentsOf(block: string): readonly Segment[] {
   if (isYaml(block)) return [{ kind: 'yaml', text: block }]
   const segments: Segment[] = []
-  let segmentedTo = 0
-  let scannedTo = 0
+  let lastDocumentEnd = 0
+  let lastValueEnd = 0
   for (const { index: from } of block.matchAll(JSON_START)) {
-    if (from < scannedTo) continue // Nested in the previous value.
+    if (from < lastValueEnd) continue // Nested in the previous value.
     const isLogged = isInLogLine(block, from)
-    scannedTo = isLogged ? endOfLine(block, from) : endOfJson(block, from)
-    const json = block.slice(from, scannedTo)
+    lastValueEnd = isLogged ? endOfLine(block, from) : endOfJson(block, from)
+    const json = block.slice(from, lastValueEnd)
     if (isLogged || !isDocument(json)) continue
-    segments.push({ kind: 'other', text: block.slice(segmentedTo, from) }, { kind: 'json', text: json })
-    segmentedTo = scannedTo
+    segments.push({ kind: 'other', text: block.slice(lastDocumentEnd, from) }, { kind: 'json', text: json })
+    lastDocumentEnd = lastValueEnd
   }
-  return [...segments, { kind: 'other', text: block.slice(segmentedTo) }]
+  return [...segments, { kind: 'other', text: block.slice(lastDocumentEnd) }]
 }
 
 function documentsIn(segments: readonly Segment[]): readonly PostedDocument[] {
@@ -91,9 +93,9 @@ function documentsIn(segments: readonly Segment[]): readonly PostedDocument[] {
 
 /** Removes `> ` prefixes, straightens curly quotes if keys have them, and replaces no-break spaces outside strings. */
 function undoMailFormatting(post: string): string {
-  const lines = post.replace(/\r\n?/g, '\n').replace(/^(?:> ?)+/gm, '')
-  const quoted = /[{,]\s*“\w+”\s*:/.test(lines) ? lines.replace(/[“”]/g, '"') : lines
-  return quoted.replace(/"(?:[^"\\\n]|\\.)*"|\u00A0/g, (part) => (part === '\u00A0' ? ' ' : part))
+  const unprefixed = post.replace(/\r\n?/g, '\n').replace(/^(?:> ?)+/gm, '')
+  const straightened = /[{,]\s*“\w+”\s*:/.test(unprefixed) ? unprefixed.replace(/[“”]/g, '"') : unprefixed
+  return straightened.replace(/"(?:[^"\\\n]|\\.)*"|\u00A0/g, (part) => (part === '\u00A0' ? ' ' : part))
 }
 
 /** End of the JSON value that begins at an offset; the text's end if its brackets do not close. */
@@ -109,7 +111,7 @@ function endOfJson(text: string, from: number): number {
 
 /** Whether the start of the line, up to an offset, is that of a log entry. */
 function isInLogLine(text: string, offset: number): boolean {
-  const before = text.slice(Math.max(0, offset - 500), offset)
+  const before = text.slice(Math.max(0, offset - MAX_LOG_PREFIX_LENGTH), offset)
   return LOG_LINE.test(before.slice(before.lastIndexOf('\n') + 1))
 }
 

@@ -5,14 +5,20 @@
 import { isPlainObject, parseOrUndefined } from '#base/json.ts'
 import { jsonError } from '#base/jsonSyntax.ts'
 import type { JsonDocument } from '../scenario/document.ts'
-import { extractPod } from './apps.ts'
+import { podsIn } from './apps.ts'
 import { findJsonDeviations, type JsonDeviations } from './jsonDeviations.ts'
 
 /** Answers of a Mesos master, and of Marathon's queue and info endpoints. */
 export type ClusterPart = 'state' | 'summary' | 'slaves' | 'frameworks' | 'roles' | 'getState' | 'queue' | 'info'
 
-/** Formats that are recognised, but are neither apps, groups, cluster dumps nor scenarios. */
-export type OtherFormat = 'pod' | 'job' | 'chronos' | 'compose' | 'kubernetes' | 'tasks' | 'bcs' | 'log'
+/**
+ * Formats that are neither apps, groups, cluster dumps nor scenarios. Only a Marathon `pod` can be run. `job`: of
+ * Metronome. `tasks`: a saved task list. `bcs`: a process of Tencent's framework. `log`: recognised by readText.ts.
+ */
+export type ForeignFormat = 'pod' | 'job' | 'chronos' | 'compose' | 'kubernetes' | 'tasks' | 'bcs' | 'log'
+
+// Only this many characters at the start of a text are searched, because files can be huge.
+const SEARCHED_LENGTH = { openingBracket: 2000, yamlKeys: 20_000, firstRecord: 100_000 }
 
 export type Recognised =
   | { readonly kind: 'scenario'; readonly value: JsonDocument }
@@ -20,11 +26,10 @@ export type Recognised =
   | { readonly kind: 'apps'; readonly apps: readonly JsonDocument[]; readonly single: boolean }
   | { readonly kind: 'group'; readonly group: JsonDocument }
   | { readonly kind: 'cluster'; readonly part: ClusterPart; readonly value: JsonDocument }
-  /** `pods`: the documents of a file of pods, which can be run although they are no apps. */
-  | { readonly kind: 'foreign'; readonly what: OtherFormat; readonly pods?: readonly JsonDocument[] }
+  | { readonly kind: 'foreign'; readonly what: ForeignFormat; readonly pods?: readonly JsonDocument[] }
   /** JSON lines of a recorded run. */
   | { readonly kind: 'run' }
-  | { readonly kind: 'notJson'; readonly fault: string; readonly near: JsonDeviations }
+  | { readonly kind: 'notJson'; readonly fault: string; readonly deviations: JsonDeviations }
   | { readonly kind: 'unknown' }
 
 export interface RecognisedFile {
@@ -36,28 +41,28 @@ export interface RecognisedFile {
 export function recogniseText(given: string): Recognised {
   const text = given.startsWith('\uFEFF') ? given.slice(1) : given
   const value = parseOrUndefined(text)
-  return value === undefined ? notJson(text) : recognise(value)
+  return value === undefined ? recogniseNonJson(text) : recognise(value)
 }
 
-function notJson(text: string): Recognised {
+function recogniseNonJson(text: string): Recognised {
   if (isRun(text)) return { kind: 'run' }
   const yaml = yamlFormatOf(text)
   if (yaml) return { kind: 'foreign', what: yaml }
-  if (!/[{[]/.test(text.slice(0, 2000))) return { kind: 'unknown' }
-  return { kind: 'notJson', fault: jsonError(text) ?? 'not JSON', near: findJsonDeviations(text) }
+  if (!/[{[]/.test(text.slice(0, SEARCHED_LENGTH.openingBracket))) return { kind: 'unknown' }
+  return { kind: 'notJson', fault: jsonError(text) ?? 'not JSON', deviations: findJsonDeviations(text) }
 }
 
 /** Whether the first line is a record of an exported simulation trace, with its index `i` and its `type`. */
 function isRun(text: string): boolean {
   const end = text.indexOf('\n')
-  if (end < 0 || end > 100_000) return false
+  if (end < 0 || end > SEARCHED_LENGTH.firstRecord) return false
   const first = parseOrUndefined(text.slice(0, end))
   return isPlainObject(first) && typeof first['i'] === 'number' && typeof first['type'] === 'string'
 }
 
 /** Recognises YAML of programs whose files people keep together with app documents. */
-function yamlFormatOf(text: string): OtherFormat | null {
-  const top = text.slice(0, 20_000)
+function yamlFormatOf(text: string): ForeignFormat | null {
+  const top = text.slice(0, SEARCHED_LENGTH.yamlKeys)
   if (/^\s*[{[]/.test(top)) return null
   if (/^apiVersion:/m.test(top) && /^kind:/m.test(top)) return 'kubernetes'
   return /^services:\s*$/m.test(top) ? 'compose' : null
@@ -71,20 +76,20 @@ export function recognise(value: unknown): Recognised {
   if (Array.isArray(value)) return recogniseList(value)
   if (!isPlainObject(value)) return { kind: 'unknown' }
   if (isScenario(value)) return { kind: 'scenario', value }
-  return recogniseCluster(value) ?? recogniseOtherFormat(value) ?? recogniseAppsOrGroup(value)
+  return recogniseCluster(value) ?? recogniseForeign(value) ?? recogniseAppsOrGroup(value)
 }
 
 function recogniseList(value: readonly unknown[]): Recognised {
   const items = objectsIn(value)
   const [first] = items ?? []
   if (!items || !first) return { kind: 'unknown' }
-  const pods = items.flatMap(extractPod)
+  const pods = items.flatMap(podsIn)
   if (pods.length === items.length) return { kind: 'foreign', what: 'pod', pods }
-  const ofFirst = recogniseOtherFormat(first) ?? recogniseAppsOrGroup(first)
-  return ofFirst.kind === 'apps' ? { kind: 'apps', apps: items, single: false } : ofFirst
+  const firstRecognised = recogniseForeign(first) ?? recogniseAppsOrGroup(first)
+  return firstRecognised.kind === 'apps' ? { kind: 'apps', apps: items, single: false } : firstRecognised
 }
 
-/** A saved app can have a `version` too, but it has an `id` as well. A master's answer can have `frameworks` too. */
+/** Excludes saved apps, which also have a `version`, and a master's answers, which also have `frameworks`. */
 function isScenario(value: JsonDocument): boolean {
   if (value['version'] === 1 && !('id' in value)) return true
   const isOfMaster = 'slaves' in value || 'completed_frameworks' in value || 'get_agents' in value
@@ -95,38 +100,38 @@ function isScenario(value: JsonDocument): boolean {
 function recogniseCluster(value: JsonDocument): Recognised | null {
   const { subscribed } = value
   if (isPlainObject(subscribed) && isPlainObject(subscribed['get_state'])) return recogniseCluster(subscribed)
-  const part = partOf(value)
+  const part = clusterPartOf(value)
   return part && { kind: 'cluster', part, value }
 }
 
 /** Answers of the operator API that are parts of GET_STATE. */
 const STATE_PARTS = ['get_agents', 'get_frameworks', 'get_tasks', 'get_executors'] as const
 
-function partOf(value: JsonDocument): ClusterPart | null {
+function clusterPartOf(value: JsonDocument): ClusterPart | null {
   if (isPlainObject(value['get_state']) || value['type'] === 'GET_STATE') return 'getState'
   if (STATE_PARTS.some((name) => name in value)) return 'getState'
   if (Array.isArray(value['slaves'])) {
     if (!Array.isArray(value['frameworks'])) return 'slaves'
     // Only `/state-summary` counts a framework's tasks by state.
-    const hasTaskCounts = value['frameworks'].some((one) => isPlainObject(one) && 'TASK_RUNNING' in one)
+    const hasTaskCounts = value['frameworks'].some((entry) => isPlainObject(entry) && 'TASK_RUNNING' in entry)
     return hasTaskCounts ? 'summary' : 'state'
   }
   if ('completed_frameworks' in value) return 'frameworks'
   if (isPlainObject(value['marathon_config'])) return 'info'
-  const queue = objectsIn(value['queue'])
-  if (queue && Object.keys(value).length <= 2) return 'queue'
+  const hasFewKeys = Object.keys(value).length <= 2 // A larger document may have a `queue` of its own.
+  if (objectsIn(value['queue']) && hasFewKeys) return 'queue'
   const roles = objectsIn(value['roles'])
   return roles && roles.every((role) => 'weight' in role) ? 'roles' : null
 }
 
-function recogniseOtherFormat(value: JsonDocument): Recognised | null {
-  const what = otherFormatOf(value)
-  const pods = what === 'pod' ? extractPod(value) : []
+function recogniseForeign(value: JsonDocument): Recognised | null {
+  const what = foreignFormatOf(value)
+  const pods = what === 'pod' ? podsIn(value) : []
   if (pods.length > 0) return { kind: 'foreign', what: 'pod', pods }
   return what && { kind: 'foreign', what }
 }
 
-function otherFormatOf(value: JsonDocument): OtherFormat | null {
+function foreignFormatOf(value: JsonDocument): ForeignFormat | null {
   if (value['kind'] === 'process' && isPlainObject(value['metadata'])) return 'bcs'
   if (typeof value['apiVersion'] === 'string' && typeof value['kind'] === 'string') return 'kubernetes'
   if (isPlainObject(value['services']) && !('id' in value)) return 'compose'

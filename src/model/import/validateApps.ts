@@ -1,5 +1,5 @@
 /**
- * Validates the apps and pods in a JSON text by Marathon's rules, and reports each error with its line and a hint.
+ * Validates the apps and pods in a JSON text by Marathon's rules, and reports each error with its line and advice.
  * `mesoscope app --check` and the page use it. `found` is the kind of document that the text was recognised as.
  */
 import { asText } from '#base/json.ts'
@@ -44,7 +44,7 @@ export interface ValidatedText {
   readonly apps: readonly ValidatedApp[]
 }
 
-function hasRunSpecs(found: Recognised): boolean {
+function hasAppsOrPods(found: Recognised): boolean {
   return found.kind === 'apps' || found.kind === 'group' || 'pods' in found
 }
 
@@ -53,10 +53,10 @@ export function validateAppsText(given: string, cluster: ClusterView = EMPTY_CLU
   const text = given.startsWith('\uFEFF') ? given.slice(1) : given
   const found = recogniseText(text)
   if (found.kind !== 'notJson')
-    return { found, problems: [], apps: hasRunSpecs(found) ? validateApps(text, cluster) : [] }
+    return { found, problems: [], apps: hasAppsOrPods(found) ? validateApps(text, cluster) : [] }
   // The text may be nearly JSON: its apps are checked without the comments and stray commas.
   const repaired = blankOutDeviations(text)
-  const apps = hasRunSpecs(recogniseText(repaired)) ? validateApps(repaired, cluster) : []
+  const apps = hasAppsOrPods(recogniseText(repaired)) ? validateApps(repaired, cluster) : []
   return { found, problems: syntaxErrors(text, found), apps }
 }
 
@@ -65,7 +65,7 @@ function syntaxErrors(text: string, found: Extract<Recognised, { kind: 'notJson'
   const parsed = parseJson(text) // Marathon's parser. If it accepts the text, we report our own error.
   const words = parsed.ok ? found.fault : `Invalid JSON: ${describeJsonError(parsed.error)}`
   const offset = parsed.ok ? 0 : parsed.error.offset
-  const { commas, comments, placeholders } = found.near // The text's deviations from JSON.
+  const { commas, comments, placeholders } = found.deviations
   const causes: { offset: number; advice: Advice | null }[] = [
     ...comments.map(({ from }) => ({ offset: from, advice: advice('comment') })),
     ...commas.map((at) => ({ offset: at, advice: advice('comma') })),
@@ -79,21 +79,21 @@ function syntaxErrors(text: string, found: Extract<Recognised, { kind: 'notJson'
 
 function validateApps(text: string, cluster: ClusterView): readonly ValidatedApp[] {
   const acceptedApps: App[] = [...cluster.apps]
-  const pods = [...cluster.pods]
+  const podIds = [...cluster.pods]
   const offsetOf = createOffsetFinder(text)
   const definitions = listDefinitions(JSON.parse(text)).filter(({ kind }) => kind !== 'group')
   return definitions.map((definition): ValidatedApp => {
     const { document, path: pathInFile } = definition
-    const clusterSoFar = { ...cluster, apps: acceptedApps, pods }
+    const clusterSoFar = { ...cluster, apps: acceptedApps, pods: podIds }
     const parsed = parseRunSpec(withoutStatusFields(document), clusterSoFar)
     if (parsed.ok) {
-      if (parsed.value.pod) pods.push(parsed.value.id)
+      if (parsed.value.pod) podIds.push(parsed.value.id)
       else acceptedApps.push(parsed.value)
       return { id: parsed.value.id, app: parsed.value, problems: [], definition }
     }
-    const problems = appErrorsOf(parsed.error, document, clusterSoFar).map(({ parts: pathInApp, ...problem }) => {
+    const problems = appErrorsOf(parsed.error, document, clusterSoFar).map(({ parts: pathInApp, ...error }) => {
       const offset = offsetOf([...(pointerParts(pathInFile) ?? []), ...pathInApp])
-      return { ...problem, offset, line: lineNumberAt(text, offset) }
+      return { ...error, offset, line: lineNumberAt(text, offset) }
     })
     return { id: asText(document['id']) ?? '', app: null, problems, definition }
   })
@@ -102,7 +102,7 @@ function validateApps(text: string, cluster: ClusterView): readonly ValidatedApp
 /** `parts`: the keys and indexes of `path`. */
 type ErrorAtPath = Omit<AppError, 'line' | 'offset'> & { readonly parts: readonly string[] }
 
-/** Marathon quotes the whole object in which a key is missing, with any passwords in it. */
+/** Marathon quotes the whole object in which a key is missing, with any passwords in it, so we remove the quote. */
 function withoutQuotedObject(error: string): string {
   return error.replace(/( is undefined on object): .*/s, '$1').replace(/^[["].* is not an object$/s, 'is not an object')
 }

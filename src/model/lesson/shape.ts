@@ -1,5 +1,6 @@
 /**
  * Shape of a lesson document, for its types, parser and JSON Schema. `checks.ts` has the rules that span keys.
+ * A lesson is a list of parts. Each part pauses a simulated run at a moment, and explains it or asks something.
  * In `text(noun, maxLength)`, the noun names the value in error messages. A list's second argument is its maximum length.
  */
 import type { ScenarioDocument } from '../scenario/document.ts'
@@ -33,7 +34,7 @@ const TITLE = localText('title', MAX.title)
 const TEXT = localText('text', MAX.text)
 const NAME = text('name', 300)
 
-/** A pattern matches trace records. A moment, where the run pauses, is a pattern, a delay, a time or an index. */
+/** A pattern matches trace records. A moment is a pattern, a delay, a time or a record's index (`ordinal`). */
 const PATTERN_KEYS = { where: optional(anyObject()), fromMs: optional(ms()), nth: optional(integer(1, 10_000)) }
 const PATTERN = typedAs<RecordPattern>(object({ type: required(choice(...RECORD_TYPES)), ...PATTERN_KEYS }))
 /** A moment that is searched from the previous one on. */
@@ -66,6 +67,7 @@ const FOLLOW = tagged('kind', { all: {}, app: { owner }, instance: { id } })
 export const VIEW = object({
   /** If no part up to this one names a figure, the page keeps its own. */
   figure: optional(choice('overview', 'sequence', 'concept')),
+  /** Level of detail, from the lowest. */
   depth: optional(typedAs<Depth>(integer(1, 3))),
   /** Labels of the arrows; default: the user's setting. */
   dialect: optional(choice('figure', 'driver', 'http')),
@@ -160,7 +162,7 @@ export const LESSON = object({
 })
 
 /**
- * Shapes that the schema writes once, by their names there.
+ * Shapes that the schema writes once, and refers to by these names.
  * @internal
  */
 export const SHARED_SHAPES = { title: TITLE, text: TEXT, view: VIEW, subject: SUBJECT, question: QUESTION, goal: GOAL }

@@ -13,7 +13,7 @@ export interface LinkPosition {
   readonly ordinal: number
   /** Virtual ms, or `UNTIMED`. */
   readonly at: number
-  /** Result of `recordName`, or empty if the link does not contain it. */
+  /** The record's name, such as that of its message; empty if the link does not contain it. */
   readonly name: string
   /** Type of the record; only present if a message has the same name and time. */
   readonly type?: string
@@ -23,7 +23,7 @@ export interface LinkPosition {
 
 /** View settings of the user. Absent keys have the page's default; only differences are part of the link. */
 export interface LinkView {
-  readonly depth?: 1 | 2 | 3
+  readonly depth?: 1 | 2 | 3 // Level of detail.
   readonly lang?: string
   readonly view?: string
   /** Only in links of earlier releases; it has no effect. */
@@ -85,7 +85,7 @@ export type LinkProblemCode =
   | 'lessonDamaged'
   | 'lessonTooLarge'
 
-/** An error in a link. `code` and `about` are for translations, `message` is the English sentence. */
+/** An error in a link. `message` is in English; a translation is chosen by `code`, and inserts the detail `about`. */
 export interface LinkProblem {
   readonly code: LinkProblemCode
   readonly about: string

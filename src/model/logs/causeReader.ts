@@ -1,6 +1,7 @@
 /**
  * Turns the lines of one log file that state a cause of failure, such as "Memory limit exceeded", into findings: it
- * works out which tasks and which app each line is about. `StepReader` knows what the file's normal lines have said.
+ * works out which tasks and which app each line is about. `StepReader` has read the file's lines of normal operation.
+ * A finding for no known task is stored as `unattributed`.
  * Substrings that are kept go through `copyOutOfChunk`, so that the rest of the file's text can be freed.
  */
 import { canResultFromKill, CAUSES, STEP } from './causes.ts'
@@ -16,7 +17,7 @@ import {
   appOfMarathonId,
 } from './report.ts'
 import type { SharedState, StepReader } from './stepReader.ts'
-import { causeOfFailedState, isStatusMoreTelling, keepBetterFinding } from './taskFinding.ts'
+import { causeOfFailedState, statusImprovesFinding, keepBetterFinding } from './taskFinding.ts'
 import { idNamedBy } from './taskTable.ts'
 import type { CausePattern } from './patterns/pattern.ts'
 
@@ -56,7 +57,7 @@ export class CauseReader {
 
   read(causeEntry: CauseEntry): void {
     const { match, entry } = causeEntry
-    const offerFollows = match.rule.cause === 'insufficient-resources' && quotesOffer(entry.text)
+    const offerFollows = match.pattern.cause === 'insufficient-resources' && quotesOffer(entry.text)
     if (offerFollows) this.pendingDecline = { decline: causeEntry, offerText: entry.text }
     else this.addFinding(causeEntry)
   }
@@ -64,7 +65,7 @@ export class CauseReader {
   /** Reads a status update with a failed state, whose message matches no known cause. */
   readFailedStatus(task: LoggedTask, state: string, message: string, { text, toLine }: LogEntry): void {
     const hasMessage = !NO_MESSAGE.test(message)
-    if (!isStatusMoreTelling(task, hasMessage)) return
+    if (!statusImprovesFinding(task, hasMessage)) return
     const line = toLine()
     const offset = hasMessage ? text.lastIndexOf(message) : text.indexOf(state)
     const cause = causeOfFailedState(state, hasMessage)
@@ -91,12 +92,12 @@ export class CauseReader {
   }
 
   private findingOf({ match, entry }: CauseEntry, defaultApp: Finding['app']): Finding {
-    const { rule, groups } = match
+    const { pattern, groups } = match
     const { disconnectedLine } = this.stepReader
     return {
-      cause: rule.cause,
-      isGuess: rule.isGuess === true,
-      isFinal: rule.isFinal === true,
+      cause: pattern.cause,
+      isGuess: pattern.isGuess === true,
+      isFinal: pattern.isFinal === true,
       app: groups['app'] ? copyOutOfChunk(groups['app']) : defaultApp,
       offset: match.index,
       line: entry.toLine(),
@@ -106,28 +107,29 @@ export class CauseReader {
 
   /** Gives a finding to the entry's tasks. Without any, stores it under the agent, framework or id it names. */
   private addFinding(causeEntry: CauseEntry, overrides?: Partial<Finding>): void {
-    const { rule, groups } = causeEntry.match
+    const { pattern, groups } = causeEntry.match
     const { id, tasks } = this.findTasks(causeEntry)
     const finding = { ...this.findingOf(causeEntry, tasks[0]?.app ?? appOfMarathonId(id ?? '')), ...overrides }
     if (canResultFromKill(finding) && this.isDeliberateEnd(causeEntry, tasks)) return
-    this.shared.hasResentUpdate ||= rule.cause === 'update-unacknowledged'
+    this.shared.hasResentUpdate ||= pattern.cause === 'update-unacknowledged'
     for (const task of tasks) {
       if (this.countTowardsMinLines(causeEntry.match, task)) keepBetterFinding(task, finding)
       task.isKilled ||= announcesKill(finding)
     }
     if (tasks.length > 0) return
-    const subject = rule.subject ?? groups['subject'] ?? id
-    const unattributed = this.reclassifyEarlyDisconnect(finding)
-    this.shared.findings.unattributed.add(unattributed, subject ? copyOutOfChunk(subject) : null, rule.minLines)
+    const subject = pattern.subject ?? groups['subject'] ?? id
+    const reclassified = this.reclassifyEarlyDisconnect(finding)
+    this.shared.findings.unattributed.add(reclassified, subject ? copyOutOfChunk(subject) : null, pattern.minLines)
   }
 
   /** The known tasks that an entry is about, and the id in its text by which they were looked up. */
   private findTasks({ match, entry, tasks }: CauseEntry): { id?: string; tasks: readonly LoggedTask[] } {
-    const { cause } = match.rule
+    const { cause } = match.pattern
     // `task-failed` matches lines of unknown schedulers, in which we cannot tell what is an id.
     if (tasks.length > 0 || cause === 'task-failed') return { tasks }
     const id = idNamedBy(entry.text, match.groups)
     if (id !== undefined) return { id, tasks: this.shared.tasks.resolve(id) }
+    // A line that an executor logs without an id is about the task that it has started.
     return { tasks: CAUSES[cause].isInSandbox ? this.stepReader.sandboxTasks : [] }
   }
 
@@ -139,7 +141,8 @@ export class CauseReader {
   }
 
   /** Counts a match of the pattern for this task, and returns whether the pattern's `minLines` is reached. */
-  private countTowardsMinLines({ rule: { minLines = 1 }, rank }: LineMatch<CausePattern>, { id }: LoggedTask): boolean {
+  private countTowardsMinLines({ pattern, rank }: LineMatch<CausePattern>, { id }: LoggedTask): boolean {
+    const { minLines = 1 } = pattern
     if (minLines === 1) return true
     const count = (this.matchCounts.get(`${rank} ${id}`) ?? 0) + 1
     this.matchCounts.set(`${rank} ${id}`, count)

@@ -27,8 +27,8 @@ export class LogCollector {
   private readonly errors = new UnexplainedErrors()
 
   /** Begins a file. End it before adding the next one. */
-  addFile(name: string): FileReader {
-    const reader = new FileReader(name, this.files.length, this.shared, this.errors)
+  addFile(name: string): LogFileReader {
+    const reader = new LogFileReader(name, this.files.length, this.shared, this.errors)
     this.files.push(reader.file)
     return reader
   }
@@ -42,7 +42,7 @@ export class LogCollector {
 }
 
 /** Reads the text of one file, piece by piece. */
-class FileReader {
+class LogFileReader {
   readonly file: LogFile
   private readonly fileIndex: number
   private readonly errors: UnexplainedErrors
@@ -61,7 +61,7 @@ class FileReader {
   }
 
   write(chunk: string): void {
-    if (this.entryReader.lines === 0) this.file.isLog ||= looksLikeLog(chunk)
+    if (this.entryReader.linesRead === 0) this.file.isLog ||= looksLikeLog(chunk)
     this.entryReader.write(chunk)
   }
 
@@ -70,7 +70,7 @@ class FileReader {
     this.entryReader.end()
     this.causeReader.endOffer()
     this.stepReader.end()
-    this.file.lines = this.entryReader.lines - this.entryReader.blankLines
+    this.file.lines = this.entryReader.linesRead - this.entryReader.blankLinesRead
     this.file.isLog ||= this.file.understood > 0
   }
 
@@ -82,12 +82,12 @@ class FileReader {
     this.causeReader.endOffer()
 
     const { step: stepMatch, error: errorMatch } = matches
-    const causeMatch = causeOf(matches)
+    const causeMatch = relevantCauseMatch(matches)
     const maxLength = matches.cause || errorMatch ? text.length : MAX_STORED_LENGTH
     const entry = createEntry(this.fileIndex, lineNumber, text, maxLength)
 
     const isHarmless = errorMatch?.groups['harmless'] !== undefined // An error that healthy clusters log too.
-    const isExplained = isHarmless || causeMatch || (stepMatch && explainsError(stepMatch))
+    const isExplained = isHarmless || causeMatch || (stepMatch && mayBeLoggedAsError(stepMatch))
     if (errorMatch && !isExplained) this.errors.add(entry, errorMatch.index)
     if (!stepMatch && !causeMatch) return isHarmless
     this.readKnownEntry(entry, stepMatch, causeMatch)
@@ -95,11 +95,11 @@ class FileReader {
   }
 
   private readKnownEntry(entry: LogEntry, stepMatch: LineMatches['step'], causeMatch: LineMatches['cause']): void {
-    const program = stepMatch?.rule.program ?? causeMatch?.rule.program
+    const program = stepMatch?.pattern.program ?? causeMatch?.pattern.program
     if (program && !this.file.programs.includes(program)) this.file.programs.push(program)
 
     const groups = stepMatch ? capturedGroups(stepMatch, entry.text) : {}
-    const tasks = stepMatch ? this.stepReader.read(stepMatch.rule, groups, entry) : []
+    const tasks = stepMatch ? this.stepReader.read(stepMatch.pattern, groups, entry) : []
     const { state, message = '' } = groups
     if (causeMatch) this.causeReader.read({ match: causeMatch, entry, tasks, state })
     else if (state !== undefined && FAILED_STATES.has(state))
@@ -113,18 +113,18 @@ function createEntry(file: number, line: number, text: string, maxLength: number
 }
 
 /** What a step pattern has captured. A Marathon event is JSON with keys in any order, so these are read one by one. */
-function capturedGroups({ rule, groups }: LineMatch<StepPattern>, text: string): LineMatch['groups'] {
-  if (rule.program !== 'events' || groups['state'] === undefined) return groups
+function capturedGroups({ pattern, groups }: LineMatch<StepPattern>, text: string): LineMatch['groups'] {
+  if (pattern.program !== 'events' || groups['state'] === undefined) return groups
   const jsonString = (key: string) => new RegExp(`"${key}": ?"((?:[^"\\\\]|\\\\.)*)`).exec(text)?.[1]
   return { state: groups['state'], task: jsonString('taskId'), message: jsonString('message') }
 }
 
 /** `task-failed` matches any mention of a failed state, so it does not count if a step pattern has parsed the line. */
-function causeOf({ step, cause }: LineMatches): LineMatches['cause'] {
-  return step && cause?.rule.cause === 'task-failed' ? null : cause
+function relevantCauseMatch({ step, cause }: LineMatches): LineMatches['cause'] {
+  return step && cause?.pattern.cause === 'task-failed' ? null : cause
 }
 
 /** Whether it is no surprise that a line of normal operation is logged as an error or a warning. */
-function explainsError({ rule, groups }: LineMatch<StepPattern>): boolean {
-  return groups['state'] !== undefined || rule.kind === 'confirmation' || rule.kind === 'schedulerDisconnected'
+function mayBeLoggedAsError({ pattern, groups }: LineMatch<StepPattern>): boolean {
+  return groups['state'] !== undefined || pattern.kind === 'confirmation' || pattern.kind === 'schedulerDisconnected'
 }

@@ -35,7 +35,7 @@ function beginsEntry(line: string): boolean {
   if (ENTRY_START.test(line)) return true
   const message = matchLine(line)?.step
   const textStart = line.search(/[^\s>]/) // After indentation and a mail's quote marks.
-  return message?.rule.program === 'executor' && message.index === textStart
+  return message?.pattern.program === 'executor' && message.index === textStart
 }
 
 /** The least indentation among the lines of full width and those that continue them. */

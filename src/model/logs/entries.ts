@@ -2,6 +2,7 @@
  * Splits a log into entries as it arrives, for `LogCollector`. An entry is one message of the program, which a terminal
  * or a mail program may have wrapped over several lines. We guess the kind of wrapping from the start of the file and
  * undo it: "Launching ta" and "sk t" become "Launching task t". Colour codes are removed, and long lines are cut.
+ * Kinds of wrapping: `fixedWidth` (by a terminal), `words` (by a mail program), `stray` (a few breaks anywhere), `none`.
  */
 import { detectWrapping } from './detectWrapping.ts'
 import { MAX_ENTRY_LENGTH } from './report.ts'
@@ -11,7 +12,7 @@ import { type Wrapping, joinAtFixedWidth, joinByWords } from './wrapping.ts'
 const TAIL_LENGTH = 1000
 /** Characters from which the kind of wrapping is guessed. */
 const SAMPLE_LENGTH = 32_768
-/** Stray line breaks come from pasting, and pasted logs are short: after this many lines, none are looked for. */
+/** The slow search for stray breaks ends after this many lines: they come from pasting, and pasted logs are short. */
 const MAX_PASTED_LINES = 2000
 const SPACE = 32
 
@@ -42,10 +43,8 @@ interface PendingEntry {
 }
 
 export class EntryReader {
-  /** Number of lines so far. */
-  lines = 0
-  /** Number of blank lines so far. */
-  blankLines = 0
+  linesRead = 0
+  blankLinesRead = 0
   private hasReadSample = false
   private wrapping: Wrapping = { kind: 'none' }
   private unprocessed = ''
@@ -87,15 +86,15 @@ export class EntryReader {
   }
 
   private readLine(line: string): void {
-    this.lines += 1
-    if (this.wrapping.kind === 'stray' && this.lines > MAX_PASTED_LINES) {
+    this.linesRead += 1
+    if (this.wrapping.kind === 'stray' && this.linesRead > MAX_PASTED_LINES) {
       this.flush()
       this.wrapping = { kind: 'none' }
     }
     const hasText = line.charCodeAt(0) > SPACE || line.trim() !== '' // The first test only saves time.
-    if (!hasText) this.blankLines += 1
+    if (!hasText) this.blankLinesRead += 1
     const lineCount = hasText ? 1 : 0
-    if (this.wrapping.kind === 'none') return this.onEntry(line, this.lines, lineCount)
+    if (this.wrapping.kind === 'none') return this.onEntry(line, this.linesRead, lineCount)
     const { pending } = this
     const joined = pending && this.join(pending, line)
     if (pending && joined !== null) {
@@ -105,7 +104,7 @@ export class EntryReader {
       return
     }
     this.flush()
-    this.pending = { text: line, lineNumber: this.lines, lineCount, lastLineLength: line.length }
+    this.pending = { text: line, lineNumber: this.linesRead, lineCount, lastLineLength: line.length }
   }
 
   /** The text of the entry with `line` appended; null if `line` begins a new entry. */
@@ -114,8 +113,9 @@ export class EntryReader {
     if (text.length >= MAX_ENTRY_LENGTH) return null
     if (wrapping.kind === 'fixedWidth' && lastLineLength === wrapping.width)
       return joinAtFixedWidth(text, line, wrapping)
-    const triesPatterns = this.lines <= MAX_PASTED_LINES
-    return joinByWords(text, line, wrapping, triesPatterns)
+    // Stray breaks occur with every kind of wrapping, so a shorter line of a `fixedWidth` log may be continued too.
+    const repairsStrays = this.linesRead <= MAX_PASTED_LINES
+    return joinByWords(text, line, wrapping, repairsStrays)
   }
 
   private flush(): void {

@@ -22,7 +22,7 @@ const YAML_KEY = /^[ -]{0,20}(?:id|agents|apps): /m
 /** Whether the line matches a known cause of failure, or a known event that does not merely confirm a cause. */
 function isKnownLine(line: string): boolean {
   const { step, cause } = matchLine(line) ?? {}
-  return Boolean(cause ?? (step && step.rule.kind !== 'confirmation'))
+  return Boolean(cause ?? (step && step.pattern.kind !== 'confirmation'))
 }
 
 /** Rejects JSON or YAML that quotes log lines. With `mayFollowDocument` (a mail, an issue), a log may come after it. */

@@ -15,8 +15,8 @@ import { literalPrefixes } from './patterns/literalPrefixes.ts'
 const TABLES = { step: STEP_PATTERNS, cause: CAUSE_PATTERNS, error: ERROR_PATTERNS }
 type TableName = keyof typeof TABLES
 
-export interface LineMatch<Rule = LinePattern> {
-  readonly rule: Rule
+export interface LineMatch<Pattern = LinePattern> {
+  readonly pattern: Pattern
   /** `rank`: the pattern's position in its table; lower wins. `index`: the offset of the match in the line. */
   readonly rank: number
   readonly index: number
@@ -29,22 +29,22 @@ export type LineMatches = { readonly [T in TableName]: LineMatch<(typeof TABLES)
 const PREFIX_LENGTH = 20
 const NO_GROUPS = {}
 
-const prefixes = new PhraseIndex<{ table: TableName; rank: number; rule: LinePattern }>()
+const prefixes = new PhraseIndex<{ table: TableName; rank: number; pattern: LinePattern }>()
 for (const table of ['step', 'cause', 'error'] as const)
-  for (const [rank, rule] of TABLES[table].entries()) {
-    const candidate = { table, rank, rule }
-    for (const prefix of literalPrefixes(rule.pattern.source)) prefixes.add(prefix.slice(0, PREFIX_LENGTH), candidate)
+  for (const [rank, pattern] of TABLES[table].entries()) {
+    const candidate = { table, rank, pattern }
+    for (const prefix of literalPrefixes(pattern.regex.source)) prefixes.add(prefix.slice(0, PREFIX_LENGTH), candidate)
   }
 
 /** The first pattern of each table that matches anywhere; null if none does. */
 export function matchLine(text: string): LineMatches | null {
   const best: Record<TableName, LineMatch | null> = { step: null, cause: null, error: null }
-  prefixes.search(text, ({ table, rank, rule }, index) => {
+  prefixes.search(text, ({ table, rank, pattern }, index) => {
     const rival = best[table]
     if (rival && rival.rank <= rank) return
-    rule.pattern.lastIndex = index // The patterns are sticky, so they match only there.
-    const groups = rule.hasGroups ? rule.pattern.exec(text)?.groups : rule.pattern.test(text) && NO_GROUPS
-    if (groups) best[table] = { rule, rank, index, groups }
+    pattern.regex.lastIndex = index // The patterns are sticky, so they match only there.
+    const groups = pattern.hasGroups ? pattern.regex.exec(text)?.groups : pattern.regex.test(text) && NO_GROUPS
+    if (groups) best[table] = { pattern, rank, index, groups }
   })
   return best.step || best.cause || best.error ? (best as LineMatches) : null
 }

@@ -15,7 +15,7 @@ import type { LogReport } from './report.ts'
 const MB = 1024 * 1024
 /** For all files together, unpacked. */
 export const MAX_LOGS_MB = 1024
-/** A file in a zip archive is unpacked as a whole. */
+/** A file in a zip archive is unpacked as a whole in memory, so its limit is lower. */
 const MAX_ZIPPED_MB = 256
 /** Number of characters from which `isLogFile` decides. */
 const HEAD_LENGTH = 32_768
@@ -36,7 +36,7 @@ export interface ReadLogsResult {
   readonly posted: readonly { readonly file: string; readonly line: number; readonly id: string }[]
 }
 
-/** `onProgress`: the part of the files that was read, 0 to 1. Files past the limit are listed as unreadable. */
+/** `onProgress`: the fraction of all bytes that was read, 0 to 1. Files past the limit are listed as unreadable. */
 export async function readLogs(inputs: readonly Input[], onProgress?: (part: number) => void): Promise<ReadLogsResult> {
   const unreadable: UnreadFile[] = []
   const noteUnreadable = ({ name, isInside }: Input, error: unknown): void => {
@@ -87,7 +87,7 @@ class LimitedReader {
   }
 }
 
-/** Bytes that are no UTF-8 are replaced: the words that matter are ASCII. */
+/** UTF-16, or else UTF-8, which will do for other encodings: the patterns are ASCII. Throws for a binary file. */
 function detectEncoding(head: Uint8Array): string {
   const utf16 = detectUtf16(head)
   if (utf16) return utf16

@@ -75,7 +75,7 @@ export interface LoggedTask {
 
 export interface LogFile {
   readonly name: string
-  /** Without blank lines. */
+  /** Number of lines that are not blank. */
   lines: number
   /** Number of lines that matched a pattern. */
   understood: number

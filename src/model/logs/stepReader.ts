@@ -62,7 +62,7 @@ export class StepReader {
   sandboxTasks: readonly LoggedTask[] = []
   /** In an executor's log: whether it was asked to kill its task. */
   isExecutorKilling = false
-  /** Marathon's line "Disconnected", until it subscribes again. */
+  /** Marathon's line "Disconnected", until it subscribes again. It explains a later exit. */
   disconnectedLine: string | undefined
   private readonly lastStates = new Map<LoggedTask, string>()
   private readonly shared: SharedState
@@ -71,25 +71,25 @@ export class StepReader {
     this.shared = shared
   }
 
-  /** Reads an entry from which `rule` has captured `groups`. Returns the tasks that the entry is about. */
-  read(rule: StepPattern, groups: Groups, entry: LogEntry): readonly LoggedTask[] {
+  /** Reads an entry from which `pattern` has captured `groups`. Returns the tasks that the entry is about. */
+  read(pattern: StepPattern, groups: Groups, entry: LogEntry): readonly LoggedTask[] {
     const { findings } = this.shared
-    switch (rule.kind) {
+    switch (pattern.kind) {
       case 'progress':
-        return this.readProgress(rule, groups, entry)
+        return this.readProgress(pattern, groups, entry)
       case 'taskRecovery':
-        // Acknowledgements are frequent, and matter only after an agent has resent an update.
-        if (rule.recovery === 'acknowledged' && !this.shared.hasResentUpdate) return []
-        return this.readAboutKnownTasks(groups, entry, rule.recovery)
+        // For speed, acknowledgements are skipped until an agent has resent an update.
+        if (pattern.recovery === 'acknowledged' && !this.shared.hasResentUpdate) return []
+        return this.applyToKnownTasks(groups, entry, pattern.recovery)
       case 'kill': {
-        const tasks = this.readAboutKnownTasks(groups, entry, rule.recovery)
-        // A kill after a failure is only a clean-up.
+        const tasks = this.applyToKnownTasks(groups, entry, pattern.recovery)
+        // A kill after a failure is only a clean-up, so the task does not count as killed.
         for (const task of tasks) task.isKilled ||= !task.updates.some(({ state }) => FAILED_STATES.has(state))
-        this.isExecutorKilling ||= rule.program === 'executor'
+        this.isExecutorKilling ||= pattern.program === 'executor'
         return tasks
       }
       case 'killSkipped': {
-        const tasks = this.readAboutKnownTasks(groups, entry)
+        const tasks = this.applyToKnownTasks(groups, entry)
         findings.noteKillSkipped(entry.text, tasks)
         return tasks
       }
@@ -97,7 +97,7 @@ export class StepReader {
         this.disconnectedLine = entry.toLine().text
         return []
       case 'confirmation':
-        findings.unattributed.confirm(rule.causes)
+        findings.unattributed.confirm(pattern.causes)
         return []
     }
   }
@@ -109,22 +109,22 @@ export class StepReader {
   }
 
   /** Finds the known tasks that an entry is about, and applies its recovery to them. */
-  private readAboutKnownTasks(groups: Groups, { file, text }: LogEntry, recovery?: Recovery): readonly LoggedTask[] {
+  private applyToKnownTasks(groups: Groups, { file, text }: LogEntry, recovery?: Recovery): readonly LoggedTask[] {
     const id = idNamedBy(text, groups)
     const tasks = id === undefined ? this.sandboxTasks : this.shared.tasks.resolve(id)
     if (recovery) this.shared.findings.applyRecovery(recovery, { file, text: id ?? null }, tasks)
     return tasks
   }
 
-  private readProgress(rule: ProgressPattern, groups: Groups, entry: LogEntry): readonly LoggedTask[] {
-    const { step, recovery, program } = rule
+  private readProgress(pattern: ProgressPattern, groups: Groups, entry: LogEntry): readonly LoggedTask[] {
+    const { step, recovery, program } = pattern
     const { state, executor } = groups
     if (recovery) this.shared.findings.applyRecovery(recovery, entry, [])
     if (recovery === 'schedulerSubscribed') this.disconnectedLine = undefined
     if (step !== undefined && step <= STEP.accept) this.addStepWithoutTask(step, entry.toLine())
     const tasks = taskIdsIn(groups).flatMap((id) => this.shared.tasks.byId.get(id) ?? this.addTask(id, entry) ?? [])
     for (const task of tasks) {
-      this.inheritRecentSteps(task, rule, entry)
+      this.inheritRecentSteps(task, pattern, entry)
       if (state !== undefined) this.addUpdate(task, state, step, entry)
       else if (step !== undefined) task.steps[step] ??= entry.toLine()
       if (executor !== undefined) this.shared.tasks.setExecutor(task, executor)

@@ -32,7 +32,7 @@ function isBetterExplanation(later: Finding, { finding: known, updates }: Logged
 }
 
 /** Whether a failed status says more than the finding that its task has. */
-export function isStatusMoreTelling({ finding, isKilled }: LoggedTask, hasMessage: boolean): boolean {
+export function statusImprovesFinding({ finding, isKilled }: LoggedTask, hasMessage: boolean): boolean {
   if (!finding || finding.cause === 'update-unacknowledged') return true // A resent update explains no failure.
   const isHarmlessCheck = finding.cause === 'health-check-failed' && !isKilled
   return hasMessage && (finding.cause === 'reason-not-logged' || isHarmlessCheck)

@@ -35,7 +35,7 @@ const STATES = 'STAGING STARTING RUNNING KILLING KILLED FINISHED FAILED LOST ERR
 const WORDS: ReadonlySet<string> = new Set([
   ...STATES.split(' ').map((state) => `TASK_${state}`),
   ...[...STEP_PATTERNS, ...CAUSE_PATTERNS].flatMap(
-    ({ pattern: { source } }) =>
+    ({ regex: { source } }) =>
       `${literalPrefixes(source).join(' ')} ${source}`.match(/(?<![\\\w])[A-Za-z_]{2,}/g) ?? [],
   ),
 ])
@@ -52,15 +52,15 @@ export function joinAtFixedWidth(
   return isNewEntry ? null : entry + line.slice(indent)
 }
 
-/** Appends a line that continues the entry; else returns null. `triesPatterns` enables the slow `findSeparator`. */
-export function joinByWords(entry: string, line: string, wrapping: Wrapping, triesPatterns: boolean): string | null {
+/** Appends a line that continues the entry; else returns null. `repairsStrays` enables the slow `findSeparator`. */
+export function joinByWords(entry: string, line: string, wrapping: Wrapping, repairsStrays: boolean): string | null {
   if (ENTRY_START.test(line)) return null
   const words = line.replace(MAIL_QUOTE, '').trim()
   if (splitsWord(entry, words)) return entry + words
   // Mail programs also break after a hyphen, where no space belongs.
   const withSpace = /[-\s]/.test(entry.slice(-1)) ? entry + words : `${entry} ${words}`
   // The lines of a stack trace or of a printed message are indented, and too many to try.
-  if (triesPatterns && !INDENTED.test(line)) {
+  if (repairsStrays && !INDENTED.test(line)) {
     const separator = findSeparator(entry.slice(-SEARCHED_LENGTH).trimEnd(), words)
     if (separator !== undefined) return separator === ' ' ? withSpace : entry.trimEnd() + words
   }

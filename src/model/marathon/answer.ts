@@ -21,7 +21,7 @@ import { migrate } from './migrate.ts'
 import { assignServicePorts, normalise } from './normalise.ts'
 import { appDocument, updateDocument, withDefaults } from './read.ts'
 import type { Reader } from './reader.ts'
-import { checkCanonical, checkDefinition } from './rules.ts'
+import { checkCanonical, checkNormalised } from './rules.ts'
 import { checkDeprecated } from './rulesDeprecated.ts'
 import type { Settings } from './rulesFeatures.ts'
 import { checkAppInTree } from './rulesTree.ts'
@@ -29,7 +29,7 @@ import type { App, RawApp } from './shape.ts'
 import { checkResidentUpdate, applyUpdate } from './update.ts'
 import { createdApp } from './write.ts'
 
-/** Context of a validation. */
+/** Marathon's flags and what is already deployed, against which an app is validated. */
 export interface ClusterView extends Settings {
   readonly apps: readonly App[]
   /** Ids of all groups, including those without an app. */
@@ -86,9 +86,9 @@ export interface Answer {
 export function answerPostApp(text: string, cluster: ClusterView = EMPTY_CLUSTER): Answer {
   const app = parseApp(text, cluster)
   if (!app.ok) return { status: app.error.status, body: app.error.body, app: null }
-  const deployment = nextUuid(makeRng(hashText(text), 'deployment'))
+  const deploymentId = nextUuid(makeRng(hashText(text), 'deployment'))
   const createdAt = 0
-  return { status: 201, body: createdApp(app.value, createdAt, deployment), app: app.value }
+  return { status: 201, body: createdApp(app.value, createdAt, deploymentId), app: app.value }
 }
 
 /** Stages 1 and 2: the JSON syntax, then the types that `read` checks. Throws a `Rejection`. */
@@ -108,13 +108,13 @@ export function readBody<T>(document: unknown, read: Reader<T>): T {
   return value
 }
 
-/** Stages 3 to 6: migrates, validates and normalises the app, or throws a `Rejection`. `old`: the app that it replaces. */
+/** Stages 3 to 6; throws a `Rejection`. A canonical app has no deprecated keys. `old`: the app that is replaced. */
 export function validateAndNormalise(raw: RawApp, old: App | null, cluster: ClusterView): App {
   validate((errors) => checkDeprecated(raw, errors))
   const canonical = migrate(raw, cluster.defaultRole)
   validate((errors) => checkCanonical(canonical, cluster, validRoles(canonical.id, old, cluster), errors))
   const app = normalise(canonical, cluster)
-  validate((errors) => checkDefinition(app, errors))
+  validate((errors) => checkNormalised(app, errors))
   validate((errors) => checkAppInTree(app, cluster, errors))
   const withPorts = assignServicePorts(app, old, cluster)
   if (old) validate((errors) => checkResidentUpdate(old, withPorts, errors))
@@ -126,6 +126,6 @@ export function validateAndNormalise(raw: RawApp, old: App | null, cluster: Clus
  * role that the app already has.
  */
 function validRoles(id: string, old: App | null, cluster: ClusterView): readonly string[] {
-  const [top = '', ...rest] = segments(id)
-  return [...new Set([cluster.defaultRole, ...(rest.length > 0 ? [top] : []), ...(old === null ? [] : [old.role])])]
+  const [group = '', ...rest] = segments(id)
+  return [...new Set([cluster.defaultRole, ...(rest.length > 0 ? [group] : []), ...(old === null ? [] : [old.role])])]
 }

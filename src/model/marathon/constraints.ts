@@ -157,13 +157,13 @@ export function meetsConstraint(
     case 'UNLIKE':
       return constraint.pattern !== null && !matchesWhole(constraint.pattern, agentValue)
     case 'IS':
-      return isEqual(attribute, constraint.value ?? '')
+      return meetsIs(attribute, constraint.value ?? '')
     default:
       return assertNever(constraint.operator)
   }
 }
 
-function isEqual(attribute: Attribute, value: string): boolean {
+function meetsIs(attribute: Attribute, value: string): boolean {
   if (attribute.kind !== 'scalar') return attribute.value === value
   return SCALAR.test(value) && formatScalar(Number(value)) === attribute.value
 }

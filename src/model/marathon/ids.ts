@@ -10,25 +10,25 @@ export const RESERVED_SEGMENTS = ['restart', 'tasks', 'versions', '.', '..'] as 
 export const SEGMENT_PATTERN =
   '^(([a-z0-9]|[a-z0-9][a-z0-9\\-]*[a-z0-9])\\.)*([a-z0-9]|[a-z0-9][a-z0-9\\-]*[a-z0-9])|(\\.|\\.\\.)$'
 
-const WORD_CHARS = /^[a-z0-9.-]*$/
-const WORD_ENDS = /^[a-z0-9](?:.*[a-z0-9])?$/
-const LABEL = /^[a-z0-9-]+$/
+const SEGMENT_CHARS = /^[a-z0-9.-]*$/
+const SEGMENT_ENDS = /^[a-z0-9](?:.*[a-z0-9])?$/
+const NAME_CHARS = /^[a-z0-9-]+$/
 
 /**
  * Whether Marathon's JSON schema accepts a path. Checked segment by segment, because the published pattern can take
  * exponential time.
  */
-export function isPathText(text: string): boolean {
-  return segments(text).every((part) => part === '..' || (WORD_CHARS.test(part) && WORD_ENDS.test(part)))
+export function matchesPathSchema(text: string): boolean {
+  return segments(text).every((part) => part === '..' || (SEGMENT_CHARS.test(part) && SEGMENT_ENDS.test(part)))
 }
 
 /** Whether a text is a valid port or network name: lower-case letters, digits, inner dashes. */
 export function isName(text: string): boolean {
-  return LABEL.test(text) && !text.startsWith('-') && !text.endsWith('-')
+  return NAME_CHARS.test(text) && !text.startsWith('-') && !text.endsWith('-')
 }
 
 /** Whether a text is a valid executor: `//cmd`, a path, or empty. */
-export function isExecutorText(text: string): boolean {
+export function isValidExecutor(text: string): boolean {
   if (text === '' || text === '//cmd') return true
   return (text.startsWith('/') ? text.slice(1) : text).split('/').every((part) => part !== '')
 }
@@ -48,8 +48,8 @@ export function segments(path: string): readonly string[] {
   return path.split('/').filter((part) => part !== '')
 }
 
-/** Whether a segment consists of labels joined by dots, without empty labels and without dashes at their ends. */
-export function isSegment(part: string): boolean {
+/** Whether a segment consists of valid names joined by dots. Marathon checks this after the looser JSON schema. */
+export function isValidSegment(part: string): boolean {
   return part === '.' || part === '..' || part.split('.').every(isName)
 }
 
@@ -89,6 +89,7 @@ export function taskId(instance: string, incarnation: number): string {
   return `${instance}._app.${incarnation}`
 }
 
+/** The parts of a task id. BCS is Tencent's Mesos framework. */
 export interface TaskName {
   /** Id of the app, pod or BCS process. */
   readonly app: string
@@ -99,7 +100,7 @@ export interface TaskName {
 }
 
 /** Task id of Marathon before 1.5: `<safe path>.<uuid>`. Source: Task.scala, LegacyId. */
-const OLD_TASK = /^([^.]+(?:\.[^.]+)*)\.([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})$/
+const LEGACY_TASK_ID = /^([^.]+(?:\.[^.]+)*)\.([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})$/
 
 /** Inverse of `safePath`: `group_app` → `/group/app`. */
 export function appOfSafePath(safe: string): string {
@@ -108,9 +109,9 @@ export function appOfSafePath(safe: string): string {
 
 /** App, instance and incarnation of a task id; null if it is not the id of an app's task. */
 export function parseTaskId(id: string): TaskName | null {
-  const old = OLD_TASK.exec(id)
-  if (old) {
-    const [, path = '', uuid = ''] = old
+  const legacy = LEGACY_TASK_ID.exec(id)
+  if (legacy) {
+    const [, path = '', uuid = ''] = legacy
     return { app: appOfSafePath(path), instance: `${path}.marathon-${uuid}`, incarnation: 1 }
   }
   const match = /^([^.]+(?:\.[^.]+)*)\.(?:instance|marathon)-[0-9a-f-]{36}\._app(?:\.(\d+))?$/.exec(id)
@@ -119,7 +120,7 @@ export function parseTaskId(id: string): TaskName | null {
   return { app: appOfSafePath(path), instance: id.slice(0, id.indexOf('._app')), incarnation: Number(incarnation) }
 }
 
-const POD_TASK = /\.instance-[0-9a-f-]{36}\.[a-z0-9-]+(?:\.\d+)?$/
+const POD_TASK_SUFFIX = /\.instance-[0-9a-f-]{36}\.[a-z0-9-]+(?:\.\d+)?$/
 
 /** Task id of a pod's container: `<instance id>.<container>.<incarnation>`. Source: Task.scala. */
 export function podTaskId(instance: string, container: string, incarnation: number): string {
@@ -128,7 +129,7 @@ export function podTaskId(instance: string, container: string, incarnation: numb
 
 /** Pod, instance and container of a container's task id; null for any other id. */
 export function parsePodTaskId(id: string): (TaskName & { readonly container: string }) | null {
-  const at = id.search(POD_TASK)
+  const at = id.search(POD_TASK_SUFFIX)
   if (at < 0) return null
   const instance = id.slice(0, id.indexOf('.', at + 1))
   const [container = '', incarnation = 1] = id.slice(instance.length + 1).split('.')

@@ -16,7 +16,7 @@ import type {
   Volume,
 } from './shape.ts'
 
-/** An app without deprecated members, not yet checked by the rules. */
+/** An app without deprecated fields, not yet validated. */
 export interface CanonicalApp extends Omit<RawApp, 'container' | 'ports' | 'ipAddress' | 'uris' | 'role' | 'version'> {
   readonly role: string
   readonly container: Container | null
@@ -67,23 +67,23 @@ export function migrate(app: RawApp, defaultRole: string): CanonicalApp {
     networks,
     container,
     portDefinitions: isHostMode(networks) ? (givenPorts ?? DEFAULT_DEFINITIONS) : null,
-    healthChecks: hasPorts ? app.healthChecks.map(withPortIndex) : app.healthChecks,
+    healthChecks: hasPorts ? app.healthChecks.map(withDefaultPortIndex) : app.healthChecks,
   }
 }
 
-function withPortIndex(check: HealthCheck): HealthCheck {
-  const needless = check.protocol === 'COMMAND' || check.port !== null || check.portIndex !== null
-  return needless ? check : { ...check, portIndex: 0 }
+function withDefaultPortIndex(check: HealthCheck): HealthCheck {
+  const needsNoIndex = check.protocol === 'COMMAND' || check.port !== null || check.portIndex !== null
+  return needsNoIndex ? check : { ...check, portIndex: 0 }
 }
 
-const ARCHIVES = ['.tgz', '.tar.gz', '.tbz2', '.tar.bz2', '.txz', '.tar.xz', '.zip']
+const ARCHIVE_SUFFIXES = ['.tgz', '.tar.gz', '.tbz2', '.tar.bz2', '.txz', '.tar.xz', '.zip']
 
 /** Converts `uris` to fetched artifacts; archives are unpacked. Source: FetchUri.scala. */
 function migrateFetch(app: RawApp): readonly Artifact[] {
   if (app.uris === null || app.uris.length === 0) return app.fetch
   return app.uris.map((uri) => ({
     uri,
-    extract: ARCHIVES.some((ending) => uri.endsWith(ending)),
+    extract: ARCHIVE_SUFFIXES.some((ending) => uri.endsWith(ending)),
     executable: false,
     cache: false,
     destPath: null,
@@ -106,14 +106,14 @@ function migrateContainer(
   networks: readonly Network[],
   definitions: readonly PortDefinition[] | null,
 ): Container | null {
-  const container = updatedContainer(app)
+  const container = canonicalContainer(app)
   if (container === null) return null
   if (isHostMode(networks)) return { ...container, portMappings: null }
   return { ...container, portMappings: padPorts(container.portMappings ?? DEFAULT_MAPPINGS, definitions?.length ?? 0) }
 }
 
-/** The container without deprecated members and with unchanged port mappings. */
-export function updatedContainer(app: RawApp): Container | null {
+/** The container without deprecated fields. Its port mappings get no defaults yet. */
+export function canonicalContainer(app: RawApp): Container | null {
   const raw = app.container ?? (app.ipAddress === null ? null : EMPTY_MESOS)
   if (raw === null) return null
   const portMappings = mappingsOf(raw, app)
@@ -131,10 +131,10 @@ export const EMPTY_MESOS: RawContainer = {
 }
 
 function mappingsOf(raw: RawContainer, app: RawApp): readonly PortMapping[] | null {
-  const old = raw.docker?.portMappings ?? null
-  if (old !== null && old.length > 0 && raw.portMappings !== null)
+  const dockerMappings = raw.docker?.portMappings ?? null
+  if (dockerMappings !== null && dockerMappings.length > 0 && raw.portMappings !== null)
     throw conversionFailure('cannot specify both portMappings and docker.portMappings')
-  const mappings = raw.portMappings ?? old
+  const mappings = raw.portMappings ?? dockerMappings
   const discovered = app.ipAddress?.discovery?.ports ?? []
   if (discovered.length === 0) return mappings
   if (raw.type !== 'MESOS')

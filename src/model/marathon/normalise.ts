@@ -11,12 +11,12 @@ import type { App, Container, HealthCheck, Network, UpgradeStrategy } from './sh
 
 export function normalise(app: CanonicalApp, settings: Settings): App {
   app.healthChecks.forEach(rejectUnconvertibleCheck)
-  // The rules accept a lower-case operator, but the conversion does not. Source: ConstraintConversion.scala.
-  const lowerCase = app.constraints.find(([, operator = '']) => operator !== operator.toUpperCase())
-  if (lowerCase) throw conversionFailure(`illegal constraint specification ${lowerCase.join(',')}`)
-  const networks = nameNetworks(app.networks, settings)
+  // A lower-case operator passes Marathon's validation, but fails here. Source: ConstraintConversion.scala.
+  const lowerCaseConstraint = app.constraints.find(([, operator = '']) => operator !== operator.toUpperCase())
+  if (lowerCaseConstraint) throw conversionFailure(`illegal constraint specification ${lowerCaseConstraint.join(',')}`)
+  const networks = withNetworkDefaults(app.networks, settings)
   const usesHostNetwork = isHostMode(networks)
-  const resident = hasVolumes(app, 'persistent')
+  const isResident = hasVolumes(app, 'persistent')
   return {
     ...app,
     networks,
@@ -25,12 +25,12 @@ export function normalise(app: CanonicalApp, settings: Settings): App {
     requirePorts: usesHostNetwork && app.requirePorts,
     healthChecks: app.healthChecks.map(dropUnusedCheckFields),
     upgradeStrategy:
-      app.upgradeStrategy ?? defaultUpgrade(resident || hasVolumes(app, 'external') || hasVolumes(app, 'csi')),
-    unreachableStrategy: app.unreachableStrategy ?? defaultUnreachable(resident),
+      app.upgradeStrategy ?? defaultUpgrade(isResident || hasVolumes(app, 'external') || hasVolumes(app, 'csi')),
+    unreachableStrategy: app.unreachableStrategy ?? defaultUnreachableStrategy(isResident),
   }
 }
 
-export function defaultUnreachable(isResident: boolean): App['unreachableStrategy'] {
+export function defaultUnreachableStrategy(isResident: boolean): App['unreachableStrategy'] {
   return isResident ? 'disabled' : { inactiveAfterSeconds: 0, expungeAfterSeconds: 0 }
 }
 
@@ -40,7 +40,7 @@ export function defaultUpgrade(hasVolume: boolean): UpgradeStrategy {
     : { maximumOverCapacity: 1, minimumHealthCapacity: 1 }
 }
 
-function nameNetworks(networks: readonly Network[], settings: Settings): readonly Network[] {
+function withNetworkDefaults(networks: readonly Network[], settings: Settings): readonly Network[] {
   if (networks.length === 0) return [{ mode: 'host', name: null, labels: {} }]
   return networks.map((network) =>
     network.mode === 'container' && network.name === null ? { ...network, name: settings.defaultNetworkName } : network,
@@ -52,12 +52,12 @@ function completeContainer(container: Container | null, networks: readonly Netwo
   if (isHostMode(networks)) return container
   const { portMappings, ...rest } = container ?? { ...EMPTY_MESOS, portMappings: DEFAULT_MAPPINGS }
   const bridged = networks.some(({ mode }) => mode === 'container/bridge')
-  const mappings = (portMappings ?? []).map((each) => (bridged ? { ...each, hostPort: each.hostPort ?? 0 } : each))
+  const mappings = (portMappings ?? []).map((port) => (bridged ? { ...port, hostPort: port.hostPort ?? 0 } : port))
   return { ...rest, portMappings: mappings }
 }
 
 /**
- * Removes members that the check's kind does not use: Marathon has one class per kind. Source:
+ * Removes fields that the check's kind does not use: Marathon has one class per kind. Source:
  * HealthCheckConversion.scala.
  */
 function dropUnusedCheckFields(check: HealthCheck): HealthCheck {
@@ -72,7 +72,7 @@ function dropUnusedCheckFields(check: HealthCheck): HealthCheck {
 }
 
 /**
- * Rejects a health check that the rules accept but the conversion does not (status 500): only the COMMAND
+ * Rejects a health check that passes Marathon's validation, but not this conversion (status 500): only the COMMAND
  * protocol may have a command, and it must have one. Source: HealthCheckConversion.scala.
  */
 function rejectUnconvertibleCheck(check: HealthCheck): void {
@@ -86,16 +86,16 @@ function rejectUnconvertibleCheck(check: HealthCheck): void {
 
 /** Formats a health check like Scala's `toString` of Marathon's object. */
 function scalaText(check: HealthCheck): string {
-  const some = (value: unknown): string => (value === null ? 'None' : `Some(${String(value)})`)
+  const scalaOption = (value: unknown): string => (value === null ? 'None' : `Some(${String(value)})`)
   const members = [
-    some(check.command && `AppCommandCheck(${check.command.value})`),
+    scalaOption(check.command && `AppCommandCheck(${check.command.value})`),
     check.gracePeriodSeconds,
-    some(check.ignoreHttp1xx ? true : null),
+    scalaOption(check.ignoreHttp1xx ? true : null),
     check.intervalSeconds,
     check.maxConsecutiveFailures,
-    some(check.path),
-    some(check.port),
-    some(check.portIndex),
+    scalaOption(check.path),
+    scalaOption(check.port),
+    scalaOption(check.portIndex),
     check.protocol,
     check.ipProtocol,
     check.timeoutSeconds,

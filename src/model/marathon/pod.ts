@@ -6,11 +6,11 @@
 import type { Result } from '#base/result.ts'
 import { type ClusterView, EMPTY_CLUSTER, validateAndNormalise, parseApp, readBody } from './answer.ts'
 import { catchRejection, type MarathonError, validate } from './errors.ts'
-import { defaultUnreachable, defaultUpgrade } from './normalise.ts'
+import { defaultUnreachableStrategy, defaultUpgrade } from './normalise.ts'
 import { isPodDocument } from './podDocument.ts'
 import { appDocument } from './read.ts'
 import { type Pod, type PodResources, podDocument } from './readPod.ts'
-import { checkPod, checkPodUpdate, checkResidentRole, constraintList, isResidentPod } from './rulesPod.ts'
+import { checkPod, checkPodUpdate, checkResidentRole, asAppConstraint, isResidentPod } from './rulesPod.ts'
 import { checkPodInTree } from './rulesTree.ts'
 import type { App, Container, Volume } from './shape.ts'
 import { commandText, healthCheckOf } from './writePod.ts'
@@ -22,20 +22,20 @@ export function parseRunSpec(document: unknown, cluster: ClusterView): Result<Ap
 
 /**
  * Parses a document as `POST` and `PUT /v2/pods` do: validates it, adds defaults, then checks it against the cluster.
- * `old`: the pod that it replaces. `isForced`: whether a resident pod may change its role.
+ * `old`: the pod that it replaces. `mayChangeRole` matters only for a resident pod (with persistent volumes).
  */
 export function parsePod(
   document: unknown,
   cluster: ClusterView = EMPTY_CLUSTER,
   old: App | null = null,
-  isForced = true,
+  mayChangeRole = true,
 ): Result<App, MarathonError> {
   return catchRejection(() => {
     const given = readBody(document, podDocument)
     validate((errors) => checkPod(given.pod, cluster, errors))
     const pod = withDefaults(given.pod, cluster)
-    const spec = runSpecOf(resolveIdAndRoles(pod, old, cluster), pod, given.instances)
-    const roleToKeep = old && !isForced ? old.role : null
+    const spec = runSpecOf(validatedStubApp(pod, old, cluster), pod, given.instances)
+    const roleToKeep = old && !mayChangeRole ? old.role : null
     if (isResidentPod(pod)) validate((errors) => checkResidentRole(spec.role, roleToKeep, errors))
     validate((errors) => checkPodInTree(spec.id, cluster, errors))
     if (old) validate((errors) => checkPodUpdate(old, spec, errors))
@@ -55,7 +55,7 @@ function withDefaults(pod: Pod, { defaultNetworkName }: ClusterView): Pod {
     scheduling: {
       ...scheduling,
       upgrade: scheduling.upgrade ?? { minimumHealthCapacity, maximumOverCapacity },
-      unreachableStrategy: scheduling.unreachableStrategy ?? defaultUnreachable(isResident),
+      unreachableStrategy: scheduling.unreachableStrategy ?? defaultUnreachableStrategy(isResident),
     },
   }
 }
@@ -71,7 +71,7 @@ function withHostPorts(pod: Pod): Pod {
 }
 
 /** A pod's id and roles follow the rules for apps, so we validate a stub app that has only these and a dummy `cmd`. */
-function resolveIdAndRoles({ id, role, scheduling }: Pod, old: App | null, cluster: ClusterView) {
+function validatedStubApp({ id, role, scheduling }: Pod, old: App | null, cluster: ClusterView) {
   const { acceptedResourceRoles: roles } = scheduling.placement
   const stub = readBody({ id, role, acceptedResourceRoles: roles.length > 0 ? roles : null, cmd: 'pod' }, appDocument)
   // Pods have their own rules for changed volumes and for conflicting ids, so both are hidden from the rules for apps.
@@ -91,14 +91,14 @@ function runSpecOf(stubApp: App, pod: Pod, instances: number): App {
     instances,
     env: environment,
     cmd: containers.map(({ name, exec }) => `${name}: ${exec ? commandText(exec.command) : 'entrypoint'}`).join('; '),
-    constraints: scheduling.placement.constraints.map(constraintList),
+    constraints: scheduling.placement.constraints.map(asAppConstraint),
     upgradeStrategy: scheduling.upgrade ?? stubApp.upgradeStrategy,
     unreachableStrategy: scheduling.unreachableStrategy ?? stubApp.unreachableStrategy,
     killSelection: scheduling.killSelection,
-    gpus: total(pod, 'gpus'),
-    cpus: total(pod, 'cpus'),
-    mem: total(pod, 'mem'),
-    disk: total(pod, 'disk'),
+    gpus: totalOf(pod, 'gpus'),
+    cpus: totalOf(pod, 'cpus'),
+    mem: totalOf(pod, 'mem'),
+    disk: totalOf(pod, 'disk'),
     fetch: pod.containers.flatMap(({ artifacts }) => artifacts),
     backoffSeconds: backoff,
     backoffFactor,
@@ -110,7 +110,7 @@ function runSpecOf(stubApp: App, pod: Pod, instances: number): App {
 }
 
 /** Sum of one resource over executor and containers, added in thousandths to avoid floating-point errors. */
-function total({ executorResources, containers }: Pod, name: keyof PodResources): number {
+function totalOf({ executorResources, containers }: Pod, name: keyof PodResources): number {
   const parts = [{ gpus: 0, ...executorResources }, ...containers.map(({ resources }) => resources)]
   return parts.reduce((sum, part) => sum + Math.round(part[name] * 1000), 0) / 1000
 }

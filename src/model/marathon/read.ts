@@ -3,8 +3,8 @@
  * parser combinators of `reader.ts`. Source: app.raml and the files it includes; docs/reference/marathon.md#app-fields,
  * #health.
  */
-import { isExecutorText, isPathText } from './ids.ts'
-import { container, ipAddress, labels, legacyName, network, port, portDefinition } from './readContainer.ts'
+import { isValidExecutor, matchesPathSchema } from './ids.ts'
+import { container, ipAddress, labels, portName, network, port, portDefinition } from './readContainer.ts'
 import {
   amount,
   anyText,
@@ -60,7 +60,7 @@ export const readinessCheck = object({
   name: withDefault(nonEmptyText, 'readinessCheck'),
   protocol: withDefault(scheme, 'HTTP'),
   path: withDefault(path, '/'),
-  portName: withDefault(legacyName, 'http-api'),
+  portName: withDefault(portName, 'http-api'),
   intervalSeconds: withDefault(count, 30),
   timeoutSeconds: withDefault(int({ min: 1 }), 10),
   httpStatusCodesForReady: withDefault(notEmpty(set(int({}))), [200]),
@@ -69,6 +69,7 @@ export const readinessCheck = object({
 
 export const command = either(object({ shell: nonEmptyText }), object({ argv: notEmpty(list(anyText)) }))
 
+/** A check whose result Marathon only reports. */
 const check = object({
   http: optional(
     object({
@@ -134,15 +135,15 @@ export function isTimeText(value: string): boolean {
 export const time: Reader<string> = (value, at, errors) =>
   typeof value === 'string' && isTimeText(value) ? value : reportError(errors, at, 'error.expected.date.isoformat')
 
-const pathId = text({ min: 1, pattern: isPathText })
+const pathId = text({ min: 1, pattern: matchesPathSchema })
 
-/** The member `residency` has no effect any more; only its type is checked. */
+/** The field `residency` has no effect any more; only its type is checked. */
 const residency = object({
   relaunchEscalationTimeoutSeconds: optional(seconds),
   taskLostBehavior: optional(enumValue('WAIT_FOREVER', 'RELAUNCH_AFTER_TIMEOUT')),
 })
 
-const MEMBERS = {
+const APP_FIELDS = {
   residency: optional(residency),
   cmd: optional(nonEmptyText),
   args: optional(list(anyText)),
@@ -180,26 +181,26 @@ const MEMBERS = {
   user: optional(anyText),
   fetch: optional(list(artifact)),
   uris: optional(list(anyText)),
-  executor: optional(text({ pattern: isExecutorText })),
+  executor: optional(text({ pattern: isValidExecutor })),
   secrets: optional(record(secret)),
   tty: optional(bool),
   /** Requests an older version; used only by updates. */
   version: optional(time),
 }
 
-/** Parses a partial document, in which every member may be absent. */
+/** Parses a partial document, in which every field may be absent. */
 export const updateDocument = converted(
-  object({ id: optional(pathId), ...MEMBERS }),
+  object({ id: optional(pathId), ...APP_FIELDS }),
   ({ residency: _residency, ...rest }) => rest,
 )
 
-/** Parses a complete document: `id` is required, absent members get the defaults of the JSON types. */
+/** Parses a complete document: `id` is required, absent fields get the defaults of the JSON types. */
 export const appDocument: Reader<RawApp> = converted(
-  object({ id: pathId, ...MEMBERS }),
+  object({ id: pathId, ...APP_FIELDS }),
   ({ residency: _residency, ...rest }) => withDefaults(rest, rest.id),
 )
 
-/** An absent member keeps the group's current value, or is empty for a new group. Source: group.raml, GroupUpdate. */
+/** An absent field keeps the group's current value, or is empty for a new group. Source: group.raml, GroupUpdate. */
 export interface GroupUpdate {
   readonly id: string | null
   readonly apps: readonly RawApp[] | null

@@ -16,7 +16,7 @@ import {
 
 export const port = int({ min: 0, max: 65535 })
 export const labels = record(anyText)
-export const legacyName = text({ min: 1, pattern: isName })
+export const portName = text({ min: 1, pattern: isName })
 const protocol = enumValue('tcp', 'udp', 'udp,tcp')
 
 export const network = object({
@@ -28,7 +28,7 @@ export const network = object({
 
 export const portDefinition = object({
   port: withDefault(port, 0),
-  name: optional(legacyName),
+  name: optional(portName),
   protocol: withDefault(protocol, 'tcp'),
   labels: withDefault(labels, {}),
 })
@@ -38,7 +38,7 @@ export const portMapping = object({
   /** null: no port on the host; 0: any port of the offer; n: exactly n. */
   hostPort: optional(port),
   servicePort: withDefault(port, 0),
-  name: optional(legacyName),
+  name: optional(portName),
   protocol: withDefault(protocol, 'tcp'),
   labels: withDefault(labels, {}),
   networkNames: withDefault(list(anyText), []),
@@ -46,7 +46,7 @@ export const portMapping = object({
 
 const discoveryPort = object({
   number: withDefault(port, 0),
-  name: legacyName,
+  name: portName,
   protocol: withDefault(protocol, 'tcp'),
   labels: withDefault(labels, {}),
 })

@@ -1,6 +1,6 @@
 /** Schema of a Marathon pod: each field's type, range and default. Source: pod.raml and the files that it includes. */
 import { isObject } from './jsonText.ts'
-import { isName, isPathText } from './ids.ts'
+import { isName, matchesPathSchema } from './ids.ts'
 import { DEFAULT_EXECUTOR_RESOURCES } from './podDocument.ts'
 import * as app from './read.ts'
 import { labels, linuxInfo, network, persistent } from './readContainer.ts'
@@ -124,7 +124,7 @@ const anyVolume = either(
   object({ name }),
 )
 
-const volume = converted(anyVolume, (members) => ({ host: null, secret: null, persistent: null, ...members }))
+const volume = converted(anyVolume, (fields) => ({ host: null, secret: null, persistent: null, ...fields }))
 
 const DEFAULT_SCHEDULING = {
   backoff: { backoff: 1, backoffFactor: 1.15, maxLaunchDelay: 300 },
@@ -173,8 +173,8 @@ const scaling: Reader<number> = (value, at, errors) => {
   return isObject(value) && value['kind'] === 'fixed' ? instances : reportError(errors, at, 'expected one of (fixed)')
 }
 
-const members = object({
-  id: text({ min: 1, pattern: isPathText }),
+const fields = object({
+  id: text({ min: 1, pattern: matchesPathSchema }),
   labels: withDefault(labels, {}),
   user: optional(anyText),
   environment: withDefault(record(app.envValue), {}),
@@ -192,7 +192,7 @@ const members = object({
   scaling: withDefault(scaling, 1),
 })
 
-export const podDocument = converted(members, ({ version: _version, scaling: instances, ...pod }) => ({
+export const podDocument = converted(fields, ({ version: _version, scaling: instances, ...pod }) => ({
   // `false` is stored like an absent value.
   pod: { ...pod, legacySharedCgroups: pod.legacySharedCgroups || null },
   instances,

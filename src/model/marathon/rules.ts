@@ -1,15 +1,16 @@
 /**
  * Marathon's validation rules for an app, with its own messages and paths: stages 4 and 5 of `answer.ts`. Source:
  * AppValidation.scala, SchedulingValidation.scala, PathId.scala; docs/reference/marathon.md#rules-over-several-fields.
+ * `errors.require(condition, path, message)` adds an error unless the condition holds.
  */
 import { constraintError } from './constraints.ts'
 import { type ValidationErrors, javaDouble } from './errors.ts'
-import { isSegment, RESERVED_SEGMENTS, SEGMENT_PATTERN, segments } from './ids.ts'
+import { isValidSegment, RESERVED_SEGMENTS, SEGMENT_PATTERN, segments } from './ids.ts'
 import { type CanonicalApp, hasVolumes, isMesosLevel } from './migrate.ts'
-import { checkContainer, checkDefinitions, checkNetworks } from './rulesContainer.ts'
+import { checkContainer, checkPortDefinitions, checkNetworks } from './rulesContainer.ts'
 import { isUri } from './rulesDeprecated.ts'
 import { checkCsiApp, checkDvdiApp } from './rulesExternal.ts'
-import { requireFeature, requireSecrets, type Settings } from './rulesFeatures.ts'
+import { requireFeature, requireSecretsFeature, type Settings } from './rulesFeatures.ts'
 import type { App, HealthCheck } from './shape.ts'
 
 /** Stage 4: rules for a canonical app, one whose deprecated fields have been migrated. */
@@ -20,8 +21,9 @@ export function checkCanonical(
   errors: ValidationErrors,
 ): void {
   checkContainer(app, settings, errors)
-  checkDefinitions(app.portDefinitions, errors)
+  checkPortDefinitions(app.portDefinitions, errors)
   checkCommand(app, errors)
+  checkDockerRestrictions(app, errors)
   checkHealth(app, errors)
   app.fetch.forEach(({ uri }, index) => errors.require(isUri(uri), `/fetch(${index})/uri`, 'URI has invalid syntax.'))
   checkSecrets(app.secrets, settings, errors)
@@ -39,8 +41,8 @@ export function checkCanonical(
     if (error !== null) errors.add(`/constraints(${index})`, error)
   })
   checkNetworks(app.networks, settings, errors)
-  checkPath(app.id, '/id', errors)
-  app.dependencies.forEach((path, index) => checkPath(path, `/dependencies(${index})`, errors))
+  checkId(app.id, '/id', errors)
+  app.dependencies.forEach((id, index) => checkId(id, `/dependencies(${index})`, errors))
   // Marathon reports the id `/` twice, at two paths.
   errors.require(app.id !== '/', '/id', 'Path must contain at least one path element')
   errors.require(app.id !== '/', '/', 'must not be root')
@@ -57,6 +59,9 @@ function checkCommand(app: CanonicalApp, errors: ValidationErrors): void {
   )
   // Despite the message, a command of one character is refused too.
   errors.require(app.cmd === null || app.cmd.length > 1, '/', 'must not be an empty string')
+}
+
+function checkDockerRestrictions(app: CanonicalApp, errors: ValidationErrors): void {
   const isDocker = app.container?.type === 'DOCKER'
   errors.require(app.check === null || !isDocker, '/', "AppDefinition must not use 'checks' if using docker")
   const containerNetworkCount = app.networks.filter(({ mode }) => mode === 'container').length
@@ -71,7 +76,7 @@ const NO_SUCH_PORT = 'Health check port indices must address an element of the p
 
 function checkHealth(app: CanonicalApp, errors: ValidationErrors): void {
   app.healthChecks.forEach((check, index) => {
-    errors.require(isMesosLevel(check) || hasPort(check, app), `/healthChecks(${index})`, NO_SUCH_PORT)
+    errors.require(isMesosLevel(check) || hasValidPort(check, app), `/healthChecks(${index})`, NO_SUCH_PORT)
     const supportsIpv6 = check.protocol.startsWith('MESOS_') && app.container?.type === 'DOCKER'
     errors.require(
       check.ipProtocol === 'IPv4' || supportsIpv6,
@@ -84,21 +89,21 @@ function checkHealth(app: CanonicalApp, errors: ValidationErrors): void {
   errors.require(byMesos.length <= 1, '/', 'AppDefinition can contain at most one Mesos health check')
 }
 
-function hasPort(check: HealthCheck, app: App | CanonicalApp): boolean {
+function hasValidPort(check: HealthCheck, app: App | CanonicalApp): boolean {
   const portCount = (app.container?.portMappings ?? app.portDefinitions ?? []).length
   if (check.command !== null) return true
   return check.portIndex === null ? check.port !== null || portCount === 1 : check.portIndex < portCount
 }
 
-function requireNames(members: object, path: string, errors: ValidationErrors): void {
+function requireNonEmptyKeys(members: object, path: string, errors: ValidationErrors): void {
   Object.keys(members).forEach((name, index) =>
     errors.require(name !== '', `${path}/keys(${index})`, 'must not be empty'),
   )
 }
 
 export function checkSecrets(secrets: App['secrets'], settings: Settings, errors: ValidationErrors): void {
-  if (settings.features.has('secrets')) return requireNames(secrets, '/secrets', errors)
-  if (Object.keys(secrets).length > 0) requireSecrets(settings, '/secrets', errors)
+  if (settings.features.has('secrets')) return requireNonEmptyKeys(secrets, '/secrets', errors)
+  if (Object.keys(secrets).length > 0) requireSecretsFeature(settings, '/secrets', errors)
 }
 
 export function checkEnvironment(
@@ -108,14 +113,14 @@ export function checkEnvironment(
   settings: Settings,
   errors: ValidationErrors,
 ): void {
-  requireNames(env, path, errors)
-  const references = Object.entries(env).filter(([, value]) => typeof value !== 'string')
+  requireNonEmptyKeys(env, path, errors)
+  const secretReferences = Object.entries(env).filter(([, value]) => typeof value !== 'string')
   errors.require(
-    settings.features.has('secrets') || references.length === 0,
+    settings.features.has('secrets') || secretReferences.length === 0,
     path,
     'use of secret-references in the environment requires the secrets feature to be enabled',
   )
-  for (const [name, value] of references) {
+  for (const [name, value] of secretReferences) {
     const known = typeof value === 'string' || Object.hasOwn(secrets, value.secret)
     errors.require(known, `${path}/${name}/secret`, 'references an undefined secret')
   }
@@ -172,19 +177,19 @@ function checkReadiness(app: CanonicalApp, errors: ValidationErrors): void {
 }
 
 function checkUpgrade(app: CanonicalApp, errors: ValidationErrors): void {
-  const single = app.labels['MARATHON_SINGLE_INSTANCE_APP'] === 'true'
-  errors.require(!single || app.instances <= 1, '/', 'Single instance app may only have one instance')
+  const isSingleInstance = app.labels['MARATHON_SINGLE_INSTANCE_APP'] === 'true'
+  errors.require(!isSingleInstance || app.instances <= 1, '/', 'Single instance app may only have one instance')
   if (app.upgradeStrategy === null) return
   const { minimumHealthCapacity, maximumOverCapacity } = app.upgradeStrategy
   const requireZero = (value: number, name: string) =>
     errors.require(value === 0, `/upgradeStrategy/${name}`, `got ${javaDouble(value)}, expected 0.0`)
-  if (single) requireZero(minimumHealthCapacity, 'minimumHealthCapacity')
-  if (single || hasVolumes(app, 'persistent')) requireZero(maximumOverCapacity, 'maximumOverCapacity')
+  if (isSingleInstance) requireZero(minimumHealthCapacity, 'minimumHealthCapacity')
+  if (isSingleInstance || hasVolumes(app, 'persistent')) requireZero(maximumOverCapacity, 'maximumOverCapacity')
 }
 
 function checkResident(app: CanonicalApp, errors: ValidationErrors): void {
-  const enabled = app.unreachableStrategy !== null && app.unreachableStrategy !== 'disabled'
-  const isConflict = hasVolumes(app, 'persistent') && enabled
+  const hasUnreachableStrategy = app.unreachableStrategy !== null && app.unreachableStrategy !== 'disabled'
+  const isConflict = hasVolumes(app, 'persistent') && hasUnreachableStrategy
   errors.require(!isConflict, '/', 'unreachableStrategy must be disabled for resident tasks')
 }
 
@@ -207,9 +212,9 @@ export function checkLimits(
   }
 }
 
-function checkPath(path: string, at: string, errors: ValidationErrors): void {
-  const parts = segments(path)
-  errors.require(parts.every(isSegment), at, `must fully match regular expression '${SEGMENT_PATTERN}'`)
+function checkId(id: string, at: string, errors: ValidationErrors): void {
+  const parts = segments(id)
+  errors.require(parts.every(isValidSegment), at, `must fully match regular expression '${SEGMENT_PATTERN}'`)
   const last = parts.at(-1) ?? ''
   errors.require(
     !(RESERVED_SEGMENTS as readonly string[]).includes(last),
@@ -219,10 +224,10 @@ function checkPath(path: string, at: string, errors: ValidationErrors): void {
 }
 
 /** Stage 5: rules for the app with all defaults set. Source: AppDefinition.scala, UnreachableStrategy.scala. */
-export function checkDefinition(app: App, errors: ValidationErrors): void {
+export function checkNormalised(app: App, errors: ValidationErrors): void {
   // Stage 4 tests only the ports of Marathon's own checks; this stage also tests those of Mesos (portIndexIsValid).
   app.healthChecks.forEach((check, index) =>
-    errors.require(hasPort(check, app), `/healthChecks(${index})`, NO_SUCH_PORT),
+    errors.require(hasValidPort(check, app), `/healthChecks(${index})`, NO_SUCH_PORT),
   )
   const strategy = app.unreachableStrategy
   if (strategy !== 'disabled') {

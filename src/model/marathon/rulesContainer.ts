@@ -1,7 +1,7 @@
 /** Validates containers, ports and networks. Source: AppValidation.scala, NetworkValidation.scala, LinuxInfo.scala. */
 import { type ValidationErrors } from './errors.ts'
 import type { CanonicalApp } from './migrate.ts'
-import { areUnique, requireSecrets, type Settings } from './rulesFeatures.ts'
+import { areUnique, requireSecretsFeature, type Settings } from './rulesFeatures.ts'
 import { checkVolumes } from './rulesVolumes.ts'
 import type { LinuxInfo, Network, PortDefinition, PortMapping } from './shape.ts'
 
@@ -37,11 +37,11 @@ export function checkLinux({ seccomp, ipcInfo }: LinuxInfo, path: string, errors
 }
 
 export function checkPullSecret(isKnown: boolean, path: string, settings: Settings, errors: ValidationErrors): void {
-  requireSecrets(settings, path, errors)
+  requireSecretsFeature(settings, path, errors)
   errors.require(isKnown, path, 'pullConfig.secret must refer to an existing secret')
 }
 
-export const ONE_NETWORK_NAME =
+export const NEEDS_ONE_NETWORK_NAME =
   'networkNames must be a single item list when hostPort is specified and more than 1 container network is defined'
 
 function checkMappings(mappings: readonly PortMapping[], networks: readonly Network[], errors: ValidationErrors): void {
@@ -51,7 +51,7 @@ function checkMappings(mappings: readonly PortMapping[], networks: readonly Netw
   const hasSeveralNetworks = networks.filter(({ mode }) => mode === 'container').length > 1
   mappings.forEach((mapping, index) => {
     const isUnambiguous = !hasSeveralNetworks || mapping.hostPort === null || mapping.networkNames.length === 1
-    errors.require(isUnambiguous, `${path}(${index})`, ONE_NETWORK_NAME)
+    errors.require(isUnambiguous, `${path}(${index})`, NEEDS_ONE_NETWORK_NAME)
     mapping.networkNames.forEach((name, nameIndex) =>
       errors.require(
         known.includes(name),
@@ -62,7 +62,7 @@ function checkMappings(mappings: readonly PortMapping[], networks: readonly Netw
   })
 }
 
-export function checkDefinitions(definitions: readonly PortDefinition[] | null, errors: ValidationErrors): void {
+export function checkPortDefinitions(definitions: readonly PortDefinition[] | null, errors: ValidationErrors): void {
   if (definitions === null) return
   errors.require(areUnique(names(definitions)), '/portDefinitions', 'Port names must be unique.')
   const fixed = definitions.map(({ port }) => port).filter((port) => port !== 0)

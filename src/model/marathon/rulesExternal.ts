@@ -1,5 +1,6 @@
 /**
  * Rules for the two providers of external volumes: `dvdi`, a driver for Docker's volume interface, and `csi`.
+ * A volume has the kind `csi`, or the kind `external` for dvdi and unknown providers.
  * Source: AppValidation.scala, validExternalVolume; ExternalVolumes.scala, DVDIProvider.scala, CSIProvider.scala,
  * ProviderValidationHelpers.scala.
  */
@@ -11,10 +12,10 @@ import type { App, CsiVolume, EngineType, Labels, Volume } from './shape.ts'
 export type External = Extract<Volume, { readonly kind: 'external' | 'csi' }>
 type Dvdi = Extract<Volume, { readonly kind: 'external' }>
 
-const LABEL = /^[a-z0-9](?:[-a-z0-9]*[a-z0-9])?$/
+const LOWER_CASE_NAME = /^[a-z0-9](?:[-a-z0-9]*[a-z0-9])?$/
 /** Name of an option: namespace, slash, name. */
-const OPTION = /^[a-z0-9](?:[-a-z0-9]*[a-z0-9])?\/[A-Za-z0-9](?:[-A-Za-z0-9._:]*[A-Za-z0-9])?$/
-const DRIVER = 'dvdi/driver'
+const OPTION_KEY = /^[a-z0-9](?:[-a-z0-9]*[a-z0-9])?\/[A-Za-z0-9](?:[-A-Za-z0-9._:]*[A-Za-z0-9])?$/
+const DRIVER_KEY = 'dvdi/driver'
 
 function requireMatch(value: string | null, pattern: RegExp, path: string, errors: ValidationErrors): void {
   if (value === null) return errors.add(path, 'not defined')
@@ -33,9 +34,9 @@ export function checkExternal(
   const { name, provider, options } = volume.external
   if (name === null) errors.add(`${path}/external/name`, 'not defined')
   else errors.require(name !== '', `${path}/external/name`, 'must not be empty')
-  requireMatch(provider, LABEL, `${path}/external/provider`, errors)
+  requireMatch(provider, LOWER_CASE_NAME, `${path}/external/provider`, errors)
   Object.keys(options).forEach((key, index) =>
-    requireMatch(key, OPTION, `${path}/external/options/keys(${index})`, errors),
+    requireMatch(key, OPTION_KEY, `${path}/external/options/keys(${index})`, errors),
   )
   if (provider === 'dvdi') checkDvdi(volume, engine, path, errors)
   else if (provider !== null) errors.add(`${path}/external/provider`, 'is unknown provider')
@@ -43,8 +44,8 @@ export function checkExternal(
 
 function checkDvdi(volume: Dvdi, engine: EngineType, path: string, errors: ValidationErrors): void {
   const { options } = volume.external
-  const driver = options[DRIVER] ?? null
-  requireMatch(driver, LABEL, `${path}/external/options("${DRIVER}")`, errors)
+  const driver = options[DRIVER_KEY] ?? null
+  requireMatch(driver, LOWER_CASE_NAME, `${path}/external/options("${DRIVER_KEY}")`, errors)
   if (driver === 'rexray') checkRexRay(options, `${path}/external/options`, errors)
   checkMount(volume, engine, path, errors)
 }
@@ -57,12 +58,9 @@ function checkMount(
   errors: ValidationErrors,
 ): void {
   errors.require(!['.', '..'].includes(containerPath), `${path}/containerPath`, 'can not be one of (.,..)')
-  if (engine === 'MESOS') {
-    errors.require(mode === 'RW', `${path}/mode`, 'does not equal RW')
-    return
-  }
-  const hasOnlyDriver = Object.keys(external.options).every((key) => key === DRIVER)
-  errors.require(hasOnlyDriver, `${path}/external/options`, `must only contain ${DRIVER}`)
+  if (engine === 'MESOS') return errors.require(mode === 'RW', `${path}/mode`, 'does not equal RW')
+  const hasOnlyDriver = Object.keys(external.options).every((key) => key === DRIVER_KEY)
+  errors.require(hasOnlyDriver, `${path}/external/options`, `must only contain ${DRIVER_KEY}`)
   errors.require(external.size === null, `${path}/external/size`, 'must be undefined for Docker containers')
 }
 
@@ -73,7 +71,7 @@ function checkMount(
 function checkRexRay(options: Labels, path: string, errors: ValidationErrors): void {
   for (const key of ['dvdi/volumetype', 'dvdi/newfstype']) {
     const value = options[key] ?? null
-    if (value !== null) requireMatch(value, LABEL, `${path}/"${key}"`, errors)
+    if (value !== null) requireMatch(value, LOWER_CASE_NAME, `${path}/"${key}"`, errors)
   }
   const iops = options['dvdi/iops'] ?? null
   const isPositiveInteger = iops !== null && /^\+?\d{1,18}$/.test(iops) && Number(iops) > 0
@@ -97,7 +95,7 @@ function isDvdi(volume: External): volume is Dvdi {
 /** Whether the volume can be used by only one app, and only once in it. */
 export function isExclusive({ kind, external, mode }: External): boolean {
   if (kind === 'external') return !external.shared
-  return !isShareable(external) || (mode === 'RW' && accessMode(external) === 'MULTI_NODE_SINGLE_WRITER')
+  return !isMultiNode(external) || (mode === 'RW' && accessMode(external) === 'MULTI_NODE_SINGLE_WRITER')
 }
 
 /**
@@ -108,7 +106,8 @@ export function checkDvdiApp(app: CanonicalApp, errors: ValidationErrors): void 
   const volumes = externalVolumesOf(app)
   if (!volumes.some(isDvdi)) return
   const names = volumes.flatMap((volume) => (isDvdi(volume) && isExclusive(volume) ? [volume.external.name ?? ''] : []))
-  for (const name of names.filter((each, index) => names.indexOf(each) < index))
+  const duplicateNames = names.filter((name, index) => names.indexOf(name) < index)
+  for (const name of duplicateNames)
     errors.add('/', `Requested DVDI volume '${name}' is declared more than once within app ${app.id}`)
   errors.require(
     app.instances <= 1,
@@ -119,15 +118,15 @@ export function checkDvdiApp(app: CanonicalApp, errors: ValidationErrors): void 
     const engine = app.container?.type ?? 'MESOS'
     if (isDvdi(volume)) checkMount(volume, engine, `/container/volumes(${index})`, errors)
   })
-  const over = app.upgradeStrategy?.maximumOverCapacity ?? 0
-  errors.require(over === 0, '/upgradeStrategy/maximumOverCapacity', `got ${javaDouble(over)}, expected 0.0`)
+  const extra = app.upgradeStrategy?.maximumOverCapacity ?? 0
+  errors.require(extra === 0, '/upgradeStrategy/maximumOverCapacity', `got ${javaDouble(extra)}, expected 0.0`)
 }
 
 function accessMode({ options }: CsiVolume): string {
   return options.capability.accessMode
 }
 
-function isShareable(volume: CsiVolume): boolean {
+function isMultiNode(volume: CsiVolume): boolean {
   return accessMode(volume).startsWith('MULTI_NODE_')
 }
 
@@ -137,7 +136,7 @@ export function checkCsiApp(app: App, errors: ValidationErrors): void {
   const csi = volumes.flatMap((volume) => (volume.kind === 'csi' ? [volume] : []))
   const requireOneInstance = (reason: string) =>
     errors.require(app.instances <= 1, '/instances', `got ${app.instances}, expected 1 or less ${reason}`)
-  if (csi.some(({ external }) => !isShareable(external)))
+  if (csi.some(({ external }) => !isMultiNode(external)))
     requireOneInstance('while non-shareable CSI volumes are defined')
   else if (csi.some(isExclusive))
     requireOneInstance('while a multi-node single-writer volume is defined mounted as read/write')

@@ -22,7 +22,7 @@ export function requireFeature(feature: string, settings: Settings, path: string
 }
 
 /** Reports a use of secrets, unless the feature is enabled. */
-export function requireSecrets(settings: Settings, path: string, errors: ValidationErrors): void {
+export function requireSecretsFeature(settings: Settings, path: string, errors: ValidationErrors): void {
   errors.require(settings.features.has('secrets'), path, 'must be empty')
   requireFeature('secrets', settings, path, errors)
 }

@@ -4,8 +4,8 @@ import { constraintError } from './constraints.ts'
 import { type ValidationErrors, javaDouble } from './errors.ts'
 import type { Pod, PodConstraint, PodContainer } from './readPod.ts'
 import { checkEnvironment, checkLimits, checkSecrets } from './rules.ts'
-import { checkLinux, checkNetworks, checkPullSecret, ONE_NETWORK_NAME } from './rulesContainer.ts'
-import { areUnique, requireSecrets, type Settings } from './rulesFeatures.ts'
+import { checkLinux, checkNetworks, checkPullSecret, NEEDS_ONE_NETWORK_NAME } from './rulesContainer.ts'
+import { areUnique, requireSecretsFeature, type Settings } from './rulesFeatures.ts'
 import { checkDiskConstraints } from './rulesVolumes.ts'
 import type { App } from './shape.ts'
 
@@ -47,15 +47,15 @@ export function checkPod(pod: Pod, settings: Settings, errors: ValidationErrors)
 
 function checkEndpoints({ networks }: Pod, { endpoints }: PodContainer, path: string, errors: ValidationErrors): void {
   const hasNetwork = (mode: string) => networks.some((network) => network.mode === mode)
-  const known = networks.flatMap(({ name }) => name ?? [])
+  const podNetworkNames = networks.flatMap(({ name }) => name ?? [])
   const hasSeveralNetworks = networks.filter(({ mode }) => mode === 'container').length > 1
   endpoints.forEach(({ containerPort, hostPort, protocol, networkNames }, index) => {
     const at = `${path}/endpoints(${index})`
     networkNames?.forEach((name, nameIndex) => {
-      const error = `got ${name}, expected one of: [${known.join(', ')}]`
-      errors.require(known.includes(name), `${at}/networkNames(${nameIndex})`, error)
+      const error = `got ${name}, expected one of: [${podNetworkNames.join(', ')}]`
+      errors.require(podNetworkNames.includes(name), `${at}/networkNames(${nameIndex})`, error)
     })
-    errors.require(!hasSeveralNetworks || hostPort === null || networkNames?.length === 1, at, ONE_NETWORK_NAME)
+    errors.require(!hasSeveralNetworks || hostPort === null || networkNames?.length === 1, at, NEEDS_ONE_NETWORK_NAME)
     if (containerPort === null)
       errors.require(
         !hasNetwork('container'),
@@ -105,7 +105,7 @@ function checkVolumes({ volumes, containers, secrets }: Pod, settings: Settings,
   // Marathon reports the source text of a Scala expression as the path of these errors.
   const secretsPath = '/podSecretVolumes(pod)'
   const references = volumes.flatMap(({ secret }) => secret ?? [])
-  if (references.length > 0) requireSecrets(settings, secretsPath, errors)
+  if (references.length > 0) requireSecretsFeature(settings, secretsPath, errors)
   references.forEach((secret, index) => {
     const error = 'volume.secret must refer to an existing secret'
     errors.require(Object.hasOwn(secrets, secret), `${secretsPath}(${index})/secret`, error)
@@ -121,14 +121,14 @@ function checkVolumes({ volumes, containers, secrets }: Pod, settings: Settings,
 }
 
 /** A pod's constraint in the form of an app's. */
-export function constraintList({ fieldName, operator, value }: PodConstraint): readonly string[] {
+export function asAppConstraint({ fieldName, operator, value }: PodConstraint): readonly string[] {
   return value === null ? [fieldName, operator] : [fieldName, operator, value]
 }
 
 function checkConstraints({ scheduling }: Pod, errors: ValidationErrors): void {
   scheduling.placement.constraints.forEach((constraint, index) => {
     const hasField = constraint.fieldName !== ''
-    const error = hasField ? constraintError(constraintList(constraint)) : 'missing field for constraint declaration'
+    const error = hasField ? constraintError(asAppConstraint(constraint)) : 'missing field for constraint declaration'
     if (error !== null) errors.add(`/scheduling/placement/constraints(${index})`, error)
   })
 }
@@ -153,14 +153,14 @@ function checkResident({ scheduling }: Pod, errors: ValidationErrors): void {
   )
 }
 
-/** `oldRole`: the role that the pod must keep, or null. Source: RoleSettings.scala. */
-export function checkResidentRole(role: string, oldRole: string | null, errors: ValidationErrors): void {
+/** `roleToKeep`: null for a new pod or a forced update. Source: RoleSettings.scala. */
+export function checkResidentRole(role: string, roleToKeep: string | null, errors: ValidationErrors): void {
   errors.require(role !== '*', '/role', 'Resident pods cannot have the role *')
   errors.require(
-    oldRole === null || oldRole === role,
+    roleToKeep === null || roleToKeep === role,
     '/role',
     'It is not possible to change the role for existing reservations. If you proceed with this change, all existing ' +
-      `instances will continue to run under the previous role, ${oldRole}. Only new instances will be allocated with ` +
+      `instances will continue to run under the previous role, ${roleToKeep}. Only new instances will be allocated with ` +
       `the new role, ${role}. In order to continue, retry your request with ?force=true`,
   )
 }
@@ -174,14 +174,14 @@ function persistentVolumesOf({ volumes }: Pod): object {
   return Object.fromEntries(volumes.flatMap(({ name, persistent }) => (persistent ? [[name, persistent]] : [])))
 }
 
-/** Checks that what a resident pod has reserved does not change. Errors always name the deployment's first pod. */
+/** Checks that what a resident pod has reserved does not change. The errors' path is always `/pod(0)`. */
 export function checkPodUpdate(from: App, to: App, errors: ValidationErrors): void {
   if (!from.pod || !to.pod || (!isResidentPod(from.pod) && !isResidentPod(to.pod))) return
   const path = '/pod(0)'
   const hasSameVolumes = sameJson(persistentVolumesOf(from.pod), persistentVolumesOf(to.pod))
   errors.require(hasSameVolumes, path, 'persistent volumes cannot be updated')
-  const locked = (what: string) => `${what} cannot be updated if a pod has persistent volumes`
+  const cannotUpdate = (what: string) => `${what} cannot be updated if a pod has persistent volumes`
   for (const name of ['cpus', 'mem', 'disk', 'gpus'] as const)
-    errors.require(from[name] === to[name], path, locked(name))
-  errors.require(sameJson(hostPortsOf(from.pod), hostPortsOf(to.pod)), path, locked('host ports'))
+    errors.require(from[name] === to[name], path, cannotUpdate(name))
+  errors.require(sameJson(hostPortsOf(from.pod), hostPortsOf(to.pod)), path, cannotUpdate('host ports'))
 }

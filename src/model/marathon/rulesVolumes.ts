@@ -2,7 +2,7 @@
 import { javaPatternError } from '../pattern.ts'
 import { type ValidationErrors } from './errors.ts'
 import { checkExternal, isExternal } from './rulesExternal.ts'
-import { areUnique, requireSecrets, type Settings } from './rulesFeatures.ts'
+import { areUnique, requireSecretsFeature, type Settings } from './rulesFeatures.ts'
 import type { Container, PersistentVolume, Volume } from './shape.ts'
 
 export function checkVolumes(container: Container, secrets: object, settings: Settings, errors: ValidationErrors) {
@@ -18,7 +18,7 @@ export function checkVolumes(container: Container, secrets: object, settings: Se
   })
   // Marathon reports the source text of a Scala expression as the path of this error.
   if (container.volumes.some(({ kind }) => kind === 'secret'))
-    requireSecrets(settings, '/container/secretVolumes(container)', errors)
+    requireSecretsFeature(settings, '/container/secretVolumes(container)', errors)
 }
 
 function checkPersistentMount(volume: Volume & { kind: 'persistent' }, path: string, errors: ValidationErrors): void {

@@ -4,7 +4,7 @@
  */
 import { sameJson } from '#base/json.ts'
 import { type ValidationErrors, notValidAt, refusal, Rejection, validate } from './errors.ts'
-import { hasVolumes, isHostMode, migrate, updatedContainer } from './migrate.ts'
+import { hasVolumes, isHostMode, migrate, canonicalContainer } from './migrate.ts'
 import { withDefaults } from './read.ts'
 import { checkDeprecated } from './rulesDeprecated.ts'
 import { hostPorts } from './task.ts'
@@ -36,7 +36,7 @@ export function applyUpdate(app: App, update: AppUpdate): RawApp {
     networks: networkSetting === null ? app.networks : networks,
     fetch: update.fetch === null && update.uris === null ? app.fetch : fetch,
     healthChecks: update.healthChecks === null ? app.healthChecks : healthChecks,
-    container: asRawContainer(updatedContainer(updateAsApp) ?? app.container),
+    container: asRawContainer(canonicalContainer(updateAsApp) ?? app.container),
     portDefinitions: portDefinitions ?? (isHostMode(app.networks) ? app.portDefinitions : null),
     ports: null,
     ipAddress: null,

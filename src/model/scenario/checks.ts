@@ -1,6 +1,7 @@
 /**
  * Checks across entries of a scenario: duplicate ids, references to missing agents and frameworks, unsuitable kinds,
  * limits for sums. They read the raw document, so that an invalid value does not cause a second issue.
+ * An issue is an error with its path. `report` adds one to `issues`, and does nothing if the error is null.
  */
 import { asList, asText, fieldOf, type Fields, isPlainObject, listOf } from '#base/json.ts'
 import { type CodedError, coded } from '../errors/coded.ts'
@@ -79,20 +80,20 @@ function* withinAgentLimit(entries: readonly AgentEntry[], issues: Issues): Gene
 /** Collects the ids of agents and frameworks, and reports the first duplicate of each entry. */
 function collectIds(document: Fields, issues: Issues): KnownIds {
   const pathsById = new Map<string, string>()
-  const claimIds = (ids: readonly string[], path: string): void => {
+  const registerIds = (ids: readonly string[], path: string): void => {
     const id = ids.find((newId) => pathsById.has(newId))
     if (id !== undefined) report(issues, `${path}/id`, coded('duplicateId', { id, owner: pathsById.get(id) ?? '' }))
     for (const newId of ids) if (!pathsById.has(newId)) pathsById.set(newId, path)
   }
   const agents = new Map<string, number>()
   const listedAgents = agentEntries(document)
-  let entriesRead = 0
+  let agentEntriesWithId = 0
   for (const { entry, path, fromMs } of withinAgentLimit(listedAgents, issues)) {
     const id = textOf(entry, 'id')
     if (id === undefined) continue
-    entriesRead += 1
-    const ids = expandedIds(id, countOf(entry))
-    claimIds(ids, path)
+    agentEntriesWithId += 1
+    const ids = expandedIds(id, countOf(entry)) // With a count: `id-1`, `id-2`, …
+    registerIds(ids, path)
     for (const newId of ids) if (!agents.has(newId)) agents.set(newId, fromMs)
   }
   const frameworks = new Map<string, string | null>()
@@ -100,29 +101,29 @@ function collectIds(document: Fields, issues: Issues): KnownIds {
   entries.forEach((entry, i) => {
     const id = textOf(entry, 'id')
     if (id === undefined) return
-    claimIds([id], `/frameworks/${i}`)
+    registerIds([id], `/frameworks/${i}`)
     if (!frameworks.has(id)) frameworks.set(id, kindOf(entry))
   })
   const hasAllFrameworks = entries.every((entry) => textOf(entry, 'id') !== undefined)
-  return { agents, frameworks, hasAllAgents: entriesRead === listedAgents.length, hasAllFrameworks }
+  return { agents, frameworks, hasAllAgents: agentEntriesWithId === listedAgents.length, hasAllFrameworks }
 }
 
 /** Without `atMs`, the agent may be added at any time. */
-function agentIssue(id: string, known: KnownIds, atMs = Infinity): CodedError | null {
+function agentError(id: string, known: KnownIds, atMs = Infinity): CodedError | null {
   const from = known.agents.get(id)
   if (from === undefined) return known.hasAllAgents ? coded('unknownAgent', { id }) : null
   return from <= atMs ? null : coded('agentAddedLater', { id, from })
 }
 
-function frameworkIssue(id: string, known: KnownIds): CodedError | null {
+function frameworkError(id: string, known: KnownIds): CodedError | null {
   return known.frameworks.has(id) || !known.hasAllFrameworks ? null : coded('unknownFramework', { id })
 }
 
 /**
- * Issue about the id of a component, such as `master`, `driver:FRAMEWORK` or `executor:ID@AGENT`, or null. Unknown
+ * Error in the id of a component, such as `master`, `driver:FRAMEWORK` or `executor:ID@AGENT`, or null. Unknown
  * tasks, executors and processes are accepted, because they may be created later.
  */
-function componentIssue(id: string, known: KnownIds): CodedError | null {
+function componentError(id: string, known: KnownIds): CodedError | null {
   const baseId = id.replace(/~\d+$/, '') // `ID~2` is the second scheduler of a framework.
   if (RESERVED_IDS.includes(baseId)) return null
   const [prefix = '', rest] = baseId.split(/:(.*)/s) // At the first colon.
@@ -132,15 +133,15 @@ function componentIssue(id: string, known: KnownIds): CodedError | null {
   }
   switch (prefix) {
     case 'driver':
-      return frameworkIssue(rest, known)
+      return frameworkError(rest, known)
     case 'observer':
     case 'updates':
     case 'daemon':
-      return agentIssue(rest, known)
+      return agentError(rest, known)
     case 'executor':
     case 'execdriver': {
       const at = rest.lastIndexOf('@')
-      return at < 1 ? coded('expectedForm', { form: `${prefix}:ID@AGENT` }) : agentIssue(rest.slice(at + 1), known)
+      return at < 1 ? coded('expectedForm', { form: `${prefix}:ID@AGENT` }) : agentError(rest.slice(at + 1), known)
     }
     case 'task':
     case 'process':
@@ -154,15 +155,15 @@ function checkLinkEnds(value: unknown, path: string, known: KnownIds, issues: Is
   const ends = asList(value)
   if (ends.length !== 2) return
   ends.forEach((end, i) => {
-    report(issues, childPath(path, i), typeof end === 'string' && end !== '' ? componentIssue(end, known) : null)
+    report(issues, childPath(path, i), typeof end === 'string' && end !== '' ? componentError(end, known) : null)
   })
   if (typeof ends[0] === 'string' && ends[0] !== '' && ends[0] === ends[1]) report(issues, path, coded('sameEnds'))
 }
 
-function actionFrameworkIssue(id: string, action: string, known: KnownIds): CodedError | null {
+function actionFrameworkError(id: string, action: string, known: KnownIds): CodedError | null {
   const kind = known.frameworks.get(id)
   const kinds = (Object.hasOwn(ACTIONS, action) ? ACTIONS[action as ActionName] : null)?.frameworks
-  if (!kind || !kinds || kinds.some((accepted) => accepted === kind)) return frameworkIssue(id, known)
+  if (!kind || !kinds || kinds.some((accepted) => accepted === kind)) return frameworkError(id, known)
   return coded('wrongFrameworkKind', { action, kinds: kinds.join(', '), id, kind })
 }
 
@@ -171,17 +172,17 @@ function checkAction(action: unknown, path: string, known: KnownIds, issues: Iss
   if (name === undefined || !isPlainObject(action)) return
   const atMs = timeOf(action)
   const framework = textOf(action, 'framework')
-  if (framework) report(issues, `${path}/framework`, actionFrameworkIssue(framework, name, known))
+  if (framework) report(issues, `${path}/framework`, actionFrameworkError(framework, name, known))
   checkLinkEnds(action['between'], `${path}/between`, known, issues)
   const agent = textOf(action, 'agent')
-  if (agent) report(issues, `${path}/agent`, agentIssue(agent, known, atMs))
+  if (agent) report(issues, `${path}/agent`, agentError(agent, known, atMs))
   if (name === 'crashExecutor') {
     const executorAgent = /^.+@([^@]+)$/.exec(textOf(action, 'executor') ?? '')?.[1]
-    if (executorAgent) report(issues, `${path}/executor`, agentIssue(executorAgent, known, atMs))
+    if (executorAgent) report(issues, `${path}/executor`, agentError(executorAgent, known, atMs))
   }
   for (const key of ['from', 'to']) {
     const id = textOf(action, key)
-    if (id) report(issues, childPath(path, key), componentIssue(id, known))
+    if (id) report(issues, childPath(path, key), componentError(id, known))
   }
 }
 
@@ -194,15 +195,15 @@ const KINDS_WITH_INITIAL_TASKS: readonly string[] = ['marathon', 'batch']
  */
 function checkInitialTasks({ entry, path }: AgentEntry, known: KnownIds, seenTasks: Set<string>, issues: Issues): void {
   for (const key of ['executors', 'tasks'] as const)
-    listOf(entry, key).forEach((running, i) => {
-      const id = textOf(running, 'framework')
+    listOf(entry, key).forEach((taskOrExecutor, i) => {
+      const id = textOf(taskOrExecutor, 'framework')
       if (id === undefined || id === '') return
       const at = `${path}/${key}/${i}`
       const kind = known.frameworks.get(id)
-      report(issues, `${at}/framework`, frameworkIssue(id, known))
+      report(issues, `${at}/framework`, frameworkError(id, known))
       if (kind && !KINDS_WITH_INITIAL_TASKS.includes(kind))
         report(issues, `${at}/framework`, coded('startsWithoutTasks', { id, kind }))
-      const taskId = textOf(running, 'id')
+      const taskId = textOf(taskOrExecutor, 'id')
       if (key !== 'tasks' || !taskId) return
       if (seenTasks.has(`${id} ${taskId}`)) report(issues, `${at}/id`, coded('duplicateRunningTask', { id }))
       seenTasks.add(`${id} ${taskId}`)

@@ -84,7 +84,7 @@ export const MARATHON_FLAGS = object({
   enableFeatures: withDefault(names('featureNames'), []),
 })
 
-const COMMON = {
+const COMMON_KEYS = {
   id: required(componentId()),
   role: optional(role()),
   roles: optional(nonEmptyList(role(), 100)),
@@ -123,8 +123,9 @@ const FAILOVER_KEYS = { frameworkId: withDefault(nullable(nonEmptyText('assigned
 
 const MARATHON = object({
   kind: required(constant('marathon')),
-  ...COMMON,
+  ...COMMON_KEYS,
   ...FAILOVER_KEYS,
+  /** Follow the real code where it departs from its documentation. */
   asImplemented: withDefault(boolean(), false),
   /** Source: RestartSec in Marathon's systemd unit on DC/OS. */
   restartDelayMs: withDefault(ms(), 15_000),
@@ -133,10 +134,7 @@ const MARATHON = object({
   pods: withDefault(list(anyObject({ requires: ['id'] }), 10_000), []),
 })
 
-/**
- * Whether a regular expression can be parsed. The master itself refuses unsupported syntax when the framework
- * subscribes.
- */
+/** Syntax that is valid but unsupported passes here; the master refuses it when the framework subscribes. */
 function isValidRegex(source: string): boolean {
   try {
     return new RegExp(source, 'u').source !== ''
@@ -160,7 +158,7 @@ const CONSTRAINT = tagged('predicate', {
 
 const BATCH = object({
   kind: required(constant('batch')),
-  ...COMMON,
+  ...COMMON_KEYS,
   ...FAILOVER_KEYS,
   api: withDefault(choice('v0', 'v1'), 'v0'),
   checkpoint: withDefault(boolean(), false),
@@ -176,10 +174,10 @@ const BATCH = object({
 })
 
 /** A framework that keeps its offers without answering them. */
-const HOARDER = object({ kind: required(constant('hoarder')), ...COMMON })
+const HOARDER = object({ kind: required(constant('hoarder')), ...COMMON_KEYS })
 
 /** A real scheduler program that connects to the simulated master. */
-const EXTERNAL = object({ kind: required(constant('external')), ...COMMON })
+const EXTERNAL = object({ kind: required(constant('external')), ...COMMON_KEYS })
 
 /**
  * When BCS' daemon on each agent first checks its processes; null for a random time per daemon. Source:
@@ -189,7 +187,7 @@ export const BCS_FLAGS = object({ daemonCheckPhaseMs: withDefault(nullable(integ
 
 const BCS = object({
   kind: required(constant('bcs')),
-  ...COMMON,
+  ...COMMON_KEYS,
   asImplemented: withDefault(boolean(), false),
   flags: withDefault(BCS_FLAGS, {}),
 })
@@ -216,8 +214,8 @@ export type FrameworkSpec = MarathonSpec | SpecOf<'batch'> | SpecOf<'hoarder'> |
 
 export const FRAMEWORK = variants<ParsedFramework, DocumentOf<keyof Kinds>>('kind', KINDS)
 
-function rolesOf({ role: singleRole, roles }: ParsedFramework, byFlag?: string): readonly string[] {
-  return roles ?? [singleRole ?? byFlag ?? '*']
+function rolesOf({ role: singleRole, roles }: ParsedFramework, mesosRoleFlag?: string): readonly string[] {
+  return roles ?? [singleRole ?? mesosRoleFlag ?? '*']
 }
 
 export function frameworkSpec(parsed: ParsedFramework): FrameworkSpec {
@@ -227,6 +225,6 @@ export function frameworkSpec(parsed: ParsedFramework): FrameworkSpec {
   }
   const { role: _role, flags, ...rest } = parsed
   const { suppressOffers, disableSuppressOffers, mesosRole, ...otherFlags } = flags
-  const disabled = disableSuppressOffers ?? suppressOffers === false
-  return { ...rest, roles: rolesOf(parsed, mesosRole), flags: { ...otherFlags, disableSuppressOffers: disabled } }
+  const isDisabled = disableSuppressOffers ?? suppressOffers === false
+  return { ...rest, roles: rolesOf(parsed, mesosRole), flags: { ...otherFlags, disableSuppressOffers: isDisabled } }
 }

@@ -1,6 +1,7 @@
 /**
  * Schemas (`shape.ts`) of the leaf values of a scenario document: ids, roles, resources, rates. Numeric arguments are
  * limits: `text(noun, maxLength)`, `list(item, maxLength, minLength)`. `coded` creates a translatable error.
+ * A `Shape<Parsed, Written>` has the value's type after parsing and in the document; in a `Plain<T>` both are `T`.
  */
 import { type Result, err, ok } from '#base/result.ts'
 import { DURATION_UNITS_MS } from '#base/units.ts'
@@ -24,7 +25,7 @@ import {
 /** Ids reserved for components that exist in every scenario. */
 export const RESERVED_IDS: readonly string[] = ['client', 'master', 'allocator', 'registry']
 
-const badId: TextValidator = (id) => {
+const componentIdError: TextValidator = (id) => {
   if (id === '') return coded('empty', { what: noun('id') })
   if (RESERVED_IDS.includes(id)) return coded('reservedId', { id })
   const reservedCharacter = /[:@/#~]/.exec(id)
@@ -34,7 +35,7 @@ const badId: TextValidator = (id) => {
 }
 
 /** Id of an agent or a framework. */
-export const componentId = (): Plain<string> => text('id', 100, badId)
+export const componentId = (): Plain<string> => text('id', 100, componentIdError)
 
 /** Source: validation.cpp, validateID. */
 export const badTaskId: TextValidator = (id) => {
@@ -47,7 +48,7 @@ export const LONGEST_TASK_ID = 240
 export const taskId = (): Plain<string> => text('taskId', LONGEST_TASK_ID, badTaskId)
 
 /** Source: roles.cpp. */
-const badRole: TextValidator = (role) => {
+const roleError: TextValidator = (role) => {
   if (role === '*') return null
   if (role === '') return coded('empty', { what: noun('role') })
   if (/[\s\u007f]/.test(role)) return coded('roleWhitespace')
@@ -58,10 +59,10 @@ const badRole: TextValidator = (role) => {
   }
   return null
 }
-export const role = (): Plain<string> => text('role', 200, badRole)
+export const role = (): Plain<string> => text('role', 200, roleError)
 /** Any role except `*`, because only these can have reservations. */
 export const reservableRole = (): Plain<string> =>
-  text('role', 200, (name) => (name === '*' ? coded('reserveForStar') : badRole(name)))
+  text('role', 200, (name) => (name === '*' ? coded('reserveForStar') : roleError(name)))
 
 export const nonEmptyText = (what: Noun): Plain<string> =>
   text(what, 1000, (name) => (name === '' ? coded('empty', { what: noun(what) }) : null))
@@ -78,8 +79,8 @@ export function parseBoundedResources(input: string): Result<Resources, CodedErr
     if (milli > MAX_AMOUNT * 1000) return err(coded('amountTooLarge', { name, max: MAX_AMOUNT }))
     if (ranges && (ranges.length > MAX_RANGES || ranges.some(([, high]) => high > MAX_UINT32)))
       return err(coded('tooManyRanges', { name }))
-    const bad = badRole(reserved)
-    if (bad !== null) return err(coded('inRole', { name, role: reserved, error: bad }))
+    const error = roleError(reserved)
+    if (error !== null) return err(coded('inRole', { name, role: reserved, error }))
   }
   return parsed
 }
@@ -118,7 +119,7 @@ export function withoutDefaultPorts(text: string): string {
 }
 
 /** Canonical text of an agent's resources; an explicit `ports:[]` is kept. */
-function canonicalOfAgent(input: string): string {
+function canonicalAgentResources(input: string): string {
   const result = parseWithEmptyPorts(input)
   if (!result.ok) return input
   const text = formatResources(result.value)
@@ -130,9 +131,9 @@ function canonicalOfAgent(input: string): string {
  * the disk; here an agent has disk only if it is named, so that offers can match those in the DC/OS documentation.
  */
 export const agentResources = (): Shape<Resources, string> =>
-  parsedText('resources', parseAgentResources, canonicalOfAgent)
+  parsedText('resources', parseAgentResources, canonicalAgentResources)
 
-function unreservedResources(input: string): Result<Resources, CodedError> {
+function parseUnreserved(input: string): Result<Resources, CodedError> {
   const parsed = parseBoundedResources(input)
   if (!parsed.ok) return parsed
   if (parsed.value.length === 0) return err(coded('noResource'))
@@ -143,7 +144,7 @@ function unreservedResources(input: string): Result<Resources, CodedError> {
 }
 
 /** Resources written without a role, as RESERVE and UNRESERVE name them. */
-export const unreserved = () => canonicalTextShape('resources', unreservedResources, formatResources)
+export const unreserved = () => canonicalTextShape('resources', parseUnreserved, formatResources)
 
 const QUANTITY = /^\s*([A-Za-z][\w.-]*)\s*:\s*(\d+(?:\.\d+)?)\s*$/
 
@@ -178,7 +179,7 @@ function splitFlag(input: string, separator: string): readonly string[] {
   return input.trim() === '' ? [] : input.split(separator).map((part) => part.trim())
 }
 
-function readAllocatable(input: string): Result<readonly string[], CodedError> {
+function parseAllocatable(input: string): Result<readonly string[], CodedError> {
   const amounts: string[] = []
   for (const part of splitFlag(input, '|')) {
     const amount = quantityText(part)
@@ -192,7 +193,7 @@ type TextOrList = Shape<readonly string[], string | readonly string[]>
 
 /** `cpus:0.01|mem:32`, or the equivalent list. */
 export const allocatable = (): TextOrList =>
-  textOr(parsedText('allocatable', readAllocatable), list(canonicalTextShape('quantity', quantityText, String), 100))
+  textOr(parsedText('allocatable', parseAllocatable), list(canonicalTextShape('quantity', quantityText, String), 100))
 
 /** A flag with a list of names: `gpus,disk`, or the equivalent list. */
 export const names = (what: 'resourceNames' | 'featureNames'): TextOrList =>
@@ -206,7 +207,7 @@ export interface Rate {
   readonly perMs: number
 }
 
-function readRate(input: string): Result<Rate, CodedError> {
+function parseRate(input: string): Result<Rate, CodedError> {
   const match = /^\s*(\d+)\s*\/\s*(\d+(?:\.\d+)?)\s*([a-z]+)\s*$/.exec(input)
   const unitMs = DURATION_UNITS_MS[match?.[3] ?? '']
   if (!match || unitMs === undefined || unitMs < 1) return err(coded('badRate'))
@@ -216,16 +217,16 @@ function readRate(input: string): Result<Rate, CodedError> {
 
 /** `1/10mins`, or `{ "count": 1, "perMs": 600000 }`. */
 export const rate = (): Shape<Rate, Rate | string> =>
-  textOr(parsedText('rate', readRate), object({ count: required(integer(1)), perMs: required(integer(1)) }))
+  textOr(parsedText('rate', parseRate), object({ count: required(integer(1)), perMs: required(integer(1)) }))
 
-function readPercent(input: string): Result<number, CodedError> {
+function parsePercent(input: string): Result<number, CodedError> {
   const match = /^\s*(\d+(?:\.\d+)?)%\s*$/.exec(input)
   const share = Number(match?.[1]) / 100
   return match && share <= 1 ? ok(share) : err(coded('badPercentage'))
 }
 
 /** Percentage such as `100%`, parsed to a share 0..1. */
-export const percent = (): Shape<number, string> => parsedText('percentage', readPercent)
+export const percent = (): Shape<number, string> => parsedText('percentage', parsePercent)
 
 export const domain = () => object({ region: required(nonEmptyText('region')), zone: required(nonEmptyText('zone')) })
 

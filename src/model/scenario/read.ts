@@ -1,6 +1,7 @@
 /**
  * Parses JSON against a schema (`shape.ts`). Each error is added to `issues` with its path, and parsing goes on, so
  * that the user sees all errors at once. `coded` creates a translatable error. `+ 0` turns -0 into 0.
+ * A `Spec` is a `Shape` without its static type. Its `of` holds what it is made of: items, choices or variants.
  */
 import { assertNever } from '#base/assert.ts'
 import { fieldOf, isPlainObject } from '#base/json.ts'
@@ -24,25 +25,25 @@ const MAX_QUOTED = { characters: 40, choices: 8, items: 4 }
 
 /** Parses `value`. The result is complete only if no issue was added. */
 export function read<T>(shape: Shape<T>, value: unknown, path: string, issues: Issues): T {
-  return readSpec(shape, value, path, issues) as T
+  return readValue(shape, value, path, issues) as T
 }
 
-function readSpec(spec: Spec, value: unknown, path: string, issues: Issues): unknown {
-  const wrong = (what: ErrorParam): undefined => reportWrongType(what, value, path, issues)
+function readValue(spec: Spec, value: unknown, path: string, issues: Issues): unknown {
+  const reportExpected = (what: ErrorParam): undefined => reportWrongType(what, value, path, issues)
   switch (spec.kind) {
     case 'integer':
     case 'number':
-      return isNumberOf(spec, value) ? value + 0 : wrong(describeRange(spec))
+      return isNumberInRange(spec, value) ? value + 0 : reportExpected(describeRange(spec))
     case 'boolean':
-      return typeof value === 'boolean' ? value : wrong(noun('boolean'))
+      return typeof value === 'boolean' ? value : reportExpected(noun('boolean'))
     case 'constant':
-      return value === spec.value ? value : wrong(JSON.stringify(spec.value))
+      return value === spec.value ? value : reportExpected(JSON.stringify(spec.value))
     case 'text':
       return readText(spec, value, path, issues)
     case 'choice':
       return readChoice(spec.of, value, path, issues)
     case 'nullable':
-      return value === null ? null : readSpec(spec.of, value, path, issues)
+      return value === null ? null : readValue(spec.of, value, path, issues)
     case 'list':
       return readList(spec, value, path, issues)
     case 'span':
@@ -87,22 +88,21 @@ function describeValue(value: unknown): string | CodedError {
   return JSON.stringify(value.length > MAX_QUOTED.characters ? `${value.slice(0, MAX_QUOTED.characters)}…` : value)
 }
 
-/** Reports a value of the wrong type. */
 function reportWrongType(what: ErrorParam, value: unknown, path: string, issues: Issues): undefined {
   report(issues, path, coded('expected', { what, found: describeValue(value) }))
 }
 
 /** Parses a value that is a text or has another form. A non-object in place of an object is reported as a bad text. */
 function readTextOr(spec: SpecOfKind<'textOr'>, value: unknown, path: string, issues: Issues): unknown {
-  if (typeof value === 'string') return readSpec(spec.text, value, path, issues)
+  if (typeof value === 'string') return readValue(spec.text, value, path, issues)
   const mayBeOtherForm = spec.other.kind !== 'object' || (typeof value === 'object' && value !== null)
-  if (mayBeOtherForm) return readSpec(spec.other, value, path, issues)
+  if (mayBeOtherForm) return readValue(spec.other, value, path, issues)
   return reportWrongType(noun('what' in spec.text ? spec.text.what : 'text'), value, path, issues)
 }
 
 type NumberSpec = SpecOfKind<'integer' | 'number'>
 
-function isNumberOf(spec: NumberSpec, value: unknown): value is number {
+function isNumberInRange(spec: NumberSpec, value: unknown): value is number {
   if (typeof value !== 'number' || !Number.isFinite(value) || value > spec.max) return false
   if (spec.kind === 'integer') return Number.isInteger(value) && value >= spec.min
   return spec.aboveMin ? value > spec.min : value >= spec.min
@@ -116,26 +116,26 @@ function describeRange(spec: NumberSpec): CodedError {
 
 function readText(spec: SpecOfKind<'text'>, value: unknown, path: string, issues: Issues): unknown {
   if (typeof value !== 'string') return reportWrongType(noun(spec.what), value, path, issues)
-  const bad =
+  const error =
     value.length > spec.max ? coded('tooLong', { what: noun(spec.what), max: spec.max }) : spec.validate(value)
-  report(issues, path, bad)
+  report(issues, path, error)
   return value
 }
 
 function readChoice(choices: readonly string[], value: unknown, path: string, issues: Issues): unknown {
   if (typeof value === 'string' && choices.includes(value)) return value
   const names = choices.map((name) => `"${name}"`).join(', ')
-  const near = typeof value === 'string' && issues.length < MAX_ISSUES_WITH_HINTS ? closestName(value, choices) : null
+  const hint = typeof value === 'string' && issues.length < MAX_ISSUES_WITH_HINTS ? closestName(value, choices) : null
   const found = describeValue(value)
   const error =
-    choices.length > MAX_QUOTED.choices && near !== null
+    choices.length > MAX_QUOTED.choices && hint !== null
       ? coded('unknownValue', { found })
       : coded('expectedOneOf', { names, found })
-  return report(issues, path, withHint(error, near))
+  return report(issues, path, withHint(error, hint))
 }
 
-function withHint(error: CodedError, near: string | null): CodedError {
-  return near === null ? error : coded('didYouMean', { error, near })
+function withHint(error: CodedError, hint: string | null): CodedError {
+  return hint === null ? error : coded('didYouMean', { error, near: hint })
 }
 
 function readList(spec: SpecOfKind<'list'>, value: unknown, path: string, issues: Issues): unknown {
@@ -144,7 +144,7 @@ function readList(spec: SpecOfKind<'list'>, value: unknown, path: string, issues
   const found = value.length
   if (found > max) return report(issues, path, coded('tooManyEntries', { max, found }))
   if (found < min) return report(issues, path, coded('tooFewEntries', { min, found }))
-  return Array.from(value, (item: unknown, i) => readSpec(spec.of, item, childPath(path, i), issues))
+  return Array.from(value, (item: unknown, i) => readValue(spec.of, item, childPath(path, i), issues))
 }
 
 function describeValueInEnglish(value: unknown): string {
@@ -175,31 +175,31 @@ function readMap(spec: SpecOfKind<'map'>, value: unknown, path: string, issues: 
     return report(issues, path, coded('tooManyEntries', { max: spec.max, found: names.length }))
   const entries = names.map((name) => {
     const at = childPath(path, name)
-    readSpec(spec.key, name, at, issues)
-    return [name, readSpec(spec.of, value[name], at, issues)] as const
+    readValue(spec.key, name, at, issues)
+    return [name, readValue(spec.of, value[name], at, issues)] as const
   })
   return Object.fromEntries(entries)
 }
 
 function readObject(spec: ObjectSpec, value: unknown, path: string, issues: Issues): unknown {
   if (!isPlainObject(value)) return reportWrongType(noun('object'), value, path, issues)
-  refuseUnknown(spec, value, path, issues)
+  reportUnknownKeys(spec, value, path, issues)
   const result: Record<string, unknown> = {}
   for (const name in spec.keys) {
     const key = spec.keys[name] as Key<unknown>
     const given = Object.hasOwn(value, name) ? value[name] : undefined
     const part = given === undefined ? key.default : given
-    if (part !== undefined) result[name] = readSpec(key.shape, part, childPath(path, name), issues)
+    if (part !== undefined) result[name] = readValue(key.shape, part, childPath(path, name), issues)
     else if (key.need === 'required') report(issues, childPath(path, name), coded('missingKey'))
   }
   return result
 }
 
-function refuseUnknown(spec: ObjectSpec, value: object, path: string, issues: Issues): void {
+function reportUnknownKeys(spec: ObjectSpec, value: object, path: string, issues: Issues): void {
   for (const name of Object.keys(value)) {
     if (Object.hasOwn(spec.keys, name)) continue
-    const near = issues.length < MAX_ISSUES_WITH_HINTS ? closestName(name, Object.keys(spec.keys)) : null
-    report(issues, childPath(path, name), withHint(coded('unknownKey'), near))
+    const hint = issues.length < MAX_ISSUES_WITH_HINTS ? closestName(name, Object.keys(spec.keys)) : null
+    report(issues, childPath(path, name), withHint(coded('unknownKey'), hint))
   }
 }
 

@@ -1,6 +1,6 @@
 /**
  * Parses calls of the scheduler API, version 1, from JSON. Source: include/mesos/v1/scheduler/scheduler.proto, Call;
- * master/validation.cpp, scheduler::call::validate.
+ * master/validation.cpp, scheduler::call::validate. `Evolved<T>` is `T` with the field names of version 1.
  */
 import { asObject, asObjects, asText, asTexts, type Fields } from '#base/json.ts'
 import { type Result, err, ok } from '#base/result.ts'
@@ -38,20 +38,20 @@ export function readCall(json: unknown): Result<SchedulerCall | null, string> {
   if (type === undefined) return err(`${INVALID}Expecting 'type' to be present`)
   const frameworkId = unwrapId(call['framework_id'])
   if (type !== 'SUBSCRIBE' && frameworkId === undefined) return err(`${INVALID}Expecting 'framework_id' to be present`)
-  const member = type.toLowerCase()
-  const payload = asObject(call[member])
-  if (!payload && !WITHOUT_PAYLOAD.has(type)) return err(`${INVALID}Expecting '${member}' to be present`)
+  const payloadKey = type.toLowerCase()
+  const payload = asObject(call[payloadKey])
+  if (!payload && !WITHOUT_PAYLOAD.has(type)) return err(`${INVALID}Expecting '${payloadKey}' to be present`)
   if (WITHOUT_EFFECT.has(type)) return ok(null)
-  if (!Object.hasOwn(BODIES, type))
+  if (!Object.hasOwn(BODY_READERS, type))
     return err(`Failed to convert JSON into Call protobuf: Failed to parse enum value '${type}'`)
   const errors: ParseErrors = []
   const name = type as CallName
-  const body = { ...(name === 'SUBSCRIBE' ? {} : { frameworkId }), ...BODIES[name](payload ?? {}, errors) }
+  const body = { ...(name === 'SUBSCRIBE' ? {} : { frameworkId }), ...BODY_READERS[name](payload ?? {}, errors) }
   const [firstError] = errors
   if (firstError !== undefined) return err(firstError)
   // SUBSCRIBE has the framework's id in two places, which must agree.
-  const claimedId = name === 'SUBSCRIBE' ? (body as MessageBodies['SUBSCRIBE']).frameworkInfo.id : frameworkId
-  if ((claimedId ?? '') !== (frameworkId ?? ''))
+  const idInFrameworkInfo = name === 'SUBSCRIBE' ? (body as MessageBodies['SUBSCRIBE']).frameworkInfo.id : frameworkId
+  if ((idInFrameworkInfo ?? '') !== (frameworkId ?? ''))
     return err(`${INVALID}'framework_id' differs from 'subscribe.framework_info.id'`)
   return ok({ type: name, body } as SchedulerCall)
 }
@@ -81,7 +81,7 @@ function frameworkInfo(errors: ParseErrors, given: unknown): FrameworkInfo {
   })
 }
 
-const ids = (list: unknown) => asObjects(list).flatMap((one) => unwrapId(one) ?? [])
+const unwrapIds = (list: unknown) => asObjects(list).flatMap((item) => unwrapId(item) ?? [])
 
 function uuidIn(errors: ParseErrors, fields: Fields): string {
   const uuid = uuidFromBytes(asText(fields['uuid']) ?? '')
@@ -93,7 +93,7 @@ const filters = (payload: Fields) =>
   omitUndefined({ refuseSeconds: numberOf(asObject(payload['filters'])?.['refuse_seconds']) })
 
 const inverseAnswer = (payload: Fields) => ({
-  inverseOfferIds: ids(payload['inverse_offer_ids']),
+  inverseOfferIds: unwrapIds(payload['inverse_offer_ids']),
   filters: filters(payload),
 })
 
@@ -111,16 +111,16 @@ type ReadBody<K extends CallName> = (
   errors: ParseErrors,
 ) => Omit<Evolved<MessageBodies[K]>, 'frameworkId'>
 
-const BODIES: { readonly [K in CallName]: ReadBody<K> } = {
+const BODY_READERS: { readonly [K in CallName]: ReadBody<K> } = {
   SUBSCRIBE: subscription,
   UPDATE_FRAMEWORK: subscription,
   TEARDOWN: () => ({}),
   ACCEPT: (payload, errors) => ({
-    offerIds: ids(payload['offer_ids']),
+    offerIds: unwrapIds(payload['offer_ids']),
     operations: readOperations(errors, payload['operations']),
     filters: filters(payload),
   }),
-  DECLINE: (payload) => ({ offerIds: ids(payload['offer_ids']), filters: filters(payload) }),
+  DECLINE: (payload) => ({ offerIds: unwrapIds(payload['offer_ids']), filters: filters(payload) }),
   ACCEPT_INVERSE_OFFERS: inverseAnswer,
   DECLINE_INVERSE_OFFERS: inverseAnswer,
   REVIVE: (payload) => ({ roles: asTexts(payload['roles']) }),
@@ -142,8 +142,8 @@ const BODIES: { readonly [K in CallName]: ReadBody<K> } = {
     data: asText(payload['data']) ?? '',
   }),
   REQUEST: (payload, errors) => ({
-    requests: asObjects(payload['requests']).map((one) => ({ resources: readResources(errors, one['resources']) })),
+    requests: asObjects(payload['requests']).map((item) => ({ resources: readResources(errors, item['resources']) })),
   }),
 }
 
-export const CALL_TYPES: readonly string[] = [...Object.keys(BODIES), ...WITHOUT_EFFECT]
+export const CALL_TYPES: readonly string[] = [...Object.keys(BODY_READERS), ...WITHOUT_EFFECT]

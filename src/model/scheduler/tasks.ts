@@ -1,6 +1,6 @@
 /**
- * Parses tasks and executors of an ACCEPT. Source: include/mesos/v1/mesos.proto, TaskInfo, ExecutorInfo,
- * CommandInfo, ContainerInfo.
+ * Parses the operations of an ACCEPT from JSON. Source: include/mesos/v1/mesos.proto, TaskInfo, ExecutorInfo,
+ * CommandInfo, ContainerInfo. `Evolved<T>` is `T` with the field names of API version 1.
  */
 import { asObject, asObjects, asText, asTexts, type Fields, memberAt } from '#base/json.ts'
 import type { Evolved } from '../dialects.ts'
@@ -50,7 +50,7 @@ function readOperation(errors: ParseErrors, fields: Fields): Evolved<Operation> 
 function readReservation(errors: ParseErrors, type: 'RESERVE' | 'UNRESERVE', fields: Fields): Evolved<Operation>[] {
   const parts = splitByReservation(resourcesOf(readResources(errors, fields['resources'])))
   if (parts.length === 0) return [{ type, role: '*', resources: '' }]
-  return parts.map(({ amounts, ...owner }) => ({ type, ...owner, resources: formatResources(amounts) }))
+  return parts.map(({ amounts, ...roleAndLabels }) => ({ type, ...roleAndLabels, resources: formatResources(amounts) }))
 }
 
 function readTask(errors: ParseErrors, fields: Fields): Evolved<TaskInfo> {
@@ -65,7 +65,7 @@ function readTask(errors: ParseErrors, fields: Fields): Evolved<TaskInfo> {
     healthCheck: readHealthCheck(asObject(fields['health_check'])),
     killPolicy: killPolicyOf(fields),
     maxCompletionTime: nanoseconds(fields['max_completion_time']),
-    labels: pairsOf(asObject(fields['labels'])?.['labels'], 'key'),
+    labels: recordOfPairs(asObject(fields['labels'])?.['labels'], 'key'),
     data: asText(fields['data']),
   }) as Evolved<TaskInfo>
 }
@@ -87,9 +87,9 @@ function readExecutor(errors: ParseErrors, fields: Fields | undefined): Executor
   }) as ExecutorInfo
 }
 
-function pairsOf(list: unknown, nameField: string): Record<string, string> | undefined {
+function recordOfPairs(list: unknown, nameField: string): Record<string, string> | undefined {
   if (!Array.isArray(list)) return undefined
-  return Object.fromEntries(asObjects(list).map((one) => [String(one[nameField]), String(one['value'] ?? '')]))
+  return Object.fromEntries(asObjects(list).map((pair) => [String(pair[nameField]), String(pair['value'] ?? '')]))
 }
 
 function readCommand(fields: Fields | undefined): CommandInfo | undefined {
@@ -99,7 +99,7 @@ function readCommand(fields: Fields | undefined): CommandInfo | undefined {
     shell: fields['shell'] !== false,
     value: asText(fields['value']),
     arguments: Array.isArray(fields['arguments']) ? asTexts(fields['arguments']) : undefined,
-    environment: pairsOf(memberAt(fields, ['environment', 'variables']), 'name'),
+    environment: recordOfPairs(memberAt(fields, ['environment', 'variables']), 'name'),
     uris: uris.length === 0 ? undefined : uris,
     user: asText(fields['user']),
   }) as CommandInfo

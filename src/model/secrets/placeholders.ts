@@ -101,11 +101,13 @@ export class Placeholders {
 
   /** Cleans a user's key. YAML can turn `PASSWORD=x` into a key without a value: the part after `=` is replaced. */
   key(key: string, lacksValue: boolean): string {
-    return lacksValue ? this.urisIn(key).replace(AFTER_EQUALS_SIGN, (value) => this.replace(value)) : this.urisIn(key)
+    return lacksValue
+      ? this.cleanUris(key).replace(AFTER_EQUALS_SIGN, (value) => this.replace(value))
+      : this.cleanUris(key)
   }
 
   /** Replaces the credentials of all addresses within a text. */
-  urisIn(text: string): string {
+  cleanUris(text: string): string {
     // A match begins at `://`, but `uri` expects a scheme: put any scheme before the match, and cut it off afterwards.
     return text.replace(/:\/\/\S+/g, (match) => this.uri(`x${match}`).slice('x'.length).trim())
   }

@@ -47,9 +47,9 @@ export interface Redacted {
 export function redact(document: ScenarioDocument, publicValues: ReadonlySet<string> = new Set()): Redacted {
   const redactor = new Redactor([document], publicValues)
   const redacted = redactor.redact(document)
-  const { replaced, names } = redactor
+  const { replaced, kept } = redactor
   const hosts = redacted.agents.map(({ id, hostname }) => hostname ?? id)
-  const remaining = { hosts, apps: [...names.apps], images: [...names.images], uris: [...names.uris] }
+  const remaining = { hosts, apps: [...kept.apps], images: [...kept.images], uris: [...kept.uris] }
   return { document: replaced.length === 0 ? document : redacted, replaced, remaining }
 }
 
@@ -80,17 +80,17 @@ const ROOT: Position = { path: '', owner: '', name: '', key: '', parent: {} }
 
 type Rules = Readonly<Record<string, Rule | undefined>>
 
-/** Rule for a value of an unexpected type, such as a list instead of a text: all of the value is replaced. */
-function defaultRule(expected: Rule, { key }: Position): TextRule {
+/** Replaces all of a value that has no rule, or another type than `expected`. Only the reported kind varies. */
+function fallbackRule(expected: Rule, { key }: Position): TextRule {
   if (expected === CREDENTIAL || isSecretName(key)) return CREDENTIAL
-  if (Array.isArray(expected)) return defaultRule(expected[0], ROOT)
-  // Rules such as KEEP have the kind `credential` only for the passwords in URIs; the whole value is none.
+  if (Array.isArray(expected)) return fallbackRule(expected[0], ROOT)
+  // KEEP has the kind `credential` because it removes passwords from URIs. That would mislabel a whole value.
   return expected instanceof TextRule && expected.kind !== 'credential' ? redactAs(expected.kind) : REDACT
 }
 
 class Redactor {
   readonly replaced: Replacement[] = []
-  readonly names = { apps: new Set<string>(), images: new Set<string>(), uris: new Set<string>() }
+  readonly kept = { apps: new Set<string>(), images: new Set<string>(), uris: new Set<string>() }
   readonly placeholders: Placeholders
   /** The placement constraints of all BCS processes, as JSON. Labels that they refer to are kept. */
   readonly #constraints: string
@@ -111,7 +111,7 @@ class Redactor {
     if (typeof rule === 'function')
       return this.#walk(value, rule(value, { key: at.key, parent: at.parent, constraints: this.#constraints }), at)
     if (typeof value === 'string')
-      return this.#redactText(value, rule instanceof TextRule ? rule : defaultRule(rule, at), at)
+      return this.#redactText(value, rule instanceof TextRule ? rule : fallbackRule(rule, at), at)
     if (Array.isArray(value)) return this.#redactList(value, rule, at)
     if (isPlainObject(value)) return this.#redactObject(value, rule, at)
     return typeof value === 'number' && value !== 0 ? this.#redactNumber(value, rule, at) : value
@@ -120,19 +120,19 @@ class Redactor {
   #redactList(list: readonly unknown[], rule: Rule, at: Position): unknown {
     if (rule === ARGUMENTS && list.every((word) => typeof word === 'string')) {
       const words = this.placeholders.words(list)
-      if (words.join(' ') !== list.join(' ')) this.#record('command', at, list.join(' '))
+      if (words.join(' ') !== list.join(' ')) this.#addReplacement('command', at, list.join(' '))
       return words
     }
-    const item: Rule = Array.isArray(rule) ? rule[0] : defaultRule(rule, at)
-    return list.map((value, i) => this.#walk(value, item, { ...at, path: childPath(at.path, i) }))
+    const itemRule: Rule = Array.isArray(rule) ? rule[0] : fallbackRule(rule, at)
+    return list.map((value, i) => this.#walk(value, itemRule, { ...at, path: childPath(at.path, i) }))
   }
 
   #redactObject(parent: Fields, rule: Rule, at: Position): Fields {
-    const isUnexpected = rule instanceof TextRule || Array.isArray(rule)
-    const rules = (isUnexpected ? { '*': defaultRule(rule, at) } : rule) as Rules
+    const expectsNoObject = rule instanceof TextRule || Array.isArray(rule)
+    const rules = (expectsNoObject ? { '*': fallbackRule(rule, at) } : rule) as Rules
     const { id, name, key: pairKey } = parent
     // Replacements within an app are reported under its id, itself cleaned of credentials.
-    const owner = rules['id'] === APP_ID && typeof id === 'string' ? this.placeholders.urisIn(id) : at.owner
+    const owner = rules['id'] === APP_ID && typeof id === 'string' ? this.placeholders.cleanUris(id) : at.owner
     // In `{ name, value }` or `{ key, value }`, the value is reported under that name or key.
     const pairName = [name, pairKey].find((text) => typeof text === 'string') ?? at.name
     const members = Object.entries(parent).map(([originalKey, value]) => {
@@ -141,17 +141,17 @@ class Redactor {
       const lacksValue = value === null || value === ''
       const key = namedRule ? originalKey : this.placeholders.key(originalKey, lacksValue)
       const inner = { path: childPath(at.path, key), owner, name: key === 'value' ? pairName : key, key, parent }
-      if (key !== originalKey) this.#record('credential', inner, originalKey)
-      return [key, this.#walk(value, namedRule ?? rules['*'] ?? defaultRule(REDACT, inner), inner)]
+      if (key !== originalKey) this.#addReplacement('credential', inner, originalKey)
+      return [key, this.#walk(value, namedRule ?? rules['*'] ?? fallbackRule(REDACT, inner), inner)]
     })
     return Object.fromEntries(members)
   }
 
-  #redactText(text: string, { clean, kind, listedAs }: TextRule, at: Position): string {
+  #redactText(text: string, { clean, kind, remainingKind }: TextRule, at: Position): string {
     const cleaned = clean(text, this.placeholders)
-    if (cleaned !== text) this.#record(kind, at, text)
-    if (listedAs === 'apps' || listedAs === 'images') this.names[listedAs].add(cleaned)
-    if (listedAs === 'uris' && cleaned.includes('://')) this.names.uris.add(cleaned)
+    if (cleaned !== text) this.#addReplacement(kind, at, text)
+    if (remainingKind === 'apps' || remainingKind === 'images') this.kept[remainingKind].add(cleaned)
+    if (remainingKind === 'uris' && cleaned.includes('://')) this.kept.uris.add(cleaned)
     return cleaned
   }
 
@@ -159,11 +159,11 @@ class Redactor {
   #redactNumber(value: number, rule: Rule, at: Position): number {
     if (!(rule instanceof TextRule) || rule.kind === 'other') return value
     if (rule.clean(String(value), this.placeholders) === String(value)) return value
-    this.#record(rule.kind, at, '')
+    this.#addReplacement(rule.kind, at, '')
     return 0
   }
 
-  #record(kind: SecretKind, { path, owner, name }: Position, value: string): void {
+  #addReplacement(kind: SecretKind, { path, owner, name }: Position, value: string): void {
     const isLikely = kind === 'credential' || isLikelySecret(name, value)
     this.replaced.push({ kind, path, owner, name, isLikelySecret: isLikely })
   }

@@ -24,16 +24,16 @@ export class TextRule {
   readonly kind: SecretKind
   readonly clean: Clean
   /** The category under which the part that stays is reported, if any. */
-  readonly listedAs: RemainingKind | null
+  readonly remainingKind: RemainingKind | null
 
-  constructor(kind: SecretKind, clean: Clean, listedAs: RemainingKind | null = null) {
+  constructor(kind: SecretKind, clean: Clean, remainingKind: RemainingKind | null = null) {
     this.kind = kind
     this.clean = clean
-    this.listedAs = listedAs
+    this.remainingKind = remainingKind
   }
 
   withClean(clean: Clean): TextRule {
-    return new TextRule(this.kind, clean, this.listedAs)
+    return new TextRule(this.kind, clean, this.remainingKind)
   }
 }
 
@@ -62,8 +62,8 @@ export const COMMAND = new TextRule('command', (text, placeholders) => placehold
 /** A program's argv. redact.ts recognises this very rule and treats the list as one command, so `['sleep', '5']` stays. */
 export const ARGUMENTS: readonly [TextRule] = [COMMAND]
 
-const withoutCredentials: Clean = (text, placeholders) => placeholders.urisIn(text)
-/** Keeps the string, except for credentials in any URIs within it. */
+const withoutCredentials: Clean = (text, placeholders) => placeholders.cleanUris(text)
+/** Keeps the string, except for credentials in any URIs within it; hence its kind, which is that of the replaced part. */
 export const KEEP = new TextRule('credential', withoutCredentials)
 export const APP_ID = new TextRule('credential', withoutCredentials, 'apps')
 export const URI = new TextRule('credential', (text, placeholders) => placeholders.uri(text), 'uris')

@@ -1,5 +1,5 @@
 /**
- * Parses the condition by which a search over seeds selects simulated runs. It compares measures: numbers that are
+ * Parses the predicate by which a search over seeds selects simulated runs. It compares measures: numbers that are
  * computed from a run. `measures.ts` lists the measures; `analysis/sweep` computes them.
  *
  * ```
@@ -29,7 +29,7 @@ export type Expression =
   | { readonly kind: 'not'; readonly of: Expression }
   | { readonly kind: 'compare'; readonly left: Value; readonly operator: Operator; readonly right: Value }
 
-/** Kind of the error, for translations. */
+/** Selects an error's translation. `letter`: an unexpected character. `many`: a surplus token. */
 export type SyntaxCode = 'letter' | 'missing' | 'value' | 'many' | 'long' | 'measure' | 'words' | 'parameter' | 'range'
 
 /** Offset in the text, from 0, and the error. */
@@ -37,7 +37,7 @@ export interface SyntaxIssue {
   readonly at: number
   readonly message: string
   readonly code: SyntaxCode
-  /** Subject of the error: the letter, the word or the missing part. */
+  /** Subject of the error: the character, the word or the missing part. */
   readonly about: string
 }
 
@@ -76,10 +76,10 @@ function tokensOf(text: string): Token[] {
   for (let at = 0; text.slice(at).trim() !== ''; at = TOKEN.lastIndex) {
     TOKEN.lastIndex = at
     const word = TOKEN.exec(text)?.[1]
-    const place = text.length - text.slice(at).trimStart().length
+    const start = text.length - text.slice(at).trimStart().length
     if (word === undefined)
-      throw new ParseError(place, 'letter', text.charAt(place), `'${text[place]}' is not understood here`)
-    found.push({ text: word, at: place })
+      throw new ParseError(start, 'letter', text.charAt(start), `'${text[start]}' is not understood here`)
+    found.push({ text: word, at: start })
   }
   return [...found, { text: '', at: text.length }]
 }
@@ -96,7 +96,7 @@ class ParseError extends Error {
 /** The next token, without consuming it. The parsing functions below consume tokens by removing them from the list. */
 const peek = (tokens: readonly Token[]): Token => tokens[0] as Token
 
-function accept(tokens: Token[], text: string): boolean {
+function consumeIf(tokens: Token[], text: string): boolean {
   return peek(tokens).text === text && tokens.shift() !== undefined
 }
 
@@ -106,21 +106,21 @@ function throwMissing(tokens: readonly Token[], about: string, what: string): ne
 
 function expression(tokens: Token[]): Expression {
   let left = term(tokens)
-  while (accept(tokens, 'or')) left = { kind: 'or', left, right: term(tokens) }
+  while (consumeIf(tokens, 'or')) left = { kind: 'or', left, right: term(tokens) }
   return left
 }
 
 function term(tokens: Token[]): Expression {
   let left = factor(tokens)
-  while (accept(tokens, 'and')) left = { kind: 'and', left, right: factor(tokens) }
+  while (consumeIf(tokens, 'and')) left = { kind: 'and', left, right: factor(tokens) }
   return left
 }
 
 function factor(tokens: Token[]): Expression {
-  if (accept(tokens, 'not')) return { kind: 'not', of: factor(tokens) }
-  if (accept(tokens, '(')) {
+  if (consumeIf(tokens, 'not')) return { kind: 'not', of: factor(tokens) }
+  if (consumeIf(tokens, '(')) {
     const inner = expression(tokens)
-    if (!accept(tokens, ')')) throwMissing(tokens, ')', "')'")
+    if (!consumeIf(tokens, ')')) throwMissing(tokens, ')', "')'")
     return inner
   }
   return comparison(tokens)
@@ -128,7 +128,7 @@ function factor(tokens: Token[]): Expression {
 
 function comparison(tokens: Token[]): Expression {
   const left = value(tokens)
-  const operator = OPERATORS.find((one) => accept(tokens, one))
+  const operator = OPERATORS.find((candidate) => consumeIf(tokens, candidate))
   if (operator) return { kind: 'compare', left, operator, right: value(tokens) }
   return { kind: 'compare', left, operator: '>', right: { kind: 'number', value: 0 } }
 }
@@ -145,10 +145,10 @@ function value(tokens: Token[]): Value {
 }
 
 function words(tokens: Token[]): string[] {
-  if (!accept(tokens, '(')) return []
+  if (!consumeIf(tokens, '(')) return []
   const found: string[] = []
-  while (!accept(tokens, ')')) {
-    if (found.length > 0 && !accept(tokens, ',')) throwMissing(tokens, ')', "',' or ')'")
+  while (!consumeIf(tokens, ')')) {
+    if (found.length > 0 && !consumeIf(tokens, ',')) throwMissing(tokens, ')', "',' or ')'")
     if (!/^[\w/*]/.test(peek(tokens).text)) throwMissing(tokens, ')', "a word or ')'")
     found.push((tokens.shift() as Token).text)
   }
@@ -159,5 +159,5 @@ function words(tokens: Token[]): string[] {
 export function callsIn(node: Expression): readonly Call[] {
   if (node.kind === 'not') return callsIn(node.of)
   if (node.kind !== 'compare') return [...callsIn(node.left), ...callsIn(node.right)]
-  return [node.left, node.right].filter((one) => one.kind === 'call')
+  return [node.left, node.right].filter((candidate) => candidate.kind === 'call')
 }

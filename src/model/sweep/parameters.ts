@@ -34,21 +34,21 @@ interface ParameterKind {
   readonly apply: (document: ScenarioDocument, value: number, target: string | null, rng: RngState) => ScenarioDocument
 }
 
-const hasNoArgument: ParameterKind['existsIn'] = (_, target) => target === null
+const hasNoTarget: ParameterKind['existsIn'] = (_, target) => target === null
 const hasRefusingFramework: ParameterKind['existsIn'] = ({ frameworks }, target) =>
   frameworks.some((framework) => hasRefuseSetting(framework, target))
 const hasApp: ParameterKind['existsIn'] = ({ actions = [] }, target) =>
   actions.some((action) => isSubmitOf(action, target))
 
 const KINDS = new Map<string, ParameterKind>([
-  ['latencyMs', { max: 600_000, existsIn: hasNoArgument, apply: withLatency }],
-  ['losses', { max: 100, existsIn: hasNoArgument, apply: withLosses }],
-  ['agents', { max: 1000, existsIn: hasNoArgument, apply: withAgents }],
+  ['latencyMs', { max: 600_000, existsIn: hasNoTarget, apply: withLatency }],
+  ['losses', { max: 100, existsIn: hasNoTarget, apply: withLosses }],
+  ['agents', { max: 1000, existsIn: hasNoTarget, apply: withAgents }],
   ['refuseMs', { max: 31_536_000_000, existsIn: hasRefusingFramework, apply: withRefuseMs }], // 365 days
   ['instances', { max: 1000, existsIn: hasApp, apply: withInstances }],
 ])
 
-/** Splits `refuseMs(marathon)` into kind and argument. `kind` is undefined for a JSON pointer or an unknown name. */
+/** Splits `refuseMs(marathon)` into kind and target. `kind` is undefined for a JSON pointer or an unknown name. */
 function parseName(name: string) {
   const [, word = '', target] = /^([A-Za-z]+)(?:\(([^()]+)\))?$/.exec(name) ?? []
   return { kind: KINDS.get(word), target: target?.trim() ?? null }
@@ -128,12 +128,12 @@ function withLosses(document: ScenarioDocument, count: number, _target: unknown,
   ]
   if (peers.length === 0) return document
   const end = document.untilMs ?? DEFAULT_END_MS
-  const lost = Array.from({ length: count }, (): Action => {
+  const losses = Array.from({ length: count }, (): Action => {
     const peer = peers[nextInt(rng, 0, peers.length - 1)] as string
     const [from, to] = nextInt(rng, 0, 1) === 0 ? [peer, 'master'] : ['master', peer]
     return { atMs: nextInt(rng, 0, Math.max(0, end - 1)), do: 'loseNext', from, to }
   })
-  return { ...document, actions: [...(document.actions ?? []), ...lost] }
+  return { ...document, actions: [...(document.actions ?? []), ...losses] }
 }
 
 function isSubmitOf(action: Action, app: string | null): boolean {

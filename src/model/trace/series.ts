@@ -1,5 +1,6 @@
 /**
  * Names and point types of the time series that the simulator records beside the trace (`PointChunk` in `chunk.ts`).
+ * The trace is the list of a run's records. A point belongs to one record, and has a numeric value and a JSON body.
  *
  * | series | value | body |
  * |---|---|---|

@@ -1,7 +1,7 @@
 /**
  * Stores a trace, the log of a simulated run, as one typed array per field (`chunk.ts` explains these columns). An
- * ordinal is a record's index, a body its JSON payload, decoded on request. A series is a named value over time, made
- * of points. The chunks come from `sim/kernel/recorder.ts`.
+ * ordinal (`i`) is a record's index, a body its lazily decoded JSON payload. A series is a named value over time, made
+ * of points. Both arrive in batches (chunks) from `sim/kernel/recorder.ts`.
  */
 import { assert } from '#base/assert.ts'
 import { growColumns } from '#base/collections.ts'
@@ -27,8 +27,8 @@ export interface Series {
 
 export const NO_STRING = -1
 
-/** Growth factor of the columns. Unused capacity costs no memory until it is written, but copying does. */
-const GROWTH = 4
+/** Large, because unused capacity costs no memory until it is written, but copying does. */
+const GROWTH_FACTOR = 4
 const INITIAL_CAPACITY = 1024
 const COLUMNS = [...RECORD_COLUMNS, 'outcomeOrdinal'] as const
 const IN_FLIGHT = -1
@@ -50,12 +50,11 @@ export class TraceStore extends RecordColumns {
   override readonly strings: string[] = []
   /** Series by name, in order of first appearance. */
   readonly series = new Map<string, Series>()
-  /** Index of the first `indexedCount` strings, extended on demand: most readers never look a string up. */
+  /** Index of the first `indexedStringCount` strings, extended on demand: most readers never look a string up. */
   private readonly stringIndexes = new Map<string, number>()
-  private indexedCount = 0
+  private indexedStringCount = 0
   private bodyChunks: BodyChunk[] = []
-  /** Number of chunks whose bodies were released. */
-  private releasedChunks = 0
+  private forgottenChunkCount = 0
   private pointBodyChunks: BodyChunk[] = []
   pointCount = 0
   /** For a `sent` record, the ordinal of its `delivered` or `lost` record; -1 while it is in flight. */
@@ -65,18 +64,18 @@ export class TraceStore extends RecordColumns {
     assert(chunk.first === this.count, `chunk starts at ${chunk.first}, the trace ends at ${this.count}`)
     assert(chunk.stringsFirst === this.strings.length, 'strings of a chunk follow those before it')
     for (const text of chunk.strings) this.strings.push(text)
-    this.reserve(this.count + chunk.count)
+    this.ensureCapacity(this.count + chunk.count)
     const first = this.count
     for (const key of RECORD_COLUMNS) this[key].set(chunk[key], first)
     this.outcomeOrdinal.fill(IN_FLIGHT, first, first + chunk.count)
     this.bodyChunks.push({ first, count: chunk.count, bodyStart: chunk.bodyStart, arena: chunk.arena })
     this.count += chunk.count
-    for (let i = first; i < this.count; i += 1) if (this.endsMessage(i)) this.outcomeOrdinal[this.link[i] as number] = i
+    for (let i = first; i < this.count; i += 1) if (this.isOutcome(i)) this.outcomeOrdinal[this.link[i] as number] = i
     this.appendPoints(chunk)
   }
 
   /** Whether a record is the delivery or loss of a message. Its `link` is then the ordinal of the `sent` record. */
-  private endsMessage(i: number): boolean {
+  private isOutcome(i: number): boolean {
     return this.type[i] === RECORD.delivered || this.type[i] === RECORD.lost
   }
 
@@ -100,19 +99,19 @@ export class TraceStore extends RecordColumns {
     this.pointCount += points.count
   }
 
-  private reserve(size: number): void {
-    if (size > this.at.length) growColumns(this, COLUMNS, Math.max(size, this.at.length * GROWTH))
+  private ensureCapacity(size: number): void {
+    if (size > this.at.length) growColumns(this, COLUMNS, Math.max(size, this.at.length * GROWTH_FACTOR))
   }
 
   /** Keeps the first `count` records and the first `stringCount` interned strings, to simulate the rest anew. */
   truncate(count: number, stringCount = this.strings.length): void {
     const removedStrings = this.strings.splice(stringCount)
-    if (this.indexedCount > stringCount) for (const text of removedStrings) this.stringIndexes.delete(text)
-    this.indexedCount = Math.min(this.indexedCount, stringCount)
+    if (this.indexedStringCount > stringCount) for (const text of removedStrings) this.stringIndexes.delete(text)
+    this.indexedStringCount = Math.min(this.indexedStringCount, stringCount)
     if (count >= this.count) return
     this.truncationCount += 1
     for (let i = count; i < this.count; i += 1)
-      if (this.endsMessage(i)) this.outcomeOrdinal[this.link[i] as number] = IN_FLIGHT
+      if (this.isOutcome(i)) this.outcomeOrdinal[this.link[i] as number] = IN_FLIGHT
     this.outcomeOrdinal.fill(IN_FLIGHT, count, this.count)
     this.count = count
     this.bodyChunks = this.bodyChunks.filter(({ first }) => first < count)
@@ -127,7 +126,7 @@ export class TraceStore extends RecordColumns {
   fork(count: number, stringCount = this.strings.length): TraceStore {
     const copy = new TraceStore()
     for (const text of this.strings) copy.strings.push(text)
-    copy.reserve(this.count)
+    copy.ensureCapacity(this.count)
     for (const key of COLUMNS) copy[key].set(this[key].subarray(0, this.count))
     copy.count = this.count
     copy.bodyChunks = [...this.bodyChunks]
@@ -147,8 +146,8 @@ export class TraceStore extends RecordColumns {
 
   /** Index of a string in the table of interned strings, or -1. */
   stringIndexOf(text: string): number {
-    for (; this.indexedCount < this.strings.length; this.indexedCount += 1)
-      this.stringIndexes.set(this.strings[this.indexedCount] as string, this.indexedCount)
+    for (; this.indexedStringCount < this.strings.length; this.indexedStringCount += 1)
+      this.stringIndexes.set(this.strings[this.indexedStringCount] as string, this.indexedStringCount)
     return this.stringIndexes.get(text) ?? NO_STRING
   }
 
@@ -170,28 +169,28 @@ export class TraceStore extends RecordColumns {
 
   /** The first string value under `key` in a record's body, read without decoding the rest of the body. */
   member(i: number, key: TextKey): string | undefined {
-    const { arena, from, to } = bodyAt(this.bodyChunks, i)
+    const { arena, from, to } = bodyBytesAt(this.bodyChunks, i)
     return memberText(arena, from, to, key)
   }
 
   /** As `member`, for a boolean. */
   flag(i: number, key: FlagKey): boolean | undefined {
-    const { arena, from, to } = bodyAt(this.bodyChunks, i)
+    const { arena, from, to } = bodyBytesAt(this.bodyChunks, i)
     return memberFlag(arena, from, to, key)
   }
 
   /** The component whose view a `task` record is. */
   seenBy(i: number): SeenBy | undefined {
-    const { arena, from, to } = bodyAt(this.bodyChunks, i)
+    const { arena, from, to } = bodyBytesAt(this.bodyChunks, i)
     return memberAmong(arena, from, to, 'seenBy', TASK_OBSERVERS)
   }
 
-  /** Releases the bodies of all records so far; they read as null from now on. Saves memory after printing them. */
+  /** Frees the bodies of all records so far; they read as null from now on. Saves memory after printing them. */
   forgetBodies(): void {
-    for (; this.releasedChunks < this.bodyChunks.length; this.releasedChunks += 1) {
-      const { first, count } = this.bodyChunks[this.releasedChunks] as BodyChunk
+    for (; this.forgottenChunkCount < this.bodyChunks.length; this.forgottenChunkCount += 1) {
+      const { first, count } = this.bodyChunks[this.forgottenChunkCount] as BodyChunk
       const none = { bodyStart: new Uint32Array(count + 1), arena: new Uint8Array(0) }
-      this.bodyChunks[this.releasedChunks] = { first, count, ...none }
+      this.bodyChunks[this.forgottenChunkCount] = { first, count, ...none }
     }
   }
 
@@ -208,7 +207,7 @@ export class TraceStore extends RecordColumns {
 
   /** The first string value under `key` in a point's body, read without decoding the rest of the body. */
   pointMember(series: Series, k: number, key: TextKey): string | undefined {
-    const { arena, from, to } = bodyAt(this.pointBodyChunks, series.points[k] as number)
+    const { arena, from, to } = bodyBytesAt(this.pointBodyChunks, series.points[k] as number)
     return memberText(arena, from, to, key)
   }
 
@@ -233,7 +232,7 @@ function appendCompact(list: number[], value: number): number[] {
 }
 
 /** The range of bytes that holds the body of the i-th record or point. */
-function bodyAt(bodyChunks: readonly BodyChunk[], i: number): { arena: Uint8Array; from: number; to: number } {
+function bodyBytesAt(bodyChunks: readonly BodyChunk[], i: number): { arena: Uint8Array; from: number; to: number } {
   const chunk = bodyChunks[partitionPoint(0, bodyChunks.length, (k) => (bodyChunks[k] as BodyChunk).first <= i) - 1]
   assert(chunk !== undefined && i - chunk.first < chunk.count, `record ${i} has an arena`)
   const k = i - chunk.first
@@ -241,6 +240,6 @@ function bodyAt(bodyChunks: readonly BodyChunk[], i: number): { arena: Uint8Arra
 }
 
 function bodyTextAt(bodyChunks: readonly BodyChunk[], i: number, maxBytes = Infinity): string {
-  const { arena, from, to: end } = bodyAt(bodyChunks, i)
+  const { arena, from, to: end } = bodyBytesAt(bodyChunks, i)
   return readUtf8(arena, from, Math.min(end, from + maxBytes))
 }

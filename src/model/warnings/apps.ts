@@ -40,7 +40,7 @@ export function* appWarnings(document: ScenarioDocument, scenario: Scenario): Wa
     const marathon: Marathon = { settings, hosts, apps: new Map() }
     marathons.set(spec.id, marathon)
     yield* prefixPaths(`/frameworks/${i}`, initialWarnings(spec, marathon))
-    yield* missingDependencies(document, spec, `/frameworks/${i}`)
+    yield* missingDependencyWarnings(document, spec, `/frameworks/${i}`)
   }
   for (const [i, action] of (document.actions ?? []).entries()) {
     const marathon = marathons.get(action['framework'])
@@ -87,8 +87,8 @@ function* newAppWarnings(app: JsonDocument, marathon: Marathon): Warnings {
   yield* validationWarnings(app, marathon)
   const hasImage = Boolean(objectAt(app, 'container')['docker'])
   const hasFiles = asList(app['fetch']).length + asList(app['uris']).length > 0
-  const skipped = { ...(!hasImage && { pull: 'container.docker.image' }), ...(!hasFiles && { fetch: 'fetch' }) }
-  yield* appKeyWarnings(app, marathon.hosts, skipped)
+  const skippedSteps = { ...(!hasImage && { pull: 'container.docker.image' }), ...(!hasFiles && { fetch: 'fetch' }) }
+  yield* appKeyWarnings(app, marathon.hosts, skippedSteps)
 }
 
 /** A refused update leaves the old app in place; `run.ts` warns of it during the simulation. */
@@ -100,9 +100,10 @@ function* updateWarnings(update: JsonDocument, { settings, hosts, apps }: Marath
   yield* appKeyWarnings(update, hosts)
 }
 
-function* appKeyWarnings(app: JsonDocument, hosts: Hosts, skipped?: SkippedSteps): Warnings {
+/** `skippedSteps`: launch steps that never happen for lack of a key, so that variables about them have no effect. */
+function* appKeyWarnings(app: JsonDocument, hosts: Hosts, skippedSteps?: SkippedSteps): Warnings {
   yield* keyWarnings(app, 'app')
-  yield* prefixPaths('/env', variableWarnings(app['env'], skipped))
+  yield* prefixPaths('/env', variableWarnings(app['env'], skippedSteps))
   yield* hostWarnings(app, hosts)
 }
 
@@ -113,8 +114,8 @@ function* groupWarnings(group: JsonDocument, marathon: Marathon): Warnings {
     // An id is relative to its group. A missing id stays missing, so that it is reported.
     const withAbsoluteId = 'id' in document ? { ...document, id } : document
     // One invalid app makes Marathon refuse the whole group, so a refusal points at the group.
-    for (const ofApp of newAppWarnings(withAbsoluteId, marathon))
-      yield ofApp.code === 'appRefused' ? ofApp : { ...ofApp, path: path + ofApp.path }
+    for (const appWarning of newAppWarnings(withAbsoluteId, marathon))
+      yield appWarning.code === 'appRefused' ? appWarning : { ...appWarning, path: path + appWarning.path }
   }
 }
 
@@ -125,8 +126,8 @@ function* podWarnings(pod: JsonDocument, marathon: Marathon): Warnings {
   for (const path of unsimulatedPaths(pod)) yield warning('notSimulated', path)
   yield* prefixPaths('/environment', variableWarnings(pod['environment']))
   for (const [i, { environment, image, artifacts }] of objectsAt(pod, 'containers').entries()) {
-    const skipped = { ...(!image && { pull: 'image' }), ...(!artifacts && { fetch: 'artifacts' }) }
-    yield* prefixPaths(`/containers/${i}/environment`, variableWarnings(environment, skipped))
+    const skippedSteps = { ...(!image && { pull: 'image' }), ...(!artifacts && { fetch: 'artifacts' }) }
+    yield* prefixPaths(`/containers/${i}/environment`, variableWarnings(environment, skippedSteps))
   }
   yield* hostWarnings(pod, marathon.hosts)
 }
@@ -143,12 +144,12 @@ function* unsimulatedPaths(pod: JsonDocument): Iterable<string> {
 }
 
 /** A dependency may name whatever the same Marathon has at any time of the run. */
-function missingDependencies({ actions = [] }: ScenarioDocument, spec: MarathonSpec, path: string): Warnings {
+function missingDependencyWarnings({ actions = [] }: ScenarioDocument, spec: MarathonSpec, path: string): Warnings {
   const submitted = actions.flatMap((action, i) =>
     action['framework'] === spec.id
       ? ['app', 'group', 'body'].flatMap((key) => listDefinitions(action[key], `/actions/${i}/${key}`))
       : [],
   )
-  const members = [...listDefinitions(spec.apps, `${path}/apps`), ...submitted]
-  return dependencyWarnings(members, knownIds(members))
+  const definitions = [...listDefinitions(spec.apps, `${path}/apps`), ...submitted]
+  return dependencyWarnings(definitions, knownIds(definitions))
 }

@@ -1,4 +1,7 @@
-/** Finds the keys of a valid scenario that have no effect, without running it. docs/import.md#warnings has the list. */
+/**
+ * Finds the keys of a valid scenario that have no effect, without running it (docs/import.md#warnings). The warning
+ * `needs` says that a value has no effect without `key`, and `notWith` that it has none together with `key`.
+ */
 import { MESSAGE_ENTRIES } from '../messages/index.ts'
 import { expandedIds } from '../scenario/agent.ts'
 import { closestName } from '../scenario/closest.ts'
@@ -36,19 +39,18 @@ interface Context {
   readonly document: ScenarioDocument
   readonly scenario: Scenario
   readonly endMs: number
-  /** The `agentId`s so far. */
-  readonly agentIds: Set<string>
+  readonly seenAgentIds: Set<string>
 }
 
 /** `endMs`: the time at which the run ends; Infinity if it goes on as long as it is watched. */
 export function scenarioWarnings(document: ScenarioDocument, scenario: Scenario, endMs: number): readonly Warning[] {
-  const context: Context = { document, scenario, endMs, agentIds: new Set() }
+  const context: Context = { document, scenario, endMs, seenAgentIds: new Set() }
   return [
-    ...notSimulated(document.master, NOT_SIMULATED.master, '/master'),
+    ...notSimulatedWarnings(document.master, NOT_SIMULATED.master, '/master'),
     ...whitelistWarnings(context),
     ...document.agents.flatMap((agent, i) => [
       ...agentWarnings(agent, `/agents/${i}`, context),
-      ...afterEnd(agent.startAtMs, `/agents/${i}/startAtMs`, context),
+      ...afterEndWarnings(agent.startAtMs, `/agents/${i}/startAtMs`, context),
     ]),
     ...document.frameworks.flatMap((framework, i) => [...frameworkWarnings(framework, `/frameworks/${i}`, context)]),
     ...(document.actions ?? []).flatMap((action, i) => [...actionWarnings(action, `/actions/${i}`, context)]),
@@ -66,22 +68,22 @@ function keysWithValue(object: object | undefined, keys: readonly string[]): rea
   return Object.entries(object ?? {}).flatMap(([key, value]) => (keys.includes(key) && isSet(value) ? [key] : []))
 }
 
-function notSimulated(object: object | undefined, keys: readonly string[], path: string): readonly Warning[] {
+function notSimulatedWarnings(object: object | undefined, keys: readonly string[], path: string): readonly Warning[] {
   return keysWithValue(object, keys).map((key) => warning('notSimulated', `${path}/${key}`))
 }
 
 /** Warns of a time after the run's end, except `MAX_MS`, which imported scenarios use for "never". */
-function afterEnd(atMs: number | null | undefined, path: string, { endMs }: Context): readonly Warning[] {
+function afterEndWarnings(atMs: number | null | undefined, path: string, { endMs }: Context): readonly Warning[] {
   const isLate = typeof atMs === 'number' && atMs > endMs && atMs < MAX_MS
   return isLate ? [warning('afterEnd', path, { at: atMs / 1000, end: endMs / 1000 })] : []
 }
 
 function* agentWarnings(agent: AgentDocument, path: string, context: Context): Generator<Warning> {
   const { agentId, count = 1, flags } = agent
-  yield* notSimulated(flags, NOT_SIMULATED.agentFlags, `${path}/flags`)
+  yield* notSimulatedWarnings(flags, NOT_SIMULATED.agentFlags, `${path}/flags`)
   if (typeof agentId !== 'string') return
-  if (count > 1 || context.agentIds.has(agentId)) yield warning('sharedAgentId', `${path}/agentId`, { id: agentId })
-  context.agentIds.add(agentId)
+  if (count > 1 || context.seenAgentIds.has(agentId)) yield warning('sharedAgentId', `${path}/agentId`, { id: agentId })
+  context.seenAgentIds.add(agentId)
 }
 
 function* addedAgentWarnings(agent: AgentDocument, path: string, context: Context): Generator<Warning> {
@@ -102,10 +104,10 @@ function* addedAgentWarnings(agent: AgentDocument, path: string, context: Contex
     }
 }
 
-function* taskWarnings(tasks: readonly TaskDocument[], path: string, owner: string, context: Context) {
-  const roles = context.scenario.frameworks.find(({ id }) => id === owner)?.roles ?? []
+function* taskWarnings(tasks: readonly TaskDocument[], path: string, frameworkId: string, context: Context) {
+  const roles = context.scenario.frameworks.find(({ id }) => id === frameworkId)?.roles ?? []
   for (const [n, task] of tasks.entries()) {
-    yield* afterEnd(task.atMs, `${path}/${n}/atMs`, context)
+    yield* afterEndWarnings(task.atMs, `${path}/${n}/atMs`, context)
     if ((task.exitCode ?? 0) !== 0 && !isSet(task.runMs))
       yield warning('needs', `${path}/${n}/exitCode`, { key: 'runMs' })
     if (task.reserve && roles.every((role) => role === '*'))
@@ -114,19 +116,19 @@ function* taskWarnings(tasks: readonly TaskDocument[], path: string, owner: stri
 }
 
 function* frameworkWarnings(framework: FrameworkDocument, path: string, context: Context): Generator<Warning> {
-  if (framework.kind === 'external') return yield* notSimulated(framework, NOT_SIMULATED.external, path)
-  yield* afterEnd(framework.startAtMs, `${path}/startAtMs`, context)
-  yield* afterEnd(framework.stopAtMs, `${path}/stopAtMs`, context)
+  if (framework.kind === 'external') return yield* notSimulatedWarnings(framework, NOT_SIMULATED.external, path)
+  yield* afterEndWarnings(framework.startAtMs, `${path}/startAtMs`, context)
+  yield* afterEndWarnings(framework.stopAtMs, `${path}/stopAtMs`, context)
   if (framework.kind === 'batch') yield* taskWarnings(framework.tasks ?? [], `${path}/tasks`, framework.id, context)
   if (framework.kind !== 'marathon') return
   const { flags = {} } = framework
-  yield* notSimulated(flags, NOT_SIMULATED.marathonFlags, `${path}/flags`)
+  yield* notSimulatedWarnings(flags, NOT_SIMULATED.marathonFlags, `${path}/flags`)
   if (flags.maintenanceMode === false && (flags.drainingSeconds ?? 0) > 0)
     yield warning('needs', `${path}/flags/drainingSeconds`, { key: 'maintenanceMode' })
 }
 
 function* actionWarnings(action: Action, path: string, context: Context): Generator<Warning> {
-  yield* afterEnd(action.atMs, `${path}/atMs`, context)
+  yield* afterEndWarnings(action.atMs, `${path}/atMs`, context)
   const framework = context.scenario.frameworks.find(({ id }) => id === action['framework'])
   switch (action.do) {
     case 'addAgent':
@@ -135,7 +137,7 @@ function* actionWarnings(action: Action, path: string, context: Context): Genera
       return yield* taskWarnings(action.tasks, `${path}/tasks`, action.framework, context)
     case 'resetDelay':
     case 'reconcile':
-      return yield* notSimulated(action, NOT_SIMULATED[action.do], path)
+      return yield* notSimulatedWarnings(action, NOT_SIMULATED[action.do], path)
     case 'killTask':
       for (const key of framework?.kind === 'marathon' ? [] : keysWithValue(action, ['scale', 'wipe']))
         yield warning('notWith', `${path}/${key}`, { key: `kind: ${framework?.kind}` })

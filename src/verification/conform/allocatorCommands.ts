@@ -80,8 +80,8 @@ const doAddAgent = step(
   },
 )
 
-/** Whether the agent was added with these resources in use. They are not `counted` until the framework is known. */
-function agentHas({ state }: Harness, framework: string, use: Omit<Offer, 'framework'>): boolean {
+/** `heldRows` lists all allocations. Those that came with an agent are not `counted` until their framework is added. */
+function isListed({ state }: Harness, framework: string, use: Omit<Offer, 'framework'>): boolean {
   const row = heldRows(state).find((each) => !each.counted && isSelected(each, { ...use, framework }))
   return row !== undefined && containsResources(row.resources, use.resources)
 }
@@ -95,7 +95,7 @@ const doAddFramework = step(
   },
   (harness: Harness, info) => {
     if (knowsFramework(harness, info.framework)) return `${info.framework} is there already`
-    const stray = info.used.find((use) => knowsAgent(harness, use.agent) && !agentHas(harness, info.framework, use))
+    const stray = info.used.find((use) => knowsAgent(harness, use.agent) && !isListed(harness, info.framework, use))
     if (stray) return `${stray.agent} does not list ${formatResources(stray.resources)} as in use by ${info.framework}`
     frameworks.addFramework(harness.state, { ...info, capabilities: [...info.capabilities, 'MULTI_ROLE'] })
   },

@@ -82,18 +82,18 @@ function appDifference(expect: Fields, app: App): string | null {
   return null
 }
 
-type Match = (actual: string, wanted: string) => boolean
+type TextMatcher = (actual: string, wanted: string) => boolean
 
-const MATCHES: Readonly<Record<string, Match>> = {
+const TEXT_MATCHERS: Readonly<Record<string, TextMatcher>> = {
   exact: (actual, wanted) => actual === wanted,
   prefix: (actual, wanted) => actual.startsWith(wanted),
   suffix: (actual, wanted) => actual.endsWith(wanted),
 }
 
 function errorDifference(expected: Fields, body: Fields): string | null {
-  const rule = asText(expected['errorMatch']) ?? 'exact'
-  const match = Object.hasOwn(MATCHES, rule) ? MATCHES[rule] : undefined
-  if (match === undefined) return `errorMatch ${rule} is not known`
+  const matcherName = asText(expected['errorMatch']) ?? 'exact'
+  const match = Object.hasOwn(TEXT_MATCHERS, matcherName) ? TEXT_MATCHERS[matcherName] : undefined
+  if (match === undefined) return `errorMatch ${matcherName} is not known`
   const { message, details } = body
   if (message !== expected['message'])
     return `message ${JSON.stringify(message)}, expected ${JSON.stringify(expected['message'])}`
@@ -115,7 +115,7 @@ function areDetails(value: unknown): value is readonly ErrorDetail[] {
 function detailsDifference(
   actual: readonly ErrorDetail[],
   wanted: readonly ErrorDetail[],
-  match: Match,
+  match: TextMatcher,
 ): string | null {
   for (const { path, errors } of wanted) {
     const found = actual.find((each) => each.path === path)

@@ -27,8 +27,8 @@ import { NUMBER, RESOURCES, type Step, TEXT, TEXTS, unlimitedMap, splitStep, ste
 
 interface Harness {
   readonly sorter: Sorter
-  /** Resource names, in the order of the sorter's arrays of amounts (its columns). */
-  readonly names: string[]
+  /** In the order of the sorter's arrays of amounts (its columns). */
+  readonly resourceNames: string[]
   /** Client names, indexed by the number (tag) under which the sorter knows them. */
   readonly clients: string[]
   readonly agents: Map<string, Resources>
@@ -44,9 +44,9 @@ function amountsByColumn(harness: Harness, resources: Resources): number[] {
   const amounts = totals.milli.map(() => 0)
   for (const entry of resources) {
     if (entry.ranges !== null) continue
-    let column = harness.names.indexOf(entry.name)
+    let column = harness.resourceNames.indexOf(entry.name)
     if (column < 0) {
-      column = harness.names.push(entry.name) - 1
+      column = harness.resourceNames.push(entry.name) - 1
       totals.milli.push(0)
       totals.counted.push(true)
       amounts.push(0)
@@ -56,24 +56,24 @@ function amountsByColumn(harness: Harness, resources: Resources): number[] {
   return amounts
 }
 
-function addTotal(harness: Harness, resources: Resources, factor: 1 | -1): void {
+function changeTotals(harness: Harness, resources: Resources, sign: 1 | -1): void {
   const { totals } = harness.sorter
   amountsByColumn(harness, resources).forEach((milli, column) => {
-    totals.milli[column] = (totals.milli[column] as number) + factor * milli
+    totals.milli[column] = (totals.milli[column] as number) + sign * milli
   })
-  totals.version += 1
+  totals.version += 1 // Invalidates the cached shares.
 }
 
-function unknownClient(harness: Harness, client: string): string | null {
+function unknownClientError(harness: Harness, client: string): string | null {
   return harness.sorter.leaves.has(client) ? null : `there is no client ${client}`
 }
 
 const clientStep = (act: (harness: Harness, client: string) => void) =>
-  step({ client: NAME }, (harness: Harness, { client }) => unknownClient(harness, client) ?? act(harness, client))
+  step({ client: NAME }, (harness: Harness, { client }) => unknownClientError(harness, client) ?? act(harness, client))
 
 /** Replaces a part of what a client holds on an agent. Returns the error if the client does not hold it, else null. */
-function exchangeHeld(harness: Harness, client: string, agent: string, from: Resources, to: Resources): string | null {
-  if (!harness.sorter.leaves.has(client)) return unknownClient(harness, client)
+function replaceHeld(harness: Harness, client: string, agent: string, from: Resources, to: Resources): string | null {
+  if (!harness.sorter.leaves.has(client)) return unknownClientError(harness, client)
   const byAgent = getOrAdd(harness.held, client, () => new Map())
   const before = byAgent.get(agent) ?? []
   if (!containsResources(before, from)) return `${client} holds only '${formatResources(before)}'`
@@ -93,13 +93,13 @@ function sorterAgreesOn(harness: Harness, client: string): boolean {
 const STEPS: Readonly<Record<string, Step<Harness>>> = {
   'do addAgent': step({ agent: NAME, resources: required(RESOURCES) }, (harness, { agent, resources }) => {
     harness.agents.set(agent, addResources(harness.agents.get(agent) ?? [], resources))
-    addTotal(harness, resources, 1)
+    changeTotals(harness, resources, 1)
   }),
   'do removeAgent': step({ agent: NAME }, (harness, { agent }) => {
     const resources = harness.agents.get(agent)
     if (resources === undefined) return `there is no agent ${agent}`
     harness.agents.delete(agent)
-    addTotal(harness, resources, -1)
+    changeTotals(harness, resources, -1)
   }),
   'do addClient': step(
     { client: NAME, active: withDefault(boolean(), true) },
@@ -116,17 +116,17 @@ const STEPS: Readonly<Record<string, Step<Harness>>> = {
   'do activate': clientStep(({ sorter }, client) => activate(sorter, client)),
   'do deactivate': clientStep(({ sorter }, client) => deactivate(sorter, client)),
   'do allocated': step(ALLOCATION, (harness, { client, agent, resources }) => {
-    const error = exchangeHeld(harness, client, agent, [], resources)
+    const error = replaceHeld(harness, client, agent, [], resources)
     return error ?? addAllocation(harness.sorter, client, amountsByColumn(harness, resources))
   }),
   'do unallocated': step(ALLOCATION, (harness, { client, agent, resources }) => {
-    const error = exchangeHeld(harness, client, agent, resources, [])
+    const error = replaceHeld(harness, client, agent, resources, [])
     return error ?? subtractAllocation(harness.sorter, client, amountsByColumn(harness, resources))
   }),
   'do updateAllocation': step(
     { client: NAME, agent: NAME, from: required(RESOURCES), to: required(RESOURCES) },
     (harness, { client, agent, from, to }) =>
-      exchangeHeld(harness, client, agent, from, to) ??
+      replaceHeld(harness, client, agent, from, to) ??
       replaceAllocation(harness.sorter, client, amountsByColumn(harness, from), amountsByColumn(harness, to)),
   ),
   'do updateWeight': step({ client: NAME, weight: required(NUMBER) }, (harness, { client, weight }) =>
@@ -183,7 +183,7 @@ const STEPS: Readonly<Record<string, Step<Harness>>> = {
 
 export function runSorterCase(json: Readonly<Record<string, unknown>>): string | null {
   const sorter = new Sorter(makeTotals(), /* flat */ false)
-  const harness: Harness = { sorter, names: [], clients: [], agents: new Map(), held: new Map() }
+  const harness: Harness = { sorter, resourceNames: [], clients: [], agents: new Map(), held: new Map() }
   return firstDifference(json.steps, (record) => {
     const key = isPlainObject(record) && record.do !== undefined ? 'do' : 'expect'
     const { name, fields } = splitStep(record, key)

@@ -7,7 +7,7 @@
 import { containsResources, parseResources, type Resources } from '#model/resources.ts'
 import { isTerminal } from '#model/taskState.ts'
 import { effectiveTime, isUpdate, type LoggedEvent, type LoggedOffer } from './eventLog.ts'
-import { agentEndpoint, taskKey } from './nameIndex.ts'
+import { agentAtEitherEnd, taskKey } from './nameIndex.ts'
 import type { ComparedLog } from './names.ts'
 
 const freesResources = (state: string): boolean => isTerminal(state) || state === 'TASK_UNREACHABLE'
@@ -68,7 +68,7 @@ export function makeEarliestOfferTime({ log: { items }, index }: ComparedLog, in
     const isRelease =
       endedOffers.get(event)?.some((ended) => ended.agent === agent) ||
       (SUBSCRIPTIONS.has(event.name) && mayConcern(event.framework, framework)) ||
-      (ADMISSIONS.has(event.name) && mayConcern(agentEndpoint(event), agent)) ||
+      (ADMISSIONS.has(event.name) && mayConcern(agentAtEitherEnd(event), agent)) ||
       event.name === 'TEARDOWN' ||
       event.kind === 'broken' // A closed connection can end any offer.
     return isRelease ? effectiveTime(event) : null

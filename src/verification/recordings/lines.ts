@@ -1,4 +1,8 @@
-/** Parses the JSON lines of a real cluster's recording: senders, receivers and message names. Format: README.md. */
+/**
+ * Parses the JSON lines of a real cluster's recording (README.md), in which `t` is the time in ms:
+ *     { "kind": "msg", "t": 120, "from": "master", "to": "fw:shop", "msg": "ResourceOffersMessage" }
+ * `from` and `to` are labels of processes. The label `fw:shop` is the actor with role `framework` and id `shop`.
+ */
 import { isPlainObject, parseOrUndefined } from '#base/json.ts'
 import { err, ok, type Result } from '#base/result.ts'
 import type { Actor } from './eventLog.ts'
@@ -47,33 +51,32 @@ export function readLines(source: string): Result<readonly Line[], string> {
   return lines.length === 0 ? err('the recording is empty') : ok(lines)
 }
 
-/** Relates Mesos' ids to labels, the recording's names for processes. */
-export interface Labels {
-  /** Framework ids by label of the process. */
-  readonly frameworks: ReadonlyMap<string, string>
-  /** Labels of agents by agent id, as last registered. */
-  readonly agents: ReadonlyMap<string, string>
-  /** State of each update by its uuid. */
-  readonly states: ReadonlyMap<string, string>
+/** Tables built from the whole recording, to fill in what a single line omits. */
+export interface Lookups {
+  readonly frameworkIdByActor: ReadonlyMap<string, string>
+  readonly actorByAgentId: ReadonlyMap<string, string>
+  readonly stateByUpdateUuid: ReadonlyMap<string, string>
 }
 
-export const roleOf = (end: unknown) => actorOf(end)?.role ?? null
-export const labelOf = (end: unknown): string | null => actorOf(end)?.id ?? null
+export const roleOf = (label: unknown) => actorOf(label)?.role ?? null
+export const actorIdOf = (label: unknown): string | null => actorOf(label)?.id ?? null
 
-export function labelsOf(lines: readonly Line[]): Labels {
-  const frameworks = new Map<string, string>()
-  const agents = new Map<string, string>()
-  const states = new Map<string, string>()
+export function lookupsOf(lines: readonly Line[]): Lookups {
+  const frameworkIdByActor = new Map<string, string>()
+  const actorByAgentId = new Map<string, string>()
+  const stateByUpdateUuid = new Map<string, string>()
   for (const line of lines) {
     const frameworkId = text(line['framework'])
-    for (const end of [line['from'], line['to']])
-      if (frameworkId !== null && roleOf(end) === 'framework') frameworks.set(labelOf(end) ?? '', frameworkId)
-    const agent = text(line['agent'])
+    for (const label of [line['from'], line['to']])
+      if (frameworkId !== null && roleOf(label) === 'framework')
+        frameworkIdByActor.set(actorIdOf(label) ?? '', frameworkId)
+    const agentId = text(line['agent'])
     const name = nameOf(line)
     const admitsAgent = name === 'SlaveRegisteredMessage' || name === 'SlaveReregisteredMessage'
-    if (admitsAgent && agent !== null && roleOf(line['to']) === 'agent') agents.set(agent, labelOf(line['to']) ?? '')
+    if (admitsAgent && agentId !== null && roleOf(line['to']) === 'agent')
+      actorByAgentId.set(agentId, actorIdOf(line['to']) ?? '')
     const [uuid, state] = [text(line['uuid']), text(line['state'])]
-    if (uuid !== null && state !== null) states.set(uuid, state)
+    if (uuid !== null && state !== null) stateByUpdateUuid.set(uuid, state)
   }
-  return { frameworks, agents, states }
+  return { frameworkIdByActor, actorByAgentId, stateByUpdateUuid }
 }

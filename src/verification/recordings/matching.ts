@@ -12,7 +12,7 @@ import type { ComparedLog } from './names.ts'
 import type { LoggedEvent } from './eventLog.ts'
 import { strandsOf, type StrandItem } from './topics.ts'
 
-/** `real`: the recording of a real cluster. `sim`: the simulated run, with its trace and scenario. */
+/** `real`: the recording of a real cluster. `sim`: the simulated run ("ours"), with its trace and scenario. */
 export interface Sides {
   readonly trace: TraceStore
   readonly scenario: Scenario
@@ -32,7 +32,7 @@ export interface Pair {
 }
 
 /** Simulated messages within this time before the recording's end may have occurred after it in the real cluster. */
-const TAIL_MS = 500
+const END_MARGIN_MS = 500
 
 /** Messages that a recorder may omit as noise. */
 const NOISE: ReadonlySet<string> = new Set(['HEARTBEAT'])
@@ -57,9 +57,9 @@ export function matchLogs(sides: Sides) {
   const endInSimMs = real.log.endMs + Math.min(0, simDelayMs)
   const differences = strands.flatMap(({ realItems, simItems }) => {
     // Leaves out the simulated messages at the end of a strand that are later than the recording's end.
-    const lastInTime = simItems.findLastIndex((item) => paired.has(item) || !mayFallAfter(endInSimMs, item, sides))
-    const inTime = simItems.slice(0, lastInTime + 1)
-    return strandDifferences(realItems.filter(isUnpaired), inTime.filter(isUnpaired))
+    const lastBeforeEnd = simItems.findLastIndex((item) => paired.has(item) || !mayFallAfter(endInSimMs, item, sides))
+    const beforeEnd = simItems.slice(0, lastBeforeEnd + 1)
+    return strandDifferences(realItems.filter(isUnpaired), beforeEnd.filter(isUnpaired))
   })
   return { pairs, differences: [...differences, ...receptionDifferences(pairs, real.log.endMs, sim.log.endMs)] }
 }
@@ -91,21 +91,21 @@ function pairStrands(real: Strand, sim: Strand): readonly Pair[] {
   return indexes.map(([a, b]) => ({ real: real[a] as StrandItem, sim: sim[b] as StrandItem }))
 }
 
-/** One difference for each message without a counterpart; two with the same name count as one difference. */
+/** One difference for each message without a counterpart; a real and a simulated one of the same name count as one. */
 function strandDifferences(real: Strand, sim: Strand): readonly Difference[] {
-  const simRest = new Set(sim)
+  const unusedSimItems = new Set(sim)
   const differences = real.map((item): Difference => {
     const { at, name } = item.event
-    const equal = [...simRest].find(({ signature }) => signature === item.signature)
-    const counterpart = equal ?? [...simRest].find(({ event }) => event.name === name)
+    const equal = [...unusedSimItems].find(({ signature }) => signature === item.signature)
+    const counterpart = equal ?? [...unusedSimItems].find(({ event }) => event.name === name)
     const when = `recorded at ${secondsLabel(at)}`
     if (!counterpart) return { at, text: `${describeMessage(item)}: ${when}, missing in ours` }
-    simRest.delete(counterpart)
+    unusedSimItems.delete(counterpart)
     const simTime = secondsLabel(counterpart.event.at)
     if (equal) return { at, text: `${describeMessage(item)}: in another order (${when}, ours at ${simTime})` }
     return { at, text: `${describeMessage(item)}: ${when}, ours is ${counterpart.signature} at ${simTime}` }
   })
-  const extra = [...simRest].map((item) => ({
+  const extra = [...unusedSimItems].map((item) => ({
     at: item.event.at,
     text: `${describeMessage(item)}: ours at ${secondsLabel(item.event.at)}, not recorded`,
   }))
@@ -116,7 +116,7 @@ function strandDifferences(real: Strand, sim: Strand): readonly Difference[] {
 function receptionDifferences(pairs: readonly Pair[], endMs: number, simEndMs: number): readonly Difference[] {
   return pairs.flatMap(({ real, sim }): readonly Difference[] => {
     const [recorded, simulated] = [real.event, sim.event]
-    const isUnderWay = recorded.at > endMs - TAIL_MS || simulated.at > simEndMs - TAIL_MS
+    const isUnderWay = recorded.at > endMs - END_MARGIN_MS || simulated.at > simEndMs - END_MARGIN_MS
     if ((recorded.receivedAt === null) === (simulated.receivedAt === null) || isUnderWay) return []
     const what =
       recorded.receivedAt === null ? 'never received there, received in ours' : 'received there, lost in ours'
@@ -129,7 +129,7 @@ function receptionDifferences(pairs: readonly Pair[], endMs: number, simEndMs: n
  * allocation (batch) may be up to an interval later, and so may all its effects.
  */
 function mayFallAfter(endMs: number, { event }: StrandItem, { trace, scenario }: Sides): boolean {
-  if (event.at > endMs - TAIL_MS) return true
+  if (event.at > endMs - END_MARGIN_MS) return true
   const lastIntervalStartMs = endMs - scenario.master.allocationIntervalMs
   if (event.at <= lastIntervalStartMs) return false
   const cause = rootCauseOf(trace, event.position)

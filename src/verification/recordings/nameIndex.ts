@@ -3,11 +3,11 @@ import { isTerminal } from '#model/taskState.ts'
 import { pushTo } from '#base/collections.ts'
 import { isUpdate, type LoggedEvent, type EventLog } from './eventLog.ts'
 
-type Lists = ReadonlyMap<string, readonly string[]>
+type IdLists = ReadonlyMap<string, readonly string[]>
 
 export type NameIndex = ReturnType<typeof indexNames>
 
-/** Several frameworks may have tasks with the same id. */
+/** Includes the framework, because several frameworks may have tasks with the same id. */
 export const taskKey = (framework: string | null, task: string | null): string => `${framework ?? ''}/${task ?? ''}`
 
 /** Lists are in order of appearance, unless noted. */
@@ -44,13 +44,13 @@ function addOnce(lists: Map<string, string[]>, key: string, value: string): void
 
 const REGISTRATIONS: ReadonlySet<string> = new Set(['FrameworkRegisteredMessage', 'SUBSCRIBED'])
 
+/** In order of registration; frameworks whose registration is not in the log come last. */
 function frameworksOf(items: readonly LoggedEvent[]): readonly string[] {
   const registered = items.filter(({ name, to }) => REGISTRATIONS.has(name) && to.role === 'framework')
-  const all = [...registered, ...items].flatMap(({ framework }) => (framework === null ? [] : [framework]))
-  return [...new Set(all)]
+  return [...new Set([...registered, ...items].flatMap(({ framework }) => framework ?? []))]
 }
 
-export function agentEndpoint({ from, to }: LoggedEvent): string | null {
+export function agentAtEitherEnd({ from, to }: LoggedEvent): string | null {
   return [from, to].find(({ role }) => role === 'agent')?.id ?? null
 }
 
@@ -65,18 +65,18 @@ function agentsByTask(items: readonly LoggedEvent[]): ReadonlyMap<string, string
   for (const event of items) {
     for (const { id, agent } of event.offers) offers.set(id, agent)
     for (const { task } of event.launches) assignAgent(event.framework, task, offers.get(event.offerIds[0] ?? ''))
-    if (event.task !== null) assignAgent(event.framework, event.task, agentEndpoint(event))
+    if (event.task !== null) assignAgent(event.framework, event.task, agentAtEitherEnd(event))
   }
   return taskAgents
 }
 
 /** Key `ID@AGENT`, because several agents may have executors with the same id. */
 export function executorKey(event: LoggedEvent): string | null {
-  const agent = agentEndpoint(event) ?? event.agent
+  const agent = agentAtEitherEnd(event) ?? event.agent
   return event.executor === null ? null : `${event.executor}@${agent ?? ''}`
 }
 
-function inOrderOfEnd(items: readonly LoggedEvent[], tasks: Lists): Lists {
+function inOrderOfEnd(items: readonly LoggedEvent[], tasks: IdLists): IdLists {
   const endings = new Map<string, string[]>()
   for (const event of items)
     if (isUpdate(event) && event.to.role === 'framework' && isTerminal(event.state ?? ''))
@@ -86,7 +86,7 @@ function inOrderOfEnd(items: readonly LoggedEvent[], tasks: Lists): Lists {
 }
 
 /** Sorts executors by the launch of their first task, because it is random which of them starts first. */
-function sortByTask(executors: Map<string, string[]>, tasks: Lists, items: readonly LoggedEvent[]): void {
+function sortByLaunch(executors: Map<string, string[]>, tasks: IdLists, items: readonly LoggedEvent[]): void {
   const firstLaunchIndex = new Map<string, number>()
   for (const event of items) {
     const key = executorKey(event)
@@ -108,7 +108,7 @@ function frameworksByExecutor(items: readonly LoggedEvent[]): ReadonlyMap<string
 }
 
 /** Leaves out command executors, which have the id of their task and are paired through that task. */
-function customExecutors(items: readonly LoggedEvent[], tasks: Lists): Lists {
+function customExecutors(items: readonly LoggedEvent[], tasks: IdLists): IdLists {
   const frameworks = frameworksByExecutor(items)
   const executors = new Map<string, string[]>()
   for (const event of items) {
@@ -117,7 +117,7 @@ function customExecutors(items: readonly LoggedEvent[], tasks: Lists): Lists {
     if (framework !== undefined && !tasks.get(framework)?.includes(event.executor ?? ''))
       addOnce(executors, framework, key)
   }
-  sortByTask(executors, tasks, items)
+  sortByLaunch(executors, tasks, items)
   return executors
 }
 

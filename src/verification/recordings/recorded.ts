@@ -1,14 +1,13 @@
 /**
  * Parses a recording of a real cluster into an event log. README.md describes its JSON lines, such as
  * `{ "kind": "msg", "t": 120, "from": "master", "to": "fw:shop", "msg": "ResourceOffersMessage", "offers": […] }`.
- * `t` is the time in ms. `Labels` maps agent ids to the recording's names (`agent1`), its names of schedulers to
- * framework ids, and the uuids of status updates to their states.
+ * `t` is the time in ms.
  */
 import { asTexts, asList, asObjects } from '#base/json.ts'
 import { err, ok, type Result } from '#base/result.ts'
 import { formatResources, parseResources } from '#model/resources.ts'
 import { withHttpEndpoints } from './httpEnds.ts'
-import { actorOf, type Labels, labelsOf, type Line, nameOf, number, readLines, text } from './lines.ts'
+import { actorOf, type Lookups, lookupsOf, type Line, nameOf, number, readLines, text } from './lines.ts'
 import {
   detailText,
   isAcknowledgement,
@@ -26,11 +25,11 @@ export function recordedLog(source: string): Result<EventLog, string> {
   const read = readLines(source)
   if (!read.ok) return read
   const all = withHttpEndpoints(read.value)
-  const labels = labelsOf(all)
+  const lookups = lookupsOf(all)
   const cleanupIndex = all.findIndex((line) => line['kind'] === 'mark' && text(line['text'])?.startsWith('cleanup'))
   const lines = cleanupIndex < 0 ? all : all.slice(0, cleanupIndex)
   const endMs = number((cleanupIndex < 0 ? all.at(-1) : all[cleanupIndex])?.['t']) ?? 0
-  const items = lines.flatMap((line, position) => eventOf(line, position, labels) ?? [])
+  const items = lines.flatMap((line, position) => eventOf(line, position, lookups) ?? [])
   if (items.length === 0) return err('the recording tells of no message')
   return ok({ items, endMs })
 }
@@ -43,18 +42,19 @@ function canonical(resources: unknown): string | null {
 }
 
 /** Whether a call belongs to a scheduler or an executor; operators' HTTP requests are the scenario's actions. */
-function isOfCluster(line: Line): boolean {
+function isSchedulerOrExecutorCall(line: Line): boolean {
   const path = text(line['msg']) ?? text(line['path']) ?? ''
   return !path.includes('/') || path.includes('/scheduler') || path.includes('/executor')
 }
 
-function offersOf(line: Line, { agents }: Labels): readonly LoggedOffer[] {
+function offersOf(line: Line, { actorByAgentId }: Lookups): readonly LoggedOffer[] {
   return asObjects(line['offers']).flatMap((offer) => {
     const id = text(offer['offer'])
-    const agent = text(offer['agent']) ?? ''
+    const agentId = text(offer['agent']) ?? ''
+    const agent = actorByAgentId.get(agentId) ?? agentId
     if (id === null) return []
     const role = text(offer['role']) ?? '*'
-    return [{ id, role, resources: canonical(offer['resources']) ?? '', agent: agents.get(agent) ?? agent }]
+    return [{ id, role, resources: canonical(offer['resources']) ?? '', agent }]
   })
 }
 
@@ -87,14 +87,14 @@ function executorOf(line: Line, from: Actor, to: Actor): string | null {
   return [from, to].find(({ role }) => role === 'executor')?.id ?? null
 }
 
-function messageEventOf(line: Line, position: number, at: number, labels: Labels): LoggedEvent | null {
+function messageEventOf(line: Line, position: number, at: number, lookups: Lookups): LoggedEvent | null {
   const sender = line['from'] ?? (line['kind'] === 'http_event' ? 'master' : null)
   const receiver = line['to'] ?? line['at'] // The key `at` names the process that recorded the line.
   const [from, to] = [actorOf(sender, /* otherEnd */ receiver), actorOf(receiver, /* otherEnd */ sender)]
   const name = nameOf(line)
   if (!from || !to || name === null) return null
   const scheduler = [from, to].find(({ role }) => role === 'framework')?.id
-  const schedulersFramework = scheduler === undefined ? null : (labels.frameworks.get(scheduler) ?? scheduler)
+  const schedulersFramework = scheduler === undefined ? null : (lookups.frameworkIdByActor.get(scheduler) ?? scheduler)
   const agent = text(line['agent'])
   const uuid = text(line['uuid'])
   const refuseSeconds = number(line['refuse_s']) ?? (isOfferAnswer(name) ? DEFAULT_REFUSE_SECONDS : null)
@@ -109,13 +109,13 @@ function messageEventOf(line: Line, position: number, at: number, labels: Labels
     framework: text(line['framework']) ?? schedulersFramework,
     task: text(line['task']),
     executor: executorOf(line, from, to),
-    agent: agent === null ? null : (labels.agents.get(agent) ?? agent),
+    agent: agent === null ? null : (lookups.actorByAgentId.get(agent) ?? agent),
     state: text(line['state']),
     reason: text(line['reason']),
     source: text(line['source']),
-    acknowledges: uuid !== null && isAcknowledgement({ name }) ? (labels.states.get(uuid) ?? null) : null,
+    acknowledges: uuid !== null && isAcknowledgement({ name }) ? (lookups.stateByUpdateUuid.get(uuid) ?? null) : null,
     latestState: text(line['latest_state']),
-    offers: offersOf(line, labels),
+    offers: offersOf(line, lookups),
     offerIds: asTexts([...asList(line['offers']), line['offer']]), // In an answer, `offers` lists only ids.
     refuseMs: refuseSeconds === null ? null : refuseSeconds * 1000,
     launches: launchesOf(line),
@@ -125,10 +125,10 @@ function messageEventOf(line: Line, position: number, at: number, labels: Labels
 }
 
 /** Null for a line that is not compared. */
-function eventOf(line: Line, position: number, labels: Labels): LoggedEvent | null {
+function eventOf(line: Line, position: number, lookups: Lookups): LoggedEvent | null {
   const { kind, from, to, t: at } = line
   if (typeof at !== 'number') return null
   if (kind === 'link_broken') return brokenLinkEvent(position, at, actorOf(from, to), actorOf(to, from))
-  const isMessage = kind === 'msg' || kind === 'http_event' || (kind === 'http_call' && isOfCluster(line))
-  return isMessage ? messageEventOf(line, position, at, labels) : null
+  const isMessage = kind === 'msg' || kind === 'http_event' || (kind === 'http_call' && isSchedulerOrExecutorCall(line))
+  return isMessage ? messageEventOf(line, position, at, lookups) : null
 }

@@ -54,16 +54,16 @@ interface AnyBody {
 interface ScanState {
   readonly trace: TraceStore
   readonly agentNames: ReadonlySet<string>
-  /** Filled while reading: the scenario's names by Mesos' framework and agent ids, and task states by update uuid. */
-  readonly frameworks: Map<string, string>
-  readonly agents: Map<string, string>
-  readonly states: Map<string, string>
+  /** Lookups that are filled while reading. A name is the scenario's, an id is Mesos'. */
+  readonly frameworkNameById: Map<string, string>
+  readonly agentNameById: Map<string, string>
+  readonly stateByUpdateUuid: Map<string, string>
 }
 
-/** Creates the log; `position` of an item is the index of its trace record. */
+/** Creates the log; `position` of an event is the index of its trace record. */
 export function simulatedLog(trace: TraceStore, scenario: Scenario): EventLog {
-  const agentNames = agentIds(scenario)
-  const scan: ScanState = { trace, agentNames, frameworks: new Map(), agents: new Map(), states: new Map() }
+  const lookups = { frameworkNameById: new Map(), agentNameById: new Map(), stateByUpdateUuid: new Map() }
+  const scan: ScanState = { trace, agentNames: agentIds(scenario), ...lookups }
   const items: (LoggedEvent | null)[] = []
   for (let i = 0; i < trace.count; i += 1) {
     if (trace.type[i] === RECORD.sent) items.push(messageEventAt(scan, i))
@@ -88,17 +88,17 @@ function frameworkOf(actor: Actor): string {
   return actor.id.replace(/~2$/, '')
 }
 
-function collectIds(scan: ScanState, to: Actor, name: string, body: AnyBody): void {
+function updateLookups(scan: ScanState, to: Actor, name: string, body: AnyBody): void {
   const { frameworkId, slaveId, update, status } = body
   const registers = name === 'FrameworkRegisteredMessage' || name === 'SUBSCRIBED'
   if (registers && frameworkId !== undefined && to.role === 'framework')
-    scan.frameworks.set(frameworkId, frameworkOf(to))
+    scan.frameworkNameById.set(frameworkId, frameworkOf(to))
   const admits = name === 'SlaveRegisteredMessage' || name === 'SlaveReregisteredMessage'
-  if (admits && slaveId !== undefined) scan.agents.set(slaveId, to.id)
-  for (const { slaveId: agent, hostname } of body.offers ?? []) scan.agents.set(agent, hostname)
+  if (admits && slaveId !== undefined) scan.agentNameById.set(slaveId, to.id)
+  for (const { slaveId: agent, hostname } of body.offers ?? []) scan.agentNameById.set(agent, hostname)
   const reported = update?.status ?? status
   const uuid = update?.uuid ?? reported?.uuid
-  if (reported && uuid !== undefined) scan.states.set(uuid, reported.state)
+  if (reported && uuid !== undefined) scan.stateByUpdateUuid.set(uuid, reported.state)
 }
 
 function launchesOf(operations: readonly Operation[] | undefined): LoggedEvent['launches'] {
@@ -137,7 +137,7 @@ function statusFieldsOf(scan: ScanState, name: string, body: AnyBody): Partial<L
     reason: reported?.reason ?? null,
     source: reported?.source ?? null,
     latestState: update?.latestState ?? null,
-    acknowledges: isAcknowledgement({ name }) && uuid !== undefined ? (scan.states.get(uuid) ?? null) : null,
+    acknowledges: isAcknowledgement({ name }) && uuid !== undefined ? (scan.stateByUpdateUuid.get(uuid) ?? null) : null,
   }
 }
 
@@ -145,23 +145,22 @@ function subjectsOf(scan: ScanState, from: Actor, to: Actor, body: AnyBody): Par
   const { update, status, task } = body
   const frameworkActor = [from, to].find(({ role }) => role === 'framework')
   const frameworkId = body.frameworkId ?? update?.frameworkId ?? body.frameworkInfo?.id
-  const frameworkById = frameworkId === undefined ? undefined : scan.frameworks.get(frameworkId)
+  const frameworkById = frameworkId === undefined ? undefined : scan.frameworkNameById.get(frameworkId)
   const agentId = body.slaveId ?? update?.slaveId ?? status?.slaveId ?? body.slave?.id
   return {
     framework: frameworkActor ? frameworkOf(frameworkActor) : (frameworkById ?? null),
     task: body.taskId ?? update?.status.taskId ?? status?.taskId ?? task?.taskId ?? null,
     executor: [from, to].find(({ role }) => role === 'executor')?.id ?? body.executorId ?? null,
-    agent: agentId === undefined ? null : (scan.agents.get(agentId) ?? agentId),
+    agent: agentId === undefined ? null : (scan.agentNameById.get(agentId) ?? agentId),
     resources: task?.resources ?? body.slave?.resources ?? null,
   }
 }
 
-/** Whether an actor is part of the master's process, like observers. */
 function isInMasterProcess({ role }: Actor): boolean {
   return role === 'master' || role === 'observer'
 }
 
-/** Item for a message between two processes; null for others, and for HTTP answers, which recordings lack. */
+/** Event for a message between two processes; null for others, and for HTTP answers, which recordings lack. */
 function messageEventAt(scan: ScanState, i: number): LoggedEvent | null {
   const { trace } = scan
   const from = actorOf(scan, trace.fromAt(i))
@@ -170,14 +169,14 @@ function messageEventAt(scan: ScanState, i: number): LoggedEvent | null {
   const isHttpStatus = /^\d{3}$/.test(name)
   if (!from || !to || isHttpStatus || (isInMasterProcess(from) && isInMasterProcess(to))) return null
   const body = devolve<AnyBody>((trace.body(i) ?? {}) as AnyBody) // From v1 to v0 field names.
-  collectIds(scan, to, name, body)
-  const fate = trace.outcomeOrdinal[i] as number // Index of the record of its delivery or loss; negative if none.
-  const delivered = fate >= 0 && trace.type[fate] === RECORD.delivered
+  updateLookups(scan, to, name, body)
+  const outcomeOrdinal = trace.outcomeOrdinal[i] as number // Its delivery or loss; negative if none.
+  const delivered = outcomeOrdinal >= 0 && trace.type[outcomeOrdinal] === RECORD.delivered
   return makeLoggedEvent({
     position: i,
     kind: 'message',
     at: trace.at[i] as number,
-    receivedAt: delivered ? (trace.at[fate] as number) : null,
+    receivedAt: delivered ? (trace.at[outcomeOrdinal] as number) : null,
     from,
     to,
     name,

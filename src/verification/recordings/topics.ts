@@ -6,7 +6,7 @@
  */
 import { pushTo } from '#base/collections.ts'
 import { compareText } from '#base/naturalOrder.ts'
-import { agentEndpoint, executorKey, taskKey } from './nameIndex.ts'
+import { agentAtEitherEnd, executorKey, taskKey } from './nameIndex.ts'
 import type { ComparedLog } from './names.ts'
 import { isOffers, type Actor, type LoggedEvent, type LoggedOffer } from './eventLog.ts'
 
@@ -19,7 +19,7 @@ export interface StrandItem {
   readonly strand: string
   /** The compared content of the message, such as `StatusUpdateMessage TASK_RUNNING`. */
   readonly signature: string
-  /** Kind of message, used to detect which kinds a shortened recording contains. */
+  /** Name, roles and state. A recording may omit whole kinds, which are then not compared. */
   readonly messageKind: string
 }
 
@@ -76,7 +76,7 @@ function executorTopic(side: ComparedLog, event: LoggedEvent): string | null {
 }
 
 function agentTopic({ names }: ComparedLog, event: LoggedEvent): string | null {
-  const agent = agentEndpoint(event)
+  const agent = agentAtEitherEnd(event)
   const isPing = event.from.role === 'observer' || event.to.role === 'observer'
   return agent === null ? null : `${isPing ? 'ping' : 'agent'} ${names.agent(agent)}`
 }
@@ -94,7 +94,7 @@ function topicOf(side: ComparedLog, event: LoggedEvent): string {
 
 /** `on AGENT` if a message about a task involves another agent than the one that launched the task; else empty. */
 function unexpectedAgentText(side: ComparedLog, event: LoggedEvent): string {
-  const agent = agentEndpoint(event)
+  const agent = agentAtEitherEnd(event)
   const id = event.task ?? event.executor
   if (agent === null || id === null) return ''
   const launchAgent = side.index.agentByTaskKey.get(taskKey(event.framework, id))
@@ -130,15 +130,15 @@ function signatureOf(side: ComparedLog, event: LoggedEvent): string {
 }
 
 /**
- * Maximum time between messages whose order is random, including a pause of a busy machine: Mesos shuffles the
- * agents for offers, and thus for their answers.
+ * Mesos shuffles the agents for offers, so offers and answers in quick succession (a burst) have a random order, and
+ * we sort them before comparing. The gap allows for a pause of a busy machine.
  */
-const BURST_MS = 150
+const MAX_BURST_GAP_MS = 150
 const SHUFFLED: ReadonlySet<string> = new Set(['ResourceOffersMessage', 'OFFERS', 'ACCEPT', 'DECLINE'])
 
 function inBurst(before: StrandItem, next: StrandItem): boolean {
   if (!SHUFFLED.has(before.event.name) || !SHUFFLED.has(next.event.name)) return false
-  return next.event.at - before.event.at <= BURST_MS
+  return next.event.at - before.event.at <= MAX_BURST_GAP_MS
 }
 
 /** Splits a list between all neighbours that do not belong together. */

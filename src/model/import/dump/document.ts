@@ -13,7 +13,7 @@ import { masterSettingsFromDump } from './flags.ts'
 import { allocateOnAgent, ROUNDING_ERROR_MILLI } from './freeResources.ts'
 import { marathonFlagsFor, savedOrGuessedApps } from './marathon.ts'
 import { UniqueIds } from './names.ts'
-import { type AgentDraft, type FrameworkDraft, placeFramework } from './placement.ts'
+import { type AgentDraft, type FrameworkDraft, placeTasksOf } from './placement.ts'
 import { appsByMarathon, type SavedApps, type SavedByMarathon } from './savedApps.ts'
 import type { DumpedCluster } from './read.ts'
 
@@ -31,6 +31,7 @@ const WEEK_MS = 604_800_000
 /** The framework of placeholder tasks whose real framework the dump does not name. */
 const UNKNOWN_OWNER = { kind: 'batch', checkpoint: true, failoverTimeoutMs: WEEK_MS } as const
 
+/** A draft holds an agent or framework as `dumped`, its id in the scenario, and the tasks that are placed so far. */
 export function scenarioFromDump(cluster: DumpedCluster, extras: SupplementaryData, notes: Notes): ScenarioDocument {
   const uniqueIds = new UniqueIds()
   const frameworks = cluster.frameworks.map((dumped): FrameworkDraft => {
@@ -45,7 +46,7 @@ export function scenarioFromDump(cluster: DumpedCluster, extras: SupplementaryDa
   const agents = [...agentsByMesosId.values()]
   const unknownOwner = { id: uniqueIds.idFor('in-use'), ...UNKNOWN_OWNER }
 
-  for (const framework of frameworks) placeFramework(framework, agentsByMesosId, notes)
+  for (const framework of frameworks) placeTasksOf(framework, agentsByMesosId, notes)
   for (const agent of agents) addPlaceholderTask(agent, frameworks, unknownOwner.id, notes)
 
   const actions = [...agentActions(agents, notes), ...frameworkActions(frameworks, notes)]

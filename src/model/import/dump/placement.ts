@@ -40,7 +40,7 @@ export interface PlacedTask {
   readonly allocatedToExecutor: Resources
 }
 
-export function placeFramework(framework: FrameworkDraft, agentsByMesosId: Map<string, AgentDraft>, notes: Notes) {
+export function placeTasksOf(framework: FrameworkDraft, agentsByMesosId: Map<string, AgentDraft>, notes: Notes) {
   const { tasks, executors, unreachable } = framework.dumped
   // Not all versions of the master name an executor's type, but a pod always has the default executor.
   const podExecutorIds = new Set(tasks.filter(({ id }) => parsePodTaskId(id)).map((task) => task.executorId))

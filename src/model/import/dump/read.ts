@@ -1,6 +1,8 @@
 /**
  * Parses answers of a Mesos master into one cluster: `/state` from 0.22 on, `/state-summary`, `/slaves`,
  * `/frameworks` and the operator's GET_STATE. Source: http.cpp of these versions; master.proto, Response.GetState.
+ * Summary resources look like `{ cpus: 4 }`, protobuf resources like `[{ name: 'cpus', scalar: { value: 4 } }]`.
+ * `textAt(object, ...keys)` reads the first of the keys that is present, or else returns ''.
  */
 import { pushTo } from '#base/collections.ts'
 import { type Fields, isPlainObject } from '#base/json.ts'
@@ -21,7 +23,7 @@ import {
 } from './values.ts'
 
 /** A real cluster as read from a dump (a master's saved `/state` or similar), before it becomes a scenario. */
-export type DumpedCluster = ReturnType<typeof readState>
+export type DumpedCluster = ReturnType<typeof clusterOfState>
 export type DumpedAgent = ReturnType<typeof agentOf>
 export type DumpedFramework = ReturnType<typeof frameworkOf>
 export type DumpedTask = ReturnType<typeof taskOf>
@@ -29,7 +31,7 @@ export type DumpedExecutor = ReturnType<typeof executorOf>
 
 export function parseMasterResponse(answer: Fields): DumpedCluster {
   const state = isPlainObject(answer['get_state']) ? answer['get_state'] : answer
-  return 'get_agents' in state || 'get_frameworks' in state ? readGetState(state) : readState(answer)
+  return 'get_agents' in state || 'get_frameworks' in state ? clusterOfOperatorApi(state) : clusterOfState(answer)
 }
 
 function domainOf(value: unknown): Domain | null {
@@ -38,7 +40,7 @@ function domainOf(value: unknown): Domain | null {
   return region === '' || zone === '' ? null : { region, zone }
 }
 
-function readState(answer: Fields) {
+function clusterOfState(answer: Fields) {
   return {
     name: textAt(answer, 'cluster') || textAt(answer, 'hostname'),
     agents: objectsAt(answer, 'slaves').map(agentOf),
@@ -56,9 +58,8 @@ function unreservedOf(agent: Fields, reserved: Resources): Resources {
   const entries = objectsAt(agent, 'unreserved_resources_full')
   const withSources = entries.flatMap((entry) => {
     const source = parseDiskSource(entry['disk'])
-    return parseProtobufResources([entry]).map((resource) =>
-      source === undefined ? resource : { ...resource, source },
-    )
+    const resources = parseProtobufResources([entry])
+    return source === undefined ? resources : resources.map((resource) => ({ ...resource, source }))
   })
   const withoutSource = [...withSources, ...reserved].filter(({ source }) => source === undefined)
   const rootDiskMilli = scalarMilli(withoutSource, 'disk')
@@ -92,7 +93,7 @@ function agentOf(agent: Fields) {
     total: totalOf(agent),
     /** Dynamically reserved part of `total`. */
     reserved: normalise(reservationsByRole.flatMap(dynamicReservations)),
-    /** Used resources by name only; null if the dump does not contain them. */
+    /** Used resources, without roles; null if the dump does not contain them. */
     used: 'used_resources' in agent ? parseSummaryResources(agent['used_resources']) : null,
     attributes: Object.fromEntries(attributes.map(([name, value]) => [name, String(value)])),
     domain: domainOf(agent['domain']),
@@ -132,7 +133,7 @@ function allocationRoleOf(value: Fields): string {
 
 function taskOf(task: Fields) {
   const docker = objectAt(objectAt(task, 'container'), 'docker')
-  const mesos = objectAt(objectAt(objectAt(task, 'container'), 'mesos'), 'image')
+  const mesosImage = objectAt(objectAt(objectAt(task, 'container'), 'mesos'), 'image')
   return {
     id: textAt(task, 'id', 'task_id'),
     name: textAt(task, 'name'),
@@ -142,7 +143,7 @@ function taskOf(task: Fields) {
     state: textAt(task, 'state'),
     resources: parseAnyResources(task['resources']),
     role: allocationRoleOf(task),
-    image: textAt(docker, 'image') || textAt(objectAt(mesos, 'docker'), 'name'),
+    image: textAt(docker, 'image') || textAt(objectAt(mesosImage, 'docker'), 'name'),
   }
 }
 
@@ -171,7 +172,7 @@ function agentOfOperatorApi(agent: Fields): DumpedAgent {
   if (!('agent_info' in agent)) return agentOf(agent)
   const info = objectAt(agent, 'agent_info')
   const total = agent['total_resources'] ?? info['resources']
-  const attributes = objectsAt(info, 'attributes').map((one) => [textAt(one, 'name'), attributeText(one)])
+  const attributes = objectsAt(info, 'attributes').map((entry) => [textAt(entry, 'name'), attributeText(entry)])
   return {
     ...agentOf(agent),
     id: textAt(info, 'id'),
@@ -191,7 +192,7 @@ function groupByFrameworkId(list: readonly Fields[]): ReadonlyMap<string, readon
 }
 
 /** GET_STATE lists tasks and executors separately. We nest them in their frameworks, as `/state` does. */
-function readGetState(state: Fields): DumpedCluster {
+function clusterOfOperatorApi(state: Fields): DumpedCluster {
   const tasks = groupByFrameworkId(objectsAt(state['get_tasks'], 'tasks'))
   const unreachableTasks = groupByFrameworkId(objectsAt(state['get_tasks'], 'unreachable_tasks'))
   const flatten = (executor: Fields) => ({ ...objectAt(executor, 'executor_info'), agent_id: executor['agent_id'] })
@@ -199,7 +200,7 @@ function readGetState(state: Fields): DumpedCluster {
   const frameworks = objectsAt(state['get_frameworks'], 'frameworks').map((framework): DumpedFramework => {
     const info = objectAt(framework, 'framework_info')
     const id = textAt(info, 'id')
-    const capabilities = objectsAt(info, 'capabilities').map((one) => textAt(one, 'type'))
+    const capabilities = objectsAt(info, 'capabilities').map((capability) => textAt(capability, 'type'))
     const lists = { tasks: tasks.get(id), unreachable_tasks: unreachableTasks.get(id), executors: executors.get(id) }
     return frameworkOf({ ...framework, ...info, ...lists, capabilities })
   })

@@ -1,6 +1,6 @@
 /** Finds the Marathon frameworks in a master's saved state, and assigns each imported app definition to one of them. */
 import { sameJson } from '#base/json.ts'
-import { isPathText, parsePodTaskId, parseTaskId } from '../../marathon/ids.ts'
+import { matchesPathSchema, parsePodTaskId, parseTaskId } from '../../marathon/ids.ts'
 import type { JsonDocument } from '../../scenario/document.ts'
 import type { Notes } from '../note.ts'
 import type { DumpedFramework } from './read.ts'
@@ -24,7 +24,7 @@ interface Marathon {
 
 function appOf(taskId: string): string | null {
   const app = (parseTaskId(taskId) ?? parsePodTaskId(taskId))?.app
-  return app !== undefined && isPathText(app) ? app : null
+  return app !== undefined && matchesPathSchema(app) ? app : null
 }
 
 /** A framework is a Marathon if all task ids have Marathon's format, and its name, id or a saved app confirms it. */

@@ -15,12 +15,12 @@ const say = wordsFor('en', LOGS_TEXTS).t
 
 it('begins every pattern with four fixed characters', () => {
   const all = [...STEP_PATTERNS, ...CAUSE_PATTERNS, ...ERROR_PATTERNS]
-  expect(all.flatMap(({ pattern }) => literalPrefixes(pattern.source)).filter(({ length }) => length < 4)).toEqual([])
+  expect(all.flatMap(({ regex }) => literalPrefixes(regex.source)).filter(({ length }) => length < 4)).toEqual([])
 })
 
-it.each(CAUSE_PATTERNS)('$cause, from $source: $example', (rule) => {
-  const { cause, example, minLines = 1 } = rule
-  expect(matchLine(example).cause.rule).toBe(rule)
+it.each(CAUSE_PATTERNS)('$cause, from $source: $example', (pattern) => {
+  const { cause, example, minLines = 1 } = pattern
+  expect(matchLine(example).cause.pattern).toBe(pattern)
   expect(looksLikeLog(example)).toBe(true)
   // Missing agents matter only to a scheduler.
   const after = cause === 'no-agents' ? ["Received SUBSCRIBE call for framework 'shop'"] : []
@@ -28,7 +28,7 @@ it.each(CAUSE_PATTERNS)('$cause, from $source: $example', (rule) => {
   expect([found.cause, found.evidence[0].line.line, found.unexplained]).toEqual([cause, 1, []])
   const { sentences } = buildLogCaption(say, found, logChapters(say, found)[0].cases[0])
   expect(sentences.join(' ')).toMatch(/^0\.log, line 1: “.+”.* Look next at /)
-  expect(sentences.includes(say('guess'))).toBe(rule.isGuess === true)
+  expect(sentences.includes(say('guess'))).toBe(pattern.isGuess === true)
 })
 
 it.each([

@@ -3,12 +3,12 @@ import { CLUSTER_PATTERNS } from './cluster.ts'
 import { LAUNCH_PATTERNS } from './launch.ts'
 import { OFFER_PATTERNS } from './offers.ts'
 import type { CausePattern } from './pattern.ts'
-import { FAILED_STATE, RUNNING_PATTERNS } from './running.ts'
+import { FAILED_STATE_PATTERNS, RUNNING_PATTERNS } from './running.ts'
 
 export const CAUSE_PATTERNS: readonly CausePattern[] = [
   ...CLUSTER_PATTERNS,
   ...LAUNCH_PATTERNS,
   ...RUNNING_PATTERNS,
   ...OFFER_PATTERNS,
-  ...FAILED_STATE,
+  ...FAILED_STATE_PATTERNS,
 ]

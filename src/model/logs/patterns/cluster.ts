@@ -10,7 +10,7 @@
  */
 import { guessedCause, guessedCauseAfter, provenCause, type CausePattern } from './pattern.ts'
 
-/** Each group names a cause and the program that logs it (null: unspecified). See pattern.ts for `<NAME>`. */
+/** Each group names a cause and the program that logs it (null: unspecified). pattern.ts expands `<…>`. */
 export const CLUSTER_PATTERNS: readonly CausePattern[] = [
   // These get the fixed subject "registrar", so that "Successfully recovered registrar" shows recovery, and the election
   // of a new leader does not: masters without a quorum keep being elected and exiting.

@@ -1,7 +1,7 @@
 /** Log patterns for failures from task validation to executor registration. Rows: [pattern, source file, example]. */
 import { guessedCause, provenCause, type CausePattern } from './pattern.ts'
 
-/** Each group names a cause and the program that logs it (null: unspecified). See pattern.ts for `<NAME>`. */
+/** Each group names a cause and the program that logs it (null: unspecified). pattern.ts expands `<…>`. */
 export const LAUNCH_PATTERNS: readonly CausePattern[] = [
   ...provenCause('stale-offer', null, [
     [

@@ -8,7 +8,7 @@ import type { Program } from '../report.ts'
 import type { Recovery } from './recoveries.ts'
 
 export interface LinePattern {
-  readonly pattern: RegExp
+  readonly regex: RegExp
   /** Without named groups, a match is only tested, which is faster. */
   readonly hasGroups: boolean
   readonly program: Program | null
@@ -65,7 +65,7 @@ const PLACEHOLDERS: Readonly<Record<string, string>> = {
 
 export function linePattern(program: Program | null, source: string): LinePattern {
   const filled = source.replace(/<[A-Z_]+>/g, (name) => PLACEHOLDERS[name] as string)
-  return { pattern: new RegExp(filled, 'y'), hasGroups: /\(\?<\w/.test(filled), program }
+  return { regex: new RegExp(filled, 'y'), hasGroups: /\(\?<\w/.test(filled), program }
 }
 
 export function stepPattern(program: Program | null, source: string, meaning: Meaning): StepPattern {

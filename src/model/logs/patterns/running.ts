@@ -11,7 +11,7 @@
  */
 import { irreversibleCause, guessedCause, guessedCauseAfter, provenCause, type CausePattern } from './pattern.ts'
 
-/** Each group names a cause and the program that logs it (null: unspecified). See pattern.ts for `<NAME>`. */
+/** Each group names a cause and the program that logs it (null: unspecified). pattern.ts expands `<…>`. */
 export const RUNNING_PATTERNS: readonly CausePattern[] = [
   ...provenCause('out-of-memory', null, [
     ['Memory limit exceeded', 'memory.cpp', 'Memory limit exceeded: Requested: 96MB Maximum Used: 96MB'],
@@ -243,7 +243,7 @@ export const RUNNING_PATTERNS: readonly CausePattern[] = [
 ]
 
 /** The fallback for the logs of other schedulers: any line with a timestamp and then a failed state. */
-export const FAILED_STATE: readonly CausePattern[] = provenCause('task-failed', null, [
+export const FAILED_STATE_PATTERNS: readonly CausePattern[] = provenCause('task-failed', null, [
   [
     'TASK_(?:FAILED|LOST|ERROR|DROPPED|GONE|UNREACHABLE)(?<=\\d\\d:\\d\\d:\\d\\d.{1,400})',
     'mesos.proto',

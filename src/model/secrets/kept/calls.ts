@@ -1,6 +1,7 @@
 /**
  * Says which strings of a scheduler API call stay when a scenario is shared: those that the simulated master acts on.
  * The rules mirror the JSON: `[rule]` applies to a list's items; a function picks a rule by its `parent` object.
+ * A string without a rule becomes a placeholder. `NUMBER` and `oneOf` keep only a string of the expected form.
  */
 import { isPlainObject } from '#base/json.ts'
 import { CAPABILITIES } from '../../scenario/framework.ts'
@@ -28,8 +29,8 @@ import {
 const ID = { value: KEEP }
 const DURATION = { nanoseconds: NUMBER }
 const KILL_POLICY = { grace_period: DURATION }
-const labelOfPair: RuleSelector = (_, { parent }) => labelValueRule(parent['key'])
-const LABELS = { labels: [{ key: KEEP, value: labelOfPair }] } as const
+const ruleByLabelKey: RuleSelector = (_, { parent }) => labelValueRule(parent['key'])
+const LABELS = { labels: [{ key: KEEP, value: ruleByLabelKey }] } as const
 
 /** A custom executor gets its command as base64, or as plain text. */
 const DATA = new TextRule('command', (text, placeholders) => {
@@ -58,7 +59,7 @@ const RESOURCES: Rule = [
 ]
 
 /** `MARATHON_APP_ID` is kept, because the scenario action `failLaunches` finds an app's tasks by it. */
-const variableOfPair: RuleSelector = (_, { parent: { name } }) =>
+const ruleByVariableName: RuleSelector = (_, { parent: { name } }) =>
   name === 'MARATHON_APP_ID' ? KEEP : variableValueRule(name)
 
 const COMMAND_INFO: Rule = {
@@ -66,7 +67,7 @@ const COMMAND_INFO: Rule = {
   arguments: ARGUMENTS,
   uris: [{ value: URI }],
   environment: {
-    variables: [{ name: KEEP, type: oneOf('VALUE', 'SECRET'), value: variableOfPair, secret: CREDENTIAL }],
+    variables: [{ name: KEEP, type: oneOf('VALUE', 'SECRET'), value: ruleByVariableName, secret: CREDENTIAL }],
   },
 }
 
@@ -121,8 +122,8 @@ const OPERATION: Rule = {
   destroy: { volumes: RESOURCES },
 }
 
-/** The members of all calls. They have the same meaning wherever they occur. */
-const MEMBERS: Rule = {
+/** One rule serves the payloads of all calls, because a key means the same in each. */
+const ANY_PAYLOAD: Rule = {
   framework_info: {
     id: ID,
     name: KEEP,
@@ -153,5 +154,5 @@ const MEMBERS: Rule = {
 export const CALL: Rule = {
   type: oneOf(...CALL_TYPES),
   framework_id: ID,
-  ...Object.fromEntries(CALL_TYPES.map((type) => [type.toLowerCase(), MEMBERS])),
+  ...Object.fromEntries(CALL_TYPES.map((type) => [type.toLowerCase(), ANY_PAYLOAD])),
 }

@@ -9,7 +9,7 @@
  * `preserveTooLong` therefore give an invalid string an invalid placeholder.
  */
 import { isPlainObject } from '#base/json.ts'
-import { isExecutorText, isName } from '../../marathon/ids.ts'
+import { isValidExecutor, isName } from '../../marathon/ids.ts'
 import { isTimeText } from '../../marathon/read.ts'
 import type { Pod, PodCheck, PodContainer } from '../../marathon/readPod.ts'
 import type * as Marathon from '../../marathon/shape.ts'
@@ -39,12 +39,12 @@ import {
   variableValueRule,
 } from '../rules.ts'
 
-const MAX_PATH = 1024
-const PATH = preserveTooLong(MAX_PATH, REDACT)
-const ADDRESS = preserveTooLong(MAX_PATH, URI)
+const MAX_PATH_LENGTH = 1024
+const REDACTED_PATH = preserveTooLong(MAX_PATH_LENGTH, REDACT)
+const BOUNDED_URI = preserveTooLong(MAX_PATH_LENGTH, URI)
 const REDACTED_NAME = preserveInvalidity(isName, REDACT)
 /** A name by which one part of a document refers to another, such as that of a port. */
-const SHORT_NAME = keepIf(isName, REDACTED_NAME)
+const KEPT_NAME = keepIf(isName, REDACTED_NAME)
 const PROTOCOL = oneOf('tcp', 'udp', 'udp,tcp')
 const SCHEME = oneOf('HTTP', 'HTTPS')
 const KILL_SELECTION = oneOf('YOUNGEST_FIRST', 'OLDEST_FIRST')
@@ -53,23 +53,23 @@ const UNREACHABLE = oneOf('disabled')
 const CONSTRAINTS = [[KEEP]] as const
 const LIMITS = { cpus: oneOf('unlimited'), mem: oneOf('unlimited') }
 
-/** The name of an entry in a secret store is no secret, and Marathon compares such names with each other. */
-const REFERENCE = { secret: KEEP }
+/** Kept: the name of an entry in a secret store is no secret, and Marathon compares such names with each other. */
+const SECRET_REFERENCE = { secret: KEEP }
 const SECRETS = { '*': { source: KEEP } }
 const VARIABLE: RuleSelector = (value, { key }) =>
-  isPlainObject(value) ? { ...REFERENCE, '*': redactAs('environment') } : variableValueRule(key)
+  isPlainObject(value) ? { ...SECRET_REFERENCE, '*': redactAs('environment') } : variableValueRule(key)
 const ENVIRONMENT: RuleSelector = (value) => (isPlainObject(value) ? { '*': VARIABLE } : redactAs('environment'))
 const LABEL: RuleSelector = (_, { key }) => labelValueRule(key)
 const LABELS: RuleSelector = (value) => (isPlainObject(value) ? { '*': LABEL } : redactAs('label'))
 
 const SHELL_OR_ARGV = { shell: COMMAND, argv: ARGUMENTS }
-const ARTIFACT: Allowlist<Marathon.Artifact> = { uri: ADDRESS, destPath: PATH }
+const ARTIFACT: Allowlist<Marathon.Artifact> = { uri: BOUNDED_URI, destPath: REDACTED_PATH }
 const NETWORK: Allowlist<Marathon.Network> = {
   name: KEEP,
   mode: oneOf('container', 'container/bridge', 'host'),
   labels: LABELS,
 }
-const PORT = { name: SHORT_NAME, protocol: PROTOCOL, labels: LABELS, networkNames: [KEEP] } as const
+const PORT = { name: KEPT_NAME, protocol: PROTOCOL, labels: LABELS, networkNames: [KEEP] } as const
 const LINUX: Allowlist<Marathon.LinuxInfo> = { ipcInfo: { mode: oneOf('PRIVATE', 'SHARE_PARENT') } }
 const PERSISTENT: Allowlist<Marathon.PersistentVolume> = {
   type: oneOf('root', 'path', 'mount'),
@@ -88,7 +88,7 @@ const ACCESS_MODE = keepIf(isCsiAccessMode, UNKNOWN_ACCESS_MODE)
 
 /** The options of both providers of external volumes. */
 const VOLUME_OPTIONS: Rule = {
-  'dvdi/driver': SHORT_NAME,
+  'dvdi/driver': KEPT_NAME,
   'dvdi/volumetype': REDACTED_NAME,
   'dvdi/newfstype': REDACTED_NAME,
   'dvdi/iops': NUMBER,
@@ -99,7 +99,7 @@ const VOLUME_OPTIONS: Rule = {
 }
 
 const VOLUME: Rule = {
-  // The path of a persistent volume is part of the volume's id in Mesos.
+  // The path of a persistent volume is kept, because it is part of the volume's id in Mesos.
   containerPath: (_, { parent }) => (parent['persistent'] ? KEEP : oneOf('.', '..')),
   mode: oneOf('RO', 'RW'),
   secret: KEEP,
@@ -112,7 +112,7 @@ const CONTAINER: CompleteAllowlist<Marathon.RawContainer> = {
   docker: {
     image: IMAGE,
     parameters: [{ key: KEEP, value: redactAs('parameter') }],
-    pullConfig: REFERENCE,
+    pullConfig: SECRET_REFERENCE,
     credential: CREDENTIAL,
     network: oneOf('BRIDGE', 'HOST', 'NONE', 'USER'),
     portMappings: [PORT],
@@ -123,7 +123,7 @@ const CONTAINER: CompleteAllowlist<Marathon.RawContainer> = {
 }
 
 /** What an import keeps of a real Marathon's reports (`import/evidence.ts`). */
-const EVIDENCE = {
+const IMPORTED_STATUS = {
   lastTaskFailure: { state: oneOf(...TASK_STATES), host: KEEP },
   lastUnusedOffers: [{ reason: [oneOf(...NO_MATCH_REASONS)] }],
 } as const
@@ -139,7 +139,7 @@ const APP_MEMBERS = {
   labels: LABELS,
   secrets: SECRETS,
   container: CONTAINER,
-  executor: keepIf((text) => text === '//cmd', preserveInvalidity(isExecutorText, REDACT)),
+  executor: keepIf((text) => text === '//cmd', preserveInvalidity(isValidExecutor, REDACT)),
   fetch: [ARTIFACT],
   uris: [URI],
   role: KEEP,
@@ -158,13 +158,13 @@ const APP_MEMBERS = {
       command: { value: COMMAND },
     },
   ],
-  check: { http: { path: ADDRESS, scheme: SCHEME }, exec: { command: SHELL_OR_ARGV } },
+  check: { http: { path: BOUNDED_URI, scheme: SCHEME }, exec: { command: SHELL_OR_ARGV } },
   readinessChecks: [
     {
       name: keepIf((name) => name === 'readinessCheck' || isName(name)),
       protocol: SCHEME,
-      path: ADDRESS,
-      portName: SHORT_NAME,
+      path: BOUNDED_URI,
+      portName: KEPT_NAME,
     },
   ],
   killSelection: KILL_SELECTION,
@@ -174,21 +174,21 @@ const APP_MEMBERS = {
 
 export const APP: Rule = {
   ...APP_MEMBERS,
-  ...EVIDENCE,
+  ...IMPORTED_STATUS,
   residency: { taskLostBehavior: oneOf('WAIT_FOREVER', 'RELAUNCH_AFTER_TIMEOUT') },
 }
 
 const POD_CHECK: Allowlist<PodCheck> = {
-  http: { endpoint: SHORT_NAME, path: ADDRESS, scheme: SCHEME },
-  tcp: { endpoint: SHORT_NAME },
+  http: { endpoint: KEPT_NAME, path: BOUNDED_URI, scheme: SCHEME },
+  tcp: { endpoint: KEPT_NAME },
   exec: { command: SHELL_OR_ARGV },
 }
 
 const POD_CONTAINER: CompleteAllowlist<PodContainer> = {
-  name: SHORT_NAME,
+  name: KEPT_NAME,
   user: REDACT,
   exec: { command: SHELL_OR_ARGV },
-  image: { kind: oneOf('DOCKER', 'APPC'), id: IMAGE, pullConfig: REFERENCE, labels: LABELS },
+  image: { kind: oneOf('DOCKER', 'APPC'), id: IMAGE, pullConfig: SECRET_REFERENCE, labels: LABELS },
   environment: ENVIRONMENT,
   labels: LABELS,
   resourceLimits: LIMITS,
@@ -196,7 +196,7 @@ const POD_CONTAINER: CompleteAllowlist<PodContainer> = {
   healthCheck: POD_CHECK,
   check: POD_CHECK,
   linuxInfo: LINUX,
-  volumeMounts: [{ name: SHORT_NAME, mountPath: PATH }],
+  volumeMounts: [{ name: KEPT_NAME, mountPath: REDACTED_PATH }],
   artifacts: [ARTIFACT],
 }
 
@@ -207,7 +207,7 @@ const POD_MEMBERS = {
   environment: ENVIRONMENT,
   labels: LABELS,
   secrets: SECRETS,
-  volumes: [{ name: SHORT_NAME, secret: KEEP, persistent: PERSISTENT }],
+  volumes: [{ name: KEPT_NAME, secret: KEEP, persistent: PERSISTENT }],
   networks: [NETWORK],
   role: KEEP,
   linuxInfo: LINUX,
@@ -218,7 +218,7 @@ const POD_MEMBERS = {
   },
 } as const satisfies CompleteAllowlist<Pod>
 
-export const POD: Rule = { ...POD_MEMBERS, ...EVIDENCE, version: VERSION, scaling: { kind: oneOf('fixed') } }
+export const POD: Rule = { ...POD_MEMBERS, ...IMPORTED_STATUS, version: VERSION, scaling: { kind: oneOf('fixed') } }
 
 /** A function, because `GROUP` refers to itself. */
 const subgroup: RuleSelector = () => GROUP
