@@ -1,6 +1,6 @@
 /**
  * Finds why a scheduler declined an offer. All views use this module, so that they give the same reason. A demand is
- * what one instance needs; a misfit is a check that an offer fails, such as too few CPUs.
+ * what one instance needs; a misfit (`NoMatch` in Marathon) is a check that an offer fails, such as too few CPUs.
  */
 import type { Misfit } from '#model/explanation.ts'
 import { resourcesOf } from '#model/resources.ts'
@@ -47,7 +47,7 @@ const NO_PLACEMENT_INFO = {
 }
 const MILLI_PER_UNIT = 1000
 /** A larger framework gets no reason, because finding it reads all its tasks. */
-const MAX_TASKS = 2000
+const MAX_BATCH_TASKS = 2000
 
 /** The reasons for the offers that a framework declines at a moment; without `candidate`, for whatever it has waiting. */
 export function declineReasonFinder(moment: TraceMoment, framework: string, candidate?: Candidate): Finder {
@@ -58,10 +58,10 @@ export function declineReasonFinder(moment: TraceMoment, framework: string, cand
 }
 
 function finderForMarathon({ trace, ordinal, at }: TraceMoment, spec: MarathonSpec, candidate?: Candidate): Finder {
-  const askedApp = candidate && appAt(trace, spec.id, candidate.id, ordinal)
-  const apps = askedApp
-    ? [askedApp]
-    : appsAt(trace, ordinal).filter((app) => app.framework === spec.id && isQueued(app.point))
+  const candidateApp = candidate && appAt(trace, spec.id, candidate.id, ordinal)
+  const apps = candidateApp
+    ? [candidateApp]
+    : appsAt(trace, ordinal).filter((app) => app.framework === spec.id && waitsForOffer(app.point))
   if (apps.length === 0) return IDLE
   const finders = apps.map(({ point }) => finderForApp(point, spec, at))
   return (offer) => {
@@ -71,37 +71,38 @@ function finderForMarathon({ trace, ordinal, at }: TraceMoment, spec: MarathonSp
 }
 
 /** Uses the reason that Marathon recorded in its launch queue, or else the first resource that the offer lacks. */
-function finderForApp(point: AppPoint, spec: MarathonSpec, atMs: number): Finder {
-  const { id: subject, offers = [], tasks, delayUntilMs } = point
+function finderForApp(snapshot: AppPoint, spec: MarathonSpec, atMs: number): Finder {
+  const { id: subject, offers = [], tasks, delayUntilMs } = snapshot
   const recorded = new Map(offers.map(({ offer, reasons }) => [offer, reasons[0]]))
-  const demand = demandOfApp(point.app, spec.flags)
+  const demand = demandOfApp(snapshot.app, spec.flags)
   const findShortage = shortageFinder(demand)
+  const isBackingOff = waitsForOffer(snapshot) && (delayUntilMs ?? 0) > atMs
   // `leaves` marks an outdated or stopping instance, and `Scheduled` one that waits for an offer.
   const hasQueuedOldInstance = tasks.some(({ leaves, condition }) => leaves && condition === 'Scheduled')
   return (offer) => {
     const recordedReason = recorded.get(offer.id)
-    if (!recordedReason && isQueued(point) && (delayUntilMs ?? 0) > atMs) return { kind: 'backoff', subject }
-    const found = recordedReason ?? findShortage(offer)
-    if (!found) return isQueued(point) ? null : { kind: 'idle' }
-    const isOldVersion = hasQueuedOldInstance && isAboutOlderVersion(found, demand, findShortage(offer))
-    return { ...found, kind: 'misfit', subject, ...(isOldVersion ? { isOldVersion } : {}) }
+    if (!recordedReason && isBackingOff) return { kind: 'backoff', subject }
+    const misfit = recordedReason ?? findShortage(offer)
+    if (!misfit) return waitsForOffer(snapshot) ? null : { kind: 'idle' }
+    const isOldVersion = hasQueuedOldInstance && isAboutOlderVersion(misfit, demand, findShortage(offer))
+    return { ...misfit, kind: 'misfit', subject, ...(isOldVersion ? { isOldVersion } : {}) }
   }
 }
 
 function finderForBatch(moment: TraceMoment, spec: BatchSpec): Finder {
-  if (spec.tasks.reduce((sum, { count }) => sum + (count ?? 1), 0) > MAX_TASKS) return UNKNOWN
+  if (spec.tasks.reduce((sum, { count }) => sum + (count ?? 1), 0) > MAX_BATCH_TASKS) return UNKNOWN
   const [next] = summarizeBatchTasks(moment, spec).missing
   return next ? finderByAmounts({ id: next.task.id, demand: demandOfTask(next.task, next.count) }) : IDLE
 }
 
 /** The first resource that an offer lacks. Most agents of a large cluster offer the same, so answers are cached. */
 function shortageFinder(demand: Demand): (offer: DeclinedOffer) => NoMatch | undefined {
-  const known = new Map<string, Misfit | undefined>()
+  const cache = new Map<string, Misfit | undefined>()
   const withoutPlacementRules = { ...demand, constraints: [], staysInRegion: false }
   return ({ resources }) => {
-    if (!known.has(resources))
-      known.set(resources, misfitsOf(withoutPlacementRules, resourcesOf(resources), NO_PLACEMENT_INFO)[0])
-    return known.get(resources) as NoMatch | undefined
+    if (!cache.has(resources))
+      cache.set(resources, misfitsOf(withoutPlacementRules, resourcesOf(resources), NO_PLACEMENT_INFO)[0])
+    return cache.get(resources) as NoMatch | undefined
   }
 }
 
@@ -109,19 +110,19 @@ function finderByAmounts({ id, demand }: Candidate): Finder {
   if (!demand) return IDLE
   const findShortage = shortageFinder(demand)
   return (offer) => {
-    const found = findShortage(offer)
-    return found ? { ...found, kind: 'misfit', subject: id } : null
+    const misfit = findShortage(offer)
+    return misfit ? { ...misfit, kind: 'misfit', subject: id } : null
   }
 }
 
 /** Whether Marathon's reason is about another amount or role than the app's newest version asks for. */
-function isAboutOlderVersion({ reason, needed }: NoMatch, demand: Demand, newest: NoMatch | undefined): boolean {
-  if (reason === 'UnfulfilledRole') return newest?.reason !== reason
+function isAboutOlderVersion({ reason, needed }: NoMatch, demand: Demand, ofNewest: NoMatch | undefined): boolean {
+  if (reason === 'UnfulfilledRole') return ofNewest?.reason !== reason
   const resource = insufficientResource(reason)
   return resource !== undefined && demand.scalars[resource] / MILLI_PER_UNIT !== Number(needed)
 }
 
-/** Whether the app, as the trace recorded it at one point, has queued instances that no offer has matched yet. */
-function isQueued({ queued, unmatched = queued }: AppPoint): boolean {
+/** Whether the app's snapshot has queued instances that no offer has matched yet. */
+function waitsForOffer({ queued, unmatched = queued }: AppPoint): boolean {
   return unmatched > 0
 }

@@ -5,6 +5,8 @@
  *     after the bad version  roll back
  *     after the agent crash  restart the agent, crash the master
  *     with two frameworks    raise a weight, set a limit
+ *
+ * `moment` is the playback position. A workload is an app or job. `subjectToFix` picks the one to suggest fixes for.
  */
 import { asList, asObject } from '#base/json.ts'
 import { BEHAVIOUR_VARIABLES } from '#model/process.ts'
@@ -46,11 +48,11 @@ export function experimentsAt(moment: TraceMoment): readonly Experiment[] {
   const [repairs, rollbacks] = [repairsAt(moment), rollbacksAt(moment)]
   // A rollback needs a working Marathon, so restarts and reconnections come before it.
   const repairExperiments = [...repairs, ...rollbacks].map((action): Experiment => ({ kind: 'repair', action }))
-  const isBlocked = repairs.some((repair) => repair.do === 'restartMaster' || repair.do === 'restartScheduler')
-  const latest = stepAt(historyOf(moment).actions, moment.ordinal)?.action
+  const needsRestart = repairs.some((repair) => repair.do === 'restartMaster' || repair.do === 'restartScheduler')
+  const latestAction = stepAt(historyOf(moment).actions, moment.ordinal)?.action
   // Right after an update, its rollback is the only thing to try.
-  const awaitsRollback = rollbacks.length > 0 && latest?.do === 'updateApp'
-  const others = isBlocked || awaitsRollback ? [] : possibleExperiments(moment, repairExperiments.length > 0)
+  const awaitsRollback = rollbacks.length > 0 && latestAction?.do === 'updateApp'
+  const others = needsRestart || awaitsRollback ? [] : possibleExperiments(moment, repairExperiments.length > 0)
   return [...repairExperiments, ...others.filter((other) => !wasTried(moment, other))].slice(0, MAX_EXPERIMENTS)
 }
 
@@ -58,7 +60,7 @@ export function experimentsAt(moment: TraceMoment): readonly Experiment[] {
 function possibleExperiments(moment: TraceMoment, needsRepair: boolean): readonly Experiment[] {
   const { trace, ordinal, scenario } = moment
   const workloads = workloadsUntil(historyOf(moment), ordinal).toReversed()
-  const agent = servingAgent(workloads, ordinal)
+  const agent = agentOfRunningTask(workloads, ordinal)
   if (agent === undefined) return []
   const crashMaster: Experiment = { kind: 'crash', action: { do: 'crashMaster' } }
   const addFramework: Experiment[] = scenario.frameworks.length === 1 ? [{ kind: 'addFramework' }] : []
@@ -89,9 +91,9 @@ function brokenVersion({ trace, ordinal }: TraceMoment, { id, framework }: Workl
 function higherWeight({ entries }: DrfOrder): Experiment[] {
   const [first, last] = [entries[0], entries.at(-1)]
   if (!first || !last || first.role === last.role || last.share === 0) return []
-  // DRF sorts by `share / weight`, so the weight must exceed `last.share` divided by that value of the first.
-  const needed = Math.floor(last.share / (first.share / first.weight) + ROUNDING_TOLERANCE) + 1
-  const weight = needed > last.weight && needed <= MAX_WEIGHT ? needed : 2 * last.weight
+  // DRF sorts by `share / weight`, so we need `last.share / weight < first.share / first.weight`.
+  const weightToLead = Math.floor(last.share / (first.share / first.weight) + ROUNDING_TOLERANCE) + 1
+  const weight = weightToLead > last.weight && weightToLead <= MAX_WEIGHT ? weightToLead : 2 * last.weight
   const action = { do: 'setWeight', role: last.role, weight } as const
   return [{ kind: 'weight', name: last.framework, amount: weight, action }]
 }
@@ -108,13 +110,13 @@ function cpuLimit(moment: TraceMoment, { entries }: DrfOrder): Experiment[] {
 }
 
 /** The agent of the newest task that runs, both in the master's view and in fact (there is no `discrepancy`). */
-function servingAgent(workloads: readonly Workload[], ordinal: number): string | undefined {
+function agentOfRunningTask(workloads: readonly Workload[], ordinal: number): string | undefined {
   for (const { tasks } of workloads) {
-    const serving = tasks.findLast(({ steps }) => {
+    const running = tasks.findLast(({ steps }) => {
       const step = stepAt(steps, ordinal)
       return step?.state === 'running' && step.discrepancy === null
     })
-    if (serving) return serving.agent
+    if (running) return running.agent
   }
   return undefined
 }
@@ -125,7 +127,7 @@ function isStableApp({ kind, counts }: Workload, ordinal: number): boolean {
   return kind === 'app' && now !== undefined && now.wanted > 0 && now.running >= now.wanted && !now.deploying
 }
 
-/** Whether the run has had an action of the experiment's kind. An earlier update need not have been a broken one. */
+/** Whether the run has had an action of the experiment's kind. `possibleExperiments` checks the two exceptions. */
 function wasTried(moment: TraceMoment, experiment: Experiment): boolean {
   if (experiment.kind === 'addFramework' || experiment.kind === 'brokenVersion') return false
   return stepsUntil(historyOf(moment).actions, moment.ordinal).some(({ action }) => action.do === experiment.action.do)

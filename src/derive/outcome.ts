@@ -2,6 +2,7 @@
  * Finds the index of the trace record that first shows the result of a user's change, where playback then pauses. A fix
  * is a suggested change that gets waiting instances running. A chapter is an episode of the run, such as a launch.
  * A workload is an app or a job. The `…Outcome` functions return null until the run is simulated far enough.
+ * `overview.settledAt` is the record at which a chapter has its result. A gain is a rise in running instances.
  */
 import { partitionPoint } from '#base/search.ts'
 import { TRAITS } from '#model/actions/traits.ts'
@@ -24,14 +25,14 @@ const WAIT_FOR_INSTANCES_MS = 30_000
 /** Tolerance around `worksAtMs`, which is when the scheduler saw the launch; the history has the master's time. */
 const LAUNCH_SLACK_MS = 5000
 /** Time in which a status update gets from the master to the client. */
-const REPORT_MS = 50
+const REPORT_TO_CLIENT_MS = 50
 
 export function findOutcomeRecord(overview: Overview, run: SimulatedSoFar, change: Change): number | null {
   if ('worksAtMs' in change) return fixOutcome(overview, run, change.worksAtMs)
   const { atMs } = change
   const { frameworks, actions } = run.scenario
   const isJoin = frameworks.some(({ startAtMs }) => startAtMs === atMs)
-  const ordinal = isJoin ? joinOutcome(overview, run, atMs) : actionOutcome(overview, run, atMs)
+  const ordinal = isJoin ? newFrameworkOutcome(overview, run, atMs) : actionOutcome(overview, run, atMs)
   const changesShares = isJoin || actions.some((action) => action.atMs === atMs && TRAITS[action.do].subject === 'role')
   if (ordinal === null || !changesShares) return ordinal
   // The result is the DRF order, which an open offer would distort. Search forwards (1) for a moment without one.
@@ -45,7 +46,7 @@ function actionOutcome(overview: Overview, run: SimulatedSoFar, atMs: number): n
 }
 
 /** A framework that joins has its outcome with its first offers, or with the result of a chapter that begins by then. */
-function joinOutcome(overview: Overview, run: SimulatedSoFar, atMs: number): number | null {
+function newFrameworkOutcome(overview: Overview, run: SimulatedSoFar, atMs: number): number | null {
   const offersMs = atMs + 2 * run.scenario.master.allocationIntervalMs // It may just miss the first allocation.
   if (run.at <= offersMs) return null
   const afterOffers = run.trace.ordinalAt(offersMs)
@@ -58,18 +59,18 @@ function joinOutcome(overview: Overview, run: SimulatedSoFar, atMs: number): num
 function fixOutcome(overview: Overview, run: SimulatedSoFar, worksAtMs: number): number | null {
   const { trace } = run
   if (run.at <= worksAtMs + WAIT_FOR_INSTANCES_MS) return null
-  const gain = completingGain(run, worksAtMs)
+  const gain = lastGainOfFix(run, worksAtMs)
   if (!gain) return trace.ordinalAt(worksAtMs)
-  // The master knows of the gain first. Its chapter is settled (has its result) when the client has heard too.
+  // The master knows of the gain first. We pause when the client knows too: when the chapter settles, if soon.
   const { ordinal, atMs } = gain.step
   const chapter = chapterOfWorkload(overview, gain.workload, ordinal)
   const settledOrdinal = chapter ? overview.settledAt(chapter.id) : null
   const deadlineOrdinal = trace.ordinalAt(atMs + WAIT_FOR_INSTANCES_MS)
   const settlesSoon = settledOrdinal !== null && settledOrdinal > ordinal && settledOrdinal <= deadlineOrdinal
-  return settlesSoon ? settledOrdinal : trace.ordinalAt(atMs + REPORT_MS)
+  return settlesSoon ? settledOrdinal : trace.ordinalAt(atMs + REPORT_TO_CLIENT_MS)
 }
 
-/** The rises in the number of running instances, of all workloads, within a period. */
+/** The gains of all workloads within a period. */
 function instanceGains(run: SimulatedSoFar, fromMs: number, toMs: number) {
   const { events } = historyOf(run)
   const indexAt = (ms: number) => partitionPoint(0, events.length, (k) => (events[k] as HistoryEvent).step.atMs < ms)
@@ -80,7 +81,7 @@ function instanceGains(run: SimulatedSoFar, fromMs: number, toMs: number) {
 }
 
 /** Finds the gain nearest to `worksAtMs`, and follows its workload until that has all instances, or as many as it gets. */
-function completingGain(run: SimulatedSoFar, worksAtMs: number) {
+function lastGainOfFix(run: SimulatedSoFar, worksAtMs: number) {
   const gains = instanceGains(run, worksAtMs - LAUNCH_SLACK_MS, worksAtMs + WAIT_FOR_INSTANCES_MS)
   const nearest = least(gains, ({ step }) => Math.abs(step.atMs - worksAtMs))
   if (!nearest || nearest.step.atMs > worksAtMs + LAUNCH_SLACK_MS) return undefined

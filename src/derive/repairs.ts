@@ -36,7 +36,8 @@ export function repairsAt(moment: TraceMoment): readonly UntimedAction[] {
   const pastActions = stepsUntil(historyOf(moment).actions, ordinal).map(({ action }) => action)
   const repairs = new Map<string, UntimedAction>()
   for (const action of pastActions) {
-    const target = action.impossible === undefined ? targetOf(action as Action) : null
+    const wasRefused = action.impossible !== undefined
+    const target = wasRefused ? null : targetOf(action as Action)
     const { repair } = TRAITS[action.do]
     // A fault adds its repair, or moves it to the end. Any other action may itself be a repair, which is then done.
     if (target && repair) {
@@ -58,7 +59,7 @@ export function canRollBack({ kind, counts, versions }: Workload, ordinal: numbe
   return isUpdating && (kind === 'app' || kind === 'pod') && (now.old > 0 || now.running < now.wanted)
 }
 
-/** Marathon omits these while they are empty, and an update keeps what it omits. */
+/** Marathon omits these while they are empty, and an update keeps omitted fields. So a rollback sends them empty. */
 export const EMPTY_APP_KEYS: Readonly<Record<string, unknown>> = {
   constraints: [],
   dependencies: [],
@@ -69,40 +70,40 @@ export const EMPTY_APP_KEYS: Readonly<Record<string, unknown>> = {
   secrets: {},
 }
 
-function revertsChangesOf(version: Version, before: Version): boolean {
-  const inverse = before.changes.map(({ path, from, to }) => [path, to, from])
+function revertsChangesOf(version: Version, previous: Version): boolean {
+  const inverse = previous.changes.map(({ path, from, to }) => [path, to, from])
   const changes = version.changes.map(({ path, from, to }) => [path, from, to])
   return sameJson(inverse, changes)
 }
 
-/** An app that keeps failing since a completed update has no deployment to cancel; it gets its former definition. */
-function restoreFormerDefinition(moment: TraceMoment, workload: Workload): UntimedAction | null {
+/** An app that keeps failing since a completed update has no deployment to cancel; it gets its previous definition. */
+function restorePreviousDefinition(moment: TraceMoment, workload: Workload): UntimedAction | null {
   const { id, framework, kind, versions, counts } = workload
   const { trace, ordinal } = moment
   const version = stepAt(versions, ordinal)
   // Version numbers start at 1, so the previous version has the index `number - 2`.
-  const before = version?.cause === 'update' ? versions[version.number - 2] : undefined
+  const previous = version?.cause === 'update' ? versions[version.number - 2] : undefined
   const now = stepAt(counts, ordinal)
-  if (kind !== 'app' || !version || !before || now?.presence !== 'present') return null
-  const isAlreadyRollback = revertsChangesOf(version, before)
-  const current = appAt(trace, framework, id, ordinal)
-  if (isAlreadyRollback || !current || !isLooping(moment, current)) return null
-  const former = appAt(trace, framework, id, version.ordinal - 1)?.point.app
-  if (!former) return null
-  const { version: _version, versionInfo: _info, ...definition } = former as Readonly<Record<string, unknown>>
+  if (kind !== 'app' || !version || !previous || now?.presence !== 'present') return null
+  const isAlreadyRollback = revertsChangesOf(version, previous)
+  const snapshot = appAt(trace, framework, id, ordinal)
+  if (isAlreadyRollback || !snapshot || !isLooping(moment, snapshot)) return null
+  const stored = appAt(trace, framework, id, version.ordinal - 1)?.point.app
+  if (!stored) return null
+  const { version: _version, versionInfo: _info, ...definition } = stored as Readonly<Record<string, unknown>>
   return { do: 'updateApp', framework, app: { ...EMPTY_APP_KEYS, ...definition, instances: now.wanted }, force: true }
 }
 
 /** Rollbacks of updates that are being deployed or have led to a crash loop, the newest first. */
 export function rollbacksAt(moment: TraceMoment): readonly UntimedAction[] {
   const { ordinal } = moment
-  const updatedAt = ({ versions }: Workload): number => stepAt(versions, ordinal)?.ordinal ?? -1
+  const updateOrdinalOf = ({ versions }: Workload): number => stepAt(versions, ordinal)?.ordinal ?? -1
   return workloadsUntil(historyOf(moment), ordinal)
     .filter(({ versions }) => stepAt(versions, ordinal)?.cause === 'update')
-    .sort((a, b) => updatedAt(b) - updatedAt(a))
+    .sort((a, b) => updateOrdinalOf(b) - updateOrdinalOf(a))
     .flatMap((workload): UntimedAction | [] =>
       canRollBack(workload, ordinal)
         ? { do: 'cancelDeployment', framework: workload.framework, app: workload.id }
-        : (restoreFormerDefinition(moment, workload) ?? []),
+        : (restorePreviousDefinition(moment, workload) ?? []),
     )
 }

@@ -1,7 +1,7 @@
 /**
  * Chooses the state machine that the chart panel shows: the one that an event changed, or the one behind a diagram
  * lane. A machine's id is a component (`master`) or something inside one (`master/task:web.1`). An `ordinal` is the
- * index of a trace record.
+ * index of a trace record. A role is a kind of component, not a Mesos role.
  */
 import { type Role, roleOf } from '#model/roles.ts'
 import type { TraceStore } from '#model/trace/store.ts'
@@ -9,9 +9,9 @@ import { greatest } from 'd3'
 import { type StateChange, stateIndex, readStateRecord } from '../trace/stateIndex.ts'
 
 /** Number of records that are searched back for a change of state. */
-const MAX_LOOKBACK = 20_000
+const MAX_LOOKBACK_RECORDS = 20_000
 /** Ids of machines, best first, for an event that changes several: tasks, then whole components, then offers. */
-const PREFERRED = [/\/(?:task|instance|process|taskgroup):/, /^[^/]*$/, /\/offer:/]
+const PREFERRED_MACHINES = [/\/(?:task|instance|process|taskgroup):/, /^[^/]*$/, /\/offer:/]
 
 /** Whether a record begins the handling of an event; its effects follow it directly. */
 function beginsEvent(trace: TraceStore, i: number): boolean {
@@ -28,8 +28,8 @@ export function endOfEvent(trace: TraceStore, ordinal: number): number {
 
 /** Lower is better. A machine that was just created (`before` is '') ranks after all others. */
 function rankOf({ of: machineId, before }: StateChange): number {
-  const rank = PREFERRED.findIndex((pattern) => pattern.test(machineId))
-  return (rank < 0 ? PREFERRED.length : rank) + (before === '' ? PREFERRED.length + 1 : 0)
+  const rank = PREFERRED_MACHINES.findIndex((pattern) => pattern.test(machineId))
+  return (rank < 0 ? PREFERRED_MACHINES.length : rank) + (before === '' ? PREFERRED_MACHINES.length + 1 : 0)
 }
 
 /** The best-ranked state change in a record's event, or null. Ignores machines that ended (`state` is ''). */
@@ -44,7 +44,7 @@ export function mainStateChange(trace: TraceStore, ordinal: number): StateChange
 
 /** The change of the event at a record, or else of the latest event before it that changed a state. */
 export function latestChange(trace: TraceStore, ordinal: number): StateChange | null {
-  for (let i = endOfEvent(trace, ordinal); i >= Math.max(0, ordinal - MAX_LOOKBACK); i -= 1) {
+  for (let i = endOfEvent(trace, ordinal); i >= Math.max(0, ordinal - MAX_LOOKBACK_RECORDS); i -= 1) {
     const entersState = trace.typeOf(i) === 'state' && trace.toAt(i) !== ''
     if (entersState) return mainStateChange(trace, i)
   }
@@ -53,7 +53,7 @@ export function latestChange(trace: TraceStore, ordinal: number): StateChange | 
 
 /** The diagram's lanes that stand for all components of a role. Most are named after that role. */
 const ROLE_LANES: readonly Role[] = ['observer', 'updates', 'execdriver', 'executor', 'task', 'daemon', 'process']
-const LANE_ALIASES = new Map(Object.entries({ agents: 'agent', executors: 'executor', 'process-executor': 'executor' }))
+const ROLE_BY_LANE = new Map(Object.entries({ agents: 'agent', executors: 'executor', 'process-executor': 'executor' }))
 
 /** The machine for the id of a component or a lane. For a lane of many components it is the one that changed last. */
 export function resolveLaneToMachine(
@@ -64,7 +64,7 @@ export function resolveLaneToMachine(
 ): string {
   const index = stateIndex(trace)
   if (id.startsWith('framework:')) return id.slice('framework:'.length)
-  const role = LANE_ALIASES.get(id) ?? ROLE_LANES.find((lane) => lane === id)
+  const role = ROLE_BY_LANE.get(id) ?? ROLE_LANES.find((lane) => lane === id)
   if (role === undefined) return id
   const hasRole = (machine: string): boolean => roleOf(machine, (name) => agents.has(name)) === role
   const components = index.ids.filter((machine) => !machine.includes('/') && hasRole(machine))
@@ -72,8 +72,8 @@ export function resolveLaneToMachine(
 }
 
 /**
- * Returns the machine of the newest instance at a record, or of the first one if none exists yet. A run without
- * instances uses the master's tasks instead.
+ * Returns the machine of the newest Marathon instance or BCS taskgroup at a record, or of the first one if none exists
+ * yet. A run without either uses the master's tasks instead.
  */
 export function newestTaskMachine(trace: TraceStore, ordinal: number): string | null {
   const index = stateIndex(trace)

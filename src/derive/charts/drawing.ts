@@ -2,7 +2,7 @@
  * Decides what a state chart shows, from the machine and its hand-written plan (plans.ts); layout.ts adds the pixels.
  * - A box is one state, or a fold: several rare states, collapsed until the user clicks the box.
  * - A frame is an outline around related boxes.
- * - An arrow bundles all transitions (moves) from one box or frame to another.
+ * - An arrow bundles links from one box or frame to another. A link is one transition (`Move`) with its two boxes.
  * For example, this plan draws all transitions from staging or running to finished or failed as one arrow,
  * launched → ended. A grid is a list of rows, and names are separated by spaces.
  *   grid: ['staging running', 'ended ended'],
@@ -24,7 +24,7 @@ export interface Box {
   readonly kind: 'state' | 'fold' | 'collapsedFrame'
   /** Dotted paths of the states in the box. */
   readonly states: readonly string[]
-  /** Replaces many arrows. `restores`: leads to whichever state was saved. `fromAny`: every state leads here. */
+  /** Replaces arrows. `restores`: leads to any state saved before a restart. `fromAny`: every state leads here. */
   readonly note: 'restores' | 'fromAny' | null
   readonly rows: Span
   readonly columns: Span
@@ -35,6 +35,7 @@ export interface Frame {
   readonly id: string
   readonly name: string
   readonly boxes: readonly Box[]
+  /** Whether its states follow each other in any order. The frame's title then says so, in place of arrows. */
   readonly isAnyOrder: boolean
 }
 
@@ -55,7 +56,7 @@ export interface Drawing {
 
 const EXTRA_ROW_COLUMNS = 4
 /** A box that leads to at least this many boxes of a frame gets a single arrow, to the frame. */
-const MIN_MERGED = { wholeChart: 2, openFold: 3 }
+const MIN_TARGETS_FOR_FRAME_ARROW = { wholeChart: 2, openFold: 3 }
 
 const splitNames = (text: string | undefined): readonly string[] => text?.split(' ') ?? []
 /** The dotted paths of the states that a machine can be in. `chart.next` maps each of them to its transitions. */
@@ -71,19 +72,19 @@ function drawWholeChart(chart: Chart, plan: Plan): Drawing {
   const boxes = boxesInGrid(plan, plan.grid, (id) => wholeChartCell(chart, plan, id))
   const frames = framesOf(plan, boxes)
   const links = linksBetween(chart, boxes).filter((link) => isOnUsualPath(plan, link) || !isCoveredByNote(frames, link))
-  return { boxes, frames, arrows: bundleIntoArrows(plan, links, frames, MIN_MERGED.wholeChart) }
+  return { boxes, frames, arrows: bundleIntoArrows(plan, links, frames, MIN_TARGETS_FOR_FRAME_ARROW.wholeChart) }
 }
 
 /** Draws a fold's states in a frame, among their neighbours, with only the arrows from and to those states. */
 function drawOpenFold(chart: Chart, plan: Plan, fold: string): Drawing {
-  const unfolded = foldStates(chart, plan, fold)
+  const openStates = foldStates(chart, plan, fold)
   const grid = plan.folds?.[fold]?.grid ?? plan.grid
-  const boxes = boxesInGrid(plan, grid, (id) => openFoldCell(chart, plan, id, unfolded))
-  const inFold = boxes.filter(({ states }) => states.length === 1 && unfolded.includes(states[0] as string))
+  const boxes = boxesInGrid(plan, grid, (id) => openFoldCell(chart, plan, id, openStates))
+  const inFold = boxes.filter(({ states }) => states.length === 1 && openStates.includes(states[0] as string))
   const frames = [{ id: `frame:${fold}`, name: fold, boxes: inFold, isAnyOrder: false }]
-  const touchesFold = ({ move }: Link): boolean => unfolded.includes(move.from) || unfolded.includes(move.to)
+  const touchesFold = ({ move }: Link): boolean => openStates.includes(move.from) || openStates.includes(move.to)
   const links = linksBetween(chart, boxes).filter(touchesFold)
-  return { boxes, frames, arrows: bundleIntoArrows(plan, links, frames, MIN_MERGED.openFold) }
+  return { boxes, frames, arrows: bundleIntoArrows(plan, links, frames, MIN_TARGETS_FOR_FRAME_ARROW.openFold) }
 }
 
 /** The leaf states in a fold. The plan lists a leaf by the end of its path, or a whole subtree by its full path. */
@@ -105,9 +106,9 @@ function wholeChartCell(chart: Chart, plan: Plan, id: string): CellContent {
   return { kind: 'state', states }
 }
 
-/** In an open fold, a cell names one of the `unfolded` states, or else a neighbour: a frame or box of the whole chart. */
-function openFoldCell(chart: Chart, plan: Plan, id: string, unfolded: readonly string[]): CellContent {
-  const state = unfolded.find((path) => pathEndsWith(path, id))
+/** In an open fold, a cell names one of `openStates`, or else a neighbour: a frame or box of the whole chart. */
+function openFoldCell(chart: Chart, plan: Plan, id: string, openStates: readonly string[]): CellContent {
+  const state = openStates.find((path) => pathEndsWith(path, id))
   if (state) return { kind: 'state', states: [state] }
   const frame = plan.frames?.[id]
   if (!frame) return wholeChartCell(chart, plan, id)

@@ -44,7 +44,7 @@ const DIAGONAL_PENALTY = 100
 
 export function layOutChart(drawing: Drawing, area: Size, texts: ChartTexts): Layout {
   const { size, rects, channels, groupsListingStates } = placeBoxes(drawing, area, texts)
-  const solids = [...rects.values()]
+  const boxRects = [...rects.values()]
   const titles = new Map<string, Label>()
   const outlines: Rect[] = []
   for (const frame of drawing.frames) {
@@ -54,33 +54,36 @@ export function layOutChart(drawing: Drawing, area: Size, texts: ChartTexts): La
     outlines.push(...outlineOf(rect))
   }
   const whole = { left: 0, top: 0, right: size.width, bottom: size.height }
-  const routingSpace = { area: whole, solids: [...solids, ...titles.values()], segments: outlines, channels }
-  const routed = routeArrows({ rects, routingSpace }, drawing.arrows, texts)
-  return { size, rects, titles, routingSpace, groupsListingStates, lines: routed }
+  // Arrows run along `channels` between the boxes. They may cross `segments`, but not `solids`.
+  const routingSpace = { area: whole, solids: [...boxRects, ...titles.values()], segments: outlines, channels }
+  const lines = routeArrows({ rects, routingSpace }, drawing.arrows, texts)
+  return { size, rects, titles, routingSpace, groupsListingStates, lines }
 }
 
-function routeArrows(base: BoxLayout, arrows: readonly Arrow[], texts: ChartTexts): readonly Line[] {
+function routeArrows(boxes: BoxLayout, arrows: readonly Arrow[], texts: ChartTexts): readonly Line[] {
   const distance = ({ from, to }: Arrow): number => {
-    const [a, b] = [base.rects.get(from) as Rect, base.rects.get(to) as Rect]
-    const [x, y] = [Math.max(a.left - b.right, b.left - a.right, 0), Math.max(a.top - b.bottom, b.top - a.bottom, 0)]
-    return x + y + (x > 0 && y > 0 ? DIAGONAL_PENALTY : 0)
+    const [a, b] = [boxes.rects.get(from) as Rect, boxes.rects.get(to) as Rect]
+    const [dx, dy] = [Math.max(a.left - b.right, b.left - a.right, 0), Math.max(a.top - b.bottom, b.top - a.bottom, 0)]
+    return dx + dy + (dx > 0 && dy > 0 ? DIAGONAL_PENALTY : 0)
   }
   // True for the same box or frame, and for a box and the frame around it.
-  const rectsOverlap = (a: string, b: string): boolean => overlaps(base.rects.get(a) as Rect, base.rects.get(b) as Rect)
+  const rectsOverlap = (a: string, b: string): boolean =>
+    overlaps(boxes.rects.get(a) as Rect, boxes.rects.get(b) as Rect)
   const lines: Line[] = []
   // Neighbours first: they get the straight lines.
   for (const arrow of arrows.toSorted((a, b) => distance(a) - distance(b))) {
     // An arrow in the opposite direction needs space beside this one.
     const hasReverse = arrows.some(({ from, to }) => rectsOverlap(from, arrow.to) && rectsOverlap(to, arrow.from))
-    const [points = []] = routesFor(base, arrow, lines, hasReverse)
+    const [points = []] = routesFor(boxes, arrow, lines, hasReverse)
     lines.push({ arrow, points, label: null })
   }
-  const without = (i: number): readonly Line[] => lines.toSpliced(i, 1)
+  const otherLines = (i: number): readonly Line[] => lines.toSpliced(i, 1)
   // Label every line; then reroute those whose label found no space.
-  for (const [i, line] of lines.entries()) lines[i] = withPlacedLabel(base, line, texts.label(line.arrow), without(i))
+  for (const [i, line] of lines.entries())
+    lines[i] = withPlacedLabel(boxes, line, texts.label(line.arrow), otherLines(i))
   for (const [i, { arrow, label }] of lines.entries()) {
-    const moved = label ? null : routeExtraArrow(base, arrow, texts.label(arrow), without(i))
-    if (moved?.label) lines[i] = moved
+    const rerouted = label ? null : routeExtraArrow(boxes, arrow, texts.label(arrow), otherLines(i))
+    if (rerouted?.label) lines[i] = rerouted
   }
   return lines
 }
@@ -121,12 +124,12 @@ export function withPlacedLabel({ routingSpace }: BoxLayout, line: Line, text: s
 }
 
 /** Routes one more arrow without moving the others, along the best route that has space for its label. */
-export function routeExtraArrow(base: BoxLayout, arrow: Arrow, text: string, others: readonly Line[]): Line {
-  let best: Line | undefined
-  for (const points of routesFor(base, arrow, others)) {
-    const line = withPlacedLabel(base, { arrow, points, label: null }, text, others)
+export function routeExtraArrow(boxes: BoxLayout, arrow: Arrow, text: string, others: readonly Line[]): Line {
+  let bestUnlabelled: Line | undefined
+  for (const points of routesFor(boxes, arrow, others)) {
+    const line = withPlacedLabel(boxes, { arrow, points, label: null }, text, others)
     if (line.label) return line
-    best ??= line
+    bestUnlabelled ??= line
   }
-  return best ?? { arrow, points: [], label: null }
+  return bestUnlabelled ?? { arrow, points: [], label: null }
 }

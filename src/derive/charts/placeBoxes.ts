@@ -18,20 +18,20 @@ export const MARGIN = 12
 const CLEARANCE = 3
 /** Padding plus border. */
 const BOX_INSET = 6
-/** Width factor of bold text, in which visited states are named. */
-const BOLD = 1.04
+/** Visited states are named in bold, so every name is measured as bold. */
+const BOLD_WIDTH_FACTOR = 1.04
 const BOX_WIDTH = { min: 84, max: 130 }
 const COLUMN_GAP = { min: 36, wanted: 104, max: 170 }
 const ROW_GAP = { min: 32, wanted: 40, max: 84 }
 /** If a column would be narrower than this, a wide grid is transposed. */
-const NARROW_COLUMN = 140
+const MIN_COLUMN_WIDTH = 140
 /** A group extends this far beyond its cells on each side, to fit the list of its states. */
 const GROUP_OVERHANG = 14
 /** Line limits for a group's list of states, tried in order until the rows are far enough apart for the arrows. */
 const LIST_LINES = [5, 3, 2]
 
 /** Distance of the outermost channel (a free track along which arrows run) from the grid. */
-const OUTER_CHANNEL = 24
+const OUTER_CHANNEL_DISTANCE = 24
 /** Distances of the arrow channels from the middle of their gap. */
 const CHANNEL_OFFSETS = [0, -10, 10, -22, 22]
 
@@ -70,7 +70,7 @@ export function placeBoxes(drawing: Drawing, area: Size, texts: BoxTexts) {
 /** Swaps rows and columns if the grid is too wide for the area. */
 function orientedBoxes(boxes: readonly Box[], area: Size): readonly Box[] {
   const [columns, rows] = [gridLength(boxes, 'columns'), gridLength(boxes, 'rows')]
-  const isTooWide = area.width / columns < NARROW_COLUMN && rows < columns
+  const isTooWide = area.width / columns < MIN_COLUMN_WIDTH && rows < columns
   return isTooWide ? boxes.map((box) => ({ ...box, rows: box.columns, columns: box.rows })) : boxes
 }
 
@@ -91,13 +91,14 @@ function sizeBox(box: Box, columns: Axis, texts: BoxTexts, listLinesPerRow: numb
   return { ...box, left, right, ...measureBox(box, texts, right - left, listLinesPerRow * cellCount(box.rows)) }
 }
 
-/** Height of a box: its name, a line for the time, and in a group its states or else one line with their number. */
+/** Height of a box: its name, a line for its time in the run, and in a group its states or else their number. */
 function measureBox(box: Box, texts: BoxTexts, width: number, maxListLines: number) {
   const textWidth = width - 2 * BOX_INSET
   const memberLines = box.kind === 'state' ? 0 : wrapChartText(texts.members(box), SMALL_TEXT.size, textWidth).length
   const isListing = memberLines > 0 && memberLines <= maxListLines
-  const smallLines = 1 + (isListing ? memberLines : Math.min(memberLines, 1))
-  const nameLines = wrapChartText(texts.name(box), NAME_TEXT.size * BOLD, textWidth).length
+  const countLines = memberLines > 0 ? 1 : 0
+  const smallLines = 1 + (isListing ? memberLines : countLines)
+  const nameLines = wrapChartText(texts.name(box), NAME_TEXT.size * BOLD_WIDTH_FACTOR, textWidth).length
   return { height: nameLines * NAME_TEXT.line + smallLines * SMALL_TEXT.line + 2 * BOX_INSET, isListing }
 }
 
@@ -140,8 +141,8 @@ function arrowChannels({ cells, length }: Axis): readonly number[] {
   return gapEnds.flatMap((end, i) => {
     const start = cells[i - 1]?.end ?? 0
     let middle = Math.round((start + end) / 2)
-    if (i === 0) middle = end - OUTER_CHANNEL
-    else if (i === cells.length) middle = start + OUTER_CHANNEL
+    if (i === 0) middle = end - OUTER_CHANNEL_DISTANCE
+    else if (i === cells.length) middle = start + OUTER_CHANNEL_DISTANCE
     return CHANNEL_OFFSETS.map((by) => middle + by).filter((at) => at > start + CLEARANCE && at < end - CLEARANCE)
   })
 }

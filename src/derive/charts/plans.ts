@@ -1,6 +1,6 @@
 /**
- * Hand-written layouts of the state charts, read by drawing.ts: the grid position of each state, and which states are
- * grouped. Groups are for drawing only, and arrows come from the machine. Lists of names are separated by spaces.
+ * A plan is the hand-written layout of a state chart, read by drawing.ts: the position of each state, frames and folds.
+ * These are for drawing only, and arrows come from the machine. Lists of names are separated by spaces.
  */
 
 /**
@@ -19,14 +19,14 @@ export interface Fold {
 
 export interface Plan {
   readonly grid: Grid
-  /** Outlines around boxes, by name. What all boxes of a frame can do is drawn once, from the frame. */
+  /** Outlines around the listed boxes. A transition that all those boxes share is drawn once, from the frame. */
   readonly frames?: Readonly<Record<string, string>>
   readonly folds?: Readonly<Record<string, Fold>>
-  /** The usual path. Its arrows are always drawn from box to box. */
+  /** The states of a run without failures, in order. Their arrows are always drawn from box to box. */
   readonly usual?: string
   /** A frame whose states follow each other in any order. Its title says so, in place of the arrows. */
   readonly anyOrder?: string
-  /** A state that leads to whichever state was saved. A note says so, in place of the arrows. */
+  /** An initial state that leads to any state saved before a restart. A note says so, in place of the arrows. */
   readonly restores?: string
   /** A state that every state leads to. A note says so, in place of the arrows. */
   readonly fromAny?: string
@@ -187,7 +187,7 @@ const PLAIN_SCHEDULER: Plan = {
   frames: { running: 'unregistered subscribing registered' },
 }
 
-/** By kind of component. A machine without a plan is drawn in the order of its states. */
+/** By kind of machine: `COMPONENT`, or `COMPONENT/THING_IN_IT`. Without a plan, states are drawn in order. */
 export const PLANS: Readonly<Record<string, Plan>> = {
   master: { grid: ['contending recovering leading'] },
   'master/framework': {

@@ -25,18 +25,19 @@ export const LINE_SPACING = 9
 /** Minimum length of a segment, so that an arrowhead fits. */
 const MIN_SEGMENT = 12
 /** Ends of arrows keep clear of the round corners. */
-const CORNER = 9
+const CORNER_CLEARANCE = 9
 const PORT_STEP = 7
 /** In port steps from the middle of an edge; sparser further out. */
 const PORT_OFFSETS = [0, -1, 1, -2, 2, -4, 4, -6, 6, -9, 9, -13, 13, -20, 20]
 /** Gap between an arrow and a box or label beside it. */
 export const CLEARANCE = 3
-const MAX_ROUTES = 30
+const MAX_BENT_ROUTES = 30
 
 const point = (x: number, y: number): Point => ({ x, y })
 
 /** Yields the straight routes from `a` to `b`, then the bent ones, each by cost; if all are blocked, the least bad. */
 export function* routesBetween(a: Rect, b: Rect, space: RoutingSpace, hasReverse: boolean) {
+  // If there is also an arrow from `b` to `a`, the two prefer opposite sides of the middle.
   const reverseGap = hasReverse ? PORT_STEP : 0
   const shift = (isForward: boolean): number => (isForward ? -reverseGap : reverseGap)
   const [flippedA, flippedB] = [flippedRect(a), flippedRect(b)]
@@ -55,7 +56,7 @@ export function* routesBetween(a: Rect, b: Rect, space: RoutingSpace, hasReverse
     ...bentRoutes(a, b, space.channels.x),
     ...flipBack(bentRoutes(flippedA, flippedB, space.channels.y)),
   ].map(withCollisionCost)
-  for (const { points } of bent.filter(isClear).sort(byCost).slice(0, MAX_ROUTES)) yield points
+  for (const { points } of bent.filter(isClear).sort(byCost).slice(0, MAX_BENT_ROUTES)) yield points
   const [cheapest] = [...straight, ...bent].sort(byCost)
   if (cheapest && !isClear(cheapest)) yield cheapest.points
 }
@@ -63,9 +64,8 @@ export function* routesBetween(a: Rect, b: Rect, space: RoutingSpace, hasReverse
 /** Returns the ports on an edge between two coordinates, from its middle outwards. */
 function ports(from: number, to: number): readonly number[] {
   const middle = Math.round((from + to) / 2)
-  return PORT_OFFSETS.map((steps) => middle + steps * PORT_STEP).filter(
-    (port) => port >= from + CORNER && port <= to - CORNER,
-  )
+  const avoidsCorners = (port: number): boolean => port >= from + CORNER_CLEARANCE && port <= to - CORNER_CLEARANCE
+  return PORT_OFFSETS.map((steps) => middle + steps * PORT_STEP).filter(avoidsCorners)
 }
 
 interface Route {
@@ -92,14 +92,14 @@ function straightRoutes(a: Rect, b: Rect, shift: number): readonly Route[] {
 function bentRoutes(a: Rect, b: Rect, channels: readonly number[]): readonly Route[] {
   const routes: Route[] = []
   const gapTo = (box: Rect, x: number): number => Math.abs(x - edgeFacing(box, x))
-  const topPorts = ports(b.left, b.right).filter((x) => gapTo(a, x) >= MIN_SEGMENT)
+  const topOrBottomPorts = ports(b.left, b.right).filter((x) => gapTo(a, x) >= MIN_SEGMENT)
   const usableChannels = channels.filter((x) => gapTo(a, x) >= MIN_SEGMENT && gapTo(b, x) >= MIN_SEGMENT)
   for (const y of ports(a.top, a.bottom)) {
     const startCost = offCentre(y, a.top, a.bottom) + COST.bend
     const toFirstBend = (x: number) => [point(edgeFacing(a, x), y), point(x, y)]
     // One bend: across to a port of the top or bottom of `b`, then to that edge.
     const edgeY = clamp(y, b.top, b.bottom)
-    for (const x of Math.abs(edgeY - y) >= MIN_SEGMENT ? topPorts : []) {
+    for (const x of Math.abs(edgeY - y) >= MIN_SEGMENT ? topOrBottomPorts : []) {
       const cost = startCost + gapTo(a, x) + Math.abs(edgeY - y) + offCentre(x, b.left, b.right)
       routes.push({ points: [...toFirstBend(x), point(x, edgeY)], cost })
     }
@@ -123,11 +123,12 @@ function collisionCost(points: readonly Point[], { solids, segments }: RoutingSp
       isHorizontal(segment)
         ? { ...segment, top: segment.top - by, bottom: segment.bottom + by }
         : { ...segment, left: segment.left - by, right: segment.right + by }
-    const [narrow, wide] = [widened(CLEARANCE), widened(LINE_SPACING - 1)]
-    if (solids.some((solid) => overlaps(narrow, solid))) return COST.throughSolid
+    const [withClearance, withLineSpacing] = [widened(CLEARANCE), widened(LINE_SPACING - 1)]
+    if (solids.some((solid) => overlaps(withClearance, solid))) return COST.throughSolid
     for (const line of segments) {
-      if (isHorizontal(line) === isHorizontal(segment)) cost += overlaps(wide, inflateRect(line, 1)) ? COST.blocked : 0
-      else cost += overlaps(narrow, line) ? COST.crossing : 0
+      if (isHorizontal(line) === isHorizontal(segment))
+        cost += overlaps(withLineSpacing, inflateRect(line, 1)) ? COST.blocked : 0
+      else cost += overlaps(withClearance, line) ? COST.crossing : 0
     }
   }
   return cost

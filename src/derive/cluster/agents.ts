@@ -1,4 +1,4 @@
-/** The agents at a moment as the master counts them, with their status. Cheap enough for thousands of agents. */
+/** The agents at a playback position (`moment`): resources as the master counts them, and status. */
 import { getOrAdd, pushTo } from '#base/collections.ts'
 import { resourcesOf, subtractResources } from '#model/resources.ts'
 import type { AgentSpec } from '#model/scenario/types.ts'
@@ -21,7 +21,7 @@ export type NamedAmounts = readonly (readonly [name: string, amounts: Amounts])[
 export interface Usage {
   readonly total: Amounts
   readonly used: Amounts
-  /** Includes what is on offer. */
+  /** Not used by tasks or executors, so it includes what is on offer. */
   readonly unused: Amounts
   readonly usedBy: NamedAmounts
   readonly offeredTo: NamedAmounts
@@ -34,7 +34,7 @@ export interface AgentView extends Usage {
   readonly status: AgentStatus
 }
 
-function parseAll(texts: Readonly<Record<string, string>>): NamedAmounts {
+function parseEach(texts: Readonly<Record<string, string>>): NamedAmounts {
   return Object.entries(texts).map(([name, text]) => [name, parseAmounts(text)])
 }
 
@@ -50,10 +50,10 @@ function unusedReservations({ total, used }: AgentPoint): NamedAmounts {
 }
 
 function usageOf(point: AgentPoint): Usage {
-  const [total, usedBy] = [parseAmounts(point.total), parseAll(point.used)]
+  const [total, usedBy] = [parseAmounts(point.total), parseEach(point.used)]
   const used = sumAmounts(usedBy.map(([, amounts]) => amounts))
   const unused = subtractAmounts(total, used)
-  return { total, used, unused, usedBy, offeredTo: parseAll(point.offered), reservedFor: unusedReservations(point) }
+  return { total, used, unused, usedBy, offeredTo: parseEach(point.offered), reservedFor: unusedReservations(point) }
 }
 
 /** Pairs of a state in the agent's history and a status. The first state that holds gives the status. */
@@ -68,17 +68,18 @@ const STATUS_BY_STATE = [
   ['disconnected', 'unreachable'],
 ] as const
 
-/** Undefined for an agent without trouble. Only the master's state machine tells `drained` from `draining`. */
-function troubleOf(moment: TraceMoment, { id, steps }: Component): AgentStatus | undefined {
+/** Undefined for a normal agent. Only the master's state machine tells `drained` from `draining`. */
+function abnormalStatusOf(moment: TraceMoment, { id, steps }: Component): AgentStatus | undefined {
   const states = stepAt(steps, moment.ordinal)?.states
   const status = STATUS_BY_STATE.find(([state]) => states?.includes(state))?.[1]
   return status === 'draining' && stateInMaster(moment, 'agent', id).state?.endsWith('drained') ? 'drained' : status
 }
 
 interface CachedAgent {
+  /** The master's record of the agent's resources. */
   series: Series | undefined
   /** Index of the point (snapshot) of `series` that `view` shows; -1 before the agent has registered. */
-  point: number
+  pointIndex: number
   view: AgentView
 }
 
@@ -95,11 +96,11 @@ export const agentViews = memoizePerMoment((moment): readonly AgentView[] => {
   const byId = agentCache(moment.trace)
   const history = historyOf(moment)
   return agentsStartedBy(moment).map((spec) => {
-    const cached = getOrAdd(byId, spec.id, () => ({ series: undefined, point: -1, view: unregistered(spec) }))
+    const cached = getOrAdd(byId, spec.id, () => ({ series: undefined, pointIndex: -1, view: unregistered(spec) }))
     updateUsage(cached, spec, moment)
     const component = history.component(spec.id)
-    const isActive = cached.series?.values[cached.point] === 1 // An agent's series has the value 1 while it is active.
-    const status = (component && troubleOf(moment, component)) ?? (isActive ? 'active' : 'joining')
+    const isActive = cached.series?.values[cached.pointIndex] === 1 // The series' value flags an active agent.
+    const status = (component && abnormalStatusOf(moment, component)) ?? (isActive ? 'active' : 'joining')
     if (status !== cached.view.status) cached.view = { ...cached.view, status }
     return cached.view
   })
@@ -109,11 +110,11 @@ export const agentViews = memoizePerMoment((moment): readonly AgentView[] => {
 function updateUsage(cached: CachedAgent, spec: AgentSpec, { trace, ordinal }: TraceMoment): void {
   cached.series ??= trace.series.get(agentSeries(spec.id))
   if (!cached.series) return
-  const point = trace.pointAt(cached.series, ordinal)
-  if (point === cached.point) return
-  const usage = point < 0 ? unregistered(spec) : usageOf(trace.pointBody(cached.series, point) as AgentPoint)
+  const pointIndex = trace.pointAt(cached.series, ordinal)
+  if (pointIndex === cached.pointIndex) return
+  const usage = pointIndex < 0 ? unregistered(spec) : usageOf(trace.pointBody(cached.series, pointIndex) as AgentPoint)
   cached.view = { ...cached.view, ...usage }
-  cached.point = point
+  cached.pointIndex = pointIndex
 }
 
 const OUT_OF_REACH: ReadonlySet<AgentStatus> = new Set(['cutOff', 'down', 'unreachable', 'maintenance', 'gone'])

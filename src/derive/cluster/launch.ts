@@ -11,9 +11,10 @@ import { stateIndex } from '../trace/stateIndex.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { healthCheckPhases } from './checks.ts'
 import { awaitedTask, launchStateMachineIds, masterViewOfTask } from './tasks.ts'
-import { MAX_HISTORY, startsBeforeLaunch } from './launchWait.ts'
+import { MAX_CHANGES_READ, phaseStartsBeforeLaunch } from './launchWait.ts'
 
 const AGENT_PHASES = ['pulling', 'fetching', 'starting'] as const
+/** `sending`: the task travels to its agent. `reporting`: its TASK_RUNNING travels to the scheduler. */
 type PhaseKind = 'backoff' | 'offer' | 'sending' | (typeof AGENT_PHASES)[number] | 'reporting' | 'health' | 'readiness'
 
 export interface Phase {
@@ -28,7 +29,7 @@ export interface Launch {
   readonly agent: string
   /** Id of the task whose pull or fetch the phases show: in a pod, that of the slowest container. */
   readonly awaited: string
-  /** The master's states so far; the last one is the present one. */
+  /** The task's states in the master so far; the last one is the present one. */
   readonly states: readonly string[]
   readonly reason: string | null
   /** Consecutive, without gaps. */
@@ -49,10 +50,9 @@ export function launchOfTask(moment: TraceMoment, framework: string, id: string)
 
 /** The newest launch of an owner that satisfies `matches`; of a pod, that of its slowest container. */
 export function newestLaunch(moment: TraceMoment, matches: (owner: Owner) => boolean): Launch | null {
-  const task = tasksUntil(historyOf(moment), moment.ordinal).findLast(
-    (candidate) => matches(workloadOwner(candidate.workload)) && masterViewOfTask(moment, candidate),
-  )
-  const launch = task ? launchOf(moment, task) : null
+  const isCandidate = (task: Task) => matches(workloadOwner(task.workload)) && masterViewOfTask(moment, task)
+  const newest = tasksUntil(historyOf(moment), moment.ordinal).findLast(isCandidate)
+  const launch = newest ? launchOf(moment, newest) : null
   return launch && launch.awaited !== launch.id ? launchOfTask(moment, launch.owner.framework, launch.awaited) : launch
 }
 
@@ -68,13 +68,13 @@ function launchOf(moment: TraceMoment, task: Task): Launch | null {
   if (records[0]?.state !== 'TASK_STAGING') return { ...summary, phases: [], progress: 'done' }
 
   const starts = phaseStarts(moment, task, agent, records)
-  const confirmed = records.find(({ state, seenBy }) => state === 'TASK_RUNNING' && seenBy === 'scheduler')
-  if (!confirmed) {
+  const runningInScheduler = records.find(({ state, seenBy }) => state === 'TASK_RUNNING' && seenBy === 'scheduler')
+  if (!runningInScheduler) {
     const end = records.find(({ state }) => isTerminal(state))
     return { ...summary, phases: phasesUntil(starts, end?.at ?? moment.at), progress: end ? 'failed' : 'underWay' }
   }
-  const checks = healthCheckPhases(moment, owner, id, confirmed.ordinal)
-  const phases = phasesUntil([...starts, ...(checks?.starts ?? [])], checks?.endMs ?? confirmed.at)
+  const checks = healthCheckPhases(moment, owner, id, runningInScheduler.ordinal)
+  const phases = phasesUntil([...starts, ...(checks?.starts ?? [])], checks?.endMs ?? runningInScheduler.at)
   return { ...summary, phases, progress: checks?.progress ?? 'done' }
 }
 
@@ -83,9 +83,9 @@ function phaseStarts(moment: TraceMoment, task: Task, agent: string, records: re
   const [staging] = records
   if (!staging) return []
   const owner = workloadOwner(task.workload)
-  const starts = startsBeforeLaunch(moment, task, staging)
+  const starts = phaseStartsBeforeLaunch(moment, task, staging)
   const stateMachines = launchStateMachineIds(moment, agent, { id: task.id, owner })
-  const onAgent = stateMachines.flatMap((id) => startsOnAgent(moment, id, staging.ordinal))
+  const onAgent = stateMachines.flatMap((id) => phaseStartsOnAgent(moment, id, staging.ordinal))
   starts.push(['sending', staging.at], ...onAgent)
   const arrived = records.find(({ seenBy }) => seenBy === 'agent')
   if (arrived && onAgent.length === 0) starts.push(['starting', arrived.at])
@@ -101,8 +101,8 @@ function stateRecordsOf({ trace, ordinal }: TraceMoment, { records }: Task) {
 }
 
 /** The phases on the agent are named after states of its state machine for the executor or container. */
-function startsOnAgent(moment: TraceMoment, stateMachine: string, launchOrdinal: number): PhaseStart[] {
-  const oldestFirst = stateIndex(moment.trace).history(stateMachine, moment.ordinal, MAX_HISTORY).toReversed()
+function phaseStartsOnAgent(moment: TraceMoment, stateMachine: string, launchOrdinal: number): PhaseStart[] {
+  const oldestFirst = stateIndex(moment.trace).history(stateMachine, moment.ordinal, MAX_CHANGES_READ).toReversed()
   return oldestFirst.flatMap(({ ordinal, state }): PhaseStart[] => {
     const kind = AGENT_PHASES.find((phase) => phase === state.split('.').at(-1))
     return kind && ordinal > launchOrdinal ? [[kind, moment.trace.at[ordinal] as number]] : []
@@ -112,7 +112,7 @@ function startsOnAgent(moment: TraceMoment, stateMachine: string, launchOrdinal:
 function masterStates(records: readonly StateRecord[]): readonly string[] {
   const seen = records.filter(({ seenBy }) => seenBy === 'master').map(({ state }) => state)
   const states = seen.filter((state, index) => state !== seen[index - 1])
-  // An update carries the task's latest state, so the master may never store a short TASK_STARTING.
+  // An update carries the task's latest state, so the master may never store a short TASK_STARTING. We insert it.
   const missedStarting = records.some(({ state }) => state === 'TASK_STARTING') && !states.includes('TASK_STARTING')
   return missedStarting && states.length > 1 ? states.toSpliced(1, 0, 'TASK_STARTING') : states
 }

@@ -15,33 +15,36 @@ import type { Phase, PhaseStart } from './launch.ts'
 
 type Interval = Pick<Phase, 'fromMs' | 'toMs'>
 
-export const MAX_HISTORY = 200
-/** At most `MAX_WAITS` phases before a launch are shown. One under `MIN_PHASE_MS` merges into the next backoff. */
-const MAX_WAITS = 4
-const MIN_PHASE_MS = 100
+/** Limits how many state changes or snapshots are read back from a launch. */
+export const MAX_CHANGES_READ = 200
+/** Only the last few phases before a launch are shown. */
+const MAX_PHASES = 4
+/** A shorter wait for an offer before a backoff is shown as part of that backoff. */
+const MIN_OFFER_WAIT_MS = 100
 
-export function startsBeforeLaunch(moment: TraceMoment, task: Task, staging: Cursor): PhaseStart[] {
+export function phaseStartsBeforeLaunch(moment: TraceMoment, task: Task, staging: Cursor): PhaseStart[] {
   const owner = workloadOwner(task.workload)
   const sinceMs = wantedSinceMs(moment, task, owner, staging.ordinal)
   if (sinceMs === null) return []
-  const wantedMs = Math.min(sinceMs, staging.at)
-  return startsOfWait(wantedMs, backoffsBefore(moment, owner, wantedMs, staging))
+  const waitStartMs = Math.min(sinceMs, staging.at)
+  return alternatingPhaseStarts(waitStartMs, backoffsBefore(moment, owner, waitStartMs, staging))
 }
 
 /** Virtual ms since which the scheduler wanted to launch the task; null if the trace does not record that. */
 function wantedSinceMs(moment: TraceMoment, task: Task, owner: Owner, launchOrdinal: number): number | null {
   const { trace } = moment
   if (task.workload.kind === 'tasks') return null // An outside scheduler, whose intentions are unknown.
-  if (task.workload.kind === 'job') return dueSinceMs(task, launchOrdinal)
+  if (task.workload.kind === 'job') return jobGrewAtMs(task, launchOrdinal)
+  // A Marathon instance waits from its state `Scheduled`; otherwise we use the app's time in the launch queue.
   const stateMachine = `${owner.framework}/instance:${task.instance}`
-  const newestFirst = stateIndex(trace).history(stateMachine, launchOrdinal, MAX_HISTORY)
+  const newestFirst = stateIndex(trace).history(stateMachine, launchOrdinal, MAX_CHANGES_READ)
   const scheduled = newestFirst.find(({ state }) => state === 'Scheduled')
   const since = scheduled ? (trace.at[scheduled.ordinal] as number) : queuedSinceMs(moment, owner, launchOrdinal)
-  return since === null ? null : Math.max(since, previousEndMs(task, launchOrdinal))
+  return since === null ? null : Math.max(since, previousTaskEndMs(task, launchOrdinal))
 }
 
 /** Virtual ms at which a batch job's desired task count last rose before the launch. */
-function dueSinceMs({ workload }: Task, launchOrdinal: number): number | null {
+function jobGrewAtMs({ workload }: Task, launchOrdinal: number): number | null {
   const isRise = ({ wanted }: InstanceCounts, index: number): boolean =>
     wanted > (workload.counts[index - 1]?.wanted ?? 0)
   return stepsUntil(workload.counts, launchOrdinal).findLast(isRise)?.atMs ?? null
@@ -55,23 +58,23 @@ function queuedSinceMs({ trace }: TraceMoment, { framework, app }: Owner, ordina
 }
 
 /** Virtual ms at which the previous task of the same instance ended; 0 if there was none. */
-function previousEndMs(task: Task, launchOrdinal: number): number {
+function previousTaskEndMs(task: Task, launchOrdinal: number): number {
   const earlier = tasksUntil(task.workload, launchOrdinal - 1)
   const isPrevious = ({ instance, steps }: Task): boolean =>
     instance === task.instance && stepAt(steps, launchOrdinal)?.state === 'ended'
   return stepAt(earlier.findLast(isPrevious)?.steps ?? [], launchOrdinal)?.atMs ?? 0
 }
 
-/** The app's launch delays (Marathon's backoff) between `wantedMs` and the launch, at most one for each snapshot. */
-function backoffsBefore({ trace }: TraceMoment, owner: Owner, wantedMs: number, staging: Cursor): Interval[] {
+/** The app's launch delays (Marathon's backoff) between `waitStartMs` and the launch, at most one for each snapshot. */
+function backoffsBefore({ trace }: TraceMoment, owner: Owner, waitStartMs: number, staging: Cursor): Interval[] {
   const series = owner.app === null ? undefined : trace.series.get(appSeries(owner.framework, owner.app))
   if (!series) return []
   const last = trace.pointAt(series, staging.ordinal)
-  const lastBeforeWanted = trace.pointAt(series, trace.ordinalAt(wantedMs - 1))
-  const first = Math.max(0, last - MAX_HISTORY, lastBeforeWanted)
+  const lastBeforeWanted = trace.pointAt(series, trace.ordinalAt(waitStartMs - 1))
+  const first = Math.max(0, last - MAX_CHANGES_READ, lastBeforeWanted)
   const backoffs: Interval[] = []
   for (let index = first; index <= last; index += 1) {
-    const fromMs = Math.max(wantedMs, series.timesMs[index] as number)
+    const fromMs = Math.max(waitStartMs, series.timesMs[index] as number)
     const nextSnapshotMs = index < last ? (series.timesMs[index + 1] as number) : Infinity
     const toMs = Math.min(appHead(trace, series, index)?.delayUntilMs ?? 0, nextSnapshotMs)
     // A delay that outlasts the launch belongs to later launches.
@@ -81,16 +84,16 @@ function backoffsBefore({ trace }: TraceMoment, owner: Owner, wantedMs: number, 
 }
 
 /** Any launch of the app renews its delay, so backoff and waiting for an offer may alternate. */
-function startsOfWait(wantedMs: number, backoffs: readonly Interval[]): PhaseStart[] {
+function alternatingPhaseStarts(waitStartMs: number, backoffs: readonly Interval[]): PhaseStart[] {
   const starts: PhaseStart[] = []
-  let backoffEndMs = wantedMs
+  let backoffEndMs = waitStartMs
   for (const { fromMs, toMs } of backoffs) {
     // Adjacent backoffs form one phase: 0–2 s, 2–3 s and 5–6 s give backoff at 0, offer at 3, backoff at 5, offer at 6.
-    const hasWaitedForOffer = fromMs - backoffEndMs >= MIN_PHASE_MS
+    const hasWaitedForOffer = fromMs - backoffEndMs >= MIN_OFFER_WAIT_MS
     if (hasWaitedForOffer) starts.push(['offer', backoffEndMs], ['backoff', fromMs])
-    else if (starts.length === 0) starts.push(['backoff', wantedMs])
+    else if (starts.length === 0) starts.push(['backoff', waitStartMs])
     backoffEndMs = toMs
   }
   starts.push(['offer', backoffEndMs])
-  return starts.slice(-MAX_WAITS)
+  return starts.slice(-MAX_PHASES)
 }

@@ -36,12 +36,12 @@ export function masterViewOfTask(
   { trace, ordinal }: TraceMoment,
   { id, workload, records }: Task,
 ): TaskPoint | undefined {
-  const last = records.findLast((i) => i <= ordinal && trace.seenBy(i) === 'master')
-  if (last === undefined) return undefined
-  // A framework that has registered anew has several entries in the master, each with its own key.
-  const key = registrationAt(trace, 'framework', workload.framework, last)?.key ?? workload.framework
+  const lastMasterRecord = records.findLast((i) => i <= ordinal && trace.seenBy(i) === 'master')
+  if (lastMasterRecord === undefined) return undefined
+  // A framework that has registered anew has several entries in the master, so we look up the key of that time.
+  const key = registrationAt(trace, 'framework', workload.framework, lastMasterRecord)?.key ?? workload.framework
   const series = trace.series.get(taskSeries(key, id))
-  return series && taskPoint(trace, series, trace.pointAt(series, last))
+  return series && taskPoint(trace, series, trace.pointAt(series, lastMasterRecord))
 }
 
 function schedulerViewOfTask(moment: TraceMoment, { id, owner }: TaskRef): AppTask | undefined {
@@ -56,19 +56,19 @@ export function tasksOn(moment: TraceMoment, { id: agent, status }: AgentView): 
       const { state: stage = 'ended', discrepancy } = stepAt(task.steps, moment.ordinal) ?? {}
       const isLive = stage !== 'ended' && stage !== 'unreachable'
       const isLostButRunning = status !== 'active' && discrepancy === 'stillRunning'
-      const seen = (isLive || isLostButRunning) && masterViewOfTask(moment, task)
-      return seen
-        ? { id: task.id, owner: workloadOwner(task.workload), state: seen.state, amounts: parseAmounts(seen.resources) }
+      const view = (isLive || isLostButRunning) && masterViewOfTask(moment, task)
+      return view
+        ? { id: task.id, owner: workloadOwner(task.workload), state: view.state, amounts: parseAmounts(view.resources) }
         : []
     })
 }
 
 export interface TaskMarks {
-  /** Only while its app has instances of an older version. */
+  /** Null unless its app still has instances of an older version, as during an upgrade. */
   readonly version: 'old' | 'new' | null
   /** Null without checks. */
   readonly health: 'healthy' | 'unhealthy' | 'unchecked' | 'notReady' | null
-  /** Whether it counts as serving, in whichever version, and its process runs. */
+  /** Whether it has passed its checks and its process really runs. */
   readonly isServing: boolean
   /** Whether its scheduler or its agent is stopping it. */
   readonly isStopping: boolean
@@ -90,7 +90,7 @@ function healthOf(moment: TraceMoment, task: TaskRef, stage: string | undefined)
   return stage === 'unhealthy' ? 'unhealthy' : null
 }
 
-/** What is known about a task beyond the master's state. */
+/** What the cluster panel marks on a task, besides the master's state. */
 export function taskMarksAt(moment: TraceMoment, { id, owner }: TaskRef): TaskMarks {
   const task = taskAt(historyOf(moment), owner.framework, id, moment.ordinal)
   const step = task && stepAt(task.steps, moment.ordinal)

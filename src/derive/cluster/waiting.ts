@@ -20,35 +20,35 @@ export interface Waiting {
   readonly need: Amounts
 }
 
-/** The tasks of larger batch frameworks are not counted, because that takes longer than a frame. */
+/** The tasks of larger batch frameworks are not counted, because that takes longer than an animation frame. */
 const MAX_BATCH_TASKS = 2000
 
-const queuedCounts = new WeakMap<Series, { readonly point: number | undefined; readonly count: number }>()
+const queuedCounts = new WeakMap<Series, { readonly snapshotId: number | undefined; readonly count: number }>()
 
-/** At most `limit` owners, the newest app first, and the number of the others with queued instances. */
+/** At most `limit` apps (newest first) and batch frameworks. `more` counts the queued apps that are left out. */
 export function waitingAt(moment: TraceMoment, limit: number): { readonly shown: Waiting[]; readonly more: number } {
-  const queued = seriesIndex(moment.trace)
+  const queuedApps = seriesIndex(moment.trace)
     .withTopic('app')
-    .filter((series) => queuedAt(moment, series) > 0)
+    .filter((series) => queuedCountAt(moment, series) > 0)
   const batches = moment.scenario.frameworks.filter((spec) => spec.kind === 'batch')
   const shown: Waiting[] = []
-  while (shown.length < limit && queued.length > 0) {
+  while (shown.length < limit && queuedApps.length > 0) {
     // The series is named `app/FRAMEWORK/APP`, and an app's id may contain slashes.
-    const [, framework = '', ...app] = (queued.pop() as Series).name.split('/')
+    const [, framework = '', ...app] = (queuedApps.pop() as Series).name.split('/')
     shown.push(...waitingOfApp(moment, { framework, app: app.join('/') }))
   }
   for (const spec of batches) if (shown.length < limit) shown.push(...waitingOfBatch(moment, spec))
-  return { shown, more: queued.length }
+  return { shown, more: queuedApps.length }
 }
 
-/** Reads the count without parsing the point (the app's snapshot in the trace), which may be tens of kilobytes long. */
-function queuedAt({ trace, ordinal }: TraceMoment, series: Series): number {
+/** Reads the count without parsing the app's snapshot in the trace, which may be tens of kilobytes long. */
+function queuedCountAt({ trace, ordinal }: TraceMoment, series: Series): number {
   const pointIndex = trace.pointAt(series, ordinal)
-  const point = series.points[pointIndex]
+  const snapshotId = series.points[pointIndex]
   const cached = queuedCounts.get(series)
-  if (cached && cached.point === point) return cached.count
+  if (cached && cached.snapshotId === snapshotId) return cached.count
   const count = pointIndex < 0 ? 0 : (appHead(trace, series, pointIndex)?.queued ?? 0)
-  queuedCounts.set(series, { point, count })
+  queuedCounts.set(series, { snapshotId, count })
   return count
 }
 
@@ -59,23 +59,24 @@ function needOf({ scalars, anyPorts, fixedPorts }: Demand): Amounts {
 
 /** An instance waits until the master has accepted its launch. */
 function waitingOfApp(moment: TraceMoment, owner: Owner): Waiting[] {
-  const point = appPointOf(moment, owner)
+  const { framework, app } = owner
+  const snapshot = appPointOf(moment, owner)
   // A snapshot without a Marathon definition belongs to a BCS process.
-  const demand = point?.app ? demandOfApp(point.app, null) : demandOfProcess(moment, owner.framework, owner.app ?? '')
-  if (!point || !demand) return []
-  const inTransit = point.tasks.filter(
-    ({ id, condition }) => condition === 'Provisioned' && !stepOfTask(moment, owner.framework, id),
-  )
-  const count = (point.unmatched ?? point.queued) + inTransit.length
+  const demand = snapshot?.app ? demandOfApp(snapshot.app, null) : demandOfProcess(moment, framework, app ?? '')
+  if (!snapshot || !demand) return []
+  const isKnownToMaster = (id: string) => Boolean(stepOfTask(moment, framework, id))
+  const inTransit = snapshot.tasks.filter(({ id, condition }) => condition === 'Provisioned' && !isKnownToMaster(id))
+  const withoutOffer = snapshot.unmatched ?? snapshot.queued
+  const count = withoutOffer + inTransit.length
   return count > 0 ? [{ owner, count, need: needOf(demand) }] : []
 }
 
 function waitingOfBatch(moment: TraceMoment, spec: BatchSpec): Waiting[] {
-  const size = spec.tasks.reduce((sum, { count }) => sum + (count ?? 1), 0)
-  if (size > MAX_BATCH_TASKS || !hasStarted(moment, spec.id)) return []
+  const taskCount = spec.tasks.reduce((sum, { count }) => sum + (count ?? 1), 0)
+  if (taskCount > MAX_BATCH_TASKS || !hasStarted(moment, spec.id)) return []
   const { missing } = summarizeBatchTasks(moment, spec)
   const [next] = missing
   if (!next) return []
-  const count = missing.reduce((sum, kind) => sum + kind.count, 0)
+  const count = missing.reduce((sum, tasks) => sum + tasks.count, 0)
   return [{ owner: { framework: spec.id, app: null }, count, need: needOf(demandOfTask(next.task, next.count)) }]
 }

@@ -2,19 +2,19 @@
  * Diffs the sequence diagrams of two runs, chapter by chapter (a chapter is an episode, such as a launch). Rows are
  * compared as the user sees them, so generated ids and the jitter of the network make no difference:
  *
- *     A                          B
+ *     left                       right
  *     11.006  ACCEPT             11.006  ACCEPT
  *     15.008  RunTaskMessage     11.008  RunTaskMessage     moved
  *     15.037  TASK_STARTING      11.039  TASK_STARTING      the same: as late as the row before it
  *     15.040  update: lost       11.041  update             changed
- *     25.037  retry                                         only in A
+ *     25.037  retry                                         only on the left
  */
 import type { DiagramModel, DiagramRow } from '../diagram/types.ts'
 import type { Chapter } from '../overview/chapter.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { type Both, forBothSides, type ChapterPair, isSameOutcome, SIDES } from './chapters.ts'
 
-/** A run up to the end of the comparison, in the user's view. */
+/** A run up to the end of the comparison, with its diagram at the user's level of detail. */
 export interface ComparedRun extends TraceMoment {
   readonly diagram: DiagramModel
 }
@@ -58,37 +58,37 @@ export interface Differences {
 
 interface Scope {
   readonly isOverview: boolean
-  /** Up to this time the runs are equal, although later events can fold their rows differently. */
+  /** Up to this time the runs are equal, although later events can group their rows differently. We skip those. */
   readonly sameUntilMs: number
 }
 
 /** Limits of the compared rows on each side, which keep a large run from blocking the page. */
 const MAX_ROWS = { group: 2000, run: 10_000 }
 /** Number of differing rows after which the search for the next equal pair gives up. */
-const MAX_SKIPPED = 40
+const MAX_SKIPPED_ROWS = 40
 /** A row counts as moved if the lag between the runs has changed by this much since the last equal row. */
-const MOVED_MS = 250
+const MIN_MOVE_MS = 250
 
 /** Matches a task's short uuid (the hex digits after the dot in `web.3fa9`) and an offer's number (`O12`). */
 const GENERATED_IDS = /(?<=\.)[0-9a-f]{4,}\b|\bO\d+\b/g
 
 /** Chapters whose outcomes differ are compared first, so that they are within the limit. */
 export function findRowDifferences(runs: Both<ComparedRun>, pairs: readonly ChapterPair[], scope: Scope): Differences {
-  // One run may end earlier, which makes no difference.
+  // Rows after the end of the shorter run do not count as differences.
   const untilMs = Math.min(runs.left.at, runs.right.at)
-  const sortRank = (group: readonly ChapterPair[]): number => Number(group.every(isSameOutcome))
+  const sortRank = (group: readonly ChapterPair[]): number => (group.every(isSameOutcome) ? 1 : 0)
   const list: Difference[] = []
-  let budget = MAX_ROWS.run
+  let rowsLeft = MAX_ROWS.run
   let isComplete = true
   for (const group of groupChapters(pairs, scope.isOverview).toSorted((a, b) => sortRank(a) - sortRank(b))) {
-    if (budget <= 0) {
+    if (rowsLeft <= 0) {
       isComplete = false
       break
     }
     const chapters = forBothSides((side) => group.flatMap((pair) => pair[side] ?? []))
     const { left, right } = forBothSides((side) => collectRows(runs[side], chapters[side]))
-    isComplete &&= left.isAll && right.isAll
-    budget -= Math.max(left.rows.length, right.rows.length, 1)
+    isComplete &&= left.isComplete && right.isComplete
+    rowsLeft -= Math.max(left.rows.length, right.rows.length, 1)
     const found = diffRows(group[0] as ChapterPair, { left: left.rows, right: right.rows })
     list.push(...found.filter(({ atMs }) => atMs >= scope.sameUntilMs && atMs <= untilMs))
   }
@@ -97,7 +97,7 @@ export function findRowDifferences(runs: Both<ComparedRun>, pairs: readonly Chap
 
 /**
  * Groups the chapters whose rows are compared together. In the Overview (the least detailed view) each chapter has its
- * own rows. In the other views a chapter is a span of time, so one that only one run has joins the group before it.
+ * own rows. In the other views a chapter is a span of time, so an unpaired chapter joins the group before it.
  */
 function groupChapters(pairs: readonly ChapterPair[], isOverview: boolean): readonly (readonly ChapterPair[])[] {
   const groups: ChapterPair[][] = []
@@ -116,9 +116,9 @@ function collectRows(run: ComparedRun, chapters: readonly Chapter[]) {
     const body = run.diagram.bodyAt(id, run.ordinal)
     const free = MAX_ROWS.group - rows.length
     rows.push(...body.slice(0, Math.min(body.count, free)).flatMap((row) => comparedRow(run, id, row)))
-    if (body.count > free) return { rows, isAll: false }
+    if (body.count > free) return { rows, isComplete: false }
   }
-  return { rows, isAll: true }
+  return { rows, isComplete: true }
 }
 
 function comparedRow({ trace, ordinal }: ComparedRun, chapter: string, row: DiagramRow): ComparedRow[] {
@@ -133,42 +133,41 @@ function comparedRow({ trace, ordinal }: ComparedRun, chapter: string, row: Diag
   return [{ chapter, label, remark, isLost, record, stop, stopMs, atMs: row.atMs ?? stopMs, key }]
 }
 
-/** Walks both lists of rows in step, like a text diff. `cursor` holds the index of the next row on each side. */
+/** Walks both lists of rows in step, like a text diff. `nextIndex` holds the index of the next row on each side. */
 function diffRows(pair: ChapterPair, rows: Both<readonly ComparedRow[]>): readonly Difference[] {
   const found: Difference[] = []
-  let cursor = { left: 0, right: 0 }
-  const add = (left: ComparedRow | null, right: ComparedRow | null, { isMoved = false } = {}): void => {
-    const scrollTargets = forBothSides(
-      (side) => ({ left, right })[side] ?? rows[side][cursor[side]] ?? rows[side].at(-1) ?? null,
-    )
+  let nextIndex = { left: 0, right: 0 }
+  const addDifference = (left: ComparedRow | null, right: ComparedRow | null, { isMoved = false } = {}): void => {
+    const nearest = forBothSides((side) => rows[side][nextIndex[side]] ?? rows[side].at(-1) ?? null)
+    const scrollTargets = { left: left ?? nearest.left, right: right ?? nearest.right }
     const atMs = Math.min(left?.atMs ?? Infinity, right?.atMs ?? Infinity)
     found.push({ scrollTargets, left, right, pair, isMoved, atMs })
   }
   let lagMs = 0 // How much later the left run was at the last equal row.
-  while (cursor.left < rows.left.length || cursor.right < rows.right.length) {
-    const [left, right] = [rows.left[cursor.left], rows.right[cursor.right]]
+  while (nextIndex.left < rows.left.length || nextIndex.right < rows.right.length) {
+    const [left, right] = [rows.left[nextIndex.left], rows.right[nextIndex.right]]
     if (left && left.key === right?.key) {
-      if (left.isLost !== right.isLost || left.remark !== right.remark) add(left, right)
-      else if (Math.abs(left.atMs - right.atMs - lagMs) >= MOVED_MS) add(left, right, { isMoved: true })
+      if (left.isLost !== right.isLost || left.remark !== right.remark) addDifference(left, right)
+      else if (Math.abs(left.atMs - right.atMs - lagMs) >= MIN_MOVE_MS) addDifference(left, right, { isMoved: true })
       lagMs = left.atMs - right.atMs
-      cursor = { left: cursor.left + 1, right: cursor.right + 1 }
+      nextIndex = { left: nextIndex.left + 1, right: nextIndex.right + 1 }
     } else {
-      const counts = rowsToSkipUntilEqual(rows, cursor) ?? { left: 1, right: 1 }
-      const skipped = forBothSides((side) => rows[side].slice(cursor[side], cursor[side] + counts[side]))
+      const counts = rowsToSkipUntilEqual(rows, nextIndex) ?? { left: 1, right: 1 }
+      const skipped = forBothSides((side) => rows[side].slice(nextIndex[side], nextIndex[side] + counts[side]))
       for (let i = 0; skipped.left[i] || skipped.right[i]; i += 1)
-        add(skipped.left[i] ?? null, skipped.right[i] ?? null)
-      cursor = { left: cursor.left + skipped.left.length, right: cursor.right + skipped.right.length }
+        addDifference(skipped.left[i] ?? null, skipped.right[i] ?? null)
+      nextIndex = { left: nextIndex.left + skipped.left.length, right: nextIndex.right + skipped.right.length }
     }
   }
   return found
 }
 
 /** The fewest rows to skip on each side until the rows are equal again; null if no equal rows are near. */
-function rowsToSkipUntilEqual(rows: Both<readonly ComparedRow[]>, cursor: Both<number>): Both<number> | null {
-  for (let total = 0; total <= MAX_SKIPPED; total += 1)
+function rowsToSkipUntilEqual(rows: Both<readonly ComparedRow[]>, nextIndex: Both<number>): Both<number> | null {
+  for (let total = 0; total <= MAX_SKIPPED_ROWS; total += 1)
     for (let left = 0; left <= total; left += 1) {
-      const row = rows.left[cursor.left + left]
-      if (row && row.key === rows.right[cursor.right + total - left]?.key) return { left, right: total - left }
+      const row = rows.left[nextIndex.left + left]
+      if (row && row.key === rows.right[nextIndex.right + total - left]?.key) return { left, right: total - left }
     }
   return null
 }

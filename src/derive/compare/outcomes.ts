@@ -22,7 +22,10 @@ export interface WorkloadOutcome {
   readonly agents: readonly string[]
 }
 
-/** The ways in which a workload can differ, the most important first. */
+/**
+ * The ways in which a workload can differ, the most important first. `presence`: it exists in one run only.
+ * `unconfirmed`: instances that count as running, but are cut off or dead. `time`: the end of its shortfall.
+ */
 const KINDS = ['presence', 'running', 'wanted', 'unconfirmed', 'version', 'failures', 'time', 'agents'] as const
 export type DifferenceKind = (typeof KINDS)[number]
 
@@ -40,17 +43,17 @@ export interface ComponentComparison extends Both<readonly ComponentState[]> {
 export interface Outcomes {
   /** The most important difference first. */
   readonly workloads: readonly WorkloadComparison[]
-  /** Only those whose main state, the first in the list, differs at the end. */
+  /** Only those whose main (first) abnormal state, such as `down`, differs at the end. */
   readonly components: readonly ComponentComparison[]
 }
 
-/** A workload that reaches its wanted count within this many ms in both runs counts as equally fast. */
+/** Runs that reach the wanted count less than this apart count as equally fast. */
 const SAME_TIME_MS = 500
 
 export function compareOutcomes(moments: Both<TraceMoment>): Outcomes {
   const histories = forBothSides((side) => historyOf(moments[side]))
-  const all = SIDES.flatMap((side) => workloadsUntil(histories[side], moments[side].ordinal))
-  const distinct = new Map(all.map((workload) => [`${workload.framework} ${workload.id}`, workload]))
+  const workloadsOfBoth = SIDES.flatMap((side) => workloadsUntil(histories[side], moments[side].ordinal))
+  const distinct = new Map(workloadsOfBoth.map((workload) => [`${workload.framework} ${workload.id}`, workload]))
   const workloads = [...distinct.values()].flatMap((workload): WorkloadComparison[] => {
     const sides = forBothSides((side) => {
       const inThisRun = histories[side].workload(workload.id, workload.framework)
@@ -76,15 +79,15 @@ function outcomeOf({ ordinal }: TraceMoment, workload: Workload): WorkloadOutcom
   const counts = steps.at(-1)
   // A deleted app has no outcome, whereas a job keeps its outcome after it has finished.
   if (!counts || (counts.presence === 'gone' && workload.kind !== 'job')) return null
-  const isShort = ({ running, wanted }: InstanceCounts): boolean => running < wanted
-  const lastShortIndex = steps.findLastIndex(isShort)
-  const shortfallStartIndex = steps.findLastIndex((step, i) => i < lastShortIndex && !isShort(step)) + 1
+  const hasShortfall = ({ running, wanted }: InstanceCounts): boolean => running < wanted
+  const lastShortfallIndex = steps.findLastIndex(hasShortfall)
+  const shortfallStartIndex = steps.findLastIndex((step, i) => i < lastShortfallIndex && !hasShortfall(step)) + 1
   const tasks = tasksUntil(workload, ordinal).map((task) => ({ agent: task.agent, step: stepAt(task.steps, ordinal) }))
   return {
     workload,
     counts,
     shortfallFromMs: (steps[shortfallStartIndex] as InstanceCounts).atMs,
-    shortfallUntilMs: steps[lastShortIndex + 1]?.atMs ?? null,
+    shortfallUntilMs: steps[lastShortfallIndex + 1]?.atMs ?? null,
     failures: tasks.filter(({ step }) => step?.state === 'ended' && !step.end.planned).length,
     version: stepAt(workload.versions, ordinal)?.number ?? 1,
     agents: [...new Set(tasks.flatMap(({ agent, step }) => (step?.state === 'ended' ? [] : agent)))].sort(),

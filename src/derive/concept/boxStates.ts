@@ -42,25 +42,23 @@ export function boxStates(moment: TraceMoment, components: ConceptComponents): B
 
 function boxState(moment: TraceMoment, { role, agent, component }: Box): Partial<BoxState> {
   const { trace, ordinal } = moment
-  if (agent !== null && role === 'task') return taskState(moment, agent)
-  if (agent !== null && role === 'executor') return executorState(moment, agent)
-  const found = component !== null && stateIndex(trace).at(component, ordinal)
-  if (!found) return {}
-  const shared = { state: found.state, alive: found.state === ENDED ? 0 : 1 }
-  if (role === 'master') return { ...shared, offers: sumAt(moment, seriesIndex(trace).withTopic('offer')) }
-  return agent === null ? shared : { ...shared, ...agentState(moment, agent) }
+  if (agent !== null && role === 'task') return taskBoxState(moment, agent)
+  if (agent !== null && role === 'executor') return executorBoxState(moment, agent)
+  const recorded = component !== null && stateIndex(trace).at(component, ordinal)
+  if (!recorded) return {}
+  const shared = { state: recorded.state, alive: recorded.state === ENDED ? 0 : 1 }
+  if (role === 'master') return { ...shared, offers: sumOfValuesAt(moment, seriesIndex(trace).withTopic('offer')) }
+  return agent === null ? shared : { ...shared, ...agentBoxState(moment, agent) }
 }
 
-function agentState(moment: TraceMoment, agent: string): Partial<BoxState> {
-  const { trace } = moment
-  const streams = new Set(
-    tasksLaunchedOn(moment, agent).flatMap(({ id }) => trace.series.get(updatesSeries(agent, id)) ?? []),
-  )
-  return { cpus: cpusOf(moment, agent), waiting: sumAt(moment, [...streams]) }
+function agentBoxState(moment: TraceMoment, agent: string): Partial<BoxState> {
+  const streamOf = ({ id }: Task) => moment.trace.series.get(updatesSeries(agent, id)) ?? []
+  const updateStreams = new Set(tasksLaunchedOn(moment, agent).flatMap(streamOf))
+  return { cpus: cpusOf(moment, agent), waiting: sumOfValuesAt(moment, [...updateStreams]) }
 }
 
-/** Sums time series at the cursor. An offer's or a task's series is 1 while it is live, so the sum is a count. */
-function sumAt({ trace, ordinal }: Pick<TraceMoment, 'trace' | 'ordinal'>, all: readonly Series[]): number {
+/** An offer's or a task's value is 1 while it is live. An update stream's is its number of waiting updates. */
+function sumOfValuesAt({ trace, ordinal }: Pick<TraceMoment, 'trace' | 'ordinal'>, all: readonly Series[]): number {
   return all.reduce((sum, series) => sum + (series.values[trace.pointAt(series, ordinal)] ?? 0), 0)
 }
 
@@ -81,7 +79,7 @@ function tasksLaunchedOn(moment: TraceMoment, agent: string): readonly Task[] {
 }
 
 /** The tasks of an agent as the master sees them. */
-function taskState({ trace, ordinal }: TraceMoment, agent: string): Partial<BoxState> {
+function taskBoxState({ trace, ordinal }: TraceMoment, agent: string): Partial<BoxState> {
   const isLaunched = (series: Series) => trace.pointAt(series, ordinal) >= 0
   const firstPoint = (series: Series) => taskPoint(trace, series, 0)
   const allTasks = seriesIndex(trace).withTopic('task')
@@ -89,12 +87,12 @@ function taskState({ trace, ordinal }: TraceMoment, agent: string): Partial<BoxS
   const newest = tasks.at(-1)
   if (!newest) return {}
   const { task, state } = taskPoint(trace, newest, trace.pointAt(newest, ordinal))
-  const alive = sumAt({ trace, ordinal }, tasks)
+  const alive = sumOfValuesAt({ trace, ordinal }, tasks)
   return { state: alive > 0 ? 'running' : ENDED, taskState: state, alive, newest: task }
 }
 
-/** BCS' daemon shares the box of the executors. */
-function executorState(moment: TraceMoment, agent: string): Partial<BoxState> {
+/** The daemon of BCS (Tencent's framework), which starts its processes, shares the box of the executors. */
+function executorBoxState(moment: TraceMoment, agent: string): Partial<BoxState> {
   const ids = new Set(tasksLaunchedOn(moment, agent).map(({ executor }) => `executor:${executor}@${agent}`))
   const started = [`daemon:${agent}`, ...ids].flatMap((id) => stateIndex(moment.trace).at(id, moment.ordinal) ?? [])
   const alive = started.filter(({ state }) => state !== ENDED)

@@ -16,8 +16,8 @@ import type { Components } from '../trace/components.ts'
 export const LAYERS = ['application', 'service', 'core'] as const
 export type Layer = (typeof LAYERS)[number]
 
-/** The place and colour of the boxes of each role. */
-const ROLES = {
+/** The place and colour of each role (kind of box). Plurals are groups. `registry` serves packages to BCS. */
+const STYLE_BY_ROLE = {
   client: { layer: 'application', side: 'control', color: '--lane-client' },
   scheduler: { layer: 'service', side: 'control', color: '--owner-7' },
   schedulers: { layer: 'service', side: 'control', color: '--owner-7' },
@@ -31,10 +31,10 @@ const ROLES = {
 
 export interface Box {
   readonly id: string
-  readonly role: keyof typeof ROLES
+  readonly role: keyof typeof STYLE_BY_ROLE
   readonly layer: Layer
   readonly side: 'control' | 'execution'
-  /** Column within its side; -1 if the box spans all of them. */
+  /** Column within its side; `ALL_COLUMNS` if the box spans all of them. */
   readonly column: number
   /** A token of `tokens.css`. */
   readonly color: string
@@ -46,18 +46,18 @@ export interface Box {
   readonly members: number
 }
 
-/** Number of columns on a side: four single ones and one group. */
+/** Maximum number of columns on a side that is not expanded, including its group. */
 export const SHOWN_COLUMNS = 5
 
 export interface ConceptOptions {
   /** Number of columns that fit, for both sides together. */
   readonly columns: number
-  /** Groups that the user unfolded. */
+  /** Groups that the user expanded. */
   readonly expanded: readonly ('schedulers' | 'agents')[]
 }
 
-/** Maximum number of columns on an unfolded side; beyond it, a group remains. */
-const MAX_COLUMNS = 24
+/** Maximum number of columns on an expanded side; beyond it, a group remains. */
+const MAX_EXPANDED = 24
 const ALL_COLUMNS = -1
 
 export class ConceptComponents {
@@ -72,8 +72,8 @@ export class ConceptComponents {
     const frameworks = components.frameworks.map(({ id }) => id)
     const hasRegistry = components.frameworks.some(({ kind }) => kind === 'bcs')
     const columnLimits = columnsPerSide(frameworks.length, components.agents.length, columns - (hasRegistry ? 1 : 0))
-    const schedulers = columnsOf(frameworks, expanded.includes('schedulers') ? MAX_COLUMNS : columnLimits.control)
-    const agents = columnsOf(components.agents, expanded.includes('agents') ? MAX_COLUMNS : columnLimits.execution)
+    const schedulers = columnsOf(frameworks, expanded.includes('schedulers') ? MAX_EXPANDED : columnLimits.control)
+    const agents = columnsOf(components.agents, expanded.includes('agents') ? MAX_EXPANDED : columnLimits.execution)
     this.controlColumns = Math.max(1, schedulers.length)
     this.executionColumns = Math.max(1, agents.length) + (hasRegistry ? 1 : 0)
     this.boxes = [
@@ -92,17 +92,17 @@ export class ConceptComponents {
 
   /**
    * The box of one end of a message: `marathon` for `driver:marathon~2`, `executor@agent-1` for `execdriver:E@agent-1`.
-   * The id of a task or process names no agent, so that comes from `agentOfTask` or from the message's `other` end.
+   * The id of a task or process names no agent, so that comes from `agentOfTask` or from the message's `otherEnd` end.
    */
-  boxOf(component: string, other: string, agentOfTask: (task: string) => string | null): Box | null {
-    // A suffix such as `~2` tells instances of one component apart; they share a box.
+  boxOf(component: string, otherEnd: string, agentOfTask: (task: string) => string | null): Box | null {
+    // Inner state machines share their owner's box, and so do further instances of a component (suffix `~2`).
     const id = (ownerOf(component) ?? component).replace(/~\d+(?=$|@)/, '')
     const role = roleOf(id, (name) => this.agents.has(name))
     if (role === 'client' || role === 'registry') return this.box(role) ?? null
     if (role === 'master' || role === 'allocator' || role === 'observer') return this.box('master') ?? null
     if (role === 'scheduler' || role === 'driver') return this.boxOrGroup(id.replace(/^driver:/, ''), 'schedulers')
     const taskAgent = (): string | null => (role === 'task' ? agentOfTask(id.slice('task:'.length)) : null)
-    const agent = this.hostAgent(id) ?? taskAgent() ?? this.hostAgent(ownerOf(other) ?? other)
+    const agent = this.hostAgent(id) ?? taskAgent() ?? this.hostAgent(ownerOf(otherEnd) ?? otherEnd)
     if (agent === null) return null
     if (role === 'agent' || role === 'updates') return this.boxOrGroup(agent, 'agents')
     const part = role === 'task' || role === 'process' ? 'task' : 'executor'
@@ -136,18 +136,18 @@ function columnsOf(ids: readonly string[], columns: number): readonly (string | 
 
 /** The box of one component. */
 function singleBox(role: Box['role'], id: string, column: number): Box {
-  return { id, role, ...ROLES[role], column, component: id, agent: null, members: 0 }
+  return { id, role, ...STYLE_BY_ROLE[role], column, component: id, agent: null, members: 0 }
 }
 
-/** A null `id` makes the box of a group, which stands for the `rest` schedulers without their own box. */
-function schedulerBox(id: string | null, column: number, rest: number): Box {
+/** A null `id` makes the box of a group, which stands for `groupSize` schedulers without their own box. */
+function schedulerBox(id: string | null, column: number, groupSize: number): Box {
   if (id !== null) return singleBox('scheduler', id, column)
-  return { ...singleBox('schedulers', 'schedulers', column), component: null, members: rest }
+  return { ...singleBox('schedulers', 'schedulers', column), component: null, members: groupSize }
 }
 
-/** The three boxes of an agent's column. A null `agent` is the group of the `rest` agents, written `*` in ids. */
-function executionBoxes(agent: string | null, column: number, rest: number): Box[] {
-  const shared = { agent, members: agent === null ? rest : 0, component: null }
+/** The three boxes of an agent's column. A null `agent` is the group of `groupSize` agents, written `*` in ids. */
+function executionBoxes(agent: string | null, column: number, groupSize: number): Box[] {
+  const shared = { agent, members: agent === null ? groupSize : 0, component: null }
   return [
     { ...singleBox('task', `task@${agent ?? '*'}`, column), ...shared },
     { ...singleBox('executor', `executor@${agent ?? '*'}`, column), ...shared },

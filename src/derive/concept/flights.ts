@@ -12,14 +12,14 @@ export interface Flight {
   /** Ordinal of the `sent` record. */
   readonly sent: number
   readonly messageType: MessageType
-  /** Which of the twelve steps of a launch the message is; 0 if none. */
+  /** The message's number, 1 to 12, in docs/reference/launch-steps.md; 0 if it has none. */
   readonly launchStep: number
   readonly from: Box
   readonly to: Box
   /** Travelled fraction of the path, 0..1; 1 if delivered, the position of the loss if lost. */
   readonly pathFraction: number
   readonly phase: 'flying' | 'delivered' | 'lost'
-  /** 0 for a message in flight or just arrived; 1, 2 for earlier ones. */
+  /** 0 for a message in flight or just arrived; 1 and 2 for the two arrivals before the newest. */
   readonly age: number
 }
 
@@ -29,8 +29,8 @@ export interface Flights {
   readonly more: number
 }
 
-/** Maximum number of messages in flight that can be distinguished. */
-const MAX_FLYING = 14
+/** Maximum number of messages in flight that are drawn. */
+const MAX_IN_FLIGHT = 14
 /** Maximum number of recently arrived messages. */
 const MAX_ARRIVED = 3
 const LOST_AT_PATH_FRACTION = 0.6
@@ -43,26 +43,26 @@ const MAX_SEARCHED_ROWS = 2000
 export function flightsAtCursor(transcript: Transcript, components: ConceptComponents, cursor: Cursor): Flights {
   const { trace } = transcript
   // `trace.outcomeOrdinal` is the record at which a message arrives or is lost; negative if there is none yet.
-  const arrivalRecord = (sent: number): number =>
+  const endOrdinal = (sent: number): number =>
     (trace.outcomeOrdinal[sent] as number) < 0 ? Infinity : (trace.outcomeOrdinal[sent] as number)
-  const endMs = (sent: number): number => trace.at[arrivalRecord(sent)] ?? Infinity
+  const endMs = (sent: number): number => trace.at[endOrdinal(sent)] ?? Infinity
   const messages = sentUntil(transcript, cursor.ordinal)
-  const underWay = messages.filter((sent) => arrivalRecord(sent) > cursor.ordinal)
-  const flying = underWay.slice(-MAX_FLYING).flatMap((sent) => {
+  const inFlight = messages.filter((sent) => endOrdinal(sent) > cursor.ordinal)
+  const shownInFlight = inFlight.slice(-MAX_IN_FLIGHT).flatMap((sent) => {
     const sentMs = trace.at[sent] as number
     const pathFraction = cursor.at === sentMs ? 0 : Math.min(1, (cursor.at - sentMs) / (endMs(sent) - sentMs))
     return flightOf(transcript, components, { sent, pathFraction, phase: 'flying', age: 0 })
   })
   const newestFirst = messages
-    .filter((sent) => arrivalRecord(sent) <= cursor.ordinal)
-    .sort((a, b) => arrivalRecord(b) - arrivalRecord(a))
+    .filter((sent) => endOrdinal(sent) <= cursor.ordinal)
+    .sort((a, b) => endOrdinal(b) - endOrdinal(a))
   const arrived = newestFirst.slice(0, MAX_ARRIVED).flatMap((sent, age) => {
     if (age > 0 && cursor.at - endMs(sent) > RECENT_MS) return []
-    const isLost = trace.typeOf(arrivalRecord(sent)) === 'lost'
+    const isLost = trace.typeOf(endOrdinal(sent)) === 'lost'
     const phase = isLost ? 'lost' : 'delivered'
     return flightOf(transcript, components, { sent, pathFraction: isLost ? LOST_AT_PATH_FRACTION : 1, phase, age })
   })
-  return { flights: [...arrived.toReversed(), ...flying], more: Math.max(0, underWay.length - MAX_FLYING) }
+  return { flights: [...arrived.toReversed(), ...shownInFlight], more: Math.max(0, inFlight.length - MAX_IN_FLIGHT) }
 }
 
 /** The `sent` records of the last messages up to a record, oldest first. */
@@ -78,9 +78,9 @@ function sentUntil(transcript: Transcript, ordinal: number): readonly number[] {
  */
 export function cursorDuringAnimation(transcript: Transcript, cursor: Cursor, stop: number, fraction: number): Cursor {
   const { trace } = transcript
-  const arrives = (sent: number): boolean =>
+  const arrivesByStop = (sent: number): boolean =>
     (trace.outcomeOrdinal[sent] as number) > cursor.ordinal && (trace.outcomeOrdinal[sent] as number) <= stop
-  const fromMs = Math.max(cursor.at, trace.at[sentUntil(transcript, stop).find(arrives) ?? stop] as number)
+  const fromMs = Math.max(cursor.at, trace.at[sentUntil(transcript, stop).find(arrivesByStop) ?? stop] as number)
   const at = fromMs + fraction * ((trace.at[stop] as number) - fromMs)
   return { ordinal: Math.max(cursor.ordinal, Math.min(stop, trace.ordinalAt(at))), at }
 }

@@ -12,7 +12,7 @@ export interface Rect extends Point {
   readonly height: number
 }
 
-/** A line of the figure. `logical`: connects the two sides of one layer, but no message takes this path. */
+/** A connection of two boxes. `logical`: connects the two sides of one layer, but no message takes this path. */
 export interface Wire {
   /** Ids of the boxes at its ends. */
   readonly a: string
@@ -20,7 +20,7 @@ export interface Wire {
   readonly points: readonly Point[]
   readonly dashed: boolean
   readonly logical: boolean
-  /** Key of the interface's name; set only on the first line of its kind. */
+  /** Text key of the API that the wire stands for; set only on the first wire of its kind. */
   readonly label: WireLabel | null
 }
 
@@ -37,7 +37,7 @@ export interface ConceptLayout {
   readonly nameWidth: number
 }
 
-const NARROW_BELOW = 560
+const MIN_WIDE_WIDTH = 560
 
 /** Sizes in px on a wide screen. The side gap separates the left half of the figure from the right half. */
 const WIDE = {
@@ -62,16 +62,16 @@ const NARROW: Sizes = {
   maxSideGap: 80,
   footerHeight: 8,
 }
-const MIN_ROW_PX = 98
+const MIN_BAND_HEIGHT = 98
 const SIDE_GAP_SHARE = 0.22
-const BOX_HEIGHT = { min: 62, max: 96, shareOfRow: 0.46 }
+const BOX_HEIGHT = { min: 62, max: 96, shareOfBand: 0.46 }
 /** A narrow figure has each layer's name above the boxes, which move down by this much. */
 const NARROW_BOX_SHIFT = 6
-const DETOUR = { shareOfSideGap: 0.36, shareOfRowGap: 0.28, maxDepth: 26 }
+const DETOUR = { shareOfSideGap: 0.36, shareOfBandGap: 0.28, maxDepth: 26 }
 
 /** Number of columns of both sides together that fit with readable boxes. */
 export function columnsThatFit(width: number): number {
-  const sizes = width < NARROW_BELOW ? NARROW : WIDE
+  const sizes = width < MIN_WIDE_WIDTH ? NARROW : WIDE
   const available = width - sizes.layerNameWidth - 2 * sizes.margin - sizes.minSideGap
   return Math.max(2, Math.floor(available / sizes.minColumn))
 }
@@ -85,19 +85,19 @@ interface Grid {
 }
 
 export function conceptLayout(components: ConceptComponents, widthPx: number, heightPx: number): ConceptLayout {
-  const narrow = widthPx < NARROW_BELOW
+  const narrow = widthPx < MIN_WIDE_WIDTH
   const sizes = narrow ? NARROW : WIDE
   const columns = components.controlColumns + components.executionColumns
-  const fixed = sizes.layerNameWidth + 2 * sizes.margin
-  const freeWidth = widthPx - fixed
-  const preferred = Math.min(sizes.maxSideGap, freeWidth * SIDE_GAP_SHARE, freeWidth - columns * sizes.minColumn)
-  const sideGap = Math.max(sizes.minSideGap, preferred)
+  const fixedWidth = sizes.layerNameWidth + 2 * sizes.margin
+  const freeWidth = widthPx - fixedWidth
+  const preferredSideGap = Math.min(sizes.maxSideGap, freeWidth * SIDE_GAP_SHARE, freeWidth - columns * sizes.minColumn)
+  const sideGap = Math.max(sizes.minSideGap, preferredSideGap)
   const columnWidth = clamp((freeWidth - sideGap) / columns, sizes.minColumn, sizes.maxColumn)
-  const used = fixed + columns * columnWidth + sideGap
-  const width = Math.max(widthPx, used)
+  const usedWidth = fixedWidth + columns * columnWidth + sideGap
+  const width = Math.max(widthPx, usedWidth)
   // The figure is centred in the room beside the names.
-  const left = sizes.layerNameWidth + sizes.margin + Math.max(0, (width - used) / 2)
-  const bandHeight = Math.max(MIN_ROW_PX, (heightPx - sizes.footerHeight) / LAYERS.length)
+  const left = sizes.layerNameWidth + sizes.margin + Math.max(0, (width - usedWidth) / 2)
+  const bandHeight = Math.max(MIN_BAND_HEIGHT, (heightPx - sizes.footerHeight) / LAYERS.length)
   const grid = { sizes, columnWidth, sideGap, left, bandHeight }
   const rects = new Map(components.boxes.map((box) => [box.id, rectOf(box, components, grid)]))
   const height = Math.max(heightPx, bandHeight * LAYERS.length + sizes.footerHeight)
@@ -112,7 +112,7 @@ export function conceptLayout(components: ConceptComponents, widthPx: number, he
 
 function rectOf(box: Box, components: ConceptComponents, grid: Grid): Rect {
   const { sizes, columnWidth, sideGap, left, bandHeight } = grid
-  const height = clamp(bandHeight * BOX_HEIGHT.shareOfRow, BOX_HEIGHT.min, BOX_HEIGHT.max)
+  const height = clamp(bandHeight * BOX_HEIGHT.shareOfBand, BOX_HEIGHT.min, BOX_HEIGHT.max)
   const y =
     LAYERS.indexOf(box.layer) * bandHeight + (bandHeight - height) / 2 + (sizes === NARROW ? NARROW_BOX_SHIFT : 0)
   const sideLeft = box.side === 'control' ? left : left + components.controlColumns * columnWidth + sideGap
@@ -140,19 +140,19 @@ function horizontalLine(left: Rect, right: Rect): readonly Point[] {
   ]
 }
 
-/** Line to one of several agents: down beside the master, along below the row, and up. */
-function lineBelowRow(master: Rect, agent: Rect, grid: Grid): readonly Point[] {
+/** Line to one of several agents: down beside the master, along below the boxes, and up. */
+function detourToAgent(master: Rect, agent: Rect, grid: Grid): readonly Point[] {
   const y = master.y + master.height / 2
   const x = master.x + master.width + grid.sideGap * DETOUR.shareOfSideGap
-  const below =
-    master.y + master.height + Math.min(DETOUR.maxDepth, (grid.bandHeight - master.height) * DETOUR.shareOfRowGap)
-  const up = centre(agent).x
+  const belowY =
+    master.y + master.height + Math.min(DETOUR.maxDepth, (grid.bandHeight - master.height) * DETOUR.shareOfBandGap)
+  const agentX = centre(agent).x
   return [
     { x: master.x + master.width, y },
     { x, y },
-    { x, y: below },
-    { x: up, y: below },
-    { x: up, y: agent.y + agent.height },
+    { x, y: belowY },
+    { x: agentX, y: belowY },
+    { x: agentX, y: agent.y + agent.height },
   ]
 }
 
@@ -172,14 +172,14 @@ function wiresOf(components: ConceptComponents, rects: ReadonlyMap<string, Rect>
     add(box.id, 'master', verticalLine(rect(box.id), rect('master')), 'schedulerApi')
   }
   for (const agent of agents) {
-    const name = agent.agent ?? '*'
+    const name = agent.agent ?? '*' // `*` is the group of the remaining agents.
     const [task, executor] = [`task@${name}`, `executor@${name}`]
     add(task, executor, verticalLine(rect(task), rect(executor)), 'bash')
     add(executor, agent.id, verticalLine(rect(executor), rect(agent.id)), 'executorApi')
-    const lineToAgent = agents.length === 1 ? horizontalLine : lineBelowRow
+    const lineToAgent = agents.length === 1 ? horizontalLine : detourToAgent
     add('master', agent.id, lineToAgent(rect('master'), rect(agent.id), grid), 'internalApi')
   }
-  // Logical lines between the sides of the upper layers; the actual messages go down, across and up again.
+  // Logical wires between the sides of the upper layers; the actual messages go down, across and up again.
   // Source: docs/reference/launch-steps.md#layers.
   for (const layer of ['application', 'service'] as const) {
     const left = boxesIn(layer, 'control').at(-1)
@@ -189,24 +189,24 @@ function wiresOf(components: ConceptComponents, rects: ReadonlyMap<string, Rect>
   return wires
 }
 
-/** Position of an interface's name: above a horizontal line, or beside a vertical one and above the bands' border. */
+/** Position of a wire's label: above a horizontal line, or beside a vertical one and above the bands' border. */
 export function wireLabelPosition({ points }: Wire): Point & { readonly anchor: 'start' | 'middle' } {
-  // A line with corners has its name at its first vertical part.
+  // A line with corners has its label at its first vertical part.
   const [p, q] = (points.length > 2 ? points.slice(1, 3) : points) as [Point, Point]
   const [x, y] = [(p.x + q.x) / 2, (p.y + q.y) / 2]
   return p.y === q.y ? { x, y: y - 26, anchor: 'middle' } : { x: x + 15, y: y - 6, anchor: 'start' }
 }
 
-const WIRE_NAME = { width: 104, height: 17, aboveBaseline: 13 }
+const WIRE_LABEL = { width: 104, height: 17, aboveBaseline: 13 }
 
-/** Areas that labels of messages avoid: boxes, and the names of the interfaces. */
+/** Areas that labels of messages avoid: boxes, and the labels of the wires. */
 export function obstacles({ rects, wires, bands, narrow }: ConceptLayout): readonly Rect[] {
   const names = narrow ? [] : wires.filter(({ label }) => label !== null).map(wireLabelPosition)
   const nameRects = names.map(({ x, y, anchor }) => ({
-    x: anchor === 'start' ? x : x - WIRE_NAME.width / 2,
-    y: y - WIRE_NAME.aboveBaseline,
-    width: WIRE_NAME.width,
-    height: WIRE_NAME.height,
+    x: anchor === 'start' ? x : x - WIRE_LABEL.width / 2,
+    y: y - WIRE_LABEL.aboveBaseline,
+    width: WIRE_LABEL.width,
+    height: WIRE_LABEL.height,
   }))
   // A narrow figure has the name of each band in its corner.
   const corners = narrow ? bands.map(({ y }) => ({ x: 8, y: y + 5, width: 64, height: 16 })) : []

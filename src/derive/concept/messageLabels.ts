@@ -29,7 +29,7 @@ const GAP_PX = 13
 const MARGIN = { x: 4, y: 2 }
 const OFFSET_STEP_PX = LABEL_HEIGHT_PX + 4
 
-const ALL_OFFSETS = [0, 1, 2, 3, -1, -2, -3].map((steps) => steps * OFFSET_STEP_PX)
+const EXTRA_OFFSETS_PX = [0, 1, 2, 3, -1, -2, -3].map((steps) => steps * OFFSET_STEP_PX)
 
 interface Area {
   readonly width: number
@@ -37,7 +37,7 @@ interface Area {
   readonly boxes: readonly Rect[]
 }
 
-/** Places labels in order of importance; a later label without room is omitted. */
+/** `requests` are in order of importance; a later label without room is omitted. */
 export function placeMessageLabels(requests: readonly LabelRequest[], area: Area): PlacedLabel[] {
   const isClearOf = (others: readonly Rect[]) => (rect: Rect) => !others.some((other) => rectsOverlap(rect, other))
   const taken: Rect[] = []
@@ -59,15 +59,15 @@ function candidates({ x, y, ux, uy, width, isOptional }: LabelRequest, area: Are
   // `side` is 1 for right and -1 for left. (-uy, ux) is the unit vector to the right of the direction.
   const rectBeside = (side: number, extraOffset: number): Rect => {
     const distance = GAP_PX + (isVertical ? width : LABEL_HEIGHT_PX) / 2
-    const cx = x - uy * side * distance
+    const centreX = x - uy * side * distance
     // The extra offset always moves the label up or down: away from a horizontal path, but along a vertical one.
     const alongPath = isVertical ? extraOffset * side : 0
-    const cy = y + ux * side * (distance + extraOffset) + alongPath
-    const left = clamp(cx - width / 2, MARGIN.x, area.width - width - MARGIN.x)
-    const top = clamp(cy - LABEL_HEIGHT_PX / 2, MARGIN.y, area.height - LABEL_HEIGHT_PX - MARGIN.y)
+    const centreY = y + ux * side * (distance + extraOffset) + alongPath
+    const left = clamp(centreX - width / 2, MARGIN.x, area.width - width - MARGIN.x)
+    const top = clamp(centreY - LABEL_HEIGHT_PX / 2, MARGIN.y, area.height - LABEL_HEIGHT_PX - MARGIN.y)
     return { x: left, y: top, width, height: LABEL_HEIGHT_PX }
   }
-  const offsets = isOptional ? [0] : ALL_OFFSETS
+  const offsets = isOptional ? [0] : EXTRA_OFFSETS_PX
   return offsets.flatMap((extraOffset) => [rectBeside(1, extraOffset), rectBeside(-1, extraOffset)])
 }
 

@@ -7,27 +7,28 @@ import { centre, type ConceptLayout, type Rect } from './layout.ts'
 
 /** Offset in px of a message to the right of its path, so that opposite messages do not overlap. */
 const MESSAGE_OFFSET_PX = 8
-const LOOP = { inset: 18, width: 34, height: 18 }
+const SELF_LOOP = { inset: 18, width: 34, height: 18 }
 
-/** Path of a message between boxes, on the right-hand side of a line; straight if the figure has no line. */
+/** Path of a message between boxes, on the right-hand side of their wire (drawn line), or else straight. */
 export function messagePath(layout: ConceptLayout, from: Box, to: Box): readonly Point[] {
-  const a = layout.rects.get(from.id) as Rect
-  if (from.id === to.id) return loop(a)
+  const fromRect = layout.rects.get(from.id) as Rect
+  if (from.id === to.id) return selfLoop(fromRect)
   const isEnd = (id: string): boolean => id === from.id || id === to.id
+  // Logical wires are only drawn: no message takes them.
   const wire = layout.wires.find((line) => !line.logical && isEnd(line.a) && isEnd(line.b))
   if (wire) return offsetPath(wire.a === from.id ? wire.points : wire.points.toReversed(), MESSAGE_OFFSET_PX)
-  const b = layout.rects.get(to.id) as Rect
-  return offsetPath([edgeTowards(a, centre(b)), edgeTowards(b, centre(a))], MESSAGE_OFFSET_PX)
+  const toRect = layout.rects.get(to.id) as Rect
+  return offsetPath([edgeTowards(fromRect, centre(toRect)), edgeTowards(toRect, centre(fromRect))], MESSAGE_OFFSET_PX)
 }
 
 /** Path within one box: out at its upper edge and in again. */
-function loop({ x, y, width }: Rect): readonly Point[] {
-  const right = x + width - LOOP.inset
+function selfLoop({ x, y, width }: Rect): readonly Point[] {
+  const right = x + width - SELF_LOOP.inset
   return [
     { x: right, y },
-    { x: right, y: y - LOOP.height },
-    { x: right - LOOP.width, y: y - LOOP.height },
-    { x: right - LOOP.width, y },
+    { x: right, y: y - SELF_LOOP.height },
+    { x: right - SELF_LOOP.width, y: y - SELF_LOOP.height },
+    { x: right - SELF_LOOP.width, y },
   ]
 }
 
@@ -37,19 +38,19 @@ function edgeTowards(rect: Rect, to: Point): Point {
   const dx = to.x - from.x
   const dy = to.y - from.y
   const fractionToEdge = (size: number, delta: number): number => size / 2 / Math.max(1e-9, Math.abs(delta))
-  const part = Math.min(1, fractionToEdge(rect.width, dx), fractionToEdge(rect.height, dy))
-  return { x: from.x + dx * part, y: from.y + dy * part }
+  const fraction = Math.min(1, fractionToEdge(rect.width, dx), fractionToEdge(rect.height, dy))
+  return { x: from.x + dx * fraction, y: from.y + dy * fraction }
 }
 
 /** A path shifted to the right of its direction; corners stay right angles. */
-export function offsetPath(points: readonly Point[], by: number): readonly Point[] {
+export function offsetPath(points: readonly Point[], offsetPx: number): readonly Point[] {
   const normals = pairs(points, normalOf)
   return points.map(({ x, y }, i) => {
     const before = normals[Math.max(0, i - 1)] as Point
     const after = normals[i] ?? before
     const isCorner = before.x !== after.x || before.y !== after.y
     const shift = isCorner ? { x: before.x + after.x, y: before.y + after.y } : after
-    return { x: x + shift.x * by, y: y + shift.y * by }
+    return { x: x + shift.x * offsetPx, y: y + shift.y * offsetPx }
   })
 }
 

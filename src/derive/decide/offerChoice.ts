@@ -26,9 +26,10 @@ export interface OfferChoice {
 /** The apps that an answer launches, one id per instance; empty if the offer is declined. */
 export type LaunchedApps = readonly string[]
 
-/** Maximum number of waiting apps that can be distinguished in the figure. */
+/** Maximum number of waiting apps that the exercise shows. */
 const MAX_WAITING = 12
 
+/** An app's `point` is Marathon's snapshot of it, whose `app` is the definition. */
 function waitingApps(trace: TraceStore, ordinal: number, framework: string): readonly WaitingApp[] {
   return appsAt(trace, ordinal).flatMap(({ framework: owner, point }) => {
     const { cpus, mem } = (point.app ?? {}) as { readonly cpus?: number; readonly mem?: number }
@@ -37,7 +38,7 @@ function waitingApps(trace: TraceStore, ordinal: number, framework: string): rea
   })
 }
 
-/** Returns the choice that the user faces. `ordinal` is the index of the trace record at which the offer arrives. */
+/** `decision` describes the offer to answer, and `ordinal` is the index of the trace record at which it arrives. */
 export function offerChoice(trace: TraceStore, ordinal: number, decision: Decision): OfferChoice {
   const { framework, agent, offer = '', resources = '' } = decision
   const waiting = waitingApps(trace, ordinal, framework).slice(0, MAX_WAITING)
@@ -46,17 +47,17 @@ export function offerChoice(trace: TraceStore, ordinal: number, decision: Decisi
 
 /** Resources of an offer that remain after these launches. */
 export function leftoverResources({ offered, waiting }: OfferChoice, launched: LaunchedApps): CpusAndMemory {
-  return launched.reduce((rest, id) => {
-    const { cpus = 0, memMb = 0 } = waiting.find((one) => one.id === id) ?? {}
-    // Mesos counts in thousandths.
-    return { cpus: Math.round((rest.cpus - cpus) * 1000) / 1000, memMb: rest.memMb - memMb }
+  return launched.reduce((leftover, id) => {
+    const { cpus = 0, memMb = 0 } = waiting.find((app) => app.id === id) ?? {}
+    // Round to thousandths, as Mesos does.
+    return { cpus: Math.round((leftover.cpus - cpus) * 1000) / 1000, memMb: leftover.memMb - memMb }
   }, offered)
 }
 
 /** The resource that is missing for an app, or null if it fits. */
-export function lackingResource({ cpus, memMb }: WaitingApp, rest: CpusAndMemory): 'cpus' | 'memory' | null {
-  if (cpus > rest.cpus) return 'cpus'
-  return memMb > rest.memMb ? 'memory' : null
+export function lackingResource({ cpus, memMb }: WaitingApp, leftover: CpusAndMemory): 'cpus' | 'memory' | null {
+  if (cpus > leftover.cpus) return 'cpus'
+  return memMb > leftover.memMb ? 'memory' : null
 }
 
 /** Number of records after an offer's arrival in which the answer is searched. */
@@ -79,11 +80,11 @@ export function findSchedulerAnswer(trace: TraceStore, ordinal: number, choice: 
   return null
 }
 
-/** Ids of the apps with a task on an agent, and of those with a waiting instance. */
+/** Ids of the apps with a running task, and of those with a waiting instance. */
 export type AppStates = Readonly<Record<'running' | 'waiting', readonly string[]>>
 
 export function appStatesAt(trace: TraceStore, ordinal: number, framework: string): AppStates {
-  const points = appsAt(trace, ordinal).flatMap((app) => (app.framework === framework ? [app.point] : []))
-  const idsOf = (test: (point: (typeof points)[number]) => boolean) => points.filter(test).map(({ id }) => id)
+  const snapshots = appsAt(trace, ordinal).flatMap((app) => (app.framework === framework ? [app.point] : []))
+  const idsOf = (test: (point: (typeof snapshots)[number]) => boolean) => snapshots.filter(test).map(({ id }) => id)
   return { running: idsOf(({ running }) => running > 0), waiting: idsOf(({ queued }) => queued > 0) }
 }

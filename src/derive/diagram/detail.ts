@@ -1,7 +1,8 @@
 /**
  * Builds the rows and lanes (lifelines) of one chapter of the detailed sequence diagram. A chapter is an episode of the
  * run, such as a launch, and its section is its range of trace records. `cursor` is the index of the user's current
- * record, and `newest` the last row that has arrived by then. The messages in flight follow that row.
+ * record, and `newest` the last row that has arrived by then. The messages in flight come below it.
+ * `follow` filters by app or instance. `revealed` records are shown despite the filters and the zoom level (`depth`).
  */
 import { getOrAdd } from '#base/collections.ts'
 import { sameJson } from '#base/json.ts'
@@ -11,7 +12,7 @@ import { followMenuOf } from './followMenu.ts'
 import { rowEventOf } from './effects.ts'
 import type { LabelContext } from './labels.ts'
 import { buildLanes } from './laneHeads.ts'
-import { isClientEvent } from './repetitions.ts'
+import { isClientNotification } from './repetitions.ts'
 import type { RowList } from './rowList.ts'
 import { inFlightRow, buildRow, type RowContext } from './rows.ts'
 import type { Section, Sections } from './sections.ts'
@@ -29,12 +30,12 @@ export function detailBody(base: Context, view: ViewOptions, sections: Sections,
   const newest = list.rowAt(Math.min(cursor, end - 1))
   const { inFlight, lanes } = inFlightAndLanesOf(context, newest)
   const count = newest + 1 + inFlight.length
-  const build = (row: number) =>
+  const rowAtIndex = (row: number) =>
     row <= newest ? buildRow(context, row) : inFlightRow(context, inFlight[row - newest - 1] as number)
   return {
     count,
     newest,
-    slice: (from, to) => range(Math.max(0, from), Math.min(to, count)).map(build),
+    slice: (from, to) => range(Math.max(0, from), Math.min(to, count)).map(rowAtIndex),
     indexOf: (record) => {
       if (record < 0 || record >= run.trace.count) return -1
       const inFlightIndex = inFlight.indexOf(run.sentRecordOf(record))
@@ -42,8 +43,8 @@ export function detailBody(base: Context, view: ViewOptions, sections: Sections,
       const event = list.rowOf(record) >= 0 ? record : rowEventOf(run, record, view.depth)
       return event <= cursor ? list.rowOf(event) : -1
     },
-    markOf: (state) => buildStateMark(run, base.words, state, list.visibility.laneOf(run.from(state))),
-    hidden: list.visibility.filteredOut.lastAtMost(cursor) + 1, // Their number up to the cursor.
+    markOf: (record) => buildStateMark(run, base.words, record, list.visibility.laneOf(run.from(record))),
+    hidden: list.visibility.filteredOut.lastAtMost(cursor) + 1, // The number of filtered events so far.
     lanes,
     follow: followMenuOf(base.words, run.trace, section),
   }
@@ -52,19 +53,19 @@ export function detailBody(base: Context, view: ViewOptions, sections: Sections,
 /** The `sent` records of the messages in flight that get a row, in the order of their arrival. */
 function messagesInFlight({ run, list, cursor, end, revealed }: RowContext, newest: number): readonly number[] {
   if (cursor >= end) return []
-  // Pings and events for the client are collapsed on arrival, so their rows would only flicker.
-  const willFold = (sent: number): boolean =>
-    (run.messageTypeOf(sent).isPeriodic || isClientEvent(run, sent)) && run.delayMsOf(sent) === 0
+  // Pings and client notifications are collapsed on arrival, so their rows would only flicker. We show them
+  // only if the run has halted, because then they never arrive.
+  const willCollapse = (sent: number): boolean =>
+    (run.messageTypeOf(sent).isPeriodic || isClientNotification(run, sent)) && run.delayMsOf(sent) === 0
   const hasHalted = run.trace.typeOf(cursor) === 'halted'
-  const isShown = (sent: number): boolean => (hasHalted || !willFold(sent)) && list.visibility.showsMessage(sent)
+  const isShown = (sent: number): boolean => (hasHalted || !willCollapse(sent)) && list.visibility.showsMessage(sent)
   const inFlight = new Set(run.inFlight(cursor).filter(isShown))
   // A shared URL may point at the sending of a ping or of an instant call, which the filter above leaves out.
   const isAtNextButtonStop = newest >= 0 && list.stopOf(newest, end) === cursor
   if (!isAtNextButtonStop && run.isSent(cursor) && list.visibility.showsMessage(cursor)) inFlight.add(cursor)
-  // Revealed records are shown despite the zoom level and the filters.
   for (const i of revealed) if (run.isSent(i) && i <= cursor && !run.hasEndedBy(i, cursor)) inFlight.add(i)
-  const { due } = run.trace
-  return [...inFlight].sort((a, b) => (due[a] as number) - (due[b] as number) || a - b)
+  const dueMs = run.trace.due
+  return [...inFlight].sort((a, b) => (dueMs[a] as number) - (dueMs[b] as number) || a - b)
 }
 
 interface InFlightAndLanes {

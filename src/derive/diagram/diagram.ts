@@ -4,7 +4,7 @@
  * - The detailed zoom levels (`view.depth`) show the single messages of a chapter's section: the range of trace records
  *   up to the next chapter. If the diagram follows (filters by) one app or instance, other apps' chapters are ignored.
  *
- * `cursor`, `record` and `event` are indexes of trace records.
+ * `cursor`, `record` and `event` are indexes of trace records. `openAt` returns the chapter that is expanded at one.
  */
 import { ARROW_TEXTS } from '#content/locales/features/arrows.ts'
 import type { Words } from '#content/locales/words.ts'
@@ -27,6 +27,7 @@ import type { DiagramBody, DiagramModel, DiagramStops } from './types.ts'
 /** Number of the newest chapters in which the Overview's row of a record is searched. */
 const MAX_SEARCHED_CHAPTERS = 30
 
+/** Translations. `hidesCauses` leaves the reasons of failures out of labels, for exercises. */
 type ModelWords = Words & Pick<Formats, 'hidesCauses'>
 type ChapterQueries = Pick<DiagramModel, 'openAt' | 'chapterOf' | 'bodyAt'>
 
@@ -38,8 +39,8 @@ export function diagramModelOf(
   words: ModelWords,
 ): DiagramModel {
   const { chaptersAt } = overviewOf(trace, scenario, words)
-  const queries = view.figure === 'overview' ? overviewQueries : detailQueries
-  return { chaptersAt, ...diagramStopsOf(trace, scenario, view), ...queries(trace, scenario, view, words) }
+  const queriesOf = view.figure === 'overview' ? overviewQueries : detailQueries
+  return { chaptersAt, ...diagramStopsOf(trace, scenario, view), ...queriesOf(trace, scenario, view, words) }
 }
 
 /** The records at which the Next and Back buttons stop. Unlike `diagramModelOf`, this needs no translations. */
@@ -88,7 +89,7 @@ function detailQueries(trace: TraceStore, scenario: Scenario, view: ViewOptions,
 }
 
 /**
- * The zoom levels beyond Messages show one instance at a time. If the cursor's record is about another one, returns
+ * The zoom levels above the lowest show one instance at a time. If the cursor's record is about another one, returns
  * a filter for that instance; otherwise the view's own filter. Null leaves each chapter its default filter.
  */
 export function instanceToFollowAt(
@@ -112,7 +113,7 @@ export function instanceToFollowAt(
 function overviewChapterOf(overview: Overview, record: number, cursor: number): string | null {
   const hasRowForRecord = (id: string): boolean =>
     overview.bodyAt(id, cursor).rows.some(({ records }) => records.includes(record))
-  const earlier = overview.chaptersAt(cursor).filter(({ firstOrdinal: first }) => first <= record)
+  const earlier = overview.chaptersAt(cursor).filter(({ firstOrdinal }) => firstOrdinal <= record)
   const recentIds = earlier.slice(-MAX_SEARCHED_CHAPTERS).map(({ id }) => id)
   const openId = overview.openAt(cursor)
   if (openId !== null && hasRowForRecord(openId)) return openId

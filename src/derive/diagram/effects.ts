@@ -3,7 +3,7 @@
  * event is a trace record that makes a component run: a message's arrival or loss, a fired timer, a broken connection,
  * a user's action or a restart. Records are passed by index. `depth` is the zoom level, from 1 (Messages) to 3 (Wire).
  *
- * At Messages, the arrival of an offer at Marathon's driver has these effects, since the inner call has no row:
+ * At Messages, the arrival of an offer at Marathon's driver has these effects, since calls within a program are hidden:
  *
  *     ResourceOffersMessage → resourceOffers() → state "instance provisioned"
  *                                              → acceptOffers() → sent ACCEPT
@@ -20,21 +20,21 @@ import { type RunIndex, runIndex } from './runIndex.ts'
 export interface Effects {
   /** `state` records. */
   readonly states: readonly number[]
-  /** `sent` records, without the inner calls that the depth leaves out. */
+  /** `sent` records, without hidden calls. */
   readonly sent: readonly number[]
-  /** Ordinal of the last record that the event caused, or of the event if it caused none. */
+  /** The last record that the event caused, or the event if it caused none. */
   readonly last: number
 }
 
 export function effectsOf(run: RunIndex, event: number, depth: Depth): Effects {
   const { type, count } = run.trace
-  const isOwnEffect = type[event] === RECORD.state
-  const states = isOwnEffect ? [event] : []
+  const isRestart = type[event] === RECORD.state
+  const states = isRestart ? [event] : []
   const sent: number[] = []
   // Hidden calls and hidden timers are appended to this list, because their effects count too.
-  const workList = [event]
+  const eventsToVisit = [event]
   let last = event
-  for (const current of workList) {
+  for (const current of eventsToVisit) {
     const cause = run.restarts.has(current) ? run.causeOf(current) : current
     last = Math.max(last, current)
     // Effects directly follow their event. Only the losses of messages that are dropped on sending come between.
@@ -46,10 +46,10 @@ export function effectsOf(run: RunIndex, event: number, depth: Depth): Effects {
       if (type[i] === RECORD.state) states.push(i)
       else if (type[i] === RECORD.sent) {
         if (!isHiddenCall(run, i, depth)) sent.push(i)
-        else if (run.arrivalOrLossOf(i) >= 0) workList.push(run.arrivalOrLossOf(i))
+        else if (run.arrivalOrLossOf(i) >= 0) eventsToVisit.push(run.arrivalOrLossOf(i))
       } else if (type[i] === RECORD.timer) {
         const fired = run.shortTimers.get(i)
-        if (fired !== undefined && isHiddenTimer(run, fired, depth)) workList.push(fired)
+        if (fired !== undefined && isHiddenTimer(run, fired, depth)) eventsToVisit.push(fired)
       }
     }
   }
@@ -90,7 +90,7 @@ function isHiddenCall(run: RunIndex, sent: number, depth: Depth): boolean {
   return arrivesAtOnce && run.isInternalCall(sent) && run.messageTypeOf(sent).depth > depth
 }
 
-/** Whether a fired timer is so short that it counts as part of the step that armed it. At Wire: only those of 0 ms. */
+/** Whether a fired timer is so short that it counts as part of the event that armed it. At Wire: only those of 0 ms. */
 export function isHiddenTimer(run: RunIndex, fired: number, depth: Depth): boolean {
   const armed = run.causeOf(fired)
   return run.shortTimers.get(armed) === fired && (depth < DEPTH.wire || run.timeOf(fired) === run.timeOf(armed))
@@ -106,9 +106,9 @@ export function eventToReveal(run: RunIndex, record: number, depth: Depth): numb
   return run.trace.type[record] === RECORD.timer ? record : rowEventOf(run, record, depth)
 }
 
-/** The `state` records that the row of a record caused in its receiver, inner calls included. */
+/** The `state` records that the row of a record caused in its receiver, hidden calls included. */
 export function statesCausedBy(trace: TraceStore, scenario: Scenario, record: number): readonly number[] {
   const run = runIndex(trace, scenario)
-  // Wire finds the nearest event. Messages hides the most inner calls, and so collects the most effects.
+  // Wire finds the nearest event. Messages hides the most calls, and so collects the most effects.
   return effectsOf(run, rowEventOf(run, record, DEPTH.wire), DEPTH.messages).states
 }

@@ -50,7 +50,7 @@ export class FollowFilter {
     if (this.instance === null || !isPartOfAgent(participant)) return false
     const { trace } = this.run
     const tasks = knownInstances(trace).byId.get(this.instance)?.tasks ?? []
-    const agentOf = (task: Series) => trace.pointMember(task, 0, 'agent')
+    const agentOf = (task: Series) => trace.pointMember(task, 0, 'agent') // From the task's first snapshot.
     return !tasks.some((task) => agentOf(task) === participant.program)
   }
 
@@ -64,7 +64,7 @@ export class FollowFilter {
     return key.startsWith('/') ? this.followsApp(key) : !this.isOtherAgent(participant)
   }
 
-  /** Decides by the most specific thing that the message names: an instance, else a framework, an agent or an app. */
+  /** Rejects other frameworks' messages. Then decides by the instances named, or else by the agent or the app. */
   acceptsMessage(sent: number): boolean {
     const { run, owner } = this
     const [from, to] = [run.from(sent), run.to(sent)]
@@ -75,7 +75,7 @@ export class FollowFilter {
     if (from.role === 'allocator') return mentions(run.trace, sent, owner.framework)
     const isApiMessage = from.role === 'client' || to.role === 'client'
     if (!isApiMessage) return !this.isOtherAgent(from) && !this.isOtherAgent(to)
-    // A request, response or event that names no app may concern any.
+    // A request, response or event that names no app may concern any, so it passes.
     const apps = appNamesIn(run.trace, sent).filter((name) => findApp(run, owner.framework, name))
     return apps.length === 0 || apps.some((name) => this.followsApp(name))
   }

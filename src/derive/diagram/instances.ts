@@ -20,7 +20,7 @@ import type { RunIndex } from './runIndex.ts'
 export interface Instance {
   readonly id: string
   readonly owner: Owner
-  /** The master's view of each of its tasks. */
+  /** For each of its tasks, the time series of its states in the master. */
   readonly tasks: Series[]
 }
 
@@ -35,14 +35,14 @@ class Instances {
     this.trace = trace
   }
 
-  /** An executor that runs many tasks has an id of its own, which names no instance. */
+  /** False for the id of an executor that runs the tasks of many instances. */
   isInstanceId(id: string): boolean {
     return this.byId.has(id) || appOfId(id) !== null
   }
 
   /** The instances that are launched from the record `first` to before `end`; by default all, of any owner. */
-  launchedIn(first: number, end: number, only: { owner?: Owner | null; limit?: number } = {}): Instance[] {
-    const { owner, limit = Infinity } = only
+  launchedIn(first: number, end: number, filter: { owner?: Owner | null; limit?: number } = {}): Instance[] {
+    const { owner, limit = Infinity } = filter
     const start = partitionPoint(0, this.launches.length, (i) => (this.launches[i]?.ordinal as number) < first)
     const found = new Set<Instance>()
     for (let i = start; found.size < limit; i += 1) {
@@ -58,9 +58,9 @@ class Instances {
     const tasks = seriesIndex(this.trace).withTopic('task')
     while (this.launches.length < tasks.length) {
       const series = tasks[this.launches.length] as Series
-      const [, registration = '', task = ''] = series.name.split('/')
+      const [, frameworkKey = '', task = ''] = series.name.split('/')
       const id = toInstanceId(task)
-      const owner = { framework: baseComponentOf(registration), app: appOfId(task) }
+      const owner = { framework: baseComponentOf(frameworkKey), app: appOfId(task) }
       const instance = getOrAdd(this.byId, id, () => ({ id, owner, tasks: [] }))
       instance.tasks.push(series)
       this.launches.push({ instance, ordinal: series.ordinals[0] as number })
@@ -84,11 +84,12 @@ export function instancesInMessage(run: RunIndex, sent: number): readonly string
 export function instancesOfRecord(run: RunIndex, record: number): readonly string[] {
   const machineInstance = ['state', 'timer'].includes(run.trace.typeOf(record)) ? run.from(record).instance : null
   if (machineInstance !== null) return [machineInstance]
-  const sent = run.sentRecordOf(rowEventOf(run, record, DEPTH.wire))
+  const nearestEvent = rowEventOf(run, record, DEPTH.wire)
+  const sent = run.sentRecordOf(nearestEvent)
   return sent < 0 ? [] : instancesInMessage(run, sent)
 }
 
-/** Whether an app belongs to an owner, which may be a whole framework. */
+/** Whether `other` is the same app as `owner` or, if `owner` is a whole framework, one of its apps. */
 export function ownerIncludes(owner: Owner, other: Owner): boolean {
   const isSameApp = owner.app === null || canonicalPath(owner.app) === canonicalPath(other.app ?? '')
   return baseComponentOf(owner.framework) === baseComponentOf(other.framework) && isSameApp

@@ -3,6 +3,7 @@
  * of a DECLINE. `sent` is the index of the trace record at which the message was sent, and `arrival` that of its
  * delivery, or null if it is lost or in flight. `textsIn` returns all values of a field in the message's body.
  * A `role` is a kind of component: `driver` is a scheduler's library, `execdriver` an executor's.
+ * `words` translates; its `hidesCauses` leaves out reasons that the user is to find in an exercise.
  */
 import { fieldOf } from '#base/json.ts'
 import { maskCredentials } from '#model/secrets/mask.ts'
@@ -32,12 +33,12 @@ export function detailsOf(context: LabelContext, sent: number, arrival: number |
   const { kind, name } = run.messageTypeOf(sent)
   if (run.to(sent).role === 'allocator') return allocatorDetails(context, sent)
   if (name === 'UPDATE_FRAMEWORK') return [suppressionText(context, sent)]
-  // The path of such a request names its subject already.
+  // A path such as /v2/apps/{id} names its app already.
   if (run.from(sent).role === 'client' && hasPathParameter(name)) return []
   if (run.from(sent).role === 'client') return appNamesIn(run.trace, sent).slice(0, 1).map(maskCredentials)
-  const offer = kind === 'control' || kind === 'status' ? undefined : answeredOffer(run.trace, sent)
-  if (offer !== undefined)
-    return [...answerDetails(context, sent, offer), ...launchedApps(run, sent), ...instanceDetails(context, sent)]
+  const offerId = kind === 'control' || kind === 'status' ? undefined : answeredOffer(run.trace, sent)
+  if (offerId !== undefined)
+    return [...answerDetails(context, sent, offerId), ...launchedApps(run, sent), ...instanceDetails(context, sent)]
   if (kind === 'offer') return offerDetails(context, sent)
   return [...instanceDetails(context, sent), ...(kind === 'status' ? statusDetails(context, sent, arrival) : [])]
 }
@@ -52,7 +53,7 @@ function reasonText(words: RowWords, decline: DeclineReason): string {
   return words.t('needs', { subject, needed: amountText(words, resource, Number(decline.needed)) })
 }
 
-/** An offer's history, stored under the last part of its id. The value is 1 while the offer is outstanding. */
+/** An offer's history, stored under the last part of its id. The value is 1 while the offer is open. */
 function seriesOfOffer({ trace }: RunIndex, id: string): Series | undefined {
   return trace.series.get(offerSeries(id.slice(id.lastIndexOf('-') + 1)))
 }
@@ -74,7 +75,7 @@ function offerDetails(context: LabelContext, sent: number): string[] {
   return count > 0 ? [...agents, words.t('openOffers', { count })] : agents
 }
 
-function filterText({ run, words }: LabelContext, sent: number): string[] {
+function offerFilterText({ run, words }: LabelContext, sent: number): string[] {
   const seconds = refuseSecondsIn(run.trace, sent)
   return seconds ? [words.t('filter', { span: words.duration(seconds * 1000) })] : []
 }
@@ -89,7 +90,7 @@ function answerDetails(context: LabelContext, sent: number, id: string): string[
   if (run.messageTypeOf(sent).kind !== 'decline' || run.isInternalCall(sent)) return [agent]
   const moment = { trace, scenario, ordinal: sent, at: run.timeOf(sent) }
   const reason = words.hidesCauses ? null : declineReasonFinder(moment, framework)({ id, resources })
-  return [agent, ...(reason ? [reasonText(words, reason)] : []), ...filterText(context, sent)]
+  return [agent, ...(reason ? [reasonText(words, reason)] : []), ...offerFilterText(context, sent)]
 }
 
 /** The agent, the CPUs and the filter; for a call without an agent, the framework. */
@@ -97,10 +98,9 @@ function allocatorDetails(context: LabelContext, sent: number): string[] {
   const { run, words } = context
   const [agent] = textsIn(run.trace, sent, 'agent')
   if (agent === undefined) return textsIn(run.trace, sent, 'framework').slice(0, 1).map(frameworkName)
-  const cpus = textsIn(run.trace, sent, 'resources').map((text) =>
-    amountText(words, 'cpus', parseCpusAndMemory(text).cpus),
-  )
-  return [agent, ...cpus.slice(0, 1), ...filterText(context, sent)]
+  const cpusText = (resources: string): string => amountText(words, 'cpus', parseCpusAndMemory(resources).cpus)
+  const cpus = textsIn(run.trace, sent, 'resources').slice(0, 1).map(cpusText)
+  return [agent, ...cpus, ...offerFilterText(context, sent)]
 }
 
 function suppressionText({ run, words }: LabelContext, sent: number): string {
@@ -150,7 +150,7 @@ function statusDetails(context: LabelContext, sent: number, arrival: number | nu
   const { isAcknowledgement, isStatusUpdate } = run.messageTypeOf(sent)
   if (isAcknowledgement) return acknowledgementDetails(context, sent, arrival)
   if (isStatusUpdate) return updateDetails(context, sent, arrival)
-  // The agent acknowledges to the executor the update that it has just stored.
+  // The agent acknowledges to the executor the update that it has just stored, so we show that update's state.
   const cause = run.causeOf(sent)
   const isAckToExecutor = run.to(sent).role === 'execdriver' && !run.isInternalCall(sent) && run.isMessage(cause)
   const state = isAckToExecutor ? reportedState(run.trace, run.sentRecordOf(cause)) : undefined

@@ -26,9 +26,9 @@ export interface OverviewContext extends Pick<LabelContext, 'run' | 'words' | 'c
 const SAMPLE_SIZE = 40
 
 export function withMarks(context: OverviewContext, row: DiagramRow): DiagramRow {
-  const states = stateChangesOf(context, row).filter((state) => state <= context.cursor)
-  if (row.shape === 'status') return withStatusMarks(context, row, states)
-  return { ...row, marks: marksOf(context, row, states) }
+  const stateRecords = stateChangesOf(context, row).filter((record) => record <= context.cursor)
+  if (row.shape === 'status') return withStatusMarks(context, row, stateRecords)
+  return { ...row, marks: marksOf(context, row, stateRecords) }
 }
 
 /** The `state` records that a row may mark: those that a note cites, or else the effects of a message or an action. */
@@ -47,8 +47,8 @@ function stateChangesOf({ run, cursor }: OverviewContext, row: DiagramRow): read
     .flatMap((event) => effectsOf(run, event, DEPTH.messages).states)
 }
 
-/** Marks the most important of `states` on each lane that the row reaches. */
-function marksOf({ run, words, app, revealed }: OverviewContext, row: DiagramRow, states: readonly number[]) {
+/** Marks the most important of `stateRecords` on each lane that the row reaches. */
+function marksOf({ run, words, app, revealed }: OverviewContext, row: DiagramRow, stateRecords: readonly number[]) {
   const reachedLanes = row.lane ? [row.lane] : row.hops.filter(({ fate }) => fate === 'arrived').map(({ to }) => to)
   const rowApp = row.owner?.app ?? app
   const laneOf = (machine: TraceParticipant): LaneId | null => {
@@ -58,7 +58,7 @@ function marksOf({ run, words, app, revealed }: OverviewContext, row: DiagramRow
     const isOtherApp = rowApp && machineApp && canonicalPath(machineApp) !== canonicalPath(rowApp)
     return isOtherApp ? null : lane
   }
-  return chooseStateMarks(run, words, states, { laneOf, minRank: MAJOR_RANK, preferred: revealed })
+  return chooseStateMarks(run, words, stateRecords, { laneOf, minRank: MAJOR_RANK, preferred: revealed })
 }
 
 /**
@@ -66,20 +66,20 @@ function marksOf({ run, words, app, revealed }: OverviewContext, row: DiagramRow
  * reports: a row "starting" would be marked "task running". If all the row's updates are ahead, its label says so.
  * If only some are, their states are not marked.
  */
-function withStatusMarks(context: OverviewContext, row: DiagramRow, states: readonly number[]): DiagramRow {
+function withStatusMarks(context: OverviewContext, row: DiagramRow, stateRecords: readonly number[]): DiagramRow {
   const { run, words } = context
   const status = reportedState(run.trace, row.records[0] as number)
   const latestStateOf = (update: number) => textsIn(run.trace, update, 'latestState')[0] ?? status
   const updates = sampledMessages(context, row).filter((sent) => run.from(sent).role === 'agent')
-  const ahead = updates.filter((update) => status !== undefined && latestStateOf(update) !== status)
-  if (ahead[0] !== undefined && ahead.length === updates.length) {
-    const gloss = words.t('latestState', { state: words.maybe(`task.${latestStateOf(ahead[0])}`, {}, '') })
-    const glossed = (name: string): string => words.t('glossed', { name, gloss })
-    const labels = { label: glossed(row.label), shortLabel: glossed(row.shortLabel) }
-    return { ...row, ...labels, marks: marksOf(context, row, states) }
+  const updatesAhead = updates.filter((update) => status !== undefined && latestStateOf(update) !== status)
+  if (updatesAhead[0] !== undefined && updatesAhead.length === updates.length) {
+    const gloss = words.t('latestState', { state: words.maybe(`task.${latestStateOf(updatesAhead[0])}`, {}, '') })
+    const withGloss = (name: string): string => words.t('glossed', { name, gloss })
+    const labels = { label: withGloss(row.label), shortLabel: withGloss(row.shortLabel) }
+    return { ...row, ...labels, marks: marksOf(context, row, stateRecords) }
   }
-  const matchingStates = states.filter((state) => !ahead.includes(run.sentRecordOf(run.causeOf(state))))
-  return { ...row, marks: marksOf(context, row, matchingStates) }
+  const reportedRecords = stateRecords.filter((record) => !updatesAhead.includes(run.sentRecordOf(run.causeOf(record))))
+  return { ...row, marks: marksOf(context, row, reportedRecords) }
 }
 
 export function overviewLane({ role, framework }: TraceParticipant): LaneId {
@@ -90,9 +90,8 @@ export function overviewLane({ role, framework }: TraceParticipant): LaneId {
 
 /** Samples both ends: a row of status updates lists the first hop of every update before any of the later hops. */
 function sampledRecords({ records }: DiagramRow): readonly number[] {
-  return records.length <= 2 * SAMPLE_SIZE
-    ? records
-    : [...records.slice(0, SAMPLE_SIZE), ...records.slice(-SAMPLE_SIZE)]
+  if (records.length <= 2 * SAMPLE_SIZE) return records
+  return [...records.slice(0, SAMPLE_SIZE), ...records.slice(-SAMPLE_SIZE)]
 }
 
 /** The `sent` records in the sample of a row. */

@@ -12,7 +12,7 @@ import type { DiagramRow } from './types.ts'
 import { type OverviewContext, sampledMessages } from './overviewMarks.ts'
 
 /** Shorter waits are not shown, virtual ms. */
-const PAUSE_MS = 500
+const MIN_PAUSE_MS = 500
 
 /** How long a row's status update waited on the agent behind an unacknowledged one; 0 if it did not. */
 function queuedMsOf({ run }: OverviewContext, messages: readonly number[]): number {
@@ -31,17 +31,16 @@ function withRemark(context: OverviewContext, row: DiagramRow): DiagramRow {
   const messages = sampledMessages(context, row)
   const delayed = messages.findLast((sent) => run.delayMsOf(sent) > 0)
   if (delayed !== undefined) {
-    const completeOrdinal = run.hasEndedBy(delayed, cursor)
-      ? Math.max(row.completeOrdinal, run.arrivalOrLossOf(delayed))
-      : Infinity
+    const endOrdinal = run.hasEndedBy(delayed, cursor) ? run.arrivalOrLossOf(delayed) : Infinity
+    const completeOrdinal = Math.max(row.completeOrdinal, endOrdinal)
     return { ...row, completeOrdinal, remark: words.t('delayed', { span: words.duration(run.delayMsOf(delayed)) }) }
   }
   const queuedMs = isStatus ? queuedMsOf(context, messages) : 0
-  return queuedMs >= PAUSE_MS ? { ...row, remark: words.t('queuedFor', { span: words.duration(queuedMs) }) } : row
+  return queuedMs >= MIN_PAUSE_MS ? { ...row, remark: words.t('queuedFor', { span: words.duration(queuedMs) }) } : row
 }
 
 /** Adds the remark and, once the row is complete, its time. */
-export function withArrival(context: OverviewContext, source: DiagramRow): DiagramRow {
+export function withRemarkAndTime(context: OverviewContext, source: DiagramRow): DiagramRow {
   const row = withRemark(context, source)
   return row.completeOrdinal <= context.cursor ? { ...row, atMs: context.run.timeOf(row.completeOrdinal) } : row
 }
@@ -55,17 +54,17 @@ const isOfferWait = (row: DiagramRow): boolean => row.shape === 'note' && row.id
  * later.
  */
 export function sortedByArrival(regularRows: readonly DiagramRow[], extraRows: readonly DiagramRow[]): DiagramRow[] {
-  const positionOf = (row: DiagramRow): number => {
+  const sortOrdinalOf = (row: DiagramRow): number => {
     const waitStartMs = isOfferWait(row) ? regularRows[regularRows.indexOf(row) - 1]?.atMs : undefined
     if (waitStartMs === undefined) return row.completeOrdinal
-    const lateRows = extraRows.filter(({ atMs }) => atMs !== undefined && atMs >= waitStartMs + PAUSE_MS)
-    return Math.min(row.completeOrdinal, ...lateRows.map(({ completeOrdinal }) => completeOrdinal))
+    const rowsAfterWaitBegan = extraRows.filter(({ atMs }) => atMs !== undefined && atMs >= waitStartMs + MIN_PAUSE_MS)
+    return Math.min(row.completeOrdinal, ...rowsAfterWaitBegan.map(({ completeOrdinal }) => completeOrdinal))
   }
   // Two rows in flight give Infinity - Infinity, and `sort` takes NaN as equal.
-  return [...regularRows, ...extraRows].sort((a, b) => positionOf(a) - positionOf(b))
+  return [...regularRows, ...extraRows].sort((a, b) => sortOrdinalOf(a) - sortOrdinalOf(b))
 }
 
-/** Inserts a pause, labelled with its duration, wherever at least `PAUSE_MS` pass between two rows. */
+/** Inserts a pause, labelled with its duration, wherever at least `MIN_PAUSE_MS` pass between two rows. */
 export function withPauses({ run, words }: OverviewContext, rows: readonly DiagramRow[]): readonly DiagramRow[] {
   let offerWaitEndMs = 0
   return rows.flatMap((row, index): readonly DiagramRow[] => {
@@ -78,10 +77,11 @@ export function withPauses({ run, words }: OverviewContext, rows: readonly Diagr
     // Repeated rows are drawn in a frame, with no pause next to them.
     if (above?.atMs === undefined || row.repeat || above.repeat) return [row]
     // A pause normally ends when the row begins. If its message was lost or held up, the pause includes that time.
-    const pauseEnd = row.remark !== undefined ? row.completeOrdinal : (row.records[0] ?? above.completeOrdinal)
-    if (pauseEnd === Infinity) return [row]
-    const pauseMs = run.timeOf(pauseEnd) - Math.max(above.atMs, offerWaitEndMs)
-    if (pauseMs < PAUSE_MS) return [row]
+    const isLostOrHeldUp = row.remark !== undefined
+    const pauseEndOrdinal = isLostOrHeldUp ? row.completeOrdinal : (row.records[0] ?? above.completeOrdinal)
+    if (pauseEndOrdinal === Infinity) return [row]
+    const pauseMs = run.timeOf(pauseEndOrdinal) - Math.max(above.atMs, offerWaitEndMs)
+    if (pauseMs < MIN_PAUSE_MS) return [row]
     return [labelledPause(`pause-${row.id}`, words.duration(Math.round(pauseMs / 100) * 100), row.completeOrdinal), row]
   })
 }

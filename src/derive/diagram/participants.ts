@@ -18,20 +18,20 @@ import type { Depth } from '#model/trace/records.ts'
 import { DEPTH } from './depths.ts'
 import type { LaneGroup } from './types.ts'
 
-/** The colour group of each role. A role here is a kind of component, not a Mesos role. */
+/** The part of the cluster that each role belongs to. A role here is a kind of component, not a Mesos role. */
 export const GROUP_BY_ROLE: Readonly<Record<Role, LaneGroup>> = {
   client: 'client',
   scheduler: 'scheduler',
   driver: 'scheduler',
   master: 'master',
   allocator: 'master',
-  observer: 'master',
+  observer: 'master', // Pings one agent.
   agent: 'agent',
   updates: 'agent',
   execdriver: 'executor',
   executor: 'executor',
   task: 'executor',
-  daemon: 'executor',
+  daemon: 'executor', // This and the next two belong to BCS, Tencent's framework.
   process: 'executor',
   registry: 'executor',
 }
@@ -48,7 +48,7 @@ export interface TraceParticipant {
   readonly program: string
   /** The framework of a scheduler or its driver. */
   readonly framework: string | null
-  /** What has the states: `task`, `offer`, or the role for a component itself. */
+  /** Kind of state machine, such as `task` or `offer`; for a component itself, its role. */
   readonly kind: string
   /** What follows the kind in a machine's id; empty for a component. */
   readonly key: string
@@ -103,7 +103,7 @@ function instanceOfComponent(role: Role, component: string): string | null {
   return null
 }
 
-/** A task's process and its stream of updates both have `task` in their ids, but states of their own. */
+/** A task's process and its update stream both have `task` in their ids, so we call them `process` and `update`. */
 function kindOf(role: Role, kindInId: string | undefined): string {
   if (kindInId === undefined) return role === 'task' ? 'process' : role
   return role === 'updates' && kindInId === 'task' ? 'update' : kindInId
@@ -111,10 +111,10 @@ function kindOf(role: Role, kindInId: string | undefined): string {
 
 export const isPartOfAgent = ({ role }: TraceParticipant): boolean => role === 'agent' || role === 'updates'
 
-/** The zoom level `messages` has one lane per program. `inside` adds its components, but two appear only at `wire`. */
+/** The zoom level `messages` has one lane per program. `inside` adds most components, and `wire` the rest. */
 export function laneIdAtDepth({ role, program, component }: TraceParticipant, depth: Depth): string {
-  if (depth === DEPTH.messages || (depth === DEPTH.inside && (role === 'observer' || role === 'updates')))
-    return program
+  const isOnlyAtWire = role === 'observer' || role === 'updates'
+  if (depth === DEPTH.messages || (depth === DEPTH.inside && isOnlyAtWire)) return program
   // These components exist once for each agent or task, so all of one role share a lane.
   return role === 'observer' || GROUP_BY_ROLE[role] === 'executor' ? role : component
 }

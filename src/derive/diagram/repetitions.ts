@@ -1,8 +1,8 @@
 /**
  * Decides which events the sequence diagram collapses into one row (a fold). Events are indexes of trace records, and
- * must be passed in order. A round is a burst of equal messages less than `ROUND_MS` apart. A repetition is
+ * must be passed in order. A round is a burst of equal messages less than `ROUND_GAP_MS` apart. We fold
  * - a ping or a heartbeat that arrives;
- * - an event for the client, except a status update or a fault;
+ * - a notification on Marathon's event stream to the client, except a status update or a fault;
  * - a message in its third or a later round since a user's action or a significant change of state;
  * - a timer that only sends such messages;
  * - within one round, the sixth or a later one of its type among declines, calls to the allocator, and the messages
@@ -15,18 +15,18 @@ import type { MessageType, RunIndex } from './runIndex.ts'
 import { stateChangeRank, MAJOR_RANK } from './stateMarks.ts'
 
 /** Virtual ms after which the same message begins a new round. */
-const ROUND_MS = 200
+const ROUND_GAP_MS = 200
 const SHOWN_ROUNDS = 2
 const SHOWN_PER_ROUND = 5
 
 const newCounter = () => ({ count: 0, lastMs: -Infinity })
 type Counter = ReturnType<typeof newCounter>
 
-/** Whether a record is of one of the many events that Marathon sends its client besides status updates. */
-export function isClientEvent(run: RunIndex, event: number): boolean {
+/** Whether a record belongs to a notification on Marathon's event stream, other than a status update or a fault. */
+export function isClientNotification(run: RunIndex, event: number): boolean {
   if (!run.isMessage(event) || run.trace.type[event] === RECORD.lost || run.to(event).role !== 'client') return false
   const { name, kind, isStatusUpdate } = run.messageTypeOf(event)
-  // Marathon's events are named in snake case, such as `deployment_info`.
+  // Notifications are named in snake case, such as `deployment_info`.
   return name.includes('_') && kind !== 'fault' && !isStatusUpdate
 }
 
@@ -48,8 +48,8 @@ export class Repetitions {
   /** Call this first for every record. An action or a significant change restarts the counting of rounds. */
   observeRecord(record: number): void {
     const type = this.run.trace.type[record]
-    const isNews = type === RECORD.action || (type === RECORD.state && this.isSignificantChange(record))
-    if (isNews && this.roundsByMessage.size > 0) this.roundsByMessage.clear()
+    const restartsCounting = type === RECORD.action || (type === RECORD.state && this.isSignificantChange(record))
+    if (restartsCounting && this.roundsByMessage.size > 0) this.roundsByMessage.clear()
   }
 
   /** Counts a message's arrival or loss, and returns whether to fold it. A late message or a copy is never folded. */
@@ -59,7 +59,7 @@ export class Repetitions {
     if (isLateOrCopy(run, event)) return false
     if (isLaterRound && !effectsOf(run, event, depth).states.some(this.isSignificantChange)) return true
     if (run.trace.type[event] === RECORD.lost) return false
-    return isClientEvent(run, event) || this.countWithinRound(event) > SHOWN_PER_ROUND
+    return isClientNotification(run, event) || this.countWithinRound(event) > SHOWN_PER_ROUND
   }
 
   /** Counts a fired timer, given the `sent` and `state` records that it visibly caused. Returns whether to fold it. */
@@ -72,14 +72,14 @@ export class Repetitions {
     return onlyRepeats || this.countWithinRound(event) > SHOWN_PER_ROUND
   }
 
-  /** Changes of offers are not significant: offers come and go in every round. */
+  /** Changes of health and major changes are significant, except those of offers, which change in every round. */
   private readonly isSignificantChange = (stateRecord: number): boolean => {
     const machine = this.run.from(stateRecord)
     if (machine.kind === 'offer') return false
     return machine.kind === 'health' || stateChangeRank(this.run, stateRecord) >= MAJOR_RANK
   }
 
-  /** Counts an arrival or loss (idempotent), and returns the number of its round; Infinity for a ping. */
+  /** Returns an arrival's or loss's round; Infinity for a ping, so it always folds. Counting one twice is harmless. */
   private countRound(event: number): number {
     const { trace } = this.run
     const isLost = trace.type[event] === RECORD.lost
@@ -89,7 +89,7 @@ export class Repetitions {
     const key = (hash + (trace.name[event] as number) * 2 + Number(isLost)) & 0x3fffffff
     const now = trace.at[event] as number
     const rounds = getOrAdd(this.roundsByMessage, key, newCounter)
-    if (now - rounds.lastMs >= ROUND_MS) rounds.count += 1
+    if (now - rounds.lastMs >= ROUND_GAP_MS) rounds.count += 1
     rounds.lastMs = now
     return rounds.count
   }
@@ -119,7 +119,7 @@ export class Repetitions {
     if (key === null) return 0
     const now = run.timeOf(event)
     const inRound = getOrAdd(this.countsInRound, key, newCounter)
-    inRound.count = now - inRound.lastMs >= ROUND_MS ? 1 : inRound.count + 1
+    inRound.count = now - inRound.lastMs >= ROUND_GAP_MS ? 1 : inRound.count + 1
     inRound.lastMs = now
     return inRound.count
   }

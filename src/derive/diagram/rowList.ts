@@ -2,19 +2,19 @@
  * Stores which events (arrivals, losses, timers, actions) each row of the sequence diagram shows. Events are indexes of
  * trace records. A pause is a gap in time, and a fold a row of collapsed repetitions that the user can open.
  *
- *     events   [381, 453, 460, 529, 533, 625]           ascending
- *     starts   [0,      1,     1,      3,    5]         each row's first index in `events`
- *     kinds    [events, pause, events, fold, events]    453, 460: two hops of one status; 529, 533: ping and pong
+ *     events     [381, 453, 460, 529, 533, 625]           ascending
+ *     rowStarts  [0,      1,     1,      3,    5]         each row's first index in `events`
+ *     kinds      [events, pause, events, fold, events]    453, 460: two hops of one status; 529, 533: ping and pong
  */
 import { getOrAdd } from '#base/collections.ts'
 import { IntColumn } from '../trace/columns.ts'
 import { effectsOf } from './effects.ts'
 import type { TraceParticipant } from './participants.ts'
-import { isClientEvent } from './repetitions.ts'
+import { isClientNotification } from './repetitions.ts'
 import type { RunIndex } from './runIndex.ts'
 import type { Visibility } from './visibility.ts'
 
-/** `pause` and `foldHeading`, the row above those of an open fold, have no events of their own. */
+/** A `foldHeading` is the title row of an open fold. Like a `pause`, it has no events of its own. */
 type RowKind = 'events' | 'pause' | 'fold' | 'foldHeading'
 
 /** Minimum virtual ms between two rows for a pause to be drawn between them. */
@@ -28,19 +28,20 @@ export interface LaneUse {
 
 export class RowList {
   readonly run: RunIndex
+  /** The zoom level and filters, which decide on the lane of each sender and receiver (participant). */
   readonly visibility: Visibility
   readonly firstRecord: number
   readonly kinds: RowKind[] = []
   /** The lanes (lifelines) that the rows touch, by id. */
   readonly lanes = new Map<string, LaneUse>()
   private readonly events = new IntColumn()
-  private readonly starts = new IntColumn()
+  private readonly rowStarts = new IntColumn()
   /** The first event of each fold that the user has opened. */
   private readonly openFolds: readonly number[]
   /** The last event of each open fold, by its first. */
-  private readonly foldEnds = new Map<number, number>()
+  private readonly openFoldEnds = new Map<number, number>()
   /** The first event of the fold that the last row belongs to, if any. */
-  private foldStart: number | null = null
+  private currentFoldStart: number | null = null
 
   constructor(visibility: Visibility, firstRecord: number, openFolds: readonly number[] = []) {
     this.run = visibility.run
@@ -50,7 +51,7 @@ export class RowList {
   }
 
   get endsInFold(): boolean {
-    return this.foldStart !== null
+    return this.currentFoldStart !== null
   }
 
   get lastEvent(): number | undefined {
@@ -58,7 +59,7 @@ export class RowList {
   }
 
   addRow(event: number): void {
-    this.foldStart = null
+    this.currentFoldStart = null
     this.addPauseBefore(event)
     this.startRow('events')
     this.events.push(event)
@@ -73,19 +74,19 @@ export class RowList {
 
   /** A closed fold is one row for all its events. An open fold is a heading, and then a row for each event. */
   addToFold(event: number): void {
-    const startsFold = this.foldStart === null
-    this.foldStart ??= event
-    if (this.openFolds.includes(this.foldStart)) {
+    const startsFold = this.currentFoldStart === null
+    this.currentFoldStart ??= event
+    if (this.openFolds.includes(this.currentFoldStart)) {
       this.addPauseBefore(event)
       if (startsFold) this.startRow('foldHeading')
       this.startRow('events')
-      this.foldEnds.set(this.foldStart, event)
+      this.openFoldEnds.set(this.currentFoldStart, event)
       this.countLanesOf(event)
     } else if (startsFold) {
       this.addPauseBefore(event)
       this.startRow('fold')
-      // A fold of a single event for the client is drawn as an arrow.
-      if (isClientEvent(this.run, event)) this.countLanesOf(event)
+      // A fold of a single client notification is drawn as an arrow, so it needs its lanes.
+      if (isClientNotification(this.run, event)) this.countLanesOf(event)
     }
     this.events.push(event)
   }
@@ -96,7 +97,7 @@ export class RowList {
   }
 
   private startRow(kind: RowKind): void {
-    this.starts.push(this.events.length)
+    this.rowStarts.push(this.events.length)
     this.kinds.push(kind)
   }
 
@@ -110,7 +111,7 @@ export class RowList {
 
   /** Index of the row of the last event at or before a record; -1 if there is none. */
   rowAt(record: number): number {
-    return this.starts.lastAtMost(this.events.lastAtMost(record))
+    return this.rowStarts.lastAtMost(this.events.lastAtMost(record))
   }
 
   /** Index of the row that has an event, or -1. */
@@ -123,14 +124,14 @@ export class RowList {
     return this.kinds[this.rowOf(event)] === 'events'
   }
 
-  /** For a pause or a heading: the first event of the row below. */
+  /** A pause or a heading has no events, so for those it is the first event of the row below. */
   firstEventOf(row: number): number {
-    return this.events.at(this.starts.at(row))
+    return this.events.at(this.rowStarts.at(row))
   }
 
   /** The last event above a row, or else the list's first record. */
   eventAbove(row: number): number {
-    return this.events.data[this.starts.at(row) - 1] ?? this.firstRecord
+    return this.events.data[this.rowStarts.at(row) - 1] ?? this.firstRecord
   }
 
   /** The first shown event after a record, or Infinity. */
@@ -147,13 +148,13 @@ export class RowList {
 
   /** The events of a row up to the record `cursor`. */
   eventsOf(row: number, cursor: number): Int32Array {
-    const end = row + 1 < this.starts.length ? this.starts.at(row + 1) : this.events.length
-    return this.events.data.subarray(this.starts.at(row), Math.min(end, this.events.lastAtMost(cursor) + 1))
+    const end = row + 1 < this.rowStarts.length ? this.rowStarts.at(row + 1) : this.events.length
+    return this.events.data.subarray(this.rowStarts.at(row), Math.min(end, this.events.lastAtMost(cursor) + 1))
   }
 
   eventsOfOpenFold(headingRow: number, cursor: number): Int32Array {
-    const last = Math.min(cursor, this.foldEnds.get(this.firstEventOf(headingRow)) as number)
-    return this.events.data.subarray(this.starts.at(headingRow), this.events.lastAtMost(last) + 1)
+    const last = Math.min(cursor, this.openFoldEnds.get(this.firstEventOf(headingRow)) as number)
+    return this.events.data.subarray(this.rowStarts.at(headingRow), this.events.lastAtMost(last) + 1)
   }
 
   /** Where the Next button stops for a row: after the row's effects, but before the next row and before `end`. */

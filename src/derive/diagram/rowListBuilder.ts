@@ -1,7 +1,7 @@
 /**
  * Reads trace records in order, and decides which events (arrivals, losses, timers, actions) get a row in the sequence
- * diagram. Records are passed by index. `depth` is the zoom level: Messages, Inside or Wire. A fold is a row of
- * collapsed repetitions.
+ * diagram. Records are passed by index. `depth` is the zoom level: from Messages (least detail) to Wire. A fold is a
+ * row of collapsed repetitions. Events that the user's filters hide go to `filteredOut`, to be counted.
  */
 import { RECORD } from '#model/trace/records.ts'
 import { DEPTH } from './depths.ts'
@@ -11,7 +11,7 @@ import type { RunIndex } from './runIndex.ts'
 import { stateChangeRank, MAJOR_RANK, MINOR_RANK } from './stateMarks.ts'
 import type { RowList } from './rowList.ts'
 
-function isTimelyUpdate(run: RunIndex, event: number): boolean {
+function isOnTimeStatusUpdate(run: RunIndex, event: number): boolean {
   const isDelivered = run.trace.type[event] === RECORD.delivered
   return isDelivered && run.messageTypeOf(event).isStatusUpdate && !isLateOrCopy(run, event)
 }
@@ -55,7 +55,8 @@ export class RowListBuilder {
     const sent = run.sentRecordOf(event)
     if (!visibility.isShownAtDepth(sent)) return
     if (!visibility.passesFilter(sent)) return visibility.filteredOut.push(event)
-    if (repetitions.observeMessage(event, visibility.depth)) list.addToFold(event)
+    const isRepetition = repetitions.observeMessage(event, visibility.depth)
+    if (isRepetition) list.addToFold(event)
     else if (this.isNextHopOfLastRow(event)) list.appendHop(event)
     else list.addRow(event)
   }
@@ -64,7 +65,7 @@ export class RowListBuilder {
   private isNextHopOfLastRow(event: number): boolean {
     const { run, visibility, endsInFold, lastEvent } = this.list
     if (visibility.depth !== DEPTH.messages || endsInFold || lastEvent === undefined) return false
-    if (!isTimelyUpdate(run, event) || !isTimelyUpdate(run, lastEvent)) return false
+    if (!isOnTimeStatusUpdate(run, event) || !isOnTimeStatusUpdate(run, lastEvent)) return false
     return causingEventOf(run, run.sentRecordOf(event), DEPTH.messages) === lastEvent
   }
 
@@ -75,7 +76,7 @@ export class RowListBuilder {
     if (sent === undefined || run.from(sent).role !== 'client') this.list.addRow(event)
   }
 
-  /** A timer, a broken connection or a restart has a row if it leads to a message or a state that is shown. */
+  /** A timer, a broken connection (`exited`) or a restart has a row if it leads to a visible message or state. */
   private readLocalEvent(event: number): void {
     const { list, repetitions } = this
     const { run, visibility } = list
@@ -86,16 +87,16 @@ export class RowListBuilder {
     const participant = run.from(event)
     // A rank is the importance of a state change. Except at Wire, minor changes give a timer no row.
     const minRank = depth === DEPTH.wire || !isTimer ? MINOR_RANK : MAJOR_RANK
-    const states = effects.states.filter(
-      (i) => run.from(i).program === participant.program && stateChangeRank(run, i) >= minRank,
-    )
-    const sent = effects.sent.filter((i) => visibility.isShownAtDepth(i))
-    if (states.length === 0 && sent.length === 0) return
-    const shownMessages = sent.filter((i) => visibility.passesFilter(i))
-    const shownStates = states.filter((state) => visibility.showsStatesOf(run.from(state)))
+    const isInSameProgram = (i: number): boolean => run.from(i).program === participant.program
+    const statesAtDepth = effects.states.filter((i) => isInSameProgram(i) && stateChangeRank(run, i) >= minRank)
+    const messagesAtDepth = effects.sent.filter((i) => visibility.isShownAtDepth(i))
+    if (statesAtDepth.length === 0 && messagesAtDepth.length === 0) return
+    const shownMessages = messagesAtDepth.filter((i) => visibility.passesFilter(i))
+    const shownStates = statesAtDepth.filter((state) => visibility.showsStatesOf(run.from(state)))
     if (visibility.isLaneHidden(participant) || shownMessages.length + shownStates.length === 0)
       return visibility.filteredOut.push(event)
-    if (isTimer && repetitions.observeTimer(event, shownMessages, shownStates)) list.addToFold(event)
+    const isRepetition = isTimer && repetitions.observeTimer(event, shownMessages, shownStates)
+    if (isRepetition) list.addToFold(event)
     else list.addRow(event)
   }
 }

@@ -2,7 +2,7 @@
  * Builds the rows of the detailed sequence diagram, with their labels, arrows (hops) and state changes (marks). A
  * `RowList` has already decided which events get a row: arrivals and losses of messages, timers, and user actions.
  * Trace records are passed by index: `sent` is a message's sending, and `completeOrdinal` where the Next button lands
- * for a row.
+ * for a row. A fold is a row of collapsed repetitions. An owner is the app or framework that gives a row its colour.
  */
 import { getOrAdd } from '#base/collections.ts'
 import { RECORD } from '#model/trace/records.ts'
@@ -11,7 +11,7 @@ import { DEPTH } from './depths.ts'
 import { effectsOf } from './effects.ts'
 import { eventLabel, foldLabel, pauseLabel } from './eventLabels.ts'
 import { type LabelContext, messageLabel } from './labels.ts'
-import { isClientEvent } from './repetitions.ts'
+import { isClientNotification } from './repetitions.ts'
 import { RowList } from './rowList.ts'
 import { chooseStateMarks, MINOR_RANK } from './stateMarks.ts'
 import { knownInstances, ownerOfMessage } from './instances.ts'
@@ -21,43 +21,39 @@ import { seriesIndex } from '../trace/seriesIndex.ts'
 
 export interface RowContext extends LabelContext {
   readonly list: RowList
-  /** The record after the chapter's last. */
+  /** The record after the last one that the list covers. */
   readonly end: number
   /** Records that the user or a lesson asked to see. Their state changes are marked in preference to others. */
   readonly revealed: readonly number[]
 }
 
 const ROW_DEFAULTS = { hops: [], lane: null, owner: null, isTrouble: false, records: [], repeat: null } as const
-/** A fold is a row of collapsed repetitions. Maximum number of its events that are read for its label. */
-const FOLD_SAMPLE = 60
+const MAX_EVENTS_FOR_FOLD_LABEL = 60
 
 /** Builds the row with this index as it looks at the cursor. Its first event must not be after the cursor. */
-export function buildRow(context: RowContext, row: number): DiagramRow {
+export function buildRow(context: RowContext, rowIndex: number): DiagramRow {
   const { run, list, cursor, end } = context
-  const kind = list.kinds[row]
-  if (kind === 'pause') return pauseRow(context, row)
+  const kind = list.kinds[rowIndex]
+  if (kind === 'pause') return pauseRow(context, rowIndex)
   const last = Math.min(cursor, end - 1)
-  const first = list.firstEventOf(row)
-  if (kind === 'foldHeading') return foldRow(context, list.eventsOfOpenFold(row, last), first, { isOpen: true })
-  const events = list.eventsOf(row, last)
-  const completeOrdinal = list.stopOf(row, end)
-  const isSingleClientEvent = events.length === 1 && isClientEvent(run, first)
-  if (kind === 'fold' && !isSingleClientEvent) return foldRow(context, events, completeOrdinal)
-  return run.isMessage(first)
-    ? messageRow(context, [...events], completeOrdinal)
-    : eventRow(context, first, completeOrdinal)
+  const first = list.firstEventOf(rowIndex)
+  if (kind === 'foldHeading') return foldRow(context, list.eventsOfOpenFold(rowIndex, last), first, { isOpen: true })
+  const events = list.eventsOf(rowIndex, last)
+  const completeOrdinal = list.stopOf(rowIndex, end)
+  const isSingleNotification = events.length === 1 && isClientNotification(run, first)
+  if (kind === 'fold' && !isSingleNotification) return foldRow(context, events, completeOrdinal)
+  if (run.isMessage(first)) return messageRow(context, [...events], completeOrdinal)
+  return eventRow(context, first, completeOrdinal)
 }
 
 /** Builds a single row for a message (by its `sent` record), a timer or a restart, at the zoom level `messages`. */
-export function standaloneRow(labels: LabelContext, record: number): DiagramRow {
-  const { run, cursor } = labels
-  const emptyList = new RowList(new Visibility(run, DEPTH.messages, [], null), record)
-  const context = { ...labels, list: emptyList, end: Infinity, revealed: [] }
-  if (!run.isMessage(record)) return eventRow(context, record, record)
-  const completeOrdinal = run.arrivalOrLossOf(record)
-  return run.hasEndedBy(record, cursor)
-    ? messageRow(context, [completeOrdinal], completeOrdinal)
-    : inFlightRow(context, record)
+export function standaloneRow(labelContext: LabelContext, record: number): DiagramRow {
+  const { run, cursor } = labelContext
+  const unfiltered = new Visibility(run, DEPTH.messages, /* hiddenLanes */ [], /* followFilter */ null)
+  const context = { ...labelContext, list: new RowList(unfiltered, record), end: Infinity, revealed: [] }
+  if (!run.isMessage(record)) return eventRow(context, record, /* completeOrdinal */ record)
+  const outcome = run.arrivalOrLossOf(record)
+  return run.hasEndedBy(record, cursor) ? messageRow(context, [outcome], outcome) : inFlightRow(context, record)
 }
 
 /** `events`: the message's arrival or loss; for a relayed status update, one for each hop. */
@@ -65,11 +61,11 @@ function messageRow(context: RowContext, events: readonly number[], completeOrdi
   const { run, words } = context
   const first = events[0] as number
   const isLost = run.trace.type[first] === RECORD.lost
-  // The second copy of a duplicated message has no `sent` record of its own.
+  // The second copy of a duplicated message has no `sent` record of its own, so its row lists its arrival.
   const isCopy = (event: number): boolean => run.arrivalOrLossOf(run.sentRecordOf(event)) !== event
   const hops = finishedArrows(context, events)
   const row = {
-    ...messageParts(context, run.sentRecordOf(first), isLost ? null : first),
+    ...messageFields(context, run.sentRecordOf(first), isLost ? null : first),
     id: rowId(first),
     hops,
     records: events.map((event) => (isCopy(event) ? event : run.sentRecordOf(event))),
@@ -85,7 +81,7 @@ export function inFlightRow(context: RowContext, sent: number): DiagramRow {
   // The row takes the id of its arrival, if that is simulated, so that it keeps its id when it arrives.
   const id = rowId(Math.max(sent, context.run.arrivalOrLossOf(sent)))
   const hops = [arrowOf(context, sent, 'sent')]
-  return { ...messageParts(context, sent, null), id, hops, records: [sent], completeOrdinal: Infinity, marks: [] }
+  return { ...messageFields(context, sent, null), id, hops, records: [sent], completeOrdinal: Infinity, marks: [] }
 }
 
 /** The row of a timer, an action or a broken connection. */
@@ -95,7 +91,7 @@ function eventRow(context: RowContext, event: number, completeOrdinal: number): 
   const lane = participant ? list.visibility.laneOf(participant) : null
   return {
     ...ROW_DEFAULTS,
-    ...withAgent(context, event, sameLabels(eventLabel(context, event))),
+    ...withSharedLaneAgent(context, event, sameLabels(eventLabel(context, event))),
     id: rowId(event),
     shape: run.trace.type[event] === RECORD.timer ? 'timer' : 'note',
     lane,
@@ -108,11 +104,11 @@ function eventRow(context: RowContext, event: number, completeOrdinal: number): 
   }
 }
 
-function pauseRow(context: RowContext, row: number): DiagramRow {
+function pauseRow(context: RowContext, rowIndex: number): DiagramRow {
   const { run, words, list } = context
-  const [previous, next] = [list.eventAbove(row), list.firstEventOf(row)]
-  const span = words.duration(run.timeOf(next) - run.timeOf(previous))
-  return { ...labelledPause(`pause-${next}`, span, next), label: pauseLabel(context, next, span) }
+  const [previous, next] = [list.eventAbove(rowIndex), list.firstEventOf(rowIndex)]
+  const duration = words.duration(run.timeOf(next) - run.timeOf(previous))
+  return { ...labelledPause(`pause-${next}`, duration, next), label: pauseLabel(context, next, duration) }
 }
 
 function foldRow(
@@ -124,7 +120,7 @@ function foldRow(
   const { run } = context
   const { type } = run.trace
   const [first, last] = [events[0] as number, events.at(-1) as number]
-  const sample = [...events.subarray(0, FOLD_SAMPLE)]
+  const sample = [...events.subarray(0, MAX_EVENTS_FOR_FOLD_LABEL)]
   // Count the messages; in a fold of timers only, count the timers.
   const count = events.reduce((sum, event) => sum + Number(type[event] !== RECORD.timer), 0) || events.length
   return {
@@ -140,8 +136,8 @@ function foldRow(
   }
 }
 
-/** The parts of a message's row that need no outcome. The remark is the red text after the label. */
-function messageParts(context: RowContext, sent: number, arrival: number | null) {
+/** The fields that arrived, lost and in-flight messages share. The remark is the red text after the label. */
+function messageFields(context: RowContext, sent: number, arrival: number | null) {
   const { run, words } = context
   const { kind } = run.messageTypeOf(sent)
   const delayMs = run.delayMsOf(sent)
@@ -165,7 +161,7 @@ function sameLabels(label: string): Labels {
 }
 
 /** Adds the agent's name to the labels if the row is on the lane `agents`, which many agents share. */
-function withAgent({ list, words }: RowContext, event: number, { label, shortLabel }: Labels): Labels {
+function withSharedLaneAgent({ list, words }: RowContext, event: number, { label, shortLabel }: Labels): Labels {
   const { visibility } = list
   const agent = visibility.participantsOf(event).find((end) => visibility.laneOf(end) === 'agents')?.program
   const withAgentName = (name: string): string => (agent ? words.t('glossed', { name, gloss: agent }) : name)
@@ -175,20 +171,20 @@ function withAgent({ list, words }: RowContext, event: number, { label, shortLab
 type LabelAndOwner = Labels & Pick<DiagramRow, 'owner'>
 
 const LABEL_CACHE = new WeakMap<RowList, Map<string, LabelAndOwner>>()
-const MAX_LABELS = 500
+const MAX_CACHED_LABELS = 500
 
 /** Cached, since a label may need to read the offers of a thousand agents. Only an offer's label changes with time. */
 function labelAndOwner(context: RowContext, sent: number, arrival: number | null): LabelAndOwner {
   const { run, list, words, dialect, cursor } = context
   const cache = getOrAdd(LABEL_CACHE, list, () => new Map<string, LabelAndOwner>())
-  if (cache.size > MAX_LABELS) cache.clear()
+  if (cache.size > MAX_CACHED_LABELS) cache.clear()
   const offerMs = run.messageTypeOf(sent).kind === 'offer' ? run.trace.at[cursor] : ''
-  // The request that submits an app has no owner until the trace knows that app.
+  // The request that submits an app has no owner until the trace knows that app, so new apps change the key.
   const appCount = seriesIndex(run.trace).withTopic('app').length
   const hasSeveralInstances = knownInstances(run.trace).byId.size > 1
   const key = [sent, arrival, offerMs, words.lang, words.hidesCauses, dialect, appCount, hasSeveralInstances].join()
   return getOrAdd(cache, key, () => ({
-    ...withAgent(context, sent, messageLabel(context, sent, arrival)),
+    ...withSharedLaneAgent(context, sent, messageLabel(context, sent, arrival)),
     owner: ownerOfMessage(run, sent),
   }))
 }

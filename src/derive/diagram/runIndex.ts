@@ -2,7 +2,8 @@
  * An index over a trace that answers the sequence diagram's questions quickly: who sent a message, when it arrived,
  * what is in flight. The trace is stored in columns, so a record is an index `i`, and `trace.at[i]` is its time. A
  * message has a `sent` record, and later a `delivered` or `lost` record whose `link` points back to it.
- * A program is an OS process, such as the master. A role is a kind of component, not a Mesos role.
+ * A program is an OS process, such as the master, except that all executors count as one. A role is a kind of
+ * component, not a Mesos role.
  */
 import { agentOf } from '#model/roles.ts'
 import type { Scenario } from '#model/scenario/types.ts'
@@ -26,7 +27,7 @@ export class RunIndex {
   scenario!: Scenario
   /** The `fired` record of each short timer, by its `armed` record. */
   readonly shortTimers = new Map<number, number>()
-  /** The first `state` record of each scheduler that its supervisor starts again, some time after its exit. */
+  /** The first `state` record of each restarted scheduler. The diagram gives it a row that says "restarts". */
   readonly restarts = new Set<number>()
   private agents: ReadonlySet<string> = new Set()
   private readonly participants: (TraceParticipant | undefined)[] = []
@@ -56,18 +57,18 @@ export class RunIndex {
       if (type[i] === RECORD.sent) this.latestDueMs[block] = Math.max(this.latestDueMs[block], due[i] || 0)
       else if (this.isMessage(i)) this.firstOutcomes.data[this.sentRecordOf(i)] ||= i
       else if (type[i] === RECORD.state && this.isRestart(i)) this.restarts.add(i)
-      else if (type[i] === RECORD.timer && this.hasFiredAtOnce(i)) this.shortTimers.set(this.causeOf(i), i)
+      else if (type[i] === RECORD.timer && this.isShortTimerFiring(i)) this.shortTimers.set(this.causeOf(i), i)
     }
   }
 
-  /** Only a restart changes a state later than its cause, which is the scheduler's exit. */
-  private isRestart(state: number): boolean {
-    const exit = this.causeOf(state)
-    const isFirstEffect = this.causeOf(state - 1) !== exit
-    return exit >= 0 && this.timeOf(exit) !== this.timeOf(state) && isFirstEffect
+  /** Only a restart changes a state later than its cause (the exit). The effects of one cause are adjacent records. */
+  private isRestart(record: number): boolean {
+    const cause = this.causeOf(record)
+    const isFirstEffect = this.causeOf(record - 1) !== cause
+    return cause >= 0 && this.timeOf(cause) !== this.timeOf(record) && isFirstEffect
   }
 
-  private hasFiredAtOnce(timer: number): boolean {
+  private isShortTimerFiring(timer: number): boolean {
     if (this.trace.timerEventOf(timer) !== 'fired') return false
     const armed = this.causeOf(timer)
     return this.timeOf(timer) - this.timeOf(armed) <= SHORT_TIMER_MS
@@ -120,10 +121,10 @@ export class RunIndex {
     return this.participant(this.trace.to[i] as number)
   }
 
-  /** The component whose lane shows another at a depth: at Messages, a scheduler stands for its driver. */
+  /** The component whose lane shows `id` at a level of detail: at low detail, `marathon` for Marathon's driver. */
   shownAs(id: string, depth: Depth): string {
     const participant = parseParticipant(id, this.agents)
-    // All executors count as one program, whose id names no component.
+    // The `program` that all executors share is not the id of a component, so an executor stands for itself.
     if (GROUP_BY_ROLE[participant.role] === 'executor') return id
     return laneIdAtDepth(participant, depth) === participant.program ? participant.program : id
   }

@@ -7,8 +7,8 @@
  *     following all      [------------)[-----------)[----------
  *     following /web     [-------------------------)[----------
  *
- * A section begins at `chapter.visibleFromOrdinal`, the record at which the chapter is recognised. Its launches are
- * searched from `chapter.firstOrdinal`, its first record, which may be earlier.
+ * A section begins at `chapter.visibleFromOrdinal`, the record from which the chapter is listed. The chapter's first
+ * record (`firstOrdinal`) may be earlier, so `defaultFilter` looks for its launches from there.
  *
  * A chapter's filter is the first of these that exists:
  * 1. an instance that is followed in this chapter alone (`filteredSection`);
@@ -34,18 +34,18 @@ import { Visibility } from './visibility.ts'
 
 export interface Section {
   readonly chapter: ChapterStart
-  /** Ordinal after the section's last record; Infinity if no later chapter ends the section so far. */
+  /** Index after the section's last record; Infinity if no later chapter ends the section so far. */
   readonly end: number
   readonly follow: Follow
 }
 
 const EVERYTHING: Follow = { kind: 'all' }
 /** Size of the LRU cache of row lists for one trace. */
-const MAX_LISTS = 16
+const MAX_CACHED_LISTS = 16
 const LIST_CACHE = new WeakMap<RunIndex, Map<string, RowListBuilder>>()
 
 /** Whether a chapter is relevant to the followed app. Cluster-wide chapters have no owner, and always are. */
-function concerns(followedApp: Owner | null, { owner }: ChapterStart): boolean {
+function isRelevantTo(followedApp: Owner | null, { owner }: ChapterStart): boolean {
   return !followedApp || !owner || ownerIncludes(followedApp, owner) || ownerIncludes(owner, followedApp)
 }
 
@@ -74,19 +74,19 @@ export class Sections {
     } else this.followedApp = owner
   }
 
-  /** The record at which the next chapter that concerns `owner` (null: any chapter) begins, or Infinity. */
+  /** The record at which the next chapter relevant to `owner` (null: any chapter) begins, or Infinity. */
   private endOf(index: number, owner: Owner | null): number {
     let next = index + 1
-    while (next < this.chapters.length && !concerns(owner, this.chapters[next] as ChapterStart)) next += 1
+    while (next < this.chapters.length && !isRelevantTo(owner, this.chapters[next] as ChapterStart)) next += 1
     return this.chapters[next]?.visibleFromOrdinal ?? Infinity
   }
 
   /** What a chapter is filtered by unless the user has chosen a filter that applies to it. */
   private defaultFilter(index: number): Follow {
-    const { owner, firstOrdinal: first } = this.chapters[index] as ChapterStart
+    const { owner, firstOrdinal } = this.chapters[index] as ChapterStart
     if (!owner) return EVERYTHING
     const instances = knownInstances(this.run.trace)
-    const firstLaunchBefore = (end: number) => instances.launchedIn(first, end, { owner, limit: 1 })[0]
+    const firstLaunchBefore = (end: number) => instances.launchedIn(firstOrdinal, end, { owner, limit: 1 })[0]
     const instance = firstLaunchBefore(this.endOf(index, owner))
     if (!instance) return EVERYTHING
     // The zoom levels that show calls within programs follow the chapter's first instance, if the run has several.
@@ -99,9 +99,9 @@ export class Sections {
     const chapter = this.chapters[index]
     if (!chapter) return null
     if (chapter === this.filteredSection?.chapter) return this.filteredSection
-    const chosen = this.view.follow
-    const applies = chosen?.kind === 'all' || (this.followedApp !== null && concerns(this.followedApp, chapter))
-    const follow = chosen && applies ? chosen : this.defaultFilter(index)
+    const userFilter = this.view.follow
+    const applies = userFilter?.kind === 'all' || (this.followedApp !== null && isRelevantTo(this.followedApp, chapter))
+    const follow = userFilter && applies ? userFilter : this.defaultFilter(index)
     return { chapter, follow, end: this.endOf(index, followedOwner(this.run.trace, follow)) }
   }
 
@@ -109,39 +109,34 @@ export class Sections {
     return this.section(this.chapters.findIndex((chapter) => chapter.id === id))
   }
 
-  /** The section of the newest chapter at a record that concerns what the user follows. */
+  /** The section of the newest chapter at a record that is relevant to what the user follows. */
   at(record: number): Section | null {
     const { chapters, filteredSection } = this
     if (filteredSection && record >= filteredSection.chapter.visibleFromOrdinal && record < filteredSection.end)
       return filteredSection
-    const begunCount = partitionPoint(
-      0,
-      chapters.length,
-      (i) => (chapters[i] as ChapterStart).visibleFromOrdinal <= record,
-    )
+    const hasBegun = (i: number): boolean => (chapters[i] as ChapterStart).visibleFromOrdinal <= record
+    const begunCount = partitionPoint(0, chapters.length, hasBegun)
     let index = Math.max(0, begunCount - 1)
-    while (index > 0 && !concerns(this.followedApp, chapters[index] as ChapterStart)) index -= 1
+    while (index > 0 && !isRelevantTo(this.followedApp, chapters[index] as ChapterStart)) index -= 1
     return this.section(index)
   }
 
   /** The first record after this one at which `at` gives another section. */
   nextStart(record: number): number {
     if (this.filteredSection && this.at(record) === this.filteredSection) return this.filteredSection.end
-    const next = this.chapters.find(
-      (chapter) => chapter.visibleFromOrdinal > record && concerns(this.followedApp, chapter),
-    )
-    return next?.visibleFromOrdinal ?? Infinity
+    const beginsLater = (next: ChapterStart) => next.visibleFromOrdinal > record && isRelevantTo(this.followedApp, next)
+    return this.chapters.find(beginsLater)?.visibleFromOrdinal ?? Infinity
   }
 
   /** The rows of a section, up to date with the trace. */
   rowListOf(section: Section): RowList {
-    const regular = this.cachedList(section, [])
-    const isMissing = (event: number): boolean =>
-      event >= regular.firstRecord && event < section.end && !regular.hasOwnRow(event)
+    const regularList = this.cachedList(section, [])
+    const lacksRow = (event: number): boolean =>
+      event >= regularList.firstRecord && event < section.end && !regularList.hasOwnRow(event)
     const revealed = (this.view.revealed ?? []).filter((record) => record >= 0 && record < this.run.trace.count)
-    // Selecting a row reveals its record; the list is rebuilt only for records that have no row yet.
-    const missing = revealed.map((record) => eventToReveal(this.run, record, this.view.depth)).filter(isMissing)
-    return missing.length === 0 ? regular : this.cachedList(section, missing)
+    // Revealed records are those that the user asked to see. Only if one lacks a row do we need another list.
+    const eventsWithoutRow = revealed.map((record) => eventToReveal(this.run, record, this.view.depth)).filter(lacksRow)
+    return eventsWithoutRow.length === 0 ? regularList : this.cachedList(section, eventsWithoutRow)
   }
 
   /** The list of rows that shows a record. */
@@ -157,7 +152,7 @@ export class Sections {
     const key = JSON.stringify([first, view.depth, follow, view.hidden, openFolds, revealed])
     const builders = getOrAdd(LIST_CACHE, run, () => new Map<string, RowListBuilder>())
     let builder = builders.get(key)
-    // Rebuild a list that was read past `end`, which happens when the next chapter is recognised late.
+    // Rebuild a list that was read past `end`, which happens when the next chapter is listed late.
     if (!builder || builder.nextRecord > end) {
       const owner = followedOwner(run.trace, follow)
       const visibility = new Visibility(run, view.depth, view.hidden, owner && new FollowFilter(run, follow, owner))
@@ -166,7 +161,7 @@ export class Sections {
     // A Map keeps the order of insertion, so its first key is the least recently used one.
     builders.delete(key)
     builders.set(key, builder)
-    if (builders.size > MAX_LISTS) builders.delete(builders.keys().next().value as string)
+    if (builders.size > MAX_CACHED_LISTS) builders.delete(builders.keys().next().value as string)
     return builder.readUntil(Math.min(end, run.trace.count))
   }
 }

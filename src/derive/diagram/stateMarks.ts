@@ -11,7 +11,7 @@ import type { RunIndex } from './runIndex.ts'
 import type { StateMark } from './types.ts'
 
 /** Importance of a state change, by kind of machine. A row marks the change with the highest rank on each lane. */
-const RANKS: Readonly<Record<string, number>> = {
+const RANK_BY_KIND: Readonly<Record<string, number>> = {
   framework: 10,
   agent: 10,
   instance: 9,
@@ -28,8 +28,8 @@ const RANKS: Readonly<Record<string, number>> = {
 }
 export const MINOR_RANK = 1
 const DEFAULT_RANK = 2
-const PROGRAMS: ReadonlySet<string> = new Set(['master', 'agent', 'scheduler'])
-const PROGRAM_STATE_RANK = 7
+const MAIN_COMPONENTS: ReadonlySet<string> = new Set(['master', 'agent', 'scheduler'])
+const MAIN_COMPONENT_RANK = 7
 const START_OR_END_RANK = 11
 const PREFERRED_RANK = Infinity
 /** Minimum rank for a mark in the Overview, the diagram's summary. */
@@ -47,7 +47,7 @@ const shownStatePath = (path: string): string => path.replace(HIDDEN_SUBSTATES, 
 export function stateChangeRank(run: RunIndex, ordinal: number): number {
   const { kind, key, role } = run.from(ordinal)
   const { trace } = run
-  // The allocator passes through `queued` in every round.
+  // The allocator passes through `queued` in every round, so we mark only its pausing.
   if (kind === 'allocator') return trace.toAt(ordinal) === 'paused' ? MINOR_RANK : 0
   // In a `state` record, the column `to` holds the new state and `link` the previous one.
   const newState = shownStatePath(trace.toAt(ordinal))
@@ -56,10 +56,10 @@ export function stateChangeRank(run: RunIndex, ordinal: number): number {
   const hasStarted = oldState === ''
   const hasEnded = newState === ''
   const isComponent = key === ''
-  if (isComponent && PROGRAMS.has(role)) return hasStarted || hasEnded ? START_OR_END_RANK : PROGRAM_STATE_RANK
+  if (isComponent && MAIN_COMPONENTS.has(role)) return hasStarted || hasEnded ? START_OR_END_RANK : MAIN_COMPONENT_RANK
   // Of the other machines, only an executor has its end marked.
   const isExecutor = isComponent && role === 'executor'
-  return hasEnded && !isExecutor ? 0 : (RANKS[kind] ?? DEFAULT_RANK)
+  return hasEnded && !isExecutor ? 0 : (RANK_BY_KIND[kind] ?? DEFAULT_RANK)
 }
 
 const kindName = (words: Words, kind: string): string => words.with(ARROW_TEXTS).maybe(`of.${kind}`, {}, kind)
@@ -84,7 +84,7 @@ export interface MarkOptions {
   /** The lane on which a machine is marked; null if it is not. */
   readonly laneOf: (participant: TraceParticipant) => string | null
   readonly minRank: number
-  /** States that are marked before all others. */
+  /** Ordinals that outrank all others, because the user asked to see them. */
   readonly preferred: readonly number[]
 }
 

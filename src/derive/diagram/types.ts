@@ -20,6 +20,7 @@ export interface Lane {
   /** Id of the OS process, such as `master`. The lanes of one program are neighbours. */
   readonly program: string
   readonly programName: string
+  /** The colour group; not a Mesos role. */
   readonly role: LaneGroup
   /** The scheduler's framework, which gives the lane its colour; null for other lanes. */
   readonly framework: string | null
@@ -42,7 +43,7 @@ export interface StateMark {
   readonly lane: string
   /** Ordinal of the `state` record. */
   readonly ordinal: Ordinal
-  /** Id of the machine, such as `master/task:ID`. */
+  /** Id of the state machine, such as `master/task:ID`. */
   readonly machine: string
   /** What has the state, such as "task". */
   readonly of: string
@@ -62,7 +63,7 @@ export interface DiagramRow extends Pick<OverviewRow, 'id' | 'label' | 'owner' |
   readonly records: readonly Ordinal[]
   /** The record at which the row is complete, and the Next button stops. Infinity while its message is in flight. */
   readonly completeOrdinal: Ordinal
-  /** The Overview has no folds. It draws a repeating exchange once, in a frame with a count. */
+  /** Only in the Overview: set if the row is part of a repeating exchange, drawn once in a frame with a count. */
   readonly repeat: OverviewRow['repeat']
   /** `timer` and `note` stand on `lane`; `pause` and `fold` are lines across all lanes. */
   readonly shape: OverviewRow['shape'] | 'timer' | 'pause' | 'fold'
@@ -95,7 +96,7 @@ export interface DiagramBody {
   readonly markOf: (state: Ordinal) => StateMark
   /** Index of the last row that has arrived, or -1. */
   readonly newest: number
-  /** Number of rows that are left out because they are not followed, or their lane is hidden. */
+  /** Number of rows that are left out because the Follow menu filters them out, or their lane is hidden. */
   readonly hidden: number
   /** The visible lanes of the whole chapter, so that they do not jump, from left to right. Empty in the Overview. */
   readonly lanes: readonly Lane[]
@@ -103,7 +104,7 @@ export interface DiagramBody {
   readonly follow: { readonly current: FollowChoice; readonly choices: () => readonly FollowChoice[] } | null
 }
 
-/** Where Next and Back go: one row of what is followed. Null if the trace has no such row so far. */
+/** Where Next and Back go: to the adjacent row that the filters show. Null if the trace has no such row so far. */
 export interface DiagramStops {
   readonly nextStop: (cursor: Ordinal) => PlaybackStop | null
   readonly previousStop: (cursor: Ordinal) => PlaybackStop | null

@@ -14,7 +14,7 @@ import { isRetried } from './statusUpdates.ts'
 import type { FollowFilter } from './followFilter.ts'
 
 /** Further agents share the lane `agents`. */
-const MAX_AGENTS = 12
+const MAX_AGENT_LANES = 12
 const CLIENT = parseParticipant('client', new Set())
 const MASTER = parseParticipant('master', new Set())
 
@@ -39,7 +39,7 @@ export class Visibility {
   /** Lanes go to agents in the order in which this method is first asked about them. */
   laneOf(participant: TraceParticipant): string {
     if (!isPartOfAgent(participant)) return laneIdAtDepth(participant, this.depth)
-    if (this.agentsWithLane.size < MAX_AGENTS) this.agentsWithLane.add(participant.program)
+    if (this.agentsWithLane.size < MAX_AGENT_LANES) this.agentsWithLane.add(participant.program)
     return this.agentsWithLane.has(participant.program) ? laneIdAtDepth(participant, this.depth) : 'agents'
   }
 
@@ -70,7 +70,7 @@ export class Visibility {
   /** A shortcut that avoids decoding most bodies: a relayed status or an allocator call is hidden if its cause was. */
   private isCauseFilteredOut(sent: number): boolean {
     const { run } = this
-    // With hidden lanes, the cause may have been filtered out for its lane alone.
+    // With hidden lanes, the cause may have been filtered out for its lane alone, which says nothing about this one.
     if (this.hiddenLanes.length > 0) return false
     const isFromScheduler = Boolean(run.from(sent).framework)
     const isRelayedStatus = run.messageTypeOf(sent).kind === 'status' && !isFromScheduler

@@ -2,6 +2,7 @@
  * Recovers what each role and framework held before any grant of an allocation.
  * - An allocation is one pass of the allocator over the agents, in two stages: quota guarantees, then fair shares.
  * - A grant is its decision to offer an agent's resources to a framework.
+ * - A refusal is its decision to pass over a framework. A sorter entry is a role or a framework in the DRF tree.
  * - A grant's turn is its position in the order of granting. The trace lists the grants in another order.
  *
  * The trace records the DRF sorters only at the end of an allocation, so we subtract the later grants. Example: a
@@ -28,13 +29,13 @@ export function stageAndAgentKey(stage: number, agent: string): string {
   return `${stage} ${agent}`
 }
 
-export function outcomeKey(stage: number, visit: Pick<Grant, 'agent' | 'role' | 'framework'>): string {
-  return `${stage} ${visit.agent} ${visit.role} ${visit.framework}`
+export function outcomeKey(stage: number, decision: Pick<Grant, 'agent' | 'role' | 'framework'>): string {
+  return `${stage} ${decision.agent} ${decision.role} ${decision.framework}`
 }
 
-/** Returns the role of a sorter path. Mesos puts the frameworks of a role that has child roles under `role/.`. */
-export function roleOfPath(path: string): string {
-  return path.endsWith('/.') ? path.slice(0, -2) : path
+/** Returns the role in an entry's name. Mesos puts the frameworks of a role that has child roles under `role/.`. */
+export function roleOfName(name: string): string {
+  return name.endsWith('/.') ? name.slice(0, -2) : name
 }
 
 /** For each `ROLE FRAMEWORK`, the entries from the top-level role down to the framework. */
@@ -43,7 +44,7 @@ function sorterPathsByFramework(roles: readonly SorterEntry[]): Map<string, read
   const visit = (entry: SorterEntry, above: readonly SorterEntry[]): void => {
     const path = [...above, entry]
     if (entry.children) for (const child of entry.children) visit(child, path)
-    else paths.set(`${roleOfPath(above.at(-1)?.name ?? '')} ${entry.name}`, path)
+    else paths.set(`${roleOfName(above.at(-1)?.name ?? '')} ${entry.name}`, path)
   }
   for (const role of roles) visit(role, [])
   return paths
@@ -95,12 +96,12 @@ const cacheOf = memoizePerTrace(() => new Map<number, IndexedAllocation>())
 /** Null unless the trace has the sorters for this record: only allocations among competing frameworks do. */
 export function indexedAllocationAt(trace: TraceStore, ordinal: number): IndexedAllocation | null {
   const cache = cacheOf(trace)
-  const known = cache.get(ordinal)
-  if (known) return known
+  const cached = cache.get(ordinal)
+  if (cached) return cached
   const series = trace.series.get(sortersSeries())
-  const point = series ? trace.pointAt(series, ordinal) : -1
-  if (series?.ordinals[point] !== ordinal) return null
-  const sorters = trace.pointBody(series, point) as SortersPoint
+  const snapshotIndex = series ? trace.pointAt(series, ordinal) : -1
+  if (series?.ordinals[snapshotIndex] !== ordinal) return null
+  const sorters = trace.pointBody(series, snapshotIndex) as SortersPoint
   const indexed = indexAllocation(trace.body(ordinal) as AllocationRecord, sorters)
   if (cache.size >= MAX_CACHED) cache.delete(cache.keys().next().value as number)
   cache.set(ordinal, indexed)
@@ -120,10 +121,10 @@ export function holdingBefore(allocation: IndexedAllocation, entry: SorterEntry,
   const grants = allocation.grantsByEntry.get(entry)
   if (!grants) return { count: entry.count, held: entry.held, granted: [] }
   const earlierCount = partitionPoint(0, grants.turns.length, (i) => (grants.turns[i] as number) < turn)
-  const [before = [], all = []] = [grants.sums[earlierCount], grants.sums.at(-1)]
+  const [earlier = [], total = []] = [grants.sums[earlierCount], grants.sums.at(-1)]
   return {
     count: entry.count - (grants.turns.length - earlierCount),
-    held: entry.held.map((milli, column) => milli - (all[column] as number) + (before[column] as number)),
-    granted: before,
+    held: entry.held.map((milli, column) => milli - (total[column] as number) + (earlier[column] as number)),
+    granted: earlier,
   }
 }

@@ -13,7 +13,7 @@ import {
   suppressedSeries,
 } from '#model/trace/series.ts'
 import type { TraceStore } from '#model/trace/store.ts'
-import { roleOfPath } from './allocationIndex.ts'
+import { roleOfName } from './allocationIndex.ts'
 
 /** Returns the latest sample of the named time series at or before a record. */
 function lastPoint(trace: TraceStore, name: string, ordinal: number) {
@@ -42,7 +42,7 @@ export function sortersAt(trace: TraceStore, ordinal: number): Sorters | null {
   const currentRole = (role: SorterEntry): SorterEntry => {
     // Only roles have children; the leaves are frameworks.
     const children = (role.children ?? []).map((child) =>
-      child.children ? currentRole(child) : currentFramework(roleOfPath(role.name), child),
+      child.children ? currentRole(child) : currentFramework(roleOfName(role.name), child),
     )
     const held = resources.map((_, column) => children.reduce((sum, child) => sum + (child.held[column] ?? 0), 0))
     return { ...role, held, children }

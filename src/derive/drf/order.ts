@@ -13,7 +13,7 @@ import {
   type Holding,
   holdingBefore,
   outcomeKey,
-  roleOfPath,
+  roleOfName,
   indexedAllocationAt,
   stageAndAgentKey,
 } from './allocationIndex.ts'
@@ -37,12 +37,12 @@ export interface SorterNodeShare {
   readonly share: number
   /** The dominant resource; null while nothing is held. */
   readonly dominant: string | null
-  /** Number of earlier allocations. */
+  /** Number of earlier grants, which breaks ties between equal shares. */
   readonly count: number
   readonly amounts: readonly HeldResource[]
 }
 
-/** Why one contender precedes another: share ÷ weight, then fewer allocations, then role name or framework id. */
+/** Why one node precedes another: share ÷ weight, then fewer grants, then role name or framework id. */
 export interface DrfPrecedence {
   readonly by: 'share' | 'count' | 'name'
   readonly first: SorterNodeShare
@@ -92,8 +92,10 @@ export function drfOrderForGrant(trace: TraceStore, allocationOrdinal: number, g
   const turn = allocation.firstTurns.get(stageAndAgentKey(stage, agent)) ?? 0
   const entries = rankFrameworks(allocation.sorters, (entry) => holdingBefore(allocation, entry, turn))
   const winner = entries.findIndex(({ framework, role }) => framework === grant.framework && role === grant.role)
-  const defaultReason = stage === 1 && allocation.record.refusalsOmitted === 0 ? 'NoGuarantee' : 'Unrecorded'
-  // A role's further frameworks are not visited once nothing is left for the role.
+  const isQuotaStage = stage === 1
+  const hasAllRefusals = allocation.record.refusalsOmitted === 0
+  const defaultReason = isQuotaStage && hasAllRefusals ? 'NoGuarantee' : 'Unrecorded'
+  // A role's further frameworks are not visited once nothing is left for the role, so they inherit that reason.
   const exhausted = new Set<string>()
   for (const [index, entry] of entries.slice(0, winner).entries()) {
     const outcome = allocation.outcomes.get(outcomeKey(stage, { ...entry, agent }))
@@ -104,23 +106,23 @@ export function drfOrderForGrant(trace: TraceStore, allocationOrdinal: number, g
   return { grant, entries, winner }
 }
 
-/** Lists the frameworks below the entries in DRF order. Sets `skipReason` only for suppressed and inactive ones. */
+/** Lists the frameworks below `sorterEntries` in DRF order. Sets `skipReason` only for suppressed and inactive ones. */
 function rankFrameworks(
   sorters: Sorters,
   holdingOf: (entry: SorterEntry) => Holding,
-  entries: readonly SorterEntry[] = sorters.roles,
-  above: readonly SorterNodeShare[] = [],
+  sorterEntries: readonly SorterEntry[] = sorters.roles,
+  ancestors: readonly SorterNodeShare[] = [],
 ): RankedFramework[] {
   // The entries come in the order of their names, so the stable sort breaks the last tie.
-  return entries
+  return sorterEntries
     .map((entry) => ({ entry, node: computeShare(sorters, entry, holdingOf(entry)) }))
     .sort((a, b) => weightedShare(a.node) - weightedShare(b.node) || a.node.count - b.node.count)
     .flatMap(({ entry, node }) => {
-      const sorterPath = [...above, node]
+      const sorterPath = [...ancestors, node]
       if (entry.children) return rankFrameworks(sorters, holdingOf, entry.children, sorterPath)
-      const role = above.at(-1)?.name ?? ''
+      const role = ancestors.at(-1)?.name ?? ''
       // A role with child roles is in the path twice, as `a` and as `a/.`. The outer entry has its weight.
-      const weight = above.find(({ name }) => name === role)?.weight ?? 1
+      const weight = ancestors.find(({ name }) => name === role)?.weight ?? 1
       const { name: framework, share, dominant, amounts } = node
       return [{ framework, role, weight, share, dominant, amounts, sorterPath, skipReason: entry.idle ?? null }]
     })
@@ -136,7 +138,7 @@ function computeShare(sorters: Sorters, entry: SorterEntry, { held, granted, cou
   }))
   const share = Math.max(0, ...amounts.map((amount) => amount.held / amount.total))
   const dominant = amounts.find((amount) => share > 0 && amount.held / amount.total === share)?.resource ?? null
-  const [kind, name] = entry.children ? ['role' as const, roleOfPath(entry.name)] : ['framework' as const, entry.name]
+  const [kind, name] = entry.children ? ['role' as const, roleOfName(entry.name)] : ['framework' as const, entry.name]
   return { kind, name, weight: entry.weight, share, dominant, count, amounts }
 }
 
@@ -151,8 +153,8 @@ export function firstGrantIndex(trace: TraceStore, allocationOrdinal: number): n
 
 /** Why `first` precedes `second` in one order: the comparison at the level where their paths part. */
 export function explainPrecedence(first: RankedFramework, second: RankedFramework): DrfPrecedence {
-  const level = first.sorterPath.findIndex((contender, depth) => contender !== second.sorterPath[depth])
+  const level = first.sorterPath.findIndex((node, depth) => node !== second.sorterPath[depth])
   const [a, b] = [first.sorterPath[level] as SorterNodeShare, second.sorterPath[level] as SorterNodeShare]
-  const tie = a.count === b.count ? 'name' : 'count'
-  return { by: weightedShare(a) === weightedShare(b) ? tie : 'share', first: a, second: b }
+  const tieBreaker = a.count === b.count ? 'name' : 'count'
+  return { by: weightedShare(a) === weightedShare(b) ? tieBreaker : 'share', first: a, second: b }
 }

@@ -23,13 +23,13 @@ export function canHaveQuota(role: string): boolean {
 }
 
 /** A role's weight and quota at a moment, from the actions that were not refused. Quotas read `cpus:2;mem:512`. */
-function roleAt(moment: TraceMoment, role: string) {
+function roleSettingsAt(moment: TraceMoment, role: string) {
   const { roles, actions } = moment.scenario
   const { weight = 1, quota = null } = (Object.hasOwn(roles, role) ? roles[role] : undefined) ?? {}
   const refused = historyOf(moment).actions.filter(
     ({ action }) => action.impossible !== undefined && 'role' in action && action.role === role,
   )
-  let state = {
+  let settings = {
     weight,
     guarantees: formatResources(quota?.guarantees ?? []),
     limits: formatResources(quota?.limits ?? []),
@@ -39,9 +39,10 @@ function roleAt(moment: TraceMoment, role: string) {
     if (action.atMs > moment.at + 1) break
     if ((action.do !== 'setWeight' && action.do !== 'setQuota') || action.role !== role) continue
     if (refused.some((refusal) => refusal.atMs === action.atMs && refusal.action.do === action.do)) continue
-    state = { ...state, ...action }
+    // The action has `weight`, or `guarantees` and `limits`, under the same names.
+    settings = { ...settings, ...action }
   }
-  return state
+  return settings
 }
 
 function parseCpus(quantities: string): number | null {
@@ -52,7 +53,7 @@ function parseCpus(quantities: string): number | null {
 export function frameworkSettingsAt(moment: TraceMoment, spec: FrameworkSpec): Settings {
   const task = spec.kind === 'batch' ? spec.tasks[0] : undefined
   const [role = '*'] = spec.roles
-  const { weight, guarantees, limits } = roleAt(moment, role)
+  const { weight, guarantees, limits } = roleSettingsAt(moment, role)
   return {
     ...(task ? { cpus: task.cpus, mem: task.mem, count: task.count ?? 1 } : {}),
     weight,
@@ -71,7 +72,7 @@ function withCpus(quantities: string, cpus: number | null): string {
  */
 export function roleSettingAction(moment: TraceMoment, role: string, setting: RoleSetting, value: number | null) {
   if (setting === 'weight') return { do: 'setWeight', role, weight: value ?? 1 } as const
-  const { guarantees, limits } = roleAt(moment, role)
+  const { guarantees, limits } = roleSettingsAt(moment, role)
   const wanted = { guarantee: parseCpus(guarantees), limit: parseCpus(limits), [setting]: value }
   const exceedsLimit = (wanted.guarantee ?? 0) > (wanted.limit ?? Infinity)
   return {
@@ -91,7 +92,7 @@ export function withTaskSetting(
 ): ScenarioDocument {
   const frameworks = document.frameworks.map((spec) =>
     spec.id === framework && spec.kind === 'batch'
-      ? { ...spec, tasks: (spec.tasks ?? []).map((task, n) => (n === 0 ? { ...task, [setting]: value } : task)) }
+      ? { ...spec, tasks: (spec.tasks ?? []).map((task, i) => (i === 0 ? { ...task, [setting]: value } : task)) }
       : spec,
   )
   return { ...document, frameworks }

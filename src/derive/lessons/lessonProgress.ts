@@ -25,7 +25,7 @@ export interface LessonProgress {
   readonly task: 'none' | 'open' | 'ahead' | 'done'
   /** Where the next part stops; null if that is not simulated yet, or the task is open. */
   readonly next: Cursor | null
-  /** Ordinals of the user's actions that completed no task. Empty where the lesson leaves the user free. */
+  /** Ordinals of the user's actions that completed no task. Empty while pinned or in free play (`isFreePlay`). */
   readonly strayActions: readonly number[]
 }
 
@@ -44,7 +44,7 @@ export function lessonProgress(lesson: Lesson, trace: TraceStore, screen: Screen
   const stops = positions.flatMap(({ stop }) => stop?.ordinal ?? [])
   // The shown part follows the cursor, which is possible only if the parts stop in the order of the run.
   const isOrdered = stops.every((stop, i) => stop >= (stops[i - 1] ?? stop))
-  // An action cuts the trace at the cursor; a moment given as a time is unknown until the run has passed it again.
+  // An action truncates the trace at the cursor, so the shown part's stop may be missing until it is simulated again.
   const awaitsResimulation = !positions[shown]?.stop && ordinal >= trace.count - 1
   const keepsShownPart = isPinned || awaitsResimulation || !isOrdered || lesson.parts[shown]?.goal !== undefined
   const part = keepsShownPart ? shown : partAt(positions, ordinal, shown)
@@ -80,30 +80,30 @@ class PartScanner {
   readonly positions: PartPosition[]
   readonly lesson: Lesson
   /** How often edits had truncated the trace when the scan began. Another truncation invalidates the scan. */
-  readonly cuts: number
+  readonly truncations: number
   private readonly trace: TraceStore
   private readonly userActions: number[] = []
-  private scanned = 0
+  private recordsScanned = 0
   private readonly search = this.searchParts()
 
   constructor(lesson: Lesson, trace: TraceStore) {
     this.lesson = lesson
     this.trace = trace
-    this.cuts = trace.truncationCount
+    this.truncations = trace.truncationCount
     this.positions = lesson.parts.map(() => ({ stop: null, done: null }))
   }
 
   get strayActions(): readonly number[] {
-    const solutions = this.positions.flatMap(({ done }) => (done === null ? [] : causingAction(this.trace, done)))
-    return this.userActions.filter((action) => !solutions.includes(action))
+    const solvingActions = this.positions.flatMap(({ done }) => (done === null ? [] : causingAction(this.trace, done)))
+    return this.userActions.filter((action) => !solvingActions.includes(action))
   }
 
   scanNewRecords(): void {
     const { trace } = this
-    for (; this.scanned < trace.count; this.scanned += 1) {
-      if (trace.typeOf(this.scanned) !== 'action') continue
-      const action = { atMs: trace.at[this.scanned] as number, do: trace.nameAt(this.scanned) }
-      if (!isScripted(this.lesson, action)) this.userActions.push(this.scanned)
+    for (; this.recordsScanned < trace.count; this.recordsScanned += 1) {
+      if (trace.typeOf(this.recordsScanned) !== 'action') continue
+      const action = { atMs: trace.at[this.recordsScanned] as number, do: trace.nameAt(this.recordsScanned) }
+      if (!isScripted(this.lesson, action)) this.userActions.push(this.recordsScanned)
     }
     this.search.next()
   }
@@ -121,6 +121,7 @@ class PartScanner {
     }
   }
 
+  /** `solution` is the action that the task expects of the user. */
   private isCausedBySolution({ solution }: Task, ordinal: number): boolean {
     const action = causingAction(this.trace, ordinal)
     if (action < 0 || this.trace.nameAt(action) !== solution.do) return false
@@ -134,8 +135,8 @@ const SCANNERS = new WeakMap<TraceStore, PartScanner>()
 
 function scanParts(lesson: Lesson, trace: TraceStore): PartScanner {
   const known = SCANNERS.get(trace)
-  const scanner =
-    known?.lesson === lesson && known.cuts === trace.truncationCount ? known : new PartScanner(lesson, trace)
+  const isValid = known?.lesson === lesson && known.truncations === trace.truncationCount
+  const scanner = isValid ? known : new PartScanner(lesson, trace)
   SCANNERS.set(trace, scanner)
   scanner.scanNewRecords()
   return scanner
@@ -163,9 +164,10 @@ function shouldReportStray(trace: TraceStore, actionOrdinal: number, cursorOrdin
 
 /** The last part that stops at or before a record. Of several at the same record: the shown one, else the first. */
 function partAt(positions: readonly PartPosition[], ordinal: number, shown: number): number {
-  const last = positions.findLast(({ stop }) => stop !== null && stop.ordinal <= ordinal)?.stop?.ordinal
-  if (last === undefined) return 0
-  return positions[shown]?.stop?.ordinal === last ? shown : positions.findIndex(({ stop }) => stop?.ordinal === last)
+  const lastStopOrdinal = positions.findLast(({ stop }) => stop !== null && stop.ordinal <= ordinal)?.stop?.ordinal
+  if (lastStopOrdinal === undefined) return 0
+  if (positions[shown]?.stop?.ordinal === lastStopOrdinal) return shown
+  return positions.findIndex(({ stop }) => stop?.ordinal === lastStopOrdinal)
 }
 
 /** Whether the user may change the run at a part: at the last one, and from the first goal on. */

@@ -35,35 +35,35 @@ export interface DiagramSubjects {
   readonly states: readonly number[]
 }
 
-export function diagramSubjects(shown: DisplayedRun, subjects: readonly Subject[]): DiagramSubjects {
-  const { trace, cursor } = shown
+export function diagramSubjects(run: DisplayedRun, subjects: readonly Subject[]): DiagramSubjects {
+  const { trace, cursor } = run
   const found = { records: [] as number[], lanes: [] as string[], states: [] as number[] }
   const firstChart = subjects.find(({ kind }) => kind === 'chart')
   for (const subject of subjects) {
     if (subject.kind === 'row') {
-      const record = recordOfSubject(shown, subject)
+      const record = recordOfSubject(run, subject)
       if (record !== undefined) found.records.push(record)
-    } else if (subject.kind === 'lane') found.lanes.push(...lanesOfSubject(shown, subject.id))
-    // Only one chart is open at a time, so a further one is shown as its state.
+    } else if (subject.kind === 'lane') found.lanes.push(...lanesOfSubject(run, subject.id))
+    // A panel shows the first state chart. For any further chart, we highlight its machine's current state.
     else if (subject.kind === 'state' || (subject.kind === 'chart' && subject !== firstChart)) {
       const state = stateIndex(trace).at(machineOfSubject(trace, cursor, subject.id) ?? '', cursor)
       if (state) found.states.push(state.ordinal)
-      else found.lanes.push(...lanesOfSubject(shown, subject.id))
+      else found.lanes.push(...lanesOfSubject(run, subject.id))
     }
   }
   return found
 }
 
-/** The record that a `row` subject stands for; undefined if the run lacks it. */
-function recordOfSubject(shown: DisplayedRun, { match, ordinal }: Subject & { readonly kind: 'row' }) {
-  const { trace, cursor, isOverview } = shown
+/** A `row` subject's record: by its pattern (`match`), its `ordinal`, or the cursor; undefined if the run lacks it. */
+function recordOfSubject(run: DisplayedRun, { match, ordinal }: Subject & { readonly kind: 'row' }) {
+  const { trace, cursor, isOverview } = run
   const record = match ? newestMatch(trace, cursor, match) : Math.min(cursor, ordinal ?? cursor)
   if (record < 0) return undefined
   const type = trace.typeOf(record)
   const isMessage = MESSAGE_TYPES.includes(type)
   // A message or timer named by `match` always gets a row. Other messages have one except in the Overview.
-  const isDrawnItself = match ? isMessage || type === 'timer' : isMessage && !isOverview
-  return isDrawnItself ? record : recordOfNearestRow(shown, record)
+  const hasOwnRow = match ? isMessage || type === 'timer' : isMessage && !isOverview
+  return hasOwnRow ? record : recordOfNearestRow(run, record)
 }
 
 /** The newest record up to the cursor that fits a pattern, or -1. `nth` counts backwards. */
@@ -100,7 +100,7 @@ function recordOfNearestRow({ trace, model, cursor }: DisplayedRun, record: numb
   if (lastRecordOfNewestRow === record) return recordOfRow(firstBody, newestRowIndex)
   const fromMs = (trace.at[record] ?? 0) - CAUSE_LOOKBACK_MS
   for (let i = record; i >= 0 && (trace.at[i] as number) >= fromMs; i = trace.cause[i] as number) {
-    const body = bodies.find((rows) => rows.indexOf(i) >= 0)
+    const body = bodies.find((candidate) => candidate.indexOf(i) >= 0)
     if (body) return recordOfRow(body, body.indexOf(i))
   }
   return recordOfRow(firstBody, newestRowIndex)
@@ -118,16 +118,16 @@ function overviewLane(scenario: Scenario, kind: string, name: string): string {
 }
 
 /** The lanes for an id, which is `KIND:NAME` (`driver:marathon`) or one word. */
-function lanesOfSubject({ model, cursor, scenario, isOverview }: DisplayedRun, wanted: string): readonly string[] {
-  const [kind = '', name] = wanted.split(':')
-  if (isOverview) return [overviewLane(scenario, kind, name ?? wanted)]
+function lanesOfSubject({ model, cursor, scenario, isOverview }: DisplayedRun, idPattern: string): readonly string[] {
+  const [kind = '', name] = idPattern.split(':')
+  if (isOverview) return [overviewLane(scenario, kind, name ?? idPattern)]
   const openChapter = model.openAt(cursor)
   const ids = openChapter === null ? [] : model.bodyAt(openChapter, cursor).lanes.map(({ id }) => id)
   // `agent-*` finds `agent-1`; `daemon:agent-1` finds the shared lane `daemon`; `updates` finds `updates:agent-1`.
-  return ids.filter((id) => matchesValue(wanted, id) || id === kind || id.startsWith(`${wanted}:`))
+  return ids.filter((id) => matchesValue(idPattern, id) || id === kind || id.startsWith(`${idPattern}:`))
 }
 
-/** What the `track` and `bar` subjects frame in the timeline at a cursor; of several matching tasks, the newest. */
+/** What the `track` and `bar` subjects highlight in the timeline at a cursor; of several matching tasks, the newest. */
 export function timelineTargets(
   run: { readonly trace: TraceStore; readonly scenario: Scenario },
   cursor: number,
@@ -143,8 +143,8 @@ export function timelineTargets(
   })
 }
 
-/** The newest state machine at a cursor whose id matches that of a `chart` subject. */
-export function machineOfSubject(trace: TraceStore, cursor: number, wanted: string): string | null {
+/** The newest state machine at a cursor whose id matches a pattern such as `master/task:*`. */
+export function machineOfSubject(trace: TraceStore, cursor: number, idPattern: string): string | null {
   const index = stateIndex(trace)
-  return index.ids.findLast((id) => matchesValue(wanted, id) && index.at(id, cursor) !== null) ?? null
+  return index.ids.findLast((id) => matchesValue(idPattern, id) && index.at(id, cursor) !== null) ?? null
 }

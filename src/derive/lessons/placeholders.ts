@@ -20,13 +20,13 @@ const MB_PER_TENTH_GB = 102.4
 interface Context {
   readonly words: Words
   readonly trace: TraceStore
-  readonly places: readonly PartPosition[]
+  readonly partPositions: readonly PartPosition[]
   readonly part: number
   readonly stop: Cursor
 }
 
-/** A key of the moment's record, or of the nearest record that caused it. */
-function recordKey({ trace, stop }: Context, key: 'agent' | 'task'): string | undefined {
+/** A field of the trace record at `stop`, or else of the nearest record in its chain of causes that has it. */
+function fieldOfStopRecord({ trace, stop }: Context, key: 'agent' | 'task'): string | undefined {
   for (let i = stop.ordinal; i >= 0; i = trace.cause[i] as number) {
     const value = (recordAt(trace, i) as unknown as Readonly<Record<string, unknown>>)[key]
     if (typeof value === 'string') return value
@@ -35,14 +35,15 @@ function recordKey({ trace, stop }: Context, key: 'agent' | 'task'): string | un
 }
 
 function usedResources({ trace, stop }: Context, framework: string) {
-  const usageByAgent = agentsAt(trace, stop.ordinal, Infinity).map(({ point }) => new Map(Object.entries(point.used)))
+  const usageByAgent = agentsAt(trace, stop.ordinal).map(({ point }) => new Map(Object.entries(point.used)))
   return sumAmounts(usageByAgent.map((byFramework) => parseAmounts(byFramework.get(framework) ?? '')))
 }
 
-/** The share as the DRF picture shows it: before the latest offer. */
+/** A framework's dominant share just before the latest offer, so that the text agrees with the DRF panel. */
 function share({ words, trace, stop }: Context, framework: string, { isWeighted = false } = {}): string | undefined {
   const latest = latestOffer(trace, stop.ordinal)
-  const order = latest && drfOrderForGrant(trace, latest.allocation, latest.grants[latest.turn] ?? 0)
+  const grantIndex = latest?.grants[latest.turn] ?? 0
+  const order = latest && drfOrderForGrant(trace, latest.allocation, grantIndex)
   const entry = order?.entries.find((ranked) => ranked.framework === framework)
   if (!entry) return undefined
   const percent = words.number((entry.share * 100) / (isWeighted ? entry.weight : 1), 0)
@@ -50,23 +51,20 @@ function share({ words, trace, stop }: Context, framework: string, { isWeighted 
 }
 
 /** Time since the part with the number `since` (from 1), or since the previous part if `since` is empty. */
-function elapsed({ words, places, part, stop }: Context, since: string): string | undefined {
-  const from = places[since === '' ? part - 1 : Number(since) - 1]?.stop
+function elapsed({ words, partPositions, part, stop }: Context, since: string): string | undefined {
+  const from = partPositions[since === '' ? part - 1 : Number(since) - 1]?.stop
   return from ? words.duration(Math.abs(stop.at - from.at)) : undefined
 }
 
 /** Computes each placeholder. `{cpus:dev}` calls the entry `cpus` with the argument `dev`. `mem` is in GB. */
-const VALUES = new Map<string, (context: Context, argument: string) => string | number | undefined>([
+const PLACEHOLDERS = new Map<string, (context: Context, argument: string) => string | number | undefined>([
   ['time', ({ words, stop }) => words.t('time.s', { s: words.number(stop.at / 1000, 1) })],
   ['elapsed', elapsed],
   ['app', ({ trace, stop }) => appsAt(trace, stop.ordinal).at(-1)?.point.id],
-  ['agent', (context) => recordKey(context, 'agent')],
-  ['task', (context) => recordKey(context, 'task')],
+  ['agent', (context) => fieldOfStopRecord(context, 'agent')],
+  ['task', (context) => fieldOfStopRecord(context, 'task')],
   ['running', ({ trace, stop }, id) => appsAt(trace, stop.ordinal).find(({ point }) => point.id === id)?.point.running],
-  [
-    'tasks',
-    ({ trace, stop }, id) => tasksAt(trace, stop.ordinal, Infinity).filter(({ framework }) => framework === id).length,
-  ],
+  ['tasks', ({ trace, stop }, id) => tasksAt(trace, stop.ordinal).filter(({ framework }) => framework === id).length],
   ['cpus', (context, id) => usedResources(context, id).cpus],
   ['mem', (context, id) => Math.round(usedResources(context, id).mem / MB_PER_TENTH_GB) / 10],
   ['share', (context, id) => share(context, id)],
@@ -77,13 +75,13 @@ const VALUES = new Map<string, (context: Context, argument: string) => string | 
 export type SayText = (text: LessonText | undefined) => string
 
 export function partTextFormatter(words: Words, lesson: Lesson, trace: TraceStore, part: number): SayText {
-  const places = findPartPositions(lesson, trace)
-  const stop = places[part]?.stop
+  const partPositions = findPartPositions(lesson, trace)
+  const stop = partPositions[part]?.stop
   return (text) =>
     documentText(text, words.lang).replace(/\{(\w+)(?::([^{}\s]+))?\}/g, (whole, name: string, argument?: string) => {
-      const valueOf = VALUES.get(name)
+      const valueOf = PLACEHOLDERS.get(name)
       if (!valueOf) return whole
-      const value = stop ? valueOf({ words, trace, places, part, stop }, argument ?? '') : undefined
+      const value = stop ? valueOf({ words, trace, partPositions, part, stop }, argument ?? '') : undefined
       return String(value ?? '…').replaceAll(' ', NO_BREAK)
     })
 }

@@ -51,7 +51,7 @@ function groupTaskCases(say: SayLogs, { tasks }: LogReport): LogChapter['cases']
   for (const task of tasks) {
     const { app, id, finding, steps, firstLine, lastState } = task
     const logCase = { name: app ?? say('taskName', { id }), task, finding, steps, first: firstLine }
-    const outcome = [app, finding?.cause, finding && adviceFor(finding), lastState ?? lastStep(logCase)]
+    const outcome = [app, finding?.cause, finding && adviceFor(finding), lastState ?? furthestStep(logCase)]
     pushTo(groups, JSON.stringify(outcome), logCase)
   }
   return [...groups.values()]
@@ -60,8 +60,8 @@ function groupTaskCases(say: SayLogs, { tasks }: LogReport): LogChapter['cases']
 function caseWithoutTask(say: SayLogs, report: LogReport, finding: Finding): LogCase {
   const { step: failedStep, isOfCluster, isDecline } = CAUSES[finding.cause]
   const stepsBefore = Object.entries(report.steps).filter(([step]) => failedStep !== null && Number(step) < failedStep)
-  const appOrTask = isDecline || failedStep === STEP.submitApp ? 'someApp' : 'someTask'
-  const name = finding.app ?? say(isOfCluster ? 'cluster' : appOrTask)
+  const unnamedSubjectKey = isDecline || failedStep === STEP.submitApp ? 'someApp' : 'someTask'
+  const name = finding.app ?? say(isOfCluster ? 'cluster' : unnamedSubjectKey)
   return { name, task: null, finding, steps: Object.fromEntries(stepsBefore), first: finding.line }
 }
 
@@ -71,13 +71,13 @@ function buildChapter(say: SayLogs, cases: LogChapter['cases'], index: number): 
   const app = task?.app ?? finding?.app ?? null
   const progressTitle = task?.lastState
     ? say('title.state', { name, state: task.lastState })
-    : say('title.step', { name, step: lastStep(logCase) })
+    : say('title.step', { name, step: furthestStep(logCase) })
   const title = finding ? say('title.trouble', { name, trouble: describeLogFinding(say, finding) }) : progressTitle
   const remark = cases.length > 1 ? say('alike', { count: cases.length - 1 }) : ''
   return {
     id: `log-${index}`,
     kind: 'launch',
-    // The list is shared with simulated runs. Logs have no trace records and no common clock, so these are placeholders.
+    // `Chapter` also serves simulated runs. Logs have no trace records and no common clock, so these are placeholders.
     firstOrdinal: index,
     fromMs: 0,
     toMs: 0,
@@ -117,21 +117,19 @@ export function buildLogCaption(say: SayLogs, report: LogReport, logCase: LogCas
 /** For a case without a finding: "/web was last seen at step 7 of 12", and whether anything points to a failure. */
 function progressCaption(say: SayLogs, report: LogReport, logCase: LogCase): Caption {
   const { name, task } = logCase
-  const [step, state] = [lastStep(logCase), task?.lastState]
+  const [step, state] = [furthestStep(logCase), task?.lastState]
   const hasUnknownErrors = report.unexplained.length > 0
   const verdict = hasUnknownErrors ? say('seen.errors') : say(task?.isKilled ? 'seen.killed' : 'seen.fine')
   if (state) return { headline: say('seen.state', { name, state, step }), sentences: [verdict] }
-  const whereToLookNext = say('next', { log: say(logAfter(step)) })
+  const whereToLookNext = say('next', { log: say(logKeyAfter(step)) })
   return { headline: say('seen.step', { name, step }), sentences: [verdict, whereToLookNext] }
 }
 
 /** The time that a line prints: the program's own (glog, logback or JSON format), else any time in it, else ''. */
 export function printedTime({ text }: LogLine): string {
   // The formats: `I0102 15:04:05.123`, `[2019-01-02 15:04:05,123` and `"timestamp": "2019-01-02T15:04:05.123`.
-  const programTime = /(?:[IWEF]\d{4,8} |\[\d{4}-\d\d-\d\d |"timestamp": ?"[\d-]+T)(\d\d:\d\d:\d\d(?:[.,]\d{3})?)/.exec(
-    text,
-  )
-  return (programTime ?? /(\d\d:\d\d:\d\d)/.exec(text))?.[1]?.replace(',', '.') ?? ''
+  const programFormats = /(?:[IWEF]\d{4,8} |\[\d{4}-\d\d-\d\d |"timestamp": ?"[\d-]+T)(\d\d:\d\d:\d\d(?:[.,]\d{3})?)/
+  return (programFormats.exec(text) ?? /(\d\d:\d\d:\d\d)/.exec(text))?.[1]?.replace(',', '.') ?? ''
 }
 
 /** The step at which the case's finding stopped the launch; null if it has no finding, or the launch succeeded. */
@@ -148,7 +146,7 @@ export function failedLaunchStep({ finding, task }: LogCase): Step | null {
 const loggedSteps = (lines: StepLines): readonly number[] => Object.keys(lines).map(Number)
 
 /** The furthest step that the logs show: of the task's last status update if it has one, else of the launch. */
-function lastStep({ task, steps }: LogCase): number {
+function furthestStep({ task, steps }: LogCase): number {
   const update = task?.updates.find(({ state }) => state === task.lastState)
   // An update starts at step 9, 10 or 11, depending on whether the executor, the agent or the master created it.
   if (update) return Math.max(update.firstStep, ...loggedSteps(update.steps))
@@ -173,7 +171,7 @@ function adviceText(say: SayLogs, finding: Finding): string {
 }
 
 /** The text key of the log that would show what happened after a step. */
-function logAfter(step: number) {
+function logKeyAfter(step: number) {
   if (step === STEP.taskToExecutor) return 'log.sandbox'
   return step === STEP.taskToAgent ? 'log.agent' : 'log.marathon'
 }

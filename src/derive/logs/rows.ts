@@ -1,6 +1,7 @@
 /**
  * Builds the sequence diagram of a task from real logs. Rows follow the numbered messages of a launch (`STEP`), not the
  * printed times, which come from different clocks. A row's `hops` are its arrows; `say` translates a text key.
+ * A finding is a diagnosed problem. `steps` holds the log line that shows each step, if there is one.
  */
 import { CAUSES, STEP, type Step } from '#model/logs/causes.ts'
 import { FAILED_STATES, type LoggedUpdate, type LogLine, stateRank, type Finding } from '#model/logs/report.ts'
@@ -43,14 +44,15 @@ export function logRows(say: SayLogs, logCase: LogCase): readonly LogRow[] {
       : ordinaryStepRow(say, name, step, steps[step]),
   )
   const owner = app ? { framework: 'scheduler', app } : null
-  return [...launchRows, ...outcomeRows(say, logCase, failedStep)].map((row) => ({ ...row, owner }))
+  return [...launchRows, ...updateAndCauseRows(say, logCase, failedStep)].map((row) => ({ ...row, owner }))
 }
 
 /** The status updates in lifecycle order. The cause goes before the first update that kills or ends the task. */
-function outcomeRows(say: SayLogs, { task, finding }: LogCase, failedStep: Step | null): readonly LogRow[] {
+function updateAndCauseRows(say: SayLogs, { task, finding }: LogCase, failedStep: Step | null): readonly LogRow[] {
   const failedBeforeUpdates = failedStep !== null && failedStep <= STEP.taskToExecutor
   const updates = (task?.updates ?? []).toSorted((a, b) => stateRank(a.state) - stateRank(b.state))
   const rows = updates.map((update) => statusRow(say, update))
+  // Without any logged update, one placeholder row shows the path that an update would take.
   if (rows.length === 0 && !failedBeforeUpdates) {
     const hops = UPDATE_STEPS.map((step) => stepArrow(step, 'unseen'))
     rows.push(buildRow(say, say('step.status'), { id: 'status', shape: 'status', hops, lines: [] }))
@@ -68,40 +70,25 @@ function stepArrow(step: Step, fate: OverviewArrow['fate']): OverviewArrow {
   return { from, to, step, fate }
 }
 
-function buildRow(
-  say: SayLogs,
-  text: string,
-  parts: Pick<LogRow, 'id' | 'shape' | 'hops' | 'lines'> & Partial<LogRow>,
-): LogRow {
-  const [line] = parts.lines
+type RowFields = Pick<LogRow, 'id' | 'shape' | 'hops' | 'lines'> & Partial<LogRow>
+
+function buildRow(say: SayLogs, text: string, fields: RowFields): LogRow {
+  const [line] = fields.lines
   const time = line ? printedTime(line) : ''
   const textWithTime = time ? say('row.time', { label: text, time }) : text
-  const label = line || parts.isTrouble ? textWithTime : say('row.unseen', { label: text })
+  const label = line || fields.isTrouble ? textWithTime : say('row.unseen', { label: text })
   // Rows have the type of a simulated run's rows. Logs have no trace records, so those fields stay empty.
-  const empty = {
-    lane: null,
-    owner: null,
-    isTrouble: false,
-    agents: [],
-    tasks: [],
-    records: [],
-    completeOrdinal: 0,
-    repeat: null,
-  }
-  return { ...empty, label, shortLabel: label, caption: { headline: text, sentences: [] }, ...parts }
+  const traceFields = { agents: [], tasks: [], records: [], completeOrdinal: 0, repeat: null }
+  const defaults = { lane: null, owner: null, isTrouble: false, ...traceFields }
+  return { ...defaults, label, shortLabel: label, caption: { headline: text, sentences: [] }, ...fields }
 }
 
 function statusRow(say: SayLogs, { state, steps, firstStep, firstLine }: LoggedUpdate): LogRow {
   const travelledSteps = UPDATE_STEPS.filter((step) => step >= firstStep)
-  const lines = travelledSteps.flatMap((step) => steps[step] ?? [])
+  const stepLines = travelledSteps.flatMap((step) => steps[step] ?? [])
   const hops = travelledSteps.map((step) => stepArrow(step, steps[step] ? 'arrived' : 'unseen'))
-  return buildRow(say, state, {
-    id: state,
-    shape: 'status',
-    hops,
-    lines: lines.length > 0 ? lines : [firstLine],
-    isTrouble: FAILED_STATES.has(state),
-  })
+  const lines = stepLines.length > 0 ? stepLines : [firstLine]
+  return buildRow(say, state, { id: state, shape: 'status', hops, lines, isTrouble: FAILED_STATES.has(state) })
 }
 
 /** `name`: the app or task that is launched. */
@@ -118,10 +105,10 @@ function ordinaryStepRow(say: SayLogs, name: string, step: LaunchStep, line: Log
 function failedStepRow(say: SayLogs, name: string, step: LaunchStep, { cause, line }: Finding): LogRow {
   const { isDecline } = CAUSES[cause]
   const hops = [stepArrow(step, isDecline ? 'arrived' : 'lost')]
-  const parts = { id: `step ${step}`, hops, lines: [line], isTrouble: true }
-  if (isDecline) return buildRow(say, say(`step.${STEP.decline}`), { ...parts, shape: 'decline' })
+  const fields = { id: `step ${step}`, hops, lines: [line], isTrouble: true }
+  if (isDecline) return buildRow(say, say(`step.${STEP.decline}`), { ...fields, shape: 'decline' })
   const label = cause === 'backoff' ? say('step.waits') : say(`step.${step}`, { name })
-  return buildRow(say, label, { ...parts, shape: 'message' })
+  return buildRow(say, label, { ...fields, shape: 'message' })
 }
 
 /** A note with the cause, at the sender of the failed step, or else at the agent. */

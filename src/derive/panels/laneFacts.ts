@@ -44,6 +44,7 @@ function downAt(run: Run, ordinal: number): Pick<LaneFacts, 'agentsDown' | 'down
   const agentDownOrdinals: number[] = []
   for (const { id, kind, steps } of troubledComponentsUntil(historyOf(run), ordinal)) {
     const step = stepAt(steps, ordinal)
+    // A recovering component has been started again, so it does not count as down.
     if (!step?.states.includes('down') || step.down === 'recovering') continue
     if (kind === 'agent') agentDownOrdinals.push(step.ordinal)
     else down.set(kind === 'master' ? 'master' : `framework:${id}`, step.ordinal)
@@ -65,47 +66,47 @@ function setMembership(tasks: Set<Task>, task: Task, isMember: boolean): void {
 class TaskCounts {
   /** A table with a row for each change: its record, and the sizes that the two sets below had after it. */
   private readonly ordinals = new IntColumn()
-  private readonly columns = { running: new IntColumn(), outOfContact: new IntColumn() }
+  private readonly countColumns = { running: new IntColumn(), outOfContact: new IntColumn() }
   private readonly running = new Set<Task>()
   private readonly outOfContact = new Set<Task>()
   /** Tasks whose process has started and not exited. */
-  private readonly alive = new Set<Task>()
+  private readonly withLiveProcess = new Set<Task>()
   private eventsRead = 0
-  private changesRead = 0
+  private processChangesRead = 0
 
   at(history: History, ordinal: number): Pick<LaneFacts, 'runningTasks' | 'outOfContact'> {
     this.readUntil(history, ordinal)
     const index = this.ordinals.lastAtMost(ordinal)
     if (index < 0) return { runningTasks: 0, outOfContact: 0 }
-    return { runningTasks: this.columns.running.at(index), outOfContact: this.columns.outOfContact.at(index) }
+    return { runningTasks: this.countColumns.running.at(index), outOfContact: this.countColumns.outOfContact.at(index) }
   }
 
   /** Merges two lists in the order of the trace: the master's view of the tasks, and the starts and exits of processes. */
   private readUntil({ events, processChanges }: History, ordinal: number): void {
     for (;;) {
       const event = events[this.eventsRead]
-      const change = processChanges[this.changesRead]
+      const change = processChanges[this.processChangesRead]
       const eventOrdinal = event?.step.ordinal ?? Infinity
       if (change && change.ordinal <= Math.min(eventOrdinal, ordinal)) {
-        this.changesRead += 1
-        setMembership(this.alive, change.task, change.isAlive)
-        this.count(change.task, change.ordinal)
+        this.processChangesRead += 1
+        setMembership(this.withLiveProcess, change.task, change.isAlive)
+        this.recount(change.task, change.ordinal)
       } else if (event && eventOrdinal <= ordinal) {
         this.eventsRead += 1
-        if (event.kind === 'task') this.count(event.task, eventOrdinal)
+        if (event.kind === 'task') this.recount(event.task, eventOrdinal)
       } else return
     }
   }
 
-  private count(task: Task, ordinal: number): void {
+  private recount(task: Task, ordinal: number): void {
     const { state, discrepancy } = stepAt(task.steps, ordinal) ?? {}
     // `isProcessRunning` misses a process whose TASK_RUNNING has not reached the master, so those are added.
-    const mayBeUnreported = this.alive.has(task) && state !== 'ended'
+    const mayBeUnreported = this.withLiveProcess.has(task) && state !== 'ended'
     setMembership(this.running, task, mayBeUnreported || isProcessRunning(task, ordinal))
     setMembership(this.outOfContact, task, discrepancy === 'stillRunning')
     this.ordinals.push(ordinal)
-    this.columns.running.push(this.running.size)
-    this.columns.outOfContact.push(this.outOfContact.size)
+    this.countColumns.running.push(this.running.size)
+    this.countColumns.outOfContact.push(this.outOfContact.size)
   }
 }
 
@@ -115,8 +116,8 @@ const COUNTS = new WeakMap<History, TaskCounts>()
 const agentChanges = memoizePerTrace((trace) => {
   const joins: number[] = []
   const leaves: number[] = []
-  // Each agent has a time series, with the value 1 while it is active. Its arrays have one entry for each sample;
-  // `points` holds the samples' ascending numbers in the whole trace, of which the first `pointsRead` are done.
+  // Each agent has a time series, with the value 1 while it is active. The samples (points) of all series are numbered
+  // in one sequence: `points` has the numbers of one series, and those below `pointsRead` have been read.
   let pointsRead = 0
   /** Reads the new points. `memoizePerTrace` calls it at every access. */
   function grow(): void {

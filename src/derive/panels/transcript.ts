@@ -1,10 +1,11 @@
 /**
  * The model of the transcript, a table with a row for each event of the run. The view's `depth` (1 to 3) is its level
- * of detail, and decides which events get a row.
+ * of detail, and decides which events get a row. A message needs two different lanes (diagram lifelines), not hidden.
  */
 import type { Scenario } from '#model/scenario/types.ts'
 import { RECORD } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
+import { DEPTH } from '../diagram/depths.ts'
 import { laneIdAtDepth } from '../diagram/participants.ts'
 import { type RunIndex, runIndex } from '../diagram/runIndex.ts'
 import { IntColumn } from '../trace/columns.ts'
@@ -17,7 +18,7 @@ export class Transcript {
   readonly scenario: Scenario
   readonly view: ViewOptions
   readonly run: RunIndex
-  private read = 0
+  private recordsRead = 0
 
   constructor(trace: TraceStore, scenario: Scenario, view: ViewOptions) {
     this.trace = trace
@@ -33,20 +34,22 @@ export class Transcript {
 
   /** Reads the new records. */
   grow(): void {
-    for (; this.read < this.trace.count; this.read += 1) if (this.isRow(this.read)) this.ordinals.push(this.read)
+    for (; this.recordsRead < this.trace.count; this.recordsRead += 1)
+      if (this.isRow(this.recordsRead)) this.ordinals.push(this.recordsRead)
   }
 
   private isRow(i: number): boolean {
     const { trace, run, view } = this
     const type = trace.type[i]
-    if (type === RECORD.allocation) return view.depth > 1
+    if (type === RECORD.allocation) return view.depth >= DEPTH.inside
+    // A user's action, a violated invariant (`broken`) and a halt of the simulation always get a row.
     if (type !== RECORD.sent && type !== RECORD.exited)
       return type === RECORD.action || type === RECORD.broken || type === RECORD.halted
     const [from, to] = [laneIdAtDepth(run.from(i), view.depth), laneIdAtDepth(run.to(i), view.depth)]
     const connectsVisibleLanes = from !== to && !view.hidden.includes(from) && !view.hidden.includes(to)
     if (!connectsVisibleLanes) return false
     // An `exited` record tells a component that its connection to a peer has closed.
-    const minDepth = type === RECORD.exited ? 2 : run.messageTypeOf(i).depth
+    const minDepth = type === RECORD.exited ? DEPTH.inside : run.messageTypeOf(i).depth
     return minDepth <= view.depth
   }
 
@@ -60,7 +63,7 @@ const CACHE = new WeakMap<TraceStore, { key: string; transcript: Transcript }>()
 
 /** The transcript of a run in a view. The last one of each trace is memoized, and extended with new records. */
 export function transcriptOf(trace: TraceStore, scenario: Scenario, view: ViewOptions): Transcript {
-  // `truncationCount` changes whenever the trace is truncated.
+  // An edit of the run truncates the trace, which invalidates the rows.
   const key = JSON.stringify([trace.truncationCount, view.depth, view.hidden, view.dialect])
   let cached = CACHE.get(trace)
   if (cached?.key !== key || cached.transcript.scenario !== scenario) {

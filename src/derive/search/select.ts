@@ -1,4 +1,4 @@
-/** Finds the trace records that match a search. A record is identified by its index, called its ordinal. */
+/** Finds the trace records for a search: a query, or one of two ready-made ones. An ordinal is a record's index. */
 import { ACKNOWLEDGEMENTS, type MessageKind } from '#model/messages/catalogue.ts'
 import { mentions } from '#model/trace/messageParts.ts'
 import type { RecordType } from '#model/trace/records.ts'
@@ -24,32 +24,32 @@ export interface Query {
   readonly field?: string
 }
 
-/** Returns the test of a query. Cheap conditions are checked first: a body is decoded only if all others hold. */
+/** Returns the matcher of a query. Cheap conditions are checked first: a body is decoded only if all others hold. */
 export function queryMatcher(run: SearchedRun, query: Query): Matcher {
   const { trace } = run
-  const tests: Matcher[] = []
+  const matchers: Matcher[] = []
   const { types, kinds, text, app, field } = query
-  if (types && types.length > 0) tests.push((i) => types.includes(trace.typeOf(i)))
-  if (query.lanes && query.lanes.length > 0) tests.push(laneTest(run, new Set(query.lanes)))
-  if (kinds && kinds.length > 0) tests.push(kindTest(run, kinds))
-  if (app) tests.push(appTest(run, app))
-  if (field) tests.push(fieldTest(trace, field))
-  if (text) tests.push(textTest(trace, text))
-  return (i) => tests.every((test) => test(i))
+  if (types && types.length > 0) matchers.push((i) => types.includes(trace.typeOf(i)))
+  if (query.lanes && query.lanes.length > 0) matchers.push(laneMatcher(run, new Set(query.lanes)))
+  if (kinds && kinds.length > 0) matchers.push(kindMatcher(run, kinds))
+  if (app) matchers.push(appMatcher(run, app))
+  if (field) matchers.push(fieldMatcher(trace, field))
+  if (text) matchers.push(textMatcher(trace, text))
+  return (i) => matchers.every((matches) => matches(i))
 }
 
-function laneTest({ trace, scenario }: SearchedRun, ids: ReadonlySet<string>): Matcher {
+function laneMatcher({ trace, scenario }: SearchedRun, ids: ReadonlySet<string>): Matcher {
   const run = runIndex(trace, scenario)
-  const isOn = (part: TraceParticipant): boolean =>
+  const isOnWantedLane = (part: TraceParticipant): boolean =>
     ids.has(part.program) || ids.has(part.role) || ids.has(laneIdAtDepth(part, DEPTH.wire))
   return (i) => {
     const type = trace.typeOf(i)
-    if (run.isMessage(i) || type === 'exited') return isOn(run.from(i)) || isOn(run.to(i))
-    return (type === 'state' || type === 'timer') && isOn(run.from(i))
+    if (run.isMessage(i) || type === 'exited') return isOnWantedLane(run.from(i)) || isOnWantedLane(run.to(i))
+    return (type === 'state' || type === 'timer') && isOnWantedLane(run.from(i))
   }
 }
 
-function kindTest({ trace, scenario }: SearchedRun, kinds: readonly MessageKind[]): Matcher {
+function kindMatcher({ trace, scenario }: SearchedRun, kinds: readonly MessageKind[]): Matcher {
   const run = runIndex(trace, scenario)
   return (i) =>
     (trace.typeOf(i) === 'lost' && kinds.includes('fault')) ||
@@ -60,7 +60,7 @@ function kindTest({ trace, scenario }: SearchedRun, kinds: readonly MessageKind[
 const NAMED_ID = /:([^@~]+)/
 const JSON_STRING = /"((?:[^"\\]|\\.)*)"/g
 
-function appTest(run: SearchedRun, app: string): Matcher {
+function appMatcher(run: SearchedRun, app: string): Matcher {
   const { trace } = run
   // Every id that belongs to the app contains one of these: `/prod/web`, or `prod_web` as in a task id.
   const spellings = [app, safePath(app)]
@@ -77,7 +77,7 @@ function appTest(run: SearchedRun, app: string): Matcher {
   }
 }
 
-function fieldTest(trace: TraceStore, field: string): Matcher {
+function fieldMatcher(trace: TraceStore, field: string): Matcher {
   // Splits at the first `=` only.
   const [key = '', value = ''] = field.split(/=(.*)/s).map((part) => part.trim().toLowerCase())
   return (i) => {
@@ -95,7 +95,7 @@ function hasField(body: unknown, key: string, value: string): boolean {
   })
 }
 
-function textTest(trace: TraceStore, text: string): Matcher {
+function textMatcher(trace: TraceStore, text: string): Matcher {
   const wanted = text.toLowerCase()
   // The trace interns names as numbers, so each name is tested only once.
   const hits: (boolean | undefined)[] = []
@@ -131,8 +131,9 @@ function findOfferMessage(trace: TraceStore, offer: string, createdOrdinal: numb
 
 /** Acknowledgements that never arrived: ordinals of their `sent` records. */
 export function lostAcknowledgements(trace: TraceStore): number[] {
+  const sentRecordOf = (lost: number) => trace.link[lost] as number
   const found: number[] = []
   for (let i = 0; i < trace.count; i += 1)
-    if (trace.typeOf(i) === 'lost' && ACKNOWLEDGEMENTS.has(trace.nameAt(i))) found.push(trace.link[i] as number)
+    if (trace.typeOf(i) === 'lost' && ACKNOWLEDGEMENTS.has(trace.nameAt(i))) found.push(sentRecordOf(i))
   return found
 }

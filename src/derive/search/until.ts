@@ -8,7 +8,7 @@ import { type Matcher, recordTypeMatcher, type SearchedRun, workloadOfId } from 
 import { queryMatcher } from './select.ts'
 
 export type Condition =
-  /** An instance of an app, a task, or any task is seen running for the first time. */
+  /** An instance of an app, a task, or any task (`what` is null) is reported as running. */
   | { readonly kind: 'running'; readonly what: string | null }
   | { readonly kind: 'declined'; readonly framework: string | null }
   /** A framework's dominant share in one of its roles rises above a value, 0..1. */
@@ -57,7 +57,7 @@ function runningMatcher(run: SearchedRun, what: string | null): Matcher {
   const history = historyOf(run)
   const isRunning = recordTypeMatcher(trace, 'task', 'TASK_RUNNING')
   const isWantedTask = (task: string): boolean => what === null || task === what || workloadOfId(history, task) === what
-  return (i) => isRunning(i) && isWantedTask(trace.toAt(i))
+  return (i) => isRunning(i) && isWantedTask(trace.toAt(i)) // A `task` record has the task's id in `to`.
 }
 
 function declineMatcher(trace: TraceStore, framework: string | null): Matcher {

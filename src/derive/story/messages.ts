@@ -32,11 +32,11 @@ export type StoryMessage = (typeof STEPS)[number] & {
   readonly state?: string | undefined
 }
 
-/** The first message of every launch, which is animated while the simulator starts. */
+/** The first message of every launch, which is animated while the simulator starts, and so has no records yet. */
 export const FIRST_MESSAGE: StoryMessage = { ...STEPS[0], sent: -1, delivered: -1 }
 
 /** Fields of the messages' bodies that the story reads. */
-interface Bodies {
+interface MessageBody {
   readonly offers?: readonly { readonly resources: string }[]
   readonly body?: { readonly id?: string }
   readonly operations?: readonly { readonly taskInfos?: readonly { readonly name: string }[] }[]
@@ -46,7 +46,7 @@ interface Bodies {
 }
 
 /** Last part of the id of the app that a message names: `web` for `/shop/web`. */
-function appIn({ body, operations, task }: Bodies): string | undefined {
+function appIn({ body, operations, task }: MessageBody): string | undefined {
   const id = body?.id ?? operations?.[0]?.taskInfos?.[0]?.name ?? task?.name
   return id?.slice(id.lastIndexOf('/') + 1)
 }
@@ -60,7 +60,7 @@ function storyMessages(trace: TraceStore): readonly StoryMessage[] {
     // `outcomeOrdinal` is the index of the message's `delivered` or `lost` record, or -1. We assume that none is lost.
     const delivered = trace.outcomeOrdinal[i] as number
     if (!step || delivered < 0) continue
-    const body = (trace.body(i) ?? {}) as Bodies // -- a body is untyped JSON
+    const body = (trace.body(i) ?? {}) as MessageBody // -- a body is untyped JSON
     app = appIn(body) ?? app
     const offered = body.offers?.[0] && parseCpusAndMemory(body.offers[0].resources)
     found.push({ ...step, sent: i, delivered, app, offered, state: body.update?.status.state ?? body.taskStatus })
@@ -72,6 +72,7 @@ function storyMessages(trace: TraceStore): readonly StoryMessage[] {
 export function storyOf(trace: TraceStore): Readonly<Record<'narrated' | 'laterUpdates', readonly StoryMessage[]>> {
   const messages = storyMessages(trace)
   const firstState = messages.find(({ meaning }) => meaning === 'reports')?.state
-  const isRepetition = ({ meaning, state }: StoryMessage): boolean => meaning === 'reports' && state !== firstState
-  return { narrated: messages.filter((one) => !isRepetition(one)), laterUpdates: messages.filter(isRepetition) }
+  const isLaterUpdate = ({ meaning, state }: StoryMessage): boolean => meaning === 'reports' && state !== firstState
+  const narrated = messages.filter((message) => !isLaterUpdate(message))
+  return { narrated, laterUpdates: messages.filter(isLaterUpdate) }
 }

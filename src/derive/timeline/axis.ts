@@ -25,12 +25,12 @@ const DAY_MS = 86_400_000
 /** Tolerances for rounding errors. */
 const EPSILON = { px: 0.5, ms: 0.001 }
 const MIN_WINDOW_MS = 10
-const TICK_PX = 76
+const MIN_TICK_SPACING_PX = 76
 const TICK_STEPS_MS = [1, 2, 5, 10, 20, 50, 100, 200, 500].concat(
   [1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 1800, 3600, 7200, 21_600, 86_400].map((s) => s * 1000),
 )
 
-/** The quiet periods to fold: at least `MIN_QUIET_MS`, and at least half as long as the unfolded time. */
+/** The gaps between changes to fold: at least `MIN_QUIET_MS`, and half as long as all the time that stays unfolded. */
 export function findFoldedPeriods(changesMs: readonly number[], endMs: number): readonly Period[] {
   const folded = pairs([0, ...changesMs, endMs])
     .filter((period) => lengthOf(period) >= MIN_QUIET_MS)
@@ -86,7 +86,7 @@ export function ticksOf({ x, endMs, folds, window }: TimeAxis): readonly (readon
   return pairs([0, ...folds.flat(), endMs]).flatMap(([start, end], index) => {
     const [from, to] = [Math.max(start, window[0]), Math.min(end, window[1])]
     if (isFold(index) || from >= to) return []
-    const minStepMs = ((to - from) * TICK_PX) / (x(to) - x(from))
+    const minStepMs = ((to - from) * MIN_TICK_SPACING_PX) / (x(to) - x(from))
     const step = TICK_STEPS_MS.find((ms) => ms >= minStepMs) ?? Math.ceil(minStepMs / DAY_MS) * DAY_MS
     return range(Math.ceil(from / step) * step, to + EPSILON.ms, step).map((ms) => [ms, step] as const)
   })

@@ -1,6 +1,6 @@
 /**
  * Chooses and orders the timeline's rows, from the part of the run that the user has seen: actions, component outages,
- * workloads (apps or jobs, which unfold into instance rows), one `rest` row that sums further workloads, and shares.
+ * workloads (apps or jobs, which unfold into instance rows), one `rest` row that sums further workloads, DRF shares.
  */
 import { once } from '#base/once.ts'
 import { troubledComponentsUntil, workloadOwner, stepAt, tasksUntil, workloadsUntil } from '../history/steps.ts'
@@ -18,7 +18,7 @@ const rowKey = (kind: TrackRow['kind'], id: string): string => `${kind} ${id}`
 const keyOf = ({ framework, id }: Workload): string => rowKey('workload', `${framework} ${id}`)
 const REST_KEY = rowKey('rest', 'rest')
 /** A workload that lacks instances for so long counts as in trouble. */
-const LASTING_MS = 10_000
+const LASTING_SHORTFALL_MS = 10_000
 
 export interface Unfolding {
   /** Whether the user has unfolded or folded a row, by its key. This wins over everything else. */
@@ -35,46 +35,47 @@ export const FOLDED: Unfolding = { chosen: {}, isSelected: () => false, instance
 
 export function buildTimelineRows(run: SeenRun, unfolding: Unfolding): readonly TrackRow[] {
   const { words } = run
-  const { named, rest } = namedAndRest(run, unfolding)
+  const { withOwnRow, rest } = splitOffRest(run, unfolding)
   const isRestOpen = unfolding.chosen[REST_KEY] ?? false
-  const workloads = workloadRows(run, isRestOpen ? [...named, ...rest] : named, unfolding)
-  const sum = plainRow('rest', 'rest', words.t('track.rest', { count: rest.length }), () => sumContent(run, rest))
-  const shares = plainRow('shares', 'shares', words.t('track.shares'), () => ({ lines: shareLines(run) }))
+  const rowsByWorkload = workloadRows(run, isRestOpen ? [...withOwnRow, ...rest] : withOwnRow, unfolding)
+  const restRow = baseRow('rest', 'rest', words.t('track.rest', { count: rest.length }), () => sumContent(run, rest))
+  const shares = baseRow('shares', 'shares', words.t('track.shares'), () => ({ lines: shareLines(run) }))
   const { above, below } = componentRows(run, unfolding)
   return [
-    plainRow('actions', 'actions', words.t('track.actions'), () => ({ marks: actionMarks(run) })),
+    baseRow('actions', 'actions', words.t('track.actions'), () => ({ marks: actionMarks(run) })),
     ...above,
-    ...workloads.slice(0, named.length).flat(),
-    ...(rest.length > 0 ? [{ ...sum, isOpen: isRestOpen }] : []),
-    ...workloads.slice(named.length).flat(),
+    ...rowsByWorkload.slice(0, withOwnRow.length).flat(),
+    ...(rest.length > 0 ? [{ ...restRow, isOpen: isRestOpen }] : []),
+    ...rowsByWorkload.slice(withOwnRow.length).flat(),
     ...below,
     ...(run.hasShares ? [shares] : []),
   ]
 }
 
 /** Splits workloads into those with their own row (troubled, updated, selected or among the first) and the rest. */
-function namedAndRest(run: SeenRun, { isSelected, chosen }: Unfolding) {
+function splitOffRest(run: SeenRun, { isSelected, chosen }: Unfolding) {
   const all = workloadsUntil(run.history, run.ordinal)
-  if (all.length <= USUAL_WORKLOAD_ROWS) return { named: all, rest: [] }
+  if (all.length <= USUAL_WORKLOAD_ROWS) return { withOwnRow: all, rest: [] }
   const index = timelineIndexOf(run.history)
-  // The order of insertion is the order of the rows: trouble first, then upgrades.
-  const named = new Set([
+  // The order of insertion is the order of the rows: trouble first, then planned replacements.
+  const withOwnRow = new Set([
     ...all.filter((workload) => isInTrouble(run, workload)),
-    ...all.filter((workload) => index.hadTroubleOrUpgrade(workload, run.ordinal)),
+    ...all.filter((workload) => index.hadTroubleOrReplacement(workload, run.ordinal)),
   ])
   // The oldest workloads fill up the usual number of rows.
-  for (const workload of all) if (named.size < USUAL_WORKLOAD_ROWS) named.add(workload)
+  for (const workload of all) if (withOwnRow.size < USUAL_WORKLOAD_ROWS) withOwnRow.add(workload)
   // A selected workload needs a row, and has one already if the rest is unfolded.
-  if (!chosen[REST_KEY]) for (const workload of all.filter(isSelected)) named.add(workload)
-  const rest = all.filter((workload) => !named.has(workload))
+  if (!chosen[REST_KEY]) for (const workload of all.filter(isSelected)) withOwnRow.add(workload)
+  const rest = all.filter((workload) => !withOwnRow.has(workload))
   // A sum of one workload would save no row.
-  return rest.length === 1 ? { named: [...named, ...rest], rest: [] } : { named: [...named], rest }
+  return rest.length === 1 ? { withOwnRow: [...withOwnRow, ...rest], rest: [] } : { withOwnRow: [...withOwnRow], rest }
 }
 
 function isInTrouble(run: SeenRun, workload: Workload): boolean {
   const counts = stepAt(workload.counts, run.ordinal)
-  const isShort = counts !== undefined && counts.serving < counts.wanted && run.at - counts.atMs >= LASTING_MS
-  return isShort || timelineIndexOf(run.history).hadTrouble(workload, run.ordinal)
+  const lacksInstances =
+    counts !== undefined && counts.serving < counts.wanted && run.at - counts.atMs >= LASTING_SHORTFALL_MS
+  return lacksInstances || timelineIndexOf(run.history).hadTrouble(workload, run.ordinal)
 }
 
 /** For each workload: its row, followed by its instance rows if it is unfolded. Earlier ones use the budget first. */
@@ -85,11 +86,12 @@ function workloadRows(run: SeenRun, workloads: readonly Workload[], unfolding: U
   for (const workload of workloads) {
     const key = keyOf(workload)
     const unfoldsByItself =
-      index.hadTroubleOrUpgrade(workload, run.ordinal) && index.tasksByRowUntil(workload, run.ordinal).length <= budget
+      index.hadTroubleOrReplacement(workload, run.ordinal) &&
+      index.tasksByRowUntil(workload, run.ordinal).length <= budget
     const isOpen = unfolding.chosen[key] ?? (unfolding.isSelected(workload) || unfoldsByItself)
     const instances = isOpen ? instanceRows(run, workload) : []
     budget -= instances.length
-    const row = plainRow('workload', workload.id, nameOf(run, workload), () => workloadContent(run, workload))
+    const row = baseRow('workload', workload.id, nameOf(run, workload), () => workloadContent(run, workload))
     groups.push([{ ...row, key, owner: workloadOwner(workload), isOpen }, ...instances])
   }
   return groups
@@ -110,7 +112,7 @@ function instanceRows(run: SeenRun, workload: Workload): readonly TrackRow[] {
 }
 
 /** `track` is the id by which a lesson points at the row. */
-function plainRow(kind: TrackRow['kind'], track: string, name: string, content: () => RowContent): TrackRow {
+function baseRow(kind: TrackRow['kind'], track: string, name: string, content: () => RowContent): TrackRow {
   return { key: rowKey(kind, track), kind, track, name, owner: null, content: once(content) }
 }
 
@@ -118,9 +120,8 @@ function plainRow(kind: TrackRow['kind'], track: string, name: string, content: 
 function nameOf({ history, ordinal, names, words }: SeenRun, workload: Workload): string {
   if (workloadOwner(workload).app !== null) return workload.id
   const framework = names.component(workload.framework)
-  const isAlone = workloadsUntil(history, ordinal).every(
-    (other) => other === workload || other.framework !== workload.framework,
-  )
+  const isSibling = (other: Workload): boolean => other !== workload && other.framework === workload.framework
+  const isAlone = !workloadsUntil(history, ordinal).some(isSibling)
   return isAlone ? framework : framework + words.colon + workload.id
 }
 
@@ -131,7 +132,7 @@ function componentRows(run: SeenRun, { isOverflowing }: Unfolding) {
   const above = isOverflowing ? all.filter(isInOutage).slice(-1) : all
   const below = isOverflowing ? all.filter((component) => !above.includes(component)) : []
   const rowOf = (component: Component): TrackRow =>
-    plainRow('component', component.id, run.names.component(component.id), () => ({
+    baseRow('component', component.id, run.names.component(component.id), () => ({
       bars: componentBars(run, component),
     }))
   return { above: above.map(rowOf), below: below.map(rowOf) }
@@ -145,20 +146,20 @@ export function matchesTargets(targets: readonly TimelineTarget[], { history }: 
     )
 }
 
-/** The rows of one side of a comparison, under its name. Both sides unfold together: they have the same choices. */
+/** The rows of one of two compared runs. Their keys are the same on both sides, so they unfold together. */
 export function sideRows(run: SeenRun, unfolding: Unfolding, branchId: string, name: string): readonly TrackRow[] {
   const [actions, ...others] = buildTimelineRows(run, unfolding) as readonly [TrackRow, ...TrackRow[]]
   return [{ ...actions, kind: 'side' as const, name }, ...others].map((row) => ({ ...row, branchId }))
 }
 
-/** Every row, unfolded, for the table. */
+/** Every row, unfolded, for the timeline's table view. */
 export function* allRows(run: SeenRun): Generator<TrackRow> {
   yield* buildTimelineRows(run, FOLDED).filter(({ kind }) => kind !== 'workload' && kind !== 'rest')
-  const { named, rest } = namedAndRest(run, FOLDED)
-  for (const workload of [...named, ...rest]) {
+  const { withOwnRow, rest } = splitOffRest(run, FOLDED)
+  for (const workload of [...withOwnRow, ...rest]) {
     // The marks of failures are left out, because the instance rows list them.
     const withoutMarks = () => ({ ...workloadContent(run, workload), marks: [] })
-    yield plainRow('workload', workload.id, nameOf(run, workload), withoutMarks)
+    yield baseRow('workload', workload.id, nameOf(run, workload), withoutMarks)
     yield* instanceRows(run, workload)
   }
 }

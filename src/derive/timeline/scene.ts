@@ -19,11 +19,11 @@ import {
 } from './types.ts'
 
 /** Minimum width of a bar, so that brief states stay visible. */
-const MIN_PX = 3
+const MIN_BAR_PX = 3
 /** Marks that are closer than this are drawn as one. */
-const MARK_PX = 8
+const MIN_MARK_GAP_PX = 8
 const GLYPH_PX = 12
-/** Space above the line of the highest share. */
+/** Space above the line of the highest DRF share. */
 const SHARE_HEADROOM_PX = 4
 export const INSTANCE_PX = 16
 
@@ -80,8 +80,8 @@ export type Band = Pick<Area, 'y' | 'height'>
 
 const severityOf = ({ variant }: Bar): number => BAR_VARIANTS.indexOf(variant)
 
-/** A sliver is painted over its neighbours, which would otherwise hide it. */
-const isSliver = ({ width }: Area): boolean => width < 2 * MIN_PX
+/** A sliver is a tiny (widened) or very thin box. It is painted over its neighbours, which would otherwise hide it. */
+const isSliver = ({ width }: Area): boolean => width < 2 * MIN_BAR_PX
 
 export function rowScene(placed: PlacedRow, context: SceneContext): RowScene {
   const { row } = placed
@@ -102,7 +102,7 @@ function bandOf({ row, top, height }: PlacedRow): Band {
 }
 
 /**
- * In order of painting: slivers last, and worse over better. Bars under `MIN_PX` are widened to it, and of those in
+ * In order of painting: slivers last, and worse over better. Tiny bars are widened to `MIN_BAR_PX`, and of those in
  * one cell of that width only the worst is kept, so that their number is bounded.
  */
 function boxesOf(bars: readonly Bar[], band: Band, { axis, seenMs }: SceneContext): readonly Box[] {
@@ -114,13 +114,13 @@ function boxesOf(bars: readonly Bar[], band: Band, { axis, seenMs }: SceneContex
     const x = Math.max(0, axis.x(bar.fromMs))
     const width = Math.min(axis.width, axis.x(toMs)) - x
     const box = { ...band, x, width, bar }
-    const cell = Math.floor(x / MIN_PX)
-    if (width >= MIN_PX) wide.push(box)
+    const cell = Math.floor(x / MIN_BAR_PX)
+    if (width >= MIN_BAR_PX) wide.push(box)
     else tinyByCell.set(cell, mergeTinyBox(tinyByCell.get(cell), box))
   }
   // A bar that has just begun grows to the left: on the right the cursor would hide it.
-  const lastX = Math.max(0, axis.x(seenMs) - MIN_PX)
-  const widened = [...tinyByCell.values()].map((box) => ({ ...box, x: Math.min(box.x, lastX) }))
+  const maxX = Math.max(0, axis.x(seenMs) - MIN_BAR_PX)
+  const widened = [...tinyByCell.values()].map((box) => ({ ...box, x: Math.min(box.x, maxX) }))
   return [...wide, ...widened].sort(
     (a, b) => Number(isSliver(a)) - Number(isSliver(b)) || severityOf(a.bar) - severityOf(b.bar),
   )
@@ -128,7 +128,7 @@ function boxesOf(bars: readonly Bar[], band: Band, { axis, seenMs }: SceneContex
 
 /** Of two tiny bars in a cell, the worse one is shown, wide enough for both so that no gap opens. */
 function mergeTinyBox(earlier: Box | undefined, box: Box): Box {
-  if (!earlier) return { ...box, width: MIN_PX }
+  if (!earlier) return { ...box, width: MIN_BAR_PX }
   const width = Math.max(earlier.width, box.x + box.width - earlier.x)
   return { ...earlier, width, bar: severityOf(box.bar) >= severityOf(earlier.bar) ? box.bar : earlier.bar }
 }
@@ -138,7 +138,7 @@ function glyphsOf(marks: readonly Mark[], band: Band, { axis }: SceneContext): r
   for (const mark of marks) {
     if (mark.fromMs < axis.window[0] || mark.fromMs > axis.window[1]) continue
     const [x, last] = [axis.x(mark.fromMs), groups.at(-1)]
-    if (last && x - last.x < MARK_PX) last.marks.push(mark)
+    if (last && x - last.x < MIN_MARK_GAP_PX) last.marks.push(mark)
     else groups.push({ x, marks: [mark] })
   }
   return groups.map(({ x, marks: all }) => {
@@ -179,8 +179,8 @@ export function rowsBetween(placed: readonly PlacedRow[], top: number, bottom: n
 
 /** What is drawn at a horizontal position of a row: a mark, else the topmost bar. */
 export function itemAt({ glyphs, boxes }: RowScene, x: number): Glyph | Box | undefined {
-  const holds = (area: Area): boolean => x >= area.x && x <= area.x + area.width
-  return glyphs.findLast(holds) ?? boxes.findLast(holds)
+  const containsX = (area: Area): boolean => x >= area.x && x <= area.x + area.width
+  return glyphs.findLast(containsX) ?? boxes.findLast(containsX)
 }
 
 /** The patterns and symbols that are drawn, for the legend. */
@@ -188,8 +188,6 @@ export function legendVariants(scenes: readonly RowScene[]): readonly string[] {
   const bars = scenes.flatMap(({ boxes }) => boxes.map(({ bar }) => bar))
   const marks = scenes.flatMap(({ glyphs }) => glyphs.map(({ mark }) => mark))
   const hasVersionShades = bars.some(({ variant, task }) => variant === 'serving' && (task?.version ?? 1) > 1)
-  return [
-    ...new Set([...bars, ...marks].map(({ variant }) => variant)),
-    ...(hasVersionShades ? ['versions'] : []),
-  ].sort()
+  const variants = new Set([...bars, ...marks].map(({ variant }) => variant))
+  return [...variants, ...(hasVersionShades ? ['versions'] : [])].sort()
 }

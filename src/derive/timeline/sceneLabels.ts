@@ -15,7 +15,7 @@ export interface Label {
   readonly y: number
   readonly width: number
   readonly text: string
-  /** What is behind the text: a filled bar, a dotted bar, nothing, or a pattern or line that a plate must cover. */
+  /** What is behind the text: a filled bar, a dotted bar, nothing, or a pattern, which needs an opaque backing. */
   readonly background: 'solid' | 'dots' | 'pattern' | 'plain'
   readonly owner?: Owner
 }
@@ -33,7 +33,7 @@ interface RowShapes {
 
 const GAP_PX = { tight: 2, normal: 4, wide: 8, afterDots: 12 }
 /** How far a label may reach beyond the plot's right edge. */
-const OVERHANG_PX = { mark: 8, newest: 16 }
+const OVERHANG_PX = { mark: 8, growingBar: 16 }
 const MIN_LABELLED_PX = { bar: 16, share: 24 }
 const CLOSE_ACTIONS_PX = 16
 const TEXT_PX = { line: 16, belowMiddle: 6 }
@@ -53,20 +53,20 @@ const middleOf = ({ y, height }: Band): number => y + height / 2
 type Place = Omit<Label, 'text' | 'width'> & { readonly freePx: number }
 
 /** The room to the right of a glyph, up to the next one. */
-type Slot = Pick<Glyph, 'mark' | 'marks'> & { readonly place: Place }
+type GlyphSlot = Pick<Glyph, 'mark' | 'marks'> & { readonly place: Place }
 
 /** All labels of a row with bars or marks. Those of the marks have priority. */
 export function rowLabels(row: TrackRow, shapes: RowShapes, context: SceneContext): readonly Label[] {
   const ofMarks = markLabels(row, shapes, context)
   const markTextExtents = ofMarks.map(({ x, width }) => ({ x, width: width + GAP_PX.normal }))
-  const covers = [...shapes.glyphs, ...markTextExtents, ...shapes.slivers]
-  const labels = [...ofMarks, ...barLabels(row, shapes.boxes, covers, context)]
+  const obstacles = [...shapes.glyphs, ...markTextExtents, ...shapes.slivers]
+  const labels = [...ofMarks, ...barLabels(row, shapes.boxes, obstacles, context)]
   if (row.kind !== 'workload' && row.kind !== 'component') return labels
-  return [...labels, ...newestLabel(row.content().bars ?? [], shapes.band, labels, context)]
+  return [...labels, ...growingBarLabel(row.content().bars ?? [], shapes.band, labels, context)]
 }
 
 function markLabels({ kind }: TrackRow, { glyphs, boxes }: RowShapes, context: SceneContext): Label[] {
-  const slots = glyphs.map((glyph, index): Slot => {
+  const slots = glyphs.map((glyph, index): GlyphSlot => {
     const x = glyph.x + glyph.width + GAP_PX.tight
     const endX = glyphs[index + 1]?.x ?? context.axis.width + OVERHANG_PX.mark
     // The pattern behind the text may be a bar, or the zigzag of a collapsed period.
@@ -78,7 +78,7 @@ function markLabels({ kind }: TrackRow, { glyphs, boxes }: RowShapes, context: S
 }
 
 /** On a workload's bar, a failure is labelled with the failed task's version. */
-function versionLabel({ mark, place }: Slot, context: SceneContext): Label[] {
+function versionLabel({ mark, place }: GlyphSlot, context: SceneContext): Label[] {
   const version = mark.task?.version ?? 1
   return version > 1 ? firstFittingLabel([`v${version}`], place, context) : []
 }
@@ -89,14 +89,14 @@ function firstFittingLabel(texts: readonly string[], { freePx, ...place }: Place
 }
 
 /** Why a task ended, in the gap before the row's next bar. */
-function taskEndLabel({ mark, place }: Slot, boxes: readonly Box[], context: SceneContext): Label[] {
+function taskEndLabel({ mark, place }: GlyphSlot, boxes: readonly Box[], context: SceneContext): Label[] {
   const nextBarX = min(boxes, (box) => (box.x + box.width > place.x ? box.x : undefined)) ?? Infinity
   const freePx = Math.min(place.freePx, nextBarX - place.x)
   return firstFittingLabel(mark.text().labels, { ...place, freePx, background: 'plain' }, context)
 }
 
 /** An action whose label does not fit is carried over into the label of the next action, if that is close. */
-function actionLabels(slots: readonly Slot[], context: SceneContext): Label[] {
+function actionLabels(slots: readonly GlyphSlot[], context: SceneContext): Label[] {
   const labels: Label[] = []
   let carriedOver: Mark[] = []
   for (const { marks, place } of slots) {
@@ -128,33 +128,33 @@ function truncations(text: string): readonly string[] {
   return [...text.matchAll(/ /g)].map(({ index }) => `${text.slice(0, index)}…`).reverse()
 }
 
-/** Labels each bar in its widest part that is free of `covers`, the things that are drawn over the bars. */
-function barLabels(row: TrackRow, boxes: readonly Box[], covers: readonly Extent[], context: SceneContext): Label[] {
+/** Labels each bar in its widest part that is free of `obstacles`, the things that are drawn over the bars. */
+function barLabels(row: TrackRow, boxes: readonly Box[], obstacles: readonly Extent[], context: SceneContext): Label[] {
   const found = boxes.flatMap((box) => {
     if (box.width < MIN_LABELLED_PX.bar) return []
     const { variant, fromMs, toMs, level = 0, text } = box.bar
     const { labels } = text(Math.min(toMs, context.seenMs) - fromMs)
-    // `level` is the part of the bar's height that is filled as serving; a partial fill is no even background.
+    // `level` is the part of the bar's height that is filled as serving; a partial fill counts as a pattern.
     const background = level > 0 ? 'pattern' : (BACKGROUNDS[variant] ?? 'plain')
-    const { left, right } = widestGap(box, covers)
+    const { left, right } = widestGap(box, obstacles)
     // On a dotted bar, indent the label so that some dots show where the bar begins.
     const x = left + (background === 'dots' ? GAP_PX.afterDots : GAP_PX.normal)
     return firstFittingLabel(labels, { x, y: middleOf(box), background, freePx: right - x - GAP_PX.tight }, context)
   })
   const sorted = found.toSorted((a, b) => a.x - b.x)
-  // A crash loop would repeat its label for every launch.
+  // A crash loop would repeat its label for every launch, so we drop repeats, except in instance rows.
   return row.kind === 'instance' ? sorted : sorted.filter(({ text }, index) => text !== sorted[index - 1]?.text)
 }
 
-function widestGap({ x, width }: Extent, covers: readonly Extent[]): Gap {
-  const inside = covers.filter((cover) => cover.x + cover.width > x && cover.x < x + width).sort((a, b) => a.x - b.x)
+function widestGap({ x, width }: Extent, obstacles: readonly Extent[]): Gap {
+  const inside = obstacles.filter((over) => over.x + over.width > x && over.x < x + width).sort((a, b) => a.x - b.x)
   const edges = [{ x, width: 0 }, ...inside, { x: x + width, width: 0 }]
   const gaps = pairs(edges, (a, b) => ({ left: a.x + a.width, right: b.x }))
   return greatest(gaps, ({ left, right }) => right - left) as Gap
 }
 
 /** Puts the label of the bar that is still growing to its right, as long as the bar is too short to hold it. */
-function newestLabel(bars: readonly Bar[], band: Band, labels: readonly Label[], context: SceneContext): Label[] {
+function growingBarLabel(bars: readonly Bar[], band: Band, labels: readonly Label[], context: SceneContext): Label[] {
   const { axis, seenMs } = context
   const bar = bars.find(({ toMs }) => toMs > seenMs)
   if (!bar || seenMs < axis.window[0]) return []
@@ -163,10 +163,10 @@ function newestLabel(bars: readonly Bar[], band: Band, labels: readonly Label[],
   // Add nothing if the bar has a label already, or the previous label says the same.
   if (last && (last.x >= axis.x(bar.fromMs) || texts.includes(last.text))) return []
   const at = { x: axis.x(seenMs) + GAP_PX.wide, y: middleOf(band), background: 'plain' } as const
-  return firstFittingLabel(texts, { ...at, freePx: axis.width + OVERHANG_PX.newest - at.x }, context)
+  return firstFittingLabel(texts, { ...at, freePx: axis.width + OVERHANG_PX.growingBar - at.x }, context)
 }
 
-/** Name and value on each level of a DRF share that lasts long enough, where they hide no other label. */
+/** Name and value on each step of a DRF share that lasts long enough, where they hide no other label. */
 export function shareLabels(
   lines: readonly ShareLine[],
   band: Band,

@@ -14,7 +14,7 @@ import type { Bar, BarVariant, Mark, RowContent, SeenRun } from './types.ts'
  */
 type CountsStep = RecordStamp & Pick<InstanceCounts, 'wanted' | 'running' | 'serving' | 'unconfirmed' | 'old'>
 
-/** A period with the same numbers and the same cause. */
+/** A period with the same numbers and the same `wait`: the reason why instances are missing, if known. */
 export interface Segment extends CountsStep {
   readonly toMs: number
   readonly wait: Wait | null
@@ -23,7 +23,7 @@ export interface Segment extends CountsStep {
 /** Causes of waiting that occur in a normal launch, and do not mark instances as missing. */
 const NORMAL_LAUNCH_CAUSES = new Set<Why>(['OffersSuppressed', 'Starting', 'Pulling', 'Unhealthy', 'NotReady'])
 
-/** An open span has not ended yet. */
+/** A span is the period in which one step of the history holds. An open span has not ended yet. */
 const endOf = ({ open, toMs }: Pick<Span<Wait>, 'open' | 'toMs'>): number => (open ? Infinity : toMs)
 
 const NO_WAIT = { wait: null, untilMs: Infinity }
@@ -48,7 +48,7 @@ function splitIntoSegments(run: SeenRun, countSteps: readonly CountsStep[], wait
       const { wait, untilMs } = counts.serving < counts.wanted ? waitAt(waits, atMs) : NO_WAIT
       const segment = { ...counts, atMs, toMs: Math.min(endOf(span), untilMs), wait }
       const last = segments.at(-1)
-      if (last && isSame(last, segment)) segments[segments.length - 1] = { ...last, toMs: segment.toMs }
+      if (last && canMerge(last, segment)) segments[segments.length - 1] = { ...last, toMs: segment.toMs }
       else segments.push(segment)
       atMs = segment.toMs
     }
@@ -64,7 +64,7 @@ function waitAt(waits: readonly Span<Wait>[], atMs: number): { wait: Wait | null
   return { wait: next.step.why === null ? null : next.step, untilMs: endOf(next) }
 }
 
-function isSame(a: Segment, b: Segment): boolean {
+function canMerge(a: Segment, b: Segment): boolean {
   return (['wanted', 'running', 'serving', 'unconfirmed', 'wait'] as const).every((key) => a[key] === b[key])
 }
 
@@ -73,11 +73,11 @@ function failuresNote({ words: { t }, ordinal }: SeenRun, workload: Workload, fa
   const tasks = failures.flatMap(({ task }) => task ?? [])
   const [first] = tasks
   if (!first) return []
-  const isHealth = tasks.every((task) => endStepAt(task, ordinal)?.end.cause === 'health')
-  const note = t(isHealth ? 'failures.health' : 'failures.other', { count: tasks.length })
-  const hasVersion =
+  const areAllHealthKills = tasks.every((task) => endStepAt(task, ordinal)?.end.cause === 'health')
+  const note = t(areAllHealthKills ? 'failures.health' : 'failures.other', { count: tasks.length })
+  const namesVersion =
     countStepsUntil(workload.versions, ordinal) > 1 && tasks.every(({ version }) => version === first.version)
-  return hasVersion ? [t('failures.version', { failures: note, n: first.version }), note] : [note]
+  return namesVersion ? [t('failures.version', { failures: note, n: first.version }), note] : [note]
 }
 
 /**
@@ -103,10 +103,10 @@ function barsOf(
       continue
     }
     // Fewer instances than before mean a loss, except for a job, whose tasks are meant to end.
-    const hasLost = serving < peakServing && workload?.kind !== 'job'
+    const hasLostInstances = serving < peakServing && workload?.kind !== 'job'
     const hasFailed = failuresBefore(toMs) > failuresBefore(fullyServedUntilMs)
     const isStuck = wait?.why && !NORMAL_LAUNCH_CAUSES.has(wait.why)
-    bars.push(barOf(run, segment, hasLost || hasFailed || isStuck ? 'missing' : 'starting', workload))
+    bars.push(barOf(run, segment, hasLostInstances || hasFailed || isStuck ? 'missing' : 'starting', workload))
   }
   return bars
 }
@@ -128,7 +128,7 @@ export function sumContent(run: SeenRun, workloads: readonly Workload[]): RowCon
     const { step, workload } = event
     const before = contributions.get(workload)
     if (!before) continue
-    // One workload's surplus must not hide another's shortage.
+    // One workload's surplus must not hide another's shortage, so `serving` is capped.
     const after = { wanted: step.wanted, serving: Math.min(step.serving, step.wanted), unconfirmed: step.unconfirmed }
     contributions.set(workload, after)
     for (const key of ['wanted', 'serving', 'unconfirmed'] as const) total[key] += after[key] - before[key]

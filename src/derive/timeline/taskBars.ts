@@ -8,7 +8,7 @@ import { stepsToSpans } from '../history/steps.ts'
 import type { EndStep, Task, TaskState, TaskStep } from '../history/types.ts'
 import type { Bar, BarVariant, ItemText, Mark, SeenRun } from './types.ts'
 
-const VARIANTS: Readonly<Record<TaskState, BarVariant>> = {
+const VARIANT_BY_STATE: Readonly<Record<TaskState, BarVariant>> = {
   launching: 'starting',
   checking: 'starting',
   running: 'serving',
@@ -24,8 +24,8 @@ export function taskBars(run: SeenRun, task: Task): readonly Bar[] {
     const variant = variantOf(step)
     if (!variant) continue
     const toMs = span.open ? Infinity : span.toMs
-    const before = task.steps[index - 1]
-    const extendsLastBar = before?.state === step.state && before.discrepancy === step.discrepancy
+    const previousStep = task.steps[index - 1]
+    const extendsLastBar = previousStep?.state === step.state && previousStep.discrepancy === step.discrepancy
     const text = (durationMs: number): ItemText => barText(run, task, step, durationMs)
     if (extendsLastBar) bars.push({ ...(bars.pop() as Bar), toMs })
     else bars.push({ variant, fromMs, toMs, ordinal: step.ordinal, task, text })
@@ -35,23 +35,24 @@ export function taskBars(run: SeenRun, task: Task): readonly Bar[] {
 
 function variantOf(step: TaskStep): BarVariant | null {
   if (step.state === 'ended') return step.discrepancy === 'stillRunning' ? 'unreachable' : null
-  return step.discrepancy !== null && step.state === 'running' ? 'unconfirmed' : VARIANTS[step.state]
+  return step.discrepancy !== null && step.state === 'running' ? 'unconfirmed' : VARIANT_BY_STATE[step.state]
 }
 
 function barText(run: SeenRun, task: Task, step: TaskStep, durationMs: number): ItemText {
-  const states = stateTexts(run, step, step.atMs + durationMs)
+  const texts = stateTexts(run, step, step.atMs + durationMs)
   const version = versionLabel(run, task)
-  const stateLabels = variantOf(step) === 'serving' ? [] : states
-  // These bars are hatched or dotted. A bare "v2" would hide that, and the task's previous bar names the version.
+  const stateLabels = variantOf(step) === 'serving' ? [] : texts
+  // Patterned bars get no version label: it would cover the pattern, and the previous bar names the version.
   const isPatterned = step.state === 'unhealthy' || step.discrepancy !== null
   const labels =
     version === null || isPatterned ? stateLabels : [...stateLabels.map((state) => `${version} · ${state}`), version]
-  return { labels, detail: detailOf(run, task, states[0]) }
+  return { labels, detail: detailOf(run, task, texts[0]) }
 }
 
 /** The state, longest text first. The texts `fact.*` describe a discrepancy, and who still counts the task. */
 function stateTexts(run: SeenRun, { state, discrepancy }: TaskStep, toMs: number): readonly [string, ...string[]] {
   const { t } = run.words
+  // An ended task has a bar only if the master has lost it while its process still runs.
   if (state === 'ended') return [t('fact.lost'), t('fact.short.stillRunning')]
   return discrepancy === null
     ? [t(`task.${state}`)]
@@ -60,11 +61,11 @@ function stateTexts(run: SeenRun, { state, discrepancy }: TaskStep, toMs: number
 
 /**
  * Names who still counts an out-of-contact task as running: the master or the scheduler.
- * A master that has crashed has forgotten all tasks, and its successor knows only those of agents that returned.
+ * After a failover it is the scheduler, because the new master knows only the tasks of agents that returned.
  * `toMs`: the end of the bar, whose label a later crash must not change.
  */
 export function whoCountsAsRunning({ history, ordinal, words }: SeenRun, toMs: number): string {
-  const crash = history.component('master')?.steps[0]
+  const crash = history.component('master')?.steps[0] // A component's steps begin with its first outage.
   const hasFailedOver = crash !== undefined && crash.ordinal <= ordinal && crash.atMs < toMs
   return words.t(hasFailedOver ? 'counter.scheduler' : 'counter.master')
 }

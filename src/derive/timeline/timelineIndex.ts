@@ -1,10 +1,13 @@
-/** Incremental index of the history for the timeline: times of changes, troubled workloads, and each task's row. */
+/**
+ * Incremental index of the history for the timeline: times of changes, troubled workloads, and each task's row. An
+ * ordinal is the index of a trace record. A task has a `discrepancy` while the master is wrong about whether it runs.
+ */
 import { getOrAdd } from '#base/collections.ts'
 import { partitionPoint, lastAtMost } from '#base/search.ts'
 import type { History, HistoryEvent, Task, TaskState, TaskStep, Workload } from '../history/types.ts'
 
 /** A row of tasks that follow each other on one agent. */
-export type TaskLane = readonly [Task, ...Task[]]
+export type TaskRow = readonly [Task, ...Task[]]
 
 /** The times of changes serve only to find long quiet periods, so we keep at most one per this interval. */
 const CHANGE_GAP_MS = 1000
@@ -19,10 +22,10 @@ export function timelineIndexOf(history: History): TimelineIndex {
 
 class TimelineIndex {
   private readonly changesMs: number[] = []
-  /** These two maps hold ordinals: indexes of trace records. */
+  /** These two maps hold ordinals. A replacement is planned: an upgrade, a drain, maintenance or a user's kill. */
   private readonly firstTrouble = new Map<Workload, number>()
   private readonly firstReplacement = new Map<Workload, number>()
-  private readonly lanes = new Map<Workload, Lanes>()
+  private readonly packers = new Map<Workload, RowPacker>()
   private eventsRead = 0
 
   grow({ events }: History): void {
@@ -30,8 +33,8 @@ class TimelineIndex {
       const event = events[this.eventsRead] as HistoryEvent
       const { atMs, ordinal } = event.step
       if (atMs >= (this.changesMs.at(-1) ?? -Infinity) + CHANGE_GAP_MS) this.changesMs.push(atMs)
-      if (event.kind === 'version' && event.step.number > 1)
-        getOrAdd(this.firstReplacement, event.workload, () => ordinal)
+      const isUpgrade = event.kind === 'version' && event.step.number > 1
+      if (isUpgrade) getOrAdd(this.firstReplacement, event.workload, () => ordinal)
       if (event.kind !== 'task') continue
       if (isTrouble(event.step)) getOrAdd(this.firstTrouble, event.task.workload, () => ordinal)
       else if (isPlannedReplacement(event.step)) getOrAdd(this.firstReplacement, event.task.workload, () => ordinal)
@@ -43,54 +46,56 @@ class TimelineIndex {
     return this.changesMs.slice(0, lastAtMost(this.changesMs, atMs) + 1)
   }
 
-  /** Whether a task of the workload has failed or was out of reach, up to a record. */
+  /** Whether a task of the workload has failed, was unhealthy or unreachable, or had a discrepancy, up to a record. */
   hadTrouble(workload: Workload, ordinal: number): boolean {
     return (this.firstTrouble.get(workload) ?? Infinity) <= ordinal
   }
 
   /** Whether the workload had trouble or planned replacements, so that its instance rows are worth unfolding. */
-  hadTroubleOrUpgrade(workload: Workload, ordinal: number): boolean {
+  hadTroubleOrReplacement(workload: Workload, ordinal: number): boolean {
     return this.hadTrouble(workload, ordinal) || (this.firstReplacement.get(workload) ?? Infinity) <= ordinal
   }
 
   /** The rows that have begun up to a record. A task's row depends on no later record. */
-  tasksByRowUntil(workload: Workload, ordinal: number): readonly TaskLane[] {
-    const lanes = getOrAdd(this.lanes, workload, () => new Lanes())
-    lanes.grow(workload.tasks)
-    const { all } = lanes
-    const count = partitionPoint(0, all.length, (k) => (all[k]?.[0].steps[0]?.ordinal ?? 0) <= ordinal)
-    return all.slice(0, count)
+  tasksByRowUntil(workload: Workload, ordinal: number): readonly TaskRow[] {
+    const packer = getOrAdd(this.packers, workload, () => new RowPacker())
+    packer.grow(workload.tasks)
+    const { rows } = packer
+    const count = partitionPoint(0, rows.length, (index) => launchOrdinalOf(rows[index]?.[0]) <= ordinal)
+    return rows.slice(0, count)
   }
 }
 
+const launchOrdinalOf = (task: Task | undefined): number => task?.steps[0]?.ordinal ?? 0
+
 /** Assigns the tasks of one workload to rows. */
-class Lanes {
-  readonly all: TaskLane[] = []
+class RowPacker {
+  readonly rows: TaskRow[] = []
   private readonly byAgent = new Map<string, [Task, ...Task[]][]>()
-  private placed = 0
+  private tasksPlaced = 0
 
   grow(tasks: readonly Task[]): void {
-    for (const task of tasks.slice(this.placed)) {
-      const lanes = getOrAdd(this.byAgent, task.agent, () => [])
-      const free = lanes.find((lane) => isFree(lane, task))
+    for (const task of tasks.slice(this.tasksPlaced)) {
+      const agentRows = getOrAdd(this.byAgent, task.agent, () => [])
+      const free = agentRows.find((row) => canReuseRow(row, task))
       if (free) free.push(task)
       else {
-        const lane: [Task] = [task]
-        lanes.push(lane)
-        this.all.push(lane)
+        const row: [Task] = [task]
+        agentRows.push(row)
+        this.rows.push(row)
       }
     }
-    this.placed = tasks.length
+    this.tasksPlaced = tasks.length
   }
 }
 
 /**
- * Whether `next` may reuse the row of an ended task. Not if that task was lost or unreachable: it would seem to have
- * resumed. Nor if it ran in another version: a failure of `next` would look like the earlier task's end.
+ * Whether `next` may reuse the row of an ended task. Not after a loss, unreachability or a discrepancy: that task would
+ * seem to have resumed. Nor if it ran in another version: a failure of `next` would look like the earlier task's end.
  */
-function isFree(lane: TaskLane, next: Task): boolean {
-  const { steps, version } = lane.at(-1) as Task
-  const ordinal = next.steps[0]?.ordinal ?? 0
+function canReuseRow(row: TaskRow, next: Task): boolean {
+  const { steps, version } = row.at(-1) as Task
+  const ordinal = launchOrdinalOf(next)
   const last = steps.findLast((step) => step.ordinal <= ordinal)
   if (last?.state !== 'ended' || last.end.cause === 'lost' || last.discrepancy !== null) return false
   const was = (state: TaskState): boolean => steps.some((step) => step.state === state && step.ordinal <= ordinal)

@@ -56,6 +56,7 @@ export interface Mark extends Item {
   readonly text: () => ItemText
 }
 
+/** A framework's dominant (DRF) share over time. */
 export interface ShareLine {
   readonly owner: Owner
   readonly name: string
@@ -90,7 +91,7 @@ export interface TrackRow {
   readonly content: () => RowContent
 }
 
-/** Names that the whole page shares. */
+/** Display names, the same as elsewhere on the page. */
 export interface Names {
   readonly component: (id: string) => string
   readonly task: (id: string) => string
@@ -104,6 +105,7 @@ export interface Names {
 /** A run up to the furthest moment that the user has seen. */
 export interface SeenRun extends TraceMoment {
   readonly history: History
+  /** The user's named bookmarks. */
   readonly markers: readonly { readonly ordinal: number; readonly at: number; readonly name: string }[]
   readonly hasShares: boolean
   readonly words: TimelineWords

@@ -29,16 +29,18 @@ export function idOfDefinition(definition: unknown, parentGroup = '/'): string |
 }
 
 export function appsOfGroup(group: unknown, parent: string): string[] {
-  const base = idOfDefinition(group, parent) ?? parent
-  const members = [...listOf(group, 'apps'), ...listOf(group, 'pods')].flatMap((app) => idOfDefinition(app, base) ?? [])
-  return [...members, ...listOf(group, 'groups').flatMap((child) => appsOfGroup(child, base))]
+  const path = idOfDefinition(group, parent) ?? parent
+  const members = [...listOf(group, 'apps'), ...listOf(group, 'pods')].flatMap((app) => idOfDefinition(app, path) ?? [])
+  return [...members, ...listOf(group, 'groups').flatMap((child) => appsOfGroup(child, path))]
 }
 
+/** The apps that a request to Marathon's API may create. `list` replaces `body` if that is a JSON array. */
 function appsOfRequest({ method, path, body, list }: Extract<Action, { do: 'request' }>): string[] {
   const [, route, idInPath = ''] = /^\/v2\/(apps|pods|groups)(\/.*)?$/.exec(path) ?? []
   if (!route || method === 'DELETE') return []
   if (route === 'groups') return appsOfGroup(body, canonicalPath(idInPath))
-  if (canonicalPath(idInPath) !== '/') return method === 'PUT' ? [canonicalPath(idInPath)] : []
+  const namesOneApp = canonicalPath(idInPath) !== '/'
+  if (namesOneApp) return method === 'PUT' ? [canonicalPath(idInPath)] : []
   return (list ?? [body]).flatMap((app) => idOfDefinition(app) ?? [])
 }
 
@@ -61,11 +63,11 @@ interface FirstAppearance extends Owner {
 
 function ownersByAppearance(scenario: Scenario): FirstAppearance[] {
   const frameworks = scenario.frameworks.flatMap((spec): FirstAppearance[] => {
-    const own = { framework: spec.id, atMs: spec.startAtMs }
-    const stored =
+    const shared = { framework: spec.id, atMs: spec.startAtMs }
+    const initialApps =
       spec.kind === 'marathon' ? [...spec.apps, ...spec.pods].flatMap((app) => idOfDefinition(app) ?? []) : []
     const fromEnd = spec.kind === 'marathon' || spec.kind === 'bcs'
-    return [{ ...own, app: null, fromEnd }, ...stored.map((app) => ({ ...own, app, fromEnd: false }))]
+    return [{ ...shared, app: null, fromEnd }, ...initialApps.map((app) => ({ ...shared, app, fromEnd: false }))]
   })
   const submitted = scenario.actions.flatMap((action) =>
     appsOf(action).map((app) => ({ framework: String(action['framework']), app, atMs: action.atMs, fromEnd: false })),
@@ -75,13 +77,13 @@ function ownersByAppearance(scenario: Scenario): FirstAppearance[] {
 
 function assignColors(scenario: Scenario): ReadonlyMap<string, number> {
   const colors = new Map<string, number>()
-  const uses = Array.from({ length: OWNER_COLORS }, () => 0)
+  const ownersPerColor = Array.from({ length: OWNER_COLORS }, () => 0)
   for (const owner of ownersByAppearance(scenario)) {
     const key = ownerKey(owner)
     if (colors.has(key)) continue
-    const fewest = Math.min(...uses)
-    const index = owner.fromEnd ? uses.lastIndexOf(fewest) : uses.indexOf(fewest)
-    uses[index] = fewest + 1
+    const fewest = Math.min(...ownersPerColor)
+    const index = owner.fromEnd ? ownersPerColor.lastIndexOf(fewest) : ownersPerColor.indexOf(fewest)
+    ownersPerColor[index] = fewest + 1
     colors.set(key, index + 1)
   }
   return colors

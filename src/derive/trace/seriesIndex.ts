@@ -17,10 +17,10 @@ export const seriesIndex = memoizePerTrace((trace) => {
   const byTopic = new Map<Topic, Series[]>(TOPICS.map((topic) => [topic, []]))
   // Never advanced past the last series, so that this Map iterator also yields the series that are added later.
   const unread = trace.series.values()
-  let seen = 0
+  let seriesRead = 0
   /** Reads the new series. `memoizePerTrace` calls it at every access. */
   function grow(): void {
-    for (; seen < trace.series.size; seen += 1) {
+    for (; seriesRead < trace.series.size; seriesRead += 1) {
       const series = unread.next().value as Series
       byTopic.get(series.name.slice(0, series.name.indexOf('/')) as Topic)?.push(series)
     }
@@ -31,7 +31,7 @@ export const seriesIndex = memoizePerTrace((trace) => {
 /** Decoded bodies, because several panels list all apps and tasks at every step. Emptied when the trace is truncated. */
 const cachesOf = memoizePerTrace(() => ({
   /** The last definition found for each app, with the range of point indexes for which it is known to hold. */
-  definitions: new Map<Series, { readonly from: number; to: number; readonly app: unknown }>(),
+  definitions: new Map<Series, { readonly from: number; to: number; readonly definition: unknown }>(),
   /** Each app at the point that was read last. */
   apps: new Map<Series, { readonly pointIndex: number; readonly app: AppSnapshot | null }>(),
   taskPoints: new Map<Series, TaskPoint[]>(),
@@ -52,16 +52,16 @@ export interface AppSnapshot {
 /** The app's JSON definition at a point. Only the points at which the definition changed contain it. */
 function definitionAt(trace: TraceStore, series: Series, pointIndex: number): unknown {
   const { definitions } = cachesOf(trace)
-  const known = definitions.get(series)
+  const cached = definitions.get(series)
   for (let i = pointIndex; i >= 0; i -= 1) {
-    if (known && known.from <= i && i <= known.to) {
-      known.to = Math.max(known.to, pointIndex)
-      return known.app
+    if (cached && cached.from <= i && i <= cached.to) {
+      cached.to = Math.max(cached.to, pointIndex)
+      return cached.definition
     }
-    const app = appDocument(trace, series, i)
-    if (app === undefined) continue
-    definitions.set(series, { from: i, to: pointIndex, app })
-    return app
+    const definition = appDocument(trace, series, i)
+    if (definition === undefined) continue
+    definitions.set(series, { from: i, to: pointIndex, definition })
+    return definition
   }
   return undefined
 }
@@ -69,8 +69,8 @@ function definitionAt(trace: TraceStore, series: Series, pointIndex: number): un
 function cachedApp(trace: TraceStore, series: Series, ordinal: number): AppSnapshot | null {
   const pointIndex = trace.pointAt(series, ordinal)
   const { apps } = cachesOf(trace)
-  const known = apps.get(series)
-  if (known?.pointIndex === pointIndex) return known.app
+  const cached = apps.get(series)
+  if (cached?.pointIndex === pointIndex) return cached.app
   const app = decodeApp(trace, series, pointIndex)
   apps.set(series, { pointIndex, app })
   return app
@@ -79,9 +79,9 @@ function cachedApp(trace: TraceStore, series: Series, ordinal: number): AppSnaps
 function decodeApp(trace: TraceStore, series: Series, pointIndex: number): AppSnapshot | null {
   const body = pointIndex < 0 ? null : (trace.pointBody(series, pointIndex) as AppPoint | null)
   if (!body) return null
-  const app = definitionAt(trace, series, pointIndex)
+  const definition = definitionAt(trace, series, pointIndex)
   const framework = series.name.split('/')[1] as string // The name begins with `app/FRAMEWORK/`.
-  return { framework, point: app === undefined ? body : { ...body, app } }
+  return { framework, point: definition === undefined ? body : { ...body, app: definition } }
 }
 
 export interface ServingCounts {
@@ -102,15 +102,15 @@ export function servingSince(
   trace: TraceStore,
   series: Series | undefined,
   ordinal: number,
-  how: 'all' | 'tooFew',
+  condition: 'all' | 'tooFew',
 ): number | null {
   if (!series) return null
   let since: number | null = null
   for (let pointIndex = trace.pointAt(series, ordinal); pointIndex >= 0; pointIndex -= 1) {
-    const served = servingCountsAt(trace, series, pointIndex)
-    if (!served) break
-    const hasTooFew = served.serving < served.wanted
-    if (hasTooFew !== (how === 'tooFew')) break
+    const counts = servingCountsAt(trace, series, pointIndex)
+    if (!counts) break
+    const hasTooFew = counts.serving < counts.wanted
+    if (hasTooFew !== (condition === 'tooFew')) break
     since = series.ordinals[pointIndex] as number
   }
   return since
@@ -135,13 +135,13 @@ export function taskPoint(trace: TraceStore, series: Series, pointIndex: number)
 }
 
 /** Tasks of all frameworks as the master sees them, newest first; at most `limit`. */
-export function tasksAt(trace: TraceStore, ordinal: number, limit: number): readonly TaskPoint[] {
+export function tasksAt(trace: TraceStore, ordinal: number, limit = Infinity): readonly TaskPoint[] {
   const all = seriesIndex(trace).withTopic('task')
   const tasks: TaskPoint[] = []
   for (let i = all.length - 1; i >= 0 && tasks.length < limit; i -= 1) {
     const series = all[i] as Series
-    const last = trace.pointAt(series, ordinal)
-    if (last >= 0) tasks.push(taskPoint(trace, series, last))
+    const pointIndex = trace.pointAt(series, ordinal)
+    if (pointIndex >= 0) tasks.push(taskPoint(trace, series, pointIndex))
   }
   return tasks
 }

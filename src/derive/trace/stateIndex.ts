@@ -13,6 +13,7 @@ export interface StateChange {
   readonly of: string
   /** Dotted path of the state; empty if the machine has ended. */
   readonly state: string
+  /** The previous state; empty if the machine has just started. */
   readonly before: string
   readonly event: string
   /** Ordinal of the record. */
@@ -63,14 +64,14 @@ export class StateIndex {
     return ordinals
   }
 
-  /** Last transition at or before a record, or null. */
+  /** The last change at or before a record, or null. */
   at(id: string, ordinal: number): StateChange | null {
     const ordinals = this.ordinalsById.get(id)
     const position = ordinals ? lastAtMost(ordinals, ordinal) : -1
     return ordinals && position >= 0 ? readStateRecord(this.trace, ordinals[position] as number) : null
   }
 
-  /** The last transitions up to a record, newest first. */
+  /** The last changes up to a record, newest first. */
   history(id: string, ordinal: number, limit: number): readonly StateChange[] {
     const ordinals = this.ordinalsById.get(id) ?? []
     const end = lastAtMost(ordinals, ordinal) + 1
@@ -89,20 +90,21 @@ export class StateIndex {
   }
 
   /** Ids of the live machines within some components at a record: of each component the `limit` that changed last. */
-  childMachineIds(owners: ReadonlySet<string>, ordinal: number, limit: number): readonly string[] {
-    const found = new Map<string, StateChange[]>([...owners].map((owner) => [owner, []]))
+  childMachineIds(components: ReadonlySet<string>, ordinal: number, limit: number): readonly string[] {
+    const byComponent = new Map<string, StateChange[]>([...components].map((component) => [component, []]))
     for (const id of this.ids) {
-      const list = found.get(ownerOf(id) ?? '')
-      const state = list && this.at(id, ordinal)
-      if (list && state && state.state !== '') list.push(state)
+      const changes = byComponent.get(ownerOf(id) ?? '')
+      const change = changes && this.at(id, ordinal)
+      if (changes && change && change.state !== '') changes.push(change)
     }
-    const newest = [...found.values()].flatMap((list) => list.sort((a, b) => b.ordinal - a.ordinal).slice(0, limit))
+    const newestOf = (changes: StateChange[]) => changes.sort((a, b) => b.ordinal - a.ordinal).slice(0, limit)
+    const newest = [...byComponent.values()].flatMap(newestOf)
     return newest.map(({ of }) => of)
   }
 
-  /** Live machines within a component's state (`OWNER/…`: offers, tasks and so on) at a record. */
-  childMachineStates(owner: string, ordinal: number, limit = Infinity): readonly StateChange[] {
-    return this.childMachineIds(new Set([owner]), ordinal, limit).flatMap((id) => this.at(id, ordinal) ?? [])
+  /** The last change of each live machine that a component keeps (offers, tasks and so on) at a record. */
+  childMachineStates(component: string, ordinal: number, limit = Infinity): readonly StateChange[] {
+    return this.childMachineIds(new Set([component]), ordinal, limit).flatMap((id) => this.at(id, ordinal) ?? [])
   }
 }
 
