@@ -21,21 +21,22 @@ function messageNameOf(app: App, words: Words, sentOrdinal: number): string {
   const record = recordAt(trace, sentOrdinal)
   if (record.type !== 'sent') return ''
   const messageType = runIndex(trace, scenario).messageTypeOf(sentOrdinal)
-  const message = messageText(words, messageType, /* naming dialect */ 'figure')
+  // 'figure' selects the short name of a message type, such as `Offer`.
+  const message = messageText(words, messageType, 'figure')
   const [from, to] = [componentName(words, record.from), componentName(words, record.to)]
   return words.t('message.name', { message, from, to })
 }
 
-/** Performs the action. Returns false if the scenario refuses it; a notice then shows the reason. */
-function changeArrivalTime(app: App, words: Words, delivery: Delivery, deliverMs: number): boolean {
+/** Reruns the scenario, in a branch, with the new arrival time. If that is refused, shows why and returns false. */
+function changeArrivalTime(app: App, words: Words, delivery: Delivery, newArrivalMs: number): boolean {
   const session = app.store.getState()
-  const action = deliverAt(delivery, deliverMs, session.cursor.at)
+  const action = deliverAt(delivery, newArrivalMs, session.cursor.at)
   const { trace, scenario } = currentBranch(session)
-  const message = { key: `message.${runIndex(trace, scenario).messageTypeOf(delivery.sent).figure}` }
-  const nameParams = { name: message, s: words.seconds(deliverMs) }
-  const name = branchNameFromFeatureText(words, DELIVERY_TEXTS, 'branch', nameParams)
+  const messageLabel = { key: `message.${runIndex(trace, scenario).messageTypeOf(delivery.sent).figure}` }
+  const nameParams = { name: messageLabel, s: words.seconds(newArrivalMs) }
+  const branchName = branchNameFromFeatureText(words, DELIVERY_TEXTS, 'branch', nameParams)
   const document = withDelivery(currentBranch(session).document, action)
-  const issues = app.intents.editFrom(document, action.atMs ?? 0, name)
+  const issues = app.intents.editFrom(document, action.atMs ?? 0, branchName)
   if (issues.length === 0) return true
   app.intents.notify({ key: 'notice.refused', params: {}, tone: 'error', details: issues })
   return false
@@ -52,10 +53,10 @@ function ArrivalForm({ delivery, arrivesAt }: { readonly delivery: Delivery; rea
   const words = useWords(DELIVERY_TEXTS)
   const { seconds, duration } = words
   const { sentAt, sent: sentOrdinal } = delivery
-  // `at` is typed in seconds, `delay` in milliseconds.
+  // `at`, the arrival time, is typed in seconds; `delay`, the time since sending, in milliseconds.
   const initial = { at: seconds(arrivesAt), delay: String(arrivesAt - sentAt) }
   const { fields: typed, change: setTyped, clear } = useFieldsDraft(`deliver ${sentOrdinal}`, () => initial)
-  const setAt = (at: string): void => {
+  const setArrival = (at: string): void => {
     const ms = parseSeconds(at)
     setTyped({ at, delay: ms === null || ms < sentAt ? '' : String(ms - sentAt) })
   }
@@ -63,21 +64,21 @@ function ArrivalForm({ delivery, arrivesAt }: { readonly delivery: Delivery; rea
     const ms = /^\d{1,9}$/.test(delay.trim()) ? sentAt + Number(delay) : null
     setTyped({ at: ms === null ? '' : seconds(ms), delay })
   }
-  const deliverMs = parseSeconds(typed.at)
-  const isBeforeSending = deliverMs !== null && deliverMs < sentAt
+  const newArrivalMs = parseSeconds(typed.at)
+  const isBeforeSending = newArrivalMs !== null && newArrivalMs < sentAt
   const validate = (): string | null => {
-    if (deliverMs === null) return words.t('number', { s: seconds(arrivesAt) })
+    if (newArrivalMs === null) return words.t('number', { s: seconds(arrivesAt) })
     if (isBeforeSending) return words.t('early', { s: seconds(sentAt) })
-    return deliverMs === arrivesAt ? words.t('same') : null
+    return newArrivalMs === arrivesAt ? words.t('same') : null
   }
   const error = validate()
-  const send = (): void => {
-    if (deliverMs === null || !changeArrivalTime(app, words, delivery, deliverMs)) return
+  const submit = (): void => {
+    if (newArrivalMs === null || !changeArrivalTime(app, words, delivery, newArrivalMs)) return
     clear()
     closeDialog(app.panels)
   }
   return (
-    <FormDialog title={words.t('title')} submitLabel={words.t('do')} canSubmit={error === null} onSubmit={send}>
+    <FormDialog title={words.t('title')} submitLabel={words.t('do')} canSubmit={error === null} onSubmit={submit}>
       <p className="muted">
         {words.t('message', { name: messageNameOf(app, words, sentOrdinal), s: seconds(sentAt) })}
         {words.gap + words.t('now', { s: seconds(arrivesAt), span: duration(arrivesAt - sentAt) })}
@@ -85,8 +86,8 @@ function ArrivalForm({ delivery, arrivesAt }: { readonly delivery: Delivery; rea
       <TextField
         label={words.t('at')}
         value={typed.at}
-        onChange={setAt}
-        isInvalid={deliverMs === null || isBeforeSending}
+        onChange={setArrival}
+        isInvalid={newArrivalMs === null || isBeforeSending}
         inputMode="decimal"
         data-first
       />
@@ -96,7 +97,7 @@ function ArrivalForm({ delivery, arrivesAt }: { readonly delivery: Delivery; rea
   )
 }
 
-/** `about`: the index of one of the message's trace records, as text. */
+/** `about`: the ordinal (index) of one of the message's trace records, as text. */
 export function DeliverDialog({ about }: { readonly about: string | null }): ReactNode {
   const { store } = useApp()
   const { t } = useWords(DELIVERY_TEXTS)

@@ -26,7 +26,7 @@ function fieldName(words: Words, key: string): string {
 
 type InputProps = Readonly<{ field: ActionFormField; text: string; onText: (key: string, text: string) => void }>
 
-function Input({ field, text, onText }: InputProps): ReactNode {
+function ParameterInput({ field, text, onText }: InputProps): ReactNode {
   const { key, type, isRequired, choices } = field
   const words = useWords(OPERATE_TEXTS)
   const label = fieldName(words, key)
@@ -36,33 +36,34 @@ function Input({ field, text, onText }: InputProps): ReactNode {
     return <CheckField label={label} checked={text === 'true'} onChange={(on) => onChange(String(on))} />
   if (type === 'json' && text.includes('\n'))
     return <TextField {...common} rows={Math.min(10, text.split('\n').length)} />
-  if (choices.length === 0 || !TARGET_KEYS.has(key))
+  const mustBeChoice = TARGET_KEYS.has(key) && choices.length > 0
+  if (!mustBeChoice)
     return <TextField {...common} suggestions={choices} inputMode={type === 'whole' ? 'numeric' : 'text'} />
   const options = isRequired && choices.includes(text) ? choices : ['', ...choices]
   return <SelectField {...common} options={options} nameOf={(choice) => choice || '–'} />
 }
 
 /** Each error as a sentence that names its field, and the place within the field's JSON. */
-function Errors({ issues }: { readonly issues: readonly ParseIssue[] }): ReactNode {
+function Errors({ errors }: { readonly errors: readonly ParseIssue[] }): ReactNode {
   const words = useWords(OPERATE_TEXTS)
-  const errors = issues.map(({ path, message, cause }) => {
+  const sentences = errors.map(({ path, message, cause }) => {
     // `/actions/3/app/cpus` is an error in the field `app`, at its property `cpus`.
     const [key = '', ...inside] = path.replace(/^\/actions\/\d+\/?/, '').split('/')
     const field = [key === '' ? words.t('what') : fieldName(words, key), ...inside].join(' › ')
     return words.t('invalid', { field, why: translatedError(words, { message, cause }) })
   })
-  return <ErrorList errors={errors} role="alert" />
+  return <ErrorList errors={sentences} role="alert" />
 }
 
-/** Errors in a process's document, which BCS would refuse. */
-function processErrors(action: ActionDraft): readonly ParseIssue[] {
+/** For `submitProcess`, the errors for which the BCS scheduler would refuse the process definition. */
+function bcsProcessErrors(action: ActionDraft): readonly ParseIssue[] {
   const parsed = action.do === 'submitProcess' ? parseProcess(action.process) : null
   return parsed?.ok === false
     ? parsed.error.map(({ path, message, cause }) => ({ path: `process${path}`, message, ...(cause ? { cause } : {}) }))
     : []
 }
 
-/** Parses the texts of a stored draft, by key. */
+/** A stored draft is a JSON object with the entered text of each parameter. */
 function parseDraft(draft: string): Readonly<Record<string, string>> {
   const value = JSON.parse(draft) as Readonly<Record<string, unknown>>
   return Object.fromEntries(Object.entries(value).map(([key, text]) => [key, String(text)]))
@@ -76,35 +77,35 @@ function useActionForm(initialAction: ActionName, cluster: ActionContext) {
   const [name, setName] = useState<ActionName>(initialAction)
   const { text: draftJson, setText, clear } = useDraft(`operate ${name}`, () => '{}')
   const entered = useMemo(() => parseDraft(draftJson), [draftJson])
-  const [issues, setIssues] = useState<readonly ParseIssue[]>([])
+  const [errors, setErrors] = useState<readonly ParseIssue[]>([])
   const form = useMemo(() => buildActionForm(document, name, cluster, entered), [document, name, cluster, entered])
   const { fields = [], texts = {} } = form ?? {}
-  const send = (): void => {
+  const submit = (): void => {
     const parsed = parseActionForm(name, fields, texts)
-    if (!parsed.ok) return setIssues([{ path: parsed.key, message: words.t('notJson') }])
-    const documentErrors = processErrors(parsed.act)
-    const errors = documentErrors.length > 0 ? documentErrors : performOrReturnErrors(app, words, parsed.act)
-    if (errors.length > 0) return setIssues(errors)
+    if (!parsed.ok) return setErrors([{ path: parsed.key, message: words.t('notJson') }])
+    const documentErrors = bcsProcessErrors(parsed.act)
+    const refusals = documentErrors.length > 0 ? documentErrors : performOrReturnErrors(app, words, parsed.act)
+    if (refusals.length > 0) return setErrors(refusals)
     clear()
     closeDialog(app.panels)
   }
   const chooseAction = (next: ActionName): void => {
     setName(next)
-    setIssues([])
+    setErrors([])
   }
   const setField = (key: string, text: string): void => {
     setText((before) => JSON.stringify({ ...parseDraft(before), [key]: text }))
-    setIssues([])
+    setErrors([])
   }
-  return { name, chooseAction, fields, texts, setField, issues, send }
+  return { name, chooseAction, fields, texts, setField, errors, submit }
 }
 
 /** `about`: the name of the action to preselect; or `job` or `process`, which open a short form for submitting one. */
 export function OperateDialog({ about }: { readonly about: string | null }): ReactNode {
-  return about === 'job' || about === 'process' ? <WorkDialog kind={about} /> : <AllActions about={about} />
+  return about === 'job' || about === 'process' ? <WorkDialog kind={about} /> : <AnyActionDialog preselected={about} />
 }
 
-function AllActions({ about }: { readonly about: string | null }): ReactNode {
+function AnyActionDialog({ preselected }: { readonly preselected: string | null }): ReactNode {
   const { store } = useApp()
   const words = useWords()
   const { t } = useWords(OPERATE_TEXTS)
@@ -112,17 +113,17 @@ function AllActions({ about }: { readonly about: string | null }): ReactNode {
   const [cluster] = useState(() => actionContextAt({ ...currentBranch(store.getState()), ...store.getState().cursor }))
   const groups = supportedActionGroups(cluster.scenario)
   const supported = groups.flatMap(({ names }) => names)
-  const possible = supported.filter((action) => validActionTargets(action, cluster).length > 0)
-  const initialAction = possible.find((action) => action === about) ?? possible[0] ?? 'setWeight'
-  const { name, chooseAction, fields, texts, setField, issues, send } = useActionForm(initialAction, cluster)
+  const possibleNow = supported.filter((action) => validActionTargets(action, cluster).length > 0)
+  const initialAction = possibleNow.find((action) => action === preselected) ?? possibleNow[0] ?? 'setWeight'
+  const { name, chooseAction, fields, texts, setField, errors, submit } = useActionForm(initialAction, cluster)
   return (
-    <FormDialog title={t('title')} submitLabel={t('do')} onSubmit={send}>
+    <FormDialog title={t('title')} submitLabel={t('do')} onSubmit={submit}>
       <SelectField label={t('what')} value={name} onChange={chooseAction}>
         {groups.map(({ id, names }) => (
           <optgroup key={id} label={t(`group.${id}`)}>
             {names.map((action) => (
-              <option key={action} value={action} disabled={!possible.includes(action)}>
-                {possible.includes(action)
+              <option key={action} value={action} disabled={!possibleNow.includes(action)}>
+                {possibleNow.includes(action)
                   ? actionName(words, action)
                   : t('notNow', { name: actionName(words, action) })}
               </option>
@@ -131,9 +132,9 @@ function AllActions({ about }: { readonly about: string | null }): ReactNode {
         ))}
       </SelectField>
       {fields.map((field) => (
-        <Input key={`${name} ${field.key}`} field={field} text={texts[field.key] ?? ''} onText={setField} />
+        <ParameterInput key={`${name} ${field.key}`} field={field} text={texts[field.key] ?? ''} onText={setField} />
       ))}
-      <Errors issues={issues} />
+      <Errors errors={errors} />
       <p className="muted">{t('note')}</p>
     </FormDialog>
   )

@@ -28,15 +28,14 @@ function rolesOf({ roles = {}, frameworks }: ScenarioDocument): readonly string[
   return [...new Set([...used, ...Object.keys(roles)])].filter((role) => role !== undefined && role !== '*') as string[]
 }
 
-/** Keys that name an end of a network link. */
-const ENDPOINT_KEYS = new Set(['from', 'to', 'of', 'peer'])
+const NETWORK_ENDPOINT_KEYS = new Set(['from', 'to', 'of', 'peer'])
 
 /** Suggested values for a key whose choices do not come from the action's targets; empty if there are none. */
 function suggestionsOf(document: ScenarioDocument, key: string, { agents, apps }: ActionContext): readonly string[] {
-  if (key === 'app') return apps.map(({ point }) => point.id)
+  if (key === 'app') return apps.map(({ point: snapshot }) => snapshot.id)
   if (key === 'agent') return agents
   if (key === 'role') return rolesOf(document)
-  if (!ENDPOINT_KEYS.has(key)) return []
+  if (!NETWORK_ENDPOINT_KEYS.has(key)) return []
   return ['master', ...document.frameworks.flatMap(({ id }) => [`driver:${id}`, id]), ...agents]
 }
 
@@ -45,7 +44,7 @@ const FIXED_CHOICES: Readonly<Record<string, readonly string[]>> = {
   method: ['POST', 'PUT', 'PATCH', 'DELETE'],
 }
 
-/** Keys whose value must be an existing object. Other keys also accept new names. The widest scope comes first. */
+/** Keys whose value must name something that exists. Other keys also accept new names. The widest scope comes first. */
 export const TARGET_KEYS = new Set(['framework', 'agent', 'app', 'task', 'executor', 'process', 'step'])
 
 export interface ActionFormField extends ActionKey {
@@ -108,15 +107,16 @@ export function buildActionForm(
   return { fields, texts: Object.fromEntries(texts) as FormTexts }
 }
 
-/** Creates the action from the typed texts, without its time; or returns the key whose text is not valid JSON. */
+/** Creates the action from the entered texts, without its time; or returns the key whose text is not valid JSON. */
 export function parseActionForm(name: ActionName, fields: readonly ActionFormField[], texts: FormTexts) {
   const act: Record<string, unknown> = { do: name }
   for (const { key, type, isRequired } of fields) {
     const text = texts[key] ?? ''
     // An optional key is left out if its box is unchecked or its text is blank.
+    const keepsBlankText = isRequired && type === 'text'
     if (type === 'boolean') {
       if (text === 'true' || isRequired) act[key] = text === 'true'
-    } else if (text.trim() !== '' || (isRequired && type === 'text')) {
+    } else if (text.trim() !== '' || keepsBlankText) {
       act[key] = fieldValue(text, type)
       if (act[key] === undefined) return { ok: false, key } as const
     }

@@ -32,16 +32,16 @@ function ForecastOrError({ form, id }: { form: NewAppForm; id: string }): ReactN
   const words = useWords(NEW_APP_TEXTS)
   const { error, forecast } = form
   const text = error?.text ?? forecastText(words, form)
-  const isGood = !error && (!forecast || forecast.fit >= forecast.wanted)
+  const isValidAndFits = !error && (!forecast || forecast.fit >= forecast.wanted)
   return (
     <p id={id} className={styles.outlook} role={error ? 'alert' : undefined} data-error={!!error || undefined}>
-      {text === '' ? null : <Icon name={isGood ? 'check' : 'warning'} />}
+      {text === '' ? null : <Icon name={isValidAndFits ? 'check' : 'warning'} />}
       {text}
     </p>
   )
 }
 
-/** The second click of a double click would submit another app, since the form has the next name by then. */
+/** A double click's second click would submit another app, so this cancels it. Returns whether it did. */
 function ignoreSecondClick(event: MouseEvent): boolean {
   if (event.detail > 1) event.preventDefault()
   return event.detail > 1
@@ -51,7 +51,8 @@ function Form(): ReactNode {
   const { t } = useWords(NEW_APP_TEXTS)
   const form = useNewApp()
   const messageId = useId()
-  const propsOf = (field: Amount | 'name') => ({
+  const hasTypedUnit = /[a-z]/i.test(form.fields.mem)
+  const fieldProps = (field: Amount | 'name') => ({
     label: t(field),
     value: form.fields[field],
     'aria-invalid': form.error?.field === field,
@@ -65,14 +66,14 @@ function Form(): ReactNode {
   }
   return (
     <form className={styles.form} onSubmit={submit} noValidate>
-      <Stepper {...propsOf('name')} onChange={(name) => form.change({ name, isNamed: true })} />
+      <Stepper {...fieldProps('name')} onChange={(name) => form.change({ name, isNamed: true })} />
       {AMOUNTS.map((field) => (
         <Stepper
           key={field}
-          {...propsOf(field)}
+          {...fieldProps(field)}
           onChange={(next) => form.change({ [field]: next })}
           steps={{ less: t(`less.${field}`), more: t(`more.${field}`), onStep: (by) => step(field, by) }}
-          unit={field === 'mem' && !/[a-z]/i.test(form.fields.mem) ? t('unit') : undefined}
+          unit={field === 'mem' && !hasTypedUnit ? t('unit') : undefined}
         />
       ))}
       <ForecastOrError form={form} id={messageId} />
@@ -80,7 +81,7 @@ function Form(): ReactNode {
         <Button variant="primary" type="submit" data-first onClick={ignoreSecondClick}>
           {t('submit')}
         </Button>
-        <Button onClick={form.showMore}>{t('more')}</Button>
+        <Button onClick={form.openFullDialog}>{t('more')}</Button>
       </div>
       <p className={styles.examples}>
         {t('try')}

@@ -20,9 +20,9 @@ import { Icon } from '../../../widgets/Icon.tsx'
 import styles from './submit.module.css'
 import type { AppDraft } from './useAppDraft.ts'
 
-const MAX_SHOWN = 12
+const MAX_LISTED_ERRORS = 12
 
-function ProblemLine({ problem: { line, path, words: message, advice } }: { readonly problem: AppError }): ReactNode {
+function ErrorLine({ error: { line, path, words: message, advice } }: { readonly error: AppError }): ReactNode {
   const { t } = useWords(IMPORT_TEXTS)
   const translateAnyKey = t as (key: string, params: object) => string
   return (
@@ -34,7 +34,7 @@ function ProblemLine({ problem: { line, path, words: message, advice } }: { read
   )
 }
 
-/** Input fields for the placeholders of a template. */
+/** Input fields for the placeholders, such as `${IMAGE}`, in a pasted template. */
 function Placeholders({ text, setText }: { text: string; setText: (text: string) => void }): ReactNode {
   const { t } = useWords(IMPORT_TEXTS)
   const names = placeholderNames(findJsonDeviations(text))
@@ -64,20 +64,21 @@ export function Corrections({ draft, listsErrors }: { draft: AppDraft; listsErro
   const words = useWords(IMPORT_TEXTS)
   const { doc } = draft.parsed
   const validated = validateAppsText(text, cluster)
-  const problems = [validated, ...validated.apps].flatMap((part) => part.problems)
-  if (problems.length === 0) return null
+  // The errors of the text as a whole, then those of each app in it.
+  const errors = [validated, ...validated.apps].flatMap((part) => part.problems)
+  if (errors.length === 0) return null
   // The Marathon settings under which the app would be accepted, if there are any.
   const acceptingSettings = doc === null ? null : settingsToAccept(doc, cluster)
-  const isTemplate = problems.some(({ advice }) => advice?.key === 'placeholder')
+  const isTemplate = errors.some(({ advice }) => advice?.key === 'placeholder')
   const applySettings = (): void => {
     if (acceptingSettings === null) return
     const document = withMarathonSettings(currentBranch(store.getState()).document, framework, acceptingSettings)
     intents.editFrom(document, /* atMs */ 0, branchNameFromFeatureText(words, IMPORT_TEXTS, 'mend.settings'))
   }
-  const listed = problems.slice(0, MAX_SHOWN).map((problem, i) => <ProblemLine key={i} problem={problem} />)
+  const errorLines = errors.slice(0, MAX_LISTED_ERRORS).map((error, i) => <ErrorLine key={i} error={error} />)
   return (
     <div className={styles.corrections}>
-      {listsErrors || doc === null ? <ErrorList errors={listed} /> : null}
+      {listsErrors || doc === null ? <ErrorList errors={errorLines} /> : null}
       {isRepairable(text) ? <Button onClick={() => setText(repairJson(text))}>{words.t('mend.clean')}</Button> : null}
       {isTemplate ? <Placeholders text={text} setText={setText} /> : null}
       {acceptingSettings === null ? null : <Button onClick={applySettings}>{words.t('mend.settings')}</Button>}
@@ -92,10 +93,11 @@ export function Warnings({ draft: { parsed, response, cluster } }: { readonly dr
   // `doc` is the app as typed; `app` is what Marathon would store.
   const [doc, app] = [parsed.doc, response.app]
   if (!doc || !app) return null
+  const finalHostnames = hostnamesAt(scenario, /* atMs */ Infinity)
   const warnings = [
     ...definitionWarnings(doc, app),
     ...dependencyWarnings(listDefinitions(doc), knownIds([...cluster.apps, app])),
-    ...hostWarnings(doc, hostnamesAt(scenario, /* atMs */ Infinity)),
+    ...hostWarnings(doc, finalHostnames),
     ...keyWarnings(doc, app.pod ? 'pod' : 'app'),
   ]
   const texts = [

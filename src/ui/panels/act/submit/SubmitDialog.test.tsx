@@ -89,7 +89,7 @@ it('shows the whole definition for an update, and resets a key that was removed'
 
 describe('an earlier draft', () => {
   it('gives way to the short form’s values, unless the user has edited it', async () => {
-    const More = () => <button onClick={useNewApp().showMore}>More</button>
+    const More = () => <button onClick={useNewApp().openFullDialog}>More</button>
     const { app, user } = await renderInApp(<More />)
     const draftAfterMore = async (form: string, text: string) => {
       act(() => app.intents.setDraft(form, text))

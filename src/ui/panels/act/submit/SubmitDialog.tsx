@@ -26,6 +26,7 @@ import { parseAppJson, WHOLE_APP } from './predictResponse.ts'
 import { type AppDraft, useAppDraft } from './useAppDraft.ts'
 import styles from './submit.module.css'
 
+/** Says whether Marathon would accept the app, going by its predicted `response`. */
 function Verdict({ draft: { response, isAccepted } }: { readonly draft: AppDraft }): ReactNode {
   const words = useWords(SUBMIT_TEXTS)
   const { t } = words
@@ -49,8 +50,8 @@ function Verdict({ draft: { response, isAccepted } }: { readonly draft: AppDraft
   )
 }
 
-/** Whether the form cannot show a text. */
-function needsJson(text: string): boolean {
+/** The form can show neither invalid JSON nor a pod. */
+function needsJsonTab(text: string): boolean {
   const { doc } = parseAppJson(text)
   return doc === null || isPodDocument(doc)
 }
@@ -71,9 +72,9 @@ function FormTab({ draft: { parsed, setText, response }, showJson }: TabProps): 
     )
   }
   const applyEdit = (edit: (doc: AppJson) => AppJson): void =>
-    setText((newest) => {
-      const { doc } = parseAppJson(newest)
-      return doc ? toIndentedJson(edit(doc)) : newest
+    setText((currentText) => {
+      const { doc } = parseAppJson(currentText)
+      return doc ? toIndentedJson(edit(doc)) : currentText
     })
   const jsonOnlyKeys = keysWithoutField(parsed.doc)
   return (
@@ -84,7 +85,7 @@ function FormTab({ draft: { parsed, setText, response }, showJson }: TabProps): 
   )
 }
 
-function Examples({ choose }: { readonly choose: (text: string) => void }): ReactNode {
+function Examples({ onChoose }: { readonly onChoose: (text: string) => void }): ReactNode {
   const { t } = useWords(SUBMIT_TEXTS)
   const exampleName = useWords(NEW_APP_TEXTS).t
   const scenario = useBranch((branch) => branch.scenario)
@@ -92,7 +93,7 @@ function Examples({ choose }: { readonly choose: (text: string) => void }): Reac
     <p className="flex-wrap secondary">
       {t('submit.example')}
       {EXAMPLES.map((name) => (
-        <Button key={name} variant="link" onClick={() => choose(toIndentedJson(exampleAppDocument(name, scenario)))}>
+        <Button key={name} variant="link" onClick={() => onChoose(toIndentedJson(exampleAppDocument(name, scenario)))}>
           {exampleName(`example.${name}`)}
         </Button>
       ))}
@@ -112,14 +113,14 @@ function TabContent({ draft, tab, showJson }: TabProps & { readonly tab: 'form' 
   const { text, setText, response, isNew } = draft
   const words = useWords(SUBMIT_TEXTS)
   const { t } = words
-  const listsErrors = tab === 'json' || needsJson(text)
-  const choose = (example: string): void => {
+  const listsErrors = tab === 'json' || needsJsonTab(text)
+  const onChoose = (example: string): void => {
     setText(example)
-    if (needsJson(example)) showJson()
+    if (needsJsonTab(example)) showJson()
   }
   return (
     <div className="stack">
-      {isNew ? <Examples choose={choose} /> : null}
+      {isNew ? <Examples onChoose={onChoose} /> : null}
       {isNew ? <Corrections draft={draft} listsErrors={listsErrors} /> : null}
       {tab === 'form' ? (
         <FormTab draft={draft} showJson={showJson} />
@@ -144,9 +145,9 @@ export function SubmitDialog({ about }: { readonly about: string | null }): Reac
   const { t } = useWords(SUBMIT_TEXTS)
   const draft = useAppDraft(about)
   const { text, parsed, response, force, setForce, framework, isNew } = draft
-  const [tab, setTab] = useState<'form' | 'json'>(() => (needsJson(text) ? 'json' : 'form'))
+  const [tab, setTab] = useState<'form' | 'json'>(() => (needsJsonTab(text) ? 'json' : 'form'))
   const isRefused = !draft.isAccepted
-  // An import hands over a refused app as a draft. Such a draft gets no "draft restored" note.
+  // An import opens a refused app here by saving it as a draft. The user typed nothing, so omit "draft restored".
   const isImported = importPlanStore.getState().refused.some((app) => app.text === text)
   const forecast = useForecast(isNew ? response.app : null, framework)
   const moment = useShownMoment()
@@ -159,8 +160,9 @@ export function SubmitDialog({ about }: { readonly about: string | null }): Reac
     const field = find('[aria-invalid=true]') ?? find('input, textarea')
     field?.focus()
   }
-  const submitKey = isPodDocument(parsed.doc) ? 'submit.doPod' : 'submit.do'
-  const actions = (
+  const createLabelKey = isPodDocument(parsed.doc) ? 'submit.doPod' : 'submit.do'
+  const title = about === null ? t('submit.title') : t('submit.updateTitle', { name: about })
+  const footer = (
     <>
       <Verdict draft={draft} />
       <Warnings draft={draft} />
@@ -168,15 +170,12 @@ export function SubmitDialog({ about }: { readonly about: string | null }): Reac
       {isRefused && parsed.doc !== null ? <Button onClick={draft.send}>{t('sendAnyway')}</Button> : null}
       <Button onClick={() => closeDialog(panels)}>{t('dialog.cancel')}</Button>
       <Button variant="primary" type="submit" form="submit-app" disabled={parsed.doc === null}>
-        {t(isNew ? submitKey : 'submit.update')}
+        {t(isNew ? createLabelKey : 'submit.update')}
       </Button>
     </>
   )
   return (
-    <DialogFrame
-      title={about === null ? t('submit.title') : t('submit.updateTitle', { name: about })}
-      actions={actions}
-    >
+    <DialogFrame title={title} actions={footer}>
       <form id="submit-app" onSubmit={submit}>
         {isImported ? null : <DraftNote draft={draft} />}
         <Tabs

@@ -128,7 +128,7 @@ const REQUIRE_PORTS: AppFormField = {
   ...textField('requirePorts'),
   kind: 'choice',
   choices: ['false', 'true'],
-  // The default reads as empty, so that it does not open its section. The menu then shows its first choice.
+  // `false`, the default, reads as empty, so that its section stays collapsed. The menu then shows its first choice.
   read: (doc) => (doc['requirePorts'] === true ? 'true' : ''),
   write: (doc, text) => withValue(doc, ['requirePorts'], text === 'true'),
 }
@@ -156,7 +156,7 @@ const IMAGE: AppFormField = {
   },
 }
 
-const HEALTH = ['healthChecks', 0] as const
+const HEALTH_CHECK = ['healthChecks', 0] as const
 const PROTOCOLS = ['', 'HTTP', 'HTTPS', 'TCP', 'COMMAND', 'MESOS_HTTP', 'MESOS_HTTPS', 'MESOS_TCP'] as const
 
 const PROTOCOL: AppFormField = {
@@ -165,14 +165,14 @@ const PROTOCOL: AppFormField = {
   kind: 'choice',
   choices: PROTOCOLS,
   read: (doc) => {
-    const check = memberAt(doc, HEALTH)
+    const check = memberAt(doc, HEALTH_CHECK)
     return check === undefined ? '' : textOf(memberAt(check, ['protocol']) ?? 'HTTP')
   },
   write: (doc, text) =>
-    text === '' ? withValue(doc, HEALTH, undefined) : withValue(doc, [...HEALTH, 'protocol'], text),
+    text === '' ? withValue(doc, HEALTH_CHECK, undefined) : withValue(doc, [...HEALTH_CHECK, 'protocol'], text),
 }
 
-/** Makes a launch step fail, through `env`. For `pull` or `fetch`, adds an image or a file if the app has none. */
+/** Makes a simulated launch step fail, through `env`. Adds an image to pull or a file to fetch if there is none. */
 const FAILING_STEP: AppFormField = {
   id: 'failingStep',
   paths: [],
@@ -189,6 +189,7 @@ const FAILING_STEP: AppFormField = {
   },
 }
 
+/** A collapsible group of fields. It expands when one of its fields is not empty. */
 export interface Section {
   readonly id: 'basics' | 'resources' | 'network' | 'env' | 'behavior' | 'health' | 'upgrade'
   readonly fields: readonly AppFormField[]
@@ -209,18 +210,18 @@ export const SECTIONS: readonly Section[] = [
       textField('shutdown', ['env', BEHAVIOUR_VARIABLES.shutdown]),
     ],
   },
-  // After `behavior`, whose fields set variables: this section then opens without moving the field in use.
+  // Typing in `behavior` sets variables and so expands `env`. Placed below, it does not push the focused field down.
   { id: 'env', fields: [ENV] },
   {
     id: 'health',
     fields: [
       PROTOCOL,
-      textField('path', [...HEALTH, 'path']),
-      textField('healthCommand', [...HEALTH, 'command', 'value']),
-      numberField('interval', [...HEALTH, 'intervalSeconds']),
-      numberField('timeout', [...HEALTH, 'timeoutSeconds']),
-      numberField('grace', [...HEALTH, 'gracePeriodSeconds']),
-      numberField('failures', [...HEALTH, 'maxConsecutiveFailures']),
+      textField('path', [...HEALTH_CHECK, 'path']),
+      textField('healthCommand', [...HEALTH_CHECK, 'command', 'value']),
+      numberField('interval', [...HEALTH_CHECK, 'intervalSeconds']),
+      numberField('timeout', [...HEALTH_CHECK, 'timeoutSeconds']),
+      numberField('grace', [...HEALTH_CHECK, 'gracePeriodSeconds']),
+      numberField('failures', [...HEALTH_CHECK, 'maxConsecutiveFailures']),
     ],
   },
   {

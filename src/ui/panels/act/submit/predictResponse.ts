@@ -36,37 +36,39 @@ export function parseAppJson(text: string): { doc: AppJson; error: null } | { do
 }
 
 interface MarathonClusterView extends ClusterView {
-  /** The definitions of the pods, of which `pods` has only the ids. */
+  /** The pods, each converted to an `App` with a `pod` field. The inherited `pods` has only their ids. */
   readonly podSpecs?: readonly App[]
 }
 
 /** A Marathon with its settings and without apps. */
 export function emptyMarathonView(session: Session, framework: string): MarathonClusterView {
-  const spec = currentBranch(session).scenario.frameworks.find(({ id }) => id === framework)
-  const features = spec?.kind === 'marathon' ? spec.flags.enableFeatures : []
+  const frameworkSpec = currentBranch(session).scenario.frameworks.find(({ id }) => id === framework)
+  const features = frameworkSpec?.kind === 'marathon' ? frameworkSpec.flags.enableFeatures : []
   // The default role is the framework's first role, which is not `*` in DC/OS.
-  return { ...EMPTY_CLUSTER, defaultRole: spec?.roles[0] ?? '*', features: new Set(features) }
+  return { ...EMPTY_CLUSTER, defaultRole: frameworkSpec?.roles[0] ?? '*', features: new Set(features) }
 }
 
-/** The cluster as seen by a Marathon at the cursor. */
+/** The cluster as seen by a Marathon at the playback cursor. */
 export function marathonViewAtCursor(session: Session, framework: string): MarathonClusterView {
   const { trace } = currentBranch(session)
-  const settings = emptyMarathonView(session, framework)
-  const specs = existingApps(trace, session.cursor.ordinal)
+  const emptyView = emptyMarathonView(session, framework)
+  const appsAndPods = existingApps(trace, session.cursor.ordinal)
     .filter((app) => app.framework === framework)
-    .flatMap(({ point: { app: definition } }): App[] => {
+    .flatMap(({ point: snapshot }): App[] => {
+      const definition = snapshot.app
       if (definition === undefined) return []
       const pod = embeddedPod(definition)
-      const parsed = pod ? parsePod(pod, settings) : parseApp(definition, settings)
+      const parsed = pod ? parsePod(pod, emptyView) : parseApp(definition, emptyView)
       return parsed.ok ? [parsed.value] : []
     })
-  const podSpecs = specs.filter(({ pod }) => pod)
-  return { ...settings, apps: specs.filter(({ pod }) => !pod), pods: podSpecs.map(({ id }) => id), podSpecs }
+  const podSpecs = appsAndPods.filter(({ pod }) => pod)
+  return { ...emptyView, apps: appsAndPods.filter(({ pod }) => !pod), pods: podSpecs.map(({ id }) => id), podSpecs }
 }
 
 function errorsByField(error: MarathonError): ReadonlyMap<string, readonly string[]> {
   const { details } = error.body
   const errors = new Map<string, string[]>()
+  // `details` is a list of errors by path, or else a plain text or missing.
   if (typeof details !== 'object') return errors.set(WHOLE_APP, errorTextsOf(error))
   for (const { path, errors: texts } of details) {
     const field = fieldOfPath(path)

@@ -23,35 +23,35 @@ import {
 } from './shortForm.ts'
 
 /** Virtual ms within which a submitted app has reached Marathon. */
-const ON_ITS_WAY_MS = 1000
+const MAX_IN_FLIGHT_MS = 1000
 
-/** Ids of the apps at the cursor, and of those that are on their way to Marathon. */
+/** Ids of the apps at the playback cursor, and of submitted apps that have yet to reach Marathon. */
 function takenNames(session: Session): ReadonlySet<string> {
   const { document } = currentBranch(session)
   const { trace, ordinal, at } = shownMoment(session)
-  const coming = (document.actions ?? []).flatMap((action) =>
-    action.do === 'submitApp' && (action.atMs ?? 0) > at - ON_ITS_WAY_MS ? [String(action.app['id'])] : [],
+  const inFlight = (document.actions ?? []).flatMap((action) =>
+    action.do === 'submitApp' && (action.atMs ?? 0) > at - MAX_IN_FLIGHT_MS ? [String(action.app['id'])] : [],
   )
-  return new Set([...existingApps(trace, ordinal).map(({ point }) => point.id), ...coming])
+  return new Set([...existingApps(trace, ordinal).map(({ point: snapshot }) => snapshot.id), ...inFlight])
 }
 
 /** The first of these errors: an amount that is no number, a name that is taken, a refusal by Marathon. */
 function firstError(words: Words, fields: ShortFields, taken: ReadonlySet<string>, response: PredictedResponse) {
   const { t } = words.with(NEW_APP_TEXTS)
-  const malformed = AMOUNTS.find((field) => parseAmountField(field, fields[field]) === null)
-  if (malformed) return { field: malformed, text: t(`error.${malformed}`) }
+  const malformedField = AMOUNTS.find((field) => parseAmountField(field, fields[field]) === null)
+  if (malformedField) return { field: malformedField, text: t(`error.${malformedField}`) }
   const name = String(appFromShortForm(fields, fields.name)['id'])
   if (taken.has(name)) return { field: 'name', text: t('error.taken', { name }) }
   if (response.app) return null // Marathon accepts the app.
-  const refused = AMOUNTS.find((field) => response.errors.has(field))
+  const refusedField = AMOUNTS.find((field) => response.errors.has(field))
   // If Marathon refuses no amount, only the name is left to blame.
-  if (!refused) return { field: 'name', text: t('error.name') }
+  if (!refusedField) return { field: 'name', text: t('error.name') }
   const refusal = explainErrorKeys(words, response.errorTexts.join(words.gap))
-  return { field: refused, text: refused === 'cpus' ? t('error.noCpus') : t('error.refused', { refusal }) }
+  return { field: refusedField, text: refusedField === 'cpus' ? t('error.noCpus') : t('error.refused', { refusal }) }
 }
 
-/** The draft that `showMore` last gave the full dialog. A draft that differs from it has the user's edits. */
-let passedJson: string | undefined
+/** The draft that `openFullDialog` last gave the full dialog. Any other draft has the user's edits. */
+let lastPrefill: string | undefined
 
 export type NewAppForm = ReturnType<typeof useNewApp>
 
@@ -63,6 +63,7 @@ export function useNewApp() {
   const framework = frameworksOf(scenario, 'marathon')[0] ?? ''
   // Needs no subscription to the store, as `useForecast` below rerenders the form when the cursor moves.
   const taken = takenNames(page.store.getState())
+  // Until the user types a name (`isNamed`), the form proposes an unused one.
   const fields = { ...typed, name: typed.isNamed ? typed.name : proposedName(taken) }
   const definition = appFromShortForm(fields, fields.name)
   const json = JSON.stringify(definition, null, 2)
@@ -89,10 +90,10 @@ export function useNewApp() {
       send({ ...app, id: unusedName(app.id, takenNames(page.store.getState())) })
     },
     /** Opens the full dialog with the form's values, unless it has a draft that the user has edited there. */
-    showMore: () => {
+    openFullDialog: () => {
       const draft = page.store.getState().drafts['submit']
-      if (draft === undefined || draft === passedJson) {
-        passedJson = json
+      if (draft === undefined || draft === lastPrefill) {
+        lastPrefill = json
         page.intents.setDraft('submit', json)
       }
       openDialog(page.panels, 'submit')

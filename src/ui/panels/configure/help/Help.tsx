@@ -18,15 +18,15 @@ function ShortcutButton({ command }: { readonly command: Command }): ReactNode {
   const { intents, store } = useApp()
   const { t } = useWords(DIALOGS_TEXTS)
   const settings = useSession((session) => session.settings)
-  const [listening, setListening] = useState(false)
+  const [isRecording, setRecording] = useState(false)
   const keys = keysOf(command, settings)
   const keyCaps = keys.length === 0 ? t('help.none') : keys.map((chord) => <Kbd key={chord} chord={chord} />)
   const onKeyDown = (event: KeyboardEvent): void => {
-    if (!listening || IGNORED_KEYS.has(event.key)) return
+    if (!isRecording || IGNORED_KEYS.has(event.key)) return
     event.preventDefault()
     event.stopPropagation()
-    setListening(false)
-    const chord = chordsOf(event).at(-1) // The last one names the character, not the key's position.
+    setRecording(false)
+    const chord = chordsOf(event).at(-1) // Of a key's names, the last is by character rather than by position.
     if (event.key === 'Escape' || chord === undefined) return
     intents.setSettings({ keys: { ...store.getState().settings.keys, [command.id]: [chord] } })
   }
@@ -35,20 +35,20 @@ function ShortcutButton({ command }: { readonly command: Command }): ReactNode {
       variant="bare"
       className={styles.key}
       aria-label={t('help.change', { name: t(command.name) })}
-      onClick={() => setListening(true)}
+      onClick={() => setRecording(true)}
       onKeyDown={onKeyDown}
-      onBlur={() => setListening(false)}
+      onBlur={() => setRecording(false)}
     >
-      {listening ? t('help.press') : keyCaps}
+      {isRecording ? t('help.press') : keyCaps}
     </Button>
   )
 }
 
-function Keys(): ReactNode {
+function ShortcutGroups(): ReactNode {
   const { t } = useWords(DIALOGS_TEXTS)
-  const changed = useSession((session) => session.settings.keys)
+  const reboundKeys = useSession((session) => session.settings.keys)
   // Some commands exist for each of the diagram's lanes (columns) 1 to 9. List lane 1, and others only if rebound.
-  const isListed = ({ id, lane = 1 }: Command): boolean => lane === 1 || changed[id] !== undefined
+  const isListed = ({ id, lane = 1 }: Command): boolean => lane === 1 || reboundKeys[id] !== undefined
   const nameOf = ({ lane, name }: Command): string =>
     lane === undefined ? t(name) : t(lane === 1 ? 'help.lanes' : 'help.lane', { name: t(name), n: lane })
   return COMMAND_GROUPS.map((group) => (
@@ -69,30 +69,30 @@ function Keys(): ReactNode {
 export function Help(): ReactNode {
   const { intents } = useApp()
   const { t } = useWords(DIALOGS_TEXTS)
-  const { shortcuts, keys } = useSession((session) => session.settings)
+  const { shortcuts: areShortcutsOn, keys: reboundKeys } = useSession((session) => session.settings)
   return (
     <DialogFrame title={t('command.help')} size="wide">
       <CheckField
         label={t('help.shortcuts')}
         data-first
-        checked={shortcuts}
+        checked={areShortcutsOn}
         onChange={(isOn) => intents.setSettings({ shortcuts: isOn })}
       />
       <p className="muted">
         {t('help.shortcutsNote')} {t('help.remap')}
-        {Object.keys(keys).length > 0 ? (
+        {Object.keys(reboundKeys).length > 0 ? (
           <Button variant="bare" onClick={() => intents.setSettings({ keys: {} })}>
             {t('help.reset')}
           </Button>
         ) : null}
       </p>
       <div className={styles.groups}>
-        <Keys />
+        <ShortcutGroups />
         <section className={styles.group} aria-label={t('help.mouse')}>
           <h3 className="subheading">{t('help.mouse')}</h3>
           <ul>
-            {(['click', 'menu', 'state', 'lane', 'scrub'] as const).map((what) => (
-              <li key={what}>{t(`help.mouse.${what}`)}</li>
+            {(['click', 'menu', 'state', 'lane', 'scrub'] as const).map((gesture) => (
+              <li key={gesture}>{t(`help.mouse.${gesture}`)}</li>
             ))}
           </ul>
           <h3 className="subheading">{t('help.about')}</h3>

@@ -16,10 +16,10 @@ import { Form } from './Form.tsx'
 import { Status } from './Status.tsx'
 import { type Editing, useEditing } from './useEditing.ts'
 
-function Code({ text, write }: Pick<Editing, 'text' | 'write'>): ReactNode {
+function JsonEditor({ text, write }: Pick<Editing, 'text' | 'write'>): ReactNode {
   const words = useWords(EDITOR_TEXTS)
   const container = useRef<HTMLDivElement>(null)
-  const code = useRef<CodeView>(null)
+  const codeViewRef = useRef<CodeView>(null)
   const onText = useEffectEvent(write)
   const issueText = useEffectEvent((issue: ParseIssue) => translatedError(words, issue))
   const currentText = useEffectEvent(() => text)
@@ -28,15 +28,15 @@ function Code({ text, write }: Pick<Editing, 'text' | 'write'>): ReactNode {
   useEffect(() => {
     if (!container.current) return
     const codeView = createCodeEditor(container.current, currentText(), label, { onText, issueText })
-    code.current = codeView
+    codeViewRef.current = codeView
     return codeView.close
   }, [label])
-  useEffect(() => code.current?.setText(text), [text])
+  useEffect(() => codeViewRef.current?.setText(text), [text])
   return <div className={styles.code} ref={container} />
 }
 
 /** Moves the focus from the editor's last element to the diagram on Tab. */
-function leaveAtEnd(event: KeyboardEvent<HTMLElement>): void {
+function tabToDiagram(event: KeyboardEvent<HTMLElement>): void {
   if (event.key !== 'Tab' || event.shiftKey || event.defaultPrevented) return
   const focusable = event.currentTarget.querySelectorAll(
     'button:enabled, a[href], input, select, textarea, summary, [contenteditable=true]',
@@ -53,12 +53,12 @@ function useFooterHeight(): number {
     const footer = document.querySelector('footer')
     if (!footer) return undefined
     const measure = (): void => setHeight(Math.max(0, innerHeight - footer.getBoundingClientRect().top))
-    const sizes = new ResizeObserver(measure)
-    sizes.observe(footer)
+    const observer = new ResizeObserver(measure)
+    observer.observe(footer)
     addEventListener('resize', measure)
     measure()
     return () => {
-      sizes.disconnect()
+      observer.disconnect()
       removeEventListener('resize', measure)
     }
   }, [])
@@ -88,7 +88,7 @@ export function Editor(): ReactNode {
       onOpenChange={(open) => (open ? undefined : closeDialog(panels))}
     >
       <Dialog.Portal>
-        <Dialog.Popup className={styles.editor} style={{ bottom }} finalFocus={focusOnClose} onKeyDown={leaveAtEnd}>
+        <Dialog.Popup className={styles.editor} style={{ bottom }} finalFocus={focusOnClose} onKeyDown={tabToDiagram}>
           <DialogHead title={t('editor.title')}>
             <Segmented
               label={t('editor.title')}
@@ -98,7 +98,7 @@ export function Editor(): ReactNode {
               onChange={setMode}
             />
           </DialogHead>
-          {mode === 'json' ? <Code text={editing.text} write={editing.write} /> : form}
+          {mode === 'json' ? <JsonEditor text={editing.text} write={editing.write} /> : form}
           <Status {...editing} isCodeEditor={mode === 'json'} />
         </Dialog.Popup>
       </Dialog.Portal>

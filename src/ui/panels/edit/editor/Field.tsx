@@ -78,10 +78,10 @@ export function TextAt({ path, ...field }: PathProps): ReactNode {
   return <Field {...field} value={String(memberAt(document, path) ?? '')} onChange={(text) => set(path, text)} />
 }
 
-/** An optional whole number. An empty field restores the default, which is shown if it is given as `preset`. */
-export function NumberAt({ path, preset, ...field }: PathProps & { readonly preset?: number }): ReactNode {
+/** An optional whole number. An empty field restores the default, which is shown if it is given as `fallback`. */
+export function NumberAt({ path, fallback, ...field }: PathProps & { readonly fallback?: number }): ReactNode {
   const { document, change } = useForm()
-  const value = (memberAt(document, path) as number | undefined) ?? preset // -- the document is valid
+  const value = (memberAt(document, path) as number | undefined) ?? fallback // -- the document is valid
   return <NumberField {...field} value={value} onChange={(next) => change(withSetting(document, path, next))} />
 }
 

@@ -1,4 +1,4 @@
-/** Form for the scenario document, with the flags that operators change most often. */
+/** Form for a scenario's most used settings. `TextAt`, `NumberAt` and `RemoveAt` edit its JSON document at a path. */
 import { memberAt } from '#base/json.ts'
 import type { AgentDocument, FrameworkDocument } from '#model/scenario/document.ts'
 import type { ReactNode } from 'react'
@@ -20,7 +20,8 @@ import {
   withSetting,
 } from './formEdits.ts'
 
-const KINDS = ['marathon', 'batch', 'hoarder', 'bcs'] as const
+const FRAMEWORK_KINDS = ['marathon', 'batch', 'hoarder', 'bcs'] as const
+const DEFAULT_LATENCY_MS = [1, 5]
 
 function AgentRow({ agent, index }: { readonly agent: AgentDocument; readonly index: number }): ReactNode {
   const { t, document, change } = useForm()
@@ -36,7 +37,7 @@ function AgentRow({ agent, index }: { readonly agent: AgentDocument; readonly in
         <NumberAt path={[...path, 'count']} label={t('editor.count')} />
         <RemoveAt path={path} label={t('editor.remove', { name: agent.id })} />
         <Field label={t('editor.attributes')} value={attributes.join(';')} wide onChange={setAttributes} />
-        <NumberAt path={timeoutPath} label={t('editor.executorTimeoutMs')} preset={60_000} wide />
+        <NumberAt path={timeoutPath} label={t('editor.executorTimeoutMs')} fallback={60_000} wide />
       </FieldRow>
     </li>
   )
@@ -52,13 +53,13 @@ function FrameworkRow({ framework, index }: Readonly<{ framework: FrameworkDocum
     <li>
       <FieldRow>
         <TextAt path={[...path, 'id']} label={t('editor.id')} />
-        <SelectField label={t('editor.kind')} value={kind} options={KINDS} onChange={setKind} />
+        <SelectField label={t('editor.kind')} value={kind} options={FRAMEWORK_KINDS} onChange={setKind} />
         <Field label={t('editor.role')} value={role ?? roles?.join(', ') ?? '*'} onChange={setRole} />
         <RemoveAt path={path} label={t('editor.remove', { name: id })} />
         {kind === 'batch' ? (
           <>
-            <NumberAt path={[...path, 'refuseMs']} label={t('editor.refuseMs')} preset={5000} wide />
-            <NumberAt path={[...path, 'failoverTimeoutMs']} label={t('editor.failoverTimeoutMs')} preset={0} wide />
+            <NumberAt path={[...path, 'refuseMs']} label={t('editor.refuseMs')} fallback={5000} wide />
+            <NumberAt path={[...path, 'failoverTimeoutMs']} label={t('editor.failoverTimeoutMs')} fallback={0} wide />
           </>
         ) : null}
       </FieldRow>
@@ -69,7 +70,7 @@ function FrameworkRow({ framework, index }: Readonly<{ framework: FrameworkDocum
 /** Fields for the minimum and maximum latency. Setting one beyond the other changes both. */
 function Latency({ path }: { readonly path: Path }): ReactNode {
   const { t, document, set } = useForm()
-  const value = (memberAt(document, path) ?? [1, 5]) as number | readonly [number, number] // -- the document is valid
+  const value = (memberAt(document, path) ?? DEFAULT_LATENCY_MS) as number | readonly [number, number] // -- validated
   const [minMs, maxMs] = typeof value === 'number' ? [value, value] : value
   const setMin = (ms = 0) => set(path, [ms, Math.max(ms, maxMs)])
   const setMax = (ms = 0) => set(path, [Math.min(minMs, ms), ms])
@@ -153,8 +154,8 @@ export function Form(): ReactNode {
       <h3>{t('editor.master')}</h3>
       <FieldRow>
         <NumberAt path={['master', 'offerTimeoutMs']} label={t('editor.offerTimeoutMs')} />
-        <NumberAt path={['master', 'agentPingTimeoutMs']} label={t('editor.agentPingTimeoutMs')} preset={15_000} />
-        <NumberAt path={['master', 'maxAgentPingTimeouts']} label={t('editor.maxAgentPingTimeouts')} preset={5} />
+        <NumberAt path={['master', 'agentPingTimeoutMs']} label={t('editor.agentPingTimeoutMs')} fallback={15_000} />
+        <NumberAt path={['master', 'maxAgentPingTimeouts']} label={t('editor.maxAgentPingTimeouts')} fallback={5} />
       </FieldRow>
       <Network />
       <h3>{t('roles')}</h3>

@@ -1,4 +1,4 @@
-/** The keys of timed actions as fields of a form, and new actions with sample values. */
+/** Edits a scenario's actions, such as `{ atMs: 0, do: 'scaleApp', … }`, in a form. `do` is the action's name. */
 import { type Fields, parseOrUndefined } from '#base/json.ts'
 import { ACTION_NAMES, type ActionName, ACTIONS } from '#model/actions/actions.ts'
 import { SAMPLES } from '#model/actions/samples.ts'
@@ -21,7 +21,7 @@ export function fieldText(value: unknown, type: ActionKey['type']): string {
   return type === 'json' ? JSON.stringify(value, null, 1) : String(value)
 }
 
-/** Undefined if the text should be JSON and is not. */
+/** Parses a field's text. Undefined if the text should be JSON and is not. */
 export function fieldValue(text: string, type: ActionKey['type']): unknown {
   if (type === 'text') return text
   return type === 'whole' ? Number(text) : parseOrUndefined(text)
@@ -29,6 +29,7 @@ export function fieldValue(text: string, type: ActionKey['type']): unknown {
 
 /** Keys of an action, without its time and its kind. */
 export function actionKeys(name: ActionName): readonly ActionKey[] {
+  // Looks up the schema of the first action in a stub scenario that has only this action.
   const [schema] = schemasAt(['actions', '0'], { actions: [{ do: name }] })
   const properties = (schema?.['properties'] ?? {}) as Readonly<Record<string, Fields>>
   const required = (schema?.['required'] ?? []) as readonly string[]
@@ -50,8 +51,8 @@ function frameworkFor(document: ScenarioDocument, name: ActionName): string | nu
   return document.frameworks.find(({ kind }) => kinds === undefined || kinds.includes(kind))?.id ?? null
 }
 
-/** Default values for keys that have the same meaning in all actions. */
-function defaultValues(document: ScenarioDocument): Fields {
+/** Sample values for keys that have the same meaning in all actions. */
+function commonSamples(document: ScenarioDocument): Fields {
   const { id, count } = document.agents[0] ?? { id: 'agent-1' }
   const agent = count === undefined ? id : `${id}-1` // An agent with a `count` stands for `id-1`, `id-2`…
   const framework = document.frameworks[0]?.id ?? 'marathon'
@@ -83,17 +84,17 @@ function defaultValues(document: ScenarioDocument): Fields {
   }
 }
 
-/** Creates a valid action with values for all required keys; null if no component of the scenario can perform it. */
+/** Creates a valid action with values for all required keys; null if it needs a framework that the scenario lacks. */
 export function newAction(document: ScenarioDocument, name: ActionName, atMs: number): Action | null {
   const framework = frameworkFor(document, name)
   const actionNumber = (document.actions?.length ?? 0) + 1
   const actionSamples = SAMPLES[name]?.({ document, apps: appIds(document) }, actionNumber)
-  const samples: Fields = { ...defaultValues(document), framework, ...actionSamples }
+  const samples: Fields = { ...commonSamples(document), framework, ...actionSamples }
   const required = actionKeys(name).filter((key) => key.isRequired)
   if (required.some(({ key }) => key === 'framework') && framework === null) return null
-  const filled = required.map(({ key }) => [key, samples[key]] as const)
+  const entries = required.map(({ key }) => [key, samples[key]] as const)
   // `JSON.stringify` omits undefined values.
-  return JSON.parse(JSON.stringify({ atMs, do: name, ...Object.fromEntries(filled) })) as Action
+  return JSON.parse(JSON.stringify({ atMs, do: name, ...Object.fromEntries(entries) })) as Action
 }
 
 /** Kinds of actions that a component of this scenario can perform. */
@@ -108,7 +109,7 @@ export function withNewAction(document: ScenarioDocument, name: ActionName, atMs
 
 /** Replaces an action by one of another kind, at the same time and position in the list. */
 export function withActionKind(document: ScenarioDocument, index: number, name: ActionName): ScenarioDocument {
-  const before = document.actions?.[index]
-  const next = before ? newAction(document, name, before.atMs ?? 0) : null
-  return next ? withValue(document, ['actions', index], next) : document
+  const oldAction = document.actions?.[index]
+  const replacement = oldAction ? newAction(document, name, oldAction.atMs ?? 0) : null
+  return replacement ? withValue(document, ['actions', index], replacement) : document
 }

@@ -13,10 +13,12 @@ import { keyProposals, valueProposals } from './schemaAt.ts'
 import { createDebouncer } from './debouncer.ts'
 
 /** Longer texts are parsed only when the user pauses, so that typing stays fast. */
-const LONG_TEXT = 100_000
+const LONG_TEXT_CHARS = 100_000
 const DEBOUNCE_MS = 300
+const MAX_DETAIL_CHARS = 40
+const MAX_MARKED_ERRORS = 100
 /** Marks the changes that `setText` makes, which are not reported back through `onText`. */
-const SET_BY_PAGE = Annotation.define<boolean>()
+const NOT_BY_USER = Annotation.define<boolean>()
 
 /** Replaces CodeMirror's syntax colours with the plain text colour, so that every theme keeps its contrast. */
 const HIGHLIGHT_STYLE = HighlightStyle.define(
@@ -37,7 +39,7 @@ const THEME = EditorView.theme({
   },
 })
 
-/** Creates the completion source. It keeps the last JSON that parsed, which selects among the schema's variants. */
+/** Completions depend on other values, such as `kind`. As half-typed text does not parse, uses the last valid JSON. */
 function completionSource(text: string) {
   let lastValidJson = parseOrUndefined(text)
   return ({ state, pos, explicit }: CompletionContext): CompletionResult | null => {
@@ -46,15 +48,15 @@ function completionSource(text: string) {
     lastValidJson = parseOrUndefined(state.doc.toString()) ?? lastValidJson
     const proposals =
       position.what === 'key'
-        ? keyProposals(position.path, position.present, lastValidJson)
+        ? keyProposals(position.path, position.existingKeys, lastValidJson)
         : valueProposals(position.path, lastValidJson)
     if (proposals.length === 0) return null
-    const quoted = state.sliceDoc(position.from, position.from + 1) === '"'
+    const isQuoted = state.sliceDoc(position.from, position.from + 1) === '"'
     const options = proposals.map(({ label, text: apply, detail, info }) => ({
       apply,
-      detail: detail.slice(0, 40),
+      detail: detail.slice(0, MAX_DETAIL_CHARS),
       ...(info === '' ? {} : { info }),
-      ...(quoted ? { label: `"${label}"`, displayLabel: label } : { label }),
+      ...(isQuoted ? { label: `"${label}"`, displayLabel: label } : { label }),
     }))
     return { from: position.from, to: position.to, options }
   }
@@ -63,7 +65,7 @@ function completionSource(text: string) {
 /** Errors with their ranges in the text. A text that is not valid JSON has one error, at its start. */
 function diagnosticsOf(state: EditorState, issueText: Callbacks['issueText']): Diagnostic[] {
   const parsed = readScenarioCached(state.doc.toString())
-  return (parsed.ok ? [] : parsed.error.slice(0, 100)).map((issue) => ({
+  return (parsed.ok ? [] : parsed.error.slice(0, MAX_MARKED_ERRORS)).map((issue) => ({
     ...rangeOfJsonPointer(state, issue.path),
     severity: 'error',
     message: `${issue.path}: ${issueText(issue)}`,
@@ -87,8 +89,8 @@ export function createCodeEditor(parent: HTMLElement, text: string, label: strin
   }
   const changeListener = EditorView.updateListener.of(({ docChanged, transactions, state: { doc } }) => {
     if (!docChanged) return
-    const isUserEdit = !transactions.some((transaction) => transaction.annotation(SET_BY_PAGE))
-    if (isUserEdit && doc.length > LONG_TEXT) return debouncer.defer(reportText)
+    const isUserEdit = !transactions.some((transaction) => transaction.annotation(NOT_BY_USER))
+    if (isUserEdit && doc.length > LONG_TEXT_CHARS) return debouncer.defer(reportText)
     debouncer.cancel()
     queueMicrotask(markErrors) // After CodeMirror has finished this update.
     if (isUserEdit) onText(doc.toString())
@@ -110,12 +112,12 @@ export function createCodeEditor(parent: HTMLElement, text: string, label: strin
   })
 
   markErrors()
-  // Runs before the session's own listener, so that the last change is still stored.
+  // `capture` runs this before the listener that saves the session, so that the last change is saved too.
   window.addEventListener('pagehide', debouncer.flush, { capture: true })
   const setText = (next: string): void => {
     // The user is typing: the pending text takes precedence.
     if (debouncer.isPending() || next === view.state.doc.toString()) return
-    view.dispatch({ changes: { from: 0, to: view.state.doc.length, insert: next }, annotations: SET_BY_PAGE.of(true) })
+    view.dispatch({ changes: { from: 0, to: view.state.doc.length, insert: next }, annotations: NOT_BY_USER.of(true) })
   }
   /** Reports a pending change and removes the editor. */
   const close = (): void => {

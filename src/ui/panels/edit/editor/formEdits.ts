@@ -1,4 +1,4 @@
-/** Edits of a document for the form. Pure functions; keys unknown to the form are kept. */
+/** The form's edits of a scenario's JSON document. Pure functions; keys unknown to the form are kept. */
 import { asList, asObject, memberAt } from '#base/json.ts'
 import { expandedIds } from '#model/scenario/agent.ts'
 import type { FrameworkDocument, ScenarioDocument } from '#model/scenario/document.ts'
@@ -16,7 +16,7 @@ export function replaceAt(container: unknown, [key, ...rest]: Path, value: unkno
   return Object.fromEntries(entries.filter(([, member]) => member !== undefined))
 }
 
-/** Sets the value at a path; undefined removes the key, or the entry of a list. */
+/** `replaceAt` for a scenario document. */
 export function withValue(document: ScenarioDocument, path: Path, value: unknown): ScenarioDocument {
   return replaceAt(document, path, value) as ScenarioDocument // -- the editor parses it before it runs
 }
@@ -33,7 +33,7 @@ export function withEntry(document: ScenarioDocument, path: Path, entry: unknown
 }
 
 /** A name such as `agent-4` that no framework or agent has, not even an agent that an action adds. */
-function freeId({ agents, frameworks, actions = [] }: ScenarioDocument, prefix: string, firstNumber: number): string {
+function unusedId({ agents, frameworks, actions = [] }: ScenarioDocument, prefix: string, firstNumber: number): string {
   const addedAgents = actions.flatMap((action) => (action.do === 'addAgent' ? [action.agent] : []))
   const taken = new Set([
     ...[...agents, ...addedAgents].flatMap(({ id, count }) => expandedIds(id, count)),
@@ -49,12 +49,12 @@ const UNCOPIED_AGENT_KEYS = ['count', 'agentId', 'hostname', 'reserved', 'execut
 /** Adds an agent that is configured like the last one, without its identity and what runs on it. */
 export function withNewAgent(document: ScenarioDocument): ScenarioDocument {
   const copied = Object.entries(document.agents.at(-1) ?? {}).filter(([key]) => !UNCOPIED_AGENT_KEYS.includes(key))
-  const id = freeId(document, 'agent', document.agents.length + 1)
+  const id = unusedId(document, 'agent', document.agents.length + 1)
   return withEntry(document, ['agents'], { ...Object.fromEntries(copied), id })
 }
 
 export function withNewFramework(document: ScenarioDocument): ScenarioDocument {
-  const id = freeId(document, 'batch', document.frameworks.length + 1)
+  const id = unusedId(document, 'batch', document.frameworks.length + 1)
   return withEntry(document, ['frameworks'], { id, kind: 'batch' })
 }
 
@@ -86,10 +86,10 @@ export function withAttributes(document: ScenarioDocument, index: number, text: 
 }
 
 /** Renames a role and keeps its position; returns the document unchanged if the name is taken. */
-export function withRoleName(document: ScenarioDocument, name: string, next: string): ScenarioDocument {
+export function withRoleName(document: ScenarioDocument, name: string, newName: string): ScenarioDocument {
   const roles = document.roles ?? {}
-  if (next in roles) return document
-  const renamed = Object.entries(roles).map(([key, role]) => [key === name ? next : key, role])
+  if (newName in roles) return document
+  const renamed = Object.entries(roles).map(([key, role]) => [key === name ? newName : key, role])
   return { ...document, roles: Object.fromEntries(renamed) }
 }
 

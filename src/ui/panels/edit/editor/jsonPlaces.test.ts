@@ -37,8 +37,8 @@ describe('a JSON pointer in text', () => {
 describe('the place of the cursor', () => {
   it('is a key, with the path of its object', () => {
     expect(place('{"agents": [{"id": "a", "res|"}]}')).toMatchObject({ what: 'key', path: ['agents', '0'] })
-    expect(place('{"master": {|}}')).toMatchObject({ what: 'key', path: ['master'], present: [] })
-    expect(place('{"version": 1, |}')).toMatchObject({ what: 'key', path: [], present: ['version'] })
+    expect(place('{"master": {|}}')).toMatchObject({ what: 'key', path: ['master'], existingKeys: [] })
+    expect(place('{"version": 1, |}')).toMatchObject({ what: 'key', path: [], existingKeys: ['version'] })
   })
 
   it('is a value with its own path', () => {

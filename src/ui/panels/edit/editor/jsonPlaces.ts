@@ -20,26 +20,26 @@ function keyOf(state: EditorState, property: Node): string {
   return String(parseOrUndefined(quoted) ?? quoted.replaceAll('"', ''))
 }
 
-/** The item of an array, or the `"key": value` property of an object. A property as `node` stands for its value. */
+/** The item of an array, or the `"key": value` property of an object. If `node` is a property, looks in its value. */
 function childAt(state: EditorState, node: Node, key: string): Node | undefined {
   const container = node.name === 'Property' ? childValues(node)[0] : node
   if (container?.name === 'Array') return childValues(container)[Number(key)]
   return container?.getChildren('Property').find((property) => keyOf(state, property) === key)
 }
 
-/** Range of the value that a JSON pointer refers to, or of its closest existing parent. */
+/** The text range to underline for a JSON pointer: its target, or the target's closest existing parent. */
 export function rangeOfJsonPointer(state: EditorState, pointer: string): Pick<Node, 'from' | 'to'> {
   const tree = ensureSyntaxTree(state, state.doc.length, MAX_PARSE_MS)
-  let found = tree && childValues(tree.topNode)[0]
-  if (!found) return { from: 0, to: Math.min(1, state.doc.length) }
+  let deepest = tree && childValues(tree.topNode)[0]
+  if (!deepest) return { from: 0, to: Math.min(1, state.doc.length) }
   for (const escapedKey of pointer.split('/').slice(1)) {
     if (escapedKey === '') break
-    const child = childAt(state, found, escapedKey.replaceAll('~1', '/').replaceAll('~0', '~'))
+    const child = childAt(state, deepest, escapedKey.replaceAll('~1', '/').replaceAll('~0', '~'))
     if (!child) break
-    found = child
+    deepest = child
   }
-  const marksOnlyBracket = found.name === 'Object' || found.name === 'Array'
-  return { from: found.from, to: marksOnlyBracket ? Math.min(found.from + 1, state.doc.length) : found.to }
+  const marksOnlyBracket = deepest.name === 'Object' || deepest.name === 'Array'
+  return { from: deepest.from, to: marksOnlyBracket ? Math.min(deepest.from + 1, state.doc.length) : deepest.to }
 }
 
 /** Position of the cursor in the JSON structure. In `{"agents": [{"i|` it is a key at the path `['agents', '0']`. */
@@ -51,7 +51,7 @@ export interface JsonPosition {
   readonly from: number
   readonly to: number
   /** Existing keys of the object. */
-  readonly present: readonly string[]
+  readonly existingKeys: readonly string[]
 }
 
 function pathTo(state: EditorState, node: Node): readonly string[] {
@@ -73,18 +73,18 @@ export function jsonPositionAt(state: EditorState, pos: number): JsonPosition | 
   const token = tree.resolveInner(pos, -1)
   const isQuoted = token.name === 'PropertyName' || token.name === 'String'
   const [from, to] = isQuoted ? [token.from, Math.max(pos, token.to)] : [wordStart(state, pos), pos]
-  // The closest property, array or object around the cursor decides.
+  // The closest property, array or object around the cursor decides whether a key or a value is being typed.
   for (let node: Node | null = token; node; node = node.parent) {
     const isAfterColon =
       node.name === 'Property' && token.name !== 'PropertyName' && state.sliceDoc(node.from, pos).includes(':')
-    if (isAfterColon) return { path: pathTo(state, node), what: 'value', from, to, present: [] }
+    if (isAfterColon) return { path: pathTo(state, node), what: 'value', from, to, existingKeys: [] }
     if (node.name === 'Array') {
       const index = childValues(node).filter((value) => value.to < pos).length
-      return { path: [...pathTo(state, node), String(index)], what: 'value', from, to, present: [] }
+      return { path: [...pathTo(state, node), String(index)], what: 'value', from, to, existingKeys: [] }
     }
     if (node.name === 'Object') {
-      const present = node.getChildren('Property').map((property) => keyOf(state, property))
-      return { path: pathTo(state, node), what: 'key', from, to, present }
+      const existingKeys = node.getChildren('Property').map((property) => keyOf(state, property))
+      return { path: pathTo(state, node), what: 'key', from, to, existingKeys }
     }
   }
   return null

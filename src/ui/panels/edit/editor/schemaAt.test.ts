@@ -11,8 +11,8 @@ const DOCUMENT = {
   actions: [{ atMs: 1, do: 'crashAgent' }],
 }
 
-function keys(path: string[], present: string[] = []): readonly string[] {
-  return keyProposals(path, present, DOCUMENT).map(({ label }) => label)
+function keys(path: string[], existingKeys: string[] = []): readonly string[] {
+  return keyProposals(path, existingKeys, DOCUMENT).map(({ label }) => label)
 }
 
 describe('completion from the schema', () => {

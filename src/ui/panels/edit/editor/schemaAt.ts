@@ -7,9 +7,9 @@ const SCHEMA = scenarioSchema()
 
 /** Resolves references, and returns the `anyOf` and `oneOf` alternatives that the current value does not exclude. */
 function alternatives(schema: JsonSchema, value: unknown): readonly JsonSchema[] {
-  const name = typeof schema['$ref'] === 'string' ? schema['$ref'].replace('#/$defs/', '') : null
-  if (name !== null) {
-    const target = asObject(asObject(SCHEMA['$defs'])?.[name])
+  const refName = typeof schema['$ref'] === 'string' ? schema['$ref'].replace('#/$defs/', '') : null
+  if (refName !== null) {
+    const target = asObject(asObject(SCHEMA['$defs'])?.[refName])
     return target ? alternatives(target, value) : []
   }
   const choices = [...asObjects(schema['anyOf']), ...asObjects(schema['oneOf'])]
@@ -20,27 +20,27 @@ function alternatives(schema: JsonSchema, value: unknown): readonly JsonSchema[]
 
 /** Whether a value fits an alternative: none of its constants, such as `kind` or `do`, is contradicted. */
 function fits(schema: JsonSchema, value: unknown): boolean {
-  const given = asObject(value)
+  const object = asObject(value)
   const properties = asObject(schema['properties'])
-  if (!given || !properties) return true
+  if (!object || !properties) return true
   return Object.entries(properties).every(([key, property]) => {
     const constant = asObject(property)?.['const']
-    return constant === undefined || given[key] === undefined || given[key] === constant
+    return constant === undefined || object[key] === undefined || object[key] === constant
   })
 }
 
-function childSchema(schema: JsonSchema, part: string): JsonSchema | undefined {
-  const item = /^\d+$/.test(part) ? (asObjects(schema['prefixItems'])[Number(part)] ?? schema['items']) : undefined
-  return asObject(memberAt(schema, ['properties', part])) ?? asObject(item) ?? asObject(schema['additionalProperties'])
+function childSchema(schema: JsonSchema, key: string): JsonSchema | undefined {
+  const item = /^\d+$/.test(key) ? (asObjects(schema['prefixItems'])[Number(key)] ?? schema['items']) : undefined
+  return asObject(memberAt(schema, ['properties', key])) ?? asObject(item) ?? asObject(schema['additionalProperties'])
 }
 
 /** All schemas that may apply at a path. `document`: the current value, as far as it can be parsed. */
 export function schemasAt(path: readonly string[], document: unknown): readonly JsonSchema[] {
   let schemas = alternatives(SCHEMA, document)
-  for (const [depth, part] of path.entries()) {
+  for (const [depth, key] of path.entries()) {
     const value = memberAt(document, path.slice(0, depth + 1))
     schemas = schemas.flatMap((schema) => {
-      const found = childSchema(schema, part)
+      const found = childSchema(schema, key)
       return found ? alternatives(found, value) : []
     })
   }
@@ -51,6 +51,7 @@ export interface Proposal {
   readonly label: string
   /** Text that the completion inserts. */
   readonly text: string
+  /** The value's type and its description, under CodeMirror's names. */
   readonly detail: string
   readonly info: string
 }
@@ -74,14 +75,14 @@ function sampleJson(schema: JsonSchema): string {
 /** Completions for keys that are missing in the object at a path. */
 export function keyProposals(
   path: readonly string[],
-  present: readonly string[],
+  existingKeys: readonly string[],
   document: unknown,
 ): readonly Proposal[] {
   const found = new Map<string, Proposal>()
   for (const schema of schemasAt(path, document)) {
     for (const [key, property] of Object.entries(asObject(schema['properties']) ?? {})) {
       const child = asObject(property)
-      if (!child || present.includes(key) || found.has(key)) continue
+      if (!child || existingKeys.includes(key) || found.has(key)) continue
       const info = typeof child['description'] === 'string' ? child['description'] : ''
       const text = `${JSON.stringify(key)}: ${sampleJson(child)}`
       found.set(key, { label: key, text, detail: typeLabel(child), info })
@@ -93,8 +94,8 @@ export function keyProposals(
 /** Completions for the value at a path: of an enumeration, a constant, or a boolean. */
 export function valueProposals(path: readonly string[], document: unknown): readonly Proposal[] {
   // The value that is being typed must not exclude its own alternatives, so we remove it first.
-  const steps = path.map((part) => (/^\d+$/.test(part) ? Number(part) : part))
-  const schemas = schemasAt(path, replaceAt(document, steps, undefined))
+  const typedPath = path.map((key) => (/^\d+$/.test(key) ? Number(key) : key))
+  const schemas = schemasAt(path, replaceAt(document, typedPath, undefined))
   const values = schemas.flatMap((schema): readonly unknown[] => {
     if (schema['const'] !== undefined) return [schema['const']]
     if (Array.isArray(schema['enum'])) return schema['enum'] as readonly unknown[]

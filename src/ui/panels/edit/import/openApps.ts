@@ -21,57 +21,58 @@ import { mayHaveApps, submitAll, prepareSubmissions, type ValidatedImport } from
 const MAX_SEPARATE_NOTICES = 3
 
 /** Shows a notice with a sentence that is already translated. */
-export function showNotice(app: App, text: string, tone: Notice['tone'], act?: Notice['button']): void {
-  app.intents.notify({ key: 'notice.import.said', params: { text }, tone, ...(act && { button: act }) })
+export function showNotice(page: App, text: string, tone: Notice['tone'], button?: Notice['button']): void {
+  page.intents.notify({ key: 'notice.import.said', params: { text }, tone, ...(button && { button }) })
 }
 
 /** Reports a file that is not an app, with its recognized type. */
-function reportUnknownFile(app: App, words: Words, { name, found }: ReadFile): void {
+function reportUnknownFile(page: App, words: Words, { name, found }: ReadFile): void {
   if (found.kind === 'foreign')
-    showNotice(app, `${name}: ${words.with(IMPORT_TEXTS).t(`foreign.${found.what}`)}`, 'error')
-  else if (found.kind === 'run') app.intents.notify({ key: 'notice.import.trace', params: { name }, tone: 'error' })
-  else app.intents.notify({ key: 'notice.import.unknown', params: { name }, tone: 'error' })
+    showNotice(page, `${name}: ${words.with(IMPORT_TEXTS).t(`foreign.${found.what}`)}`, 'error')
+  else if (found.kind === 'run') page.intents.notify({ key: 'notice.import.trace', params: { name }, tone: 'error' })
+  else page.intents.notify({ key: 'notice.import.unknown', params: { name }, tone: 'error' })
 }
 
-/** `notes` collects remarks for the caller's notice. */
-export function openApps(app: App, words: Words, files: readonly ReadFile[], notes: Notes, inNewCluster: boolean) {
+/** Submits the files' apps, or reports that they have none. `notes` collects remarks for the caller's notice. */
+export function openApps(page: App, words: Words, files: readonly ReadFile[], notes: Notes, inNewCluster: boolean) {
   for (const { name, found } of files) if (found.kind === 'apps' && found.apps.length === 0) notes.add('noApps', name)
-  if (files.some(mayHaveApps)) return inNewCluster ? openInDcos(app, files) : submitToOpenCluster(app, words, files)
+  if (files.some(mayHaveApps)) return inNewCluster ? openInDcos(page, files) : submitToOpenCluster(page, words, files)
   if (files.length > MAX_SEPARATE_NOTICES) for (const { name } of files) notes.add('foreign', name)
-  else for (const file of files) reportUnknownFile(app, words, file)
+  else for (const file of files) reportUnknownFile(page, words, file)
 }
 
 /** A notice's button that opens the apps in a DC/OS cluster. */
 const dcosButton = (run: () => void) => ({ label: 'notice.import.dcos', run }) as const
 
-function submitToOpenCluster(app: App, words: Words, files: readonly ReadFile[]): void {
-  const marathon = currentBranch(app.store.getState()).scenario.frameworks.find(({ kind }) => kind === 'marathon')
-  const openInNewCluster = (): void => openInDcos(app, files)
-  const act = dcosButton(openInNewCluster)
-  if (!marathon) return app.intents.notify({ key: 'notice.import.noMarathon', params: {}, tone: 'error', button: act })
-  const submissions = prepareSubmissions(app.store.getState(), marathon.id, files)
-  const { at } = app.store.getState().cursor
-  markImported(app.opener.writer)
-  if (!submitAll(app, words, marathon.id, submissions)) return
-  notifyOfWarnings(app)
-  showImportResult(app, submissions, { openInNewCluster, changedAtMs: at })
+function submitToOpenCluster(page: App, words: Words, files: readonly ReadFile[]): void {
+  const marathon = currentBranch(page.store.getState()).scenario.frameworks.find(({ kind }) => kind === 'marathon')
+  const openInNewCluster = (): void => openInDcos(page, files)
+  const button = dcosButton(openInNewCluster)
+  if (!marathon) return page.intents.notify({ key: 'notice.import.noMarathon', params: {}, tone: 'error', button })
+  const submissions = prepareSubmissions(page.store.getState(), marathon.id, files)
+  const { at } = page.store.getState().cursor
+  markImported(page.opener.writer)
+  if (!submitAll(page, words, marathon.id, submissions)) return
+  notifyOfWarnings(page)
+  showImportResult(page, submissions, { openInNewCluster, changedAtMs: at })
 }
 
 const NOTICES_WITH_DCOS_BUTTON: ReadonlySet<string> = new Set(['notice.import.submitted', 'notice.import.noMarathon'])
 
 /** Opens a standard DC/OS cluster and submits the apps one after the other. */
-function openInDcos(app: App, files: readonly ReadFile[]): void {
+function openInDcos(page: App, files: readonly ReadFile[]): void {
   // Apps are validated against the open cluster, so it is opened empty first, and then again with the valid apps.
-  const issues = openScenarioInput(app.opener, DCOS_CLUSTER)
+  const issues = openScenarioInput(page.opener, DCOS_CLUSTER)
   if (issues.length > 0) return
-  const submissions = prepareSubmissions(app.store.getState(), 'marathon', files)
+  const submissions = prepareSubmissions(page.store.getState(), 'marathon', files)
   const submits = submissions.accepted.map(({ request }) => request)
-  if (submits.length > 0) openScenarioInput(app.opener, withSubmits(DCOS_CLUSTER, submits))
-  markImported(app.opener.writer)
-  app.intents.setPlaying(submits.length > 0)
-  for (const { n, key } of app.store.getState().notices) if (NOTICES_WITH_DCOS_BUTTON.has(key)) app.intents.dismiss(n)
-  notifyOfWarnings(app)
-  showImportResult(app, submissions, { openInNewCluster: null, changedAtMs: 0 })
+  if (submits.length > 0) openScenarioInput(page.opener, withSubmits(DCOS_CLUSTER, submits))
+  markImported(page.opener.writer)
+  page.intents.setPlaying(submits.length > 0)
+  for (const { n: noticeId, key } of page.store.getState().notices)
+    if (NOTICES_WITH_DCOS_BUTTON.has(key)) page.intents.dismiss(noticeId)
+  notifyOfWarnings(page)
+  showImportResult(page, submissions, { openInNewCluster: null, changedAtMs: 0 })
 }
 
 /**
@@ -83,17 +84,17 @@ function showImportResult(
   { accepted, refused, unknownFiles }: ValidatedImport,
   planOptions: Pick<ImportPlan, 'openInNewCluster' | 'changedAtMs'>,
 ): void {
-  const changed = new Set(accepted.flatMap(({ ids, isChange }) => (isChange ? ids : [])))
+  const changed = new Set(accepted.flatMap(({ ids, isUpdate }) => (isUpdate ? ids : [])))
   const apps = accepted.flatMap(({ ids }) => ids)
   importPlanStore.setState({ ...planOptions, apps, refused, unknownFiles, changed })
-  const count = apps.length + refused.length + unknownFiles.length
+  const itemCount = apps.length + refused.length + unknownFiles.length
   const [refusedApp] = refused
-  if (count > 1 || changed.size > 0) openDialog(panels, 'plan')
+  if (itemCount > 1 || changed.size > 0) openDialog(panels, 'plan')
   else if (refusedApp) {
     intents.setDraft('submit', refusedApp.text)
     openDialog(panels, 'submit')
   } else if (accepted.length === 1 && unknownFiles.length === 0 && planOptions.openInNewCluster) {
-    const act = dcosButton(planOptions.openInNewCluster)
-    intents.notify({ key: 'notice.import.submitted', params: { name: apps[0] ?? '/' }, tone: 'info', button: act })
+    const button = dcosButton(planOptions.openInNewCluster)
+    intents.notify({ key: 'notice.import.submitted', params: { name: apps[0] ?? '/' }, tone: 'info', button })
   }
 }

@@ -28,8 +28,8 @@ const MAX_MB = 64
 const MAX_NAMES = 20
 const MAX_LINK_LENGTH = 200_000
 
-/** `isFirst`: the user has not opened anything yet, so imported apps get a cluster of their own. */
-export async function openSources(app: App, words: Words, sources: readonly Source[], isFirst = false): Promise<void> {
+/** `newCluster`: imported apps get a cluster of their own instead of joining the open one. */
+export async function openSources(app: App, words: Words, sources: readonly Source[], newCluster = false) {
   // `isInside`: the file was found in a folder or an archive, not chosen by itself.
   const isLog = await Promise.all(sources.map(async (source) => !source.isInside && (await isLogFile(source))))
   const documents = sources.filter((_, i) => !isLog[i])
@@ -38,33 +38,33 @@ export async function openSources(app: App, words: Words, sources: readonly Sour
   const hasLog = isLog.includes(true) || input.unneeded.some(isLogName) || input.files.some(containsLog)
   // The log viewer gets all sources, and finds the logs in them itself.
   const logs = hasLog ? sources.map(({ name, isInside, blob }) => ({ name, isInside, blob })) : []
-  openWithLogs(app, words, input, logs, isFirst)
+  openWithLogs(app, words, input, logs, newCluster)
 }
 
-export async function openText(app: App, words: Words, text: string, isFirst = false): Promise<void> {
+export async function openText(app: App, words: Words, text: string, newCluster = false): Promise<void> {
   const fragment = fragmentOfBareLink(text)
   if (fragment !== null) return void openLink(app.opener, fragment, { restore: false })
   const name = words.t('import.pasted')
   const input = await readPasted(name, text)
   const logs = input.files.some(containsLog) ? [{ name, isInside: false, blob: new Blob([text]) }] : []
-  openWithLogs(app, words, input, logs, isFirst)
+  openWithLogs(app, words, input, logs, newCluster)
 }
 
 const isLogOnly = ({ found }: ReadFile): boolean => found.kind === 'foreign' && found.what === 'log'
 const containsLog = (file: ReadFile): boolean => isLogOnly(file) || Boolean(file.post?.log)
 
 /** Logs alone are shown at once. Beside other files they are only offered in a notice, unless a post quotes them. */
-function openWithLogs(app: App, words: Words, input: ReadFiles, logs: readonly LogFileRef[], isFirst: boolean): void {
-  if (logs.length === 0) return openFiles(app, words, input, isFirst)
+function openWithLogs(app: App, words: Words, input: ReadFiles, logs: readonly LogFileRef[], newCluster: boolean) {
+  if (logs.length === 0) return openFiles(app, words, input, newCluster)
   const otherFiles = input.files.filter((file) => !isLogOnly(file))
   if (otherFiles.every(({ found }) => found.kind === 'unknown')) return openLogs(app, logs)
-  openFiles(app, words, { ...input, files: otherFiles }, isFirst)
+  openFiles(app, words, { ...input, files: otherFiles }, newCluster)
   if (input.files.some(({ post }) => post?.log)) return showLogOfPost(app, words, logs)
   const button = { label: 'notice.import.logs', run: () => openLogs(app, logs) } as const
   showNotice(app, words.with(LOGS_TEXTS).t('offer'), 'info', button)
 }
 
-/** The log tells what really happened, so it replaces any dialog about the post's app. A notice leads back to that. */
+/** The log tells what really happened, so it replaces any dialog about the post's app. A notice can reopen it. */
 function showLogOfPost(app: App, words: Words, logs: readonly LogFileRef[]): void {
   const { dialog } = app.panels.getState()
   openLogs(app, logs)
@@ -73,10 +73,11 @@ function showLogOfPost(app: App, words: Words, logs: readonly LogFileRef[]): voi
   showNotice(app, words.with(LOGS_TEXTS).t('postedApp'), 'warning', { label: 'notice.import.show', run: reopenDialog })
 }
 
-function openFiles(app: App, words: Words, input: ReadFiles, isFirst: boolean): void {
+function openFiles(app: App, words: Words, input: ReadFiles, newCluster: boolean): void {
   const { files } = input
-  // The notices of the previous import would be taken for those of this one.
-  for (const { n, key } of app.store.getState().notices) if (key.startsWith('notice.import.')) app.intents.dismiss(n)
+  // Dismiss the notices of the previous import, which would be taken for those of this one.
+  for (const { n: noticeId, key } of app.store.getState().notices)
+    if (key.startsWith('notice.import.')) app.intents.dismiss(noticeId)
   const notes = new Notes()
   const link = files.find(({ text }) => text.length < MAX_LINK_LENGTH && fragmentOfBareLink(text) !== null)
   const lesson = files.find(({ text }) => isLessonText(text))
@@ -87,7 +88,7 @@ function openFiles(app: App, words: Words, input: ReadFiles, isFirst: boolean): 
   else if (lesson) void playLessonFile(app, lesson.text, lesson.name)
   else if (scenario) openDocument(app, scenario.name, scenario.text)
   else if (files.some(({ found }) => found.kind === 'cluster')) openCluster(app, files, notes)
-  else if (files.length > 0) openApps(app, words, files, notes, isFirst)
+  else if (files.length > 0) openApps(app, words, files, notes, newCluster)
   for (const file of files) if (standalone && file !== standalone) notes.add('besideScenario', file.name)
   reportImport(app, words, input, notes)
 }
@@ -96,11 +97,11 @@ function openFiles(app: App, words: Words, input: ReadFiles, isFirst: boolean): 
 function reportImport(app: App, words: Words, { files, unreadable, unneeded }: ReadFiles, notes: Notes): void {
   for (const name of unneeded) notes.add('unneeded', name)
   notePosts(files, notes)
-  const { maybe, gap } = words.with(IMPORT_TEXTS)
+  const { maybe: translateOr, gap } = words.with(IMPORT_TEXTS)
   const allNotes = notes.all(MAX_NAMES)
   const isHarmless = files.length > 0 && allNotes.every(({ key }) => key === 'unneeded' || key === 'posted')
-  const noteTexts = allNotes.map(({ key, params }) => maybe(`note.${key}`, params, key))
+  const noteTexts = allNotes.map(({ key, params }) => translateOr(`note.${key}`, params, key))
   if (noteTexts.length > 0) showNotice(app, noteTexts.join(gap), isHarmless ? 'info' : 'warning')
-  const errors = unreadable.map(({ name, reason }) => maybe(`unread.${reason.why}`, { name, ...reason }, name))
+  const errors = unreadable.map(({ name, reason }) => translateOr(`unread.${reason.why}`, { name, ...reason }, name))
   if (errors.length > 0) showNotice(app, abbreviateNames(errors, MAX_NAMES, gap), 'error')
 }

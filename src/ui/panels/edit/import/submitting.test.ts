@@ -16,8 +16,8 @@ it('updates an existing app of a group that has a refused app', async () => {
   const { accepted, refused } = await importGroup({ apps: [app('/web', 2), app('/new'), app('/bad', -1)] })
   expect(refused.map(({ id }) => id)).toEqual(['/bad'])
   expect(accepted).toMatchObject([
-    { ids: ['/web'], isChange: true },
-    { ids: ['/new'], isChange: false },
+    { ids: ['/web'], isUpdate: true },
+    { ids: ['/new'], isUpdate: false },
   ])
 })
 

@@ -31,7 +31,7 @@ export interface Submission {
   readonly ids: readonly string[]
   readonly request: Submit
   /** Whether the app exists already and is updated. */
-  readonly isChange: boolean
+  readonly isUpdate: boolean
 }
 
 /** What becomes of an imported definition: a request to send, or Marathon's errors to show. */
@@ -84,42 +84,42 @@ function refusalOfBrokenJson({ name, text }: ReadFile, cluster: ClusterView): Re
   return { id, name, text, problems: validateAppsText(text, cluster).problems }
 }
 
-function appSubmission(app: JsonDocument, { isChange }: { isChange: boolean }): Submission {
-  return { ids: [idOf(app)], request: { do: 'submitApp', app }, isChange }
+function appSubmission(app: JsonDocument, { isUpdate }: { isUpdate: boolean }): Submission {
+  return { ids: [idOf(app)], request: { do: 'submitApp', app }, isUpdate }
 }
 
 /** Validates the text, and returns it with Marathon's errors; null if Marathon accepts it. */
-function refusal(id: string, name: string, text: string, cluster: ClusterView): RefusedApp | null {
+function findRefusal(id: string, name: string, text: string, cluster: ClusterView): RefusedApp | null {
   const problems = validateAppsText(text, cluster).apps.flatMap((app) => app.problems)
   return problems.length > 0 ? { id: id || name, name, text, problems } : null
 }
 
 function isValidUpdate(app: JsonDocument, cluster: ClusterView): boolean {
-  const before = cluster.apps.find(({ id }) => id === idOf(app))
-  return before !== undefined && mergeAppUpdate(before, app, cluster).ok
+  const existing = cluster.apps.find(({ id }) => id === idOf(app))
+  return existing !== undefined && mergeAppUpdate(existing, app, cluster).ok
 }
 
 function appOutcome({ name, text }: ReadFile, app: JsonDocument, isOnlyApp: boolean, cluster: ClusterView): Outcome {
-  if (isValidUpdate(app, cluster)) return appSubmission(app, { isChange: true })
+  if (isValidUpdate(app, cluster)) return appSubmission(app, { isUpdate: true })
   const appText = isOnlyApp ? text : toIndentedJson(app)
-  return refusal(idOf(app), name, appText, cluster) ?? appSubmission(app, { isChange: false })
+  return findRefusal(idOf(app), name, appText, cluster) ?? appSubmission(app, { isUpdate: false })
 }
 
 function podOutcome({ name }: ReadFile, pod: JsonDocument, cluster: ClusterView): Outcome {
   const id = idOf(pod)
-  const isChange = cluster.pods.includes(id)
-  const request = podRequest(pod, isChange ? id : null)
-  return refusal(id, name, toIndentedJson(pod), cluster) ?? { ids: [id], request, isChange }
+  const isUpdate = cluster.pods.includes(id)
+  const request = podRequest(pod, isUpdate ? id : null)
+  return findRefusal(id, name, toIndentedJson(pod), cluster) ?? { ids: [id], request, isUpdate }
 }
 
 /** Submits a group as a whole if Marathon accepts all its apps as new, else app by app. Pods go to `podOutcome`. */
 function groupOutcomes({ name, text }: ReadFile, group: JsonDocument, cluster: ClusterView): readonly Outcome[] {
-  const pods = new Set(podsInGroup(group).map(idOf))
+  const podIds = new Set(podsInGroup(group).map(idOf))
   const validated = validateAppsText(text, cluster).apps
-  const invalidAsNew = validated.filter(({ id, problems }) => problems.length > 0 && !pods.has(id))
+  const invalidAsNew = validated.filter(({ id, problems }) => problems.length > 0 && !podIds.has(id))
   if (invalidAsNew.length === 0) {
     const submits = groupSubmits(groupWithoutStatusFields(group))
-    return submits.map((request) => ({ ids: appsOfSubmit(request).map(idOf), request, isChange: false }))
+    return submits.map((request) => ({ ids: appsOfSubmit(request).map(idOf), request, isUpdate: false }))
   }
   const apps = appsInGroup(group).map((app) => withoutStatusFields(app))
   const refused = invalidAsNew.flatMap(({ id, problems }) => {
@@ -128,17 +128,17 @@ function groupOutcomes({ name, text }: ReadFile, group: JsonDocument, cluster: C
     return { id: canonicalPath(id), name, text: toIndentedJson(app), problems }
   })
   const valid = apps.filter((app) => !refused.some(({ id }) => id === idOf(app)))
-  return [...refused, ...valid.map((app) => appSubmission(app, { isChange: isValidUpdate(app, cluster) }))]
+  return [...refused, ...valid.map((app) => appSubmission(app, { isUpdate: isValidUpdate(app, cluster) }))]
 }
 
-/** Adds all requests in one edit, one millisecond after the cursor; returns false if the scenario refuses it. */
-export function submitAll(app: App, words: Words, framework: string, { accepted }: ValidatedImport): boolean {
+/** Adds all requests to the scenario, 1 ms after the playback cursor; returns false if the edit is invalid. */
+export function submitAll(page: App, words: Words, framework: string, { accepted }: ValidatedImport): boolean {
   if (accepted.length === 0) return true
-  const { store, intents } = app
+  const { store, intents } = page
   const session = store.getState()
   let { document } = currentBranch(session)
-  for (const { request, isChange } of accepted) {
-    const actionName = request.do === 'submitApp' && isChange ? 'updateApp' : request.do
+  for (const { request, isUpdate } of accepted) {
+    const actionName = request.do === 'submitApp' && isUpdate ? 'updateApp' : request.do
     document = withActionAfter(document, { ...request, do: actionName, framework }, session.cursor.at)
   }
   const errors = intents.edit(

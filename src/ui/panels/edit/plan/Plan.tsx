@@ -11,8 +11,9 @@ import { Icon } from '../../../widgets/Icon.tsx'
 import styles from './plan.module.css'
 import { type AppOutcome, isDeployed, useOutcomes } from './useOutcomes.ts'
 
-const MAX_AGENTS = 4
+const MAX_LISTED_AGENTS = 4
 
+/** `cause`: why the app waits, as text. `settled`: the simulation ahead has finished, so the outcome is final. */
 function ImportedAppRow({ id, app, cause, upgrade, settled }: AppOutcome & { settled: boolean }): ReactNode {
   const { panels } = useApp()
   const words = useWords(IMPORT_TEXTS)
@@ -25,8 +26,8 @@ function ImportedAppRow({ id, app, cause, upgrade, settled }: AppOutcome & { set
     if (cause !== null) return words.t('plan.waits', { running, wanted, why: cause })
     if (state !== 'runs') return words.t(settled ? 'plan.stuck' : 'plan.starts', { running, wanted })
     const agents = [...new Set(app.tasks.filter((task) => task.state === 'running').map(({ agent }) => agent))]
-    const more = agents.length > MAX_AGENTS ? [`+${agents.length - MAX_AGENTS}`] : []
-    return words.t('plan.runs', { where: words.series([...agents.slice(0, MAX_AGENTS), ...more]) })
+    const more = agents.length > MAX_LISTED_AGENTS ? [`+${agents.length - MAX_LISTED_AGENTS}`] : []
+    return words.t('plan.runs', { where: words.series([...agents.slice(0, MAX_LISTED_AGENTS), ...more]) })
   }
   const upgradeText = (): string => {
     if (!upgrade) return ''
@@ -48,7 +49,7 @@ function ImportedAppRow({ id, app, cause, upgrade, settled }: AppOutcome & { set
 function RefusedAppRow({ app: { id, text, problems } }: { readonly app: RefusedApp }): ReactNode {
   const { panels, intents } = useApp()
   const { t, maybe } = useWords(IMPORT_TEXTS)
-  const correct = (): void => {
+  const openInSubmitDialog = (): void => {
     intents.setDraft('submit', text)
     openDialog(panels, 'submit')
   }
@@ -63,7 +64,7 @@ function RefusedAppRow({ app: { id, text, problems } }: { readonly app: RefusedA
         {t('plan.refused', { words: adviceText ?? marathonError })}
         {adviceText ? <small lang="en">{marathonError}</small> : null}
       </span>
-      <Button onClick={correct}>{t('plan.fix')}</Button>
+      <Button onClick={openInSubmitDialog}>{t('plan.fix')}</Button>
     </li>
   )
 }
@@ -72,9 +73,9 @@ export function Plan(): ReactNode {
   const { t, maybe } = useWords(IMPORT_TEXTS)
   const plan = useStore(importPlanStore)
   const { refused, unknownFiles, openInNewCluster } = plan
-  const { outcomes: rows, settled } = useOutcomes(plan)
-  const running = rows.filter(isDeployed).length
-  const problemsFirst = settled ? rows.toSorted((a, b) => Number(isDeployed(a)) - Number(isDeployed(b))) : rows
+  const { outcomes, settled } = useOutcomes(plan)
+  const running = outcomes.filter(isDeployed).length
+  const problemsFirst = settled ? outcomes.toSorted((a, b) => Number(isDeployed(a)) - Number(isDeployed(b))) : outcomes
   return (
     <DialogFrame
       title={t('plan.title')}
@@ -82,7 +83,7 @@ export function Plan(): ReactNode {
       actions={openInNewCluster === null ? null : <Button onClick={openInNewCluster}>{t('notice.import.dcos')}</Button>}
     >
       <p className={styles.sum} aria-live="polite">
-        {t('plan.sum', { running, count: rows.length, refused: refused.length })}
+        {t('plan.sum', { running, count: outcomes.length, refused: refused.length })}
       </p>
       <ul aria-label={t('plan.title')} aria-busy={!settled}>
         {refused.map((app) => (
@@ -95,8 +96,8 @@ export function Plan(): ReactNode {
             <span>{maybe(`foreign.${what}`, {}, what)}</span>
           </li>
         ))}
-        {problemsFirst.map((row) => (
-          <ImportedAppRow key={row.id} {...row} settled={settled} />
+        {problemsFirst.map((outcome) => (
+          <ImportedAppRow key={outcome.id} {...outcome} settled={settled} />
         ))}
       </ul>
     </DialogFrame>

@@ -29,27 +29,27 @@ import { type Navigation, useNavigation } from './useNavigation.ts'
 const Machine = lazily(async () => (await import('../../inspect/machine/Machine.tsx')).Machine)
 
 /** Shows the summary, unless the user has selected a record or asked for the cluster of one run. */
-function SummaryColumn({ apps, navigation }: { readonly apps: Both<App>; readonly navigation: Navigation }): ReactNode {
+function SummaryColumn({ contexts, navigation }: Readonly<{ contexts: Both<App>; navigation: Navigation }>): ReactNode {
   const { t } = useWords(COMPARE_TEXTS)
   const [clusterSide, setClusterSide] = useState<SideName | null>(null)
   const hasLeftSelection = useSession(({ selection }) => selection !== null)
   const hasRightSelection = useStore(comparisonStore, ({ selection }) => selection !== null)
   const selectionSide = hasLeftSelection ? 'left' : hasRightSelection ? 'right' : null
   const detailSide = selectionSide ?? clusterSide
-  const back = (): void => {
-    if (selectionSide) apps[selectionSide].intents.select(null)
+  const backToSummary = (): void => {
+    if (selectionSide) contexts[selectionSide].intents.select(null)
     setClusterSide(null)
   }
   if (detailSide !== null)
     return (
       <aside className={styles.details} aria-label={t('details', { side: t(detailSide) })}>
         <header>
-          <Button variant="bare" onClick={back}>
+          <Button variant="bare" onClick={backToSummary}>
             ‹ {t('back')}
           </Button>
           <b>{t('details', { side: t(detailSide) })}</b>
         </header>
-        <AppContext key={detailSide} value={apps[detailSide]}>
+        <AppContext key={detailSide} value={contexts[detailSide]}>
           {selectionSide ? <Inspector /> : <Cluster />}
         </AppContext>
       </aside>
@@ -72,14 +72,14 @@ function SummaryColumn({ apps, navigation }: { readonly apps: Both<App>; readonl
 }
 
 /** Both runs; on a phone only the active one. An open state chart replaces the inactive run, or a phone's only run. */
-function Runs({ apps, comparison }: { readonly apps: Both<App>; readonly comparison: Comparison }): ReactNode {
+function Runs({ contexts, comparison }: { readonly contexts: Both<App>; readonly comparison: Comparison }): ReactNode {
   const { t } = useWords(COMPARE_TEXTS)
   const navigation = useNavigation(comparison)
   const active = useStore(comparisonStore, ({ side }) => side)
   const hasChart = useStore(dockStore, ({ tab }) => tab === 'machine')
   const isPhone = useScreenSize() === 'phone'
-  const chord = useShortcut('compare')
-  const swap = (): void => swapComparedBranches(apps.left, comparison.ids.right)
+  const closeShortcut = useShortcut('compare')
+  const swap = (): void => swapComparedBranches(contexts.left, comparison.ids.right)
   const activate = (side: SideName): void => comparisonStore.setState({ side })
   const chart = (
     <section key="chart" className={styles.side} aria-label={t('chart', { side: t(active) })}>
@@ -103,18 +103,18 @@ function Runs({ apps, comparison }: { readonly apps: Both<App>; readonly compari
         </Button>
       ) : null}
       {side === 'right' || isPhone ? (
-        <IconButton icon="cross" label={t('stop')} chord={chord} onClick={() => compareWith(null)} />
+        <IconButton icon="cross" label={t('stop')} chord={closeShortcut} onClick={() => compareWith(null)} />
       ) : null}
     </Side>
   )
   return (
     <>
-      <SummaryColumn apps={apps} navigation={navigation} />
+      <SummaryColumn contexts={contexts} navigation={navigation} />
       {(isPhone ? [active] : SIDES).map((side) => {
         const isChart = hasChart && (isPhone || side !== active)
         return (
           // A phone keeps one frame for both runs, so that the switch between them keeps the focus.
-          <AppContext key={isPhone ? 'phone' : side} value={apps[isChart ? active : side]}>
+          <AppContext key={isPhone ? 'phone' : side} value={contexts[isChart ? active : side]}>
             {isChart ? chart : renderRun(side)}
           </AppContext>
         )
@@ -123,31 +123,31 @@ function Runs({ apps, comparison }: { readonly apps: Both<App>; readonly compari
   )
 }
 
-/** Keeps the other branch simulated, and lets commands for the selection act on the run that has one. */
-function useAppOfEachSide(other: string): Both<App> {
+/** Creates both contexts, and keeps the right branch (id `other`) simulated. */
+function useContextOfEachSide(other: string): Both<App> {
   const left = useApp()
-  const apps = useMemo(() => ({ left, right: appForComparedBranch(left, other) }), [left, other])
+  const contexts = useMemo(() => ({ left, right: appForComparedBranch(left, other) }), [left, other])
   useEffect(() => {
-    // Keyboard commands are handled outside this component, so they find the side through the store.
-    comparisonStore.setState({ appWithSelection: () => (comparisonStore.getState().selection ? apps.right : left) })
+    // Keyboard commands are handled outside this component, so the store tells them which side has the selection.
+    comparisonStore.setState({ appWithSelection: () => (comparisonStore.getState().selection ? contexts.right : left) })
     const stopSimulating = simulateComparedBranch(left, other)
     // Only one side has a selection, so selecting on the left clears that of the right.
     const unsubscribe = left.store.subscribe((now, before) => {
       if (now.selection && now.selection !== before.selection) comparisonStore.setState({ selection: null })
     })
     return combineCallbacks(stopSimulating, unsubscribe, () => comparisonStore.setState({ appWithSelection: null }))
-  }, [left, other, apps])
-  return apps
+  }, [left, other, contexts])
+  return contexts
 }
 
-function Compared({ left, right }: Both<string>): ReactNode {
+function ComparedRuns({ left, right }: Both<string>): ReactNode {
   const { t } = useWords(COMPARE_TEXTS)
   const ids = useMemo(() => ({ left, right }), [left, right])
-  const apps = useAppOfEachSide(right)
+  const contexts = useContextOfEachSide(right)
   const comparison = useComparison(ids)
   return (
     <section className={styles.compare} aria-label={t('title')} aria-busy={comparison === null}>
-      {comparison ? <Runs {...{ apps, comparison }} /> : <output className={styles.working}>{t('working')}</output>}
+      {comparison ? <Runs {...{ contexts, comparison }} /> : <output className={styles.working}>{t('working')}</output>}
     </section>
   )
 }
@@ -159,5 +159,5 @@ export function Compare({ other }: { readonly other: string }): ReactNode {
   useEffect(() => {
     if (!isValid && comparisonStore.getState().with === other) compareWith(null)
   }, [isValid, other])
-  return isValid ? <Compared key={`${current} ${other}`} left={current} right={other} /> : null
+  return isValid ? <ComparedRuns key={`${current} ${other}`} left={current} right={other} /> : null
 }

@@ -34,7 +34,7 @@ function chapterOrPlaceholder(pair: ChapterPair, side: SideName): Chapter {
   return pair[side] ?? { ...other, id: `absent ${other.id}`, owner: null, isTrouble: false, isResultTrouble: false }
 }
 
-/** The diagram's props for a difference: it marks this run's row, or scrolls to a nearby row if the run lacks it. */
+/** For a row that differs between runs: highlights it, or scrolls to a nearby row (`anchor`) if this run lacks it. */
 function differenceProps(difference: Navigation['marked'], side: SideName) {
   if (!difference) return {}
   const record = difference[side]?.record
@@ -51,7 +51,7 @@ function useChapterProps(side: SideName, { comparison: { pairs }, openChapterIds
     () => new Map(pairs.map((pair) => [chapterOrPlaceholder(pair, side).id, pair])),
     [pairs, side],
   )
-  /** Remarks that this run lacks a chapter, or that a closed chapter ends the same way in both runs. */
+  /** Remarks that this run lacks a chapter, or that a collapsed chapter ends the same way in both runs. */
   const remarkOf = ({ id }: Chapter): string | undefined => {
     const pair = pairById.get(id)
     if (pair?.[side] === null) return t('absent', { side: t(side) })
@@ -97,7 +97,7 @@ export function Side({ side, navigation, children }: SideProps): ReactNode {
           ordinal={Math.min(ordinal, trace.count - 1)}
           alongside={otherRun}
           {...chapterProps}
-          onSelect={(chosen) => intents.select(chosen === null ? null : { kind: 'record', ordinal: chosen })}
+          onSelect={(selected) => intents.select(selected === null ? null : { kind: 'record', ordinal: selected })}
           onState={(change) => openMachine(change.machine, change.ordinal)}
           onLane={(lane) => openMachine(lane.component ?? lane.id)}
           onView={intents.setView}

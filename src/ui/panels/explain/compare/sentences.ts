@@ -1,7 +1,7 @@
 /**
  * Describes a comparison of two runs in words: their outcomes, the edit between them, and one differing row. A workload
- * is an app or a job. Its shortfall is the last period in which it had fewer instances than it wanted. An instance is
- * `unconfirmed` if the master counts it as running although it is dead or cut off. Texts call the runs A and B.
+ * is an app or a job. Its shortfall, or wait, is the last period in which it had too few instances. An instance is
+ * `unconfirmed` if the master counts it as running although it is dead or cut off. In texts, left is A, right is B.
  */
 import type { COMPARE_TEXTS } from '#content/locales/features/compare.ts'
 import type { FeatureWords } from '#content/locales/words.ts'
@@ -19,10 +19,11 @@ import { causeText } from '../../inspect/apps/causeText.ts'
 
 export type CompareWords = FeatureWords<typeof COMPARE_TEXTS.en>
 type Outcome = NonNullable<WorkloadComparison[SideName]>
-type Subject = { readonly name: string; readonly side: string }
+type NameAndSide = { readonly name: string; readonly side: string }
 
 /** Number of differing workloads that get sentences, and of names in a list. */
 const MAX_LISTED = 3
+const MIN_WAIT_MS = 1000
 
 export function workloadName({ id, framework }: Workload): string {
   return id === '' ? frameworkName(framework) : id
@@ -54,7 +55,7 @@ function headlineOf({ t, duration }: CompareWords, comparison: WorkloadCompariso
 }
 
 /** "In B, /big has 0 of 2 instances running. By 60 s it has waited 48 s: no agent has 6 CPUs." */
-function countSentences(words: CompareWords, moment: TraceMoment, outcome: Outcome, subject: Subject): string[] {
+function countSentences(words: CompareWords, moment: TraceMoment, outcome: Outcome, subject: NameAndSide): string[] {
   const { t, duration, number } = words
   const { counts, shortfallFromMs, shortfallUntilMs, workload } = outcome
   if (counts.wanted === 0) return [t('outcome.none', subject)]
@@ -63,7 +64,7 @@ function countSentences(words: CompareWords, moment: TraceMoment, outcome: Outco
   const wait = { s: number(untilMs / 1000, 1), span: duration(waitedMs) }
   const facts = { ...subject, ...wait, running: counts.running, count: counts.wanted }
   const isWaitOver = shortfallUntilMs !== null
-  if (isWaitOver) return [t('outcome.running', facts), ...(waitedMs >= 1000 ? [t('outcome.took', wait)] : [])]
+  if (isWaitOver) return [t('outcome.running', facts), ...(waitedMs >= MIN_WAIT_MS ? [t('outcome.took', wait)] : [])]
   const why = causeText(words, moment, workload)
   return [t('outcome.short', facts), why === null ? t('outcome.waited', wait) : t('outcome.why', { ...wait, why })]
 }
@@ -85,7 +86,7 @@ function sideSentences(words: CompareWords, moment: TraceMoment, comparison: Wor
 }
 
 function shortList({ t, list }: CompareWords, names: readonly string[]): string {
-  if (names.length <= MAX_LISTED + 1) return list(names)
+  if (names.length <= MAX_LISTED + 1) return list(names) // A name is better than "1 other".
   return list([...names.slice(0, MAX_LISTED), t('others', { count: names.length - MAX_LISTED })])
 }
 
@@ -133,12 +134,12 @@ export function editText(words: CompareWords, edits: Edits): string {
     what: actionLabel(words, action as ActionDraft),
     s: words.seconds(action?.atMs ?? 0),
   })
-  const added = SIDES.filter((side) => edits[side].length > 0).map((side) =>
+  const ownActionSentences = SIDES.filter((side) => edits[side].length > 0).map((side) =>
     t('edit.actions', { branch: t(side), count: edits[side].length, ...firstActionParams(edits[side]) }),
   )
   const sentences = [
     ...(edits.keys.length > 0 ? [t('edit.keys', { keys: words.list(edits.keys) })] : []),
-    ...(isOneActionEdited(edits) ? [t('edit.other', firstActionParams(edits.left))] : added),
+    ...(isOneActionEdited(edits) ? [t('edit.other', firstActionParams(edits.left))] : ownActionSentences),
   ]
   return sentences.length === 0 ? t('edit.none') : sentences.join(words.gap)
 }

@@ -27,7 +27,7 @@ export function swapComparedBranches({ store, intents }: App, otherId: string): 
   intents.select(selection)
 }
 
-/** The session with the other branch as the current one. The same object as long as nothing has changed. */
+/** The session with the other branch as the current one. `getState` is memoized, as React requires. */
 function proxyStore({ store }: App, otherId: string): SessionStore {
   let cached: { readonly real: Session; readonly proxy: Session } | null = null
   const getState = (): Session => {
@@ -55,9 +55,9 @@ function proxyStore({ store }: App, otherId: string): SessionStore {
 /** Dialogs and menus belong to the page: the other branch becomes the current one before they open. */
 function proxyPanels({ panels }: App, makeCurrent: () => void): OpenPanelsStore {
   const setState = (change: Partial<OpenPanels> | ((panels: OpenPanels) => Partial<OpenPanels>)): void => {
-    const wanted = typeof change === 'function' ? change(panels.getState()) : change
-    if (wanted.dialog || wanted.menu) makeCurrent()
-    panels.setState(wanted)
+    const update = typeof change === 'function' ? change(panels.getState()) : change
+    if (update.dialog || update.menu) makeCurrent()
+    panels.setState(update)
   }
   return { ...panels, setState: setState as OpenPanelsStore['setState'] }
 }
@@ -67,7 +67,7 @@ export function appForComparedBranch(app: App, otherId: string): App {
   const { intents } = app
   const store = proxyStore(app, otherId)
   const makeCurrent = (): void => swapComparedBranches(app, otherId)
-  const switchThen =
+  const afterSwitching =
     <A extends readonly unknown[], R>(act: (...args: A) => R) =>
     (...args: A): R => {
       makeCurrent()
@@ -83,15 +83,16 @@ export function appForComparedBranch(app: App, otherId: string): App {
         intents.select(null)
         comparisonStore.setState({ selection, side: 'right' })
       },
+      // The real cursor belongs to the real current branch, so convert the position back.
       seek: (cursor) => intents.seek(equivalentCursor({ ...store.getState(), cursor }, app.store.getState().current)),
-      act: switchThen(intents.act),
-      edit: switchThen(intents.edit),
-      editFrom: switchThen(intents.editFrom),
-      branchHere: switchThen(intents.branchHere),
-      undo: switchThen(intents.undo),
-      redo: switchThen(intents.redo),
-      extendRun: switchThen(intents.extendRun),
-      setMarkers: switchThen(intents.setMarkers),
+      act: afterSwitching(intents.act),
+      edit: afterSwitching(intents.edit),
+      editFrom: afterSwitching(intents.editFrom),
+      branchHere: afterSwitching(intents.branchHere),
+      undo: afterSwitching(intents.undo),
+      redo: afterSwitching(intents.redo),
+      extendRun: afterSwitching(intents.extendRun),
+      setMarkers: afterSwitching(intents.setMarkers),
     },
   }
 }

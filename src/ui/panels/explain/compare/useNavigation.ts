@@ -31,8 +31,8 @@ interface Choice {
   readonly difference: Difference | null
 }
 
-/** The first moment at which both diagrams show the rows of a difference. */
-function cursorAt({ runs }: Comparison, { left, right }: Difference): Cursor {
+/** The first moment that shows both rows of a difference. A row appears at record `stop`, at time `stopMs`. */
+function cursorShowing({ runs }: Comparison, { left, right }: Difference): Cursor {
   const at = Math.max(left?.stopMs ?? 0, right?.stopMs ?? 0)
   return { ordinal: left?.stopMs === at ? left.stop : runs.left.trace.ordinalAt(at), at }
 }
@@ -73,27 +73,28 @@ export function useNavigation(comparison: Comparison) {
   const cursor = useSession((session) => session.cursor)
   const [lastChoice, setChoice] = useState<Choice | null>(null)
   const choice = lastChoice?.comparison === comparison && lastChoice.cursor === cursor ? lastChoice : null
-  const isAtEnd = cursor.at >= comparison.runs.left.at
+  const endMs = comparison.runs.left.at
+  const isAtEnd = cursor.at >= endMs
   const { openChapterIds, marked } = choice ? chosenView(choice) : defaultView(comparison, cursor, isAtEnd)
   const goTo = (difference: Difference | undefined): void => {
     if (!difference) return
-    const target = cursorAt(comparison, difference)
+    const target = cursorShowing(comparison, difference)
     intents.setPlaying(false)
     intents.seek(target)
     // A phone shows only one run: the one that has the row.
     if (!difference.left || !difference.right) comparisonStore.setState({ side: difference.left ? 'left' : 'right' })
     setChoice({ comparison, cursor: target, pair: difference.pair, difference })
   }
-  const step = (by: 1 | -1): void => {
+  const step = (direction: 1 | -1): void => {
     // A step starts from the marked difference after a choice or at the end, and otherwise from the cursor.
-    if (marked && (choice || isAtEnd)) goTo(differences[differences.indexOf(marked) + by] ?? marked)
-    else if (by === 1) goTo(isAtEnd ? differences[0] : differences.find(({ atMs }) => atMs > cursor.at))
+    if (marked && (choice || isAtEnd)) goTo(differences[differences.indexOf(marked) + direction] ?? marked)
+    else if (direction === 1) goTo(isAtEnd ? differences[0] : differences.find(({ atMs }) => atMs > cursor.at))
     else goTo(differences.findLast(({ atMs }) => atMs < cursor.at))
   }
   // The keyboard shortcuts reach `step` through the store.
-  const onCommand = useEffectEvent(step)
+  const stepFromShortcut = useEffectEvent(step)
   useEffect(() => {
-    comparisonStore.setState({ goToDifference: (by) => onCommand(by) })
+    comparisonStore.setState({ goToDifference: (direction) => stepFromShortcut(direction) })
     return () => comparisonStore.setState({ goToDifference: null })
   }, [])
   const openChapter = (pair: ChapterPair): void => setChoice({ comparison, cursor, pair, difference: null })

@@ -28,6 +28,7 @@ import styles from './logs.module.css'
 /** All apps of a log get the same colour of the palette. */
 const APP_COLOR = 'var(--owner-7)'
 const ONE_SCHEDULER = [{ id: 'scheduler', kind: 'marathon' }] as const
+/** Whose log feeds each lane (column) of the diagram. `events` is Marathon's event stream. */
 const PROGRAM_BY_LANE: Readonly<Record<string, Program>> = {
   client: 'events',
   master: 'master',
@@ -66,7 +67,7 @@ function Verdict({ report, logCase }: { readonly report: LogReport; readonly log
 
 /** The diagram row that says why the launch failed. It is selected until the user chooses another. */
 const CAUSE_ROW_ID = 'cause'
-const MAX_CHOICES = 500
+const MAX_CASES_IN_MENU = 500
 const MAX_PHONE_WIDTH_PX = 900
 
 interface LogLinesProps {
@@ -82,21 +83,21 @@ interface LogLinesProps {
 /** The original log lines about one task. Marks those behind the row that is selected in the diagram. */
 function LogLines({ report, rows, selectedRowId, cases, caseIndex, onChooseCase }: LogLinesProps): ReactNode {
   const { t } = useWords(LOGS_TEXTS)
-  const list = useRef<HTMLElement>(null)
-  const lines = new Map(rows.flatMap((row) => row.lines).map((line) => [`${line.file} ${line.line}`, line]))
+  const listRef = useRef<HTMLElement>(null)
+  const linesByKey = new Map(rows.flatMap((row) => row.lines).map((line) => [`${line.file} ${line.line}`, line]))
   const marked = new Set(rows.find(({ id }) => id === selectedRowId)?.lines.map(({ file, line }) => `${file} ${line}`))
   const [firstMarked] = marked
   useEffect(() => {
     // On a phone the lines are below the diagram, which must stay in view until a row is chosen.
     if (selectedRowId !== CAUSE_ROW_ID || innerWidth > MAX_PHONE_WIDTH_PX)
-      list.current?.querySelector('[aria-current]')?.scrollIntoView({ block: 'nearest' })
+      listRef.current?.querySelector('[aria-current]')?.scrollIntoView({ block: 'nearest' })
   }, [firstMarked, selectedRowId])
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- the keyboard must be able to scroll it
-    <section ref={list} className={styles.lines} aria-label={t('lines')} tabIndex={0}>
+    <section ref={listRef} className={styles.lines} aria-label={t('lines')} tabIndex={0}>
       {cases[0]?.task ? (
         <SelectField label={t('task')} hidesLabel value={String(caseIndex)} onChange={(i) => onChooseCase(Number(i))}>
-          {cases.slice(0, MAX_CHOICES).map(({ task }, i) => (
+          {cases.slice(0, MAX_CASES_IN_MENU).map(({ task }, i) => (
             <option key={task?.id} value={i}>
               {task?.id}
             </option>
@@ -104,7 +105,7 @@ function LogLines({ report, rows, selectedRowId, cases, caseIndex, onChooseCase 
         </SelectField>
       ) : null}
       <ol>
-        {[...lines].map(([key, line]) => (
+        {[...linesByKey].map(([key, line]) => (
           <li key={key} aria-current={marked.has(key) || undefined}>
             <small>{formatLogLocation(t, report, line)}</small>
             <samp>{maskLogSecrets(line.text.trim())}</samp>
@@ -163,7 +164,7 @@ function LaunchDiagram({ report, chapters }: { report: LogReport; chapters: read
   )
 }
 
-function Unexplained({ errors }: { readonly errors: UnexplainedSummary }): ReactNode {
+function UnexplainedErrors({ errors }: { readonly errors: UnexplainedSummary }): ReactNode {
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- the keyboard must be able to scroll it
     <section className={styles.unexplained} aria-label={errors.headline} tabIndex={0}>
@@ -185,9 +186,9 @@ export function Launches({ report }: { readonly report: LogReport }): ReactNode 
   if (chapters.length === 0 && !errors) return <p>{t('nothing')}</p>
   return (
     <div className={styles.answer}>
-      {errors?.isFirst ? <Unexplained errors={errors} /> : null}
+      {errors?.isFirst ? <UnexplainedErrors errors={errors} /> : null}
       {chapters.length > 0 ? <LaunchDiagram report={report} chapters={chapters} /> : null}
-      {errors?.isFirst === false ? <Unexplained errors={errors} /> : null}
+      {errors?.isFirst === false ? <UnexplainedErrors errors={errors} /> : null}
     </div>
   )
 }

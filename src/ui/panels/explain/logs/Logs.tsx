@@ -18,7 +18,7 @@ import styles from './logs.module.css'
 import { openedLogs, openLogs } from './openLogs.ts'
 
 /** The worker's result, or its progress: `part` is the fraction read so far. */
-function useAnswer(files: readonly LogFileRef[]): LogAnswer {
+function useParsedLogs(files: readonly LogFileRef[]): LogAnswer {
   const [answer, setAnswer] = useStateFor<LogAnswer>(files) // Undefined again when the files change.
   useEffect(() => {
     const worker = new Worker(new URL('../../../../worker/logs.ts', import.meta.url), { type: 'module', name: 'logs' })
@@ -36,7 +36,7 @@ const chosenFile = (name: string, blob: Blob): LogFileRef => ({ name, isInside: 
 function AddLog(): ReactNode {
   const app = useApp()
   const { t } = useWords(LOGS_TEXTS)
-  const field = useRef<HTMLInputElement>(null)
+  const fileInput = useRef<HTMLInputElement>(null)
   const add = (input: HTMLInputElement): void => {
     const files = [...(input.files ?? [])].map((blob) => chosenFile(blob.name, blob))
     input.value = '' // Otherwise choosing the same file again fires no change event.
@@ -44,8 +44,8 @@ function AddLog(): ReactNode {
   }
   return (
     <>
-      <input ref={field} type="file" multiple hidden onChange={({ target }) => add(target)} />
-      <Button title={t('addHow')} onClick={() => field.current?.click()}>
+      <input ref={fileInput} type="file" multiple hidden onChange={({ target }) => add(target)} />
+      <Button title={t('addHow')} onClick={() => fileInput.current?.click()}>
         {t('add')}
       </Button>
     </>
@@ -80,20 +80,21 @@ export function Logs(): ReactNode {
   const { t } = words
   const { maybe: translateOr } = words.with(IMPORT_TEXTS)
   const files = useStore(openedLogs, (opened) => opened.files)
-  const answer = useAnswer(files)
+  const answer = useParsedLogs(files)
+  const isReading = answer.state === 'reading' && files.length > 0
   const parsed = answer.state === 'read' && files.length > 0 ? answer.read : null
   const errors = (parsed?.unreadable ?? []).map(({ name, reason }) =>
     translateOr(`unread.${reason.why}`, { name, ...reason }, name),
   )
-  const notes = [
+  const footnotes = [
     ...errors,
     ...(parsed ? [...readingSummary(t, parsed), ...logSideNotes(t, parsed.report)] : []),
-    ...(parsed && logChapters(t, parsed.report).length > 0 ? [t('pale')] : []), // Explains the diagram's pale steps.
+    ...(parsed && logChapters(t, parsed.report).length > 0 ? [t('pale')] : []), // Says why some arrows are pale.
     t('private'),
   ]
   const actions = (
     <>
-      <output className={styles.summary}>{notes.join(words.gap)}</output>
+      <output className={styles.summary}>{footnotes.join(words.gap)}</output>
       {files.length > 0 ? <Button onClick={() => openedLogs.setState({ files: [] })}>{t('clear')}</Button> : null}
       <AddLog />
     </>
@@ -101,9 +102,7 @@ export function Logs(): ReactNode {
   return (
     <DialogFrame title={t('title')} size="page" actions={actions}>
       {files.length === 0 ? <PasteLog /> : null}
-      {answer.state === 'reading' && files.length > 0 ? (
-        <progress aria-label={t('reading')} value={answer.part} />
-      ) : null}
+      {isReading ? <progress aria-label={t('reading')} value={answer.part} /> : null}
       {answer.state === 'failed' ? <p role="alert">{t('failed', { why: answer.why })}</p> : null}
       {parsed ? <Launches report={parsed.report} /> : null}
     </DialogFrame>

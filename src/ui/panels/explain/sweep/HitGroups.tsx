@@ -23,8 +23,7 @@ import { Picture, useThumbnails } from './Picture.tsx'
 import { searchStore, representativeRun, type ShownRun, shrinkHit, type ShrinkState } from './sweepSearch.ts'
 import styles from './sweep.module.css'
 
-/** Upper limit of groups of hits in the list. */
-const MAX_SHOWN = 40
+const MAX_SHOWN_GROUPS = 40
 
 /** Button that creates and copies the link of a run. */
 function CopyLink({ run, seed }: { readonly run: ShownRun; readonly seed: number }): ReactNode {
@@ -54,17 +53,19 @@ function shrinkStatusText(words: Words, shrinkState: ShrinkState): string {
   return t('shrunk', { ...params, s: seconds(untilMs ?? 0) })
 }
 
-function Item({ hitGroup, run }: { readonly hitGroup: HitGroup; readonly run: ShownRun }): ReactNode {
+function HitDetails({ hitGroup, run }: { readonly hitGroup: HitGroup; readonly run: ShownRun }): ReactNode {
   const app = useApp()
   const words = useWords(SWEEP_TEXTS)
   const shrinkState = useStore(searchStore, (search) => search.shrinkBySeed.get(hitGroup.hit.seed))
-  const find = useStore(searchStore, (search) => search.sweep?.find ?? '')
+  const condition = useStore(searchStore, (search) => search.sweep?.find ?? '')
   const { seed } = hitGroup.hit
-  const { record, body, records, position } = run.hit
+  // The trace record at which the run met the condition.
+  const { record, body, records: recordCount, position } = run.hit
+  const canShrink = !shrinkState || shrinkState.state === 'failed'
   const lossReason = record.type === 'lost' ? record.why : null
   const open = (): void => {
     closeDialog(app.panels)
-    const name = branchNameFromFeatureText(words, SWEEP_TEXTS, 'branch', { seed: String(seed), find })
+    const name = branchNameFromFeatureText(words, SWEEP_TEXTS, 'branch', { seed: String(seed), find: condition })
     openBranch(app, run.document, name, { position })
   }
   return (
@@ -72,18 +73,18 @@ function Item({ hitGroup, run }: { readonly hitGroup: HitGroup; readonly run: Sh
       <h3>{words.t('seed', { seed: String(seed) })}</h3>
       <p>{recordSentence({ words, record, messageType: null, body, lost: lossReason })}</p>
       <p className="muted">
-        {words.t('moment', { n: position.ordinal + 1, count: records, s: words.seconds(position.at) })}
+        {words.t('moment', { n: position.ordinal + 1, count: recordCount, s: words.seconds(position.at) })}
         {hitGroup.runs > 1 ? ` · ${words.t('others', { count: hitGroup.runs - 1 })}` : ''}
       </p>
       <p className="flex-wrap">
         <Button onClick={open} aria-label={words.t('openOf', { seed: String(seed) })}>
           {words.t('open')}
         </Button>
-        {shrinkState && shrinkState.state !== 'failed' ? null : (
+        {canShrink ? (
           <Button onClick={() => void shrinkHit(app, seed)} aria-label={words.t('shrinkOf', { seed: String(seed) })}>
             {words.t('shrink')}
           </Button>
-        )}
+        ) : null}
         <CopyLink key={shrinkState?.state} run={run} seed={seed} />
       </p>
       {shrinkState ? <output className="muted">{shrinkStatusText(words, shrinkState)}</output> : null}
@@ -95,11 +96,12 @@ export function HitGroups(): ReactNode {
   const { t } = useWords(SWEEP_TEXTS)
   const search = useStore(searchStore)
   const hitGroups = search.found?.hitGroups ?? []
-  const shown = hitGroups.slice(0, MAX_SHOWN).flatMap((hitGroup) => {
+  const shown = hitGroups.slice(0, MAX_SHOWN_GROUPS).flatMap((hitGroup) => {
     const run = representativeRun(search, hitGroup)
     return run ? [{ hitGroup, run }] : []
   })
-  const pictures = useThumbnails(shown.map(({ run }) => run))
+  const omittedCount = hitGroups.length - MAX_SHOWN_GROUPS
+  const thumbnails = useThumbnails(shown.map(({ run }) => run))
   if (shown.length === 0) return null
   return (
     <section className="stack" aria-label={t('list')}>
@@ -107,14 +109,12 @@ export function HitGroups(): ReactNode {
       <ul className="stack">
         {shown.map(({ hitGroup, run }) => (
           <li key={hitGroup.hit.seed} className={styles.card}>
-            <Picture moment={pictures.get(run.hit)} />
-            <Item hitGroup={hitGroup} run={run} />
+            <Picture moment={thumbnails.get(run.hit)} />
+            <HitDetails hitGroup={hitGroup} run={run} />
           </li>
         ))}
       </ul>
-      {hitGroups.length > MAX_SHOWN ? (
-        <p className="muted">{t('more', { count: hitGroups.length - MAX_SHOWN })}</p>
-      ) : null}
+      {omittedCount > 0 ? <p className="muted">{t('more', { count: omittedCount })}</p> : null}
     </section>
   )
 }

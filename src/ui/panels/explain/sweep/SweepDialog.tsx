@@ -51,13 +51,13 @@ function Progress(): ReactNode {
 const STORED_DRAFT_KEY = 'find'
 
 /**
- * The form's values. They are kept in memory, because opening a found run changes the scenario, and are also stored
- * with the scenario, to survive a reload.
+ * The form's values. They are stored with the scenario, to survive a reload. Opening a found run changes the scenario,
+ * so they are also kept in `searchStore`.
  */
 function useSweepDraft(): DraftForm {
   const { store, intents } = useApp()
   const { document } = currentBranch(store.getState())
-  const inMemory = useStore(searchStore, (now) => now.draft)
+  const inMemory = useStore(searchStore, (search) => search.draft)
   const choices = sweepFormChoices(document)
   const previous = inMemory ?? parseStoredDraft(store.getState().drafts[STORED_DRAFT_KEY], defaultSweepDraft(choices))
   const draft = adaptToScenario(previous, choices)
@@ -65,9 +65,9 @@ function useSweepDraft(): DraftForm {
   useEffect(() => {
     if (draft !== inMemory) searchStore.setState({ draft })
   })
-  const change = (part: Partial<SweepDraft>): void => {
-    searchStore.setState({ draft: { ...draft, ...part } })
-    intents.setDraft(STORED_DRAFT_KEY, serializeDraft({ ...draft, ...part }))
+  const change = (changedFields: Partial<SweepDraft>): void => {
+    searchStore.setState({ draft: { ...draft, ...changedFields } })
+    intents.setDraft(STORED_DRAFT_KEY, serializeDraft({ ...draft, ...changedFields }))
   }
   return { draft, choices, change }
 }
@@ -75,7 +75,7 @@ function useSweepDraft(): DraftForm {
 export function SweepDialog(): ReactNode {
   const app = useApp()
   const { t } = useWords(SWEEP_TEXTS)
-  const running = useStore(searchStore, (now) => now.running)
+  const running = useStore(searchStore, (search) => search.running)
   const form = useSweepDraft()
   const { draft } = form
   const session = app.store.getState()

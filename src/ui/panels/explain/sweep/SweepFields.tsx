@@ -1,4 +1,4 @@
-/** The form of a search over many seeds: the condition to find, the seeds, and the scenario values that vary. */
+/** The form of a search over many seeds: the condition to find, the seeds, and the scenario parameters to vary. */
 import { SWEEP_TEXTS } from '#content/locales/features/sweep.ts'
 import type { Say } from '#content/locales/words.ts'
 import { MEASURE_SHAPES } from '#model/sweep/measures.ts'
@@ -25,8 +25,8 @@ import { type FieldErrors, MAX_RUNS } from './sweepSearch.ts'
 
 type FieldsProps = DraftForm & { readonly errors: FieldErrors }
 
-const STATES = TASK_STATES.filter((state) => state !== 'TASK_UNKNOWN' && state !== 'TASK_GONE_BY_OPERATOR')
-const NUMERIC = { size: 'narrow', inputMode: 'decimal' } as const
+const STATE_CHOICES = TASK_STATES.filter((state) => state !== 'TASK_UNKNOWN' && state !== 'TASK_GONE_BY_OPERATOR')
+const NUMERIC_PROPS = { size: 'narrow', inputMode: 'decimal' } as const
 
 /** Number of characters shown on each side of the error's position. */
 const CONTEXT_CHARS = 24
@@ -37,14 +37,14 @@ function FieldError({ text, issue }: { readonly text: string; readonly issue: Sy
   const { at, code, about } = issue
   const what = code === 'missing' && about === '' ? t('error.missingValue') : t(`error.${code}`, { about })
   const before = text.slice(Math.max(0, at - CONTEXT_CHARS), at)
-  const rest = text.slice(at, at + CONTEXT_CHARS)
+  const fromError = text.slice(at, at + CONTEXT_CHARS)
   return (
     <p className={styles.fieldError}>
       {t('place', { at: String(at + 1), what })}
       <code aria-hidden="true">
         {at > CONTEXT_CHARS ? '…' : ''}
         {before}
-        <mark>{rest === '' ? ' ' : rest}</mark>
+        <mark>{fromError === '' ? ' ' : fromError}</mark>
       </code>
     </p>
   )
@@ -52,30 +52,30 @@ function FieldError({ text, issue }: { readonly text: string; readonly issue: Sy
 
 function ConditionArguments({ draft, choices, change }: DraftForm): ReactNode {
   const { t } = useWords(SWEEP_TEXTS)
-  const field = fieldPropsFactory(draft, change)
+  const fieldProps = fieldPropsFactory(draft, change)
   switch (draft.kind) {
     case 'waits':
       return (
         <>
-          <SelectField label={t('app')} {...field('app')} options={choices.apps} />
-          <TextField {...NUMERIC} label={t('seconds')} {...field('seconds')} />
+          <SelectField label={t('app')} {...fieldProps('app')} options={choices.apps} />
+          <TextField {...NUMERIC_PROPS} label={t('seconds')} {...fieldProps('seconds')} />
         </>
       )
     case 'share': {
       const frameworks = { options: ['', ...choices.frameworks], nameOf: (name: string) => name || t('anyFramework') }
       return (
         <>
-          <SelectField label={t('role')} {...field('role')} options={choices.roles} />
-          <SelectField label={t('framework')} {...field('framework')} {...frameworks} />
-          <TextField {...NUMERIC} label={t('percent')} {...field('percent')} />
+          <SelectField label={t('role')} {...fieldProps('role')} options={choices.roles} />
+          <SelectField label={t('framework')} {...fieldProps('framework')} {...frameworks} />
+          <TextField {...NUMERIC_PROPS} label={t('percent')} {...fieldProps('percent')} />
         </>
       )
     }
     case 'lostStatus':
     case 'task': {
-      const options = draft.kind === 'task' ? STATES : ['', ...STATES]
+      const options = draft.kind === 'task' ? STATE_CHOICES : ['', ...STATE_CHOICES]
       const states = { options, nameOf: (name: string) => name || t('anyState') }
-      return <SelectField label={t('state')} {...field('state')} value={chosenState(draft)} {...states} />
+      return <SelectField label={t('state')} {...fieldProps('state')} value={chosenState(draft)} {...states} />
     }
     default:
       return null
@@ -129,12 +129,12 @@ export function SweepConditionFields({ draft, choices, errors, change }: FieldsP
   )
 }
 
-/** Translates the name of a varied value such as `refuseMs(marathon)`. */
+/** Translates the name of a parameter such as `refuseMs(marathon)`. */
 function parameterText(t: Say<typeof SWEEP_TEXTS.en>, parameter: string): string {
-  const [, word, name] = /^([A-Za-z]+)(?:\((.+)\))?$/.exec(parameter) ?? []
-  if (word === 'latencyMs' || word === 'losses' || word === 'agents') return t(`parameter.${word}`)
-  if (word === 'refuseMs') return name === undefined ? t('parameter.refuseMs') : t('parameter.refuseMsOf', { name })
-  return word === 'instances' ? t('parameter.instances', { name: name ?? '' }) : parameter
+  const [, setting, name] = /^([A-Za-z]+)(?:\((.+)\))?$/.exec(parameter) ?? []
+  if (setting === 'latencyMs' || setting === 'losses' || setting === 'agents') return t(`parameter.${setting}`)
+  if (setting === 'refuseMs') return name === undefined ? t('parameter.refuseMs') : t('parameter.refuseMsOf', { name })
+  return setting === 'instances' ? t('parameter.instances', { name: name ?? '' }) : parameter
 }
 
 interface RowProps {
@@ -148,9 +148,10 @@ interface RowProps {
 const PATH_OPTION = ' path'
 const EXAMPLE_PATH = { path: true, name: '/master/allocationIntervalMs' }
 
+/** If `parameter.path` is true, `parameter.name` is a JSON pointer into the scenario. */
 function ParameterRow({ parameter, names, change }: RowProps): ReactNode {
   const { t } = useWords(SWEEP_TEXTS)
-  const field = fieldPropsFactory(parameter, (part) => change({ ...parameter, ...part }))
+  const fieldProps = fieldPropsFactory(parameter, (part) => change({ ...parameter, ...part }))
   const displayName = parameter.path ? parameter.name || t('parameter.path') : parameterText(t, parameter.name)
   return (
     <li>
@@ -163,9 +164,9 @@ function ParameterRow({ parameter, names, change }: RowProps): ReactNode {
           nameOf={(name) => (name === PATH_OPTION ? t('parameter.path') : parameterText(t, name))}
           onChange={(name) => change(name === PATH_OPTION ? { ...parameter, ...EXAMPLE_PATH } : parameterNamed(name))}
         />
-        {parameter.path ? <TextField size="wide" label={t('path')} {...field('name')} /> : null}
-        <TextField {...NUMERIC} label={t('from')} {...field('from')} />
-        <TextField {...NUMERIC} label={t('to')} {...field('to')} />
+        {parameter.path ? <TextField size="wide" label={t('path')} {...fieldProps('name')} /> : null}
+        <TextField {...NUMERIC_PROPS} label={t('from')} {...fieldProps('from')} />
+        <TextField {...NUMERIC_PROPS} label={t('to')} {...fieldProps('to')} />
         <IconButton icon="cross" label={t('removeParameter', { name: displayName })} onClick={() => change(null)} />
       </FieldRow>
     </li>
@@ -183,8 +184,8 @@ export function SearchSpaceFields({ draft, choices, errors, change }: FieldsProp
       <fieldset className={styles.part}>
         <legend>{t('seeds')}</legend>
         <FieldRow>
-          <TextField {...NUMERIC} label={t('from')} value={draft.from} onChange={(from) => change({ from })} />
-          <TextField {...NUMERIC} label={t('to')} value={draft.to} onChange={(to) => change({ to })} />
+          <TextField {...NUMERIC_PROPS} label={t('from')} value={draft.from} onChange={(from) => change({ from })} />
+          <TextField {...NUMERIC_PROPS} label={t('to')} value={draft.to} onChange={(to) => change({ to })} />
         </FieldRow>
         {errors.seeds ? (
           <p className="error-bar" role="alert">

@@ -33,7 +33,7 @@ export function sweepFormChoices(document: ScenarioDocument) {
   const apps = (document.actions ?? []).flatMap((action) =>
     action.do === 'submitApp' ? [canonicalPath(String(action.app['id'] ?? ''))] : [],
   )
-  const roles = document.frameworks.flatMap(({ role, roles: several }) => several ?? [role ?? '*'])
+  const roles = document.frameworks.flatMap((framework) => framework.roles ?? [framework.role ?? '*'])
   return {
     apps: [...new Set(apps)],
     roles: [...new Set(roles)],
@@ -48,7 +48,7 @@ export function defaultSweepDraft({ apps, roles }: Choices) {
     app: apps[0] ?? '',
     seconds: '10',
     role: roles[0] ?? '*',
-    /** Empty: the whole role. */
+    /** For the kind `share`; empty means the share of the whole role. */
     framework: '',
     percent: '50',
     /** A task state. Empty means any state; the kind `task` needs one, see `chosenState`. */
@@ -114,7 +114,7 @@ export function findOptionText(draft: SweepDraft): string {
   }
 }
 
-/** The varied values in the syntax of `mesoscope sweep --vary`. */
+/** The parameters in the syntax of `mesoscope sweep --vary`. */
 export function varyOptionText({ parameters }: SweepDraft): string {
   return parameters.map(({ name, from, to }) => `${name.trim()}=${from.trim()}..${to.trim()}`).join(',')
 }
@@ -142,11 +142,11 @@ export function parameterNamed(name: string): ParameterDraft {
 }
 
 /** File name for a scenario that is not built in, as in the page's export. */
-const FILE = 'scenario.json'
+const EXPORTED_FILE_NAME = 'scenario.json'
 
-/** The command that runs the same search. `base`: id of the built-in scenario, if any. */
-export function sweepCommandLine(draft: SweepDraft, base: string | null): string {
+/** The command that runs the same search. `builtInId`: id of the built-in scenario, if any. */
+export function sweepCommandLine(draft: SweepDraft, builtInId: string | null): string {
   const vary = draft.parameters.length === 0 ? '' : ` --vary ${shellWord(varyOptionText(draft))}`
   const options = `--seeds ${draft.from.trim()}..${draft.to.trim()} --find ${shellWord(findOptionText(draft))}${vary}`
-  return `npm run -s mesoscope -- sweep ${base ?? FILE} ${options} --distinct`
+  return `npm run -s mesoscope -- sweep ${builtInId ?? EXPORTED_FILE_NAME} ${options} --distinct`
 }

@@ -10,7 +10,7 @@ import { poolSize, WorkerPool } from '#store/simulator/workerPool.ts'
 import { createStore } from 'zustand/vanilla'
 import { findOptionText, varyOptionText, type SweepDraft } from './draft.ts'
 
-/** A scenario, and the moment of its run that was searched for. */
+/** A scenario, and the moment at which its run meets the condition. */
 export interface ShownRun {
   readonly document: ScenarioDocument
   readonly hit: HitFound
@@ -25,13 +25,13 @@ export type ShrinkState =
 const NO_SEARCH = {
   draft: null as SweepDraft | null,
   running: false,
+  /** Whether the user stopped the search before its end. */
   stopped: false,
-  /** The search that found the hits, or null before the first one. */
+  /** The input of the latest search: scenario, condition, parameters and seeds. */
   sweep: null as Sweep | null,
   /** Id of the built-in scenario on which the search is based, or null. */
   base: null as string | null,
   found: null as SweepFindings | null,
-  /** The state of shrinking, by the hit's seed. */
   shrinkBySeed: new Map<number, ShrinkState>(),
 }
 type SearchState = Readonly<typeof NO_SEARCH>
@@ -50,15 +50,16 @@ function parseSeed(text: string): number {
   return /^\d{1,10}$/.test(text.trim()) ? Number(text) : Number.NaN
 }
 
-/** Errors that prevent a search. `find`, `vary`: a message or null; `seeds`: true if the seed range is invalid. */
+/** Errors that prevent a search. `find` is the condition's error, `vary` that of the parameters. */
 export function fieldErrorsOf(draft: SweepDraft, document: ScenarioDocument) {
   const find = readPredicate(findOptionText(draft))
   const vary = readParameters(varyOptionText(draft), document)
   const [from, to] = [parseSeed(draft.from), parseSeed(draft.to)]
+  const isSeedRangeValid = from <= to && to - from < MAX_RUNS && to <= MAX_SEED
   return {
     find: find.ok ? null : find.error,
     vary: vary.ok ? null : vary.error,
-    seeds: !(from <= to && to - from < MAX_RUNS && to <= MAX_SEED),
+    seeds: !isSeedRangeValid,
   }
 }
 
@@ -99,7 +100,7 @@ export function stopSearch(): void {
 }
 
 function setShrinkState(seed: number, state: ShrinkState): void {
-  searchStore.setState((now) => ({ shrinkBySeed: new Map(now.shrinkBySeed).set(seed, state) }))
+  searchStore.setState((search) => ({ shrinkBySeed: new Map(search.shrinkBySeed).set(seed, state) }))
 }
 
 /** Shrinks a hit's scenario in a separate worker, so that a running search continues. */

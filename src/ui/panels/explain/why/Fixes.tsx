@@ -28,7 +28,7 @@ import { useWorkerAnswer } from './useWorkerAnswer.ts'
 import { fixText } from './displayText.ts'
 import styles from './why.module.css'
 
-/** Virtual ms that a new branch continues after the launch. */
+/** Virtual ms that a new branch continues after the waiting task has launched. */
 const RUN_PAST_LAUNCH_MS = 30_000
 
 interface FixesProps {
@@ -36,7 +36,7 @@ interface FixesProps {
   /** The scenario and the moment that the changes are tried on. */
   readonly document: ScenarioDocument
   readonly cursor: Cursor
-  /** Whether the page has another button for a fix. */
+  /** Whether the page already has a button for a fix, which is then left out of the list. */
   readonly isOffered?: (fix: Fix) => boolean
 }
 
@@ -51,21 +51,22 @@ function FixSearch(props: FixesProps): ReactNode {
   const { subject, cursor, document } = props
   const words = useWords(WHY_TEXTS)
   const { trace, scenario } = currentBranch(useApp().store.getState())
-  const text = useMemo(() => printScenario(document), [document])
+  const scenarioJson = useMemo(() => printScenario(document), [document])
   // The ordinal is the index of a trace record; it is negative before the first record.
   const record = cursor.ordinal < 0 ? {} : { record: cursor.ordinal }
-  const question = { kind: 'fixes', text, subject, at: Math.floor(cursor.at), ...record } as const
+  const question = { kind: 'fixes', text: scenarioJson, subject, at: Math.floor(cursor.at), ...record } as const
   // The fixes that had been found when the user stopped the search; undefined again for another question.
-  const [fixesAtStop, stopWith] = useStateFor<readonly Fix[]>(JSON.stringify([subject, cursor]) + text)
+  const [fixesAtStop, stopWith] = useStateFor<readonly Fix[]>(JSON.stringify([subject, cursor]) + scenarioJson)
   const request = useWorkerAnswer(fixesAtStop ? null : question)
   if (request.state === 'failed') return <output className="muted">{words.t('failed', { why: request.why })}</output>
   const { why } = diagnose({ trace, scenario, ...cursor }, subject)
   const remedies = request.state === 'answered' ? request.answer : request.part // `part`: the results so far
   const found = fixesAtStop ?? remedies?.fixes ?? []
-  const note = request.state === 'answered' ? resultNote(words, request.answer, why === 'Backoff') : ''
+  const isFailureQuotedAbove = why === 'Backoff'
+  const note = request.state === 'answered' ? resultNote(words, request.answer, isFailureQuotedAbove) : ''
   return (
     <>
-      {why !== null && remedies?.next !== undefined ? <NextChange next={remedies.next} atMs={cursor.at} /> : null}
+      {why !== null && remedies?.next !== undefined ? <NextEvent next={remedies.next} atMs={cursor.at} /> : null}
       <FixList {...props} found={found} />
       {request.state === 'asking' && !fixesAtStop ? <Progress {...remedies} onStop={() => stopWith(found)} /> : null}
       {fixesAtStop || note ? <output className="muted">{note || words.t('stopped')}</output> : null}
@@ -83,7 +84,7 @@ function FixButton({ document, cursor, fix }: FixesProps & { readonly fix: Fix }
   const app = useApp()
   const words = useWords(WHY_TEXTS)
   const text = fixText(words, fix)
-  const when = joinClauses(words, [timingText(words, fix, cursor.at), launchText(words, fix, cursor.at)])
+  const timingSentence = joinClauses(words, [timingText(words, fix, cursor.at), launchText(words, fix, cursor.at)])
   const displacedText = displacesText(words, fix)
   const open = (): void => {
     const patched = applyPatch(document, fix.change)
@@ -94,7 +95,7 @@ function FixButton({ document, cursor, fix }: FixesProps & { readonly fix: Fix }
     const from = { is: 'fix', does: fix.does, facts: fix.facts, ...(fix.also && { also: fix.also }) } as const
     openBranch(app, changed, { text, lang: words.lang, from }, { atMs: fix.launchesAtMs })
   }
-  const description = useId()
+  const descriptionId = useId()
   return (
     <li>
       <button
@@ -102,11 +103,11 @@ function FixButton({ document, cursor, fix }: FixesProps & { readonly fix: Fix }
         className={styles.fix}
         onClick={open}
         aria-label={words.t('openOf', { fix: text })}
-        aria-describedby={description}
+        aria-describedby={descriptionId}
       >
         <b>{text}</b>
-        <span id={description}>
-          {when} {displacedText === null ? null : <strong>{displacedText}</strong>}
+        <span id={descriptionId}>
+          {timingSentence} {displacedText === null ? null : <strong>{displacedText}</strong>}
         </span>
       </button>
     </li>
@@ -132,11 +133,11 @@ function FixList({ found, ...props }: FixesProps & { readonly found: readonly Fi
 }
 
 /** What happens next after `atMs` if nobody acts, with a button that jumps to its time. */
-function NextChange({ next, atMs }: { readonly next: Next | null; readonly atMs: number }): ReactNode {
+function NextEvent({ next, atMs }: { readonly next: Next | null; readonly atMs: number }): ReactNode {
   const app = useApp()
   const words = useWords(FIXES_TEXTS)
   const seconds = (ms: number): string => words.number(ms / 1000, 1)
-  const go = (toMs: number): void => {
+  const goTo = (toMs: number): void => {
     closeDialog(app.panels)
     waitUntil(app, atMs, toMs, branchNameFromFeatureText(words, FIXES_TEXTS, 'next.branch', { at: seconds(atMs) }))
   }
@@ -145,7 +146,7 @@ function NextChange({ next, atMs }: { readonly next: Next | null; readonly atMs:
       <p>
         <Unbroken text={nextText(words, next)} />
       </p>
-      {next ? <Button onClick={() => go(next.atMs)}>{words.t('next.go', { at: seconds(next.atMs) })}</Button> : null}
+      {next ? <Button onClick={() => goTo(next.atMs)}>{words.t('next.go', { at: seconds(next.atMs) })}</Button> : null}
     </div>
   )
 }
@@ -155,8 +156,8 @@ function resultNote(words: Words, remedies: Remedies, isFailureQuotedAbove: bool
   const { t, number, gap } = words.with(WHY_TEXTS)
   const { fixes, launchesAnywayAtMs, changesTried, changesSkipped = 0, failsAnyway: failureMessage } = remedies
   if (launchesAnywayAtMs !== null) {
-    const isToldByNextChange = launchBeyondNext(remedies) === null
-    return isToldByNextChange ? '' : t('byItself', { s: number(launchesAnywayAtMs / 1000, 1) })
+    const isShownAsNextEvent = launchBeyondNext(remedies) === null
+    return isShownAsNextEvent ? '' : t('byItself', { s: number(launchesAnywayAtMs / 1000, 1) })
   }
   const notes: string[] = []
   if (fixes.length === 0 && changesTried > 0) {

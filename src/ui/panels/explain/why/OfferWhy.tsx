@@ -17,8 +17,7 @@ import { useWorkerAnswer } from './useWorkerAnswer.ts'
 import { CappedList } from './Checks.tsx'
 import styles from './why.module.css'
 
-/** Upper limit for the list of offers. */
-const MAX_LISTED = 60
+const MAX_LISTED_OFFERS = 60
 
 export function OfferWhy(): ReactNode {
   const { store } = useApp()
@@ -29,9 +28,9 @@ export function OfferWhy(): ReactNode {
   return (
     <>
       <SelectField label={t('offer')} className={styles.subject} value={offer} onChange={setOffer}>
-        {offers.map((one) => (
-          <option key={one.offer} value={one.offer}>
-            {t('offerOf', { agent: one.agent, offer: shortOffer(one.offer), framework: frameworkName(one.framework) })}
+        {offers.map(({ offer: id, agent, framework }) => (
+          <option key={id} value={id}>
+            {t('offerOf', { agent, offer: shortOffer(id), framework: frameworkName(framework) })}
           </option>
         ))}
         {omitted > 0 ? <option disabled>{t('moreRows', { count: omitted })}</option> : null}
@@ -51,6 +50,7 @@ export function selectedOfferId({ selection }: Session, trace: TraceStore): stri
 /** The newest offers up to the cursor, and the offer of the selected message, which is listed however old it is. */
 function listOffers(session: Session) {
   const { trace } = currentBranch(session)
+  // A series is the recorded history of one offer. Its first point is the offer's creation.
   const firstOrdinal = ({ ordinals }: Series): number => ordinals[0] ?? Infinity
   const offerOf = (series: Series) => trace.pointBody(series, 0) as OfferPoint | null
   const newestFirst = seriesIndex(trace)
@@ -59,14 +59,15 @@ function listOffers(session: Session) {
     .sort((a, b) => firstOrdinal(b) - firstOrdinal(a))
   const id = selectedOfferId(session, trace)
   // A message has the offer's full id, `MASTER_ID-O3`, of which the series may have only the end.
-  const selected = id === null ? undefined : newestFirst.find((one) => `-${id}`.endsWith(`-${offerOf(one)?.offer}`))
-  const listed = newestFirst.filter((series, index) => index < MAX_LISTED || series === selected)
+  const hasSelectedId = (series: Series): boolean => `-${id}`.endsWith(`-${offerOf(series)?.offer}`)
+  const selected = id === null ? undefined : newestFirst.find(hasSelectedId)
+  const listed = newestFirst.filter((series, index) => index < MAX_LISTED_OFFERS || series === selected)
   const offers = listed.flatMap((series) => offerOf(series) ?? [])
   return { offers, selected: selected && offerOf(selected), omitted: newestFirst.length - listed.length }
 }
 
 /** The frameworks in the allocator's order, and why each did or did not get the agent. */
-function Order({ why }: { readonly why: WhyFramework }): ReactNode {
+function FrameworkOrder({ why }: { readonly why: WhyFramework }): ReactNode {
   const words = useWords(WHY_TEXTS)
   const { number, maybe } = words
   const { order, passedOver, framework, role, agent } = why
@@ -98,7 +99,7 @@ function Order({ why }: { readonly why: WhyFramework }): ReactNode {
   )
 }
 
-function Agents({ why }: { readonly why: WhyAgent }): ReactNode {
+function OtherAgents({ why }: { readonly why: WhyAgent }): ReactNode {
   const words = useWords(WHY_TEXTS)
   const { others, framework } = why
   const refusalText = (reason: string | null) =>
@@ -122,17 +123,17 @@ function Agents({ why }: { readonly why: WhyAgent }): ReactNode {
 function OfferExplanation({ offer }: { readonly offer: string }): ReactNode {
   const words = useWords(WHY_TEXTS)
   const session = useApp().store.getState()
-  // The question is about the run as it was when the tab opened.
+  // A worker replays the scenario (`text`) up to the time `at`. Both are fixed when the tab opens.
   const [text] = useState(() => printScenario(currentBranch(session).document))
   const [at] = useState(Math.floor(session.cursor.at))
-  const asked = useWorkerAnswer({ kind: 'offer', text, at, offer })
-  if (asked.state === 'asking') return <output className="muted">{words.t('asking')}</output>
-  if (asked.state === 'failed') return <output className="muted">{words.t('failed', { why: asked.why })}</output>
-  const { framework: why, agent: whyAgent } = asked.answer
-  if (!why || !whyAgent) return <p>{words.t('unknown')}</p>
-  const { run, trigger, stage, role, agent } = why
-  const framework = frameworkName(why.framework)
-  const what = resourcesText(words, why.resources)
+  const request = useWorkerAnswer({ kind: 'offer', text, at, offer })
+  if (request.state === 'asking') return <output className="muted">{words.t('asking')}</output>
+  if (request.state === 'failed') return <output className="muted">{words.t('failed', { why: request.why })}</output>
+  const { framework: whyFramework, agent: whyAgent } = request.answer
+  if (!whyFramework || !whyAgent) return <p>{words.t('unknown')}</p>
+  const { run, trigger, stage, role, agent } = whyFramework
+  const framework = frameworkName(whyFramework.framework)
+  const what = resourcesText(words, whyFramework.resources)
   const triggerText = words.maybe(`trigger.${trigger}`, {}, trigger)
   return (
     <div className="stack">
@@ -141,9 +142,9 @@ function OfferExplanation({ offer }: { readonly offer: string }): ReactNode {
         {words.t(`stage${stage}`)}
       </p>
       <h3 className="subheading">{words.t('whyFramework', { framework })}</h3>
-      <Order why={why} />
+      <FrameworkOrder why={whyFramework} />
       <h3 className="subheading">{words.t('whyAgent', { agent })}</h3>
-      <Agents why={whyAgent} />
+      <OtherAgents why={whyAgent} />
     </div>
   )
 }

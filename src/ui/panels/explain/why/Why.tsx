@@ -1,6 +1,6 @@
 /**
  * Dialog that explains why an app or framework waits: the main cause, a picture, changes that help, the failed checks;
- * or how an offer was allocated.
+ * or how an offer was allocated. An `Owner` of tasks is an app, or a framework if its `app` is null.
  */
 import { WHY_TEXTS } from '#content/locales/features/why.ts'
 import { warningSentence } from '#content/locales/warningText.ts'
@@ -36,7 +36,7 @@ export function Why({ about }: { readonly about: string | null }): ReactNode {
   const { store } = useApp()
   const { t } = useWords(WHY_TEXTS)
   const [tab, setTab] = useState(() => initialTab(store.getState(), about))
-  const nameOf = (one: Tab): string => t(`subject.${one}`)
+  const nameOf = (option: Tab): string => t(`subject.${option}`)
   return (
     <DialogFrame title={t('why.title')} size="wide">
       <div className={styles.subject}>
@@ -57,7 +57,7 @@ function initialTab(session: Session, requestedId: string | null): Tab {
 
 function OwnerTab({ requestedId, tab }: { readonly requestedId: string | null; readonly tab: Tab }): ReactNode {
   const { t } = useWords(WHY_TEXTS)
-  const moment = useAskedMoment()
+  const moment = useMomentAtOpening()
   const owners = ownersInTab(moment, tab)
   const [chosenName, setChosenName] = useState<string | null>(null)
   const names = owners.map(ownerName)
@@ -84,22 +84,23 @@ function OwnerTab({ requestedId, tab }: { readonly requestedId: string | null; r
  * The moment at which the dialog was opened, even if the cursor moves on; for a run that is still loading, its first
  * available moment.
  */
-function useAskedMoment(): TraceMoment {
-  const live = useThrottledCursor()
+function useMomentAtOpening(): TraceMoment {
+  const cursor = useThrottledCursor()
   const { trace, scenario } = useGrowingBranch()
   const [pinned, setPinned] = useState<Cursor | null>(null)
-  if (pinned === null && live.ordinal >= 0 && live.ordinal < trace.count) setPinned(live)
-  const { ordinal, at } = pinned ?? live
+  const isLoaded = cursor.ordinal >= 0 && cursor.ordinal < trace.count
+  if (pinned === null && isLoaded) setPinned(cursor)
+  const { ordinal, at } = pinned ?? cursor
   return { trace, scenario, ordinal, at }
 }
 
-/** An `Owner` of tasks is an app, or a framework if `app` is null. Converts it to the form that `explain` takes. */
+/** Converts an owner to the form that `explain` takes. */
 const subjectOf = ({ framework, app }: Owner): Subject => (app === null ? { framework } : { app })
 
 function WaitSummary({ explanation, owner }: { readonly explanation: Explanation; readonly owner: Owner }): ReactNode {
   const name = ownerName(owner)
   const words = useWords(WHY_TEXTS)
-  const { wanted, running, unready = 0, old = 0 } = explanation.instances
+  const { wanted, running, unready = 0, old = 0 } = explanation.instances // `old`: of a previous version
   const counts = { running, wanted, old, all: running + unready }
   const isFailing = explanation.failures?.looping === true
   const facts = factsWithoutFailureMessage(explanation)
@@ -140,7 +141,7 @@ function Failures({ explanation: { failures, facts } }: { readonly explanation: 
 /** Whether to search for fixes. Not for a batch framework's failed task, which is never launched again. */
 function mayHaveFixes({ waiting, failures, why }: Explanation): boolean {
   if (waiting) return why !== 'NotDeployed'
-  const isBatchFramework = failures?.launched !== undefined
+  const isBatchFramework = failures?.launched !== undefined // Only these count their launches.
   return failures !== null && !isBatchFramework
 }
 
@@ -156,8 +157,8 @@ function OwnerDetails({ owner, moment }: { readonly owner: Owner; readonly momen
         <div className="stack">
           <WaitSummary explanation={explanation} owner={owner} />
           <Failures explanation={explanation} />
-          {hostWarningsAt(moment.scenario, owner.app ?? '', moment.at).map((one, k) => (
-            <p key={k}>{warningSentence(lang, one)}</p>
+          {hostWarningsAt(moment.scenario, owner.app ?? '', moment.at).map((warning, i) => (
+            <p key={i}>{warningSentence(lang, warning)}</p>
           ))}
           {mayHaveFixes(explanation) ? <Fixes key={ownerName(owner)} {...{ subject, cursor, document }} /> : null}
         </div>

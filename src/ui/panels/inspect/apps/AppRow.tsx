@@ -28,17 +28,17 @@ import { BreakableName, OwnerRow, useShowsCause, WhyButton } from './OwnerRow.ts
 
 const PROCESS_ACTIONS = ['reloadProcess', 'restartProcess', 'stopProcess'] as const
 
-/** Reload, Restart and Stop on the row of a BCS process. */
+/** Reload, Restart and Stop on the row of a process, which is the BCS scheduler's equivalent of an app. */
 function ProcessButtons({ framework, process }: Readonly<{ framework: string; process: string }>): ReactNode {
   const page = useApp()
   const words = useWords(APP_TEXTS)
   return (
     <div className={styles.buttons}>
       {PROCESS_ACTIONS.map((name) => {
-        const draft = { do: name, framework, process }
-        const run = (): void => void performUserAction(page, words, draft)
+        const action = { do: name, framework, process }
+        const run = (): void => void performUserAction(page, words, action)
         return (
-          <Button key={name} aria-label={actionLabel(words, draft)} data-tip={words.t(`tip.${name}`)} onClick={run}>
+          <Button key={name} aria-label={actionLabel(words, action)} data-tip={words.t(`tip.${name}`)} onClick={run}>
             {words.t(name)}
           </Button>
         )
@@ -69,14 +69,15 @@ function TaskRow({ id, agent, condition, keptMb, framework }: AppTask & { readon
   const words = useWords(APP_TEXTS)
   const { t, maybe } = words
   const moment = useShownMoment()
-  const step = stepAt(historyOf(moment).task(id, framework)?.steps ?? [], moment.ordinal)
-  const liveState = step?.state === 'ended' ? undefined : step?.state
-  // Before its launch and after its end, only the scheduler knows the instance.
+  const latestChange = stepAt(historyOf(moment).task(id, framework)?.steps ?? [], moment.ordinal)
+  const liveState = latestChange?.state === 'ended' ? undefined : latestChange?.state
+  // Before its launch and after its end, only the scheduler knows the task, so show the scheduler's `condition`.
   const state = liveState ? t(`instance.${liveState}`) : maybe(`condition.${condition}`, {}, condition)
   const isRunning = liveState === 'running' || liveState === 'checking' || liveState === 'unhealthy'
-  const groups = (): readonly MenuGroup[] => [
+  const menuGroups = (): readonly MenuGroup[] => [
     { items: taskMenuEntries(page, words, { id, framework, isRunning, hasVolume: keptMb !== undefined }) },
   ]
+  const menuTrigger = <IconButton icon="more" label={t('apps.taskMenu', { name: shortTask(id) })} />
   return (
     <li className={styles.task}>
       <span className={styles.taskText}>
@@ -87,12 +88,7 @@ function TaskRow({ id, agent, condition, keptMb, framework }: AppTask & { readon
           {keptMb === undefined ? null : <span className="flex-row">{t('apps.keeps', { mb: keptMb })}</span>}
         </span>
       </span>
-      {agent === null ? null : (
-        <MenuButton
-          trigger={<IconButton icon="more" label={t('apps.taskMenu', { name: shortTask(id) })} />}
-          groups={groups}
-        />
-      )}
+      {agent === null ? null : <MenuButton trigger={menuTrigger} groups={menuGroups} />}
     </li>
   )
 }
@@ -107,7 +103,7 @@ function resourcesText(words: Words, definition: AppPoint['app']): string {
   return words.series([...amounts, ...asTexts([memberAt(definition, ['container', 'docker', 'image'])])])
 }
 
-/** Passes a click on the row's text to its name, which is the control for keyboards and screen readers. */
+/** Passes a click on the row's text to its name button, which is the control for keyboards and screen readers. */
 function forwardClicks(row: HTMLElement | null): () => void {
   const forward = ({ target }: Event): void => {
     if (target instanceof Element && !target.closest('button, [role=menu]')) row?.querySelector('button')?.click()
@@ -134,17 +130,17 @@ export function AppRow({ snapshot, state, cause }: AppRowProps): ReactNode {
   const { title, path } = appName(id)
   const owner = { framework, app: id }
   const isSelected = isHighlighted(useHighlight().owner, owner)
-  const isProcess = useBranch((branch) => frameworkKindById(branch.scenario, framework) === 'bcs')
+  const isBcsProcess = useBranch((branch) => frameworkKindById(branch.scenario, framework) === 'bcs')
   const status = classifyAppStatus(state)
   // A health or readiness check may never pass, so an app that waits for one has the button too.
   const hasWhyButton = status === 'waits' || status === 'unhealthy' || countInstancesInState(state, 'checking') > 0
   const [isLessonAsking, showsCause] = [useHasOpenQuestion(), useShowsCause(owner)]
-  const needs = resourcesText(words, definition)
-  const groups = (): readonly MenuGroup[] => [{ items: appMenuEntries(page, words, snapshot) }]
+  const resources = resourcesText(words, definition)
+  const menuGroups = (): readonly MenuGroup[] => [{ items: appMenuEntries(page, words, snapshot) }]
   return (
     <OwnerRow ref={forwardClicks} data-app={id} name={title} {...{ owner, status }}>
-      {isProcess ? null : (
-        <MenuButton trigger={<IconButton icon="more" label={t('apps.menu', { name: id })} />} groups={groups} />
+      {isBcsProcess ? null : (
+        <MenuButton trigger={<IconButton icon="more" label={t('apps.menu', { name: id })} />} groups={menuGroups} />
       )}
       <div className={styles.state}>
         <p>
@@ -157,10 +153,10 @@ export function AppRow({ snapshot, state, cause }: AppRowProps): ReactNode {
         </p>
         {hasWhyButton && !isLessonAsking ? <WhyButton id={id} /> : null}
       </div>
-      {isProcess && state.counts.wanted > 0 ? <ProcessButtons framework={framework} process={id} /> : null}
+      {isBcsProcess && state.counts.wanted > 0 ? <ProcessButtons framework={framework} process={id} /> : null}
       {isSelected ? (
         <div className={styles.more}>
-          {needs === '' ? null : <small>{needs}</small>}
+          {resources === '' ? null : <small>{resources}</small>}
           <ul>
             {tasks.slice(0, MAX_TASKS).map((task) => (
               <TaskRow key={task.id} {...task} framework={framework} />

@@ -19,13 +19,14 @@ import { SceneView } from './SceneView.tsx'
 import { tilesScene } from './tiles.ts'
 import { selectTarget, useSceneContext } from './useCluster.ts'
 
-const MAX_LEGEND = 12
+const MAX_IN_LEGEND = 12
 /** A block below this fraction of the largest agent's CPUs may be too narrow for a name of `SHORT_NAME_LENGTH`. */
 const NARROW_FRACTION = 0.2
 const SHORT_NAME_LENGTH = 5
 
 /** Returns the apps and frameworks that need a legend because their blocks may be too small for a label. */
-function unnamedOwners({ moment, agents, tasksOf }: ClusterModel): readonly Owner[] {
+function ownersNeedingLegend({ moment, agents, tasksOf }: ClusterModel): readonly Owner[] {
+  // As the cluster grows, agents are drawn as cards, then as small tiles, then in groups coloured by framework.
   if (agents.length >= MIN_AGENTS_FOR_GROUPS)
     return moment.scenario.frameworks.map(({ id }) => ({ framework: id, app: null }))
   const maxAgentCpus = Math.max(...agents.map(({ total }) => total.cpus))
@@ -38,10 +39,10 @@ function unnamedOwners({ moment, agents, tasksOf }: ClusterModel): readonly Owne
 }
 
 function Legend({ model }: { readonly model: ClusterModel }): ReactNode {
-  const { highlight: store } = useApp()
+  const { highlight: highlightStore } = useApp()
   const { words, color, highlight } = useSceneContext()
-  const owners = unnamedOwners(model)
-  const shown = owners.slice(0, MAX_LEGEND).toSorted((a, b) => (ownerKey(a) < ownerKey(b) ? -1 : 1))
+  const owners = ownersNeedingLegend(model)
+  const shown = owners.slice(0, MAX_IN_LEGEND).toSorted((a, b) => (ownerKey(a) < ownerKey(b) ? -1 : 1))
   if (owners.length === 0) return null
   return (
     <p className={styles.legend}>
@@ -51,12 +52,12 @@ function Legend({ model }: { readonly model: ClusterModel }): ReactNode {
           type="button"
           style={{ '--color': color(owner) } as CSSProperties}
           aria-pressed={isHighlighted(highlight.owner, owner)}
-          onClick={() => store.toggleOwner(owner)}
+          onClick={() => highlightStore.toggleOwner(owner)}
         >
           {ownerName(owner)}
         </button>
       ))}
-      {owners.length > MAX_LEGEND ? words.t('legend.more', { count: owners.length - MAX_LEGEND }) : null}
+      {owners.length > MAX_IN_LEGEND ? words.t('legend.more', { count: owners.length - MAX_IN_LEGEND }) : null}
     </p>
   )
 }
@@ -70,14 +71,14 @@ export function Cluster(): ReactNode {
   const { t } = words
   const moment = useShownMoment()
   const [openGroup, setOpenGroup] = useState<string | null>(null)
-  const diagnosed = clusterModel(moment, context.highlight.owner ?? playingOwner)
-  // While a lesson asks why an app waits, the notes on whether it fits would give the answer away.
-  const model = useHidesCauses() ? { ...diagnosed, fit: null } : diagnosed
+  const modelWithFit = clusterModel(moment, context.highlight.owner ?? playingOwner)
+  // While a lesson asks why an app waits, hide the notes on whether it fits: they give the answer away.
+  const model = useHidesCauses() ? { ...modelWithFit, fit: null } : modelWithFit
   const { agents } = model
   // The master's state machine has the empty state while the process is down.
   const isMasterDown = machineStateAt(moment, 'master').state === ''
-  const present = reachableAgents(agents)
-  const [used, total] = [sum(present, (agent) => agent.used.cpus), sum(present, (agent) => agent.total.cpus)]
+  const reachable = reachableAgents(agents)
+  const [used, total] = [sum(reachable, (agent) => agent.used.cpus), sum(reachable, (agent) => agent.total.cpus)]
   const layout = (width: number) => {
     const view = { ...model, ...context, width }
     return agents.length < MIN_AGENTS_FOR_TILES ? cardsScene(view) : tilesScene(view, openGroup)

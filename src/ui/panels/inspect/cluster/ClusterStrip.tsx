@@ -42,7 +42,8 @@ function agentRow(view: ClusterView, agent: AgentView): Scene {
   const text = textsLongestFirst.find(hasSpace)
   const labels: Label[] = [{ key, x: 0, y: HEIGHT / 2, text: truncate(name, NAME_WIDTH - 2), tone }]
   if (text) labels.push({ key: `${key} free`, x: end, y: HEIGHT / 2, text, anchor: 'end', tone: tone ?? 'strong' })
-  const frame = { key, x: 0, y: 0, width, height: HEIGHT, name: `${name}${words.colon}${agentSummary(view, agent)}` }
+  const ariaLabel = `${name}${words.colon}${agentSummary(view, agent)}`
+  const frame = { key, x: 0, y: 0, width, height: HEIGHT, ariaLabel }
   const area: Box = { ...frame, variant: 'area', target: { kind: 'agent', agent: agent.id } }
   return { height: HEIGHT, boxes: [area, ...bar], labels }
 }
@@ -69,7 +70,7 @@ function totalBars(view: ClusterView): Scene {
     const scale = barScale(usage.total[measure], [0, width * widthFraction])
     const used = amountText(words, measure, usage.used[measure])
     const text = words.t('strip.used', { used, total: amountText(words, measure, usage.total[measure]) })
-    const area: Box = { key: measure, x: 0, y: 0, width, height, variant: 'area', name: text }
+    const area: Box = { key: measure, x: 0, y: 0, width, height, variant: 'area', ariaLabel: text }
     const boxes = summedBar(view, { key: measure, measure, scale, y: 0, height }, usage)
     const label: Label = { key: measure, x: width, y: height / 2, text, anchor: 'end' }
     return { height, boxes: [area, ...boxes], labels: [label] }

@@ -26,21 +26,21 @@ import { SceneView } from './SceneView.tsx'
 import { useSceneContext } from './useCluster.ts'
 
 const LAUNCH_STATES = ['TASK_STAGING', 'TASK_STARTING', 'TASK_RUNNING']
-const MAX_LISTED = 60
+const MAX_LISTED_TASKS = 60
 const AGENT_BUTTONS = ['drainAgent', 'reactivateAgent', 'crashAgent', 'restartAgent'] as const
-const LINK_BUTTONS = ['cutLink', 'healLink'] as const
+const NETWORK_BUTTONS = ['cutLink', 'healLink'] as const
 /** Kill and Fail have buttons; the task's menu is shown only if it has more entries than that. */
 const TASK_BUTTON_COUNT = 2
 
 /** A button for each of the main actions, and optionally a menu with all actions. */
-function Actions({ drafts, menu }: { drafts: ActionDraft[]; menu: (() => readonly MenuGroup[]) | null }): ReactNode {
+function Actions({ actions, menu }: { actions: ActionDraft[]; menu: (() => readonly MenuGroup[]) | null }): ReactNode {
   const app = useApp()
   const { words } = useSceneContext()
   return (
     <div className="flex-wrap">
-      {drafts.map((draft) => (
-        <Button key={draft.do} onClick={() => void performUserAction(app, words, draft)}>
-          {words.maybe(`do.${draft.do}`, {}, draft.do)}
+      {actions.map((action) => (
+        <Button key={action.do} onClick={() => void performUserAction(app, words, action)}>
+          {words.maybe(`do.${action.do}`, {}, action.do)}
         </Button>
       ))}
       {menu ? <MenuButton trigger={<IconButton icon="more" label={words.t('do.more')} />} groups={menu} /> : null}
@@ -54,7 +54,7 @@ function Head({ title, isSelected }: { readonly title: string; readonly isSelect
   const head = useRef<HTMLElement>(null)
   useEffect(() => {
     if (!isSelected) return
-    // The pictures above get their height only after they are measured.
+    // Scroll a frame later, when the pictures above have been measured and have their height.
     const frame = requestAnimationFrame(() => head.current?.parentElement?.scrollIntoView({ block: 'nearest' }))
     return () => cancelAnimationFrame(frame)
   }, [title, isSelected])
@@ -73,17 +73,17 @@ function SelectedAgent({ moment, id }: { readonly moment: TraceMoment; readonly 
   if (!agent) return null
   const tasks = tasksOn(moment, agent)
   const status = clusterStatusAt(moment)
-  const drafts = [
+  const actions = [
     ...AGENT_BUTTONS.map((name) => ({ do: name, agent: id })),
-    ...LINK_BUTTONS.map((name) => ({ do: name, between: ['master', id] as const })),
-  ].filter((draft) => noEffectReason(draft, status) === null)
+    ...NETWORK_BUTTONS.map((name) => ({ do: name, between: ['master', id] as const })),
+  ].filter((action) => noEffectReason(action, status) === null)
   return (
     <section className={styles.section} aria-label={words.t('selected.title')}>
       <Head title={id} isSelected />
       <p>{`${words.t(`status.${agent.status}`)} · ${nonZeroAmountsText(words, agent.total)}`}</p>
-      <Actions drafts={drafts} menu={() => componentActionMenu(app, words, id)} />
+      <Actions actions={actions} menu={() => componentActionMenu(app, words, id)} />
       <p className={styles.legend}>
-        {tasks.slice(0, MAX_LISTED).map((task) => (
+        {tasks.slice(0, MAX_LISTED_TASKS).map((task) => (
           <button
             key={`${task.owner.framework} ${task.id}`}
             type="button"
@@ -93,7 +93,7 @@ function SelectedAgent({ moment, id }: { readonly moment: TraceMoment; readonly 
             {shortTask(task.id)}
           </button>
         ))}
-        {tasks.length > MAX_LISTED ? words.t('legend.more', { count: tasks.length - MAX_LISTED }) : null}
+        {tasks.length > MAX_LISTED_TASKS ? words.t('legend.more', { count: tasks.length - MAX_LISTED_TASKS }) : null}
       </p>
     </section>
   )
@@ -103,10 +103,10 @@ function SelectedAgent({ moment, id }: { readonly moment: TraceMoment; readonly 
 function States({ launch: { states, progress } }: { readonly launch: Launch }): ReactNode {
   const { words } = useSceneContext()
   const launchStep = LAUNCH_STATES.indexOf(states.at(-1) ?? '')
-  const ahead = progress === 'underWay' && launchStep >= 0 ? LAUNCH_STATES.slice(launchStep + 1) : []
+  const upcoming = progress === 'underWay' && launchStep >= 0 ? LAUNCH_STATES.slice(launchStep + 1) : []
   return (
     <ol className={styles.states} aria-label={words.t('selected.states')}>
-      {[...states, ...ahead].map((state, n) => (
+      {[...states, ...upcoming].map((state, n) => (
         <li
           key={`${n} ${state}`}
           aria-current={n === states.length - 1 ? 'step' : undefined}
@@ -126,9 +126,9 @@ function TaskActions({ launch: { id: task, owner, states } }: { readonly launch:
   const kind = useBranch(({ scenario }) => frameworkKindById(scenario, framework))
   const isRunning = states.at(-1) === 'TASK_RUNNING'
   const items = taskMenuEntries(app, words, { id: task, framework, isRunning })
-  const drafts: ActionDraft[] = isActionSupportedBy('killTask', kind) ? [{ do: 'killTask', framework, task }] : []
-  if (isRunning && isActionSupportedBy('failTask', kind)) drafts.push({ do: 'failTask', task })
-  return <Actions drafts={drafts} menu={items.length > TASK_BUTTON_COUNT ? () => [{ items }] : null} />
+  const actions: ActionDraft[] = isActionSupportedBy('killTask', kind) ? [{ do: 'killTask', framework, task }] : []
+  if (isRunning && isActionSupportedBy('failTask', kind)) actions.push({ do: 'failTask', task })
+  return <Actions actions={actions} menu={items.length > TASK_BUTTON_COUNT ? () => [{ items }] : null} />
 }
 
 type LaunchProps = { readonly moment: TraceMoment; readonly launch: Launch }

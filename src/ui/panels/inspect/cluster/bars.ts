@@ -24,12 +24,12 @@ export interface Bar {
 }
 
 /** Bars thinner than this, in px, have no labels, and their blocks are not buttons. */
-export const LABELLED_HEIGHT = 20
+export const MIN_LABELLED_HEIGHT = 20
 /** Narrower tasks of one owner are drawn as one block. */
 export const MIN_BLOCK_PX = 4
 /** Width of a bold text relative to a normal one. */
 const BOLD_WIDTH_FACTOR = 1.1
-const GAP = 1.5
+const BLOCK_GAP = 1.5
 const LABEL_PADDING = 4
 
 /** A bar of many agents together: one block for each framework. */
@@ -50,7 +50,7 @@ export function barScale(total: number | undefined, [left, right]: readonly [num
 /** Returns the rectangle of the part of a bar that starts at the amount `from`. */
 export function barSegment({ scale, y, height }: Omit<Bar, 'key' | 'measure'>, from: number, amount: number): Rect {
   const width = scale(from + amount) - scale(from)
-  return { x: scale(from), y, width: Math.max(1, width - (width > MIN_BLOCK_PX ? GAP : 0)), height }
+  return { x: scale(from), y, width: Math.max(1, width - (width > MIN_BLOCK_PX ? BLOCK_GAP : 0)), height }
 }
 
 /** Lays items end to end from `start`: the amounts 2 and 3 give the ranges 0 to 2 and 2 to 5. */
@@ -65,9 +65,8 @@ export function endToEnd<T>(items: readonly T[], amountOf: (item: T) => number, 
 
 export const labelWidth = (text: string): number => textWidth(text) * BOLD_WIDTH_FACTOR + LABEL_PADDING
 
-/** The first of the texts that fits into a block. */
 export function firstTextThatFits(texts: readonly string[], { width, height }: Rect): string | undefined {
-  return height < LABELLED_HEIGHT ? undefined : texts.find((text) => labelWidth(text) <= width)
+  return height < MIN_LABELLED_HEIGHT ? undefined : texts.find((text) => labelWidth(text) <= width)
 }
 
 export function isDimmed({ highlight }: ClusterView, owner: Owner): boolean {
@@ -92,12 +91,12 @@ function stackParts(parts: NamedAmounts, measure: Measure, start = 0) {
 }
 
 /**
- * Boxes in the unused part of a bar: offers from its left, reservations from its right. None starts before `drawn`, the
- * amount covered by task blocks, which include running tasks that the master no longer counts.
+ * Boxes in the unused part of a bar: offers from its left, reservations from its right. They are clipped so as not to
+ * cover the task blocks (`tasksEnd`), which can exceed `used` if tasks run that the master no longer counts.
  */
-export function unusedBoxes({ words, color }: ClusterView, bar: Bar, usage: Usage, drawn = 0): Box[] {
+export function unusedBoxes({ words, color }: ClusterView, bar: Bar, usage: Usage, tasksEnd = 0): Box[] {
   const { measure } = bar
-  const between = (from: number, to: number) => barSegment(bar, Math.max(from, drawn), to - Math.max(from, drawn))
+  const between = (from: number, to: number) => barSegment(bar, Math.max(from, tasksEnd), to - Math.max(from, tasksEnd))
   const [used, total] = [usage.used[measure], usage.total[measure]]
   const offers = stackParts(usage.offeredTo, measure, used).map(({ name: framework, amount, from, to }): Box => ({
     key: `${bar.key} offer ${framework}`,

@@ -46,10 +46,10 @@ const barHeight = (measure: Measure): number => (measure === 'cpus' ? 28 : 14)
 
 type Scales = ReadonlyMap<Measure, Bar['scale']>
 
-/** All agents of the view determine the scale, but only those that are `shown` get a card. */
-export function cardsScene(view: ClusterView, shown = view.agents): Scene {
+/** All agents of the view determine the scale, even those that get no card. */
+export function cardsScene(view: ClusterView, agentsWithCard = view.agents): Scene {
   const scales = scalesOf(view)
-  const cards = shown.map((agent) => agentCardScene(view, scales, agent))
+  const cards = agentsWithCard.map((agent) => agentCardScene(view, scales, agent))
   return stackVertically(view.waiting.length > 0 ? [...cards, waitingScene(view, scales)] : cards, CARD_GAP)
 }
 
@@ -90,8 +90,8 @@ export function agentSummary({ words }: ClusterView, { status, unused }: AgentVi
 
 /** Makes a box the button that selects an agent. Screen readers get the `facts`. */
 export function agentArea({ words, highlight }: ClusterView, agent: string, facts: readonly string[]) {
-  const name = agent + words.colon + facts.join('; ')
-  return { name, target: { kind: 'agent', agent }, isSelected: highlight.agent === agent } as const
+  const ariaLabel = agent + words.colon + facts.join('; ')
+  return { ariaLabel, target: { kind: 'agent', agent }, isSelected: highlight.agent === agent } as const
 }
 
 /** An agent's card: a head with its name and free resources, a bar for each resource, then its notes. */
@@ -129,7 +129,7 @@ function waitingRows(view: ClusterView, scales: Scales, { owner, count, need }: 
   const { words, width } = view
   const key = `waiting ${ownerKey(owner)}`
   const nameWithCount = count > 1 ? `${ownerName(owner)} × ${words.number(count)}` : ownerName(owner)
-  // A batch framework's queue is the normal case, and gets one row.
+  // A batch framework's queue is no sign of trouble, so it gets only the CPU bar.
   const isFrameworkQueue = owner.app === null
   const title = isFrameworkQueue
     ? words.t('waiting.each', { name: nameWithCount, amount: amountText(words, 'mem', need.mem) })
@@ -143,7 +143,7 @@ function waitingRows(view: ClusterView, scales: Scales, { owner, count, need }: 
     const box = { key: waitingKey(owner, bar.measure), ...rect, ...appearance, label, tip, target }
     if (bar.measure !== 'cpus') return labelledRow(view, bar, need, [box])
     // Only the CPU bar has the title and an accessible name.
-    const row = labelledRow(view, bar, need, [{ ...box, name: tip }])
+    const row = labelledRow(view, bar, need, [{ ...box, ariaLabel: tip }])
     return label ? row : { ...row, labels: [...row.labels, labelBeside(key, rect, title, nameWithCount, width)] }
   })
   return stackVertically(isFrameworkQueue ? rows.slice(0, 1) : rows, BAR_GAP)
@@ -153,7 +153,7 @@ function waitingScene(view: ClusterView, scales: Scales): Scene {
   const { t } = view.words
   const text = view.moreWaiting > 0 ? t('waiting.more', { count: view.moreWaiting }) : t('waiting.size')
   const title: Label = { key: 'waiting', x: 0, y: WAITING.headTextY, text: t('waiting.title'), tone: 'title' }
-  const size: Label = { key: 'waiting size', x: view.width, y: WAITING.headTextY, text, anchor: 'end' }
+  const caption: Label = { key: 'waiting size', x: view.width, y: WAITING.headTextY, text, anchor: 'end' }
   const rows = view.waiting.map((waiting) => waitingRows(view, scales, waiting))
-  return stackVertically([{ height: WAITING.headHeight, boxes: [], labels: [title, size] }, ...rows], WAITING.gap)
+  return stackVertically([{ height: WAITING.headHeight, boxes: [], labels: [title, caption] }, ...rows], WAITING.gap)
 }

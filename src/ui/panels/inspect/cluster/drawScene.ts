@@ -19,14 +19,14 @@ export function drawScene(svg: SVGSVGElement, { boxes, labels }: Scene, sceneId:
 /** Geometry that a node has or is moving to. */
 const destination = local<string>()
 
-/** The datum that a node shows. Writing an attribute costs a restyle even if its value stays the same. */
-const shown = local<string>()
+/** The datum that a node shows, kept to skip unchanged nodes: rewriting even an equal attribute costs a restyle. */
+const drawnJson = local<string>()
 
 /** A D3 filter for the nodes whose datum differs from the one they show. Records the new datum as shown. */
 function needsRedraw(this: Element, datum: Box | Label): boolean {
   const json = JSON.stringify(datum)
-  if (shown.get(this) === json) return false
-  shown.set(this, json)
+  if (drawnJson.get(this) === json) return false
+  drawnJson.set(this, json)
   return true
 }
 
@@ -48,25 +48,25 @@ export function patternId(sceneId: string, color = ''): string {
   return `${sceneId}-${color.replaceAll(/\W/g, '')}`
 }
 
-const flag = (isSet: boolean | undefined): string | null => (isSet ? '' : null)
+const booleanAttribute = (isSet: boolean | undefined): string | null => (isSet ? '' : null)
 
-function isButton({ name, target }: Box): boolean {
-  return name !== undefined && target !== undefined
+function isButton({ ariaLabel, target }: Box): boolean {
+  return ariaLabel !== undefined && target !== undefined
 }
 
 function drawBoxes(layer: Layer, boxes: readonly Box[], sceneId: string, durationMs: number): void {
-  const old = layer.selectChildren<SVGGElement, Box>()
-  const previousBoxes = new Map(old.data().map((box) => [box.key, box]))
-  const all = old
+  const existing = layer.selectChildren<SVGGElement, Box>()
+  const previousBoxes = new Map(existing.data().map((box) => [box.key, box]))
+  const all = existing
     .data(boxes, ({ key }) => key)
     .join((enter) => {
       const added = enter.append('g')
       added.append('rect')
       added.append('text').attr('aria-hidden', true)
       return added.each((box, i, nodes) => {
-        // A new box starts at its `origin` box in the previous scene. A hatched box (an offer) grows from zero width.
+        // A new box may start at a box of the previous scene. A hatched box (an offer) grows from zero width.
         const initialRect = box.variant === 'hatched' ? { ...box, width: 0 } : box
-        moveBox(nodes[i] as SVGGElement, previousBoxes.get(box.origin ?? '') ?? initialRect, 0)
+        moveBox(nodes[i] as SVGGElement, previousBoxes.get(box.animatesFromKey ?? '') ?? initialRect, 0)
       })
     })
   const changed = all
@@ -74,15 +74,15 @@ function drawBoxes(layer: Layer, boxes: readonly Box[], sceneId: string, duratio
     .attr('data-variant', ({ variant }) => variant)
     .attr('data-kind', ({ target }) => target?.kind ?? null)
     .attr('data-agent', ({ target }) => (target?.kind === 'agent' ? target.agent : null))
-    .attr('data-task', ({ target, name }) => (target?.kind === 'task' && name ? target.task : null))
+    .attr('data-task', ({ target, ariaLabel }) => (target?.kind === 'task' && ariaLabel ? target.task : null))
     .attr('data-share', ({ framework }) => framework ?? null)
-    .attr('data-selected', ({ isSelected }) => flag(isSelected))
-    .attr('data-dimmed', ({ isDimmed }) => flag(isDimmed))
-    .attr('data-trouble', ({ isTrouble }) => flag(isTrouble))
-    .attr('data-overlay', ({ isOverlay }) => flag(isOverlay))
+    .attr('data-selected', ({ isSelected }) => booleanAttribute(isSelected))
+    .attr('data-dimmed', ({ isDimmed }) => booleanAttribute(isDimmed))
+    .attr('data-trouble', ({ isTrouble }) => booleanAttribute(isTrouble))
+    .attr('data-overlay', ({ isOverlay }) => booleanAttribute(isOverlay))
     .attr('data-tip', ({ tip }) => tip ?? null)
-    .attr('role', (box) => (isButton(box) ? 'button' : box.name === undefined ? null : 'img'))
-    .attr('aria-label', ({ name }) => name ?? null)
+    .attr('role', (box) => (isButton(box) ? 'button' : box.ariaLabel === undefined ? null : 'img'))
+    .attr('aria-label', ({ ariaLabel }) => ariaLabel ?? null)
     .attr('aria-pressed', (box) => (isButton(box) ? box.isSelected === true : null))
     .style('--color', ({ color }) => color ?? null)
   changed

@@ -32,7 +32,7 @@ export function phasesScene({ id, phases, owner }: Launch, context: SceneLayoutC
     const time = phaseTime(words, toMs - fromMs)
     const rect = { x: x(fromMs), y: 0, width: Math.max(2, x(toMs) - x(fromMs)), height: ROW_HEIGHT }
     const fill = color(kind === 'offer' || kind === 'backoff' ? null : owner) // Waits get the neutral colour.
-    const bar: Box = { key, ...rect, variant: 'solid', color: fill, name: name + words.colon + time }
+    const bar: Box = { key, ...rect, variant: 'solid', color: fill, ariaLabel: name + words.colon + time }
     const tone = phase === longest ? 'strong' : undefined
     const nameLabel: Label = { key, x: 0, y: ROW_HEIGHT / 2, text: name, tone }
     const timeLabel: Label = { ...nameLabel, key: `${key} time`, x: width, text: time, anchor: 'end' }

@@ -6,7 +6,7 @@ import type { Owner } from '#derive/trace/owners.ts'
 import { wrap } from '../../../diagram/wrap.ts'
 import { textWidth } from '../../../widgets/textWidth.ts'
 
-/** What a click on a box selects. */
+/** What a click on a box selects. An `owner` is an app or a framework; a `group` is a set of similar agents. */
 export type Target =
   | { readonly kind: 'agent'; readonly agent: string }
   | { readonly kind: 'task'; readonly task: string; readonly owner: Owner }
@@ -28,10 +28,10 @@ export interface Box extends Rect {
   readonly color?: string | undefined
   readonly label?: string | undefined
   readonly tip?: string | undefined
-  /** Accessible name; a box with a name and a target is a button. */
-  readonly name?: string | undefined
+  /** A box with both `ariaLabel` and `target` is a button. */
+  readonly ariaLabel?: string | undefined
   readonly target?: Target | undefined
-  /** Id of the framework whose share the box shows. */
+  /** Id of the framework whose DRF share the box shows. */
   readonly framework?: string
   readonly isSelected?: boolean
   readonly isDimmed?: boolean
@@ -39,7 +39,7 @@ export interface Box extends Rect {
   /** The box lets clicks through to the boxes below it. */
   readonly isOverlay?: boolean
   /** Key of a box in the previous scene. A new box is animated from that box's position. */
-  readonly origin?: string
+  readonly animatesFromKey?: string
 }
 
 export interface Label {

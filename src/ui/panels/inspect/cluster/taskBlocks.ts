@@ -1,7 +1,7 @@
 /**
  * Lays out one resource (`measure`) of one agent as a bar: `[/web][/web][/db × 9][executors][offered]   [reserved]`.
- * Tasks are grouped by `owner` (their app or framework) and version. A task's `marks` give its health, its version, and
- * any discrepancy with the master's view.
+ * Tasks are grouped by `owner` (their app or framework) and version. A task's `marks` give its health, its `version`
+ * (old or new during an upgrade, else none), and any discrepancy with the master's view.
  */
 import type { AgentView } from '#derive/cluster/agents.ts'
 import { taskMarksAt, type TaskMarks, type TaskView } from '#derive/cluster/tasks.ts'
@@ -33,17 +33,23 @@ export function agentBar(view: ClusterView, bar: bars.Bar, agent: AgentView): Bo
   return [...bars.backgroundTrack(bar, agent), ...blocks, ...bars.unusedBoxes(view, bar, agent, taskAmount)]
 }
 
-/** A group as one merged block if its tasks are too narrow to tell apart, else as a block for each task. */
+/**
+ * A group as one merged block if its tasks are too narrow to tell apart. Else as a block for each task, with one label
+ * across them all if no block has room for a full label.
+ */
 function groupBoxes(view: ClusterView, bar: bars.Bar, tasks: readonly TaskView[], start: number): Box[] {
   const merged = mergedBox(view, bar, tasks, start)
   if (tasks.length > 1 && merged.width < tasks.length * bars.MIN_BLOCK_PX) return [merged]
   const placed = bars.endToEnd(tasks, ({ amounts }) => amounts[bar.measure], start)
   const boxes = placed.map(({ item, from }) => taskBox(view, bar, item, from))
-  const { version } = taskMarksAt(view.moment, tasks[0] as TaskView)
-  // A label identifies the group if it is not abbreviated and, during an upgrade, names the version.
-  const identifiesGroup = ({ label }: Box): boolean =>
-    label !== undefined && !label.endsWith('…') && (!version || label.includes(view.words.t(`version.${version}`)))
-  return boxes.some(identifiesGroup) ? boxes : withOverlayLabel(boxes, merged)
+  const marks = taskMarksAt(view.moment, tasks[0] as TaskView)
+  return boxes.some((box) => hasFullLabel(view, box, marks)) ? boxes : withOverlayLabel(boxes, merged)
+}
+
+function hasFullLabel({ words }: ClusterView, { label }: Box, { version: upgradeSide }: TaskMarks): boolean {
+  const isMissingOrAbbreviated = label === undefined || label.endsWith('…')
+  if (isMissingOrAbbreviated) return false
+  return !upgradeSide || label.includes(words.t(`version.${upgradeSide}`))
 }
 
 function taskBox(view: ClusterView, bar: bars.Bar, task: TaskView, from: number): Box {
@@ -63,12 +69,12 @@ function taskBox(view: ClusterView, bar: bars.Bar, task: TaskView, from: number)
     color: view.color(owner),
     label: bars.firstTextThatFits([...namesWithRemarks, ...shortForms(name)], rect),
     tip: description,
-    name: bar.height < bars.LABELLED_HEIGHT ? undefined : description,
+    ariaLabel: bar.height < bars.MIN_LABELLED_HEIGHT ? undefined : description,
     target: { kind: 'task', task: id, owner },
     isSelected: highlight.task === id,
     isDimmed: bars.isDimmed(view, owner),
     isTrouble: marks.health === 'unhealthy' || marks.discrepancy === 'dead' || marks.discrepancy === 'stillRunning',
-    origin: bars.waitingKey(owner, bar.measure),
+    animatesFromKey: bars.waitingKey(owner, bar.measure),
   }
 }
 

@@ -28,7 +28,7 @@ import {
 
 const MEASURES = ['cpus', 'mem'] as const
 /** Up to this number of tiles, each has its agent's name. */
-const MAX_NAMED = 48
+const MAX_NAMED_TILES = 48
 const MAX_TILES_PER_GROUP = 96
 const GAP = 4
 const SECTION_GAP = 6
@@ -44,14 +44,14 @@ const TITLE_WIDTH_FACTOR = 1.2
 /** Tiles or groups, then the selected agent's card and the waiting instances. */
 export function tilesScene(view: ClusterView, openGroupKey: string | null): Scene {
   const { agents } = view
-  const overview = agents.length < MIN_AGENTS_FOR_GROUPS ? [tileGrid(view, agents)] : groupParts(view, openGroupKey)
+  const overview = agents.length < MIN_AGENTS_FOR_GROUPS ? [tileGrid(view, agents)] : groupScenes(view, openGroupKey)
   const selected = agents.filter(({ id }) => id === view.highlight.agent)
   // Without a selected agent, the waiting instances are drawn to the scale of the first agents.
-  const agentsForScale = selected.length > 0 ? selected : agents.slice(0, MAX_NAMED)
+  const agentsForScale = selected.length > 0 ? selected : agents.slice(0, MAX_NAMED_TILES)
   return stackVertically([...overview, cardsScene({ ...view, agents: agentsForScale }, selected)], SECTION_GAP)
 }
 
-/** One block for each owner (app or framework), because a tile has no room for single tasks. */
+/** One block for each owner (app or framework), because a tile has no room for single tasks. Clicks pass through. */
 function tileBar(view: ClusterView, bar: Bar, agent: AgentView): Box[] {
   const byOwner = groups(view.tasksOf(agent), ({ owner }) => ownerKey(owner))
   const placed = endToEnd(byOwner, ([, tasks]) => sumOfTaskAmounts(tasks, bar))
@@ -94,17 +94,17 @@ function tile(view: ClusterView, agent: AgentView, width: number, isNamed: boole
   const color = agent.status === 'active' ? undefined : 'var(--text-2)'
   const background = { color, isTrouble: statusTone(agent.status) === 'trouble' }
   const content = tileContent(view, agent, width, isNamed)
-  return onCard(content, `tile ${agent.id}`, width, background, { ...area, tip: area.name })
+  return onCard(content, `tile ${agent.id}`, width, background, { ...area, tip: area.ariaLabel })
 }
 
 function tileGrid(view: ClusterView, agents: readonly AgentView[]): Scene {
-  const isNamed = agents.length <= MAX_NAMED
+  const isNamed = agents.length <= MAX_NAMED_TILES
   const { width, height } = isNamed ? NAMED_TILE : SMALL_TILE
   const columns = Math.max(1, Math.floor(view.width / width))
-  const step = (view.width + GAP) / columns
+  const columnWidth = (view.width + GAP) / columns
   const tiles = agents.map((agent, i) => {
     const [column, row] = [i % columns, Math.floor(i / columns)]
-    return shifted(tile(view, agent, step - GAP, isNamed), column * step, row * (height + GAP))
+    return shifted(tile(view, agent, columnWidth - GAP, isNamed), column * columnWidth, row * (height + GAP))
   })
   return combined(tiles)
 }
@@ -131,7 +131,7 @@ function groupCard(view: ClusterView, group: AgentGroup, isOpen: boolean): Scene
     const bar = { key: `${key} ${measure}`, measure, scale, ...GROUP_BARS[measure] }
     return summedBar(view, bar, group).map((box) => ({ ...box, isOverlay: true }))
   })
-  const name = `${title}${words.colon}${size}; ${note}`
+  const ariaLabel = `${title}${words.colon}${size}; ${note}`
   const [x, innerWidth] = [CARD_PADDING, width - 2 * CARD_PADDING]
   const labels: Label[] = [
     { key, x, y: GROUP_CARD.titleY, text: truncate(title, innerWidth / TITLE_WIDTH_FACTOR), tone: 'title' },
@@ -139,11 +139,11 @@ function groupCard(view: ClusterView, group: AgentGroup, isOpen: boolean): Scene
     { key: `${key} size`, x, y: GROUP_CARD.sizeY, text: size },
   ]
   const background = { ...ownerColor, isTrouble: statusTone(group.status) === 'trouble' }
-  const area = { name, target: { kind: 'group', key: group.key }, isSelected: isOpen } as const
+  const area = { ariaLabel, target: { kind: 'group', key: group.key }, isSelected: isOpen } as const
   return onCard({ height: GROUP_CARD.height, boxes: bars, labels }, key, width, background, area)
 }
 
-function groupParts(view: ClusterView, openGroupKey: string | null): Scene[] {
+function groupScenes(view: ClusterView, openGroupKey: string | null): Scene[] {
   return groupAgents(view.agents).flatMap((group) => {
     const card = groupCard(view, group, group.key === openGroupKey)
     if (group.key !== openGroupKey) return [card]

@@ -28,8 +28,8 @@ export function Concept(): ReactNode {
   const app = useApp()
   const words = useWords(INSPECTOR_TEXTS)
   const { t } = words
-  const body = useRef<HTMLDivElement>(null)
-  const { width, height } = useSize(body)
+  const scrollArea = useRef<HTMLDivElement>(null)
+  const { width, height } = useSize(scrollArea)
   const scenario = useBranch((branch) => branch.scenario)
   const [expanded, setExpanded] = useState<readonly Group[]>([])
   const columns = columnsThatFit(width)
@@ -41,8 +41,8 @@ export function Concept(): ReactNode {
   const throttledCursor = useThrottledCursor('atOnce')
   const { trace } = useGrowingBranch()
   const view = useSession((session) => session.view)
-  const loading = useSession((session) => session.opening)
-  // The throttled cursor lags: after a jump back it may point at records that the run no longer has.
+  const isLoading = useSession((session) => session.opening)
+  // The throttled cursor lags: after a jump back it may point at records that the run no longer has, so cap it.
   const { cursor: exactCursor } = app.store.getState()
   const ordinal = Math.min(throttledCursor.ordinal, exactCursor.ordinal)
   // What the names of the boxes and messages depend on.
@@ -55,10 +55,10 @@ export function Concept(): ReactNode {
     <section
       className={styles.concept}
       aria-label={t('concept.title')}
-      aria-busy={loading}
+      aria-busy={isLoading}
       data-narrow={layout.narrow || undefined}
     >
-      <div className={styles.scroll} ref={body}>
+      <div className={styles.scroll} ref={scrollArea}>
         <div className={styles.figure} style={{ width: layout.width, height: layout.height }}>
           <Background layout={layout} arrowLayer={arrowLayer} />
           <ul className={styles.boxes} aria-label={t('concept.boxes')}>

@@ -1,7 +1,7 @@
 /**
  * Draws the moving messages of the concept figure (the architecture diagram) with D3; only this module touches their
  * elements (ADR 0004). Drawing the same moment twice changes nothing.
- * - Flight: a message, identified by its `sent` record. `pathFraction` is the travelled part of its route.
+ * - Flight: a message, identified by `sent`, its record's index. `pathFraction` is the travelled part of its route.
  * - A flight's `age` is 0 while it travels or has just arrived, and 1 or 2 for the earlier messages that still show.
  * - A flight's `launchStep` is its number among the twelve steps of a launch, or 0 if it is not one of them.
  * - Chip: a flight's clickable label.
@@ -19,7 +19,7 @@ import { crossAt, headPath, isFilled } from './heads.ts'
 export interface Picture {
   readonly layout: ConceptLayout
   readonly flights: readonly Flight[]
-  /** Ordinal of a `sent` record. */
+  /** The `sent` of the selected flight. */
   readonly selected: number | null
   readonly label: (flight: Flight) => string
   /** Accessible name of a message. */
@@ -35,21 +35,21 @@ interface PlacedFlight {
 }
 
 export function drawMessages(group: SVGGElement, chips: HTMLElement, picture: Picture): void {
-  const drawn = picture.flights.map((flight): PlacedFlight => {
+  const placedFlights = picture.flights.map((flight): PlacedFlight => {
     const route = messagePath(picture.layout, flight.from, flight.to)
     return { flight, route, position: pointAlongPath(route, flight.pathFraction) }
   })
-  drawFlights(select(group), drawn, picture.selected)
-  drawChips(chips, drawn, picture)
+  drawFlights(select(group), placedFlights, picture.selected)
+  drawChips(chips, placedFlights, picture)
 }
 
 const isCurrent = ({ age }: Flight): boolean => age === 0
 
-/** Places the labels. The selected message gets the best place, then those in flight, then the newest. */
-function drawChips(parent: HTMLElement, drawn: readonly PlacedFlight[], picture: Picture): void {
+/** Places the chips. The selected message gets the best place, then those still travelling, then the newest. */
+function drawChips(parent: HTMLElement, placedFlights: readonly PlacedFlight[], picture: Picture): void {
   const { layout, selected } = picture
   const byPriority = sort(
-    drawn,
+    placedFlights,
     ({ flight }) => flight.sent !== selected,
     ({ flight }) => flight.phase !== 'flying',
     ({ flight }) => flight.age,
@@ -87,11 +87,12 @@ const CHIP_PADDING = 20
 
 function chipRequestOf({ flight, route, position }: PlacedFlight, { label }: Picture): LabelRequest {
   const widthOf = textMeasurer('500 12px')
-  // Until the message has turned a corner, its label stays within 20 to 80 % of the route, clear of the boxes.
-  const place = position.travelled.length > 2 ? position : pointAlongPath(route, 0.2 + 0.6 * flight.pathFraction)
+  const hasTurnedCorner = position.travelled.length > 2
+  // Before the first corner, the chip stays within 20 to 80 % of the route, clear of the boxes.
+  const anchor = hasTurnedCorner ? position : pointAlongPath(route, 0.2 + 0.6 * flight.pathFraction)
   const stepNumberWidth = flight.launchStep > 0 ? widthOf(String(flight.launchStep)) + STEP_NUMBER_GAP : 0
   const width = Math.ceil(widthOf(label(flight)) + stepNumberWidth + CHIP_PADDING)
-  return { ...place, key: flight.sent, width, isOptional: !isCurrent(flight) }
+  return { ...anchor, key: flight.sent, width, isOptional: !isCurrent(flight) }
 }
 
 type Group = Selection<SVGGElement, unknown, null, undefined>
@@ -112,10 +113,10 @@ function pathsOf({ flight, route, position }: PlacedFlight, selected: number | n
   ]
 }
 
-function drawFlights(group: Group, drawn: readonly PlacedFlight[], selected: number | null): void {
+function drawFlights(group: Group, placedFlights: readonly PlacedFlight[], selected: number | null): void {
   group
     .selectAll<SVGGElement, PlacedFlight>('g')
-    .data(drawn, ({ flight }) => flight.sent)
+    .data(placedFlights, ({ flight }) => flight.sent)
     .join('g')
     .attr('class', styles.flight)
     .style('--kind', ({ flight }) => `var(--kind-${flight.messageType.kind})`)

@@ -22,11 +22,11 @@ export function dockerTasks(trace: TraceStore, ordinal: number): ReadonlySet<str
 export interface BoxTextContext {
   readonly words: FeatureWords<typeof INSPECTOR_TEXTS.en>
   readonly scenario: Scenario
-  /** The result of `dockerTasks`. */
+  /** Ids of the tasks that run in Docker. */
   readonly docker: ReadonlySet<string>
 }
 
-function isBcs({ scenario }: BoxTextContext): boolean {
+function hasOnlyBcsFrameworks({ scenario }: BoxTextContext): boolean {
   return scenario.frameworks.every(({ kind }) => kind === 'bcs')
 }
 
@@ -44,7 +44,7 @@ export function boxName(naming: BoxTextContext, { box, newest }: BoxState): stri
       return box.id
     case 'task':
       if (newest !== null && docker.has(newest)) return t('concept.container')
-      return t(isBcs(naming) ? 'lane.process' : 'lane.task')
+      return t(hasOnlyBcsFrameworks(naming) ? 'lane.process' : 'lane.task')
     default:
       return t(`lane.${box.role}`)
   }
@@ -61,11 +61,11 @@ export function boxDetail(naming: BoxTextContext, { box, newest, alive }: BoxSta
   // An executor's id is `executor:TASK@AGENT`. A framework's own executor has `custom` in place of a task.
   const task = newest.slice(newest.indexOf(':') + 1, newest.lastIndexOf('@'))
   if (naming.docker.has(task)) return t('concept.dockerExecutor')
-  if (isBcs(naming)) return t('concept.processExecutor')
+  if (hasOnlyBcsFrameworks(naming)) return t('concept.processExecutor')
   return task === 'custom' ? t('concept.customExecutor') : t('concept.commandExecutor')
 }
 
-/** Where the components of a box are in their life. A collapsed box has no state of its own. */
+/** The lifecycle phase of what a box stands for. A collapsed box has no state of its own. */
 export function boxPhase({ box, state }: BoxState): 'collapsed' | 'notStarted' | 'alive' | 'ended' {
   if (box.members > 0) return 'collapsed'
   if (state === null) return 'notStarted'
@@ -84,7 +84,7 @@ export function boxStateText({ words }: BoxTextContext, boxState: BoxState): str
       return t('state.notStarted')
     case 'ended':
       if (box.role === 'task' && taskStateText) return taskStateText
-      // A fixed component, such as the master, is down and may return. Executors are gone for good.
+      // A box with a fixed `component`, such as the master, is down and may return. Executors are gone for good.
       return t(box.component === null ? 'state.gone' : 'state.down')
     case 'alive':
       if (taskStateText) return taskStateText

@@ -50,23 +50,23 @@ function LatestOfferOrder({ moment, ordinal }: { readonly moment: TraceMoment; r
   const latest = latestOffer(trace, ordinal)
   // The user's choice among those offers (the allocator's grants). It is reset when `ordinal` changes.
   const [chosenIndex, setChosenIndex] = useStateFor<number>(ordinal)
-  const offerIndex = chosenIndex ?? latest?.turn ?? 0
+  const offerIndex = chosenIndex ?? latest?.turn ?? 0 // `turn`: the latest offer's own index.
   const grantIndex = latest?.grants[offerIndex] ?? 0
   const order = latest && drfOrderForGrant(trace, latest.allocation, grantIndex)
   if (!latest || !order) return <p>{words.t('order.none')}</p>
   const count = latest.grants.length
-  const go = (by: 1 | -1): void => setChosenIndex((offerIndex + count + by) % count)
+  const stepOffer = (by: 1 | -1): void => setChosenIndex((offerIndex + count + by) % count)
   const allocationMoment = { ...moment, ordinal: latest.allocation, at: trace.at[latest.allocation] as number }
   return (
     <>
       <p>{words.t('order.at', { s: words.number(allocationMoment.at / 1000, 1) })}</p>
       <Cards order={order} moment={allocationMoment} />
       {count > 1 ? (
-        // The allocator sorts again for each agent, so each offer of the run has its own order.
+        // The allocator sorts again for each agent, so each offer has its own order.
         <div className={drfStyles.turns}>
           <p>{words.t('turn', { n: offerIndex + 1, count })}</p>
-          <IconButton icon="left" label={words.t('turn.previous')} onClick={() => go(-1)} />
-          <IconButton icon="right" label={words.t('turn.next')} onClick={() => go(1)} />
+          <IconButton icon="left" label={words.t('turn.previous')} onClick={() => stepOffer(-1)} />
+          <IconButton icon="right" label={words.t('turn.next')} onClick={() => stepOffer(1)} />
         </div>
       ) : null}
     </>
@@ -77,15 +77,15 @@ function NextOfferOrder({ moment }: { readonly moment: TraceMoment }): ReactNode
   const words = useDrfWords()
   const next = nextOffer(moment)
   if (!next || next.entries.length === 0) return <p>{words.t('next.noFramework')}</p>
-  // An empty state means that the master is down.
-  if (machineStateAt(moment, 'master').state === '') return <p data-lead>{words.t('next.noMaster')}</p>
+  const isMasterDown = machineStateAt(moment, 'master').state === ''
+  if (isMasterDown) return <p data-lead>{words.t('next.noMaster')}</p>
   return <Cards order={next} moment={moment} />
 }
 
 const TABS = ['next', 'latest'] as const
 type Tab = (typeof TABS)[number]
 
-/** `onlyTab`: shows that order without controls, as in a picture. */
+/** `onlyTab`: shows that order without controls, for a lesson or a printout. */
 export function DrfOrder({ onlyTab }: { readonly onlyTab?: Tab }): ReactNode {
   const { t } = useDrfWords()
   const moment = useShownMoment()

@@ -23,7 +23,7 @@ export type DrfWords = FeatureWords<typeof CLUSTER_TEXTS.en> & FeatureWords<type
 
 /** The texts of the DRF picture, and those of the cluster picture for amounts. */
 export function useDrfWords(): DrfWords {
-  return useWords(CLUSTER_TEXTS).with(DRF_TEXTS) as DrfWords // -- `with` keeps the texts that the words have already
+  return useWords(CLUSTER_TEXTS).with(DRF_TEXTS) as DrfWords // -- `with` adds to the existing texts
 }
 
 export function percent({ t, number }: DrfWords, share: number, digits = share < 0.1 ? 1 : 0): string {
@@ -67,10 +67,10 @@ function contenderName(words: DrfWords, order: DrfOrder, contender: SorterNodeSh
  */
 function comparisonText(words: DrfWords, order: DrfOrder): string | null {
   const { t } = words
-  const [winner, ...behind] = order.entries.slice(order.winner)
-  const next = behind.find(({ skipReason: skipped }) => skipped === null)
-  if (!winner || !next) return null
-  const { by, first, second } = explainPrecedence(winner, next)
+  const [recipient, ...behind] = order.entries.slice(order.winner)
+  const runnerUp = behind.find(({ skipReason }) => skipReason === null)
+  if (!recipient || !runnerUp) return null
+  const { by, first, second } = explainPrecedence(recipient, runnerUp)
   const names = { first: contenderName(words, order, first), second: contenderName(words, order, second) }
   if (by === 'count') return t('why.count', { ...names, a: first.count, b: second.count })
   if (by === 'name')
@@ -84,7 +84,7 @@ function comparisonText(words: DrfWords, order: DrfOrder): string | null {
 
 type HeadlineAndReason = readonly [headline: string, reason: string]
 
-/** Who is asked first in the next round, why, and what it will not be offered. */
+/** Who is asked first in the next allocation run, why, and what it will not be offered. */
 export function explainNextOffer(words: DrfWords, order: NextOffer): HeadlineAndReason {
   const { t } = words
   const { entries, winner, guaranteedRole, reachedLimits, filteredAgentCount } = order
@@ -109,10 +109,10 @@ export function explainGrant(words: DrfWords, order: GrantOrder): HeadlineAndRea
   const headline = t('gets', { framework: frameworkName(grant.framework), amount, agent: grant.agent })
   if (grant.stage === QUOTA_STAGE) return [headline, t('why.guarantee', { role: grant.role })]
   // Every entry ahead of the winner either got another part of the agent (`Served`) or was skipped.
-  const served = entries.filter(({ skipReason: skipped }) => skipped === 'Served').length
-  const skippedCount = winner - served
+  const servedCount = entries.filter(({ skipReason }) => skipReason === 'Served').length
+  const skippedCount = winner - servedCount
   const reasons = [
-    served > 0 && t('why.served'),
+    servedCount > 0 && t('why.served'),
     skippedCount > 0 && t('why.skipped', { count: skippedCount }),
     comparisonText(words, order),
   ]

@@ -51,21 +51,21 @@ const CARD = { headHeight: 30, headTextY: 16, rowGap: 4, bottomPadding: 6, badge
 const WIDTH_FACTOR = { title: 1.2, share: 1.3 }
 
 export function orderScene(view: OrderView): Scene {
-  const [first, shown] = [firstShown(view.order), shownEntries(view.order)]
-  const behind = view.order.entries.length - first - shown.length
+  const [firstIndex, shown] = [firstShownIndex(view.order), shownEntries(view.order)]
+  const behind = view.order.entries.length - firstIndex - shown.length
   const omitted = (key: 'more.ahead' | 'more.behind', count: number): Scene[] =>
     count > 0 ? [paragraph({ key, x: 0, text: view.words.t(key, { count }) }, view.width)] : []
-  const cards = shown.map((entry, n) => frameworkCard(view, entry, first + n))
-  return stackVertically([...omitted('more.ahead', first), ...cards, ...omitted('more.behind', behind)], CARD.gap)
+  const cards = shown.map((entry, n) => frameworkCard(view, entry, firstIndex + n))
+  return stackVertically([...omitted('more.ahead', firstIndex), ...cards, ...omitted('more.behind', behind)], CARD.gap)
 }
 
 function frameworkCard(view: OrderView, entry: RankedFramework, index: number): Scene {
   const isWinner = index === view.order.winner
   const [head, body] = [cardHead(view, entry, index), cardBody(view, entry)]
   const content = { ...body, height: body.height + CARD.bottomPadding, labels: [...head.labels, ...body.labels] }
-  const name = head.title + view.words.colon + [...head.texts, ...body.texts].filter(Boolean).join('; ')
+  const ariaLabel = head.title + view.words.colon + [...head.texts, ...body.texts].filter(Boolean).join('; ')
   const background = { color: isWinner ? head.color : undefined, isSelected: isWinner }
-  return onCard(content, cardKey(entry), view.width, background, { name, framework: entry.framework })
+  return onCard(content, cardKey(entry), view.width, background, { ariaLabel, framework: entry.framework })
 }
 
 const cardKey = ({ role, framework }: RankedFramework): string => `${role} ${framework}`
@@ -95,10 +95,10 @@ function cardHead(view: OrderView, entry: RankedFramework, index: number) {
 function cardBody(view: OrderView, entry: RankedFramework) {
   const { words, width, order } = view
   const amounts = shownAmounts(order, entry)
-  const skipped = entry.skipReason === null ? [] : [skipText(words, entry.skipReason)]
-  const lines = [...cardTextLines(view, entry), ...skipped]
+  const skipLines = entry.skipReason === null ? [] : [skipText(words, entry.skipReason)]
+  const lines = [...cardTextLines(view, entry), ...skipLines]
   const paragraphs = lines.map((text, n) => {
-    const tone = skipped.includes(text) ? 'strong' : undefined
+    const tone = skipLines.includes(text) ? 'strong' : undefined
     return paragraph({ key: `${cardKey(entry)} line ${n}`, x: CARD_PADDING, text, tone }, width)
   })
   const rows = amounts.map((amount) => resourceRow(view, entry, amount))
@@ -143,10 +143,10 @@ function barEnd({ order, words, width }: OrderView): number {
   return Math.max(BAR_LEFT + MIN_BAR_WIDTH, width - CARD_PADDING - widest - BAR_TEXT_GAP)
 }
 
-const firstShown = ({ winner }: DrfOrder): number => Math.max(0, winner - MAX_AHEAD)
+const firstShownIndex = ({ winner }: DrfOrder): number => Math.max(0, winner - MAX_AHEAD)
 
 function shownEntries(order: DrfOrder): readonly RankedFramework[] {
-  return order.entries.slice(firstShown(order), firstShown(order) + MAX_CARDS)
+  return order.entries.slice(firstShownIndex(order), firstShownIndex(order) + MAX_CARDS)
 }
 
 /** `CPUs [used][offered]   3 of 9 = 33 %`, with a tick at the role's quota guarantee and limit. */
@@ -160,12 +160,12 @@ function resourceRow(view: OrderView, entry: RankedFramework, amount: HeldResour
   const used = held - offeredAmount(view, entry, amount)
   const span = (from: number, to: number) => ({ x: x(from), y: 0, width: x(to) - x(from), height: BAR_HEIGHT, color })
   const quota = view.quotaOf(entry.role)
-  const quotaMarks = (['guarantees', 'limits'] as const).flatMap((part): Box[] => {
-    const milli = quota?.[part][resource]
+  const quotaMarks = (['guarantees', 'limits'] as const).flatMap((quotaKind): Box[] => {
+    const milli = quota?.[quotaKind][resource]
     if (milli === undefined) return []
     const mark = { x: x(milli / 1000) - 1, y: -2, width: 2, height: BAR_HEIGHT + 4 }
-    const markColor = part === 'limits' ? 'var(--trouble)' : 'var(--text-1)'
-    return [{ key: `${key} ${part}`, ...mark, variant: 'solid', color: markColor }]
+    const markColor = quotaKind === 'limits' ? 'var(--trouble)' : 'var(--text-1)'
+    return [{ key: `${key} ${quotaKind}`, ...mark, variant: 'solid', color: markColor }]
   })
   const line = { y: BAR_HEIGHT / 2, tone: isDominant ? ('strong' as const) : undefined }
   const labels: Label[] = [
@@ -181,10 +181,10 @@ function resourceRow(view: OrderView, entry: RankedFramework, amount: HeldResour
 }
 
 function quotaLines({ words, quotaOf }: OrderView, role: string): string[] {
-  return (['guarantees', 'limits'] as const).flatMap((part) => {
-    const quota = Object.entries(quotaOf(role)?.[part] ?? {})
+  return (['guarantees', 'limits'] as const).flatMap((quotaKind) => {
+    const quota = Object.entries(quotaOf(role)?.[quotaKind] ?? {})
     const amounts = quota.map(([resource, milli]) => amountText(words, resource, milli / 1000))
-    return amounts.length === 0 ? [] : [words.t(`quota.${part}`, { role, amount: words.series(amounts) })]
+    return amounts.length === 0 ? [] : [words.t(`quota.${quotaKind}`, { role, amount: words.series(amounts) })]
   })
 }
 

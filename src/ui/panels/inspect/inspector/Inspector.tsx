@@ -18,8 +18,8 @@ import styles from './inspector.module.css'
 import { ReasonOf } from './Reason.tsx'
 import { Receipt } from './Receipt.tsx'
 
-/** When a message arrived or was lost; nothing while it is in flight. */
-function Fate({ record, endedAt, lost, droppedAtMs }: InspectedRecord): ReactNode {
+/** When a message arrived or was lost; nothing while it is in flight. `droppedAtMs`: when the user dropped it. */
+function ArrivalOrLoss({ record, endedAt, lost, droppedAtMs }: InspectedRecord): ReactNode {
   const { t, seconds, duration } = useWords(INSPECTOR_TEXTS)
   if (endedAt === null) return null
   if (lost === null)
@@ -28,7 +28,7 @@ function Fate({ record, endedAt, lost, droppedAtMs }: InspectedRecord): ReactNod
   return <b className={styles.lost}>{t('inspector.dropped', { s: seconds(droppedAtMs) })}</b>
 }
 
-function Meta({ inspected }: { readonly inspected: InspectedRecord }): ReactNode {
+function TimeAndRoute({ inspected }: { readonly inspected: InspectedRecord }): ReactNode {
   const words = useWords(INSPECTOR_TEXTS)
   const { t, seconds } = words
   const { record, standsFor: laneOwnerOf } = inspected
@@ -38,7 +38,7 @@ function Meta({ inspected }: { readonly inspected: InspectedRecord }): ReactNode
     <p className={styles.meta}>
       <code className={styles.name}>{record.name}</code>
       <span>{t('inspector.sent', { from: nameOf(record.from), to: nameOf(record.to), s: seconds(record.at) })}</span>
-      <Fate {...inspected} />
+      <ArrivalOrLoss {...inspected} />
       {inspected.isSelected ? (
         <CommandButton id="deliver" variant="link">
           {t('act.deliver')}
@@ -79,7 +79,7 @@ function Related({ inspected, relation }: { inspected: InspectedRecord; relation
 }
 
 /** State changes; the state '' means that the machine does not exist. A click opens the chart at that transition. */
-function States({ states, title }: { readonly states: readonly StateChange[]; readonly title?: string }): ReactNode {
+function StateChanges({ states, title }: Readonly<{ states: readonly StateChange[]; title?: string }>): ReactNode {
   const words = useWords(INSPECTOR_TEXTS)
   const { t } = words
   if (states.length === 0) return null
@@ -87,20 +87,22 @@ function States({ states, title }: { readonly states: readonly StateChange[]; re
     <section className={styles.section}>
       <h3 className="subheading">{title ?? t('inspector.machines')}</h3>
       <ul className="stack">
-        {states.map((state) => (
-          <li key={`${state.of} ${state.ordinal}`}>
-            <button type="button" className={styles.link} onClick={() => openMachine(state.of, state.ordinal)}>
-              {machineName(words, state.of)}
+        {states.map((change) => (
+          <li key={`${change.of} ${change.ordinal}`}>
+            <button type="button" className={styles.link} onClick={() => openMachine(change.of, change.ordinal)}>
+              {machineName(words, change.of)}
             </button>
             <span className="flex-wrap muted">
-              {state.before === '' ? null : (
+              {change.before === '' ? null : (
                 <>
-                  <span className={styles.was}>{stateText(words, state.before)}</span>
+                  <span className={styles.was}>{stateText(words, change.before)}</span>
                   <span aria-hidden="true">→</span>
                 </>
               )}
-              <span className={styles.is}>{state.state === '' ? t('state.gone') : stateText(words, state.state)}</span>
-              <small title={t('inspector.event')}>{state.event}</small>
+              <span className={styles.is}>
+                {change.state === '' ? t('state.gone') : stateText(words, change.state)}
+              </span>
+              <small title={t('inspector.event')}>{change.event}</small>
             </span>
           </li>
         ))}
@@ -117,11 +119,11 @@ function RecordDetails({ inspected }: { readonly inspected: InspectedRecord }): 
   return (
     <>
       <section className={styles.section}>
-        <Meta inspected={inspected} />
+        <TimeAndRoute inspected={inspected} />
         <p className={styles.sentence}>{recordSentence({ words, ...inspected })}</p>
       </section>
       <ReasonOf inspected={inspected} />
-      <States states={inspected.states} />
+      <StateChanges states={inspected.states} />
       <Fields body={inspected.body ?? ownFields} />
       <Related inspected={inspected} relation="cause" />
       <Related inspected={inspected} relation="row" />
@@ -160,8 +162,8 @@ function ComponentDetails({ id, ordinal }: { readonly id: string; readonly ordin
         {lastChange ? <p className={styles.meta}>{t('inspector.since', { s: seconds(sinceMs) })}</p> : null}
         <Button onClick={() => openMachine(id)}>{t('beside.machine')}</Button>
       </section>
-      <States states={index.childMachineStates(id, ordinal, MAX_MACHINES)} title={t('inspector.tracks')} />
-      <States states={index.history(id, ordinal, MAX_HISTORY)} title={t('inspector.history')} />
+      <StateChanges states={index.childMachineStates(id, ordinal, MAX_MACHINES)} title={t('inspector.tracks')} />
+      <StateChanges states={index.history(id, ordinal, MAX_HISTORY)} title={t('inspector.history')} />
     </div>
   )
 }

@@ -26,11 +26,11 @@ export interface RecordWithType {
 export type InspectedRecord = NonNullable<ReturnType<typeof inspectRecord>>
 
 /** A row of the Overview (the least detailed diagram) may stand for thousands of messages. */
-const MAX_SIBLINGS = 24
+const MAX_ROW_MESSAGES = 24
 
-/** Inspects the selected record, or else the newest row at `cursor`, the ordinal of the playback position. */
-export function inspectRecord(session: Session, words: Words, cursor: number) {
-  const subject = recordToInspect(session, words, cursor)
+/** Inspects the selected record, or else the newest row at the playback cursor. */
+export function inspectRecord(session: Session, words: Words, cursorOrdinal: number) {
+  const subject = recordToInspect(session, words, cursorOrdinal)
   if (!subject) return null
   const { ordinal, rowMessages } = subject
   const branch = currentBranch(session)
@@ -49,7 +49,7 @@ export function inspectRecord(session: Session, words: Words, cursor: number) {
     record,
     messageType,
     body: record.type === 'sent' ? record.body : null,
-    ...fateOf(branch, record),
+    ...arrivalOrLoss(branch, record),
     /** The messages of its row, in order; empty unless the row has several. */
     siblings: siblings.length > 1 ? siblings.map(withMessageType) : [],
     /** The message or action that caused it. */
@@ -65,41 +65,41 @@ export function inspectRecord(session: Session, words: Words, cursor: number) {
 }
 
 /** The ordinal of the record to inspect, and those of the messages in its row; null if there is no record. */
-function recordToInspect(session: Session, words: Words, cursor: number) {
+function recordToInspect(session: Session, words: Words, cursorOrdinal: number) {
   const { trace } = currentBranch(session)
   const { selection } = session
   if (selection?.kind === 'record' && selection.ordinal >= trace.count) return null
   // A delivery or loss is shown as its `sent` record.
   const selected = selection?.kind === 'record' ? sentRecordOrSelf(trace, selection.ordinal) : null
-  const rowRecords = rowOf(session, words, cursor, selected)?.records ?? []
-  const rowMessages = rowRecords.filter((i) => trace.typeOf(i) === 'sent').slice(0, MAX_SIBLINGS)
+  const rowRecords = rowOf(session, words, cursorOrdinal, selected)?.records ?? []
+  const rowMessages = rowRecords.filter((i) => trace.typeOf(i) === 'sent').slice(0, MAX_ROW_MESSAGES)
   if (selected !== null) return { ordinal: selected, rowMessages }
-  const atCursor = rowMessages[0] ?? rowRecords[0] ?? cursor
+  const atCursor = rowMessages[0] ?? rowRecords[0] ?? cursorOrdinal
   const isBeforeRun = atCursor < 0
   return isBeforeRun ? null : { ordinal: sentRecordOrSelf(trace, atCursor), rowMessages }
 }
 
 /** The diagram row of the selected record; without one, the newest row of the chapter (section) open at the cursor. */
-function rowOf(session: Session, words: Words, cursor: number, selected: number | null): DiagramRow | undefined {
+function rowOf(session: Session, words: Words, cursorOrdinal: number, selected: number | null): DiagramRow | undefined {
   const { trace, scenario } = currentBranch(session)
   const diagram = diagramModelOf(trace, scenario, session.view, words)
-  const chapter = selected === null ? diagram.openAt(cursor) : diagram.chapterOf(selected, cursor)
+  const chapter = selected === null ? diagram.openAt(cursorOrdinal) : diagram.chapterOf(selected, cursorOrdinal)
   if (chapter === null) return undefined
-  const rows = diagram.bodyAt(chapter, cursor)
+  const rows = diagram.bodyAt(chapter, cursorOrdinal)
   const index = selected === null ? rows.newest : rows.indexOf(selected)
   return index < 0 ? undefined : rows.slice(index, index + 1)[0]
 }
 
-/** When the user had this message dropped: the last `loseNext` action whose `from`, `to` and `name` allow it. */
+/** When the user had this message dropped: the last `loseNext` action whose `from`, `to` and `name` match it. */
 function droppedAtMs(branch: Branch, sent: Extract<TraceRecord, { type: 'sent' }>): number | null {
-  const fits = (filter: Readonly<Record<string, unknown>>): boolean =>
+  const matchesMessage = (filter: Readonly<Record<string, unknown>>): boolean =>
     (['from', 'to', 'name'] as const).every((key) => !(key in filter) || filter[key] === sent[key])
   const actions = stepsUntil(historyOf(branch).actions, sent.i)
-  return actions.findLast(({ action }) => action.do === 'loseNext' && fits(action))?.atMs ?? null
+  return actions.findLast(({ action }) => action.do === 'loseNext' && matchesMessage(action))?.atMs ?? null
 }
 
 /** The virtual ms at which a message arrives or is lost (`endedAt`, null if not known yet), and why it was `lost`. */
-function fateOf(branch: Branch, record: TraceRecord) {
+function arrivalOrLoss(branch: Branch, record: TraceRecord) {
   if (record.type !== 'sent') return { endedAt: null, lost: null, droppedAtMs: null }
   // The ordinal of the delivery or loss; negative until that is simulated.
   const endOrdinal = branch.trace.outcomeOrdinal[record.i] as number

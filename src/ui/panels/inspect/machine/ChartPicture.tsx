@@ -10,7 +10,7 @@ import { type CSSProperties, Fragment, type ReactNode, useId, useMemo, useRef } 
 import { useWords } from '../../../widgets/context.ts'
 import { stateText } from '../../../widgets/names.ts'
 import { useSize } from '../../../widgets/useSize.ts'
-import { BETWEEN_STATES, chartTexts, eventText } from './chartTexts.ts'
+import { STATE_SEPARATOR, chartTexts, eventText } from './chartTexts.ts'
 import styles from './machine.module.css'
 
 interface PictureProps {
@@ -25,13 +25,13 @@ interface PictureProps {
   readonly onOpen: (fold: string | null) => void
 }
 
-/** Later times have one decimal, so that they fit a box. */
+/** Times after this are rounded to one decimal, so that they fit a box. */
 const PRECISE_UNTIL_MS = 1_000_000
-/** The path of the state that contains all others. */
+/** The id of the state that contains all others. */
 const ROOT_STATE = ''
-/** Size of an arrowhead, by its line's role: leaves the current state, was taken, was taken last, or none of these. */
-const HEAD_PX = { other: 9, next: 9, taken: 9, last: 12 }
-const HEAD_MARKER = { viewBox: '0 0 8 8', refX: 7, refY: 4, markerUnits: 'userSpaceOnUse', orient: 'auto' }
+/** Size of an arrowhead, by its line's role: `next` leaves the current state; `last` is the latest one `taken`. */
+const ARROWHEAD_PX = { other: 9, next: 9, taken: 9, last: 12 }
+const ARROWHEAD_MARKER = { viewBox: '0 0 8 8', refX: 7, refY: 4, markerUnits: 'userSpaceOnUse', orient: 'auto' }
 
 function styleOf({ left, top, right, bottom }: Rect): CSSProperties {
   return { left, top, width: right - left, height: bottom - top }
@@ -54,11 +54,11 @@ function Footnote({ box: { states, note }, chart, steps }: BoxProps): ReactNode 
   if (!lastVisit) return states.includes(initialLeafState(chart, ROOT_STATE)) ? t('machine.start') : null
   const s = lastVisit.atMs < PRECISE_UNTIL_MS ? seconds(lastVisit.atMs) : number(lastVisit.atMs / 1000, 1)
   if (lastVisit === steps.at(-1)) return t('machine.since', { s })
-  const entries = steps.filter(({ before, state }) => !states.includes(before) && states.includes(state))
-  return t(entries.length > 1 ? 'machine.times' : 'machine.at', { s, count: entries.length })
+  const arrivals = steps.filter(({ before, state }) => !states.includes(before) && states.includes(state))
+  return t(arrivals.length > 1 ? 'machine.times' : 'machine.at', { s, count: arrivals.length })
 }
 
-/** A box is one state, or a button for a collapsed group: a `fold` opens, and any other group closes the open fold. */
+/** A box is one state, or a button for a collapsed group: clicking a `fold` opens it, any other group goes back. */
 function StateBox(props: BoxProps): ReactNode {
   const { box, chart, steps, layout, texts, onOpen } = props
   const words = useWords(MACHINE_TEXTS)
@@ -68,7 +68,7 @@ function StateBox(props: BoxProps): ReactNode {
   const isCurrent = lastVisit !== undefined && lastVisit === steps.at(-1)
   const members = states.map((state, i) => (
     <Fragment key={state}>
-      {i > 0 ? BETWEEN_STATES : null}
+      {i > 0 ? STATE_SEPARATOR : null}
       {steps.some((step) => step.state === state) ? <u>{stateText(words, state)}</u> : stateText(words, state)}
     </Fragment>
   ))
@@ -103,8 +103,8 @@ function Arrows({ lines, size, last }: { lines: readonly MarkedLine[]; size: Siz
   return (
     <svg {...size} aria-hidden="true" data-picture>
       <defs>
-        {Object.entries(HEAD_PX).map(([role, px]) => (
-          <marker key={role} id={`${marker}${role}`} {...HEAD_MARKER} markerWidth={px} markerHeight={px}>
+        {Object.entries(ARROWHEAD_PX).map(([role, px]) => (
+          <marker key={role} id={`${marker}${role}`} {...ARROWHEAD_MARKER} markerWidth={px} markerHeight={px}>
             <path className={styles.head} data-role={role} d="M0 0.5L8 4L0 7.5z" />
           </marker>
         ))}

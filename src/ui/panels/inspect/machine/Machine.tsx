@@ -23,6 +23,7 @@ import { AllStates, LastAndNext } from './Transitions.tsx'
 import { useChart } from './useChart.ts'
 import { FOLLOW, type ShownMachine, useShownMachine } from './useShownMachine.ts'
 
+/** Chooses the machine. The option `FOLLOW` shows whichever machine changed last. */
 function Picker({ machineId, ordinal }: ShownMachine): ReactNode {
   const isFollowing = useStore(machineChoice, ({ id }) => id === FOLLOW)
   const words = useWords(MACHINE_TEXTS)
@@ -35,7 +36,7 @@ function Picker({ machineId, ordinal }: ShownMachine): ReactNode {
   }, [words, trace, scenario, ordinal, machineId])
   // A machine such as `master/task:web` is one component's view of something else; `owner` is that component.
   const owner = ownerOf(machineId)
-  // Choosing a machine also releases the past transition to which a click in the diagram has pinned the chart.
+  // Choosing a machine also unpins the chart, which a click in the diagram may have pinned to a past transition.
   const choose = (id: string): void => machineChoice.setState({ id, pinned: null })
   return (
     <>
@@ -68,8 +69,8 @@ function ChartOrTable({ chart, machineId, ordinal, isTable }: ShownMachine & { c
   const wholeDrawing = useMemo(() => buildDrawing(chart), [chart])
   const groupDrawing = useMemo(() => (openGroup === null ? null : buildDrawing(chart, openGroup)), [chart, openGroup])
   // The record of the machine's last change (-1 if none). The steps are computed again only when that changes.
-  const changedAt = stateIndex(trace).at(machineId, ordinal)?.ordinal ?? -1
-  const steps = useMemo(() => machineSteps(trace, chart, machineId, changedAt), [trace, chart, machineId, changedAt])
+  const lastChange = stateIndex(trace).at(machineId, ordinal)?.ordinal ?? -1
+  const steps = useMemo(() => machineSteps(trace, chart, machineId, lastChange), [trace, chart, machineId, lastChange])
   // Tells the sequence diagram which record the chart shows as its last step, so that the diagram highlights it.
   const transition = steps.at(-1)?.ordinal ?? null
   useLayoutEffect(() => {
@@ -93,7 +94,7 @@ function ChartOrTable({ chart, machineId, ordinal, isTable }: ShownMachine & { c
 }
 
 /** Says that the chart shows an earlier moment than the diagram, and offers to move the cursor there. */
-function PastNote({ ordinal }: Pick<ShownMachine, 'ordinal'>): ReactNode {
+function GoToShownMomentButton({ ordinal }: Pick<ShownMachine, 'ordinal'>): ReactNode {
   const { t, seconds } = useWords(MACHINE_TEXTS)
   const { intents } = useApp()
   const trace = useBranch((branch) => branch.trace)
@@ -107,17 +108,17 @@ function PastNote({ ordinal }: Pick<ShownMachine, 'ordinal'>): ReactNode {
 
 export function Machine(): ReactNode {
   const { t } = useWords(MACHINE_TEXTS)
-  const subject = useShownMachine()
-  const chart = useChart(subject.machineId)
+  const shownMachine = useShownMachine()
+  const chart = useChart(shownMachine.machineId)
   const [isTable, setTable] = useState(false)
   return (
-    <div className={styles.place} data-machine={subject.machineId}>
+    <div className={styles.place} data-machine={shownMachine.machineId}>
       <div className={styles.bar}>
-        <Picker {...subject} />
-        {subject.isPast ? <PastNote ordinal={subject.ordinal} /> : null}
+        <Picker {...shownMachine} />
+        {shownMachine.isPast ? <GoToShownMomentButton ordinal={shownMachine.ordinal} /> : null}
       </div>
       {chart ? (
-        <ChartOrTable key={chart.kind} chart={chart} isTable={isTable} {...subject} />
+        <ChartOrTable key={chart.kind} chart={chart} isTable={isTable} {...shownMachine} />
       ) : (
         <output className={styles.meta}>{chart === null ? t('machine.unknown') : t('machine.loading')}</output>
       )}

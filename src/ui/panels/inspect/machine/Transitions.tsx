@@ -18,32 +18,28 @@ import styles from './machine.module.css'
 
 /** A way out of a state: the events, and the name of the state or group that they lead to. */
 type Exit = { readonly events: string; readonly target: string }
+type GroupBy = 'state' | 'box'
 
-/** Labels moves by their events and guards (“TASK_LOST, if it is away too long”), or by their arrow if that fits. */
-function exitLabel(
-  words: Words,
-  { chart, drawing }: MachineProps,
-  moves: readonly Move[],
-  by: 'state' | 'box',
-): string {
+/** Labels moves by their events and guards (“TASK_LOST, if it is away too long”), or with their arrow's label. */
+function exitLabel(words: Words, { chart, drawing }: MachineProps, moves: readonly Move[], groupBy: GroupBy): string {
   const first = moves[0] as Move
   const arrow = drawing.arrows.find((drawn) => drawn.moves.some((move) => move.transition === first.transition))
   if (!arrow) return movesText(words, moves)
   const leadsToSeveralStates = moves.some(({ to }) => to !== first.to)
   // The hand-written name of an arrow into a group describes that whole group, not one of its states.
-  const targetIsWholeBox = by === 'box' || boxWithState(drawing, first.to)?.kind === 'state'
+  const targetIsWholeBox = groupBy === 'box' || boxWithState(drawing, first.to)?.kind === 'state'
   const hasFittingName = arrow.name !== null && targetIsWholeBox
   return leadsToSeveralStates || hasFittingName ? arrowText(words, chart, arrow) : movesText(words, moves)
 }
 
 /** The ways out of a state: one for each target state or, by `box`, a single one for all states of another box. */
-function exitsOf(words: Words, machine: MachineProps, state: string, by: 'state' | 'box'): Exit[] {
+function exitsOf(words: Words, machine: MachineProps, state: string, groupBy: GroupBy): Exit[] {
   const sourceBox = boxWithState(machine.drawing, state)
   const movesByTarget = groups(movesFrom(machine.chart, state), ({ to }) => {
     const box = boxWithState(machine.drawing, to)
-    return by === 'box' && box && box !== sourceBox ? boxName(words, box) : stateText(words, to)
+    return groupBy === 'box' && box && box !== sourceBox ? boxName(words, box) : stateText(words, to)
   })
-  return movesByTarget.map(([target, moves]) => ({ events: exitLabel(words, machine, moves, by), target }))
+  return movesByTarget.map(([target, moves]) => ({ events: exitLabel(words, machine, moves, groupBy), target }))
 }
 
 function Exits({ exits }: { readonly exits: readonly Exit[] }): ReactNode {
@@ -68,8 +64,9 @@ function stepText(words: Words, { before, state, event, atMs }: MachineStep): st
   if (before === '') return t('machine.began', facts)
   if (state === '') return t('machine.ended', facts)
   const text = eventText(words, event)
-  // A message (its event name starts with a capital) is also named as the diagram and the logs name it.
-  return t('machine.last', { ...facts, event: /^[A-Z]/.test(event) && text !== event ? `${text} (${event})` : text })
+  // A message also gets its original name, as in the diagram and the logs.
+  const isMessage = /^[A-Z]/.test(event)
+  return t('machine.last', { ...facts, event: isMessage && text !== event ? `${text} (${event})` : text })
 }
 
 interface MachineProps {

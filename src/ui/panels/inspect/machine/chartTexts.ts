@@ -13,7 +13,7 @@ import { groups } from 'd3'
 import { stateText } from '../../../widgets/names.ts'
 
 /** Maximum length of a label that names two events; a longer one names only the first. */
-const MAX_LABEL = 28
+const MAX_LABEL_CHARS = 28
 /** The event of a transition that needs none. */
 const EVENTLESS = ''
 
@@ -54,8 +54,8 @@ export function movesText(words: Words, moves: readonly Move[]): string {
   // A guard is not worth naming if the same event also makes a move without it.
   const relevantGuard = (move: Move) => (unguarded.has(nameOf(move)) ? null : move.transition.guard)
   return groups(moves, relevantGuard)
-    .map(([guard, same]) => {
-      const event = [...new Set(same.map(nameOf))].join(' / ')
+    .map(([guard, movesWithGuard]) => {
+      const event = [...new Set(movesWithGuard.map(nameOf))].join(' / ')
       return guard === null ? event : t('machine.guarded', { event, guard: guardText(words, guard) })
     })
     .join('; ')
@@ -87,17 +87,17 @@ export function arrowText(words: Words, chart: Chart, { name, moves }: Arrow): s
   const [first = '', second] = labels
   if (second === undefined) return first
   const both = t('machine.or', { a: first, b: second })
-  return labels.size === 2 && both.length <= MAX_LABEL ? both : t('machine.more', { a: first })
+  return labels.size === 2 && both.length <= MAX_LABEL_CHARS ? both : t('machine.more', { a: first })
 }
 
-/** Separator of the states of a group; some of their names have commas. */
-export const BETWEEN_STATES = '\u00a0· '
+/** Not a comma, because some names of states contain one. */
+export const STATE_SEPARATOR = '\u00a0· '
 
 export function chartTexts(words: Words, chart: Chart): ChartTexts {
   const { t } = words.with(MACHINE_TEXTS)
   return {
     name: (box) => (box.kind === 'fold' ? t('machine.fold', { name: boxName(words, box) }) : boxName(words, box)),
-    members: ({ states }) => states.map((state) => stateText(words, state)).join(BETWEEN_STATES),
+    members: ({ states }) => states.map((state) => stateText(words, state)).join(STATE_SEPARATOR),
     title: ({ name, isAnyOrder }) =>
       isAnyOrder ? t('machine.anyOrder', { name: groupText(words, name) }) : groupText(words, name),
     label: (arrow) => arrowText(words, chart, arrow),

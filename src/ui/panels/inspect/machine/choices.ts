@@ -13,11 +13,11 @@ import { componentName } from '../../../widgets/names.ts'
 
 const MAX_COMPONENTS = 80
 /** Of the machines within one component, only those that changed last are considered. */
-const MAX_WITHIN = 24
+const MAX_MACHINES_PER_COMPONENT = 24
 /** Number of listed machines of the shown machine's kind, such as the other agents. */
 const MAX_SIBLINGS = 4
-/** Low-level machines, listed only while one of their kind is shown. A click on a state mark still opens them. */
-const INTERNAL = /^(?:client$|observer:|driver:|execdriver:|updates:[^/]*$)/
+/** Low-level machines, listed only while one of their kind is shown. The diagram can still open them. */
+const LOW_LEVEL_ID = /^(?:client$|observer:|driver:|execdriver:|updates:[^/]*$)/
 const UUID = /[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}/
 
 /** The component that a machine is listed under: its process, or the agent on which it runs. */
@@ -48,7 +48,7 @@ function kindOf(id: string, agents: ReadonlySet<string>): string {
 function liveAt(trace: TraceStore, ordinal: number, shown: string): readonly string[] {
   const index = stateIndex(trace)
   const components = new Set([...index.components(ordinal, MAX_COMPONENTS), ownerOf(shown) ?? shown])
-  return [...new Set([...components, ...index.childMachineIds(components, ordinal, MAX_WITHIN), shown])]
+  return [...new Set([...components, ...index.childMachineIds(components, ordinal, MAX_MACHINES_PER_COMPONENT), shown])]
 }
 
 /**
@@ -60,16 +60,16 @@ export function machineShortlist(trace: TraceStore, agents: ReadonlySet<string>,
   const live = liveAt(trace, ordinal, shown)
   // All machines of a task have its UUID in their ids. Without a UUID, a related id contains the whole shown id.
   const sharedIdPart = UUID.exec(shown)?.[0] ?? shown
-  const related = new Set(live.filter((id) => id.includes(sharedIdPart)))
-  const agent = [...related].map(groupOf).find((group) => agents.has(group))
+  const relatedIds = new Set(live.filter((id) => id.includes(sharedIdPart)))
+  const agent = [...relatedIds].map(groupOf).find((group) => agents.has(group))
   const isOfSameAgent = (id: string): boolean => groupOf(id) === agent || id.endsWith(`:${agent}`)
-  const changedAt = (id: string): number => index.at(id, ordinal)?.ordinal ?? -1
-  const newestFirst = live.toSorted((a, b) => changedAt(b) - changedAt(a))
-  const ofSameTask = newestFirst.filter((id) => related.has(id))
-  const nearestFirst = new Set([shown, ...ofSameTask, ...newestFirst.filter(isOfSameAgent), ...newestFirst])
-  return groups(nearestFirst, (id) => kindOf(id, agents)).flatMap(([, idsOfKind]) => {
+  const lastChangeOrdinal = (id: string): number => index.at(id, ordinal)?.ordinal ?? -1
+  const newestFirst = live.toSorted((a, b) => lastChangeOrdinal(b) - lastChangeOrdinal(a))
+  const ofSameTask = newestFirst.filter((id) => relatedIds.has(id))
+  const mostRelevantFirst = new Set([shown, ...ofSameTask, ...newestFirst.filter(isOfSameAgent), ...newestFirst])
+  return groups(mostRelevantFirst, (id) => kindOf(id, agents)).flatMap(([, idsOfKind]) => {
     if (idsOfKind.includes(shown)) return idsOfKind.slice(0, MAX_SIBLINGS)
-    return idsOfKind.slice(0, 1).filter((id) => !INTERNAL.test(id))
+    return idsOfKind.slice(0, 1).filter((id) => !LOW_LEVEL_ID.test(id))
   })
 }
 
@@ -80,12 +80,12 @@ export function allMachineChoices(words: Words, trace: TraceStore, ordinal: numb
 
 /** Groups the machines by component. No two choices have the same name. */
 export function groupMachineChoices(words: Words, ids: readonly string[]) {
-  const uses = new Map<string, number>()
+  const countByName = new Map<string, number>()
   const named: { id: string; name: string }[] = []
   for (const id of ids) {
     const name = machineName(words, id)
-    const n = (uses.get(name) ?? 0) + 1
-    uses.set(name, n)
+    const n = (countByName.get(name) ?? 0) + 1
+    countByName.set(name, n)
     named.push({ id, name: n === 1 ? name : words.with(MACHINE_TEXTS).t('machine.numbered', { name, n }) })
   }
   return groups(named, ({ id }) => groupOf(id)).map(([group, members]) => {

@@ -43,16 +43,16 @@ export function useShownMachine(): ShownMachine {
   const highlight = useHighlight()
   const selection = useSession((session) => session.selection)
   const { trace, scenario } = useGrowingBranch()
-  // The cursor stops at the arrival of a message; the chart shows what that arrival does.
+  // The cursor stops at the arrival of a message; advance over its effects, which the chart should show.
   const ordinal = endOfEvent(trace, Math.min(moment.ordinal, trace.count - 1))
-  const openedWith = useInitialMachine(trace, ordinal)
+  const initialMachineId = useInitialMachine(trace, ordinal)
   if (choice !== null && pinned !== null && pinned < trace.count) {
     const isPast = pinned !== stateIndex(trace).at(choice, ordinal)?.ordinal
     return { machineId: choice, ordinal: pinned, isPast }
   }
-  if (choice === FOLLOW) return followedMachine(trace, selection, ordinal) ?? { machineId: openedWith, ordinal }
+  if (choice === FOLLOW) return followedMachine(trace, selection, ordinal) ?? { machineId: initialMachineId, ordinal }
   const selectedId = selection?.kind === 'component' ? selection.id : null
-  const id = choice ?? selectedId ?? highlightedMachineId(trace, highlight, ordinal) ?? openedWith
+  const id = choice ?? selectedId ?? highlightedMachineId(trace, highlight, ordinal) ?? initialMachineId
   // `id` may name a lane (column) of the diagram, which is not always a machine itself.
   const agents = new Set([...scenario.agents.map((agent) => agent.id), ...addedAgents(scenario, moment.at)])
   return { machineId: resolveLaneToMachine(trace, id, ordinal, agents), ordinal }
@@ -110,7 +110,7 @@ function useChoice(): Pick<MachineChoice, 'id' | 'pinned'> {
   return { id: useStore(machineChoice, ({ id }) => id), pinned: useStore(machineChoice, ({ pinned }) => pinned) }
 }
 
-/** Without a choice or a selection the chart keeps the machine that it opened with, so that stepping moves nothing. */
+/** Without a choice or a selection the chart keeps the machine that it opened with, even as the user steps on. */
 function useInitialMachine(trace: TraceStore, ordinal: number): string {
   const [opened, setOpened] = useState<string | null>(null)
   const isInRun = opened !== null && stateIndex(trace).at(opened, trace.count) !== null

@@ -36,7 +36,7 @@ function Row({ table, index, topPx, isSelected, isAtCursor, isTabStop, onKeyDown
     <tr
       className={styles.row}
       style={{ transform: `translateY(${topPx}px)` }}
-      aria-rowindex={index + 2}
+      aria-rowindex={index + 2} // Counts from 1, and the head is row 1.
       aria-current={isAtCursor ? 'step' : undefined}
       data-selected={isSelected || undefined}
       data-lost={isLost || undefined}
@@ -66,25 +66,25 @@ function Row({ table, index, topPx, isSelected, isAtCursor, isTabStop, onKeyDown
 }
 
 /** Scrolls to the active row (the selected one, else the cursor's) when it changes. */
-function useScrolledTo(list: RefObject<HTMLDivElement | null>, activeRow: number, count: number): void {
+function useScrolledTo(list: RefObject<HTMLDivElement | null>, activeRow: number, rowCount: number): void {
   const scrolledRow = useRef(-1)
   useEffect(() => {
     const element = list.current
     if (!element || activeRow === scrolledRow.current) return
     scrolledRow.current = activeRow
-    const top = scrollOffsetForRow(activeRow, count, ROW_PX, element.clientHeight - ROW_PX, element.scrollTop)
+    const top = scrollOffsetForRow(activeRow, rowCount, ROW_PX, element.clientHeight - ROW_PX, element.scrollTop)
     element.scrollTo({ top })
-  }, [list, activeRow, count])
+  }, [list, activeRow, rowCount])
 }
 
 /** The number of rows by which each key moves. */
-const MOVES = { ArrowDown: 1, ArrowUp: -1, PageDown: 10, PageUp: -10, End: Infinity, Home: -Infinity }
+const ROWS_BY_KEY = { ArrowDown: 1, ArrowUp: -1, PageDown: 10, PageUp: -10, End: Infinity, Home: -Infinity }
 
 /** Keyboard navigation: arrows, Home, End and page keys select a row and focus it; Enter moves the cursor there. */
 function useKeys(list: RefObject<HTMLDivElement | null>, table: Table, activeRow: number) {
   const { intents, playback } = useApp()
   const wantsFocus = useRef(false)
-  // The selected row may only exist in a later render, once the list has scrolled to it.
+  // The selected row may only exist in a later render, after scrolling, so look for it after every render.
   useEffect(() => {
     const button = wantsFocus.current && list.current?.querySelector<HTMLElement>('[data-selected] button')
     if (!button) return
@@ -92,14 +92,14 @@ function useKeys(list: RefObject<HTMLDivElement | null>, table: Table, activeRow
     button.focus({ preventScroll: true })
   })
   return (event: KeyboardEvent): void => {
-    const move: number | undefined = MOVES[event.key as keyof typeof MOVES]
+    const rowDelta: number | undefined = ROWS_BY_KEY[event.key as keyof typeof ROWS_BY_KEY]
     if (event.altKey || event.ctrlKey || event.metaKey || event.shiftKey) return
-    if ((!move && event.key !== 'Enter') || table.length === 0) return
+    if ((!rowDelta && event.key !== 'Enter') || table.length === 0) return
     event.preventDefault()
     event.stopPropagation()
-    if (!move) return playback.jumpToRecord(table.ordinals.at(activeRow))
+    if (!rowDelta) return playback.jumpToRecord(table.ordinals.at(activeRow))
     wantsFocus.current = true
-    intents.select({ kind: 'record', ordinal: table.ordinals.at(clamp(activeRow + move, 0, table.length - 1)) })
+    intents.select({ kind: 'record', ordinal: table.ordinals.at(clamp(activeRow + rowDelta, 0, table.length - 1)) })
   }
 }
 
@@ -108,25 +108,25 @@ export function Transcript(): ReactNode {
   const list = useRef<HTMLDivElement>(null)
   const { trace, scenario } = useGrowingBranch()
   const view = useSession((session) => session.view)
-  const record = useSession(({ selection }) => (selection?.kind === 'record' ? selection.ordinal : null))
+  const selected = useSession(({ selection }) => (selection?.kind === 'record' ? selection.ordinal : null))
   const table = transcriptOf(trace, scenario, view)
   // Indices of the selected row and of the cursor's row; -1 if there is none.
-  const selectedRow = record !== null && record < trace.count ? table.rowAt(sentRecordOrSelf(trace, record)) : -1
+  const selectedRow = selected !== null && selected < trace.count ? table.rowAt(sentRecordOrSelf(trace, selected)) : -1
   const cursorRow = table.rowAt(useThrottledCursor().ordinal)
-  const count = table.length
+  const rowCount = table.length
   const activeRow = Math.max(0, selectedRow >= 0 ? selectedRow : cursorRow)
-  useScrolledTo(list, activeRow, count)
+  useScrolledTo(list, activeRow, rowCount)
   const [scrollPx, setScrollPx] = useState(0)
   // The head takes one row.
-  const viewPx = Math.max(0, useSize(list).height - ROW_PX)
+  const viewportPx = Math.max(0, useSize(list).height - ROW_PX)
   const onKeyDown = useKeys(list, table, activeRow)
-  const shown = visibleRowWindow(count, ROW_PX, viewPx, scrollPx)
-  const tabStopRow = activeRow >= shown.first && activeRow < shown.end ? activeRow : shown.first
+  const visible = visibleRowWindow(rowCount, ROW_PX, viewportPx, scrollPx)
+  const tabStopRow = activeRow >= visible.first && activeRow < visible.end ? activeRow : visible.first
   return (
     <div className={styles.transcript}>
       <CopyRun table={table} />
       <div ref={list} className={styles.list} onScroll={({ currentTarget }) => setScrollPx(currentTarget.scrollTop)}>
-        <table className={styles.table} aria-label={t('transcript.title')} aria-rowcount={count + 1}>
+        <table className={styles.table} aria-label={t('transcript.title')} aria-rowcount={rowCount + 1}>
           <thead className={styles.heads}>
             <tr className={styles.row} aria-rowindex={1}>
               {COLUMNS.map((column) => (
@@ -136,13 +136,13 @@ export function Transcript(): ReactNode {
               ))}
             </tr>
           </thead>
-          <tbody className={styles.space} style={{ height: shown.height }}>
-            {range(shown.first, shown.end).map((index, i) => (
+          <tbody className={styles.space} style={{ height: visible.height }}>
+            {range(visible.first, visible.end).map((index, i) => (
               <Row
                 key={index}
                 table={table}
                 index={index}
-                topPx={shown.top + i * ROW_PX}
+                topPx={visible.top + i * ROW_PX}
                 isSelected={index === selectedRow}
                 isAtCursor={index === cursorRow}
                 isTabStop={index === tabStopRow}
@@ -152,7 +152,7 @@ export function Transcript(): ReactNode {
           </tbody>
         </table>
       </div>
-      {count === 0 ? <p className={styles.empty}>{t('transcript.empty')}</p> : null}
+      {rowCount === 0 ? <p className={styles.empty}>{t('transcript.empty')}</p> : null}
     </div>
   )
 }

@@ -36,7 +36,7 @@ function helpOf({ hints = [], cause, solution }: Goal): readonly Help[] {
 }
 
 /** Time by which the goal's conditions are met and the scenario's own events are over. */
-function resultMs({ scenario }: Lesson, { items }: Verdict): number {
+function resultVisibleAtMs({ scenario }: Lesson, { items }: Verdict): number {
   const reached = items.map(({ finding }) => (finding?.is === 'reached' ? finding.atMs : 0))
   return [...reached, ...(scenario.actions ?? []).map(({ atMs = 0 }) => atMs)].reduce((a, b) => Math.max(a, b), 0)
 }
@@ -72,13 +72,14 @@ function SolvedButtons({ lesson, atMs }: { readonly lesson: Lesson; readonly atM
   const { t } = useWords(CHALLENGE_TEXTS)
   const isResultAhead = useSession(({ cursor, playing }) => !playing && cursor.at < atMs)
   const { id, difficulty } = lesson
+  const isBuiltInChallenge = id !== undefined && Boolean(difficulty)
   return (
     <>
       {isResultAhead ? <Button onClick={() => void playToTime(app, atMs)}>{t('goal.result')}</Button> : null}
       <CommandButton id="copyLink" variant="outline">
         {t('goal.copy')}
       </CommandButton>
-      {id !== undefined && difficulty ? (
+      {isBuiltInChallenge ? (
         <Button variant="primary" onClick={() => void openNextChallenge(app, id)}>
           {t('goal.next')}
         </Button>
@@ -94,7 +95,7 @@ function useSampleSolution({ lesson, goal }: GoalProps, { outcome, verdict }: At
   useEffect(() => {
     if (!isPlayPending.current || outcome !== 'watched' || !verdict) return
     isPlayPending.current = false
-    void playToTime(app, resultMs(lesson, verdict))
+    void playToTime(app, resultVisibleAtMs(lesson, verdict))
   }, [app, lesson, outcome, verdict])
   return () => {
     isPlayPending.current = goal.solution !== undefined && openSampleSolution(app, lesson, goal.solution)
@@ -118,16 +119,16 @@ function useHelp(goal: Goal, isSolved: boolean, openSolution: () => boolean) {
   const { t } = useWords(CHALLENGE_TEXTS)
   const [revealedCount, setRevealedCount] = useState(() => revealedHelp(goal))
   const [isSolutionInvalid, setSolutionInvalid] = useState(false)
-  const all = helpOf(goal)
-  const shown = all.filter(({ kind }, i) => (isSolved ? kind === 'cause' : i < revealedCount))
+  const allHelp = helpOf(goal)
+  const shown = allHelp.filter(({ kind }, i) => (isSolved ? kind === 'cause' : i < revealedCount))
   const hasCause = shown.some(({ kind }) => kind === 'cause')
   // Tells other panels that the cause is revealed. `true` replaces the state instead of merging it.
   useEffect(() => explainedGoal.setState(hasCause ? goal : null, true), [goal, hasCause])
 
   // When all is revealed, the solution can be watched again.
-  const next = all[revealedCount] ?? all.find(({ kind }) => kind === 'solution')
+  const next = allHelp[revealedCount] ?? allHelp.find(({ kind }) => kind === 'solution')
   const revealNext = (): void => {
-    const count = Math.min(revealedCount + 1, all.length)
+    const count = Math.min(revealedCount + 1, allHelp.length)
     setRevealedCount(count)
     saveRevealedHelp(goal, count)
     if (next?.kind === 'solution') setSolutionInvalid(!openSolution())
@@ -163,7 +164,7 @@ export function GoalPanel({ lesson, goal, children }: GoalProps & { readonly chi
         </CommandButton>
         <CommandButton id="startAgain" variant="outline" />
         {outcome === 'solved' && verdict ? (
-          <SolvedButtons lesson={lesson} atMs={resultMs(lesson, verdict)} />
+          <SolvedButtons lesson={lesson} atMs={resultVisibleAtMs(lesson, verdict)} />
         ) : (
           <>
             <CommandButton id="editor" variant="outline">

@@ -31,16 +31,17 @@ const NEW_AGENT = 'agent-3'
 const isGrantOfNewAgent = ({ kind, agent }: Decision): boolean => kind === 'framework' && agent === NEW_AGENT
 
 /** The agent may register this much earlier in a changed run, as the latencies are different. */
-const EARLIER_MS = 1000
+const REGISTRATION_SLACK_MS = 1000
 
 interface Allocation {
   readonly decision: Decision
+  /** The competing frameworks, with their shares. */
   readonly contenders: Contenders
   readonly atMs: number
 }
 
 /**
- * The allocation to decide; undefined while it is searched, null if there is none. Kept when the user's answer
+ * The allocation to decide; undefined while it is searched, null if there is none. Kept when the user's weight
  * changes the run.
  */
 function useAllocation(): Allocation | null | undefined {
@@ -57,32 +58,32 @@ function useAllocation(): Allocation | null | undefined {
 function WeightResult({ atMs, weight }: { readonly atMs: number; readonly weight: number }): ReactNode {
   const { t } = useDecideWords()
   const trace = useTraceAfter(atMs)
-  const first = trace && nextOfferedFramework(trace, trace.ordinalAt(atMs - EARLIER_MS), NEW_AGENT)
+  const first = trace && nextOfferedFramework(trace, trace.ordinalAt(atMs - REGISTRATION_SLACK_MS), NEW_AGENT)
   if (first === null) return <p>{t('computing')}</p>
   return <p>{t('weight.done', { weight, framework: frameworkName(first) })}</p>
 }
 
-/** Reruns the cluster with a role weight that gets the `wanted` framework the offer, and then shows the result. */
-function WeightButton({ contenders, atMs, wanted }: Allocation & { readonly wanted: string }): ReactNode {
+/** Reruns the cluster with a role weight that gets the `guessed` framework the offer, and then shows the result. */
+function WeightButton({ contenders, atMs, guessed }: Allocation & { readonly guessed: string }): ReactNode {
   const app = useApp()
   const words = useDecideWords()
   const { t } = words
   const scenario = useBranch((branch) => branch.scenario)
-  const [givenWeight, setGivenWeight] = useState<number | null>(null)
-  if (givenWeight !== null) return <WeightResult atMs={atMs} weight={givenWeight} />
-  const weight = weightToBeFirst(contenders, wanted, scenario)
-  const role = contenders.frameworks.find(({ framework }) => framework === wanted)?.role
+  const [appliedWeight, setAppliedWeight] = useState<number | null>(null)
+  if (appliedWeight !== null) return <WeightResult atMs={atMs} weight={appliedWeight} />
+  const weight = weightToBeFirst(contenders, guessed, scenario)
+  const role = contenders.frameworks.find(({ framework }) => framework === guessed)?.role
   if (weight === null || role === undefined || atMs < WEIGHT_AHEAD_MS) return null
-  const names = { framework: frameworkName(wanted), weight }
-  const give = (): void => {
+  const textParams = { framework: frameworkName(guessed), weight }
+  const applyWeight = (): void => {
     const action = { atMs: Math.floor(atMs) - WEIGHT_AHEAD_MS, do: 'setWeight', role, weight } as const
-    if (branchWithDecision(app, action, branchNameFromFeatureText(words, DECIDE_TEXTS, 'weight.branch', names)))
-      setGivenWeight(weight)
+    if (branchWithDecision(app, action, branchNameFromFeatureText(words, DECIDE_TEXTS, 'weight.branch', textParams)))
+      setAppliedWeight(weight)
   }
   return (
     <>
-      <p>{t('weight.about', names)}</p>
-      <Button onClick={give}>{t('weight', names)}</Button>
+      <p>{t('weight.about', textParams)}</p>
+      <Button onClick={applyWeight}>{t('weight', textParams)}</Button>
     </>
   )
 }
@@ -92,7 +93,7 @@ export function AllocatorQuestion(navigation: NavigationProps): ReactNode {
   const words = useDecideWords()
   const { t } = words
   const allocation = useAllocation()
-  const [answer, setAnswer] = useState<string | null>(null)
+  const [guess, setGuess] = useState<string | null>(null)
   if (allocation === undefined) return <output className={styles.page}>{t('loading')}</output>
   if (allocation === null) return <p className={styles.page}>{t('failed')}</p>
   const { decision, contenders, atMs } = allocation
@@ -106,27 +107,27 @@ export function AllocatorQuestion(navigation: NavigationProps): ReactNode {
       </Intro>
       <Holdings
         contenders={contenders}
-        first={answer === null ? null : decision.framework}
+        first={guess === null ? null : decision.framework}
         button={(framework) => (
           <Button
-            aria-pressed={answer === framework}
-            disabled={answer !== null && answer !== framework}
-            onClick={() => (answer === null ? setAnswer(framework) : undefined)}
+            aria-pressed={guess === framework}
+            disabled={guess !== null && guess !== framework}
+            onClick={() => (guess === null ? setGuess(framework) : undefined)}
           >
             {t('ask', { framework: frameworkName(framework) })}
           </Button>
         )}
       />
       <section className={styles.result} aria-live="polite">
-        {answer === null ? null : (
+        {guess === null ? null : (
           <>
             <p>
               <strong>
-                {t(answer === decision.framework ? 'allocator.right' : 'allocator.wrong', { framework: correctName })}
+                {t(guess === decision.framework ? 'allocator.right' : 'allocator.wrong', { framework: correctName })}
               </strong>
               {words.gap + t('allocator.why', { shares: sharesText(words, contenders) })}
             </p>
-            {answer === decision.framework ? null : <WeightButton {...allocation} wanted={answer} />}
+            {guess === decision.framework ? null : <WeightButton {...allocation} guessed={guess} />}
             <h3>{t('end')}</h3>
             <p>{t('conclusion')}</p>
             <NextButtons label={t('seeRunInLab')} {...navigation} />

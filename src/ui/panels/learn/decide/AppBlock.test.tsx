@@ -8,19 +8,18 @@ import { AppBlock } from './AppBlock.tsx'
 it('takes a dragged app out again on the next click, by keyboard or pointer', async () => {
   const size = { cpus: 1, memMb: 128 }
   const target = { current: { getBoundingClientRect: () => new DOMRect(-9, -9, 99, 99) } }
-  const onTake = vi.fn()
+  const onRemove = vi.fn()
   function Block() {
-    const [isIn, setIn] = useState(false)
-    return (
-      <AppBlock app={{ id: '/a', ...size }} rest={size} onPlace={() => setIn(true)} {...{ isIn, target, onTake }} />
-    )
+    const app = { id: '/a', ...size }
+    const [isPlaced, setPlaced] = useState(false)
+    return <AppBlock app={app} rest={size} onPlace={() => setPlaced(true)} {...{ isPlaced, target, onRemove }} />
   }
   const { user } = await renderInApp(<Block />)
   const block = screen.getByRole('button')
   await user.pointer([{ keys: '[MouseLeft>]', target: block }, { coords: { clientX: 50 } }, '[/MouseLeft]'])
   expect(block.dataset.state).toBe('in')
-  expect(onTake).not.toHaveBeenCalled()
+  expect(onRemove).not.toHaveBeenCalled()
   await user.keyboard('{Enter}')
   await user.click(block)
-  expect(onTake).toHaveBeenCalledTimes(2)
+  expect(onRemove).toHaveBeenCalledTimes(2)
 })

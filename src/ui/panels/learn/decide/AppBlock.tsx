@@ -15,21 +15,21 @@ interface BlockProps {
   /** The part of the offer that is still free. */
   readonly rest: CpusAndMemory
   /** Whether the app is placed in the offer, whose element is `target`. */
-  readonly isIn: boolean
+  readonly isPlaced: boolean
   readonly target: RefObject<HTMLElement | null>
   /** `from`: position at which the block was dropped; null if it was clicked. */
   readonly onPlace: (from: DOMRect | null) => void
-  readonly onTake: () => void
+  readonly onRemove: () => void
 }
 
-export function AppBlock({ app, rest, isIn, target, onPlace, onTake }: BlockProps): ReactNode {
+export function AppBlock({ app, rest, isPlaced, target, onPlace, onRemove }: BlockProps): ReactNode {
   const { t, amount } = useDecideWords()
-  const lack = isIn ? null : lackingResource(app, rest)
-  const state = isIn ? 'in' : lack === null ? 'fits' : 'lacks'
+  const lack = isPlaced ? null : lackingResource(app, rest)
+  const state = isPlaced ? 'in' : lack === null ? 'fits' : 'lacks'
   const { endsDrag, ...handlers } = useDrag(target, state === 'fits' ? onPlace : null)
   const press = (click: MouseEvent): void => {
     if (endsDrag(click) || lack !== null) return
-    if (isIn) onTake()
+    if (isPlaced) onRemove()
     else onPlace(null)
   }
   return (
@@ -38,7 +38,7 @@ export function AppBlock({ app, rest, isIn, target, onPlace, onTake }: BlockProp
       className={styles.block}
       style={amountSizeStyle(app)}
       data-state={state}
-      aria-pressed={isIn}
+      aria-pressed={isPlaced}
       aria-disabled={lack !== null}
       onClick={press}
       {...handlers}

@@ -33,9 +33,9 @@ import { useFirstDecision, useTraceAfter } from './useDecisionRun.ts'
 const isOfferToMarathon = ({ kind, framework }: Decision): boolean => kind === 'answer' && framework === 'marathon'
 
 /** Time until an answer has had its effect: the launch is reported, and the next offers have followed. */
-const LATER_MS = 10_000
+const SETTLE_MS = 10_000
 
-/** The page's three stages, named after what the master does in each. */
+/** The page's stages, by the master's status: the scheduler question, its outcome, and the allocator question. */
 type Stage = { master: 'awaitsAnswer' } | { master: 'hasAnswer' | 'playedByUser'; answered: AnsweredOffer }
 
 function MasterLayer({ status }: { readonly status: Stage['master'] }): ReactNode {
@@ -80,14 +80,14 @@ function SchedulerQuestion({ onAnswered }: { readonly onAnswered: (answered: Ans
 
 /** Describes the effect of the user's answer in the run, and the scheduler's own launches afterwards. */
 function laterText({ t, list }: DecideWords, { running, waiting }: AppStates, byUser: LaunchedApps): readonly string[] {
-  const s = LATER_MS / 1000
-  const added = running.filter((id) => !byUser.includes(id))
-  const runs = running.length === 1 ? 'later.one' : 'later.running'
-  const texts = [running.length === 0 ? t('later.none', { s }) : t(runs, { s, apps: list(running) })]
-  if (added.length > 0)
-    texts.push(byUser.length > 0 ? t('later.offeredAgain', { apps: list(added) }) : t('later.revived'))
-  const waits = waiting.length === 1 ? 'later.waiting.one' : 'later.waiting'
-  if (waiting.length > 0) texts.push(t(waits, { apps: list(waiting) }))
+  const s = SETTLE_MS / 1000
+  const byScheduler = running.filter((id) => !byUser.includes(id))
+  const runningKey = running.length === 1 ? 'later.one' : 'later.running'
+  const texts = [running.length === 0 ? t('later.none', { s }) : t(runningKey, { s, apps: list(running) })]
+  if (byScheduler.length > 0)
+    texts.push(byUser.length > 0 ? t('later.offeredAgain', { apps: list(byScheduler) }) : t('later.revived'))
+  const waitingKey = waiting.length === 1 ? 'later.waiting.one' : 'later.waiting'
+  if (waiting.length > 0) texts.push(t(waitingKey, { apps: list(waiting) }))
   return texts
 }
 
@@ -95,9 +95,9 @@ function laterText({ t, list }: DecideWords, { running, waiting }: AppStates, by
 function AgentAfterLaunches({ choice, userLaunch, running }: AnsweredOffer & Pick<AppStates, 'running'>): ReactNode {
   const { t } = useDecideWords()
   const launch = [...userLaunch, ...running.filter((id) => !userLaunch.includes(id))]
-  const rest = leftoverResources(choice, launch)
-  if (launch.length === 0 || rest.cpus < 0 || rest.memMb < 0) return null
-  const title = t('agent.later', { agent: choice.agent, s: LATER_MS / 1000 })
+  const leftover = leftoverResources(choice, launch)
+  if (launch.length === 0 || leftover.cpus < 0 || leftover.memMb < 0) return null
+  const title = t('agent.later', { agent: choice.agent, s: SETTLE_MS / 1000 })
   return <OfferCard title={title} choice={choice} launch={launch} label={launch.join(', ')} />
 }
 
@@ -105,8 +105,8 @@ function Outcome({ answered, ...navigation }: NavigationProps & { readonly answe
   const words = useDecideWords()
   const { t } = words
   const { choice, userLaunch, atMs } = answered
-  const trace = useTraceAfter(atMs + LATER_MS)
-  const later = trace && appStatesAt(trace, trace.ordinalAt(atMs + LATER_MS), choice.framework)
+  const trace = useTraceAfter(atMs + SETTLE_MS)
+  const later = trace && appStatesAt(trace, trace.ordinalAt(atMs + SETTLE_MS), choice.framework)
   return (
     <div className={styles.told} aria-live="polite">
       <Intro title={t(launchesSameApps(userLaunch, answered.schedulerLaunch) ? 'agrees.title' : 'differs.title')}>

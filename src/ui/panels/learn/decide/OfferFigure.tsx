@@ -34,7 +34,7 @@ export function offerScaleStyle({ offered, waiting }: OfferChoice): CSSPropertie
   } as CSSProperties
 }
 
-interface PlacedProps {
+interface AppRectProps {
   readonly app: WaitingApp
   /** Resources used by the apps placed before it. */
   readonly usedBefore: CpusAndMemory
@@ -43,7 +43,7 @@ interface PlacedProps {
 }
 
 /** An app in the offer. It moves from the drop position into its corner. */
-function Placed({ app, usedBefore, dropRect }: PlacedProps): ReactNode {
+function AppRect({ app, usedBefore, dropRect }: AppRectProps): ReactNode {
   const { amount } = useDecideWords()
   const { reducedMotion } = useApp()
   const block = useRef<HTMLDivElement>(null)
@@ -66,12 +66,14 @@ function Placed({ app, usedBefore, dropRect }: PlacedProps): ReactNode {
 }
 
 function usedBy(choice: OfferChoice, launch: LaunchedApps): CpusAndMemory {
-  const rest = leftoverResources(choice, launch)
-  return { cpus: choice.offered.cpus - rest.cpus, memMb: choice.offered.memMb - rest.memMb }
+  const leftover = leftoverResources(choice, launch)
+  return { cpus: choice.offered.cpus - leftover.cpus, memMb: choice.offered.memMb - leftover.memMb }
 }
 
 interface OfferFigureProps {
+  /** The offered resources and the apps that wait for them. */
   readonly choice: OfferChoice
+  /** Ids of the apps placed in the offer, in order. */
   readonly launch: LaunchedApps
   /** Drop positions of dragged apps, by id. */
   readonly drops?: ReadonlyMap<string, DOMRect>
@@ -83,21 +85,21 @@ export function OfferFigure({ choice, launch, drops, ref, label }: OfferFigurePr
   const words = useDecideWords()
   const { t } = words
   const { offered, waiting } = choice
-  const rest = leftoverResources(choice, launch)
+  const leftover = leftoverResources(choice, launch)
   return (
     <figure ref={ref} className={styles.offer} style={amountSizeStyle(offered)} aria-label={label}>
-      {rest.cpus > 0 && rest.memMb > 0 ? (
-        <div className={styles.rest} style={amountSizeStyle(rest)}>
+      {leftover.cpus > 0 && leftover.memMb > 0 ? (
+        <div className={styles.rest} style={amountSizeStyle(leftover)}>
           <span className={styles.label}>
             <b>{t('free')}</b>
-            <small>{words.amount(rest)}</small>
+            <small>{words.amount(leftover)}</small>
           </span>
         </div>
       ) : null}
       {launch.map((id, n) => {
         const app = waiting.find((candidate) => candidate.id === id)
         const usedBefore = usedBy(choice, launch.slice(0, n))
-        return app && <Placed key={`${id} ${n}`} app={app} usedBefore={usedBefore} dropRect={drops?.get(id) ?? null} />
+        return app && <AppRect key={`${id} ${n}`} app={app} usedBefore={usedBefore} dropRect={drops?.get(id) ?? null} />
       })}
     </figure>
   )

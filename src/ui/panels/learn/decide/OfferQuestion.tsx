@@ -1,4 +1,4 @@
-/** The user answers an offer as the scheduler: launches apps, or declines the offer for some time. */
+/** The user answers an offer as the scheduler: drags apps into it to launch them, or declines it for some time. */
 import { type LaunchedApps, type OfferChoice, leftoverResources } from '#derive/decide/offerChoice.ts'
 import { amountText } from '#derive/text/amounts.ts'
 import { type ReactNode, useRef, useState } from 'react'
@@ -15,13 +15,14 @@ const REFUSE_TIMES_MS = ['5000', '120000', '3600000'] as const
 type RefuseMs = (typeof REFUSE_TIMES_MS)[number]
 
 interface QuestionProps {
+  /** The offered resources and the apps that wait for them. */
   readonly choice: OfferChoice
   /** `refuseMs`: duration of a decline's filter. */
   readonly onAnswer: (launch: LaunchedApps, refuseMs?: number) => void
 }
 
 /** Buttons that answer the offer. Accept needs at least one placed app. */
-function Answers({ choice, launch, onAnswer }: QuestionProps & { readonly launch: LaunchedApps }): ReactNode {
+function AnswerButtons({ choice, launch, onAnswer }: QuestionProps & { readonly launch: LaunchedApps }): ReactNode {
   const words = useDecideWords()
   const { t } = words
   const [refuseMs, setRefuseMs] = useState<RefuseMs>('120000')
@@ -71,6 +72,7 @@ export function OfferQuestion({ choice, onAnswer }: QuestionProps): ReactNode {
   const waitingText = t('apps.wait', countParams)
   const leftover = t('left.amount', { amount: words.amount(rest) })
   const announcement = launch.length === 0 ? '' : `${t('isIn')}: ${words.list(launch)}. ${leftover}`
+  const figureLabel = launch.length === 0 ? leftover : announcement
   return (
     <div className={styles.question} style={offerScaleStyle(choice)}>
       <fieldset className={styles.shelf} aria-label={waitingText}>
@@ -85,10 +87,10 @@ export function OfferQuestion({ choice, onAnswer }: QuestionProps): ReactNode {
             key={app.id}
             app={app}
             rest={rest}
-            isIn={launch.includes(app.id)}
+            isPlaced={launch.includes(app.id)}
             target={target}
             onPlace={(dropRect) => place(app.id, dropRect)}
-            onTake={() => setLaunch(launch.filter((id) => id !== app.id))}
+            onRemove={() => setLaunch(launch.filter((id) => id !== app.id))}
           />
         ))}
       </fieldset>
@@ -98,16 +100,10 @@ export function OfferQuestion({ choice, onAnswer }: QuestionProps): ReactNode {
       <div className={styles.card}>
         <h3>{t('offer', { amount: words.amount(offered) })}</h3>
         <p>{t('offer.of', { agent: choice.agent })}</p>
-        <OfferFigure
-          ref={target}
-          choice={choice}
-          launch={launch}
-          drops={drops}
-          label={launch.length === 0 ? leftover : announcement}
-        />
+        <OfferFigure ref={target} choice={choice} launch={launch} drops={drops} label={figureLabel} />
         <p className={styles.left}>{launch.length === 0 ? null : `${leftover}${words.gap}${t('hatched')}`}</p>
       </div>
-      <Answers choice={choice} launch={launch} onAnswer={onAnswer} />
+      <AnswerButtons choice={choice} launch={launch} onAnswer={onAnswer} />
       <output className="unseen">{announcement}</output>
     </div>
   )

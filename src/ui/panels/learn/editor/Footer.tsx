@@ -31,13 +31,13 @@ function AddPart({ lesson: { parts }, onShowForm }: FooterProps): ReactNode {
   const pickedSubject = useEditor((state) => state.pickedSubject)
   const nameOf = (subject: Subject): string =>
     subjectName(words, subject, subjectOptions(words, moment, app.store.getState().view))
-  const isFull = parts.length >= LESSON_LIMITS.parts
+  const hasMaxParts = parts.length >= LESSON_LIMITS.parts
   const add = (): void => {
     addPartHere(app, words)
     onShowForm()
     focusAfterRender('[name=text]')
   }
-  // A command can request a new part. The effect rereads the store so that it handles each request only once.
+  // A shortcut can request a new part. The effect rereads the store so that it handles each request only once.
   const isAddRequested = useOpenPanels(({ isNewPartRequested }) => isNewPartRequested)
   useEffect(() => {
     if (!isAddRequested || !app.panels.getState().isNewPartRequested) return
@@ -52,11 +52,11 @@ function AddPart({ lesson: { parts }, onShowForm }: FooterProps): ReactNode {
         variant={parts.length === 0 ? 'primary' : 'outline'}
         className={styles.addPart}
         data-chord={useShortcut('addMoment')}
-        disabled={isFull}
+        disabled={hasMaxParts}
         onClick={add}
       >
         <Icon name="plus" small />
-        {isFull ? t('full', { max: LESSON_LIMITS.parts }) : t('add', { s: words.number(moment.at / 1000, 1) })}
+        {hasMaxParts ? t('full', { max: LESSON_LIMITS.parts }) : t('add', { s: words.number(moment.at / 1000, 1) })}
       </Button>
     </>
   )

@@ -26,7 +26,7 @@ const SETTINGS = ['size', 'healthChecks', 'constraints'] as const
 const keyOf = (item: GoalItem): string => JSON.stringify(Object.entries(item).toSorted())
 
 /** The rules that make sense for a goal's apps, and those that it had when its form opened. */
-function offeredRules({ conditions, rules = [] }: Goal, initial: readonly GoalRule[]): readonly GoalRule[] {
+function selectableRules({ conditions, rules = [] }: Goal, initial: readonly GoalRule[]): readonly GoalRule[] {
   const apps = conditions.flatMap((condition) => ('app' in condition && condition.app ? [condition.app] : []))
   const settings = apps.flatMap((app) => SETTINGS.map((setting): GoalRule => ({ kind: 'keepSetting', app, setting })))
   const all: readonly GoalRule[] = [{ kind: 'noNewAgents' }, ...settings, { kind: 'keepQuotas' }, ...initial, ...rules]
@@ -41,13 +41,13 @@ function Rules({ goal, onChange }: Omit<GoalFormProps, 'lesson'>): ReactNode {
   // An empty list is left out of the goal.
   const save = (key: 'rules' | 'allow', list: readonly unknown[]): void =>
     onChange(withChangedKeys(goal, { [key]: list.length > 0 ? list : undefined }))
-  const ruleBox = (rule: GoalRule): ReactNode => {
+  const ruleCheckbox = (rule: GoalRule): ReactNode => {
     const others = rules.filter((other) => keyOf(other) !== keyOf(rule))
     const isOn = others.length < rules.length
     const toggle = (): void => save('rules', isOn ? others : [...rules, rule])
     return <CheckField key={keyOf(rule)} label={itemText(rule, words)} checked={isOn} onChange={toggle} />
   }
-  const shortcutBox = (kind: (typeof SHORTCUTS)[number]): ReactNode => {
+  const cheatCheckbox = (kind: (typeof SHORTCUTS)[number]): ReactNode => {
     const isForbidden = !allow.includes(kind)
     const toggle = (): void => save('allow', isForbidden ? [...allow, kind] : allow.filter((other) => other !== kind))
     return <CheckField key={kind} label={itemText({ kind }, words)} checked={isForbidden} onChange={toggle} />
@@ -55,8 +55,8 @@ function Rules({ goal, onChange }: Omit<GoalFormProps, 'lesson'>): ReactNode {
   return (
     <details className={styles.more}>
       <summary>{words.t('rules')}</summary>
-      {offeredRules(goal, initial).map(ruleBox)}
-      {SHORTCUTS.map(shortcutBox)}
+      {selectableRules(goal, initial).map(ruleCheckbox)}
+      {SHORTCUTS.map(cheatCheckbox)}
     </details>
   )
 }
@@ -72,21 +72,22 @@ export function GoalForm({ lesson, goal, onChange }: GoalFormProps): ReactNode {
   const { t } = useEditorWords()
   const names = namesInRun(currentBranch(useApp().store.getState()))
   const { conditions } = goal
-  const change: OnChange<readonly GoalCondition[]> = (next, field) => onChange({ ...goal, conditions: next }, field)
-  const add = (): void => {
-    change([...conditions, newCondition('noFailures', names)])
+  const setConditions: OnChange<readonly GoalCondition[]> = (next, field) =>
+    onChange({ ...goal, conditions: next }, field)
+  const addCondition = (): void => {
+    setConditions([...conditions, newCondition('noFailures', names)])
     focusAfterRender(`[name=condition${conditions.length + 1}]`)
   }
   const removeCondition = (index: number): void => {
-    change(conditions.toSpliced(index, 1))
+    setConditions(conditions.toSpliced(index, 1))
     focusAfterRender('[name=addCondition]')
   }
-  const remove = (): void => {
+  const removeGoal = (): void => {
     onChange(undefined)
     focusAfterRender('[name=addGoal]')
   }
   return (
-    <Section title={t('goal')} removeLabel={t('goal.remove')} onRemove={remove}>
+    <Section title={t('goal')} removeLabel={t('goal.remove')} onRemove={removeGoal}>
       <p className="muted">{t('goal.hint')}</p>
       <ul className={styles.list}>
         {conditions.map((condition, index) => (
@@ -94,13 +95,13 @@ export function GoalForm({ lesson, goal, onChange }: GoalFormProps): ReactNode {
             key={index}
             {...{ condition, names }}
             n={index + 1}
-            onChange={(next, field) => change(conditions.with(index, next), field)}
+            onChange={(next, field) => setConditions(conditions.with(index, next), field)}
             onRemove={conditions.length > 1 ? () => removeCondition(index) : null}
           />
         ))}
       </ul>
       {conditions.length < GOAL_LIMITS.items ? (
-        <AddButton name="addCondition" label={t('condition.add')} onClick={add} />
+        <AddButton name="addCondition" label={t('condition.add')} onClick={addCondition} />
       ) : null}
       {conditions.every(isConditionComplete) ? <AlreadySolvedWarning goal={goal} lesson={lesson} /> : null}
       <Rules goal={goal} onChange={onChange} />

@@ -7,7 +7,7 @@ import { Tabs } from '../../../widgets/Tabs.tsx'
 import styles from './editor.module.css'
 import { TextField } from './fields.tsx'
 import { Footer } from './Footer.tsx'
-import form from './form.module.css'
+import formStyles from './form.module.css'
 import { PartItem } from './PartItem.tsx'
 import { Recording } from './Recording.tsx'
 import { Toolbar, undoOrRedo } from './Toolbar.tsx'
@@ -18,7 +18,7 @@ import { usePicking } from './usePicking.ts'
 function Form({ lesson }: { readonly lesson: Lesson }): ReactNode {
   const app = useApp()
   const { t } = useEditorWords()
-  const saving = useEditor((state) => state.saving)
+  const saveStatus = useEditor((state) => state.saving)
   const change: OnChange<Partial<Lesson>> = (changes, field = '') =>
     changeLesson(app, (current) => ({ ...current, ...changes }), { field })
   const isBilingual = lesson.parts.some(({ text }) => typeof text === 'object')
@@ -26,7 +26,7 @@ function Form({ lesson }: { readonly lesson: Lesson }): ReactNode {
     <>
       <div className={styles.title}>
         <TextField of={lesson} field="title" onChange={change} name="lessonTitle" label={t('title')} isBare />
-        <small data-saving={saving}>{saving === 'new' ? '' : t(`saving.${saving}`)}</small>
+        <small data-saving={saveStatus}>{saveStatus === 'new' ? '' : t(`saving.${saveStatus}`)}</small>
       </div>
       {isBilingual ? <p className="muted">{t('bilingual')}</p> : null}
       {lesson.parts.length === 0 ? (
@@ -42,7 +42,7 @@ function Form({ lesson }: { readonly lesson: Lesson }): ReactNode {
               <PartItem key={index} lesson={lesson} index={index} />
             ))}
           </ol>
-          <details className={form.more}>
+          <details className={formStyles.more}>
             <summary>{t('details')}</summary>
             <TextField of={lesson} field="subtitle" onChange={change} label={t('subtitle')} />
             <TextField of={lesson} field="summary" onChange={change} label={t('summary')} isLong />
@@ -70,7 +70,7 @@ function Editor({ lesson, children }: { readonly lesson: Lesson; readonly childr
     if (tab === 'run') app.panels.setState({ sheet: { tab: 'apps', size: 'low' } })
     return () => app.panels.setState(({ sheet }) => (tab === 'run' ? { sheet: { ...sheet, size: 'closed' } } : {}))
   }, [app, tab])
-  // The browser's own undo would not know of added, moved or deleted parts.
+  // Handles Ctrl+Z, as the browser's own undo would not know of added, moved or deleted parts.
   const onKeyDown = (event: KeyboardEvent): void => {
     if (tab !== 'lesson' || !(event.ctrlKey || event.metaKey) || event.key.toLowerCase() !== 'z') return
     event.preventDefault()
@@ -88,7 +88,7 @@ function Editor({ lesson, children }: { readonly lesson: Lesson; readonly childr
         aside={<Toolbar lesson={lesson} />}
       >
         <div className={styles.body} data-tab={tab}>
-          {tab === 'run' && runMode === 'afterTask' ? <p className={form.warning}>{t('afterTask')}</p> : null}
+          {tab === 'run' && runMode === 'afterTask' ? <p className={formStyles.warning}>{t('afterTask')}</p> : null}
           {tab === 'run' ? children : <Form lesson={lesson} />}
         </div>
       </Tabs>

@@ -19,7 +19,7 @@ import { focusAfterRender, type OnChange, useEditor, useEditorWords, usePartChan
 interface PartFormProps {
   readonly lesson: Lesson
   readonly index: number
-  /** Null if the run does not contain the part's moment. */
+  /** The playback position at which the part stops the run; null if the run no longer has that moment. */
   readonly stop: Cursor | null
 }
 
@@ -28,6 +28,7 @@ function MomentControls({ lesson, index, stop }: PartFormProps): ReactNode {
   const app = useApp()
   const { t } = useEditorWords()
   const isMomentMissing = useEditor((state) => state.isMomentMissing)
+  // The kind of diagram and its level of detail, if the lesson prescribes them.
   const { figure, depth } = viewOfPart(lesson, index)
   const isCursorAtPart = useSession(({ cursor, view }) => {
     const isSameFigure = (figure ?? view.figure) === view.figure
@@ -52,6 +53,7 @@ function MomentControls({ lesson, index, stop }: PartFormProps): ReactNode {
   )
 }
 
+/** A `Task` here is an action that the learner must perform, not a Mesos task. */
 function TaskForm({ task, onChange }: Readonly<{ task: Task; onChange: OnChange<Task | undefined> }>): ReactNode {
   const { t } = useEditorWords()
   const change: OnChange<Partial<Task>> = (changes, field) => onChange({ ...task, ...changes }, field)

@@ -1,4 +1,4 @@
-/** Dialog for sharing the draft: as a link, an embed, a file, a presentation, a handout or a picture. */
+/** Dialog for sharing the lesson being edited: as a link, an embed, a file, a presentation, a handout or a picture. */
 import { partTextFormatter } from '#derive/lessons/placeholders.ts'
 import type { Lesson } from '#model/lesson/document.ts'
 import { withoutNotes } from '#model/lesson/notes.ts'
@@ -37,11 +37,11 @@ function SavePicture({ lesson, format, onDone }: SaveProps): ReactNode {
   const words = useEditorWords()
   const { trace, pictures, isDone, offscreenRenderer } = usePictures(lesson)
   const save = useEffectEvent(async () => {
-    const frames = lesson.parts.map(({ title, text, picture: pictureFromFile }, n) => {
-      const formatText = partTextFormatter(words, lesson, trace, n)
+    const frames = lesson.parts.map(({ title, text, picture: pictureFromFile }, index) => {
+      const formatText = partTextFormatter(words, lesson, trace, index)
       const caption = [formatText(title), formatText(text)].filter(Boolean).join(' — ')
-      const picture = pictures[n] ?? BLANK_PICTURE
-      return { caption, picture, isUntrusted: Boolean(pictureFromFile && pictures[n]) }
+      const picture = pictures[index] ?? BLANK_PICTURE
+      return { caption, picture, isUntrusted: Boolean(pictureFromFile && pictures[index]) }
     })
     await savePicture(`${lessonFileName(lesson)}.${format}`, sheetPicture(frames)).finally(onDone)
   })
@@ -57,12 +57,12 @@ function ShareDialog({ lesson }: { readonly lesson: Lesson }): ReactNode {
   // Finds secrets in the lesson's scenario documents. The link redacts them unless the author includes them.
   const sharing = useSharing(lessonDocuments(lesson), useSession(isPrivate))
   const { includesSecrets } = sharing
-  const [hasNotes, setHasNotes] = useState(false)
-  const shared = useMemo(() => (hasNotes ? lesson : withoutNotes(lesson)), [lesson, hasNotes])
+  const [includesNotes, setIncludesNotes] = useState(false)
+  const shared = useMemo(() => (includesNotes ? lesson : withoutNotes(lesson)), [lesson, includesNotes])
   const fragment = useResolved(useCallback(() => linkOfLesson(shared, includesSecrets), [shared, includesSecrets]))
-  const [saving, setSaving] = useState<Format | null>(null)
+  const [savingFormat, setSavingFormat] = useState<Format | null>(null)
   const pictureButton = (format: Format): ReactNode => (
-    <Button aria-disabled={saving !== null} onClick={() => setSaving(saving ?? format)}>
+    <Button aria-disabled={savingFormat !== null} onClick={() => setSavingFormat(savingFormat ?? format)}>
       {t(format)}
     </Button>
   )
@@ -87,7 +87,7 @@ function ShareDialog({ lesson }: { readonly lesson: Lesson }): ReactNode {
         <Link label={t('share.link')} fragment={fragment} note={t('share.holds')} />
       )}
       {lesson.parts.some(({ notes }) => notes) ? (
-        <CheckField label={t('share.notes')} checked={hasNotes} onChange={setHasNotes} />
+        <CheckField label={t('share.notes')} checked={includesNotes} onChange={setIncludesNotes} />
       ) : null}
       {lesson.parts.some(({ picture }) => picture) ? <p className="muted">{t('share.pictures')}</p> : null}
       {sharing.redacted.some(({ replaced }) => replaced.length > 0) ? <p>{t('share.fileWarning')}</p> : null}
@@ -95,7 +95,7 @@ function ShareDialog({ lesson }: { readonly lesson: Lesson }): ReactNode {
         {pictureButton('png')}
         {pictureButton('svg')}
       </p>
-      {saving ? <SavePicture lesson={lesson} format={saving} onDone={() => setSaving(null)} /> : null}
+      {savingFormat ? <SavePicture lesson={lesson} format={savingFormat} onDone={() => setSavingFormat(null)} /> : null}
     </DialogFrame>
   )
 }

@@ -48,11 +48,11 @@ export function subjectOptions(words: EditorWords, moment: TraceMoment, view: Le
     }),
   )
   const apps = appsAt(trace, ordinal).map(({ point }) => point)
-  const competing = scenario.frameworks.length > 1 ? scenario.frameworks : []
+  const competingFrameworks = scenario.frameworks.length > 1 ? scenario.frameworks : []
   const history = historyOf(moment)
   const workloads = workloadsUntil(history, ordinal)
   // The timeline has a track for the user's actions, one for DRF shares, and one for each component, app and job.
-  const fixedTracks = competing.length > 0 ? [{ id: 'actions' }, { id: 'shares' }] : [{ id: 'actions' }]
+  const fixedTracks = competingFrameworks.length > 0 ? [{ id: 'actions' }, { id: 'shares' }] : [{ id: 'actions' }]
   const tracks = [...fixedTracks, ...troubledComponentsUntil(history, ordinal), ...workloads]
   const bars = workloads.flatMap((workload) => tasksUntil(workload, ordinal))
   return [
@@ -60,7 +60,7 @@ export function subjectOptions(words: EditorWords, moment: TraceMoment, view: Le
     ...optionsFor('app', apps),
     ...optionsFor('agent', agents),
     ...tasks.slice(0, MAX_OPTIONS),
-    ...optionsFor('share', competing),
+    ...optionsFor('share', competingFrameworks),
     ...optionsFor('track', tracks),
     ...optionsFor('bar', bars.slice(-MAX_OPTIONS)),
     ...chartOptions(words, moment),
@@ -74,14 +74,14 @@ export function subjectName(words: EditorWords, subject: Subject, options: reado
 
 /** The newest rows of the diagram's current chapter (section). Skips rows that no trace record identifies. */
 function rowOptions(words: EditorWords, { trace, scenario, ordinal }: TraceMoment, view: LessonView): SubjectOption[] {
-  const model = diagramModelOf(trace, scenario, { ...DEFAULT_VIEW, figure: 'overview', ...view }, words)
-  const openChapterId = model.openAt(ordinal)
+  const diagram = diagramModelOf(trace, scenario, { ...DEFAULT_VIEW, figure: 'overview', ...view }, words)
+  const openChapterId = diagram.openAt(ordinal)
   if (openChapterId === null) return []
-  const body = model.bodyAt(openChapterId, ordinal)
-  const first = Math.max(0, body.count - MAX_OPTIONS)
-  return body.slice(first, body.count).flatMap(({ label }, k): readonly SubjectOption[] => {
-    const record = recordOfRow(body, first + k)
-    const identifiesThisRow = record !== undefined && body.indexOf(record) === first + k
+  const rows = diagram.bodyAt(openChapterId, ordinal)
+  const first = Math.max(0, rows.count - MAX_OPTIONS)
+  return rows.slice(first, rows.count).flatMap(({ label }, offset): readonly SubjectOption[] => {
+    const record = recordOfRow(rows, first + offset)
+    const identifiesThisRow = record !== undefined && rows.indexOf(record) === first + offset
     return identifiesThisRow ? [{ subject: { kind: 'row', ordinal: record }, label }] : []
   })
 }

@@ -21,16 +21,16 @@ import { subjectKey } from './subjects.ts'
 /** A press that moves further than this is a drag that zooms the timeline, and not a click. */
 const MAX_CLICK_MOVE_PX = 4
 
-/** The latest press of a pointer or key. `isAdding`: it was a Shift-click. */
+/** The latest press of a pointer or key. */
 interface Press {
   readonly isInTimeline: boolean
-  readonly isAdding: boolean
+  readonly isShiftClick: boolean
   readonly x: number
 }
 
 /** A click replaces the last subject. A Shift-click keeps them all, as far as that leaves room for one more. */
-function subjectsToKeep(subjects: readonly Subject[], { isAdding }: Press): readonly Subject[] {
-  return isAdding ? subjects.slice(0, LESSON_LIMITS.subjects - 1) : subjects.slice(0, -1)
+function subjectsToKeep(subjects: readonly Subject[], { isShiftClick }: Press): readonly Subject[] {
+  return isShiftClick ? subjects.slice(0, LESSON_LIMITS.subjects - 1) : subjects.slice(0, -1)
 }
 
 /**
@@ -39,9 +39,9 @@ function subjectsToKeep(subjects: readonly Subject[], { isAdding }: Press): read
  */
 function pick(app: App, subject: Subject | null, press: Press, rowEnd?: number): void {
   const editor = lessonEditorStore(app)
-  const { draft, part, run } = editor.getState()
+  const { draft, part, run: editorMode } = editor.getState()
   // Picking is off while the author records a solution or previews the lesson.
-  if (!draft || run === 'solution' || run === 'detached') return
+  if (!draft || editorMode === 'solution' || editorMode === 'detached') return
   const { cursor } = app.store.getState()
   const { trace } = currentBranch(app.store.getState())
   const isCursorPastRow = rowEnd !== undefined && rowEnd < cursor.ordinal
@@ -81,11 +81,11 @@ export function usePicking(): void {
     const { store, highlight } = app
     const pickedSubject = selectedSubject(store.getState().selection) ?? highlightedSubject(highlight.getState())
     lessonEditorStore(app).setState({ pickedSubject })
-    let press: Press = { isInTimeline: false, isAdding: false, x: 0 }
+    let press: Press = { isInTimeline: false, isShiftClick: false, x: 0 }
     const rememberPress = (event: Event): void => {
       const isInTimeline = event.target instanceof Element && event.target.closest('[data-timeline]') !== null
       const isPointer = event instanceof PointerEvent
-      press = { isInTimeline, isAdding: isPointer && event.shiftKey, x: isPointer ? event.clientX : press.x }
+      press = { isInTimeline, isShiftClick: isPointer && event.shiftKey, x: isPointer ? event.clientX : press.x }
     }
     const pickElement = (event: Event): void => {
       if (event instanceof KeyboardEvent && event.key !== 'Enter' && event.key !== ' ') return

@@ -1,12 +1,12 @@
 /**
- * A small picture for each lesson, in the style of the diagram: lanes as dots, offers blue, declines brown, launches
- * green. The style sheet colours each shape by its `data-paint`.
+ * A small picture for each lesson, in the style of the diagram: a lane (column) per component, with messages as
+ * arrows. The style sheet colours each shape by its `data-paint`.
  */
 import type { ReactNode } from 'react'
 import styles from './picture.module.css'
 
 type Lane = 'scheduler' | 'master' | 'agent' | 'executor'
-type Kind = 'offer' | 'decline' | 'launch' | 'status' | 'ack'
+type MessageKind = 'offer' | 'decline' | 'launch' | 'status' | 'ack'
 type BlockKind =
   | 'capacity'
   | 'task'
@@ -22,7 +22,7 @@ const MARGIN = 12
 const ARROWHEAD = 6
 
 /** `from` and `to`: indices of the sender's and receiver's lanes. */
-function message(kind: Kind, from: number, to: number, { lost = false } = {}) {
+function message(kind: MessageKind, from: number, to: number, { lost = false } = {}) {
   return { kind, from, to, lost }
 }
 
@@ -61,13 +61,13 @@ function block(kind: BlockKind, x: number, y: number, width: number, height: num
   return <rect key={`${kind} ${x} ${y}`} data-paint={kind} x={x} y={y} width={width} height={height} rx={2} />
 }
 
-const SCHEDULING: readonly Lane[] = ['scheduler', 'master', 'agent', 'executor']
+const ALL_LANES: readonly Lane[] = ['scheduler', 'master', 'agent', 'executor']
 
 const LAUNCH = [message('offer', 1, 0), message('launch', 0, 1), message('launch', 1, 2), message('launch', 2, 3)]
 const REFUSAL = [message('offer', 1, 0), message('decline', 0, 1)]
 
-const PICTURES: Readonly<Record<string, ReactNode>> = {
-  'twelve-steps': sequenceDiagram(SCHEDULING, [...LAUNCH, message('status', 3, 2)]),
+const PICTURE_BY_LESSON_ID: Readonly<Record<string, ReactNode>> = {
+  'twelve-steps': sequenceDiagram(ALL_LANES, [...LAUNCH, message('status', 3, 2)]),
   'saying-no': sequenceDiagram(['scheduler', 'master'], [...REFUSAL, ...REFUSAL]),
   // Two shares as bars; an arrow points at the lower one.
   'who-is-next': [
@@ -84,7 +84,7 @@ const PICTURES: Readonly<Record<string, ReactNode>> = {
     block('guaranteed', 50, 32, 32, 14),
     <path key="lid" data-paint="limit" d="M10 26h76" />,
   ],
-  'two-acknowledgements': sequenceDiagram(SCHEDULING.slice(0, 3), [
+  'two-acknowledgements': sequenceDiagram(ALL_LANES.slice(0, 3), [
     message('status', 2, 1, { lost: true }),
     message('status', 2, 1),
     message('status', 1, 0),
@@ -154,7 +154,7 @@ const PICTURES: Readonly<Record<string, ReactNode>> = {
     block('task', 58, 14, 24, 14),
     block('task', 58, 32, 24, 14),
   ],
-  'driver-path': sequenceDiagram(SCHEDULING, LAUNCH),
+  'driver-path': sequenceDiagram(ALL_LANES, LAUNCH),
   // The executor calls the daemon, which runs two processes.
   'bcs-process': [
     block('outline', 8, 20, 22, 20),
@@ -186,7 +186,7 @@ const PICTURES: Readonly<Record<string, ReactNode>> = {
 export function LessonPicture({ id }: { readonly id: string }): ReactNode {
   return (
     <svg className={styles.picture} viewBox={`0 0 ${WIDTH} ${HEIGHT}`} aria-hidden="true">
-      {PICTURES[id]}
+      {PICTURE_BY_LESSON_ID[id]}
     </svg>
   )
 }

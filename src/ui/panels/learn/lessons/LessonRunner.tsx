@@ -47,9 +47,9 @@ const Terms = memo(function Terms({ lesson, part }: { readonly lesson: Lesson; r
 /** A flag that is cleared when the run is edited (which changes its `epoch`) or the part changes. */
 function useFlagForPart(): readonly [isSet: boolean, set: () => void] {
   const { store, panels } = useApp()
-  const [setAt, remember] = useState<{ epoch: number; part: number }>()
+  const [setAt, markSetAt] = useState<{ epoch: number; part: number }>()
   const set = useCallback(
-    () => remember({ epoch: currentBranch(store.getState()).epoch, part: panels.getState().part }),
+    () => markSetAt({ epoch: currentBranch(store.getState()).epoch, part: panels.getState().part }),
     [store, panels],
   )
   const epoch = useBranch((branch) => branch.epoch)
@@ -84,14 +84,14 @@ export function LessonRunner({ lesson }: { readonly lesson: Lesson }): ReactNode
     const builtIn = LESSONS.find(({ id }) => id === lesson.id)
     if (builtIn) saveReachedPart(learnerProgressStore(app), builtIn.id, partIndex, lesson.parts.length)
   }, [app, lesson, partIndex])
-  // Once an answer has moved the run on, the part's text no longer describes the picture.
+  // Once an answer has moved the run on, the part's text no longer describes the picture, and is hidden.
   const isAnswered = usePlayedAnswer() !== null
   const content = (
     <>
       {isAnswered || partText(title) === '' ? null : <h3 className={styles.headline}>{partText(title)}</h3>}
       {isAnswered || partText(text) === '' ? null : <p className={styles.text}>{partText(text)}</p>}
-      {task ? <TaskBox task={task} state={progress.task} isPlayBlocked={isPlayBlocked} say={partText} /> : null}
-      {question ? <QuestionBox question={question} say={partText} /> : null}
+      {task ? <TaskBox task={task} state={progress.task} isPlayBlocked={isPlayBlocked} formatText={partText} /> : null}
+      {question ? <QuestionBox question={question} formatText={partText} /> : null}
     </>
   )
   return (

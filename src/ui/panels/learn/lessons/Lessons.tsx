@@ -24,35 +24,35 @@ const loadAllOnce = () => (allLessons ??= loadLessons())
 
 const MAX_FILE_BYTES = 200_000
 
-function Progress(): ReactNode {
-  const learning = learnerProgressStore(useApp())
+function ProgressButtons(): ReactNode {
+  const progressStore = learnerProgressStore(useApp())
   const { t } = useWords(LESSON_TEXTS)
-  const file = useRef<HTMLInputElement>(null)
-  const [refused, setRefused] = useState(false)
+  const fileInput = useRef<HTMLInputElement>(null)
+  const [isFileInvalid, setFileInvalid] = useState(false)
   const exportFile = (): void =>
-    saveText('mesoscope-progress.json', 'application/json', printLearning(learning.getState()))
+    saveText('mesoscope-progress.json', 'application/json', printLearning(progressStore.getState()))
   const importFile = async (event: ChangeEvent<HTMLInputElement>): Promise<void> => {
     const [chosen] = event.target.files ?? []
     event.target.value = ''
     if (!chosen) return
     const imported = chosen.size > MAX_FILE_BYTES ? null : parseLearning(await chosen.text())
-    setRefused(imported === null)
-    if (imported) learning.setState((current) => withProgress(current, imported))
+    setFileInvalid(imported === null)
+    if (imported) progressStore.setState((current) => withProgress(current, imported))
   }
   return (
     <section className={styles.progress} aria-label={t('learn.progress')}>
       <p className={styles.note}>{t('learn.progress.text')}</p>
-      <Button onClick={() => clearLearning(learning)}>{t('learn.progress.clear')}</Button>
+      <Button onClick={() => clearLearning(progressStore)}>{t('learn.progress.clear')}</Button>
       <Button onClick={exportFile}>{t('learn.progress.export')}</Button>
-      <Button onClick={() => file.current?.click()}>{t('learn.progress.import')}</Button>
+      <Button onClick={() => fileInput.current?.click()}>{t('learn.progress.import')}</Button>
       <input
-        ref={file}
+        ref={fileInput}
         type="file"
         accept=".json,application/json"
         hidden
         onChange={(event) => void importFile(event)}
       />
-      {refused ? <p role="alert">{t('learn.progress.refused')}</p> : null}
+      {isFileInvalid ? <p role="alert">{t('learn.progress.refused')}</p> : null}
     </section>
   )
 }
@@ -60,30 +60,30 @@ function Progress(): ReactNode {
 interface LessonItemProps {
   readonly lesson: BuiltInLesson
   readonly n: number
-  readonly record: LessonRecord | undefined
+  readonly progress: LessonRecord | undefined
   /** Whether this is the recommended lesson: one in progress, else the first unfinished one. */
   readonly isNext: boolean
 }
 
 /** A lesson in the list: its question, length, progress, and a button to start it. */
-function LessonItem({ lesson, n, record, isNext }: LessonItemProps): ReactNode {
+function LessonItem({ lesson, n, progress, isNext }: LessonItemProps): ReactNode {
   const app = useApp()
   const { t, lang, colon } = useWords(LESSON_TEXTS)
   const title = t('lesson.name', { n, title: documentText(lesson.title, lang) })
-  const isBegun = record !== undefined && !record.done
+  const isBegun = progress !== undefined && !progress.done
   const actions = [
     ...(isBegun ? [{ label: t('goOn'), run: () => void continueLesson(app, lesson) }] : []),
-    { label: t(record ? 'lesson.again' : 'lesson.begin'), run: () => void beginLesson(app, lesson) },
+    { label: t(progress ? 'lesson.again' : 'lesson.begin'), run: () => void beginLesson(app, lesson) },
     { label: t('handout'), run: () => openDialog(app.panels, 'handout', lesson.id) },
   ]
-  const state = record?.done ? 'done' : isNext ? 'next' : 'ahead'
+  const state = progress?.done ? 'done' : isNext ? 'next' : 'ahead'
   const notes = [t('minutes', { count: lessonMinutes(lesson) })]
-  if (isBegun) notes.push(t('lesson.reached', { n: record.reached, of: lesson.parts.length }))
-  if (record?.done) notes.push(t('lesson.done'))
+  if (isBegun) notes.push(t('lesson.reached', { n: progress.reached, of: lesson.parts.length }))
+  if (progress?.done) notes.push(t('lesson.done'))
   return (
     <li className={styles.stop} data-state={state}>
       <span className={styles.place} aria-hidden="true">
-        {record?.done ? <Icon name="check" /> : n}
+        {progress?.done ? <Icon name="check" /> : n}
       </span>
       <LessonPicture id={lesson.id} />
       <div className={styles.about}>
@@ -92,11 +92,11 @@ function LessonItem({ lesson, n, record, isNext }: LessonItemProps): ReactNode {
         <p className={styles.note}>{notes.join(' · ')}</p>
       </div>
       <div className={styles.lessonActions}>
-        {actions.map(({ label, run }, k) => (
+        {actions.map(({ label, run }, i) => (
           <Button
             key={label}
-            variant={k > 0 ? 'bare' : isNext ? 'primary' : 'outline'}
-            data-first={k === 0 && isNext ? '' : undefined}
+            variant={i > 0 ? 'bare' : isNext ? 'primary' : 'outline'}
+            data-first={i === 0 && isNext ? '' : undefined}
             aria-label={`${label}${colon}${title}`}
             onClick={run}
           >
@@ -111,15 +111,15 @@ function LessonItem({ lesson, n, record, isNext }: LessonItemProps): ReactNode {
 export function Lessons(): ReactNode {
   const app = useApp()
   const { t } = useWords(LESSON_TEXTS)
-  const records = useStore(learnerProgressStore(app), (state) => state.lessons)
+  const saved = useStore(learnerProgressStore(app), (state) => state.lessons)
   const lessons = use(loadAllOnce())
-  const isUnfinished = ({ id }: BuiltInLesson): boolean => records[id]?.done !== true
-  const next = lessons.find((lesson) => isUnfinished(lesson) && records[lesson.id]) ?? lessons.find(isUnfinished)
+  const isUnfinished = ({ id }: BuiltInLesson): boolean => saved[id]?.done !== true
+  const next = lessons.find((lesson) => isUnfinished(lesson) && saved[lesson.id]) ?? lessons.find(isUnfinished)
   return (
     <>
       <ol>
-        {lessons.map((lesson, k) => (
-          <LessonItem key={lesson.id} lesson={lesson} n={k + 1} record={records[lesson.id]} isNext={lesson === next} />
+        {lessons.map((lesson, i) => (
+          <LessonItem key={lesson.id} lesson={lesson} n={i + 1} progress={saved[lesson.id]} isNext={lesson === next} />
         ))}
       </ol>
       {/* Link to the gallery of real incidents. */}
@@ -131,7 +131,7 @@ export function Lessons(): ReactNode {
         <Button onClick={() => openDialog(app.panels, 'gallery')}>{t('realOpen')}</Button>
       </section>
       <OwnLessons />
-      <Progress />
+      <ProgressButtons />
     </>
   )
 }

@@ -10,10 +10,10 @@ import styles from './lesson.module.css'
 
 interface QuestionProps {
   readonly question: Question
-  readonly say: SayText
+  readonly formatText: SayText
 }
 
-export function QuestionBox({ question: { text, answers = [], explanation }, say }: QuestionProps): ReactNode {
+export function QuestionBox({ question: { text, answers = [], explanation }, formatText }: QuestionProps): ReactNode {
   const app = useApp()
   const { t, gap } = useWords(LESSON_TEXTS)
   const chosenIndex = useOpenPanels(({ answer }) => answer?.index ?? -1)
@@ -21,22 +21,23 @@ export function QuestionBox({ question: { text, answers = [], explanation }, say
   const chosen = answers[chosenIndex]
   const isJudged = chosen !== undefined && answers.some(({ correct }) => correct)
   const verdict = isJudged ? (chosen.correct ? 'right' : 'wrong') : undefined
-  const reasons = [say(chosen?.explanation), chosen || isRevealed ? say(explanation) : ''].filter(Boolean).join(gap)
+  const general = chosen || isRevealed ? formatText(explanation) : ''
+  const reasons = [formatText(chosen?.explanation), general].filter(Boolean).join(gap)
   const box = useRef<HTMLParagraphElement>(null)
   useEffect(() => {
     if (chosenIndex >= 0 || isRevealed) box.current?.scrollIntoView({ block: 'nearest' })
   }, [chosenIndex, isRevealed])
   return (
     <fieldset className={styles.question}>
-      <legend>{say(text)}</legend>
+      <legend>{formatText(text)}</legend>
       <div className={styles.answers}>
         {answers.map((answer, n) => (
           // oxlint-disable-next-line react/no-array-index-key -- answers have no ids, and their texts may repeat
           <Button key={n} aria-pressed={n === chosenIndex} onClick={() => void chooseAnswer(app, n)}>
-            {say(answer.text)}
+            {formatText(answer.text)}
           </Button>
         ))}
-        {answers.length === 0 && say(explanation) !== '' ? (
+        {answers.length === 0 && formatText(explanation) !== '' ? (
           <Button aria-expanded={isRevealed} onClick={() => setRevealed(!isRevealed)}>
             {t('showAnswer')}
           </Button>

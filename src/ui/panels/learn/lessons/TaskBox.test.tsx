@@ -14,7 +14,7 @@ function TaskOrForm() {
   return dialog ? (
     <OperateDialog about={dialog.about} />
   ) : (
-    <TaskBox task={task} state="open" isPlayBlocked={false} say={() => ''} />
+    <TaskBox task={task} state="open" isPlayBlocked={false} formatText={() => ''} />
   )
 }
 

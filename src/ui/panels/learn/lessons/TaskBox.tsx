@@ -38,10 +38,10 @@ interface TaskProps {
   readonly state: LessonProgress['task']
   /** Whether the learner pressed Play while the task is open. */
   readonly isPlayBlocked: boolean
-  readonly say: SayText
+  readonly formatText: SayText
 }
 
-export function TaskBox({ task, state, isPlayBlocked, say: lessonText }: TaskProps): ReactNode {
+export function TaskBox({ task, state, isPlayBlocked, formatText }: TaskProps): ReactNode {
   const { panels, intents } = useApp()
   const words = useWords(LESSON_TEXTS)
   const { t } = words
@@ -51,10 +51,10 @@ export function TaskBox({ task, state, isPlayBlocked, say: lessonText }: TaskPro
     if (isPlayBlocked) box.current?.scrollIntoView({ block: 'nearest' })
   }, [isPlayBlocked])
   // A hint may contain `{act}`, which stands for the name of the solution's action in the menus.
-  const hint = words.say(lessonText(task.hint), { act: actionLabel(words, task.solution) })
+  const hint = words.say(formatText(task.hint), { act: actionLabel(words, task.solution) })
 
   // Published in a store, so that a dialog that covers this box can repeat the task. `true` replaces the state.
-  const reminder = isOpen ? [t('lesson.goal'), lessonText(task.text), hint].join(words.gap) : null
+  const reminder = isOpen ? [t('lesson.goal'), formatText(task.text), hint].join(words.gap) : null
   useEffect(() => {
     openTaskText.setState(reminder, true)
     return () => openTaskText.setState(null, true)
@@ -71,7 +71,7 @@ export function TaskBox({ task, state, isPlayBlocked, say: lessonText }: TaskPro
     <div ref={box} className={styles.task} data-state={state}>
       <div>
         <p>
-          <strong>{t('lesson.goal')}</strong> {lessonText(task.text)} {isOpen ? '' : <span>{t('done')}</span>}
+          <strong>{t('lesson.goal')}</strong> {formatText(task.text)} {isOpen ? '' : <span>{t('done')}</span>}
         </p>
         {isOpen && hint ? <p className={styles.hint}>{hint}</p> : null}
         {isOpen && isPlayBlocked ? <p className={styles.hint}>{t('held')}</p> : null}

@@ -28,6 +28,7 @@ const MAX_APPS = 200
 /** Commands that have an effect now. */
 export function commandEntries(app: App, { t }: Words): readonly Entry[] {
   const { settings } = app.store.getState()
+  // Omits the palette's own commands, and those that exist once for each lane (column) of the diagram.
   const listed = COMMANDS.filter(({ id, lane }) => id !== 'palette' && id !== 'escape' && lane === undefined)
   const enabled = listed.filter(({ when }) => when?.(app) ?? true)
   return enabled.map((command) => ({
@@ -77,15 +78,15 @@ export function menuEntries(app: App, words: Words): readonly Entry[] {
 /** How well an entry matches. `letters`: its label only contains the query's letters in the right order. */
 const RANK = { none: 0, letters: 1, allWords: 2, substring: 3, wordStart: 4, prefix: 5, exact: 6 }
 
-function rankOf({ label, place }: Entry, wanted: string): number {
+function rankOf({ label, place }: Entry, needle: string): number {
   const text = label.toLowerCase()
-  const at = text.indexOf(wanted)
-  if (at === 0) return text === wanted ? RANK.exact : RANK.prefix
+  const at = text.indexOf(needle)
+  if (at === 0) return text === needle ? RANK.exact : RANK.prefix
   if (at > 0) return text[at - 1] === ' ' ? RANK.wordStart : RANK.substring
   const withPlace = `${text} ${place.toLowerCase()}`
-  if (wanted.split(/\s+/).every((word) => withPlace.includes(word))) return RANK.allWords
+  if (needle.split(/\s+/).every((word) => withPlace.includes(word))) return RANK.allWords
   let from = 0
-  for (const letter of wanted) {
+  for (const letter of needle) {
     from = text.indexOf(letter, from) + 1
     if (from === 0) return RANK.none
   }
@@ -94,8 +95,8 @@ function rankOf({ label, place }: Entry, wanted: string): number {
 
 /** The entries that match, the best first. Scattered letters count only if nothing else matches. */
 export function searchPaletteEntries(entries: readonly Entry[], query: string): readonly Entry[] {
-  const wanted = query.trim().toLowerCase()
-  const ranked = entries.map((entry) => ({ entry, rank: rankOf(entry, wanted) })).toSorted((a, b) => b.rank - a.rank)
+  const needle = query.trim().toLowerCase()
+  const ranked = entries.map((entry) => ({ entry, rank: rankOf(entry, needle) })).toSorted((a, b) => b.rank - a.rank)
   const minRank = (ranked[0]?.rank ?? 0) > RANK.letters ? RANK.allWords : RANK.letters
   return ranked.filter(({ rank }) => rank >= minRank).map(({ entry }) => entry)
 }

@@ -13,13 +13,14 @@ import { SelectField, TextField } from '../../../widgets/Field.tsx'
 import { FormDialog } from '../../../widgets/DialogFrame.tsx'
 import { useUntil, type UntilSearch } from './useUntil.ts'
 
-/** The field names are stored in drafts. */
+/** Saved drafts use these field names, so they must not change. */
 interface ConditionForm {
   readonly kind: Condition['kind']
   /** Id of an app, task or framework; empty: any. */
   readonly of: string
-  /** Threshold in percent. */
+  /** Threshold of the DRF share, in percent. */
   readonly above: string
+  /** For the kind `message`: a text to search for, and the kind of message (empty: any). */
   readonly text: string
   readonly messages: MessageKind | ''
 }
@@ -49,8 +50,8 @@ function conditionOf({ kind, of: subjectId, above, text, messages }: ConditionFo
 function idsFor(kind: Condition['kind'], { actions, frameworks }: Scenario): readonly string[] {
   if (kind !== 'running') return frameworks.map(({ id }) => id)
   const apps = actions.flatMap((action) => (action.do === 'submitApp' ? [String(action.app['id'] ?? '')] : []))
-  const later = actions.flatMap((action) => (action.do === 'submitTasks' ? action.tasks : []))
-  const tasks = [...frameworks.flatMap((framework) => ('tasks' in framework ? (framework.tasks ?? []) : [])), ...later]
+  const added = actions.flatMap((action) => (action.do === 'submitTasks' ? action.tasks : []))
+  const tasks = [...frameworks.flatMap((framework) => ('tasks' in framework ? (framework.tasks ?? []) : [])), ...added]
   return [...new Set([...apps, ...tasks.map(({ id }) => id)])].filter(Boolean)
 }
 
@@ -61,9 +62,9 @@ export function UntilDialog(): ReactNode {
   const conditionForm = adaptToScenario(draft.fields, scenario)
   const search = useUntil()
   const condition = conditionOf(conditionForm)
-  const change = (part: Partial<ConditionForm>): void => {
+  const change = (changedFields: Partial<ConditionForm>): void => {
     search.stop()
-    draft.change({ ...conditionForm, ...part })
+    draft.change({ ...conditionForm, ...changedFields })
   }
   const stop = search.running ? <Button onClick={search.stop}>{t('until.stop')}</Button> : undefined
   return (
@@ -102,7 +103,7 @@ function fieldsForKind(kind: Condition['kind'], { frameworks }: Scenario): Parti
 
 interface FieldsProps {
   readonly conditionForm: ConditionForm
-  readonly change: (part: Partial<ConditionForm>) => void
+  readonly change: (changedFields: Partial<ConditionForm>) => void
   readonly scenario: Scenario
 }
 
@@ -119,7 +120,7 @@ function Fields({ conditionForm, change, scenario }: FieldsProps): ReactNode {
           label={t('until.kind')}
           {...field('messages')}
           options={['', ...MESSAGE_KINDS]}
-          nameOf={(one) => (one === '' ? t('until.any') : t(`kind.${one}`))}
+          nameOf={(messageKind) => (messageKind === '' ? t('until.any') : t(`kind.${messageKind}`))}
         />
       </>
     )
@@ -152,12 +153,12 @@ function Outcome({ search, condition }: Readonly<{ search: UntilSearch; conditio
   const { progress, lastResult } = search
   const params = ({ records, at }: SearchProgress) => ({ n: number(records), s: seconds(at) })
   const outcome = lastResult && outcomeKey(lastResult)
-  const canGoOn = condition !== null && (outcome === 'bound' || outcome === 'ended')
+  const canContinue = condition !== null && (outcome === 'bound' || outcome === 'ended')
   return (
     <div className="stack" aria-live="polite">
       {progress ? <p>{t('until.looking', params(progress))}</p> : null}
       {lastResult && outcome && outcome !== 'found' ? <p>{t(`until.${outcome}`, params(lastResult))}</p> : null}
-      {canGoOn ? <Button onClick={() => search.goOn(condition)}>{t('until.further')}</Button> : null}
+      {canContinue ? <Button onClick={() => search.goOn(condition)}>{t('until.further')}</Button> : null}
     </div>
   )
 }

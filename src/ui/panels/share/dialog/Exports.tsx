@@ -22,7 +22,7 @@ import { runFileName, savePicture } from './savePicture.ts'
 import { saveText } from './files.ts'
 import { pictureOfDiagram, withTimeline } from '../../../pictures/picture.ts'
 
-/** The messages up to the cursor, with the figure, depth and labels of the view. */
+/** The messages up to the cursor, at the level of detail and with the labels that the user sees. */
 function diagramText(format: 'mermaid' | 'plantuml', session: Session, words: Words): string {
   const { view, cursor } = session
   const { trace, scenario } = currentBranch(session)
@@ -35,8 +35,8 @@ interface ExportProps {
   readonly includesSecrets: boolean
 }
 
-/** The run as JSON lines. Messages repeat an app's values in many forms, so the redacted scenario is run again. */
-async function runAsLines({ store, makeWorker }: App, includesSecrets: boolean): Promise<string | null> {
+/** The run as JSON lines. Secrets spread into many messages, so we redact the scenario and simulate it again. */
+async function runAsJsonLines({ store, makeWorker }: App, includesSecrets: boolean): Promise<string | null> {
   const { document, trace } = currentBranch(store.getState())
   const { count } = trace
   const shared = includesSecrets ? document : redactForSharing(document).document
@@ -49,7 +49,7 @@ async function runAsLines({ store, makeWorker }: App, includesSecrets: boolean):
 export function Downloads({ includesSecrets }: ExportProps): ReactNode {
   const app = useApp()
   const { store } = app
-  const privacy = useWords(PRIVACY_TEXTS).t
+  const privacyText = useWords(PRIVACY_TEXTS).t
   const { t } = useWords(SHARE_TEXTS)
   const words = useWords()
   const [mermaidLength, setMermaidLength] = useState(0)
@@ -65,10 +65,10 @@ export function Downloads({ includesSecrets }: ExportProps): ReactNode {
     setMermaidLength(text.length)
     saveText(runFileName(app, 'mmd'), 'text/plain', text)
   }
-  const saveLines = async (): Promise<void> => {
-    const text = await runAsLines(app, includesSecrets)
+  const saveJsonLines = async (): Promise<void> => {
+    const text = await runAsJsonLines(app, includesSecrets)
     if (text !== null) saveText(runFileName(app, 'jsonl'), 'application/x-ndjson', text)
-    else app.intents.notify({ key: 'notice.import.said', params: { text: privacy('linesFailed') }, tone: 'error' })
+    else app.intents.notify({ key: 'notice.import.said', params: { text: privacyText('linesFailed') }, tone: 'error' })
   }
   const saveScenario = (): void =>
     saveText(runFileName(app, 'json'), 'application/json', `${printScenario(branch().document, 2)}\n`)
@@ -83,11 +83,11 @@ export function Downloads({ includesSecrets }: ExportProps): ReactNode {
       <h3>{t('share.files')}</h3>
       <p className="flex-wrap">
         <Button onClick={saveScenario}>{t('share.file')}</Button>
-        <Button onClick={() => void saveLines()}>{t('share.lines')}</Button>
+        <Button onClick={() => void saveJsonLines()}>{t('share.lines')}</Button>
         <Button onClick={saveMermaid}>{t('share.mermaid')}</Button>
         <Button onClick={savePlantUml}>{t('share.plantuml')}</Button>
       </p>
-      {redactForSharing(branch().document).replaced.length > 0 ? <p>{privacy('fileWarning')}</p> : null}
+      {redactForSharing(branch().document).replaced.length > 0 ? <p>{privacyText('fileWarning')}</p> : null}
       <output className="muted">{mermaidLength > MERMAID_MAX_TEXT_SIZE ? tooLongNote : t('share.filesNote')}</output>
     </>
   )

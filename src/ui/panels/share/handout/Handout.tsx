@@ -34,14 +34,14 @@ function lessonOnPage(app: App, words: EditorWords): Lesson {
   return draft?.parts.length ? playableLesson(draft) : lessonFromRun(app, words)
 }
 
-/** The parts (pages) are the run's saved pictures; without any, the steps of a launch; without one, the cursor. */
+/** The parts (pages) are the run's saved pictures; else the steps of a task launch; else the current moment. */
 function lessonFromRun(app: App, words: EditorWords): Lesson {
   const session = app.store.getState()
   const { document: scenario, trace } = currentBranch(session)
   const title = titleOf(scenario, words.lang) || 'Mesoscope'
-  const board = storyboardLesson(session, app.opener.storage)?.lesson
-  if (board) return { ...board, title: board.title || title }
-  // The steps are drawn at the depth that the user sees.
+  const storyboard = storyboardLesson(session, app.opener.storage)?.lesson
+  if (storyboard) return { ...storyboard, title: storyboard.title || title }
+  // The steps are drawn at the level of detail that the user sees.
   const { figure, depth } = session.view
   const view = figure === 'overview' ? { figure } : ({ figure: 'sequence', depth } as const)
   const steps = launchStepParts(words, trace).map((part) => ({ ...part, view }))
@@ -49,12 +49,12 @@ function lessonFromRun(app: App, words: EditorWords): Lesson {
   return { version: 1, kind: 'lesson', title, scenario, parts }
 }
 
-function Paper({ lesson }: { readonly lesson: Lesson }): ReactNode {
+function PrintPreview({ lesson }: { readonly lesson: Lesson }): ReactNode {
   const { panels } = useApp()
   const { t } = useWords(HANDOUT_TEXTS)
-  const [hasAnswers, setAnswers] = useState(false)
+  const [printsAnswers, setPrintsAnswers] = useState(false)
   const isUserMade = lesson.id === undefined // Only built-in lessons have an id.
-  const [isLined, setLined] = useState(isUserMade)
+  const [hasWritingLines, setWritingLines] = useState(isUserMade)
   const { trace, pictures, isDone, offscreenRenderer } = usePictures(lesson)
   const address = useAddress()
   const sharing = useSharing(lessonDocuments(lesson), useSession(isPrivate))
@@ -66,8 +66,8 @@ function Paper({ lesson }: { readonly lesson: Lesson }): ReactNode {
       <div className={styles.bar}>
         <Dialog.Title>{t('title')}</Dialog.Title>
         <output className={styles.progress}>{isDone ? failureText : progressText}</output>
-        <CheckField label={t('lines')} checked={isLined} onChange={setLined} />
-        {hasQuestions ? <CheckField label={t('answers')} checked={hasAnswers} onChange={setAnswers} /> : null}
+        <CheckField label={t('lines')} checked={hasWritingLines} onChange={setWritingLines} />
+        {hasQuestions ? <CheckField label={t('answers')} checked={printsAnswers} onChange={setPrintsAnswers} /> : null}
         <Button variant="primary" disabled={!isDone} onClick={() => window.print()}>
           {t('print')}
         </Button>
@@ -79,7 +79,7 @@ function Paper({ lesson }: { readonly lesson: Lesson }): ReactNode {
           {sharing.isSensitive && isUserMade ? <Privacy {...sharing} /> : null}
         </div>
         <Sheets
-          {...{ lesson, trace, pictures, hasAnswers, isLined }}
+          {...{ lesson, trace, pictures, printsAnswers, hasWritingLines }}
           pageUrl={address.pageUrl}
           includesSecrets={sharing.includesSecrets}
         />
@@ -101,7 +101,7 @@ export function Handout({ about: lessonId }: { readonly about: string | null }):
     <Dialog.Root open onOpenChange={(open) => (open ? undefined : closeDialog(app.panels))}>
       <Dialog.Portal>
         <Dialog.Popup className={styles.handout}>
-          {lesson ? <Paper key={lessonId} lesson={lesson} /> : <output>{words.t('dialog.loading')}</output>}
+          {lesson ? <PrintPreview key={lessonId} lesson={lesson} /> : <output>{words.t('dialog.loading')}</output>}
         </Dialog.Popup>
       </Dialog.Portal>
     </Dialog.Root>

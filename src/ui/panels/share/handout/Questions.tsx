@@ -17,17 +17,17 @@ export function Lines({ count }: { readonly count: number }): ReactNode {
   )
 }
 
-export function PrintedQuestion({ question, say }: { readonly question: Question; readonly say: SayText }): ReactNode {
+export function PrintedQuestion({ question, format }: Readonly<{ question: Question; format: SayText }>): ReactNode {
   const { text, answers = [] } = question
   return (
     <>
-      <p className={styles.written}>{say(text)}</p>
+      <p className={styles.written}>{format(text)}</p>
       {answers.length === 0 ? (
         <Lines count={3} />
       ) : (
         <ol className={styles.options}>
           {answers.map((answer, k) => (
-            <li key={k}>{say(answer.text)}</li>
+            <li key={k}>{format(answer.text)}</li>
           ))}
         </ol>
       )}
@@ -36,27 +36,27 @@ export function PrintedQuestion({ question, say }: { readonly question: Question
 }
 
 /** The correct answers by their letters, with explanations. If none is marked correct, all explained ones. */
-function solutionOf({ answers = [], explanation }: Question, say: SayText): readonly string[] {
+function solutionOf({ answers = [], explanation }: Question, format: SayText): readonly string[] {
   const hasCorrect = answers.some(({ correct }) => correct)
   const lines = answers.flatMap((answer, index) => {
     const isListed = hasCorrect ? answer.correct : answer.explanation
     const letter = String.fromCodePoint('A'.charCodeAt(0) + index)
-    return isListed ? [`${letter}. ${say(answer.text)}`, say(answer.explanation)] : []
+    return isListed ? [`${letter}. ${format(answer.text)}`, format(answer.explanation)] : []
   })
-  return [...lines, say(explanation)]
+  return [...lines, format(explanation)]
 }
 
-/** `sayOf`: returns the function that translates a part's texts and fills in their placeholders. */
-export function Answers({ lesson, sayOf }: Readonly<{ lesson: Lesson; sayOf: (part: number) => SayText }>): ReactNode {
+/** `formatOf`: returns the function that translates a part's texts and fills in their placeholders. */
+export function Answers({ lesson, formatOf }: { lesson: Lesson; formatOf: (part: number) => SayText }): ReactNode {
   const { t } = useWords(HANDOUT_TEXTS)
   const ofParts = lesson.parts.map(({ question, goal }, n) => {
-    const say = sayOf(n)
-    const lines = [...(question ? solutionOf(question, say) : []), say(goal?.cause), say(goal?.solution?.text)]
+    const format = formatOf(n)
+    const lines = [...(question ? solutionOf(question, format) : []), format(goal?.cause), format(goal?.solution?.text)]
     return { label: t('part', { n: n + 1 }), lines }
   })
   const ofReview = (lesson.review ?? []).map((question, n) => ({
     label: t('question', { n: n + 1 }),
-    lines: solutionOf(question, sayOf(0)),
+    lines: solutionOf(question, formatOf(0)),
   }))
   return (
     <section className={styles.answers}>

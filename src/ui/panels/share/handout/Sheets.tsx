@@ -18,16 +18,16 @@ import { Answers, PrintedQuestion, Lines } from './Questions.tsx'
 import { imageUrl } from './sheetPicture.ts'
 import type { usePictures } from './usePictures.tsx'
 
-function Exercise({ part: { task, goal, question }, say }: Pick<PartProps, 'part' | 'say'>): ReactNode {
+function Exercise({ part: { task, goal, question }, format }: Pick<PartProps, 'part' | 'format'>): ReactNode {
   const words = useWords(HANDOUT_TEXTS)
   const { t } = words
   if (!task && !goal && !question) return null
   return (
     <div className={styles.turn}>
-      {question ? <PrintedQuestion question={question} say={say} /> : null}
+      {question ? <PrintedQuestion question={question} format={format} /> : null}
       {task ? (
         <p>
-          <strong>{t('turn')}</strong> {say(task.text)} {t('saw')}
+          <strong>{t('turn')}</strong> {format(task.text)} {t('saw')}
         </p>
       ) : null}
       {goal ? (
@@ -47,20 +47,20 @@ function Exercise({ part: { task, goal, question }, say }: Pick<PartProps, 'part
 
 interface PartProps {
   readonly part: Part
-  readonly n: number
+  readonly index: number
   readonly picture: Picture | null
   readonly stop: Cursor | null
-  readonly say: SayText
-  readonly isLined: boolean
+  readonly format: SayText
+  readonly hasWritingLines: boolean
 }
 
-function PartSheet({ part, n, picture, stop, say, isLined }: PartProps): ReactNode {
+function PartSheet({ part, index, picture, stop, format, hasWritingLines }: PartProps): ReactNode {
   const { t, seconds } = useWords(HANDOUT_TEXTS)
-  const title = say(part.title)
-  const name = t('part', { n: n + 1 })
+  const title = format(part.title)
+  const name = t('part', { n: index + 1 })
   return (
     <section className={styles.step}>
-      <h2>{title === '' ? name : `${n + 1}. ${title}`}</h2>
+      <h2>{title === '' ? name : `${index + 1}. ${title}`}</h2>
       {picture ? (
         <figure>
           <img alt={title || name} width={picture.width} height={picture.height} src={imageUrl(picture)} />
@@ -69,14 +69,14 @@ function PartSheet({ part, n, picture, stop, say, isLined }: PartProps): ReactNo
           ) : null}
         </figure>
       ) : null}
-      <p className={styles.written}>{say(part.text)}</p>
-      <Exercise part={part} say={say} />
-      {isLined ? <Lines count={2} /> : null}
+      <p className={styles.written}>{format(part.text)}</p>
+      <Exercise part={part} format={format} />
+      {hasWritingLines ? <Lines count={2} /> : null}
     </section>
   )
 }
 
-function Terms({ lesson }: { readonly lesson: Lesson }): ReactNode {
+function Glossary({ lesson }: { readonly lesson: Lesson }): ReactNode {
   const { t, documentLang } = useWords(HANDOUT_TEXTS)
   const terms = useMemo(() => termsOfParts(lesson, TERMS, documentLang).flat(), [lesson, documentLang])
   if (terms.length === 0) return null
@@ -89,40 +89,40 @@ function Terms({ lesson }: { readonly lesson: Lesson }): ReactNode {
 }
 
 interface SheetsProps extends HeadProps, Pick<ReturnType<typeof usePictures>, 'trace' | 'pictures'> {
-  readonly hasAnswers: boolean
-  readonly isLined: boolean
+  readonly printsAnswers: boolean
+  readonly hasWritingLines: boolean
 }
 
-export function Sheets({ trace, pictures, hasAnswers, isLined, ...head }: SheetsProps): ReactNode {
+export function Sheets({ trace, pictures, printsAnswers, hasWritingLines, ...head }: SheetsProps): ReactNode {
   const words = useWords(HANDOUT_TEXTS)
   const { lesson } = head
-  const sayOf = (n: number): SayText => partTextFormatter(words, lesson, trace, n)
+  const formatOf = (index: number): SayText => partTextFormatter(words, lesson, trace, index)
   return (
     <article className={styles.paper} lang={words.locale}>
       <Head {...head} />
-      {lesson.parts.map((part, n) => (
+      {lesson.parts.map((part, index) => (
         <PartSheet
-          key={n}
-          {...{ part, n, isLined }}
-          picture={pictures[n] ?? null}
-          stop={stopOfPart(lesson, trace, n)}
-          say={sayOf(n)}
+          key={index}
+          {...{ part, index, hasWritingLines }}
+          picture={pictures[index] ?? null}
+          stop={stopOfPart(lesson, trace, index)}
+          format={formatOf(index)}
         />
       ))}
       {lesson.review?.length ? (
         <section>
           <h2>{words.t('questions')}</h2>
           <ol className={styles.questions}>
-            {lesson.review.map((question, n) => (
-              <li key={n}>
-                <PrintedQuestion question={question} say={sayOf(0)} />
+            {lesson.review.map((question, index) => (
+              <li key={index}>
+                <PrintedQuestion question={question} format={formatOf(0)} />
               </li>
             ))}
           </ol>
         </section>
       ) : null}
-      <Terms lesson={lesson} />
-      {hasAnswers ? <Answers lesson={lesson} sayOf={sayOf} /> : null}
+      <Glossary lesson={lesson} />
+      {printsAnswers ? <Answers lesson={lesson} formatOf={formatOf} /> : null}
     </article>
   )
 }

@@ -21,7 +21,7 @@ export function elapsedText(ms: number): string {
   return `${hours > 0 ? `${hours}:` : ''}${twoDigits(Math.floor(s / 60) % 60)}:${twoDigits(s % 60)}`
 }
 
-function Clock({ since }: { readonly since: number }): ReactNode {
+function Clock({ startedAtMs }: { readonly startedAtMs: number }): ReactNode {
   const { t } = useWords(PRESENTATION_TEXTS)
   const [now, setNow] = useState(() => Date.now())
   useEffect(() => {
@@ -32,7 +32,7 @@ function Clock({ since }: { readonly since: number }): ReactNode {
   return (
     <p className={styles.clock}>
       <span>
-        <b>{elapsedText(now - since)}</b> {t('elapsed')}
+        <b>{elapsedText(now - startedAtMs)}</b> {t('elapsed')}
       </span>
       <span>
         <b>{`${twoDigits(date.getHours())}:${twoDigits(date.getMinutes())}`}</b> {t('clock')}
@@ -46,11 +46,11 @@ interface SlideTexts {
   readonly note?: string
   /** Headline of the next part; null at the end. */
   readonly next: string | null
-  /** Whether the next key press performs an action. */
+  /** Whether the next key press performs the lesson's exercise instead of going to the next part. */
   readonly nextPerformsAction?: boolean
 }
 
-function Texts({ headline, note, next, nextPerformsAction }: SlideTexts): ReactNode {
+function SlideNotes({ headline, note, next, nextPerformsAction }: SlideTexts): ReactNode {
   const { t, colon } = useWords(PRESENTATION_TEXTS)
   return (
     <>
@@ -69,14 +69,8 @@ function LessonNotes({ lesson }: { readonly lesson: Lesson }): ReactNode {
   const [current, next] = lesson.parts.slice(part)
   const headline = partText(current?.title ?? current?.text)
   const nextHeadline = next ? nextPartText(next.title ?? next.text ?? next.question?.text) : null
-  return (
-    <Texts
-      headline={headline}
-      note={partText(current?.notes)}
-      next={nextHeadline}
-      nextPerformsAction={task === 'open'}
-    />
-  )
+  const note = partText(current?.notes)
+  return <SlideNotes headline={headline} note={note} next={nextHeadline} nextPerformsAction={task === 'open'} />
 }
 
 const FORWARD = 1
@@ -96,21 +90,21 @@ function LaunchStepNotes(): ReactNode {
   // Where the next key press would take the cursor; this call does not move it.
   const nextStop = playback.findLaunchStep(FORWARD)
   const next = nextStop && headlineOf(nextStop.step ?? stepNumberAt(nextStop.ordinal))
-  return <Texts headline={headlineOf(stepNumberAt(ordinal))} next={next} />
+  return <SlideNotes headline={headlineOf(stepNumberAt(ordinal))} next={next} />
 }
 
 interface NotesProps {
   readonly lesson: Lesson | null
   /** Start of the presentation, ms of real time. */
-  readonly since: number
+  readonly startedAtMs: number
 }
 
-export function Notes({ lesson, since }: NotesProps): ReactNode {
+export function Notes({ lesson, startedAtMs }: NotesProps): ReactNode {
   const { t } = useWords(LESSON_TEXTS)
   return (
     <section className={styles.notes} aria-label={t('lesson.notes')}>
       {lesson ? <LessonNotes lesson={lesson} /> : <LaunchStepNotes />}
-      <Clock since={since} />
+      <Clock startedAtMs={startedAtMs} />
     </section>
   )
 }

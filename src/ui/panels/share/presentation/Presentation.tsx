@@ -24,14 +24,14 @@ import { type PresenterCommand, usePresenterKeys } from './usePresenterKeys.ts'
 /** Time within which a browser leaves full screen after it opened a window, ms. */
 const FULL_SCREEN_EXIT_MS = 1500
 
-interface BarProps {
-  readonly notes: NotesWindow
-  readonly showsNotes: boolean
+interface ToolbarProps {
+  readonly notesWindow: NotesWindow
+  readonly showsNotesOverlay: boolean
   readonly onPress: (command: PresenterCommand) => void
-  readonly onWindow: () => void
+  readonly openNotesWindow: () => void
 }
 
-function Bar({ notes, showsNotes, onPress, onWindow }: BarProps): ReactNode {
+function Toolbar({ notesWindow, showsNotesOverlay, onPress, openNotesWindow }: ToolbarProps): ReactNode {
   const { t } = useWords(PRESENTATION_TEXTS)
   const app = useApp()
   const playing = useSession((session) => session.playing)
@@ -43,11 +43,11 @@ function Bar({ notes, showsNotes, onPress, onWindow }: BarProps): ReactNode {
         chord={useShortcut('play')}
         onClick={() => runCommand(app, 'play')}
       />
-      <Button variant="bare" aria-pressed={showsNotes} data-chord="s" onClick={() => onPress('notes')}>
+      <Button variant="bare" aria-pressed={showsNotesOverlay} data-chord="s" onClick={() => onPress('notes')}>
         {t('notes')}
       </Button>
-      {notes.popup ? null : (
-        <Button variant="bare" onClick={onWindow}>
+      {notesWindow.popup ? null : (
+        <Button variant="bare" onClick={openNotesWindow}>
           {t('window')}
         </Button>
       )}
@@ -66,15 +66,15 @@ export function Presentation(): ReactNode {
   const hasTimeline = useOpenPanels(({ lessonPanels }) => lessonPanels?.timeline === true)
   const screenSize = useScreenSize()
   const [isBlank, setBlank] = useState(false)
-  const [showsNotes, setShowsNotes] = useState(false)
-  const [since] = useState(() => Date.now())
-  const notes = useNotesWindow()
+  const [showsNotesOverlay, setShowsNotesOverlay] = useState(false)
+  const [startedAtMs] = useState(() => Date.now())
+  const notesWindow = useNotesWindow()
   const notesOpenedAt = useRef(0)
   const end = (): void => {
     app.panels.setState({ presenting: false })
     if (document.fullscreenElement) void document.exitFullscreen().catch(() => undefined)
   }
-  useEnlarged(lesson?.parts.some((part) => hasSubjectKind(part, 'chart')) ?? false)
+  useEnlarged({ leavesRoomForChart: lesson?.parts.some((part) => hasSubjectKind(part, 'chart')) ?? false })
   // Moves the focus away from the diagram, as its focus ring would be projected.
   const ref = useRef<HTMLElement>(null)
   useEffect(() => ref.current?.focus({ preventScroll: true }), [])
@@ -86,33 +86,33 @@ export function Presentation(): ReactNode {
     // On a blank screen, every command except `end` only brings the picture back.
     if (command === 'end') end()
     else if (command === 'blank' || isBlank) setBlank(!isBlank)
-    else if (command === 'notes') setShowsNotes(!showsNotes)
+    else if (command === 'notes') setShowsNotesOverlay(!showsNotesOverlay)
     else if (lesson) void (command === 'forward' ? pressNext(app) : pressBack(app))
     else if (command === 'forward') app.playback.playLaunchStep(app.reducedMotion())
     else app.playback.previousLaunchStep()
   }
-  usePresenterKeys(notes.popup, onPress)
-  const onWindow = (): void => {
+  usePresenterKeys(notesWindow.popup, onPress)
+  const openNotesWindow = (): void => {
     notesOpenedAt.current = Date.now()
-    notes.open(t('notes'))
-    setShowsNotes(false)
+    notesWindow.open(t('notes'))
+    setShowsNotesOverlay(false)
   }
-  const notesPanel = <Notes lesson={lesson} since={since} />
+  const notesContent = <Notes lesson={lesson} startedAtMs={startedAtMs} />
   return (
     <>
-      <aside ref={ref} tabIndex={-1} className={styles.told} aria-label={t('name')}>
+      <aside ref={ref} tabIndex={-1} className={styles.explanation} aria-label={t('name')}>
         <h1 className="unseen">Mesoscope</h1>
         <div className={styles.scroll}>{lesson ? <LessonRunner lesson={lesson} /> : <PresentedCaption />}</div>
-        <Bar notes={notes} showsNotes={showsNotes} onPress={onPress} onWindow={onWindow} />
+        <Toolbar {...{ notesWindow, showsNotesOverlay, onPress, openNotesWindow }} />
       </aside>
       {hasTimeline ? (
         <div className={styles.timeline}>
           <Timeline screenSize={screenSize} />
         </div>
       ) : null}
-      {notes.blocked ? <output className={styles.blocked}>{t('blocked')}</output> : null}
-      {showsNotes || notes.blocked ? <div className={styles.over}>{notesPanel}</div> : null}
-      {notes.popup ? createPortal(notesPanel, notes.popup.document.body) : null}
+      {notesWindow.blocked ? <output className={styles.blocked}>{t('blocked')}</output> : null}
+      {showsNotesOverlay || notesWindow.blocked ? <div className={styles.notesOverlay}>{notesContent}</div> : null}
+      {notesWindow.popup ? createPortal(notesContent, notesWindow.popup.document.body) : null}
       {isBlank ? <output className={styles.blank} aria-label={t('blanked')} /> : null}
     </>
   )

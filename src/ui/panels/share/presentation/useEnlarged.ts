@@ -10,26 +10,26 @@ const MIN_HEIGHT_PX = 580
 /** Width of the layout with a state chart beside five lanes, px. */
 const CHART_WIDTH_PX = 1160
 /** In portrait windows, the text is below the diagram. */
-const UPRIGHT_WIDTH_PX = 780
+const PORTRAIT_WIDTH_PX = 780
 /** Same limit as in `media.ts`. */
-const UPRIGHT_BELOW_PX = 1100
+const PORTRAIT_BELOW_PX = 1100
 
 /** Scale factor for a window size; at least 1. */
-export function enlargementFor(width: number, height: number, hasChart = false): number {
-  const layout = width <= UPRIGHT_BELOW_PX ? UPRIGHT_WIDTH_PX : hasChart ? CHART_WIDTH_PX : WIDTH_PX
-  return Math.max(1, Math.min(width / layout, height / MIN_HEIGHT_PX))
+export function enlargementFor(width: number, height: number, leavesRoomForChart = false): number {
+  const layoutWidth = width <= PORTRAIT_BELOW_PX ? PORTRAIT_WIDTH_PX : leavesRoomForChart ? CHART_WIDTH_PX : WIDTH_PX
+  return Math.max(1, Math.min(width / layoutWidth, height / MIN_HEIGHT_PX))
 }
 
-export function useEnlarged(hasChart: boolean): void {
+export function useEnlarged({ leavesRoomForChart }: { leavesRoomForChart: boolean }): void {
   useLayoutEffect(() => {
     const { style } = document.documentElement
     const fit = (): void =>
-      style.setProperty('--enlarged', enlargementFor(innerWidth, innerHeight, hasChart).toFixed(4))
+      style.setProperty('--enlarged', enlargementFor(innerWidth, innerHeight, leavesRoomForChart).toFixed(4))
     fit()
     window.addEventListener('resize', fit)
     return () => {
       window.removeEventListener('resize', fit)
       style.removeProperty('--enlarged')
     }
-  }, [hasChart])
+  }, [leavesRoomForChart])
 }
