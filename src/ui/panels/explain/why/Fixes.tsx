@@ -171,14 +171,11 @@ function resultNote(words: Words, remedies: Remedies, isFailureQuotedAbove: bool
 /** Progress of the search, with a button that ends it. */
 function Progress(props: Partial<Remedies> & { readonly onStop: () => void }): ReactNode {
   const { changesTried = 0, changesPlanned = 0, onStop } = props
+  const hasMore = changesTried < changesPlanned
   const { t } = useWords(WHY_TEXTS)
   return (
     <p className="muted">
-      <output>
-        {changesTried < changesPlanned
-          ? t('searchingOn', { n: changesTried + 1, count: changesPlanned })
-          : t('searching')}
-      </output>{' '}
+      <output>{hasMore ? t('searchingOn', { n: changesTried + 1, count: changesPlanned }) : t('searching')}</output>{' '}
       <Button variant="bare" onClick={onStop}>
         {t('stop')}
       </Button>

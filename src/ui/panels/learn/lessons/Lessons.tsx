@@ -39,19 +39,14 @@ function ProgressButtons(): ReactNode {
     setFileInvalid(imported === null)
     if (imported) progressStore.setState((current) => withProgress(current, imported))
   }
+  const onFileChosen = (event: ChangeEvent<HTMLInputElement>): void => void importFile(event)
   return (
     <section className={styles.progress} aria-label={t('learn.progress')}>
       <p className={styles.note}>{t('learn.progress.text')}</p>
       <Button onClick={() => clearLearning(progressStore)}>{t('learn.progress.clear')}</Button>
       <Button onClick={exportFile}>{t('learn.progress.export')}</Button>
       <Button onClick={() => fileInput.current?.click()}>{t('learn.progress.import')}</Button>
-      <input
-        ref={fileInput}
-        type="file"
-        accept=".json,application/json"
-        hidden
-        onChange={(event) => void importFile(event)}
-      />
+      <input ref={fileInput} type="file" accept=".json,application/json" hidden onChange={onFileChosen} />
       {isFileInvalid ? <p role="alert">{t('learn.progress.refused')}</p> : null}
     </section>
   )
