@@ -35,15 +35,18 @@ export function parseAmountField(field: Amount, text: string): number | null {
   return field === 'instances' && !Number.isSafeInteger(value) ? null : value
 }
 
+const LOWEST_STEP = { cpus: 0.1, mem: 32, instances: 1 }
+
 /** The value after a press of − or +. Memory halves or doubles; CPUs step through 0.1, 0.25, 0.5, 1, 2, 3 and so on. */
 export function stepAmountField(field: Amount, text: string, by: 1 | -1): string {
   const value = parseAmountField(field, text)
   if (value === null) return DEFAULT_SHORT_FIELDS[field]
-  if (field === 'mem') return String(Math.max(32, Math.round(value * 2 ** by)))
-  if (field === 'instances') return String(Math.max(1, value + by))
+  if (by === -1 && value <= LOWEST_STEP[field]) return String(value)
+  if (field === 'mem') return String(Math.max(LOWEST_STEP.mem, Math.round(value * 2 ** by)))
+  if (field === 'instances') return String(value + by)
   if (by === 1) return String(CPU_FRACTIONS.find((one) => one > value) ?? Math.floor(value) + 1)
   if (value > 1) return String(Math.ceil(value) - 1)
-  return String(CPU_FRACTIONS.findLast((one) => one < value) ?? CPU_FRACTIONS[0])
+  return String(CPU_FRACTIONS.findLast((one) => one < value))
 }
 
 /** Marathon's document for the fields. A value that is no number stays text, so that Marathon's rules refuse it. */
