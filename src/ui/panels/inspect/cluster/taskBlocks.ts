@@ -39,7 +39,10 @@ export function agentBar(view: ClusterView, bar: bars.Bar, agent: AgentView): Bo
  */
 function groupBoxes(view: ClusterView, bar: bars.Bar, tasks: readonly TaskView[], start: number): Box[] {
   const merged = mergedBox(view, bar, tasks, start)
-  if (tasks.length > 1 && merged.width < tasks.length * bars.MIN_BLOCK_PX) return [merged]
+  if (tasks.length > 1 && merged.width < tasks.length * bars.MIN_BLOCK_PX) {
+    const isSelected = tasks.some(({ id }) => id === view.highlight.task)
+    return [{ ...merged, isSelected, isTrouble: tasks.some((task) => hasTrouble(taskMarksAt(view.moment, task))) }]
+  }
   const placed = bars.endToEnd(tasks, ({ amounts }) => amounts[bar.measure], start)
   const boxes = placed.map(({ item, from }) => taskBox(view, bar, item, from))
   const marks = taskMarksAt(view.moment, tasks[0] as TaskView)
@@ -51,6 +54,9 @@ function hasFullLabel({ words }: ClusterView, { label }: Box, { version: upgrade
   if (isMissingOrAbbreviated) return false
   return !upgradeSide || label.includes(words.t(`version.${upgradeSide}`))
 }
+
+const hasTrouble = ({ health, discrepancy }: TaskMarks): boolean =>
+  health === 'unhealthy' || discrepancy === 'dead' || discrepancy === 'stillRunning'
 
 function taskBox(view: ClusterView, bar: bars.Bar, task: TaskView, from: number): Box {
   const { words, highlight } = view
@@ -73,7 +79,7 @@ function taskBox(view: ClusterView, bar: bars.Bar, task: TaskView, from: number)
     target: { kind: 'task', task: id, owner },
     isSelected: highlight.task === id,
     isDimmed: bars.isDimmed(view, owner),
-    isTrouble: marks.health === 'unhealthy' || marks.discrepancy === 'dead' || marks.discrepancy === 'stillRunning',
+    isTrouble: hasTrouble(marks),
     animatesFromKey: bars.waitingKey(owner, bar.measure),
   }
 }

@@ -1,0 +1,37 @@
+import { en } from '#content/locales/en/index.ts'
+import { CLUSTER_TEXTS } from '#content/locales/features/cluster.ts'
+import { makeWords } from '#content/locales/words.ts'
+import { parseScenario } from '#model/scenario/parse.ts'
+import { simulate } from '#sim/simulate.ts'
+import { expect, it } from 'vitest'
+import { clusterModel } from './model.ts'
+import { agentBar } from './taskBlocks.ts'
+
+function clusterAfter(...actions) {
+  const healthChecks = [{ protocol: 'HTTP', intervalSeconds: 5, timeoutSeconds: 1, maxConsecutiveFailures: 0 }]
+  const app = { id: '/web', cmd: 'sleep 1000', cpus: 1, mem: 64, instances: 2, healthChecks }
+  const { value: scenario } = parseScenario({
+    version: 1,
+    agents: [{ id: 'agent', resources: 'cpus:4;mem:4096;ports:[31000-32000]' }],
+    frameworks: [{ id: 'marathon', kind: 'marathon' }],
+    actions: [{ atMs: 1000, do: 'submitApp', framework: 'marathon', app }, ...actions],
+    untilMs: 40_000,
+  })
+  const { trace } = simulate(scenario)
+  return clusterModel({ trace, scenario, ordinal: trace.count - 1, at: 40_000 }, null)
+}
+
+function mergedBlock(model, selectedTask = null) {
+  const words = makeWords('en', en).with(CLUSTER_TEXTS)
+  const view = { ...model, words, color: () => '', highlight: { owner: null, task: selectedTask } }
+  const narrowBar = { key: 'bar', measure: 'cpus', scale: (cpus) => cpus, y: 0, height: 28 }
+  return agentBar(view, narrowBar, model.agents[0]).find(({ tip }) => tip === '/web × 2')
+}
+
+it('marks a merged block if one of its tasks is selected or unhealthy', () => {
+  const healthy = clusterAfter()
+  const task = healthy.tasksOf(healthy.agents[0])[1].id
+  expect(mergedBlock(healthy, task)).toMatchObject({ isSelected: true, isTrouble: false })
+  const unhealthy = clusterAfter({ atMs: 20_000, do: 'setHealth', task, healthy: false })
+  expect(mergedBlock(unhealthy)).toMatchObject({ isSelected: false, isTrouble: true })
+})
