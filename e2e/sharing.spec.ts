@@ -104,7 +104,7 @@ test('hostile files, texts and links are reported as plain text and never become
 
 test('only scripts of the build are allowed to run', async ({ mesoscope, page }) => {
   await mesoscope.open()
-  const blocked = await page.evaluate(async () => {
+  const blocked = await page.evaluateHandle(async () => {
     // The test's own server, under a name that makes it another origin.
     const otherOrigin = `http://127.0.0.1:${location.port}`
     const found: string[] = []
@@ -121,11 +121,13 @@ test('only scripts of the build are allowed to run', async ({ mesoscope, page })
     button.click()
     button.remove()
     await fetch(otherOrigin).catch(() => undefined)
-    await new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)))
     return found
   })
+  // The browser reports violations in later tasks, which frames can overtake.
+  await expect
+    .poll(async () => [...new Set(await blocked.jsonValue())].toSorted())
+    .toEqual(['connect-src', 'script-src-attr', 'script-src-elem'])
   expect(await page.evaluate(() => 'hurt' in window)).toBe(false)
-  expect([...new Set(blocked)].toSorted()).toEqual(['connect-src', 'script-src-attr', 'script-src-elem'])
 })
 
 test('an edited scenario runs immediately, at the same moment @smoke', async ({ mesoscope, page }) => {
