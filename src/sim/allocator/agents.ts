@@ -60,7 +60,7 @@ export function addAgent(state: AllocatorState, spec: AgentSpec): boolean {
   const row = agents.freeRows.pop() ?? appendRow(state)
   agents.index.set(spec.agent, row)
   agents.id[row] = spec.agent
-  resetRow(state, row)
+  resetAgentRow(state, row)
   agents.areRanksValid = false // The ranks cache the alphabetical order of the ids.
   const { hostname = spec.agent, attributes = {}, domain = null, capabilities = AGENT_CAPABILITIES } = spec
   setInfo(state, row, { hostname, attributes, domain, capabilities })
@@ -80,7 +80,7 @@ function appendRow(state: AllocatorState): number {
     growColumns(agents, ['totalPlain', 'usedPlain', 'freePlain'], capacity * width)
     growColumns(
       agents,
-      ['firstHolding', 'filterBlock', 'filterCount', 'filterCapacity', 'rank', 'nextLookedUp'],
+      ['firstHolding', 'filterBlockStart', 'filterCount', 'filterCapacity', 'rank', 'nextLookedUp'],
       capacity,
     )
   }
@@ -89,7 +89,7 @@ function appendRow(state: AllocatorState): number {
 }
 
 /** Makes a new or reused row that of an active agent without holdings and offer filters (-1: none). */
-function resetRow(state: AllocatorState, row: number): void {
+function resetAgentRow(state: AllocatorState, row: number): void {
   const { agents } = state
   agents.active[row] = 1
   agents.candidate[row] = 0 // Not queued for a run.
@@ -177,7 +177,7 @@ export function removeAgent(state: AllocatorState, agentId: string): void {
   agents.freeRows.push(row)
 }
 
-function changesInfo({ agents }: AllocatorState, row: number, update: AgentUpdate): boolean {
+function isInfoChanged({ agents }: AllocatorState, row: number, update: AgentUpdate): boolean {
   const old = { hostname: agents.hostname[row], domain: agents.domain[row], capabilities: agents.capabilities[row] }
   const { hostname = old.hostname, domain = old.domain, capabilities = old.capabilities } = update
   if (hostname !== old.hostname) return true
@@ -192,7 +192,7 @@ function changesInfo({ agents }: AllocatorState, row: number, update: AgentUpdat
 export function updateAgent(state: AllocatorState, agentId: string, update: AgentUpdate): boolean {
   const { agents } = state
   const row = requireAgentRow(state, agentId)
-  const hasNewInfo = changesInfo(state, row, update)
+  const hasNewInfo = isInfoChanged(state, row, update)
   const hasNewAttributes = update.attributes !== undefined && !sameJson(agents.attributes[row], update.attributes)
   if (hasNewAttributes) dropAgentFilters(state, row)
   setInfo(state, row, update)

@@ -37,11 +37,11 @@ export function splitResources(state: AllocatorState, resources: Resources): Amo
   const { lastSplit } = state
   if (lastSplit !== null && lastSplit.resources === resources) return lastSplit.amounts
   ensureColumnsFor(state, resources)
-  state.lastSplit = { resources, amounts: split(state, resources) }
+  state.lastSplit = { resources, amounts: splitUncached(state, resources) }
   return state.lastSplit.amounts
 }
 
-function split(state: AllocatorState, resources: Resources): Amounts {
+function splitUncached(state: AllocatorState, resources: Resources): Amounts {
   const plain: number[] = []
   for (let col = 0; col < state.width; col += 1) plain.push(0)
   let plainEntries = 0
@@ -56,10 +56,10 @@ function split(state: AllocatorState, resources: Resources): Amounts {
 }
 
 /** One rest per `Resources` object, so that `===` usually suffices to compare released with held resources. */
-const rests = new WeakMap<Resources, Resources>()
+const restCache = new WeakMap<Resources, Resources>()
 
 function restOf(resources: Resources): Resources {
-  return getOrAdd(rests, resources, () => resources.filter((entry) => !isPlain(entry)))
+  return getOrAdd(restCache, resources, () => resources.filter((entry) => !isPlain(entry)))
 }
 
 /** Inverse of `splitResources`: joins a row of a matrix and a rest. */
@@ -142,10 +142,10 @@ export function isAllocatable(state: AllocatorState, amounts: Amounts, minima: r
 /** As `containsResources`, but fast for the most common cases: no resources, or one set of ports. */
 export function containsRest(whole: Resources, part: Resources): boolean {
   if (part === whole || part.length === 0) return true
-  const a = whole[0]
-  const b = part[0]
-  if (part.length === 1 && whole.length === 1 && a?.ranges && b?.ranges) {
-    return sameKey(a, b) && containsRanges(a.ranges, b.ranges)
+  const wholeEntry = whole[0]
+  const partEntry = part[0]
+  if (part.length === 1 && whole.length === 1 && wholeEntry?.ranges && partEntry?.ranges) {
+    return sameKey(wholeEntry, partEntry) && containsRanges(wholeEntry.ranges, partEntry.ranges)
   }
   return containsResources(whole, part)
 }

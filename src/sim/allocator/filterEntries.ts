@@ -15,9 +15,9 @@ export function appendEntry(state: AllocatorState, agent: number): number {
   if (count === agents.filterCapacity[agent]) {
     const capacity = Math.max(SMALLEST_BLOCK, 2 * count)
     const start = allocateBlock(state, capacity)
-    for (let i = 0; i < count; i += 1) moveEntry(state, (agents.filterBlock[agent] as number) + i, start + i)
+    for (let i = 0; i < count; i += 1) moveEntry(state, (agents.filterBlockStart[agent] as number) + i, start + i)
     if (count > 0) freeBlock(state, agent)
-    agents.filterBlock[agent] = start
+    agents.filterBlockStart[agent] = start
     agents.filterCapacity[agent] = capacity
   }
   agents.filterCount[agent] = count + 1
@@ -33,7 +33,7 @@ export function removeEntry(state: AllocatorState, agent: number, entry: number)
 }
 
 export function lastEntry({ agents }: AllocatorState, agent: number): number {
-  return (agents.filterBlock[agent] as number) + (agents.filterCount[agent] as number) - 1
+  return (agents.filterBlockStart[agent] as number) + (agents.filterCount[agent] as number) - 1
 }
 
 function moveEntry({ filters, filterEntries }: AllocatorState, from: number, to: number): void {
@@ -55,6 +55,6 @@ function allocateBlock({ filterEntries: entries }: AllocatorState, capacity: num
 
 function freeBlock({ agents, filterEntries }: AllocatorState, agent: number): void {
   const freeOfSameSize = (filterEntries.freeBlocks[agents.filterCapacity[agent] as number] ??= [])
-  freeOfSameSize.push(agents.filterBlock[agent] as number)
+  freeOfSameSize.push(agents.filterBlockStart[agent] as number)
   agents.filterCapacity[agent] = 0
 }

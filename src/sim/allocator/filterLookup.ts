@@ -28,7 +28,7 @@ export class FilterLookup {
   indexAgent(agent: number): void {
     const { agents, filterEntries: entries } = this.state
     this.generation += 1
-    this.start = agents.filterBlock[agent] as number
+    this.start = agents.filterBlockStart[agent] as number
     this.end = this.start + (agents.filterCount[agent] as number)
     const { shapeByClient, generationByClient, generation, start, end } = this
     for (let at = start; at < end; at += 1) {

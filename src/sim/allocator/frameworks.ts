@@ -103,10 +103,10 @@ function chargeReportedUse(state: AllocatorState, framework: FrameworkState, use
   const agent = state.agents.index.get(use.agent)
   if (agent === undefined) return
   const client = ensureClientRow(state, framework, ensureRoleRow(state, use.role))
-  const row = findHolding(state, agent, client, UNCHARGED)
-  assert(row >= 0, 'what a framework is said to use is in use on its agent')
+  const holding = findHolding(state, agent, client, UNCHARGED)
+  assert(holding >= 0, 'what a framework is said to use is in use on its agent')
   const amounts = splitResources(state, use.resources)
-  subtractFromHolding(state, agent, row, amounts)
+  subtractFromHolding(state, agent, holding, amounts)
   holdLaunched(state, agent, client, amounts, CHARGED)
 }
 
@@ -177,7 +177,7 @@ export function updateFramework(state: AllocatorState, id: string, info: Framewo
 }
 
 /** The given roles that the framework is subscribed to; all its roles if none are given. */
-function rolesOf(state: AllocatorState, framework: FrameworkState, roles: readonly string[]): readonly number[] {
+function roleRowsOf(state: AllocatorState, framework: FrameworkState, roles: readonly string[]): readonly number[] {
   if (roles.length === 0) return [...framework.roles]
   return roles.map((role) => ensureRoleRow(state, role)).filter((role) => framework.roles.has(role))
 }
@@ -185,7 +185,7 @@ function rolesOf(state: AllocatorState, framework: FrameworkState, roles: readon
 /** Stops offers for these roles, or for all roles of the framework if none are given. Filters stay. Queues nothing. */
 export function suppressOffers(state: AllocatorState, id: string, roles: readonly string[] = []): void {
   const framework = requireFramework(state, id)
-  for (const role of rolesOf(state, framework, roles)) {
+  for (const role of roleRowsOf(state, framework, roles)) {
     framework.suppressed.add(role)
     updateSorterActivation(state, ensureClientRow(state, framework, role))
   }
@@ -197,7 +197,7 @@ export function suppressOffers(state: AllocatorState, id: string, roles: readonl
  */
 export function reviveOffers(state: AllocatorState, id: string, roles: readonly string[] = []): boolean {
   const framework = requireFramework(state, id)
-  for (const role of rolesOf(state, framework, roles)) {
+  for (const role of roleRowsOf(state, framework, roles)) {
     const client = ensureClientRow(state, framework, role)
     framework.suppressed.delete(role)
     dropClientFilters(state, client)
@@ -232,28 +232,28 @@ export interface ArmedFilter {
  * that are already queued for that instant. Does nothing if the framework or the agent was removed. Throws if the
  * resources are not held. Queues nothing.
  */
-export function recoverResources(state: AllocatorState, nowMs: number, part: Recovery): { filter: ArmedFilter | null } {
-  const agent = findAgentRow(state, part.agent)
-  if (agent === undefined || part.resources.length === 0) return { filter: null }
-  const client = findClientRow(state, part.framework, part.role)
+export function recoverResources(state: AllocatorState, nowMs: number, held: Recovery): { filter: ArmedFilter | null } {
+  const agent = findAgentRow(state, held.agent)
+  if (agent === undefined || held.resources.length === 0) return { filter: null }
+  const client = findClientRow(state, held.framework, held.role)
   if (client < 0) return { filter: null }
-  const amounts = splitResources(state, part.resources)
+  const amounts = splitResources(state, held.resources)
   const holding = findHolding(state, agent, client, CHARGED)
   assert(holding >= 0, 'what is given back was held')
-  if (part.wasAllocated) changeLaunched(state, holding, amounts, /* factor */ -1)
+  if (held.wasAllocated) changeLaunched(state, holding, amounts, /* factor */ -1)
   releaseHolding(state, agent, holding, amounts)
-  const lifeMs = part.refuseMs === undefined ? 0 : filterLifeMs(state, part.refuseMs)
+  const lifeMs = held.refuseMs === undefined ? 0 : filterLifeMs(state, held.refuseMs)
   if (lifeMs === 0) return { filter: null }
   const untilMs = nowMs + lifeMs
-  const id = setFilter(state, agent, client, part.resources, untilMs)
-  return { filter: { id, framework: part.framework, role: part.role, agent: part.agent, agentRow: agent, untilMs } }
+  const id = setFilter(state, agent, client, held.resources, untilMs)
+  return { filter: { id, framework: held.framework, role: held.role, agent: held.agent, agentRow: agent, untilMs } }
 }
 
 /** Marks offered resources as running a task. Shares do not change. */
-export function transitionOfferedToAllocated(state: AllocatorState, part: Use & { readonly framework: string }): void {
-  const agent = requireAgentRow(state, part.agent)
-  const client = ensureClientRow(state, requireFramework(state, part.framework), ensureRoleRow(state, part.role))
-  const row = findHolding(state, agent, client, CHARGED)
-  assert(row >= 0, 'what runs a task was on offer')
-  changeLaunched(state, row, splitResources(state, part.resources), /* factor */ 1)
+export function transitionOfferedToAllocated(state: AllocatorState, held: Use & { readonly framework: string }): void {
+  const agent = requireAgentRow(state, held.agent)
+  const client = ensureClientRow(state, requireFramework(state, held.framework), ensureRoleRow(state, held.role))
+  const holding = findHolding(state, agent, client, CHARGED)
+  assert(holding >= 0, 'what runs a task was on offer')
+  changeLaunched(state, holding, splitResources(state, held.resources), /* factor */ 1)
 }

@@ -3,7 +3,7 @@
  *
  * A client is a framework in one role, and a holding is what one client holds on one agent. Its "launched" part runs
  * tasks; the remainder is on offer. For speed, all are rows in parallel arrays: the parameters `agent`, `client` and
- * `row` (a holding) are indexes. An agent's holdings are linked through `next` (-1: the end), and so are unused rows.
+ * `holding` are indexes. An agent's holdings are linked through `next` (-1: the end), and so are unused rows.
  *
  * Resources are split into `plain` (unreserved, non-revocable scalars: `width` numbers per row, one column per resource
  * name) and `rest` (a list of all others, such as ports). Source: hierarchical.cpp, trackAllocatedResources,
@@ -34,7 +34,7 @@ export function holdResources(
   charging: Charging,
   indexHint = 0,
 ): void {
-  changeRow(state, agent, findOrAddRow(state, agent, client, charging), amounts, 1)
+  changeHolding(state, agent, findOrAddHolding(state, agent, client, charging), amounts, 1)
   refreshFree(state, agent)
   if (charging === CHARGED) charge(state, client, amounts, indexHint)
 }
@@ -51,39 +51,39 @@ export function holdLaunched(
   changeLaunched(state, findHolding(state, agent, client, charging), amounts, 1)
 }
 
-/** Releases resources of a row, by default all. */
+/** Releases resources of a holding, by default all. */
 export function releaseHolding(
   state: AllocatorState,
   agent: number,
-  row: number,
-  amounts = rowAmounts(state, row),
+  holding: number,
+  amounts = heldAmounts(state, holding),
 ): void {
-  const client = state.holdings.client[row] as number
-  const isCharged = state.holdings.charged[row] === CHARGED
-  subtractFromHolding(state, agent, row, amounts)
+  const client = state.holdings.client[holding] as number
+  const isCharged = state.holdings.charged[holding] === CHARGED
+  subtractFromHolding(state, agent, holding, amounts)
   refreshFree(state, agent)
   const framework = clientFramework(state, client)
   // A framework that has left the role stays in the sorters only until its last resources are released.
   if (isCharged && !framework.roles.has(state.clients.role[client] as number)) untrackIfUnused(state, client)
 }
 
-/** Subtracts resources from a row, and drops the row once it is empty. The caller must call `refreshFree`. */
-export function subtractFromHolding(state: AllocatorState, agent: number, row: number, amounts: Amounts): void {
+/** Subtracts resources from a holding, and drops it once it is empty. The caller must call `refreshFree`. */
+export function subtractFromHolding(state: AllocatorState, agent: number, holding: number, amounts: Amounts): void {
   const { holdings } = state
-  assert(rowContains(state, row, amounts), 'what is given back was held')
-  changeRow(state, agent, row, amounts, -1)
-  if (holdings.charged[row] === CHARGED) uncharge(state, holdings.client[row] as number, amounts)
-  const isEmpty = (holdings.rest[row] as Resources).length === 0 && isEmptyRow(state, holdings.plain, row)
+  assert(holdingContains(state, holding, amounts), 'what is given back was held')
+  changeHolding(state, agent, holding, amounts, -1)
+  if (holdings.charged[holding] === CHARGED) uncharge(state, holdings.client[holding] as number, amounts)
+  const isEmpty = (holdings.rest[holding] as Resources).length === 0 && isEmptyRow(state, holdings.plain, holding)
   if (!isEmpty) return
-  unlinkFromAgent(state, agent, row)
-  recycleRow(state, row)
+  unlinkFromAgent(state, agent, holding)
+  recycleRow(state, holding)
 }
 
 /** Marks a part of the held resources as running tasks (`factor` 1) or as on offer again (-1). */
-export function changeLaunched(state: AllocatorState, row: number, amounts: Amounts, factor: 1 | -1): void {
+export function changeLaunched(state: AllocatorState, holding: number, amounts: Amounts, factor: 1 | -1): void {
   const { holdings, width } = state
-  for (let col = 0; col < width; col += 1) addLaunched(state, row, col, factor * (amounts.plain[col] ?? 0))
-  holdings.launchedRest[row] = changeRest(holdings.launchedRest[row] as Resources, amounts.rest, factor)
+  for (let col = 0; col < width; col += 1) addLaunched(state, holding, col, factor * (amounts.plain[col] ?? 0))
+  holdings.launchedRest[holding] = changeRest(holdings.launchedRest[holding] as Resources, amounts.rest, factor)
 }
 
 /** Replaces a part of the held resources with others of the same amounts (RESERVE, UNRESERVE). */
@@ -94,10 +94,10 @@ export function convertHeldResources(
   from: Amounts,
   to: Amounts,
 ): void {
-  const row = findHolding(state, agent, client, CHARGED)
-  assert(row >= 0 && rowContains(state, row, from), 'what is converted is held')
-  changeRow(state, agent, row, from, -1)
-  changeRow(state, agent, row, to, 1)
+  const holding = findHolding(state, agent, client, CHARGED)
+  assert(holding >= 0 && holdingContains(state, holding, from), 'what is converted is held')
+  changeHolding(state, agent, holding, from, -1)
+  changeHolding(state, agent, holding, to, 1)
   replaceCharge(state, client, from, to)
 }
 
@@ -121,11 +121,12 @@ export function refreshFree(state: AllocatorState, agent: number): void {
   agents.freeRest[agent] = subtractResources(agents.totalRest[agent] as Resources, agents.usedRest[agent] as Resources)
 }
 
-/** Adds (1) or subtracts (-1) resources in a row. The caller updates the agent's free resources. */
-function changeRow(state: AllocatorState, agent: number, row: number, { plain, rest }: Amounts, factor: 1 | -1): void {
+/** Adds (1) or subtracts (-1) resources in a holding. The caller updates the agent's free resources. */
+function changeHolding(state: AllocatorState, agent: number, holding: number, by: Amounts, factor: 1 | -1): void {
+  const { plain, rest } = by
   const { agents, holdings, width } = state
-  addVectorAt(holdings.plain, row * width, plain, factor)
-  holdings.rest[row] = changeRest(holdings.rest[row] as Resources, rest, factor)
+  addVectorAt(holdings.plain, holding * width, plain, factor)
+  holdings.rest[holding] = changeRest(holdings.rest[holding] as Resources, rest, factor)
   addVectorAt(agents.usedPlain, agent * width, plain, factor)
   agents.usedRest[agent] = changeRest(agents.usedRest[agent] as Resources, rest, factor)
 }
@@ -156,64 +157,64 @@ function newRow(state: AllocatorState): number {
   return holdings.rowCount - 1
 }
 
-function findOrAddRow(state: AllocatorState, agent: number, client: number, charging: Charging): number {
+function findOrAddHolding(state: AllocatorState, agent: number, client: number, charging: Charging): number {
   const known = findHolding(state, agent, client, charging)
   if (known >= 0) return known
   const { agents, holdings } = state
-  const row = newRow(state)
-  holdings.next[row] = agents.firstHolding[agent] as number
-  holdings.client[row] = client
-  holdings.charged[row] = charging
-  holdings.rest[row] = NO_RESOURCES
-  holdings.launchedRest[row] = NO_RESOURCES
-  agents.firstHolding[agent] = row
+  const holding = newRow(state)
+  holdings.next[holding] = agents.firstHolding[agent] as number
+  holdings.client[holding] = client
+  holdings.charged[holding] = charging
+  holdings.rest[holding] = NO_RESOURCES
+  holdings.launchedRest[holding] = NO_RESOURCES
+  agents.firstHolding[agent] = holding
   if (charging === CHARGED) state.clients.holdingCount[client] = (state.clients.holdingCount[client] as number) + 1
-  return row
+  return holding
 }
 
-/** Adds to the amount of one resource that runs tasks, in a row and in the sum of its top-level role. */
-function addLaunched(state: AllocatorState, row: number, column: number, milli: number): void {
+/** Adds to the amount of one resource that runs tasks, in a holding and in the sum of its top-level role. */
+function addLaunched(state: AllocatorState, holding: number, column: number, milli: number): void {
   if (milli === 0) return
   const { launchedPlain, charged, client } = state.holdings
-  const cell = row * state.width + column
+  const cell = holding * state.width + column
   launchedPlain[cell] = (launchedPlain[cell] as number) + milli
-  if (charged[row] === UNCHARGED) return
-  const { launchedInSubtree } = roleAt(state, clientRole(state, client[row] as number).topLevelRow)
+  if (charged[holding] === UNCHARGED) return
+  const { launchedInSubtree } = roleAt(state, clientRole(state, client[holding] as number).topLevelRow)
   launchedInSubtree[column] = (launchedInSubtree[column] ?? 0) + milli
 }
 
-function unlinkFromAgent({ agents, holdings }: AllocatorState, agent: number, row: number): void {
-  const next = holdings.next[row] as number
+function unlinkFromAgent({ agents, holdings }: AllocatorState, agent: number, holding: number): void {
+  const next = holdings.next[holding] as number
   let previous = agents.firstHolding[agent] as number
-  if (previous === row) agents.firstHolding[agent] = next
+  if (previous === holding) agents.firstHolding[agent] = next
   else {
-    while (holdings.next[previous] !== row) previous = holdings.next[previous] as number
+    while (holdings.next[previous] !== holding) previous = holdings.next[previous] as number
     holdings.next[previous] = next
   }
 }
 
 /** Resets the numbers of an empty holding, and adds its row to the unused ones. */
-function recycleRow(state: AllocatorState, row: number): void {
+function recycleRow(state: AllocatorState, holding: number): void {
   const { clients, holdings, width } = state
-  holdings.plain.fill(0, row * width, (row + 1) * width)
+  holdings.plain.fill(0, holding * width, (holding + 1) * width)
   for (let col = 0; col < width; col += 1)
-    addLaunched(state, row, col, -(holdings.launchedPlain[row * width + col] as number))
-  holdings.next[row] = holdings.firstFreeRow
-  holdings.firstFreeRow = row
-  const client = holdings.client[row] as number
-  if (holdings.charged[row] === CHARGED) clients.holdingCount[client] = (clients.holdingCount[client] as number) - 1
+    addLaunched(state, holding, col, -(holdings.launchedPlain[holding * width + col] as number))
+  holdings.next[holding] = holdings.firstFreeRow
+  holdings.firstFreeRow = holding
+  const client = holdings.client[holding] as number
+  if (holdings.charged[holding] === CHARGED) clients.holdingCount[client] = (clients.holdingCount[client] as number) - 1
 }
 
-function rowContains({ holdings, width }: AllocatorState, row: number, amounts: Amounts): boolean {
+function holdingContains({ holdings, width }: AllocatorState, holding: number, amounts: Amounts): boolean {
   for (let col = 0; col < width; col += 1) {
-    if ((holdings.plain[row * width + col] as number) < (amounts.plain[col] ?? 0)) return false
+    if ((holdings.plain[holding * width + col] as number) < (amounts.plain[col] ?? 0)) return false
   }
-  return containsRest(holdings.rest[row] as Resources, amounts.rest)
+  return containsRest(holdings.rest[holding] as Resources, amounts.rest)
 }
 
-function rowAmounts({ holdings, width }: AllocatorState, row: number): Amounts {
+function heldAmounts({ holdings, width }: AllocatorState, holding: number): Amounts {
   return {
-    plain: Array.from(holdings.plain.subarray(row * width, (row + 1) * width)),
-    rest: holdings.rest[row] as Resources,
+    plain: Array.from(holdings.plain.subarray(holding * width, (holding + 1) * width)),
+    rest: holdings.rest[holding] as Resources,
   }
 }

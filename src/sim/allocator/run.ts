@@ -1,5 +1,5 @@
 /**
- * One run of the allocator: two stages over the candidate agents. Stage 1 serves quota guarantees, stage 2 fair shares.
+ * One run of the allocator: two stages over the queued agents. Stage 1 serves quota guarantees, stage 2 fair shares.
  * A client is a framework in one role. Agents, roles and clients are row numbers in the tables of `state`.
  * Source: hierarchical.cpp, __generateOffers.
  */
@@ -17,7 +17,7 @@ import { liveOrder, sortedRows, sortIfNeeded } from './sorter.ts'
 import type { SorterNode } from './sorterTree.ts'
 import { type AllocatorState, roleAt } from './state.ts'
 import { type RoleState, HAS_OWN_OFFER_RULES } from './tables.ts'
-import { candidateFor, buildAndCheckOffer, beginVisit, cachedVerdict, Visit } from './visit.ts'
+import { candidateOfferFor, buildAndCheckOffer, beginVisit, cachedVerdict, Visit } from './visit.ts'
 import { clientFramework, sorterOfRole } from './clients.ts'
 
 interface Run {
@@ -34,7 +34,7 @@ interface Run {
 
 /**
  * Performs the queued run. Returns null if no run is queued or the allocator is paused (agents queued before the pause
- * stay candidates). Both shuffles use `rng`. All grants are held when the function returns.
+ * stay queued). Both shuffles use `rng`. All grants are held when the function returns.
  */
 export function runAllocation(state: AllocatorState, rng: RngState): AllocationPlan | null {
   const triggers = state.triggers.splice(0)
@@ -56,14 +56,14 @@ export function runAllocation(state: AllocatorState, rng: RngState): AllocationP
 }
 
 /**
- * Sorts the roles and their frameworks, which caches the weights of new nodes. Mesos sorts once per candidate agent:
+ * Sorts the roles and their frameworks, which caches the weights of new nodes. Mesos sorts once per queued agent:
  * also for an agent without free resources, but not in a run without agents.
  */
 function sortAll(state: AllocatorState): void {
   for (const role of sortedRows(state.roleSorter)) sortIfNeeded(sorterOfRole(roleAt(state, role)))
 }
 
-/** Candidate agents that are active and whitelisted. */
+/** Queued agents that are active and whitelisted. */
 function takeOfferableAgents(state: AllocatorState): number[] {
   const { agents, whitelist } = state
   return takeCandidates(state).filter(
@@ -124,7 +124,7 @@ function serveRole(run: Run, role: RoleState): void {
 
 /**
  * Returns `Granted`, or the name of the check that refuses the client. The checks leave the client's offer in the
- * visit, where `candidateFor` finds it.
+ * visit, where `candidateOfferFor` finds it.
  */
 function verdictForClient(run: Run, client: number): Verdict {
   const { state, visit, filters } = run
@@ -133,7 +133,7 @@ function verdictForClient(run: Run, client: number): Verdict {
   const verdict =
     abilities & HAS_OWN_OFFER_RULES ? verdictByOwnRules(run, client, abilities) : cachedVerdict(state, visit, abilities)
   if (verdict !== 'Granted') return verdict
-  return filters.isFiltered(client, candidateFor(visit, abilities)) ? 'Filtered' : 'Granted'
+  return filters.isFiltered(client, candidateOfferFor(visit, abilities)) ? 'Filtered' : 'Granted'
 }
 
 /** Checks a client with its own offer constraints or minimum offers, to which cached verdicts do not apply. */
@@ -148,7 +148,7 @@ function verdictByOwnRules({ state, visit }: Run, client: number, abilities: num
 
 /** Records the client's offer, counts it towards quota, and charges it to the client's share. */
 function grant({ state, visit, decisions }: Run, client: number, indexInOrder: number): void {
-  const candidate = candidateFor(visit, state.clients.abilities[client] as number)
+  const candidate = candidateOfferFor(visit, state.clients.abilities[client] as number)
   const framework = clientFramework(state, client)
   const role = roleAt(state, visit.role).name
   const agent = state.agents.id[visit.agent] as string

@@ -2,7 +2,7 @@
  * The order of a DRF sorter: clients by dominant share within each subtree, and the allocations that change it. Clients
  * are the leaves of a tree of paths such as `eng/web`; a `flat` sorter, that of a role's frameworks, has only one
  * level. A leaf's `row` is the caller's number for the client. Inactive leaves are not among their parent's `children`,
- * and so not in the order. Amounts are thousandths, one column per resource name. `count` is the number of grants.
+ * and so not in the order. Amounts are thousandths, one column per resource name. `count` counts allocations.
  * Source: sorter/drf/sorter.cpp and sorter.hpp.
  */
 import { assert } from '#base/assert.ts'
@@ -31,22 +31,22 @@ function weightedShareOfNode(sorter: Sorter, node: SorterNode): number {
  * that the cluster lacks are skipped. Doubles and order of the divisions are those of Mesos, so that ties are the same.
  * Source: sorter.cpp, calculateShare.
  */
-export function shareOf(totals: ClusterTotals, alloc: readonly number[], weight: number): number {
-  const column = dominantColumn(totals, alloc)
-  return column < 0 ? 0 : fractionOf(totals, alloc, column) / weight
+export function shareOf(totals: ClusterTotals, held: readonly number[], weight: number): number {
+  const column = dominantColumn(totals, held)
+  return column < 0 ? 0 : fractionOf(totals, held, column) / weight
 }
 
-function fractionOf({ milli }: ClusterTotals, alloc: readonly number[], column: number): number {
-  return (alloc[column] ?? 0) / 1000 / ((milli[column] as number) / 1000) // Not cancelled, to round as Mesos does.
+function fractionOf({ milli }: ClusterTotals, held: readonly number[], column: number): number {
+  return (held[column] ?? 0) / 1000 / ((milli[column] as number) / 1000) // Not cancelled, to round as Mesos does.
 }
 
 /** The column of the dominant share, or -1 if the share is 0. */
-export function dominantColumn(totals: ClusterTotals, alloc: readonly number[]): number {
+export function dominantColumn(totals: ClusterTotals, held: readonly number[]): number {
   let best = -1
   let share = 0
   for (let col = 0; col < totals.milli.length; col += 1) {
     if ((totals.milli[col] as number) <= 0 || !totals.counted[col]) continue
-    const fraction = fractionOf(totals, alloc, col)
+    const fraction = fractionOf(totals, held, col)
     if (fraction > share) {
       share = fraction
       best = col
@@ -55,7 +55,7 @@ export function dominantColumn(totals: ClusterTotals, alloc: readonly number[]):
   return best
 }
 
-/** Orders by smaller share, then fewer grants, then smaller path in byte order. Source: sorter.hpp, compareDRF. */
+/** Orders by smaller share, then fewer allocations, then smaller path in byte order. Source: sorter.hpp, compareDRF. */
 export function compareNodes(a: SorterNode, b: SorterNode): number {
   if (a.share !== b.share) return a.share < b.share ? -1 : 1
   if (a.count !== b.count) return a.count < b.count ? -1 : 1
@@ -82,7 +82,7 @@ function writeLeafRows(node: SorterNode, order: number[], start: number): number
   return end
 }
 
-/** Sorts the tree if something changed. O(n log n) when dirty, else O(1). */
+/** Sorts the tree if something changed. O(n log n) in that case, else O(1). */
 export function sortIfNeeded(sorter: Sorter): void {
   if (!isUnsorted(sorter)) return
   sortTree(sorter, sorter.root)
@@ -98,7 +98,7 @@ export function sortIfNeeded(sorter: Sorter): void {
 export function sortedRows(sorter: Sorter): readonly number[] {
   sortIfNeeded(sorter)
   if (sorter.isOrderListOutdated) {
-    // Overwrites the old elements: an emptied array would be allocated again for each grant.
+    // Overwrites the old elements: an emptied array would be allocated again for each allocation.
     const count = writeLeafRows(sorter.root, sorter.order, 0)
     if (count < sorter.order.length) sorter.order.length = count
     sorter.isOrderListOutdated = false
@@ -126,7 +126,7 @@ function lowerBound(children: readonly SorterNode[], node: SorterNode, low: numb
   return low
 }
 
-/** Counts a grant, sets the node's new share, and moves it towards the end of its sorted siblings. */
+/** Counts an allocation, sets the node's new share, and moves it towards the end of its sorted siblings. */
 function countAndReposition(children: SorterNode[], node: SorterNode, share: number, indexHint: number): void {
   const oldIndex = children[indexHint] === node ? indexHint : lowerBound(children, node, 0, children.length)
   assert(children[oldIndex] === node, 'a sorted node is found where its share puts it')

@@ -140,10 +140,10 @@ export function changeHeld({ held }: SorterNode, amounts: ArrayLike<number>, fac
  * Turns an inner node whose only child is its virtual leaf into a leaf again. The node keeps its own count, that of the
  * subtree.
  */
-function collapse(sorter: Sorter, node: SorterNode): void {
-  const only = node.children[0] ?? node.inactive[0]
-  if (only === undefined || node.children.length + node.inactive.length !== 1 || only.name !== '.') return
-  changeNode(node, { leaf: true, active: only.active, row: only.row, children: [], inactive: [] })
+function collapseIfOnlyVirtualLeaf(sorter: Sorter, node: SorterNode): void {
+  const onlyChild = node.children[0] ?? node.inactive[0]
+  if (onlyChild === undefined || node.children.length + node.inactive.length !== 1 || onlyChild.name !== '.') return
+  changeNode(node, { leaf: true, active: onlyChild.active, row: onlyChild.row, children: [], inactive: [] })
   sorter.leaves.set(node.path, node)
 }
 
@@ -165,7 +165,7 @@ export function removeClient(sorter: Sorter, client: string): void {
     const parent: SorterNode = node.parent
     changeHeld(parent, amounts, -1)
     if (node.children.length + node.inactive.length === 0) detach(node)
-    else collapse(sorter, node)
+    else collapseIfOnlyVirtualLeaf(sorter, node)
     node = parent
   }
   sorter.needsSort = true

@@ -1,8 +1,8 @@
 /**
- * The allocator's state: columns and integers, plain data throughout (typed arrays, arrays, maps, sets), so that the
+ * The allocator's state: only typed arrays, arrays, maps and sets, so that the
  * kernel can copy it for a checkpoint. Every function of this folder that takes a state changes it in place.
- * Agents, roles and clients (a framework in one role) are referred to by their row number in a table. The `plain`
- * columns of the tables are matrices of unreserved scalars, with `width` numbers per row.
+ * Agents, roles and clients (a framework in one role) are referred to by their row number in a table. The tables'
+ * `plain` members are matrices of unreserved scalars, with one column per resource name. A run is an allocation cycle.
  * Layout and invariants: README.md; why columns: docs/adr/0005-allocator-columns.md.
  */
 import { assert, must } from '#base/assert.ts'
@@ -57,7 +57,7 @@ const STANDARD_SCALARS = ['cpus', 'gpus', 'mem', 'disk']
 
 export class AllocatorState {
   readonly options: AllocatorOptions
-  /** Columns of a vector row; at least the number of names. */
+  /** Number of columns of each matrix; at least the number of resource names. */
   width = STANDARD_SCALARS.length
   /** Scalar names by column. */
   readonly names: string[] = []
@@ -124,21 +124,22 @@ export function ensureResourceColumn(state: AllocatorState, name: string): numbe
   return column
 }
 
-function withRowWidth(old: Float64Array, from: number, to: number): Float64Array {
-  const wider = new Float64Array((old.length / from) * to)
-  for (let i = 0; i < old.length / from; i += 1) wider.set(old.subarray(i * from, (i + 1) * from), i * to)
+function withRowWidth(old: Float64Array, oldWidth: number, newWidth: number): Float64Array {
+  const wider = new Float64Array((old.length / oldWidth) * newWidth)
+  for (let i = 0; i < old.length / oldWidth; i += 1)
+    wider.set(old.subarray(i * oldWidth, (i + 1) * oldWidth), i * newWidth)
   return wider
 }
 
-function widen(state: AllocatorState, to: number): void {
+function widen(state: AllocatorState, newWidth: number): void {
   const { agents, holdings, shapes, width } = state
-  agents.totalPlain = withRowWidth(agents.totalPlain, width, to)
-  agents.usedPlain = withRowWidth(agents.usedPlain, width, to)
-  agents.freePlain = withRowWidth(agents.freePlain, width, to)
-  holdings.plain = withRowWidth(holdings.plain, width, to)
-  holdings.launchedPlain = withRowWidth(holdings.launchedPlain, width, to)
-  shapes.plain = withRowWidth(shapes.plain, width, to)
-  state.width = to
+  agents.totalPlain = withRowWidth(agents.totalPlain, width, newWidth)
+  agents.usedPlain = withRowWidth(agents.usedPlain, width, newWidth)
+  agents.freePlain = withRowWidth(agents.freePlain, width, newWidth)
+  holdings.plain = withRowWidth(holdings.plain, width, newWidth)
+  holdings.launchedPlain = withRowWidth(holdings.launchedPlain, width, newWidth)
+  shapes.plain = withRowWidth(shapes.plain, width, newWidth)
+  state.width = newWidth
   state.lastSplit = null
 }
 
@@ -199,15 +200,15 @@ export function findClientRow(state: AllocatorState, framework: string, role: st
 /** Row of an agent, or undefined if it is unknown. */
 export function findAgentRow({ agents }: AllocatorState, agent: string): number | undefined {
   // Agents are mostly looked up in the same order as last time, so try that successor before the hash map.
-  const guess = agents.nextLookedUp[agents.lastLookedUp]
+  const guess = agents.nextLookedUp[agents.lastLookedUpRow]
   if (guess !== undefined && agents.id[guess] === agent) {
-    agents.lastLookedUp = guess
+    agents.lastLookedUpRow = guess
     return guess
   }
   const row = agents.index.get(agent)
   if (row === undefined) return undefined
-  agents.nextLookedUp[agents.lastLookedUp] = row
-  agents.lastLookedUp = row
+  agents.nextLookedUp[agents.lastLookedUpRow] = row
+  agents.lastLookedUpRow = row
   return row
 }
 

@@ -54,12 +54,12 @@ export class AgentTable {
   /** First row of the agent's list in `HoldingTable`, or -1. */
   firstHolding: Int32Array = new Int32Array(0)
   /** The agent's block in `FilterEntryTable`: its start, the entries in use, and its size (0: no block). */
-  filterBlock: Int32Array = new Int32Array(0)
+  filterBlockStart: Int32Array = new Int32Array(0)
   filterCount: Int32Array = new Int32Array(0)
   filterCapacity: Int32Array = new Int32Array(0)
   /** The row that was last looked up after this one. Look-ups by id mostly repeat their order, so it is tried first. */
   nextLookedUp: Int32Array = new Int32Array(0)
-  lastLookedUp = 0
+  lastLookedUpRow = 0
   /** Ranks of the ids in byte order, for the order of grants; valid while `areRanksValid`. */
   rank: Int32Array = new Int32Array(0)
   areRanksValid = false

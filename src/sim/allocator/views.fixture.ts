@@ -78,7 +78,7 @@ function filterView(state: AllocatorState, agent: string, entry: number): Filter
 export function filtersOn(state: AllocatorState, agent: string): FilterView[] {
   const { agents } = state
   const row = requireAgentRow(state, agent)
-  const start = agents.filterBlock[row] as number
+  const start = agents.filterBlockStart[row] as number
   const count = agents.filterCount[row] as number
   return Array.from({ length: count }, (_, slot) => filterView(state, agent, start + slot))
 }

@@ -80,7 +80,7 @@ export function beginVisit(state: AllocatorState, visit: Visit, agent: number, r
   visit.verdicts.fill(null)
 }
 
-export function candidateFor(visit: Visit, abilities: number): CandidateOffer {
+export function candidateOfferFor(visit: Visit, abilities: number): CandidateOffer {
   return abilities & ABILITY.REVOCABLE_RESOURCES ? visit.offerWithRevocable : visit.offerWithoutRevocable
 }
 
@@ -102,7 +102,7 @@ export function buildAndCheckOffer(
   if (options.filterGpuResources && agents.gpu[visit.agent] === 1 && !(abilities & ABILITY.GPU_RESOURCES)) return 'Gpus'
   if (agents.remote[visit.agent] === 1 && !(abilities & ABILITY.REGION_AWARE)) return 'Region'
 
-  const candidate = candidateFor(visit, abilities)
+  const candidate = candidateOfferFor(visit, abilities)
   candidate.lastShape = -1
   candidate.rest = abilities & ABILITY.REVOCABLE_RESOURCES ? visit.free.rest : withoutRevocable(visit.free.rest)
   for (let col = 0; col < width; col += 1) candidate.plain[col] = visit.free.plain[col] as number
@@ -112,8 +112,8 @@ export function buildAndCheckOffer(
   const quotaVerdict = applyQuota(state, visit, candidate, minima)
   if (quotaVerdict !== 'Granted') return quotaVerdict
   if (abilities & ABILITY.MULTI_ROLE && agents.multiRole[visit.agent] === 0) return 'AgentCapability'
-  const isNested = state.roles[visit.role]?.topLevelRow !== visit.role
-  return isNested && agents.hierarchicalRole[visit.agent] === 0 ? 'AgentCapability' : 'Granted'
+  const isNestedRole = state.roles[visit.role]?.topLevelRow !== visit.role
+  return isNestedRole && agents.hierarchicalRole[visit.agent] === 0 ? 'AgentCapability' : 'Granted'
 }
 
 /** Reduces the candidate as quota requires. Returns the name of the reduction that left too little, or `Granted`. */
@@ -129,8 +129,8 @@ function applyQuota(
   if (quota?.hasLimits) {
     const consumed = runQuota.consumed.get(visit.role) ?? []
     for (let col = 0; col < plain.length; col += 1) {
-      const belowLimit = (quota.limits[col] ?? Infinity) - (consumed[col] ?? 0)
-      plain[col] = Math.min(plain[col] as number, Math.max(guaranteedPart(visit, candidate, col), belowLimit))
+      const roomBelowLimit = (quota.limits[col] ?? Infinity) - (consumed[col] ?? 0)
+      plain[col] = Math.min(plain[col] as number, Math.max(guaranteedPart(visit, candidate, col), roomBelowLimit))
     }
     if (!isAllocatable(state, candidate, minima)) return 'QuotaLimit'
   }
@@ -146,13 +146,13 @@ function applyQuota(
 
 /** Stage 1: fills `candidate.guaranteed`. Returns false if the agent has nothing that the guarantee lacks. */
 function computeGuaranteed(visit: Visit, candidate: CandidateOffer): boolean {
-  let serves = false
+  let servesGuarantee = false
   for (let col = 0; col < candidate.plain.length; col += 1) {
     const part = Math.min(candidate.plain[col] as number, visit.unmet[col] as number)
     candidate.guaranteed[col] = part
-    if (part > 0) serves = true
+    if (part > 0) servesGuarantee = true
   }
-  return serves
+  return servesGuarantee
 }
 
 /** The amount of one resource that neither a limit nor the headroom may take away. */

@@ -8,7 +8,7 @@ export function defineComponent<A extends Api<unknown, never>>(definition: Defin
 }
 
 /** What `setup` returns for a machine without actors, guards and delays. */
-type Chart<Table, Context extends object, Input> = SetupReturn<
+type MachineSetup<Table, Context extends object, Input> = SetupReturn<
   Context,
   SimEvent,
   {},
@@ -28,7 +28,7 @@ type Chart<Table, Context extends object, Input> = SetupReturn<
  * EFFECTS>().createMachine(…)`. Guards, delays and assignments are added with `extend`.
  */
 export function setupMachine<Table, Context extends object = MachineContext, Input = Context>() {
-  return setup({}) as unknown as Chart<Table, Context, Input> // -- XState looks up no implementation of an effect
+  return setup({}) as unknown as MachineSetup<Table, Context, Input> // -- XState looks up no implementation of an effect
 }
 
 /** Builds an `on` block in which each event runs the effect of the same name. */

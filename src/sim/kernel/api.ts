@@ -70,7 +70,7 @@ class MachineApi implements Api<object> {
   }
 
   /** Looks up a machine, and asserts that it runs in the same simulated process as this one. */
-  private sameProcess(id: string): Instance | undefined {
+  private machineInProcess(id: string): Instance | undefined {
     const other = instanceOf(this.sim, id)
     if (!other) return undefined
     if (other.process !== this.self.process) assert(false, `${this.id} reaches ${id} only by message`)
@@ -78,7 +78,7 @@ class MachineApi implements Api<object> {
   }
 
   sendEvent(id: string, event: SimEvent): boolean {
-    const other = this.sameProcess(id)
+    const other = this.machineInProcess(id)
     return other ? stepInstance(this.sim, other, event) : false
   }
 
@@ -89,24 +89,24 @@ class MachineApi implements Api<object> {
   }
 
   removeMachine(id: string): void {
-    const other = this.sameProcess(id)
+    const other = this.machineInProcess(id)
     if (other) removeInstance(this.sim, other)
   }
 
   hasMachine(id: string): boolean {
-    return this.sameProcess(id) !== undefined
+    return this.machineInProcess(id) !== undefined
   }
 
   machine(id: string): Machine | null {
-    return this.sameProcess(id) ?? null
+    return this.machineInProcess(id) ?? null
   }
 
   stateOf(id: string): string | null {
-    return this.sameProcess(id)?.state.value ?? null
+    return this.machineInProcess(id)?.state.value ?? null
   }
 
   contextOf(id: string): object | null {
-    return this.sameProcess(id)?.state.context ?? null
+    return this.machineInProcess(id)?.state.context ?? null
   }
 
   startTimer(name: string, delayMs: number, event: SimEvent = { type: name }, options?: TimerOptions): void {

@@ -35,7 +35,7 @@ const PLANTS: readonly (readonly [string, ClusterDefinition, RegExp])[] = [
   ],
   [
     'an acknowledgement that the agent forgets',
-    planted('agent', 'acknowledgeUpdate', forgotten),
+    planted('agent', 'onSchedulerAck', forgotten),
     /did not pass on an acknowledgement/,
   ],
   [
@@ -43,7 +43,11 @@ const PLANTS: readonly (readonly [string, ClusterDefinition, RegExp])[] = [
     planted('updates', 'acknowledge', forgotten),
     /again that was acknowledged/,
   ],
-  ['an update that is acknowledged and kept', planted('updates/task', 'pop', forgotten), /again that was acknowledged/],
+  [
+    'an update that is acknowledged and kept',
+    planted('updates/task', 'removeOldest', forgotten),
+    /again that was acknowledged/,
+  ],
   ['an offer that is made twice', planted('allocator', 'run', offeredTwice), /(of which .* is|was) held/],
   [
     'a filter that is ignored',
@@ -68,7 +72,7 @@ const PLANTS: readonly (readonly [string, ClusterDefinition, RegExp])[] = [
     ),
     /the allocator counts/,
   ],
-  ['a task whose end gives nothing back', planted('master/task', 'release', forgotten), /its tasks/],
+  ['a task whose end gives nothing back', planted('master/task', 'freeResources', forgotten), /its tasks/],
   [
     'an offer that ends and stays',
     planted('master/offer', 'endDeclined', forgotten),

@@ -31,13 +31,13 @@ function replyWith(name: 'PongSlaveMessage' | '202' | '503'): Effect<AgentApi> {
 
 export const AGENT_EFFECTS = {
   watchDisk: sandboxes.watchDisk,
-  scheduleRemoval: sandboxes.startGcTimer,
+  startGcTimer: sandboxes.startGcTimer,
   removeSandbox: sandboxes.removeSandbox,
   ...RECOVERY_EFFECTS,
   ...REGISTRATION_EFFECTS,
   findLeader,
   masterExited,
-  pong: replyWith('PongSlaveMessage'),
+  sendPong: replyWith('PongSlaveMessage'),
   runTask: on('RunTaskMessage', launch.runTask),
   runTaskGroup: on('RunTaskGroupMessage', launch.runTaskGroup),
   launchAuthorized: launch.launchAuthorized,
@@ -51,15 +51,15 @@ export const AGENT_EFFECTS = {
   subscribeExecutor: on('SUBSCRIBE', executors.subscribeExecutor),
   refuseExecutor: executors.refuseExecutor,
   // While containers are being recovered, so that the executor tries again.
-  refuseCall: replyWith('503'),
+  replyUnavailable: replyWith('503'),
   executorUpdate: on('StatusUpdateMessage', status.executorUpdate),
   executorCallUpdate: on('UPDATE', status.executorCallUpdate),
   // The call was accepted, but not necessarily performed. Source: slave/http.cpp, executor.
-  acceptCall: replyWith('202'),
-  forward: on('forward', status.forwardToMaster),
+  replyAccepted: replyWith('202'),
+  forwardUpdateToMaster: on('forward', status.forwardToMaster),
   acknowledgeExecutor: on('updated', status.onUpdateStored),
-  acknowledgeUpdate: on('StatusUpdateAcknowledgementMessage', status.onSchedulerAck),
-  updateAcknowledged: on('acknowledged', status.onSchedulerAckStored),
+  onSchedulerAck: on('StatusUpdateAcknowledgementMessage', status.onSchedulerAck),
+  onSchedulerAckStored: on('acknowledged', status.onSchedulerAckStored),
 } satisfies Effects<AgentApi>
 
 const AGENT: Definition = defineComponent<AgentApi>({

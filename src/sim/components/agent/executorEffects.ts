@@ -48,7 +48,7 @@ function updateContainer(api: AgentApi): void {
   if (api.timerDueAt('containerUpdate') === null) api.startTimer('containerUpdate', CONTAINER_UPDATE_MS)
 }
 
-function registered(api: AgentApi, event: SimEvent): void {
+function confirmRegistration(api: AgentApi, event: SimEvent): void {
   const executor = bindExecutorAddress(api, event)
   const { id: frameworkId, info: frameworkInfo } = frameworkOf(api, executor)
   const { info: slaveInfo } = api.data
@@ -71,9 +71,9 @@ function reconcileExecutor(api: AgentApi, executor: ExecutorEntry, event: SimEve
   const { tasks, updates } = event as unknown as ExecutorReport
   for (const update of updates) statusUpdate(api, update, executor.pid ?? '')
   const { info, id: frameworkId } = frameworkOf(api, executor)
-  const known = new Set(tasks.map(({ taskId }) => taskId))
+  const receivedTaskIds = new Set(tasks.map(({ taskId }) => taskId))
   for (const { taskId, state } of executor.launched.values()) {
-    if (state !== 'TASK_STAGING' || known.has(taskId)) continue
+    if (state !== 'TASK_STAGING' || receivedTaskIds.has(taskId)) continue
     const reason = 'REASON_SLAVE_RESTARTED'
     const message = 'Task launched during agent restart'
     const { executorId } = executor
@@ -89,14 +89,14 @@ function reconcileExecutor(api: AgentApi, executor: ExecutorEntry, event: SimEve
   return hasWork
 }
 
-function reregistered(api: AgentApi, event: SimEvent): void {
+function confirmReregistration(api: AgentApi, event: SimEvent): void {
   const executor = bindExecutorAddress(api, event)
   const { info: slaveInfo } = api.data
   api.send(event.from ?? '', 'ExecutorReregisteredMessage', { slaveId: slaveInfo.id ?? '', slaveInfo })
   if (reconcileExecutor(api, executor, event)) updateContainer(api)
 }
 
-function subscribed(api: AgentApi, event: SimEvent): void {
+function confirmSubscription(api: AgentApi, event: SimEvent): void {
   const executor = bindExecutorAddress(api, event)
   const { info: frameworkInfo } = frameworkOf(api, executor)
   const { info: agentInfo } = api.data
@@ -117,7 +117,7 @@ function sendTask(api: AgentApi, executor: ExecutorEntry, task: TaskInfo): void 
 }
 
 /** Sends the queued tasks, once the container has resources for them. Source: slave.cpp, ___run. */
-function sendQueued(api: AgentApi): void {
+function sendQueuedTasks(api: AgentApi): void {
   const executor = currentExecutor(api)
   const { queued, queuedGroups, launched } = executor
   const grouped = new Set(queuedGroups.flatMap(({ tasks }) => tasks.map(({ taskId }) => taskId)))
@@ -132,8 +132,8 @@ function sendQueued(api: AgentApi): void {
   queued.clear()
 }
 
-/** Makes a `note…` action, which stores why the container ends; `executorTerminated` reports that for its tasks. */
-function recordTermination(make: (api: AgentApi, executor: ExecutorEntry, event: SimEvent) => Termination) {
+/** Makes a `note…` action, which stores why the container ends; `reportTermination` reports that for its tasks. */
+function terminationAction(make: (api: AgentApi, executor: ExecutorEntry, event: SimEvent) => Termination) {
   return (api: AgentApi, event: SimEvent): void => {
     const executor = currentExecutor(api)
     executor.termination = make(api, executor, event)
@@ -141,7 +141,7 @@ function recordTermination(make: (api: AgentApi, executor: ExecutorEntry, event:
 }
 
 /** Source: slave.cpp, executorTerminated, sendExecutorTerminatedStatusUpdate. */
-function executorTerminated(api: AgentApi): void {
+function reportTermination(api: AgentApi): void {
   const executor = currentExecutor(api)
   const framework = frameworkOf(api, executor)
   const { termination, executorId, frameworkId } = executor
@@ -159,24 +159,24 @@ function executorTerminated(api: AgentApi): void {
 }
 
 export const EXECUTOR_EFFECTS = {
-  watchRegistration: (api) => {
+  startRegistrationTimer: (api) => {
     if ((api.context as { recovered: boolean }).recovered) return
     const { executorRegistrationTimeoutMs } = api.data.spec.flags
     api.startTimer('executorRegistrationTimeout', executorRegistrationTimeoutMs)
   },
-  stopWatchingRegistration: (api) => api.cancelTimer('executorRegistrationTimeout'),
+  cancelRegistrationTimer: (api) => api.cancelTimer('executorRegistrationTimeout'),
   startContainer: (api) => startContainer(api, currentExecutor(api)),
-  registered,
-  reregistered,
-  subscribed,
+  confirmRegistration,
+  confirmReregistration,
+  confirmSubscription,
   updateContainer,
-  sendQueued,
-  beat: (api) => {
+  sendQueuedTasks,
+  sendHeartbeat: (api) => {
     const { pid } = currentExecutor(api)
     if (pid !== null) api.send(pid, 'HEARTBEAT', {})
     api.startTimer('heartbeat', HEARTBEAT_MS, { type: 'heartbeat' }, { isBackground: true })
   },
-  stopRunning: (api) => {
+  cancelRunningTimers: (api) => {
     api.cancelTimer('containerUpdate')
     api.cancelTimer('heartbeat')
   },
@@ -186,43 +186,43 @@ export const EXECUTOR_EFFECTS = {
     if (pid !== null) api.send(pid, info.api === 'v1' ? 'SHUTDOWN' : 'ShutdownExecutorMessage', {})
     api.startTimer('executorShutdownGrace', graceMs(api, executor))
   },
-  stopGrace: (api) => api.cancelTimer('executorShutdownGrace'),
-  noteRegistrationTimeout: recordTermination((api) => ({
+  cancelGraceTimer: (api) => api.cancelTimer('executorShutdownGrace'),
+  noteRegistrationTimeout: terminationAction((api) => ({
     state: 'TASK_FAILED',
     reason: 'REASON_EXECUTOR_REGISTRATION_TIMEOUT',
     message: `Executor did not register within ${durationText(api.data.spec.flags.executorRegistrationTimeoutMs)}`,
   })),
   // The registration timeout has expired during a step of the container's launch.
-  notePullCutShort: recordTermination((_api, executor) => interruptedLaunch('pull', executor)),
-  noteFetchCutShort: recordTermination((_api, executor) => interruptedLaunch('fetch', executor)),
-  noteStartCutShort: recordTermination((_api, executor) => interruptedLaunch('start', executor)),
-  noteReregistrationTimeout: recordTermination((api, executor) => ({
+  notePullTimedOut: terminationAction((_api, executor) => interruptedLaunch('pull', executor)),
+  noteFetchTimedOut: terminationAction((_api, executor) => interruptedLaunch('fetch', executor)),
+  noteStartTimedOut: terminationAction((_api, executor) => interruptedLaunch('start', executor)),
+  noteReregistrationTimeout: terminationAction((api, executor) => ({
     state: stateOrLost(frameworkOf(api, executor).info, 'TASK_GONE'),
     reason: 'REASON_EXECUTOR_REREGISTRATION_TIMEOUT',
     message: `Executor did not reregister within ${durationText(api.data.spec.flags.executorReregistrationTimeoutMs)}`,
   })),
   // A user has crashed the executor during its launch, or has made the current step fail.
-  noteLaunchFailed: recordTermination((_api, _executor, { during }) => destroyedDuring(during as string)),
-  noteStepFailed: recordTermination((api, executor, { step }) => {
+  noteCrashDuringLaunch: terminationAction((_api, _executor, { during }) => destroyedDuring(during as string)),
+  noteStepFailed: terminationAction((api, executor, { step }) => {
     if (step === 'pull') cancelPull(api, executor)
     return stepFailure(step as string, executor)
   }),
   // The launch has finished a step that the scenario's faults make fail.
-  notePullFailed: recordTermination((_api, executor) => stepFailure('pull', executor)),
-  noteFetchFailed: recordTermination((_api, executor) => stepFailure('fetch', executor)),
-  noteStartFailed: recordTermination((_api, executor) => stepFailure('start', executor)),
+  notePullFailed: terminationAction((_api, executor) => stepFailure('pull', executor)),
+  noteFetchFailed: terminationAction((_api, executor) => stepFailure('fetch', executor)),
+  noteStartFailed: terminationAction((_api, executor) => stepFailure('start', executor)),
   memoryGrown,
-  noteMemoryLimit: recordTermination((_api, executor) => memoryLimitation(executor)),
+  noteMemoryLimit: terminationAction((_api, executor) => memoryLimitation(executor)),
   /** Kills the container. A container that never started ends at once. */
-  destroy: (api) => {
+  destroyContainer: (api) => {
     if (!destroyContainer(api, currentExecutor(api))) api.sendEvent(api.id, { type: 'containerEnded' })
   },
   /** Called when the container's first process has ended. The agent detects this at its next check of its children. */
-  reap: (api) => {
+  startReapTimer: (api) => {
     if (api.timerDueAt('reap') === null)
       api.startTimer('reap', nextInt(api.rng, 0, REAP_INTERVAL_MS), { type: 'containerEnded' })
   },
-  ended: executorTerminated,
+  reportTermination,
   forgetMachine: (api) => api.removeMachine(api.id),
 } satisfies Effects<AgentApi>
 

@@ -26,7 +26,6 @@ export interface ExecutorMachineInput {
 
 const executor = setupMachine<typeof EXECUTOR_EFFECTS, ExecutorMachineInput>().extend({
   actions: {
-    // The scenario may inject or repair faults during the launch.
     setFailingSteps: assign({ failing: ({ event }) => event['steps'] as readonly ContainerStep[] }),
   },
   guards: {
@@ -39,8 +38,7 @@ const executor = setupMachine<typeof EXECUTOR_EFFECTS, ExecutorMachineInput>().e
     startFails: ({ context }) => context.failing.includes('start'),
     executorHangs: ({ context }) => context.failing.includes('register'),
     hasWork: ({ event }) => event['hasWork'] === true, // Whether the executor has queued tasks, or was ever sent one.
-    // Whether the executor registers with a SUBSCRIBE call of the v1 HTTP API.
-    isCall: ({ event }) => event['v1'] === true,
+    usesV1Api: ({ event }) => event['v1'] === true,
   },
   delays: {
     imagePull: ({ context }) => context.pullMs ?? 0,
@@ -58,17 +56,18 @@ export const executorMachine = executor.createMachine({
   id: 'agentExecutor',
   context: ({ input }) => input,
   initial: 'known',
-  on: { exited: { actions: 'reap' } },
+  on: { exited: { actions: 'startReapTimer' } }, // The timer sends `containerEnded`.
   states: {
     known: { always: [{ guard: 'isRecovered', target: 'registering.returning' }, { target: 'registering.preparing' }] },
     registering: {
       initial: 'preparing',
-      entry: 'watchRegistration',
-      exit: 'stopWatchingRegistration',
+      entry: 'startRegistrationTimer',
+      exit: 'cancelRegistrationTimer',
       on: {
         shutdown: 'terminating.asked',
         containerEnded: 'terminated',
-        launchFailed: { target: 'terminated', actions: 'noteLaunchFailed' },
+        // Scenario actions: they crash the executor, fail its current step, or change which later steps fail.
+        launchFailed: { target: 'terminated', actions: 'noteCrashDuringLaunch' },
         stepFailed: { target: 'terminated', actions: 'noteStepFailed' },
         faults: { actions: 'setFailingSteps' },
       },
@@ -82,7 +81,7 @@ export const executorMachine = executor.createMachine({
           ],
         },
         pulling: {
-          on: { executorRegistrationTimeout: { target: DESTROYED, actions: 'notePullCutShort' } },
+          on: { executorRegistrationTimeout: { target: DESTROYED, actions: 'notePullTimedOut' } },
           after: {
             imagePull: [
               { guard: 'pullFails', target: TERMINATED, actions: 'notePullFailed' },
@@ -92,7 +91,7 @@ export const executorMachine = executor.createMachine({
           },
         },
         fetching: {
-          on: { executorRegistrationTimeout: { target: DESTROYED, actions: 'noteFetchCutShort' } },
+          on: { executorRegistrationTimeout: { target: DESTROYED, actions: 'noteFetchTimedOut' } },
           after: {
             fetch: [
               { guard: 'fetchFails', target: TERMINATED, actions: 'noteFetchFailed' },
@@ -102,7 +101,7 @@ export const executorMachine = executor.createMachine({
           },
         },
         starting: {
-          on: { executorRegistrationTimeout: { target: DESTROYED, actions: 'noteStartCutShort' } },
+          on: { executorRegistrationTimeout: { target: DESTROYED, actions: 'noteStartTimedOut' } },
           after: {
             containerLaunch: [
               { guard: 'startFails', target: TERMINATED, actions: 'noteStartFailed' },
@@ -115,8 +114,8 @@ export const executorMachine = executor.createMachine({
           on: {
             executorRegistrationTimeout: { target: DESTROYED, actions: 'noteRegistrationTimeout' },
             registers: [
-              { guard: and(['hasWork', 'isCall']), target: RUNNING, actions: 'subscribed' },
-              { guard: 'hasWork', target: RUNNING, actions: 'registered' },
+              { guard: and(['hasWork', 'usesV1Api']), target: RUNNING, actions: 'confirmSubscription' },
+              { guard: 'hasWork', target: RUNNING, actions: 'confirmRegistration' },
               { target: ASKED_TO_SHUT_DOWN },
             ],
           },
@@ -124,20 +123,23 @@ export const executorMachine = executor.createMachine({
         // After a restart of the agent: waits for the executor to re-register.
         returning: {
           on: {
-            reregisters: { target: RUNNING, actions: 'reregistered' },
-            registers: [{ guard: 'isCall', target: RUNNING, actions: 'subscribed' }, { target: ASKED_TO_SHUT_DOWN }],
+            reregisters: { target: RUNNING, actions: 'confirmReregistration' },
+            registers: [
+              { guard: 'usesV1Api', target: RUNNING, actions: 'confirmSubscription' },
+              { target: ASKED_TO_SHUT_DOWN },
+            ],
             notReturned: { target: DESTROYED, actions: 'noteReregistrationTimeout' },
           },
         },
       },
     },
     running: {
-      exit: 'stopRunning',
+      exit: 'cancelRunningTimers',
       on: {
-        registers: { guard: 'isCall', actions: 'subscribed' },
+        registers: { guard: 'usesV1Api', actions: 'confirmSubscription' },
         queued: { actions: 'updateContainer' }, // A further task: the container grows before the task is sent.
-        containerUpdate: { actions: 'sendQueued' },
-        heartbeat: { actions: 'beat' },
+        containerUpdate: { actions: 'sendQueuedTasks' },
+        heartbeat: { actions: 'sendHeartbeat' },
         memoryGrowth: { actions: 'memoryGrown' },
         memoryLimit: { target: 'terminating.destroyed', actions: 'noteMemoryLimit' },
         shutdown: 'terminating.asked',
@@ -148,11 +150,11 @@ export const executorMachine = executor.createMachine({
       initial: 'asked',
       on: { containerEnded: 'terminated' },
       states: {
-        asked: { entry: 'askToShutDown', exit: 'stopGrace', on: { executorShutdownGrace: 'destroyed' } },
-        destroyed: { entry: 'destroy' },
+        asked: { entry: 'askToShutDown', exit: 'cancelGraceTimer', on: { executorShutdownGrace: 'destroyed' } },
+        destroyed: { entry: 'destroyContainer' },
       },
     },
-    terminated: { entry: 'ended', on: { removed: 'removed' } },
+    terminated: { entry: 'reportTermination', on: { removed: 'removed' } },
     removed: { type: 'final', entry: 'forgetMachine' },
   },
 })

@@ -96,7 +96,7 @@ function restoreTask(api: AgentApi, task: RunningTask): void {
   checkpointTask(api, executor, info)
   if (task.image !== null) api.data.images.set(task.image, 0) // Already pulled at time 0.
   if (isTerminal(task.state)) executor.terminated.set(task.id, taskRecord(executor, info, task.state))
-  else if (isStarting(task)) executor.queued.set(task.id, info)
+  else if (isContainerStarting(task)) executor.queued.set(task.id, info)
   else executor.launched.set(task.id, { ...taskRecord(executor, info, task.state), statusUpdateState: task.state })
   if (executor.launched.has(task.id) && framework.info.checkpoint) storeStatus(api, framework, info, task.state)
 }
@@ -115,7 +115,7 @@ function storeStatus(api: AgentApi, { id: frameworkId, info }: FrameworkEntry, t
 }
 
 /** Whether a command task's container is still starting. */
-function isStarting({ state, executor }: RunningTask): boolean {
+function isContainerStarting({ state, executor }: RunningTask): boolean {
   return state === 'TASK_STAGING' && executor === null
 }
 
@@ -131,12 +131,12 @@ function startExecutor(api: AgentApi, executor: ExecutorEntry): void {
   api.spawn('agent/executor', executor.machine, input, hasEnded ? 'terminated' : 'running')
   if (hasEnded) return
   agentDisk(api).containers[executor.key] = true
-  api.startProcess(runningPlan(api, executor))
+  api.startProcess(runningContainerPlan(api, executor))
   api.link(executor.driver)
 }
 
 /** Process of a running container: driver, executor and tasks, each in its state while tasks run. */
-function runningPlan(api: AgentApi, executor: ExecutorEntry): ProcessPlan {
+function runningContainerPlan(api: AgentApi, executor: ExecutorEntry): ProcessPlan {
   const running = [...executor.launched.values()].map(({ taskId, name, slaveId, resources }) => ({
     info: { name, taskId, slaveId, resources },
     // Id of the component that simulates the task's process. Another framework may have a task with the same id.

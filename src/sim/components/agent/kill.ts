@@ -44,7 +44,7 @@ export const KILL_EFFECTS = {
     const launch = framework.pending.get(taskId)
     if (launch) return killPending(api, framework, launch)
     const executor = executorWithTask(framework, taskId)
-    if (executor) return kill(api, executor, taskId, killPolicy)
+    if (executor) return killTask(api, executor, taskId, killPolicy)
     const state = stateOrLost(framework.info, 'TASK_DROPPED')
     const reason = 'REASON_EXECUTOR_TERMINATED'
     const message = 'Cannot find executor'
@@ -57,7 +57,7 @@ export const KILL_EFFECTS = {
   }),
   shutdownFramework: on('ShutdownFrameworkMessage', (api, { body: { frameworkId } }) => {
     const framework = api.data.frameworks.get(frameworkId)
-    if (framework) endFramework(api, framework)
+    if (framework) shutDownFramework(api, framework)
   }),
   /**
    * Kills every task and rejects new ones. The master repeats the message at each re-registration. Source: slave.cpp,
@@ -72,7 +72,7 @@ export const KILL_EFFECTS = {
   }),
   /** Shuts down all frameworks. The agent's process ends with the last one. */
   shutdown: (api) => {
-    for (const framework of api.data.frameworks.values()) endFramework(api, framework)
+    for (const framework of api.data.frameworks.values()) shutDownFramework(api, framework)
     if (api.data.frameworks.size === 0) api.sendEvent(agentId(api), { type: 'lastFrameworkRemoved' })
   },
   /**
@@ -111,7 +111,7 @@ function killPending(api: AgentApi, framework: FrameworkEntry, launch: Launch): 
   }
 }
 
-function kill(api: AgentApi, executor: ExecutorEntry, taskId: string, killPolicy: KillPolicy | undefined): void {
+function killTask(api: AgentApi, executor: ExecutorEntry, taskId: string, killPolicy: KillPolicy | undefined): void {
   const phase = executorPhase(api, executor)
   if (phase === 'terminating' || phase === 'terminated') return
   if (phase === 'registering' || executor.queued.has(taskId)) return killQueued(api, executor, taskId, phase)
@@ -134,7 +134,7 @@ function killQueued(api: AgentApi, executor: ExecutorEntry, taskId: string, phas
   if (isIdle && phase === 'running') api.sendEvent(executor.machine, { type: 'shutdown' })
 }
 
-function endFramework(api: AgentApi, framework: FrameworkEntry): void {
+function shutDownFramework(api: AgentApi, framework: FrameworkEntry): void {
   if (framework.terminating) return
   framework.terminating = true
   for (const executor of framework.executors.values()) {
@@ -147,8 +147,8 @@ function endFramework(api: AgentApi, framework: FrameworkEntry): void {
 /** The drain's maximum grace period, if the task has no kill policy or a longer one. Source: slave.cpp, drain. */
 function drainPolicy(api: AgentApi, executor: ExecutorEntry, taskId: string): KillPolicy | undefined {
   const gracePeriod = agentDisk(api).draining?.maxGracePeriod ?? null
-  const ownGracePeriod = executor.killGracePeriods.get(taskId) ?? Infinity
-  return gracePeriod === null || ownGracePeriod <= gracePeriod ? undefined : { gracePeriod }
+  const taskGracePeriod = executor.killGracePeriods.get(taskId) ?? Infinity
+  return gracePeriod === null || taskGracePeriod <= gracePeriod ? undefined : { gracePeriod }
 }
 
 /**
@@ -159,13 +159,13 @@ export function drainAll(api: AgentApi): void {
   for (const framework of api.data.frameworks.values()) {
     if (framework.terminating) continue
     for (const launch of new Set(framework.pending.values())) killPending(api, framework, launch)
-    for (const executor of framework.executors.values()) killAll(api, executor)
+    for (const executor of framework.executors.values()) drainExecutor(api, executor)
   }
 }
 
 /** Kills an executor's tasks. A queued task may already have been removed with its group. */
-function killAll(api: AgentApi, executor: ExecutorEntry): void {
+function drainExecutor(api: AgentApi, executor: ExecutorEntry): void {
   const { queued, launched } = executor
   for (const taskId of [...launched.keys(), ...queued.keys()])
-    if (queued.has(taskId) || launched.has(taskId)) kill(api, executor, taskId, drainPolicy(api, executor, taskId))
+    if (queued.has(taskId) || launched.has(taskId)) killTask(api, executor, taskId, drainPolicy(api, executor, taskId))
 }

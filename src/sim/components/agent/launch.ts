@@ -46,8 +46,8 @@ type RunMessage = Received<'agent', 'RunTaskMessage' | 'RunTaskGroupMessage'>['b
 
 /** Adds a launch. A duplicate message is ignored; Mesos relies on TCP and would fail a check. */
 function addPendingLaunch(api: AgentApi, { frameworkId, framework: info, pid }: RunMessage, launch: Launch): void {
-  const [first] = launch.tasks
-  if (!first || first.slaveId !== api.data.info.id) return
+  const [firstTask] = launch.tasks
+  if (!firstTask || firstTask.slaveId !== api.data.info.id) return
   const framework = getOrAddFramework(api, frameworkId, info, pid ?? '')
   if (framework.terminating || launch.tasks.some(({ taskId }) => isKnownTask(framework, taskId))) return
   for (const { taskId } of launch.tasks) {
@@ -70,13 +70,12 @@ export function launchAuthorized(api: AgentApi): void {
     const isStillPending = launch.tasks.every(({ taskId }) => framework.pending.get(taskId) === launch)
     for (const { taskId } of launch.tasks)
       if (framework.pending.get(taskId) === launch) framework.pending.delete(taskId)
-    if (!isStillPending || framework.terminating) abandon(api, framework, launch)
+    if (!isStillPending || framework.terminating) cleanUpUnlaunched(api, framework, launch)
     else queueOrDrop(api, framework, launch)
   }
 }
 
-/** Cleans up after a launch whose tasks will not start. */
-function abandon(api: AgentApi, framework: FrameworkEntry, launch: Launch): void {
+function cleanUpUnlaunched(api: AgentApi, framework: FrameworkEntry, launch: Launch): void {
   removeFrameworkIfIdle(api, framework)
   reportExecutorNotLaunched(api, framework.id, launch)
 }
@@ -107,13 +106,13 @@ function queueOrDrop(api: AgentApi, framework: FrameworkEntry, launch: Launch): 
   const phase = executor ? executorPhase(api, executor) : null
   const drop = (reason: string, message: string) =>
     reportDropped(api, framework, launch, { reason, message, executorId })
-  const resourceError = unknownResources(api, launch, executor === undefined)
+  const resourceError = unknownResourcesError(api, launch, executor === undefined)
   if (agentDisk(api).draining !== null) {
     drop('REASON_SLAVE_DRAINING', 'Task was received while agent was already draining')
-    abandon(api, framework, launch)
+    cleanUpUnlaunched(api, framework, launch)
   } else if (resourceError !== null) {
     drop('REASON_RESOURCES_UNKNOWN', resourceError)
-    abandon(api, framework, launch)
+    cleanUpUnlaunched(api, framework, launch)
   } else if (isForCommandTask && executor) {
     drop('REASON_TASK_INVALID', 'Cannot reuse an already existing executor for a command task')
   } else if (launchExecutor === true && executor) {
@@ -133,7 +132,7 @@ function queueOrDrop(api: AgentApi, framework: FrameworkEntry, launch: Launch): 
  * Returns the error message if the agent lacks reserved resources of the launch, or null. Tasks are checked first, then
  * a new executor.
  */
-function unknownResources(api: AgentApi, { tasks, executor }: Launch, isNewExecutor: boolean): string | null {
+function unknownResourcesError(api: AgentApi, { tasks, executor }: Launch, isNewExecutor: boolean): string | null {
   const used = tasks.map(({ resources }) => resources)
   if (!hasReservedResources(api, used))
     return 'The checkpointed resources being used by the task or task group are unknown to the agent'
@@ -160,8 +159,8 @@ function queueOnExecutor(api: AgentApi, framework: FrameworkEntry, launch: Launc
  */
 function executorKey(api: AgentApi, framework: FrameworkEntry, executorId: string): string {
   const agent = agentId(api)
-  const taken = api.hasMachine(executorMachineId(executorId, agent)) || api.isUp(driverId(executorId, agent))
-  return taken ? `${executorId}~${framework.info.name}` : executorId
+  const isIdTaken = api.hasMachine(executorMachineId(executorId, agent)) || api.isUp(driverId(executorId, agent))
+  return isIdTaken ? `${executorId}~${framework.info.name}` : executorId
 }
 
 export function addExecutor(api: AgentApi, framework: FrameworkEntry, info: ExecutorInfo, isForCommandTask: boolean) {

@@ -13,34 +13,38 @@ const STEP_BY_STATE: Readonly<Record<string, string>> = {
   'registering.starting': 'start',
 }
 
+const currentStep = (api: ActionApi, machine: string) => STEP_BY_STATE[api.stateOf(machine) ?? '']
+
 /** Tells launches in progress which of their steps fail from now on. A failing step that has begun fails at once. */
 function updateLaunches(api: ActionApi): void {
   for (const { agent, executor } of allExecutors(api)) {
     const { machine } = executor
-    const step = STEP_BY_STATE[api.stateOf(machine) ?? '']
+    const step = currentStep(api, machine)
     if (step === undefined) continue
     const { steps } = failingSteps(api, agent, executor)
-    api.sendEvent(machine, steps.some((one) => one === step) ? { type: 'stepFailed', step } : { type: 'faults', steps })
+    const failsNow = steps.some((failing) => failing === step)
+    api.sendEvent(machine, failsNow ? { type: 'stepFailed', step } : { type: 'faults', steps })
   }
 }
 
-/** These store nothing: the faults in force are read from the scenario's list of actions. */
+/** A fault is a `failLaunches` that is not repaired yet. Faults are always read from the scenario's actions. */
 export const LAUNCH_ACTIONS: ActionTable<'failLaunches' | 'repairLaunches'> = {
   failLaunches: { whyNot: () => null, perform: updateLaunches },
   repairLaunches: {
-    whyNot: (api, action) =>
-      launchFaultsAt(api.scenario.actions, api.now, action).some((fault) => scopeIncludes(action, fault))
-        ? null
-        : refuse('noLaunchFault'),
+    whyNot: (api, repair) => {
+      const faultsBeforeRepair = launchFaultsAt(api.scenario.actions, api.now, /* before */ repair)
+      return faultsBeforeRepair.some((fault) => scopeIncludes(repair, fault)) ? null : refuse('noLaunchFault')
+    },
     perform: updateLaunches,
   },
 }
 
-/** The event that fails the launch of a task's container, with its machine; null if it is not being launched. */
-function failureOf(api: ActionApi, task: string) {
-  const machine = findExecutor(api, ({ queued }) => queued.has(task))?.machine ?? ''
-  const step = STEP_BY_STATE[api.stateOf(machine) ?? '']
-  return step === undefined ? null : { machine, event: { type: 'stepFailed', step } }
+/** The executor machine that is launching a task's container, and its current step. Null if there is none. */
+function launchInProgress(api: ActionApi, task: string) {
+  const executor = findExecutor(api, ({ queued }) => queued.has(task))
+  if (!executor) return null
+  const step = currentStep(api, executor.machine)
+  return step === undefined ? null : { machine: executor.machine, step }
 }
 
 type FailTask = ActionDefinition<ActionOf<'failTask'>>
@@ -48,13 +52,11 @@ type FailTask = ActionDefinition<ActionOf<'failTask'>>
 /** Extends `failTask` to a task whose container is being launched: the current step fails. */
 export function orFailLaunch(failRunning: FailTask): FailTask {
   return {
-    whyNot: (api, action) => {
-      const problem = failRunning.whyNot(api, action)
-      return problem !== null && failureOf(api, action.task) === null ? problem : null
-    },
+    whyNot: (api, action) => (launchInProgress(api, action.task) ? null : failRunning.whyNot(api, action)),
     perform: (api, action) => {
-      const failure = failRunning.whyNot(api, action) === null ? null : failureOf(api, action.task)
-      if (failure) api.sendEvent(failure.machine, failure.event)
+      const isRunning = failRunning.whyNot(api, action) === null
+      const launch = launchInProgress(api, action.task)
+      if (launch && !isRunning) api.sendEvent(launch.machine, { type: 'stepFailed', step: launch.step })
       else failRunning.perform(api, action)
     },
   }

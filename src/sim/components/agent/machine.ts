@@ -24,14 +24,14 @@ function slaveIdOf(event: SimEvent): string | null {
 
 const agent = setupMachine<typeof AGENT_EFFECTS, AgentContext, AgentSpec>().extend({
   actions: {
-    noteId: assign({ slaveId: ({ event }) => slaveIdOf(event) }),
-    noteRecovered: assign({ slaveId: ({ event }) => (event['slaveId'] as string | null | undefined) ?? null }),
+    storeAssignedId: assign({ slaveId: ({ event }) => slaveIdOf(event) }),
+    storeRecoveredId: assign({ slaveId: ({ event }) => (event['slaveId'] as string | null | undefined) ?? null }),
   },
   guards: {
     fromMaster: ({ event }) => event.from === MASTER,
-    leads: ({ event }) => event['leader'] === MASTER,
-    isMaster: ({ event }) => event.peer === MASTER,
-    isDisconnected: ({ event }) => isMessage(event, 'agent', 'PingSlaveMessage') && !event.body.connected,
+    hasLeader: ({ event }) => event['leader'] === MASTER,
+    isLinkToMaster: ({ event }) => event.peer === MASTER,
+    masterSeesDisconnected: ({ event }) => isMessage(event, 'agent', 'PingSlaveMessage') && !event.body.connected,
     isFirstId: ({ context, event }) => event.from === MASTER && context.slaveId === null,
     isOwnId: ({ context, event }) => event.from === MASTER && context.slaveId === slaveIdOf(event),
     hasId: ({ context }) => context.slaveId !== null,
@@ -57,14 +57,14 @@ const localEvents = {
   RegisterExecutorMessage: { actions: 'registerExecutor' },
   ReregisterExecutorMessage: { actions: 'reregisterExecutor' },
   SUBSCRIBE: { actions: 'subscribeExecutor' },
-  HEARTBEAT: { actions: 'acceptCall' },
+  HEARTBEAT: { actions: 'replyAccepted' },
   launchAuthorization: { actions: 'launchAuthorized' },
   SIGUSR1: [{ guard: 'hasId', target: '#agent.terminating', actions: 'unregister' }, { target: '#agent.terminating' }],
 } as const
 
 const toRunning = {
   target: '#agent.running',
-  actions: ['noteId', 'checkpointId', 'resumeUpdates', 'tellTotals'],
+  actions: ['storeAssignedId', 'checkpointId', 'resumeUpdates', 'sendTotals'],
 } as const
 
 export const agentMachine = agent.createMachine({
@@ -74,14 +74,15 @@ export const agentMachine = agent.createMachine({
   entry: 'watchDisk',
   on: {
     diskWatchInterval: { actions: 'watchDisk' },
-    sandboxLeft: { actions: 'scheduleRemoval' },
+    sandboxLeft: { actions: 'startGcTimer' },
     gcDelay: { actions: 'removeSandbox' },
-    PingSlaveMessage: { actions: 'pong' },
+    PingSlaveMessage: { actions: 'sendPong' },
     StatusUpdateMessage: { actions: 'executorUpdate' },
     UPDATE: { actions: 'executorCallUpdate' },
-    forward: {}, // Status updates go to the master only in the state `running`.
+    // From the status-update manager: send an update (only while `running`); an update, or its ack, is stored.
+    forward: {},
     updated: { actions: 'acknowledgeExecutor' },
-    acknowledged: { actions: 'updateAcknowledged' },
+    acknowledged: { actions: 'onSchedulerAckStored' },
     exited: { actions: 'executorExited' },
   },
   states: {
@@ -91,13 +92,13 @@ export const agentMachine = agent.createMachine({
       exit: 'stopRecovering',
       on: {
         RegisterExecutorMessage: { actions: 'refuseExecutor' },
-        recovered: { target: 'disconnected', actions: 'noteRecovered' },
+        recovered: { target: 'disconnected', actions: 'storeRecoveredId' },
       },
       states: {
         containers: {
           on: {
-            containersRecovered: { target: 'executors', actions: 'noteRecovered' },
-            SUBSCRIBE: { actions: 'refuseCall' },
+            containersRecovered: { target: 'executors', actions: 'storeRecoveredId' },
+            SUBSCRIBE: { actions: 'replyUnavailable' },
           },
         },
         executors: {
@@ -106,7 +107,7 @@ export const agentMachine = agent.createMachine({
             ReregisterExecutorMessage: { actions: 'reregisterExecutor' },
             SUBSCRIBE: { actions: 'subscribeExecutor' },
             executorReregistrationRetry: { actions: 'reconnectAgain' },
-            executorReregistrationTimeout: { target: '#agent.disconnected', actions: 'dropUnreturned' },
+            executorReregistrationTimeout: { target: '#agent.disconnected', actions: 'killUnregisteredExecutors' },
           },
         },
       },
@@ -114,7 +115,7 @@ export const agentMachine = agent.createMachine({
     disconnected: {
       initial: 'noMaster',
       entry: 'pauseUpdates',
-      on: { ...localEvents, detected: [{ guard: 'leads', target: '.registering' }, { target: '.noMaster' }] },
+      on: { ...localEvents, detected: [{ guard: 'hasLeader', target: '.registering' }, { target: '.noMaster' }] },
       states: {
         noMaster: { entry: 'findLeader' },
         registering: {
@@ -130,46 +131,46 @@ export const agentMachine = agent.createMachine({
             SlaveReregisteredMessage: {
               guard: 'isOwnId',
               target: '#agent.running',
-              actions: ['resumeUpdates', 'tellTotals', 'reconcileTasks'],
+              actions: ['resumeUpdates', 'sendTotals', 'reconcileTasks'],
             },
-            exited: [{ guard: 'isMaster', actions: 'masterExited' }, { actions: 'executorExited' }],
+            exited: [{ guard: 'isLinkToMaster', actions: 'masterExited' }, { actions: 'executorExited' }],
             leaderLost: '#agent.disconnected.noMaster',
           },
         },
       },
     },
     running: {
-      entry: 'watchMaster',
-      exit: 'stopWatching',
+      entry: 'restartPingWatchdog',
+      exit: 'cancelPingWatchdog',
       on: {
         ...masterMessages,
         ...localEvents,
         // As in Mesos, the agent exits if the master confirms a registration with a different agent id.
         SlaveRegisteredMessage: [
-          { guard: 'isOwnId', actions: 'tellTotals' },
+          { guard: 'isOwnId', actions: 'sendTotals' },
           { guard: 'fromMaster', target: 'crashed' },
         ],
         SlaveReregisteredMessage: [
-          { guard: 'isOwnId', actions: ['tellTotals', 'reconcileTasks'] },
+          { guard: 'isOwnId', actions: ['sendTotals', 'reconcileTasks'] },
           { guard: 'fromMaster', target: 'crashed' },
         ],
         PingSlaveMessage: [
-          { guard: 'isDisconnected', target: 'disconnected', actions: 'pong' },
-          { actions: ['pong', 'watchMaster'] },
+          { guard: 'masterSeesDisconnected', target: 'disconnected', actions: 'sendPong' },
+          { actions: ['sendPong', 'restartPingWatchdog'] },
         ],
         pingWatchdog: 'disconnected',
         detected: 'disconnected',
         leaderLost: 'disconnected',
-        exited: [{ guard: 'isMaster', actions: 'masterExited' }, { actions: 'executorExited' }],
-        forward: { actions: 'forward' },
+        exited: [{ guard: 'isLinkToMaster', actions: 'masterExited' }, { actions: 'executorExited' }],
+        forward: { actions: 'forwardUpdateToMaster' },
         operationRetry: { actions: 'operationRetry' },
         ShutdownExecutorMessage: fromMaster('shutdownExecutor'),
         ShutdownFrameworkMessage: fromMaster('shutdownFramework'),
-        StatusUpdateAcknowledgementMessage: fromMaster('acknowledgeUpdate'),
+        StatusUpdateAcknowledgementMessage: fromMaster('onSchedulerAck'),
         UpdateFrameworkMessage: fromMaster('updateFramework'),
         FrameworkToExecutorMessage: { actions: 'relayToExecutor' },
         ExecutorToFrameworkMessage: { actions: 'relayToMaster' },
-        MESSAGE: { actions: ['acceptCall', 'relayCallToMaster'] },
+        MESSAGE: { actions: ['replyAccepted', 'relayCallToMaster'] },
       },
     },
     terminating: {

@@ -48,14 +48,14 @@ export const RECOVERY_EFFECTS = {
   },
   /** Asks v0 executors to re-register; v1 executors subscribe by themselves. Ended executors are detected at once. */
   reconnectExecutors: (api) => {
-    const { executorReregistrationTimeoutMs: timeout, executorReregistrationRetryIntervalMs: retry } =
+    const { executorReregistrationTimeoutMs: timeoutMs, executorReregistrationRetryIntervalMs: retryMs } =
       api.data.spec.flags
-    api.startTimer('executorReregistrationTimeout', timeout)
-    if (retry !== null) api.startTimer('executorReregistrationRetry', retry)
+    api.startTimer('executorReregistrationTimeout', timeoutMs)
+    if (retryMs !== null) api.startTimer('executorReregistrationRetry', retryMs)
     for (const executor of executorsOf(api.data)) {
       if (api.isUp(executor.driver)) {
         api.link(executor.driver)
-        reconnect(api, executor)
+        askToReregister(api, executor)
       } else {
         if (api.data.spec.rebooted === true) executor.termination = UNKNOWN_CONTAINER
         api.sendEvent(executor.machine, { type: 'containerEnded' })
@@ -63,13 +63,13 @@ export const RECOVERY_EFFECTS = {
     }
   },
   reconnectAgain: (api) => {
-    const retry = api.data.spec.flags.executorReregistrationRetryIntervalMs
-    if (retry !== null) api.startTimer('executorReregistrationRetry', retry)
+    const retryMs = api.data.spec.flags.executorReregistrationRetryIntervalMs
+    if (retryMs !== null) api.startTimer('executorReregistrationRetry', retryMs)
     for (const executor of executorsOf(api.data))
-      if (api.stateOf(executor.machine) === 'registering.returning') reconnect(api, executor)
+      if (api.stateOf(executor.machine) === 'registering.returning') askToReregister(api, executor)
   },
   /** Kills executors that have not re-registered in time. Source: slave.cpp, reregisterExecutorTimeout. */
-  dropUnreturned: (api) => {
+  killUnregisteredExecutors: (api) => {
     for (const executor of executorsOf(api.data)) api.sendEvent(executor.machine, { type: 'notReturned' })
     if (agentDisk(api).draining) drainAll(api)
   },
@@ -129,9 +129,9 @@ function recoveredTask(api: AgentApi, executor: ExecutorEntry, info: TaskInfo): 
 /** Kills containers that are in no checkpoint. */
 function destroyOrphans(api: AgentApi): void {
   const { containers } = agentDisk(api)
-  const known = new Set([...executorsOf(api.data)].map(({ key }) => key))
+  const checkpointedKeys = new Set([...executorsOf(api.data)].map(({ key }) => key))
   for (const key of Object.keys(containers)) {
-    if (known.has(key)) continue
+    if (checkpointedKeys.has(key)) continue
     delete containers[key]
     api.endProcess(containerProcessId(key, agentId(api)))
   }
@@ -146,7 +146,7 @@ function applyRebootOrNewId(api: AgentApi): void {
   for (const key of Object.keys(disk.containers)) api.endProcess(containerProcessId(key, agentId(api)))
 }
 
-function reconnect(api: AgentApi, executor: ExecutorEntry): void {
+function askToReregister(api: AgentApi, executor: ExecutorEntry): void {
   const { pid, info } = executor
   if (pid !== null && info.api !== 'v1') api.send(pid, 'ReconnectExecutorMessage', { slaveId: api.data.info.id ?? '' })
 }

@@ -103,7 +103,7 @@ export const REGISTRATION_EFFECTS = {
     agentDisk(api).slaveId = slaveId
   }),
   /** Sent after each registration. The simulated agent has no resource providers and no oversubscription. */
-  tellTotals: on(['SlaveRegisteredMessage', 'SlaveReregisteredMessage'], (api, { body: { connection, slaveId } }) => {
+  sendTotals: on(['SlaveRegisteredMessage', 'SlaveReregisteredMessage'], (api, { body: { connection, slaveId } }) => {
     api.data.pingTimeoutMs = connection.totalPingTimeoutSeconds * 1000
     const operations = Object.keys(agentDisk(api).operations)
     const operationsField = operations.length === 0 ? {} : { operations }
@@ -127,11 +127,11 @@ export const REGISTRATION_EFFECTS = {
    * Restarts the ping watchdog. After this time without a ping the agent detects its master again. Source: slave.cpp,
    * ping, pingTimeout.
    */
-  watchMaster: (api) => {
+  restartPingWatchdog: (api) => {
     api.startTimer('pingWatchdog', api.data.pingTimeoutMs, { type: 'pingWatchdog' }, { isBackground: true })
   },
   /** Handles SIGUSR1: unregisters, then shuts down as after ShutdownMessage. Source: slave.cpp, signaled. */
   unregister: (api) => api.send(MASTER, 'UnregisterSlaveMessage', { slaveId: api.data.info.id ?? '' }),
   stopRegistering: (api) => api.cancelTimer('registrationBackoff'),
-  stopWatching: (api) => api.cancelTimer('pingWatchdog'),
+  cancelPingWatchdog: (api) => api.cancelTimer('pingWatchdog'),
 } satisfies Effects<AgentApi>

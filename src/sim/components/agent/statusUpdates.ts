@@ -91,8 +91,8 @@ export function withDrainReason(api: AgentApi, framework: FrameworkEntry, update
   const { draining } = agentDisk(api)
   const { state } = update.status
   if (draining === null || (state !== 'TASK_KILLING' && state !== 'TASK_KILLED')) return update
-  const gone = draining.markGone && isPartitionAware(framework.info)
-  const reported = gone ? 'TASK_GONE_BY_OPERATOR' : state
+  const reportsGone = draining.markGone && isPartitionAware(framework.info)
+  const reported = reportsGone ? 'TASK_GONE_BY_OPERATOR' : state
   return { ...update, status: { ...update.status, state: reported, reason: 'REASON_SLAVE_DRAINING' } }
 }
 
@@ -108,12 +108,12 @@ export function statusUpdate(api: AgentApi, received: StatusUpdate, pid = NO_EXE
   const executor = executorWithTask(framework, update.status.taskId)
   if (!executor) return storeUpdate(api, update, name, { pid })
   if (pid !== NO_EXECUTOR_PID) checkpointFirstUpdate(api, executor)
-  const before = stateOfTask(executor, update.status.taskId)
+  const oldState = stateOfTask(executor, update.status.taskId)
   const isApplied = updateTaskState(executor, update.status)
   // A rejected update is still acknowledged, so that the executor does not keep it.
   if (!isApplied) return sendAckToExecutor(api, update, pid)
   const { state, reason } = update.status
-  if (state !== before || reason !== undefined) recordTaskState(api, name, update.status)
+  if (state !== oldState || reason !== undefined) recordTaskState(api, name, update.status)
   storeUpdate(api, update, name, { checkpoint: executor.checkpoint, pid })
 }
 

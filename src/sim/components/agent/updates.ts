@@ -25,7 +25,7 @@ import { streamMachine, updatesMachine } from './updatesMachines.ts'
  * Id of a stream's machine. If two frameworks use the same task id on an agent, the later stream's id contains its
  * framework.
  */
-function machineId(api: UpdatesApi, taskId: string, framework: string): string {
+function streamMachineId(api: UpdatesApi, taskId: string, framework: string): string {
   const id = `updates:${api.data.agent}/task:${taskId}`
   return api.hasMachine(id) ? `${id}~${framework}` : id
 }
@@ -34,7 +34,7 @@ function openStream(api: UpdatesApi, { frameworkId, framework, taskId }: StreamF
   const key = streamKey(frameworkId, taskId)
   const stream: StreamEntry = {
     key,
-    machine: machineId(api, taskId, framework),
+    machine: streamMachineId(api, taskId, framework),
     frameworkId,
     taskId,
     checkpoint,
@@ -61,7 +61,7 @@ function recordPendingCount(api: UpdatesApi, stream: StreamEntry): void {
 }
 
 /** Restores the streams from their records after a restart of the agent. */
-function replay(api: UpdatesApi): void {
+function restoreStreams(api: UpdatesApi): void {
   for (const file of Object.values(streamFiles(api.disk))) {
     const stream = openStream(api, file, /* checkpoint */ true)
     for (const record of file.records) {
@@ -117,7 +117,7 @@ function closeStreams(api: UpdatesApi, event: Received<'updates', 'cleanup'>): v
 }
 
 export const UPDATES_EFFECTS = {
-  replay,
+  restoreStreams,
   store: on('update', store),
   acknowledge: on('acknowledgement', acknowledge),
   pauseStreams: sendToAllStreams('pause'),
@@ -139,7 +139,7 @@ function currentStream(api: UpdatesApi): StreamEntry {
 }
 
 /** Has the agent forward the oldest update to the master, and schedules a retry after `retryMs`. */
-function forwardOldest(api: UpdatesApi, retryMs: number): void {
+function sendOldestAndRetry(api: UpdatesApi, retryMs: number): void {
   const stream = currentStream(api)
   const update = must(stream.pending[0], 'a pending stream has a head')
   stream.retryMs = retryMs
@@ -149,7 +149,7 @@ function forwardOldest(api: UpdatesApi, retryMs: number): void {
 }
 
 export const STREAM_EFFECTS = {
-  append: (api, event) => {
+  appendUpdate: (api, event) => {
     const stream = currentStream(api)
     const { update } = event as unknown as { update: StreamEntry['pending'][number] }
     stream.pending.push(update)
@@ -157,10 +157,10 @@ export const STREAM_EFFECTS = {
     if (stream.checkpoint) streamFiles(api.disk)[stream.key]?.records.push({ type: 'UPDATE', update })
     recordPendingCount(api, stream)
   },
-  forward: (api) => forwardOldest(api, RETRY_MIN_MS),
-  forwardAgain: (api) => forwardOldest(api, Math.min(currentStream(api).retryMs * 2, RETRY_MAX_MS)),
+  sendOldest: (api) => sendOldestAndRetry(api, RETRY_MIN_MS),
+  resendOldest: (api) => sendOldestAndRetry(api, Math.min(currentStream(api).retryMs * 2, RETRY_MAX_MS)),
   stopRetry: (api) => api.cancelTimer('statusUpdateRetry'),
-  pop: (api, event) => {
+  removeOldest: (api, event) => {
     const stream = currentStream(api)
     const uuid = event['uuid'] as string
     stream.pending.shift()

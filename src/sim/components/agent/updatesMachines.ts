@@ -7,7 +7,7 @@ import type { StreamInput } from './updatesData.ts'
 export const updatesMachine = setupMachine<typeof UPDATES_EFFECTS>().createMachine({
   id: 'updates',
   initial: 'paused',
-  entry: 'replay',
+  entry: 'restoreStreams',
   on: {
     update: { actions: 'store' },
     acknowledgement: { actions: 'acknowledge' },
@@ -21,9 +21,9 @@ export const updatesMachine = setupMachine<typeof UPDATES_EFFECTS>().createMachi
 const stream = setupMachine<typeof STREAM_EFFECTS, StreamInput>().extend({
   guards: {
     hasPending: ({ context }) => context.hasPending,
-    isKnown: ({ event }) => event['known'] === true,
+    isDuplicate: ({ event }) => event['known'] === true,
     isPaused: ({ event }) => event['paused'] === true,
-    isOther: ({ event }) => event['matches'] !== true,
+    isForOtherUpdate: ({ event }) => event['matches'] !== true,
     isTerminal: ({ event }) => event['terminal'] === true,
     isLast: ({ event }) => event['more'] !== true,
   },
@@ -31,7 +31,7 @@ const stream = setupMachine<typeof STREAM_EFFECTS, StreamInput>().extend({
 
 /**
  * Properties of the events: `known` (the uuid was received or acknowledged before) and `paused`; for an acknowledgement
- * also `matches` (it has the uuid of the first update), `terminal` (the state of the first update is final) and `more`
+ * also `matches` (it has the uuid of the oldest update), `terminal` (that update ends the task) and `more`
  * (further updates are waiting). A transition with only a guard ignores the event.
  */
 export const streamMachine = stream.createMachine({
@@ -44,31 +44,31 @@ export const streamMachine = stream.createMachine({
     idle: {
       on: {
         update: [
-          { guard: 'isKnown' },
-          { guard: 'isPaused', target: 'pending.held', actions: 'append' },
-          { target: 'pending.sent', actions: 'append' },
+          { guard: 'isDuplicate' },
+          { guard: 'isPaused', target: 'pending.held', actions: 'appendUpdate' },
+          { target: 'pending.sent', actions: 'appendUpdate' },
         ],
       },
     },
     pending: {
       initial: 'held',
       on: {
-        update: [{ guard: 'isKnown' }, { actions: 'append' }],
+        update: [{ guard: 'isDuplicate' }, { actions: 'appendUpdate' }],
         resume: 'pending.sent',
         acknowledgement: [
-          { guard: 'isOther' },
-          { guard: 'isTerminal', target: 'closed', actions: 'pop' },
-          { guard: 'isLast', target: 'idle', actions: 'pop' },
-          { guard: 'isPaused', target: 'pending.held', actions: 'pop' },
-          { target: 'pending.sent', actions: 'pop' },
+          { guard: 'isForOtherUpdate' },
+          { guard: 'isTerminal', target: 'closed', actions: 'removeOldest' },
+          { guard: 'isLast', target: 'idle', actions: 'removeOldest' },
+          { guard: 'isPaused', target: 'pending.held', actions: 'removeOldest' },
+          { target: 'pending.sent', actions: 'removeOldest' },
         ],
       },
       states: {
-        held: {},
+        held: {}, // Not sent, because the manager is paused.
         sent: {
-          entry: 'forward',
+          entry: 'sendOldest',
           exit: 'stopRetry',
-          on: { pause: 'held', statusUpdateRetry: { actions: 'forwardAgain' } },
+          on: { pause: 'held', statusUpdateRetry: { actions: 'resendOldest' } },
         },
       },
     },

@@ -3,7 +3,7 @@
  * is one allocation cycle, a batch the periodic run, and a grant the resources that a run picks for an offer.
  *
  * The state machine (`machine.ts`) calls these effects in order: `batch`, or a call of the master, sends the event
- * `queued`; `dispatch` starts a timer of 0 ms, so that calls of the same instant share a run; that timer calls `run`.
+ * `queued`; `dispatchRun` starts a 0 ms timer, so that calls of the same instant share a run; that timer calls `run`.
  * Source: hierarchical.cpp.
  */
 import type { OfferCallback } from '#model/messages/allocatorBodies.ts'
@@ -104,12 +104,12 @@ function findOfferToMerge(offers: readonly GrantedOffer[], agent: string, role: 
 export const ALLOCATOR_EFFECTS = {
   initialize: armBatch,
   batch,
-  dispatch: (api) => api.startTimer('allocate', 0),
+  dispatchRun: (api) => api.startTimer('allocate', 0),
   run,
   // A filter ends at its time. If a run is dispatched already, it ends after the run.
-  expire: (api, event) => endFilter(api, event as FilterEntry),
-  expireLater: (api, event) => api.data.filtersExpiringAfterRun.push(event as FilterEntry),
-  expireDeferred: (api) => {
+  expireFilter: (api, event) => endFilter(api, event as FilterEntry),
+  deferFilterExpiry: (api, event) => api.data.filtersExpiringAfterRun.push(event as FilterEntry),
+  expireDeferredFilters: (api) => {
     for (const entry of api.data.filtersExpiringAfterRun.splice(0)) endFilter(api, entry)
   },
   pause: (api) => {
@@ -124,7 +124,7 @@ export const ALLOCATOR_EFFECTS = {
     resumeState(api.data.state)
     api.sendEvent(api.id, { type: 'resumed' })
   },
-  inverseFilter: endInverseFilter,
+  endInverseFilter,
   recover,
   ...MASTER_CALL_EFFECTS,
 } satisfies Effects<AllocatorApi>

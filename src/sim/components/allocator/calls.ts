@@ -29,7 +29,7 @@ import { DEFAULT_REFUSE_MS } from '../../allocator/filters.ts'
 type Call<Name extends keyof AllocatorCalls> = (api: AllocatorApi, body: AllocatorCalls[Name]) => void
 
 /** The effect of one of the master's calls: counts the call, runs it and writes the changed shares. */
-function effect<Name extends keyof AllocatorCalls>(name: Name, run: Call<Name>): Effect<AllocatorApi> {
+function onCall<Name extends keyof AllocatorCalls>(name: Name, run: Call<Name>): Effect<AllocatorApi> {
   return on(name, (api: AllocatorApi, { body }: MessageEvent<Name, AllocatorCalls[Name]>) => {
     api.data.callsHandled += 1
     run(api, body)
@@ -61,7 +61,7 @@ function writeAllSuppressed(api: AllocatorApi, { frameworkId, frameworkInfo, sup
  * Leaves the paused state if the allocator has resumed by itself, because enough agents have re-registered after a
  * failover.
  */
-function leavePause(api: AllocatorApi): void {
+function resumeMachineIfRecovered(api: AllocatorApi): void {
   const machineState = api.stateOf(api.id)
   const isMachinePaused = machineState === 'paused' || machineState === 'queuedPaused'
   if (!isMachinePaused || api.data.state.paused) return
@@ -84,7 +84,7 @@ function rolesOrAll(api: AllocatorApi, frameworkId: string, roles: readonly stri
 
 /** Calls that change the data and may queue a run. */
 export const MASTER_CALL_EFFECTS = {
-  addFramework: effect('addFramework', (api, body) => {
+  addFramework: onCall('addFramework', (api, body) => {
     const { frameworkId, frameworkInfo, used, active } = body
     api.data.scenarioIdByFramework.set(frameworkId, frameworkInfo.name)
     const parts = used.map((part) => ({ ...part, resources: toResources(part.resources) }))
@@ -96,26 +96,26 @@ export const MASTER_CALL_EFFECTS = {
     dispatchRunIf(api, needsRun)
   }),
 
-  removeFramework: effect('removeFramework', (api, { frameworkId }) => {
+  removeFramework: onCall('removeFramework', (api, { frameworkId }) => {
     markAllSharesChanged(api)
     frameworks.removeFramework(api.data.state, frameworkId)
     removeFrameworkFilterTimers(api, frameworkId)
     forgetInverseOffers(api, frameworkId)
   }),
 
-  activateFramework: effect('activateFramework', (api, { frameworkId }) => {
+  activateFramework: onCall('activateFramework', (api, { frameworkId }) => {
     api.data.sortersChanged = true
     dispatchRunIf(api, frameworks.activateFramework(api.data.state, frameworkId))
   }),
 
-  deactivateFramework: effect('deactivateFramework', (api, { frameworkId }) => {
+  deactivateFramework: onCall('deactivateFramework', (api, { frameworkId }) => {
     api.data.sortersChanged = true
     frameworks.deactivateFramework(api.data.state, frameworkId)
     cancelFilterTimers(api, frameworkId, () => true)
     dropInverseFilters(api, frameworkId)
   }),
 
-  updateFramework: effect('updateFramework', (api, body) => {
+  updateFramework: onCall('updateFramework', (api, body) => {
     const { frameworkId, frameworkInfo, suppressedRoles } = body
     const { state } = api.data
     const suppressedBefore = new Set(state.frameworkIndex.get(frameworkId)?.suppressed)
@@ -128,7 +128,7 @@ export const MASTER_CALL_EFFECTS = {
     markAllSharesChanged(api)
   }),
 
-  addSlave: effect('addSlave', (api, body) => {
+  addSlave: onCall('addSlave', (api, body) => {
     const { agent, slaveInfo, capabilities, total, used, unavailability } = body
     if (unavailability) setUnavailability(api, agent, unavailability)
     const needsRun = agents.addAgent(api.data.state, {
@@ -145,18 +145,18 @@ export const MASTER_CALL_EFFECTS = {
       })),
     })
     if (used.length > 0) markAllSharesChanged(api)
-    leavePause(api)
+    resumeMachineIfRecovered(api)
     dispatchRunIf(api, needsRun)
   }),
 
-  removeSlave: effect('removeSlave', (api, { agent }) => {
+  removeSlave: onCall('removeSlave', (api, { agent }) => {
     markAllSharesChanged(api)
     agents.removeAgent(api.data.state, agent)
     cancelAgentFilterTimers(api, agent)
     setUnavailability(api, agent, null)
   }),
 
-  updateSlave: effect('updateSlave', (api, { agent, slaveInfo, total }) => {
+  updateSlave: onCall('updateSlave', (api, { agent, slaveInfo, total }) => {
     const { state } = api.data
     const row = state.agents.index.get(agent)
     const oldAttributes = row === undefined ? {} : state.agents.attributes[row]
@@ -168,11 +168,11 @@ export const MASTER_CALL_EFFECTS = {
     dispatchRunIf(api, needsRun)
   }),
 
-  activateSlave: effect('activateSlave', (api, { agent }) => agents.setAgentActive(api.data.state, agent, true)),
+  activateSlave: onCall('activateSlave', (api, { agent }) => agents.setAgentActive(api.data.state, agent, true)),
 
-  deactivateSlave: effect('deactivateSlave', (api, { agent }) => agents.setAgentActive(api.data.state, agent, false)),
+  deactivateSlave: onCall('deactivateSlave', (api, { agent }) => agents.setAgentActive(api.data.state, agent, false)),
 
-  recoverResources: effect('recoverResources', (api, body) => {
+  recoverResources: onCall('recoverResources', (api, body) => {
     const { frameworkId, agent, role, resources, filters, isAllocated } = body
     const { filter } = frameworks.recoverResources(api.data.state, api.now, {
       framework: frameworkId,
@@ -186,29 +186,29 @@ export const MASTER_CALL_EFFECTS = {
     markShareChanged(api, role, frameworkId)
   }),
 
-  updateAllocation: effect('updateAllocation', (api, body) => {
+  updateAllocation: onCall('updateAllocation', (api, body) => {
     const { frameworkId, agent, role, from, to } = body
     const held = { framework: frameworkId, role, agent }
     agents.updateAllocation(api.data.state, held, toResources(from), toResources(to))
   }),
 
-  updateAvailable: effect('updateAvailable', (api, { agent, from, to }) => {
+  updateAvailable: onCall('updateAvailable', (api, { agent, from, to }) => {
     agents.updateAvailable(api.data.state, agent, toResources(from), toResources(to))
     markAllSharesChanged(api)
   }),
 
-  transitionOfferedToAllocated: effect('transitionOfferedToAllocated', (api, body) => {
+  transitionOfferedToAllocated: onCall('transitionOfferedToAllocated', (api, body) => {
     const { frameworkId, agent, role, resources } = body
     const held = { framework: frameworkId, agent, role, resources: toResources(resources) }
     frameworks.transitionOfferedToAllocated(api.data.state, held)
   }),
 
-  suppressOffers: effect('suppressOffers', (api, { frameworkId, roles }) => {
+  suppressOffers: onCall('suppressOffers', (api, { frameworkId, roles }) => {
     frameworks.suppressOffers(api.data.state, frameworkId, roles)
     for (const role of rolesOrAll(api, frameworkId, roles)) writeSuppressed(api, frameworkId, role, true)
   }),
 
-  reviveOffers: effect('reviveOffers', (api, { frameworkId, roles }) => {
+  reviveOffers: onCall('reviveOffers', (api, { frameworkId, roles }) => {
     const revivedRoles = rolesOrAll(api, frameworkId, roles)
     const needsRun = frameworks.reviveOffers(api.data.state, frameworkId, roles)
     cancelFilterTimers(api, frameworkId, ({ role }) => revivedRoles.includes(role))
@@ -217,34 +217,34 @@ export const MASTER_CALL_EFFECTS = {
   }),
 
   /** Does nothing: the built-in allocator only logs the request. */
-  requestResources: effect('requestResources', () => undefined),
+  requestResources: onCall('requestResources', () => undefined),
 
-  updateQuota: effect('updateQuota', (api, { role, guarantees, limits }) => {
+  updateQuota: onCall('updateQuota', (api, { role, guarantees, limits }) => {
     updateQuota(api.data.state, role, quantitiesOf(guarantees), quantitiesOf(limits))
   }),
 
-  updateWeights: effect('updateWeights', (api, { role, weight }) => {
+  updateWeights: onCall('updateWeights', (api, { role, weight }) => {
     updateWeights(api.data.state, { [role]: weight })
     markAllSharesChanged(api)
   }),
 
-  updateWhitelist: effect('updateWhitelist', (api, { hostnames }) => updateWhitelist(api.data.state, hostnames)),
+  updateWhitelist: onCall('updateWhitelist', (api, { hostnames }) => updateWhitelist(api.data.state, hostnames)),
 
-  updateUnavailability: effect('updateUnavailability', (api, { agent, unavailability }) => {
+  updateUnavailability: onCall('updateUnavailability', (api, { agent, unavailability }) => {
     const { state } = api.data
     setUnavailability(api, agent, unavailability)
     const row = state.agents.index.get(agent)
     if (row !== undefined) dispatchRunIf(api, queueAgent(state, row, 'updateUnavailability'))
   }),
 
-  updateInverseOffer: effect('updateInverseOffer', (api, { frameworkId, agent, status, filters }) => {
+  updateInverseOffer: onCall('updateInverseOffer', (api, { frameworkId, agent, status, filters }) => {
     const refuseMs = status === undefined ? 0 : refuseMsOf(filters ?? {})
     answerInverseOffer(api, frameworkId, agent, refuseMs)
   }),
 }
 
 /** Pauses the allocator after a failover with quota, until most agents have re-registered or a timeout has passed. */
-export const recover = effect('recover', (api, { expectedAgents }) => {
+export const recover = onCall('recover', (api, { expectedAgents }) => {
   const { allocatorAgentRecoveryFactor, allocatorRecoveryTimeoutMs } = api.scenario.master
   if (!startRecovery(api.data.state, expectedAgents, allocatorAgentRecoveryFactor)) return
   api.startTimer('allocatorRecoveryTimeout', allocatorRecoveryTimeoutMs)

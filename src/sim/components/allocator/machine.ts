@@ -3,7 +3,7 @@
  * run is queued, and one that was queued before does nothing. `allocator.ts` implements the actions. The events are:
  *
  *     queued                  a call of the master, or the periodic `batch`, asks for a run
- *     allocate                the run is due: `dispatch` defers it, so that calls of the same instant share it
+ *     allocate                the run is due: `dispatchRun` defers it, so that calls of the same instant share it
  *     pause, resume           calls of the master
  *     paused, resumed         the allocator has paused or resumed by itself, while agents return after a failover
  *     filter, inverseFilter   the filter of an offer or an inverse offer has expired
@@ -21,21 +21,21 @@ export const allocatorMachine = setupMachine<typeof ALLOCATOR_EFFECTS>().createM
   states: {
     idle: {
       on: {
-        queued: { target: 'queued', actions: 'dispatch' },
+        queued: { target: 'queued', actions: 'dispatchRun' },
         pause: { target: 'paused', actions: 'pause' },
         resume: { actions: 'resume' },
         paused: 'paused',
-        filter: { actions: 'expire' },
+        filter: { actions: 'expireFilter' },
       },
     },
     /** A run is dispatched. A filter that expires now is removed after it, because the removal is dispatched too. */
     queued: {
       on: {
-        allocate: { target: 'idle', actions: ['run', 'expireDeferred'] },
+        allocate: { target: 'idle', actions: ['run', 'expireDeferredFilters'] },
         pause: { target: 'queuedPaused', actions: 'pause' },
         resume: { actions: 'resume' },
         paused: 'queuedPaused',
-        filter: { actions: 'expireLater' },
+        filter: { actions: 'deferFilterExpiry' },
       },
     },
     paused: {
@@ -43,16 +43,16 @@ export const allocatorMachine = setupMachine<typeof ALLOCATOR_EFFECTS>().createM
         pause: { actions: 'pause' },
         resume: { target: 'idle', actions: 'resume' },
         resumed: 'idle',
-        filter: { actions: 'expire' },
+        filter: { actions: 'expireFilter' },
       },
     },
     queuedPaused: {
       on: {
-        allocate: { target: 'paused', actions: ['run', 'expireDeferred'] },
+        allocate: { target: 'paused', actions: ['run', 'expireDeferredFilters'] },
         pause: { actions: 'pause' },
         resume: { target: 'queued', actions: 'resume' },
         resumed: 'queued',
-        filter: { actions: 'expireLater' },
+        filter: { actions: 'deferFilterExpiry' },
       },
     },
   },
@@ -61,6 +61,6 @@ export const allocatorMachine = setupMachine<typeof ALLOCATOR_EFFECTS>().createM
     allocationInterval: { actions: 'batch' },
     allocatorRecoveryTimeout: { actions: 'endRecovery' },
     recover: { actions: 'recover' },
-    inverseFilter: { actions: 'inverseFilter' },
+    inverseFilter: { actions: 'endInverseFilter' },
   },
 })

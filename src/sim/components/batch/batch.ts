@@ -53,7 +53,7 @@ function start(api: BatchApi, event: Started<SchedulerInput<BatchStore>>): void 
   if (isFreshStart) recordCause(api, { note: 'fresh', framework })
   data.driver = `driver:${api.id}`
   startDriver(api, spec.api === 'v0' ? 'driver' : 'library', { ...subscription(data), implicitAcknowledgements: true })
-  countPending(api)
+  refreshDueTasks(api)
   scheduleStop(api, spec.stopAtMs)
 }
 
@@ -64,7 +64,7 @@ function recordNewlyDue(api: BatchApi): void {
 }
 
 /** Counts the tasks that are due and not launched, and arms a timer for the next task that becomes due. */
-function countPending(api: BatchApi): void {
+function refreshDueTasks(api: BatchApi): void {
   recordNewlyDue(api)
   const { pending, nextAt } = countDue(api.data.store, api.now)
   api.data.pending = pending
@@ -106,11 +106,11 @@ function answerOffers(
   const hasDueTasks = hasDueTask(api.data.store, api.now)
   recordNewlyDue(api)
   for (const offer of offers) {
-    const manual = takeManualAnswer(api.data.answers, offer.hostname)
-    if (hasDueTasks) launchOrDecline(api, offer, manual)
-    else declineOrUnreserve(api, offer, manual)
+    const manualAnswer = takeManualAnswer(api.data.answers, offer.hostname)
+    if (hasDueTasks) launchOrDecline(api, offer, manualAnswer)
+    else declineOrUnreserve(api, offer, manualAnswer)
   }
-  countPending(api)
+  refreshDueTasks(api)
 }
 
 /** Declines inverse offers for agents on which its tasks run, and accepts the others. */
@@ -118,21 +118,21 @@ function answerInverseOffers(
   api: BatchApi,
   { body }: MessageEvent<'INVERSE_OFFERS', { readonly inverseOffers: readonly InverseOffer[] }>,
 ): void {
-  const { tasks } = api.data.store
-  const busy = new Set([...tasks.values()].filter(({ state }) => !isTerminal(state)).map(({ slaveId }) => slaveId))
-  const onIdleAgents = body.inverseOffers.filter(({ slaveId }) => !busy.has(slaveId)).map(({ id }) => id)
-  const onBusyAgents = body.inverseOffers.filter(({ slaveId }) => busy.has(slaveId)).map(({ id }) => id)
+  const liveTasks = [...api.data.store.tasks.values()].filter(({ state }) => !isTerminal(state))
+  const busyIds = new Set(liveTasks.map(({ slaveId }) => slaveId))
+  const onIdleAgents = body.inverseOffers.filter(({ slaveId }) => !busyIds.has(slaveId)).map(({ id }) => id)
+  const onBusyAgents = body.inverseOffers.filter(({ slaveId }) => busyIds.has(slaveId)).map(({ id }) => id)
   calls.answerInverse(api, 'ACCEPT_INVERSE_OFFERS', onIdleAgents)
   calls.answerInverse(api, 'DECLINE_INVERSE_OFFERS', onBusyAgents)
 }
 
-/** `manual` is the answer that a scenario action has set for the offer's agent, if any. */
-function launchOrDecline(api: BatchApi, offer: Offer, manual: OfferAnswer | null): void {
+/** `manualAnswer` is the answer that a scenario action has set for the offer's agent, if any. */
+function launchOrDecline(api: BatchApi, offer: Offer, manualAnswer: OfferAnswer | null): void {
   const { data } = api
   const { role } = offer.allocationInfo
-  const fitting = firstFit(data.store.batches, offer.resources, api.now, manual?.launch)
+  const fitting = firstFit(data.store.batches, offer.resources, api.now, manualAnswer?.launch)
   const { launches, reserved } = planReservations(fitting, role)
-  if (launches.length === 0) return declineOrUnreserve(api, offer, manual)
+  if (launches.length === 0) return declineOrUnreserve(api, offer, manualAnswer)
   const reserveOperations = reserved.length === 0 ? [] : [reserveOperation(reserved, role)]
   calls.accept(api, offer.id, [...reserveOperations, ...operationsOf(data, launches, offer.slaveId)])
   storeReservation(data.store, offer.slaveId, reserved)
@@ -140,9 +140,9 @@ function launchOrDecline(api: BatchApi, offer: Offer, manual: OfferAnswer | null
 }
 
 /** Declines an offer without a launch, or accepts it to unreserve resources that are not needed any more. */
-function declineOrUnreserve(api: BatchApi, offer: Offer, manual: OfferAnswer | null): void {
+function declineOrUnreserve(api: BatchApi, offer: Offer, manualAnswer: OfferAnswer | null): void {
   const operation = unreserveOperation(api.data.store, offer)
-  if (operation === null) calls.decline(api, offer.id, declineFilters(manual, api.data.filters))
+  if (operation === null) calls.decline(api, offer.id, declineFilters(manualAnswer, api.data.filters))
   else calls.accept(api, offer.id, [operation])
 }
 
@@ -189,19 +189,19 @@ export const BATCH_EFFECTS = {
   start: on('start', start),
   subscribe,
   subscribeAgain: subscribe,
-  endSubscribing: (api) => api.cancelTimer('subscribeAgain'),
+  cancelSubscribeRetry: (api) => api.cancelTimer('subscribeAgain'),
   noteRegistered: on(['SUBSCRIBED', 'registered'], noteRegistered),
-  takeEvents: on('received', dispatchEvents),
+  dispatchEvents: on('received', dispatchEvents),
   answerInverseOffers: on('INVERSE_OFFERS', answerInverseOffers),
   answerOffers: on(['OFFERS', 'resourceOffers'], answerOffers),
-  noteUpdate: on(['UPDATE', 'statusUpdate'], onStatusUpdate),
-  countPending,
+  onStatusUpdate: on(['UPDATE', 'statusUpdate'], onStatusUpdate),
+  refreshDueTasks,
   // Actions of the scenario.
   submitTasks: (api, event) => {
     addBatches(api.data.store, event['tasks'] as readonly TaskSpec[])
-    countPending(api)
+    refreshDueTasks(api)
   },
-  answerOffer: (api, event) => storeManualAnswer(api.data.answers, event),
+  storeManualAnswer: (api, event) => storeManualAnswer(api.data.answers, event),
   killTask: (api, event) => {
     const task = event['task'] as string
     recordCause(api, { note: 'kill', framework: api.data.framework, task, reason: 'user' })

@@ -27,9 +27,9 @@ export const hoarderMachine = setupMachine<typeof EFFECTS>().createMachine({
   states: {
     hoarding: {
       on: {
-        resourceOffers: { actions: 'hold' },
-        offerRescinded: { actions: 'forget' },
-        disconnected: { actions: 'forgetAll' },
+        resourceOffers: { actions: 'holdOffers' },
+        offerRescinded: { actions: 'forgetOffer' },
+        disconnected: { actions: 'forgetAllOffers' },
         suppress: { actions: 'suppress' },
         revive: { actions: 'revive' },
         stopAt: { target: 'leaving', actions: 'teardown' },
@@ -57,9 +57,9 @@ const EFFECTS = {
     })
     scheduleStop(api, spec.stopAtMs)
   },
-  hold: on('resourceOffers', ({ data }, { body }) => body.offers.forEach(({ id }) => data.held.add(id))),
-  forget: on('offerRescinded', ({ data }, { body }) => data.held.delete(body.offerId)),
-  forgetAll: (api) => api.data.held.clear(),
+  holdOffers: on('resourceOffers', ({ data }, { body }) => body.offers.forEach(({ id }) => data.held.add(id))),
+  forgetOffer: on('offerRescinded', ({ data }, { body }) => data.held.delete(body.offerId)),
+  forgetAllOffers: (api) => api.data.held.clear(),
   suppress: (api, event) => api.send(driverOf(api), 'suppressOffers', { roles: rolesOf(event) }),
   revive: (api, event) => api.send(driverOf(api), 'reviveOffers', { roles: rolesOf(event) }),
   teardown: (api) => api.send(driverOf(api), 'stop', { failover: false }),

@@ -7,7 +7,7 @@ import { EXIT_STATES } from '../schedulerLife.ts'
 import type { BATCH_EFFECTS } from './batch.ts'
 
 const batch = setupMachine<typeof BATCH_EFFECTS>().extend({
-  guards: { awaitsAnswer: ({ event }) => event['awaitsAnswer'] === true },
+  guards: { awaitsTeardownResponse: ({ event }) => event['awaitsAnswer'] === true },
 })
 
 export const batchMachine = batch.createMachine({
@@ -27,7 +27,7 @@ export const batchMachine = batch.createMachine({
         },
         subscribing: {
           entry: 'subscribe',
-          exit: 'endSubscribing',
+          exit: 'cancelSubscribeRetry',
           on: {
             subscribeAgain: { actions: 'subscribeAgain' },
             SUBSCRIBED: { target: 'registered', actions: 'noteRegistered' },
@@ -47,14 +47,14 @@ export const batchMachine = batch.createMachine({
       },
       on: {
         disconnected: { target: '.unregistered' },
-        received: { actions: 'takeEvents' },
-        statusUpdate: { actions: 'noteUpdate' },
-        UPDATE: { actions: 'noteUpdate' },
-        taskDue: { actions: 'countPending' },
+        received: { actions: 'dispatchEvents' }, // A list of v1 events; each is sent to this machine again.
+        statusUpdate: { actions: 'onStatusUpdate' },
+        UPDATE: { actions: 'onStatusUpdate' },
+        taskDue: { actions: 'refreshDueTasks' },
         submitTasks: { actions: 'submitTasks' },
-        answerOffer: { actions: 'answerOffer' },
-        stopAt: { actions: 'teardown' },
-        leave: [{ guard: 'awaitsAnswer', target: 'tearingDown' }, { target: 'leaving' }],
+        answerOffer: { actions: 'storeManualAnswer' }, // The user decides on an agent's next offer.
+        stopAt: { actions: 'teardown' }, // The scenario's `stopAtMs` has come; this sends `leave`.
+        leave: [{ guard: 'awaitsTeardownResponse', target: 'tearingDown' }, { target: 'leaving' }],
         error: { target: 'leaving' },
         ERROR: { target: 'leaving' },
       },

@@ -17,7 +17,7 @@ export interface OsProcessInput {
   readonly agent: string
   readonly behaviour: Behaviour
   /** Whether the daemon is notified of the exit code, as in BCS' design but not in its code. */
-  readonly tellsExit: boolean
+  readonly reportsExitCode: boolean
 }
 
 interface OsContext extends OsProcessInput {
@@ -35,16 +35,16 @@ const ENDED_BY_USER = 'end'
 
 const os = setupMachine<typeof EFFECTS, OsContext, OsProcessInput>().extend({
   actions: {
-    noteHealth: assign({ healthy: ({ event }) => event['healthy'] === true }),
-    endByItself: assign({ exitCode: ({ context }) => context.behaviour.exitCode }),
-    endWith: assign({ exitCode: ({ event }) => event['exitCode'] as number }),
+    storeHealth: assign({ healthy: ({ event }) => event['healthy'] === true }),
+    storeOwnExitCode: assign({ exitCode: ({ context }) => context.behaviour.exitCode }),
+    storeForcedExitCode: assign({ exitCode: ({ event }) => event['exitCode'] as number }),
   },
   guards: {
     staysForeground: ({ context }) => context.behaviour.foreground,
     startFails: ({ context }) => context.behaviour.startExitCode !== 0,
     obeysStop: ({ context }) => context.behaviour.obeysStop,
     unkillable: ({ context }) => context.behaviour.unkillable,
-    tellsExit: ({ context }) => context.tellsExit,
+    reportsExitCode: ({ context }) => context.reportsExitCode,
   },
 })
 
@@ -57,47 +57,47 @@ export const osProcessMachine = os.createMachine({
       on: { StartCmd: [{ guard: 'staysForeground', target: 'foreground' }, { target: 'launching' }] },
     },
     launching: {
-      entry: 'runStartCmd',
+      entry: 'runStartScript',
       on: {
         [START_SCRIPT_ENDED]: [
-          { guard: 'startFails', target: 'gone', actions: 'startCmdFailed' },
-          { target: 'running', actions: 'startCmdDone' },
+          { guard: 'startFails', target: 'gone', actions: 'reportStartFailed' },
+          { target: 'running', actions: 'reportStarted' },
         ],
-        SIGKILL: { target: 'gone', actions: 'killed' },
+        SIGKILL: { target: 'gone', actions: 'reportKilled' },
       },
     },
-    // The start command is the process itself and does not return. The daemon waits for it, and never stops it.
+    // The start script is the process itself and does not return. The daemon waits for it, and never stops it.
     foreground: {
-      entry: 'startClock',
-      exit: 'stopClock',
+      entry: 'startRunTimer',
+      exit: 'cancelRunTimer',
       on: {
-        [RUN_TIME_ELAPSED]: { target: 'gone', actions: ['endByItself', 'foregroundDone'] },
-        [ENDED_BY_USER]: { target: 'gone', actions: ['endWith', 'foregroundDone'] },
+        [RUN_TIME_ELAPSED]: { target: 'gone', actions: ['storeOwnExitCode', 'reportForegroundExit'] },
+        [ENDED_BY_USER]: { target: 'gone', actions: ['storeForcedExitCode', 'reportForegroundExit'] },
       },
     },
     running: {
-      entry: 'startClock',
-      exit: 'stopClock',
+      entry: 'startRunTimer',
+      exit: 'cancelRunTimer',
       on: {
-        [RUN_TIME_ELAPSED]: { target: 'exited', actions: 'endByItself' },
-        [ENDED_BY_USER]: { target: 'exited', actions: 'endWith' },
-        StopCmd: { actions: 'runStopCmd' },
+        [RUN_TIME_ELAPSED]: { target: 'exited', actions: 'storeOwnExitCode' },
+        [ENDED_BY_USER]: { target: 'exited', actions: 'storeForcedExitCode' },
+        StopCmd: { actions: 'runStopScript' },
         [STOP_SCRIPT_ENDED]: [
-          { guard: 'obeysStop', target: 'gone', actions: 'stopCmdEnded' }, // The script has ended the process.
-          { actions: 'stopCmdDone' }, // The script has returned, but the process runs on.
+          { guard: 'obeysStop', target: 'gone', actions: 'reportStopped' },
+          { actions: 'reportStopIgnored' },
         ],
-        healthCheck: { actions: 'answerCheck' },
-        setHealth: { actions: 'noteHealth' },
-        ReloadCmd: { actions: 'runReloadCmd' },
-        [RELOAD_SCRIPT_ENDED]: { actions: 'reloadCmdDone' },
+        healthCheck: { actions: 'answerHealthCheck' },
+        setHealth: { actions: 'storeHealth' },
+        ReloadCmd: { actions: 'runReloadScript' },
+        [RELOAD_SCRIPT_ENDED]: { actions: 'reportReloaded' },
         SIGKILL: [
-          { guard: 'unkillable', actions: 'survived' },
-          { target: 'gone', actions: 'killed' },
+          { guard: 'unkillable', actions: 'reportKillSurvived' },
+          { target: 'gone', actions: 'reportKilled' },
         ],
       },
     },
-    exited: { always: [{ guard: 'tellsExit', target: 'gone', actions: 'tellExit' }, { target: 'gone' }] },
-    gone: { type: 'final', entry: 'vanish' },
+    exited: { always: [{ guard: 'reportsExitCode', target: 'gone', actions: 'reportOwnExit' }, { target: 'gone' }] },
+    gone: { type: 'final', entry: 'endProcess' },
   },
 })
 
@@ -112,30 +112,30 @@ function reportExitToDaemon(api: OsApi, of: Exit['of'], { exitCode, gone }: Pick
 }
 
 const EFFECTS = {
-  runStartCmd: (api) => api.startTimer(START_SCRIPT_ENDED, contextOf(api).behaviour.startMs),
-  startCmdDone: (api) => reportExitToDaemon(api, 'StartCmd', { exitCode: 0, gone: false }),
-  startCmdFailed: (api) =>
+  runStartScript: (api) => api.startTimer(START_SCRIPT_ENDED, contextOf(api).behaviour.startMs),
+  reportStarted: (api) => reportExitToDaemon(api, 'StartCmd', { exitCode: 0, gone: false }),
+  reportStartFailed: (api) =>
     reportExitToDaemon(api, 'StartCmd', { exitCode: contextOf(api).behaviour.startExitCode, gone: true }),
-  foregroundDone: (api) => reportExitToDaemon(api, 'StartCmd', { exitCode: contextOf(api).exitCode, gone: true }),
-  startClock: (api) => {
+  reportForegroundExit: (api) => reportExitToDaemon(api, 'StartCmd', { exitCode: contextOf(api).exitCode, gone: true }),
+  startRunTimer: (api) => {
     const { runMs } = contextOf(api).behaviour
     if (runMs !== null) api.startTimer(RUN_TIME_ELAPSED, runMs)
   },
-  stopClock: (api) => api.cancelTimer(RUN_TIME_ELAPSED),
-  runStopCmd: (api) => api.startTimer(STOP_SCRIPT_ENDED, contextOf(api).behaviour.stopMs),
-  stopCmdDone: (api) => reportExitToDaemon(api, 'StopCmd', { exitCode: 0, gone: false }),
-  stopCmdEnded: (api) => reportExitToDaemon(api, 'StopCmd', { exitCode: 0, gone: true }),
+  cancelRunTimer: (api) => api.cancelTimer(RUN_TIME_ELAPSED),
+  runStopScript: (api) => api.startTimer(STOP_SCRIPT_ENDED, contextOf(api).behaviour.stopMs),
+  reportStopIgnored: (api) => reportExitToDaemon(api, 'StopCmd', { exitCode: 0, gone: false }),
+  reportStopped: (api) => reportExitToDaemon(api, 'StopCmd', { exitCode: 0, gone: true }),
   // Simplified: the reload script takes as long as the stop script.
-  runReloadCmd: (api) => api.startTimer(RELOAD_SCRIPT_ENDED, contextOf(api).behaviour.stopMs),
-  reloadCmdDone: (api) => reportExitToDaemon(api, 'ReloadCmd', { exitCode: 0, gone: false }),
-  survived: (api) => reportExitToDaemon(api, 'SIGKILL', { exitCode: null, gone: false }),
-  killed: (api) => reportExitToDaemon(api, 'SIGKILL', { exitCode: null, gone: true }),
-  tellExit: (api) => reportExitToDaemon(api, 'process', { exitCode: contextOf(api).exitCode, gone: true }),
-  answerCheck: (api, event) => {
+  runReloadScript: (api) => api.startTimer(RELOAD_SCRIPT_ENDED, contextOf(api).behaviour.stopMs),
+  reportReloaded: (api) => reportExitToDaemon(api, 'ReloadCmd', { exitCode: 0, gone: false }),
+  reportKillSurvived: (api) => reportExitToDaemon(api, 'SIGKILL', { exitCode: null, gone: false }),
+  reportKilled: (api) => reportExitToDaemon(api, 'SIGKILL', { exitCode: null, gone: true }),
+  reportOwnExit: (api) => reportExitToDaemon(api, 'process', { exitCode: contextOf(api).exitCode, gone: true }),
+  answerHealthCheck: (api, event) => {
     const { id, healthy } = contextOf(api)
     api.send(event.from ?? '', 'checked', { id, healthy })
   },
-  vanish: (api) => api.endProcess(api.id),
+  endProcess: (api) => api.endProcess(api.id),
 } satisfies Effects<OsApi>
 
 export const OS_PROCESS = defineComponent<OsApi>({

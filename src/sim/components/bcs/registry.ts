@@ -17,7 +17,7 @@ export const registryMachine = setupMachine<typeof EFFECTS>().createMachine({
     serving: {
       on: {
         'GET /api/storage{path}': { actions: 'answerMetadata' },
-        'GET {path}': { actions: 'transfer' },
+        'GET {path}': { actions: 'startTransferTimer' },
         transfer: { actions: 'answerPackage' },
       },
     },
@@ -32,11 +32,11 @@ const EFFECTS = {
   answerMetadata: on('GET /api/storage{path}', (api, { from = '', body: { process, path } }) => {
     api.send(from, '200', { process, of: 'metadata', md5: md5Of(path) })
   }),
-  transfer: on('GET {path}', (api, { from, body: { process, path, downloadMs } }) => {
+  startTransferTimer: on('GET {path}', (api, { from, body: { process, path, downloadMs } }) => {
     api.startTimer(`transfer ${process}`, downloadMs, { type: 'transfer', to: from, process, path })
   }),
   answerPackage: (api, event) => {
-    const { to, process, path } = event as unknown as { to: string; process: string; path: string } // -- set by `transfer`
+    const { to, process, path } = event as unknown as { to: string; process: string; path: string } // -- set just above
     api.send(to, '200', { process, of: 'package', md5: md5Of(path) })
   },
 } satisfies Effects<RegistryApi>

@@ -40,24 +40,24 @@ function leadingInstance(api: ClientApi, framework: string): string | null {
 const on = receiver<ClientApi, 'client'>()
 
 export const CLIENT_EFFECTS = {
-  lookForSchedulers: (api) => {
+  spawnConnections: (api) => {
     for (const { id: framework, kind } of api.scenario.frameworks)
       if (kind === 'marathon') api.spawn('client/connection', connectionOf(framework), { framework })
   },
-  request: (api, event) => {
+  sendRequest: (api, event) => {
     const framework = event['framework'] as string
     const { name, body } = requestFor(event)
     api.send(api.data.addresses.get(framework) ?? framework, name, body)
   },
   /** Passes the responses to the client's own two requests to their connection. Others are for the user. */
-  tellConnection: on('200', (api, event) => {
+  passToConnection: on('200', (api, event) => {
     const { request } = event.body
     const connection = connectionOf(frameworkOf(event.from ?? ''))
     if (request === 'GET /v2/info') api.sendEvent(connection, { type: 'found' })
     if (request === 'GET /v2/events') api.sendEvent(connection, { type: 'attached' })
   }),
   /** Records a task's state as the client sees it. */
-  hear: on('status_update_event', (api, event) => {
+  recordTaskState: on('status_update_event', (api, event) => {
     const { taskId, taskStatus, host } = event.body
     const framework = frameworkOf(event.from ?? '')
     api.recordTask({ framework, task: taskId, agent: host, state: taskStatus, seenBy: 'client', reason: null })
@@ -68,7 +68,7 @@ export const CLIENT_EFFECTS = {
 } satisfies Effects<ClientApi>
 
 export const CONNECTION_EFFECTS = {
-  askForInfo: (api) => {
+  requestInfo: (api) => {
     const { framework } = api.context as ConnectionInput
     const address = leadingInstance(api, framework)
     if (address === null) return
@@ -81,8 +81,8 @@ export const CONNECTION_EFFECTS = {
     api.link(address)
     api.send(address, 'GET /v2/events', { path: '/v2/events' })
   },
-  waitAndRetry: (api) => api.startTimer('connectRetry', RETRY_MS, { type: 'connectRetry' }, { isBackground: true }),
-  stopWaiting: (api) => api.cancelTimer('connectRetry'),
+  startRetryTimer: (api) => api.startTimer('connectRetry', RETRY_MS, { type: 'connectRetry' }, { isBackground: true }),
+  cancelRetryTimer: (api) => api.cancelTimer('connectRetry'),
 } satisfies Effects<ClientApi>
 
 export const CLIENT_DEFINITIONS: readonly Definition[] = [

@@ -14,13 +14,13 @@ export interface ConnectionInput {
 export const clientMachine = setupMachine<typeof CLIENT_EFFECTS>().createMachine({
   id: 'client',
   initial: 'open',
-  entry: 'lookForSchedulers',
+  entry: 'spawnConnections',
   states: {
     open: {
       on: {
-        ...Object.fromEntries(Object.keys(REQUESTS).map((action) => [action, { actions: 'request' } as const])),
-        200: { actions: 'tellConnection' }, // An HTTP response is an event named by its status code.
-        status_update_event: { actions: 'hear' },
+        ...Object.fromEntries(Object.keys(REQUESTS).map((action) => [action, { actions: 'sendRequest' } as const])),
+        200: { actions: 'passToConnection' }, // An HTTP response is an event named by its status code.
+        status_update_event: { actions: 'recordTaskState' },
         exited: { actions: 'connectionLost' },
       },
     },
@@ -34,16 +34,16 @@ export const connectionMachine = setupMachine<typeof CONNECTION_EFFECTS, Connect
   initial: 'looking',
   states: {
     looking: {
-      entry: ['askForInfo', 'waitAndRetry'],
-      exit: 'stopWaiting',
+      entry: ['requestInfo', 'startRetryTimer'],
+      exit: 'cancelRetryTimer',
       on: { found: 'attaching', connectRetry: { target: 'looking', reenter: true } },
     },
     attaching: {
-      entry: ['openStream', 'waitAndRetry'],
-      exit: 'stopWaiting',
+      entry: ['openStream', 'startRetryTimer'],
+      exit: 'cancelRetryTimer',
       on: { attached: 'listening', connectRetry: 'looking', lost: 'lost' },
     },
     listening: { on: { lost: 'lost' } },
-    lost: { entry: 'waitAndRetry', exit: 'stopWaiting', on: { connectRetry: 'looking' } },
+    lost: { entry: 'startRetryTimer', exit: 'cancelRetryTimer', on: { connectRetry: 'looking' } },
   },
 })

@@ -64,15 +64,15 @@ describe('a connection of the client', () => {
   }
 
   it('looks up the scheduler, then opens its event stream', () => {
-    expect(step('looking', 'found')).toEqual(['attaching', 'stopWaiting', 'openStream', 'waitAndRetry'])
-    expect(step('attaching', 'attached')).toEqual(['listening', 'stopWaiting'])
+    expect(step('looking', 'found')).toEqual(['attaching', 'cancelRetryTimer', 'openStream', 'startRetryTimer'])
+    expect(step('attaching', 'attached')).toEqual(['listening', 'cancelRetryTimer'])
   })
 
   it('retries without a response, and after it broke', () => {
-    expect(step('looking', 'connectRetry')).toEqual(['looking', 'stopWaiting', 'askForInfo', 'waitAndRetry'])
-    expect(step('attaching', 'connectRetry')).toEqual(['looking', 'stopWaiting', 'askForInfo', 'waitAndRetry'])
-    expect(step('listening', 'lost')).toEqual(['lost', 'waitAndRetry'])
-    expect(step('lost', 'connectRetry')).toEqual(['looking', 'stopWaiting', 'askForInfo', 'waitAndRetry'])
+    expect(step('looking', 'connectRetry')).toEqual(['looking', 'cancelRetryTimer', 'requestInfo', 'startRetryTimer'])
+    expect(step('attaching', 'connectRetry')).toEqual(['looking', 'cancelRetryTimer', 'requestInfo', 'startRetryTimer'])
+    expect(step('listening', 'lost')).toEqual(['lost', 'startRetryTimer'])
+    expect(step('lost', 'connectRetry')).toEqual(['looking', 'cancelRetryTimer', 'requestInfo', 'startRetryTimer'])
   })
 })
 

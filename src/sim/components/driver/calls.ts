@@ -47,7 +47,7 @@ function accept(api: DriverApi, event: Received<'driver', 'acceptOffers' | 'laun
  * Answers a launch without a connection to the master: reports each task as never started, without an agent. Source:
  * sched.cpp, acceptOffers.
  */
-function answerLaunch(api: DriverApi, event: Received<'driver', 'acceptOffers' | 'launchTasks'>): void {
+function reportLaunchDropped(api: DriverApi, event: Received<'driver', 'acceptOffers' | 'launchTasks'>): void {
   const partitionAware = api.data.info.capabilities.includes('PARTITION_AWARE')
   const tasks = operationsOf(event).flatMap(launchedBy)
   for (const { taskId } of tasks) {
@@ -74,7 +74,7 @@ function setSuppressedRoles(api: DriverApi, suppressed: readonly string[]): void
 }
 
 /** Stores the arguments of `updateFramework`, keeping the framework's id, and marks them as not yet sent. */
-function noteUpdate(api: DriverApi, event: Received<'driver', 'updateFramework'>): void {
+function storeFrameworkUpdate(api: DriverApi, event: Received<'driver', 'updateFramework'>): void {
   const { frameworkInfo, suppressedRoles } = event.body
   const { id } = api.data.info
   api.data.info = id === undefined ? frameworkInfo : { ...frameworkInfo, id }
@@ -91,7 +91,7 @@ function acknowledge(api: DriverApi, status: TaskStatus): void {
 
 export const CALL_EFFECTS = {
   accept: on(['acceptOffers', 'launchTasks'], accept),
-  answerLaunch: on(['acceptOffers', 'launchTasks'], answerLaunch),
+  reportLaunchDropped: on(['acceptOffers', 'launchTasks'], reportLaunchDropped),
   decline: on('declineOffer', (api, { body: { offerId, filters } }) => {
     api.send(MASTER, 'DECLINE', { frameworkId: frameworkIdOf(api), offerIds: [offerId], filters: filters ?? {} })
   }),
@@ -131,9 +131,9 @@ export const CALL_EFFECTS = {
     if (pid === undefined) api.send(MASTER, 'MESSAGE', { frameworkId, slaveId, executorId, data })
     else api.send(pid, 'FrameworkToExecutorMessage', { slaveId, frameworkId, executorId, data })
   }),
-  noteUpdate: on('updateFramework', noteUpdate),
+  storeFrameworkUpdate: on('updateFramework', storeFrameworkUpdate),
   updateFramework: on('updateFramework', (api, event) => {
-    noteUpdate(api, event)
+    storeFrameworkUpdate(api, event)
     sendUpdateFramework(api)
   }),
   /** Called when the callback has returned and the driver still runs. Source: sched.cpp, statusUpdate. */

@@ -92,8 +92,8 @@ const CONNECTION: readonly Row[] = [
 
 /** docs/reference/mesos.md#driver-methods: effects of a method with and without a connection to the master. */
 const METHODS: readonly (readonly [call: string, connected: readonly string[], without: readonly string[]])[] = [
-  ['launchTasks', ['accept', 'forgetOffers'], ['answerLaunch']],
-  ['acceptOffers', ['accept', 'forgetOffers'], ['answerLaunch']],
+  ['launchTasks', ['accept', 'forgetOffers'], ['reportLaunchDropped']],
+  ['acceptOffers', ['accept', 'forgetOffers'], ['reportLaunchDropped']],
   ['declineOffer', ['decline', 'forgetOffers'], []],
   ['reviveOffers', ['noteRevived', 'revive'], ['noteRevived']],
   ['suppressOffers', ['noteSuppressed', 'suppress'], ['noteSuppressed']],
@@ -102,7 +102,7 @@ const METHODS: readonly (readonly [call: string, connected: readonly string[], w
   ['requestResources', ['request'], []],
   ['acknowledgeStatusUpdate', ['acknowledgeExplicitly'], []],
   ['sendFrameworkMessage', ['sendMessage'], []],
-  ['updateFramework', ['updateFramework'], ['noteUpdate']],
+  ['updateFramework', ['updateFramework'], ['storeFrameworkUpdate']],
 ]
 
 describe('the v0 driver', () => {
@@ -153,7 +153,7 @@ const LIBRARY: readonly Row[] = [
     from: 'started.disconnected',
     event: { type: 'detected', leader: 'master' },
     to: 'started.delayed',
-    effects: ['awaitConnection'],
+    effects: ['startConnectDelay'],
   },
   {
     from: 'started.delayed',
@@ -161,37 +161,52 @@ const LIBRARY: readonly Row[] = [
     to: 'started.connecting',
     effects: ['chart.cancel connectDelay', 'linkMaster', 'connect'],
   },
-  { from: 'started.connecting', event: { type: 'bothUp' }, to: `${LINKED}.connected`, effects: ['connected'] },
+  { from: 'started.connecting', event: { type: 'bothUp' }, to: `${LINKED}.connected`, effects: ['notifyConnected'] },
   {
     from: 'started.connecting',
     event: { type: 'connectFailed' },
     to: 'started.disconnected',
     effects: ['findLeader'],
   },
-  { from: `${LINKED}.connected`, event: subscribeCall, to: `${LINKED}.subscribing`, effects: ['forward'] },
+  { from: `${LINKED}.connected`, event: subscribeCall, to: `${LINKED}.subscribing`, effects: ['sendToMaster'] },
   { from: `${LINKED}.connected`, event: declineCall, to: `${LINKED}.connected`, effects: [] },
   { from: `${LINKED}.subscribing`, event: declineCall, to: `${LINKED}.subscribing`, effects: [] },
   { from: `${LINKED}.subscribing`, event: { type: '200' }, to: `${LINKED}.subscribed`, effects: [] },
-  { from: `${LINKED}.subscribing`, event: fromMaster('SUBSCRIBED'), to: `${LINKED}.subscribed`, effects: ['received'] },
+  {
+    from: `${LINKED}.subscribing`,
+    event: fromMaster('SUBSCRIBED'),
+    to: `${LINKED}.subscribed`,
+    effects: ['passToScheduler'],
+  },
   { from: `${LINKED}.subscribing`, event: { type: '503' }, to: `${LINKED}.connected`, effects: [] },
   { from: `${LINKED}.subscribing`, event: { type: '307' }, to: `${LINKED}.connected`, effects: [] },
-  { from: `${LINKED}.subscribing`, event: { type: '403' }, to: `${LINKED}.connected`, effects: ['refused'] },
-  { from: `${LINKED}.subscribed`, event: declineCall, to: `${LINKED}.subscribed`, effects: ['forward'] },
-  { from: `${LINKED}.subscribed`, event: { type: '202' }, to: `${LINKED}.subscribed`, effects: ['answered'] },
-  { from: `${LINKED}.subscribed`, event: { type: '403' }, to: `${LINKED}.subscribed`, effects: ['callRefused'] },
-  { from: `${LINKED}.subscribed`, event: { type: '400' }, to: `${LINKED}.subscribed`, effects: ['callRefused'] },
-  { from: `${LINKED}.subscribed`, event: fromMaster('OFFERS'), to: `${LINKED}.subscribed`, effects: ['received'] },
+  {
+    from: `${LINKED}.subscribing`,
+    event: { type: '403' },
+    to: `${LINKED}.connected`,
+    effects: ['reportRefusedSubscribe'],
+  },
+  { from: `${LINKED}.subscribed`, event: declineCall, to: `${LINKED}.subscribed`, effects: ['sendToMaster'] },
+  { from: `${LINKED}.subscribed`, event: { type: '202' }, to: `${LINKED}.subscribed`, effects: ['forgetAnsweredCall'] },
+  { from: `${LINKED}.subscribed`, event: { type: '403' }, to: `${LINKED}.subscribed`, effects: ['reportRefusedCall'] },
+  { from: `${LINKED}.subscribed`, event: { type: '400' }, to: `${LINKED}.subscribed`, effects: ['reportRefusedCall'] },
+  {
+    from: `${LINKED}.subscribed`,
+    event: fromMaster('OFFERS'),
+    to: `${LINKED}.subscribed`,
+    effects: ['passToScheduler'],
+  },
   {
     from: `${LINKED}.subscribed`,
     event: { type: 'exited', peer: 'master' },
     to: 'started.disconnected',
-    effects: ['disconnected', 'findLeader'],
+    effects: ['notifyDisconnected', 'findLeader'],
   },
   {
     from: `${LINKED}.subscribed`,
     event: { type: 'leaderLost' },
     to: 'started.disconnected',
-    effects: ['disconnected'],
+    effects: ['notifyDisconnected'],
   },
 ]
 

@@ -43,21 +43,23 @@ function reportRefusal(api: LibraryApi, { type, body }: Refusal, call: string): 
 
 export const LIBRARY_EFFECTS = {
   findLeader,
-  awaitConnection: (api) => api.startTimer('connectDelay', nextInt(api.rng, 0, CONNECT_DELAY_MS)),
+  startConnectDelay: (api) => api.startTimer('connectDelay', nextInt(api.rng, 0, CONNECT_DELAY_MS)),
   /** Opens both connections (one for the event stream, one for calls) at once, or fails if the master does not run. */
   connect: (api) => api.sendEvent(api.id, { type: api.isUp(MASTER) ? 'bothUp' : 'connectFailed' }),
   linkMaster: (api) => {
     api.data.unansweredCalls = []
     api.link(MASTER)
   },
-  connected: (api) => api.send(api.data.scheduler, 'connected', {}),
-  disconnected: (api) => api.send(api.data.scheduler, 'disconnected', {}),
-  forward: on('send', forward),
-  received: (api, event) => toScheduler(api, event.type, event.body),
-  answered: (api) => void api.data.unansweredCalls.shift(),
-  refused: on(['400', '401', '403'], (api: LibraryApi, event: Refusal) => reportRefusal(api, event, 'SUBSCRIBE')),
+  notifyConnected: (api) => api.send(api.data.scheduler, 'connected', {}),
+  notifyDisconnected: (api) => api.send(api.data.scheduler, 'disconnected', {}),
+  sendToMaster: on('send', forward),
+  passToScheduler: (api, event) => toScheduler(api, event.type, event.body),
+  forgetAnsweredCall: (api) => void api.data.unansweredCalls.shift(),
+  reportRefusedSubscribe: on(['400', '401', '403'], (api: LibraryApi, event: Refusal) =>
+    reportRefusal(api, event, 'SUBSCRIBE'),
+  ),
   /** The master refuses calls of a removed framework; the scheduler learns of its removal only this way. */
-  callRefused: on(['400', '401', '403'], (api: LibraryApi, event: Refusal) =>
+  reportRefusedCall: on(['400', '401', '403'], (api: LibraryApi, event: Refusal) =>
     reportRefusal(api, event, api.data.unansweredCalls.shift() ?? ''),
   ),
 } satisfies Effects<LibraryApi>

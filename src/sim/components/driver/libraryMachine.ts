@@ -13,19 +13,22 @@ import type { LIBRARY_EFFECTS } from './library.ts'
 const library = setupMachine<typeof LIBRARY_EFFECTS>().extend({
   guards: {
     fromMaster: ({ event }) => event.from === MASTER,
-    masterOf: ({ event }) => event.peer === MASTER, // The link that broke (`exited`) was to the master.
-    leads: ({ event }) => event['leader'] === MASTER, // The detector has found a leader.
+    isLinkToMaster: ({ event }) => event.peer === MASTER, // `exited` means that the link to `peer` broke.
+    hasLeader: ({ event }) => event['leader'] === MASTER,
     isSubscribe: ({ event }) => isMessage(event, 'driver', 'send') && event.body.type === 'SUBSCRIBE',
   },
 })
 
-const toScheduler = { guard: 'fromMaster', actions: 'received' } as const
+const toScheduler = { guard: 'fromMaster', actions: 'passToScheduler' } as const
 
 /** Every end of the connections is reported to the scheduler, and the leader is detected again. */
-const connectionLost = { target: '#library.started.disconnected', actions: ['disconnected', 'findLeader'] } as const
+const connectionLost = {
+  target: '#library.started.disconnected',
+  actions: ['notifyDisconnected', 'findLeader'],
+} as const
 
-const tryAgain = { target: 'connected' } as const
-const refused = { target: 'connected', actions: 'refused' } as const
+const awaitNextSubscribe = { target: 'connected' } as const // The scheduler repeats its SUBSCRIBE.
+const refused = { target: 'connected', actions: 'reportRefusedSubscribe' } as const
 
 export const libraryMachine = library.createMachine({
   id: 'library',
@@ -36,11 +39,11 @@ export const libraryMachine = library.createMachine({
       initial: 'disconnected',
       states: {
         disconnected: {
-          on: { detected: { guard: 'leads', target: 'delayed' } },
+          on: { detected: { guard: 'hasLeader', target: 'delayed' } },
         },
         // Waits for a random time before it connects.
         delayed: {
-          entry: 'awaitConnection',
+          entry: 'startConnectDelay',
           exit: cancel('connectDelay'),
           on: {
             connectDelay: { target: 'connecting' },
@@ -50,7 +53,7 @@ export const libraryMachine = library.createMachine({
         connecting: {
           entry: ['linkMaster', 'connect'],
           on: {
-            bothUp: { target: 'linked.connected', actions: 'connected' },
+            bothUp: { target: 'linked.connected', actions: 'notifyConnected' },
             connectFailed: { target: 'disconnected', actions: 'findLeader' },
           },
         },
@@ -58,30 +61,30 @@ export const libraryMachine = library.createMachine({
           initial: 'connected',
           states: {
             connected: {
-              on: { send: { guard: 'isSubscribe', target: 'subscribing', actions: 'forward' } },
+              on: { send: { guard: 'isSubscribe', target: 'subscribing', actions: 'sendToMaster' } },
             },
             subscribing: {
               on: {
                 200: { target: 'subscribed' },
-                SUBSCRIBED: { guard: 'fromMaster', target: 'subscribed', actions: 'received' },
-                307: tryAgain,
-                404: tryAgain,
-                503: tryAgain,
+                SUBSCRIBED: { guard: 'fromMaster', target: 'subscribed', actions: 'passToScheduler' },
+                307: awaitNextSubscribe,
+                404: awaitNextSubscribe,
+                503: awaitNextSubscribe,
                 400: refused,
                 401: refused,
                 403: refused,
-                ERROR: { guard: 'fromMaster', target: 'connected', actions: 'received' },
+                ERROR: { guard: 'fromMaster', target: 'connected', actions: 'passToScheduler' },
               },
             },
             subscribed: {
               on: {
                 // A second SUBSCRIBE is dropped. Source: scheduler.cpp, _send.
-                send: [{ guard: 'isSubscribe' }, { actions: 'forward' }],
-                200: { actions: 'answered' },
-                202: { actions: 'answered' },
-                400: { actions: 'callRefused' },
-                401: { actions: 'callRefused' },
-                403: { actions: 'callRefused' },
+                send: [{ guard: 'isSubscribe' }, { actions: 'sendToMaster' }],
+                200: { actions: 'forgetAnsweredCall' },
+                202: { actions: 'forgetAnsweredCall' },
+                400: { actions: 'reportRefusedCall' },
+                401: { actions: 'reportRefusedCall' },
+                403: { actions: 'reportRefusedCall' },
                 SUBSCRIBED: toScheduler,
                 OFFERS: toScheduler,
                 RESCIND: toScheduler,
@@ -96,9 +99,9 @@ export const libraryMachine = library.createMachine({
             },
           },
           on: {
-            exited: { guard: 'masterOf', ...connectionLost },
+            exited: { guard: 'isLinkToMaster', ...connectionLost },
             detected: connectionLost,
-            leaderLost: { target: 'disconnected', actions: 'disconnected' },
+            leaderLost: { target: 'disconnected', actions: 'notifyDisconnected' },
           },
         },
       },

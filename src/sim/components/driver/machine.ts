@@ -1,6 +1,8 @@
 /**
  * The v0 driver. The outer states are the Status of the SchedulerDriver, the inner ones the connection of its
- * SchedulerProcess. Source: docs/reference/mesos.md#drivers-and-connections, #driver-methods.
+ * SchedulerProcess. An action named like a callback of the Scheduler interface (`registered`, `error`) calls it.
+ * `detected` and `leaderLost` come from the leader detector.
+ * Source: docs/reference/mesos.md#drivers-and-connections, #driver-methods.
  */
 import { isMessage } from '../../kernel/handlers.ts'
 import { cancel } from 'xstate'
@@ -11,19 +13,19 @@ import type { DRIVER_EFFECTS } from './driver.ts'
 const driver = setupMachine<typeof DRIVER_EFFECTS>().extend({
   guards: {
     fromMaster: ({ event }) => event.from === MASTER,
-    masterOf: ({ event }) => event.peer === MASTER, // The link that broke (`exited`) was to the master.
-    leads: ({ event }) => event['leader'] === MASTER,
+    isLinkToMaster: ({ event }) => event.peer === MASTER, // `exited` means that the link to `peer` broke.
+    hasLeader: ({ event }) => event['leader'] === MASTER,
     isFailover: ({ event }) => isMessage(event, 'driver', 'stop') && event.body.failover,
   },
 })
 
 /** Calls without a connection to the master: the driver answers launches itself, and stores or drops the others. */
-const unconnected = {
-  launchTasks: { actions: 'answerLaunch' },
-  acceptOffers: { actions: 'answerLaunch' },
+const callsWithoutMaster = {
+  launchTasks: { actions: 'reportLaunchDropped' },
+  acceptOffers: { actions: 'reportLaunchDropped' },
   reviveOffers: { actions: 'noteRevived' },
   suppressOffers: { actions: 'noteSuppressed' },
-  updateFramework: { actions: 'noteUpdate' },
+  updateFramework: { actions: 'storeFrameworkUpdate' },
 } as const
 
 const connected = driver.createStateConfig({
@@ -52,7 +54,7 @@ const connected = driver.createStateConfig({
     ],
     abort: { target: '#driver.aborted', actions: 'deactivate' },
     detected: [
-      { guard: 'leads', target: 'connecting', actions: 'disconnected' },
+      { guard: 'hasLeader', target: 'connecting', actions: 'disconnected' },
       { target: 'noMaster', actions: 'disconnected' },
     ],
     leaderLost: { target: 'noMaster', actions: ['disconnected', 'findLeader'] },
@@ -67,23 +69,23 @@ export const driverMachine = driver.createMachine({
     running: {
       initial: 'noMaster',
       states: {
-        noMaster: { on: { ...unconnected, detected: { guard: 'leads', target: 'connecting' } } },
+        noMaster: { on: { ...callsWithoutMaster, detected: { guard: 'hasLeader', target: 'connecting' } } },
         connecting: {
           entry: ['linkMaster', 'subscribe'],
           exit: cancel('subscribeBackoff'),
           on: {
-            ...unconnected,
+            ...callsWithoutMaster,
             subscribeBackoff: { actions: 'subscribe' },
             FrameworkRegisteredMessage: { guard: 'fromMaster', target: 'connected', actions: 'registered' },
             FrameworkReregisteredMessage: { guard: 'fromMaster', target: 'connected', actions: 'reregistered' },
-            detected: [{ guard: 'leads', target: 'connecting', reenter: true }, { target: 'noMaster' }],
+            detected: [{ guard: 'hasLeader', target: 'connecting', reenter: true }, { target: 'noMaster' }],
             leaderLost: { target: 'noMaster', actions: 'findLeader' },
           },
         },
         connected,
       },
       on: {
-        exited: { guard: 'masterOf', actions: 'masterExited' },
+        exited: { guard: 'isLinkToMaster', actions: 'masterExited' },
         FrameworkErrorMessage: { target: 'aborted', actions: 'error' },
         ExecutorToFrameworkMessage: { actions: 'frameworkMessage' },
         stop: { target: 'stopped' },

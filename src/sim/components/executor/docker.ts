@@ -8,7 +8,7 @@ import { setupMachine } from '../define.ts'
 import { type ExecutorApi, onlyTask, type SupervisedTask, withTask, defineExecutor } from './data.ts'
 import { checkHealth } from './verdict.ts'
 import { armMaxCompletionTime, forkTask, reportRunningAndStartChecks, sendStatus } from './supervise.ts'
-import { kill, killGraceMs, killHard, killOverdue, onKill, shortenGrace, truncateToSeconds } from './kill.ts'
+import { kill, killGraceMs, sendSigkill, killOverdue, onKill, shortenGrace, truncateToSeconds } from './kill.ts'
 import { onExit, stopDriver } from './exit.ts'
 
 /**
@@ -35,7 +35,7 @@ export const dockerMachine = setupMachine<typeof EFFECTS>().createMachine({
   states: {
     starting: { on: { registered: 'idle', shutdown: 'gone' } },
     // A kill that arrives before its task ends the executor. Source: docker/executor.cpp, killTask.
-    idle: { on: { launchTask: { target: 'inspecting', actions: 'run' }, killTask: 'gone', shutdown: 'gone' } },
+    idle: { on: { launchTask: { target: 'inspecting', actions: 'dockerRun' }, killTask: 'gone', shutdown: 'gone' } },
     // Kills and the container's end are handled after the inspection.
     inspecting: {
       on: {
@@ -43,16 +43,16 @@ export const dockerMachine = setupMachine<typeof EFFECTS>().createMachine({
         killTask: { actions: 'postpone' },
         shutdown: { actions: 'postpone' },
         maxCompletionTime: { actions: ['noteOverdue', 'postpone'] },
-        exit: { actions: 'postponeEnd' },
+        exit: { actions: 'postponeExit' },
       },
     },
     running: {
       on: {
-        killTask: { target: 'stopping', actions: 'stop' },
+        killTask: { target: 'stopping', actions: 'dockerStop' },
         shutdown: { target: 'stopping', actions: 'stopInShutdown' },
         maxCompletionTime: { target: 'stopping', actions: 'stopOverdue' },
         healthCheck: { actions: 'checkHealth' },
-        unhealthy: { target: 'stopping', actions: 'retryLater' },
+        unhealthy: { target: 'stopping', actions: 'scheduleStopRetry' }, // `checkHealth` has sent the first stop.
         exit: { target: 'ended', actions: 'reportEnd' },
       },
     },
@@ -60,25 +60,25 @@ export const dockerMachine = setupMachine<typeof EFFECTS>().createMachine({
       on: {
         killTask: { actions: 'stopAgain' },
         shutdown: { actions: 'stopAgainInShutdown' },
-        killRetry: { actions: 'retry' },
-        killGrace: { actions: ['killHard', 'forgetRetry'] },
+        killRetry: { actions: 'retryStop' },
+        killGrace: { actions: ['sendSigkill', 'cancelStopRetry'] },
         exit: { target: 'ended', actions: 'reportEnd' },
       },
-      exit: 'forgetRetry',
+      exit: 'cancelStopRetry',
     },
     // The agent's acknowledgement of the last update stops the driver, and with it the process (`driver.ts`).
-    ended: { entry: 'waitForDriver', on: { selfExit: 'gone' } },
+    ended: { entry: 'startFailSafeTimer', on: { selfExit: 'gone' } },
     gone: { type: 'final', entry: 'stopDriver' },
   },
 })
 
-function run(api: ExecutorApi, { body }: Received<'executor', 'launchTask'>): void {
+function dockerRun(api: ExecutorApi, { body }: Received<'executor', 'launchTask'>): void {
   sendStatus(api, body.task.taskId, 'TASK_STARTING')
   armMaxCompletionTime(api, forkTask(api, body.task))
   api.startTimer('dockerInspect', INSPECT_MS)
 }
 
-function shutdownGrace({ data }: ExecutorApi): number {
+function taskShutdownGraceMs({ data }: ExecutorApi): number {
   return Math.max(0, truncateToSeconds(data.input.shutdownGraceMs - SHUTDOWN_MARGIN_MS))
 }
 
@@ -86,21 +86,21 @@ function shutdownGrace({ data }: ExecutorApi): number {
 function stopAgain(api: ExecutorApi, task: SupervisedTask, graceMs: number): void {
   api.send(task.process, 'SIGTERM', {})
   shortenGrace(api, task, graceMs)
-  if (task.unhealthy) retryLater(api)
+  if (task.unhealthy) scheduleStopRetry(api)
 }
 
-function retryLater(api: ExecutorApi): void {
+function scheduleStopRetry(api: ExecutorApi): void {
   api.startTimer('killRetry', KILL_RETRY_MS)
 }
 
 const EFFECTS = {
-  run: on('launchTask', run),
+  dockerRun: on('launchTask', dockerRun),
   postpone: (api, event) => void api.data.postponed.push(event),
   /**
    * Called when the container ends during the inspection. Postponed kills are discarded, because they would find no
    * task. Source: docker/executor.cpp, reaped, _killTask.
    */
-  postponeEnd: ({ data }, event) => {
+  postponeExit: ({ data }, event) => {
     data.postponed = [event]
   },
   noteOverdue: withTask(({ data }, task) => {
@@ -116,18 +116,18 @@ const EFFECTS = {
     if (task && !task.overdue) reportRunningAndStartChecks(api, task)
     for (const event of api.data.postponed.splice(0)) api.sendEvent(api.id, event)
   },
-  stop: onKill(kill),
-  stopInShutdown: withTask((api, task) => kill(api, task, shutdownGrace(api))),
+  dockerStop: onKill(kill),
+  stopInShutdown: withTask((api, task) => kill(api, task, taskShutdownGraceMs(api))),
   stopOverdue: withTask(killOverdue),
   stopAgain: onKill(stopAgain),
-  stopAgainInShutdown: withTask((api, task) => stopAgain(api, task, shutdownGrace(api))),
-  retryLater,
-  retry: withTask((api, task) => stopAgain(api, task, killGraceMs(api, task))),
-  forgetRetry: (api) => api.cancelTimer('killRetry'),
-  killHard: withTask(killHard),
+  stopAgainInShutdown: withTask((api, task) => stopAgain(api, task, taskShutdownGraceMs(api))),
+  scheduleStopRetry,
+  retryStop: withTask((api, task) => stopAgain(api, task, killGraceMs(api, task))),
+  cancelStopRetry: (api) => api.cancelTimer('killRetry'),
+  sendSigkill: withTask(sendSigkill),
   checkHealth: withTask(checkHealth),
   reportEnd: onExit,
-  waitForDriver: (api) => api.startTimer('selfExit', FAIL_SAFE_MS),
+  startFailSafeTimer: (api) => api.startTimer('selfExit', FAIL_SAFE_MS),
   stopDriver,
 } satisfies Effects<ExecutorApi>
 

@@ -1,4 +1,4 @@
-/** ExecutorProcess: the v0 driver of an executor. Source: exec.cpp. */
+/** ExecutorProcess: the v0 driver of an executor. Actions named `call…` run its callbacks. Source: exec.cpp. */
 import { and } from 'xstate'
 import { isTerminal } from '#model/taskState.ts'
 import type { Definition, Effects } from '../../kernel/definition.ts'
@@ -18,7 +18,7 @@ export const driverMachine = common.execDriverSetup<typeof EFFECTS>().createMach
     KillTaskMessage: { actions: 'callKill' },
     ReconnectExecutorMessage: { actions: 'reregister' },
     ShutdownExecutorMessage: '.shuttingDown',
-    exited: { guard: 'isAgent', target: '.shuttingDown' },
+    exited: { guard: 'isLinkToAgent', target: '.shuttingDown' },
     stop: '.stopped',
   },
   states: {
@@ -31,14 +31,14 @@ export const driverMachine = common.execDriverSetup<typeof EFFECTS>().createMach
         RunTaskMessage: { actions: 'callLaunch' },
         FrameworkToExecutorMessage: { actions: 'callMessage' },
         exited: [
-          { guard: and(['isAgent', 'checkpoints']), target: 'disconnected' },
-          { guard: 'isAgent', target: 'shuttingDown' },
+          { guard: and(['isLinkToAgent', 'isCheckpointing']), target: 'disconnected' },
+          { guard: 'isLinkToAgent', target: 'shuttingDown' },
         ],
       },
     },
     disconnected: {
-      entry: 'waitForAgent',
-      exit: 'stopWaiting',
+      entry: 'startRecoveryTimer',
+      exit: 'cancelRecoveryTimer',
       on: {
         ExecutorReregisteredMessage: { target: 'connected', actions: 'callReregistered' },
         exited: {},

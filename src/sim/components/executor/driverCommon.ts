@@ -26,8 +26,8 @@ export function execDriverData(input: unknown): ExecDriverData {
 export function execDriverSetup<Table>() {
   return setupMachine<Table, ReturnType<typeof execDriverContext>, ExecutorInput>().extend({
     guards: {
-      isAgent: ({ context, event }) => event.peer === context.agent,
-      checkpoints: ({ context }) => context.checkpoint,
+      isLinkToAgent: ({ context, event }) => event.peer === context.agent,
+      isCheckpointing: ({ context }) => context.checkpoint,
     },
   })
 }
@@ -83,7 +83,7 @@ export const COMMON_DRIVER_EFFECTS = {
     api.startTimer('executorShutdownGrace', api.data.input.shutdownGraceMs)
   },
   callMessage: on(['FrameworkToExecutorMessage', 'MESSAGE'], callMessage),
-  waitForAgent: (api) => api.startTimer('recoveryTimeout', api.data.input.recoveryTimeoutMs),
-  stopWaiting: (api) => api.cancelTimer('recoveryTimeout'),
+  startRecoveryTimer: (api) => api.startTimer('recoveryTimeout', api.data.input.recoveryTimeoutMs),
+  cancelRecoveryTimer: (api) => api.cancelTimer('recoveryTimeout'),
   endProcess,
 } satisfies Effects<ExecDriverApi>

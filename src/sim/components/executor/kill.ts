@@ -32,7 +32,7 @@ function scheduleSigkill(api: ExecutorApi, task: SupervisedTask, leftMs: number)
   api.startTimer(timerOf(api, task, 'killGrace'), leftMs, { type: 'killGrace', taskId: task.info.taskId })
 }
 
-export function killHard(api: ExecutorApi, task: SupervisedTask): void {
+export function sendSigkill(api: ExecutorApi, task: SupervisedTask): void {
   api.send(task.process, 'SIGKILL', {})
 }
 

@@ -1,6 +1,6 @@
 /**
- * The v1 library of an executor: subscribes to its agent, and again when the agent has restarted. Source:
- * executor/executor.cpp, launcher/executor.cpp, default_executor.cpp.
+ * The v1 library of an executor: subscribes to its agent, and again when the agent has restarted. Actions named `call…`
+ * run its callbacks. Source: executor/executor.cpp, launcher/executor.cpp, default_executor.cpp.
  */
 import { and } from 'xstate'
 import { nextInt } from '#base/rng.ts'
@@ -26,13 +26,13 @@ export const libraryMachine = common.execDriverSetup<typeof EFFECTS>().createMac
     connecting: { entry: 'connect', on: { connected: 'subscribing', refused: 'shuttingDown' } },
     subscribing: {
       entry: 'subscribe',
-      exit: 'stopSubscribing',
+      exit: 'cancelSubscribeRetry',
       on: {
         subscribeRetry: { actions: 'subscribe' },
         SUBSCRIBED: { target: 'subscribed', actions: 'callRegistered' },
         exited: [
-          { guard: and(['isAgent', 'checkpoints']), target: 'disconnected' },
-          { guard: 'isAgent', target: 'shuttingDown' },
+          { guard: and(['isLinkToAgent', 'isCheckpointing']), target: 'disconnected' },
+          { guard: 'isLinkToAgent', target: 'shuttingDown' },
         ],
       },
     },
@@ -51,19 +51,19 @@ export const libraryMachine = common.execDriverSetup<typeof EFFECTS>().createMac
         202: {},
         heartbeat: { actions: 'sendHeartbeat' },
         exited: [
-          { guard: and(['isAgent', 'checkpoints']), target: 'disconnected' },
-          { guard: 'isAgent', target: 'shuttingDown' },
+          { guard: and(['isLinkToAgent', 'isCheckpointing']), target: 'disconnected' },
+          { guard: 'isLinkToAgent', target: 'shuttingDown' },
         ],
       },
     },
     // Reconnects at once, then after random waits. Source: executor/executor.cpp, backoff.
     disconnected: {
-      entry: ['waitForAgent', 'connect'],
-      exit: ['stopWaiting', 'stopConnecting'],
+      entry: ['startRecoveryTimer', 'connect'],
+      exit: ['cancelRecoveryTimer', 'cancelConnectDelay'],
       on: {
         connectDelay: { actions: 'connect' },
         connected: 'subscribing',
-        refused: { actions: 'waitToConnect' },
+        refused: { actions: 'startConnectDelay' },
         recoveryTimeout: 'shuttingDown',
       },
     },
@@ -118,12 +118,12 @@ const on = receiver<ExecDriverApi, 'execdriver'>()
 
 const EFFECTS = {
   connect,
-  waitToConnect: (api) => {
+  startConnectDelay: (api) => {
     api.startTimer('connectDelay', nextInt(api.rng, 0, api.data.input.reconnectBackoffMs))
   },
-  stopConnecting: (api) => api.cancelTimer('connectDelay'),
+  cancelConnectDelay: (api) => api.cancelTimer('connectDelay'),
   subscribe,
-  stopSubscribing: (api) => api.cancelTimer('subscribeRetry'),
+  cancelSubscribeRetry: (api) => api.cancelTimer('subscribeRetry'),
   callRegistered: on('SUBSCRIBED', callRegistered),
   callLaunch: on('LAUNCH', (api, event) => {
     const task = devolve<TaskInfo>(event.body.task)

@@ -21,13 +21,13 @@ describe('the v0 driver of an executor', () => {
     ['connected', 'connected: callMessage', { type: 'FrameworkToExecutorMessage' }],
     ['connected', 'connected: forgetUpdate', { type: 'StatusUpdateAcknowledgementMessage' }],
     ['connected', 'connected: sendUpdate', { type: 'sendStatusUpdate' }],
-    ['connected', 'disconnected: waitForAgent', left],
+    ['connected', 'disconnected: startRecoveryTimer', left],
     ['connected', '-', { type: 'exited', peer: 'agent-2' }],
     ['disconnected', '-', { type: 'RunTaskMessage' }],
     ['disconnected', 'disconnected: callKill', { type: 'KillTaskMessage' }],
     ['disconnected', 'disconnected: reregister', { type: 'ReconnectExecutorMessage' }],
-    ['disconnected', 'connected: stopWaiting callReregistered', { type: 'ExecutorReregisteredMessage' }],
-    ['disconnected', 'shuttingDown: stopWaiting callShutdown', { type: 'recoveryTimeout' }],
+    ['disconnected', 'connected: cancelRecoveryTimer callReregistered', { type: 'ExecutorReregisteredMessage' }],
+    ['disconnected', 'shuttingDown: cancelRecoveryTimer callShutdown', { type: 'recoveryTimeout' }],
     ['shuttingDown', '-', { type: 'KillTaskMessage' }],
     ['shuttingDown', '-', { type: 'StatusUpdateAcknowledgementMessage' }],
     ['shuttingDown', 'shuttingDown: sendUpdate', { type: 'sendStatusUpdate' }],
@@ -49,7 +49,7 @@ describe('the v1 library of an executor', () => {
   it.each([
     ['connecting', 'subscribing: subscribe', { type: 'connected' }],
     ['subscribing', 'subscribing: subscribe', { type: 'subscribeRetry' }],
-    ['subscribing', 'subscribed: stopSubscribing callRegistered armHeartbeat', { type: 'SUBSCRIBED' }],
+    ['subscribing', 'subscribed: cancelSubscribeRetry callRegistered armHeartbeat', { type: 'SUBSCRIBED' }],
     ['subscribing', '-', { type: 'LAUNCH' }],
     ['subscribing', 'subscribing: keepUpdate', { type: 'sendStatusUpdate' }],
     ['subscribing', '-', { type: '503' }],
@@ -57,11 +57,11 @@ describe('the v1 library of an executor', () => {
     ['subscribed', 'subscribed: callAcknowledged', { type: 'ACKNOWLEDGED' }],
     ['subscribed', 'subscribed: sendUpdate', { type: 'sendStatusUpdate' }],
     ['subscribed', 'subscribed: sendHeartbeat', { type: 'heartbeat' }],
-    ['subscribed', 'disconnected: cancelHeartbeat waitForAgent connect', left],
+    ['subscribed', 'disconnected: cancelHeartbeat startRecoveryTimer connect', left],
     ['disconnected', 'disconnected: connect', { type: 'connectDelay' }],
-    ['disconnected', 'disconnected: waitToConnect', { type: 'refused' }],
-    ['disconnected', 'subscribing: stopWaiting stopConnecting subscribe', { type: 'connected' }],
-    ['disconnected', 'shuttingDown: stopWaiting stopConnecting callShutdown', { type: 'recoveryTimeout' }],
+    ['disconnected', 'disconnected: startConnectDelay', { type: 'refused' }],
+    ['disconnected', 'subscribing: cancelRecoveryTimer cancelConnectDelay subscribe', { type: 'connected' }],
+    ['disconnected', 'shuttingDown: cancelRecoveryTimer cancelConnectDelay callShutdown', { type: 'recoveryTimeout' }],
     ['subscribed', 'shuttingDown: cancelHeartbeat callShutdown', { type: 'SHUTDOWN' }],
     ['shuttingDown', 'shuttingDown: callAcknowledged', { type: 'ACKNOWLEDGED' }],
   ])('of a checkpointing framework in %s: %s', (state, next, event) => {
@@ -85,8 +85,8 @@ describe('executors', () => {
     ['running', 'killing: killOverdue', { type: 'maxCompletionTime' }],
     ['running', 'killing:', { type: 'unhealthy' }],
     ['running', 'ended: reportEnd waitToExit', { type: 'exit' }],
-    ['killing', 'killing: shorten', { type: 'killTask' }],
-    ['killing', 'killing: killHard', { type: 'killGrace' }],
+    ['killing', 'killing: shortenGrace', { type: 'killTask' }],
+    ['killing', 'killing: sendSigkill', { type: 'killGrace' }],
     ['killing', 'ended: reportEnd waitToExit', { type: 'exit' }],
     ['ended', 'gone: stopDriver', { type: 'selfExit' }],
     ['ended', '-', { type: 'killTask' }],
@@ -112,11 +112,11 @@ describe("a task's process", () => {
   const stubborn = rows(taskMachine, { ...facts, ignoresSigterm: true })
 
   it('ends by itself, by a signal, or only by SIGKILL', () => {
-    expect(meek('created', { type: 'fork', body: { command: 'sleep 1' } })).toBe('running: startClock')
-    expect(meek('running', { type: 'run' })).toBe('ended: stopClock reap')
-    expect(meek('running', { type: 'SIGTERM' })).toBe('ended: stopClock reap')
+    expect(meek('created', { type: 'fork', body: { command: 'sleep 1' } })).toBe('running: startTimers')
+    expect(meek('running', { type: 'run' })).toBe('ended: cancelTimers startReapTimer')
+    expect(meek('running', { type: 'SIGTERM' })).toBe('ended: cancelTimers startReapTimer')
     expect(stubborn('running', { type: 'SIGTERM' })).toBe('-')
-    expect(stubborn('running', { type: 'SIGKILL' })).toBe('ended: stopClock reap')
-    expect(meek('ended', { type: 'reap' })).toBe('reaped: tellParent')
+    expect(stubborn('running', { type: 'SIGKILL' })).toBe('ended: cancelTimers startReapTimer')
+    expect(meek('ended', { type: 'reap' })).toBe('reaped: reportExitToParent')
   })
 })

@@ -13,12 +13,12 @@ import { checkHealth } from './verdict.ts'
 import { recordCause } from '../causes.ts'
 import { beginSupervising, finishAtOnce, forkTask, launch, sendStatus } from './supervise.ts'
 import { countAcknowledged, reportEnd, stopDriver, waitToExit } from './exit.ts'
-import { kill, killGraceMs, killHard, killOverdue, selfKillGraceMs } from './kill.ts'
+import { kill, killGraceMs, sendSigkill, killOverdue, selfKillGraceMs } from './kill.ts'
 
 const multi = setupMachine<typeof EFFECTS>()
 
 const taskEvents = {
-  killGrace: { actions: 'killHard' },
+  killGrace: { actions: 'sendSigkill' },
   healthCheck: { actions: 'checkHealth' },
   maxCompletionTime: { actions: 'killOverdue' },
   killTask: { actions: 'kill' },
@@ -59,10 +59,10 @@ export const defaultMachine = multi.createMachine({
       on: {
         ...taskEvents,
         registered: { actions: 'resumeChecks' },
-        launchTaskGroup: { actions: 'launchGroup' },
-        containerLaunch: { actions: 'runGroup' },
+        launchTaskGroup: { actions: 'launchContainers' },
+        containerLaunch: { actions: 'startGroupTasks' },
         exit: { actions: 'reportEndInGroup' },
-        lastEnded: 'leaving',
+        lastEnded: 'leaving', // No task is left, or none can be reached without the agent.
         shutdown: 'shuttingDown',
       },
     },
@@ -88,7 +88,7 @@ function withTask(act: (api: ExecutorApi, task: SupervisedTask, event: SimEvent)
  * Sends TASK_STARTING for each task, and waits until the agent has launched their containers. A KILL is ignored until
  * then. Source: default_executor.cpp, _launchGroup, kill.
  */
-function launchGroup(api: ExecutorApi, event: Received<'executor', 'launchTaskGroup'>): void {
+function launchContainers(api: ExecutorApi, event: Received<'executor', 'launchTaskGroup'>): void {
   const { tasks } = event.body.taskGroup
   for (const { taskId } of tasks) sendStatus(api, taskId, 'TASK_STARTING')
   const launches = tasks.map((task) => beginNestedLaunch(api, task))
@@ -102,7 +102,7 @@ function launchGroup(api: ExecutorApi, event: Received<'executor', 'launchTaskGr
  * down, the containers cannot be launched, and the executor ends. Simplified: nested containers are forks. Source:
  * default_executor.cpp, __launchGroup.
  */
-function runGroup(api: ExecutorApi, event: SimEvent): void {
+function startGroupTasks(api: ExecutorApi, event: SimEvent): void {
   const launches = event['launches'] as readonly NestedLaunch[]
   const taskIds = launches.map(({ task }) => task.taskId)
   for (const taskId of taskIds) endNestedLaunch(api, taskId)
@@ -158,8 +158,8 @@ const EFFECTS = {
   launch: on('launchTask', (api, { body }) => {
     if (!finishAtOnce(api, body.task)) launch(api, body.task)
   }),
-  launchGroup: on('launchTaskGroup', launchGroup),
-  runGroup,
+  launchContainers: on('launchTaskGroup', launchContainers),
+  startGroupTasks,
   /** Returns a framework message to its sender, as Mesos' example executors do. */
   echo: on('frameworkMessage', (api, { body: { data } }) => {
     api.send(api.data.input.driver, 'sendFrameworkMessage', { data })
@@ -168,7 +168,7 @@ const EFFECTS = {
     const task = api.data.tasks.get(body.taskId)
     if (task) kill(api, task, killGraceMs(api, task, body.killPolicy))
   }),
-  killHard: withTask(killHard),
+  sendSigkill: withTask(sendSigkill),
   killOverdue: withTask(killOverdue),
   killAll,
   checkHealth: withTask(checkHealth),

@@ -64,23 +64,23 @@ export const NESTED_CONTAINER: Definition = defineComponent<ExecutorApi>({
   effects: {},
 })
 
-function machineOf(api: ExecutorApi, taskId: string): string {
+function containerMachineId(api: ExecutorApi, taskId: string): string {
   return `${api.id}/container:${taskId}`
 }
 
 function downloadsOf(api: ExecutorApi, { taskId, container, command }: TaskInfo): Downloads {
-  const { agent, fetchMs, pulls = [] } = api.data.input
+  const { agent, fetchMs: fetchRangeMs, pulls = [] } = api.data.input
   // `pulls` covers the tasks that the executor started with. A later task reuses the pull of the same image.
   const ownPull = pulls.find((pull) => pull.taskId === taskId)
   const pull = ownPull ?? pulls.find(({ image }) => image === container?.image)
-  const leftMs = Math.max(0, (pull?.endsAt ?? 0) - api.now)
-  if (pull?.fails === true) return { pullMs: leftMs, fetchMs: null, failing: 'pull' }
-  const pullMs = ownPull || leftMs > 0 ? leftMs : null
+  const pullLeftMs = Math.max(0, (pull?.endsAt ?? 0) - api.now)
+  if (pull?.fails === true) return { pullMs: pullLeftMs, fetchMs: null, failing: 'pull' }
+  const pullMs = ownPull || pullLeftMs > 0 ? pullLeftMs : null
   const uris = command?.uris ?? []
   if (uris.length === 0) return { pullMs, fetchMs: null, failing: null }
   const { steps: failingSteps } = injectedFailures(api, agent, command)
-  const totalMs = uris.reduce((sum) => sum + nextInt(api.rng, ...fetchMs), 0) // `fetchMs` is [min, max] per URI.
-  return { pullMs, fetchMs: totalMs, failing: failingSteps.includes('fetch') ? 'fetch' : null }
+  const totalFetchMs = uris.reduce((sum) => sum + nextInt(api.rng, ...fetchRangeMs), 0)
+  return { pullMs, fetchMs: totalFetchMs, failing: failingSteps.includes('fetch') ? 'fetch' : null }
 }
 
 /** Decides the launch's duration and outcome at once. The spawned machine only shows the downloads' progress. */
@@ -89,7 +89,8 @@ export function beginNestedLaunch(api: ExecutorApi, task: TaskInfo): NestedLaunc
   const downloads = downloadsOf(api, task)
   const { pullMs, fetchMs, failing } = downloads
   endNestedLaunch(api, task.taskId) // Removes the machine of an earlier launch with this task id.
-  if (pullMs !== null || fetchMs !== null) api.spawn(NESTED_CONTAINER.kind, machineOf(api, task.taskId), downloads)
+  if (pullMs !== null || fetchMs !== null)
+    api.spawn(NESTED_CONTAINER.kind, containerMachineId(api, task.taskId), downloads)
   const downloadMs = (pullMs ?? 0) + (fetchMs ?? 0)
   if (failing === 'pull') return { task, durationMs: downloadMs, error: MANIFEST_ERROR }
   if (failing === 'fetch') return { task, durationMs: downloadMs, error: fetchError(api.uuid()) }
@@ -97,5 +98,5 @@ export function beginNestedLaunch(api: ExecutorApi, task: TaskInfo): NestedLaunc
 }
 
 export function endNestedLaunch(api: ExecutorApi, taskId: string): void {
-  if (api.hasMachine(machineOf(api, taskId))) api.removeMachine(machineOf(api, taskId))
+  if (api.hasMachine(containerMachineId(api, taskId))) api.removeMachine(containerMachineId(api, taskId))
 }

@@ -5,7 +5,7 @@ import { setupMachine } from '../define.ts'
 import { type ExecutorApi, withTask, defineExecutor } from './data.ts'
 import { checkHealth } from './verdict.ts'
 import { countAcknowledged, onExit, stopDriver, waitToExit } from './exit.ts'
-import { kill, killHard, killOverdue, onKill, shortenGrace } from './kill.ts'
+import { kill, sendSigkill, killOverdue, onKill, shortenGrace } from './kill.ts'
 import { launch } from './supervise.ts'
 
 /**
@@ -28,15 +28,15 @@ export const singleMachine = setupMachine<typeof EFFECTS>().createMachine({
         shutdown: { target: 'killing', actions: 'killInShutdown' },
         maxCompletionTime: { target: 'killing', actions: 'killOverdue' },
         healthCheck: { actions: 'checkHealth' },
-        unhealthy: 'killing',
+        unhealthy: 'killing', // `checkHealth` has begun the kill.
         exit: { target: 'ended', actions: 'reportEnd' },
       },
     },
     killing: {
       on: {
-        killTask: { actions: 'shorten' },
-        shutdown: { actions: 'shortenInShutdown' },
-        killGrace: { actions: 'killHard' },
+        killTask: { actions: 'shortenGrace' },
+        shutdown: { actions: 'shortenGraceInShutdown' },
+        killGrace: { actions: 'sendSigkill' },
         exit: { target: 'ended', actions: 'reportEnd' },
       },
     },
@@ -47,18 +47,18 @@ export const singleMachine = setupMachine<typeof EFFECTS>().createMachine({
 })
 
 /** Grace period of the task in a shutdown: shorter than the agent's grace period for the executor. */
-function shutdownGrace(api: ExecutorApi): number {
+function taskShutdownGraceMs(api: ExecutorApi): number {
   return Math.max(0, api.data.input.shutdownGraceMs - SHUTDOWN_MARGIN_MS)
 }
 
 const EFFECTS = {
   launch: on('launchTask', (api, { body }: Received<'executor', 'launchTask'>) => launch(api, body.task)),
   kill: onKill(kill),
-  killInShutdown: withTask((api, task) => kill(api, task, shutdownGrace(api))),
+  killInShutdown: withTask((api, task) => kill(api, task, taskShutdownGraceMs(api))),
   killOverdue: withTask(killOverdue),
-  shorten: onKill(shortenGrace),
-  shortenInShutdown: withTask((api, task) => shortenGrace(api, task, shutdownGrace(api))),
-  killHard: withTask(killHard),
+  shortenGrace: onKill(shortenGrace),
+  shortenGraceInShutdown: withTask((api, task) => shortenGrace(api, task, taskShutdownGraceMs(api))),
+  sendSigkill: withTask(sendSigkill),
   checkHealth: withTask(checkHealth),
   reportEnd: onExit,
   waitToExit,

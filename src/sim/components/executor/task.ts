@@ -18,7 +18,7 @@ export interface TaskProcessInput {
   readonly memoryKillMs?: number
 }
 
-/** State of the process, read by its executor's health checks and by actions. */
+/** State of the process, read by its executor's health checks and by scenario actions. */
 export interface TaskProcess extends TaskProcessInput, ProcessBehaviour {
   readonly runMs: number | null
   readonly exitCode: number | null
@@ -33,6 +33,15 @@ export interface TaskProcess extends TaskProcessInput, ProcessBehaviour {
 /** How often Mesos polls for ended child processes, as long as it watches at most 50. Source: reap.cpp. */
 export const REAP_INTERVAL_MS = 100
 
+// Events and timers, with the names that traces contain. A timer without an event of its own sends its name.
+const RUN_TIME_ELAPSED = 'run'
+const SHUTDOWN_FINISHED = 'shutDown'
+const REAPED = 'reap'
+const HEALTHY_TIMER = 'run healthy'
+const READY_TIMER = 'run ready'
+const SHUTDOWN_TIMER = 'run shutdown'
+
+/** The actions here change the context. All others are in `EFFECTS` below. */
 const task = setupMachine<typeof EFFECTS, TaskProcess, TaskProcessInput>().extend({
   actions: {
     readCommand: assign(({ context: { exit }, event }) => {
@@ -43,11 +52,11 @@ const task = setupMachine<typeof EFFECTS, TaskProcess, TaskProcessInput>().exten
       const run = exitsEarly ? { ...script, runMs: exit.afterMs, exitCode: exit.exitCode } : script
       return { ...run, ...behaviour, healthy: behaviour.healthyAfterMs === 0, ready: behaviour.readyAfterMs === 0 }
     }),
-    endWith: assign({ exitCode: ({ event }) => event['exitCode'] as number, signal: null }),
-    terminate: assign({ exitCode: null, signal: 'Terminated' }),
-    kill: assign({ exitCode: null, signal: 'Killed' }),
-    noteMemoryLimit: assign({ exitCode: null, signal: 'Killed', outOfMemory: true }),
-    noteHealth: assign(({ event }) => {
+    storeExitCode: assign({ exitCode: ({ event }) => event['exitCode'] as number, signal: null }),
+    storeSigterm: assign({ exitCode: null, signal: 'Terminated' }),
+    storeSigkill: assign({ exitCode: null, signal: 'Killed' }),
+    storeOutOfMemory: assign({ exitCode: null, signal: 'Killed', outOfMemory: true }),
+    storeHealth: assign(({ event }) => {
       const healthy = event['healthy'] === true
       return { healthy, ready: healthy }
     }),
@@ -56,7 +65,7 @@ const task = setupMachine<typeof EFFECTS, TaskProcess, TaskProcessInput>().exten
   },
   guards: {
     ignoresSigterm: ({ context }) => context.ignoresSigterm,
-    isSlow: ({ context }) => context.shutdownMs > 0,
+    hasShutdownDelay: ({ context }) => context.shutdownMs > 0,
   },
 })
 
@@ -78,36 +87,36 @@ export const taskMachine = task.createMachine({
   states: {
     created: { on: { fork: { target: 'running', actions: 'readCommand' } } },
     running: {
-      entry: 'startClock',
-      exit: 'stopClock',
+      entry: 'startTimers',
+      exit: 'cancelTimers',
       on: {
-        run: 'ended', // The timer of the command's duration has fired.
-        end: { target: 'ended', actions: 'endWith' }, // A scenario action ends the task.
+        [RUN_TIME_ELAPSED]: 'ended',
+        end: { target: 'ended', actions: 'storeExitCode' }, // A scenario action ends the task.
         SIGTERM: [
           { guard: 'ignoresSigterm' },
-          { guard: 'isSlow', actions: 'shutDown' },
-          { target: 'ended', actions: 'terminate' },
+          { guard: 'hasShutdownDelay', actions: 'startShutdownTimer' },
+          { target: 'ended', actions: 'storeSigterm' },
         ],
-        shutDown: { target: 'ended', actions: 'terminate' },
-        SIGKILL: { target: 'ended', actions: 'kill' },
-        memoryLimit: { target: 'ended', actions: 'noteMemoryLimit' },
-        setHealth: { actions: ['noteHealth', 'cancelHealthTimers'] },
+        [SHUTDOWN_FINISHED]: { target: 'ended', actions: 'storeSigterm' },
+        SIGKILL: { target: 'ended', actions: 'storeSigkill' },
+        memoryLimit: { target: 'ended', actions: 'storeOutOfMemory' },
+        setHealth: { actions: ['storeHealth', 'cancelHealthTimers'] },
         healthy: { actions: 'becomeHealthy' },
         ready: { actions: 'becomeReady' },
         'GET {path}': { actions: 'answerProbe' },
         connect: { actions: 'answerProbe' },
       },
     },
-    ended: { entry: 'reap', on: { reap: 'reaped' } },
-    reaped: { type: 'final', entry: 'tellParent' },
+    ended: { entry: 'startReapTimer', on: { [REAPED]: 'reaped' } },
+    reaped: { type: 'final', entry: 'reportExitToParent' },
   },
 })
 
 type TaskApi = Api<Record<string, never>, SentBy['task']>
 
-/** Called when an action has set the health: cancels the timers that would change it. */
+/** Called when a scenario action has set the health: cancels the timers that would change it. */
 function cancelHealthTimers(api: TaskApi): void {
-  for (const name of ['run healthy', 'run ready']) api.cancelTimer(name)
+  for (const name of [HEALTHY_TIMER, READY_TIMER]) api.cancelTimer(name)
 }
 
 /** Answers a scheduler's health or readiness check, which arrives over the network. */
@@ -122,26 +131,26 @@ function answerProbe(api: TaskApi, event: Received<'task', 'GET {path}' | 'conne
 
 const EFFECTS = {
   /** Starts the timers of the process. Without a duration it runs until it is killed. */
-  startClock: (api) => {
+  startTimers: (api) => {
     const { runMs, memoryKillMs, healthyAfterMs, readyAfterMs } = api.context as TaskProcess
-    if (runMs !== null) api.startTimer('run', runMs)
+    if (runMs !== null) api.startTimer(RUN_TIME_ELAPSED, runMs)
     if (memoryKillMs !== undefined) api.startTimer('memoryGrowth', memoryKillMs, { type: 'memoryLimit' })
-    if (healthyAfterMs) api.startTimer('run healthy', healthyAfterMs, { type: 'healthy' })
-    if (readyAfterMs) api.startTimer('run ready', readyAfterMs, { type: 'ready' })
+    if (healthyAfterMs) api.startTimer(HEALTHY_TIMER, healthyAfterMs, { type: 'healthy' })
+    if (readyAfterMs) api.startTimer(READY_TIMER, readyAfterMs, { type: 'ready' })
   },
-  stopClock: (api) => {
-    for (const name of ['run', 'run shutdown', 'memoryGrowth']) api.cancelTimer(name)
+  cancelTimers: (api) => {
+    for (const name of [RUN_TIME_ELAPSED, SHUTDOWN_TIMER, 'memoryGrowth']) api.cancelTimer(name)
     cancelHealthTimers(api)
   },
-  /** Starts the shutdown timer. A second SIGTERM has no effect. */
-  shutDown: (api) => {
+  /** A second SIGTERM has no effect. */
+  startShutdownTimer: (api) => {
     const { shutdownMs } = api.context as TaskProcess
-    if (api.timerDueAt('run shutdown') === null) api.startTimer('run shutdown', shutdownMs, { type: 'shutDown' })
+    if (api.timerDueAt(SHUTDOWN_TIMER) === null) api.startTimer(SHUTDOWN_TIMER, shutdownMs, { type: SHUTDOWN_FINISHED })
   },
   cancelHealthTimers,
   /** An ended process is a zombie until its parent detects it. */
-  reap: (api) => api.startTimer('reap', nextInt(api.rng, 0, REAP_INTERVAL_MS)),
-  tellParent: (api) => {
+  startReapTimer: (api) => api.startTimer(REAPED, nextInt(api.rng, 0, REAP_INTERVAL_MS)),
+  reportExitToParent: (api) => {
     const { taskId, parent, exitCode, signal, outOfMemory } = api.context as TaskProcess
     const cause = outOfMemory ? { outOfMemory } : {}
     api.send(parent, 'exit', { taskId, exitCode: signal === null ? (exitCode ?? 0) : null, signal, ...cause })

@@ -27,8 +27,8 @@ function noteStatus(api: ExternalApi, event: Received<'driver', 'UPDATE'>): void
 }
 
 export const EXTERNAL_EFFECTS = {
-  open: (api) => api.link(MASTER),
-  forward: (api, event) => {
+  linkMaster: (api) => api.link(MASTER),
+  sendCallToMaster: (api, event) => {
     const call = readCall(event['call'])
     if (call.ok && call.value) api.send(MASTER, call.value.type, call.value.body)
   },

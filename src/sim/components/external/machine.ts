@@ -7,7 +7,7 @@ import { MASTER } from '../detector.ts'
 import type { EXTERNAL_EFFECTS } from './external.ts'
 
 const external = setupMachine<typeof EXTERNAL_EFFECTS>().extend({
-  guards: { masterOf: ({ event }) => event.peer === MASTER },
+  guards: { isLinkToMaster: ({ event }) => event.peer === MASTER },
 })
 
 const closed = { target: '#external.closed' } as const
@@ -15,7 +15,7 @@ const closed = { target: '#external.closed' } as const
 export const externalMachine = external.createMachine({
   id: 'external',
   initial: 'connected',
-  entry: 'open',
+  entry: 'linkMaster',
   states: {
     connected: { on: { SUBSCRIBED: 'subscribed', 400: closed, 403: closed, 503: closed } },
     subscribed: {
@@ -34,9 +34,9 @@ export const externalMachine = external.createMachine({
     closed: { entry: 'exitSoon', on: { processExit: { actions: 'exit' } } },
   },
   on: {
-    call: { actions: 'forward' },
-    teardown: { target: '#external.leaving', actions: 'forward' },
+    call: { actions: 'sendCallToMaster' },
+    teardown: { target: '#external.leaving', actions: 'sendCallToMaster' },
     ERROR: closed,
-    exited: { guard: 'masterOf', ...closed },
+    exited: { guard: 'isLinkToMaster', ...closed },
   },
 })

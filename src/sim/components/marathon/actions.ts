@@ -28,7 +28,7 @@ function notLeading(api: ActionApi, { framework }: OnFramework): ActionRefusal |
   return isRestarting ? refuse('schedulerRestarting', { framework }) : refuse('schedulerDown', { framework })
 }
 
-const REQUEST: ActionDefinition<OnFramework> = { whyNot: notLeading, perform: passToClient }
+const SEND_AS_REQUEST: ActionDefinition<OnFramework> = { whyNot: notLeading, perform: passToClient }
 
 /** Scales or deletes an app. If the id is a pod's, sends the equivalent request to `/v2/pods`. */
 const ON_APP_OR_POD: ActionDefinition<ActionOf<'scaleApp'> | ActionOf<'destroyApp'>> = {
@@ -119,15 +119,15 @@ export function onTaskNamed<A extends Action & { readonly task: string; readonly
 
 /** The actions that only Marathon has. */
 export const MARATHON_ACTIONS = {
-  submitApp: REQUEST,
-  updateApp: REQUEST,
+  submitApp: SEND_AS_REQUEST,
+  updateApp: SEND_AS_REQUEST,
   submitGroup,
   cancelDeployment,
   scaleApp: ON_APP_OR_POD,
-  restartApp: REQUEST,
+  restartApp: SEND_AS_REQUEST,
   destroyApp: ON_APP_OR_POD,
-  resetDelay: REQUEST,
-  request: REQUEST,
+  resetDelay: SEND_AS_REQUEST,
+  request: SEND_AS_REQUEST,
 } satisfies Partial<ActionTable<ActionName>>
 
 function killRefusal(api: ActionApi, { framework, task, scale }: ActionOf<'killTask'>): ActionRefusal | null {

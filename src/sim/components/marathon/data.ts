@@ -37,7 +37,7 @@ export interface WaitingVersion {
   count: number
   /** Whether the version had no backoff at the last count. */
   isLaunchable: boolean
-  /** Number of the newest request for offers for one of these instances (`nextOfferRequest`). */
+  /** Number of the newest request for offers for one of these instances (`nextOfferRequestNumber`). */
   requestNumber: number
 }
 
@@ -65,7 +65,7 @@ export class LauncherEntry {
 }
 
 /** Newest request for offers by role; null if none is needed. Source: ReviveOffersState.scala, roleReviveVersions. */
-export type OffersWanted = ReadonlyMap<string, number | null>
+export type OfferDemand = ReadonlyMap<string, number | null>
 
 /**
  * State of suppress and revive: the roles for which offers are needed, and those that Mesos was notified of. Source:
@@ -79,9 +79,9 @@ export class ReviveState {
   /** Whether a change waits for the limiter. */
   isThrottled = false
   /** Changes that passed the limiter; Mesos is notified of them at the end of the event. */
-  readonly toAnnounce: OffersWanted[] = []
+  readonly toAnnounce: OfferDemand[] = []
   /** The demand that Mesos was last notified of. */
-  announced: OffersWanted = new Map()
+  announced: OfferDemand = new Map()
   /** All roles that any instance ever had. */
   readonly roles: Set<string>
   /** Number of requests for offers so far. */
@@ -156,7 +156,7 @@ export class MarathonData {
   // The launch queue and offers.
   /** Launchers by app. */
   readonly launchers = new Map<string, LauncherEntry>()
-  launchersMade = 0
+  launchersCreated = 0
   /** Number of launchable instances. The trace uses it to tell whether an offer was needed for a launch. */
   pending = 0
   /** Ids of the apps with a launchable instance, so that an offer need not look at all apps. */
@@ -284,7 +284,7 @@ export function nextVersion(api: MarathonApi): SimTime {
 }
 
 /** Numbers a new request for offers. A role whose newest number has changed is revived. */
-export function nextOfferRequest({ revive }: MarathonData): number {
+export function nextOfferRequestNumber({ revive }: MarathonData): number {
   revive.requestCount += 1
   return revive.requestCount
 }

@@ -25,7 +25,7 @@ export const deploymentMachine = deployment.createMachine({
     deploying: {
       entry: 'startStep',
       on: {
-        actionDone: { actions: 'noteDone' },
+        actionDone: { actions: 'markAppDone' },
         stepDone: [
           { guard: 'isLast', target: 'succeeded', actions: 'endStep' },
           { target: 'deploying', reenter: true, actions: 'endStep' },
@@ -38,7 +38,7 @@ export const deploymentMachine = deployment.createMachine({
   },
 })
 
-const ACTION_KINDS: Readonly<Record<DeploymentAction['action'], ActionKind | null>> = {
+const MACHINE_KIND_BY_ACTION: Readonly<Record<DeploymentAction['action'], ActionKind | null>> = {
   /** Exists for compatibility and does nothing. */
   StartApplication: null,
   ScaleApplication: 'scale',
@@ -76,7 +76,7 @@ export function cancelDeployment(api: MarathonApi, id: string): void {
 
 function startAction(api: MarathonApi, plan: DeploymentRecord, { action, app }: DeploymentAction): void {
   const { data } = api
-  const kind = ACTION_KINDS[action]
+  const kind = MACHINE_KIND_BY_ACTION[action]
   markAppChanged(data, app)
   const spec = plan.targets.get(app) ?? null
   if (spec) addHealthChecks(api, spec)
@@ -125,7 +125,7 @@ function endDeployment(api: MarathonApi, event: 'deployment_success' | 'deployme
  * The last effect of an action's own state machine, such as `marathon/scale:APP_ID`. Removes that state machine, then
  * notifies the deployment.
  */
-export function actionDone(api: MarathonApi): void {
+export function endAction(api: MarathonApi): void {
   const { data } = api
   const action = data.deploymentActions.get(api.id)
   if (!action) return
@@ -141,9 +141,10 @@ export const DEPLOYMENT_EFFECTS = {
     for (const { app } of actions) progress.unfinishedApps.add(app)
     for (const action of actions) startAction(api, plan, action)
   },
-  noteDone: (api, event) => {
+  markAppDone: (api, event) => {
     const { plan, progress } = ownStep(api)
-    if (!progress.unfinishedApps.delete(event['app'] as string) || progress.unfinishedApps.size > 0) return
+    const wasUnfinished = progress.unfinishedApps.delete(event['app'] as string)
+    if (!wasUnfinished || progress.unfinishedApps.size > 0) return
     api.sendEvent(api.id, { type: 'stepDone', last: progress.stepIndex === plan.steps.length - 1 })
   },
   endStep: (api) => {

@@ -16,6 +16,8 @@ import { type HealthResult, type KillOrder, refreshInstanceHealth, applyHealthRe
 import { notifyDeployment } from './progress.ts'
 import { noteUnhealthyKill } from './failures.ts'
 
+type ProbeResponse = Received<'scheduler', '200' | '503' | 'connected' | 'refused'>
+
 /** Maximum delay of the first round. */
 const FIRST_ROUND_MS = 5000
 const MAX_OPEN_PROBES = 100
@@ -30,12 +32,12 @@ export const healthMachine = setupMachine<typeof HEALTH_EFFECTS>().createMachine
   id: 'health',
   initial: 'added',
   states: {
-    added: { on: { begin: { target: 'checking', actions: 'awaitRound' } } },
+    added: { on: { begin: { target: 'checking', actions: 'scheduleNextRound' } } },
     checking: {
       on: {
-        healthCheck: { actions: ['probeAll', 'awaitRound'] },
-        probed: { actions: 'noteResult' },
-        probeTimeout: { actions: 'noteTimeout' },
+        healthCheck: { actions: ['probeAll', 'scheduleNextRound'] },
+        probed: { actions: 'onProbeResponse' },
+        probeTimeout: { actions: 'onProbeTimeout' },
       },
     },
     removed: { type: 'final' },
@@ -49,16 +51,16 @@ function ownCheck(api: MarathonApi): CheckEntry {
 }
 
 /** Whether the check is of an older version without instances: such a version never runs again. */
-function isIdle({ data }: MarathonApi, { app, version }: CheckEntry): boolean {
+function isObsolete({ data }: MarathonApi, { app, version }: CheckEntry): boolean {
   return (
     data.store.apps.get(app)?.version !== version &&
     !instancesOf(data, app).some(({ spec }) => spec.version === version)
   )
 }
 
-function awaitRound(api: MarathonApi): void {
+function scheduleNextRound(api: MarathonApi): void {
   const entry = ownCheck(api)
-  if (isIdle(api, entry)) return
+  if (isObsolete(api, entry)) return
   const intervalMs = entry.check.intervalSeconds * 1000
   const waitMs = entry.rounds === 0 ? Math.min(intervalMs, FIRST_ROUND_MS) : intervalMs
   entry.rounds += 1
@@ -73,7 +75,7 @@ function portOf({ task }: InstanceRecord, check: HealthCheck): number | null {
  * The timer names for a task's probes: `healthTimeout/TASK`, `healthTimeout/TASK/1`, … A probe is open as long as its
  * timeout timer runs. With a timeout above the interval several probes are open at once, and each takes a free name.
  */
-function timeoutNames({ timeoutSeconds, intervalSeconds }: HealthCheck, task: string): readonly string[] {
+function probeTimerNames({ timeoutSeconds, intervalSeconds }: HealthCheck, task: string): readonly string[] {
   const length = Math.min(MAX_OPEN_PROBES, Math.floor(timeoutSeconds / Math.max(1, intervalSeconds)) + 1)
   return Array.from({ length }, (_, slot) => `healthTimeout/${task}${slot === 0 ? '' : `/${slot}`}`)
 }
@@ -88,7 +90,7 @@ function probeAll(api: MarathonApi): void {
     const probe = { port: portOf(instance, entry.check), check: api.id }
     if (protocol === 'TCP') api.send(`task:${task}`, 'connect', { path: null, ...probe })
     else api.send(`task:${task}`, 'GET {path}', { path: path ?? '/', ...probe })
-    const freeTimer = timeoutNames(entry.check, task).find((name) => api.timerDueAt(name) === null)
+    const freeTimer = probeTimerNames(entry.check, task).find((name) => api.timerDueAt(name) === null)
     if (freeTimer)
       api.startTimer(freeTimer, timeoutSeconds * 1000, { type: 'probeTimeout', task }, { isBackground: true })
   }
@@ -125,11 +127,11 @@ function killUnhealthy(api: MarathonApi, instance: InstanceRecord, order: KillOr
 }
 
 export const HEALTH_EFFECTS = {
-  awaitRound,
+  scheduleNextRound,
   probeAll,
-  noteResult: (api: MarathonApi, event: SimEvent) => {
+  onProbeResponse: (api: MarathonApi, event: SimEvent) => {
     const task = event['task'] as string
-    const openProbes = timeoutNames(ownCheck(api).check, task).filter((name) => api.timerDueAt(name) !== null)
+    const openProbes = probeTimerNames(ownCheck(api).check, task).filter((name) => api.timerDueAt(name) !== null)
     // Responses carry no probe id, so a response is attributed to the newest open probe.
     const [newest] = openProbes.sort((a, b) => Number(api.timerDueAt(b)) - Number(api.timerDueAt(a)))
     if (newest === undefined) return
@@ -137,7 +139,7 @@ export const HEALTH_EFFECTS = {
     const cause = FAILURE_CAUSES[event['status'] as string]
     recordProbeResult(api, task, cause === undefined ? { passed: true } : { passed: false, cause })
   },
-  noteTimeout: (api: MarathonApi, event: SimEvent) => {
+  onProbeTimeout: (api: MarathonApi, event: SimEvent) => {
     const task = event['task'] as string
     recordProbeResult(api, task, { passed: false, cause: timeoutText(ownCheck(api).check, instanceOfTask(api, task)) })
   },
@@ -156,7 +158,7 @@ function timeoutText(check: HealthCheck, instance: InstanceRecord | undefined): 
 }
 
 /** Passes the response of a task to the check that sent the probe. */
-export function probed(api: MarathonApi, event: Received<'scheduler', '200' | '503' | 'connected' | 'refused'>): void {
+export function routeProbeResult(api: MarathonApi, event: ProbeResponse): void {
   const { check } = event.body
   const task = (event.from ?? '').slice('task:'.length)
   api.sendEvent(check, { type: 'probed', task, status: event.type })

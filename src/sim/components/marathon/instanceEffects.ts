@@ -35,7 +35,7 @@ export function provision(api: MarathonApi, event: SimEvent): void {
 }
 
 /** Called after a transition of the instance's machine: stores the change, then updates all that depends on it. */
-export function changed(api: MarathonApi, event: SimEvent): void {
+export function applyChange(api: MarathonApi, event: SimEvent): void {
   const instance = ownInstance(api)
   const condition = api.stateOf(api.id)
   if (condition === null) return

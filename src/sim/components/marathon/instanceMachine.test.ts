@@ -43,7 +43,7 @@ const CONDITIONS: readonly (readonly [state: string, reason: string | null, cond
 describe('an instance', () => {
   it.each(CONDITIONS)('after %s (%s) is %s, from every active condition', (type, reason, condition) => {
     for (const from of ACTIVE) {
-      expect(step(instanceMachine, from, { type, reason })).toEqual([condition, 'changed'])
+      expect(step(instanceMachine, from, { type, reason })).toEqual([condition, 'applyChange'])
     }
   })
 
@@ -54,7 +54,7 @@ describe('an instance', () => {
   })
 
   it.each(['Scheduled', ...TERMINAL])('that is %s can be provisioned', (condition) => {
-    expect(step(instanceMachine, condition, { type: 'provision' })).toEqual(['Provisioned', 'provision', 'changed'])
+    expect(step(instanceMachine, condition, { type: 'provision' })).toEqual(['Provisioned', 'provision', 'applyChange'])
   })
 
   it.each(ACTIVE)('that is %s is not provisioned', (condition) => {
@@ -64,8 +64,8 @@ describe('an instance', () => {
   it('is inactive before it is expunged, when Mesos reports it as unreachable again', () => {
     const described = (isInactive: boolean) =>
       step(instanceMachine, 'Unreachable', { type: 'TASK_UNREACHABLE', isInactive })
-    expect(described(true)).toEqual(['UnreachableInactive', 'changed'])
-    expect(described(false)).toEqual(['Unreachable', 'changed'])
+    expect(described(true)).toEqual(['UnreachableInactive', 'applyChange'])
+    expect(described(false)).toEqual(['Unreachable', 'applyChange'])
   })
 
   it.each([
@@ -74,16 +74,16 @@ describe('an instance', () => {
     ['TASK_LOST', 'REASON_INVALID_OFFERS', 'Gone'],
   ])('with a timeout of 0 s is given up by %s %s as %s', (type, reason, condition) => {
     const event = { type, reason, isInactive: true }
-    expect(step(instanceMachine, 'Running', event)).toEqual([condition, 'changed'])
+    expect(step(instanceMachine, 'Running', event)).toEqual([condition, 'applyChange'])
   })
 
   it('with a reservation on an agent that is gone waits for another offer', () => {
     for (const from of ACTIVE)
       expect(step(instanceMachine, from, { type: 'TASK_GONE_BY_OPERATOR', reserved: true })).toEqual([
         'Scheduled',
-        'changed',
+        'applyChange',
       ])
-    expect(step(instanceMachine, 'Running', { type: 'TASK_GONE', reserved: true })).toEqual(['Gone', 'changed'])
+    expect(step(instanceMachine, 'Running', { type: 'TASK_GONE', reserved: true })).toEqual(['Gone', 'applyChange'])
   })
 
   it.each(['Scheduled', ...ACTIVE, ...TERMINAL])('is restored from the store as %s, without effects', (condition) => {
@@ -97,7 +97,7 @@ describe('a launcher', () => {
 
   it('matches offers exactly while an instance may be launched', () => {
     expect(step(launcherMachine, 'idle', count(2, 1))).toEqual(['matching'])
-    expect(step(launcherMachine, 'idle', count(2, 0))).toEqual(['backingOff', 'awaitBackoff'])
+    expect(step(launcherMachine, 'idle', count(2, 0))).toEqual(['backingOff', 'armBackoff'])
     expect(step(launcherMachine, 'matching', count(0, 0))).toEqual(['idle', 'forgetStatistics'])
   })
 
@@ -105,9 +105,9 @@ describe('a launcher', () => {
     expect(step(launcherMachine, 'backingOff', count(1, 0))).toEqual([
       'backingOff',
       'chart.cancel backoff',
-      'awaitBackoff',
+      'armBackoff',
     ])
-    expect(step(launcherMachine, 'backingOff', { type: 'backoff' })).toEqual(['backingOff', 'backoffOver'])
+    expect(step(launcherMachine, 'backingOff', { type: 'backoff' })).toEqual(['backingOff', 'refreshLauncher'])
   })
 })
 
@@ -123,7 +123,7 @@ describe('a deployment', () => {
   it('runs its steps in sequence', () => {
     const done = (last: boolean) => ({ type: 'stepDone', last })
     expect(step(deploymentMachine, 'planned', { type: 'begin', last: false })).toEqual(['deploying', 'startStep'])
-    expect(step(deploymentMachine, 'deploying', { type: 'actionDone' })).toEqual(['deploying', 'noteDone'])
+    expect(step(deploymentMachine, 'deploying', { type: 'actionDone' })).toEqual(['deploying', 'markAppDone'])
     expect(step(deploymentMachine, 'deploying', done(false))).toEqual(['deploying', 'endStep', 'startStep'])
     expect(step(deploymentMachine, 'deploying', done(true))).toEqual(['succeeded', 'endStep', 'succeed'])
   })
@@ -136,7 +136,7 @@ describe('a deployment', () => {
   it('scales down before it scales up', () => {
     expect(step(scaleMachine, 'planned', { type: 'begin' })).toEqual(['killing', 'killSurplus'])
     expect(step(scaleMachine, 'killing', { type: 'noneLeft' })).toEqual(['starting', 'startMissing'])
-    expect(step(scaleMachine, 'starting', { type: 'recount' })).toEqual(['starting', 'recount'])
+    expect(step(scaleMachine, 'starting', { type: 'recount' })).toEqual(['starting', 'replaceLostInstances'])
     expect(step(scaleMachine, 'starting', { type: 'allReady' })).toEqual(['scaled', 'chart.cancel recount', 'finish'])
   })
 })

@@ -19,19 +19,19 @@ const MAY_COME_BACK: ReadonlySet<unknown> = new Set([
 
 const instance = setupMachine<typeof INSTANCE_EFFECTS, InstanceInput>().extend({
   guards: {
-    was: ({ context }, { condition }: { readonly condition: string }) => context.condition === condition,
+    wasStoredAs: ({ context }, { condition }: { readonly condition: string }) => context.condition === condition,
     mayComeBack: ({ event }) => MAY_COME_BACK.has(event['reason']),
     // The sender sets `isInactive` once the task has been unreachable for the app's `inactiveAfterSeconds`.
     isInactive: ({ event }) => event['isInactive'] === true,
-    inactiveLost: ({ event }) => event['isInactive'] === true && MAY_COME_BACK.has(event['reason']),
-    reserved: ({ event }) => event['reserved'] === true,
+    isInactiveButMayComeBack: ({ event }) => event['isInactive'] === true && MAY_COME_BACK.has(event['reason']),
+    hasReservation: ({ event }) => event['reserved'] === true,
     taskUnknown: ({ event }) => event['reason'] === 'REASON_TASK_UNKNOWN',
   },
 })
 
-const to = <const T extends string>(target: T) => ({ target, actions: 'changed' }) as const
+const to = <const T extends string>(target: T) => ({ target, actions: 'applyChange' }) as const
 
-const UPDATES = {
+const ON_STATUS_UPDATE = {
   TASK_STAGING: to('Staging'),
   TASK_STARTING: to('Starting'),
   TASK_RUNNING: to('Running'),
@@ -43,31 +43,31 @@ const UPDATES = {
   TASK_UNREACHABLE: [{ guard: 'isInactive', ...to('UnreachableInactive') }, to('Unreachable')],
   TASK_GONE: to('Gone'),
   // The agent will not return, so its reservation is lost: the instance is scheduled again without a failure.
-  TASK_GONE_BY_OPERATOR: [{ guard: 'reserved', ...to('Scheduled') }, to('Gone')],
+  TASK_GONE_BY_OPERATOR: [{ guard: 'hasReservation', ...to('Scheduled') }, to('Gone')],
   TASK_DROPPED: to('Dropped'),
   TASK_UNKNOWN: to('Unknown'),
   TASK_LOST: [
-    { guard: 'inactiveLost', ...to('UnreachableInactive') },
+    { guard: 'isInactiveButMayComeBack', ...to('UnreachableInactive') },
     { guard: 'mayComeBack', ...to('Unreachable') },
     { guard: 'taskUnknown', ...to('Unknown') },
     to('Gone'),
   ],
 } as const
 
-const launched = { on: UPDATES } as const
-const provision = { target: 'Provisioned', actions: ['provision', 'changed'] } as const
+const followsUpdates = { on: ON_STATUS_UPDATE } as const
+const provision = { target: 'Provisioned', actions: ['provision', 'applyChange'] } as const
 /** An ended instance can be launched again; `reschedule` starts a stopped one again on its reservation. */
 const launchable = { on: { provision, reschedule: to('Scheduled') } } as const
 
 /** The conditions of an instance that has had a task. */
 const CONDITIONS = {
-  Provisioned: launched,
-  Staging: launched,
-  Starting: launched,
-  Running: launched,
-  Killing: launched,
-  Unreachable: launched,
-  UnreachableInactive: launched,
+  Provisioned: followsUpdates,
+  Staging: followsUpdates,
+  Starting: followsUpdates,
+  Running: followsUpdates,
+  Killing: followsUpdates,
+  Unreachable: followsUpdates,
+  UnreachableInactive: followsUpdates,
   Finished: launchable,
   Killed: launchable,
   Failed: launchable,
@@ -86,7 +86,7 @@ export const instanceMachine = instance.createMachine({
     stored: {
       always: [
         ...Object.keys(CONDITIONS).map((condition) => ({
-          guard: { type: 'was' as const, params: { condition } },
+          guard: { type: 'wasStoredAs' as const, params: { condition } },
           target: condition,
         })),
         { target: 'Scheduled' as const },

@@ -16,7 +16,7 @@ import {
   instancesOf,
   isInDeployment,
   markAppChanged,
-  nextOfferRequest,
+  nextOfferRequestNumber,
 } from './data.ts'
 import { type Goal, type InstanceRecord, newInstance, type RunSpec, type TaskRecord } from './store.ts'
 import { isActive, isLive, isLost, isTerminalCondition, unreachableSince } from './conditions.ts'
@@ -45,12 +45,12 @@ export function restoreInstance(api: MarathonApi, instance: InstanceRecord): voi
  * Source: LaunchQueueActor.scala.
  */
 export function schedule(api: MarathonApi, spec: RunSpec, count: number): void {
-  const reusable = instancesOf(api.data, spec.app.id).filter(isStopped).slice(0, count)
+  const reusable = instancesOf(api.data, spec.app.id).filter(isStoppedOnReservation).slice(0, count)
   for (const instance of reusable) reschedule(api, instance, spec)
   for (let n = reusable.length; n < count; n += 1) createInstance(api, spec)
 }
 
-function isStopped({ goal, condition, reservation }: InstanceRecord): boolean {
+function isStoppedOnReservation({ goal, condition, reservation }: InstanceRecord): boolean {
   return goal === 'Stopped' && reservation !== null && isTerminalCondition(condition)
 }
 
@@ -92,11 +92,11 @@ function trackReservation(data: MarathonData, instance: InstanceRecord): void {
   const { id, reservation, spec } = instance
   if (reservation !== null && reservation.timeoutAt !== null) data.unusedReservations.add(id)
   else data.unusedReservations.delete(id)
-  const isLeftover = reservation !== null && instance.goal === 'Decommissioned' && !isActive(instance)
-  if (!isLeftover) data.reservationsToFree.delete(id)
+  const mustBeReleased = reservation !== null && instance.goal === 'Decommissioned' && !isActive(instance)
+  if (!mustBeReleased) data.reservationsToFree.delete(id)
   else if (!data.reservationsToFree.has(id)) {
     data.reservationsToFree.set(id, spec.app.role)
-    data.revive.releaseRequests.set(spec.app.role, nextOfferRequest(data))
+    data.revive.releaseRequests.set(spec.app.role, nextOfferRequestNumber(data))
   }
 }
 
@@ -157,8 +157,8 @@ export function expunge(api: MarathonApi, instance: InstanceRecord): void {
   data.appsToScale.add(app)
   markAppChanged(data, app)
   notifyDeployment(api, instance)
-  const isLast = data.instancesByApp.get(app)?.size === 0
-  if (isLast && !data.store.apps.has(app) && !isInDeployment(data, app)) dropLauncher(api, app)
+  const wasLastInstance = data.instancesByApp.get(app)?.size === 0
+  if (wasLastInstance && !data.store.apps.has(app) && !isInDeployment(data, app)) dropLauncher(api, app)
 }
 
 /**

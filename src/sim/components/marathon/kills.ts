@@ -6,7 +6,7 @@ import { setupMachine } from '../define.ts'
 import { isLive } from './conditions.ts'
 import { type MarathonApi, type MarathonData, endMachine, subjectIdOf } from './data.ts'
 import type { InstanceRecord } from './store.ts'
-import { openTaskIds } from './podState.ts'
+import { unfinishedTaskIds } from './podState.ts'
 import type { KillReason } from '#model/trace/causes.ts'
 import { recordCause } from '../causes.ts'
 
@@ -22,19 +22,19 @@ export const killMachine = setupMachine<typeof KILL_EFFECTS>().createMachine({
   on: { taskEnded: '.done' },
 })
 
-function machineOf(data: MarathonData, task: string): string {
+function killMachineId(data: MarathonData, task: string): string {
   return `${data.id}/kill:${task}`
 }
 
 /** Records why the task of an instance is to end. The first reason counts. */
 export function noteKillReason(api: MarathonApi, { task }: InstanceRecord, reason: KillReason): void {
   const { framework } = api.data
-  for (const id of task ? openTaskIds(task) : []) recordCause(api, { note: 'kill', framework, task: id, reason })
+  for (const id of task ? unfinishedTaskIds(task) : []) recordCause(api, { note: 'kill', framework, task: id, reason })
 }
 
-/** Kills the task of an instance. A kill in flight is not repeated here. */
+/** Kills an instance's task, or a pod's unfinished tasks. A kill in flight is not repeated here. */
 export function killTask(api: MarathonApi, { task }: InstanceRecord): void {
-  for (const id of task ? openTaskIds(task) : []) killById(api, id)
+  for (const id of task ? unfinishedTaskIds(task) : []) killById(api, id)
 }
 
 /** Takes over the kills of an earlier leader. The driver is not connected yet, so only their retries reach Mesos. */
@@ -53,7 +53,7 @@ function killById(api: MarathonApi, task: string): void {
   const { data } = api
   if (data.queuedKills.has(task) || data.killsInFlight.has(task)) return
   data.queuedKills.add(task)
-  api.spawn('marathon/kill', machineOf(data, task), /* input */ null)
+  api.spawn('marathon/kill', killMachineId(data, task), /* input */ null)
   issueKills(api)
 }
 
@@ -63,15 +63,16 @@ function issueKills(api: MarathonApi): void {
     if (data.killsInFlight.size >= data.spec.flags.killChunkSize) return
     data.queuedKills.delete(task)
     data.killsInFlight.add(task)
-    api.sendEvent(machineOf(data, task), { type: 'issue' })
+    api.sendEvent(killMachineId(data, task), { type: 'issue' })
   }
 }
 
 /** Called when the task has ended or is unknown. */
 export function finishKill(api: MarathonApi, task: string): void {
   const { data } = api
-  if (!data.killsInFlight.delete(task) && !data.queuedKills.delete(task)) return
-  endMachine(api, machineOf(data, task), 'taskEnded')
+  const wasBeingKilled = data.killsInFlight.delete(task) || data.queuedKills.delete(task)
+  if (!wasBeingKilled) return
+  endMachine(api, killMachineId(data, task), 'taskEnded')
   issueKills(api)
 }
 

@@ -17,7 +17,7 @@ import {
   type MarathonData,
   subjectIdOf,
   markAppChanged,
-  nextOfferRequest,
+  nextOfferRequestNumber,
 } from './data.ts'
 import type { InstanceRecord } from './store.ts'
 import { isScheduled } from './conditions.ts'
@@ -37,7 +37,7 @@ export const launcherMachine = launcherSetup.createMachine({
   initial: 'idle',
   states: {
     idle: { entry: 'forgetStatistics' },
-    backingOff: { entry: 'awaitBackoff', exit: cancel('backoff'), on: { backoff: { actions: 'backoffOver' } } },
+    backingOff: { entry: 'armBackoff', exit: cancel('backoff'), on: { backoff: { actions: 'refreshLauncher' } } },
     matching: {},
     removed: { type: 'final' },
   },
@@ -55,8 +55,8 @@ function ensureLauncher(api: MarathonApi, app: string): LauncherEntry {
   const { data } = api
   const known = data.launchers.get(app)
   if (known) return known
-  data.launchersMade += 1
-  const launcher = new LauncherEntry(app, data.launchersMade)
+  data.launchersCreated += 1
+  const launcher = new LauncherEntry(app, data.launchersCreated)
   data.launchers.set(app, launcher)
   api.spawn('marathon/launcher', launcherMachineId(data, app), null)
   return launcher
@@ -78,7 +78,7 @@ function enqueue({ data, now }: MarathonApi, launcher: LauncherEntry, { id, spec
   const newVersion = () => ({ spec, count: 0, isLaunchable: !isDelayed(data, spec, now), requestNumber: 0 })
   const version = getOrAdd(launcher.versions, spec.version, newVersion)
   version.count += 1
-  version.requestNumber = nextOfferRequest(data)
+  version.requestNumber = nextOfferRequestNumber(data)
   launcher.scheduled.set(id, spec.version)
   setLaunchable(data, launcher, id, version.isLaunchable)
 }
@@ -103,7 +103,7 @@ export function refreshLauncher(api: MarathonApi, app: string): void {
     if (isLaunchable === version.isLaunchable) continue
     isChanged = true
     version.isLaunchable = isLaunchable
-    if (isLaunchable) version.requestNumber = nextOfferRequest(data)
+    if (isLaunchable) version.requestNumber = nextOfferRequestNumber(data)
     for (const [id, instanceVersion] of launcher.scheduled)
       if (instanceVersion === versionKey) setLaunchable(data, launcher, id, isLaunchable)
   }
@@ -133,14 +133,14 @@ function setLaunchable(data: MarathonData, launcher: LauncherEntry, id: string, 
 
 /**
  * Called when an instance makes progress. Only with `asImplemented` (the bugs of Marathon's last release), this
- * requests offers again for all waiting instances with the same configuration, unless they have a delay. Source:
+ * requests offers again for all waiting instances with the same configuration, unless they are in backoff. Source:
  * NotifyRateLimiterStepImpl.scala; RateLimiterActor.scala, AdvanceDelay; ReviveOffersState.scala, withoutDelay.
  */
 export function requestOffersAgain(api: MarathonApi, { spec }: InstanceRecord): void {
   const { data } = api
   if (!data.spec.asImplemented || isDelayed(data, spec, api.now)) return
   for (const version of data.launchers.get(spec.app.id)?.versions.values() ?? [])
-    if (version.spec.configVersion === spec.configVersion) version.requestNumber = nextOfferRequest(data)
+    if (version.spec.configVersion === spec.configVersion) version.requestNumber = nextOfferRequestNumber(data)
   updateOfferDemand(api)
 }
 
@@ -148,16 +148,16 @@ function ownLauncher(api: MarathonApi): LauncherEntry {
   return must(api.data.launchers.get(subjectIdOf(api.id)), 'a launcher has an entry')
 }
 
-/** Arms the timer for the end of the shortest delay. */
-function awaitBackoff(api: MarathonApi): void {
+/** Arms the timer for the end of the shortest backoff. */
+function armBackoff(api: MarathonApi): void {
   const { data, now } = api
   const backoffEnds = [...ownLauncher(api).versions.values()].map(({ spec }) => delayedUntil(data, spec) ?? now)
   api.startTimer('backoff', Math.max(0, Math.min(...backoffEnds) - now))
 }
 
 export const LAUNCHER_EFFECTS = {
-  awaitBackoff,
-  backoffOver: (api: MarathonApi) => refreshLauncher(api, subjectIdOf(api.id)),
+  armBackoff,
+  refreshLauncher: (api: MarathonApi) => refreshLauncher(api, subjectIdOf(api.id)),
   /** Clears the offer statistics when no instance waits any more. Source: OfferMatchStatisticsActor, LaunchFinished. */
   forgetStatistics: (api: MarathonApi) => {
     const launcher = ownLauncher(api)

@@ -10,10 +10,10 @@ import { REQUEST_TRANSITIONS } from './routes.ts'
 
 /** Responses of tasks to health and readiness checks: an HTTP status, or the result of a TCP connect. */
 const PROBE_RESULTS = {
-  200: { actions: 'probed' },
-  503: { actions: 'probed' },
-  connected: { actions: 'probed' },
-  refused: { actions: 'probed' },
+  200: { actions: 'routeProbeResult' },
+  503: { actions: 'routeProbeResult' },
+  connected: { actions: 'routeProbeResult' },
+  refused: { actions: 'routeProbeResult' },
 } as const
 
 export const marathonMachine = setupMachine<Record<EffectName, unknown>>().createMachine({
@@ -41,9 +41,10 @@ export const marathonMachine = setupMachine<Record<EffectName, unknown>>().creat
         ...REQUEST_TRANSITIONS,
         statusUpdate: { actions: 'statusUpdate' },
         frameworkMessage: { actions: 'frameworkMessage' },
-        answerOffer: { actions: 'answerOffer' },
+        answerOffer: { actions: 'storeManualAnswer' }, // The user decides on an agent's next offer.
         ...PROBE_RESULTS,
-        exited: { actions: 'streamEnded' },
+        exited: { actions: 'streamEnded' }, // A client of the event stream has ended.
+        // Timers. `settle` does an event's follow-up work: scale checks, revives and writes to the trace.
         snapshot: { actions: 'snapshotLoaded' },
         reviveInterval: { actions: 'settle' },
         reviveRepeat: { actions: 'reviveRepeat' },

@@ -21,7 +21,7 @@ import { requestEffects } from './routes.ts'
 import type { MarathonStore, RunSpec } from './store.ts'
 import { DEPLOYMENT_EFFECTS, deploymentMachine, startDeployment } from './deployment.ts'
 import { publish } from './events.ts'
-import { HEALTH_EFFECTS, healthMachine, probed } from './health.ts'
+import { HEALTH_EFFECTS, healthMachine, routeProbeResult } from './health.ts'
 import { streamEnded } from './http.ts'
 import { instanceMachine } from './instanceMachine.ts'
 import { restoreInstance, schedule } from './instances.ts'
@@ -41,7 +41,7 @@ import { initialMarathonStore } from './initialStore.ts'
 import { statusUpdate } from './updates.ts'
 import { noteInitialApps } from './causes.ts'
 import { reconcileHealthChecks } from './healthRegistry.ts'
-import { changed, provision } from './instanceEffects.ts'
+import { applyChange, provision } from './instanceEffects.ts'
 import { settle, followedBySettle } from './settle.ts'
 
 type MarathonInput = SchedulerInput<MarathonStore>
@@ -92,7 +92,7 @@ function stopIfDue(api: MarathonApi): void {
 /** `on(names, handler)` declares which messages an effect handles. This variant also types a callback's body. */
 const onDriverCallback = receiver<MarathonApi, 'scheduler'>()
 
-const OWN_EFFECTS = {
+const LEADER_EFFECTS = {
   start: on('start', start),
   registered: onDriverCallback('registered', (api, { body: { frameworkId, masterInfo } }) => {
     api.data.store.frameworkId = frameworkId
@@ -107,12 +107,12 @@ const OWN_EFFECTS = {
     publish(api, 'scheduler_disconnected_event', {})
     api.send(api.data.driver, 'stop', { failover: true })
   },
-  answerOffer: (api, event) => storeManualAnswer(api.data.manualAnswers, event),
+  storeManualAnswer: (api, event) => storeManualAnswer(api.data.manualAnswers, event),
   statusUpdate: on('statusUpdate', statusUpdate),
   frameworkMessage: onDriverCallback('frameworkMessage', (api, { body: { executorId, slaveId, data } }) => {
     publish(api, 'framework_message_event', { executorId, slaveId, message: data })
   }),
-  probed: on(['200', '503', 'connected', 'refused'], probed),
+  routeProbeResult: on(['200', '503', 'connected', 'refused'], routeProbeResult),
   streamEnded,
   snapshotLoaded,
   reviveRepeat,
@@ -122,7 +122,7 @@ const OWN_EFFECTS = {
 
 const EFFECTS_WITHOUT_SETTLE = { settle, exitForRestart, ...EXIT_EFFECTS }
 
-export type EffectName = keyof typeof OWN_EFFECTS | keyof typeof EFFECTS_WITHOUT_SETTLE | 'resourceOffers'
+export type EffectName = keyof typeof LEADER_EFFECTS | keyof typeof EFFECTS_WITHOUT_SETTLE | 'resourceOffers'
 
 /**
  * Defines Marathon. Its code for pods is downloaded only when a scenario needs it: Marathon is first defined with null,
@@ -130,7 +130,7 @@ export type EffectName = keyof typeof OWN_EFFECTS | keyof typeof EFFECTS_WITHOUT
  */
 export function marathonWith(code: PodCode | null): Definition {
   const podCode = () => must(code, 'the code for pods is loaded')
-  const withPods = {
+  const effectsNeedingPodCode = {
     resourceOffers: onDriverCallback('resourceOffers', (api, { body }) => resourceOffers(api, body.offers, podCode)),
     ...requestEffects(podCode),
   }
@@ -142,11 +142,11 @@ export function marathonWith(code: PodCode | null): Definition {
       const { store } = input as MarathonInput // -- written by frameworkProcess
       return new MarathonData(spec, store ?? initialMarathonStore(spec, scenario, podCode))
     },
-    effects: { ...followedBySettle({ ...OWN_EFFECTS, ...withPods }), ...EFFECTS_WITHOUT_SETTLE },
+    effects: { ...followedBySettle({ ...LEADER_EFFECTS, ...effectsNeedingPodCode }), ...EFFECTS_WITHOUT_SETTLE },
   })
 }
 
-export const INSTANCE_EFFECTS = { changed, provision }
+export const INSTANCE_EFFECTS = { applyChange, provision }
 
 /** Defines a kind of child machine, which shares Marathon's data. */
 function childMachine(kind: string, machine: Definition['machine'], effects: Effects<MarathonApi>): Definition {

@@ -39,12 +39,12 @@ export function resourceOffers(api: MarathonApi, offers: readonly Offer[], podCo
 }
 
 /**
- * Orders offers for matching. `parallel` offers are matched at once; the waiting ones follow, newest first. Offers
+ * Orders offers for matching. `maxParallel` offers are matched at once; the waiting ones follow, newest first. Offers
  * beyond the queue's length are declined with a short filter, so that they are offered again soon.
  */
-export function inOrderOfMatching(offers: readonly Offer[], parallel: number, queued: number) {
-  const waiting = offers.slice(parallel, parallel + queued).toReversed()
-  return { matched: [...offers.slice(0, parallel), ...waiting], overflow: offers.slice(parallel + queued) }
+export function inOrderOfMatching(offers: readonly Offer[], maxParallel: number, maxQueued: number) {
+  const waiting = offers.slice(maxParallel, maxParallel + maxQueued).toReversed()
+  return { matched: [...offers.slice(0, maxParallel), ...waiting], overflow: offers.slice(maxParallel + maxQueued) }
 }
 
 /** Answers an offer. An ACCEPT has a filter of 0 s, so that the next allocation run offers the rest again. */
@@ -54,9 +54,10 @@ function processOffer(api: MarathonApi, offer: Offer, podCode: () => PodCode): v
   const placement = placementOf(offer)
   const round: OfferRound = { offer, placement, rest, operations: [], decisions: 0, justReserved: new Set(), podCode }
   const manualAnswer = takeManualAnswer(data.manualAnswers, offer.hostname)
-  if (!releaseReservations(api, round)) {
-    if (manualAnswer) askAppsPickedByUser(api, round, manualAnswer)
-    else if (data.launchableApps.size > 0 && data.launchTokens > 0) askInTurn(api, round)
+  const isUsedForRelease = releaseReservations(api, round)
+  if (!isUsedForRelease) {
+    if (manualAnswer) matchAppsPickedByUser(api, round, manualAnswer)
+    else if (data.launchableApps.size > 0 && data.launchTokens > 0) matchRoundRobin(api, round)
   }
   const { operations } = round
   if (operations.length > 0)
@@ -83,26 +84,26 @@ function releaseReservations(api: MarathonApi, round: OfferRound): boolean {
 }
 
 /** Round robin: a launcher that launched goes to the end of the queue; one that cannot use the offer leaves it. */
-function askInTurn(api: MarathonApi, round: OfferRound): void {
+function matchRoundRobin(api: MarathonApi, round: OfferRound): void {
   const { data } = api
   const { maxInstancesPerOffer } = data.spec.flags
-  const queue = inOrderOfAsking(api, round)
+  const queue = orderLaunchers(api, round)
   while (queue.length > 0 && round.decisions < maxInstancesPerOffer && data.launchTokens > 0) {
     const launcher = queue.shift() as LauncherEntry
-    if (askLauncher(api, round, launcher)) queue.push(launcher)
+    if (matchLauncher(api, round, launcher)) queue.push(launcher)
   }
 }
 
 /** Follows the user's own decision on this offer (action `answerOffer`): asks only the apps that it lists. */
-function askAppsPickedByUser(api: MarathonApi, round: OfferRound, { launch: appIds }: OfferAnswer): void {
+function matchAppsPickedByUser(api: MarathonApi, round: OfferRound, { launch: appIds }: OfferAnswer): void {
   for (const id of appIds) {
     const launcher = launchersWithWork(api).find(({ app }) => app === id)
-    if (launcher) askLauncher(api, round, launcher)
+    if (launcher) matchLauncher(api, round, launcher)
   }
 }
 
 /** Launchers in random order, but apps with a reservation in the offer come first. */
-function inOrderOfAsking(api: MarathonApi, { offer }: OfferRound): LauncherEntry[] {
+function orderLaunchers(api: MarathonApi, { offer }: OfferRound): LauncherEntry[] {
   const preferred = appsWithReservations(api.data, offer.resources)
   const all = launchersWithWork(api)
   const first = all.filter(({ app }) => preferred.has(app))
@@ -117,9 +118,9 @@ function launchersWithWork(api: MarathonApi): LauncherEntry[] {
 }
 
 /** One launcher's turn: at most one launch or reservation. Returns true if there was one. */
-function askLauncher(api: MarathonApi, round: OfferRound, launcher: LauncherEntry): boolean {
+function matchLauncher(api: MarathonApi, round: OfferRound, launcher: LauncherEntry): boolean {
   const { offer } = round
-  const waiting = candidates(api.data, launcher, round)
+  const waiting = candidateInstances(api.data, launcher, round)
   const decision = decideOffer(api, round, waiting)
   if (decision === null) return false
   if (decision.kind === 'none') {
@@ -141,7 +142,7 @@ function askLauncher(api: MarathonApi, round: OfferRound, launcher: LauncherEntr
  * Waiting instances with the offer's role: one of each version, since instances of a version have the same
  * requirements. For a resident app (one with persistent volumes) all of them, because each has its own reservation.
  */
-function candidates(
+function candidateInstances(
   data: MarathonData,
   launcher: LauncherEntry,
   { offer, justReserved }: OfferRound,

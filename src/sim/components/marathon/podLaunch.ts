@@ -85,12 +85,12 @@ export function hostPortsByName({ containers }: Pod, { hostPorts }: TaskRecord):
 function takeScalars(from: Resources, amounts: PodResources): Resources {
   const taken: Resource[] = []
   for (const name of ['cpus', 'mem', 'disk', 'gpus'] as const) {
-    let left = toMilli(amounts[name])
+    let neededMilli = toMilli(amounts[name])
     for (const resource of from) {
       if (resource.name !== name || resource.volume !== undefined) continue
-      const part = Math.min(left, resource.milli)
+      const part = Math.min(neededMilli, resource.milli)
       if (part > 0) taken.push({ ...resource, milli: part })
-      left -= part
+      neededMilli -= part
     }
   }
   return taken
@@ -98,12 +98,12 @@ function takeScalars(from: Resources, amounts: PodResources): Resources {
 
 function endpointVariables({ pod, task }: PodLaunch): Readonly<Record<string, string>> {
   const hostPorts = hostPortsByName(pod, task)
-  const isHost = pod.networks.some(({ mode }) => mode === 'host')
+  const isHostMode = pod.networks.some(({ mode }) => mode === 'host')
   const entries = pod.containers
     .flatMap(({ endpoints }) => endpoints)
     .flatMap(({ name, containerPort }) => {
       const hostPort = hostPorts.get(name) ?? null
-      const ports = { ENDPOINT: isHost ? hostPort : containerPort, EP_HOST: hostPort, EP_CONTAINER: containerPort }
+      const ports = { ENDPOINT: isHostMode ? hostPort : containerPort, EP_HOST: hostPort, EP_CONTAINER: containerPort }
       const suffix = name.toUpperCase().replaceAll(/[^A-Z0-9_]+/g, '_')
       return Object.entries(ports).flatMap(([prefix, port]) =>
         port === null ? [] : [[`${prefix}_${suffix}`, String(port)] as const],

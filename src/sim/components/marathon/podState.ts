@@ -48,6 +48,6 @@ export function combinedStatus(containers: readonly ContainerRecord[]): TaskStat
 }
 
 /** Ids of the tasks in Mesos: the one of an app, or those of a pod's containers that have not ended. */
-export function openTaskIds({ id, containers }: TaskRecord): readonly string[] {
+export function unfinishedTaskIds({ id, containers }: TaskRecord): readonly string[] {
   return containers ? containers.filter((container) => !hasEnded(container)).map((container) => container.id) : [id]
 }

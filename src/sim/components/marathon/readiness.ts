@@ -22,7 +22,7 @@ import type { InstanceRecord } from './store.ts'
 import { isHealthy } from './conditions.ts'
 
 /** Status that stands for a missing response. */
-const NO_ANSWER = 504
+const TIMEOUT_STATUS = 504
 
 export const readinessMachine = setupMachine<typeof READINESS_EFFECTS>().createMachine({
   id: 'readiness',
@@ -32,13 +32,13 @@ export const readinessMachine = setupMachine<typeof READINESS_EFFECTS>().createM
     checking: {
       on: {
         readinessCheck: { actions: 'probe' },
-        probed: { actions: 'noteResult' }, // The task's response, passed on by `probed` in `health.ts`.
-        readinessTimeout: { actions: 'noteTimeout' },
+        probed: { actions: 'onProbeResponse' }, // The task's response, passed on by `health.ts`.
+        readinessTimeout: { actions: 'onProbeTimeout' },
         ready: { target: 'ready' },
       },
     },
-    ready: { type: 'final', entry: 'stop' },
-    removed: { type: 'final', entry: 'stop' },
+    ready: { type: 'final', entry: 'cancelTimers' },
+    removed: { type: 'final', entry: 'cancelTimers' },
   },
   on: { remove: '.removed' },
 })
@@ -69,7 +69,7 @@ export function isBecomingReady(api: MarathonApi, task: string): boolean {
 }
 
 /** Called for each instance that is being deployed: starts its readiness checks once it runs. */
-export function watchReadiness(api: MarathonApi, { condition, task, spec }: InstanceRecord): void {
+export function startReadinessCheck(api: MarathonApi, { condition, task, spec }: InstanceRecord): void {
   const { data } = api
   if (!task || condition !== 'Running' || spec.app.readinessChecks.length === 0 || data.readyTasks.has(task.id)) return
   const id = readinessMachineId(data, task.id)
@@ -84,7 +84,7 @@ export function watchReadiness(api: MarathonApi, { condition, task, spec }: Inst
  */
 export function trackReadiness(api: MarathonApi, action: ActionEntry, instance: InstanceRecord, hasEnded: boolean) {
   const isNewlyReady = !hasEnded && !action.seenReady.has(instance.id) && isHealthyAndReady(api.data, instance)
-  watchReadiness(api, instance)
+  startReadinessCheck(api, instance)
   for (const ids of [action.ready, action.seenReady]) {
     if (hasEnded) ids.delete(instance.id)
     else if (isNewlyReady) ids.add(instance.id)
@@ -116,10 +116,10 @@ function probe(api: MarathonApi): void {
   // `hostPorts` has an entry for each declared port: null for a mapping without a host port.
   const { networks, portDefinitions, container } = instance.spec.app
   const declaredPorts = isHostMode(networks) ? portDefinitions : (container?.portMappings ?? [])
-  const index = declaredPorts.findIndex(({ name }) => name === check.portName)
+  const portIndex = declaredPorts.findIndex(({ name }) => name === check.portName)
   api.send(`task:${ownTaskId(api)}`, 'GET {path}', {
     path: check.path,
-    port: instance.task?.hostPorts[Math.max(0, index)] ?? null,
+    port: instance.task?.hostPorts[Math.max(0, portIndex)] ?? null,
     check: api.id,
   })
   api.startTimer('readinessTimeout', check.timeoutSeconds * 1000, { type: 'readinessTimeout' }, { isBackground: true })
@@ -144,13 +144,13 @@ function recordResponse(api: MarathonApi, status: number): void {
 
 export const READINESS_EFFECTS = {
   probe,
-  noteResult: (api: MarathonApi, event: SimEvent) => {
+  onProbeResponse: (api: MarathonApi, event: SimEvent) => {
     if (api.timerDueAt('readinessTimeout') === null) return // The response came after the timeout.
     api.cancelTimer('readinessTimeout')
     recordResponse(api, Number(event['status']))
   },
-  noteTimeout: (api: MarathonApi) => recordResponse(api, NO_ANSWER),
-  stop: (api: MarathonApi) => {
+  onProbeTimeout: (api: MarathonApi) => recordResponse(api, TIMEOUT_STATUS),
+  cancelTimers: (api: MarathonApi) => {
     api.cancelTimer('readinessCheck')
     api.cancelTimer('readinessTimeout')
   },

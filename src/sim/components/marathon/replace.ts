@@ -12,10 +12,10 @@ import type { SimEvent } from '../../kernel/definition.ts'
 import { setupMachine } from '../define.ts'
 import { dropDelay } from './backoff.ts'
 import { instancesOf, type MarathonApi } from './data.ts'
-import { trackReadiness, isHealthyAndReady, watchReadiness } from './readiness.ts'
+import { trackReadiness, isHealthyAndReady, startReadinessCheck } from './readiness.ts'
 import type { InstanceRecord } from './store.ts'
 import { countsAsHealthy, isEndedOrUnreachable } from './conditions.ts'
-import { actionDone } from './deployment.ts'
+import { endAction } from './deployment.ts'
 import { retire, schedule } from './instances.ts'
 import { refreshLauncher } from './launcher.ts'
 import { type ActionOnSpec, FIRST_CHECK, runningAction } from './progress.ts'
@@ -27,10 +27,10 @@ export const replaceMachine = setupMachine<typeof REPLACE_EFFECTS>().createMachi
   states: {
     planned: { on: { begin: 'replacing' } },
     replacing: {
-      entry: 'plan',
-      on: { instanceChanged: { actions: 'look' }, [FIRST_CHECK]: { actions: 'look' }, allReplaced: 'replaced' },
+      entry: 'beginReplacing',
+      on: { instanceChanged: { actions: 'advance' }, [FIRST_CHECK]: { actions: 'advance' }, allReplaced: 'replaced' },
     },
-    replaced: { type: 'final', entry: 'finish' },
+    replaced: { type: 'final', entry: 'endAction' },
     cancelled: { type: 'final' },
   },
   on: { cancel: '.cancelled' },
@@ -62,7 +62,7 @@ function newInstances(api: MarathonApi, { spec }: ActionOnSpec): readonly Instan
 }
 
 /** Plans the replacement. Old instances that are already being killed are not waited for, but count as current. */
-function plan(api: MarathonApi): void {
+function beginReplacing(api: MarathonApi): void {
   const { data } = api
   const action = runningAction(api)
   const { app, version } = action.spec
@@ -109,10 +109,10 @@ function killNext(api: MarathonApi, { killQueue }: ActionOnSpec): void {
   if (next) retire(api, next, 'upgrade')
 }
 
-/** The effect `look`: runs once after `plan` (`FIRST_CHECK`), and then whenever an instance changes. */
+/** Runs once after `beginReplacing` (`FIRST_CHECK`), and then whenever an instance changes. */
 function advance(api: MarathonApi, event: SimEvent): void {
   const action = runningAction(api)
-  if (event.type === FIRST_CHECK) for (const instance of newInstances(api, action)) watchReadiness(api, instance)
+  if (event.type === FIRST_CHECK) for (const instance of newInstances(api, action)) startReadinessCheck(api, instance)
   else onInstanceChanged(api, action, String(event['instance']))
   startMore(api, action)
   if (action.awaitingEnd.size === 0 && action.ready.size >= action.spec.app.instances)
@@ -122,7 +122,7 @@ function advance(api: MarathonApi, event: SimEvent): void {
 function onInstanceChanged(api: MarathonApi, action: ActionOnSpec, id: string): void {
   const instance = api.data.store.instances.get(id)
   if (action.awaitingEnd.has(id)) return onOldChanged(api, action, id, instance)
-  if (instance?.goal !== 'Running') return replenish(api, action, id)
+  if (instance?.goal !== 'Running') return uncountGivenUp(api, action, id)
   const hasBecomeReady = trackReadiness(api, action, instance, isEndedOrUnreachable(instance))
   if (hasBecomeReady) killNext(api, action)
 }
@@ -139,10 +139,10 @@ function onOldChanged(api: MarathonApi, action: ActionOnSpec, id: string, instan
   if (instance?.goal === 'Running') retire(api, instance, 'upgrade')
 }
 
-/** Handles a new instance that was given up, for example because its agent is lost: another one is started. */
-function replenish(api: MarathonApi, action: ActionOnSpec, gone: string): void {
-  action.ready.delete(gone)
+/** Handles a new instance that was given up, for example because its agent is lost: `startMore` then replaces it. */
+function uncountGivenUp(api: MarathonApi, action: ActionOnSpec, givenUpId: string): void {
+  action.ready.delete(givenUpId)
   action.started = newInstances(api, action).filter(({ goal }) => goal === 'Running').length
 }
 
-export const REPLACE_EFFECTS = { plan, look: advance, finish: actionDone }
+export const REPLACE_EFFECTS = { beginReplacing, advance, endAction }

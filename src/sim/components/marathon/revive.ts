@@ -8,7 +8,7 @@
  * #timelines.
  */
 import type { FrameworkInfo } from '#model/messages/objects.ts'
-import type { MarathonApi, MarathonData, OffersWanted } from './data.ts'
+import type { MarathonApi, MarathonData, OfferDemand } from './data.ts'
 import type { InstanceRecord } from './store.ts'
 import { nextPeriodicTick } from './grid.ts'
 import { marathonInfo } from './info.ts'
@@ -25,7 +25,7 @@ export const REPEAT_TICKS = 2
 
 export const tickMs = ({ spec }: MarathonData): number => Math.max(1, spec.flags.minReviveOffersIntervalMs)
 
-const wantsOffers = (demand: OffersWanted, role: string): boolean => (demand.get(role) ?? null) !== null
+const wantsOffers = (demand: OfferDemand, role: string): boolean => (demand.get(role) ?? null) !== null
 
 export function isSuppressed({ revive, spec }: MarathonData, role: string): boolean {
   return !spec.flags.disableSuppressOffers && !wantsOffers(revive.announced, role)
@@ -47,9 +47,9 @@ export function updateOfferDemand(api: MarathonApi): void {
   const { data } = api
   const { revive } = data
   if (revive.snapshotLoadedAt === null || revive.isThrottled) return
-  const next = offersWanted(data)
-  if (!data.spec.asImplemented && isSame(next, revive.toAnnounce.at(-1) ?? revive.announced)) return
-  if (api.now >= revive.limiterOpensAt) passLimiter(api, next)
+  const demand = currentDemand(data)
+  if (!data.spec.asImplemented && isSameDemand(demand, revive.toAnnounce.at(-1) ?? revive.announced)) return
+  if (api.now >= revive.limiterOpensAt) passLimiter(api, demand)
   else revive.isThrottled = true
 }
 
@@ -59,7 +59,7 @@ export function updateOfferDemandFor(api: MarathonApi, { spec }: InstanceRecord)
 }
 
 /** Roles that need offers: those of launchable instances and of reservations to be released. */
-function offersWanted({ launchers, reservationsToFree, revive }: MarathonData): OffersWanted {
+function currentDemand({ launchers, reservationsToFree, revive }: MarathonData): OfferDemand {
   const wanted = new Map<string, number | null>([...revive.roles].map((role) => [role, null]))
   const raiseDemand = (role: string, requestNumber: number): void => {
     wanted.set(role, Math.max(wanted.get(role) ?? 0, requestNumber))
@@ -72,36 +72,36 @@ function offersWanted({ launchers, reservationsToFree, revive }: MarathonData): 
 }
 
 /** Queues a demand for its announcement. The limiter opens again an interval after it last opened, or at once. */
-function passLimiter({ data, now }: MarathonApi, next: OffersWanted): void {
+function passLimiter({ data, now }: MarathonApi, demand: OfferDemand): void {
   const { revive, spec } = data
   revive.isThrottled = false
-  revive.toAnnounce.push(next)
+  revive.toAnnounce.push(demand)
   revive.limiterOpensAt = Math.max(now, revive.limiterOpensAt + spec.flags.minReviveOffersIntervalMs)
 }
 
-function isSame(a: OffersWanted, b: OffersWanted): boolean {
+function isSameDemand(a: OfferDemand, b: OfferDemand): boolean {
   return a.size === b.size && [...a].every(([role, requestNumber]) => b.get(role) === requestNumber)
 }
 
 /** Called after every event: announces the changes that passed the limiter, and arms a timer for a throttled one. */
 export function sendReviveOrSuppress(api: MarathonApi): void {
   const { revive } = api.data
-  if (revive.isThrottled && api.now >= revive.limiterOpensAt) passLimiter(api, offersWanted(api.data))
-  for (const next of revive.toAnnounce.splice(0)) announce(api, next)
+  if (revive.isThrottled && api.now >= revive.limiterOpensAt) passLimiter(api, currentDemand(api.data))
+  for (const demand of revive.toAnnounce.splice(0)) announce(api, demand)
   if (revive.isThrottled && api.timerDueAt('reviveInterval') === null)
     api.startTimer('reviveInterval', revive.limiterOpensAt - api.now)
   armRepeat(api)
 }
 
 /** Sends the calls that take Mesos from the announced demand to the next one. Source: ReviveDirectiveFlowLogic. */
-function announce(api: MarathonApi, next: OffersWanted): void {
+function announce(api: MarathonApi, demand: OfferDemand): void {
   const { data } = api
   const previous = data.revive.announced
-  data.revive.announced = next
-  const roles = [...next.keys()].sort()
+  data.revive.announced = demand
+  const roles = [...demand.keys()].sort()
   const addedRoles = roles.filter((role) => !previous.has(role))
   const haveRolesChanged = addedRoles.length > 0 || roles.length !== previous.size
-  const hasNewRequest = (role: string) => wantsOffers(next, role) && next.get(role) !== previous.get(role)
+  const hasNewRequest = (role: string) => wantsOffers(demand, role) && demand.get(role) !== previous.get(role)
 
   if (data.spec.flags.disableSuppressOffers) {
     if (haveRolesChanged) sendUpdateFramework(api, roles)
@@ -109,7 +109,7 @@ function announce(api: MarathonApi, next: OffersWanted): void {
     return repeatLater(data, [...roles.filter(hasNewRequest), ...addedRoles])
   }
 
-  const isToggled = (role: string) => wantsOffers(next, role) !== wantsOffers(previous, role)
+  const isToggled = (role: string) => wantsOffers(demand, role) !== wantsOffers(previous, role)
   if (haveRolesChanged || roles.some(isToggled)) sendUpdateFramework(api, roles)
   // UPDATE_FRAMEWORK has revived the roles whose suppression it ended, so those get only the repeated REVIVE.
   const unsuppressedRoles = roles.filter((role) => hasNewRequest(role) && isToggled(role))
@@ -158,6 +158,6 @@ export function reviveRepeat(api: MarathonApi): void {
 export function snapshotLoaded(api: MarathonApi): void {
   const { revive } = api.data
   revive.snapshotLoadedAt = api.now
-  revive.toAnnounce.push(offersWanted(api.data))
+  revive.toAnnounce.push(currentDemand(api.data))
   revive.limiterOpensAt = api.now + api.data.spec.flags.minReviveOffersIntervalMs
 }

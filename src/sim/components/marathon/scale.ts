@@ -10,7 +10,7 @@ import { instancesOf, type MarathonApi, type MarathonData } from './data.ts'
 import { trackReadiness, isHealthyAndReady } from './readiness.ts'
 import type { InstanceRecord, RunSpec } from './store.ts'
 import { isActive, isEndedOrUnreachable, isScheduled, isTerminalCondition } from './conditions.ts'
-import { actionDone } from './deployment.ts'
+import { endAction } from './deployment.ts'
 import { retire, schedule } from './instances.ts'
 import { FIRST_CHECK, runningAction } from './progress.ts'
 import { chooseVictims } from './victims.ts'
@@ -30,8 +30,8 @@ export const scaleMachine = setupMachine<typeof SCALE_EFFECTS>().createMachine({
     killing: {
       entry: 'killSurplus',
       on: {
-        instanceChanged: { actions: 'lookForSurplus' },
-        [FIRST_CHECK]: { actions: 'lookForSurplus' },
+        instanceChanged: { actions: 'checkVictimsEnded' },
+        [FIRST_CHECK]: { actions: 'checkVictimsEnded' },
         noneLeft: 'starting',
       },
     },
@@ -39,13 +39,13 @@ export const scaleMachine = setupMachine<typeof SCALE_EFFECTS>().createMachine({
       entry: 'startMissing',
       exit: cancel('recount'),
       on: {
-        instanceChanged: { actions: 'lookForReady' },
-        [FIRST_CHECK]: { actions: 'lookForReady' },
-        recount: { actions: 'recount' },
+        instanceChanged: { actions: 'checkAllReady' },
+        [FIRST_CHECK]: { actions: 'checkAllReady' },
+        recount: { actions: 'replaceLostInstances' },
         allReady: 'scaled',
       },
     },
-    scaled: { type: 'final', entry: 'finish' },
+    scaled: { type: 'final', entry: 'endAction' },
     cancelled: { type: 'final' },
   },
   on: { cancel: '.cancelled' },
@@ -90,7 +90,7 @@ export const SCALE_EFFECTS = {
     api.sendEvent(api.id, { type: FIRST_CHECK })
   },
   /** Waits until the action's own victims have ended. Instances that a cancelled deployment is killing do not count. */
-  lookForSurplus: (api) => {
+  checkVictimsEnded: (api) => {
     const { awaitingEnd } = runningAction(api)
     for (const id of awaitingEnd) {
       const instance = api.data.store.instances.get(id)
@@ -112,7 +112,7 @@ export const SCALE_EFFECTS = {
    * Ends the action once as many instances of this version have become ready as were missing at its start. An instance
    * that was already waiting for an offer then was not missing. `FIRST_CHECK` names no instance.
    */
-  lookForReady: (api, event) => {
+  checkAllReady: (api, event) => {
     const action = runningAction(api)
     const id = event['instance'] as string | undefined
     const instance = api.data.store.instances.get(id ?? '')
@@ -121,10 +121,9 @@ export const SCALE_EFFECTS = {
     else if (id !== undefined && !instance) action.ready.delete(id) // The instance was expunged.
     if (action.ready.size >= action.missingAtStart) api.sendEvent(api.id, { type: 'allReady' })
   },
-  /** Replaces instances that were lost meanwhile. */
-  recount: (api) => {
+  replaceLostInstances: (api) => {
     startMissingOf(api, runningAction(api).spec)
     api.startTimer('recount', RECOUNT_MS, { type: 'recount' }, { isBackground: true })
   },
-  finish: actionDone,
+  endAction,
 } satisfies Effects<MarathonApi>

@@ -6,7 +6,7 @@ import { setupMachine } from '../define.ts'
 import { dropDelaysOf } from './backoff.ts'
 import { eachInstanceOf, type MarathonApi, instancesOf, subjectIdOf } from './data.ts'
 import { isEndedOrUnreachable } from './conditions.ts'
-import { actionDone } from './deployment.ts'
+import { endAction } from './deployment.ts'
 import { publish } from './events.ts'
 import { setGoal } from './instances.ts'
 import { dropLauncher } from './launcher.ts'
@@ -20,7 +20,7 @@ export const stopMachine = setupMachine<typeof STOP_EFFECTS>().createMachine({
     planned: { on: { begin: 'stopping' } },
     stopping: {
       entry: 'decommissionAll',
-      on: { instanceChanged: { actions: 'look' }, [FIRST_CHECK]: { actions: 'look' }, allGone: 'stopped' },
+      on: { instanceChanged: { actions: 'checkEnded' }, [FIRST_CHECK]: { actions: 'checkEnded' }, allGone: 'stopped' },
     },
     stopped: { type: 'final', entry: 'finish' },
     cancelled: { type: 'final' },
@@ -40,7 +40,7 @@ function decommissionAll(api: MarathonApi): void {
  * Does not wait for the release of reservations, nor for unreachable agents. Source: KillStreamWatcher.scala,
  * watchForDecommissionedInstances.
  */
-function finishIfAllEnded(api: MarathonApi): void {
+function checkEnded(api: MarathonApi): void {
   for (const instance of eachInstanceOf(api.data, subjectIdOf(api.id))) if (!isEndedOrUnreachable(instance)) return
   api.sendEvent(api.id, { type: 'allGone' })
 }
@@ -50,7 +50,7 @@ function finish(api: MarathonApi): void {
   dropDelaysOf(api.data, app)
   if (!api.data.instancesByApp.get(app)?.size) dropLauncher(api, app)
   publish(api, 'app_terminated_event', { appId: app })
-  actionDone(api)
+  endAction(api)
 }
 
-export const STOP_EFFECTS = { decommissionAll, look: finishIfAllEnded, finish }
+export const STOP_EFFECTS = { decommissionAll, checkEnded, finish }

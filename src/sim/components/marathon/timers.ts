@@ -12,7 +12,7 @@ import { refreshLauncher } from './launcher.ts'
 import { isReservationOverdue } from './resident.ts'
 import { noteOverdueKill } from './failures.ts'
 import { killSurplusOf, startMissingOf } from './scale.ts'
-import { openTaskIds } from './podState.ts'
+import { unfinishedTaskIds } from './podState.ts'
 import { reconcileHealthChecks } from './healthRegistry.ts'
 
 /** First run and interval of the check for tasks that did not start. Source: OverdueTasksActor.scala. */
@@ -80,7 +80,7 @@ export const TIMER_EFFECTS = {
     const { apps, instances } = data.store
     const known = [...instances.values()].flatMap(({ task, condition, spec }) =>
       task && task.state !== null && !isTerminalCondition(condition) && apps.has(spec.app.id)
-        ? openTaskIds(task).map((taskId) => ({ taskId, slaveId: task.placement.slaveId }))
+        ? unfinishedTaskIds(task).map((taskId) => ({ taskId, slaveId: task.placement.slaveId }))
         : [],
     )
     if (known.length > 0) api.send(data.driver, 'reconcileTasks', { statuses: known })

@@ -39,9 +39,9 @@ export function ACCEPT(api: MasterApi, framework: FrameworkRecord, body: Message
   const { role } = first
   const accept: AcceptState = { framework, agent, role, offered, remaining: offered, launched: NO_RESOURCES }
   for (const offer of offers) endOffer(api, offer, 'accept')
-  for (const operation of body.operations) perform(api, accept, operation)
+  for (const operation of body.operations) performOperation(api, accept, operation)
   for (const offer of offers) recordOfferEnd(api, offer, { end: 'accepted', used: resourceText(accept.launched) })
-  settleWithAllocator(api, accept, body.filters)
+  updateAllocator(api, accept, body.filters)
 }
 
 /** Whether there is no operation but LAUNCH without tasks, which declines the offers. */
@@ -104,11 +104,11 @@ function overlappingRangesError(operation: Operation): string | null {
   return null
 }
 
-function perform(api: MasterApi, accept: AcceptState, operation: Operation): void {
-  const invalid = overlappingRangesError(operation)
+function performOperation(api: MasterApi, accept: AcceptState, operation: Operation): void {
+  const rangesError = overlappingRangesError(operation)
   const reason = operation.type === 'LAUNCH' ? 'REASON_TASK_INVALID' : 'REASON_TASK_GROUP_INVALID'
   // An invalid operation without tasks is dropped in silence.
-  if (invalid !== null) for (const task of tasksOf(operation)) refuseTask(api, accept, task, reason, invalid)
+  if (rangesError !== null) for (const task of tasksOf(operation)) refuseTask(api, accept, task, reason, rangesError)
   else if (operation.type === 'LAUNCH') for (const task of operation.taskInfos) launchTask(api, accept, task)
   else if (operation.type === 'LAUNCH_GROUP') launchGroup(api, accept, operation.executor, operation.taskGroup.tasks)
   // The other operations convert resources: RESERVE, UNRESERVE, CREATE and DESTROY.
@@ -195,7 +195,7 @@ function launchGroup(
  * unreserved or made a volume but not used are released without a filter: they were not declined and may be offered in
  * the next run. Source: master.cpp, _accept.
  */
-function settleWithAllocator(api: MasterApi, accept: AcceptState, filters: MessageBodies['ACCEPT']['filters']): void {
+function updateAllocator(api: MasterApi, accept: AcceptState, filters: MessageBodies['ACCEPT']['filters']): void {
   const { framework, role, offered, remaining, launched } = accept
   const converted = subtractResources(remaining, offered) // What is left in a form that was not offered.
   const declined = converted.length === 0 ? remaining : subtractResources(remaining, converted)

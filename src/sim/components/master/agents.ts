@@ -39,7 +39,7 @@ export function RegisterSlaveMessage(api: MasterApi, event: Received<'master', '
   const { data } = api
   const name = event.from ?? ''
   const { slave } = event.body
-  if (data.registering.has(name) || rejectIfDown(api, name) || !isAcceptable(api, event.body)) return
+  if (data.registering.has(name) || rejectIfDown(api, name) || !mayRegister(api, event.body)) return
   const known = data.agentsByName.get(name)
   if (known) {
     // A connected agent only gets its id again. A disconnected one is removed, and the sender gets a new id.
@@ -88,7 +88,7 @@ export function spawnAgent(api: MasterApi, name: string, slaveId: string): strin
  * Whether the agent may register. The master ignores agents older than MINIMUM_AGENT_VERSION (1.0), and agents with a
  * domain if it has none itself; they keep trying. Source: master.cpp, _registerSlave, _reregisterSlave.
  */
-export function isAcceptable(
+export function mayRegister(
   { scenario }: MasterApi,
   { slave, version }: Pick<MessageBodies['RegisterSlaveMessage'], 'slave' | 'version'>,
 ): boolean {
@@ -188,7 +188,7 @@ export function disconnect(api: MasterApi): void {
 }
 
 /** Ends tasks of frameworks without checkpoints: they are assumed to have ended with the agent. */
-export function loseUncheckpointed(api: MasterApi): void {
+export function endUncheckpointedTasks(api: MasterApi): void {
   const agent = currentAgent(api)
   const message = `Agent ${agent.info.hostname} disconnected`
   const outcome = { state: 'TASK_LOST', reason: 'REASON_SLAVE_DISCONNECTED', message }

@@ -145,5 +145,5 @@ export const DEPARTURE_EFFECTS = {
     api.send(event.from ?? '', 'ShutdownMessage', MARKED_GONE)
   },
   writeRemoval: (api) => writeRemoval(api, 'the agent unregistered'),
-  writeReplacement: (api) => writeRemoval(api, 'a new agent registered at the same address'),
+  writeRemovalOfReplaced: (api) => writeRemoval(api, 'a new agent registered at the same address'),
 } satisfies Effects<MasterApi>

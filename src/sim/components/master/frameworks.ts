@@ -34,7 +34,7 @@ function storeSubscription(api: MasterApi, event: Received<'master', 'SUBSCRIBE'
 }
 
 /** Stores the sender as the framework's scheduler, and links to the sender. */
-function bindSchedulerAddress(api: MasterApi, event: SimEvent): void {
+function storeAddress(api: MasterApi, event: SimEvent): void {
   const framework = currentFramework(api)
   const { frameworkIdsByPid } = api.data
   if (framework.pid !== '' && framework.pid !== event.from) {
@@ -144,13 +144,13 @@ export function DeactivateFrameworkMessage(
 
 export const FRAMEWORK_EFFECTS = {
   /** Adds a new framework to the allocator, which then visits all agents. */
-  add: (api) => addToAllocator(api, currentFramework(api), /* active */ true),
+  addActive: (api) => addToAllocator(api, currentFramework(api), /* active */ true),
   /** Adds a framework known only from its tasks. It gets no offers before it subscribes, and has no failover timer. */
   addRecovered: (api) => addToAllocator(api, currentFramework(api), /* active */ false),
-  adopt: on('SUBSCRIBE', storeSubscription),
-  take: bindSchedulerAddress,
-  /** Updates a known framework that subscribes. Called before the old instance is notified that it was taken over. */
-  update: on('SUBSCRIBE', (api, event: Received<'master', 'SUBSCRIBE'>) => {
+  storeSubscription: on('SUBSCRIBE', storeSubscription),
+  storeAddress,
+  /** Updates a known framework that subscribes. Called before the old scheduler is notified that it was taken over. */
+  updateSubscription: on('SUBSCRIBE', (api, event: Received<'master', 'SUBSCRIBE'>) => {
     storeSubscription(api, event)
     updateInAllocator(api, currentFramework(api))
   }),
@@ -163,9 +163,9 @@ export const FRAMEWORK_EFFECTS = {
     if (framework.v1) heartbeat(api)
   },
   answerReregistered: (api) => sendRegistered(api, currentFramework(api), /* isReregistration */ true),
-  tellAgents: (api) => updateOnAgents(api, currentFramework(api)),
-  /** Notifies the old instance that it was taken over, unless it is a v0 driver at the new one's address. */
-  tellFailedOver: (api, event) => {
+  updateOnAgents: (api) => updateOnAgents(api, currentFramework(api)),
+  /** Notifies the old scheduler that it was taken over, unless it is a v0 driver at the new one's address. */
+  notifyOldScheduler: (api, event) => {
     const { pid, v1 } = currentFramework(api)
     if (pid !== '' && (v1 || pid !== event.from)) sendFrameworkError(api, pid, v1, 'Framework failed over')
   },
@@ -176,7 +176,7 @@ export const FRAMEWORK_EFFECTS = {
     else sendFrameworkError(api, pid, v1, 'Framework disconnected')
   },
   /** Notifies a disconnected v0 framework over the broken link, as Mesos does. */
-  tellDisconnected: (api) => {
+  onDisconnected: (api) => {
     const { pid, v1 } = currentFramework(api)
     api.cancelTimer('heartbeat')
     api.data.frameworkIdsByPid.delete(pid)

@@ -28,12 +28,12 @@ import { TASK_EFFECTS } from './tasks.ts'
 import { thenRecordAgentUsage } from './series.ts'
 
 export const MASTER_EFFECTS = {
-  contend: startup.contend,
+  awaitSessionExpiry: startup.awaitSessionExpiry,
   readRegistry: startup.readRegistry,
-  lead: startup.lead,
-  refuse: on('SUBSCRIBE', startup.refuse),
+  startLeading: startup.startLeading,
+  replyUnavailable: on('SUBSCRIBE', startup.replyUnavailable),
   redirect: on('SUBSCRIBE', startup.redirect),
-  die: startup.die,
+  exitFatally: startup.exitFatally,
   ...LEADING_EFFECTS,
 } satisfies Effects<MasterApi>
 
@@ -53,10 +53,10 @@ export const AGENT_EFFECTS = {
   resendRegistered: agents.sendSlaveRegistered,
   reconcile: on('ReregisterSlaveMessage', reregister.reconcile),
   reconnect: reregister.reconnect,
-  tellBack: on('ReregisterSlaveMessage', reregister.sendDrainAndFrameworks),
+  sendDrainAndFrameworks: on('ReregisterSlaveMessage', reregister.sendDrainAndFrameworks),
   disconnect: agents.disconnect,
   rescindOffers: (api) => rescindAllOn(api, agents.currentAgent(api)),
-  loseUncheckpointed: agents.loseUncheckpointed,
+  endUncheckpointedTasks: agents.endUncheckpointedTasks,
   removeWhenPermitted: observers.removeWhenPermitted,
   ...DRAIN_EFFECTS,
 } satisfies Effects<MasterApi>

@@ -14,7 +14,7 @@ export interface ObserverData extends ObserverInput {
 export type ObserverApi = Api<ObserverData, SentBy['observer']>
 
 export const OBSERVER_EFFECTS = {
-  ping: (api) => {
+  sendPing: (api) => {
     const { agent, pingTimeoutMs } = api.data
     api.send(agent, 'PingSlaveMessage', { connected: api.stateOf(api.id) !== 'disconnected' })
     api.startTimer('agentPingTimeout', pingTimeoutMs, { type: 'agentPingTimeout' }, { isBackground: true })
@@ -25,8 +25,7 @@ export const OBSERVER_EFFECTS = {
     data.hasRequestedRemoval = true
     api.send('master', 'markUnreachable', { agent: data.agent, slaveId: data.slaveId })
   },
-  /** Cancels a pending request when the agent answers. */
-  pong: (api) => {
+  cancelMarkUnreachable: (api) => {
     const { data } = api
     if (!data.hasRequestedRemoval) return
     data.hasRequestedRemoval = false

@@ -42,8 +42,8 @@ export function offerCallback(api: MasterApi, event: Received<'master', 'offerCa
 
 /** `agentsByName.get(name)` with a fast path: a callback mostly has the same agent at an `index` as the last one. */
 function findOfferedAgent({ data }: MasterApi, index: number, name: string): AgentRecord | undefined {
-  const guess = data.lastOfferedAgents[index]
-  if (guess?.registered && guess.name === name) return guess
+  const cached = data.lastOfferedAgents[index]
+  if (cached?.registered && cached.name === name) return cached
   const agent = data.agentsByName.get(name)
   if (agent && index <= data.lastOfferedAgents.length) data.lastOfferedAgents[index] = agent // Leaves no holes.
   return agent
@@ -111,7 +111,7 @@ export function recordOfferEnd(api: MasterApi, offer: OfferRecord, how: Pick<Off
 }
 
 /** Releases an offer's resources in the allocator, unless its agent was removed. */
-function release(api: MasterApi, offer: OfferRecord, filters: Filters | undefined): void {
+function recoverResources(api: MasterApi, offer: OfferRecord, filters: Filters | undefined): void {
   const { framework, agent, role, resourcesText: resources } = offer
   if (!agent.registered) return
   // Two literals, because a spread would allocate a second object.
@@ -121,10 +121,10 @@ function release(api: MasterApi, offer: OfferRecord, filters: Filters | undefine
   callAllocator(api, 'recoverResources', body)
 }
 
-type Ending = 'accept' | 'decline' | 'discard' | 'rescind'
+type EndEvent = 'accept' | 'decline' | 'discard' | 'rescind'
 
 /** Sends the event `type` to the offer's state machine, which at once runs the matching one of `OFFER_EFFECTS`. */
-export function endOffer(api: MasterApi, offer: OfferRecord, type: Ending, filters?: Filters): void {
+export function endOffer(api: MasterApi, offer: OfferRecord, type: EndEvent, filters?: Filters): void {
   if (offer.machine) api.bulk.step(offer.machine, { type, filters, offer })
 }
 
@@ -140,7 +140,7 @@ function endEffect(end: OfferEnd): Effect<MasterApi> {
 function removeOffer(api: MasterApi, offer: OfferRecord, end: OfferEnd, filters: Filters | undefined): void {
   const { data } = api
   const { framework, agent, machine } = offer
-  if (end !== 'accepted') release(api, offer, filters)
+  if (end !== 'accepted') recoverResources(api, offer, filters)
   if (end === 'rescinded' && data.frameworks.has(framework.id) && framework.pid !== '')
     api.send(framework.pid, framework.v1 ? 'RESCIND' : 'RescindResourceOfferMessage', { offerId: offer.id })
   removeFromWindow(data.offers, offer.number)
@@ -152,7 +152,7 @@ function removeOffer(api: MasterApi, offer: OfferRecord, end: OfferEnd, filters:
 }
 
 export const OFFER_EFFECTS = {
-  watch: armOfferTimeout,
+  armOfferTimeout,
   endAccepted: endEffect('accepted'),
   endDeclined: endEffect('declined'),
   endDiscarded: endEffect('discarded'),

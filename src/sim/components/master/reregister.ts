@@ -27,7 +27,7 @@ import { sendMasterStatus } from './updates.ts'
 import { sendDrainConfig } from './draining.ts'
 import { addExecutor, removeExecutor } from './usage.ts'
 
-type Reregister = MessageBodies['ReregisterSlaveMessage']
+type AgentReport = MessageBodies['ReregisterSlaveMessage']
 
 const REREGISTERED = 'REASON_SLAVE_REREGISTERED'
 
@@ -36,7 +36,7 @@ export function ReregisterSlaveMessage(api: MasterApi, event: Received<'master',
   const { slave } = event.body
   const slaveId = slave.id ?? ''
   const name = event.from ?? ''
-  if (slaveId === '' || rejectIfDown(api, name) || !agents.isAcceptable(api, event.body)) return
+  if (slaveId === '' || rejectIfDown(api, name) || !agents.mayRegister(api, event.body)) return
   const registered = data.agents.get(slaveId)
   if (registered && registered.name !== name)
     return api.send(name, 'ShutdownMessage', { message: 'Agent attempted to reregister with different IP / hostname' })
@@ -68,7 +68,7 @@ export function writeReachable(api: MasterApi, event: Received<'master', 'Reregi
  * master does not know are created from their tasks, and added to the allocator last. Source: __reregisterSlave,
  * updateSlaveFrameworks.
  */
-export function readmit(api: MasterApi, event: MessageEvent<'ReregisterSlaveMessage' | 'written', Reregister>): void {
+export function readmit(api: MasterApi, event: MessageEvent<'ReregisterSlaveMessage' | 'written', AgentReport>): void {
   const { data } = api
   const { body } = event
   const slaveId = agents.currentSlaveId(api)
@@ -80,19 +80,19 @@ export function readmit(api: MasterApi, event: MessageEvent<'ReregisterSlaveMess
   data.unreachable.delete(slaveId)
   const agent = agents.addAgentRecord(api, name, body)
   agent.reregisteredAt = api.now
-  const addedIds = addUnknownFrameworks(api, body)
+  const newFrameworkIds = addUnknownFrameworks(api, body)
   addReportedTasks(api, agent, body, isRecovered ? null : REREGISTERED)
   forgetUnreachable(api, slaveId)
   agents.addAgentToAllocator(api, agent)
   sendDrainConfig(api, agent)
   sendReregistered(api, agent, /* reconciliations */ [])
   for (const { id } of body.frameworks) shutDownIfCompleted(api, agent, id)
-  sendFrameworksToAgent(api, agent, body, addedIds)
+  sendFrameworksToAgent(api, agent, body, newFrameworkIds)
   agents.watchAgent(api, agent)
 }
 
 /** Creates records of reported frameworks that are neither known nor completed, and returns their ids. */
-function addUnknownFrameworks(api: MasterApi, body: Reregister): string[] {
+function addUnknownFrameworks(api: MasterApi, body: AgentReport): string[] {
   const { frameworks, completedFrameworks } = api.data
   const unknown = body.frameworks.filter(({ id = '' }) => !frameworks.has(id) && !completedFrameworks.has(id))
   return unknown.map((info) => addFrameworkRecord(api, info.id ?? '', info).id)
@@ -102,7 +102,7 @@ function addUnknownFrameworks(api: MasterApi, body: Reregister): string[] {
  * Adds the reported tasks and executors, except those of completed frameworks. `reason`: reason of the tasks' states in
  * the updates to their schedulers.
  */
-function addReportedTasks(api: MasterApi, agent: AgentRecord, body: Reregister, reason: string | null): void {
+function addReportedTasks(api: MasterApi, agent: AgentRecord, body: AgentReport, reason: string | null): void {
   for (const executor of body.executorInfos) {
     const framework = api.data.frameworks.get(executor.frameworkId ?? '')
     if (framework) addExecutor(api, framework.id, agent, executor, roleOf(framework, executor.allocationInfo))
@@ -131,7 +131,7 @@ function roleOf(framework: FrameworkRecord, allocation: { readonly role: string 
 }
 
 /** Sends the states of returned tasks to connected schedulers. */
-function reportReturnedTasks(api: MasterApi, { tasks }: Reregister, wasUnreachable: boolean): void {
+function reportReturnedTasks(api: MasterApi, { tasks }: AgentReport, wasUnreachable: boolean): void {
   for (const { taskId, slaveId, executorId, state, frameworkId, statuses } of tasks) {
     const framework = api.data.frameworks.get(frameworkId)
     const message = wasUnreachable ? 'Unreachable agent re-reregistered' : 'Unknown agent reregistered'
@@ -155,14 +155,14 @@ function sendReregistered(api: MasterApi, agent: AgentRecord, reconciliations: R
 
 /**
  * Sends the frameworks' data to the agent, which answers with its pending updates. Frameworks that only the agent knew
- * (`addedIds`) are recovered instead.
+ * (`newFrameworkIds`) are recovered instead.
  */
-function sendFrameworksToAgent(api: MasterApi, agent: AgentRecord, body: Reregister, addedIds: string[]): void {
+function sendFrameworksToAgent(api: MasterApi, agent: AgentRecord, body: AgentReport, newFrameworkIds: string[]): void {
   for (const { id = '' } of body.frameworks) {
     const framework = api.data.frameworks.get(id)
     if (!framework) continue
     const update = { frameworkId: id, pid: pidOf(framework), frameworkInfo: framework.info }
-    if (addedIds.includes(id)) api.sendEvent(frameworkMachineId(framework), { type: 'recover' })
+    if (newFrameworkIds.includes(id)) api.sendEvent(frameworkMachineId(framework), { type: 'recover' })
     else api.send(agent.name, 'UpdateFrameworkMessage', update)
   }
 }
@@ -175,9 +175,9 @@ export function reconcile(api: MasterApi, event: Received<'master', 'ReregisterS
   const { body } = event
   const agent = agents.currentAgent(api)
   agent.reregisteredAt = api.now
-  changeInfo(api, agent, body.slave)
+  applyChangedInfo(api, agent, body.slave)
   sendReregistered(api, agent, missingTasks(api, agent, body))
-  dropExecutors(api, agent, body)
+  removeUnlistedExecutors(api, agent, body)
   resendKills(api, agent, body)
   for (const id of new Set(body.tasks.map(({ frameworkId }) => frameworkId))) shutDownIfCompleted(api, agent, id)
 }
@@ -191,7 +191,7 @@ export function sendDrainAndFrameworks(api: MasterApi, event: Received<'master',
 }
 
 /** Applies a changed SlaveInfo: writes it to the registry and updates the allocator. */
-function changeInfo(api: MasterApi, agent: AgentRecord, info: AgentInfo): void {
+function applyChangedInfo(api: MasterApi, agent: AgentRecord, info: AgentInfo): void {
   if (JSON.stringify(info) === JSON.stringify(agent.info)) return
   agent.info = info
   agent.attributes = info.attributes
@@ -203,7 +203,7 @@ function changeInfo(api: MasterApi, agent: AgentRecord, info: AgentInfo): void {
 }
 
 /** Tasks that the agent does not list. It receives their ids and answers with an update for each, ended or not. */
-function missingTasks(api: MasterApi, agent: AgentRecord, body: Reregister): Reconciliations {
+function missingTasks(api: MasterApi, agent: AgentRecord, body: AgentReport): Reconciliations {
   const listed = new Set(body.tasks.map(({ frameworkId, taskId }) => taskKey(frameworkId, taskId)))
   const missing = new Map<string, string[]>()
   for (const task of agent.tasks.values()) {
@@ -216,8 +216,7 @@ function missingTasks(api: MasterApi, agent: AgentRecord, body: Reregister): Rec
   })
 }
 
-/** Removes executors that the agent does not list any more. */
-function dropExecutors(api: MasterApi, agent: AgentRecord, body: Reregister): void {
+function removeUnlistedExecutors(api: MasterApi, agent: AgentRecord, body: AgentReport): void {
   const listed = new Set(body.executorInfos.map(({ frameworkId, executorId }) => `${frameworkId}/${executorId}`))
   for (const [frameworkId, executors] of agent.executors)
     for (const executorId of executors.keys())
@@ -225,13 +224,12 @@ function dropExecutors(api: MasterApi, agent: AgentRecord, body: Reregister): vo
 }
 
 /** Repeats the kills of tasks that the agent still reports as alive. The kill policy is not stored. */
-function resendKills(api: MasterApi, agent: AgentRecord, { tasks }: Reregister): void {
+function resendKills(api: MasterApi, agent: AgentRecord, { tasks }: AgentReport): void {
   for (const { frameworkId, taskId, state } of tasks)
     if (!isTerminal(state) && agent.killed.get(frameworkId)?.has(taskId))
       api.send(agent.name, 'KillTaskMessage', { frameworkId, taskId })
 }
 
-/** Links to the agent again. */
 export function reconnect(api: MasterApi): void {
   const agent = agents.currentAgent(api)
   api.link(agent.name)

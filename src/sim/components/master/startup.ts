@@ -26,7 +26,7 @@ function sessionLeftMs({ data, scenario, now }: MasterApi): number {
 
 /**
  * The first action of the master's state machine. If the last leader's session still exists, the event `outranked`
- * makes the machine run `contend`, which waits for the expiry; the event `elected` then runs this action again.
+ * makes the machine run `awaitSessionExpiry`; the event `elected` then runs this action again.
  */
 export function readRegistry(api: MasterApi): void {
   // The simulated disk stands in for ZooKeeper: it carries the last leader's session over a restart.
@@ -38,12 +38,12 @@ export function readRegistry(api: MasterApi): void {
   api.startTimer('registryFetch', nextInt(api.rng, ...REGISTRY_FETCH_RANGE_MS), { type: 'registryRead' })
 }
 
-export function contend(api: MasterApi): void {
+export function awaitSessionExpiry(api: MasterApi): void {
   api.startTimer('zkSessionTimeout', sessionLeftMs(api), { type: 'elected' })
 }
 
 /** Answers 503 to a v1 scheduler, which then tries again. v0 messages are ignored. */
-export function refuse(api: MasterApi, event: Received<'master', 'SUBSCRIBE'>): void {
+export function replyUnavailable(api: MasterApi, event: Received<'master', 'SUBSCRIBE'>): void {
   if (isV1(event)) api.send(event.from ?? '', '503', { message: 'Master has not finished recovery' })
 }
 
@@ -55,7 +55,7 @@ export function redirect(api: MasterApi, event: Received<'master', 'SUBSCRIBE'>)
   if (isV1(event)) api.send(event.from ?? '', '307', {})
 }
 
-export function lead(api: MasterApi): void {
+export function startLeading(api: MasterApi): void {
   const registry = registryOf(api)
   recoverSettings(api, registry)
   recoverAgents(api, registry)
@@ -63,7 +63,7 @@ export function lead(api: MasterApi): void {
 }
 
 /** Ends the master after a fatal error. Its ZooKeeper session remains until it expires. Source: master.cpp, fail. */
-export function die(api: MasterApi): void {
+export function exitFatally(api: MasterApi): void {
   api.data.session.diedAt = api.now
   api.endProcess('master')
 }
@@ -82,9 +82,9 @@ export function registryGcInterval(api: MasterApi): void {
 }
 
 /** Ids of the agents to remove from a list, the oldest first. */
-function agentsToPrune(api: MasterApi, lost: Registry['gone']): string[] {
+function agentsToPrune(api: MasterApi, formerAgents: Registry['gone']): string[] {
   const { registryMaxAgentAgeMs, registryMaxAgentCount } = api.scenario.master
-  const byAge = Object.entries(lost).sort(([, a], [, b]) => a.atMs - b.atMs)
+  const byAge = Object.entries(formerAgents).sort(([, a], [, b]) => a.atMs - b.atMs)
   const surplus = byAge.length - registryMaxAgentCount
   return byAge.flatMap(([id, { atMs }], i) => (i < surplus || api.now - atMs > registryMaxAgentAgeMs ? [id] : []))
 }
@@ -148,7 +148,7 @@ function recoverAgent(api: MasterApi, name: string, slaveId: string, type: strin
 export function recoveredAgentsTimeout(api: MasterApi, event: SimEvent): void {
   const { data, scenario } = api
   const expected = event['expected'] as number
-  if (data.recovered.size > scenario.master.recoveryAgentRemovalLimit * expected) return die(api)
+  if (data.recovered.size > scenario.master.recoveryAgentRemovalLimit * expected) return exitFatally(api)
   for (const [slaveId, { name: agent }] of data.recovered)
     api.sendEvent(api.id, { type: 'markUnreachable', body: { agent, slaveId, unlessReregistered: true } })
 }

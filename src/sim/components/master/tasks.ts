@@ -1,10 +1,10 @@
 /**
  * The master's records of tasks. The exported functions update a task's record and send an event to its
  * state machine (`machines/task.ts`), which at once runs these actions:
- * - The first live state, such as TASK_STAGING: `hold` counts the task's resources as used.
- * - A terminal state: `release` frees the resources.
+ * - The first live state, such as TASK_STAGING: `holdResources` counts the task's resources as used.
+ * - A terminal state: `freeResources`.
  * - `acknowledged`: `complete` moves the record to the framework's completed tasks.
- * - `unreachable` or `lostWithAgent`: `release`, then `keepUnreachable` moves the record to the unreachable tasks.
+ * - `unreachable` or `lostWithAgent`: `freeResources`, then `moveToUnreachable`.
  *
  * Source: master.cpp, addTask, updateTask, removeTask; master.hpp, Framework, Slave.
  */
@@ -37,7 +37,7 @@ export function addTask(api: MasterApi, framework: FrameworkRecord, agent: Agent
   agent.tasks.set(taskKey(framework.id, taskId), task)
   if (!isReturning) api.spawn('master/task', taskMachineId(task), { frameworkId: framework.id, taskId })
   api.sendEvent(taskMachineId(task), { type: state })
-  recordTaskChange(api, task, !isTerminal(state))
+  recordTaskChange(api, task, /* live */ !isTerminal(state))
 }
 
 function newRecord(api: MasterApi, framework: FrameworkRecord, agent: AgentRecord, newTask: NewTask) {
@@ -55,7 +55,7 @@ export function applyReportedState(api: MasterApi, task: TaskRecord, state: stri
 function setState(api: MasterApi, task: TaskRecord, state: string, reason: string | null): void {
   task.state = state
   task.reason = reason
-  recordTaskChange(api, task, !isTerminal(state))
+  recordTaskChange(api, task, /* live */ !isTerminal(state))
 }
 
 /** Moves a task to the completed ones: its terminal update was acknowledged, or the master itself ended it. */
@@ -105,7 +105,7 @@ function currentRecords(api: MasterApi): { framework: FrameworkRecord; task: Tas
 }
 
 /** Entry action of live states: counts the task's resources as used on its agent. */
-function hold(api: MasterApi): void {
+function holdResources(api: MasterApi): void {
   const { task } = currentRecords(api)
   const agent = api.data.agents.get(task.slaveId)
   task.holdsResources = true
@@ -113,7 +113,7 @@ function hold(api: MasterApi): void {
 }
 
 /** Exit action of live states: releases the resources at once, before any acknowledgement. */
-function release(api: MasterApi): void {
+function freeResources(api: MasterApi): void {
   const { task } = currentRecords(api)
   const agent = api.data.agents.get(task.slaveId)
   task.holdsResources = false
@@ -135,7 +135,7 @@ function moveToCompleted(api: MasterApi, framework: FrameworkRecord, task: TaskR
   api.removeMachine(taskMachineId(task))
 }
 
-function keepUnreachable(api: MasterApi): void {
+function moveToUnreachable(api: MasterApi): void {
   const { framework, task } = currentRecords(api)
   framework.tasks.delete(task.taskId)
   leaveAgent(api, task)
@@ -152,7 +152,7 @@ export function dropOldest<V>(entries: Map<string, V>, maxSize: number): V | und
   return oldest[1]
 }
 
-export const TASK_EFFECTS = { hold, release, complete, keepUnreachable }
+export const TASK_EFFECTS = { holdResources, freeResources, complete, moveToUnreachable }
 
 /** Removes the task from its agent's tasks and kills. */
 function leaveAgent(api: MasterApi, task: TaskRecord): void {

@@ -79,8 +79,8 @@ function healthError(check: HealthCheckInfo): string | null {
     interval_seconds: check.intervalSeconds,
     timeout_seconds: check.timeoutSeconds,
   }
-  const wrong = Object.entries(times).find(([, seconds]) => !(seconds >= 0))
-  return wrong ? `Expecting '${wrong[0]}' to be non-negative` : null
+  const negative = Object.entries(times).find(([, seconds]) => !(seconds >= 0))
+  return negative ? `Expecting '${negative[0]}' to be non-negative` : null
 }
 
 function resourcesError(resources: Resources): string | null {
@@ -95,8 +95,8 @@ function resourcesError(resources: Resources): string | null {
 
 /** Source: common/validation.cpp, validateContainerInfo. */
 function containerError(container: ContainerInfo): string | null {
-  const isBad = container.type === 'DOCKER' && (container.image === undefined || container.image === '')
-  return isBad ? "DockerInfo 'docker' is not set for DOCKER typed ContainerInfo" : null
+  const lacksImage = container.type === 'DOCKER' && (container.image === undefined || container.image === '')
+  return lacksImage ? "DockerInfo 'docker' is not set for DOCKER typed ContainerInfo" : null
 }
 
 function commandOrExecutorError(task: TaskInfo): string | null {

@@ -28,7 +28,7 @@ export function respond(api: DaemonApi, { to, call }: OpenDaemonRequest, outcome
   api.send(to, '200', { call, result, code, message, ...(data ? { data } : {}) })
 }
 
-export function fail(api: DaemonApi, to: OpenDaemonRequest, code: number, message: string): void {
+export function respondWithError(api: DaemonApi, to: OpenDaemonRequest, code: number, message: string): void {
   respond(api, to, { result: false, code, message })
 }
 
@@ -81,9 +81,9 @@ function cacheIfPreloaded(api: DaemonApi, { uris, behaviour }: ProcessInfo): voi
 function createProcess(api: DaemonApi, event: Received<'daemon', 'POST /process'>): void {
   const { process } = event.body
   const { processes } = api.data
-  const sender = senderOf(event)
+  const replyTo = replyToOf(event)
   if (processes.has(process.id))
-    return fail(api, sender, DAEMON_ERROR_CODES.create, `process ${process.id} already exists`)
+    return respondWithError(api, replyTo, DAEMON_ERROR_CODES.create, `process ${process.id} already exists`)
   const now = unixSeconds(api)
   const entry: ProcessEntry = {
     info: withLocalPaths(api, process),
@@ -100,7 +100,7 @@ function createProcess(api: DaemonApi, event: Received<'daemon', 'POST /process'
   }
   processes.set(process.id, entry)
   cacheIfPreloaded(api, entry.info)
-  respond(api, sender, { result: true })
+  respond(api, replyTo, { result: true })
   api.spawn('daemon/process', processMachineId(api, process.id), { id: process.id })
   api.sendEvent(processMachineId(api, process.id), { type: 'create' })
 }
@@ -108,14 +108,14 @@ function createProcess(api: DaemonApi, event: Received<'daemon', 'POST /process'
 /** A request that names a process (`id`). The response repeats `call`, the request's number. */
 type Request = MessageEvent<string, { readonly call: number; readonly id: string }>
 
-function senderOf({ from = '', body }: MessageEvent<string, { readonly call: number }>): OpenDaemonRequest {
+function replyToOf({ from = '', body }: MessageEvent<string, { readonly call: number }>): OpenDaemonRequest {
   return { call: body.call, to: from }
 }
 
 /** The process that a request names. If there is none, the request fails with `code`. */
 function findProcessOrFail(api: DaemonApi, request: Request, code: number): ProcessEntry | undefined {
   const entry = api.data.processes.get(request.body.id)
-  if (!entry) fail(api, senderOf(request), code, `process ${request.body.id} not found`)
+  if (!entry) respondWithError(api, replyToOf(request), code, `process ${request.body.id} not found`)
   return entry
 }
 
@@ -125,34 +125,34 @@ export const ANSWER_EFFECTS = {
   createProcess: on('POST /process', createProcess),
   inspectProcess: on('GET /process/{id}/status', (api, request) => {
     const entry = findProcessOrFail(api, request, DAEMON_ERROR_CODES.inspect)
-    if (entry) respond(api, senderOf(request), { result: true, data: statusInfo(api, entry) })
+    if (entry) respond(api, replyToOf(request), { result: true, data: statusInfo(api, entry) })
   }),
   stopProcess: on('PUT /process/{id}/stop/{timeout}', (api, request) => {
     const { id, timeout } = request.body
     if (findProcessOrFail(api, request, DAEMON_ERROR_CODES.stop))
-      api.sendEvent(processMachineId(api, id), { type: 'stop', timeout, replyTo: senderOf(request) })
+      api.sendEvent(processMachineId(api, id), { type: 'stop', timeout, replyTo: replyToOf(request) })
   }),
   /** Deletes only a stopped process. For an unknown process it also reports success. */
   deleteProcess: on('DELETE /process/{id}', (api, request) => {
     const { id } = request.body
     const status = api.data.processes.has(id) ? statusOf(api, id) : 'stopped'
-    if (status !== 'stopped')
-      return fail(api, senderOf(request), DAEMON_ERROR_CODES.delete, `process ${id} status ${status} can't be deleted`)
+    const error = `process ${id} status ${status} can't be deleted`
+    if (status !== 'stopped') return respondWithError(api, replyToOf(request), DAEMON_ERROR_CODES.delete, error)
     api.sendEvent(processMachineId(api, id), { type: 'delete' })
-    respond(api, senderOf(request), { result: true })
+    respond(api, replyToOf(request), { result: true })
   }),
   /** The route is ours: the design names only the function, and the code of BCS has no handler. */
   heartBeat: on('POST /heartbeat', (api, request) => {
     const entry = api.data.processes.get(request.body.id)
     if (entry) entry.executorHeartBeatTime = unixSeconds(api)
-    respond(api, senderOf(request), { result: entry !== undefined })
+    respond(api, replyToOf(request), { result: entry !== undefined })
   }),
   /** Reload and restart have no error codes of their own, and use that of stop. */
   reloadProcess: on('PUT /process/{id}/reload', (api, request) => {
     const { id } = request.body
     if (!findProcessOrFail(api, request, DAEMON_ERROR_CODES.stop)) return
-    const isAccepted = api.sendEvent(processMachineId(api, id), { type: 'reload', replyTo: senderOf(request) })
-    if (!isAccepted) fail(api, senderOf(request), DAEMON_ERROR_CODES.stop, `process ${id} does not run`)
+    const isAccepted = api.sendEvent(processMachineId(api, id), { type: 'reload', replyTo: replyToOf(request) })
+    if (!isAccepted) respondWithError(api, replyToOf(request), DAEMON_ERROR_CODES.stop, `process ${id} does not run`)
   }),
   /** Stops the process as StopProcess does, then starts it again, beginning with its package. */
   restartProcess: on('PUT /process/{id}/restart', (api, request) => {
@@ -160,8 +160,8 @@ export const ANSWER_EFFECTS = {
     const entry = findProcessOrFail(api, request, DAEMON_ERROR_CODES.stop)
     if (!entry) return
     if (statusOf(api, id) !== 'running')
-      return fail(api, senderOf(request), DAEMON_ERROR_CODES.stop, `process ${id} does not run`)
-    entry.restartRequest = senderOf(request)
+      return respondWithError(api, replyToOf(request), DAEMON_ERROR_CODES.stop, `process ${id} does not run`)
+    entry.restartRequest = replyToOf(request)
     api.sendEvent(processMachineId(api, id), { type: 'stop', timeout: entry.info.stopTimeout, replyTo: null })
   }),
 } satisfies Effects<DaemonApi>

@@ -10,7 +10,7 @@ import { setupMachine, defineComponent } from '../../define.ts'
 import { ANSWER_EFFECTS } from './answers.ts'
 import { processMachineId, store, storedProcesses, type DaemonApi, type DaemonData } from './data.ts'
 import { armCheck, CHECK_INTERVAL_MS, checkAll } from './checks.ts'
-import { askMetadata, askPackage, fromRegistry, notePackage, releasePackageLock, takePackageLock } from './packages.ts'
+import * as packages from './packages.ts'
 import { processMachine, START_SCRIPT_ENDED, STOP_SCRIPT_ENDED } from './processMachine.ts'
 import { RUNNING_EFFECTS } from './running.ts'
 
@@ -23,7 +23,7 @@ export const daemonMachine = setupMachine<typeof DAEMON_EFFECTS>().createMachine
   initial: 'serving',
   states: {
     serving: {
-      entry: 'readFiles',
+      entry: 'restoreProcesses',
       on: {
         checkInterval: { actions: 'checkAll' },
         'POST /process': { actions: 'createProcess' },
@@ -33,18 +33,18 @@ export const daemonMachine = setupMachine<typeof DAEMON_EFFECTS>().createMachine
         'POST /heartbeat': { actions: 'heartBeat' },
         'PUT /process/{id}/reload': { actions: 'reloadProcess' },
         'PUT /process/{id}/restart': { actions: 'restartProcess' },
-        200: { actions: 'fromRegistry' },
+        200: { actions: 'onRegistryResponse' },
         // A message: one of a process's scripts, or the process itself, reports its result.
-        exit: { actions: 'commandEnded' },
+        exit: { actions: 'forwardExit' },
         // A broken link: a process that the daemon is stopping no longer exists.
-        exited: { actions: 'processGone' },
+        exited: { actions: 'endStopScript' },
       },
     },
   },
 })
 
 /** Restores an earlier daemon's processes and arms the periodic check. New daemons stagger their first checks. */
-function readFiles(api: DaemonApi): void {
+function restoreProcesses(api: DaemonApi): void {
   const processes = storedProcesses(api)
   const { data } = api
   const hasNoProcesses = Object.keys(processes).length === 0
@@ -74,13 +74,13 @@ function forwardExit(api: DaemonApi, { body }: Received<'daemon', 'exit'>): void
 }
 
 const DAEMON_EFFECTS = {
-  readFiles,
+  restoreProcesses,
   checkAll,
   ...ANSWER_EFFECTS,
-  fromRegistry: on('200', fromRegistry),
-  commandEnded: on('exit', forwardExit),
-  /** Ends a stop command whose process has ended. The peer's name is `process:ID`. */
-  processGone: (api, event) => {
+  onRegistryResponse: on('200', packages.onRegistryResponse),
+  forwardExit: on('exit', forwardExit),
+  /** Ends a stop script whose process has ended. The peer's name is `process:ID`. */
+  endStopScript: (api, event) => {
     const id = (event.peer ?? '').slice('process:'.length)
     api.sendEvent(processMachineId(api, id), { type: STOP_SCRIPT_ENDED })
   },
@@ -94,14 +94,14 @@ export const DAEMON = defineComponent<DaemonApi>({
 })
 
 export const PROCESS_EFFECTS = {
-  takeLock: takePackageLock,
-  askMetadata,
-  askPackage,
-  notePackage,
+  takePackageLock: packages.takePackageLock,
+  requestMetadata: packages.requestMetadata,
+  requestPackage: packages.requestPackage,
+  notePackage: packages.notePackage,
   // Linking the unpacked package into the work directory is not simulated; only its lock is released.
-  link: releasePackageLock,
+  releasePackageLock: packages.releasePackageLock,
   ...RUNNING_EFFECTS,
-  stopGrace: (api) => api.cancelTimer('startGracePeriod'),
+  cancelGraceTimer: (api) => api.cancelTimer('startGracePeriod'),
   store,
 } satisfies Effects<DaemonApi>
 

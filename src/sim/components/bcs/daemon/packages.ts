@@ -51,19 +51,19 @@ export function releasePackageLock(api: DaemonApi): void {
   }
 }
 
-export function askMetadata(api: DaemonApi): void {
+export function requestMetadata(api: DaemonApi): void {
   const { info } = ownProcess(api)
   api.send(REGISTRY, 'GET /api/storage{path}', { process: info.id, path: packagePath(info.uris[0]?.value ?? '') })
 }
 
-export function askPackage(api: DaemonApi): void {
+export function requestPackage(api: DaemonApi): void {
   const { info } = ownProcess(api)
   const { downloadMs } = info.behaviour
   api.send(REGISTRY, 'GET {path}', { process: info.id, path: packagePath(info.uris[0]?.value ?? ''), downloadMs })
 }
 
 /** Passes a response of the registry to the process that asked, if it is still waiting. */
-export function fromRegistry(api: DaemonApi, event: Received<'daemon', '200'>): void {
+export function onRegistryResponse(api: DaemonApi, event: Received<'daemon', '200'>): void {
   const { process, of: requested, md5 } = event.body
   const packages = cachedPackages(api)
   const { processes, asImplemented } = api.data

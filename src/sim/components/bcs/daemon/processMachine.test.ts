@@ -4,32 +4,32 @@ import { processMachine } from './processMachine.ts'
 
 /** docs/reference/bcs.md#process-states, #packages. */
 const STAGING: readonly Row[] = [
-  { from: 'known', event: { type: 'create' }, to: 'staging.locking', effects: ['store', 'takeLock'] },
+  { from: 'known', event: { type: 'create' }, to: 'staging.locking', effects: ['store', 'takePackageLock'] },
   {
     from: 'staging.locking',
     event: { type: 'locked', needsRegistry: true },
     to: 'staging.metadata',
-    effects: ['askMetadata'],
+    effects: ['requestMetadata'],
   },
   { from: 'staging.locking', event: { type: 'locked', needsRegistry: false }, to: 'staging.executing' },
   {
     from: 'staging.metadata',
     event: { type: 'md5', cached: true },
     to: 'staging.executing',
-    effects: ['link', 'execStart'],
+    effects: ['releasePackageLock', 'runStartScript'],
   },
   {
     from: 'staging.metadata',
     event: { type: 'md5', cached: false },
     to: 'staging.downloading',
-    effects: ['askPackage'],
+    effects: ['requestPackage'],
   },
   { from: 'staging.downloading', event: { type: 'package', unpackMs: 500 }, to: 'staging.unpacking' },
   {
     from: 'staging.executing',
     event: { type: 'startCmd', exitCode: 0 },
     to: 'starting',
-    effects: ['noteStarted', 'store', 'armGrace'],
+    effects: ['noteStarted', 'store', 'startGraceTimer'],
   },
   {
     from: 'staging.executing',
@@ -49,18 +49,18 @@ const ALIVE: readonly Row[] = [
     from: 'starting',
     event: { type: 'check', inGrace: false, found: true },
     to: 'running',
-    effects: ['stopGrace', 'noteRunning', 'store'],
+    effects: ['cancelGraceTimer', 'noteRunning', 'store'],
   },
   {
     from: 'starting',
     event: { type: 'check', inGrace: false, found: false },
     to: 'stopped',
-    effects: ['stopGrace', 'noteFailed', 'store'],
+    effects: ['cancelGraceTimer', 'noteFailed', 'store'],
   },
   { from: 'starting', event: { type: 'stop' }, to: 'starting', effects: ['refuseStop'] },
   { from: 'running', event: { type: 'check', found: true }, to: 'running', effects: [] },
   { from: 'running', event: { type: 'check', found: false }, to: 'stopped', effects: ['noteFailed', 'store'] },
-  { from: 'running', event: { type: 'stop' }, to: 'stopping.command', effects: ['store', 'execStop'] },
+  { from: 'running', event: { type: 'stop' }, to: 'stopping.command', effects: ['store', 'runStopScript'] },
   { from: 'running', event: { type: 'delete' }, to: 'running', effects: [] },
 ]
 
@@ -73,7 +73,7 @@ const ENDING: readonly Row[] = [
     from: 'stopping.polling',
     event: { type: 'stopPoll', found: false },
     to: 'stopped',
-    effects: ['stopPolling', 'noteDone', 'store'],
+    effects: ['stopPolling', 'noteStopped', 'store'],
   },
   {
     from: 'stopping.polling',
@@ -81,17 +81,17 @@ const ENDING: readonly Row[] = [
     to: 'stopping.killing',
     effects: ['stopPolling', 'kill'],
   },
-  { from: 'stopping.killing', event: { type: 'killed', gone: true }, to: 'stopped', effects: ['noteDone', 'store'] },
+  { from: 'stopping.killing', event: { type: 'killed', gone: true }, to: 'stopped', effects: ['noteStopped', 'store'] },
   {
     from: 'stopping.killing',
     event: { type: 'killed', gone: false },
     to: 'running',
-    effects: ['noteSurvived', 'store'],
+    effects: ['reportFailedStop', 'store'],
   },
   { from: 'stopping.hung', event: { type: 'stop' }, to: 'stopping.hung', effects: ['refuseStop'] },
-  { from: 'stopped', event: { type: 'stop' }, to: 'stopped', effects: ['answerStop'] },
+  { from: 'stopped', event: { type: 'stop' }, to: 'stopped', effects: ['answerAlreadyStopped'] },
   { from: 'stopped', event: { type: 'check', found: true }, to: 'stopped', effects: [] },
-  { from: 'stopped', event: { type: 'delete' }, to: 'deleted', effects: ['forget'] },
+  { from: 'stopped', event: { type: 'delete' }, to: 'deleted', effects: ['removeProcess'] },
 ]
 
 const READ_BACK: readonly Row[] = [

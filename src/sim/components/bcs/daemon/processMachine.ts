@@ -29,7 +29,7 @@ const process = setupMachine<typeof PROCESS_EFFECTS, { readonly id: string }>().
   delays: { unpack: ({ event }) => event['unpackMs'] as number },
 })
 
-const stopped = { target: '#daemonProcess.stopped', actions: 'noteDone' } as const
+const stopped = { target: '#daemonProcess.stopped', actions: 'noteStopped' } as const
 
 export const processMachine = process.createMachine({
   id: 'daemonProcess',
@@ -37,7 +37,7 @@ export const processMachine = process.createMachine({
   initial: 'known',
   on: {
     stop: { actions: 'refuseStop' },
-    processExit: { actions: 'noteExit' },
+    processExit: { actions: 'storeExitCode' },
   },
   states: {
     // Created by a request, or restored from the files of an earlier daemon.
@@ -61,19 +61,18 @@ export const processMachine = process.createMachine({
       states: {
         // Processes with the same package take turns to fetch it: each waits for the package's lock.
         locking: {
-          entry: 'takeLock',
+          entry: 'takePackageLock',
           on: { locked: [{ guard: 'needsRegistry', target: 'metadata' }, { target: 'executing' }] },
         },
         // Asks the registry for the package's MD5, to find out whether the cached copy can be used.
         metadata: {
-          entry: 'askMetadata',
+          entry: 'requestMetadata',
           on: { md5: [{ guard: 'isCached', target: 'executing' }, { target: 'downloading' }] },
         },
-        downloading: { entry: 'askPackage', on: { package: 'unpacking' } },
+        downloading: { entry: 'requestPackage', on: { package: 'unpacking' } },
         unpacking: { after: { unpack: { target: 'executing', actions: 'notePackage' } } },
-        // `link` puts the package in place and releases its lock; `execStart` runs the start script.
         executing: {
-          entry: ['link', 'execStart'],
+          entry: ['releasePackageLock', 'runStartScript'],
           on: {
             [START_SCRIPT_ENDED]: [
               { guard: 'succeeded', target: '#daemonProcess.starting', actions: 'noteStarted' },
@@ -81,13 +80,13 @@ export const processMachine = process.createMachine({
             ],
           },
         },
-        // The daemon that prepared the process has ended, so its start command is never handled.
+        // The daemon that prepared the process has ended, so its start script is never handled.
         lost: {},
       },
     },
     starting: {
-      entry: ['store', 'armGrace'],
-      exit: 'stopGrace',
+      entry: ['store', 'startGraceTimer'],
+      exit: 'cancelGraceTimer',
       on: {
         check: [
           { guard: 'isInGrace' }, // Too early to judge.
@@ -101,7 +100,7 @@ export const processMachine = process.createMachine({
       on: {
         check: [{ guard: 'isFound' }, { target: 'stopped', actions: 'noteFailed' }],
         stop: 'stopping',
-        reload: { actions: 'reload' },
+        reload: { actions: 'runReloadScript' },
         reloaded: { actions: 'answerReload' },
       },
     },
@@ -110,9 +109,9 @@ export const processMachine = process.createMachine({
       entry: 'store',
       states: {
         command: {
-          entry: 'execStop',
+          entry: 'runStopScript',
           on: {
-            [STOP_SCRIPT_ENDED]: { actions: 'stopCmdEnded' }, // Sends AWAIT_PROCESS_END.
+            [STOP_SCRIPT_ENDED]: { actions: 'awaitProcessEnd' },
             [AWAIT_PROCESS_END]: [{ guard: 'timerPanics', target: 'hung' }, { target: 'polling' }],
           },
         },
@@ -130,7 +129,7 @@ export const processMachine = process.createMachine({
           on: {
             killed: [
               { guard: 'isGone', ...stopped },
-              { target: '#daemonProcess.running', actions: 'noteSurvived' },
+              { target: '#daemonProcess.running', actions: 'reportFailedStop' },
             ],
           },
         },
@@ -141,11 +140,11 @@ export const processMachine = process.createMachine({
     stopped: {
       entry: 'store',
       on: {
-        stop: { actions: 'answerStop' },
+        stop: { actions: 'answerAlreadyStopped' },
         create: 'staging',
         delete: 'deleted',
       },
     },
-    deleted: { type: 'final', entry: 'forget' },
+    deleted: { type: 'final', entry: 'removeProcess' },
   },
 })

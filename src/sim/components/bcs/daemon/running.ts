@@ -1,8 +1,8 @@
 /**
  * The effects of `processMachine.ts`, with which BCS' per-host daemon starts and stops a user's process.
- * - Start: `execStart` runs the start script, then `noteStarted`; a later check leads to `noteRunning` or `noteFailed`.
- * - Stop: `execStop` runs the stop script, then `stopCmdEnded`; `poll` waits for the process to end (`noteDone`). At
- *   the timeout `kill` follows, and then `noteDone` or `noteSurvived`. A restart is a stop and a new start.
+ * - Start: `runStartScript`, then `noteStarted`; a later check leads to `noteRunning` or `noteFailed`.
+ * - Stop: `runStopScript`, then `awaitProcessEnd`; `poll` waits for the process to end (`noteStopped`). At the timeout
+ *   `kill` follows, and then `noteStopped` or `reportFailedStop`. A restart is a stop and a new start.
  *
  * An event's `replyTo` is the executor's request that caused it, or null. `asImplemented`: follow the code of BCS where
  * it differs from its design.
@@ -12,7 +12,7 @@ import { nextInt } from '#base/rng.ts'
 import type { Effects } from '../../../kernel/definition.ts'
 import { DAEMON_ERROR_CODES, processId } from '../info.ts'
 import { osProcess } from '../osProcess.ts'
-import { respond, fail, type Outcome } from './answers.ts'
+import { respond, respondWithError, type Outcome } from './answers.ts'
 import { ownProcess, unixSeconds, storedProcesses, type DaemonApi, type OpenDaemonRequest } from './data.ts'
 import { isRunning } from './checks.ts'
 import { releasePackageLock } from './packages.ts'
@@ -35,10 +35,10 @@ function respondIfOpen(api: DaemonApi, request: `${'stop' | 'restart' | 'reload'
 }
 
 /**
- * Called when the stop command has ended. In the code of BCS a timeout of 0 seconds causes a panic: the request dies
+ * Called when the stop script has ended. In the code of BCS a timeout of 0 seconds causes a panic: the request dies
  * and the stop never completes.
  */
-function stopCmdEnded(api: DaemonApi): void {
+function awaitProcessEnd(api: DaemonApi): void {
   const panics = api.data.asImplemented && ownProcess(api).stopTimeout === 0
   if (panics) ownProcess(api).stopRequest = null
   api.sendEvent(api.id, { type: AWAIT_PROCESS_END, panics })
@@ -51,8 +51,8 @@ function poll(api: DaemonApi): void {
 }
 
 export const RUNNING_EFFECTS = {
-  /** Runs the start command and waits for its end: it must start the process in the background. */
-  execStart: (api) => {
+  /** Runs the start script and waits for its end: it must start the process in the background. */
+  runStartScript: (api) => {
     const { info } = ownProcess(api)
     const { agent, asImplemented } = api.data
     if (!canExecute(api, info.startCmd)) {
@@ -60,7 +60,7 @@ export const RUNNING_EFFECTS = {
       api.sendEvent(api.id, { type: START_SCRIPT_ENDED, exitCode: COMMAND_NOT_FOUND, message })
       return
     }
-    api.startProcess(osProcess({ id: info.id, agent, behaviour: info.behaviour, tellsExit: !asImplemented }))
+    api.startProcess(osProcess({ id: info.id, agent, behaviour: info.behaviour, reportsExitCode: !asImplemented }))
     const { startCmd, workDir, envs, user } = info
     api.send(processId(info.id), 'StartCmd', { command: startCmd, workDir, envs, user })
   },
@@ -69,7 +69,7 @@ export const RUNNING_EFFECTS = {
     respondIfOpen(api, 'restartRequest', { result: true })
   },
   /** Arms a timer that only shows the start grace period; the check itself compares whole seconds. */
-  armGrace: (api) => api.startTimer('startGracePeriod', ownProcess(api).info.startGracePeriod * 1000),
+  startGraceTimer: (api) => api.startTimer('startGracePeriod', ownProcess(api).info.startGracePeriod * 1000),
   noteRunning: (api) => {
     const entry = ownProcess(api)
     if (entry.pid === 0) entry.pid = nextInt(api.rng, 1000, 32_767)
@@ -83,10 +83,10 @@ export const RUNNING_EFFECTS = {
     releasePackageLock(api)
   },
   /** Stores the exit code, which the daemon receives only in the design. The next check changes the state. */
-  noteExit: (api, event) => {
+  storeExitCode: (api, event) => {
     ownProcess(api).exitCode = event['exitCode'] as number | null // -- copied from the message `exit`
   },
-  noteDone: (api) => {
+  noteStopped: (api) => {
     const entry = ownProcess(api)
     entry.message = `process ${entry.info.id} is done`
     respondIfOpen(api, 'stopRequest', { result: true })
@@ -97,25 +97,24 @@ export const RUNNING_EFFECTS = {
     const replyTo = event['replyTo'] as OpenDaemonRequest | null
     const { info } = ownProcess(api)
     const message = `process ${info.id} can't be stopped`
-    if (replyTo) fail(api, replyTo, DAEMON_ERROR_CODES.stop, message)
+    if (replyTo) respondWithError(api, replyTo, DAEMON_ERROR_CODES.stop, message)
   },
-  /** Answers a request to stop a process that is stopped already. */
-  answerStop: (api, event) => {
+  answerAlreadyStopped: (api, event) => {
     const replyTo = event['replyTo'] as OpenDaemonRequest | null
     if (replyTo) respond(api, replyTo, { result: true })
   },
-  /** Runs the stop command and waits for its end without a limit. Skips the command if the process has ended. */
-  execStop: (api, event) => {
+  /** Runs the stop script and waits for its end without a limit. Skips the script if the process has ended. */
+  runStopScript: (api, event) => {
     const entry = ownProcess(api)
     const { info } = entry
     entry.stopRequest = event['replyTo'] as OpenDaemonRequest | null
     entry.stopTimeout = event['timeout'] as number
     const id = processId(info.id)
-    if (info.stopCmd === '' || !canExecute(api, info.stopCmd) || !api.isUp(id)) return stopCmdEnded(api)
+    if (info.stopCmd === '' || !canExecute(api, info.stopCmd) || !api.isUp(id)) return awaitProcessEnd(api)
     api.link(id)
     api.send(id, 'StopCmd', { command: info.stopCmd, workDir: info.workDir, envs: info.envs })
   },
-  stopCmdEnded,
+  awaitProcessEnd,
   startPolling: (api) => {
     api.startTimer('stopTimeout', ownProcess(api).stopTimeout * 1000)
     poll(api)
@@ -134,22 +133,22 @@ export const RUNNING_EFFECTS = {
     if (api.isUp(id)) api.send(id, 'SIGKILL', {})
     else api.sendEvent(api.id, { type: 'killed', gone: true })
   },
-  noteSurvived: (api) => {
+  reportFailedStop: (api) => {
     const entry = ownProcess(api)
     entry.message = `stop process ${entry.info.id} pid ${entry.pid} failed`
     respondIfOpen(api, 'stopRequest', { result: false, code: DAEMON_ERROR_CODES.stop, message: entry.message })
   },
-  reload: (api, event) => {
+  runReloadScript: (api, event) => {
     const { info } = ownProcess(api)
     const replyTo = event['replyTo'] as OpenDaemonRequest
     if (info.reloadCmd === '')
-      return fail(api, replyTo, DAEMON_ERROR_CODES.stop, `process ${info.id} has no reload command`)
+      return respondWithError(api, replyTo, DAEMON_ERROR_CODES.stop, `process ${info.id} has no reload command`)
     ownProcess(api).reloadRequest = replyTo
     api.send(processId(info.id), 'ReloadCmd', { command: info.reloadCmd, workDir: info.workDir, envs: info.envs })
   },
   answerReload: (api) => respondIfOpen(api, 'reloadRequest', { result: true }),
   /** Removes the process from memory. The code of BCS keeps its file, so that a restarted daemon reads it again. */
-  forget: (api) => {
+  removeProcess: (api) => {
     const { info } = ownProcess(api)
     if (!api.data.asImplemented) delete storedProcesses(api)[info.id]
     api.data.processes.delete(info.id)

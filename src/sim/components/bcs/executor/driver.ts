@@ -17,9 +17,10 @@ import { isAsImplemented } from './data.ts'
 const SUBSCRIBE_AGAIN_MS = 1000
 
 const driver = setupMachine<typeof EFFECTS, { readonly agent: string }, ExecutorInput>().extend({
-  guards: { isAgent: ({ context, event }) => event.peer === context.agent },
+  guards: { isLinkToAgent: ({ context, event }) => event.peer === context.agent },
 })
 
+/** Numeric events are the agent's HTTP statuses; `exited` means that the link to `peer` broke. */
 const retryLater = { target: 'waiting' } as const
 
 export const driverMachine = driver.createMachine({
@@ -39,7 +40,7 @@ export const driverMachine = driver.createMachine({
         400: retryLater,
         403: retryLater,
         503: retryLater,
-        exited: { guard: 'isAgent', ...retryLater },
+        exited: { guard: 'isLinkToAgent', ...retryLater },
       },
     },
     subscribed: {
@@ -51,7 +52,7 @@ export const driverMachine = driver.createMachine({
         HEARTBEAT: {},
         202: {},
         sendStatusUpdate: { actions: 'sendUpdate' },
-        exited: { guard: 'isAgent', ...retryLater },
+        exited: { guard: 'isLinkToAgent', ...retryLater },
       },
     },
     stopped: { type: 'final', entry: 'endProcess' },

@@ -31,7 +31,7 @@ const MESOS_STATE_BY_MACHINE_STATE: Readonly<Record<string, string>> = {
  * Sends a status update. Each task has only one pending update: a newer one replaces it, and a late acknowledgement of
  * the older one is ignored.
  */
-function report(api: ExecutorApi): void {
+function sendUpdate(api: ExecutorApi): void {
   const task = ownTask(api)
   const { input, pendingUpdates } = api.data
   const { framework, agent } = input
@@ -63,32 +63,31 @@ function forgetUpdate(api: ExecutorApi, event: Received<'executor', 'acknowledge
 }
 
 export const EXECUTOR_EFFECTS = {
-  noteStart: (api) => {
+  storeStartTime: (api) => {
     api.data.startedAt = api.now
   },
   launch: on('launchTaskGroup', loops.launch),
   startInspecting: loops.startInspecting,
   inspectRound: loops.inspectRound,
-  waitToLook: loops.armShutdownRound,
+  armShutdownRound: loops.armShutdownRound,
   shutdownRound: loops.shutdownRound,
-  answered: on('200', loops.onDaemonAnswer),
+  onDaemonAnswer: on('200', loops.onDaemonAnswer),
   requestTimedOut: loops.requestTimedOut,
   daemonGone: loops.daemonGone,
-  noteAsked: (api) => {
+  markShutdownRequested: (api) => {
     api.data.isShutdownRequested = true
   },
   forgetUpdate: on('acknowledged', forgetUpdate),
-  command: on('frameworkMessage', loops.onFrameworkMessage),
-  beat: loops.sendHeartbeats,
-  // Health checks: arm the timer, probe the process, handle its result.
-  waitToCheck: health.waitToCheck,
-  check: health.check,
-  checked: on('checked', health.checked),
+  reloadOrRestart: on('frameworkMessage', loops.onFrameworkMessage),
+  sendHeartbeats: loops.sendHeartbeats,
+  scheduleHealthCheck: health.waitToCheck,
+  runHealthCheck: health.check,
+  onHealthResult: on('checked', health.checked),
   awaitAcknowledgements: (api) => {
     if (api.data.pendingUpdates.size === 0) api.sendEvent(api.id, { type: 'acknowledgedAll' })
     else api.startTimer('ackWait', ACK_WAIT_MS)
   },
-  stopWaiting: (api) => api.cancelTimer('ackWait'),
+  cancelAckWait: (api) => api.cancelTimer('ackWait'),
   /** Waits for the next tick of BCS' main loop, which checks every second since the start whether to exit. */
   exitSoon: (api) => {
     const uptimeMs = api.now - api.data.startedAt
@@ -105,9 +104,9 @@ export const PROCESS_EXECUTOR = defineComponent<ExecutorApi>({
 })
 
 export const TASK_EFFECTS = {
-  report,
-  taskEnded: loops.taskEnded,
-  startChecking: health.startChecking,
+  sendUpdate,
+  shutDownGroup: loops.taskEnded,
+  startHealthChecks: health.startChecking,
 } satisfies Effects<ExecutorApi>
 
 export const PROCESS_EXECUTOR_TASK = defineComponent<ExecutorApi>({

@@ -7,12 +7,12 @@ import { setupMachine } from '../../define.ts'
 import type { EXECUTOR_EFFECTS } from './executor.ts'
 
 const REQUESTED_SHUTDOWN = 'shutdown.busy'
-const SHUTDOWN_AFTER_FAILURE = 'shutdown.free' // Also after a task has ended by itself.
+const SELF_SHUTDOWN = 'shutdown.free'
 
 /** Polls the daemon for the tasks' status, and sends it heartbeats. */
 const inspecting = {
   inspectLook: { actions: 'inspectRound' },
-  heartbeat: { actions: 'beat' },
+  heartbeat: { actions: 'sendHeartbeats' },
 } as const
 
 /** Stops all processes, then waits until the last updates are acknowledged or the timeout `ackWait` fires. */
@@ -20,7 +20,7 @@ const shutdownSteps = {
   stopping: { on: { allDown: 'waiting' } },
   waiting: {
     entry: 'awaitAcknowledgements',
-    exit: 'stopWaiting',
+    exit: 'cancelAckWait',
     on: { acknowledgedAll: '#processExecutor.finish', ackWait: '#processExecutor.finish' },
   },
 } as const
@@ -28,10 +28,10 @@ const shutdownSteps = {
 export const executorMachine = setupMachine<typeof EXECUTOR_EFFECTS>().createMachine({
   id: 'processExecutor',
   initial: 'unknown',
-  entry: 'noteStart',
+  entry: 'storeStartTime',
   on: {
     // How a request to the daemon ends: with a response, with a timeout, or because the daemon has exited.
-    200: { actions: 'answered' },
+    200: { actions: 'onDaemonAnswer' },
     httpTimeout: { actions: 'requestTimedOut' },
     exited: { actions: 'daemonGone' },
     acknowledged: { actions: 'forgetUpdate' },
@@ -43,7 +43,7 @@ export const executorMachine = setupMachine<typeof EXECUTOR_EFFECTS>().createMac
       entry: 'launch',
       on: {
         launched: { target: 'running', actions: 'startInspecting' },
-        launchFailed: SHUTDOWN_AFTER_FAILURE,
+        launchFailed: SELF_SHUTDOWN,
         badTask: 'finish', // A task's data cannot be read.
         shutdown: REQUESTED_SHUTDOWN,
       },
@@ -51,31 +51,31 @@ export const executorMachine = setupMachine<typeof EXECUTOR_EFFECTS>().createMac
     running: {
       on: {
         ...inspecting,
-        taskEnded: SHUTDOWN_AFTER_FAILURE,
+        taskEnded: SELF_SHUTDOWN,
         // Health checks: a task has begun to run (`checkFrom`), its check is due, the result arrives.
-        checkFrom: { actions: 'waitToCheck' },
-        healthCheck: { actions: 'check' },
-        checked: { actions: 'checked' },
-        unhealthy: SHUTDOWN_AFTER_FAILURE,
+        checkFrom: { actions: 'scheduleHealthCheck' },
+        healthCheck: { actions: 'runHealthCheck' },
+        checked: { actions: 'onHealthResult' },
+        unhealthy: SELF_SHUTDOWN,
         shutdown: REQUESTED_SHUTDOWN,
-        frameworkMessage: { actions: 'command' }, // RELOAD or RESTART
+        frameworkMessage: { actions: 'reloadOrRestart' },
       },
     },
     shutdown: {
-      entry: 'waitToLook', // Starts the timer `shutdownLook`.
+      entry: 'armShutdownRound', // Starts the timer `shutdownLook`.
       on: { ...inspecting, shutdownLook: { actions: 'shutdownRound' } },
       states: {
         // A requested shutdown blocks the event loop: acknowledgements arrive but are not read.
         busy: {
-          entry: 'noteAsked', // Tasks that end from now on count as finished instead of failed.
+          entry: 'markShutdownRequested', // Tasks that end from now on count as finished instead of failed.
           initial: 'stopping',
           on: { acknowledged: {} },
           states: shutdownSteps,
         },
-        // After a failure the shutdown runs in parallel with the event loop.
+        // After a failure or a task's end, the shutdown runs in parallel with the event loop.
         free: {
           initial: 'stopping',
-          on: { shutdown: { actions: 'noteAsked' } },
+          on: { shutdown: { actions: 'markShutdownRequested' } },
           states: shutdownSteps,
         },
       },

@@ -1,6 +1,6 @@
 /**
  * A task in BCS' executor. The events `starting` to `stopped` are its process's status, polled from the host's daemon.
- * `report` sends Mesos a status update, and the event `again` repeats it. `asked`: the shutdown was requested.
+ * Each state sends Mesos a status update, and the event `again` repeats it. `broken`: the task's data is unreadable.
  * Source: docs/reference/bcs.md#task-states.
  */
 import { setupMachine } from '../../define.ts'
@@ -8,17 +8,17 @@ import type { TASK_EFFECTS } from './executor.ts'
 
 const task = setupMachine<typeof TASK_EFFECTS, { readonly id: string }>().extend({
   guards: {
-    wasAsked: ({ event }) => event['asked'] === true,
-    endedWell: ({ event }) => event['endedWell'] === true,
+    isShutdownRequested: ({ event }) => event['asked'] === true,
+    exitedWithZero: ({ event }) => event['endedWell'] === true,
   },
 })
 
-const ended = [
-  { guard: 'wasAsked', target: 'finish' },
-  { guard: 'endedWell', target: 'finish' },
+const finishOrFail = [
+  { guard: 'isShutdownRequested', target: 'finish' },
+  { guard: 'exitedWithZero', target: 'finish' },
   { target: 'failed' },
 ] as const
-const again = { actions: 'report' } as const
+const again = { actions: 'sendUpdate' } as const
 
 export const taskMachine = task.createMachine({
   id: 'processTask',
@@ -27,15 +27,15 @@ export const taskMachine = task.createMachine({
   on: { broken: '.error', createFailed: '.failed' },
   states: {
     // No update: an executor does not report TASK_STAGING.
-    staging: { on: { starting: 'starting', running: 'running', stopping: 'killing', stopped: ended } },
-    starting: { entry: 'report', on: { running: 'running', stopping: 'killing', stopped: ended, again } },
+    staging: { on: { starting: 'starting', running: 'running', stopping: 'killing', stopped: finishOrFail } },
+    starting: { entry: 'sendUpdate', on: { running: 'running', stopping: 'killing', stopped: finishOrFail, again } },
     running: {
-      entry: ['report', 'startChecking'],
-      on: { starting: 'starting', stopping: 'killing', stopped: ended, again },
+      entry: ['sendUpdate', 'startHealthChecks'],
+      on: { starting: 'starting', stopping: 'killing', stopped: finishOrFail, again },
     },
-    killing: { entry: 'report', on: { running: 'running', stopped: ended, again } },
-    finish: { type: 'final', entry: ['report', 'taskEnded'] },
-    failed: { type: 'final', entry: ['report', 'taskEnded'] },
-    error: { type: 'final', entry: 'report' },
+    killing: { entry: 'sendUpdate', on: { running: 'running', stopped: finishOrFail, again } },
+    finish: { type: 'final', entry: ['sendUpdate', 'shutDownGroup'] },
+    failed: { type: 'final', entry: ['sendUpdate', 'shutDownGroup'] },
+    error: { type: 'final', entry: 'sendUpdate' },
   },
 })

@@ -79,7 +79,7 @@ export function stopProcess(api: BcsApi, event: HttpEvent): void {
 }
 
 /** Sends RELOAD or RESTART to every running taskgroup. */
-export function commandProcess(api: BcsApi, event: HttpEvent): void {
+export function reloadOrRestart(api: BcsApi, event: HttpEvent): void {
   const app = findAppOrReject(api, event)
   if (!app) return
   respond(api, event, '200', { name: app.spec.name })
@@ -99,18 +99,18 @@ export function groupOf(api: BcsApi, task: string): Taskgroup | undefined {
 }
 
 /** Acknowledges a status update, then handles it. */
-export function noteUpdate(api: BcsApi, event: Received<'driver', 'UPDATE'>): void {
+export function onStatusUpdate(api: BcsApi, event: Received<'driver', 'UPDATE'>): void {
   const { taskId, state, reason, agentId, uuid } = event.body.status
   sendAcknowledge(api, taskId, agentId, uuid)
   const group = groupOf(api, taskId)
   const { framework } = api.data
   const agent = group?.agent ?? ''
   api.recordTask({ framework, task: taskId, agent, state, seenBy: 'scheduler', reason: reason ?? null })
-  const next = taskState(state)
-  const before = group?.tasks.get(taskId)
-  if (!group || !before || next === null) return
+  const newStatus = taskState(state)
+  const oldStatus = group?.tasks.get(taskId)
+  if (!group || !oldStatus || newStatus === null) return
   group.lastUpdateAt = api.now
-  if (!isFinalStatus(before)) group.tasks.set(taskId, next)
+  if (!isFinalStatus(oldStatus)) group.tasks.set(taskId, newStatus)
   updateGroupStatus(api, group)
 }
 
@@ -120,7 +120,7 @@ function updateGroupStatus(api: BcsApi, group: Taskgroup): void {
   else recordAppPoint(api, group.app)
 }
 
-export function noteStatus(api: BcsApi): void {
+export function storeGroupStatus(api: BcsApi): void {
   const group = ownGroup(api)
   group.status = api.stateOf(api.id) as Taskgroup['status']
   updateAppStatus(api, group.app)

@@ -18,33 +18,33 @@ const APP_STATUSES = ['staging', 'deploying', 'running', 'abnormal', 'finish', '
 /** Transitions in which each event leads to the state of the same name. */
 const followStatus = (statuses: readonly string[]) => Object.fromEntries(statuses.map((name) => [name, `.${name}`]))
 
-/** A taskgroup has the worst status of its tasks. `noteStatus` stores it; the `group…` actions may reschedule. */
+/** A taskgroup has the worst status of its tasks. It is rescheduled only if its restart policy says so. */
 export const taskgroupMachine = setupMachine<typeof GROUP_EFFECTS, RecordRef>().createMachine({
   id: 'taskgroup',
   context: ({ input }) => input,
   initial: 'staging',
   on: followStatus(GROUP_STATUSES),
   states: {
-    staging: { entry: 'noteStatus' },
-    starting: { entry: 'noteStatus' },
-    running: { entry: 'noteStatus' },
-    restarting: { entry: 'noteStatus' },
-    killing: { entry: 'noteStatus' },
-    lost: { entry: ['noteStatus', 'groupLost'] },
-    finish: { entry: ['noteStatus', 'groupFinished'] },
-    fail: { entry: ['noteStatus', 'groupFailed'] },
-    error: { entry: 'noteStatus' },
-    killed: { entry: 'noteStatus' },
+    staging: { entry: 'storeGroupStatus' },
+    starting: { entry: 'storeGroupStatus' },
+    running: { entry: 'storeGroupStatus' },
+    restarting: { entry: 'storeGroupStatus' },
+    killing: { entry: 'storeGroupStatus' },
+    lost: { entry: ['storeGroupStatus', 'rescheduleLost'] },
+    finish: { entry: ['storeGroupStatus', 'rescheduleFinished'] },
+    fail: { entry: ['storeGroupStatus', 'rescheduleFailed'] },
+    error: { entry: 'storeGroupStatus' },
+    killed: { entry: 'storeGroupStatus' },
   },
 })
 
-/** An application's status depends on its taskgroups and transactions. `notePoint` writes it to the trace. */
+/** An application's status depends on its taskgroups and transactions. */
 export const appMachine = setupMachine<typeof APP_EFFECTS, RecordRef>().createMachine({
   id: 'application',
   context: ({ input }) => input,
   initial: 'staging',
   on: followStatus(APP_STATUSES),
-  states: Object.fromEntries(APP_STATUSES.map((status) => [status, { entry: 'notePoint' } as const])),
+  states: Object.fromEntries(APP_STATUSES.map((status) => [status, { entry: 'recordInTrace' } as const])),
 })
 
 // Events of a transaction. Their values are the names that traces contain.
@@ -55,30 +55,29 @@ export const LIFETIME_EXPIRED = 'lifetime'
 const transaction = setupMachine<typeof TRANSACTION_EFFECTS, RecordRef>().extend({
   guards: {
     isDone: ({ event }) => event['done'] === true,
-    // Too many attempts in a row found no fitting offer.
-    hasMissed: ({ event }) => event['givesUp'] === true,
+    isOutOfAttempts: ({ event }) => event['givesUp'] === true,
   },
 })
 
-/** A launch, reschedule or delete that is retried. The action `look` makes an attempt; `lookLater` plans the next. */
+/** A launch, reschedule or delete that is retried until it is done or expires. */
 export const transactionMachine = transaction.createMachine({
   id: 'transaction',
   context: ({ input }) => input,
   initial: 'init',
   on: { cancelled: '.finish', [LIFETIME_EXPIRED]: '.timeout' },
   states: {
-    init: { entry: 'begin', on: { [ATTEMPT_DUE]: { target: 'operating', actions: 'look' } } },
+    init: { entry: 'startTransactionTimers', on: { [ATTEMPT_DUE]: { target: 'operating', actions: 'attempt' } } },
     operating: {
       on: {
-        [ATTEMPT_DUE]: { actions: 'look' },
+        [ATTEMPT_DUE]: { actions: 'attempt' },
         [ATTEMPT_ENDED]: [
           { guard: 'isDone', target: 'finish' },
-          { guard: 'hasMissed', target: 'timeout' },
-          { actions: 'lookLater' },
+          { guard: 'isOutOfAttempts', target: 'timeout' },
+          { actions: 'scheduleNextAttempt' },
         ],
       },
     },
-    finish: { type: 'final', entry: 'close' },
+    finish: { type: 'final', entry: 'finishTransaction' },
     timeout: { type: 'final', entry: 'giveUp' },
   },
 })

@@ -58,7 +58,7 @@ const on = receiver<BcsApi, 'driver'>()
 
 export const POOL_EFFECTS = {
   /** Adds offers to the pool. If a host already has one, both are declined, so that Mesos offers their sum. */
-  keepOffers: on('OFFERS', (api, event) => {
+  addOffersToPool: on('OFFERS', (api, event) => {
     const { pool } = api.data
     for (const offer of event.body.offers) {
       const { hostname } = offer
@@ -72,24 +72,22 @@ export const POOL_EFFECTS = {
       }
     }
   }),
-  /** Declines an offer when its timer `offerLife` expires. */
-  giveBack: (api, event) => {
+  declineExpiredOffer: (api, event) => {
     const host = event['host'] as string
     const pooled = api.data.pool.get(host)
     if (!pooled) return
     removeFromPool(api, host)
     calls.decline(api, [pooled.offer.id])
   },
-  rescinded: on('RESCIND', (api, { body: { offerId } }) => {
+  removeRescindedOffer: on('RESCIND', (api, { body: { offerId } }) => {
     for (const [host, { offer }] of api.data.pool) if (offer.id === offerId) removeFromPool(api, host)
   }),
-  /** Called when a transaction uses the offer of a host. */
-  taken: (api, event) => removeFromPool(api, event['host'] as string),
+  removeUsedOffer: (api, event) => removeFromPool(api, event['host'] as string),
   clearPool: (api) => {
     for (const host of api.data.pool.keys()) removeFromPool(api, host)
   },
   /** Notes when a host's agent was lost. FAILURE has only the agent id, so taskgroups and offers give the host. */
-  noteFailure: on('FAILURE', (api, { body: { agentId, executorId } }) => {
+  noteLostAgent: on('FAILURE', (api, { body: { agentId, executorId } }) => {
     if (executorId !== undefined) return // Only an executor has failed, not its agent.
     const groupsOnAgent = [...api.data.store.groups.values()].filter(({ slaveId }) => slaveId === agentId)
     for (const { agent: host } of groupsOnAgent) api.data.lostAt.set(host, api.now)

@@ -33,7 +33,7 @@ import * as calls from './calls.ts'
 import { appMachine, taskgroupMachine, transactionMachine } from './machines.ts'
 import { recordOnStatusEntry } from './appPoint.ts'
 import { POOL_EFFECTS } from './pool.ts'
-import { begin, close, giveUp, attempt, scheduleNextAttempt } from './transactions.ts'
+import { startTransactionTimers, finishTransaction, giveUp, attempt, scheduleNextAttempt } from './transactions.ts'
 
 /** Time without an event from the master after which the scheduler reconnects. */
 const SILENT_MASTER_MS = 120_000
@@ -49,7 +49,7 @@ export const bcsMachine = setupMachine<typeof SCHEDULER_EFFECTS>().createMachine
         unregistered: { on: { connected: { target: 'subscribing' } } },
         subscribing: {
           entry: 'subscribe',
-          exit: 'endSubscribing',
+          exit: 'cancelSubscribeRetry',
           on: {
             subscribeAgain: { actions: 'subscribeAgain' },
             SUBSCRIBED: { target: 'registered', actions: 'noteRegistered' },
@@ -57,14 +57,14 @@ export const bcsMachine = setupMachine<typeof SCHEDULER_EFFECTS>().createMachine
         },
         registered: {
           on: {
-            OFFERS: { actions: 'keepOffers' },
-            offerLife: { actions: 'giveBack' }, // An offer in the pool has expired.
-            masterSilence: { actions: 'watchMaster' }, // Reconnects if the master sends nothing.
+            OFFERS: { actions: 'addOffersToPool' },
+            offerLife: { actions: 'declineExpiredOffer' },
+            masterSilence: { actions: 'reconnectIfSilent' },
             // Scenario actions and users' requests.
             killTask: { actions: 'killTask' },
             'DELETE /processes/{name}': { actions: 'stopProcess' },
-            'PUT /processes/{name}/reload': { actions: 'commandProcess' },
-            'PUT /processes/{name}/restart': { actions: 'commandProcess' },
+            'PUT /processes/{name}/reload': { actions: 'reloadOrRestart' },
+            'PUT /processes/{name}/restart': { actions: 'reloadOrRestart' },
             suppress: { actions: 'suppress' },
             revive: { actions: 'revive' },
             reconcile: { actions: 'reconcile' },
@@ -73,13 +73,13 @@ export const bcsMachine = setupMachine<typeof SCHEDULER_EFFECTS>().createMachine
       },
       on: {
         disconnected: { target: '.unregistered', actions: 'clearPool' },
-        received: { actions: 'takeEvents' },
-        RESCIND: { actions: 'rescinded' },
-        offerTaken: { actions: 'taken' }, // A transaction has used an offer.
-        UPDATE: { actions: 'noteUpdate' },
-        FAILURE: { actions: 'noteFailure' },
+        received: { actions: 'dispatchEvents' },
+        RESCIND: { actions: 'removeRescindedOffer' },
+        offerTaken: { actions: 'removeUsedOffer' }, // A transaction has used an offer.
+        UPDATE: { actions: 'onStatusUpdate' },
+        FAILURE: { actions: 'noteLostAgent' },
         'POST /processes': { actions: 'submitProcess' },
-        silenceCheck: { actions: 'checkSilence' }, // Looks for taskgroups that send no updates.
+        silenceCheck: { actions: 'loseSilentTaskgroups' },
         stopAt: { target: 'tearingDown', actions: 'teardown' },
         ERROR: { target: 'leaving' },
       },
@@ -119,7 +119,7 @@ function noteRegistered(api: BcsApi, event: Received<'driver', 'SUBSCRIBED'>): v
 }
 
 /** Handles the events of the v1 library in sequence. */
-function takeEvents(api: BcsApi, event: Received<'scheduler', 'received'>): void {
+function dispatchEvents(api: BcsApi, event: Received<'scheduler', 'received'>): void {
   const { events } = event.body
   api.data.lastEventAt = api.now
   for (const { type, body } of events) api.sendEvent(api.id, { type, body })
@@ -135,21 +135,21 @@ const SCHEDULER_EFFECTS = {
   start: on('start', start),
   subscribe: calls.subscribe,
   subscribeAgain: calls.subscribe,
-  endSubscribing: (api) => api.cancelTimer('subscribeAgain'),
+  cancelSubscribeRetry: (api) => api.cancelTimer('subscribeAgain'),
   noteRegistered: on('SUBSCRIBED', noteRegistered),
-  takeEvents: on('received', takeEvents),
+  dispatchEvents: on('received', dispatchEvents),
   ...POOL_EFFECTS,
-  noteUpdate: on('UPDATE', apps.noteUpdate),
+  onStatusUpdate: on('UPDATE', apps.onStatusUpdate),
   submitProcess: on('POST /processes', apps.submitProcess),
   stopProcess: on('DELETE /processes/{name}', apps.stopProcess),
-  commandProcess: on(['PUT /processes/{name}/reload', 'PUT /processes/{name}/restart'], apps.commandProcess),
+  reloadOrRestart: on(['PUT /processes/{name}/reload', 'PUT /processes/{name}/restart'], apps.reloadOrRestart),
   killTask: apps.killTask,
   suppress: (api, event) => sendCall(api, 'SUPPRESS', { roles: rolesOf(event) }),
   revive: (api, event) => sendCall(api, 'REVIVE', { roles: rolesOf(event) }),
   reconcile: (api) => sendCall(api, 'RECONCILE', { tasks: [] }),
-  checkSilence: apps.loseSilentTaskgroups,
+  loseSilentTaskgroups: apps.loseSilentTaskgroups,
   /** After a silence of the master, makes the library drop its connections and detect the leader again. */
-  watchMaster: (api) => {
+  reconnectIfSilent: (api) => {
     const silentMs = api.now - api.data.lastEventAt
     if (silentMs >= SILENT_MASTER_MS) api.sendEvent(api.data.driver, { type: 'detected', leader: 'master' })
     else api.startTimer('masterSilence', SILENT_MASTER_MS - silentMs, { type: 'masterSilence' }, { isBackground: true })
@@ -166,19 +166,19 @@ export const BCS = defineComponent<BcsApi>({
 })
 
 export const GROUP_EFFECTS = {
-  noteStatus: apps.noteStatus,
-  groupFailed: (api) => apps.reschedule(api, ['OnFailure', 'Always']),
-  groupLost: (api) => apps.reschedule(api, ['Always']),
-  groupFinished: (api) => apps.reschedule(api, ['Always']),
+  storeGroupStatus: apps.storeGroupStatus,
+  rescheduleFailed: (api) => apps.reschedule(api, ['OnFailure', 'Always']),
+  rescheduleLost: (api) => apps.reschedule(api, ['Always']),
+  rescheduleFinished: (api) => apps.reschedule(api, ['Always']),
 } satisfies Effects<BcsApi>
 
-export const APP_EFFECTS = { notePoint: recordOnStatusEntry } satisfies Effects<BcsApi>
+export const APP_EFFECTS = { recordInTrace: recordOnStatusEntry } satisfies Effects<BcsApi>
 
 export const TRANSACTION_EFFECTS = {
-  begin,
-  look: attempt,
-  lookLater: scheduleNextAttempt,
-  close,
+  startTransactionTimers,
+  attempt,
+  scheduleNextAttempt,
+  finishTransaction,
   giveUp,
 } satisfies Effects<BcsApi>
 

@@ -38,11 +38,11 @@ describe("a taskgroup's status", () => {
   })
 
   it.each<Row>([
-    { from: 'staging', event: { type: 'starting' }, to: 'starting', effects: ['noteStatus'] },
-    { from: 'running', event: { type: 'fail' }, to: 'fail', effects: ['noteStatus', 'groupFailed'] },
-    { from: 'running', event: { type: 'lost' }, to: 'lost', effects: ['noteStatus', 'groupLost'] },
-    { from: 'killing', event: { type: 'finish' }, to: 'finish', effects: ['noteStatus', 'groupFinished'] },
-    { from: 'lost', event: { type: 'running' }, to: 'running', effects: ['noteStatus'] },
+    { from: 'staging', event: { type: 'starting' }, to: 'starting', effects: ['storeGroupStatus'] },
+    { from: 'running', event: { type: 'fail' }, to: 'fail', effects: ['storeGroupStatus', 'rescheduleFailed'] },
+    { from: 'running', event: { type: 'lost' }, to: 'lost', effects: ['storeGroupStatus', 'rescheduleLost'] },
+    { from: 'killing', event: { type: 'finish' }, to: 'finish', effects: ['storeGroupStatus', 'rescheduleFinished'] },
+    { from: 'lost', event: { type: 'running' }, to: 'running', effects: ['storeGroupStatus'] },
   ])('moves from $from to $to', (row) => {
     expect(walked(taskgroupMachine, row)).toEqual(row)
   })
@@ -70,13 +70,13 @@ describe("an application's status", () => {
 
 describe('a transaction', () => {
   it.each<Row>([
-    { from: 'init', event: { type: 'transactionLook' }, to: 'operating', effects: ['look'] },
-    { from: 'operating', event: { type: 'looked' }, to: 'operating', effects: ['lookLater'] },
-    { from: 'operating', event: { type: 'transactionLook' }, to: 'operating', effects: ['look'] },
-    { from: 'operating', event: { type: 'looked', done: true }, to: 'finish', effects: ['close'] },
+    { from: 'init', event: { type: 'transactionLook' }, to: 'operating', effects: ['attempt'] },
+    { from: 'operating', event: { type: 'looked' }, to: 'operating', effects: ['scheduleNextAttempt'] },
+    { from: 'operating', event: { type: 'transactionLook' }, to: 'operating', effects: ['attempt'] },
+    { from: 'operating', event: { type: 'looked', done: true }, to: 'finish', effects: ['finishTransaction'] },
     { from: 'operating', event: { type: 'looked', givesUp: true }, to: 'timeout', effects: ['giveUp'] },
     { from: 'init', event: { type: 'lifetime' }, to: 'timeout', effects: ['giveUp'] },
-    { from: 'init', event: { type: 'cancelled' }, to: 'finish', effects: ['close'] },
+    { from: 'init', event: { type: 'cancelled' }, to: 'finish', effects: ['finishTransaction'] },
     { from: 'finish', event: { type: 'transactionLook' }, to: 'finish', effects: [] },
   ])('$from, $event: $to', (row) => {
     expect(walked(transactionMachine, row)).toEqual(row)

@@ -1,7 +1,7 @@
 /**
  * A transaction is a job that the BCS scheduler retries until it succeeds or expires: launch, reschedule or delete an
- * application's taskgroups (one per instance). Its state machine runs `begin`, then `attempt` and `scheduleNextAttempt`
- * in turn, and at last `close` or `giveUp`. Source: docs/reference/bcs.md#offers-and-launches, #stopping-a-taskgroup.
+ * application's taskgroups (one per instance). Its state machine starts the timers, repeats `attempt`, and ends with
+ * `finishTransaction` or `giveUp`. Source: docs/reference/bcs.md#offers-and-launches, #stopping-a-taskgroup.
  */
 import { sameJson } from '#base/json.ts'
 import {
@@ -57,11 +57,11 @@ export function openTransaction(api: BcsApi, request: TransactionRequest): void 
 }
 
 /** Arms the first attempt and the expiry. Both count from `createdAt`, so a restart of the scheduler delays neither. */
-export function begin(api: BcsApi): void {
+export function startTransactionTimers(api: BcsApi): void {
   const { kind, createdAt, delayMs } = ownTransaction(api)
   const firstDelayMs = kind === 'reschedule' ? delayMs : ATTEMPT_INTERVAL_MS[kind]
-  const wait = Math.max(0, createdAt + firstDelayMs - api.now)
-  api.startTimer(ATTEMPT_DUE, wait)
+  const untilFirstAttemptMs = Math.max(0, createdAt + firstDelayMs - api.now)
+  api.startTimer(ATTEMPT_DUE, untilFirstAttemptMs)
   api.startTimer(LIFETIME_EXPIRED, Math.max(0, createdAt + LIFETIME_MS[kind] - api.now))
 }
 
@@ -173,13 +173,13 @@ function removeTransaction(api: BcsApi): Transaction {
   return transaction
 }
 
-export function close(api: BcsApi): void {
+export function finishTransaction(api: BcsApi): void {
   const { kind, app } = removeTransaction(api)
   if (kind === 'delete') forgetApp(api, app)
   else updateAppStatus(api, app)
 }
 
-/** Called when no fitting offer was found in time. Launched taskgroups stay. */
+/** Called when the transaction has expired, or too many attempts have failed. Launched taskgroups stay. */
 export function giveUp(api: BcsApi): void {
   const { kind, app } = removeTransaction(api)
   const entry = api.data.store.apps.get(app)

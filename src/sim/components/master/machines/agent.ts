@@ -72,9 +72,8 @@ export const agentMachine = agent.createMachine({
           on: {
             drain: { target: '.draining', actions: ['deactivate', 'rescindOffers', 'startDraining'] },
             RegisterSlaveMessage: { actions: 'resendRegistered' },
-            // `tellBack` sends the drain configuration and the frameworks' data to the agent.
-            ReregisterSlaveMessage: { actions: ['reconcile', 'tellBack'] },
-            exited: { target: 'disconnected', actions: ['disconnect', 'rescindOffers', 'loseUncheckpointed'] },
+            ReregisterSlaveMessage: { actions: ['reconcile', 'sendDrainAndFrameworks'] },
+            exited: { target: 'disconnected', actions: ['disconnect', 'rescindOffers', 'endUncheckpointedTasks'] },
           },
         },
         disconnected: {
@@ -82,13 +81,13 @@ export const agentMachine = agent.createMachine({
           on: {
             // Sent by `removeWhenPermitted`, as soon as the removal rate limit allows.
             notBack: { target: '#agent.markingUnreachable', actions: 'writeUnreachable' },
-            RegisterSlaveMessage: { target: '#agent.removing', actions: 'writeReplacement' },
+            RegisterSlaveMessage: { target: '#agent.removing', actions: 'writeRemovalOfReplaced' },
             ReregisterSlaveMessage: [
               ...TO_OPERATOR_STATE.map((transition) => ({
                 ...transition,
-                actions: ['reconcile', 'reconnect', 'tellBack'] as const,
+                actions: ['reconcile', 'reconnect', 'sendDrainAndFrameworks'] as const,
               })),
-              { target: 'connected', actions: ['reconcile', 'reconnect', 'activate', 'tellBack'] },
+              { target: 'connected', actions: ['reconcile', 'reconnect', 'activate', 'sendDrainAndFrameworks'] },
             ],
             drain: { actions: 'startDraining' },
             drained: [

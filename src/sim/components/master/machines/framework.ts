@@ -13,19 +13,17 @@ interface FrameworkContext {
   readonly failoverTimeoutMs: number
 }
 
-/** Stores the sender of a SUBSCRIBE as the scheduler's address. */
-const STORE_ADDRESS = 'take'
 /** Both store the failover timeout and the FrameworkInfo. An update also passes the info to the allocator. */
-const STORE_INFO = ['keepTimeout', 'adopt'] as const
-const UPDATE_INFO = ['keepTimeout', 'update'] as const
+const STORE_INFO = ['storeFailoverTimeout', 'storeSubscription'] as const
+const UPDATE_INFO = ['storeFailoverTimeout', 'updateSubscription'] as const
 /** Actions when another scheduler takes over. */
-const FAIL_OVER = [...UPDATE_INFO, 'tellFailedOver', STORE_ADDRESS, 'discardOffers'] as const
+const FAIL_OVER = [...UPDATE_INFO, 'notifyOldScheduler', 'storeAddress', 'discardOffers'] as const
 /** Actions when the same scheduler subscribes again. */
-const RESUBSCRIBE = [...UPDATE_INFO, 'rescindOffers', STORE_ADDRESS] as const
-const REGISTERED = ['answerRegistered', 'tellAgents'] as const
-const REREGISTERED = ['answerReregistered', 'tellAgents'] as const
+const RESUBSCRIBE = [...UPDATE_INFO, 'rescindOffers', 'storeAddress'] as const
+const REGISTERED = ['answerRegistered', 'updateOnAgents'] as const
+const REREGISTERED = ['answerReregistered', 'updateOnAgents'] as const
 /** A scheduler subscribes for a framework that has none. */
-const CONNECT = { target: 'connected', actions: [...UPDATE_INFO, STORE_ADDRESS, 'activate', ...REGISTERED] } as const
+const CONNECT = { target: 'connected', actions: [...UPDATE_INFO, 'storeAddress', 'activate', ...REGISTERED] } as const
 const REMOVE = { target: 'completed', actions: 'removeFramework' } as const
 
 const framework = setupMachine<typeof FRAMEWORK_EFFECTS, FrameworkContext, string>().extend({
@@ -35,7 +33,7 @@ const framework = setupMachine<typeof FRAMEWORK_EFFECTS, FrameworkContext, strin
     takesOver: ({ event }) => event['takesOver'] === true, // A v1 SUBSCRIBE, or a v0 one with `force`.
   },
   actions: {
-    keepTimeout: assign({
+    storeFailoverTimeout: assign({
       failoverTimeoutMs: ({ event, context }) =>
         typeof event['failoverTimeoutMs'] === 'number' ? event['failoverTimeoutMs'] : context.failoverTimeoutMs,
     }),
@@ -49,7 +47,7 @@ export const frameworkMachine = framework.createMachine({
   states: {
     absent: {
       on: {
-        SUBSCRIBE: { target: 'connected', actions: [...STORE_INFO, STORE_ADDRESS, 'add', 'answerRegistered'] },
+        SUBSCRIBE: { target: 'connected', actions: [...STORE_INFO, 'storeAddress', 'addActive', 'answerRegistered'] },
         recover: { target: 'recovered', actions: 'addRecovered' },
       },
     },
@@ -66,7 +64,7 @@ export const frameworkMachine = framework.createMachine({
               { actions: 'refuseNewcomer' },
             ],
             DeactivateFrameworkMessage: { target: 'inactive', actions: ['deactivate', 'rescindOffers'] },
-            exited: { target: '#framework.disconnected', actions: ['tellDisconnected', 'deactivate', 'rescindOffers'] },
+            exited: { target: '#framework.disconnected', actions: ['onDisconnected', 'deactivate', 'rescindOffers'] },
             remove: { target: '#framework.completed', actions: ['deactivate', 'discardOffers', 'removeFramework'] },
           },
         },
@@ -82,7 +80,7 @@ export const frameworkMachine = framework.createMachine({
       },
       on: {
         heartbeat: { actions: 'heartbeat' },
-        exited: { target: 'disconnected', actions: 'tellDisconnected' },
+        exited: { target: 'disconnected', actions: 'onDisconnected' },
         remove: REMOVE,
       },
     },

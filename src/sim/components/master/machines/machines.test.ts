@@ -43,31 +43,51 @@ describe('the machine of a framework', () => {
 
   it('follows its table: registration, takeover, loss and removal', () => {
     walk(frameworkMachine, { id: 'F', failoverTimeoutMs: 0 }, [
-      ['absent', other, active, 'adopt take add answerRegistered'],
+      ['absent', other, active, 'storeSubscription storeAddress addActive answerRegistered'],
       ['absent', 'recover', 'recovered', 'addRecovered'],
-      ['recovered', force, active, 'update take activate answerRegistered tellAgents'],
+      ['recovered', force, active, 'updateSubscription storeAddress activate answerRegistered updateOnAgents'],
       ['recovered', 'remove', 'completed', 'removeFramework'],
       ['recovered', 'exited', null, ''],
-      [active, same, active, 'update rescindOffers take answerReregistered tellAgents'],
+      [active, same, active, 'updateSubscription rescindOffers storeAddress answerReregistered updateOnAgents'],
       [active, other, active, 'refuseNewcomer'],
-      [active, force, active, 'update tellFailedOver take discardOffers answerRegistered tellAgents'],
-      [active, 'exited', 'disconnected', `tellDisconnected deactivate rescindOffers ${ARM}`],
+      [
+        active,
+        force,
+        active,
+        'updateSubscription notifyOldScheduler storeAddress discardOffers answerRegistered updateOnAgents',
+      ],
+      [active, 'exited', 'disconnected', `onDisconnected deactivate rescindOffers ${ARM}`],
       [active, 'DeactivateFrameworkMessage', 'connected.inactive', 'deactivate rescindOffers'],
       [active, 'call', null, ''],
       [active, 'remove', 'completed', 'deactivate discardOffers removeFramework'],
-      ['connected.inactive', same, active, 'update rescindOffers take activate answerReregistered tellAgents'],
+      [
+        'connected.inactive',
+        same,
+        active,
+        'updateSubscription rescindOffers storeAddress activate answerReregistered updateOnAgents',
+      ],
       [
         'connected.inactive',
         force,
         active,
-        'update tellFailedOver take discardOffers activate answerRegistered tellAgents',
+        'updateSubscription notifyOldScheduler storeAddress discardOffers activate answerRegistered updateOnAgents',
       ],
       ['connected.inactive', other, 'connected.inactive', 'refuseNewcomer'],
-      ['connected.inactive', 'exited', 'disconnected', `tellDisconnected ${ARM}`],
+      ['connected.inactive', 'exited', 'disconnected', `onDisconnected ${ARM}`],
       ['connected.inactive', 'remove', 'completed', 'removeFramework'],
       ['disconnected', 'call', 'disconnected', 'refuseDisconnected'],
-      ['disconnected', same, active, `${STOP} update rescindOffers take activate answerReregistered tellAgents`],
-      ['disconnected', force, active, `${STOP} update take activate answerRegistered tellAgents`],
+      [
+        'disconnected',
+        same,
+        active,
+        `${STOP} updateSubscription rescindOffers storeAddress activate answerReregistered updateOnAgents`,
+      ],
+      [
+        'disconnected',
+        force,
+        active,
+        `${STOP} updateSubscription storeAddress activate answerRegistered updateOnAgents`,
+      ],
       ['disconnected', other, 'disconnected', 'refuseNewcomer'],
       ['disconnected', 'xstate.after.failoverTimeout.framework.disconnected', 'completed', `${STOP} removeFramework`],
       ['disconnected', 'remove', 'completed', `${STOP} removeFramework`],
@@ -92,8 +112,8 @@ describe('the machine of an agent', () => {
       ['reregistering', 'written', on, 'readmit'],
       ['reregistering', { type: 'written', operatorState: 'draining' }, 'registered.connected.draining', 'readmit'],
       [on, 'RegisterSlaveMessage', on, 'resendRegistered'],
-      [on, 'ReregisterSlaveMessage', on, 'reconcile tellBack'],
-      [on, 'exited', off, `disconnect rescindOffers loseUncheckpointed chart.arm ${timer}`],
+      [on, 'ReregisterSlaveMessage', on, 'reconcile sendDrainAndFrameworks'],
+      [on, 'exited', off, `disconnect rescindOffers endUncheckpointedTasks chart.arm ${timer}`],
       [on, 'markUnreachable', 'markingUnreachable', 'writeUnreachable'],
       [on, 'UnregisterSlaveMessage', 'removing', 'writeRemoval'],
       [on, 'markGone', 'markingGone', 'writeGone'],
@@ -104,14 +124,14 @@ describe('the machine of an agent', () => {
       ['registered.connected.draining', { type: 'drained', markGone: true }, 'markingGone', 'finishDraining writeGone'],
       ['registered.connected.draining', 'reactivate', null, ''],
       ['registered.connected.drained', 'reactivate', on, 'activate'],
-      [off, 'ReregisterSlaveMessage', on, `chart.cancel ${timer} reconcile reconnect activate tellBack`],
+      [off, 'ReregisterSlaveMessage', on, `chart.cancel ${timer} reconcile reconnect activate sendDrainAndFrameworks`],
       [
         off,
         { type: 'ReregisterSlaveMessage', operatorState: 'deactivated' },
         'registered.connected.deactivated',
-        `chart.cancel ${timer} reconcile reconnect tellBack`,
+        `chart.cancel ${timer} reconcile reconnect sendDrainAndFrameworks`,
       ],
-      [off, 'RegisterSlaveMessage', 'removing', `chart.cancel ${timer} writeReplacement`],
+      [off, 'RegisterSlaveMessage', 'removing', `chart.cancel ${timer} writeRemovalOfReplaced`],
       [off, `xstate.after.${timer}.agent.registered.disconnected`, off, 'removeWhenPermitted'],
       [off, 'notBack', 'markingUnreachable', `chart.cancel ${timer} writeUnreachable`],
       [on, 'notBack', null, ''],
@@ -153,20 +173,20 @@ describe('an offer', () => {
 describe('the machine of a task', () => {
   it('holds its resources while it is live, and stays terminal', () => {
     walk(taskMachine, { frameworkId: 'F', taskId: 't' }, [
-      ['absent', 'TASK_STAGING', 'live.staging', 'hold'],
+      ['absent', 'TASK_STAGING', 'live.staging', 'holdResources'],
       ['absent', 'TASK_FINISHED', 'terminal.finished', ''],
       ['live.staging', 'TASK_STARTING', 'live.starting', ''],
       ['live.staging', 'TASK_RUNNING', 'live.running', ''],
-      ['live.staging', 'TASK_KILLED', 'terminal.killed', 'release'],
+      ['live.staging', 'TASK_KILLED', 'terminal.killed', 'freeResources'],
       ['live.starting', 'TASK_RUNNING', 'live.running', ''],
       ['live.running', 'TASK_RUNNING', 'live.running', ''],
       ['live.running', 'TASK_KILLING', 'live.killing', ''],
-      ['live.running', 'TASK_FAILED', 'terminal.failed', 'release'],
-      ['live.killing', 'TASK_FINISHED', 'terminal.finished', 'release'],
-      ['live.running', 'unreachable', 'unreachable.unreachable', 'release keepUnreachable'],
-      ['live.running', 'lostWithAgent', 'unreachable.lost', 'release keepUnreachable'],
-      ['unreachable.unreachable', 'TASK_RUNNING', 'live.running', 'hold'],
-      ['unreachable.lost', 'TASK_RUNNING', 'live.running', 'hold'],
+      ['live.running', 'TASK_FAILED', 'terminal.failed', 'freeResources'],
+      ['live.killing', 'TASK_FINISHED', 'terminal.finished', 'freeResources'],
+      ['live.running', 'unreachable', 'unreachable.unreachable', 'freeResources moveToUnreachable'],
+      ['live.running', 'lostWithAgent', 'unreachable.lost', 'freeResources moveToUnreachable'],
+      ['unreachable.unreachable', 'TASK_RUNNING', 'live.running', 'holdResources'],
+      ['unreachable.lost', 'TASK_RUNNING', 'live.running', 'holdResources'],
       ['unreachable.lost', 'TASK_FINISHED', 'terminal.finished', ''],
       ['unreachable.unreachable', 'TASK_GONE_BY_OPERATOR', 'terminal.goneByOperator', ''],
       ['terminal.finished', 'TASK_RUNNING', null, ''],
@@ -182,15 +202,15 @@ describe('an observer', () => {
 
   it('counts missed pings and reports the agent at the last one', () => {
     walk(observerMachine, context(0, true), [
-      ['connected', 'agentPingTimeout', 'connected', 'ping'],
-      ['connected', 'PongSlaveMessage', 'connected', 'pong'],
+      ['connected', 'agentPingTimeout', 'connected', 'sendPing'],
+      ['connected', 'PongSlaveMessage', 'connected', 'cancelMarkUnreachable'],
       ['connected', 'disconnect', 'disconnected', ''],
       ['disconnected', 'reconnect', 'connected', ''],
     ])
     walk(observerMachine, context(4, true), [
-      ['disconnected', 'agentPingTimeout', 'disconnected', 'ping markUnreachable'],
+      ['disconnected', 'agentPingTimeout', 'disconnected', 'sendPing markUnreachable'],
     ])
-    walk(observerMachine, context(4, false), [['connected', 'agentPingTimeout', 'connected', 'ping']])
+    walk(observerMachine, context(4, false), [['connected', 'agentPingTimeout', 'connected', 'sendPing']])
     const { state } = compiledStepper(observerMachine).step(
       { value: 'connected', context: context(3, true) },
       { type: 'PongSlaveMessage' },
@@ -203,11 +223,11 @@ describe('the machine of the master', () => {
   it('ignores messages before it has read the registry, and ends if that fails', () => {
     walk(masterMachine, { registryFetchTimeoutMs: 60_000 }, [
       ['recovering', 'RegisterSlaveMessage', null, ''],
-      ['recovering', 'SUBSCRIBE', 'recovering', 'refuse'],
-      ['recovering', 'registryRead', 'leading', 'chart.cancel registryFetchTimeout lead'],
-      ['recovering', 'xstate.after.registryFetchTimeout.master.recovering', 'recovering', 'die'],
+      ['recovering', 'SUBSCRIBE', 'recovering', 'replyUnavailable'],
+      ['recovering', 'registryRead', 'leading', 'chart.cancel registryFetchTimeout startLeading'],
+      ['recovering', 'xstate.after.registryFetchTimeout.master.recovering', 'recovering', 'exitFatally'],
       ['leading', 'SUBSCRIBE', 'leading', 'SUBSCRIBE'],
-      ['leading', 'registryStoreTimeout', 'leading', 'die'],
+      ['leading', 'registryStoreTimeout', 'leading', 'exitFatally'],
     ])
   })
 })
@@ -215,16 +235,16 @@ describe('the machine of the master', () => {
 describe('the allocator', () => {
   it('performs one run for all triggers, and none while paused', () => {
     walk(allocatorMachine, {}, [
-      ['idle', 'queued', 'queued', 'dispatch'],
+      ['idle', 'queued', 'queued', 'dispatchRun'],
       ['queued', 'queued', null, ''],
-      ['queued', 'allocate', 'idle', 'run expireDeferred'],
+      ['queued', 'allocate', 'idle', 'run expireDeferredFilters'],
       ['queued', 'pause', 'queuedPaused', 'pause'],
       ['queuedPaused', 'resume', 'queued', 'resume'],
-      ['queuedPaused', 'allocate', 'paused', 'run expireDeferred'],
+      ['queuedPaused', 'allocate', 'paused', 'run expireDeferredFilters'],
       ['idle', 'pause', 'paused', 'pause'],
       ['paused', 'resume', 'idle', 'resume'],
-      ['idle', 'filter', 'idle', 'expire'],
-      ['queued', 'filter', 'queued', 'expireLater'],
+      ['idle', 'filter', 'idle', 'expireFilter'],
+      ['queued', 'filter', 'queued', 'deferFilterExpiry'],
       ['paused', 'addSlave', 'paused', 'addSlave'],
     ])
   })

@@ -22,14 +22,14 @@ export const masterMachine = master.createMachine({
   states: {
     recovering: {
       entry: 'readRegistry',
-      after: { registryFetchTimeout: { actions: 'die' } },
+      after: { registryFetchTimeout: { actions: 'exitFatally' } },
       on: {
-        registryRead: { target: 'leading', actions: 'lead' },
-        SUBSCRIBE: { actions: 'refuse' },
+        registryRead: { target: 'leading', actions: 'startLeading' },
+        SUBSCRIBE: { actions: 'replyUnavailable' },
         outranked: 'contending', // ZooKeeper still names the previous leader.
       },
     },
-    contending: { entry: 'contend', on: { elected: 'recovering', SUBSCRIBE: { actions: 'redirect' } } },
-    leading: { on: { ...sameNameTransitions(LEADING_EFFECTS), registryStoreTimeout: { actions: 'die' } } },
+    contending: { entry: 'awaitSessionExpiry', on: { elected: 'recovering', SUBSCRIBE: { actions: 'redirect' } } },
+    leading: { on: { ...sameNameTransitions(LEADING_EFFECTS), registryStoreTimeout: { actions: 'exitFatally' } } },
   },
 })

@@ -16,39 +16,39 @@ export interface ObserverInput {
 interface ObserverContext {
   /** Number of consecutive missed pings. */
   readonly missed: number
-  /** Whether the last ping is unanswered. */
-  readonly awaiting: boolean
+  readonly awaitsPong: boolean
   /** max_agent_ping_timeouts: this many missed pings make the agent unreachable. */
-  readonly max: number
+  readonly missLimit: number
 }
 
 const observer = setupMachine<typeof OBSERVER_EFFECTS, ObserverContext, ObserverInput>().extend({
   guards: {
-    missesLast: ({ context }) => context.awaiting && context.missed + 1 >= context.max,
-    misses: ({ context }) => context.awaiting,
+    reachesMissLimit: ({ context }) => context.awaitsPong && context.missed + 1 >= context.missLimit,
+    isPingUnanswered: ({ context }) => context.awaitsPong,
   },
   actions: {
-    count: assign({ missed: ({ context }) => context.missed + 1 }),
-    await: assign({ awaiting: true }),
-    hear: assign({ missed: 0, awaiting: false }),
+    countMiss: assign({ missed: ({ context }) => context.missed + 1 }),
+    expectPong: assign({ awaitsPong: true }),
+    resetMisses: assign({ missed: 0, awaitsPong: false }),
   },
 })
 
 export const observerMachine = observer.createMachine({
   id: 'observer',
-  context: ({ input }) => ({ missed: 0, awaiting: true, max: input.maxPingTimeouts }),
+  context: ({ input }) => ({ missed: 0, awaitsPong: true, missLimit: input.maxPingTimeouts }),
   initial: 'connected',
-  entry: 'ping',
+  entry: 'sendPing',
+  // `sendPing` tells the agent this state, so that a disconnected agent registers again.
   states: {
     connected: { on: { disconnect: 'disconnected' } },
     disconnected: { on: { reconnect: 'connected' } },
   },
   on: {
     agentPingTimeout: [
-      { guard: 'missesLast', actions: ['count', 'ping', 'markUnreachable'] },
-      { guard: 'misses', actions: ['count', 'ping'] },
-      { actions: ['await', 'ping'] },
+      { guard: 'reachesMissLimit', actions: ['countMiss', 'sendPing', 'markUnreachable'] },
+      { guard: 'isPingUnanswered', actions: ['countMiss', 'sendPing'] },
+      { actions: ['expectPong', 'sendPing'] },
     ],
-    PongSlaveMessage: { actions: ['hear', 'pong'] },
+    PongSlaveMessage: { actions: ['resetMisses', 'cancelMarkUnreachable'] },
   },
 })

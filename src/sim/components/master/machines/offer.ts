@@ -10,7 +10,7 @@ export const offerMachine = setupMachine<typeof OFFER_EFFECTS>().createMachine({
   initial: 'outstanding',
   states: {
     outstanding: {
-      entry: 'watch', // Starts the timer of --offer_timeout, if that flag is set.
+      entry: 'armOfferTimeout', // Only if --offer_timeout is set.
       on: {
         accept: { target: 'accepted', actions: 'endAccepted' },
         decline: { target: 'declined', actions: 'endDeclined' },

@@ -29,8 +29,8 @@ const TERMINAL = {
  * others. The task may return from both.
  */
 const AGENT_UNREACHABLE = {
-  unreachable: { target: '#task.unreachable.unreachable', actions: 'keepUnreachable' },
-  lostWithAgent: { target: '#task.unreachable.lost', actions: 'keepUnreachable' },
+  unreachable: { target: '#task.unreachable.unreachable', actions: 'moveToUnreachable' },
+  lostWithAgent: { target: '#task.unreachable.lost', actions: 'moveToUnreachable' },
 } as const
 
 export interface TaskInput {
@@ -46,12 +46,13 @@ export const taskMachine = setupMachine<typeof TASK_EFFECTS, TaskInput>().create
     // Left at once: the first event is the state in which the master learns of the task.
     absent: { on: { ...LIVE, ...TERMINAL } },
     live: {
-      entry: 'hold',
-      exit: 'release',
+      entry: 'holdResources',
+      exit: 'freeResources',
       initial: 'staging',
       states: { staging: {}, starting: {}, running: {}, killing: {} },
       on: { ...LIVE, ...TERMINAL, ...AGENT_UNREACHABLE },
     },
+    // The master also sends itself `acknowledged` for a task that it ends, without waiting for the scheduler.
     unreachable: {
       initial: 'unreachable',
       states: { unreachable: {}, lost: {} },
