@@ -117,7 +117,7 @@ describe('the machine of an executor on its agent', () => {
     ],
     [
       'registering.pulling',
-      'terminated: cancelRegistrationTimer noteLaunchFailed reportTermination',
+      'terminated: cancelRegistrationTimer noteCrashDuringLaunch reportTermination',
       { type: 'launchFailed' },
     ],
     ['registering.returning', 'running: cancelRegistrationTimer confirmReregistration', { type: 'reregisters' }],

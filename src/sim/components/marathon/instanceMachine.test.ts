@@ -137,7 +137,11 @@ describe('a deployment', () => {
     expect(step(scaleMachine, 'planned', { type: 'begin' })).toEqual(['killing', 'killSurplus'])
     expect(step(scaleMachine, 'killing', { type: 'noneLeft' })).toEqual(['starting', 'startMissing'])
     expect(step(scaleMachine, 'starting', { type: 'recount' })).toEqual(['starting', 'replaceLostInstances'])
-    expect(step(scaleMachine, 'starting', { type: 'allReady' })).toEqual(['scaled', 'chart.cancel recount', 'finish'])
+    expect(step(scaleMachine, 'starting', { type: 'allReady' })).toEqual([
+      'scaled',
+      'chart.cancel recount',
+      'endAction',
+    ])
   })
 })
 

@@ -198,7 +198,7 @@ describe('the machine of a task', () => {
 })
 
 describe('an observer', () => {
-  const context = (missed: number, awaiting: boolean) => ({ missed, awaiting, max: 5 })
+  const context = (missed: number, awaitsPong: boolean) => ({ missed, awaitsPong, missLimit: 5 })
 
   it('counts missed pings and reports the agent at the last one', () => {
     walk(observerMachine, context(0, true), [
