@@ -8,9 +8,10 @@ export const SECOND_SUFFIX = '~2'
 /** The two possible instances of a framework. A new one gets the free id and takes over from the other. */
 export const instanceIds = (framework: string): readonly string[] => [framework, framework + SECOND_SUFFIX]
 
-/** Running instances of a framework, the one with the suffix last. */
+/** Running instances of a framework, in the order in which they started. */
 export function runningInstances(api: ActionApi, framework: string): readonly string[] {
-  return instanceIds(framework).filter((instance) => api.processUp(instance))
+  const running = instanceIds(framework).filter((instance) => api.processUp(instance))
+  return running.length < 2 ? running : [...api.ids()].filter((id) => running.includes(id))
 }
 
 /** The instance that has exited and waits for its supervisor to start it again. */
@@ -18,7 +19,7 @@ export function restartingInstance(api: ActionApi, framework: string): string | 
   return instanceIds(framework).find((instance) => api.restartsAt(instance) !== null)
 }
 
-/** The instance that actions apply to: the last of `runningInstances`, or else the one that waits for its restart. */
+/** The instance that actions apply to: the newest one that runs, or else the one that waits for its restart. */
 export function currentScheduler(api: ActionApi, framework: string): string {
   return runningInstances(api, framework).at(-1) ?? restartingInstance(api, framework) ?? framework
 }

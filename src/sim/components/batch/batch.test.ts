@@ -135,6 +135,17 @@ describe('a batch framework', () => {
     expect(second.slice(0, 3)).toEqual(['SUBSCRIBE', 'KILL', 'ACKNOWLEDGE'])
   })
 
+  it('passes an action to the newer instance during a second takeover', () => {
+    const actions = [
+      { atMs: 3000, do: 'restartScheduler', framework: 'fw', takeover: true },
+      { atMs: 5000, do: 'restartScheduler', framework: 'fw', takeover: true },
+      { atMs: 5000, do: 'crashScheduler', framework: 'fw' },
+    ]
+    const framework = { tasks: [{ ...SHORT, runMs: null }], failoverTimeoutMs: 60_000 }
+    const ended = recordsOf({ framework, actions }).filter(({ at, event }) => at === 5000 && event === 'gone')
+    expect(ended.map(({ of }) => of).toSorted()).toEqual(['driver:fw', 'fw'])
+  })
+
   it('is notified of the master’s end only by ZooKeeper', () => {
     const actions = [{ atMs: 3000, do: 'crashMaster' }]
     const records = recordsOf({ framework: {}, actions, untilMs: 14_000 })
