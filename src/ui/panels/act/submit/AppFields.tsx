@@ -1,7 +1,7 @@
 /** The fields of an app's form, in sections, each with Marathon's original error message. */
 import { SUBMIT_TEXTS } from '#content/locales/features/submit.ts'
 import { explainErrorKeys } from '#content/locales/jsonErrorText.ts'
-import { type ReactNode, useState } from 'react'
+import { type ReactNode, useLayoutEffect, useRef, useState } from 'react'
 import { useWords } from '../../../widgets/context.ts'
 import { SelectField, TextField } from '../../../widgets/Field.tsx'
 import { type AppJson, type AppFormField, type Section, SECTIONS } from './appForm.ts'
@@ -69,9 +69,12 @@ function FormSection({ section, ...rest }: AppFieldsProps & { readonly section: 
     </div>
   )
   const title = t(`submit.${section.id}`)
-  const isUsed = section.fields.some((field) => field.read(rest.doc) !== '' || rest.errors.has(field.id))
-  const [wasUsed, setWasUsed] = useState(isUsed)
-  if (isUsed && !wasUsed) setWasUsed(true)
+  const hasValue = section.fields.some((field) => field.read(rest.doc) !== '')
+  const hasError = section.fields.some((field) => rest.errors.has(field.id))
+  const details = useRef<HTMLDetailsElement>(null)
+  useLayoutEffect(() => {
+    if (details.current && (hasValue || hasError)) details.current.open = true
+  }, [hasValue, hasError])
   if (section.id === 'basics' || section.id === 'resources') {
     return (
       <fieldset className={styles.section}>
@@ -81,7 +84,7 @@ function FormSection({ section, ...rest }: AppFieldsProps & { readonly section: 
     )
   }
   return (
-    <details className={styles.section} open={wasUsed || undefined}>
+    <details className={styles.section} ref={details}>
       <summary>{title}</summary>
       {fields}
     </details>
