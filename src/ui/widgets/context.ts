@@ -53,6 +53,7 @@ export function useBranch<T>(select: (branch: Branch) => T): T {
 
 /** Returns the current branch, and renders again when the worker adds records to its trace, which grows in place. */
 export function useGrowingBranch(): Branch {
+  useBranch((branch) => branch.id)
   useBranch((branch) => branch.revision)
   return currentBranch(useApp().store.getState())
 }
