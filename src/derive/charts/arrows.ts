@@ -25,6 +25,7 @@ export function bundleIntoArrows(
       ? [link.from.id, link.to.id]
       : arrowEnds(link, links, frames, minMerged)
     const key = `${from}>${to}`
+    // The plan names some arrows by their ends, and writes a frame's id without its prefix.
     const name = plan.names?.[key.replaceAll('frame:', '')] ?? null
     arrows.set(key, { from, to, name, moves: [...(arrows.get(key)?.moves ?? []), link.move] })
   }
@@ -51,9 +52,12 @@ export function isOnUsualPath(plan: Plan, { from, to }: Link): boolean {
   return ` ${plan.usual} `.includes(` ${from.id} ${to.id} `)
 }
 
-/** Whether a box's note or a frame's "any order" title describes the link, which then needs no arrow. */
+/**
+ * Whether a text describes the link, which then needs no arrow. A box's note may say that it leads to any state saved
+ * before a restart ('restores'), or that every state leads to it ('fromAny'). A frame's title may say "any order".
+ */
 export function isCoveredByNote(frames: readonly Frame[], { from, to, move }: Link): boolean {
-  const isDeclaredOnRoot = move.transition.from === ''
-  if (from.note === 'restores' || (to.note === 'fromAny' && isDeclaredOnRoot)) return true
+  const appliesInEveryState = move.transition.from === '' // It is declared on the chart's root.
+  if (from.note === 'restores' || (to.note === 'fromAny' && appliesInEveryState)) return true
   return frames.some(({ isAnyOrder, boxes }) => isAnyOrder && boxes.includes(from) && boxes.includes(to))
 }

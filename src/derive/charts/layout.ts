@@ -37,6 +37,9 @@ export interface Layout {
   readonly routingSpace: RoutingSpace
 }
 
+/** The part of a layout that exists before the arrows: the boxes and their frames. */
+type BoxLayout = Pick<Layout, 'rects' | 'routingSpace'>
+
 const TITLE_INDENT = 4
 const FRAME_PADDING = 7
 /** Added to the distance of two boxes that share no row or column, because their arrow needs a bend. */
@@ -67,13 +70,12 @@ function routeArrows(boxes: BoxLayout, arrows: readonly Arrow[], texts: ChartTex
     return dx + dy + (dx > 0 && dy > 0 ? DIAGONAL_PENALTY : 0)
   }
   // True for the same box or frame, and for a box and the frame around it.
-  const rectsOverlap = (a: string, b: string): boolean =>
-    overlaps(boxes.rects.get(a) as Rect, boxes.rects.get(b) as Rect)
+  const isSameEnd = (a: string, b: string): boolean => overlaps(boxes.rects.get(a) as Rect, boxes.rects.get(b) as Rect)
   const lines: Line[] = []
   // Neighbours first: they get the straight lines.
   for (const arrow of arrows.toSorted((a, b) => distance(a) - distance(b))) {
     // An arrow in the opposite direction needs space beside this one.
-    const hasReverse = arrows.some(({ from, to }) => rectsOverlap(from, arrow.to) && rectsOverlap(to, arrow.from))
+    const hasReverse = arrows.some(({ from, to }) => isSameEnd(from, arrow.to) && isSameEnd(to, arrow.from))
     const [points = []] = routesFor(boxes, arrow, lines, hasReverse)
     lines.push({ arrow, points, label: null })
   }
@@ -109,8 +111,6 @@ function withLinesAsObstacles(routingSpace: RoutingSpace, lines: readonly Line[]
     segments: [...routingSpace.segments, ...lines.flatMap(({ points }) => segmentsOf(points))],
   }
 }
-
-type BoxLayout = Pick<Layout, 'rects' | 'routingSpace'>
 
 function routesFor({ rects, routingSpace }: BoxLayout, arrow: Arrow, others: readonly Line[], hasReverse = false) {
   const space = withLinesAsObstacles(routingSpace, others)

@@ -1,4 +1,8 @@
-/** Classifies the arrows of a state chart by a machine's steps (its state changes so far), for highlighting. */
+/**
+ * Highlights the path that a state machine has taken through its state chart. The `chart` defines the machine, its
+ * `drawing` reduces that to boxes and arrows, and the `layout` turns each arrow into a line with a route and a label.
+ * An arrow stands for one or more transitions (`moves`). A step is a change that has happened, `before` → `state`.
+ */
 import type { Chart } from '#model/chart.ts'
 import { type Arrow, arrowForStep, type Drawing } from './drawing.ts'
 import { routeExtraArrow, withPlacedLabel, type Layout, type Line } from './layout.ts'
@@ -9,36 +13,42 @@ export interface MarkedLine extends Line {
   readonly role: 'last' | 'taken' | 'next' | 'other'
 }
 
-const isSame = (a: Arrow, b: Arrow | null | undefined): boolean => a.from === b?.from && a.to === b.to
+const sameEnds = (a: Arrow, b: Arrow | null): boolean => a.from === b?.from && a.to === b.to
 
-/**
- * Gives each line of a layout its role. A step without a direct arrow gets a new line. The last step's line is
- * relabelled with the event that caused it, if that label fits and the step is not the start (`before` is '').
- */
+/** Gives each line of a layout its role. `eventNameOf` names the event that caused a step. */
 export function markedLines(
   chart: Chart,
   drawing: Drawing,
   layout: Layout,
   steps: readonly MachineStep[],
-  nameOf: (step: MachineStep) => string,
+  eventNameOf: (step: MachineStep) => string,
 ): readonly MarkedLine[] {
-  const taken = steps.map((step) => arrowForStep(chart, drawing, step))
-  const last = steps.at(-1)
-  // A parent state's arrow stands for several transitions. Hide it if one is the last step, which gets its own arrow.
-  const isReplaced = ({ arrow }: Line): boolean =>
-    !isSame(arrow, taken.at(-1)) && arrow.moves.some(({ from, to }) => from === last?.before && to === last.state)
-  const lines = layout.lines.filter((line) => !isReplaced(line))
-  taken.forEach((arrow, k) => {
-    if (arrow && !lines.some((line) => isSame(line.arrow, arrow)))
-      lines.push(routeExtraArrow(layout, arrow, nameOf(steps[k] as MachineStep), lines))
-  })
-  return lines.map((line, k): MarkedLine => {
-    const { arrow } = line
-    if (last && isSame(arrow, taken.at(-1))) {
-      const relabelled = last.before === '' ? line : withPlacedLabel(layout, line, nameOf(last), lines.toSpliced(k, 1))
-      return { ...(relabelled.label ? relabelled : line), role: 'last' }
-    }
-    if (taken.some((one) => isSame(arrow, one))) return { ...line, role: 'taken' }
-    return { ...line, role: arrow.moves.some(({ from }) => from === last?.state) ? 'next' : 'other' }
+  const taken = steps.map((step) => ({ step, arrow: arrowForStep(chart, drawing, step) }))
+  const last = taken.at(-1)
+  if (!last) return layout.lines.map((line) => ({ ...line, role: 'other' }))
+
+  // Every step is shown from box to box. If the layout only has an arrow for a whole group of boxes, we add a line.
+  // For the last step we also hide the group's arrow, so that the step is not drawn twice.
+  const duplicatesLastStep = (arrow: Arrow): boolean =>
+    !sameEnds(arrow, last.arrow) &&
+    arrow.moves.some(({ from, to }) => from === last.step.before && to === last.step.state)
+  const lines = layout.lines.filter(({ arrow }) => !duplicatesLastStep(arrow))
+  for (const { step, arrow } of taken) {
+    const needsLine = arrow !== null && !lines.some((line) => sameEnds(line.arrow, arrow))
+    if (needsLine) lines.push(routeExtraArrow(layout, arrow, eventNameOf(step), lines))
+  }
+
+  const roleOf = (arrow: Arrow): MarkedLine['role'] => {
+    if (sameEnds(arrow, last.arrow)) return 'last'
+    if (taken.some((earlier) => sameEnds(arrow, earlier.arrow))) return 'taken'
+    return arrow.moves.some(({ from }) => from === last.step.state) ? 'next' : 'other'
+  }
+  const hasJustStarted = last.step.before === ''
+  return lines.map((line, index) => {
+    const role = roleOf(line.arrow)
+    if (role !== 'last' || hasJustStarted) return { ...line, role }
+    // The last step's line is labelled with the event that really caused it, if there is space for that label.
+    const relabelled = withPlacedLabel(layout, line, eventNameOf(last.step), lines.toSpliced(index, 1))
+    return { ...(relabelled.label ? relabelled : line), role }
   })
 }

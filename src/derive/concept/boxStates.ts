@@ -1,7 +1,7 @@
 /**
  * The state of each box in the concept figure, an animated architecture diagram, at the playback cursor. A box stands
- * for one component, or for all tasks or all executors of an agent. The trace has a time series for each offer, task and
- * agent, whose points each have a number (`value`) and a JSON `body`. An ordinal is the index of a trace record.
+ * for one component, or for all tasks or all executors of an agent. The trace has a time series for each offer, task
+ * and agent, whose points each have a number (`value`) and a JSON `body`. An ordinal is the index of a trace record.
  */
 import { resourcesOf, scalarMilli } from '#model/resources.ts'
 import { agentSeries, updatesSeries, type AgentPoint } from '#model/trace/series.ts'
@@ -97,5 +97,7 @@ function executorBoxState(moment: TraceMoment, agent: string): Partial<BoxState>
   const started = [`daemon:${agent}`, ...ids].flatMap((id) => stateIndex(moment.trace).at(id, moment.ordinal) ?? [])
   const alive = started.filter(({ state }) => state !== ENDED)
   const newest = alive.at(-1) ?? started.at(-1)
-  return newest ? { state: newest.state, alive: alive.length, newest: newest.of } : {}
+  if (!newest) return {}
+  const { state, of: componentId } = newest
+  return { state, alive: alive.length, newest: componentId }
 }

@@ -14,7 +14,7 @@ export function messagePath(layout: ConceptLayout, from: Box, to: Box): readonly
   const fromRect = layout.rects.get(from.id) as Rect
   if (from.id === to.id) return selfLoop(fromRect)
   const isEnd = (id: string): boolean => id === from.id || id === to.id
-  // Logical wires are only drawn: no message takes them.
+  // A logical wire only shows that two boxes belong to the same layer, so no message takes it.
   const wire = layout.wires.find((line) => !line.logical && isEnd(line.a) && isEnd(line.b))
   if (wire) return offsetPath(wire.a === from.id ? wire.points : wire.points.toReversed(), MESSAGE_OFFSET_PX)
   const toRect = layout.rects.get(to.id) as Rect
@@ -42,7 +42,7 @@ function edgeTowards(rect: Rect, to: Point): Point {
   return { x: from.x + dx * fraction, y: from.y + dy * fraction }
 }
 
-/** A path shifted to the right of its direction; corners stay right angles. */
+/** A path shifted to the right of its direction. Its corners must be right angles: they move along both normals. */
 export function offsetPath(points: readonly Point[], offsetPx: number): readonly Point[] {
   const normals = pairs(points, normalOf)
   return points.map(({ x, y }, i) => {

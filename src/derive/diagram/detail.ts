@@ -1,8 +1,13 @@
 /**
- * Builds the rows and lanes (lifelines) of one chapter of the detailed sequence diagram. A chapter is an episode of the
- * run, such as a launch, and its section is its range of trace records. `cursor` is the index of the user's current
- * record, and `newest` the last row that has arrived by then. The messages in flight come below it.
- * `follow` filters by app or instance. `revealed` records are shown despite the filters and the zoom level (`depth`).
+ * Builds the rows and lanes (lifelines) of the detailed sequence diagram for one chapter: an episode of the run, such
+ * as a launch. Trace records are given by their index. The chapter's `section` is its range of records, up to but
+ * excluding `end`, and `cursor` is the record at the playback position. The diagram has two parts:
+ *
+ *     rows 0 to `newest`   the events up to the cursor (arrivals, losses, timers, actions), from the chapter's `list`
+ *     the rows below       the messages that are in flight at the cursor
+ *
+ * The user can hide rows by the zoom level (`depth`), or by following one app or instance. `revealed` records are
+ * shown all the same. The `dialect` is the API version whose names the messages get.
  */
 import { getOrAdd } from '#base/collections.ts'
 import { sameJson } from '#base/json.ts'
@@ -21,6 +26,8 @@ import type { DiagramBody, Lane } from './types.ts'
 
 type Context = Pick<LabelContext, 'run' | 'words' | 'cursor'>
 
+const NO_ROW = -1
+
 export function detailBody(base: Context, view: ViewOptions, sections: Sections, section: Section): DiagramBody {
   const { run, cursor } = base
   const { end, follow } = section
@@ -29,22 +36,26 @@ export function detailBody(base: Context, view: ViewOptions, sections: Sections,
   const context = { ...base, dialect: view.dialect, isOneInstance: follow.kind === 'instance', list, end, revealed }
   const newest = list.rowAt(Math.min(cursor, end - 1))
   const { inFlight, lanes } = inFlightAndLanesOf(context, newest)
-  const count = newest + 1 + inFlight.length
+  const firstInFlightRow = newest + 1
+  const count = firstInFlightRow + inFlight.length
   const rowAtIndex = (row: number) =>
-    row <= newest ? buildRow(context, row) : inFlightRow(context, inFlight[row - newest - 1] as number)
+    row <= newest ? buildRow(context, row) : inFlightRow(context, inFlight[row - firstInFlightRow] as number)
+  const rowIndexOfRecord = (record: number): number => {
+    if (record < 0 || record >= run.trace.count) return NO_ROW
+    const inFlightIndex = inFlight.indexOf(run.sentRecordOf(record))
+    if (inFlightIndex >= 0) return firstInFlightRow + inFlightIndex
+    // A record that is not an event itself, such as a change of state, is shown in the row of the event that caused it.
+    const event = list.rowOf(record) === NO_ROW ? rowEventOf(run, record, view.depth) : record
+    return event <= cursor ? list.rowOf(event) : NO_ROW
+  }
+  const lastHiddenIndex = list.visibility.filteredOut.lastAtMost(cursor)
   return {
     count,
     newest,
     slice: (from, to) => range(Math.max(0, from), Math.min(to, count)).map(rowAtIndex),
-    indexOf: (record) => {
-      if (record < 0 || record >= run.trace.count) return -1
-      const inFlightIndex = inFlight.indexOf(run.sentRecordOf(record))
-      if (inFlightIndex >= 0) return newest + 1 + inFlightIndex
-      const event = list.rowOf(record) >= 0 ? record : rowEventOf(run, record, view.depth)
-      return event <= cursor ? list.rowOf(event) : -1
-    },
+    indexOf: rowIndexOfRecord,
     markOf: (record) => buildStateMark(run, base.words, record, list.visibility.laneOf(run.from(record))),
-    hidden: list.visibility.filteredOut.lastAtMost(cursor) + 1, // The number of filtered events so far.
+    hidden: lastHiddenIndex + 1, // The number of events so far that the filters hide.
     lanes,
     follow: followMenuOf(base.words, run.trace, section),
   }
@@ -53,17 +64,21 @@ export function detailBody(base: Context, view: ViewOptions, sections: Sections,
 /** The `sent` records of the messages in flight that get a row, in the order of their arrival. */
 function messagesInFlight({ run, list, cursor, end, revealed }: RowContext, newest: number): readonly number[] {
   if (cursor >= end) return []
-  // Pings and client notifications are collapsed on arrival, so their rows would only flicker. We show them
-  // only if the run has halted, because then they never arrive.
-  const willCollapse = (sent: number): boolean =>
-    (run.messageTypeOf(sent).isPeriodic || isClientNotification(run, sent)) && run.delayMsOf(sent) === 0
+  // Pings and client notifications are collapsed when they arrive on time, so their rows would only flicker. We show
+  // them if the run has halted, because then they never arrive.
+  const isRoutine = (sent: number): boolean => run.messageTypeOf(sent).isPeriodic || isClientNotification(run, sent)
+  const willCollapse = (sent: number): boolean => isRoutine(sent) && run.delayMsOf(sent) === 0
   const hasHalted = run.trace.typeOf(cursor) === 'halted'
   const isShown = (sent: number): boolean => (hasHalted || !willCollapse(sent)) && list.visibility.showsMessage(sent)
   const inFlight = new Set(run.inFlight(cursor).filter(isShown))
-  // A shared URL may point at the sending of a ping or of an instant call, which the filter above leaves out.
-  const isAtNextButtonStop = newest >= 0 && list.stopOf(newest, end) === cursor
+
+  // If the cursor is on the sending of a message, as a shared URL may ask for, we show even a ping. But the Next button
+  // stops on the last effect of the newest row, which may be such a sending by mere chance.
+  const isAtNextButtonStop = newest !== NO_ROW && list.stopOf(newest, end) === cursor
   if (!isAtNextButtonStop && run.isSent(cursor) && list.visibility.showsMessage(cursor)) inFlight.add(cursor)
-  for (const i of revealed) if (run.isSent(i) && i <= cursor && !run.hasEndedBy(i, cursor)) inFlight.add(i)
+
+  const isInFlight = (record: number) => run.isSent(record) && record <= cursor && !run.hasEndedBy(record, cursor)
+  for (const sent of revealed.filter(isInFlight)) inFlight.add(sent)
   const dueMs = run.trace.due
   return [...inFlight].sort((a, b) => (dueMs[a] as number) - (dueMs[b] as number) || a - b)
 }

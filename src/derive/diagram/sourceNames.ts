@@ -1,4 +1,4 @@
-/** The names that the source code of Mesos and BCS gives to components and calls, where the trace uses others. */
+/** The names that the source code of Mesos and of Tencent's framework BCS gives to the trace's components and calls. */
 import { mentions } from '#model/trace/messageParts.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 

@@ -71,6 +71,7 @@ function groupByEntry(grantsByTurn: readonly Grant[], sorters: SortersPoint): Ma
 function outcomesOf({ grants, refusals }: AllocationRecord, { firstStageRefusals }: SortersPoint): Map<string, string> {
   const outcomes = new Map(grants.map((grant) => [outcomeKey(grant.stage, grant), 'Served']))
   for (const [index, refusal] of refusals.entries()) {
+    // The refusals of stage 1 are listed first, and `firstStageRefusals` is their number.
     const stage = index < firstStageRefusals ? 1 : 2
     outcomes.set(outcomeKey(stage, refusal), refusal.reason)
   }

@@ -1,9 +1,15 @@
 /**
- * Creates the workloads (apps, pods, jobs) and the tasks of each framework in the history of a run. A task is created
- * when its scheduler sends the ACCEPT, but is listed and tracked only when the master hears of it, because the ACCEPT
- * may be lost. A note is an entry in the trace in which a component records what no Mesos message tells.
+ * Creates the workloads (apps, pods, jobs) and the tasks of each framework while the trace of a run is read into its
+ * history (`log`). A task enters the history in two steps, because its ACCEPT may be lost on the way:
+ *
+ * 1. `onAccept`: the scheduler sends the ACCEPT. The task is created, so that the message can refer to it.
+ * 2. `trackNewTask`: the master hears of the task. Only now is it added to its workload, and its state tracked.
+ *
+ * A note is an entry in the trace in which a component records what no Mesos message tells, such as the reason for a
+ * kill. BCS is Tencent's scheduler, whose apps are workloads of the kind 'process'.
  */
 import { getOrAdd, pushTo } from '#base/collections.ts'
+import type { TaskName } from '#model/marathon/ids.ts'
 import { ownerOfTaskId } from '#model/taskOwner.ts'
 import type { Note } from '#model/trace/causes.ts'
 import type { LaunchRequest } from './launches.ts'
@@ -20,8 +26,9 @@ interface CreatedTask {
 
 /** A task that the master has heard of. */
 export interface TrackedTask extends CreatedTask {
+  /** What the trace has revealed about the task so far. */
   readonly known: TaskKnowledge
-  /** How often the master had crashed when it last reported the task. */
+  /** How often the master had crashed when it last reported the task. After one more crash, it has forgotten it. */
   masterCrashesAtLastStatus: number
 }
 
@@ -64,7 +71,7 @@ class FrameworkWriter {
     pushTo(this.log.tasksByAcceptOrdinal, request.acceptOrdinal, created.task)
   }
 
-  /** Lists a task that the master has just heard of. `agent` is empty if the master names none. */
+  /** `agent` is empty if the master names none. `process` says whether the task's OS process has started already. */
   trackNewTask(id: string, agent: string, process: TaskProcess): TrackedTask {
     const { task, workloadWriter, instance } =
       this.tasksInFlight.get(id) ?? this.createTask({ ...WITHOUT_ACCEPT, id, agent, executor: id })
@@ -88,9 +95,7 @@ class FrameworkWriter {
     const { log, name } = this
     // The task ids of Marathon and BCS name their owner: the app, the instance, and the container of a pod.
     const owner = ownerOfTaskId(id, log.frameworkKind(name))
-    const marathonKind = owner && 'container' in owner ? 'pod' : 'app'
-    const kind = log.frameworkKind(name) === 'bcs' ? 'process' : marathonKind
-    const workloadWriter = owner ? this.ensureWorkload(owner.app, kind) : this.workloadOfBatchTask(id)
+    const workloadWriter = owner ? this.ensureWorkload(owner.app, this.kindOf(owner)) : this.workloadOfBatchTask(id)
     // The note's `key` identifies the version of the app that is launched.
     const launchNote = this.notesOfUnlistedTasks.get(id)?.find((note) => note.note === 'launch')
     const task: Appendable<Task> = {
@@ -105,10 +110,18 @@ class FrameworkWriter {
     }
     pushTo(log.tasksById, id, task)
     if (executor !== id) pushTo(log.tasksByExecutor, executor, task)
-    const isAloneInInstance = !owner || kind === 'app'
-    if (isAloneInInstance) return { task, workloadWriter, instance: newInstance() }
-    const instance = getOrAdd(this.sharedInstances, `${owner.instance} ${owner.incarnation}`, newInstance)
-    return { task, workloadWriter, instance }
+    return { task, workloadWriter, instance: owner ? this.instanceOf(owner) : newInstance() }
+  }
+
+  private kindOf(owner: TaskName): WorkloadKind {
+    if (this.log.frameworkKind(this.name) === 'bcs') return 'process'
+    return 'container' in owner ? 'pod' : 'app'
+  }
+
+  /** An app's task is an instance by itself. Other tasks share one with those of the same launch (`incarnation`). */
+  private instanceOf(owner: TaskName): Instance {
+    if (this.kindOf(owner) === 'app') return newInstance()
+    return getOrAdd(this.sharedInstances, `${owner.instance} ${owner.incarnation}`, newInstance)
   }
 
   /** The tasks `build` and `build-3` belong to the job `build`. All tasks without a job share one workload. */

@@ -32,6 +32,7 @@ export class HistoryLog {
   readonly actions: UserAction[] = []
   readonly allocations: RecordStamp[] = []
   readonly links = new CutLinks()
+  /** By agent id. */
   readonly maintenance = new Map<string, MaintenanceStep[]>()
   readonly events: HistoryEvent[] = []
   readonly processChanges: ProcessChange[] = []

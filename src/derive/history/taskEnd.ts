@@ -7,17 +7,17 @@ import type { ComponentState, EndCause, TaskEnd, WorkloadKind } from './types.ts
 const IS_PLANNED: Readonly<Record<EndCause, boolean>> = {
   upgrade: true,
   scale: true,
-  surplus: true,
+  surplus: true, // An unreachable instance returned after it was replaced.
   destroy: true,
   user: true,
-  givenUp: true,
+  givenUp: true, // The task returned after its scheduler had given it up.
   drain: true,
   maintenance: true,
   teardown: true,
   killed: true,
   finished: true,
   health: false,
-  overdue: false,
+  overdue: false, // The launch took too long.
   failed: false,
   memory: false,
   lost: false,
@@ -52,7 +52,7 @@ function endReasonOf({ endNote, reason }: TaskKnowledge): string | null {
   return endNote?.reason ?? reason
 }
 
-/** Whether a killed task is reported as finished or failed, as BCS does for a process that it has stopped. */
+/** Whether a killed task is reported as finished or failed, as Tencent's BCS does for a process that it has stopped. */
 function isKillReportedAsExit({ status, reason, wasKillBeforeExit }: TaskKnowledge): boolean {
   const hasExceededLimit = reason?.includes('LIMITATION')
   return wasKillBeforeExit && (status === 'TASK_FINISHED' || (status === 'TASK_FAILED' && !hasExceededLimit))

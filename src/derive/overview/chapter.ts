@@ -3,7 +3,7 @@
  * outcome ("Submit /api: running after 7.1 s"), and opens into a small sequence diagram of rows. Texts are already
  * translated. An ordinal is the index of a trace record, and `cursor` is the ordinal of the playback position.
  *
- * A chapter's summary has a short form for the page, and a long form for the command and for exports:
+ * A chapter's summary has a short form for the page, and a long form for the command line and for exports:
  *
  *     label: result     Submit /api: running after 7.1 s
  *     title (remark)    /api is running: 2 on agent-2, 1 on agent-3 (took 7.1 s, mostly pulling nginx)
@@ -35,7 +35,7 @@ export interface OrderEntry {
 export interface OverviewArrow {
   readonly from: LaneId
   readonly to: LaneId
-  /** Number in the classic twelve-step diagram of a launch; null if it has none, or would look out of order. */
+  /** Its number, 1 to 12, in DC/OS' diagram of a launch; null if it has none, or would look out of order. */
   readonly step: number | null
   /** `lost`: it never arrives. `unseen`: it is assumed, and no record shows it. */
   readonly fate: 'sent' | 'arrived' | 'lost' | 'unseen'
@@ -81,13 +81,14 @@ export interface Chapter {
   readonly fromMs: number
   /** The time at which the summary, `outcome` and `why` hold: the chapter's end, or the cursor's time before that. */
   readonly toMs: number
+  /** The cause, in a few words. */
   readonly label: string
   /** Empty while nothing has come of the cause. */
   readonly result: string
   /** Whether `result` is bad news. A fault may have a harmless result, such as "running tasks carry on". */
   readonly isResultTrouble: boolean
+  /** The long form of the summary. The remark may be empty. */
   readonly title: string
-  /** May be empty. */
   readonly remark: string
   /** Id of the app, framework or agent, `master`, or null. */
   readonly subject: string | null

@@ -1,9 +1,14 @@
 /**
  * Finds the trace record at which a chapter of the Overview (one cause and its outcome) is settled, so that playback
- * can pause there after an action. A chapter is settled when its action is refused, when its app or job has
- * an outcome, or when the consequences of its action on the cluster are over.
+ * can pause there after the user's action. There are three cases:
  *
- * Records are given by their index (ordinal), and null means "not in the trace so far".
+ * - The action fails: Marathon refuses an app. The chapter is settled when the refusal arrives.
+ * - The chapter is about a workload (an app or job). It is settled when that has an outcome; see workloadSettled.ts.
+ * - The chapter is about the cluster: an agent crashes. It is settled when its sequence diagram gets no more rows (the
+ *   agent is marked unreachable), and the affected workloads have reacted (their tasks are replaced).
+ *
+ * A workload's story may span several chapters, such as a long wait and then the launch. The first is the `root`, and
+ * the others are sequels. Records are given by their index (ordinal), and null means "not in the trace so far".
  */
 import { eventsUntil } from './context.ts'
 import { isComplete } from './rows/completion.ts'
@@ -26,6 +31,7 @@ export function settledAt(scan: Scan, chapter: ChapterLog): number | null {
   if (cached?.recordCount === recordCount) return cached.ordinal
   let ordinal = refusedAt(scan, chapter)
   ordinal ??= chapter.workload ? workloadSettledAt(scan, chapter) : consequencesOverAt(scan, chapter)
+  // The end of the run settles whatever is still open.
   if (scan.isEndOfRun(recordCount - 1)) ordinal ??= recordCount - 1
   CACHE.set(chapter, { recordCount, ordinal })
   return ordinal
@@ -34,7 +40,8 @@ export function settledAt(scan: Scan, chapter: ChapterLog): number | null {
 /** The record at which the chapter's action proves impossible, refused or lost. */
 function refusedAt(scan: Scan, chapter: ChapterLog): number | null {
   if (chapter.action?.impossible !== undefined) return chapter.firstOrdinal
-  // A request's chapter begins with the action, the HTTP request (also of kind `action`) and any refusal.
+  // If the action is an HTTP request, the chapter's first events are the user's action, the request's message (whose
+  // kind is 'action' too) and, if the request is refused, the answer.
   const [_action, request, answer] = chapter.events
   if (answer?.kind === 'refusal') {
     const isInFlight = scan.deliveryAt(answer.ordinal) === 'sent'
@@ -44,7 +51,6 @@ function refusedAt(scan: Scan, chapter: ChapterLog): number | null {
   return isRequestLost ? scan.arrivalOrLoss(request.ordinal) : null
 }
 
-/** Consequences are over when the chapter gets no more rows, and the workloads that it affected have reacted. */
 function consequencesOverAt(scan: Scan, chapter: ChapterLog): number | null {
   const lastOrdinal = lastRowBeforeSilence(scan, chapter)
   if (lastOrdinal === null) return null
@@ -54,15 +60,16 @@ function consequencesOverAt(scan: Scan, chapter: ChapterLog): number | null {
 }
 
 /**
- * Follows the rows of the chapter's diagram until the next one is overdue, and returns the end of the last one. How
- * long a row may take depends on the events so far: after an agent's crash, the ping timeouts are awaited only until
- * the agent is marked unreachable.
+ * Returns the record that completes the chapter's last row. We cannot know that no more rows will come, so a row counts
+ * as the last if none follows within `maxSilenceMs`. That limit depends on the events so far: after an agent's crash it
+ * covers the ping timeouts, but only until the agent is marked unreachable.
  */
 function lastRowBeforeSilence(scan: Scan, chapter: ChapterLog): number | null {
   const seenKinds = new Set<EventKind>()
   let lastOrdinal = chapter.visibleFromOrdinal
   let deadlineMs = scan.timeOf(lastOrdinal) + maxSilenceMs(scan, chapter, seenKinds)
-  for (const row of stopsOfChapter(scan, chapter).rows.toSorted((a, b) => a.completeOrdinal - b.completeOrdinal)) {
+  const { rows } = stopsOfChapter(scan, chapter)
+  for (const row of rows.toSorted((a, b) => a.completeOrdinal - b.completeOrdinal)) {
     if (!isComplete(row)) return null
     if (scan.timeOf(row.completeOrdinal) > deadlineMs) return lastOrdinal
     lastOrdinal = Math.max(lastOrdinal, row.completeOrdinal)
@@ -73,11 +80,10 @@ function lastRowBeforeSilence(scan: Scan, chapter: ChapterLog): number | null {
   return scan.isEndOfRun(traceEndOrdinal) || scan.timeOf(traceEndOrdinal) >= deadlineMs ? lastOrdinal : null
 }
 
-/** The chapters of waiting workloads that launch soon after an action, such as the addition of an agent. */
+/** The chapters of waiting workloads that launch within the usual wait for an offer after an action (`addAgent`). */
 function chaptersUnblockedBy(scan: Scan, actionChapter: ChapterLog): readonly ChapterLog[] {
   if (actionChapter.origin !== 'action' || actionChapter.kind === 'fault') return []
   const actionOrdinal = actionChapter.firstOrdinal
-  // A sequel counts from the beginning of the chapter that it continues, its `root`.
   const beganBefore = ({ root }: ChapterLog): boolean => root.firstOrdinal < actionOrdinal
   const isLaunchSoonAfter = ({ kind, ordinal }: ChapterEvent): boolean =>
     kind === 'accept' && ordinal > actionOrdinal && scan.timeOf(ordinal) - scan.timeOf(actionOrdinal) < NORMAL_WAIT_MS
@@ -86,12 +92,14 @@ function chaptersUnblockedBy(scan: Scan, actionChapter: ChapterLog): readonly Ch
   )
 }
 
+/** The record at which a workload has finished reacting to an action on the cluster. */
 function reactionOverAt(scan: Scan, workloadChapter: ChapterLog, actionOrdinal: number): number | null {
   const settledOrdinal = settledAt(scan, workloadChapter)
   if (settledOrdinal === null || settledOrdinal > actionOrdinal) return settledOrdinal
-  // The chapter had settled as waiting before the action. The reaction is in a sequel, or in its last rows.
+  // The chapter had settled before the action, with the outcome "waiting". If a sequel follows, that is the reaction.
   const { next } = workloadChapter
   if (next?.isSequel && next.firstOrdinal > actionOrdinal) return reactionOverAt(scan, next, actionOrdinal)
+  // Otherwise the reaction has added rows to the chapter itself. A stop is a record that completes a row.
   const deadlineMs = scan.timeOf(actionOrdinal) + MAX_REACTION_MS
   const { stops } = stopsOfChapter(scan, workloadChapter)
   return stops.findLast(({ ordinal }) => scan.timeOf(ordinal) < deadlineMs)?.ordinal ?? settledOrdinal

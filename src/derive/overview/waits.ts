@@ -1,27 +1,31 @@
 /**
- * Finds and classifies the causes for which a workload (an app or job) waits, so that the Overview opens a chapter only
- * for waits that matter. A cause is a phase of the launch, transient, or an obstacle. The run's history diagnoses each
- * workload now and then, and joins these samples into waits. An ordinal is the index of a trace record.
+ * Answers the Overview's questions about why a workload (an app or job) waits for instances. The Overview tells a run
+ * as chapters, and opens one only for a wait that matters. So it sorts the causes (`Why`) into three classes:
+ *
+ * - a launch phase, such as pulling an image, never gets a chapter of its own
+ * - a transient cause, such as a backoff, counts once it has lasted longer than a plain launch (`NORMAL_WAIT_MS`)
+ * - an obstacle, such as too few CPUs, does not usually end by itself
+ *
+ * `scan` is the trace sorted into chapters, and a `WorkloadLog` its entry for a workload. The run's history diagnoses
+ * each workload now and then, and joins these samples into waits. An ordinal is the index of a trace record.
  */
 import { getOrAdd } from '#base/collections.ts'
 import type { Explanation, Subject, Why } from '#model/explanation.ts'
 import { stepAt } from '../history/steps.ts'
-import type { Workload } from '../history/types.ts'
+import type { Workload as WorkloadHistory } from '../history/types.ts'
 import { lastingWaitsOf, waitCauseAt } from '../history/waits.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { diagnose, type Diagnosis, explain } from '../why/explain.ts'
 import { NORMAL_WAIT_MS, type Scan } from './scan/scan.ts'
 import type { ChapterLog, Moment, WorkloadLog } from './scan/types.ts'
 
-/** A cause that holds for a shorter time gets no chapter. */
-const LASTING_MS = 3000
+/** Shorter waits are ignored, whatever their cause. */
+const MIN_WAIT_MS = 3000
 /** Times are shown in tenths of a second, so a search need not be more exact. */
 const PRECISION_MS = 100
 const MAX_CACHED_ANSWERS = 8
 
-/** Causes that are phases of a launch. They get no chapter of their own, however long they take. */
 const LAUNCH_PHASES: ReadonlySet<Why> = new Set(['Pulling', 'Starting', 'Unhealthy', 'NotReady', 'DeploymentWaits'])
-/** Causes that a plain launch has for some seconds. */
 const TRANSIENT_CAUSES: ReadonlySet<Why> = new Set([
   'NoOffers',
   'Filtered',
@@ -35,7 +39,6 @@ export function isLaunchPhase(why: Why): boolean {
   return LAUNCH_PHASES.has(why)
 }
 
-/** Whether a cause does not usually end by itself. */
 export function isObstacle(why: Why): boolean {
   return !LAUNCH_PHASES.has(why) && !TRANSIENT_CAUSES.has(why)
 }
@@ -45,18 +48,22 @@ export interface SampledWait {
   /** Not before the chapter's start. */
   readonly fromMs: number
   readonly toMs: number
+  /** Whether the wait is still going on. */
   readonly isOpen: boolean
   /** The last moment at which this cause was diagnosed. */
   readonly diagnosedAt: Moment
 }
 
-/** A job has one history per kind of task (part); we take the last that still lacks tasks. */
-function historyToDiagnose({ history, jobParts }: WorkloadLog, { ordinal }: Moment): Workload | undefined {
+/**
+ * An app has one history. A batch job has one for each of its parts (kinds of task) that the scheduler has received,
+ * and we diagnose the last part that still lacks tasks.
+ */
+function historyToDiagnose({ history, jobParts }: WorkloadLog, { ordinal }: Moment): WorkloadHistory | undefined {
   if (history) return history
   const partHistories = jobParts.flatMap(({ received }) => received?.history ?? [])
-  const lacksTasks = ({ counts }: Workload): boolean => {
-    const step = stepAt(counts, ordinal)
-    return step !== undefined && step.running < step.wanted
+  const lacksTasks = (part: WorkloadHistory): boolean => {
+    const counts = stepAt(part.counts, ordinal)
+    return counts !== undefined && counts.running < counts.wanted
   }
   return partHistories.findLast(lacksTasks) ?? partHistories.at(-1)
 }
@@ -68,23 +75,24 @@ export function currentObstacle(scan: Scan, workload: WorkloadLog, moment: Momen
   return diagnosis?.why && isObstacle(diagnosis.why) ? diagnosis : null
 }
 
-/** The waits within a chapter up to a moment, except brief ones. */
+/** The waits within a chapter up to a moment, except brief ones. A chapter that has just begun has none yet. */
 export function sampledWaitsInChapter(scan: Scan, chapter: ChapterLog, moment: Moment): readonly SampledWait[] {
   const { workload, firstOrdinal, diagnoseAfterMs } = chapter
   const startMs = scan.timeOf(firstOrdinal)
   const isDiagnosisDue = moment.atMs - startMs >= (diagnoseAfterMs ?? NORMAL_WAIT_MS)
   const history = workload && isDiagnosisDue ? historyToDiagnose(workload, moment) : undefined
   if (!history) return []
-  return lastingWaitsOf(scan.runAt(moment), history).flatMap(({ step, toMs, open, ...span }) => {
-    const { why, seen } = step
-    const fromMs = Math.max(span.fromMs, startMs)
+  return lastingWaitsOf(scan.runAt(moment), history).flatMap((wait) => {
+    const { why, seen: diagnosedAt } = wait.step
     if (why === null) return []
-    const minDurationMs = TRANSIENT_CAUSES.has(why) ? NORMAL_WAIT_MS : LASTING_MS
-    return toMs - fromMs < minDurationMs ? [] : [{ why, fromMs, toMs, isOpen: open, diagnosedAt: seen }]
+    const { toMs, open: isOpen } = wait
+    const fromMs = Math.max(wait.fromMs, startMs)
+    const minDurationMs = TRANSIENT_CAUSES.has(why) ? NORMAL_WAIT_MS : MIN_WAIT_MS
+    return toMs - fromMs < minDurationMs ? [] : [{ why, fromMs, toMs, isOpen, diagnosedAt }]
   })
 }
 
-/** Bisects for the last moment before `now` at which a condition holds. It must hold at `earlier`. */
+/** Bisects for the last moment before `now` at which a condition, such as a cause, holds. It must hold at `earlier`. */
 export function findLastMomentWhere(scan: Scan, earlier: Moment, now: Moment, holds: (at: Moment) => boolean): Moment {
   let [last, upperMs] = [earlier, now.atMs]
   while (upperMs - last.atMs > PRECISION_MS) {
@@ -101,6 +109,7 @@ export const explainAt = cachedPerWorkload<Explanation>(explain)
 /** Only the cause of the wait, which is cheaper. */
 export const diagnoseAt = cachedPerWorkload(diagnose)
 
+/** How `explain` and `diagnose` address a workload: an app by its id, and a batch job by its framework. */
 export function explainSubjectOf(workload: WorkloadLog): Subject {
   return workload.isAppOrProcess ? { app: workload.id } : { framework: workload.framework }
 }

@@ -11,6 +11,7 @@ export interface Bracket {
 }
 
 const KINDS: Readonly<Record<StoryMessage['meaning'], BracketKind | null>> = {
+  // The client's requests to the scheduler get no bracket.
   finds: null,
   asks: null,
   offers: 'offer',

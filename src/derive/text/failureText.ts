@@ -20,7 +20,7 @@ function failureCountKey({ reported, launched, count }: Failures): Key {
   return launched === count ? 'failures.allTasks' : 'failures.tasks'
 }
 
-/** Whether a batch framework waits for nothing only because its tasks have ended, some by failing. */
+/** Whether all tasks of a batch framework have ended, some by failing. It does not launch them again. */
 export function hasNoTasksLeft({ waiting, instances, failures }: Findings): boolean {
   return !waiting && instances.wanted === 0 && failures?.launched !== undefined
 }

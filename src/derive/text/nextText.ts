@@ -10,7 +10,8 @@ const SAME_MS = 100
 
 /** When the app launches without any fix. Null if it does not, or if the text for `next` already names that time. */
 export function launchBeyondNext({ launchesAnywayAtMs: atMs, next }: Remedies): number | null {
-  return atMs !== null && next && Math.abs(atMs - next.atMs) < SAME_MS ? null : atMs
+  const isAlreadyNamed = atMs !== null && next && Math.abs(atMs - next.atMs) < SAME_MS
+  return isAlreadyNamed ? null : atMs
 }
 
 export function nextText(words: NamingFormats, next: Next | null): string {
@@ -26,6 +27,7 @@ export function nextText(words: NamingFormats, next: Next | null): string {
     wanted,
   }
   const say = (key: keyof typeof texts, more = {}): string => words.say(texts[key], { ...params, ...more })
+  // The outcome 'cause' means that the app goes on waiting, but for another cause.
   const newCause = why !== null && outcome === 'cause' ? [whyText(words, why, facts, framework)] : []
   // Without a known event: "If nobody acts, the wait is over at 9 s."
   if (event === 'other') return [say(`next.${outcome}.alone`), ...newCause].join(words.gap)

@@ -15,11 +15,12 @@ const MAX_IDLE_SHARE = 0.2
 
 /** The time of the first action, app or job, unless it lies after `at`, the latest time that the user has seen. */
 function firstActivityMs({ history, at }: SeenRun): number | undefined {
-  const firstMs = min([history.actions[0], history.workloads[0]?.counts[0]], (stamp) => stamp?.atMs)
+  const firstWorkloadCreation = history.workloads[0]?.counts[0]
+  const firstMs = min([history.actions[0], firstWorkloadCreation], (event) => event?.atMs)
   return firstMs !== undefined && firstMs <= at ? firstMs : undefined
 }
 
-/** Without an end of the scenario, the axis grows in steps when the user comes near its end, so that bars seldom move. */
+/** Without an end of the scenario, the axis grows in steps when the user nears its end, so that bars seldom move. */
 function axisEndMs(run: SeenRun, isLive: boolean): number {
   const { untilMs, actions } = run.scenario
   if (untilMs !== null && !isLive) return Math.max(untilMs, run.at, 1)

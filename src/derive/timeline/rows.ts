@@ -1,6 +1,14 @@
 /**
- * Chooses and orders the timeline's rows, from the part of the run that the user has seen: actions, component outages,
- * workloads (apps or jobs, which unfold into instance rows), one `rest` row that sums further workloads, DRF shares.
+ * Chooses and orders the timeline's rows, from the part of the run that the user has seen. From top to bottom:
+ *
+ *     actions      what the user did
+ *     component    the outages of the master, an agent or a scheduler
+ *     workload     an app or job, which unfolds into…
+ *       instance   …rows of tasks that follow each other on one agent
+ *     rest         the sum of all further workloads, which unfolds into their rows
+ *     shares       the frameworks' DRF shares
+ *
+ * A row's `key` identifies it for folding, and its `track` is the shorter id by which a lesson points at it.
  */
 import { once } from '#base/once.ts'
 import { troubledComponentsUntil, workloadOwner, stepAt, tasksUntil, workloadsUntil } from '../history/steps.ts'
@@ -15,7 +23,7 @@ import type { TrackRow, RowContent, SeenRun, TimelineTarget } from './types.ts'
 
 const USUAL_WORKLOAD_ROWS = 3
 const rowKey = (kind: TrackRow['kind'], id: string): string => `${kind} ${id}`
-const keyOf = ({ framework, id }: Workload): string => rowKey('workload', `${framework} ${id}`)
+const workloadKey = ({ framework, id }: Workload): string => rowKey('workload', `${framework} ${id}`)
 const REST_KEY = rowKey('rest', 'rest')
 /** A workload that lacks instances for so long counts as in trouble. */
 const LASTING_SHORTFALL_MS = 10_000
@@ -37,16 +45,19 @@ export function buildTimelineRows(run: SeenRun, unfolding: Unfolding): readonly 
   const { words } = run
   const { withOwnRow, rest } = splitOffRest(run, unfolding)
   const isRestOpen = unfolding.chosen[REST_KEY] ?? false
+  // Both groups are built in one call, because they share the budget of instance rows.
   const rowsByWorkload = workloadRows(run, isRestOpen ? [...withOwnRow, ...rest] : withOwnRow, unfolding)
+  const ownRows = rowsByWorkload.slice(0, withOwnRow.length).flat()
+  const unfoldedRestRows = rowsByWorkload.slice(withOwnRow.length).flat()
   const restRow = baseRow('rest', 'rest', words.t('track.rest', { count: rest.length }), () => sumContent(run, rest))
   const shares = baseRow('shares', 'shares', words.t('track.shares'), () => ({ lines: shareLines(run) }))
   const { above, below } = componentRows(run, unfolding)
   return [
     baseRow('actions', 'actions', words.t('track.actions'), () => ({ marks: actionMarks(run) })),
     ...above,
-    ...rowsByWorkload.slice(0, withOwnRow.length).flat(),
+    ...ownRows,
     ...(rest.length > 0 ? [{ ...restRow, isOpen: isRestOpen }] : []),
-    ...rowsByWorkload.slice(withOwnRow.length).flat(),
+    ...unfoldedRestRows,
     ...below,
     ...(run.hasShares ? [shares] : []),
   ]
@@ -57,7 +68,7 @@ function splitOffRest(run: SeenRun, { isSelected, chosen }: Unfolding) {
   const all = workloadsUntil(run.history, run.ordinal)
   if (all.length <= USUAL_WORKLOAD_ROWS) return { withOwnRow: all, rest: [] }
   const index = timelineIndexOf(run.history)
-  // The order of insertion is the order of the rows: trouble first, then planned replacements.
+  // The order of insertion is the order of the rows: trouble first, then planned replacements such as upgrades.
   const withOwnRow = new Set([
     ...all.filter((workload) => isInTrouble(run, workload)),
     ...all.filter((workload) => index.hadTroubleOrReplacement(workload, run.ordinal)),
@@ -71,6 +82,7 @@ function splitOffRest(run: SeenRun, { isSelected, chosen }: Unfolding) {
   return rest.length === 1 ? { withOwnRow: [...withOwnRow, ...rest], rest: [] } : { withOwnRow: [...withOwnRow], rest }
 }
 
+/** Whether the workload has lacked instances for a while, or has had a failed, unhealthy or unreachable task. */
 function isInTrouble(run: SeenRun, workload: Workload): boolean {
   const counts = stepAt(workload.counts, run.ordinal)
   const lacksInstances =
@@ -84,7 +96,7 @@ function workloadRows(run: SeenRun, workloads: readonly Workload[], unfolding: U
   const groups: TrackRow[][] = []
   let budget = unfolding.instanceRowBudget
   for (const workload of workloads) {
-    const key = keyOf(workload)
+    const key = workloadKey(workload)
     const unfoldsByItself =
       index.hadTroubleOrReplacement(workload, run.ordinal) &&
       index.tasksByRowUntil(workload, run.ordinal).length <= budget
@@ -103,29 +115,38 @@ function instanceRows(run: SeenRun, workload: Workload): readonly TrackRow[] {
     .tasksByRowUntil(workload, run.ordinal)
     .map((tasks, index) => {
       const content = once(() => {
-        const seen = tasksUntil({ ...workload, tasks }, run.ordinal)
+        const seen = tasksUntil({ tasks }, run.ordinal)
         return { bars: seen.flatMap((task) => taskBars(run, task)), marks: seen.flatMap((task) => endMark(run, task)) }
       })
       const name = run.names.component(tasks[0].agent)
-      return { key: `${keyOf(workload)} ${index}`, kind: 'instance', track: workload.id, name, owner, tasks, content }
+      return {
+        key: `${workloadKey(workload)} ${index}`,
+        kind: 'instance',
+        track: workload.id,
+        name,
+        owner,
+        tasks,
+        content,
+      }
     })
 }
 
-/** `track` is the id by which a lesson points at the row. */
+/** The `content` is computed only when it is needed. */
 function baseRow(kind: TrackRow['kind'], track: string, name: string, content: () => RowContent): TrackRow {
   return { key: rowKey(kind, track), kind, track, name, owner: null, content: once(content) }
 }
 
-/** A framework's only job has the framework's name, as in the diagram and the cluster. */
+/** An app is named by its id. A job is named "framework: job", or just "framework" if that has no other job. */
 function nameOf({ history, ordinal, names, words }: SeenRun, workload: Workload): string {
-  if (workloadOwner(workload).app !== null) return workload.id
+  const isApp = workloadOwner(workload).app !== null
+  if (isApp) return workload.id
   const framework = names.component(workload.framework)
   const isSibling = (other: Workload): boolean => other !== workload && other.framework === workload.framework
   const isAlone = !workloadsUntil(history, ordinal).some(isSibling)
   return isAlone ? framework : framework + words.colon + workload.id
 }
 
-/** The rows of outages, above and below the workloads. On overflow only the last current outage is above. */
+/** Outages stand above the workloads. If space is short, only the last ongoing one does, and the others move below. */
 function componentRows(run: SeenRun, { isOverflowing }: Unfolding) {
   const all = troubledComponentsUntil(run.history, run.ordinal)
   const isInOutage = ({ steps }: Component): boolean => (stepAt(steps, run.ordinal)?.states.length ?? 0) > 0
@@ -146,7 +167,10 @@ export function matchesTargets(targets: readonly TimelineTarget[], { history }: 
     )
 }
 
-/** The rows of one of two compared runs. Their keys are the same on both sides, so they unfold together. */
+/**
+ * The rows for one side of a comparison of two runs. The row of actions doubles as the side's heading, with its `name`.
+ * Rows have the same keys on both sides, so they unfold together.
+ */
 export function sideRows(run: SeenRun, unfolding: Unfolding, branchId: string, name: string): readonly TrackRow[] {
   const [actions, ...others] = buildTimelineRows(run, unfolding) as readonly [TrackRow, ...TrackRow[]]
   return [{ ...actions, kind: 'side' as const, name }, ...others].map((row) => ({ ...row, branchId }))

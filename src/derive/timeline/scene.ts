@@ -80,7 +80,7 @@ export type Band = Pick<Area, 'y' | 'height'>
 
 const severityOf = ({ variant }: Bar): number => BAR_VARIANTS.indexOf(variant)
 
-/** A sliver is a tiny (widened) or very thin box. It is painted over its neighbours, which would otherwise hide it. */
+/** A sliver is a box of only a few pixels. It is painted over its neighbours, which would otherwise hide it. */
 const isSliver = ({ width }: Area): boolean => width < 2 * MIN_BAR_PX
 
 export function rowScene(placed: PlacedRow, context: SceneContext): RowScene {
@@ -187,6 +187,7 @@ export function itemAt({ glyphs, boxes }: RowScene, x: number): Glyph | Box | un
 export function legendVariants(scenes: readonly RowScene[]): readonly string[] {
   const bars = scenes.flatMap(({ boxes }) => boxes.map(({ bar }) => bar))
   const marks = scenes.flatMap(({ glyphs }) => glyphs.map(({ mark }) => mark))
+  // Tasks of an app's later versions are drawn in other shades, for which the legend has the entry 'versions'.
   const hasVersionShades = bars.some(({ variant, task }) => variant === 'serving' && (task?.version ?? 1) > 1)
   const variants = new Set([...bars, ...marks].map(({ variant }) => variant))
   return [...variants, ...(hasVersionShades ? ['versions'] : [])].sort()

@@ -1,8 +1,11 @@
 /**
- * Finds out why instances that already have an agent (`placed`) do not serve. In a cause, `why` is its code, `facts`
- * fill in its sentence, and `facts.how` selects a variant. `appState` is what the scheduler recorded about the app. An
- * outgoing instance has an older version or is being stopped. `hold` is the scheduler's reason for not replacing one.
- * `stage` is the scheduler's view, in which 'lost' means unreachable. `waitCause.ts` ranks the exported causes.
+ * Finds out why instances that already have an agent (`placed`) do not serve. Each function tests for one cause. In a
+ * cause, `why` is its code, `facts` fill in its sentence, and `facts.how` selects a variant (see model/whyFacts.ts).
+ *
+ * `appState` and the instances are as their scheduler (Marathon, or Tencent's BCS) sees them:
+ * - `stage`: 'launching', 'running', 'stopping' (only in BCS) or 'lost' (unreachable)
+ * - `isOutgoing`: the instance has an older version or is being stopped
+ * - `hold`: the scheduler's reason for not replacing the instance
  */
 import type { WhyFacts } from '#model/whyFacts.ts'
 import { historyOf } from '../history/history.ts'
@@ -34,16 +37,16 @@ function bcsStop(moment: TraceMoment, { placed, framework }: PendingWorkload): C
     : { why: 'Starting', facts: { agent, task, how: 'restarts' } }
 }
 
-/**
- * Why an instance has not passed its check: the master cannot reach its agent ('cutOff'), its process has 'ended', the
- * scheduler cannot reach its agent ('unseen'), or the health check 'fails' or has no result yet ('silent').
- */
-function whyCheckIsPending(moment: TraceMoment, framework: string, placed: PlacedInstance): WhyFacts['check'] {
-  const { agent, task, lacks, failedHealthCheck } = placed
-  if (unreachableSince(moment, agent) !== null) return 'cutOff'
-  const processState = machineStateAt(moment, `task:${task}`).state ?? 'running'
-  if (processState !== 'running' || hasDied(stepOfTask(moment, framework, task))) return 'ended'
-  if (historyOf(moment).links.cutAt([framework], [agent], moment.ordinal) !== null) return 'unseen'
+/** Why an instance has not passed the check that it `lacks`. Undefined if it is merely not ready yet. */
+function whyCheckIsPending(moment: TraceMoment, framework: string, instance: PlacedInstance): WhyFacts['check'] {
+  const { agent, task, lacks, failedHealthCheck } = instance
+  const isCutOffFromMaster = unreachableSince(moment, agent) !== null
+  if (isCutOffFromMaster) return 'cutOff'
+  const processState = machineStateAt(moment, `task:${task}`).state // Null if the trace has no record of the process.
+  if ((processState !== null && processState !== 'running') || hasDied(stepOfTask(moment, framework, task)))
+    return 'ended'
+  const isCutOffFromScheduler = historyOf(moment).links.cutAt([framework], [agent], moment.ordinal) !== null
+  if (isCutOffFromScheduler) return 'unseen'
   if (lacks === 'readiness') return undefined
   return failedHealthCheck ? 'fails' : 'silent'
 }
@@ -67,7 +70,7 @@ function unreachableFacts(moment: TraceMoment, instance: PlacedInstance): WhyFac
   const { agent, stage, hold, holdUntilMs: untilMs = 0 } = instance
   // Marathon waits for the end of `inactiveAfterSeconds` ('strategy') or of `expungeAfterSeconds` ('expunge').
   if (hold === 'strategy' || hold === 'expunge') return { how: untilMs > moment.at ? hold : 'overdue', untilMs }
-  // The other holds are permanent, except for the wait for an offer of the instance's own 'reservation'.
+  // Other holds, such as a 'volume' on the lost agent, are for good. 'reservation' only means a wait for an offer.
   if (hold !== undefined && hold !== 'reservation') return { how: hold }
   if (stage === 'lost') return { how: 'lost' }
   // The scheduler does not know yet. If the master does, its update is on the way ('justLost') or never arrived.
@@ -81,9 +84,9 @@ function unreachableCause(moment: TraceMoment, { placed, appState }: PendingWork
   const unreachable = placed.filter(
     ({ agent, stage, isOutgoing }) => !isOutgoing && (stage === 'lost' || unreachableSince(moment, agent) !== null),
   )
-  // An instance that only waits to be expunged has been replaced, unless a deployment prevents that.
-  const instance =
-    unreachable.find(({ hold }) => hold !== 'expunge') ?? (appState?.deployments.length ? unreachable[0] : undefined)
+  // An instance that only waits to be expunged has a replacement already, so it matters only during a deployment.
+  const isDeploying = appState !== null && appState.deployments.length > 0
+  const instance = unreachable.find(({ hold }) => hold !== 'expunge') ?? (isDeploying ? unreachable[0] : undefined)
   if (!instance) return null
   const { agent, task, hold } = instance
   const { unreachableStrategy } = (appState?.app ?? {}) as { unreachableStrategy?: { inactiveAfterSeconds?: number } }
@@ -116,15 +119,14 @@ export function stuckStopCause(moment: TraceMoment, { placed, appState, isStuck 
 /** Cause for a KILL without an update that the task has ended. */
 function killUnanswered(moment: TraceMoment, workload: PendingWorkload): Cause | null {
   const { placed, framework, awaitingOffer, endMissedByScheduler } = workload
-  // An upgrade moves on once an instance is unreachable, so the kill of any other instance is the better cause.
-  const lostLast = placed.toSorted((a, b) => Number(a.stage === 'lost') - Number(b.stage === 'lost'))
-  for (const { agent, task, stage } of lostLast) {
-    // A queued instance does not wait for the kill of an unreachable one.
-    if (stage === 'lost' && awaitingOffer > 0) continue
-    const kill = machineStateAt(moment, `${framework}/kill:${task}`)
-    if (kill.state !== 'issued') continue // Marathon has a state machine for each of its kills.
-    // The kill has worked, and `missedUpdate` reports that the scheduler does not know.
-    if (endMissedByScheduler && hasDied(stepOfTask(moment, framework, task))) continue
+  // An upgrade moves on once an instance is lost. So lost ones come last, and count only if no launch is queued.
+  const notLost = placed.filter(({ stage }) => stage !== 'lost')
+  const lost = awaitingOffer > 0 ? [] : placed.filter(({ stage }) => stage === 'lost')
+  for (const { agent, task } of [...notLost, ...lost]) {
+    const kill = machineStateAt(moment, `${framework}/kill:${task}`) // Marathon has a state machine for each kill.
+    if (kill.state !== 'issued') continue
+    const hasWorkedUnnoticed = endMissedByScheduler && hasDied(stepOfTask(moment, framework, task))
+    if (hasWorkedUnnoticed) continue // `missedUpdate` reports this case.
     const isReachable = unreachableSince(moment, agent) === null
     return { why: 'KillUnanswered', facts: { agent, task, ...(isReachable && { how: 'slow' }) }, since: kill.since }
   }

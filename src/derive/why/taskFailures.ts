@@ -1,4 +1,4 @@
-/** The failures of a batch framework's tasks or of a BCS process, which their schedulers do not count. */
+/** The failures of a batch framework's tasks or of a process (an app of Tencent's BCS), which no scheduler counts. */
 import { failureKind } from '#model/failureKind.ts'
 import { historyOf } from '../history/history.ts'
 import { stepAt, tasksUntil } from '../history/steps.ts'
@@ -12,7 +12,9 @@ const FAILED: ReadonlySet<EndCause> = new Set(['failed', 'memory', 'health', 'lo
 export function taskFailuresAt(moment: TraceMoment, framework: string, process?: string) {
   const { ordinal } = moment
   const tasks = historyOf(moment)
-    .workloads.filter((workload) => workload.framework === framework && workload.id === (process ?? workload.id))
+    .workloads.filter(
+      (workload) => workload.framework === framework && (process === undefined || workload.id === process),
+    )
     .flatMap((workload) => tasksUntil(workload, ordinal))
   const failed = tasks.flatMap((task): readonly { task: Task; step: EndStep }[] => {
     const step = stepAt(task.steps, ordinal)

@@ -1,7 +1,7 @@
 /**
- * Picks the one cause that is reported for a waiting workload; `waitCause` has the order. `appState` is what the
- * scheduler recorded about the app (null for batch tasks). In a cause, `why` is its code, `facts` fill in its sentence,
- * and `facts.how` selects a variant of the sentence.
+ * Picks the one cause that is reported when a workload (an app or a batch job) waits for instances. In a cause, `why`
+ * is its code, `facts` fill in its sentence, and `facts.how` selects a variant (listed in model/whyFacts.ts).
+ * `appState` is what the scheduler, Marathon or Tencent's BCS, recorded about the app. It is null for a batch job.
  */
 import type { TraceMoment } from '../trace/moment.ts'
 import { appsAt } from '../trace/seriesIndex.ts'
@@ -21,22 +21,24 @@ export function waitCause(moment: TraceMoment, workload: PendingWorkload, search
   const { framework, appState, awaitingOffer, serving, wanted } = workload
   const outage = schedulerConnectionCause(moment, framework)
   if (outage?.why === 'SchedulerGone') return outage
+  // Marathon makes some checks without the master, so an outage does not delay an app that lacks only such a check.
   if (outage) return marathonCheckCause(moment, workload) ?? outage
-  // BCS has stopped looking for offers. What it lacked is the better cause, if that is still missing.
+  // BCS gives up a launch that finds no offer in time. If there is still no room, that tells the user more.
   if (search && appState?.gaveUp && appState.queued === 0) {
     const cause = noRoomCause(search) ?? { why: 'NotRescheduled', facts: { how: 'gaveUp' } }
     return { ...cause, facts: { ...cause.facts, gaveUp: true } }
   }
+  // We follow the stages of a launch, and report the first one that is blocked.
   const cause =
     deploymentWaits(moment, workload) ??
     (serving < wanted ? notRescheduled(workload) : stuckStopCause(moment, workload)) ?? // No launch is planned.
     (search && offerCause(search)) ?? // The scheduler gets no offer that it can use.
     placedCause(moment, workload) ?? // An instance has an agent, but does not serve.
-    (search && unusedRoomCause(search))
+    (search && unusedRoomCause(search)) // An agent has room, but nothing is launched on it.
   return cause ?? { why: 'NoOffers', facts: awaitingOffer === 0 ? { framework, how: 'unscheduled' } : {} }
 }
 
-/** Marathon has a state machine, `FRAMEWORK/ACTION:APP`, for each action of a deployment. It has no state once gone. */
+/** Whether a deployment action runs for the app. Each action is a state machine, such as `marathon/scale:/web`. */
 function isBeingDeployed({ trace, ordinal }: TraceMoment, framework: string, app: string): boolean {
   return ['scale', 'replace', 'stop']
     .map((action) => stateIndex(trace).at(`${framework}/${action}:${app}`, ordinal)?.state)
@@ -51,7 +53,7 @@ function deploymentWaits(moment: TraceMoment, workload: PendingWorkload): Cause 
   const scheduledCount = placed.filter(({ isOutgoing }) => !isOutgoing).length + appState.tasksOmitted
   if (scheduledCount >= wanted || isBeingDeployed(moment, framework, appState.id)) return null
   const blockingApp = appsAt(moment.trace, moment.ordinal)
-    .flatMap((app) => (app.framework === framework ? app.point : []))
+    .flatMap(({ framework: owner, point: otherAppState }) => (owner === framework ? [otherAppState] : []))
     .filter(({ deployments }) => deployments.some((id) => appState.deployments.includes(id)))
     .find(({ id }) => isBeingDeployed(moment, framework, id))
   return { why: 'DeploymentWaits', facts: { app: blockingApp?.id ?? '' } }
@@ -68,26 +70,30 @@ function marathonCheckCause(moment: TraceMoment, workload: PendingWorkload): Cau
   return checksHealthItself || cause.why === 'NotReady' ? cause : null
 }
 
-/** Maximum time for an answer to an offer; Marathon needs at most 3 s. */
-const ANSWER_MS = 5000
+/** After this time, an offer counts as unanswered. Marathon needs at most 3 s. */
+const MAX_ANSWER_MS = 5000
 
-/** An agent has room, but the scheduler is slow, others get the offers, an offer is unanswered, or it is yet to come. */
+/** Why room on an agent is not used: the scheduler is slow, rivals get the offers, or an offer or answer is due. */
 function unusedRoomCause({ moment, workload, agentFits, misfitsOn }: FitSearch): Cause | null {
-  const { framework, kind, appState } = workload
-  const withRoom = agentFits.filter(canTakeInstance).map(({ snapshot }) => snapshot)
-  const [first] = withRoom
+  const { framework } = workload
+  const agentsWithRoom = agentFits.filter(canTakeInstance).map(({ snapshot }) => snapshot)
+  const [first] = agentsWithRoom
   if (!first) return null
   const { agent } = first
   const slow = slowSchedulerCause(moment, framework)
-  // Slowness is the cause only while the master waits for an answer, or if every offer expires before its answer.
-  const isAnswerDue = withRoom.some(({ offeredToSelf }) => offeredToSelf !== '')
-  if (slow && (isAnswerDue || slow.facts.how === 'expires')) return { ...slow, facts: { ...slow.facts, agent } }
-  const others = frameworksServedFirst(moment, agent, framework, (offered) => misfitsOn(first, offered).length === 0)
-  if (others.length > 0)
-    return { why: 'HeldByOthers', facts: { agent, framework: others.join(', '), how: 'passed', count: others.length } }
-  // BCS keeps its offers, and looks at them only every few seconds.
-  const hasBcsYetToLook = kind === 'bcs' && moment.at - (appState?.delayUntilMs ?? appState?.since ?? 0) < ANSWER_MS
-  const unanswered = withRoom.find((room) => frameworksNotAnswering(moment, room.agent, ANSWER_MS).includes(framework))
-  if (!unanswered || hasBcsYetToLook) return { why: 'NoOffers', facts: { agent } }
-  return { why: 'NoOffers', facts: { agent: unanswered.agent, framework, how: 'unanswered' } }
+  // Slowness is the cause only while the scheduler has an offer to answer, or if every offer expires before its answer.
+  const hasOpenOffer = agentsWithRoom.some(({ offeredToSelf: offeredResources }) => offeredResources !== '')
+  if (slow && (hasOpenOffer || slow.facts.how === 'expires')) return { ...slow, facts: { ...slow.facts, agent } }
+  const rivals = frameworksServedFirst(moment, agent, framework, (offered) => misfitsOn(first, offered).length === 0)
+  if (rivals.length > 0)
+    return { why: 'HeldByOthers', facts: { agent, framework: rivals.join(', '), how: 'passed', count: rivals.length } }
+  const ignored = agentsWithRoom.find((snapshot) => hasIgnoredOffer(moment, workload, snapshot.agent))
+  return { why: 'NoOffers', facts: ignored ? { agent: ignored.agent, framework, how: 'unanswered' } : { agent } }
+}
+
+function hasIgnoredOffer(moment: TraceMoment, { framework, kind, appState }: PendingWorkload, agent: string): boolean {
+  // BCS keeps offers in stock, so its time to answer starts when the launch is due: after its delay, or when queued.
+  const launchDueMs = appState?.delayUntilMs ?? appState?.since ?? 0
+  if (kind === 'bcs' && moment.at - launchDueMs < MAX_ANSWER_MS) return false
+  return frameworksNotAnswering(moment, agent, MAX_ANSWER_MS).includes(framework)
 }

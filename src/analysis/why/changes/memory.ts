@@ -13,7 +13,7 @@ import { type Path, setValueOp } from './patchOps.ts'
 const MARGIN = 1.1
 const ROUND_TO_MB = 128
 
-/** The process of an app, or that of a pod's container, with its settings (`values`) and their paths in the scenario. */
+/** The process of an app or of a pod's container, with its settings (`values`) and their paths in the scenario. */
 interface Process extends AppSettings {
   /** Name of the container; empty for an app. */
   readonly container: string
@@ -34,6 +34,7 @@ export function moreMemory(problem: WaitProblem): readonly Change[] {
   const generous = raiseMemory(problem, overuses, withMargin)
   const exact = raiseMemory(problem, overuses, Math.ceil)
   const onNewAgent = anotherAgent(withHigherRequests(problem, overuses)).map((agent) => withAddedAgent(generous, agent))
+  // `supersededBy` drops an attempt if another change of the kind 'moreMemory' helps.
   return [
     generous,
     { ...exact, cost: 2, supersededBy: 'moreMemory' },
@@ -56,6 +57,7 @@ function processesOf({ settings, workload: { demand } }: WaitProblem): readonly 
 
 /** Processes that use too much. One that leaks (`memoryMb` is infinite) is left out, because no amount is enough. */
 function overusesOf(problem: WaitProblem): readonly Overuse[] {
+  // How each process is simulated to behave, in the order of `processesOf`.
   const behaviors = problem.workload.appState ? behaviorPerProcess(problem.moment, problem.workload.appState) : []
   return processesOf(problem).flatMap((process, index) => {
     const usedMb = behaviors[index]?.memoryMb ?? 0

@@ -1,8 +1,10 @@
 /**
- * Proposes what an operator could do at the moment that the user asks about: restart, reactivate, heal a link. A change
- * is a JSON Patch of the scenario, with a label for the user (a key, and facts that fill it in) and a cost for sorting
- * (default 1). `../fixes.ts` simulates it to see whether it helps. `explanation.why` is the diagnosed cause, and
- * `facts.how` its variant.
+ * Proposes what an operator could do for a waiting app: restart something, reactivate an agent, heal a link. Each
+ * proposal (`Change`) is a JSON Patch of the scenario's `document`, mostly adding actions at the moment that the user
+ * asks about. It need not be right, because ../fixes.ts simulates it to see whether it helps.
+ *
+ * `makeChange` takes the patch, the key of the label for the user, and the values that fill in the label.
+ * `explanation.why` is the diagnosed cause of the wait, and `facts.how` its variant (listed in model/whyFacts.ts).
  */
 import { historyOf } from '#derive/history/history.ts'
 import { stateInMaster, runningScheduler, hasExited } from '#derive/why/connections.ts'
@@ -26,20 +28,25 @@ const STEP_DELAY_MS = 1000
 
 export function repairs(problem: WaitProblem): readonly Change[] {
   const { why, facts } = problem.explanation
-  // An offer stays unanswered if the ACCEPT was lost. The scheduler then believes in its launch until it registers again.
+  // An offer stays unanswered if the ACCEPT was lost. The scheduler then believes in its launch until it reregisters.
   const isOutOfSync = why === 'MasterUnreachable' || facts.how === 'unanswered'
-  const restart = controlPlaneRestart(problem)
-  const others = [...linkRepairs(problem), ...makeAgentsAvailable(problem)]
-  // A queue of batch tasks that fills the cluster runs no more of them after the restart alone.
-  if (restart && problem.workload.kind === 'batch') others.push(...anotherAgent(problem))
   return [
-    // No other repair helps while the master or the scheduler is down, so each is combined with the restart.
-    ...(restart ? [restart, ...others.map((other) => combineChanges([restart, other]))] : others),
+    ...restoreCluster(problem),
     ...(isOutOfSync ? registerAgain(problem) : []),
     ...recoverLostLaunch(problem),
     ...restartDepartedAgents(problem),
     ...daemonRestarts(problem),
   ]
+}
+
+/** Repairs links and agents. If the master or the scheduler is down, each of these repairs includes its restart. */
+function restoreCluster(problem: WaitProblem): readonly Change[] {
+  const restart = controlPlaneRestart(problem)
+  const changes = [...linkRepairs(problem), ...makeAgentsAvailable(problem)]
+  if (!restart) return changes
+  // A batch framework may have filled the cluster already. Its queued tasks then need a new agent besides the restart.
+  if (problem.workload.kind === 'batch') changes.push(...anotherAgent(problem))
+  return [restart, ...changes.map((change) => combineChanges([restart, change]))]
 }
 
 /** Restarts the master or the scheduler, if one is down. */
@@ -53,14 +60,15 @@ function controlPlaneRestart(problem: WaitProblem): Change | null {
   return actionChange(problem, 'restartScheduler', { do: 'restartScheduler', framework })
 }
 
-/** Heals the cut links, naming their ends as the action that cut them did. */
+/** One change for each link that an action of the scenario has cut, and none has healed. */
 function linkRepairs(problem: WaitProblem): readonly Change[] {
   const { document, moment } = problem
   const repairByLink = new Map<string, Change>()
   for (const action of document.actions ?? []) {
     if (action.atMs > moment.at || (action.do !== 'cutLink' && action.do !== 'cutOneWay')) continue
     const [a, b] = action.do === 'cutLink' ? action.between : [action.from, action.to]
-    if (historyOf(moment).links.cutAt([a], [b], moment.ordinal) === null) continue
+    const isStillCut = historyOf(moment).links.cutAt([a], [b], moment.ordinal) !== null
+    if (!isStillCut) continue
     const operations = [addActionOp(problem, { do: 'healLink', between: [a, b] })]
     repairByLink.set([a, b].toSorted().join(' '), makeChange(operations, 'healLink', { one: a, other: b }))
   }
@@ -117,7 +125,10 @@ function endMaintenance(problem: WaitProblem, agent: string): Change {
   return makeChange([stop, restart], 'endMaintenance', { agent })
 }
 
-/** Cancels a scheduled maintenance. Marathon has declined the agent for minutes; a restart of the app makes it revive. */
+/**
+ * Cancels a scheduled maintenance. Marathon has declined the agent's offers with a filter that lasts for minutes, so we
+ * also restart the app, which makes Marathon send a REVIVE.
+ */
 function cancelMaintenance(problem: WaitProblem, agent: string): Change {
   const { framework, appState } = problem.workload
   const cancel = addActionOp(problem, { do: 'cancelMaintenance', agent })
@@ -139,7 +150,8 @@ function makeAgentsAvailable(problem: WaitProblem): readonly Change[] {
     if (availability === 'maintenance') return [cancelMaintenance(problem, agent)]
     if (availability === 'down') return [endMaintenance(problem, agent)]
     if (availability === 'unreachable' && hasExited(moment, agent)) return [restartAgent(problem, agent)]
-    if (availability !== 'unlisted') return []
+    const isMissingFromWhitelist = availability === 'unlisted'
+    if (!isMissingFromWhitelist) return []
     const whitelist = [...(moment.scenario.master.whitelist ?? []), agent]
     return [makeChange([setValueOp(document, ['master', 'whitelist'], whitelist)], 'listAgent', { agent })]
   })
@@ -150,13 +162,14 @@ function restartDepartedAgents(problem: WaitProblem): readonly Change[] {
   const { moment, workload } = problem
   if (workload.awaitingOffer === 0) return []
   return agentsStartedBy(moment).flatMap(({ id }) => {
-    const isMarkedGone = /[gG]one$/.test(stateInMaster(moment, 'agent', id).state ?? '')
+    const { state } = stateInMaster(moment, 'agent', id)
+    const isMarkedGone = state === 'markingGone' || state === 'gone'
     const canReturn = hasLeftCluster(moment, id) && !isMarkedGone
     return canReturn ? [restartAgent(problem, id)] : []
   })
 }
 
-/** Restarts the crashed daemons of BCS, without which no process starts on their agents. */
+/** Restarts the crashed daemons of BCS (Tencent's scheduler), without which no process starts on their agents. */
 function daemonRestarts(problem: WaitProblem): readonly Change[] {
   if (problem.workload.kind !== 'bcs') return []
   const down = agentsStartedBy(problem.moment).filter(({ id }) => hasExited(problem.moment, `daemon:${id}`))

@@ -110,8 +110,9 @@ function captionOf(context: LineContext, consequences: readonly Consequence[]): 
     kind === 'agentBack' && main?.kind === 'returnedTasksKilled'
   // The page cuts a caption after three sentences, so the newest consequences come first.
   const others = consequences.filter((other) => other !== main && !isImpliedByMain(other)).toReversed()
+  const headline = inHeadline?.headline ?? standInText(context, 'after')
   return phrases.caption(
-    (inHeadline?.headline ?? standInText(context, 'after')) || phrases.t('after.other'),
+    headline || phrases.t('after.other'),
     ...duplicateProcessSentences(context),
     main?.explanation || generalExplanation(context),
     ...others.map(({ text }) => phrases.sentence(text)),
@@ -123,7 +124,7 @@ function generalExplanation(context: LineContext): string {
   const { phrases, scan, chapter } = context
   // The explanation of a teardown would only repeat its consequences.
   if (chapter.action?.do === 'teardown') return ''
-  // The executor of BCS ignores the kills of a drain, so the usual explanation would mislead.
+  // The executor of BCS (Tencent's framework) ignores the kills of a drain, so the usual explanation would mislead.
   const isServingBcsTask = (task: Task): boolean =>
     task.workload.kind === 'process' && isServing(taskStepAt(task, chapter.firstOrdinal))
   const isDrainIgnored =

@@ -1,28 +1,32 @@
 /**
- * Writes the summary line of a chapter (an episode of a run) about offers while several frameworks compete. In a
- * "contest" chapter a framework gets an offer that it can use, and the line says why it came first in DRF order. An
- * "idle" chapter collects the offers that nobody uses.
+ * Writes the summary line of a chapter (an episode of a run) in which frameworks compete for offers. The winner is the
+ * framework that gets an offer which it can use. Chapters without a winner are left to idleLine.ts.
  *
- * A round is one offers message and the answers to it. A grant gives one agent's resources to one framework. An ordinal
- * is the index of a trace record, and `cursor` the playback position. A `GrantOrder` lists the frameworks in DRF order
- * for one grant. A line has a short form (`label` and `result`), a long form (`title` and `remark`), and a `caption`
- * that explains it.
+ *     label: result    for the page           It is a's turn: starts task a-0; share 0 % → 22 %
+ *     title (remark)   for the command line   the same in full sentences
+ *     caption          beside the diagram     why the winner came first
+ *
+ * The allocator grants one agent's resources at a time, and sorts the frameworks by DRF for each grant (`GrantOrder`).
+ * A round is the resulting offers message to one framework, and the answers to it. An ordinal is the index of a trace
+ * record, and `cursor` is the ordinal of the playback position.
  */
 import { shareSeries } from '#model/trace/series.ts'
 import { firstGrantIndex, type GrantOrder } from '../../drf/order.ts'
 import { stepAt } from '../../history/steps.ts'
 import type { Task } from '../../history/types.ts'
-import { acceptedTasks, type LineContext, ordinalsUntil, type OverviewContext, unique } from '../context.ts'
-import { type Phrases, presentTexts } from '../phrases.ts'
+import { acceptedTasks, type LineContext, ordinalsUntil, type OverviewContext } from '../context.ts'
 import { activeOrderEntries, explainOrder, orderForGrant, orderForRound } from '../rows/shares.ts'
 import type { OfferRound } from '../scan/offers.ts'
-import type { Scan } from '../scan/scan.ts'
+import { frameworkParams, idleLine, mayHoldOffers } from './idleLine.ts'
 import type { ChapterLine } from './line.ts'
+
+/** The allocator's first stage serves quota guarantees, before any fair shares. */
+const QUOTA_STAGE = 1
 
 export function offerLine(context: LineContext): ChapterLine {
   const { scan, chapter, events, cursor } = context
   const rounds = events.flatMap(({ kind, round }) => (kind === 'offer' && round ? [round] : []))
-  // The chapter begins with an allocation run. Its first grant need not go to the framework that uses its offer.
+  // The order for the first grant of the chapter's allocation run. That grant need not be the winner's.
   const firstOrder = orderForGrant(context, chapter.firstOrdinal, firstGrantIndex(scan.trace, chapter.firstOrdinal))
   const line = chapter.origin === 'idle' ? idleLine(context, rounds) : contestLine(context, rounds, firstOrder)
   const messages = rounds.flatMap((round) => [[round.sentOrdinal], round.accepts, round.declines, round.rescinds])
@@ -30,43 +34,6 @@ export function offerLine(context: LineContext): ChapterLine {
   return { ...line, toMs, ...(firstOrder && { order: activeOrderEntries(firstOrder) }) }
 }
 
-/** `Unused offers: a and b decline 6 offers` */
-function idleLine({ phrases, cursor, scan }: OverviewContext, rounds: readonly OfferRound[]): ChapterLine {
-  const names = (subset: readonly OfferRound[]) => frameworkParams(phrases, subset)
-  const isUnanswered = (round: OfferRound) => round.count('declines', cursor) + round.count('accepts', cursor) === 0
-  const heldRounds = rounds.filter((round) => mayHoldOffers(scan, round) && isUnanswered(round))
-  const declined = rounds.filter((round) => round.count('declines', cursor) > 0)
-  const count = declined.reduce((sum, round) => sum + round.count('declines', cursor), 0)
-  const parts = presentTexts([
-    heldRounds.length > 0 && phrases.t('line.holds', names(heldRounds)),
-    declined.length > 0 && phrases.t('line.declineAll', { ...names(declined), offers: phrases.t('offers', { count }) }),
-  ])
-  const title = parts.length === 0 ? phrases.t('line.offered', names(rounds)) : phrases.paragraph(parts)
-  const rescindCount = rounds.reduce((sum, round) => sum + round.count('rescinds', cursor), 0)
-  const remark = rescindCount > 0 ? phrases.t('remark.takenBack', { count: rescindCount }) : ''
-  const textKey = heldRounds.length > 0 ? 'held' : 'idle'
-  return {
-    label: phrases.t('label.idle'),
-    // In a challenge the user must find the cause of a wait, so the result only says "open it to find out".
-    result: phrases.words.hidesCauses ? phrases.t('fault.open') : (parts[0] ?? title),
-    title,
-    remark,
-    caption: () => phrases.caption(phrases.t(`head.${textKey}`), phrases.t(`tell.${textKey}`)),
-  }
-}
-
-/** The placeholder values that name the frameworks of some tasks or rounds. */
-function frameworkParams(phrases: Phrases, items: readonly (Task | OfferRound)[]) {
-  const frameworks = unique(items.map(({ framework }) => framework))
-  return { who: phrases.namesOrCount(frameworks, 'frameworks'), count: frameworks.length }
-}
-
-/** Whether this kind of scheduler may hold offers instead of answering them at once. */
-function mayHoldOffers({ frameworks }: Scan, { framework }: OfferRound): boolean {
-  return ['hoarder', 'bcs', 'external'].includes(frameworks.get(framework)?.kind ?? '')
-}
-
-/** `It is a's turn: starts task a-0; share 0 % → 22 %`. */
 function contestLine(context: LineContext, rounds: readonly OfferRound[], firstOrder: GrantOrder | null): ChapterLine {
   const { phrases, cursor, chapter } = context
   // The chapter's subject is the winner, so there is a round for it.
@@ -80,7 +47,8 @@ function contestLine(context: LineContext, rounds: readonly OfferRound[], firstO
   const outcome = hasLaunched ? launchOutcome(context, winnerTasks) : unusedOfferOutcome(context, round)
   const shares = winnerOrder && hasLaunched ? shareChange(context, winnerOrder, round) : null
 
-  // Each outcome's text uses only some of these placeholders, so the types cannot check them.
+  // Each outcome has a long text, `line.OUTCOME`, and a short one, `brief.OUTCOME`. They use different placeholders,
+  // so the types cannot check them.
   const params = { clause, ...launchParams(context, winnerTasks), ...shares }
   const statement = phrases.tUnchecked(`line.${outcome}`, params)
   return {
@@ -89,7 +57,7 @@ function contestLine(context: LineContext, rounds: readonly OfferRound[], firstO
     isResultTrouble: outcome === 'launchLost' || outcome === 'launchRefused' || outcome === 'offerLost',
     title: phrases.paragraph([quotaFirstText(context, round, firstOrder), statement, othersStartText(context, round)]),
     remark: shares ? phrases.t('remark.share', shares) : '',
-    // The line is final once it has the new share, or else all answers.
+    // The line may still change while it waits for the share after a launch, or for the answers to the offers.
     dependsOnTime: hasLaunched ? shares === null : round.hasOpenOffers(cursor),
     caption: () => phrases.caption(clause || statement, ...sentences),
   }
@@ -102,7 +70,7 @@ function othersStartText({ phrases, chapter, cursor }: OverviewContext, round: O
   return launched.length > 0 ? phrases.t('line.alsoStart', { ...frameworkParams(phrases, launched), tasks }) : null
 }
 
-/** Whether the master refused the tasks, they were lost on the way to agents that are down or cut off, or they start. */
+/** Whether the tasks were refused by the master, lost on the way to agents that are down or cut off, or start. */
 function launchOutcome({ scan, cursor }: OverviewContext, tasks: readonly Task[]) {
   const hasEndedAtOnce = ({ steps: [first] }: Task): boolean => first?.state === 'ended' && first.ordinal <= cursor
   if (tasks.every(hasEndedAtOnce)) return 'launchRefused'
@@ -124,6 +92,7 @@ function unusedOfferOutcome({ scan, cursor }: OverviewContext, round: OfferRound
 /** The winner's share before and after its launch; null until the master has taken back the rest of the offers. */
 function shareChange({ scan, phrases, cursor }: OverviewContext, order: GrantOrder, round: OfferRound) {
   const { trace } = scan
+  // A scheduler that holds its other offers need never decline them, so only its ACCEPTs count.
   const answerLists = mayHoldOffers(scan, round) ? [round.accepts] : [round.accepts, round.declines]
   const arrivalOrdinal = scan.arrivalOrLoss(latestOrdinal(answerLists, cursor))
   // The new share is final once the millisecond in which the last answer arrived is over.
@@ -143,13 +112,15 @@ function latestOrdinal(lists: readonly (readonly number[])[], cursor: number): n
 
 function launchParams({ phrases }: OverviewContext, tasks: readonly Task[]) {
   const names = phrases.tasks(tasks)
-  // Unlike the path of an app, a bare id such as `a-0` does not show what it names.
-  const what = names === tasks[0]?.id ? phrases.t('task', { id: names, count: 1 }) : names
+  // Unlike the path of an app, a bare id such as `a-0` does not show what it names, so we write "task a-0".
+  const isBareTaskId = names === tasks[0]?.id
+  const what = isBareTaskId ? phrases.t('task', { id: names, count: 1 }) : names
   return { what, agents: phrases.agentsOf(tasks) }
 }
 
-/** Stage 1 of the allocator serves quota. Says so if its first grant went to another framework than the round's. */
-function quotaFirstText(context: OverviewContext, round: OfferRound, order: GrantOrder | null): string | null {
-  if (order?.grant.stage !== 1 || order.entries[order.winner]?.framework === round.framework) return null
-  return explainOrder(context, order).clause
+/** Explains the allocator's first grant if it went to a framework other than the winner, for that one's quota. */
+function quotaFirstText(context: OverviewContext, round: OfferRound, firstOrder: GrantOrder | null): string | null {
+  if (firstOrder?.grant.stage !== QUOTA_STAGE) return null
+  const recipient = firstOrder.entries[firstOrder.winner]?.framework
+  return recipient === round.framework ? null : explainOrder(context, firstOrder).clause
 }

@@ -1,8 +1,9 @@
 /**
- * Gathers what the summary of a chapter (an episode of a run) reports about its app or job: the moment, the state, and
- * the tasks at that moment. A chapter that is over reports its last moment; any other reports the playback position. A
- * moment is a trace record, given by its index (`ordinal`), and a time (`atMs`). A step is one state in a task's
- * history.
+ * Gathers what the summary of a chapter (an episode of a run) says about its app or job: its state and its tasks.
+ *
+ * Two positions in the trace matter, each given by the index of a record (an ordinal). The playback position is where
+ * the user is. The reported moment is what the summary describes. They differ once the chapter is over: if /web was
+ * running after 7 s, its chapter still says so when playback is at 60 s, even if /web has failed since.
  */
 import type { InstanceCounts, Task } from '../../history/types.ts'
 import { appAt } from '../../trace/seriesIndex.ts'
@@ -19,6 +20,7 @@ type State = 'requested' | 'launching' | 'stopping' | 'running' | 'waiting' | 'f
 
 interface WorkloadStatus {
   readonly state: State
+  /** The reported moment. */
   readonly moment: Moment
   /** The diagnosed cause; only for `waiting`. */
   readonly diagnosis?: Diagnosis
@@ -26,9 +28,9 @@ interface WorkloadStatus {
   readonly isCauseGone?: boolean
 }
 
-/** The input of the summary. */
+/** The input of the summary. Its `events` reach up to the playback position. */
 export interface WorkloadContext extends LineContext, WorkloadStatus {
-  /** Frozen at the reported `moment`, so that a chapter that is over keeps its text. `events` are not frozen. */
+  /** The ordinal of the reported moment, so that every helper that reads `cursor` describes that moment. */
   readonly cursor: number
   readonly workload: WorkloadLog
   readonly counts: Pick<InstanceCounts, 'wanted' | 'running' | 'confirmedRunning' | 'old' | 'presence'>
@@ -61,22 +63,28 @@ export function workloadStatusAt(scan: Scan, chapter: ChapterLog, playbackOrdina
   const query = { scan, chapter, workload, now: moment, isOver: end !== null }
   if (isFailing(query)) return { state: 'failing', moment }
   const wait = reportedWait(query, playbackOrdinal)
-  // A wait brings its diagnosis and its own `moment`, which is earlier if its cause has gone since.
+  // `wait` has its own `moment`: if the cause of the wait is gone, we report an earlier moment at which it held.
   if (wait) return { state: 'waiting', ...wait }
   if (counts.running > counts.wanted || counts.wanted === 0) return { state: 'stopping', moment }
   const isLaunching = counts.running < counts.wanted || acceptedTasks(chapter, moment.ordinal).length > 0
+  // With the wanted number of instances and no launch, the scheduler has yet to act on the request.
   return { state: isLaunching ? 'launching' : 'requested', moment }
 }
 
+/**
+ * A workload is failing if one of its tasks has failed in this chapter. The final summary of an app must also agree
+ * with Marathon, which does not count it as a failure when an instance finishes after a long run.
+ */
 function isFailing({ scan, chapter, workload, now, isOver }: ChapterQuery): boolean {
-  if (eventsUntil(chapter.failures, now.ordinal).length === 0) return false
-  const isFinal = isOver || scan.isEndOfRun(now.ordinal)
-  if (workload.kind !== 'app' || !isFinal) return true
-  // A final summary must agree with Marathon, for which an instance that finishes after a long run has not failed.
-  const marathonSnapshot = appAt(scan.trace, workload.framework, workload.id, now.ordinal)?.point
-  return marathonSnapshot?.failures !== undefined // Marathon omits the field if it counts none.
+  const hasFailures = eventsUntil(chapter.failures, now.ordinal).length > 0
+  if (!hasFailures) return false
+  const isFinalSummaryOfApp = workload.kind === 'app' && (isOver || scan.isEndOfRun(now.ordinal))
+  if (!isFinalSummaryOfApp) return true
+  const appInMarathon = appAt(scan.trace, workload.framework, workload.id, now.ordinal)?.point
+  return appInMarathon?.failures !== undefined // Marathon omits the field if it counts none.
 }
 
+/** The workload's tasks that are in one of these states at the reported moment. A step is an entry of their history. */
 export function tasksInStates({ workload, cursor }: WorkloadContext, ...states: readonly string[]): readonly Task[] {
   return workload.tasks.filter((task) => states.includes(taskStepAt(task, cursor)?.state ?? ''))
 }
@@ -88,6 +96,7 @@ export function tasksShownAsRunning({ workload, cursor }: WorkloadContext): read
   return alive.length > 0 ? alive : all
 }
 
+/** How each task has ended, for those that have by the reported moment. */
 export function taskEnds(context: WorkloadContext) {
   return context.workload.tasks.flatMap((task) => {
     const step = taskStepAt(task, context.cursor)

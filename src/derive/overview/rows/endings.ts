@@ -1,9 +1,11 @@
 /**
- * Explains why a task ended or is being stopped, for the Overview. There are two sources: the cause that the task's
- * history has for each of its states (steps), and the report (state, reason, message) in Mesos' status update. The
- * cause is preferred, unless it is as vague as "failed". An ordinal is the index of a trace record. `update.messages`
- * has the ordinals of an update's hops (executor → agent → master → scheduler → user), of which those up to the
- * playback position (`cursor`) count.
+ * Explains in a few words why a task ended or is being stopped, for the Overview. There are two sources:
+ *
+ * - The task's history, a list of steps (its states over time), knows the cause of an end, such as 'upgrade'.
+ * - Mesos' status update has a report: a state, a reason and a message, such as "Command exited with status 1".
+ *
+ * We prefer the cause, unless it is as vague as 'failed'. An ordinal is the index of a trace record, and `cursor` is
+ * the ordinal of the playback position.
  */
 import { failureKind, isLaunchFailure } from '#model/failureKind.ts'
 import type { TaskStatus } from '#model/messages/objects.ts'
@@ -21,7 +23,7 @@ interface Report {
   readonly message?: string | undefined
 }
 
-/** Depending on the hop, the status is wrapped in `update` or stands alone. */
+/** Depending on its sender, the status is wrapped in `update` or stands alone. */
 interface UpdateBody {
   readonly update?: { readonly status: TaskStatus }
   readonly status?: TaskStatus
@@ -38,14 +40,18 @@ export function notServingReason(context: OverviewContext, task: Task, step: Tas
   const lacksPassedCheck = step.state === 'unhealthy' || step.state === 'checking'
   if (cause === null) return phrases.t(lacksPassedCheck ? 'end.health' : 'end.killed')
   if (step.state === 'ended' && VAGUE_CAUSES.has(cause)) {
-    const reported = reportText(context, task, { ...step.end, state: step.end.status }, step.ordinal)
+    const reported = reportText(context, task, reportOfEnd(step.end), step.ordinal)
     if (reported !== '') return reported
   }
   if (cause === 'lost') return agentOutageText(context, task, step.ordinal) || phrases.t('end.lost')
   return phrases.t(`end.${cause}`)
 }
 
-/** What a report says beyond its state, by the kind of failure, else by its reason, else by its message; or empty. */
+function reportOfEnd(end: TaskEnd): Report {
+  return { ...end, state: end.status }
+}
+
+/** Describes a report by its kind of failure, or else its reason, or else its message. Empty if none says anything. */
 function reportText(context: OverviewContext, task: Task, report: Report, ordinal: number): string {
   const { phrases } = context
   // Mesos' v1 API says `REASON_AGENT_…` where v0 and our text keys say `REASON_SLAVE_…`.
@@ -79,34 +85,40 @@ function agentOutageText({ scan, phrases }: OverviewContext, { agent }: Task, or
   const agentHistory = stepsUntil(scan.history.component(agent)?.steps ?? [], ordinal)
   const agentNow = agentHistory.at(-1)
   if (agentNow?.states.includes('maintenance')) return phrases.t('end.maintenance')
-  // An agent unregisters before its process ends. It is back once a later entry lists no abnormal `states`.
+  // An agent that shuts down unregisters first, so its tasks may end before its history shows it as down.
   const unregisteredOrdinal = ordinalsUntil(scan.unregisterOrdinals.get(agent) ?? [], ordinal).at(-1)
-  const hasLeft =
-    unregisteredOrdinal !== undefined &&
-    !agentHistory.some((entry) => entry.ordinal > unregisteredOrdinal && entry.states.length === 0)
-  if (agentNow?.down === 'shutdown' || hasLeft) return phrases.t('end.shutdown')
+  // `states` lists what is wrong with the agent, so an entry without any marks its return.
+  const returnedOrdinal = agentHistory.findLast(({ states }) => states.length === 0)?.ordinal ?? -Infinity
+  const isUnregistered = unregisteredOrdinal !== undefined && unregisteredOrdinal >= returnedOrdinal
+  if (agentNow?.down === 'shutdown' || isUnregistered) return phrases.t('end.shutdown')
   return agentNow?.states.includes('unreachable') ? phrases.t('end.unreachable') : ''
 }
 
 /** Why a status update ends a task. It is shown after the state ("failed: …"), and is empty if it would add nothing. */
 export function updateCauseText(context: OverviewContext, task: Task, update: TrackedUpdate): string {
   if (update.state === 'TASK_UNREACHABLE') return ''
-  const killCause = update.state === 'TASK_KILLED' ? endCauseOfStep(taskStepAtUpdate(context, task, update)) : null
-  const addsToState = killCause !== null && killCause !== 'killed' && !VAGUE_CAUSES.has(killCause)
-  if (addsToState) return context.phrases.t(`end.${killCause}`)
+  if (update.state === 'TASK_KILLED') {
+    const cause = endCauseOfStep(taskStepAtUpdate(context, task, update))
+    const saysMoreThanKilled = cause !== null && cause !== 'killed' && !VAGUE_CAUSES.has(cause)
+    if (saysMoreThanKilled) return context.phrases.t(`end.${cause}`)
+  }
   const report = statusReportOf(context, update)
   if (isHiddenByExercise(context.phrases, report)) return ''
-  return reportText(context, task, report, ordinalsUntil(update.messages, context.cursor).at(-1) ?? 0)
+  return reportText(context, task, report, latestHopOrdinal(context, update))
 }
 
-/** The step of a task when the newest message of an update was sent. */
-export function taskStepAtUpdate({ cursor }: OverviewContext, task: Task, { messages }: TrackedUpdate) {
-  return taskStepAt(task, ordinalsUntil(messages, cursor).at(-1) ?? cursor)
+/** An update has one message for each hop: executor → agent → master → scheduler → the user's client. */
+function latestHopOrdinal({ cursor }: OverviewContext, { messages }: TrackedUpdate): number {
+  return ordinalsUntil(messages, cursor).at(-1) ?? cursor
+}
+
+export function taskStepAtUpdate(context: OverviewContext, task: Task, update: TrackedUpdate) {
+  return taskStepAt(task, latestHopOrdinal(context, update))
 }
 
 /** Returns the status from the update's latest hop towards the scheduler, because the agent may add the reason. */
 export function statusReportOf({ scan: { trace }, cursor }: OverviewContext, { messages }: TrackedUpdate): Report {
-  // The last hop, to the user's client, is an event of Marathon. All others are Mesos messages, which have the status.
+  // `trace.stepOf` numbers the hops in order. The last one is an event of Marathon, which lacks Mesos' status object.
   const isMesosMessage = (ordinal: number): boolean => trace.stepOf(ordinal) < LAUNCH_STEP.updateToClient
   const latestOrdinal = ordinalsUntil(messages, cursor).findLast(isMesosMessage) as number
   const { update, status } = trace.body(latestOrdinal) as UpdateBody
@@ -128,5 +140,5 @@ export function quoteMesosStatus({ phrases }: OverviewContext, report: Report): 
 }
 
 export function quoteTaskEnd(context: OverviewContext, end: TaskEnd): string {
-  return quoteMesosStatus(context, { ...end, state: end.status })
+  return quoteMesosStatus(context, reportOfEnd(end))
 }

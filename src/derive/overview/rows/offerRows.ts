@@ -1,10 +1,11 @@
 /**
- * Writes the texts for the rows of the Overview's sequence diagram that are about offers. A row merges events of one
- * kind (`plan.events`), each of which has a round: one offers message and the answers to it. A grant is the allocator's
- * decision to give one agent's resources to a framework. An allocation `isContested` if frameworks compete.
+ * Writes the texts for the rows of the Overview's sequence diagram that are about offers.
  *
- * Text keys begin with their place: `row.` is the label, `short.` the label on a phone, `head.` the caption's headline
- * and `tell.` a sentence under it.
+ * A row shows one or more events of the same kind, `plan.events`. Each belongs to a round: one offers message and the
+ * answers to it. Each offer results from a grant, the allocator's decision to give one agent's resources to a
+ * framework. If frameworks compete (`isContested`), the trace has their DRF order for each grant, and we explain it.
+ *
+ * Text keys begin with their place: `row.` is the label, and `tell.` a sentence of the caption that explains the row.
  */
 import { naturalOrder } from '#base/naturalOrder.ts'
 import { type QuotaPoint, quotaSeries } from '#model/trace/series.ts'
@@ -28,6 +29,7 @@ const MAX_IN_CAPTION = 4
 
 type Offers = readonly Pick<OfferSummary, 'agent' | 'resources'>[]
 
+/** By kind of event. The kind 'offer' itself is handled by `offerRows`, because it may need several rows. */
 export const OFFER_ROWS = {
   decline: declineRow,
   shareComparison: shareComparisonRow,
@@ -46,7 +48,10 @@ export function offerRows(context: RowContext): readonly RowTexts[] {
   return [describeOffers(context, round.framework, offers, withheldSentences(context, round.framework, offers))]
 }
 
-/** The DRF order may differ for each agent, so a chapter about shares has a row per agent. Empty without an order. */
+/**
+ * Rows that explain the DRF order; none if the trace has not recorded it. The allocator sorts anew for each agent, so
+ * a chapter about shares gets one row per agent. Other chapters get one row, with the order of the first grant.
+ */
 function contestedOfferRows(context: RowContext, round: OfferRound, offers: Offers): RowTexts[] {
   const { workload, origin } = context.chapter
   const grantIndexes = grantIndexesOf(context, round)
@@ -56,9 +61,10 @@ function contestedOfferRows(context: RowContext, round: OfferRound, offers: Offe
     const order = orderForRound(context, round)
     return order ? [describeWithOrder(context, round, offers, order)] : []
   }
+  const wasOffered = ({ grant }: GrantOrder): boolean => offers.some(({ agent }) => agent === grant.agent)
   return grantIndexes
     .flatMap((index) => orderForGrant(context, round.allocation.ordinal, index) ?? [])
-    .filter(({ grant }) => offers.some(({ agent }) => agent === grant.agent))
+    .filter(wasOffered)
     .map((order) => describeWithOrder(context, round, [order.grant], order))
 }
 
@@ -80,20 +86,28 @@ function describeOffers(context: RowContext, framework: string, offers: Offers, 
   const amount = phrases.totalResources(offers.map(({ resources }) => resources))
   const scheduler = phrases.framework(framework)
   const params = { scheduler, agents: phrases.agents(agents), amount, count: offers.length }
-  const listedOffers = offers.length > MAX_IN_CAPTION ? [] : offers.toSorted((a, b) => naturalOrder(a.agent, b.agent))
-  const amountPerAgent = listedOffers.map(({ agent, resources }) =>
-    phrases.t('offer.each', { agent, amount: phrases.totalResources([resources]) }),
-  )
-  const listSentence = listedOffers.length > 1 && phrases.sentence(amountPerAgent.join(phrases.t('semicolon')))
   // Where no app or job needs the offer, as at the start of the cluster, the caption introduces offers in general.
   const explanation = phrases.t(chapter.workload ? 'tell.offer' : 'tell.firstOffer')
-  const texts = { ...rowTexts(phrases, 'offer', params, [listSentence, ...notes, explanation]), agents }
-  const isListedInLabel = offers.length > 1 && offers.length <= MAX_IN_LABEL
-  if (!isListedInLabel) return texts
-  const cpusPerAgent = listedOffers.map(({ agent, resources }) =>
+  const texts = rowTexts(phrases, 'offer', params, [resourcesPerAgentSentence(context, offers), ...notes, explanation])
+  return { ...texts, agents, label: cpusPerAgentLabel(context, offers) ?? texts.label }
+}
+
+const sortByAgent = (offers: Offers): Offers => offers.toSorted((a, b) => naturalOrder(a.agent, b.agent))
+
+function resourcesPerAgentSentence({ phrases }: RowContext, offers: Offers): string | null {
+  if (offers.length < 2 || offers.length > MAX_IN_CAPTION) return null
+  const parts = sortByAgent(offers).map(({ agent, resources }) =>
+    phrases.t('offer.each', { agent, amount: phrases.totalResources([resources]) }),
+  )
+  return phrases.sentence(parts.join(phrases.t('semicolon')))
+}
+
+function cpusPerAgentLabel({ phrases }: RowContext, offers: Offers): string | null {
+  if (offers.length < 2 || offers.length > MAX_IN_LABEL) return null
+  const parts = sortByAgent(offers).map(({ agent, resources }) =>
     phrases.t('offer.part', { agent, amount: phrases.amount('cpus', parseCpusAndMemory(resources).cpus) }),
   )
-  return { ...texts, label: phrases.t('row.offers', { list: phrases.words.series(cpusPerAgent) }) }
+  return phrases.t('row.offers', { list: phrases.words.series(parts) })
 }
 
 /** What keeps free resources out of an offer: earlier declines, or the quota of the framework's role. */
@@ -124,6 +138,7 @@ function shareComparisonRow(context: RowContext): RowTexts {
   const { phrases, scan, firstEvent } = context
   const { allocation } = firstEvent.round as OfferRound
   const order = orderForGrant(context, allocation.ordinal, firstGrantIndex(scan.trace, allocation.ordinal))
+  // For example, the clause "a has the lower share (33 % < 44 %)" with the figures "33 % < 44 %".
   const { clause = '', figures = '', sentences = [] } = order ? explainOrder(context, order) : {}
   const caption = phrases.caption(clause, ...sentences)
   return { label: phrases.t('row.compare', { figures }), shortLabel: figures, caption }

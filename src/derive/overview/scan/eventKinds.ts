@@ -142,6 +142,7 @@ const CLUSTER_EVENTS = {
   frameworkBack: { onRepeat: 'merge', subjectKind: 'framework' },
   frameworkRemoved: { subjectKind: 'framework' },
   frameworkError: { subjectKind: 'framework', isTrouble: true },
+  /** A message is lost, is delayed, or arrives twice. */
   lost: { onRepeat: 'fold', subjectKind: 'message', isTrouble: true },
   late: { subjectKind: 'message', isTrouble: true },
   doubled: { subjectKind: 'message' },

@@ -1,0 +1,48 @@
+/**
+ * Writes the summary of the chapter (an episode of a run) that collects the offers which no framework uses. A round is
+ * one offers message and the answers to it, of which those up to the playback position (`cursor`) count.
+ *
+ * The page shows `label: result`, the command line shows `title (remark)`, and the `caption` explains them.
+ */
+import type { Task } from '../../history/types.ts'
+import { type OverviewContext, unique } from '../context.ts'
+import { type Phrases, presentTexts } from '../phrases.ts'
+import type { OfferRound } from '../scan/offers.ts'
+import type { Scan } from '../scan/scan.ts'
+import type { ChapterLine } from './line.ts'
+
+/** `Unused offers: a and b decline 6 offers` */
+export function idleLine({ phrases, cursor, scan }: OverviewContext, rounds: readonly OfferRound[]): ChapterLine {
+  const names = (subset: readonly OfferRound[]) => frameworkParams(phrases, subset)
+  const isUnanswered = (round: OfferRound) => round.count('declines', cursor) + round.count('accepts', cursor) === 0
+  const heldRounds = rounds.filter((round) => mayHoldOffers(scan, round) && isUnanswered(round))
+  const declined = rounds.filter((round) => round.count('declines', cursor) > 0)
+  const count = declined.reduce((sum, round) => sum + round.count('declines', cursor), 0)
+  const parts = presentTexts([
+    heldRounds.length > 0 && phrases.t('line.holds', names(heldRounds)),
+    declined.length > 0 && phrases.t('line.declineAll', { ...names(declined), offers: phrases.t('offers', { count }) }),
+  ])
+  const title = parts.length === 0 ? phrases.t('line.offered', names(rounds)) : phrases.paragraph(parts)
+  const rescindCount = rounds.reduce((sum, round) => sum + round.count('rescinds', cursor), 0)
+  const remark = rescindCount > 0 ? phrases.t('remark.takenBack', { count: rescindCount }) : ''
+  const textKey = heldRounds.length > 0 ? 'held' : 'idle'
+  return {
+    label: phrases.t('label.idle'),
+    // In a challenge the user must find the cause of a wait, so the result only says "open it to find out".
+    result: phrases.words.hidesCauses ? phrases.t('fault.open') : (parts[0] ?? title),
+    title,
+    remark,
+    caption: () => phrases.caption(phrases.t(`head.${textKey}`), phrases.t(`tell.${textKey}`)),
+  }
+}
+
+/** The placeholder values that name the frameworks of some tasks or rounds. */
+export function frameworkParams(phrases: Phrases, items: readonly (Task | OfferRound)[]) {
+  const frameworks = unique(items.map(({ framework }) => framework))
+  return { who: phrases.namesOrCount(frameworks, 'frameworks'), count: frameworks.length }
+}
+
+/** Whether this kind of scheduler may hold offers instead of answering them at once. */
+export function mayHoldOffers({ frameworks }: Scan, { framework }: OfferRound): boolean {
+  return ['hoarder', 'bcs', 'external'].includes(frameworks.get(framework)?.kind ?? '')
+}
