@@ -28,7 +28,10 @@ export interface Baseline {
   readonly questionMs: number
 }
 
-/** One period per app snapshot with improved counts, from the question on. Consecutive ones share their start. */
+/**
+ * Yields one period per snapshot of the app with improved counts, from the question on. Each starts where the
+ * improvement began: better snapshots at 10 s and 12 s, and a worse one at 15 s, give 10–12 s and 10–15 s.
+ */
 export function* appPeriods(
   run: Replay,
   { workload, waitStartMs, questionMs }: Baseline,

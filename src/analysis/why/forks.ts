@@ -12,7 +12,7 @@ import type { Focus } from '#sim/kernel/definition.ts'
 import { Replay } from './replay.ts'
 import type { TestRuns } from './testRuns.ts'
 
-/** A `Focus` records an app's details while more than `serving` instances serve, so with this value it always does. */
+/** A focused run omits the app's details until more than `focus.serving` instances serve. Any count exceeds -1. */
 const ALWAYS_RECORD = -1
 
 /** Runs a scenario up to a moment. To save time, the recording focuses on the subject (what waits), if an app. */

@@ -34,9 +34,8 @@ export function* searchNext(
   yield* replay.advance(examinedMs)
   const horizonMs = examinedMs + NEXT_HORIZON_MS
   const eventLimit = replay.events + budget.nextEvents
-  // In a large cluster, a long slice would overshoot the budget by far.
-  const isLargeCluster = budget.fromMoment
-  const maxSliceMs = isLargeCluster ? LASTING_MS : MAX_SLICE_MS
+  // Only the budget for large clusters has this flag. There, a long slice would overshoot the event limit by far.
+  const maxSliceMs = budget.fromMoment ? LASTING_MS : MAX_SLICE_MS
   for (let sliceMs = LASTING_MS; examinedMs < horizonMs; sliceMs = Math.min(2 * sliceMs, maxSliceMs)) {
     if (replay.events > eventLimit) return {}
     const untilMs = Math.min(examinedMs + sliceMs, horizonMs)

@@ -79,7 +79,8 @@ export class Replay {
       this.meter.events += events
       this.trace.append(this.run.takeChunk())
       yield
-      if (!canContinue || events !== EVENTS_PER_STEP) return canContinue
+      const isStepFull = events === EVENTS_PER_STEP // If not, no event is left before `untilMs`.
+      if (!canContinue || !isStepFull) return canContinue
     }
   }
 

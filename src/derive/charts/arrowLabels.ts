@@ -53,9 +53,10 @@ function labelCandidates(segment: Rect, width: number, height: number): Candidat
       distance,
     }))
   }
-  const reach = Math.max(0, (lengthOf(segment) - Math.min(width, LABEL_PX.minAlongSegment)) / 2)
+  // The label may slide from the middle until its centre is half of `minAlongSegment` (or of its width) from an end.
+  const maxDistance = Math.max(0, (lengthOf(segment) - Math.min(width, LABEL_PX.minAlongSegment)) / 2)
   const places: Candidate[] = []
-  for (let distance = 0; distance <= reach; distance += LABEL_PX.searchStep)
+  for (let distance = 0; distance <= maxDistance; distance += LABEL_PX.searchStep)
     for (const offset of new Set([-distance, distance]))
       for (const top of [segment.top - CLEARANCE - height, segment.top + CLEARANCE]) {
         const left = Math.round((segment.left + segment.right - width) / 2 + offset)

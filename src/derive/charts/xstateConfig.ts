@@ -33,10 +33,10 @@ function enteredFirst({ states, transitions }: ChartPicture): ReadonlySet<string
 }
 
 /**
- * Without their code, XState would fail on a guard that it evaluates at the start, and skip a computed delay. Both
- * become events: `when isRecovered`, `after backoff`.
+ * The JSON has only the names of guards and computed delays, not their code. XState would fail on a guard that it
+ * evaluates at the start, and skip such a delay. So we turn both into events: `when isRecovered`, `after backoff`.
  */
-function startable(picture: ChartPicture, transition: PictureTransition): PictureTransition {
+function runnableWithoutCode(picture: ChartPicture, transition: PictureTransition): PictureTransition {
   const { kind, guard, from, delay } = transition
   if (typeof delay === 'string') return { ...transition, kind: 'event', event: `after ${delay}` }
   if (kind !== 'always' || guard === null || !enteredFirst(picture).has(from)) return transition
@@ -44,7 +44,9 @@ function startable(picture: ChartPicture, transition: PictureTransition): Pictur
 }
 
 function stateConfig(picture: ChartPicture, state: PictureState): Config {
-  const outgoing = picture.transitions.filter(({ from }) => from === state.path).map((one) => startable(picture, one))
+  const outgoing = picture.transitions
+    .filter(({ from }) => from === state.path)
+    .map((one) => runnableWithoutCode(picture, one))
   const ofKind = (kind: PictureTransition['kind']) => outgoing.filter((transition) => transition.kind === kind)
   const configs = (transitions: readonly PictureTransition[]) =>
     transitions.map((one) => transitionConfig(picture, one))

@@ -78,17 +78,17 @@ export function findRowDifferences(runs: Both<ComparedRun>, pairs: readonly Chap
   const untilMs = Math.min(runs.left.at, runs.right.at)
   const sortRank = (group: readonly ChapterPair[]): number => (group.every(isSameOutcome) ? 1 : 0)
   const list: Difference[] = []
-  let rowsLeft = MAX_ROWS.run
+  let rowBudget = MAX_ROWS.run
   let isComplete = true
   for (const group of groupChapters(pairs, scope.isOverview).toSorted((a, b) => sortRank(a) - sortRank(b))) {
-    if (rowsLeft <= 0) {
+    if (rowBudget <= 0) {
       isComplete = false
       break
     }
     const chapters = forBothSides((side) => group.flatMap((pair) => pair[side] ?? []))
     const { left, right } = forBothSides((side) => collectRows(runs[side], chapters[side]))
     isComplete &&= left.isComplete && right.isComplete
-    rowsLeft -= Math.max(left.rows.length, right.rows.length, 1)
+    rowBudget -= Math.max(left.rows.length, right.rows.length, 1)
     const found = diffRows(group[0] as ChapterPair, { left: left.rows, right: right.rows })
     list.push(...found.filter(({ atMs }) => atMs >= scope.sameUntilMs && atMs <= untilMs))
   }

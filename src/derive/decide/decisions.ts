@@ -29,7 +29,7 @@ function schedulerDecision(trace: TraceStore, i: number): readonly Decision[] {
   }))
 }
 
-/** Lists the decisions in trace order. An offer counts only if it is one of the numbered steps of a launch. */
+/** Lists the decisions in trace order. An offer counts only if it is a step in the DC/OS figure of a task launch. */
 export function decisions(trace: TraceStore): readonly Decision[] {
   const found: Decision[] = []
   for (let i = 0; i < trace.count; i += 1) {

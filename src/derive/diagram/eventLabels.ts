@@ -1,31 +1,15 @@
 /**
  * Labels the sequence diagram's rows that are not messages: timers, user actions, pauses (gaps in time) and folds
- * (collapsed repetitions). An `event` is the index of a trace record. `words.maybe(key, params, fallback)` uses a
- * specific translation if there is one.
+ * (collapsed repetitions). An `event` is the index of a trace record.
+ *
+ * Some timers have a text of their own, such as `fired.backoff`: "backoff of 2 s ends". The others use a general one.
+ * `words.maybe(key, params, fallback)` returns the fallback if there is no text for the key.
  */
-import { RECORD } from '#model/trace/records.ts'
 import { componentName, timerName } from '../text/names.ts'
 import { DEPTH } from './depths.ts'
 import { effectsOf } from './effects.ts'
 import { type LabelContext, messageNameInDialect } from './labels.ts'
-
-/** A timer's name without the id of a task or filter that may follow it. */
-const baseNameOf = (timer: string): string => timer.split(/[ /]/, 1)[0] ?? ''
-
-function timerLabel({ run, words }: LabelContext, event: number): string {
-  const { trace } = run
-  const name = baseNameOf(trace.nameAt(event))
-  const [timer, timerEvent] = [timerName(words, name), trace.timerEventOf(event)]
-  if (timerEvent !== 'fired') {
-    const params = { timer, span: words.duration((trace.due[event] as number) - run.timeOf(event)) }
-    return words.maybe(timerEvent === 'armed' ? `armed.${name}` : timerEvent, params, words.t(timerEvent, params))
-  }
-  // The cause of a fired timer is the record that armed it.
-  const span = words.duration(run.timeOf(event) - (trace.at[run.causeOf(event)] ?? 0))
-  const { sent: messages } = effectsOf(run, event, DEPTH.wire)
-  const isLastPing = messages.some((sent) => run.messageTypeOf(sent).name === 'markUnreachable')
-  return isLastPing ? words.t('lastPing') : words.maybe(`fired.${name}`, { span }, words.t('fired', { timer, span }))
-}
+import type { RunIndex } from './runIndex.ts'
 
 export function eventLabel(context: LabelContext, event: number): string {
   const { run, words } = context
@@ -33,7 +17,7 @@ export function eventLabel(context: LabelContext, event: number): string {
   switch (trace.typeOf(event)) {
     case 'timer':
       return timerLabel(context, event)
-    case 'exited':
+    case 'exited': // A component notices that its connection to a peer has broken.
       return words.t('exited', { peer: componentName(words, trace.toAt(event)) })
     case 'action': {
       const { do: verb, agent, from, to } = trace.body(event) as Readonly<Record<string, unknown>>
@@ -46,12 +30,42 @@ export function eventLabel(context: LabelContext, event: number): string {
   }
 }
 
-/** `next`: the event that ends the pause, and so tells what was waited for. */
+/** A timer's name without the id of a task or filter that may follow it. */
+const baseNameOf = (timer: string): string => timer.split(/[ /]/, 1)[0] ?? ''
+
+function timerLabel({ run, words }: LabelContext, event: number): string {
+  const { trace } = run
+  const name = baseNameOf(trace.nameAt(event))
+  const timer = timerName(words, name)
+  switch (trace.timerEventOf(event)) {
+    case 'cancelled':
+      return words.t('cancelled', { timer })
+    case 'armed': {
+      const span = words.duration((trace.due[event] as number) - run.timeOf(event))
+      return words.maybe(`armed.${name}`, { span }, words.t('armed', { timer, span }))
+    }
+    case 'fired': {
+      if (marksAgentUnreachable(run, event)) return words.t('lastPing')
+      const armedAtMs = trace.at[run.causeOf(event)] ?? 0
+      const span = words.duration(run.timeOf(event) - armedAtMs)
+      return words.maybe(`fired.${name}`, { span }, words.t('fired', { timer, span }))
+    }
+  }
+}
+
+/** Whether a timer is the timeout of the last ping, after which the master gives up on an agent. */
+function marksAgentUnreachable(run: RunIndex, firedTimer: number): boolean {
+  // At the most detailed zoom level, Wire, the effects include the calls within the master.
+  const { sent } = effectsOf(run, firedTimer, DEPTH.wire)
+  return sent.some((message) => run.messageTypeOf(message).name === 'markUnreachable')
+}
+
+/** `span` is the pause's formatted duration. The event that ends the pause, `next`, may tell what was waited for. */
 export function pauseLabel({ run, words }: LabelContext, next: number, span: string): string {
   const { trace } = run
-  if (run.isMessage(next) && run.delayMsOf(run.sentRecordOf(next)) > 0) return words.t('pause.late', { span })
-  const timer = trace.type[next] === RECORD.timer ? baseNameOf(trace.nameAt(next)) : ''
-  return words.maybe(`pause.${timer}`, { span }, span)
+  if (trace.typeOf(next) === 'timer') return words.maybe(`pause.${baseNameOf(trace.nameAt(next))}`, { span }, span)
+  const isDelayedMessage = run.isMessage(next) && run.delayMsOf(run.sentRecordOf(next)) > 0
+  return isDelayedMessage ? words.t('pause.late', { span }) : span
 }
 
 /** Maximum number of message names in the label of a fold. */
@@ -62,10 +76,11 @@ export function foldLabel(context: LabelContext, sample: readonly number[], coun
   const { run, words } = context
   const messages = sample.filter((event) => run.isMessage(event))
   if (messages.length === 0) return words.t('foldTimers', { what: eventLabel(context, sample[0] as number), count })
+  // Calls within one program are named only if the fold has no other messages.
   const betweenPrograms = messages.filter((event) => !run.isInternalCall(event))
   const messageName = (event: number): string => {
     const name = messageNameInDialect(context, run.sentRecordOf(event))
-    return run.trace.type[event] === RECORD.lost ? words.t('lostName', { name }) : name
+    return run.trace.typeOf(event) === 'lost' ? words.t('lostName', { name }) : name
   }
   const names = [...new Set((betweenPrograms.length > 0 ? betweenPrograms : messages).map(messageName))]
   const what = words.series(names.slice(0, MAX_NAMES)) + (names.length > MAX_NAMES ? ' …' : '')

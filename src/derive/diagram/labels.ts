@@ -1,4 +1,11 @@
-/** Builds the text above a message's arrow in the sequence diagram. `sent` and `arrival` are trace record indexes. */
+/**
+ * Builds the text above a message's arrow in the sequence diagram. `sent` and `arrival` are trace record indexes.
+ * The user chooses how messages are named (the dialect):
+ *
+ * - `driver`: as in the v0 API
+ * - `http`: as in the v1 API
+ * - `figure`, the default: as in the trace, with plain words for the steps in the DC/OS docs' figure of a task launch
+ */
 import { fieldOf } from '#base/json.ts'
 import type { ARROW_TEXTS } from '#content/locales/features/arrows.ts'
 import type { FeatureWords } from '#content/locales/words.ts'
@@ -26,45 +33,56 @@ const DRIVER_ROLES: ReadonlySet<string> = new Set(['driver', 'execdriver'])
 /** Returns "name (gloss): details", where the gloss explains the name in plain words. `shortLabel` omits the gloss. */
 export function messageLabel(context: LabelContext, sent: number, arrival: number | null) {
   const { run, words, dialect } = context
-  const { entry, kind, isStatusUpdate } = run.messageTypeOf(sent)
   const name = messageNameInDialect(context, sent)
-  const state = kind === 'status' || run.isInternalCall(sent) ? reportedState(run.trace, sent) : undefined
-  const taskState = state?.startsWith('TASK_') ? state : undefined
+  const taskState = taskStateIn(run, sent)
   const details = detailsOf(context, sent, arrival)
   const join = (head: string, parts: string[]) => (parts.length > 0 ? head + words.colon + words.series(parts) : head)
-  // In the default naming scheme, a status update is called by its state, such as TASK_RUNNING.
-  if (dialect === 'figure' && isStatusUpdate) {
+  // In the default dialect, a status update is called by its state, such as TASK_RUNNING.
+  if (dialect === 'figure' && run.messageTypeOf(sent).isStatusUpdate) {
     const label = join(taskState ?? name, details)
     return { label, shortLabel: label }
   }
   if (taskState) details.unshift(taskState)
-  // Only the numbered steps of a launch have a gloss, and "ACCEPT (accept offer)" would say nothing new.
-  const gloss = dialect === 'figure' && entry?.step !== undefined ? words.maybe(`message.${entry.figure}`, {}, '') : ''
-  const glossed = gloss === '' || gloss.toUpperCase().startsWith(name) ? name : words.t('glossed', { name, gloss })
-  return { label: join(glossed, details), shortLabel: join(name, details) }
+  return { label: join(withGloss(context, sent, name), details), shortLabel: join(name, details) }
 }
 
-/**
- * A message's name in the user's naming scheme: `driver` is the v0 API, `http` the v1 API, and `figure` the default, as
- * in the DC/OS documentation's figure of a launch. The message's `entry` in the catalogue has the first two names.
- */
+/** The Mesos task state in the body of a status message or of a call within a program, if it has one. */
+function taskStateIn(run: RunIndex, sent: number): string | undefined {
+  if (run.messageTypeOf(sent).kind !== 'status' && !run.isInternalCall(sent)) return undefined
+  const state = reportedState(run.trace, sent)
+  return state?.startsWith('TASK_') ? state : undefined
+}
+
+/** If the message is a step in the figure of a launch, appends the figure's words for that step to its name. */
+function withGloss({ run, words, dialect }: LabelContext, sent: number, name: string): string {
+  const { entry: catalogueEntry } = run.messageTypeOf(sent)
+  if (dialect !== 'figure' || catalogueEntry?.step === undefined) return name
+  const gloss = words.maybe(`message.${catalogueEntry.figure}`, {}, /* fallback */ '')
+  const repeatsName = gloss.toUpperCase().startsWith(name) // As in "ACCEPT (accept offer)".
+  return gloss === '' || repeatsName ? name : words.t('glossed', { name, gloss })
+}
+
 export function messageNameInDialect({ run, dialect }: Pick<LabelContext, 'run' | 'dialect'>, sent: number): string {
-  const { name, entry } = run.messageTypeOf(sent)
-  const bcsCall = dialect === 'http' ? undefined : bcsCallOf(run.trace, sent)
-  if (bcsCall !== undefined) return `${bcsCall}()`
-  const shownName = fillInPath(run, sent, dialect === 'figure' ? name : (entry?.[dialect] ?? name))
-  const isDriverCall =
-    run.isInternalCall(sent) && (DRIVER_ROLES.has(run.from(sent).role) || DRIVER_ROLES.has(run.to(sent).role))
-  // The HTTP API's client library passes everything through send() and received(), so add the type: `send(ACCEPT)`.
-  const [type = ''] = name === 'send' || name === 'received' ? textsIn(run.trace, sent, 'type') : []
-  return isDriverCall ? `${shownName}(${type})` : shownName
+  // Some calls by the executor of BCS (Tencent's framework) are named after the methods in its source code.
+  const bcsMethod = dialect === 'http' ? undefined : bcsCallOf(run.trace, sent)
+  if (bcsMethod !== undefined) return `${bcsMethod}()`
+
+  const { name: traceName, entry: catalogueEntry } = run.messageTypeOf(sent)
+  const name = fillInPath(run, sent, dialect === 'figure' ? traceName : (catalogueEntry?.[dialect] ?? traceName))
+  const involvesDriver = DRIVER_ROLES.has(run.from(sent).role) || DRIVER_ROLES.has(run.to(sent).role)
+  if (!involvesDriver || !run.isInternalCall(sent)) return name
+
+  // Calls between a scheduler or executor and its driver are written as functions. The HTTP API's client library has
+  // only send() and received(), so these get the type from the message's body: `send(ACCEPT)`.
+  const [type = ''] = traceName === 'send' || traceName === 'received' ? textsIn(run.trace, sent, 'type') : []
+  return `${name}(${type})`
 }
 
-/** `GET {path}` becomes `GET /health`, `PUT /v2/apps/{id}` `PUT /v2/apps/web`. A route whose body has no path stays. */
+/** Puts the `path` from the body of an HTTP request into its name, if the name has a placeholder. */
 function fillInPath({ trace }: RunIndex, sent: number, name: string): string {
   const path = hasPathParameter(name) ? fieldOf(trace.body(sent), 'path') : undefined
   if (typeof path !== 'string') return name
-  const routeStart = name.endsWith('{path}') ? name.indexOf('{') : name.indexOf('/')
-  const method = name.slice(0, routeStart)
-  return method + maskCredentials(path)
+  // In `GET /api/storage{path}` it replaces the placeholder. In `PUT /v2/apps/{id}` it replaces the whole route.
+  const replacedFrom = name.endsWith('{path}') ? name.indexOf('{') : name.indexOf('/')
+  return name.slice(0, replacedFrom) + maskCredentials(path)
 }

@@ -1,8 +1,9 @@
 /**
- * Prepares one chapter of the Overview, the least detailed sequence diagram, for drawing. A row summarizes the trace
- * records whose indexes are in `records`, and is complete at the record `completeOrdinal`. It has hops (arrows), or is
- * a note on one lane (lifeline). Marks are the state changes that it shows on its lanes. Extra rows add single
- * records that the Overview omits: restarts, some acknowledgements, and what the user asked to see.
+ * Prepares one chapter (an episode of a run) of the Overview, the least detailed sequence diagram, for drawing.
+ *
+ * A row has arrows (`hops`), or is a note on one lifeline (`lane`). It may also show state changes (`marks`). Each
+ * regular row summarizes several trace records. We add extra rows for single records that these leave out: restarts,
+ * some acknowledgements, and what the user asked to see. A `record` or an `ordinal` is an index into the trace.
  */
 import { RECORD } from '#model/trace/records.ts'
 import type { OverviewRow } from '../overview/chapter.ts'
@@ -16,18 +17,15 @@ import { extraRecords } from './overviewExtras.ts'
 import { type OverviewContext, overviewLane, withMarks } from './overviewMarks.ts'
 import { sortedByArrival, withRemarkAndTime, withPauses, withSlopes } from './overviewTiming.ts'
 
-/** Only detailed diagrams list their lanes here, or have filters (`hidden`, `follow`). */
 const NO_LANES: readonly Lane[] = []
 
-export function overviewBody(context: OverviewContext, view: ViewOptions, source: readonly OverviewRow[]): DiagramBody {
+export function overviewBody(
+  context: OverviewContext,
+  view: ViewOptions,
+  chapterRows: readonly OverviewRow[],
+): DiagramBody {
   const { run, words, cursor } = context
-  const regularRows = source.map((row) => withRemarkAndTime(context, withMarks(context, row)))
-  const extraRows = extraRecords(context, source)
-    .filter((record) => !regularRows.some((row) => showsRecord(context, row, record)))
-    .map((record) => withoutOutOfOrderMarks(extraRow(context, view, record), regularRows))
-  const sorted = withUniqueMarks(context, sortedByArrival(regularRows, extraRows))
-  // A sloped (delayed) arrow refers to its starting row by index, so the rows for gaps in time are inserted first.
-  const rows = withSlopes(context, withPauses(context, sorted))
+  const rows = rowsToDraw(context, view, chapterRows)
   return {
     count: rows.length,
     slice: (from, to) => rows.slice(Math.max(0, from), to),
@@ -39,17 +37,32 @@ export function overviewBody(context: OverviewContext, view: ViewOptions, source
     },
     newest: rows.findLastIndex(({ completeOrdinal }) => completeOrdinal <= cursor),
     markOf: (record) => buildStateMark(run, words, record, overviewLane(run.from(record))),
+    // Only the detailed diagrams filter their rows and choose their lanes.
     hidden: 0,
     lanes: NO_LANES,
     follow: null,
   }
 }
 
-/** Whether a row lists a record, marks it, or shows the message that the record belongs to or was caused by. */
+function rowsToDraw(context: OverviewContext, view: ViewOptions, chapterRows: readonly OverviewRow[]) {
+  const regularRows = chapterRows.map((row) => withRemarkAndTime(context, withMarks(context, row)))
+  const extraRows = extraRecords(context, chapterRows)
+    .filter((record) => !regularRows.some((row) => showsRecord(context, row, record)))
+    .map((record) => withoutOutOfOrderMarks(extraRow(context, view, record), regularRows))
+  const sorted = sortedByArrival(regularRows, extraRows)
+  const rowsAndPauses = withPauses(context, withUniqueMarks(context, sorted))
+  // A delayed message's arrow slopes down from an earlier row. It stores that row's index, so this step comes last.
+  return withSlopes(context, rowsAndPauses)
+}
+
 function showsRecord({ run }: OverviewContext, row: DiagramRow, record: number): boolean {
   if (row.records.includes(record) || row.marks?.some(({ ordinal }) => ordinal === record)) return true
   const needsOwnRow = run.trace.type[record] === RECORD.timer || run.restarts.has(record)
-  return !needsOwnRow && row.records.includes(run.sentRecordOf(rowEventOf(run, record, DEPTH.messages)))
+  if (needsOwnRow) return false
+  // A row lists only the sending of a message, but also stands for its arrival and for what the arrival causes. So we
+  // go back from the record to the arrival, as the diagram at the zoom level Messages does, and then to the sending.
+  const arrival = rowEventOf(run, record, DEPTH.messages)
+  return row.records.includes(run.sentRecordOf(arrival))
 }
 
 /** Builds the detailed diagram's row for a message, timer or restart, and moves it to the Overview's lanes. */
@@ -75,6 +88,7 @@ function withoutOutOfOrderMarks(row: DiagramRow, regularRows: readonly DiagramRo
 /** Marks each state on its first row only. A new offer is never marked, because it has a row of its own. */
 function withUniqueMarks({ run }: OverviewContext, rows: readonly DiagramRow[]): readonly DiagramRow[] {
   const marked = new Set<number>()
+  // `toAt` reads the state that is entered, and 'outstanding' is the first state of an offer.
   const isNewOffer = (stateRecord: number): boolean => run.trace.toAt(stateRecord) === 'outstanding'
   const result: DiagramRow[] = []
   for (const row of rows) {

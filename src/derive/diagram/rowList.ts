@@ -140,7 +140,7 @@ export class RowList {
     return position < this.events.length ? this.events.at(position) : Infinity
   }
 
-  /** The events that are at most `radius` positions away from an event. */
+  /** The `radius` events before an event, and as many from that event on. */
   eventsAround(event: number, radius: number): Int32Array {
     const position = this.events.lastAtMost(event)
     return this.events.data.subarray(Math.max(0, position - radius), Math.min(this.events.length, position + radius))
@@ -157,7 +157,7 @@ export class RowList {
     return this.events.data.subarray(this.rowStarts.at(headingRow), this.events.lastAtMost(last) + 1)
   }
 
-  /** Where the Next button stops for a row: after the row's effects, but before the next row and before `end`. */
+  /** Where the Next button stops for a row: after its effects, but before the next row and before the record `end`. */
   stopOf(row: number, end: number): number {
     const last = this.eventsOf(row, end - 1).at(-1) as number
     const limit = Math.min(end, this.eventAfter(last))

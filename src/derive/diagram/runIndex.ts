@@ -1,7 +1,9 @@
 /**
  * An index over a trace that answers the sequence diagram's questions quickly: who sent a message, when it arrived,
  * what is in flight. The trace is stored in columns, so a record is an index `i`, and `trace.at[i]` is its time. A
- * message has a `sent` record, and later a `delivered` or `lost` record whose `link` points back to it.
+ * message has a `sent` record, and later a `delivered` or `lost` record whose `link` points back to it. `trace.due`
+ * has its planned time of arrival, or NaN if it is dropped.
+ *
  * A program is an OS process, such as the master, except that all executors count as one. A role is a kind of
  * component, not a Mesos role.
  */
@@ -61,7 +63,10 @@ export class RunIndex {
     }
   }
 
-  /** Only a restart changes a state later than its cause (the exit). The effects of one cause are adjacent records. */
+  /**
+   * A restart has no record of its own. We recognize it as a state change that happens later than its cause, the
+   * scheduler's exit; all other state changes are immediate. Of several in a row, the first stands for the restart.
+   */
   private isRestart(record: number): boolean {
     const cause = this.causeOf(record)
     const isFirstEffect = this.causeOf(record - 1) !== cause

@@ -32,15 +32,15 @@ function countFilteredAgents({ trace, ordinal }: TraceMoment, { framework, role 
   return new Set(active.map(({ name }) => name.slice(0, name.lastIndexOf('/')))).size
 }
 
-/** The guarantees or limits of a framework's top-level role, each with what counts against it. */
+/** The guarantees or limits of a framework's top-level role, each with its amount (`limit`) and whether it is met. */
 function quotaUse(moment: TraceMoment, { sorterPath: [top] }: RankedFramework, part: 'guarantees' | 'limits') {
   const quota = top && quotaAt(moment.trace, moment.ordinal, top.name)
   if (!top || !quota) return []
   // Reservations count even while they are unused.
-  const reserved = sumUsage(agentViews(moment)).reservedFor.find(([role]) => role === top.name)?.[1]
+  const unusedReserved = sumUsage(agentViews(moment)).reservedFor.find(([role]) => role === top.name)?.[1]
   return Object.entries(quota[part]).map(([resource, thousandths]) => {
     const held = top.amounts.find((amount) => amount.resource === resource)?.held ?? 0
-    const consumed = held + (reserved && isMeasure(resource) ? reserved[resource] : 0)
+    const consumed = held + (unusedReserved && isMeasure(resource) ? unusedReserved[resource] : 0)
     return { role: top.name, resource, limit: thousandths / 1000, isReached: consumed >= thousandths / 1000 }
   })
 }
@@ -51,16 +51,16 @@ export function nextOffer(moment: TraceMoment): NextOffer | null {
   const unmetGuaranteeIndex = order.entries.findIndex(
     (entry) => entry.skipReason === null && quotaUse(moment, entry, 'guarantees').some(({ isReached }) => !isReached),
   )
-  const winner = unmetGuaranteeIndex < 0 ? order.winner : unmetGuaranteeIndex
-  const next = order.entries[winner]
+  const winnerIndex = unmetGuaranteeIndex < 0 ? order.winner : unmetGuaranteeIndex
+  const winner = order.entries[winnerIndex]
   return {
     entries: order.entries,
-    winner,
+    winner: winnerIndex,
     guaranteedRole: order.entries[unmetGuaranteeIndex]?.sorterPath[0]?.name ?? null,
-    reachedLimits: next ? quotaUse(moment, next, 'limits').filter(({ isReached }) => isReached) : [],
+    reachedLimits: winner ? quotaUse(moment, winner, 'limits').filter(({ isReached }) => isReached) : [],
     frameworksAtLimit: order.entries
       .filter((entry) => quotaUse(moment, entry, 'limits').some(({ isReached }) => isReached))
       .map(({ framework }) => framework),
-    filteredAgentCount: next ? countFilteredAgents(moment, next) : 0,
+    filteredAgentCount: winner ? countFilteredAgents(moment, winner) : 0,
   }
 }

@@ -3,8 +3,9 @@
  * playback can pause there. That is the first of these: the workload is stuck, it fails for the third time, or it
  * reaches its goal.
  *
- * Records are given by their index (ordinal), and null means "not in the trace so far". A sequel is a chapter that
- * continues the previous one. At its `takeoverOrdinal`, the workload's `next` chapter replaces this one.
+ * Records are given by their index (ordinal), and null means "not in the trace so far". A `visibleFromOrdinal` is the
+ * record from which playback shows something. The workload's `next` chapter replaces this one at its `takeoverOrdinal`.
+ * It is a sequel if it continues the same story, as the launch after a long wait does.
  */
 import { lastProgressOrdinal, unique } from './context.ts'
 import { countsAt } from './facts.ts'
@@ -15,42 +16,53 @@ import type { ChapterLog } from './scan/types.ts'
 import { stopsOfChapter } from './stops.ts'
 import { isLaunchPhase } from './waits.ts'
 
-/** A launch or deployment is stuck after this time without progress, which exceeds an executor's time to register. */
+/** A launch or deployment is stuck after this time without progress. An executor may take 60 s to register. */
 const STUCK_AFTER_MS = 70_000
 /** Time for a status update to get from the scheduler to the user. */
 const TRANSIT_MS = 200
 
 export function workloadSettledAt(scan: Scan, chapter: ChapterLog): number | null {
-  const { end, next } = chapter
-  // The record that revealed the end. A chapter may be reopened, so its last end counts.
-  const endOrdinal = end && (chapter.endHistory.at(-1)?.visibleFromOrdinal ?? null)
-  const thirdFailure = thirdFailureAt(scan, chapter)
-  const stuckOrdinal = stuckAt(scan, chapter, earliestOf(endOrdinal, thirdFailure))
+  const endOrdinal = endedAt(chapter)
+  const thirdFailureOrdinal = thirdFailureAt(scan, chapter)
+  const stuckOrdinal = stuckAt(scan, chapter, earliestOf(endOrdinal, thirdFailureOrdinal))
   if (stuckOrdinal !== null) return afterPendingRows(scan, chapter, stuckOrdinal)
-  if (thirdFailure !== null) return thirdFailure
-  if (!end || endOrdinal === null) return null
+  if (thirdFailureOrdinal !== null) return thirdFailureOrdinal
+  if (endOrdinal === null) return null
+
+  const { end, next } = chapter
   // An interrupted chapter has no outcome. It settles with its sequel, or just before an unrelated chapter replaces it.
-  if (end.state === 'interrupted' && next)
+  if (end?.state === 'interrupted' && next)
     return next.isSequel ? workloadSettledAt(scan, next) : next.takeoverOrdinal - 1
-  const goalOrdinal = end.state === 'running' ? deploymentOverAt(scan, chapter, endOrdinal) : endOrdinal
+  const goalOrdinal = end?.state === 'running' ? deploymentOverAt(scan, chapter, endOrdinal) : endOrdinal
   return goalOrdinal === null ? null : afterPendingRows(scan, chapter, goalOrdinal)
 }
 
+/** A chapter is reopened if its app runs for only a few seconds, so only the newest entry of `endHistory` counts. */
+function endedAt({ endHistory }: ChapterLog): number | null {
+  const newest = endHistory.at(-1)
+  return newest?.end ? newest.visibleFromOrdinal : null
+}
+
 function thirdFailureAt(scan: Scan, chapter: ChapterLog): number | null {
-  // The chapter's diagram has a `failedAgain` row for the second failure, and one for the third.
-  const [, third] = stopsOfChapter(scan, chapter).rows.filter(({ kind }) => kind === 'failedAgain')
+  // The chapter's diagram says "failed again" at the second failure, and once more at the third.
+  const [_second, third] = stopsOfChapter(scan, chapter).rows.filter(({ kind }) => kind === 'failedAgain')
   return third && isComplete(third) ? third.completeOrdinal : null
 }
 
-/** The first record before any other outcome at which the workload waits for a known cause, or makes no progress. */
+/**
+ * The first record at which the workload has made no progress for long, or waits for something other than a normal
+ * phase of its launch, such as an image pull. The search stops at `outcomeOrdinal`, the end or the third failure.
+ */
 function stuckAt(scan: Scan, chapter: ChapterLog, outcomeOrdinal: number | null): number | null {
-  // A wait is recorded once it has lasted. Shorter waits on the way to an outcome are normal, as in an upgrade.
-  const areWaitsBrief = chapter.recordedWait === null && outcomeOrdinal !== null
+  // A chapter gets a `recordedWait` if a wait lasts for several seconds. If it reaches an outcome without one, all its
+  // waits were brief. That is normal, as between the steps of an upgrade, and no reason to pause.
+  const ignoresWaits = outcomeOrdinal !== null && chapter.recordedWait === null
   const isStuck = (ordinal: number): boolean => {
-    if (scan.timeOf(ordinal) - scan.timeOf(lastProgressOrdinal(chapter, ordinal)) >= STUCK_AFTER_MS) return true
-    if (areWaitsBrief) return false
-    const why = workloadStatusAt(scan, chapter, ordinal).diagnosis?.why
-    return why ? !isLaunchPhase(why) : false
+    const msWithoutProgress = scan.timeOf(ordinal) - scan.timeOf(lastProgressOrdinal(chapter, ordinal))
+    if (msWithoutProgress >= STUCK_AFTER_MS) return true
+    if (ignoresWaits) return false
+    const waitCause = workloadStatusAt(scan, chapter, ordinal).diagnosis?.why
+    return waitCause ? !isLaunchPhase(waitCause) : false
   }
   const limitOrdinal = outcomeOrdinal ?? scan.trace.count
   return ordinalsToCheck(scan, chapter).find((ordinal) => ordinal < limitOrdinal && isStuck(ordinal)) ?? null
@@ -64,6 +76,7 @@ function ordinalsToCheck(scan: Scan, chapter: ChapterLog): readonly number[] {
   return unique(ordinals.filter((ordinal) => ordinal >= chapter.visibleFromOrdinal)).sort((a, b) => a - b)
 }
 
+/** Returns the trace's length if the timeout lies beyond its end. */
 function stuckTimeoutAfter(scan: Scan, ordinal: number): number {
   return scan.firstOrdinalAtTime(scan.timeOf(ordinal) + STUCK_AFTER_MS)
 }
@@ -79,8 +92,8 @@ function earliestOf(a: number | null, b: number | null): number | null {
 
 /** Moves past the rows that complete just after a record, so that playback does not pause amid a status update. */
 function afterPendingRows(scan: Scan, chapter: ChapterLog, ordinal: number): number {
-  const soon = rowOrdinalsOf(scan, chapter).filter((later) => scan.timeOf(later) - scan.timeOf(ordinal) <= TRANSIT_MS)
-  return Math.max(ordinal, ...soon)
+  const untilMs = scan.timeOf(ordinal) + TRANSIT_MS
+  return Math.max(ordinal, ...rowOrdinalsOf(scan, chapter).filter((rowOrdinal) => scan.timeOf(rowOrdinal) <= untilMs))
 }
 
 /** The new instances run from `runningOrdinal` on. The deployment is over when the old ones have ended or it hangs. */
@@ -89,8 +102,11 @@ function deploymentOverAt(scan: Scan, chapter: ChapterLog, runningOrdinal: numbe
   if (!workload || !countsAt(workload, runningOrdinal)?.deploying) return runningOrdinal
   // A deployment that hangs has a sequel which says what it waits for.
   if (next?.isSequel && next.recordedWait) return workloadSettledAt(scan, next)
+  // Otherwise we stop at whichever comes first: the timeout, the end of the deployment, or the next chapter.
+  const candidates = [stuckTimeoutAfter(scan, runningOrdinal)]
   const done = workload.history?.counts.find(({ ordinal, deploying }) => ordinal > runningOrdinal && !deploying)
-  const beforeNextChapter = next ? next.takeoverOrdinal - 1 : Infinity
-  const earliest = Math.min(done?.ordinal ?? Infinity, beforeNextChapter, stuckTimeoutAfter(scan, runningOrdinal))
-  return earliest < scan.trace.count ? Math.max(earliest, runningOrdinal) : null
+  if (done) candidates.push(done.ordinal)
+  if (next) candidates.push(Math.max(runningOrdinal, next.takeoverOrdinal - 1))
+  const earliest = Math.min(...candidates)
+  return earliest < scan.trace.count ? earliest : null
 }

@@ -19,8 +19,8 @@ export interface RowWindow {
 
 /** Rows that are visible in a view of `viewPx` scrolled by `scrollPx`. Every row can be reached. */
 export function visibleRowWindow(count: number, rowPx: number, viewPx: number, scrollPx: number): RowWindow {
-  const height = Math.min(count * rowPx, MAX_PX)
   const fullHeight = count * rowPx
+  const height = Math.min(fullHeight, MAX_PX)
   const maxScroll = Math.max(1, height - viewPx)
   const scroll = Math.max(0, Math.min(scrollPx, maxScroll))
   const offset = fullHeight <= height ? scroll : (scroll / maxScroll) * (fullHeight - viewPx)

@@ -74,7 +74,9 @@ export function timeAxis(endMs: number, folds: readonly Period[], width: number,
 /** The window between two positions, moved into the run if it reaches beyond; null if it is the whole run. */
 export function windowBetween({ x, timeAt, endMs }: TimeAxis, left: number, right: number): Period | null {
   if (right - left >= x(endMs) - x(0) - EPSILON.px) return null
-  const shift = Math.max(0, x(0) - left) - Math.max(0, right - x(endMs))
+  const pxBeforeStart = Math.max(0, x(0) - left)
+  const pxAfterEnd = Math.max(0, right - x(endMs))
+  const shift = pxBeforeStart - pxAfterEnd
   const [from, to] = [timeAt(left + shift), timeAt(right + shift)]
   // A window that is too short grows on both sides, or only to the right at the start of the run.
   const missingMs = Math.max(0, MIN_WINDOW_MS - (to - from))

@@ -20,18 +20,18 @@ export class IntColumn {
   }
 
   /**
-   * Index of the last entry ≤ value among ascending entries, or -1. The general `lastAtMost` sees many kinds of arrays
-   * and is slower for that; a frame searches thousands of times.
+   * Index of the last entry ≤ value among ascending entries, or -1. This repeats the search in base/search.ts, because
+   * a function that sees only one kind of array runs faster, and drawing one frame takes thousands of searches.
    */
   lastAtMost(value: number): number {
     const { data } = this
-    let after = 0
-    for (let high = this.length; after < high;) {
-      const middle = (after + high) >> 1
-      if ((data[middle] as number) <= value) after = middle + 1
+    let low = 0
+    for (let high = this.length; low < high;) {
+      const middle = (low + high) >> 1
+      if ((data[middle] as number) <= value) low = middle + 1
       else high = middle
     }
-    return after - 1
+    return low - 1
   }
 
   /** The entries must be ascending. */

@@ -13,19 +13,20 @@ export function tasksOfInstance(moment: TraceMoment, agent: string, task: string
     .flatMap(({ id }) => (id.startsWith(own.instance) && parsePodTaskId(id)?.incarnation === own.incarnation ? id : []))
 }
 
+/** A container's states, from the least to the most to blame for a delay. `starting` follows the last download. */
+const STATES_BY_BLAME = ['starting', 'failed', 'fetching', 'pulling']
+
 /**
- * The container that holds up the launch of a task's group: one that still downloads, else one that has failed, else the
- * last to finish. Null if none had anything to download. `executor`: the key of its executor on the agent.
+ * Returns the task and the state machine's id of the container that holds up the launch of `task`'s pod. Of several in
+ * one state, that is the last to enter it. Only containers with a download have a state machine; null if there is none.
  */
-export function slowestContainer(moment: TraceMoment, agent: string, executor: string, task: string) {
-  const ranked = tasksOfInstance(moment, agent, task).flatMap((id) => {
-    const machine = `executor:${executor}@${agent}/container:${id}`
-    // A state machine that has ended has the empty state, so we read its last two states.
-    const last = stateIndex(moment.trace)
-      .history(machine, moment.ordinal, 2)
-      .find(({ state }) => state !== '')
-    if (!last) return []
-    return { machine, task: id, rank: ['starting', 'failed', 'fetching', 'pulling'].indexOf(last.state), last }
+export function slowestContainer(moment: TraceMoment, agent: string, executorId: string, task: string) {
+  const containers = tasksOfInstance(moment, agent, task).flatMap((id) => {
+    const machine = `executor:${executorId}@${agent}/container:${id}`
+    const [newest, previous] = stateIndex(moment.trace).history(machine, moment.ordinal, /* limit */ 2)
+    // After the launch, the machine is removed and has the state ''. We then use the state that it ended in.
+    const change = newest?.state === '' ? previous : newest
+    return change ? [{ machine, task: id, blame: STATES_BY_BLAME.indexOf(change.state), since: change.ordinal }] : []
   })
-  return ranked.sort((a, b) => b.rank - a.rank || b.last.ordinal - a.last.ordinal)[0] ?? null
+  return containers.sort((a, b) => b.blame - a.blame || b.since - a.since)[0] ?? null
 }

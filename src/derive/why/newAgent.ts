@@ -1,4 +1,7 @@
-/** Designs an additional agent with room for all waiting instances, as a scenario defines it. */
+/**
+ * Designs the agents for the suggested fix "add an agent", so that all waiting instances have room. A `document` is a
+ * scenario's JSON as the user writes it, and `scenario` its parsed form. A `demand` is what an instance needs.
+ */
 import { type PreparedConstraint, fieldAttribute, type Site } from '#model/marathon/constraints.ts'
 import { hostnamesAt } from '#model/marathon/hostnames.ts'
 import type { FixKind, FixFacts } from '#model/fixes.ts'
@@ -12,7 +15,7 @@ import { siteOf } from './agentSnapshots.ts'
 import { demandOfMany } from './packing.ts'
 import { allocatableToRoles } from './search.ts'
 
-/** A value of an attribute that no other agent has. */
+/** The value for a field that only has to differ from those of the other agents, as for `rack UNIQUE`. */
 const NEW_VALUE = 'new'
 const DEFAULT_PORTS = [31_000, 32_000] as const
 
@@ -48,13 +51,14 @@ export function designAgent(shortage: Shortage, scenario: Scenario, document: Sc
     return { agent, does: 'addAgentLike', facts: { agent: existing.id, count } }
   }
   const traits = traitsFor(shortage, scenario)
-  const { attributes, domain, name, role } = traits
+  const { attributes, domain, hostname, role } = traits
   const scalars = scalarsFor(demand, scenario.agents[0])
   const disks = demand.disks.map(({ type, size }, index) => `disk[${type.toUpperCase()}:/dcos/volume${index}]:${size}`)
   const unreserved = [...scalars, ...disks, portsFor(demand)]
-  const resources = unreserved.map((text) => (role ? text.replace(/^\w+/, (kind) => `${kind}(${role})`) : text))
+  // A reservation turns `cpus:4` into `cpus(role):4`.
+  const resources = role ? unreserved.map((text) => text.replace(/^\w+/, (name) => `${name}(${role})`)) : unreserved
   const agent = {
-    ...identityOf(scenario, count, name),
+    ...identityOf(scenario, count, hostname),
     ...countField,
     resources: resources.join(';'),
     ...(Object.keys(attributes).length === 0 ? {} : { attributes }),
@@ -82,9 +86,10 @@ function valueFor({ field, operator, value }: PreparedConstraint, placed: readon
   return shared ? shared.value : NEW_VALUE
 }
 
+/** What a custom agent must have besides enough resources. */
 interface Traits {
-  /** The host name, if a constraint requires one. */
-  readonly name: string | null
+  /** Null unless a constraint requires a particular host name. */
+  readonly hostname: string | null
   /** If the app accepts no unreserved resources, the agent's resources are reserved for this role. */
   readonly role: string | null
   readonly attributes: Readonly<Record<string, string>>
@@ -97,13 +102,13 @@ function traitsFor({ demand, placed }: Shortage, { master }: Scenario): Traits {
     if (constraint.operator !== 'UNLIKE') required.set(constraint.field, valueFor(constraint, placed))
   const hostnames = [required.get('hostname'), required.get('@hostname')]
   const [region, zone] = [required.get('@region'), required.get('@zone')]
-  const home = master.domain
-  const needsDomain = home !== null || region !== undefined || zone !== undefined
+  const fallback = master.domain ?? { region: NEW_VALUE, zone: NEW_VALUE }
+  const needsDomain = master.domain !== null || region !== undefined || zone !== undefined
   return {
-    name: hostnames.find((name) => name !== undefined && name !== NEW_VALUE) ?? null,
+    hostname: hostnames.find((name) => name !== undefined && name !== NEW_VALUE) ?? null,
     role: demand.acceptedRoles?.includes('*') === false ? (demand.acceptedRoles[0] ?? null) : null,
     attributes: Object.fromEntries([...required].filter(([field]) => !field.startsWith('@') && field !== 'hostname')),
-    domain: needsDomain ? { region: region ?? home?.region ?? NEW_VALUE, zone: zone ?? home?.zone ?? NEW_VALUE } : null,
+    domain: needsDomain ? { region: region ?? fallback.region, zone: zone ?? fallback.zone } : null,
   }
 }
 
@@ -147,21 +152,21 @@ function identityOf(scenario: Scenario, count: number, name: string | null): Pic
   return name === null || id === name ? { id } : { id, hostname: name }
 }
 
-/** The facts name everything that the new agent has; the first of its `extras` selects the label. */
-function describeAgent(demand: Demand, { attributes, domain, name, role }: Traits, size: FixFacts) {
+/** The fix's label mentions the first special feature of the agent, but the facts describe all of them. */
+function describeAgent(demand: Demand, { attributes, domain, hostname, role }: Traits, sizeFacts: FixFacts) {
   const places = demand.constraints.flatMap(({ field }): readonly string[] => {
     if (field === '@region') return [`region ${domain?.region ?? ''}`]
     return field === '@zone' ? [`zone ${domain?.zone ?? ''}`] : []
   })
   const traitsText = [...Object.entries(attributes).map(([key, value]) => `${key} ${value}`), ...places].join(', ')
   const [disk] = demand.disks
-  const port = [...new Set(demand.fixedPorts)].join(', ')
-  const extras: Partial<Record<FixKind, FixFacts>> = {}
-  if (name !== null) extras.addAgentNamed = { name }
-  if (traitsText !== '') extras.addAgentWith = { what: traitsText }
-  if (disk) extras.addAgentWithDisk = { disk: disk.type, mb: disk.size }
-  if (role !== null) extras.addAgentFor = { role }
-  if (port !== '') extras.addAgentWithPort = { port }
-  const [does = 'addAgent'] = Object.keys(extras) as FixKind[]
-  return { does, facts: Object.assign({}, size, ...Object.values(extras)) as FixFacts }
+  const portsText = [...new Set(demand.fixedPorts)].join(', ')
+  const features: Pick<NewAgent, 'does' | 'facts'>[] = []
+  if (hostname !== null) features.push({ does: 'addAgentNamed', facts: { name: hostname } })
+  if (traitsText !== '') features.push({ does: 'addAgentWith', facts: { what: traitsText } })
+  if (disk) features.push({ does: 'addAgentWithDisk', facts: { disk: disk.type, mb: disk.size } })
+  if (role !== null) features.push({ does: 'addAgentFor', facts: { role } })
+  if (portsText !== '') features.push({ does: 'addAgentWithPort', facts: { port: portsText } })
+  const facts: FixFacts = Object.assign({}, sizeFacts, ...features.map((feature) => feature.facts))
+  return { does: features[0]?.does ?? 'addAgent', facts }
 }

@@ -1,25 +1,20 @@
 /**
- * Finds out why the cluster has no room for a waiting instance. The first check that returns a cause wins: `why` is its
- * code, and `facts` fill in its sentence. In `agentFits`, `free` is what the framework's roles may use, and `misfits`
- * are the unmet needs. `ifOffersReturn` has the same, counting the offers that others have `held` as free.
+ * Finds out why the cluster has no room for a waiting instance. Each check returns null or a cause: a code (`why`) and
+ * the `facts` for its sentence. The checks read `agentFits`, which has each agent's `free` resources and the needs that
+ * it does not meet (`misfits`), both as they are now and `ifOffersReturn`: if other frameworks gave up their offers.
  */
 import { ordinaryMilli, insufficientScalars } from '#model/demand.ts'
 import { withoutLabels } from '#model/reservations.ts'
-import { withoutVolumes, addResources, formatMilli, type Resources } from '#model/resources.ts'
+import { withoutVolumes, addResources, formatMilli, type Resource, type Resources } from '#model/resources.ts'
 import { SCALARS } from '#model/shortages.ts'
 import { declinedOffersCause } from './declined.ts'
 import { jointShortageFacts, withheldFacts } from './declineFacts.ts'
 import { windowFacts } from './maintenance.ts'
-import {
-  allocatableToRoles,
-  fitsIfOffersReturn,
-  isOpenToRoles,
-  isActive,
-  canTakeInstance,
-  type FitSearch,
-} from './search.ts'
+import { allocatableToRoles, fitsIfOffersReturn, isOpenToRoles, isActive, canTakeInstance } from './search.ts'
+import type { AgentFit, FitSearch } from './search.ts'
 import { type Cause, firstCause } from './cause.ts'
 
+/** The checks that follow `heldByOthers`. The first one that finds a cause wins. */
 export const NO_ROOM_CAUSES = [agentsUnavailable, otherRole, clusterFull, refusedByAllocator, declinedOffersCause]
 
 /** Why the cluster has no room for the instance, even if the scheduler asks for offers and has no filters. */
@@ -41,45 +36,51 @@ export function blockingQuota({ checkQuota, workload, demand }: FitSearch, free:
   return quotaCauses.every((quotaCause) => quotaCause !== null) ? (quotaCauses[0] ?? null) : null
 }
 
-/** Constraints that count the app's instances: any further agent may satisfy them, not only a certain one. */
+/** Constraints that spread an app's instances, so that a new agent could satisfy them as well as a lost one. */
 const SPREAD_CONSTRAINT = /:(?:UNIQUE|MAX_PER|GROUP_BY)\b/
 
-/** Cause if the instance fits only on agents that are not offered. */
+const failsOnly = ({ misfits }: AgentFit, reason: string) => misfits.length === 1 && misfits[0]?.reason === reason
+
+/** Cause if the instance fits only on agents that are not offered, such as unreachable or draining ones. */
 function agentsUnavailable(search: FitSearch): Cause | null {
   const { moment, agentFits, workload } = search
   const withRoom = agentFits.filter(fitsIfOffersReturn)
-  if (withRoom.some(isActive)) return null
   const example = withRoom.find(({ snapshot }) => snapshot.availability !== 'unreachable') ?? withRoom[0]
-  if (!example) return null
-  // The agent's return would not help a role that is at its limit.
+  if (!example || withRoom.some(isActive)) return null
+  const { agent, availability } = example.snapshot
+
+  // If the role is at its quota limit, the agent's return would not help, so we blame the limit.
   const quota = blockingQuota(search, example.ifOffersReturn.free)
   if (quota?.why === 'QuotaLimit') return quota
-  const { agent, availability } = example.snapshot
-  // The sentence also says what the active agents lack, and which of them only a constraint rules out.
+
+  // An unreachable agent may never return. So if an active agent has room but is excluded by a constraint such as
+  // hostname:UNIQUE, we blame the constraint.
   const active = agentFits.filter(isActive)
-  const shortageElsewhere = jointShortageFacts(active)
-  const excluded = active.find(({ misfits }) => misfits.length === 1 && misfits[0]?.reason === 'UnfulfilledConstraint')
-  const needed = shortageElsewhere.constraint ?? ''
-  // An unreachable agent may never return, so a constraint that rules out an active agent is the better cause.
-  if (excluded && availability === 'unreachable' && SPREAD_CONSTRAINT.test(needed))
-    return { why: 'UnfulfilledConstraint', facts: { agent: excluded.snapshot.agent, needed, unreachable: agent } }
+  const unmetOnActive = jointShortageFacts(active)
+  const { constraint = '' } = unmetOnActive
+  const excludedAgent = active.find((fit) => failsOnly(fit, 'UnfulfilledConstraint'))?.snapshot.agent
+  if (excludedAgent && availability === 'unreachable' && SPREAD_CONSTRAINT.test(constraint))
+    return { why: 'UnfulfilledConstraint', facts: { agent: excludedAgent, needed: constraint, unreachable: agent } }
+
   const facts = { agent, standing: availability, framework: workload.framework, count: withRoom.length }
-  const maintenance = availability === 'maintenance' && windowFacts(moment, agent)
-  const exclusion = excluded && { excluded: excluded.snapshot.agent }
-  return { why: 'AgentsUnavailable', facts: { ...facts, ...shortageElsewhere, ...maintenance, ...exclusion } }
+  const maintenance = availability === 'maintenance' ? windowFacts(moment, agent) : {}
+  const exclusion = excludedAgent ? { excluded: excludedAgent } : {}
+  return { why: 'AgentsUnavailable', facts: { ...facts, ...unmetOnActive, ...maintenance, ...exclusion } }
 }
 
-/** Cause if an agent would have room but for reservations of other roles. */
+/** Cause if an agent is short of resources, but would have room if the reservations of other roles could be used. */
 function otherRole({ agentFits, demand, workload: { roles }, misfitsOn }: FitSearch): Cause | null {
   if (agentFits.some(canTakeInstance)) return null
-  const demandInAnyRole = { ...demand, acceptedRoles: null, avoidsGpuAgents: false, staysInRegion: false }
+  const relaxedDemand = { ...demand, acceptedRoles: null, avoidsGpuAgents: false, staysInRegion: false }
+  // Marathon labels what it has reserved for one particular instance.
+  const isForOtherInstance = ({ labels, role }: Resource) => Boolean(labels) && isOpenToRoles(roles, role)
   for (const { snapshot, free, ifOffersReturn } of agentFits.filter(isActive)) {
-    const isAllOpenToUs = snapshot.held.length === 0 && free.length === snapshot.freeInAnyRole.length
-    if (isAllOpenToUs || insufficientScalars(demand, ifOffersReturn.free).length === 0) continue
+    // `free` has those entries of `freeInAnyRole` that our roles may use. `held` is offered to other frameworks.
+    const mayHaveMore = free.length !== snapshot.freeInAnyRole.length || snapshot.held.length > 0
+    if (!mayHaveMore || insufficientScalars(demand, ifOffersReturn.free).length === 0) continue
     const unused = addResources(snapshot.freeInAnyRole, snapshot.held)
-    // We retry with all reservations, except the labelled ones of our own roles: those belong to other instances.
-    const usable = unused.filter(({ labels, role, revocable }) => !revocable && !(labels && isOpenToRoles(roles, role)))
-    if (misfitsOn(snapshot, withoutVolumes(withoutLabels(usable)), demandInAnyRole).length > 0) continue
+    const usable = unused.filter((entry) => !entry.revocable && !isForOtherInstance(entry))
+    if (misfitsOn(snapshot, withoutVolumes(withoutLabels(usable)), relaxedDemand).length > 0) continue
     const allocatable = allocatableToRoles(roles, unused)
     const otherRoles = [...new Set(unused.filter((entry) => !allocatable.includes(entry)).map(({ role }) => role))]
     return { why: 'OtherRole', facts: { agent: snapshot.agent, role: roles.join(', '), others: otherRoles.join(', ') } }
@@ -104,7 +105,7 @@ function clusterFull(search: FitSearch): Cause | null {
   return { why: 'ClusterFull', facts: { ...facts, ...withheldFacts(search, resource, offered) } }
 }
 
-/** Cause for agents with room that the allocator does not offer to the framework, or only in part because of a quota. */
+/** Cause if an agent has room, but the allocator does not offer it, or offers only a part because of a quota. */
 function refusedByAllocator(search: FitSearch): Cause | null {
   const { agentFits, demand, workload } = search
   for (const agentFit of agentFits) {
@@ -115,9 +116,9 @@ function refusedByAllocator(search: FitSearch): Cause | null {
     if (veto) return { why: veto, facts }
     const quotaCause = blockingQuota(search, agentFit.ifOffersReturn.free)
     if (quotaCause) return { ...quotaCause, facts: { ...quotaCause.facts, agent } }
-    if (agentFit.misfits.length === 1 && agentFit.misfits[0]?.reason === 'Region') return { why: 'Region', facts }
+    if (failsOnly(agentFit, 'Region')) return { why: 'Region', facts }
   }
-  // No agent has room, and the role's limit would not allow its use either.
+  // A role that is at its quota limit gets nothing even if room appears, so the limit is a cause on any agent.
   const quotaCause = blockingQuota(search, /* free */ [])
   return quotaCause?.why === 'QuotaLimit' ? quotaCause : null
 }

@@ -1,7 +1,7 @@
 /**
- * Writes the summary (line) of a chapter (an episode of a run) about a request for a group of apps: "Submit the group
- * /shop: 2 of 3 apps are done". Each app (member) has its own chapter, whose lines we combine. `cursor` is the playback
- * position.
+ * Writes the summary line of a chapter (an episode of a run) about a request for a group of apps, such as
+ * "Submit the group /shop: 2 of 3 apps are done". Each app of the group has a chapter of its own, called a member, and
+ * we combine the members' lines. `cursor` is the playback position.
  */
 import type { LineContext } from '../context.ts'
 import type { ChapterLog } from '../scan/types.ts'
@@ -21,6 +21,7 @@ export function groupLine(context: LineContext, lineOf: (member: ChapterLog) => 
   const running = lines.filter(({ outcome }) => outcome === 'running').length
   const stopped = lines.filter(({ outcome }) => outcome === 'stopped').length
   const troubled = lines.filter(({ isTrouble }) => isTrouble).slice(0, MAX_TROUBLED_APPS_IN_CAPTION)
+  // If a chapter continues earlier ones, the user's action is in the first of them, its `root`.
   const isCancelled = members.some((member) => member.root.action?.do === 'cancelDeployment')
   const label = actionText(context)
   const result = phrases.t(resultKey(stopped, isCancelled), { done: running, stopped, count: lines.length })

@@ -5,6 +5,8 @@
  * - `needed`: what is not met. Depending on the cause, that is an amount, ports or a constraint.
  * - `together`: needs that no single agent meets at once, such as `cpus:2;mem:2048`
  * - `how`, `direction`, `check`: a variant of the cause, of a cut link, or of a failing check
+ * - `oldOn`, `unaccepted`, `withheld`: an agent that has the missing resource, but where the app's old instances use
+ *   it, it is in a role that the app does not accept, or it is not offered
  */
 import type { Why } from '#model/explanation.ts'
 import { type INSUFFICIENT, insufficientResource, type ScalarName } from '#model/shortages.ts'
@@ -66,7 +68,7 @@ export function isResourceShortage(why: Why): why is Shortage {
   return why === 'ClusterFull' || insufficientResource(why) !== undefined
 }
 
-/** `no agent has 3 CPUs free`, or that the CPUs are held by old instances, in an unaccepted role, or not offered. */
+/** `no agent has 3 CPUs free`, or why the app cannot use them. In the keys, `short` stands for shortage. */
 function shortageText(phrases: Phrases, why: Shortage, facts: WhyFacts): string {
   const needed = phrases.amount(insufficientResource(why) ?? String(facts.resource), Number(facts.needed ?? 0))
   if (facts.oldOn) return phrases.t('why.short.old', { needed })

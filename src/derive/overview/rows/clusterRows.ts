@@ -1,7 +1,11 @@
 /**
  * Writes the texts for the rows of the Overview's sequence diagram that are about agents, frameworks and the master.
- * Each kind of event has a label `row.KIND`, a caption headline `head.KIND`, and may have an explanation `tell.KIND`. A
- * row merges events of one kind (`plan.events`); their subjects are the agents or frameworks that they are about.
+ * A row covers events of one kind (`plan.events`). Their subjects are the agents, frameworks or messages that they are
+ * about. An ordinal is the index of a trace record. The kind selects the texts, for example:
+ *
+ *     row.reregister     the label                 "{who} registers again"
+ *     head.reregister    the caption's headline    "The master hears from {who} again"
+ *     tell.reregister    an optional explanation   "An agent that comes back reports the tasks…"
  */
 import { fieldOf } from '#base/json.ts'
 import type { Params } from '#content/locales/words.ts'
@@ -12,44 +16,50 @@ import type { ChapterEvent } from '../scan/types.ts'
 import { type RowContext, rowTexts, type RowTexts } from './rowTexts.ts'
 import { unreachableRuleText } from './rules.ts'
 
+export function clusterRow(context: RowContext<ClusterEventKind>): RowTexts {
+  const { phrases, plan, scan, firstEvent, chapter, kind } = context
+  const { subjectKind = 'agent' } = EVENT_TRAITS[kind]
+  const subjects = subjectsOf(plan.events)
+  const sentOrdinal = sentOrdinalOf(firstEvent)
+  const sender = scan.trace.fromAt(sentOrdinal)
+  // Unless the chapter is about an app or job, the sender tells the framework: `driver:marathon` gives `marathon`.
+  const framework = chapter.workload?.framework ?? baseComponentOf(sender)
+  const params = { ...clusterEventParams(context, firstEvent, subjects), scheduler: phrases.framework(framework) }
+  // The text of a rescind counts offers, not frameworks.
+  if (kind === 'rescind') params.count = plan.events.length
+  // An agent whose link to the master is cut only "tries to register again".
+  const isLostAttempt = kind === 'reregister' && scan.history.links.cutAt([sender], ['master'], sentOrdinal) !== null
+  const textName = isLostAttempt ? 'reregister.lost' : kind
+  const texts = rowTexts(phrases, textName, params, [eventExplanation(context, firstEvent, params)])
+  return { ...texts, agents: subjectKind === 'agent' ? subjects : [] }
+}
+
 /** The placeholder values for a text about several subjects. The time and the error message are those of `event`. */
 export function clusterEventParams(context: OverviewContext, event: ChapterEvent, subjects: readonly string[]) {
-  const { phrases, scan, chapter } = context
-  const { kind, ordinal, messages } = event
-  const sentOrdinal = messages[0] ?? ordinal // Ordinals, like the entries of `messages`, are indexes of trace records.
-  const sinceChapterStartMs = scan.timeOf(ordinal) - scan.timeOf(chapter.firstOrdinal)
-  const ms = kind === 'late' ? scan.delayMs(sentOrdinal) || 0 : sinceChapterStartMs // A dropped message has no delay.
+  const { phrases, scan } = context
+  const { kind } = event
+  const ms = mentionedDurationMs(context, event)
   return {
     who: phrases.namesOrCount(subjects, EVENT_TRAITS[kind].subjectKind === 'framework' ? 'frameworks' : 'agents'),
     count: subjects.length,
     ms,
     time: phrases.duration(ms),
-    message: kind === 'frameworkError' ? String(fieldOf(scan.trace.body(sentOrdinal), 'message')) : '',
+    message: kind === 'frameworkError' ? String(fieldOf(scan.trace.body(sentOrdinalOf(event)), 'message')) : '',
   }
 }
+
+/** The text of a late message mentions its time in transit. Other texts mention the time since the chapter began. */
+function mentionedDurationMs({ scan, chapter }: OverviewContext, event: ChapterEvent): number {
+  if (event.kind === 'late') return scan.delayMs(sentOrdinalOf(event)) || 0 // NaN if the message is dropped.
+  return scan.timeOf(event.ordinal) - scan.timeOf(chapter.firstOrdinal)
+}
+
+/** The record that sends the event's first message. For an event without messages, its own record. */
+const sentOrdinalOf = ({ messages, ordinal }: ChapterEvent): number => messages[0] ?? ordinal
 
 /** The sentences that explain an event of the cluster; empty if it needs none. */
 export function eventExplanation(context: OverviewContext, { kind, ordinal }: ChapterEvent, params: Params): string {
   return kind === 'agentUnreachable'
     ? unreachableRuleText(context, ordinal)
     : context.phrases.tOrEmpty(`tell.${kind}`, params)
-}
-
-export function clusterRow(context: RowContext<ClusterEventKind>): RowTexts {
-  const { phrases, plan, scan, firstEvent, chapter, kind } = context
-  const { subjectKind = 'agent' } = EVENT_TRAITS[kind]
-  const subjects = subjectsOf(plan.events)
-  const sentOrdinal = firstEvent.messages[0] ?? firstEvent.ordinal
-  const sender = scan.trace.fromAt(sentOrdinal)
-  const params = {
-    ...clusterEventParams(context, firstEvent, subjects),
-    // The text of a rescind counts offers, not frameworks.
-    ...(kind === 'rescind' && { count: plan.events.length }),
-    scheduler: phrases.framework(chapter.workload?.framework ?? baseComponentOf(sender)),
-  }
-  const reregistersOverCutLink =
-    kind === 'reregister' && scan.history.links.cutAt([sender], ['master'], sentOrdinal) !== null
-  const textName = reregistersOverCutLink ? 'reregister.lost' : kind
-  const texts = rowTexts(phrases, textName, params, [eventExplanation(context, firstEvent, params)])
-  return { ...texts, agents: subjectKind === 'agent' ? subjects : [] }
 }

@@ -13,7 +13,9 @@
  *     9 s  launch on agent-3    merged into row 3: "launch /web × 2"
  *
  * A round is one offers message and its answers. An event's `subject` is the agent or framework that it is about.
- * `chapter.origin` is what began the chapter. A note is a row without arrows.
+ * A note is a row without arrows, such as `shareComparison`, which shows the DRF order. Three kinds of chapters
+ * (`chapter.origin`) have special rules: the cluster's `start`, a `contest` of frameworks for offers, and an `idle`
+ * period with offers that nobody needs.
  */
 import { getOrAdd } from '#base/collections.ts'
 import { EVENT_TRAITS, type EventKind, isKind } from '../scan/eventKinds.ts'
@@ -28,7 +30,7 @@ import { isPartOfRound, similarityKey, unusedRoundKey } from './similarEvents.ts
 const PARALLEL_MS = 600
 /** The same for the first chapter, in which the cluster starts. */
 const PARALLEL_AT_START_MS = 1200
-/** Further similar events fold into the last of these rows. */
+/** Once similar events have this many rows, further ones fold into the last row. */
 const MAX_SIMILAR_ROWS = 4
 
 /** The master's answer to a request to register shares the row of that request. */
@@ -79,7 +81,10 @@ class Planner {
   add(event: ChapterEvent): void {
     const { kind, subject, round } = event
     const requestRow = this.rowOfAnsweredRequest(event)
-    if (requestRow) return void this.merge(requestRow, event)
+    if (requestRow) {
+      this.merge(requestRow, event)
+      return
+    }
     const row = this.foldIfRoundRepeats(event) ?? this.addToSimilarRows(event)
     if (subject !== undefined) getOrAdd(this.subjectsByKind, kind, () => new Set()).add(subject)
     if (round) this.roundRows.add(round, row)
@@ -90,7 +95,8 @@ class Planner {
     const { kind, round } = event
     if (!round || !isPartOfRound(kind) || this.isFailedRetry(event)) return undefined
     const key = unusedRoundKey(this.chapter, round, this.cursor)
-    if (key === null) return undefined
+    if (key === null) return undefined // The round needs its own rows, for example because an offer was accepted.
+    // The first round with a key is remembered as the original, and has no earlier round.
     const earlierRound = this.roundRows.findOrRegisterOriginal(round, key)
     const row = this.roundRows.rowOf(earlierRound, kind)
     return row && this.fold(row, event, 'unusedOffers')
@@ -125,6 +131,7 @@ class Planner {
 
   private merge(row: RowPlan, event: ChapterEvent): RowPlan {
     row.events.push(event)
+    // `canMerge` needs to know which agents' offers the row sums up.
     if (event.kind === 'offer' && event.round) this.roundRows.addMergedOffers(event.round, row)
     return row
   }
@@ -137,12 +144,14 @@ class Planner {
 
   private canMerge(row: RowPlan, event: ChapterEvent): boolean {
     const { kind, round } = event
-    // Kinds such as registrations merge however far apart they are, but only once per subject.
-    if (this.ruleOnRepeat(row, event) === 'merge') return !this.hasEventAbout(event.kind, event.subject)
+    if (this.isLateSubscribe(row, event)) return false
+    // Some kinds merge however far apart they are, but only once per subject: "agent-1 and agent-2 register".
+    if (EVENT_TRAITS[kind].onRepeat === 'merge') return !this.hasEventAbout(kind, event.subject)
     const parallelMs = this.chapter.origin === 'start' ? PARALLEL_AT_START_MS : PARALLEL_MS
     const isParallel = row.folded.length === 0 && this.msSinceRow(row, event) <= parallelMs
     if (!isParallel) return false
-    // Offers merge into a sum, unless each has a DRF order to show, or an agent's resources would count twice.
+    // Merged offers are shown as a sum, so no agent may occur twice. An offer for which frameworks competed stays
+    // apart, because its row explains who won.
     if (kind === 'offer' && round) return !round.allocation.isContested && this.roundRows.hasOnlyNewAgents(row, round)
     // Declines share a row only if the offers that they answer do.
     if (kind === 'decline')
@@ -153,11 +162,12 @@ class Planner {
 
   /** How many similar rows the chapter may have for an event. */
   private maxRows(lastRow: RowPlan, event: ChapterEvent): number {
-    // A chapter about competing frameworks shows each of the allocator's decisions.
+    // A contest shows each of the allocator's decisions, whereas an idle period shows the DRF order only once.
     if (this.chapter.origin === 'contest') return Infinity
-    // A chapter about offers that nobody needs shows the DRF order once.
     if (this.chapter.origin === 'idle' && event.kind === 'shareComparison') return 1
-    return this.ruleOnRepeat(lastRow, event) === 'newRow' ? MAX_SIMILAR_ROWS : 1
+    // Kinds that are expected to repeat, such as lost pings, have an `onRepeat` rule and get a single row.
+    const isExpectedToRepeat = EVENT_TRAITS[event.kind].onRepeat !== undefined
+    return isExpectedToRepeat && !this.isLateSubscribe(lastRow, event) ? 1 : MAX_SIMILAR_ROWS
   }
 
   /** The reason under which an event is counted that would exceed `maxRows`. */
@@ -166,12 +176,10 @@ class Planner {
     return this.chapter.origin === 'idle' && isPartOfRound(event.kind) ? 'unusedOffers' : 'tooManyRows'
   }
 
-  /** What becomes of an event that is similar to those of `row`, but not parallel to them. */
-  private ruleOnRepeat(row: RowPlan, event: ChapterEvent): 'merge' | 'fold' | 'newRow' {
-    // After a failover, Marathon subscribes much later than other frameworks, and gets a row of its own.
-    const isLateSubscribe = event.kind === 'subscribe' && this.msSinceRow(row, event) >= NORMAL_WAIT_MS
-    if (isLateSubscribe && !this.hasEventAbout(event.kind, event.subject)) return 'newRow'
-    return EVENT_TRAITS[event.kind].onRepeat ?? 'newRow'
+  /** After a failover, Marathon subscribes much later than the other frameworks in `row`, so it gets its own row. */
+  private isLateSubscribe(row: RowPlan, event: ChapterEvent): boolean {
+    const isFirstSubscribe = event.kind === 'subscribe' && !this.hasEventAbout('subscribe', event.subject)
+    return isFirstSubscribe && this.msSinceRow(row, event) >= NORMAL_WAIT_MS
   }
 
   private hasEventAbout(kind: EventKind, subject: string | undefined): boolean {

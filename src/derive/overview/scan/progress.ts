@@ -6,7 +6,8 @@
  * - once per simulated second, because time alone can make a wait worth reporting or end a crash loop;
  * - at the end of the run.
  *
- * `ordinal` is the index of the record being scanned. A check judges the state at a `moment`: then, or just before.
+ * A check may end the chapter, record why the workload waits, or begin a sequel: a chapter that continues the previous
+ * one. The scan calls `beforeRecord` and `afterRecord` for each trace record, whose index is `ordinal`.
  */
 import { pushTo } from '#base/collections.ts'
 import { RECORD } from '#model/trace/records.ts'
@@ -20,10 +21,14 @@ import type { ProgressCheck, WorkloadChapter, WorkloadLog } from './types.ts'
 import { recordFinalWait, recordLastingWait, recordObstacleBeforeAction } from './waitChapters.ts'
 
 const TICK_MS = 1000
-/** A diagnosis (the search for a wait's cause) visits every agent. Above this agents × workloads, it is postponed. */
-const DIAGNOSIS_BUDGET = 1000
-/** The chapter's age at which we choose the time of its first diagnosis: late, so that the load by then is known. */
-const SCHEDULING_AGE_MS = NORMAL_WAIT_MS - 2000
+/**
+ * A diagnosis, the search for the cause of a wait, visits every agent. A chapter normally gets its first one after
+ * `NORMAL_WAIT_MS`. If diagnosing all unfinished workloads would take more visits than this, we wait longer in
+ * proportion: three times as long for 100 agents and 30 workloads.
+ */
+const MAX_AGENT_VISITS = 1000
+/** We choose that delay shortly before it would normally end, so that workloads that finish quickly do not count. */
+const CHOOSE_DELAY_AT_AGE_MS = NORMAL_WAIT_MS - 2000
 
 export class ChapterProgress {
   private readonly scan: Scan
@@ -47,11 +52,12 @@ export class ChapterProgress {
   }
 
   beforeRecord(ordinal: number): void {
+    // The first record in each simulated second triggers a tick.
     const atMs = this.scan.timeOf(ordinal)
     if (atMs < this.nextTickMs) return
     this.nextTickMs = atMs - (atMs % TICK_MS) + TICK_MS
     const justBefore = { ordinal: ordinal - 1, atMs: atMs - 1 }
-    this.onTick({ scan: this.scan, scanOrdinal: ordinal, moment: justBefore, isEndOfRun: false })
+    this.onTick(this.newCheck(ordinal, justBefore))
   }
 
   /** Collects the workloads that the record affects in `dueForCheck`, and then checks each of them once. */
@@ -69,25 +75,30 @@ export class ChapterProgress {
     if (trace.type[ordinal] === RECORD.halted) this.onEndOfRun(ordinal)
   }
 
+  /** A check judges the state at `moment`. Playback shows its conclusions from the record `scanOrdinal` on. */
+  private newCheck(scanOrdinal: number, moment = this.scan.momentOfRecord(scanOrdinal)): ProgressCheck {
+    return { scan: this.scan, scanOrdinal, moment, isEndOfRun: false }
+  }
+
   private onTick(check: ProgressCheck): void {
     this.finished.beginChapters(check)
     for (const workload of this.unfinished) {
-      this.checkOutcome(check, workload)
+      this.finishIfDone(check, workload)
       const chapter = unfinishedChapterOf(workload)
       if (!chapter) continue
       const ageMs = check.moment.atMs - this.scan.timeOf(chapter.firstOrdinal)
-      if (ageMs >= SCHEDULING_AGE_MS) chapter.diagnoseAfterMs ??= NORMAL_WAIT_MS * this.diagnosisSlowdown()
+      if (ageMs >= CHOOSE_DELAY_AT_AGE_MS) chapter.diagnoseAfterMs ??= NORMAL_WAIT_MS * this.diagnosisSlowdown()
       recordLastingWait(check, chapter)
     }
   }
 
   private checkDueWorkloads(ordinal: number): void {
     const { scan } = this
-    const check = { scan, scanOrdinal: ordinal, moment: scan.momentOfRecord(ordinal), isEndOfRun: false }
+    const check = this.newCheck(ordinal)
     for (const workload of scan.workloads.dueForCheck) {
       if (!unfinishedChapterOf(workload)) continue
       this.unfinished.add(workload)
-      this.checkOutcome(check, workload)
+      this.finishIfDone(check, workload)
       if (this.unfinished.has(workload)) this.checkAtNextSnapshot(workload, ordinal)
     }
     scan.workloads.dueForCheck.clear()
@@ -97,25 +108,29 @@ export class ChapterProgress {
   /** The last chapter of each workload must report the state that the workload is left in. */
   private onEndOfRun(ordinal: number): void {
     const { scan } = this
-    const check = { scan, scanOrdinal: ordinal, moment: scan.momentOfRecord(ordinal), isEndOfRun: true }
+    const check = { ...this.newCheck(ordinal), isEndOfRun: true }
     this.finished.beginChapters(check)
     for (const workload of scan.workloads.all()) {
-      if (unfinishedChapterOf(workload)) this.checkOutcome(check, workload)
+      if (unfinishedChapterOf(workload)) this.finishIfDone(check, workload)
       if (workload.currentChapter) recordFinalWait(check, workload.currentChapter)
     }
   }
 
-  private checkOutcome(check: ProgressCheck, workload: WorkloadLog): void {
+  /** Ends the workload's chapter if it has reached its outcome, and then moves the workload to `finished`. */
+  private finishIfDone(check: ProgressCheck, workload: WorkloadLog): void {
     const chapter = unfinishedChapterOf(workload)
     if (chapter) endIfOutcomeReached(check, chapter)
-    if (unfinishedChapterOf(workload)) return // It has not ended just now.
+    const isStillUnderWay = unfinishedChapterOf(workload) !== null
+    if (isStillUnderWay) return
     this.unfinished.delete(workload)
     this.finished.onChapterEnded(workload, check.scanOrdinal)
   }
 
   private checkAtNextSnapshot(workload: WorkloadLog, afterOrdinal: number): void {
     const snapshots = appSnapshotsOf(this.scan, workload)
-    const nextOrdinal = snapshots?.ordinals[this.scan.trace.pointAt(snapshots, afterOrdinal) + 1]
+    if (!snapshots) return
+    const currentIndex = this.scan.trace.pointAt(snapshots, afterOrdinal)
+    const nextOrdinal = snapshots.ordinals[currentIndex + 1]
     if (nextOrdinal === undefined || this.workloadsBySnapshotOrdinal.get(nextOrdinal)?.includes(workload)) return
     pushTo(this.workloadsBySnapshotOrdinal, nextOrdinal, workload)
   }
@@ -129,8 +144,8 @@ export class ChapterProgress {
         return this.unfinished.forEach((workload) => workloads.dueForCheck.add(workload))
       case 'task':
         return this.onTaskChange(event.task, event.step, ordinal)
-      case 'counts':
-      case 'version':
+      case 'counts': // a workload's numbers of instances have changed
+      case 'version': // it has a new definition
         return this.onWorkloadChange(workloads.linkHistory(event.workload, ordinal), ordinal)
     }
   }
@@ -142,7 +157,7 @@ export class ChapterProgress {
     const isNewClusterAction = actionChapter?.firstOrdinal === ordinal && actionChapter.workload === null
     const isOverBudget = this.diagnosisSlowdown() > 1
     if (!isNewClusterAction || isOverBudget) return
-    const check = { scan, scanOrdinal: ordinal, moment: scan.momentAtTime(scan.timeOf(ordinal) - 1), isEndOfRun: false }
+    const check = this.newCheck(ordinal, scan.momentAtTime(scan.timeOf(ordinal) - 1))
     for (const { currentChapter } of this.unfinished)
       if (currentChapter && !currentChapter.hasEnded) recordObstacleBeforeAction(check, currentChapter)
   }
@@ -166,9 +181,9 @@ export class ChapterProgress {
     if (workload.currentChapter.hasEnded) this.finished.onChange(workload, ordinal)
   }
 
-  /** The factor by which diagnoses are delayed if `DIAGNOSIS_BUDGET` is exceeded; otherwise 1. */
+  /** The factor by which diagnoses are delayed if `MAX_AGENT_VISITS` is exceeded; otherwise 1. */
   private diagnosisSlowdown(): number {
-    return Math.max(1, (this.scan.scenario.agents.length * this.unfinished.size) / DIAGNOSIS_BUDGET)
+    return Math.max(1, (this.scan.scenario.agents.length * this.unfinished.size) / MAX_AGENT_VISITS)
   }
 }
 
