@@ -21,6 +21,7 @@ export function findEditedEvent(run: JudgedRun, original: JudgedRun): Finding | 
   }
   const removed = original.scenario.agents.find(({ id }) => !environment.has(id))
   if (removed) return { is: 'removed', name: removed.id }
+  // `callbackMs` is the time that a scheduler takes to handle a message.
   const slowed = run.scenario.frameworks.find(({ id, callbackMs }) =>
     original.scenario.frameworks.some((given) => given.id === id && given.callbackMs < callbackMs),
   )

@@ -1,7 +1,10 @@
 /**
  * Judges the conditions of a goal that a run must reach and then keep, such as "3 instances of /web are running".
- * `run` is the learner's attempt, `original` the unedited lesson. A condition is met if it begins to hold by its
- * deadline, and still holds `HOLD_MS` after both that moment and the scenario's last scheduled event.
+ * `run` is the learner's attempt, and `original` the unedited lesson.
+ *
+ * `measure` turns a condition into a count over time, from which we get the spans of time in which it holds. It is met
+ * if one span begins by the deadline and lasts for `HOLD_MS`. Time before the scenario's last scheduled event, such as
+ * a crash, does not count towards `HOLD_MS`, because the solution has to survive that event.
  */
 import { assertNever } from '#base/assert.ts'
 import { lastAtMost } from '#base/search.ts'
@@ -13,8 +16,8 @@ import { lessonOwnTasks } from './ownTasks.ts'
 
 export type StateCondition = Extract<GoalCondition, { kind: 'instances' | 'deployed' | 'tasks' | 'drained' }>
 
-/** A condition that stops holding this soon after the scenario's last event was broken by that event: no relapse. */
-const GRACE_MS = 5000
+/** The time that the scenario's last event may take to break a condition. */
+const LAST_EVENT_EFFECT_MS = 5000
 
 export function isStateCondition(condition: GoalCondition): condition is StateCondition {
   return ['instances', 'deployed', 'tasks', 'drained'].includes(condition.kind)
@@ -26,11 +29,18 @@ interface Measurement {
   /** Null if the scenario has nothing of that name. */
   readonly steps: readonly CountStep[] | null
   readonly holds: (count: number) => boolean
-  /** How a miss is reported. `ownCount`: tasks that the learner added were excluded; `newCount`: old versions were. */
-  readonly missKind?: 'count' | 'ownCount' | 'newCount'
+  /** Tells the learner what was counted, if the condition is never reached. */
+  readonly countKind?:
+    | 'count' // Everything; the default.
+    | 'ownCount' // Only the lesson's own tasks, without those that the learner added.
+    | 'newCount' // Only the instances of the newest version.
 }
 
-/** Tasks that the learner added can exceed an exact count, but cannot stand in for the lesson's own tasks. */
+/**
+ * Counts a framework's tasks, in such a way that the learner cannot win by adding easier ones. If the goal wants 3
+ * tasks, and 2 of the lesson's own run beside 4 added ones, the count is 2. Once 3 of its own run, the count is the
+ * total of 7, which meets "at least 3" but not "exactly 3".
+ */
 function measureTasks(condition: StateCondition & { kind: 'tasks' }, run: JudgedRun, original: JudgedRun): Measurement {
   const { framework: name, count: wanted, exactly } = condition
   const holds = (count: number): boolean => (exactly ? count === wanted : count >= wanted)
@@ -40,21 +50,22 @@ function measureTasks(condition: StateCondition & { kind: 'tasks' }, run: Judged
   // The lesson has too few tasks of its own, so the learner is meant to add some, and all tasks count.
   if (ownTasks.count < wanted) return { name, steps: totalSteps, holds }
   const ownSteps = taskCounts(run, (task) => task.framework === name && ownTasks.includes(task))
-  // While too few of the lesson's own tasks run, their count replaces the total.
   const stepTimes = ownSteps.map(({ atMs }) => atMs)
   const steps = totalSteps.map((step) => {
     const ownCount = ownSteps[lastAtMost(stepTimes, step.atMs)]?.count ?? 0
     return ownCount < wanted ? { ...step, count: ownCount } : step
   })
-  return { name, steps, holds, missKind: steps.at(-1)?.count === totalSteps.at(-1)?.count ? 'count' : 'ownCount' }
+  const endsWithTotal = steps.at(-1)?.count === totalSteps.at(-1)?.count
+  return { name, steps, holds, countKind: endsWithTotal ? 'count' : 'ownCount' }
 }
 
 function measure(condition: StateCondition, run: JudgedRun, original: JudgedRun): Measurement {
   switch (condition.kind) {
     case 'instances': {
       const steps = appCounts(run, condition.app, ({ running }) => running)
-      const missKind = appCounts(run, condition.app, ({ old }) => old).at(-1)?.count ? 'newCount' : 'count'
-      return { name: condition.app, steps, holds: (count) => count >= condition.count, missKind }
+      const oldInstancesAtEnd = appCounts(run, condition.app, ({ old }) => old).at(-1)?.count ?? 0
+      const countKind = oldInstancesAtEnd > 0 ? 'newCount' : 'count'
+      return { name: condition.app, steps, holds: (count) => count >= condition.count, countKind }
     }
     case 'deployed': {
       // Zero means no deployment is running, and no old instances remain, as they would after a cancelled one.
@@ -94,19 +105,23 @@ function spansWhereMet(steps: readonly CountStep[], holds: Measurement['holds'])
 }
 
 export function judgeState(condition: StateCondition, run: JudgedRun, original: JudgedRun): ItemVerdict {
-  const { name, steps, holds, missKind = 'count' } = measure(condition, run, original)
+  const { name, steps, holds, countKind = 'count' } = measure(condition, run, original)
   const count = steps?.at(-1)?.count ?? null
   if (!steps || count === null) return { met: false, finding: { is: 'missing', name } }
   const spans = spansWhereMet(steps, holds)
   const lasts = ({ fromMs, untilMs }: Span): boolean =>
     Math.min(untilMs, run.endMs) >= Math.max(fromMs, run.lastEventMs) + HOLD_MS
   const lasting = spans.find(lasts)
-  if (lasting) return judgeDeadline(lasting, spans, condition.byMs ?? run.lastEventMs + SETTLE_MS)
-  // The condition never lasted. Report a span that outlived the last event if there is one, else the final count.
-  const brief = spans.find(({ fromMs, untilMs }) => fromMs > run.lastEventMs || untilMs > run.lastEventMs + GRACE_MS)
-  if (!brief) return { met: false, finding: { is: missKind, count } }
-  if (brief.untilMs === STILL_HOLDS) return { met: false, finding: { is: 'late', atMs: brief.fromMs } }
-  return { met: false, finding: { is: 'relapsed', atMs: brief.untilMs } }
+  const defaultDeadlineMs = run.lastEventMs + SETTLE_MS
+  if (lasting) return judgeDeadline(lasting, spans, condition.byMs ?? defaultDeadlineMs)
+  // No span is long enough. We ignore those that did not survive the last event, because they were no solution at all.
+  const tooShort = spans.find(
+    ({ fromMs, untilMs }) => fromMs > run.lastEventMs || untilMs > run.lastEventMs + LAST_EVENT_EFFECT_MS,
+  )
+  if (!tooShort) return { met: false, finding: { is: countKind, count } }
+  // A span that still holds is too short only because it began too close to the end of the run.
+  if (tooShort.untilMs === STILL_HOLDS) return { met: false, finding: { is: 'late', atMs: tooShort.fromMs } }
+  return { met: false, finding: { is: 'relapsed', atMs: tooShort.untilMs } }
 }
 
 function judgeDeadline(lasting: Span, spans: readonly Span[], dueMs: number): ItemVerdict {

@@ -1,4 +1,7 @@
-/** Lists the instances and tasks that wait for an offer at the playback position, for the cluster panel. */
+/**
+ * Lists the instances and tasks that wait for an offer at the playback position (`moment`), for the cluster panel.
+ * For each app, the trace has a time series whose points are the scheduler's snapshots of that app.
+ */
 import type { BatchSpec } from '#model/scenario/types.ts'
 import type { Series } from '#model/trace/store.ts'
 import type { Owner } from '../trace/owners.ts'
@@ -23,6 +26,7 @@ export interface Waiting {
 /** The tasks of larger batch frameworks are not counted, because that takes longer than an animation frame. */
 const MAX_BATCH_TASKS = 2000
 
+/** The last result of `queuedCountAt` for each app. */
 const queuedCounts = new WeakMap<Series, { readonly snapshotId: number | undefined; readonly count: number }>()
 
 /** At most `limit` apps (newest first) and batch frameworks. `more` counts the queued apps that are left out. */
@@ -30,18 +34,18 @@ export function waitingAt(moment: TraceMoment, limit: number): { readonly shown:
   const queuedApps = seriesIndex(moment.trace)
     .withTopic('app')
     .filter((series) => queuedCountAt(moment, series) > 0)
-  const batches = moment.scenario.frameworks.filter((spec) => spec.kind === 'batch')
   const shown: Waiting[] = []
-  while (shown.length < limit && queuedApps.length > 0) {
-    // The series is named `app/FRAMEWORK/APP`, and an app's id may contain slashes.
-    const [, framework = '', ...app] = (queuedApps.pop() as Series).name.split('/')
-    shown.push(...waitingOfApp(moment, { framework, app: app.join('/') }))
+  let more = 0
+  for (const series of queuedApps.toReversed()) {
+    if (shown.length < limit) shown.push(...waitingOfApp(moment, series))
+    else more += 1
   }
-  for (const spec of batches) if (shown.length < limit) shown.push(...waitingOfBatch(moment, spec))
-  return { shown, more: queuedApps.length }
+  for (const spec of moment.scenario.frameworks)
+    if (spec.kind === 'batch' && shown.length < limit) shown.push(...waitingOfBatch(moment, spec))
+  return { shown, more }
 }
 
-/** Reads the count without parsing the app's snapshot in the trace, which may be tens of kilobytes long. */
+/** Parses only the head of the app's snapshot, because the whole of it may be tens of kilobytes long. */
 function queuedCountAt({ trace, ordinal }: TraceMoment, series: Series): number {
   const pointIndex = trace.pointAt(series, ordinal)
   const snapshotId = series.points[pointIndex]
@@ -57,20 +61,26 @@ function needOf({ scalars, anyPorts, fixedPorts }: Demand): Amounts {
   return mapAmounts((measure) => (measure === 'ports' ? anyPorts + fixedPorts.length : scalars[measure] / 1000))
 }
 
-/** An instance waits until the master has accepted its launch. */
-function waitingOfApp(moment: TraceMoment, owner: Owner): Waiting[] {
-  const { framework, app } = owner
+function waitingOfApp(moment: TraceMoment, series: Series): Waiting[] {
+  // The series is named `app/FRAMEWORK/APP`, and an app's id may contain slashes.
+  const [, framework = '', ...idParts] = series.name.split('/')
+  const owner = { framework, app: idParts.join('/') }
   const snapshot = appPointOf(moment, owner)
-  // A snapshot without a Marathon definition belongs to a BCS process.
-  const demand = snapshot?.app ? demandOfApp(snapshot.app, null) : demandOfProcess(moment, framework, app ?? '')
-  if (!snapshot || !demand) return []
-  const isKnownToMaster = (id: string) => Boolean(stepOfTask(moment, framework, id))
-  const inTransit = snapshot.tasks.filter(({ id, condition }) => condition === 'Provisioned' && !isKnownToMaster(id))
+  if (!snapshot) return []
+  // Only Marathon records a definition. BCS, the other scheduler with apps, calls them processes.
+  const { app: definition, tasks } = snapshot
+  const demand = definition ? demandOfApp(definition, /* flags */ null) : demandOfProcess(moment, framework, owner.app)
+  if (!demand) return []
+  // A snapshot omits `unmatched`, the number of queued instances without an offer, if it equals `queued`.
   const withoutOffer = snapshot.unmatched ?? snapshot.queued
+  // An instance with an offer still waits while the ACCEPT travels. Its task has a history once the master knows it.
+  const hasHistory = (taskId: string) => stepOfTask(moment, framework, taskId) !== undefined
+  const inTransit = tasks.filter(({ id, condition }) => condition === 'Provisioned' && !hasHistory(id))
   const count = withoutOffer + inTransit.length
   return count > 0 ? [{ owner, count, need: needOf(demand) }] : []
 }
 
+/** Counts all tasks that the framework lacks. They may differ in size, so the need shown is that of the first. */
 function waitingOfBatch(moment: TraceMoment, spec: BatchSpec): Waiting[] {
   const taskCount = spec.tasks.reduce((sum, { count }) => sum + (count ?? 1), 0)
   if (taskCount > MAX_BATCH_TASKS || !hasStarted(moment, spec.id)) return []

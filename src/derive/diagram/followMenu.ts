@@ -17,6 +17,7 @@ import type { FollowChoice } from './types.ts'
 /** Maximum number of instances, and of apps, in the menu. Others can be followed from a row's menu. */
 const MAX_CHOICES = 20
 
+/** `choices` is a function, so that the list is built only on demand. The section begins where its `chapter` does. */
 export function followMenuOf(words: RowWords, trace: TraceStore, section: Section) {
   const { chapter, end, follow } = section
   const shownOwner = followedOwner(trace, follow) ?? chapter.owner

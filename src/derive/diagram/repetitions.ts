@@ -1,12 +1,13 @@
 /**
- * Decides which events the sequence diagram collapses into one row (a fold). Events are indexes of trace records, and
- * must be passed in order. A round is a burst of equal messages less than `ROUND_GAP_MS` apart. We fold
- * - a ping or a heartbeat that arrives;
- * - a notification on Marathon's event stream to the client, except a status update or a fault;
- * - a message in its third or a later round since a user's action or a significant change of state;
- * - a timer that only sends such messages;
- * - within one round, the sixth or a later one of its type among declines, calls to the allocator, and the messages
- *   and timers by which agents register.
+ * Decides which rows of the sequence diagram are so repetitive that they are folded (collapsed into one row). Records
+ * are given by their index in the trace. An event is a record that may get a row: an arrival, a loss or a fired timer.
+ *
+ * A round is a burst of like events, each less than `ROUND_GAP_MS` after the one before. Three things are folded:
+ *
+ * - Background noise: pings, heartbeats, and most notifications on Marathon's event stream.
+ * - Repeated rounds. If the same offer is declined every 5 s, only the first `SHOWN_ROUNDS` rounds are shown. The count
+ *   starts again after a user's action or a significant change of state.
+ * - The rest of a large round. If 100 agents register at once, only the first `SHOWN_PER_ROUND` are shown.
  */
 import { getOrAdd } from '#base/collections.ts'
 import { type Depth, RECORD } from '#model/trace/records.ts'
@@ -18,9 +19,6 @@ import { stateChangeRank, MAJOR_RANK } from './stateMarks.ts'
 const ROUND_GAP_MS = 200
 const SHOWN_ROUNDS = 2
 const SHOWN_PER_ROUND = 5
-
-const newCounter = () => ({ count: 0, lastMs: -Infinity })
-type Counter = ReturnType<typeof newCounter>
 
 /** Whether a record belongs to a notification on Marathon's event stream, other than a status update or a fault. */
 export function isClientNotification(run: RunIndex, event: number): boolean {
@@ -36,10 +34,13 @@ export function isLateOrCopy(run: RunIndex, event: number): boolean {
   return run.delayMsOf(sent) > 0 || run.arrivalOrLossOf(sent) !== event
 }
 
+/** Counts the events that it is asked about, so they must be passed in the order of the trace. */
 export class Repetitions {
   private readonly run: RunIndex
-  private readonly roundsByMessage = new Map<number, Counter>()
-  private readonly countsInRound = new Map<MessageType | string, Counter>()
+  /** The number of rounds so far, by `messageKeyOf`. */
+  private readonly roundCounts = new Map<number, { rounds: number; lastMs: number }>()
+  /** The number of events in the current round, by `bulkTypeOf`. */
+  private readonly roundSizes = new Map<MessageType | string, { events: number; lastMs: number }>()
 
   constructor(run: RunIndex) {
     this.run = run
@@ -49,78 +50,83 @@ export class Repetitions {
   observeRecord(record: number): void {
     const type = this.run.trace.type[record]
     const restartsCounting = type === RECORD.action || (type === RECORD.state && this.isSignificantChange(record))
-    if (restartsCounting && this.roundsByMessage.size > 0) this.roundsByMessage.clear()
+    if (restartsCounting && this.roundCounts.size > 0) this.roundCounts.clear()
   }
 
   /** Counts a message's arrival or loss, and returns whether to fold it. A late message or a copy is never folded. */
   observeMessage(event: number, depth: Depth): boolean {
     const { run } = this
-    const isLaterRound = this.countRound(event) > SHOWN_ROUNDS
+    const isRepeated = this.isBackgroundPing(event) || this.countRound(event) > SHOWN_ROUNDS
     if (isLateOrCopy(run, event)) return false
-    if (isLaterRound && !effectsOf(run, event, depth).states.some(this.isSignificantChange)) return true
+    if (isRepeated && !effectsOf(run, event, depth).states.some(this.isSignificantChange)) return true
     if (run.trace.type[event] === RECORD.lost) return false
     return isClientNotification(run, event) || this.countWithinRound(event) > SHOWN_PER_ROUND
   }
 
   /** Counts a fired timer, given the `sent` and `state` records that it visibly caused. Returns whether to fold it. */
   observeTimer(event: number, messages: readonly number[], states: readonly number[]): boolean {
-    const isLaterRound = (sent: number): boolean => {
-      const arrival = this.run.arrivalOrLossOf(sent)
-      return arrival >= 0 && this.countRound(arrival) > SHOWN_ROUNDS
+    // This counts a message ahead of its arrival. Counting it again then adds no round, because its time is the same.
+    const isRepeated = (sent: number): boolean => {
+      const arrival = this.run.arrivalOrLossOf(sent) // Negative while the message is in flight.
+      return arrival >= 0 && (this.isBackgroundPing(arrival) || this.countRound(arrival) > SHOWN_ROUNDS)
     }
-    const onlyRepeats = !states.some(this.isSignificantChange) && messages.length > 0 && messages.every(isLaterRound)
-    return onlyRepeats || this.countWithinRound(event) > SHOWN_PER_ROUND
+    const onlySendsRepeats = !states.some(this.isSignificantChange) && messages.length > 0 && messages.every(isRepeated)
+    return onlySendsRepeats || this.countWithinRound(event) > SHOWN_PER_ROUND
   }
 
   /** Changes of health and major changes are significant, except those of offers, which change in every round. */
   private readonly isSignificantChange = (stateRecord: number): boolean => {
-    const machine = this.run.from(stateRecord)
+    const machine = this.run.from(stateRecord) // A state record is "from" the state machine that has changed.
     if (machine.kind === 'offer') return false
     return machine.kind === 'health' || stateChangeRank(this.run, stateRecord) >= MAJOR_RANK
   }
 
-  /** Returns an arrival's or loss's round; Infinity for a ping, so it always folds. Counting one twice is harmless. */
-  private countRound(event: number): number {
-    const { trace } = this.run
-    const isLost = trace.type[event] === RECORD.lost
-    if (!isLost && this.isPeriodic(event)) return Infinity
-    // Hashes sender, receiver, name and loss into a 30-bit integer. A collision only folds a row early.
-    const hash = Math.imul(trace.from[event] as number, 0x9e3779b1) ^ Math.imul(trace.to[event] as number, 0x85ebca6b)
-    const key = (hash + (trace.name[event] as number) * 2 + Number(isLost)) & 0x3fffffff
-    const now = trace.at[event] as number
-    const rounds = getOrAdd(this.roundsByMessage, key, newCounter)
-    if (now - rounds.lastMs >= ROUND_GAP_MS) rounds.count += 1
-    rounds.lastMs = now
-    return rounds.count
-  }
-
-  /** Whether a message is a ping or heartbeat, or the call by which a driver passes one on to its scheduler. */
-  private isPeriodic(event: number): boolean {
+  /** Whether a ping or heartbeat arrives, or the call by which a driver passes one on to its scheduler. */
+  private isBackgroundPing(event: number): boolean {
     const { run } = this
+    if (run.trace.type[event] === RECORD.lost) return false
     if (run.messageTypeOf(event).isPeriodic) return true
     if (run.from(event).role !== 'driver') return false
     const cause = run.causeOf(run.sentRecordOf(event))
     return run.isMessage(cause) && run.messageTypeOf(run.sentRecordOf(cause)).isPeriodic
   }
 
-  /** The key for counting within a round: a message's type, or a timer's name. Null if it is not counted. */
-  private inRoundKeyOf(event: number): MessageType | string | null {
-    const { run } = this
-    if (!run.isMessage(event)) return run.trace.nameAt(event) === 'registrationBackoff' ? 'registrationBackoff' : null
-    const type = run.messageTypeOf(event)
-    const isAgentRegistration = type.name.includes('Slave')
-    return type.kind === 'decline' || run.to(event).role === 'allocator' || isAgentRegistration ? type : null
+  /** Counts an arrival or loss, and returns the number of its round, from 1. */
+  private countRound(event: number): number {
+    const now = this.run.timeOf(event)
+    const counter = getOrAdd(this.roundCounts, messageKeyOf(this.run, event), () => ({ rounds: 1, lastMs: now }))
+    if (now - counter.lastMs >= ROUND_GAP_MS) counter.rounds += 1
+    counter.lastMs = now
+    return counter.rounds
   }
 
-  /** Counts an arrival or timer, and returns how many of its type the round has had; 0 if it is not counted. */
+  /** Counts an arrival or timer, and returns its position in its round, from 1. It is 0 unless it has a bulk type. */
   private countWithinRound(event: number): number {
-    const { run } = this
-    const key = this.inRoundKeyOf(event)
-    if (key === null) return 0
-    const now = run.timeOf(event)
-    const inRound = getOrAdd(this.countsInRound, key, newCounter)
-    inRound.count = now - inRound.lastMs >= ROUND_GAP_MS ? 1 : inRound.count + 1
-    inRound.lastMs = now
-    return inRound.count
+    const type = bulkTypeOf(this.run, event)
+    if (type === null) return 0
+    const now = this.run.timeOf(event)
+    const counter = getOrAdd(this.roundSizes, type, () => ({ events: 0, lastMs: now }))
+    if (now - counter.lastMs >= ROUND_GAP_MS) counter.events = 0
+    counter.events += 1
+    counter.lastMs = now
+    return counter.events
   }
+}
+
+/**
+ * Hashes a message's sender, receiver and name (all stored as numbers), and whether it was lost. A 30-bit integer is a
+ * faster Map key than a string, and a collision only folds a row early.
+ */
+function messageKeyOf({ trace }: RunIndex, event: number): number {
+  const isLost = trace.type[event] === RECORD.lost
+  const route = Math.imul(trace.from[event] as number, 0x9e3779b1) ^ Math.imul(trace.to[event] as number, 0x85ebca6b)
+  return (route + (trace.name[event] as number) * 2 + Number(isLost)) & 0x3fffffff
+}
+
+/** For events that come in bulk in a large cluster: the message's type, or the timer's name. Null for all others. */
+function bulkTypeOf(run: RunIndex, event: number): MessageType | string | null {
+  if (!run.isMessage(event)) return run.trace.nameAt(event) === 'registrationBackoff' ? 'registrationBackoff' : null
+  const type = run.messageTypeOf(event)
+  const isAgentRegistration = type.name.includes('Slave')
+  return type.kind === 'decline' || run.to(event).role === 'allocator' || isAgentRegistration ? type : null
 }

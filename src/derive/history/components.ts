@@ -1,7 +1,9 @@
 /**
  * Records the outages of components (the master, agents and schedulers) while `history.ts` reads a trace. It tracks
  * both the actual state (down, cut off) and what the master believes (disconnected, unreachable, removed), and appends
- * a step to the component's history whenever either changes.
+ * a step to the component's history whenever either changes. An agent that crashes, for example, gets steps with the
+ * states [down], then [down, disconnected], then [down, unreachable]. `log` is the history being written; its `ordinal`
+ * and `atMs` are the index and the time of the current trace record.
  */
 import { getOrAdd, pushTo } from '#base/collections.ts'
 import { baseComponentOf } from '#model/roles.ts'
@@ -47,17 +49,20 @@ interface ComponentEntry {
 
 const NO_STATES: readonly ComponentState[] = []
 
-/** Names by which an action may refer to a component's end of its link to the master. `~2`: a second process. */
+/**
+ * The names by which an action may refer to a component's end of its link to the master. A scheduler has four: its
+ * process, a second process that may take over (`marathon~2`), and the Mesos driver of each.
+ */
 function linkEndpointsOf({ id, kind }: Component): readonly string[] {
   return kind === 'scheduler' ? [id, `driver:${id}`, `${id}~2`, `driver:${id}~2`] : [id]
 }
 
-/** A component that returns without its Mesos id is registered anew. Here `~2` numbers registrations: `agent-1~2`. */
+/** If agent-1 returns without its Mesos id, the master registers it anew as `agent-1~2`. This drops the suffix. */
 export function componentOfRegistration(registration: string): string {
   return registration.replace(/~.*/, '')
 }
 
-/** The states that hold, in the order in which `ComponentState` declares them, with `removed` last. */
+/** Lists the states in the order of their declaration in `ComponentState`, where `removed` follows `maintenance`. */
 function currentStates(entry: ComponentEntry): readonly ComponentState[] {
   const { downReason, cutDirection, masterView, isInMaintenance } = entry
   const states: ComponentState[] = []
@@ -93,11 +98,11 @@ export class ComponentWriter {
     return this.statesOf(id).length > 0
   }
 
-  /** Whether a component is down, or was restarted in this millisecond. */
+  /** Whether a component is down now, or was still down a millisecond ago. */
   wasDownUntilNow(id: string): boolean {
     const steps = this.entries.get(id)?.component.steps ?? []
-    const previous = steps.findLast(({ atMs }) => atMs < this.log.atMs)
-    return (steps.at(-1)?.down ?? previous?.down) !== undefined
+    const stepBeforeNow = steps.findLast(({ atMs }) => atMs < this.log.atMs)
+    return steps.at(-1)?.down !== undefined || stepBeforeNow?.down !== undefined
   }
 
   private entryOf(id: string, kind: Component['kind']): ComponentEntry {
@@ -133,7 +138,7 @@ export class ComponentWriter {
     if (registration !== entry.registrations.at(-1)) {
       // A replaced registration lingers until it times out. It counts again only if the component reconnects with it.
       const isReplaced = entry.registrations.includes(registration)
-      const isConnected = machineState.includes('connected.') // The dot excludes `disconnected`.
+      const isConnected = machineState.startsWith('registered.connected.') || machineState.startsWith('connected.')
       if (isReplaced && !isConnected) return
       entry.registrations.push(registration)
     }
@@ -146,7 +151,7 @@ export class ComponentWriter {
 
   onAction(userAction: UserAction): void {
     const { action } = userAction
-    this.recordMaintenance(userAction)
+    this.recordMaintenanceSchedule(userAction)
     if (action.do === 'cutLink' || action.do === 'healLink') this.onLinkChange(userAction, ...action.between)
     if (action.do === 'cutOneWay') this.onLinkChange(userAction, action.from, action.to)
     // A scheduler that waits for its restart has no process whose exit would show the crash, so we record it here.
@@ -170,7 +175,12 @@ export class ComponentWriter {
     this.recordStep(entry)
   }
 
-  private recordMaintenance({ action, ordinal, atMs }: UserAction): void {
+  /**
+   * Writes `log.maintenance`, a separate history that explains why apps cannot use an agent. The component's state
+   * `maintenance` lasts only from the start to the stop. This history also has the window that is announced before, and
+   * its `isDown` lasts beyond the stop, until the agent is restarted.
+   */
+  private recordMaintenanceSchedule({ action, ordinal, atMs }: UserAction): void {
     if (!('agent' in action) || typeof action.agent !== 'string') return
     const { agent } = action
     const previous = this.log.maintenance.get(agent)?.at(-1) ?? { window: null, isDown: false }

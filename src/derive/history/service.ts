@@ -2,15 +2,15 @@
 import { countStepsUntil } from './steps.ts'
 import type { InstanceCounts, Workload } from './types.ts'
 
-/** Instances of any version that serve, without those that the master is wrong about. */
+/** Instances of any version that run and pass their checks, without those that are in fact cut off or dead. */
 export function confirmedServingCount({ serving, unconfirmed }: InstanceCounts): number {
   return serving - unconfirmed
 }
 
 /** The counts that held just before the record `from`, and their changes up to the record `to`. */
 export function countsDuring({ counts }: Workload, from: number, to: number): readonly InstanceCounts[] {
-  const lastIndexBefore = countStepsUntil(counts, from - 1) - 1
-  return counts.slice(Math.max(0, lastIndexBefore), countStepsUntil(counts, to))
+  const entriesBefore = countStepsUntil(counts, from - 1)
+  return counts.slice(Math.max(0, entriesBefore - 1), countStepsUntil(counts, to))
 }
 
 export interface Upgrade {

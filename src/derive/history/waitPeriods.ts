@@ -61,7 +61,7 @@ function lacksInstances(counts: InstanceCounts | undefined, schedulerStep: Compo
  */
 function stuckFromMs(trace: TraceStore, workload: Workload, snapshots: Series, index: number): number | null {
   const counts = stepAt(workload.counts, snapshots.ordinals[index] as number)
-  // Parsing is costly, so we skip the snapshots without a deployment, and the many of a launch.
+  // Parsing is costly, so we first rule out that there is no deployment, or that it is still launching instances.
   if (!counts?.deploying || counts.running < counts.wanted) return null
   const snapshot = appHead(trace, snapshots, index)
   return snapshot?.stopSinceMs === undefined ? null : snapshot.stopSinceMs + STUCK_MS

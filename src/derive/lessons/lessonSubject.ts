@@ -27,8 +27,9 @@ export interface DisplayedRun {
   readonly cursor: number
 }
 
-/** What the diagram highlights. Each of the records gets a row, even if the current level of detail has none for it. */
+/** What the diagram highlights. */
 export interface DiagramSubjects {
+  /** The records whose rows are highlighted. If the level of detail hides one of them, the diagram adds its row. */
   readonly records: readonly number[]
   readonly lanes: readonly string[]
   /** The `state` records that hold at the cursor. They may belong to earlier chapters. */
@@ -37,36 +38,39 @@ export interface DiagramSubjects {
 
 export function diagramSubjects(run: DisplayedRun, subjects: readonly Subject[]): DiagramSubjects {
   const { trace, cursor } = run
-  const found = { records: [] as number[], lanes: [] as string[], states: [] as number[] }
-  const firstChart = subjects.find(({ kind }) => kind === 'chart')
+  const records = subjects.flatMap((subject) => (subject.kind === 'row' ? (recordOfSubject(run, subject) ?? []) : []))
+  const lanes: string[] = []
+  const states: number[] = []
+  // The state chart panel shows only one chart. The diagram stands in for the others, by highlighting their states.
+  const chartInPanel = subjects.find(({ kind }) => kind === 'chart')
   for (const subject of subjects) {
-    if (subject.kind === 'row') {
-      const record = recordOfSubject(run, subject)
-      if (record !== undefined) found.records.push(record)
-    } else if (subject.kind === 'lane') found.lanes.push(...lanesOfSubject(run, subject.id))
-    // A panel shows the first state chart. For any further chart, we highlight its machine's current state.
-    else if (subject.kind === 'state' || (subject.kind === 'chart' && subject !== firstChart)) {
-      const state = stateIndex(trace).at(machineOfSubject(trace, cursor, subject.id) ?? '', cursor)
-      if (state) found.states.push(state.ordinal)
-      else found.lanes.push(...lanesOfSubject(run, subject.id))
+    if (subject === chartInPanel) continue
+    if (subject.kind === 'lane') lanes.push(...lanesOfSubject(run, subject.id))
+    if (subject.kind === 'state' || subject.kind === 'chart') {
+      const machine = machineOfSubject(trace, cursor, subject.id)
+      const state = machine === null ? null : stateIndex(trace).at(machine, cursor)
+      if (state) states.push(state.ordinal)
+      else lanes.push(...lanesOfSubject(run, subject.id)) // No such machine has started yet.
     }
   }
-  return found
+  return { records, lanes, states }
 }
 
-/** A `row` subject's record: by its pattern (`match`), its `ordinal`, or the cursor; undefined if the run lacks it. */
+/** A `row` subject names its record by a pattern (`match`) or by its index (`ordinal`). The default is the cursor. */
 function recordOfSubject(run: DisplayedRun, { match, ordinal }: Subject & { readonly kind: 'row' }) {
   const { trace, cursor, isOverview } = run
   const record = match ? newestMatch(trace, cursor, match) : Math.min(cursor, ordinal ?? cursor)
   if (record < 0) return undefined
   const type = trace.typeOf(record)
   const isMessage = MESSAGE_TYPES.includes(type)
-  // A message or timer named by `match` always gets a row. Other messages have one except in the Overview.
-  const hasOwnRow = match ? isMessage || type === 'timer' : isMessage && !isOverview
-  return hasOwnRow ? record : recordOfNearestRow(run, record)
+  // A pattern asks for this very message or timer, so it is shown even if the diagram has to add a row for it.
+  if (match && (isMessage || type === 'timer')) return record
+  // The detailed levels draw single messages, whereas a row of the Overview sums up many.
+  if (isMessage && !isOverview) return record
+  return recordOfNearestRow(run, record)
 }
 
-/** The newest record up to the cursor that fits a pattern, or -1. `nth` counts backwards. */
+/** The newest record up to the cursor that fits a pattern, or -1. With `nth: 2`, the second newest. */
 function newestMatch(trace: TraceStore, cursor: number, pattern: RecordPattern): number {
   let matchesLeft = pattern.nth ?? 1
   for (let i = cursor; i >= 0; i -= 1) {
@@ -76,7 +80,7 @@ function newestMatch(trace: TraceStore, cursor: number, pattern: RecordPattern):
   return -1
 }
 
-/** A body is not an array: `slice` builds rows, `indexOf` finds a record's row, and `newest` is a row index. */
+/** Builds one row. A body has no array of its rows, but builds them on demand. */
 export const rowAt = (body: DiagramBody, index: number) => body.slice(index, index + 1)[0]
 
 /** A record that identifies the row at `index`. Rows can share records, so prefer one that maps back to this row. */
@@ -86,24 +90,25 @@ export function recordOfRow(body: DiagramBody, index: number): number | undefine
 }
 
 /**
- * Picks a row for a record that has none of its own, and returns that row's record. It tries the row that ends at the
- * record, then the rows of the record's causes, and falls back to the newest row.
+ * Picks an existing row to stand for a record, and returns that row's record. It takes the newest row if the record
+ * completes it. Otherwise it follows the record's chain of causes to one that has a row, as from a change of state to
+ * the message that triggered it. If that fails too, it takes the newest row after all.
  */
 function recordOfNearestRow({ trace, model, cursor }: DisplayedRun, record: number): number | undefined {
-  // The chapter that is open at the record's time, then the one that the record belongs to.
-  const chapters = new Set([model.openAt(record), model.chapterOf(record, cursor)])
-  const bodies = [...chapters].flatMap((id) => (id === null ? [] : model.bodyAt(id, cursor)))
-  const [firstBody] = bodies
-  if (!firstBody) return undefined
-  const newestRowIndex = Math.max(0, firstBody.newest)
-  const lastRecordOfNewestRow = rowAt(firstBody, newestRowIndex)?.completeOrdinal
-  if (lastRecordOfNewestRow === record) return recordOfRow(firstBody, newestRowIndex)
+  // Chapters overlap in time, so the one on screen at the record's time need not be the record's own. We search both.
+  const chapterIds = new Set([model.openAt(record), model.chapterOf(record, cursor)])
+  const bodies = [...chapterIds].flatMap((id) => (id === null ? [] : model.bodyAt(id, cursor)))
+  const [shownBody] = bodies
+  if (!shownBody) return undefined
+  const newestRowIndex = Math.max(0, shownBody.newest) // `newest` is -1 until a message has arrived.
+  const endsNewestRow = rowAt(shownBody, newestRowIndex)?.completeOrdinal === record
+  if (endsNewestRow) return recordOfRow(shownBody, newestRowIndex)
   const fromMs = (trace.at[record] ?? 0) - CAUSE_LOOKBACK_MS
   for (let i = record; i >= 0 && (trace.at[i] as number) >= fromMs; i = trace.cause[i] as number) {
     const body = bodies.find((candidate) => candidate.indexOf(i) >= 0)
     if (body) return recordOfRow(body, body.indexOf(i))
   }
-  return recordOfRow(firstBody, newestRowIndex)
+  return recordOfRow(shownBody, newestRowIndex)
 }
 
 const EXECUTOR_PREFIXES = ['exec', 'task', 'daemon']

@@ -14,7 +14,7 @@ import { findPartPositions, type PartPosition } from './lessonProgress.ts'
 
 /** Keeps a number and its unit on one line. */
 const NO_BREAK = '\u00a0'
-const MB_PER_TENTH_GB = 102.4
+const MB_PER_TENTH_GB = 1024 / 10
 
 /** `part` is the index of the lesson part whose text is filled in, and `stop` the moment at which that part pauses. */
 interface Context {
@@ -42,6 +42,7 @@ function usedResources({ trace, stop }: Context, framework: string) {
 /** A framework's dominant share just before the latest offer, so that the text agrees with the DRF panel. */
 function share({ words, trace, stop }: Context, framework: string, { isWeighted = false } = {}): string | undefined {
   const latest = latestOffer(trace, stop.ordinal)
+  // An allocation grants resources several times, and shares change each time. `turn` picks the offer's own grant.
   const grantIndex = latest?.grants[latest.turn] ?? 0
   const order = latest && drfOrderForGrant(trace, latest.allocation, grantIndex)
   const entry = order?.entries.find((ranked) => ranked.framework === framework)

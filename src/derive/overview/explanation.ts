@@ -1,6 +1,13 @@
 /**
- * Formats the output of `mesoscope explain`: an app's status, why it waits, what happens next, and what would fix it.
- * In the findings, `at` is the time asked about, `since` the start of the wait, `why` its cause, `facts` its details.
+ * Formats the output of `mesoscope explain`, in the language of `words`. In outline:
+ *
+ *     /web has been waiting since 2 s: 1 of 3 running at 60 s.
+ *     (the cause, and what happens next)
+ *     Any of these changes helps; each was tried on this run:
+ *     - (a change to the scenario) (runs at 62 s)
+ *
+ * `Findings` describe the wait at the time `at`: `since` is its start, `why` the code of its cause, and `facts` are the
+ * details. `Remedies` are the results of simulating the future, with and without changes to the scenario.
  */
 import { EXPLAIN_TEXTS } from '#content/locales/features/explain.ts'
 import { WHY_TEXTS } from '#content/locales/features/why.ts'
@@ -26,17 +33,15 @@ export function explanationLines(
 ): readonly string[] {
   const framework = findings.scheduler ?? ('framework' in subject ? subject.framework : '')
   const name = 'app' in subject ? subject.app : frameworkName(framework)
-  const cause =
-    findings.why === null ? null : whyText(words, findings.why, factsWithoutFailureMessage(findings), framework)
-  const failures = findings.failures && failureSentences(words, findings.failures, findings.facts).join(words.gap)
   const hasWaitBegun = findings.since !== null
   return presentTexts([
     statusText(words, name, findings),
-    cause,
+    // The cause leaves out Mesos' failure message, because the sentences about the failures quote it.
+    findings.why && whyText(words, findings.why, factsWithoutFailureMessage(findings), framework),
     obstaclesText(words, findings),
-    failures,
+    findings.failures && failureSentences(words, findings.failures, findings.facts).join(words.gap),
     hasWaitBegun && findings.next !== undefined && nextText(words, findings.next),
-    endsAnywayText(words, findings),
+    outlookWithoutFixText(words, findings),
     ...(findings.fixes.length > 0 ? fixLines(words, findings) : noFixLines(words, findings)),
     findings.changesSkipped ? translate(words, 'skipped', { count: findings.changesSkipped }) : null,
     ...hostWarningsAt(scenario, name, findings.at).map((warning) => warningSentence(words.lang, warning)),
@@ -45,16 +50,16 @@ export function explanationLines(
 
 function statusText(words: Formats, name: string, findings: Findings): string {
   const { waiting, since, instances, at, why, facts } = findings
-  const { running, wanted, unready, old } = instances
+  const { running, wanted, unready, old: oldVersionCount } = instances
   if (hasNoTasksLeft(findings)) return words.say(WHY_TEXTS[words.lang].noTasksLeft, { name })
   const params = { name, running, wanted, at: timeText(words, at) }
   if (!waiting) return translate(words, 'running', params)
   // Instances are missing, but we do not know since when.
   if (since === null) return translate(words, 'missing', params)
   const sentences = [translate(words, 'waiting', { ...params, since: timeText(words, since) })]
-  const causeStatesUnreadyCount = (why === 'Unhealthy' || why === 'NotReady') && facts.count === unready
-  if (unready && !causeStatesUnreadyCount) sentences.push(translate(words, 'unready', { count: unready }))
-  if (old) sentences.push(translate(words, 'old', { count: old }))
+  const isUnreadyCountInCause = (why === 'Unhealthy' || why === 'NotReady') && facts.count === unready
+  if (unready && !isUnreadyCountInCause) sentences.push(translate(words, 'unready', { count: unready }))
+  if (oldVersionCount) sentences.push(translate(words, 'old', { count: oldVersionCount }))
   return sentences.join(words.gap)
 }
 
@@ -66,15 +71,17 @@ function translate(words: Formats, key: keyof typeof EXPLAIN_TEXTS.en, params: P
   return maskCredentials(words.say(EXPLAIN_TEXTS[words.lang][key], params))
 }
 
-/** Says when the wait ends without any fix. Null if it does not, or if the line on what happens next has that time. */
-function endsAnywayText(words: Formats, findings: Findings & Remedies): string | null {
-  const endMs = launchBeyondNext(findings)
-  if (endMs === null) return null
+/** Says when the app gets further by itself. Null if it never does, or if `nextText` has already named that time. */
+function outlookWithoutFixText(words: Formats, findings: Findings & Remedies): string | null {
+  const progressMs = launchBeyondNext(findings)
+  if (progressMs === null) return null
+  const at = timeText(words, progressMs)
   const { running, wanted } = findings.instances
-  return translate(words, running < wanted ? 'anyway' : 'endsAnyway', { at: timeText(words, endMs) })
+  if (running < wanted) return translate(words, 'anyway', { at }) // "… more instances are running at 70 s."
+  return translate(words, 'endsAnyway', { at }) // "… the wait ends at 70 s."
 }
 
-/** Lists the changes that helped in a trial run. */
+/** Lists the changes that helped in a trial run: what each does, from when on, and which apps lose tasks by it. */
 function fixLines(words: Formats, { fixes, why, facts, at, since }: Findings & Remedies): OptionalTexts {
   const items = fixes.map((fix) => {
     const description = joinClauses(words, [fixText(words, fix), timingText(words, fix, at), displacesText(words, fix)])
@@ -92,10 +99,11 @@ function fixLines(words: Formats, { fixes, why, facts, at, since }: Findings & R
 }
 
 /** Says that none of the changes that were tried has helped, unless the wait ends by itself. */
-function noFixLines(words: Formats, { launchesAnywayAtMs, changesTried, failsAnyway }: Remedies): OptionalTexts {
+function noFixLines(words: Formats, remedies: Remedies): OptionalTexts {
+  const { launchesAnywayAtMs, changesTried, failsAnyway: failureMessage } = remedies
   if (launchesAnywayAtMs !== null || changesTried === 0) return []
   return [
     translate(words, 'noFix', { count: changesTried }),
-    failsAnyway !== undefined && translate(words, 'failsAnyway', { message: failsAnyway }),
+    failureMessage !== undefined && translate(words, 'failsAnyway', { message: failureMessage }),
   ]
 }

@@ -1,4 +1,8 @@
-/** Translates the texts of the run's summary (the Overview), and formats the names, amounts and lists in them. */
+/**
+ * Translates the texts of the run's summary (the Overview), and formats the names, amounts and lists in them. It builds
+ * on `words`, the basic formats of the user's language: `say` fills in a text's placeholders, `series` joins items as
+ * "a, b, c", `list` joins them as "a, b and c", and `gap` separates sentences.
+ */
 import { naturalOrder } from '#base/naturalOrder.ts'
 import { CHAPTER_ACTIONS_TEXTS } from '#content/locales/features/chapterActions.ts'
 import { CHAPTER_LINES_TEXTS } from '#content/locales/features/chapterLines.ts'
@@ -18,31 +22,33 @@ import { groupBy, unique } from './context.ts'
 import { oneTaskPerInstance } from './facts.ts'
 import type { WorkloadLog } from './scan/types.ts'
 
-/** Turns each plural text (`{ one, other }`) into a string type with `{count}`, so that `t` requires a count. */
-type WithCountPlaceholder<D> = {
-  readonly [K in keyof D]: D[K] extends { readonly other: infer Text extends string } ? `${Text}{count}` : D[K] & string
-}
-
 type Texts = typeof CHAPTERS_TEXTS.en &
   typeof CHAPTER_ACTIONS_TEXTS.en &
   typeof CHAPTER_LINES_TEXTS.en &
   typeof CHAPTER_ROWS_TEXTS.en
 
 export type TextKey = keyof Texts
-/** Has a value for each placeholder in the texts with these keys. */
-export type ParamsFor<Key> = Params & Record<PlaceholderNames<WithCountPlaceholder<Texts>[Key & TextKey]>, Value>
+
+/**
+ * The string types from which the compiler reads the placeholders that each key requires. A plural text also needs a
+ * count to choose its form, so `{ one: '{name} runs', other: '{name} run' }` becomes `'{name} run{count}'`.
+ */
+type Templates = {
+  readonly [Key in TextKey]: Texts[Key] extends { readonly other: infer Plural extends string }
+    ? `${Plural}{count}`
+    : Texts[Key] & string
+}
+
+/** The parameters that a key requires: `name` and `cause` if its text is `{name} failed: {cause}`. */
+export type ParamsFor<Key> = Params & Record<PlaceholderNames<Templates[Key & TextKey]>, Value>
 
 /** Longer lists of names are cut. */
 const MAX_NAMES = 3
 const MAX_SHORT_LABEL_LENGTH = 36
 const MAX_SENTENCES = 3
 
-/** The English words with which our lowercase texts begin. Texts that begin with a name must keep its case. */
 const COMMON_FIRST_WORD = /^(?:the|a|an|its?|no|one|you|tasks?) /
-/**
- * The beginnings of those texts, up to the first placeholder: `no agent has `. The first word alone would not do,
- * because in "a crashes" it is the name of an agent.
- */
+/** The English texts that begin with such a word, each cut off at its first placeholder: `no agent has `. */
 const CAPITALIZABLE_BEGINNINGS = Object.values<Sentence>({ ...CHAPTERS_TEXTS.en, ...CHAPTER_ROWS_TEXTS.en })
   .flatMap((sentence) => (typeof sentence === 'string' ? [sentence] : Object.values(sentence)))
   .filter((text) => COMMON_FIRST_WORD.test(text))
@@ -70,10 +76,20 @@ export function truncateCaption({ headline, sentences }: Caption): Caption {
   return { headline, sentences }
 }
 
+/** The total of each resource but ports. Without their ports many texts are equal, and are parsed only once. */
+function sumInThousandths(resourceTexts: readonly string[]): ReadonlyMap<string, number> {
+  const withoutPorts = (text: string): string => text.replace(/;?ports[^;]*/g, '')
+  const sums = new Map<string, number>()
+  for (const [text, copies] of groupBy(resourceTexts, withoutPorts))
+    for (const [name, thousandths] of quantities(resourcesOf(text)))
+      sums.set(name, (sums.get(name) ?? 0) + thousandths * copies.length)
+  return sums
+}
+
 export class Phrases {
   readonly words: Formats
   /** Translates a key; the type checks the text's placeholders. */
-  readonly t: Say<WithCountPlaceholder<Texts>>
+  readonly t: Say<Templates>
   private readonly tables: readonly Readonly<Record<string, Sentence | undefined>>[]
 
   constructor(words: Formats) {
@@ -84,24 +100,28 @@ export class Phrases {
     this.t = (key, ...[params]) => this.tOrEmpty(key, params ?? {})
   }
 
-  /** Like `t`, but the placeholders are not type-checked. */
+  /** For a key that is chosen at run time: the compiler checks that it exists, but not its placeholders. */
   tUnchecked(key: TextKey, params: Params): string {
     return this.tOrEmpty(key, params)
   }
 
-  /** Like `t`, but returns an empty text if the key does not exist. Masks secrets, because the Overview gets shared. */
+  /** For a key that may not exist, which gives ''. Every text has its secrets masked, because users share it. */
   tOrEmpty(key: string, params: Params = {}): string {
     const sentence = this.tables.find((table) => key in table)?.[key]
     return sentence === undefined ? '' : maskCredentials(this.words.say(sentence, params))
   }
 
-  /** Begins a label with a capital. Names keep their case. */
+  /**
+   * Capitalizes a label, unless it begins with a name such as `agent-1`. The first word alone cannot tell, because a
+   * user may name an agent `a` ("a crashes"). So the label must also begin like one of our own texts.
+   */
   capitalize(label: string): string {
     const beginsWithCommonWord =
       COMMON_FIRST_WORD.test(label) && CAPITALIZABLE_BEGINNINGS.some((beginning) => label.startsWith(beginning))
     return beginsWithCommonWord ? label.charAt(0).toUpperCase() + label.slice(1) : label
   }
 
+  /** Capitalizes a label, and adds a full stop if it has none. */
   sentence(label: string): string {
     const text = this.capitalize(label)
     return /[.?!。？！]”?$/.test(text) ? text : this.t('sentence', { text })
@@ -135,7 +155,7 @@ export class Phrases {
     return frameworkName(id)
   }
 
-  /** An app or a process by its id; other tasks by their framework. */
+  /** An app's id, or the framework's name for tasks that belong to no app. */
   nameOf({ id, framework }: WorkloadLog): string {
     return id || frameworkName(framework)
   }
@@ -154,15 +174,15 @@ export class Phrases {
     return this.truncatedList(names)
   }
 
-  /** `3 instances of /web`, for a sentence. */
+  /** The subject of a sentence: `/web`, `3 instances of /web`, the ids of one or two batch tasks, or else `5 tasks`. */
   tasksAsSubject(tasks: readonly Task[]): string {
-    const all = oneTaskPerInstance(tasks)
-    const [name, ...otherApps] = unique(all.map(({ app }) => app))
+    const instances = oneTaskPerInstance(tasks) // An instance of a pod has several tasks.
+    const count = instances.length
+    const [appId, ...otherApps] = unique(instances.map(({ app }) => app))
     if (otherApps.length > 0) return this.t('tasks', { count: unique(tasks).length })
-    if (name) return all.length > 1 ? this.t('instancesOf', { count: all.length, name }) : name
-    return all.length > 2
-      ? this.t('tasks', { count: all.length })
-      : this.t('task', { count: all.length, id: this.words.list(all.map(({ id }) => id)) })
+    if (appId) return count > 1 ? this.t('instancesOf', { count, name: appId }) : appId
+    if (count > 2) return this.t('tasks', { count })
+    return this.t('task', { count, id: this.words.list(instances.map(({ id }) => id)) })
   }
 
   /** `a, b, c and 4 more`. A single extra item is named, since "and 1 more" would save nothing. */
@@ -186,7 +206,7 @@ export class Phrases {
     return this.agents(tasks.map(({ agent }) => agent))
   }
 
-  /** `2 on agent-2, 1 on agent-3` */
+  /** `2 on agent-2, 1 on agent-3`. For a single agent or many, only the total: `9 instances on 5 agents`. */
   placement(all: readonly Task[]): string {
     const tasks = oneTaskPerInstance(all)
     const byAgent = [...groupBy(tasks, ({ agent }) => agent)].sort(([a], [b]) => naturalOrder(a, b))
@@ -201,17 +221,12 @@ export class Phrases {
     return amountText(this.words, resource, value)
   }
 
-  /** The CPUs, memory and GPUs in the sum of resource texts. */
+  /** Adds up texts such as `cpus:1;mem:256` to `2 CPUs, 512 MB`. Memory and GPUs are left out if there are none. */
   totalResources(texts: readonly string[]): string {
-    const sums = new Map<string, number>()
-    // Without their ports many texts are equal, and each distinct one is parsed only once.
-    for (const [text, copies] of groupBy(texts, (full) => full.replace(/;?ports[^;]*/g, '')))
-      for (const [name, milli] of quantities(resourcesOf(text)))
-        sums.set(name, (sums.get(name) ?? 0) + milli * copies.length)
-    const amounts = ['cpus', 'mem', 'gpus'].flatMap((name) =>
-      name === 'cpus' || sums.get(name) ? [this.amount(name, (sums.get(name) ?? 0) / 1000)] : [],
-    )
-    return this.words.series(amounts)
+    const thousandths = sumInThousandths(texts)
+    const totalOf = (name: string): number => (thousandths.get(name) ?? 0) / 1000
+    const shown = ['cpus', 'mem', 'gpus'].filter((name) => name === 'cpus' || totalOf(name) > 0)
+    return this.words.series(shown.map((name) => this.amount(name, totalOf(name))))
   }
 
   /** `40 ms`, `0.4 s`, `7.1 s`: from 100 ms on, a duration is rounded to tenths of a second. */

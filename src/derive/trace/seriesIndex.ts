@@ -97,7 +97,7 @@ export function servingCountsAt(trace: TraceStore, series: Series, pointIndex: n
   return head && head.gone !== true ? { wanted: head.wanted, serving: head.serving ?? head.running } : null
 }
 
-/** The record since which all wanted instances of an app serve, or too few do; null if that is not so at `ordinal`. */
+/** The record since which `condition` has held for an app's serving instances; null if it does not at `ordinal`. */
 export function servingSince(
   trace: TraceStore,
   series: Series | undefined,

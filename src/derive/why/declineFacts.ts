@@ -1,8 +1,9 @@
 /**
- * Collects the facts (names and amounts) for the sentence that says why offers are declined, such as "2 CPUs needed,
- * agent-1 has 1.5". A misfit is one need that an agent does not meet. Misfits and facts hold printable text: depending
- * on the reason, `needed` is an amount ('2') or a list of ports ('80, 443'), roles or constraints, joined by ', '.
- * `fits` are the agents that the sentence is about, usually the active ones, while `search.agentFits` has all agents.
+ * Collects the facts for the sentence that says why offers are declined: "2 CPUs needed, agent-1 has 1.5". Their keys
+ * are public (see `WhyFacts`), and their values are text: `needed` is an amount ('2') or a list ('80, 443').
+ *
+ * An `AgentFit` is the result of trying the instance on one agent, and its misfits are the needs that the agent does
+ * not meet. `agents` are those that the sentence is about, usually the active ones; `search.agentFits` has them all.
  */
 import { constraintText, ordinaryMilli, insufficientScalars } from '#model/demand.ts'
 import { hostnamesAt } from '#model/marathon/hostnames.ts'
@@ -28,38 +29,43 @@ export const listsConstraint = (list: string, constraint: string): boolean =>
   `, ${list}, `.includes(`, ${constraint}, `)
 
 /** An example `agent` with what is `needed` and `offered` there, and further facts for a constraint or a shortage. */
-export function declineFacts(search: FitSearch, reason: NoMatchReason, fits: readonly AgentFit[]): WhyFacts {
-  const best = bestAgentFacts(reason, fits)
-  if (reason === 'UnfulfilledConstraint') {
-    // `needed` lists every constraint that excludes an agent with room, not only those of the best agent.
-    const { constraint } = jointShortageFacts(fits.filter(hasOneMisfit))
-    return { ...best, ...(constraint && { needed: constraint }), ...missingValueFacts(search) }
-  }
-  if (!reason.startsWith('Insufficient')) return best
-  const takenPort = reason === 'InsufficientPorts' ? takenPortFacts(fits, search) : null
+export function declineFacts(search: FitSearch, reason: NoMatchReason, agents: readonly AgentFit[]): WhyFacts {
+  if (reason.startsWith('Insufficient')) return shortageFacts(search, reason, agents)
+  const best = bestAgentFacts(reason, agents)
+  if (reason !== 'UnfulfilledConstraint') return best
+  // `needed` lists every constraint that excludes an agent with room, not only those of the best agent.
+  const { constraint } = jointShortageFacts(agents.filter(hasOneMisfit))
+  return { ...best, ...(constraint && { needed: constraint }), ...missingValueFacts(search) }
+}
+
+function shortageFacts(search: FitSearch, reason: NoMatchReason, agents: readonly AgentFit[]): WhyFacts {
+  const best = bestAgentFacts(reason, agents)
+  const takenPort = reason === 'InsufficientPorts' ? takenPortFacts(agents, search) : null
   // A taken port or a near miss is a better example, and replaces the agent and its amounts.
-  const facts = { ...best, ...(takenPort ?? nearMissFacts(reason, fits)) }
+  const example = { ...best, ...(takenPort ?? nearMissFacts(reason, agents)) }
   const scalar = insufficientResource(reason) // Undefined for ports.
-  // If an agent has enough of this resource, other needs rule it out. If none has, more may exist than is offered.
-  if (fits.some((fit) => !misfitFor(fit, reason))) Object.assign(facts, jointShortageFacts(fits))
-  else if (scalar && !best.disk) Object.assign(facts, withheldFacts(search, scalar, best.offered ?? '0'))
-  return { ...facts, ...(scalar && busyAgentFacts(search, fits)), ...unacceptedRoleFacts(search, fits) }
+  const hints = { ...(scalar && busyAgentFacts(search, agents)), ...unacceptedRoleFacts(search, agents) }
+  // If some agent has enough of this resource, it is only together with other needs that it rules out all agents.
+  if (agents.some((fit) => !misfitFor(fit, reason))) return { ...example, ...jointShortageFacts(agents), ...hints }
+  // No agent offers enough, but one may have more than it offers. We do not check that for ports or special disks.
+  const withheld = scalar && !best.disk ? withheldFacts(search, scalar, best.offered ?? '0') : {}
+  return { ...example, ...withheld, ...hints }
 }
 
 /** Of the agents declined for `reason`, the one that comes closest. `disk` is a missing disk's type: mount or path. */
-function bestAgentFacts(reason: NoMatchReason, fits: readonly AgentFit[]): WhyFacts {
+function bestAgentFacts(reason: NoMatchReason, agents: readonly AgentFit[]): WhyFacts {
   const amount = (fit: AgentFit): number => Number(misfitFor(fit, reason)?.offered) || 0
-  // For a scalar only its amount counts. Otherwise the agent that lacks the least overall wins a tie.
+  // The largest offer wins. If the reason is no scalar resource, a tie goes to the agent that lacks the least overall.
   const breakTie = insufficientResource(reason) ? () => 0 : byShortfall
-  const [best] = fits.filter((fit) => misfitFor(fit, reason)).sort((a, b) => amount(b) - amount(a) || breakTie(a, b))
+  const [best] = agents.filter((fit) => misfitFor(fit, reason)).sort((a, b) => amount(b) - amount(a) || breakTie(a, b))
   if (!best) return {}
   const { needed = '', offered = '', disk } = misfitFor(best, reason) ?? {}
   return { agent: best.snapshot.agent, needed, offered, ...(disk && { disk }) }
 }
 
 /** The closest agent among those that have enough of the missing resource. `near` is what that agent lacks instead. */
-function nearMissFacts(missing: NoMatchReason, fits: readonly AgentFit[]): WhyFacts | null {
-  const [closest] = fits
+function nearMissFacts(missing: NoMatchReason, agents: readonly AgentFit[]): WhyFacts | null {
+  const [closest] = agents
     .filter((fit) => !misfitFor(fit, missing) && !misfitFor(fit, 'UnfulfilledRole'))
     .sort(byShortfall)
   const misfit = closest && misfitsOf(closest)[0]
@@ -69,24 +75,24 @@ function nearMissFacts(missing: NoMatchReason, fits: readonly AgentFit[]): WhyFa
 }
 
 /** An agent that lacks only static ports, which it has, but which are in use. */
-function takenPortFacts(fits: readonly AgentFit[], { demand: { fixedPorts } }: FitSearch): WhyFacts | null {
+function takenPortFacts(agents: readonly AgentFit[], { demand: { fixedPorts } }: FitSearch): WhyFacts | null {
   const hasPorts = ({ snapshot }: AgentFit): boolean =>
     fixedPorts.every((port) => portRanges(snapshot.total).some(([low, high]) => low <= port && port <= high))
-  const found = fits.find((fit) => hasOneMisfit(fit) && misfitFor(fit, 'InsufficientPorts') && hasPorts(fit))
+  const found = agents.find((fit) => hasOneMisfit(fit) && misfitFor(fit, 'InsufficientPorts') && hasPorts(fit))
   if (!found || fixedPorts.length === 0) return null
   return { agent: found.snapshot.agent, needed: fixedPorts.join(', '), how: 'taken' }
 }
 
 /** `busy`: an agent that would have room without its running tasks. */
-function busyAgentFacts(search: FitSearch, fits: readonly AgentFit[]): WhyFacts {
+function busyAgentFacts(search: FitSearch, agents: readonly AgentFit[]): WhyFacts {
   const isLarge = ({ snapshot }: AgentFit): boolean => insufficientScalars(search.demand, snapshot.total).length === 0
-  const found = fits.find((fit) => isActive(fit) && isLarge(fit) && fitsWhenEmpty(search, fit))
+  const found = agents.find((fit) => isActive(fit) && isLarge(fit) && fitsWhenEmpty(search, fit))
   return found ? { busy: found.snapshot.agent } : {}
 }
 
 /** `unaccepted`: an agent on which the instance would fit if the app accepted the role of its resources. */
-function unacceptedRoleFacts({ misfitsOn, demand }: FitSearch, fits: readonly AgentFit[]): WhyFacts {
-  const found = fits.find(({ snapshot, ifOffersReturn: { free } }) => {
+function unacceptedRoleFacts({ misfitsOn, demand }: FitSearch, agents: readonly AgentFit[]): WhyFacts {
+  const found = agents.find(({ snapshot, ifOffersReturn: { free } }) => {
     const hasRefusedRole = free.some(({ role }) => demand.acceptedRoles?.includes(role) === false)
     return hasRefusedRole && misfitsOn(snapshot, free, acceptingAnyRole(demand)).length === 0
   })
@@ -97,11 +103,11 @@ function unacceptedRoleFacts({ misfitsOn, demand }: FitSearch, fits: readonly Ag
  * The fewest needs that together rule out all of these agents. If A lacks CPUs, B lacks memory and ports, and C only
  * fails a constraint, the result is `{ together: 'cpus:2;mem:2048', constraint: 'rack:IS:a' }`.
  */
-export function jointShortageFacts(fits: readonly AgentFit[]): WhyFacts {
+export function jointShortageFacts(agents: readonly AgentFit[]): WhyFacts {
   const shortages = new Map<string, Misfit>()
   const constraints = new Set<string>()
   // Greedy: agents with few misfits leave the least choice, so they come first.
-  for (const fit of fits.toSorted((a, b) => misfitsOf(a).length - misfitsOf(b).length)) {
+  for (const fit of agents.toSorted((a, b) => misfitsOf(a).length - misfitsOf(b).length)) {
     const isRuledOut = misfitsOf(fit).some(({ reason }) => shortages.has(reason))
     if (isRuledOut) continue
     const shortage = misfitsOf(fit).find(({ reason }) => reason.startsWith('Insufficient'))
@@ -117,7 +123,7 @@ export function jointShortageFacts(fits: readonly AgentFit[]): WhyFacts {
   }
 }
 
-/** `withheld`: an agent with more unused than the best offer. `reservedOn`: the same, if a reservation is the cause. */
+/** Names an agent (`withheld`) that has more of a resource unused than the best offer contains. */
 export function withheldFacts(search: FitSearch, resource: ScalarName, bestOffer: string): WhyFacts {
   // In thousandths, without revocable resources and mount or path disks.
   const amount = (resources: Resources): number => ordinaryMilli(resources, resource)
@@ -126,7 +132,7 @@ export function withheldFacts(search: FitSearch, resource: ScalarName, bestOffer
   const found = search.agentFits.find((fit) => unused(fit) > toMilli(Number(bestOffer)))
   if (!found) return {}
   const { agent, freeInAnyRole } = found.snapshot
-  // `free` is the part of `freeInAnyRole` that this framework may use, so neither side includes held offers.
+  // `free` is the part of `freeInAnyRole` that this framework may use, so the rest is reserved for other roles.
   const isReserved = isActive(found) && amount(freeInAnyRole) > amount(found.free)
   return { withheld: agent, ...(isReserved && { reservedOn: agent }) }
 }

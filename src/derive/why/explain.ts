@@ -1,7 +1,10 @@
 /**
- * Explains why an app or a framework (the subject) waits at a moment: the cause from `waitCause.ts`, and the evidence
- * for it. Used by the page and the command `explain`. An instance serves if it runs, is healthy and is ready.
- * `appState` is what the scheduler recorded about the app; it is null for batch tasks.
+ * Explains why an app or a framework (the subject) waits at a moment. `diagnose` returns only the cause: its code `why`
+ * and its details, the `facts`. `explain` adds the evidence, such as declined offers and filters.
+ *
+ * A `Workload` is the whole history of an app or a batch job. A `PendingWorkload` is what the subject has and lacks at
+ * one moment. Its `appState` is the scheduler's snapshot of the app, or null for batch tasks. An instance serves if it
+ * runs, is healthy and is ready.
  */
 import type { Explanation, Findings, Subject } from '#model/explanation.ts'
 import type { WhyFacts } from '#model/whyFacts.ts'
@@ -29,7 +32,6 @@ import type { Cause } from './cause.ts'
 /** A funnel is Marathon's statistic of how many offers each matching step has processed and declined. */
 const EMPTY_FUNNEL: readonly FunnelStep[] = NO_MATCH_REASONS.map((reason) => ({ reason, processed: 0, declined: 0 }))
 
-/** The cause of a wait without its evidence. */
 export type Diagnosis = Pick<Findings, 'why' | 'facts'>
 
 export function explain<S extends Subject>(moment: TraceMoment, subject: S): Explanation<S> {
@@ -37,18 +39,18 @@ export function explain<S extends Subject>(moment: TraceMoment, subject: S): Exp
   return { ...subject, ...(workload ? explainExisting(moment, workload) : explainMissing(moment, subject)) }
 }
 
-/** `why` and `facts` of `explain`, without the work of listing agents and filters. */
 export function diagnose(moment: TraceMoment, subject: Subject): Diagnosis {
   const workload = pendingWorkloadOf(moment, subject)
-  return workload ? assess(moment, workload).diagnosis : explainMissing(moment, subject)
+  return workload ? findCause(moment, workload).diagnosis : explainMissing(moment, subject)
 }
 
-/** As `diagnose`; of a batch framework only the tasks of one job count. Other kinds of frameworks get no cause. */
+/** Diagnoses one app or one batch job, whereas `diagnose` takes all jobs of a batch framework together. */
 export function diagnoseWorkload(moment: TraceMoment, { id, framework, kind }: Workload): Diagnosis {
   const spec = moment.scenario.frameworks.find((candidate) => candidate.id === framework)
-  if (spec?.kind === 'batch' && kind === 'job') return assess(moment, batchPendingWorkload(moment, spec, id)).diagnosis
+  if (spec?.kind === 'batch' && kind === 'job')
+    return findCause(moment, batchPendingWorkload(moment, spec, id)).diagnosis
   const app = appAt(moment.trace, framework, id, moment.ordinal)
-  return app ? assess(moment, appPendingWorkload(moment, app)).diagnosis : { why: null, facts: {} }
+  return app ? findCause(moment, appPendingWorkload(moment, app)).diagnosis : { why: null, facts: {} }
 }
 
 /** The subject with its instances; null if the app or the framework does not exist at that moment. */
@@ -64,8 +66,8 @@ export function pendingWorkloadOf(moment: TraceMoment, subject: Subject): Pendin
   return spec.kind === 'batch' ? batchPendingWorkload(moment, spec) : sumOfApps(moment, spec)
 }
 
-/** The cause is null if the workload does not wait. The search for room is null unless it waits for an offer. */
-function assess(moment: TraceMoment, workload: PendingWorkload) {
+/** `cause` is null if nothing waits. If an instance needs an offer, `search` says how well it fits on each agent. */
+function findCause(moment: TraceMoment, workload: PendingWorkload) {
   const { framework, appState, awaitingOffer, demand } = workload
   const waits = isWaiting(moment, framework, workload)
   const search = waits && awaitingOffer > 0 && demand ? makeFitSearch(moment, workload, demand) : null
@@ -88,9 +90,10 @@ function waitStartInHistory(moment: TraceMoment, { framework, appState }: Pendin
   return starts.length > 0 ? Math.min(...starts) : null
 }
 
-/** When a deployment got stuck on a stop. Otherwise the earlier of: too few instances serve, the cause begins. */
+/** For a wait that the history lacks: it began when too few instances served, or with its cause if that is older. */
 function estimatedWaitStart({ trace, ordinal, at }: TraceMoment, workload: PendingWorkload, cause: Cause): number {
   const { framework, appState, isStuck } = workload
+  // A deployment that only needs an old instance to stop counts as waiting once that has taken `STUCK_MS`.
   if (isStuck && appState?.stopSinceMs !== undefined) return appState.stopSinceMs + STUCK_MS
   const series = appState ? trace.series.get(appSeries(framework, appState.id)) : undefined
   const tooFewOrdinal = servingSince(trace, series, ordinal, 'tooFew')
@@ -100,7 +103,7 @@ function estimatedWaitStart({ trace, ordinal, at }: TraceMoment, workload: Pendi
 
 function explainExisting(moment: TraceMoment, workload: PendingWorkload): Findings {
   const { wanted, serving, runningNewest, runningOld, framework, roles, appState, kind, demand } = workload
-  const { cause, search, diagnosis } = assess(moment, workload)
+  const { cause, search, diagnosis } = findCause(moment, workload)
   const { offers = [] } = appState ?? {}
   // Only Marathon counts failures itself.
   const taskFailures = kind === 'marathon' ? null : taskFailuresAt(moment, framework, appState?.id)
@@ -127,7 +130,7 @@ function explainExisting(moment: TraceMoment, workload: PendingWorkload): Findin
     filters: agentsStartedBy(moment)
       .flatMap(({ id: agent }) => roles.flatMap((role) => filtersOn(moment, framework, role, agent)))
       .map(({ agent, role, untilMs }) => ({ agent, role, untilMs })),
-    asks: search && demand ? formatDemand(demand) : '',
+    asks: search && demand ? formatDemand(demand) : '', // The resources that one instance needs.
     agents: search ? bestFittingAgents(search, cause) : [],
   }
 }

@@ -44,7 +44,8 @@ export function demandOfMany(demand: Demand, count: number): Demand {
 /** The path and mount disks of each instance that finds some, up to `limit` instances. */
 export function disksTaken(demand: Demand, free: Resources, limit: number): readonly Resources[] {
   const perInstance: Resources[] = []
-  for (let rest = acceptedResources(demand, free); demand.disks.length > 0 && perInstance.length < limit;) {
+  let rest = acceptedResources(demand, free)
+  while (demand.disks.length > 0 && perInstance.length < limit) {
     const match = matchDisks(demand.disks, rest)
     if (!match.fits) break
     perInstance.push(match.taken)

@@ -23,7 +23,7 @@ const RANKS: Readonly<Partial<Record<FixKind, number>>> = {
 
 const rankOf = ({ label }: Change): number => RANKS[label.does] ?? 0
 
-/** False if a change only adds actions, because those begin at the time that the user asks about. */
+/** Whether a change's JSON Patch does more than append actions, which begin at the time that the user asks about. */
 function rewritesPast({ operations }: Change): boolean {
   return !operations.every(({ op, path }) => op === 'add' && /^\/actions(?:\/-)?$/.test(path))
 }

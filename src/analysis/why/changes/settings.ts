@@ -9,7 +9,7 @@ export interface AppSettings {
   readonly values: Fields
   /** Path at which a key's value last changed, or at which a new key would be set. */
   readonly pathOf: (key: string) => Path
-  /** Path of a pod's definition; absent for an app (`pod.ts`). */
+  /** Path of a pod's definition. Only `pod.ts` sets it. */
   readonly podPath?: Path
 }
 

@@ -1,10 +1,13 @@
 /**
- * Writes the summary of a chapter (an episode of a run) in which the instances of an app end by their own fault: "/web
- * keeps failing: exited with code 1". A step is one state in a task's history, and an ordinal is the index of a trace
- * record. `diagnoseAt` finds why the app lacks instances; `explainAt` adds an analysis of its failures.
+ * Writes the summary of a chapter (an episode of a run) in which the instances of an app fail. The summary's parts are:
  *
- * The summary's parts and their text keys: the short `result` (`brief.*`), the longer `statement` (`line.*`) with a
- * `remark` in parentheses, and a caption with a `headline` (`head.*`) and `sentences` (`tell.*`).
+ *     result      "4 failures: exited with code 1"            the short form
+ *     statement   "/web keeps failing: exited with code 1"    the title, followed by the `remark` in parentheses
+ *     headline    "/web keeps failing"                        the start of the caption, followed by the `sentences`
+ *
+ * The summary describes the app at `moment`. `cursor` is the index (ordinal) of the trace record at that moment, and a
+ * step is one state in a task's history. `diagnoseAt` finds why the app lacks instances, and `explainAt` also analyses
+ * its failures. Both are costly, so the parts that need them are functions, to be called on demand.
  */
 import { asList, listOf } from '#base/json.ts'
 import { insufficientScalars } from '#model/demand.ts'
@@ -35,13 +38,13 @@ export function describeFailing(context: WorkloadContext): WorkloadLineParts {
   const lastFailure = failures.at(-1) as TaskIncident
   const count = failures.length
   const cause = failureText(context, lastFailure)
-  const agent = findFaultyAgent(context, failures)
+  const faultyAgent = findFaultyAgent(context, failures)
   const commonParts = {
     outcome: 'failing',
     isTrouble: true,
     why: () => diagnoseAt(scan, workload, moment).why,
     sentences: () => [
-      agent && phrases.t('tell.oneAgent', { count, agent }) + phrases.words.gap + sameAgentText(context, lastFailure),
+      faultyAgent && faultyAgentText(context, lastFailure, count),
       ...lastFailureSentences(context, lastFailure),
       ...(count > 1 ? backoffSentences(context) : []),
     ],
@@ -56,13 +59,15 @@ export function describeFailing(context: WorkloadContext): WorkloadLineParts {
       remark: phrases.t('remark.times', { count }),
     }
   // More failures than instances means that a replacement has failed too.
-  const keepsFailing = agent !== null || count > counts.wanted
+  const keepsFailing = faultyAgent !== null || count > counts.wanted
   const key = keepsFailing ? 'failing' : 'failed'
   return {
     ...commonParts,
     result: phrases.t('brief.failures', { count, cause }),
     statement: (name) =>
-      agent ? phrases.t('line.failingOn', { name, agent, cause }) : phrases.t(`line.${key}`, { name, cause }),
+      faultyAgent
+        ? phrases.t('line.failingOn', { name, agent: faultyAgent, cause })
+        : phrases.t(`line.${key}`, { name, cause }),
     headline: (name) => phrases.t(`head.${key}`, { name }),
     remark: phrases.t('repeat.failures', { count }),
   }
@@ -84,8 +89,15 @@ function findFaultyAgent(context: WorkloadContext, failures: readonly TaskIncide
   return agent && analysis && !analysis.broken && isLaunchFailure(analysis.kind) ? agent : null
 }
 
-/** Why the launches keep going to one agent: a constraint, the lack of other offers, or the scheduler's choice. */
-function sameAgentText(context: WorkloadContext, { task }: TaskIncident): string {
+/** "All 4 failures are on agent-1", and why the launches keep going there. */
+function faultyAgentText(context: WorkloadContext, lastFailure: TaskIncident, count: number): string {
+  const { phrases } = context
+  const observation = phrases.t('tell.oneAgent', { count, agent: lastFailure.task.agent })
+  return observation + phrases.words.gap + placementReasonText(context, lastFailure)
+}
+
+/** Why a task went to its agent: a constraint, the lack of other fitting offers, or the scheduler's choice. */
+function placementReasonText(context: WorkloadContext, { task }: TaskIncident): string {
   const { scan, phrases, workload, events } = context
   const { agent, acceptOrdinal } = task
   const demand = demandAt(scan, workload, acceptOrdinal)
@@ -121,15 +133,18 @@ function lastFailureSentences(context: WorkloadContext, { task, ordinal }: TaskI
 }
 
 /** What comes next for a failing app, unless it is just the next launch. */
-function outlookText(context: WorkloadContext): string | false {
-  const { phrases, scan, workload, moment, isOver } = context
-  if (isOver) return false
+function outlookText(context: WorkloadContext): string | null {
+  const { phrases, scan, workload, moment, isOver: hasChapterEnded } = context
+  if (hasChapterEnded) return null
   const { why, facts } = diagnoseAt(scan, workload, moment)
+  // All instances run at the moment, though not for long enough to call the app recovered.
   if (why === null) return phrases.t('tell.upForNow')
-  const isBackoffRunning = why === 'Backoff' && facts.how !== 'over'
-  if (isBackoffRunning) return phrases.t('tell.nextLaunch', { at: phrases.timestamp(Number(facts['untilMs'])) })
-  const isWorthMentioning = isObstacle(why) || (isLaunchPhase(why) && why !== 'Starting')
-  return isWorthMentioning && whyText(phrases.words, why, facts, workload.framework)
+  const hasDelayPassed = facts.how === 'over'
+  if (why === 'Backoff' && !hasDelayPassed)
+    return phrases.t('tell.nextLaunch', { at: phrases.timestamp(Number(facts.untilMs)) })
+  // We mention what will not end by itself (an obstacle), and the slow phases of a launch, such as pulling an image.
+  const isSlowLaunchPhase = isLaunchPhase(why) && why !== 'Starting'
+  return isObstacle(why) || isSlowLaunchPhase ? whyText(phrases.words, why, facts, workload.framework) : null
 }
 
 /** Lists Marathon's launch delays and says how they grow. */

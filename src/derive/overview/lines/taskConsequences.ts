@@ -1,6 +1,7 @@
 /**
- * Describes what an action did to tasks ("2 instances of /web are unreachable"), from the events of its chapter in the
- * Overview. An ordinal is the index of a trace record, and `cursor` is the ordinal of the playback position.
+ * Describes what a user's action did to tasks: "2 instances of /web are unreachable". The Overview has a chapter for
+ * each action, and builds the chapter's summary from such consequences. This one comes from the status updates among
+ * the chapter's events. An ordinal is the index of a trace record, and `cursor` is that of the playback position.
  */
 import { isTerminal } from '#model/taskState.ts'
 import { hasDied } from '../../history/steps.ts'
@@ -22,7 +23,10 @@ interface StateChange {
   readonly update?: TrackedUpdate
 }
 
-/** The states in which the action has left tasks, as their schedulers were told: one consequence for all, or none. */
+/**
+ * Sums up the last state that the schedulers were told of each task. Returns a single consequence, or none if no task
+ * has changed. Its `text` has a clause for each state, its `headline` is the first clause, and `brief` is a few words.
+ */
 export function statusConsequences(context: LineContext): readonly Consequence[] {
   const { phrases } = context
   const latest = latestChanges(context)
@@ -59,9 +63,9 @@ function latestChanges(context: LineContext): StateChange[] {
   }
   // The kills of tasks that have returned after an outage are a consequence of their own.
   for (const task of tasksOf(killsOfReturnedTasks(events))) latestByTask.delete(task)
-  // If the fault has cut tasks off, the chapter already says that their agent is unreachable.
-  const hasCutOffTasks = chapter.losses.length > 0
-  return [...latestByTask.values()].filter(({ state }) => !(hasCutOffTasks && state === 'TASK_UNREACHABLE'))
+  const changes = [...latestByTask.values()]
+  // `losses` are the running tasks that the action has cut off. The summary already calls their agent unreachable.
+  return chapter.losses.length > 0 ? changes.filter(({ state }) => state !== 'TASK_UNREACHABLE') : changes
 }
 
 /** Null if the event tells the scheduler nothing new about a task. */
@@ -69,14 +73,17 @@ function stateChangeOf({ scan, cursor }: OverviewContext, event: ChapterEvent): 
   const { kind, task, update, messages } = event
   if (!task) return null
   // When the master removes a framework, it kills the tasks without sending any update.
-  if (kind === 'removedWith') return { task, state: 'TASK_KILLED', ordinal: event.ordinal }
+  const isRemovedWithFramework = kind === 'removedWith'
+  if (isRemovedWithFramework) return { task, state: 'TASK_KILLED', ordinal: event.ordinal }
   if (!update || !scan.isSentToScheduler(messages, cursor)) return null
-  // `confirm`: the master repeats a known state, as in a reconciliation. A repeated end is not due to this action.
-  const isNews = kind === 'status' || (kind === 'confirm' && !isTerminal(update.state))
-  if (!isNews) return null
-  // An old instance may return as running while an upgrade waits to kill it. We show it as being killed.
-  const awaitsKill = update.state === 'TASK_RUNNING' && endCauseOf(task, event.ordinal) === 'upgrade'
-  return { task, state: awaitsKill ? 'TASK_KILLING' : update.state, ordinal: event.ordinal, update }
+  // In a `confirm` event the master repeats a state that it already knew, as in a reconciliation. If that state is
+  // terminal, the task had ended before, and so not because of this action.
+  const confirmsLiveTask = kind === 'confirm' && !isTerminal(update.state)
+  if (kind !== 'status' && !confirmsLiveTask) return null
+  // An old instance may be reported as running although an upgrade is about to kill it. We show it as being killed.
+  const isStoppedByUpgrade = endCauseOf(task, event.ordinal) === 'upgrade'
+  const state = update.state === 'TASK_RUNNING' && isStoppedByUpgrade ? 'TASK_KILLING' : update.state
+  return { task, state, ordinal: event.ordinal, update }
 }
 
 /** One clause for each state. A single failed task also gets its cause. */

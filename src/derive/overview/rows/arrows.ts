@@ -1,8 +1,12 @@
 /**
- * Turns the messages of a row in the Overview's sequence diagram into arrows (`hops`) between lifelines (lanes). An
- * arrow's `step` is its number in the classic DC/OS diagram of a launch (`LAUNCH_STEP`), whose steps 9 to 12 are a
- * status update. `plan.events` are the row's events; their `messages` are ordinals, the indexes of trace records. Only
- * those up to the playback position, `cursor`, are drawn.
+ * Turns the messages of one row of the Overview's sequence diagram into arrows between lifelines (lanes). A message is
+ * given by its ordinal, the index of its trace record. Messages after the playback position (`cursor`) are not drawn.
+ *
+ * An arrow may carry a step number from the classic DC/OS diagram of a launch:
+ *
+ *     1 to 3    the scheduler subscribes, gets a first offer and declines it
+ *     4 to 8    an app is submitted, a second offer (5) is accepted (6), and the task travels to its executor
+ *     9 to 12   a status update travels back to the client
  */
 import { getOrAdd } from '#base/collections.ts'
 import type { LaneId, OverviewArrow, OverviewRow } from '../chapter.ts'
@@ -17,9 +21,9 @@ type Fate = OverviewArrow['fate']
 
 /** One arrow for each pair of lanes between which the row has sent messages so far. */
 export function arrowsOf(context: RowContext): readonly OverviewArrow[] {
-  const { scan, cursor, kind, plan } = context
+  const { scan, cursor, plan } = context
   // A repeated failure has messages, but is drawn as a note without arrows.
-  if (kind === 'failedAgain') return []
+  if (plan.kind === 'failedAgain') return []
   const laneCache = new Map<string, LaneId>()
   const laneOf = (component: string) => getOrAdd(laneCache, component, () => overviewLaneOf(context, component))
   const arrows = new Map<string, OverviewArrow>()
@@ -32,10 +36,11 @@ export function arrowsOf(context: RowContext): readonly OverviewArrow[] {
   return [...arrows.values()]
 }
 
+/** Each framework has its own lane, while all agents share one lane, and so do all executors. */
 export function overviewLaneOf({ scan }: OverviewContext, component: string): LaneId {
-  const { kind, id } = linkEndOf(scan, component)
-  if (kind === 'framework') return `framework:${id}`
-  if (kind !== 'agent') return kind
+  const host = linkEndOf(scan, component)
+  if (host.kind === 'framework') return `framework:${host.id}`
+  if (host.kind === 'master' || host.kind === 'client') return host.kind
   // `updates` is the agent's status update manager.
   return ['agent', 'updates'].includes(scan.role(component)) ? 'agents' : 'executors'
 }
@@ -46,14 +51,20 @@ function combinedFate(a: Fate, b: Fate): Fate {
   return a === 'lost' || b === 'lost' ? 'lost' : 'arrived'
 }
 
-function stepNumber({ scan, chapter, kind }: RowContext, sentOrdinal: number): number | null {
-  if (EVENT_TRAITS[kind].subjectKind === 'message') return null // A lost, late or duplicated message is no step.
-  // The classic diagram has two offers. Only the cluster's start shows the first, so other offers count as the second.
-  if (kind === 'offer' && chapter.origin !== 'start') return LAUNCH_STEP.offer
+function stepNumber({ scan, chapter, plan }: RowContext, sentOrdinal: number): number | null {
+  // A row about a message itself says that it was lost, delayed or duplicated, which is no step of a launch.
+  if (EVENT_TRAITS[plan.kind].subjectKind === 'message') return null
+  // Steps 1 to 3 belong to the chapter about the cluster's start. In any other chapter, an offer is step 5.
+  if (plan.kind === 'offer' && chapter.origin !== 'start') return LAUNCH_STEP.offer
   return scan.trace.stepOf(sentOrdinal) || null // 0 for a message that is no step of a launch.
 }
 
-/** Hides steps that go back in a launch, and updates before any launch: 9, 5, 6, 5, 9, 5 becomes –, 5, 6, –, 9, 5. */
+/**
+ * Removes the step numbers that would confuse a reader who follows a launch from top to bottom:
+ * - all of them, unless the chapter is about an app or job (`workload`), the cluster's start, or offers;
+ * - that of a status update, if no row above it has shown a step of a launch;
+ * - one that goes backwards within a launch, such as another offer (5) right after the ACCEPT (6).
+ */
 export function hideUnorderedStepNumbers(rows: readonly OverviewRow[], chapter: ChapterLog): readonly OverviewRow[] {
   const mayShowLaunch = chapter.workload !== null || chapter.origin === 'start' || chapter.kind === 'offer'
   let hasLaunchBegun = false
@@ -63,7 +74,7 @@ export function hideUnorderedStepNumbers(rows: readonly OverviewRow[], chapter: 
     if (step === null) return row
     const isStatusUpdate = step >= LAUNCH_STEP.updateToAgent
     const isInOrder = isStatusUpdate ? hasLaunchBegun : step >= minNextStep
-    if (!mayShowLaunch || !isInOrder) return { ...row, hops: row.hops.map((hop) => ({ ...hop, step: null })) }
+    if (!mayShowLaunch || !isInOrder) return { ...row, hops: row.hops.map((arrow) => ({ ...arrow, step: null })) }
     hasLaunchBegun = true
     // After a status update the next launch may begin.
     minNextStep = isStatusUpdate ? 0 : step

@@ -1,10 +1,13 @@
 /**
- * Explains why a scheduler declined offers, for a row of the Overview's diagram. A round is one offers message and the
- * answers to it. An ordinal is the index of a trace record. The row's events (`plan.events`) have one round each.
+ * Explains why a scheduler declined offers, for a row of the Overview's diagram. The offers are grouped by reason, and
+ * the row's label depends on the number of groups:
  *
- * The kinds of `DeclineReason` are `idle` (nothing is left to launch), `backoff`, and `misfit`, whose `reason` names
- * the need that the offer does not meet. The texts `lack.*` are brief reasons, and `no.*` full ones. `hidesCauses` is
- * set in an exercise in which the user must find the reason.
+ *     one     declines agent-1: it offers 1 CPU, /api needs 2 CPUs
+ *     two     declines agent-1 (too few CPUs), agent-2 (not needed)
+ *     more    declines 5 agents: too few CPUs, launch delayed, not needed
+ *
+ * Each event of the row has a `round`, which is one offers message and its answers. An ordinal is the index of a trace
+ * record. `hidesCauses` is set in an exercise in which the user must find the reason.
  */
 import { getOrAdd } from '#base/collections.ts'
 import { ARROW_TEXTS } from '#content/locales/features/arrows.ts'
@@ -17,8 +20,10 @@ import { type RowContext, type RowTexts, rowTexts } from './rowTexts.ts'
 
 /** Mesos' filter if a DECLINE names none. */
 const DEFAULT_REFUSE_S = 5
-/** The label pairs exactly this many reasons with their agents, and the caption details at most this many. */
-const DETAILED_REASONS = 2
+const MAX_REASONS_IN_CAPTION = 2
+
+/** An offer that does not meet a need of the app. Its `reason` names that need, such as `InsufficientCpus`. */
+type Misfit = Extract<DeclineReason, { kind: 'misfit' }>
 
 /** Declined offers with the same reason. */
 interface DeclineGroup {
@@ -29,7 +34,6 @@ interface DeclineGroup {
   readonly full: string
 }
 
-/** The label has one reason in full, two reasons each with its agents, or else a brief list of all reasons. */
 export function declineRow(context: RowContext): RowTexts {
   const { phrases, firstEvent } = context
   const round = firstEvent.round as OfferRound
@@ -39,17 +43,30 @@ export function declineRow(context: RowContext): RowTexts {
   const briefs = groups.map(({ brief }) => brief)
   const reason = groups.length === 1 ? (groups[0]?.full ?? '') : phrases.words.series(briefs)
   const params = { scheduler, agents: phrases.agents(agents), reason }
-  const details = groups.map((group) => phrases.sentence(phrases.withDetail(phrases.agents(group.agents), group.full)))
-  const filterText = filterSentence(context, scheduler)
-  const sentences = groups.length > 1 ? [...details.slice(0, DETAILED_REASONS), filterText] : [filterText]
-  const shortLabel = phrases.t('short.decline', { reason: briefs[0] ?? '' })
-  const texts = { ...rowTexts(phrases, 'decline', params, sentences), shortLabel, agents }
-  if (groups.length !== DETAILED_REASONS) return texts
-  // `offer.part` only pairs agents with a text, which here is a reason.
-  const reasonsWithAgents = groups.map((group) =>
-    phrases.t('offer.part', { agent: phrases.agents(group.agents), amount: group.brief }),
+  const sentences = [...reasonSentences(context, groups), filterSentence(context, scheduler)]
+  const texts = rowTexts(phrases, 'decline', params, sentences)
+  return {
+    ...texts,
+    label: groups.length === 2 ? labelByAgents(context, groups) : texts.label,
+    shortLabel: phrases.t('short.decline', { reason: briefs[0] ?? '' }),
+    agents,
+  }
+}
+
+function labelByAgents({ phrases }: RowContext, groups: readonly DeclineGroup[]): string {
+  // We borrow the text "{agent} ({amount})" of an offer's row, because it has each language's parentheses.
+  const parts = groups.map(({ agents, brief }) =>
+    phrases.t('offer.part', { agent: phrases.agents(agents), amount: brief }),
   )
-  return { ...texts, label: phrases.t('row.declineEach', { list: phrases.words.series(reasonsWithAgents) }) }
+  return phrases.t('row.declineEach', { list: phrases.words.series(parts) })
+}
+
+/** The full reasons, for the row's caption. A single one is left out, because the label already has it in full. */
+function reasonSentences({ phrases }: RowContext, groups: readonly DeclineGroup[]): readonly string[] {
+  if (groups.length === 1) return []
+  return groups
+    .slice(0, MAX_REASONS_IN_CAPTION)
+    .map(({ agents, full }) => phrases.sentence(phrases.withDetail(phrases.agents(agents), full)))
 }
 
 /** Says for how long the declined resources will not be offered again. */
@@ -64,12 +81,14 @@ function groupDeclinesByReason(context: RowContext): readonly DeclineGroup[] {
   const { scan, plan } = context
   const { workload } = context.chapter
   const groups = new Map<string, { agents: string[]; reasons: (DeclineReason | null)[] }>()
-  for (const { round, messages: declineOrdinals, ordinal } of plan.events) {
+  for (const { round, messages: declineCalls, ordinal } of plan.events) {
     if (!round) continue
     const waitingWorkload = workload ? { id: workload.id, demand: demandAt(scan, workload, ordinal) } : undefined
     const reasonFor = declineReasonFinder(scan.runAt(ordinal), round.framework, waitingWorkload)
-    for (const offer of round.declinedOffers(declineOrdinals.length)) {
+    // A round may be answered by several DECLINE calls. We take the offers of as many calls as the event has.
+    for (const offer of round.declinedOffers(declineCalls.length)) {
       const reason = reasonFor(offer)
+      // Misfits get a group for each unmet need, unless the user has to find the cause.
       const isSplitByNeed = reason?.kind === 'misfit' && !context.phrases.words.hidesCauses
       const key = isSplitByNeed ? reason.reason : (reason?.kind ?? '')
       const group = getOrAdd(groups, key, () => ({ agents: [], reasons: [] }))
@@ -83,10 +102,13 @@ function groupDeclinesByReason(context: RowContext): readonly DeclineGroup[] {
 }
 
 /** Describes one group. Its reasons, one per offer, are of one kind, so the first one chooses the text. */
-function describeReasons({ phrases, chapter: { workload } }: RowContext, reasons: readonly (DeclineReason | null)[]) {
+function describeReasons(context: RowContext, reasons: readonly (DeclineReason | null)[]) {
+  const { phrases } = context
+  const { workload } = context.chapter
   const [first] = reasons
   const briefOnly = (brief: string) => ({ brief, full: brief })
-  if (!first) return briefOnly(phrases.t('lack.other'))
+  if (!first) return briefOnly(phrases.t('lack.other')) // The reason is unknown.
+  // Nothing waits for an offer: "not needed" in the chapter of an app or job, otherwise "nothing to run".
   if (first.kind === 'idle') return briefOnly(phrases.t(workload ? 'lack.placed' : 'lack.idle'))
   if (phrases.words.hidesCauses) return briefOnly(phrases.t('why.hidden'))
   const workloadName = workload ? phrases.nameOf(workload) : first.subject
@@ -94,14 +116,19 @@ function describeReasons({ phrases, chapter: { workload } }: RowContext, reasons
     return { brief: phrases.t('lack.backoff'), full: phrases.t('no.backoff', { name: workloadName }) }
   const name = first.isOldVersion ? phrases.t('no.oldVersion', { name: workloadName }) : workloadName
   const brief = ARROW_TEXTS[phrases.words.lang][first.reason]
-  const resource = insufficientResource(first.reason)
-  if (resource === undefined) return { brief, full: phrases.tOrEmpty(`no.${first.reason}`, { name }) || brief }
-  // A lack of CPUs, memory or the like compares the need with the group's largest offer.
-  const amounts = reasons.map((reason) => (reason?.kind === 'misfit' ? Number(reason.offered ?? 0) : 0))
-  const largestOffer = amounts.reduce((a, b) => Math.max(a, b))
-  const params = { name, count: reasons.length, needed: phrases.amount(resource, Number(first.needed)) }
-  if (largestOffer === 0 && resource === 'cpus') return { brief, full: phrases.t('no.cpus', params) }
-  return { brief, full: phrases.t('no.short', { ...params, offered: phrases.amount(resource, largestOffer) }) }
+  const misfits = reasons.filter((reason) => reason?.kind === 'misfit')
+  return { brief, full: misfitText(context, name, misfits) || brief }
+}
+
+/** Compares what the app `name` needs with the largest offer. Other needs than amounts have a fixed text, or ''. */
+function misfitText({ phrases }: RowContext, name: string, misfits: readonly Misfit[]): string {
+  const { reason, needed } = misfits[0] as Misfit
+  const resource = insufficientResource(reason)
+  if (resource === undefined) return phrases.tOrEmpty(`no.${reason}`, { name })
+  const largestOffer = misfits.reduce((largest, { offered }) => Math.max(largest, Number(offered ?? 0)), 0)
+  const params = { name, count: misfits.length, needed: phrases.amount(resource, Number(needed)) }
+  if (largestOffer === 0 && resource === 'cpus') return phrases.t('no.cpus', params) // "it offers no CPUs, …"
+  return phrases.t('no.short', { ...params, offered: phrases.amount(resource, largestOffer) })
 }
 
 export function refuseMs({ scan }: OverviewContext, declineOrdinal: number): number {

@@ -17,13 +17,11 @@ import { planRows, type RowPlan } from './plan.ts'
 import { loopFrameOf } from './repeats.ts'
 import type { RowContext } from './rowTexts.ts'
 
-/** Sorts the rows by `completeOrdinal`: the record at which a row's messages have arrived, or Infinity until then. */
+/** The rows in the order in which their messages arrive. Rows with messages still in flight come last. */
 export function buildChapterRows(context: OverviewContext): readonly OverviewRow[] {
   const { scan, cursor, chapter } = context
   const plans = planRows(scan, chapter, cursor)
-  const completeOrdinals = new Map(completionsOf(scan, plans).map((row) => [row.id, row.completeOrdinal]))
-  // A row may look complete at the cursor, but gain events later. So `stopsOfChapter`, which sees them all, wins.
-  for (const row of stopsOfChapter(scan, chapter).rows) completeOrdinals.set(row.id, row.completeOrdinal)
+  const completeOrdinals = completeOrdinalsByPlanId(context, plans)
   const rows = plans.flatMap((plan) => {
     const completeOrdinal = completeOrdinals.get(plan.id) as number
     const { kind, events } = plan
@@ -34,12 +32,23 @@ export function buildChapterRows(context: OverviewContext): readonly OverviewRow
   return hideUnorderedStepNumbers(rows, chapter)
 }
 
+/**
+ * The record at which each row is complete, because all its messages have arrived. The plans know only the events up to
+ * the cursor: a row for three launches would look complete after the first. So we prefer the row as it is in the whole
+ * trace, and use the plan only if the whole trace has no such row.
+ */
+function completeOrdinalsByPlanId({ scan, chapter }: OverviewContext, plans: readonly RowPlan[]) {
+  const rowsAtCursor = completionsOf(scan, plans)
+  const rowsOfWholeTrace = stopsOfChapter(scan, chapter).rows
+  return new Map([...rowsAtCursor, ...rowsOfWholeTrace].map((row) => [row.id, row.completeOrdinal]))
+}
+
 /** Usually one row. An offer may be split into a row per agent, of which the last keeps the plan's id. */
 function rowsOfPlan(context: RowContext, allPlans: readonly RowPlan[], completeOrdinal: number): OverviewRow[] {
   const { phrases, cursor, chapter, plan, tasks } = context
   const arrows = arrowsOf(context)
   const hasLostMessage = arrows.some(({ fate }) => fate === 'lost')
-  // `folded` are repetitions of the row's events, which `repeat` sums up: "5 times".
+  // The row also stands for the `folded` events, which repeat its own and get no rows.
   const records = [...plan.events, ...plan.folded].flatMap((event) => recordsOfEvent(event, cursor))
   const commonFields = {
     shape: shapeOf(context, arrows),
@@ -48,12 +57,12 @@ function rowsOfPlan(context: RowContext, allPlans: readonly RowPlan[], completeO
     owner: ownerOfRow(context),
     tasks: tasks.map(({ id }) => id),
     records: unique(records).sort((a, b) => a - b),
-    repeat: loopFrameOf(context, allPlans),
+    repeat: loopFrameOf(context, allPlans), // A frame around the row that counts the folded events: "3 more".
   }
   const id = `${chapter.id}/${plan.id}`
   return describeRow(context).map((texts, index, allTexts) => ({
     ...commonFields,
-    ...texts.allocatorOrder, // Only for a row about the frameworks' DRF order.
+    ...texts.allocatorOrder, // Adds the DRF `order` and `stage` to an offer for which frameworks compete.
     id: index === allTexts.length - 1 ? id : `${id}/${index}`,
     label: texts.label,
     shortLabel: phrases.truncateLabel(texts.shortLabel || texts.label),

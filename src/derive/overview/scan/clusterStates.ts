@@ -65,7 +65,8 @@ function scanFrameworkState(scan: Scan, ordinal: number, framework: string, { ol
     const isFirstSubscription = oldState === 'absent'
     if (!isFirstSubscription) showIfExplained(scan, cause, { ordinal, kind, subject: framework })
   } else {
-    // A join, a suppress or a revive (kind `other`) ends no connection, but an arbitrary call of the scheduler API may.
+    // A chapter of the kind `other`, such as a join or a SUPPRESS, cannot explain why the framework has left. The
+    // exception is the action `call`, which can send any call of the scheduler API.
     const isExplained = cause && (cause.kind !== 'other' || cause.action?.do === 'call')
     const chapter = isExplained ? cause : openDepartureChapter(scan, ordinal, 'framework', framework)
     showIfExplained(scan, chapter, { ordinal, kind, subject: framework })

@@ -1,8 +1,12 @@
 /**
- * Watches the workloads (apps) whose Overview chapter has ended, and begins a new chapter if one does not stay as it
- * was: its instance counts change without a request, as in a group's rollback, or its deployment hangs. An ordinal is
- * the index of a trace record. While the trace is read, `progress.ts` reports to the `on…` methods, and now and then
- * calls `beginChapters` with a `ProgressCheck`: the record being read (`scanOrdinal`), and the `moment` to judge.
+ * Watches the workloads (apps) whose Overview chapter has ended, for example with "3 of 3 running". Usually the user's
+ * next request begins the next chapter. This module begins one in two cases without a request:
+ *
+ * - The app is rescaled or lacks instances, as in the rollback of its group.
+ * - All its instances run, but its deployment hangs.
+ *
+ * `progress.ts` reads the trace, reports to the `on…` methods, and calls `beginChapters` once per simulated second and
+ * at the end of the run. An ordinal is the index of a trace record; `scanOrdinal` is that of the record being read.
  */
 import { countsAt, hasTooFewRunning } from '../facts.ts'
 import { beginNextChapter } from './chapters.ts'
@@ -29,7 +33,8 @@ export class FinishedWorkloads {
     for (const workload of this.stillDeploying) {
       const end = workload.currentChapter?.end
       const isDeploying = countsAt(workload, check.moment.ordinal)?.deploying
-      if (end?.state === 'running' && isDeploying) recordHangingDeployment(check, workload, end)
+      const endedWithAllRunning = end?.state === 'running'
+      if (endedWithAllRunning && isDeploying) recordHangingDeployment(check, workload, end)
       else this.stillDeploying.delete(workload)
     }
   }
@@ -37,11 +42,14 @@ export class FinishedWorkloads {
 
 function beginIfChanged({ scan, scanOrdinal }: ProgressCheck, workload: WorkloadLog, changeOrdinal: number): void {
   const end = workload.currentChapter?.end
-  const hasUnansweredRequest = workload.unansweredChapter !== null
-  if (!end || hasUnansweredRequest) return
-  const previousOrdinal = scanOrdinal - 1
-  const isRescaled = countsAt(workload, previousOrdinal)?.wanted !== countsAt(workload, end.ordinal)?.wanted
-  if (!isRescaled && !hasTooFewRunning(workload, previousOrdinal)) return
+  if (!end) return
+  // A request that Marathon has yet to answer already has a chapter, which will tell of the change.
+  if (workload.unansweredChapter) return
+  // The periodic check runs before the current record is processed.
+  const lastReadOrdinal = scanOrdinal - 1
+  const isRescaled = countsAt(workload, lastReadOrdinal)?.wanted !== countsAt(workload, end.ordinal)?.wanted
+  if (!isRescaled && !hasTooFewRunning(workload, lastReadOrdinal)) return
+  // The new chapter is backdated to the change, but must not overlap the previous chapter.
   const firstOrdinal = Math.max(changeOrdinal, end.ordinal + 1)
   // `demand`: the scheduler wants tasks without a request.
   const chapter = beginNextChapter(scan, workload, scanOrdinal, { origin: 'demand', firstOrdinal })

@@ -43,7 +43,7 @@ function showIfFault(scan: Scan, chapter: ChapterLog | null, event: NewEvent): v
 function scanLostCheck(scan: Scan, ordinal: number, taskId: string): void {
   const task = scan.history.tasksWithId(taskId, ordinal).findLast((candidate) => !hasEnded(candidate, ordinal))
   const chapter = chapterOfLink(scan, scan.senderOf(ordinal), task?.agent ?? scan.receiverOf(ordinal))
-  if (!chapter) return
+  if (!chapter) return // Saves decoding the message.
   const checkId = String(fieldOf(scan.trace.body(scan.sentOrdinalOf(ordinal)), 'check'))
   const kind = checkId.includes('/readiness:') ? 'readinessProbe' : 'probe'
   showIfFault(scan, chapter, { ordinal, kind, subject: task?.agent ?? '' })

@@ -1,7 +1,9 @@
 /**
- * What one pass over a trace collects for the Overview, which tells a run as chapters: one cause and its outcome each.
- * An ordinal is the index of a trace record, and a message is given by the ordinal at which it is sent. Lists only
- * grow, in ordinal order. `Task` and `Workload` (an app or job) come from the run's history (../../history).
+ * The types of the scan, the single pass over a trace that sorts its records into the Overview's chapters. A chapter is
+ * one cause and its outcome, such as "Scale /web to 5" and all that follows until five instances run.
+ *
+ * An ordinal is the index of a trace record, and a message is given by the ordinal at which it is sent. A workload is
+ * an app or a batch job. All lists are in ordinal order, and only grow.
  */
 import type { ActionName } from '#model/actions/actions.ts'
 import type { Why } from '#model/explanation.ts'
@@ -23,11 +25,16 @@ export interface ActionBody {
   readonly [key: string]: unknown
 }
 
-/** One kind of task of a batch job. */
+/** A set of equal tasks that is submitted as part of a batch job. */
 export interface JobPart {
   readonly spec: TaskSpec
-  /** Null until the scheduler receives the submission; then the tasks' history, and the record of the receipt. */
-  received: { readonly history: Workload; readonly ordinal: number } | null
+  /** Null until the submission reaches the scheduler. */
+  received: {
+    /** What happens to these tasks during the run. */
+    readonly history: Workload
+    /** The record at which the scheduler received them. */
+    readonly ordinal: number
+  } | null
 }
 
 /** One message on the way of a status update, by its receiver. */
@@ -50,7 +57,10 @@ export interface ChapterEvent {
   readonly kind: EventKind
   /** The ordinals of its messages. Empty for an event within one component. */
   readonly messages: readonly number[]
-  /** Set if the playback's Next button stops for this event in another chapter, or nowhere. */
+  /**
+   * The playback's Next button stops at every event without this flag. An offer that is shown in three chapters, for
+   * example, has the flag in two of them, so that the user is stopped only once.
+   */
   readonly isSkippedByNext: boolean
   /** The agent, framework or message that it is about. */
   readonly subject?: string
@@ -58,22 +68,26 @@ export interface ChapterEvent {
   readonly update?: TrackedUpdate
   /** The offers message that it sends or answers. */
   readonly round?: OfferRound
-  /** The earlier record that it refers to: the start of a wait, or the request that changed the app's whole group. */
+  /**
+   * For an event that reports a wait, the record at which the wait began. For a `member` event, which says that an app
+   * is changed along with its group, the first record of the group's chapter.
+   */
   readonly sinceOrdinal?: number
 }
 
 export type NewEvent = Omit<ChapterEvent, 'messages' | 'isSkippedByNext'> & Partial<ChapterEvent>
 
-/**
- * What begins a chapter, besides the start of the run and an action:
- *
- * - `demand`: a scheduler wants tasks without a request
- * - `loss`: a running workload loses a task
- * - `sequel`: a workload's wait or crash loop is over, or has another cause
- * - `join`, `leave`: an agent or a framework comes or goes
- * - `contest`, `idle`: frameworks compete for offers, which one of them can use (`contest`) or none (`idle`)
- */
-export type ChapterOrigin = 'start' | 'action' | 'demand' | 'loss' | 'sequel' | 'join' | 'leave' | 'contest' | 'idle'
+/** What begins a chapter. */
+export type ChapterOrigin =
+  | 'start' // The run starts.
+  | 'action' // The user does something.
+  | 'demand' // A scheduler wants tasks although the user has not asked for any.
+  | 'loss' // A running workload loses a task.
+  | 'sequel' // A workload's story takes a turn: its wait or crash loop ends, or it now waits for another reason.
+  | 'join' // An agent or a framework joins the cluster.
+  | 'leave' // An agent or a framework leaves it.
+  | 'contest' // Frameworks compete for offers that one of them can use.
+  | 'idle' // Offers go round among frameworks of which none can use them.
 
 /** A time, together with the record that is the newest at that time. */
 export interface Moment {
@@ -81,9 +95,13 @@ export interface Moment {
   readonly atMs: number
 }
 
-/** The moment that a finished chapter's summary describes. `interrupted`: the next chapter began before an outcome. */
+/** The moment that a finished chapter's summary describes. */
 export interface ChapterEnd extends Moment {
-  readonly state: 'running' | 'stopped' | 'ended' | 'interrupted'
+  readonly state:
+    | 'running' // All wanted instances run.
+    | 'stopped' // An app that wants no instances has none left.
+    | 'ended' // All tasks of a batch job have ended.
+    | 'interrupted' // The next chapter began before any of these outcomes.
 }
 
 /** The failure or loss of a task. */
@@ -98,6 +116,7 @@ export interface RecordedWait {
   /** The numbers and names for the text about the cause. */
   readonly facts: WhyFacts
   readonly diagnosedAt: Moment
+  /** Playback hides the cause before this record, so that it does not reveal the future. */
   readonly visibleFromOrdinal: number
 }
 
@@ -109,9 +128,12 @@ export interface WorkloadChapter extends ChapterLog {
 /** The input when the scan checks whether workloads have reached their outcome, or why they wait. */
 export interface ProgressCheck {
   readonly scan: Scan
-  /** The record being read, from which on the conclusions are visible in playback. */
+  /** The record that the scan has reached. Playback shows the check's conclusions from this record on. */
   readonly scanOrdinal: number
-  /** The moment that is judged: that of the record, or the one just before it. */
+  /**
+   * The moment whose state is checked. It is that of `scanOrdinal` if the check is about that record's effect. It is
+   * just before if the record must not count yet, as when we ask why an app waited until an action freed it.
+   */
   readonly moment: Moment
   readonly isEndOfRun: boolean
 }
