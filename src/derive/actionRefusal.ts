@@ -32,7 +32,8 @@ function errorResponse(trace: TraceStore, action: number): Refusal | null {
     if (trace.typeOf(i) !== 'sent' || trace.toAt(i) !== 'client') continue
     // A response is named after its HTTP status; any other name gives NaN.
     const status = Number(trace.nameAt(i))
-    if (!(status >= 400) || !isCausedBy(trace, i, action)) continue
+    const isError = status >= 400
+    if (!isError || !isCausedBy(trace, i, action)) continue
     const { message = '', details = [] } = (trace.body(i) as { readonly body?: ErrorBody }).body ?? {}
     const reasons = details.map(({ path, errors, message: own }) => `${path}: ${errors?.join(', ') ?? own}`)
     return { status, reasons: [message, ...reasons].filter((reason) => reason !== '') }
@@ -43,8 +44,8 @@ function errorResponse(trace: TraceStore, action: number): Refusal | null {
 /** The refusal of the last action of a kind at a time; null if it was carried out, or is not in the trace. */
 export function refusalOfAction(trace: TraceStore, name: string, atMs: number): Refusal | null {
   let ordinal = trace.ordinalAt(atMs)
-  const isAction = (): boolean => trace.typeOf(ordinal) === 'action' && trace.nameAt(ordinal) === name
-  while (trace.at[ordinal] === atMs && !isAction()) ordinal -= 1
+  const isAction = (i: number): boolean => trace.typeOf(i) === 'action' && trace.nameAt(i) === name
+  while (trace.at[ordinal] === atMs && !isAction(ordinal)) ordinal -= 1
   if (trace.at[ordinal] !== atMs) return null
   const impossible = refusalAt(trace, ordinal)
   return impossible === null ? errorResponse(trace, ordinal) : { status: null, reasons: [impossible] }

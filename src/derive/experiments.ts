@@ -127,8 +127,9 @@ function isStableApp({ kind, counts }: Workload, ordinal: number): boolean {
   return kind === 'app' && now !== undefined && now.wanted > 0 && now.running >= now.wanted && !now.deploying
 }
 
-/** Whether the run has had an action of the experiment's kind. `possibleExperiments` checks the two exceptions. */
+/** Whether the run has had an action of the experiment's kind. */
 function wasTried(moment: TraceMoment, experiment: Experiment): boolean {
+  // `possibleExperiments` already omits these two once there is a second framework, or after a rollback.
   if (experiment.kind === 'addFramework' || experiment.kind === 'brokenVersion') return false
   return stepsUntil(historyOf(moment).actions, moment.ordinal).some(({ action }) => action.do === experiment.action.do)
 }

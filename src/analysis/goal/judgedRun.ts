@@ -46,7 +46,7 @@ export function* simulateForJudging(scenario: Scenario, endMs: number): Generato
   let hasMore = true
   while (hasMore) {
     const eventLimit = run.events + EVENTS_PER_SLICE
-    // A slice with fewer events than its limit has reached `endMs`.
+    // `advance` returns false once the run has halted. A slice with fewer events than its limit has reached `endMs`.
     hasMore = run.advance({ untilMs: endMs, events: EVENTS_PER_SLICE }) && run.events === eventLimit
     trace.append(run.takeChunk())
     if (trace.count > MAX_RECORDS) return null

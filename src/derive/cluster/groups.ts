@@ -30,16 +30,16 @@ function sizeKey({ total }: AgentView): string {
   return getOrAdd(sizeKeys, total, () => `${total.cpus} ${total.mem} ${total.gpus}`)
 }
 
-/** The most common sizes first; within a size, agents in trouble first. */
+/** The most common sizes first; within a size, agents in trouble first, and then the fullest. */
 export function groupAgents(agents: readonly AgentView[]): readonly AgentGroup[] {
   const sizes = [...group(agents, sizeKey).values()].sort((a, b) => b.length - a.length)
-  const classes = [
-    ...sizes.slice(0, MAX_SIZES).map((same) => ({ same, size: same[0]?.total ?? null })),
-    { same: sizes.slice(MAX_SIZES).flat(), size: null },
+  const sizeClasses = [
+    ...sizes.slice(0, MAX_SIZES).map((ofSize) => ({ ofSize, size: ofSize[0]?.total ?? null })),
+    { ofSize: sizes.slice(MAX_SIZES).flat(), size: null },
   ]
   const rank = ({ status, load }: AgentGroup): number => (status === 'active' ? LOADS.length : 0) + LOADS.indexOf(load)
-  return classes.flatMap(({ same, size }, index) =>
-    flatGroup(same, ({ status }) => status, loadOf)
+  return sizeClasses.flatMap(({ ofSize, size }, index) =>
+    flatGroup(ofSize, ({ status }) => status, loadOf)
       .map(([status, load, members]): AgentGroup => ({
         key: `${index} ${status} ${load}`,
         status,

@@ -1,6 +1,6 @@
 /**
- * The tasks on an agent at a moment of the run, and what the agent is doing for them. An ordinal is the index of a trace
- * record. There are three sources:
+ * The tasks on an agent at a moment of the run, and what the agent is doing for them. An ordinal is the index of a
+ * trace record. There are three sources:
  * - The run's history has each task's `steps` through stages such as `checking`, `running` and `ended`.
  * - A point is a recorded snapshot: of a task in the master (such as `TASK_RUNNING`), or of an app in its scheduler.
  * - The agent has a state machine for each executor and nested container, with states such as `pulling`.
@@ -56,10 +56,11 @@ export function tasksOn(moment: TraceMoment, { id: agent, status }: AgentView): 
       const { state: stage = 'ended', discrepancy } = stepAt(task.steps, moment.ordinal) ?? {}
       const isLive = stage !== 'ended' && stage !== 'unreachable'
       const isLostButRunning = status !== 'active' && discrepancy === 'stillRunning'
-      const view = (isLive || isLostButRunning) && masterViewOfTask(moment, task)
-      return view
-        ? { id: task.id, owner: workloadOwner(task.workload), state: view.state, amounts: parseAmounts(view.resources) }
-        : []
+      if (!isLive && !isLostButRunning) return []
+      const view = masterViewOfTask(moment, task)
+      if (!view) return []
+      const owner = workloadOwner(task.workload)
+      return { id: task.id, owner, state: view.state, amounts: parseAmounts(view.resources) }
     })
 }
 

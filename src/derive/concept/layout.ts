@@ -1,7 +1,7 @@
 /**
  * Lays out the concept figure, an animated architecture diagram. It has three horizontal bands (the layers), with
- * client, schedulers and master on the left, and tasks, executors and agents on the right. Wires connect the boxes, and
- * messages move along them. Positions are in px from the top left corner.
+ * client, schedulers and master on the left (the control side), and tasks, executors and agents on the right (the
+ * execution side). Wires connect the boxes, and messages move along them. Positions are in px from the top left corner.
  */
 import { clamp } from '#base/clamp.ts'
 import type { Point } from '../charts/geometry.ts'
@@ -116,7 +116,7 @@ function rectOf(box: Box, components: ConceptComponents, grid: Grid): Rect {
   const y =
     LAYERS.indexOf(box.layer) * bandHeight + (bandHeight - height) / 2 + (sizes === NARROW ? NARROW_BOX_SHIFT : 0)
   const sideLeft = box.side === 'control' ? left : left + components.controlColumns * columnWidth + sideGap
-  const spansSide = box.column < 0
+  const spansSide = box.column < 0 // Such a box has no column of its own, and is as wide as the control side.
   const x = spansSide ? sideLeft : sideLeft + box.column * columnWidth
   const width = (spansSide ? components.controlColumns * columnWidth : columnWidth) - sizes.boxGap
   return { x: x + sizes.boxGap / 2, y, width, height }

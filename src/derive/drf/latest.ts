@@ -1,7 +1,7 @@
 /**
  * Finds the allocation (one pass of the allocator over the agents) behind the latest offer, so that the DRF panel can
- * explain it. A grant is the decision to offer one agent's resources to one framework. An ordinal is the index of a trace
- * record.
+ * explain it. A grant is the decision to offer one agent's resources to one framework. An ordinal is the index of a
+ * trace record.
  */
 import { sortersSeries } from '#model/trace/series.ts'
 import type { TraceStore } from '#model/trace/store.ts'
@@ -30,6 +30,7 @@ function lastOfferOrAnswer(trace: TraceStore, from: number, to: number): { frame
     const peer = [trace.toAt(i), trace.fromAt(i)].find((name) => name !== 'master')
     // `driver:marathon~2` is the driver of the second registration of `marathon`.
     const framework = (peer ?? '').replace(/^driver:/, '').replace(/~.*/, '')
+    // A `delivered` record links to the `sent` record of its message.
     return { framework, sent: type === 'sent' ? i : (trace.link[i] as number) }
   }
   return null

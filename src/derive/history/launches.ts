@@ -32,7 +32,7 @@ export function launchRequests(trace: TraceStore, acceptOrdinal: number): readon
       frameworkId,
       resources,
       image: container?.image ?? null,
-      executor: (isGroup ? operation.executor : executor)?.executorId ?? id,
+      executor: (isGroup ? operation.executor : executor)?.executorId ?? id, // A command executor has its task's id.
     }))
   })
 }

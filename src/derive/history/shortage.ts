@@ -5,8 +5,11 @@
  *     samples   . A   A       A   B C   C       C
  *     waits     |A----------------|C--------------      `.` found no cause; B was too brief to get a wait
  *
+ * `WaitDetector` takes the samples and finds where each wait starts (`DetectedWait`). This file adds the waits that it
+ * misses at either end, and turns each into a `Span`: a period whose `step` has the cause and its details.
  * The cursor is the playback position: a trace record (`ordinal`) and a time in ms (`at`).
  */
+import { getOrAdd } from '#base/collections.ts'
 import type { Cursor } from '../view.ts'
 import { type CauseSample, type CauseSampler, PRECISION_MS } from './causeSampler.ts'
 import type { Span, RecordStamp, Wait } from './types.ts'
@@ -26,8 +29,9 @@ export class Shortage {
   readonly period: ShortagePeriod
   private readonly sampler: CauseSampler
   private readonly detector: WaitDetector
-  /** The cached result of `findUnconfirmedWait`: undefined until computed, null if there is none. */
-  private unconfirmedWait: DetectedWait | null | undefined
+  /** Samples are costly, so these two cache the results of `findMissedLastWait` and `finalSampleOf`. */
+  private missedLastWait?: readonly DetectedWait[]
+  private readonly finalSamples = new Map<DetectedWait, CauseSample>()
 
   constructor(period: ShortagePeriod, sampler: CauseSampler) {
     this.period = period
@@ -42,8 +46,8 @@ export class Shortage {
     const untilMs = isOver ? end.atMs : Math.max(cursor.at, start.atMs)
     const waits = this.detectWaits(untilMs)
     if (isOver) {
-      if (this.unconfirmedWait === undefined) this.unconfirmedWait = this.findUnconfirmedWait(waits.at(-1), untilMs)
-      if (this.unconfirmedWait) waits.push(this.unconfirmedWait)
+      this.missedLastWait ??= this.findMissedLastWait(waits.at(-1), untilMs)
+      waits.push(...this.missedLastWait)
     }
     return waits.map((wait, index) => {
       const next = waits[index + 1]
@@ -65,23 +69,27 @@ export class Shortage {
     return waits
   }
 
-  /** A shortage may end before the detector has confirmed its last cause. Returns its wait, unless it was brief. */
-  private findUnconfirmedWait(lastDetected: DetectedWait | undefined, endMs: number): DetectedWait | null {
+  /**
+   * Samples can be many seconds apart, so the detector may miss the last cause. If it samples A at 32 s, A turns into B
+   * at 35 s, and the shortage ends at 45 s before the next sample, this returns the wait for B. Otherwise it is empty.
+   */
+  private findMissedLastWait(lastDetected: DetectedWait | undefined, endMs: number): readonly DetectedWait[] {
     const { sampler } = this
-    const previous = lastDetected && this.finalSampleOf(lastDetected, endMs)
+    const oldSample = lastDetected && this.finalSampleOf(lastDetected, endMs)
+    if (!oldSample || sampler.isLargeCluster) return []
     const justBeforeEndMs = endMs - PRECISION_MS
-    const hasTimeForAnotherWait = previous && justBeforeEndMs - previous.atMs > LASTING_MS
-    if (!hasTimeForAnotherWait || sampler.isLargeCluster) return null
+    const isTooShortForWait = justBeforeEndMs - oldSample.atMs <= LASTING_MS
+    if (isTooShortForWait) return []
     const sample = sampler.sampleAt(justBeforeEndMs)
-    const isNewCause = sample.why !== null && sample.why !== previous.why
-    if (!isNewCause || !sampler.heldJustBefore(sample)) return null
-    return { start: sampler.findEndOfCause(previous, sample), knownAtMs: endMs, why: sample.why, samples: [sample] }
+    const isNewLastingCause = sample.why !== null && sample.why !== oldSample.why && sampler.heldJustBefore(sample)
+    if (!isNewLastingCause) return []
+    return [{ start: sampler.findEndOfCause(oldSample, sample), knownAtMs: endMs, why: sample.why, samples: [sample] }]
   }
 
   /** The last moment at which the cause of a finished wait held; undefined for a wait without a cause. */
   private finalSampleOf(wait: DetectedWait, endMs: number): CauseSample | undefined {
     const newest = wait.samples.at(-1)
     if (!newest || wait.why === null) return undefined
-    return (wait.finalSample ??= this.sampler.lastSampleWithCause(newest, endMs))
+    return getOrAdd(this.finalSamples, wait, () => this.sampler.lastSampleWithCause(newest, endMs))
   }
 }

@@ -1,5 +1,5 @@
 /**
- * Detects the lasting causes for which a workload lacks instances; each of them begins a wait. A diagnosis is expensive,
+ * Detects the lasting causes for which a workload lacks instances; each one begins a wait. A diagnosis is expensive,
  * so the cause (`why`, null if none is known) is only sampled: soon after a change, and ever more rarely without one.
  * A large cluster is sampled less often, by the sampler's `intervalFactor`. The detector has two states:
  *
@@ -38,8 +38,6 @@ export interface DetectedWait {
   readonly why: Why | null
   /** The samples whose details describe the wait. */
   readonly samples: CauseSample[]
-  /** Once the wait is over, a cache for the last moment at which its cause held. */
-  finalSample?: CauseSample
 }
 
 interface Transition {
@@ -96,7 +94,7 @@ export class WaitDetector {
     return this.sampler.sampleAt(atMs)
   }
 
-  /** Another cause begins a transition. If the old one ended long ago, sampling goes back (16 s in the example). */
+  /** Another cause begins a transition. If the old one ended long ago, we go back (from 16 s to 11 s above). */
   private onSteadySample(sample: CauseSample): void {
     const wait = this.waits.at(-1)
     if (wait?.why === sample.why) return this.continueWait(wait, sample)
@@ -113,29 +111,37 @@ export class WaitDetector {
     if (oldWait?.why === sample.why) return this.continueWait(oldWait, sample)
     const { start, candidate } = transition
     const elapsedMs = sample.atMs - start.atMs
-    // Two equal samples could be a coincidence in a crash loop, so the time just before the second is checked too.
-    const isConfirmed = candidate?.why === sample.why && this.sampler.heldJustBefore(sample)
-    if (!isConfirmed) {
-      transition.candidate = sample
-      if (oldWait?.why && elapsedMs >= MAX_TRANSITION_MS) this.beginWaitWithoutCause(start, sample)
-    } else if (elapsedMs >= LASTING_MS) this.beginConfirmedWait(start, candidate, sample)
+    // In a crash loop, two samples can agree by coincidence, so we also check some moments between them.
+    const confirmsCandidate = candidate?.why === sample.why && this.sampler.heldJustBefore(sample)
+    if (confirmsCandidate) {
+      if (elapsedMs >= LASTING_MS) this.beginConfirmedWait(start, candidate, sample)
+      return
+    }
+    transition.candidate = sample
+    if (this.newestWaitHasCause() && elapsedMs >= MAX_TRANSITION_MS) this.beginWaitWithoutCause(start, sample)
   }
 
-  /** Dates a new wait back to the `start` of the transition, with two exceptions. */
-  private beginConfirmedWait(start: RecordStamp, candidate: CauseSample, sample: CauseSample): void {
-    const hadCause = Boolean(this.waits.at(-1)?.why)
-    // 1. The wait does not claim a long period for which no cause was known.
-    const wasLongWithoutCause = !hadCause && candidate.atMs - start.atMs > LASTING_MS
-    const earliest = wasLongWithoutCause ? candidate : start
-    // 2. It does not begin before the action that caused it. A wait without a cause fills the gap.
-    const action = this.sampler.actionThatBeganCause(candidate, earliest.atMs + PRECISION_MS)
-    if (action && hadCause) this.beginWaitWithoutCause(start, sample)
-    this.beginWait(action ?? earliest, sample.why, [sample])
+  private newestWaitHasCause(): boolean {
+    return Boolean(this.waits.at(-1)?.why)
+  }
+
+  /** Begins the wait for a confirmed cause. It is normally dated back to the start of the transition. */
+  private beginConfirmedWait(transitionStart: RecordStamp, candidate: CauseSample, sample: CauseSample): void {
+    const hadCause = this.newestWaitHasCause()
+    // If no cause lasted from 0 s until B was first seen at 30 s, it would be wrong to blame those 30 s on B.
+    const wasLongWithoutCause = !hadCause && candidate.atMs - transitionStart.atMs > LASTING_MS
+    const start = wasLongWithoutCause ? candidate : transitionStart
+    // If A ended at 9 s, and the user brought about B at 10 s, the wait for B begins at 10 s, and the gap has no cause.
+    // We know `start` only to within `PRECISION_MS`, so an action closer than that makes no difference.
+    const userAction = this.sampler.actionThatBeganCause(candidate, start.atMs + PRECISION_MS)
+    if (userAction && hadCause) this.beginWaitWithoutCause(transitionStart, sample)
+    this.beginWait(userAction ?? start, sample.why, [sample])
   }
 
   private continueWait(wait: DetectedWait, sample: CauseSample): void {
     this.transition = null
-    // A sample that says that an offer is coming no longer says why there was none, so we drop it.
+    // At the end of a wait for offers, a sample only says "an offer is about to come". We drop such a sample, because
+    // the newest one describes the wait to the user, who wants to know what held the offers up.
     const [first] = wait.samples
     if (!first || !hasOfferBecomeDue(first, sample)) wait.samples.push(sample)
   }

@@ -1,11 +1,15 @@
 /**
- * Lists the waits of a workload up to the playback position (`cursor`), for the timeline and the run summary. A wait is
- * a period with one cause (`why`), in which the workload lacks instances (a shortage) or an old one does not stop:
+ * Tells why a workload (an app or job) waits, up to the playback position (`cursor`). A wait is a period with one cause
+ * in which the workload lacks instances (a shortage), or in which an old instance does not stop. It is a `Span<Wait>`:
  *
- *     { fromMs: 5000, toMs: 42000, open: true, step: { why: 'InsufficientCpus', facts, seen: { atMs: 37000 } } }
+ *     fromMs: 5000, toMs: 42000
+ *     open: true                      the wait still lasts at the cursor
+ *     step.why: 'InsufficientCpus'    the cause; null if none has lasted, as in a normal launch
+ *     step.facts                      the details of the cause
+ *     step.seen.atMs: 37000           when the cause was last diagnosed
  *
- * Diagnosing a cause checks every agent, so it is only sampled now and then, and cached. This wait still lasts at the
- * cursor (it is `open`), and its cause was last `seen` in the sample at 37 s.
+ * A diagnosis checks every agent, so we take one (a sample) only now and then. `lastingWaitsOf` relies on these
+ * samples alone, and may thus lag some seconds behind. `waitsOf` and `waitCauseAt` take one more at the cursor.
  */
 import { getOrAdd } from '#base/collections.ts'
 import type { TraceMoment } from '../trace/moment.ts'
@@ -29,6 +33,7 @@ interface WaitCache {
   readonly shortages: Shortage[]
   /** The waits of the shortages that are over, under the same indexes. */
   readonly finalWaits: (readonly Span<Wait>[])[]
+  /** The last result of `sampleAtCursor`. */
   cursorSample: CauseSample | null
 }
 
@@ -50,7 +55,8 @@ export function waitsOf(cursor: TraceMoment, workload: Workload): readonly Span<
   const isUpToDate = lastWait.step.seen.atMs >= cursor.at
   if (isUpToDate) return waits
   const cache = updatedCache(cursor, workload)
-  return [...waits.slice(0, -1), ...refreshOpenWait(lastWait, sampleAtCursor(cache, cursor, workload), cache.sampler)]
+  const sample = sampleAtCursor(cache, cursor, workload)
+  return [...waits.slice(0, -1), ...refreshOpenWait(lastWait, sample, cache.sampler)]
 }
 
 /** The cause for which a workload waits at the cursor; null if it has none. */
@@ -91,7 +97,7 @@ function shortageWaits({ shortages, finalWaits }: WaitCache, cursor: TraceMoment
  * the end of the previous second stands in for the cursor, unless the workload has just changed or the run has ended.
  */
 function momentToSample({ trace, ordinal, at }: TraceMoment, workload: Workload, sampler: CauseSampler): RecordStamp {
-  const previousSecondEndMs = at - (at % SECOND_MS) - 1
+  const previousSecondEndMs = Math.floor(at / SECOND_MS) * SECOND_MS - 1
   const lastChangeMs = stepAt(workload.counts, ordinal)?.atMs ?? at
   const hasJustChanged = lastChangeMs + SETTLE_MS >= previousSecondEndMs
   const hasRunEnded = trace.typeOf(ordinal) === 'halted'
@@ -109,12 +115,13 @@ function sampleAtCursor(cache: WaitCache, cursor: TraceMoment, workload: Workloa
 /** Updates an open wait with a fresh sample. Another cause splits the wait in two. */
 function refreshOpenWait(span: Span<Wait>, newSample: CauseSample, sampler: CauseSampler): readonly Span<Wait>[] {
   const wait = span.step
-  const lastSample = { ...wait.seen, why: wait.why, facts: wait.facts }
-  if (newSample.atMs <= lastSample.atMs) return [span]
-  if (newSample.why === wait.why) return [{ ...span, step: waitStartingAt(wait, wait.why, newSample) }]
-  const causeEnd = sampler.findEndOfCause(lastSample, newSample)
+  const { ordinal, atMs, why, facts } = newSample
+  if (atMs <= wait.seen.atMs) return [span]
+  if (why === wait.why) return [{ ...span, step: { ...wait, facts, seen: { ordinal, atMs } } }]
+  const oldSample: CauseSample = { ...wait.seen, why: wait.why, facts: wait.facts }
+  const causeEnd = sampler.findEndOfCause(oldSample, newSample)
   return [
     { ...span, toMs: causeEnd.atMs, open: false },
-    { ...span, fromMs: causeEnd.atMs, step: waitStartingAt(causeEnd, newSample.why, newSample) },
+    { ...span, fromMs: causeEnd.atMs, step: waitStartingAt(causeEnd, why, newSample) },
   ]
 }

@@ -21,15 +21,12 @@ import { nextStop, previousStop } from './stops.ts'
 
 const NO_BODY: ChapterBody = { rows: [], caption: { headline: '', sentences: [] } }
 
-/** Everything that is computed from one trace. All languages share the scan, but each has its own summary lines. */
-interface TraceCache {
-  readonly scanner: Scanner
-  /** The cached result of `chapterStarts`. */
-  starts: readonly ChapterStart[]
-  readonly linesByWording: Map<string, ChapterLineCache>
-}
-
-const TRACE_CACHES = new WeakMap<TraceStore, TraceCache>()
+/** One scan of a trace serves all languages. It reads new records as the trace grows. */
+const SCANNERS = new WeakMap<TraceStore, Scanner>()
+/** What is computed from a scan is cached under that scan, so that both are dropped together. */
+const CHAPTER_STARTS = new WeakMap<Scan, readonly ChapterStart[]>()
+const LINES_BY_WORDING = new WeakMap<Scan, Map<string, ChapterLineCache>>()
+/** The results of `overviewOf`, by trace and wording. */
 const OVERVIEWS = new WeakMap<TraceStore, Map<string, { readonly scenario: Scenario; readonly overview: Overview }>>()
 
 /** Memoized. The result reads new records at each call, and starts again when an edit truncates the trace. */
@@ -45,38 +42,48 @@ function wordingKey({ lang, hidesCauses }: Formats): string {
   return hidesCauses ? `${lang} without causes` : lang
 }
 
+/** The one-line summaries of a scan's chapters, in one wording. */
+function linesOf(scan: Scan, words: Formats): ChapterLineCache {
+  const byWording = getOrAdd(LINES_BY_WORDING, scan, () => new Map())
+  return getOrAdd(byWording, wordingKey(words), () => new ChapterLineCache(scan, new Phrases(words)))
+}
+
 function makeOverview(trace: TraceStore, scenario: Scenario, words: Formats): Overview {
-  const updatedLines = (): ChapterLineCache => {
-    const { scanner, linesByWording } = updatedCache(trace, scenario)
-    return getOrAdd(linesByWording, wordingKey(words), () => new ChapterLineCache(scanner.scan, new Phrases(words)))
-  }
   const clampToTrace = (cursor: number): number => Math.min(cursor, trace.count - 1)
-  const visibleChapter = (id: string, cursor: number) => {
-    const chapter = scanOf(trace, scenario).chaptersById.get(id)
+  const memoizeList = lastValueCache<readonly Chapter[]>()
+  const memoizeBody = lastValueCache<ChapterBody>()
+
+  function visibleChapter(scan: Scan, id: string, cursor: number) {
+    const chapter = scan.chaptersById.get(id)
     return chapter && chapter.visibleFromOrdinal <= clampToTrace(cursor) ? chapter : null
   }
-  const lineAt = (id: string, cursor: number) => {
-    const chapter = visibleChapter(id, cursor)
-    return chapter && updatedLines().lineAt(chapter, clampToTrace(cursor))
+
+  function lineAt(id: string, cursor: number) {
+    const scan = scanOf(trace, scenario)
+    const chapter = visibleChapter(scan, id, cursor)
+    return chapter && linesOf(scan, words).lineAt(chapter, clampToTrace(cursor))
   }
+
   const captionAt = (id: string, cursor: number) => truncateCaption(lineAt(id, cursor)?.caption() ?? NO_BODY.caption)
-  // We reuse the list so that React can skip it, and the body because two views ask for it.
-  const cachedList = lastValueCache<readonly Chapter[]>()
-  const cachedBody = lastValueCache<ChapterBody>()
+
   return {
     chaptersAt: (cursor) => {
-      const lines = updatedLines()
+      const scan = scanOf(trace, scenario)
+      const lines = linesOf(scan, words)
       const ordinal = clampToTrace(cursor)
-      const chapters = lines.scan.chapters
+      const chapters = scan.chapters
         .filter(({ visibleFromOrdinal }) => visibleFromOrdinal <= ordinal)
         .map((chapter) => lines.chapterAt(chapter, ordinal))
-      return cachedList(chapters, () => chapters)
+      // If all elements are the same as last time, we return the previous array, so that React can skip the list.
+      return memoizeList(chapters, () => chapters)
     },
     bodyAt: (id, cursor) => {
-      const { scan, phrases } = updatedLines()
-      const chapter = visibleChapter(id, cursor)
+      const scan = scanOf(trace, scenario)
+      const chapter = visibleChapter(scan, id, cursor)
       if (!chapter) return NO_BODY
-      return cachedBody([chapter, clampToTrace(cursor), trace.count], () => ({
+      const { phrases } = linesOf(scan, words)
+      // Two views ask for the same body, which we build only once.
+      return memoizeBody([chapter, clampToTrace(cursor), trace.count], () => ({
         rows: buildChapterRows({ scan, phrases, chapter, cursor: clampToTrace(cursor) }),
         caption: captionAt(id, cursor),
       }))
@@ -96,19 +103,6 @@ function makeOverview(trace: TraceStore, scenario: Scenario, words: Formats): Ov
   }
 }
 
-/** Scans the trace's new records. Starts anew if an edit has replaced the history, or the cluster has changed. */
-function updatedCache(trace: TraceStore, scenario: Scenario): TraceCache {
-  const history = historyOf({ trace, scenario })
-  const oldScan = TRACE_CACHES.get(trace)?.scanner.scan
-  // A live session appends actions to its scenario. The scan can adopt such a scenario and go on.
-  const wasAdopted = oldScan?.history === history && oldScan.adoptScenario(scenario)
-  if (!wasAdopted)
-    TRACE_CACHES.set(trace, { scanner: new Scanner(trace, scenario, history), starts: [], linesByWording: new Map() })
-  const cache = TRACE_CACHES.get(trace) as TraceCache
-  cache.scanner.grow()
-  return cache
-}
-
 /** Like React's `useMemo`: computes a value again only if its inputs differ from those of the last call. */
 function lastValueCache<T>() {
   let last: { readonly inputs: readonly unknown[]; readonly value: T } | undefined
@@ -119,31 +113,45 @@ function lastValueCache<T>() {
   }
 }
 
-/** @internal Exported for tests. */
+/**
+ * The scan of a trace, brought up to date with the trace's new records.
+ * @internal Exported for tests.
+ */
 export function scanOf(trace: TraceStore, scenario: Scenario): Scan {
-  return updatedCache(trace, scenario).scanner.scan
+  const history = historyOf({ trace, scenario })
+  let scanner = SCANNERS.get(trace)
+  // We start anew if an edit has truncated the trace, which replaces its history, or if the scan cannot switch to this
+  // scenario. It can if only actions were added, as in a live session, but not if agents or frameworks were.
+  if (scanner?.scan.history !== history || !scanner.scan.adoptScenario(scenario)) {
+    scanner = new Scanner(trace, scenario, history)
+    SCANNERS.set(trace, scanner)
+  }
+  scanner.grow()
+  return scanner.scan
 }
 
 /** The stops of the Overview, which are the same in every language. */
 export function overviewStops(trace: TraceStore, scenario: Scenario): Pick<Overview, 'nextStop' | 'previousStop'> {
   return {
     nextStop: (cursor) => nextStop(scanOf(trace, scenario), Math.min(cursor, trace.count - 1)),
+    // This cursor may be one past the last record, so that a stop at the last record is found too.
     previousStop: (cursor) => previousStop(scanOf(trace, scenario), Math.min(cursor, trace.count)),
   }
 }
 
 /** All chapters of the trace so far, in the order in which they appear during playback. */
 export function chapterStarts(trace: TraceStore, scenario: Scenario): readonly ChapterStart[] {
-  const cache = updatedCache(trace, scenario)
-  const { chapters } = cache.scanner.scan
-  if (cache.starts.length !== chapters.length)
-    cache.starts = chapters
-      .map((chapter) => ({
-        id: chapter.id,
-        firstOrdinal: chapter.firstOrdinal,
-        visibleFromOrdinal: chapter.visibleFromOrdinal,
-        owner: ownerOfChapter(chapter),
-      }))
-      .sort((a, b) => a.visibleFromOrdinal - b.visibleFromOrdinal)
-  return cache.starts
+  const scan = scanOf(trace, scenario)
+  const cached = CHAPTER_STARTS.get(scan)
+  if (cached?.length === scan.chapters.length) return cached
+  const starts = scan.chapters
+    .map((chapter) => ({
+      id: chapter.id,
+      firstOrdinal: chapter.firstOrdinal,
+      visibleFromOrdinal: chapter.visibleFromOrdinal,
+      owner: ownerOfChapter(chapter),
+    }))
+    .sort((a, b) => a.visibleFromOrdinal - b.visibleFromOrdinal)
+  CHAPTER_STARTS.set(scan, starts)
+  return starts
 }

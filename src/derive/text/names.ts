@@ -76,13 +76,13 @@ export function shortOffer(id: string): string {
 /** Translated name of the last state in a dotted path. */
 export function stateText(words: Words, path: string): string {
   const last = path.split('.').at(-1) ?? path
-  const spaced = last.replace(/([a-z])([A-Z])/g, '$1 $2').toLowerCase()
   // States of Marathon's instances have the names of the conditions in its API.
-  return words.maybe(`state.${last}`, {}, words.maybe(`condition.${last}`, {}, spaced))
+  return words.maybe(`state.${last}`, {}, words.maybe(`condition.${last}`, {}, camelCaseToWords(last)))
 }
 
 /** `agent ping timeout` instead of `agentPingTimeout`. */
 export function timerName({ maybe }: Pick<Words, 'maybe'>, name: string): string {
-  const spaced = name.replace(/(?<=[a-z])(?=[A-Z])/g, ' ').toLowerCase()
-  return maybe(`timer.${name}`, {}, spaced)
+  return maybe(`timer.${name}`, {}, camelCaseToWords(name))
 }
+
+const camelCaseToWords = (name: string): string => name.replace(/([a-z])([A-Z])/g, '$1 $2').toLowerCase()

@@ -1,6 +1,12 @@
 /**
- * Labels a timeline bar that counts a workload's instances: "2 of 4 for 30 s: no agent has 3 CPUs free". `serving`
- * counts all versions, `running` only the newest, and `unconfirmed` those that are counted although cut off or dead.
+ * Labels a timeline bar that counts the instances of a workload (an app or job), as in "2 of 4 for 30 s: no agent has 3
+ * CPUs free". A bar gets several labels, longest first, and shows the first that fits its width. Its `segment` is a
+ * period in which these counts stay the same:
+ *
+ * - `serving`: instances of any version that run and have passed their checks
+ * - `running`: the serving instances that have the newest version and are not about to be killed
+ * - `unconfirmed`: the serving instances that are in fact cut off or dead, which the master does not know yet
+ * - `old`: live instances of older versions, whether they serve or not
  */
 import type { Wait, Workload } from '../history/types.ts'
 import type { Segment } from './servingBars.ts'
@@ -8,7 +14,7 @@ import { whoCountsAsRunning } from './taskBars.ts'
 import { lengthText } from './times.ts'
 import type { Bar, BarVariant, SeenRun } from './types.ts'
 
-/** `workload` is null for the sum of several. */
+/** `workload` is null for a bar that sums up several workloads. */
 export function barTextOf(run: SeenRun, segment: Segment, variant: BarVariant, workload: Workload | null): Bar['text'] {
   return (durationMs) => {
     const causes = causeTexts(run, segment.wait, workload)
@@ -35,23 +41,33 @@ function jobLabels({ words: { t, colon } }: SeenRun, { serving, wanted }: Segmen
 
 /** The alternative labels of an app's bar, longest first. */
 function appLabels(run: SeenRun, segment: Segment, variant: BarVariant, causes: readonly string[], durationMs: number) {
-  const { t, colon } = run.words
+  const { t } = run.words
   const { serving, running, wanted, unconfirmed, old } = segment
   const counts = t('count.short', { serving, wanted }) // “2 of 4”
   if (unconfirmed > 0) {
     const params = { counted: counts, count: unconfirmed, who: whoCountsAsRunning(run, segment.toMs) }
-    return [t('count.doubted', params), t('count.doubtedShort', params)] // “…; 1 out of contact”
+    return [t('count.doubted', params), t('count.doubtedShort', params)] // “… counts 4 of 4; 1 out of contact”
   }
-  // During an upgrade, old and new instances are counted apart, to agree with the page's list of apps.
-  const versions = { old: serving - running, running, wanted }
-  if (serving > running && old > 0) return [t('count.old', versions), t('count.oldShort', versions)]
-  if (serving > Math.min(running, wanted)) return [t('count.surplus', { serving, wanted })] // “5 serving, 4 wanted”
+  // These instances still serve, but an upgrade or a kill is about to stop them.
+  const outgoing = serving - running
+  const isUpgrading = old > 0
+  if (outgoing > 0 && isUpgrading) {
+    const params = { old: outgoing, running, wanted }
+    return [t('count.old', params), t('count.oldShort', params)] // “old version: 3 serving; new: 1 of 4”
+  }
+  if (outgoing > 0 || serving > wanted) return [t('count.surplus', { serving, wanted })] // “5 serving, 4 wanted”
   if (serving === wanted) return [t('count.serving', { serving, wanted }), counts]
   // A past bar labelled “0 of 4” would seem to contradict the list of apps, which says “4 of 4” by now.
   if (serving === 0 && variant === 'starting') return [t('count.starting')] // “not serving yet”
-  const time = lengthText(run.words, durationMs)
-  const countsAndTime = durationMs < 1000 ? counts : t('lasting', { what: counts, time })
-  // Without the duration, which the bar's length shows too, the cause may still fit.
-  const countsAndCause = causes.slice(-1).map((cause) => counts + colon + cause)
-  return [...causes.map((cause) => countsAndTime + colon + cause), ...countsAndCause, countsAndTime, counts]
+  return shortageLabels(run, counts, causes, durationMs)
+}
+
+/** “2 of 4 for 30 s: CAUSE”. The duration is dropped before the cause, because the bar's length shows it too. */
+function shortageLabels({ words }: SeenRun, counts: string, causes: readonly string[], durationMs: number) {
+  const { t, colon } = words
+  const countsAndTime = durationMs < 1000 ? counts : t('lasting', { what: counts, time: lengthText(words, durationMs) })
+  const shortestCause = causes.at(-1)
+  if (shortestCause === undefined) return [countsAndTime, counts]
+  const fullLabels = causes.map((cause) => countsAndTime + colon + cause)
+  return [...fullLabels, counts + colon + shortestCause, countsAndTime, counts]
 }

@@ -19,12 +19,13 @@ export function removeOneObstacle(problem: WaitProblem): readonly Change[] {
   const { settings, workload, explanation } = problem
   if (!settings || workload.kind !== 'marathon') return []
   const reasons = new Set(explanation.agents.flatMap(({ misfits }) => misfits.map(({ reason }) => reason)))
+  const hasRoomInOtherRole = Boolean(explanation.facts.unaccepted)
   return [
     ...(reasons.has('InsufficientDisk') ? onRootDisk(problem, settings) : []),
     ...(reasons.has('InsufficientPorts') ? otherPorts(problem, settings) : []),
     ...(reasons.has('UnfulfilledConstraint') ? correctConstraints(problem, settings) : []),
     ...(reasons.has('UnfulfilledConstraint') ? dropConstraints(settings) : []),
-    ...(reasons.has('UnfulfilledRole') || explanation.facts.unaccepted ? otherRoles(problem, settings) : []),
+    ...(reasons.has('UnfulfilledRole') || hasRoomInOtherRole ? otherRoles(problem, settings) : []),
     ...(reasons.has('DeclinedScarceResources') ? onGpuAgents(problem, settings) : []),
     ...(reasons.has('Region') ? otherRegion(problem, settings, explanation.facts.region ?? '') : []),
     ...stopOldInstancesFirst(problem, settings),

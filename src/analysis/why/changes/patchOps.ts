@@ -24,6 +24,7 @@ export function setValueOps(document: ScenarioDocument, paths: readonly Path[], 
     const operation = setValueOp(changed, path, value)
     const nextHasSameParent = paths[index + 1]?.slice(0, -1).join() === path.slice(0, -1).join()
     // The next operation must see a parent that this one creates, or it would overwrite that parent.
+    // In all other cases we save the cost of applying the patch.
     const patched = nextHasSameParent ? applyPatch(changed, [operation]) : null
     if (patched?.ok) changed = patched.value as ScenarioDocument
     operations.push(operation)

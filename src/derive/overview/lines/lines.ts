@@ -1,7 +1,13 @@
 /**
- * Caches the summary (`ChapterLine`) of each Overview chapter (`ChapterLog`), and wraps it in the object that the page
- * shows (`Chapter`). The page asks for all chapters at every playback position (`cursor`), so a line is written again
- * only if something that it shows has changed. An ordinal is the index of a trace record.
+ * Caches the summaries of the Overview's chapters, such as "Submit /api: running after 7.1 s". There are three types:
+ *
+ *     ChapterLog    the events that the scan of the trace has collected for a chapter
+ *     ChapterLine   the texts that summarize a log at a playback position (`cursor`); costly to write
+ *     Chapter       what the page gets: fixed fields from the log, and getters for the fields of the line
+ *
+ * The page asks for all chapters at every cursor. So we write a line only when one of its fields is read, and keep it
+ * until the log changes. A line that `dependsOnTime`, such as "waiting for 12 s", is valid for one cursor only.
+ * A cursor and an ordinal are both indexes of trace records.
  */
 import { lastAtMost } from '#base/search.ts'
 import { isNetworkFault } from '#model/actions/traits.ts'
@@ -25,7 +31,9 @@ import { workloadLine } from './workloadLine.ts'
  */
 const MAX_AGENTS_TIMES_CHAPTERS = 400
 
+/** The cache entry of one chapter. */
 interface Memo {
+  /** The last record up to the cursor at which the log changed. */
   readonly lastChangeOrdinal: number
   /** The cursor for which the line is computed. */
   readonly cursor: number
@@ -49,7 +57,7 @@ const LINE_FIELDS = {
 const LINE_FIELD_NAMES = Object.keys(LINE_FIELDS) as (keyof typeof LINE_FIELDS)[]
 
 export class ChapterLineCache {
-  readonly scan: Scan
+  private readonly scan: Scan
   readonly phrases: Phrases
   private readonly memos = new Map<ChapterLog, Memo>()
 
@@ -64,7 +72,7 @@ export class ChapterLineCache {
 
   /** Returns the previous object if nothing has changed, so that React can skip the chapter. */
   chapterAt(log: ChapterLog, cursor: number): Chapter {
-    const previous = this.memos.get(log)?.chapter
+    const previous = this.memos.get(log)?.chapter // Read first, because `memoAt` may replace the entry.
     const memo = this.memoAt(log, cursor)
     if (memo.chapter) return memo.chapter
     const chapter = this.lazyChapter(log, () => this.lineOfMemo(log, memo))
@@ -78,8 +86,8 @@ export class ChapterLineCache {
   private isLargeRunAt(cursor: number): boolean {
     const { scenario, chapters } = this.scan
     const maxChapters = Math.floor(MAX_AGENTS_TIMES_CHAPTERS / Math.max(1, scenario.agents.length))
-    // The run is large once playback has reached the first chapter beyond that number.
-    return cursor >= (chapters[maxChapters]?.visibleFromOrdinal ?? Infinity)
+    const firstExcessChapter = chapters[maxChapters]
+    return firstExcessChapter !== undefined && firstExcessChapter.visibleFromOrdinal <= cursor
   }
 
   private lineOfMemo(log: ChapterLog, memo: Memo): ChapterLine {
@@ -98,15 +106,16 @@ export class ChapterLineCache {
     return Math.max(lastChangeOrdinal, scan.trace.ordinalAt(wholeSecondMs - 1))
   }
 
-  /** A line holds until the chapter's next change or, if it depends on time, only for its own cursor. */
+  /** Returns the chapter's cache entry if it is valid at the cursor, and otherwise replaces it by an empty one. */
   private memoAt(log: ChapterLog, cursor: number): Memo {
     const lastChangeOrdinal = log.changeOrdinals[lastAtMost(log.changeOrdinals, cursor)] ?? log.visibleFromOrdinal
     const cached = this.memos.get(log)
-    const isUnchanged = cached?.lastChangeOrdinal === lastChangeOrdinal
-    const isTimeless = cached?.line && !cached.line.dependsOnTime
-    if (isUnchanged && isTimeless && cached.cursor <= cursor) return cached
+    const isLogUnchanged = cached?.lastChangeOrdinal === lastChangeOrdinal
+    const holdsAtLaterCursors = cached?.line && !cached.line.dependsOnTime
+    if (isLogUnchanged && holdsAtLaterCursors && cached.cursor <= cursor) return cached
+    // Any other entry is valid only for its own cursor, which in a large run stands for a whole second.
     const lineCursor = this.coarseCursor(cursor, lastChangeOrdinal)
-    if (isUnchanged && cached.cursor === lineCursor) return cached
+    if (isLogUnchanged && cached.cursor === lineCursor) return cached
     const memo = { lastChangeOrdinal, cursor: lineCursor, line: null, chapter: null }
     this.memos.set(log, memo)
     return memo
@@ -119,11 +128,13 @@ export class ChapterLineCache {
     const chapter = { id, kind, firstOrdinal, fromMs, subject, owner: ownerOfChapter(log) }
     for (const field of LINE_FIELD_NAMES)
       Object.defineProperty(chapter, field, { enumerable: true, get: () => LINE_FIELDS[field](line(), fromMs) })
+    // Only a chapter about offers has the frameworks' DRF order.
     if (kind === 'offer') Object.defineProperty(chapter, 'order', { enumerable: true, get: () => line().order })
     return chapter as typeof chapter & Pick<Chapter, keyof typeof LINE_FIELDS>
   }
 }
 
+/** Picks the writer for the kind of chapter. The line of a group of apps is made from those of its apps (children). */
 function writeLine(context: LineContext, lineOfChild: (child: ChapterLog) => ChapterLine): ChapterLine {
   const { phrases, chapter } = context
   if (chapter.origin === 'start') return startLine(context)

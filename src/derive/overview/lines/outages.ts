@@ -3,6 +3,9 @@
  * running before the master knows. If they keep running, they duplicate their replacements, and are killed when the
  * agent returns.
  *
+ * A chapter of the Overview tells one such fault or return. Its summary lists `Consequence`s, each as a sentence
+ * (`text`) and in a few words (`brief`).
+ *
  * A step is one state in a task's history; its `discrepancy` says what is really true where the master is wrong.
  * An ordinal is the index of a trace record, and `cursor` is the ordinal of the playback position.
  */
@@ -23,7 +26,9 @@ export function unnoticedConsequences({ phrases, cursor, scan, chapter }: LineCo
   const losses = eventsUntil(chapter.losses, cursor)
   const ordinal = losses[0]?.ordinal
   if (ordinal === undefined) return []
-  const justAfterFault = Math.min(cursor, scan.trace.ordinalAt(scan.timeOf(chapter.firstOrdinal) + SAME_FAULT_MS - 1))
+  // A fault hits all its tasks within `SAME_FAULT_MS`. We look at them then, because later changes have other causes.
+  const faultOverMs = scan.timeOf(chapter.firstOrdinal) + SAME_FAULT_MS
+  const justAfterFault = Math.min(cursor, scan.trace.ordinalAt(faultOverMs - 1))
   // Tasks that the master knows to have ended by then are reported with their status updates instead.
   const steps = unique(tasksOf(losses))
     .flatMap((task) => taskStepAt(task, justAfterFault) ?? [])
@@ -53,6 +58,7 @@ export function returnedTaskConsequences({ phrases, events }: LineContext): read
   const lastKill = kills.at(-1)
   if (!lastKill?.task) return []
   const params = { scheduler: phrases.framework(lastKill.task.framework), count: instanceCount(tasksOf(kills)) }
+  // The scheduler has either written the task off ('givenUp'), or still knows it but has a replacement ('surplus').
   const wasGivenUp = endCauseOf(lastKill.task, lastKill.ordinal) === 'givenUp'
   const text = phrases.t(wasGivenUp ? 'result.givenUp' : 'result.surplus', params)
   const brief = phrases.t('brief.lateKills', params)
@@ -62,13 +68,18 @@ export function returnedTaskConsequences({ phrases, events }: LineContext): read
 /** Sentences about the apps that ran twice while an agent was unreachable. */
 export function duplicateProcessSentences(context: LineContext): readonly string[] {
   const { events } = context
+  // An agent has returned if it asked to reregister, and the master took it back. `subject` is the agent's id.
   const isAgentReturn = ({ kind, subject }: ChapterEvent): boolean =>
     kind === 'reregister' && events.some((event) => event.kind === 'agentBack' && event.subject === subject)
   const agentReturns = events.filter(isAgentReturn)
   const workloads = unique(events.flatMap(({ task }) => (task?.app ? [context.scan.taskLog(task).workload] : [])))
-  const firstTextOf = (workload: WorkloadLog) =>
-    agentReturns.flatMap(({ ordinal }) => duplicateProcessText(context, workload, ordinal) ?? []).slice(0, 1)
-  const texts = workloads.flatMap(firstTextOf).slice(0, MAX_APPS_WITH_DUPLICATES)
+  const texts: string[] = []
+  for (const workload of workloads) {
+    // Several agents may return with tasks of one app, which still gets only one sentence.
+    const text = agentReturns.map(({ ordinal }) => duplicateProcessText(context, workload, ordinal)).find(Boolean)
+    if (text) texts.push(text)
+    if (texts.length === MAX_APPS_WITH_DUPLICATES) break
+  }
   return texts.length === 0 ? [] : [context.phrases.t('tell.neverStopped'), ...texts]
 }
 

@@ -1,10 +1,16 @@
 /**
- * Adds the events that the diagram of an Overview chapter shows although the scan of the trace did not collect them:
- * the answers to offers, and notes (rows without an arrow) on waits and on where an offer comes from.
+ * The Overview tells a run as chapters, and draws the events of each as a sequence diagram. The scan of the trace
+ * collects most events. This file adds the answers to offers, and these notes (rows without an arrow):
+ *
+ *     offerWait         the app had to wait for the offer that follows
+ *     longWait          nothing has happened for `NORMAL_WAIT_MS`, and the app still lacks instances
+ *     unheard           the same, but after a status update that has not been passed on to the scheduler
+ *     heldOffer         the scheduler accepts an offer that it got before the chapter began
+ *     shareComparison   the allocator compares the shares of competing frameworks
  *
  * A round is one offers message and its answers. An ordinal is the index of a trace record, and `cursor` is the ordinal
  * of the playback position. Next is the button that steps through rows. `chapter.workload` is the app or job that the
- * chapter is about; a chapter without one is about the cluster, or about frameworks that compete for offers.
+ * chapter is about, if any.
  */
 import type { Task } from '../../history/types.ts'
 import { ordinalsUntil } from '../context.ts'
@@ -31,8 +37,9 @@ export function withDerivedEvents(scan: Scan, chapter: ChapterLog, cursor: numbe
     previous = event
   }
   // A wait after the last event lasts until the cursor, or until the workload's next chapter begins.
-  const next = chapter.nextAt(cursor)
-  if (previous) events.push(longWaitNote(scan, chapter, previous, next ? next.currentSinceOrdinal - 1 : cursor))
+  const nextChapter = chapter.nextAt(cursor)
+  const lastOrdinal = nextChapter ? nextChapter.currentSinceOrdinal - 1 : cursor
+  if (previous) events.push(longWaitNote(scan, chapter, previous, lastOrdinal))
   return events.filter((event) => event !== null).sort((a, b) => a.ordinal - b.ordinal)
 }
 
@@ -51,25 +58,31 @@ function pauseNote(scan: Scan, chapter: ChapterLog, previous: ChapterEvent, even
   if (pauseMs < NEGLIGIBLE_WAIT_MS) return null
   const longWait = pauseMs >= NORMAL_WAIT_MS ? longWaitNote(scan, chapter, previous, event.ordinal - 1) : null
   if (longWait) return longWait
-  const isExplainedByRow = isKind(previous.kind, 'offer', 'backoff', 'longWait')
-  const hasAwaitedOffer = chapter.workload && event.kind === 'offer' && !isExplainedByRow
-  return hasAwaitedOffer ? noteAt(event, 'offerWait', { sinceOrdinal: previous.ordinal }) : null
+  if (!chapter.workload || event.kind !== 'offer') return null
+  const previousRowShowsWait = isKind(previous.kind, 'offer', 'backoff', 'longWait')
+  return previousRowShowsWait ? null : noteAt(event, 'offerWait', { sinceOrdinal: previous.ordinal })
 }
 
-/** A note if the pause lasts `NORMAL_WAIT_MS`, and the workload then still lacks instances. */
+/** A note that stands `NORMAL_WAIT_MS` after the `previous` event, if the pause lasts that long. */
 function longWaitNote(scan: Scan, chapter: ChapterLog, previous: ChapterEvent, pauseEndOrdinal: number): OptionalNote {
-  const { kind, round, update, task, messages } = previous
-  const ordinal = scan.firstOrdinalAtTime(scan.timeOf(previous.ordinal) + NORMAL_WAIT_MS)
-  const isRequestAccepted = ordinal >= chapter.currentSinceOrdinal // From then on the chapter gets its app's events.
-  if (!chapter.workload || ordinal > pauseEndOrdinal || !isRequestAccepted) return null
-  const isDeclinedOffer = kind === 'offer' && round && round.count('declines', ordinal) > 0
-  const isExplainedByRow = isDeclinedOffer || EVENT_TRAITS[kind].explainsPause
-  if (isExplainedByRow || !hasTooFewRunning(chapter.workload, ordinal)) return null
-  const note = { ordinal, sinceOrdinal: previous.ordinal, messages: NO_MESSAGES, isSkippedByNext: false }
-  // If the event is a status update that was never passed on to the scheduler, the note (`unheard`) says that instead.
-  const isUpdateHeldUp =
-    update && task && !hasEnded(task, previous.ordinal) && !scan.isSentToScheduler(messages, ordinal)
-  return isUpdateHeldUp ? { ...note, kind: 'unheard', task } : { ...note, kind: 'longWait' }
+  const noteOrdinal = scan.firstOrdinalAtTime(scan.timeOf(previous.ordinal) + NORMAL_WAIT_MS)
+  if (!chapter.workload || noteOrdinal > pauseEndOrdinal) return null
+  // A chapter such as "Scale /web" becomes the app's current one only when Marathon accepts the request. A wait before
+  // that belongs to the app's previous chapter.
+  if (noteOrdinal < chapter.currentSinceOrdinal) return null
+  if (explainsPause(previous, noteOrdinal) || !hasTooFewRunning(chapter.workload, noteOrdinal)) return null
+
+  const note = { ordinal: noteOrdinal, sinceOrdinal: previous.ordinal, messages: NO_MESSAGES, isSkippedByNext: false }
+  const { update, task, messages } = previous
+  const isUpdateOfLiveTask = update && task && !hasEnded(task, previous.ordinal)
+  if (isUpdateOfLiveTask && !scan.isSentToScheduler(messages, noteOrdinal)) return { ...note, kind: 'unheard', task }
+  return { ...note, kind: 'longWait' }
+}
+
+/** Whether the row of an event already tells the reader why nothing happens after it. */
+function explainsPause({ kind, round }: ChapterEvent, untilOrdinal: number) {
+  const isDeclinedOffer = kind === 'offer' && round && round.count('declines', untilOrdinal) > 0
+  return isDeclinedOffer || EVENT_TRAITS[kind].explainsPause
 }
 
 /** A note at the same record as an event. */
@@ -89,7 +102,7 @@ function offerSourceNote(chapter: ChapterLog, previous: ChapterEvent | null, eve
   return isFirstOfAllocation && round.allocation.isContested ? noteAt(event, 'shareComparison', { round }) : null
 }
 
-/** One event for the declines of a round, and one for its rescinded offers (`offerTimeout`, whatever the reason). */
+/** One event for a round's declines, and one for its rescinds. Any rescind has the kind `offerTimeout`. */
 function answerEvents(scan: Scan, offer: ChapterEvent, round: OfferRound, cursor: number): readonly ChapterEvent[] {
   return (['decline', 'offerTimeout'] as const).flatMap((kind) => {
     const messages = ordinalsUntil(kind === 'decline' ? round.declines : round.rescinds, cursor)

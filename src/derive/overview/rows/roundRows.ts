@@ -18,6 +18,7 @@ export class RoundRows {
     getOrAdd(this.rowsByRound, round, () => new Map()).set(row.kind, row)
   }
 
+  /** Notes that a row now also sums up the offers of this round. */
   addMergedOffers(round: OfferRound, offerRow: RowPlan): void {
     for (const { agent } of round.offers) this.agentsOf(offerRow).add(agent)
   }

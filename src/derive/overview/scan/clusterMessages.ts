@@ -27,7 +27,7 @@ function userCallChapter(scan: Scan, ordinal: number, actionName: ActionName = '
   return cause?.action?.do === actionName || cause?.action?.do === 'call' ? cause : null
 }
 
-function startChapterIfStarting(scan: Scan, ordinal: number): ChapterLog | null {
+function chapterOfOngoingStartup(scan: Scan, ordinal: number): ChapterLog | null {
   return isClusterStarting(scan, ordinal) ? scan.startChapter : null
 }
 
@@ -58,7 +58,7 @@ function scanFrameworkError(scan: Scan, ordinal: number): void {
 }
 
 function scanSuppress(scan: Scan, ordinal: number): void {
-  const chapter = userCallChapter(scan, ordinal, 'suppress') ?? startChapterIfStarting(scan, ordinal)
+  const chapter = userCallChapter(scan, ordinal, 'suppress') ?? chapterOfOngoingStartup(scan, ordinal)
   showFromScheduler(scan, ordinal, 'suppress', chapter)
 }
 
@@ -89,7 +89,7 @@ export const CLUSTER_MESSAGES: Readonly<Record<string, Handler>> = {
   },
 
   // To a scheduler. With `GET /v2/info`, the user's client finds out whether Marathon is there.
-  'GET /v2/info': (scan, ordinal) => showToScheduler(scan, ordinal, 'find', startChapterIfStarting(scan, ordinal)),
+  'GET /v2/info': (scan, ordinal) => showToScheduler(scan, ordinal, 'find', chapterOfOngoingStartup(scan, ordinal)),
   LostSlaveMessage: scanAgentLost,
   FAILURE(scan, ordinal) {
     const isAboutAgent = scan.trace.member(ordinal, 'executorId') === undefined
@@ -122,7 +122,7 @@ export const CLUSTER_MESSAGES: Readonly<Record<string, Handler>> = {
     showFromScheduler(scan, ordinal, 'revive', userCallChapter(scan, ordinal, 'revive'))
   },
   REQUEST(scan, ordinal) {
-    const chapter = userCallChapter(scan, ordinal) ?? startChapterIfStarting(scan, ordinal)
+    const chapter = userCallChapter(scan, ordinal) ?? chapterOfOngoingStartup(scan, ordinal)
     showFromScheduler(scan, ordinal, 'request', chapter)
   },
   SUPPRESS: scanSuppress,

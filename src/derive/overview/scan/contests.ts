@@ -1,11 +1,13 @@
 /**
- * Writes the Overview's chapters about frameworks that compete for offers. An allocation (one run of the allocator) is
- * contested if several frameworks want offers. Its rounds (its messages with offers, one per framework) go to:
+ * The Overview tells a run as a list of chapters. This file opens those about frameworks that compete for offers.
  *
- * - a contest chapter for that allocation, if a workload (an app or job) can use one of the offers;
- * - otherwise an idle chapter, which collects the fruitless rounds of many allocations.
+ * An allocation (one run of the allocator) is contested if several frameworks want offers. It sends a framework one
+ * message with offers, which we call a round. As soon as some workload (an app or job) can use one of these rounds, the
+ * allocation gets a contest chapter of its own. Until then its rounds go to the idle chapter, which many allocations
+ * share, so that offers that are declined again and again do not flood the list.
  *
- * The playback's Next button stops at each event without `isSkippedByNext`. An ordinal is a trace record's index.
+ * An action is something that the user does to the cluster. An ordinal is the index of a trace record. The playback's
+ * Next button stops at each event of a chapter, unless the event `isSkippedByNext`.
  */
 import { insufficientScalars } from '#model/demand.ts'
 import { resourcesOf } from '#model/resources.ts'
@@ -15,7 +17,7 @@ import { demandAt, type OfferRound } from './offers.ts'
 import type { Scan } from './scan.ts'
 import type { ChapterLog, WorkloadLog } from './types.ts'
 
-/** For this long the user is taken to follow an action, and Next does not stop for unrelated offers. */
+/** We assume that the user watches the effects of an action for this long, so Next skips unrelated offers. */
 export const USER_ATTENTION_MS = 15_000
 
 export class Contests {
@@ -34,11 +36,14 @@ export class Contests {
     const { allocation } = round
     if (!allocation.contestChapter && this.seemsUsable(round, workloads)) this.openContest(round, round.sentOrdinal)
     allocation.rounds.push(round)
-    // If a user's request awaits the offer, Next stops for it in that request's chapter, and skips it here.
+    // The chapter of a request such as "Scale /web" shows the offer too, and Next already stops for it there.
     const isAwaitedByUser = workloads.some(({ currentChapter }) => currentChapter?.isBegunByUser)
-    const wouldDistractFromAction = !allocation.contestChapter && this.isSoonAfterAction(round)
-    const chapter = allocation.contestChapter ?? this.ensureIdleChapter(round)
-    showRound(chapter, round, { isSkippedByNext: isAwaitedByUser || wouldDistractFromAction })
+    if (allocation.contestChapter) {
+      showRound(allocation.contestChapter, round, { isSkippedByNext: isAwaitedByUser })
+    } else {
+      const isSkippedByNext = isAwaitedByUser || this.isSoonAfterAction(round)
+      showRound(this.ensureIdleChapter(round), round, { isSkippedByNext })
+    }
   }
 
   /** A launch proves that a round was usable, even if it did not seem so. */
@@ -60,7 +65,7 @@ export class Contests {
   }
 
   private ensureIdleChapter(round: OfferRound): ChapterLog {
-    if (!this.idleChapter || this.isOutdated(this.idleChapter))
+    if (!this.idleChapter || this.hasCompetitionChangedSince(this.idleChapter))
       this.idleChapter = this.openOfferChapter('idle', round, round.sentOrdinal)
     return this.idleChapter
   }
@@ -70,8 +75,11 @@ export class Contests {
     return createChapter(this.scan, ordinal, { kind: 'offer', origin, subject, firstOrdinal: allocation.ordinal })
   }
 
-  /** Whether an agent or a framework has joined since, or there have been both an action and a contest. */
-  private isOutdated(chapter: ChapterLog): boolean {
+  /**
+   * An idle chapter describes one stalemate. That is over when an agent or a framework joins, or when the user acts
+   * and an offer becomes usable (a contest). An action or a contest alone does not begin a new idle chapter.
+   */
+  private hasCompetitionChangedSince(chapter: ChapterLog): boolean {
     const { joinChapter, actionChapter } = this.scan.latest
     const isLater = (other: ChapterLog | null): boolean => other !== null && other.firstOrdinal > chapter.firstOrdinal
     return isLater(joinChapter) || (isLater(actionChapter) && isLater(this.lastContestChapter))
@@ -101,7 +109,7 @@ export class Contests {
   }
 }
 
-/** Shows a round in a chapter that is about the offers themselves, whose summary each answer then updates. */
+/** Adds a round to a chapter. The round remembers the chapter, so that a later ACCEPT or DECLINE can update it. */
 export function showRound(chapter: ChapterLog, round: OfferRound, { isSkippedByNext = false } = {}): void {
   round.offerChapters.push(chapter)
   chapter.addEvent({ ...round.toEvent(), isSkippedByNext })

@@ -1,7 +1,10 @@
 /**
- * Decides whether an Overview chapter about a workload (an app or job), such as "Scale /web to 5", has reached its
- * outcome at `check.moment`. An ordinal is the index of a trace record, and a step is one state in a history. At the
- * end of the run, tasks that have yet to stop are no longer awaited.
+ * The Overview tells a run as chapters, such as "Scale /web to 5". This file decides whether a chapter about a workload
+ * has reached its outcome at `check.moment`. A workload is a batch job or a long-running app (`isAppOrProcess`).
+ *
+ * Of the master's counts of instances, `serving` has all that run and have passed their checks. `running` leaves out
+ * those of an `old` version and those about to be killed. An ordinal is the index of a trace record, and a step is a
+ * state in a history. At the end of the run, we no longer wait for tasks to stop.
  */
 import { stepAt } from '../../history/steps.ts'
 import { appAt } from '../../trace/seriesIndex.ts'
@@ -38,8 +41,8 @@ export function outcomeOf(check: ProgressCheck, chapter: WorkloadChapter): Outco
 
 function hasEnoughInstances({ isEndOfRun }: ProgressCheck, chapter: WorkloadChapter, counts: Counts): boolean {
   if (counts.running >= counts.wanted) return true
-  // `serving` also counts old instances and those about to be killed. After a long wait or at the end of the run, such
-  // a kill has evidently not been delivered, so its instance counts as running.
+  // An instance no longer counts as `running` once Marathon decides to kill it. If the kill never arrives, the instance
+  // serves on, and the chapter would never end. So after a long wait or at the end of the run, serving is enough.
   const hasWaitedLong = chapter.recordedWait !== null
   const areKillsStuck = hasWaitedLong || isEndOfRun
   return areKillsStuck && counts.old === 0 && counts.serving >= counts.wanted
@@ -47,12 +50,12 @@ function hasEnoughInstances({ isEndOfRun }: ProgressCheck, chapter: WorkloadChap
 
 /** Whether some of the running instances have yet to stop: after a scale-down, a destroy, or an action on a task. */
 function awaitsStops({ scan, moment }: ProgressCheck, chapter: WorkloadChapter, counts: Counts): boolean {
-  const { workload, action, losses } = chapter
-  const stopsAll = action?.do === 'destroyApp' || action?.do === 'stopProcess'
-  if (counts.running > counts.wanted || stopsAll) return true
-  // An action on a task, such as a kill, is awaited until the chapter has lost a task.
-  const hasTakenEffect = losses.length > 0
-  if (hasTakenEffect) return false
+  const { workload, action, losses: lostTasks } = chapter
+  if (counts.running > counts.wanted) return true
+  // These actions are complete only when no instance is wanted any more, and the caller has found that some still are.
+  if (action?.do === 'destroyApp' || action?.do === 'stopProcess') return true
+  // Right after the user kills a task, the counts still look complete. We wait until the app has lost a task.
+  if (lostTasks.length > 0) return false
   return workload.tasks.some(
     (task) => scan.taskLog(task).actionChapter === chapter && isServing(taskStepAt(task, moment.ordinal)),
   )
@@ -64,17 +67,22 @@ function isInCrashLoop({ scan, moment }: ProgressCheck, chapter: WorkloadChapter
   return app ? isLooping(scan.runAt(moment), app) : false
 }
 
-/** Whether an app that wants no instances has none left. Its `presence` goes from `present` via `deleted` to `gone`. */
+/** Whether an app that wants no instances has none left. */
 function hasStopped({ moment }: ProgressCheck, chapter: WorkloadChapter, { presence }: Counts): boolean {
-  const { tasks, history } = chapter.workload
-  // When a destroyed app is submitted again, its old counts may outlast Marathon's answer. They are ignored.
-  const countsOrdinal = stepAt(history?.counts ?? [], moment.ordinal)?.ordinal ?? 0
-  const predatesRequest = countsOrdinal < chapter.currentSinceOrdinal
-  const areCountsOfDestroyedApp = chapter.kind === 'launch' && presence !== 'present' && predatesRequest
-  if (areCountsOfDestroyedApp) return false
+  const { tasks } = chapter.workload
+  // A destroyed app has the `presence` 'deleted' while its tasks are being stopped, and 'gone' afterwards. If the user
+  // submits it again, it keeps these counts for a moment, which must not end the new launch as "stopped".
+  const isSubmittedAgain = chapter.kind === 'launch' && presence !== 'present'
+  if (isSubmittedAgain && areCountsOlderThan(chapter, moment.ordinal)) return false
   const states = tasks.flatMap((task) => taskStepAt(task, moment.ordinal)?.state ?? [])
   const liveStates = states.filter((state) => state !== 'ended')
   // Unreachable tasks cannot be killed, so they are not awaited.
   if (liveStates.length > 0) return liveStates.every((state) => state === 'unreachable')
-  return presence !== 'deleted' // A destroyed app is awaited until it is gone.
+  return presence !== 'deleted'
+}
+
+/** Whether the workload's counts last changed before the scheduler accepted the chapter's request. */
+function areCountsOlderThan({ workload, currentSinceOrdinal: acceptedOrdinal }: WorkloadChapter, ordinal: number) {
+  const lastChangeOrdinal = stepAt(workload.history?.counts ?? [], ordinal)?.ordinal ?? 0
+  return lastChangeOrdinal < acceptedOrdinal
 }

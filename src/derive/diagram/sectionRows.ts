@@ -1,0 +1,48 @@
+/** Builds and caches the rows that the detailed sequence diagram shows for a section: a range of trace records. */
+import { getOrAdd } from '#base/collections.ts'
+import type { Follow, ViewOptions } from '../view.ts'
+import { eventToReveal } from './effects.ts'
+import { followedOwner, FollowFilter } from './followFilter.ts'
+import { RowList } from './rowList.ts'
+import { RowListBuilder } from './rowListBuilder.ts'
+import type { RunIndex } from './runIndex.ts'
+import { Visibility } from './visibility.ts'
+
+/** The records from the index `first` up to, but not including, `end`, and the app or instance to filter them by. */
+interface Range {
+  readonly first: number
+  readonly end: number
+  readonly follow: Follow
+}
+
+const MAX_CACHED_LISTS = 16
+const BUILDERS = new WeakMap<RunIndex, Map<string, RowListBuilder>>()
+
+export function sectionRows(run: RunIndex, view: ViewOptions, range: Range): RowList {
+  const regularRows = cachedRows(run, view, range, [])
+  // The user can reveal records that the view would hide. A record is shown by the row of its event, which is itself
+  // or the record that caused it. We need a second list only if the regular one lacks such a row.
+  const extraEvents = (view.revealed ?? [])
+    .filter((record) => record >= 0 && record < run.trace.count)
+    .map((record) => eventToReveal(run, record, view.depth))
+    .filter((event) => event >= regularRows.firstRecord && event < range.end && !regularRows.hasOwnRow(event))
+  return extraEvents.length === 0 ? regularRows : cachedRows(run, view, range, extraEvents)
+}
+
+function cachedRows(run: RunIndex, view: ViewOptions, { first, end, follow }: Range, extraEvents: readonly number[]) {
+  const expandedRepetitions = view.open.filter((record) => record >= first && record < end)
+  const key = JSON.stringify([first, view.depth, follow, view.hidden, expandedRepetitions, extraEvents])
+  const builders = getOrAdd(BUILDERS, run, () => new Map<string, RowListBuilder>())
+  let builder = builders.get(key)
+  // A section shrinks if the start of the next one is recognized late. Its builder has then read too far.
+  if (!builder || builder.nextRecord > end) {
+    const owner = followedOwner(run.trace, follow)
+    const visibility = new Visibility(run, view.depth, view.hidden, owner && new FollowFilter(run, follow, owner))
+    builder = new RowListBuilder(new RowList(visibility, first, expandedRepetitions), extraEvents)
+  }
+  // A Map keeps the order of insertion, so its first key is the least recently used one.
+  builders.delete(key)
+  builders.set(key, builder)
+  if (builders.size > MAX_CACHED_LISTS) builders.delete(builders.keys().next().value as string)
+  return builder.readUntil(Math.min(end, run.trace.count))
+}
