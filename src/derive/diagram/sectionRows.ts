@@ -20,8 +20,8 @@ const BUILDERS = new WeakMap<RunIndex, Map<string, RowListBuilder>>()
 
 export function sectionRows(run: RunIndex, view: ViewOptions, range: Range): RowList {
   const regularRows = cachedRows(run, view, range, [])
-  // The user can reveal records that the view would hide. A record is shown by the row of its event, which is itself
-  // or the record that caused it. We need a second list only if the regular one lacks such a row.
+  // The user can reveal records that the view would hide. A record is shown by the row of its event, such as the
+  // arrival of a message. We need a second list only if the regular one lacks such a row.
   const extraEvents = (view.revealed ?? [])
     .filter((record) => record >= 0 && record < run.trace.count)
     .map((record) => eventToReveal(run, record, view.depth))
