@@ -58,6 +58,15 @@ describe('the repair', () => {
     expect(historyOf({ trace, scenario: parsed.value }).component(agent).steps.at(-1).states).toContain('unreachable')
   })
 
+  it('of a drain remains if the agent could not be marked as gone', () => {
+    const actions = [
+      { atMs: 20_000, do: 'drainAgent', agent },
+      { atMs: 21_000, do: 'crashMaster' },
+      { atMs: 22_000, do: 'markAgentGone', agent },
+    ]
+    expect(repairsAt(momentAfter(actions, 23_000))).toEqual([{ do: 'restartMaster' }, { do: 'reactivateAgent', agent }])
+  })
+
   it('is none for a fault in the future, or for one without effect', () => {
     expect(movesAt(momentAfter([{ atMs: 20_000, do: 'crashMaster' }], 19_000))).toEqual([])
     const actions = [

@@ -37,7 +37,8 @@ export function repairsAt(moment: TraceMoment): readonly UntimedAction[] {
   const repairs = new Map<string, UntimedAction>()
   for (const action of pastActions) {
     const wasRefused = action.impossible !== undefined
-    const target = wasRefused ? null : targetOf(action as Action)
+    if (wasRefused) continue
+    const target = targetOf(action as Action)
     const { repair } = TRAITS[action.do]
     // A fault adds its repair, or moves it to the end. Any other action may itself be a repair, which is then done.
     if (target && repair) {
