@@ -59,6 +59,8 @@ const EVENTS_PER_STEP = 2000
 /** `none`: the predicate does not hold. `impossible`: a varied parameter has made the scenario invalid. */
 export type TrialOutcome = Hit | 'none' | 'impossible'
 
+const isHit = (outcome: TrialOutcome): outcome is Hit => typeof outcome === 'object'
+
 /** Runs a document in steps and evaluates the predicate. */
 export function* runTrial(document: ScenarioDocument, predicate: Predicate): Generator<void, TrialOutcome> {
   const parsed = parseScenario(document)
@@ -76,10 +78,10 @@ export function* runTrial(document: ScenarioDocument, predicate: Predicate): Gen
 /** The smallest document that still matches with the same seed, as a new hit. */
 export function* shrinkHit(hit: Hit, predicate: Predicate): Generator<void, Hit> {
   const small = yield* shrinkInSteps(hit.document, function* (smaller) {
-    return typeof (yield* runTrial(smaller, predicate)) === 'object'
+    return isHit(yield* runTrial(smaller, predicate))
   })
   const rerun = yield* runTrial(small, predicate)
-  return typeof rerun === 'object' ? rerun : hit
+  return isHit(rerun) ? rerun : hit
 }
 
 /** Position of a hit, for the link that opens it. */

@@ -1,4 +1,9 @@
-/** Names the event, such as an expired backoff, that ended the cause (`why`, variant `facts.how`) of a wait. */
+/**
+ * Names the event that ends an app's reason for waiting, for a forecast such as "the backoff ends at 75 s".
+ *
+ * The user asks at 60 s why the app waits, and gets a diagnosis: a code (`why`), such as `Backoff`, with details
+ * (`facts`). The caller simulates on, and finds that this diagnosis holds until 75 s. We find out what happened then.
+ */
 import { agentsStartedBy } from '#derive/why/agentSnapshots.ts'
 import { stateInMaster } from '#derive/why/connections.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
@@ -9,7 +14,7 @@ import type { Explanation } from '#model/explanation.ts'
 
 type Event = Pick<Next, 'event' | 'eventAtMs'>
 
-/** By the first word of a timer's name. */
+/** The event that each of the simulator's timers stands for, by the first word of the timer's name. */
 const EVENT_BY_TIMER: Readonly<Record<string, NextEvent>> = {
   reconciliation: 'reconciliation',
   scaleApps: 'scaleCheck',
@@ -32,8 +37,70 @@ const EVENT_BY_TIMER: Readonly<Record<string, NextEvent>> = {
   run: 'taskEnds',
 }
 
-/** Time within which an event has its first effect on a cause. */
-const EFFECT_MS = 3000
+/** A timer that fired longer than this before the diagnosis changed is not taken as the reason for the change. */
+const MAX_TIMER_EFFECT_MS = 3000
+
+/**
+ * @param moment The first millisecond at which the diagnosis no longer holds (75 s in the example above).
+ * @param original The answer that the user got (at 60 s).
+ * @param lastDiagnosis The diagnosis 1 ms before `moment`. Its facts may be newer than the original ones.
+ * @param hasProgress Whether more instances serve at `moment` than when the user asked.
+ */
+export function eventThatEndedCause(
+  moment: TraceMoment,
+  original: Explanation,
+  lastDiagnosis: Diagnosis,
+  hasProgress: boolean,
+): Event {
+  const event = expiredDeadline(moment.at, original, lastDiagnosis) ?? decisiveTimer(moment, original.at, lastDiagnosis)
+  if (event) return event
+  const { why, facts } = lastDiagnosis
+  const awaitsCheck = (why === 'Unhealthy' || why === 'NotReady') && canStillPassCheck(facts)
+  return { event: awaitsCheck && hasProgress ? 'checkPasses' : 'other', eventAtMs: moment.at }
+}
+
+/** A backoff, a decline filter and a maintenance window have a known end. Returns that end if it has been reached. */
+function expiredDeadline(nowMs: number, original: Explanation, { why, facts }: Diagnosis): Event | null {
+  const { untilMs, standing: agentAvailability } = facts
+  if (untilMs === undefined || untilMs > nowMs) return null
+  // Each further failure sets a new backoff. We report only the end of the one that the user was told about.
+  const isOriginalBackoff = why === 'Backoff' && untilMs === original.facts.untilMs && untilMs > original.at
+  if (isOriginalBackoff) return { event: 'backoffEnds', eventAtMs: untilMs }
+  if (why === 'Filtered') return { event: 'filterEnds', eventAtMs: untilMs }
+  if (agentAvailability === 'maintenance') return { event: 'maintenanceEnds', eventAtMs: untilMs }
+  return null
+}
+
+/** The timer that has led to the change, unless naming it would mislead. `facts.how` is the variant of a diagnosis. */
+function decisiveTimer(moment: TraceMoment, afterMs: number, { why, facts }: Diagnosis): Event | null {
+  // After a master failover, the allocator pauses. The pause can end at the same time as the master's timeout for
+  // missing agents, but that timeout is not what ends it.
+  const isAllocatorRecovering = facts.how === 'recovers'
+  if (isAllocatorRecovering) return null
+  const timer = timerThatLedTo(moment, afterMs)
+  // Marathon's timer for overdue tasks also times out reservations.
+  const awaitsReservation = facts.how === 'volume' || why === 'NoCorrespondingReservationFound'
+  if (timer?.event === 'launchTimeout' && awaitsReservation) return { ...timer, event: 'reservationTimeout' }
+  // Every launch begins with a download, so a download does not explain why a crash loop ends.
+  if (timer?.event === 'downloadEnds' && why === 'Backoff') return null
+  return timer
+}
+
+/**
+ * Any trace record in the moment's millisecond may have changed the diagnosis, so we try each, the newest first. From
+ * it we walk back along `trace.cause`, which has the index of the record that triggered it, until we meet a timer.
+ */
+function timerThatLedTo(moment: TraceMoment, afterMs: number): Event | null {
+  const { trace, ordinal: lastRecord, at: nowMs } = moment
+  const earliestMs = Math.max(afterMs, nowMs - MAX_TIMER_EFFECT_MS)
+  const isRecent = (record: number): boolean => record >= 0 && (trace.at[record] as number) > earliestMs
+  for (let effect = lastRecord; trace.at[effect] === nowMs; effect -= 1)
+    for (let record = effect; isRecent(record); record = trace.cause[record] as number) {
+      const event = timerEventAt(moment, record)
+      if (event) return event
+    }
+  return null
+}
 
 function hasMarkedAgentUnreachable(moment: TraceMoment, fromMs: number): boolean {
   return agentsStartedBy(moment)
@@ -47,52 +114,7 @@ function timerEventAt(moment: TraceMoment, i: number): Event | null {
   if (trace.typeOf(i) !== 'timer' || trace.timerEventOf(i) !== 'fired') return null
   const event = EVENT_BY_TIMER[/^\w+/.exec(trace.nameAt(i))?.[0] ?? '']
   const eventAtMs = trace.at[i] as number
-  // The ping timer also sends the next ping, which can bring an agent back.
+  // The ping timer fires for every ping, so we check that the master has really given up on an agent.
   if (event === 'markedUnreachable' && !hasMarkedAgentUnreachable(moment, eventAtMs)) return null
   return event ? { event, eventAtMs } : null
-}
-
-/** Each record links to the one that caused it. We follow these links from every record of the moment's millisecond. */
-function timerThatLedTo(moment: TraceMoment, afterMs: number): Event | null {
-  const { trace, ordinal: lastRecord, at } = moment
-  const earliestMs = Math.max(afterMs, at - EFFECT_MS)
-  for (let effect = lastRecord; trace.at[effect] === at; effect -= 1)
-    for (let i = effect; i >= 0 && (trace.at[i] as number) > earliestMs; i = trace.cause[i] as number) {
-      const event = timerEventAt(moment, i)
-      if (event) return event
-    }
-  return null
-}
-
-/**
- * `moment` is the first ms without the cause, and the diagnosis is from 1 ms earlier. `original` is the explanation at
- * the earlier moment that the user asks about. `hasProgress`: more instances serve than then.
- */
-export function eventThatEndedCause(
-  moment: TraceMoment,
-  original: Explanation,
-  { why, facts }: Diagnosis,
-  hasProgress: boolean,
-): Event {
-  const { at } = moment
-  // First, the end that the cause has announced: of its delay, its decline filter or its maintenance window.
-  const { untilMs = Infinity } = facts
-  const isAgentInMaintenance = facts.standing === 'maintenance'
-  // Further failures set further delays, which are not the delay that the explanation names.
-  const isOriginalDelay = untilMs === original.facts.untilMs && untilMs > original.at
-  if (why === 'Backoff' && isOriginalDelay && untilMs <= at) return { event: 'backoffEnds', eventAtMs: untilMs }
-  if (why === 'Filtered' && untilMs <= at) return { event: 'filterEnds', eventAtMs: untilMs }
-  if (isAgentInMaintenance && untilMs <= at) return { event: 'maintenanceEnds', eventAtMs: untilMs }
-
-  // Next, a timer. The allocator's pause after a failover only coincides with the timeout for the missing agents.
-  const isAllocatorRecovering = facts.how === 'recovers'
-  const timer = isAllocatorRecovering ? null : timerThatLedTo(moment, original.at)
-  // Marathon's timer for overdue tasks also times out reservations.
-  const awaitsReservation = facts.how === 'volume' || why === 'NoCorrespondingReservationFound'
-  if (timer?.event === 'launchTimeout' && awaitsReservation) return { ...timer, event: 'reservationTimeout' }
-  // Every launch begins with a download, which says nothing about the end of a crash loop.
-  if (timer && !(timer.event === 'downloadEnds' && why === 'Backoff')) return timer
-
-  const awaitsCheck = (why === 'Unhealthy' || why === 'NotReady') && canStillPassCheck(facts)
-  return { event: awaitsCheck && hasProgress ? 'checkPasses' : 'other', eventAtMs: at }
 }

@@ -1,7 +1,12 @@
 /**
- * Simulates a proposed fix to find its "launch": the time from which the waiting app or framework (`goal.subject`) has
- * more serving instances than without the fix (`goal.workload`). The run (`replay`) advances in steps. If the app fails
- * soon after a launch, the search goes on for a later one. Methods yield so that the caller can pause them.
+ * Tests whether a proposed fix helps a waiting app or framework, by simulating the run with the fix (`replay`).
+ *
+ * Suppose that /web has waited since 10 s (`waitStartMs`), and the user asks why at 60 s (`questionMs`), when 1 of its
+ * 3 instances serves (`workload`). These facts are the baseline. We advance the replay in steps until more instances
+ * serve than in the baseline, and call that time the launch. If a second instance serves at 65 s but crashes at 68 s,
+ * that launch has not lasted, and we look for another after 68 s.
+ *
+ * The methods are generators only so that the caller can pause a long simulation.
  */
 import { appAt } from '#derive/trace/seriesIndex.ts'
 import { actsOn, takesDown } from '#model/actions/traits.ts'
@@ -11,7 +16,7 @@ import { isFixedAt, launchTime } from './launchTime.ts'
 import type { Replay } from './replay.ts'
 import type { Baseline } from './betterCounts.ts'
 
-/** A launch counts if it comes after `waitStartMs` and still holds after `questionMs` (the time asked about). */
+/** The baseline that the fix must beat, and the limits of the search. */
 export interface Goal extends Baseline {
   /** Virtual time by which the launch must happen. */
   readonly deadlineMs: number
@@ -31,7 +36,6 @@ export class Trial {
   failureAfterLaunch: AppFailures | null = null
   readonly replay: Replay
   private goal: Goal
-  /** 0 before the first step, which goes to just after `goal.questionMs`. */
   private simulatedUntilMs = 0
   private hasRunEnded = false
 
@@ -46,7 +50,9 @@ export class Trial {
 
   /** Continues the run until a lasting launch, and returns its time or null. The first step ignores the budget. */
   *findLaunch(isBudgetSpent: () => boolean, untilMs = Infinity): Generator<void, number | null> {
-    if (this.simulatedUntilMs === 0) yield* this.checkForLaunchAt(this.goal.questionMs + 1)
+    // A launch must still hold after the question, so the first step goes straight there.
+    const isFirstStep = this.simulatedUntilMs === 0
+    if (isFirstStep) yield* this.checkForLaunchAt(this.goal.questionMs + 1)
     while (!this.isDecided && this.simulatedUntilMs < untilMs && !isBudgetSpent())
       yield* this.checkForLaunchAt(this.simulatedUntilMs + this.goal.stepMs)
     return this.launchesAtMs
@@ -61,7 +67,8 @@ export class Trial {
   private *advance(untilMs: number): Generator<void, void> {
     if (untilMs <= this.simulatedUntilMs) return
     this.simulatedUntilMs = untilMs
-    this.hasRunEnded = !(yield* this.replay.advance(untilMs))
+    const canContinue = yield* this.replay.advance(untilMs)
+    this.hasRunEnded = !canContinue
   }
 
   private *checkForLaunchAt(untilMs: number): Generator<void, void> {
@@ -76,20 +83,22 @@ export class Trial {
   private *acceptIfItStaysUp(app: string, launchMs: number): Generator<void, void> {
     const { goal, replay } = this
     const fromMs = Math.max(launchMs, goal.questionMs)
-    // No change prevents a failure that the scenario itself causes, so a launch has to last only until the next one.
+    // No fix prevents a failure that the scenario itself causes, so a launch has to last only until the next one.
     const nextScriptedFailure = replay.scenario.actions.find((action) => action.atMs > fromMs && endsTasks(action))
     const untilMs = Math.min(fromMs + goal.minUptimeMs, (nextScriptedFailure?.atMs ?? Infinity) - 1)
     yield* this.advance(untilMs)
     const failure = this.lastFailureBetween(app, launchMs, untilMs)
     if (failure) return this.restartSearchAfter(failure)
-    // An app that has failed before may only seem to stay up, because a cut-off agent reports no failures.
+    // No failure was reported, but an agent that is cut off reports none. So if the app has failed before, we also
+    // check that it still beats the baseline at the end of the period.
     const hasFailedBefore = this.failureAfterLaunch !== null
     if (!hasFailedBefore || isFixedAt(replay, goal, untilMs)) this.launchesAtMs = launchMs
   }
 
   private lastFailureBetween(app: string, afterMs: number, untilMs: number): AppFailures | null {
     const { trace } = this.replay
-    const failure = appAt(trace, this.goal.workload.framework, app, trace.ordinalAt(untilMs))?.point.failures
+    const snapshot = appAt(trace, this.goal.workload.framework, app, trace.ordinalAt(untilMs))?.point
+    const failure = snapshot?.failures // Has the time and kind of the latest failure only.
     if (!failure || failure.atMs <= afterMs) return null
     // A lost task is not the app's own failure, but may hide an earlier one.
     return failure.kind === 'lost' ? this.lastFailureBetween(app, afterMs, failure.atMs - 1) : failure
@@ -99,7 +108,8 @@ export class Trial {
   private restartSearchAfter(failure: AppFailures): void {
     const { workload } = this.goal
     this.failureAfterLaunch = failure
-    // Keep the baseline below the wanted count, so that replacing the failed instance counts as a launch.
+    // A crash-looping app may have had 3 of 3 instances at the question, which no run can beat. We then lower the
+    // baseline to 2, so that replacing the failed instance counts as a launch.
     const serving = Math.min(workload.serving, Math.max(0, workload.wanted - 1))
     const questionMs = Math.max(this.goal.questionMs, failure.atMs)
     this.goal = { ...this.goal, waitStartMs: failure.atMs, questionMs, workload: { ...workload, serving } }

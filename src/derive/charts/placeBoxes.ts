@@ -15,6 +15,7 @@ export interface BoxTexts {
 }
 
 export const MARGIN = 12
+/** Minimum distance between a box and an arrow that passes it. */
 const CLEARANCE = 3
 /** Padding plus border. */
 const BOX_INSET = 6
@@ -37,8 +38,8 @@ const CHANNEL_OFFSETS = [0, -10, 10, -22, 22]
 
 type Extent = { readonly start: number; readonly end: number }
 
-/** The columns or the rows, in px. `length` is the width or the height of the whole picture. */
-type Axis = { readonly cells: readonly Extent[]; readonly gap: number; readonly length: number }
+/** The columns or the rows, in px. `totalPx` is the width or the height of the whole picture. */
+type Axis = { readonly cells: readonly Extent[]; readonly gap: number; readonly totalPx: number }
 
 type SizedBox = Box & Pick<Rect, 'left' | 'right'> & ReturnType<typeof measureBox>
 
@@ -60,7 +61,7 @@ export function placeBoxes(drawing: Drawing, area: Size, texts: BoxTexts) {
   }
   const { sized, rows } = LIST_LINES.map(tryListLines).find((fit) => fit.rows.gap >= ROW_GAP.wanted) ?? tryListLines(1)
   return {
-    size: { width: columns.length, height: rows.length },
+    size: { width: columns.totalPx, height: rows.totalPx },
     rects: new Map(sized.map((box) => [box.id, rectOf(box, rows)])),
     channels: { x: arrowChannels(columns), y: arrowChannels(rows) },
     groupsListingStates: new Set(sized.filter(({ isListing }) => isListing).map(({ id }) => id)),
@@ -123,12 +124,12 @@ function rectOf(box: SizedBox, rows: Axis): Rect {
 /** Centres cells of these sizes, and `spaceBefore` them, in the available length. The axis grows if they do not fit. */
 function centredAxis(sizes: readonly number[], gap: number, available: number, spaceBefore = 0): Axis {
   const used = spaceBefore + sum(sizes) + (sizes.length - 1) * gap
-  const length = Math.max(available, Math.ceil(used) + 2 * MARGIN)
+  const totalPx = Math.max(available, Math.ceil(used) + 2 * MARGIN)
   const cells = sizes.map((size, i) => {
-    const start = Math.round((length - used) / 2 + spaceBefore + sum(sizes.slice(0, i)) + i * gap)
+    const start = Math.round((totalPx - used) / 2 + spaceBefore + sum(sizes.slice(0, i)) + i * gap)
     return { start, end: start + size }
   })
-  return { cells, gap, length }
+  return { cells, gap, totalPx }
 }
 
 function extentOf({ first, last }: Span, { cells }: Axis): Extent {
@@ -136,8 +137,8 @@ function extentOf({ first, last }: Span, { cells }: Axis): Extent {
 }
 
 /** Coordinates on one axis along which arrows can run: up to five in each gap between cells and in both margins. */
-function arrowChannels({ cells, length }: Axis): readonly number[] {
-  const gapEnds = [...cells.map((cell) => cell.start), length]
+function arrowChannels({ cells, totalPx }: Axis): readonly number[] {
+  const gapEnds = [...cells.map((cell) => cell.start), totalPx]
   return gapEnds.flatMap((end, i) => {
     const start = cells[i - 1]?.end ?? 0
     let middle = Math.round((start + end) / 2)

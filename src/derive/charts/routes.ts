@@ -1,7 +1,8 @@
 /**
  * Routes an arrow of a state chart by listing candidates in order of cost. A route has right angles and at most two
- * bends. Its cost is its length plus penalties: 100 px with a bend and a crossing (235) lose to 130 px with two bends
- * (220). A straight route wins unless it is blocked. A port is a position on a box's edge where an arrow can end.
+ * bends. Its cost is its length plus penalties for bends and crossings, so that a short detour beats a crossing. A
+ * straight route wins unless it is blocked. A port is a position on a box's edge where an arrow can end.
+ *
  * The helpers only make routes that leave a box sideways. For the others, we flip (swap x and y) before and after.
  */
 import { clamp } from '#base/clamp.ts'

@@ -44,6 +44,7 @@ export function sumAmounts(all: readonly Amounts[]): Amounts {
   return mapAmounts((measure) => sums[measure])
 }
 
+/** No amount goes below 0. */
 export function subtractAmounts(from: Amounts, taken: Amounts): Amounts {
   return mapAmounts((measure) => Math.max(0, from[measure] - taken[measure]))
 }

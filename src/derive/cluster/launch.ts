@@ -48,7 +48,7 @@ export function launchOfTask(moment: TraceMoment, framework: string, id: string)
   return task ? launchOf(moment, task) : null
 }
 
-/** The newest launch of an owner that satisfies `matches`; of a pod, that of its slowest container. */
+/** The newest launch whose owner (its framework and app) matches; of a pod, that of its slowest container. */
 export function newestLaunch(moment: TraceMoment, matches: (owner: Owner) => boolean): Launch | null {
   const isCandidate = (task: Task) => matches(workloadOwner(task.workload)) && masterViewOfTask(moment, task)
   const newest = tasksUntil(historyOf(moment), moment.ordinal).findLast(isCandidate)
@@ -87,6 +87,7 @@ function phaseStarts(moment: TraceMoment, task: Task, agent: string, records: re
   const stateMachines = launchStateMachineIds(moment, agent, { id: task.id, owner })
   const onAgent = stateMachines.flatMap((id) => phaseStartsOnAgent(moment, id, staging.ordinal))
   starts.push(['sending', staging.at], ...onAgent)
+  // If the agent's state machines show no phase, all the time after the task's arrival there counts as starting.
   const arrived = records.find(({ seenBy }) => seenBy === 'agent')
   if (arrived && onAgent.length === 0) starts.push(['starting', arrived.at])
   const running = records.find(({ state }) => state === 'TASK_RUNNING')

@@ -1,6 +1,7 @@
 /**
- * Builds the arrows (hops) of the detailed sequence diagram. `sent` is the index of the trace record of a message's
- * sending, and `event` that of its arrival or loss.
+ * Builds the arrows (`DiagramHop`) of the detailed sequence diagram: their lanes, their numbers, and whether they
+ * slant. A message has two records in the run's trace, which are passed by index: `sent` for its sending, and `end` for
+ * its arrival or loss. An arrow is drawn in the row of its `end`. `context.list` is the list of the diagram's rows.
  */
 import { RECORD } from '#model/trace/records.ts'
 import type { DiagramHop } from './types.ts'
@@ -10,8 +11,11 @@ import type { RowContext } from './rows.ts'
 /** Number of events before and after a message that are searched for a message that crosses it. */
 const CROSSING_SEARCH_RADIUS = 8
 
-/** Two of the twelve numbered steps of a launch. Messages that are no such step have the number 0. */
-const STEP = { declineBeforeRequest: 3, offersForLaunch: 5 }
+/**
+ * The DC/OS documentation has a figure that numbers the messages of a task launch from 1 to 12, and our arrows carry
+ * the same numbers (docs/reference/launch-steps.md).
+ */
+const STEP = { none: 0, declineBeforeRequest: 3, offersForLaunch: 5 }
 
 export function arrowOf({ run, list }: RowContext, sent: number, fate: DiagramHop['fate']): DiagramHop {
   const [from, to] = [list.visibility.laneOf(run.from(sent)), list.visibility.laneOf(run.to(sent))]
@@ -19,39 +23,48 @@ export function arrowOf({ run, list }: RowContext, sent: number, fate: DiagramHo
 }
 
 /** The arrows of one row. A single arrow that is late, or crosses another, slants down from the row where it left. */
-export function finishedArrows(context: RowContext, events: readonly number[]): readonly DiagramHop[] {
+export function finishedArrows(context: RowContext, ends: readonly number[]): readonly DiagramHop[] {
   const { run, list } = context
-  return events.map((event) => {
-    const sent = run.sentRecordOf(event)
-    const arrow = arrowOf(context, sent, run.trace.type[event] === RECORD.lost ? 'lost' : 'arrived')
-    const isSloped = events.length === 1 && (run.delayMsOf(sent) > 0 || isCrossed(context, event))
+  return ends.map((end) => {
+    const sent = run.sentRecordOf(end)
+    const arrow = arrowOf(context, sent, run.trace.type[end] === RECORD.lost ? 'lost' : 'arrived')
+    const isSloped = ends.length === 1 && (run.delayMsOf(sent) > 0 || isCrossed(context, end))
     return isSloped ? { ...arrow, sentAfter: list.rowAt(sent) } : arrow
   })
 }
 
 function stepNumberOf(run: RunIndex, sent: number): number | null {
   const step = run.trace.stepOf(sent)
-  if (step !== STEP.declineBeforeRequest) return step || null
+  if (step === STEP.none) return null
   // Declining the offers that a launch leaves over gets no number: a 3 after a 5 would look out of order.
-  let cause = run.causeOf(sent)
-  while (run.isMessage(cause) && run.isInternalCall(cause)) cause = run.causeOf(cause)
-  return run.trace.stepOf(cause) === STEP.offersForLaunch ? null : step
+  const declinesLeftovers =
+    step === STEP.declineBeforeRequest && run.trace.stepOf(externalCauseOf(run, sent)) === STEP.offersForLaunch
+  return declinesLeftovers ? null : step
 }
 
-/**
- * Whether a message in the opposite direction was in the network at the same time as this one. An executor does not
- * wait for acknowledgements, so those race with nothing.
- */
-function isCrossed({ run, list, cursor }: RowContext, event: number): boolean {
-  const { from, to } = run.trace
-  const sent = run.sentRecordOf(event)
-  const isAckToExecutor = (i: number): boolean =>
-    run.messageTypeOf(i).kind === 'status' && run.to(i).role === 'execdriver'
-  if (run.isInternalCall(sent) || isAckToExecutor(sent)) return false
-  return list.eventsAround(event, CROSSING_SEARCH_RADIUS).some((otherArrival) => {
-    const other = run.sentRecordOf(otherArrival)
-    const isOpposite = other >= 0 && from[other] === to[sent] && to[other] === from[sent]
-    if (!isOpposite || otherArrival > cursor || isAckToExecutor(other)) return false
-    return run.timeOf(other) < run.timeOf(event) && run.timeOf(sent) < run.timeOf(otherArrival)
+/** The record that made a program send a message. Calls within it, as from a scheduler to its driver, are skipped. */
+function externalCauseOf(run: RunIndex, sent: number): number {
+  let cause = run.causeOf(sent)
+  while (run.isMessage(cause) && run.isInternalCall(cause)) cause = run.causeOf(cause)
+  return cause
+}
+
+/** Whether a message in the opposite direction was in the network at the same time, so that the two raced. */
+function isCrossed({ run, list, cursor }: RowContext, end: number): boolean {
+  const { from: senders, to: receivers } = run.trace
+  const sent = run.sentRecordOf(end)
+  if (run.isInternalCall(sent) || isAckToExecutor(run, sent)) return false
+  return list.eventsAround(end, CROSSING_SEARCH_RADIUS).some((otherEnd) => {
+    const isAheadOfPlayback = otherEnd > cursor
+    if (isAheadOfPlayback || !run.isMessage(otherEnd)) return false
+    const otherSent = run.sentRecordOf(otherEnd)
+    const isOpposite = senders[otherSent] === receivers[sent] && receivers[otherSent] === senders[sent]
+    const overlapsInTime = run.timeOf(otherSent) < run.timeOf(end) && run.timeOf(sent) < run.timeOf(otherEnd)
+    return isOpposite && overlapsInTime && !isAckToExecutor(run, otherSent)
   })
+}
+
+/** An executor does not wait for the acknowledgements of its status updates, so crossing one of them is no race. */
+function isAckToExecutor(run: RunIndex, sent: number): boolean {
+  return run.messageTypeOf(sent).kind === 'status' && run.to(sent).role === 'execdriver'
 }

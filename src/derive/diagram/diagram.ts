@@ -1,10 +1,11 @@
 /**
- * Entry point for the data of the sequence diagram (docs/diagram.md). A run is divided into chapters, such as a launch.
+ * Entry point for the data of the sequence diagram (docs/diagram.md). The diagram lists a run as chapters, such as a
+ * launch, of which one is open and shows its rows. `view.figure` selects where those rows come from:
  * - The Overview summarizes each chapter in a few rows.
- * - The detailed zoom levels (`view.depth`) show the single messages of a chapter's section: the range of trace records
- *   up to the next chapter. If the diagram follows (filters by) one app or instance, other apps' chapters are ignored.
+ * - The detailed diagram shows single messages, at the zoom level `view.depth`. For it, `Sections` cuts the trace into
+ *   one range of records for each chapter. The cuts depend on which app or instance the view follows (filters by).
  *
- * `cursor`, `record` and `event` are indexes of trace records. `openAt` returns the chapter that is expanded at one.
+ * A `record` is an index into the run's trace, and `cursor` is the record at the playback position.
  */
 import { ARROW_TEXTS } from '#content/locales/features/arrows.ts'
 import type { Words } from '#content/locales/words.ts'
@@ -29,6 +30,10 @@ const MAX_SEARCHED_CHAPTERS = 30
 
 /** Translations. `hidesCauses` leaves the reasons of failures out of labels, for exercises. */
 type ModelWords = Words & Pick<Formats, 'hidesCauses'>
+/**
+ * What the Overview and the detailed diagram answer differently: which chapter is open by default (`openAt`), which
+ * chapter shows a record (`chapterOf`), and a chapter's rows (`bodyAt`).
+ */
 type ChapterQueries = Pick<DiagramModel, 'openAt' | 'chapterOf' | 'bodyAt'>
 
 /** Cheap to call: what it reads from the trace is memoized for each trace and chapter. */
@@ -48,6 +53,7 @@ export function diagramStopsOf(trace: TraceStore, scenario: Scenario, view: View
   if (view.figure === 'overview') return overviewStops(trace, scenario)
   return {
     nextStop: (cursor) => nextDetailStop(new Sections(trace, scenario, view), Math.min(cursor, trace.count - 1)),
+    // This looks strictly before the cursor. From beyond the end of the trace, it must still find the last record.
     previousStop: (cursor) => previousDetailStop(new Sections(trace, scenario, view), Math.min(cursor, trace.count)),
   }
 }
@@ -59,15 +65,22 @@ function overviewQueries(trace: TraceStore, scenario: Scenario, view: ViewOption
     const context = contextAt(trace, scenario, words, requestedCursor)
     const { cursor } = context
     const app = chapterStarts(trace, scenario).find(({ id }) => id === chapter)?.owner?.app
-    // Where the Next button has stopped, hide rows that have not arrived, unless the user asked to see (revealed) them.
-    const lastStopUpToCursor = overview.previousStop(cursor + 1)
-    const isAtStop = lastStopUpToCursor?.ordinal === cursor
-    const revealed = view.revealed?.filter((i) => i >= 0 && i <= cursor && chapterOf(i, cursor) === chapter) ?? []
-    const isShown = (row: OverviewRow): boolean =>
-      !isAtStop || row.completeOrdinal <= cursor || revealed.some((record) => row.records.includes(record))
-    return overviewBody({ ...context, app, revealed }, view, overview.bodyAt(chapter, cursor).rows.filter(isShown))
+    // The user or a lesson can ask to see (reveal) records that would otherwise have no row.
+    const isInChapter = (record: number) => record >= 0 && record <= cursor && chapterOf(record, cursor) === chapter
+    const revealed = view.revealed?.filter(isInChapter) ?? []
+    return overviewBody({ ...context, app, revealed }, view, shownRows(overview, chapter, cursor, revealed))
   }
   return { openAt: overview.openAt, chapterOf, bodyAt }
+}
+
+/** Where the Next button stops, the row that has just arrived should be last, so rows in flight are hidden. */
+function shownRows(overview: Overview, chapter: string, cursor: number, revealed: readonly number[]) {
+  const lastStopUpToCursor = overview.previousStop(cursor + 1)
+  const isAtStop = lastStopUpToCursor?.ordinal === cursor
+  const { rows } = overview.bodyAt(chapter, cursor)
+  if (!isAtStop) return rows
+  const isRevealed = (row: OverviewRow): boolean => revealed.some((record) => row.records.includes(record))
+  return rows.filter((row) => row.completeOrdinal <= cursor || isRevealed(row))
 }
 
 function detailQueries(trace: TraceStore, scenario: Scenario, view: ViewOptions, words: ModelWords): ChapterQueries {
@@ -75,22 +88,24 @@ function detailQueries(trace: TraceStore, scenario: Scenario, view: ViewOptions,
     record < 0 ? null : (new Sections(trace, scenario, view).at(record)?.chapter.id ?? null)
   const chapterOf = (record: number, cursor: number): string | null => {
     // A message's row is in the chapter of its arrival.
-    const event = record < trace.count ? rowEventOf(runIndex(trace, scenario), record, view.depth) : record
-    return openAt(Math.min(event, cursor))
+    const rowRecord = record < trace.count ? rowEventOf(runIndex(trace, scenario), record, view.depth) : record
+    return openAt(Math.min(rowRecord, cursor))
   }
   const bodyAt = (chapter: string, cursor: number): DiagramBody => {
     const context = contextAt(trace, scenario, words, cursor)
     const sections = new Sections(trace, scenario, view)
     const section = cursor < 0 ? null : sections.forChapter(chapter)
-    const emptyBody = () => overviewBody({ ...context, revealed: [] }, view, [])
-    return section ? detailBody(context, view, sections, section) : emptyBody()
+    if (section) return detailBody(context, view, sections, section)
+    // There is nothing to show. `detailBody` needs a section, so an Overview without rows serves as the empty body.
+    return overviewBody({ ...context, revealed: [] }, view, [])
   }
   return { openAt, chapterOf, bodyAt }
 }
 
 /**
- * The zoom levels above the lowest show one instance at a time. If the cursor's record is about another one, returns
- * a filter for that instance; otherwise the view's own filter. Null leaves each chapter its default filter.
+ * Returns the value for `view.follow` that keeps the cursor's record visible. The deeper zoom levels show one instance
+ * at a time. If the user jumps to a message of instance 2 while instance 1 is shown, the filter must switch to
+ * instance 2. Null means that no filter is set, so that each chapter uses its default.
  */
 export function instanceToFollowAt(
   trace: TraceStore,
@@ -98,13 +113,14 @@ export function instanceToFollowAt(
   view: ViewOptions,
   cursor: number,
 ): Follow | null {
-  if (view.figure !== 'sequence' || view.depth === DEPTH.messages || cursor < 0 || cursor >= trace.count) return null
+  const showsOneInstance = view.figure === 'sequence' && view.depth !== DEPTH.messages
+  if (!showsOneInstance || cursor < 0 || cursor >= trace.count) return null
   const instanceIds = instancesOfRecord(runIndex(trace, scenario), cursor)
   const filter = new Sections(trace, scenario, view).at(cursor)?.follow
   const isFilteredOut = filter?.kind === 'instance' && !instanceIds.includes(filter.id)
   const [id] = instanceIds
   if (id === undefined || !isFilteredOut) return view.follow ?? null
-  // Follow the record's instance, but only in the chapter that then shows the record.
+  // The switch applies only to the record's chapter. We look that up with the new filter, which changes the sections.
   const chapter = new Sections(trace, scenario, { ...view, follow: { kind: 'instance', id } }).at(cursor)?.chapter.id
   return chapter === undefined ? null : { kind: 'instance', id, chapter }
 }

@@ -1,4 +1,12 @@
-/** Classifies the trace's messages for the sequence diagram. A program is an OS process, such as the master. */
+/**
+ * Classifies messages for the sequence diagram, above all by the zoom level (depth) from which on they are shown:
+ *
+ *     DEPTH.messages   what passes between programs (OS processes), such as an offer from the master to Marathon
+ *     DEPTH.inside     also the calls between the components of one program, such as the master and its allocator
+ *     DEPTH.wire       everything, including acknowledgements and pings
+ *
+ * A `role` here is a kind of component, not a Mesos role. `execdriver` is the Mesos library inside an executor.
+ */
 import type { MessageEntry, MessageKind } from '#model/messages/catalogue.ts'
 import { messageEntry } from '#model/messages/index.ts'
 import type { Depth } from '#model/trace/records.ts'
@@ -8,15 +16,17 @@ import type { TraceParticipant } from './participants.ts'
 /** What all messages with the same name, sender's role and receiver's role have in common. */
 export interface MessageType {
   readonly name: string
+  /** Its description in the catalogue of known messages. */
   readonly entry: MessageEntry | undefined
   readonly kind: MessageKind
-  /** Key of its label in the DC/OS documentation's figure of a task launch: `message.<figure>` in the locales. */
+  /** What the DC/OS documentation's figure of a launch calls it, as a text key (`statusUpdate`); or else its name. */
   readonly figure: string
-  /** The lowest zoom level at which the message has a row: 1 is Messages, 2 Inside, 3 Wire. */
+  /** The lowest zoom level at which the message has a row. */
   readonly depth: Depth
   /** Whether it is sent at intervals for as long as both ends live. */
   readonly isPeriodic: boolean
   readonly isStatusUpdate: boolean
+  /** Whether it is a scheduler's acknowledgement on its way to the agent. The agent's own to an executor is not. */
   readonly isAcknowledgement: boolean
 }
 
@@ -26,10 +36,11 @@ const PERIODIC = new Set(['PingSlaveMessage', 'PongSlaveMessage', 'ponged', 'HEA
 const ACKNOWLEDGEMENTS = new Set(['ACKNOWLEDGE', 'StatusUpdateAcknowledgementMessage'])
 const AGENT_REGISTRATION = /^((Register|Reregister|Unregister)Slave|Slave(Registered|Reregistered))Message$/
 const EXECUTOR_REGISTRATION = /^((Register|Reregister)Executor|Executor(Registered|Reregistered))Message$|^SUBSCRIBED?$/
+/** Messages that the Overview, the summary of a run, shows. They must not vanish when the user zooms in from there. */
 const SHOWN_IN_OVERVIEW = new Set(['ExitedExecutorMessage', 'FrameworkToExecutorMessage', 'MESSAGE', 'RECONCILE'])
 
-/** `recorded`: the zoom level that the simulator has given the message. */
-export function classifyMessage(name: string, recorded: Depth, ends: Ends): MessageType {
+/** `defaultDepth` is the zoom level that the simulator has stored with the message. */
+export function classifyMessage(name: string, defaultDepth: Depth, ends: Ends): MessageType {
   const { from, to } = ends
   const entry = messageEntry(name, from.role, to.role)
   const kind = entry?.kind ?? 'control'
@@ -38,23 +49,24 @@ export function classifyMessage(name: string, recorded: Depth, ends: Ends): Mess
     entry,
     kind,
     figure: entry?.figure ?? name,
-    depth: depthOf(name, kind, recorded, ends),
+    depth: depthOf(name, kind, defaultDepth, ends),
     isPeriodic: PERIODIC.has(name),
     isStatusUpdate: entry?.figure === 'statusUpdate' && from.program !== to.program,
     isAcknowledgement: ACKNOWLEDGEMENTS.has(name) && to.role !== 'execdriver',
   }
 }
 
-/** The lowest zoom level at which the diagram shows a message. It differs from the depth recorded in the trace. */
-function depthOf(name: string, kind: MessageKind, recorded: Depth, { from, to }: Ends): Depth {
-  // At Messages a program has a single lane, so calls within it need at least Inside.
-  if (from.program === to.program) return recorded === DEPTH.wire ? DEPTH.wire : DEPTH.inside
-  if (recorded === DEPTH.inside) {
-    // Messages between programs move up to Messages, except for two kinds that would clutter it.
-    const isHandshake = EXECUTOR_REGISTRATION.test(name) && (from.role === 'execdriver' || to.role === 'execdriver')
-    const isNewsForClient = to.role === 'client' && kind !== 'fault'
-    return isHandshake || isNewsForClient ? DEPTH.inside : DEPTH.messages
+/** Adjusts a message's default depth to the diagram's lanes. */
+function depthOf(name: string, kind: MessageKind, defaultDepth: Depth, { from, to }: Ends): Depth {
+  // At `DEPTH.messages` a program has a single lane, so a call within it cannot be drawn there.
+  if (from.program === to.program) return defaultDepth === DEPTH.wire ? DEPTH.wire : DEPTH.inside
+  if (defaultDepth === DEPTH.inside) {
+    // This message passes between two programs, so we show it one level earlier, unless it would be clutter there.
+    const isExecutorHandshake =
+      EXECUTOR_REGISTRATION.test(name) && (from.role === 'execdriver' || to.role === 'execdriver')
+    const isRoutineNewsForUser = to.role === 'client' && kind !== 'fault'
+    return isExecutorHandshake || isRoutineNewsForUser ? DEPTH.inside : DEPTH.messages
   }
-  // What the Overview (the summary above Messages) shows must not vanish when the user zooms in.
-  return AGENT_REGISTRATION.test(name) || SHOWN_IN_OVERVIEW.has(name) ? DEPTH.messages : recorded
+  const isShownInOverview = AGENT_REGISTRATION.test(name) || SHOWN_IN_OVERVIEW.has(name)
+  return isShownInOverview ? DEPTH.messages : defaultDepth
 }

@@ -1,8 +1,10 @@
 /**
- * Shows the passing of time in the Overview, the least detailed sequence diagram: the order of rows, pauses between
- * them, and delays. `row.records` and `row.completeOrdinal` are indexes of trace records: those that the row
- * summarizes, and the one at which it is complete. While its message is in flight, `completeOrdinal` is Infinity and
- * `atMs` is absent.
+ * Shows the passing of time in the Overview, the least detailed sequence diagram. Each exported function is one pass
+ * over its rows: to remark on late messages, to sort the rows, to insert pauses, and to slant the late arrows (hops).
+ *
+ * An ordinal is the index of a record in the run's trace, and a message is given by the ordinal of its sending
+ * (`sent`). A row summarizes several `records`, and is complete when its last message arrives: at `completeOrdinal`,
+ * and at the time `atMs`. While that message is in flight, `completeOrdinal` is Infinity and `atMs` is absent.
  */
 import { DEPTH } from './depths.ts'
 import { causingEventOf } from './effects.ts'
@@ -16,10 +18,10 @@ const MIN_PAUSE_MS = 500
 
 /** How long a row's status update waited on the agent behind an unacknowledged one; 0 if it did not. */
 function queuedMsOf({ run }: OverviewContext, messages: readonly number[]): number {
-  const toAgent = messages.find((sent) => run.from(sent).role === 'execdriver')
+  const fromExecutor = messages.find((sent) => run.from(sent).role === 'execdriver')
   const fromAgent = messages.find((sent) => run.from(sent).role === 'agent')
-  if (toAgent === undefined || fromAgent === undefined) return 0
-  const arrival = run.arrivalOrLossOf(toAgent)
+  if (fromExecutor === undefined || fromAgent === undefined) return 0
+  const arrival = run.arrivalOrLossOf(fromExecutor)
   return isQueued(run, arrival) ? run.timeOf(fromAgent) - run.timeOf(arrival) : 0
 }
 
@@ -28,7 +30,7 @@ function withRemark(context: OverviewContext, row: DiagramRow): DiagramRow {
   const { run, words, cursor } = context
   const isStatus = row.shape === 'status'
   if (isStatus && row.hops.some(({ fate }) => fate === 'lost')) return { ...row, remark: words.t('lost') }
-  const messages = sampledMessages(context, row)
+  const messages = sampledMessages(context, row) // Of a row with many messages, only the first and last few.
   const delayed = messages.findLast((sent) => run.delayMsOf(sent) > 0)
   if (delayed !== undefined) {
     const endOrdinal = run.hasEndedBy(delayed, cursor) ? run.arrivalOrLossOf(delayed) : Infinity
@@ -48,56 +50,76 @@ export function withRemarkAndTime(context: OverviewContext, source: DiagramRow):
 /** Whether a row is the note on the wait for the next allocation round, which has `/offerWait-` in its id. */
 const isOfferWait = (row: DiagramRow): boolean => row.shape === 'note' && row.id.includes('/offerWait-')
 
-/**
- * Merges the Overview's own rows with those added for single records, by `completeOrdinal`. The note on a wait for an
- * offer is the exception: if a REVIVE comes 4 s into a wait of 5 s, the note stands above the REVIVE, although it ends
- * later.
- */
+/** Merges the Overview's regular rows with the extra rows for single records, in the order in which they complete. */
 export function sortedByArrival(regularRows: readonly DiagramRow[], extraRows: readonly DiagramRow[]): DiagramRow[] {
-  const sortOrdinalOf = (row: DiagramRow): number => {
-    const waitStartMs = isOfferWait(row) ? regularRows[regularRows.indexOf(row) - 1]?.atMs : undefined
-    if (waitStartMs === undefined) return row.completeOrdinal
-    const rowsAfterWaitBegan = extraRows.filter(({ atMs }) => atMs !== undefined && atMs >= waitStartMs + MIN_PAUSE_MS)
-    return Math.min(row.completeOrdinal, ...rowsAfterWaitBegan.map(({ completeOrdinal }) => completeOrdinal))
-  }
+  const sortOrdinalOf = (row: DiagramRow): number =>
+    isOfferWait(row) ? offerWaitSortOrdinal(row, regularRows, extraRows) : row.completeOrdinal
   // Two rows in flight give Infinity - Infinity, and `sort` takes NaN as equal.
   return [...regularRows, ...extraRows].sort((a, b) => sortOrdinalOf(a) - sortOrdinalOf(b))
 }
 
+/**
+ * If a REVIVE comes 4 s into a wait of 5 s, the note on the wait should stand above the REVIVE, although it completes
+ * later. So the note takes the position of the first extra row that comes noticeably after the wait's start.
+ */
+function offerWaitSortOrdinal(note: DiagramRow, regularRows: readonly DiagramRow[], extraRows: readonly DiagramRow[]) {
+  const rowAbove = regularRows[regularRows.indexOf(note) - 1]
+  const waitStartMs = rowAbove?.atMs
+  if (waitStartMs === undefined) return note.completeOrdinal
+  const laterRows = extraRows.filter(({ atMs }) => atMs !== undefined && atMs >= waitStartMs + MIN_PAUSE_MS)
+  return Math.min(note.completeOrdinal, ...laterRows.map(({ completeOrdinal }) => completeOrdinal))
+}
+
 /** Inserts a pause, labelled with its duration, wherever at least `MIN_PAUSE_MS` pass between two rows. */
-export function withPauses({ run, words }: OverviewContext, rows: readonly DiagramRow[]): readonly DiagramRow[] {
-  let offerWaitEndMs = 0
-  return rows.flatMap((row, index): readonly DiagramRow[] => {
+export function withPauses(context: OverviewContext, rows: readonly DiagramRow[]): readonly DiagramRow[] {
+  const result: DiagramRow[] = []
+  let countedUntilMs = 0
+  for (const [index, row] of rows.entries()) {
     if (isOfferWait(row)) {
-      // This note names its duration, so it becomes the pause, and its time is not counted again.
-      offerWaitEndMs = row.atMs ?? 0
-      return [{ ...row, shape: 'pause', marks: [] }]
+      // This note already names its duration, so it becomes the pause. Later pauses must not count its time again.
+      result.push({ ...row, shape: 'pause', marks: [] })
+      countedUntilMs = row.atMs ?? 0
+    } else {
+      const pause = pauseBetween(context, rows[index - 1], row, countedUntilMs)
+      if (pause) result.push(pause)
+      result.push(row)
     }
-    const above = rows[index - 1]
-    // Repeated rows are drawn in a frame, with no pause next to them.
-    if (above?.atMs === undefined || row.repeat || above.repeat) return [row]
-    // A pause normally ends when the row begins. If its message was lost or held up, the pause includes that time.
-    const isLostOrHeldUp = row.remark !== undefined
-    const pauseEndOrdinal = isLostOrHeldUp ? row.completeOrdinal : (row.records[0] ?? above.completeOrdinal)
-    if (pauseEndOrdinal === Infinity) return [row]
-    const pauseMs = run.timeOf(pauseEndOrdinal) - Math.max(above.atMs, offerWaitEndMs)
-    if (pauseMs < MIN_PAUSE_MS) return [row]
-    return [labelledPause(`pause-${row.id}`, words.duration(Math.round(pauseMs / 100) * 100), row.completeOrdinal), row]
+  }
+  return result
+}
+
+function pauseBetween(context: OverviewContext, above: DiagramRow | undefined, row: DiagramRow, notBeforeMs: number) {
+  const { run, words } = context
+  // Repeated rows are drawn in a frame, with no pause next to them.
+  if (above?.atMs === undefined || row.repeat || above.repeat) return null
+  // A pause normally ends when the row begins. If `withRemark` found its message lost or held up, that time counts too.
+  const isLostOrHeldUp = row.remark !== undefined
+  const endOrdinal = isLostOrHeldUp ? row.completeOrdinal : (row.records[0] ?? above.completeOrdinal)
+  if (endOrdinal === Infinity) return null
+  const pauseMs = run.timeOf(endOrdinal) - Math.max(above.atMs, notBeforeMs)
+  if (pauseMs < MIN_PAUSE_MS) return null
+  return labelledPause(`pause-${row.id}`, words.duration(Math.round(pauseMs / 100) * 100), row.completeOrdinal)
+}
+
+/** Sets `sentAfter` on each delayed message, so that its arrow slants down from the row after which it left. */
+export function withSlopes(context: OverviewContext, rows: readonly DiagramRow[]): readonly DiagramRow[] {
+  const { run } = context
+  return rows.map((row, index) => {
+    const [hop] = row.hops
+    if (!hop || row.hops.length > 1) return row
+    const [sent] = row.records
+    const isDelayed = sent !== undefined && run.isSent(sent) && run.delayMsOf(sent) > 0
+    const isInFlight = hop.fate === 'sent'
+    if (!isDelayed || isInFlight) return row
+    return { ...row, hops: [{ ...hop, sentAfter: departureRowIndex(context, rows.slice(0, index), sent) }] }
   })
 }
 
-/** Sets `sentAfter` on each delayed message, so that its arrow (hop) slants down from the row after which it left. */
-export function withSlopes({ run }: OverviewContext, rows: readonly DiagramRow[]): readonly DiagramRow[] {
-  return rows.map((row, index) => {
-    const [hop] = row.hops
-    const [sent] = row.records
-    const isOneFinishedArrow = hop !== undefined && row.hops.length === 1 && hop.fate !== 'sent'
-    const isDelayed = sent !== undefined && run.isSent(sent) && run.delayMsOf(sent) > 0
-    if (!isOneFinishedArrow || !isDelayed) return row
-    const causingMessage = run.sentRecordOf(causingEventOf(run, sent, DEPTH.messages))
-    const above = rows.slice(0, index)
-    const causeRow = above.findLastIndex(({ records }) => records.includes(causingMessage))
-    const lastEarlierRow = above.findLastIndex(({ atMs }) => atMs !== undefined && atMs <= run.timeOf(sent))
-    return { ...row, hops: [{ ...hop, sentAfter: causeRow >= 0 ? causeRow : lastEarlierRow }] }
-  })
+/** A message leaves from the row of the message that caused it, or else from the last row before it was sent. */
+function departureRowIndex({ run }: OverviewContext, rowsAbove: readonly DiagramRow[], sent: number): number {
+  const causingArrival = causingEventOf(run, sent, DEPTH.messages)
+  const causingMessage = run.sentRecordOf(causingArrival)
+  const causeIndex = rowsAbove.findLastIndex(({ records }) => records.includes(causingMessage))
+  if (causeIndex >= 0) return causeIndex
+  return rowsAbove.findLastIndex(({ atMs }) => atMs !== undefined && atMs <= run.timeOf(sent))
 }

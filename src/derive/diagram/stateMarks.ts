@@ -1,10 +1,18 @@
 /**
- * Chooses and labels the marks on the sequence diagram's lanes (lifelines): the state changes that a row caused, such
- * as "task staging". An `ordinal` is the index of a `state` trace record. `run.from` gives such a record's state
- * machine, whose `key` names its task, offer or agent, and is empty for the machine of a whole component.
+ * Chooses and labels the marks on the sequence diagram's lanes (lifelines), such as "task staging". The message of one
+ * row can change many state machines, but a lane has room for one mark. So we rank the changes, and mark the highest.
+ *
+ * A change is given by its `ordinal`, the index of its record in the trace. `run.from(ordinal)` describes its machine:
+ *
+ *     the machine of                 role (its component)   kind     key
+ *     the master as a whole          master                 master   (empty)
+ *     the master's view of agent-1   master                 agent    agent-1
+ *
+ * A state is a dotted path, such as `live.staging`. It is empty before its machine starts and after it ends.
  */
 import { ARROW_TEXTS } from '#content/locales/features/arrows.ts'
 import type { Words } from '#content/locales/words.ts'
+import { stateChangeAt } from '../history/records.ts'
 import { stateText } from '../text/names.ts'
 import type { TraceParticipant } from './participants.ts'
 import type { RunIndex } from './runIndex.ts'
@@ -26,10 +34,12 @@ const RANK_BY_KIND: Readonly<Record<string, number>> = {
   driver: 3,
   execdriver: 3,
 }
+const UNMARKED_RANK = 0
 export const MINOR_RANK = 1
 const DEFAULT_RANK = 2
 const MAIN_COMPONENTS: ReadonlySet<string> = new Set(['master', 'agent', 'scheduler'])
 const MAIN_COMPONENT_RANK = 7
+/** For a main component that starts or goes down. */
 const START_OR_END_RANK = 11
 const PREFERRED_RANK = Infinity
 /** Minimum rank for a mark in the Overview, the diagram's summary. */
@@ -37,43 +47,45 @@ export const MAJOR_RANK = 5
 
 const TROUBLE_STATES =
   /(?:^|\.)(?:fail(?:ed)?|error|lost|gone|goneByOperator|dropped|\w*unreachable\w*|disconnected|aborted|crashed|abnormal|hung|timeout)$/i
-/** States whose substates only say whether a timer runs or a message is out. The groups capture the part to keep. */
-const HIDDEN_SUBSTATES = /\b(registering)\.(?:starting|waiting)$|\b(pending)\.sent$/
 
-/** A state is a dotted path; it is '' before its machine starts and after it ends. */
-const shownStatePath = (path: string): string => path.replace(HIDDEN_SUBSTATES, '$1$2')
+/** Drops the substates that only say whether a timer runs or a message is out. */
+function shownStatePath(path: string): string {
+  return path.replace(/\bregistering\.(?:starting|waiting)$/, 'registering').replace(/\bpending\.sent$/, 'pending')
+}
 
-/** Importance of a `state` record; 0 if the change is not marked. */
 export function stateChangeRank(run: RunIndex, ordinal: number): number {
   const { kind, key, role } = run.from(ordinal)
-  const { trace } = run
+  const change = stateChangeAt(run.trace, ordinal)
   // The allocator passes through `queued` in every round, so we mark only its pausing.
-  if (kind === 'allocator') return trace.toAt(ordinal) === 'paused' ? MINOR_RANK : 0
-  // In a `state` record, the column `to` holds the new state and `link` the previous one.
-  const newState = shownStatePath(trace.toAt(ordinal))
-  const oldState = shownStatePath(trace.text(trace.link[ordinal] as number))
-  if (newState === oldState || newState === 'absent') return 0
+  if (kind === 'allocator') return change.newState === 'paused' ? MINOR_RANK : UNMARKED_RANK
+  const newState = shownStatePath(change.newState)
+  const oldState = shownStatePath(change.oldState)
+  // `absent` is only the initial state of a task or framework that the master is about to add.
+  if (newState === oldState || newState === 'absent') return UNMARKED_RANK
   const hasStarted = oldState === ''
   const hasEnded = newState === ''
   const isComponent = key === ''
   if (isComponent && MAIN_COMPONENTS.has(role)) return hasStarted || hasEnded ? START_OR_END_RANK : MAIN_COMPONENT_RANK
   // Of the other machines, only an executor has its end marked.
   const isExecutor = isComponent && role === 'executor'
-  return hasEnded && !isExecutor ? 0 : (RANK_BY_KIND[kind] ?? DEFAULT_RANK)
+  return hasEnded && !isExecutor ? UNMARKED_RANK : (RANK_BY_KIND[kind] ?? DEFAULT_RANK)
 }
 
+/** The translated name of a kind of machine, or the kind itself if there is no translation. */
 const kindName = (words: Words, kind: string): string => words.with(ARROW_TEXTS).maybe(`of.${kind}`, {}, kind)
 
 export function buildStateMark(run: RunIndex, words: Words, ordinal: number, lane: string): StateMark {
-  const { trace } = run
+  const { machine, newState } = stateChangeAt(run.trace, ordinal)
   const { kind, key } = run.from(ordinal)
   const { t } = words.with(ARROW_TEXTS)
-  const path = shownStatePath(trace.toAt(ordinal))
+  const path = shownStatePath(newState)
+  // It is normal for an executor to exit. Any other machine that ends has gone down.
   const isDown = path === '' && kind !== 'executor'
   return {
     lane,
     ordinal,
-    machine: trace.fromAt(ordinal),
+    machine,
+    // The label's first word, as in "agent-1 unreachable" or "task staging".
     of: kind === 'agent' && key !== '' ? key : kindName(words, kind),
     state: path === '' ? t(isDown ? 'state.down' : 'state.exited') : stateText(words, path),
     isTrouble: isDown || TROUBLE_STATES.test(path),
@@ -88,7 +100,11 @@ export interface MarkOptions {
   readonly preferred: readonly number[]
 }
 
-/** On each lane, marks a preferred state, or else the last state of the first machine with the highest rank. */
+/**
+ * Chooses one mark for each lane from the changes that a row has caused. The highest rank wins, and the earlier change
+ * wins a tie. If the winning machine changes again in this row, we show where it ends up, unless the user asked to see
+ * the earlier change.
+ */
 export function chooseStateMarks(
   run: RunIndex,
   words: Words,
@@ -108,9 +124,9 @@ export function chooseStateMarks(
   }
   return [...bestByLane].map(([lane, { ordinal }]) => {
     const mark = buildStateMark(run, words, ordinal, lane)
-    const { kind } = run.from(ordinal)
-    // If the row changes several agents, the mark names none of them.
-    const isOneOfMany = ordinals.some((other) => run.from(other).kind === kind && !isSameMachine(other, ordinal))
-    return isOneOfMany ? { ...mark, of: kindName(words, kind) } : mark
+    if (run.from(ordinal).kind !== 'agent') return mark
+    // If the row changes several agents, the mark says "agent" instead of naming one of them.
+    const isOneOfMany = ordinals.some((other) => run.from(other).kind === 'agent' && !isSameMachine(other, ordinal))
+    return isOneOfMany ? { ...mark, of: kindName(words, 'agent') } : mark
   })
 }

@@ -1,8 +1,10 @@
 /**
- * Ranks the frameworks as the allocator's DRF sorters do, either at a moment of the run or for one past grant.
- * An allocation is one pass of the allocator over the agents, and a grant its decision to offer an agent's resources to
- * a framework. A grant's turn is its position in the order of granting. An ordinal is the index of a trace record.
- * Source: hierarchical.cpp, sorter.hpp (compareDRF).
+ * Ranks the frameworks as the allocator's DRF sorters do, to explain who is offered resources next, or why a framework
+ * got a past offer. The sorters form a tree, with roles as inner nodes and frameworks as leaves. We sort the children
+ * of each node by weighted dominant share, and read off the leaves.
+ *
+ * An allocation is one pass of the allocator over the agents, and a grant is its decision to offer an agent's resources
+ * to a framework. An ordinal is the index of a trace record. Source: hierarchical.cpp, sorter.hpp (compareDRF).
  */
 import type { Grant } from '#model/trace/records.ts'
 import type { SorterEntry, Sorters } from '#model/trace/series.ts'
@@ -55,10 +57,12 @@ export interface RankedFramework extends OrderEntry {
   readonly dominant: string | null
   readonly amounts: readonly HeldResource[]
   /**
-   * Why it did not get this grant although it is ahead of the winner: a reason of the allocator (`Filtered`,
-   * `Suppressed`, `QuotaLimit`, …), `Served` (it got another part of the agent), `NoGuarantee` (stage 1 is only for
-   * unmet guarantees), or `Unrecorded` (past the record's limit of refusals). Behind the winner only `Suppressed` and
-   * `Inactive` occur. Otherwise null.
+   * Why the allocator passed over this framework; null if it did not.
+   * - `Suppressed`, `Inactive`: it takes no offers. Only these two also occur behind the winner.
+   * - `Filtered`, `QuotaLimit`, …: the reason that the allocator recorded.
+   * - `Served`: it got another part of the same agent.
+   * - `NoGuarantee`: the grant was made in the quota stage, which is only for roles with unmet guarantees.
+   * - `Unrecorded`: the trace keeps a limited number of refusals, and lacks this one.
    */
   readonly skipReason: string | null
 }
@@ -87,23 +91,31 @@ export function drfOrderForGrant(trace: TraceStore, allocationOrdinal: number, g
   const allocation = indexedAllocationAt(trace, allocationOrdinal)
   const grant = allocation?.record.grants[grantIndex]
   if (!allocation || !grant) return null
-  const { stage, agent } = grant
-  // The allocator sorts the roles once for each agent in each stage, before its first grant there.
-  const turn = allocation.firstTurns.get(stageAndAgentKey(stage, agent)) ?? 0
-  const entries = rankFrameworks(allocation.sorters, (entry) => holdingBefore(allocation, entry, turn))
-  const winner = entries.findIndex(({ framework, role }) => framework === grant.framework && role === grant.role)
+  // Shares change with every grant, but the allocator sorts the roles only once for each agent in each stage. So we
+  // rank by what everyone held before the first grant on this agent. Turns number the grants in the order of granting.
+  const firstTurn = allocation.firstTurns.get(stageAndAgentKey(grant.stage, grant.agent)) ?? 0
+  const ranked = rankFrameworks(allocation.sorters, (entry) => holdingBefore(allocation, entry, firstTurn))
+  const winner = ranked.findIndex(({ framework, role }) => framework === grant.framework && role === grant.role)
+  const skipped = withSkipReasons(ranked.slice(0, winner), allocation, grant)
+  return { grant, entries: [...skipped, ...ranked.slice(winner)], winner }
+}
+
+type Allocation = NonNullable<ReturnType<typeof indexedAllocationAt>>
+
+/** Adds to each framework that was ahead of a grant's winner why it did not get the grant. */
+function withSkipReasons(skipped: readonly RankedFramework[], allocation: Allocation, { stage, agent }: Grant) {
+  // The quota stage passes over a role without recording a refusal if the role has no unmet guarantee.
   const isQuotaStage = stage === 1
   const hasAllRefusals = allocation.record.refusalsOmitted === 0
   const defaultReason = isQuotaStage && hasAllRefusals ? 'NoGuarantee' : 'Unrecorded'
-  // A role's further frameworks are not visited once nothing is left for the role, so they inherit that reason.
-  const exhausted = new Set<string>()
-  for (const [index, entry] of entries.slice(0, winner).entries()) {
-    const outcome = allocation.outcomes.get(outcomeKey(stage, { ...entry, agent }))
-    if (outcome === 'NothingAllocatable') exhausted.add(entry.role)
-    const skipReason = entry.skipReason ?? outcome ?? (exhausted.has(entry.role) ? 'NothingAllocatable' : defaultReason)
-    entries[index] = { ...entry, skipReason }
-  }
-  return { grant, entries, winner }
+  // Once nothing is left for a role, the allocator does not visit its further frameworks, so they inherit that reason.
+  const exhaustedRoles = new Set<string>()
+  return skipped.map((entry): RankedFramework => {
+    const recordedReason = allocation.outcomes.get(outcomeKey(stage, { ...entry, agent }))
+    if (recordedReason === 'NothingAllocatable') exhaustedRoles.add(entry.role)
+    const inferredReason = exhaustedRoles.has(entry.role) ? 'NothingAllocatable' : defaultReason
+    return { ...entry, skipReason: entry.skipReason ?? recordedReason ?? inferredReason }
+  })
 }
 
 /** Lists the frameworks below `sorterEntries` in DRF order. Sets `skipReason` only for suppressed and inactive ones. */
@@ -121,7 +133,8 @@ function rankFrameworks(
       const sorterPath = [...ancestors, node]
       if (entry.children) return rankFrameworks(sorters, holdingOf, entry.children, sorterPath)
       const role = ancestors.at(-1)?.name ?? ''
-      // A role with child roles is in the path twice, as `a` and as `a/.`. The outer entry has its weight.
+      // If the role `a` has child roles, Mesos puts its own frameworks under an extra node `a/.`. We name both nodes
+      // `a`, and need the first, which has the role's weight.
       const weight = ancestors.find(({ name }) => name === role)?.weight ?? 1
       const { name: framework, share, dominant, amounts } = node
       return [{ framework, role, weight, share, dominant, amounts, sorterPath, skipReason: entry.idle ?? null }]
@@ -138,7 +151,8 @@ function computeShare(sorters: Sorters, entry: SorterEntry, { held, granted, cou
   }))
   const share = Math.max(0, ...amounts.map((amount) => amount.held / amount.total))
   const dominant = amounts.find((amount) => share > 0 && amount.held / amount.total === share)?.resource ?? null
-  const [kind, name] = entry.children ? ['role' as const, roleOfName(entry.name)] : ['framework' as const, entry.name]
+  const kind = entry.children ? 'role' : 'framework'
+  const name = kind === 'role' ? roleOfName(entry.name) : entry.name
   return { kind, name, weight: entry.weight, share, dominant, count, amounts }
 }
 
@@ -153,6 +167,7 @@ export function firstGrantIndex(trace: TraceStore, allocationOrdinal: number): n
 
 /** Why `first` precedes `second` in one order: the comparison at the level where their paths part. */
 export function explainPrecedence(first: RankedFramework, second: RankedFramework): DrfPrecedence {
+  // Frameworks of one order share the node objects of their common ancestors.
   const level = first.sorterPath.findIndex((node, depth) => node !== second.sorterPath[depth])
   const [a, b] = [first.sorterPath[level] as SorterNodeShare, second.sorterPath[level] as SorterNodeShare]
   const tieBreaker = a.count === b.count ? 'name' : 'count'

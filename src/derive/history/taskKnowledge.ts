@@ -19,7 +19,7 @@ export type TaskProcess =
     }
 
 export interface TaskKnowledge {
-  /** The master's last status of the task, such as `TASK_RUNNING`, and the reason that came with it. */
+  /** The master's last status of the task, such as `TASK_RUNNING` (empty before the first), and its reason. */
   status: string
   reason: string | null
   process: TaskProcess

@@ -1,6 +1,12 @@
 /**
- * Records the versions and instance counts of a workload in the history of a run. The counts are running sums: when a
- * task changes, the old tally of its instance is subtracted and the new one added.
+ * Records how the versions and instance counts of a workload (an app, pod or job) change during a run. Each change is
+ * appended to the run's history as a step, which holds until the next one.
+ *
+ * Halfway through the upgrade of an app with 3 instances, 2 old and 1 new instance may be healthy. The counts are then
+ * `wanted: 3`, `serving: 3` (healthy, of any version), `running: 1` (healthy, of the newest version) and `old: 2`.
+ *
+ * Recounting all instances at each change would be slow. So every instance remembers what it has added to the sums (its
+ * tally). When one of its tasks changes, we subtract the old tally and add the new one.
  */
 import type { DefinitionNote, WorkloadNote } from '#model/trace/causes.ts'
 import type { Appendable, HistoryLog } from './log.ts'
@@ -9,18 +15,18 @@ import type { InstanceCounts, Task, Workload, WorkloadKind } from './types.ts'
 /** What one instance adds to the counts of its workload. */
 interface Tally {
   /** Whether any task of the instance has not ended. */
-  readonly open: boolean
-  /** Whether the instance is open, reachable and not being stopped. */
+  readonly live: boolean
+  /** Whether the instance is live, reachable and not being stopped. */
   readonly active: boolean
   /** Whether all tasks that have not finished are running and have passed their checks. */
   readonly serving: boolean
   /** Whether the master is wrong about a task, which is in fact cut off or dead, for example. */
   readonly unconfirmed: boolean
-  /** Whether a kill or a drain of the instance has been decided. */
+  /** Whether a kill or a drain has been decided. The instance may go on serving until the kill is delivered. */
   readonly leaving: boolean
 }
 
-const NO_TALLY: Tally = { open: false, active: false, serving: false, unconfirmed: false, leaving: false }
+const NO_TALLY: Tally = { live: false, active: false, serving: false, unconfirmed: false, leaving: false }
 
 /** The tasks of one launch of an instance: one task, the containers of a pod, or a BCS taskgroup. */
 export interface Instance {
@@ -33,7 +39,8 @@ export function newInstance(): Instance {
 }
 
 function tallyOf(tasks: readonly Task[]): Tally {
-  const tally = { open: false, active: true, serving: true, unconfirmed: false, leaving: false }
+  // `active` and `serving` must hold for every task, so they start as true. For the other flags, one task is enough.
+  const tally = { live: false, active: true, serving: true, unconfirmed: false, leaving: false }
   for (const { steps } of tasks) {
     const step = steps.at(-1)
     // A pod goes on without a container that has finished, so we skip it.
@@ -41,11 +48,12 @@ function tallyOf(tasks: readonly Task[]): Tally {
     if (step.state !== 'running') tally.serving = false
     if (step.state === 'stopping' || step.state === 'unreachable' || step.state === 'ended') tally.active = false
     if (step.state === 'ended') continue
-    tally.open = true
+    tally.live = true
     if (step.discrepancy !== null) tally.unconfirmed = true
-    if (step.stopping !== null) tally.leaving = true
+    const isKillDecided = step.stopping !== null
+    if (isKillDecided) tally.leaving = true
   }
-  return tally.open ? tally : NO_TALLY
+  return tally.live ? tally : NO_TALLY
 }
 
 const COUNT_FIELDS = ['wanted', 'running', 'serving', 'old', 'unconfirmed', 'confirmedRunning'] as const
@@ -58,7 +66,10 @@ type DesiredState = Pick<WorkloadNote, 'wanted' | 'deploying' | 'presence'>
 
 export class WorkloadWriter {
   readonly workload: Appendable<Workload>
-  /** Whether the history lists the workload. An ACCEPT alone does not list it: the master may never get that call. */
+  /**
+   * Whether the workload is in `log.workloads`. A writer may be created as soon as a scheduler sends an ACCEPT, but
+   * that call can be lost. So we list the workload only once it has a task or its scheduler declares what it wants.
+   */
   isListed = false
   /** Tasks of a job that are due and not launched. */
   private unlaunchedCount = 0
@@ -66,7 +77,7 @@ export class WorkloadWriter {
   private desiredState: DesiredState = { wanted: 0, deploying: false, presence: 'present' }
   /** Maps the scheduler's key for a definition to the version number, which counts from 1. */
   private readonly versionByKey = new Map<number, number>()
-  private readonly totalSums = { open: 0, active: 0, serving: 0, servingUnconfirmed: 0 }
+  private readonly totalSums = { live: 0, active: 0, serving: 0, servingUnconfirmed: 0 }
   /** Sums over the newest version only. An instance counts as running if it serves and is not leaving. */
   private newestSums = { active: 0, running: 0, confirmedRunning: 0 }
 
@@ -75,7 +86,10 @@ export class WorkloadWriter {
     this.workload = { id, framework, kind, versions: [], counts: [], tasks: [] }
   }
 
-  /** Only Marathon and BCS declare versions and a number of instances; other schedulers declare neither. */
+  /**
+   * Marathon and BCS (Tencent's framework) declare versions and a number of instances. A batch `job` has neither, nor
+   * have the plain `tasks` of a scheduler whose intentions we do not know.
+   */
   private get hasDefinition(): boolean {
     return this.workload.kind !== 'job' && this.workload.kind !== 'tasks'
   }
@@ -111,7 +125,8 @@ export class WorkloadWriter {
 
   /** The scheduler has lost its state, and no longer wants any instances. */
   clearDesiredState(): void {
-    if (this.workload.versions.length === 0) return
+    const wasEverDeclared = this.workload.versions.length > 0
+    if (!wasEverDeclared) return
     if (this.hasDefinition) this.setDesiredState({ wanted: 0, deploying: false, presence: 'gone' })
     else this.setUnlaunched(0)
   }
@@ -126,6 +141,7 @@ export class WorkloadWriter {
   private addVersion({ key, cause, changes, restores: restoredKey }: DefinitionNote): void {
     const { workload, log } = this
     const number = workload.versions.length + 1
+    // A rollback names the earlier version that it restores.
     const restores = this.versionWithKey(restoredKey)
     const step = { ordinal: log.ordinal, atMs: log.atMs, number, cause, changes, ...(restores && { restores }) }
     this.versionByKey.set(key, number)
@@ -143,9 +159,9 @@ export class WorkloadWriter {
     this.recordCounts()
   }
 
-  private addTally({ open, active, serving, unconfirmed, leaving }: Tally, version: number, sign: 1 | -1): void {
+  private addTally({ live, active, serving, unconfirmed, leaving }: Tally, version: number, sign: 1 | -1): void {
     const { totalSums, newestSums } = this
-    if (open) totalSums.open += sign
+    if (live) totalSums.live += sign
     if (active) totalSums.active += sign
     if (serving) totalSums.serving += sign
     if (serving && unconfirmed) totalSums.servingUnconfirmed += sign
@@ -161,8 +177,7 @@ export class WorkloadWriter {
     const step: InstanceCounts = {
       ordinal: log.ordinal,
       atMs: log.atMs,
-      wanted: this.hasDefinition ? desiredState.wanted : this.unlaunchedCount + totalSums.open,
-      // The first number of "3 of 5 running", which shows the progress towards the newest version.
+      wanted: this.hasDefinition ? desiredState.wanted : this.unlaunchedCount + totalSums.live,
       running: newestSums.running,
       serving: totalSums.serving,
       unconfirmed: totalSums.servingUnconfirmed,

@@ -1,7 +1,13 @@
 /**
- * Tracks progress through a lesson, which is a list of parts. A part's `moment` describes where the run should pause,
- * and its stop is where the trace matches that description. A part may set the user an exercise (`task`, not a Mesos
- * task) or an open-ended `goal`. An ordinal is the index of a trace record.
+ * Works out which part of a lesson to show, and whether the user has done its exercise. A lesson is a list of parts
+ * that accompany a simulated run. For example, a part may say:
+ *
+ *     moment   pause when the first ACCEPT is sent
+ *     task     an exercise, not a Mesos task: the user must crash an agent (`solution`), which causes a given `event`
+ *
+ * `PartScanner` finds both in the run's trace: the part's `stop`, and the record at which its task is `done`.
+ * `lessonProgress` then compares those with the playback position (the cursor). An ordinal is the index of a trace
+ * record. A part may also have an open-ended `goal`, which is judged elsewhere.
  */
 import type { Lesson, Task } from '#model/lesson/document.ts'
 import type { TraceStore } from '#model/trace/store.ts'
@@ -84,13 +90,14 @@ class PartScanner {
   private readonly trace: TraceStore
   private readonly userActions: number[] = []
   private recordsScanned = 0
-  private readonly search = this.searchParts()
+  private readonly search: Generator<void>
 
   constructor(lesson: Lesson, trace: TraceStore) {
     this.lesson = lesson
     this.trace = trace
     this.truncations = trace.truncationCount
     this.positions = lesson.parts.map(() => ({ stop: null, done: null }))
+    this.search = this.searchParts()
   }
 
   get strayActions(): readonly number[] {
@@ -116,8 +123,10 @@ class PartScanner {
       this.positions[index] = { stop, done: null }
       from = stop
       if (!task) continue
-      from = yield* waitForMatch(searchPattern(this.trace, task.event, stop, (i) => this.isCausedBySolution(task, i)))
-      this.positions[index] = { stop, done: from.ordinal }
+      const isSolved = (ordinal: number): boolean => this.isCausedBySolution(task, ordinal)
+      const completion = yield* waitForMatch(searchPattern(this.trace, task.event, stop, isSolved))
+      this.positions[index] = { stop, done: completion.ordinal }
+      from = completion
     }
   }
 
@@ -150,19 +159,22 @@ export function findPartPositions(lesson: Lesson, trace: TraceStore): readonly P
 export const TASK_EFFECT_MS = 1000
 
 /**
- * Whether to report a stray action. One that the user has just added lies 1 ms after the cursor; it is reported once
- * the simulation is `TASK_EFFECT_MS` past it, and it can no longer complete a task.
+ * Whether to tell the user that an action has left the lesson's script. Actions ahead of the cursor are not reported,
+ * except for one that the user has just added, which is placed 1 ms after the cursor. That one may yet complete a task,
+ * so we first wait until its effects have been simulated.
  */
 function shouldReportStray(trace: TraceStore, actionOrdinal: number, cursorOrdinal: number): boolean {
   if (actionOrdinal <= cursorOrdinal) return true
   const msOf = (ordinal: number): number => trace.at[ordinal] ?? 0
-  const isNextRecord = actionOrdinal === cursorOrdinal + 1
-  const isInNextMs = msOf(actionOrdinal) <= msOf(cursorOrdinal) + 1
-  const simulatedSinceMs = msOf(trace.count - 1) - msOf(actionOrdinal)
-  return (isNextRecord || isInNextMs) && simulatedSinceMs > TASK_EFFECT_MS
+  const isJustAdded = actionOrdinal === cursorOrdinal + 1 || msOf(actionOrdinal) <= msOf(cursorOrdinal) + 1
+  const areEffectsSimulated = msOf(trace.count - 1) - msOf(actionOrdinal) > TASK_EFFECT_MS
+  return isJustAdded && areEffectsSimulated
 }
 
-/** The last part that stops at or before a record. Of several at the same record: the shown one, else the first. */
+/**
+ * The index of the last part that stops at or before a record. If several parts stop at the same record, we stay with
+ * the shown part if it is one of them, and otherwise begin with the first.
+ */
 function partAt(positions: readonly PartPosition[], ordinal: number, shown: number): number {
   const lastStopOrdinal = positions.findLast(({ stop }) => stop !== null && stop.ordinal <= ordinal)?.stop?.ordinal
   if (lastStopOrdinal === undefined) return 0

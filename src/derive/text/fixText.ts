@@ -1,4 +1,10 @@
-/** Describes a fix that `analysis/why` found for a waiting app: what it changes, when it acts, and who loses tasks. */
+/**
+ * Describes a fix that `analysis/why` found for a waiting app: what it changes, when it acts, and who loses tasks.
+ * `words` translates and formats. A fix has a kind (`does`), the values for its text (`facts`), and perhaps further
+ * parts (`also`). "Raise the limit of dev to 4 CPUs and add an agent …" comes from:
+ *
+ *     { does: 'raiseAndAdd', facts: { role: 'dev', … }, also: [{ does: 'addAgent', facts: { … } }] }
+ */
 import { FIXES_TEXTS } from '#content/locales/features/fixes.ts'
 import type { Params, Sentence } from '#content/locales/words.ts'
 import { FIX_KINDS, type Fix, type FixFacts, type FixLabel, FIX_WITH_ADDED_AGENT } from '#model/fixes.ts'
@@ -8,16 +14,18 @@ import { factsToParams, capacityText } from './factText.ts'
 
 type Key = keyof (typeof FIXES_TEXTS)['en']
 
-/** Joins the label of a fix's first part (`does`, `facts`) and those of its further parts (`also`) by “and”. */
-export function fixText(words: NamingFormats, { does, facts, also }: FixLabel): string {
-  // If a further part adds an agent, `does` may name both: `raiseAndAdd`, whose first part is `raiseLimit`.
-  const firstKind = FIX_KINDS.find((kind) => FIX_WITH_ADDED_AGENT[kind] === does)
-  // A label restored from the user's saved work may lack `also`; the added agent then gets a generic text.
-  const furtherParts = also?.map((part) => partText(words, part)) ?? (firstKind ? [say(words, 'anotherAgent')] : [])
-  return furtherParts.reduce(
-    (one, other) => say(words, 'and', { one, other: other.charAt(0).toLowerCase() + other.slice(1) }),
-    partText(words, { does: firstKind ?? does, facts }),
-  )
+export function fixText(words: NamingFormats, label: FixLabel): string {
+  const lowerFirst = (text: string): string => text.charAt(0).toLowerCase() + text.slice(1)
+  return partTexts(words, label).reduce((one, other) => say(words, 'and', { one, other: lowerFirst(other) }))
+}
+
+function partTexts(words: NamingFormats, { does, facts, also }: FixLabel): string[] {
+  // A combined kind such as `raiseAndAdd` is worded as its base kind, `raiseLimit`, followed by the added agent.
+  const baseKind = FIX_KINDS.find((kind) => FIX_WITH_ADDED_AGENT[kind] === does)
+  const first = partText(words, { does: baseKind ?? does, facts })
+  if (also) return [first, ...also.map((part) => partText(words, part))]
+  // A combined fix from the user's saved work may lack `also`. Its agent then gets the generic text "Add an agent".
+  return baseKind ? [first, say(words, 'anotherAgent')] : [first]
 }
 
 function say(words: NamingFormats, key: Key, params: Params = {}): string {
@@ -40,11 +48,13 @@ function agentText(words: NamingFormats, { count = 1, name, role, what, disk, mb
   })
 }
 
-/** `does` is the kind of fix. Some kinds have a text for each variant (`how`). */
 function partText(words: NamingFormats, { does, facts }: FixLabel): string {
+  // "Add an empty agent like agent-1" is an ordinary text. Any other new agent is described by a list of features.
   if (does.startsWith('addAgent') && does !== 'addAgentLike') return agentText(words, facts)
   const texts: Readonly<Record<string, Sentence>> = FIXES_TEXTS[words.lang]
-  return words.say(texts[`fix.${does}.${facts['how']}`] ?? texts[`fix.${does}`] ?? does, factsToParams(words, facts))
+  const variant = facts['how']
+  const template = texts[`fix.${does}.${variant}`] ?? texts[`fix.${does}`] ?? does
+  return words.say(template, factsToParams(words, facts))
 }
 
 /** Says whether the fix applies at `atMs`, the time that the user asked about, or reruns from an earlier time. */
@@ -53,11 +63,12 @@ export function timingText(words: NamingFormats, { fromMs }: Fix, atMs: number):
   return fromMs === 0 ? say(words, 'fromStart') : say(words, 'replays', { from: words.number(fromMs / 1000, 1) })
 }
 
+/** Says when the app runs with the fix, or "would have run" if that is before `atMs`. */
 export function launchText(words: NamingFormats, { launchesAtMs }: Fix, atMs: number): string {
   return say(words, launchesAtMs < atMs ? 'wouldHaveRun' : 'runs', { at: words.number(launchesAtMs / 1000, 1) })
 }
 
-/** Names the apps and frameworks that lose tasks because of the fix; null if there are none. */
+/** Names the apps (`displaces`) and batch frameworks (`displacesTasksOf`) that lose tasks to the fix, if any. */
 export function displacesText(words: NamingFormats, fix: Fix): string | null {
   const texts = (['displaces', 'displacesTasksOf'] as const)
     .filter((key) => fix[key].length > 0)

@@ -8,6 +8,7 @@
  */
 import type { Role } from '#model/roles.ts'
 import type { Depth } from '#model/trace/records.ts'
+import { DEPTH } from '../diagram/depths.ts'
 import { GROUP_BY_ROLE, laneIdAtDepth, type TraceParticipant } from '../diagram/participants.ts'
 import { isBcsExecutor, PROCESS_DAEMON, PROCESS_EXECUTOR } from '../diagram/sourceNames.ts'
 import type { Components } from '../trace/components.ts'
@@ -49,7 +50,7 @@ export function participantFor(source: TraceParticipant, components: Components,
   if (GROUP_BY_ROLE[source.role] === 'scheduler') return schedulerParticipant(id, source, components)
   if (GROUP_BY_ROLE[source.role] === 'agent') return agentParticipant(id, source, components)
   // `registry` is where BCS downloads packages from. The lowest depth shows it as part of the daemon.
-  if (id === 'daemon' || (source.role === 'registry' && depth === 1))
+  if (id === 'daemon' || (source.role === 'registry' && depth === DEPTH.messages))
     return { ...sharedBy('daemon'), name: PROCESS_DAEMON }
   if (id === 'executor' && isBcsExecutor(source.component)) return bcsExecutorParticipant(components)
   // The ids of all other participants are roles.

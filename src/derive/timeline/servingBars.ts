@@ -1,4 +1,14 @@
-/** Timeline bars for one workload (an app or job), or the sum of several: serving instances out of those wanted. */
+/**
+ * Builds the timeline's row for one workload (an app or job), or for the sum of several. Its bars show how many of the
+ * wanted instances serve, and its marks show failed tasks. `SeenRun` is the run as far as the user has played it.
+ *
+ * The run's history has the instance counts and the causes of waiting as two separate lists. We cut the time wherever
+ * either changes, and draw one bar for each of the resulting segments:
+ *
+ *     counts   | 0 of 2                          | 2 of 2  |
+ *     waits    | InsufficientCpus   | Pulling    |
+ *     bars     | missing            | starting   | serving |
+ */
 import { partitionPoint } from '#base/search.ts'
 import type { Why } from '#model/explanation.ts'
 import { countStepsUntil, stepsToSpans, tasksUntil } from '../history/steps.ts'
@@ -23,7 +33,7 @@ export interface Segment extends CountsStep {
 /** Causes of waiting that occur in a normal launch, and do not mark instances as missing. */
 const NORMAL_LAUNCH_CAUSES = new Set<Why>(['OffersSuppressed', 'Starting', 'Pulling', 'Unhealthy', 'NotReady'])
 
-/** A span is the period in which one step of the history holds. An open span has not ended yet. */
+/** A span is the period in which one entry (`step`) of such a list holds. An open span has not ended yet. */
 const endOf = ({ open, toMs }: Pick<Span<Wait>, 'open' | 'toMs'>): number => (open ? Infinity : toMs)
 
 const NO_WAIT = { wait: null, untilMs: Infinity }
@@ -34,7 +44,7 @@ export function workloadContent(run: SeenRun, workload: Workload): RowContent {
     .flatMap((task) => endMark(run, task))
     .filter(({ variant }) => variant === 'failed')
     .sort((a, b) => a.ordinal - b.ordinal)
-  const notes = failuresNote(run, workload, failures)
+  const notes = failureNotes(run, workload, failures)
   return { bars: barsOf(run, segments, workload, failures), marks: failures, notes }
 }
 
@@ -68,8 +78,11 @@ function canMerge(a: Segment, b: Segment): boolean {
   return (['wanted', 'running', 'serving', 'unconfirmed', 'wait'] as const).every((key) => a[key] === b[key])
 }
 
-/** `6 killed: health check (v2)`; with the version if all failures have the same one. */
-function failuresNote({ words: { t }, ordinal }: SeenRun, workload: Workload, failures: readonly Mark[]): string[] {
+/**
+ * Alternative texts for the note beside the row's name, longest first: "6 killed: health check (v2)" and "6 killed:
+ * health check". The version is named only if the workload has several, and all failures have the same one.
+ */
+function failureNotes({ words: { t }, ordinal }: SeenRun, workload: Workload, failures: readonly Mark[]): string[] {
   const tasks = failures.flatMap(({ task }) => task ?? [])
   const [first] = tasks
   if (!first) return []
@@ -90,23 +103,25 @@ function barsOf(
   workload: Workload | null,
   failures: readonly Mark[],
 ): Bar[] {
-  const failuresBefore = (ms: number) => partitionPoint(0, failures.length, (k) => (failures[k] as Mark).fromMs < ms)
+  const countFailuresBefore = (ms: number) =>
+    partitionPoint(0, failures.length, (k) => (failures[k] as Mark).fromMs < ms)
   const bars: Bar[] = []
   let peakServing = 0 // The most instances that have served so far; a scale-down lowers it.
-  let fullyServedUntilMs = 0
+  let shortageStartMs = 0
   for (const segment of segments) {
     const { toMs, serving, wanted, unconfirmed, wait } = segment
     peakServing = Math.min(wanted, Math.max(peakServing, serving))
     if (serving >= wanted) {
-      fullyServedUntilMs = toMs
+      shortageStartMs = toMs
       if (serving > 0) bars.push(barOf(run, segment, unconfirmed > 0 ? 'unconfirmed' : 'serving', workload))
       continue
     }
     // Fewer instances than before mean a loss, except for a job, whose tasks are meant to end.
     const hasLostInstances = serving < peakServing && workload?.kind !== 'job'
-    const hasFailed = failuresBefore(toMs) > failuresBefore(fullyServedUntilMs)
+    const failuresInShortage = countFailuresBefore(toMs) - countFailuresBefore(shortageStartMs)
     const isStuck = wait?.why && !NORMAL_LAUNCH_CAUSES.has(wait.why)
-    bars.push(barOf(run, segment, hasLostInstances || hasFailed || isStuck ? 'missing' : 'starting', workload))
+    const isTrouble = hasLostInstances || failuresInShortage > 0 || isStuck
+    bars.push(barOf(run, segment, isTrouble ? 'missing' : 'starting', workload))
   }
   return bars
 }
@@ -114,7 +129,9 @@ function barsOf(
 function barOf(run: SeenRun, segment: Segment, variant: BarVariant, workload: Workload | null): Bar {
   const { atMs, toMs, ordinal, serving, wanted } = segment
   const text = barTextOf(run, segment, variant, workload)
-  return { variant, fromMs: atMs, toMs, ordinal, text, level: serving < wanted ? serving / wanted : 0 }
+  // The bar of a shortage is partly filled, to show the fraction that serves. Other bars need no such filling.
+  const level = serving < wanted ? serving / wanted : 0
+  return { variant, fromMs: atMs, toMs, ordinal, text, level }
 }
 
 /** Replays the changes of the workloads' counts in order, and adds the difference that each makes to the totals. */
@@ -132,6 +149,7 @@ export function sumContent(run: SeenRun, workloads: readonly Workload[]): RowCon
     const after = { wanted: step.wanted, serving: Math.min(step.serving, step.wanted), unconfirmed: step.unconfirmed }
     contributions.set(workload, after)
     for (const key of ['wanted', 'serving', 'unconfirmed'] as const) total[key] += after[key] - before[key]
+    // Of several changes in one millisecond, only the last can be seen.
     if (countSteps.at(-1)?.atMs === step.atMs) countSteps.pop()
     countSteps.push({ ordinal: step.ordinal, atMs: step.atMs, ...total, running: total.serving, old: 0 })
   }

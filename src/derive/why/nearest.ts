@@ -1,6 +1,7 @@
 /**
- * Lists the agents on which one more instance would nearly fit, and the unmet needs (misfits) on the closest. `free` is
- * what the framework's roles may use. The answer also counts offers that others hold as free (`ifOffersReturn`).
+ * For the explanation of why an app waits, finds the agents on which one more instance comes closest to fitting. The
+ * `search` has already listed each agent's misfits: the needs that it does not meet, such as too few CPUs. We use its
+ * results under `ifOffersReturn`, which count resources as free while they are only offered to another framework.
  */
 import type { AgentCapacity, Findings } from '#model/explanation.ts'
 import { formatResources, subtractResources } from '#model/resources.ts'
@@ -13,6 +14,7 @@ const MAX_AGENTS = 100
 
 /** The table of agents: first those that the cause of the wait names, then active ones, then the rest. */
 export function bestFittingAgents(search: FitSearch, cause: Cause | null): readonly AgentCapacity[] {
+  // The busy agent is one that would be large enough without its other tasks.
   const { agent: namedAgent, busy: busyAgent } = cause?.facts ?? {}
   const rankOf = ({ snapshot }: AgentFit): number => {
     if (snapshot.agent === namedAgent) return 0
@@ -20,7 +22,8 @@ export function bestFittingAgents(search: FitSearch, cause: Cause | null): reado
     return snapshot.availability === 'active' ? 2 : 3
   }
   const ranked = search.agentFits.toSorted((a, b) => rankOf(a) - rankOf(b) || shortfallScore(a) - shortfallScore(b))
-  return ranked.slice(0, MAX_AGENTS).map(({ snapshot, free, ifOffersReturn }) => {
+  return ranked.slice(0, MAX_AGENTS).map(({ snapshot, free: freeInOwnRoles, ifOffersReturn }) => {
+    const reservedForOthers = subtractResources(snapshot.freeInAnyRole, freeInOwnRoles)
     // If the agent meets all needs, the table shows why the allocator does not offer it.
     const veto = ifOffersReturn.misfits.length === 0 && search.allocatorVeto(snapshot.agent)
     return {
@@ -28,25 +31,25 @@ export function bestFittingAgents(search: FitSearch, cause: Cause | null): reado
       standing: snapshot.availability,
       total: formatResources(snapshot.total),
       free: formatResources(ifOffersReturn.free),
-      // Reserved for other roles.
-      closed: formatResources(subtractResources(snapshot.freeInAnyRole, free)),
+      closed: formatResources(reservedForOthers),
       misfits: veto ? [{ reason: veto }] : ifOffersReturn.misfits,
       ...(snapshot.holders.length === 0 ? {} : { heldBy: snapshot.holders.join(', ') }),
     }
   })
 }
 
-/**
- * The agent that the cause names. A decline reason of Marathon is about all agents, so for it we choose an active agent
- * with the fewest misfits, if possible with that reason among them.
- */
+/** The agent that best illustrates the cause of the wait. `why` is the cause's code, such as `InsufficientCpus`. */
 function agentOfCause(search: FitSearch, { why, facts }: Cause): AgentFit | undefined {
-  const { agentFits } = search
-  const isDeclineReason = NO_MATCH_REASONS.some((reason) => reason === why)
-  const named = isDeclineReason ? undefined : agentFits.find(({ snapshot }) => snapshot.agent === facts.agent)
-  if (named) return named
-  const candidates = activeOrElseAll(agentFits).map((fit) => ({ fit, misfits: independentMisfits(search, fit) }))
-  const withReason = candidates.filter(({ misfits }) => isDeclineReason && misfits.some(({ reason }) => reason === why))
+  // Marathon's reasons for declining offers are about all agents. Any other cause may name its agent.
+  const declineReason = NO_MATCH_REASONS.find((reason) => reason === why)
+  if (declineReason) return closestAgent(search, declineReason)
+  return search.agentFits.find(({ snapshot }) => snapshot.agent === facts.agent) ?? closestAgent(search)
+}
+
+/** The agent with the fewest misfits. If possible, it is an active one, and has a misfit with the preferred reason. */
+function closestAgent(search: FitSearch, preferredReason?: string): AgentFit | undefined {
+  const candidates = activeOrElseAll(search.agentFits).map((fit) => ({ fit, misfits: independentMisfits(search, fit) }))
+  const withReason = candidates.filter(({ misfits }) => misfits.some(({ reason }) => reason === preferredReason))
   const eligible = withReason.length > 0 ? withReason : candidates
   eligible.sort((a, b) => a.misfits.length - b.misfits.length || shortfallScore(a.fit) - shortfallScore(b.fit))
   return eligible[0]?.fit
@@ -56,6 +59,7 @@ function agentOfCause(search: FitSearch, { why, facts }: Cause): AgentFit | unde
 export function obstaclesAt(search: FitSearch | null, cause: Cause | null): Pick<Findings, 'obstacles' | 'closest'> {
   const agentFit = search && cause && agentOfCause(search, cause)
   if (!agentFit) return { obstacles: [], closest: null }
+  // If the app does not accept the role of the resources, the shortages that only follow from that are left out.
   const misfits = independentMisfits(search, agentFit)
   // The cause itself (such as a missing reservation) and maintenance are obstacles even if no misfit shows them.
   const applicable = new Set([cause.why, ...misfits.map(({ reason }) => reason)])

@@ -1,10 +1,9 @@
 /**
- * Writes the summary of a chapter (an episode of a run) whose app or job lacks instances, but not for long yet: "/web
- * is launching", "/web is waiting for an offer". `moment` is the trace record that is described, and `cursor` its
- * index.
+ * Describes a launch that is still under way: "/web is launching", "/web is waiting for an offer". The Overview lists a
+ * run as chapters, such as "Submit /web", and these texts summarize a chapter whose workload (its app or job) lacks
+ * instances. Once a wait has lasted for long, waiting.ts describes it instead.
  *
- * The summary's parts and their text keys: the short `result` (`brief.*`), the longer `statement` (`line.*`) with a
- * `remark` in parentheses, and a caption with a `headline` (`head.*`) and `sentences` (`tell.*`).
+ * Everything is described as it was at one record of the run's trace. `cursor` is the index (ordinal) of that record.
  */
 import type { Task } from '../../history/types.ts'
 import { whyText } from '../../text/whyText.ts'
@@ -17,33 +16,38 @@ import { progressText } from './versions.ts'
 import { shortCauseText } from './why.ts'
 import { tasksInStates, type WorkloadContext } from './workloadStatus.ts'
 
+/** Returns the same news in several lengths: `result` is a few words, and `statement` is a whole sentence. */
 export function describeLaunching(context: WorkloadContext): WorkloadLineParts {
   const { scan, phrases, workload, moment } = context
-  const key = textKeyOf(context)
-  const progress = progressText(context)
+  const situation = situationOf(context)
+  const progress = progressText(context) // "2 of 5 running", or empty if there is nothing to count yet.
   const parts: WorkloadLineParts = {
-    result: progress || phrases.t(`brief.${key}`),
-    statement: (name) => phrases.t(`line.${key}`, { name }),
+    result: progress || phrases.t(`brief.${situation}`),
+    statement: (name) => phrases.t(`line.${situation}`, { name }),
     remark: progress,
     sentences: () => progressSentences(context),
   }
   // If it is already clear that no offer will fit, we say why.
-  const obstacle = key === 'awaitsOffer' ? currentObstacle(scan, workload, moment) : null
+  const obstacle = situation === 'awaitsOffer' ? currentObstacle(scan, workload, moment) : null
   if (!obstacle) return parts
-  const why = shortCauseText(phrases, obstacle, workload)
+  const causeText = shortCauseText(phrases, obstacle, workload)
   return {
     ...parts,
-    result: phrases.t('brief.waiting', { why }),
-    statement: (name) => phrases.t('line.waiting', { name, why }),
+    result: phrases.t('brief.waiting', { why: causeText }),
+    statement: (name) => phrases.t('line.waiting', { name, why: causeText }),
     headline: (name) => phrases.t('head.waiting', { name }),
   }
 }
 
-function textKeyOf(context: WorkloadContext) {
+/** Names what the launch is waiting for. The name is the last part of a text key. */
+function situationOf(context: WorkloadContext) {
   const { chapter, counts, isOver } = context
+  // A task is `checking` while it runs but has not passed its first health or readiness check.
   const isStarting = tasksInStates(context, 'launching', 'checking').length > 0
-  // The next chapter has interrupted this one, so these two texts are in the past tense.
+  // A chapter that ended during its launch was interrupted, for example by another request. Its texts are in the past
+  // tense: "/web was still waiting for the killed instances to end", "/web was not fully up".
   if (isOver) return !isStarting && awaitsKill(context) ? 'notKilled' : 'unfinished'
+  // If the chapter continues an earlier one, the action is in the first of the series, the root.
   const originalAction = chapter.root.action
   if (originalAction?.do === 'restartProcess') return 'restarting'
   if (isStarting || counts.running >= counts.wanted || isAcceptInFlight(context)) return 'launching'
@@ -70,6 +74,7 @@ export function failsHealthCheck(context: WorkloadContext): boolean {
   return tasksInStates(context, 'unhealthy').some((task) => endCauseOf(task, context.cursor) === null)
 }
 
+/** "Running so far: 2 on agent-1.", followed by what holds up the others. Entries that are `false` are left out. */
 function progressSentences(context: WorkloadContext): OptionalTexts {
   const { phrases, workload, cursor, isOver } = context
   if (isOver) return []
@@ -87,5 +92,7 @@ function pendingCheckSentences(context: WorkloadContext): OptionalTexts {
   if (workload.kind !== 'app' || tasksInStates(context, 'checking', 'unhealthy').length === 0) return []
   const { why, facts } = diagnoseAt(scan, workload, moment)
   if (why !== 'Unhealthy' && why !== 'NotReady') return []
-  return [whyText(phrases.words, why, facts, workload.framework), counts.old > 0 && phrases.t('tell.oldStay')]
+  // During an upgrade, we add that the old instances are stopped only as new ones pass.
+  const isUpgrade = counts.old > 0
+  return [whyText(phrases.words, why, facts, workload.framework), isUpgrade && phrases.t('tell.oldStay')]
 }

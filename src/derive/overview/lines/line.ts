@@ -1,48 +1,64 @@
 /**
- * A line is the summary of an Overview chapter (one cause and its outcome) at the playback position, in three forms:
+ * The types from which the Overview's summaries are built. The Overview lists a run as chapters, each one cause and its
+ * outcome. A chapter's "line" is its summary at the playback position, and is shown in three forms:
  *
+ *     where                 fields            example
  *     in the page's list    label: result     Submit /api: running after 7.1 s
  *     on the command line   title (remark)    /api is running: 2 on agent-2 (took 7.1 s)
  *     beside the diagram    caption           a headline and a few sentences
  */
-import type { Caption, Chapter } from '../chapter.ts'
+import type { Caption, OrderEntry, Outcome } from '../chapter.ts'
 import type { OptionalTexts } from '../phrases.ts'
 import type { EventKind } from '../scan/eventKinds.ts'
 
-type Optional = 'toMs' | 'result' | 'isResultTrouble' | 'remark' | 'outcome' | 'isTrouble' | 'order'
-
 /** The expensive parts are functions, so that they are computed only if shown. */
-export interface ChapterLine extends Pick<Chapter, 'label' | 'title'>, Partial<Pick<Chapter, Optional>> {
+export interface ChapterLine {
+  readonly label: string
+  readonly result?: string
+  readonly title: string
+  readonly remark?: string
+  /** The simulated time that the line describes. */
+  readonly toMs?: number
+  readonly outcome?: Outcome | null
+  /** Whether the chapter as a whole is about a fault, a failure, a refusal or a wait. */
+  readonly isTrouble?: boolean
+  /** Whether `result` is bad news. A fault may have a harmless result, such as "running tasks carry on". */
+  readonly isResultTrouble?: boolean
+  /** The allocator's DRF order, if the chapter is about frameworks that compete for offers. */
+  readonly order?: readonly OrderEntry[]
   /** The explanation. Its sentences are ordered by importance: the page shows only the first three. */
   readonly caption: () => Caption
   /** The sentences that follow `title` in the command-line summary; by default those of the caption. */
   readonly details?: () => OptionalTexts
   /** The code of the cause for which the app waits, such as `InsufficientCpus`. */
   readonly why?: () => string | null
-  /** Set if time alone can change the line. */
+  /** Whether the line can change as time passes, even if nothing happens in the chapter. */
   readonly dependsOnTime?: boolean
 }
 
 /** What the state of a workload (an app or job) adds to its chapter's line. */
 export interface WorkloadLineParts extends Pick<ChapterLine, 'remark' | 'outcome' | 'isTrouble' | 'why'> {
   readonly result: string
-  /** For the title. `name` is the workload, its version, or a pronoun. */
+  /** A sentence for the title: "/api is running: 2 on agent-2". `name` is the workload, its version, or a pronoun. */
   readonly statement: (name: string) => string
-  /** For the caption; by default the statement. */
+  /** The caption's headline: "/api is running". By default it is the statement. */
   readonly headline?: (name: string) => string
-  /** Sentences that only the caption needs, because the title has their facts. */
+  /** The caption's first sentences: "2 instances on agent-2." On the command line, the title says this. */
   readonly captionIntro?: () => OptionalTexts
+  /** Further explanation, for both the caption and the command line. */
   readonly sentences?: () => OptionalTexts
 }
 
-/** One consequence of an action on the cluster. */
+/** One consequence of an action on the cluster, such as tasks that survive the crash of their agent. */
 export interface Consequence {
   readonly kind: EventKind | 'tasksSurvive' | 'tasksDie' | 'returnedTasksKilled' | 'tasksEnd' | 'tasksChangeState'
-  /** A sentence for the title, and a few words for the short result. */
+  /** A sentence for the line's `title`. */
   readonly text: string
+  /** A few words for the line's `result`. */
   readonly brief: string
-  /** For the caption, which must not repeat the line. */
+  /** The caption's headline. It is worded differently, because the user sees it together with the line. */
   readonly headline?: string
+  /** The text below that headline. */
   readonly explanation?: string
   readonly isTrouble?: boolean
   /** The index of the trace record at which the consequence occurred. */

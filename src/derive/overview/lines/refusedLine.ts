@@ -40,7 +40,7 @@ function schedulerRefusalLine(context: LineContext, responseOrdinal: number): Ch
   }
 }
 
-/** The fields of `schedulerRefusalLine` and `noEffectLine`. `why` encodes why a submitted app is not running. */
+/** The fields that are the same however the action failed. `ordinal` is the record at which it did. */
 function sharedFields(context: LineContext, statement: string, ordinal: number) {
   const { chapter } = context
   const label = actionText(context)

@@ -1,14 +1,17 @@
 /**
- * Writes the summary of a chapter (an episode of a run) that ends with all instances of its app or job running. A
- * sequel is a chapter that continues an earlier one (its root) after a wait. A chapter's `action` is what the user did
- * to begin it, if anything. A text is `false` if there is nothing to say. These are the parts, with their text keys:
+ * Describes a workload (an app or job) whose instances all run. The Overview lists a run as chapters, such as "Submit
+ * /web", and these texts summarize a chapter that has ended well:
  *
- *     result         brief.*     running after 7.1 s
- *     statement      line.*      /web is running: 3 instances on agent-1
- *     remark         remark.*    took 7.1 s, mostly pulling nginx
- *     headline       head.*      /web is running
- *     captionIntro   tell.*      3 instances on agent-1. Most of the launch was spent pulling nginx.
- *     sentences      tell.*      An earlier instance ended: exited with code 1.
+ *     result         running after 7.1 s
+ *     statement      /web is running: 3 instances on agent-1
+ *     remark         took 7.1 s, mostly pulling nginx
+ *     headline       /web is running
+ *     captionIntro   3 instances on agent-1. Most of the launch was spent pulling nginx.
+ *     sentences      An earlier instance ended: exited with code 1.      (entries that are `false` are left out)
+ *
+ * The texts also mention trouble on the way. A chapter's `failures` are tasks of the newest version that ended by
+ * themselves, and its `losses` are running tasks that the workload lost, for example with their agent. Only those up to
+ * the trace record with the index `cursor` count.
  */
 import type { Task } from '../../history/types.ts'
 import { eventsUntil } from '../context.ts'
@@ -25,10 +28,16 @@ import { replacementSentences } from './versions.ts'
 import { endCountsText, tasksShownAsRunning, type WorkloadContext } from './workloadStatus.ts'
 
 export function describeRunning(context: WorkloadContext): WorkloadLineParts {
+  const tasks = tasksShownAsRunning(context)
+  const places = context.phrases.placement(tasks)
+  // Repeated failures or a replaced instance are the bigger news, so their texts replace some of the usual ones.
+  const overrides = describeRelaunches(context, places) ?? describeReplacement(context)
+  return { ...describeUsualLaunch(context, tasks, places), ...overrides }
+}
+
+function describeUsualLaunch(context: WorkloadContext, tasks: readonly Task[], places: string): WorkloadLineParts {
   const { phrases } = context
   const key = runningKey(context)
-  const tasks = tasksShownAsRunning(context)
-  const places = phrases.placement(tasks)
   const timing = describeLaunchTime(context)
   const failedKills = undeliveredKills(context)
   const sentences = () => [
@@ -39,7 +48,7 @@ export function describeRunning(context: WorkloadContext): WorkloadLineParts {
     ...incidentSentences(context),
     ...replacementSentences(context),
   ]
-  const usualParts: WorkloadLineParts = {
+  return {
     outcome: 'running',
     // Instances that could not be killed matter more than the launch.
     result: failedKills ? failedKills.remark : launchResult(context, timing),
@@ -50,7 +59,6 @@ export function describeRunning(context: WorkloadContext): WorkloadLineParts {
     captionIntro: () => [placesSentence(context, tasks), presentTexts(sentences()).length < 2 && timing?.sentence()],
     sentences,
   }
-  return { ...usualParts, ...(describeRelaunches(context, places) ?? describeReplacement(context)) }
 }
 
 /** Says how often instances failed before they ran. Returns null unless they failed repeatedly. */
@@ -67,14 +75,15 @@ function describeRelaunches({ phrases, chapter, cursor }: WorkloadContext, place
 /** Chooses the wording: the workload runs for the first time, runs again, was restarted, or just keeps running. */
 function runningKey(context: WorkloadContext) {
   const { chapter, workload, cursor, events } = context
+  // A chapter may be the sequel of an earlier one, after a wait. The first of the series (`root`) tells how it began.
   const { root } = chapter
   const { action, origin, losses } = root
   if (action?.do === 'reloadProcess') return 'keepsRunning'
   const hasLaunched = newRunningTasks(context).length > 0
-  // The BCS scheduler restarts a process through a daemon on the agent, without a new task.
+  // BCS (Tencent's framework) restarts a process through a daemon on the agent, without a new task.
   const hasRestarted = events.some(({ kind, ordinal }) => kind === 'daemonStarts' && ordinal <= cursor)
   if (action?.do === 'restartProcess' && !hasLaunched) return hasRestarted ? 'restarted' : 'keepsRunning'
-  // An action on a task may have no effect on it, as a kill that cannot be delivered.
+  // If the user acted on a task and nothing was launched, the task has survived: a kill was lost, for example.
   const isActionOnTask = action !== null && beganWithTask(root)
   if (isActionOnTask && !hasLaunched) return 'keepsRunning'
   const hasLost = origin === 'loss' || losses.some(({ ordinal }) => ordinal <= cursor)
@@ -86,20 +95,21 @@ function beganWithTask({ events }: ChapterLog): boolean {
   return events[0]?.task !== undefined
 }
 
-/** Says whether BCS has run the reload command yet. A reload changes no task's state, so its chapter ends earlier. */
+/** Says whether BCS has run a process's reload command yet. The instances count as running both before and after. */
 function reloadText({ phrases, chapter, events }: WorkloadContext): string | false {
-  const agents = events.flatMap(({ kind, task }) => (kind === 'daemonReloads' && task ? [task.agent] : []))
   if (chapter.action?.do !== 'reloadProcess') return false
+  const agents = events.flatMap(({ kind, task }) => (kind === 'daemonReloads' && task ? [task.agent] : []))
   if (agents.length === 0) return phrases.t('tell.notReloaded')
   return phrases.t('tell.reloaded', { agents: phrases.agents(agents) })
 }
 
-/** Says how an earlier instance ended. A chapter that began with a loss says that in its label instead. */
+/** Says how an earlier instance ended. If the chapter began with that loss, its label in the list already does. */
 function earlierEndText(context: WorkloadContext): string | false {
   const { phrases, chapter, cursor } = context
   if (chapter.origin === 'loss') return false
   const failure = eventsUntil(chapter.failures, cursor).at(-1)
   if (failure) return phrases.t('tell.failedBefore', { cause: failureText(context, failure) })
+  // If an instance was lost after the user's action, we quote Mesos' status, unless the end was planned or a kill.
   const loss = eventsUntil(chapter.losses, cursor).at(-1)
   if (!chapter.action || !loss) return false
   const step = stepExplainingLoss(context, loss)
@@ -111,7 +121,7 @@ function earlierEndText(context: WorkloadContext): string | false {
 function placesSentence({ phrases, workload }: WorkloadContext, tasks: readonly Task[]): string {
   const places = phrases.placement(tasks)
   const all = phrases.t(workload.isAppOrProcess ? 'instances' : 'tasks', { count: instanceCount(tasks) })
-  // The text of the places begins with the total, unless it counts the instances per agent.
+  // `places` is either "3 instances on agent-1" or "2 on agent-1, 1 on agent-2". Only the second form needs the total.
   const includesTotal = places.includes(all)
   return phrases.t(includesTotal ? 'tell.places' : 'tell.placesOfAll', { all, places })
 }
@@ -131,7 +141,7 @@ function describeReplacement(context: WorkloadContext): Pick<WorkloadLineParts, 
   return { statement, result: phrases.t('brief.replaced', params) }
 }
 
-/** `timing` is null if the chapter has launched nothing. */
+/** The few words for the list of chapters. `timing` is null if the chapter has launched nothing. */
 function launchResult(context: WorkloadContext, timing: LaunchTime | null): string {
   const { phrases, chapter, counts } = context
   if (timing && chapter.isSequel)

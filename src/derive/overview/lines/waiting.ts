@@ -1,10 +1,9 @@
 /**
- * Writes the summary of a chapter (an episode of a run) whose app or job waits: "/web is waiting: no agent has 3 CPUs
- * free". A diagnosis has the code of the cause (`why`) and its details (`facts`); an explanation adds the state of each
- * agent. A sequel is a chapter that continues an earlier one. `hidesCauses` is set while the user must find the cause.
+ * Describes a lasting wait: "/web is waiting: no agent has 3 CPUs free". The Overview lists a run as chapters, such as
+ * "Submit /web", and these texts summarize a chapter whose workload (its app or job) does not get its instances.
  *
- * The summary's parts and their text keys: the short `result` (`brief.*`), the longer `statement` (`line.*`) with a
- * `remark` in parentheses, and a caption with a `headline` (`head.*`) and `sentences` (`tell.*`).
+ * The caller has already diagnosed the wait: `why` is the code of the cause, such as `InsufficientCpus`, and `facts`
+ * are its details. In an exercise in which the user must find the cause, `hidesCauses` keeps us from giving it away.
  */
 import { TRAITS } from '#model/actions/traits.ts'
 import type { Explanation } from '#model/explanation.ts'
@@ -26,33 +25,39 @@ import { endCountsText, tasksInStates, type WorkloadContext } from './workloadSt
 
 export function describeWaiting(context: WorkloadContext, diagnosis: Diagnosis): WorkloadLineParts {
   const { phrases, counts, workload } = context
-  const { why } = diagnosis
-  const [running, wanted] = [runningCount(context), counts.wanted]
   const causeText = shortCauseText(phrases, diagnosis, workload)
-  const key = textKeyOf(context)
-  // The chapter's diagram already shows a wait for a check, so the result reports the progress: "1 of 3 healthy".
-  const awaitsCheck = (why === 'Unhealthy' || why === 'NotReady') && !phrases.words.hidesCauses
-  const headlineKey = awaitsCheck ? why : key
+  const progress = { count: runningCount(context), wanted: counts.wanted }
+  const situation = situationOf(context)
   return {
-    result: awaitsCheck ? phrases.t(`brief.${why}`, { running, wanted }) : resultWithCause(context, causeText),
-    statement: (name) => phrases.t(`line.${key}`, { name, why: causeText, count: running, wanted }),
-    headline: (name) =>
-      phrases.t(hasFailedCheck(context) ? 'head.notServing' : `head.${headlineKey}`, { name, count: running, wanted }),
+    result: shortResult(context, causeText, progress.count),
+    statement: (name) => phrases.t(`line.${situation}`, { name, why: causeText, ...progress }),
+    headline: (name) => {
+      if (hasFailedCheck(context)) return phrases.t('head.notServing', { name })
+      return phrases.t(`head.${awaitedCheck(context) ?? situation}`, { name, ...progress })
+    },
     outcome: 'waiting',
-    why: () => why,
+    why: () => diagnosis.why,
     isTrouble: true,
     remark: remarkOf(context),
     sentences: () => waitSentences(context),
   }
 }
 
-/** "/web is running unmanaged", "is running, but …", "is waiting", or some instances run and the rest wait. */
-function textKeyOf(context: WorkloadContext) {
+/** Names the kind of wait. The name is the last part of a text key. */
+function situationOf(context: WorkloadContext) {
   const { diagnosis, counts, workload } = context
-  if (diagnosis?.why === 'SchedulerGone' && counts.running >= counts.wanted) return 'unmanaged'
-  if (isDeploymentHanging(context)) return 'hangs'
-  if (!isPartlyLaunched(context)) return 'waiting'
-  return workload.isAppOrProcess ? 'restWaits' : 'restOfJobWaits'
+  const areAllRunning = counts.running >= counts.wanted
+  if (diagnosis?.why === 'SchedulerGone' && areAllRunning) return 'unmanaged' // "/web is running unmanaged"
+  if (isDeploymentHanging(context)) return 'hangs' // "/web is running, but …"
+  if (isPartlyLaunched(context)) return workload.isAppOrProcess ? 'restWaits' : 'restOfJobWaits'
+  return 'waiting'
+}
+
+/** The cause of the wait if it is a health or readiness check, and we may reveal that. */
+function awaitedCheck({ diagnosis, phrases }: WorkloadContext): 'Unhealthy' | 'NotReady' | null {
+  if (phrases.words.hidesCauses) return null
+  const why = diagnosis?.why
+  return why === 'Unhealthy' || why === 'NotReady' ? why : null
 }
 
 /** Whether the deployment waits for an old instance that does not stop. */
@@ -60,8 +65,9 @@ export function isDeploymentHanging({ diagnosis }: WorkloadContext): boolean {
   return diagnosis?.facts.how === 'stuck'
 }
 
-/** Whether a first launch has placed some instances. They may be why the rest wait, so the title mentions them. */
+/** Whether a first launch has placed some instances. They may be why the rest wait, so we mention them. */
 function isPartlyLaunched(context: WorkloadContext): boolean {
+  // A sequel is a chapter that continues an earlier one.
   const isFirstLaunch = context.chapter.kind === 'launch' && !context.chapter.isSequel
   return isFirstLaunch && runningCount(context) > 0 && newRunningTasks(context).length > 0
 }
@@ -71,20 +77,29 @@ function hasFailedCheck(context: WorkloadContext): boolean {
   return context.diagnosis?.why === 'Unhealthy' && tasksInStates(context, 'unhealthy').length > 0
 }
 
-/** `waiting: no agent has 3 CPUs free` */
-function resultWithCause({ phrases, chapter, isOver, isCauseGone }: WorkloadContext, causeText: string): string {
+/** The few words after the chapter's label ("Submit /web"), such as "waiting: no agent has 3 CPUs free". */
+function shortResult(context: WorkloadContext, causeText: string, running: number): string {
+  const { phrases, chapter, counts, isOver, isCauseGone } = context
+  // The chapter's diagram already shows a wait for a check, so we report the progress instead: "1 of 3 healthy".
+  const check = awaitedCheck(context)
+  if (check) return phrases.t(`brief.${check}`, { running, wanted: counts.wanted })
   const labelSaysWaiting = chapter.isSequel || chapter.events[0]?.kind === 'longWait'
   if (labelSaysWaiting) return causeText
-  return phrases.t(isOver || isCauseGone ? 'brief.waited' : 'brief.waiting', { why: causeText })
+  const isPastWait = isOver || isCauseGone
+  return phrases.t(isPastWait ? 'brief.waited' : 'brief.waiting', { why: causeText })
 }
 
+/** The text in parentheses after the statement, such as "2 of 5 running". */
 function remarkOf(context: WorkloadContext): string {
-  const titleSaysWhatRuns = isPartlyLaunched(context) || isDeploymentHanging(context)
-  const progress = !titleSaysWhatRuns && context.counts.wanted > 0 && progressText(context)
+  const statementSaysWhatRuns = isPartlyLaunched(context) || isDeploymentHanging(context)
+  const progress = !statementSaysWhatRuns && context.counts.wanted > 0 && progressText(context)
   return context.phrases.words.series(presentTexts([progress, causeBeganText(context), endCountsText(context)]))
 }
 
-/** If the wait is due to a fault in the chapter's first seconds, says when that was. Otherwise the text is empty. */
+/**
+ * If a fault in the chapter's first seconds changed the cause of the wait, returns "another cause before 12 s", so that
+ * the user does not blame the fault for the whole wait. Otherwise the text is empty.
+ */
 function causeBeganText({ scan, chapter, workload, moment, phrases, diagnosis }: WorkloadContext): string {
   const startMs = scan.timeOf(chapter.firstOrdinal)
   const untilMs = Math.min(moment.atMs, startMs + NORMAL_WAIT_MS)
@@ -96,6 +111,7 @@ function causeBeganText({ scan, chapter, workload, moment, phrases, diagnosis }:
   return beforeFault.why === diagnosis?.why ? '' : phrases.t('remark.causeBegan', { at: phrases.timestamp(fault.atMs) })
 }
 
+/** The longer explanation, most important sentence first. Entries that are not texts are left out. */
 function waitSentences(context: WorkloadContext): OptionalTexts {
   const { phrases, scan, workload, moment, cursor } = context
   const explanation = explainAt(scan, workload, moment)
@@ -130,7 +146,9 @@ function fragmentationText(context: WorkloadContext, { why, facts, agents }: Exp
 function totalFree({ scan, moment }: WorkloadContext, resource: string): number {
   const milliIn = (text: string): number => quantities(resourcesOf(text)).get(resource) ?? 0
   const sumMilli = (texts: readonly string[]): number => texts.reduce((sum, text) => sum + milliIn(text), 0)
-  const agents = agentsAt(scan.trace, moment.ordinal).flatMap(({ active, point }) => (active ? point : []))
+  const agents = agentsAt(scan.trace, moment.ordinal).flatMap(({ active, point: snapshot }) =>
+    active ? [snapshot] : [],
+  )
   const usedMilli = sumMilli(agents.flatMap(({ used }) => Object.values(used)))
   return (sumMilli(agents.map(({ total }) => total)) - usedMilli) / 1000
 }

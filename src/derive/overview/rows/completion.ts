@@ -1,6 +1,9 @@
 /**
- * Finds the trace record at which each row of the Overview's sequence diagram is complete: its messages have arrived,
- * and their receivers have handled them. An ordinal is the index of a trace record. A plan has a row's events.
+ * Finds where playback stops for each row of the Overview's sequence diagram. A row combines several events and their
+ * messages, such as all hops of a status update; its `RowPlan` lists them. The row is complete once those messages have
+ * arrived and their receivers have handled them, so that the user sees the row together with its effects.
+ *
+ * Positions in the run are ordinals: indexes of the records in its trace.
  */
 import { isKind } from '../scan/eventKinds.ts'
 import type { Scan } from '../scan/scan.ts'
@@ -9,37 +12,46 @@ import type { RowPlan } from './plan.ts'
 
 /** A message that takes longer is drawn in flight, and its row does not wait for it. */
 const MAX_AWAITED_DELAY_MS = 1000
+/** The ordinal of something that has not happened yet. It is later than any record. */
+const NOT_YET = Infinity
 
 export interface RowCompletion extends Pick<RowPlan, 'id' | 'kind'> {
   /** Whether the playback's Next button skips all events of the row. */
   readonly isSkippedByNext: boolean
-  /** Infinity if the trace ends while a message of the row is in flight. */
+  /** `NOT_YET` if the trace ends while a message of the row is in flight. */
   readonly completeOrdinal: number
 }
 
-export const isComplete = (row: RowCompletion): boolean => row.completeOrdinal < Infinity
+export const isComplete = (row: RowCompletion): boolean => row.completeOrdinal < NOT_YET
 
 export function completionsOf(scan: Scan, plans: readonly RowPlan[]): readonly RowCompletion[] {
+  const rows: RowCompletion[] = []
   let lastUpdateOrdinal: number | null = null
-  return plans.map(({ id, kind, events }) => {
+  for (const { id, kind, events } of plans) {
     let completeOrdinal = lastHandledOrdinal(scan, events)
-    if (kind === 'status') lastUpdateOrdinal = completeOrdinal
     const isReactionToUpdate = isKind(kind, 'backoff', 'offerWait')
-    if (isReactionToUpdate && lastUpdateOrdinal !== null)
+    if (kind === 'status') lastUpdateOrdinal = completeOrdinal
+    else if (isReactionToUpdate && lastUpdateOrdinal !== null)
       completeOrdinal = moveAfterUpdate(scan, completeOrdinal, lastUpdateOrdinal)
-    return { id, kind, completeOrdinal, isSkippedByNext: events.every((event) => event.isSkippedByNext) }
-  })
+    rows.push({ id, kind, completeOrdinal, isSkippedByNext: events.every((event) => event.isSkippedByNext) })
+  }
+  return rows
 }
 
 /**
- * Keeps the row "the task has failed" before the row "Marathon backs off". The first ends with Marathon's event to the
- * user, which arrives just after the backoff has begun. So the second is moved to the record after that arrival.
+ * Keeps a status update's row before the row of the scheduler's reaction to it. For example:
+ *
+ *     record 200   TASK_FAILED reaches Marathon
+ *     record 203   Marathon begins its backoff                  completes the row "Marathon backs off"
+ *     record 207   Marathon's status event reaches the user     completes the row "the task has failed"
+ *
+ * The backoff would be shown before the failure that caused it, so we move its completion to record 208.
  */
 function moveAfterUpdate(scan: Scan, reactionOrdinal: number, updateOrdinal: number): number {
   const leadMs = scan.timeOf(updateOrdinal) - scan.timeOf(reactionOrdinal)
   const isJustBefore = reactionOrdinal <= updateOrdinal && leadMs < NEGLIGIBLE_WAIT_MS
   if (!isJustBefore) return reactionOrdinal
-  return updateOrdinal + 1 < scan.trace.count ? updateOrdinal + 1 : Infinity
+  return updateOrdinal + 1 < scan.trace.count ? updateOrdinal + 1 : NOT_YET
 }
 
 /** The record at which the last of the events, or of their messages that are not late, has been handled. */
@@ -47,15 +59,18 @@ function lastHandledOrdinal(scan: Scan, events: RowPlan['events']): number {
   let last = 0
   for (const { ordinal, messages: sentOrdinals } of events) {
     last = Math.max(last, ordinal)
-    for (const sentOrdinal of sentOrdinals) {
-      const endOrdinal = scan.arrivalOrLoss(sentOrdinal)
-      const isDroppedAtOnce = endOrdinal < Infinity && scan.timeOf(endOrdinal) === scan.timeOf(sentOrdinal)
-      const plannedDelayMs = scan.delayMs(sentOrdinal) // NaN for a dropped message.
-      const isTimely = isDroppedAtOnce || plannedDelayMs <= MAX_AWAITED_DELAY_MS
-      last = Math.max(last, isTimely ? endOrdinal : sentOrdinal)
-    }
+    for (const sentOrdinal of sentOrdinals) last = Math.max(last, awaitedOrdinal(scan, sentOrdinal))
   }
-  return last === Infinity ? last : lastImmediateEffect(scan, last)
+  return last === NOT_YET ? NOT_YET : lastImmediateEffect(scan, last)
+}
+
+/** The record of a message that its row waits for: the arrival or loss if that comes soon, or else just the sending. */
+function awaitedOrdinal(scan: Scan, sentOrdinal: number): number {
+  const endOrdinal = scan.arrivalOrLoss(sentOrdinal)
+  const isDueSoon = scan.delayMs(sentOrdinal) <= MAX_AWAITED_DELAY_MS
+  // A message that the network drops is never due, so it needs its own test.
+  const isDroppedAtOnce = endOrdinal !== NOT_YET && scan.timeOf(endOrdinal) === scan.timeOf(sentOrdinal)
+  return isDueSoon || isDroppedAtOnce ? endOrdinal : sentOrdinal
 }
 
 /** The last of the records that a component writes while it handles one message, action or change of state. */

@@ -1,14 +1,22 @@
 /**
- * The events of one chapter of the Overview (one cause and its outcome), and what the scan of the trace has concluded
- * about it. An ordinal is the index of a trace record, and `cursor` that of the playback position. Playback must not
- * reveal the future, so each conclusion has a `visibleFromOrdinal`: the record that revealed it. Each workload (an app
- * or job) has one current chapter, which gets its events. Two chapters of one app, for example:
+ * Collects the events of one chapter while a run's trace is scanned. The Overview lists a run as chapters, each one
+ * cause and its outcome. Each workload (an app or job) has one current chapter, which gets the workload's new events.
  *
- *     "Scale /web to 5"          100   the action                        `firstOrdinal`, `visibleFromOrdinal`
- *                                104   Marathon accepts the request      `currentSinceOrdinal`
- *                                180   five instances run                an entry of `endHistory`
- *     "/web loses an instance"   300   an executor reports a failure     `firstOrdinal`, `currentSinceOrdinal`
- *                                305   the master hears of the failure   `visibleFromOrdinal`
+ * Positions in the run are ordinals: indexes of trace records. The scan reads ahead of the user's playback position
+ * (`cursor`), but playback must not reveal the future. So we store both where something happened and from where on it
+ * may be shown. Here are two consecutive chapters of one app:
+ *
+ *     chapter                  ordinal   record                            stored in
+ *     "Scale /web to 5"          100     the user's action                 `firstOrdinal`, `visibleFromOrdinal`
+ *                                104     Marathon accepts the request      `currentSinceOrdinal`
+ *                                180     five instances run                `endHistory`
+ *     "/web loses an instance"   300     an executor reports a failure     `firstOrdinal`, `currentSinceOrdinal`
+ *                                305     the master hears of the failure   `visibleFromOrdinal`
+ *
+ * The second chapter is "backdated": the scan recognizes it at 305, but lets it begin at 300.
+ *
+ * One cause can also fill a series of chapters, as when an app waits for minutes and then launches. The first chapter
+ * of a series is its root, and the others are sequels.
  */
 import type { ChapterKind } from '../chapter.ts'
 import { eventsUntil } from '../context.ts'
@@ -24,7 +32,8 @@ import type {
   WorkloadLog,
 } from './types.ts'
 
-export type NewChapter = Pick<ChapterLog, 'kind' | 'origin' | 'subject'> & Partial<ChapterLog>
+export type NewChapter = Pick<ChapterLog, 'kind' | 'origin' | 'subject'> &
+  Partial<Pick<ChapterLog, 'action' | 'workload' | 'root' | 'firstOrdinal'>>
 
 export class ChapterLog {
   readonly id: string
@@ -39,7 +48,7 @@ export class ChapterLog {
   /** The id of the app, group, agent or framework that it is about, or `master`. */
   readonly subject: string | null
   readonly workload: WorkloadLog | null
-  /** For a sequel (see `isSequel`), the first chapter of its series. Any other chapter is its own root. */
+  /** A chapter that is not a sequel is its own root. */
   readonly root: ChapterLog
   readonly events: ChapterEvent[] = []
   /** The records at which the chapter's one-line summary may change. */
@@ -50,13 +59,19 @@ export class ChapterLog {
   readonly failures: TaskIncident[] = []
   /** Running tasks that its workload lost, or that its fault cut off. */
   readonly losses: TaskIncident[] = []
-  /** The newest entry counts. An `end` of null reopens the chapter, because the app ran for only a few seconds. */
+  /**
+   * A chapter can end more than once: if its app fails a few seconds after all instances ran, it is reopened by an
+   * entry whose `end` is null. Older entries are kept, because playback may be at an earlier position.
+   */
   readonly endHistory: { readonly visibleFromOrdinal: number; readonly end: ChapterEnd | null }[] = []
   /** A chapter reports at most one cause of waiting. Another cause begins a sequel. */
   recordedWait: RecordedWait | null = null
-  /** Whether all instances have run at some time, but only between repeated failures. */
+  /** Whether the instances came up only to fail again. If they stay up later, that recovery gets a sequel. */
   hadCrashLoop = false
-  /** The chapter's age from which on we look for the cause of a wait; null until progress.ts has chosen it. */
+  /**
+   * How long the workload must wait before we look for the cause. That search is costly, so progress.ts chooses a
+   * longer time in a large, busy cluster. While this is null, the default time applies.
+   */
   diagnoseAfterMs: number | null = null
   /** The record from which the chapter gets its workload's events; Infinity until its request is accepted. */
   currentSinceOrdinal = Infinity
@@ -76,7 +91,6 @@ export class ChapterLog {
     this.changeOrdinals = [visibleFromOrdinal]
   }
 
-  /** Whether it continues its workload's previous chapter, as the launch after a long wait does. */
   get isSequel(): boolean {
     return this.root !== this
   }
@@ -117,12 +131,17 @@ export class ChapterLog {
     return eventsUntil(this.events, next?.isBackdated ? next.firstOrdinal - 1 : cursor)
   }
 
-  /** Returns the first failure of each attempt, up to `limit`. A task launched after that failure is a new attempt. */
+  /**
+   * Returns one failure for each attempt to launch, up to `limit`. Three tasks that are launched together and all fail
+   * are one attempt. A task whose ACCEPT comes after the first of those failures belongs to the next attempt.
+   */
   firstFailurePerAttempt(cursor: number, limit: number): readonly TaskIncident[] {
     const firstFailures: TaskIncident[] = []
     for (const failure of this.failures) {
       if (firstFailures.length === limit || failure.ordinal > cursor) break
-      if (failure.task.acceptOrdinal > (firstFailures.at(-1)?.ordinal ?? -Infinity)) firstFailures.push(failure)
+      const previous = firstFailures.at(-1)
+      const isNewAttempt = !previous || failure.task.acceptOrdinal > previous.ordinal
+      if (isNewAttempt) firstFailures.push(failure)
     }
     return firstFailures
   }

@@ -1,7 +1,14 @@
 /**
- * Chooses the Overview's chapters for events of the master, agents and frameworks. Such an event goes to the chapter of
- * the action that explains it, or to the chapter about the start of the cluster. A member (an agent or a framework)
- * that joins or leaves without an action gets a chapter of its own. `ordinal` is the index of a trace record.
+ * Decides where the Overview shows an event of the master, an agent or a framework. The Overview lists a run as
+ * chapters, each one cause and its outcome. The registration of agent-1, for example, goes to:
+ *
+ *     the chapter                      if                                  `origin` (what began the chapter)
+ *     about the cluster's start        the agent starts with the cluster   start
+ *     "Restart agent-1"                a user's action explains it         action
+ *     about the agent joining          neither is the case                 join
+ *
+ * A member is an agent or a framework. `scan` is the state of one pass over the run's trace, `ordinal` is the index of
+ * the record being read, and `scan.latest` remembers the most recent chapter about each topic.
  */
 import { createChapter, msSinceLastEvent } from './chapters.ts'
 import type { MemberKind } from './latestChapters.ts'
@@ -24,15 +31,17 @@ export function showIfExplained(scan: Scan, chapter: ChapterLog | null, event: N
   if (!chapter) return
   const { ordinal, kind } = event
   const isMessage = scan.trace.typeOf(ordinal) === 'sent'
-  // The playback's Next button skips a late SUPPRESS, because it would lead from the user's action back to the start.
+  // The playback's Next button steps from event to event, and opens each one's chapter. A scheduler's first SUPPRESS
+  // may come after the user's first action. Stopping there would jump back to the chapter about the cluster's start.
   const hasUserActed = scan.latest.actionChapter !== null
   const isSkippedByNext = kind === 'suppress' && chapter.origin === 'start' && hasUserActed
   chapter.addEvent({ ...event, messages: isMessage ? [ordinal] : [], isSkippedByNext })
-  // Remember the chapter, so that the event's consequences go to the same one.
+  // Remember the chapter, so that the event's side effects, such as a rescinded offer, go to the same one.
   scan.latest.sideEffectChapter = chapter
   if (isMessage) scan.causes.chaptersByMessage.set(ordinal, chapter)
 }
 
+/** Opens a chapter for a member that leaves although no action explains it. */
 export function openDepartureChapter(scan: Scan, ordinal: number, memberKind: MemberKind, id: string): ChapterLog {
   const chapter = createChapter(scan, ordinal, { kind: 'fault', origin: 'leave', subject: id })
   scan.latest.setChapterAbout(memberKind, id, chapter)
@@ -50,24 +59,25 @@ function ensureJoinChapter(scan: Scan, ordinal: number, memberKind: MemberKind, 
 /** Finds or opens the chapter for the registration of an agent or a framework. */
 export function ensureRegistrationChapter(scan: Scan, ordinal: number, memberKind: MemberKind, id: string): ChapterLog {
   const spec = memberKind === 'agent' ? scan.agents.get(id) : scan.frameworks.get(id)
+  // A member registers again after its own outage or the master's, so the newer of those two chapters is the cause.
   const causeChapter = scan.latest.chapterAboutMasterOr(memberKind, id)
   if (scan.timeOf(ordinal) <= CLUSTER_START_MS) return causeChapter ?? scan.startChapter
-  // A chapter from before the component's own start, such as a restart of the master, does not explain it.
+  // A chapter from before the member's own start, such as a restart of the master, does not explain it.
   if (causeChapter && scan.timeOf(causeChapter.firstOrdinal) >= (spec?.startAtMs ?? 0)) return causeChapter
-  // A component that started with the cluster belongs to that start even if it is slow to register.
+  // A member that started with the cluster belongs to that start even if it is slow to register.
   const hasStartedWithCluster = spec !== undefined && spec.startAtMs <= CLUSTER_START_MS
-  const isImported = scan.startChapter.kind === 'import'
+  const isImported = scan.startChapter.kind === 'import' // The run begins from the state of a real cluster.
   if (hasStartedWithCluster && (isImported || isClusterStarting(scan, ordinal))) return scan.startChapter
   return ensureJoinChapter(scan, ordinal, memberKind, id)
 }
 
-/** The chapter that got an action or an event of the cluster in this very millisecond. */
+/** The chapter for a side effect: that of the latest action or cluster event, if it got an event in this same ms. */
 export function chapterOfSameInstant(scan: Scan, ordinal: number): ChapterLog | null {
   const chapter = scan.latest.sideEffectChapter
   return chapter && msSinceLastEvent(scan, chapter, ordinal) === 0 ? chapter : null
 }
 
-/** The chapter of the latest change of a weight or a quota, if a record follows from that change. */
+/** The chapter of the latest change of a weight or a quota, if that change has caused the record. */
 export function roleChangeChapterBehind({ latest, causes }: Scan, ordinal: number): ChapterLog | null {
   return causes.chapterBehind(ordinal) === latest.roleChangeChapter ? latest.roleChangeChapter : null
 }

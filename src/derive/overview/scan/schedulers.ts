@@ -1,8 +1,10 @@
 /**
- * Sorts the schedulers' own activity into the Overview's chapters: Marathon's launch queue, backoff and health checks,
- * and batch jobs that become due. `ordinal` is the index of the trace record being read. A 'demand' is a scheduler's
- * own wish for tasks, without a user's request. A chapter lists the chapters that it led to in `affectedChapters`. A
- * workload is an app or job. `trace.member` and `trace.flag` read a message's fields.
+ * Records what schedulers do of their own accord: Marathon's launch queue, backoff and health checks, and batch jobs
+ * that become due.
+ *
+ * The Overview lists a run as chapters, such as "Scale /web to 5". To build them, a scan reads the run's trace once,
+ * and calls these functions with the index (`ordinal`) of a record. They add an event to the current chapter of the
+ * workload (the app or job). If a scheduler wants tasks that no user has asked for, this "demand" begins a new chapter.
  */
 import { baseComponentOf } from '#model/roles.ts'
 import type { Scenario, TaskSpec } from '#model/scenario/types.ts'
@@ -32,23 +34,32 @@ export function scanLauncher(scan: Scan, ordinal: number): void {
   scan.workloads.setNeedsOffers(workload, needsOffers)
   if (!needsOffers) return
   const currentChapter = resolveCurrentChapter(scan, workload, ordinal)
-  if (currentChapter) return currentChapter.invalidateSummary(ordinal) // No event to show, but its text may change.
+  if (currentChapter) {
+    // There is no event to show, but the chapter's summary may change.
+    currentChapter.invalidateSummary(ordinal)
+    return
+  }
   // No request has named this app: Marathon may have had it from the start. So its demand begins a chapter.
   const chapter = beginNextChapter(scan, workload, ordinal, { origin: 'demand' })
   chapter.addEvent({ ordinal, kind: 'demand' })
-  scan.causes.chapterBehind(ordinal)?.affectedChapters.push(chapter)
+  // If the demand follows from another chapter, such as a restart of Marathon, that chapter links to the new one.
+  const causingChapter = scan.causes.chapterBehind(ordinal)
+  causingChapter?.affectedChapters.push(chapter)
 }
 
+/** Marathon begins to delay an app's next launch. */
 export function scanBackoffTimer(scan: Scan, ordinal: number): void {
   if (scan.trace.timerEventOf(ordinal) !== 'armed') return
   const timerOwner = scan.trace.fromAt(ordinal)
   const workload = appOfMachine(scan, timerOwner)
   if (!workload) return
   const currentChapter = resolveCurrentChapter(scan, workload, ordinal)
-  // Each app version has its own backoff. We show only that of the newest, which needs an ended task of that version.
+  if (!currentChapter) return
+  // Marathon keeps a backoff for each version of an app, and we show only that of the newest. While no task of the
+  // newest version has ended, the timer must belong to an older one.
   const newestVersion = versionAt(workload, ordinal)?.number
   const endedNewTask = workload.tasks.findLast((task) => task.version === newestVersion && hasEnded(task, ordinal))
-  if (currentChapter && endedNewTask) currentChapter.addEvent({ ordinal, kind: 'backoff' })
+  if (endedNewTask) currentChapter.addEvent({ ordinal, kind: 'backoff' })
 }
 
 /** Marathon's `health_status_changed_event` or `failed_health_check_event`. Failures are taken from the latter only. */
@@ -77,8 +88,9 @@ export function beginJob(scan: Scan, { dueMs, framework, specs }: Job, ordinal: 
   const workload = scan.workloads.addJob(framework, specs)
   scan.workloads.setNeedsOffers(workload, true)
   const chapter = beginNextChapter(scan, workload, ordinal, { origin: 'demand' })
-  // At time 0, the playback's Next button follows the start of the cluster instead.
+  // The playback's Next button steps from event to event. At time 0 it should show the cluster's start, not the job.
   chapter.addEvent({ ordinal, kind: 'demand', isSkippedByNext: dueMs === 0 })
+  // A framework that joins late has its own chapter, which links to the job. The cluster's start has no such links.
   if (registrationChapter?.origin === 'join') registrationChapter.affectedChapters.push(chapter)
 }
 
