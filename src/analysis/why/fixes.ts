@@ -4,7 +4,7 @@
  * `plan.ts` lists the candidates, which are patches of the scenario. Each is simulated in a trial, and `verdict.ts`
  * decides whether it is a fix. The functions are generators, so that the worker can answer messages between their
  * steps; some steps yield the result so far. The budget counts simulated events, not time. "The question" is the
- * virtual time that the user asks about.
+ * virtual time that the user asks about. A `Replay` is one test run, and a `Trial` watches it for the wanted launch.
  */
 import { runToCompletion } from '#base/steps.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
@@ -34,7 +34,7 @@ const HARM = { none: 0, displacesBatchTasks: 1, displacesApps: 2 }
 export interface SearchOptions {
   /** Default: by the size of the cluster. */
   readonly budget?: Budget | undefined
-  /** A run up to the question that the caller has already, so that it need not be repeated. */
+  /** A run up to the question that the caller has already, to save repeating it. `paused` takes precedence. */
   readonly runAtQuestion?: RunAtQuestion | undefined
   /** For a large cluster: a run that stays paused at the question. All test runs are forks of it. */
   readonly paused?: Replay | undefined
@@ -102,6 +102,7 @@ function* resultOfTrials(search: Search): Generator<Remedies | void, Remedies> {
   const { waiting, at } = search.plan.problem.explanation
   const { fixes, changesTried, changesSkipped, lastFailure } = yield* tryCandidates(search)
   const result = { ...search.baseResult, fixes, changesTried }
+  // Report the fixes now, so that the user need not wait for the rest of the unchanged run.
   yield { ...result, changesPlanned: changesTried }
   const unchangedLaunchMs = yield* search.unchanged.findLaunch(search.isBudgetSpent)
   // More tasks of a job may have run before the question, which says nothing about the end of this wait.

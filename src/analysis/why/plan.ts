@@ -1,6 +1,8 @@
 /**
  * Plans the search for fixes of a wait: which changes of the scenario to try, and what a test run has to achieve.
- * `workload` describes what waits, and its `appState` is null unless that is an app which a scheduler has.
+ *
+ * A problem is the wait that the user asks about. Its root is the wait that has to be fixed: if the deployment of /web
+ * waits for /db, we change /db (the root) and test whether /web launches. Usually the two are the same.
  */
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import { explain, pendingWorkloadOf } from '#derive/why/explain.ts'
@@ -31,7 +33,7 @@ export interface Plan {
   readonly problem: WaitProblem
   readonly goal: Goal
   readonly budget: Budget
-  /** The waiting app or batch framework, and the app that its deployment waits for, by `ownerKey`. */
+  /** The apps or batch frameworks of the problem and its root. They never count as displaced by a fix. */
   readonly helped: readonly string[]
   /** The least invasive first. */
   readonly candidates: readonly Candidate[]
@@ -46,9 +48,11 @@ export function planSearch(
   explanation: Explanation,
   budget: Budget,
 ): Plan | null {
-  const problem = explanation.waiting || explanation.failures ? problemOf(document, moment, explanation) : null
+  if (!explanation.waiting && !explanation.failures) return null
+  const problem = problemOf(document, moment, explanation)
+  if (!problem) return null
   // Failures without a wait matter only for an app: a batch framework does not launch a failed task again.
-  if (!problem || (!explanation.waiting && !problem.workload.appState)) return null
+  if (!explanation.waiting && !problem.workload.appState) return null
   const root = rootProblemOf(problem)
   const all = sortChanges(proposeChanges(root))
   // In a large cluster, test runs begin at the moment that the user asks about, so a change can only add actions.

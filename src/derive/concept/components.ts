@@ -92,7 +92,7 @@ export class ConceptComponents {
 
   /**
    * The box of one end of a message: `marathon` for `driver:marathon~2`, `executor@agent-1` for `execdriver:E@agent-1`.
-   * The id of a task or process names no agent, so that comes from `agentOfTask` or from the message's `otherEnd` end.
+   * The id of a task or process names no agent, so that comes from `agentOfTask` or from the message's `otherEnd`.
    */
   boxOf(component: string, otherEnd: string, agentOfTask: (task: string) => string | null): Box | null {
     // Inner state machines share their owner's box, and so do further instances of a component (suffix `~2`).

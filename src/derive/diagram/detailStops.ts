@@ -25,7 +25,7 @@ export function nextDetailStop(sections: Sections, cursor: number): PlaybackStop
     if (!section) return null
     const end = Math.min(section.end, sections.nextStart(start))
     const list = sections.rowListOf(section)
-    // A row that is drawn whole at the cursor is passed, even if its stop lies a few records later.
+    // A row's stop may lie after its last event. If the user already sees the whole row, Next skips that stop.
     const lastDrawnRow = list.rowAt(cursor)
     const isFullyDrawn = lastDrawnRow >= 0 && (list.eventsOf(lastDrawnRow, end - 1).at(-1) as number) <= cursor
     const firstCandidate = isFullyDrawn ? lastDrawnRow + 1 : Math.max(0, lastDrawnRow)
@@ -56,7 +56,10 @@ export function previousDetailStop(sections: Sections, cursor: number): Playback
 /** Maximum number of records that `launchStop` searches. */
 const MAX_SEARCHED = 100_000
 
-/** The stop at the next or previous of a launch's 12 numbered messages (steps), before the following one is sent. */
+/**
+ * The stop at the next or previous launch step. The 12 messages of a launch are numbered as steps; all others have
+ * step 0. We stop after the effects of a step's arrival, but before the next step is sent or the next event is drawn.
+ */
 export function launchStop(sections: Sections, cursor: number, direction: 1 | -1) {
   const { run } = sections
   const { trace } = run

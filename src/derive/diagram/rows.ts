@@ -1,8 +1,11 @@
 /**
  * Builds the rows of the detailed sequence diagram, with their labels, arrows (hops) and state changes (marks). A
  * `RowList` has already decided which events get a row: arrivals and losses of messages, timers, and user actions.
- * Trace records are passed by index: `sent` is a message's sending, and `completeOrdinal` where the Next button lands
- * for a row. A fold is a row of collapsed repetitions. An owner is the app or framework that gives a row its colour.
+ *
+ * Trace records are passed by index. A message has two: `sent`, and its arrival or loss. A row's `completeOrdinal`,
+ * which the list calls its stop, is the record at which the Next button lands.
+ *
+ * Repeated events collapse into one row, a fold. When the user opens it, it becomes a heading above their rows.
  */
 import { getOrAdd } from '#base/collections.ts'
 import { RECORD } from '#model/trace/records.ts'
@@ -121,8 +124,8 @@ function foldRow(
   const { type } = run.trace
   const [first, last] = [events[0] as number, events.at(-1) as number]
   const sample = [...events.subarray(0, MAX_EVENTS_FOR_FOLD_LABEL)]
-  // Count the messages; in a fold of timers only, count the timers.
-  const count = events.reduce((sum, event) => sum + Number(type[event] !== RECORD.timer), 0) || events.length
+  const messageCount = events.reduce((sum, event) => sum + Number(type[event] !== RECORD.timer), 0)
+  const count = messageCount > 0 ? messageCount : events.length // A fold of timers only counts the timers.
   return {
     ...ROW_DEFAULTS,
     ...sameLabels(foldLabel(context, sample, count, run.timeOf(last) - run.timeOf(first))),
@@ -168,6 +171,7 @@ function withSharedLaneAgent({ list, words }: RowContext, event: number, { label
   return { label: withAgentName(label), shortLabel: withAgentName(shortLabel) }
 }
 
+/** The owner is the app or framework that gives a row its colour. */
 type LabelAndOwner = Labels & Pick<DiagramRow, 'owner'>
 
 const LABEL_CACHE = new WeakMap<RowList, Map<string, LabelAndOwner>>()

@@ -23,7 +23,7 @@ function lastPoint(trace: TraceStore, name: string, ordinal: number) {
   return { ordinal: series.ordinals[k] as number, value: series.values[k], body: () => trace.pointBody(series, k) }
 }
 
-/** Snapshots follow cluster changes and allocations, in a series each. Null before any framework has subscribed. */
+/** Starts from the last snapshot after a cluster change or an allocation. Null before any framework has subscribed. */
 export function sortersAt(trace: TraceStore, ordinal: number): Sorters | null {
   const [recorded] = [changedSortersSeries(), sortersSeries()]
     .flatMap((name) => lastPoint(trace, name, ordinal) ?? [])

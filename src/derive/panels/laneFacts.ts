@@ -28,13 +28,15 @@ export interface LaneFacts {
 
 type Run = Pick<TraceMoment, 'trace' | 'scenario'>
 
+const TASK_COUNTS = new WeakMap<History, TaskCounts>()
+
 export function laneFacts(run: Run, ordinal: number): LaneFacts {
   const { joins, leaves } = agentChanges(run.trace)
   const history = historyOf(run)
+  const countSoFar = (ordinals: number[]): number => lastAtMost(ordinals, ordinal) + 1
   return {
-    // The difference of the two indexes is the number of joins minus the number of leaves so far.
-    agents: lastAtMost(joins, ordinal) - lastAtMost(leaves, ordinal),
-    ...getOrAdd(COUNTS, history, () => new TaskCounts()).at(history, ordinal),
+    agents: countSoFar(joins) - countSoFar(leaves),
+    ...getOrAdd(TASK_COUNTS, history, () => new TaskCounts()).at(history, ordinal),
     ...downAt(run, ordinal),
   }
 }
@@ -109,8 +111,6 @@ class TaskCounts {
     this.countColumns.outOfContact.push(this.outOfContact.size)
   }
 }
-
-const COUNTS = new WeakMap<History, TaskCounts>()
 
 /** The ordinals at which an agent becomes active, and those at which one stops being so; both ascending. */
 const agentChanges = memoizePerTrace((trace) => {

@@ -1,6 +1,6 @@
 /**
  * The model of the transcript, a table with a row for each event of the run. The view's `depth` (1 to 3) is its level
- * of detail, and decides which events get a row. A message needs two different lanes (diagram lifelines), not hidden.
+ * of detail, and decides which events get a row. A message gets one only if it connects two visible diagram lanes.
  */
 import type { Scenario } from '#model/scenario/types.ts'
 import { RECORD } from '#model/trace/records.ts'

@@ -51,11 +51,12 @@ type Usage = ReturnType<typeof usagesAt>[number]
 
 const usagesAt = memoizePerMoment((moment) => {
   const history = historyOf(moment)
-  // The history lists only components that had an outage. A step without states means that the outage is over.
+  // The history has a component only from its first outage on. If it has no abnormal `states` now, it is back.
   const hasMasterRestarted = stepAt(history.component('master')?.steps ?? [], moment.ordinal)?.states.length === 0
   return agentsStartedBy(moment).flatMap((spec) => {
     const agent = spec.id
     const hadOutage = history.component(agent) !== undefined
+    // An agent that has left for maintenance stays in the list, so that it can be reported as 'down'.
     if (hadOutage && hasLeftCluster(moment, agent) && !maintenanceOf(moment, agent).isDown) return []
     const mustReregister = hasMasterRestarted && !stateInMaster(moment, 'agent', agent).state?.startsWith('registered')
     const { point, isActive } = masterRecordOf(moment, agent)

@@ -11,11 +11,14 @@ const OFFER_ROUND_MS = 2000
 /** Interval at which BCS looks for an offer to reschedule a taskgroup. */
 const BCS_RETRY_MS = 3000
 
-/** The launch delay's end, if it was just now. Searches back while instances await an offer (`unmatched`). */
+/**
+ * When the launch delay ended, if that was too recently for an offer to arrive. The newest point may no longer have
+ * the delay, so we search back, but not past a point at which no instance needed an offer (`unmatched` is 0).
+ */
 function recentDelayEnd({ trace, scenario, ordinal, at }: TraceMoment, series: Series, framework: string) {
   const spec = scenario.frameworks.find(({ id }) => id === framework)
-  const reviveMs = spec?.kind === 'marathon' ? spec.flags.minReviveOffersIntervalMs : BCS_RETRY_MS
-  const earliestEndMs = at - reviveMs - OFFER_ROUND_MS
+  const askIntervalMs = spec?.kind === 'marathon' ? spec.flags.minReviveOffersIntervalMs : BCS_RETRY_MS
+  const earliestEndMs = at - askIntervalMs - OFFER_ROUND_MS
   for (let index = trace.pointAt(series, ordinal); index >= 0; index -= 1) {
     const { delayUntilMs = null, unmatched } = appHead(trace, series, index) ?? {}
     if (delayUntilMs !== null) return earliestEndMs <= delayUntilMs && delayUntilMs <= at ? delayUntilMs : null
@@ -25,8 +28,8 @@ function recentDelayEnd({ trace, scenario, ordinal, at }: TraceMoment, series: S
 }
 
 function futureDelayEnd({ trace, ordinal, at }: TraceMoment, series: Series): number | null {
-  const untilMs = appHead(trace, series, trace.pointAt(series, ordinal))?.delayUntilMs ?? at
-  return untilMs > at ? untilMs : null
+  const untilMs = appHead(trace, series, trace.pointAt(series, ordinal))?.delayUntilMs ?? null
+  return untilMs !== null && untilMs > at ? untilMs : null
 }
 
 /** Cause for a delay that continues. `justEnded`: for one that ended so recently that no offer could arrive yet. */

@@ -21,7 +21,7 @@ import type { Cause } from './cause.ts'
 
 const roleMisfitOf = (fit: AgentFit) => fit.ifOffersReturn.misfits.find(({ reason }) => reason === 'UnfulfilledRole')
 
-/** The first reason, in Marathon's order, on the agents with the fewest misfits. */
+/** Null if an agent fits. If the closest agents have several misfits, the first in `NO_MATCH_REASONS` wins. */
 export function declinedOffersCause(search: FitSearch): Cause | null {
   const fits = activeOrElseAll(search.agentFits)
   if (fits.some(fitsIfOffersReturn)) return null
@@ -46,12 +46,15 @@ function isOnlyTooSmallOrBusy(search: FitSearch, fit: AgentFit): boolean {
   return fitsWhenEmpty(search, fit, { ...search.demand, constraints })
 }
 
-/** Users refuse a role on purpose. Its agents count only if accepting it would help, and more room elsewhere would not. */
+/**
+ * Leaves out the agents with a role misfit, because users usually restrict `acceptedResourceRoles` on purpose. They
+ * stay if there are no others, or if accepting their role would help and more room on the others would not.
+ */
 function relevantAgents(search: FitSearch, fits: readonly AgentFit[]): readonly AgentFit[] {
   const inAcceptedRole = fits.filter((fit) => !roleMisfitOf(fit))
   if (inAcceptedRole.length === 0) return fits
-  const wouldRoleHelp = fits.some((fit) => roleMisfitOf(fit) && independentMisfits(search, fit).length === 1)
-  if (!wouldRoleHelp) return inAcceptedRole
+  const hasOnlyRoleMisfit = (fit: AgentFit) => roleMisfitOf(fit) && independentMisfits(search, fit).length === 1
+  if (!fits.some(hasOnlyRoleMisfit)) return inAcceptedRole
   const wouldRoomHelp = inAcceptedRole.some((fit) => isOnlyTooSmallOrBusy(search, fit))
   return wouldRoomHelp ? inAcceptedRole : fits
 }

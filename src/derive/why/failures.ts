@@ -12,7 +12,7 @@ const OOM_KILL_EXIT_CODE = 137
 /** Marathon measures a task's run time between two status updates, and the first may be late. */
 const RUN_TIME_TOLERANCE_MS = 2000
 
-/** Whether the scenario scripts the app's process to fail like this, whatever its agent, resources and timeouts. */
+/** Whether the scenario prescribes the app's last failure, whatever its agent, resources and timeouts. */
 function isScripted({ kind, ranMs }: AppFailures, scripted: Behavior): boolean {
   const { steps: failingLaunchSteps, exit, memoryMb, startupMs } = scripted
   // A task that ended earlier than its command would, or with another result, was ended by the user.
@@ -41,6 +41,7 @@ export function isLooping(moment: TraceMoment, app: AppSnapshot): boolean {
 export function failuresAt(moment: TraceMoment, framework: string, appState: AppPoint): Failures | null {
   const failures = appState.failures ?? importedFailure(moment, appState.id)
   if (!failures) return null
+  // An app is broken if its program, image or files are at fault, so that no setting can cure it.
   const broken = !failures.reported && !failures.wasHealthy && isScripted(failures, instanceBehavior(moment, appState))
   return { ...failures, looping: isLooping(moment, { framework, point: appState }), broken }
 }

@@ -1,7 +1,7 @@
 /**
- * Writes the summary (line) of a chapter (an episode of a run) about an app, a BCS process or a job (a workload). A
- * chapter begins with a request or with the loss of instances. Each state of the workload has a `describe…` function,
- * whose parts are combined here with a sentence on that beginning, the opening:
+ * Writes the summary of a chapter about a workload, which is an app, a BCS process or a job. A chapter is an episode of
+ * the run that begins with a request or with the loss of instances. The summary's opening tells that beginning, and
+ * its statement tells the workload's state now. A `describe…` function for each state supplies the parts:
  *
  *     label: result     Scale /web from 2 to 3: running after 7.1 s
  *     title (remark)    Scale /web from 2 to 3. It is running: 3 instances on agent-1 (took 7.1 s)

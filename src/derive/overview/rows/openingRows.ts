@@ -3,9 +3,8 @@
  * of its request, a scheduler's own demand for tasks, or an app that runs again. An action that cannot be performed is
  * impossible. A row without an arrow stands on a lifeline (`lane`). An ordinal is the index of a trace record.
  *
- * Text keys begin with their place: `row.` is the label, `head.` the caption's headline and `tell.` a sentence under
- * it. Some actions have their own headline, `after.ACTION`, and sentence, `about.ACTION`. `rowTexts` looks up
- * the first three by the name of the row.
+ * `rowTexts(phrases, NAME, …)` looks up a row's label `row.NAME`, its caption's headline `head.NAME` and the sentence
+ * under that, `tell.NAME`. Some actions have their own headline, `after.ACTION`, and sentence, `about.ACTION`.
  */
 import { explainErrorKeys } from '#content/locales/jsonErrorText.ts'
 import { actsOn } from '#model/actions/traits.ts'
@@ -49,6 +48,7 @@ function actionLane(context: OverviewContext, action: ActionBody): LaneId {
   if (task !== undefined || executor !== undefined) return 'executors'
   // A crash happens on the agent itself, whereas a drain is a call to the master.
   if (agent !== undefined) return actsOn(action, 'agent', 'daemon') ? 'agents' : 'master'
+  // An action on a network link stands at the end that is not the master.
   const linkEnd = endpointsOfAction(action).find((end) => end !== 'master')
   return linkEnd === undefined ? 'master' : overviewLaneOf(context, linkEnd)
 }

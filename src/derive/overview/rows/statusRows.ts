@@ -1,8 +1,11 @@
 /**
  * Writes the texts for a row of status updates in the Overview's sequence diagram. The row merges updates with the same
  * state (`plan.events`). The texts `row.*` are labels, `head.*` the headlines of captions, and `tell.*` their
- * sentences. An update's `messages` are the indexes (ordinals) of the trace records of its hops, which count up to the
- * playback position, `cursor`. Until the scheduler is told, the headline only says that the state is reported.
+ * sentences.
+ *
+ * An update travels from the executor over the agent and the master to the scheduler; `messages` has a trace record
+ * for each hop. The default headline is `head.reported`, and becomes `head.status` once the playback position
+ * (`cursor`) reaches the last hop. Some states have a headline of their own, `head.STATE`.
  */
 import { isTerminal } from '#model/taskState.ts'
 import type { Task } from '../../history/types.ts'

@@ -39,8 +39,9 @@ export function findCauseChapter(scan: Scan, task: Task, ordinal: number): Chapt
 }
 
 /**
- * An unreachable task is back, so its scheduler kills either that task or its replacement. The cause is the latest
- * chapter that may have restored contact. For a replacement, that is the return of an agent other than its own.
+ * When an unreachable task comes back, its app has one instance too many, so the scheduler kills that task or its
+ * replacement. We blame the latest chapter that may have restored contact. The replacement runs on another agent than
+ * the one that came back, so the latest return of any agent (`agentReturnChapter`) is a candidate too.
  */
 function chapterOfReturn({ latest }: Scan, { agent, framework }: Task): ChapterLog | null {
   return newestOf(

@@ -57,6 +57,7 @@ function momentOfRecovery({ scan, moment }: ProgressCheck, workload: WorkloadLog
   const sinceOrdinal = servingSince(scan.trace, appSnapshotsOf(scan, workload), moment.ordinal, 'all')
   if (sinceOrdinal === null || sinceOrdinal <= failureOrdinal) return moment
   const since = scan.momentOfRecord(sinceOrdinal)
+  // If the scheduler still missed instances then, or a deployment hung, the app had not recovered yet.
   return waitsInSchedulerView(scan, workload, since) ? moment : since
 }
 

@@ -9,7 +9,7 @@ import { ChapterLog, type NewChapter } from './chapterLog.ts'
 import type { Scan } from './scan.ts'
 import type { WorkloadChapter, WorkloadLog } from './types.ts'
 
-/** If an instance fails within this time after all have run, the launch has not succeeded, and its chapter goes on. */
+/** A launch has succeeded only if its instances stay up this long. An earlier failure continues the same chapter. */
 const BRIEF_RUN_MS = 15_000
 /** An instance that lived longer did not fail in a loop. */
 const MAX_CRASH_LOOP_LIFE_MS = 120_000
@@ -87,7 +87,7 @@ export function beginNextChapter(
   { origin, firstOrdinal = ordinal, kind: givenKind }: NextChapterOptions,
 ): WorkloadChapter {
   const root = origin === 'sequel' && workload.currentChapter ? workload.currentChapter.root : null
-  // A sequel has the kind of its `root`, the first chapter of its series.
+  // A sequel has the kind of its `root`, the chapter that it and any earlier sequels continue.
   // Further demand changes an existing app, whereas a job's tasks are always a launch.
   const demandKind = workload.currentChapter && workload.isAppOrProcess ? 'change' : 'launch'
   const kind = givenKind ?? root?.kind ?? (origin === 'loss' ? 'recovery' : demandKind)

@@ -1,8 +1,11 @@
 /**
  * Keeps a log for each workload and each task while a trace is sorted into the Overview's chapters. A workload is a
  * Marathon app or pod, a BCS process, a job (the tasks given to a batch scheduler at one time), or all tasks of an
- * outside (not simulated) scheduler. Its log exists from the first request on, and is linked to its history (the type
- * `Workload`) once the scheduler has accepted that request. An ordinal is the index of a trace record.
+ * outside (not simulated) scheduler. An ordinal is the index of a trace record.
+ *
+ * Two objects describe a workload. Its `WorkloadLog` has its chapters, and exists from the first request on. Its
+ * history, of the type `Workload`, has its versions and counts, and exists only once the scheduler has accepted that
+ * request. `linkHistory` then joins the two.
  */
 import { getOrAdd } from '#base/collections.ts'
 import type { Demand } from '#model/demand.ts'
@@ -117,7 +120,7 @@ export class WorkloadLogs {
       submitted.part.received ??= { history, ordinal }
       return submitted.job
     }
-    // A job whose submission the scan has not seen is treated like the tasks of an outside scheduler.
+    // A job whose submission the scan has not seen is treated like the tasks of an outside scheduler (kind `tasks`).
     const isOutside = kind === 'job' || kind === 'tasks'
     const workload = this.ensure(framework, isOutside ? NO_ID : id)
     workload.history = history
