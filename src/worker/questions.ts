@@ -103,9 +103,7 @@ function scenarioFactory(text: string, vary: string): (seed: number) => Scenario
 
 function toHitFound(hit: Hit): HitFound {
   const { seed, groupKey, trace, ordinal } = hit
-  const type = trace.typeOf(ordinal)
-  // A message's body is in its `sent` record, to which its other records link.
-  const sent = type === 'delivered' || type === 'lost' ? (trace.link[ordinal] as number) : ordinal
+  const sent = trace.sentRecordOf(ordinal) // Only this record has the message's body.
   return {
     seed,
     // Hits that are alike are shown as one group.

@@ -45,7 +45,7 @@ export function mainStateChange(trace: TraceStore, ordinal: number): StateChange
 /** The change of the event at a record, or else of the latest event before it that changed a state. */
 export function latestChange(trace: TraceStore, ordinal: number): StateChange | null {
   for (let i = endOfEvent(trace, ordinal); i >= Math.max(0, ordinal - MAX_LOOKBACK_RECORDS); i -= 1) {
-    const entersState = trace.typeOf(i) === 'state' && trace.toAt(i) !== ''
+    const entersState = trace.typeOf(i) === 'state' && trace.newStateAt(i) !== ''
     if (entersState) return mainStateChange(trace, i)
   }
   return null

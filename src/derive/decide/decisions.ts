@@ -17,7 +17,7 @@ function allocatorDecision(trace: TraceStore, i: number): readonly Decision[] {
 /** The first offer in the delivery at record `i`. `trace.link` leads to the `sent` record, which has the body. */
 function schedulerDecision(trace: TraceStore, i: number): readonly Decision[] {
   const framework = baseComponentOf(trace.toAt(i))
-  const { offers } = trace.body(trace.link[i] as number) as MessageBodies['ResourceOffersMessage']
+  const { offers } = trace.body(trace.sentRecordOf(i)) as MessageBodies['ResourceOffersMessage']
   return offers.slice(0, 1).map(({ id, hostname, resources }) => ({
     kind: 'answer',
     ordinal: i + 1, // Just after the delivery.

@@ -88,8 +88,8 @@ function withoutOutOfOrderMarks(row: DiagramRow, regularRows: readonly DiagramRo
 /** Marks each state on its first row only. A new offer is never marked, because it has a row of its own. */
 function withUniqueMarks({ run }: OverviewContext, rows: readonly DiagramRow[]): readonly DiagramRow[] {
   const marked = new Set<number>()
-  // `toAt` reads the state that is entered, and 'outstanding' is the first state of an offer.
-  const isNewOffer = (stateRecord: number): boolean => run.trace.toAt(stateRecord) === 'outstanding'
+  // 'outstanding' is the first state of an offer.
+  const isNewOffer = (stateRecord: number): boolean => run.trace.newStateAt(stateRecord) === 'outstanding'
   const result: DiagramRow[] = []
   for (const row of rows) {
     const marks = (row.marks ?? []).filter(({ ordinal }) => !marked.has(ordinal) && !isNewOffer(ordinal))

@@ -57,7 +57,7 @@ function runningMatcher(run: SearchedRun, what: string | null): Matcher {
   const history = historyOf(run)
   const isRunning = recordTypeMatcher(trace, 'task', 'TASK_RUNNING')
   const isWantedTask = (task: string): boolean => what === null || task === what || workloadOfId(history, task) === what
-  return (i) => isRunning(i) && isWantedTask(trace.toAt(i)) // A `task` record has the task's id in `to`.
+  return (i) => isRunning(i) && isWantedTask(trace.taskIdAt(i))
 }
 
 function declineMatcher(trace: TraceStore, framework: string | null): Matcher {

@@ -95,7 +95,7 @@ export class JsonWriter {
   private writeMessageHeader(i: number): void {
     const { out, trace } = this
     // A delivery links to the record that sent the message, whose own link is the message's number.
-    const sentIndex = trace.type[i] === RECORD.sent ? i : (trace.link[i] as number)
+    const sentIndex = trace.sentRecordOf(i)
     const messageNumber = trace.link[sentIndex] as number
     ID.writeTo(out)
     this.unquotedNames.writeTo(out, trace.from[sentIndex] as number)

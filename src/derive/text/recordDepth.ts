@@ -29,7 +29,7 @@ export function recordDepth(trace: RecordColumns, i: number, roleOf: (component:
       return trace.depthOf(i)
     case 'state': {
       // A state machine with an owner, such as the master's view of an agent, is an internal detail.
-      const machine = trace.fromAt(i)
+      const machine = trace.machineAt(i)
       return ownerOf(machine) === null ? ROLE_DEPTH[roleOf(machine)] : 3
     }
     case 'allocation':

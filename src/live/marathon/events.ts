@@ -88,7 +88,7 @@ export class EventStreams {
     // Close when the connection changes state: `closeStaleStreams` misses a crash and recovery between two calls.
     const connection = connectionOf(view)
     const stopRecords = this.session.watch((records, i) => {
-      if (records.type[i] === RECORD.state && records.fromAt(i) === connection) this.close(listener)
+      if (records.type[i] === RECORD.state && records.machineAt(i) === connection) this.close(listener)
     })
     const stop = combineCallbacks(stopMessages, stopRecords)
     const listener = { view, writeEvent, sink, stop }

@@ -27,7 +27,7 @@ function keysOfType(trace: TraceStore, i: number): object {
     case 'lost':
       return { id: trace.messageId(i), from, to, name, why: (trace.body(i) as { why: string }).why }
     case 'state':
-      return { of: from, from: trace.text(trace.link[i] as number), to, event: name }
+      return { of: from, from: trace.oldStateAt(i), to, event: name }
     case 'exited':
       return { of: from, peer: to }
     case 'timer':

@@ -39,6 +39,26 @@ export abstract class RecordColumns {
     return this.text(this.to[i] as number)
   }
 
+  /** The state machine of a `state` or `timer` record. */
+  machineAt(i: number): string {
+    return this.fromAt(i)
+  }
+
+  /** The state that a `state` record leaves; empty if the machine starts. */
+  oldStateAt(i: number): string {
+    return this.text(this.link[i] as number)
+  }
+
+  /** The state that a `state` record enters; empty if the machine's process ends. */
+  newStateAt(i: number): string {
+    return this.toAt(i)
+  }
+
+  /** The task of a `task` record. */
+  taskIdAt(i: number): string {
+    return this.toAt(i)
+  }
+
   typeOf(i: number): RecordType {
     return RECORD_TYPES[this.type[i] as number] as RecordType
   }

@@ -153,7 +153,7 @@ export class TraceStore extends RecordColumns {
 
   /** `SENDER#n` of a message. `link` holds n in a `sent` record, and that record's ordinal in its outcome. */
   messageId(i: number): string {
-    const sent = this.type[i] === RECORD.sent ? i : (this.link[i] as number)
+    const sent = this.sentRecordOf(i)
     return `${this.fromAt(sent)}#${this.link[sent] as number}`
   }
 
@@ -209,6 +209,11 @@ export class TraceStore extends RecordColumns {
   pointMember(series: Series, k: number, key: TextKey): string | undefined {
     const { arena, from, to } = bodyBytesAt(this.pointBodyChunks, series.points[k] as number)
     return memberText(arena, from, to, key)
+  }
+
+  /** For a `delivered` or `lost` record, the `sent` record of its message. Any other record is returned itself. */
+  sentRecordOf(i: number): number {
+    return this.isOutcome(i) ? (this.link[i] as number) : i
   }
 
   /** Index of the point whose value is valid at the record `ordinal`, or -1. Binary search. */

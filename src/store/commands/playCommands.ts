@@ -2,7 +2,7 @@
 import { RECORD } from '#model/trace/records.ts'
 import type { App } from '../app.ts'
 import { type Command, hasRun, defineCommands } from './command.ts'
-import { findShownCause, findShownEffect, sentRecordOrSelf } from '../playback/causeAndEffect.ts'
+import { findShownCause, findShownEffect } from '../playback/causeAndEffect.ts'
 import { currentBranch, cursorAtRecord } from '../session/session.ts'
 import { diagramModuleIfLoaded } from '../session/diagramCode.ts'
 import { startAgain } from '../session/startAgain.ts'
@@ -50,7 +50,7 @@ const hasSelectedRecord = (app: App): boolean => selectedOrdinal(app) >= 0
 /** Moves the cursor to the arrival of the selected message, or else to the selected record itself. */
 function goToArrival(app: App): void {
   const { trace } = currentBranch(app.store.getState())
-  const sent = sentRecordOrSelf(trace, selectedOrdinal(app))
+  const sent = trace.sentRecordOf(selectedOrdinal(app))
   const arrivalOrLoss = trace.type[sent] === RECORD.sent ? (trace.outcomeOrdinal[sent] as number) : sent
   app.playback.jumpToRecord(arrivalOrLoss < 0 ? sent : arrivalOrLoss)
 }

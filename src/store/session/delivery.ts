@@ -2,7 +2,6 @@
 import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
 import { RECORD } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
-import { sentRecordOrSelf } from '../playback/causeAndEffect.ts'
 
 export interface Delivery {
   /** Index (ordinal) of its `sent` record in the trace. */
@@ -26,7 +25,7 @@ function arrivalMs(trace: TraceStore, sent: number): number | null {
 /** The delivery of the message that a record belongs to; null if the record belongs to no message. */
 export function deliveryOf(trace: TraceStore, ordinal: number): Delivery | null {
   if (ordinal < 0 || ordinal >= trace.count) return null
-  const sent = sentRecordOrSelf(trace, ordinal)
+  const sent = trace.sentRecordOf(ordinal)
   if (trace.type[sent] !== RECORD.sent) return null
   return { sent, message: trace.messageId(sent), sentAt: trace.at[sent] as number, arrivesAt: arrivalMs(trace, sent) }
 }

@@ -110,12 +110,12 @@ export function executorsAt(trace: TraceStore, ordinal: number): readonly string
   const end = Math.min(ordinal, trace.count - 1)
   for (let i = 0; i <= end; i += 1) {
     if (trace.type[i] !== RECORD.state) continue
-    const machineId = trace.fromAt(i)
+    const machineId = trace.machineAt(i)
     if (!machineId.startsWith('executor:')) continue
     const id = machineId.slice('executor:'.length)
     if (agentOf(machineId) === null) continue // The id lacks `@AGENT`.
     // An empty new state means that the executor has exited.
-    if (trace.toAt(i) === '') alive.delete(id)
+    if (trace.newStateAt(i) === '') alive.delete(id)
     else alive.add(id)
   }
   return [...alive].slice(-MAX_EXECUTORS)

@@ -4,7 +4,6 @@ import { ACTIONS } from '#model/actions/actions.ts'
 import { type MenuSection, MENU_SECTIONS } from '#model/actions/descriptions.ts'
 import { baseComponentOf, roleOf } from '#model/roles.ts'
 import { executorsAt, noEffectReason, clusterStatusAt, type ActionDraft } from '#store/session/possible.ts'
-import { sentRecordOrSelf } from '#store/playback/causeAndEffect.ts'
 import { deliveryOf } from '#store/session/delivery.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { openDialog } from '#store/session/openPanels.ts'
@@ -154,7 +153,7 @@ export function componentActionMenu(app: App, words: Words, laneId: string): rea
 /** Menu of a message: actions on the message in flight, or on the next one of its kind. */
 export function messageActionMenu(app: App, words: Words, ordinal: number): readonly MenuGroup[] {
   const { trace } = currentBranch(app.store.getState())
-  const sent = sentRecordOrSelf(trace, ordinal)
+  const sent = trace.sentRecordOf(ordinal)
   if (sent < 0 || trace.typeOf(sent) !== 'sent') return []
   const next = { from: trace.fromAt(sent), to: trace.toAt(sent), name: trace.nameAt(sent), byMs: DEFAULT_DELAY_MS }
   const { entryFor } = menuContext(app, words)

@@ -2,7 +2,6 @@
 import type { Words } from '#content/locales/words.ts'
 import { type TraceParticipant, GROUP_BY_ROLE } from '#derive/diagram/participants.ts'
 import { runIndex } from '#derive/diagram/runIndex.ts'
-import { sentRecordOrSelf } from '#store/playback/causeAndEffect.ts'
 import type { Branch } from '#store/session/session.ts'
 import { componentName, messageText } from '../widgets/names.ts'
 
@@ -10,7 +9,7 @@ import { componentName, messageText } from '../widgets/names.ts'
 export function eventText(words: Words, branch: Branch, ordinal: number): string {
   const { trace } = branch
   if (ordinal < 0 || ordinal >= trace.count) return ''
-  const sent = sentRecordOrSelf(trace, ordinal)
+  const sent = trace.sentRecordOf(ordinal)
   if (trace.typeOf(sent) !== 'sent') return ''
   const run = runIndex(trace, branch.scenario)
   const message = messageText(words, run.messageTypeOf(sent), /* naming as in the DC/OS launch figure */ 'figure')

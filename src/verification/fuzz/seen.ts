@@ -36,7 +36,7 @@ export function findActionTargets(trace: TraceStore): ActionTargets {
     const isComponent = !from.includes('/') // Ids such as `master/offer:O7` name parts of a component.
     if (type === 'state' && isComponent) {
       // An empty state means that the component has stopped.
-      if (trace.toAt(i) === '') alive.delete(from)
+      if (trace.newStateAt(i) === '') alive.delete(from)
       else alive.add(from)
     }
     const due = trace.due[i] as number

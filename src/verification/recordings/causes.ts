@@ -28,7 +28,7 @@ export function causeOf(trace: TraceStore, i: number, isCompared: (ordinal: numb
     ordinal = trace.cause[ordinal] as number
     const type = trace.type[ordinal]
     const time = trace.at[ordinal] as number
-    const sentOrdinal = trace.link[ordinal] as number // Only valid for a delivery.
+    const sentOrdinal = trace.sentRecordOf(ordinal)
     if (type === RECORD.delivered && isCompared(sentOrdinal))
       return { trigger: sentOrdinal, at: time, root: '', timers }
     if (type === RECORD.exited && isCompared(ordinal)) return { trigger: ordinal, at: time, root: '', timers }

@@ -36,7 +36,7 @@ function scanLostPing(scan: Scan, ordinal: number, agent: string): void {
 
 /** Shows a loss only in the chapter of a fault, not of a repair. The event's `subject` is an agent or a message. */
 function showIfFault(scan: Scan, chapter: ChapterLog | null, event: NewEvent): void {
-  if (chapter?.kind === 'fault') chapter.addEvent({ ...event, messages: [scan.sentOrdinalOf(event.ordinal)] })
+  if (chapter?.kind === 'fault') chapter.addEvent({ ...event, messages: [scan.trace.sentRecordOf(event.ordinal)] })
 }
 
 /** A health check (`probe`) or a readiness check of Marathon does not reach its task. */
@@ -44,7 +44,7 @@ function scanLostCheck(scan: Scan, ordinal: number, taskId: string): void {
   const task = scan.history.tasksWithId(taskId, ordinal).findLast((candidate) => !hasEnded(candidate, ordinal))
   const chapter = chapterOfLink(scan, scan.senderOf(ordinal), task?.agent ?? scan.receiverOf(ordinal))
   if (!chapter) return // Saves decoding the message.
-  const checkId = String(fieldOf(scan.trace.body(scan.sentOrdinalOf(ordinal)), 'check'))
+  const checkId = String(fieldOf(scan.trace.body(scan.trace.sentRecordOf(ordinal)), 'check'))
   const kind = checkId.includes('/readiness:') ? 'readinessProbe' : 'probe'
   showIfFault(scan, chapter, { ordinal, kind, subject: task?.agent ?? '' })
 }

@@ -28,7 +28,7 @@ export function acknowledgementError(trace: TraceStore): string | null {
 function deliveredUpdate(trace: TraceStore, delivery: number): { taskId: string; uuid: string } | null {
   const name = trace.nameAt(delivery)
   if (name !== 'statusUpdate' && name !== 'received') return null // The callbacks of v0 and v1.
-  const body = trace.body(trace.link[delivery] as number)
+  const body = trace.body(trace.sentRecordOf(delivery))
   const callback = body as { status?: Status; events?: readonly { type: string; body: { status?: Status } }[] }
   const status = callback.status ?? callback.events?.find(({ type }) => type === 'UPDATE')?.body.status
   if (status?.uuid === undefined || (status.slaveId ?? status.agentId) === undefined) return null
@@ -70,7 +70,7 @@ function agentError(trace: TraceStore): string | null {
   const pendingDeliveries = new Set<number>()
   for (let i = 0; i < trace.count; i += 1) {
     const [type, name] = [trace.typeOf(i), trace.nameAt(i)]
-    if (type === 'state') states.set(trace.fromAt(i), trace.toAt(i))
+    if (type === 'state') states.set(trace.machineAt(i), trace.newStateAt(i))
     if (type === 'sent' && name === 'acknowledgement') pendingDeliveries.delete(trace.cause[i] as number)
     if (type !== 'delivered' || name !== 'StatusUpdateAcknowledgementMessage') continue
     if (trace.fromAt(i) === 'master' && states.get(trace.toAt(i))?.startsWith('running')) pendingDeliveries.add(i)
@@ -85,7 +85,7 @@ function managerError(trace: TraceStore): string | null {
   for (let i = 0; i < trace.count; i += 1) {
     const [type, name, from] = [trace.typeOf(i), trace.nameAt(i), trace.fromAt(i)]
     if (type === 'delivered' && name === 'acknowledgement')
-      acknowledged.add(`${trace.toAt(i)} ${uuidAt(trace, trace.link[i] as number)}`)
+      acknowledged.add(`${trace.toAt(i)} ${uuidAt(trace, trace.sentRecordOf(i))}`)
     if (type !== 'sent' || name !== 'forward' || !from.startsWith('updates:')) continue
     const { uuid, taskId } = (trace.body(i) as { update: { status: Status } }).update.status
     if (acknowledged.has(`${from} ${uuid}`)) return `${from} sends an update of ${taskId} again that was acknowledged`

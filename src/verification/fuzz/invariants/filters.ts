@@ -57,14 +57,14 @@ export function filterError(trace: TraceStore): string | null {
     const [type, at] = [trace.typeOf(i), trace.at[i] as number]
     if (type === 'delivered' && trace.toAt(i) === 'allocator') {
       // `trace.link` leads from a delivery to its `sent` record, which has the body.
-      const call = trace.body(trace.link[i] as number) as Call
+      const call = trace.body(trace.sentRecordOf(i)) as Call
       if (call.frameworkInfo) frameworkNames.set(call.frameworkId, call.frameworkInfo.name)
       const caller = frameworkNames.get(call.frameworkId) ?? ''
       filters = filters.filter((filter) => !endsFilter(trace.nameAt(i), call, caller, filter))
       // Grants contain names, not ids: if a scheduler was registered twice, the owner of a filter is unknown.
       const isNameUnique = [...frameworkNames.values()].filter((name) => name === caller).length === 1
       if (trace.nameAt(i) === 'recoverResources' && isNameUnique) filters.push(...filtersSetBy(call, caller, at))
-    } else if (type === 'state' && trace.fromAt(i) === 'allocator' && trace.toAt(i) === '') {
+    } else if (type === 'state' && trace.machineAt(i) === 'allocator' && trace.newStateAt(i) === '') {
       // An empty state means that the allocator has stopped; its filters end with it.
       frameworkNames.clear()
       filters = []

@@ -17,7 +17,7 @@ export function orderError(trace: TraceStore): string | null {
   const alreadyDelivered = new Set<number>()
   for (let i = 0; i < trace.count; i += 1) {
     if (trace.typeOf(i) !== 'delivered') continue
-    const sent = trace.link[i] as number // Index of the message's `sent` record.
+    const sent = trace.sentRecordOf(i)
     const what = `${trace.nameAt(i)} ${trace.messageId(i)}`
     if (sent >= i || (trace.at[sent] as number) > (trace.at[i] as number)) return `${what} arrives before it is sent`
     // Duplicates and deliberately moved messages may arrive out of order.

@@ -4,7 +4,6 @@ import type { ConceptComponents } from '#derive/concept/components.ts'
 import type { ConceptLayout } from '#derive/concept/layout.ts'
 import { type Flight, flightsAtCursor, cursorDuringAnimation } from '#derive/concept/flights.ts'
 import { transcriptOf } from '#derive/panels/transcript.ts'
-import { sentRecordOrSelf } from '#store/playback/causeAndEffect.ts'
 import { currentBranch, type Session } from '#store/session/session.ts'
 import { timer, type Timer } from 'd3'
 import { useEffectEvent, useLayoutEffect, useRef } from 'react'
@@ -63,7 +62,7 @@ function pictureOf({ components, layout, naming }: FigureContext, session: Sessi
   const shownCursor = glide ? cursorDuringAnimation(transcript, cursor, glide.endOrdinal, glide.progress) : cursor
   const { flights } = flightsAtCursor(transcript, components, shownCursor)
   const selectedMessage =
-    selection?.kind === 'record' && selection.ordinal < trace.count ? sentRecordOrSelf(trace, selection.ordinal) : null
+    selection?.kind === 'record' && selection.ordinal < trace.count ? trace.sentRecordOf(selection.ordinal) : null
   const label = ({ messageType }: Flight): string => messageText(naming.words, messageType, view.dialect)
   const name = (flight: Flight): string => {
     const from = messageEndpointName(naming, flight.from)

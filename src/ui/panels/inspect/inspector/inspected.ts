@@ -14,7 +14,7 @@ import { recordReceipt, refusalReceipt, taskReasonReceipt, timerReceipt } from '
 import type { Role } from '#model/roles.ts'
 import { recordAt } from '#model/trace/decode.ts'
 import type { TraceRecord } from '#model/trace/records.ts'
-import { findShownCause, sentRecordOrSelf } from '#store/playback/causeAndEffect.ts'
+import { findShownCause } from '#store/playback/causeAndEffect.ts'
 import { type Branch, currentBranch, type Session } from '#store/session/session.ts'
 
 export interface RecordWithType {
@@ -70,13 +70,13 @@ function recordToInspect(session: Session, words: Words, cursorOrdinal: number) 
   const { selection } = session
   if (selection?.kind === 'record' && selection.ordinal >= trace.count) return null
   // A delivery or loss is shown as its `sent` record.
-  const selected = selection?.kind === 'record' ? sentRecordOrSelf(trace, selection.ordinal) : null
+  const selected = selection?.kind === 'record' ? trace.sentRecordOf(selection.ordinal) : null
   const rowRecords = rowOf(session, words, cursorOrdinal, selected)?.records ?? []
   const rowMessages = rowRecords.filter((i) => trace.typeOf(i) === 'sent').slice(0, MAX_ROW_MESSAGES)
   if (selected !== null) return { ordinal: selected, rowMessages }
   const atCursor = rowMessages[0] ?? rowRecords[0] ?? cursorOrdinal
   const isBeforeRun = atCursor < 0
-  return isBeforeRun ? null : { ordinal: sentRecordOrSelf(trace, atCursor), rowMessages }
+  return isBeforeRun ? null : { ordinal: trace.sentRecordOf(atCursor), rowMessages }
 }
 
 /** The diagram row of the selected record; without one, the newest row of the chapter (section) open at the cursor. */

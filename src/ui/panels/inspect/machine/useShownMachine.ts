@@ -15,7 +15,6 @@ import {
 } from '#derive/charts/changedMachine.ts'
 import { stateIndex } from '#derive/trace/stateIndex.ts'
 import type { TraceStore } from '#model/trace/store.ts'
-import { sentRecordOrSelf } from '#store/playback/causeAndEffect.ts'
 import type { Highlight } from '#store/session/highlight.ts'
 import { type MachineChoice, machineChoice } from '#store/session/machineChoice.ts'
 import { addedAgents } from '#store/session/scenarioFacts.ts'
@@ -60,10 +59,10 @@ export function useShownMachine(): ShownMachine {
 
 /** The machine that a record changed; for a message without such an effect so far, its receiver. */
 function machineOfRecord(trace: TraceStore, selected: number, cursor: number): ShownMachine | null {
-  const record = sentRecordOrSelf(trace, selected)
+  const record = trace.sentRecordOf(selected)
   const type = trace.typeOf(record)
   // The `from` of a state change or a timer is its machine. The `outcomeOrdinal` of a sent message is its arrival, or -1.
-  if (type === 'state' || type === 'timer') return { machineId: trace.fromAt(record), ordinal: cursor }
+  if (type === 'state' || type === 'timer') return { machineId: trace.machineAt(record), ordinal: cursor }
   const arrival = type === 'sent' ? (trace.outcomeOrdinal[record] as number) : record
   const change = arrival >= 0 && arrival <= cursor ? mainStateChange(trace, arrival) : null
   if (change) return { machineId: change.of, ordinal: change.ordinal }

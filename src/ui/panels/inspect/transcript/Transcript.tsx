@@ -3,7 +3,6 @@ import { clamp } from '#base/clamp.ts'
 import { INSPECTOR_TEXTS } from '#content/locales/features/inspector.ts'
 import { transcriptOf, type Transcript as Table } from '#derive/panels/transcript.ts'
 import { visibleRowWindow, scrollOffsetForRow } from '#derive/panels/virtualScroll.ts'
-import { sentRecordOrSelf } from '#store/playback/causeAndEffect.ts'
 import { range } from 'd3'
 import { type KeyboardEvent, type ReactNode, type RefObject, useEffect, useRef, useState } from 'react'
 import { useApp, useGrowingBranch, useSession, useWords } from '../../../widgets/context.ts'
@@ -111,7 +110,7 @@ export function Transcript(): ReactNode {
   const selected = useSession(({ selection }) => (selection?.kind === 'record' ? selection.ordinal : null))
   const table = transcriptOf(trace, scenario, view)
   // Indices of the selected row and of the cursor's row; -1 if there is none.
-  const selectedRow = selected !== null && selected < trace.count ? table.rowAt(sentRecordOrSelf(trace, selected)) : -1
+  const selectedRow = selected !== null && selected < trace.count ? table.rowAt(trace.sentRecordOf(selected)) : -1
   const cursorRow = table.rowAt(useThrottledCursor().ordinal)
   const rowCount = table.length
   const activeRow = Math.max(0, selectedRow >= 0 ? selectedRow : cursorRow)
