@@ -2,7 +2,7 @@
 import { type Anchor, type Node, UnsupportedPattern } from './patternParse.ts'
 import type { CharSet } from './patternSets.ts'
 
-/** Maximum number of states of a pattern, with counted repeats expanded. */
+/** Maximum number of steps, which are the states of the matcher's automaton. `a{3}` counts as `aaa`. */
 const MAX_PATTERN_STATES = 2000
 const MAX_NODES = MAX_PATTERN_STATES * 4
 

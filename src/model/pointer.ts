@@ -1,7 +1,7 @@
 /** JSON pointers (RFC 6901). */
 import { isPlainObject } from '#base/json.ts'
 
-/** Unescaped keys and indices of a JSON pointer, or null if the text is none. */
+/** Unescaped keys and indices of a JSON pointer, or null if `path` is not a valid pointer. */
 export function pointerParts(path: string): readonly string[] | null {
   if (path === '') return []
   if (!path.startsWith('/') || /~(?![01])/.test(path)) return null

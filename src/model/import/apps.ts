@@ -52,7 +52,7 @@ export function appsInGroup(
   return [...own, ...asObjects(group['groups']).flatMap((inner) => appsInGroup(inner, id, groupDependencies))]
 }
 
-/** The pod in a definition or a status (its `spec`), or none. The `spec` beside an `apiVersion` is not Marathon's. */
+/** The pod in a pod definition or in the `spec` of a pod status. Documents with `apiVersion` are not pod statuses. */
 export function podsIn(value: JsonDocument): readonly JsonDocument[] {
   const pod = isPlainObject(value['spec']) && !('apiVersion' in value) ? value['spec'] : value
   return isPodDocument(pod) && asObjects(pod['containers']).length > 0 ? [pod] : []

@@ -85,8 +85,8 @@ function failureEvidence(app: Fields): Fields {
   const failure = objectAt(app, 'lastTaskFailure')
   const changedAt = textAt(objectAt(app, 'versionInfo'), 'lastConfigChangeAt')
   if (textAt(failure, 'state') === '' || Date.parse(textAt(failure, 'version')) < Date.parse(changedAt)) return {}
-  const keys = ['state', 'message', 'host'].map((key) => [key, textAt(failure, key)])
-  return { lastTaskFailure: Object.fromEntries(keys) }
+  const entries = ['state', 'message', 'host'].map((key) => [key, textAt(failure, key)])
+  return { lastTaskFailure: Object.fromEntries(entries) }
 }
 
 /** The reasons for which the newest offers were declined, from the summary in an entry of the queue. */

@@ -1,7 +1,9 @@
 /**
- * Combines imported files into one scenario. With dumps (saved responses of a Mesos master) it rebuilds that cluster;
- * without, it submits the apps to a default DC/OS cluster. A file's `found` is its recognised kind and content, a
- * `Submit` is a request to Marathon, and `notes` collects warnings for the user.
+ * Combines the files that the user imports into one scenario. If they include a dump (the saved state of a Mesos
+ * master), the scenario rebuilds that cluster. Otherwise it submits the files' apps to a default DC/OS cluster.
+ *
+ * `recognise.ts` has already put the kind and content of each file into its `found`. `notes.add(code, subject)`
+ * collects remarks for the user about a file or an app; the code selects the sentence (`note.ts`).
  */
 import { sameJson } from '#base/json.ts'
 import { canonicalPath } from '../marathon/ids.ts'
@@ -24,16 +26,16 @@ const idOf = (app: JsonDocument): string => canonicalPath(textAt(app, 'id'))
 /** Combined scenario, or null if no document is a cluster, an app, a pod or a group. */
 export function scenarioFromFiles(files: readonly RecognisedFile[], notes = new Notes()) {
   const cluster = clusterIn(files, notes)
-  for (const file of files) noteUnused(file, notes)
+  for (const file of files) noteIfIgnored(file, notes)
   const waiting = waitingApps(files, notes)
   const document = cluster ? rebuildCluster(cluster, files, waiting, notes) : submitToNewCluster(files, waiting, notes)
   // Evidence is what the real Marathon reported about an app: its last task failure and its unused offers.
   return document && { document: withEvidence(document, files, notes), notes }
 }
 
-/** Notes why a file is of no use in any import. Of the formats other than apps and dumps, only pods are used. */
-function noteUnused({ name, found }: RecognisedFile, notes: Notes): void {
-  if (podsOf(found).length > 0) return
+/** Tells the user if a file is ignored: it has another tool's format, is a recorded simulation run, or is not JSON. */
+function noteIfIgnored({ name, found }: RecognisedFile, notes: Notes): void {
+  if (podsOf(found).length > 0) return // Marathon pods have the kind `foreign`, but are imported.
   if (found.kind === 'foreign' || found.kind === 'unknown') notes.add('foreign', name)
   else if (found.kind === 'run') notes.add('run', name)
   else if (found.kind === 'notJson') notes.add('notJson', `${name} (${found.fault})`)
@@ -42,15 +44,18 @@ function noteUnused({ name, found }: RecognisedFile, notes: Notes): void {
 function rebuildCluster(cluster: DumpedCluster, files: readonly RecognisedFile[], waiting: SavedApps, notes: Notes) {
   if (cluster.agents.length === 0)
     for (const { name, found } of files) if (found.kind === 'cluster') notes.add('noAgents', name)
-  const saved = files.map((file) => savedApps(file, notes)).filter(({ size }) => size > 0)
-  const onlyInQueue = new Map([...waiting].filter(([id]) => !saved.some((ofFile) => ofFile.has(id))))
+  const appsByFile = files.map((file) => savedApps(file, notes)).filter(({ size }) => size > 0)
+  const onlyInQueue = new Map([...waiting].filter(([id]) => !appsByFile.some((ofFile) => ofFile.has(id))))
   // The apps stay grouped by file, because each file may come from another Marathon. Later files take precedence.
-  const apps = [onlyInQueue, ...saved]
+  const apps = [onlyInQueue, ...appsByFile]
+  // Marathon's `/v2/info` has its framework id.
   const frameworkIds = responsesOfKind(files, 'info').map((info) => textAt(info, 'frameworkId'))
   return scenarioFromDump(cluster, { apps, frameworkIds, roles: rolesIn(responsesOfKind(files, 'roles')) }, notes)
 }
 
+/** A scenario with a `Submit` (a request to Marathon) for each app, pod or group. Null if there is none. */
 function submitToNewCluster(files: readonly RecognisedFile[], waiting: SavedApps, notes: Notes) {
+  // Saved responses such as `/roles` are of no use without the master's state. Only `/v2/queue` is useful alone.
   for (const { name, found } of files)
     if (found.kind === 'cluster' && found.part !== 'queue') notes.add('noState', name)
   const submits = [...submitsOf(files, notes)]
@@ -61,7 +66,7 @@ function submitToNewCluster(files: readonly RecognisedFile[], waiting: SavedApps
   const agents = offeredAgents(queueEntries(files))
   if (agents.length === 0) return withSubmits(DCOS_CLUSTER, submits)
   for (const { id } of agents) notes.add('offeredAgents', id)
-  // The offers were made to the waiting apps, so these come first.
+  // The offers were made to the waiting apps, so these apps are submitted first.
   const isWaiting = (submit: Submit): boolean => appsOfSubmit(submit).some((app) => waiting.has(idOf(app)))
   submits.sort((a, b) => Number(isWaiting(b)) - Number(isWaiting(a)))
   return withSubmits({ ...DCOS_CLUSTER, agents }, submits)

@@ -38,7 +38,7 @@ async function* numberedPieces(source: Source): AsyncGenerator<{ member: number;
     }
     yield { member, bytes: bytes.subarray(from, end) }
     held = bytes.subarray(end)
-    if (end > 0) searchFrom = 0
+    if (end > 0) searchFrom = 0 // The first member's start has been passed on, so there is nothing to skip.
   }
   yield { member, bytes: held }
 }

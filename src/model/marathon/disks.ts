@@ -6,14 +6,14 @@ import type { PersistentVolume } from './shape.ts'
 /** As in an app's document, where the optional keys may be absent. */
 export type DiskNeed = Pick<PersistentVolume, 'type' | 'size'> & Partial<PersistentVolume>
 
-/** `source` is e.g. `MOUNT:/mnt/a`. A disk with labels is reserved; none has a profile. See VolumeConstraints.scala. */
+/** `source` is e.g. `MOUNT:/mnt/a`. Labels mark a reserved disk. Disk profiles are not simulated, so they never fit. */
 function isSuitableDisk(
   { type, constraints = [], profileName = null }: DiskNeed,
   { name, source = '', labels }: Resource,
 ): boolean {
   const prefix = `${type.toUpperCase()}:`
   if (name !== 'disk' || !source.startsWith(prefix) || labels !== undefined || profileName !== null) return false
-  // Reuses the placement constraints: the disk poses as an agent with a `path` attribute and no placed instances.
+  // Volume constraints (VolumeConstraints.scala) are checked as if the disk were an agent with a `path` attribute.
   const attributes = { path: { kind: 'text', value: source.slice(prefix.length) } } as const
   const site = { hostname: '', region: null, zone: null, attributes }
   return prepareConstraints(constraints).every((constraint) => meetsConstraint(constraint, site, [], /* instances */ 1))

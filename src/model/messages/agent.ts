@@ -1,8 +1,12 @@
 /**
- * Messages from agents and their status update managers. Rows: name, kind, the diagram's lowest level of detail (1-3)
- * that shows the message, upstream source, options. `step` is its number in DC/OS' task launch figure; `driver` and
- * `http` are its names in the v0 and v1 APIs; `simplified` is a key of `simplifications.ts`. `updates` is the status
- * update manager, `driver` and `execdriver` the scheduler and executor drivers, `observer` the master's SlaveObserver.
+ * The catalogue of the messages that agents send, from which the sequence diagram takes its labels.
+ *
+ * Each group is `defineMessages(sender, receiver, rows)`, and a row is `[name, kind, depth, Mesos source, options]`.
+ * The depth is the level of detail from which the diagram shows the message: 1 is coarse, 3 shows everything. Options:
+ * - `step`: the message's number in the task launch figure of the DC/OS documentation.
+ * - `http`: the name of a v0 message's counterpart in the v1 HTTP API.
+ * - `driver`: the name of a v1 event's counterpart in the v0 driver API.
+ * - `simplified`: how the simulation differs from Mesos here, as a key of `simplifications.ts`.
  */
 import { defineMessages } from './defineMessages.ts'
 
@@ -23,12 +27,13 @@ export const AGENT_ENTRIES = [
     ['ExitedExecutorMessage', 'fault', 3, 'slave.cpp: executorTerminated', { simplified: 'executorStatus' }],
     ['ExecutorToFrameworkMessage', 'control', 3, 'slave.cpp: executorMessage', { http: 'MESSAGE' }],
   ]),
+  // To the master's SlaveObserver.
   ...defineMessages('agent', 'observer', [['PongSlaveMessage', 'control', 3, 'master.cpp: SlaveObserver']]),
+  // To a scheduler's driver.
   ...defineMessages('agent', 'driver', [
     ['ExecutorToFrameworkMessage', 'control', 3, 'slave.cpp: executorMessage', { http: 'MESSAGE' }],
   ]),
-  // Messages to executors. v0 uses the names of the protobufs, v1 the types of the events; a refused call is answered
-  // by its HTTP status.
+  // To an executor's driver: first the v0 messages, then the v1 events, then the HTTP responses to v1 calls.
   ...defineMessages('agent', 'execdriver', [
     ['ExecutorRegisteredMessage', 'control', 2, 'slave.cpp: registerExecutor', { http: 'SUBSCRIBED' }],
     [
@@ -64,6 +69,7 @@ export const AGENT_ENTRIES = [
     ['403', 'fault', 2, 'slave/http.cpp: executor'],
     ['503', 'fault', 2, 'slave/http.cpp: executor'],
   ]),
+  // To and from the agent's own status update manager.
   ...defineMessages('agent', 'updates', [
     ['update', 'status', 3, 'task_status_update_manager.cpp: _update'],
     ['acknowledgement', 'status', 3, 'task_status_update_manager.cpp: acknowledgement'],

@@ -1,50 +1,51 @@
 /**
- * A chunk of a trace (the log of a simulated run) in columns, as the simulator's worker sends it to the page.
- * Every column has `count` entries. Strings are interned: columns hold indexes into one table of
- * strings, and each chunk carries the strings that were added since the chunk before it.
+ * A trace is the log of a simulated run: a list of records (`records.ts`), whose indexes are called ordinals. The
+ * simulator's worker sends it to the page in chunks. A chunk stores its records in columns: record `k` consists of
+ * `at[k]`, `type[k]`, `from[k]` and so on. Texts are stored as indexes into one table of strings for the whole trace.
  *
- * Meaning of the columns by type of record; the cells name the fields of the records in `records.ts`:
+ * Four columns mean something different for each type of record. An empty cell is stored as -1.
  *
- * | type | from | to | name | link | due | flags |
- * |---|---|---|---|---|---|---|
- * | sent | sender | receiver | message | n of `SENDER#n` | arrivesAt or NaN | depth, step |
- * | delivered, lost | sender | receiver | message | ordinal of its `sent` | NaN | depth, step |
- * | state | of | new state | event | old state (string) | NaN | |
- * | allocation | -1 | -1 | trigger | run | NaN | |
- * | exited | of | peer | -1 | -1 | NaN | |
- * | timer | of | -1 | timer's name | -1 | dueAt or NaN | what |
- * | task | framework | task | state | agent (string) | NaN | |
- * | action | -1 | -1 | do | `ActionRefusal` as JSON (string), or -1 | NaN | |
- * | broken, halted | -1 | -1 | invariant, why | -1 | NaN | |
+ * | type            | from      | to        | name              | link                                             |
+ * |-----------------|-----------|-----------|-------------------|--------------------------------------------------|
+ * | sent            | sender    | receiver  | message           | serial number among the sender's messages        |
+ * | delivered, lost | sender    | receiver  | message           | ordinal of the `sent` record                     |
+ * | state           | component | new state | event             | old state                                        |
+ * | allocation      |           |           | what triggered it | number of the allocation run                     |
+ * | exited          | component | lost peer |                   |                                                  |
+ * | timer           | component |           | timer             |                                                  |
+ * | task            | framework | task      | task state        | agent                                            |
+ * | action          |           |           | action            | if it was refused, the `ActionRefusal` as JSON   |
+ * | broken          |           |           | invariant         |                                                  |
+ * | halted          |           |           | reason            |                                                  |
  *
- * A body is JSON in UTF-8: the message's body, or the keys that have no column (task: seenBy, reason;
- * lost: why; allocation; action; broken). A record without a body has an empty range.
+ * Whatever has no column, such as a message's payload, is in the record's body: JSON in UTF-8, which may be empty.
  */
 export interface TraceChunk {
   /** Ordinal of the chunk's first record. */
   readonly first: number
   readonly count: number
+  /** Virtual time in ms. */
   readonly at: Float64Array
   readonly type: Uint8Array
   readonly from: Int32Array
   readonly to: Int32Array
   readonly name: Int32Array
+  /** Ordinal of the record that caused this one, or -1. */
   readonly cause: Int32Array
   readonly link: Int32Array
+  /** When a sent message will arrive or a timer will fire; otherwise NaN. */
   readonly due: Float64Array
   readonly flags: Uint16Array
-  /** `count + 1` offsets into `arena`, which holds the bytes of all bodies. */
+  /** The body of record `k` is the bytes of `arena` from `bodyStart[k]` up to `bodyStart[k + 1]`. */
   readonly bodyStart: Uint32Array
   readonly arena: Uint8Array
+  /** `strings` are the texts that this chunk appends to the table, and `stringsFirst` is the index of the first. */
   readonly stringsFirst: number
   readonly strings: readonly string[]
   readonly points: PointChunk
 }
 
-/**
- * Points of named series. A value is valid from the point's record until the next point of
- * the series. `series.ts` lists the names of the series.
- */
+/** Points of the time series in `series.ts`, also in columns. A value holds until the next point of its series. */
 export interface PointChunk {
   readonly count: number
   /** String index of the series' name. */
@@ -62,7 +63,12 @@ export interface PointChunk {
 export const RECORD_COLUMNS = ['at', 'type', 'from', 'to', 'name', 'cause', 'link', 'due', 'flags'] as const
 export const POINT_COLUMNS = ['series', 'ordinal', 'at', 'value'] as const
 
-/** Masks and shifts of `flags`: bits 0-1 are a message's `depth`, 2-5 its `step`, 6-7 a timer's `what`. */
+/**
+ * Masks and shifts for the `flags` column:
+ * - Bits 0-1: a message's depth, the lowest level of detail at which the diagram shows it.
+ * - Bits 2-5: a message's step in the task launch figure of the DC/OS documentation.
+ * - Bits 6-7: whether a timer was armed, fired or cancelled.
+ */
 export const FLAG_DEPTH = 0b11
 export const FLAG_STEP_SHIFT = 2
 export const FLAG_STEP = 0b1111

@@ -1,6 +1,7 @@
 /**
- * Names and point types of the time series that the simulator records beside the trace (`PointChunk` in `chunk.ts`).
- * The trace is the list of a run's records. A point belongs to one record, and has a numeric value and a JSON body.
+ * Names and types of the time series from which the UI draws the cluster. While the simulator writes a run's trace
+ * (its list of records), it adds a point to a series whenever something changes. A point has a numeric value and a JSON
+ * body, which hold until the next point of the series. Times are virtual ms. BCS is Tencent's Mesos framework.
  *
  * | series | value | body |
  * |---|---|---|
@@ -11,13 +12,13 @@
  * | `offer/OFFER` | 1 outstanding, 0 ended | `OfferPoint` |
  * | `filter/FRAMEWORK/ROLE/AGENT/N` | until, virtual ms; 0 once it is gone | `FilterPoint` |
  * | `agent/AGENT` | 1 registered and active, 0 not | `AgentPoint` |
- * | `task/FRAMEWORK/TASK` | 1 live, 0 ended | `TaskPoint`: the master's view; `F~0003` is a later registration of `F` |
+ * | `task/FRAMEWORK/TASK` | 1 live, 0 ended | `TaskPoint`: the master's view |
  * | `app/FRAMEWORK/APP` | instances wanted | `AppPoint`: the scheduler's view |
  * | `updates/AGENT/TASK` | status updates waiting in the agent's stream | |
  * | `suppressed/FRAMEWORK/ROLE` | 1 suppressed, 0 not | |
  * | `revive/FRAMEWORK/ROLE` | virtual ms at which Marathon will ask for offers again; 0 if it has no such plan | |
  * | `quota/ROLE` | 1 | `QuotaPoint`: after each allocation run and each change of use |
- * | `causes` | 1 | `CausePoint` (`causes.ts`): every point counts, also several at one record |
+ * | `causes` | 1 | `CausePoint` (`causes.ts`): a log, in which a point does not replace the previous one |
  */
 import type { FailureKind } from '../failureKind.ts'
 import type { Grant, TaskRecord } from './records.ts'
@@ -30,6 +31,7 @@ export const offerSeries = (offer: string): string => `offer/${offer}`
 export const filterSeries = (framework: string, role: string, agent: string, n: number): string =>
   `filter/${framework}/${role}/${agent}/${n}`
 export const agentSeries = (agent: string): string => `agent/${agent}`
+/** If a framework has registered again under a new id, `framework` has a suffix from that id: `marathon~0003`. */
 export const taskSeries = (framework: string, task: string): string => `task/${framework}/${task}`
 export const appSeries = (framework: string, app: string): string => `app/${framework}/${app}`
 export const updatesSeries = (agent: string, task: string): string => `updates/${agent}/${task}`
@@ -55,18 +57,18 @@ export interface QuotaPoint {
   readonly headroom: Amounts
 }
 
-/** A role, a subtree of roles, or a framework in a role. */
+/** A node in the tree of the allocator's DRF sorters: a role, a subtree of roles, or a framework in a role. */
 export interface SorterEntry {
-  /** Path of a role (`a/.` is the role `a` beside its children), or id of a framework. */
+  /** A role's path or a framework's id. If the role `a` has subroles, `a` is the subtree and `a/.` the role itself. */
   readonly name: string
   readonly weight: number
   /** Number of allocations. */
   readonly count: number
   /** Used and offered thousandths, in the order of `SortersPoint.resources`. */
   readonly held: readonly number[]
-  /** Roles or frameworks in the order that breaks the last tie; absent for a framework. */
+  /** Sorted by path or Mesos id, as DRF orders entries with equal shares and counts. Absent for a framework. */
   readonly children?: readonly SorterEntry[]
-  /** Why a framework is not in its role's order. */
+  /** Set if the sorter skips this framework, which then gets no offers. */
   readonly idle?: 'Suppressed' | 'Inactive'
 }
 
@@ -83,11 +85,14 @@ export interface Sorters {
   readonly roles: readonly SorterEntry[]
 }
 
-/** The sorters after an allocation run. Subtracting the run's grants gives their state at each grant. */
+/**
+ * The sorters after an allocation run. The run's `allocation` record in the trace lists its grants (resources given to
+ * a framework) and refusals. The UI undoes the grants, last first, to show the sorters at each decision.
+ */
 export interface SortersPoint extends Sorters {
-  /** For each grant of the run's `allocation` record, its position in the order of granting. */
+  /** The order in which the grants were made: `[1, 0]` means that the record's second grant was made first. */
   readonly turns: readonly number[]
-  /** Number of the record's refusals that belong to stage 1 (quota guarantees); they come first. */
+  /** The record lists this many refusals of stage 1 (quota guarantees), then those of stage 2 (fair shares). */
   readonly firstStageRefusals: number
 }
 
@@ -166,10 +171,7 @@ export interface AppPoint {
   readonly unhealthy: number
   /** Status on Marathon's own page: Deploying, Running, Waiting, Delayed, Suspended, or nothing. */
   readonly status: string
-  /**
-   * Number of instances of the newest configuration that run, are healthy and ready; absent if the scheduler does
-   * not count them.
-   */
+  /** Number of running, healthy and ready instances of the newest configuration, if the scheduler counts them. */
   readonly serving?: number
   /** Instances scheduled or provisioned. */
   readonly queued: number
@@ -182,25 +184,15 @@ export interface AppPoint {
   readonly tokens: number
   /** Ids of running deployments that change the app. */
   readonly deployments: readonly string[]
-  /** Marathon: time since which all wanted instances serve, and the deployment waits only for others to stop. */
+  /** Marathon: when the deployment had all its new instances `serving`, and began to wait only for old ones to stop. */
   readonly stopSinceMs?: number
-  /** BCS: what one taskgroup takes from an offer, with its executor. */
-  readonly needs?: Readonly<Record<'cpus' | 'mem' | 'disk' | 'ports', number>>
-  /** BCS: the restart policy, as the document has it. */
-  readonly restartPolicy?: { readonly policy: string; readonly maxtimes: number }
-  /** BCS: set if the launch found no fitting offer in time, and is not tried again. */
-  readonly gaveUp?: true
   /** The agents whose offers failed a constraint at the last attempt, with that constraint. */
   readonly excluded?: Readonly<Record<string, string>>
-  /** BCS: the agents that the scheduler skipped at the last attempt, because they were lost a short while ago. */
-  readonly avoided?: readonly string[]
   /** Normalised document of the app; present only if it changed. */
   readonly app?: unknown
-  /**
-   * Funnel over all offers since the launch began, and over the newest unused offer of each agent, in Marathon's
-   * order.
-   */
+  /** Statistics of all offers since the launch began. */
   readonly funnel?: readonly FunnelStep[]
+  /** The same statistics, but only of the newest unused offer of each agent. */
   readonly funnelLastOffers?: readonly FunnelStep[]
   /** Newest unused offers by agent, at most `MAX_OFFERS_SHOWN`. */
   readonly offers?: readonly UnusedOffer[]
@@ -210,12 +202,21 @@ export interface AppPoint {
   readonly tasksOmitted: number
   /** Absent if no task of the current configuration has failed. */
   readonly failures?: AppFailures
-  /** Set if only instances of an older definition wait: that definition. */
+  /** The older definition of the app, if all waiting instances still have it. */
   readonly outdated?: { readonly document: unknown }
   /** Marathon, while instances wait: the agent of each instance that counts for their constraints. */
   readonly placedOn?: readonly string[]
   /** Whether the app was deleted and no task of it runs. Instances with a reservation may be left. */
   readonly gone?: boolean
+
+  /** BCS: what one taskgroup takes from an offer, with its executor. */
+  readonly needs?: Readonly<Record<'cpus' | 'mem' | 'disk' | 'ports', number>>
+  /** BCS: the restart policy, as the document has it. */
+  readonly restartPolicy?: { readonly policy: string; readonly maxtimes: number }
+  /** BCS: set if the launch found no fitting offer in time, and is not tried again. */
+  readonly gaveUp?: true
+  /** BCS: the agents that the scheduler skipped at the last attempt, because they were lost a short while ago. */
+  readonly avoided?: readonly string[]
 }
 
 /** Number of failed tasks, and the last failure. */
@@ -240,12 +241,14 @@ export const MAX_TASKS_SHOWN = 100
 export const MAX_OFFERS_SHOWN = 200
 
 /**
- * Why a scheduler does not replace an instance, or does not launch it on just any agent.
- *
- * - `reservation`: it waits for an offer of the resources that are reserved for it
- * - `volume`, `forever`: it is unreachable, and has a volume or an `unreachableStrategy` that is disabled
- * - `strategy`, `expunge`: it is unreachable, and `inactiveAfterSeconds` or `expungeAfterSeconds` end at `holdUntilMs`
- * - `policy`, `maxtimes`: BCS' restart policy does not cover this end, or is used up
+ * Why a scheduler holds back the launch or replacement of an instance:
+ * - `reservation`: the instance waits for an offer of the resources that are reserved for it.
+ * - `volume`: it is unreachable, and is tied to its agent by a volume.
+ * - `forever`: it is unreachable, and its `unreachableStrategy` is disabled.
+ * - `strategy`: it is unreachable, and `inactiveAfterSeconds` run until `holdUntilMs`.
+ * - `expunge`: it is unreachable, and `expungeAfterSeconds` run until `holdUntilMs`.
+ * - `policy`: BCS' restart policy does not apply to the way in which it ended.
+ * - `maxtimes`: BCS has restarted it as often as the policy allows.
  */
 export type Hold = 'reservation' | 'volume' | 'forever' | 'strategy' | 'expunge' | 'policy' | 'maxtimes'
 
@@ -261,10 +264,7 @@ export interface AppTask {
   readonly ports: readonly number[]
   /** Disk in MB on the agent that the volumes of a resident app occupy, also while no task runs. */
   readonly keptMb?: number
-  /**
-   * Set if the instance has an older configuration or is being stopped: it does not count towards the wanted
-   * instances.
-   */
+  /** Set if the instance does not count towards `wanted`, because it has an older configuration or is being stopped. */
   readonly leaves?: true
   /** Check that a running task has not passed yet. */
   readonly lacks?: 'health' | 'readiness'

@@ -42,17 +42,17 @@ export function divide(
     return Number.isFinite(cost) && cost > 0
   })
   while (rising.length > 0) {
-    // Tasks that each user gains while the level rises by 1.
-    const rates = rising.map((user) => user.weight / costOfTask(policy, user, capacity))
-    // Amount of a resource that is used up while the level rises by 1.
-    const usage = (name: string): number =>
-      rising.reduce((sum, user, i) => sum + (user.demand.get(name) ?? 0) * (rates[i] as number), 0)
-    const riseUntilExhausted = (name: string): number => Math.max(0, left.get(name) ?? 0) / usage(name)
-    const used = [...left.keys()].filter((name) => usage(name) > 0)
+    const tasksPerLevel = rising.map((user) => user.weight / costOfTask(policy, user, capacity))
+    const usagePerLevel = (name: string): number =>
+      rising.reduce((sum, user, i) => sum + (user.demand.get(name) ?? 0) * (tasksPerLevel[i] as number), 0)
+    const riseUntilExhausted = (name: string): number => Math.max(0, left.get(name) ?? 0) / usagePerLevel(name)
+    const used = [...left.keys()].filter((name) => usagePerLevel(name) > 0)
     const levelRise = Math.min(...used.map(riseUntilExhausted))
     const exhausted = used.find((name) => riseUntilExhausted(name) === levelRise) ?? ''
-    rising.forEach((user, i) => tasks.set(user.name, (tasks.get(user.name) ?? 0) + levelRise * (rates[i] as number)))
-    for (const [name, amount] of left) left.set(name, name === exhausted ? 0 : amount - levelRise * usage(name))
+    rising.forEach((user, i) =>
+      tasks.set(user.name, (tasks.get(user.name) ?? 0) + levelRise * (tasksPerLevel[i] as number)),
+    )
+    for (const [name, amount] of left) left.set(name, name === exhausted ? 0 : amount - levelRise * usagePerLevel(name))
     rising = rising.filter(({ demand }) => (demand.get(exhausted) ?? 0) <= 0)
   }
   return tasks

@@ -1,8 +1,13 @@
 /**
- * Tracks consumed quota and headroom during one allocation run. Headroom is what must stay free so that all guarantees
- * can still be met. A vector has `width` amounts in thousandths, one per resource name. "Plain" resources are
- * unreserved, non-revocable scalars; the "rest" are all others. A `Visit` is the agent and role that the run is
- * serving, in stage 1 for guarantees and in stage 2 for fair shares. Source: hierarchical.cpp, __generateOffers.
+ * Keeps the quota accounts during one allocation run. Stage 1 of a run serves quota guarantees, and stage 2 fair
+ * shares. A `Visit` holds the stage, agent and role that the run is working on.
+ *
+ * Headroom is what must stay free so that all guarantees can still be met. If a role is guaranteed 10 CPUs and consumes
+ * 4, the required headroom is 6. With 8 unreserved CPUs free (the available headroom), others can get only 2.
+ *
+ * Amounts are arrays of thousandths with `width` columns, one for each resource name. "Held" means offered or in use.
+ * "Plain" resources are unreserved, non-revocable scalars. A role is identified by its index in `state.roles`.
+ * Source: hierarchical.cpp, __generateOffers.
  */
 import type { AllocatorState } from './state.ts'
 import type { Quota } from './tables.ts'
@@ -17,6 +22,7 @@ function plus(a: readonly number[], b: readonly number[], width: number): number
   return Array.from({ length: width }, (_, col) => (a[col] ?? 0) + (b[col] ?? 0))
 }
 
+/** Sums the free revocable resources of all agents. `freeRest` has each agent's free resources that are not plain. */
 function freeRevocable(state: AllocatorState): number[] {
   const sums: number[] = []
   for (const rest of state.agents.freeRest) {
@@ -28,7 +34,7 @@ function freeRevocable(state: AllocatorState): number[] {
   return sums
 }
 
-/** Free resources that can serve guarantees: the total minus held, unheld reserved, and free revocable ones. */
+/** The free resources that can serve any role's guarantee: those that are neither reserved nor revocable. */
 function computeAvailableHeadroom(state: AllocatorState): number[] {
   const { width, totals, roleSorter, reserved, reservedHeld } = state
   const free = minus(totals.milli, roleSorter.root.held, width)
@@ -45,10 +51,10 @@ export function makeRunQuotaState(state: AllocatorState): RunQuotaState {
   const { width } = state
   const consumed = new Map<number, number[]>()
   let requiredHeadroom: number[] = Array.from({ length: width }, () => 0)
-  state.roles.forEach((role, row) => {
+  state.roles.forEach((role, roleIndex) => {
     if (role.quota === null) return
     const sums = plus(role.reserved, role.plainHeld, width)
-    consumed.set(row, sums)
+    consumed.set(roleIndex, sums)
     requiredHeadroom = plus(requiredHeadroom, minus(role.quota.guarantees, sums, width), width)
   })
   const needsHeadroom = requiredHeadroom.some((milli) => milli > 0)
@@ -69,20 +75,21 @@ export function computeUnmetGuarantee(visit: Visit, role: number, quota: Quota |
 }
 
 /**
- * Counts a grant. In stage 2 only grants to a role with its own quota count as consumed: those to roles below it count
- * from the next run on. Source: hierarchical.cpp, __generateOffers.
+ * Updates the accounts after the visited role was granted an offer. As in Mesos, only that role's own quota is charged:
+ * a grant to `eng/web` counts towards the quota of `eng` only from the next run on.
  */
-export function recordGrant(visit: Visit, candidate: CandidateOffer): void {
+export function recordGrant(visit: Visit, offer: CandidateOffer): void {
   const { runQuota } = visit
   const { requiredHeadroom } = runQuota
   const consumed = runQuota.consumed.get(visit.role)
-  for (let col = 0; col < candidate.plain.length; col += 1) {
-    const given = candidate.plain[col] as number
+  for (let col = 0; col < offer.plain.length; col += 1) {
+    const given = offer.plain[col] as number
     if (consumed) consumed[col] = (consumed[col] ?? 0) + given
     if (!runQuota.needsHeadroom) continue
     runQuota.availableHeadroom[col] = Math.max(0, (runQuota.availableHeadroom[col] ?? 0) - given)
+    // `offer.guaranteed` is the part of the offer that serves the guarantee, so it needs no headroom any more.
     if (visit.stage === 1)
-      requiredHeadroom[col] = Math.max(0, (requiredHeadroom[col] ?? 0) - (candidate.guaranteed[col] as number))
+      requiredHeadroom[col] = Math.max(0, (requiredHeadroom[col] ?? 0) - (offer.guaranteed[col] as number))
   }
   if (visit.stage === 1) runQuota.needsHeadroom = requiredHeadroom.some((milli) => milli > 0)
 }

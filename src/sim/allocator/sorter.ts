@@ -1,22 +1,31 @@
 /**
- * The order of a DRF sorter: clients by dominant share within each subtree, and the allocations that change it. Clients
- * are the leaves of a tree of paths such as `eng/web`; a `flat` sorter, that of a role's frameworks, has only one
- * level. A leaf's `row` is the caller's number for the client. Inactive leaves are not among their parent's `children`,
- * and so not in the order. Amounts are thousandths, one column per resource name. `count` counts allocations.
+ * Mesos' DRF sorter, which orders clients (roles or frameworks) by dominant share, lowest first.
+ *
+ * Clients are the leaves of a tree (`sorterTree.ts`). Siblings are sorted, and the order is read depth first: if `eng`
+ * as a whole has a lower share than `ops`, then `eng/web` and `eng/db` both come before `ops`. Inactive clients are
+ * left out. The sorter of a role's frameworks is `flat`: its tree has one level.
+ *
+ * The order is computed lazily, in two steps:
+ * 1. `sortIfNeeded` sorts the tree after a change has set `needsSort`, or after the cluster's totals have changed. An
+ *   allocation, the most frequent change, avoids this by moving only the affected nodes.
+ * 2. `sortedRows` copies the leaves into a list if nodes may have moved since its last call (`isOrderListOutdated`).
+ *
+ * Amounts are arrays of thousandths, with one column for each resource name.
  * Source: sorter/drf/sorter.cpp and sorter.hpp.
  */
 import { assert } from '#base/assert.ts'
 import { type ClusterTotals, type SorterNode, type Sorter, leafOf, changeHeld } from './sorterTree.ts'
 
 /**
- * Sets the weight of a path, which need not exist yet. An inner node without a client of its own keeps the weight with
- * which its share was first computed, until the node is removed. Source: sorter.cpp, updateWeight, getWeight.
+ * Sets the weight of a path, which need not exist yet. Nodes cache their weights, and as in Mesos only the cache of a
+ * client is updated: if `eng/web` is a client but `eng` is not, the node `eng` keeps the weight that it has cached.
+ * Source: sorter.cpp, updateWeight, getWeight.
  */
 export function setWeight(sorter: Sorter, path: string, weight: number): void {
   sorter.weights.set(path, weight)
   sorter.needsSort = true
   const leaf = sorter.leaves.get(path)
-  // A client that also has children is a virtual leaf named `.`, whose weight belongs to its parent.
+  // If both `eng` and `eng/web` are clients, the leaf of `eng` is `eng/.`, and the weight belongs to its parent `eng`.
   const node = leaf?.name === '.' && !sorter.flat ? leaf.parent : leaf
   if (node) node.weight = weight
 }
@@ -26,18 +35,15 @@ function weightedShareOfNode(sorter: Sorter, node: SorterNode): number {
   return shareOf(sorter.totals, node.held, node.weight)
 }
 
-/**
- * Dominant share: the largest fraction of any one counted scalar of the whole cluster, divided by the weight. Columns
- * that the cluster lacks are skipped. Doubles and order of the divisions are those of Mesos, so that ties are the same.
- * Source: sorter.cpp, calculateShare.
- */
+/** The largest fraction held of any of the cluster's resources, over the weight. Source: sorter.cpp, calculateShare. */
 export function shareOf(totals: ClusterTotals, held: readonly number[], weight: number): number {
   const column = dominantColumn(totals, held)
   return column < 0 ? 0 : fractionOf(totals, held, column) / weight
 }
 
+/** Converts both amounts to whole units before dividing, so that rounding, and hence ties, are the same as in Mesos. */
 function fractionOf({ milli }: ClusterTotals, held: readonly number[], column: number): number {
-  return (held[column] ?? 0) / 1000 / ((milli[column] as number) / 1000) // Not cancelled, to round as Mesos does.
+  return (held[column] ?? 0) / 1000 / ((milli[column] as number) / 1000)
 }
 
 /** The column of the dominant share, or -1 if the share is 0. */
@@ -92,8 +98,8 @@ export function sortIfNeeded(sorter: Sorter): void {
 }
 
 /**
- * Rows of the active clients in the order in which they are served. The sorter owns the list and changes it only in the
- * next call of this function, regardless of allocations in between.
+ * The active clients in the order in which they are served, each as its row in the allocator's tables. The caller may
+ * allocate while it iterates over the result, but the next call of this function overwrites the array.
  */
 export function sortedRows(sorter: Sorter): readonly number[] {
   sortIfNeeded(sorter)
@@ -107,8 +113,8 @@ export function sortedRows(sorter: Sorter): readonly number[] {
 }
 
 /**
- * Active clients of a flat sorter in the order in which they are served. The list is live: a client that gets resources
- * moves back in it, because its share never falls and its count grows.
+ * The active clients of a flat sorter in the order in which they are served. Unlike the result of `sortedRows`, this
+ * array changes at once when a client gets resources: the client moves towards the end.
  */
 export function liveOrder(sorter: Sorter): readonly SorterNode[] {
   assert(sorter.flat, 'only a flat sorter has its order in one list')

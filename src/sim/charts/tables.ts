@@ -13,7 +13,9 @@ export interface Candidate {
   readonly next: Leaf
   /** False for a forbidden event: no target, no actions. */
   readonly hasTargetOrActions: boolean
-  /** Cache of the last result, if the effects are constant: machines without a context all get the same one. */
+  /**
+   * The last result of this transition. `compile.ts` reuses it if the effects are constant and the context is equal.
+   */
   cachedStep: ChartStep | null
 }
 

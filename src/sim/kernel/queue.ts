@@ -17,24 +17,24 @@ export interface DueQueue {
   readonly heap: Instant[]
   readonly instants: Map<number, Instant>
   /** Cache of the last look-up: consecutive entries are mostly due at the same instant. */
-  newest: Instant | null
+  lastUsed: Instant | null
   /** Number of entries. */
   size: number
 }
 
 export function makeQueue(): DueQueue {
-  return { heap: [], instants: new Map(), newest: null, size: 0 }
+  return { heap: [], instants: new Map(), lastUsed: null, size: 0 }
 }
 
 function instantAt(queue: DueQueue, at: number): Instant {
-  if (queue.newest?.at === at) return queue.newest
+  if (queue.lastUsed?.at === at) return queue.lastUsed
   let instant = queue.instants.get(at)
   if (instant === undefined) {
     instant = { at, seq: 0, entries: [], head: 0 } // The heap's tie-breaker `seq` is unused: `at` is unique.
     queue.instants.set(at, instant)
     pushDue(queue.heap, instant)
   }
-  queue.newest = instant
+  queue.lastUsed = instant
   return instant
 }
 
@@ -52,7 +52,7 @@ export function peekEntry(queue: DueQueue): QueueEntry | undefined {
     if (instant.head < instant.entries.length) return instant.entries[instant.head] as QueueEntry
     popDue(queue.heap)
     queue.instants.delete(instant.at)
-    if (queue.newest === instant) queue.newest = null
+    if (queue.lastUsed === instant) queue.lastUsed = null
   }
 }
 

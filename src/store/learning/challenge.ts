@@ -1,6 +1,9 @@
 /**
- * The commands of a challenge, a lesson whose `goal` the learner reaches by changing the cluster: show the sample
- * solution, retry, open the next one. A branch is one variant of the scenario with its own run.
+ * A challenge is a lesson in which the learner must reach a goal by changing the scenario. These are its commands: show
+ * the sample solution, retry, and open the next challenge.
+ *
+ * A branch is a variant of the scenario with its own simulated run. The first (root) branch starts with the lesson's
+ * scenario. The cursor is the moment of the run on the screen.
  */
 import { sameJson } from '#base/json.ts'
 import { CHALLENGE_TEXTS } from '#content/locales/features/challenge.ts'
@@ -19,15 +22,18 @@ import { beginLesson } from './lessonOpening.ts'
 import { goToPart } from './lessonPlay.ts'
 import { playTo, simulateUntil } from './lessonSearch.ts'
 
-/** The sample solution's branch is recognized by this name, stored in `branch.made.from`. Never reword it. */
-const SAMPLE_NAME = { is: 'sentence', en: 'Sample solution', zh: '参考解法' } as const
+/**
+ * A branch with a generated name stores the template of that name in `made.from`. This template identifies the branch
+ * of the sample solution. Do not reword it, because branches that are saved in browsers contain it.
+ */
+const SAMPLE_NAME_TEMPLATE = { is: 'sentence', en: 'Sample solution', zh: '参考解法' } as const
 
 /** Whether the current branch is the sample solution, or was made from it. */
 export function isSampleSolution({ branches, current, branchIds }: Session): boolean {
   let branch: Branch | undefined = branches[current]
   // Ids of closed branches are reused, so the chain of parents can be a cycle. Hence the limit on its depth.
   for (let depth = 0; branch && depth < branchIds.length; depth += 1) {
-    if (sameJson(branch.made?.from, SAMPLE_NAME)) return true
+    if (sameJson(branch.made?.from, SAMPLE_NAME_TEMPLATE)) return true
     branch = branch.parent === null ? undefined : branches[branch.parent]
   }
   return false
@@ -39,21 +45,27 @@ export function solvedScenario(scenario: ScenarioDocument, { change }: GoalSolut
   return patched.ok && parseScenario(patched.value).ok ? (patched.value as ScenarioDocument) : null
 }
 
-/** Opens the sample solution as a branch, just before its change or the cursor. Returns false if it does not apply. */
+/** Opens the sample solution as a new branch. Returns false if the solution does not apply to the scenario. */
 export function openSampleSolution(app: App, { scenario }: Lesson, solution: GoalSolution): boolean {
   const document = solvedScenario(scenario, solution)
   if (!document) return false
   const { lang, cursor } = app.store.getState()
   const changeAtMs = identicalUntilMs(scenario, document)
+  // If the cursor is past the solution's first change, it moves back, so that the learner sees the change happen.
   const atMs = Math.max(0, Math.min(changeAtMs, cursor.at) - 1)
-  openBranch(app, document, { text: CHALLENGE_TEXTS[lang]['goal.solution'], lang, from: SAMPLE_NAME }, { atMs })
+  openBranch(
+    app,
+    document,
+    { text: CHALLENGE_TEXTS[lang]['goal.solution'], lang, from: SAMPLE_NAME_TEMPLATE },
+    { atMs },
+  )
   return true
 }
 
 /** Replaces the scenario of the current branch, without making a new branch. */
 function editInPlace({ store, intents }: App, document: ScenarioDocument): void {
   const { id, name } = currentBranch(store.getState())
-  intents.edit(document, name, id)
+  intents.edit(document, name, /* branch to overwrite */ id)
 }
 
 /** Plays the current run up to a virtual time, beyond the end of its scenario if necessary. */
@@ -70,7 +82,10 @@ export async function playToTime(app: App, atMs: number): Promise<void> {
   if (stop !== 'cancelled' && stop !== 'missing') playTo(app, stop)
 }
 
-/** Returns to the lesson's own scenario at the current part. Undo or the other branches keep the attempts. */
+/**
+ * Resets the root branch to the lesson's scenario, and returns to the moment of the lesson's current part (page). No
+ * attempt is lost: the reset can be undone, and other branches stay open.
+ */
 export async function retryChallenge(app: App, { scenario }: Lesson): Promise<void> {
   const { store, intents, panels, opener } = app
   const [rootId = ''] = store.getState().branchIds
@@ -78,7 +93,8 @@ export async function retryChallenge(app: App, { scenario }: Lesson): Promise<vo
   intents.select(null)
   if (!sameJson(currentBranch(store.getState()).document, scenario)) editInPlace(app, scenario)
   await goToPart(app, panels.getState().part)
-  // An action before the last `seen` record makes a new branch. Reset it, so that the next action edits this one.
+  // `seen` is the furthest record of the run that the learner has watched, and acting before it forks a new branch.
+  // It is moved back to the cursor, so that the next attempt stays on the root branch.
   if (store.getState().current === rootId) opener.writer.setBranch(rootId, { seen: store.getState().cursor.ordinal })
 }
 

@@ -25,7 +25,7 @@ export interface Opener {
   readonly intents: Intents
   readonly storage: LocalStorage
   readonly persistence: Persistence
-  /** Plays the lesson of a link whose run is open, or ends the one that plays. */
+  /** Called once a link's run is open. Starts the link's lesson or, if it has none, ends the current lesson. */
   readonly openLesson: (link: DecodedLink, positionReached: Promise<void> | null) => void
 }
 

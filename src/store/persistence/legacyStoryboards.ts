@@ -20,14 +20,17 @@ export interface BoardOwner {
 }
 
 /**
- * A stored board has its `frames`, its `branch` id, its `base`, and two hashes of the scenario: `hash` of all of it,
- * and `start` of the cluster without actions. If the user has acted since, `hash` is outdated and the rest must match.
+ * Finds the stored board of a branch. The best match is a board whose `hash` is that of the branch's whole scenario.
+ * There is none if the user has added actions since, so the fallback is a board with the same branch id and origin.
  */
 function boardOf(boards: readonly Fields[], { id, document, base }: BoardOwner): Fields | undefined {
-  const { actions: _actions, untilMs: _untilMs, ...cluster } = document
-  const ofBranch = boards.filter((board) => board['branch'] === id && board['base'] === base)
-  const closest = base === null ? ofBranch.find(({ start }) => start === documentHash(cluster)) : ofBranch[0]
-  return boards.find(({ hash }) => hash === documentHash(document)) ?? closest
+  const exactMatch = boards.find((board) => board['hash'] === documentHash(document))
+  if (exactMatch) return exactMatch
+  const candidates = boards.filter((board) => board['branch'] === id && board['base'] === base)
+  if (base !== null) return candidates[0]
+  // The user's own scenarios have no `base` to tell them apart. `start`, the hash of the initial cluster, does that.
+  const { actions: _actions, untilMs: _untilMs, ...initialCluster } = document
+  return candidates.find((board) => board['start'] === documentHash(initialCluster))
 }
 
 /** Frames of a branch's storyboard; undefined if the earlier release stored none. */

@@ -6,7 +6,7 @@ import type { Intents } from '../session/intents.ts'
 
 /** Delay of the registration, ms, so that it does not slow down the first render. */
 const REGISTER_DELAY_MS = 5000
-/** The registration then waits for a quiet second, but not forever: a live cluster always grows. */
+/** The registration then waits for a second without activity, but not forever: a live cluster is never quiet. */
 const QUIET_MS = 1000
 const MAX_WAITS = 60
 
@@ -66,8 +66,8 @@ function takeOver(registration: ServiceWorkerRegistration, container: ServiceWor
 }
 
 function watchUpdates(registration: ServiceWorkerRegistration, container: ServiceWorkerContainer, intents: Intents) {
-  const act = { label: 'notice.fresh.use', run: () => takeOver(registration, container) } as const
-  const announceUpdate = (): void => intents.notify({ key: 'notice.fresh', params: {}, tone: 'info', button: act })
+  const button = { label: 'notice.fresh.use', run: () => takeOver(registration, container) } as const
+  const announceUpdate = (): void => intents.notify({ key: 'notice.fresh', params: {}, tone: 'info', button })
   if (registration.waiting && container.controller) announceUpdate()
   registration.addEventListener('updatefound', () => {
     const newWorker = registration.installing

@@ -25,7 +25,7 @@ export interface LabHandover {
 }
 
 /** Moves the cursor to the last record at or before a virtual time, once the run has reached it. */
-async function goTo({ opener, playback }: App, atMs: number): Promise<void> {
+async function goToTime({ opener, playback }: App, atMs: number): Promise<void> {
   const { writer } = opener
   const id = writer.session.current
   await waitForSession(writer, () => {
@@ -40,7 +40,7 @@ export async function applyHandover(app: App, handover: LabHandover): Promise<vo
   if (document) openScenarioInput(app.opener, document)
   if (record !== undefined) await app.page.goto(record)
   if (actionAtMs !== undefined) {
-    await goTo(app, actionAtMs - 1)
+    await goToTime(app, actionAtMs - 1)
     playToOutcome(app, { atMs: actionAtMs })
   }
   if (handover.lesson) {

@@ -30,7 +30,7 @@ function seek(writer: SessionWriter, cursor: Cursor): void {
   writer.lookAhead.update()
 }
 
-/** Stops waiting for a link's record, and puts the cursor on the last record that is simulated. */
+/** Gives up simulating towards the position in an opened link, and moves the cursor to the newest record instead. */
 function stopReplaying(writer: SessionWriter): void {
   const { trace } = currentBranch(writer.session)
   writer.set({ awaitedLinkOrdinal: null })
@@ -59,7 +59,7 @@ function setDraft(writer: SessionWriter, form: string, text: string | null): voi
   writer.set({ drafts: text === null ? others : { ...others, [form]: text } })
 }
 
-/** Adds an action 1 ms after the cursor. At the present of a live cluster, sends it to that cluster instead. */
+/** Adds an action 1 ms after the cursor. If the page follows a live cluster in real time, sends it there instead. */
 function act(writer: SessionWriter, action: Omit<Action, 'atMs'>, name: BranchName): readonly ParseIssue[] {
   const { send } = liveStore.getState()
   if (send && isAtPresent(writer.session)) {

@@ -1,22 +1,24 @@
 /**
- * Markers are the user's bookmarks in a run. Each has the index of a trace record (`ordinal`, -1 for the start) and its
- * virtual ms (`at`). If an edit has changed the earlier records, a marker is found by its time.
+ * Markers are the user's bookmarks in a simulated run. A marker stores the index of a record in the run's trace
+ * (`ordinal`, -1 for the start) and its virtual time in ms (`at`). The stored ordinal also serves as the marker's id.
+ *
+ * Editing the scenario renumbers the records, but leaves the markers as they are. A marker set on record 37 at 12 s is
+ * stale if record 37 now has another time. It is then shown on the last record up to 12 s.
  */
 import type { TraceStore } from '#model/trace/store.ts'
 import { currentBranch, type Branch, type Cursor, type Marker, type Session } from './session.ts'
 
-/** More markers would not fit a link. */
+/** More markers would not fit into a shared link. */
 export const MAX_MARKERS = 50
 export const MAX_MARKER_NAME = 60
 
-/** The marker's moment in a run: its record, or the last record at its time if the run has a different past. */
+/** Where a marker is shown: on its stored record or, if the marker is stale, on the last record up to its time. */
 export function cursorOfMarker(trace: TraceStore, { ordinal, at }: Marker): Cursor {
   const isRecordUnchanged = ordinal < 0 || trace.at[ordinal] === at
   return isRecordUnchanged ? { ordinal, at } : { ordinal: trace.count === 0 ? -1 : trace.ordinalAt(at), at }
 }
 
-/** Ascending by moment. */
-function sorted(markers: readonly Marker[]): readonly Marker[] {
+function sortedByTime(markers: readonly Marker[]): readonly Marker[] {
   return markers.toSorted((a, b) => a.at - b.at || a.ordinal - b.ordinal)
 }
 
@@ -36,9 +38,10 @@ export function withMarker({ markers, trace }: Branch, cursor: Cursor, name = ''
   const { ordinal } = cursor
   const isMarked = markers.some((marker) => cursorOfMarker(trace, marker).ordinal === ordinal)
   if (isMarked || markers.length >= MAX_MARKERS) return markers
-  // Ordinals must be unique. After an edit, an old marker may still have this ordinal, so we update that marker.
+  // A stale marker that is shown elsewhere may still store this ordinal. It gets the ordinal at which it is shown, so
+  // that it does not share its id with the new marker.
   const others = markers.map((old) => (old.ordinal === ordinal ? { ...old, ...cursorOfMarker(trace, old) } : old))
-  return sorted([...others, { ordinal, at: Math.floor(cursor.at), name: name.slice(0, MAX_MARKER_NAME) }])
+  return sortedByTime([...others, { ordinal, at: Math.floor(cursor.at), name: name.slice(0, MAX_MARKER_NAME) }])
 }
 
 export function withMarkerRenamed(markers: readonly Marker[], ordinal: number, name: string): readonly Marker[] {
@@ -61,7 +64,7 @@ export function adjacentMarker(session: Session, direction: 1 | -1): Marker | nu
 /** Merges two lists with one marker for each record; names of the second list win. */
 export function mergeMarkers(markers: readonly Marker[], added: readonly Marker[]): readonly Marker[] {
   const others = markers.filter(({ ordinal }) => added.every((marker) => marker.ordinal !== ordinal))
-  return sorted([...others, ...added]).slice(0, MAX_MARKERS)
+  return sortedByTime([...others, ...added]).slice(0, MAX_MARKERS)
 }
 
 /** Longest text of markers in a link. Source: `model/link/keys.ts`. */
@@ -84,5 +87,5 @@ export function parseMarkers(text: string | undefined): readonly Marker[] {
     const [match, ordinal, at, name = ''] = /^(-1|\d{1,9})@(\d{1,12}):(.*)$/.exec(part) ?? []
     return match ? [{ ordinal: Number(ordinal), at: Number(at), name: name.slice(0, MAX_MARKER_NAME) }] : []
   })
-  return sorted(found).slice(0, MAX_MARKERS)
+  return sortedByTime(found).slice(0, MAX_MARKERS)
 }

@@ -11,7 +11,7 @@ const MAX_OLDER_NOTICES = 3
 export const START_CURSOR: Cursor = { ordinal: -1, at: 0 }
 
 interface Reuse {
-  /** Id of a branch that begins alike, from whose checkpoints the worker may resume. */
+  /** Id of a branch whose run has the same beginning, so that the worker can resume from its checkpoints. */
   readonly resumeFrom?: string
   /** Number of records that the page already has, and that the worker need not send. */
   readonly validRecords?: number
@@ -55,7 +55,7 @@ export class SessionWriter {
     return this.lastEpoch
   }
 
-  /** Has the worker simulate the branch's document. */
+  /** Asks the worker to simulate the branch's scenario. `lookAhead` then tells it how far. */
   sendToWorker(branch: Branch, { resumeFrom, validRecords = 0 }: Reuse = {}): void {
     this.client().open(branch.id, branch.epoch, printScenario(branch.document), resumeFrom ?? null, validRecords)
     this.lookAhead.update()

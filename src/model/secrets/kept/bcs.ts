@@ -22,7 +22,7 @@ import {
 } from '../rules.ts'
 import { rulesFromSchema } from './shapes.ts'
 
-/** A label's value is kept only if a placement constraint refers to it, as `"key:value"` in its JSON text. */
+/** Keeps a label's value only if `constraints`, the JSON text of the placement constraints, contains `"key:value"`. */
 const label: RuleSelector = (value, { key, constraints }) =>
   constraints.includes(JSON.stringify(`${key}:${String(value)}`)) ? KEEP : redactAs('label')
 const LABELS = { '*': label }

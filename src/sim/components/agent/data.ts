@@ -9,7 +9,7 @@ import type { AgentSpec } from '#model/scenario/types.ts'
 import type { Api } from '../../kernel/definition.ts'
 import { resourceText } from '../resourceText.ts'
 
-/** A launch between its message and the end of the checks: one task or a group. */
+/** A task or task group that the agent has received, but is still checking and has not yet given to an executor. */
 export interface Launch {
   readonly tasks: readonly TaskInfo[]
   readonly group: TaskGroupInfo | null
@@ -47,7 +47,7 @@ export class ExecutorEntry {
   /** The address from which the executor registered, which equals `driver`; null until then. */
   pid: string | null = null
   everSentTask = false
-  /** Whether the executor has sent a status update of a task. Stored, because `everSentTask` is lost in a restart. */
+  /** Whether the executor has sent a status update. Unlike `everSentTask`, this survives a restart of the agent. */
   hasSentUpdate = false
   readonly queued = new Map<string, TaskInfo>()
   readonly queuedGroups: TaskGroupInfo[] = []

@@ -1,6 +1,8 @@
 /**
- * Restores an agent that was registered before the scenario began. Its executors and tasks run from the start, and it
- * detects the current master as after a failover. Source: slave.cpp, detected.
+ * Sets up an agent on which tasks already run when the scenario begins, for example after the import of a real cluster.
+ * No launch is simulated. Instead, this file builds what the launches would have left behind: the agent's data, its
+ * checkpoints on disk, and the running containers. The agent then detects the master as after a failover. Source:
+ * slave.cpp, detected.
  */
 import { must, assert } from '#base/assert.ts'
 import { EPOCH_MS } from '#base/units.ts'
@@ -11,7 +13,7 @@ import type { ProcessPlan } from '../../kernel/definition.ts'
 import { initialFrameworkInfo } from '../initialFrameworks.ts'
 import type { TaskProcessInput } from '../executor/task.ts'
 import { resourceText } from '../resourceText.ts'
-import { type AgentApi, type ExecutorEntry, type FrameworkEntry, executorsOf } from './data.ts'
+import { type AgentApi, agentId, type ExecutorEntry, type FrameworkEntry, executorsOf } from './data.ts'
 import { containerPlan, executorForCommand } from './containers.ts'
 import { agentDisk, checkpointExecutor, checkpointTask } from './disk.ts'
 import { addExecutor, getOrAddFramework } from './launch.ts'
@@ -61,18 +63,20 @@ function ensureExecutor(api: AgentApi, executor: RunningExecutor): ExecutorEntry
     api: executor.type === 'DEFAULT' ? 'v1' : 'v0',
     allocationInfo: { role: roleOf(api.scenario, executor) },
   }
-  return framework.executors.get(executor.id) ?? addRegistered(api, framework, info, /* isForCommandTask */ false)
+  return (
+    framework.executors.get(executor.id) ?? addRegisteredExecutor(api, framework, info, /* isForCommandTask */ false)
+  )
 }
 
-/** Adds an executor that is registered and has received tasks. */
-function addRegistered(
+/** Adds an executor as if it had registered and received tasks. `startExecutor` handles those that still start. */
+function addRegisteredExecutor(
   api: AgentApi,
   framework: FrameworkEntry,
   info: ExecutorInfo,
   isForCommandTask: boolean,
 ): ExecutorEntry {
   const executor = addExecutor(api, framework, info, isForCommandTask)
-  executor.pid = executor.driver
+  executor.pid = executor.driver // A registration stores the address of the executor's driver as the pid.
   executor.everSentTask = true
   executor.hasSentUpdate = true
   checkpointExecutor(api, executor)
@@ -91,7 +95,7 @@ function restoreTask(api: AgentApi, task: RunningTask): void {
   }
   const executor =
     task.executor === null
-      ? addRegistered(api, framework, executorForCommand(api, info, framework.id), /* isForCommandTask */ true)
+      ? addRegisteredExecutor(api, framework, executorForCommand(api, info, framework.id), /* isForCommandTask */ true)
       : (framework.executors.get(task.executor) ?? ensureExecutor(api, stubExecutor(task)))
   checkpointTask(api, executor, info)
   if (task.image !== null) api.data.images.set(task.image, 0) // Already pulled at time 0.
@@ -121,44 +125,52 @@ function isContainerStarting({ state, executor }: RunningTask): boolean {
 
 /** Starts the agent's state machine for an executor and, if its tasks run, the process of its container. */
 function startExecutor(api: AgentApi, executor: ExecutorEntry): void {
+  // The machine's input has random durations for the steps of a launch. Null skips the image pull and the URI fetch.
   const input = { ...drawLaunchTimes(api, executor), pullMs: null, fetchMs: null }
-  if (executor.queued.size > 0) {
-    executor.pid = null // Its container is still starting, so this executor has yet to register.
+  const isStillStarting = executor.queued.size > 0
+  if (isStillStarting) {
+    executor.pid = null // The executor will register once its image is pulled.
     api.spawn('agent/executor', executor.machine, { ...input, pullMs: STILL_PULLING_MS })
     return
   }
   const hasEnded = executor.isForCommandTask && executor.launched.size === 0
-  api.spawn('agent/executor', executor.machine, input, hasEnded ? 'terminated' : 'running')
+  const initialState = hasEnded ? 'terminated' : 'running'
+  api.spawn('agent/executor', executor.machine, input, initialState)
   if (hasEnded) return
   agentDisk(api).containers[executor.key] = true
   api.startProcess(runningContainerPlan(api, executor))
   api.link(executor.driver)
 }
 
-/** Process of a running container: driver, executor and tasks, each in its state while tasks run. */
+/**
+ * Describes a running container to the simulator. A `ProcessPlan` lists state machines (`members`) that start together.
+ * This takes the plan for a new container, which has a driver and an executor, adds a member for each task, and sets
+ * the `state` in which each member would be after the launch.
+ */
 function runningContainerPlan(api: AgentApi, executor: ExecutorEntry): ProcessPlan {
   const running = [...executor.launched.values()].map(({ taskId, name, slaveId, resources }) => ({
     info: { name, taskId, slaveId, resources },
-    // Id of the component that simulates the task's process. Another framework may have a task with the same id.
+    // The id of the task's member. It gets a suffix if a task of another framework already has that id.
     process: api.isUp(`task:${taskId}`) ? `task:${taskId}~${executor.key}` : `task:${taskId}`,
   }))
   const plan = containerPlan(api, executor)
-  const [driver, executorMember] = plan.members.map((member) => ({
+  // The driver and the executor never received a launch message, so they learn of their tasks from `input.running`.
+  const [driverMember, executorMember] = plan.members.map((member) => ({
     ...member,
     input: { ...(member.input as object), running },
   }))
-  assert(driver && executorMember, 'a container has a driver and an executor')
-  const tasks = running.map(({ info: { taskId }, process }) => {
+  assert(driverMember && executorMember, 'a container has a driver and an executor')
+  const taskMembers = running.map(({ info: { taskId }, process }) => {
     const input: TaskProcessInput = { taskId, parent: executorMember.id }
     return { kind: 'task', id: process, input, state: 'running' }
   })
   const driverState = executor.info.api === 'v1' ? 'subscribed' : 'connected'
-  // A generated executor is `running` its only task; a default or custom executor is `serving` any number of tasks.
+  // A command executor is `running` its only task; a default or custom executor is `serving` any number of tasks.
   const executorState = executor.isForCommandTask ? 'running' : 'serving'
-  const agentAddress = api.data.spec.id
   const members = [
-    { ...driver, state: driverState, links: [agentAddress] },
+    { ...driverMember, state: driverState, links: [agentId(api)] },
     { ...executorMember, state: executorState },
+    ...taskMembers,
   ]
-  return { ...plan, members: [...members, ...tasks] }
+  return { ...plan, members }
 }

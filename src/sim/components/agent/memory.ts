@@ -1,6 +1,15 @@
 /**
- * Containers that exceed their memory limit. Source: slave/containerizer/mesos/isolators/cgroups/subsystems/memory.cpp,
- * oomWaited; slave.cpp, sendExecutorTerminatedStatusUpdate.
+ * Simulates tasks that run out of memory, either because the scenario makes their memory grow (`watchMemory`) or
+ * because the user injects that fault (`exceedMemory`). What ends depends on the container:
+ * - In a Docker container, the kernel kills the task's process, and the executor receives its exit status.
+ * - A nested container with a cgroup of its own is destroyed alone.
+ * - Otherwise the agent destroys the executor's container with all its tasks.
+ *
+ * Events go to one of two state machines: `task:ID` simulates the task's process, and `executor.machine` is the agent's
+ * view of the executor and its container.
+ *
+ * Source: slave/containerizer/mesos/isolators/cgroups/subsystems/memory.cpp, oomWaited; slave.cpp,
+ * sendExecutorTerminatedStatusUpdate.
  */
 import { refuse } from '#model/errors/refusal.ts'
 import type { TaskInfo } from '#model/messages/objects.ts'
@@ -11,8 +20,9 @@ import { hasOwnCgroup, KILLED_STATUS, memoryKillMs, memoryLimitationAt, memoryMb
 import { type AgentApi, agentId, type ExecutorEntry, currentExecutor, type Termination } from './data.ts'
 import { findExecutor } from './lookUp.ts'
 
-/** The termination of a container that is out of memory. Its limit is summed in thousandths to avoid float errors. */
+/** The status for tasks whose executor's container is out of memory. Its limit covers the executor and the tasks. */
 export function memoryLimitation({ info, launched }: ExecutorEntry): Termination {
+  // The sum is taken in thousandths of an MB to avoid floating-point errors.
   const parts = [info, ...launched.values()].map(({ resources }) => Math.round(memoryMb(resources) * 1000))
   return memoryLimitationAt(parts.reduce((sum, part) => sum + part) / 1000)
 }
@@ -26,17 +36,18 @@ function sharedMb({ info, launched, queued }: ExecutorEntry, { taskId }: TaskInf
 }
 
 /**
- * Starts the timer at which a growing task exceeds the limit of its executor's container. In a Docker container or a
- * cgroup of its own, only the task's process ends (`../executor/supervise.ts`).
+ * If the task's memory grows, starts a timer for the moment at which it exceeds the limit of the executor's container.
+ * Docker tasks and tasks with their own cgroup are watched by `../executor/supervise.ts` instead.
  */
 export function watchMemory(api: AgentApi, executor: ExecutorEntry, task: TaskInfo): void {
   if (executor.info.container?.type === 'DOCKER' || hasOwnCgroup(task.container)) return
-  const ms = memoryKillMs(api, agentId(api), task, sharedMb(executor, task))
+  const delayMs = memoryKillMs(api, agentId(api), task, sharedMb(executor, task))
   const timer = `memoryGrowth ${task.taskId}`
-  if (ms !== null && api.timerDueAt(timer) === null)
-    api.startTimer(timer, ms, { type: 'memoryGrowth', taskId: task.taskId })
+  if (delayMs !== null && api.timerDueAt(timer) === null)
+    api.startTimer(timer, delayMs, { type: 'memoryGrowth', taskId: task.taskId })
 }
 
+/** Handles the timer of `watchMemory` in the executor's machine (`api.id`), unless the task has ended meanwhile. */
 export function memoryGrown(api: AgentApi, { taskId }: SimEvent): void {
   if (currentExecutor(api).launched.has(taskId as string)) api.sendEvent(api.id, { type: 'memoryLimit' })
 }
@@ -44,24 +55,22 @@ export function memoryGrown(api: AgentApi, { taskId }: SimEvent): void {
 /** Executor of a task, from the data of the task's agent; undefined if that agent is down. */
 const executorOfTask = (api: ActionApi, task: string) => findExecutor(api, ({ launched }) => launched.has(task))
 
-/**
- * Mesos destroys the container that has the cgroup: a nested one, or the executor's with all its tasks. In a Docker
- * container the kernel kills the task, and its executor receives the exit status.
- */
+/** The user's action that makes a task run out of memory now. `whyNot` returns null if the action is possible. */
 export const exceedMemory: ActionDefinition<ActionOf<'exceedMemory'>> = {
   whyNot: (api, { task }) => {
     if (api.stateOf(`task:${task}`) !== 'running') return refuse('taskNotRunning', { task })
-    const owner = executorOfTask(api, task)
-    return owner && api.stateOf(owner.machine) === 'running' ? null : refuse('containerNotWatched', { task })
+    const executor = executorOfTask(api, task)
+    return executor && api.stateOf(executor.machine) === 'running' ? null : refuse('containerNotWatched', { task })
   },
   perform: (api, { task }) => {
-    const owner = executorOfTask(api, task)
-    if (!owner) return
-    // Only the executor keeps the TaskInfo of a launched task.
-    const executorData = api.dataOf(owner.component) as ExecutorData | null // -- the parent of a `task:` process
+    const executor = executorOfTask(api, task)
+    if (!executor) return
+    // The agent does not keep the TaskInfo of a launched task, so it is read from the simulated executor's own data.
+    const executorData = api.dataOf(executor.component) as ExecutorData | null
     const taskContainer = executorData?.tasks.get(task)?.info.container
-    if (owner.info.container?.type === 'DOCKER') api.sendEvent(`task:${task}`, { type: 'end', exitCode: KILLED_STATUS })
+    if (executor.info.container?.type === 'DOCKER')
+      api.sendEvent(`task:${task}`, { type: 'end', exitCode: KILLED_STATUS })
     else if (hasOwnCgroup(taskContainer)) api.sendEvent(`task:${task}`, { type: 'memoryLimit' })
-    else api.sendEvent(owner.machine, { type: 'memoryLimit' })
+    else api.sendEvent(executor.machine, { type: 'memoryLimit' })
   },
 }

@@ -2,7 +2,7 @@
  * Routes task status updates through an agent and its status-update manager (the component `updates:AGENT`):
  * 1. `statusUpdate` applies an update to the task and passes it to the manager.
  * 2. `onUpdateStored`: the manager has stored the update, so the agent acknowledges it to the executor.
- * 3. `forwardToMaster`: the manager has the update sent, repeatedly until the scheduler acknowledges it.
+ * 3. `forwardToMaster`: the manager keeps asking the agent to send the update until the scheduler acknowledges it.
  * 4. `onSchedulerAck` passes that acknowledgement to the manager, which confirms it (`onSchedulerAckStored`).
  * Source: slave.cpp.
  */
@@ -15,6 +15,7 @@ import {
   type AgentApi,
   agentId,
   type ExecutorEntry,
+  executorOf,
   executorsOf,
   executorWithTask,
   type FrameworkEntry,
@@ -147,17 +148,14 @@ export function executorCallUpdate(api: AgentApi, event: Received<'agent', 'UPDA
   const { frameworkId, executorId } = event.body
   const status = devolve<TaskStatus>(event.body.status)
   const from = event.from ?? ''
-  const executor = api.data.frameworks.get(frameworkId)?.executors.get(executorId)
+  const executor = executorOf(api.data, frameworkId, executorId)
   if (!executor || status.uuid === undefined || status.state === 'TASK_STAGING') return api.send(from, '400', {})
   if (executor.pid === null) return api.send(from, '403', {})
   api.send(from, '202', {})
   statusUpdate(api, updateFromStatus(api, executor, status), from)
 }
 
-/**
- * Completes the update of a call, which contains only the status. Source: slave/http.cpp, executor; protobuf_utils.cpp,
- * createStatusUpdate.
- */
+/** Wraps the status of a v1 UPDATE call. Source: slave/http.cpp, executor; protobuf_utils.cpp, createStatusUpdate. */
 export function updateFromStatus(api: AgentApi, executor: ExecutorEntry, status: TaskStatus): StatusUpdate {
   const { frameworkId, executorId } = executor
   const { timestamp, uuid } = status
@@ -174,9 +172,9 @@ export function forwardToMaster(api: AgentApi, event: Received<'agent', 'forward
   const { update } = event.body
   const framework = api.data.frameworks.get(update.frameworkId)
   const executor = framework && executorWithTask(framework, update.status.taskId)
-  const latest = executor ? markForwarded(executor, update.status) : null
+  const latestState = executor ? markForwarded(executor, update.status) : null
   api.send(MASTER, 'StatusUpdateMessage', {
-    update: latest === null ? update : { ...update, latestState: latest },
+    update: latestState === null ? update : { ...update, latestState },
     pid: agentId(api),
   })
 }

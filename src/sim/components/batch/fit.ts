@@ -15,10 +15,7 @@ import type { TaskSpec } from '#model/scenario/types.ts'
 import { toResources } from '../resourceText.ts'
 import { batchSize, type Batch } from './data.ts'
 
-/**
- * Resources of a task group's default executor: the minimum that validation requires. Source:
- * docs/reference/mesos.md#task-group-checks.
- */
+/** The minimum resources of a task group's default executor. Source: docs/reference/mesos.md#task-group-checks. */
 const GROUP_EXECUTOR = { cpus: 0.1, gpus: 0, mem: 32, disk: 10, ports: 0 }
 
 export interface Launch {

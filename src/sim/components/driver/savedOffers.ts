@@ -37,7 +37,8 @@ export function forgetOffer(saved: SavedOffers, id: string): void {
   if (index < 0) return
   saved.entries[index] = null
   saved.size -= 1
-  if (saved.size > 0 && 2 * saved.size + COMPACTION_SLACK > saved.entries.length) return
+  const answered = saved.entries.length - saved.size
+  if (saved.size > 0 && answered < saved.size + COMPACTION_SLACK) return
   saved.entries = saved.entries.filter((offer) => offer !== null)
   saved.lastFound = 0
 }

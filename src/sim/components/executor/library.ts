@@ -48,7 +48,7 @@ export const libraryMachine = common.execDriverSetup<typeof EFFECTS>().createMac
         ACKNOWLEDGED: { actions: 'callAcknowledged' },
         MESSAGE: { actions: 'callMessage' },
         HEARTBEAT: {},
-        202: {},
+        202: {}, // The agent's HTTP response to an accepted call.
         heartbeat: { actions: 'sendHeartbeat' },
         exited: [
           { guard: and(['isLinkToAgent', 'isCheckpointing']), target: 'disconnected' },

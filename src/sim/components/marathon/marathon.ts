@@ -1,7 +1,10 @@
 /**
- * Assembles the simulated Marathon from its state machines and their effects, the functions that the machines' actions
- * name. Each instance, launcher, deployment, kill and check has a child machine, and all share one `MarathonData`.
- * After an event's effects, `settle` does their follow-up work once: scale checks, revives, and writes to the trace.
+ * Assembles the simulated Marathon from state machines and their effects. An effect is the function that runs when a
+ * machine names it as an action; `on(messages, handler)` makes an effect that handles these messages.
+ *
+ * The main machine is the leading Marathon. Each instance, launcher, deployment, kill and check has a child machine,
+ * and all machines share one `MarathonData`. Most effects are wrapped in `followedBySettle`, so that their follow-up
+ * work (scale checks, reviving offers, recording the apps' state) is done once, by `settle`, after the event.
  */
 import { must } from '#base/assert.ts'
 import type { Definition, Effects } from '../../kernel/definition.ts'
@@ -79,17 +82,20 @@ function scheduleMissing(api: MarathonApi, spec: RunSpec): void {
 /** Exits after the loss of the master. The supervisor starts a new process, which reads the store from the disk. */
 function exitForRestart(api: MarathonApi): void {
   const { spec } = api.data
-  // The scenario's timer for the teardown ends with this process, so `stopIfDue` needs a note on the disk.
-  api.disk['isStopDue'] = (api.timerDueAt('stopAt') ?? Infinity) < api.now + spec.restartDelayMs
+  // A scenario may tear the framework down at `stopAtMs`. If Marathon is down at that time, the timer `stopAt` cannot
+  // fire. A flag on the disk survives the restart, and tells `catchUpOnTeardown` to do the teardown late.
+  const teardownAt = api.timerDueAt('stopAt')
+  const restartAt = api.now + spec.restartDelayMs
+  api.disk['hasMissedTeardown'] = teardownAt !== null && teardownAt < restartAt
   api.restartProcess(must(frameworkProcess(spec, api.id), 'Marathon has a process'), spec.restartDelayMs)
 }
 
 /** Tears the framework down if its `stopAtMs` passed while it waited for its restart. */
-function stopIfDue(api: MarathonApi): void {
-  if (api.disk['isStopDue'] === true) scheduleStop(api, api.now)
+function catchUpOnTeardown(api: MarathonApi): void {
+  if (api.disk['hasMissedTeardown'] === true) scheduleStop(api, api.now)
 }
 
-/** `on(names, handler)` declares which messages an effect handles. This variant also types a callback's body. */
+/** The same function as `on`, typed for the callbacks of the scheduler driver. */
 const onDriverCallback = receiver<MarathonApi, 'scheduler'>()
 
 const LEADER_EFFECTS = {
@@ -97,11 +103,11 @@ const LEADER_EFFECTS = {
   registered: onDriverCallback('registered', (api, { body: { frameworkId, masterInfo } }) => {
     api.data.store.frameworkId = frameworkId
     publish(api, 'scheduler_registered_event', { frameworkId, master: masterInfo.hostname })
-    stopIfDue(api)
+    catchUpOnTeardown(api)
   }),
   reregistered: onDriverCallback('reregistered', (api, { body }) => {
     publish(api, 'scheduler_reregistered_event', { master: body.masterInfo.hostname })
-    stopIfDue(api)
+    catchUpOnTeardown(api)
   }),
   disconnected: (api) => {
     publish(api, 'scheduler_disconnected_event', {})
@@ -125,22 +131,25 @@ const EFFECTS_WITHOUT_SETTLE = { settle, exitForRestart, ...EXIT_EFFECTS }
 export type EffectName = keyof typeof LEADER_EFFECTS | keyof typeof EFFECTS_WITHOUT_SETTLE | 'resourceOffers'
 
 /**
- * Defines Marathon. Its code for pods is downloaded only when a scenario needs it: Marathon is first defined with null,
- * and `../parts/pods.ts` replaces that definition. Until then, `podCode()` throws.
+ * Defines Marathon with or without support for pods. To keep the page's first download small, the default definition
+ * has none (`podCode` is null). For a scenario with pods, `../parts/pods.ts` is loaded and calls this function again.
+ * Handlers call `requirePodCode` only when they meet a pod.
  */
-export function marathonWith(code: PodCode | null): Definition {
-  const podCode = () => must(code, 'the code for pods is loaded')
+export function marathonWith(podCode: PodCode | null): Definition {
+  const requirePodCode = () => must(podCode, 'the code for pods is loaded')
   const effectsNeedingPodCode = {
-    resourceOffers: onDriverCallback('resourceOffers', (api, { body }) => resourceOffers(api, body.offers, podCode)),
-    ...requestEffects(podCode),
+    resourceOffers: onDriverCallback('resourceOffers', (api, { body }) =>
+      resourceOffers(api, body.offers, requirePodCode),
+    ),
+    ...requestEffects(requirePodCode),
   }
   return defineComponent<MarathonApi>({
     kind: 'marathon',
     machine: marathonMachine,
     data: (input, scenario) => {
       const spec = frameworkSpec('marathon', input, scenario)
-      const { store } = input as MarathonInput // -- written by frameworkProcess
-      return new MarathonData(spec, store ?? initialMarathonStore(spec, scenario, podCode))
+      const { store } = input as MarathonInput // Set if this Marathon takes over from an earlier leader.
+      return new MarathonData(spec, store ?? initialMarathonStore(spec, scenario, requirePodCode))
     },
     effects: { ...followedBySettle({ ...LEADER_EFFECTS, ...effectsNeedingPodCode }), ...EFFECTS_WITHOUT_SETTLE },
   })
@@ -154,7 +163,7 @@ function childMachine(kind: string, machine: Definition['machine'], effects: Eff
 }
 
 export const MARATHON_DEFINITIONS: readonly Definition[] = [
-  marathonWith(/* code for pods */ null),
+  marathonWith(/* podCode */ null),
   childMachine('instance', instanceMachine, INSTANCE_EFFECTS),
   childMachine('launcher', launcherMachine, LAUNCHER_EFFECTS),
   childMachine('deployment', deploymentMachine, DEPLOYMENT_EFFECTS),

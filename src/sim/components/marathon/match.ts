@@ -26,7 +26,7 @@ export type MatchResult =
   | { readonly fits: true; readonly taken: Resources; readonly hostPorts: readonly (number | null)[] }
   | { readonly fits: false; readonly reasons: readonly NoMatch[] }
 
-/** Takes scalars and disks from resources that suffice, from several roles together in the offer's order. */
+/** Picks scalars and disks from an offer that is known to fit. One amount may be taken from several roles. */
 function takeScalars({ scalars, disks }: Demand, accepted: Resources): readonly Resource[] {
   const taken: Resource[] = []
   for (const name of SCALARS) {

@@ -1,4 +1,8 @@
-/** Builds the fields of an app's recorded snapshot (`AppPoint`) that tell why its waiting instances match no offer. */
+/**
+ * Collects the details with which the UI explains why an app's waiting instances match no offer. They become fields of
+ * an `AppPoint`, the snapshot of an app that is recorded during a run. They are read from the app's launcher
+ * (Marathon's TaskLauncherActor), which knows the versions that wait to be launched and the offers that did not fit.
+ */
 import { normalisedApp } from '#model/marathon/write.ts'
 import { podJson } from '#model/marathon/writePod.ts'
 import { type AppPoint, MAX_OFFERS_SHOWN } from '#model/trace/series.ts'
@@ -26,29 +30,34 @@ export function offerStatistics(
 }
 
 /**
- * What offers are matched with. `placedOn`: the agents of the instances that count for constraints. `outdated`: the
- * definition of the waiting instances, if none of them has the app's current configuration.
+ * Returns what the UI needs, besides the app's definition, to understand how offers are matched:
+ * - `placedOn`: the agent of each instance that constraints such as UNIQUE take into account.
+ * - `outdated`: the older definition that offers are matched against, if only instances of older configurations wait.
  */
 export function placementsAndOutdatedSpec(data: MarathonData, app: string): Pick<AppPoint, 'outdated' | 'placedOn'> {
-  const specs = [...(data.launchers.get(app)?.versions.values() ?? [])].map(({ spec }) => spec)
-  const current = specs.find(({ configVersion }) => configVersion === data.store.apps.get(app)?.configVersion)
-  const spec = current ?? specs[0]
+  const waitingSpecs = [...(data.launchers.get(app)?.versions.values() ?? [])].map(({ spec }) => spec)
+  const current = waitingSpecs.find(({ configVersion }) => configVersion === data.store.apps.get(app)?.configVersion)
+  const spec = current ?? waitingSpecs[0]
   if (!spec) return {}
   const placedOn = instancesForConstraints(data, spec).flatMap(({ task }) => task?.placement.agent ?? [])
   return { ...(placedOn.length > 0 && { placedOn }), ...(!current && { outdated: { document: documentOf(spec) } }) }
 }
 
 /**
- * The agents that failed GROUP_BY since an instance last changed. Marathon's last release, which the scenario selects
- * with `asImplemented`, takes the target count for GROUP_BY from a placed instance, where it may be outdated. The app's
- * definition then does not tell which agents are refused.
+ * Maps each agent whose last offer failed a GROUP_BY constraint to the text of that constraint.
+ *
+ * This is needed only if the scenario reproduces Marathon's bugs (`asImplemented`). GROUP_BY then reads the app's
+ * instance count from an instance that is already placed: after scaling from 2 to 6, it may still plan for 2. So the UI
+ * cannot compute the refused agents from the app's definition.
  */
 export function agentsFailingGroupBy(data: MarathonData, app: string): Pick<AppPoint, 'excluded'> {
   if (!data.spec.asImplemented) return {}
-  const changedAt = instancesOf(data, app).reduce((last, { since }) => Math.max(last, since), 0)
-  const unmet = [...(data.launchers.get(app)?.lastUnusedOffers.values() ?? [])].flatMap(({ agent, at, reasons }) => {
-    const needed = reasons.find(({ reason }) => reason === 'UnfulfilledConstraint')?.needed
-    return at >= changedAt && needed?.includes('GROUP_BY') ? [[agent, needed] as const] : []
+  // Offers from before the last change of an instance were matched against other placements, so they are ignored.
+  const lastChangeAt = instancesOf(data, app).reduce((last, instance) => Math.max(last, instance.since), 0)
+  const unusedOffers = [...(data.launchers.get(app)?.lastUnusedOffers.values() ?? [])]
+  const refusals = unusedOffers.flatMap(({ agent, at, reasons }) => {
+    const constraintText = reasons.find(({ reason }) => reason === 'UnfulfilledConstraint')?.needed
+    return at >= lastChangeAt && constraintText?.includes('GROUP_BY') ? [[agent, constraintText] as const] : []
   })
-  return unmet.length === 0 ? {} : { excluded: Object.fromEntries(unmet) }
+  return refusals.length === 0 ? {} : { excluded: Object.fromEntries(refusals) }
 }

@@ -1,7 +1,9 @@
 /**
- * Activates, deactivates and drains agents. The effects are actions of the master's per-agent state machine
- * (`machines/agent.ts`), whose agent `currentAgent` returns. An operator's request is first written to the registry;
- * `applyWrittenOperation` then adds the agent to `deactivated` or `draining` and tells that machine.
+ * Activates, deactivates and drains agents. An operator's request takes three steps:
+ * 1. The master writes the request to the registry.
+ * 2. `applyWrittenOperation` updates `data.deactivated` and `data.draining`, and sends an event to the state machine
+ *   that the master runs for this agent (`machines/agent.ts`).
+ * 3. That machine runs the effects below. In them, `currentAgent` is the agent that the machine belongs to.
  */
 import { NANOS_PER_MS } from '#base/units.ts'
 import type { Effects } from '../../kernel/definition.ts'
@@ -14,7 +16,6 @@ import { currentAgent, currentAgentKey } from './agents.ts'
 export const DRAIN_EFFECTS = {
   activate: (api) => {
     const agent = currentAgent(api)
-    api.data.deactivated.delete(agent.id)
     callAllocator(api, 'activateSlave', { agent: agent.name })
     api.data.changedAgents.add(agent.id)
   },
@@ -35,7 +36,8 @@ export const DRAIN_EFFECTS = {
     const drain = { ...request, state: 'DRAINED' as const }
     api.data.draining.set(agent.id, drain)
     if (drain.markGone) return // The machine's next action writes the agent as gone instead.
-    // A write with a `key` bypasses `applyWrittenOperation`, which would start the drain again.
+    // With `key`, the finished write is reported to this agent's machine. Without it, the write would be taken for a
+    // new request of an operator (step 2), and the drain would start again.
     writeRegistry(api, { kind: 'drain', key: currentAgentKey(api), slaveId: agent.id, drain })
   },
 } satisfies Effects<MasterApi>

@@ -6,7 +6,7 @@ import type { SimEvent } from '../../kernel/definition.ts'
 import type { MasterApi, FrameworkRecord, AgentRecord } from './data.ts'
 import type { AgentContext } from './machines/agent.ts'
 
-/** Key of a task: task ids are unique only within a framework. */
+/** Key for maps of tasks, whose ids are unique only within a framework. It is not the key of the task's machine. */
 export function taskKey(frameworkId: string, taskId: string): string {
   return `${frameworkId}/${taskId}`
 }

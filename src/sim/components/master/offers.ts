@@ -1,8 +1,15 @@
 /**
- * Creates offers from the allocator's grants, and ends them. Each offer has a state machine (`machines/offer.ts`) and a
- * time series in the trace (the run's recording), which is 1 while the offer is outstanding. A run may make millions of
- * offers, so this file avoids allocations and uses `api.bulk`, which identifies machines and series by a prefix and a
- * number. Source: master.cpp, offer, decline, rescindOffer, discardOffer, offerTimeout.
+ * Creates offers from the resources that the allocator grants, and ends them. The life of an offer:
+ * 1. `offerCallback` creates the master's record of the offer, and starts its state machine (`machines/offer.ts`).
+ * 2. `endOffer` or the offer's timeout sends that machine an event, such as `decline`.
+ * 3. The machine runs one of `OFFER_EFFECTS`, which calls `removeOffer`.
+ *
+ * For the UI, each offer has a time series in the trace (the run's recording): 1 while it is outstanding, then 0.
+ *
+ * A run may make millions of offers. So this file avoids temporary objects, and uses `api.bulk`, which identifies a
+ * machine or a series by a prefix and a number instead of hashing its name.
+ *
+ * Source: master.cpp, offer, decline, rescindOffer, discardOffer, offerTimeout.
  */
 import { addToWindow, nextNumber, removeFromWindow } from '#base/window.ts'
 import type { MessageBodies } from '#model/messages/bodies.ts'
@@ -17,12 +24,12 @@ import { callAllocator } from './calls.ts'
 import { unavailabilityOf } from './schedule.ts'
 import { sendOffers } from './frameworkMessages.ts'
 import { removeOfferFromAgent, findOffer, addOfferToAgent } from './offerIndex.ts'
-import { thenRecordAgentUsage } from './series.ts'
+import { recordChangedAgents } from './series.ts'
 
 /** Sends the allocator's grants for one framework in one message, with one offer for each role and agent. */
 export function offerCallback(api: MasterApi, event: Received<'master', 'offerCallback'>): void {
   const { data } = api
-  data.callbacksHandled += 1
+  data.callbacksHandled += 1 // Tells `invariants.ts` whether the master has caught up with the allocator.
   const { frameworkId, offers } = event.body
   const framework = data.frameworks.get(frameworkId)
   const activeFramework = framework && isActive(api, framework) ? framework : null
@@ -40,12 +47,16 @@ export function offerCallback(api: MasterApi, event: Received<'master', 'offerCa
   if (activeFramework && offersToSend.length > 0) sendOffers(api, activeFramework, offersToSend)
 }
 
-/** `agentsByName.get(name)` with a fast path: a callback mostly has the same agent at an `index` as the last one. */
+/**
+ * Finds the agent of the grant at `index` in a callback. Successive callbacks mostly list the same agents in the same
+ * order, so the agent that had this index last time is tried before the slower look-up by name.
+ */
 function findOfferedAgent({ data }: MasterApi, index: number, name: string): AgentRecord | undefined {
   const cached = data.lastOfferedAgents[index]
   if (cached?.registered && cached.name === name) return cached
   const agent = data.agentsByName.get(name)
-  if (agent && index <= data.lastOfferedAgents.length) data.lastOfferedAgents[index] = agent // Leaves no holes.
+  const keepsArrayDense = index <= data.lastOfferedAgents.length
+  if (agent && keepsArrayDense) data.lastOfferedAgents[index] = agent
   return agent
 }
 
@@ -73,7 +84,7 @@ function makeOffer(
   return messageOf(api, record, allocationInfo)
 }
 
-/** The id of an offer's series in the trace. It exists already if an earlier master made an offer with this number. */
+/** Interns the name of an offer's series, such as `offer/O7`. A master before a failover may have interned it. */
 function seriesIdOf({ bulk }: MasterApi, { number, key }: OfferRecord): number {
   return bulk.findNameId('offer/O', number) ?? bulk.addName('offer/O', number, offerSeries(key))
 }
@@ -128,20 +139,28 @@ export function endOffer(api: MasterApi, offer: OfferRecord, type: EndEvent, fil
   if (offer.machine) api.bulk.step(offer.machine, { type, filters, offer })
 }
 
-/** Builds the action that ends an offer. The event of `endOffer` has the `offer`; that of the timeout only its `id`. */
+/** Builds the machine's action for an event that `endOffer` sends. */
 function endEffect(end: OfferEnd): Effect<MasterApi> {
-  return (api, event) => {
-    const offer = (event['offer'] as OfferRecord | undefined) ?? findOffer(api.data, event['id'] as string)
-    if (offer) removeOffer(api, offer, end, event['filters'] as Filters | undefined)
-  }
+  return (api, event) => removeOffer(api, event['offer'] as OfferRecord, end, event['filters'] as Filters | undefined)
 }
 
-/** For an accepted offer, the handler of ACCEPT releases the rest and records the end, once it knows what was used. */
-function removeOffer(api: MasterApi, offer: OfferRecord, end: OfferEnd, filters: Filters | undefined): void {
+/** The machine's action for the timer of `armOfferTimeout`. */
+function endAtTimeout(api: MasterApi, event: SimEvent): void {
+  const offer = findOffer(api.data, event['id'] as string)
+  if (offer) removeOffer(api, offer, 'rescinded')
+  recordChangedAgents(api)
+}
+
+/**
+ * Removes an offer from the master's data. For an accepted offer, releasing resources and recording the end are left to
+ * the handler of ACCEPT, because only that handler knows which resources were used.
+ */
+function removeOffer(api: MasterApi, offer: OfferRecord, end: OfferEnd, filters?: Filters): void {
   const { data } = api
   const { framework, agent, machine } = offer
   if (end !== 'accepted') recoverResources(api, offer, filters)
-  if (end === 'rescinded' && data.frameworks.has(framework.id) && framework.pid !== '')
+  const hasScheduler = framework.pid !== '' // After a master failover, the pid is empty until the scheduler subscribes.
+  if (end === 'rescinded' && hasScheduler && data.frameworks.has(framework.id))
     api.send(framework.pid, framework.v1 ? 'RESCIND' : 'RescindResourceOfferMessage', { offerId: offer.id })
   removeFromWindow(data.offers, offer.number)
   framework.offerCount -= 1
@@ -157,9 +176,10 @@ export const OFFER_EFFECTS = {
   endDeclined: endEffect('declined'),
   endDiscarded: endEffect('discarded'),
   endRescinded: endEffect('rescinded'),
-  endAtTimeout: thenRecordAgentUsage(endEffect('rescinded')),
+  endAtTimeout,
 }
 
+/** Handles a scheduler's DECLINE call. */
 export function DECLINE(api: MasterApi, _caller: FrameworkRecord, body: MessageBodies['DECLINE']): void {
   const { offerIds, filters } = body
   for (const id of offerIds) {

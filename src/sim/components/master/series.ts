@@ -36,10 +36,7 @@ export function recordRemovedAgent(api: MasterApi, agent: AgentRecord): void {
   api.recordPoint(agentSeries(agent.name), 0, body)
 }
 
-/**
- * Writes a change of a task's record: a point of its series and, if state or reason are new, a `task` record.
- * Statuses that the master only sends to a scheduler are not recorded.
- */
+/** Adds a point to the task's series. If its state or reason has changed, also logs that in the run's trace. */
 export function recordTaskChange(api: MasterApi, task: TaskRecord, live: boolean): void {
   const framework = frameworkName(api, task.frameworkId)
   const agent = api.data.agentNames.get(task.slaveId) ?? task.slaveId

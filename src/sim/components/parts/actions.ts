@@ -1,8 +1,11 @@
 /**
- * The scenario actions (faults, operator requests…) that are loaded on demand. The always loaded ones are in `CORE` and
- * `kernel/networkActions.ts`. Where an action differs by the kind of framework or task, its variant is chosen here.
+ * The table of the scenario actions (faults, operator requests…) whose code is loaded on demand. An action has two
+ * functions: `whyNot` returns the reason why it is impossible now, or null, and `perform` carries it out.
+ *
+ * Some actions have a variant for each kind of framework, which is chosen here. BCS is Tencent's framework, whose tasks
+ * are run by a daemon on each host. `onTaskNamed` lets the user give an app's id in place of a task's id.
  */
-import '#model/errors/reporting.ts'
+import '#model/errors/reporting.ts' // Loading this module installs the English error texts in the built page.
 import type { NetworkAction } from '#model/actions/descriptions.ts'
 import type { ActionName, ActionOf } from '#model/scenario/types.ts'
 import type { ActionApi, ActionDefinition, ActionTable } from '../../kernel/definition.ts'
@@ -17,7 +20,13 @@ import { MARATHON_CALLS, onTaskNamed } from '../marathon/actions.ts'
 import { MASTER_ACTIONS } from '../master/actions.ts'
 import { SCHEDULER_ACTIONS } from '../schedulerActions.ts'
 
-/** An action whose definition is chosen when it is performed. */
+type SchedulerCalls = ActionTable<'killTask' | 'suppress' | 'revive' | 'reconcile'>
+type TaskActions = ActionTable<'finishTask' | 'failTask' | 'exceedMemory' | 'setHealth'>
+
+/** Network and `CORE` actions are always loaded. `call`, a raw call of the scheduler API, is in `external.ts`. */
+type DefinedElsewhere = NetworkAction | keyof typeof CORE.actions | 'call'
+
+/** An action that delegates to the variant that `choose` returns. */
 function dispatchedAction<A extends ActionName>(
   choose: (api: ActionApi, action: ActionOf<A>) => ActionDefinition<ActionOf<A>>,
 ): ActionDefinition<ActionOf<A>> {
@@ -28,18 +37,18 @@ function dispatchedAction<A extends ActionName>(
 }
 
 /** Calls of a scheduler, by the kind of its framework. */
-function callsOf({ scenario }: ActionApi, framework: string): typeof BCS_CALLS {
+function callsOf({ scenario }: ActionApi, framework: string): SchedulerCalls {
   const kind = scenario.frameworks.find(({ id }) => id === framework)?.kind
   if (kind === 'marathon') return MARATHON_CALLS
   return kind === 'bcs' ? BCS_CALLS : PLAIN_SCHEDULER_CALLS
 }
 
-/** A task is BCS's if a BCS process (a state machine) exists for it. */
-function taskActionsOf(api: ActionApi, task: string): typeof BCS_TASK_ACTIONS {
-  return api.hasMachine(processId(task)) ? BCS_TASK_ACTIONS : MESOS_TASK_ACTIONS
+function taskActionsOf(api: ActionApi, task: string): TaskActions {
+  const isBcsTask = api.hasMachine(processId(task))
+  return isBcsTask ? BCS_TASK_ACTIONS : MESOS_TASK_ACTIONS
 }
 
-export const actions: ActionTable<Exclude<ActionName, NetworkAction | keyof typeof CORE.actions | 'call'>> = {
+export const actions: ActionTable<Exclude<ActionName, DefinedElsewhere>> = {
   ...MASTER_ACTIONS,
   ...AGENT_ACTIONS,
   ...LAUNCH_ACTIONS,

@@ -38,7 +38,7 @@ export interface DaemonData {
   /** Whether to behave like the code of BCS where it differs from the design. */
   readonly asImplemented: boolean
   readonly processes: Map<string, ProcessEntry>
-  /** Processes that need a package file; the first one holds the lock. */
+  /** For each package file, the ids of the processes that need it. The first of them holds the file's lock. */
   readonly locks: Map<string, string[]>
   /** Time until the first periodic check of the processes; null: random. */
   readonly checkPhaseMs: number | null

@@ -1,5 +1,5 @@
 /**
- * Assembles BCS' process-executor from its state machines and their effects. It has the host's daemon run the processes
+ * Assembles the process-executor of BCS, Tencent's framework. The executor asks a daemon on its host to run processes
  * (`loops.ts`), and reports their states to Mesos. Source: docs/reference/bcs.md#task-states, #executor-states.
  */
 import { secondsAt } from '#base/units.ts'

@@ -27,14 +27,14 @@ type HttpEvent = MessageEvent<string, HttpRequest>
 /** Age at which a taskgroup's count of reschedules is reset to 0. */
 const RESCHEDULE_RESET_MS = 1_800_000
 const SILENCE_CHECK_MS = 1_200_000
-/** Time without updates (4 × 180 s) after which the next check marks a taskgroup as lost. */
+/** Time without updates after which the next check marks a taskgroup as lost. */
 const SILENCE_MS = 720_000
 
 /** `POST /processes` with a user's document. The response to an invalid document lists all its errors. */
 export function submitProcess(api: BcsApi, event: HttpEvent): void {
   const parsed = parseProcess(event.body.body)
   if (!parsed.ok) return respond(api, event, '400', { message: 'the document is refused', details: parsed.error })
-  const { name, instance } = parsed.value
+  const { name, instance: instanceCount } = parsed.value
   if (api.data.store.apps.has(name)) return respond(api, event, '409', { message: `${name} is there already` })
   respond(api, event, '201', { name })
   const newApp: App = {
@@ -49,7 +49,7 @@ export function submitProcess(api: BcsApi, event: HttpEvent): void {
   openTransaction(api, {
     kind: 'launch',
     app: name,
-    indexesToLaunch: Array.from({ length: instance }, (_, index) => index),
+    indexesToLaunch: Array.from({ length: instanceCount }, (_, index) => index),
   })
   api.spawn('bcs/app', appMachineId(api, name), { id: name })
   recordUnusableAgents(api, newApp)
@@ -127,8 +127,8 @@ export function storeGroupStatus(api: BcsApi): void {
 }
 
 /**
- * Reschedules a taskgroup if its restart policy is one of `policies`. The code of BCS (`asImplemented`) only logs the
- * delay and does not wait. Source: docs/reference/bcs.md#reschedule.
+ * Reschedules a taskgroup if its restart policy is one of `policies`. The real BCS logs the policy's delay but does not
+ * wait; a scenario reproduces that with `asImplemented`. Source: docs/reference/bcs.md#reschedule.
  */
 export function reschedule(api: BcsApi, policies: readonly string[]): void {
   const group = ownGroup(api)

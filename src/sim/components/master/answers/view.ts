@@ -23,7 +23,7 @@ function nameLookup(entries: () => readonly (readonly [id: string, name: string 
   return (id) => (names ??= new Map(entries())).get(id) ?? id
 }
 
-/** Host and port of a process in its pid: the server's IP address in a live cluster, else the name of the host. */
+/** The `host:port` part of a libprocess pid. In a live cluster, the host is the IP address of the HTTP server. */
 export function addressOf({ served }: MasterView, hostname: string, port: number): string {
   return hostAndPort(served?.ip ?? hostname, port)
 }

@@ -22,7 +22,7 @@ const FAIL_OVER = [...UPDATE_INFO, 'notifyOldScheduler', 'storeAddress', 'discar
 const RESUBSCRIBE = [...UPDATE_INFO, 'rescindOffers', 'storeAddress'] as const
 const REGISTERED = ['answerRegistered', 'updateOnAgents'] as const
 const REREGISTERED = ['answerReregistered', 'updateOnAgents'] as const
-/** A scheduler subscribes for a framework that has none. */
+/** The transition for a scheduler that subscribes while no other scheduler of the framework is connected. */
 const CONNECT = { target: 'connected', actions: [...UPDATE_INFO, 'storeAddress', 'activate', ...REGISTERED] } as const
 const REMOVE = { target: 'completed', actions: 'removeFramework' } as const
 

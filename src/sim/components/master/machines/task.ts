@@ -52,7 +52,7 @@ export const taskMachine = setupMachine<typeof TASK_EFFECTS, TaskInput>().create
       states: { staging: {}, starting: {}, running: {}, killing: {} },
       on: { ...LIVE, ...TERMINAL, ...AGENT_UNREACHABLE },
     },
-    // The master also sends itself `acknowledged` for a task that it ends, without waiting for the scheduler.
+    // Here `acknowledged` can come from the master itself, when it ends the task without waiting for the scheduler.
     unreachable: {
       initial: 'unreachable',
       states: { unreachable: {}, lost: {} },
