@@ -70,7 +70,7 @@ function hashOfWording(text: string, offset: number): number {
   let hashedLength = 0
   let wordStart = offset
   while (wordStart < text.length && hashedLength < WORDING_LENGTH) {
-    // Each word is hashed on trial, and the result is dropped if the word turns out to be variable.
+    // A variable word, such as an id or a path, differs between lines of the same wording, so its hash is dropped.
     let wordEnd = skipQuoted(text, wordStart)
     let isVariable = wordEnd > wordStart // It begins with a quoted part.
     let hashWithWord = hash

@@ -30,7 +30,7 @@ export interface Container extends Omit<RawContainer, 'docker'> {
 /** A partial document: a null member keeps the app's current value. */
 export type AppUpdate = Readonly<Read<typeof app.updateDocument>>
 
-/** The document with the defaults of its JSON types, before any rule is applied. */
+/** An app as submitted, with defaults for omitted fields, before normalization and validation. */
 export type RawApp = ReturnType<typeof app.withDefaults>
 
 /** The app as Marathon stores it. Source: AppDefinition.scala. */

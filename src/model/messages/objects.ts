@@ -105,6 +105,7 @@ export interface TaskInfo {
   readonly healthCheck?: HealthCheckInfo
   /** Grace period in nanoseconds. */
   readonly killPolicy?: { readonly gracePeriod: number }
+  /** In nanoseconds. */
   readonly maxCompletionTime?: number
   /** Memory limit in MB, if it is higher than the task's `mem`. */
   readonly limits?: { readonly mem: number | 'Infinity' }

@@ -20,7 +20,7 @@ import { checkWithinEntries } from './within.ts'
 export const MAX_ISSUES = 1000
 
 /** A document without errors, and its parsed form. */
-export interface ReadScenario {
+export interface ScenarioWithDocument {
   readonly document: ScenarioDocument
   readonly scenario: Scenario
 }
@@ -35,7 +35,7 @@ export function parseScenario(input: unknown): Result<Scenario, readonly ParseIs
 }
 
 /** Like `parseScenario`, but also returns the document, for callers that edit it. */
-export function readScenario(input: unknown): Result<ReadScenario, readonly ParseIssue[]> {
+export function readScenario(input: unknown): Result<ScenarioWithDocument, readonly ParseIssue[]> {
   const value = parseJson(input)
   if (!value.ok) return err([issueAt('/', value.error)])
   const given = value.value

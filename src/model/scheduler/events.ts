@@ -43,8 +43,7 @@ function offerJson(offer: Evolved<Offer>): object {
 }
 
 export function unavailabilityJson({ start, duration }: Unavailability): object {
-  const end = duration === undefined ? {} : { duration: { nanoseconds: duration } }
-  return { start: { nanoseconds: start }, ...end }
+  return { start: { nanoseconds: start }, ...(duration !== undefined && { duration: { nanoseconds: duration } }) }
 }
 
 function inverseOfferJson(offer: Evolved<InverseOffer>): object {

@@ -1,8 +1,13 @@
 /**
- * The master's calls to the allocator about agents. An agent is a row in parallel arrays. Resources are split into
- * `plain` (unreserved, non-revocable scalars: `width` numbers per row, one column per resource name) and `rest` (a list
- * of all others, such as ports). A "run" is an allocation cycle, a client is a framework in one role, and a holding is
- * what one client has on one agent. Source: hierarchical.cpp, addSlave, removeSlave, updateSlave.
+ * The master's calls to the allocator about agents. Source: hierarchical.cpp, addSlave, removeSlave, updateSlave.
+ *
+ * For speed, an agent is an index (`row`) into the parallel arrays of `state.agents`, which `tables.ts` describes. Its
+ * resources are split in two. `cpus:4;mem:512;ports:[80-90]` is stored as:
+ *
+ *     plain   [4000, 512000]   unreserved, non-revocable scalars in thousandths; `state.width` numbers for each agent
+ *     rest    ports:[80-90]    a list of all other resources
+ *
+ * A holding is what one client (a framework in one role) has been offered or uses on one agent.
  */
 import { assert } from '#base/assert.ts'
 import { growColumns } from '#base/collections.ts'
@@ -31,6 +36,9 @@ import {
 } from './state.ts'
 import { type AgentCapability, type AgentDomain, AGENT_CAPABILITIES } from './tables.ts'
 
+/** An agent's holdings are a linked list that starts at `firstHolding`. This value means that the list is empty. */
+const NO_HOLDING = -1
+
 export interface AgentUse {
   readonly framework: string
   readonly role: string
@@ -52,7 +60,10 @@ export interface AgentSpec {
 
 export type AgentUpdate = Partial<Omit<AgentSpec, 'agent' | 'used'>>
 
-/** Adds an active agent and queues a run for it. Returns true if a run must be dispatched now. */
+/**
+ * Adds an active agent and queues it for the next allocation cycle. Returns true if the caller must schedule that
+ * cycle, and false if one is scheduled already or the allocator is paused.
+ */
 export function addAgent(state: AllocatorState, spec: AgentSpec): boolean {
   const { agents } = state
   assert(!agents.index.has(spec.agent), `the agent ${spec.agent} must not be added twice`)
@@ -65,6 +76,7 @@ export function addAgent(state: AllocatorState, spec: AgentSpec): boolean {
   const { hostname = spec.agent, attributes = {}, domain = null, capabilities = AGENT_CAPABILITIES } = spec
   setInfo(state, row, { hostname, attributes, domain, capabilities })
   setTotal(state, row, spec.resources)
+  changeClusterTotals(state, row, 1)
   for (const use of spec.used ?? []) holdReportedUse(state, row, use)
   refreshFree(state, row)
   resumeIfRecovered(state)
@@ -78,29 +90,26 @@ function appendRow(state: AllocatorState): number {
     const capacity = Math.max(16, 2 * agents.rowCount)
     growColumns(agents, ['active', 'candidate', 'gpu', 'remote', 'multiRole', 'hierarchicalRole'], capacity)
     growColumns(agents, ['totalPlain', 'usedPlain', 'freePlain'], capacity * width)
-    growColumns(
-      agents,
-      ['firstHolding', 'filterBlockStart', 'filterCount', 'filterCapacity', 'rank', 'nextLookedUp'],
-      capacity,
-    )
+    growColumns(agents, ['filterBlockStart', 'filterCount', 'filterCapacity'], capacity)
+    growColumns(agents, ['firstHolding', 'rank', 'nextLookedUp'], capacity)
   }
   agents.rowCount += 1
   return agents.rowCount - 1
 }
 
-/** Makes a new or reused row that of an active agent without holdings and offer filters (-1: none). */
+/** Makes a new or reused row that of an active agent without holdings and offer filters. */
 function resetAgentRow(state: AllocatorState, row: number): void {
   const { agents } = state
   agents.active[row] = 1
-  agents.candidate[row] = 0 // Not queued for a run.
+  agents.candidate[row] = 0 // Not queued for an allocation cycle.
   agents.usedPlain.fill(0, row * state.width, (row + 1) * state.width)
   agents.usedRest[row] = NO_RESOURCES
-  agents.firstHolding[row] = -1
+  agents.firstHolding[row] = NO_HOLDING
   agents.filterCount[row] = 0
   agents.filterCapacity[row] = 0
 }
 
-/** Adds (1) or subtracts (-1) an agent's scalars in the cluster's totals, and its reservations in the roles'. */
+/** Adds (1) or subtracts (-1) an agent's scalars in the cluster's totals, and in the sums of reservations. */
 function changeClusterTotals(state: AllocatorState, row: number, factor: 1 | -1): void {
   const { agents, totals } = state
   const total = splitResources(state, agents.total[row] as Resources)
@@ -127,7 +136,6 @@ function setTotal(state: AllocatorState, row: number, total: Resources): void {
   agents.totalPlain.set(plain, row * state.width)
   agents.totalRest[row] = rest
   agents.gpu[row] = Number(total.some((entry) => entry.name === 'gpus' && entry.milli > 0))
-  changeClusterTotals(state, row, 1)
 }
 
 function setInfo(state: AllocatorState, row: number, spec: Omit<AgentUpdate, 'resources'>): void {
@@ -146,7 +154,8 @@ function setInfo(state: AllocatorState, row: number, spec: Omit<AgentUpdate, 're
 function holdReportedUse(state: AllocatorState, row: number, use: AgentUse): void {
   const framework = ensureFramework(state, use.framework)
   const client = ensureClientRow(state, framework, ensureRoleRow(state, use.role))
-  // After a failover, an agent may report a framework that has not subscribed yet. That use counts in no share.
+  // After a failover, an agent may report a framework that has not been added again yet. Its resources are then
+  // taken on the agent, but not charged to any DRF share.
   const charging = framework.isAdded ? CHARGED : UNCHARGED
   holdLaunched(state, row, client, splitResources(state, use.resources), charging)
 }
@@ -158,11 +167,11 @@ function resumeIfRecovered(state: AllocatorState): void {
   state.paused = false
 }
 
-/** Removes an agent with all resources held on it and all filters on it. Queues nothing. */
+/** Removes an agent with all resources held on it and all filters on it. */
 export function removeAgent(state: AllocatorState, agentId: string): void {
   const { agents } = state
   const row = requireAgentRow(state, agentId)
-  while ((agents.firstHolding[row] as number) >= 0) releaseHolding(state, row, agents.firstHolding[row] as number)
+  while (agents.firstHolding[row] !== NO_HOLDING) releaseHolding(state, row, agents.firstHolding[row] as number)
   dropAgentFilters(state, row)
   changeClusterTotals(state, row, -1)
   agents.index.delete(agentId)
@@ -187,7 +196,7 @@ function isInfoChanged({ agents }: AllocatorState, row: number, update: AgentUpd
 
 /**
  * Replaces the given properties. The total may fall below the held resources; new attributes drop all filters on the
- * agent. If anything changed, a run is queued for the agent. Returns true if a run must be dispatched now.
+ * agent. If anything changed, the agent is queued for the next allocation cycle. Returns the same as `addAgent`.
  */
 export function updateAgent(state: AllocatorState, agentId: string, update: AgentUpdate): boolean {
   const { agents } = state
@@ -197,7 +206,8 @@ export function updateAgent(state: AllocatorState, agentId: string, update: Agen
   if (hasNewAttributes) dropAgentFilters(state, row)
   setInfo(state, row, update)
   const hasNewTotal = update.resources !== undefined && replaceTotal(state, row, update.resources)
-  return (hasNewInfo || hasNewAttributes || hasNewTotal) && queueAgent(state, row, 'updateSlave')
+  if (!hasNewInfo && !hasNewAttributes && !hasNewTotal) return false
+  return queueAgent(state, row, 'updateSlave')
 }
 
 /** Returns whether the total has changed. */
@@ -206,18 +216,19 @@ function replaceTotal(state: AllocatorState, row: number, total: Resources): boo
   ensureColumnsFor(state, total)
   changeClusterTotals(state, row, -1)
   setTotal(state, row, total)
+  changeClusterTotals(state, row, 1)
   refreshFree(state, row)
   return true
 }
 
-/** Sets whether an agent is offered. Totals, shares and filters of an inactive agent stay. Queues nothing. */
+/** Sets whether an agent is offered. Totals, shares and filters of an inactive agent stay. */
 export function setAgentActive(state: AllocatorState, agentId: string, active: boolean): void {
   state.agents.active[requireAgentRow(state, agentId)] = Number(active)
 }
 
 /**
- * A framework's RESERVE or UNRESERVE: replaces a part of the resources that it holds, and of the agent's total, with
- * `to`. Amounts and counts do not change. Queues nothing. Source: hierarchical.cpp, updateAllocation.
+ * A framework's RESERVE or UNRESERVE: converts `from` to `to`, such as `cpus:1` to `cpus(web):1`, both in its holding
+ * and in the agent's total. Source: hierarchical.cpp, updateAllocation.
  */
 export function updateAllocation(
   state: AllocatorState,

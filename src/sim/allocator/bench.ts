@@ -43,10 +43,10 @@ export function giveBackAll(state: AllocatorState, plan: AllocationPlan): void {
 
 /** Sets the filters that declining every offer would leave: each framework filters each whole agent. */
 export function declineEverything({ state, agents, frameworks }: BenchCluster): void {
-  const rows = agents.map((agent) => requireAgentRow(state, agent))
+  const agentRows = agents.map((agent) => requireAgentRow(state, agent))
   for (const framework of frameworks) {
     const client = findClientRow(state, framework, '*')
-    for (const agent of rows) setFilter(state, agent, client, TOTAL, LONGEST_REFUSE_MS)
+    for (const agent of agentRows) setFilter(state, agent, client, TOTAL, LONGEST_REFUSE_MS)
   }
 }
 

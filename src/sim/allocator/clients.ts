@@ -1,6 +1,10 @@
 /**
- * A client is a framework in one role, identified by its row in `state.clients`. This file keeps the DRF sorters and
- * the quota sums up to date for it. `state.roleSorter` orders the roles, and each role has a sorter for its frameworks.
+ * Keeps the DRF sorters and the quota sums up to date with what each client holds. A client is a framework in one role.
+ * It is identified by its row (index) in the parallel arrays of `state.clients`, which refer to roles and frameworks by
+ * their rows too.
+ *
+ * As in Mesos, there are two levels of sorters: `state.roleSorter` orders the roles, and each role has a sorter for its
+ * frameworks. `addClient` and `removeClient` are a sorter's operations on either level.
  */
 import { must } from '#base/assert.ts'
 import { allScalars } from './amounts.ts'
@@ -50,21 +54,24 @@ export function untrackIfUnused(state: AllocatorState, client: number): void {
 export function updateSorterActivation(state: AllocatorState, client: number): void {
   if (!state.clients.tracked[client]) return
   const framework = clientFramework(state, client)
-  const role = state.clients.role[client] as number
+  const roleRow = state.clients.role[client] as number
   const sorter = sorterOfRole(clientRole(state, client))
-  const served = framework.active && framework.roles.has(role) && !framework.suppressed.has(role)
-  if (served) activate(sorter, framework.id)
+  const wantsOffers = framework.active && framework.roles.has(roleRow) && !framework.suppressed.has(roleRow)
+  if (wantsOffers) activate(sorter, framework.id)
   else deactivate(sorter, framework.id)
 }
 
-/** Adds resources of a client to the sorters and to the used quota of its top-level role. */
+/**
+ * Counts resources towards a client's DRF share and its role's quota. `indexHint` is the framework's likely position in
+ * the role's sorter. It only saves a search, and may be wrong.
+ */
 export function charge(state: AllocatorState, client: number, amounts: Amounts, indexHint: number): void {
   trackInSorters(state, client)
   const role = clientRole(state, client)
   const sums = allScalars(state, amounts)
   addAllocation(state.roleSorter, role.name, sums)
   addAllocation(sorterOfRole(role), clientFramework(state, client).id, sums, indexHint)
-  countQuota(state, role, amounts, 1)
+  changeQuotaSums(state, role, amounts, 1)
 }
 
 export function uncharge(state: AllocatorState, client: number, amounts: Amounts): void {
@@ -72,27 +79,31 @@ export function uncharge(state: AllocatorState, client: number, amounts: Amounts
   const sums = allScalars(state, amounts)
   subtractAllocation(sorterOfRole(role), clientFramework(state, client).id, sums)
   subtractAllocation(state.roleSorter, role.name, sums)
-  countQuota(state, role, amounts, -1)
+  changeQuotaSums(state, role, amounts, -1)
 }
 
-/** Replaces a part of the charged resources, without counting as a further allocation. */
+/** Like `uncharge` and then `charge`, but does not raise the number of allocations, by which DRF breaks ties. */
 export function replaceCharge(state: AllocatorState, client: number, from: Amounts, to: Amounts): void {
   const role = clientRole(state, client)
   const fromSums = allScalars(state, from)
   const toSums = allScalars(state, to)
   replaceAllocation(sorterOfRole(role), clientFramework(state, client).id, fromSums, toSums)
   replaceAllocation(state.roleSorter, role.name, fromSums, toSums)
-  countQuota(state, role, from, -1)
-  countQuota(state, role, to, 1)
+  changeQuotaSums(state, role, from, -1)
+  changeQuotaSums(state, role, to, 1)
 }
 
-/** Adds (1) or subtracts (-1) unreserved (`plain`) scalars in the role's used quota, and reserved ones in their sum. */
-function countQuota(state: AllocatorState, role: RoleState, { plain, rest }: Amounts, factor: 1 | -1): void {
+/**
+ * Adds (1) or subtracts (-1) scalars in the two sums that quota needs. Unreserved (`plain`) scalars are summed for each
+ * top-level role, and reserved ones for the whole cluster. A sum has one column per resource name, in thousandths.
+ */
+function changeQuotaSums(state: AllocatorState, role: RoleState, { plain, rest }: Amounts, factor: 1 | -1): void {
   const { plainHeld } = roleAt(state, role.topLevelRow)
-  for (let col = 0; col < plain.length; col += 1)
-    plainHeld[col] = (plainHeld[col] ?? 0) + factor * (plain[col] as number)
+  for (let column = 0; column < plain.length; column += 1)
+    plainHeld[column] = (plainHeld[column] ?? 0) + factor * (plain[column] as number)
   for (const entry of rest) {
-    if (entry.ranges !== null || entry.role === '*') continue
+    const isReservedScalar = entry.ranges === null && entry.role !== '*'
+    if (!isReservedScalar) continue
     const column = must(state.columns.get(entry.name), 'a scalar that is held has a column')
     state.reservedHeld[column] = (state.reservedHeld[column] ?? 0) + factor * entry.milli
   }

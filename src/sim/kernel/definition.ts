@@ -1,11 +1,11 @@
 /**
- * The interface between kernel and components. A component is an XState machine, which decides, and a table of effects,
- * which carry out the decision on the component's data (ADR 0002). The kernel imports no component: `ClusterDefinition`
- * lists them.
+ * The interface between the kernel of the discrete-event simulator and its components, such as the master or an agent.
+ * A component is an XState machine plus its effects: the functions that implement the machine's named actions
+ * (ADR 0002). The kernel imports no component; it gets them in a `ClusterDefinition`.
  *
- *     host > process > components (the process's "members") > child machines (the component is their "owner")
- *
- * "Machine" means a component or a child machine. Only components have data and exchange messages.
+ * A host runs processes, and the components in a process are its "members". A component may own child machines, as the
+ * master has one for each offer. "Machine" means either kind, but only components have data and exchange messages.
+ * The trace is the recording of a simulation: a list of records, and time series.
  */
 import type { ActionRefusal } from '#model/errors/refusal.ts'
 import type { RngState } from '#base/rng.ts'
@@ -69,17 +69,17 @@ export interface ProcessPlan {
 }
 
 export interface TimerOptions {
-  /** Marks a background timer, such as that of a heartbeat. A run with only such timers left halts as quiet. */
+  /** For endless timers, such as a heartbeat's. The simulation ends when only background timers are left. */
   readonly isBackground?: boolean
 }
 
+/** One allocation cycle of the master's allocator. */
 export interface AllocationEntry {
+  /** Serial number of the cycle. */
   readonly run: number
+  /** What caused it, such as `addSlave`. */
   readonly trigger: string
-  /**
-   * Body of the `allocation` record as JSON text. Serialized at once, because a run may grant ten thousand offers; in
-   * pieces, because concatenating a megabyte costs more than writing it.
-   */
+  /** The record's body, as consecutive pieces of one JSON text. It can be a megabyte, so joining them would be slow. */
   readonly json: readonly string[]
 }
 
@@ -88,12 +88,15 @@ export type TaskEntry = Omit<TaskRecord, 'i' | 'at' | 'type' | 'cause'>
 /** Bodies by message name. `SentBy[ROLE]` types the messages of a component; the default accepts every message. */
 export type Bodies = Readonly<Record<string, unknown>>
 
-/** Speeds up a trial, a rerun that tests a fix for one Marathon app: no other app's time series are recorded. */
+/**
+ * To explain why a Marathon app does not run, the scenario is simulated again with possible fixes, such as one more
+ * agent. A focus makes these reruns faster by recording little else than that app.
+ */
 export interface Focus {
   readonly app: string
   /**
-   * Number of serving instances that the trial tries to exceed. Samples omit their large lists of instances and offers
-   * until the app exceeds it or has all its instances. With -1 they never omit them.
+   * How many of the app's instances serve without the fix. Details are recorded only once the fix works, that is, when
+   * more instances serve than this, or all do. It is -1 for a rerun without a fix, which always records details.
    */
   readonly serving: number
 }
@@ -115,7 +118,7 @@ export interface Api<Data, Sent = Bodies> {
   readonly rng: RngState
   /** Persistent storage of the process: survives its end. Plain data. */
   readonly disk: Record<string, unknown>
-  /** Machines and timers without a name, for components that have tens of thousands. */
+  /** Cheaper machines and timers for things as numerous as offers. They are held by reference, not found by id. */
   readonly bulk: BulkApi
 
   /**
@@ -150,7 +153,7 @@ export interface Api<Data, Sent = Bodies> {
 
   /** Subscribes this component to the end of the process of `to`: it receives `exited`. */
   link(to: string): void
-  /** As `link`, for an HTTP scheduler's event stream. Its calls use other connections; `exited` may overtake them. */
+  /** As `link`, but `exited` may arrive before the peer's last messages: an HTTP stream has a connection of its own. */
   linkStream(to: string): void
   unlink(to: string): void
   /** Closes the connection of a component that linked to this one; the component receives `exited`. */
@@ -170,9 +173,9 @@ export interface Api<Data, Sent = Bodies> {
   recordAllocation(entry: AllocationEntry): void
   /** Whether this run records series. If false, skip computing their points. */
   readonly recordsSeries: boolean
-  /** Restriction of the apps' series, or null. */
+  /** Null in a normal run. */
   readonly focus: Focus | null
-  /** Writes a point, one sample of a time series (`#model/trace/series.ts`). */
+  /** Writes a point, one sample of a time series. `series` is its name, or the id that `intern` gave that name. */
   recordPoint(series: string | number, value: number, body?: unknown): void
   /** Writes a point whose body is JSON already. */
   recordJsonPoint(series: string, value: number, json: string): void
@@ -192,15 +195,15 @@ export interface ActionApi extends WorldView {
 }
 
 /** An action of a scenario: whether it is possible, and its effect. */
-export interface ActionDefinition<A = Action, On = ActionApi> {
+export interface ActionDefinition<A = Action, Context = ActionApi> {
   /** Returns why the action is not possible now, or null. Changes nothing. */
-  readonly whyNot: (on: On, action: A) => ActionRefusal | null
+  readonly whyNot: (context: Context, action: A) => ActionRefusal | null
   /** Performs the action. Called only if it is possible. */
-  readonly perform: (on: On, action: A) => void
+  readonly perform: (context: Context, action: A) => void
 }
 
-export type ActionTable<Names extends ActionName, On = ActionApi> = {
-  readonly [N in Names]: ActionDefinition<ActionOf<N>, On>
+export type ActionTable<Names extends ActionName, Context = ActionApi> = {
+  readonly [N in Names]: ActionDefinition<ActionOf<N>, Context>
 }
 
 /** A condition on the whole world, checked after an event. `check` describes the violation, or returns null. */
@@ -221,7 +224,7 @@ export interface WorldView {
 
 export interface ClusterDefinition {
   readonly definitions: ReadonlyMap<string, Definition>
-  /** Catalogue entry of a message by its name and the roles of both ends, or undefined. */
+  /** Looks up a type of message. A `Role` is a kind of component, such as `agent`, and not a Mesos role. */
   readonly entry: (name: string, from: Role, to: Role) => MessageEntry | undefined
   /** Processes of the scenario's start, each with its start time. */
   readonly boot: (scenario: Scenario) => readonly (ProcessPlan & { readonly startAtMs: number })[]

@@ -45,7 +45,7 @@ export function drawArrivalTime(sim: Sim, from: string, to: string, extraMs = 0,
   return at
 }
 
-/** When `to` notices that the stream of `from` is closed. The OS closes it, so within the shortest latency. */
+/** When `to` notices that the OS has closed the HTTP stream of `from`. That takes at most the shortest latency. */
 export function drawStreamCloseTime(sim: Sim, from: string, to: string): number {
   const [shortest] = latencyOf(sim, from, to)
   return sim.world.now + nextInt(pairOf(sim, from, to).rng, 0, shortest)

@@ -2,12 +2,11 @@
  * Opens and closes the lesson editor, and previews its draft in the lesson player. A draft is a lesson being written: a
  * scenario, and parts (pages) that each pause its run at one moment. `panels.editor` is the editor's state:
  *
- *     null -- openDraft --> 'writing' -- previewLesson --> 'preview' -- endLesson --> 'writing'
+ *     null -- openDraft --> 'writing' -- previewLesson --> 'preview' -- the player closes --> 'writing'
  *
- * Opening another lesson or scenario closes the editor. Three stores take part:
- * - `app.store` has the session, with the run on the screen.
- * - `app.panels` has the state above, and the `lesson` that the player shows (null if none).
- * - `lessonEditorStore` has the draft. Its `run` is 'scenario' while edits of the run also change the draft.
+ * The draft is in `lessonEditorStore`. While the editor is open, it watches two other stores:
+ * - `app.store` has the session: the open scenario (`workspace`) and the run on the screen (`currentBranch`).
+ * - `app.panels` has the `lesson` in the player, which `beginLesson` sets and `endLesson` resets to null.
  */
 import { combineCallbacks } from '#base/collections.ts'
 import type { Lesson } from '#model/lesson/document.ts'
@@ -17,41 +16,13 @@ import { beginLesson, endLesson } from '../learning/lessonOpening.ts'
 import { sameDocument } from '../links/opening.ts'
 import { isLive } from '../live/live.ts'
 import { randomWorkspaceId, markImported } from '../session/branches.ts'
+import type { OpenPanels } from '../session/openPanels.ts'
 import { currentBranch, type Session } from '../session/session.ts'
 import { type Draft, listDrafts, loadDraft } from './draftStorage.ts'
 import { openPart, openScenario, showRunInEditor } from './editorRun.ts'
 import { changeLesson, CLOSED_EDITOR, lessonEditorStore, saveOpenDraft } from './editorState.ts'
 import { playableLesson } from './lessonEdits.ts'
 import { storyboardLesson } from './storyboardLesson.ts'
-
-/** What the user does to the run while writing becomes part of the lesson's scenario. */
-function copyScenarioToDraft(app: App, session: Session, before: Session): void {
-  const { draft, run: runMode } = lessonEditorStore(app).getState()
-  if (!draft || session.branches === before.branches) return
-  const isAnotherScenario = session.workspace !== before.workspace
-  // Parts refer to moments of their scenario, so only a draft without parts can move on to another one.
-  if (isAnotherScenario && draft.lesson.parts.length > 0) return closeEditor(app)
-  const { document } = currentBranch(session)
-  if (runMode !== 'scenario' || document === currentBranch(before).document) return
-  const lesson = { ...draft.lesson, scenario: document }
-  // A draft without parts is not worth storing yet, so it changes only in memory.
-  if (lesson.parts.length === 0) return lessonEditorStore(app).setState({ draft: { ...draft, lesson } })
-  // A live cluster changes its document every second. Changes with the same `field` share one undo step.
-  changeLesson(app, () => lesson, isLive(session) ? { field: 'scenario' } : {})
-}
-
-/** Keeps the draft in step with the run. Another lesson closes the editor; the end of a preview returns to it. */
-function subscribeEditor(app: App): () => void {
-  return combineCallbacks(
-    app.store.subscribe((session, before) => copyScenarioToDraft(app, session, before)),
-    app.panels.subscribe(({ lesson, editor }, before) => {
-      if (lesson === before.lesson) return
-      const isPreviewStarting = editor !== 'writing' && before.lesson === null
-      if (lesson === null) resumeWriting(app, before.part) // The preview has ended.
-      else if (!isPreviewStarting) closeEditor(app)
-    }),
-  )
-}
 
 export function closeEditor(app: App): void {
   lessonEditorStore(app).unsubscribe?.()
@@ -68,9 +39,12 @@ export async function openDraft(app: App, draft: Draft, part: number | null): Pr
   const wasEverSaved = draft.edition > 0
   const saving = wasEverSaved ? 'saved' : 'new'
   lessonEditorStore(app).setState({ ...CLOSED_EDITOR, draft, part, saving, run: 'scenario' })
-  compareWith(null)
+  compareWith(null) // Ends a side-by-side comparison of two runs.
   app.panels.setState({ editor: 'writing', dialog: null })
-  lessonEditorStore(app).unsubscribe = subscribeEditor(app)
+  lessonEditorStore(app).unsubscribe = combineCallbacks(
+    app.store.subscribe((session, before) => onSessionChange(app, session, before)),
+    app.panels.subscribe((panels, before) => onPanelsChange(app, panels, before)),
+  )
   if (part !== null) openPart(app, part)
 }
 
@@ -97,9 +71,9 @@ export async function openLessonEditor(app: App): Promise<void> {
   await lessonEditorStore(app).allSaved
   const storage = await app.opener.persistence.entries()
   const session = app.store.getState()
+  // Earlier releases stored a "storyboard" with the run. The first time, we convert it to a draft with the same id.
   const storyboard = storyboardLesson(session, app.opener.storage)
   const hasDraft = async (id: string): Promise<boolean> => (await loadDraft(storage, id).catch(() => null)) !== null
-  // Earlier releases stored lessons as storyboards. One becomes a draft with the same id when it is first opened.
   if (storyboard && !(await hasDraft(storyboard.id))) {
     await openDraft(app, newDraft(app, storyboard.lesson, storyboard.id), null)
     return saveOpenDraft(app)
@@ -113,7 +87,7 @@ export async function openLessonEditor(app: App): Promise<void> {
 /** Edits a copy of the lesson that plays; in a preview, the draft itself. */
 export async function editPlayingLesson(app: App): Promise<void> {
   const { lesson, part, editor } = app.panels.getState()
-  if (editor === 'preview') endLesson(app)
+  if (editor === 'preview') endLesson(app) // Returns to 'writing'.
   else if (lesson) await editLesson(app, lesson, { part })
 }
 
@@ -123,7 +97,7 @@ export async function requestNewPart(app: App): Promise<void> {
   app.panels.setState({ isNewPartRequested: true, dialog: null })
 }
 
-/** Plays the draft from its start in the presentation that has just begun, and returns to the editor after it. */
+/** Previews the draft for as long as presentation mode (full screen) lasts. The caller has turned that mode on. */
 export async function presentDraft(app: App): Promise<void> {
   if (app.panels.getState().editor === null) await openLessonEditor(app)
   const lesson = lessonEditorStore(app).getState().draft?.lesson
@@ -143,7 +117,32 @@ export function previewLesson(app: App, lesson: Lesson, part: number): void {
   beginLesson(app, lesson, { part, keepRun: true })
 }
 
-/** Deferred until all store listeners have run: if another scenario ended the preview, the editor closes instead. */
+/** What the user does to the lesson's run while writing, such as crashing an agent, becomes part of the draft. */
+function onSessionChange(app: App, session: Session, before: Session): void {
+  const { draft, run } = lessonEditorStore(app).getState()
+  if (!draft || session.branches === before.branches) return
+  const hasParts = draft.lesson.parts.length > 0
+  // Parts refer to moments of their scenario, so they would make no sense in another one.
+  if (hasParts && session.workspace !== before.workspace) return closeEditor(app)
+  const { document } = currentBranch(session)
+  const showsLessonRun = run === 'scenario'
+  if (!showsLessonRun || document === currentBranch(before).document) return
+  const lesson = { ...draft.lesson, scenario: document }
+  // A draft without parts is not worth storing yet, so it changes only in memory.
+  if (!hasParts) return lessonEditorStore(app).setState({ draft: { ...draft, lesson } })
+  // A live cluster changes its document every second. Naming a `field` merges these changes into one undo step.
+  changeLesson(app, () => lesson, isLive(session) ? { field: 'scenario' } : {})
+}
+
+/** Returns to writing when the player closes, and closes the editor when the player opens some other lesson. */
+function onPanelsChange(app: App, { lesson, editor }: OpenPanels, before: OpenPanels): void {
+  if (lesson === before.lesson) return
+  if (lesson === null) return resumeWriting(app, before.part)
+  const isOwnPreview = editor === 'preview' && before.lesson === null
+  if (!isOwnPreview) closeEditor(app)
+}
+
+/** The player also closes when another scenario opens. We wait so that `onSessionChange` can close the editor first. */
 function resumeWriting(app: App, part: number): void {
   queueMicrotask(() => {
     if (app.panels.getState().editor !== 'preview') return

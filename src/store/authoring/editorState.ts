@@ -1,4 +1,7 @@
-/** State of the lesson editor: the draft, its open part (page), undo and redo. Every change is stored at once. */
+/**
+ * State of the lesson editor, with undo and redo. A lesson is a scenario and a list of parts (pages), each of which
+ * pauses the simulated run at one event. A draft is a lesson being written. Every change is saved in the browser.
+ */
 import { getOrAdd } from '#base/collections.ts'
 import type { Lesson, Subject } from '#model/lesson/document.ts'
 import { createStore, type StoreApi } from 'zustand/vanilla'
@@ -24,14 +27,14 @@ export interface EditorState {
   /** The text field that was changed last, as `<part> <name>`. Consecutive edits of one field are one undo step. */
   readonly lastEditedField: string | null
   /**
-   * What the run on the screen is:
-   * - `scenario`: the lesson's own run, so changes to it change the lesson.
-   * - `afterTask`: that run with the solutions of earlier exercises.
-   * - `solution`: a run whose changes are recorded as the sample solution of the open part.
-   * - `detached`: none of these, because the editor is switching runs or a preview plays.
+   * Which run is on the screen. This decides what it means if the author changes the run, say by crashing an agent:
+   * - `scenario`: the lesson's own run. The change becomes part of the lesson's scenario.
+   * - `solution`: the author is recording a sample solution for the open part. The change belongs to that solution.
+   * - `afterTask`: the run after the exercises ("tasks") of earlier parts are solved. The lesson's scenario stays.
+   * - `detached`: a preview plays, or the editor is switching runs. The lesson's scenario stays.
    */
   readonly run: 'scenario' | 'afterTask' | 'solution' | 'detached'
-  /** What the next new part will highlight: what the user clicked at a time other than that of the open part. */
+  /** Something that the author has clicked, such as a diagram row. The next part that is added will highlight it. */
   readonly pickedSubject: Subject | null
   /** Whether the run never reaches the event at which the open part should pause. */
   readonly isMomentMissing: boolean
@@ -53,7 +56,7 @@ export const CLOSED_EDITOR: EditorState = {
 interface Editor extends StoreApi<EditorState> {
   /** Resolves when all changes so far are stored. */
   allSaved: Promise<void>
-  /** The result of each draft's last save, by the id that the draft has in the editor. */
+  /** What the last save wrote to storage, by `EditorState.draft.id`. See `withStoredEdition`. */
   readonly stored: Map<string, Draft>
   /** Ends the subscriptions of the draft that was opened last. */
   unsubscribe?: () => void
@@ -67,8 +70,9 @@ export function lessonEditorStore({ store }: Pick<App, 'store'>): Editor {
 }
 
 /**
- * Returns the draft with the id and `edition` of its last save, because saving does not update the open draft. Each
- * save raises the edition, to detect changes by other tabs. A conflict with another tab gives the draft a new id.
+ * Each save raises the `edition` of the stored draft. If storage has another edition than we expect, another tab has
+ * changed the draft, and ours is saved under a new id. The draft in the editor's state keeps the id and edition with
+ * which it was opened, so this function returns a copy with those of the last save.
  */
 export function withStoredEdition(app: App, draft: Draft): Draft {
   const saved = lessonEditorStore(app).stored.get(draft.id)

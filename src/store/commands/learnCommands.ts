@@ -11,8 +11,7 @@ function canEdit({ store, panels }: App): boolean {
   return branchIds.length > 0 && !embed && !panels.getState().presenting
 }
 
-/** Toggles presentation mode, in full screen if the browser supports it. */
-function present({ panels, intents }: App): void {
+function togglePresentation({ panels, intents }: App): void {
   const { presenting } = panels.getState()
   intents.setPlaying(false)
   panels.setState({ presenting: !presenting, dialog: null, menu: null })
@@ -24,14 +23,15 @@ function present({ panels, intents }: App): void {
 
 export const LEARN_COMMANDS: readonly Command[] = defineCommands('page', {
   handout: { run: ({ panels }) => openDialog(panels, 'handout', panels.getState().lesson?.id ?? null) },
-  present: { run: present },
-  // The ids of the next three commands date from the storyboard; users' own keys are stored under them.
+  present: { run: togglePresentation },
+  // The lesson editor has replaced a "storyboard" of "moments", which old saved runs still have as `frames`. The next
+  // three commands keep their old ids, because users' keyboard shortcuts are stored under them.
   presentMoments: {
     when: ({ panels, store }) =>
       panels.getState().editor === 'writing' || Boolean(currentBranch(store.getState())?.frames?.length),
     run: (app) => {
       // Browsers grant full screen only right after a click or a key.
-      present(app)
+      togglePresentation(app)
       void loadEditor().then((it) => it.presentDraft(app))
     },
   },

@@ -1,15 +1,16 @@
 /**
- * The Next button of the open lesson. A lesson is a list of parts, each of which pauses the run at one moment (`stop`).
- * A part may set the user an exercise (`task`, not a Mesos task), which is `open` until it is done. Next does this:
+ * The Next button of the open lesson. A lesson is a list of parts (pages). Each part pauses the simulated run at one
+ * playback position, its "stop". An `ordinal` is the index of a record in the run's trace. A part may set the user an
+ * exercise, which lessons call `task`. Next does this:
  * - normally, it plays the run to the next part;
  * - while the run is playing there, it skips the rest of the way;
- * - at an open exercise, it performs the solution;
- * - during a jump to a part, it waits for the jump first.
+ * - at an unsolved (`open`) exercise, it performs the solution;
+ * - during a jump to a part (`isSeekingPart`), it waits for the jump first.
  */
 import { lessonProgress, TASK_EFFECT_MS } from '#derive/lessons/lessonProgress.ts'
 import type { Lesson } from '#model/lesson/document.ts'
 import type { App } from '../app.ts'
-import { currentBranch, cursorAtRecord } from '../session/session.ts'
+import { currentBranch, type Cursor, cursorAtRecord } from '../session/session.ts'
 import { undoAnswer } from './lessonAnswer.ts'
 import { currentLessonProgress, goToPart } from './lessonPlay.ts'
 import { playTo, simulateUntil } from './lessonSearch.ts'
@@ -17,7 +18,7 @@ import { failedNextCount } from './lessonStores.ts'
 import { performSolution, simulateToPart } from './reachPart.ts'
 import { closePanelsOverSubjects } from './uncover.ts'
 
-/** `handled`: nothing is left to do. `task`: an open exercise blocks the way. `missing`: the run lacks the next part. */
+/** `task`: Next has met an unsolved exercise. `missing`: the run never reaches the next part. Otherwise `handled`. */
 export type NextResult = 'handled' | 'task' | 'missing'
 
 export async function pressNext(app: App): Promise<NextResult> {
@@ -36,7 +37,8 @@ export async function playToNextPart(app: App): Promise<NextResult> {
     const shouldContinue = await waitForJump(app, lesson)
     return shouldContinue ? playToNextPart(app) : 'handled'
   }
-  if (playing && playUntil !== null) {
+  const isPlayingToStop = playing && playUntil !== null
+  if (isPlayingToStop) {
     app.playback.jumpToRecord(playUntil)
     return 'handled'
   }
@@ -63,24 +65,34 @@ async function waitForJump(app: App, lesson: Lesson): Promise<boolean> {
 
 /** Finds where the part after `part` pauses the run, simulating further if necessary, and plays to there. */
 async function playOnFrom(app: App, lesson: Lesson, part: number): Promise<NextResult> {
-  // Pause first, or each change below would make `syncLessonWithPlayback` ask for the next part again.
+  // Pause first: while the run plays, `lessonPace.ts` would react to each change below by calling us again.
   app.intents.setPlaying(false)
   undoAnswer(app) // Returns to the lesson's own run, if the user's answer to a quiz has changed it.
   closePanelsOverSubjects(app, lesson.parts[part + 1]) // Closes panels that hide what the next part points at.
-  const stop = currentLessonProgress(app, lesson).next ?? (await simulateToPart(app, lesson, part + 1))
+  const { next: stopIfSimulated } = currentLessonProgress(app, lesson)
+  const stop = stopIfSimulated ?? (await simulateToPart(app, lesson, part + 1))
   if (stop === 'cancelled') return 'handled'
   if (stop === 'missing') return playToStrayAction(app, lesson)
-  const session = app.store.getState()
-  // Moving the cursor normally turns the page. If it would not (two parts may share a stop), open the part directly.
-  const partAtStop = lessonProgress(lesson, currentBranch(session).trace, { ordinal: stop.ordinal, shown: part }).part
-  if (partAtStop !== part + 1) await goToPart(app, part + 1)
-  // If Next was pressed twice while we simulated, the first press is playing already, and this one skips ahead.
-  else if (session.playing) app.playback.pauseAt(stop)
+  const wasPressedAgain = app.store.getState().playing // We paused above, so another press has started playback.
+  if (!wouldShowNextPart(app, lesson, part, stop)) await goToPart(app, part + 1)
+  else if (wasPressedAgain) app.playback.pauseAt(stop) // Skips the rest of the way.
   else playTo(app, stop)
   return 'handled'
 }
 
-/** The next part is unreachable: plays to the user's next action that departs from the lesson, if there is one. */
+/**
+ * The part on the screen normally follows the playback position, so playing to the next part's stop is enough to show
+ * that part. This fails, for example, if two parts have the same stop.
+ */
+function wouldShowNextPart({ store }: App, lesson: Lesson, shownPart: number, stop: Cursor): boolean {
+  const { trace } = currentBranch(store.getState())
+  return lessonProgress(lesson, trace, { ordinal: stop.ordinal, shown: shownPart }).part === shownPart + 1
+}
+
+/**
+ * Called if the run never reaches the next part. The reason may be a stray action: something that the user did to the
+ * cluster although no exercise asked for it. Plays to the next such action.
+ */
 function playToStrayAction(app: App, lesson: Lesson): NextResult {
   const session = app.store.getState()
   const { trace } = currentBranch(session)
@@ -105,6 +117,7 @@ export function isSimulatedPastCursor({ store }: App): boolean {
 /** The user may have just solved the exercise themselves, so we first simulate past the cursor to find out. */
 async function solveExercise(app: App, lesson: Lesson): Promise<void> {
   const { cursor } = app.store.getState()
+  // `simulateUntil` goes on until its callback returns a position. Which one does not matter here.
   const reached = await simulateUntil(app, () => (isSimulatedPastCursor(app) ? cursor : null))
   if (reached === 'cancelled' || reached === 'missing') return
   const { part, task: exercise } = currentLessonProgress(app, lesson)

@@ -1,71 +1,99 @@
 /**
- * Redacts a lesson. Beside its scenario, its answers and solutions can contain apps with secrets. The redactor accepts
- * only scenarios, so we wrap each of those as a variant of the scenario, redact all together, and unwrap them again.
+ * Replaces the secrets in a lesson by placeholders before it is shared. Apps with secrets can be in its scenario, and
+ * in three other places:
+ * - an `Answer` to a quiz question may have actions that change the run;
+ * - a `Task` (an exercise, not a Mesos task) has one action as its solution;
+ * - a `Goal` (an open-ended exercise) may have a patch of the scenario as its solution.
+ *
+ * The redactor accepts only whole scenarios. So we build a variant of the scenario for each such place, redact all
+ * variants together, and read the actions or the patch back from each redacted variant.
  */
 import { getOrAdd } from '#base/collections.ts'
 import { redactTogether } from '#content/scenarios/redaction.ts'
-import type { Answer, Lesson, LessonAction, Part, Question } from '#model/lesson/document.ts'
+import type { Answer, Lesson, LessonAction, Part, Question, Task } from '#model/lesson/document.ts'
+import type { Goal } from '#model/lesson/goal.ts'
 import { applyPatch, makePatch } from '#model/patch.ts'
 import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 
-/** Returns the same object if it changes nothing. */
-type Replace = (document: ScenarioDocument) => ScenarioDocument
+type Place = Answer | Task | Goal
+type Variants = ReadonlyMap<Place, ScenarioDocument>
 
-/** Applies `replace` to a lesson's scenario, and to each solution and answer, wrapped as a variant of that scenario. */
-function mapDocuments(lesson: Lesson, replace: Replace): Lesson {
-  const scenario = replace(lesson.scenario)
-  const mapActions = (actions: readonly LessonAction[]): readonly LessonAction[] => {
-    // A scenario's actions need a time, which a lesson's lack: add a dummy one and remove it afterwards.
-    const timed = actions.map((action) => ({ ...action, atMs: 0 }) as Action)
-    const replaced = replace({ ...lesson.scenario, actions: timed }).actions ?? []
-    return replaced.map(({ atMs: _atMs, ...action }) => action as LessonAction)
-  }
-  const mapAnswer = (answer: Answer) => (answer.actions ? { ...answer, actions: mapActions(answer.actions) } : answer)
-  const mapQuestion = (question: Question) =>
-    question.answers ? { ...question, answers: question.answers.map(mapAnswer) } : question
-  // A goal's solution is a patch: apply it, replace the result, and compute the patch again.
-  const mapGoal = ({ goal }: Part): Pick<Part, 'goal'> => {
-    if (!goal?.solution) return {}
-    const patched = applyPatch(lesson.scenario, goal.solution.change)
-    const { solution, ...unsolved } = goal
-    // A solution that no longer applies cannot be played, and cannot be searched for secrets either.
-    if (!patched.ok || !parseScenario(patched.value).ok) return { goal: unsolved }
-    const solved = replace(patched.value as ScenarioDocument)
-    const isSame = solved === patched.value && scenario === lesson.scenario
-    return isSame ? {} : { goal: { ...goal, solution: { ...solution, change: makePatch(scenario, solved) } } }
-  }
-  const parts = lesson.parts.map((part) => ({
-    ...part,
-    ...(part.question ? { question: mapQuestion(part.question) } : {}),
-    ...(part.task ? { task: { ...part.task, solution: mapActions([part.task.solution])[0] as LessonAction } } : {}),
-    ...mapGoal(part),
-  }))
-  return { ...lesson, scenario, parts, ...(lesson.review ? { review: lesson.review.map(mapQuestion) } : {}) }
-}
-
-/** Cache for `lessonDocuments`, which is called again whenever the cursor moves. */
-const DOCUMENTS = new WeakMap<Lesson, readonly ScenarioDocument[]>()
-
-/** Every document whose values a lesson contains, its scenario first. */
-export function lessonDocuments(lesson: Lesson): readonly ScenarioDocument[] {
-  return getOrAdd(DOCUMENTS, lesson, () => {
-    const documents: ScenarioDocument[] = []
-    mapDocuments(lesson, (document) => {
-      documents.push(document)
-      return document
-    })
-    return documents
-  })
+interface Redacted {
+  readonly scenario: ScenarioDocument
+  readonly variants: Variants
+  readonly hadSecrets: boolean
 }
 
 /** Redacts a lesson and the runs that are shared with it, all with the same placeholders. */
 export function redactLesson(lesson: Lesson, runs: readonly ScenarioDocument[]) {
   const documents = [...runs, ...lessonDocuments(lesson)]
-  const redacted = redactTogether(documents)
-  const isUnchanged = redacted === documents
-  // `mapDocuments` visits the documents in the order of `lessonDocuments`, so each visit takes the next redacted one.
-  const queue = redacted.slice(runs.length)
-  const replace: Replace = (document) => (isUnchanged ? document : (queue.shift() as ScenarioDocument))
-  return { lesson: mapDocuments(lesson, replace), runs: redacted.slice(0, runs.length) }
+  const results = redactTogether(documents)
+  const resultFor = (document: ScenarioDocument) => results[documents.indexOf(document)] as ScenarioDocument
+  const redacted: Redacted = {
+    scenario: resultFor(lesson.scenario),
+    variants: new Map([...variantsOf(lesson)].map(([place, variant]) => [place, resultFor(variant)])),
+    hadSecrets: results !== documents, // The redactor returns its input if it finds nothing.
+  }
+  return { lesson: rebuildLesson(lesson, redacted), runs: runs.map(resultFor) }
+}
+
+// Caches, because `lessonDocuments` is called again at each step of playback.
+const DOCUMENTS = new WeakMap<Lesson, readonly ScenarioDocument[]>()
+const VARIANTS = new WeakMap<Lesson, Variants>()
+
+/** The lesson's scenario, followed by its variants. */
+export function lessonDocuments(lesson: Lesson): readonly ScenarioDocument[] {
+  return getOrAdd(DOCUMENTS, lesson, () => [lesson.scenario, ...variantsOf(lesson).values()])
+}
+
+const variantsOf = (lesson: Lesson): Variants => getOrAdd(VARIANTS, lesson, () => buildVariants(lesson))
+
+function buildVariants({ scenario, parts, review = [] }: Lesson): Variants {
+  const variants = new Map<Place, ScenarioDocument>()
+  const addAnswers = ({ answers = [] }: Question): void => {
+    for (const answer of answers) if (answer.actions) variants.set(answer, withActions(scenario, answer.actions))
+  }
+  for (const { question, task, goal } of parts) {
+    if (question) addAnswers(question)
+    if (task) variants.set(task, withActions(scenario, [task.solution]))
+    if (!goal?.solution) continue
+    const solved = applyPatch(scenario, goal.solution.change)
+    if (solved.ok && parseScenario(solved.value).ok) variants.set(goal, solved.value as ScenarioDocument)
+  }
+  for (const question of review) addAnswers(question)
+  return variants
+}
+
+/** The actions of a scenario need a time, unlike those of a lesson. `actionsAt` removes this dummy time again. */
+function withActions(scenario: ScenarioDocument, actions: readonly LessonAction[]): ScenarioDocument {
+  return { ...scenario, actions: actions.map((action) => ({ ...action, atMs: 0 }) as Action) }
+}
+
+function actionsAt(place: Place, { variants }: Redacted): readonly LessonAction[] {
+  return (variants.get(place)?.actions ?? []).map(({ atMs: _atMs, ...action }) => action as LessonAction)
+}
+
+function rebuildLesson(lesson: Lesson, redacted: Redacted): Lesson {
+  const parts = lesson.parts.map((part): Part => ({
+    ...part,
+    ...(part.question && { question: rebuildQuestion(part.question, redacted) }),
+    ...(part.task && { task: { ...part.task, solution: actionsAt(part.task, redacted)[0] as LessonAction } }),
+    ...(part.goal && { goal: rebuildGoal(part.goal, redacted) }),
+  }))
+  const review = lesson.review?.map((question) => rebuildQuestion(question, redacted))
+  return { ...lesson, scenario: redacted.scenario, parts, ...(review && { review }) }
+}
+
+function rebuildQuestion(question: Question, redacted: Redacted): Question {
+  const rebuild = (answer: Answer) => (answer.actions ? { ...answer, actions: actionsAt(answer, redacted) } : answer)
+  return question.answers ? { ...question, answers: question.answers.map(rebuild) } : question
+}
+
+function rebuildGoal(goal: Goal, { scenario, variants, hadSecrets }: Redacted): Goal {
+  const { solution, ...withoutSolution } = goal
+  const solved = variants.get(goal)
+  // A patch that no longer fits the scenario has no variant. We drop it, because it was not searched for secrets.
+  if (!solution || !solved) return withoutSolution
+  return hadSecrets ? { ...goal, solution: { ...solution, change: makePatch(scenario, solved) } } : goal
 }

@@ -1,8 +1,8 @@
 /**
- * Converts between the page's view options and the view keys of a link. Defaults are left out of links.
- * - `figure`, which links call `view`, is the kind of diagram: `overview`, `sequence` or `concept`;
- * - `depth` is the sequence diagram's level of detail, 1 to 3, and `hidden` lists its hidden lanes;
- * - `follow` says whose messages it shows: those of one app instance, or all.
+ * Converts between what the page shows and the `LinkView` of a shared link. The diagram's options are:
+ * - `figure`: the kind of diagram (`overview`, `sequence` or `concept`). Links have it under the key `view`.
+ * - `depth`: the sequence diagram's level of detail, 1 to 3. `hidden` lists its hidden lanes.
+ * - `follow`: whether it shows the messages of one app instance, or all messages.
  */
 import { DEFAULT_VIEW, type Figure, FIGURES, type Follow, type ViewOptions } from '#derive/view.ts'
 import type { LinkView, DecodedLink } from '#model/link/types.ts'
@@ -23,25 +23,31 @@ export function parseSelection(text: string | undefined): Selection | null {
   return /^\d{1,9}$/.test(rest) ? { kind: 'record', ordinal: Number(rest) } : null
 }
 
+/** To keep links short, omits the values that a link implies anyway. */
 export function linkViewOf(session: Session): LinkView {
-  const { view, selection, settings, lang } = session
-  const selected = selectionText(selection)
-  const marked = markersText(markersOf(session))
+  const { figure, depth, follow, hidden } = session.view
+  const selection = selectionText(session.selection)
+  const markers = markersText(markersOf(session))
+  const hasChosenLanguage = session.settings.lang !== null
+  // Once playback has left the start, the link has a position, which implies `sequence` (see `impliesSequence`).
+  const isFigureImplied = figure === 'sequence' && session.cursor.ordinal >= 0
+  const showsAllByDefault = depth === 1
   return {
-    ...(view.depth === DEFAULT_VIEW.depth ? {} : { depth: view.depth }),
-    ...(settings.lang === null ? {} : { lang }),
-    // A link with a moment opens `sequence` without naming that view.
-    ...(view.figure === 'sequence' && session.cursor.ordinal >= 0 ? {} : { view: view.figure }),
-    // Only the depths above 1 follow a single instance by default.
-    ...(view.follow?.kind === 'all' && view.depth > 1 ? { follow: 'all' } : {}),
-    ...(selected === undefined ? {} : { selection: selected }),
-    ...(view.hidden.length === 0 ? {} : { hidden: view.hidden }),
-    ...(marked === '' ? {} : { markers: marked }),
+    ...(depth !== DEFAULT_VIEW.depth && { depth }),
+    ...(hasChosenLanguage && { lang: session.lang }),
+    ...(!isFigureImplied && { view: figure }),
+    ...(follow?.kind === 'all' && !showsAllByDefault && { follow: 'all' }),
+    ...(selection !== undefined && { selection }),
+    ...(hidden.length > 0 && { hidden }),
+    ...(markers !== '' && { markers }),
   }
 }
 
-/** Whether a link has a key that implies the figure `sequence`. A `briefing` is the sender's note about the run. */
-function isDetailed({ view, position, compared, briefing }: DecodedLink): boolean {
+/**
+ * A link that names no figure opens the sequence diagram if it has any detail: a playback position, a second run to
+ * compare, a note from the sender (`briefing`), or a setting of the diagram.
+ */
+function impliesSequence({ view, position, compared, briefing }: DecodedLink): boolean {
   const parts = [position, compared, briefing, view.depth, view.timeScale, view.hidden, view.selection, view.markers]
   return parts.some((part) => part !== undefined && part !== null)
 }
@@ -54,9 +60,9 @@ export function followFromLink({ follow }: LinkView): Follow | null {
 /** The view of a link, completed with defaults; invalid values are ignored. */
 export function viewFromLink(
   link: DecodedLink,
-  preferred: Figure,
+  defaultFigure: Figure,
 ): Pick<ViewOptions, 'depth' | 'follow' | 'hidden' | 'figure'> {
   const { view: figureName, depth = DEFAULT_VIEW.depth, hidden = [] } = link.view
-  const figure = FIGURES.find((name) => name === figureName) ?? (isDetailed(link) ? 'sequence' : preferred)
+  const figure = FIGURES.find((name) => name === figureName) ?? (impliesSequence(link) ? 'sequence' : defaultFigure)
   return { depth, follow: followFromLink(link.view), hidden, figure }
 }

@@ -9,7 +9,7 @@ import { tryStorage } from '../persistence/failure.ts'
 
 const KEY = 'mesoscope.lastPlace'
 
-/** Stores the position. A page that closes while it still opens keeps the position stored before. */
+/** Does nothing while the scenario is still loading, so that two quick reloads keep the position. */
 export function savePosition(page: Window, session: Session): void {
   if (session.branchIds.length === 0 || session.opening) return
   const { ordinal } = session.cursor
@@ -25,12 +25,12 @@ export function clearSavedPosition(page: Window): void {
 }
 
 /**
- * Whether the page is a reload of the page with this fragment. The fragment may be rewritten while the browser fetches
- * the page again; the reloaded page then has the older fragment, with the same scenario.
+ * Whether the page was reloaded with the same scenario as in `hash` (`#SCENARIO?POSITION`). The positions may differ,
+ * because the old page can still update its URL after the browser has begun to reload it.
  */
 function isReloadOf(page: Window, hash: string): boolean {
   const [navigation] = page.performance.getEntriesByType('navigation')
-  const scenario = (of: string): string | undefined => of.split('?')[0]
+  const scenario = (fragment: string) => fragment.split('?')[0]
   const isReload = navigation instanceof PerformanceNavigationTiming && navigation.type === 'reload'
   return isReload && scenario(hash) === scenario(page.location.hash)
 }

@@ -47,7 +47,7 @@ export function makePersistence(writer: SessionWriter, panels: OpenPanelsStore, 
   }
   return {
     workspaceStore: once(loadWorkspaceStore),
-    /** The storage itself, for the user's own lessons. */
+    /** Opens the underlying key-value storage, which also holds the user's own lessons. */
     entries,
     /** Whether there may be stored workspaces; a first visit does not wait for storage. */
     mayHaveWorkspaces: () =>

@@ -1,10 +1,12 @@
 /**
- * Plays and steps through a run by the rows of the sequence diagram; `nextMove.ts` decides where to go. A row's "stop"
- * is the trace record (by index, `ordinal`) on which the cursor lands. Playing repeats these phases:
+ * Plays and steps through a simulated run, one row of the sequence diagram at a time. `nextMove.ts` decides where to
+ * go, and this class carries that out.
+ *
+ * The trace is the run's list of records, which a worker keeps extending. The cursor is the playback position: a
+ * record's index (`ordinal`) and a virtual time (`at`). A row's "stop" is the record on which the cursor lands.
+ * Playing repeats these phases:
  *
  *     idle -> flying (the row's arrow is animated) -> the cursor moves to the stop -> resting -> idle
- *
- * The Next button plays one row, starting from `stepRequested`. That phase and `idle` last until a row is simulated.
  */
 import type { PlaybackStop } from '#derive/overview/chapter.ts'
 import type { App } from '../app.ts'
@@ -20,27 +22,31 @@ export const REST_MS = 350
 const SPEED_BY_DEPTH = { 1: 1.25, 2: 2, 3: 2 } as const
 /** Virtual ms that each press of Play skips in a run in which nothing happens any more. */
 const QUIET_SKIP_MS = 120_000
+/** The cursor's ordinal before the first record. */
+const START = -1
 
 export type Host = Pick<App, 'store' | 'intents' | 'playback' | 'opener' | 'reducedMotion'>
 
 type Timer = ReturnType<typeof setTimeout>
 
 type Phase =
-  | { readonly name: 'idle' | 'stepRequested' }
+  | { readonly name: 'idle' }
+  /** The user has asked for a single step forward, which waits here until the worker has simulated the next row. */
+  | { readonly name: 'stepRequested' }
   | { readonly name: 'flying'; readonly timer: Timer; readonly stop: PlaybackStop }
   | { readonly name: 'resting'; readonly timer: Timer }
 
-/** Whether the cursor has moved, or the run was switched or edited. A new `epoch` is an edit, except in a live run. */
+/** Whether the cursor has moved, or the run was switched or edited. */
 function isInterrupted(session: Session, before: Session): boolean {
+  // A branch is a run, and `epoch` rises when its scenario changes. That of a live cluster changes without any edit.
   const isEdited = !isLive(session) && currentBranch(session).epoch !== before.branches[before.current]?.epoch
   return session.cursor !== before.cursor || session.current !== before.current || isEdited
 }
 
-/** Whether a new run's first records have arrived, or the wait for a link's record has begun or ended. */
 function hasLoadingProgressed(session: Session, before: Session): boolean {
-  return (
-    (before.opening && !session.opening) || (before.awaitedLinkOrdinal ?? null) !== (session.awaitedLinkOrdinal ?? null)
-  )
+  const hasOpened = before.opening && !session.opening
+  // A shared link can point at a record. `awaitedLinkOrdinal` is set until the worker has simulated that far.
+  return hasOpened || (before.awaitedLinkOrdinal ?? null) !== (session.awaitedLinkOrdinal ?? null)
 }
 
 function speedFactor({ speed, view }: Session): number {
@@ -79,8 +85,7 @@ export class RowPlayer {
       this.setPhase({ name: 'stepRequested' })
       return this.makeNextMove()
     }
-    const session = this.app.store.getState()
-    this.seek(this.diagram.stopsIn(session).previousStop(session.cursor.ordinal)?.ordinal ?? -1)
+    this.seekToStopBefore(this.app.store.getState().cursor.ordinal)
   }
 
   /** Animates the row at the cursor again. */
@@ -88,24 +93,23 @@ export class RowPlayer {
     this.app.intents.setPlaying(false)
     this.finishFlight()
     const session = this.app.store.getState()
-    const stops = this.diagram.stopsIn(session)
-    const stop = stops.previousStop(session.cursor.ordinal + 1)
+    const stop = this.diagram.stopsIn(session).previousStop(session.cursor.ordinal + 1) // At or before the cursor.
     if (!stop) return
-    this.seek(stops.previousStop(stop.ordinal)?.ordinal ?? -1)
+    this.seekToStopBefore(stop.ordinal)
     this.animateRow(stop, speedFactor(session))
   }
 
-  /** An interruption drops the animated row; a pause or another view completes it at once. Then playback continues. */
   private onChange(session: Session, before: Session): void {
     if (this.isOwnSeek || session.branchIds.length === 0) return
     const isViewChanged = session.view.depth !== before.view.depth || session.view.figure !== before.view.figure
     const hasPaused = before.playing && !session.playing
+    // An interruption abandons the row that is being animated. A pause or another view completes it at once.
     if (isInterrupted(session, before)) this.setPhase({ name: 'idle' })
     else if (hasPaused || isViewChanged) this.finishFlight()
     if (isViewChanged || hasLoadingProgressed(session, before)) this.showInstanceAtCursor()
-    // Other subscribers must see new records first, because a lesson may pause playback at one of them.
-    const mayHaveNewRecords = session.playing && session.cursor === before.cursor
-    if (mayHaveNewRecords) queueMicrotask(() => this.makeNextMove())
+    // A change that leaves the cursor alone may bring new records. We then let the store's other subscribers run
+    // first, because an open lesson may want to pause playback at one of those records.
+    if (session.playing && session.cursor === before.cursor) queueMicrotask(() => this.makeNextMove())
     else this.makeNextMove()
   }
 
@@ -127,6 +131,11 @@ export class RowPlayer {
     this.setPhase({ name: 'idle' })
   }
 
+  private seekToStopBefore(ordinal: number): void {
+    this.seek(this.diagram.stopsIn(this.app.store.getState()).previousStop(ordinal)?.ordinal ?? START)
+  }
+
+  /** Moves the cursor to a record. Its clock shows the record's time, or `notBeforeMs` if that is later. */
   private seek(ordinal: number, notBeforeMs = 0): void {
     const { trace } = currentBranch(this.app.store.getState())
     const clamped = Math.min(ordinal, trace.count - 1)
@@ -166,7 +175,7 @@ export class RowPlayer {
     if (!wantsMove || session.branchIds.length === 0) return
     const move = nextMove(session, this.diagram.stopsIn)
     const awaitsRecords = move.kind === 'wait' || move.kind === 'simulateUpTo'
-    // Any other move answers a requested step.
+    // The phase `stepRequested` stays while we wait, so that the step is tried again when records arrive.
     if (!awaitsRecords) this.setPhase({ name: 'idle' })
     this.perform(move, session)
   }
@@ -193,7 +202,7 @@ export class RowPlayer {
         if (session.playing) this.rest(REST_MS)
         return
       case 'pauseInQuietRun':
-        // The first time, playback only pauses. If the user presses Play again there, the clock skips ahead.
+        // If we have paused here before, the user has pressed Play again, so we let some time pass.
         if (playback.isAutoPaused) this.seek(trace.ordinalAt(cursor.at + QUIET_SKIP_MS), cursor.at + QUIET_SKIP_MS)
         return this.pauseAsQuiet()
       case 'pauseAtEnd':

@@ -9,7 +9,7 @@ export interface Delivery {
   /** Id of the message: its sender and a sequence number, `SENDER#n`. */
   readonly message: string
   readonly sentAt: number
-  /** Virtual ms of the past or future arrival; null if the message is lost. */
+  /** Virtual ms of the past or future arrival; null if the message was lost as it was sent. */
   readonly arrivesAt: number | null
 }
 
@@ -38,9 +38,10 @@ type DeliverAt = Extract<Action, { readonly do: 'deliverAt' }>
  * of the message are simulated again.
  */
 export function deliverAt({ message, sentAt, arrivesAt }: Delivery, deliverMs: number, cursorMs: number): DeliverAt {
-  const next = Math.floor(cursorMs) + 1
-  const staysInFlight = sentAt < next && next <= deliverMs && arrivesAt !== null && next <= arrivesAt
-  return { atMs: staysInFlight ? next : sentAt, do: 'deliverAt', message, deliverMs }
+  const afterCursor = Math.floor(cursorMs) + 1
+  const staysInFlight =
+    sentAt < afterCursor && afterCursor <= deliverMs && arrivesAt !== null && afterCursor <= arrivesAt
+  return { atMs: staysInFlight ? afterCursor : sentAt, do: 'deliverAt', message, deliverMs }
 }
 
 /** The document with the action. An action for the same message at the same time or later is replaced. */

@@ -1,10 +1,15 @@
 /**
- * Undo and redo. Each branch (a variant of the scenario) has its own stack of documents. If an edit created the branch,
- * undoing that edit closes it. Closing or reopening a branch leaves a `BranchStep`, which reverses that change:
+ * The Undo and Redo commands. A branch is a variant of the scenario, and there are two kinds of history:
+ * - Each branch has its own `undo` and `redo` stacks for the edits of its document.
+ * - `session.branchSteps` is for closing and reopening whole branches. Each `BranchStep` waits for one command:
+ *   `{ to: 'undo', does: 'reopen', branch }` reads "to undo, reopen this branch".
  *
- *     the user closes B   leaves { to: 'undo', does: 'reopen' }, read as "to undo this, reopen B"
- *     undo reopens B      leaves { to: 'redo', does: 'close' }
- *     undo closes B       leaves { to: 'redo', does: 'reopen' }
+ * There are three kinds of branch step:
+ *
+ *     what happened                                   the step that reverses it
+ *     the user closed a branch                        to undo, reopen it
+ *     Undo reopened that branch                       to redo, close it
+ *     Undo closed a branch to revert its creation     to redo, reopen it
  */
 import { TraceStore } from '#model/trace/store.ts'
 import { unusedBranchId, switchBranch, undoOrRedoEdit } from './branches.ts'
@@ -17,28 +22,35 @@ type Direction = 'undo' | 'redo'
 const MAX_STEPS = 10
 
 export function canUndoOrRedo(session: Session, direction: Direction): boolean {
-  const hasEdit = currentBranch(session)[direction].length > 0
-  return hasEdit || nextBranchStep(session, direction) !== undefined || (direction === 'undo' && hasOpenParent(session))
+  if (nextBranchStep(session, direction) || hasEditTo(direction, session)) return true
+  return direction === 'undo' && hasOpenParent(session)
 }
 
-/** Undoes or redoes the last edit, the closing of a branch, or the action that made the current one. */
 export function undoOrRedoOneStep(writer: SessionWriter, direction: Direction): void {
   const { session } = writer
   const step = nextBranchStep(session, direction)
-  if (step) {
-    writer.set({ branchSteps: (session.branchSteps ?? []).filter((other) => other !== step) })
-    if (step.does === 'reopen') reopen(writer, step)
-    else closeBranch(writer, step.branch.id, /* reopenedBy */ 'undo')
-  } else if (currentBranch(session)[direction].length > 0) undoOrRedoEdit(writer, direction)
+  if (step) performBranchStep(writer, step)
+  else if (hasEditTo(direction, session)) undoOrRedoEdit(writer, direction)
+  // When all edits of a child branch are undone, only its creation is left to undo.
   else if (direction === 'undo' && hasOpenParent(session)) closeBranch(writer, session.current, /* reopenedBy */ 'redo')
 }
 
+const hasEditTo = (direction: Direction, session: Session): boolean => currentBranch(session)[direction].length > 0
+
+function performBranchStep(writer: SessionWriter, step: BranchStep): void {
+  const { branchSteps = [] } = writer.session
+  writer.set({ branchSteps: branchSteps.filter((other) => other !== step) })
+  if (step.does === 'reopen') reopen(writer, step)
+  else closeBranch(writer, step.branch.id, /* reopenedBy */ 'undo')
+}
+
+/** The step remembers in `edits` how many edits each branch has now, for `nextBranchStep`. */
 function pushBranchStep(writer: SessionWriter, direction: Direction, step: Omit<BranchStep, 'edits' | 'to'>): void {
   const { branchIds, branches, branchSteps = [] } = writer.session
-  const undoDepths = Object.fromEntries(branchIds.map((id) => [id, branches[id]?.undo.length ?? 0]))
+  const editCounts = Object.fromEntries(branchIds.map((id) => [id, branches[id]?.undo.length ?? 0]))
   const sameDirection = branchSteps.filter(({ to }) => to === direction)
   const otherDirection = branchSteps.filter(({ to }) => to !== direction)
-  sameDirection.push({ ...step, to: direction, edits: undoDepths })
+  sameDirection.push({ ...step, to: direction, edits: editCounts })
   writer.set({ branchSteps: [...otherDirection, ...sameDirection.slice(-MAX_STEPS)] })
 }
 
@@ -47,14 +59,13 @@ export function closeBranch(writer: SessionWriter, id: string, reopenedBy: Direc
   const { branchIds, branches, current, cursor } = writer.session
   const branch = branches[id]
   if (!branch || branchIds.length < 2) return
-  if (id === current && branch.parent !== null) switchBranch(writer, branch.parent)
-  // A branch without an open parent gives way to the first other one.
   const otherIds = branchIds.filter((other) => other !== id)
-  if (id === writer.session.current) switchBranch(writer, otherIds[0] as string)
+  const parentOrFirst = otherIds.find((other) => other === branch.parent) ?? (otherIds[0] as string)
+  if (id === current) switchBranch(writer, parentOrFirst)
   const { [id]: _closed, ...others } = writer.session.branches
   writer.set({ branches: others, branchIds: otherIds })
+  // The simulation worker and the page both drop the branch's run. It is simulated again if the branch is reopened.
   writer.close(id)
-  // The trace is dropped and simulated again if the branch comes back.
   const withoutRun = { epoch: 0, trace: new TraceStore(), simulatedUntilMs: 0, halted: null }
   const closed = { ...branch, ...withoutRun, cursor: id === current ? cursor : branch.cursor }
   pushBranchStep(writer, reopenedBy, { does: 'reopen', branch: closed, index: branchIds.indexOf(id) })
@@ -72,23 +83,25 @@ function reopen(writer: SessionWriter, step: BranchStep): void {
 }
 
 /**
- * Whether a step is next, rather than an edit of the current branch. `step.edits` has the length of each undo stack at
- * that step. Edit A (length 1), close B, edit A (length 2): undo reopens B only once A's length is back at 1.
+ * Returns the newest branch step for this command, unless an edit of the current branch comes first. Edit counts tell
+ * the order. Say the user edits A, closes B (A has 1 edit), and edits A again (2 edits). The first Undo reverts that
+ * edit. A is then back at 1 edit, so the second Undo reopens B.
  */
-function isStepDue(step: BranchStep, { id, undo, redo }: Branch): boolean {
-  const depthAtStep = step.edits[id]
-  const redoesCreation = step.to === 'redo' && step.does === 'reopen'
-  if (redoesCreation && redo.length === 0) return true // No edit competes with the step.
-  if (depthAtStep === undefined) return false // The current branch is newer than the step.
-  if (step.to === 'undo') return undo.length <= depthAtStep // All later edits are undone.
-  if (redoesCreation) return undo.length >= depthAtStep // All earlier edits are redone.
-  // Redo closes a reopened branch again only while that branch is shown and unchanged.
-  return step.branch.id === id && undo.length === depthAtStep
+function nextBranchStep(session: Session, direction: Direction): BranchStep | undefined {
+  const step = session.branchSteps?.findLast(({ to }) => to === direction)
+  return step && comesBeforeEdits(step, currentBranch(session)) ? step : undefined
 }
 
-function nextBranchStep(session: Session, direction: Direction): BranchStep | undefined {
-  const newest = session.branchSteps?.findLast(({ to }) => to === direction)
-  return newest && isStepDue(newest, currentBranch(session)) ? newest : undefined
+function comesBeforeEdits(step: BranchStep, current: Branch): boolean {
+  const editsNow = current.undo.length
+  const editsThen = step.edits[current.id]
+  const existedThen = editsThen !== undefined
+  // Undo reopens a branch once the edits made after its closing are undone.
+  if (step.to === 'undo') return existedThen && editsNow <= editsThen
+  // Redo closes that branch again only while it is on the screen and unchanged.
+  if (step.does === 'close') return step.branch.id === current.id && editsNow === editsThen
+  // Redo creates a branch again once the edits made before its creation are redone, or there is no edit to redo.
+  return (existedThen && editsNow >= editsThen) || current.redo.length === 0
 }
 
 function hasOpenParent(session: Session): boolean {

@@ -2,7 +2,7 @@
  * Parses answers of a Mesos master into one cluster: `/state` from 0.22 on, `/state-summary`, `/slaves`,
  * `/frameworks` and the operator's GET_STATE. Source: http.cpp of these versions; master.proto, Response.GetState.
  * Summary resources look like `{ cpus: 4 }`, protobuf resources like `[{ name: 'cpus', scalar: { value: 4 } }]`.
- * `textAt(object, ...keys)` reads the first of the keys that is present, or else returns ''.
+ * `textAt(object, ...keys)` reads the first key that has a string or a `{ value }`, or else returns ''.
  */
 import { pushTo } from '#base/collections.ts'
 import { type Fields, isPlainObject } from '#base/json.ts'

@@ -33,7 +33,7 @@ export type StepPattern = LinePattern & Meaning
 
 export interface CausePattern extends LinePattern {
   readonly cause: LogCause
-  /** A fixed subject, for a pattern without `<SUBJECT>`. */
+  /** What the finding is about, for a pattern that captures no `<SUBJECT>`. */
   readonly subject?: string
   /** Whether the line only suggests its cause. */
   readonly isGuess?: true
@@ -63,27 +63,23 @@ const PLACEHOLDERS: Readonly<Record<string, string>> = {
   '<NONZERO>': `[1-9]\\d*`,
 }
 
-export function linePattern(program: Program | null, source: string): LinePattern {
-  const filled = source.replace(/<[A-Z_]+>/g, (name) => PLACEHOLDERS[name] as string)
+export function linePattern(program: Program | null, pattern: string): LinePattern {
+  const filled = pattern.replace(/<[A-Z_]+>/g, (name) => PLACEHOLDERS[name] as string)
   return { regex: new RegExp(filled, 'y'), hasGroups: /\(\?<\w/.test(filled), program }
 }
 
-export function stepPattern(program: Program | null, source: string, meaning: Meaning): StepPattern {
-  return { ...linePattern(program, source), ...meaning }
+export function stepPattern(program: Program | null, pattern: string, meaning: Meaning): StepPattern {
+  return { ...linePattern(program, pattern), ...meaning }
 }
 
 type PatternRow = readonly [pattern: string, source: string, example: string]
 
 /** Patterns whose lines prove their cause. */
-export function provenCause(
-  cause: LogCause,
-  program: Program | null,
-  rows: readonly PatternRow[],
-): readonly CausePattern[] {
+export function provenCause(cause: LogCause, program: Program | null, rows: readonly PatternRow[]): CausePattern[] {
   return rows.map(([pattern, source, example]) => ({ ...linePattern(program, pattern), cause, source, example }))
 }
 
-export const guessedCause: typeof provenCause = (...table) => guessedCauseAfter(1, ...table)
+export const guessedCause = (...table: Parameters<typeof provenCause>) => guessedCauseAfter(1, ...table)
 
 /** Like `provenCause`, for lines after which the task is killed or the agent is removed. */
 export function irreversibleCause(...table: Parameters<typeof provenCause>): readonly CausePattern[] {

@@ -3,8 +3,8 @@
  * the line (null: unspecified), a regular expression, and what the line means. `step` is its place in a launch, and a
  * `recovery` resolves problems that earlier lines have shown. pattern.ts defines placeholders such as `<TASK>`.
  *
- * A pattern must begin with literal text, by which it is indexed. A condition on the text before that is therefore
- * written as a lookbehind at the pattern's end.
+ * A pattern must begin with literal text (or a choice of such texts), by which it is indexed. A condition on the text
+ * before that is therefore written as a lookbehind at the pattern's end.
  */
 import { STEP } from '../causes.ts'
 import type { Program } from '../report.ts'

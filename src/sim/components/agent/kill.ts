@@ -44,7 +44,7 @@ export const KILL_EFFECTS = {
     const launch = framework.pending.get(taskId)
     if (launch) return killPending(api, framework, launch)
     const executor = executorWithTask(framework, taskId)
-    if (executor) return killTask(api, executor, taskId, killPolicy)
+    if (executor) return killOnExecutor(api, executor, taskId, killPolicy)
     const state = stateOrLost(framework.info, 'TASK_DROPPED')
     const reason = 'REASON_EXECUTOR_TERMINATED'
     const message = 'Cannot find executor'
@@ -91,9 +91,9 @@ function killedBeforeDelivery(api: AgentApi, details: Omit<AgentStatusFields, 's
 }
 
 /**
- * Kills a pending launch, which is then ignored when its authorization arrives (`launch.ts`). A framework without
- * further tasks is removed before the updates are stored, so that they are kept. Source: slave.cpp, killPendingTask,
- * statusUpdate.
+ * Kills a pending launch, which is then ignored when its authorization arrives (`launch.ts`). Removing an idle
+ * framework discards its status updates, so the new updates are stored only after that. Source: slave.cpp,
+ * killPendingTask, statusUpdate.
  */
 function killPending(api: AgentApi, framework: FrameworkEntry, launch: Launch): void {
   const taskIds = launch.tasks.map(({ taskId }) => taskId)
@@ -111,7 +111,7 @@ function killPending(api: AgentApi, framework: FrameworkEntry, launch: Launch): 
   }
 }
 
-function killTask(api: AgentApi, executor: ExecutorEntry, taskId: string, killPolicy: KillPolicy | undefined): void {
+function killOnExecutor(api: AgentApi, executor: ExecutorEntry, taskId: string, killPolicy?: KillPolicy): void {
   const phase = executorPhase(api, executor)
   if (phase === 'terminating' || phase === 'terminated') return
   if (phase === 'registering' || executor.queued.has(taskId)) return killQueued(api, executor, taskId, phase)
@@ -167,5 +167,6 @@ export function drainAll(api: AgentApi): void {
 function drainExecutor(api: AgentApi, executor: ExecutorEntry): void {
   const { queued, launched } = executor
   for (const taskId of [...launched.keys(), ...queued.keys()])
-    if (queued.has(taskId) || launched.has(taskId)) killTask(api, executor, taskId, drainPolicy(api, executor, taskId))
+    if (queued.has(taskId) || launched.has(taskId))
+      killOnExecutor(api, executor, taskId, drainPolicy(api, executor, taskId))
 }

@@ -1,7 +1,11 @@
 /**
- * Starts and ends the timer of each offer filter, and its time series in the trace, whose value is the time of expiry
- * and then 0. `#sim/allocator` keeps and applies the filters; this file tells it when one expires. A framework's active
- * filters are in a `SlidingWindow`, a list whose indexes stay valid when entries are removed.
+ * Runs the expiry timer of each offer filter. `#sim/allocator` keeps and applies the filters, but has no clock.
+ *
+ * Each filter also has a time series in the trace (the simulation's recording), with two points: the time of expiry
+ * when the filter is set, and 0 when it ends. Timer and series share a name such as `filter/marathon/web/agent-1/0`,
+ * which a later filter may reuse. `nameId` is that name as an interned string.
+ *
+ * A framework's active filters are in a `SlidingWindow`, a list whose indexes stay valid when entries are removed.
  */
 import { getOrAdd } from '#base/collections.ts'
 import { addToWindow, makeWindow, removeFromWindow, windowValues, type SlidingWindow } from '#base/window.ts'
@@ -22,19 +26,16 @@ export function startFilterTimer(api: AllocatorApi, filter: ArmedFilter, resourc
     role,
     agent,
     resources,
-    setAfterRun: api.data.state.runs,
+    setAfterRun: api.data.state.runs, // Lets an invariant check that later allocation cycles respect the filter.
     timer: null,
     windowIndex: null,
   }
   entry.windowIndex = addToWindow(filtersOf(api, framework), entry)
-  if (api.recordsSeries)
-    api.recordPoint(nameId, untilMs, {
-      framework: scenarioFrameworkId(api, framework),
-      role,
-      agent,
-      resources,
-      untilMs,
-    })
+  if (api.recordsSeries) {
+    const details = { framework: scenarioFrameworkId(api, framework), role, agent, resources, untilMs }
+    api.recordPoint(nameId, untilMs, details)
+  }
+  // The entry is also the timer's event, of the type `filter`, and so comes back to `endFilter`.
   entry.timer = api.bulk.startTimer(nameId, untilMs - api.now, entry)
 }
 
@@ -42,15 +43,15 @@ function filtersOf({ data: { filters } }: AllocatorApi, frameworkId: string): Sl
   return getOrAdd(filters, frameworkId, makeWindow<FilterEntry>)
 }
 
-/** Removes an expired filter, unless it has ended already. */
+/** Called when a filter's timer is due. */
 export function endFilter(api: AllocatorApi, entry: FilterEntry): void {
-  if (entry.windowIndex === null) return
+  const hasEnded = entry.windowIndex === null
+  if (hasEnded) return
   expireFilter(api.data.state, entry.id)
-  endSeries(api, entry)
+  forgetFilter(api, entry)
 }
 
-/** Ends a filter's series and frees its name. */
-function endSeries(api: AllocatorApi, entry: FilterEntry): void {
+function forgetFilter(api: AllocatorApi, entry: FilterEntry): void {
   if (entry.windowIndex !== null) removeFromWindow(filtersOf(api, entry.framework), entry.windowIndex)
   entry.windowIndex = null
   releaseFilterName(api, entry.nameId)
@@ -71,7 +72,7 @@ export function cancelFilterTimers(
   for (const entry of windowValues(frameworkFilters)) {
     if (!isDropped(entry)) continue
     if (entry.timer) api.bulk.cancelTimer(entry.timer)
-    endSeries(api, entry)
+    forgetFilter(api, entry)
   }
 }
 
@@ -79,7 +80,7 @@ export function cancelFilterTimers(
 export function removeFrameworkFilterTimers(api: AllocatorApi, frameworkId: string): void {
   cancelFilterTimers(api, frameworkId, () => true)
   api.data.filters.delete(frameworkId)
-  api.data.lastFamily = null // This cache of names may refer to the framework.
+  api.data.lastFamily = null // Clears the cache of `reserveFilterName`, which may refer to the framework.
 }
 
 export function cancelAgentFilterTimers(api: AllocatorApi, agent: string): void {

@@ -1,7 +1,7 @@
 /**
  * The v0 driver. The outer states are the Status of the SchedulerDriver, the inner ones the connection of its
  * SchedulerProcess. An action named like a callback of the Scheduler interface (`registered`, `error`) calls it.
- * `detected` and `leaderLost` come from the leader detector.
+ * The leader detector sends `detected` with its result, and `leaderLost` when the leader's ZooKeeper session expires.
  * Source: docs/reference/mesos.md#drivers-and-connections, #driver-methods.
  */
 import { isMessage } from '../../kernel/handlers.ts'

@@ -49,7 +49,7 @@ export function connectionOf(instance: string): string {
   return `driver:${instance}`
 }
 
-/** A framework has two instances (process names), so that it can fail over. Returns a free one, or null. */
+/** An instance is the process of one connection. A framework has two, for failover. Returns a free one, or null. */
 export function nextInstance(isUp: (instance: string) => boolean, framework: string): string | null {
   return instanceIds(framework).find((instance) => !isUp(instance)) ?? null
 }

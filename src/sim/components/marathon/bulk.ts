@@ -1,5 +1,5 @@
 /**
- * Requests that change several apps in one deployment, and requests that end deployments. Source: AppsResource.scala,
+ * Requests that change several apps at once, end a deployment, or make the leader abdicate. Source: AppsResource.scala,
  * DeploymentsResource.scala.
  */
 import type { Fields } from '#base/json.ts'
@@ -27,9 +27,9 @@ export function putApps(api: MarathonApi, request: Request): void {
     // Service ports given to other apps of the same request count as used.
     const context = validationContext({ spec: api.data.spec, store: { ...api.data.store, apps: target } })
     const isPartial = before && request.query?.['partialUpdate'] !== 'false'
-    const app = isPartial ? mergeAppUpdate(before.app, document, context) : replaceApp(id, document, context)
-    if (!app.ok) return answerWithError(api, request, app.error)
-    target.set(id, updatedSpec(before, app.value, version))
+    const parsed = isPartial ? mergeAppUpdate(before.app, document, context) : replaceApp(id, document, context)
+    if (!parsed.ok) return answerWithError(api, request, parsed.error)
+    target.set(id, updatedSpec(before, parsed.value, version))
   }
   deploy(api, { request, group: '/', target, version })
 }
@@ -46,9 +46,9 @@ export function deleteDeployment(api: MarathonApi, request: Request): void {
   }
   const version = nextVersion(api)
   const target = new Map(store.apps)
-  for (const [app, before] of record.originals) {
-    if (before) target.set(app, updatedSpec(target.get(app), before.app, version))
-    else target.delete(app)
+  for (const [appId, before] of record.originals) {
+    if (before) target.set(appId, updatedSpec(target.get(appId), before.app, version))
+    else target.delete(appId)
   }
   deploy(api, { request, group: '/', target, version, force: true, isRollback: true })
 }

@@ -1,7 +1,11 @@
 /**
- * Marathon's data: its persistent store and its in-memory state. An app's version is the time of its change, as in
- * Marathon. The trace is the simulation's recording; it has a time series of points for each app. Source:
- * docs/reference/marathon.md#launch-path, #deployments.
+ * The in-memory state of the simulated Marathon (`MarathonData`); its persistent part is in `store.ts`. An app's
+ * version is the time of its change, as in Marathon. The trace is the simulation's recording, and a point is one sample
+ * of an app's state in it.
+ *
+ * Whenever Marathon has a new reason to want offers, such as a new instance or an expired backoff, it takes the next
+ * "request number" from a counter. A role is revived when its newest request number changes.
+ * Source: docs/reference/marathon.md#launch-path, #deployments.
  */
 import type { HealthCheck } from '#model/marathon/shape.ts'
 import type { SentBy } from '#model/messages/channels.ts'
@@ -35,9 +39,9 @@ export interface Funnel {
 export interface WaitingVersion {
   readonly spec: RunSpec
   count: number
-  /** Whether the version had no backoff at the last count. */
+  /** False while a backoff delays this version. Kept up to date by `launcher.ts`. */
   isLaunchable: boolean
-  /** Number of the newest request for offers for one of these instances (`nextOfferRequestNumber`). */
+  /** The newest request number that was taken for these instances. */
   requestNumber: number
 }
 
@@ -53,6 +57,7 @@ export class LauncherEntry {
   /** Instances in `scheduled` that have no backoff. */
   readonly launchable = new Set<string>()
   funnel: Funnel = makeFunnel()
+  /** When an offer last matched the app, and when one last did not. */
   lastUsedAt: SimTime | null = null
   lastUnusedAt: SimTime | null = null
   /** Newest unmatched offer of each agent, oldest first. */
@@ -64,7 +69,7 @@ export class LauncherEntry {
   }
 }
 
-/** Newest request for offers by role; null if none is needed. Source: ReviveOffersState.scala, roleReviveVersions. */
+/** Newest request number by role; null if it needs no offers. Source: ReviveOffersState.scala, roleReviveVersions. */
 export type OfferDemand = ReadonlyMap<string, number | null>
 
 /**
@@ -72,7 +77,7 @@ export type OfferDemand = ReadonlyMap<string, number | null>
  * ReviveOffersStreamLogic.scala; docs/reference/marathon.md#revive-and-suppress.
  */
 export class ReviveState {
-  /** Time at which the instance snapshot was loaded; null before. Directives are sent only afterwards. */
+  /** When Marathon finished loading its instances at start-up. While null, it neither suppresses nor revives. */
   snapshotLoadedAt: SimTime | null = null
   /** Earliest time at which the rate limiter (`min_revive_offers_interval`) passes the next change of demand. */
   limiterOpensAt: SimTime = 0
@@ -84,11 +89,11 @@ export class ReviveState {
   announced: OfferDemand = new Map()
   /** All roles that any instance ever had. */
   readonly roles: Set<string>
-  /** Number of requests for offers so far. */
+  /** The counter for request numbers. */
   requestCount = 0
-  /** Number of the newest request to release a reservation, by role. */
+  /** Releasing a reservation needs an offer too. This is the newest request number taken for that, by role. */
   readonly releaseRequests = new Map<string, number>()
-  /** Ticks until a revive is repeated, by role. */
+  /** Each revive is repeated once. This counts down the revive intervals until then, by role. */
   readonly ticksUntilRepeat = new Map<string, number>()
   /** Time of each role's next revive, as last written to the trace. */
   readonly writtenForecasts = new Map<string, number>()
@@ -115,6 +120,7 @@ export interface CheckEntry {
   /** Index of the check in the app's document. */
   readonly index: number
   readonly check: HealthCheck
+  /** How often the check has been scheduled. */
   rounds: number
 }
 
@@ -129,8 +135,10 @@ export interface ReadinessResult {
 
 /** The newest point of an app's series. */
 interface WrittenPoint {
+  /** The point as JSON. */
   readonly text: string
   readonly version: SimTime | null
+  /** Since when the app's deployment has only been waiting for old instances to stop. */
   readonly stopSinceMs: SimTime | undefined
 }
 
@@ -142,7 +150,7 @@ export interface Progress {
 }
 
 export class MarathonData {
-  /** Id of the component: the framework's id, with the suffix `~2` for a second instance. */
+  /** Id of the component: the framework's id, with the suffix `~2` for a second Marathon that takes over. */
   id = ''
   readonly framework: string
   readonly spec: MarathonSpec
@@ -198,7 +206,8 @@ export class MarathonData {
   /** Running actions, by the id of their state machine. */
   readonly deploymentActions = new Map<string, ActionEntry>()
 
-  // Work for the end of the current event, when the number of nested effects returns to 0.
+  // Work that `settle.ts` does once the current event is fully handled.
+  /** How many event handlers (effects) are on the call stack. At 0, the event is fully handled. */
   effectDepth = 0
   readonly appsToScale = new Set<string>()
   /** Apps that get a new point in their time series. */
@@ -206,6 +215,7 @@ export class MarathonData {
 
   // What was last written to the trace, to write only changes. The maps are by app.
   readonly writtenPoints = new Map<string, WrittenPoint>()
+  /** A fingerprint of the app's target count and deployment status (`causes.ts`). */
   readonly writtenNotes = new Map<string, string>()
   wereTokensExhausted = false
 
@@ -283,7 +293,6 @@ export function nextVersion(api: MarathonApi): SimTime {
   return store.lastVersion
 }
 
-/** Numbers a new request for offers. A role whose newest number has changed is revived. */
 export function nextOfferRequestNumber({ revive }: MarathonData): number {
   revive.requestCount += 1
   return revive.requestCount

@@ -45,18 +45,18 @@ export const marathonMachine = setupMachine<Record<EffectName, unknown>>().creat
         ...PROBE_RESULTS,
         exited: { actions: 'streamEnded' }, // A client of the event stream has ended.
         // Timers. `settle` does an event's follow-up work: scale checks, revives and writes to the trace.
-        snapshot: { actions: 'snapshotLoaded' },
+        snapshot: { actions: 'snapshotLoaded' }, // Marathon has loaded its instances after its start.
         reviveInterval: { actions: 'settle' },
         reviveRepeat: { actions: 'reviveRepeat' },
         launchTokenRefresh: { actions: 'refreshTokens' },
         delayCleanup: { actions: 'cleanDelays' },
-        reconciliation: { actions: 'reconcile' }, // The periodic timer; `reconcile` is the user's action.
-        reconcile: { actions: 'reconcile' },
+        reconciliation: { actions: 'reconcile' },
+        reconcile: { actions: 'reconcile' }, // No timer: the user asks for it.
         scaleApps: { actions: 'scaleApps' },
         overdueTasks: { actions: 'killOverdue' },
         taskLostExpunge: { actions: 'expungeLost' },
         settle: { actions: 'settle' },
-        stopAt: { target: 'leaving', actions: 'teardown' },
+        stopAt: { target: 'leaving', actions: 'teardown' }, // The scenario ends this framework at a set time.
         error: 'leaving',
       },
     },

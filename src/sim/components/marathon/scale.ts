@@ -1,7 +1,8 @@
 /**
  * The deployment action ScaleApplication: kills surplus instances and waits for their end, then starts the missing
- * instances and waits until they are ready. Each phase checks if it is done at its start (`FIRST_CHECK`), and after
- * each change of an instance. Source: DeploymentActor.scala, TaskStartActor.scala; docs/reference/marathon.md#scaling.
+ * instances and waits until they are ready. Each phase checks whether it is done whenever an instance changes. It also
+ * sends itself `FIRST_CHECK` on entry, because there may be nothing to wait for.
+ * Source: DeploymentActor.scala, TaskStartActor.scala; docs/reference/marathon.md#scaling.
  */
 import { cancel } from 'xstate'
 import type { Effects } from '../../kernel/definition.ts'
@@ -12,7 +13,7 @@ import type { InstanceRecord, RunSpec } from './store.ts'
 import { isActive, isEndedOrUnreachable, isScheduled, isTerminalCondition } from './conditions.ts'
 import { endAction } from './deployment.ts'
 import { retire, schedule } from './instances.ts'
-import { FIRST_CHECK, runningAction } from './progress.ts'
+import { type ActionOnSpec, FIRST_CHECK, runningAction } from './progress.ts'
 import { chooseVictims } from './victims.ts'
 
 /**
@@ -59,8 +60,8 @@ export function activeOrScheduledInstances(data: MarathonData, app: string): rea
 }
 
 /**
- * Retires the instances that a user's request named, then any further surplus. Returns all victims. Source:
- * ScalingProposition.scala.
+ * Kills the instances that a user's request named, then any others above the target count. Returns all victims.
+ * `reason` is 'scale' in a deployment, and 'surplus' in a scale check outside of one. Source: ScalingProposition.scala.
  */
 export function killSurplusOf(
   api: MarathonApi,
@@ -77,10 +78,18 @@ export function killSurplusOf(
   return victims
 }
 
-/** Schedules the instances that are missing to the target. */
+/** Adds as many instances to the launch queue as the app lacks. */
 export function startMissingOf(api: MarathonApi, spec: RunSpec): void {
   const missing = spec.app.instances - activeOrScheduledInstances(api.data, spec.app.id).length
   if (missing > 0) schedule(api, spec, missing)
+}
+
+/** Adds a changed instance to `action.ready` if it has just become ready, or removes it if it has ended. */
+function updateReadySet(api: MarathonApi, action: ActionOnSpec, instanceId: string): void {
+  const instance = api.data.store.instances.get(instanceId)
+  if (!instance) action.ready.delete(instanceId)
+  else if (instance.spec.version === action.spec.version)
+    trackReadiness(api, action, instance, /* hasEnded */ isTerminalCondition(instance.condition))
 }
 
 export const SCALE_EFFECTS = {
@@ -101,28 +110,22 @@ export const SCALE_EFFECTS = {
   startMissing: (api) => {
     const action = runningAction(api)
     const existing = activeOrScheduledInstances(api.data, action.spec.app.id)
-    // Instances that are ready now must not count later: `trackReadiness` never adds those in `seenReady` to `ready`.
+    // The action waits for instances that become ready from now on, so it notes which ones are ready already.
     for (const instance of existing) if (isHealthyAndReady(api.data, instance)) action.seenReady.add(instance.id)
     action.missingAtStart = Math.max(0, action.spec.app.instances - existing.length)
     startMissingOf(api, action.spec)
     api.startTimer('recount', FIRST_RECOUNT_MS)
     api.sendEvent(api.id, { type: FIRST_CHECK })
   },
-  /**
-   * Ends the action once as many instances of this version have become ready as were missing at its start. An instance
-   * that was already waiting for an offer then was not missing. `FIRST_CHECK` names no instance.
-   */
+  /** When scaling from 3 to 5, the action ends once 2 instances have become ready since its start. */
   checkAllReady: (api, event) => {
     const action = runningAction(api)
-    const id = event['instance'] as string | undefined
-    const instance = api.data.store.instances.get(id ?? '')
-    if (instance?.spec.version === action.spec.version)
-      trackReadiness(api, action, instance, /* hasEnded */ isTerminalCondition(instance.condition))
-    else if (id !== undefined && !instance) action.ready.delete(id) // The instance was expunged.
+    if (event.type === 'instanceChanged') updateReadySet(api, action, event['instance'] as string)
     if (action.ready.size >= action.missingAtStart) api.sendEvent(api.id, { type: 'allReady' })
   },
   replaceLostInstances: (api) => {
     startMissingOf(api, runningAction(api).spec)
+    // This may repeat forever, so it is a background timer, which does not keep an idle simulation running.
     api.startTimer('recount', RECOUNT_MS, { type: 'recount' }, { isBackground: true })
   },
   endAction,

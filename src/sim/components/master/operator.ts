@@ -73,22 +73,19 @@ export function slaveIdByName(data: MasterApi['data'], name: string): string | u
   return [...data.unreachable].findLast(([, lost]) => lost.name === name)?.[0]
 }
 
-/**
- * Frameworks that a teardown removes: the one with `frameworkId`, else all registrations of the scenario's framework.
- * An external scheduler is known by its connection, because it chooses its name itself.
- */
+/** The framework with the Mesos id `frameworkId`, or else all that the scenario's `framework` has registered. */
 export function teardownTargets(
   data: MasterApi['data'],
   { framework, frameworkId }: ActionOf<'teardown'>,
 ): readonly FrameworkRecord[] {
-  // A pid is `driver:ID`, where ID is the framework's id in the scenario; a second instance has a suffix after `~`.
+  // The pid (`driver:ID` or `driver:ID~2`) has the id in the scenario. An external scheduler may use any `name`.
   const ownerOf = ({ pid, name }: FrameworkRecord): string => /^driver:([^~]+)/.exec(pid)?.[1] ?? name
   return [...data.frameworks.values()].filter((record) =>
     frameworkId === undefined ? ownerOf(record) === framework : record.id === frameworkId,
   )
 }
 
-/** Applies a written operation. Writes that an agent's state machine waits for do not come here. */
+/** Called once the registry has stored an operator's change, or its own garbage collection (`prune`). */
 export function applyWrittenOperation(api: MasterApi, event: SimEvent): void {
   const operation = event['operation'] as RegistryOperation
   switch (operation.kind) {

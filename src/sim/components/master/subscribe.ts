@@ -1,5 +1,5 @@
 /**
- * Handles SUBSCRIBE: validates it, finds or creates the framework, and handles its previous scheduler. Source:
+ * Handles SUBSCRIBE: validates it, finds or creates the framework, and notifies its state machine. Source:
  * master.cpp, subscribe, _subscribe, validateFramework; validation.cpp, framework::validate.
  */
 import type { MessageBodies } from '#model/messages/bodies.ts'
@@ -63,7 +63,7 @@ function subscribeNew(api: MasterApi, event: Subscribe): void {
 export function addFrameworkRecord(api: MasterApi, id: string, info: FrameworkInfo): FrameworkRecord {
   const { data } = api
   const machineId = `master/framework:${info.name}`
-  // A completed framework of the same name gives up its machine id.
+  // State machines are named after their frameworks. Remove that of a completed namesake, so that its id is free.
   if (api.stateOf(machineId) === 'completed') api.removeMachine(machineId)
   const key = unusedMachineKey(api, 'framework', info.name, idSuffix(id))
   const framework = new FrameworkRecord(key, id, info, api.now)

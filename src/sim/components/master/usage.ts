@@ -45,11 +45,11 @@ export function removeExecutorsOf(api: MasterApi, agent: AgentRecord, frameworkI
   for (const id of agent.executors.get(frameworkId)?.keys() ?? []) removeExecutor(api, agent, frameworkId, id)
 }
 
-/** Resources of an agent's tasks and executors by framework and role. `only`: id of a single framework. */
-export function usageByRole(agent: AgentRecord, only?: string): UsedPart[] {
+/** Resources of an agent's tasks and executors by framework and role. */
+export function usageByRole(agent: AgentRecord, onlyFrameworkId?: string): UsedPart[] {
   const sums = new Map<string, { frameworkId: string; role: string; resources: Resources }>()
   const add = (frameworkId: string, role: string, resources: Resources): void => {
-    if (only !== undefined && only !== frameworkId) return
+    if (onlyFrameworkId !== undefined && onlyFrameworkId !== frameworkId) return
     const sum = getOrAdd(sums, `${frameworkId}/${role}`, () => ({ frameworkId, role, resources: NO_RESOURCES }))
     sum.resources = addResources(sum.resources, resources)
   }

@@ -40,7 +40,7 @@ export const processMachine = process.createMachine({
     processExit: { actions: 'storeExitCode' },
   },
   states: {
-    // Created by a request, or restored from the files of an earlier daemon.
+    // A new process gets `create`. After a restart, the daemon sends `was STATUS` with the status on its disk.
     known: {
       on: {
         create: 'staging',
@@ -133,7 +133,7 @@ export const processMachine = process.createMachine({
             ],
           },
         },
-        // The request that stopped the process has ended, so the stop never completes.
+        // The daemon panicked or was restarted during the stop, which therefore never completes.
         hung: {},
       },
     },

@@ -1,12 +1,13 @@
 /**
- * The effects of `processMachine.ts`, with which BCS' per-host daemon starts and stops a user's process.
- * - Start: `runStartScript`, then `noteStarted`; a later check leads to `noteRunning` or `noteFailed`.
- * - Stop: `runStopScript`, then `awaitProcessEnd`; `poll` waits for the process to end (`noteStopped`). At the timeout
- *   `kill` follows, and then `noteStopped` or `reportFailedStop`. A restart is a stop and a new start.
+ * How the per-host daemon of the framework Tencent BCS starts and stops a user's process. These are the actions of the
+ * state machine in `processMachine.ts`, which exists once per process; `ownProcess` returns that process's record.
+ * - To start, the daemon runs the start script. Its periodic check (`checks.ts`) later finds the process, or not.
+ * - To stop, it runs the stop script, polls until the process has ended, and sends SIGKILL after a timeout.
+ * - A restart is a stop, followed by a new start.
  *
- * An event's `replyTo` is the executor's request that caused it, or null. `asImplemented`: follow the code of BCS where
- * it differs from its design.
- * Source: docs/reference/bcs.md#starting-a-process, #stopping-a-process.
+ * The OS process is a simulated component at the address `processId(…)`, and a script is a message to it. An event's
+ * `replyTo` is the executor's request to answer, if any. With `asImplemented`, we simulate BCS' real code where it
+ * differs from its design. Source: docs/reference/bcs.md#starting-a-process, #stopping-a-process.
  */
 import { nextInt } from '#base/rng.ts'
 import type { Effects } from '../../../kernel/definition.ts'
@@ -35,10 +36,10 @@ function respondIfOpen(api: DaemonApi, request: `${'stop' | 'restart' | 'reload'
 }
 
 /**
- * Called when the stop script has ended. In the code of BCS a timeout of 0 seconds causes a panic: the request dies
- * and the stop never completes.
+ * Moves the state machine on to polling, after the stop script has ended or was skipped. BCS' real code panics here if
+ * the timeout is 0 seconds: the request is then never answered, and the stop never completes.
  */
-function awaitProcessEnd(api: DaemonApi): void {
+function proceedToPolling(api: DaemonApi): void {
   const panics = api.data.asImplemented && ownProcess(api).stopTimeout === 0
   if (panics) ownProcess(api).stopRequest = null
   api.sendEvent(api.id, { type: AWAIT_PROCESS_END, panics })
@@ -68,7 +69,7 @@ export const RUNNING_EFFECTS = {
     ownProcess(api).lastStartTime = unixSeconds(api)
     respondIfOpen(api, 'restartRequest', { result: true })
   },
-  /** Arms a timer that only shows the start grace period; the check itself compares whole seconds. */
+  /** This timer only makes the grace period visible to the user. The periodic check uses `lastStartTime` instead. */
   startGraceTimer: (api) => api.startTimer('startGracePeriod', ownProcess(api).info.startGracePeriod * 1000),
   noteRunning: (api) => {
     const entry = ownProcess(api)
@@ -82,15 +83,15 @@ export const RUNNING_EFFECTS = {
     if (!api.data.asImplemented && code !== undefined) entry.exitCode = code
     releasePackageLock(api)
   },
-  /** Stores the exit code, which the daemon receives only in the design. The next check changes the state. */
+  /** Only BCS' design reports an exit code. Even then, the process counts as running until the next periodic check. */
   storeExitCode: (api, event) => {
-    ownProcess(api).exitCode = event['exitCode'] as number | null // -- copied from the message `exit`
+    ownProcess(api).exitCode = event['exitCode'] as number | null
   },
   noteStopped: (api) => {
     const entry = ownProcess(api)
     entry.message = `process ${entry.info.id} is done`
     respondIfOpen(api, 'stopRequest', { result: true })
-    if (entry.restartRequest) api.sendEvent(api.id, { type: 'create' })
+    if (entry.restartRequest) api.sendEvent(api.id, { type: 'create' }) // Starts the process again.
   },
   /** Refuses a request to stop a process that is starting or stopping. */
   refuseStop: (api, event) => {
@@ -110,11 +111,11 @@ export const RUNNING_EFFECTS = {
     entry.stopRequest = event['replyTo'] as OpenDaemonRequest | null
     entry.stopTimeout = event['timeout'] as number
     const id = processId(info.id)
-    if (info.stopCmd === '' || !canExecute(api, info.stopCmd) || !api.isUp(id)) return awaitProcessEnd(api)
-    api.link(id)
+    if (info.stopCmd === '' || !canExecute(api, info.stopCmd) || !api.isUp(id)) return proceedToPolling(api)
+    api.link(id) // If the process ends while the script runs, the daemon is notified and stops waiting for the script.
     api.send(id, 'StopCmd', { command: info.stopCmd, workDir: info.workDir, envs: info.envs })
   },
-  awaitProcessEnd,
+  awaitProcessEnd: proceedToPolling,
   startPolling: (api) => {
     api.startTimer('stopTimeout', ownProcess(api).stopTimeout * 1000)
     poll(api)
@@ -124,10 +125,7 @@ export const RUNNING_EFFECTS = {
     api.cancelTimer('stopTimeout')
     api.cancelTimer('stopPoll')
   },
-  /**
-   * Sends SIGKILL from the daemon itself. Simplified: the process reports whether it has ended; the daemon does not
-   * read /proc.
-   */
+  /** The real daemon reads /proc to see whether SIGKILL has worked. Here the simulated process reports that. */
   kill: (api) => {
     const id = processId(ownProcess(api).info.id)
     if (api.isUp(id)) api.send(id, 'SIGKILL', {})

@@ -21,8 +21,6 @@ const driver = setupMachine<typeof EFFECTS, { readonly agent: string }, Executor
 })
 
 /** Numeric events are the agent's HTTP statuses; `exited` means that the link to `peer` broke. */
-const retryLater = { target: 'waiting' } as const
-
 export const driverMachine = driver.createMachine({
   id: 'processDriver',
   context: ({ input }) => ({ agent: input.agent }),
@@ -37,10 +35,10 @@ export const driverMachine = driver.createMachine({
       on: {
         SUBSCRIBED: { target: 'subscribed', actions: 'callRegistered' },
         SHUTDOWN: { actions: 'callShutdown' },
-        400: retryLater,
-        403: retryLater,
-        503: retryLater,
-        exited: { guard: 'isLinkToAgent', ...retryLater },
+        400: 'waiting',
+        403: 'waiting',
+        503: 'waiting',
+        exited: { guard: 'isLinkToAgent', target: 'waiting' },
       },
     },
     subscribed: {
@@ -52,7 +50,7 @@ export const driverMachine = driver.createMachine({
         HEARTBEAT: {},
         202: {},
         sendStatusUpdate: { actions: 'sendUpdate' },
-        exited: { guard: 'isLinkToAgent', ...retryLater },
+        exited: { guard: 'isLinkToAgent', target: 'waiting' },
       },
     },
     stopped: { type: 'final', entry: 'endProcess' },

@@ -85,6 +85,7 @@ export interface BcsData {
   readonly pool: Map<string, PooledOffer>
   /** Virtual time at which a host's agent was lost. */
   readonly lostAt: Map<string, number>
+  /** When the last event arrived from the master. */
   lastEventAt: number
   /** Number of launches that wait for an offer. */
   pending: number

@@ -23,12 +23,14 @@ export const EXECUTOR_RESOURCES = 'cpus:0.01;mem:64;disk:64'
 /** `takeResources` picks only a process's cpus and memory from an offer; `choosePorts` picks its ports. */
 const NO_OTHER_NEEDS = { disk: 0, gpus: 0, ports: 0 }
 
+/** Ports by their names in the process's template. */
+type NamedPorts = Readonly<Record<string, number>>
+
 /** A process with its part of an offer. */
 export interface AssignedProcess {
   readonly template: ProcessTemplate
   readonly resources: Resources
-  /** Ports by their names in the template. */
-  readonly ports: Readonly<Record<string, number>>
+  readonly ports: NamedPorts
 }
 
 /** What a taskgroup and its executor take from an offer. */
@@ -82,18 +84,14 @@ function portsIn(offered: Resources): number[] {
 }
 
 /** Takes a random free port where the template has port 0. Fixed ports are not requested from Mesos. */
-function choosePorts(api: BcsApi, { ports }: ProcessTemplate, freePorts: number[]): AssignedProcess['ports'] {
+function choosePorts(api: BcsApi, { ports }: ProcessTemplate, freePorts: number[]): NamedPorts {
   const takeRandom = () =>
     must(freePorts.splice(nextInt(api.rng, 0, freePorts.length - 1), 1)[0], 'the offer has enough ports')
   return Object.fromEntries(ports.map(({ name, hostPort }) => [name, hostPort === 0 ? takeRandom() : hostPort]))
 }
 
 /** The randomly chosen ports as resources, each with the role and reservation that it was offered with. */
-function claimedPorts(
-  { ports }: ProcessTemplate,
-  portsByName: AssignedProcess['ports'],
-  offered: Resources,
-): Resources {
+function claimedPorts({ ports }: ProcessTemplate, portsByName: NamedPorts, offered: Resources): Resources {
   const chosen = ports.filter(({ hostPort }) => hostPort === 0).map(({ name }) => portsByName[name] ?? 0)
   const claims = usablePorts(offered).flatMap((entry) =>
     chosen
