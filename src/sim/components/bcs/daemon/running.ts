@@ -134,7 +134,9 @@ export const RUNNING_EFFECTS = {
   reportFailedStop: (api) => {
     const entry = ownProcess(api)
     entry.message = `stop process ${entry.info.id} pid ${entry.pid} failed`
-    respondIfOpen(api, 'stopRequest', { result: false, code: DAEMON_ERROR_CODES.stop, message: entry.message })
+    const failure: Outcome = { result: false, code: DAEMON_ERROR_CODES.stop, message: entry.message }
+    respondIfOpen(api, 'stopRequest', failure)
+    respondIfOpen(api, 'restartRequest', failure)
   },
   runReloadScript: (api, event) => {
     const { info } = ownProcess(api)
