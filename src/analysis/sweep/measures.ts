@@ -51,7 +51,7 @@ function countLost(trace: TraceStore, name: string | undefined): Measurement {
   if (!name?.startsWith('TASK_')) return count(trace, recordTypeMatcher(trace, 'lost', name))
   return count(trace, (i) => {
     if (trace.typeOf(i) !== 'lost') return false
-    const sentOrdinal = trace.link[i] as number
+    const sentOrdinal = trace.sentRecordOf(i)
     const body = trace.body(sentOrdinal)
     // An internal message wraps the status in `update`; an event of the scheduler API does not.
     return (memberAt(body, ['update', 'status', 'state']) ?? memberAt(body, ['status', 'state'])) === name

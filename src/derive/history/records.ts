@@ -17,8 +17,7 @@ export interface StateChange {
 }
 
 export function stateChangeAt(trace: TraceStore, ordinal: number): StateChange {
-  const oldState = trace.text(trace.link[ordinal] as number)
-  return { machine: trace.fromAt(ordinal), oldState, newState: trace.toAt(ordinal) }
+  return { machine: trace.machineAt(ordinal), oldState: trace.oldStateAt(ordinal), newState: trace.newStateAt(ordinal) }
 }
 
 /** A `task` record: a component learns the Mesos state of a task. */
@@ -40,7 +39,7 @@ export function taskStatusAt(trace: TraceStore, ordinal: number): TaskStatusReco
   const status = trace.nameAt(ordinal)
   return {
     framework: trace.fromAt(ordinal),
-    taskId: trace.toAt(ordinal),
+    taskId: trace.taskIdAt(ordinal),
     agent: trace.text(trace.link[ordinal] as number),
     status,
     reason: isEndStatus(status) ? (trace.member(ordinal, 'reason') ?? null) : null,

@@ -131,9 +131,8 @@ function findOfferMessage(trace: TraceStore, offer: string, createdOrdinal: numb
 
 /** Acknowledgements that never arrived: ordinals of their `sent` records. */
 export function lostAcknowledgements(trace: TraceStore): number[] {
-  const sentRecordOf = (lost: number) => trace.link[lost] as number
   const found: number[] = []
   for (let i = 0; i < trace.count; i += 1)
-    if (trace.typeOf(i) === 'lost' && ACKNOWLEDGEMENTS.has(trace.nameAt(i))) found.push(sentRecordOf(i))
+    if (trace.typeOf(i) === 'lost' && ACKNOWLEDGEMENTS.has(trace.nameAt(i))) found.push(trace.sentRecordOf(i))
   return found
 }

@@ -34,7 +34,7 @@ export function recordLine(trace: RecordColumns, i: number, widths: Widths, step
     case 'lost':
       return `${routeText(from, '-x', to, widths)}  ${name}  ${bodyOf<{ why: string }>(trace, i).why}`
     case 'state': {
-      const [machine, oldState, newState, event] = [from, trace.text(trace.link[i] as number), to, name]
+      const [machine, oldState, newState, event] = [from, trace.oldStateAt(i), to, name]
       return `${machine}: ${oldState || NONE} -> ${newState || NONE}  on ${event}`
     }
     case 'allocation':

@@ -23,9 +23,9 @@ export interface StateChange {
 /** Decodes a `state` record, which reuses the trace's message columns (`from`, `to`, `link`, `name`). */
 export function readStateRecord(trace: TraceStore, i: number): StateChange {
   return {
-    of: trace.fromAt(i),
-    state: trace.toAt(i),
-    before: trace.text(trace.link[i] as number),
+    of: trace.machineAt(i),
+    state: trace.newStateAt(i),
+    before: trace.oldStateAt(i),
     event: trace.nameAt(i),
     ordinal: i,
   }

@@ -37,7 +37,7 @@ export function healthCheckRuleText(context: OverviewContext, workload: Workload
 
 /** Why an agent is unreachable: it missed its pings, or did not reregister with a new master that had recovered it. */
 export function unreachableRuleText({ scan, phrases }: OverviewContext, ordinal: number): string {
-  const agentMachine = scan.trace.fromAt(ordinal) // The master's state machine for the agent.
+  const agentMachine = scan.trace.machineAt(ordinal) // The master's state machine for the agent.
   const recentStates = stateIndex(scan.trace).history(agentMachine, ordinal, MAX_STATES_BACK)
   const before = recentStates.find(({ state }) => /^(?:registered|recovered)/.test(state))?.state
   const time = phrases.duration(scan.scenario.master.agentReregisterTimeoutMs)

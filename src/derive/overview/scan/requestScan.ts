@@ -23,7 +23,7 @@ export function scanRequest(scan: Scan, ordinal: number): void {
 }
 
 export function scanRequestArrival(scan: Scan, ordinal: number): void {
-  const chapter = scan.causes.chaptersByAction.get(scan.sentOrdinalOf(ordinal))
+  const chapter = scan.causes.chaptersByAction.get(scan.trace.sentRecordOf(ordinal))
   if (!chapter || !hasWorkload(chapter)) return
   const wasEverCurrent = chapter.currentSinceOrdinal !== Infinity
   if (!wasEverCurrent) chapter.workload.unansweredChapter = chapter

@@ -50,7 +50,7 @@ export function scanLauncher(scan: Scan, ordinal: number): void {
 /** Marathon begins to delay an app's next launch. */
 export function scanBackoffTimer(scan: Scan, ordinal: number): void {
   if (scan.trace.timerEventOf(ordinal) !== 'armed') return
-  const timerOwner = scan.trace.fromAt(ordinal)
+  const timerOwner = scan.trace.machineAt(ordinal)
   const workload = appOfMachine(scan, timerOwner)
   if (!workload) return
   const currentChapter = resolveCurrentChapter(scan, workload, ordinal)
