@@ -78,7 +78,7 @@ function skipToken(reader: Reader, pattern: RegExp, expected: Token): void {
   reader.at = pattern.lastIndex
 }
 
-const WORD = /true|false|null|-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?/y
+const KEYWORD_OR_NUMBER = /true|false|null|-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?/y
 /** Plain characters, the control characters that JSON allows unescaped, or one escape sequence. */
 const STRING_PART = /[^"\\\p{Cc}]+|[\u007f-\u009f]+|\\(?:["\\/bfnrt]|u[0-9a-fA-F]{4})/uy
 
@@ -94,7 +94,7 @@ function skipValue(reader: Reader, depth: number): void {
   if (first === '"') skipString(reader, 'string')
   else if (first === '{') skipMembers(reader, depth, '}')
   else if (first === '[') skipMembers(reader, depth, ']')
-  else skipToken(reader, WORD, 'value')
+  else skipToken(reader, KEYWORD_OR_NUMBER, 'value')
 }
 
 /** Skips blanks, and then `character` if it comes next. Returns whether it did. */

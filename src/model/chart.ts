@@ -51,7 +51,7 @@ export interface ChartQuestion {
   readonly kind: 'chart'
   /** Id of the machine. */
   readonly of: string
-  /** Role of the component, or of the component whose state contains the machine. */
+  /** The sort of component, such as `master`, that is or owns the machine. */
   readonly role: Role
   /** Kind of the framework if the component is a scheduler, else null. */
   readonly framework: string | null

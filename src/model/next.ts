@@ -25,7 +25,7 @@ export type NextEvent =
   | 'taskEnds'
   | 'other'
 
-/** The first change of a wait in a run without the scenario's later actions. */
+/** The next change in the app's wait, found by simulating on without the scenario's later actions. */
 export interface Next {
   /** When one more instance runs, the wait ends, or another cause begins that holds for more than 4 s. */
   readonly atMs: number
@@ -40,7 +40,7 @@ export interface Next {
    */
   readonly outcome: 'ends' | 'more' | 'retries' | 'cause'
   /** This and the following fields have the values that `explain` reports at `atMs`. */
-  readonly scheduler: string | null
+  readonly scheduler: string | null // Id of the framework that runs the app.
   readonly running: number
   readonly wanted: number
   readonly facts: WhyFacts

@@ -62,8 +62,7 @@ function removeMember(container: unknown, part: string): unknown {
 
 function addMember(container: unknown, part: string, value: unknown): Result<unknown, CodedError> {
   if (Array.isArray(container)) {
-    const allowsAppend = true
-    const index = indexOf(container, part, allowsAppend)
+    const index = indexOf(container, part, /* allowsAppend */ true)
     return index === null ? err(coded('patchBadIndex', { part })) : ok(container.toSpliced(index, 0, value))
   }
   return isPlainObject(container) ? ok({ ...container, [part]: value }) : err(coded('patchNoContainer', { part }))

@@ -1,8 +1,16 @@
 /**
  * Regular expressions that cannot hang, for patterns from users and links, in Java's or RE2's syntax. Not supported:
  * back references, possessive repeats, atomic groups, flags other than `i` and `s`, Unicode scripts and blocks.
- * A pattern compiles to steps: `a*b` is 0: jump to 1 and 3, 1: char a, 2: jump to 0, 3: char b, 4: match. The matcher
- * follows all possible steps at once (Thompson's algorithm), in time proportional to text × pattern.
+ *
+ * A pattern compiles to a list of steps. The matcher never backtracks: it reads each character once and tracks all
+ * steps that a match could have reached (Thompson's algorithm), in time proportional to text × pattern. For example:
+ *
+ *     steps of a*b          text "ab"     steps visited
+ *     0: jump to 1 and 3    before "a"    0, 1, 3         step 1 accepts "a" and leads to 2
+ *     1: char a             before "b"    2, 0, 1, 3      step 3 accepts "b" and leads to 4
+ *     2: jump to 0          at the end    4               a match ends here
+ *     3: char b
+ *     4: match
  */
 import { getOrAdd } from '#base/collections.ts'
 import { type Result, err, ok } from '#base/result.ts'
@@ -32,63 +40,76 @@ export function compilePattern(source: string, syntax: Syntax = 're2'): Result<P
 }
 
 /**
- * Why a pattern in Java's syntax is refused, or null. `invalid`: Marathon's text for a pattern that Java refuses. It
- * is never used for a pattern that only Mesoscope cannot match.
+ * Validates a pattern in Java's syntax. Returns `syntaxErrorText` if Java would refuse the pattern, a text of our
+ * own if it uses an unsupported feature, and null if it can be matched.
  */
-export function javaPatternError(source: string, invalid: string): string | null {
+export function javaPatternError(source: string, syntaxErrorText: string): string | null {
   const compiled = compile(source, 'java')
   if (compiled instanceof UnsupportedPattern) return `is not supported by Mesoscope: ${compiled.message}`
-  return compiled instanceof PatternError ? invalid : null
+  return compiled instanceof PatternError ? syntaxErrorText : null
 }
 
-/** Whether the pattern matches the whole text, as Java's `matches`. O(text × states). */
+/** Whether the pattern matches the whole text, as Java's `matches`. */
 export function matchesWhole(pattern: Pattern, text: string): boolean {
   const codes = Array.from(text, (char) => char.codePointAt(0) ?? 0)
-  return matchEnds(pattern, { codes, lookAroundEnds: new Map() })[codes.length] === 1
+  const ends = matchEnds(pattern, { codes, lookAroundEnds: new Map() }, { startsAnywhere: false, isBackwards: false })
+  return ends[codes.length] === 1
 }
 
 interface Input {
+  /** The text's code points. Position `i` is the gap before `codes[i]`. */
   readonly codes: readonly number[]
   /** Caches `matchEnds` of each look-around. */
   readonly lookAroundEnds: Map<LookAround, Uint8Array>
 }
 
-/**
- * Has a 1 at each text position where a match ends. A match begins at position 0; for a look-around, anywhere. A
- * look-ahead is compiled in reverse and reads the text backwards, so its matches too end where the look-around holds.
- */
-function matchEnds(steps: readonly Step[], input: Input, lookAround?: LookAround): Uint8Array {
+interface Scan {
+  /** Whether a match may start at any position, and not only where the scan starts. */
+  readonly startsAnywhere: boolean
+  readonly isBackwards: boolean
+}
+
+const FIRST_STEP = 0
+
+/** Scans the text once. The result has a 1 at each position where the `match` step was reached. */
+function matchEnds(steps: Pattern, input: Input, { startsAnywhere, isBackwards }: Scan): Uint8Array {
   const { codes } = input
-  const isBackwards = lookAround?.isAhead === true
   const ends = new Uint8Array(codes.length + 1)
-  // A state is an index into `steps`. Each round reads one character and visits a state at most once.
-  const visitedInRound = new Int32Array(steps.length).fill(-1)
-  let activeStates = [0]
-  for (let round = 0; round <= codes.length && activeStates.length > 0; round += 1) {
-    const position = isBackwards ? codes.length - round : round
-    const code = codes[isBackwards ? position - 1 : position]
-    const nextStates = lookAround ? [0] : [] // A look-around starts anew at each position.
-    for (let state = activeStates.pop(); state !== undefined; state = activeStates.pop()) {
-      if (visitedInRound[state] === round) continue
-      visitedInRound[state] = round
-      const step = steps[state] as Step
-      // Only `char` consumes the character; the other steps continue within this round.
-      if (step.op === 'jump') activeStates.push(...step.to)
+  // The position at which each step was last visited. Visiting it only once per position is what limits the time.
+  const visitedAt = new Int32Array(steps.length).fill(-1)
+  let toVisit = [FIRST_STEP]
+  for (let charsRead = 0; charsRead <= codes.length && toVisit.length > 0; charsRead += 1) {
+    const position = isBackwards ? codes.length - charsRead : charsRead
+    const nextCode = codes[isBackwards ? position - 1 : position]
+    const toVisitNext = startsAnywhere ? [FIRST_STEP] : []
+    while (toVisit.length > 0) {
+      const index = toVisit.pop() as number
+      if (visitedAt[index] === position) continue
+      visitedAt[index] = position
+      const step = steps[index] as Step
+      // Only `char` consumes the character, if it is in the step's set. The other steps continue at this position.
+      if (step.op === 'char' && nextCode !== undefined && step.set(nextCode)) toVisitNext.push(index + 1)
+      else if (step.op === 'jump') toVisit.push(...step.to)
+      else if (step.op === 'look' && lookAroundHolds(step, input, position)) toVisit.push(index + 1)
+      else if (step.op === 'assert' && anchorHolds(step.at, input, position)) toVisit.push(index + 1)
       else if (step.op === 'match') ends[position] = 1
-      else if (step.op === 'char' && code !== undefined && step.set(code)) nextStates.push(state + 1)
-      else if (step.op === 'look' && lookAroundHolds(step, input, position)) activeStates.push(state + 1)
-      else if (step.op === 'assert' && anchorHolds(step.at, input, position)) activeStates.push(state + 1)
     }
-    activeStates = nextStates
+    toVisit = toVisitNext
   }
   return ends
 }
 
+/**
+ * One scan answers a look-around for all positions. The look-behind `(?<=ab)` holds wherever a match of `ab` ends. The
+ * look-ahead `(?=ab)` holds wherever one starts, so it is compiled as `ba` and scanned from right to left.
+ */
 function lookAroundHolds(lookAround: LookAround, input: Input, position: number): boolean {
-  const ends = getOrAdd(input.lookAroundEnds, lookAround, () => matchEnds(lookAround.steps, input, lookAround))
+  const scan = () => matchEnds(lookAround.steps, input, { startsAnywhere: true, isBackwards: lookAround.isAhead })
+  const ends = getOrAdd(input.lookAroundEnds, lookAround, scan)
   return lookAround.isNegated ? ends[position] === 0 : ends[position] === 1
 }
 
+/** `start` is `^`, `end` is `\z`, `lastLine` is `$` (which allows a final line break), `word` is `\b`; else `\B`. */
 function anchorHolds(anchor: Anchor, { codes }: Input, position: number): boolean {
   const [before, after] = [codes[position - 1], codes[position]]
   if (anchor === 'start') return before === undefined

@@ -19,8 +19,9 @@ function stateResponses(files: readonly RecognisedFile[]): readonly JsonDocument
   const complete = ofOperatorApi.filter((response) => 'get_state' in response)
   // GET_AGENTS, GET_FRAMEWORKS and GET_TASKS that were saved separately make one response together.
   const partial = ofOperatorApi.filter((response) => !complete.includes(response))
-  if (partial.length > 0) complete.push(Object.assign({}, ...partial))
-  return [...responsesOfKind(files, 'state'), ...complete, ...responsesOfKind(files, 'summary', 'slaves', 'frameworks')]
+  const merged = partial.length > 0 ? [Object.assign({}, ...partial)] : []
+  const lessDetailed = responsesOfKind(files, 'summary', 'slaves', 'frameworks')
+  return [...responsesOfKind(files, 'state'), ...complete, ...merged, ...lessDetailed]
 }
 
 /**

@@ -13,7 +13,7 @@ export function offeredAgents(queueEntries: readonly Fields[]): readonly AgentDo
     .toSorted((a, b) => Date.parse(textAt(a, 'timestamp')) - Date.parse(textAt(b, 'timestamp')) || 0)
     .map((entry) => objectAt(entry, 'offer'))
     .filter((offer) => Array.isArray(offer['resources']))
-  const newestByAgent = new Map(offers.map((offer) => [textAt(offer, 'agentId', 'hostname'), offer]))
+  const newestByAgent = new Map(offers.map((offer) => [textAt(offer, 'agentId', /* or else */ 'hostname'), offer]))
   const uniqueIds = new UniqueIds()
   uniqueIds.idFor('marathon') // Reserves the framework's id, so that no agent gets it.
   return [...newestByAgent].map(([agentId, offer]) => {
@@ -26,7 +26,7 @@ export function offeredAgents(queueEntries: readonly Fields[]): readonly AgentDo
     })
     return {
       id,
-      resources: withoutDefaultPorts(text),
+      resources: withoutDefaultPorts(text), // An offer without ports must not get an agent's default range.
       ...(attributes.length === 0 ? {} : { attributes: Object.fromEntries(attributes) as Record<string, string> }),
       ...(hostname === id || hostname === '' ? {} : { hostname }),
     }

@@ -1,4 +1,13 @@
-/** Finds importable JSON or YAML documents in a post: a mail, issue or chat message with prose, fences and logs. */
+/**
+ * Finds importable JSON or YAML documents in a post: a pasted mail, issue or chat message. The post is
+ * cut into blocks at its code fences, and each block into segments:
+ *
+ *     My app does not start:                other
+ *     {"id": "/web", "cpus": 4}             json
+ *     12:00:01 INFO got {"cpus": 4}         other, because a log line only quotes JSON
+ *
+ * Nothing is parsed here, so that a malformed document is found too and its errors can be shown.
+ */
 
 /** Texts with more characters than this are not searched for embedded documents. */
 export const MAX_POST_LENGTH = 1024 * 1024
@@ -19,25 +28,12 @@ const FENCE = /^[ \t]{0,3}(?:```+|~~~+|\{(?:code|noformat)[^}\n]*\}|<\/?pre>)[ \
 const DOCUMENT_KEYS = 'cmd|args|container|containers|cpus|mem|instances|apps|groups|agents|slaves|queue'
 const JSON_KEY = new RegExp(`"(?:${DOCUMENT_KEYS})"\\s*:`)
 const YAML_KEY = new RegExp(`^[ -]*(?:${DOCUMENT_KEYS}):`, 'm')
-/** An object or a list of objects that begins a line, or follows prose or `curl -d`. */
-const JSON_START = /(?:\[\s*)?\{\s*(?:"|\/[/*])/g
-const STRING_OR_BRACKET = /"(?:[^"\\\n]|\\.)*"|[{}[\]]/g
-/** A line of a log or an event may quote an app, but is no document. */
-const LOG_LINE = /\d\d:\d\d:\d\d|^data: /
-const MAX_LOG_PREFIX_LENGTH = 500
-/** A line that no JSON file has: it begins with words, or with the time of a log entry. */
+const YAML_IDENTIFYING_KEY = /^[ -]*(?:id|apps|agents):/m
+
+/** A line that no JSON file has. It begins with two words, a lone `Hello,`, a non-ASCII character, or a log's date. */
 const PROSE_LINE = /^[ \t]*(?:\p{L}[^\s"]* +\S|\p{L}+[,:]\s*$|[^\p{ASCII}\s]|\[?\d{4}-\d\d-\d\d)/mu
-
-/** Before the first document, even one word, a mention or the number of a list item is prose. */
+/** At the very start of a text, less is needed to tell prose: `Hi`, `@ann`, `**Bug` or `1. `. */
 const STARTS_WITH_PROSE = /^\s*(?:[@*]*\p{L}{2}|\d+[.)] )/u
-
-/** A key, or a list item with a key, after any comments and `---`. */
-const YAML_START = /^\s*(?:(?:#|---).*\n\s*)*(?:- +)?\w+:/
-const YAML_MAIN_KEY = /^[ -]*(?:id|apps|agents):/m
-/** A bracket or a comment. */
-const JSON_FILE_START = /^\s*[{[/]/
-/** Captures the value of the first `id`, in JSON or YAML. */
-const ID = /(?:"id"\s*|^[ -]*id):\s*["']?([^\s"',]+)/m
 
 /** The documents embedded in a post. Empty if the whole text is itself a document, even a malformed one. */
 export function documentsInPost(given: string): readonly PostedDocument[] {
@@ -48,45 +44,62 @@ export function documentsInPost(given: string): readonly PostedDocument[] {
   if (!hasFences && isYaml(post)) return []
   const segments = blocks.flatMap(segmentsOf)
   const isProse = ({ kind, text }: Segment): boolean => kind === 'other' && PROSE_LINE.test(text)
-  return hasFences || STARTS_WITH_PROSE.test(post) || segments.some(isProse) ? documentsIn(segments) : []
+  const isPost = hasFences || STARTS_WITH_PROSE.test(post) || segments.some(isProse)
+  return isPost ? documentsIn(segments) : []
 }
 
-/** Whether a text is too long to be searched, and seems to have a document between other lines. */
+/** Whether a text seems to be a post with a document, but is too long to be searched. */
 export function isOversizedPost(text: string): boolean {
   if (text.length <= MAX_POST_LENGTH) return false
   const hasDocument = JSON_KEY.test(text) || (text.includes('```') && YAML_KEY.test(text))
-  return hasDocument && (!JSON_FILE_START.test(text) || documentsInPost(text.slice(0, MAX_POST_LENGTH)).length > 0)
+  if (!hasDocument) return false
+  // A text that starts with a bracket or comment may be a JSON file, so its first part must prove to be a post.
+  const startsLikeJson = /^\s*[{[/]/.test(text)
+  return !startsLikeJson || documentsInPost(text.slice(0, MAX_POST_LENGTH)).length > 0
 }
 
 type Segment = { readonly kind: 'json' | 'yaml' | 'other'; readonly text: string }
+
+/** `{` or `[{`, followed by a key's quote or a comment. */
+const JSON_START = /(?:\[\s*)?\{\s*(?:"|\/[/*])/g
 
 /** Splits the text between two fences into documents and the text around them, without losing a character. */
 function segmentsOf(block: string): readonly Segment[] {
   if (isYaml(block)) return [{ kind: 'yaml', text: block }]
   const segments: Segment[] = []
-  let lastDocumentEnd = 0
-  let lastValueEnd = 0
-  for (const { index: from } of block.matchAll(JSON_START)) {
-    if (from < lastValueEnd) continue // Nested in the previous value.
-    const isLogged = isInLogLine(block, from)
-    lastValueEnd = isLogged ? endOfLine(block, from) : endOfJson(block, from)
-    const json = block.slice(from, lastValueEnd)
-    if (isLogged || !isDocument(json)) continue
-    segments.push({ kind: 'other', text: block.slice(lastDocumentEnd, from) }, { kind: 'json', text: json })
-    lastDocumentEnd = lastValueEnd
+  let otherStart = 0
+  for (const { start, end } of jsonSpansIn(block)) {
+    const json = block.slice(start, end)
+    if (!isDocument(json)) continue
+    segments.push({ kind: 'other', text: block.slice(otherStart, start) }, { kind: 'json', text: json })
+    otherStart = end
   }
-  return [...segments, { kind: 'other', text: block.slice(lastDocumentEnd) }]
+  return [...segments, { kind: 'other', text: block.slice(otherStart) }]
 }
+
+/** The offsets of the outermost JSON values in a block, except those in log lines. */
+function* jsonSpansIn(block: string): Iterable<{ start: number; end: number }> {
+  let end = 0
+  for (const { index: start } of block.matchAll(JSON_START)) {
+    if (start < end) continue // Inside the previous value or log line.
+    const isLogged = isInLogLine(block, start)
+    end = isLogged ? endOfLine(block, start) : endOfJson(block, start)
+    if (!isLogged) yield { start, end }
+  }
+}
+
+/** Captures `/web` from `"id": "/web"` or `id: /web`. */
+const ID = /(?:"id"\s*|^[ -]*id):\s*["']?([^\s"',]+)/m
 
 function documentsIn(segments: readonly Segment[]): readonly PostedDocument[] {
   const documents: PostedDocument[] = []
-  let lastLine = 1
+  let line = 1
   for (const segment of segments) {
-    lastLine += countLineBreaks(segment.text)
-    if (segment.kind === 'other') continue
     const text = segment.text.replace(/^\n+/, '')
-    const line = lastLine - countLineBreaks(text)
-    documents.push({ text, line, id: ID.exec(text)?.[1] ?? '', isYaml: segment.kind === 'yaml' })
+    line += segment.text.length - text.length // Each removed character was a line break.
+    if (segment.kind !== 'other')
+      documents.push({ text, line, id: ID.exec(text)?.[1] ?? '', isYaml: segment.kind === 'yaml' })
+    line += text.split('\n').length - 1
   }
   return documents
 }
@@ -98,6 +111,9 @@ function undoMailFormatting(post: string): string {
   return straightened.replace(/"(?:[^"\\\n]|\\.)*"|\u00A0/g, (part) => (part === '\u00A0' ? ' ' : part))
 }
 
+/** Strings are matched too, so that the brackets inside them are skipped. */
+const STRING_OR_BRACKET = /"(?:[^"\\\n]|\\.)*"|[{}[\]]/g
+
 /** End of the JSON value that begins at an offset; the text's end if its brackets do not close. */
 function endOfJson(text: string, from: number): number {
   let depth = 0
@@ -108,6 +124,10 @@ function endOfJson(text: string, from: number): number {
   }
   return text.length
 }
+
+/** A time of day, or the prefix of a line in Marathon's event stream. */
+const LOG_LINE = /\d\d:\d\d:\d\d|^data: /
+const MAX_LOG_PREFIX_LENGTH = 500
 
 /** Whether the start of the line, up to an offset, is that of a log entry. */
 function isInLogLine(text: string, offset: number): boolean {
@@ -123,7 +143,10 @@ function endOfLine(text: string, offset: number): number {
 /** Marathon's events may quote an app, but are no documents to import. */
 const isDocument = (json: string): boolean => JSON_KEY.test(json) && !json.includes('"eventType"')
 
-/** Whether a block of a post is an app in YAML, not prose that begins with `word:`. */
-const isYaml = (block: string): boolean => YAML_START.test(block) && YAML_MAIN_KEY.test(block) && YAML_KEY.test(block)
+/** A key, or a list item with a key, after any comments and `---`. */
+const YAML_START = /^\s*(?:(?:#|---).*\n\s*)*(?:- +)?\w+:/
 
-const countLineBreaks = (text: string): number => text.split('\n').length - 1
+/** Prose such as "Problem: …" starts like YAML too, so a block must also have known keys, such as `id` and `cmd`. */
+function isYaml(block: string): boolean {
+  return YAML_START.test(block) && YAML_IDENTIFYING_KEY.test(block) && YAML_KEY.test(block)
+}

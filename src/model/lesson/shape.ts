@@ -1,7 +1,9 @@
 /**
  * Shape of a lesson document, for its types, parser and JSON Schema. `checks.ts` has the rules that span keys.
  * A lesson is a list of parts. Each part pauses a simulated run at a moment, and explains it or asks something.
- * In `text(noun, maxLength)`, the noun names the value in error messages. A list's second argument is its maximum length.
+ *
+ * In `text(noun, maxLength)`, the noun names the value in error messages; `localText` may have translations. A list's
+ * second argument is its maximum length. `typedAs<T>` only narrows the TypeScript type, and checks nothing.
  */
 import type { ScenarioDocument } from '../scenario/document.ts'
 import { localText } from '../scenario/leaves.ts'
@@ -34,49 +36,61 @@ const TITLE = localText('title', MAX.title)
 const TEXT = localText('text', MAX.text)
 const NAME = text('name', 300)
 
-/** A pattern matches trace records. A moment is a pattern, a delay, a time or a record's index (`ordinal`). */
+/**
+ * A pattern finds a record in the trace: `{ type: 'sent', where: { name: 'ACCEPT' }, fromMs: 5000, nth: 2 }` is the
+ * second ACCEPT that is sent from 5 s on.
+ */
 const PATTERN_KEYS = { where: optional(anyObject()), fromMs: optional(ms()), nth: optional(integer(1, 10_000)) }
 const PATTERN = typedAs<RecordPattern>(object({ type: required(choice(...RECORD_TYPES)), ...PATTERN_KEYS }))
-/** A moment that is searched from the previous one on. */
+/** A moment after the previous one: either the next match of a pattern, or a delay (`afterMs`). */
 const RELATIVE_MOMENT_KEYS = { type: optional(choice(...RECORD_TYPES)), ...PATTERN_KEYS, afterMs: optional(ms()) }
 const BEFORE_FIRST_RECORD = -1
+/** A moment may also be absolute: a time (`atMs`), or the index of a record (`ordinal`). */
 const MOMENT = object({
   ...RELATIVE_MOMENT_KEYS,
   atMs: optional(ms()),
   ordinal: optional(integer(BEFORE_FIRST_RECORD)),
+  /** With `ordinal`: the record's name, which helps to find it again if the run has changed. */
   name: optional(NAME),
 })
 
-/** A subject is something that a part highlights. These kinds need only an id. */
+/**
+ * A subject is something on the page that a part highlights. These kinds need only an id. `share` is a framework's
+ * dominant share; `lane` and `state` are a component's column and state in the diagram; `track` and `bar` are a row
+ * and a task in the timeline.
+ */
 const NAMED_SUBJECTS = ['task', 'agent', 'app', 'share', 'lane', 'state', 'track', 'bar'] as const
-const id = required(NAME)
 const SUBJECT = typedAs<Subject>(
   tagged('kind', {
+    /** The diagram's row of a record; by default, that of the part's moment. */
     row: { ordinal: optional(integer()), match: optional(PATTERN) },
-    chart: { id, state: optional(NAME) },
-    ...Object.fromEntries(NAMED_SUBJECTS.map((kind) => [kind, { id }])),
+    /** A state in the chart of a state machine; by default, the current one. */
+    chart: { id: required(NAME), state: optional(NAME) },
+    ...Object.fromEntries(NAMED_SUBJECTS.map((kind) => [kind, { id: required(NAME) }])),
   }),
 )
 
 const SUBJECT_KEYS = { subject: optional(SUBJECT), subjects: optional(list(SUBJECT, MAX.subjects)) }
 
-const owner = required(object({ framework: required(NAME), app: required(nullable(NAME)) }))
-const FOLLOW = tagged('kind', { all: {}, app: { owner }, instance: { id } })
+/** An app, or with `app: null` a whole framework. */
+const OWNER = object({ framework: required(NAME), app: required(nullable(NAME)) })
+const FOLLOW = tagged('kind', { all: {}, app: { owner: required(OWNER) }, instance: { id: required(NAME) } })
 
-/** A part inherits each absent key from the part before it, and the first part from the lesson. */
+/** The diagram's settings. A part inherits each absent key from the part before it, and the first from the lesson. */
 export const VIEW = object({
-  /** If no part up to this one names a figure, the page keeps its own. */
+  /** The kind of diagram; `concept` shows the architecture. Default: the one that the page already shows. */
   figure: optional(choice('overview', 'sequence', 'concept')),
   /** Level of detail, from the lowest. */
   depth: optional(typedAs<Depth>(integer(1, 3))),
-  /** Labels of the arrows; default: the user's setting. */
+  /** Names messages as DC/OS' launch figure, the v0 driver or the v1 HTTP API does. Default: the user's setting. */
   dialect: optional(choice('figure', 'driver', 'http')),
+  /** Accepted, but has no effect. */
   scale: optional(choice('gaps', 'true', 'order')),
-  /** Whose rows the diagram shows; null: at the two detailed depths, the first instance of each section. */
+  /** Whose rows the diagram shows. Null is the default: all at depth 1, and those of one instance at depths 2 and 3. */
   follow: optional(nullable(FOLLOW)),
   /** Ids of hidden lanes. */
   hidden: optional(list(NAME)),
-  /** By group: whether it is folded into one lane. */
+  /** For each program, such as the master: whether the lanes of its components are merged into one. */
   folded: optional(map(NAME, boolean())),
 })
 
@@ -88,7 +102,7 @@ export const ANSWER = object({
   correct: optional(boolean()),
   /** Shown as soon as the answer is chosen. */
   explanation: optional(TEXT),
-  /** Performed on a new branch when the answer is chosen. */
+  /** Performed on a copy of the run when the answer is chosen. */
   actions: optional(list(ACTION, MAX.actions)),
   /** Where the run then stops. */
   moment: optional(typedAs<RecordPattern | DelayMoment>(object(RELATIVE_MOMENT_KEYS))),

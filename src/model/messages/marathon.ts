@@ -47,8 +47,8 @@ export type AnswerStatus = (typeof SUCCESSES | typeof ERRORS)[number]
 /** HTTP status of an answer, as a number. */
 export type StatusCode = AnswerStatus extends `${infer Code extends number}` ? Code : never
 
-const UNBUFFERED = { simplified: 'noEventBuffer' } as const
-const PROBE = { simplified: 'healthAnswer' } as const
+const EVENT_OPTIONS = { simplified: 'noEventBuffer' } as const
+const CHECK_OPTIONS = { simplified: 'healthAnswer' } as const
 
 export const MARATHON_ENTRIES = [
   // Arrows of the DC/OS figure.
@@ -85,17 +85,17 @@ export const MARATHON_ENTRIES = [
   ...defineMessages('scheduler', 'client', [
     ...SUCCESSES.map((name) => [name, 'control', 2, 'RestResource.scala: ok'] as const),
     ...ERRORS.map((name) => [name, 'fault', 2, 'MarathonExceptionMapper.scala: exceptionStatusEntity'] as const),
-    ...EVENTS.map(([name, kind, source]) => [name, kind, 2, source, UNBUFFERED] as const),
+    ...EVENTS.map(([name, kind, source]) => [name, kind, 2, source, EVENT_OPTIONS] as const),
   ]),
   // Health and readiness checks over the network.
   ...defineMessages('scheduler', 'task', [
-    ['GET {path}', 'status', 3, 'HealthCheckWorker.scala: http', PROBE],
-    ['connect', 'status', 3, 'HealthCheckWorker.scala: tcp', PROBE],
+    ['GET {path}', 'status', 3, 'HealthCheckWorker.scala: http', CHECK_OPTIONS],
+    ['connect', 'status', 3, 'HealthCheckWorker.scala: tcp', CHECK_OPTIONS],
   ]),
   ...defineMessages('task', 'scheduler', [
-    ['200', 'status', 3, 'HealthCheckWorker.scala: http', PROBE],
-    ['503', 'fault', 3, 'HealthCheckWorker.scala: http', PROBE],
-    ['connected', 'status', 3, 'HealthCheckWorker.scala: tcp', PROBE],
-    ['refused', 'fault', 3, 'HealthCheckWorker.scala: tcp', PROBE],
+    ['200', 'status', 3, 'HealthCheckWorker.scala: http', CHECK_OPTIONS],
+    ['503', 'fault', 3, 'HealthCheckWorker.scala: http', CHECK_OPTIONS],
+    ['connected', 'status', 3, 'HealthCheckWorker.scala: tcp', CHECK_OPTIONS],
+    ['refused', 'fault', 3, 'HealthCheckWorker.scala: tcp', CHECK_OPTIONS],
   ]),
 ]

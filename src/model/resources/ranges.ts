@@ -3,9 +3,8 @@ export type Range = readonly [low: number, high: number]
 
 /** Sorts ranges and merges overlapping and adjacent ones. */
 export function mergeRanges(ranges: readonly Range[]): readonly Range[] {
-  const sorted = [...ranges].sort((a, b) => a[0] - b[0])
   const merged: [number, number][] = []
-  for (const [low, high] of sorted) {
+  for (const [low, high] of ranges.toSorted((a, b) => a[0] - b[0])) {
     const last = merged.at(-1)
     if (last && low <= last[1] + 1) last[1] = Math.max(last[1], high)
     else merged.push([low, high])
@@ -39,6 +38,7 @@ export function subtractRanges(from: readonly Range[], taken: readonly Range[]):
   return rest
 }
 
+/** Adjacent ranges of `whole` must be merged already, because each range of `part` is looked for in a single one. */
 export function containsRanges(whole: readonly Range[], part: readonly Range[]): boolean {
   const candidates = sorted(whole)
   let i = 0

@@ -2,6 +2,9 @@
  * Redacts a scenario for sharing: replaces every string that is not on the allowlists in `kept/` (docs/privacy.md).
  * It walks the document together with a tree of rules (`rules.ts`). A rule is a `TextRule` that cleans a string,
  * `[rule]` for a list, an object of rules by key (`*`: any other key), or a function that picks one of these.
+ *
+ * For example, the rule `{ id: KEEP }` turns `{ id: '/db', user: 'ann' }` into `{ id: '/db', user: 'redacted-1' }`.
+ * The user is shown a report of the replaced values, grouped by `kind`, and of the names that remain.
  */
 import { type Fields, isPlainObject } from '#base/json.ts'
 import type { ScenarioDocument } from '../scenario/document.ts'
@@ -47,9 +50,10 @@ export interface Redacted {
 export function redact(document: ScenarioDocument, publicValues: ReadonlySet<string> = new Set()): Redacted {
   const redactor = new Redactor([document], publicValues)
   const redacted = redactor.redact(document)
-  const { replaced, kept } = redactor
+  const { replaced } = redactor
+  const { apps, images, uris } = redactor.remaining
   const hosts = redacted.agents.map(({ id, hostname }) => hostname ?? id)
-  const remaining = { hosts, apps: [...kept.apps], images: [...kept.images], uris: [...kept.uris] }
+  const remaining = { hosts, apps: [...apps], images: [...images], uris: [...uris] }
   return { document: replaced.length === 0 ? document : redacted, replaced, remaining }
 }
 
@@ -70,6 +74,7 @@ export function replaceableValues(documents: readonly ScenarioDocument[]): Reado
   return new Set(redactor.placeholders.values)
 }
 
+/** Where the walk is in the document. */
 interface Position extends Pick<Replacement, 'path' | 'owner' | 'name'> {
   readonly key: string
   /** The innermost object around the value. */
@@ -80,22 +85,34 @@ const ROOT: Position = { path: '', owner: '', name: '', key: '', parent: {} }
 
 type Rules = Readonly<Record<string, Rule | undefined>>
 
-/** Replaces all of a value that has no rule, or another type than `expected`. Only the reported kind varies. */
-function fallbackRule(expected: Rule, { key }: Position): TextRule {
-  if (expected === CREDENTIAL || isSecretName(key)) return CREDENTIAL
-  if (Array.isArray(expected)) return fallbackRule(expected[0], ROOT)
-  // KEEP has the kind `credential` because it removes passwords from URIs. That would mislabel a whole value.
-  return expected instanceof TextRule && expected.kind !== 'credential' ? redactAs(expected.kind) : REDACT
+/**
+ * The rule for a value that has no rule, or does not have the form that its rule expects, such as a string in place of
+ * a list. Such a value is always replaced entirely; this only chooses the kind under which it is reported.
+ */
+function fallbackRule(expected: Rule, at: Position): TextRule {
+  if (expected === CREDENTIAL || isSecretName(at.key)) return CREDENTIAL
+  if (Array.isArray(expected)) return fallbackRule(expected[0], at)
+  if (!(expected instanceof TextRule)) return REDACT
+  // The rules for ids and URIs have the kind `credential` only because they cut out passwords. A whole id or URI must
+  // not be reported as a credential.
+  return expected.kind === 'credential' ? REDACT : redactAs(expected.kind)
+}
+
+/** A member is reported under its key, except that the value in `{ name: 'PIN', value: '1' }` is reported as `PIN`. */
+function reportedName(parent: Fields, key: string, parentName: string): string {
+  if (key !== 'value') return key
+  return [parent['name'], parent['key']].find((text) => typeof text === 'string') ?? parentName
 }
 
 class Redactor {
   readonly replaced: Replacement[] = []
-  readonly kept = { apps: new Set<string>(), images: new Set<string>(), uris: new Set<string>() }
+  readonly remaining = { apps: new Set<string>(), images: new Set<string>(), uris: new Set<string>() }
   readonly placeholders: Placeholders
-  /** The placement constraints of all BCS processes, as JSON. Labels that they refer to are kept. */
+  /** The placement constraints of the BCS framework's processes, as JSON. Rules keep the labels that they refer to. */
   readonly #constraints: string
 
   constructor(documents: readonly ScenarioDocument[], publicValues: ReadonlySet<string>) {
+    // The documents may contain placeholders already, whose numbers must not be used again.
     this.placeholders = new Placeholders(JSON.stringify(documents), publicValues)
     const actions = documents.flatMap((document) => document.actions ?? [])
     const processes = actions.flatMap((action) => (action.do === 'submitProcess' ? [action.process] : []))
@@ -114,10 +131,11 @@ class Redactor {
       return this.#redactText(value, rule instanceof TextRule ? rule : fallbackRule(rule, at), at)
     if (Array.isArray(value)) return this.#redactList(value, rule, at)
     if (isPlainObject(value)) return this.#redactObject(value, rule, at)
-    return typeof value === 'number' && value !== 0 ? this.#redactNumber(value, rule, at) : value
+    return typeof value === 'number' ? this.#redactNumber(value, rule, at) : value
   }
 
   #redactList(list: readonly unknown[], rule: Rule, at: Position): unknown {
+    // A program's arguments are redacted as one command line, so that a harmless `['sleep', '5']` stays.
     if (rule === ARGUMENTS && list.every((word) => typeof word === 'string')) {
       const words = this.placeholders.words(list)
       if (words.join(' ') !== list.join(' ')) this.#addReplacement('command', at, list.join(' '))
@@ -130,34 +148,41 @@ class Redactor {
   #redactObject(parent: Fields, rule: Rule, at: Position): Fields {
     const expectsNoObject = rule instanceof TextRule || Array.isArray(rule)
     const rules = (expectsNoObject ? { '*': fallbackRule(rule, at) } : rule) as Rules
-    const { id, name, key: pairKey } = parent
-    // Replacements within an app are reported under its id, itself cleaned of credentials.
-    const owner = rules['id'] === APP_ID && typeof id === 'string' ? this.placeholders.cleanUris(id) : at.owner
-    // In `{ name, value }` or `{ key, value }`, the value is reported under that name or key.
-    const pairName = [name, pairKey].find((text) => typeof text === 'string') ?? at.name
+    const { id } = parent
+    const isAppOrGroup = rules['id'] === APP_ID && typeof id === 'string'
+    const owner = isAppOrGroup ? this.placeholders.cleanUris(id) : at.owner // The report must not leak a password.
     const members = Object.entries(parent).map(([originalKey, value]) => {
-      const namedRule = Object.hasOwn(rules, originalKey) && originalKey !== '*' ? rules[originalKey] : undefined
-      // A key that the rules do not name may itself hold a secret, as in `{ 'PASSWORD=x': null }`.
-      const lacksValue = value === null || value === ''
-      const key = namedRule ? originalKey : this.placeholders.key(originalKey, lacksValue)
-      const inner = { path: childPath(at.path, key), owner, name: key === 'value' ? pairName : key, key, parent }
-      if (key !== originalKey) this.#addReplacement('credential', inner, originalKey)
-      return [key, this.#walk(value, namedRule ?? rules['*'] ?? fallbackRule(REDACT, inner), inner)]
+      const ruleOfKey = Object.hasOwn(rules, originalKey) && originalKey !== '*' ? rules[originalKey] : undefined
+      const key = ruleOfKey ? originalKey : this.#redactUnknownKey(originalKey, value)
+      const memberAt = { path: childPath(at.path, key), owner, name: reportedName(parent, key, at.name), key, parent }
+      if (key !== originalKey) this.#addReplacement('credential', memberAt, originalKey)
+      const memberRule = ruleOfKey ?? rules['*'] ?? fallbackRule(REDACT, memberAt)
+      return [key, this.#walk(value, memberRule, memberAt)]
     })
     return Object.fromEntries(members)
+  }
+
+  /** A key may itself hold a secret: YAML can turn `PASSWORD=x` into a key without a value. */
+  #redactUnknownKey(key: string, value: unknown): string {
+    const lacksValue = value === null || value === ''
+    return this.placeholders.key(key, lacksValue)
   }
 
   #redactText(text: string, { clean, kind, remainingKind }: TextRule, at: Position): string {
     const cleaned = clean(text, this.placeholders)
     if (cleaned !== text) this.#addReplacement(kind, at, text)
-    if (remainingKind === 'apps' || remainingKind === 'images') this.kept[remainingKind].add(cleaned)
-    if (remainingKind === 'uris' && cleaned.includes('://')) this.kept.uris.add(cleaned)
+    if (remainingKind === 'apps' || remainingKind === 'images') this.remaining[remainingKind].add(cleaned)
+    if (remainingKind === 'uris' && cleaned.includes('://')) this.remaining.uris.add(cleaned)
     return cleaned
   }
 
-  /** Redacts a number in place of a string, such as an unquoted PIN, to 0, so that Marathon still rejects it. */
+  /**
+   * Numbers stay, except in place of a secret string, such as an unquoted PIN in `env`. Such a number becomes 0 and not
+   * a placeholder, so that Marathon still rejects the app for the wrong type.
+   */
   #redactNumber(value: number, rule: Rule, at: Position): number {
-    if (!(rule instanceof TextRule) || rule.kind === 'other') return value
+    const expectsSecretText = rule instanceof TextRule && rule.kind !== 'other'
+    if (!expectsSecretText || value === 0) return value
     if (rule.clean(String(value), this.placeholders) === String(value)) return value
     this.#addReplacement(rule.kind, at, '')
     return 0

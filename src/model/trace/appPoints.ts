@@ -25,23 +25,23 @@ const FIRST_LIST = /,"(?:funnel|offers|tasks)":/
 /** Bytes to decode on the first try; enough for nearly every `AppHead`. */
 const HEAD_BYTES = 512
 
-/** The leading members of the series' k-th point. Null for the empty last point of an app that was removed. */
-export function appHead(trace: TraceStore, series: Series, k: number): AppHead | null {
-  const start = trace.pointText(series, k, HEAD_BYTES)
-  const text = FIRST_LIST.test(start) ? start : trace.pointText(series, k)
+/** The leading members of the series' point at `index`. Null for the empty last point of an app that was removed. */
+export function appHead(trace: TraceStore, series: Series, index: number): AppHead | null {
+  const start = trace.pointText(series, index, HEAD_BYTES)
+  const text = FIRST_LIST.test(start) ? start : trace.pointText(series, index)
   const end = text.search(FIRST_LIST)
   return text === '' ? null : (JSON.parse(end < 0 ? text : `${text.slice(0, end)}}`) as AppHead)
 }
 
 /** The app's document, if it changed at this point. */
-export function appDocument(trace: TraceStore, series: Series, k: number): unknown {
-  const text = trace.pointText(series, k)
+export function appDocument(trace: TraceStore, series: Series, index: number): unknown {
+  const text = trace.pointText(series, index)
   return text.includes('"app":') ? (JSON.parse(text) as AppPoint).app : undefined
 }
 
 /** The entry of `tasks` with this id, or null. The entries are flat objects, so the nearest braces delimit one. */
-export function appTask(trace: TraceStore, series: Series, k: number, id: string): AppTask | null {
-  const text = trace.pointText(series, k)
+export function appTask(trace: TraceStore, series: Series, index: number, id: string): AppTask | null {
+  const text = trace.pointText(series, index)
   const at = text.indexOf(`"id":${JSON.stringify(id)}`, text.indexOf('"tasks":'))
   if (at < 0) return null
   return JSON.parse(text.slice(text.lastIndexOf('{', at), text.indexOf('}', at) + 1)) as AppTask

@@ -1,6 +1,13 @@
 /**
- * Warnings about the apps in a scenario: Marathon refuses them, ignores a key, or a `MESOSCOPE_*` variable is wrong.
- * Each function's warnings have JSON pointers into its own document, to which the caller prefixes that document's path.
+ * Finds each app, pod and group that a scenario sends to a Marathon, and collects the warnings about it:
+ * - `validationWarnings`: Marathon refuses the definition.
+ * - `definitionWarnings`: a port or health check does not work as it seems to.
+ * - `keyWarnings`: Marathon ignores a misspelt or misplaced key.
+ * - `variableWarnings`: a `MESOSCOPE_*` variable, which controls the simulated task, is wrong or has no effect.
+ * - `hostWarnings`: a constraint names an agent by its id instead of its host name.
+ *
+ * A warning's path starts at the definition (`/env/X`). Each caller extends it with `prefixPaths`, until it starts at
+ * the scenario (`/actions/3/app/env/X`).
  */
 import { asList, asText } from '#base/json.ts'
 import { objectAt, objectsAt } from '../import/dump/values.ts'
@@ -21,6 +28,7 @@ import { warning, type Warning } from './warning.ts'
 
 /** The Marathon to which a definition is sent, with the host names in its cluster. */
 interface Marathon {
+  /** An empty cluster with this Marathon's role and features, against which definitions are validated. */
   readonly settings: ClusterView
   readonly hosts: Hosts
   /** The valid apps that it has been sent so far, by id. An update is checked together with the app that it changes. */
@@ -29,7 +37,7 @@ interface Marathon {
 
 type Warnings = Iterable<Warning>
 
-/** Each app is checked by itself, in linear time. Conflicts between apps show in the run. */
+/** `scenario` is the parsed `document`. Conflicts between apps are not checked here; they show in the run. */
 export function* appWarnings(document: ScenarioDocument, scenario: Scenario): Warnings {
   const hosts = hostnamesAt(scenario, Infinity) // Includes the agents that actions add at any time.
   const marathons = new Map<unknown, Marathon>()
@@ -67,17 +75,19 @@ function actionWarnings(action: Action, marathon: Marathon): Warnings {
   if (action.do === 'submitApp') return prefixPaths('/app', newAppWarnings(action.app, marathon))
   if (action.do === 'updateApp') return prefixPaths('/app', updateWarnings(action.app, marathon))
   if (action.do === 'submitGroup') return prefixPaths('/group', groupWarnings(action.group, marathon))
-  const pod = podOfAction(action)
+  const pod = podOfAction(action) // Pods have no action of their own: they are the body of a REST request.
   return pod ? prefixPaths('/body', podWarnings(pod, marathon)) : []
 }
 
 /** Validates a new app or pod by Marathon's rules, and stores a valid app. */
 function validationWarnings(definition: JsonDocument, { settings, apps }: Marathon): Warnings {
   const parsed = parseRunSpec(definition, settings)
-  if (parsed.ok && !parsed.value.pod) apps.set(parsed.value.id, parsed.value)
-  if (parsed.ok) return definitionWarnings(definition, parsed.value)
-  const texts = appErrorsOf(parsed.error, definition, settings).map(({ path, words }) =>
-    path ? `${path}: ${words}` : words,
+  if (parsed.ok) {
+    if (!parsed.value.pod) apps.set(parsed.value.id, parsed.value)
+    return definitionWarnings(definition, parsed.value)
+  }
+  const texts = appErrorsOf(parsed.error, definition, settings).map(({ path, words: message }) =>
+    path ? `${path}: ${message}` : message,
   )
   const refusal = warning('appRefused', '', { id: asText(definition['id']) ?? '', errors: texts.join('; ') })
   return [...definitionWarnings(definition, null), refusal]
@@ -85,10 +95,19 @@ function validationWarnings(definition: JsonDocument, { settings, apps }: Marath
 
 function* newAppWarnings(app: JsonDocument, marathon: Marathon): Warnings {
   yield* validationWarnings(app, marathon)
+  yield* keyWarnings(app, 'app')
+  yield* prefixPaths('/env', variableWarnings(app['env'], skippedStepsOf(app)))
+  yield* hostWarnings(app, marathon.hosts)
+}
+
+/**
+ * The steps that an app's launch skips, each with the key that is missing for it. For example, an app without an image
+ * has no pull, so `MESOSCOPE_PULL` gets the warning "has no effect without container.docker.image".
+ */
+function skippedStepsOf(app: JsonDocument): SkippedSteps {
   const hasImage = Boolean(objectAt(app, 'container')['docker'])
   const hasFiles = asList(app['fetch']).length + asList(app['uris']).length > 0
-  const skippedSteps = { ...(!hasImage && { pull: 'container.docker.image' }), ...(!hasFiles && { fetch: 'fetch' }) }
-  yield* appKeyWarnings(app, marathon.hosts, skippedSteps)
+  return { ...(!hasImage && { pull: 'container.docker.image' }), ...(!hasFiles && { fetch: 'fetch' }) }
 }
 
 /** A refused update leaves the old app in place; `run.ts` warns of it during the simulation. */
@@ -97,14 +116,9 @@ function* updateWarnings(update: JsonDocument, { settings, hosts, apps }: Marath
   const updated = old ? mergeAppUpdate(old, update, settings) : parseRunSpec(update, settings)
   if (updated.ok) apps.set(idOf(update), updated.value)
   yield* definitionWarnings(update, updated.ok ? updated.value : null)
-  yield* appKeyWarnings(update, hosts)
-}
-
-/** `skippedSteps`: launch steps that never happen for lack of a key, so that variables about them have no effect. */
-function* appKeyWarnings(app: JsonDocument, hosts: Hosts, skippedSteps?: SkippedSteps): Warnings {
-  yield* keyWarnings(app, 'app')
-  yield* prefixPaths('/env', variableWarnings(app['env'], skippedSteps))
-  yield* hostWarnings(app, hosts)
+  yield* keyWarnings(update, 'app')
+  yield* prefixPaths('/env', variableWarnings(update['env']))
+  yield* hostWarnings(update, hosts)
 }
 
 function* groupWarnings(group: JsonDocument, marathon: Marathon): Warnings {
@@ -143,7 +157,10 @@ function* unsimulatedPaths(pod: JsonDocument): Iterable<string> {
   }
 }
 
-/** A dependency may name whatever the same Marathon has at any time of the run. */
+/**
+ * Warns of dependencies on ids that this Marathon never has, neither at its start nor through an action. It searches
+ * the whole scenario, so its warnings have complete paths; `path` is that of the Marathon's own entry.
+ */
 function missingDependencyWarnings({ actions = [] }: ScenarioDocument, spec: MarathonSpec, path: string): Warnings {
   const submitted = actions.flatMap((action, i) =>
     action['framework'] === spec.id

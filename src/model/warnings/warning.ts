@@ -1,37 +1,43 @@
-/** A valid part of a scenario that does not do what it says. The texts are `warning.REASON_CODE` in `locales/en/warnings.ts`. */
+/**
+ * A warning points at a part of a scenario that is valid, but does not do what its author probably meant. Its text is
+ * looked up by its code, as `warning.<code>` in `content/locales/en/warnings.ts`.
+ */
 import type { ActionRefusal } from '../errors/refusal.ts'
 
 export type WarningCode =
   | 'notSimulated'
-  | 'needs'
-  | 'notWith'
-  | 'afterEnd'
+  | 'needs' // The key has no effect without another key.
+  | 'notWith' // The key has no effect together with another key.
+  | 'afterEnd' // Something is due after the end of the run.
   | 'sharedAgentId'
-  | 'addedStart'
+  | 'addedStart' // An agent that an action adds has a start time, which is ignored.
   | 'unknownAgent'
   | 'unknownMessage'
   | 'unknownKey'
   | 'unknownVariable'
   | 'badVariable'
-  | 'pinnedToId'
-  | 'servicePort'
+  | 'pinnedToId' // A constraint names an agent by its id instead of its host name.
+  | 'servicePort' // The port is only a service port; the task gets a random host port.
   | 'portMappedTwice'
-  | 'mappingsDropped'
+  | 'mappingsDropped' // Marathon deletes port mappings with host networking.
   | 'unknownDependency'
-  | 'dependencyOnApp'
-  | 'killsAtOnce'
+  | 'dependencyOnApp' // A group depends on an app, which Marathon ignores.
+  | 'killsAtOnce' // In a health check that Mesos runs, a limit of 0 failures does not mean "never kill".
   | 'appRefused'
   | 'appRepeated'
-  | 'didNothing'
+  | 'didNothing' // An action was impossible when it was due.
   | 'requestRefused'
 
 export interface Warning {
   readonly code: WarningCode
   /** JSON pointer into the scenario. */
   readonly path: string
-  /** `meant`: a known name that is similar to the given one. `belongs`: where a key is known; empty for the top level. */
+  /**
+   * Values for the placeholders in the text. Two optional ones append advice to it: `meant` adds "did you mean …?", and
+   * `belongs` adds "move it into …", or "move it to the top level" if it is empty.
+   */
   readonly params: Readonly<Record<string, string | number>>
-  /** Why an action did nothing. */
+  /** For `didNothing`: why the action was impossible. */
   readonly refusal?: ActionRefusal
 }
 

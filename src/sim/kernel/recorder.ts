@@ -10,6 +10,9 @@
  *     timer      machine             timer                               firing time
  *
  * Bodies are JSON in one buffer, the `arena`. A row's body is whatever was appended there since the previous row.
+ *
+ * `add` writes any type of record. The four types above also have a method each, which is faster because it allocates
+ * no object and takes string ids that the caller already has. All five return the new record's ordinal.
  */
 import {
   FLAG_STEP_SHIFT,
@@ -22,6 +25,12 @@ import { RECORD, TIMER_WHATS, type Depth, type RecordType, type TimerWhat } from
 import { StringTable } from './stringTable.ts'
 import { bodyText, drainColumns, PointColumns, RecordColumns } from './traceColumns.ts'
 
+/** Values of the columns that a record does not use. */
+const NONE = -1
+const NOT_DUE = Number.NaN
+const NO_FLAGS = 0
+
+const messageFlags = (depth: number, step: number): number => depth | (step << FLAG_STEP_SHIFT)
 const timerFlags = (what: TimerWhat): number => TIMER_WHATS.indexOf(what) << FLAG_TIMER_EVENT_SHIFT
 
 export interface RecordFields {
@@ -35,9 +44,11 @@ export interface RecordFields {
   /** Depends on `type`: for example, the ordinal of a lost message's `sent` record. */
   readonly link?: number
   readonly due?: number | null
-  /** Packed into `flags`: a message's level of detail, its number in the launch diagram, and a timer's event. */
+  /** The diagram's lowest level of detail that shows a message. `depth`, `step` and `what` are packed into `flags`. */
   readonly depth?: Depth
+  /** A message's number among the twelve steps of a task launch. */
   readonly step?: number
+  /** What happened to a timer, such as that it fired. */
   readonly what?: TimerWhat
   readonly body?: unknown
   /** The body as JSON text, in pieces; replaces `body`. */
@@ -58,7 +69,7 @@ export class Recorder {
   readonly strings: StringTable
   private records = new RecordColumns()
   private points = new PointColumns()
-  /** Cache of the last change of state: consecutive changes are mostly equal. */
+  /** String ids of the last `state` record. They save look-ups, because the next one mostly has the same strings. */
   private readonly lastChange = { before: '', after: '', event: '', beforeId: -1, afterId: -1, eventId: -1 }
 
   /** A resumed run continues after `next` records, with the earlier run's strings. */
@@ -84,31 +95,29 @@ export class Recorder {
     return this.strings.intern(text)
   }
 
-  /** Appends a record and returns its ordinal. */
   add(fields: RecordFields): number {
-    const { at, type, cause, link = -1, due, depth = 0, step = 0, what, body, json = [] } = fields
-    const idOf = (text?: string): number => (text === undefined ? -1 : this.intern(text))
+    const { at, type, cause, link = NONE, due, depth = 0, step = 0, what, body, json = [] } = fields
+    const idOf = (text?: string): number => (text === undefined ? NONE : this.intern(text))
     const [from, to, name] = [idOf(fields.from), idOf(fields.to), idOf(fields.name)]
-    const flags = depth | (step << FLAG_STEP_SHIFT) | (what ? timerFlags(what) : 0)
+    const flags = messageFlags(depth, step) | (what ? timerFlags(what) : NO_FLAGS)
     for (const piece of json) this.records.arena.text(piece)
-    return this.write(at, RECORD[type], from, to, name, cause, link, due ?? Number.NaN, flags, body)
+    return this.write(at, RECORD[type], from, to, name, cause, link, due ?? NOT_DUE, flags, body)
   }
 
-  /**
-   * Appends a `sent` record. Half of all records are written here and in `delivered`, so both take string ids that
-   * are known already and allocate no object. `counter` numbers the sender's messages; `due` is the arrival time.
-   */
+  /** Records that a message was sent. `counter` numbers the sender's messages; `due` is the arrival time. */
   sent(at: number, route: RouteIds, cause: number, counter: number, due: number, step: number, body: unknown): number {
-    const flags = route.depth | (step << FLAG_STEP_SHIFT)
+    const flags = messageFlags(route.depth, step)
     return this.write(at, RECORD.sent, route.fromId, route.toId, route.nameId, cause, counter, due, flags, body)
   }
 
-  /** Appends a `delivered` record. `to`: the component that has the receiver's id when the message arrives. */
-  delivered(at: number, { fromId, nameId, depth }: RouteIds, to: number, sent: number, step: number): number {
-    const flags = depth | (step << FLAG_STEP_SHIFT)
-    return this.write(at, RECORD.delivered, fromId, to, nameId, /* cause */ sent, /* link */ sent, Number.NaN, flags)
+  /** Records that a message has arrived. Its `sent` record is both the cause and the link. */
+  delivered(at: number, route: RouteIds, receiverId: number, sentOrdinal: number, step: number): number {
+    const { fromId, nameId, depth } = route
+    const flags = messageFlags(depth, step)
+    return this.write(at, RECORD.delivered, fromId, receiverId, nameId, sentOrdinal, sentOrdinal, NOT_DUE, flags)
   }
 
+  /** Records that `event` took a state machine from the state `before` to the state `after`. */
   state(at: number, machineId: number, before: string, after: string, event: string, cause: number): number {
     const change = this.lastChange
     if (change.before !== before || change.after !== after || change.event !== event) {
@@ -118,14 +127,14 @@ export class Recorder {
       change.beforeId = this.intern(before)
     }
     const { beforeId, afterId, eventId } = change
-    return this.write(at, RECORD.state, machineId, afterId, eventId, cause, beforeId, Number.NaN, /* flags */ 0)
+    return this.write(at, RECORD.state, machineId, afterId, eventId, cause, beforeId, NOT_DUE, NO_FLAGS)
   }
 
-  timer(at: number, machineId: number, name: number, what: TimerWhat, due: number, cause: number): number {
-    return this.write(at, RECORD.timer, machineId, /* to */ -1, name, cause, /* link */ -1, due, timerFlags(what))
+  timer(at: number, machineId: number, nameId: number, what: TimerWhat, due: number, cause: number): number {
+    return this.write(at, RECORD.timer, machineId, /* to */ NONE, nameId, cause, /* link */ NONE, due, timerFlags(what))
   }
 
-  /** Appends one row. An unused column holds -1, or NaN for `due`. */
+  /** Appends one row, given as one argument per column, and returns its ordinal. */
   private write(
     at: number,
     type: number,
@@ -158,14 +167,14 @@ export class Recorder {
   }
 
   /**
-   * Appends a point to a series; it is valid from the last record on. `json` replaces `body` if the caller has
-   * serialized it already.
+   * Appends a point to a series. It stores the newest record's ordinal, so that a reader can tell which value the
+   * series had at each record. `json` replaces `body` if the caller has serialized it already.
    */
-  point(at: number, series: number, value: number, body: unknown, json?: string): void {
+  point(at: number, seriesId: number, value: number, body: unknown, json?: string): void {
     const { points } = this
     const row = points.count
     if (row === points.at.length) points.grow()
-    points.series[row] = series
+    points.series[row] = seriesId
     points.ordinal[row] = Math.max(0, this.next - 1)
     points.at[row] = at
     points.value[row] = value

@@ -1,8 +1,11 @@
 /**
- * Creates state machines, adds them to their process and performs their entry actions. A process contains components
- * (such as the master), and a component may own child machines (such as one per offer). An `Instance` is one running
- * state machine of either sort. A `Kind` is what all machines of one definition share. Members with symbol keys are
- * caches, which checkpoints do not copy.
+ * Starts state machines. An `Instance` is one running machine, and its `Kind` is the definition that it shares with
+ * others. A simulated process contains two sorts of machines:
+ * - A component, such as `master`, receives messages. It is its own `owner`.
+ * - A child machine, such as `master/offer:O7`, has a component as its `owner`, and shares its random numbers.
+ *
+ * An instance's `nameId` is the index of its id in the trace's table of strings. Its members with symbol keys are
+ * caches, which are left out when the simulation is copied.
  */
 import { assert } from '#base/assert.ts'
 import { getOrAdd } from '#base/collections.ts'
@@ -16,55 +19,61 @@ import { addName, findNameId } from './numberedNames.ts'
 
 const START = { type: 'start' } as const
 
-/** Starts a machine under its id. If `owner` is that id, it is a component with a mailbox; else a child of one. */
-export function spawnMachine(sim: Sim, member: MemberPlan, process: string, owner: string): void {
+/** Starts a machine that others can find by its id. For a component, `ownerId` is the machine's own id. */
+export function spawnMachine(sim: Sim, plan: MemberPlan, process: string, ownerId: string): void {
   const { world } = sim
-  const { id, input, state, serviceMs = 0 } = member
+  const { id, input, state, serviceMs = 0 } = plan
+  // The `if` saves building the message for every machine.
   if (world.instances.has(id)) assert(false, `${id} must not be started twice`)
-  const kind = kindNamed(sim, member.kind)
-  const initial = firstStep(kind, input, state)
-  const ownerInstance = world.instances.get(owner) ?? null
-  const instance = newInstance(sim, kind, id, input, initial.state, { process, owner, ownerInstance })
+  const kind = kindNamed(sim, plan.kind)
+  const initial = initialStep(kind, input, state)
+  const ownerInstance = world.instances.get(ownerId) ?? null // A component does not exist yet; see below.
+  const instance = newInstance(sim, kind, id, input, initial.state, { process, owner: ownerId, ownerInstance })
   instance.nameId = sim.recorder.intern(id)
   if (isComponent(instance)) {
     instance.ownerInstance = instance
-    const [sent, role] = [sentCounterOf(world, id), componentRole(sim, id)]
+    const sent = sentCounterOf(world, id)
+    const role = componentRole(sim, id)
     instance.mail = { role, sent, serviceMs, busyWith: null, inbox: null, [LAST_ROUTE]: null, [ROUTE_BY_NAME]: null }
   }
   world.instances.set(id, instance)
   registerAndEnter(sim, instance, initial, input)
 }
 
-/** Initial step of a machine. With `state` the machine starts there and performs no entry actions. */
-function firstStep({ stepper }: Kind, input: unknown, state: string | undefined): ChartStep {
+/**
+ * The state in which a machine starts, and its entry actions (`effects`). A machine that was already running before the
+ * scenario began starts in `resumedState`, without entry actions.
+ */
+function initialStep({ stepper }: Kind, input: unknown, resumedState: string | undefined): ChartStep {
   const initial = stepper.initial(input)
-  if (state === undefined) return initial
-  return { state: { value: state, context: initial.state.context }, effects: [], taken: true }
+  if (resumedState === undefined) return initial
+  return { state: { value: resumedState, context: initial.state.context }, effects: [], taken: true }
 }
 
 /**
- * Starts a child machine with a numbered name, such as `master/offer:O` + 7. There are too many of these for hash maps:
- * the machine is not registered by id, and the trace's id of its name is found by prefix and index.
+ * Starts a child machine whose id is a prefix and an index, such as `master/offer:O` and 7. A run can have millions of
+ * these, and hashing their ids is slow. So the machine is anonymous: it cannot be found by its id, and the caller must
+ * keep the result. For the same reason, its `nameId` is looked up by prefix and index.
  */
 export function spawnAnonymous(
   sim: Sim,
   kindName: string,
   prefix: string,
   index: number,
-  owner: Instance,
+  component: Instance,
   input: unknown,
 ): Instance {
   const id = `${prefix}${index}`
   const kind = kindNamed(sim, kindName)
   const initial = kind.stepper.initial(input)
-  const instance = newInstance(sim, kind, id, input, initial.state, owner)
+  const instance = newInstance(sim, kind, id, input, initial.state, /* placement */ component)
   instance.isAnonymous = true
   instance.nameId = findNameId(sim, prefix, index) ?? addName(sim, prefix, index, id)
   registerAndEnter(sim, instance, initial, input)
   return instance
 }
 
-/** Where a machine lives. A component owns itself, so its children have the same placement as the component. */
+/** The process and the component to which a machine belongs. A child machine copies these from its component. */
 type Placement = Pick<Instance, 'process' | 'owner' | 'ownerInstance'>
 
 function newInstance(
@@ -78,7 +87,7 @@ function newInstance(
   const { process, owner, ownerInstance } = placement
   const { world, scenario } = sim
   const { definition } = kind
-  // Field order matters: the fields of every step come first, because ten thousand machines exceed the CPU cache.
+  // The fields that are read for every event come first, so that they lie together in the CPU's cache.
   return {
     state,
     gone: false,
@@ -100,11 +109,14 @@ function newInstance(
   }
 }
 
-/** Adds a machine to its process, records its first state (as a change from '') and performs its entry actions. */
+/** Adds a machine to its process, records its first state and performs its entry actions. */
 function registerAndEnter(sim: Sim, instance: Instance, step: ChartStep, input: unknown): void {
   const process = sim.world.processes.get(instance.process)
   if (isComponent(instance)) process?.components.add(instance.id)
-  else if (process) instance.indexInProcess = process.childMachines.push(instance) - 1
-  recordState(sim, instance, '', START)
+  else if (process) {
+    instance.indexInProcess = process.childMachines.length
+    process.childMachines.push(instance)
+  }
+  recordState(sim, instance, /* previous state */ '', START)
   if (step.effects.length > 0) performEffects(sim, instance, step, { type: 'start', body: input })
 }

@@ -136,7 +136,7 @@ export const VIEW_COMMANDS: readonly Command[] = [
       run: (app) => chooseLevel(app, (currentLevel(app) - 1) as Level),
     },
     nextView: {
-      keys: ['v'],
+      keys: ['v'], // Switches between the architecture diagram (`concept`) and the user's usual one.
       when: isSingleRun,
       run: ({ intents, store, opener }) => {
         const { view, embed } = store.getState()

@@ -1,9 +1,10 @@
 /**
- * Writes the link of the open workspace (a scenario with the user's variants of it) into the browser's history.
- * `addressBar.ts` decides when. A new entry is added at once; the current one is rewritten at most once a second.
+ * Writes the page's state into the browser's history, whenever `addressBar.ts` calls `schedule`. An entry consists of a
+ * URL fragment and the id of the open `workspace` (a scenario with the user's variants of it). A write either adds an
+ * entry, which happens at once, or rewrites the current entry, which is delayed to at most once a second.
  *
- * If the user steps to record 40 and opens another workspace before that is written, `write` first puts `at=40` into
- * the old entry, so that Back leads there, and then adds the new entry.
+ * Because of that delay, the user can step to record 40 and open another workspace before the step is written. The next
+ * write then first puts `at=40` into the old entry, so that Back leads there, and only then adds the new entry.
  */
 import type { Session, SessionStore } from '../session/session.ts'
 import { workspaceIdInHistory } from './workspaceAddress.ts'
@@ -13,18 +14,25 @@ import { addressBarFragment, type PlayingLesson } from './writeLink.ts'
 const MIN_INTERVAL_MS = 1000
 const DEBOUNCE_MS = 250
 
+/** The last state of a workspace that the user left before that state was written. */
+interface UnwrittenState {
+  readonly session: Session
+  readonly lesson: PlayingLesson
+  readonly asNewEntry: boolean
+}
+
 export class HistoryWriter {
-  /** Makes the next write add an entry instead of rewriting the current one. Set by `addressBar.ts` after an edit. */
+  /** Whether the next write adds an entry. `addressBar.ts` sets this before `schedule`, and the write clears it. */
   addsEntry = false
   private currentEntry = { fragment: '', workspace: '' }
   private lastWriteMs = -Infinity
   private pendingWrite: ReturnType<typeof setTimeout> | undefined
-  /** The last state of a workspace that the user left while its write was pending. */
-  private outgoingWorkspace: { session: Session; lesson: PlayingLesson; addsEntry: boolean } | null = null
-  /** A write awaits the compression of its link, and gives up if this counter has grown in the meantime. */
+  private unwritten: UnwrittenState | null = null
+  /** Counts writes and navigations. Encoding a fragment is asynchronous, so a write checks that none has followed. */
   private generation = 0
   private readonly store: SessionStore
   private readonly page: Window
+  /** The guided lesson that is playing in a workspace, or null. It is part of the fragment. */
   private readonly lessonOf: (workspace: string) => PlayingLesson
 
   constructor(store: SessionStore, page: Window, lessonOf: (workspace: string) => PlayingLesson) {
@@ -33,7 +41,7 @@ export class HistoryWriter {
     this.lessonOf = lessonOf
   }
 
-  /** A pending write reads the newest session anyway, so it is replaced only to add an entry at once. */
+  /** Plans a write. One that is already planned will see the newest state, so it suffices unless an entry is due. */
   schedule(): void {
     if (this.pendingWrite !== undefined && !this.addsEntry) return
     clearTimeout(this.pendingWrite)
@@ -45,23 +53,26 @@ export class HistoryWriter {
     clearTimeout(this.pendingWrite)
   }
 
+  /** Keeps the state that a pending write was meant for, because the store now holds another workspace. */
   onWorkspaceLeft(session: Session): void {
-    if (this.pendingWrite === undefined || session.branchIds.length === 0) return
-    this.outgoingWorkspace ??= { session, lesson: this.lessonOf(session.workspace), addsEntry: this.addsEntry }
+    const hadScenario = session.branchIds.length > 0
+    if (this.pendingWrite === undefined || !hadScenario) return
+    // If several workspaces are left before the write, the current entry belongs to the first of them.
+    this.unwritten ??= { session, lesson: this.lessonOf(session.workspace), asNewEntry: this.addsEntry }
   }
 
-  /** Adopts the entry that Back or Forward has led to. Returns false if it is the current one. */
+  /** Called after Back, Forward or a typed address (which has no workspace). Returns whether the entry has changed. */
   adoptBrowserEntry(): boolean {
     const fragment = this.page.location.hash
     const workspace = workspaceIdInHistory(this.page.history.state)
     if (this.isCurrentEntry(fragment, workspace ?? this.currentEntry.workspace)) return false
     this.generation += 1
-    this.outgoingWorkspace = null
+    this.unwritten = null
     this.currentEntry = { fragment, workspace: workspace ?? '' }
     return true
   }
 
-  /** Stores the workspace that was opened from the current entry, and that therefore needs no new one. */
+  /** Called once the page has opened the current entry's link: notes the resulting workspace in that same entry. */
   setEntryWorkspace(workspace: string): void {
     this.addsEntry = false
     this.currentEntry.workspace = workspace
@@ -75,19 +86,20 @@ export class HistoryWriter {
   private async write(): Promise<void> {
     this.pendingWrite = undefined
     this.generation += 1
-    const { generation, outgoingWorkspace: outgoing } = this
+    const { generation, unwritten } = this
+    const isSuperseded = (): boolean => generation !== this.generation
     const session = this.store.getState()
-    if (session.opening) return this.schedule() // The run has no records yet.
-    if (outgoing) {
-      this.outgoingWorkspace = null
-      const oldFragment = await addressBarFragment(outgoing.session, outgoing.lesson)
-      if (generation !== this.generation) return
-      if (oldFragment !== null) this.writeEntry(oldFragment, outgoing.session.workspace, outgoing.addsEntry)
-      this.addsEntry = true // The open workspace follows in an entry of its own.
+    if (session.opening) return this.schedule() // The scenario is still loading: try again later.
+    if (unwritten) {
+      this.unwritten = null
+      const oldFragment = await addressBarFragment(unwritten.session, unwritten.lesson)
+      if (isSuperseded()) return
+      if (oldFragment !== null) this.writeEntry(oldFragment, unwritten.session.workspace, unwritten.asNewEntry)
+      this.addsEntry = true // The open workspace must not overwrite the entry of the one that was left.
     }
-    const fragment = await addressBarFragment(session, this.lessonOf(session.workspace))
-    if (generation !== this.generation || fragment === null) return
-    if (!this.isCurrentEntry(fragment, session.workspace)) this.writeEntry(fragment, session.workspace, this.addsEntry)
+    const fragment = await addressBarFragment(session, this.lessonOf(session.workspace)) // Null: keep the address.
+    if (isSuperseded() || fragment === null || this.isCurrentEntry(fragment, session.workspace)) return
+    this.writeEntry(fragment, session.workspace, this.addsEntry)
   }
 
   private writeEntry(fragment: string, workspace: string, asNewEntry: boolean): void {

@@ -1,6 +1,12 @@
 /**
- * Encodes the open scenario, position and view as a link for others, or as the page's own address. The position has a
- * checksum of the trace, to detect a run that has changed. A lesson's `source` is a built-in id or the whole lesson.
+ * Encodes what the page shows as a URL fragment: for sharing (`linkOf`, `linkOfLesson`), where possible secrets are
+ * redacted by default, or for the page's own address (`addressBarFragment`). A link has these parts:
+ * - `document`: the scenario of the current branch. A branch is one of the user's variants of a scenario.
+ * - `base`: the built-in scenario that the user began with, if any.
+ * - `position`: the cursor's record, with a checksum of the trace, so that the recipient notices if the run differs.
+ * - `view`: the settings of the diagram.
+ * - `compared`: the second branch, while two are shown side by side.
+ * - `lesson`: the guided lesson that is playing. Its `source` is the id of a built-in lesson, or a whole custom lesson.
  */
 import { must } from '#base/assert.ts'
 import { likelySecretsIn, redactForSharing, redactTogether } from '#content/scenarios/redaction.ts'
@@ -24,14 +30,14 @@ import { isPrivate, documentsOnScreen } from './privacy.ts'
 /** Cached checksums of a trace; rebuilt when an edit truncates the trace. */
 const checksumsOf = memoizePerTrace<TraceChecksums>((trace) => new TraceChecksums(trace))
 
+/** Null while no lesson is playing. */
 export type PlayingLesson = LinkLesson<Lesson> | null
 
-/** What a link contains. `base` is the built-in scenario that the user began with, if any. */
 function linkPartsOf(session: Session, lesson: PlayingLesson): LinkParts {
   const branch = currentBranch(session)
   const { trace, document } = branch
   const { ordinal } = session.cursor
-  const other = branchBeside(session) // The second run, while two are compared.
+  const other = branchBeside(session)
   const original = builtIn(session.base)
   return {
     document,
@@ -43,9 +49,10 @@ function linkPartsOf(session: Session, lesson: PlayingLesson): LinkParts {
   }
 }
 
-/** Null for the original branch (variant of the scenario), unless the user has named it. */
+/** Null for the main branch unless the user has renamed it, because each reader sees its default name translated. */
 function customNameOf({ parent, isNamed, name }: Branch): string | null {
-  return parent !== null || isNamed === true ? name : null
+  const isMainBranch = parent === null
+  return isMainBranch && !isNamed ? null : name
 }
 
 /** Computing the checksum of so many records takes a few ms. */
@@ -54,12 +61,11 @@ const RECORDS_PER_SLICE = 8192
 /** Computes the checksum of a long run in slices, so that the page can draw in between. */
 async function prepareChecksums(session: Session): Promise<void> {
   const { trace } = currentBranch(session)
-  while (!checksumsOf(trace).prepare(session.cursor.ordinal, RECORDS_PER_SLICE)) {
+  // Each call of `prepare` computes one slice, and returns true once the cursor is reached.
+  while (!checksumsOf(trace).prepare(session.cursor.ordinal, RECORDS_PER_SLICE))
     await new Promise((resolve) => setTimeout(resolve, 0))
-  }
 }
 
-/** Whether the link contains the whole lesson, and not only the id of a built-in one. */
 function isCustomLesson(lesson: LinkParts['lesson']): lesson is LinkLesson<Lesson> & { readonly source: Lesson } {
   return typeof lesson?.source === 'object'
 }
@@ -72,17 +78,17 @@ function withDocuments(parts: LinkParts, [main, other]: readonly ScenarioDocumen
 
 /**
  * Puts placeholders for values that can hold secrets. All documents of a link are redacted together, so that equal
- * values get equal placeholders. The run is the same, so the position stays.
+ * values get equal placeholders. A redacted scenario simulates the same, so the position stays valid.
  */
 function redactedParts(parts: LinkParts): LinkParts {
   const { document, compared, lesson } = parts
   const documents = compared ? [document, compared.document] : [document]
   if (isCustomLesson(lesson)) {
-    const redacted = redactLesson(lesson.source, documents)
-    return { ...withDocuments(parts, redacted.runs), lesson: { ...lesson, source: redacted.lesson } }
+    const { lesson: source, runs: redactedDocuments } = redactLesson(lesson.source, documents)
+    return { ...withDocuments(parts, redactedDocuments), lesson: { ...lesson, source } }
   }
-  if (compared) return withDocuments(parts, redactTogether(documents))
-  return withDocuments(parts, [redactForSharing(document).document]) // A single document's result is cached.
+  // For a single document both functions give the same result, but `redactForSharing` caches it.
+  return withDocuments(parts, compared ? redactTogether(documents) : [redactForSharing(document).document])
 }
 
 /** Whether redaction replaces any value in a link to the session. */
@@ -104,9 +110,11 @@ async function encodeFragment(parts: LinkParts, skipsRedaction: boolean): Promis
 export async function linkOfLesson(lesson: Lesson, skipsRedaction: boolean): Promise<string | null> {
   const { scenario: document } = lesson
   const base = await findBuiltInOrigin(document)
-  const { figure } = viewOfPart(lesson, 0)
-  const view = figure ? { view: figure } : {} // The link's `view` parameter is the kind of diagram.
-  return encodeFragment({ document, base, view, lesson: { source: lesson, part: 0 } }, skipsRedaction)
+  const firstPart = 0
+  const { figure: diagramKind } = viewOfPart(lesson, firstPart)
+  const viewParams = diagramKind ? { view: diagramKind } : {}
+  const parts = { document, base, view: viewParams, lesson: { source: lesson, part: firstPart } }
+  return encodeFragment(parts, skipsRedaction)
 }
 
 /** The fragment for the current position, or null if the scenario is too large for a link. */
@@ -125,9 +133,12 @@ export async function linkOf(
  * then gets null and keeps its address.
  */
 export async function addressBarFragment(session: Session, lesson: PlayingLesson = null): Promise<string | null> {
-  // `isPrivate` checks the session's own documents: imported, live, or with likely secrets. A lesson brings further ones.
-  const hasLessonSecrets =
-    lesson !== null && sharedDocuments(session, lesson).some((document) => likelySecretsIn(document).length > 0)
-  const link = isPrivate(session) || hasLessonSecrets ? null : await linkOf(session, lesson, /* skipsRedaction */ true)
+  const link = hasPrivateData(session, lesson) ? null : await linkOf(session, lesson, /* skipsRedaction */ true)
   return link ?? (session.embed ? null : workspaceAddressOf(session))
+}
+
+/** Whether the scenario is private (imported, live, or with likely secrets), or a lesson's link would hold secrets. */
+function hasPrivateData(session: Session, lesson: PlayingLesson): boolean {
+  if (isPrivate(session)) return true
+  return lesson !== null && sharedDocuments(session, lesson).some((document) => likelySecretsIn(document).length > 0)
 }

@@ -1,7 +1,9 @@
 /**
- * Queries on the sequence diagram for the player, commands and menus; loaded lazily through `diagramCode.ts`. The
- * diagram groups its rows into chapters, one per cause and its outcome. It shows either a summary (the Overview) or
- * messages at depth 1 to 3. An `ordinal` is the index of a trace record.
+ * Tells the player, commands and menus what the diagram shows; loaded lazily through `diagramCode.ts`.
+ *
+ * The diagram draws the records of a run's trace as rows; an `ordinal` is a record's index. It is either a summary (the
+ * Overview) or a sequence diagram with a level of detail (`depth`) from 1 to 3. Its rows are grouped into chapters,
+ * such as "launch /web", of which one is open. `Sections` finds the rows of each chapter in the sequence diagram.
  */
 import { sameJson } from '#base/json.ts'
 import { en } from '#content/locales/en/index.ts'
@@ -19,23 +21,26 @@ const WORDS = makeWords('en', en)
 
 /** Rows and lanes of the chapter with the selected record, or else with the cursor. Null before the first record. */
 export function rowsOfOpenChapter(session: Session, viewOverrides: Partial<ViewOptions> = {}): DiagramBody | null {
-  const { trace, scenario, ordinal } = shownMoment(session)
+  const { trace, scenario, ordinal: cursor } = shownMoment(session) // Limits the cursor to the simulated records.
   const { view, selection } = session
-  const selected = selection?.kind === 'record' && selection.ordinal <= ordinal ? selection.ordinal : null
+  const selected = selection?.kind === 'record' && selection.ordinal <= cursor ? selection.ordinal : null
   const revealed = selected === null ? [] : [selected] // These records get a row even if the view would hide them.
   const diagram = diagramModelOf(trace, scenario, { ...view, revealed, ...viewOverrides }, WORDS)
-  const chapter = selected === null ? diagram.openAt(ordinal) : diagram.chapterOf(selected, ordinal)
-  return chapter === null ? null : diagram.bodyAt(chapter, ordinal)
+  const chapterId = selected === null ? diagram.openAt(cursor) : diagram.chapterOf(selected, cursor)
+  return chapterId === null ? null : diagram.bodyAt(chapterId, cursor)
 }
 
-/** Tests whether a `sent` or `action` record has a row. In the Overview, answers as if depth 1 were open. */
+/**
+ * Returns a test of whether the record of a sent message or of an action has a row in the sequence diagram. Only
+ * messages can lack one, if their chapter filters them out. While the Overview is shown, the test is made for depth 1.
+ */
 export function makeHasRowPredicate(session: Session): (ordinal: number) => boolean {
   const { trace, scenario } = currentBranch(session)
   const view = session.view.figure === 'overview' ? { ...session.view, depth: 1 as const } : session.view
   return (ordinal) => {
     if (trace.typeOf(ordinal) !== 'sent') return true
     const rowsOfChapter = new Sections(trace, scenario, view).rowListAt(ordinal)
-    return rowsOfChapter === null || rowsOfChapter.visibility.showsMessage(ordinal)
+    return rowsOfChapter?.visibility.showsMessage(ordinal) ?? true // Outside any chapter, no filter applies.
   }
 }
 
@@ -54,14 +59,16 @@ export function findLaunchStep(session: Session, by: 1 | -1): { ordinal: number;
 }
 
 /**
- * Makes the diagram follow the app instance at the cursor, unless the user has chosen what to follow. Call it after a
- * jump or a change of depth, but not after Next or Back: a row shared by several instances must not switch instance.
+ * At depths 2 and 3, the diagram shows the rows of only one app instance, which it "follows". After a jump or a change
+ * of depth, the cursor's record may be about another instance and have no row; this function then follows that one.
+ * Next and Back must not call it, so that they stay with their instance on a row that several instances share.
  */
 export function followInstanceAtCursor(session: Session, intents: Intents): void {
   const { view, cursor, branchIds } = session
-  // Only an automatically followed instance has a `chapter`.
-  const isChosenByUser = view.follow && (view.follow.kind !== 'instance' || view.follow.chapter === undefined)
-  if (isChosenByUser || branchIds.length === 0) return
+  const isScenarioOpen = branchIds.length > 0
+  // An automatic choice is limited to one `chapter`. A choice without that limit is the user's, and is kept.
+  const isAutomatic = !view.follow || (view.follow.kind === 'instance' && view.follow.chapter !== undefined)
+  if (!isScenarioOpen || !isAutomatic) return
   const { trace, scenario } = currentBranch(session)
   const follow = instanceToFollowAt(trace, scenario, view, cursor.ordinal)
   if (!sameJson(follow, view.follow ?? null)) intents.setView({ follow })

@@ -1,7 +1,10 @@
 /**
- * Applies the simulation worker's messages to the session. `run` is the id of a branch (scenario variant). The cursor
- * has a virtual time and the index (`ordinal`) of a trace record, -1 before the first. A branch's `seen` is the highest
- * ordinal that the cursor has reached. The session is `opening` until its first records arrive.
+ * Applies the simulation worker's messages to the session. The worker simulates each branch (a variant of the scenario)
+ * and sends its trace in chunks. After an edit, it first resets the trace to the part that is still valid. A trace
+ * changes in place, so the branch's `revision` is raised to make the page draw it again.
+ *
+ * The cursor is the user's place in the run: a virtual time (`at`), and the index (`ordinal`) of the last record
+ * played, which is -1 at the start. The session is `opening` until its first records arrive.
  */
 import type { Halt } from '#model/protocol.ts'
 import type { TraceStore } from '#model/trace/store.ts'
@@ -9,66 +12,68 @@ import type { SessionWriter } from './sessionWriter.ts'
 import { type Branch, type Cursor, isReplaying } from './session.ts'
 import type { SimHandlers } from '../simulator/simClient.ts'
 
-/** Infinity for a record beyond the end of the trace. */
-function timeOfRecord(trace: TraceStore, ordinal: number): number {
-  return ordinal < trace.count ? (trace.at[ordinal] as number) : Infinity
-}
-
-/**
- * Moves the cursor to an existing record once the trace covers the cursor's time again: to the same record if the past
- * is unchanged, else to the last record before that time. Until then the cursor is kept.
- */
-function alignCursor(branch: Branch, cursor: Cursor): Cursor {
-  const { trace } = branch
-  if (branch.simulatedUntilMs <= cursor.at && branch.halted === null) return cursor
-  const recordMs = cursor.ordinal < 0 ? 0 : timeOfRecord(trace, cursor.ordinal)
-  const nextRecordMs = timeOfRecord(trace, cursor.ordinal + 1)
-  // Records have whole ms, and several may share one. The cursor may stand on any record of its ms.
-  if (recordMs <= cursor.at && Math.floor(cursor.at) <= nextRecordMs) return cursor
-  return { ordinal: trace.ordinalAt(cursor.at), at: cursor.at }
-}
-
 export function makeWorkerHandlers(writer: SessionWriter): SimHandlers {
   return {
-    onReset: (run, records, strings) => {
-      const branch = writer.session.branches[run]
+    onReset: (branchId, recordCount, stringCount) => {
+      const branch = writer.session.branches[branchId]
       if (!branch) return
-      branch.trace.truncate(records, strings)
-      // The truncated records no longer count as seen, so they do not make the next edit create a branch.
-      writer.setBranch(run, { halted: null, seen: Math.min(branch.seen, records - 1), revision: branch.revision + 1 })
+      branch.trace.truncate(recordCount, stringCount)
+      // `seen` is the furthest record that the user has viewed, which must not be a deleted one.
+      const seen = Math.min(branch.seen, recordCount - 1)
+      writer.setBranch(branchId, { halted: null, seen, revision: branch.revision + 1 })
     },
-    // `onProgress` follows each chunk immediately and changes the session once for both.
-    onChunk: (run, chunk) => writer.session.branches[run]?.trace.append(chunk),
-    onProgress: (run, simulatedUntilMs, halted) => onProgress(writer, run, simulatedUntilMs, halted),
-    onIssues: (run, issues) => {
+    // The revision is raised by `onProgress`, which follows each chunk immediately.
+    onChunk: (branchId, chunk) => writer.session.branches[branchId]?.trace.append(chunk),
+    onProgress: (branchId, simulatedUntilMs, halted) => onProgress(writer, branchId, simulatedUntilMs, halted),
+    onIssues: (branchId, issues) => {
       writer.notify({ key: 'notice.refused', params: {}, tone: 'error', details: issues })
-      if (run === writer.session.current) writer.set({ opening: false })
+      if (branchId === writer.session.current) writer.set({ opening: false })
     },
-    onCrash: (run, message) => {
+    onCrash: (branchId, message) => {
       if (message === undefined) writer.notify({ key: 'notice.loadFailed', params: {}, tone: 'error' })
       else writer.notify({ key: 'notice.crashed', params: { message }, tone: 'error' })
-      if (run === writer.session.current) writer.set({ opening: false, playing: false })
+      if (branchId === writer.session.current) writer.set({ opening: false, playing: false })
     },
     onRestart: () => writer.notify({ key: 'notice.restarting', params: {}, tone: 'warning' }),
-    onStuck: (run, records) => {
-      const { trace } = writer.session.branches[run] ?? {}
-      const atMs = trace && records > 0 ? (trace.at[Math.min(records, trace.count) - 1] ?? 0) : 0
+    // The worker hangs at the event after these records. The notice gives the time of the last one that has arrived.
+    onStuck: (branchId, recordCount) => {
+      const trace = writer.session.branches[branchId]?.trace
+      const atMs = trace?.at[Math.min(recordCount, trace.count) - 1] ?? 0
       writer.set({ opening: false, playing: false })
-      writer.notify({ key: 'notice.stuck', params: { event: records + 1, seconds: atMs / 1000 }, tone: 'error' })
+      writer.notify({ key: 'notice.stuck', params: { event: recordCount + 1, seconds: atMs / 1000 }, tone: 'error' })
     },
   }
 }
 
-function onProgress(writer: SessionWriter, run: string, simulatedUntilMs: number, halted: Halt | null): void {
+/** `halted` is why the run has ended, or null while it can continue. */
+function onProgress(writer: SessionWriter, branchId: string, simulatedUntilMs: number, halted: Halt | null): void {
   const { branches, current, cursor } = writer.session
-  const before = branches[run]
+  const before = branches[branchId]
   if (!before) return
   const branch = { ...before, simulatedUntilMs, halted, revision: before.revision + 1 }
-  if (run !== current) return writer.setBranch(run, branch)
+  if (branchId !== current) return writer.setBranch(branchId, branch)
   const opening = writer.session.opening && branch.trace.count === 0
-  // While the run replays up to a link's record, the cursor may have only that record and no time.
+  // A shared link may give the cursor an ordinal but no time, so it is left alone while the run replays up to there.
   const aligned = isReplaying(writer.session) ? cursor : alignCursor(branch, cursor)
-  writer.set({ branches: { ...branches, [run]: branch }, opening, cursor: aligned })
-  if (aligned !== cursor && aligned.ordinal > branch.seen) writer.setBranch(run, { seen: aligned.ordinal })
-  writer.lookAhead.onWorkerProgress()
+  writer.set({ branches: { ...branches, [branchId]: branch }, opening, cursor: aligned })
+  if (aligned !== cursor && aligned.ordinal > branch.seen) writer.setBranch(branchId, { seen: aligned.ordinal })
+  writer.lookAhead.onWorkerProgress() // May ask the worker to simulate further.
+}
+
+/**
+ * Repairs the cursor after an edit, which can shift the records: if the cursor stood on record 40 at 5 s, record 40 may
+ * now happen at 3 s. The cursor then keeps its time, and moves to the last record up to that time.
+ */
+function alignCursor({ trace, simulatedUntilMs, halted }: Branch, cursor: Cursor): Cursor {
+  const isCursorTimeSimulated = simulatedUntilMs > cursor.at || halted !== null
+  if (!isCursorTimeSimulated) return cursor
+  const isOrdinalTooHigh = timeOfRecord(trace, cursor.ordinal) > cursor.at
+  // Several records can happen in the same whole ms, and the cursor may stand on any of them.
+  const isOrdinalTooLow = timeOfRecord(trace, cursor.ordinal + 1) < Math.floor(cursor.at)
+  return isOrdinalTooHigh || isOrdinalTooLow ? { ordinal: trace.ordinalAt(cursor.at), at: cursor.at } : cursor
+}
+
+function timeOfRecord(trace: TraceStore, ordinal: number): number {
+  if (ordinal < 0) return 0
+  return ordinal < trace.count ? (trace.at[ordinal] as number) : Infinity
 }

@@ -26,7 +26,7 @@ export class OffscreenRuns {
   }
 
   /** Returns the complete trace once the run has ended, or null if the scenario cannot be run. */
-  run(document: ScenarioDocument, records = MAX_RECORDS): Promise<TraceStore | null> {
+  run(document: ScenarioDocument, maxRecords = MAX_RECORDS): Promise<TraceStore | null> {
     this.count += 1
     const run = `side-${this.count}`
     const trace = new TraceStore()
@@ -34,15 +34,15 @@ export class OffscreenRuns {
       this.handlers.set(run, (message) => {
         if (message.type === 'reset') return trace.truncate(message.records, message.strings)
         if (message.type === 'chunk') return trace.append(message.chunk)
-        const hasFailed = message.type !== 'progress'
-        if (!hasFailed && message.halted === null && message.records < records) return
+        const hasFailed = message.type !== 'progress' // The scenario is invalid, or the simulation has crashed.
+        if (!hasFailed && message.halted === null && message.records < maxRecords) return
         this.handlers.delete(run)
         this.post({ type: 'close', run })
         resolve(hasFailed ? null : trace)
       })
       // The first version (`epoch`) of a new run, which reuses no records (`have`) of another run (`from`).
       this.post({ type: 'open', run, epoch: 1, text: printScenario(document), from: null, have: 0 })
-      this.post({ type: 'goal', run, untilMs: Number.MAX_SAFE_INTEGER, records })
+      this.post({ type: 'goal', run, untilMs: Number.MAX_SAFE_INTEGER, records: maxRecords })
     })
     return Promise.race([finished, this.failed])
   }

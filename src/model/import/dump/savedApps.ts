@@ -32,8 +32,8 @@ function asMarathon(framework: DumpedFramework, saved: SavedByMarathon): Maratho
   const { id, name, tasks } = framework
   if (!tasks.every((task) => appOf(task.id) !== null)) return null
   const running = new Set(tasks.flatMap((task) => appOf(task.id) ?? []))
-  const hasSaved = (): boolean => saved.apps.some((apps) => [...apps.keys()].some((app) => running.has(app)))
-  const isKnown = /marathon/i.test(name) || saved.frameworkIds.includes(id) || hasSaved()
+  const runsSavedApp = (): boolean => saved.apps.some((apps) => [...apps.keys()].some((app) => running.has(app)))
+  const isKnown = /marathon/i.test(name) || saved.frameworkIds.includes(id) || runsSavedApp()
   return isKnown ? { framework, running, apps: new Map() } : null
 }
 
@@ -44,9 +44,10 @@ function sourceOf(apps: SavedApps, marathons: readonly Marathon[], saved: SavedB
     const shared = [...apps.keys()].filter((id) => running.has(id)).length
     // Breaks ties: a framework id from `/v2/info` outweighs the default name.
     const identityScore = Number(saved.frameworkIds.includes(framework.id)) * 2 + Number(framework.name === 'marathon')
-    return { marathon, shared, fit: shared / (running.size || 1), identityScore }
+    return { marathon, shared, coverage: shared / (running.size || 1), identityScore }
   })
-  return scored.sort((a, b) => b.shared - a.shared || b.fit - a.fit || b.identityScore - a.identityScore)[0]?.marathon
+  return scored.sort((a, b) => b.shared - a.shared || b.coverage - a.coverage || b.identityScore - a.identityScore)[0]
+    ?.marathon
 }
 
 /** The saved apps of each Marathon. Other frameworks have no entry. */

@@ -1,6 +1,11 @@
 /**
  * Implements the actions of `executorMachine.ts`, the state machine with which an agent tracks one executor from the
  * launch of its container to its removal. `currentExecutor(api)` is the executor of the machine that runs the action.
+ * 1. The container starts, and the executor registers (v0 API) or subscribes (v1 API). After a restart of the agent, it
+ *    re-registers or subscribes again. Its `pid` is its address, as in libprocess.
+ * 2. The agent updates the container's resources, and then sends the queued tasks.
+ * 3. If something goes wrong, a `note…` action stores the reason. Once the container has ended, `reportTermination`
+ *    sends a status update with that reason for each remaining task.
  * Source: slave.cpp.
  */
 import { nextInt } from '#base/rng.ts'
@@ -35,7 +40,7 @@ const CONTAINER_UPDATE_MS = 1
 /** DEFAULT_EXECUTOR_HEARTBEAT_INTERVAL. Source: slave/constants.hpp. */
 const HEARTBEAT_MS = 30 * 60_000
 
-/** Stores the address of a registering executor, and links to it to get `exited` when its process ends. */
+/** Stores the address of a registering executor, and links to its driver to get `exited` when its process ends. */
 function bindExecutorAddress(api: AgentApi, event: SimEvent): ExecutorEntry {
   const executor = currentExecutor(api)
   executor.pid = event.from ?? null
@@ -44,8 +49,13 @@ function bindExecutorAddress(api: AgentApi, event: SimEvent): ExecutorEntry {
   return executor
 }
 
+/** The update is simulated as a mere delay, after which the machine runs `sendQueuedTasks`. */
 function updateContainer(api: AgentApi): void {
   if (api.timerDueAt('containerUpdate') === null) api.startTimer('containerUpdate', CONTAINER_UPDATE_MS)
+}
+
+function scheduleHeartbeat(api: AgentApi): void {
+  api.startTimer('heartbeat', HEARTBEAT_MS, { type: 'heartbeat' }, { isBackground: true })
 }
 
 function confirmRegistration(api: AgentApi, event: SimEvent): void {
@@ -57,21 +67,23 @@ function confirmRegistration(api: AgentApi, event: SimEvent): void {
   updateContainer(api)
 }
 
-interface ExecutorReport {
-  readonly tasks: readonly TaskInfo[]
-  readonly updates: readonly StatusUpdate[]
+/**
+ * Catches up with an executor that may have outlived a restart of the agent. The event has the `tasks` and `updates`
+ * that the executor holds as unacknowledged. Source: slave.cpp, reregisterExecutor, subscribe.
+ */
+function reconcileExecutor(api: AgentApi, executor: ExecutorEntry, { tasks, updates }: SimEvent): void {
+  for (const update of updates as readonly StatusUpdate[]) statusUpdate(api, update, /* sender */ executor.pid ?? '')
+  dropUndeliveredTasks(api, executor, tasks as readonly TaskInfo[])
+  // A restart loses the timers that simulate memory use, and `everSentTask`. Both are restored from the checkpoint.
+  for (const task of checkpointedTasks(api, executor))
+    if (executor.launched.has(task.taskId)) watchMemory(api, executor, task)
+  if (executor.hasSentUpdate || executor.launched.size > 0) executor.everSentTask = true
 }
 
-/**
- * Compares a returning executor's tasks and updates with the agent's data. Unknown updates are handled; launched tasks
- * that the executor never received are dropped. An executor that never got a task is shut down; the function then
- * returns false. Source: slave.cpp, reregisterExecutor, subscribe.
- */
-function reconcileExecutor(api: AgentApi, executor: ExecutorEntry, event: SimEvent): boolean {
-  const { tasks, updates } = event as unknown as ExecutorReport
-  for (const update of updates) statusUpdate(api, update, executor.pid ?? '')
+/** A task that is still staging, and that the executor does not know, was lost on its way there. */
+function dropUndeliveredTasks(api: AgentApi, executor: ExecutorEntry, received: readonly TaskInfo[]): void {
   const { info, id: frameworkId } = frameworkOf(api, executor)
-  const receivedTaskIds = new Set(tasks.map(({ taskId }) => taskId))
+  const receivedTaskIds = new Set(received.map(({ taskId }) => taskId))
   for (const { taskId, state } of executor.launched.values()) {
     if (state !== 'TASK_STAGING' || receivedTaskIds.has(taskId)) continue
     const reason = 'REASON_SLAVE_RESTARTED'
@@ -80,20 +92,20 @@ function reconcileExecutor(api: AgentApi, executor: ExecutorEntry, event: SimEve
     const dropped = { frameworkId, taskId, state: stateOrLost(info, 'TASK_DROPPED'), reason, message, executorId }
     statusUpdate(api, makeUpdate(api, dropped))
   }
-  for (const task of checkpointedTasks(api, executor))
-    if (executor.launched.has(task.taskId)) watchMemory(api, executor, task)
-  // The restart has lost this flag. A stored update or task proves that a task was sent.
-  executor.everSentTask ||= executor.hasSentUpdate || executor.launched.size > 0
-  const hasWork = executor.everSentTask || executor.queued.size > 0
-  if (!hasWork) api.sendEvent(executor.machine, { type: 'shutdown' })
-  return hasWork
+}
+
+/** Whether the executor never got a task and none waits for it. It would then never exit by itself. */
+function isUnneeded({ everSentTask, queued }: ExecutorEntry): boolean {
+  return !everSentTask && queued.size === 0
 }
 
 function confirmReregistration(api: AgentApi, event: SimEvent): void {
   const executor = bindExecutorAddress(api, event)
   const { info: slaveInfo } = api.data
   api.send(event.from ?? '', 'ExecutorReregisteredMessage', { slaveId: slaveInfo.id ?? '', slaveInfo })
-  if (reconcileExecutor(api, executor, event)) updateContainer(api)
+  reconcileExecutor(api, executor, event)
+  if (isUnneeded(executor)) api.sendEvent(executor.machine, { type: 'shutdown' })
+  else updateContainer(api)
 }
 
 function confirmSubscription(api: AgentApi, event: SimEvent): void {
@@ -102,11 +114,12 @@ function confirmSubscription(api: AgentApi, event: SimEvent): void {
   const { info: agentInfo } = api.data
   const { info: executorInfo, containerId } = executor
   const body: ExecutorEvents['SUBSCRIBED'] = { executorInfo, frameworkInfo, agentInfo, containerId }
-  api.send(event.from ?? '', '200', {})
-  if (!reconcileExecutor(api, executor, event)) return
+  api.send(event.from ?? '', '200', {}) // The HTTP response that opens the stream of events.
+  reconcileExecutor(api, executor, event)
+  if (isUnneeded(executor)) return void api.sendEvent(executor.machine, { type: 'shutdown' })
   api.send(event.from ?? '', 'SUBSCRIBED', body)
   updateContainer(api)
-  api.startTimer('heartbeat', HEARTBEAT_MS, { type: 'heartbeat' }, { isBackground: true })
+  scheduleHeartbeat(api)
 }
 
 function sendTask(api: AgentApi, executor: ExecutorEntry, task: TaskInfo): void {
@@ -132,7 +145,7 @@ function sendQueuedTasks(api: AgentApi): void {
   queued.clear()
 }
 
-/** Makes a `note…` action, which stores why the container ends; `reportTermination` reports that for its tasks. */
+/** Makes a `note…` action, which stores why the container ends. */
 function terminationAction(make: (api: AgentApi, executor: ExecutorEntry, event: SimEvent) => Termination) {
   return (api: AgentApi, event: SimEvent): void => {
     const executor = currentExecutor(api)
@@ -160,7 +173,7 @@ function reportTermination(api: AgentApi): void {
 
 export const EXECUTOR_EFFECTS = {
   startRegistrationTimer: (api) => {
-    if ((api.context as { recovered: boolean }).recovered) return
+    if ((api.context as { recovered: boolean }).recovered) return // It was launched before the agent's restart.
     const { executorRegistrationTimeoutMs } = api.data.spec.flags
     api.startTimer('executorRegistrationTimeout', executorRegistrationTimeoutMs)
   },
@@ -174,7 +187,7 @@ export const EXECUTOR_EFFECTS = {
   sendHeartbeat: (api) => {
     const { pid } = currentExecutor(api)
     if (pid !== null) api.send(pid, 'HEARTBEAT', {})
-    api.startTimer('heartbeat', HEARTBEAT_MS, { type: 'heartbeat' }, { isBackground: true })
+    scheduleHeartbeat(api)
   },
   cancelRunningTimers: (api) => {
     api.cancelTimer('containerUpdate')
@@ -202,7 +215,7 @@ export const EXECUTOR_EFFECTS = {
     message: `Executor did not reregister within ${durationText(api.data.spec.flags.executorReregistrationTimeoutMs)}`,
   })),
   // A user has crashed the executor during its launch, or has made the current step fail.
-  noteCrashDuringLaunch: terminationAction((_api, _executor, { during }) => destroyedDuring(during as string)),
+  noteCrashDuringLaunch: terminationAction((_api, _executor, { during: phase }) => destroyedDuring(phase as string)),
   noteStepFailed: terminationAction((api, executor, { step }) => {
     if (step === 'pull') cancelPull(api, executor)
     return stepFailure(step as string, executor)
@@ -211,6 +224,7 @@ export const EXECUTOR_EFFECTS = {
   notePullFailed: terminationAction((_api, executor) => stepFailure('pull', executor)),
   noteFetchFailed: terminationAction((_api, executor) => stepFailure('fetch', executor)),
   noteStartFailed: terminationAction((_api, executor) => stepFailure('start', executor)),
+  // A task has outgrown its memory limit. If it still runs, `memoryGrown` sends the event `memoryLimit`.
   memoryGrown,
   noteMemoryLimit: terminationAction((_api, executor) => memoryLimitation(executor)),
   /** Kills the container. A container that never started ends at once. */

@@ -50,14 +50,14 @@ function launchInProgress(api: ActionApi, task: string) {
 type FailTask = ActionDefinition<ActionOf<'failTask'>>
 
 /** Extends `failTask` to a task whose container is being launched: the current step fails. */
-export function orFailLaunch(failRunning: FailTask): FailTask {
+export function orFailLaunch(failRunningTask: FailTask): FailTask {
   return {
-    whyNot: (api, action) => (launchInProgress(api, action.task) ? null : failRunning.whyNot(api, action)),
+    whyNot: (api, action) => (launchInProgress(api, action.task) ? null : failRunningTask.whyNot(api, action)),
     perform: (api, action) => {
-      const isRunning = failRunning.whyNot(api, action) === null
+      const isRunning = failRunningTask.whyNot(api, action) === null
       const launch = launchInProgress(api, action.task)
       if (launch && !isRunning) api.sendEvent(launch.machine, { type: 'stepFailed', step: launch.step })
-      else failRunning.perform(api, action)
+      else failRunningTask.perform(api, action)
     },
   }
 }

@@ -10,10 +10,7 @@ import type { ExecutorEntry, Termination } from './data.ts'
 
 export type ScenarioClock = Pick<ActionApi, 'scenario' | 'now'>
 
-/**
- * The steps that fail if this command is launched now, because of its `MESOSCOPE_*` variables or a `failLaunches`
- * action.
- */
+/** The steps that a command's `MESOSCOPE_*` variables or a `failLaunches` action make fail if it is launched now. */
 export function injectedFailures({ scenario, now }: ScenarioClock, agent: string, command: CommandInfo | undefined) {
   return failuresOfLaunch(launchFaultsAt(scenario.actions, now), agent, command?.environment)
 }
@@ -40,7 +37,7 @@ export function fetchError(containerId: string, end = 'exited with status 1'): s
   return `Failed to fetch all URIs for container '${containerId}': ${end}`
 }
 
-/** The scenario does not say why a step fails, so each message has a common cause. */
+/** The scenario does not say why a step fails, so each message names a typical cause. */
 function causeOf(step: string, { info, containerId }: ExecutorEntry): string {
   const isDocker = info.container?.type === 'DOCKER'
   const image = withDefaultTag(info.container?.image ?? '')

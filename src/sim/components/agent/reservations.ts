@@ -15,6 +15,7 @@ export function applyOperation(api: AgentApi, event: Received<'agent', 'ApplyOpe
   if (operation.type === 'LAUNCH' || operation.type === 'LAUNCH_GROUP') return
   const disk = agentDisk(api)
   const reserved = checkpointedAfter(toResources(disk.reserved), beforeAndAfter(operation))
+  // If the master releases a reservation that never arrived here, that must not take away one that tasks are using.
   if (coversTasks(api, reserved)) disk.reserved = resourceText(reserved)
   sendOperationFinished(api, event.body)
 }
@@ -25,19 +26,13 @@ export function checkpointedField(api: AgentApi): { readonly checkpointedResourc
   return reserved === '' ? {} : { checkpointedResources: reserved }
 }
 
-/**
- * Whether the agent has the reserved resources that a launch needs, in addition to those in use. If it has not, a
- * reservation never arrived.
- */
+/** Whether a launch's reserved resources exist and are unused. If not, the message with a reservation was lost. */
 export function hasReservedResources(api: AgentApi, resources: readonly string[]): boolean {
   const wanted = reservedIn(resources)
   return wanted.length === 0 || coversTasks(api, toResources(agentDisk(api).reserved), wanted)
 }
 
-/**
- * Whether these reservations suffice for the running tasks and for `more`. They do not if the master releases a
- * reservation that never arrived; the agent then keeps those that its tasks use.
- */
+/** Whether these reservations suffice for the running tasks and for `more`. */
 function coversTasks(api: AgentApi, reserved: Resources, more: Resources = []): boolean {
   const known = withReserved(toResources(api.data.info.resources), reserved)
   const consumers = [...executorsOf(api.data)].flatMap(({ info, launched }) => [info, ...launched.values()])

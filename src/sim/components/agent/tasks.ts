@@ -30,7 +30,7 @@ export function queuedGroupOf(executor: ExecutorEntry, taskId: string): readonly
 function leaveQueue(executor: ExecutorEntry, taskId: string): void {
   executor.queued.delete(taskId)
   const at = executor.queuedGroups.findIndex(({ tasks }) => tasks.every((task) => !executor.queued.has(task.taskId)))
-  if (at >= 0) executor.queuedGroups.splice(at, 1)
+  if (at >= 0) executor.queuedGroups.splice(at, 1) // A group leaves the queue with its last task.
 }
 
 /** State of a task in the agent's data, or null. A queued task is staging. */

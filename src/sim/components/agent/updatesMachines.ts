@@ -20,20 +20,16 @@ export const updatesMachine = setupMachine<typeof UPDATES_EFFECTS>().createMachi
 
 const stream = setupMachine<typeof STREAM_EFFECTS, StreamInput>().extend({
   guards: {
-    hasPending: ({ context }) => context.hasPending,
-    isDuplicate: ({ event }) => event['known'] === true,
+    hasPending: ({ context }) => context.hasPending, // The stream was restored with unacknowledged updates.
+    isDuplicate: ({ event }) => event['known'] === true, // The uuid was received or acknowledged before.
     isPaused: ({ event }) => event['paused'] === true,
-    isForOtherUpdate: ({ event }) => event['matches'] !== true,
-    isTerminal: ({ event }) => event['terminal'] === true,
-    isLast: ({ event }) => event['more'] !== true,
+    isForOtherUpdate: ({ event }) => event['matches'] !== true, // Only the oldest update can be acknowledged.
+    isTerminal: ({ event }) => event['terminal'] === true, // The acknowledged update ends the task.
+    isLast: ({ event }) => event['more'] !== true, // No further updates are waiting.
   },
 })
 
-/**
- * Properties of the events: `known` (the uuid was received or acknowledged before) and `paused`; for an acknowledgement
- * also `matches` (it has the uuid of the oldest update), `terminal` (that update ends the task) and `more`
- * (further updates are waiting). A transition with only a guard ignores the event.
- */
+/** Sends one task's updates in order, each until acknowledged. A transition with only a guard ignores the event. */
 export const streamMachine = stream.createMachine({
   id: 'stream',
   context: ({ input }) => input,

@@ -50,7 +50,7 @@ export interface ExecutorData {
   readonly input: ExecutorInput
   readonly traits: ExecutorTraits
   readonly tasks: Map<string, SupervisedTask>
-  /** Tasks whose nested containers are being launched. */
+  /** Number of tasks whose nested containers are being launched. */
   launching: number
   /**
    * Whether a task was killed because it was unhealthy. An executor of task groups then reports all further ends as

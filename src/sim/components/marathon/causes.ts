@@ -43,7 +43,7 @@ function isFilledInPortIndex({ path, from, to }: FieldChange): boolean {
   return path.endsWith('.portIndex') && (from ?? 0) === (to ?? 0)
 }
 
-function definitionOf(
+function definitionNoteOf(
   api: MarathonApi,
   spec: RunSpec,
   before: RunSpec | undefined,
@@ -62,8 +62,8 @@ function definitionOf(
 export function noteChange(api: MarathonApi, id: string, before: RunSpec | undefined, isRollback: boolean): void {
   if (!recordsCauses(api)) return
   const spec = api.data.store.apps.get(id)
-  const isNew = spec !== undefined && spec.configVersion !== before?.configVersion
-  noteWorkload(api, id, isNew ? definitionOf(api, spec, before, isRollback) : undefined)
+  const hasNewConfig = spec !== undefined && spec.configVersion !== before?.configVersion
+  noteWorkload(api, id, hasNewConfig ? definitionNoteOf(api, spec, before, isRollback) : undefined)
 }
 
 /** Called when Marathon starts with the apps of the scenario, and without the store of an earlier process. */
@@ -80,7 +80,8 @@ function hasMarathonChecks({ healthChecks, readinessChecks }: App): boolean {
 export function noteLaunch(api: MarathonApi, { app, configVersion: key }: RunSpec, task: TaskRecord): void {
   const { pod } = app
   const byMarathon: readonly Checker[] = hasMarathonChecks(app) ? ['scheduler'] : []
-  for (const [index, { id }] of (task.containers ?? [task]).entries()) {
+  const mesosTasks = task.containers ?? [task] // A pod has one Mesos task per container.
+  for (const [index, { id }] of mesosTasks.entries()) {
     const container = pod?.containers[index]
     const hasMesosCheck =
       pod && container ? healthCheckOf(container, pod) !== null : app.healthChecks.some(isMesosLevel)
@@ -89,7 +90,7 @@ export function noteLaunch(api: MarathonApi, { app, configVersion: key }: RunSpe
   }
 }
 
-function resultOf(api: MarathonApi, instance: InstanceRecord): CheckResult {
+function checkResultOf(api: MarathonApi, instance: InstanceRecord): CheckResult {
   if (instance.healthy === false) return 'failed'
   return unpassedCheck(api, instance) === undefined ? 'passed' : 'pending'
 }
@@ -97,7 +98,7 @@ function resultOf(api: MarathonApi, instance: InstanceRecord): CheckResult {
 function noteMarathonChecks(api: MarathonApi, instance: InstanceRecord): void {
   const { task, condition, spec } = instance
   if (!task || condition !== 'Running' || !hasMarathonChecks(spec.app)) return
-  const result = resultOf(api, instance)
+  const result = checkResultOf(api, instance)
   if (result === task.notedCheck) return
   task.notedCheck = result
   recordCause(api, { note: 'check', framework: api.data.framework, task: task.id, by: 'scheduler', result })

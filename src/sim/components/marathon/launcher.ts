@@ -1,8 +1,11 @@
 /**
- * Launch queue: one launcher per app. An instance is `scheduled` while it waits for an offer, and `launchable` if its
- * version of the app is also not in backoff. Offers are matched only with apps that have a launchable instance. Raising
- * a version's `requestNumber` makes `revive.ts` ask Mesos for offers again. Source: LaunchQueueActor.scala,
- * TaskLauncherActor.scala; docs/reference/marathon.md#launch-queue.
+ * Marathon's launch queue has one launcher per app. Backoff applies to a version of an app, so a launcher keeps:
+ * - `scheduled`: the instances that wait for an offer, as a map from instance id to the app's version (a timestamp).
+ * - `versions`: for each of these versions, how many instances wait, and whether it is free of backoff.
+ * - `launchable`: the scheduled instances that are not in backoff. Only these are matched with offers.
+ *
+ * To ask Mesos for offers, a waiting version takes a new `requestNumber`; `updateOfferDemand` then sees the new number
+ * and revives offers. Source: LaunchQueueActor.scala, TaskLauncherActor.scala; docs/reference/marathon.md#launch-queue.
  */
 import { must } from '#base/assert.ts'
 import { getOrAdd } from '#base/collections.ts'
@@ -67,7 +70,8 @@ export function syncLaunchQueue(api: MarathonApi, instance: InstanceRecord, isEx
   const { data } = api
   const launcher = ensureLauncher(api, instance.spec.app.id)
   const waits = !isExpunged && isScheduled(instance)
-  if (!waits || launcher.scheduled.get(instance.id) !== instance.spec.version) dequeue(data, launcher, instance.id)
+  const isQueuedWithThisVersion = launcher.scheduled.get(instance.id) === instance.spec.version
+  if (!waits || !isQueuedWithThisVersion) dequeue(data, launcher, instance.id)
   if (waits) enqueue(api, launcher, instance)
   refreshLauncher(api, instance.spec.app.id)
   updateOfferDemandFor(api, instance)
@@ -75,19 +79,20 @@ export function syncLaunchQueue(api: MarathonApi, instance: InstanceRecord, isEx
 
 function enqueue({ data, now }: MarathonApi, launcher: LauncherEntry, { id, spec }: InstanceRecord): void {
   if (launcher.scheduled.has(id)) return
-  const newVersion = () => ({ spec, count: 0, isLaunchable: !isDelayed(data, spec, now), requestNumber: 0 })
-  const version = getOrAdd(launcher.versions, spec.version, newVersion)
-  version.count += 1
-  version.requestNumber = nextOfferRequestNumber(data)
+  const newEntry = () => ({ spec, count: 0, isLaunchable: !isDelayed(data, spec, now), requestNumber: 0 })
+  const waiting = getOrAdd(launcher.versions, spec.version, newEntry)
+  waiting.count += 1
+  waiting.requestNumber = nextOfferRequestNumber(data)
   launcher.scheduled.set(id, spec.version)
-  setLaunchable(data, launcher, id, version.isLaunchable)
+  setLaunchable(data, launcher, id, waiting.isLaunchable)
 }
 
 function dequeue(data: MarathonData, launcher: LauncherEntry, id: string): void {
-  const versionKey = launcher.scheduled.get(id)
-  if (versionKey === undefined) return
-  const version = launcher.versions.get(versionKey)
-  if (version && --version.count === 0) launcher.versions.delete(versionKey)
+  const version = launcher.scheduled.get(id)
+  if (version === undefined) return
+  const waiting = launcher.versions.get(version)
+  if (waiting) waiting.count -= 1
+  if (waiting?.count === 0) launcher.versions.delete(version)
   launcher.scheduled.delete(id)
   setLaunchable(data, launcher, id, /* isLaunchable */ false)
 }
@@ -97,19 +102,19 @@ export function refreshLauncher(api: MarathonApi, app: string): void {
   const { data } = api
   const launcher = data.launchers.get(app)
   if (!launcher) return
-  let isChanged = false
-  for (const [versionKey, version] of launcher.versions) {
-    const isLaunchable = !isDelayed(data, version.spec, api.now)
-    if (isLaunchable === version.isLaunchable) continue
-    isChanged = true
-    version.isLaunchable = isLaunchable
-    if (isLaunchable) version.requestNumber = nextOfferRequestNumber(data)
+  let hasBackoffChanged = false
+  for (const [version, waiting] of launcher.versions) {
+    const isLaunchable = !isDelayed(data, waiting.spec, api.now)
+    if (isLaunchable === waiting.isLaunchable) continue
+    hasBackoffChanged = true
+    waiting.isLaunchable = isLaunchable
+    if (isLaunchable) waiting.requestNumber = nextOfferRequestNumber(data)
     for (const [id, instanceVersion] of launcher.scheduled)
-      if (instanceVersion === versionKey) setLaunchable(data, launcher, id, isLaunchable)
+      if (instanceVersion === version) setLaunchable(data, launcher, id, isLaunchable)
   }
   const event = { type: 'count', scheduled: launcher.scheduled.size, launchable: launcher.launchable.size }
   api.sendEvent(launcherMachineId(data, app), event)
-  if (isChanged) updateOfferDemand(api)
+  if (hasBackoffChanged) updateOfferDemand(api)
   markAppChanged(data, app)
 }
 
@@ -132,18 +137,19 @@ function setLaunchable(data: MarathonData, launcher: LauncherEntry, id: string, 
 }
 
 /**
- * Called when an instance makes progress. Only with `asImplemented` (the bugs of Marathon's last release), this
- * requests offers again for all waiting instances with the same configuration, unless they are in backoff. Source:
- * NotifyRateLimiterStepImpl.scala; RateLimiterActor.scala, AdvanceDelay; ReviveOffersState.scala, withoutDelay.
+ * Reproduces a quirk of Marathon's last release, if the scenario asks for its bugs (`asImplemented`): whenever an
+ * instance makes progress, all waiting instances with its configuration request offers again, unless in backoff.
+ * Source: NotifyRateLimiterStepImpl.scala; RateLimiterActor.scala, AdvanceDelay; ReviveOffersState.scala, withoutDelay.
  */
 export function requestOffersAgain(api: MarathonApi, { spec }: InstanceRecord): void {
   const { data } = api
   if (!data.spec.asImplemented || isDelayed(data, spec, api.now)) return
-  for (const version of data.launchers.get(spec.app.id)?.versions.values() ?? [])
-    if (version.spec.configVersion === spec.configVersion) version.requestNumber = nextOfferRequestNumber(data)
+  for (const waiting of data.launchers.get(spec.app.id)?.versions.values() ?? [])
+    if (waiting.spec.configVersion === spec.configVersion) waiting.requestNumber = nextOfferRequestNumber(data)
   updateOfferDemand(api)
 }
 
+/** The launcher whose state machine runs the current action. The machine's id ends in the app's id. */
 function ownLauncher(api: MarathonApi): LauncherEntry {
   return must(api.data.launchers.get(subjectIdOf(api.id)), 'a launcher has an entry')
 }
@@ -158,7 +164,7 @@ function armBackoff(api: MarathonApi): void {
 export const LAUNCHER_EFFECTS = {
   armBackoff,
   refreshLauncher: (api: MarathonApi) => refreshLauncher(api, subjectIdOf(api.id)),
-  /** Clears the offer statistics when no instance waits any more. Source: OfferMatchStatisticsActor, LaunchFinished. */
+  /** Clears the counts of used and declined offers (`funnel`). Source: OfferMatchStatisticsActor, LaunchFinished. */
   forgetStatistics: (api: MarathonApi) => {
     const launcher = ownLauncher(api)
     launcher.funnel = makeFunnel()

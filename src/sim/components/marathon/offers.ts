@@ -155,7 +155,7 @@ function candidateInstances(
     const hasSameVersion = found.some(({ spec }) => spec.version === instance.spec.version)
     if (hasSameVersion && !isResident(instance.spec.app)) continue
     found.push(instance)
-    if (found.length === launcher.versions.size && !isResident(instance.spec.app)) break
+    if (found.length === launcher.versions.size && !isResident(instance.spec.app)) break // Every version has one.
   }
   return found
 }

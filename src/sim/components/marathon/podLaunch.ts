@@ -1,4 +1,4 @@
-/** LAUNCH_GROUP of a pod's instance: the default executor and one task per container. Source: TaskGroupBuilder.scala. */
+/** LAUNCH_GROUP of a pod instance: the default executor and one task per container. Source: TaskGroupBuilder.scala. */
 import { formatIso } from '#base/units.ts'
 import { javaDouble } from '#model/marathon/errors.ts'
 import { mesosTaskName, podExecutorId, podTaskId } from '#model/marathon/ids.ts'
@@ -14,7 +14,7 @@ import { healthCheckInfo, killPolicyAndLimits } from './taskInfo.ts'
 interface PodLaunch {
   readonly pod: Pod
   readonly instance: InstanceRecord
-  readonly task: TaskRecord
+  readonly task: TaskRecord // One record stands for the tasks of all containers.
   readonly frameworkId: string | null
 }
 
@@ -70,7 +70,7 @@ function containerTask(launch: PodLaunch, container: PodContainer, taskId: strin
   }
 }
 
-/** The task ids for a pod's next launch. One TaskRecord stands for all containers, under the first container's id. */
+/** The task ids for a pod's next launch. The TaskRecord as a whole gets the id of the first container's task. */
 export function podTasks(pod: Pod, { id, incarnation }: InstanceRecord): Pick<TaskRecord, 'id' | 'containers'> {
   const containers = pod.containers.map(({ name }) => ({ id: podTaskId(id, name, incarnation + 1), status: null }))
   return { id: containers[0]?.id ?? id, containers }

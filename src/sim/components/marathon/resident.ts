@@ -1,7 +1,11 @@
 /**
- * Resident apps have persistent volumes. First an instance's resources are reserved and its volumes created, then it is
- * launched there, repeatedly, until reservation and volumes are released. Source: InstanceOpFactoryImpl.scala,
- * PersistentVolumeMatcher.scala, TaskLabels.scala, OfferMatcherReconciler.scala;
+ * Matches offers with resident apps, which are apps with persistent volumes. An instance goes through three stages:
+ * 1. Marathon answers an offer with RESERVE and CREATE. The reservation's labels name the framework and the instance.
+ * 2. Mesos offers the labelled resources back, and Marathon launches the instance on them. Each relaunch repeats this.
+ * 3. Once the instance is given up, Marathon answers their next offer with DESTROY and UNRESERVE.
+ *
+ * An `OfferRound` is the handling of one offer: `rest` is what is still unused, and `operations` is the answer so far.
+ * Source: InstanceOpFactoryImpl.scala, PersistentVolumeMatcher.scala, TaskLabels.scala, OfferMatcherReconciler.scala;
  * docs/reference/marathon.md#matching-offers, #revive-and-suppress.
  */
 import { pushTo } from '#base/collections.ts'
@@ -39,25 +43,27 @@ export function isResident(app: App): boolean {
 }
 
 /** The labels of an instance's reservation, as operations carry them. Resources carry them as text (`labelsText`). */
-function labelsOf(data: MarathonData, instance: string): Readonly<Record<string, string>> {
-  return { [FRAMEWORK_LABEL]: data.store.frameworkId ?? '', [INSTANCE_LABEL]: instance }
+function labelsOf(data: MarathonData, instanceId: string): Readonly<Record<string, string>> {
+  return { [FRAMEWORK_LABEL]: data.store.frameworkId ?? '', [INSTANCE_LABEL]: instanceId }
 }
 
-/** The instance that a resource is reserved for by this Marathon, or null. */
+/** Id of the instance for which this Marathon has reserved a resource, or null. */
 export function reservedFor(data: MarathonData, { labels }: Resource): string | null {
   if (labels === undefined || findLabel(labels, FRAMEWORK_LABEL) !== data.store.frameworkId) return null
   return findLabel(labels, INSTANCE_LABEL)
 }
 
-/** What one app does with the rest of an offer (`OfferRound`): launch an instance, reserve for one, or nothing. */
+type Mismatch = Exclude<MatchResult, Fit>
+
+/** What one app does with the rest of an offer: launch an instance, reserve for one, or nothing. */
 export type OfferDecision =
   | { readonly kind: 'launch'; readonly instance: InstanceRecord; readonly fit: Fit }
   | { readonly kind: 'reserve'; readonly instance: InstanceRecord; readonly taken: Resources }
-  | { readonly kind: 'none'; readonly result: Exclude<MatchResult, Fit> }
+  | { readonly kind: 'none'; readonly result: Mismatch }
 
 /**
- * Decides the turn of a resident app. If the volumes of a waiting instance are offered, only its launch is tried, as in
- * Marathon. Otherwise a reservation is tried for an instance without one.
+ * If the offer has all volumes of a waiting instance, tries to launch that instance and nothing else, as Marathon does.
+ * Otherwise tries to reserve resources for the first instance that has no reservation.
  */
 export function decideResidentOffer(
   api: MarathonApi,
@@ -75,36 +81,39 @@ export function decideResidentOffer(
   return { kind: 'none', result: { fits: false, reasons: [{ reason: 'NoCorrespondingReservationFound' }] } }
 }
 
-/** `ID:PATH`, as in resources. */
+/** A volume in the form of `Resource.volume`. */
 function volumeText({ id, containerPath }: LocalVolume): string {
   return `${id}:${containerPath}`
 }
 
+/** Matches an instance with its own reservation: the offered resources that have these `labels`. */
 function tryLaunch(api: MarathonApi, round: OfferRound, instance: InstanceRecord, labels: string): OfferDecision {
-  const reserved = round.rest.filter((entry) => entry.labels === labels)
-  const offered = reserved.filter(({ volume }) => volume === undefined)
-  // Overrides the app's demand: the volumes exist already, and the resources are now reserved for the app's role.
   const { app } = instance.spec
-  const scalars = { ...prepareRequirements(app, api.data).demand.scalars, disk: toMilli(app.disk) }
-  const result = tryFit(api, round, instance, { offered, scalars, disks: [], acceptedRoles: [app.role] })
-  if (!result.fits) return { kind: 'none', result }
+  const reserved = round.rest.filter((resource) => resource.labels === labels)
   const volumes = reserved.filter(({ volume }) => volume !== undefined)
+  // The app's `demand` describes a new reservation: unreserved resources, with disk space for the volumes. By now the
+  // resources have the app's role and the volumes exist, so the only disk space still needed is the task's own.
+  const { demand } = prepareRequirements(app, api.data)
+  const result = tryFit(api, round, instance, {
+    offered: reserved.filter(({ volume }) => volume === undefined),
+    acceptedRoles: [app.role],
+    scalars: { ...demand.scalars, disk: toMilli(app.disk) },
+    disks: [], // No further path or mount disks.
+  })
+  if (!result.fits) return { kind: 'none', result }
   // The launch must name the reservation's labels, and take the volumes too.
-  const taken = normalise([...result.taken.map((entry) => ({ ...entry, labels })), ...volumes])
+  const taken = normalise([...result.taken.map((resource) => ({ ...resource, labels })), ...volumes])
   return { kind: 'launch', instance, fit: { ...result, taken } }
 }
 
-/**
- * Matches a new reservation. Only unreserved resources fit: an app with volumes accepts only the role `*` here,
- * whatever its definition says. Source: ResourceSelector.reservable.
- */
+/** Matches a new reservation, where `tryFit` takes only unreserved resources. Source: ResourceSelector.reservable. */
 function tryReserve(api: MarathonApi, round: OfferRound, instance: InstanceRecord): OfferDecision {
   const result = tryFit(api, round, instance, { offered: round.rest })
   if (!result.fits) return { kind: 'none', result }
   return { kind: 'reserve', instance, taken: result.taken }
 }
 
-/** The app's volumes on the disks of an offer that fits. A volume on a mount disk grows to the size of the disk. */
+/** Places the app's volumes on the disks of an offer that fits. A volume on a mount disk takes the whole disk. */
 function makeVolumes(api: MarathonApi, app: App, offered: Resources): readonly LocalVolume[] {
   const unreserved = offered.filter(({ role }) => role === '*')
   const match = matchDisks(prepareRequirements(app, api.data).demand.disks, unreserved)
@@ -114,7 +123,7 @@ function makeVolumes(api: MarathonApi, app: App, offered: Resources): readonly L
   return volumes.map(({ containerPath, persistent }) => {
     const id = `${safePath(app.id)}#${containerPath}#${timeBased(api.uuid())}`
     const disk = persistent.type === 'root' ? undefined : disks.shift()
-    if (disk?.source === undefined) return { id, containerPath, sizeMilli: persistent.size * 1000 }
+    if (disk?.source === undefined) return { id, containerPath, sizeMilli: toMilli(persistent.size) }
     return { id, containerPath, sizeMilli: disk.milli, source: disk.source }
   })
 }
@@ -156,17 +165,17 @@ export function isReservationOverdue(instance: InstanceRecord, now: number): boo
   return due !== null && due <= now && isScheduled(instance)
 }
 
-/** The offer's reservations for expunged or ended instances, by instance. */
+/** The offer's reservations for expunged or ended instances, by instance id. */
 export function reservationsToRelease(
   data: MarathonData,
   offered: Resources,
 ): ReadonlyMap<string, readonly Resource[]> {
   const byInstance = new Map<string, Resource[]>()
-  for (const entry of offered) {
-    const instance = reservedFor(data, entry)
-    if (instance === null) continue
-    const isKept = data.store.instances.get(instance)?.reservation && !data.reservationsToFree.has(instance)
-    if (!isKept) pushTo(byInstance, instance, entry)
+  for (const resource of offered) {
+    const instanceId = reservedFor(data, resource)
+    if (instanceId === null) continue
+    const isKept = data.store.instances.get(instanceId)?.reservation && !data.reservationsToFree.has(instanceId)
+    if (!isKept) pushTo(byInstance, instanceId, resource)
   }
   return byInstance
 }
@@ -174,20 +183,21 @@ export function reservationsToRelease(
 /** Operations that release the volumes of an instance, then its reservation. */
 export function releaseOperations(
   data: MarathonData,
-  instance: string,
+  instanceId: string,
   reservedResources: readonly Resource[],
 ): readonly Operation[] {
   const volumes = reservedResources.filter(({ volume }) => volume !== undefined)
   const role = reservedResources[0]?.role ?? '*' // All resources of a reservation have the same role.
-  const resources = formatResources(withRole(withoutVolumes(reservedResources), '*')) // `role` is a separate field.
+  // UNRESERVE names the role in a field of its own, so its resources are written without one.
+  const resources = formatResources(withRole(withoutVolumes(reservedResources), '*'))
   return [
     ...(volumes.length > 0 ? [{ type: 'DESTROY' as const, volumes: formatResources(volumes) }] : []),
-    { type: 'UNRESERVE', resources, role, labels: labelsOf(data, instance) },
+    { type: 'UNRESERVE', resources, role, labels: labelsOf(data, instanceId) },
   ]
 }
 
-/** Ids of apps with a reservation in the offer, whose launchers are asked first. */
-export function appsWithReservations(data: MarathonData, offered: string): ReadonlySet<string> {
-  const instanceIds = toResources(offered).flatMap((entry) => reservedFor(data, entry) ?? [])
+/** Ids of apps with a reservation in the offer. They are matched with it before the other apps. */
+export function appsWithReservations(data: MarathonData, offeredText: string): ReadonlySet<string> {
+  const instanceIds = toResources(offeredText).flatMap((entry) => reservedFor(data, entry) ?? [])
   return new Set(instanceIds.flatMap((id) => data.store.instances.get(id)?.spec.app.id ?? []))
 }

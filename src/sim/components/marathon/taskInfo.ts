@@ -81,14 +81,13 @@ export function healthCheckInfo(check: HealthCheck | null): HealthCheckInfo | nu
   }
 }
 
-/** Kill policy and memory limit. `grace` is in seconds. */
 export function killPolicyAndLimits(
-  grace: number | null,
+  graceSeconds: number | null,
   limits: App['resourceLimits'],
 ): Pick<TaskInfo, 'killPolicy' | 'limits'> {
   const limit = limits?.mem ?? null
   return {
-    ...(grace === null ? {} : { killPolicy: { gracePeriod: grace * NANOS_PER_SECOND } }),
+    ...(graceSeconds === null ? {} : { killPolicy: { gracePeriod: graceSeconds * NANOS_PER_SECOND } }),
     ...(limit === null ? {} : { limits: { mem: typeof limit === 'number' ? limit : ('Infinity' as const) } }),
   }
 }

@@ -12,16 +12,16 @@ export function chooseVictims(
   instances: readonly InstanceRecord[],
   count: number,
 ): readonly InstanceRecord[] {
-  const balanced = keepingBalance(spec, instances, count)
+  const balanced = victimsForBalance(spec, instances, count)
   const rest = instances.filter((instance) => !balanced.has(instance)).toSorted(byKillOrder(spec))
   return [...balanced, ...rest].slice(0, count)
 }
 
-const FIRST_BY_CONDITION = ['Unreachable', 'Staging', 'Starting', 'Running']
+const CONDITIONS_IN_KILL_ORDER = ['Unreachable', 'Staging', 'Starting', 'Running']
 
 function rank({ condition }: InstanceRecord): number {
-  const at = FIRST_BY_CONDITION.indexOf(condition)
-  return at < 0 ? FIRST_BY_CONDITION.length : at
+  const at = CONDITIONS_IN_KILL_ORDER.indexOf(condition)
+  return at < 0 ? CONDITIONS_IN_KILL_ORDER.length : at
 }
 
 /**
@@ -70,7 +70,7 @@ class Spread {
     return Math.max(...sizes) - Math.min(...sizes)
   }
 
-  isEvenWithout(instance: InstanceRecord): boolean {
+  isEvenOrBetterWithout(instance: InstanceRecord): boolean {
     const after = this.difference(instance)
     return after <= 1 || after < this.#initialDifference
   }
@@ -86,7 +86,7 @@ class Spread {
 }
 
 /** Victims whose removal keeps the groups of GROUP_BY balanced, regardless of their age. May be fewer than `count`. */
-function keepingBalance({ app }: RunSpec, instances: readonly InstanceRecord[], count: number): Set<InstanceRecord> {
+function victimsForBalance({ app }: RunSpec, instances: readonly InstanceRecord[], count: number): Set<InstanceRecord> {
   const fields = app.constraints.flatMap(([field = '', operator]) => (operator === 'GROUP_BY' ? [field] : []))
   const victims = new Set<InstanceRecord>()
   if (fields.length === 0 || count === instances.length) return victims
@@ -95,7 +95,7 @@ function keepingBalance({ app }: RunSpec, instances: readonly InstanceRecord[], 
     const left = instances.filter((instance) => !victims.has(instance))
     const uneven = spreads.filter((spread) => spread.difference() > 0).sort((a, b) => b.difference() - a.difference())
     const keepsBalance = (instance: InstanceRecord): boolean =>
-      spreads.every((spread) => spread.isEvenWithout(instance))
+      spreads.every((spread) => spread.isEvenOrBetterWithout(instance))
     // Prefers the largest group of the most uneven constraint.
     const candidates = uneven.map((spread) =>
       left.find((instance) => spread.isInLargest(instance) && keepsBalance(instance)),

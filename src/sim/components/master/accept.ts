@@ -153,13 +153,9 @@ function launchTask(api: MasterApi, accept: AcceptState, requested: TaskInfo): v
   const task: TaskInfo = { ...requested, ...(executor ? { executor } : {}), allocationInfo: { role } }
   consume(accept, addResources(toResources(task.resources), executorNeeds(accept, executor)))
   recordLaunch(api, accept, task)
-  api.send(agent.name, 'RunTaskMessage', {
-    framework: framework.info,
-    frameworkId: framework.id,
-    task,
-    pid: pidOf(framework),
-    launchExecutor: recordExecutor(api, accept, executor),
-  })
+  const launchExecutor = recordExecutor(api, accept, executor)
+  const body = { framework: framework.info, frameworkId: framework.id, task, pid: pidOf(framework), launchExecutor }
+  api.send(agent.name, 'RunTaskMessage', body)
 }
 
 /** The executor with the fields that the master sets. */

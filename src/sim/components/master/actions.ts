@@ -1,6 +1,7 @@
 /**
  * Implements the scenario actions on the master: crash, restart and the operator endpoints. `whyNot` returns the reason
- * why an action is impossible right now, or null; `perform` carries it out.
+ * why an action is impossible right now, or null; `perform` carries it out. `refuse` builds such a reason from a code.
+ * `refuseVerbatim` builds it from a validation's error message, and returns null if there is no error.
  */
 import { errorText } from '#model/errors/text.ts'
 import { type ActionRefusal, refuse, refuseVerbatim } from '#model/errors/refusal.ts'
@@ -10,7 +11,7 @@ import type { ActionApi, ActionDefinition, ActionTable } from '../../kernel/defi
 import { agentIds } from '../../kernel/sim.ts'
 import { beforeAndAfter } from '../operations.ts'
 import { SECOND_SUFFIX } from '../schedulerInstances.ts'
-import type { MasterData } from './data.ts'
+import type { AgentRecord, MasterData } from './data.ts'
 import { masterProcess } from './master.ts'
 import { slaveIdByName, teardownTargets, type OPERATOR_EFFECTS } from './operator.ts'
 import { quotaError } from './quota.ts'
@@ -35,23 +36,26 @@ function operatorAction<A extends keyof typeof OPERATOR_EFFECTS>(refusal: Check<
       if (state !== 'leading') return refuse('masterRecovering')
       return refusal(api.dataOf('master') as MasterData, action)
     },
-    perform: (api, { atMs: _atMs, do: type, ...keys }) => void api.sendEvent('master', { type, ...keys }),
+    // The action `{ atMs, do: 'drainAgent', agent }` reaches the master as the event `{ type: 'drainAgent', agent }`.
+    perform: (api, { atMs: _atMs, do: type, ...params }) => void api.sendEvent('master', { type, ...params }),
   }
 }
 
-function unknownAgent(data: MasterData, { agent }: { readonly agent: string }): ActionRefusal | null {
+function unknownAgentRefusal(data: MasterData, { agent }: { readonly agent: string }): ActionRefusal | null {
   return slaveIdByName(data, agent) === undefined ? refuse('unknownAgent', { agent }) : null
 }
 
 /** Possible also while the agent is disconnected: it is deactivated when it returns. */
 function deactivationRefusal(data: MasterData, action: ActionOf<'deactivateAgent'>): ActionRefusal | null {
   const isDeactivated = data.deactivated.has(slaveIdByName(data, action.agent) ?? '')
-  return unknownAgent(data, action) ?? (isDeactivated ? refuse('agentDeactivated', { agent: action.agent }) : null)
+  return (
+    unknownAgentRefusal(data, action) ?? (isDeactivated ? refuse('agentDeactivated', { agent: action.agent }) : null)
+  )
 }
 
 function reactivationRefusal(data: MasterData, action: ActionOf<'reactivateAgent'>): ActionRefusal | null {
   const slaveId = slaveIdByName(data, action.agent)
-  if (slaveId === undefined) return unknownAgent(data, action)
+  if (slaveId === undefined) return unknownAgentRefusal(data, action)
   if (data.draining.get(slaveId)?.state === 'DRAINING') return refuse('agentDraining', { agent: action.agent })
   return data.deactivated.has(slaveId) ? null : refuse('agentNotDeactivated', { agent: action.agent })
 }
@@ -63,16 +67,20 @@ function reservationRefusal(data: MasterData, action: ActionOf<'reserve' | 'unre
   const error = roleError(action.role)
   if (error !== null) return refuseVerbatim(error)
   const parsed = parseResources(action.resources)
-  if (!parsed.ok) return refuseVerbatim(errorText(parsed.error))
-  const type = action.do === 'reserve' ? 'RESERVE' : 'UNRESERVE'
-  const operation = operatorReservation(agent, type, action)
+  return parsed.ok ? missingResourcesRefusal(agent, action) : refuseVerbatim(errorText(parsed.error))
+}
+
+/** An operator can only convert resources that no task uses, and only unreserve what was reserved at run time. */
+function missingResourcesRefusal(agent: AgentRecord, action: ActionOf<'reserve' | 'unreserve'>): ActionRefusal | null {
+  const operation = operatorReservation(agent, action.do === 'reserve' ? 'RESERVE' : 'UNRESERVE', action)
+  const { from: needed } = beforeAndAfter(operation)
+  // With `destroyVolumes`, the action first turns volumes into plain reserved disk, so both checks count that disk.
   const volumes = volumesToDestroy(agent, action)
-  // A volume that the action destroys first counts as plain reserved disk.
-  const unused = addResources(subtractResources(unusedResources(agent), volumes), withoutVolumes(volumes))
-  if (!containsResources(unused, beforeAndAfter(operation).from))
-    return refuse('tooFewUnusedResources', { agent: action.agent })
-  const reserved = addResources(agent.reserved, withoutVolumes(volumes))
-  return refuseVerbatim(staticReservationError({ name: agent.name, reserved }, operation))
+  const freedDisk = withoutVolumes(volumes)
+  const unused = addResources(subtractResources(unusedResources(agent), volumes), freedDisk)
+  if (!containsResources(unused, needed)) return refuse('tooFewUnusedResources', { agent: action.agent })
+  const reservedAtRunTime = addResources(agent.reserved, freedDisk)
+  return refuseVerbatim(staticReservationError({ name: agent.name, reserved: reservedAtRunTime }, operation))
 }
 
 function teardownRefusal(data: MasterData, action: ActionOf<'teardown'>): ActionRefusal | null {
@@ -80,13 +88,16 @@ function teardownRefusal(data: MasterData, action: ActionOf<'teardown'>): Action
   return isKnown ? null : refuse('unknownFramework', { framework: action.frameworkId ?? action.framework })
 }
 
-/** States of a driver or agent without a leader. The others keep the old one until its ZooKeeper session expires. */
+/** Matches the states in which a scheduler's driver or an agent is waiting for a leading master. */
 const LEADERLESS = /\.(noMaster|disconnected)$/
 
-/** Starts the master and notifies all components without a leader, unless there is no ZooKeeper. */
+/**
+ * Starts the master and, as ZooKeeper would, announces it to the drivers and agents that are waiting for a leader.
+ * Those that still believe in the crashed master are not told yet, because its ZooKeeper session must expire first.
+ */
 function restart(api: ActionApi): void {
   api.startProcess(masterProcess(api.scenario))
-  if (api.scenario.master.detector === 'standalone') return
+  if (api.scenario.master.detector === 'standalone') return // There is no ZooKeeper.
   // A framework may run a second scheduler instance, which has its own driver.
   const drivers = api.scenario.frameworks.flatMap(({ id }) => [`driver:${id}`, `driver:${id}${SECOND_SUFFIX}`])
   for (const id of [...drivers, ...agentIds(api.scenario)])
@@ -95,7 +106,8 @@ function restart(api: ActionApi): void {
 
 function crash(api: ActionApi): void {
   const { session } = api.dataOf('master') as MasterData
-  if (api.stateOf('master') !== 'contending') session.diedAt = api.now // Its successor waits for the session's expiry.
+  const wasElected = api.stateOf('master') !== 'contending'
+  if (wasElected) session.diedAt = api.now // The next master must wait until this ZooKeeper session has expired.
   api.endProcess('master')
 }
 
@@ -109,11 +121,11 @@ export const MASTER_ACTIONS: ActionTable<keyof typeof OPERATOR_EFFECTS | 'crashM
     perform: restart,
   },
   teardown: operatorAction(teardownRefusal),
-  markAgentGone: operatorAction(unknownAgent),
+  markAgentGone: operatorAction(unknownAgentRefusal),
   deactivateAgent: operatorAction(deactivationRefusal),
   reactivateAgent: operatorAction(reactivationRefusal),
   /** Possible also while the agent is draining: the drain starts again. Source: http.cpp, _drainAgent. */
-  drainAgent: operatorAction(unknownAgent),
+  drainAgent: operatorAction(unknownAgentRefusal),
   scheduleMaintenance: operatorAction(() => null),
   cancelMaintenance: operatorAction(({ machines }, { agent }) => {
     const mode = machines.get(agent)?.mode

@@ -104,10 +104,7 @@ export function writeAdmit(api: MasterApi, event: Received<'master', 'RegisterSl
   writeRegistry(api, { kind: 'admit', key: currentAgentKey(api), slaveId, agent, eventFields })
 }
 
-/**
- * Called when the registration is written to the registry: starts the agent's observer, adds the agent to the allocator
- * and sends it its id.
- */
+/** Completes the registration, once it is written to the registry. */
 export function admit(api: MasterApi, event: MessageEvent<'written', MessageBodies['RegisterSlaveMessage']>): void {
   const { body } = event
   const agent = addAgentRecord(api, event['name'] as string, body)

@@ -24,7 +24,7 @@ import type {
 export type MasterApi = Api<MasterData, SentBy['master']>
 
 export class FrameworkRecord {
-  /** Suffix of the state machine's id: the framework's id in the scenario, made unique if two are registered. */
+  /** Suffix of the state machine's id: its `name`, made unique if another framework has it too. */
   readonly key: string
   /** The framework's id in the scenario, which is also `FrameworkInfo.name`. */
   readonly name: string
@@ -44,10 +44,7 @@ export class FrameworkRecord {
   readonly completed = new Map<string, TaskRecord>()
   /** Number of outstanding offers; the offers themselves are in `MasterData.offers`. */
   offerCount = 0
-  /**
-   * Virtual time in ms at which this master first knew the framework, at which it last subscribed, and at which it was
-   * removed (null: it was not).
-   */
+  /** Virtual ms at which this master first knew the framework, at which it last subscribed, and of its removal. */
   readonly registeredAt: number
   reregisteredAt: number
   unregisteredAt: number | null = null

@@ -10,7 +10,7 @@ import { resourceText, toResources, sumResources } from '../resourceText.ts'
 import type { AgentRecord, MasterData } from './data.ts'
 import { offersOn, offeredOn } from './offerIndex.ts'
 
-function dataOf(view: WorldView): MasterData | null {
+function masterDataOf(view: WorldView): MasterData | null {
   return view.dataOf('master') as MasterData | null
 }
 
@@ -31,7 +31,8 @@ function usedError(agent: AgentRecord): string | null {
 
 const RESOURCES: Invariant = {
   name: 'resources are conserved on every agent',
-  check: (view) => firstError(dataOf(view)?.agents.values() ?? [], (agent) => heldError(agent) ?? usedError(agent)),
+  check: (view) =>
+    firstError(masterDataOf(view)?.agents.values() ?? [], (agent) => heldError(agent) ?? usedError(agent)),
 }
 
 /** Whether all messages between master and allocator are handled. Otherwise their data may differ. */
@@ -57,7 +58,7 @@ function allocatorError(allocator: AllocatorData, agent: AgentRecord): string | 
 const SAME_SUMS: Invariant = {
   name: 'the allocator counts what the master counts',
   check: (view) => {
-    const master = dataOf(view)
+    const master = masterDataOf(view)
     const allocator = view.dataOf('allocator') as AllocatorData | null
     if (!master || !allocator || !isSettled(master, allocator)) return null
     return firstError(master.agents.values(), (agent) => allocatorError(allocator, agent))
@@ -68,7 +69,7 @@ const SAME_SUMS: Invariant = {
 const OFFERS: Invariant = {
   name: 'an offer is in exactly one state and offered once',
   check: (view) => {
-    const data = dataOf(view)
+    const data = masterDataOf(view)
     if (!data) return null
     const ofFrameworks = [...data.frameworks.values()].reduce((sum, { offerCount }) => sum + offerCount, 0)
     const ofAgents = [...data.agents.values()].flatMap(offersOn).length

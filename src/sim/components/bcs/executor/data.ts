@@ -27,12 +27,12 @@ export interface Loop {
 export interface TaskEntry {
   readonly id: string
   readonly process: ProcessInfo
-  message: string
+  message: string // Sent with the task's status updates.
   /** Null before the first health check. */
   healthy: boolean | null
   /** Number of consecutive failed checks. */
   failures: number
-  runningAt: number
+  runningAt: number // Virtual ms at which the health checks began; 0 before that.
   /** Whether the shutdown of the task is complete. */
   isShutDown: boolean
 }

@@ -28,13 +28,13 @@ const EMBEDS: ReadonlyMap<string, readonly Embed[]> = new Map<string, readonly E
 ])
 
 /** Parses the values of the query parameter `embed`, such as `apps.tasks` or `tasks`. */
-export function embedsOf(words: readonly string[]): ReadonlySet<Embed> {
-  return new Set(words.flatMap((word) => EMBEDS.get(word.replace(PREFIX, '')) ?? []))
+export function embedsOf(values: readonly string[]): ReadonlySet<Embed> {
+  return new Set(values.flatMap((value) => EMBEDS.get(value.replace(PREFIX, '')) ?? []))
 }
 
 const jsonCache = new WeakMap<RunSpec, object>()
 
-/** The app's document with all defaults. Cached, because apps are requested much more often than changed. */
+/** An app's or pod's document with all defaults. Cached, because apps are requested much more often than changed. */
 export function specJson(spec: RunSpec): object {
   return getOrAdd(jsonCache, spec, () =>
     spec.app.pod
