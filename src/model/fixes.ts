@@ -136,7 +136,7 @@ export interface Remedies {
   readonly launchesAnywayAtMs: number | null
   /** Number of changes that were tried. */
   readonly changesTried: number
-  /** Mesos' message if no change helps because the app fails after each launch that a change brings about. */
+  /** Set if changes get the app launched, but its tasks then fail: Mesos' message about that failure. */
   readonly failsAnyway?: string
   /** Number of changes that were not tried, or not to the end, because the budget was spent; absent if none. */
   readonly changesSkipped?: number

@@ -1,25 +1,24 @@
 /**
- * The details of why an app waits for instances, which are filled into the sentence that explains the wait. Each cause
- * sets only a few of them. The keys are public: `mesoscope explain` prints them as `facts` (docs/explain.md).
+ * When an app or a batch job waits for instances, the simulator names one cause and adds facts, which are filled into
+ * the sentence that explains the wait. For example, the cause `InsufficientCpus` may come with the facts
+ * `{ agent: 'node-1', needed: '4', offered: '2' }`. Each cause sets only a few keys.
+ *
+ * The keys are public, so they cannot be renamed: `mesoscope explain` prints them (docs/explain.md lists the causes).
+ * BCS is Tencent's Mesos framework, which is simulated besides Marathon.
  */
 
-/**
- * `maintenance`: the maintenance window has begun or is near, and the framework avoids the agent; `down`: the agent
- * was shut down for maintenance; `unlisted`: it is not on the master's whitelist;
- * `avoided`: BCS does not use an agent for three minutes after it was lost.
- */
 export type AgentAvailability =
   | 'active'
   | 'deactivated'
   | 'draining'
-  | 'maintenance'
-  | 'down'
+  | 'maintenance' // Its maintenance window has begun or is near, so the framework avoids it.
+  | 'down' // It was shut down for maintenance.
   | 'unreachable'
-  | 'unlisted'
-  | 'avoided'
+  | 'unlisted' // It is not on the master's whitelist.
+  | 'avoided' // BCS does not use an agent for three minutes after it was lost.
 
 /** Possible values of `WhyFacts.how`, for each cause that has several variants. */
-interface Cases {
+interface VariantsByCause {
   NotDeployed:
     | 'refused' // Marathon rejected the app.
     | 'unheard' // Marathon was not running when the app was submitted.
@@ -80,15 +79,16 @@ export type WhyFacts = Readonly<GeneralFacts & FitFacts & RoleFacts & FailureFac
 
 /** Who is involved, and when the wait began or will end. */
 type GeneralFacts = {
-  how?: Cases[keyof Cases]
+  how?: VariantsByCause[keyof VariantsByCause]
   /** The agent that the cause is about, or that fits best. */
   agent?: string
+  /** For `AgentsUnavailable`: why `agent` cannot be used. */
   standing?: AgentAvailability
-  /** The waiting framework; for `HeldByOthers` the others. */
+  /** The waiting framework. For `HeldByOthers`: the frameworks that get the resources instead. */
   framework?: string
-  /** Number of such agents, frameworks or instances. */
+  /** How many agents, frameworks or instances the cause applies to. `agent` and `task` name only one example. */
   count?: number
-  /** The app that the deployment starts first. */
+  /** For `DeploymentWaits`: the app that must be deployed first. */
   app?: string
   task?: string
   /** The broken direction of a link that is cut one way only. */
@@ -100,15 +100,15 @@ type GeneralFacts = {
     | 'unseen' // The scheduler cannot reach the agent.
     | 'fails' // The health check has failed.
     | 'silent' // It has had no result yet.
-  /** Start of the maintenance window or of the stop; the time at which the master gave up on the agent. */
+  /** When the cause begins: maintenance starts, the master gives up on the agent, or a deployment starts to hang. */
   fromMs?: number
-  /** End of the delay, the decline filter, the maintenance window or the unreachable strategy's time. */
+  /** When the cause ends: a backoff, a decline filter, a maintenance window or an unreachable strategy runs out. */
   untilMs?: number
   /** Time at which the scheduler will ask for offers again, which ends its filters. */
   revivesAtMs?: number
-  /** Length of a timeout. */
+  /** The duration behind the wait, such as the offer timeout or `inactiveAfterSeconds`. */
   ms?: number
-  /** Factor by which each failure lengthens the delay. */
+  /** The app's `backoffFactor`. */
   factor?: number
   /** BCS: the restart policy, its `maxtimes`, and the state in which the taskgroup ended. */
   policy?: string
@@ -123,19 +123,19 @@ type GeneralFacts = {
 /** For causes such as `InsufficientCpus`, `UnfulfilledConstraint` and `ClusterFull`: why no agent fits. */
 type FitFacts = {
   resource?: string
-  /** An amount, or the ports, roles or constraints that are not met. */
+  /** What an instance needs (an amount, ports, roles or a constraint), and what `agent` offers instead. */
   needed?: string
   offered?: string
   /** Type of the missing disk. */
   disk?: string
   region?: string
-  /** Marathon's reason for declining the agent that is nearest to fitting, if it differs from the cause. */
+  /** Set if `agent` has enough of the missing resource, but is declined for another reason: that reason. */
   near?: string
-  /** The resources that no agent offers together, such as `cpus:2;mem:2048`. May include `ports`, `mount:MB`, `path:MB`. */
+  /** Needs of which every agent lacks at least one, such as `cpus:2;mem:2048`, `ports`, `mount:MB` or `path:MB`. */
   together?: string
   /** An agent that has more of the missing resource, but does not offer it to this workload. */
   withheld?: string
-  /** The same agent, if it is offered and the rest is reserved. */
+  /** Equal to `withheld`, but set only if the resource is withheld because it is reserved for other roles. */
   reservedOn?: string
   /** The field of a constraint that no agent satisfies, and the values that the agents have. */
   field?: string
@@ -157,16 +157,19 @@ type FitFacts = {
 /** For `OtherRole`, `QuotaLimit` and `Headroom`, and for resources that another role or framework has left behind. */
 type RoleFacts = {
   role?: string
-  /** Other roles. */
+  /** The roles for which the resources are reserved or held back. */
   others?: string
+  /** The quota limit of `role`, and how much of it is used. */
   limit?: string
   used?: string
   /** Amount that the allocator holds back for the quota guarantees of the roles in `others`. */
   kept?: string
-  /** Roles without a framework, or frameworks without a scheduler, that hold room on the agent `leftOn`. */
-  orphaned?: string
-  abandoned?: string
+  /** An agent on which the instance would fit if leftovers were removed. */
   leftOn?: string
+  /** Roles that have reservations on `leftOn`, but no framework. */
+  orphaned?: string
+  /** Frameworks that have tasks on `leftOn`, but no scheduler. */
+  abandoned?: string
 }
 
 /** For a rejected app (`NotDeployed`), and for one whose tasks fail. */
@@ -175,11 +178,12 @@ type FailureFacts = {
   message?: string
   /** Paths of the refused values, joined by spaces. */
   paths?: string
+  /** The number of failed tasks, and the status message of the last one. */
   failures?: number
   lastFailure?: string
   /** Name of the setting that ended the last attempt. */
   timeout?: string
   timeoutMs?: number
-  /** Reasons for which the real Marathon declined its last offers. */
+  /** For an app imported from a real cluster: the reasons for which its Marathon declined its last offers. */
   reported?: string
 }

@@ -6,8 +6,8 @@ import type { RecordType } from '../trace/records.ts'
 import type { ANSWER, LESSON, PART, PICTURE, QUESTION, TASK, VIEW } from './shape.ts'
 
 /**
- * The first matching record after the previous part and its task. `where` has values at dotted paths of the record. A
- * text that ends in `*` matches any text with that beginning; a `*` in a path matches any entry of a list.
+ * The first matching record after the previous part and its exercise. `where` maps dotted paths in the record to
+ * their values. A value that ends in `*` matches by prefix; a `*` in a path matches any entry of a list.
  */
 export interface RecordPattern {
   readonly type: RecordType
@@ -23,7 +23,7 @@ export interface TimeMoment {
   readonly atMs: number
 }
 
-/** Virtual time after the previous part, or after its task was done. */
+/** Virtual time after the previous part, or after its exercise was done. */
 export interface DelayMoment {
   readonly afterMs: number
 }
@@ -38,7 +38,7 @@ export interface OrdinalMoment {
 export type Moment = RecordPattern | TimeMoment | DelayMoment | OrdinalMoment
 
 /**
- * What a part points at. An id that ends in `*` matches any id with that beginning.
+ * What a part highlights. The sequence diagram has a row per event and a lane per component. An id may end in `*`.
  * - `row`: the row of the record `ordinal`, or of the newest record that fits `match`; without either, of the moment.
  * - `share`: a framework's dominant share. `lane`: a lane's head. `state`: a machine's current state, on its lifeline.
  * - `track`: the timeline's track of a workload or component, or `shares` or `actions`. `bar`: a task's bars there.
@@ -63,11 +63,11 @@ export function subjectsOf({ subject, subjects = [] }: HasSubjects = {}): readon
 /** A scenario's action without its time: it is added at the cursor. */
 export type LessonAction = { [A in ActionName]: { readonly do: A } & ActionKeys[A] }[ActionName]
 
-// `shape.ts` explains the keys of these types.
+// `Written` is the JSON that a schema accepts. The schemas in `shape.ts` explain their keys.
 export type LessonView = Written<typeof VIEW>
 export type Answer = Written<typeof ANSWER>
 export type Question = Written<typeof QUESTION>
-export type Task = Written<typeof TASK>
+export type Task = Written<typeof TASK> // An exercise for the learner, not a Mesos task.
 export type StoredPicture = Written<typeof PICTURE>
 export type Part = Written<typeof PART>
 export type LessonDocument = Written<typeof LESSON>

@@ -9,8 +9,8 @@ import { RECORD } from '../trace/records.ts'
 import type { TraceStore } from '../trace/store.ts'
 
 /**
- * Record types whose `link` column is hashed as a string. That of a refused action is a string index too, but is hashed
- * as a number: existing links have checksums that were computed that way.
+ * The `link` column holds a number or a string's index, depending on the record's type. For these types the string is
+ * hashed. Refused actions have a string there too, but adding them would change the checksums of existing URLs.
  */
 const LINK_IS_TEXT = new Set<number>([RECORD.state, RECORD.task])
 
@@ -52,10 +52,11 @@ export class TraceChecksums {
   prepare(ordinal: number, maxRecords: number): boolean {
     const end = Math.min(ordinal, this.trace.count - 1) + 1
     const fullBlocks = Math.floor(end / BLOCK_SIZE)
-    const affordableBlocks = this.prefixSums.length + Math.floor(maxRecords / BLOCK_SIZE)
-    while (this.prefixSums.length <= Math.min(fullBlocks, affordableBlocks)) {
-      const from = (this.prefixSums.length - 1) * BLOCK_SIZE
-      this.prefixSums.push(this.hashRange(this.prefixSums.at(-1) as number, from, from + BLOCK_SIZE))
+    const cachedBlocks = this.prefixSums.length - 1
+    const maxNewBlocks = 1 + Math.floor(maxRecords / BLOCK_SIZE) // At least one, so that every call makes progress.
+    for (let block = cachedBlocks; block < Math.min(fullBlocks, cachedBlocks + maxNewBlocks); block += 1) {
+      const from = block * BLOCK_SIZE
+      this.prefixSums.push(this.hashRange(this.prefixSums[block] as number, from, from + BLOCK_SIZE))
     }
     return this.prefixSums.length > fullBlocks
   }

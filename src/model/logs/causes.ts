@@ -32,7 +32,7 @@ interface CauseFacts {
   readonly isInSandbox?: true
 }
 
-/** All causes in order of priority: of those that logs state, the first one is the main cause. */
+/** All causes in order of priority: if the logs show several, the first one is the main cause. */
 const TABLE = {
   'master-exited': { step: STEP.subscribe, nextLog: 'masters', isOfCluster: true },
   'agent-start-failed': { step: STEP.firstOffer, nextLog: 'agent', isOfCluster: true },
@@ -103,7 +103,7 @@ export function byPriority(a: SuspectedCause, b: SuspectedCause): number {
   )
 }
 
-/** Whether a cause is only the end of a process or of a launch, which a kill causes too. */
+/** Whether a deliberate kill leaves the same log lines as this cause, because they only show that something ended. */
 export function canResultFromKill({ cause, isGuess }: SuspectedCause): boolean {
   if (cause === 'out-of-memory' || cause === 'executor-timeout') return isGuess
   return cause === 'command-failed' || cause === 'executor-exited'

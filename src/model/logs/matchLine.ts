@@ -43,6 +43,7 @@ export function matchLine(text: string): LineMatches | null {
     const rival = best[table]
     if (rival && rival.rank <= rank) return
     pattern.regex.lastIndex = index // The patterns are sticky, so they match only there.
+    // `test` is faster than `exec`, so it is used for patterns that capture nothing.
     const groups = pattern.hasGroups ? pattern.regex.exec(text)?.groups : pattern.regex.test(text) && NO_GROUPS
     if (groups) best[table] = { pattern, rank, index, groups }
   })

@@ -1,6 +1,9 @@
 /**
- * Stores the findings that belong to no known task while logs are read. A finding is a cause, such as `agent-lost`, with
- * the log line that shows it. It is a guess if its line only suggests the cause; some guesses need `minLines` such lines.
+ * Part of the diagnosis of real Mesos and Marathon logs. A finding is a cause of failure, such as `agent-lost`, with
+ * the log line that shows it. This file stores the unattributed findings: those that belong to no known task.
+ *
+ * A finding is a guess if its line only suggests the cause. Some lines are harmless unless they recur, so their finding
+ * is reported only once `minLines` lines support it.
  */
 import { getOrAdd } from '#base/collections.ts'
 import { CAUSES, type LogCause, byPriority } from './causes.ts'
@@ -17,9 +20,9 @@ export interface Unattributed {
   readonly finding: Finding
   /** The task, agent or framework that its line names. */
   readonly subject: string | null
-  /** Number of further matching lines after which the guess is reported. */
+  /** Counts down with each supporting line. The finding is reported once this is 0 or less. */
   linesNeeded: number
-  /** Whether the finding stays even if a later line shows recovery. */
+  /** Whether the finding stays even if a later line shows recovery. Starts as `finding.isFinal`, but can change. */
   isFinal: boolean
 }
 
@@ -30,7 +33,7 @@ function followsWithin(maxLines: number, earlier: LogLine, later: LogLine): bool
 export class UnattributedFindings {
   /** By cause, then by app and subject. */
   private readonly byCause = new Map<LogCause, Map<string, Unattributed>>()
-  /** For each cause that can fail a task, its latest unattributed finding. */
+  /** For each cause that can fail a task, its latest finding, even if `remove` has since dropped it from `byCause`. */
   private readonly latestTaskFailures = new Map<LogCause, Unattributed>()
   /** The last reason for declining that named no app. */
   private declineWithoutApp: Finding | null = null
@@ -38,28 +41,31 @@ export class UnattributedFindings {
   add(given: Finding, subject: string | null, minLines = 1): void {
     const finding = CAUSES[given.cause].isDecline ? this.mergeDeclineLines(given) : given
     const { cause, line } = finding
-    // A command that exits by itself also explains the failed health checks in the same log.
+    // If the command has exited, failed health checks in the same log are only a symptom, so they are dropped.
     if (cause === 'command-failed') this.remove('health-check-failed', (other) => other.finding.line.file === line.file)
     const entry = { finding, subject, linesNeeded: minLines - 1, isFinal: finding.isFinal === true }
     this.storeOrCount(entry)
     if (CAUSES[cause].failsTask) this.latestTaskFailures.set(cause, entry)
   }
 
-  /** Stores the first of equal findings. A repetition counts as one more line, and its pattern may need fewer. */
+  /** Stores a new finding. If an equal one is stored already, the new line counts in support of that one. */
   private storeOrCount(entry: Unattributed): void {
     const { cause, app, isGuess } = entry.finding
     const entries = getOrAdd(this.byCause, cause, () => new Map())
     const key = `${app} ${isGuess} ${entry.subject}`
     const first = entries.get(key)
     if (first) {
-      first.linesNeeded = Math.min(first.linesNeeded - 1, entry.linesNeeded)
+      first.linesNeeded -= 1
+      // The new line may be stronger evidence, with a lower `minLines` than the first.
+      first.linesNeeded = Math.min(first.linesNeeded, entry.linesNeeded)
       first.isFinal ||= entry.isFinal
     } else if (entries.size < MAX_UNATTRIBUTED) entries.set(key, entry)
   }
 
   /**
-   * Marathon logs a declined offer in two lines: first the reason without the app, then the app without a reason (a
-   * guess). At the second line, this removes the first line's finding and returns it with the app.
+   * Marathon logs a declined offer in two lines. "App ports are not available in the offer" has the reason but no app;
+   * "No matching offer for /shop" has the app, but its cause is a guess. Given the second line, this removes the first
+   * line's finding and returns it with the app filled in. Any other finding is returned unchanged.
    */
   private mergeDeclineLines(finding: Finding): Finding {
     const reason = this.declineWithoutApp
@@ -70,7 +76,7 @@ export class UnattributedFindings {
     return { ...reason, app: finding.app }
   }
 
-  /** The best-ranked finding shortly before a line. It is only a guess for the task unless it names that task. */
+  /** Explains a task's failure at `line` by a finding shortly before. That is a guess unless it names the task. */
   bestFindingBefore(line: LogLine, task: LoggedTask): Finding | null {
     const [best] = [...this.latestTaskFailures.values()]
       .filter(({ finding }) => followsWithin(NEAR_LINES, finding.line, line))
@@ -79,7 +85,7 @@ export class UnattributedFindings {
     return best ? { ...best.finding, isGuess: best.finding.isGuess || best.subject !== task.id } : null
   }
 
-  /** Counts one confirming line towards the `minLines` of the pending guesses with these causes. */
+  /** Counts a line that is not a finding itself in support of all stored findings with these causes. */
   confirm(causes: readonly LogCause[]): void {
     for (const cause of causes) for (const entry of this.ofCause(cause)) entry.linesNeeded -= 1
   }

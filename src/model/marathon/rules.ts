@@ -1,5 +1,5 @@
 /**
- * Marathon's validation rules for an app, with its own messages and paths: stages 4 and 5 of `answer.ts`. Source:
+ * Marathon's validation rules for an app, with its own messages and paths. `answer.ts` runs them in stages. Source:
  * AppValidation.scala, SchedulingValidation.scala, PathId.scala; docs/reference/marathon.md#rules-over-several-fields.
  * `errors.require(condition, path, message)` adds an error unless the condition holds.
  */
@@ -114,16 +114,16 @@ export function checkEnvironment(
   errors: ValidationErrors,
 ): void {
   requireNonEmptyKeys(env, path, errors)
-  const secretReferences = Object.entries(env).filter(([, value]) => typeof value !== 'string')
+  const secretReferences = Object.entries(env).flatMap(([name, value]) =>
+    typeof value === 'string' ? [] : [{ name, secret: value.secret }],
+  )
   errors.require(
     settings.features.has('secrets') || secretReferences.length === 0,
     path,
     'use of secret-references in the environment requires the secrets feature to be enabled',
   )
-  for (const [name, value] of secretReferences) {
-    const known = typeof value === 'string' || Object.hasOwn(secrets, value.secret)
-    errors.require(known, `${path}/${name}/secret`, 'references an undefined secret')
-  }
+  for (const { name, secret } of secretReferences)
+    errors.require(Object.hasOwn(secrets, secret), `${path}/${name}/secret`, 'references an undefined secret')
 }
 
 function checkRoles(app: CanonicalApp, validRoles: readonly string[], errors: ValidationErrors): void {
@@ -225,7 +225,7 @@ function checkId(id: string, at: string, errors: ValidationErrors): void {
 
 /** Stage 5: rules for the app with all defaults set. Source: AppDefinition.scala, UnreachableStrategy.scala. */
 export function checkNormalised(app: App, errors: ValidationErrors): void {
-  // Stage 4 tests only the ports of Marathon's own checks; this stage also tests those of Mesos (portIndexIsValid).
+  // Stage 4 tests only the ports of Marathon's own checks; this one also tests those of Mesos (portIndexIsValid).
   app.healthChecks.forEach((check, index) =>
     errors.require(hasValidPort(check, app), `/healthChecks(${index})`, NO_SUCH_PORT),
   )

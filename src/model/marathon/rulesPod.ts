@@ -153,7 +153,7 @@ function checkResident({ scheduling }: Pod, errors: ValidationErrors): void {
   )
 }
 
-/** `roleToKeep`: null for a new pod or a forced update. Source: RoleSettings.scala. */
+/** `roleToKeep` is the pod's current role; null for a new pod or a forced update. Source: RoleSettings.scala. */
 export function checkResidentRole(role: string, roleToKeep: string | null, errors: ValidationErrors): void {
   errors.require(role !== '*', '/role', 'Resident pods cannot have the role *')
   errors.require(
@@ -174,7 +174,7 @@ function persistentVolumesOf({ volumes }: Pod): object {
   return Object.fromEntries(volumes.flatMap(({ name, persistent }) => (persistent ? [[name, persistent]] : [])))
 }
 
-/** Checks that what a resident pod has reserved does not change. The errors' path is always `/pod(0)`. */
+/** Checks that what a resident pod has reserved does not change. A pod is stored as an `App` with a `pod` member. */
 export function checkPodUpdate(from: App, to: App, errors: ValidationErrors): void {
   if (!from.pod || !to.pod || (!isResidentPod(from.pod) && !isResidentPod(to.pod))) return
   const path = '/pod(0)'

@@ -1,7 +1,7 @@
 /**
- * Messages from schedulers, v0 drivers and v1 libraries. Rows: name, kind, the diagram's lowest level of detail (1-3)
- * that shows the message, upstream source, options. `step` is its number in DC/OS' task launch figure; `driver` and
- * `http` are its names in the v0 and v1 APIs; `simplified` is a key of `simplifications.ts`.
+ * Messages from schedulers, v0 drivers and v1 libraries, by sender and receiver. A row is [name, kind, the diagram's
+ * lowest level of detail (1-3) that shows it, Mesos source, options]. Options: `step` is its number in DC/OS' task
+ * launch figure; `driver` and `http` are its v0 and v1 names; `simplified` is a key of `simplifications.ts`.
  */
 import { defineMessages } from './defineMessages.ts'
 

@@ -49,7 +49,8 @@ export function splitCall(call: Fields): CallPattern | null {
   const ids = listOf(call[payloadKeyOf(call)], 'offer_ids').map(splitOfferId)
   const prefix = ids[0]?.prefix ?? ''
   if (ids.some((id) => id.prefix !== prefix)) return null
-  const key = JSON.stringify(prefix === '' ? call : withOfferIds(call, prefix))
+  const withoutOfferNumbers = prefix === '' ? call : withOfferIds(call, prefix)
+  const key = JSON.stringify(withoutOfferNumbers)
   return key.length > MAX_REPEATED_CALL ? null : { key, prefix, offers: ids.map((id) => id.number) }
 }
 

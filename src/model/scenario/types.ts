@@ -1,7 +1,7 @@
 /**
  * A scenario, version 1, with all defaults filled in. `parse.ts` creates it from the user's document; `print.ts`
- * prints documents. Durations are virtual milliseconds. The types follow from the parser's tables, and `about.ts`
- * explains each key.
+ * prints documents. Durations are virtual milliseconds. `Parsed<typeof X>` is the type that the schema X parses to, and
+ * `about.ts` explains each key.
  */
 import type { CodedError } from '../errors/coded.ts'
 import type { AgentSpec, EXECUTOR, RUNNING } from './agent.ts'
@@ -21,11 +21,12 @@ export type { Span } from './shape.ts'
 export type Domain = Parsed<ReturnType<typeof domain>>
 export type MasterFlags = Parsed<typeof MASTER>
 export type RoleRules = Parsed<typeof ROLE>
+/** An executor or a task that already runs on an agent when the scenario begins. */
 export type RunningExecutor = Parsed<typeof EXECUTOR>
 export type RunningTask = Parsed<typeof RUNNING>
 export type BatchSpec = SpecOf<'batch'>
-export type HoarderSpec = SpecOf<'hoarder'>
-export type BcsSpec = SpecOf<'bcs'>
+export type HoarderSpec = SpecOf<'hoarder'> // A framework that holds on to its offers.
+export type BcsSpec = SpecOf<'bcs'> // Tencent's BCS framework.
 
 /** Tasks of a batch framework: `id-0` … `id-(count-1)`, or a single task `id` without a count. */
 export type TaskSpec = Parsed<typeof TASK>

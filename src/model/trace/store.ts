@@ -21,7 +21,7 @@ export interface Series {
   readonly ordinals: number[]
   readonly timesMs: number[]
   readonly values: number[]
-  /** Index of the point over the whole trace, to decode its body. */
+  /** Each point's index among the points of all series, under which its body is stored. */
   readonly points: number[]
 }
 
@@ -179,7 +179,7 @@ export class TraceStore extends RecordColumns {
     return memberFlag(arena, from, to, key)
   }
 
-  /** The component whose view a `task` record is. */
+  /** Which component, such as the master or the scheduler, saw the task state in a `task` record. */
   seenBy(i: number): SeenBy | undefined {
     const { arena, from, to } = bodyBytesAt(this.bodyChunks, i)
     return memberAmong(arena, from, to, 'seenBy', TASK_OBSERVERS)

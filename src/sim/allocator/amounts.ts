@@ -98,10 +98,7 @@ export function isEmpty(state: AllocatorState, { plain, rest }: Amounts): boolea
   return rest.length === 0 && isEmptyRow(state, plain, /* row */ 0)
 }
 
-/**
- * Whether a role may use resources reserved for `reservation`: they are for that role and the roles below it. Source:
- * resources.cpp, isAllocatableTo.
- */
+/** A reservation can be used by its role and by the roles below it. Source: resources.cpp, isAllocatableTo. */
 export function isAllocatableTo(reservation: string, role: string): boolean {
   return reservation === '*' || reservation === role || role.startsWith(`${reservation}/`)
 }

@@ -109,15 +109,11 @@ export function findHolding(state: AllocatorState, agent: number, client: number
   return -1
 }
 
-/**
- * Free resources are total minus used, at least 0, even if the total was reduced meanwhile. Source: hierarchical.hpp,
- * updateAvailable.
- */
+/** Sets free = total − used, but at least 0: the total may have shrunk. Source: hierarchical.hpp, updateAvailable. */
 export function refreshFree(state: AllocatorState, agent: number): void {
   const { agents, width } = state
-  for (let col = agent * width; col < (agent + 1) * width; col += 1) {
-    agents.freePlain[col] = Math.max(0, (agents.totalPlain[col] as number) - (agents.usedPlain[col] as number))
-  }
+  for (let cell = agent * width; cell < (agent + 1) * width; cell += 1)
+    agents.freePlain[cell] = Math.max(0, (agents.totalPlain[cell] as number) - (agents.usedPlain[cell] as number))
   agents.freeRest[agent] = subtractResources(agents.totalRest[agent] as Resources, agents.usedRest[agent] as Resources)
 }
 

@@ -20,6 +20,7 @@ function appendRow(state: AllocatorState): number {
 /** Returns the shared row ("shape") of these refused resources, and increments its reference count. */
 export function retainShape(state: AllocatorState, resources: Resources): number {
   const { shapes } = state
+  // Formatting is slow, so the last lookup is cached.
   if (shapes.lastResources !== resources) {
     const text = formatResources(resources)
     shapes.lastShape = shapes.index.get(text) ?? addShape(state, resources, text)

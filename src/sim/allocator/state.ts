@@ -186,7 +186,7 @@ export function ensureClientRow(state: AllocatorState, framework: FrameworkState
   return client
 }
 
-/** Client of a known framework in a role, or -1 if the framework is unknown. Caches the last result. */
+/** Like `ensureClientRow`, but by names, and -1 if the framework has not been added. Caches the last result. */
 export function findClientRow(state: AllocatorState, framework: string, role: string): number {
   const { lastClient } = state
   if (lastClient !== null && lastClient.framework === framework && lastClient.role === role) return lastClient.client

@@ -96,23 +96,23 @@ export function printLearning(learning: Learning): string {
 
 /**
  * Creates the store of the progress. Each change is merged with the changes of other tabs before it is written;
- * `follow` merges what another tab stored. The failure `aside` means that unreadable stored data was backed up.
+ * `mergeStored` merges what another tab stored. The failure `aside` means that unreadable stored data was backed up.
  */
 export function createLearningStore(storage: LocalStorage, reportFailure: (failure: StorageFailure | 'aside') => void) {
   const readStored = () => sanitizeLearning(readVersioned(storage, KEY, VERSION) ?? {})
   let lastMerged = readStored()
   const store = createStore<Learning>(() => lastMerged)
-  const follow = (): void => {
+  const mergeStored = (): void => {
     lastMerged = mergedLearning(lastMerged, store.getState(), readStored())
     store.setState(lastMerged, /* replace */ true)
   }
   store.subscribe((learning) => {
-    if (learning === lastMerged) return
-    follow()
+    if (learning === lastMerged) return // The merge itself has set this state, so there is nothing new to write.
+    mergeStored()
     const failure = writeVersioned(storage, KEY, VERSION, lastMerged)
     if (failure) reportFailure(failure)
   })
-  return { store, follow }
+  return { store, mergeStored }
 }
 
 const STORES = new WeakMap<App, LearningStore>()
@@ -120,9 +120,9 @@ const STORES = new WeakMap<App, LearningStore>()
 export function learnerProgressStore(app: App): LearningStore {
   return getOrAdd(STORES, app, () => {
     const { storage, persistence } = app.opener
-    const { store, follow } = createLearningStore(storage, persistence.reportProblem)
+    const { store, mergeStored } = createLearningStore(storage, persistence.reportProblem)
     globalThis.addEventListener?.('storage', (event: StorageEvent) => {
-      if (event.key?.startsWith(KEY)) follow()
+      if (event.key?.startsWith(KEY)) mergeStored()
     })
     return store
   })

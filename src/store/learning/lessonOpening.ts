@@ -1,4 +1,8 @@
-/** Opens a lesson on the page: any lesson document, or a built-in lesson where the user left it. */
+/**
+ * Opens and ends lessons. A lesson is a scenario with a list of parts: pages of text, shown on a card, that each pause
+ * the scenario's run at some moment. A workspace is the user's stored copy of a scenario, with their edits. A lesson
+ * belongs to the workspace in which it began, and ends when another one is opened.
+ */
 import { sameJson } from '#base/json.ts'
 import { LESSONS } from '#content/lessons/index.ts'
 import { documentText } from '#content/locales/documentText.ts'
@@ -13,7 +17,7 @@ import { learnerProgressStore } from './learning.ts'
 import { saveLessonWorkspace } from './saveProgress.ts'
 import { goToPart } from './lessonPlay.ts'
 
-/** Stops the subscription that ends the open lesson when another run is opened. */
+/** Stops the subscription that ends the open lesson when another workspace is opened. */
 const UNSUBSCRIBE_BY_APP = new WeakMap<App, () => void>()
 
 /** A built-in lesson or challenge; null if none has the id. */
@@ -25,18 +29,19 @@ export async function loadLesson(id: string): Promise<Lesson | null> {
 }
 
 /**
- * The lesson with its scenario; null if no built-in scenario has that id. Progress is stored by lesson id, so an edited
- * copy of a built-in lesson loses its id.
+ * Makes a lesson document playable. It either contains its scenario or names a built-in one; the result is null if
+ * that name is unknown. The lesson's own `id` is removed unless the document is an exact copy of that built-in lesson,
+ * because progress is stored by this id.
  */
 export async function resolveLesson(document: LessonDocument): Promise<Lesson | null> {
-  const { id, scenario: scenarioOrId, ...rest } = document
+  const { id, scenario: scenarioOrId, ...withoutId } = document
   if (typeof scenarioOrId !== 'string') {
-    const mayKeepId = id === undefined || sameJson(await loadLesson(id), document)
-    return mayKeepId ? (document as Lesson) : { ...rest, scenario: scenarioOrId }
+    const isEditedCopy = id !== undefined && !sameJson(await loadLesson(id), document)
+    return isEditedCopy ? { ...withoutId, scenario: scenarioOrId } : (document as Lesson)
   }
   if (!builtInScenario(scenarioOrId)) await loadBuiltInScenarios()
   const scenario = builtInScenario(scenarioOrId)
-  return scenario ? { ...rest, scenario } : null
+  return scenario ? { ...withoutId, scenario } : null
 }
 
 /** Whether the lesson's scenario is open. Only titles are compared, because the user may have edited it. */
@@ -44,13 +49,13 @@ function isLessonRunOpen(app: App, lesson: Lesson): boolean {
   return sameJson(currentBranch(app.store.getState()).document.title, lesson.scenario.title)
 }
 
-/** Shows the lesson's text beside the current run. */
+/** Shows the card beside the current run. `isSeekingPart` says that the cursor has yet to reach the part's moment. */
 function showLessonCard(app: App, lesson: Lesson, part: number, { isSeekingPart = false } = {}): void {
   const { panels, store } = app
-  const { workspace } = store.getState() // The id under which the open scenario and its branches are stored.
+  const { workspace } = store.getState()
   learnerProgressStore(app).setState({ current: lesson.id ?? null })
   if (lesson.id !== undefined) saveLessonWorkspace(learnerProgressStore(app), lesson.id, workspace)
-  // A lesson from the URL may finish loading after the user has opened a dialog, which then stays open.
+  // Only the `learn` dialog is closed: the user may have opened another one while the lesson was loading.
   panels.setState(({ dialog, sheet }) => ({
     lesson,
     part,
@@ -81,9 +86,10 @@ export function beginLesson(app: App, lesson: Lesson, options: PlayOptions = {})
     const name = documentText(lesson.title, lang)
     const issues = intents.openDocument(lesson.scenario, { name, base: null })
     if (issues.length > 0) return issues
-    // Resets the user's changes to the diagram. The part's own view options follow below.
+    // Resets the diagram: the lowest level of detail (`depth`), and nothing folded, hidden, expanded or filtered.
     intents.setView({ depth: 1, dialect: settings.dialect, folded: {}, hidden: [], open: [], follow: null })
   }
+  // Setting a `depth` can switch the kind of diagram (`figure`). The user's choice stays unless the part names one.
   intents.setView({ figure: view.figure, ...viewOfPart(lesson, part) })
   intents.select(null)
   showLessonCard(app, lesson, part, { isSeekingPart: true })
@@ -94,13 +100,14 @@ export function beginLesson(app: App, lesson: Lesson, options: PlayOptions = {})
 /** Shows the lesson that was open before a reload, if its run is open. The card then finds its part from the cursor. */
 export async function restoreLessonAfterReload(app: App): Promise<void> {
   const { current: lessonId } = learnerProgressStore(app).getState()
-  const lesson = lessonId === null ? null : await loadLesson(lessonId)
-  if (lessonId === null || app.panels.getState().lesson) return
+  if (lessonId === null) return
+  const lesson = await loadLesson(lessonId)
+  if (app.panels.getState().lesson) return // A lesson has been opened meanwhile.
   if (lesson && isLessonRunOpen(app, lesson)) showLessonCard(app, lesson, 0)
   else endLesson(app)
 }
 
-/** Reopens the user's own run of a lesson. If the browser no longer has it, opens a new run at the same part. */
+/** Continues at the last part reached: in the user's stored workspace, or in a new one if the browser has lost it. */
 export async function continueLesson(app: App, lesson: Lesson): Promise<void> {
   const { lessons } = learnerProgressStore(app).getState()
   const { run: workspace, reached: partsReached = 1 } = lessons[lesson.id ?? ''] ?? {}

@@ -1,4 +1,8 @@
-/** Plays the lesson of a link or a file, or reports why it cannot. A lesson is a guided run divided into parts. */
+/**
+ * Plays the lesson of a link or a file, or reports why it cannot. A lesson is a guided run of a scenario. It is divided
+ * into parts: pages of text that each pause the run at some moment. `app.panels` holds the open lesson and part, and
+ * `app.store` holds the run and the cursor (the playback position).
+ */
 import '#model/errors/reporting.ts' // Loads the texts of parse errors, which the page starts without.
 import { sameJson } from '#base/json.ts'
 import type { Result } from '#base/result.ts'
@@ -14,7 +18,7 @@ import type { App } from '../app.ts'
 import { goToPart } from '../learning/lessonPlay.ts'
 import { beginLesson, endLesson, loadLesson, resolveLesson } from '../learning/lessonOpening.ts'
 import { markImported } from '../session/branches.ts'
-import { currentBranch } from '../session/session.ts'
+import { currentBranch, type Cursor } from '../session/session.ts'
 import { lessonForAddressBar } from './playingLesson.ts'
 
 /** Validates JSON text or a JSON value, and loads the built-in scenario that it may name. */
@@ -48,8 +52,10 @@ export function isLessonText(text: string): boolean {
 
 export async function playLessonFile(app: App, text: string, name: string): Promise<void> {
   const lesson = await readOrReport(app, text, name)
-  const scenarioErrors = lesson && beginLesson(app, lesson)
-  if (scenarioErrors?.length === 0) markImported(app.opener.writer) // Keeps the file's content out of the URL.
+  if (!lesson) return
+  const scenarioErrors = beginLesson(app, lesson)
+  // A file may be private, and a scenario that is marked as imported is never written to the URL.
+  if (scenarioErrors.length === 0) markImported(app.opener.writer)
 }
 
 /** A link holds a whole lesson, the id of a built-in one, or a briefing (the sender's note), made into a lesson. */
@@ -62,7 +68,10 @@ async function lessonIn(app: App, { lesson, briefing, position, scenario }: Deco
   return builtIn
 }
 
-/** Starts a lesson at `part` on the open run, then restores the view, cursor and selection from before. */
+/**
+ * Starts a lesson without disturbing what is on the screen, such as the position to which a link has led. Going to a
+ * part changes the view, the cursor and the selection, so they are saved first and restored afterwards.
+ */
 export async function playLessonOnOpenRun(app: App, lesson: Lesson, part: number): Promise<void> {
   const { store, panels, intents } = app
   const { cursor, selection, view } = store.getState()
@@ -70,12 +79,16 @@ export async function playLessonOnOpenRun(app: App, lesson: Lesson, part: number
   await goToPart(app, panels.getState().part) // `beginLesson` has limited `part` to the lesson's length.
   if (panels.getState().lesson !== lesson) return // The user has left the lesson meanwhile.
   intents.setView(view)
-  // A link of an earlier release may point before the part's record. The cursor then stays at the part.
-  const shown = panels.getState().part
-  const progress = lessonProgress(lesson, currentBranch(store.getState()).trace, { ordinal: cursor.ordinal, shown })
-  const hasCursorReachedPart = progress.part >= shown
-  if (hasCursorReachedPart) intents.seek(cursor)
+  if (!belongsToEarlierPart(app, lesson, cursor)) intents.seek(cursor)
   intents.select(selection)
+}
+
+/** The shown part follows the cursor. A link of an older release may have a cursor that would turn the page back. */
+function belongsToEarlierPart({ store, panels }: App, lesson: Lesson, { ordinal }: Cursor): boolean {
+  const shownPart = panels.getState().part
+  const { trace } = currentBranch(store.getState())
+  const partAtCursor = lessonProgress(lesson, trace, { ordinal, shown: shownPart }).part
+  return partAtCursor < shownPart
 }
 
 /** Plays a link's lesson. `positionReached` resolves when the cursor is at the link's position; null without one. */
@@ -84,8 +97,11 @@ export async function playLinkedLesson(
   link: DecodedLink,
   positionReached: Promise<void> | null,
 ): Promise<void> {
-  // A link without a lesson ends the lesson of the previous address.
-  if (!link.lesson && !link.briefing) return lessonForAddressBar(app.panels.getState()) ? endLesson(app) : undefined
+  if (!link.lesson && !link.briefing) {
+    const wasLessonInPreviousUrl = lessonForAddressBar(app.panels.getState()) !== null
+    if (wasLessonInPreviousUrl) endLesson(app)
+    return
+  }
   const { workspace } = app.store.getState()
   const [lesson] = await Promise.all([lessonIn(app, link), positionReached])
   const isOtherScenarioOpen = app.store.getState().workspace !== workspace

@@ -1,12 +1,14 @@
 /**
- * Keeps the page's run of a live cluster up to date, by moving the end of its scenario (`untilMs`) to the present.
- * Such an extension restarts the simulation at its last checkpoint, and a large cluster may have none. So that the run
- * makes progress, an extension waits until the worker has `halted`: reached the previous end.
+ * In live mode, a server simulates a cluster in real time, and the page shows it by simulating the same scenario in its
+ * own worker. To keep up, the page repeatedly extends its run: it moves the scenario's end (`untilMs`) to the present.
+ *
+ * Each extension makes the worker go back to its last checkpoint, or to 0 ms if it has none. A slow run that was
+ * extended too often would thus never arrive, so `extendIfDue` waits until the worker has finished the last extension.
  */
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import type { App } from '../app.ts'
 import { applyLiveDocument } from '../session/branches.ts'
-import { currentBranch } from '../session/session.ts'
+import { currentBranch, type Session } from '../session/session.ts'
 
 /** Extending a long run is slow, so the next extension waits this many times the duration of the last one. */
 const BACKOFF_FACTOR = 10
@@ -17,6 +19,9 @@ interface LiveSource {
   /** The cluster's virtual time. */
   readonly presentMs: () => number
 }
+
+/** `halted` is the reason for which the worker has stopped simulating the run, or null if it has not. */
+const hasWorkerFinished = (session: Session): boolean => currentBranch(session).halted !== null
 
 export function createRunExtender({ store, opener }: App, { visibleDocument, presentMs }: LiveSource) {
   let backoffUntilWallMs = 0
@@ -29,21 +34,24 @@ export function createRunExtender({ store, opener }: App, { visibleDocument, pre
     const branch = currentBranch(store.getState())
     isWaitingForWorker = false
     if (branch.halted === 'budget') return // The run has reached its limit of records.
-    // Each action advances the server's clock, even a paused one, so an unchanged end means that nothing is new.
-    const untilMs = Math.max(presentMs(), document.actions?.at(-1)?.atMs ?? 0)
-    const isReopenedSinceExtension = branch.document.untilMs !== extendedToMs
-    if (untilMs <= extendedToMs && !isReopenedSinceExtension) return
+    const lastActionMs = document.actions?.at(-1)?.atMs ?? 0
+    const untilMs = Math.max(presentMs(), lastActionMs)
+    // This detects new actions too, because the server gives each one a later time, even while it is paused.
+    const hasClusterAdvanced = untilMs > extendedToMs
+    // Opening the cluster again replaces the page's document, which undoes the last extension.
+    const isLastExtensionInPlace = branch.document.untilMs === extendedToMs
+    if (!hasClusterAdvanced && isLastExtensionInPlace) return
     extendedToMs = untilMs
     applyLiveDocument(opener.writer, { ...document, untilMs })
     backoffUntilWallMs = startWallMs + (performance.now() - startWallMs) * BACKOFF_FACTOR
   }
   const extendIfDue = (): void => {
     if (!visibleDocument() || performance.now() < backoffUntilWallMs) return
-    isWaitingForWorker = currentBranch(store.getState()).halted === null
+    isWaitingForWorker = !hasWorkerFinished(store.getState())
     if (!isWaitingForWorker) extendNow()
   }
   store.subscribe((session) => {
-    if (isWaitingForWorker && currentBranch(session).halted !== null) extendIfDue()
+    if (isWaitingForWorker && hasWorkerFinished(session)) extendIfDue()
   })
   return { extendNow, extendIfDue }
 }

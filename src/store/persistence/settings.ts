@@ -14,7 +14,7 @@ export interface Settings {
   readonly shortcuts: boolean
   /** Remapped keys by command id; an empty list removes the command's keys. */
   readonly keys: Readonly<Record<string, readonly string[]>>
-  /** How messages are named: as in the DC/OS figure, the driver API or the HTTP API. */
+  /** How messages are named: as in DC/OS' diagram of a task launch (`figure`), the driver API or the HTTP API. */
   readonly dialect: Dialect
   /** Whether animations are off; null: as in the system's settings. */
   readonly reducedMotion: boolean | null

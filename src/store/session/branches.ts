@@ -84,7 +84,7 @@ export function openDocument(writer: SessionWriter, document: ScenarioDocument, 
   )
 }
 
-/** Number of records before `ms` that an edited run can reuse. Excludes the end marker, which an edit may move. */
+/** Number of records that an edit at `ms` (Infinity: no edit) keeps. An edit may move the end marker, so that goes. */
 export function sharedRecords(trace: TraceStore, ms: number): number {
   const count = trace.ordinalAt(ms - 1) + 1
   const includesEndMarker = count > 0 && trace.typeOf(count - 1) === 'halted'

@@ -39,7 +39,7 @@ export class LookAhead {
     this.client = client
   }
 
-  /** Sets a goal ahead of the cursor, or ahead of the record that an opening link waits for. */
+  /** Sets a goal ahead of the cursor or, while a shared link is being opened, of the record that it points to. */
   update(): void {
     const { cursor, current, branches, awaitedLinkOrdinal } = this.store.getState()
     const branch = branches[current]

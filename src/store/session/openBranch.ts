@@ -1,4 +1,7 @@
-/** Opens a changed scenario, such as a suggested fix, as a new branch: a variant of the run beside the original. */
+/**
+ * Opens a changed scenario, such as a suggested fix, as a new branch: a variant of the run beside the original (its
+ * parent). Both runs are identical until the change first acts; that is the time at which they diverge.
+ */
 import type { LinkPosition } from '#model/link/types.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { identicalUntilMs } from '#model/scenario/edit.ts'
@@ -9,24 +12,29 @@ import { seekToLinkPosition } from '../links/linkPosition.ts'
 import { playToOutcome } from '../playback/outcome.ts'
 import { currentBranch, type Branch, type Cursor } from './session.ts'
 
-/** Where the branch opens: paused at a record of its run, or playing up to the time of its change's effect. */
-export type BranchPosition = { readonly position: LinkPosition } | { readonly atMs: number }
+export type BranchPosition =
+  /** The branch opens paused at this trace record. */
+  | { readonly position: LinkPosition }
+  /** The branch plays up to this virtual time, such as the time at which a fix lets a task launch. */
+  | { readonly atMs: number }
 
 /** A cursor with only a time. Its record (`ordinal`) is filled in once the worker has simulated that far. */
 const cursorAtTime = (at: number): Cursor => ({ ordinal: -1, at })
 
-/** For a change in the past, playback starts this long before its effect, to include the offer for the launch. */
-const LEAD_MS = 1200
+/** How much is played when playback skips ahead to a launch: enough to show the offer that leads to it. */
+const LEAD_IN_MS = 1200
 
-/**
- * Playback starts just before the runs diverge, at the change. If that is before the cursor, it skips the wait for the
- * effect: with the cursor at 60 s, a change at 0 s that has its effect at 30 s plays from 28.8 s.
- */
-function playbackStart(parent: Branch, cursor: Cursor, divergesAtMs: number, effectAtMs: number): Cursor {
-  if (effectAtMs < divergesAtMs) return cursorAtTime(effectAtMs) // The runs are still alike there: nothing to play.
+/** Where playback towards `targetMs` starts. `cursor` is the user's position in the parent. */
+function playbackStart(parent: Branch, cursor: Cursor, divergesAtMs: number, targetMs: number): Cursor {
+  // Up to such an early target the runs do not differ, so there is nothing new to play.
+  if (targetMs < divergesAtMs) return cursorAtTime(targetMs)
+
+  // If the change lies in the user's past, skip ahead: a change at 0 s with a target of 30 s plays from 28.8 s.
   const lastSharedMs = Math.max(0, divergesAtMs - 1)
-  const isPastChange = divergesAtMs < cursor.at
-  if (isPastChange && effectAtMs - LEAD_MS > lastSharedMs) return cursorAtTime(effectAtMs - LEAD_MS)
+  const leadInStartMs = targetMs - LEAD_IN_MS
+  if (divergesAtMs < cursor.at && leadInStartMs > lastSharedMs) return cursorAtTime(leadInStartMs)
+
+  // Otherwise start just before the change, at the last record that the runs share, if they share any.
   return divergesAtMs === 0 ? cursorAtTime(0) : { ordinal: parent.trace.ordinalAt(lastSharedMs), at: lastSharedMs }
 }
 
@@ -45,6 +53,7 @@ export function openBranch(app: App, document: ScenarioDocument, name: BranchNam
       ...createBranch(unusedBranchId(writer), name, parsed),
       // The parent's records stay on the screen until the worker replaces them.
       trace: parent.trace.fork(parent.trace.count),
+      // The branch counts as forked where it opens, or earlier if the runs differ by then.
       forkedAtMs: Math.min(Math.floor(cursor.at), divergesAtMs),
       cursor,
     }

@@ -1,7 +1,10 @@
 /**
- * Client of the simulation worker. The page `open`s a run with a scenario's text and sets its `goal` (how far
- * to simulate); the worker answers with chunks of trace records, which go to `SimHandlers`. A `run` is always an id.
- * - Edits: a run's `epoch` rises with each one, and messages of an older epoch are dropped.
+ * The page's client of the Web Worker that simulates. A run is the simulation of one scenario; parameters named `run`
+ * are its id. The page calls `open` with the scenario's text, and `setGoal` to say how far to simulate. The worker
+ * answers with chunks of records (one record per simulated event), which `SimHandlers` append to the run's trace.
+ *
+ * Three situations need more than forwarding messages:
+ * - Edits: each edit opens the run again with a higher `epoch`, and late messages of an older epoch are dropped.
  * - Crashes: `restart` replaces a dead or hung worker, and reopens each run after the records that the page has.
  * - Page load: `startWith` supplies records before the worker exists, and `holdRecords` delays records until the code
  *   that draws them has loaded.
@@ -107,12 +110,12 @@ export class SimClient {
     this.worker = null
   }
 
-  /** Returns the running worker without ending it and stops watching it; null if there is none. */
+  /** Closes all runs and hands over the running worker, so that another client need not wait for a new one. */
   release(): Worker | null {
     const { worker } = this
     for (const run of this.runs.keys()) this.post({ type: 'close', run })
+    this.watchdog.stop()
     this.worker = null
-    this.stop()
     return worker
   }
 
@@ -126,7 +129,8 @@ export class SimClient {
     this.start()
     for (const [run, { epoch, text, records }] of this.runs)
       this.post({ type: 'open', run, epoch, text, from: null, have: records })
-    for (const run of [...this.runs.keys(), this.shownRunId]) this.sendGoal(run)
+    for (const run of this.runs.keys()) this.sendGoal(run)
+    this.prioritizeShownRun()
   }
 
   /** Stops the shown run if the worker hangs at the same record after each restart; returns whether it did. */
@@ -142,24 +146,33 @@ export class SimClient {
     return true
   }
 
-  /** The worker prefers the run of the newest goal, so callers send the shown run's goal last. */
-  private sendGoal(run: string | null): void {
-    if (run === null) return
+  /** The worker gives priority to the run that was last opened or given a goal, so the shown run's goal is repeated. */
+  private prioritizeShownRun(): void {
+    if (this.shownRunId !== null) this.sendGoal(this.shownRunId)
+  }
+
+  private sendGoal(run: string): void {
     const { goal, isStuck } = this.runs.get(run) ?? {}
     if (goal && !isStuck) this.post({ type: 'goal', run, ...goal })
   }
 
-  /** Opens a run. It may resume the run `from`, of whose trace the page keeps the first `sharedRecords`. */
+  /**
+   * Opens a run. `from` is a run that begins alike, such as the same run before an edit: the worker resumes it instead
+   * of starting at 0 ms, and does not send the first `sharedRecords` again if the page has received them.
+   */
   open(run: string, epoch: number, text: string, from: string | null, sharedRecords = 0): void {
-    const records = Math.min(sharedRecords, from === null ? 0 : (this.runs.get(from)?.records ?? 0))
+    const receivedRecords = from === null ? 0 : (this.runs.get(from)?.records ?? 0)
+    const records = Math.min(sharedRecords, receivedRecords)
     this.runs.set(run, { epoch, text, records, goal: null })
     const prebuilt = from === null && this.prebuiltRecords?.text === text ? this.prebuiltRecords : null
     this.prebuiltRecords = null
     const lastChunk = prebuilt?.parts.at(-1)?.chunk
-    this.post({ type: 'open', run, epoch, text, from, have: lastChunk ? endOfChunk(lastChunk) : records })
+    const recordsToSkip = lastChunk ? endOfChunk(lastChunk) : records
+    this.post({ type: 'open', run, epoch, text, from, have: recordsToSkip })
     if (prebuilt) queueMicrotask(() => this.deliverPrebuilt(run, epoch, prebuilt))
   }
 
+  /** Passes the prebuilt records on as if the worker had sent them. `aheadMs` is the virtual time after a chunk. */
   private deliverPrebuilt(run: string, epoch: number, { parts }: FirstRecords): void {
     for (const { chunk, aheadMs } of parts) {
       this.onRunMessage({ type: 'chunk', run, epoch, chunk })
@@ -167,13 +180,13 @@ export class SimClient {
     }
   }
 
-  /** Opens a run that is not on the screen. */
+  /** Opens a run in the background, to compare it with the shown run. */
   openBeside(run: string, epoch: number, text: string, from: string | null): void {
     this.open(run, epoch, text, from)
-    this.sendGoal(this.shownRunId)
+    this.prioritizeShownRun()
   }
 
-  /** Sets the goal of a run. `beside`: a compared run, which advances only while the shown run is idle. */
+  /** Simulates until either limit is reached. The run becomes the shown run, unless `beside` is set. */
   setGoal(run: string, untilMs: number, records: number, beside = false): void {
     const openRun = this.runs.get(run)
     if (!openRun) return
@@ -193,6 +206,7 @@ export class SimClient {
     this.post({ type: 'close', run })
   }
 
+  /** Has the worker answer a question that needs simulations of its own. The reply is matched by the number `n`. */
   ask<Kind extends QuestionKind>(question: Question<Kind>): Promise<Reply<Kind>> {
     this.lastRequestId += 1
     const n = this.lastRequestId

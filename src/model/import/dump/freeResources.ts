@@ -30,7 +30,7 @@ export function allocateOnAgent(agent: { free: Resources }, wanted: Resources, r
 
 /** The free resources that cover `wanted`, one part per role, or null if they do not suffice. */
 function findFree(available: Resources, wanted: Resource, role: string): readonly Resource[] | null {
-  // An entry with a role comes from a protobuf and is exact; amounts of a summary have the role `*`.
+  // If the dump names the role of the resource, only that one is used. Here `*` means that it may not have named one.
   const roles = wanted.role === '*' ? [...roleAndAncestors(role), '*'] : [wanted.role]
   let { milli } = wanted
   let ranges = wanted.ranges
@@ -45,7 +45,7 @@ function findFree(available: Resources, wanted: Resource, role: string): readonl
       const notFree = subtractRanges(ranges, free.ranges)
       const shared = subtractRanges(ranges, notFree)
       if (shared.length > 0) parts.push({ ...wanted, role: sourceRole, ranges: shared })
-      ranges = subtractRanges(ranges, shared)
+      ranges = subtractRanges(ranges, shared) // What the next role must supply.
     } else if (!ranges && milli > 0) {
       const amount = Math.min(milli, free.milli)
       if (amount > 0) parts.push({ ...wanted, role: sourceRole, milli: amount })

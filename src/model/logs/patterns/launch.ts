@@ -130,6 +130,7 @@ export const LAUNCH_PATTERNS: readonly CausePattern[] = [
       'None of the enabled containerizers (mesos) could create a container',
     ],
     [
+      // Lines are searched by a pattern's literal beginning, so the common words before it are in a lookbehind.
       'failed to start: (?<=of framework \\S{1,200} failed to start: )',
       'slave.cpp',
       "Container 'c' for executor 'e' of framework F1 failed to start: Failed to fork",

@@ -1,8 +1,12 @@
 /**
- * Builds the rules that redact a document before it is shared (`../rules.ts`). The allowlist says which strings to
- * keep. The schema adds enum values, which are always kept, and the validity checks that a placeholder must respect.
- * A `Rule` mirrors the document: a `TextRule` for a string, `[rule]` for a list's items, an object of rules (`*` for
- * any key), or a function that picks a rule by the value. The allowlist is such a rule, with gaps.
+ * Builds the rules that replace a document's strings by placeholders before it is shared. A `Rule` mirrors the
+ * document: a `TextRule` such as `KEEP` or `REDACT` for a string, `[itemRule]` for a list, an object of rules (`*` for
+ * any key), or a function that picks a rule by the value.
+ *
+ * The allowlist is a hand-written rule that names only some strings. The document's schema (`Spec`) fills in the rest:
+ *   schema     { id: text, user: text, mode: choice('RO', 'RW') }
+ *   allowlist  { id: KEEP }
+ *   result     { id: KEEP, user: REDACT, mode: oneOf('RO', 'RW') }
  */
 import { isPlainObject } from '#base/json.ts'
 import type { Spec, SpecOfKind } from '../../scenario/shape.ts'
@@ -11,8 +15,8 @@ import { preserveTooLong, KEEP, oneOf, REDACT, type Rule, TextRule, preserveInva
 /** Rule for a string that the allowlist does not name. */
 type DefaultRule = (spec: SpecOfKind<'text' | 'parsedText'>) => TextRule
 
-/** A `TextRule` on a list or an object applies to every string in it. */
-function childRule(allowlist: Rule | undefined, key: string): Rule | undefined {
+/** The allowlist for one member of a list or an object. A `TextRule` on the whole is inherited by every member. */
+function childRule(allowlist: Rule | undefined, key: string | number): Rule | undefined {
   return allowlist instanceof TextRule ? allowlist : (allowlist as Readonly<Record<string, Rule>> | undefined)?.[key]
 }
 
@@ -20,22 +24,22 @@ function mapValues<T>(members: Readonly<Record<string, T>>, rule: (member: T, ke
   return Object.fromEntries(Object.entries(members).map(([key, member]) => [key, rule(member, key)]))
 }
 
-/** Walks the schema and the allowlist together. The rule `KEEP` keeps a string; `REDACT` replaces it. */
+/** Walks the schema and the allowlist together. */
 export function rulesFromSchema(
   spec: Spec,
   allowlist: Rule | undefined,
   defaultRule: DefaultRule = () => REDACT,
 ): Rule {
-  const recurse = (part: Spec, own: Rule | undefined): Rule => rulesFromSchema(part, own, defaultRule)
-  if (typeof allowlist === 'function') return (value, place) => recurse(spec, allowlist(value, place))
+  const recurse = (child: Spec, childAllowlist?: Rule): Rule => rulesFromSchema(child, childAllowlist, defaultRule)
+  if (typeof allowlist === 'function') return (value, context) => recurse(spec, allowlist(value, context))
   switch (spec.kind) {
     case 'text': {
       const rule = allowlist instanceof TextRule ? allowlist : defaultRule(spec)
-      // A string that is invalid or too long gets a placeholder with the same fault.
+      // A rejected document must stay rejected, so an invalid or overlong string gets a placeholder with that fault.
       const isValid = (text: string): boolean => spec.validate(text) === null
       return preserveTooLong(spec.max, rule === KEEP ? rule : preserveInvalidity(isValid, rule))
     }
-    case 'parsedText': // a string with its own grammar, such as resources
+    case 'parsedText': // Such as `cpus:1;mem:64`. Its grammar decides the rule, wherever the string stands.
       return defaultRule(spec)
     case 'choice':
       return oneOf(...spec.of)
@@ -44,18 +48,20 @@ export function rulesFromSchema(
     case 'nullable':
       return recurse(spec.of, allowlist)
     case 'list': // The allowlist of a list is `[itemRule]`.
-      return [recurse(spec.of, childRule(allowlist, '0'))]
+      return [recurse(spec.of, childRule(allowlist, 0))]
     case 'map':
       return { '*': recurse(spec.of, childRule(allowlist, '*')) }
     case 'object':
       return mapValues(spec.keys, ({ shape }, key) => recurse(shape, childRule(allowlist, key)))
     case 'variants': {
+      // A tagged union: the value's key `spec.by` names its variant, and the allowlist has an entry per variant.
       const variants = mapValues(spec.of, (variant, name) => recurse(variant, childRule(allowlist, name)))
       return (value) => (isPlainObject(value) ? variants[String(value[spec.by])] : undefined) ?? REDACT
     }
     case 'textOr': {
-      const [text, other] = [recurse(spec.text, allowlist), recurse(spec.other, allowlist)]
-      return (value) => (typeof value === 'string' ? text : other)
+      const textRule = recurse(spec.text, allowlist)
+      const otherRule = recurse(spec.other, allowlist)
+      return (value) => (typeof value === 'string' ? textRule : otherRule)
     }
     case 'anyObject':
       return allowlist ?? REDACT
@@ -63,6 +69,6 @@ export function rulesFromSchema(
     case 'number':
     case 'boolean':
     case 'span':
-      return REDACT // Affects only a string in the wrong place; numbers and booleans stay.
+      return REDACT // Rules change only strings, so this redacts a string that was written here by mistake.
   }
 }

@@ -66,7 +66,7 @@ export const executorMachine = executor.createMachine({
       on: {
         shutdown: 'terminating.asked',
         containerEnded: 'terminated',
-        // Scenario actions: they crash the executor, fail its current step, or change which later steps fail.
+        // Faults that the user injects. In this order: the executor crashes, its current step fails, later steps will.
         launchFailed: { target: 'terminated', actions: 'noteCrashDuringLaunch' },
         stepFailed: { target: 'terminated', actions: 'noteStepFailed' },
         faults: { actions: 'setFailingSteps' },

@@ -11,7 +11,7 @@ import { agentDisk } from './disk.ts'
 import { endDrainIfDone } from './removal.ts'
 import { RETRY_MAX_MS, RETRY_MIN_MS } from './updatesData.ts'
 
-const timerOf = (operation: string): string => `operationRetry ${operation}`
+const timerOf = (operationUuid: string): string => `operationRetry ${operationUuid}`
 
 /** Reports an operation as finished. The resources are changed already, so it cannot fail any more. */
 export function sendOperationFinished(
@@ -26,14 +26,14 @@ export function sendOperationFinished(
     status: { state: 'OPERATION_FINISHED', uuid: api.uuid(), slaveId },
   }
   // An agent that is not registered sends the stored update later, in `resumeOperations`.
-  if (api.stateOf(api.id) === 'running') forward(api, operationUuid, RETRY_MIN_MS)
+  if (api.stateOf(api.id) === 'running') sendWithRetry(api, operationUuid, RETRY_MIN_MS)
 }
 
-function forward(api: AgentApi, operation: string, retryMs: number): void {
-  const body = agentDisk(api).operations[operation]
+function sendWithRetry(api: AgentApi, operationUuid: string, retryMs: number): void {
+  const body = agentDisk(api).operations[operationUuid]
   if (!body) return
   api.send(MASTER, 'UpdateOperationStatusMessage', body)
-  api.startTimer(timerOf(operation), retryMs, { type: 'operationRetry', operation, retryMs })
+  api.startTimer(timerOf(operationUuid), retryMs, { type: 'operationRetry', operation: operationUuid, retryMs })
 }
 
 export function pauseOperations(api: AgentApi): void {
@@ -41,7 +41,7 @@ export function pauseOperations(api: AgentApi): void {
 }
 
 export function resumeOperations(api: AgentApi): void {
-  for (const operation of Object.keys(agentDisk(api).operations)) forward(api, operation, RETRY_MIN_MS)
+  for (const operation of Object.keys(agentDisk(api).operations)) sendWithRetry(api, operation, RETRY_MIN_MS)
 }
 
 const on = receiver<AgentApi, 'agent'>()
@@ -54,12 +54,9 @@ export const OPERATION_EFFECTS = {
   }),
   operationRetry: (api, event) => {
     const { operation, retryMs } = event as unknown as { operation: string; retryMs: number }
-    forward(api, operation, Math.min(retryMs * 2, RETRY_MAX_MS))
+    sendWithRetry(api, operation, Math.min(retryMs * 2, RETRY_MAX_MS))
   },
-  /**
-   * Drops operations that never arrived. The answer is not repeated, because the master asks again after the next
-   * registration.
-   */
+  /** Drops operations that never arrived. There is no retry: the master asks again after the next registration. */
   reconcileOperations: on('ReconcileOperationsMessage', (api, event) => {
     const slaveId = api.data.info.id ?? ''
     for (const { operationUuid } of event.body.operations)

@@ -53,8 +53,8 @@ function reregistration(api: AgentApi): MessageBodies['ReregisterSlaveMessage'] 
     for (const task of executor.queued.values()) tasks.push(taskRecord(executor, task, 'TASK_STAGING'))
     if (!executor.isForCommandTask && executorPhase(api, executor) !== 'terminated') executorInfos.push(executor.info)
   }
-  const fixedFields = { ...VERSION_FIELDS, completedFrameworks: [] }
-  return { slave: info, tasks, executorInfos, frameworks: frameworkInfos, ...fixedFields, ...checkpointedField(api) }
+  const contents = { slave: info, tasks, executorInfos, frameworks: frameworkInfos }
+  return { ...contents, ...VERSION_FIELDS, completedFrameworks: [], ...checkpointedField(api) }
 }
 
 /**
@@ -102,7 +102,7 @@ export const REGISTRATION_EFFECTS = {
     api.data.info = { ...api.data.info, id: slaveId }
     agentDisk(api).slaveId = slaveId
   }),
-  /** Sent after each registration. The simulated agent has no resource providers and no oversubscription. */
+  /** After each registration, adopts the master's ping timeout and reports the unacknowledged operations. */
   sendTotals: on(['SlaveRegisteredMessage', 'SlaveReregisteredMessage'], (api, { body: { connection, slaveId } }) => {
     api.data.pingTimeoutMs = connection.totalPingTimeoutSeconds * 1000
     const operations = Object.keys(agentDisk(api).operations)

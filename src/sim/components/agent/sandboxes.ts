@@ -13,8 +13,8 @@ const HOUSEKEEPING: TimerOptions = { isBackground: true }
 const timerOf = (executorKey: string): string => `gcDelay ${executorKey}`
 
 /**
- * Stores when a sandbox is due. A timer ends with the state machine that started it, so the executor's cannot start
- * this one: the event `sandboxLeft` has the agent's state machine run `startGcTimer`.
+ * Stores when a sandbox is due. A timer dies with the state machine that started it, and this one must outlive the
+ * executor's machine. So we send `sandboxLeft` to the agent's machine, which then calls `startGcTimer`.
  */
 function scheduleGcAt(api: AgentApi, executorKey: string, dueAt: number): void {
   agentDisk(api).sandboxes[executorKey] = dueAt
@@ -44,7 +44,7 @@ export function removeSandbox(api: AgentApi, event: SimEvent): void {
   delete agentDisk(api).sandboxes[event['executorKey'] as string]
 }
 
-/** On an empty disk, a sandbox's maximum age is gc_delay × (1 − headroom). Source: slave.cpp, _checkDiskUsage, age. */
+/** Removes sandboxes early, once at most gc_delay × headroom is left. Source: slave.cpp, _checkDiskUsage, age. */
 export function watchDisk(api: AgentApi): void {
   const { gcDelayMs, gcDiskHeadroom, diskWatchIntervalMs } = api.data.spec.flags
   for (const [executorKey, dueAt] of Object.entries(agentDisk(api).sandboxes))

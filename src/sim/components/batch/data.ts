@@ -10,7 +10,7 @@ import type { OfferAnswers } from '../offerAnswers.ts'
 export interface Batch {
   readonly spec: TaskSpec
   next: number
-  /** Set once the batch was recorded as due in the trace's `causes` series. */
+  /** Set once `takeNewlyDue` has returned the batch. A batch is due from its `spec.atMs` on. */
   isRecordedAsDue?: true
 }
 

@@ -1,4 +1,10 @@
-/** Users' actions on BCS' processes and daemons. `whyNot` returns why an action is impossible now, or null. */
+/**
+ * The user's actions on Tencent BCS, a framework that runs programs without containers: a daemon on each agent starts
+ * one OS process per task. BCS also calls a whole app a "process", so `action.process` is the name of an app, whereas
+ * `processId(task)` and `api.endProcess` refer to simulated OS processes.
+ *
+ * Each action has `whyNot`, which returns why it is impossible now (or null), and `perform`.
+ */
 import { type ActionRefusal, refuse } from '#model/errors/refusal.ts'
 import type { ActionName, ActionOf } from '#model/scenario/types.ts'
 import type { ActionApi, ActionDefinition, ActionTable } from '../../kernel/definition.ts'
@@ -21,7 +27,8 @@ export function rebootBcsHost(api: ActionApi, agent: string): void {
   api.startProcess(daemonProcess(agent))
 }
 
-const ON_PROCESS: ActionDefinition<ActionOf<'stopProcess' | 'reloadProcess' | 'restartProcess'>> = {
+/** `passToClient` has the simulated HTTP client send the action to BCS' API. */
+const REQUEST_ABOUT_APP: ActionDefinition<ActionOf<'stopProcess' | 'reloadProcess' | 'restartProcess'>> = {
   whyNot: (api, action) => {
     const { framework, process } = action
     const app = schedulerData<BcsData>(api, framework)?.store.apps.get(process)
@@ -31,54 +38,55 @@ const ON_PROCESS: ActionDefinition<ActionOf<'stopProcess' | 'reloadProcess' | 'r
   perform: passToClient,
 }
 
-const WITHOUT_BCS = refuse('noBcs')
-
+/** Actions that exist only for BCS. */
 export const BCS_ACTIONS = {
   submitProcess: {
     whyNot: (api, { framework }) =>
       runningInstances(api, framework).length === 0 ? refuse('schedulerDown', { framework }) : null,
     perform: passToClient,
   },
-  stopProcess: ON_PROCESS,
-  reloadProcess: ON_PROCESS,
-  restartProcess: ON_PROCESS,
+  stopProcess: REQUEST_ABOUT_APP,
+  reloadProcess: REQUEST_ABOUT_APP,
+  restartProcess: REQUEST_ABOUT_APP,
   crashDaemon: {
     whyNot: (api, { agent }) => {
-      if (!usesBcs(api)) return WITHOUT_BCS
+      if (!usesBcs(api)) return refuse('noBcs')
       return api.processUp(daemonId(agent)) ? null : refuse('daemonNotRunning', { agent })
     },
     perform: (api, { agent }) => api.endProcess(daemonId(agent)),
   },
   restartDaemon: {
     whyNot: (api, { agent }) => {
-      if (!usesBcs(api)) return WITHOUT_BCS
+      if (!usesBcs(api)) return refuse('noBcs')
       return api.processUp(daemonId(agent)) ? refuse('daemonRunning', { agent }) : null
     },
     perform: (api, { agent }) => api.startProcess(daemonProcess(agent)),
   },
 } satisfies Partial<ActionTable<ActionName>>
 
-function unknownTask(api: ActionApi, { framework, task }: ActionOf<'killTask'>): ActionRefusal | null {
+function refuseIfTaskUnknown(api: ActionApi, { framework, task }: ActionOf<'killTask'>): ActionRefusal | null {
   const groups = [...(schedulerData<BcsData>(api, framework)?.store.groups.values() ?? [])]
   return groups.some(({ tasks }) => tasks.has(task)) ? null : refuse('noTask', { framework, task })
 }
 
+/** Actions that make a scheduler send a call to Mesos. Each kind of framework has such a table. */
 export const BCS_CALLS: ActionTable<'killTask' | 'suppress' | 'revive' | 'reconcile'> = {
   ...PLAIN_SCHEDULER_CALLS,
   killTask: {
-    whyNot: (api, action) => unknownTask(api, action) ?? notRegistered(api, action),
+    whyNot: (api, action) => refuseIfTaskUnknown(api, action) ?? notRegistered(api, action),
     perform: passToScheduler,
   },
 }
 
-function notRunning(api: ActionApi, { task }: { readonly task: string }): ActionRefusal | null {
+function refuseIfNotRunning(api: ActionApi, { task }: { readonly task: string }): ActionRefusal | null {
   const state = api.stateOf(processId(task))
+  // In the state `foreground`, the program runs too, but as a start script that has not returned.
   return state === 'running' || state === 'foreground' ? null : refuse('processNotRunning', { task })
 }
 
-/** Actions on tasks whose process is run by the daemon of their agent. */
+/** Actions on a task's OS process. Without a container it has no memory limit, so `exceedMemory` is always refused. */
 export const BCS_TASK_ACTIONS: ActionTable<'finishTask' | 'failTask' | 'exceedMemory' | 'setHealth'> = {
-  ...processActions(processId, notRunning),
+  ...processActions(processId, refuseIfNotRunning),
   exceedMemory: {
     whyNot: (_api, { task }) => refuse('noMemoryLimit', { task }),
     perform: () => undefined,

@@ -1,4 +1,4 @@
-/** Computes when a `MESOSCOPE_*` variable or an injected fault ends a task: by an exit code or the memory limit. */
+/** Computes when a task fails on purpose, as its `MESOSCOPE_*` env variables or the scenario's faults demand. */
 import { outOfMemoryMs, type ProcessExit } from '#model/launchFailures.ts'
 import type { ContainerInfo, TaskInfo, TaskStatus } from '#model/messages/objects.ts'
 import { scalarMilli } from '#model/resources.ts'

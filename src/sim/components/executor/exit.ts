@@ -6,10 +6,7 @@ import { memoryLimitationAt, memoryLimitMb, memoryMb } from './ending.ts'
 import { stopChecks } from './health.ts'
 import { sendStatus, type StatusDetails } from './supervise.ts'
 
-/**
- * Called when the task's process was reaped: reports the final state and returns it. Source: launcher/executor.cpp,
- * reaped.
- */
+/** Reports and returns the final state of a task whose process was reaped. Source: launcher/executor.cpp, reaped. */
 export function reportEnd(api: ExecutorApi, task: SupervisedTask, end: TaskExit): string {
   const { taskId } = task.info
   stopChecks(api, task)
@@ -17,7 +14,8 @@ export function reportEnd(api: ExecutorApi, task: SupervisedTask, end: TaskExit)
   api.cancelTimer(timerOf(api, task, 'maxCompletionTime'))
   api.data.tasks.delete(taskId)
   api.removeMachine(task.process)
-  const { state = stateAtEnd(task, end.exitCode), ...limitation } = outOfMemoryStatus(task, end)
+  const { state: outOfMemoryState, ...limitation } = outOfMemoryOverrides(task, end)
+  const state = outOfMemoryState ?? stateAtEnd(task, end.exitCode)
   // Once the default executor has killed one unhealthy task, it reports every further end as unhealthy.
   const isUnhealthy = task.unhealthy || (api.data.traits.runsTaskGroups && api.data.hasKilledUnhealthyTask)
   sendStatus(api, taskId, state, {
@@ -58,7 +56,7 @@ function containerText({ exitCode, signal }: TaskExit): string {
 }
 
 /** Status fields that override the usual ones if the task ran out of memory. Source: default_executor.cpp, waited. */
-function outOfMemoryStatus({ info }: SupervisedTask, end: TaskExit): StatusDetails & { readonly state?: string } {
+function outOfMemoryOverrides({ info }: SupervisedTask, end: TaskExit): StatusDetails & { readonly state?: string } {
   if (!end.outOfMemory) return {}
   const limitMb = memoryLimitMb(info)
   const limitation = memoryLimitationAt(limitMb === Infinity ? memoryMb(info.resources) : limitMb)

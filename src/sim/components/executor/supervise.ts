@@ -13,7 +13,7 @@ import type { TaskProcessInput } from './task.ts'
 
 export type StatusDetails = Pick<TaskStatus, 'message' | 'reason' | 'healthy'>
 
-/** Launches a task: sends TASK_STARTING if the executor does, then TASK_RUNNING at once. */
+/** Launches a task: reports TASK_RUNNING at once. Some kinds of executor report TASK_STARTING first. */
 export function launch(api: ExecutorApi, info: TaskInfo): void {
   if (api.data.traits.sendsTaskStarting) sendStatus(api, info.taskId, 'TASK_STARTING')
   beginSupervising(api, forkTask(api, info))

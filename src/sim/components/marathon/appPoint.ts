@@ -1,6 +1,8 @@
 /**
- * Builds a point of an app's time series: its state now, as Marathon's own page and launch queue would show it. Source:
- * docs/reference/marathon.md#appinfo, #queue-and-statistics.
+ * Builds an `AppPoint`: a snapshot of an app, as Marathon's own page and launch queue would show it now. The snapshots
+ * are recorded during a run, so that the UI can show the app at any time, and explain why it waits for instances.
+ * An instance "serves" if it runs, is up to date and passes its checks.
+ * Source: docs/reference/marathon.md#appinfo, #queue-and-statistics.
  */
 import { MAX_TASKS_SHOWN, type AppPoint, type AppTask } from '#model/trace/series.ts'
 import { delayedUntil } from './backoff.ts'
@@ -13,18 +15,39 @@ import { appTaskCounts, awaitsStop, countServing, isGone, unpassedCheck } from '
 
 export function appPoint(api: MarathonApi, id: string): AppPoint {
   const { data } = api
-  const total = data.instancesByApp.get(id)?.size ?? 0
+  const summary = appSummary(api, id)
+  const failures = failuresOf(data, id)
+  const hasDetails = needsDetails(api, summary.serving, summary.wanted)
+  const instanceCount = data.instancesByApp.get(id)?.size ?? 0
+  const shown = hasDetails ? firstOf(eachInstanceOf(data, id), MAX_TASKS_SHOWN) : []
+  const onlyWaitsForOldInstances = summary.serving >= summary.wanted && awaitsStop(data, id)
+  return {
+    ...summary,
+    ...(onlyWaitsForOldInstances && { stopSinceMs: waitingForStopSince(api, id) }),
+    status: statusOf(summary),
+    ...(isGone(data, id) && { gone: true }),
+    ...(hasDetails && offerStatistics(data.launchers.get(id))),
+    tasks: shown.map((instance) => shownTask(api, instance)),
+    tasksOmitted: instanceCount - shown.length,
+    ...(failures && { failures }),
+    // With these, the UI can work out which agents the app's constraints rule out.
+    ...(hasDetails && { ...placementsAndOutdatedSpec(data, id), ...agentsFailingGroupBy(data, id) }),
+  }
+}
+
+function appSummary(api: MarathonApi, id: string) {
+  const { data } = api
   const counts = appTaskCounts(data, id)
   const queued = launchQueueSummary(api, id)
   const spec = data.store.apps.get(id)
-  const summary = {
+  return {
     id,
     wanted: spec?.app.instances ?? 0,
     staged: counts.tasksStaged,
     running: counts.tasksRunning,
     healthy: counts.tasksHealthy,
     unhealthy: counts.tasksUnhealthy,
-    serving: countServing(api, id), // Running, up-to-date instances that pass their checks.
+    serving: countServing(api, id),
     queued: queued.count,
     unmatched: data.launchers.get(id)?.scheduled.size ?? 0, // Queued instances that still wait for an offer.
     since: queued.since,
@@ -32,27 +55,18 @@ export function appPoint(api: MarathonApi, id: string): AppPoint {
     tokens: data.launchTokens,
     deployments: deploymentsOf(data, id),
   }
-  const failures = failuresOf(data, id)
-  const hasDetails = needsDetails(api, summary.serving, summary.wanted)
-  const shown = hasDetails ? firstOf(eachInstanceOf(data, id), MAX_TASKS_SHOWN) : []
-  // All wanted instances serve, but the deployment waits for old ones to end. `stopSinceMs`: since when.
-  const onlyAwaitsStop = summary.serving >= summary.wanted && awaitsStop(data, id)
-  return {
-    ...summary,
-    ...(onlyAwaitsStop && { stopSinceMs: data.writtenPoints.get(id)?.stopSinceMs ?? api.now }),
-    status: statusOf(summary),
-    ...(isGone(data, id) && { gone: true }),
-    ...(hasDetails && offerStatistics(data.launchers.get(id))),
-    tasks: shown.map((instance) => shownTask(api, instance)),
-    tasksOmitted: total - shown.length,
-    ...(failures && { failures }),
-    ...(hasDetails && { ...placementsAndOutdatedSpec(data, id), ...agentsFailingGroupBy(data, id) }),
-  }
+}
+
+/** When the deployment began to wait only for old instances to stop. The time is carried over from point to point. */
+function waitingForStopSince({ data, now }: MarathonApi, id: string): number {
+  const previousPoint = data.writtenPoints.get(id)
+  return previousPoint?.stopSinceMs ?? now
 }
 
 /**
- * Whether to list tasks, offers and placements. Normal runs have no `focus`, and always do. A rerun that tests a fix
- * skips these lists until the fix works: more instances serve than without it (`focus.serving`), or all do.
+ * Whether to list tasks, offers and placements, which is slow. A normal run always does. But to suggest fixes for a
+ * waiting app, the scenario is also rerun many times with a change, such as one more agent. Such a rerun has a `focus`,
+ * and needs details only once the change has helped: more instances serve than without it (`focus.serving`), or all do.
  */
 function needsDetails({ focus }: MarathonApi, serving: number, wanted: number): boolean {
   return focus === null || serving > focus.serving || serving >= wanted
@@ -65,6 +79,7 @@ function launchQueueSummary({ data, now }: MarathonApi, app: string) {
   let count = 0
   let since = Infinity
   for (const { id, condition, spec, since: changedAt } of eachInstanceOf(data, app)) {
+    // An instance is queued while it waits for an offer, and until Mesos confirms its launch (`Provisioned`).
     if (condition !== 'Provisioned' && !scheduled?.has(id)) continue
     count += 1
     since = Math.min(since, changedAt)
@@ -105,11 +120,11 @@ function isLeaving({ store }: MarathonData, { goal, spec }: InstanceRecord): boo
   return goal !== 'Running' || spec.configVersion !== store.apps.get(spec.app.id)?.configVersion
 }
 
-/** What keeps an unreachable instance, or a waiting one with a reservation, from being replaced or expunged. */
+/** Why Marathon holds on to an instance that does not run, instead of replacing it on another agent, and until when. */
 function holdOf(instance: InstanceRecord): Pick<AppTask, 'hold' | 'holdUntilMs'> {
   const { reservation, lostSince, condition, spec } = instance
   const isReachable = lostSince === null
-  // Waits for an offer of its own reservation.
+  // A resident instance can be launched only with an offer of its own reservation.
   if (isReachable) return reservation !== null && isScheduled(instance) ? { hold: 'reservation' } : {}
   const strategy = spec.app.unreachableStrategy
   if (reservation !== null) return { hold: 'volume' } // Its data is on the unreachable agent.

@@ -138,7 +138,7 @@ export function updatedSpec(before: RunSpec | undefined, app: App, version: numb
   if (!before) return { app, version, lastScalingAt: version, configVersion: version }
   if (isConfigChange(before.app, app))
     return { app, version, lastScalingAt: before.lastScalingAt, configVersion: version }
-  // A pod can change without a new version; only instances that are created later get the change.
+  // Some edits of a pod do not count as a config change. They keep the version, and affect only later instances.
   if (before.app.instances === app.instances) return app.pod ? { ...before, app } : before
   return { app, version, lastScalingAt: version, configVersion: before.configVersion }
 }

@@ -93,7 +93,7 @@ function adoptStartedInstances(api: MarathonApi, action: ActionOnSpec): void {
   const { healthChecks, readinessChecks } = action.spec.app
   for (const instance of newInstances(api, action)) {
     const isUp = isHealthyAndReady(api.data, instance)
-    if (isUp) action.seenReady.add(instance.id) // Not newly ready, so it will not have an old instance killed.
+    if (isUp) action.seenReady.add(instance.id) // Only an instance that becomes ready later triggers a kill.
     if (isUp || (healthChecks.length === 0 && readinessChecks.length === 0)) action.ready.add(instance.id)
   }
 }

@@ -1,9 +1,19 @@
 /**
- * Notifies Mesos whether offers are needed: with UPDATE_FRAMEWORK when the suppressed roles change, with REVIVE when
- * more offers are needed for a role that is not suppressed.
- * 1. `updateOfferDemand` computes the demand: a request number per role, null for none. A new number means a REVIVE.
- * 2. A rate limiter passes it to `toAnnounce`, or sets `isThrottled` and passes the newest demand at `limiterOpensAt`.
- * 3. `sendReviveOrSuppress` announces the passed demands to Mesos, and `reviveRepeat` later repeats each revive once.
+ * Tells Mesos for which roles Marathon needs offers.
+ *
+ * Each new need for offers, such as a newly scheduled instance, takes the next serial number: its request number. The
+ * demand maps each role to its newest request number, or to null if it needs no offers. A change of the demand is
+ * announced to Mesos like this:
+ *   null → 7   UPDATE_FRAMEWORK ends the role's suppression
+ *   7 → 8      REVIVE clears the filters, because offers that were declined earlier may fit the new instance
+ *   8 → null   UPDATE_FRAMEWORK suppresses the role
+ *
+ * A change goes through three stages:
+ * 1. Rate limiter: `updateOfferDemand` queues the demand in `toAnnounce`. While the limiter is closed, it only sets
+ *    `isThrottled`, and the demand is computed anew when the limiter opens.
+ * 2. Announcement: `sendReviveOrSuppress` sends the calls for the queued demands.
+ * 3. Repetition: `reviveRepeat` repeats each revive once, on the second tick of a periodic timer.
+ *
  * Source: ReviveOffersStreamLogic.scala, RateLimiterFlow.scala; docs/reference/marathon.md#revive-and-suppress,
  * #timelines.
  */
@@ -14,9 +24,8 @@ import { nextPeriodicTick } from './grid.ts'
 import { marathonInfo } from './info.ts'
 
 /**
- * Time from the start until the instance snapshot is loaded. Marathon neither suppresses nor revives before then. The
- * real wait is 5 s; ours is shorter, but lets agents that start together with Marathon be offered and declined before
- * it suppresses its role.
+ * How long Marathon takes at its start to load its instances (the snapshot). Until then it neither suppresses nor
+ * revives. Simplified: the real wait is 5 s; ours is just long enough for a first round of offers to be declined.
  */
 export const SNAPSHOT_MS = 1200
 
@@ -40,25 +49,27 @@ export function frameworkInfo(data: MarathonData, roles = data.spec.roles): Fram
 }
 
 /**
- * Called when an instance or a delay changed. Passes the demand to the rate limiter if it differs. Marathon's last
- * release (`asImplemented`) also passes an equal one, so an app may wait 5 s longer while others start.
+ * Called when an instance or a backoff has changed. An unchanged demand is ignored, unless the scenario reproduces
+ * Marathon's bugs (`asImplemented`): it then uses up a turn of the limiter, which can delay the next real change.
  */
 export function updateOfferDemand(api: MarathonApi): void {
   const { data } = api
   const { revive } = data
   if (revive.snapshotLoadedAt === null || revive.isThrottled) return
   const demand = currentDemand(data)
-  if (!data.spec.asImplemented && isSameDemand(demand, revive.toAnnounce.at(-1) ?? revive.announced)) return
+  const previous = revive.toAnnounce.at(-1) ?? revive.announced
+  if (!data.spec.asImplemented && isSameDemand(demand, previous)) return
   if (api.now >= revive.limiterOpensAt) passLimiter(api, demand)
   else revive.isThrottled = true
 }
 
+/** Like `updateOfferDemand`, for an instance whose role may be new to Marathon. */
 export function updateOfferDemandFor(api: MarathonApi, { spec }: InstanceRecord): void {
   api.data.revive.roles.add(spec.app.role)
   updateOfferDemand(api)
 }
 
-/** Roles that need offers: those of launchable instances and of reservations to be released. */
+/** A role needs offers to launch instances, and also to release reservations, because UNRESERVE needs an offer. */
 function currentDemand({ launchers, reservationsToFree, revive }: MarathonData): OfferDemand {
   const wanted = new Map<string, number | null>([...revive.roles].map((role) => [role, null]))
   const raiseDemand = (role: string, requestNumber: number): void => {
@@ -71,7 +82,10 @@ function currentDemand({ launchers, reservationsToFree, revive }: MarathonData):
   return wanted
 }
 
-/** Queues a demand for its announcement. The limiter opens again an interval after it last opened, or at once. */
+/**
+ * Queues a demand for its announcement, and closes the limiter. As in Marathon, the interval counts from when the
+ * limiter last opened, not from now. So after a long pause it stays open, and a second change passes at once.
+ */
 function passLimiter({ data, now }: MarathonApi, demand: OfferDemand): void {
   const { revive, spec } = data
   revive.isThrottled = false
@@ -140,7 +154,7 @@ function armRepeat(api: MarathonApi): void {
   api.startTimer('reviveRepeat', due - api.now)
 }
 
-/** Repeats due revives, except for roles that were suppressed meanwhile. */
+/** Handles a tick: repeats the revives that are due, except for roles that were suppressed meanwhile. */
 export function reviveRepeat(api: MarathonApi): void {
   const { data } = api
   const { ticksUntilRepeat } = data.revive

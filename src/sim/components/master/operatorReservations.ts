@@ -1,7 +1,4 @@
-/**
- * The operator endpoints that reserve and unreserve an agent's resources. `beforeAndAfter` returns the resources that
- * an operation consumes (`from`) and produces (`to`).
- */
+/** The operator endpoints that reserve and unreserve an agent's resources. */
 import {
   addResources,
   containsResources,
@@ -48,8 +45,8 @@ export function unusedResources(agent: AgentRecord): Resources {
 }
 
 /**
- * The operation of an operator's action. Absent and empty labels are the same to Mesos, so an UNRESERVE without labels
- * uses the form that the agent's reservation has.
+ * Builds the RESERVE or UNRESERVE for a request. Mesos treats absent and empty labels alike, but our resources tell
+ * them apart. So an UNRESERVE without labels takes whichever of the two forms the agent's reservation has.
  */
 export function operatorReservation(
   agent: AgentRecord,

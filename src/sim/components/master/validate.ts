@@ -149,11 +149,15 @@ function capacityError(accept: AcceptContext, task: TaskInfo): string | null {
   return shortageError(accept, needs, 'task and its executor is')
 }
 
-function shortageError({ agent, role, remaining }: AcceptContext, needs: Resources, whose: string): string | null {
+function shortageError(
+  { agent, role, remaining }: AcceptContext,
+  needs: Resources,
+  subjectAndVerb: string,
+): string | null {
   const text = (resources: Resources): string => allocatedText(resources, role, agent.reserved)
   return containsResources(remaining, needs)
     ? null
-    : `Total resources ${text(needs)} required by ${whose} more than available ${text(remaining)}`
+    : `Total resources ${text(needs)} required by ${subjectAndVerb} more than available ${text(remaining)}`
 }
 
 /** Returns the error in a task group, or null. An error refuses the whole group. */
