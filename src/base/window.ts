@@ -13,7 +13,7 @@ export interface SlidingWindow<T> {
   size: number
 }
 
-/** Number of removed entries at the front from which the array is compacted, if they are also half of it. */
+/** The removed entries at the front are cut off once there are this many, and they fill half of the array. */
 const COMPACT_THRESHOLD = 16_384
 
 export function makeWindow<T>(): SlidingWindow<T> {

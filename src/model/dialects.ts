@@ -2,9 +2,9 @@
  * The two dialects of Mesos. The v0 API and the messages between master and agents use "slave" in field names and
  * reasons, the v1 APIs use "agent". Source: internal/evolve.cpp, devolve.cpp.
  */
-const TO_V1 = { slaveId: 'agentId', slaveInfo: 'agentInfo' } as const
+const RENAMED_FIELDS = { slaveId: 'agentId', slaveInfo: 'agentInfo' } as const
 
-type Names = typeof TO_V1
+type Names = typeof RENAMED_FIELDS
 
 /** A message body with the field names of the v1 APIs. */
 export type Evolved<T> = T extends string | number | boolean | undefined
@@ -33,17 +33,17 @@ function renameDeep(value: unknown, names: Renaming, mapText: (key: string, text
   return isSame ? value : Object.fromEntries(converted)
 }
 
-const toV1: Renaming = new Map(Object.entries(TO_V1))
-const toV0: Renaming = new Map(Object.entries(TO_V1).map(([v0, v1]) => [v1, v0]))
+const V1_NAME_BY_V0: Renaming = new Map(Object.entries(RENAMED_FIELDS))
+const V0_NAME_BY_V1: Renaming = new Map(Object.entries(RENAMED_FIELDS).map(([v0, v1]) => [v1, v0]))
 
 const ENUMS: ReadonlySet<string> = new Set(['reason', 'source'])
 
 export function evolve<T>(body: T): Evolved<T> {
   const mapText = (key: string, text: string) => (ENUMS.has(key) ? text.replace('_SLAVE', '_AGENT') : text)
-  return renameDeep(body, toV1, mapText) as Evolved<T>
+  return renameDeep(body, V1_NAME_BY_V0, mapText) as Evolved<T>
 }
 
 /** Renames fields back to v0. Reasons of task states keep the v1 names that were received. */
 export function devolve<T>(body: Evolved<T> | T): T {
-  return renameDeep(body, toV0, (_key, text) => text) as T
+  return renameDeep(body, V0_NAME_BY_V1, (_key, text) => text) as T
 }

@@ -5,7 +5,7 @@
 import type { AppFailures, FunnelStep, NoMatchReason } from './trace/series.ts'
 import type { AgentAvailability, WhyFacts } from './whyFacts.ts'
 
-/** Causes of waiting other than Marathon's reasons to decline an offer, in the order in which to remove them. */
+/** Causes of waiting, the most basic first. Marathon's reasons to decline an offer are separate: `NoMatchReason`. */
 export const WAIT_CAUSES = [
   'NotDeployed', // The app was never submitted, or was rejected or deleted.
   'SchedulerGone',
@@ -44,10 +44,10 @@ export type Why = (typeof WAIT_CAUSES)[number] | NoMatchReason
 /** Subject of a question: an app, or a framework with all its tasks. */
 export type Subject = { readonly app: string } | { readonly framework: string }
 
-/** Resources of an agent from the view of the framework's role, as Mesos prints them. */
+/** What an agent has to offer to the framework's role. Resources are texts such as `cpus:2;mem:1024`. */
 export interface AgentCapacity {
   readonly agent: string
-  /** `unlisted`: the agent is not on the master's whitelist. */
+  /** Whether the agent can be offered: `active`, `draining` and so on. */
   readonly standing: AgentAvailability
   readonly total: string
   /** Unused resources that are not reserved for another role. */
@@ -56,10 +56,11 @@ export interface AgentCapacity {
   readonly closed: string
   /** Reasons why one more instance does not fit on the agent; empty if it fits. */
   readonly misfits: readonly Misfit[]
-  /** Frameworks that hold unanswered offers of the agent. The offered resources count as free. */
+  /** Other frameworks that hold offers of the agent, separated by commas. `free` includes these offers. */
   readonly heldBy?: string
 }
 
+/** A need that an agent does not meet, such as `{ reason: 'InsufficientCpus', needed: '2', offered: '0.5' }`. */
 export interface Misfit {
   readonly reason: Why
   readonly needed?: string
@@ -73,7 +74,7 @@ export type Explanation<S extends Subject = Subject> = S & Findings
 
 /** The agent on which one more instance comes closest to fitting. */
 export interface Closest extends Pick<AgentCapacity, 'agent' | 'free'> {
-  /** If one misfit is a role that the app does not accept, the others are computed as if it accepted the role. */
+  /** If the app does not accept the role of the free resources, shortages that only follow from that are left out. */
   readonly misfits: readonly Misfit[]
 }
 
@@ -87,39 +88,43 @@ export interface Failures extends AppFailures {
 }
 
 export interface Findings {
+  /** The time that is explained. */
   readonly at: number
   /** Id of the framework that runs the subject; null if the subject does not exist. */
   readonly scheduler: string | null
   readonly waiting: boolean
   readonly since: number | null // Start of the wait.
-  /**
-   * `running`: instances of the newest version on reachable agents that are healthy and ready; `unready`: those that
-   * have not passed their checks; `old`: instances of older versions. The last two are absent if there are none.
-   */
   readonly instances: {
     readonly wanted: number
+    /** Healthy and ready instances of the newest version, on reachable agents. */
     readonly running: number
+    /** Instances that have not passed their checks; absent if there are none. */
     readonly unready?: number
+    /** Instances of older versions; absent if there are none. */
     readonly old?: number
   }
   /** Cause of waiting, or null if the subject does not wait. */
   readonly why: Why | null
+  /** Details of the cause, such as the agent that it concerns. */
   readonly facts: WhyFacts
-  /** All of Marathon's reasons that hold on the agent that fits best. */
+  /** All reasons for which Marathon would decline an offer of the `closest` agent. */
   readonly obstacles: readonly NoMatchReason[]
   /** Null if no instance waits for an offer, or there is no agent. */
   readonly closest: Closest | null
   /** Failures of a batch framework's tasks or of the app's current version, even while an instance runs; or null. */
   readonly failures: Failures | null
-  /** Offers that pass each of Marathon's checks in turn: of all offers, and of each agent's last unused offer. */
+  /** How many offers each of Marathon's checks has processed and declined since the launch began. */
   readonly funnel: readonly FunnelStep[]
+  /** Like `funnel`, but counts only the offers in `offers`. */
   readonly funnelLastOffers: readonly FunnelStep[]
+  /** The newest unused offer of each agent, and why it was not used. */
   readonly offers: readonly { readonly agent: string; readonly at: number; readonly reasons: readonly string[] }[]
-  /** Newest refusal by the allocator for each agent. */
+  /** For each agent, the last time that the allocator decided not to offer it, and why. */
   readonly refusals: readonly { readonly agent: string; readonly at: number; readonly reason: string }[]
+  /** The framework's decline filters that are in force. */
   readonly filters: readonly { readonly agent: string; readonly role: string; readonly untilMs: number }[]
-  /** Resources of one more instance, as Mesos prints them; empty if no instance waits for an offer. */
+  /** Resources that one more instance needs; empty if no instance waits for an offer. */
   readonly asks: string
-  /** Agents with the best fit for the demand; empty if no instance waits for an offer. */
+  /** The agents that come closest to having those resources; empty if no instance waits for an offer. */
   readonly agents: readonly AgentCapacity[]
 }

@@ -34,7 +34,7 @@ const MAX_MATCHED_CHARS = 2000
 export function failureKind({ state, reason, message, healthy }: EndStatus): FailureKind {
   if (state === 'TASK_FINISHED') return 'finished'
   if (state === 'TASK_KILLED' && healthy === false) return 'health'
-  // A drain that marks its agent as gone keeps the message of the kill.
+  // Before the patterns, because after a drain this status still has the message of the task's kill.
   if (state === 'TASK_GONE_BY_OPERATOR') return 'lost'
   const text = `${reason ?? ''} ${message ?? ''}`.slice(0, MAX_MATCHED_CHARS)
   const found = PATTERNS.find(([, pattern]) => pattern.test(text))

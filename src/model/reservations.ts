@@ -7,7 +7,7 @@ export const INSTANCE_LABEL = 'marathon_task_id'
 
 function isDedicated({ labels, volume }: Resource): boolean {
   if (volume !== undefined) return true
-  return labels !== undefined && (findLabel(labels, FRAMEWORK_LABEL) ?? findLabel(labels, INSTANCE_LABEL)) !== null
+  return labels !== undefined && [FRAMEWORK_LABEL, INSTANCE_LABEL].some((key) => findLabel(labels, key) !== null)
 }
 
 /**

@@ -42,7 +42,7 @@ export class Checkpoints {
     return run.objects * this.copyMsPerObject <= this.simulatingMs * share
   }
 
-  /** Adds a checkpoint and thins out the older ones. */
+  /** Adds a checkpoint and, if there are too many, drops every second one. If they are too large, the oldest go. */
   take(run: Run, nowMs: () => number): void {
     const startedMs = nowMs()
     this.list.push(run.checkpoint())

@@ -14,7 +14,7 @@ const BETWEEN_SUBMITS_MS = 10
 const ALL_SUBMITS_MS = 15_000
 /** Source: MarathonConf.scala, max_running_deployments. */
 const DEFAULT_MAX_DEPLOYMENTS = 100
-/** Marathon's 100 launch tokens would not launch many more apps within a run's default minute. */
+/** With more submits we also raise `launch_tokens`, or the apps would not all launch within a run's default minute. */
 const MAX_WITH_DEFAULT_TOKENS = 1000
 
 export type Submit =

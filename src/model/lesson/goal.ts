@@ -26,7 +26,7 @@ export const APP_SETTINGS = [
 export type AppSetting = (typeof APP_SETTINGS)[number]
 
 /**
- * Shortcuts that never count unless the goal allows them. `editEvents`: removing or changing the scenario's own
+ * Ways to cheat, which fail a goal unless it allows them. `editEvents`: removing or changing the scenario's own
  * events, its delays, or the programs of its apps, or adding a fault. `removeWork`: deleting or scaling down an app, or
  * removing a framework or its tasks.
  */

@@ -1,6 +1,7 @@
 /**
  * Decodes a shared URL into a scenario, a position and view settings: `#/s/ID?at=37` names a built-in scenario, and
  * `#/d/DATA?at=37` contains a compressed one. A faulty part is listed in `problems`; the others are still returned.
+ * A problem has a code, the offending value (`about`, which may be empty) and an English message.
  */
 import { type Result, err, ok } from '#base/result.ts'
 import type { ScenarioDocument } from '../scenario/document.ts'
@@ -41,24 +42,32 @@ function valueOrReport<T>(part: Result<T, LinkProblem> | null | undefined, probl
   return part?.ok ? part.value : undefined
 }
 
+function positionOrReport(params: Params, problems: LinkProblem[]) {
+  const read = readPosition(params)
+  const isProblem = read !== null && 'code' in read
+  if (isProblem) problems.push(read)
+  return isProblem ? null : read
+}
+
 async function decodeParts(link: RawLink, inflate: Inflate, builtIn: BuiltIn): Promise<DecodedLink> {
   const { params } = link
   const problems: LinkProblem[] = []
   const view = readView(params, problems)
-  const position = readPosition(params)
-  const isBadPosition = position !== null && 'code' in position
-  if (isBadPosition) problems.push(position)
+  const position = positionOrReport(params, problems)
   const briefing = readBriefing(params) // The author's title, note and question.
-  const settings = { ...(briefing && { briefing }), ...(position && !isBadPosition && { position }), view }
-  const scenario = valueOrReport(await scenarioOf(link, inflate, builtIn, problems), problems)
+  const settings = { ...(briefing && { briefing }), ...(position && { position }), view }
+  const scenario = await scenarioOrReport(link, inflate, builtIn, problems)
   if (!scenario) return { ...settings, problems }
-  const branch = params['c'] // A second branch of the scenario, to compare with.
-  const compared = valueOrReport(branch ? await readCompared(scenario.document, branch, inflate) : null, problems)
+  const packedBranch = params['c'] // A second packedBranch of the scenario, to compare with.
+  const compared = valueOrReport(
+    packedBranch ? await readCompared(scenario.document, packedBranch, inflate) : null,
+    problems,
+  )
   const lesson = valueOrReport(await readLesson(scenario.document, params, inflate), problems)
   return { scenario, ...(lesson && { lesson }), ...(compared && { compared }), ...settings, problems }
 }
 
-/** `base`: the id of the built-in scenario from which the document comes. */
+/** Validates a document, or passes on an earlier error. `base` names the built-in scenario that it comes from. */
 function parseDocument(document: Result<unknown, LinkProblem>, base: string | null) {
   if (!document.ok) return document
   const read = readScenario(document.value)
@@ -68,15 +77,21 @@ function parseDocument(document: Result<unknown, LinkProblem>, base: string | nu
   return err({ ...linkProblem('scenario', String(read.error.length), message), issues: read.error })
 }
 
-async function scenarioOf({ source, params }: RawLink, inflate: Inflate, builtIn: BuiltIn, problems: LinkProblem[]) {
-  if (source.kind !== 'builtIn') return parseDocument(await unpack(source.data, 'scenario', inflate), null)
+async function scenarioOrReport(link: RawLink, inflate: Inflate, builtIn: BuiltIn, problems: LinkProblem[]) {
+  const { source, params } = link
+  if (source.kind !== 'builtIn') {
+    const unpacked = await unpack(source.data, 'scenario', inflate)
+    return valueOrReport(parseDocument(unpacked, /* base */ null), problems)
+  }
   const original = builtIn(source.id)
-  const shortId = source.id.slice(0, 60)
-  if (!original) return err(linkProblem('unknownScenario', shortId, `there is no built-in scenario "${shortId}"`))
+  if (!original) {
+    const shortId = source.id.slice(0, 60)
+    problems.push(linkProblem('unknownScenario', shortId, `there is no built-in scenario "${shortId}"`))
+    return undefined
+  }
   const changed = parseDocument(await withChanges(original, params, inflate), source.id)
-  if (changed.ok) return changed
-  problems.push(changed.error)
-  return parseDocument(ok(original), source.id)
+  // If the link's changes are faulty, the user still gets the unchanged scenario.
+  return valueOrReport(changed, problems) ?? valueOrReport(parseDocument(ok(original), source.id), problems)
 }
 
 /** Applies the parameters `seed` and `x` (a compressed JSON Patch) to the built-in scenario. */
@@ -86,9 +101,9 @@ async function withChanges(document: unknown, params: Params, inflate: Inflate):
   const seedValue = /^\d{1,10}$/.test(seed ?? '') ? Number(seed) : seed
   const seeded = seed === undefined ? document : { ...(document as object), seed: seedValue }
   if (x === undefined) return ok(seeded)
-  const packed = await unpack(x, 'changes', inflate)
-  if (!packed.ok) return packed
-  const patched = withPackedChanges(seeded as ScenarioDocument, packed.value)
+  const patch = await unpack(x, 'changes', inflate)
+  if (!patch.ok) return patch
+  const patched = withPackedChanges(seeded as ScenarioDocument, patch.value)
   if (patched.ok) return patched
   const { message: about, cause } = patched.error
   const message = `the changes in this link do not fit the scenario any more: ${about}`

@@ -8,21 +8,21 @@ import { packedChanges, withPackedChanges } from './operations.ts'
 import { pack, linkProblem, unpack } from './pack.ts'
 import type { Deflate, Inflate, LinkLesson, LinkProblem } from './types.ts'
 
-/** Stores the lesson's scenario as a patch against `run`, the link's own scenario. The patch is usually empty. */
-function packedLesson(run: ScenarioDocument, { id: _id, kind: _kind, scenario, parts, ...rest }: Lesson): object {
-  const changes = packedChanges(run, scenario)
+/** Stores the lesson's scenario as a patch against `base`, the link's own scenario. The patch is usually empty. */
+function packedLesson(base: ScenarioDocument, { id: _id, kind: _kind, scenario, parts, ...rest }: Lesson): object {
+  const changes = packedChanges(base, scenario)
   const withoutPictures = parts.map(({ picture: _picture, ...part }) => part)
   return { ...rest, parts: withoutPictures, ...(changes.length > 0 ? { scenario: changes } : {}) }
 }
 
 export async function lessonParams(
-  run: ScenarioDocument,
+  base: ScenarioDocument,
   { source, part }: LinkLesson<Lesson>,
   deflate: Deflate,
 ): Promise<Result<Params, LinkProblem>> {
   const partParam = part > 0 ? { p: String(part + 1) } : {}
   if (typeof source === 'string') return ok({ lesson: source, ...partParam })
-  const packed = await pack(packedLesson(run, source), deflate)
+  const packed = await pack(packedLesson(base, source), deflate)
   if (!packed.ok)
     return err(linkProblem('lessonTooLarge', '', 'this lesson is too large for a link; save it as a file'))
   return ok({ ...partParam, l: packed.value })
@@ -30,7 +30,7 @@ export async function lessonParams(
 
 /** The lesson of a link, not yet validated; null if it has none. */
 export async function readLesson(
-  run: ScenarioDocument,
+  base: ScenarioDocument,
   { l, lesson, p = '' }: Params,
   inflate: Inflate,
 ): Promise<Result<LinkLesson<object>, LinkProblem> | null> {
@@ -43,6 +43,6 @@ export async function readLesson(
   if (!unpacked.ok || !isPlainObject(unpacked.value)) return damaged
   // Without its id, a changed copy cannot pass for a built-in lesson.
   const { id: _id, scenario = [], ...rest } = unpacked.value
-  const patched = withPackedChanges(run, scenario)
+  const patched = withPackedChanges(base, scenario)
   return patched.ok ? ok({ source: { ...rest, kind: 'lesson', scenario: patched.value }, part }) : damaged
 }

@@ -1,6 +1,6 @@
 /**
  * Describes a trace record for a shared link, and finds the record again even if a newer release simulates the run
- * differently. An ordinal is a record's index. A position that was written by hand has no time (`UNTIMED`).
+ * differently. An ordinal is a record's index. A position that was written by hand may lack its time and name.
  */
 import type { RecordType } from '../trace/records.ts'
 import type { TraceStore } from '../trace/store.ts'
@@ -14,7 +14,7 @@ export function recordName(trace: TraceStore, ordinal: number): string {
   return trace.nameAt(ordinal) || trace.typeOf(ordinal)
 }
 
-/** Position of an existing record, for a link. */
+/** The checksum covers the run up to the record, and so shows later whether the run is still the same. */
 export function positionOf(trace: TraceStore, ordinal: number, sums = new TraceChecksums(trace)): LinkPosition {
   return {
     ordinal,
@@ -55,10 +55,7 @@ export interface FoundMoment {
   readonly how: 'same' | 'moved' | 'lost'
 }
 
-/**
- * Record of a position: the same one, or the nearest by time and then by ordinal. O(records) only if the run replays
- * differently.
- */
+/** Finds the record that a position describes. Searches the whole trace only if the run replays differently. */
 export function locatePosition(trace: TraceStore, position: LinkPosition): FoundMoment {
   const { ordinal, at, name, checksum } = position
   const isAtSameOrdinal =

@@ -18,11 +18,11 @@ const STARTS_BEFORE = 0b10
 const ASCII_CODES = Array.from({ length: 128 }, (_, code) => code)
 
 /** A copy of the line being searched: bytes are read several times faster than a string's characters. */
-const lineBytes = new Uint8Array(3 * MAX_ENTRY_LENGTH + WINDOW_LENGTH)
+const lineBytes = new Uint8Array(3 * MAX_ENTRY_LENGTH + WINDOW_LENGTH) // UTF-8 needs up to 3 bytes per character.
 const lineView = new DataView(lineBytes.buffer)
 
 const windowOf = (codes: readonly number[]): number => codes.reduce((packed, code) => (packed << 8) | code, 0)
-const hashOf = (window: number): number => Math.imul(window, 0x9e37_79b1) >>> (32 - HASH_BITS)
+const hashOf = (window: number): number => Math.imul(window, 0x9e37_79b1) >>> (32 - HASH_BITS) // Fibonacci hashing.
 
 type OnPhrase<Value> = (value: Value, offset: number) => void
 

@@ -56,10 +56,7 @@ function completeContainer(container: Container | null, networks: readonly Netwo
   return { ...rest, portMappings: mappings }
 }
 
-/**
- * Removes fields that the check's kind does not use: Marathon has one class per kind. Source:
- * HealthCheckConversion.scala.
- */
+/** Marathon has one class per kind of check, without the others' fields. Source: HealthCheckConversion.scala. */
 function dropUnusedCheckFields(check: HealthCheck): HealthCheck {
   const { protocol } = check
   return {
@@ -116,12 +113,13 @@ export function servicePorts(app: App): readonly number[] {
 /** Replaces each service port 0 by one of the old app's ports, else by the lowest port that no app uses. */
 export function assignServicePorts(app: App, old: App | null, cluster: ClusterView): App {
   const requested = servicePorts(app)
+  if (!requested.includes(0)) return withServicePorts(app, requested)
   const { low, high } = cluster.servicePorts ?? SERVICE_PORTS
   const oldPorts = old ? servicePorts(old) : []
   const reusable = oldPorts.filter((port) => port >= low && port <= high && !requested.includes(port))
   // 1 at the index of each used port. With thousands of apps, a Set per request would dominate the simulation's time.
   const used = new Uint8Array(high + 1)
-  const portOwners = requested.includes(0) ? [...cluster.apps, app, ...(old ? [old] : [])] : []
+  const portOwners = [...cluster.apps, app, ...(old ? [old] : [])]
   for (const owner of portOwners) for (const port of servicePorts(owner)) used[port] = 1
   const allocatePort = (): number => {
     const port = reusable.shift() ?? used.indexOf(0, low)

@@ -32,8 +32,8 @@ export function checkLinux({ seccomp, ipcInfo }: LinuxInfo, path: string, errors
         : 'Seccomp unconfined can NOT be true when Profile is defined'
     errors.require(unconfined === (profileName === null), `${path}/seccomp`, error)
   }
-  const sizesParentMemory = ipcInfo !== null && ipcInfo.mode === 'SHARE_PARENT' && ipcInfo.shmSize !== null
-  errors.require(!sizesParentMemory, `${path}/ipcInfo`, 'ipcInfo shmSize can NOT be set when mode is SHARE_PARENT')
+  const hasForbiddenSize = ipcInfo !== null && ipcInfo.mode === 'SHARE_PARENT' && ipcInfo.shmSize !== null
+  errors.require(!hasForbiddenSize, `${path}/ipcInfo`, 'ipcInfo shmSize can NOT be set when mode is SHARE_PARENT')
 }
 
 export function checkPullSecret(isKnown: boolean, path: string, settings: Settings, errors: ValidationErrors): void {

@@ -15,9 +15,10 @@ const AFTER_EQUALS_SIGN = /(?<==).+/s
 /** The command of a task whose real command an import does not know. It runs until it is killed. */
 export const UNKNOWN_COMMAND = '# the command is not in the dump'
 
-/** Whether the simulator understands a part of a command: `sleep 5`, `exit 1`, or a separator (`;`, `&&`). */
+/** Whether the simulator acts on a step of a command, such as `sleep 5` or `exit 1`. */
 function isSimulated(step: string): boolean {
-  return parseCommand(step).runMs !== null || /^sleep\s+infinity$/.test(step)
+  const endsByItself = parseCommand(step).runMs !== null // An unknown command runs forever.
+  return endsByItself || /^sleep\s+infinity$/.test(step)
 }
 
 /**
@@ -32,6 +33,7 @@ function userInfoOf(address: string): string {
   const [beforeQuery = ''] = address.split(/[?#]/, 1)
   const [authority = ''] = beforeQuery.split('/', 1)
   if (authority.includes('@')) return beforeLastAt(beforeQuery)
+  // In the second example the authority seems to be `ann:se`. As `se` is no port, it must be the start of a password.
   const endsWithinPassword = COLON_WITHOUT_PORT.test(authority.replace(IPV6_ADDRESS, ''))
   return endsWithinPassword ? beforeLastAt(address) : ''
 }
@@ -69,27 +71,29 @@ export class Placeholders {
     // Marathon refuses a command of one character; a placeholder would make it valid.
     if (command === UNKNOWN_COMMAND || command.length < 2) return command
     const stepsAndSeparators = command.split(/(;|&&)/).map((part) => {
+      if (part === ';' || part === '&&') return part
       const step = part.trim()
       return isSimulated(step) ? part : part.replace(step, () => this.replace(step))
     })
     return stepsAndSeparators.join('')
   }
 
-  /** Like `command`, for the words of a program that runs without a shell. */
+  /** Redacts a program's argument list. The simulator reads it as one command, joined by spaces. */
   words(words: readonly string[]): readonly string[] {
     const line = words.join(' ')
-    if (line.split(/;|&&/).every((step) => isSimulated(step.trim()))) return words
-    const replaced = words.map((word) => this.command(word))
-    // A simulated step can span words, as in `['exit', '1;', 'secret']`. Such a list is replaced as one command.
-    return sameJson(parseCommand(replaced.join(' ')), parseCommand(line)) ? replaced : [this.command(line)]
+    const isFullySimulated = line.split(/;|&&/).every((step) => isSimulated(step.trim()))
+    if (isFullySimulated) return words
+    // Redacting word by word keeps the shape of the list. But in `['exit', '1;', 'secret']` it would destroy the step
+    // `exit 1`. Such a list becomes a single word instead: `['exit 1; redacted-1']`.
+    const wordByWord = words.map((word) => this.command(word))
+    const behavesTheSame = sameJson(parseCommand(wordByWord.join(' ')), parseCommand(line))
+    return behavesTheSame ? wordByWord : [this.command(line)]
   }
 
   /** Replaces a URI's user, password, query and fragment. A trailing space keeps an invalid URI invalid. */
   uri(uri: string): string {
     const [scheme = ''] = SCHEME.exec(uri) ?? []
-    const userInfo = userInfoOf(uri.slice(scheme.length))
-    const rest = uri.slice(scheme.length + userInfo.length)
-    const replaced = scheme + this.replace(userInfo) + rest.replace(QUERY_AND_FRAGMENT, (text) => this.replace(text))
+    const replaced = scheme + this.#redactAfterScheme(uri.slice(scheme.length))
     return isUri(replaced) && !isUri(uri) ? `${replaced} ` : replaced
   }
 
@@ -99,16 +103,21 @@ export class Placeholders {
     return name.includes('@') ? this.uri(name) + digest : image
   }
 
-  /** Cleans a user's key. YAML can turn `PASSWORD=x` into a key without a value: the part after `=` is replaced. */
+  /** Redacts an object's key. YAML can turn `PASSWORD=x` into a key without a value; the `x` is then replaced. */
   key(key: string, lacksValue: boolean): string {
-    return lacksValue
-      ? this.cleanUris(key).replace(AFTER_EQUALS_SIGN, (value) => this.replace(value))
-      : this.cleanUris(key)
+    const cleaned = this.cleanUris(key)
+    return lacksValue ? cleaned.replace(AFTER_EQUALS_SIGN, (value) => this.replace(value)) : cleaned
   }
 
   /** Replaces the credentials of all addresses within a text. */
   cleanUris(text: string): string {
-    // A match begins at `://`, but `uri` expects a scheme: put any scheme before the match, and cut it off afterwards.
-    return text.replace(/:\/\/\S+/g, (match) => this.uri(`x${match}`).slice('x'.length).trim())
+    return text.replace(/:\/\/(\S+)/g, (_, address: string) => `://${this.#redactAfterScheme(address)}`)
+  }
+
+  /** `ann:secret@host/a?token=1` becomes `redacted-1@host/a?redacted-2`. */
+  #redactAfterScheme(address: string): string {
+    const userInfo = userInfoOf(address)
+    const rest = address.slice(userInfo.length)
+    return this.replace(userInfo) + rest.replace(QUERY_AND_FRAGMENT, (text) => this.replace(text))
   }
 }

@@ -1,8 +1,12 @@
 /**
  * The master's calls to the allocator about frameworks, under their names in Mesos. Source: hierarchical.cpp.
  *
- * Agents, roles, clients and holdings are row numbers in the tables of `state`. A client is a framework in one role. A
- * holding is what a client has been offered or uses on one agent; if it is charged, it counts in shares.
+ * For speed, agents, roles, clients and holdings are row numbers in the tables of `state`; -1 means none.
+ * - A client is a framework in one of its roles, as in Mesos' DRF sorters.
+ * - A holding is all that one client has on one agent. Its "launched" part runs tasks, and the rest is on offer.
+ * - A holding is normally `CHARGED`: it counts in DRF shares and quotas. After a master failover, an agent may report
+ *   tasks of a framework that is not added yet. Their holding is `UNCHARGED` until `addFramework`.
+ *
  * A function that queues an allocation run returns true if none was queued yet. The caller must then dispatch the run.
  */
 import { assert } from '#base/assert.ts'
@@ -40,7 +44,7 @@ export interface FrameworkInfo {
   readonly suppressedRoles?: readonly string[]
   /** Capabilities that the allocator does not use are ignored. */
   readonly capabilities?: readonly string[]
-  /** Minimum offers by role: an offer must contain one of them. Replaces the allocator's own list. */
+  /** By role, the framework's own value for the master's `--min_allocatable_resources`. */
   readonly minAllocatable?: Readonly<Record<string, readonly Quantities[]>>
   /** Offer constraints by role: an agent must satisfy every constraint of one of the groups. */
   readonly offerConstraints?: OfferConstraints
@@ -56,7 +60,7 @@ export interface FrameworkSpec extends FrameworkInfo {
 
 /** Adds a framework. An active one queues a run for all agents. */
 export function addFramework(state: AllocatorState, spec: FrameworkSpec): boolean {
-  const framework = ensureFramework(state, spec.framework)
+  const framework = ensureFramework(state, spec.framework) // It exists already if an agent has reported its tasks.
   assert(!framework.isAdded, `the framework ${spec.framework} must not be added twice`)
   framework.isAdded = true
   framework.active = spec.active ?? true
@@ -80,6 +84,7 @@ function setInfo(state: AllocatorState, framework: FrameworkState, info: Framewo
   for (const [role, client] of framework.clients) updateClientAbilities(state, framework, role, client)
 }
 
+/** Copies the capability bits to the client's row, plus a bit that says whether it has minima or constraints. */
 function updateClientAbilities(state: AllocatorState, framework: FrameworkState, role: number, client: number): void {
   const hasOwnRules = framework.minAllocatable.has(role) || framework.constraints.has(role)
   state.clients.abilities[client] = framework.abilities | (hasOwnRules ? HAS_OWN_OFFER_RULES : 0)
@@ -98,7 +103,7 @@ function updateActivations(state: AllocatorState, framework: FrameworkState): vo
 
 type Use = NonNullable<FrameworkSpec['used']>[number]
 
-/** Moves resources that an agent reported before the framework subscribed to the framework's charged holding. */
+/** Moves the resources of running tasks from the framework's uncharged holding to its charged one. */
 function chargeReportedUse(state: AllocatorState, framework: FrameworkState, use: Use): void {
   const agent = state.agents.index.get(use.agent)
   if (agent === undefined) return
@@ -112,16 +117,8 @@ function chargeReportedUse(state: AllocatorState, framework: FrameworkState, use
 
 /** Removes a framework and frees all its resources. Queues nothing. */
 export function removeFramework(state: AllocatorState, id: string): void {
-  const { agents, holdings, clients } = state
   const framework = requireFramework(state, id)
-  for (let agent = 0; agent < agents.rowCount; agent += 1) {
-    let holding = agents.firstHolding[agent] as number // A linked list, which ends with -1.
-    while (holding >= 0) {
-      const next = holdings.next[holding] as number
-      if (clients.framework[holdings.client[holding] as number] === framework.row) releaseHolding(state, agent, holding)
-      holding = next
-    }
-  }
+  for (let agent = 0; agent < state.agents.rowCount; agent += 1) releaseAllOnAgent(state, framework, agent)
   framework.isAdded = false
   // The cache of `findClientRow` may hold a client of this framework.
   state.lastClient = null
@@ -131,6 +128,18 @@ export function removeFramework(state: AllocatorState, id: string): void {
   for (const client of framework.clients.values()) {
     dropClientFilters(state, client)
     untrackIfUnused(state, client)
+  }
+}
+
+/** Walks the linked list of the agent's holdings, and frees those of the framework. */
+function releaseAllOnAgent(state: AllocatorState, framework: FrameworkState, agent: number): void {
+  const { agents, holdings, clients } = state
+  let holding = agents.firstHolding[agent] as number
+  while (holding >= 0) {
+    const next = holdings.next[holding] as number // Read first, because a release unlinks the holding.
+    const client = holdings.client[holding] as number
+    if (clients.framework[client] === framework.row) releaseHolding(state, agent, holding)
+    holding = next
   }
 }
 
@@ -160,7 +169,7 @@ export function updateFramework(state: AllocatorState, id: string, info: Framewo
   const removedRoles = new Set(framework.roles)
   for (const name of info.roles) {
     const role = ensureRoleRow(state, name)
-    const wasSubscribed = removedRoles.delete(role)
+    const wasSubscribed = removedRoles.delete(role) // Only the roles that `info` lacks will remain.
     const isRevived = framework.suppressed.has(role) && !suppressed.has(role)
     if (!wasSubscribed) subscribe(state, framework, role)
     else if (isRevived) dropClientFilters(state, ensureClientRow(state, framework, role))
@@ -206,6 +215,7 @@ export function reviveOffers(state: AllocatorState, id: string, roles: readonly 
   return queueAll(state, 'reviveOffers')
 }
 
+/** Resources that a framework gives back: an unused offer, or those of an ended task. */
 export interface Recovery {
   readonly framework: string
   readonly role: string
@@ -217,6 +227,7 @@ export interface Recovery {
   readonly wasAllocated?: boolean
 }
 
+/** A decline filter that has just been set. */
 export interface ArmedFilter {
   /** Argument of `expireFilter`. */
   readonly id: number

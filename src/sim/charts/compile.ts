@@ -3,6 +3,9 @@
  * active leaf state and the event, a step looks up the candidate transitions (`tables.ts`), takes the first one whose
  * guard passes, runs its actions (`program.ts`), and then follows `always` transitions. It returns the next state, the
  * effects (named actions) that the caller must perform, and `taken`, which is false if the machine ignored the event.
+ *
+ * Most transitions are constant: they leave the context alone and always have the same effects. `constantStep` is a
+ * shortcut for these; `computedStep` handles all others.
  */
 import type { AnyStateMachine } from 'xstate'
 import { getOrAdd } from '#base/collections.ts'
@@ -15,6 +18,7 @@ import { type Candidate, compileTables, type Leaf } from './tables.ts'
 /** A stepper's results depend only on its arguments, so all simulations share one per machine. */
 const compiled = new WeakMap<AnyStateMachine, Stepper>()
 const NO_EFFECTS: readonly ChartEffect[] = Object.freeze([])
+const ignoredStep = (state: ChartState): ChartStep => ({ state, effects: NO_EFFECTS, taken: false })
 
 /**
  * Returns the machine's stepper, whose states and effects equal those that XState computes. Throws for an unsupported
@@ -36,20 +40,30 @@ function makeStepper(machine: AnyStateMachine): Stepper {
   let lastEventType: string | null = null
   let lastCandidates: readonly Candidate[] = []
 
-  const step = (state: ChartState, event: ChartEvent): ChartStep => {
-    const leaf = state.value === lastLeaf.value ? lastLeaf : leaves.get(state.value)
-    if (leaf === undefined) throw new Error(`Machine '${machine.id}' has no state '${state.value}'.`)
-    if (leaf !== lastLeaf || event.type !== lastEventType) {
-      lastCandidates = candidatesFor(machine, leaf, event.type)
+  const leafOf = ({ value }: ChartState): Leaf => {
+    const leaf = value === lastLeaf.value ? lastLeaf : leaves.get(value)
+    if (leaf === undefined) throw new Error(`Machine '${machine.id}' has no state '${value}'.`)
+    return leaf
+  }
+
+  const cachedCandidatesFor = (leaf: Leaf, eventType: string): readonly Candidate[] => {
+    if (leaf !== lastLeaf || eventType !== lastEventType) {
+      lastCandidates = candidatesFor(machine, leaf, eventType)
       lastLeaf = leaf
-      lastEventType = event.type
+      lastEventType = eventType
     }
-    if (leaf.isFinal) return { state, effects: NO_EFFECTS, taken: false }
-    const chosen = firstEnabled(lastCandidates, state.context, event)
-    if (chosen === null && leaf.always.length === 0) return { state, effects: NO_EFFECTS, taken: false }
-    const effects = chosen && constantEffects(chosen)
-    if (chosen && effects) return constantStep(state, leaf, chosen, effects)
-    return computedStep(state, leaf, chosen, event)
+    return lastCandidates
+  }
+
+  const step = (state: ChartState, event: ChartEvent): ChartStep => {
+    const leaf = leafOf(state)
+    const candidates = cachedCandidatesFor(leaf, event.type)
+    if (leaf.isFinal) return ignoredStep(state)
+    const chosen = firstEnabled(candidates, state.context, event)
+    // XState tries the `always` transitions even after an event that no transition handles.
+    if (chosen === null) return leaf.always.length === 0 ? ignoredStep(state) : computedStep(state, leaf, null, event)
+    const effects = constantEffects(chosen)
+    return effects ? constantStep(state, leaf, chosen, effects) : computedStep(state, leaf, chosen, event)
   }
 
   /** The general case: runs the actions of the chosen transition, if any, and then the `always` transitions. */
@@ -60,6 +74,7 @@ function makeStepper(machine: AnyStateMachine): Stepper {
     const { context, effects } = macrostep
     const hasChanged = nextLeaf !== leaf || context !== state.context
     if (hasChanged) return { state: { value: nextLeaf.value, context }, effects, taken: true }
+    // A transition without target and actions is XState's way to ignore an event, so it does not count as taken.
     return { state, effects, taken: effects.length > 0 || chosen?.hasTargetOrActions === true }
   }
 
@@ -77,7 +92,7 @@ function firstStep(machine: AnyStateMachine, start: Pick<Candidate, 'program' | 
   return { state: { value, context: macrostep.context }, effects: macrostep.effects, taken: true }
 }
 
-/** The leaf's transitions for an event, or else its wildcard transitions. */
+/** The leaf's transitions for an event, or else its wildcard (`*`) transitions. Throws for an event named `*`. */
 function candidatesFor(machine: AnyStateMachine, leaf: Leaf, eventType: string): readonly Candidate[] {
   const named = eventType === '*' ? undefined : leaf.candidatesByEvent.get(eventType)
   if (named) return named
@@ -91,16 +106,17 @@ function firstEnabled(candidates: readonly Candidate[], context: object, event: 
   return null
 }
 
-/** Returns a transition's effects if they are constant, it keeps the context and no `always` follows; else null. */
+/** The effects of a constant transition. Null if it is not constant, or if an `always` transition may follow it. */
 function constantEffects({ program, next }: Pick<Candidate, 'program' | 'next'>): readonly ChartEffect[] | null {
   return next.always.length === 0 || next.isFinal ? program.constantEffects : null
 }
 
-/** The fast case: a transition with constant effects. Reuses its last result if that is equal, to avoid allocating. */
+/** Takes a constant transition. To avoid allocating, each transition keeps its last result in `cachedStep`. */
 function constantStep(state: ChartState, leaf: Leaf, chosen: Candidate, effects: readonly ChartEffect[]): ChartStep {
   const { cachedStep, next } = chosen
   const stays = next === leaf
-  // A step that stays must return the very state object that it was given; any other only the same context.
+  // The result depends only on the context. But if the machine stays in its state, the caller must get back the very
+  // state object that it passed in, so that `===` tells whether anything has changed.
   const isReusable = stays ? cachedStep?.state === state : cachedStep?.state.context === state.context
   if (cachedStep && isReusable) return cachedStep
   const nextState = stays ? state : { value: next.value, context: state.context }

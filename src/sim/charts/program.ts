@@ -21,7 +21,7 @@ export interface Program {
   readonly constantEffects: readonly ChartEffect[] | null
 }
 
-/** XState's built-in actions are functions that carry their type and arguments. */
+/** XState's built-in actions are functions that carry their arguments. Each type has only some of these members. */
 export interface BuiltInAction {
   readonly type: string
   readonly assignment: object
@@ -57,7 +57,7 @@ export function runProgram({ instructions }: Program, step: Macrostep, event: Ch
   }
 }
 
-/** `where` describes the action's place in the machine, for error messages. */
+/** `where` describes the action's place in the machine, for the errors that `unsupported` throws. */
 export function compileAction(machine: AnyStateMachine, action: unknown, where: string): Instruction {
   const resolved: unknown = typeof action === 'string' ? machine.implementations.actions[action] : action
   if (isBuiltIn(resolved)) return compileBuiltIn(machine, resolved, where)

@@ -47,8 +47,8 @@ export function chartOf(cluster: ClusterDefinition, question: ChartQuestion): Ch
 }
 
 /** Possible kinds of a component such as `executor:web@agent-1`, the likeliest first. */
-function topLevelKinds({ of: machineId, role, framework }: ChartQuestion): readonly string[] {
-  if (role === 'scheduler') return [framework ?? '']
+function topLevelKinds({ of: machineId, role, framework: frameworkKind }: ChartQuestion): readonly string[] {
+  if (role === 'scheduler') return [frameworkKind ?? '']
   if (machineId.startsWith(POD_EXECUTOR)) return ['default-executor']
   const bcsKinds = KINDS[role].filter(isBcsKind)
   const mesosKinds = KINDS[role].filter((kind) => !isBcsKind(kind))
@@ -56,8 +56,8 @@ function topLevelKinds({ of: machineId, role, framework }: ChartQuestion): reado
 }
 
 /** The prefix of a child machine's kind, which names its owner: `agent` in `agent/executor`. */
-function ownerKind({ of: machineId, role, framework }: ChartQuestion): string {
-  if (role === 'scheduler') return framework ?? role
+function ownerKind({ of: machineId, role, framework: frameworkKind }: ChartQuestion): string {
+  if (role === 'scheduler') return frameworkKind ?? role
   if (role === 'executor') return BCS_ID.test(machineId) ? 'process-executor' : 'default-executor'
   return role
 }

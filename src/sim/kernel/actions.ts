@@ -42,7 +42,7 @@ export function whyNot(sim: Sim, action: Action): ActionRefusal | null {
  * parameters are stored in the record's `link` column instead of its body, so that an exported trace omits them.
  */
 export function performAction(sim: Sim, action: Action): void {
-  const { atMs: _atMs, ...keys } = action
+  const { atMs: _atMs, ...fields } = action
   const { recorder, world } = sim
   sim.cause = recorder.next
   const refusal = whyNot(sim, action)
@@ -52,7 +52,7 @@ export function performAction(sim: Sim, action: Action): void {
     name: action.do,
     cause: -1, // No earlier record causes an action.
     link: refusal === null ? -1 : recorder.intern(JSON.stringify(refusal)),
-    body: refusal === null ? keys : { ...keys, impossible: englishRefusal(refusal) },
+    body: refusal === null ? fields : { ...fields, impossible: englishRefusal(refusal) },
   })
   const [definition, target] = definitionOf(sim, action)
   if (refusal === null) definition?.perform(target, action)

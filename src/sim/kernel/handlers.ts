@@ -24,8 +24,8 @@ export type Started<Input> = MessageEvent<'start', Input>
 const declared = new WeakMap<object, Set<string>>()
 
 /**
- * An effect for the events that its handler declares: `on('KillTaskMessage', killTask)`. A test checks for every chart
- * that the effect runs at no other event. Returns the handler itself, so that a call costs nothing more.
+ * An effect for the events that its handler declares: `on('KillTaskMessage', killTask)`. It returns the handler itself
+ * and filters nothing at run time. Instead, a test checks that no chart runs the effect at another event.
  */
 export function on<A, E extends MessageEvent<string, unknown>>(
   types: E['type'] | readonly E['type'][],

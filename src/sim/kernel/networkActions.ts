@@ -34,13 +34,14 @@ function directionsOf({ between: [a, b] }: ActionOf<'cutLink' | 'healLink'>): re
 /** `deliverAt` may name a message that is not sent yet; one that was sent must still be in flight. */
 function deliverAtRefusal(sim: Sim, { message, deliverMs }: ActionOf<'deliverAt'>): ActionRefusal | null {
   if (deliverMs < sim.world.now) return refuse('arrivalInPast')
-  const hash = message.lastIndexOf('#') // The id `SENDER#n` names the sender's n-th message.
-  const wasSent = Number(message.slice(hash + 1)) <= (sim.world.sentBy.get(message.slice(0, hash))?.count ?? 0)
-  return wasSent && !hasEntry(sim.world.queue, isFlight(message)) ? refuse('messageNotInFlight') : null
+  const separatorAt = message.lastIndexOf('#') // The id `SENDER#n` names the sender's n-th message.
+  const wasSent =
+    Number(message.slice(separatorAt + 1)) <= (sim.world.sentBy.get(message.slice(0, separatorAt))?.count ?? 0)
+  return wasSent && !hasEntry(sim.world.queue, isMessageWithId(message)) ? refuse('messageNotInFlight') : null
 }
 
 /** Predicate for the queue entry of the undelivered message with this id. */
-function isFlight(id: string): (queued: QueueEntry) => boolean {
+function isMessageWithId(id: string): (queued: QueueEntry) => boolean {
   return (queued) => queued.kind === 'flight' && flightId(queued) === id
 }
 
@@ -98,7 +99,7 @@ export const NETWORK_ACTIONS: ActionTable<NetworkAction, Sim> = {
     whyNot: deliverAtRefusal,
     /** Moves a message in flight to the new arrival time, or stores that time until the message is sent. */
     perform: ({ world }, { message, deliverMs }) => {
-      if (!moveEntry(world.queue, isFlight(message), deliverMs)) world.faults.deliverAt.set(message, deliverMs)
+      if (!moveEntry(world.queue, isMessageWithId(message), deliverMs)) world.faults.deliverAt.set(message, deliverMs)
     },
   },
 }

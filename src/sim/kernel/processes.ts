@@ -2,6 +2,7 @@
  * Starts and ends simulated processes. A process contains components (such as the master), and a component may own
  * child machines (such as one per offer). An `Instance` is one running state machine of either sort. As in libprocess,
  * a component (the watcher) can link to another (the peer), and receives `exited` when the peer's process ends.
+ * That event takes a random network latency, which the `draw…` functions pick.
  */
 import { getOrAdd } from '#base/collections.ts'
 import type { ProcessPlan } from './definition.ts'
@@ -46,18 +47,27 @@ export function removeLink(world: World, watcher: string, peer: string): void {
 /** Removes a machine and its timers without notifying any component. */
 export function removeInstance(sim: Sim, instance: Instance): void {
   const { world } = sim
-  // Anonymous machines are not registered by id.
+  // Very numerous machines, such as those of offers, are anonymous: for speed, they are not registered by id.
   if (!instance.isAnonymous) world.instances.delete(instance.id)
   instance.gone = true
   removeFromProcess(world.processes.get(instance.process), instance)
-  // The machine's timers stay in the queue, but the run no longer waits for them.
-  world.foregroundEntries -= instance.anonymousTimers
-  if (instance.timers)
-    for (const timer of instance.timers.values()) if (!timer.isBackground) world.foregroundEntries -= 1
+  abandonTimers(world, instance)
+  const unreadMessages = instance.mail?.inbox?.splice(0) ?? []
+  for (const message of unreadMessages) dropFlight(sim, message, 'nobody there')
+  if (!isComponent(instance)) return
+  // The trace shows the end of a component as a last change of its state.
+  sim.recorder.state(world.now, instance.nameId, instance.state.value, /* after */ '', /* event */ 'gone', sim.cause)
+}
+
+/**
+ * A removed machine's timers stay in the event queue and are ignored when due. They must no longer count among the
+ * `foregroundEntries`, the queued events that keep the run from ending. Background timers were never counted.
+ */
+function abandonTimers(world: World, instance: Instance): void {
+  world.foregroundEntries -= instance.anonymousTimers // The number of timers without a name; `timers` has the others.
+  if (!instance.timers) return
+  for (const timer of instance.timers.values()) if (!timer.isBackground) world.foregroundEntries -= 1
   instance.timers = null
-  for (const flight of instance.mail?.inbox?.splice(0) ?? []) dropFlight(sim, flight, 'nobody there')
-  // Only the end of a component is recorded, as the state ''; that of its child machines is not.
-  if (isComponent(instance)) sim.recorder.state(world.now, instance.nameId, instance.state.value, '', 'gone', sim.cause)
 }
 
 /** Removes a machine from its process. The last machine of the list takes its place. */
@@ -79,7 +89,7 @@ function removeAllLinks(world: World, id: string): void {
   world.peersByWatcher.delete(id)
 }
 
-/** Closes the connection of `watcher` to `peer`. The watcher receives `exited`, as at the end of the peer's process. */
+/** The peer closes the watcher's connection. The watcher receives `exited`, although the peer still runs. */
 export function hangUp(sim: Sim, peer: string, watcher: string): void {
   if (!sim.world.watchersByPeer.get(peer)?.has(watcher)) return
   removeLink(sim.world, watcher, peer)
@@ -88,7 +98,7 @@ export function hangUp(sim: Sim, peer: string, watcher: string): void {
 }
 
 /** When `exited` arrives: after the peer's last message, unless the link is a separate HTTP stream. */
-function noticedAt(sim: Sim, peer: string, watcher: string): number {
+function drawExitedTime(sim: Sim, peer: string, watcher: string): number {
   const isStream = sim.world.streamLinks.has(directionKey(peer, watcher))
   return isStream ? drawStreamCloseTime(sim, peer, watcher) : drawArrivalTime(sim, peer, watcher)
 }
@@ -106,7 +116,7 @@ export function endProcess(sim: Sim, name: string): void {
     [...(world.watchersByPeer.get(peer) ?? [])].map((watcher) => ({
       watcher,
       peer,
-      at: noticedAt(sim, peer, watcher),
+      at: drawExitedTime(sim, peer, watcher),
     })),
   )
   for (const id of components) {

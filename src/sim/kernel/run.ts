@@ -1,7 +1,11 @@
 /**
  * A run of a scenario: handles the next due event until a limit is reached. Pure: the same scenario gives the same
- * trace, byte for byte, in Node and in every browser. The caller limits the work of each `advance` call. The world is
- * the simulation's state; the trace is its list of records.
+ * trace, byte for byte, in Node and in every browser. The caller limits the work of each `advance` call.
+ *
+ * The world is the simulation's state. The trace is its output, which the caller takes in chunks. It consists of:
+ * - records, one for each message, timer or change of state;
+ * - time series, such as the frameworks' shares;
+ * - a string table, which has each id or name once, so that records can refer to it by number.
  */
 import { getOrAdd } from '#base/collections.ts'
 import { cloneData } from '#base/platform.ts'
@@ -27,15 +31,15 @@ export interface RunOptions {
   readonly checkEvery?: number
   /** Maximum number of records; the run then ends with a `halted` record. Default 10 million. */
   readonly budget?: number
-  /** Whether series are recorded. The records are the same without them. Default true. */
+  /** Whether time series are recorded. The records are the same without them. Default true. */
   readonly recordsSeries?: boolean
-  /** Restriction of the apps' series. Default: all apps with all details. */
+  /** If set, the time series of only one app are recorded. */
   readonly focus?: Focus | null
   /** Whether bodies of messages are recorded. Default true. */
   readonly bodies?: boolean
-  /** Whether strings are kept after their chunk is taken: checkpoints need them. Default true. */
+  /** Whether the whole string table stays in memory, as `Run.resume` needs it. Default true. */
   readonly strings?: boolean
-  /** XState's own `transition` or the compiled charts (default). */
+  /** How statecharts are executed. Default: compiled, which is faster than XState's own `transition`. */
   readonly makeStepper?: MakeStepper
 }
 
@@ -44,10 +48,10 @@ export interface Checkpoint {
   readonly at: number
   /** Number of records written before the checkpoint. */
   readonly records: number
-  /** Number of strings known at the checkpoint. */
+  /** Length of the string table at the checkpoint. */
   readonly strings: number
   readonly world: World
-  /** Number of machines: a measure of the checkpoint's size. */
+  /** Number of state machines, from which the caller estimates the checkpoint's memory. */
   readonly weight: number
 }
 
@@ -100,7 +104,7 @@ export class Run {
 
   /**
    * Resumes a run from a checkpoint. The scenario must equal that of the earlier run up to the checkpoint's time.
-   * `strings` are those of the earlier run, at least `checkpoint.strings` of them.
+   * `strings` is the earlier run's string table, which may have grown since the checkpoint.
    */
   static resume(
     scenario: Scenario,
@@ -147,19 +151,19 @@ export class Run {
   /** Runs until a limit is reached. Returns false once the run has halted. */
   advance(limits: Limits = {}): boolean {
     const { sim } = this
-    const { world, recorder } = sim
+    const { world } = sim
     const { checkEvery = 0, budget = 10_000_000 } = this.options
     const endMs = sim.scenario.untilMs
     const eventLimit = world.events + (limits.events ?? Infinity)
     const recordLimit = limits.records ?? Infinity
     const pauseAfterMs = limits.untilMs ?? Infinity
-    while (world.halted === null && world.events < eventLimit && recorder.next < recordLimit) {
+    while (world.halted === null && world.events < eventLimit && this.records < recordLimit) {
       const entry = peekEntry(world.queue)
-      const at = nextEventAt(sim, entry)
+      const at = nextEventAt(sim, entry) // The next action of the scenario may be due before the queue's entry.
       if (at > pauseAfterMs) break
       if (endMs !== null && at > endMs) this.halt('until', endMs)
       else if (at === Infinity || (endMs === null && isQuiet(sim, at))) this.halt('quiet')
-      else if (recorder.next >= budget) this.halt('budget')
+      else if (this.records >= budget) this.halt('budget')
       else {
         handleNextEvent(sim, at, entry)
         if (checkEvery > 0 && world.events % checkEvery === 0) checkInvariants(sim)
@@ -169,8 +173,8 @@ export class Run {
   }
 
   /**
-   * Adds an action to the run of a live cluster. The action must be later than all past events, so that a run of the
-   * extended scenario from its start gives the same trace.
+   * Adds an action to the scenario in place, for `mesoscope serve`. It must be later than all past events, so that a
+   * run of the extended scenario from its start gives the same trace.
    */
   append(action: Action): void {
     const { scenario, world, agents } = this.sim
@@ -180,7 +184,7 @@ export class Run {
     if (action.do === 'addAgent') agents.add(action.agent.id)
   }
 
-  /** Adds a framework that starts nothing by itself: only actions start it. */
+  /** Adds a framework to the scenario in place. Its scheduler does not run until an action starts it. */
   addFramework(spec: FrameworkSpec): void {
     const frameworks = this.sim.scenario.frameworks as FrameworkSpec[]
     frameworks.push(spec)
@@ -192,7 +196,7 @@ export class Run {
     return refusal && englishRefusal(refusal)
   }
 
-  /** Ends the run at once, with a record that contains the reason. */
+  /** Ends the run: at the scenario's end (`until`), with nothing left to do (`quiet`), or at too many records. */
   halt(why: 'until' | 'quiet' | 'budget', at = this.sim.world.now): void {
     const { world, recorder } = this.sim
     if (world.halted !== null) return
@@ -210,7 +214,7 @@ export class Run {
     return this.sim.recorder.take()
   }
 
-  /** Number of components, processes and queued entries: a measure of the time that a checkpoint takes. */
+  /** Roughly how many objects `checkpoint()` would copy, so that the caller can estimate its duration beforehand. */
   get objects(): number {
     const { instances, processes, queue } = this.sim.world
     return instances.size + processes.size + queue.size

@@ -1,9 +1,10 @@
 /**
- * `Sim` is the context that all functions of the discrete-event kernel receive: the mutable world, the trace recorder
- * and the component definitions. This file also has the helpers that queue events and look up machines. A process
- * contains components (such as the master), and a component may own child machines (such as one per offer). An
- * `Instance` is one running state machine of either sort. A `Role` is a type of component, such as master or agent, and
- * not a Mesos role.
+ * `Sim` is the context that all functions of the discrete-event kernel receive. This file also has the helpers that
+ * queue events and look up state machines.
+ *
+ * - An `Instance` is a running state machine: a component (`agent-1`) or a child that one owns (`master/offer:O7`).
+ * - Its `Kind`, such as `docker-executor`, is like its class: the statechart and the handlers.
+ * - A component's `Role`, such as `executor`, is its place in the protocol, whatever its kind. It is not a Mesos role.
  */
 import { assert } from '#base/assert.ts'
 import { getOrAdd } from '#base/collections.ts'
@@ -23,11 +24,12 @@ export interface Sim {
   readonly scenario: Scenario
   readonly cluster: ClusterDefinition
   readonly kinds: ReadonlyMap<string, Kind>
+  /** All state that changes during the run. */
   readonly world: World
   readonly recorder: Recorder
   /** Whether time series, such as the frameworks' shares, are recorded. */
   readonly recordsSeries: boolean
-  /** Restricts the apps' time series to one app. */
+  /** If set, the time series of only one app are recorded. */
   readonly focus: Focus | null
   /** Whether bodies of messages are recorded. */
   readonly recordsBodies: boolean
@@ -45,25 +47,28 @@ export interface Sim {
 
 /** Queues a job of the kernel, such as the start of a process. */
 export function enqueueJob({ world }: Sim, at: number, job: KernelJob): void {
-  addToQueue(world, { kind: 'job', at, seq: 0, job })
+  addToQueue(world, { kind: 'job', at, seq: world.seq, job })
 }
 
-/** Queues an entry after all that are due at the same instant. The run waits for all but background timers. */
+/** Queues an entry after all that are due at the same instant. */
 export function addToQueue(world: World, entry: QueueEntry): void {
   entry.seq = world.seq
   world.seq += 1
-  if (entry.kind !== 'timer' || !entry.isBackground) world.foregroundEntries += 1
+  // A run may end once only background timers, such as heartbeats, are left. So we count all other entries.
+  const isBackground = entry.kind === 'timer' && entry.isBackground
+  if (!isBackground) world.foregroundEntries += 1
+  // Here and below, the `if` spares hot code from building the assertion's text.
   if (entry.at < world.now) assert(false, `nothing is queued in the past (${entry.at} < ${world.now})`)
   putEntry(world.queue, entry)
 }
 
-/** Data shared by all machines of a kind. */
 export function kindNamed(sim: Sim, name: string): Kind {
   const kind = sim.kinds.get(name)
   if (!kind) assert(false, `there is a component of kind ${name}`)
   return kind
 }
 
+/** `instance.kind` is only a name. The look-up is cached on the instance, under a symbol that checkpoints omit. */
 export function kindOf(sim: Sim, instance: Instance): Kind {
   return (instance[KIND] ??= kindNamed(sim, instance.kind))
 }
@@ -89,13 +94,14 @@ export function instanceOf(sim: Sim, id: string): Instance | undefined {
   return sim.world.instances.get(id)
 }
 
-/** Data of a machine: its own or its owner's. */
+/** The data that a machine works on. A child has none of its own, and uses its owner's. */
 export function dataOf(instance: Instance): object {
   const data = instance.data ?? instance.ownerInstance?.data
   if (!data) assert(false, `${instance.id} has data to work on`)
   return data
 }
 
+/** Read-only access for scenario actions and invariants. Here, `dataOf` is null for a child machine. */
 export function viewOf(sim: Sim): WorldView {
   return {
     now: sim.world.now,

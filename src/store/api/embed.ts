@@ -2,7 +2,7 @@
  * API of the embedded page: `window.parent` calls the functions of `window.mesoscope` through postMessage. Messages
  * from other windows are ignored. Described in docs/embed.md.
  */
-import '#model/errors/reporting.ts'
+import '#model/errors/reporting.ts' // Installs the parser's error texts, which the page otherwise loads on demand.
 import { isPlainObject } from '#base/json.ts'
 import { errorText } from '#model/errors/text.ts'
 import { plainDataError } from '#model/scenario/plain.ts'

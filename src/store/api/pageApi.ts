@@ -53,6 +53,10 @@ declare global {
   }
 }
 
+/** A caller may pass `Infinity` for the last record. The number of records up to this one is still a safe integer. */
+const MAX_ORDINAL = Number.MAX_SAFE_INTEGER - 1
+const STARTS_LIKE_JSON = /^\s*[[{]/
+
 function waitUntilOpen({ writer }: Opener): Promise<void> {
   return waitForSession(writer, () => writer.session.branchIds.length > 0 && !writer.session.opening)
 }
@@ -93,34 +97,42 @@ async function waitForRecord({ writer }: Opener, ordinal: number): Promise<void>
   const isSimulated = (): boolean => {
     const branch = writer.session.branches[id]
     if (!branch || branch.halted !== null) return true // No more records will come.
-    // After an edit, records beyond `simulatedUntilMs` belong to the former run, so they do not count.
+    // After an edit, records beyond `simulatedUntilMs` are left over from before the edit.
     return branch.trace.count > ordinal && (branch.trace.at[ordinal] as number) <= branch.simulatedUntilMs
   }
-  const release = isSimulated() ? null : writer.lookAhead.requireRecord(Math.min(ordinal, Number.MAX_SAFE_INTEGER - 1))
+  // The simulation normally stays just ahead of the cursor, so we must ask it to go further.
+  const withdrawRequest = isSimulated() ? null : writer.lookAhead.requireRecord(Math.min(ordinal, MAX_ORDINAL))
   await waitForSession(writer, isSimulated)
-  release?.()
-}
-
-/** `openLink` reports errors as numbered notices to the user. Throws those that follow the given notice. */
-function throwLinkErrors({ notices }: Session, afterNumber: number): void {
-  const errors = notices.filter(({ n, key }) => n > afterNumber && key.startsWith('notice.link.'))
-  if (errors.length > 0) throw new Error(errors.map(({ key, params }) => `${key} ${params['about'] ?? ''}`).join('; '))
+  withdrawRequest?.()
 }
 
 async function load(opener: Opener, scenario: unknown): Promise<void> {
-  const fragment = typeof scenario === 'string' ? findLinkFragment(scenario) : null
-  if (fragment !== null) {
-    const lastNoticeNumber = opener.writer.session.notices.at(-1)?.n ?? 0
-    await openLink(opener, fragment, { restore: false })
-    throwLinkErrors(opener.writer.session, lastNoticeNumber)
-  } else if (typeof scenario !== 'string' || !(await openBuiltIn(opener, scenario))) {
-    if (typeof scenario === 'string' && !/^\s*[[{]/.test(scenario))
-      throw new Error('/: neither a link, nor the id of a built-in scenario, nor JSON')
-    const { openApiInput } = await import('./documentOf.ts')
-    const issues = openApiInput(opener, scenario)
-    if (issues.length > 0) throw new Error(issues.map(({ path, message }) => `${path}: ${message}`).join('\n'))
-  }
+  if (typeof scenario === 'string') await loadText(opener, scenario)
+  else await loadDocument(opener, scenario)
   await waitUntilOpen(opener)
+}
+
+async function loadText(opener: Opener, text: string): Promise<void> {
+  const fragment = findLinkFragment(text)
+  if (fragment !== null) return loadLink(opener, fragment)
+  const wasBuiltInId = await openBuiltIn(opener, text)
+  if (wasBuiltInId) return
+  if (STARTS_LIKE_JSON.test(text)) return loadDocument(opener, text)
+  throw new Error('/: neither a link, nor the id of a built-in scenario, nor JSON') // `/` is the path of the error.
+}
+
+/** `openLink` does not throw, but shows its errors as notices. Their serial numbers (`n`) tell which ones are new. */
+async function loadLink(opener: Opener, fragment: string): Promise<void> {
+  const lastNumber = opener.writer.session.notices.at(-1)?.n ?? 0
+  await openLink(opener, fragment, { restore: false })
+  const errors = opener.writer.session.notices.filter(({ n, key }) => n > lastNumber && key.startsWith('notice.link.'))
+  if (errors.length > 0) throw new Error(errors.map(({ key, params }) => `${key} ${params['about'] ?? ''}`).join('; '))
+}
+
+async function loadDocument(opener: Opener, documentOrJson: unknown): Promise<void> {
+  const { openApiInput } = await import('./documentOf.ts')
+  const issues = openApiInput(opener, documentOrJson)
+  if (issues.length > 0) throw new Error(issues.map(({ path, message }) => `${path}: ${message}`).join('\n'))
 }
 
 export function makePageApi(opener: Opener, playback: Playback): PageApi {
@@ -132,7 +144,7 @@ export function makePageApi(opener: Opener, playback: Playback): PageApi {
       const ordinal = ordinalOf(record)
       intents.setPlaying(false)
       await waitForRecord(opener, ordinal)
-      // Cancel a pending jump to the time in an opened link, which would move the cursor again.
+      // An opened link may still wait for its own record. Cancel that, or it would move the cursor away again.
       if (typeof writer.session.awaitedLinkOrdinal === 'number') writer.set({ awaitedLinkOrdinal: null })
       playback.jumpToRecord(ordinal)
     },

@@ -1,6 +1,9 @@
 /**
- * Shows one part (page) of the lesson being edited: opens its run, applies its view and moves the cursor to its moment,
- * the point at which the part pauses the run. A part's `task` is an exercise for the learner, not a Mesos task.
+ * Shows one part (page) of the lesson being edited: opens its run, applies its view and pauses where the part does.
+ *
+ * - A part's `moment` describes where to pause. It is absolute ("at 5 s", "at record 37") or relative to the previous
+ *   part ("2 s later"). Its stop is the cursor position that this gives in the trace, the run's list of records.
+ * - A part's `task` is an exercise for the learner, not a Mesos task. Later parts show the run with it solved.
  */
 import { documentText } from '#content/locales/documentText.ts'
 import { findPartPositions } from '#derive/lessons/lessonProgress.ts'
@@ -28,7 +31,10 @@ export async function openScenario(app: App, document: ScenarioDocument): Promis
   app.intents.openDocument(document, { name: titleOf(document, app.store.getState().lang), base: builtInId })
 }
 
-/** Switches to the branch with `document`, adding one if needed. `runMode` tells the editor what that branch is for. */
+/**
+ * Switches to the branch with `document`, adding one if needed. `runMode` says what that run is: the lesson's own
+ * (`scenario`), in which the author's changes are saved to the lesson, or for example one with solved exercises.
+ */
 export function showRunInEditor(app: App, document: ScenarioDocument, runMode: EditorState['run']): void {
   const editor = lessonEditorStore(app)
   const { writer } = app.opener
@@ -37,12 +43,13 @@ export function showRunInEditor(app: App, document: ScenarioDocument, runMode: E
   const hasSwitched = switchToDocument(app, document)
   if (!hasSwitched) {
     const name = documentText(editor.getState().draft?.lesson.title, writer.session.lang)
-    switchBranch(writer, addBranch(writer, document, name || null) ?? writer.session.current)
+    const addedId = addBranch(writer, document, name || null) // Null if the document is invalid.
+    switchBranch(writer, addedId ?? writer.session.current)
   }
   editor.setState({ run: runMode })
 }
 
-/** The cursor position (stop) of a part's moment. A relative moment needs the stops of all earlier parts. */
+/** Null if the trace does not have the moment yet. A relative moment needs the stops of all earlier parts. */
 export function stopOfPart(lesson: Lesson, trace: TraceStore, index: number): Cursor | null {
   const moment = lesson.parts[index]?.moment
   const isAbsolute = moment && ('ordinal' in moment || 'atMs' in moment)
@@ -61,22 +68,23 @@ async function solveExercisesBefore({ makeWorker }: App, lesson: Lesson, index: 
 async function showPart(app: App, lesson: Lesson, index: number): Promise<void> {
   const { store, intents } = app
   const editor = lessonEditorStore(app)
-  const isStale = (): boolean => editor.getState().part !== index || app.panels.getState().editor !== 'writing'
+  // While we wait for the simulation, the author may open another part or stop writing.
+  const hasAuthorLeft = (): boolean => editor.getState().part !== index || app.panels.getState().editor !== 'writing'
   const followsExercise = lesson.parts.slice(0, index).some(({ task }) => task)
   const solvedScenario = followsExercise ? await solveExercisesBefore(app, lesson, index) : null
-  if (isStale()) return
+  if (hasAuthorLeft()) return
   showRunInEditor(app, solvedScenario ?? lesson.scenario, solvedScenario ? 'afterTask' : 'scenario')
   intents.setPlaying(false)
   // The kind of diagram (`figure`) stays unless the lesson names one.
   intents.setView({ figure: store.getState().view.figure, ...viewOfPart(lesson, index) })
   const findStop = (): Cursor | null => stopOfPart(lesson, currentBranch(store.getState()).trace, index)
   const stop = await simulateUntil(app, findStop, lesson.parts[index]?.moment)
-  if (isStale()) return
+  if (hasAuthorLeft()) return
   if (stop === 'missing') editor.setState({ isMomentMissing: true })
   else if (stop !== 'cancelled') app.playback.pauseAt(stop)
 }
 
-/** Opens a part's form and goes to its moment; null closes the form and leaves the cursor. */
+/** Opens a part's form and goes to its moment; null closes the form and shows the lesson's own run. */
 export function openPart(app: App, index: number | null): void {
   const editor = lessonEditorStore(app)
   const lesson = editor.getState().draft?.lesson
@@ -87,7 +95,7 @@ export function openPart(app: App, index: number | null): void {
   else void showPart(app, lesson, part)
 }
 
-/** Describes a record of the run's log (`trace`) by index, time and name, to find it even in a changed run. */
+/** Describes a record by index (`ordinal`), time and name, so that it can be found even in a changed run. */
 export function momentOfRecord(trace: TraceStore, ordinal: number): NonNullable<Part['moment']> {
   return momentOfPosition({ ordinal, at: trace.at[ordinal] as number, name: recordName(trace, ordinal) })
 }
@@ -97,9 +105,10 @@ export function currentMomentAndView(session: Session): Required<Pick<Part, 'mom
   const { trace } = currentBranch(session)
   const { figure, depth, dialect, follow = null, hidden, folded } = session.view
   const ordinal = Math.min(session.cursor.ordinal, trace.count - 1)
-  const atMs = Math.floor(session.cursor.at)
-  const isBetweenRecords = atMs > (trace.at[ordinal] ?? 0) && trace.ordinalAt(atMs) === ordinal
   const view = figure === 'sequence' ? { figure, depth, dialect, follow, hidden, folded } : { figure }
   if (ordinal < 0) return { moment: { ordinal: -1 }, view } // The start of the run.
+  // The cursor may rest in the gap after its record, say at 7 s between records at 5 s and 9 s. Then keep its own time.
+  const atMs = Math.floor(session.cursor.at)
+  const isBetweenRecords = atMs > (trace.at[ordinal] ?? 0) && trace.ordinalAt(atMs) === ordinal
   return { moment: isBetweenRecords ? { ordinal, atMs } : momentOfRecord(trace, ordinal), view }
 }

@@ -38,7 +38,7 @@ function explicitParts({ view: initialView, parts }: Lesson): readonly Part[] {
   const explicit: Part[] = []
   for (const part of parts) {
     view = part.view ? { ...view, ...part.view } : view
-    // Only an absolute moment is copied. A relative one (next matching record, delay) would move on a second time.
+    // Only an absolute moment is copied. A copy of a relative one, such as "2 s later", would add another 2 s.
     const isPreviousAbsolute: boolean = moment !== undefined && ('ordinal' in moment || 'atMs' in moment)
     moment = part.moment ?? (isPreviousAbsolute ? moment : undefined)
     explicit.push(withChangedKeys(part, { view, moment }))

@@ -15,6 +15,7 @@ function openFaultMenu({ panels, store }: App): void {
   else openMenu(selection?.kind === 'component' ? { kind: 'lane', id: selection.id } : { kind: 'faults' })
 }
 
+/** The selected message, whose arrival time the user can change. Its `sent` is the index of its trace record. */
 function selectedDelivery({ store }: App): Delivery | null {
   const session = store.getState()
   const { selection } = session
@@ -29,13 +30,13 @@ export const ACT_COMMANDS: readonly Command[] = [
       run: ({ panels, store }) => openSubmitForm(panels, submittableKinds(currentBranch(store.getState()).scenario)[0]),
     },
     faults: { keys: ['x'], run: openFaultMenu },
-    operate: { when: hasRun, run: dialogOpener('operate') },
+    operate: { when: hasRun, run: dialogOpener('operate') }, // Lists all actions.
     deliver: {
       keys: ['L'],
       when: (app) => selectedDelivery(app) !== null,
       run: (app) => openDialog(app.panels, 'deliver', String(selectedDelivery(app)?.sent)),
     },
-    why: { keys: ['u'], when: hasRun, run: dialogOpener('why') },
+    why: { keys: ['u'], when: hasRun, run: dialogOpener('why') }, // Explains why an app waits.
     branch: {
       keys: ['b'],
       when: hasRun,

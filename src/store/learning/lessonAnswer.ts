@@ -1,6 +1,9 @@
 /**
  * Handles the answer to a multiple-choice question in a lesson. An answer may have actions, such as "crash the master".
  * They run on a new branch (a copy of the run), which then plays to the `moment` that shows their outcome.
+ *
+ * The panels' state keeps the choice as `answer`: its `index`, where in the run it was made (`from`), and the cursor
+ * position of its outcome (`stop`).
  */
 import { sameJson } from '#base/json.ts'
 import { documentText } from '#content/locales/documentText.ts'
@@ -16,6 +19,30 @@ import { playTo, simulateUntil } from './lessonSearch.ts'
 
 const AFTER_FIRST_SENTENCE = /(\.\s|。).*/s
 
+export async function chooseAnswer(app: App, index: number): Promise<void> {
+  const { panels, store, intents } = app
+  const { lesson, part } = panels.getState()
+  const question = lesson?.parts[part]?.question
+  const answer = question?.answers?.[index]
+  undoAnswer(app) // The learner may have tried another answer before.
+  const isTextOnly = !answer?.actions && !answer?.moment
+  if (!question || !answer || isTextOnly) return panels.setState({ answer: { index, from: null, stop: null } })
+
+  intents.setPlaying(false)
+  closePanelsOverSubjects(app, answer) // Subjects are the things on the screen that the answer points at.
+  const { current: branch, cursor } = store.getState()
+  const choice = { index, from: { branch, cursor }, stop: null }
+  panels.setState({ answer: choice })
+  if (!performAnswerActions(app, question, answer)) return
+  if (!answer.moment) return intents.setPlaying(true)
+
+  const stop = await simulateUntil(app, outcomeSearch(app, answer, cursor), answer.moment)
+  const isStillChosen = panels.getState().answer === choice
+  if (stop === 'cancelled' || stop === 'missing' || !isStillChosen) return
+  panels.setState({ answer: { ...choice, stop } })
+  playTo(app, stop)
+}
+
 /** Returns to the branch and the moment at which the question was asked. */
 export function undoAnswer(app: App): void {
   const from = app.panels.getState().answer?.from
@@ -26,11 +53,15 @@ export function undoAnswer(app: App): void {
   app.panels.setState({ answer: null })
 }
 
-/** Makes a branch name from a text of the lesson, with the match of `ending` cut off. */
-export function branchNameFromText({ store }: App, text: LessonText, ending: RegExp | string = ''): BranchName {
+/**
+ * Makes a branch name from a text of the lesson, without the part that matches `omit`. Besides the name in the page's
+ * language, it keeps the lesson's English and Chinese originals, so that it can follow a change of language.
+ */
+export function branchNameFromText({ store }: App, text: LessonText, omit?: RegExp): BranchName {
   const { lang } = store.getState()
-  const names = { en: lessonText(text, 'en').replace(ending, ''), zh: lessonText(text, 'zh').replace(ending, '') }
-  return { text: documentText(text, lang).replace(ending, ''), lang, from: { is: 'sentence', ...names } }
+  const shorten = (name: string): string => (omit ? name.replace(omit, '') : name)
+  const originals = { en: shorten(lessonText(text, 'en')), zh: shorten(lessonText(text, 'zh')) }
+  return { text: shorten(documentText(text, lang)), lang, from: { is: 'sentence', ...originals } }
 }
 
 /** Performs an action at the cursor. Returns false if it was refused; a notice then shows the reason. */
@@ -50,8 +81,8 @@ function performAnswerActions(app: App, question: Question, { text, actions = []
   const isPrediction = answers.length > 1 && answers.every((other) => sameJson(other.actions, actions))
   const name = isPrediction ? branchNameFromText(app, prompt, AFTER_FIRST_SENTENCE) : branchNameFromText(app, text)
   intents.branchHere(name)
-  // Dismiss the notice that offers a way back from the new branch: choosing another answer does that.
-  for (const { n, key } of store.getState().notices) if (key === 'notice.branched') intents.dismiss(n)
+  // A new branch comes with a notice that offers to go back. It is needless here, because `undoAnswer` goes back.
+  for (const { n: id, key } of store.getState().notices) if (key === 'notice.branched') intents.dismiss(id)
   return actions.every((action) => performAction(app, action, name))
 }
 
@@ -60,34 +91,9 @@ function outcomeSearch({ store }: App, { moment }: Answer, askedAt: Cursor): () 
   let search: MomentSearch | undefined
   return () => {
     const { trace, simulatedUntilMs } = currentBranch(store.getState())
-    // Until the actions are simulated, the records after the question belong to the former run.
+    // Until the simulation has passed the question, the later records still show the run without the answer's actions.
     if (simulatedUntilMs <= askedAt.at) return null
     search ??= searchMoment(trace, moment, askedAt)
     return search()
   }
-}
-
-/** Records the answer and where it was given (`from`) at once. Then finds its outcome (`stop`), and plays to there. */
-export async function chooseAnswer(app: App, index: number): Promise<void> {
-  const { panels, store, intents } = app
-  const { lesson, part } = panels.getState()
-  const question = lesson?.parts[part]?.question
-  const answer = question?.answers?.[index]
-  undoAnswer(app)
-  const movesRun = question && answer && (answer.actions ?? answer.moment)
-  if (!movesRun) return panels.setState({ answer: { index, from: null, stop: null } })
-
-  intents.setPlaying(false)
-  closePanelsOverSubjects(app, answer)
-  const { current: branch, cursor } = store.getState()
-  const chosen = { index, from: { branch, cursor }, stop: null }
-  panels.setState({ answer: chosen })
-  if (!performAnswerActions(app, question, answer)) return
-  if (!answer.moment) return intents.setPlaying(true)
-
-  const stop = await simulateUntil(app, outcomeSearch(app, answer, cursor), answer.moment)
-  const isStillChosen = panels.getState().answer === chosen
-  if (stop === 'cancelled' || stop === 'missing' || !isStillChosen) return
-  panels.setState({ answer: { ...chosen, stop } })
-  playTo(app, stop)
 }

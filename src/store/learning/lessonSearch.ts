@@ -40,7 +40,7 @@ function watchForInterruption({ store, panels }: App): () => boolean {
   }
 }
 
-/** Has the worker simulate on until `find` returns a position. `moment` only limits how far to search. */
+/** Keeps the worker simulating until `find` returns a position. `moment` only limits how far to search. */
 export async function simulateUntil(app: App, find: () => Cursor | null, moment?: Moment): Promise<SearchResult> {
   const { writer } = app.opener
   const start = writer.session.cursor

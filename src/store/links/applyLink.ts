@@ -3,7 +3,7 @@
  * that scenario in a workspace, which holds a scenario's variants (branches). So the link's document is shown in the
  * first of these that has it:
  * 1. the open workspace;
- * 2. the workspace of the browser's history entry;
+ * 2. the workspace that the browser's history entry names, after Back, Forward or a reload;
  * 3. the newest stored workspace;
  * 4. a new workspace.
  */
@@ -37,7 +37,7 @@ export interface OpenLinkOptions {
 type LinkedScenario = NonNullable<DecodedLink['scenario']>
 
 interface Destination extends LinkedScenario {
-  /** The link's position in the run; null if it has none. */
+  /** Where the cursor waits until `seekToLinkPosition` has found the exact record. Null if the link names none. */
   readonly cursor: Cursor | null
 }
 
@@ -46,6 +46,7 @@ export async function applyLink(opener: Opener, link: DecodedLink, options: Open
   const { scenario, view } = link
   if (!scenario) return
   const position = options.savedPosition ?? link.position
+  // A hand-written link may omit the time, which is then negative.
   const cursor = position ? { ordinal: position.ordinal, at: Math.max(0, position.at) } : null
   const destination = { ...scenario, cursor }
   // The view comes first, so that only the code of the link's view is downloaded.
@@ -58,11 +59,12 @@ export async function applyLink(opener: Opener, link: DecodedLink, options: Open
   const lang = LANGS.find((known) => known === view.lang)
   if (lang) intents.setLang(lang)
   intents.select(parseSelection(view.selection))
-  compareWith(link.compared ? ensureComparedBranch(opener, link.compared) : null)
+  compareWith(link.compared ? prepareComparison(opener, link.compared) : null)
   const positionReached = position ? seekToLinkPosition(opener, position) : null
   opener.openLesson(link, positionReached)
-  const isScenarioOnly = !(position ?? link.lesson ?? link.briefing ?? link.compared ?? view.selection)
-  if (options.autoplay && isScenarioOnly) playFromStart(opener)
+  // Playing would distract from what the link's author wants to show, such as a note (`briefing`).
+  const pointsAtSomething = [position, link.lesson, link.briefing, link.compared, view.selection].some(Boolean)
+  if (options.autoplay && !pointsAtSomething) playFromStart(opener)
 }
 
 function fitsOpenWorkspace(session: Session, { base }: LinkedScenario, { workspace }: OpenLinkOptions): boolean {
@@ -85,22 +87,26 @@ function tryShowInOpenWorkspace({ writer, intents }: Opener, { document, base, c
 async function showInOtherWorkspace(opener: Opener, destination: Destination, options: OpenLinkOptions): Promise<void> {
   const { writer, persistence } = opener
   const { document, base, cursor } = destination
-  const historyWorkspace = options.workspace ? await (await persistence.workspaceStore()).open(options.workspace) : null
-  const isHistoryRestored = historyWorkspace !== null && restoreWorkspace(writer, historyWorkspace)
-  if (isHistoryRestored) {
-    const isAddressOutdated = options.isPageLoad && !sameDocument(currentBranch(writer.session).document, document)
-    if (isAddressOutdated) return // The restored work is newer than the link, so it stays.
-    if (tryShowInOpenWorkspace(opener, destination)) return
+  if (options.workspace) {
+    const workspaces = await persistence.workspaceStore()
+    const fromHistory = await workspaces.open(options.workspace)
+    if (fromHistory && restoreWorkspace(writer, fromHistory)) {
+      // After a reload, a different document has edits that had not reached the URL yet. They must not be undone.
+      const hasNewerEdits = options.isPageLoad && !sameDocument(currentBranch(writer.session).document, document)
+      if (hasNewerEdits || tryShowInOpenWorkspace(opener, destination)) return
+    }
   }
   const newest = options.restore ? await findWorkspace(opener, document, base) : null
-  const isNewestRestored = newest !== null && restoreWorkspace(writer, newest, cursor)
-  if (isNewestRestored) return
+  if (newest && restoreWorkspace(writer, newest, cursor)) return
   const name = titleOf(document, writer.session.lang)
   openDocument(writer, document, { name, base, at: cursor ?? initialCursorOf(base) })
 }
 
-/** Finds or adds the branch that a link compares with, and returns its id. Null if it is the current branch. */
-function ensureComparedBranch({ writer, intents }: Opener, { document, names }: LinkCompared): string | null {
+/**
+ * A link may compare its scenario with a second document, and name both sides. Returns the id of the second document's
+ * branch, which is added if needed; null if that is the current branch. A name that the user has chosen stays.
+ */
+function prepareComparison({ writer, intents }: Opener, { document, names }: LinkCompared): string | null {
   const [currentName, comparedName] = names
   const current = currentBranch(writer.session)
   const hasDefaultName = current.parent === null && current.isNamed !== true

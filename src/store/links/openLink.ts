@@ -3,6 +3,8 @@
  * - an empty fragment opens the default scenario;
  * - `#/kept/ID` names a workspace: a scenario with the user's variants of it (branches), stored in this browser;
  * - any other fragment is a link that names or contains a scenario (`applyLink.ts`).
+ *
+ * A query may follow, with the view (the diagram's settings) and the position in the run.
  */
 import { workspaceIdInFragment } from './workspaceAddress.ts'
 import { FIRST_APP_ID, loadBuiltIn, PLAYGROUND } from './builtIn.ts'
@@ -26,7 +28,7 @@ export async function openLink(opener: Opener, fragment: string, options: OpenLi
   }
   const workspaceId = workspaceIdInFragment(fragment)
   if (workspaceId === null) await openScenarioLink(opener, fragment, options)
-  else await openWorkspaceAddress(opener, workspaceId, fragment, options)
+  else await openWorkspace(opener, workspaceId, fragment, options)
   if (opener.writer.session.branchIds.length === 0) await openDefaultScenario(opener)
 }
 
@@ -36,8 +38,10 @@ function openDefaultScenario(opener: Opener): Promise<void> {
 }
 
 async function openScenarioLink(opener: Opener, fragment: string, options: OpenLinkOptions): Promise<void> {
-  // A `#/d/` link contains its whole scenario. It needs the built-in ones only to restore work based on them.
-  const needsBuiltIn = !fragment.startsWith('#/d/') || opener.persistence.mayHaveWorkspaces()
+  // The decoder and the built-in scenarios are downloaded on demand. A link that contains its whole scenario can do
+  // without the latter, unless we must search stored workspaces, which may be based on built-in scenarios.
+  const containsScenario = fragment.startsWith('#/d/')
+  const needsBuiltIn = !containsScenario || opener.persistence.mayHaveWorkspaces()
   const [{ decodeFragment }] = await Promise.all([loadCodec(), needsBuiltIn && loadBuiltIn()])
   const link = await decodeFragment(fragment)
   for (const { code, about, issues, cause } of link.problems) {
@@ -47,39 +51,42 @@ async function openScenarioLink(opener: Opener, fragment: string, options: OpenL
   await applyLink(opener, link, options)
 }
 
-async function openWorkspaceAddress(opener: Opener, id: string, fragment: string, options: OpenLinkOptions) {
+async function openWorkspace(opener: Opener, id: string, fragment: string, options: OpenLinkOptions) {
   const [{ parseWorkspaceQuery }] = await Promise.all([loadCodec(), loadBuiltIn()])
-  // Another tab may have changed the workspace, which then has a new id in this one.
-  const currentId = (await opener.persistence.workspaceStore()).currentIdOf(id)
-  const isOpened = await openStoredWorkspace(opener, currentId)
-  if (!isOpened) return opener.writer.notify({ key: 'notice.keep.elsewhere', params: {}, tone: 'error' })
+  const workspaces = await opener.persistence.workspaceStore()
+  // If two tabs edit one workspace, this tab may have saved its version under a new id. Older URLs still have the old.
+  const isInThisBrowser = await openStoredWorkspace(opener, workspaces.currentIdOf(id))
+  if (!isInThisBrowser) return opener.writer.notify({ key: 'notice.keep.elsewhere', params: {}, tone: 'error' })
   const query = parseWorkspaceQuery(fragment)
   if (options.isPageLoad) resumeAfterPageLoad(opener, query, options)
   else returnToHistoryEntry(opener, query)
 }
 
-/** The stored workspace may be newer than the address, so its branch and document stay as they are. */
+/**
+ * The stored workspace may be newer than the URL, so its branch and document stay as they are. `savedPosition` is where
+ * the user left the page before a reload.
+ */
 function resumeAfterPageLoad(opener: Opener, query: WorkspaceQuery, { savedPosition }: OpenLinkOptions): void {
   applyView(opener, query)
-  const isAddressUpToDate = query.matchesDocument(currentBranch(opener.writer.session).document)
-  const position = savedPosition ?? (isAddressUpToDate ? query.position : null)
+  const isUrlUpToDate = query.matchesDocument(currentBranch(opener.writer.session).document)
+  const position = savedPosition ?? (isUrlUpToDate ? query.position : null)
   if (position) void seekToLinkPosition(opener, position)
 }
 
-/** After Back or Forward the address decides: edits are undone or redone until the document is the addressed one. */
+/** After Back or Forward the URL decides: edits are undone or redone until the document has the hash in the URL. */
 function returnToHistoryEntry(opener: Opener, query: WorkspaceQuery): void {
   const { writer, intents } = opener
   if (query.branch !== null) switchBranch(writer, query.branch)
   if (!query.matchesDocument(currentBranch(writer.session).document)) undoOrRedoTo(writer, query.matchesDocument)
   applyView(opener, query)
   intents.setPlaying(false)
+  const hasQuery = query.view !== null
   if (query.position) void seekToLinkPosition(opener, query.position)
-  else if (query.view) intents.seek(START_CURSOR) // An address with a view omits the position at the start.
+  else if (hasQuery) intents.seek(START_CURSOR) // A query omits the position if it is the start of the run.
 }
 
 function applyView({ intents }: Opener, { view, selection, comparedWith }: WorkspaceQuery): void {
-  // An address of an earlier release has only the workspace's id, so the view stays as it is.
-  if (!view) return
+  if (!view) return // Earlier releases wrote URLs without a query.
   intents.setView(view)
   intents.select(selection)
   compareWith(comparedWith)

@@ -4,14 +4,17 @@
  */
 import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
 
-/** Number of edits after which the document is loaded again, because the server merges repeated calls. */
+/**
+ * The document is downloaded again after this many edits. Our copy grows by one action per edit, while the server's
+ * stays small: it stores a scheduler's repeated calls, such as DECLINE, as a single action.
+ */
 const RELOAD_EDITS = 500
 
 function withActions(document: ScenarioDocument, added: readonly Action[]): ScenarioDocument {
   return added.length === 0 ? document : { ...document, actions: [...(document.actions ?? []), ...added] }
 }
 
-/** Whether an action comes from a scheduler that has subscribed since the document was loaded. */
+/** Whether an action is the call of a framework that the document lacks. Only a download brings new frameworks. */
 function isOfNewFramework(action: Action, { frameworks }: ScenarioDocument): boolean {
   return action.do === 'call' && !frameworks.some(({ id }) => id === action.framework)
 }
@@ -20,11 +23,11 @@ export class DocumentMirror {
   /** Null if there is no copy, or if it may have missed an edit. */
   document: ScenarioDocument | null = null
   private editsSinceLoad = 0
-  /** Edits that arrived during the newest download; null if none is under way. */
-  private editsInLoad: Action[] | null = null
+  /** The download in progress, or the newest of several. It collects the edits that arrive in the meantime. */
+  private download: { readonly edits: Action[] } | null = null
 
   addEdit(action: Action): void {
-    if (this.editsInLoad) return void this.editsInLoad.push(action)
+    if (this.download) return void this.download.edits.push(action)
     if (!this.document) return
     this.editsSinceLoad += 1
     const isAppendable = this.editsSinceLoad < RELOAD_EDITS && !isOfNewFramework(action, this.document)
@@ -42,24 +45,25 @@ export class DocumentMirror {
   }
 
   loadIfMissing(): void {
-    if (!this.document && !this.editsInLoad) this.loadInBackground()
+    if (!this.document && !this.download) this.loadInBackground()
   }
 
+  /** Downloads the document and returns it. Of overlapping downloads, only the newest updates the copy. */
   async load(): Promise<ScenarioDocument> {
-    const edits: Action[] = []
-    this.editsInLoad = edits
-    const isNewestLoad = (): boolean => this.editsInLoad === edits
+    const download = { edits: [] as Action[] }
+    this.download = download
     try {
       const loaded: ScenarioDocument = await (await fetch('live')).json()
-      if (!isNewestLoad()) return loaded
-      // The document ends at the server's present. Each edit advances that by 1 ms, even while the clock is paused.
-      const laterEdits = edits.filter(({ atMs }) => atMs > (loaded.untilMs ?? 0))
+      if (this.download !== download) return loaded
+      // `untilMs` is the server's time when it answered. The document has all edits up to then. A later edit always has
+      // a later time, because the server advances even a paused clock by 1 ms for each edit.
+      const laterEdits = download.edits.filter(({ atMs }) => atMs > (loaded.untilMs ?? 0))
       if (laterEdits.some((action) => isOfNewFramework(action, loaded))) return await this.load()
       this.editsSinceLoad = 0
       this.document = withActions(loaded, laterEdits)
       return this.document
     } finally {
-      if (isNewestLoad()) this.editsInLoad = null
+      if (this.download === download) this.download = null
     }
   }
 }

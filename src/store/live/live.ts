@@ -12,11 +12,11 @@ export interface LoggedApiRequest {
 }
 
 export interface LiveClusterState {
-  /** Ids of the scenario and its variant that show the live cluster; null if another scenario is open. */
+  /** Ids of the workspace and branch (scenario variant) that show the live cluster; null if none does. */
   readonly shownIn: { readonly workspace: string; readonly branch: string } | null
   /** Whether the cursor stays at the cluster's present. */
   readonly followsPresent: boolean
-  /** Current virtual ms of the cluster; speed and pause of its clock. */
+  /** The cluster's present, in virtual ms. */
   readonly now: number
   readonly speed: number
   readonly paused: boolean
@@ -24,7 +24,7 @@ export interface LiveClusterState {
   readonly full: boolean
   /** Newest requests, in order of time. */
   readonly requests: readonly LoggedApiRequest[]
-  /** Opens the live session or returns to its present; null without a live cluster. */
+  /** Shows the live cluster or returns to its present; null without a live cluster. */
   readonly watch: (() => void) | null
   /** Performs an action in the live cluster itself; null without a live cluster. */
   readonly send: ((action: Omit<Action, 'atMs'>) => void) | null
@@ -42,7 +42,7 @@ export const liveStore = createStore<LiveClusterState>(() => ({
   send: null,
 }))
 
-/** Whether the open branch is the live session. */
+/** Whether the open branch shows the live cluster. */
 export function isLive({ workspace, current }: Session, { shownIn }: LiveClusterState = liveStore.getState()): boolean {
   return shownIn !== null && shownIn.workspace === workspace && shownIn.branch === current
 }

@@ -38,7 +38,7 @@ export function branchNameFields(name: BranchName): { readonly name: string; rea
 
 const KINDS: readonly unknown[] = ['action', 'fix', 'key', 'sentence'] satisfies readonly BranchNameOrigin['is'][]
 
-/** Parses the `made` field of a stored branch. If that is invalid, the branch keeps its stored name. */
+/** Parses `made`, in which a stored branch says how its name was made. Undefined if that is invalid. */
 export function parseGeneratedName(value: unknown): GeneratedName | undefined {
   const { lang, from } = asObject(value) ?? {}
   const known = LANGS.find((one) => one === lang)

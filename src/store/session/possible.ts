@@ -1,6 +1,7 @@
 /**
  * Decides which entries of the fault menus are disabled at the cursor, and why: a crashed agent cannot crash again. The
- * simulator checks each action itself; this only spares the user actions without effect.
+ * simulator checks each action itself; this only spares the user actions without effect. The trace is the run's list of
+ * records, and an ordinal is an index in it.
  */
 import { historyOf } from '#derive/history/history.ts'
 import { stepsUntil } from '#derive/history/steps.ts'
@@ -22,11 +23,15 @@ export type ClusterStatus = ReturnType<typeof clusterStatusAt>
 const directionKey = ([from, to]: readonly string[]): string => `${from}>${to}`
 const isAway = (state: ComponentState): boolean => state === 'disconnected' || state === 'unreachable'
 
-/** The status flags of a master, agent or scheduler at a trace record. Each of its `steps` is a state change. */
+/**
+ * The status of a master, agent or scheduler at a record. Each of its `steps` is a change, and lists all abnormal
+ * `states` that hold from then on, such as `draining`.
+ */
 function flagsAt({ kind, steps }: Component, ordinal: number) {
   const pastSteps = stepsUntil(steps, ordinal)
-  const { states = [], down: whyNotServing, isMarkedGone } = pastSteps.at(-1) ?? {}
-  const isProcessDown = whyNotServing !== undefined && whyNotServing !== 'recovering'
+  const { states = [], down: downReason, isMarkedGone } = pastSteps.at(-1) ?? {}
+  // A recovering master does not lead yet, but its process runs and can crash.
+  const isProcessDown = downReason !== undefined && downReason !== 'recovering'
   // A drain or deactivation stays in force while the agent is disconnected or unreachable.
   const lastConnectedStates = pastSteps.findLast((step) => !step.states.some(isAway))?.states ?? []
   return {
@@ -62,13 +67,13 @@ export type NoEffectReason =
   | 'isDown'
   | 'isGone'
   | 'isCut'
-  | 'isWhole'
+  | 'isWhole' // The link is not cut.
   | 'isDraining'
   | 'isInactive'
   | 'isActive'
 
 function agentNoEffectReason(draft: ActionDraft, status: ClusterStatus): NoEffectReason | null {
-  if (!('agent' in draft) || typeof draft.agent !== 'string') return null
+  if (!('agent' in draft) || typeof draft.agent !== 'string') return null // `addAgent` has an object there.
   const { down, gone, draining, deactivated } = status
   const { agent } = draft
   if (draft.do === 'restartAgent') return down.has(agent) ? null : 'isUp'
@@ -104,7 +109,7 @@ export function noEffectReason(draft: ActionDraft, status: ClusterStatus): NoEff
 
 const MAX_EXECUTORS = 24
 
-/** The newest live executors at a record, as `ID@AGENT`. */
+/** The executors that the menus offer to crash: the newest ones that are alive at a record, as `ID@AGENT`. */
 export function executorsAt(trace: TraceStore, ordinal: number): readonly string[] {
   const alive = new Set<string>()
   const end = Math.min(ordinal, trace.count - 1)

@@ -1,7 +1,10 @@
 /**
- * Applies the user's edits of the scenario without destroying a run that they have watched. A branch is one variant of
- * the scenario with its own trace; its `seen` is the index of the furthest record viewed. For example, a user watches
- * up to 30 s and crashes an agent: the branch is edited in place. If they first go back to 10 s, we fork a new branch.
+ * Applies the user's edits of the scenario without destroying a run that they have watched. For example, a user watches
+ * up to 30 s and crashes an agent: we edit the scenario in place. If they first go back to 10 s, the edit would replace
+ * what they saw after that, so we put it in a new branch.
+ *
+ * A branch is one variant of the scenario with its trace, the list of records that a web worker simulates. An ordinal
+ * is an index in the trace. `branch.seen` is the highest ordinal viewed. An edit returns its validation issues.
  */
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { identicalUntilMs, withAction } from '#model/scenario/edit.ts'
@@ -11,7 +14,7 @@ import { createBranch, ifValid, replaceDocument, sharedRecords, switchToNewChild
 import { currentBranch, type Branch } from './session.ts'
 import type { SessionWriter } from './sessionWriter.ts'
 
-/** If an action lies after `untilMs`, the run is extended to this long after the action. */
+/** A run lasts at least this long after a new action, so that its consequences can be seen. */
 const AFTER_ACTION_MS = 30_000
 
 /** Adds the action 1 ms after the time `at`, and extends a run that would end too soon after the action. */
@@ -27,8 +30,8 @@ export function withActionAfter(
 }
 
 /**
- * Replaces the document, in place or in a new branch. The branch `inPlaceId` is edited in place even if later records
- * were already viewed: an open editor passes the branch that it has created. Returns the validation issues.
+ * Applies an edit that is made at the cursor. An editor that stays open for several edits passes the branch that its
+ * first edit created as `inPlaceId`, so that the others do not each create another one.
  */
 export function edit(writer: SessionWriter, document: ScenarioDocument, name: BranchName, inPlaceId?: string | null) {
   const { id, seen } = currentBranch(writer.session)
@@ -36,13 +39,11 @@ export function edit(writer: SessionWriter, document: ScenarioDocument, name: Br
   return hasSeenFuture && id !== inPlaceId ? editInNewBranch(writer, document, name) : editInPlace(writer, document)
 }
 
-/**
- * Replaces the document by one that differs from `atMs` on, which may be before the cursor. The branch is edited in
- * place if the user has seen no record from that time on; else a new branch is created.
- */
+/** Applies an edit that takes effect at `atMs`, wherever the cursor is. */
 export function editFrom(writer: SessionWriter, document: ScenarioDocument, atMs: number, name: BranchName) {
   const { trace, seen } = currentBranch(writer.session)
-  return seen > trace.ordinalAt(atMs - 1) ? editInNewBranch(writer, document, name) : editInPlace(writer, document)
+  const hasSeenAffectedRecords = seen > trace.ordinalAt(atMs - 1)
+  return hasSeenAffectedRecords ? editInNewBranch(writer, document, name) : editInPlace(writer, document)
 }
 
 function editInNewBranch(writer: SessionWriter, document: ScenarioDocument, name: BranchName) {
@@ -64,17 +65,17 @@ function forkAtCursor(writer: SessionWriter, parsed: Pick<Branch, 'document' | '
   const parent = currentBranch(writer.session)
   const { cursor } = writer.session
   const sameUntilMs = identicalUntilMs(parent.document, parsed.document)
-  const sharedCount = sharedRecords(parent.trace, sameUntilMs)
-  // An edit of the past copies the outdated records too: they stay on the screen until the worker replaces them.
-  const changesPast = sharedCount <= cursor.ordinal
+  const unchangedRecords = sharedRecords(parent.trace, sameUntilMs)
+  // If the edit changes records up to the cursor, the unchanged ones alone would leave nothing to show there. The new
+  // branch then starts with the parent's whole trace, until the worker has simulated the new records.
+  const changesPast = unchangedRecords <= cursor.ordinal
   const branch: Branch = {
     ...createBranch(unusedBranchId(writer), name, parsed),
-    trace: parent.trace.fork(changesPast ? parent.trace.count : sharedCount),
+    trace: parent.trace.fork(changesPast ? parent.trace.count : unchangedRecords),
     forkedAtMs: Math.min(Math.floor(cursor.at), sameUntilMs),
     seen: cursor.ordinal,
-    // Records after the fork belong to the parent's future.
     markers: parent.markers.filter(({ ordinal }) => ordinal <= cursor.ordinal),
     cursor,
   }
-  switchToNewChild(writer, branch, { selection: null }, sharedCount)
+  switchToNewChild(writer, branch, { selection: null }, unchangedRecords)
 }

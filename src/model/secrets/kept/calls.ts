@@ -32,7 +32,7 @@ const KILL_POLICY = { grace_period: DURATION }
 const ruleByLabelKey: RuleSelector = (_, { parent }) => labelValueRule(parent['key'])
 const LABELS = { labels: [{ key: KEEP, value: ruleByLabelKey }] } as const
 
-/** A custom executor gets its command as base64, or as plain text. */
+/** A custom executor gets its command as base64, or as plain text. It stays encoded if nothing is redacted. */
 const DATA = new TextRule('command', (text, placeholders) => {
   const command = textFromBytes(text) ?? text
   const cleaned = placeholders.command(command)

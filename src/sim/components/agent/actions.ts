@@ -31,10 +31,7 @@ function machineOf(executor: string): string {
   return `${executor.slice(at + 1)}/executor:${executor.slice(0, at)}`
 }
 
-/**
- * States of an executor whose container is not running yet, with the names that Mesos uses. Source:
- * mesos/containerizer.cpp.
- */
+/** Mesos' names for our states of an executor whose container does not run yet. Source: mesos/containerizer.cpp. */
 const LAUNCHING: Readonly<Record<string, string>> = {
   'registering.pulling': 'provisioning',
   'registering.fetching': 'fetching',
@@ -98,7 +95,7 @@ export function processActions(processOf: (task: string) => string, whyNot: type
 
 const ON_PROCESS = processActions((task) => `task:${task}`, notRunning)
 
-/** Actions on tasks that are run by Mesos' own executors. */
+/** Actions on tasks that are run by Mesos' own executors. `failTask` also works while the container is launched. */
 export const MESOS_TASK_ACTIONS = { ...ON_PROCESS, failTask: orFailLaunch(ON_PROCESS.failTask), exceedMemory }
 
 export const AGENT_ACTIONS = {

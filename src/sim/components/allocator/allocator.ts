@@ -1,10 +1,13 @@
 /**
- * The allocator as a component of the master's process: `#sim/allocator` with messages, timers and time series. A run
- * is one allocation cycle, a batch the periodic run, and a grant the resources that a run picks for an offer.
+ * Connects the allocation algorithm (`#sim/allocator`) to the simulation's messages and timers. A run is one allocation
+ * cycle, and a grant is a set of resources that it picks for a framework. Source: hierarchical.cpp.
  *
- * The state machine (`machine.ts`) calls these effects in order: `batch`, or a call of the master, sends the event
- * `queued`; `dispatchRun` starts a 0 ms timer, so that calls of the same instant share a run; that timer calls `run`.
- * Source: hierarchical.cpp.
+ * The allocator's state machine (`machine.ts`) calls the effects in this file:
+ * 1. A call of the master, or the periodic timer (`batch` in Mesos), queues a run and sends the event `queued`.
+ * 2. `dispatchRun` starts a 0 ms timer, so that all calls of the same instant share one run.
+ * 3. When that timer fires, `run` allocates, writes the result to the trace for the UI, and sends the offers.
+ *
+ * The counters `callsHandled` and `callbacksToMaster` only tell the checks of invariants whether a call is in flight.
  */
 import type { OfferCallback } from '#model/messages/allocatorBodies.ts'
 import { addResources } from '#model/resources.ts'
@@ -23,34 +26,37 @@ import { writeChangedSorters, writeSortersOfRun } from './sorters.ts'
 import { endFilter } from './filterTimers.ts'
 import { scenarioFrameworkId, markShareChanged, markAllSharesChanged, writeQuotas, writeShares } from './series.ts'
 
-function armBatch(api: AllocatorApi): void {
+function startAllocationInterval(api: AllocatorApi): void {
   const { allocationIntervalMs } = api.scenario.master
   api.startTimer('allocationInterval', allocationIntervalMs, { type: 'allocationInterval' }, { isBackground: true })
 }
 
-/** Queues a batch run. The next interval starts when the run is done, or at once while paused. */
-function batch(api: AllocatorApi): void {
+/** Queues the periodic run. The next interval starts when that run is done. */
+function queuePeriodicRun(api: AllocatorApi): void {
   const { data } = api
   const mustDispatch = queueBatch(data.state)
-  const isSkippedWhilePaused = data.state.triggers.length === 0
-  if (isSkippedWhilePaused) return armBatch(api)
+  const isRunQueued = data.state.triggers.length > 0
+  if (!isRunQueued) return startAllocationInterval(api) // A paused allocator queues nothing, so try again later.
   data.batchWaiting = true
   if (mustDispatch) api.sendEvent(api.id, { type: 'queued' })
 }
 
-function run(api: AllocatorApi): void {
+function allocate(api: AllocatorApi): void {
   const { data } = api
-  // Read first, because the run clears the list of candidate agents.
+  // This reads the agents that are queued for the run, so it must precede the run, which empties that queue.
   const agents = agentsWithMaintenance(api)
   const plan = runAllocation(data.state, api.rng)
-  if (plan) publish(api, plan)
+  if (plan) {
+    recordRun(api, plan)
+    sendOffers(api, plan)
+  }
   if (agents.length > 0) generateInverseOffers(api, agents)
   if (!data.batchWaiting) return
   data.batchWaiting = false
-  armBatch(api)
+  startAllocationInterval(api)
 }
 
-function publish(api: AllocatorApi, plan: AllocationPlan): void {
+function recordRun(api: AllocatorApi, plan: AllocationPlan): void {
   api.data.lastRun = { run: plan.run, at: api.now, grants: plan.grants }
   api.recordAllocation({
     run: plan.run,
@@ -62,8 +68,12 @@ function publish(api: AllocatorApi, plan: AllocationPlan): void {
   if (plan.trigger.includes('addSlave')) markAllSharesChanged(api)
   writeShares(api)
   writeQuotas(api)
+  // At most one of these two writes the DRF order. The first skips some runs, such as those without grants.
   writeSortersOfRun(api, plan)
-  writeChangedSorters(api) // For a run that got no snapshot of its own, such as one without grants.
+  writeChangedSorters(api)
+}
+
+function sendOffers(api: AllocatorApi, plan: AllocationPlan): void {
   for (const callback of offerCallbacks(api, plan)) {
     api.data.callbacksToMaster += 1
     api.send('master', 'offerCallback', callback)
@@ -102,11 +112,11 @@ function findOfferToMerge(offers: readonly GrantedOffer[], agent: string, role: 
 }
 
 export const ALLOCATOR_EFFECTS = {
-  initialize: armBatch,
-  batch,
+  initialize: startAllocationInterval,
+  batch: queuePeriodicRun,
   dispatchRun: (api) => api.startTimer('allocate', 0),
-  run,
-  // A filter ends at its time. If a run is dispatched already, it ends after the run.
+  run: allocate,
+  // If a decline filter expires while a run is queued, the state machine defers its end until after the run.
   expireFilter: (api, event) => endFilter(api, event as FilterEntry),
   deferFilterExpiry: (api, event) => api.data.filtersExpiringAfterRun.push(event as FilterEntry),
   expireDeferredFilters: (api) => {

@@ -1,8 +1,10 @@
 /**
- * The master's calls to the allocator. Each call changes the allocator's state through `#sim/allocator`, whose
- * functions return whether a new allocation run must be dispatched (`needsRun`). The call then brings the filters'
- * timers and the trace up to date: `mark…Changed` notes DRF shares for the next `writeShares`. Source:
- * hierarchical.cpp.
+ * Handles the master's calls to the allocator. Source: hierarchical.cpp. A handler does up to four things:
+ * 1. It passes the call to the allocation algorithm (`#sim/allocator`), which changes `api.data.state`.
+ * 2. It starts or cancels the timers of the decline filters that the algorithm has set or dropped.
+ * 3. It marks what has changed, and `onCall` writes that to the trace for the UI: one DRF share (`markShareChanged`),
+ *    the DRF order (`sortersChanged`), or all shares and the order (`markAllSharesChanged`).
+ * 4. It dispatches an allocation run if the algorithm's function returned true (`needsRun`).
  */
 import { AGENT_CAPABILITIES } from '../../allocator/tables.ts'
 import { type MessageEvent, on } from '../../kernel/handlers.ts'
@@ -28,15 +30,15 @@ import { DEFAULT_REFUSE_MS } from '../../allocator/filters.ts'
 
 type Call<Name extends keyof AllocatorCalls> = (api: AllocatorApi, body: AllocatorCalls[Name]) => void
 
-/** The effect of one of the master's calls: counts the call, runs it and writes the changed shares. */
+/** Wraps a handler, so that its changes are written to the trace. */
 function onCall<Name extends keyof AllocatorCalls>(name: Name, run: Call<Name>): Effect<AllocatorApi> {
   return on(name, (api: AllocatorApi, { body }: MessageEvent<Name, AllocatorCalls[Name]>) => {
-    api.data.callsHandled += 1
+    api.data.callsHandled += 1 // Tells the checks of invariants whether a call is still in flight.
     run(api, body)
     writeShares(api)
-    // Declined offers are by far the most frequent calls, and change no role's use.
-    const isDeclinedOffer = 'isAllocated' in body && !body.isAllocated
-    if (!isDeclinedOffer) writeQuotas(api)
+    // For speed, skip the quotas after the most frequent call: `recoverResources` for an offer that was not used.
+    const returnsUnusedOffer = 'isAllocated' in body && !body.isAllocated
+    if (!returnsUnusedOffer) writeQuotas(api)
     writeChangedSorters(api)
   })
 }
@@ -58,8 +60,8 @@ function writeAllSuppressed(api: AllocatorApi, { frameworkId, frameworkInfo, sup
 }
 
 /**
- * Leaves the paused state if the allocator has resumed by itself, because enough agents have re-registered after a
- * failover.
+ * After a failover, the algorithm ends its pause by itself once enough agents have been added. This lets the
+ * allocator's state machine follow.
  */
 function resumeMachineIfRecovered(api: AllocatorApi): void {
   const machineState = api.stateOf(api.id)
@@ -75,14 +77,15 @@ function refuseMsOf({ refuseSeconds }: NonNullable<AllocatorCalls['recoverResour
   return refuseSeconds === 0 ? 0 : Math.max(1, Math.round(refuseSeconds * 1000))
 }
 
-function rolesOrAll(api: AllocatorApi, frameworkId: string, roles: readonly string[]): readonly string[] {
-  if (roles.length > 0) return roles
-  const { state } = api.data
-  const framework = state.frameworkIndex.get(frameworkId)
-  return [...(framework?.roles ?? [])].map((role) => state.roles[role]?.name ?? '')
+/** The algorithm refers to roles and agents by their rows in its tables. */
+function roleNames(api: AllocatorApi, rows: Iterable<number> = []): readonly string[] {
+  return [...rows].map((row) => api.data.state.roles[row]?.name ?? '')
 }
 
-/** Calls that change the data and may queue a run. */
+function rolesOrAll(api: AllocatorApi, frameworkId: string, roles: readonly string[]): readonly string[] {
+  return roles.length > 0 ? roles : roleNames(api, api.data.state.frameworkIndex.get(frameworkId)?.roles)
+}
+
 export const MASTER_CALL_EFFECTS = {
   addFramework: onCall('addFramework', (api, body) => {
     const { frameworkId, frameworkInfo, used, active } = body
@@ -97,7 +100,7 @@ export const MASTER_CALL_EFFECTS = {
   }),
 
   removeFramework: onCall('removeFramework', (api, { frameworkId }) => {
-    markAllSharesChanged(api)
+    markAllSharesChanged(api) // Before the removal, so that this framework's share is marked too.
     frameworks.removeFramework(api.data.state, frameworkId)
     removeFrameworkFilterTimers(api, frameworkId)
     forgetInverseOffers(api, frameworkId)
@@ -118,11 +121,11 @@ export const MASTER_CALL_EFFECTS = {
   updateFramework: onCall('updateFramework', (api, body) => {
     const { frameworkId, frameworkInfo, suppressedRoles } = body
     const { state } = api.data
-    const suppressedBefore = new Set(state.frameworkIndex.get(frameworkId)?.suppressed)
+    const suppressedBefore = roleNames(api, state.frameworkIndex.get(frameworkId)?.suppressed)
     frameworks.updateFramework(state, frameworkId, infoOf(body))
     cancelFilterTimers(api, frameworkId, ({ role }) => {
-      const wasSuppressed = suppressedBefore.has(state.roleIndex.get(role) ?? -1)
-      return !frameworkInfo.roles.includes(role) || (wasSuppressed && !suppressedRoles.includes(role))
+      const isRevived = suppressedBefore.includes(role) && !suppressedRoles.includes(role)
+      return isRevived || !frameworkInfo.roles.includes(role)
     })
     writeAllSuppressed(api, body)
     markAllSharesChanged(api)
@@ -238,7 +241,8 @@ export const MASTER_CALL_EFFECTS = {
   }),
 
   updateInverseOffer: onCall('updateInverseOffer', (api, { frameworkId, agent, status, filters }) => {
-    const refuseMs = status === undefined ? 0 : refuseMsOf(filters ?? {})
+    const hasFrameworkAnswered = status !== undefined
+    const refuseMs = hasFrameworkAnswered ? refuseMsOf(filters ?? {}) : 0
     answerInverseOffer(api, frameworkId, agent, refuseMs)
   }),
 }

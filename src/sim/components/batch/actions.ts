@@ -34,6 +34,7 @@ const submitTasks: ActionDefinition<ActionOf<'submitTasks'>> = {
 
 export const BATCH_ACTIONS: ActionTable<'submitTasks'> = { submitTasks }
 
+/** Actions that only make the scheduler send the Mesos call of that name. */
 export const PLAIN_SCHEDULER_CALLS: ActionTable<'killTask' | 'suppress' | 'revive' | 'reconcile'> = {
   killTask: {
     whyNot: (api, action) => notRegistered(api, action) ?? notLaunched(api, action),

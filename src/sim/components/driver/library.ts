@@ -19,8 +19,7 @@ interface LibraryData {
 
 type LibraryApi = Api<LibraryData, SentBy['driver']>
 
-/** Sends a call to the master. The scheduler sets the framework id, the library adds the stream id. */
-function forward(api: LibraryApi, event: Received<'driver', 'send'>): void {
+function sendToMaster(api: LibraryApi, event: Received<'driver', 'send'>): void {
   const { type, body } = event.body
   if (type !== 'SUBSCRIBE') api.data.unansweredCalls.push(type) // SUBSCRIBE is answered on its own connection.
   api.send(MASTER, type, body)
@@ -52,7 +51,7 @@ export const LIBRARY_EFFECTS = {
   },
   notifyConnected: (api) => api.send(api.data.scheduler, 'connected', {}),
   notifyDisconnected: (api) => api.send(api.data.scheduler, 'disconnected', {}),
-  sendToMaster: on('send', forward),
+  sendToMaster: on('send', sendToMaster),
   passToScheduler: (api, event) => toScheduler(api, event.type, event.body),
   forgetAnsweredCall: (api) => void api.data.unansweredCalls.shift(),
   reportRefusedSubscribe: on(['400', '401', '403'], (api: LibraryApi, event: Refusal) =>

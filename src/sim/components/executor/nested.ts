@@ -75,7 +75,8 @@ function downloadsOf(api: ExecutorApi, { taskId, container, command }: TaskInfo)
   const pull = ownPull ?? pulls.find(({ image }) => image === container?.image)
   const pullLeftMs = Math.max(0, (pull?.endsAt ?? 0) - api.now)
   if (pull?.fails === true) return { pullMs: pullLeftMs, fetchMs: null, failing: 'pull' }
-  const pullMs = ownPull || pullLeftMs > 0 ? pullLeftMs : null
+  const waitsForPull = ownPull !== undefined || pullLeftMs > 0
+  const pullMs = waitsForPull ? pullLeftMs : null
   const uris = command?.uris ?? []
   if (uris.length === 0) return { pullMs, fetchMs: null, failing: null }
   const { steps: failingSteps } = injectedFailures(api, agent, command)

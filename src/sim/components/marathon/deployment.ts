@@ -14,7 +14,7 @@ import { forgetReadinessResults } from './readiness.ts'
 import { addHealthChecks } from './healthRegistry.ts'
 
 const deployment = setupMachine<typeof DEPLOYMENT_EFFECTS>().extend({
-  guards: { isLast: ({ event }) => event['last'] === true }, // No step is left; at `begin`, the plan is empty.
+  guards: { isLast: ({ event }) => event['last'] === true }, // Whether no step is left to run.
 })
 
 export const deploymentMachine = deployment.createMachine({
@@ -67,7 +67,7 @@ export function startDeployment(api: MarathonApi, plan: DeploymentRecord): void 
 }
 
 /**
- * Cancels a deployment because of a later change with `force` or a request. Its effects so far remain. Source:
+ * Cancels a deployment on request, or because a forced change overrides it. Its effects so far remain. Source:
  * DeploymentManagerActor.scala, stopDeployment.
  */
 export function cancelDeployment(api: MarathonApi, id: string): void {

@@ -26,11 +26,11 @@ export function addHealthChecks(api: MarathonApi, spec: RunSpec): void {
   }
 }
 
-/** Ends the health checks of an app, or of the versions that `isOver` selects. */
-export function removeHealthChecks(api: MarathonApi, app: string, isOver = (_version: number) => true): void {
+/** Ends the health checks of an app, or of the versions that `isObsolete` selects. */
+export function removeHealthChecks(api: MarathonApi, app: string, isObsolete = (_version: number) => true): void {
   const { data } = api
   for (const [id, check] of data.healthChecks) {
-    if (check.app !== app || !isOver(check.version)) continue
+    if (check.app !== app || !isObsolete(check.version)) continue
     data.healthChecks.delete(id)
     endMachine(api, id, 'remove')
     publish(api, 'remove_health_check_event', { appId: app })

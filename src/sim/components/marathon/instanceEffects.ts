@@ -89,7 +89,7 @@ function cleanUpEndedTask(api: MarathonApi, instance: InstanceRecord, status?: T
   if (startsOver) instance.task = null
 }
 
-/** Has a changed instance replaced, killed or expunged, as its condition and goal require. */
+/** Kills or expunges the instance, or asks for a replacement, as its condition and goal require. */
 function pursueGoal(api: MarathonApi, instance: InstanceRecord): void {
   const { condition, spec } = instance
   if (isTerminalCondition(condition) || condition === 'UnreachableInactive') api.data.appsToScale.add(spec.app.id)

@@ -1,6 +1,9 @@
 /**
- * Creates and ends Marathon's instances. `retire` and `setGoal` kill an instance's task for good, unlike
- * `killForReplacement`. `expunge` and `forceExpunge` only remove its record.
+ * Creates and ends Marathon's instances. Each has a stored record, and a state machine for its condition.
+ * - `killForReplacement` kills the task, but Marathon still wants the instance.
+ * - `setGoal` and `retire` kill the task of an instance that is no longer wanted.
+ * - `expunge` and `forceExpunge` remove the record, and kill nothing.
+ * - `killAndExpunge` kills the task, and removes the record without waiting for the task's end.
  *
  * An instance is live while Mesos has a task of it that can be killed, and active if it is live or Unreachable. It is
  * lost if it is Unreachable, UnreachableInactive, Gone, Dropped or Unknown. Source: InstanceTracker.
@@ -71,7 +74,7 @@ function createInstance(api: MarathonApi, spec: RunSpec): void {
 
 const LAUNCHING: ReadonlySet<string> = new Set(['Provisioned', 'Staging', 'Starting'])
 
-/** Updates the sets of instances that the leader's periodic checks process, and the instance's `lostSince`. */
+/** Updates what Marathon's periodic checks read to find overdue launches, unreachable instances and reservations. */
 export function trackForPeriodicChecks(
   { data, now }: MarathonApi,
   instance: InstanceRecord,
@@ -96,11 +99,12 @@ function trackReservation(data: MarathonData, instance: InstanceRecord): void {
   if (!mustBeReleased) data.reservationsToFree.delete(id)
   else if (!data.reservationsToFree.has(id)) {
     data.reservationsToFree.set(id, spec.app.role)
+    // UNRESERVE needs an offer. A new request number for the role makes `revive.ts` ask Mesos for offers again.
     data.revive.releaseRequests.set(spec.app.role, nextOfferRequestNumber(data))
   }
 }
 
-/** Removes the kill, health and readiness of an ended task. */
+/** Forgets the pending kill and the check results of an ended task. */
 export function forgetTask(api: MarathonApi, { id: task, containers = [] }: TaskRecord): void {
   const { data } = api
   finishKill(api, task)
@@ -111,9 +115,9 @@ export function forgetTask(api: MarathonApi, { id: task, containers = [] }: Task
 }
 
 /**
- * Publishes a change of an instance. Each change of a running instance without a failed check adds a launch token,
- * without an upper limit: slow tasks that start after a refresh raise the number above `launch_tokens`. Source:
- * OfferMatcherLaunchTokensActor.scala; docs/reference/marathon.md#launch-tokens.
+ * Publishes a change of an instance. A launch costs a token, which Marathon refunds when it sees the instance running
+ * and not unhealthy. Like the real one, we refund at every such change, even one of the goal, and so may exceed
+ * `launch_tokens`. Source: OfferMatcherLaunchTokensActor.scala; docs/reference/marathon.md#launch-tokens.
  */
 export function publishChangeAndRefundToken(api: MarathonApi, instance: InstanceRecord): void {
   if (instance.condition === 'Running' && instance.task?.mesosHealthy !== false) api.data.launchTokens += 1
@@ -131,7 +135,7 @@ export function isUnreachableTooLong({ lostSince, spec }: InstanceRecord, now: n
 }
 
 /**
- * Whether the instance is decommissioned, and its task has ended. An unreachable task may return, so that its instance
+ * Whether the instance is decommissioned, and its task has ended. An unreachable task may return, so its instance
  * is kept. Source: InstanceUpdater.scala, isTerminalDecomissionedAndEphemeral.
  */
 export function isReadyToExpunge(instance: InstanceRecord): boolean {
@@ -193,7 +197,7 @@ export function setGoal(
   noteKillReason(api, instance, reason)
   instance.goal = goal
   publishChangeAndRefundToken(api, instance)
-  // The launch queue asks for offers, also for a reservation that is now to be released.
+  // In this order, so that the launch queue sees a reservation that now needs an offer to be released.
   trackReservation(api.data, instance)
   syncLaunchQueue(api, instance)
   markAppChanged(api.data, instance.spec.app.id)

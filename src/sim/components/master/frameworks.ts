@@ -1,7 +1,7 @@
 /**
  * Implements the actions (effects) of the master's per-framework state machine (`machines/framework.ts`): registration,
  * disconnection, failover and removal. Source: master.cpp, addFramework, failoverFramework, _exited, disconnect,
- * deactivate, removeFramework.
+ * deactivate, removeFramework. A function with a capitalised name handles the Mesos message of that name.
  */
 import { must } from '#base/assert.ts'
 import type { SimEvent, Effects } from '../../kernel/definition.ts'
@@ -129,10 +129,7 @@ export function TEARDOWN(api: MasterApi, framework: FrameworkRecord): void {
   api.sendEvent(frameworkMachineId(framework), { type: 'remove' })
 }
 
-/**
- * Deactivates a framework. Unlike a call, the message is ignored if the framework is disconnected. Source: master.cpp,
- * deactivateFramework.
- */
+/** The state machine ignores this if the framework is disconnected. Source: master.cpp, deactivateFramework. */
 export function DeactivateFrameworkMessage(
   api: MasterApi,
   event: Received<'master', 'DeactivateFrameworkMessage'>,
@@ -169,6 +166,7 @@ export const FRAMEWORK_EFFECTS = {
     const { pid, v1 } = currentFramework(api)
     if (pid !== '' && (v1 || pid !== event.from)) sendFrameworkError(api, pid, v1, 'Framework failed over')
   },
+  /** Refuses a scheduler that subscribes from another address without taking over. */
   refuseNewcomer: (api, event) => sendFrameworkError(api, event.from ?? '', /* v1 */ false, 'Framework failed over'),
   refuseDisconnected: (api) => {
     const { pid, v1 } = currentFramework(api)

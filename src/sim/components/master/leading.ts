@@ -20,7 +20,7 @@ import * as subscribe from './subscribe.ts'
 import * as updates from './updates.ts'
 
 export const LEADING_EFFECTS = {
-  // Calls of schedulers.
+  // Calls of schedulers. `onCall` also passes the calling framework to the handler.
   SUBSCRIBE: on('SUBSCRIBE', subscribe.SUBSCRIBE),
   TEARDOWN: onCall('TEARDOWN', frameworks.TEARDOWN),
   DeactivateFrameworkMessage: on('DeactivateFrameworkMessage', frameworks.DeactivateFrameworkMessage),

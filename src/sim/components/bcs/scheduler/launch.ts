@@ -13,10 +13,7 @@ import type { BcsApi, Offer } from './data.ts'
 import { type AssignedProcess, assignResources, EXECUTOR_RESOURCES } from './fit.ts'
 
 const EXECUTOR_BINARY = 'file:///data/bcs/mesos/libexec/mesos/bcs-process-executor'
-/**
- * Default of `gracePeriod`: 1 s according to the documentation; the code of BCS passes 0. Source:
- * docs/reference/bcs.md#process-documents, #stopping-a-process.
- */
+/** Default of `gracePeriod`. Source: docs/reference/bcs.md#process-documents, #stopping-a-process. */
 const GRACE_SECONDS = { asDesigned: 1, asImplemented: 0 }
 
 interface GroupLaunch {
@@ -131,6 +128,7 @@ function environment({ template, ports }: AssignedProcess, expand: (text: string
   ]
 }
 
+/** In seconds. */
 export function gracePeriod(template: ProcessTemplate, asImplemented: boolean): number {
   return template.gracePeriod ?? (asImplemented ? GRACE_SECONDS.asImplemented : GRACE_SECONDS.asDesigned)
 }

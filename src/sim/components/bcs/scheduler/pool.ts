@@ -24,7 +24,7 @@ function removeFromPool(api: BcsApi, host: string): void {
   api.cancelTimer(timerOf(host))
 }
 
-/** Simplified: agents are read from the scenario instead of the master. */
+/** All agents that have been added by now. Simplified: we read the scenario instead of asking the master. */
 export function agentsSoFar({ scenario: { agents, actions }, now }: BcsApi) {
   const added = actions.flatMap((action) => (action.do === 'addAgent' && action.atMs <= now ? addedAgent(action) : []))
   return [...agents, ...added]

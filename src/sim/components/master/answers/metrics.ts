@@ -13,10 +13,10 @@ const ENDED = ['FINISHED', 'FAILED', 'KILLED', 'LOST', 'ERROR', 'DROPPED', 'GONE
 
 type Metrics = Record<string, number>
 
-/** Two gauges: `inside` counts the agents or frameworks whose state begins with `state`, `outside` all others. */
-function gaugePair(inside: string, outside: string, states: readonly (string | null)[], state: string): Metrics {
+/** Two gauges: `matching` counts the agents or frameworks whose state begins with `state`, `others` the rest. */
+function gaugePair(matching: string, others: string, states: readonly (string | null)[], state: string): Metrics {
   const count = states.filter((one) => one?.startsWith(state)).length
-  return { [`master/${inside}`]: count, [`master/${outside}`]: states.length - count }
+  return { [`master/${matching}`]: count, [`master/${others}`]: states.length - count }
 }
 
 function agentAndFrameworkMetrics({ data, stateOf }: MasterView): Metrics {
