@@ -1,8 +1,13 @@
 /**
- * Finds the index of the trace record that first shows the result of a user's change, where playback then pauses. A fix
- * is a suggested change that gets waiting instances running. A chapter is an episode of the run, such as a launch.
- * A workload is an app or a job. The `…Outcome` functions return null until the run is simulated far enough.
- * `overview.settledAt` is the record at which a chapter has its result. A gain is a rise in running instances.
+ * After the user changes a run, playback goes on until the result is visible, and pauses there. This file finds that
+ * place, as the index (ordinal) of a trace record:
+ *
+ *     the change                          playback pauses when
+ *     an action, such as a scaling        the action's chapter in the Overview has its result (is "settled")
+ *     a new framework                     the framework has had its first offers
+ *     a suggested fix for a waiting app   the app's new instances run
+ *
+ * The simulation may still be under way, so each search returns null until enough of the run is known.
  */
 import { partitionPoint } from '#base/search.ts'
 import { TRAITS } from '#model/actions/traits.ts'
@@ -26,29 +31,37 @@ const WAIT_FOR_INSTANCES_MS = 30_000
 const LAUNCH_SLACK_MS = 5000
 /** Time in which a status update gets from the master to the client. */
 const REPORT_TO_CLIENT_MS = 50
+const FORWARDS = 1
+
+const isSimulatedBeyond = (run: SimulatedSoFar, ms: number): boolean => run.at > ms
 
 export function findOutcomeRecord(overview: Overview, run: SimulatedSoFar, change: Change): number | null {
   if ('worksAtMs' in change) return fixOutcome(overview, run, change.worksAtMs)
   const { atMs } = change
   const { frameworks, actions } = run.scenario
-  const isJoin = frameworks.some(({ startAtMs }) => startAtMs === atMs)
-  const ordinal = isJoin ? newFrameworkOutcome(overview, run, atMs) : actionOutcome(overview, run, atMs)
-  const changesShares = isJoin || actions.some((action) => action.atMs === atMs && TRAITS[action.do].subject === 'role')
-  if (ordinal === null || !changesShares) return ordinal
-  // The result is the DRF order, which an open offer would distort. Search forwards (1) for a moment without one.
+  const addsFramework = frameworks.some(({ startAtMs }) => startAtMs === atMs)
+  const ordinal = addsFramework ? newFrameworkOutcome(overview, run, atMs) : actionOutcome(overview, run, atMs)
+  if (ordinal === null) return null
+  const setsWeightOrQuota = actions.some((action) => action.atMs === atMs && TRAITS[action.do].subject === 'role')
+  // After these two changes the user wants to see the new DRF shares, which an open offer would distort.
+  return addsFramework || setsWeightOrQuota ? nextRecordWithoutOffers(run, ordinal) : ordinal
+}
+
+function nextRecordWithoutOffers(run: SimulatedSoFar, ordinal: number): number | null {
   const at = run.trace.at[ordinal] as number
-  return run.at <= at + OFFER_FREE_SEARCH_MS ? null : nearestMomentWithoutOffers({ ...run, ordinal, at }, 1).ordinal
+  if (!isSimulatedBeyond(run, at + OFFER_FREE_SEARCH_MS)) return null
+  return nearestMomentWithoutOffers({ ...run, ordinal, at }, FORWARDS).ordinal
 }
 
 function actionOutcome(overview: Overview, run: SimulatedSoFar, atMs: number): number | null {
   const chapter = firstChapterFrom(overview, run, atMs)
-  return chapter && run.at > atMs ? overview.settledAt(chapter.id) : null
+  return chapter && isSimulatedBeyond(run, atMs) ? overview.settledAt(chapter.id) : null
 }
 
-/** A framework that joins has its outcome with its first offers, or with the result of a chapter that begins by then. */
+/** A new framework has its outcome with its first offers, or with the result of a chapter that begins by then. */
 function newFrameworkOutcome(overview: Overview, run: SimulatedSoFar, atMs: number): number | null {
   const offersMs = atMs + 2 * run.scenario.master.allocationIntervalMs // It may just miss the first allocation.
-  if (run.at <= offersMs) return null
+  if (!isSimulatedBeyond(run, offersMs)) return null
   const afterOffers = run.trace.ordinalAt(offersMs)
   const chapter = firstChapterFrom(overview, run, atMs)
   if (!chapter || chapter.fromMs > offersMs) return afterOffers
@@ -56,12 +69,17 @@ function newFrameworkOutcome(overview: Overview, run: SimulatedSoFar, atMs: numb
   return settledOrdinal === null ? null : Math.max(settledOrdinal, afterOffers)
 }
 
+/**
+ * A gain is a rise in the running instances of a workload (an app or job). If a fix works at 10 s, and /web gains its
+ * three instances at 10 s, 11 s and 14 s, we pause just after 14 s.
+ */
 function fixOutcome(overview: Overview, run: SimulatedSoFar, worksAtMs: number): number | null {
   const { trace } = run
-  if (run.at <= worksAtMs + WAIT_FOR_INSTANCES_MS) return null
+  if (!isSimulatedBeyond(run, worksAtMs + WAIT_FOR_INSTANCES_MS)) return null
   const gain = lastGainOfFix(run, worksAtMs)
   if (!gain) return trace.ordinalAt(worksAtMs)
-  // The master knows of the gain first. We pause when the client knows too: when the chapter settles, if soon.
+  // The gain is dated when the master learns of it, but we pause when the client knows too. That is when the chapter
+  // settles. If it does not settle soon, as when other instances still wait, we just allow for the report's travel.
   const { ordinal, atMs } = gain.step
   const chapter = chapterOfWorkload(overview, gain.workload, ordinal)
   const settledOrdinal = chapter ? overview.settledAt(chapter.id) : null
@@ -80,9 +98,10 @@ function instanceGains(run: SimulatedSoFar, fromMs: number, toMs: number) {
     .filter(({ step, workload }) => step.running > (stepAt(workload.counts, step.ordinal - 1)?.running ?? 0))
 }
 
-/** Finds the gain nearest to `worksAtMs`, and follows its workload until that has all instances, or as many as it gets. */
+/** The gain with which the fixed workload has all its instances, or else its last gain in the awaited time. */
 function lastGainOfFix(run: SimulatedSoFar, worksAtMs: number) {
   const gains = instanceGains(run, worksAtMs - LAUNCH_SLACK_MS, worksAtMs + WAIT_FOR_INSTANCES_MS)
+  // A fix does not name its workload, so we take the one that gains an instance closest to the promised time.
   const nearest = least(gains, ({ step }) => Math.abs(step.atMs - worksAtMs))
   if (!nearest || nearest.step.atMs > worksAtMs + LAUNCH_SLACK_MS) return undefined
   const ofWorkload = gains.slice(gains.indexOf(nearest)).filter(({ workload }) => workload === nearest.workload)

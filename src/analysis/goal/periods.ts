@@ -14,15 +14,23 @@ const MINUTE_MS = 60_000
 const FAILED_STATES = ['TASK_FAILED', 'TASK_ERROR', 'TASK_LOST', 'TASK_DROPPED', 'TASK_GONE', 'TASK_UNREACHABLE']
 const KILLED_STATES = ['TASK_KILLED', 'TASK_GONE_BY_OPERATOR']
 
+export function judgePeriod(condition: PeriodCondition, run: JudgedRun, untilMs: number): ItemVerdict {
+  if (condition.kind === 'declines') return judgeDeclines(condition, run, untilMs)
+  const { app } = condition
+  if (app !== undefined && !historyOf(run).workload(app)) return { met: false, finding: { is: 'missing', name: app } }
+  return condition.kind === 'available' ? judgeUptime(condition, run, untilMs) : judgeTaskEnds(condition, run, untilMs)
+}
+
 function judgeUptime({ app, count, fromMs }: ConditionOf<'available'>, run: JudgedRun, untilMs: number): ItemVerdict {
   // A step function of the instances of any version that run and pass their checks.
-  const steps = appCounts(run, app, ({ serving }) => serving).map((step) => ({ ...step, serving: step.count ?? 0 }))
+  const steps = appCounts(run, app, ({ serving }) => serving)
   // Without `fromMs`, the period begins when the app first has the required `count`.
-  const startMs = fromMs ?? steps.find(({ serving }) => serving >= count)?.atMs ?? untilMs
+  const startMs = fromMs ?? steps.find((step) => (step.count ?? 0) >= count)?.atMs ?? untilMs
   // A step lasts until the next one, so the step in force at `startMs` is included.
   const inPeriod = steps.filter(({ atMs }, index) => atMs <= untilMs && (steps[index + 1]?.atMs ?? Infinity) > startMs)
-  const dip = inPeriod.find(({ serving }) => serving < count)
-  return dip ? { met: false, finding: { is: 'dropped', count: dip.serving, atMs: Math.max(dip.atMs, startMs) } } : MET
+  const dip = inPeriod.find((step) => (step.count ?? 0) < count)
+  if (!dip) return MET
+  return { met: false, finding: { is: 'dropped', count: dip.count ?? 0, atMs: Math.max(dip.atMs, startMs) } }
 }
 
 function judgeTaskEnds(condition: ConditionOf<'noFailures' | 'noKills'>, run: JudgedRun, untilMs: number): ItemVerdict {
@@ -46,11 +54,4 @@ function judgeDeclines({ count, fromMs = 0 }: ConditionOf<'declines'>, run: Judg
   if (atMs === undefined) return MET
   const inMinute = times.filter((time) => time >= atMs && time < atMs + MINUTE_MS)
   return { met: false, finding: { is: 'declined', count: inMinute.length, atMs } }
-}
-
-export function judgePeriod(condition: PeriodCondition, run: JudgedRun, untilMs: number): ItemVerdict {
-  if (condition.kind === 'declines') return judgeDeclines(condition, run, untilMs)
-  const { app } = condition
-  if (app !== undefined && !historyOf(run).workload(app)) return { met: false, finding: { is: 'missing', name: app } }
-  return condition.kind === 'available' ? judgeUptime(condition, run, untilMs) : judgeTaskEnds(condition, run, untilMs)
 }

@@ -45,7 +45,7 @@ export function requiredUptimeMs({ moment, workload: { appState } }: WaitProblem
   const { failsWithinMs } = instanceBehavior(moment, appState)
   // If the scenario injects any launch fault, assume the slowest kind: a process that outgrows its memory.
   const faultMs = launchFaultsAt(moment.scenario.actions, moment.at).length > 0 ? MEMORY_GROWTH_MS : 0
-  // For Marathon, a task that finishes has failed too.
+  // For Marathon, a task that finishes has failed too. We add 1 ms because 0 would mean that it never finishes.
   const finishMs = appState.failures?.kind === 'finished' ? appState.failures.ranMs + 1 : 0
   // A process that ends only after more than `MAX_EXTRA_MS` counts as staying up, so there is nothing to wait for.
   const latestFailureMs = Math.max(...[failsWithinMs, faultMs, finishMs].filter((ms) => ms <= MAX_EXTRA_MS))

@@ -40,8 +40,8 @@ export function whyFramework(trace: TraceStore, offer: string): WhyFramework | n
     .filter(({ agent, framework }) => agent === origin.agent && framework !== origin.framework)
     .map(({ framework, role, reason }) => ({ framework, role, reason }))
   const entries = drfOrderForGrant(trace, origin.ordinal, allocation.grants.findIndex(isGrantOf(origin)))?.entries ?? []
+  // A sorter path leads from the top role to the framework, whose `count` of allocations breaks ties between shares.
   const order = entries.map(({ role, framework, share, sorterPath }) => {
-    // `count` is the framework's number of allocations, which breaks ties between equal shares.
     return { role, framework, share, count: sorterPath.at(-1)?.count ?? 0 }
   })
   return { ...origin, order, passedOver }

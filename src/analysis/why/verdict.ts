@@ -1,6 +1,7 @@
 /**
- * Decides whether a change of the scenario is a fix, by comparing its test run (trial) with the unchanged run. A fix
- * passes Marathon's validation, and launches an instance clearly earlier, not just by winning a race for an offer.
+ * The user has asked why an app waits at some time of a run (the question). This file decides whether a proposed change
+ * of the scenario is a fix, by comparing two test runs (trials): one with the change and one without. A fix passes
+ * Marathon's validation, and launches an instance clearly earlier, not just by winning a race for an offer.
  */
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import type { Fix } from '#model/fixes.ts'
@@ -18,27 +19,6 @@ const MIN_GAIN_SHARE = 0.1
 /** Maximum time between a request and Marathon's answer. */
 const ANSWER_MS = 1000
 
-/** A launch after 90 s of waiting, for example, gains enough only if the unchanged run waits for at least 100 s. */
-function minUnchangedLaunchMs(launchesAtMs: number, waitStartMs: number): number {
-  // The second term solves `unchanged - launch = MIN_GAIN_SHARE * (unchanged - waitStart)` for `unchanged`.
-  return Math.max(launchesAtMs + MIN_GAIN_MS, (launchesAtMs - waitStartMs * MIN_GAIN_SHARE) / (1 - MIN_GAIN_SHARE))
-}
-
-/** Whether Marathon has rejected the change: the test run has more 422 answers than the original run can explain. */
-function isRejected({ trace, scenario, at }: TraceMoment, { replay }: Trial): boolean {
-  // The original is counted only up to `at`, the time asked about. Requests around that time may be rejected later.
-  const requestsInFlight = scenario.actions.filter(({ atMs }) => Math.abs(atMs - at) <= ANSWER_MS).length
-  const rejectionsBy = (run: TraceStore, ms: number): number =>
-    recordsNamed(run, 'sent', '422', run.ordinalAt(ms)).length
-  return rejectionsBy(replay.trace, at + ANSWER_MS) > rejectionsBy(trace, at) + requestsInFlight
-}
-
-/** Other apps are compared after the time asked about, the launch, and the scenario's actions that follow soon. */
-function comparisonTime({ problem, goal, budget }: Plan, launchesAtMs: number): number {
-  const lastAction = problem.moment.scenario.actions.findLast(({ atMs }) => atMs <= goal.questionMs + budget.horizonMs)
-  return Math.max(goal.questionMs, launchesAtMs, lastAction?.atMs ?? 0) + budget.settleMs
-}
-
 /** Returns null if the candidate is no fix. Continues both runs as far as needed, and yields between their steps. */
 export function* fixOf(
   plan: Plan,
@@ -53,13 +33,46 @@ export function* fixOf(
   const fromMs = identicalUntilMs(problem.document, candidate.document)
   // A launch before the change took effect was not caused by the change.
   if (launchesAtMs < fromMs) return null
-  // A change that ends failed attempts is worth making even if it gains no time, so it has no threshold to beat.
-  const thresholdMs = preventsFailures ? 0 : minUnchangedLaunchMs(launchesAtMs, goal.waitStartMs)
-  const unchangedLaunchMs = yield* unchanged.findLaunch(() => unchanged.replay.events > MAX_EVENTS, thresholdMs)
-  if (unchangedLaunchMs !== null && unchangedLaunchMs < thresholdMs) return null
-  // A side effect is a lost instance of an app that the change is not meant to help.
+
+  // The change gains too little if the unchanged run launches before this deadline. A change that prevents failures
+  // need not gain any time, so its deadline is 0, which no launch can beat.
+  const deadlineMs = preventsFailures ? 0 : minUnchangedLaunchMs(launchesAtMs, goal.waitStartMs)
+  const isBudgetSpent = (): boolean => unchanged.replay.events > MAX_EVENTS
+  const unchangedLaunchMs = yield* unchanged.findLaunch(isBudgetSpent, deadlineMs)
+  if (unchangedLaunchMs !== null && unchangedLaunchMs < deadlineMs) return null
+
+  // A side effect is a lost instance of an app other than those that the change is meant to help (`helped`).
   const atMs = comparisonTime(plan, launchesAtMs)
-  const comparison = { changed, unchanged, helped, divergedAtMs: fromMs, atMs, confirmMs: budget.horizonMs }
+  const confirmMs = budget.horizonMs // The runs may go on for this long, to confirm that a loss lasts.
+  const comparison = { changed, unchanged, helped, divergedAtMs: fromMs, atMs, confirmMs }
   const { onlyWinsRace, ...sideEffects } = yield* findSideEffects(comparison)
   return onlyWinsRace ? null : { change: operations, launchesAtMs, fromMs, ...sideEffects, ...label }
+}
+
+/** A launch after 90 s of waiting, for example, gains enough only if the unchanged run waits for at least 100 s. */
+function minUnchangedLaunchMs(launchesAtMs: number, waitStartMs: number): number {
+  // The second term solves `unchanged - launch = MIN_GAIN_SHARE * (unchanged - waitStart)` for `unchanged`.
+  return Math.max(launchesAtMs + MIN_GAIN_MS, (launchesAtMs - waitStartMs * MIN_GAIN_SHARE) / (1 - MIN_GAIN_SHARE))
+}
+
+/** Whether Marathon has rejected the change: its trial has more 422 answers than the original run can account for. */
+function isRejected({ trace, scenario, at: questionMs }: TraceMoment, changed: Trial): boolean {
+  // We count the trial a little beyond the question, because the change may be a request that is sent right then.
+  const rejectionsInTrial = countRejections(changed.replay.trace, questionMs + ANSWER_MS)
+  // That extra time may also bring rejections of the scenario's own actions, so we allow one for each nearby action.
+  const nearbyActions = scenario.actions.filter(({ atMs }) => Math.abs(atMs - questionMs) <= ANSWER_MS)
+  return rejectionsInTrial > countRejections(trace, questionMs) + nearbyActions.length
+}
+
+function countRejections(trace: TraceStore, untilMs: number): number {
+  return recordsNamed(trace, 'sent', '422', trace.ordinalAt(untilMs)).length
+}
+
+/**
+ * The time at which we look for side effects. The question, the launch and the scenario's next actions (those within
+ * the search's horizon) must all be past, and the kills and launches that they set off must have settled.
+ */
+function comparisonTime({ problem, goal, budget }: Plan, launchesAtMs: number): number {
+  const lastAction = problem.moment.scenario.actions.findLast(({ atMs }) => atMs <= goal.questionMs + budget.horizonMs)
+  return Math.max(goal.questionMs, launchesAtMs, lastAction?.atMs ?? 0) + budget.settleMs
 }

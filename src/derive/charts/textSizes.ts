@@ -6,7 +6,7 @@ export const SMALL_TEXT = { size: 11, line: 13 }
 
 /** Width of a letter in em, in the widest of the usual system fonts, so that a layout does not depend on the font. */
 function letterWidthEm(letter: string): number {
-  if (letter > '⺀') return 1 // Chinese characters are square.
+  if (letter > '\u2e80') return 1 // Chinese characters begin here, and are square.
   if (/[ijl.,:'’ \u00a0·]/.test(letter)) return 0.29
   if (/[ftrI()-]/.test(letter)) return 0.38
   if (/[mwMW…]/.test(letter)) return 0.88

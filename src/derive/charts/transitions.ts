@@ -26,12 +26,9 @@ export function initialLeafState(chart: Chart, path: string): string {
 
 /** The transitions that leave a state, in the order in which the machine tries them. */
 export function movesFrom(chart: Chart, from: string): readonly Move[] {
+  const targetOf = ({ to }: PictureTransition): string => (to === null ? from : initialLeafState(chart, to))
   return (chart.next[from] ?? [])
-    .map((transition) => ({
-      from,
-      to: transition.to === null ? from : initialLeafState(chart, transition.to),
-      transition,
-    }))
+    .map((transition) => ({ from, transition, to: targetOf(transition) }))
     .filter(({ to }) => to !== from)
 }
 
@@ -59,8 +56,7 @@ export function machineSteps(trace: TraceStore, chart: Chart, id: string, ordina
   const [last] = newestFirst
   // After a final state, the only record is the machine's removal, which is dropped.
   const hasFinished = chart.picture.states.some(({ path, kind }) => kind === 'final' && path === last?.before)
-  return newestFirst
-    .slice(hasFinished ? 1 : 0, birth < 0 ? undefined : birth + 1)
-    .toReversed()
-    .map((step) => ({ ...step, atMs: trace.at[step.ordinal] as number }))
+  const currentLife = (birth < 0 ? newestFirst : newestFirst.slice(0, birth + 1)).toReversed()
+  if (hasFinished) currentLife.pop()
+  return currentLife.map((step) => ({ ...step, atMs: trace.at[step.ordinal] as number }))
 }

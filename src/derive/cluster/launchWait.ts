@@ -1,6 +1,6 @@
 /**
  * Splits the wait before a task's launch into backoff and waiting for an offer. Ordinals are indexes of trace records,
- * and `staging` is the launch's first record. A scheduler records snapshots (points) of each app in a time series;
+ * and `launchStart` is the launch's first record. A scheduler records snapshots (points) of each app in a time series;
  * `appHead` reads the scalar fields of one.
  */
 import { appHead } from '#model/trace/appPoints.ts'
@@ -22,12 +22,12 @@ const MAX_PHASES = 4
 /** A shorter wait for an offer before a backoff is shown as part of that backoff. */
 const MIN_OFFER_WAIT_MS = 100
 
-export function phaseStartsBeforeLaunch(moment: TraceMoment, task: Task, staging: Cursor): PhaseStart[] {
+export function phaseStartsBeforeLaunch(moment: TraceMoment, task: Task, launchStart: Cursor): PhaseStart[] {
   const owner = workloadOwner(task.workload)
-  const sinceMs = wantedSinceMs(moment, task, owner, staging.ordinal)
+  const sinceMs = wantedSinceMs(moment, task, owner, launchStart.ordinal)
   if (sinceMs === null) return []
-  const waitStartMs = Math.min(sinceMs, staging.at)
-  return alternatingPhaseStarts(waitStartMs, backoffsBefore(moment, owner, waitStartMs, staging))
+  const waitStartMs = Math.min(sinceMs, launchStart.at)
+  return alternatingPhaseStarts(waitStartMs, backoffsBefore(moment, owner, waitStartMs, launchStart))
 }
 
 /** Virtual ms since which the scheduler wanted to launch the task; null if the trace does not record that. */
@@ -66,10 +66,10 @@ function previousTaskEndMs(task: Task, launchOrdinal: number): number {
 }
 
 /** The app's launch delays (Marathon's backoff) between `waitStartMs` and the launch, at most one for each snapshot. */
-function backoffsBefore({ trace }: TraceMoment, owner: Owner, waitStartMs: number, staging: Cursor): Interval[] {
+function backoffsBefore({ trace }: TraceMoment, owner: Owner, waitStartMs: number, launchStart: Cursor): Interval[] {
   const series = owner.app === null ? undefined : trace.series.get(appSeries(owner.framework, owner.app))
   if (!series) return []
-  const last = trace.pointAt(series, staging.ordinal)
+  const last = trace.pointAt(series, launchStart.ordinal)
   const lastBeforeWanted = trace.pointAt(series, trace.ordinalAt(waitStartMs - 1))
   const first = Math.max(0, last - MAX_CHANGES_READ, lastBeforeWanted)
   const backoffs: Interval[] = []
@@ -78,7 +78,7 @@ function backoffsBefore({ trace }: TraceMoment, owner: Owner, waitStartMs: numbe
     const nextSnapshotMs = index < last ? (series.timesMs[index + 1] as number) : Infinity
     const toMs = Math.min(appHead(trace, series, index)?.delayUntilMs ?? 0, nextSnapshotMs)
     // A delay that outlasts the launch belongs to later launches.
-    if (fromMs < toMs && toMs <= staging.at) backoffs.push({ fromMs, toMs })
+    if (fromMs < toMs && toMs <= launchStart.at) backoffs.push({ fromMs, toMs })
   }
   return backoffs
 }

@@ -13,11 +13,11 @@ const OVERDUE_MS = 1000
  * Counts the overdue updates of one task from the lengths of its queue (`values`) over time (`timesMs`). If the queue
  * held 3 updates a second ago and 1 has left since, 2 are overdue.
  */
-function overdueIn({ values, timesMs }: Series, last: number, at: number): number {
-  let [k, dequeued] = [last, 0]
-  for (; k >= 0 && at - (timesMs[k] as number) <= OVERDUE_MS; k -= 1)
-    dequeued += Math.max(0, (values[k - 1] ?? 0) - (values[k] as number))
-  return Math.max(0, (values[k] ?? 0) - dequeued)
+function overdueIn({ values, timesMs }: Series, newestIndex: number, at: number): number {
+  let [index, dequeued] = [newestIndex, 0]
+  for (; index >= 0 && at - (timesMs[index] as number) <= OVERDUE_MS; index -= 1)
+    dequeued += Math.max(0, (values[index - 1] ?? 0) - (values[index] as number))
+  return Math.max(0, (values[index] ?? 0) - dequeued)
 }
 
 export function overdueUpdates(moment: TraceMoment, agent: string): number {
@@ -25,11 +25,12 @@ export function overdueUpdates(moment: TraceMoment, agent: string): number {
   const prefix = updatesSeries(agent, '')
   // Queues vanish when the agent goes down, so only those that were recorded again since then count.
   const steps = stepsUntil(historyOf(moment).component(agent)?.steps ?? [], ordinal)
-  const endedAt = steps.findLast(({ down }) => down !== undefined)?.ordinal ?? -1
+  const lastDownOrdinal = steps.findLast(({ down }) => down !== undefined)?.ordinal ?? -1
   let count = 0
   for (const series of seriesIndex(trace).withTopic('updates')) {
-    const last = series.name.startsWith(prefix) ? trace.pointAt(series, ordinal) : -1
-    if (last >= 0 && (series.ordinals[last] as number) > endedAt) count += overdueIn(series, last, at)
+    const newestIndex = series.name.startsWith(prefix) ? trace.pointAt(series, ordinal) : -1
+    if (newestIndex >= 0 && (series.ordinals[newestIndex] as number) > lastDownOrdinal)
+      count += overdueIn(series, newestIndex, at)
   }
   return count
 }

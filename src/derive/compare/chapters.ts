@@ -34,7 +34,8 @@ export function pairChapters({ left, right }: Both<readonly Chapter[]>): readonl
   const partners = new Map<Chapter, Chapter>()
   const unpaired = new Set(right)
   const subjectKey = ({ kind, subject }: Chapter): string => `${kind} ${subject}`
-  for (const keyOf of [(chapter: Chapter) => `${subjectKey(chapter)} ${chapter.fromMs}`, subjectKey]) {
+  const subjectAndTimeKey = (chapter: Chapter): string => `${subjectKey(chapter)} ${chapter.fromMs}`
+  for (const keyOf of [subjectAndTimeKey, subjectKey]) {
     const candidates = new Map<string, Chapter[]>()
     for (const chapter of unpaired) pushTo(candidates, keyOf(chapter), chapter)
     for (const chapter of left) {

@@ -1,9 +1,9 @@
 /**
- * Lists the details that follow a message's name in the sequence diagram, such as the agent, the reason and the filter
- * of a DECLINE. `sent` is the index of the trace record at which the message was sent, and `arrival` that of its
- * delivery, or null if it is lost or in flight. `textsIn` returns all values of a field in the message's body.
- * A `role` is a kind of component: `driver` is a scheduler's library, `execdriver` an executor's.
- * `words` translates; its `hidesCauses` leaves out reasons that the user is to find in an exercise.
+ * Lists the details that follow a message's name in the sequence diagram. For a DECLINE, they may be "agent-1",
+ * "nothing to launch" and "filtered for 5 s".
+ *
+ * A message is given by `sent`, the index of the trace record at which it was sent. `arrival` is the index of its
+ * delivery, or null if it is lost or in flight. `textsIn`, `trace.member` and `trace.flag` read fields of its body.
  */
 import { fieldOf } from '#base/json.ts'
 import { maskCredentials } from '#model/secrets/mask.ts'
@@ -31,19 +31,26 @@ export const hasPathParameter = (name: string): boolean => name.includes('{')
 export function detailsOf(context: LabelContext, sent: number, arrival: number | null): string[] {
   const { run } = context
   const { kind, name } = run.messageTypeOf(sent)
+  // The `role` of a sender or receiver is its kind of component, not a Mesos role.
   if (run.to(sent).role === 'allocator') return allocatorDetails(context, sent)
   if (name === 'UPDATE_FRAMEWORK') return [suppressionText(context, sent)]
-  // A path such as /v2/apps/{id} names its app already.
-  if (run.from(sent).role === 'client' && hasPathParameter(name)) return []
-  if (run.from(sent).role === 'client') return appNamesIn(run.trace, sent).slice(0, 1).map(maskCredentials)
-  const offerId = kind === 'control' || kind === 'status' ? undefined : answeredOffer(run.trace, sent)
+  if (run.from(sent).role === 'client') return requestDetails(run, sent)
+  if (kind === 'control') return instanceDetails(context, sent)
+  if (kind === 'status') return [...instanceDetails(context, sent), ...statusDetails(context, sent, arrival)]
+  const offerId = answeredOffer(run.trace, sent)
   if (offerId !== undefined)
     return [...answerDetails(context, sent, offerId), ...launchedApps(run, sent), ...instanceDetails(context, sent)]
-  if (kind === 'offer') return offerDetails(context, sent)
-  return [...instanceDetails(context, sent), ...(kind === 'status' ? statusDetails(context, sent, arrival) : [])]
+  return kind === 'offer' ? offerDetails(context, sent) : instanceDetails(context, sent)
 }
 
-function reasonText(words: RowWords, decline: DeclineReason): string {
+/** The app of an HTTP request, unless a path such as /v2/apps/{id} names it already. */
+function requestDetails(run: RunIndex, sent: number): string[] {
+  if (hasPathParameter(run.messageTypeOf(sent).name)) return []
+  const [app] = appNamesIn(run.trace, sent)
+  return app === undefined ? [] : [maskCredentials(app)]
+}
+
+function declineReasonText(words: RowWords, decline: DeclineReason): string {
   if (decline.kind === 'idle') return words.t('idle')
   const { subject } = decline
   if (decline.kind === 'backoff') return words.t('backoff', { subject })
@@ -89,17 +96,21 @@ function answerDetails(context: LabelContext, sent: number, id: string): string[
   const { agent, framework, resources } = trace.pointBody(offerHistory, 0) as OfferPoint
   if (run.messageTypeOf(sent).kind !== 'decline' || run.isInternalCall(sent)) return [agent]
   const moment = { trace, scenario, ordinal: sent, at: run.timeOf(sent) }
+  // Causes are hidden during an exercise in which the user is to find them.
   const reason = words.hidesCauses ? null : declineReasonFinder(moment, framework)({ id, resources })
-  return [agent, ...(reason ? [reasonText(words, reason)] : []), ...offerFilterText(context, sent)]
+  return [agent, ...(reason ? [declineReasonText(words, reason)] : []), ...offerFilterText(context, sent)]
 }
 
 /** The agent, the CPUs and the filter; for a call without an agent, the framework. */
 function allocatorDetails(context: LabelContext, sent: number): string[] {
   const { run, words } = context
   const [agent] = textsIn(run.trace, sent, 'agent')
-  if (agent === undefined) return textsIn(run.trace, sent, 'framework').slice(0, 1).map(frameworkName)
-  const cpusText = (resources: string): string => amountText(words, 'cpus', parseCpusAndMemory(resources).cpus)
-  const cpus = textsIn(run.trace, sent, 'resources').slice(0, 1).map(cpusText)
+  if (agent === undefined) {
+    const [framework] = textsIn(run.trace, sent, 'framework')
+    return framework === undefined ? [] : [frameworkName(framework)]
+  }
+  const [resources] = textsIn(run.trace, sent, 'resources')
+  const cpus = resources === undefined ? [] : [amountText(words, 'cpus', parseCpusAndMemory(resources).cpus)]
   return [agent, ...cpus, ...offerFilterText(context, sent)]
 }
 
@@ -116,13 +127,29 @@ function launchedApps(run: RunIndex, sent: number): string[] {
 /** "3 instances", or the short id of a single one. The id is left out if the diagram shows no other instance. */
 function instanceDetails({ run, words, isOneInstance }: LabelContext, sent: number): string[] {
   const ids = instancesInMessage(run, sent)
-  if (ids.length > 1)
-    return [words.t(appOfId(ids[0] as string) === null ? 'tasks' : 'instances', { count: ids.length })]
-  return isOneInstance || knownInstances(run.trace).byId.size === 1 ? [] : ids.map(shortTask)
+  if (ids.length > 1) {
+    const belongToApp = appOfId(ids[0] as string) !== null
+    return [words.t(belongToApp ? 'instances' : 'tasks', { count: ids.length })]
+  }
+  if (isOneInstance) return []
+  const instancesInRun = knownInstances(run.trace).byId
+  return instancesInRun.size === 1 ? [] : ids.map(shortTask)
 }
 
-/** The queued update that an acknowledgement releases on the agent, or else the state that it acknowledges. */
-function acknowledgementDetails({ run, words }: LabelContext, sent: number, arrival: number | null): string[] {
+function statusDetails(context: LabelContext, sent: number, arrival: number | null): string[] {
+  const { run } = context
+  const { isAcknowledgement, isStatusUpdate } = run.messageTypeOf(sent)
+  if (isAcknowledgement) return schedulerAckDetails(context, sent, arrival)
+  if (isStatusUpdate) return updateDetails(context, sent, arrival)
+  // The agent's own acknowledgement to an executor names no state, so we take that of the update which caused it.
+  const cause = run.causeOf(sent)
+  const isAckToExecutor = run.to(sent).role === 'execdriver' && !run.isInternalCall(sent) && run.isMessage(cause)
+  const state = isAckToExecutor ? reportedState(run.trace, run.sentRecordOf(cause)) : undefined
+  return state === undefined ? [] : [state]
+}
+
+/** The state that a scheduler acknowledges. If that lets the agent send a queued update, we name that one instead. */
+function schedulerAckDetails({ run, words }: LabelContext, sent: number, arrival: number | null): string[] {
   const released = arrival !== null && run.to(sent).role === 'agent' ? forwardedState(run, arrival) : undefined
   const text = released === undefined ? acknowledgedState(run, sent) : words.t('releases', { state: released })
   return text === undefined ? [] : [text]
@@ -131,28 +158,17 @@ function acknowledgementDetails({ run, words }: LabelContext, sent: number, arri
 /** For example "unhealthy", "sent again", or "queued behind the previous update". */
 function updateDetails({ run, words }: LabelContext, sent: number, arrival: number | null): string[] {
   const { trace } = run
-  const { role } = run.from(sent)
-  const [latest] = role === 'agent' ? textsIn(trace, sent, 'latestState') : []
+  const isFromAgent = run.from(sent).role === 'agent'
+  const isFromExecutor = run.from(sent).role === 'execdriver'
+  const [latest] = isFromAgent ? textsIn(trace, sent, 'latestState') : []
   const reason = words.hidesCauses ? undefined : trace.member(sent, 'reason')
   const reasonWords = reason?.replace(/^REASON_/, '').replaceAll('_', ' ')
   const health = trace.flag(sent, 'healthy')
   return [
     reasonWords !== undefined && reasonWords.toLowerCase(),
     health !== undefined && words.t(health ? 'healthy' : 'unhealthy'),
-    role === 'agent' && isRetried(run, sent) && words.t('retry'),
+    isFromAgent && isRetried(run, sent) && words.t('retry'),
     latest !== undefined && latest !== reportedState(trace, sent) && words.t('latestState', { state: latest }),
-    role === 'execdriver' && arrival !== null && isQueued(run, arrival) && words.t('queued'),
+    isFromExecutor && arrival !== null && isQueued(run, arrival) && words.t('queued'),
   ].filter((text) => text !== false)
-}
-
-function statusDetails(context: LabelContext, sent: number, arrival: number | null): string[] {
-  const { run } = context
-  const { isAcknowledgement, isStatusUpdate } = run.messageTypeOf(sent)
-  if (isAcknowledgement) return acknowledgementDetails(context, sent, arrival)
-  if (isStatusUpdate) return updateDetails(context, sent, arrival)
-  // The agent acknowledges to the executor the update that it has just stored, so we show that update's state.
-  const cause = run.causeOf(sent)
-  const isAckToExecutor = run.to(sent).role === 'execdriver' && !run.isInternalCall(sent) && run.isMessage(cause)
-  const state = isAckToExecutor ? reportedState(run.trace, run.sentRecordOf(cause)) : undefined
-  return state === undefined ? [] : [state]
 }

@@ -31,26 +31,31 @@ export function withMarks(context: OverviewContext, row: DiagramRow): DiagramRow
   return { ...row, marks: marksOf(context, row, stateRecords) }
 }
 
-/** The `state` records that a row may mark: those that a note cites, or else the effects of a message or an action. */
-function stateChangesOf({ run, cursor }: OverviewContext, row: DiagramRow): readonly number[] {
-  const { type } = run.trace
-  const isNote = row.lane !== null
-  if (isNote) {
-    const cited = sampledRecords(row).filter((record) => type[record] === RECORD.state)
-    if (cited.length > 0) return cited
-    if (!row.records.some((record) => type[record] === RECORD.action)) return []
-  }
-  // For a message, `rowEventOf` gives its arrival, or its `sent` record if it has not arrived.
-  return sampledRecords(row)
-    .map((record) => rowEventOf(run, record, DEPTH.messages))
-    .filter((event) => event <= cursor && !run.isSent(event))
-    .flatMap((event) => effectsOf(run, event, DEPTH.messages).states)
+/** The `state` records that a row may mark. */
+function stateChangesOf(context: OverviewContext, row: DiagramRow): readonly number[] {
+  const isMessage = row.lane === null
+  if (isMessage) return stateChangesCausedBy(context, row)
+  // A note may be about state changes itself. Of the other notes, only that of a user's action has effects to mark.
+  const { type } = context.run.trace
+  const ownStateChanges = sampledRecords(row).filter((record) => type[record] === RECORD.state)
+  if (ownStateChanges.length > 0) return ownStateChanges
+  const isAction = row.records.some((record) => type[record] === RECORD.action)
+  return isAction ? stateChangesCausedBy(context, row) : []
+}
+
+/** We borrow the effects that the next finer zoom level, Messages, shows for each of the row's records. */
+function stateChangesCausedBy({ run, cursor }: OverviewContext, row: DiagramRow): readonly number[] {
+  // A message takes effect when it arrives. `rowEventOf` finds that arrival, or keeps the `sent` record if in flight.
+  const events = sampledRecords(row).map((record) => rowEventOf(run, record, DEPTH.messages))
+  const completedEvents = events.filter((event) => event <= cursor && !run.isSent(event))
+  return completedEvents.flatMap((event) => effectsOf(run, event, DEPTH.messages).states)
 }
 
 /** Marks the most important of `stateRecords` on each lane that the row reaches. */
 function marksOf({ run, words, app, revealed }: OverviewContext, row: DiagramRow, stateRecords: readonly number[]) {
   const reachedLanes = row.lane ? [row.lane] : row.hops.filter(({ fate }) => fate === 'arrived').map(({ to }) => to)
   const rowApp = row.owner?.app ?? app
+  // The lane on which to mark the changes of a state machine, or null to leave them out.
   const laneOf = (machine: TraceParticipant): LaneId | null => {
     const lane = overviewLane(machine)
     if (!reachedLanes.includes(lane)) return null
@@ -62,24 +67,33 @@ function marksOf({ run, words, app, revealed }: OverviewContext, row: DiagramRow
 }
 
 /**
- * The master gives a task the `latestState` of an agent's update, which may be ahead of the status that the update
- * reports: a row "starting" would be marked "task running". If all the row's updates are ahead, its label says so.
- * If only some are, their states are not marked.
+ * An agent's update may report TASK_STARTING while its `latestState` is already TASK_RUNNING. We call it outdated. The
+ * master adopts the latest state, so a row labelled "starting" would get the puzzling mark "task running".
  */
 function withStatusMarks(context: OverviewContext, row: DiagramRow, stateRecords: readonly number[]): DiagramRow {
-  const { run, words } = context
-  const status = reportedState(run.trace, row.records[0] as number)
-  const latestStateOf = (update: number) => textsIn(run.trace, update, 'latestState')[0] ?? status
+  const { run } = context
+  const rowState = reportedState(run.trace, row.records[0] as number)
+  const latestStateOf = (update: number) => textsIn(run.trace, update, 'latestState')[0] ?? rowState
   const updates = sampledMessages(context, row).filter((sent) => run.from(sent).role === 'agent')
-  const updatesAhead = updates.filter((update) => status !== undefined && latestStateOf(update) !== status)
-  if (updatesAhead[0] !== undefined && updatesAhead.length === updates.length) {
-    const gloss = words.t('latestState', { state: words.maybe(`task.${latestStateOf(updatesAhead[0])}`, {}, '') })
-    const withGloss = (name: string): string => words.t('glossed', { name, gloss })
-    const labels = { label: withGloss(row.label), shortLabel: withGloss(row.shortLabel) }
+  const outdated = updates.filter((update) => rowState !== undefined && latestStateOf(update) !== rowState)
+
+  // If all of the row's updates are outdated, we keep the marks and explain them in the label.
+  if (outdated[0] !== undefined && outdated.length === updates.length) {
+    const labels = labelsWithLatestState(context, row, latestStateOf(outdated[0]))
     return { ...row, ...labels, marks: marksOf(context, row, stateRecords) }
   }
-  const reportedRecords = stateRecords.filter((record) => !updatesAhead.includes(run.sentRecordOf(run.causeOf(record))))
-  return { ...row, marks: marksOf(context, row, reportedRecords) }
+  // Otherwise we omit the marks that outdated updates have caused.
+  const updateBehind = (stateRecord: number): number => run.sentRecordOf(run.causeOf(stateRecord))
+  const matchingLabel = stateRecords.filter((record) => !outdated.includes(updateBehind(record)))
+  return { ...row, marks: marksOf(context, row, matchingLabel) }
+}
+
+/** Turns "starting" into "starting (latest state running)". The part in parentheses is the gloss. */
+function labelsWithLatestState({ words }: OverviewContext, row: DiagramRow, latestState: string | undefined) {
+  const translatedState = words.maybe(`task.${latestState}`, {}, /* fallback */ '')
+  const gloss = words.t('latestState', { state: translatedState })
+  const withGloss = (name: string): string => words.t('glossed', { name, gloss })
+  return { label: withGloss(row.label), shortLabel: withGloss(row.shortLabel) }
 }
 
 export function overviewLane({ role, framework }: TraceParticipant): LaneId {

@@ -12,13 +12,13 @@ import type { History, RecordStamp, Workload } from './types.ts'
 
 /** In a small cluster, the end of a cause is dated to within this time. */
 export const PRECISION_MS = 500
-/** How long before a sample `heldJustBefore` checks the cause again: out of step with allocations every second. */
+/** How long before a sample `heldJustBefore` checks the cause again. Whole seconds would match allocations. */
 const RECHECK_OFFSETS_MS = [650, 1300]
 
 /** A diagnosis with its time, and the index (`ordinal`) of the last trace record up to that time. */
 export interface CauseSample extends RecordStamp, Diagnosis {}
 
-/** Whether an offer of `facts.agent` is about to come. Otherwise `facts.how` says what prevents it, such as 'slow'. */
+/** Whether an offer of `facts.agent` is about to come. `facts.how` is set only if something holds the offer up. */
 function isOfferDue({ why, facts }: Diagnosis): boolean {
   return why === 'NoOffers' && !facts.how && Boolean(facts.agent)
 }
@@ -94,7 +94,7 @@ export class CauseSampler {
     return recentActions.findLast(({ atMs }) => this.sampleAt(atMs - 1).why !== why)
   }
 
-  /** The first change of any task, workload or component after a time. */
+  /** The first action, or change of any task, workload or component, after a time. */
   clusterChangeAfter(atMs: number): RecordStamp | undefined {
     const { events } = this.history
     return events[partitionPoint(0, events.length, (index) => (events[index]?.step.atMs as number) <= atMs)]?.step

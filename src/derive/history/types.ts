@@ -49,7 +49,7 @@ export interface InstanceCounts extends RecordStamp {
   readonly serving: number
   /** The serving instances that are in fact cut off or dead (`TaskStep.discrepancy`). */
   readonly unconfirmed: number
-  /** The serving instances of the newest version that are not about to be killed: the first number of "3 of 3 running". */
+  /** The serving instances of the newest version that are not about to be killed: the 2 in "2 of 3 running". */
   readonly running: number
   /** The instances counted in the field `running` that are neither cut off nor dead. */
   readonly confirmedRunning: number
@@ -104,7 +104,7 @@ export interface TaskEnd {
   readonly cause: EndCause
   /** Whether the end was intended (an upgrade, a scaling, a drain, a finished job), so it is not shown as a failure. */
   readonly planned: boolean
-  /** Mesos' state, reason and message: `TASK_FAILED`, `REASON_COMMAND_EXECUTOR_FAILED`, `Command exited with status 1`. */
+  /** As Mesos reports them: `TASK_FAILED`, `REASON_COMMAND_EXECUTOR_FAILED`, `Command exited with status 1`. */
   readonly status: string
   readonly reason: string | null
   readonly message: string
@@ -152,7 +152,7 @@ export interface Task {
   readonly image: string | null
   /** Id of its executor; a command executor has the id of its task. */
   readonly executor: string
-  /** Shared by the containers of a pod's instance, and by the tasks that one instance of Marathon launches in turn. */
+  /** Shared by the containers of a pod's instance, and by the successive tasks of one instance of an app. */
   readonly instance: string
   readonly agent: string
   /** `Version.number`. */
@@ -237,7 +237,7 @@ export interface History {
   readonly processChanges: readonly ProcessChange[]
   /** Without `framework`: the first workload with this id. */
   workload(id: string, framework?: string): Workload | undefined
-  /** The newest task with this id, which a framework may use again; `taskAt` stops at a cursor. */
+  /** The newest task with this id in the whole trace. A framework may use an id again. */
   task(id: string, framework?: string): Task | undefined
   tasksOn(agent: string): readonly Task[]
   /** The tasks that one ACCEPT launches. */

@@ -9,6 +9,7 @@ import { Phrases } from './phrases.ts'
 import { chapterHeading, startTimeText } from './summary.ts'
 
 const FIXED_LANES: readonly LaneId[] = ['master', 'agents', 'executors']
+const isScheduler = (lane: LaneId): boolean => lane.startsWith('framework:')
 
 /** Draws all chapters up to the trace record with the index `cursor`. The text ends with a newline. */
 export function overviewDiagram(format: ExportFormat, overview: Overview, cursor: number, words: Formats): string {
@@ -20,7 +21,7 @@ export function overviewDiagram(format: ExportFormat, overview: Overview, cursor
   const lanes = lanesOf(chapters.flatMap(({ rows }) => rows))
   const idOf = (lane: LaneId): string => `p${lanes.indexOf(lane)}`
   const nameOf = (lane: LaneId): string =>
-    phrases.tOrEmpty(`lane.${lane}`) || phrases.framework(lane.slice('framework:'.length))
+    isScheduler(lane) ? phrases.framework(lane.slice('framework:'.length)) : phrases.tOrEmpty(`lane.${lane}`)
   return assembleDiagram(syntax, [
     ...lanes.map((lane) => syntax.lane(idOf(lane), syntax.escaped(nameOf(lane)))),
     ...chapters.flatMap(({ chapter, rows }) => [
@@ -32,7 +33,7 @@ export function overviewDiagram(format: ExportFormat, overview: Overview, cursor
 
 function lanesOf(rows: readonly OverviewRow[]): readonly LaneId[] {
   const used = new Set(rows.flatMap(({ hops, lane }) => (lane ? [lane] : hops.flatMap(({ from, to }) => [from, to]))))
-  const schedulers = [...used].filter((lane) => lane.startsWith('framework:'))
+  const schedulers = [...used].filter(isScheduler)
   return [...(used.has('client') ? (['client'] as const) : []), ...schedulers, ...FIXED_LANES]
 }
 

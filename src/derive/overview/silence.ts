@@ -1,4 +1,4 @@
-/** Estimates how long nothing may happen after an action on the cluster before a further consequence follows. */
+/** Estimates how long playback should wait for the next consequence of an action, such as a timeout after a crash. */
 import { TRAITS } from '#model/actions/traits.ts'
 import type { EventKind } from './scan/eventKinds.ts'
 import type { Scan } from './scan/scan.ts'

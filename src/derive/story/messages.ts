@@ -60,7 +60,7 @@ function storyMessages(trace: TraceStore): readonly StoryMessage[] {
     // `outcomeOrdinal` is the index of the message's `delivered` or `lost` record, or -1. We assume that none is lost.
     const delivered = trace.outcomeOrdinal[i] as number
     if (!step || delivered < 0) continue
-    const body = (trace.body(i) ?? {}) as MessageBody // -- a body is untyped JSON
+    const body = (trace.body(i) ?? {}) as MessageBody
     app = appIn(body) ?? app
     const offered = body.offers?.[0] && parseCpusAndMemory(body.offers[0].resources)
     found.push({ ...step, sent: i, delivered, app, offered, state: body.update?.status.state ?? body.taskStatus })

@@ -76,7 +76,7 @@ export class LineWriter {
       case RECORD.sent:
         if (Number.isNaN(trace.due[i])) return false // A lost message has no time of arrival.
         this.writeMessage(trace, i, ARROW, nameId)
-        if (trace.stepOf(i) !== 0) this.writeStep(trace.stepOf(i))
+        if (trace.stepOf(i) !== 0) this.writeStep(trace.stepOf(i)) // The steps of a launch count from 1.
         return true
       case RECORD.delivered:
         this.writeMessage(trace, i, DELIVERED_ARROW, nameId)
@@ -110,7 +110,7 @@ export class LineWriter {
   /** `MACHINE: OLD -> NEW  on EVENT` */
   private writeStateChange(trace: RecordColumns, i: number, nameId: number): void {
     const { out, names } = this
-    const { from: machines, link: oldStates, to: newStates } = trace
+    const { from: machines, link: oldStates, to: newStates } = trace // What these columns mean in a state record.
     names.writeTo(out, machines[i] as number)
     COLON.writeTo(out)
     this.writeState(oldStates[i] as number)

@@ -66,7 +66,7 @@ function routeText(from: string, arrow: string, to: string, widths: Widths): str
 }
 
 const GRANTS_PREFIX = '"grants":['
-/** A grant in the JSON of an allocation record, if no text in it is escaped. */
+/** A grant in the JSON of an allocation record, if no text in it is escaped. It matches only at `lastIndex`. */
 const GRANT =
   /\{"framework":"([^"\\]*)","role":"([^"\\]*)","agent":"([^"\\]*)","resources":"([^"\\]*)","stage":[12]\},?/y
 

@@ -2,11 +2,11 @@
 import { TRAITS } from '#model/actions/traits.ts'
 import { canonicalPath } from '#model/marathon/ids.ts'
 import { changedFields } from '../history/changes.ts'
-import { countStepsUntil, stepsUntil } from '../history/steps.ts'
+import { stepsUntil } from '../history/steps.ts'
 import type { UserAction } from '../history/types.ts'
 import type { ItemText, Mark, SeenRun } from './types.ts'
 
-const MAX_CHANGES = 3
+const MAX_NAMED_FIELDS = 3
 
 export function actionMarks(run: SeenRun): readonly Mark[] {
   const actions = stepsUntil(run.history.actions, run.ordinal).map(({ atMs, ordinal }, actionIndex): Mark => ({
@@ -24,6 +24,7 @@ export function actionMarks(run: SeenRun): readonly Mark[] {
   return [...actions, ...markers].sort((a, b) => a.fromMs - b.fromMs)
 }
 
+/** `labels` are alternatives, longest first: the timeline draws the first that fits. */
 function actionText(run: SeenRun, actionIndex: number): ItemText {
   const { action } = run.history.actions[actionIndex] as UserAction
   const what = run.names.action(action)
@@ -42,14 +43,14 @@ function versionText({ history, words, ordinal: lastSeenOrdinal }: SeenRun, acti
   const name = canonicalPath(String(typeof action.app === 'string' ? action.app : action.app['id']))
   const versions = history.workload(name, action.framework)?.versions ?? []
   // We take the first version after the action, unless the next action came before it. Ordinals are record indexes.
-  const version = versions[countStepsUntil(versions, actionOrdinal - 1)]
+  const version = versions.find(({ ordinal }) => ordinal >= actionOrdinal)
   const nextActionOrdinal = history.actions[actionIndex + 1]?.ordinal ?? Infinity
   if (!version || version.ordinal > Math.min(lastSeenOrdinal, nextActionOrdinal)) return null
   const { cause, number } = version
   if (cause !== 'update' && cause !== 'rollback') return null
   const what = words.t(`mark.${cause}`, { name, n: number })
   const fields = changedFields(version).map((field) => field.name)
-  const changes = words.series(fields.slice(0, MAX_CHANGES)) + (fields.length > MAX_CHANGES ? '…' : '')
+  const changes = words.series(fields.slice(0, MAX_NAMED_FIELDS)) + (fields.length > MAX_NAMED_FIELDS ? '…' : '')
   const detail = cause === 'update' && fields.length > 0 ? words.t('mark.changes', { what, changes }) : what
   return { labels: [what, words.t(`mark.short.${cause}`)], detail }
 }

@@ -1,6 +1,6 @@
 /**
- * Reads from the trace what each agent has free at a moment, and whether it is available to a framework. The master
- * records an `AgentPoint` at every change of an agent. `search.ts` tests these snapshots for room.
+ * Reads from the trace what each agent has free at a moment, and whether it is available to a framework. At every
+ * change of an agent, the master adds an `AgentPoint` (total, used and offered resources) to the agent's time series.
  */
 import { getOrAdd } from '#base/collections.ts'
 import { parseAttribute, type Site } from '#model/marathon/constraints.ts'
@@ -37,48 +37,61 @@ export interface AgentSnapshot {
   readonly hasRegistered: boolean
 }
 
+/** The facts about an agent that are the same for all frameworks, so that they are read only once per moment. */
+interface AgentFacts {
+  readonly spec: AgentSpec
+  /** The newest point; null until the agent first registers. */
+  readonly point: AgentPoint | null
+  readonly isActiveInMaster: boolean
+  readonly hadOutage: boolean
+  readonly mustReregister: boolean
+  readonly heldOffers: readonly (readonly [framework: string, resources: string])[]
+  readonly amounts: { readonly total: Resources; readonly notInUse: Resources }
+}
+
+/** The value of an agent's series while the agent is active in the master. */
+const ACTIVE = 1
+/** Most frameworks answer at once, so an offer counts as held once it is this old. */
+const HELD_AFTER_MS = 100
+const MAX_CACHED_AMOUNTS = 20_000
+
+// Parsed values are cached, because most agents are alike, and most are unchanged at the next moment.
+const lastParsedPoints = new WeakMap<Series, { readonly pointId: number; readonly point: AgentPoint | null }>()
+const siteBySpec = new WeakMap<AgentSpec, Site>()
+const amountsByText = new Map<string, AgentFacts['amounts']>()
+
 /** The agents in the scenario's order. With 'alsoRegistering', agents that are still registering count as active. */
 export const agentSnapshots = memoizePerMoment((moment, framework: string, scope: 'registered' | 'alsoRegistering') =>
-  usagesAt(moment).flatMap((usage) => {
-    const availability = availabilityOf(moment, usage, framework)
-    if (availability === null && scope === 'registered') return []
-    return snapshotOf(usage, framework, availability ?? 'active')
+  agentFactsAt(moment).flatMap((facts) => {
+    const availability = availabilityOf(moment, facts, framework)
+    if (availability !== 'registering') return snapshotOf(facts, framework, availability)
+    return scope === 'alsoRegistering' ? snapshotOf(facts, framework, 'active') : []
   }),
 )
 
-/** The part of a snapshot that is the same for all frameworks. */
-type Usage = ReturnType<typeof usagesAt>[number]
-
-const usagesAt = memoizePerMoment((moment) => {
+const agentFactsAt = memoizePerMoment((moment): readonly AgentFacts[] => {
+  // The history lists a component only if it has had an outage. `states`, such as ['down'], is empty once that is over.
   const history = historyOf(moment)
-  // The history has a component only from its first outage on. If it has no abnormal `states` now, it is back.
-  const hasMasterRestarted = stepAt(history.component('master')?.steps ?? [], moment.ordinal)?.states.length === 0
+  const masterOutage = stepAt(history.component('master')?.steps ?? [], moment.ordinal)
+  const isMasterBack = masterOutage?.states.length === 0
   return agentsStartedBy(moment).flatMap((spec) => {
-    const agent = spec.id
-    const hadOutage = history.component(agent) !== undefined
-    // An agent that has left for maintenance stays in the list, so that it can be reported as 'down'.
-    if (hadOutage && hasLeftCluster(moment, agent) && !maintenanceOf(moment, agent).isDown) return []
-    const mustReregister = hasMasterRestarted && !stateInMaster(moment, 'agent', agent).state?.startsWith('registered')
-    const { point, isActive } = masterRecordOf(moment, agent)
-    return {
-      agent,
-      point,
-      hadOutage,
-      mustReregister,
-      isActiveInMaster: isActive && !mustReregister,
-      heldOffers: heldOffersOf(moment, agent, point),
-      site: getOrAdd(siteBySpec, spec, () => siteOf(spec)),
-      amounts: amountsOf(spec, point),
-    }
+    const hadOutage = history.component(spec.id) !== undefined
+    // We omit an agent that has left, unless it left for maintenance: that one is to be reported as 'down'.
+    if (hadOutage && hasLeftCluster(moment, spec.id) && !maintenanceOf(moment, spec.id).isDown) return []
+    const mustReregister = isMasterBack && !stateInMaster(moment, 'agent', spec.id).state?.startsWith('registered')
+    const { point, isActive } = newestPointOf(moment, spec.id)
+    const isActiveInMaster = isActive && !mustReregister // The point may date from before the master's outage.
+    const heldOffers = heldOffersOf(moment, spec.id, point)
+    return { spec, point, isActiveInMaster, hadOutage, mustReregister, heldOffers, amounts: amountsOf(spec, point) }
   })
 })
 
-function snapshotOf(usage: Usage, framework: string, availability: AgentAvailability): AgentSnapshot {
-  const { agent, point, amounts, heldOffers, site } = usage
+function snapshotOf(facts: AgentFacts, framework: string, availability: AgentAvailability): AgentSnapshot {
+  const { spec, point, amounts, heldOffers } = facts
   const heldByOthers = heldOffers.filter(([holder]) => holder !== framework)
   const held = sumResources(heldByOthers.map(([, resources]) => resources))
   return {
-    agent,
+    agent: spec.id,
     availability,
     total: amounts.total,
     freeInAnyRole: held.length === 0 ? amounts.notInUse : subtractResources(amounts.notInUse, held),
@@ -87,12 +100,67 @@ function snapshotOf(usage: Usage, framework: string, availability: AgentAvailabi
     offeredToSelf: point?.offered[framework] ?? '',
     used: point?.used ?? {},
     hasRegistered: point !== null,
-    site,
+    site: getOrAdd(siteBySpec, spec, () => siteOf(spec)),
   }
 }
 
 function sumResources(texts: readonly string[]): Resources {
   return texts.reduce<Resources>((all, text) => addResources(all, resourcesOf(text)), NO_RESOURCES)
+}
+
+function availabilityOf(moment: TraceMoment, facts: AgentFacts, framework: string): AgentAvailability | 'registering' {
+  const { spec, isActiveInMaster, hadOutage } = facts
+  const agent = spec.id
+  const mayBeAway = hadOutage || !isActiveInMaster // Spares most agents of a large cluster the next two look-ups.
+  if (mayBeAway && maintenanceOf(moment, agent).isDown) return 'down'
+  if (mayBeAway && unreachableSince(moment, agent) !== null) return 'unreachable'
+  if (!isActiveInMaster) {
+    const state = stateInMaster(moment, 'agent', agent).state ?? ''
+    if (state.endsWith('deactivated')) return 'deactivated'
+    return state.includes('drain') ? 'draining' : 'registering'
+  }
+  if (moment.scenario.master.whitelist?.includes(agent) === false) return 'unlisted'
+  const scheduler = moment.scenario.frameworks.find(({ id }) => id === framework)
+  return scheduler?.kind === 'marathon' && isAvoided(moment, agent, scheduler) ? 'maintenance' : 'active'
+}
+
+function newestPointOf({ trace, ordinal }: TraceMoment, agent: string) {
+  const series = trace.series.get(agentSeries(agent))
+  const index = series ? trace.pointAt(series, ordinal) : -1
+  if (!series || index < 0) return { point: null, isActive: false }
+  const pointId = series.points[index] as number // A series lists only ids; the trace stores the points' bodies.
+  const cached = lastParsedPoints.get(series)
+  const point = cached?.pointId === pointId ? cached.point : (trace.pointBody(series, index) as AgentPoint | null)
+  if (cached?.pointId !== pointId) lastParsedPoints.set(series, { pointId, point })
+  return { point, isActive: point !== null && series.values[index] === ACTIVE }
+}
+
+/** Until the master has recorded the agent, the amounts come from the scenario. */
+function amountsOf(spec: AgentSpec, point: AgentPoint | null) {
+  if (!point) {
+    const used = [...spec.executors, ...spec.tasks].map(({ resources }) => resources).reduce(addResources, NO_RESOURCES)
+    return { total: spec.resources, notInUse: subtractResources(spec.resources, used) }
+  }
+  const used = Object.values(point.used)
+  if (amountsByText.size >= MAX_CACHED_AMOUNTS) amountsByText.clear()
+  return getOrAdd(amountsByText, [point.total, ...used].join(' '), () => {
+    const total = resourcesOf(point.total)
+    return { total, notInUse: subtractResources(total, sumResources(used)) }
+  })
+}
+
+/** An offer is held if it has gone unanswered, or if its framework is of a kind that keeps all offers. */
+function heldOffersOf(moment: TraceMoment, agent: string, point: AgentPoint | null) {
+  const offers = Object.entries(point?.offered ?? {})
+  if (offers.length === 0) return offers
+  const holders = [...frameworksNotAnswering(moment, agent, HELD_AFTER_MS), ...offerHoardingFrameworks(moment)]
+  return offers.filter(([framework]) => holders.includes(framework))
+}
+
+/** An agent that is about to register with a restarted master. */
+export function returningAgent(moment: TraceMoment): string | undefined {
+  const unregistered = agentFactsAt(moment).filter(({ mustReregister }) => mustReregister)
+  return unregistered.find(({ spec }) => unreachableSince(moment, spec.id) === null)?.spec.id
 }
 
 /** Agents that the scenario has started by that time, including those of actions. */
@@ -119,71 +187,4 @@ export function sitesOfAgents(moment: TraceMoment, agents: readonly string[] = [
 export function hasLeftCluster(moment: TraceMoment, agent: string): boolean {
   const state = stateInMaster(moment, 'agent', agent).state ?? ''
   return state === 'gone' || (hasExited(moment, agent) && /^(?:markingGone|gone|removing|removed)/.test(state))
-}
-
-/** Null while the agent is registering. */
-function availabilityOf(moment: TraceMoment, usage: Usage, framework: string): AgentAvailability | null {
-  const { agent, isActiveInMaster, hadOutage } = usage
-  const mayBeAway = hadOutage || !isActiveInMaster // Spares most agents of a large cluster the next two look-ups.
-  if (mayBeAway && maintenanceOf(moment, agent).isDown) return 'down'
-  if (mayBeAway && unreachableSince(moment, agent) !== null) return 'unreachable'
-  if (!isActiveInMaster) {
-    const state = stateInMaster(moment, 'agent', agent).state ?? ''
-    if (state.endsWith('deactivated')) return 'deactivated'
-    return state.includes('drain') ? 'draining' : null
-  }
-  if (moment.scenario.master.whitelist?.includes(agent) === false) return 'unlisted'
-  const spec = moment.scenario.frameworks.find(({ id }) => id === framework)
-  return spec?.kind === 'marathon' && isAvoided(moment, agent, spec) ? 'maintenance' : 'active'
-}
-
-// Caches: most agents are alike, and most are the same at the next moment.
-const lastParsed = new WeakMap<Series, { readonly id: number | undefined; readonly point: AgentPoint | null }>()
-const siteBySpec = new WeakMap<AgentSpec, Site>()
-const amountsByText = new Map<string, { readonly total: Resources; readonly notInUse: Resources }>()
-const MAX_CACHED_AMOUNTS = 20_000
-
-/** The value of an agent's series while the agent is active in the master. */
-const ACTIVE = 1
-
-/** The master's newest record of an agent. `point` is null before its first registration. */
-function masterRecordOf({ trace, ordinal }: TraceMoment, agent: string) {
-  const series = trace.series.get(agentSeries(agent))
-  const index = series ? trace.pointAt(series, ordinal) : -1
-  if (!series || index < 0) return { point: null, isActive: false }
-  const id = series.points[index]
-  if (lastParsed.get(series)?.id !== id)
-    lastParsed.set(series, { id, point: trace.pointBody(series, index) as AgentPoint | null })
-  const point = lastParsed.get(series)?.point ?? null
-  return { point, isActive: point !== null && series.values[index] === ACTIVE }
-}
-
-/** Until the master has recorded the agent, the amounts come from the scenario. */
-function amountsOf(spec: AgentSpec, point: AgentPoint | null) {
-  if (!point) {
-    const used = [...spec.executors, ...spec.tasks].map(({ resources }) => resources).reduce(addResources, NO_RESOURCES)
-    return { total: spec.resources, notInUse: subtractResources(spec.resources, used) }
-  }
-  const used = Object.values(point.used)
-  if (amountsByText.size >= MAX_CACHED_AMOUNTS) amountsByText.clear()
-  return getOrAdd(amountsByText, [point.total, ...used].join(' '), () => {
-    const total = resourcesOf(point.total)
-    return { total, notInUse: subtractResources(total, sumResources(used)) }
-  })
-}
-
-/** Minimum age of an offer that counts as held; most frameworks answer at once. */
-const ANSWER_MS = 100
-
-/** Pairs of framework and resources. The offers of a framework that keeps all offers count as held from the start. */
-function heldOffersOf(moment: TraceMoment, agent: string, point: AgentPoint | null) {
-  const offers = Object.entries(point?.offered ?? {})
-  if (offers.length === 0) return offers
-  const holders = [...frameworksNotAnswering(moment, agent, ANSWER_MS), ...offerHoardingFrameworks(moment)]
-  return offers.filter(([framework]) => holders.includes(framework))
-}
-
-/** An agent that is about to register with a restarted master. */
-export function returningAgent(moment: TraceMoment): string | undefined {
-  return usagesAt(moment).find((usage) => usage.mustReregister && unreachableSince(moment, usage.agent) === null)?.agent
 }

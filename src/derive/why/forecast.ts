@@ -1,7 +1,11 @@
-/** Predicts whether an app would find room before it is submitted, and proposes an agent to add if not. */
+/**
+ * Predicts whether an app would find room before it is submitted, and proposes an agent to add if not. We first pack as
+ * many instances as possible on the agents (a `Packing` is a count per agent), and then cap that number by the quotas.
+ * To explain why the rest does not fit, we subtract the packed instances' resources and test the agents again.
+ */
 import { partitionPoint } from '#base/search.ts'
 import type { AgentCapacity } from '#model/explanation.ts'
-import { normalise, ports, portRanges, type Resources, subtractResources } from '#model/resources.ts'
+import { mergeRanges, normalise, ports, portRanges, type Resources, subtractResources } from '#model/resources.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { formatDemand, type Demand, demandOfApp, acceptedResources } from '#model/demand.ts'
 import type { TraceMoment } from '../trace/moment.ts'
@@ -57,7 +61,7 @@ export function forecast(
   const search = makeFitSearch(moment, workload, demand, candidates)
   const { fit, fitAtBest, causeOfRest, packing } = placeInstances(search)
   const cause = fit === 0 && wanted > 0 ? (noRoomCause(search) ?? causeOfRest) : null
-  const placed = agentPerInstance(packing).map(({ site }) => site)
+  const placed = agentPerInstance(packing).map(({ site }) => site) // What constraints test: host, zone, attributes.
   const shortage = { demand, missing: wanted - fit, placed, roles }
   // A framework that holds all offers would hold those of a new agent too.
   const wouldAgentHelp = fit < wanted && causeOfRest?.why !== 'HeldByOthers'
@@ -67,53 +71,25 @@ export function forecast(
   return { wanted, fit, fitAtBest, cause, causeOfRest, asks: formatDemand(demand), agents, newAgent, hoarders }
 }
 
-/** A packing is a count of instances per agent. The forecast relies on the one for the worst order of offers. */
+/** Marathon cannot choose the order of its offers, so we promise only what fits in the worst order. */
 function placeInstances(search: FitSearch) {
-  const { worst: packing, best } = packings(search)
-  const { allowed: fitAtBest, quotaCause } = withinQuota(search, packedInstanceCount(best))
-  const countWithRoom = packedInstanceCount(packing)
-  if (fitAtBest < countWithRoom) return { packing, fitAtBest, fit: fitAtBest, causeOfRest: quotaCause }
-  const causeOfRest = countWithRoom < search.workload.wanted ? causeAfterPacking(search, packing) : null
-  return { packing, fitAtBest, fit: countWithRoom, causeOfRest }
+  const { worst, best } = packings(search)
+  const countWithRoom = packedInstanceCount(worst)
+  const { countWithinQuota, quotaCause } = capByQuota(search, packedInstanceCount(best))
+  const placement = { packing: worst, fit: Math.min(countWithRoom, countWithinQuota), fitAtBest: countWithinQuota }
+  if (countWithinQuota < countWithRoom) return { ...placement, causeOfRest: quotaCause }
+  return { ...placement, causeOfRest: countWithRoom < search.workload.wanted ? causeAfterPacking(search, worst) : null }
 }
 
 const agentPerInstance = (packing: Packing) => [...packing].flatMap(([agent, n]) => Array<AgentSnapshot>(n).fill(agent))
 
-/** Returns the part taken from each entry in turn, until the demand is met. `milli` is an amount in thousandths. */
-function takeScalars({ scalars }: Demand, entries: Resources): Resources {
-  const missing = new Map(Object.entries(scalars))
-  return entries.map((entry) => {
-    const needed = missing.get(entry.name) ?? 0
-    missing.set(entry.name, Math.max(0, needed - entry.milli))
-    return { ...entry, milli: Math.min(entry.milli, needed) }
-  })
-}
-
-/** Takes the static ports, and the lowest other ports as the dynamic ones. */
-function takePorts({ fixedPorts, anyPorts }: Demand, entries: Resources): Resources {
-  const fixedRanges = fixedPorts.map((port) => [port, port] as const)
-  let missing = anyPorts
-  return entries.map((entry) => {
-    const taken = [...fixedRanges]
-    for (const [low, high] of portRanges(subtractResources([entry], [ports(fixedRanges, entry.role)]))) {
-      const count = Math.min(missing, high - low + 1)
-      if (count > 0) taken.push([low, low + count - 1])
-      missing -= count
-    }
-    return { ...entry, ranges: portRanges(taken.map((range) => ports([range]))) }
-  })
-}
-
-/** An agent after `count` instances have taken their resources from `free`, the part that is open to their role. */
-function afterLaunches(demand: Demand, { snapshot, free }: AgentFit, count: number): AgentSnapshot {
-  if (count === 0) return snapshot
-  const total = demandOfMany(demand, count)
-  // An entry with a `source` is a path or mount disk.
-  const entries = acceptedResources(demand, free).filter(({ source }) => source === undefined)
-  const scalars = entries.filter((entry) => entry.ranges === null)
-  const ranges = entries.filter((entry) => entry.ranges !== null)
-  const taken = [...takeScalars(total, scalars), ...takePorts(total, ranges), ...disksTaken(demand, free, count).flat()]
-  return { ...snapshot, freeInAnyRole: subtractResources(snapshot.freeInAnyRole, normalise(taken)) }
+/** Number of instances, up to `maxCount`, that the quotas allow, and the quota that stops the next one. */
+function capByQuota({ checkQuota, workload, demand, agentFits }: FitSearch, maxCount: number) {
+  const usable = agentFits.flatMap(({ free }) => acceptedResources(demand, free))
+  const reserved = usable.filter(({ role }) => role !== '*') // Using a reservation costs no further quota.
+  const violationBy = (count: number) => checkQuota(workload.roles[0] ?? '*', demandOfMany(demand, count), reserved)
+  const countWithinQuota = partitionPoint(0, maxCount, (count) => violationBy(count + 1) === null)
+  return { countWithinQuota, quotaCause: countWithinQuota < maxCount ? violationBy(countWithinQuota + 1) : null }
 }
 
 /** Reason why one more instance does not fit after those of `packing` are placed. */
@@ -126,12 +102,42 @@ function causeAfterPacking({ moment, workload, demand, agentFits }: FitSearch, p
   return cause && { ...cause, facts }
 }
 
-/** Number of instances, up to `maxCount`, that the quotas allow, and the quota that stops the next one. */
-function withinQuota({ checkQuota, workload, demand, agentFits }: FitSearch, maxCount: number) {
-  const reserved = agentFits.flatMap(({ free }) => acceptedResources(demand, free).filter(({ role }) => role !== '*'))
-  const quotaAgainst = (count: number) => checkQuota(workload.roles[0] ?? '*', demandOfMany(demand, count), reserved)
-  const allowed = partitionPoint(0, maxCount, (count) => quotaAgainst(count + 1) === null)
-  return { allowed, quotaCause: allowed < maxCount ? quotaAgainst(allowed + 1) : null }
+/** The agent after `count` launches. They take from `free`, the part of `freeInAnyRole` that their role may use. */
+function afterLaunches(demand: Demand, { snapshot, free }: AgentFit, count: number): AgentSnapshot {
+  if (count === 0) return snapshot
+  const total = demandOfMany(demand, count)
+  // An entry with a `source` is a path or mount disk, which `disksTaken` handles.
+  const entries = acceptedResources(demand, free).filter(({ source }) => source === undefined)
+  const scalars = entries.filter((entry) => entry.ranges === null)
+  const ranges = entries.filter((entry) => entry.ranges !== null)
+  const taken = [...takeScalars(total, scalars), ...takePorts(total, ranges), ...disksTaken(demand, free, count).flat()]
+  return { ...snapshot, freeInAnyRole: subtractResources(snapshot.freeInAnyRole, normalise(taken)) }
+}
+
+/** A demand of 3 CPUs takes `cpus(a):2; cpus:1` from `cpus(a):2; cpus:4`. `milli` is an amount in thousandths. */
+function takeScalars({ scalars }: Demand, entries: Resources): Resources {
+  const missing = new Map(Object.entries(scalars))
+  return entries.map((entry) => {
+    const needed = missing.get(entry.name) ?? 0
+    missing.set(entry.name, Math.max(0, needed - entry.milli))
+    return { ...entry, milli: Math.min(entry.milli, needed) }
+  })
+}
+
+/** Takes the fixed ports, and the lowest others: port 81 and any two ports take [80-82] from [80-90]. */
+function takePorts({ fixedPorts, anyPorts }: Demand, entries: Resources): Resources {
+  const fixedRanges = fixedPorts.map((port) => [port, port] as const)
+  let missing = anyPorts
+  return entries.map((entry) => {
+    const taken = [...fixedRanges]
+    const otherPorts = subtractResources([entry], [ports(fixedRanges, entry.role)])
+    for (const [low, high] of portRanges(otherPorts)) {
+      const count = Math.min(missing, high - low + 1)
+      if (count > 0) taken.push([low, low + count - 1])
+      missing -= count
+    }
+    return { ...entry, ranges: mergeRanges(taken) }
+  })
 }
 
 /** Agents at a moment, including those that are registering. Can be reused for several forecasts. */

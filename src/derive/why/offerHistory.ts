@@ -17,7 +17,8 @@ function* offersBackFrom({ trace, ordinal }: TraceMoment, agent: string) {
 export function frameworksNotAnswering(moment: TraceMoment, agent: string, forMs: number): readonly string[] {
   let unanswered: (readonly [framework: string, resources: string])[] | undefined
   for (const { atMs, offers } of offersBackFrom(moment, agent)) {
-    unanswered = (unanswered ?? Object.entries(offers)).filter(([framework, text]) => offers[framework] === text)
+    unanswered ??= Object.entries(offers) // We start with the newest offers, and keep those that were there before.
+    unanswered = unanswered.filter(([framework, text]) => offers[framework] === text)
     if (unanswered.length === 0 || moment.at - atMs >= forMs) return unanswered.map(([framework]) => framework)
   }
   return []

@@ -25,12 +25,12 @@ export function lowerDemands(problem: WaitProblem): readonly Change[] {
 }
 
 /** Lowers the demand to the free resources of an agent, unless these are too few for the program. */
-export function lowerDemandToFit(problem: WaitProblem, settings: AppSettings, freeText: string): readonly Change[] {
+export function lowerDemandToFit(problem: WaitProblem, settings: AppSettings, agentFree: string): readonly Change[] {
   const { document, workload } = problem
   const { demand } = workload
   // Path and mount disks, which are the resources with a `source`, are not handled here.
   if (!demand || demand.disks.length > 0) return []
-  const free = quantities(resourcesOf(freeText).filter(({ source }) => source === undefined))
+  const free = quantities(resourcesOf(agentFree).filter(({ source }) => source === undefined))
   const amounts = SCALARS.map((name) => ({ name, neededMilli: demand.scalars[name], freeMilli: free.get(name) ?? 0 }))
   const shortages = amounts.filter(({ neededMilli, freeMilli }) => neededMilli > freeMilli)
   const [first] = shortages

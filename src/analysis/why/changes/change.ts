@@ -35,7 +35,7 @@ export interface WaitProblem {
   readonly settings: AppSettings | null
 }
 
-/** The functions that propose changes, by cause (`why`). An entry for a variant of it (`why.how`) takes precedence. */
+/** The functions that propose changes, by cause ('NoOffers'). A key with a variant ('NoOffers.slow') wins. */
 export type ChangesByCause = Readonly<Record<string, readonly ((problem: WaitProblem) => readonly Change[])[]>>
 
 /** Operation that adds an action at the problem's `moment`, or `afterMs` later, unless it has its own time. */

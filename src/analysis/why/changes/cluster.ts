@@ -24,8 +24,8 @@ const LONG_RUN_RECORDS = 150_000
 const COSTS = { fasterScheduler: 1.2, anotherAgent: 1.5, stopHolders: 2 }
 
 /**
- * Adds agents with room for all waiting instances. They normally exist from the start. They join at the moment that the
- * user asks about for batch tasks, which might otherwise be over by then, and in a run that is too long to repeat.
+ * Adds agents with room for all waiting instances, normally from the start of the run. In two cases they join only now:
+ * if batch tasks wait, because those might otherwise be over by now, and if the run is too long to repeat.
  */
 export function anotherAgent(problem: WaitProblem): readonly Change[] {
   const { document, moment, workload } = problem

@@ -44,7 +44,7 @@ export function forceLockedRequest({ document, moment, workload }: WaitProblem):
   const isAboutApp = (index: number): boolean => targetIdOf(document.actions?.[index] ?? {}) === appIdOf(workload)
   const index = actionsRefusedByLock(document, moment).findLast(isAboutApp)
   if (index === undefined) return []
-  // A raw HTTP request takes `?force=true`; the other actions have a key for it.
+  // A raw HTTP request, as for a pod, takes `?force=true`; the other actions have a key for it.
   const operation =
     document.actions?.[index]?.do === 'request'
       ? setValueOp(document, ['actions', index, 'query', 'force'], 'true')

@@ -22,7 +22,7 @@ export function dominantPhaseText(context: WorkloadContext, task: Task, totalMs:
   if (!launch || !phase) return waitOutsidePhasesText(context, halfMs)
   if (phase.kind === 'offer') return offerPhaseText(context, phase)
   if (phase.kind === 'starting' && workload.kind === 'process') return phrases.t('phase.process')
-  // In a pod, the launch may have awaited another container, with another image.
+  // In a pod, the task that held up the launch (`awaited`) may be another container, with another image.
   const awaitedTask = scan.history.tasksWithId(launch.awaited, moment.ordinal).at(-1) ?? task
   // A backoff, and the phases that only pass messages on, have no text.
   const phaseText = phrases.tOrEmpty(`phase.${phase.kind}`, { image: awaitedTask.image ?? '' })

@@ -1,12 +1,14 @@
 /**
  * Decides whether the summary of a launch (an Overview chapter) says "waiting" early. Every launch lacks instances for
- * a while, so normally one cause (`why`) must first last for `NORMAL_WAIT_MS`. The exceptions:
+ * a while, so the summary normally says "launching" until one cause (`why`) has lasted for `NORMAL_WAIT_MS`. But there
+ * is no point in holding back if:
  *
- * - The cause is an obstacle: it rarely ends by itself, like a lack of CPUs.
- * - A phase of the launch, such as an image pull, takes unusually long.
- * - The run has ended.
+ * - the whole simulation has ended, so that nothing will change any more;
+ * - the launch is stuck in one of its phases, such as an image pull;
+ * - the cause is an obstacle: it rarely ends by itself, like a lack of CPUs.
  *
- * An ordinal is the index of a trace record. A round is one offers message and its answers.
+ * Causes are sampled now and then (`SampledWait`). Diagnosing the cause at this very moment is costly, so we first look
+ * for cheap signs of these cases. An ordinal is the index of a trace record.
  */
 import type { Why } from '#model/explanation.ts'
 import { lastProgressOrdinal, ordinalsUntil } from '../context.ts'
@@ -21,35 +23,36 @@ const SLOW_PHASE_MS = 20_000
 export function isWaitReportedEarly(query: ChapterQuery): boolean {
   const { scan, chapter, workload, now, isOver } = query
   const waitsSoFar = sampledWaitsInChapter(scan, chapter, now)
-  const phase = phaseToReport(query, waitsSoFar.at(-1))
-  const hasRunEnded = scan.isEndOfRun(now.ordinal)
-  const mayHaveObstacle = (): boolean =>
-    isDiagnosisOverdue(query) || hasDeclinedSinceProgress(scan, chapter, now.ordinal)
-  // A diagnosis is costly, so it is skipped unless one of the exceptions can apply.
-  if (!hasRunEnded && phase === null && !mayHaveObstacle()) return false
+  const isEndOfRun = scan.isEndOfRun(now.ordinal)
+  const stuckPhase = stuckPhaseOf(query, waitsSoFar.at(-1))
+  const isWorthDiagnosing = isEndOfRun || stuckPhase !== null || mayHaveObstacle(query)
+  if (!isWorthDiagnosing) return false
   const { why } = diagnoseAt(scan, workload, now)
   if (why === null) return false
   // The summary of a chapter that is over names a cause only if that has held throughout.
   if (isOver && waitsSoFar.some((wait) => wait.why !== why)) return false
-  return hasRunEnded || why === phase || isObstacle(why)
+  const isStillStuck = why === stuckPhase
+  return isEndOfRun || isStillStuck || isObstacle(why)
 }
 
-/** The launch phase that is still going on, if the summary should call it a wait. */
-function phaseToReport({ isOver }: ChapterQuery, lastWait: SampledWait | undefined): Why | null {
+/** The phase in which the launch was stuck at the last sample, or null. A phase is a cause too, such as 'Pulling'. */
+function stuckPhaseOf({ isOver }: ChapterQuery, lastWait: SampledWait | undefined): Why | null {
   if (!lastWait?.isOpen || !isLaunchPhase(lastWait.why)) return null
   const isSlow = lastWait.toMs - lastWait.fromMs >= SLOW_PHASE_MS
-  // An app that only waited for its dependencies has launched nothing, so its final summary must not say "launching".
-  const hasNeverLaunched = isOver && lastWait.why === 'DeploymentWaits'
-  return isSlow || hasNeverLaunched ? lastWait.why : null
+  // If the chapter ended while the app waited for its dependencies, its final summary must not say "launching".
+  const isStuckForGood = isOver && lastWait.why === 'DeploymentWaits'
+  return isSlow || isStuckForGood ? lastWait.why : null
 }
 
-/** A large run postpones the regular diagnosis of waits. Returns whether a small run would have had it by now. */
-function isDiagnosisOverdue({ scan, chapter, now, isOver }: ChapterQuery): boolean {
-  const isPostponed = (chapter.diagnoseAfterMs ?? 0) > NORMAL_WAIT_MS
-  return !isOver && isPostponed && now.atMs - scan.timeOf(chapter.firstOrdinal) >= NORMAL_WAIT_MS
+/** There are two signs of an obstacle: a launch that takes long without having been sampled, and declined offers. */
+function mayHaveObstacle({ scan, chapter, now, isOver }: ChapterQuery): boolean {
+  // Sampling normally begins after `NORMAL_WAIT_MS`. To save time, a large cluster sets a longer `diagnoseAfterMs`.
+  const isSamplingPostponed = chapter.diagnoseAfterMs !== null && chapter.diagnoseAfterMs > NORMAL_WAIT_MS
+  const isTakingLong = !isOver && now.atMs - scan.timeOf(chapter.firstOrdinal) >= NORMAL_WAIT_MS
+  return (isSamplingPostponed && isTakingLong) || hasDeclinedSinceProgress(scan, chapter, now.ordinal)
 }
 
-/** Whether the newest offers are answered, and some were declined after the last progress. */
+/** Whether the newest round (one message) of offers is answered, and some were declined after the last progress. */
 function hasDeclinedSinceProgress(scan: Scan, chapter: ChapterLog, nowOrdinal: number): boolean {
   const round = chapter.events.findLast(({ ordinal, kind }) => ordinal <= nowOrdinal && kind === 'offer')?.round
   if (!round) return false

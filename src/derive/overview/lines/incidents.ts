@@ -40,7 +40,7 @@ function resendText({ phrases, events, scan, cursor }: WorkloadContext): string 
   })
 }
 
-/** The last update with the same state that came from the executor, and that the agent had already forwarded. */
+/** Of the updates with the same state, the last that the agent had forwarded (its second message), else the first. */
 function originalOfResend(scan: Scan, resend: ChapterEvent, task: Task): TrackedUpdate | undefined {
   const wasForwarded = ({ firstHop, messages: [, forwardOrdinal] }: TrackedUpdate): boolean =>
     firstHop === 'toAgent' && forwardOrdinal !== undefined && forwardOrdinal < resend.ordinal

@@ -28,7 +28,7 @@ interface WaitReport {
   readonly isCauseGone?: boolean
 }
 
-/** Null if the summary should not mention a wait. Playback may be after `query.now`. */
+/** Null if the summary should not mention a wait. `playbackOrdinal` is beyond `now` if the chapter is over. */
 export function reportedWait(query: ChapterQuery, playbackOrdinal: number): WaitReport | null {
   const { recordedWait } = query.chapter
   const isRecorded = recordedWait && recordedWait.visibleFromOrdinal <= playbackOrdinal

@@ -46,13 +46,13 @@ export function describeStopped(context: WorkloadContext): WorkloadLineParts {
   }
 }
 
-/** A sequel, which continues an earlier chapter, does not cover the whole job. */
 export function describeEnded(context: WorkloadContext): WorkloadLineParts {
   const { phrases, chapter, moment } = context
   const ends = taskEnds(context)
   const hasFailed = ends.some(({ status }) => status === 'TASK_FAILED' || status === 'TASK_ERROR')
   const outcomeWithoutFailure = ends.every(({ cause }) => cause === 'finished') ? 'finished' : 'stopped'
   const unplannedEnd = ends.findLast(({ planned }) => !planned)
+  // A sequel continues an earlier chapter, so it has only the last part of the job.
   const coversWholeJob = chapter.events.some(({ kind }) => kind === 'accept') && !chapter.isSequel
   const params = { places: phrases.placement(tasksInStates(context, 'ended')), ends: endCountsText(context) }
   return {

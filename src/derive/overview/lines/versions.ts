@@ -3,6 +3,8 @@
  * replacement is, and how many instances served meanwhile. Everything is described as of `moment`, whose trace record
  * has the index `cursor`. A text is empty if there is nothing to say.
  *
+ * A replacement that stalls is told in several chapters. `chapter.root` is the first, which begins with the request.
+ *
  * An instance of any version "serves" if it runs and has passed its checks. It is "confirmed" unless it is cut off or
  * has died unnoticed. `counts.running` are the serving instances of the newest version only.
  */
@@ -18,7 +20,7 @@ import type { WorkloadLog } from '../scan/types.ts'
 import { explainSubjectOf } from '../waits.ts'
 import type { WorkloadContext } from './workloadStatus.ts'
 
-/** `mem 128 → 256, MODE changed`. Values other than numbers are left out, because they may be secrets. */
+/** `mem 128 → 256, MODE changed`. Only numeric fields come with `values`, because other values may be secrets. */
 export function changesText({ phrases }: OverviewContext, version: Version): string {
   const fields = changedFields(version)
   const amounts = fields.flatMap(({ name, values }) => (values ? `${name} ${values.join(' → ')}` : []))
@@ -42,22 +44,24 @@ function oldTasks(workload: WorkloadLog, ordinal: number): readonly Task[] {
   return newestVersion > 1 ? workload.tasks.filter(({ version }) => version < newestVersion) : []
 }
 
-/** The number of the version that a chapter speaks of; null if the app has only one in use. */
+/**
+ * The 2 in "Version 2 of /web": the version that the chapter's request created, or else the newest while older ones
+ * still run. Null if there is neither, and after a restart, whose new version has the same definition as the old one.
+ */
 export function versionToName(context: WorkloadContext): number | null {
   const { chapter, workload, cursor, counts } = context
   const version = versionCreatedBy(chapter, cursor) ?? (counts.old > 0 ? versionAt(workload, cursor) : undefined)
   return version && version.cause !== 'restart' ? version.number : null
 }
 
-/**
- * The number of running instances of the newest version. During a wait it must agree with the wait's explanation, which
- * counts only confirmed instances.
- */
+/** The 2 in "2 of 5 running". */
 export function runningCount({ scan, workload, moment, state, counts }: WorkloadContext): number {
   if (state !== 'waiting') return counts.running
+  // The explanation of a wait counts only confirmed instances, and our number must agree with it.
   if (!workload.isAppOrProcess) return counts.confirmedRunning
-  const appAsExplained = pendingWorkloadOf(scan.runAt(moment), explainSubjectOf(workload))
-  return appAsExplained?.serving ?? counts.running
+  // For an app, the explanation starts from the scheduler's count rather than the master's, so we use the same source.
+  const appInScheduler = pendingWorkloadOf(scan.runAt(moment), explainSubjectOf(workload))
+  return appInScheduler ? appInScheduler.serving : counts.running
 }
 
 /** `2 of 5 replaced`, or else `2 of 5 running`; empty if there is nothing to count. */
@@ -70,9 +74,11 @@ export function progressText(context: WorkloadContext): string {
 
 /** The tasks of older versions that had not ended when the chapter's request was made. */
 function replacedTasks({ workload, chapter, cursor }: WorkloadContext): readonly Task[] {
-  const requestOrdinal = chapter.root.firstOrdinal
   if (!versionCreatedBy(chapter, cursor)) return []
-  return oldTasks(workload, cursor).filter((task) => (taskStepAt(task, requestOrdinal)?.state ?? 'ended') !== 'ended')
+  return oldTasks(workload, cursor).filter((task) => {
+    const atRequest = taskStepAt(task, chapter.root.firstOrdinal)
+    return atRequest !== undefined && atRequest.state !== 'ended'
+  })
 }
 
 /** `Version 1 keeps serving`, while the new instances fail or wait. */
@@ -118,8 +124,9 @@ export function minServingCount(context: WorkloadContext): number | null {
 
 /** The counts during the replacement that a chapter covers; empty if it covers none, or nothing served before it. */
 function countsOfReplacement({ workload, chapter, cursor }: WorkloadContext): readonly InstanceCounts[] {
-  if (!workload.history || !versionCreatedBy(chapter, cursor)) return []
-  const during = countsDuring(workload.history, chapter.root.firstOrdinal, cursor)
+  const { history } = workload // The app's counts over time; null until its scheduler has stored the app.
+  if (!history || !versionCreatedBy(chapter, cursor)) return []
+  const during = countsDuring(history, chapter.root.firstOrdinal, cursor)
   return during[0] && confirmedServingCount(during[0]) > 0 ? during : []
 }
 

@@ -1,14 +1,18 @@
 /**
- * Writes the summary of a chapter about a workload, which is an app, a BCS process or a job. A chapter is an episode of
- * the run that begins with a request or with the loss of instances. The summary's opening tells that beginning, and
- * its statement tells the workload's state now. A `describe…` function for each state supplies the parts:
+ * Assembles the summary of an Overview chapter about a workload (an app or job). Such a chapter begins with a request
+ * or with the loss of instances. Its summary comes in three lengths:
  *
- *     label: result     Scale /web from 2 to 3: running after 7.1 s
- *     title (remark)    Scale /web from 2 to 3. It is running: 3 instances on agent-1 (took 7.1 s)
- *                       └─────── opening ─────┘ └───────────── statement ───────────┘
- *     caption           /web is running                   headline
- *                       3 instances on agent-1.           captionIntro, which repeats facts of the title
- *                       An earlier instance ended: …      sentences, which exports print as `details`
+ *     label: result   Scale /web from 2 to 3: running after 7.1 s
+ *
+ *     title           Scale /web from 2 to 3. It is running: 3 instances on agent-1
+ *                     └─────── opening ─────┘ └───────────── statement ───────────┘
+ *
+ *     caption         /web is running                   headline
+ *                     3 instances on agent-1.           captionIntro
+ *                     An earlier instance ended: …      sentences
+ *
+ * The label and the opening tell how the chapter began. The other parts tell the workload's state, and come from the
+ * `describe…` function for that state. This file joins the parts so that nothing is said twice.
  */
 import type { Caption } from '../chapter.ts'
 import type { OverviewContext } from '../context.ts'
@@ -23,11 +27,17 @@ import { oldVersionServesText, versionToName } from './versions.ts'
 import { describeWaiting } from './waiting.ts'
 import { workloadContext, type WorkloadContext } from './workloadStatus.ts'
 
-export function workloadLine(atPlayback: OverviewContext): ChapterLine {
-  const context = workloadContext(atPlayback)
+/** A caption shows only the end of a long quoted message, because that is where an error names its cause. */
+const LONG_QUOTATION = /“[^”]{100,}”/
+/** As many whole words at the end of a quotation as fit into 60 characters. */
+const LAST_WORDS = / [^”]{1,60}”/
+
+export function workloadLine(overview: OverviewContext): ChapterLine {
+  const context = workloadContext(overview)
   const parts = describeState(context)
-  const opening = openingSentence(context)
-  const labelSaysUnhealthy = opening !== null && isOnlyUnhealthy(context)
+  const opening = openingSentence(context) // Null if the statement suffices, as for a first launch.
+  // The beginning has told of the failed health check, and nothing has come of that yet.
+  const hasNoResultYet = opening !== null && hasOnlyFailedHealthCheck(context)
   let label: string | undefined
   return {
     ...parts,
@@ -35,7 +45,7 @@ export function workloadLine(atPlayback: OverviewContext): ChapterLine {
     get label() {
       return (label ??= chapterLabel(context, workloadName(context)))
     },
-    result: labelSaysUnhealthy ? '' : parts.result,
+    result: hasNoResultYet ? '' : parts.result,
     isResultTrouble: parts.isTrouble ?? false,
     title: titleOf(context, opening, parts),
     toMs: context.moment.atMs,
@@ -57,12 +67,12 @@ function describeState(context: WorkloadContext): WorkloadLineParts {
   return state === 'requested' ? { ...describeLaunching(context), result: '' } : describeLaunching(context)
 }
 
-/** Whether the chapter's loss is so far only a failed health check. */
-function isOnlyUnhealthy(context: WorkloadContext): boolean {
+/** Whether the instance whose loss began the chapter is merely unhealthy so far, and has not been killed. */
+function hasOnlyFailedHealthCheck(context: WorkloadContext): boolean {
   return context.chapter.origin === 'loss' && context.state === 'launching' && failsHealthCheck(context)
 }
 
-/** `/web`, `batch` or `Job a of batch`. */
+/** `/web` for an app. A job goes by its framework's name, `batch`, or by `Job a of batch` if that is ambiguous. */
 function workloadName(context: WorkloadContext): string {
   const { phrases, workload } = context
   if (!isOneOfSeveralJobs(context)) return phrases.nameOf(workload)
@@ -73,18 +83,23 @@ function workloadName(context: WorkloadContext): string {
 function isOneOfSeveralJobs({ scan, workload, chapter }: WorkloadContext): boolean {
   const framework = scan.frameworks.get(workload.framework)
   if (workload.kind !== 'job' || framework?.kind !== 'batch') return false
-  // `framework.tasks` lists the task specs of all jobs in the scenario, except of jobs that an action submits.
-  const isSubmittedByAction = chapter.root.action !== null
-  const ownSpecCount = isSubmittedByAction ? 0 : workload.jobParts.length
-  return framework.tasks.length > ownSpecCount
+  // A job consists of task specs (`jobParts`). Either an action submits them, or the scenario lists them in advance.
+  const listedSpecs = framework.tasks
+  const isSubmittedByAction = chapter.root.action !== null // `root` is the first chapter of this story.
+  return isSubmittedByAction ? listedSpecs.length > 0 : listedSpecs.length > workload.jobParts.length
 }
 
 function titleOf(context: WorkloadContext, opening: string | null, { statement }: WorkloadLineParts): string {
-  const { phrases, chapter, state } = context
-  const statementRepeatsLoss = isOnlyUnhealthy(context) || (chapter.origin === 'loss' && state === 'failing')
-  if (opening !== null && (state === 'requested' || statementRepeatsLoss)) return opening
+  if (opening !== null && isStatementRedundant(context)) return opening
   const name = opening === null ? nameWithVersion(context) : nameAfterOpening(context)
-  return phrases.paragraph([opening, statement(name), oldVersionServesText(context)])
+  return context.phrases.paragraph([opening, statement(name), oldVersionServesText(context)])
+}
+
+/** The opening says everything if its request has had no effect yet, or if the state is the very loss that it tells. */
+function isStatementRedundant(context: WorkloadContext): boolean {
+  const { chapter, state } = context
+  const isLossByFailure = chapter.origin === 'loss' && state === 'failing'
+  return state === 'requested' || isLossByFailure || hasOnlyFailedHealthCheck(context)
 }
 
 /** `Version 2 of /web` during an upgrade, and otherwise the workload's name. */
@@ -96,7 +111,7 @@ function nameWithVersion(context: WorkloadContext): string {
 /** `It` or `Version 2`: how the statement refers to a workload that the opening has named. */
 function nameAfterOpening(context: WorkloadContext): string {
   const { phrases, chapter, state } = context
-  // The opening of a loss names only the framework. "It has no tasks left" would be wrong if its other jobs still run.
+  // After a job's loss, the opening names the framework. "It has no tasks left" would wrongly include its other jobs.
   if (chapter.origin === 'loss' && state === 'ended' && isOneOfSeveralJobs(context)) return workloadName(context)
   const number = versionToName(context)
   return number === null ? phrases.t('it') : phrases.t('version', { number })
@@ -112,7 +127,7 @@ function captionOf(context: WorkloadContext, parts: WorkloadLineParts): Caption 
   const needsCauseOfLoss = chapter.origin === 'loss' && state !== 'failing'
   const oldVersionText = oldVersionServesText(context)
   return phrases.caption(
-    isOnlyUnhealthy(context) ? phrases.t('head.notServing', { name }) : headline(name),
+    hasOnlyFailedHealthCheck(context) ? phrases.t('head.notServing', { name }) : headline(name),
     mainSentence,
     needsCauseOfLoss && describeLoss(context)?.sentence,
     oldVersionText && phrases.sentence(oldVersionText),
@@ -120,7 +135,10 @@ function captionOf(context: WorkloadContext, parts: WorkloadLineParts): Caption 
   )
 }
 
-/** Cuts a quoted message of 100 characters or more to the words in its last 60, which have the cause: “… not found”. */
+/** For example “… image not found”. */
 function shortenQuotation(sentence: string): string {
-  return sentence.replace(/“(?=[^”]{100})[^”]*? ([^”]{1,60})”/, '“… $1”')
+  return sentence.replace(LONG_QUOTATION, (quotation) => {
+    const lastWords = LAST_WORDS.exec(quotation)?.[0]
+    return lastWords ? `“…${lastWords}` : quotation
+  })
 }

@@ -26,7 +26,7 @@ export function pullRow(context: RowContext<'pull' | 'fetch'>): RowTexts {
   return { ...texts, label, isTrouble: ledOnlyToFailures }
 }
 
-/** What has happened to the row's tasks since its first pull began, except the other tasks' launches and pulls. */
+/** The events that follow the pulls of the row's tasks. Some tasks start later, so launches and pulls are skipped. */
 function eventsAfterPull({ chapter, cursor, tasks, firstEvent, kind: rowKind }: RowContext): ChapterLog['events'] {
   const taskEvents = eventsExceptStarting(chapter, cursor).filter(({ task }) => task && tasks.includes(task))
   return taskEvents.filter(({ ordinal, kind }) => ordinal > firstEvent.ordinal && kind !== rowKind && kind !== 'launch')

@@ -80,7 +80,7 @@ function routeClusterEvents(scan: Scan, chapter: ChapterLog, action: ActionBody)
   if (actsOn(action, 'role')) latest.roleChangeChapter = chapter
   if (actsOn(action, 'offer')) latest.manualAnswerChapters.set(String(action['framework']), chapter)
   if (actsOn(action, 'scheduler')) latest.setChapterAbout('framework', String(action['framework']), chapter)
-  const isOperatorCall = actsOn(action, 'agentUse') // Such as a drain or a reservation.
+  const isOperatorCall = actsOn(action, 'agentUse') // It changes how an agent is used, like a drain or a reservation.
   if (isOperatorCall) latest.setChapterAbout('operatorCall', agentIdOf(action), chapter)
   if (actsOn(action, 'agent', 'machine', 'daemon')) latest.setChapterAbout('agent', agentIdOf(action), chapter)
   if (actsOn(action, 'message'))

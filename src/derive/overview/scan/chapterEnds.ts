@@ -6,8 +6,9 @@
  *     /web is submitted                     an agent is added, /web is launched
  *     |-- "waits: no agent has 4 CPUs" -----|-- sequel: "3 of 3 running" --|
  *
- * An ordinal is the index of a trace record. A `ProgressCheck` judges the run at its `moment`, and playback shows the
- * result from its `scanOrdinal` on. `chapter.recordedWait` is set once the chapter reports a lasting wait.
+ * Positions in the run are ordinals: indexes of trace records. We often notice an end only afterwards, so
+ * `chapter.close` takes two positions: where we noticed the end (`scanOrdinal`, the record being read), and the moment
+ * at which it happened. Playback hides the end until the former, so that it does not reveal the future.
  */
 import type { Task } from '../../history/types.ts'
 import { servingSince } from '../../trace/seriesIndex.ts'
@@ -19,6 +20,7 @@ import { outcomeOf } from './outcome.ts'
 import type { Scan } from './scan.ts'
 import type { ProgressCheck, Moment, WorkloadChapter, WorkloadLog } from './types.ts'
 
+/** Ends the chapter if, at `check.moment`, all instances run, the app has stopped, or the job has ended. */
 export function endIfOutcomeReached(check: ProgressCheck, chapter: WorkloadChapter): void {
   const outcome = outcomeOf(check, chapter)
   if (outcome === null) return
@@ -27,12 +29,15 @@ export function endIfOutcomeReached(check: ProgressCheck, chapter: WorkloadChapt
     return
   }
   if (outcome === 'running') unlinkSurvivingTasks(check, chapter)
-  const isRecovery = outcome === 'running' && (chapter.hadCrashLoop || chapter.recordedWait !== null)
-  if (isRecovery) addRecoverySequel(check, chapter)
+  const reportsTrouble = chapter.hadCrashLoop || chapter.recordedWait !== null
+  if (outcome === 'running' && reportsTrouble) addRecoverySequel(check, chapter)
   else chapter.close(check.scanOrdinal, { ...check.moment, state: outcome })
 }
 
-/** A task's end is blamed on its `actionChapter`, so that is cleared for the tasks that have survived the action. */
+/**
+ * An action that is aimed at a task, such as a kill, links the task to its chapter, so that the task's end is shown as
+ * its result. If the task still runs when that chapter ends, we remove the link, because a later end has another cause.
+ */
 function unlinkSurvivingTasks({ scan, scanOrdinal }: ProgressCheck, chapter: WorkloadChapter): void {
   for (const task of chapter.workload.tasks) {
     const log = scan.taskLog(task)
@@ -40,36 +45,39 @@ function unlinkSurvivingTasks({ scan, scanOrdinal }: ProgressCheck, chapter: Wor
   }
 }
 
-/** Adds a sequel that ends at once as "running". It shows the launch after the last failure, or else only a note. */
+/** Adds a sequel that ends at once as "running". It shows the launch that succeeded, or else the note "runs again". */
 function addRecoverySequel(check: ProgressCheck, chapter: WorkloadChapter): void {
   const { scan, scanOrdinal } = check
   const lastFailure = chapter.failures.at(-1)
   const recoveredAt = lastFailure ? momentOfRecovery(check, chapter.workload, lastFailure.ordinal) : check.moment
   const launchOrdinal = lastFailure ? startOfLastLaunch(chapter, lastFailure.ordinal + 1) : null
-  const firstOrdinal = Math.min(launchOrdinal ?? Infinity, recoveredAt.ordinal)
+  const firstOrdinal = launchOrdinal === null ? recoveredAt.ordinal : Math.min(launchOrdinal, recoveredAt.ordinal)
   const sequel = beginNextChapter(scan, chapter.workload, scanOrdinal, { origin: 'sequel', firstOrdinal })
   if (launchOrdinal === null) sequel.addEvent({ ordinal: scanOrdinal, kind: 'runsAgain' })
   sequel.close(scanOrdinal, { ...recoveredAt, state: 'running' })
 }
 
-/** A recovery is noticed only after a time without failures. Returns the start of that time, or else `moment`. */
-function momentOfRecovery({ scan, moment }: ProgressCheck, workload: WorkloadLog, failureOrdinal: number): Moment {
-  const sinceOrdinal = servingSince(scan.trace, appSnapshotsOf(scan, workload), moment.ordinal, 'all')
-  if (sinceOrdinal === null || sinceOrdinal <= failureOrdinal) return moment
-  const since = scan.momentOfRecord(sinceOrdinal)
-  // If the scheduler still missed instances then, or a deployment hung, the app had not recovered yet.
-  return waitsInSchedulerView(scan, workload, since) ? moment : since
+/**
+ * We trust a recovery only after some time without failures. If all instances have served since 40 s and we notice that
+ * at 55 s, the recovery is dated 40 s. If there is no such earlier moment, it is dated now.
+ */
+function momentOfRecovery({ scan, moment: now }: ProgressCheck, workload: WorkloadLog, failureOrdinal: number): Moment {
+  const allServingOrdinal = servingSince(scan.trace, appSnapshotsOf(scan, workload), now.ordinal, 'all')
+  if (allServingOrdinal === null || allServingOrdinal <= failureOrdinal) return now
+  const allServingAt = scan.momentOfRecord(allServingOrdinal)
+  // Even with all its instances, an app may still have been waiting, for example for a deployment that hung.
+  return waitsInSchedulerView(scan, workload, allServingAt) ? now : allServingAt
 }
 
 /** Where the chapter's newest launch began: at its offer, or else its ACCEPT. Null if both are before `minOrdinal`. */
 function startOfLastLaunch({ events }: WorkloadChapter, minOrdinal: number): number | null {
   const accept = events.findLast(({ kind }) => kind === 'accept')
   if (!accept || accept.ordinal < minOrdinal) return null
-  const offerOrdinal = accept.round?.sentOrdinal
-  return offerOrdinal !== undefined && offerOrdinal >= minOrdinal ? offerOrdinal : accept.ordinal
+  const offersMessage = accept.round
+  return offersMessage && offersMessage.sentOrdinal >= minOrdinal ? offersMessage.sentOrdinal : accept.ordinal
 }
 
-/** Called at each launch: a wait is over as soon as the last missing instance is placed. */
+/** Called at each launch: the wait that a chapter has recorded is over once the last missing instance is placed. */
 export function beginSequelIfWaitEnded(scan: Scan, workload: WorkloadLog, ordinal: number): void {
   const chapter = workload.currentChapter
   if (!chapter?.recordedWait || chapter.hasEnded || unplacedCountAt(scan, workload, ordinal) > 0) return
@@ -77,16 +85,18 @@ export function beginSequelIfWaitEnded(scan: Scan, workload: WorkloadLog, ordina
   beginNextChapter(scan, workload, ordinal, { origin: 'sequel', firstOrdinal })
 }
 
-/** A job's chapter ends once its tasks run. The end of its last task gets a sequel, unless the job was short. */
+/**
+ * A job's chapter has ended as soon as its tasks ran, so the end of its last task normally gets a sequel. But a job
+ * that ends by itself within seconds is told in one chapter: we reopen that, and the next check closes it as "ended".
+ */
 export function beginSequelIfJobEnded(scan: Scan, task: Task, ordinal: number): void {
   const { workload, actionChapter } = scan.taskLog(task)
   const chapter = workload.currentChapter
   const end = chapter?.end
   if (!chapter || end?.state !== 'running') return
   if (countsAt(workload, ordinal)?.wanted !== 0) return // The job has tasks left.
-  const wasShort = scan.timeOf(ordinal) - end.atMs < minStableRunMs(scan, chapter, ordinal)
-  const wasEndedByAction = actionChapter !== null
-  // A reopened chapter ends again at the next check, and then covers the whole job.
-  if (wasShort && !wasEndedByAction) chapter.reopen(ordinal)
-  else beginChapterAtIncident(scan, task, ordinal, 'sequel')
+  const ranForMs = scan.timeOf(ordinal) - end.atMs
+  const hasEndedByItself = actionChapter === null
+  if (hasEndedByItself && ranForMs < minStableRunMs(scan, chapter, ordinal)) chapter.reopen(ordinal)
+  else beginChapterAtIncident(scan, task, ordinal, 'sequel') // It begins at the first sign of the task's end.
 }

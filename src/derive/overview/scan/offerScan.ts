@@ -1,13 +1,10 @@
 /**
  * Sorts offers and their answers into the Overview's chapters, each of which tells one cause and its outcome. A round
- * is one message with offers, together with the answers: accepts, declines and the master's rescinds. A round is shown:
+ * is one message with offers, together with the answers: accepts, declines and the master's rescinds. Each `on…` method
+ * gets the `ordinal` (index) of the trace record being read.
  *
- * 1. in a chapter about the competition, if several frameworks wanted offers (contests.ts);
- * 2. in the current chapter of each workload (app or job) of its framework that needs offers;
- * 3. in the chapter of an action with which the user answers one of its offers by hand;
- * 4. failing all these, only if it results from the latest action or from the start of the cluster.
- *
- * The playback's Next button stops at each event without `isSkippedByNext`. An ordinal is a trace record's index.
+ * Several chapters may show the same round. The playback's Next button goes from event to event, and should not stop at
+ * each copy, so the less important ones are marked `isSkippedByNext`.
  */
 import { pushTo } from '#base/collections.ts'
 import { fieldOf } from '#base/json.ts'
@@ -51,19 +48,27 @@ export class OfferScan {
     this.unsentOfferCount = 0
     this.roundsByOrdinal.set(ordinal, round)
     pushTo(this.roundsByFramework, round.framework, round)
-    // A BCS process is always listed as needing offers, so it counts only while it has instances to place.
-    const workloads = scan.workloads
-      .needingOffers(round.framework)
-      .filter((workload) => workload.kind !== 'process' || unplacedCountAt(scan, workload, ordinal) > 0)
-    // The four cases of the header, in order.
-    if (round.allocation.isContested) this.contests.addRound(round, workloads)
-    for (const workload of workloads) showInWorkloadChapter(scan, workload, round)
-    const answerChapter = consumeManualAnswer(scan, round)
-    if (answerChapter) showRound(answerChapter, round, { isSkippedByNext: workloads.length > 0 })
-    if (!round.allocation.isContested && workloads.length === 0 && !answerChapter) this.showUnneededRound(round)
+    this.showInChapters(round)
   }
 
-  /** Case 4 of the header. */
+  private showInChapters(round: OfferRound): void {
+    const { scan } = this
+    // A process of the BCS scheduler is always listed as needing offers, so we check that it has instances to place.
+    const workloads = scan.workloads
+      .needingOffers(round.framework)
+      .filter((workload) => workload.kind !== 'process' || unplacedCountAt(scan, workload, round.sentOrdinal) > 0)
+    const isNeeded = workloads.length > 0
+    // If several frameworks wanted offers, a chapter about their contest shows who got them.
+    if (round.allocation.isContested) this.contests.addRound(round, workloads)
+    // Each app or job that needs offers shows the round in its own chapter.
+    for (const workload of workloads) showInWorkloadChapter(scan, workload, round)
+    // So does an action that answers an offer by hand. If a workload shows the round too, Next stops there instead.
+    const answerChapter = consumeManualAnswer(scan, round)
+    if (answerChapter) showRound(answerChapter, round, { isSkippedByNext: isNeeded })
+    else if (!isNeeded && !round.allocation.isContested) this.showUnneededRound(round)
+  }
+
+  /** Offers that nobody needs are shown only if they result from the latest action, or from the cluster's start. */
   private showUnneededRound(round: OfferRound): void {
     const { scan } = this
     const { actionChapter } = scan.latest
@@ -73,15 +78,10 @@ export class OfferScan {
     if (!hasHadWorkload) showRound(scan.startChapter, round)
   }
 
-  /** Whether a round is the first that an action has brought its framework: after a revive, or with an added agent. */
-  private isFirstResultOf({ action, events, firstOrdinal }: ChapterLog, round: OfferRound): boolean {
+  /** Whether the round is the first that the chapter's action has brought its framework. */
+  private isFirstResultOf(chapter: ChapterLog, round: OfferRound): boolean {
     const rounds = this.roundsByFramework.get(round.framework) ?? []
-    const isAfterAction = ({ sentOrdinal }: OfferRound): boolean => sentOrdinal > firstOrdinal
-    const hasRevived = action?.['framework'] === round.framework && events.some(({ kind }) => kind === 'revive')
-    if (hasRevived) return round === rounds.find(isAfterAction)
-    if (action?.do !== 'addAgent') return false
-    const offersNewAgent = (other: OfferRound): boolean => hasOfferForAgent(other, fieldOf(action['agent'], 'id'))
-    return offersNewAgent(round) && round === rounds.find((other) => isAfterAction(other) && offersNewAgent(other))
+    return isResultOf(chapter, round) && round === rounds.find((other) => isResultOf(chapter, other))
   }
 
   onDecline(ordinal: number): void {
@@ -109,10 +109,11 @@ export class OfferScan {
     const { scan } = this
     if (scan.senderOf(ordinal) !== 'master') return // As in `onOffers`.
     const framework = scan.receivingFramework(ordinal)
-    // The cause lies in the same millisecond, or is a new weight or quota. Without one, the offer has timed out.
+    // An action or a cluster event rescinds offers at once, and a new weight or quota may do so a little later.
+    // If neither explains the rescind, the offer has timed out, which is shown only as part of its round.
     const chapter = chapterOfSameInstant(scan, ordinal) ?? roleChangeChapterBehind(scan, ordinal)
     if (chapter) {
-      scan.rescindedByAction.add(ordinal)
+      scan.rescindedByAction.add(ordinal) // Makes Next skip the copy that is shown with the round.
       chapter.addEvent({ ordinal, kind: 'rescind', messages: [ordinal], subject: framework })
     }
     const { offerId } = scan.trace.body(ordinal) as MessageBodies['RESCIND']
@@ -139,11 +140,19 @@ export class OfferScan {
   }
 }
 
+/** An action leads to offers in two ways: it makes a framework revive its offers, or it adds the offered agent. */
+function isResultOf({ action, events, firstOrdinal }: ChapterLog, round: OfferRound): boolean {
+  if (!action || round.sentOrdinal <= firstOrdinal) return false
+  if (action.do === 'addAgent') return hasOfferForAgent(round, fieldOf(action['agent'], 'id'))
+  return action['framework'] === round.framework && events.some(({ kind }) => kind === 'revive')
+}
+
 function showInWorkloadChapter(scan: Scan, workload: WorkloadLog, round: OfferRound): void {
   const chapter = resolveCurrentChapter(scan, workload, round.sentOrdinal)
   if (!chapter) return
-  const doesNextStopInContest = round.allocation.contestChapter !== null && !chapter.isBegunByUser
-  const isSkippedByNext = doesNextStopInContest || hasUserMovedOn(scan, chapter, round.sentOrdinal)
+  // Users follow a launch that they asked for in its own chapter, and any other in the chapter of the contest.
+  const isFollowedInContest = round.allocation.contestChapter !== null && !chapter.isBegunByUser
+  const isSkippedByNext = isFollowedInContest || hasUserMovedOn(scan, chapter, round.sentOrdinal)
   chapter.addEvent({ ...round.toEvent(), isSkippedByNext })
 }
 

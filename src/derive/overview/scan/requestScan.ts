@@ -18,15 +18,17 @@ export function scanRequest(scan: Scan, ordinal: number): void {
   if (scan.senderOf(ordinal) !== 'client') return
   const chapter = scan.causes.actionChapterBehind(ordinal)
   if (!chapter) return
-  scan.causes.chaptersByAction.set(ordinal, chapter) // The two handlers below find the chapter by this request.
+  // We file the chapter under the request too, so that the request's arrival and its answer can look it up.
+  scan.causes.chaptersByAction.set(ordinal, chapter)
   chapter.addEvent({ ordinal, kind: 'action', messages: [ordinal] })
 }
 
 export function scanRequestArrival(scan: Scan, ordinal: number): void {
   const chapter = scan.causes.chaptersByAction.get(scan.trace.sentRecordOf(ordinal))
   if (!chapter || !hasWorkload(chapter)) return
-  const wasEverCurrent = chapter.currentSinceOrdinal !== Infinity
-  if (!wasEverCurrent) chapter.workload.unansweredChapter = chapter
+  // A chapter becomes current only once, and some actions make it so without waiting for an answer (actions.ts).
+  const isYetToBecomeCurrent = chapter.currentSinceOrdinal === Infinity
+  if (isYetToBecomeCurrent) chapter.workload.unansweredChapter = chapter
 }
 
 export function scanHttpAnswer(scan: Scan, ordinal: number): void {
@@ -43,8 +45,9 @@ export function scanHttpAnswer(scan: Scan, ordinal: number): void {
   }
   chapter.invalidateSummary(ordinal)
   if (!workload) return beginChapterPerApp(scan, chapter, action, ordinal)
+  // No chapter is left unanswered if the scheduler acted before it answered: its first event made the chapter current.
   if (workload.unansweredChapter) makeCurrentChapter(scan, workload.unansweredChapter, ordinal)
-  // The chapter of a BCS process shows offers from now on. For a Marathon app, `scanLauncher` decides that.
+  // A process of the BCS scheduler needs offers from now on. A Marathon app does only once it is in the launch queue.
   if (workload.kind === 'process') scan.workloads.setNeedsOffers(workload, true)
 }
 

@@ -1,8 +1,10 @@
 /**
  * Adds the events of a task to the Overview's chapters, which each tell one cause and its outcome. If an agent's crash
- * ends a task of /web, that event goes both to the chapter of the crash and to the current chapter of /web (the task's
- * workload). The current chapter is null before the workload's first, and stays current after it has ended, until the
- * next begins. Each `add…` function returns the chapters that got the event. An ordinal is the index of a trace record.
+ * ends a task of /web, that event goes both to the chapter of the crash (`faultChapter`) and to the current chapter of
+ * /web, the task's workload. Each `add…` function returns the chapters that got the event.
+ *
+ * A workload's current chapter is its newest, even if that has ended. If it has none yet, the event may begin one. The
+ * `origin` then says why: the scheduler wants tasks (`demand`), or a running task is lost (`loss`).
  */
 import type { Task } from '../../history/types.ts'
 import { isKilledOnReturn } from '../facts.ts'
@@ -33,13 +35,14 @@ export function addLaunchEvent(scan: Scan, event: TaskEvent): ChapterLog[] {
   return addTo(event, { main: contestChapter, copy: chapter })
 }
 
-/** What happens to a launched task, such as a kill or its end. `fault` is the chapter of the fault behind it. */
-export function addTaskEvent(scan: Scan, event: TaskEvent, fault: ChapterLog | null = null): ChapterLog[] {
+/** What happens to a launched task, such as a kill or its end. */
+export function addTaskEvent(scan: Scan, event: TaskEvent, faultChapter?: ChapterLog | null): ChapterLog[] {
   const { workload, actionChapter } = scan.taskLog(event.task)
   const current = resolveCurrentChapter(scan, workload, event.ordinal)
-  // The chapter of an action on an app's task is already `current`. That for a job's task is separate, so we add it.
-  const separateActionChapter = actionChapter?.workload === null ? actionChapter : null
-  const causeChapter = separateActionChapter ?? fault
+  // `actionChapter` is set if the user has aimed an action, such as a kill, at this task. For an app, that chapter is
+  // one of the workload's own, and needs no copy. For a job, it stands alone, like the chapter of a fault.
+  const isStandaloneAction = actionChapter !== null && actionChapter.workload === null
+  const causeChapter = isStandaloneAction ? actionChapter : faultChapter
   if (!causeChapter)
     return addTo(event, { main: current ?? beginNextChapter(scan, workload, event.ordinal, { origin: 'loss' }) })
   // Once the app has recovered, its chapter omits an unreachable task that comes back only to be killed.
@@ -48,9 +51,9 @@ export function addTaskEvent(scan: Scan, event: TaskEvent, fault: ChapterLog | n
 }
 
 /** An event that needs no recovery, such as a repeated status update, and so never begins a chapter. */
-export function addMinorTaskEvent(scan: Scan, event: TaskEvent, fault: ChapterLog | null = null): ChapterLog[] {
+export function addMinorTaskEvent(scan: Scan, event: TaskEvent, faultChapter?: ChapterLog | null): ChapterLog[] {
   const { workload } = scan.taskLog(event.task)
   const current = resolveCurrentChapter(scan, workload, event.ordinal)
-  if (!fault) return current ? addTo(event, { main: current }) : []
-  return addTo(event, { main: fault, copy: current?.hasEnded ? null : current })
+  if (!faultChapter) return current ? addTo(event, { main: current }) : []
+  return addTo(event, { main: faultChapter, copy: current?.hasEnded ? null : current })
 }

@@ -1,13 +1,16 @@
 /**
- * Records losses and failures in the Overview's chapters when a task gets a new step (an entry of its history).
+ * Records in the Overview's chapters (episodes of a run) what goes wrong with a task. It is called for each step of a
+ * task, that is, each change of its state. Two things are recorded, in the chapter of the task's workload (app or job):
  *
- * - A loss is a task that stops serving although no change of its app asked for that. It usually begins a chapter.
- * - A failure is a task that ends by itself, whether or not it has served. Failures add up to a crash loop.
+ *     what happens to the task             a loss?   a failure?
+ *     it crashes while it serves           yes       yes
+ *     it crashes before it has served      no        yes
+ *     it is lost with its agent            yes       no
+ *     the user kills this very task        yes       no          the task then has an `actionChapter`
+ *     an upgrade or a scaling kills it     no        no
  *
- * Both go to the current chapter of the task's workload (its app or job). An outage, such as "Crash agent-1", has a
- * chapter of its own. A task has an `actionChapter` if the user aimed an action at that very task, such as a kill; its
- * end then counts as a loss, but never as a failure. An ordinal is the index of a trace record. `recordedWait` is the
- * cause of waiting that a chapter reports.
+ * A loss usually begins a new chapter, which tells the recovery. Failures add up to a crash loop. Both matter mainly
+ * for workloads that replace their tasks (`isAppOrProcess`), unlike a job. An ordinal is the index of a trace record.
  */
 import { stepAt } from '../../history/steps.ts'
 import type { EndCause, Task, TaskStep } from '../../history/types.ts'
@@ -38,19 +41,22 @@ export function scanTaskStep(scan: Scan, task: Task, step: TaskStep): void {
       addTaskEvent(scan, { ordinal, kind: 'removedWith', task }, findCauseChapter(scan, task, ordinal))
     if (workload.isAppOrProcess && isFailure(scan, task, step)) recordFailure(scan, task, ordinal)
   }
-  // Besides its workload's chapter, those about the contest for its offer and about an action on it show the task.
+  // These are the chapters that show the task. It has a `contestChapter` if frameworks competed for its offer.
   for (const chapter of [workload.currentChapter, contestChapter, actionChapter]) chapter?.invalidateSummary(ordinal)
 }
 
-/** Updates the chapter of an agent's outage when the master's view of a task turns wrong (a discrepancy) or right. */
+/**
+ * When the user crashes an agent or cuts it off, the master still believes that its tasks run. That is a discrepancy.
+ * The chapter of that action lists the tasks that it has hit, and its summary changes with each discrepancy.
+ */
 function recordDiscrepancy(scan: Scan, task: Task, { ordinal, atMs }: TaskStep, previous: TaskStep | undefined): void {
-  const outage = scan.latest.chapterAbout('agent', task.agent)
-  if (outage?.kind !== 'fault' || !outage.action) return
+  const agentChapter = scan.latest.chapterAbout('agent', task.agent)
+  const isOutageByUser = agentChapter?.kind === 'fault' && agentChapter.action !== null
+  if (!isOutageByUser) return
   const agentChange = stepAt(scan.history.component(task.agent)?.steps ?? [], ordinal)
-  // The outage has hit the task if the master's view of it became wrong in the very instant of the agent's outage.
-  const isHitByOutage = previous?.discrepancy === null && agentChange?.atMs === atMs
-  if (isHitByOutage) outage.losses.push({ ordinal, task })
-  outage.invalidateSummary(ordinal)
+  const beginsWithOutage = previous?.discrepancy === null && agentChange?.atMs === atMs
+  if (beginsWithOutage) agentChapter.losses.push({ ordinal, task })
+  agentChapter.invalidateSummary(ordinal)
 }
 
 function isLoss(scan: Scan, task: Task, step: TaskStep, previous: TaskStep): boolean {
@@ -66,9 +72,12 @@ function recordLoss(scan: Scan, task: Task, step: TaskStep): void {
   const { workload, actionChapter } = scan.taskLog(task)
   const { ordinal } = step
   const outage = outageChapterBehind(scan, task, step)
-  // A job does not replace a task, so there is no recovery to add to the chapter of the action or the outage.
-  const isReportedElsewhere = actionChapter !== null || (outage !== null && workload.currentChapter === null)
-  if (!workload.isAppOrProcess && isReportedElsewhere) return
+  if (!workload.isAppOrProcess) {
+    // A job has no recovery to tell, so the chapter of the user's action says it all.
+    if (actionChapter) return
+    // So does the chapter of an outage, unless the Overview is already following the job.
+    if (outage && !workload.currentChapter) return
+  }
 
   let chapter = resolveCurrentChapter(scan, workload, ordinal)
   if (!chapter || !belongsToChapter(scan, chapter, task, step))
@@ -92,15 +101,19 @@ function outageChapterBehind(scan: Scan, task: Task, step: TaskStep): ChapterLog
 function belongsToChapter(scan: Scan, chapter: WorkloadChapter, task: Task, step: TaskStep): boolean {
   const isDueToOutage = outageChapterBehind(scan, task, step) !== null
   const { end } = chapter
-  // A chapter under way takes any loss, except that an outage must not overwrite the wait that the chapter reports.
-  if (!end) return !(isDueToOutage && chapter.recordedWait)
-  const isSameIncident = chapter.origin === 'loss' && step.atMs - scan.timeOf(chapter.firstOrdinal) < SAME_FAULT_MS
-  if (isSameIncident) return true
-  // A failure soon after the chapter's end shows that its launch did not succeed after all.
+  // A chapter that is under way takes the loss. But if it says why the app waits, an outage is a different story.
+  if (!end) return !isDueToOutage || chapter.recordedWait === null
+  // Tasks that are lost at nearly the same time share a chapter.
+  if (chapter.origin === 'loss' && step.atMs - scan.timeOf(chapter.firstOrdinal) < SAME_FAULT_MS) return true
+  // A crash soon after the chapter's end shows that its launch did not succeed after all.
   const hasRunOnlyBriefly = step.atMs - end.atMs < minStableRunMs(scan, chapter, step.ordinal)
-  if (!hasRunOnlyBriefly || isDueToOutage) return false
+  return hasRunOnlyBriefly && !isDueToOutage && isInstanceFailing(scan, task, step)
+}
+
+function isInstanceFailing(scan: Scan, task: Task, step: TaskStep): boolean {
+  const { workload } = scan.taskLog(task)
   // The first sign of a pod's failure may be that its executor stops the other containers (the siblings).
-  const isPodFailing = endCauseOfStep(step) === 'sibling' && !isSchedulerAway(scan, chapter.workload, step.ordinal)
+  const isPodFailing = endCauseOfStep(step) === 'sibling' && !isSchedulerAway(scan, workload, step.ordinal)
   return isPodFailing || isFailure(scan, task, step)
 }
 
@@ -121,7 +134,7 @@ function recordFailure(scan: Scan, task: Task, ordinal: number): void {
   let chapter = resolveCurrentChapter(scan, workload, ordinal)
   // While the scheduler is down or cut off, the chapter reports that outage, so the failure is not recorded.
   if (!chapter || chapter.hasEnded || isSchedulerAway(scan, workload, ordinal)) return
-  // The failure must not overwrite the wait that the chapter reports, so it goes into a follow-up chapter.
+  // A summary tells only one state. If it says why the app waited, we keep that and begin a follow-up chapter.
   if (chapter.recordedWait) chapter = beginChapterAtIncident(scan, task, ordinal, 'sequel')
   // The containers of a pod that fail together are one failure.
   const isSibling = (failure: TaskIncident): boolean => launchKey(failure.task) === launchKey(task)

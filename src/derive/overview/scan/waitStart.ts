@@ -1,15 +1,16 @@
 /**
- * A workload (an app or job) waits for the cause `why` at `check.moment`. This module decides whether the workload's
- * current Overview chapter can report that wait or a follow-up chapter (a sequel) must, and when that sequel begins:
+ * A chapter of the Overview reports at most one cause (`why`) for which its app or job waits: its `recordedWait`. When
+ * a check finds a cause, this module decides whether that needs a follow-up chapter (a sequel), and when it begins.
  *
- *     time        0 s                  20 s          23 s                 30 s = check.moment
- *     diagnosis   |-- too few CPUs ----|-- (brief) --|-- no free port ----|
- *     samples     |-- too few CPUs ----|-- no free port ------------------|     `sampledWaitsInChapter`
- *     chapters    |-- current -----------------------|-- sequel ----------|
+ * `diagnoseAt` gives the true cause at any moment, but is costly. So we estimate the beginning from periodic samples,
+ * which overlook brief causes, and correct it by bisecting. Here the estimate is 20 s, and the result 23 s:
  *
- * Periodic samples give the estimate, 20 s, and bisecting with the diagnosis corrects it to 23 s. An obstacle is a
- * cause that does not usually end by itself. `chapter.recordedWait` is the cause that the chapter reports so far, and
- * an ordinal is the index of a trace record. A sampled wait `isOpen` if it still lasts.
+ *     time         0 s                  20 s          23 s                 30 s = check.moment
+ *     true cause   |-- too few CPUs ----|-- (brief) --|-- no free port ----|
+ *     samples      |-- too few CPUs ----|-- no free port ------------------|
+ *     chapters     |-- current -----------------------|-- sequel ----------|
+ *
+ * An obstacle is a cause that does not usually end by itself. An ordinal is the index of a trace record.
  */
 import type { Why } from '#model/explanation.ts'
 import { countsAt } from '../facts.ts'
@@ -29,7 +30,7 @@ export function needsSequel({ scan, scanOrdinal, moment }: ProgressCheck, chapte
   if (chapter.failures.length > 0 || waits.some((wait) => wait.why !== why)) return true
   if (chapter.recordedWait) return chapter.recordedWait.why !== why
   // The stop of an app stays one chapter however slow it is, unless it meets an obstacle.
-  const isBeingStopped = !countsAt(chapter.workload, scanOrdinal)?.wanted
+  const isBeingStopped = !countsAt(chapter.workload, scanOrdinal)?.wanted // As of the record being read.
   if (isBeingStopped && !isObstacle(why)) return false
   const lastWait = waits.at(-1)
   return lastWait !== undefined && hadStretchWithoutWait(scan, chapter, lastWait.fromMs)
@@ -44,33 +45,33 @@ export function hadStretchWithoutWait(scan: Scan, chapter: WorkloadChapter, atMs
 
 /** The time at which the sequel for a cause begins. */
 export function causeBeganMs(check: ProgressCheck, chapter: WorkloadChapter, why: Why): number {
-  const { scan, moment } = check
-  const { workload } = chapter
-  // The current chapter keeps its own start and all its failures, so the sequel begins after them.
-  const failure = chapter.failures.at(-1)
-  const lastKeptMs = failure
-    ? failureNoticedMs(scan, workload, failure.ordinal, moment)
-    : scan.timeOf(chapter.firstOrdinal)
-  const estimateMs = Math.max(estimateStartMs(check, chapter, why), lastKeptMs + 1)
-  // Only an obstacle holds without interruption, so the estimate for any other cause is not corrected.
+  const { scan, moment: now } = check
+  const estimateMs = Math.max(estimateStartMs(check, chapter, why), earliestSequelMs(check, chapter))
+  // Bisecting needs a cause that holds without interruption, which only an obstacle does.
   if (!isObstacle(why)) return estimateMs
-  const afterTolerance = scan.momentAtTime(estimateMs + TOLERANCE_MS)
-  const isEstimateTooEarly = afterTolerance.atMs < moment.atMs && diagnoseAt(scan, workload, afterTolerance).why !== why
-  return isEstimateTooEarly ? firstMsWithCause(check, workload, why, afterTolerance) : estimateMs
+  // If the cause does not hold shortly after the estimate, it began later.
+  const probe = scan.momentAtTime(estimateMs + TOLERANCE_MS)
+  const isEstimateTooEarly = probe.atMs < now.atMs && diagnoseAt(scan, chapter.workload, probe).why !== why
+  return isEstimateTooEarly ? firstMsWithCause(check, chapter.workload, why, probe) : estimateMs
+}
+
+/** A sequel begins after the current chapter's start, and after all failures that the current chapter tells. */
+function earliestSequelMs({ scan, moment }: ProgressCheck, chapter: WorkloadChapter): number {
+  const lastFailure = chapter.failures.at(-1)
+  if (!lastFailure) return scan.timeOf(chapter.firstOrdinal) + 1
+  return failureNoticedMs(scan, chapter.workload, lastFailure.ordinal, moment) + 1
 }
 
 function estimateStartMs(check: ProgressCheck, chapter: WorkloadChapter, why: Why): number {
-  const waits = sampledWaitsInChapter(check.scan, chapter, check.moment)
-  const lastWait = waits.at(-1)
-  const recordedAt = chapter.recordedWait?.diagnosedAt
-  if (lastWait?.why === why && lastWait.isOpen) {
-    // If the samples have missed the brief cause that the chapter reports, their last wait begins too early.
-    const hasMissedCause = recordedAt && lastWait.fromMs <= recordedAt.atMs
-    if (!hasMissedCause) return lastWait.fromMs
-  }
-  // Without a usable sample, we search from the last moment at which another cause is known to have held.
-  const otherCauseAt = waits.findLast((wait) => wait.why !== why)?.diagnosedAt ?? recordedAt
-  return otherCauseAt ? firstMsWithCause(check, chapter.workload, why, otherCauseAt) : check.moment.atMs
+  const sampledWaits = sampledWaitsInChapter(check.scan, chapter, check.moment)
+  const lastWait = sampledWaits.at(-1)
+  const oldCauseSeenAt = chapter.recordedWait?.diagnosedAt
+  const isCauseSampled = lastWait?.why === why && lastWait.isOpen // An open wait still lasts.
+  // The samples cannot be right if they let the new cause begin before the chapter's old cause was seen.
+  if (isCauseSampled && (!oldCauseSeenAt || lastWait.fromMs > oldCauseSeenAt.atMs)) return lastWait.fromMs
+  // Without a usable sample, we search from a moment at which another cause is known to have held.
+  const otherCauseSeenAt = sampledWaits.findLast((wait) => wait.why !== why)?.diagnosedAt ?? oldCauseSeenAt
+  return otherCauseSeenAt ? firstMsWithCause(check, chapter.workload, why, otherCauseSeenAt) : check.moment.atMs
 }
 
 /** Bisects for the first millisecond with the cause `why`, given an earlier moment with another cause. */
