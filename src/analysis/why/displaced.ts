@@ -49,7 +49,7 @@ interface Placements {
   readonly launchTimes: Map<string, number>
 }
 
-/** Key of an app or a batch framework. The prefix separates a framework from a BCS process of the same name. */
+/** Key of an app or a batch framework. The prefix separates a framework from an app of the same name. */
 export const ownerKey = (framework: string, app: string | null | undefined): string => app ?? `framework:${framework}`
 
 /** Each comparison keeps only those owners that were behind in the previous one too. Yields while it simulates. */

@@ -1,10 +1,15 @@
 /**
- * Finds the smallest changes that help a waiting app or framework, for the page and the command `explain`.
+ * Finds the smallest changes that help a waiting app or framework, for the page and the command `explain`. "The
+ * question" is the virtual time at which the user asks why it waits.
  *
- * `plan.ts` lists the candidates, which are patches of the scenario. Each is simulated in a trial, and `verdict.ts`
- * decides whether it is a fix. The functions are generators, so that the worker can answer messages between their
- * steps; some steps yield the result so far. The budget counts simulated events, not time. "The question" is the
- * virtual time that the user asks about. A `Replay` is one test run, and a `Trial` watches it for the wanted launch.
+ * 1. Predict what happens next if nobody acts (`searchNext`).
+ * 2. List the candidates, which are patches of the scenario, such as "add an agent" (`planSearch`).
+ * 3. Stop if the wait is about to end by itself.
+ * 4. Simulate each candidate in a test run (a `Replay`), which a `Trial` watches for the wanted launch.
+ * 5. Compare that run with the unchanged one, to decide whether the candidate is a fix (`fixOf`).
+ *
+ * The functions are generators, so that the worker can answer messages between their steps. Some steps yield an interim
+ * result, which is recognized by its field `changesPlanned`. The budget counts simulated events, not real time.
  */
 import { runToCompletion } from '#base/steps.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
@@ -34,9 +39,9 @@ const HARM = { none: 0, displacesBatchTasks: 1, displacesApps: 2 }
 export interface SearchOptions {
   /** Default: by the size of the cluster. */
   readonly budget?: Budget | undefined
-  /** A run up to the question that the caller has already, to save repeating it. `paused` takes precedence. */
+  /** For a small cluster: the caller's own run up to the question, so that it need not be simulated again. */
   readonly runAtQuestion?: RunAtQuestion | undefined
-  /** For a large cluster: a run that stays paused at the question. All test runs are forks of it. */
+  /** For a large cluster: a run that stays paused at the question. If given, all test runs are forks of it. */
   readonly paused?: Replay | undefined
 }
 
@@ -57,13 +62,14 @@ export function* searchFixes(
   explanation: Explanation,
   { budget = budgetOf(moment.scenario), runAtQuestion, paused }: SearchOptions = {},
 ): Generator<Remedies | void, Remedies> {
-  // A large cluster is too slow to simulate from the start for each trial, so the trials fork one paused run.
+  // A large cluster is too slow to simulate from the start for each candidate, so its budget asks for forks.
   if (budget.fromMoment) paused ??= yield* runTo(moment.scenario, explanation, moment.at)
-  const outlook = yield* searchNext(moment.scenario, explanation, budget, paused ?? runAtQuestion?.replay)
-  const baseResult = { ...outlook, ...NO_REMEDIES }
+  const prediction = yield* searchNext(moment.scenario, explanation, budget, paused ?? runAtQuestion?.replay)
+  const baseResult = { ...prediction, ...NO_REMEDIES }
   const plan = planSearch(document, moment, explanation, budget)
-  const runs = plan && (yield* testRunsFor(plan, { runAtQuestion, paused }))
-  if (!plan || !runs) return baseResult
+  if (!plan) return baseResult
+  const runs = yield* testRunsFor(plan, { runAtQuestion, paused })
+  if (!runs) return baseResult
   const eventLimit = runs.meter.events + MAX_EVENTS
   const isBudgetSpent = (): boolean => runs.meter.events > eventLimit
   const search = { plan, runs, unchanged: new Trial(runs.unchanged(), plan.goal), isBudgetSpent, baseResult }
@@ -75,10 +81,11 @@ export function findFixes(document: ScenarioDocument, moment: TraceMoment, expla
   return runToCompletion(searchFixes(document, moment, explanation, { budget }))
 }
 
-/** Prepares the source of the trials' simulations, which share the work up to the question where they can. */
+/** Returns the factory of the test runs, which share the simulation up to the question where they can. */
 function* testRunsFor({ problem, goal, candidates }: Plan, { runAtQuestion, paused }: SearchOptions) {
   const untilMs = goal.questionMs + MAX_TEST_RUN_MS
-  // To save time, test runs record only the waiting app, and its details only once more instances serve.
+  // Recording is slow. With a focus, a test run skips all other apps, and records the details of the waiting app only
+  // when more of its instances serve than at the question.
   const focus = 'app' in goal.subject ? { app: goal.subject.app, serving: problem.workload.serving } : null
   if (paused) return forkedTestRuns(paused, untilMs, focus)
   const editedDocuments = candidates.map(({ document }) => document)
@@ -89,11 +96,12 @@ function* testRunsFor({ problem, goal, candidates }: Plan, { runAtQuestion, paus
 /** Returns a result without fixes if the unchanged run launches soon anyway, or else null. */
 function* resultIfEndsSoon({ plan, unchanged, isBudgetSpent, baseResult }: Search): Generator<void, Remedies | null> {
   const { why, facts, waiting, at } = plan.problem.explanation
-  const willPullTimeOut = facts.how === 'aborts'
+  const willPullTimeOut = facts.how === 'aborts' // A variant of the cause `Pulling`.
   if (!TRANSIENT_CAUSES.has(why) || willPullTimeOut) return null
   const launchMs = yield* unchanged.findLaunch(isBudgetSpent, at + SOON_MS)
   if (launchMs === null) return null
   if (!waiting) return baseResult // The app has only failed earlier, so there is no launch to announce.
+  // The run advances in steps of seconds, so it may have found a launch beyond the limit.
   return launchMs <= at + SOON_MS ? { ...baseResult, launchesAnywayAtMs: launchMs } : null
 }
 
@@ -105,14 +113,14 @@ function* resultOfTrials(search: Search): Generator<Remedies | void, Remedies> {
   // Report the fixes now, so that the user need not wait for the rest of the unchanged run.
   yield { ...result, changesPlanned: changesTried }
   const unchangedLaunchMs = yield* search.unchanged.findLaunch(search.isBudgetSpent)
-  // More tasks of a job may have run before the question, which says nothing about the end of this wait.
+  // For a job, the launch that was found may be one before the question, which cannot be the end of this wait.
   const isInThePast = waiting && unchangedLaunchMs !== null && unchangedLaunchMs < at
-  const isHopeless = fixes.length === 0 && unchangedLaunchMs === null
+  const neverLaunches = fixes.length === 0 && unchangedLaunchMs === null
   return {
     ...result,
     launchesAnywayAtMs: isInThePast ? null : unchangedLaunchMs,
     ...(changesSkipped > 0 && { changesSkipped }),
-    ...(isHopeless && lastFailure !== undefined && { failsAnyway: lastFailure }),
+    ...(neverLaunches && lastFailure !== undefined && { failsAnyway: lastFailure }),
   }
 }
 
@@ -144,19 +152,20 @@ function* tryCandidates({ plan, runs, unchanged, isBudgetSpent, baseResult }: Se
   return { fixes: leastHarmful(fixes), changesTried, changesSkipped, lastFailure }
 }
 
-function harmOf(fix: Fix): number {
-  if (fix.displaces.length > 0) return HARM.displacesApps
+function harmOf({ does: kind, displaces: displacedApps, displacesTasksOf: displacedFrameworks }: Fix): number {
+  if (displacedApps.length > 0) return HARM.displacesApps
   // Nobody misses the tasks of an abandoned framework.
-  return fix.displacesTasksOf.length > 0 && fix.does !== 'removeAbandoned' ? HARM.displacesBatchTasks : HARM.none
+  return displacedFrameworks.length > 0 && kind !== 'removeAbandoned' ? HARM.displacesBatchTasks : HARM.none
 }
 
 const leastHarmful = (fixes: readonly Fix[]) => fixes.toSorted((a, b) => harmOf(a) - harmOf(b)).slice(0, MAX_FIXES)
 
-/** Whether enough harmless fixes are known, or one that supersedes the change or needs only a part of its patch. */
+/** Whether a change is not worth a test run, given the harmless fixes that are known already. */
 function isRedundant({ operations, supersededBy }: Change, fixes: readonly Fix[]): boolean {
   const harmless = fixes.filter((fix) => harmOf(fix) === HARM.none)
-  const ownOperations = new Set(operations.map((operation) => JSON.stringify(operation)))
-  const isSubset = (patch: Fix['change']): boolean =>
-    patch.every((operation) => ownOperations.has(JSON.stringify(operation)))
-  return harmless.length === MAX_FIXES || harmless.some((fix) => fix.does === supersededBy || isSubset(fix.change))
+  if (harmless.length === MAX_FIXES) return true
+  if (harmless.some(({ does: kind }) => kind === supersededBy)) return true
+  // If a part of the patch is a fix by itself, the whole patch is needlessly large.
+  const patch = new Set(operations.map((operation) => JSON.stringify(operation)))
+  return harmless.some((fix) => fix.change.every((operation) => patch.has(JSON.stringify(operation))))
 }

@@ -25,42 +25,13 @@ export const LASTING_MS = 4000
 const SAMPLE_MS = LASTING_MS
 /** Interval of the samples that confirm a new cause. */
 const CONFIRM_MS = 250
-/** Time after a change in which a cause may still change without a record: an offer turns out to be unanswered. */
+/**
+ * Sampling goes on for this long after the last recorded change, because time alone can change a cause. For example,
+ * an offer counts as unanswered only after some seconds, and nothing is recorded at that moment.
+ */
 const SETTLE_MS = 12_000
 
-type TimeTest = (ms: number) => boolean
-
-/** The first ms after `afterMs` from which a cause `holds` until `sampleMs`: walks back in steps, then bisects. */
-function startOfCause(holds: TimeTest, afterMs: number, sampleMs: number): number {
-  let seenMs = sampleMs
-  while (seenMs - CONFIRM_MS > afterMs && holds(seenMs - CONFIRM_MS)) seenMs -= CONFIRM_MS
-  return partitionPoint(Math.max(afterMs + 1, seenMs - CONFIRM_MS), seenMs, (ms) => !holds(ms))
-}
-
-/** The last time within `LASTING_MS` of its start at which a cause does not hold; null if it holds throughout. */
-function lastInterruption(holds: TimeTest, startMs: number): number | null {
-  for (let ms = startMs + LASTING_MS; ms > startMs; ms -= CONFIRM_MS) if (!holds(ms)) return ms
-  return null
-}
-
-/** The start of the cause that holds at `sampleMs`; null if that cause ends too soon to count. */
-function startIfLasting(holds: TimeTest, afterMs: number, sampleMs: number): number | null {
-  const startMs = startOfCause(holds, afterMs, sampleMs)
-  const interruptionMs = lastInterruption(holds, startMs)
-  if (interruptionMs === null) return startMs
-  if (interruptionMs > sampleMs) return null
-  // The walk back has stepped over a short interruption, so the cause really starts after it.
-  return startIfLasting(holds, interruptionMs, sampleMs)
-}
-
-/** Only the 'cause' changes, a failing app merely 'retries', the wait 'ends', or 'more' instances serve but not all. */
-function outcomeOf(original: Explanation, isWaitOver: boolean, serving: number): Next['outcome'] {
-  if (!isWaitOver && serving <= original.instances.running) return 'cause'
-  if (original.failures?.looping || original.failures?.broken) return 'retries'
-  return isWaitOver ? 'ends' : 'more'
-}
-
-/** Examines a run, one slice after the other. */
+/** The caller simulates the run in slices of time, and calls `findChange` for each, in order. */
 export class WaitObserver {
   private readonly replay: Replay
   private readonly original: Explanation
@@ -73,6 +44,14 @@ export class WaitObserver {
     this.replay = replay
     this.original = original
     this.originalCauseSeenMs = this.lastChangeMs = Math.floor(original.at)
+  }
+
+  /** The first progress or new cause in a slice, or null. The run must be `LASTING_MS` beyond the slice. */
+  findChange(afterMs: number, untilMs: number): Next | null {
+    const candidates = timesOfPossibleProgress(this.replay, this.original, afterMs, untilMs)
+    const progressMs = candidates.find((ms) => this.hasProgressAt(ms)) ?? null
+    const changeMs = this.findNewCause(afterMs, progressMs ?? untilMs) ?? progressMs
+    return changeMs === null ? null : this.describeChange(changeMs)
   }
 
   private diagnoseAt(atMs: number): Diagnosis {
@@ -104,24 +83,55 @@ export class WaitObserver {
     return null
   }
 
-  /** The first progress or new cause in a slice, or null. The run must be `LASTING_MS` beyond the slice. */
-  findChange(afterMs: number, untilMs: number): Next | null {
-    const candidates = timesOfPossibleProgress(this.replay, this.original, afterMs, untilMs)
-    const progressMs = candidates.find((ms) => this.hasProgressAt(ms)) ?? null
-    const changeMs = this.findNewCause(afterMs, progressMs ?? untilMs) ?? progressMs
-    return changeMs === null ? null : this.describeChange(changeMs)
-  }
-
-  /** Describes the state at the time of a change, and the event that ended the original cause. */
-  private describeChange(atMs: number): Next {
+  /** The event that ended the original cause. A brief cause (x above) may lie between it and `changeMs`. */
+  private findEndingEvent(changeMs: number) {
     const { replay, original } = this
     const hasOriginalCause = (ms: number): boolean => this.diagnoseAt(ms).why === original.why
-    const endMs = partitionPoint(Math.min(this.originalCauseSeenMs + 1, atMs), atMs, hasOriginalCause)
+    const endMs = partitionPoint(Math.min(this.originalCauseSeenMs + 1, changeMs), changeMs, hasOriginalCause)
     const lastDiagnosis = this.diagnoseAt(endMs - 1)
-    const event = eventThatEndedCause(replay.momentAt(endMs), original, lastDiagnosis, this.hasProgressAt(endMs))
+    return eventThatEndedCause(replay.momentAt(endMs), original, lastDiagnosis, this.hasProgressAt(endMs))
+  }
+
+  private describeChange(atMs: number): Next {
+    const { replay, original } = this
+    const event = this.findEndingEvent(atMs)
     const { why, facts } = this.diagnoseAt(atMs)
     const { framework = null, serving = 0, wanted = 0 } = pendingWorkloadOf(replay.momentAt(atMs), original) ?? {}
     const outcome = outcomeOf(original, why === null, serving)
     return { atMs, why, ...event, outcome, scheduler: framework, running: serving, wanted, facts }
   }
+}
+
+/** Only the 'cause' changes, a failing app merely 'retries', the wait 'ends', or 'more' instances serve but not all. */
+function outcomeOf(original: Explanation, isWaitOver: boolean, serving: number): Next['outcome'] {
+  if (!isWaitOver && serving <= original.instances.running) return 'cause'
+  if (original.failures?.looping || original.failures?.broken) return 'retries'
+  return isWaitOver ? 'ends' : 'more'
+}
+
+type TimeTest = (ms: number) => boolean
+
+/** The start of the cause that holds at `sampleMs`; null if that cause ends too soon to count. */
+function startIfLasting(holds: TimeTest, afterMs: number, sampleMs: number): number | null {
+  const startMs = startOfCause(holds, afterMs, sampleMs)
+  const interruptionMs = lastInterruption(holds, startMs)
+  if (interruptionMs === null) return startMs
+  const endsTooSoon = interruptionMs > sampleMs
+  if (endsTooSoon) return null
+  // The interruption lies before the sample, as in CCxCCCC, and was so short that `startOfCause` stepped over it.
+  // The stretch that contains the sample starts after it, so we search again from there.
+  return startIfLasting(holds, interruptionMs, sampleMs)
+}
+
+/** The first ms after `afterMs` from which a cause `holds` until `sampleMs`: walks back in steps, then bisects. */
+function startOfCause(holds: TimeTest, afterMs: number, sampleMs: number): number {
+  let seenMs = sampleMs
+  while (seenMs - CONFIRM_MS > afterMs && holds(seenMs - CONFIRM_MS)) seenMs -= CONFIRM_MS
+  return partitionPoint(Math.max(afterMs + 1, seenMs - CONFIRM_MS), seenMs, (ms) => !holds(ms))
+}
+
+/** The last time within `LASTING_MS` of its start at which a cause does not hold; null if it holds throughout. */
+function lastInterruption(holds: TimeTest, startMs: number): number | null {
+  for (let ms = startMs + LASTING_MS; ms > startMs; ms -= CONFIRM_MS) if (!holds(ms)) return ms
+  return null
 }

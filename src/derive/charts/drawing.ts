@@ -1,13 +1,15 @@
 /**
- * Decides what a state chart shows, from the machine and its hand-written plan (plans.ts); layout.ts adds the pixels.
- * - A box is one state, or a fold: several rare states, collapsed until the user clicks the box.
- * - A frame is an outline around related boxes.
- * - An arrow bundles links from one box or frame to another. A link is one transition (`Move`) with its two boxes.
- * For example, this plan draws all transitions from staging or running to finished or failed as one arrow,
- * launched → ended. A grid is a list of rows, and names are separated by spaces.
- *   grid: ['staging running', 'ended ended'],
- *   frames: { launched: 'staging running' },
- *   folds: { ended: { states: 'finished failed', grid: ['launched launched', 'finished failed'] } }
+ * Decides which boxes, frames and arrows a state chart shows; layout.ts adds the pixels. The inputs are the state
+ * machine (`Chart`) and its hand-written `Plan` from plans.ts. For example:
+ *
+ *     grid: ['staging running',                           ┌ launched ───────────┐
+ *            'ended ended'],                              │ [staging]→[running] │
+ *     frames: { launched: 'staging running' },            └──────────┬──────────┘
+ *     folds: { ended: { states: 'finished failed' } }       [      ended      ]
+ *
+ * A frame is an outline around related boxes. A fold is one box for several rare states; when the user opens it, the
+ * chart is redrawn from the fold's own grid. Each transition (`Move`) between two boxes is a `Link`, and links are
+ * bundled into arrows. Here, all transitions to finished or failed become the one arrow from launched to ended.
  */
 import type { Chart } from '#model/chart.ts'
 import { type Grid, type Plan, PLANS } from './plans.ts'
@@ -24,7 +26,10 @@ export interface Box {
   readonly kind: 'state' | 'fold' | 'collapsedFrame'
   /** Dotted paths of the states in the box. */
   readonly states: readonly string[]
-  /** Replaces arrows. `restores`: leads to any state saved before a restart. `fromAny`: every state leads here. */
+  /**
+   * A text in the box that saves drawing many arrows. `fromAny` says that every state leads here, and `restores` that
+   * this state leads to whichever state was saved before a restart.
+   */
   readonly note: 'restores' | 'fromAny' | null
   readonly rows: Span
   readonly columns: Span
@@ -54,6 +59,7 @@ export interface Drawing {
   readonly arrows: readonly Arrow[]
 }
 
+const ROOT_PATH = ''
 const EXTRA_ROW_COLUMNS = 4
 /** A box that leads to at least this many boxes of a frame gets a single arrow, to the frame. */
 const MIN_TARGETS_FOR_FRAME_ARROW = { wholeChart: 2, openFold: 3 }
@@ -71,7 +77,9 @@ export function buildDrawing(chart: Chart, openFold: string | null = null): Draw
 function drawWholeChart(chart: Chart, plan: Plan): Drawing {
   const boxes = boxesInGrid(plan, plan.grid, (id) => wholeChartCell(chart, plan, id))
   const frames = framesOf(plan, boxes)
-  const links = linksBetween(chart, boxes).filter((link) => isOnUsualPath(plan, link) || !isCoveredByNote(frames, link))
+  // A note replaces the arrows that it describes, but the machine's usual path is always drawn in full.
+  const needsArrow = (link: Link): boolean => isOnUsualPath(plan, link) || !isCoveredByNote(frames, link)
+  const links = linksBetween(chart, boxes).filter(needsArrow)
   return { boxes, frames, arrows: bundleIntoArrows(plan, links, frames, MIN_TARGETS_FOR_FRAME_ARROW.wholeChart) }
 }
 
@@ -174,7 +182,7 @@ function linksBetween(chart: Chart, boxes: readonly Box[]): readonly Link[] {
  */
 export function arrowForStep(chart: Chart, drawing: Drawing, step: MachineStep): Arrow | null {
   // `before` is '' in a machine's first record, by which time the machine may have left its initial state.
-  const before = step.before === '' ? initialLeafState(chart, '') : step.before
+  const before = step.before === '' ? initialLeafState(chart, ROOT_PATH) : step.before
   const [from, to] = [boxWithState(drawing, before), boxWithState(drawing, step.state)]
   if (!from || !to || from === to) return null
   const drawn = drawing.arrows.find((arrow) => arrow.from === from.id && arrow.to === to.id)

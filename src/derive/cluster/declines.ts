@@ -9,29 +9,28 @@ import type { TraceMoment } from '../trace/moment.ts'
 
 const RECENT_MS = 10_000
 
-/** Each offer's time series, by agent, oldest first. `grow` is called to index the offers that the trace has gained. */
+/** Each offer's time series, by agent, oldest first. `memoizePerTrace` calls `grow` to add new offers. */
 const offerIndex = memoizePerTrace((trace: TraceStore) => {
   const byAgent = new Map<string, Series[]>()
-  let read = 0
+  let indexedCount = 0
   const grow = (): void => {
-    for (const all = seriesIndex(trace).withTopic('offer'); read < all.length; read += 1) {
-      const series = all[read] as Series
-      pushTo(byAgent, trace.pointMember(series, 0, 'agent') ?? '', series)
-    }
+    const offers = seriesIndex(trace).withTopic('offer')
+    for (const offer of offers.slice(indexedCount)) pushTo(byAgent, trace.pointMember(offer, 0, 'agent') ?? '', offer)
+    indexedCount = offers.length
   }
   return { byAgent, grow }
 })
 
 /** The framework that last declined an offer of the agent within `RECENT_MS`; null if one was accepted in that time. */
 export function declinedBy({ trace, ordinal, at }: TraceMoment, agent: string): string | null {
-  const series = offerIndex(trace).byAgent.get(agent) ?? []
-  const offersSoFar = partitionPoint(0, series.length, (n) => (series[n]?.ordinals[0] ?? 0) <= ordinal)
+  const offers = offerIndex(trace).byAgent.get(agent) ?? []
+  const offersSoFar = partitionPoint(0, offers.length, (n) => (offers[n]?.ordinals[0] ?? 0) <= ordinal)
   let framework: string | null = null
   for (let n = offersSoFar - 1; n >= 0; n -= 1) {
-    const offer = series[n] as Series
-    const k = trace.pointAt(offer, ordinal)
-    if (at - (offer.timesMs[k] as number) > RECENT_MS) break
-    const point = trace.pointBody(offer, k) as OfferPoint
+    const offer = offers[n] as Series
+    const latestIndex = trace.pointAt(offer, ordinal)
+    if (at - (offer.timesMs[latestIndex] as number) > RECENT_MS) break
+    const point = trace.pointBody(offer, latestIndex) as OfferPoint
     if (point.end === 'accepted') return null
     if (point.end === 'declined') framework ??= point.framework
   }

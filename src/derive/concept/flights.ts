@@ -58,9 +58,9 @@ export function flightsAtCursor(transcript: Transcript, components: ConceptCompo
     .sort((a, b) => endOrdinal(b) - endOrdinal(a))
   const arrived = newestFirst.slice(0, MAX_ARRIVED).flatMap((sent, age) => {
     if (age > 0 && cursor.at - endMs(sent) > RECENT_MS) return []
-    const isLost = trace.typeOf(endOrdinal(sent)) === 'lost'
-    const phase = isLost ? 'lost' : 'delivered'
-    return flightOf(transcript, components, { sent, pathFraction: isLost ? LOST_AT_PATH_FRACTION : 1, phase, age })
+    const phase = trace.typeOf(endOrdinal(sent)) === 'lost' ? 'lost' : 'delivered'
+    const pathFraction = phase === 'lost' ? LOST_AT_PATH_FRACTION : 1
+    return flightOf(transcript, components, { sent, pathFraction, phase, age })
   })
   return { flights: [...arrived.toReversed(), ...shownInFlight], more: Math.max(0, inFlight.length - MAX_IN_FLIGHT) }
 }
@@ -80,7 +80,8 @@ export function cursorDuringAnimation(transcript: Transcript, cursor: Cursor, st
   const { trace } = transcript
   const arrivesByStop = (sent: number): boolean =>
     (trace.outcomeOrdinal[sent] as number) > cursor.ordinal && (trace.outcomeOrdinal[sent] as number) <= stop
-  const fromMs = Math.max(cursor.at, trace.at[sentUntil(transcript, stop).find(arrivesByStop) ?? stop] as number)
+  const firstMessage = sentUntil(transcript, stop).find(arrivesByStop)
+  const fromMs = Math.max(cursor.at, trace.at[firstMessage ?? stop] as number)
   const at = fromMs + fraction * ((trace.at[stop] as number) - fromMs)
   return { ordinal: Math.max(cursor.ordinal, Math.min(stop, trace.ordinalAt(at))), at }
 }

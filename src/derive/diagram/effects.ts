@@ -1,15 +1,13 @@
 /**
  * Finds the state changes and messages that an event caused, so that the diagram can show them in the event's row. An
  * event is a trace record that makes a component run: a message's arrival or loss, a fired timer, a broken connection,
- * a user's action or a restart. Records are passed by index. `depth` is the zoom level, from 1 (Messages) to 3 (Wire).
+ * a user's action or a restart. Records are passed by index.
  *
- * At Messages, the arrival of an offer at Marathon's driver has these effects, since calls within a program are hidden:
+ * `depth` is the zoom level. The lowest, `messages`, hides short timers and calls within a program, so their effects
+ * count as the event's own. There, an offer's arrival at Marathon has two effects, a state change and a message:
  *
  *     ResourceOffersMessage → resourceOffers() → state "instance provisioned"
  *                                              → acceptOffers() → sent ACCEPT
- *
- * A scheduler's restart has no record of its own. Its first `state` record stands for it (`run.restarts`), and all its
- * effects name the scheduler's earlier exit as their cause.
  */
 import type { Scenario } from '#model/scenario/types.ts'
 import { type Depth, RECORD } from '#model/trace/records.ts'
@@ -27,49 +25,64 @@ export interface Effects {
 }
 
 export function effectsOf(run: RunIndex, event: number, depth: Depth): Effects {
-  const { type, count } = run.trace
-  const isRestart = type[event] === RECORD.state
-  const states = isRestart ? [event] : []
+  const { type } = run.trace
+  const states = type[event] === RECORD.state ? [event] : []
   const sent: number[] = []
-  // Hidden calls and hidden timers are appended to this list, because their effects count too.
-  const eventsToVisit = [event]
+  const eventsToVisit = [event] // Grows during the loop.
   let last = event
   for (const current of eventsToVisit) {
-    const cause = run.restarts.has(current) ? run.causeOf(current) : current
-    last = Math.max(last, current)
-    // Effects directly follow their event. Only the losses of messages that are dropped on sending come between.
-    for (let i = current + 1; i < count; i += 1) {
-      const isEffect = run.causeOf(i) === cause
-      if (!isEffect && isLostOnSending(run, i)) continue
-      if (!isEffect) break
-      last = Math.max(last, i)
-      if (type[i] === RECORD.state) states.push(i)
-      else if (type[i] === RECORD.sent) {
-        if (!isHiddenCall(run, i, depth)) sent.push(i)
-        else if (run.arrivalOrLossOf(i) >= 0) eventsToVisit.push(run.arrivalOrLossOf(i))
-      } else if (type[i] === RECORD.timer) {
-        const fired = run.shortTimers.get(i)
-        if (fired !== undefined && isHiddenTimer(run, fired, depth)) eventsToVisit.push(fired)
-      }
+    const effects = directEffectsOf(run, current)
+    last = Math.max(last, effects.at(-1) ?? current)
+    for (const effect of effects) {
+      if (type[effect] === RECORD.state) states.push(effect)
+      if (type[effect] === RECORD.sent && !isHiddenCall(run, effect, depth)) sent.push(effect)
+      const hiddenEvent = hiddenEventAfter(run, effect, depth)
+      if (hiddenEvent !== null) eventsToVisit.push(hiddenEvent)
     }
   }
   return { states, sent, last }
 }
 
+/** The records written while an event was handled. They follow it in the trace, with only immediate losses between. */
+function directEffectsOf(run: RunIndex, event: number): readonly number[] {
+  // A scheduler's restart has no record of its own, so its first state change stands for it. That record and all other
+  // effects of the restart name the scheduler's earlier exit as their cause.
+  const cause = run.restarts.has(event) ? run.causeOf(event) : event
+  const effects: number[] = []
+  for (let record = event + 1; record < run.trace.count; record += 1) {
+    if (run.causeOf(record) === cause) effects.push(record)
+    else if (!isLostOnSending(run, record)) break
+  }
+  return effects
+}
+
+/** If a record makes a hidden call or arms a hidden timer, returns the call's arrival or the timer's firing. */
+function hiddenEventAfter(run: RunIndex, record: number, depth: Depth): number | null {
+  if (run.trace.type[record] === RECORD.sent) {
+    const arrival = run.arrivalOrLossOf(record)
+    return arrival >= 0 && isHiddenCall(run, record, depth) ? arrival : null
+  }
+  const fired = run.shortTimers.get(record)
+  return fired !== undefined && isHiddenTimer(run, fired, depth) ? fired : null
+}
+
+/** The inverse of `hiddenEventAfter`: the record that made the call or armed the timer. Null for a visible event. */
+function originOfHiddenEvent(run: RunIndex, event: number, depth: Depth): number | null {
+  const type = run.trace.type[event]
+  if (type === RECORD.delivered && isHiddenCall(run, run.sentRecordOf(event), depth)) return run.sentRecordOf(event)
+  return type === RECORD.timer && isHiddenTimer(run, event, depth) ? run.causeOf(event) : null
+}
+
 /** The event in whose effects `effectsOf` lists a record; -1 if the record has no cause. */
 export function causingEventOf(run: RunIndex, record: number, depth: Depth): number {
-  const { type } = run.trace
   let event = run.causeOf(record)
-  // A cause at an earlier time is an exit, so the record belongs to the restart that followed it.
+  // Effects take no time. So an earlier cause is a scheduler's exit, and the event is the restart that followed it.
   if (event >= 0 && run.timeOf(event) !== run.timeOf(record))
     event = [...run.restarts].find((restart) => run.causeOf(restart) === event && restart <= record) ?? event
-  // An event without a row is itself an effect of what made the call or armed the timer.
   for (;;) {
-    const sent = run.sentRecordOf(event)
-    const armed = run.causeOf(event)
-    if (type[event] === RECORD.delivered && isHiddenCall(run, sent, depth)) event = run.causeOf(sent)
-    else if (type[event] === RECORD.timer && isHiddenTimer(run, event, depth)) event = run.causeOf(armed)
-    else return event
+    const origin = originOfHiddenEvent(run, event, depth)
+    if (origin === null) return event
+    event = run.causeOf(origin)
   }
 }
 
@@ -90,7 +103,7 @@ function isHiddenCall(run: RunIndex, sent: number, depth: Depth): boolean {
   return arrivesAtOnce && run.isInternalCall(sent) && run.messageTypeOf(sent).depth > depth
 }
 
-/** Whether a fired timer is so short that it counts as part of the event that armed it. At Wire: only those of 0 ms. */
+/** Whether a fired timer is too short for a row. The deepest zoom level, `wire`, hides only timers of 0 ms. */
 export function isHiddenTimer(run: RunIndex, fired: number, depth: Depth): boolean {
   const armed = run.causeOf(fired)
   return run.shortTimers.get(armed) === fired && (depth < DEPTH.wire || run.timeOf(fired) === run.timeOf(armed))
@@ -109,6 +122,6 @@ export function eventToReveal(run: RunIndex, record: number, depth: Depth): numb
 /** The `state` records that the row of a record caused in its receiver, hidden calls included. */
 export function statesCausedBy(trace: TraceStore, scenario: Scenario, record: number): readonly number[] {
   const run = runIndex(trace, scenario)
-  // Wire finds the nearest event. Messages hides the most calls, and so collects the most effects.
+  // The level `wire` gives the most direct cause. `messages` hides the most calls, and so collects the most effects.
   return effectsOf(run, rowEventOf(run, record, DEPTH.wire), DEPTH.messages).states
 }

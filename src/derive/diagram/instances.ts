@@ -1,6 +1,7 @@
 /**
- * Finds the instances (replicas of an app or pod) and the app that a trace record is about. An owner is an app, or a
- * whole framework if `app` is null. `sent` and `record` are indexes of trace records.
+ * Finds the instances (replicas of an app or pod) and the app that a trace record is about, so that the sequence
+ * diagram can colour and filter its rows. An `Owner` is an app, or a whole framework if its `app` is null.
+ * Records are passed by their index (ordinal). `sent` is the record of the sending of a message.
  */
 import { partitionPoint } from '#base/search.ts'
 import { getOrAdd } from '#base/collections.ts'
@@ -27,7 +28,7 @@ export interface Instance {
 /** The instances of which the master has known a task. */
 class Instances {
   readonly byId = new Map<string, Instance>()
-  /** Each task's instance and first record, ascending. */
+  /** One entry for each task, oldest first. `ordinal` is the record at which the master first knew the task. */
   private readonly launches: { readonly instance: Instance; readonly ordinal: number }[] = []
   private readonly trace: TraceStore
 
@@ -40,7 +41,7 @@ class Instances {
     return this.byId.has(id) || appOfId(id) !== null
   }
 
-  /** The instances that are launched from the record `first` to before `end`; by default all, of any owner. */
+  /** The instances with a task that is launched at or after the record `first`, and before the record `end`. */
   launchedIn(first: number, end: number, filter: { owner?: Owner | null; limit?: number } = {}): Instance[] {
     const { owner, limit = Infinity } = filter
     const start = partitionPoint(0, this.launches.length, (i) => (this.launches[i]?.ordinal as number) < first)
@@ -53,11 +54,12 @@ class Instances {
     return [...found]
   }
 
-  /** Indexes the tasks added since the last call. Each has a time series named `task/FRAMEWORK/TASK`. */
+  /** Indexes the tasks that the trace has gained. `memoizePerTrace` calls this whenever the index is asked for. */
   grow(): void {
     const tasks = seriesIndex(this.trace).withTopic('task')
     while (this.launches.length < tasks.length) {
       const series = tasks[this.launches.length] as Series
+      // The name is `task/FRAMEWORK/TASK`. FRAMEWORK may be numbered, as in `marathon~2`; the owner drops the number.
       const [, frameworkKey = '', task = ''] = series.name.split('/')
       const id = toInstanceId(task)
       const owner = { framework: baseComponentOf(frameworkKey), app: appOfId(task) }
@@ -80,13 +82,18 @@ export function instancesInMessage(run: RunIndex, sent: number): readonly string
   return [...new Set(workIdsIn(run.trace, sent).map(toInstanceId))].filter(isInstance)
 }
 
-/** The instances that a record is about, or else those of the message that caused the record. */
+/** The instances that any record is about. If it names none itself, they are those of the message that caused it. */
 export function instancesOfRecord(run: RunIndex, record: number): readonly string[] {
-  const machineInstance = ['state', 'timer'].includes(run.trace.typeOf(record)) ? run.from(record).instance : null
-  if (machineInstance !== null) return [machineInstance]
-  const nearestEvent = rowEventOf(run, record, DEPTH.wire)
-  const sent = run.sentRecordOf(nearestEvent)
-  return sent < 0 ? [] : instancesInMessage(run, sent)
+  if (['state', 'timer'].includes(run.trace.typeOf(record))) {
+    // These records come from a state machine, whose id may name an instance, as `master/task:ID` does.
+    const { instance } = run.from(record)
+    if (instance !== null) return [instance]
+  }
+  // The deepest zoom level hides no message, so it gives the most direct cause.
+  const cause = rowEventOf(run, record, DEPTH.wire)
+  const sent = run.sentRecordOf(cause)
+  const isCausedByMessage = sent >= 0
+  return isCausedByMessage ? instancesInMessage(run, sent) : []
 }
 
 /** Whether `other` is the same app as `owner` or, if `owner` is a whole framework, one of its apps. */
@@ -103,14 +110,19 @@ export function findApp({ trace }: RunIndex, framework: string, name: string): O
 
 /** Returns the app that a message is about, or the framework if it is about several. Null if it is about none. */
 export function ownerOfMessage(run: RunIndex, sent: number): Owner | null {
-  const [from, to] = [run.from(sent), run.to(sent)]
-  const framework = from.framework ?? to.framework ?? ''
-  const { byId } = knownInstances(run.trace)
-  const instances = instancesInMessage(run, sent)
-  const isApiMessage = instances.length === 0 && (from.role === 'client' || to.role === 'client')
-  const [first, ...others] = isApiMessage
-    ? appNamesIn(run.trace, sent).flatMap((name) => findApp(run, framework, name) ?? [])
-    : instances.flatMap((id) => byId.get(id)?.owner ?? findApp(run, framework, appOfId(id) ?? '') ?? [])
+  const [first, ...others] = ownersInMessage(run, sent).filter((owner) => owner !== undefined)
   if (!first) return null
   return others.every(({ app }) => app === first.app) ? first : { framework: first.framework, app: null }
+}
+
+/** The owner of each instance or app that a message names; undefined for an unknown one. */
+function ownersInMessage(run: RunIndex, sent: number): (Owner | undefined)[] {
+  const [from, to] = [run.from(sent), run.to(sent)]
+  const appNamed = (name: string) => findApp(run, from.framework ?? to.framework ?? '', name)
+  const instances = instancesInMessage(run, sent)
+  const isApiMessage = from.role === 'client' || to.role === 'client'
+  if (isApiMessage && instances.length === 0) return appNamesIn(run.trace, sent).map(appNamed)
+  const { byId } = knownInstances(run.trace)
+  // An instance is not indexed until the master knows its task, but its id contains the name of its app.
+  return instances.map((id) => byId.get(id)?.owner ?? appNamed(appOfId(id) ?? ''))
 }

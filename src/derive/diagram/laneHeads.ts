@@ -1,9 +1,14 @@
 /**
- * Names and orders the sequence diagram's lanes (lifelines). A lane's id is one of
- * - a program, which stands for all its components without a lane: `master`, `marathon`, `agent-1`;
- * - a component of a program: `allocator`, `driver:marathon`;
- * - a role (a kind of component, not a Mesos role), for all such components: `execdriver`, `task`;
- * - `agents`, for all agents without a lane of their own.
+ * Names and orders the sequence diagram's lanes (lifelines). A program (an OS process) consists of components, and a
+ * component's `role` is its kind, not a Mesos role. Related roles form a group: `scheduler` and `driver` are both in
+ * the group `scheduler`. A lane's id tells what the lane stands for:
+ *
+ *     master, agent-1               a program, with all its components that have no lane of their own
+ *     allocator, driver:marathon    one component
+ *     execdriver, task              all components with that role
+ *     agents                        all agents that have no lane of their own
+ *
+ * `daemon`, `process` and `registry` are parts of BCS, Tencent's framework.
  */
 import { naturalOrder } from '#base/naturalOrder.ts'
 import type { Scenario } from '#model/scenario/types.ts'
@@ -20,6 +25,7 @@ type Naming = Pick<LabelContext, 'words' | 'dialect'>
 /** Kinds of component that have no state machine, and so no state chart to open. */
 const WITHOUT_CHART: ReadonlySet<Role> = new Set(['client', 'registry'])
 const PROGRAM_ORDER = ['client', 'scheduler', 'master', 'agent', 'agents', 'executor', 'daemon', 'registry']
+const EXECUTOR_GROUP_ORDER = ['execdriver', 'executor', 'task', 'daemon', 'process']
 
 function programName({ words }: Naming, { role, program, component }: TraceParticipant): string {
   if (GROUP_BY_ROLE[role] === 'scheduler') return frameworkName(program)
@@ -28,10 +34,14 @@ function programName({ words }: Naming, { role, program, component }: TraceParti
   return isBcsExecutor(component) ? PROCESS_EXECUTOR : words.maybe(`lane.${program}`, {}, program)
 }
 
-/** The name key and the state chart of a lane that stands for a whole program: those of its main component. */
-function mainComponentOf({ role, program, component }: TraceParticipant) {
+/** The text key of a lane's name, and the component whose state chart opens when the user clicks that name. */
+function headingOf(laneId: string, { role, program, component }: TraceParticipant) {
+  const isWholeProgram = laneId === program
+  if (!isWholeProgram) return { nameKey: role, component }
+  // A program has the id of its main component, such as `marathon`, and is named after its group: "scheduler".
   const group = GROUP_BY_ROLE[role]
   if (group !== 'executor') return { nameKey: group, component: program }
+  // All executors count as one program, so we open the chart of this participant's executor, and not of its driver.
   return { nameKey: program, component: component.replace(/^execdriver:/, 'executor:') }
 }
 
@@ -40,8 +50,7 @@ function buildLane(naming: Naming, id: string, { participant, rows }: LaneUse): 
   const { role, program, framework } = participant
   const common = { id, role: GROUP_BY_ROLE[role], framework, rows }
   if (id === 'agents') return { ...common, name: '', program: id, programName: words.t('otherAgents'), component: null }
-  const { nameKey, component } =
-    id === program ? mainComponentOf(participant) : { nameKey: role, component: participant.component }
+  const { nameKey, component } = headingOf(id, participant)
   const driverClassName = dialect === 'driver' ? DRIVER_CLASSES[nameKey] : undefined
   return {
     ...common,
@@ -57,17 +66,19 @@ function buildLane(naming: Naming, id: string, { participant, rows }: LaneUse): 
  * client | marathon, driver | master, allocator | agent-2 | agent-10 | agents | execdriver, executor, task
  */
 export function buildLanes(naming: Naming, scenario: Scenario, uses: ReadonlyMap<string, LaneUse>): readonly Lane[] {
-  // A lane's `role` is a coarse group. `agents`, and the programs in the group `executor`, rank by their own id.
-  const kindRank = ({ role, program }: Lane): number =>
-    PROGRAM_ORDER.indexOf(program === 'agents' || role === 'executor' ? program : role)
+  const programRank = (lane: Lane): number => {
+    // Schedulers and agents have arbitrary ids, so `PROGRAM_ORDER` lists their groups, which lanes have as `role`.
+    const isListedById = lane.program === 'agents' || lane.role === 'executor'
+    return PROGRAM_ORDER.indexOf(isListedById ? lane.program : lane.role)
+  }
   const frameworkRank = ({ framework }: Lane): number => scenario.frameworks.findIndex(({ id }) => id === framework)
   const byProgram = (a: Lane, b: Lane): number =>
-    kindRank(a) - kindRank(b) || frameworkRank(a) - frameworkRank(b) || naturalOrder(a.program, b.program)
-  const componentRank = ({ id, program, role }: Lane): number => {
-    if (role === 'executor') return ['execdriver', 'executor', 'task', 'daemon', 'process'].indexOf(id)
-    return id === program ? 0 : (uses.get(id) as LaneUse).participant.roleIndex
+    programRank(a) - programRank(b) || frameworkRank(a) - frameworkRank(b) || naturalOrder(a.program, b.program)
+  const rankInProgram = (lane: Lane): number => {
+    if (lane.role === 'executor') return EXECUTOR_GROUP_ORDER.indexOf(lane.id)
+    return lane.id === lane.program ? 0 : (uses.get(lane.id) as LaneUse).participant.roleIndex
   }
   return [...uses]
     .map(([id, use]) => buildLane(naming, id, use))
-    .sort((a, b) => byProgram(a, b) || componentRank(a) - componentRank(b))
+    .sort((a, b) => byProgram(a, b) || rankInProgram(a) - rankInProgram(b))
 }

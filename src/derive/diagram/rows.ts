@@ -1,11 +1,14 @@
 /**
- * Builds the rows of the detailed sequence diagram, with their labels, arrows (hops) and state changes (marks). A
- * `RowList` has already decided which events get a row: arrivals and losses of messages, timers, and user actions.
+ * Builds the rows of the detailed sequence diagram. A `RowList` has already decided which events get a row, and this
+ * file adds what is drawn. There are four kinds of row:
  *
- * Trace records are passed by index. A message has two: `sent`, and its arrival or loss. A row's `completeOrdinal`,
- * which the list calls its stop, is the record at which the Next button lands.
+ *     message   |── TASK_RUNNING ──▶| running    an arrow for each hop, and a mark for the receiver's new state
+ *     event     | timer fires       |            a timer, a user's action or a broken connection, on one lane
+ *     pause     ········ 5 s ········            time passes
+ *     fold      [    12 messages    ]            repeated events; once opened, it is a heading above their rows
  *
- * Repeated events collapse into one row, a fold. When the user opens it, it becomes a heading above their rows.
+ * Trace records are passed by index (ordinal), and `cursor` is the playback position. A message has two records:
+ * `sent`, and its arrival or loss. A row's `completeOrdinal` is the record at which the Next button stops for it.
  */
 import { getOrAdd } from '#base/collections.ts'
 import { RECORD } from '#model/trace/records.ts'
@@ -40,18 +43,21 @@ export function buildRow(context: RowContext, rowIndex: number): DiagramRow {
   if (kind === 'pause') return pauseRow(context, rowIndex)
   const last = Math.min(cursor, end - 1)
   const first = list.firstEventOf(rowIndex)
-  if (kind === 'foldHeading') return foldRow(context, list.eventsOfOpenFold(rowIndex, last), first, { isOpen: true })
+  if (kind === 'foldHeading')
+    return foldRow(context, list.eventsOfOpenFold(rowIndex, last), { completeOrdinal: first, isOpen: true })
   const events = list.eventsOf(rowIndex, last)
   const completeOrdinal = list.stopOf(rowIndex, end)
+  // Notifications on Marathon's event stream are listed as a fold, but one alone is drawn as an ordinary message.
   const isSingleNotification = events.length === 1 && isClientNotification(run, first)
-  if (kind === 'fold' && !isSingleNotification) return foldRow(context, events, completeOrdinal)
+  if (kind === 'fold' && !isSingleNotification) return foldRow(context, events, { completeOrdinal, isOpen: false })
   if (run.isMessage(first)) return messageRow(context, [...events], completeOrdinal)
   return eventRow(context, first, completeOrdinal)
 }
 
-/** Builds a single row for a message (by its `sent` record), a timer or a restart, at the zoom level `messages`. */
+/** Builds a row for use outside the detailed diagram, for a message (by its `sent` record), a timer or a restart. */
 export function standaloneRow(labelContext: LabelContext, record: number): DiagramRow {
   const { run, cursor } = labelContext
+  // The row builders take the lanes and the zoom level from a list, so we give them an empty one that hides nothing.
   const unfiltered = new Visibility(run, DEPTH.messages, /* hiddenLanes */ [], /* followFilter */ null)
   const context = { ...labelContext, list: new RowList(unfiltered, record), end: Infinity, revealed: [] }
   if (!run.isMessage(record)) return eventRow(context, record, /* completeOrdinal */ record)
@@ -81,8 +87,10 @@ function messageRow(context: RowContext, events: readonly number[], completeOrdi
 }
 
 export function inFlightRow(context: RowContext, sent: number): DiagramRow {
-  // The row takes the id of its arrival, if that is simulated, so that it keeps its id when it arrives.
-  const id = rowId(Math.max(sent, context.run.arrivalOrLossOf(sent)))
+  // The simulation may be ahead of the playback. The row then takes the id that it will have once it has arrived.
+  const outcome = context.run.arrivalOrLossOf(sent)
+  const isOutcomeKnown = outcome >= 0
+  const id = rowId(isOutcomeKnown ? outcome : sent)
   const hops = [arrowOf(context, sent, 'sent')]
   return { ...messageFields(context, sent, null), id, hops, records: [sent], completeOrdinal: Infinity, marks: [] }
 }
@@ -111,21 +119,20 @@ function pauseRow(context: RowContext, rowIndex: number): DiagramRow {
   const { run, words, list } = context
   const [previous, next] = [list.eventAbove(rowIndex), list.firstEventOf(rowIndex)]
   const duration = words.duration(run.timeOf(next) - run.timeOf(previous))
-  return { ...labelledPause(`pause-${next}`, duration, next), label: pauseLabel(context, next, duration) }
+  return { ...labelledPause(`pause-${next}`, pauseLabel(context, next, duration), next), shortLabel: duration }
 }
 
 function foldRow(
   context: RowContext,
   events: Int32Array,
-  completeOrdinal: number,
-  { isOpen = false } = {},
+  { completeOrdinal, isOpen }: { completeOrdinal: number; isOpen: boolean },
 ): DiagramRow {
   const { run } = context
   const { type } = run.trace
   const [first, last] = [events[0] as number, events.at(-1) as number]
   const sample = [...events.subarray(0, MAX_EVENTS_FOR_FOLD_LABEL)]
   const messageCount = events.reduce((sum, event) => sum + Number(type[event] !== RECORD.timer), 0)
-  const count = messageCount > 0 ? messageCount : events.length // A fold of timers only counts the timers.
+  const count = messageCount > 0 ? messageCount : events.length // Timers count only in a fold without messages.
   return {
     ...ROW_DEFAULTS,
     ...sameLabels(foldLabel(context, sample, count, run.timeOf(last) - run.timeOf(first))),
@@ -166,8 +173,9 @@ function sameLabels(label: string): Labels {
 /** Adds the agent's name to the labels if the row is on the lane `agents`, which many agents share. */
 function withSharedLaneAgent({ list, words }: RowContext, event: number, { label, shortLabel }: Labels): Labels {
   const { visibility } = list
-  const agent = visibility.participantsOf(event).find((end) => visibility.laneOf(end) === 'agents')?.program
-  const withAgentName = (name: string): string => (agent ? words.t('glossed', { name, gloss: agent }) : name)
+  const agent = visibility.participantsOf(event).find((participant) => visibility.laneOf(participant) === 'agents')
+  if (!agent) return { label, shortLabel }
+  const withAgentName = (name: string) => words.t('glossed', { name, gloss: agent.program }) // "ping (agent-20)"
   return { label: withAgentName(label), shortLabel: withAgentName(shortLabel) }
 }
 
@@ -177,20 +185,26 @@ type LabelAndOwner = Labels & Pick<DiagramRow, 'owner'>
 const LABEL_CACHE = new WeakMap<RowList, Map<string, LabelAndOwner>>()
 const MAX_CACHED_LABELS = 500
 
-/** Cached, since a label may need to read the offers of a thousand agents. Only an offer's label changes with time. */
+/** Cached, since a label may need to read the offers of a thousand agents. */
 function labelAndOwner(context: RowContext, sent: number, arrival: number | null): LabelAndOwner {
-  const { run, list, words, dialect, cursor } = context
+  const { run, list } = context
   const cache = getOrAdd(LABEL_CACHE, list, () => new Map<string, LabelAndOwner>())
   if (cache.size > MAX_CACHED_LABELS) cache.clear()
-  const offerMs = run.messageTypeOf(sent).kind === 'offer' ? run.trace.at[cursor] : ''
-  // The request that submits an app has no owner until the trace knows that app, so new apps change the key.
-  const appCount = seriesIndex(run.trace).withTopic('app').length
-  const hasSeveralInstances = knownInstances(run.trace).byId.size > 1
-  const key = [sent, arrival, offerMs, words.lang, words.hidesCauses, dialect, appCount, hasSeveralInstances].join()
-  return getOrAdd(cache, key, () => ({
+  return getOrAdd(cache, labelCacheKey(context, sent, arrival), () => ({
     ...withSharedLaneAgent(context, sent, messageLabel(context, sent, arrival)),
     owner: ownerOfMessage(run, sent),
   }))
+}
+
+/** Joins everything that a message's label and owner depend on. */
+function labelCacheKey({ run, words, dialect, cursor }: RowContext, sent: number, arrival: number | null): string {
+  const wording = [words.lang, words.hidesCauses, dialect]
+  // Only an offer's label changes during playback.
+  const playbackMs = run.messageTypeOf(sent).kind === 'offer' ? run.trace.at[cursor] : null
+  // The request that submits an app has no owner until the trace knows that app.
+  const appCount = seriesIndex(run.trace).withTopic('app').length
+  const hasSeveralInstances = knownInstances(run.trace).byId.size > 1
+  return [sent, arrival, ...wording, playbackMs, appCount, hasSeveralInstances].join()
 }
 
 /** The mark of the most important state change that `event` has caused on `lane` up to the cursor, if any. */

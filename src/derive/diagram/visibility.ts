@@ -15,18 +15,20 @@ import type { FollowFilter } from './followFilter.ts'
 
 /** Further agents share the lane `agents`. */
 const MAX_AGENT_LANES = 12
-const CLIENT = parseParticipant('client', new Set())
-const MASTER = parseParticipant('master', new Set())
+const NO_AGENT_IDS: ReadonlySet<string> = new Set()
+const CLIENT = parseParticipant('client', NO_AGENT_IDS)
+const MASTER = parseParticipant('master', NO_AGENT_IDS)
 
 export class Visibility {
   readonly run: RunIndex
   readonly depth: Depth
-  /** The events that have no row only because of the user's filters, ascending. `RowListBuilder` adds them. */
+  /** The events that the user's filters hide. `RowListBuilder` appends them while it reads the trace in order. */
   readonly filteredOut = new IntColumn()
   private readonly hiddenLanes: readonly string[]
+  /** Set while the user follows one app or instance. It is slow, because it decodes the bodies of messages. */
   private readonly followFilter: FollowFilter | null
   private readonly agentsWithLane = new Set<string>()
-  /** Answers of `showsMessage`, which is asked about the same messages in flight at each step. */
+  /** Saves asking the slow `followFilter` about the same messages in flight at each step of the playback. */
   private readonly filterCache = new Map<number, boolean>()
 
   constructor(run: RunIndex, depth: Depth, hiddenLanes: readonly string[], followFilter: FollowFilter | null) {
@@ -36,7 +38,7 @@ export class Visibility {
     this.followFilter = followFilter
   }
 
-  /** Lanes go to agents in the order in which this method is first asked about them. */
+  /** The id of a participant's lane. An agent that appears for the first time is assigned a lane, if one is left. */
   laneOf(participant: TraceParticipant): string {
     if (!isPartOfAgent(participant)) return laneIdAtDepth(participant, this.depth)
     if (this.agentsWithLane.size < MAX_AGENT_LANES) this.agentsWithLane.add(participant.program)
@@ -64,11 +66,15 @@ export class Visibility {
   passesFilter(sent: number): boolean {
     const { run, followFilter } = this
     if (this.isLaneHidden(run.from(sent)) || this.isLaneHidden(run.to(sent))) return false
-    return !followFilter || (!this.isCauseFilteredOut(sent) && followFilter.acceptsMessage(sent))
+    if (!followFilter) return true
+    return !this.passesOnUnfollowedEvent(sent) && followFilter.acceptsMessage(sent)
   }
 
-  /** A shortcut that avoids decoding most bodies: a relayed status or an allocator call is hidden if its cause was. */
-  private isCauseFilteredOut(sent: number): boolean {
+  /**
+   * A shortcut past the slow `followFilter`. A relayed status update or a call to the allocator is about the same app
+   * as its cause. For example, if an executor's update was filtered out, so is the copy that the agent forwards.
+   */
+  private passesOnUnfollowedEvent(sent: number): boolean {
     const { run } = this
     // With hidden lanes, the cause may have been filtered out for its lane alone, which says nothing about this one.
     if (this.hiddenLanes.length > 0) return false
@@ -94,12 +100,16 @@ export class Visibility {
   participantsOf(event: number): readonly TraceParticipant[] {
     const { run } = this
     if (run.isMessage(event)) return [run.from(event), run.to(event)]
-    const namesComponent = (run.trace.from[event] as number) >= 0
-    if (namesComponent) return [run.from(event)]
-    // A user's action names no component, so it stands where its most important effect happens.
-    const { states, sent } = effectsOf(run, event, this.depth)
+    const hasComponent = (run.trace.from[event] as number) >= 0 // The column is negative where a record has none.
+    return [hasComponent ? run.from(event) : this.participantOfAction(event)]
+  }
+
+  /** A user's action stands where its most important effect happens, or else on the client's or the master's lane. */
+  private participantOfAction(action: number): TraceParticipant {
+    const { run } = this
+    const { states, sent } = effectsOf(run, action, this.depth)
     const [mainEffect] = [...states.toSorted((a, b) => stateChangeRank(run, b) - stateChangeRank(run, a)), ...sent]
     const candidates = mainEffect === undefined ? [CLIENT, MASTER] : [run.from(mainEffect), CLIENT, MASTER]
-    return [candidates.find((candidate) => !this.isLaneHidden(candidate)) ?? CLIENT]
+    return candidates.find((candidate) => !this.isLaneHidden(candidate)) ?? CLIENT
   }
 }

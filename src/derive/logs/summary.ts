@@ -18,8 +18,8 @@ function quoted(say: SayLogs, report: LogReport, error: UnexplainedError): strin
 
 /** Side notes: problems from which the cluster recovered and, if no cause is proven, the last unexplained warning. */
 export function logSideNotes(say: SayLogs, report: LogReport): readonly string[] {
-  const { ended, warning, evidence } = report
-  const recoveries = ended.map(({ cause, line }) =>
+  const { ended: pastProblems, warning, evidence } = report
+  const recoveries = pastProblems.map(({ cause, line }) =>
     say('ended', { trouble: say(cause), place: formatLogLocation(say, report, line) }),
   )
   if (!warning || evidence.some(isProven)) return recoveries
@@ -38,12 +38,12 @@ export function readingSummary(say: SayLogs, read: ReadLogsResult): readonly str
   const { files, hasMoreTasks } = report
   const sum = (key: 'lines' | 'understood'): number => files.reduce((all, file) => all + file[key], 0)
   const nonLogs = files.filter(({ isLog }) => !isLog).map(({ name }) => name)
-  const name =
+  const nonLogList =
     nonLogs.slice(0, MAX_NAMED).join(', ') + (nonLogs.length > MAX_NAMED ? ` (+${nonLogs.length - MAX_NAMED})` : '')
   return [
     say('understood', { understood: sum('understood'), lines: sum('lines') }),
     ...describePostedDocuments(say, read),
-    ...(nonLogs.length > 0 ? [say('notLog', { name })] : []),
+    ...(nonLogs.length > 0 ? [say('notLog', { name: nonLogList })] : []),
     ...(skipped > 0 ? [say('skipped', { count: skipped })] : []),
     ...(hasMoreTasks ? [say('moreTasks', { count: MAX_TASKS })] : []),
   ]
@@ -65,7 +65,7 @@ export function unexplainedSummary(say: SayLogs, report: LogReport): Unexplained
     const quote = quoted(say, report, error)
     return error.count > 1 ? say('unexplained.times', { quote, count: error.count }) : quote
   })
-  const unquotedCount = shown.reduce((rest, { count }) => rest - count, unexplainedLines)
+  const unquotedCount = unexplainedLines - shown.reduce((sum, { count }) => sum + count, 0)
   return {
     headline: say('unexplained', { count: unexplainedLines }),
     quotes: unquotedCount > 0 ? [...quotes, say('unexplained.more', { count: unquotedCount })] : quotes,

@@ -1,6 +1,9 @@
 /**
- * Counts instances, and looks up the state of tasks and workloads (apps or jobs) at the trace record with the index
- * `ordinal`, for the Overview. A step is one state in a task's history.
+ * Looks up the state of tasks and workloads at the trace record with the index `ordinal`. The Overview, which tells a
+ * run in chapters, words its summaries from these facts. A step is one state in a task's history. A workload is
+ * - a Marathon app or a process of Tencent's scheduler BCS (`isAppOrProcess`), the only workloads with versions;
+ * - a batch job; or
+ * - the tasks of an outside scheduler, which the scenario does not describe.
  */
 import { appSeries } from '#model/trace/series.ts'
 import type { Series } from '#model/trace/store.ts'
@@ -39,7 +42,10 @@ export function isKilledOnReturn(task: Task, ordinal: number): boolean {
   return cause === 'givenUp' || cause === 'surplus'
 }
 
-/** `serving` counts all versions, and `running` only the newest. Confirmed instances are neither cut off nor dead. */
+/**
+ * In an upgrade with two old instances and one new one, all healthy, `serving` is 3, but `running` is 1, because it
+ * counts only the newest version. An instance is unconfirmed if the master counts it although it is cut off or dead.
+ */
 export type Counts = Omit<InstanceCounts, keyof RecordStamp>
 
 export const NO_COUNTS: Counts = {
@@ -84,20 +90,22 @@ export function versionAt(workload: WorkloadLog, ordinal: number): Version | und
   return workload.isAppOrProcess && workload.history ? stepAt(workload.history.versions, ordinal) : undefined
 }
 
-/** The app version created by the request behind a chapter; its `root` has that request. Undefined for a new app. */
+/** The version created by the update that a chapter is about. Undefined if it is about a new app or a lost task. */
 export function versionCreatedBy(chapter: ChapterLog, ordinal: number): Version | undefined {
-  const { workload, origin, events, firstOrdinal, currentSinceOrdinal: acceptedOrdinal } = chapter.root
-  const beganWithRequest = origin !== 'loss'
-  if (!workload || !beganWithRequest || ordinal < acceptedOrdinal) return undefined
+  // A slow update fills several chapters, of which the first, the `root`, has the request.
+  const { workload, origin, events, firstOrdinal, currentSinceOrdinal } = chapter.root
+  const hasAcceptedRequest = origin !== 'loss' && ordinal >= currentSinceOrdinal
+  if (!workload || !hasAcceptedRequest) return undefined
   // The chapter of an app in a group begins after the group's request, to which its first event points back.
   const requestOrdinal = events[0]?.sinceOrdinal ?? firstOrdinal
   const version = versionAt(workload, ordinal)
-  return version && version.ordinal >= requestOrdinal && version.cause !== 'created' ? version : undefined
+  const isUpdateSinceRequest = version && version.ordinal >= requestOrdinal && version.cause !== 'created'
+  return isUpdateSinceRequest ? version : undefined
 }
 
 /**
  * The tasks of a workload's newest version that run and have passed their checks. Tasks that are about to be killed are
- * left out, but only if enough instances run without them.
+ * left out if enough instances run without them: right after scaling from 5 to 3, these are the 3 that stay.
  */
 export function runningTasks(workload: WorkloadLog, ordinal: number): readonly Task[] {
   const newest = versionAt(workload, ordinal)?.number ?? 0

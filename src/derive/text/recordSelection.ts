@@ -1,4 +1,4 @@
-/** Selects the trace records to print. A first pass measures their columns, and a second one writes their lines. */
+/** Selects the trace records to print. Callers `measure` all ranges, then create the `writer`, then `write` them. */
 import { getOrAdd } from '#base/collections.ts'
 import { type Role, roleOf } from '#model/roles.ts'
 import type { RecordColumns } from '#model/trace/readable.ts'
@@ -65,14 +65,14 @@ export class RecordSelection {
     }
   }
 
-  writer(strings: readonly string[], minWidths: NumberWidths = { ordinal: 0, at: 0 }): LineWriter {
+  writer(stringTable: readonly string[], minWidths: NumberWidths = { ordinal: 0, at: 0 }): LineWriter {
     const widths: Widths = {
       ordinal: Math.max(minWidths.ordinal, String(this.lastOrdinal).length),
       at: Math.max(minWidths.at, String(this.lastMs).length),
       from: Math.min(MAX_NAME_WIDTH, this.senderWidth),
       to: Math.min(MAX_NAME_WIDTH, this.receiverWidth),
     }
-    return new LineWriter(strings, widths, this.options)
+    return new LineWriter(stringTable, widths, this.options)
   }
 
   write({ records, firstOrdinal, start, end }: RecordRange, writer: LineWriter): void {

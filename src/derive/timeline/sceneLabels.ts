@@ -1,8 +1,13 @@
 /**
- * Places the texts in a row of the timeline, a Gantt chart, in px. A `Box` is a drawn bar, and a `Glyph` the symbol of
- * one or more marks (instants). Each offers several texts, longest first, of which the first that fits is drawn.
- * Bars end at `seenMs`, the furthest time that the user has seen. Rows show a workload (an app or job), one of its
- * instances, a component such as an agent, the user's actions, and so on.
+ * Places the texts in a row of the timeline, a Gantt chart. All positions are in px. A row shows, for example, a
+ * workload (an app or job), one of its instances, a component such as an agent, or the user's actions:
+ *
+ *     [ running        ] × exit 1       [  ] starting
+ *       bar's label        mark's label      label of a bar that is still growing
+ *
+ * A `Bar` is a period, and is drawn as a `Box`. A `Mark` is an instant, and is drawn as a `Glyph`, which close marks
+ * share. Each bar or mark offers several texts, longest first, and the first that fits is drawn. Bars grow during
+ * playback, because they are cut off at `seenMs`, the furthest time that the user has seen.
  */
 import { greatest, min, pairs } from 'd3'
 import type { Owner } from '../trace/owners.ts'
@@ -24,6 +29,7 @@ type Extent = Pick<Area, 'x' | 'width'>
 type Gap = Readonly<Record<'left' | 'right', number>>
 
 interface RowShapes {
+  /** The vertical extent of the row's bars. */
   readonly band: Band
   readonly boxes: readonly Box[]
   readonly glyphs: readonly Glyph[]
@@ -36,7 +42,8 @@ const GAP_PX = { tight: 2, normal: 4, wide: 8, afterDots: 12 }
 const OVERHANG_PX = { mark: 8, growingBar: 16 }
 const MIN_LABELLED_PX = { bar: 16, share: 24 }
 const CLOSE_ACTIONS_PX = 16
-const TEXT_PX = { line: 16, belowMiddle: 6 }
+const LINE_HEIGHT_PX = 16
+const HALF_TEXT_HEIGHT_PX = 6
 const MAX_NAMED_ACTIONS = 3
 
 const BACKGROUNDS: Readonly<Partial<Record<BarVariant, Label['background']>>> = {
@@ -52,7 +59,7 @@ const middleOf = ({ y, height }: Band): number => y + height / 2
 /** Where a label may stand, and how much room it has. */
 type Place = Omit<Label, 'text' | 'width'> & { readonly freePx: number }
 
-/** The room to the right of a glyph, up to the next one. */
+/** The room to the right of a glyph, up to the next one. The glyph stands for all `marks`, and looks like `mark`. */
 type GlyphSlot = Pick<Glyph, 'mark' | 'marks'> & { readonly place: Place }
 
 /** All labels of a row with bars or marks. Those of the marks have priority. */
@@ -69,7 +76,7 @@ function markLabels({ kind }: TrackRow, { glyphs, boxes }: RowShapes, context: S
   const slots = glyphs.map((glyph, index): GlyphSlot => {
     const x = glyph.x + glyph.width + GAP_PX.tight
     const endX = glyphs[index + 1]?.x ?? context.axis.width + OVERHANG_PX.mark
-    // The pattern behind the text may be a bar, or the zigzag of a collapsed period.
+    // The text may lie on a bar or on a break in the time axis, so it needs the opaque backing of 'pattern'.
     return { ...glyph, place: { x, y: middleOf(glyph), freePx: endX - x - GAP_PX.normal, background: 'pattern' } }
   })
   if (kind === 'workload') return slots.flatMap((slot) => versionLabel(slot, context))
@@ -132,10 +139,10 @@ function truncations(text: string): readonly string[] {
 function barLabels(row: TrackRow, boxes: readonly Box[], obstacles: readonly Extent[], context: SceneContext): Label[] {
   const found = boxes.flatMap((box) => {
     if (box.width < MIN_LABELLED_PX.bar) return []
-    const { variant, fromMs, toMs, level = 0, text } = box.bar
-    const { labels } = text(Math.min(toMs, context.seenMs) - fromMs)
-    // `level` is the part of the bar's height that is filled as serving; a partial fill counts as a pattern.
-    const background = level > 0 ? 'pattern' : (BACKGROUNDS[variant] ?? 'plain')
+    const { variant, fromMs, toMs, level: filledFraction = 0 } = box.bar
+    const seenDurationMs = Math.min(toMs, context.seenMs) - fromMs
+    const { labels } = box.bar.text(seenDurationMs)
+    const background = filledFraction > 0 ? 'pattern' : (BACKGROUNDS[variant] ?? 'plain')
     const { left, right } = widestGap(box, obstacles)
     // On a dotted bar, indent the label so that some dots show where the bar begins.
     const x = left + (background === 'dots' ? GAP_PX.afterDots : GAP_PX.normal)
@@ -157,7 +164,8 @@ function widestGap({ x, width }: Extent, obstacles: readonly Extent[]): Gap {
 function growingBarLabel(bars: readonly Bar[], band: Band, labels: readonly Label[], context: SceneContext): Label[] {
   const { axis, seenMs } = context
   const bar = bars.find(({ toMs }) => toMs > seenMs)
-  if (!bar || seenMs < axis.window[0]) return []
+  const [visibleFromMs] = axis.window
+  if (!bar || seenMs < visibleFromMs) return []
   const texts = bar.text(seenMs - bar.fromMs).labels
   const last = greatest(labels, ({ x }) => x)
   // Add nothing if the bar has a label already, or the previous label says the same.
@@ -166,7 +174,7 @@ function growingBarLabel(bars: readonly Bar[], band: Band, labels: readonly Labe
   return firstFittingLabel(texts, { ...at, freePx: axis.width + OVERHANG_PX.growingBar - at.x }, context)
 }
 
-/** Name and value on each step of a DRF share that lasts long enough, where they hide no other label. */
+/** The row of DRF shares has step lines in place of bars. Labels each step that has room with its name and value. */
 export function shareLabels(
   lines: readonly ShareLine[],
   band: Band,
@@ -177,11 +185,12 @@ export function shareLabels(
   const labels: Label[] = []
   for (const { owner, name, steps } of lines)
     for (const [index, [fromMs, share]] of steps.entries()) {
-      const right = Math.min(axis.width, axis.x(steps[index + 1]?.[0] ?? seenMs))
+      const [toMs] = steps[index + 1] ?? [seenMs]
+      const right = Math.min(axis.width, axis.x(toMs))
       const left = Math.max(0, axis.x(fromMs))
       if (right - left < MIN_LABELLED_PX.share || share === 0) continue
-      const y = Math.min(yOf(share), band.y + band.height - TEXT_PX.belowMiddle)
-      const neighbours = labels.filter((label) => Math.abs(label.y - y) < TEXT_PX.line)
+      const y = Math.min(yOf(share), band.y + band.height - HALF_TEXT_HEIGHT_PX)
+      const neighbours = labels.filter((label) => Math.abs(label.y - y) < LINE_HEIGHT_PX)
       const gap = widestGap({ x: left, width: right - left }, neighbours)
       const x = gap.left + GAP_PX.wide
       const place: Place = { x, y, freePx: gap.right - x - GAP_PX.normal, background: 'pattern', owner }

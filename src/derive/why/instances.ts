@@ -1,6 +1,7 @@
 /**
  * Counts the instances of an app that really serve (run, healthy and ready). It corrects what the scheduler recorded
  * (an `AppPoint`): if Marathon counts 3 serving instances and the agent of one has just crashed, 2 serve.
+ * The other supported scheduler is Tencent's BCS, whose instances are called taskgroups.
  */
 import type { AppPoint, AppTask } from '#model/trace/series.ts'
 import type { AppSnapshot } from '../trace/seriesIndex.ts'
@@ -14,7 +15,7 @@ export interface PlacedInstance extends Pick<AppTask, 'hold' | 'holdUntilMs'> {
   /** Id of the instance that the task belongs to; the executor of a task group has the same id. */
   readonly instance?: string
   readonly agent: string
-  /** `stopping`: BCS stops its process, and keeps the state until a restarted one is up. */
+  /** Only BCS has the stage `stopping`. It lasts while a process is being stopped or restarted. */
   readonly stage: 'launching' | 'running' | 'stopping' | 'lost'
   /** The check that a running instance has not passed yet. */
   readonly lacks?: 'health' | 'readiness'
@@ -47,7 +48,7 @@ export interface InstanceSummary {
   readonly endMissedByMaster?: PlacedInstance | undefined
 }
 
-/** A deployment that has waited this long for nothing but a stop counts as a wait. */
+/** A deployment is stuck if its new instances all serve, and it has waited this long for old ones to stop. */
 export const STUCK_MS = 10_000
 
 /** The stage for each condition of a task; a task in any other condition is not placed. */
@@ -68,15 +69,14 @@ const STAGES: Readonly<Record<string, PlacedInstance['stage']>> = {
   lost: 'lost',
 }
 
-/** The scheduler records its totals, but lists at most 100 instances. So this subtracts from the totals. */
+/** A record lists at most 100 instances, so we cannot count anew. We subtract the wrong ones from its totals. */
 export function summarizeInstances(moment: TraceMoment, { framework, point }: AppSnapshot): InstanceSummary {
   const listed = listedInstances(point)
   const isSchedulerConnected = schedulerConnectionCause(moment, framework) === null
   const realityOf = makeRealityCheck(moment, framework, isSchedulerConnected)
   const realities = new Map(listed.map((instance) => [instance, realityOf(instance)]))
-  // The master knows that an `ended` instance is over. A `dead` one has ended without the master's knowledge.
-  const ended = listed.filter((instance) => realities.get(instance) === 'ended')
-  const notEnded = listed.filter((instance) => realities.get(instance) !== 'ended')
+  const ended = listed.filter((instance) => realities.get(instance) === 'endKnownToMaster')
+  const notEnded = listed.filter((instance) => realities.get(instance) !== 'endKnownToMaster')
   const deadOrCutOff = notEnded.filter((instance) => realities.get(instance) !== 'asListed')
 
   const running = Math.max(0, point.running - ended.filter(isRunning).length)
@@ -93,25 +93,25 @@ export function summarizeInstances(moment: TraceMoment, { framework, point }: Ap
     // A connected scheduler applies its constraints to the instances that it believes in, so ended ones stay listed.
     placed: isSchedulerConnected ? listed : notEnded,
     endMissedByScheduler: isSchedulerConnected ? ended[0] : undefined,
-    endMissedByMaster: listed.find((instance) => realities.get(instance) === 'dead'),
+    endMissedByMaster: listed.find((instance) => realities.get(instance) === 'endUnknownToMaster'),
   }
 }
 
-/** Whether too few instances serve, a deployment hangs, or the scheduler is gone. A framework that is done may leave. */
+/** Whether too few instances serve, a deployment hangs, or the scheduler is gone. A finished framework may leave. */
 export function isWaiting(moment: TraceMoment, framework: string, instances: InstanceSummary): boolean {
   const { serving, wanted, isDone = false, isStuck = false } = instances
   return serving < wanted || isStuck || (!isDone && isSchedulerGone(moment, framework))
 }
 
-/** A BCS taskgroup is listed with each of its tasks; one that does not run stands for the group. */
+/** One entry per instance. BCS lists each task of a taskgroup, and we prefer a task that does not run, if any. */
 function listedInstances({ tasks }: AppPoint): readonly PlacedInstance[] {
   const placed = new Map<string, PlacedInstance>()
   for (const task of tasks) {
-    const { id, instance, agent, condition, healthy, ...rest } = task
+    const { id, instance, agent, condition, healthy, ...copiedFields } = task
     const stage = STAGES[condition]
     if (!stage || agent === null || (stage === 'running' && placed.has(instance))) continue
     placed.set(instance, {
-      ...rest,
+      ...copiedFields,
       task: id,
       instance,
       agent,
@@ -124,5 +124,5 @@ function listedInstances({ tasks }: AppPoint): readonly PlacedInstance[] {
   return [...placed.values()]
 }
 
-/** As the scheduler sees an instance. */
+/** Whether the scheduler includes an instance in its total `running`. */
 const isRunning = ({ stage, isKilled }: PlacedInstance): boolean => stage === 'running' && !isKilled

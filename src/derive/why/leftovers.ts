@@ -1,6 +1,7 @@
 /**
  * Finds leftovers that take the room of a waiting instance: reservations of roles without a framework, tasks of a
- * scheduler that is down, and the app's own old instances. None is named while the scheduler itself delays the launch.
+ * scheduler that is down, and the app's own old instances. The `…Facts` functions return values for the sentence that
+ * explains the wait. They return none while the scheduler itself delays the launch, since more room would not help.
  */
 import { isTerminal } from '#model/taskState.ts'
 import type { WhyFacts } from '#model/whyFacts.ts'
@@ -29,8 +30,9 @@ export interface Leftover {
 }
 
 /** Whether the instance would fit on an agent if `released` became free there, and others returned their offers. */
-function fitsWith({ misfitsOn }: FitSearch, { snapshot, ifOffersReturn }: AgentFit, released: Resources): boolean {
-  return misfitsOn(snapshot, addResources(ifOffersReturn.free, released)).length === 0
+function fitsWith(search: FitSearch, fit: AgentFit, released: Resources): boolean {
+  const unmetNeeds = search.misfitsOn(fit.snapshot, addResources(fit.ifOffersReturn.free, released))
+  return unmetNeeds.length === 0
 }
 
 export function leftoversOf(search: FitSearch): readonly Leftover[] {
@@ -43,20 +45,26 @@ export function leftoversOf(search: FitSearch): readonly Leftover[] {
   const liveRoles = frameworks.flatMap(({ id, roles }) => (downFrameworks.includes(id) ? [] : roles))
   const configuredByAgent = new Map(agentsStartedBy(moment).map(({ id, resources }) => [id, resources]))
 
-  /** Ends the tasks of the frameworks `tornDown` and releases the orphaned reservations. Null if that does not help. */
+  /** The dynamic reservations that no live role can use. Static ones are configured, and cannot be released. */
+  function orphanedReservations(agent: string, unused: Resources): Resources {
+    const unusable = unused.filter(({ role }) => !isOpenToRoles(liveRoles, role))
+    return unusable.length === 0 ? [] : subtractResources(normalise(unusable), configuredByAgent.get(agent) ?? [])
+  }
+  /** Supposes that some frameworks are torn down and orphaned reservations released. Null if that makes no room. */
   function tryFreeing(fit: AgentFit, tornDown: readonly string[]): Leftover | null {
     const { agent, freeInAnyRole, used } = fit.snapshot
     const usedByTornDown = tornDown.flatMap((id) => resourcesOf(used[id] ?? ''))
-    const orphaned = [...freeInAnyRole, ...usedByTornDown].filter(({ role }) => !isOpenToRoles(liveRoles, role))
-    if (orphaned.length === 0 && tornDown.length === 0) return null
-    // Static reservations, which are part of the agent's configuration, cannot be released.
-    const reserved = subtractResources(normalise(orphaned), configuredByAgent.get(agent) ?? [])
-    const released = normalise([...withRole(reserved, '*'), ...usedByTornDown.filter(({ role }) => role === '*')])
-    const freesAnything = reserved.length > 0 || tornDown.length > 0
-    return freesAnything && fitsWith(search, fit, released) ? { agent, frameworks: tornDown, reserved } : null
+    const reserved = orphanedReservations(agent, [...freeInAnyRole, ...usedByTornDown])
+    if (reserved.length === 0 && tornDown.length === 0) return null
+    const gainedUnreserved = normalise([
+      ...withRole(reserved, '*'),
+      ...usedByTornDown.filter(({ role }) => role === '*'),
+    ])
+    return fitsWith(search, fit, gainedUnreserved) ? { agent, frameworks: tornDown, reserved } : null
   }
   return agentFits.filter(isActive).flatMap((fit) => {
     const downOnAgent = downFrameworks.filter((id) => fit.snapshot.used[id])
+    // Releasing reservations alone ends no task, so we try that first.
     return tryFreeing(fit, []) ?? tryFreeing(fit, downOnAgent) ?? []
   })
 }
@@ -77,7 +85,7 @@ export function oldInstanceFacts(search: FitSearch): WhyFacts {
   const oldInstances = workload.placed.filter(({ isOutgoing, stage }) => isOutgoing && stage !== 'lost')
   if (oldInstances.length === 0 || schedulerThrottleCause(search)) return {}
   const active = search.agentFits.filter(isActive)
-  if (active.some(fitsIfOffersReturn)) return {}
+  if (active.some(fitsIfOffersReturn)) return {} // There is room already, even if it is on offer to others.
   const taskInMaster = masterTaskLookup(moment, workload.framework)
   const found = active.find((fit) => {
     const inUse = oldInstances

@@ -1,6 +1,7 @@
 /**
  * Finds out why a waiting app (`workload`) gets no suitable offer at a `moment` of the run. A cause's `why` is its
- * code, `facts` fill in its sentence, and `facts.how` selects a variant. A misfit is an unmet need.
+ * code, `facts` fill in its sentence, and `facts.how` selects a variant. `agentFits` tells for each agent
+ * whether one more instance fits there, and a misfit is a need that the agent does not meet.
  */
 import { resourcesOf } from '#model/resources.ts'
 import { backoffCause } from './backoff.ts'
@@ -25,10 +26,10 @@ const CAUSES = [
 /** Cause for missing offers, or null if nothing prevents the next one from being used. */
 export function offerCause(search: FitSearch): Cause | null {
   const cause = firstCause(CAUSES, search)
-  const endsWithNextRevive = cause?.why === 'OffersSuppressed' || cause?.why === 'Filtered'
-  // During a launch delay the scheduler declines or suppresses offers, so a delay that has just ended is the cause.
-  if (!cause || endsWithNextRevive) return recentBackoff(search) ?? cause
-  return withVolumeVariant(cause, search)
+  if (cause && cause.why !== 'OffersSuppressed' && cause.why !== 'Filtered') return withVolumeVariant(cause, search)
+  // A scheduler declines or suppresses offers during a backoff (its launch delay after a failure). Just after one, a
+  // filter or a suppression is only its after-effect, so we report the backoff instead.
+  return recentBackoff(search) ?? cause
 }
 
 /** An instance with a persistent volume can use only the agent with its reservation, and the sentence must say so. */
@@ -38,7 +39,7 @@ function withVolumeVariant(cause: Cause, search: FitSearch): Cause {
   return { ...cause, facts: { ...cause.facts, how: 'volume' } }
 }
 
-/** Between the end of a launch delay and the next offer, the delay remains the cause, provided that there is room. */
+/** A backoff that has just ended. Null if there is none, or if the instance would wait for room anyway. */
 function recentBackoff(search: FitSearch): Cause | null {
   const backoff = backoffCause(search.moment, search.workload, { justEnded: true })
   return backoff && search.agentFits.length > 0 && !noRoomCause(search) ? backoff : null
@@ -49,7 +50,8 @@ export function schedulerThrottleCause({ moment, workload }: FitSearch): Cause |
   const { appState, kind, framework, roles } = workload
   const backoff = backoffCause(moment, workload)
   if (backoff) return backoff
-  if (kind === 'marathon' && appState && appState.tokens <= 0) return { why: 'LaunchTokens', facts: { framework } }
+  const isLaunchRateLimited = kind === 'marathon' && appState && appState.tokens <= 0
+  if (isLaunchRateLimited) return { why: 'LaunchTokens', facts: { framework } }
   if (!isSuppressed(moment, framework, roles)) return null
   const [role = '*'] = roles
   const facts = { framework, ...reviveFacts(moment, framework, role) }
@@ -58,7 +60,7 @@ export function schedulerThrottleCause({ moment, workload }: FitSearch): Cause |
 
 /** Cause for a restarted master: with a quota, it makes no offers before most agents have re-registered. */
 function allocatorPaused({ moment }: FitSearch): Cause | null {
-  const { state } = machineStateAt(moment, 'allocator')
+  const { state } = machineStateAt(moment, 'allocator') // `queuedPaused` is paused with an allocation run queued.
   return state === 'paused' || state === 'queuedPaused' ? { why: 'NoOffers', facts: { how: 'recovers' } } : null
 }
 
@@ -72,11 +74,12 @@ function agentsReregistering({ moment, agentFits }: FitSearch): Cause | null {
 function hiddenByFilter(search: FitSearch): Cause | null {
   const { moment, workload, agentFits } = search
   for (const { snapshot, free } of agentFits.filter(canTakeInstance)) {
-    const { agent, offeredToSelf } = snapshot
+    const { agent, offeredToSelf: currentOffer } = snapshot
     const fitsInstance = (resources: string): boolean =>
       resources !== '' && search.misfitsOn(snapshot, resourcesOf(resources)).length === 0
+    // No filter is to blame if a quota or another allocator rule withholds the agent, or if enough is on offer.
     const isWithheldAnyway = blockingQuota(search, free) || search.allocatorVeto(agent)
-    if (isWithheldAnyway || fitsInstance(offeredToSelf)) continue
+    if (isWithheldAnyway || fitsInstance(currentOffer)) continue
     const filters = workload.roles.flatMap((role) => filtersOn(moment, workload.framework, role, agent))
     const filter = filters.find(({ resources }) => fitsInstance(resources))
     if (!filter) continue

@@ -1,6 +1,6 @@
 /**
- * Tells whether quotas leave a role enough for one more instance, from the amounts that the allocator recorded. The
- * allocator has no refusal for this: it does not know the demand, and only makes its offers smaller.
+ * Tells whether quotas leave a role enough for one more instance. We have to compute that, because the allocator does
+ * not know what an instance needs: it just makes its offers smaller, and records no reason.
  */
 import { formatMilli, quantities, type Resources } from '#model/resources.ts'
 import { type QuotaPoint, quotaSeries } from '#model/trace/series.ts'
@@ -46,25 +46,27 @@ function unreservedMilli(resources: Resources, name: string): number {
 /** A role's quota of one resource, such as `cpus`, in thousandths. */
 interface Account {
   readonly role: string
+  /** Includes the offers that the role's frameworks leave unanswered. */
   readonly used: number
   readonly limit: number | undefined
   readonly unmetGuarantee: number
-  /** What the whole cluster has neither reserved nor in use. Only roles with a guarantee record it. */
+  /** What the whole cluster has neither reserved nor in use. It is recorded only for roles with a guarantee. */
   readonly clusterFree: number
 }
 
-/** Offers that other frameworks keep unanswered (`held`, by the `holders`) count as used. */
 function accountsOf(moment: TraceMoment, agents: readonly AgentSnapshot[], resource: ScalarName): readonly Account[] {
-  // A forecast also counts on the agents that are about to register.
+  // When a launch is predicted, `agents` includes those about to register, which the allocator has not counted yet.
   const registering = agents.flatMap(({ hasRegistered, freeInAnyRole }) => (hasRegistered ? [] : freeInAnyRole))
-  const withHeldOffers = agents.filter(({ held }) => held.length > 0)
+  // An agent's `held` resources are in offers that other frameworks, its `holders`, leave unanswered.
+  const heldAgents = agents.filter(({ held }) => held.length > 0)
   const sumHeld = (list: typeof agents) => list.reduce((sum, { held }) => sum + unreservedMilli(held, resource), 0)
+  const { frameworks } = moment.scenario
   return [...quotasAt(moment)].map(([role, { allocated, guarantees, limits, headroom }]) => {
-    const members = moment.scenario.frameworks.filter(({ roles }) => roles.some((path) => path.split('/')[0] === role))
-    const heldByMembers = withHeldOffers.filter(({ holders }) => members.some(({ id }) => holders.includes(id)))
-    const used = (allocated[resource] ?? 0) + sumHeld(heldByMembers)
+    const frameworksInRole = frameworks.filter(({ roles }) => roles.some((path) => path.split('/')[0] === role))
+    const heldByRole = heldAgents.filter(({ holders }) => frameworksInRole.some(({ id }) => holders.includes(id)))
+    const used = (allocated[resource] ?? 0) + sumHeld(heldByRole)
     const unmetGuarantee = Math.max(0, (guarantees[resource] ?? 0) - used)
-    const clusterFree = (headroom[resource] ?? 0) + unreservedMilli(registering, resource) - sumHeld(withHeldOffers)
+    const clusterFree = (headroom[resource] ?? 0) + unreservedMilli(registering, resource) - sumHeld(heldAgents)
     return { role, used, limit: limits[resource], unmetGuarantee, clusterFree }
   })
 }
@@ -76,7 +78,8 @@ function quotaCause(accounts: readonly Account[], role: string, neededMilli: num
   if (neededMilli <= unmetGuarantee) return null
   if (used + neededMilli > limit) {
     const facts = { limit: formatMilli(limit), used: formatMilli(used) }
-    return { why: 'QuotaLimit', facts: neededMilli > limit ? { ...facts, how: 'large' } : facts }
+    const exceedsLimitAlone = neededMilli > limit // `how` then selects another wording of the explanation.
+    return { why: 'QuotaLimit', facts: exceedsLimitAlone ? { ...facts, how: 'large' } : facts }
   }
   const owedRoles = accounts.filter((account) => account.role !== role && account.unmetGuarantee > 0)
   const keptForOthers = owedRoles.reduce((sum, account) => sum + account.unmetGuarantee, 0)

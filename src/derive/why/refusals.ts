@@ -10,10 +10,10 @@ import { memoizePerMoment, type TraceMoment } from '../trace/moment.ts'
 import type { Findings } from '#model/explanation.ts'
 import type { WhyFacts } from '#model/whyFacts.ts'
 
-/** Limit of the search back to the last batch run, which considers every agent; other runs are for single agents. */
+/** How many allocation runs we search for the last batch run, the only kind that considers every agent. */
 const MAX_RUNS = 30
 
-/** The newest runs, back to the last batch. Their bodies may be megabytes long, and all frameworks read the same ones. */
+/** The newest runs, back to the last batch. Their bodies may be megabytes long, and all frameworks share them. */
 const recentAllocationRuns = memoizePerMoment(({ trace, ordinal }) => {
   const runs: { readonly at: number; readonly refusals: AllocationRecord['refusals'] }[] = []
   for (let i = ordinal; i >= 0 && runs.length < MAX_RUNS; i -= 1) {
@@ -63,9 +63,9 @@ export function isSuppressed(moment: TraceMoment, framework: string, roles: read
 
 /** Whether a scheduler has asked for offers since the master suppressed them, and that message was lost. */
 export function isReviveLost({ trace, ordinal }: TraceMoment, framework: string, role: string): boolean {
-  const suppressedAt = trace.series.get(suppressedSeries(framework, role))?.ordinals.findLast((i) => i <= ordinal) ?? 0
+  const sinceOrdinal = trace.series.get(suppressedSeries(framework, role))?.ordinals.findLast((i) => i <= ordinal) ?? 0
   const types = trace.type.subarray(0, ordinal + 1)
-  for (let i = types.indexOf(RECORD.lost, suppressedAt); i >= 0; i = types.indexOf(RECORD.lost, i + 1)) {
+  for (let i = types.indexOf(RECORD.lost, sinceOrdinal); i >= 0; i = types.indexOf(RECORD.lost, i + 1)) {
     const [name, from] = [trace.nameAt(i), trace.fromAt(i)]
     if ((name === 'REVIVE' || name === 'UPDATE_FRAMEWORK') && baseComponentOf(from) === framework) return true
   }

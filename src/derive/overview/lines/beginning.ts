@@ -6,6 +6,7 @@
  *     demand   the scheduler launches without a user's action
  *     sequel   the previous chapter is continued after a wait
  *
+ * The origin never changes, whereas `context.state` says how the workload is doing at the playback position.
  * An ordinal is the index of a trace record, and `cursor` is the ordinal of the playback position.
  */
 import type { EndCause } from '../../history/types.ts'
@@ -35,9 +36,11 @@ export function chapterLabel(context: WorkloadContext, name: string): string {
   if (chapter.action) return actionText(context, { isBrief: true })
   if (chapter.origin === 'sequel') return sequelLabel(context, name)
   if (chapter.origin === 'loss') return describeLoss(context)?.label ?? phrases.t('label.trouble', { name })
-  const scheduler = phrases.framework(workload.framework)
+  // The origin is `demand`.
   if (!workload.isAppOrProcess) return phrases.t('label.job', { name })
-  return phrases.t(chapter.kind === 'launch' ? 'label.launch' : 'label.change', { scheduler, name })
+  const isFirstLaunch = chapter.kind === 'launch'
+  const scheduler = phrases.framework(workload.framework)
+  return phrases.t(isFirstLaunch ? 'label.launch' : 'label.change', { scheduler, name })
 }
 
 /** A sequel has no action to be named after, so its label says how the workload is doing now (`state`). */
@@ -55,18 +58,18 @@ function sequelLabel(context: WorkloadContext, name: string): string {
   return phrases.t(workload.isAppOrProcess ? 'label.newInstances' : 'label.newTasks', { name, count })
 }
 
-/** The main loss is the chapter's first, with its `cause` as a text, and all `tasks` lost for the same cause. */
+/** The loss that the chapter is named after, which is its first, together with all `tasks` lost for the same cause. */
 function findMainLoss(context: WorkloadContext) {
   const { chapter, cursor } = context
   // Only tasks that were launched before the chapter count. The end of a replacement is reported as a failure.
   const incidents = eventsUntil(chapter.losses, cursor).filter(({ task }) => task.acceptOrdinal < chapter.firstOrdinal)
   const losses = incidents.map((incident) => {
     const step = stepExplainingLoss(context, incident)
-    return { task: incident.task, step, cause: notServingReason(context, incident.task, step) }
+    return { task: incident.task, step, causeText: notServingReason(context, incident.task, step) }
   })
   // Prefer the task that caused the loss to a `sibling`, which only ended with the rest of its pod.
   const main = losses.find(({ step }) => endCauseOfStep(step) !== 'sibling') ?? losses[0]
-  return main && { ...main, tasks: tasksOf(losses.filter(({ cause }) => cause === main.cause)) }
+  return main && { ...main, tasks: tasksOf(losses.filter(({ causeText }) => causeText === main.causeText)) }
 }
 
 /** Null if the chapter has lost nothing. */
@@ -74,7 +77,7 @@ export function describeLoss(context: WorkloadContext): LossTexts | null {
   const { phrases, workload } = context
   const loss = findMainLoss(context)
   if (!loss) return null
-  const { step, cause, tasks } = loss
+  const { step, causeText, tasks } = loss
   const params = { name: phrases.nameOf(workload), agents: phrases.agentsOf(tasks) }
   if (step?.state === 'unhealthy' && step.stopping === null) {
     const label = phrases.t('line.unhealthy', params)
@@ -85,12 +88,15 @@ export function describeLoss(context: WorkloadContext): LossTexts | null {
   const hasExternalCause = step?.state === 'unreachable' || EXTERNAL_CAUSES.has(endCauseOfStep(step))
   // "It lost 2 instances on agent-1 when the agent was drained", or "An earlier instance ended: exited with code 1".
   const sentence = hasExternalCause
-    ? phrases.t('tell.loss', { what, cause, agents: params.agents })
-    : phrases.t('tell.failedBefore', { cause })
-  return { label, sentence, labelWithCause: phrases.withDetail(label, cause) }
+    ? phrases.t('tell.loss', { what, cause: causeText, agents: params.agents })
+    : phrases.t('tell.failedBefore', { cause: causeText })
+  return { label, sentence, labelWithCause: phrases.withDetail(label, causeText) }
 }
 
-/** The entry of a task's history that explains its loss. We prefer a later end, unless it was unreachable. */
+/**
+ * The step (a state in a task's history) that best explains its loss. If a task turned unhealthy and has since been
+ * killed, that is the kill. An unreachable task was lost by being unreachable, however it ends later.
+ */
 export function stepExplainingLoss({ cursor }: WorkloadContext, { task, ordinal }: TaskIncident) {
   const [stepAtLoss, stepNow] = [taskStepAt(task, ordinal), taskStepAt(task, cursor)]
   if (stepAtLoss?.state === 'unreachable') return stepAtLoss

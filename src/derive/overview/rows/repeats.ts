@@ -1,7 +1,13 @@
 /**
  * Labels the loop frame around repeating rows in the sequence diagram of an Overview chapter (one episode of a run).
- * A `RowPlan` has the events of one row. Repetitions get no rows: they are `folded` into the row that they repeat.
- * A round is one offers message and its answers. `cursor` is the playback position.
+ * If an offer is made and declined four times, the diagram shows only the first round (an offer and its answer):
+ *
+ *     ┌ 4 times ─────────────┐
+ *     │ ◀───── offer ─────── │    Each row has a `RowPlan`. Its `events` are those that the row shows,
+ *     │ ────── decline ────▶ │    and its `folded` events are the three hidden repetitions.
+ *     └──────────────────────┘
+ *
+ * An ordinal is the index of a trace record, and `cursor` is the ordinal of the playback position.
  */
 import type { OverviewRow } from '../chapter.ts'
 import { eventsUntil, ordinalsUntil, type OverviewContext } from '../context.ts'
@@ -19,20 +25,21 @@ export function loopFrameOf(context: RowContext, allPlans: readonly RowPlan[]): 
   if (plan.foldReason === 'failedRetries') {
     const count = eventsUntil(chapter.failures, cursor).length
     const delays = backoffDelaysText(context)
+    // Both texts count the failures. `repeat.retries` also lists the backoff delays between them.
     const label = phrases.t(delays === '' ? 'repeat.relaunched' : 'repeat.retries', { count, delays })
     return { id: `${chapter.id}/retries`, count, label }
   }
-  // `tooManyRows`: the label counts the hidden events ("3 more"), while `count` includes the shown one.
+  // The events were folded only to keep the diagram short. The label says "3 more", while `count` is the total, 4.
   const label = phrases.t('repeat.more', { count: plan.folded.length })
   return { id: `${chapter.id}/${plan.id}`, count: plan.folded.length + 1, label }
 }
 
-/** The row of an offer and the row of its answer share the offer's frame. */
+/** The row is an offer or its answer. Both get the id of the offer's row, if any, so that they share a frame. */
 function frameOfUnusedOffers(context: RowContext, allPlans: readonly RowPlan[]): OverviewRow['repeat'] {
   const { phrases, chapter, plan, firstEvent } = context
   const isSameRound = ({ round }: ChapterEvent): boolean => round === firstEvent.round
   const offerPlan = allPlans.find(({ kind, events }) => kind === 'offer' && events.some(isSameRound)) ?? plan
-  // The first offer and 3 repetitions make "4 times", even while the last decline is still to come.
+  // The answer's row lags behind while the last offer is unanswered, so we take the higher number of repetitions.
   const count = Math.max(offerPlan.folded.length, plan.folded.length) + 1
   const id = `${chapter.id}/${offerPlan.id}`
   const filterEndMs = awaitedFilterEndMs(context, offerPlan)
@@ -40,14 +47,15 @@ function frameOfUnusedOffers(context: RowContext, allPlans: readonly RowPlan[]):
   return { id, count, label: phrases.t('repeat.due', { count, at: phrases.timestamp(filterEndMs) }) }
 }
 
-/** When the filter of the last decline expires; null unless the chapter's app or job still waits for that. */
+/** When the last decline's filter expires, so that the next offer is due. Null if no app or job waits for that. */
 function awaitedFilterEndMs(context: OverviewContext, offerPlan: RowPlan): number | null {
   const { scan, cursor, chapter } = context
   const hasNextChapterBegun = chapter.nextAt(cursor) !== null
   const lastRound = offerPlan.folded.at(-1)?.round
   const declineOrdinal = lastRound && ordinalsUntil(lastRound.declines, cursor).at(-1)
   if (declineOrdinal === undefined || !chapter.workload || hasNextChapterBegun) return null
-  const isOfferLastEvent = eventsUntil(chapter.events, cursor).at(-1)?.kind === 'offer'
+  // Any later event, such as a launch, means that the loop of offers is over.
+  const isStillLooping = eventsUntil(chapter.events, cursor).at(-1)?.kind === 'offer'
   const filterEndMs = scan.timeOf(declineOrdinal) + refuseMs(context, declineOrdinal)
-  return isOfferLastEvent && filterEndMs > scan.timeOf(cursor) ? filterEndMs : null
+  return isStillLooping && filterEndMs > scan.timeOf(cursor) ? filterEndMs : null
 }

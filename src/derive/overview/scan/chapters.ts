@@ -1,7 +1,10 @@
 /**
- * Creates the Overview's chapters, each one cause and its outcome. Each workload (an app or job) has a series of
- * chapters, of which the current one gets its new events. An ordinal is the index of a trace record; the parameter
- * `ordinal` is always the record being scanned, from which on playback shows the change.
+ * Creates the Overview's chapters while the trace is scanned. A chapter tells one cause and its outcome. The chapters
+ * of a workload (an app or job) follow each other, and the current one gets the workload's new events.
+ *
+ * An ordinal is the index of a trace record, and the parameter `ordinal` is the record being scanned. A chapter can be
+ * backdated: at record 500 the scan may find that an app has been waiting since record 300, and begin a chapter with
+ * the `firstOrdinal` 300. Playback must not give away the future, so it shows that chapter only from record 500 on.
  */
 import type { ChapterKind } from '../chapter.ts'
 import { eventsUntil } from '../context.ts'
@@ -14,7 +17,7 @@ const BRIEF_RUN_MS = 15_000
 /** An instance that lived longer did not fail in a loop. */
 const MAX_CRASH_LOOP_LIFE_MS = 120_000
 
-/** Adds a chapter to the scan. Its `firstOrdinal` may be in the past. */
+/** Adds a chapter to `scan.chapters`, which stays sorted by `firstOrdinal`. */
 export function createChapter(scan: Scan, ordinal: number, fields: NewChapter): ChapterLog {
   const plainId = `${fields.origin}-${fields.firstOrdinal ?? ordinal}`
   const id = scan.chaptersById.has(plainId) ? `${plainId}-${scan.chapters.length}` : plainId
@@ -38,18 +41,20 @@ function interrupt(scan: Scan, chapter: ChapterLog, successor: ChapterLog, ordin
   const endMs = Math.max(scan.timeOf(successor.firstOrdinal) - 1, scan.timeOf(chapter.firstOrdinal))
   const outcome = chapter.end
   if (outcome && outcome.atMs <= endMs) return
-  // Both chapters may begin in the same millisecond, so the record is clamped to lie between their first records.
-  const endOrdinal = Math.max(chapter.firstOrdinal, Math.min(scan.trace.ordinalAt(endMs), successor.firstOrdinal - 1))
+  // If both chapters begin in the same millisecond, the last record of `endMs` may already belong to the successor.
+  const lastOwnOrdinal = Math.min(scan.trace.ordinalAt(endMs), successor.firstOrdinal - 1)
+  const endOrdinal = Math.max(chapter.firstOrdinal, lastOwnOrdinal) // A chapter cannot end before it begins.
   chapter.close(ordinal, { state: 'interrupted', ordinal: endOrdinal, atMs: endMs })
 }
 
-/** Makes a chapter get its workload's events from now on, or from its first record if that is past (backdated). */
+/** Ends the workload's current chapter, and puts `chapter` in its place. */
 export function makeCurrentChapter(scan: Scan, chapter: WorkloadChapter, ordinal: number): void {
   const { workload, firstOrdinal } = chapter
   const previous = workload.currentChapter
   if (previous) {
     interrupt(scan, previous, chapter, ordinal)
-    // The events are copied, not moved: until `ordinal`, playback shows them in the previous chapter.
+    // A backdated chapter takes over the events since its start (300 to 500 above). The previous chapter keeps them
+    // too, because playback shows them there until the new chapter appears.
     if (chapter.isBackdated) chapter.events.push(...previous.events.filter((event) => event.ordinal >= firstOrdinal))
     previous.next = chapter
     previous.invalidateSummary(ordinal)
@@ -63,8 +68,9 @@ export function makeCurrentChapter(scan: Scan, chapter: WorkloadChapter, ordinal
 }
 
 /**
- * Returns the chapter for a new event of a workload; null if it has none yet. A scheduler acts on a request before it
- * answers, so the event shows that any unanswered request was accepted. So that request's chapter becomes current.
+ * Updates and returns a workload's current chapter when a new event is found; null if it has no chapter yet.
+ * The chapter of a user's request is set aside as `unansweredChapter`, since the scheduler may refuse it. But a
+ * scheduler acts before it answers, so a new event shows that it has accepted, and that chapter becomes current.
  */
 export function resolveCurrentChapter(scan: Scan, workload: WorkloadLog, ordinal: number): WorkloadChapter | null {
   if (workload.unansweredChapter) makeCurrentChapter(scan, workload.unansweredChapter, ordinal)
@@ -76,25 +82,31 @@ interface NextChapterOptions {
   readonly origin: 'demand' | 'loss' | 'sequel'
   /** An earlier record to which the chapter is backdated. */
   readonly firstOrdinal?: number
+  /** What the chapter is presented as, such as a launch or a recovery. By default, that follows from `origin`. */
   readonly kind?: ChapterKind
 }
 
-/** Ends the workload's current chapter, and replaces it with a new one that has no action of its own. */
+/** Creates a chapter that no user's action has begun, and makes it the workload's current one. */
 export function beginNextChapter(
   scan: Scan,
   workload: WorkloadLog,
   ordinal: number,
-  { origin, firstOrdinal = ordinal, kind: givenKind }: NextChapterOptions,
+  { origin, firstOrdinal = ordinal, kind = defaultKind(workload, origin) }: NextChapterOptions,
 ): WorkloadChapter {
-  const root = origin === 'sequel' && workload.currentChapter ? workload.currentChapter.root : null
-  // A sequel has the kind of its `root`, the chapter that it and any earlier sequels continue.
-  // Further demand changes an existing app, whereas a job's tasks are always a launch.
-  const demandKind = workload.currentChapter && workload.isAppOrProcess ? 'change' : 'launch'
-  const kind = givenKind ?? root?.kind ?? (origin === 'loss' ? 'recovery' : demandKind)
+  // The `root` of a sequel is the original chapter, which it and any earlier sequels continue.
+  const root = origin === 'sequel' ? workload.currentChapter?.root : undefined
   const fields = { kind, origin, subject: workload.subjectId, workload, firstOrdinal, ...(root && { root }) }
   const chapter = createChapter(scan, ordinal, fields) as WorkloadChapter // It has a workload.
   makeCurrentChapter(scan, chapter, ordinal)
   return chapter
+}
+
+function defaultKind(workload: WorkloadLog, origin: NextChapterOptions['origin']): ChapterKind {
+  if (origin === 'loss') return 'recovery'
+  if (!workload.currentChapter) return 'launch'
+  if (origin === 'sequel') return workload.currentChapter.root.kind
+  // Further demand changes an existing app, whereas a job's tasks are always a launch.
+  return workload.isAppOrProcess ? 'change' : 'launch'
 }
 
 /** How long the instances of a chapter must run before a failure begins a new chapter. */
@@ -103,6 +115,7 @@ export function minStableRunMs(scan: Scan, { failures }: ChapterLog, ordinal: nu
   // An imported task has no ACCEPT call in the trace, so its lifetime is unknown.
   if (!failure || failure.task.acceptOrdinal < 0) return BRIEF_RUN_MS
   const lifeMs = scan.timeOf(failure.ordinal) - scan.timeOf(failure.task.acceptOrdinal)
+  if (lifeMs > MAX_CRASH_LOOP_LIFE_MS) return BRIEF_RUN_MS
   // An app that crashes after 30 s looks sound for 30 s each time, so it must run twice as long as the failed instance.
-  return BRIEF_RUN_MS + (lifeMs > MAX_CRASH_LOOP_LIFE_MS ? 0 : 2 * lifeMs)
+  return BRIEF_RUN_MS + 2 * lifeMs
 }

@@ -1,8 +1,7 @@
 /**
- * Sorts kills, and the commands and events of the processes of BCS (Tencent's scheduler, whose daemon on each agent
- * runs them), into the Overview's chapters. A command travels scheduler → master → agent → executor. Its message to the
- * master creates the event, and the later ones are appended to that event's list of messages, which it shares with the
- * task's log. `ordinal` is the index of the trace record being read.
+ * Sorts kills into the Overview's chapters, and likewise what happens to the processes of BCS (Tencent's scheduler).
+ * A command travels scheduler → master → agent → executor. Its first hop creates the event, which shares its array
+ * of hops with the task's log, and so also gets the later ones. `ordinal` is the index of the record being read.
  */
 import { stateChangeAt } from '../../history/records.ts'
 import { hasEnded } from '../facts.ts'

@@ -83,36 +83,46 @@ function beginUpdate(scan: Scan, update: TrackedUpdate, ordinal: number): void {
 /** Compares a new update with the earlier updates of its task. */
 function classifyUpdate(scan: Scan, { task, state, firstHop }: TrackedUpdate, ordinal: number): TaskEventKind {
   const { updates: earlierUpdates, reportedState } = scan.taskLog(task)
-  // A scheduler knows without an update that its new task is staging, so that state only confirms.
-  if (firstHop === 'toScheduler') return state === reportedState || state === 'TASK_STAGING' ? 'confirm' : 'status'
-  if (!earlierUpdates.some((update) => update.state === state)) return 'status'
-  const isHealthy = scan.trace.flag(ordinal, 'healthy')
-  const healthKind = isHealthy ? 'healthyUpdate' : 'unhealthyUpdate'
-  if (firstHop === 'toMaster') {
-    // The result of a check is news if only the master has reported this state so far.
-    const hasAgentSentState = earlierUpdates.some((update) => update.state === state && !isFromMaster(update))
-    return hasAgentSentState || isHealthy === undefined ? 'resend' : healthKind
+  if (firstHop === 'toScheduler') {
+    // A scheduler knows without any update that its new task is staging.
+    const isKnownToScheduler = state === reportedState || state === 'TASK_STAGING'
+    return isKnownToScheduler ? 'confirm' : 'status'
   }
-  // BCS reports a process that it restarts as being killed, and then as running again, which is a new state.
-  if (state === 'TASK_RUNNING' && earlierUpdates.at(-1)?.state === 'TASK_KILLING') return 'status'
-  return isHealthy === undefined ? 'report' : healthKind
+  const withSameState = earlierUpdates.filter((update) => update.state === state)
+  if (withSameState.length === 0) return 'status'
+  if (firstHop === 'toAgent') {
+    // Tencent's scheduler BCS can restart a task's process, so a task may go from TASK_KILLING back to TASK_RUNNING.
+    const isRestart = state === 'TASK_RUNNING' && earlierUpdates.at(-1)?.state === 'TASK_KILLING'
+    return isRestart ? 'status' : (healthKindOf(scan, ordinal) ?? 'report')
+  }
+  // The agent repeats a state. If only the master has reported it so far, a health result in the update is still news.
+  const isFirstFromAgent = withSameState.every(isFromMaster)
+  return isFirstFromAgent ? (healthKindOf(scan, ordinal) ?? 'resend') : 'resend'
 }
 
-/** Adds the update to the chapter of the task's app, and to that of its cause. Returns the chapters that got it. */
+/** Null if the update carries no result of a health check. */
+function healthKindOf(scan: Scan, ordinal: number): TaskEventKind | null {
+  const isHealthy = scan.trace.flag(ordinal, 'healthy')
+  if (isHealthy === undefined) return null
+  return isHealthy ? 'healthyUpdate' : 'unhealthyUpdate'
+}
+
+/**
+ * Adds the update to the chapter of the task's app, and returns all chapters that got it. A launch or the loss of a
+ * task may begin a chapter. Any other update is a minor event, which only joins chapters that exist.
+ */
 function addToChapters(scan: Scan, event: TaskEvent, update: TrackedUpdate): readonly ChapterLog[] {
   const { task, state } = update
   if (event.kind === 'confirm') return addConfirmation(scan, event, update)
   const isNewState = event.kind === 'status'
-  const isAlive = isStartingOrRunning(state)
-  if (isAlive && !isFromMaster(update)) {
-    // The agent reports a step of the launch, or a routine update of a task that nobody is stopping.
-    if (isNewState) return addLaunchEvent(scan, event)
-    if (endCauseOf(task, event.ordinal) === null) return addMinorTaskEvent(scan, event)
-  }
-  // The task is or was in trouble, so the chapter of the fault behind that shows the update too.
+  const agentReportsAlive = isStartingOrRunning(state) && !isFromMaster(update)
+  if (agentReportsAlive && isNewState) return addLaunchEvent(scan, event)
+  const isRoutine = agentReportsAlive && endCauseOf(task, event.ordinal) === null
+  if (isRoutine) return addMinorTaskEvent(scan, event)
+  // The task is or was in trouble, so the chapter of the cause, such as an agent's crash, shows the update too.
   const causeChapter = findCauseChapter(scan, task, event.ordinal)
-  const mayBeginChapter = isNewState && !isAlive // A minor event is only added to chapters that exist.
-  return mayBeginChapter ? addTaskEvent(scan, event, causeChapter) : addMinorTaskEvent(scan, event, causeChapter)
+  const isLoss = isNewState && !isStartingOrRunning(state)
+  return isLoss ? addTaskEvent(scan, event, causeChapter) : addMinorTaskEvent(scan, event, causeChapter)
 }
 
 /** A confirmation is shown only in the chapter of the repair or the call that prompted it. */

@@ -1,13 +1,18 @@
 /**
- * Records in the Overview's chapters why a workload (an app or job) waits. A chapter reports at most one cause (`why`),
- * in `recordedWait`; a further cause begins a follow-up chapter, a sequel. Two classes of causes are special:
+ * Records why a workload (an app or job) waits, while the trace is scanned into the Overview's chapters. A chapter
+ * reports at most one cause (`why`), its `recordedWait`. Each further cause begins a follow-up chapter, a sequel:
  *
- * - an obstacle, such as too few CPUs, does not usually end by itself;
- * - a launch phase, such as an image pull, does, and is never stored in `recordedWait`.
+ *     cause          |-- too few CPUs --|-- no free port --|-- image pull --|
+ *     chapter        |-- first ---------|-- sequel --------|-- sequel ------|
+ *     recordedWait      too few CPUs       no free port       none
+ *
+ * The first two causes are obstacles, which do not usually end by themselves. The pull is a launch phase, which does.
  *
  * `diagnoseAt` finds the cause at one moment. `sampledWaitsInChapter` lists the waits that periodic diagnoses have
- * found; the last `isOpen` if it still lasts. Each function judges the run at `check.moment`. Its change is visible
- * from the trace record `check.scanOrdinal` on.
+ * found, of which the last `isOpen` if it still lasts.
+ *
+ * `check.scanOrdinal` is the index of the record being scanned, from which on playback shows what we record.
+ * `check.moment` is the moment that we diagnose. It lies just before that record if the record may end the wait.
  */
 import type { Why } from '#model/explanation.ts'
 import type { WhyFacts } from '#model/whyFacts.ts'
@@ -30,9 +35,8 @@ export function recordLastingWait(check: ProgressCheck, chapter: WorkloadChapter
   // Samples are only taken now and then, so a fresh diagnosis must confirm the cause.
   const { why, facts } = diagnoseAt(scan, chapter.workload, moment)
   if (why !== lastWait.why) return
-  const isReviveDue = facts.revivesAtMs !== undefined && facts.revivesAtMs - lastWait.fromMs < MAX_REVIVE_WAIT_MS
-  const isNormalWait = isReviveDue && !chapter.recordedWait
-  if (isNormalWait) return
+  const revivesSoon = facts.revivesAtMs !== undefined && facts.revivesAtMs - lastWait.fromMs < MAX_REVIVE_WAIT_MS
+  if (revivesSoon && !chapter.recordedWait) return
   const waitChapter = beginSequelIfNeeded(check, chapter, why)
   if (isLaunchPhase(why)) waitChapter.invalidateSummary(scanOrdinal)
   else setWait(check, waitChapter, why, facts)
@@ -74,14 +78,19 @@ function setWait({ scanOrdinal, moment }: ProgressCheck, chapter: WorkloadChapte
   chapter.invalidateSummary(scanOrdinal)
 }
 
-/** Called before an action that may remove an obstacle. Records the obstacle if it is the chapter's only trouble. */
+/**
+ * Called before a user's action, such as adding an agent, which may remove an obstacle before `recordLastingWait` has
+ * seen it. Records the obstacle if the chapter has done nothing but wait for it.
+ */
 export function recordObstacleBeforeAction(check: ProgressCheck, chapter: WorkloadChapter): void {
   const { scan, moment } = check
-  if (chapter.recordedWait || chapter.failures.length > 0 || chapter.firstOrdinal > moment.ordinal) return
+  const hasBegun = chapter.firstOrdinal <= moment.ordinal
+  if (!hasBegun || chapter.recordedWait || chapter.failures.length > 0) return
   const { why, facts } = diagnoseAt(scan, chapter.workload, moment)
   if (why === null || !isObstacle(why)) return
   const isOnlyCause = sampledWaitsInChapter(scan, chapter, moment).every((wait) => wait.why === why)
-  if (isOnlyCause && !hadStretchWithoutWait(scan, chapter, moment.atMs)) setWait(check, chapter, why, facts)
+  const hasWaitedThroughout = isOnlyCause && !hadStretchWithoutWait(scan, chapter, moment.atMs)
+  if (hasWaitedThroughout) setWait(check, chapter, why, facts)
 }
 
 /** Begins a sequel for an app that has run since `previousEnd`, but whose deployment hangs. */
@@ -113,6 +122,7 @@ function recordFinalOutage(check: ProgressCheck, chapter: WorkloadChapter, end: 
   const { why } = diagnoseAt(scan, chapter.workload, moment)
   if (why === null) return
   const wait = sampledWaitsInChapter(scan, chapter, moment).at(-1)
+  // If the samples have seen this outage, we date it back to their start, but not into the previous chapter.
   const fromMs = wait?.why === why && wait.isOpen ? Math.max(wait.fromMs, end.atMs + 1) : moment.atMs
   beginWaitChapter(check, chapter.workload, 'loss', fromMs)
 }
