@@ -9,7 +9,7 @@
  * share. Each bar or mark offers several texts, longest first, and the first that fits is drawn. Bars grow during
  * playback, because they are cut off at `seenMs`, the furthest time that the user has seen.
  */
-import { greatest, min, pairs } from 'd3'
+import { greatest, min } from 'd3'
 import type { Owner } from '../trace/owners.ts'
 import type { Area, Band, Box, Glyph, SceneContext } from './scene.ts'
 import { shareText } from './shareLines.ts'
@@ -155,8 +155,13 @@ function barLabels(row: TrackRow, boxes: readonly Box[], obstacles: readonly Ext
 
 function widestGap({ x, width }: Extent, obstacles: readonly Extent[]): Gap {
   const inside = obstacles.filter((over) => over.x + over.width > x && over.x < x + width).sort((a, b) => a.x - b.x)
-  const edges = [{ x, width: 0 }, ...inside, { x: x + width, width: 0 }]
-  const gaps = pairs(edges, (a, b) => ({ left: a.x + a.width, right: b.x }))
+  const gaps: Gap[] = []
+  let freeFromX = x
+  for (const obstacle of inside) {
+    gaps.push({ left: freeFromX, right: obstacle.x })
+    freeFromX = Math.max(freeFromX, obstacle.x + obstacle.width) // One obstacle may lie within another.
+  }
+  gaps.push({ left: freeFromX, right: x + width })
   return greatest(gaps, ({ left, right }) => right - left) as Gap
 }
 
