@@ -3,7 +3,7 @@
  * run in chapters, words its summaries from these facts. A step is one state in a task's history. A workload is
  * - a Marathon app or a process of Tencent's scheduler BCS (`isAppOrProcess`), the only workloads with versions;
  * - a batch job; or
- * - the tasks of an outside scheduler, which the scenario does not describe.
+ * - all tasks of an outside scheduler, one that is not simulated.
  */
 import { appSeries } from '#model/trace/series.ts'
 import type { Series } from '#model/trace/store.ts'
