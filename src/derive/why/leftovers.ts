@@ -56,11 +56,8 @@ export function leftoversOf(search: FitSearch): readonly Leftover[] {
     const usedByTornDown = tornDown.flatMap((id) => resourcesOf(used[id] ?? ''))
     const reserved = orphanedReservations(agent, [...freeInAnyRole, ...usedByTornDown])
     if (reserved.length === 0 && tornDown.length === 0) return null
-    const gainedUnreserved = normalise([
-      ...withRole(reserved, '*'),
-      ...usedByTornDown.filter(({ role }) => role === '*'),
-    ])
-    return fitsWith(search, fit, gainedUnreserved) ? { agent, frameworks: tornDown, reserved } : null
+    const freed = normalise([...withRole(reserved, '*'), ...usedByTornDown.filter(({ role }) => role === '*')])
+    return fitsWith(search, fit, freed) ? { agent, frameworks: tornDown, reserved } : null
   }
   return agentFits.filter(isActive).flatMap((fit) => {
     const downOnAgent = downFrameworks.filter((id) => fit.snapshot.used[id])

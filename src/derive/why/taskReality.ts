@@ -91,6 +91,5 @@ function hasMissedEnd(moment: TraceMoment, framework: string, task: string): boo
   const step = stepOfTask(moment, framework, task)
   if (step?.state !== 'ended') return false
   const atEnd = { ...moment, ordinal: step.ordinal, at: step.atMs }
-  const isUpdateOverdue = moment.at - step.atMs > IN_FLIGHT_MS
-  return isUpdateOverdue || schedulerConnectionCause(atEnd, framework) !== null
+  return moment.at - step.atMs > IN_FLIGHT_MS || schedulerConnectionCause(atEnd, framework) !== null
 }
