@@ -76,7 +76,8 @@ function replay(managed: ManagedRun, host: RunHost): void {
   const { run, recordsOnPage } = managed
   const sizeBefore = traceSize(run)
   const canContinue = run.advance({ events: EVENTS_PER_CLOCK_READ, records: recordsOnPage })
-  // After an edit removes the last action, the run may end before the page's last record. Send its final records.
+  // After an edit removes the last action, the run may end before the page's last record. The page then keeps only
+  // what came before this call, and gets the run's final records as new ones.
   if (!canContinue) return endReplay(managed, host, sizeBefore)
   run.takeChunk() // Discards the records.
 }
@@ -93,9 +94,12 @@ export function endReplay(managed: ManagedRun, host: RunHost, size = traceSize(m
   host.post({ type: 'reset', run: managed.id, epoch: managed.epoch, ...size }, [])
 }
 
-/** While the user waits for a run's first records, a lower limit for `run.advance`, to send them early; else null. */
+/**
+ * The user waits for the first records after an edit and when the page loads. In these two cases, returns a limit that
+ * stops `run.advance` early, so that those records can be posted at once. Otherwise returns null.
+ */
 function urgentLimit({ run, chunksSent, epoch }: ManagedRun, untilMs: number) {
-  const isFirstAfterEdit = chunksSent === 0 && run.records > 0
+  const isFirstAfterEdit = chunksSent === 0 && run.records > 0 // Its records so far came from before the edit.
   if (isFirstAfterEdit) return { events: EVENTS_AFTER_EDIT, untilMs }
   const isPageLoad = run.records === 0 && epoch === 1
   if (!isPageLoad) return null
@@ -121,13 +125,12 @@ function isChunkDue({ chunksSent, reportedAt }: ManagedRun, now: number): boolea
 
 /** Posts the new records and then the run's progress; the page draws when the progress arrives. */
 export function postChunk(managed: ManagedRun, host: RunHost): void {
-  const { id: run, epoch } = managed
+  const { id, run, epoch } = managed
   managed.reportedAt = host.nowMs()
-  const chunk = managed.run.takeChunk()
+  const chunk = run.takeChunk()
   if (chunk.count > 0) {
     managed.chunksSent += 1
-    host.post({ type: 'chunk', run, epoch, chunk }, transferables(chunk))
+    host.post({ type: 'chunk', run: id, epoch, chunk }, transferables(chunk))
   }
-  const { now: aheadMs, records, halted } = managed.run
-  host.post({ type: 'progress', run, epoch, aheadMs, records, halted }, [])
+  host.post({ type: 'progress', run: id, epoch, aheadMs: run.now, records: run.records, halted: run.halted }, [])
 }

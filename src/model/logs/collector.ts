@@ -77,21 +77,20 @@ class LogFileReader {
   /** Returns whether the entry was understood. */
   private readEntry(text: string, lineNumber: number): boolean {
     const matches = matchLine(text)
-    // An offer that Marathon prints over several lines lasts until the next line that matches a pattern.
+    // Marathon prints an offer over several lines, so an unmatched line may continue one, and a matched line ends it.
     if (!matches) return this.causeReader.continueOffer(text)
     this.causeReader.endOffer()
 
+    const entry = createEntry(this.fileIndex, lineNumber, text, matches)
     const { step: stepMatch, error: errorMatch } = matches
     const causeMatch = relevantCauseMatch(matches)
-    const maxLength = matches.cause || errorMatch ? text.length : MAX_STORED_LENGTH
-    const entry = createEntry(this.fileIndex, lineNumber, text, maxLength)
-
-    const isHarmless = errorMatch?.groups['harmless'] !== undefined // An error that healthy clusters log too.
-    const isExplained = isHarmless || causeMatch || (stepMatch && mayBeLoggedAsError(stepMatch))
+    const isHarmlessError = errorMatch?.groups['harmless'] !== undefined // Healthy clusters log such errors too.
+    const isExplained = isHarmlessError || causeMatch || (stepMatch && mayBeLoggedAsError(stepMatch))
     if (errorMatch && !isExplained) this.errors.add(entry, errorMatch.index)
-    if (!stepMatch && !causeMatch) return isHarmless
-    this.readKnownEntry(entry, stepMatch, causeMatch)
-    return true
+
+    const isKnown = Boolean(stepMatch || causeMatch)
+    if (isKnown) this.readKnownEntry(entry, stepMatch, causeMatch)
+    return isKnown || isHarmlessError
   }
 
   private readKnownEntry(entry: LogEntry, stepMatch: LineMatches['step'], causeMatch: LineMatches['cause']): void {
@@ -107,7 +106,12 @@ class LogFileReader {
   }
 }
 
-function createEntry(file: number, line: number, text: string, maxLength: number): LogEntry {
+/**
+ * `text` is a slice of a large chunk of the file, and storing it would keep that chunk in memory. A reader that wants
+ * to store the entry therefore calls `toLine`, which makes a copy on first use.
+ */
+function createEntry(file: number, line: number, text: string, { cause, error }: LineMatches): LogEntry {
+  const maxLength = cause || error ? text.length : MAX_STORED_LENGTH
   let copy: LogLine | undefined
   return { file, text, toLine: () => (copy ??= { file, line, text: copyOutOfChunk(text.slice(0, maxLength)) }) }
 }
@@ -126,5 +130,6 @@ function relevantCauseMatch({ step, cause }: LineMatches): LineMatches['cause'] 
 
 /** Whether it is no surprise that a line of normal operation is logged as an error or a warning. */
 function mayBeLoggedAsError({ pattern, groups }: LineMatch<StepPattern>): boolean {
-  return groups['state'] !== undefined || pattern.kind === 'confirmation' || pattern.kind === 'schedulerDisconnected'
+  const isStatusUpdate = groups['state'] !== undefined
+  return isStatusUpdate || pattern.kind === 'confirmation' || pattern.kind === 'schedulerDisconnected'
 }

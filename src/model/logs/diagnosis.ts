@@ -1,6 +1,9 @@
 /**
- * Picks the main cause once all logs are read. A finding is a cause with the log line that shows it. Each task has at
- * most one; the others are unattributed, and are reported only if they add something.
+ * Picks the main cause of failure once all Mesos and Marathon logs are read.
+ *
+ * A finding is a cause, such as `agent-lost`, with the log line that shows it. It is a guess if the line only suggests
+ * the cause. Each task has at most one finding. A finding without a task is unattributed, and its `subject` is the id
+ * that its line names, if any. It is reported unless it is disproved, follows from another cause, or repeats one.
  */
 import type { Findings } from './findings.ts'
 import type { Unattributed } from './unattributed.ts'
@@ -21,7 +24,7 @@ const CONSEQUENCE_OF: Partial<Record<LogCause, readonly LogCause[]>> = {
 
 type Diagnosis = Pick<LogReport, 'findings' | 'cause' | 'evidence' | 'ended'>
 
-/** Also removes harmless findings from `tasks`. */
+/** `steps`: the logged messages that name no task, such as SUBSCRIBE. Also removes harmless findings from `tasks`. */
 export function diagnose(findings: Findings, tasks: readonly LoggedTask[], steps: StepLines): Diagnosis {
   for (const task of tasks) if (task.finding && isHarmlessAfterAll(task.finding, task)) task.finding = null
   const taskFindings = tasks.flatMap(({ finding }) => finding ?? [])
@@ -83,7 +86,7 @@ function withoutConsequences(findings: readonly Finding[]): Finding[] {
   return findings.filter((effect) => !findings.some(({ cause }) => CONSEQUENCE_OF[effect.cause]?.includes(cause)))
 }
 
-function addsNothingTo(shown: Finding, finding: Finding): boolean {
+function isCoveredBy(finding: Finding, shown: Finding): boolean {
   if (finding.app !== null && shown.app !== null && finding.app !== shown.app) return false
   if (finding.cause === shown.cause) return true
   // One reason for declining offers makes a guessed one needless, and any failure explains Marathon's backoff.
@@ -99,6 +102,6 @@ function withoutRedundant(unattributed: readonly Finding[], taskFindings: readon
   const ofTasks = uniqueBy(taskFindings, ({ cause, app }) => `${cause} ${app}`)
   const kept: Finding[] = []
   for (const finding of unattributed)
-    if (![...ofTasks, ...kept].some((shown) => addsNothingTo(shown, finding))) kept.push(finding)
+    if (![...ofTasks, ...kept].some((shown) => isCoveredBy(finding, shown))) kept.push(finding)
   return kept
 }

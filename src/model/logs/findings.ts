@@ -21,13 +21,18 @@ interface RecoveryLine {
   readonly text: string | null
 }
 
+const API_PREFIX_OR_RESTART_SUFFIX = /^.*?\/v2\/\w+\/*(?=\/)|\/restart$/g
+
 /** The paths in a line, without the parts that Marathon's API adds: `/v2/apps/shop/restart` gives `/shop`. */
 function appIdsIn(text: string): readonly string[] {
   const paths = text.match(/\/[\w./-]*\w/g) ?? []
-  return paths.map((path) => path.replace(/^.*?\/v2\/\w+\/*(?=\/)|\/restart$/g, ''))
+  return paths.map((path) => path.replace(API_PREFIX_OR_RESTART_SUFFIX, ''))
 }
 
-/** Whether a text names a subject: agent `S1` is not `S10`, and Marathon's instance has the UUID of its task. */
+/**
+ * Whether a text contains the whole id `subject`: "S10" does not mention `S1`. Marathon's ids are compared by their
+ * UUID alone, so that a line about an instance also mentions its task.
+ */
 function mentions(text: string, subject: string): boolean {
   if (subject.startsWith('/')) return appIdsIn(text).includes(subject)
   const id = uuidOfMarathonId(subject) ?? subject
@@ -62,7 +67,10 @@ export class Findings {
     }
   }
 
-  /** Marathon does not kill an unhealthy task while it is unreachable, so a later check can still end its finding. */
+  /**
+   * Handles the line in which Marathon skips the kill of an unhealthy task because the task is unreachable. The failed
+   * health check is then no longer final, since the task lives on and may pass a later check.
+   */
   noteKillSkipped(text: string, tasks: readonly LoggedTask[]): void {
     for (const entry of this.unattributed.ofCause('health-check-failed'))
       if (entry.subject !== null && mentions(text, entry.subject)) entry.isFinal = false
@@ -95,6 +103,7 @@ export class Findings {
     if (isTerminal(state)) this.applyRecovery('taskEnded', line, [task])
     if (state !== 'TASK_RUNNING') return
     this.resolveForApp('taskRunning', task.app)
+    // A task that runs and has never ended is back, for example from an agent that was lost.
     if (task.finding && !task.updates.some((update) => isTerminal(update.state)))
       this.applyRecovery('taskBack', line, [task])
     if (isHealthy) this.applyRecovery('taskHealthy', line, [task])

@@ -27,7 +27,7 @@ import { idNamedBy, type TaskTable } from './taskTable.ts'
 export interface SharedState {
   readonly tasks: TaskTable
   readonly findings: Findings
-  /** The last line of each step that names no task, such as an offer. */
+  /** The latest line of any file for each of the steps 1 to 6. */
   readonly steps: StepLines
   hasResentUpdate?: boolean
 }
@@ -49,14 +49,17 @@ function addUpdateStep(update: LoggedUpdate, step: number, entry: LogEntry): voi
   const { [STEP.updateToAgent]: fromExecutor, [STEP.updateToMaster]: fromAgent } = update.steps
   const beginsAtAgent = step === STEP.updateToAgent && !fromExecutor && isCreatedByAgent(entry)
   const beginsAtMaster = step === STEP.updateToScheduler && !fromExecutor && !fromAgent && isCreatedByMaster(entry)
+  if (beginsAtAgent) {
+    // An agent logs its own update as if an executor had sent it. No such message exists, so the line is not stored.
+    update.firstStep = STEP.updateToMaster
+    return
+  }
   if (beginsAtMaster) update.firstStep = STEP.updateToScheduler
-  // An agent logs its own update as if it had received it, so that line stands for no message.
-  if (beginsAtAgent) update.firstStep = STEP.updateToMaster
-  else update.steps[step] ??= entry.toLine()
+  update.steps[step] ??= entry.toLine()
 }
 
 export class StepReader {
-  /** Like `SharedState.steps`, for this file alone. */
+  /** This file's latest line for each of the steps 1 to 6. */
   readonly recentSteps: StepLines = {}
   /** In an executor's log: the single task that it has started, if any. Its later lines often omit the id. */
   sandboxTasks: readonly LoggedTask[] = []
@@ -64,6 +67,7 @@ export class StepReader {
   isExecutorKilling = false
   /** Marathon's line "Disconnected", until it subscribes again. It explains a later exit. */
   disconnectedLine: string | undefined
+  /** The last state that this file reports for each task. */
   private readonly lastStates = new Map<LoggedTask, string>()
   private readonly shared: SharedState
 
@@ -96,7 +100,7 @@ export class StepReader {
       case 'schedulerDisconnected':
         this.disconnectedLine = entry.toLine().text
         return []
-      case 'confirmation':
+      case 'confirmation': // Further evidence for earlier findings, some of which are reported only if they recur.
         findings.unattributed.confirm(pattern.causes)
         return []
     }
@@ -119,7 +123,7 @@ export class StepReader {
   private readProgress(pattern: ProgressPattern, groups: Groups, entry: LogEntry): readonly LoggedTask[] {
     const { step, recovery, program } = pattern
     const { state, executor } = groups
-    if (recovery) this.shared.findings.applyRecovery(recovery, entry, [])
+    if (recovery) this.shared.findings.applyRecovery(recovery, entry, /* tasks */ [])
     if (recovery === 'schedulerSubscribed') this.disconnectedLine = undefined
     if (step !== undefined && step <= STEP.accept) this.addStepWithoutTask(step, entry.toLine())
     const tasks = taskIdsIn(groups).flatMap((id) => this.shared.tasks.byId.get(id) ?? this.addTask(id, entry) ?? [])
@@ -139,15 +143,17 @@ export class StepReader {
   private addStepWithoutTask(step: number, line: LogLine): void {
     this.recentSteps[step] = line
     this.shared.steps[step] = line
-    // Every offer is stored as `STEP.offer`. Only a DECLINE shows that it was the unused `STEP.firstOffer`.
+    // The twelve steps have two offers: `firstOffer` is declined and `offer` is accepted. Their lines look the same, so
+    // an offer counts as `firstOffer` only once a DECLINE follows it.
     const offer = this.recentSteps[STEP.offer]
     if (step === STEP.decline && offer) this.addStepWithoutTask(STEP.firstOffer, offer)
   }
 
   private addTask(id: string, entry: LogEntry): LoggedTask | null {
     const task = this.shared.tasks.add(id, entry)
-    if (task) this.shared.findings.attachEarlierFindings(task)
-    if (task && !isReconciliation(entry)) this.shared.findings.resolveForApp('taskLaunched', task.app)
+    if (!task) return null
+    this.shared.findings.attachEarlierFindings(task)
+    if (!isReconciliation(entry)) this.shared.findings.resolveForApp('taskLaunched', task.app)
     return task
   }
 

@@ -10,39 +10,49 @@ import { checkDeprecated } from './rulesDeprecated.ts'
 import { hostPorts } from './task.ts'
 import type { App, AppUpdate, Container, RawApp, RawContainer } from './shape.ts'
 
-/** Refuses to merge an update with `version`, which asks for a rollback: 404 if it stands alone, else invalid. */
+/**
+ * An update with `version` asks for a rollback. Earlier versions are unknown here, so a caller that supports rollbacks
+ * must handle them before merging.
+ */
 function rejectRollback(id: string, update: AppUpdate): never {
   const hasOthers = Object.entries(update).some(([key, value]) => value !== null && key !== 'id' && key !== 'version')
   if (!hasOthers) throw new Rejection(refusal(404, `App '${id}' does not exist in version ${update.version}`))
   throw new Rejection(notValidAt('/', "The 'version' field may only be combined with the 'id' field."))
 }
 
-/** The app with the members of the update, not yet validated. */
+/**
+ * Returns the app with the members of the update, in which null means "not given". The result is a `RawApp`, the form
+ * before validation. That form has deprecated fields too; they are converted to their successors and left null.
+ */
 export function applyUpdate(app: App, update: AppUpdate): RawApp {
   if (update.version !== null) rejectRollback(app.id, update)
-  // `portDefinitions` take precedence over `ports`. Source: AppNormalization.scala, forDeprecatedUpdates.
+  // An update with `portDefinitions` ignores the deprecated `ports`, so these must not be validated either.
   const updateAsApp = withDefaults(update.portDefinitions === null ? update : { ...update, ports: null }, app.id)
   validate((errors) => checkDeprecated(updateAsApp, errors))
   // Converts the update's deprecated fields. The role of the result is not used, so `*` is only a placeholder.
   const { networks, fetch, healthChecks } = migrate(updateAsApp, '*')
-  const ports = update.ports?.map((port) => ({ port, name: null, protocol: 'tcp' as const, labels: {} })) ?? null
-  const portDefinitions = update.portDefinitions ?? ports
   const given = Object.fromEntries(Object.entries(update).filter(([, value]) => value !== null)) as Partial<RawApp>
-  const networkSetting = update.networks ?? update.ipAddress ?? update.container?.docker?.network ?? null
+  const setsNetworks = Boolean(update.networks ?? update.ipAddress ?? update.container?.docker?.network)
   return {
     ...app,
     ...given,
     id: app.id,
-    networks: networkSetting === null ? app.networks : networks,
+    networks: setsNetworks ? networks : app.networks,
     fetch: update.fetch === null && update.uris === null ? app.fetch : fetch,
     healthChecks: update.healthChecks === null ? app.healthChecks : healthChecks,
     container: asRawContainer(canonicalContainer(updateAsApp) ?? app.container),
-    portDefinitions: portDefinitions ?? (isHostMode(app.networks) ? app.portDefinitions : null),
+    portDefinitions: updatedPortDefinitions(app, update),
     ports: null,
     ipAddress: null,
     uris: null,
     version: null,
   }
+}
+
+function updatedPortDefinitions(app: App, { portDefinitions, ports }: AppUpdate): RawApp['portDefinitions'] {
+  if (portDefinitions) return portDefinitions
+  if (ports) return ports.map((port) => ({ port, name: null, protocol: 'tcp', labels: {} }))
+  return isHostMode(app.networks) ? app.portDefinitions : null
 }
 
 function asRawContainer(container: Container | null): RawContainer | null {

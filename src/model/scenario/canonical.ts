@@ -17,8 +17,8 @@ export function canonical(spec: Spec, value: unknown): unknown {
     case 'object':
       return isPlainObject(value) ? canonicalObject(spec, value) : value
     case 'variants': {
-      const one = variantOf(spec, value)
-      return one && isPlainObject(value) ? canonicalObject(one, value) : value
+      const variant = variantOf(spec, value)
+      return variant && isPlainObject(value) ? canonicalObject(variant, value) : value
     }
     case 'parsedText':
       return typeof value === 'string' ? spec.write(value) : value

@@ -225,6 +225,6 @@ export function frameworkSpec(parsed: ParsedFramework): FrameworkSpec {
   }
   const { role: _role, flags, ...rest } = parsed
   const { suppressOffers, disableSuppressOffers, mesosRole, ...otherFlags } = flags
-  const isDisabled = disableSuppressOffers ?? suppressOffers === false
+  const isDisabled = disableSuppressOffers ?? !(suppressOffers ?? true)
   return { ...rest, roles: rolesOf(parsed, mesosRole), flags: { ...otherFlags, disableSuppressOffers: isDisabled } }
 }

@@ -1,16 +1,21 @@
 /**
- * A small schema library: a shape describes a JSON value. The parser (`read.ts`), the canonical form (`canonical.ts`)
- * and the JSON Schema (`schema.ts`) use the same shapes, from which the types of the written and the parsed document
- * are inferred too, so that they cannot disagree.
+ * A small schema library, similar to Zod. The parser (`read.ts`), the canonical form (`canonical.ts`), the JSON Schema
+ * (`schema.ts`) and the TypeScript types of a scenario all come from one description, so they cannot disagree.
  *
- * Example: `object({ cpus: withDefault(number(), 1) })` is written as `{ cpus?: number }`, and parsed to
- * `{ cpus: number }`. A `Spec` is a shape's data at run time; a `Shape` adds those two types to it.
+ * A value has two types. The user writes `object({ cpus: withDefault(number(), 1) })` as `{ cpus?: number }`, and the
+ * parser returns `{ cpus: number }`. Throughout this file, `In` is the written type and `T` is the parsed type.
+ * - A `Spec` is the plain data that describes a JSON value at run time.
+ * - A `Shape<T, In>` is a `Spec` that also carries the two types.
+ * - A `Key` is a member of an object: its shape, whether it is required, and its default.
  */
 import { fieldOf } from '#base/json.ts'
 import type { Result } from '#base/result.ts'
 import type { CodedError, Noun } from '../errors/coded.ts'
 
-/** Each kind is named after the function below that builds it. `what` names the value in error messages. */
+/**
+ * Each kind is named after the function below that builds it. `what` names the value in error messages. For a text,
+ * list or map, `min` and `max` limit the length. `aboveMin` excludes `min` itself.
+ */
 export type Spec =
   | { readonly kind: 'integer'; readonly min: number; readonly max: number }
   | { readonly kind: 'number'; readonly min: number; readonly max: number; readonly aboveMin: boolean }
@@ -72,11 +77,12 @@ export type ParsedKeys<K> = { readonly [P in keyof K]: K[P] extends Key<infer T>
 
 type WrittenKey<K> = K extends Key<unknown, infer In> ? In : never
 
-export type WrittenKeys<K> = {
-  readonly [P in keyof K as K[P] extends { readonly need: 'required' } ? P : never]: WrittenKey<K[P]>
-} & { readonly [P in keyof K as K[P] extends { readonly need: 'required' } ? never : P]?: WrittenKey<K[P]> }
+type RequiredKey = { readonly need: 'required' }
+type RequiredMembers<K> = { readonly [P in keyof K as K[P] extends RequiredKey ? P : never]: WrittenKey<K[P]> }
+type OptionalMembers<K> = { readonly [P in keyof K as K[P] extends RequiredKey ? never : P]?: WrittenKey<K[P]> }
+export type WrittenKeys<K> = RequiredMembers<K> & OptionalMembers<K>
 
-/** Type of an object after parsing, with its defaults. */
+/** Type of an object after parsing, with its defaults. `S extends unknown` applies it to each member of a union. */
 export type Parsed<S extends ObjectSpec> = S extends unknown ? ParsedKeys<S['keys']> : never
 
 /** Type of an object as the user writes it. */
@@ -162,7 +168,10 @@ export function variants<T, In = T>(by: string, of: ByName<ObjectSpec>): Variant
 
 type Tagged<Tag extends string, Of> = { [Name in keyof Of]: Record<Tag, Name> & WrittenKeys<Of[Name]> }[keyof Of]
 
-/** `variants` without defaults, from a table of their other keys: `tagged('kind', { all: {}, one: { id } })`. */
+/**
+ * A shorthand for `variants` that adds the tag to each variant. `tagged('kind', { all: {}, one: { id } })` describes `{
+ * kind: 'all' } | { kind: 'one', id }`. Its keys must have no defaults, because it has only the written type.
+ */
 export function tagged<Tag extends string, Of extends ByName<Keys>>(tag: Tag, of: Of): Plain<Tagged<Tag, Of>> {
   const specs = Object.entries(of).map(([name, keys]) => [name, object({ [tag]: required(constant(name)), ...keys })])
   return variants(tag, Object.fromEntries(specs))

@@ -42,7 +42,7 @@ export interface ValueContext {
   readonly key: string
   /** The innermost object around the value. */
   readonly parent: Fields
-  /** The constraints of all BCS processes as JSON: they can refer to labels, as `"name:value"`. */
+  /** The BCS framework's placement constraints as JSON, in which a rule can look for a label's `"name:value"`. */
   readonly constraints: string
 }
 
@@ -59,15 +59,21 @@ export function redactAs(kind: SecretKind): TextRule {
 export const REDACT = redactAs('other')
 export const CREDENTIAL = redactAs('credential')
 export const COMMAND = new TextRule('command', (text, placeholders) => placeholders.command(text))
-/** A program's argv. redact.ts recognises this very rule and treats the list as one command, so `['sleep', '5']` stays. */
+/**
+ * A program's argv. `redact.ts` tests for `ARGUMENTS` by identity and cleans the list as one command instead of item by
+ * item, so that a harmless command such as `['sleep', '5']` is recognised and kept.
+ */
 export const ARGUMENTS: readonly [TextRule] = [COMMAND]
 
-const withoutCredentials: Clean = (text, placeholders) => placeholders.cleanUris(text)
-/** Keeps the string, except for credentials in any URIs within it; hence its kind, which is that of the replaced part. */
-export const KEEP = new TextRule('credential', withoutCredentials)
-export const APP_ID = new TextRule('credential', withoutCredentials, 'apps')
-export const URI = new TextRule('credential', (text, placeholders) => placeholders.uri(text), 'uris')
-export const IMAGE = new TextRule('credential', (text, placeholders) => placeholders.image(text), 'images')
+/** A rule that keeps a string, except for the credentials that `clean` finds in it, such as a URL's password. */
+function keepExceptCredentials(clean: Clean, remainingKind?: RemainingKind): TextRule {
+  return new TextRule('credential', clean, remainingKind)
+}
+
+export const KEEP = keepExceptCredentials((text, placeholders) => placeholders.cleanUris(text))
+export const APP_ID = keepExceptCredentials(KEEP.clean, 'apps')
+export const URI = keepExceptCredentials((text, placeholders) => placeholders.uri(text), 'uris')
+export const IMAGE = keepExceptCredentials((text, placeholders) => placeholders.image(text), 'images')
 
 /** Keeps a text that passes the test; otherwise `rule` applies. */
 export function keepIf(test: (text: string) => boolean, rule: TextRule = REDACT): TextRule {

@@ -1,7 +1,12 @@
 /**
- * The tables of the allocator's state. For speed, most are parallel arrays that a row number indexes. Members named
- * `…Plain` hold unreserved scalars, one column per resource name; those named `…Rest` hold all other resources.
- * Tables refer to agents, roles and clients (a framework in one role) by row. An offer filter spans three tables:
+ * The tables of the allocator's state. For speed, most are parallel arrays: the agent in row 3 has `id[3]`,
+ * `hostname[3]` and so on. Tables refer to agents, roles and clients (a framework in one role) by row.
+ *
+ * Resources are stored in two parts. A `plain` member is a matrix of the unreserved scalars in thousandths, with one
+ * column per resource name: an amount is at `row * AllocatorState.width + column`. A `rest` member holds all others.
+ *
+ * An offer filter spans three tables. An allocation run checks all filters of one agent together, so their entries lie
+ * side by side in `FilterEntryTable`, in a range that is called the agent's block:
  *
  *     FilterTable (agent, expiry)  ⇄  FilterEntryTable (client)  →  ShapeTable (the refused resources)
  */
@@ -25,7 +30,7 @@ export interface AgentDomain {
   readonly zone: string
 }
 
-/** Agents by row. Rows of removed agents are reused. Vectors have `width` columns per row. */
+/** Agents by row. Rows of removed agents are reused. */
 export class AgentTable {
   rowCount = 0
   freeRows: number[] = []
@@ -57,15 +62,18 @@ export class AgentTable {
   filterBlockStart: Int32Array = new Int32Array(0)
   filterCount: Int32Array = new Int32Array(0)
   filterCapacity: Int32Array = new Int32Array(0)
-  /** The row that was last looked up after this one. Look-ups by id mostly repeat their order, so it is tried first. */
+  /**
+   * A cache in front of `index`. Agents are mostly looked up in the same order as the last time, so
+   * `nextLookedUp[lastLookedUpRow]` predicts the row of the next look-up.
+   */
   nextLookedUp: Int32Array = new Int32Array(0)
   lastLookedUpRow = 0
-  /** Ranks of the ids in byte order, for the order of grants; valid while `areRanksValid`. */
+  /** Each agent's position when sorted by id, cached for `grantOrder.ts`; valid while `areRanksValid`. */
   rank: Int32Array = new Int32Array(0)
   areRanksValid = false
 }
 
-/** Capabilities that the allocator uses, as bits. */
+/** An ability is a framework capability that matters to the allocator, stored as a bit. */
 export const ABILITY = { GPU_RESOURCES: 1, REVOCABLE_RESOURCES: 2, REGION_AWARE: 4, MULTI_ROLE: 8 } as const
 
 /** A further bit: the client has its own constraints or minima, so it cannot share cached offer checks with others. */
@@ -182,7 +190,7 @@ export class FilterTable {
   untilMs: Float64Array = new Float64Array(0)
 }
 
-/** What an allocation run reads of each filter. The entries of one agent are adjacent, in a "block". */
+/** What an allocation run reads of each filter. */
 export class FilterEntryTable {
   /** End of the last block. */
   end = 0

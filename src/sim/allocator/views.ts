@@ -1,4 +1,10 @@
-/** Read-only views of the allocator's state, for charts, invariant checks and tests. `tables.ts` explains its rows. */
+/**
+ * Read-only views of the allocator's state, for charts, invariant checks and tests.
+ *
+ * The state consists of parallel arrays that a row number indexes (`tables.ts`). A client is a framework in one role. A
+ * holding is what one client was offered or uses on one agent. Resources are stored in two parts: `plain` has the
+ * unreserved scalars, in thousandths and with one column per resource name, and `rest` has everything else.
+ */
 import { type Resources, addResources, subtractResources } from '#model/resources.ts'
 import { freeResources } from './agents.ts'
 import { joinResources } from './amounts.ts'
@@ -16,7 +22,7 @@ export interface HeldRow {
   readonly resources: Resources
   /** The part that runs tasks. */
   readonly launched: Resources
-  /** Whether the framework is known, so that the resources count in shares. */
+  /** Whether the resources are charged to DRF shares. They are not while the allocator does not know the framework. */
   readonly counted: boolean
 }
 
@@ -74,7 +80,7 @@ export interface ShareView {
   readonly count: number
   /** The scalar of the dominant share, or null if the share is 0. */
   readonly resource: string | null
-  /** Thousandths, in the order of the state's `names`. */
+  /** The held scalars in thousandths, by column. `AllocatorState.names` has the resource name of each column. */
   readonly held: ArrayLike<number>
 }
 
@@ -107,7 +113,7 @@ export function filterCount(state: AllocatorState, role: string): number {
   return state.clients.filterCount.reduce((sum, count, i) => (state.clients.role[i] === row ? sum + count : sum), 0)
 }
 
-/** Returns the thousandths of a resource that could serve guarantees if all outstanding offers came back. */
+/** Returns the thousandths of a resource that could serve quota guarantees if all outstanding offers came back. */
 export function headroomWithoutOffers({ totals, reserved, roles }: AllocatorState, column: number): number {
   const launched = roles.reduce((sum, { launchedInSubtree }) => sum + (launchedInSubtree[column] ?? 0), 0)
   return (totals.milli[column] ?? 0) - (reserved[column] ?? 0) - launched

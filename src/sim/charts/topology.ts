@@ -4,7 +4,7 @@
  */
 import type { AnyStateNode } from 'xstate'
 
-/** Properties of a transition that the tables need. XState's own definition fits. */
+/** The part of XState's `TransitionDefinition` that we use. */
 export interface Edge {
   readonly source: AnyStateNode
   /** Absent for an internal transition without a target. */
@@ -43,7 +43,7 @@ function isBelow(node: AnyStateNode, ancestor: AnyStateNode | undefined): boolea
 function domainOf({ source, reenter }: Edge, target: AnyStateNode): AnyStateNode | undefined {
   if (!reenter && (target === source || isBelow(target, source))) return source
   const common = selfAndAncestors(target.parent).find((ancestor) => isBelow(source, ancestor))
-  return common !== undefined || reenter ? common : source.machine.root
+  return reenter ? common : (common ?? source.machine.root)
 }
 
 /** Returns the states that are exited (deepest first) and entered (deepest last) when `edge` is taken from `leaf`. */

@@ -1,7 +1,10 @@
 /**
- * Kernel API for state machines and timers that exist in tens of thousands (offers, offer filters). The kernel's maps
- * by id would rehash again and again at that size, so these are left out, and the creating component keeps references.
- * A "string id" is the index of a name in the string table of the trace (the run's event log).
+ * Kernel API for state machines and timers that exist in tens of thousands, such as those of offers and offer filters.
+ * The kernel normally keeps machines and timers in maps by id, which is too slow at that size. Those created here are
+ * anonymous: they are in no such map, so the creating component must keep the reference that it gets.
+ *
+ * They still have names in the trace (the run's event log), which stores a name as a `nameId`, an index into its string
+ * table. A numbered name such as `master/offer:O7` consists of a family (`master/offer:O`) and an index (7).
  */
 import type { SimEvent } from './definition.ts'
 import { armAnonymous, cancelTimer, stepInstance } from './machines.ts'
@@ -20,7 +23,7 @@ export interface Machine {
   readonly gone: boolean
 }
 
-/** Reference to a running timer without a name. A component may store it in its data. */
+/** Reference to a running timer. A component may store it in its data. */
 export interface AnonymousTimer {
   readonly nameId: number
 }
@@ -34,15 +37,13 @@ export class BulkApi {
     this.self = self
   }
 
-  /**
-   * Starts a child machine that shares this component's data. The trace calls it `family` + `index`, such as
-   * `master/offer:O7`, but it cannot be looked up by that id.
-   */
+  /** Starts a child machine with a numbered name. It shares the data of the caller's component. */
   spawn(kind: string, family: string, index: number, input: unknown): Machine {
-    return spawnAnonymous(this.sim, kind, family, index, this.self.ownerInstance ?? this.self, input)
+    const component = this.self.ownerInstance ?? this.self
+    return spawnAnonymous(this.sim, kind, family, index, component, input)
   }
 
-  /** Steps a machine immediately. Returns false if it was removed or ignored the event. */
+  /** Makes a machine handle an event immediately. Returns false if it was removed or ignored the event. */
   step(machine: Machine, event: SimEvent): boolean {
     const instance = machine as Instance
     return instance.gone ? false : stepInstance(this.sim, instance, event)
@@ -53,7 +54,6 @@ export class BulkApi {
     if (!instance.gone) removeInstance(this.sim, instance)
   }
 
-  /** Starts a timer. `nameId` is the string id of its name in the trace. */
   startTimer(nameId: number, delayMs: number, event: SimEvent): AnonymousTimer {
     return armAnonymous(this.sim, this.self, nameId, delayMs, event)
   }
@@ -62,15 +62,12 @@ export class BulkApi {
     cancelTimer(this.sim, timer as Timer)
   }
 
-  /**
-   * String id of a numbered name, or null if it has none yet. A family is the prefix that such names share. They are
-   * interned by family and index, which avoids hashing their text, so all code must look them up this way.
-   */
+  /** Null until `addName` has added the name. Numbered names cannot be found by their text, which saves hashing it. */
   findNameId(family: string, index: number): number | null {
     return findNameId(this.sim, family, index)
   }
 
-  /** Interns `text` as the name `index` of a family and returns its string id. */
+  /** Adds a numbered name, spelled `text`, to the string table and returns its `nameId`. */
   addName(family: string, index: number, text: string): number {
     return addName(this.sim, family, index, text)
   }

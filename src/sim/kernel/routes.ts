@@ -1,7 +1,9 @@
 /**
- * A route is what all messages of one name from one sender to one receiver share: the receiver's state machine (an
- * `Instance`), the ids of the three names in the trace's string table, and details from the catalogue of messages.
- * Routes are cached in the sender's mailbox. A `Role` is a type of component, such as master or agent.
+ * Sending a message needs several look-ups: the receiver's state machine (an `Instance`), the ids of names in the
+ * trace's string table, and the entry in the catalogue of messages. A `Route` holds their results for one sender,
+ * receiver and message name. A `Role` is a type of component, such as master or agent.
+ *
+ * Routes are cached in the sender's mailbox (`mail`), under symbol keys, so that copies of the simulation omit them.
  */
 import { getOrAdd } from '#base/collections.ts'
 import type { MessageEntry } from '#model/messages/catalogue.ts'
@@ -13,12 +15,15 @@ import { LAST_ROUTE, ROUTE_BY_NAME, type Instance, type Route } from './world.ts
 /** Tries the sender's last route, then its last one for this name, and else makes a new one. */
 export function routeOf(sim: Sim, from: Instance, to: string, name: string): Route {
   const { mail } = from
-  if (mail === null) return newRoute(sim, from, to, name)
+  if (mail === null) return newRoute(sim, from, to, name) // A child machine has no mailbox.
   const newest = mail[LAST_ROUTE]
   if (newest && newest.name === name && isLiveRouteTo(newest, to)) return newest
   const routes = (mail[ROUTE_BY_NAME] ??= new Map())
   let route = routes.get(name)
-  if (route === undefined || !isLiveRouteTo(route, to)) routes.set(name, (route = newRoute(sim, from, to, name)))
+  if (route === undefined || !isLiveRouteTo(route, to)) {
+    route = newRoute(sim, from, to, name)
+    routes.set(name, route)
+  }
   mail[LAST_ROUTE] = route
   return route
 }
@@ -46,8 +51,8 @@ function newRoute(sim: Sim, from: Instance, to: string, name: string): Route {
     toId,
     nameId,
     depth,
-    step: entry?.step,
-    pair: null,
+    step: entry?.step, // The message's number in the UI's diagram of a task launch.
+    pair: null, // The latency state of this sender and receiver, which is filled in when first needed.
   }
 }
 
@@ -55,7 +60,6 @@ function newRoute(sim: Sim, from: Instance, to: string, name: string): Route {
 function catalogueEntry(sim: Sim, name: string, from: Role, to: Role): MessageEntry | undefined {
   const byTo = getOrAdd(sim.catalogueCache, from, () => new Map())
   const byName = getOrAdd(byTo, to, () => new Map())
-  let entry = byName.get(name)
-  if (entry === undefined) byName.set(name, (entry = sim.cluster.entry(name, from, to) ?? null))
-  return entry ?? undefined
+  if (!byName.has(name)) byName.set(name, sim.cluster.entry(name, from, to) ?? null)
+  return byName.get(name) ?? undefined
 }

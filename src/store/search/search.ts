@@ -20,14 +20,14 @@ type RecordTest = (ordinal: number) => boolean
 /** A message matches if it contains all words, ignoring case, and satisfies all filters. */
 export class Search {
   readonly isEmpty: boolean
-  /** Indexes of the matching records: in order, and as a set for fast lookup. */
+  /** Ordinals (indexes in the trace) of the matching records: in order, and as a set for fast lookup. */
   private matches: number[] = []
-  private hits = new Set<number>()
+  private matchSet = new Set<number>()
   private readonly run: RunIndex
-  /** For the filters and the words. */
+  /** One test for the filters and one for the words, if the query has any. */
   private readonly tests: RecordTest[] = []
   /** Computes the matches of each preset, which a later record can change: a message may be lost after it was sent. */
-  private readonly matchPresets: () => readonly ReadonlySet<number>[]
+  private readonly computePresetMatches: () => readonly ReadonlySet<number>[]
   private presetMatches: readonly ReadonlySet<number>[] = []
   /** Length of the trace for which `presetMatches` was computed. */
   private presetsTraceLength = 0
@@ -40,7 +40,8 @@ export class Search {
     this.run = runIndex(trace, scenario)
     this.depth = session.view.depth
     const { words, query, presets } = parseSearchText(text)
-    this.matchPresets = () => presets.map((preset) => new Set(presetRecords(trace, preset, session.cursor.ordinal)))
+    this.computePresetMatches = () =>
+      presets.map((preset) => new Set(presetRecords(trace, preset, session.cursor.ordinal)))
     if (Object.keys(query).length > 0) this.tests.push(queryMatcher({ trace, scenario }, query))
     if (words.length > 0) this.tests.push(wordTest(this.run, words, label))
     this.isEmpty = this.tests.length === 0 && presets.length === 0
@@ -56,10 +57,10 @@ export class Search {
   private restartIfPresetsOutdated(): void {
     if (this.presetsTraceLength === this.run.trace.count) return
     this.presetsTraceLength = this.run.trace.count
-    this.presetMatches = this.matchPresets()
+    this.presetMatches = this.computePresetMatches()
     if (this.presetMatches.length === 0) return // The query has no presets.
     this.matches = []
-    this.hits = new Set()
+    this.matchSet = new Set()
     this.scannedCount = 0
   }
 
@@ -71,7 +72,7 @@ export class Search {
     for (; this.scannedCount < end; this.scannedCount += 1) {
       if (!this.isMatch(this.scannedCount)) continue
       this.matches.push(this.scannedCount)
-      this.hits.add(this.scannedCount)
+      this.matchSet.add(this.scannedCount)
     }
     if (this.scannedCount < trace.count) return false
     if (this.matches.length > 0 || this.depth === FULL_DEPTH) return true
@@ -82,14 +83,15 @@ export class Search {
   }
 
   get found(): SearchMatches {
-    const { matches, hits, scannedCount, run } = this
-    return { matches, hits, progress: run.trace.count === 0 ? 1 : scannedCount / run.trace.count }
+    const { matches, matchSet, scannedCount, run } = this
+    return { matches, hits: matchSet, progress: run.trace.count === 0 ? 1 : scannedCount / run.trace.count }
   }
 }
 
 /**
- * Tests a message for words, under its names in all APIs and in the source code. Each name is looked up once;
- * bodies are read only for words that no name contains.
+ * A message passes if each word occurs in its name, sender, receiver, label or body. Other names count too: those in
+ * the v0 driver and the HTTP API, a component's name in the real source code, and the method that the message calls in
+ * the BCS framework. For speed, names are cached, and a body is read only for words that no name contains.
  */
 function wordTest(run: RunIndex, words: readonly string[], label: (messageType: MessageType) => string): RecordTest {
   const { trace } = run

@@ -1,6 +1,10 @@
 /**
- * Wraps the session store for the panels around the diagram. One edit updates the store several times (new document,
- * truncated trace, new records); subscribers are notified once, after the diagram. `getState` is never delayed.
+ * Wraps the session store so that the panels around the diagram render only once per edit of the scenario.
+ *
+ * An edit updates the store several times: the document changes, the trace (the records of the simulated run) is cut
+ * back to its still valid part, and a worker sends new records. The wrapper holds back notifications in two phases:
+ * `awaitingRecords` lasts until the new records arrive, and `settling` a little longer, so that the diagram draws
+ * first. `getState` is never delayed. The cursor is the moment that the panels show; a branch is a scenario's variant.
  */
 import { isLive } from '../live/live.ts'
 import type { Session, SessionStore } from './session.ts'
@@ -9,12 +13,14 @@ import type { Session, SessionStore } from './session.ts'
 const AFTER_RECORDS_MS = 100
 const MAX_WAIT_MS = 600
 
-/** Whether an edit changes only records after the cursor, so that the panels are still correct. */
-function keepsPast({ branches, current, cursor, workspace }: Session, before: Session): boolean {
-  const count = branches[current]?.trace.count ?? 0
-  return workspace === before.workspace && count > cursor.ordinal
+/** Whether the record at the cursor has survived the edit, so that the panels are still correct. */
+function keepsShownRecord({ branches, current, cursor, workspace }: Session, before: Session): boolean {
+  const isSameScenario = workspace === before.workspace
+  const recordCount = branches[current]?.trace.count ?? 0
+  return isSameScenario && cursor.ordinal < recordCount
 }
 
+/** Whether the document has changed while the cursor stood still. Changes of a live cluster are never deferred. */
 function isEdit(session: Session, before: Session): boolean {
   const [now, earlier] = [session.branches[session.current], before.branches[before.current]]
   return now?.document !== earlier?.document && session.cursor === before.cursor && !isLive(session)
@@ -46,7 +52,7 @@ export function withDeferredUpdates(store: SessionStore): SessionStore {
   }
   store.subscribe((session, before) => {
     const belongsToEdit = phase !== 'idle' || isEdit(session, before)
-    const canDefer = belongsToEdit && keepsPast(session, before)
+    const canDefer = belongsToEdit && keepsShownRecord(session, before)
     if (!canDefer) return notify()
     if (phase === 'settling') return
     if (haveRecordsArrived(session, before)) defer('settling', AFTER_RECORDS_MS)

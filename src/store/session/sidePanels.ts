@@ -2,10 +2,14 @@
 import type { App } from '../app.ts'
 import type { Session } from './session.ts'
 
-/** `capacity` is the cluster panel, `shares` the DRF order of offers. Stored key bindings use these names. */
+/**
+ * `inspector` shows the selection, `capacity` the cluster, and `shares` the DRF order of offers. Users' stored key
+ * bindings contain these names, so they must not change.
+ */
 export const SIDE_PANELS = ['inspector', 'capacity', 'shares'] as const
 export type SidePanel = (typeof SIDE_PANELS)[number]
 
+/** The keys in `settings.panels`. Two differ from their panels' names, because `LEGACY_KEYS` occupies those. */
 const STORAGE_KEY_BY_PANEL = { inspector: 'inspector', capacity: 'cluster', shares: 'drf' } as const
 /** Earlier releases stored choices under these keys. They are preserved, but have no effect. */
 const LEGACY_KEYS = ['narration', 'capacity', 'shares'] as const
@@ -21,9 +25,10 @@ export function panelChoice(name: SidePanel, { settings }: Session): boolean | u
 
 function hasContent(name: SidePanel, { selection, branches, current, cursor }: Session): boolean {
   if (name === 'inspector') return selection !== null
+  if (name === 'capacity') return true
   const { frameworks = [] } = branches[current]?.scenario ?? {}
   // Frameworks compete once two of them have started. One that the user has just added starts 1 ms after the cursor.
-  return name === 'capacity' || frameworks.filter(({ startAtMs }) => startAtMs <= cursor.at + 1).length > 1
+  return frameworks.filter(({ startAtMs }) => startAtMs <= cursor.at + 1).length > 1
 }
 
 export function isPanelOpen(name: SidePanel, session: Session): boolean {
@@ -38,10 +43,11 @@ export function togglePanel({ store, intents }: App, name: SidePanel): void {
 function choicesAfterToggle(name: SidePanel, session: Session): PanelChoices {
   const choices = session.settings.panels
   const opens = !isPanelOpen(name, session)
-  if (name === 'capacity') return { ...choices, cluster: opens }
-  // The DRF order is shown within the cluster panel, so opening it opens that panel too.
-  if (name === 'shares') return { ...choices, ...(opens && { cluster: true }), drf: opens }
+  const updated = { ...choices, [STORAGE_KEY_BY_PANEL[name]]: opens }
+  // `shares` is shown within `capacity`, so opening it opens that panel too.
+  if (name === 'shares' && opens) return { ...updated, [STORAGE_KEY_BY_PANEL.capacity]: true }
+  if (name !== 'inspector') return updated
   // If the user chooses what the inspector would do by itself, it goes back to opening with each selection.
   const { inspector: _inspector, ...otherChoices } = choices
-  return opens === hasContent(name, session) ? otherChoices : { ...otherChoices, inspector: opens }
+  return opens === hasContent(name, session) ? otherChoices : updated
 }

@@ -1,6 +1,7 @@
 /**
  * Converts a dump (a real master's saved `/state` or similar) to a scenario with the same agents, frameworks and
  * running tasks. `notes` collects warnings for the user. Linear in the number of agents and tasks.
+ * A draft holds an agent or framework as `dumped`, its id in the scenario, and the tasks that are placed so far.
  */
 import { isPodDocument } from '../../marathon/podDocument.ts'
 import { addResources, formatResources, scalarMilli, subtractResources, withRole } from '../../resources.ts'
@@ -31,7 +32,6 @@ const WEEK_MS = 604_800_000
 /** The framework of placeholder tasks whose real framework the dump does not name. */
 const UNKNOWN_OWNER = { kind: 'batch', checkpoint: true, failoverTimeoutMs: WEEK_MS } as const
 
-/** A draft holds an agent or framework as `dumped`, its id in the scenario, and the tasks that are placed so far. */
 export function scenarioFromDump(cluster: DumpedCluster, extras: SupplementaryData, notes: Notes): ScenarioDocument {
   const uniqueIds = new UniqueIds()
   const frameworks = cluster.frameworks.map((dumped): FrameworkDraft => {

@@ -14,7 +14,7 @@ const CLIENT = 'client'
 const RETRY_MS = 1000
 
 interface ClientData {
-  /** The component that answered last, by framework. */
+  /** The scheduler instance that was last found running, by framework. */
   readonly addresses: Map<string, string>
 }
 

@@ -10,7 +10,9 @@ import { documentOf } from './offerDetails.ts'
 import { appPoint } from './appPoint.ts'
 
 export function writeAppPoints(api: MarathonApi): void {
-  if (api.recordsSeries) for (const id of api.data.changedApps) if (isInFocus(api, id)) writeIfChanged(api, id)
+  if (api.recordsSeries) {
+    for (const id of api.data.changedApps) if (isInFocus(api, id)) writeIfChanged(api, id)
+  }
   api.data.changedApps.clear()
 }
 
@@ -24,17 +26,18 @@ function writeIfChanged(api: MarathonApi, id: string): void {
   const previous = writtenPoints.get(id)
   const isNewVersion = previous?.version !== version
   if (previous?.text === text && !isNewVersion) return
+  // `appPoint` carries `stopSinceMs` (since when old instances have been awaited) over to the next point.
   writtenPoints.set(id, { text, version, stopSinceMs: point.stopSinceMs })
   const document = spec && isNewVersion ? documentOf(spec) : null
   // Inserts the document before the closing brace, to avoid serializing the point twice.
   const json = document === null ? text : `${text.slice(0, -1)},"app":${JSON.stringify(document)}}`
-  api.recordJsonPoint(appSeries(framework, id), point.wanted, json)
+  api.recordJsonPoint(appSeries(framework, id), /* value */ point.wanted, json)
 }
 
 /** A rerun records its own app. Without a fix it also records deploying apps, which may be what blocks its app. */
 function isInFocus({ focus, data }: MarathonApi, id: string): boolean {
   if (focus === null || focus.app === id) return true
-  const isWithoutFix = focus.serving < 0
+  const isWithoutFix = focus.serving < 0 // Only a rerun with a fix has an instance count to beat; others have -1.
   return isWithoutFix && isInDeployment(data, id)
 }
 

@@ -28,12 +28,16 @@ export interface OfferRound {
   decisions: number
   /** Ids of instances that got a reservation from this offer. They are not asked again before it is stored. */
   readonly justReserved: Set<string>
+  /** Returns the functions for pods, which are loaded on demand. */
   readonly podCode: () => PodCode
 }
 
 export type Fit = Extract<MatchResult, { readonly fits: true }>
 
-/** Matches an instance with the `offered` part of an offer. Further members override those of its app's demand. */
+/**
+ * Matches an instance with the `offered` part of an offer. The instance's demand (the resources and placement that it
+ * needs) comes from its app. `overrides` replace parts of that demand, for instances with persistent volumes.
+ */
 export function tryFit(
   api: MarathonApi,
   round: OfferRound,
@@ -61,9 +65,9 @@ export function tryFit(
 /** Prepared requirements by app. Cached, because an app's document never changes. */
 const prepared = new WeakMap<App, Pick<MatchRequest, 'demand' | 'ports'>>()
 
-export function prepareRequirements(app: App, { spec }: MarathonData) {
+export function prepareRequirements(app: App, { spec: marathon }: MarathonData) {
   return getOrAdd(prepared, app, () => ({
-    demand: demandOfApp(normalisedApp(app), spec.flags),
+    demand: demandOfApp(normalisedApp(app), marathon.flags),
     ports: hostPorts(app),
   }))
 }
@@ -72,6 +76,7 @@ export function placementOf({ hostname, slaveId, domain, attributes }: Offer): P
   return { agent: hostname, slaveId, region: domain?.region ?? null, zone: domain?.zone ?? null, attributes }
 }
 
+/** Converts the stored description of an agent to the form that constraints test, with parsed attributes. */
 export function siteOf({ agent, region, zone, attributes }: Placement): Site {
   const parsed = Object.entries(attributes).map(([name, text]) => [name, parseAttribute(text)] as const)
   return { hostname: agent, region, zone, attributes: Object.fromEntries(parsed) }
@@ -91,7 +96,8 @@ export function instancesForConstraints(
     // The launcher does not treat UnreachableInactive as lost. Source: Condition.scala, isLost.
     const keepsPlace = !isLost(instance) || instance.condition === 'UnreachableInactive'
     const isPlaced = instance.task && !isScheduled(instance) && keepsPlace
-    const hasCurrentConfig = instance.spec.version >= configVersion // Both are times; scaling raises only `version`.
+    // Versions are times. `configVersion` is that of the app's last change other than scaling.
+    const hasCurrentConfig = instance.spec.version >= configVersion
     return isPlaced && hasCurrentConfig
   })
 }
@@ -100,9 +106,9 @@ export function instancesForConstraints(
  * Target number of the app's instances, for GROUP_BY. With `asImplemented` (the bugs of Marathon's last release), it is
  * read from the first placed instance. Source: Constraints.scala, checkGroupBy.
  */
-function targetCount({ spec, store }: MarathonData, { app }: RunSpec, placed: readonly InstanceRecord[]): number {
-  if (spec.asImplemented) return placed[0]?.spec.app.instances ?? 1
-  return store.apps.get(app.id)?.app.instances ?? app.instances
+function targetCount(data: MarathonData, { app }: RunSpec, placed: readonly InstanceRecord[]): number {
+  if (data.spec.asImplemented) return placed[0]?.spec.app.instances ?? 1
+  return data.store.apps.get(app.id)?.app.instances ?? app.instances
 }
 
 /** Whether the agent's host is in maintenance, or will be within `drainingSeconds`. Source: Availability.scala. */

@@ -52,7 +52,6 @@ export function actionMachineId(data: { readonly id: string }, kind: ActionKind,
 /** Tells the app's running action that an instance has changed. Events to machines that do not exist are dropped. */
 export function notifyDeployment(api: MarathonApi, { id, spec }: InstanceRecord): void {
   if (api.data.store.deployments.size === 0) return
-  for (const kind of ACTIONS) {
+  for (const kind of ACTIONS)
     api.sendEvent(actionMachineId(api.data, kind, spec.app.id), { type: 'instanceChanged', instance: id })
-  }
 }

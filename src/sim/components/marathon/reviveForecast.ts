@@ -1,7 +1,9 @@
 /**
- * Writes to the trace when Marathon will next revive each role (`revive.ts`). A revive clears the role's offer filters,
- * so this tells how long an app will still wait behind a filter. Marathon makes no call until it has loaded its
- * instances (`SNAPSHOT_MS`). It repeats a revive after `REPEAT_TICKS` ticks of `--min_revive_offers_interval`.
+ * Writes to the trace when Marathon will next revive each role. A revive clears the role's offer filters, so this tells
+ * how long an app will still wait behind a filter. `revive.ts` sends a revive on three occasions:
+ * - after Marathon's start, once it has loaded its instances, which takes `SNAPSHOT_MS`;
+ * - as a repetition of the last revive, after `REPEAT_TICKS` ticks of `--min_revive_offers_interval`;
+ * - for a new request for offers, as soon as the rate limiter allows it.
  */
 import { reviveSeries } from '#model/trace/series.ts'
 import type { MarathonApi } from './data.ts'
@@ -28,10 +30,12 @@ function repetitionAt(api: MarathonApi, role: string): number {
 
 /** Time at which the rate limiter passes a request for offers that Mesos does not know of yet. */
 function throttledRequestAt({ data: { revive } }: MarathonApi, role: string): number {
-  // Requests for offers are numbered; `announced` has the number of the role's last request that was sent to Mesos.
-  const announcedRequest = revive.announced.get(role) ?? null
-  const mayBeNew = announcedRequest === null || revive.requestCount > announcedRequest
-  return revive.isThrottled && mayBeNew ? revive.limiterOpensAt : NEVER
+  if (!revive.isThrottled) return NEVER
+  // One counter numbers the requests of all roles. If it has passed the last number that was sent to Mesos for this
+  // role, there is a newer request, and the forecast assumes that it is for this role.
+  const lastSentNumber = revive.announced.get(role) ?? null
+  const mayHaveUnsentRequest = lastSentNumber === null || revive.requestCount > lastSentNumber
+  return mayHaveUnsentRequest ? revive.limiterOpensAt : NEVER
 }
 
 /** Writes the forecasts that have changed. In the trace, 0 means that no revive is planned. */

@@ -41,9 +41,8 @@ export function armTimersWithWork(api: MarathonApi): void {
   if (data.delays.size > 0) armPeriodic(api, 'delayCleanup', DELAY_CLEANUP_MS, DELAY_CLEANUP_MS)
   if (data.launchingInstances.size > 0 || data.unusedReservations.size > 0)
     armPeriodic(api, 'overdueTasks', OVERDUE_FIRST_MS, OVERDUE_MS)
-  if (data.inactiveInstances.size > 0) {
+  if (data.inactiveInstances.size > 0)
     armPeriodic(api, 'taskLostExpunge', flags.taskLostExpungeInitialDelayMs, flags.taskLostExpungeIntervalMs)
-  }
 }
 
 /** Scales an app to its target, unless a deployment affects it. Source: SchedulerActions, scale. */

@@ -40,7 +40,7 @@ export function machineChanged(api: MasterApi, name: string, machine: MachineRec
 /** Handles a callback of the allocator with the inverse offers for one framework, and sends them in one message. */
 export function inverseOfferCallback(api: MasterApi, event: Received<'master', 'inverseOfferCallback'>): void {
   const { data } = api
-  data.callbacksHandled += 1
+  data.callbacksHandled += 1 // Tells `invariants.ts` whether the master has caught up with the allocator.
   const { frameworkId, agents } = event.body
   const framework = data.frameworks.get(frameworkId)
   if (!framework || !isActive(api, framework)) return

@@ -79,10 +79,10 @@ export function applyOnAgent(api: MasterApi, agent: AgentRecord, operation: Conv
   agent.total = addResources(subtractResources(agent.total, change.from), change.to)
   agent.reserved = checkpointedAfter(agent.reserved, change)
   api.data.changedAgents.add(agent.id)
-  const by = frameworkId === undefined ? {} : { frameworkId }
+  const requester = frameworkId === undefined ? {} : { frameworkId }
   const operationUuid = api.uuid()
   agent.operations.add(operationUuid)
-  api.send(agent.name, 'ApplyOperationMessage', { ...by, operationUuid, operationInfo: operation })
+  api.send(agent.name, 'ApplyOperationMessage', { ...requester, operationUuid, operationInfo: operation })
 }
 
 /**

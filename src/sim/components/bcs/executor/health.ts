@@ -1,10 +1,12 @@
 /**
- * Health checks of BCS' process executor, which reports the result to Mesos as `healthy`. BCS' design describes them,
- * but its real code has none, so they are off if the scenario sets `asImplemented` (follow the code, not the design).
+ * Health checks in the process executor of Tencent BCS, a Mesos framework. BCS' design describes them, but its real
+ * code has none, so they are off if the scenario sets `asImplemented`. Only a task's first health check is used.
  *
- * The exported functions are effects of state machines. A task's machine sends `checkFrom` ("begin checking after
- * `delayMs`") to the executor's machine, which then runs `check` once in each interval. Only a task's first
- * health check is used. Source: docs/reference/bcs.md#process-documents, #design-and-code.
+ * The executor has a state machine, and so has each of its tasks. They call the functions here in this order:
+ * 1. The task's machine calls `startChecking`, which sends the event `checkFrom` to the executor's machine.
+ * 2. The executor's machine then calls `waitToCheck`, which sets a timer.
+ * 3. Each time that timer fires, it calls `check`, and when the process answers, it calls `checked`.
+ * Source: docs/reference/bcs.md#process-documents, #design-and-code.
  */
 import type { SimEvent } from '../../../kernel/definition.ts'
 import type { Received } from '../../../kernel/handlers.ts'
@@ -14,14 +16,13 @@ import { type ExecutorApi, ownTask, type TaskEntry, taskMachineOf } from './data
 /** Runs whenever a task becomes RUNNING, but starts the checks only the first time, when `runningAt` is still 0. */
 export function startChecking(api: ExecutorApi): void {
   const task = ownTask(api)
-  const [check] = task.process.healthChecks
-  if (!check || api.data.asImplemented || task.runningAt > 0) return
+  const [definition] = task.process.healthChecks
+  if (!definition || api.data.asImplemented || task.runningAt > 0) return
   task.runningAt = api.now
-  const delayMs = check.delaySeconds * 1000
+  const delayMs = definition.delaySeconds * 1000
   api.sendEvent(api.data.input.executorComponent, { type: 'checkFrom', task: task.id, delayMs })
 }
 
-/** Handles `checkFrom`. */
 export function waitToCheck(api: ExecutorApi, event: SimEvent): void {
   scheduleCheck(api, event['task'] as string, event['delayMs'] as number)
 }
@@ -42,7 +43,6 @@ export function check(api: ExecutorApi, event: SimEvent): void {
   scheduleCheck(api, task.id)
 }
 
-/** Handles the process's answer to a check. */
 export function checked(api: ExecutorApi, event: Received<'executor', 'checked'>): void {
   const { id, healthy } = event.body
   const task = api.data.tasks.get(id)
@@ -51,7 +51,7 @@ export function checked(api: ExecutorApi, event: Received<'executor', 'checked'>
 
 /**
  * Records a result. Failures in the grace period before the first success do not count; too many consecutive failures
- * end the group.
+ * end the whole task group.
  */
 function recordResult(api: ExecutorApi, task: TaskEntry, healthy: boolean): void {
   const [definition] = task.process.healthChecks
