@@ -90,13 +90,14 @@ export function taskNamed(
   if (!name.startsWith('/')) return { task: name }
   const app = canonicalPath(name)
   const marathons = api.scenario.frameworks.filter(({ kind }) => kind === 'marathon')
-  const tasks = marathons.flatMap(({ id }) => {
+  const found = marathons.flatMap(({ id }) => {
     if (framework !== undefined && id !== framework) return []
     const data = schedulerData<MarathonData>(api, id)
     if (!data) return tasksAtMaster(api, app)
     const active = instancesOf(data, app).filter(isActive)
     return active.flatMap(({ task }) => task?.id ?? [])
   })
+  const tasks = [...new Set(found)] // The master also lists the tasks of other Marathons.
   const [task] = tasks
   if (task === undefined) return { problem: refuse('appHasNoTask', { app }) }
   return tasks.length === 1 ? { task } : { problem: refuse('appHasManyTasks', { app, count: String(tasks.length) }) }
