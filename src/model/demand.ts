@@ -97,7 +97,7 @@ export function demandOfApp(document: unknown, flags: MarathonSpec['flags'] | nu
     // An app with volumes reserves only unreserved resources, whatever roles it accepts.
     acceptedRoles: volumes.length > 0 ? ['*'] : acceptedRolesOf(app, flags),
     avoidsGpuAgents: behavior === 'restricted' && (app.gpus ?? 0) === 0,
-    staysInRegion: flags !== null,
+    staysInRegion: flags !== null, // This is Marathon's rule, so it applies only together with Marathon's flags.
     taskCount: 1,
   }
 }

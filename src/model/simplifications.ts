@@ -1,7 +1,7 @@
 /**
  * How the simulation differs from the real programs, as notes on the source citations (`receipts.ts`). The command line
  * prints these texts; their translations are in `content/locales/<lang>/simplifications.ts`.
- * In the `bcs…` texts, "the design" is BCS' documentation and "the code" its published source.
+ * BCS is Tencent's Mesos framework. "The design" is its documentation, and "the code" its published source.
  */
 import type { Receipt } from './messages/catalogue.ts'
 

@@ -1,8 +1,11 @@
 /**
- * Answers to the page's questions (`#model/questions.ts`). Each answer is a generator that runs in small steps, so that
- * the worker handles the page's messages between two steps. `text` is the scenario's JSON, `at` a virtual time.
+ * Answers those questions of the page that need extra simulation, such as "which change would let this app start?".
+ * Each answer is a generator that works in small steps, so that the worker can handle messages in between.
+ *
+ * In a question (`#model/questions.ts`), `text` is the scenario's JSON, and `at` a virtual time in ms. A trace is the
+ * list of records that a run produces, and an ordinal is an index in that list.
  */
-import '#model/errors/reporting.ts'
+import '#model/errors/reporting.ts' // Loads the texts of the parser's errors.
 import type { FromWorker } from '#model/protocol.ts'
 import type { Question, QuestionKind, QuestionMap, Reply } from '#model/questions.ts'
 import { GOAL } from '#model/lesson/goalShape.ts'
@@ -46,15 +49,15 @@ function parseOrThrow(text: string): { readonly scenario: Scenario; readonly doc
 }
 
 /** Runs a scenario up to a virtual time, or else to its end, and yields after every step. */
-function* simulateUntil(text: string, untilMs: number | null): Generator<void, TraceStore> {
+function* simulateUntil(text: string, pauseAtMs: number | null): Generator<void, TraceStore> {
   const { scenario } = parseOrThrow(text)
-  // The scenario's own end is part of the run, so it stays; `untilMs` only says where to stop simulating.
-  const end = scenario.untilMs ?? untilMs ?? DEFAULT_END_MS
-  const run = startRun({ ...scenario, untilMs: end }, { budget: MAX_RECORDS })
+  // Changing the scenario's own end would change the run, so we only supply an end if it has none.
+  const endMs = scenario.untilMs ?? pauseAtMs ?? DEFAULT_END_MS
+  const run = startRun({ ...scenario, untilMs: endMs }, { budget: MAX_RECORDS })
   const trace = new TraceStore()
   for (;;) {
     const eventsBefore = run.events
-    const canContinue = run.advance({ untilMs: untilMs ?? end, events: EVENTS_PER_STEP })
+    const canContinue = run.advance({ untilMs: pauseAtMs ?? endMs, events: EVENTS_PER_STEP })
     trace.append(run.takeChunk())
     const hasReachedTime = run.events - eventsBefore < EVENTS_PER_STEP
     if (!canContinue || hasReachedTime) return trace
@@ -62,16 +65,18 @@ function* simulateUntil(text: string, untilMs: number | null): Generator<void, T
   }
 }
 
-/** Which changes would help the waiting app or framework? `record` is the index of the trace record at the cursor. */
+/**
+ * Which changes would help `subject`, a waiting app or framework? We simulate up to the user's position (the `moment`:
+ * time `at`, ordinal `record`), explain the wait there, and try out fixes for it in test runs.
+ */
 function* answerFixes({ text, subject, at, record }: Question<'fixes'>): Steps<AnswerTo<'fixes'>> {
   const { document, scenario: parsedScenario } = parseOrThrow(text)
-  const isLargeCluster = budgetOf(parsedScenario).fromMoment
-  if (isLargeCluster) {
-    // Rerunning from the start is too slow, so each candidate fix is tried on a fork of one run, paused at `at`.
+  if (budgetOf(parsedScenario).fromMoment) {
+    // A large cluster is too slow to rerun from the start, so each test run is a fork of one run, paused at `at`.
     const { moment, explanation, replay } = yield* explainLarge(parsedScenario, subject, at)
     return yield* searchFixes(document, moment, explanation, { paused: replay })
   }
-  // Simulates up to `at` to explain the wait. The search reuses this run, and may continue it for `MAX_TEST_RUN_MS`.
+  // The search reuses this run, and may continue it for `MAX_TEST_RUN_MS`.
   const runAtQuestion = yield* Replay.runToQuestion(document, at, at + MAX_TEST_RUN_MS)
   if (!runAtQuestion) throw new Error('the scenario has mistakes')
   const { trace, scenario } = runAtQuestion.replay
@@ -86,7 +91,7 @@ function* answerOffer({ text, offer, at }: Question<'offer'>): Steps<AnswerTo<'o
   return { framework: whyFramework(trace, offer), agent: whyAgent(trace, offer) }
 }
 
-/** `find` is the condition that a wanted run satisfies. */
+/** Compiles a condition such as `count(DECLINE) > 10`. A run that satisfies it is a "hit". */
 function predicateOf(find: string): Predicate {
   const compiled = makePredicate(find)
   if (!compiled.ok) throw new Error(`find: at ${compiled.error.at + 1}: ${compiled.error.message}`)
@@ -101,6 +106,7 @@ function scenarioFactory(text: string, vary: string): (seed: number) => Scenario
   return (seed) => variantOf(document, seed, parameters.value)
 }
 
+/** Summarises a hit for the page, without its trace. */
 function toHitFound(hit: Hit): HitFound {
   const { seed, groupKey, trace, ordinal } = hit
   const sent = trace.sentRecordOf(ordinal) // Only this record has the message's body.
@@ -115,7 +121,7 @@ function toHitFound(hit: Hit): HitFound {
   }
 }
 
-/** Runs each seed. A hit is a run that satisfies the predicate; `impossible` counts invalid scenarios. */
+/** Which of these seeds give a hit? `impossible` counts the seeds whose parameters make the scenario invalid. */
 function* answerTrials({ text, find, vary, seeds }: Question<'trials'>): Steps<AnswerTo<'trials'>> {
   const predicate = predicateOf(find)
   const scenarioForSeed = scenarioFactory(text, vary)
@@ -124,10 +130,10 @@ function* answerTrials({ text, find, vary, seeds }: Question<'trials'>): Steps<A
   const hits: HitFound[] = []
   let impossible = 0
   for (const seed of seeds) {
-    const hit = yield* runTrial(scenarioForSeed(seed), predicate)
+    const outcome = yield* runTrial(scenarioForSeed(seed), predicate)
     yield
-    if (hit === 'impossible') impossible += 1
-    if (typeof hit === 'object') hits.push(toHitFound(hit))
+    if (outcome === 'impossible') impossible += 1
+    else if (outcome !== 'none') hits.push(toHitFound(outcome))
   }
   return { tried: seeds.length, impossible, hits }
 }
@@ -135,9 +141,9 @@ function* answerTrials({ text, find, vary, seeds }: Question<'trials'>): Steps<A
 /** Which smaller scenario still satisfies the predicate that this seed's run satisfies? */
 function* answerShrink({ text, find, vary, seed }: Question<'shrink'>): Steps<AnswerTo<'shrink'>> {
   const predicate = predicateOf(find)
-  const hit = yield* runTrial(scenarioFactory(text, vary)(seed), predicate)
-  if (typeof hit !== 'object') throw new Error('seed: this run does not show it')
-  const shrunk = yield* shrinkHit(hit, predicate)
+  const outcome = yield* runTrial(scenarioFactory(text, vary)(seed), predicate)
+  if (outcome === 'none' || outcome === 'impossible') throw new Error('seed: this run does not show it')
+  const shrunk = yield* shrinkHit(outcome, predicate)
   return { document: shrunk.document, hit: toHitFound(shrunk) }
 }
 
@@ -180,7 +186,7 @@ export class Questions {
   private readonly nowMs: () => number
   private readonly post: (message: FromWorker) => void
 
-  /** `post` gets each `answer`, and before it each `part`: what is known of the answer while the work goes on. */
+  /** `post` sends the page any partial answers (`part`), and then the complete `answer`. */
   constructor(nowMs: () => number, post: (message: FromWorker) => void) {
     this.nowMs = nowMs
     this.post = post

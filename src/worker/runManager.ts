@@ -1,7 +1,13 @@
 /**
- * Keeps the worker's simulations, one for each variant of the scenario, and decides which advances next. In a request
- * to open a run, `from` names a run that begins alike, and `have` is the number of valid records that the page holds.
- * A run first replays, simulating those records again without sending them, and then sends new ones up to its goal.
+ * Keeps the worker's simulations (runs), one for each variant of the scenario, and decides which advances next.
+ *
+ * A run sends trace records to the page, and takes checkpoints, which are copies of its state. They make edits fast.
+ * If the user adds an action at 60 s:
+ * 1. The page sends `open` with the new scenario. `have` is the number of its records that are still valid. `from` is
+ *    the run that produced them, or null for the opened run itself.
+ * 2. The new run resumes from the last checkpoint before 60 s.
+ * 3. It "replays": it simulates up to record `have` without sending anything.
+ * 4. It sends new records until it reaches the goal that the page sets.
  */
 import type { ClusterDefinition } from '#sim/kernel/definition.ts'
 import { Run, type Checkpoint } from '#sim/kernel/run.ts'
@@ -17,18 +23,19 @@ import type { ManagedRun, RunHost } from './managedRun.ts'
 
 export type Open = Extract<ToWorker, { type: 'open' }>
 
-/** A checkpoint's `weight` is its number of state machines. Above this, one at every pause would cost too much. */
+/** A run with more state machines (a checkpoint's `weight`) is too large to copy whenever playback pauses. */
 const MAX_MACHINES_AT_CURSOR = 5000
 export const MAX_RUNS = 12
 
 export class RunManager {
   private readonly runs = new Map<string, ManagedRun>()
-  /** Requests that start unfinished runs again after they were evicted for newer ones. */
+  /** For each unfinished run that was evicted to stay within `MAX_RUNS`, the request that opens it again. */
   private readonly evicted = new Map<string, Open>()
   /** Id of the run on the screen, which advances first. */
   private shownId: string | null = null
   /** Id of the run that is compared with the shown run. It advances only while the shown run has no work. */
   private comparedId: string | null = null
+  /** An extra checkpoint where playback has paused, because the user is likely to edit there. */
   private cursorCheckpoint: CursorCheckpoint | null = null
 
   /** The code of the simulated components, for the runs that start from now on. */
@@ -43,7 +50,7 @@ export class RunManager {
   /** Starts a run, or replaces it after an edit. `epoch` counts the edits. */
   open(request: Open, parsed = parseScenario(request.text), isCompared = false): void {
     const { run: id, epoch } = request
-    if (!parsed.ok) return this.host.post({ type: 'issues', run: id, epoch, issues: parsed.error }, [])
+    if (!parsed.ok) return this.host.post({ type: 'issues', run: id, epoch, issues: parsed.error }, /* transfer */ [])
     const managed = this.createRun(request, parsed.value)
     this.cursorCheckpoint = null
     this.runs.delete(id) // Moves the run to the end of the map, which is ordered by age.
@@ -64,11 +71,13 @@ export class RunManager {
     const document: ScenarioDocument = JSON.parse(request.text)
     const base = this.runs.get(request.from ?? id)
     const sameUntilMs = base ? identicalUntilMs(base.document, document) : 0
-    // The page's records of another run are valid only if that run is known here.
-    const recordsOnPage = request.from === null || sameUntilMs > 0 ? request.have : 0
+    // Records from another run count only if we can confirm that both runs begin alike. That run may be evicted.
+    const areOwnRecords = request.from === null
+    const recordsOnPage = areOwnRecords || sameUntilMs > 0 ? request.have : 0
     const isUsable = (checkpoint: Checkpoint): boolean =>
       checkpoint.at < sameUntilMs && checkpoint.records <= recordsOnPage
     const latest = base && this.lastCheckpoint(base, isUsable)
+    // A resumed run takes over the interned `strings` and the usable checkpoints of its base.
     const run =
       base && latest ? Run.resume(scenario, this.cluster, latest, base.run.strings) : Run.start(scenario, this.cluster)
     return {
@@ -112,8 +121,9 @@ export class RunManager {
   private evict(managed: ManagedRun): void {
     const { id, epoch, run, isReplaying, recordsOnPage } = managed
     this.runs.delete(id)
-    if (!isReplaying && run.halted !== null) return
-    // The page must hold all records that the next start replays without sending them.
+    const isFinished = !isReplaying && run.halted !== null
+    if (isFinished) return // The page has all its records, so it need not be reopened.
+    // Send the remaining records now, because the reopened run will assume that the page has them.
     if (!isReplaying) postChunk(managed, this.host)
     const text = JSON.stringify(managed.document)
     const have = isReplaying ? recordsOnPage : run.records
@@ -126,12 +136,13 @@ export class RunManager {
     if (evicted) this.open(evicted, parseScenario(evicted.text), isCompared)
     const managed = this.runs.get(id)
     if (!managed) return
-    const mayHaveUnsentProgress = managed.reportedAt === null || hasWork(managed)
+    const hadWork = hasWork(managed)
+    const hasNeverReported = managed.reportedAt === null
     managed.goal = { untilMs, records }
-    if (!isCompared) this.shownId = id
-    else this.comparedId = id
-    // `work` skips a run that is already beyond its new goal, so its progress and last records are sent here.
-    if (mayHaveUnsentProgress && !hasWork(managed)) postChunk(managed, this.host)
+    if (isCompared) this.comparedId = id
+    else this.shownId = id
+    // A run reports to the page on reaching its goal. If it is past the new goal already, we must report for it.
+    if (!hasWork(managed) && (hadWork || hasNeverReported)) postChunk(managed, this.host)
   }
 
   close(id: string): void {
@@ -162,7 +173,7 @@ export class RunManager {
     } catch (error) {
       const message = error instanceof Error ? error.message : String(error)
       this.runs.delete(managed.id)
-      this.host.post({ type: 'crashed', run: managed.id, epoch: managed.epoch, message }, [])
+      this.host.post({ type: 'crashed', run: managed.id, epoch: managed.epoch, message }, /* transfer */ [])
     }
   }
 }

@@ -1,7 +1,11 @@
 /**
- * Turns the lines of one log file that state a cause of failure, such as "Memory limit exceeded", into findings: it
- * works out which tasks and which app each line is about. `StepReader` has read the file's lines of normal operation.
- * A finding for no known task is stored as `unattributed`.
+ * Reads the lines of one log file that state a cause of failure, such as "Memory limit exceeded". Each becomes a
+ * `Finding`, which is stored with the tasks that the line is about, or as `unattributed` if it names no known task.
+ *
+ * The caller matches each entry (log message) against our patterns. It passes entries of normal operation to
+ * `StepReader`, which gives us the context, and entries with a cause to `read`. Old versions of Marathon print a
+ * declined offer over many lines, so unmatched lines go to `continueOffer`, and the next match calls `endOffer`.
+ *
  * Substrings that are kept go through `copyOutOfChunk`, so that the rest of the file's text can be freed.
  */
 import { canResultFromKill, CAUSES, STEP } from './causes.ts'
@@ -23,9 +27,9 @@ import type { CausePattern } from './patterns/pattern.ts'
 
 /** The master prints at most this many lines about a subscription and its first offers. */
 const SUBSCRIPTION_LINES = 12
-/** Matches the rest of a status line that has no message. */
+/** A status message that says nothing: at most these two stock phrases, then a closing `)` or `'` or the line's end. */
 const NO_MESSAGE = /^(?:Reconciliation: Latest task state)?(?:, healthy: \w*)?(?:[)']|\s*$)/
-/** A line of a printed protocol buffer, after any prefix. */
+/** A line of a printed protocol buffer, such as `resources {` or `name: "cpus"`, after any prefix. */
 const OFFER_LINE = /(?:[{}]|(?:^|\s)[a-z_]+: (?:".*"|[\w.]+))\s*$/
 
 /** A log entry that matches the pattern of a cause. */
@@ -43,9 +47,9 @@ function announcesKill({ cause, isFinal, line, offset }: Finding): boolean {
 }
 
 export class CauseReader {
-  /** Old versions of Marathon print a declined offer in the lines after the decline. They are collected here. */
+  /** A decline whose offer is still being read. */
   private pendingDecline: { readonly decline: CauseEntry; offerText: string } | null = null
-  /** Some patterns count only after `minLines` matches. These are the counts, by pattern (its `rank`) and task. */
+  /** Some patterns count only after `minLines` matches. These are the counts, by pattern index and task id. */
   private readonly matchCounts = new Map<string, number>()
   private readonly shared: SharedState
   private readonly stepReader: StepReader
@@ -105,12 +109,14 @@ export class CauseReader {
     }
   }
 
-  /** Gives a finding to the entry's tasks. Without any, stores it under the agent, framework or id it names. */
+  /** Gives a finding to the entry's tasks. Without any, stores it under its subject, such as an agent. */
   private addFinding(causeEntry: CauseEntry, overrides?: Partial<Finding>): void {
     const { pattern, groups } = causeEntry.match
     const { id, tasks } = this.findTasks(causeEntry)
-    const finding = { ...this.findingOf(causeEntry, tasks[0]?.app ?? appOfMarathonId(id ?? '')), ...overrides }
+    const app = tasks[0]?.app ?? appOfMarathonId(id ?? '')
+    const finding = { ...this.findingOf(causeEntry, app), ...overrides }
     if (canResultFromKill(finding) && this.isDeliberateEnd(causeEntry, tasks)) return
+    // For speed, `StepReader` skips acknowledgements until this flag tells it that one is missing.
     this.shared.hasResentUpdate ||= pattern.cause === 'update-unacknowledged'
     for (const task of tasks) {
       if (this.countTowardsMinLines(causeEntry.match, task)) keepBetterFinding(task, finding)
@@ -137,15 +143,17 @@ export class CauseReader {
   private isDeliberateEnd({ entry, state }: CauseEntry, tasks: readonly LoggedTask[]): boolean {
     if (tasks.some((task) => task.isKilled) || entry.text.includes('TASK_KILLED')) return true
     if (state !== undefined) return !FAILED_STATES.has(state)
+    // The entry is no status update. In an executor's log, it is harmless if a kill request came before it.
     return this.stepReader.isExecutorKilling && !entry.text.includes('TASK_FAILED')
   }
 
   /** Counts a match of the pattern for this task, and returns whether the pattern's `minLines` is reached. */
-  private countTowardsMinLines({ pattern, rank }: LineMatch<CausePattern>, { id }: LoggedTask): boolean {
+  private countTowardsMinLines({ pattern, rank: patternIndex }: LineMatch<CausePattern>, { id }: LoggedTask): boolean {
     const { minLines = 1 } = pattern
     if (minLines === 1) return true
-    const count = (this.matchCounts.get(`${rank} ${id}`) ?? 0) + 1
-    this.matchCounts.set(`${rank} ${id}`, count)
+    const key = `${patternIndex} ${id}`
+    const count = (this.matchCounts.get(key) ?? 0) + 1
+    this.matchCounts.set(key, count)
     return count >= minLines
   }
 
@@ -153,7 +161,8 @@ export class CauseReader {
   private reclassifyEarlyDisconnect(finding: Finding): Finding {
     const { [STEP.subscribe]: subscribe, [STEP.decline]: decline, [STEP.accept]: accept } = this.stepReader.recentSteps
     if (finding.cause !== 'scheduler-disconnected' || !subscribe) return finding
-    const isRightAfter = finding.line.line - subscribe.line <= SUBSCRIPTION_LINES
+    const { line: disconnect } = finding
+    const isRightAfter = disconnect.line - subscribe.line <= SUBSCRIPTION_LINES
     const hasCalledMaster = [decline, accept].some((call) => call && call.line > subscribe.line)
     return isRightAfter && !hasCalledMaster ? { ...finding, cause: 'scheduler-not-registered', isGuess: true } : finding
   }

@@ -31,7 +31,7 @@ export interface Finding {
   readonly isGuess: boolean
   /** Whether the finding stays even if a later line shows recovery. */
   readonly isFinal?: boolean
-  /** Other lines that tell its reason: Marathon's "Disconnected" before its exit, or the offer that it quotes. */
+  /** Related log text: the line "Disconnected" before Marathon exits, or the offer that Marathon has declined. */
   readonly context?: string
 }
 
@@ -66,7 +66,7 @@ export interface LoggedTask {
   readonly steps: StepLines
   /** By first appearance. */
   readonly updates: LoggedUpdate[]
-  /** State in its last status line; across files, the furthest one. */
+  /** The state in the task's last status line. If files disagree, the one with the highest `stateRank`. */
   lastState: string | null
   finding: Finding | null
   /** Whether a line shows that someone asked for its kill. */

@@ -169,8 +169,8 @@ function meetsIs(attribute: Attribute, value: string): boolean {
 }
 
 /**
- * Whether a GROUP_BY has no number: Marathon's last release then divides by zero, so that no offer fits. Source:
- * Constraints.scala, checkGroupBy.
+ * Whether a GROUP_BY has no number: Marathon's last release then divides by zero, so that no offer fits. Callers check
+ * this only if the scenario asks for Marathon's bugs. Source: Constraints.scala, checkGroupBy.
  */
 export function dividesByZero({ operator, value }: PreparedConstraint): boolean {
   return operator === 'GROUP_BY' && value === null

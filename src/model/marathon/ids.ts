@@ -89,7 +89,7 @@ export function taskId(instance: string, incarnation: number): string {
   return `${instance}._app.${incarnation}`
 }
 
-/** The parts of a task id. BCS is Tencent's Mesos framework. */
+/** The parts of a task id. Also used for the tasks of BCS, Tencent's Mesos framework. */
 export interface TaskName {
   /** Id of the app, pod or BCS process. */
   readonly app: string

@@ -5,7 +5,7 @@ export function isPodDocument(document: unknown): document is Fields {
   return isPlainObject(document) && Array.isArray(document['containers'])
 }
 
-/** The trace stores a pod as an equivalent app with the pod document under `pod`. Returns that; null for an app. */
+/** The simulator represents a pod as an app with an extra key, `pod`. Returns its value, or null for a real app. */
 export function embeddedPod(app: unknown): Fields | null {
   return isPlainObject(app) && isPodDocument(app['pod']) ? app['pod'] : null
 }

@@ -194,7 +194,7 @@ export const updateDocument = converted(
   ({ residency: _residency, ...rest }) => rest,
 )
 
-/** Parses a complete document: `id` is required, absent fields get the defaults of the JSON types. */
+/** Parses a complete document: `id` is required, and absent fields get their defaults. */
 export const appDocument: Reader<RawApp> = converted(
   object({ id: pathId, ...APP_FIELDS }),
   ({ residency: _residency, ...rest }) => withDefaults(rest, rest.id),

@@ -38,7 +38,7 @@ export interface AllocatorCalls {
   deactivateSlave: { readonly agent: string }
   recoverResources: Allocated & {
     readonly filters?: Filters
-    /** Resources that tasks used, without those that were only offered. */
+    /** True if the resources were in use, false if they were only offered. */
     readonly isAllocated: boolean
   }
   updateAllocation: Omit<Allocated, 'resources'> & { readonly from: string; readonly to: string }

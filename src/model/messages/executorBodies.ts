@@ -68,10 +68,7 @@ export interface ExecutorMethods {
 
 /** Messages from an executor to the process of a task. */
 export interface TaskSignals {
-  /**
-   * `environment`: only the variables that set the behaviour of the process (`model/process.ts`); absent if there
-   * are none.
-   */
+  /** `environment` has only the variables that control the simulated process (`model/process.ts`), if any. */
   fork: { readonly command: string; readonly environment?: Readonly<Record<string, string>> }
   SIGTERM: Record<string, never>
   SIGKILL: Record<string, never>
@@ -86,7 +83,7 @@ export interface TaskExit {
   readonly outOfMemory?: true
 }
 
-/** Calls between an agent and its status-update manager. */
+/** The status-update manager sends `updated`, `forward` and `acknowledged` to its agent, and receives the others. */
 export interface UpdateManagerCalls {
   /** `pid`: executor that receives the acknowledgement once the update is stored; empty for the agent's own updates. */
   update: {

@@ -17,9 +17,9 @@ export function formatResources(resources: Resources): string {
 
 function formatEntry(entry: Resource): string {
   const role = entry.role === '*' ? '' : `(${entry.role})`
-  const braces = entry.revocable ? REVOCABLE : entry.labels
+  const labelsOrRev = entry.revocable ? REVOCABLE : entry.labels
   const value = entry.ranges ? formatRanges(entry.ranges) : formatMilli(entry.milli)
-  return `${entry.name}${role}${braces === undefined ? '' : `{${braces}}`}${diskText(entry)}:${value}`
+  return `${entry.name}${role}${labelsOrRev === undefined ? '' : `{${labelsOrRev}}`}${diskText(entry)}:${value}`
 }
 
 /** Prints thousandths as a decimal number: `1500` → `1.5`. */
@@ -39,17 +39,18 @@ export function diskText({ source, volume }: Resource): string {
 
 /**
  * Parses `cpus:2;mem(prod):1024;ports:[31000-32000]`; `(*)` is unreserved; a zero amount equals an absent one.
- * Labels and volumes are not supported, because only API calls create them.
+ * This is for the user's input. It rejects labels and volumes, which only RESERVE and CREATE operations can make.
  */
 export function parseResources(text: string): Result<Resources, CodedError> {
-  const entries = readResources(text, { allowsOverlap: false })
-  const apiOnly = entries.ok && entries.value.find(({ labels, volume }) => labels !== undefined || volume !== undefined)
-  return apiOnly ? err(coded('badResource', { text: formatEntry(apiOnly) })) : entries
+  const entries = parseEntries(text, { allowsOverlap: false })
+  const forbidden =
+    entries.ok && entries.value.find(({ labels, volume }) => labels !== undefined || volume !== undefined)
+  return forbidden ? err(coded('badResource', { text: formatEntry(forbidden) })) : entries
 }
 
 /** `parseResources` for text from our own code: throws if it is invalid. Merges ranges that overlap. */
 export function resourcesOf(text: string): Resources {
-  const parsed = readResources(text, { allowsOverlap: true })
+  const parsed = parseEntries(text, { allowsOverlap: true })
   if (!parsed.ok) throw new Error(`Broken assumption: resources '${text}': ${parsed.error.code}`)
   return parsed.value
 }
@@ -60,7 +61,7 @@ export function overlappingEntry(text: string): string | undefined {
   return text.includes(',') ? text.split(';').find((part) => !parseEntry(part).ok) : undefined
 }
 
-function readResources(text: string, { allowsOverlap }: { allowsOverlap: boolean }): Result<Resources, CodedError> {
+function parseEntries(text: string, { allowsOverlap }: { allowsOverlap: boolean }): Result<Resources, CodedError> {
   const entries: Resource[] = []
   for (const part of text.split(';')) {
     if (part.trim() === '') continue
@@ -77,13 +78,13 @@ const ENTRY = /^([A-Za-z][\w.-]*)\s*(?:\(([^)]*)\))?\s*(?:\{([^}]*)\})?(?:\[([^\
 function parseEntry(text: string, allowsOverlap = false): Result<Resource, CodedError> {
   const match = ENTRY.exec(text)
   if (!match) return err(coded('badResource', { text }))
-  const [, name = '', roleText, braces, disk, value = ''] = match
+  const [, name = '', roleText, labelsOrRev, disk, value = ''] = match
   const role = roleText?.trim() || '*'
   const base = {
     name,
     role,
-    revocable: braces === REVOCABLE,
-    ...(braces === undefined || braces === REVOCABLE ? {} : { labels: braces }),
+    revocable: labelsOrRev === REVOCABLE,
+    ...(labelsOrRev === undefined || labelsOrRev === REVOCABLE ? {} : { labels: labelsOrRev }),
     ...parseDisk(name, disk),
   }
   if (value.startsWith('[') && value.endsWith(']')) {

@@ -29,7 +29,7 @@ export type Expression =
   | { readonly kind: 'not'; readonly of: Expression }
   | { readonly kind: 'compare'; readonly left: Value; readonly operator: Operator; readonly right: Value }
 
-/** Selects an error's translation. `letter`: an unexpected character. `many`: a surplus token. */
+/** Selects an error's translation. `letter`: a bad character. `many`: a surplus token. `words`: wrong arity. */
 export type SyntaxCode = 'letter' | 'missing' | 'value' | 'many' | 'long' | 'measure' | 'words' | 'parameter' | 'range'
 
 /** Offset in the text, from 0, and the error. */
@@ -51,7 +51,7 @@ export const MAX_LENGTH = 1000
 
 /** An operator or punctuation, a number with an optional unit, or a word (a name, an id or a role). */
 const TOKEN = /\s*(<=|>=|!=|[<>=(),]|\d+(?:\.\d+)?(?:ms|s|min|%)?|[A-Za-z_/*][\w./:@~-]*)/y
-/** A measure that may be written as several words. Its replacement is padded with spaces, to keep offsets valid. */
+/** An alias of `rescindedDuringAccept`. We replace it by a text of equal length, so that errors keep their offsets. */
 const MULTI_WORD_MEASURE = /\brescinded during accept\b/g
 const UNITS: Readonly<Record<string, number>> = { ms: 1, s: 1000, min: 60_000, '%': 0.01, '': 1 }
 
@@ -100,8 +100,8 @@ function consumeIf(tokens: Token[], text: string): boolean {
   return peek(tokens).text === text && tokens.shift() !== undefined
 }
 
-function throwMissing(tokens: readonly Token[], about: string, what: string): never {
-  throw new ParseError(peek(tokens).at, 'missing', about, `${what} is missing`)
+function throwMissing(tokens: readonly Token[], expectedToken: string, description: string): never {
+  throw new ParseError(peek(tokens).at, 'missing', expectedToken, `${description} is missing`)
 }
 
 function expression(tokens: Token[]): Expression {
@@ -141,10 +141,10 @@ function value(tokens: Token[]): Value {
   if (number) return { kind: 'number', value: Number(number[1]) * (UNITS[number[2] ?? ''] as number) }
   if (!/^[A-Za-z_]/.test(text) || ['and', 'or', 'not'].includes(text))
     throw new ParseError(at, 'value', text, `'${text}' stands where a measure is due`)
-  return { kind: 'call', name: text, words: words(tokens), at }
+  return { kind: 'call', name: text, words: argumentList(tokens), at }
 }
 
-function words(tokens: Token[]): string[] {
+function argumentList(tokens: Token[]): string[] {
   if (!consumeIf(tokens, '(')) return []
   const found: string[] = []
   while (!consumeIf(tokens, ')')) {

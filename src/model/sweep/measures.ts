@@ -5,23 +5,23 @@
 import { err, type Result } from '#base/result.ts'
 import { type Call, callsIn, type Expression, parsePredicate, type SyntaxIssue } from './grammar.ts'
 
-/** `words`: the minimum and maximum number of arguments. */
+/** `arity` is the minimum and maximum number of arguments, and `about` the help text. */
 export const MEASURE_SHAPES = {
-  waits: { words: [1, 1], about: 'waits(/app): longest time in which the app wanted more than ran, in ms' },
-  share: { words: [1, 2], about: 'share(ROLE[, FRAMEWORK]): highest dominant share' },
-  count: { words: [1, 1], about: 'count(NAME): messages of that name' },
+  waits: { arity: [1, 1], about: 'waits(/app): longest time in which the app wanted more than ran, in ms' },
+  share: { arity: [1, 2], about: 'share(ROLE[, FRAMEWORK]): highest dominant share' },
+  count: { arity: [1, 1], about: 'count(NAME): messages of that name' },
   lost: {
-    words: [0, 1],
+    arity: [0, 1],
     about: 'lost([NAME]): messages of that name, or status updates of that TASK_ state, that were lost',
   },
-  task: { words: [1, 1], about: 'task(TASK_…): times that somebody saw a task in that state' },
-  timer: { words: [1, 1], about: 'timer(NAME): times that the timer fired' },
+  task: { arity: [1, 1], about: 'task(TASK_…): times that somebody saw a task in that state' },
+  timer: { arity: [1, 1], about: 'timer(NAME): times that the timer fired' },
   rescindedDuringAccept: {
-    words: [0, 0],
+    arity: [0, 0],
     about: 'rescindedDuringAccept: offers that ended while their ACCEPT was on its way',
   },
-  broken: { words: [0, 0], about: 'broken: invariants that broke' },
-  records: { words: [0, 0], about: 'records: length of the run' },
+  broken: { arity: [0, 0], about: 'broken: invariants that broke' },
+  records: { arity: [0, 0], about: 'records: length of the run' },
 } as const
 
 export type MeasureName = keyof typeof MEASURE_SHAPES
@@ -30,14 +30,14 @@ function isMeasure(name: string): name is MeasureName {
   return Object.hasOwn(MEASURE_SHAPES, name)
 }
 
-function issueOf({ name, words, at }: Call): SyntaxIssue | null {
+function issueOf({ name, words: args, at }: Call): SyntaxIssue | null {
   if (!isMeasure(name)) {
     const all = Object.keys(MEASURE_SHAPES).join(', ')
     return { at, message: `there is no measure '${name}'; there are ${all}`, code: 'measure', about: name }
   }
-  const { words: arity, about } = MEASURE_SHAPES[name]
+  const { arity, about } = MEASURE_SHAPES[name]
   const [fewest, most]: readonly [number, number] = arity
-  return words.length < fewest || words.length > most ? { at, message: about, code: 'words', about } : null
+  return args.length < fewest || args.length > most ? { at, message: about, code: 'words', about } : null
 }
 
 /** Parses a predicate and checks its measures, or returns the position and the error. */

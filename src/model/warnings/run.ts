@@ -1,6 +1,10 @@
 /**
- * Warns of the actions of a run that did nothing: they were impossible at their time, or got an HTTP error. To find the
- * response to an action, we follow each trace record's `cause`: action, request sent, delivered, response sent.
+ * Warns about a scenario's actions that did nothing: they were impossible at their time, or got an HTTP error.
+ *
+ * We find them in the trace, the recording of the run. It has one array per field, so `trace.type[i]` is the type of
+ * record `i`. Each record names the ordinal (index) of its `cause`, which links an action to its response:
+ *
+ *     action `scaleApp`  <-  the client sends PUT  <-  PUT is delivered  <-  Marathon sends 409
  */
 import { type Fields, sameJson } from '#base/json.ts'
 import { refusalAt } from '../errors/refusal.ts'
@@ -15,8 +19,8 @@ const CLIENT = 'client'
 
 interface PerformedAction {
   readonly atMs: number
-  /** The action as the trace has it. */
-  readonly record: Fields
+  /** The action's fields as the trace has them, such as `{ do: 'crashAgent', agent: 'a' }`. */
+  readonly fields: Fields
 }
 
 export class RunWarnings {
@@ -24,7 +28,7 @@ export class RunWarnings {
   readonly #actions: readonly Action[]
   /** The trace's string table, which each chunk extends. */
   readonly #strings: string[] = []
-  /** The actions that await a response, by the ordinal (index in the trace) of the latest record that each caused. */
+  /** The actions that await a response, by the ordinal of the latest record in their chain of causes. */
   readonly #awaitingResponse = new Map<number, PerformedAction>()
   /** Indexes of the actions that have a warning. */
   readonly #reported = new Set<number>()
@@ -33,14 +37,14 @@ export class RunWarnings {
     this.#actions = actions
   }
 
-  /** Reads a chunk. Chunks must be passed in the order of the trace, from the first on. */
+  /** Reads the next chunk of a trace that is streamed. The caller must pass all chunks, in order. */
   addChunk(chunk: TraceChunk): void {
     for (const text of chunk.strings) this.#strings.push(text)
     if (this.#awaitingResponse.size > 0 || chunk.type.includes(RECORD.action))
       this.add(new TracePiece(chunk, this.#strings), chunk.first, chunk.count)
   }
 
-  /** Reads `count` records. `trace` may be a piece of the run, whose record `i` has the ordinal `first + i`. */
+  /** Reads `count` records. `first` is the ordinal of the first one in the run, and thus 0 for a whole trace. */
   add(trace: RecordColumns, first: number, count: number): this {
     for (let i = 0; i < count; i += 1) {
       const type = trace.type[i]
@@ -52,10 +56,11 @@ export class RunWarnings {
   }
 
   #readAction(trace: RecordColumns, i: number, ordinal: number): void {
-    const performed: PerformedAction = { atMs: trace.at[i] ?? 0, record: JSON.parse(trace.bodyText(i)) }
-    const refusal = refusalAt(trace, i)
+    const performed: PerformedAction = { atMs: trace.at[i] ?? 0, fields: JSON.parse(trace.bodyText(i)) }
+    const refusal = refusalAt(trace, i) // Why the simulator could not perform the action.
+    const maySendRequest = 'framework' in performed.fields // The client sends HTTP requests only to frameworks.
     if (refusal) this.found.push({ ...this.#warningFor('didNothing', performed), refusal })
-    else if ('framework' in performed.record) this.#awaitingResponse.set(ordinal, performed)
+    else if (maySendRequest) this.#awaitingResponse.set(ordinal, performed)
   }
 
   #readMessage(trace: RecordColumns, i: number, ordinal: number): void {
@@ -74,17 +79,19 @@ export class RunWarnings {
     }
   }
 
-  #warningFor(code: Warning['code'], { atMs, record }: PerformedAction, params: Warning['params'] = {}): Warning {
-    // Finds the scenario's action by the record's keys: a record omits defaults, and may add `impossible`.
+  #warningFor(code: Warning['code'], { atMs, fields }: PerformedAction, params: Warning['params'] = {}): Warning {
+    // The trace does not store an action's index in the scenario, so we search for an action with the same time and
+    // fields. The field `impossible` is left out, because only the trace has it.
+    const scenarioFields = Object.entries(fields).filter(([key]) => key !== 'impossible')
     const index = this.#actions.findIndex(
       (action, n) =>
         (action.atMs ?? 0) === atMs &&
         !this.#reported.has(n) &&
-        Object.entries(record).every(([key, value]) => key === 'impossible' || sameJson(action[key], value)),
+        scenarioFields.every(([key, value]) => sameJson(action[key], value)),
     )
     this.#reported.add(index)
     const path = index < 0 ? '/actions' : `/actions/${index}`
-    return warning(code, path, { action: String(record['do']), at: atMs / 1000, ...params })
+    return warning(code, path, { action: String(fields['do']), at: atMs / 1000, ...params })
   }
 }
 

@@ -24,10 +24,7 @@ function valueOf({ agents }: AllocatorState, agentRow: number, attribute: string
   return value === undefined || isText(value) ? value : null
 }
 
-/**
- * Whether a value satisfies a predicate. An attribute that is not a text satisfies a text predicate and also its
- * negation.
- */
+/** `found` is the result of `valueOf`. A non-text value satisfies every text predicate, even a negated one. */
 function satisfies({ predicate, value = '' }: OfferConstraint, found: string | null | undefined): boolean {
   if (found === undefined)
     return predicate === 'notExists' || predicate === 'textNotEquals' || predicate === 'textNotMatches'

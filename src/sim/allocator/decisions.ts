@@ -1,7 +1,9 @@
 /**
- * Collects the grants and refusals of an allocation run, and turns them into its `AllocationPlan`. Agents, roles and
- * clients (a framework in one role) are row numbers in the allocator's tables. A `Visit` is the agent and role that the
- * run is serving.
+ * Collects the decisions of one allocation cycle (`run.ts`), and turns them into its result, the `AllocationPlan`.
+ * A grant offers resources of an agent to a framework. A refusal records why a framework was passed over.
+ *
+ * For speed, agents, roles and clients (a framework in one role) are row numbers in the allocator's tables. A `Visit`
+ * is the agent and role that the cycle is currently serving.
  */
 import type { Resources } from '#model/resources.ts'
 import { joinResources } from './amounts.ts'
@@ -13,9 +15,9 @@ import { clientFramework } from './clients.ts'
 import { sortGrants } from './grantOrder.ts'
 
 export class RunDecisions {
-  /** A grant's index in this list is its "turn". */
+  /** `run.ts` appends each grant as it makes it. */
   readonly grants: Grant[] = []
-  /** For each grant, the rows of its framework and its agent. */
+  /** For each grant, the rows of its framework and its agent, which `finishPlan` needs for sorting. */
   readonly frameworks: number[] = []
   readonly agents: number[] = []
   readonly refusals: Refusal[] = []
@@ -59,7 +61,11 @@ export function noteSkippedFrameworks(
   }
 }
 
-/** `plain` has the unreserved scalars, `width` columns per agent; `rest` lists all other resources. */
+/**
+ * Whether an offer has all resources of the agent. The allocator splits resources in two: `plain` is an array of the
+ * `width` unreserved scalars (cpus, mem, ...), and `rest` lists the others, such as ports. `totalPlain` concatenates
+ * the arrays of all agents. Comparing `rest` by identity is enough, because a miss only costs the caller a copy.
+ */
 function isWholeAgent({ agents, width }: AllocatorState, agent: number, { plain, rest }: CandidateOffer): boolean {
   for (let col = 0; col < width; col += 1) if (plain[col] !== agents.totalPlain[agent * width + col]) return false
   return rest === agents.totalRest[agent]
@@ -68,20 +74,21 @@ function isWholeAgent({ agents, width }: AllocatorState, agent: number, { plain,
 /** Resources of an offer. Most offers contain the whole agent, and then share the agent's `total` object. */
 export function offeredResources(state: AllocatorState, agent: number, candidate: CandidateOffer): Resources {
   if (isWholeAgent(state, agent, candidate)) return state.agents.total[agent] as Resources
-  return joinResources(state, candidate.plain, /* row */ 0, candidate.rest)
+  return joinResources(state, /* a matrix of one row */ candidate.plain, /* row */ 0, candidate.rest)
 }
 
+/** The plan lists the grants by framework id and agent id. Its `turns` tell in which order they were made. */
 export function finishPlan(
   state: AllocatorState,
   decisions: RunDecisions,
   triggers: readonly Trigger[],
 ): AllocationPlan {
-  const turns = sortGrants(state, decisions.frameworks, decisions.agents)
+  const sortedIndexes = sortGrants(state, decisions.frameworks, decisions.agents)
   return {
     run: state.runs,
     trigger: triggers.join(' + '),
-    grants: turns.map((turn) => decisions.grants[turn] as Grant),
-    turns,
+    grants: sortedIndexes.map((index) => decisions.grants[index] as Grant),
+    turns: sortedIndexes,
     refusals: decisions.refusals,
     refusalsOmitted: decisions.omitted,
   }

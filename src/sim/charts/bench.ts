@@ -21,8 +21,8 @@ const XSTATE_SHARE = 1 / 50
 
 /**
  * Measures steps per second of the compiled stepper and of XState's own `transition`, and the ratio of the two.
- * XState's snapshots are built beforehand, so that the ratio is fair. The result includes the share of events that were
- * taken, because ignored events cost next to nothing. The caller provides the clock: this layer has none.
+ * XState's snapshots are built beforehand, so that the ratio is fair. The result has the share of events that cause
+ * a transition (`taken`), because ignored events cost next to nothing.
  */
 export function benchCharts(cases: readonly BenchCase[], nowMs: () => number, { steps }: { readonly steps: number }) {
   /** Runs whole passes over the items, until there are at least `count` steps. */

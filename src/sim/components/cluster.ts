@@ -19,24 +19,24 @@ import { ANSWER_OFFER } from './offerAnswers.ts'
 const DEFINITIONS: readonly Definition[] = [
   ...MASTER_DEFINITIONS,
   ...AGENT_DEFINITIONS,
-  DRIVER,
-  LIBRARY,
+  DRIVER, // Connects a scheduler to the v0 API.
+  LIBRARY, // The same for the v1 API.
   ...MARATHON_DEFINITIONS,
   ...CLIENT_DEFINITIONS,
 ]
 
-type Boot = ProcessPlan & { readonly startAtMs: number }
+type ScheduledProcess = ProcessPlan & { readonly startAtMs: number }
 
-function boot(scenario: Scenario): readonly Boot[] {
+function boot(scenario: Scenario): readonly ScheduledProcess[] {
   const agents = scenario.agents.map((spec) => ({ ...agentProcess(spec), startAtMs: spec.startAtMs }))
-  const frameworks = scenario.frameworks.flatMap((spec): readonly Boot[] => {
+  const frameworks = scenario.frameworks.flatMap((spec): readonly ScheduledProcess[] => {
     const plan = frameworkProcess(spec)
     return plan ? [{ ...plan, startAtMs: spec.startAtMs }] : []
   })
   const client = clientProcess(scenario)
   return [
     { ...masterProcess(scenario), startAtMs: 0 },
-    ...bcsHosts(scenario),
+    ...bcsHosts(scenario), // BCS is Tencent's framework.
     ...agents,
     ...frameworks,
     ...(client ? [client] : []),
@@ -60,12 +60,9 @@ export interface Part {
 }
 
 export function withParts(cluster: ClusterDefinition, parts: readonly Part[]): ClusterDefinition {
-  return parts.reduce<ClusterDefinition>(
-    (sum, { definitions = [], actions }) => ({
-      ...sum,
-      definitions: byKind([...sum.definitions.values(), ...definitions]),
-      actions: { ...sum.actions, ...actions },
-    }),
-    cluster,
-  )
+  return {
+    ...cluster,
+    definitions: byKind([...cluster.definitions.values(), ...parts.flatMap((part) => part.definitions ?? [])]),
+    actions: Object.assign({}, cluster.actions, ...parts.map((part) => part.actions)),
+  }
 }

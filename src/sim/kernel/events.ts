@@ -27,7 +27,7 @@ function nextAction({ world, scenario }: Sim): Action | null {
 
 export function handleNextEvent(sim: Sim, at: number, firstEntry: QueueEntry | undefined): void {
   const { world } = sim
-  if (at > world.now && world.foregroundEntries > 0) world.busyUntil = at
+  if (at > world.now && world.foregroundEntries > 0) world.busyUntil = at // For `isQuiet`.
   world.now = at
   world.events += 1
   sim.cause = -1
@@ -47,14 +47,14 @@ export function handleNextEvent(sim: Sim, at: number, firstEntry: QueueEntry | u
 function handleJob(sim: Sim, job: KernelJob): void {
   switch (job.kind) {
     case 'exited': {
-      const { watcher, peer, cause, isPeerAlive } = job
+      const { watcher, peer, cause, isPeerAlive } = job // As in libprocess, a broken link also counts as an exit.
       const instance = instanceOf(sim, watcher)
       if (!instance) return
       sim.cause = sim.recorder.add({ at: sim.world.now, type: 'exited', from: watcher, to: peer, cause })
       return void stepInstance(sim, instance, { type: 'exited', peer, lives: isPeerAlive })
     }
     case 'service':
-      return finishService(sim, job.receiver, job.flight, job.cause)
+      return finishService(sim, job.receiver, job.flight, job.cause) // A slow receiver is done with a message.
     case 'boot':
       return startProcess(sim, job.plan)
     case 'restart':

@@ -1,12 +1,13 @@
 /**
- * Sends and delivers messages between components. A flight is a message under way; its `number` counts its sender's
- * messages, and its route holds sender, receiver and name.
+ * Sends and delivers messages between components. A `Flight` is a message under way. Its `Route` is what all messages
+ * with the same sender, receiver and name have in common.
  * 1. `sendMessage` queues the flight: within a process for the same instant, else after the link's latency.
  * 2. `handleArrival` takes it when it is due. It waits in the inbox while the receiver is busy.
  * 3. The receiver's state machine gets it: at once, or in `finishService` if the receiver has a service time.
  *
  * An `Instance` is a running state machine, and `mail` its mailbox if it is a component. Each stage writes a record to
- * the trace; `cause` is the index (ordinal) of the record that led to it.
+ * the trace; `cause` is the index (ordinal) of the record that led to it. A record's `step` and `depth` are only for
+ * the diagram: the message's number in a task's launch (see `launchStepOf`), and the level of detail that shows it.
  */
 import type { MessageEntry } from '#model/messages/catalogue.ts'
 import { stepInstance } from './machines.ts'
@@ -16,33 +17,37 @@ import { consumeFault, drawArrivalTime, forcedArrival, isCut, pairOf } from './l
 import { routeOf } from './routes.ts'
 
 export function sendMessage(sim: Sim, from: Instance, to: string, name: string, body: unknown): void {
+  // A message is identified by its sender and a serial number. The mailbox caches the counter, to save a look-up.
   const counter = from.mail?.sent ?? sentCounterOf(sim.world, from.id)
-  const number = (counter.count += 1)
+  counter.count += 1
+  const serial = counter.count
   const route = routeOf(sim, from, to, name)
   if (route.isLocal) {
-    const at = forcedArrival(sim, from.id, number) ?? sim.world.now // The scenario may dictate a message's arrival.
-    addToQueue(sim.world, recordSent(sim, route, number, at, body))
-  } else sendOverNetwork(sim, route, number, body)
+    const at = forcedArrival(sim, from.id, serial) ?? sim.world.now // The scenario may dictate a message's arrival.
+    addToQueue(sim.world, recordSent(sim, route, serial, at, body))
+  } else sendOverNetwork(sim, route, serial, body)
 }
 
-/** Writes the `sent` record and returns the flight, which arrives at `at`. The queue assigns its `seq`. */
-function recordSent(sim: Sim, route: Route, number: number, at: number, body: unknown, isLost = false): Flight {
+/** Writes the `sent` record and returns the flight, which arrives at `at`. The queue fills in `seq` later. */
+function recordSent(sim: Sim, route: Route, serial: number, at: number, body: unknown, isLost = false): Flight {
   const { world, recorder, cause } = sim
   const step = route.step === undefined ? 0 : launchStepOf(sim, route.step, route.to, body)
   const due = isLost ? Number.NaN : at
-  const sentOrdinal = recorder.sent(world.now, route, cause, number, due, step, sim.recordsBodies ? body : undefined)
-  return { kind: 'flight', at, seq: 0, number, route, body, sentOrdinal, step }
+  const sentOrdinal = recorder.sent(world.now, route, cause, serial, due, step, sim.recordsBodies ? body : undefined)
+  return { kind: 'flight', at, seq: 0, number: serial, route, body, sentOrdinal, step }
 }
 
 /** Sends a message to another process, through the network and its faults. */
-function sendOverNetwork(sim: Sim, route: Route, number: number, body: unknown): void {
+function sendOverNetwork(sim: Sim, route: Route, serial: number, body: unknown): void {
   const { from, to, name } = route
   const fault = consumeFault(sim, from, to, name)
   const why = lossReason(sim, from, to, fault)
-  route.pair ??= pairOf(sim, from, to) // The link's random numbers and its last arrival, to keep messages in order.
-  const drawn = drawArrivalTime(sim, from, to, fault?.what === 'delay' ? fault.byMs : 0, route.pair)
-  const at = forcedArrival(sim, from, number) ?? drawn
-  const flight = recordSent(sim, route, number, at, body, /* isLost */ why !== null)
+  // A pair of sender and receiver has its own random latencies, and knows its last arrival, to keep messages in order.
+  route.pair ??= pairOf(sim, from, to)
+  const extraDelayMs = fault?.what === 'delay' ? fault.byMs : 0
+  const randomArrival = drawArrivalTime(sim, from, to, extraDelayMs, route.pair)
+  const at = forcedArrival(sim, from, serial) ?? randomArrival
+  const flight = recordSent(sim, route, serial, at, body, /* isLost */ why !== null)
   if (why !== null) return dropFlight(sim, flight, why)
   addToQueue(sim.world, flight)
   if (fault?.what === 'duplicate') addToQueue(sim.world, { ...flight, at: drawArrivalTime(sim, from, to) })
@@ -62,11 +67,11 @@ export function dropFlight(sim: Sim, flight: Flight, why: string): void {
 }
 
 /**
- * A message reaches another process only while that process runs: the connection ends with it, so a successor under the
- * same id, such as the next leading master, gets none of its messages.
+ * The route's `receiver` is the instance that had the id `to` when the message was sent. If it has ended since, only a
+ * local message goes to its successor. A remote one is lost with the connection: a restarted master does not get it.
  */
 function receiverOf(sim: Sim, { isLocal, receiver, to }: Route): Instance | undefined {
-  if (receiver?.gone === false) return receiver
+  if (receiver && !receiver.gone) return receiver
   return isLocal ? instanceOf(sim, to) : undefined
 }
 
@@ -108,21 +113,22 @@ export function finishService(sim: Sim, receiverId: string, flight: Flight, caus
 
 const IDLE_OFFER_STEP = 2
 const WANTED_OFFER_STEP = 5
-const LAUNCH_STEP = 6
+const ACCEPT_STEP = 6
 
 /**
  * A message's number among the twelve steps of the DC/OS task launch figure, or 0 for none. An offer is step 2 while
  * the framework has nothing to launch, else step 5.
  */
 function launchStepOf(sim: Sim, step: NonNullable<MessageEntry['step']>, to: string, body: unknown): number {
-  if (step === LAUNCH_STEP) return isLaunch(body) ? step : 0
+  if (step === ACCEPT_STEP) return isLaunch(body) ? step : 0
   if (step !== 'offer') return step
   const scheduler = to.startsWith('driver:') ? to.slice('driver:'.length) : to
+  // The kernel does not know the schedulers' types. By convention, they count their waiting tasks in `pending`.
   const tasksToLaunch = (instanceOf(sim, scheduler)?.data as { pending?: number } | null | undefined)?.pending ?? 0
   return tasksToLaunch > 0 ? WANTED_OFFER_STEP : IDLE_OFFER_STEP
 }
 
-/** Whether an ACCEPT launches tasks. It may also only reserve or unreserve resources. */
+/** Whether an ACCEPT launches tasks. It does, unless it lists only other operations, such as RESERVE. */
 function isLaunch(body: unknown): boolean {
   const { operations } = body as { readonly operations?: readonly { readonly type: string }[] }
   return operations?.some(({ type }) => type.startsWith('LAUNCH')) ?? true

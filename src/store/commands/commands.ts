@@ -32,7 +32,7 @@ export function keysOf(command: Command, settings: Pick<Settings, 'shortcuts' | 
   return settings.shortcuts ? keys : keys.filter((chord) => !isSingleKey(chord))
 }
 
-/** The command that one of the chords runs, or null. A remapped key takes precedence over a default one. */
+/** The command for a key press, or null. `chords` are the ways to spell that press. Remapped keys take precedence. */
 export function commandForChords(app: App, chords: readonly string[]): Command | null {
   const { settings } = app.store.getState()
   const withKey = (chord: string): readonly Command[] =>

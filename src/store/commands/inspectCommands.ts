@@ -1,4 +1,7 @@
-/** Commands for markers (bookmarks), for the panel beside the diagram, and for running until a condition holds. */
+/**
+ * Keyboard and palette commands for inspecting a run: markers (bookmarks), the allocator's decisions, running until a
+ * condition holds, and the dock, a panel that shows a table of messages (`transcript`) or a state chart (`machine`).
+ */
 import { toggleDockTab } from '../session/dock.ts'
 import type { App } from '../app.ts'
 import { type Command, hasRun, defineCommands, dialogOpener } from './command.ts'
@@ -15,7 +18,6 @@ import { currentBranch, type Marker } from '../session/session.ts'
 import { decisionsShownStore } from '../session/decisionsShown.ts'
 import { isPanelOpen, togglePanel } from '../session/sidePanels.ts'
 
-/** Moves the cursor to a marker. */
 export function goToMarker({ store, playback }: App, marker: Marker): void {
   playback.pauseAt(cursorOfMarker(currentBranch(store.getState()).trace, marker))
 }
@@ -29,16 +31,21 @@ function markerJumpCommand(direction: 1 | -1): Pick<Command, 'when' | 'run'> {
   return { when: ({ store }) => adjacentMarker(store.getState(), direction) !== null, run }
 }
 
+/** The side panels that show the allocator's decisions: the cluster's capacity, and the DRF shares. */
 const DECISION_PANELS = ['capacity', 'shares'] as const
 
-/** Shows or hides the allocator's decisions, and opens the cluster and DRF panels that contain them. */
+/** Hides the allocator's decisions if they are fully visible. Otherwise shows them, and opens their panels. */
 function toggleDecisions(app: App): void {
-  const werePanelsOpen = DECISION_PANELS.every((name) => isPanelOpen(name, app.store.getState()))
-  for (const name of DECISION_PANELS) if (!isPanelOpen(name, app.store.getState())) togglePanel(app, name)
-  decisionsShownStore.setState((isShown) => !werePanelsOpen || !isShown)
-  if (decisionsShownStore.getState()) app.panels.setState({ sheet: { tab: 'cluster', size: 'high' } })
+  const closedPanels = DECISION_PANELS.filter((name) => !isPanelOpen(name, app.store.getState()))
+  const areVisible = closedPanels.length === 0 && decisionsShownStore.getState()
+  if (areVisible) return decisionsShownStore.setState(false)
+  for (const name of closedPanels) togglePanel(app, name)
+  decisionsShownStore.setState(true)
+  // On a narrow screen, the side panels are inside a bottom sheet, which must be pulled up too.
+  app.panels.setState({ sheet: { tab: 'cluster', size: 'high' } })
 }
 
+/** The dock is not available while two runs are compared. */
 const hasSingleRun = (app: App): boolean => hasRun(app) && isSingleRun(app)
 
 export const INSPECT_COMMANDS: readonly Command[] = [

@@ -17,16 +17,15 @@ function selectRecord({ intents }: App, ordinal: number): void {
   if (ordinal >= 0) intents.select({ kind: 'record', ordinal })
 }
 
-/** Selects the row below or above the selected one; without a selection, the newest row. */
+/** Selects the diagram's row below or above the selected one; without a selection, the newest row. */
 function selectNeighbour(app: App, by: 1 | -1): void {
-  const chapter = diagramModuleIfLoaded()?.rowsOfOpenChapter(app.store.getState())
-  if (!chapter) return
-  // A chapter is the episode of the run that the diagram shows. `indexOf` gives a record's row, or -1.
-  const selectedRow = chapter.indexOf(selectedOrdinal(app))
-  const firstRow = selectedRow < 0 ? chapter.newest : selectedRow + by
+  const shownRows = diagramModuleIfLoaded()?.rowsOfOpenChapter(app.store.getState())
+  if (!shownRows) return
+  const selectedRow = shownRows.indexOf(selectedOrdinal(app)) // -1 if no row shows the record.
+  const startRow = selectedRow < 0 ? shownRows.newest : selectedRow + by
   const direction = selectedRow < 0 ? -1 : by
-  for (let index = firstRow; index >= 0 && index < chapter.count; index += direction) {
-    const [row] = chapter.slice(index, index + 1)
+  for (let index = startRow; index >= 0 && index < shownRows.count; index += direction) {
+    const [row] = shownRows.slice(index, index + 1)
     // Folds (collapsed repetitions) and rows without a record cannot be selected.
     const record = row?.fold ? undefined : row?.records[0]
     if (record !== undefined) return selectRecord(app, record)

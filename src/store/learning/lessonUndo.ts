@@ -1,7 +1,9 @@
 /**
- * Returns to a lesson after the user has left its script, by editing the cluster or by stray actions: those that no
- * exercise of the lesson asked for. A lesson consists of parts (pages). Each part pauses the run at its `stop`, the
- * index (`ordinal`) and time of a trace record.
+ * Takes a learner back to a lesson's script after they have edited its cluster or made stray actions, which are
+ * actions that no exercise asked for.
+ *
+ * A lesson consists of parts (pages). Each part pauses the run at its `stop`: the index (`ordinal`) and time (`at`) of
+ * a trace record. A branch is a variant of the scenario, with its own run.
  */
 import { sameJson } from '#base/json.ts'
 import { isScripted } from '#derive/lessons/lessonProgress.ts'
@@ -14,33 +16,11 @@ import type { BranchName } from '../session/branchName.ts'
 import { currentBranch, cursorAtRecord } from '../session/session.ts'
 import { currentLessonProgress } from './lessonPlay.ts'
 
-/** Whether a run uses the lesson's cluster, regardless of the user's actions. An edited cluster does not count. */
-export function usesLessonScenario(lesson: Lesson, document: ScenarioDocument): boolean {
-  const actions = (document.actions ?? []).filter((action) => isScripted(lesson, action))
-  // The run may last longer than the lesson's.
-  const untilMs = null
-  return sameJson(minimalDocument({ ...lesson.scenario, untilMs }), minimalDocument({ ...document, actions, untilMs }))
-}
-
-/** The stop to return to, and the time from which the user's actions are undone. */
-function returnPoint(app: App, lesson: Lesson) {
-  const { strayActions: strayOrdinals, partPositions: parts } = currentLessonProgress(app, lesson)
-  const [firstStray] = strayOrdinals
-  if (firstStray !== undefined) {
-    const { trace } = currentBranch(app.store.getState())
-    const partBeforeStray = parts.findLast(({ stop }) => stop && stop.ordinal < firstStray)
-    return { stop: partBeforeStray?.stop ?? RUN_START, undoFromMs: cursorAtRecord(trace, firstStray).at }
-  }
-  const lastSolvedExercise = parts.findLast(({ stop, done }) => stop && done !== null)
-  const stop = lastSolvedExercise?.stop ?? RUN_START
-  return { stop, undoFromMs: stop.ordinal < 0 ? 0 : stop.at + 1 }
-}
-
 /**
- * Returns to the part at which the user deviated from the lesson: undoes the stray actions, or else the last exercise.
- * The run with these actions stays as a branch.
+ * If the cluster was edited and another branch still has the original, switches to that branch. Otherwise rewinds the
+ * run and drops the learner's later actions. The run with these actions stays as a branch.
  */
-export function returnToLesson(app: App, lesson: Lesson, name: BranchName): void {
+export function returnToLesson(app: App, lesson: Lesson, newBranchName: BranchName): void {
   const session = app.store.getState()
   const { document } = currentBranch(session)
   if (!usesLessonScenario(lesson, document)) {
@@ -50,8 +30,30 @@ export function returnToLesson(app: App, lesson: Lesson, name: BranchName): void
     if (lessonBranch !== undefined) return app.intents.switchBranch(lessonBranch)
   }
   const { stop, undoFromMs } = returnPoint(app, lesson)
-  const actions = (document.actions ?? []).filter((one) => one.atMs < undoFromMs || isScripted(lesson, one))
+  const actions = (document.actions ?? []).filter((action) => action.atMs < undoFromMs || isScripted(lesson, action))
   app.playback.pauseAt(stop)
-  const issues = app.intents.edit({ ...lesson.scenario, actions }, name)
+  const issues = app.intents.edit({ ...lesson.scenario, actions }, newBranchName)
   if (issues.length > 0) app.intents.notify({ key: 'notice.refused', params: {}, tone: 'error', details: issues })
+}
+
+/** Whether a document equals the lesson's scenario, apart from the learner's actions and the run's end time. */
+export function usesLessonScenario(lesson: Lesson, document: ScenarioDocument): boolean {
+  const actions = (document.actions ?? []).filter((action) => isScripted(lesson, action))
+  const withoutEnd = (scenario: ScenarioDocument) => minimalDocument({ ...scenario, untilMs: null })
+  return sameJson(withoutEnd(lesson.scenario), withoutEnd({ ...document, actions }))
+}
+
+/** The stop to rewind to, and the time from which the learner's actions are undone. */
+function returnPoint(app: App, lesson: Lesson) {
+  const { strayActions, partPositions } = currentLessonProgress(app, lesson)
+  const [firstStrayOrdinal] = strayActions
+  if (firstStrayOrdinal !== undefined) {
+    const { trace } = currentBranch(app.store.getState())
+    const partBeforeStray = partPositions.findLast(({ stop }) => stop && stop.ordinal < firstStrayOrdinal)
+    return { stop: partBeforeStray?.stop ?? RUN_START, undoFromMs: cursorAtRecord(trace, firstStrayOrdinal).at }
+  }
+  // Without a stray action, we undo the last solved exercise, by dropping all actions that are later than its stop.
+  const stop = partPositions.findLast((part) => part.stop && part.done !== null)?.stop ?? RUN_START
+  const isAtStart = stop.ordinal === RUN_START.ordinal
+  return { stop, undoFromMs: isAtStart ? 0 : stop.at + 1 }
 }

@@ -1,7 +1,13 @@
 /**
  * Writes and parses the query of `#/kept/ID`, the address of a scenario that is stored only in this browser. The query
  * restores the position and the view after a reload or Back. It must not contain names from the private scenario.
- * Its keys are those of a share link, plus `b` (branch id), `with` (compared branch) and `doc` (the scenario's hash).
+ *
+ *     b=b2, with=b1   the shown branch (a variant of the scenario), and the branch that it is compared with
+ *     doc=1x9k        the hash of the shown branch's scenario document
+ *     at=37, t=1200   the playback position: the index (`ordinal`) of a trace record, and its time in ms
+ *     view=sequence   the kind of diagram, which the code calls `figure`
+ *
+ * The diagram's other options are written as in a shared link (`viewParams`).
  */
 import { DEFAULT_VIEW, FIGURES, type ViewOptions } from '#derive/view.ts'
 import { positionParams, readPosition, readView, viewParams } from '#model/link/keys.ts'
@@ -27,17 +33,15 @@ export interface WorkspaceQuery {
 }
 
 export function workspaceAddressOf(session: Session): string {
-  const { document, trace } = currentBranch(session)
-  const { ordinal } = session.cursor
-  const at = trace.at[ordinal]
-  const position = at === undefined || ordinal >= trace.count ? null : { ordinal, at, name: '', checksum: null }
-  // Hidden lanes, markers and a selection can name hosts and apps, except for a selected record such as `ev:37`.
+  const { document } = currentBranch(session)
+  const position = cursorPosition(session)
+  // Hidden lanes, markers and a selected component can name hosts and apps. A selected record (`ev:37`) cannot.
   const { hidden: _hidden, markers: _markers, selection, ...publicOptions } = linkViewOf(session)
   const publicSelection = selection?.startsWith('ev:') ? { selection } : {}
   const compared = branchBeside(session)
   const query = new URLSearchParams({
     b: session.current,
-    // The document of a live cluster grows every second.
+    // The document of a live cluster grows every second, so its hash would soon be stale.
     ...(!isLive(session) && { doc: documentHash(document).toString(36) }),
     ...(position && positionParams(position)),
     ...viewParams({ ...publicOptions, ...publicSelection, view: session.view.figure }),
@@ -46,15 +50,23 @@ export function workspaceAddressOf(session: Session): string {
   return `${workspaceFragment(session.workspace)}?${query}`
 }
 
+/** The record at the playback cursor, or null. The record's name and checksum are optional, and we omit them. */
+function cursorPosition(session: Session): LinkPosition | null {
+  const { trace } = currentBranch(session)
+  const { ordinal } = session.cursor
+  const at = trace.at[ordinal]
+  return at === undefined || ordinal >= trace.count ? null : { ordinal, at, name: '', checksum: null }
+}
+
 export function parseWorkspaceQuery(fragment: string): WorkspaceQuery {
   const params = Object.fromEntries(new URLSearchParams(fragment.split('?')[1] ?? ''))
-  const position = readPosition(params)
+  const positionOrError = readPosition(params)
   const { b: branch = null, doc, with: comparedWith = null } = params
   const linkView = readView(params, /* collected problems, ignored */ [])
   const { depth = DEFAULT_VIEW.depth, view: figureName, selection } = linkView
   const figure = FIGURES.find((name) => name === figureName)
   return {
-    position: position && 'ordinal' in position ? position : null,
+    position: positionOrError && 'ordinal' in positionOrError ? positionOrError : null,
     view: figure ? { depth, follow: followFromLink(linkView), figure } : null,
     selection: parseSelection(selection),
     branch,

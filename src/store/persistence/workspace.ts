@@ -1,7 +1,9 @@
 /**
- * A workspace: an open scenario with everything that the user created in it. Stored as one entry with a version;
- * branches (variants of the scenario) that this version cannot read are preserved unchanged. Markers are bookmarks in
- * a run, and frames are the captioned pictures of a storyboard. The field names are part of the stored format.
+ * Defines, writes and parses the format in which the browser stores a workspace: a scenario with all that the user
+ * has made from it. Users have stored entries already, so the field names cannot change.
+ *
+ * A workspace has branches, which are variants of the scenario. Each branch has a scenario document with its undo
+ * history, markers (bookmarks in its run), and possibly frames (the captioned pictures of a storyboard).
  */
 import { getOrAdd } from '#base/collections.ts'
 import { asList, asObject, asObjects, asText, type Fields, isPlainObject } from '#base/json.ts'
@@ -11,14 +13,14 @@ import { parseScenario } from '#model/scenario/parse.ts'
 import { printScenario } from '#model/scenario/print.ts'
 import { parseGeneratedName } from '../session/branchName.ts'
 import { MAX_MARKER_NAME, MAX_MARKERS } from '../session/markers.ts'
-import type { Branch, BranchStep, Cursor, Marker, SavedFrame, Session } from '../session/session.ts'
+import type { Branch, Cursor, Marker, SavedFrame, Session } from '../session/session.ts'
 import type { Puts } from './storage.ts'
 
 export const WORKSPACE_VERSION = 1
 /** Limit of frames in a storyboard: many programs cannot open the picture of a longer one. */
 export const MAX_FRAMES = 24
 export const MAX_CAPTION = 300 // Characters.
-const MAX_BRANCH_NAME = 200
+const MAX_BRANCH_NAME_LENGTH = 200
 const BRANCH_ID = /^b\d{1,6}$/
 const MAX_FRAME_PX = 20_000
 /** Number of edits that can be undone after a reload. */
@@ -31,7 +33,7 @@ export interface SavedBranch extends Pick<
 > {
   /** Whether the user typed the name. */
   readonly isNamed?: boolean
-  /** What a generated name was made from, so that it can be translated. */
+  /** The ingredients of an automatic name, from which it is generated again in another language. */
   readonly made?: Branch['made']
   /** The user's position, as the index (`ordinal`) and time of a trace record. */
   readonly cursor: Cursor
@@ -41,11 +43,16 @@ export interface SavedBranch extends Pick<
   readonly redo?: readonly ScenarioDocument[]
 }
 
-/**
- * A closed branch, which the command `to` (undo or redo) reopens at position `index` in the list of branches. `edits`
- * has the length of each branch's undo stack at the closing, which orders the reopening among the document edits.
- */
-type ClosedBranch = Pick<BranchStep, 'to' | 'index' | 'edits'> & { readonly branch: SavedBranch }
+/** A branch that was closed. It is stored so that the user can still bring it back after a reload. */
+interface ClosedBranch {
+  readonly branch: SavedBranch
+  /** Whether Undo or Redo brings it back. */
+  readonly to: 'undo' | 'redo'
+  /** Its former position in the list of branches. */
+  readonly index: number
+  /** The length of each branch's undo stack when this one was closed, by id. Undo reverts any later edits first. */
+  readonly edits: Readonly<Record<string, number>>
+}
 
 export interface Workspace {
   readonly id: string
@@ -59,10 +66,10 @@ export interface Workspace {
   readonly branches: readonly SavedBranch[]
   /** Unsubmitted text of forms, by form. */
   readonly drafts: Readonly<Record<string, string>>
-  /** Set for imported or live documents, which stay out of the URL. Older entries lack this field and `closed`. */
+  /** Whether the scenario comes from the user's files or from a live session, and must thus stay out of the URL. */
   readonly isImported?: boolean
   readonly closed?: readonly ClosedBranch[]
-  /** Branches that this version cannot read, unchanged. */
+  /** Stored branches that this version cannot parse. They are written back unchanged, so that no work is lost. */
   readonly unread: readonly unknown[]
 }
 
@@ -100,10 +107,22 @@ export function summaryOf({ id, base, savedAtMs, current, branches }: Workspace)
 
 function savedBranch(branch: Branch, { ordinal, at }: Cursor): SavedBranch {
   const { id, name, isNamed = false, made, parent, forkedAtMs, document, markers, frames, seen, undo, redo } = branch
-  const place = { ordinal, at: Math.floor(at) }
+  const position = { ordinal, at: Math.floor(at) }
   const stacks = { undo: undo.slice(-MAX_UNDO_EDITS), redo: redo.slice(-MAX_UNDO_EDITS) }
   const optionalFields = { ...(frames ? { frames } : {}), ...(made ? { made } : {}) }
-  return { id, name, isNamed, parent, forkedAtMs, document, cursor: place, seen, markers, ...optionalFields, ...stacks }
+  return {
+    id,
+    name,
+    isNamed,
+    parent,
+    forkedAtMs,
+    document,
+    cursor: position,
+    seen,
+    markers,
+    ...optionalFields,
+    ...stacks,
+  }
 }
 
 /** The parts of a workspace that come from the session, in their stored form. */
@@ -111,7 +130,7 @@ export function savedWork(session: Session): Omit<Workspace, 'id' | 'edition' | 
   const { base, current, drafts, branchIds, cursor, isImported = false, branchSteps = [] } = session
   const openBranches = branchIds.flatMap((id) => session.branches[id] ?? [])
   const branches = openBranches.map((branch) => savedBranch(branch, branch.id === current ? cursor : branch.cursor))
-  // `branchSteps` are the undo and redo steps that close or reopen a branch. Only the latter hold work to save.
+  // The session keeps each closed branch inside the undo or redo step that would reopen it.
   const closed = branchSteps
     .filter((step) => step.does === 'reopen')
     .map(({ to, index, edits, branch }) => ({ to, index, edits, branch: savedBranch(branch, branch.cursor) }))
@@ -131,7 +150,7 @@ function isFrameSize(value: unknown): value is number {
   return typeof value === 'number' && value > 0 && value < MAX_FRAME_PX
 }
 
-/** Parses a storyboard frame; returns an empty list if it is invalid. `z`, its picture, stays compressed. */
+/** Parses a storyboard frame; returns an empty list if it is invalid. `z` is its picture, as compressed SVG. */
 export function parseSavedFrame({ caption, ordinal, at, width, height, z }: Fields): SavedFrame[] {
   if (typeof caption !== 'string' || typeof z !== 'string' || !isFrameSize(width) || !isFrameSize(height)) return []
   if (!Number.isInteger(ordinal) || typeof at !== 'number') return []
@@ -148,17 +167,17 @@ function parseBranch(value: unknown): SavedBranch | null {
   if (typeof id !== 'string' || !BRANCH_ID.test(id) || typeof name !== 'string') return null
   if (!parseScenario(document).ok) return null
   const made = parseGeneratedName(value['made'])
-  const place = asObject(cursor) ?? {}
-  const ordinal = integerOr(place['ordinal'], -1)
+  const position = asObject(cursor) ?? {}
+  const ordinal = integerOr(position['ordinal'], -1)
   return {
     id,
-    name: name.slice(0, MAX_BRANCH_NAME),
+    name: name.slice(0, MAX_BRANCH_NAME_LENGTH),
     isNamed: isNamed === true,
     ...(made ? { made } : {}),
     parent: asText(parent) ?? null,
     forkedAtMs: typeof forkedAtMs === 'number' ? forkedAtMs : null,
     document: document as ScenarioDocument,
-    cursor: { ordinal, at: integerOr(place['at'], 0) },
+    cursor: { ordinal, at: integerOr(position['at'], 0) },
     seen: integerOr(seen, ordinal),
     markers: asObjects(markers).slice(0, MAX_MARKERS).flatMap(parseMarker),
     ...(Array.isArray(frames) ? { frames: asObjects(frames).slice(0, MAX_FRAMES).flatMap(parseSavedFrame) } : {}),

@@ -1,7 +1,11 @@
 /**
  * Stores workspaces (a scenario with the user's branches and markers) under the keys `workspace/ID` and `summary/ID`.
+ *
  * Tabs never overwrite each other's work, because each edit raises the `edition`: if two tabs open edition 3 and the
  * first saves edition 4, then the second finds 4 instead of 3, and saves its version under a new id (a fork).
+ * A save is an edit if its `snapshot`, the list of all values that the user can edit, differs from the previous one.
+ * Other saves only update the playback position.
+ *
  * If the browser denies storage, workspaces stay in `failedWrites` for as long as the page lives.
  */
 import { parseOrUndefined } from '#base/json.ts'
@@ -30,8 +34,10 @@ import {
 
 /** Id prefix of a workspace migrated from an earlier release. A hash follows, so a changed entry is imported again. */
 const LEGACY_ID_PREFIX = 'v1-'
+/** Differs from the snapshot of every session, so that the next save counts as an edit. */
+const EMPTY_SNAPSHOT: UserWork = []
 
-/** `unread`: some stored branches cannot be parsed. `aside`: an unreadable entry was copied to a backup key. */
+/** `unread`: some stored branches cannot be parsed. `aside`: an unreadable entry was set aside under a backup key. */
 export type StorageProblem = StorageFailure | 'unread' | 'aside'
 
 /** What this tab last read or wrote of a workspace. */
@@ -39,7 +45,7 @@ interface LastSeen {
   readonly edition: number
   /** Stored branches that this version cannot parse; they are written back unchanged. */
   readonly unread: readonly unknown[]
-  /** The user's work as last opened or saved, for detecting changes. Null until the workspace is open. */
+  /** Null between `open` and `recordOpenedState`, because a snapshot can only be taken of a session. */
   readonly snapshot: UserWork | null
 }
 
@@ -51,6 +57,7 @@ interface PendingWrite {
 export interface WorkspaceStoreOptions {
   /** IndexedDB. Its `change(keys, update)` reads the keys and writes what `update` returns, in one transaction. */
   readonly entryStorage: KeyValueStorage
+  /** `localStorage`, for the backups of closing pages and for the workspace of an earlier release. */
   readonly storage: LocalStorage
   readonly nowMs: () => number
   readonly freshId: () => string
@@ -58,7 +65,7 @@ export interface WorkspaceStoreOptions {
 }
 
 export class WorkspaceStore {
-  /** Writes the page's pending changes. Set by the autosave. */
+  /** The autosave delays its writes. It sets this hook, so that we can have it write at once before we read. */
   flushBeforeRead: () => Promise<void> = async () => undefined
   private readonly lastSeen = new Map<string, LastSeen>()
   /** New ids of workspaces that were stored separately because another tab had changed them, by former id. */
@@ -84,13 +91,13 @@ export class WorkspaceStore {
     return this.failedWrites.size === 0
   }
 
-  /** The current id of a workspace in this tab. */
+  /** The id under which this tab saves a workspace: that of its latest fork, if it has one. */
   currentIdOf(id: string): string {
     const forkedId = this.forkedIds.get(id)
     return forkedId === undefined ? id : this.currentIdOf(forkedId)
   }
 
-  /** Records the state of a workspace that was just opened; later changes are compared with it. */
+  /** Takes the first snapshot. The autosave calls this once the page has made a session from the result of `open`. */
   recordOpenedState(session: Session): void {
     const lastSeen = this.lastSeen.get(session.workspace)
     if (lastSeen?.snapshot === null) this.lastSeen.set(session.workspace, { ...lastSeen, snapshot: userWork(session) })
@@ -126,7 +133,7 @@ export class WorkspaceStore {
 
   /** The stored workspace with an id; null if this browser does not have it. */
   open(id: string): Promise<Workspace | null> {
-    return this.afterWrites(async () => {
+    return this.readWhenUpToDate(async () => {
       const failed = this.failedWrites.get(id)
       const found = failed?.workspace ?? parseWorkspace(await this.readEntry(`workspace/${id}`), id)
       if (!found) return null
@@ -153,7 +160,7 @@ export class WorkspaceStore {
 
   /** Summaries of all workspaces, the newest first. */
   list(): Promise<readonly WorkspaceSummary[]> {
-    return this.afterWrites(async () => {
+    return this.readWhenUpToDate(async () => {
       const saved = (await this.options.entryStorage.list('summary/').catch(() => [])) as readonly WorkspaceSummary[]
       const unsaved = [...this.failedWrites.values()].map(({ workspace }) => summaryOf(workspace))
       const others = saved.filter(({ id }) => !this.failedWrites.has(id))
@@ -180,7 +187,7 @@ export class WorkspaceStore {
   }
 
   /** Runs `read` after the migration, this page's pending writes and an attempt to recover closed pages' backups. */
-  private async afterWrites<T>(read: () => Promise<T>): Promise<T> {
+  private async readWhenUpToDate<T>(read: () => Promise<T>): Promise<T> {
     await this.migration
     await this.flushBeforeRead()
     const { entryStorage, freshId } = this.options
@@ -226,13 +233,13 @@ export class WorkspaceStore {
     const isEdited = !lastSeen?.snapshot || !isSameWork(lastSeen.snapshot, snapshot)
     const isConflict = stored !== undefined && (isFromNewerVersion(stored) || editionOf(stored) !== edition)
     if (!isConflict) return { ...workspace, edition: isEdited ? edition + 1 : edition }
-    // If only the cursor has moved, no separate workspace is created.
+    // Another tab has changed the entry. An edit is saved as a fork; a new playback position is not worth one.
     return isEdited ? { ...workspace, id: this.options.freshId(), edition: 1 } : null
   }
 
   private async commit(write: PendingWrite): Promise<void> {
     const formerId = write.workspace.id
-    let saved = null as Workspace | null
+    let saved = null as Workspace | null // The cast is needed because TypeScript misses the callback's assignment.
     await this.options.entryStorage.change([`workspace/${formerId}`], ([stored]) => {
       saved = this.resolveConflict(write, stored)
       return saved ? entriesOf({ ...saved, tab: this.tabId }) : {}
@@ -253,13 +260,13 @@ export class WorkspaceStore {
     if (!parsed) {
       if (isFromNewerVersion(value)) return
       const isBackedUp = tryStorage(() => backUpUnreadable(storage, LEGACY_WORKSPACE_KEY, text))
-      return isBackedUp ? reportProblem('aside', 1) : undefined
+      if (isBackedUp) reportProblem('aside', 1)
+      return
     }
     const workspace = withLegacyStoryboards(parsed, storage)
-    const puts = entriesOf({ ...workspace, savedAtMs: nowMs() })
+    const entries = entriesOf({ ...workspace, savedAtMs: nowMs() })
     await entryStorage
-      .change([`workspace/${id}`, `forgotten/${id}`], ([stored, tombstone]) => (stored || tombstone ? {} : puts))
-      // The empty snapshot equals no session's work, so the next save counts as an edit.
-      .catch(() => void this.failedWrites.set(id, { workspace, snapshot: [] }))
+      .change([`workspace/${id}`, `forgotten/${id}`], ([stored, tombstone]) => (stored || tombstone ? {} : entries))
+      .catch(() => void this.failedWrites.set(id, { workspace, snapshot: EMPTY_SNAPSHOT }))
   }
 }

@@ -4,19 +4,22 @@
  * Playback moves the cursor from one row of the sequence diagram to the next. A row's "stop" is the trace record on
  * which the cursor lands, and an `ordinal` is a record's index. The worker simulates concurrently: it has reached
  * `simulatedUntilMs`, and `halted` says why the run ended (null while it goes on).
+ *
+ * Playback may have a destination: a "target" record at which it must pause, as in a lesson, or the present of a live
+ * cluster. The rows up to there are the "backlog". The longer the backlog is, the faster it is played.
  */
 import type { DiagramStops } from '#derive/diagram/types.ts'
 import type { PlaybackStop } from '#derive/overview/chapter.ts'
 import { isLive, liveStore } from '../live/live.ts'
 import { type Branch, currentBranch, type Cursor, cursorAtRecord, type Session } from '../session/session.ts'
 
-/** Records after the cursor in which the next row is searched. */
+/** How many records the worker simulates ahead of the cursor in search of the next row. */
 const SEARCH_RECORDS = 20_000
 /** A run without a new row for so many virtual ms has become quiet. */
 const QUIET_MS = 600_000
-/** With more rows than this left until its target, playback speeds up. */
+/** With a longer backlog, playback speeds up. */
 const HURRY_ROWS = 15
-/** The backlog is the rows that are left to play. When it reaches this length, playback skips them. */
+/** A backlog of this length is skipped instead of played. */
 const SKIP_ROWS = 60
 
 export type Move =
@@ -40,18 +43,19 @@ function isSimulated({ trace, halted, simulatedUntilMs }: Branch, ordinal: numbe
 export function nextMove(session: Session, stopsIn: (session: Session) => DiagramStops): Move {
   const { playing, playUntil, cursor, view } = session
   const branch = currentBranch(session)
-  const isWorkerAhead = branch.halted !== null || branch.simulatedUntilMs > cursor.at
-  // In a large cluster the worker may pause within the cursor's millisecond. Then one more record is enough to go on.
-  if (!isWorkerAhead && !isSimulated(branch, cursor.ordinal + 1)) return WAIT
-
+  if (!isWorkerAhead(branch, cursor)) return WAIT
   const stops = stopsIn(session)
-  const next = stops.nextStop(cursor.ordinal)
-  const stop = next && isSimulated(branch, next.ordinal) ? next : null
+  const candidate = stops.nextStop(cursor.ordinal)
+  const stop = candidate && isSimulated(branch, candidate.ordinal) ? candidate : null
 
-  // A lesson, for example, plays up to a target record and pauses there.
   const target = playing ? playUntil : null
-  const finalMove = target === null ? null : finalMoveToTarget(session, stop, target)
-  if (finalMove) return finalMove
+  const isTargetBeforeStop = target !== null && (stop === null || target < stop.ordinal)
+  if (isTargetBeforeStop) {
+    if (stop && isInsideNextRow(session, stop, target))
+      return { kind: 'animateRow', stop: { ...stop, ordinal: target }, speedUp: 1 }
+    // If the cursor has passed the target already, it stays where it is.
+    if (isSimulated(branch, target)) return { kind: 'pauseAtTarget', ordinal: Math.max(target, cursor.ordinal) }
+  }
 
   const followsLiveCluster = playing && liveStore.getState().followsPresent && isLive(session)
   if (followsLiveCluster) return moveInLiveRun(branch, cursor, backlogOf(stops, stop, Infinity))
@@ -61,22 +65,21 @@ export function nextMove(session: Session, stopsIn: (session: Session) => Diagra
   return hurryThrough(stop, backlogOf(stops, stop, target))
 }
 
-/** Animates the next row, the faster the more rows are left. With too many, skips to the last of the backlog. */
-function hurryThrough(next: PlaybackStop, backlog: readonly PlaybackStop[]): Move {
-  return { kind: 'animateRow', stop: backlog[SKIP_ROWS - 1] ?? next, speedUp: Math.max(1, backlog.length / HURRY_ROWS) }
+/** The worker may be ahead by records only: in a large cluster, it can pause within the cursor's millisecond. */
+function isWorkerAhead(branch: Branch, cursor: Cursor): boolean {
+  return branch.halted !== null || branch.simulatedUntilMs > cursor.at || isSimulated(branch, cursor.ordinal + 1)
 }
 
-/** The move that ends on the record `target`, if that comes before the next stop; else null. */
-function finalMoveToTarget(session: Session, stop: PlaybackStop | null, target: number): Move | null {
-  if (stop && stop.ordinal <= target) return null
-  const { cursor, view } = session
-  const branch = currentBranch(session)
-  const { trace } = branch
-  // A row can span several records of one millisecond. If the target is among them, the row is played up to it.
-  const isInsideNextRow = stop !== null && cursor.ordinal < target && trace.at[target] === trace.at[stop.ordinal]
-  if (isInsideNextRow && view.figure !== 'overview')
-    return { kind: 'animateRow', stop: { ...stop, ordinal: target }, speedUp: 1 }
-  return isSimulated(branch, target) ? { kind: 'pauseAtTarget', ordinal: Math.max(target, cursor.ordinal) } : null
+/** Whether the target is one of the next row's records. In the detailed diagrams, these all have the same time. */
+function isInsideNextRow(session: Session, stop: PlaybackStop, target: number): boolean {
+  if (session.view.figure === 'overview') return false
+  const { trace } = currentBranch(session)
+  return session.cursor.ordinal < target && trace.at[target] === trace.at[stop.ordinal]
+}
+
+function hurryThrough(next: PlaybackStop, backlog: readonly PlaybackStop[]): Move {
+  const stop = backlog.length < SKIP_ROWS ? next : (backlog.at(-1) as PlaybackStop)
+  return { kind: 'animateRow', stop, speedUp: Math.max(1, backlog.length / HURRY_ROWS) }
 }
 
 /** The stops from `first` up to the record `target`, at most `SKIP_ROWS` of them. */
@@ -93,7 +96,8 @@ function backlogOf(stops: DiagramStops, first: PlaybackStop | null, target: numb
 function moveInLiveRun({ trace, halted }: Branch, cursor: Cursor, backlog: readonly PlaybackStop[]): Move {
   const [stop] = backlog
   if (stop && backlog.length < SKIP_ROWS) return hurryThrough(stop, backlog)
-  // The last record only marks the end, and is replaced when the run grows. The cursor stays before it.
+  // With no rows to play, or too many, we jump to the present. That is the last record but one, because the last
+  // only marks the run's end, and is replaced when the run grows.
   const end = cursorAtRecord(trace, trace.count - 1)
   const present = { ordinal: end.ordinal - 1, at: end.at }
   const isCursorBehind = cursor.ordinal < present.ordinal || cursor.at < present.at

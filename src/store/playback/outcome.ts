@@ -1,7 +1,12 @@
 /**
- * After a user's action, plays the run and pauses at the action's outcome (see `derive/outcome.ts`). The outcome is
- * unknown when playback starts, so it is searched again each time the worker delivers trace records. An
- * ordinal is the index of such a record. The overview is the summary diagram, which playback animates row by row.
+ * After a user's action, plays the run and pauses at the outcome: the trace record at which the action's result is
+ * visible, for example when the new instances of a scaled app run. An ordinal is the index of a trace record.
+ *
+ * 1. `playToOutcome` starts playback at once, while the worker is still simulating.
+ * 2. `pauseAtOutcome` searches the trace each time it grows, and tells playback where to pause.
+ * 3. `explainPause` tells the user why playback has paused.
+ *
+ * The search works on the overview, the summary diagram of the run. Building that needs the translations (`words`).
  */
 import { loadDictionary } from '#content/locales/index.ts'
 import { type Lang, makeWords } from '#content/locales/words.ts'
@@ -21,7 +26,7 @@ async function loadSearchModules(lang: Lang) {
 
 type SearchModules = Awaited<ReturnType<typeof loadSearchModules>>
 
-/** Cached: on a busy page, fast playback could pass the outcome while even a repeated `import()` is pending. */
+/** Even a repeated `import()` is asynchronous, and playback could pass the outcome meanwhile. So we keep the result. */
 let cachedModules: SearchModules | null = null
 
 /** Starts playback. `change` tells when the action takes effect; by default 1 ms after the cursor. */
@@ -46,8 +51,8 @@ export function playToOutcome(
 }
 
 /**
- * Watches the session in two phases: searches each new `revision` of the trace until it has the outcome, then waits
- * for playback to stop there. Gives up if the user pauses, or acts again, which changes the branch's `epoch`.
+ * Watches the session until playback pauses or the user edits the scenario again. The branch is the shown run: its
+ * `epoch` counts the edits, and its `revision` the changes of its trace.
  */
 function pauseAtOutcome(app: App, modules: SearchModules, change: Change, epoch: number): void {
   let outcomeOrdinal: number | null = null
@@ -58,15 +63,16 @@ function pauseAtOutcome(app: App, modules: SearchModules, change: Change, epoch:
     const isEditedAgain = branch.epoch !== epoch
     if (isEditedAgain) return unsubscribe()
     if (!session.playing) {
-      // Playback may stop just before it moves the cursor, so read the cursor in a microtask.
+      // Playback may clear `playing` before its last move of the cursor. The microtask runs after both.
       queueMicrotask(() => outcomeOrdinal !== null && explainPause(app, modules, outcomeOrdinal))
       return unsubscribe()
     }
-    if (outcomeOrdinal !== null || branch.revision === searchedRevision) return
+    const needsSearch = outcomeOrdinal === null && branch.revision !== searchedRevision
+    if (!needsSearch) return
     searchedRevision = branch.revision
     const found = searchOutcome(modules, branch, change)
     if (found === null) return
-    outcomeOrdinal = Math.max(found, session.cursor.ordinal)
+    outcomeOrdinal = Math.max(found, session.cursor.ordinal) // Playback may have passed the outcome already.
     app.intents.playUntil(outcomeOrdinal)
   }
   const unsubscribe = app.store.subscribe(onSessionChange)
@@ -78,9 +84,9 @@ function explainPause({ store, playback }: App, { overviewOf, words }: SearchMod
   const session = store.getState()
   const { cursor } = session
   const { trace, scenario } = currentBranch(session)
-  // If a row was being animated when the outcome became known, playback stopped at the end of that row.
-  const endOfRow = overviewOf(trace, scenario, words).nextStop(outcomeOrdinal)?.ordinal
-  if (cursor.ordinal === outcomeOrdinal || cursor.ordinal === endOfRow)
+  // Playback always finishes the diagram row that it is animating, so it may have paused one row after the outcome.
+  const nextRowOrdinal = overviewOf(trace, scenario, words).nextStop(outcomeOrdinal)?.ordinal
+  if (cursor.ordinal === outcomeOrdinal || cursor.ordinal === nextRowOrdinal)
     playback.status.setState({ pause: { reason: 'outcome', cursor } })
 }
 

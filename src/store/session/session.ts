@@ -44,7 +44,7 @@ export interface Branch {
   readonly id: string
   /** Name of the action that created the branch; the first branch is named after the scenario. */
   readonly name: string
-  /** Whether the user named the branch. Otherwise the first branch is shown as the main one, translated. */
+  /** Whether the user typed the name. */
   readonly isNamed?: boolean
   /** What a generated name was derived from, so that it can be translated; absent if the user typed the name. */
   readonly made?: GeneratedName | undefined
@@ -77,13 +77,13 @@ export interface Branch {
 
 /** A change of the list of branches that undo or redo can make. */
 export interface BranchStep {
-  /** The command that performs this step. */
+  /** Whether Undo or Redo performs this step. */
   readonly to: 'undo' | 'redo'
   readonly does: 'reopen' | 'close'
   readonly branch: Branch
   /** Position of the branch in `branchIds`. */
   readonly index: number
-  /** Number of undoable edits of each open branch when the step was made. */
+  /** The length of each branch's undo stack when the step was made, by id. Undo reverts any later edits first. */
   readonly edits: Readonly<Record<string, number>>
 }
 
@@ -95,7 +95,7 @@ export interface Notice {
   readonly params: Readonly<Record<string, string | number>>
   readonly tone: 'info' | 'warning' | 'error'
   readonly details?: readonly ParseIssue[]
-  /** Code of the error whose English text is the parameter `about`. */
+  /** The error behind the notice, in translatable form. `params.about` has its English text. */
   readonly cause?: CodedError | undefined
   /** Action offered with the notice; the notice stays until the user uses it or dismisses it. */
   readonly button?: { readonly label: Key & `notice.${string}`; readonly run: () => void }

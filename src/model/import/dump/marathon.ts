@@ -1,5 +1,5 @@
 /**
- * Finds the app or pod definition for each Marathon task in a master's saved state. We use the definitions that the
+ * Finds the app or pod definition for each Marathon task in a dump of /state. We use the definitions that the
  * user imported (`saved`), and guess minimal ones from the tasks' resources for the rest. `notes` collects warnings.
  */
 import { pushTo } from '#base/collections.ts'

@@ -50,7 +50,7 @@ export const AGENT_EFFECTS = {
   reregisterExecutor: on('ReregisterExecutorMessage', executors.reregisterExecutor),
   subscribeExecutor: on('SUBSCRIBE', executors.subscribeExecutor),
   refuseExecutor: executors.refuseExecutor,
-  // While containers are being recovered, so that the executor tries again.
+  // An agent that is still recovering its containers answers 503, so that the executor tries again.
   replyUnavailable: replyWith('503'),
   executorUpdate: on('StatusUpdateMessage', status.executorUpdate),
   executorCallUpdate: on('UPDATE', status.executorCallUpdate),
@@ -71,7 +71,7 @@ const AGENT: Definition = defineComponent<AgentApi>({
 
 /**
  * An agent's process: the agent and its status-update manager. The manager starts first, because the agent sends it
- * messages at once.
+ * messages at once. `rebooted`: the host has rebooted. `isNew`: the agent forgets its former identity.
  */
 export function agentProcess(spec: AgentSpec, { rebooted = false, isNew = false } = {}): ProcessPlan {
   return {

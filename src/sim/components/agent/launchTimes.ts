@@ -1,6 +1,10 @@
 /**
- * Draws how long an agent takes to pull a container's image, to fetch its URIs and to start it. `data.images` has the
- * time at which the pull of each image ends or ended. `FailingSteps` are the faults that the scenario injects.
+ * Picks the random times that an agent takes to pull a container's image, to fetch its URIs and to start it.
+ *
+ * Also keeps the agent's image cache, `data.images`, with a copy on its disk. An image enters the cache when its pull
+ * starts, with the time at which the pull will end, so that later containers can wait for the same pull.
+ *
+ * A scenario can make steps of a launch fail. `failing.steps` lists them, for example `['pull']`.
  */
 import { nextInt } from '#base/rng.ts'
 import type { CommandInfo, ContainerInfo } from '#model/messages/objects.ts'
@@ -10,7 +14,7 @@ import { agentDisk } from './disk.ts'
 import type { ExecutorMachineInput } from './executorMachine.ts'
 import { type FailingSteps, failingSteps, injectedFailures } from './launchFailures.ts'
 
-/** Draws the launch times for the state machine with which the agent tracks the executor. */
+/** Starts to pull the executor's image, and returns the input of the state machine that simulates its launch. */
 export function drawLaunchTimes(api: AgentApi, executor: ExecutorEntry): ExecutorMachineInput {
   const { frameworkId, executorId, info } = executor
   const failing = failingSteps(api, agentId(api), executor)
@@ -32,16 +36,14 @@ function drawFetchMs(api: AgentApi, command: CommandInfo | undefined): number | 
   return uris.length === 0 ? null : uris.reduce((sum) => sum + nextInt(api.rng, ...api.data.spec.fetchMs), 0)
 }
 
-/**
- * Returns the ms until the image is pulled, or null if no pull is needed. Later containers wait for the same pull,
- * unless a new pull is forced. A pull that fails takes as long as fetching one URI.
- */
+/** Starts a pull, or joins one that is under way. Returns the ms until it ends, or null if no pull is needed. */
 function startPull(api: AgentApi, container: ContainerInfo | undefined, failing: FailingSteps): number | null {
   const image = container?.image
   if (image === undefined) return null
   const { images, spec } = api.data
   const pullEndsAt = images.get(image) ?? 0
   if (usesCachedImage(api, container, failing)) return pullEndsAt > api.now ? pullEndsAt - api.now : null
+  // A failing pull caches nothing, and takes only as long as fetching one URI.
   if (failing.steps.includes('pull')) return nextInt(api.rng, ...spec.fetchMs)
   const duration = nextInt(api.rng, ...spec.imagePullMs)
   images.set(image, api.now + duration)
@@ -49,6 +51,7 @@ function startPull(api: AgentApi, container: ContainerInfo | undefined, failing:
   return duration
 }
 
+/** The cache helps if the agent cannot pull, but not if the scenario declares the image itself broken. */
 function usesCachedImage({ data }: AgentApi, container: ContainerInfo | undefined, failing: FailingSteps): boolean {
   return data.images.has(container?.image ?? '') && container?.forcePullImage !== true && !failing.isImageBroken
 }
@@ -65,16 +68,16 @@ export function startNestedPulls(api: AgentApi, { info, queued }: ExecutorEntry)
 }
 
 /**
- * Forgets an image whose pull has failed, unless other containers wait for it. A pull that only outlasts its container
- * continues, as the Docker daemon keeps the layers.
+ * Called when the user makes an executor's running pull fail. Removes the unfinished image from the cache, unless
+ * other containers wait for it.
  */
-export function cancelPull(api: AgentApi, ended: ExecutorEntry): void {
+export function cancelPull(api: AgentApi, failed: ExecutorEntry): void {
   const { data } = api
-  const image = ended.info.container?.image
+  const image = failed.info.container?.image
   if (image === undefined || (data.images.get(image) ?? 0) <= api.now) return
-  const waits = ({ info, machine }: ExecutorEntry): boolean =>
+  const waitsForImage = ({ info, machine }: ExecutorEntry): boolean =>
     info.container?.image === image && /^registering\.(?:pulling|fetching)$/.test(api.stateOf(machine) ?? '')
-  if ([...executorsOf(data)].some((other) => other !== ended && waits(other))) return
+  if ([...executorsOf(data)].some((other) => other !== failed && waitsForImage(other))) return
   data.images.delete(image)
   delete agentDisk(api).images[image]
 }

@@ -21,7 +21,7 @@ export interface StreamEntry {
   readonly pending: StatusUpdate[]
   /** Uuids of all updates so far, also of acknowledged ones. */
   readonly received: Set<string>
-  /** Uuids of sent updates that are not acknowledged. */
+  /** Uuids of sent, unacknowledged updates. Only an invariant reads them, to check that there is at most one. */
   readonly inFlight: Set<string>
   retryMs: number
 }
@@ -37,7 +37,7 @@ export type StreamRecord =
   | { readonly type: 'UPDATE'; readonly update: StatusUpdate }
   | { readonly type: 'ACK'; readonly uuid: string }
 
-/** File of one stream. */
+/** The checkpoint file of one stream. `framework` is the framework's name. */
 export interface StreamFile {
   readonly frameworkId: string
   readonly framework: string

@@ -1,6 +1,9 @@
 /**
- * Data of the allocator component. The allocation algorithm has its own (`AllocatorState`); the rest is for timers and
- * for the trace, the simulation's recording. A run is one allocation cycle.
+ * Data of the allocator component, which wraps the allocation algorithm (`AllocatorState`) with timers, and writes its
+ * results to the trace, the simulation's recording. A "run" is one allocation cycle.
+ *
+ * Each offer filter has a name in the trace: `filter/FRAMEWORK/ROLE/AGENT/SUFFIX`. A large simulation sets millions of
+ * filters, so each name is built only once, and is then known by its id in the trace's table of strings.
  */
 import type { SentBy } from '#model/messages/channels.ts'
 import type { SlidingWindow } from '#base/window.ts'
@@ -12,27 +15,27 @@ import { quantitiesOf } from '../../allocator/quantities.ts'
 import type { AnonymousTimer } from '../../kernel/bulk.ts'
 import type { Api, SimEvent } from '../../kernel/definition.ts'
 
-/** A filter, and also the event of its timer. */
+/** The filter of a declined offer. Its expiry timer delivers this same object as the event. */
 export interface FilterEntry extends SimEvent {
   readonly type: 'filter'
   /** Id of the filter in the allocator's state. */
   readonly id: number
   /** Framework id. */
   readonly framework: string
-  /** Name of the filter's timer and time series, as an id in the trace's table of strings. */
+  /** String id of the filter's name. */
   readonly nameId: number
   readonly role: string
   readonly agent: string
   readonly resources: string
-  /** Number of runs finished when the filter was set: only later runs must observe it. */
+  /** Number of runs before the filter was set. An invariant checks that later runs respect the filter. */
   readonly setAfterRun: number
   /** Null until the timer is armed. */
   timer: AnonymousTimer | null
-  /** Position in its framework's window in `AllocatorData.filters`; null once it has ended. */
+  /** Index in the framework's list in `AllocatorData.filters`; null once the filter has ended. */
   windowIndex: number | null
 }
 
-/** What filters share if their names differ only in the agent, such as `filter/marathon/web/AGENT/0`. */
+/** The parts of a filter's name other than the agent. A name's string id is looked up by family and agent. */
 export interface FilterFamily {
   /** Framework id. */
   readonly framework: string
@@ -41,7 +44,7 @@ export interface FilterFamily {
   readonly role: string
   /** Distinguishes simultaneous filters for the same agent: 0 for the first. */
   readonly suffix: number
-  /** The name without its agent, under which the string ids of the family's names are cached. */
+  /** The key for that look-up: the name with an empty agent. */
   readonly key: string
 }
 
@@ -58,21 +61,22 @@ export class AllocatorData {
   readonly state: AllocatorState
   /** The id that the scenario gives a framework, by the framework id from the master. */
   readonly scenarioIdByFramework = new Map<string, string>()
-  /** Whether the allocation interval has passed and its run is not done yet. */
+  /** Whether the periodic run is queued. The next allocation interval starts when it is done. */
   batchWaiting = false
   /** Maintenance by agent. */
   readonly maintenance = new Map<string, Maintenance>()
 
   // Offer filters (`filterTimers.ts`, `filterNames.ts`).
-  /** Active filters by framework id. */
+  /** Active filters by framework id. A `SlidingWindow` is a list whose indexes stay valid when entries are removed. */
   readonly filters = new Map<string, SlidingWindow<FilterEntry>>()
+  /** Filters whose timers fired while a run was queued. They still apply to that run. */
   readonly filtersExpiringAfterRun: FilterEntry[] = []
   /** Indexed by `FilterEntry.nameId`: 1 while an active filter uses that name. */
   filterNamesInUse: Uint8Array = new Uint8Array(0)
   /** Cache of each agent's name and its string id, by the agent's row in the allocator's tables. */
   readonly agentNames: string[] = []
   readonly agentNameIds: number[] = []
-  /** Cache of the newest filter's family. */
+  /** The newest filter's family, cached because the next filter mostly has the same one. */
   lastFamily: FilterFamily | null = null
 
   // For writing only changes to the trace.

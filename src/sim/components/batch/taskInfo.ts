@@ -1,4 +1,4 @@
-/** Builds the FrameworkInfo, ExecutorInfo and TaskInfo messages of the batch framework. */
+/** Builds the FrameworkInfo, ExecutorInfo and TaskInfo of our batch framework. A batch is a set of equal tasks. */
 import { NANOS_PER_MS } from '#base/units.ts'
 import type { ExecutorInfo, FrameworkInfo, Operation, TaskInfo } from '#model/messages/objects.ts'
 import { formatCommand } from '#model/process.ts'
@@ -25,7 +25,7 @@ export function plainFrameworkInfo(spec: Pick<BatchSpec, 'id' | 'roles' | 'capab
 export function frameworkInfo(spec: BatchSpec, frameworkId: string | null): FrameworkInfo {
   return {
     ...plainFrameworkInfo(spec),
-    // A framework that was registered before the scenario starts keeps exactly the capabilities it had.
+    // `spec.frameworkId` marks a framework that registered before the scenario. It keeps exactly its capabilities.
     ...(spec.frameworkId === null || spec.capabilities === null ? {} : { capabilities: spec.capabilities }),
     ...(frameworkId === null ? {} : { id: frameworkId }),
     failoverTimeout: spec.failoverTimeoutMs / 1000,

@@ -5,7 +5,7 @@ import type { InstanceRecord } from './store.ts'
 import { isHealthy, isLive, isEndedOrUnreachable } from './conditions.ts'
 import { isBecomingReady } from './readiness.ts'
 
-/** Members of AppInfo. */
+/** The task counts of `GET /v2/apps`. */
 export function appTaskCounts(data: MarathonData, app: string) {
   const counts = { tasksStaged: 0, tasksRunning: 0, tasksHealthy: 0, tasksUnhealthy: 0 }
   for (const instance of eachInstanceOf(data, app)) {
@@ -51,7 +51,7 @@ export function unpassedCheck(api: MarathonApi, instance: InstanceRecord): AppTa
   return hasCheck && isBecomingReady(api, instance.task?.id ?? '') ? 'readiness' : undefined
 }
 
-/** Whether the app was deleted. Ended instances with a reservation, and unreachable ones, may be left. */
+/** Whether an app's deletion is complete. Once its deployment is over, ended and unreachable instances may remain. */
 export function isGone(data: MarathonData, id: string): boolean {
   if (data.store.apps.has(id)) return false
   const isStopping = isInDeployment(data, id)

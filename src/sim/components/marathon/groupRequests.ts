@@ -35,14 +35,14 @@ export function putGroup(api: MarathonApi, request: Request): void {
   const isPost = request.method === 'POST'
   const path = canonicalPath(appInPath(request, '/v2/groups'))
   const version = nextVersion(api)
-  const about = { request, group: parentGroup(path), version }
+  const deployment = { request, group: parentGroup(path), version }
   const rolledBack = isPost ? null : rollbackTarget(api, request, path, version)
-  if (rolledBack) return deploy(api, { ...about, target: rolledBack, isRollback: true })
+  if (rolledBack) return deploy(api, { ...deployment, target: rolledBack, isRollback: true })
   const change = (isPost ? createGroup : changeGroup)(request.body, validationContext(api.data), path)
   if (!change.ok) return answer(api, request, change.error.status, change.error.body)
   const target = withNewVersions(api.data.store.apps, change.value, version)
   const headers = isPost ? { Location: change.value.id } : {}
-  deploy(api, { ...about, target, groups: change.value.dependencies }, (plan) =>
+  deploy(api, { ...deployment, target, groups: change.value.dependencies }, (plan) =>
     answerDeployment(api, request, plan, isPost ? 201 : 200, headers),
   )
 }

@@ -74,7 +74,7 @@ export function applyHealthResult(
     if (publishesEvents)
       publish(api, 'failed_health_check_event', {
         appId: app.id,
-        taskId: instance.id,
+        taskId: instance.id, // Marathon sends the instance's id under this name.
         healthCheck: writeHealthCheck(check),
       })
     killOrder = countFailure(health, check, result.cause, now)

@@ -58,7 +58,7 @@ export function appInPath({ path }: Request, prefix: string, suffix = ''): strin
   return inner.startsWith('/') ? inner : `/${inner}`
 }
 
-/** Answers the client's first request with the leader and the framework's id. */
+/** Answers `GET /v2/info` with the leader and the framework's id. */
 export function getInfo(api: MarathonApi, request: Request): void {
   answer(api, request, 200, infoJson(api.data))
 }
@@ -66,7 +66,7 @@ export function getInfo(api: MarathonApi, request: Request): void {
 /** Opens an event stream: the response stays open and events follow on it. */
 export function getEvents(api: MarathonApi, request: Request): void {
   api.data.streams.add(request.from)
-  api.link(request.from)
+  api.link(request.from) // Watches the client, so that the stream ends when the client does.
   answer(api, request, 200)
   publish(api, 'event_stream_attached', { remoteAddress: request.from })
 }

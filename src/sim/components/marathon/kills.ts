@@ -10,7 +10,7 @@ import { unfinishedTaskIds } from './podState.ts'
 import type { KillReason } from '#model/trace/causes.ts'
 import { recordCause } from '../causes.ts'
 
-/** The kill of one instance. It waits while `killChunkSize` kills are unanswered, then is sent repeatedly. */
+/** The kill of one task. It waits while `killChunkSize` kills are unanswered, then is sent repeatedly. */
 export const killMachine = setupMachine<typeof KILL_EFFECTS>().createMachine({
   id: 'kill',
   initial: 'queued',
@@ -22,8 +22,8 @@ export const killMachine = setupMachine<typeof KILL_EFFECTS>().createMachine({
   on: { taskEnded: '.done' },
 })
 
-function killMachineId(data: MarathonData, task: string): string {
-  return `${data.id}/kill:${task}`
+function killMachineId(data: MarathonData, taskId: string): string {
+  return `${data.id}/kill:${taskId}`
 }
 
 /** Records why the task of an instance is to end. The first reason counts. */
@@ -44,42 +44,42 @@ export function resumeKills(api: MarathonApi): void {
 }
 
 /** Kills a task that belongs to no instance any more. */
-export function killUnknown(api: MarathonApi, task: string): void {
-  recordCause(api, { note: 'kill', framework: api.data.framework, task, reason: 'givenUp' })
-  killById(api, task)
+export function killUnknown(api: MarathonApi, taskId: string): void {
+  recordCause(api, { note: 'kill', framework: api.data.framework, task: taskId, reason: 'givenUp' })
+  killById(api, taskId)
 }
 
-function killById(api: MarathonApi, task: string): void {
+function killById(api: MarathonApi, taskId: string): void {
   const { data } = api
-  if (data.queuedKills.has(task) || data.killsInFlight.has(task)) return
-  data.queuedKills.add(task)
-  api.spawn('marathon/kill', killMachineId(data, task), /* input */ null)
+  if (data.queuedKills.has(taskId) || data.killsInFlight.has(taskId)) return
+  data.queuedKills.add(taskId)
+  api.spawn('marathon/kill', killMachineId(data, taskId), /* input */ null)
   issueKills(api)
 }
 
 function issueKills(api: MarathonApi): void {
   const { data } = api
-  for (const task of data.queuedKills) {
+  for (const taskId of data.queuedKills) {
     if (data.killsInFlight.size >= data.spec.flags.killChunkSize) return
-    data.queuedKills.delete(task)
-    data.killsInFlight.add(task)
-    api.sendEvent(killMachineId(data, task), { type: 'issue' })
+    data.queuedKills.delete(taskId)
+    data.killsInFlight.add(taskId)
+    api.sendEvent(killMachineId(data, taskId), { type: 'issue' })
   }
 }
 
 /** Called when the task has ended or is unknown. */
-export function finishKill(api: MarathonApi, task: string): void {
+export function finishKill(api: MarathonApi, taskId: string): void {
   const { data } = api
-  const wasBeingKilled = data.killsInFlight.delete(task) || data.queuedKills.delete(task)
+  const wasBeingKilled = data.killsInFlight.delete(taskId) || data.queuedKills.delete(taskId)
   if (!wasBeingKilled) return
-  endMachine(api, killMachineId(data, task), 'taskEnded')
+  endMachine(api, killMachineId(data, taskId), 'taskEnded')
   issueKills(api)
 }
 
 export const KILL_EFFECTS = {
   sendKill: (api: MarathonApi) => {
     const { driver, spec } = api.data
-    api.send(driver, 'killTask', { taskId: subjectIdOf(api.id) })
+    api.send(driver, 'killTask', { taskId: subjectIdOf(api.id) }) // The inverse of `killMachineId`.
     api.startTimer('killRetry', spec.flags.killRetryTimeoutMs)
   },
 }

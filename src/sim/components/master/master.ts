@@ -41,6 +41,8 @@ const MASTER = defineComponent<MasterApi>({
   kind: 'master',
   machine: masterMachine,
   data: () => new MasterData(),
+  // After each effect, the resources of the changed agents are recorded for the UI. Timers of child machines do not
+  // pass through here, so their effects must record them.
   effects: Object.fromEntries(Object.entries(MASTER_EFFECTS).map(([name, run]) => [name, thenRecordAgentUsage(run)])),
 })
 
@@ -68,10 +70,7 @@ const OBSERVER = defineComponent<observers.ObserverApi>({
   effects: observers.OBSERVER_EFFECTS,
 })
 
-/**
- * `thenRecordAgentUsage` records the resources of changed agents as time series for the UI. It wraps the effects of
- * `MASTER`; timers of the child machines bypass it, so their effects record the series themselves.
- */
+/** The master has a child machine (`master/…`) for each framework, agent, offer and task. */
 export const MASTER_DEFINITIONS: readonly Definition[] = [
   MASTER,
   defineComponent<MasterApi>({ kind: 'master/framework', machine: frameworkMachine, effects: FRAMEWORK_EFFECTS }),

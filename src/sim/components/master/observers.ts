@@ -1,4 +1,13 @@
-/** Pings agents; marks silent ones unreachable, rate-limited. Source: master.cpp, SlaveObserver, markUnreachable. */
+/**
+ * Detects agents that no longer answer pings. Source: master.cpp, SlaveObserver, markUnreachable.
+ *
+ * Three state machines pass on the request `markUnreachable`:
+ * 1. The agent's observer pings it (`OBSERVER_EFFECTS`), and sends the request after too many missed pongs.
+ * 2. The master delays the request until `--agent_removal_rate_limit` gives it a permit.
+ * 3. The master's machine for that agent (`machines/agent.ts`) carries it out.
+ *
+ * `api.id` is the machine that runs a function. `api.startTimer(name, ms, event)` sends that machine the event later.
+ */
 import type { SentBy } from '#model/messages/channels.ts'
 import type { Api, Effects } from '../../kernel/definition.ts'
 import type { MessageEvent, Received } from '../../kernel/handlers.ts'
@@ -43,20 +52,21 @@ interface RemovalRequest {
   readonly unlessReregistered?: boolean | undefined
 }
 
-/** Marks an agent unreachable, at once or when the rate limit permits. */
+/** Step 2. If the request must wait for its permit, a timer brings it back to this function with `permitted` set. */
 export function markUnreachable(api: MasterApi, event: MessageEvent<'markUnreachable', RemovalRequest>): void {
   const { agent, slaveId, permitted, unlessReregistered } = event.body
   if (unlessReregistered && !api.data.recovered.has(slaveId)) return
   const waitMs = permitted ? 0 : reservePermit(api)
   if (waitMs > 0) {
     const body: RemovalRequest = { agent, slaveId, permitted: true, unlessReregistered }
-    api.startTimer(permitTimer(agent), waitMs, { type: 'markUnreachable', body })
+    api.startTimer(permitTimerName(agent), waitMs, { type: 'markUnreachable', body })
   } else sendToAgentMachine(api, slaveId, { type: 'markUnreachable' })
 }
 
 /**
- * Marks an agent unreachable that did not re-register after its link broke, when the rate limit permits. If it
- * re-registers before, it is not marked. Source: agentReregisterTimeout.
+ * Runs in the machine of a disconnected agent that has not re-registered in time. Once it has a permit, the event
+ * `notBack` marks the agent unreachable. The machine ignores that event if the agent is connected again by then.
+ * Source: master.cpp, agentReregisterTimeout.
  */
 export function removeWhenPermitted(api: MasterApi): void {
   const waitMs = reservePermit(api)
@@ -64,7 +74,7 @@ export function removeWhenPermitted(api: MasterApi): void {
   else api.sendEvent(api.id, { type: 'notBack' })
 }
 
-function permitTimer(agent: string): string {
+function permitTimerName(agent: string): string {
   return `agentRemovalRateLimit/${agent}`
 }
 
@@ -79,5 +89,5 @@ function reservePermit(api: MasterApi): number {
 
 /** The agent has answered a ping after all: cancels the removal that waits for a permit. */
 export function ponged(api: MasterApi, event: Received<'master', 'ponged'>): void {
-  api.cancelTimer(permitTimer(event.body.agent))
+  api.cancelTimer(permitTimerName(event.body.agent))
 }

@@ -1,5 +1,5 @@
 /**
- * Calls of schedulers other than SUBSCRIBE, ACCEPT and DECLINE. Source: master.cpp, revive, suppress, kill, shutdown,
+ * The master's handlers for the simpler calls of schedulers. Source: master.cpp, revive, suppress, kill, shutdown,
  * reconcile, schedulerMessage, resourceRequest, updateFramework. `recordCause` only annotates the run's recording.
  */
 import { getOrAdd } from '#base/collections.ts'

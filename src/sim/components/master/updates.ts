@@ -1,6 +1,6 @@
 /**
  * Forwards status updates to schedulers, and acknowledgements to agents. Source: master.cpp, statusUpdate, forward,
- * acknowledge, exitedExecutor.
+ * acknowledge, exitedExecutor. A function that is named after a message is the master's handler for it.
  */
 import { secondsAt } from '#base/units.ts'
 import type { MessageBodies } from '#model/messages/bodies.ts'

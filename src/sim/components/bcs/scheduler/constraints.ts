@@ -15,22 +15,23 @@ export interface Placed extends AgentPlace {
 
 export type AgentPlace = Pick<Offer, 'hostname' | 'attributes'>
 
-/** The first group of constraints of which none is met, as `rack:CLUSTER:a|b`; null if the taskgroup may go there. */
-export function unmetConstraint(spec: ProcessSpec, place: AgentPlace, placed: readonly Placed[]): string | null {
-  const unmet = spec.constraint.find((entries) => !entries.some((entry) => holds(entry, spec.name, place, placed)))
+/** The first list of alternatives of which none is met, as `rack:CLUSTER:a|b`; null if the taskgroup may go there. */
+export function unmetConstraint(spec: ProcessSpec, agent: AgentPlace, placed: readonly Placed[]): string | null {
+  const unmet = spec.constraint.find((entries) => !entries.some((entry) => holds(entry, spec.name, agent, placed)))
   return unmet?.map(entryText).join(' or ') ?? null
 }
 
-function holds(entry: ConstraintEntry, app: string, place: AgentPlace, placed: readonly Placed[]): boolean {
+function holds(entry: ConstraintEntry, app: string, agent: AgentPlace, placed: readonly Placed[]): boolean {
   if (entry.operate === 'EXCLUDE')
     return !placed.some(
-      (group) => group.hostname === place.hostname && operandsOf(entry).some((label) => hasLabel(group, label)),
+      (taskgroup) =>
+        taskgroup.hostname === agent.hostname && operandsOf(entry).some((label) => hasLabel(taskgroup, label)),
     )
-  const value = valueOf(place, entry.name)
+  const value = valueOf(agent, entry.name)
   if (value === null) return false
-  /** Number of the application's groups on hosts with this value. */
+  /** Number of the application's taskgroups on hosts with this value. */
   const countAt = (hostValue: string) =>
-    placed.filter((group) => group.app === app && valueOf(group, entry.name) === hostValue).length
+    placed.filter((taskgroup) => taskgroup.app === app && valueOf(taskgroup, entry.name) === hostValue).length
   switch (entry.operate) {
     case 'UNIQUE':
       return countAt(value) === 0
@@ -43,7 +44,7 @@ function holds(entry: ConstraintEntry, app: string, place: AgentPlace, placed: r
     case 'UNLIKE':
       return !operandsOf(entry).some((pattern) => matches(pattern, value))
     case 'GROUPBY':
-      // No other value of the set may have fewer groups, so that the counts differ by at most 1.
+      // No other value of the set may have fewer taskgroups, so that the counts differ by at most 1.
       return operandsOf(entry).includes(value) && countAt(value) <= Math.min(...operandsOf(entry).map(countAt))
     case 'GREATER':
       return Number(value) > (entry.scalar?.value ?? Number.POSITIVE_INFINITY)

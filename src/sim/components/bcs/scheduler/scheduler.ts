@@ -98,7 +98,7 @@ function start(api: BcsApi, event: Started<SchedulerInput<BcsStore>>): void {
   scheduleStop(api, api.data.spec.stopAtMs)
 }
 
-/** Recreates the state machines. A taskgroup's or app's starts in `staging`; an event named after a status moves it. */
+/** Recreates the state machines. Taskgroups and apps start in `staging`, so we send each its stored status. */
 function restore(api: BcsApi): void {
   const { store } = api.data
   for (const [id, { status }] of store.groups) {

@@ -11,7 +11,7 @@ import type { MarathonView } from './view.ts'
 import { queuedInstances } from '../appStatus.ts'
 
 function offersSummary(launcher: LauncherEntry | undefined): object {
-  const funnel = launcher?.funnel ?? makeFunnel()
+  const funnel = launcher?.funnel ?? makeFunnel() // Counts the app's offers by the first check that they failed.
   const declined = Object.values(funnel.declined).reduce((sum, count) => sum + count, 0)
   return {
     processedOffersCount: funnel.processed,

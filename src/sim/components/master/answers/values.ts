@@ -1,7 +1,7 @@
 /** Values of Mesos in the format of its endpoints. Source: common/http.cpp, json. */
 import { pushTo } from '#base/collections.ts'
 import type { JsonObject } from '#model/marathon/jsonText.ts'
-import { formatMilli, mergeRanges, type Range, type Resources, type Resource } from '#model/resources.ts'
+import { mergeRanges, type Range, type Resources, type Resource } from '#model/resources.ts'
 
 function rangesText(ranges: readonly Range[]): string {
   return `[${ranges.map(([low, high]) => `${low}-${high}`).join(', ')}]`
@@ -17,7 +17,7 @@ export function resourcesJson(resources: Resources): JsonObject {
     else milli[name] = (milli[name] ?? 0) + entry.milli
   }
   return {
-    ...Object.fromEntries(Object.entries(milli).map(([name, amount]) => [name, Number(formatMilli(amount))])),
+    ...Object.fromEntries(Object.entries(milli).map(([name, amount]) => [name, amount / 1000])),
     ...Object.fromEntries(Object.entries(rangesByName).map(([name, ranges]) => [name, rangesText(ranges)])),
   }
 }
