@@ -37,7 +37,7 @@ export function parseRows(output: string): BenchRow[] {
     .map((line) => JSON.parse(line) as BenchRow)
 }
 
-/** Adds the baseline's figures. Rows with equal names, such as the calibration loops, are paired in order. */
+/** Adds the baseline's figures. Rows with equal names are paired in order. */
 export function withBaseline(rows: readonly BenchRow[], baselineRows: readonly BenchRow[]): BenchRow[] {
   const unpaired = [...baselineRows]
   return rows.map((row) => {

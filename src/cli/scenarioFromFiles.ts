@@ -18,7 +18,7 @@ import { printNote, CliError } from './cliError.ts'
 const { t: say, maybe: sayOrFallback } = wordsFor('en', IMPORT_TEXTS)
 
 /** Error text for a file that contains no scenario, app or cluster. */
-function refusal({ name, found }: RecognisedFile): string {
+function unusableFileError({ name, found }: RecognisedFile): string {
   switch (found.kind) {
     case 'foreign':
       return `${name}: ${say(`foreign.${found.what}`)}`
@@ -68,13 +68,13 @@ export function importDocument(read: ReadFiles): ScenarioDocument {
   const { files, unreadable } = read
   // A cluster that lacks a part of its archive would give wrong answers.
   const isIncomplete = unreadable.some(({ reason }) => reason.why === 'checksum' || reason.why === 'password')
-  const all = isIncomplete ? null : scenarioFromFiles(files)
-  if (!all) {
+  const imported = isIncomplete ? null : scenarioFromFiles(files)
+  if (!imported) {
     printNotes(read)
-    const lines = [...unreadable.map(unreadFileError), ...(isIncomplete ? [] : files.map(refusal))]
+    const lines = [...unreadable.map(unreadFileError), ...(isIncomplete ? [] : files.map(unusableFileError))]
     throw new CliError(lines.length === 0 ? 'no file to read' : lines)
   }
   for (const file of unreadable) printNote(unreadFileError(file))
-  printNotes(read, all.notes)
-  return all.document
+  printNotes(read, imported.notes)
+  return imported.document
 }

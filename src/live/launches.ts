@@ -51,7 +51,7 @@ export class Launches {
     else if (name === 'call') this.onSchedulerCall(records.bodyText(i))
   }
 
-  /** Keeps the TaskInfos of the LAUNCH and LAUNCH_GROUP operations of an ACCEPT call. */
+  /** A real scheduler's call is traced as the action `call`. If it is an ACCEPT, this keeps the launched TaskInfos. */
   private onSchedulerCall(body: string): void {
     if (!body.includes('LAUNCH')) return // saves parsing most calls
     const call = asObject((JSON.parse(body) as Fields)['call'])

@@ -1,6 +1,13 @@
 /**
  * A running simulation that accepts new actions. Each action is also appended to the session's scenario document. The
  * simulation is deterministic, so that document is all we need to save the session or to replay it in the page.
+ *
+ * A client's request, such as `{ do: 'crashAgent', agent: 'agent-1' }`, goes through these steps:
+ * 1. It gets a time, which makes it an `Action`.
+ * 2. It is parsed. The result is a list, because an `addAgent` with a count expands to several actions.
+ * 3. It is refused if the document has no room for it, or if it is impossible now (the agent is already down).
+ * 4. The document stores it as a `LogEntry`, and the simulation performs the parsed actions. To save space, the entry
+ *    for a scheduler's call may be a mere `repeat` of an earlier call that differs only in time and offer ids.
  */
 import { type Result, err, ok } from '#base/result.ts'
 import type { SimTime } from '#base/units.ts'
@@ -49,7 +56,7 @@ export class Session extends LiveRun {
   /** Called for each performed action. */
   onAction: (action: Action) => void = () => undefined
   private readonly sessionDocument: SessionDocument
-  /** Times of the actions that the session began with. */
+  /** Times of the actions that the scenario already had when this object was created. */
   private readonly plannedTimes: ReadonlySet<number>
   /** Whether an action was refused for lack of space, and none has been accepted since. */
   private hitSizeLimit = false
@@ -95,14 +102,15 @@ export class Session extends LiveRun {
   /** Performs an action in the next millisecond. */
   perform(request: ActionRequest): Result<PerformedAction, Refusal> {
     const action = this.stampForNextMs(request)
-    const entry = this.logEntryFor(action)
-    // A repeated call is valid, because the first one was.
+    // A `repeat` is stored inside the earlier call, so a replay could run it before a planned action of the same time.
+    const entry = this.plannedTimes.has(action.atMs) ? { action } : this.sessionDocument.log.entryFor(action)
+    // A `repeat` needs no parsing, because the earlier call was valid.
     const parsed = 'repeat' in entry ? ok([action]) : this.parseAction(action)
     if (!parsed.ok) return parsed
     const refusal = this.enforceSizeLimit([entry]) ?? this.refusalIfImpossible(parsed.value)
     if (refusal) return err(refusal)
     this.hitSizeLimit = false
-    // After a change, a failure is worth recording again. Schedulers send calls all the time, so those do not count.
+    // The cluster has changed, so a request that fails again is news. A scheduler's calls are too frequent to count.
     if (action.do !== 'call') this.failedRequests.clear()
     return ok(this.commit(action, parsed.value, entry))
   }
@@ -121,7 +129,7 @@ export class Session extends LiveRun {
     this.commit(action, parsed.value)
   }
 
-  /** Admits or refuses a batch before any of it is performed: each action must be valid, and all must fit. */
+  /** Checks in advance that all requests are valid and fit together. If they do not fit, the session becomes full. */
   checkBatch(requests: readonly ActionRequest[]): Refusal | null {
     const actions = requests.map((request) => this.stampForNextMs(request))
     for (const action of actions) {
@@ -162,19 +170,11 @@ export class Session extends LiveRun {
     return { atMs: this.now + 1, ...request } as unknown as Action
   }
 
-  /**
-   * To save space, a scheduler's call is stored as a `repeat` of an earlier, similar call. We avoid that if another
-   * action is planned for the same millisecond, because a replay would swap the two.
-   */
-  private logEntryFor(action: Action): LogEntry {
-    return this.plannedTimes.has(action.atMs) ? { action } : this.sessionDocument.log.entryFor(action)
-  }
-
-  /** Refuses entries that do not fit, and then marks the session as full. */
+  /** Refuses entries that do not fit, and marks the session as full unless the entries themselves are oversized. */
   private enforceSizeLimit(entries: readonly LogEntry[]): Refusal | null {
     if (!this.isTraceFull && this.sessionDocument.fits(entries)) return null
-    // A request that is too large even for an empty session does not mark this session as full.
-    if (storedLength(entries) <= MAX_GROWTH) this.hitSizeLimit = true
+    const wouldFitEmptySession = storedLength(entries) <= MAX_GROWTH
+    if (wouldFitEmptySession) this.hitSizeLimit = true
     return { why: 'full', message: SESSION_FULL_MESSAGE }
   }
 
@@ -187,13 +187,12 @@ export class Session extends LiveRun {
   private commit(action: Action, parsed: readonly Action[], entry: LogEntry = { action }): PerformedAction {
     this.sessionDocument.add(entry)
     for (const part of parsed) this.run.append(part)
-    const nextOrdinal = this.records
+    const recordCountBefore = this.records
     this.advance(action.atMs)
     this.onAction(action)
-    return { atMs: action.atMs, record: nextOrdinal }
+    return { atMs: action.atMs, record: recordCountBefore }
   }
 
-  /** The result is a list, because an `addAgent` with a count expands to several actions. */
   private parseAction(action: Action): Result<readonly Action[], Refusal> {
     const parsed = this.sessionDocument.parseAction(action)
     return parsed.ok ? parsed : err({ why: 'invalid', issues: parsed.error })

@@ -12,7 +12,7 @@ import { CliError } from '../cliError.ts'
 import { filesBelow, isFile, isFolder, print, readText, type CliContext } from '../io.ts'
 
 /** Null for a JSON file that is not an allocator case. An unreadable file counts as a failed case. */
-function allocatorOutcome(context: CliContext, file: string): CaseResult | null {
+function allocatorResult(context: CliContext, file: string): CaseResult | null {
   let text = ''
   let json: unknown
   try {
@@ -27,7 +27,7 @@ function allocatorOutcome(context: CliContext, file: string): CaseResult | null 
   return { name: path.basename(file, '.json'), difference: runAllocatorCase(json) }
 }
 
-function marathonOutcomes(context: CliContext, folder: string, files: readonly string[]): CaseResult[] {
+function marathonResults(context: CliContext, folder: string, files: readonly string[]): CaseResult[] {
   const inFolder = files.filter((file) => path.dirname(file) === folder)
   const texts = Object.fromEntries(inFolder.map((file) => [path.basename(file), readText(context, file)]))
   return runMarathonFolder(texts).map(({ name, difference }) => ({
@@ -40,11 +40,11 @@ function marathonOutcomes(context: CliContext, folder: string, files: readonly s
  * Results of every case under a path. A folder with `_expect.json` contains Marathon documents; other JSON files are
  * searched for allocator cases.
  */
-function outcomesOf(context: CliContext, where: string): CaseResult[] {
+function resultsUnder(context: CliContext, where: string): CaseResult[] {
   if (isFile(context, where)) {
-    const outcome = allocatorOutcome(context, where)
-    if (!outcome) throw new CliError(`${where}: not a case that \`conform\` knows`)
-    return [outcome]
+    const result = allocatorResult(context, where)
+    if (!result) throw new CliError(`${where}: not a case that \`conform\` knows`)
+    return [result]
   }
   if (!isFolder(context, where)) throw new CliError(`${where}: there is no such file or folder`)
   const files = filesBelow(context, where).filter((file) => file.endsWith('.json'))
@@ -53,17 +53,17 @@ function outcomesOf(context: CliContext, where: string): CaseResult[] {
   )
   const cases = files.filter((file) => !marathonFolders.has(path.dirname(file)))
   return [
-    ...cases.flatMap((file) => allocatorOutcome(context, file) ?? []),
-    ...[...marathonFolders].flatMap((folder) => marathonOutcomes(context, folder, files)),
+    ...cases.flatMap((file) => allocatorResult(context, file) ?? []),
+    ...[...marathonFolders].flatMap((folder) => marathonResults(context, folder, files)),
   ]
 }
 
 async function conform(args: Args, context: CliContext): Promise<number> {
   if (args.values.length === 0) throw new CliError('PATH: it is missing')
-  const list = args.options.get('only')
-  const lines = list === undefined ? null : readText(context, list).split('\n')
+  const listFile = args.options.get('only')
+  const lines = listFile === undefined ? null : readText(context, listFile).split('\n')
   const only = lines && new Set(lines.map((line) => line.trim()).filter(Boolean))
-  const all = args.values.flatMap((where) => outcomesOf(context, where))
+  const all = args.values.flatMap((where) => resultsUnder(context, where))
   const chosen = only === null ? all : all.filter(({ name }) => only.has(name))
   const known = new Set(all.map(({ name }) => name))
   const missing = [...(only ?? [])]

@@ -112,8 +112,8 @@ function validate(type: string, payload: Fields | undefined): Reply | null {
 }
 
 export function operatorApi(session: Session, streams: OperatorStreams, request: HttpRequest): Response {
-  const served = serverInfoFor(request, session)
-  const view = masterView(session.view(), served)
+  const serverInfo = serverInfoFor(request, session)
+  const view = masterView(session.view(), serverInfo)
   if (!view) return textReply(503, 'Master has not finished recovery')
   const refusal = methodOrTypeRefusal(request)
   if (refusal) return refusal
@@ -127,5 +127,5 @@ export function operatorApi(session: Session, streams: OperatorStreams, request:
   if (!acceptsJson(request)) return textReply(406, JSON_ONLY_MESSAGE)
   const read = READS.get(type)
   if (read) return { status: 200, json: { type, [type.toLowerCase()]: read(view, session) } }
-  return CHANGES.get(type)?.({ session, view }, payload ?? {}) ?? streams.stream(served) // Only SUBSCRIBE is left.
+  return CHANGES.get(type)?.({ session, view }, payload ?? {}) ?? streams.stream(serverInfo) // Only SUBSCRIBE is left.
 }

@@ -1,6 +1,12 @@
 /**
- * The sequence diagram of a run, driven only by its props. It lists chapters (episodes, such as a launch); the open one
- * shows its rows (`body`). Subjects are what a lesson points at. Ordinals and records are indexes into the trace.
+ * The sequence diagram of a run, driven only by its props. It lists chapters (episodes, such as a launch), and the open
+ * one shows its rows (`body`). This file chooses the content and handles clicks; `Sequence` draws.
+ *
+ * Trace records are given by their index, the ordinal. The main inherited props are:
+ * - `ordinal`: the last record to show, and `selection`: the selected record;
+ * - `view`: the user's settings, such as whether to show a summary (the Overview) or single messages;
+ * - `subjects`: the records, lanes and state changes that a lesson points at;
+ * - `image`: set for a static picture, which has only the open chapter and no controls.
  */
 import { OVERVIEW_TEXTS } from '#content/locales/features/overview.ts'
 import type { DiagramRow, Fold, Lane, StateMark } from '#derive/diagram/types.ts'
@@ -15,6 +21,7 @@ import { type ContentRequest, diagramContent } from './diagramContent.ts'
 import { emphasize, type Highlights } from './emphasis.ts'
 import { Footer } from './Footer.tsx'
 import { laneStatuses } from './laneStatus.ts'
+import type { NamedMarker } from './Rows.tsx'
 import { Sequence } from './Sequence.tsx'
 
 export interface DiagramProps extends ContentRequest, Highlights {
@@ -29,31 +36,31 @@ export interface DiagramProps extends ContentRequest, Highlights {
   /** Ordinal of the `state` record that the open state chart shows. */
   readonly transition?: number | null | undefined
   /** The user's bookmarks. */
-  readonly markers?: readonly { readonly ordinal: number; readonly name: string }[] | undefined
+  readonly markers?: readonly NamedMarker[] | undefined
   readonly isBusy?: boolean | undefined
   readonly onOpenChapter?: ((chapter: Chapter) => void) | undefined
   readonly onSelect?: ((ordinal: number | null, row: DiagramRow) => void) | undefined
   /** Moves the cursor to the arrival of a row. */
   readonly onSeek?: ((ordinal: number) => void) | undefined
+  /** A click on the label of a state change. */
   readonly onState?: ((mark: StateMark) => void) | undefined
+  /** A click on a lane's header. */
   readonly onLane?: ((lane: Lane) => void) | undefined
   readonly onView?: ((patch: Partial<ViewOptions>) => void) | undefined
   readonly onMenu?: ((menu: ContextMenuState) => void) | undefined
 }
 
 export function Diagram(props: DiagramProps): ReactNode {
-  const { scenario, ordinal, view, image, subjects, flight, transition, onState, onLane, onView } = props
+  const { scenario, ordinal, view, image, subjects, flight, transition, onLane, onView } = props
   const words = useWords(OVERVIEW_TEXTS)
   const { model, chapters, openId, body, lanes } = diagramContent(props, words)
   const isOverview = view.figure === 'overview'
   const isSelectionNew = useIsSelectionNew(props.selection ?? null, ordinal)
-  const handlers = eventHandlers(props)
   const colorOf = (owner: Owner | null): string => `var(--owner-${owner ? ownerColorIndex(scenario, owner) : 'none'})`
   const markers = props.markers?.filter(
     (marker) => marker.ordinal <= ordinal && model.openAt(marker.ordinal) === openId,
   )
-  const states = subjects?.states ?? []
-  const stateProps = { transition, subjects: [...(subjects?.records ?? []), ...states], onState, onSeek: props.onSeek }
+  const { records: lessonRecords = [], states: lessonStates = [], lanes: lessonLanes } = subjects ?? {}
   return (
     <Sequence
       name={props.name ?? (isOverview ? words.t('title') : words.t('diagram.title'))}
@@ -64,17 +71,18 @@ export function Diagram(props: DiagramProps): ReactNode {
       isDetailed={!isOverview}
       fixedWidth={image?.width}
       headers={{
-        ...handlers.headers,
+        ...(isOverview ? {} : headerHandlers(props)),
         statusOf: laneStatuses(words, props, ordinal),
-        subjects: subjects?.lanes,
-        states: body ? states.map(body.markOf) : [],
+        subjects: lessonLanes,
+        states: body ? lessonStates.map(body.markOf) : [],
         onLane,
       }}
       rows={
         body && {
           ...emphasize(body, props, isSelectionNew),
-          ...handlers.rows,
-          ...stateProps,
+          ...rowHandlers(props),
+          subjects: [...lessonRecords, ...lessonStates],
+          transition,
           body,
           flight,
           markers,
@@ -97,42 +105,45 @@ function withPlaceholders(chapters: readonly Chapter[], { placeholders = [] }: D
   return placeholders.length === 0 ? chapters : [...chapters, ...placeholders].sort((a, b) => a.fromMs - b.fromMs)
 }
 
-function eventHandlers({ trace, view, selection, selectedRow, onSelect, onView, onMenu }: DiagramProps) {
+type MenuPosition = Omit<ContextMenuState, 'what'>
+
+function rowHandlers({ trace, view, selection, selectedRow, onSelect, onSeek, onState, onView, onMenu }: DiagramProps) {
   const recordOf = ({ records }: DiagramRow) => records.find((record) => trace.typeOf(record) === 'sent') ?? records[0]
-  const onSelectRow = (row: DiagramRow): void => onSelect?.(recordOf(row) ?? null, row)
-  // A fold is a row of collapsed repetitions; `view.open` lists the expanded ones.
-  const toggleFold = ({ ordinal, isOpen }: Fold): void => {
+  const select = (row: DiagramRow): void => onSelect?.(recordOf(row) ?? null, row)
+  // A `Fold` is a row of collapsed repetitions; `view.open` lists the expanded ones.
+  const toggleRepetitions = ({ ordinal, isOpen }: Fold): void => {
     const others = view.open.filter((other) => other !== ordinal)
     onView?.({ open: isOpen ? others : [...others, ordinal] })
   }
-  const onRow = (row: DiagramRow): void => {
-    const { fold } = row
+  const handleClick = (row: DiagramRow): void => {
     const isSelected = selectedRow ? row.id === selectedRow : row.records.includes(selection ?? -1)
-    if (fold) toggleFold(fold)
+    if (row.fold) toggleRepetitions(row.fold)
     else if (isSelected) onSelect?.(null, row)
-    else onSelectRow(row)
+    else select(row)
   }
-  const onRowMenu = (row: DiagramRow, position: Omit<ContextMenuState, 'what'>): void => {
-    onSelectRow(row)
+  const openMenu = (row: DiagramRow, position: MenuPosition): void => {
+    select(row)
     onMenu?.({ what: { kind: 'message', ordinal: recordOf(row) ?? -1 }, ...position })
   }
-  const onLaneMenu = ({ id }: Lane, position: Omit<ContextMenuState, 'what'>): void =>
-    onMenu?.({ what: { kind: 'lane', id }, ...position })
-  // Gives each component of a program (such as the master) a column. Its key moves to the end, which has priority.
-  const onUnfold = (program: string): void => {
+  return { onRow: handleClick, onSelectRow: select, onRowMenu: onMenu && openMenu, onSeek, onState }
+}
+
+function headerHandlers({ view, onView, onMenu }: DiagramProps) {
+  const openMenu = ({ id }: Lane, position: MenuPosition): void => onMenu?.({ what: { kind: 'lane', id }, ...position })
+  // Gives each component of a program (such as the master) its own column. When there is no room for all unfolded
+  // programs, the last keys of `view.folded` win, so we remove this program's key and add it again at the end.
+  const unfoldProgram = (program: string): void => {
     const { [program]: _, ...others } = view.folded
     onView?.({ folded: { ...others, [program]: false } })
   }
-  return {
-    rows: { onRow, onSelectRow, onRowMenu: onMenu && onRowMenu },
-    headers: view.figure === 'overview' ? {} : { onLaneMenu: onMenu && onLaneMenu, onUnfold: onView && onUnfold },
-  }
+  return { onLaneMenu: onMenu && openMenu, onUnfold: onView && unfoldProgram }
 }
 
 /** Whether the selection has changed more recently than the cursor, in which case the diagram scrolls to it. */
 function useIsSelectionNew(selection: number | null, ordinal: number): boolean {
   const [last, setLast] = useState({ selection, ordinal, isNew: selection !== null })
   if (last.selection === selection && last.ordinal === ordinal) return last.isNew
+  // If one step both moves the cursor and clears the selection, the diagram should follow the cursor.
   const wasClearedByMove = selection === null && last.ordinal !== ordinal
   const isNew = last.selection !== selection && !wasClearedByMove
   setLast({ selection, ordinal, isNew })

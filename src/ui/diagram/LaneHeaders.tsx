@@ -21,7 +21,7 @@ import { nameParts } from './wrap.ts'
 /** Entries in the menu of a shared column. */
 const MAX_CHOICES = 30
 const MAX_UNBROKEN_CHARS = 9
-/** Columns narrower than this get a smaller font. */
+/** Columns narrower than this get a smaller font, unless the diagram has a column of times. */
 const TIGHT_COLUMN_PX = 84
 
 export interface LaneHeadersProps {
@@ -41,13 +41,13 @@ export interface LaneHeadersProps {
 
 export function LaneHeaders(props: LaneHeadersProps): ReactNode {
   const { t } = useWords(OVERVIEW_TEXTS)
-  const { heads, gutter, columnWidth } = props.columns
+  const { heads, gutter: timeColumnPx, columnWidth } = props.columns
   return (
     <ul
       className={styles.heads}
-      style={{ paddingLeft: gutter }}
+      style={{ paddingLeft: timeColumnPx }}
       aria-label={t('lanes')}
-      data-tight={(columnWidth < TIGHT_COLUMN_PX && gutter === 0) || undefined}
+      data-tight={(columnWidth < TIGHT_COLUMN_PX && timeColumnPx === 0) || undefined}
     >
       {heads.map((head) => (
         <ProgramHead key={head.lane.program} {...props} head={head} />
@@ -56,56 +56,41 @@ export function LaneHeaders(props: LaneHeadersProps): ReactNode {
   )
 }
 
-function ProgramHead({ head, ...props }: LaneHeadersProps & { readonly head: Head }): ReactNode {
+type HeadProps = LaneHeadersProps & { readonly head: Head }
+type ColumnProps = HeadProps & { readonly column: Column; readonly status: string }
+
+/** From top to bottom: a coloured bar, the program's name, and a label for each of its columns. */
+function ProgramHead(props: HeadProps): ReactNode {
   const { t } = useWords(OVERVIEW_TEXTS)
-  const { columns, statusOf, colorOf, subjects = [], onLane } = props
+  const { head, columns, statusOf, colorOf, subjects, onLane } = props
   const { kind, lane } = head
-  const { role, framework } = lane
+  const { role, framework } = lane // `role` is the kind of program, not a Mesos role.
   const status = statusOf(lane, kind)
   const color = role === 'scheduler' ? colorOf({ framework: framework ?? '', app: null }) : `var(--lane-${role})`
-  const name =
-    kind === 'shared' ? t(`lane.shared.${role as 'agent'}`, { count: head.programs.length }) : lane.programName
-  const subjectFlagOf = ({ lanes }: Column) => lanes.some((member) => isAmong(subjects, member)) || undefined
-  const hasOneColumn = kind !== 'unfolded'
-  // If components fill the second line, the status goes beside the name. A folded head has room only for an outage.
-  // The executors' status, a mere count of tasks, is left out.
-  const hasStatusBesideName =
-    kind === 'unfolded' ? role !== 'executor' : kind === 'folded' && status.outage !== undefined
-  const [firstColumn] = head.columns as [Column]
+  const isAllDown = status.outage === 'all'
+  const sharedNameKey = `lane.shared.${role as 'agent'}` as const // Only roles with several programs have this text.
+  const name = kind === 'shared' ? t(sharedNameKey, { count: head.programs.length }) : lane.programName
+  const isUnfolded = kind === 'unfolded'
   return (
     <li
       style={{ width: columns.columnWidth * head.columns.length }}
-      data-lane={hasOneColumn ? lane.id : undefined}
-      data-subject={hasOneColumn ? subjectFlagOf(firstColumn) : undefined}
+      {...(isUnfolded ? {} : laneAttributes(head.columns[0] as Column, subjects))}
       data-down={status.outage}
     >
-      <i
-        style={{ background: status.outage === 'all' ? 'var(--trouble)' : color }}
-        data-wide={!hasOneColumn || undefined}
-      />
+      <i style={{ background: isAllDown ? 'var(--trouble)' : color }} data-wide={isUnfolded || undefined} />
       <div className={styles.program}>
         <Term id={role} onClick={() => onLane?.(lane)}>
           <b>
             <BreakableName text={name} />
           </b>
         </Term>
-        {hasStatusBesideName ? <small>{status.text}</small> : null}
+        {showsStatusBesideName(head, status) ? <small>{status.text}</small> : null}
       </div>
       <div className={styles.parts}>
         {head.columns.map((column) => (
-          <small
-            key={column.x}
-            data-lane={hasOneColumn ? undefined : column.lanes[0]?.id}
-            data-subject={hasOneColumn ? undefined : subjectFlagOf(column)}
-          >
-            <ColumnLabel {...props} head={head} column={column} status={status.text} />
-            {props.states
-              ?.filter((mark) => columns.x(mark.lane) === column.x)
-              .map(({ ordinal, of: machineName, state }) => (
-                <em key={ordinal} data-transition={ordinal} data-subject>
-                  {machineName} <b>{state}</b>
-                </em>
-              ))}
+          <small key={column.x} {...(isUnfolded ? laneAttributes(column, subjects) : {})}>
+            <ColumnLabel {...props} column={column} status={status.text} />
+            {lessonStatesIn(column, props)}
           </small>
         ))}
       </div>
@@ -113,10 +98,30 @@ function ProgramHead({ head, ...props }: LaneHeadersProps & { readonly head: Hea
   )
 }
 
+/** Tags the element that stands for a column: its label in an unfolded head, and otherwise the whole head. */
+function laneAttributes({ lanes }: Column, lessonLanes: readonly string[] = []) {
+  return { 'data-lane': lanes[0]?.id, 'data-subject': lanes.some((lane) => isAmong(lessonLanes, lane)) || undefined }
+}
+
+/** The status normally stands under the name. It moves up where the program's components need that line. */
+function showsStatusBesideName({ kind, lane }: Head, { outage }: LaneStatus): boolean {
+  if (kind === 'unfolded') return lane.role !== 'executor' // Its status is a mere count of tasks.
+  return kind === 'folded' && outage !== undefined // A folded head is narrow, so it reports only outages.
+}
+
+/** Labels such as "task staging" for the states in a column that a lesson points at. */
+function lessonStatesIn(column: Column, { states = [], columns }: LaneHeadersProps): ReactNode {
+  const statesInColumn = states.filter(({ lane }) => columns.x(lane) === column.x)
+  return statesInColumn.map(({ ordinal, of: machineName, state }) => (
+    <em key={ordinal} data-transition={ordinal} data-subject>
+      {machineName} <b>{state}</b>
+    </em>
+  ))
+}
+
 /** A menu if programs share the column, an unfold button if components do, else the lane's name or status. */
-function ColumnLabel(props: LaneHeadersProps & { head: Head; column: Column; status: string }) {
+function ColumnLabel({ head, column, status, onLaneMenu, onUnfold }: ColumnProps): ReactNode {
   const { t } = useWords(OVERVIEW_TEXTS)
-  const { head, column, status, onLaneMenu, onUnfold } = props
   const lane = column.lanes[0] as Lane
   if (head.kind === 'shared' && onUnfold) {
     const items = head.programs.map(({ id, name }) => ({ label: name, run: () => onUnfold(id) }))

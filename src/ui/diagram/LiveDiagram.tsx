@@ -1,73 +1,26 @@
 /**
- * Connects `Diagram` to the session, and publishes the state of the caption, the text that explains the current step.
- * `ordinal` is the last trace record shown: the cursor's or, while a message is animated (`flight`), its arrival.
- * The caption is made from the rows of the Overview, the coarsest view. While that view is shown, the rows are at hand
- * and the caption follows every step. In finer views they cost extra, so `ThrottledCaption` updates it less often.
+ * Connects `Diagram` to the session, and supplies the caption: the text that explains the current step.
+ * The diagram lists chapters (episodes of the run, such as a launch), and one of them is open.
+ *
+ * Captions are made from the rows of the Overview, the least detailed view. While that view is shown, its rows exist
+ * anyway, so the caption follows every step. Other views must build them just for the caption, so they throttle it.
  */
 import { diagramModelOf } from '#derive/diagram/diagram.ts'
-import { allEffectsOf, causeChainOf } from '#derive/search/causality.ts'
-import { diagramSubjectsStore } from '#store/learning/lessonStores.ts'
-import { isHighlighted } from '#store/session/highlight.ts'
-import { machineChoice, openMachine } from '#store/session/machineChoice.ts'
+import { openMachine } from '#store/session/machineChoice.ts'
 import { isReplaying } from '#store/session/session.ts'
 import { memo, type ReactNode, useEffect, useRef, useState } from 'react'
 import { useStore } from 'zustand'
 import { type CaptionState, usePublishedCaption } from '../caption/captionState.ts'
-import { searchResultsStore } from '#store/search/searchResults.ts'
 import { useApp, useBranch, useSession, useWords } from '../widgets/context.ts'
-import { markerName } from '../widgets/names.ts'
 import { useHidesCauses } from '../widgets/useHidesCauses.ts'
-import { useHighlight } from '../widgets/useHighlight.ts'
 import { useSize } from '../widgets/useSize.ts'
 import { useUserChapter } from './useUserChapter.ts'
 import { NARROW_PX } from './columns.ts'
-import { Diagram, type DiagramProps } from './Diagram.tsx'
+import { Diagram } from './Diagram.tsx'
 import styles from './diagram.module.css'
 import { defaultChapter, captionedChapter } from './openChapter.ts'
-import { useCaptionState, useChaptersAt, usePauseReason, useSelectedRecord } from './useOverview.ts'
-
-/** Publishes the caption's state, and the open chapter's app or framework for the cluster picture. */
-function PublishedCaption(state: CaptionState): null {
-  const { status } = useApp().playback
-  const { framework, app = null } = state.open?.chapter.owner ?? {}
-  usePublishedCaption(state)
-  useEffect(() => {
-    status.setState({ owner: framework === undefined ? null : { framework, app } })
-    return () => status.setState({ owner: null })
-  }, [status, framework, app])
-  return null
-}
-
-/** `useCaptionState` does the throttling. */
-const ThrottledCaption = memo(
-  ({ chapterId, flight }: Pick<CaptionState, 'flight'> & { readonly chapterId: string | undefined }) => {
-    const { open, pause } = useCaptionState(chapterId)
-    return <PublishedCaption open={open} pause={flight ? null : pause} flight={flight} />
-  },
-)
-
-/** What stands out because of the selection, the search, a lesson, the open chart or a marker. */
-function useHighlights(ordinal: number, isOverview: boolean) {
-  const words = useWords()
-  const [trace, markers] = [useBranch((branch) => branch.trace), useBranch((branch) => branch.markers)]
-  const selection = useSelectedRecord()
-  const { owner: highlighted } = useHighlight()
-  const showsCausesAndEffects = !isOverview && selection !== null && selection <= ordinal
-  const related = showsCausesAndEffects
-    ? new Set([...causeChainOf(trace, selection), ...allEffectsOf(trace, selection, ordinal)])
-    : undefined
-  return {
-    selection,
-    related,
-    subjects: useStore(diagramSubjectsStore),
-    matches: useStore(searchResultsStore).hits,
-    // The state change that the open chart shows. If the user opened the chart by a click on it, its row stays in view.
-    transition: useStore(machineChoice, ({ transition }) => transition),
-    anchor: useStore(machineChoice, ({ pinned, transition }) => (transition === null ? null : pinned)),
-    markers: markers.map((marker, index) => ({ ...marker, name: markerName(words, marker, index) })),
-    isDimmed: (owner) => owner !== null && highlighted !== null && !isHighlighted(highlighted, owner),
-  } satisfies Partial<DiagramProps>
-}
+import { useHighlights } from './useHighlights.ts'
+import { useCaptionState, useChaptersAt, usePauseReason } from './useOverview.ts'
 
 /** `narrowRow`: a row whose label wraps on a phone. `frame`: the lane headers, the chapter's title and the legend. */
 const HEIGHT_PX = { row: 40, narrowRow: 52, frame: 140 }
@@ -79,30 +32,39 @@ export function LiveDiagram(): ReactNode {
   const [trace, scenario] = [useBranch((branch) => branch.trace), useBranch((branch) => branch.scenario)]
   const view = useSession((session) => session.view)
   const isOverview = view.figure === 'overview'
+
+  // The diagram ends at the trace record `ordinal`. While a message is animated (`flight`), that is its arrival.
   const flight = useStore(playback.status, (status) => status.flight)
   const cursorOrdinal = useSession((session) => session.cursor.ordinal)
   const { overview, ordinal, chapters } = useChaptersAt(flight?.stop.ordinal ?? cursorOrdinal)
   const model = diagramModelOf(trace, scenario, view, useWords())
   const highlights = useHighlights(ordinal, isOverview)
+
   const [userChapter, setUserChapter] = useUserChapter(model, chapters, ordinal, isOverview)
   const lessonChapter = chapters.find(({ id }) => id === highlights.subjects.chapter)
   // Without a chapter, `Diagram` chooses one. The Overview's is chosen here, because its caption needs it too.
   const chapter = userChapter ?? lessonChapter ?? (isOverview ? defaultChapter(overview, chapters, ordinal) : undefined)
-  const pauseReason = usePauseReason()
-  const pause = flight ? null : pauseReason
+
+  const autoPauseReason = usePauseReason()
+  const pause = flight ? null : autoPauseReason
+  // Several rows can stand for the selected record, so we remember which of them the user clicked.
   const [clickedRow, setClickedRow] = useState<string | null>(null)
+  const position = {
+    ordinal,
+    clickedRow,
+    selectedRecord: highlights.selection,
+    isFlying: flight !== null,
+    isPaused: pause !== null,
+  }
+  const overviewCaption = isOverview && chapter ? captionedChapter(overview, chapter, position) : null
+
   const isLoadingRun = useSession((session) => session.opening || isReplaying(session))
-  const position = { ordinal, clickedRow, selectedRecord: highlights.selection }
-  const overviewCaption =
-    isOverview && chapter
-      ? captionedChapter(overview, chapter, { ...position, isFlying: flight !== null, isPaused: pause !== null })
-      : null
   return (
     <div ref={element} className={styles.live} data-drawing>
       {isOverview ? (
-        <PublishedCaption open={overviewCaption} {...{ pause, flight }} />
+        <CaptionPublisher open={overviewCaption} {...{ pause, flight }} />
       ) : (
-        <ThrottledCaption chapterId={chapter?.id} flight={flight} />
+        <ThrottledCaptionPublisher chapterId={chapter?.id} flight={flight} />
       )}
       <Diagram
         {...{ trace, scenario, ordinal, view, flight }}
@@ -126,3 +88,23 @@ export function LiveDiagram(): ReactNode {
     </div>
   )
 }
+
+/** Renders nothing. Passes the caption to its panel, and the open chapter's app or framework to the cluster picture. */
+function CaptionPublisher(caption: CaptionState): null {
+  const { status } = useApp().playback
+  const { framework, app = null } = caption.open?.chapter.owner ?? {}
+  usePublishedCaption(caption)
+  useEffect(() => {
+    status.setState({ owner: framework === undefined ? null : { framework, app } })
+    return () => status.setState({ owner: null })
+  }, [status, framework, app])
+  return null
+}
+
+/** Computes its own caption with `useCaptionState`, which follows the cursor at a limited rate. */
+const ThrottledCaptionPublisher = memo(
+  ({ chapterId, flight }: Pick<CaptionState, 'flight'> & { readonly chapterId: string | undefined }) => {
+    const { open, pause } = useCaptionState(chapterId)
+    return <CaptionPublisher open={open} pause={flight ? null : pause} flight={flight} />
+  },
+)

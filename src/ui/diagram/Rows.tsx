@@ -1,4 +1,8 @@
-/** Lays out and draws the visible rows of the sequence diagram. React owns the `<svg>`, D3 all inside it (ADR 0004). */
+/**
+ * Lays out and draws the rows of the sequence diagram's open chapter (an episode of the run, such as a launch). A
+ * chapter may have thousands of rows, so only a window of them is drawn, and margins stand in for the others.
+ * React owns the `<svg>`, and D3 everything inside it (ADR 0004).
+ */
 import { OVERVIEW_TEXTS } from '#content/locales/features/overview.ts'
 import type { DiagramBody, DiagramRow, Lane } from '#derive/diagram/types.ts'
 import { type ReactNode, type RefObject, useLayoutEffect, useRef } from 'react'
@@ -12,31 +16,38 @@ import { type RowHandlers, useRowEvents } from './useRowEvents.ts'
 import { type ScrollTarget, useRowWindow } from './useRowWindow.ts'
 import { useScrolling } from './useScrolling.ts'
 
-export interface RowsProps
-  extends Omit<Scene, 'layout' | 'first' | 'nameOf'>, Pick<RowLayoutContext, 'times' | 'fromMs'>, RowHandlers {
+/** A user's bookmark at the trace record with the index `ordinal`. It is drawn as a line between two rows. */
+export interface NamedMarker {
+  readonly ordinal: number
+  readonly name: string
+}
+
+/** What the caller decides about the drawing: the columns, colours, highlights and the animated message. */
+type Appearance = Omit<Scene, 'layout' | 'first' | 'nameOf'>
+
+export interface RowsProps extends Appearance, RowHandlers {
+  /** The chapter's title, rows and start time. */
   readonly title: string
   readonly body: Pick<DiagramBody, 'count' | 'slice'>
+  readonly fromMs?: number | undefined
+  /** Which rows show their time. If not `all` do, the times are rounded to whole seconds. */
+  readonly times: RowLayoutContext['times']
+  /** The rows to scroll into view. */
   readonly target: ScrollTarget
-  /** The user's bookmarks in this chapter. */
-  readonly markers?: readonly { readonly ordinal: number; readonly name: string }[] | undefined
+  readonly markers?: readonly NamedMarker[] | undefined
   /** The element that scrolls, and its height. */
   readonly area: RefObject<HTMLElement | null>
   readonly height: number
 }
 
 export function Rows(props: RowsProps): ReactNode {
-  const { title, body, target, markers = [], area, height, times, fromMs, ...scene } = props
+  const { title, body, columns, target, markers = [], area, height, times, fromMs } = props
   const svg = useRef<SVGSVGElement>(null)
   const words = useWords(OVERVIEW_TEXTS)
-  const { columns } = scene
   const rowWindow = useRowWindow(body.count, height, target)
   const { first, end, above, below } = rowWindow
   const rows = body.slice(first, end)
-  // A marker is drawn under this row. An ordinal is the index of a trace record.
-  const lastRowCompleteAt = (ordinal: number) => {
-    const mayBeBelowWindow = end < body.count && ordinal > (rows.at(-1)?.completeOrdinal ?? 0)
-    return mayBeBelowWindow ? null : rows.findLast(({ completeOrdinal }) => completeOrdinal <= ordinal)
-  }
+  const hasRowsBelow = end < body.count
   const layout = layoutRows(rows, {
     columns,
     times,
@@ -45,13 +56,14 @@ export function Rows(props: RowsProps): ReactNode {
     plainWidthOf: textMeasurer('500 13px'),
     smallWidthOf: textMeasurer('600 12px'),
     timeText: (ms) => words.t('time.s', { s: times === 'all' ? words.seconds(ms) : words.number(ms / 1000, 0) }),
-    markersAfter: (row) => markers.filter(({ ordinal }) => lastRowCompleteAt(ordinal) === row).map(({ name }) => name),
+    markersAfter: (row) =>
+      markers.filter((marker) => rowAboveMarker(marker, rows, hasRowsBelow) === row).map(({ name }) => name),
   })
   useLayoutEffect(() => {
     const lanes = columns.all.flatMap((column) => column.lanes)
-    if (svg.current) drawRows(svg.current, { ...scene, layout, first, nameOf: (row) => rowName(words, lanes, row) })
+    if (svg.current) drawRows(svg.current, { ...props, layout, first, nameOf: (row) => rowName(words, lanes, row) })
   })
-  const events = useRowEvents(scene)
+  const events = useRowEvents(props)
   useScrolling({ area, svg, layout, rows: rowWindow, target })
   return (
     <svg
@@ -66,8 +78,18 @@ export function Rows(props: RowsProps): ReactNode {
   )
 }
 
-/** Reads out a row's arrows (`hops`) and states (`marks`): `Marathon to Master: accepts, task staging`. */
+/**
+ * A marker goes under the last row whose message had arrived (at the record `completeOrdinal`) by the marker's record.
+ * A marker that is later than all drawn rows is left out while more rows follow, because it may belong to one of those.
+ */
+function rowAboveMarker({ ordinal }: NamedMarker, drawnRows: readonly DiagramRow[], hasRowsBelow: boolean) {
+  if (hasRowsBelow && ordinal > (drawnRows.at(-1)?.completeOrdinal ?? 0)) return undefined
+  return drawnRows.findLast(({ completeOrdinal }) => completeOrdinal <= ordinal)
+}
+
+/** A row's arrows (`hops`) and new states (`marks`) for screen readers: `Marathon to Master: accepts, task staging`. */
 function rowName(words: DiagramWords, lanes: readonly Lane[], row: DiagramRow): string {
+  // `Marathon`, or `Marathon (driver)` if that program has several lanes.
   const laneName = (id: string): string => {
     const lane = lanes.find((candidate) => candidate.id === id)
     const hasSiblingLanes = lanes.some((other) => other !== lane && other.program === lane?.program)

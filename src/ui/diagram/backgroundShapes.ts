@@ -17,7 +17,7 @@ export function backgroundShapes(scene: Scene, emphases: readonly Emphasis[]): r
   })
   const frames = layout.frames.map(({ left, right, top, bottom, label }) =>
     svgNode('g', { class: 'frame' }, [
-      // SVG does not draw a rectangle of height 0, which is what a marker's line is.
+      // A bookmark's line is a frame of height 0, which SVG would not draw.
       svgNode('rect', { x: left, y: top, width: Math.max(0, right - left), height: bottom - top || 0.1, rx: 8 }),
       ...labelShapes(label),
     ]),
@@ -38,9 +38,9 @@ function lifelines({ columns, layout, downSince }: Scene): readonly SvgNode[] {
   })
 }
 
-/** A late or crossing message slopes from the row after which it was sent to the row of its arrival. */
+/** A late or crossing message slopes from the row with the index `sentAfter` to the row of its arrival. */
 function slopes(scene: Scene): readonly SvgNode[] {
-  const { rows } = scene.layout
+  const { rows } = scene.layout // Only the drawn rows, from the index `scene.first` on.
   return rows.flatMap(({ row, top, y, hops }) =>
     hops.flatMap(({ hop, senderX, tipX, direction }) => {
       if (hop.sentAfter === undefined || hop.fate !== 'arrived') return []

@@ -43,8 +43,8 @@ export function overviewLanes(
 
 /** The lanes of both runs of a comparison. The order of the runs does not matter, so both sides get the same lanes. */
 export function mergedLanes(one: readonly Lane[], other: readonly Lane[]): readonly Lane[] {
-  const key = (lanes: readonly Lane[]): string => lanes.map(({ id }) => id).join()
-  const [first, second] = key(one) < key(other) ? [one, other] : [other, one]
+  const sortKey = (lanes: readonly Lane[]): string => lanes.map(({ id }) => id).join()
+  const [first, second] = sortKey(one) < sortKey(other) ? [one, other] : [other, one]
   const merged = [...first]
   // A lane that only the second list has goes right after its left neighbour there.
   let insertIndex = 0

@@ -1,6 +1,9 @@
 /**
- * Chooses the open chapter (an episode of the run) and the row that the caption text explains. Rows are those of the
- * Overview, the least detailed diagram. `ordinal` is the current trace record.
+ * Chooses which chapter (an episode of the run, such as a launch) is open, and which caption explains it to the user.
+ *
+ * All captions come from the Overview, the least detailed diagram. It has one for each row, and one that sums up each
+ * chapter. An ordinal is the index of a trace record. A row's `completeOrdinal` is the record at which its message
+ * arrives, or Infinity while the message is in flight.
  */
 import type { Caption, Chapter, Overview, OverviewRow } from '#derive/overview/chapter.ts'
 
@@ -13,11 +16,13 @@ export interface OpenChapter {
   readonly caption: Caption
 }
 
+/** Where the user is in the run. */
 export interface Position {
+  /** The last record that is shown. */
   readonly ordinal: number
-  /** Whether a message is travelling to `ordinal`. */
+  /** Whether the message that arrives at `ordinal` is being animated. */
   readonly isFlying?: boolean
-  /** Whether playing has paused by itself here. */
+  /** Whether playback has paused automatically here. False if the user paused it. */
   readonly isPaused?: boolean
   /** Whether the view is more detailed than the Overview, so that several steps pass through one Overview row. */
   readonly hasFinerSteps?: boolean
@@ -26,8 +31,8 @@ export interface Position {
   readonly clickedRow?: string | null
 }
 
-/** In a longer chapter, making the Overview's rows just for a caption would slow down each of the finer steps. */
-const MAX_RECORDS = 20_000
+/** Beyond so many records, a detailed view shows the chapter's summary, as building the rows would slow each step. */
+const MAX_CHAPTER_RECORDS = 20_000
 
 /**
  * The chapter that is open unless the user opens another. An imported cluster shows its summary, not the idle offers
@@ -43,41 +48,41 @@ export function defaultChapter(overview: Overview, chapters: readonly Chapter[],
 
 export function captionedChapter(overview: Overview, chapter: Chapter, position: Position): OpenChapter {
   const { ordinal } = position
-  if (position.hasFinerSteps && ordinal - chapter.firstOrdinal > MAX_RECORDS)
+  if (position.hasFinerSteps && ordinal - chapter.firstOrdinal > MAX_CHAPTER_RECORDS)
     return { chapter, rows: [], current: null, selected: null, caption: overview.captionAt(chapter.id, ordinal) }
   const body = overview.bodyAt(chapter.id, ordinal)
   // Where the Next button has landed, hide the rows still in flight: later presses will show them.
   const rows = isAtStop(overview, ordinal)
     ? body.rows.filter(({ completeOrdinal }) => completeOrdinal <= ordinal)
     : body.rows
-  const current = explainedRow(chapter, rows, position)
-  return { chapter, rows, current, selected: selectedRow(rows, position), caption: (current ?? body).caption }
+  const selected = selectedRow(rows, position)
+  const newest = position.hasFinerSteps ? rowInProgress(rows, ordinal) : arrivingRow(rows, ordinal)
+  // An animated message is explained first, then the user's selection. Without either, the caption follows the newest
+  // row until it is time to sum up the chapter.
+  const isTimeForSummary = chapter.outcome !== null || position.isPaused
+  const defaultRow = isTimeForSummary ? null : newest
+  const current = position.isFlying ? newest : (selected ?? defaultRow)
+  return { chapter, rows, current, selected, caption: current ? current.caption : body.caption }
 }
 
-/**
- * The caption explains, in this order: the travelling message, the selected row, the newest row. It tells the whole
- * chapter instead of the newest row once the chapter has its outcome, or playing has paused by itself.
- */
-function explainedRow(chapter: Chapter, rows: readonly OverviewRow[], position: Position): OverviewRow | null {
-  const newest = newestRow(rows, position)
-  if (position.isFlying) return newest
-  const isUnderWay = chapter.outcome === null && !position.isPaused
-  return selectedRow(rows, position) ?? (isUnderWay ? newest : null)
-}
-
-/** Whether the Next and Back buttons stop at this record. */
+/** Whether the Next and Back buttons stop at this record, that is, whether Back leads here from the next record. */
 function isAtStop(overview: Overview, ordinal: number): boolean {
   return overview.previousStop(ordinal + 1)?.ordinal === ordinal
 }
 
+/** Of the rows that cite the selected record, prefers the one that the user clicked, and then a message to a note. */
 function selectedRow(rows: readonly OverviewRow[], { selectedRecord, clickedRow }: Position): OverviewRow | null {
   const citing = rows.filter(({ records }) => records.includes(selectedRecord ?? -1))
   return citing.find(({ id }) => id === clickedRow) ?? citing.find(({ shape }) => shape !== 'note') ?? citing[0] ?? null
 }
 
-/** The last row that has just arrived or is in flight (Infinity). With finer steps: the first such row. */
-function newestRow(rows: readonly OverviewRow[], { ordinal, hasFinerSteps }: Position): OverviewRow | null {
-  if (hasFinerSteps)
-    return rows[rows.findLastIndex(({ completeOrdinal }) => completeOrdinal < ordinal) + 1] ?? rows.at(-1) ?? null
+/** The last row that arrives at this very record or is still in flight. */
+function arrivingRow(rows: readonly OverviewRow[], ordinal: number): OverviewRow | null {
   return rows.findLast(({ completeOrdinal }) => completeOrdinal === ordinal || completeOrdinal === Infinity) ?? null
+}
+
+/** The row that a detailed view is stepping through: the one after all completed rows, or else the last. */
+function rowInProgress(rows: readonly OverviewRow[], ordinal: number): OverviewRow | null {
+  const lastCompleted = rows.findLastIndex(({ completeOrdinal }) => completeOrdinal < ordinal)
+  return rows[lastCompleted + 1] ?? rows.at(-1) ?? null
 }

@@ -1,6 +1,11 @@
 /**
- * Builds the SVG elements of one row of the sequence diagram, at any point of its animation. A hop is an arrow, and its
- * `fate` says whether the message arrived. A mark is a pill on a lifeline that names a new state.
+ * Builds the SVG elements of one row of the sequence diagram, at any point of its animation:
+ *
+ *     12.5 s        launches /web                        the time and the label
+ *              (6)───────────────▶ ( task staging )      a badge with the step of the launch, a hop, and a mark
+ *
+ * A hop is an arrow, and its `fate` says whether the message arrived. A mark is a pill that names a new state. The row
+ * comes with all positions, in px from its top left corner; `y` is the height of its arrows.
  */
 import { clamp } from '#base/clamp.ts'
 import type { DiagramHop } from '#derive/diagram/types.ts'
@@ -17,7 +22,8 @@ const ARROW_PHASE = 0.75
 export const HEAD_PX = 9
 const MIN_ARROW_PX = 20
 const TIME_WIDTH_PX = 60
-const BASELINE_PX = 12
+/** Where the baseline of a text lies, relative to the box or line that it belongs to. */
+const BASELINE_PX = { belowLabelTop: 12, belowMarkTop: 13, belowArrow: 4, belowBadgeCentre: 4.2, aboveRowBottom: 5 }
 const HALF_SPACE_PX = 1.7
 
 /** A placed row with its name for screen readers. A highlighted row is bold. */
@@ -31,21 +37,14 @@ export interface RowScene {
   readonly subjects?: readonly number[] | undefined
 }
 
-/** The x at which a line is centred. Compensates for a trailing space, which is kept so that the text is searchable. */
-const middleOf = (line: string, x: number): number => (line.endsWith(' ') ? x + HALF_SPACE_PX : x)
-
 /** `progress`: 0 when the message leaves, 1 when it has arrived and its state is shown. */
 export function rowShapes(placed: PaintedRow, progress: number, scene: RowScene): readonly SvgNode[] {
-  const { row, label, height, y, hops, marks, time } = placed
-  const { width, gutter } = scene.columns
-  // A pause, or a row of collapsed repetitions (a fold), is a dotted line that begins after the column of times.
-  const hasRule = row.shape === 'pause' || row.shape === 'fold'
-  const ruleStart = time === '' ? EDGE_PX : Math.max(gutter, TIME_WIDTH_PX) + EDGE_PX
-  const timeY = gutter > 0 ? Math.min(y + 4, height - 5) : label.top + BASELINE_PX
+  const { label, height, y, hops, marks } = placed
+  const { width } = scene.columns
   const clickTarget = { key: 'target', class: 'target', x: 3, width: Math.max(0, width - 6), height, rx: 6 }
   const shapes = [
-    ...(hasRule ? [svgNode('path', { key: 'rule', class: 'rule', d: `M${ruleStart},${y}H${width - EDGE_PX}` })] : []),
-    ...(time === '' ? [] : [svgNode('text', { key: 'time', class: 'time', x: EDGE_PX, y: timeY }, time)]),
+    ...ruleShapes(placed, scene.columns),
+    ...timeShapes(placed, scene.columns),
     ...labelShapes(label, { isBold: placed.isBold, attributes: { 'data-row-label': '' } }),
     ...arrowShapes(placed, progress),
     ...symbolShapes(placed),
@@ -58,6 +57,21 @@ export function rowShapes(placed: PaintedRow, progress: number, scene: RowScene)
   ]
 }
 
+/** A pause, or a row of collapsed repetitions (a fold), is a dotted line across the diagram, right of the time. */
+function ruleShapes({ row, time, y }: PlacedRow, { width, gutter }: Columns): readonly SvgNode[] {
+  if (row.shape !== 'pause' && row.shape !== 'fold') return []
+  const timeWidth = time === '' ? 0 : Math.max(gutter, TIME_WIDTH_PX)
+  return [svgNode('path', { key: 'rule', class: 'rule', d: `M${timeWidth + EDGE_PX},${y}H${width - EDGE_PX}` })]
+}
+
+/** If the diagram has a column for times (the gutter), the time is level with the arrow; otherwise, with the label. */
+function timeShapes({ time, label, y, height }: PlacedRow, { gutter }: Columns): readonly SvgNode[] {
+  if (time === '') return []
+  const besideArrow = Math.min(y + BASELINE_PX.belowArrow, height - BASELINE_PX.aboveRowBottom)
+  const besideLabel = label.top + BASELINE_PX.belowLabelTop
+  return [svgNode('text', { key: 'time', class: 'time', x: EDGE_PX, y: gutter > 0 ? besideArrow : besideLabel }, time)]
+}
+
 /** The hops of a row travel one after the other. */
 function arrowShapes({ hops, y }: PlacedRow, progress: number): readonly SvgNode[] {
   const timePerHop = ARROW_PHASE / hops.length
@@ -65,24 +79,30 @@ function arrowShapes({ hops, y }: PlacedRow, progress: number): readonly SvgNode
     const flown = progressInInterval(progress, i * timePerHop, timePerHop)
     const awaitsItsTurn = flown === 0 && i > 0
     const followsHopInFlight = hops.slice(0, i).some(({ hop }) => hop.fate === 'sent')
-    return awaitsItsTurn || followsHopInFlight ? [] : [hopShape(placed, i, y, flown)]
+    if (awaitsItsTurn || followsHopInFlight) return []
+    const attributes = { key: `hop ${i}`, class: placed.hop.fate === 'unseen' ? 'hop assumed' : 'hop' }
+    return [svgNode('g', attributes, hopShapes(placed, y, flown))]
   })
 }
 
-/** `flown` is from 0 to 1. A late message, sent in an earlier row, gets its line from `backgroundShapes.ts`. */
-function hopShape({ hop, direction, tailX, tipX, step }: PlacedHop, index: number, y: number, flown: number): SvgNode {
-  const isLate = hop.sentAfter !== undefined && hop.fate === 'arrived'
+/** An arrow that grows as `flown` goes from 0 to 1. `direction` is 1 if it points right, and -1 if left. */
+function hopShapes({ hop, direction, tailX, tipX, step }: PlacedHop, y: number, flown: number): readonly SvgNode[] {
+  // A message that was sent in an earlier row needs only its tip, because `backgroundShapes.ts` draws its sloping line.
+  if (hop.sentAfter !== undefined && hop.fate === 'arrived') return [tipShape(tipX, y, direction, hop.fate)]
   const initialTipX = tailX + direction * Math.min(MIN_ARROW_PX, Math.abs(tipX - tailX))
-  const x = isLate ? tipX : initialTipX + (tipX - initialTipX) * flown * DRAWN_FRACTION[hop.fate]
-  // A lost message keeps an ordinary tip until it stops moving.
-  const drawnFate = hop.fate === 'lost' && flown < 1 ? 'arrived' : hop.fate
-  const line = `M${tailX},${y}H${drawnFate === 'lost' ? x : x - direction * HEAD_PX}`
-  return svgNode('g', { key: `hop ${index}`, class: hop.fate === 'unseen' ? 'hop assumed' : 'hop' }, [
-    ...(isLate ? [] : [svgNode('path', { key: 'line', class: 'line', d: line })]),
-    tipShape(x, y, direction, drawnFate),
-    ...(step === null || isLate ? [] : [badgeShape(tailX, y, step)]),
-  ])
+  const x = initialTipX + (tipX - initialTipX) * flown * DRAWN_FRACTION[hop.fate]
+  // A lost message looks like any other while it moves. Its tip becomes a cross when it stops.
+  const tipStyle = hop.fate === 'lost' && flown < 1 ? 'arrived' : hop.fate
+  const lineEndX = tipStyle === 'lost' ? x : x - direction * HEAD_PX
+  return [
+    svgNode('path', { key: 'line', class: 'line', d: `M${tailX},${y}H${lineEndX}` }),
+    tipShape(x, y, direction, tipStyle),
+    ...(step === null ? [] : [badgeShape(tailX, y, step)]),
+  ]
 }
+
+/** A wrapped line keeps its trailing space, so that the text is searchable. This centres its visible part on `x`. */
+const middleOf = (line: string, x: number): number => (line.endsWith(' ') ? x + HALF_SPACE_PX : x)
 
 /** A label on an opaque rectangle, so that no lifeline shows between its words. */
 export function labelShapes(
@@ -90,7 +110,7 @@ export function labelShapes(
   { isBold = false, attributes = {} } = {},
 ): readonly SvgNode[] {
   const spans = lines.flatMap(({ text, remark }, i) => {
-    const start = { x: middleOf(text + remark, left + width / 2), y: top + BASELINE_PX + i * LINE_PX }
+    const start = { x: middleOf(text + remark, left + width / 2), y: top + BASELINE_PX.belowLabelTop + i * LINE_PX }
     return [
       ...(text ? [svgNode('tspan', start, text)] : []),
       ...(remark ? [svgNode('tspan', { class: 'remark', ...(text ? {} : start) }, remark)] : []),
@@ -115,24 +135,26 @@ function tipShape(x: number, y: number, direction: number, fate: DiagramHop['fat
 function badgeShape(x: number, y: number, step: number): SvgNode {
   return svgNode('g', { key: 'step', class: 'step' }, [
     svgNode('circle', { cx: x, cy: y, r: BADGE_RADIUS }),
-    svgNode('text', { x, y: y + 4.2 }, String(step)),
+    svgNode('text', { x, y: y + BASELINE_PX.belowBadgeCentre }, String(step)),
   ])
 }
 
+/** A pill with a noun and its new state, such as "task staging". */
 function markShape(placed: PlacedMark, y: number, opacity: number, scene: RowScene) {
   const { mark, left, width, height, lines } = placed
   const top = y - height / 2
-  const spans = lines.flatMap(({ subject, state }, i) => {
-    const start = { x: middleOf(subject + state, left + width / 2), y: top + 13 + i * MARK_LINE_PX }
+  const spans = lines.flatMap(({ subject: noun, state }, i) => {
+    const start = { x: middleOf(noun + state, left + width / 2), y: top + BASELINE_PX.belowMarkTop + i * MARK_LINE_PX }
     return [
-      ...(subject ? [svgNode('tspan', { class: 'of', ...start }, subject)] : []),
-      ...(state ? [svgNode('tspan', subject ? {} : start, state)] : []),
+      ...(noun ? [svgNode('tspan', { class: 'of', ...start }, noun)] : []),
+      ...(state ? [svgNode('tspan', noun ? {} : start, state)] : []),
     ]
   })
   const attributes = {
     class: `mark${mark.isTrouble ? ' bad' : ''}${mark.ordinal === scene.transition ? ' open' : ''}`,
     'data-transition': mark.ordinal,
     ...(opacity < 1 ? { opacity } : {}),
+    // A mark that a lesson points at gets the same attributes as an arrived row that it points at.
     ...(scene.subjects?.includes(mark.ordinal) ? { 'data-subject': '', 'data-phase': 'delivered' } : {}),
   }
   const pill = svgNode('rect', { x: left, y: top, width, height, rx: 9 })

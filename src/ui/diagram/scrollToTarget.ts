@@ -1,6 +1,12 @@
 /**
- * Scrolls some rows of the sequence diagram into view. The scrolling `area` lists chapters; the open one has a sticky
- * header and an `svg` with the rows from the index `rows.first` on. Positions are px from the top of that svg.
+ * Scrolls some rows of the sequence diagram (the target) into view. The scrolling `area` is a list of chapters:
+ *
+ *     header of an earlier chapter     y < 0
+ *     header of the open chapter       sticky, so it covers the top of the view
+ *     svg with the drawn rows          y = 0 at its top
+ *     header of the next chapter
+ *
+ * A scroll position here is the y of the view's top edge, in px.
  */
 import type { ScrollTarget } from './useRowWindow.ts'
 import type { Drawn } from './useScrolling.ts'
@@ -10,42 +16,38 @@ const HEADER_GAP_PX = 3
 /** Browsers round scroll positions. */
 const ROUNDING_PX = 1
 
-/** Any top from `minTop` to `maxTop` shows the target's rows; its alignment chooses one. */
-export function scrollToTarget(
-  area: HTMLElement,
-  svg: SVGSVGElement,
-  target: ScrollTarget,
-  { layout, rows }: Drawn,
-): void {
-  const view = measureView(area, svg)
-  const [upper, lower] = [layout.rows[target.from - rows.first], layout.rows[target.to - rows.first]]
-  const isLast = !lower || lower === layout.rows.at(-1)
-  // Under the last row, the next chapter's header comes into view too.
-  const bottom = isLast ? layout.height + view.nextChapterPx : lower.top + lower.height
-  const minTop = bottom - view.height
-  const maxTop = (upper?.top ?? layout.height) - view.headerPx
-  if (target.align === 'nearest' && view.top >= minTop && view.top <= maxTop) return
-  const aligned = { bottom: minTop, middle: (minTop + maxTop) / 2, nearest: Math.max(minTop, view.top) }
-  const top = Math.min(maxTop, aligned[target.align])
-  // The view starts with a whole header or row.
-  const edges = [...view.edgesAboveRows, ...layout.rows.map((row) => row.top - view.headerPx)]
-  area.scrollTop = view.svgOffset + Math.min(maxTop, edges.find((edge) => edge >= top - ROUNDING_PX) ?? top)
+export function scrollToTarget(area: HTMLElement, svg: SVGSVGElement, target: ScrollTarget, drawn: Drawn): void {
+  const svgOffset = topIn(area, svg)
+  const headerPx = headerHeightOf(area)
+  const { top, bottom } = extentOfTarget(svg, target, drawn)
+
+  // At the position `min`, the target ends at the view's bottom. At `max`, it begins right under the sticky header.
+  const min = bottom - area.clientHeight
+  const max = top - headerPx
+  const current = area.scrollTop - svgOffset
+  if (target.align === 'nearest' && current >= min && current <= max) return
+  const byAlignment = { bottom: min, middle: (min + max) / 2, nearest: Math.max(min, current) }
+  const wanted = Math.min(max, byAlignment[target.align]) // A target that is taller than the view shows its start.
+
+  // Scroll a little further, so that the view does not begin with half a header or half a row.
+  const listStart = -svgOffset
+  const headerStarts = [...area.querySelectorAll('[data-chapter]')].map((header) => topIn(area, header) - svgOffset)
+  const rowStarts = drawn.layout.rows.map((row) => row.top - headerPx)
+  const snapPositions = [listStart, ...headerStarts.filter((y) => y < 0), ...rowStarts]
+  const snapped = snapPositions.find((y) => y >= wanted - ROUNDING_PX) ?? wanted
+  area.scrollTop = svgOffset + Math.min(max, snapped)
 }
 
-/** The top of the view, and the sizes that decide where it should be. */
-function measureView(area: HTMLElement, svg: SVGSVGElement) {
-  const svgOffset = topIn(area, svg)
-  const headerTops = [...area.querySelectorAll('[data-chapter]')].map((header) => topIn(area, header) - svgOffset)
-  // The svg's parent is the open chapter's item in the list.
+/** The y range to bring into view. A row that is not drawn counts as the end of the svg. */
+function extentOfTarget(svg: SVGSVGElement, { from, to }: ScrollTarget, { layout, rows: rowWindow }: Drawn) {
+  // The target's indexes count all rows of the chapter, but the layout has only a window of them.
+  const firstRow = layout.rows[from - rowWindow.first]
+  const lastRow = layout.rows[to - rowWindow.first]
+  const top = firstRow?.top ?? layout.height
+  if (lastRow && lastRow !== layout.rows.at(-1)) return { top, bottom: lastRow.top + lastRow.height }
+  // At the end of the svg, the next chapter's header comes into view too.
   const nextChapter = svg.parentElement?.nextElementSibling
-  return {
-    svgOffset,
-    top: area.scrollTop - svgOffset,
-    height: area.clientHeight,
-    headerPx: headerHeightOf(area),
-    nextChapterPx: nextChapter?.clientHeight ?? 0,
-    edgesAboveRows: [-svgOffset, ...headerTops.filter((y) => y < 0)],
-  }
+  return { top, bottom: layout.height + (nextChapter?.clientHeight ?? 0) }
 }
 
 /** Position of an element within what the area scrolls. Divides out the zoom of a presentation. */

@@ -30,7 +30,7 @@ const rowOf = (element: Element | null): DiagramRow | undefined =>
 /** While the diagram itself has the focus, ↑ or ↓ selects the newest row, or goes on from the selected one. */
 export function focusRowsOnArrowKey(event: KeyboardEvent<HTMLElement>): void {
   if (event.target !== event.currentTarget || (event.key !== 'ArrowUp' && event.key !== 'ArrowDown')) return
-  const row = event.currentTarget.querySelector<SVGGElement>('[data-row][tabindex="0"]')
+  const row = event.currentTarget.querySelector<SVGGElement>('[data-row][tabindex="0"]') // The selected or last row.
   row?.focus()
   if (row && !row.matches('.selected, .fold')) row.dispatchEvent(new window.MouseEvent('click', { bubbles: true }))
   event.preventDefault()

@@ -105,7 +105,7 @@ function TimelineShot({ shot }: { readonly shot: Shot }): ReactNode {
   const { maxHeightPx, instanceRowBudget } = isStrip ? STRIP : LARGE
   const allRows = buildTimelineRows(run, { ...FOLDED, instanceRowBudget, isSelected: matchesTargets(targets, run) })
   const rows = rowsBetween(placeRows(allRows), 0, maxHeightPx)
-  const hasNoWorkloadYet = rows.length < 2
+  const hasNoWorkloadYet = rows.length < 2 // The first row always shows the user's actions.
   if (hasNoWorkloadYet && isStrip) return null
   const { endMs, folds } = extentOf([run])
   const axis = timeAxis(endMs, folds, WIDTH_PX - ROW_NAMES_PX - RIGHT_MARGIN_PX)

@@ -38,7 +38,7 @@ function bufferTypeAhead({ panels }: App, event: KeyboardEvent): boolean {
   const key = event.key === 'Enter' && isPalette ? ENTER : event.key
   if (key.length !== 1 || event.ctrlKey || event.metaKey || event.altKey) return false
   const isSearchLoading = find.open && !document.querySelector('search')
-  // The palette's `about` is its initial query.
+  // A loaded palette takes its keys itself, so they never get here. `about` is its initial query.
   if (isPalette) panels.setState({ dialog: { ...dialog, about: (dialog.about ?? '') + key } })
   else if (isSearchLoading) panels.setState({ find: { open: true, text: find.text + key } })
   return isPalette || isSearchLoading
@@ -84,13 +84,13 @@ export function useKeys(): void {
     const chords = chordsOf(event)
     const command = sequence.commandFor(app, chords, event.timeStamp)
     if (!command) return
-    if (app.panels.getState().dialog !== null) {
-      if (command === 'awaitsSecondKey') return
+    const hasDialog = app.panels.getState().dialog !== null
+    if (command === 'awaitsSecondKey') return hasDialog ? undefined : event.preventDefault()
+    if (hasDialog) {
       // An open dialog handles Esc itself; a dialog that is still loading is cancelled here.
       if (command.id === 'escape' && !document.querySelector('[role=dialog]')) closeDialog(app.panels)
       if (command.id === 'escape' || chords.some(isSingleKey)) return // Plain keys are off behind a dialog.
     }
-    if (command === 'awaitsSecondKey') return event.preventDefault()
     // Esc keeps its default action, because the browser uses it to close its own layers.
     if (command.id !== 'escape') event.preventDefault()
     const commandApp = targetApp(app, command)

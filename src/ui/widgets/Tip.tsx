@@ -4,10 +4,8 @@ import { Kbd } from './Button.tsx'
 import styles from './button.module.css'
 
 const SHOW_DELAY_MS = 500
-
-/** Half of the maximum width, and the margin to the window's edge. */
-const HALF_PX = 140
-const SIDE_PX = 6
+const HALF_MAX_WIDTH_PX = 140
+const GAP_PX = 6
 const MIN_ROOM_BELOW_PX = 48
 
 interface Tooltip {
@@ -21,15 +19,15 @@ function tooltipFor(element: HTMLElement): Tooltip {
   const box = element.getBoundingClientRect()
   const { tip = '', chord } = element.dataset
   const isBelow = box.bottom + MIN_ROOM_BELOW_PX < innerHeight
-  const verticalPosition = isBelow ? { top: box.bottom + SIDE_PX } : { bottom: innerHeight - box.top + SIDE_PX }
+  const verticalPosition = isBelow ? { top: box.bottom + GAP_PX } : { bottom: innerHeight - box.top + GAP_PX }
   return { text: tip, chord, style: { ...verticalPosition, ...horizontalPosition(box) } }
 }
 
 function horizontalPosition({ left, right }: DOMRect): CSSProperties {
   const middle = (left + right) / 2
-  const margin = HALF_PX + SIDE_PX
-  if (middle < margin) return { left: Math.max(SIDE_PX, left), translate: 'none' }
-  if (middle > innerWidth - margin) return { right: Math.max(SIDE_PX, innerWidth - right), translate: 'none' }
+  const margin = HALF_MAX_WIDTH_PX + GAP_PX
+  if (middle < margin) return { left: Math.max(GAP_PX, left), translate: 'none' }
+  if (middle > innerWidth - margin) return { right: Math.max(GAP_PX, innerWidth - right), translate: 'none' }
   return { left: middle } // The style sheet's `translate` centres the tooltip.
 }
 

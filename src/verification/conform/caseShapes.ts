@@ -1,4 +1,8 @@
-/** Schemas for the steps of conformance cases (JSON test scripts). Uses the scenario parser, with other error texts. */
+/**
+ * Validates the steps of conformance cases, which are tests of the allocator written in JSON. We reuse the scenario
+ * parser's schema library, but word the errors ourselves. In that library, a `Shape<T>` describes a JSON value that
+ * parses to a `T`, a `Spec` is a shape without that type, and a `Key` is the shape of a required or optional member.
+ */
 import { isPlainObject } from '#base/json.ts'
 import { type Result, err, ok } from '#base/result.ts'
 import type { ErrorParam } from '#model/errors/coded.ts'
@@ -19,7 +23,7 @@ import {
 } from '#model/scenario/shape.ts'
 import { parseQuantities } from '#sim/allocator/quantities.ts'
 
-// `Infinity` lifts the parser's limits on lengths and values.
+// `Infinity` lifts the parser's limits on lengths and values. The strings name the value in the parser's errors.
 export const unlimitedList = <T>(of: Shape<T>) => list(of, Infinity)
 export const TEXT = text('text', Infinity)
 export const TEXTS = unlimitedList(TEXT)
@@ -35,47 +39,6 @@ type Present<T> = { [P in keyof T as undefined extends T[P] ? never : P]: T[P] }
 }
 type Parsed<K extends Schema> = Present<ParsedKeys<K>>
 
-const isListOfTexts = (value: unknown) => Array.isArray(value) && value.every((item) => typeof item === 'string')
-
-/**
- * Words a parser's error by following its `path` through the schema (`spec`) and the value. Each outer level adds
- * its key, and the faulty level says what it is not: `/shares/a` gives "'shares' 'a' is not a number". Scripts may
- * match these texts.
- */
-function errorAt(spec: Spec, value: unknown, path: readonly string[], message: string): string {
-  const [name = '', ...rest] = path
-  const isFaultyLevel = path.length === 0
-  const childError = (child: Spec): string => errorAt(child, valueAt(value, path.slice(0, 1)), rest, message)
-  switch (spec.kind) {
-    case 'nullable':
-      return errorAt(spec.of, value, path, message)
-    case 'map':
-      return isFaultyLevel ? 'is not an object' : `'${name}' ${childError(spec.of)}`
-    case 'object': {
-      if (isFaultyLevel) return 'is not an object'
-      const key = Object.hasOwn(spec.keys, name) ? spec.keys[name] : undefined
-      return key ? `'${name}' ${childError(key.shape)}` : `has a key '${name}' that means nothing here`
-    }
-    case 'list': {
-      // Cases have lists of objects, of lists and of texts, but none of numbers or booleans.
-      const expectsTexts = spec.of.kind !== 'object' && spec.of.kind !== 'list'
-      if (expectsTexts) return isListOfTexts(value) ? childError(spec.of) : 'is not a list of texts'
-      return isFaultyLevel ? 'is not a list' : `has an entry that is wrong: ${childError(spec.of)}`
-    }
-    case 'choice':
-      return `names ${String(value)}, which is none`
-    case 'parsedText':
-      return typeof value === 'string' ? `'${value}': ${message}` : 'is not a text'
-    default:
-      return spec.kind === 'boolean' ? 'is not true or false' : `is not a ${spec.kind}`
-  }
-}
-
-function isUnknownKey(error: ErrorParam | undefined): boolean {
-  if (typeof error !== 'object') return false
-  return error.code === 'unknownKey' || (error.code === 'didYouMean' && isUnknownKey(error.params['error']))
-}
-
 /** Parses a record, ignoring a comment under the key `note`. An invalid value is reported before an unknown key. */
 export function parseRecord<K extends Schema>(schema: K, value: unknown): Result<Parsed<K>, string> {
   const shape = object(schema)
@@ -84,7 +47,53 @@ export function parseRecord<K extends Schema>(schema: K, value: unknown): Result
   const invalidValue = issues.find(({ cause }) => !isUnknownKey(cause))
   const unknownKey = issues.find(({ cause, path }) => isUnknownKey(cause) && !path.endsWith('/note'))
   const issue = invalidValue ?? unknownKey
-  return issue ? err(errorAt(shape, value, pointerParts(issue.path) ?? [], issue.message)) : ok(parsed as Parsed<K>)
+  return issue
+    ? err(describeError(shape, value, pointerParts(issue.path) ?? [], issue.message))
+    : ok(parsed as Parsed<K>)
+}
+
+/** The parser wraps an error in `didYouMean` if it can suggest a similar name, so we look inside that too. */
+function isUnknownKey(error: ErrorParam | undefined): boolean {
+  if (typeof error !== 'object') return false
+  return error.code === 'unknownKey' || (error.code === 'didYouMean' && isUnknownKey(error.params['error']))
+}
+
+/**
+ * Describes what is wrong at `path` within `value`. It descends along the path and names each key on the way, so the
+ * path `['shares', 'a']` gives "'shares' 'a' is not a number". Keep the wording: users' tools may match it.
+ */
+function describeError(spec: Spec, value: unknown, path: readonly string[], parserMessage: string): string {
+  if (spec.kind === 'nullable') return describeError(spec.of, value, path, parserMessage)
+  // A list of texts is reported as a whole. In the cases' schemas, any entry but an object or a list is a text.
+  const expectsTexts = spec.kind === 'list' && spec.of.kind !== 'object' && spec.of.kind !== 'list'
+  if (expectsTexts && !isListOfTexts(value)) return 'is not a list of texts'
+
+  const [name, ...rest] = path
+  if (name === undefined) return describeMismatch(spec, value, parserMessage)
+  const childError = (child: Spec): string => describeError(child, valueAt(value, [name]), rest, parserMessage)
+  switch (spec.kind) {
+    case 'map':
+      return `'${name}' ${childError(spec.of)}`
+    case 'object': {
+      const key = Object.hasOwn(spec.keys, name) ? spec.keys[name] : undefined
+      return key ? `'${name}' ${childError(key.shape)}` : `has a key '${name}' that means nothing here`
+    }
+    case 'list':
+      return expectsTexts ? childError(spec.of) : `has an entry that is wrong: ${childError(spec.of)}`
+    default:
+      return describeMismatch(spec, value, parserMessage)
+  }
+}
+
+const isListOfTexts = (value: unknown) => Array.isArray(value) && value.every((item) => typeof item === 'string')
+
+/** Says why the value itself, not one of its members, does not match `spec`. */
+function describeMismatch({ kind }: Spec, value: unknown, parserMessage: string): string {
+  if (kind === 'map' || kind === 'object') return 'is not an object'
+  if (kind === 'boolean') return 'is not true or false'
+  if (kind === 'choice') return `names ${String(value)}, which is none` // That is, none of the allowed choices.
+  if (kind === 'parsedText') return typeof value === 'string' ? `'${value}': ${parserMessage}` : 'is not a text'
+  return `is not a ${kind}`
 }
 
 /** Performs a step. Returns null if it passes; else why its fields are invalid, or how the result is not as expected. */

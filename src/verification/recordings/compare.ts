@@ -2,9 +2,13 @@
  * Compares a simulated run with a recording of a real cluster (README.md has its form): the messages must have the
  * same senders and receivers, the same causal order, the same states and reasons, and the same times where timers
  * determine them.
- * Allowed differences: names (`names.ts`), the order of messages that only latencies determine (`topics.ts`),
- * latencies up to `LATENCY_MS`, random waits within their bounds, messages that arrive just before the receiver's
- * end (`lastCall.ts`), the phase of periodic allocations, and all messages after the recording's end.
+ *
+ * Two runs of a real cluster are not identical either, so these differences are allowed:
+ * - the ids of frameworks, agents and tasks (`names.ts`);
+ * - the order of messages that only latencies determine (`topics.ts`);
+ * - small latencies, and random waits within their bounds (`times.ts`);
+ * - the phase of the allocator's periodic runs (`offerTimes.ts`);
+ * - messages that race with the exit of a scheduler or executor, and all messages after the recording's end.
  */
 import type { Scenario } from '#model/scenario/types.ts'
 import type { TraceStore } from '#model/trace/store.ts'
@@ -26,8 +30,9 @@ export function compareRecording(trace: TraceStore, scenario: Scenario, recordin
   const real = prepareLog(read.value, read.value.endMs)
   const sim = prepareLog(simulatedLog(trace, scenario), read.value.endMs)
   const differences = fewestDifferences([...real.index.tasksByFramework.keys()], (pairing) => {
-    // The recording's ids are translated to the simulation's. Both sides must treat a scheduler's failover alike.
+    // The recording's ids are translated to the simulation's. The simulation keeps its own.
     const realNames = pairAllNames(real.index, sim.index, pairing)
+    // If both logs have equally many schedulers, each log tells a scheduler that took over from its predecessor.
     const simNames = { ...UNTRANSLATED_NAMES, distinguishesSchedulers: realNames.distinguishesSchedulers }
     const sides = { trace, scenario, real: { ...real, names: realNames }, sim: { ...sim, names: simNames } }
     const { pairs, differences: unmatched } = matchLogs(sides)
@@ -37,8 +42,11 @@ export function compareRecording(trace: TraceStore, scenario: Scenario, recordin
 }
 
 /**
- * It is random which of several equal tasks ends first, and which of several equal agents gets it. So this also tries
- * to pair agents by their tasks, and each framework's tasks by the order of their ends. A change is kept if it helps.
+ * Searches for the pairing of real and simulated ids that gives the fewest differences. By default, equal agents are
+ * paired in order of registration, and tasks by name or order of launch. But it is random which agent gets a task, and
+ * which task ends first. So we try two alternatives, and keep each one that helps:
+ * - `agentsByTasks` pairs the agents that run the same tasks;
+ * - `pairedByEnd` lists the frameworks whose tasks are paired in the order in which they ended.
  */
 function fewestDifferences(
   frameworks: readonly string[],
@@ -57,15 +65,15 @@ function fewestDifferences(
   return fewest
 }
 
-/** Removes the racy messages from a log, and lists the names in it. */
+/** Removes the messages that race with an exit, fills in missing framework ids, and indexes the log's ids. */
 function prepareLog(raw: EventLog, recordingEndMs: number) {
   const log = withExecutorFrameworks(withoutLateShutdowns(withoutLastCall(raw, recordingEndMs)))
   return { log, index: indexNames(log) }
 }
 
 /**
- * Seeds to try if a scenario's own random draws lead to differences. The real cluster also drew random delays, and
- * the order in which two v1 schedulers connect determines their offers. A real difference occurs with every seed.
+ * Seeds with which a caller should simulate again if it finds differences. Chance decides, for example, which of two
+ * schedulers connects first and gets the offers. A true difference occurs with every seed.
  */
 export const OTHER_SEEDS = [1, 2, 3, 4, 5, 6, 7, 8]
 

@@ -54,10 +54,12 @@ export function matchLogs(sides: Sides) {
   const isUnpaired = (item: StrandItem): boolean => !paired.has(item)
   // If the simulation runs ahead of the recording, the recording's end corresponds to an earlier simulated time.
   const simDelayMs = median(pairs.map((pair) => pair.sim.event.at - pair.real.event.at)) || 0
-  const endInSimMs = real.log.endMs + Math.min(0, simDelayMs)
+  const recordingEndInSimMs = real.log.endMs + Math.min(0, simDelayMs)
   const differences = strands.flatMap(({ realItems, simItems }) => {
     // Leaves out the simulated messages at the end of a strand that are later than the recording's end.
-    const lastBeforeEnd = simItems.findLastIndex((item) => paired.has(item) || !mayFallAfter(endInSimMs, item, sides))
+    const lastBeforeEnd = simItems.findLastIndex(
+      (item) => paired.has(item) || !mayFallAfter(recordingEndInSimMs, item, sides),
+    )
     const beforeEnd = simItems.slice(0, lastBeforeEnd + 1)
     return strandDifferences(realItems.filter(isUnpaired), beforeEnd.filter(isUnpaired))
   })
@@ -113,10 +115,10 @@ function strandDifferences(real: Strand, sim: Strand): readonly Difference[] {
 }
 
 /** Paired messages that were received on only one side, unless they may still be under way at the end. */
-function receptionDifferences(pairs: readonly Pair[], endMs: number, simEndMs: number): readonly Difference[] {
+function receptionDifferences(pairs: readonly Pair[], realEndMs: number, simEndMs: number): readonly Difference[] {
   return pairs.flatMap(({ real, sim }): readonly Difference[] => {
     const [recorded, simulated] = [real.event, sim.event]
-    const isUnderWay = recorded.at > endMs - END_MARGIN_MS || simulated.at > simEndMs - END_MARGIN_MS
+    const isUnderWay = recorded.at > realEndMs - END_MARGIN_MS || simulated.at > simEndMs - END_MARGIN_MS
     if ((recorded.receivedAt === null) === (simulated.receivedAt === null) || isUnderWay) return []
     const what =
       recorded.receivedAt === null ? 'never received there, received in ours' : 'received there, lost in ours'

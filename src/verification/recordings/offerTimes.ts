@@ -13,9 +13,9 @@ import { LATENCY_MS } from './times.ts'
 const DRIFT_PER_BATCH_MS = 3
 /** Measuring tolerance for the time of a batch. */
 const PHASE_TOLERANCE_MS = 60
-/** Maximum delay of a batch on a busy machine, which never begins early: 45 ms in one of three recordings. */
+/** Allowed delay of a batch on a busy machine. One recording shows 45 ms; the rest is a margin. */
 const LATE_BATCH_MS = 150
-/** Maximum difference between the recorded time of an answer and the time at which the allocator handles it. */
+/** An offer may seem this early, because a scheduler's answer is not recorded exactly when the allocator handles it. */
 const EARLY_MS = 20
 
 /** An offer of a periodic allocation, and the ms since it became possible in each log; null if unknown. */

@@ -1,4 +1,4 @@
-/** The fields of the short form for a job or a BCS process, their checks, and the action that they describe. */
+/** The short form for a batch job or a process of the BCS scheduler: its fields, checks and resulting action. */
 import { memberAt } from '#base/json.ts'
 import { sampleProcess } from '#model/actions/samples.ts'
 import type { Scenario } from '#model/scenario/types.ts'

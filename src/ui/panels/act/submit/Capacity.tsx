@@ -34,9 +34,8 @@ export function useForecast(app: App | null, framework: string): Forecast | null
 export function NoCapacity({ prediction, framework }: { prediction: Forecast; framework: string }): ReactNode {
   const page = useApp()
   const words = useWords(WHY_TEXTS)
-  const { fit, fitAtBest, wanted, causeOfRest: unplacedReason, newAgent } = prediction
+  const { fit, fitAtBest, wanted, cause: whyNothingFits, causeOfRest: unplacedReason, newAgent } = prediction
   if (fit >= wanted) return null
-  const nothingFits = prediction.cause !== null
   const why = unplacedReason ? whyText(words, unplacedReason.why, unplacedReason.facts, framework) : ''
   // With constraints, the number that fits can depend on the order of the offers; then a range is shown.
   const partialFitSentences = [
@@ -47,7 +46,7 @@ export function NoCapacity({ prediction, framework }: { prediction: Forecast; fr
     <div className={styles.room} aria-live="polite">
       <p>
         <Icon name="warning" />
-        {nothingFits ? words.t('forecast.waits', { why }) : partialFitSentences.join(words.gap)}
+        {whyNothingFits ? words.t('forecast.waits', { why }) : partialFitSentences.join(words.gap)}
       </p>
       {newAgent && (
         <Button onClick={() => void performUserAction(page, words, { do: 'addAgent', agent: newAgent.agent })}>

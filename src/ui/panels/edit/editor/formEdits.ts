@@ -18,7 +18,7 @@ export function replaceAt(container: unknown, [key, ...rest]: Path, value: unkno
 
 /** `replaceAt` for a scenario document. */
 export function withValue(document: ScenarioDocument, path: Path, value: unknown): ScenarioDocument {
-  return replaceAt(document, path, value) as ScenarioDocument // -- the editor parses it before it runs
+  return replaceAt(document, path, value) as ScenarioDocument // The editor validates it before it runs.
 }
 
 /** Like `withValue`, but an object that loses its last key, such as an agent's flags, is removed too. */

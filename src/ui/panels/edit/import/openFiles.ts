@@ -1,7 +1,7 @@
 /**
  * Opens dropped, pasted or selected files, in three steps:
  * 1. `openSources` (files) or `openText` (a paste) reads the input. A file's `found.kind` is its recognized type.
- * 2. `openWithLogs` sends logs to the log viewer. A `post` is a mail or an issue that quotes an app and perhaps a log.
+ * 2. `routeLogs` sends logs to the log viewer. A `post` is a mail or an issue that quotes an app and perhaps a log.
  * 3. `openFiles` opens the rest as a link, lesson, scenario, cluster dump or apps, and reports what it skipped.
  */
 import '#model/errors/reporting.ts' // Loads the texts of the parser's errors.
@@ -38,7 +38,7 @@ export async function openSources(app: App, words: Words, sources: readonly Sour
   const hasLog = isLog.includes(true) || input.unneeded.some(isLogName) || input.files.some(containsLog)
   // The log viewer gets all sources, and finds the logs in them itself.
   const logs = hasLog ? sources.map(({ name, isInside, blob }) => ({ name, isInside, blob })) : []
-  openWithLogs(app, words, input, logs, newCluster)
+  routeLogs(app, words, input, logs, newCluster)
 }
 
 export async function openText(app: App, words: Words, text: string, newCluster = false): Promise<void> {
@@ -47,14 +47,14 @@ export async function openText(app: App, words: Words, text: string, newCluster 
   const name = words.t('import.pasted')
   const input = await readPasted(name, text)
   const logs = input.files.some(containsLog) ? [{ name, isInside: false, blob: new Blob([text]) }] : []
-  openWithLogs(app, words, input, logs, newCluster)
+  routeLogs(app, words, input, logs, newCluster)
 }
 
 const isLogOnly = ({ found }: ReadFile): boolean => found.kind === 'foreign' && found.what === 'log'
 const containsLog = (file: ReadFile): boolean => isLogOnly(file) || Boolean(file.post?.log)
 
 /** Logs alone are shown at once. Beside other files they are only offered in a notice, unless a post quotes them. */
-function openWithLogs(app: App, words: Words, input: ReadFiles, logs: readonly LogFileRef[], newCluster: boolean) {
+function routeLogs(app: App, words: Words, input: ReadFiles, logs: readonly LogFileRef[], newCluster: boolean) {
   if (logs.length === 0) return openFiles(app, words, input, newCluster)
   const otherFiles = input.files.filter((file) => !isLogOnly(file))
   if (otherFiles.every(({ found }) => found.kind === 'unknown')) return openLogs(app, logs)
@@ -64,7 +64,7 @@ function openWithLogs(app: App, words: Words, input: ReadFiles, logs: readonly L
   showNotice(app, words.with(LOGS_TEXTS).t('offer'), 'info', button)
 }
 
-/** The log tells what really happened, so it replaces any dialog about the post's app. A notice can reopen it. */
+/** The log tells what really happened, so it replaces the dialog about the post's app. A notice offers the way back. */
 function showLogOfPost(app: App, words: Words, logs: readonly LogFileRef[]): void {
   const { dialog } = app.panels.getState()
   openLogs(app, logs)

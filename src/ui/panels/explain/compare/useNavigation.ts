@@ -31,51 +31,16 @@ interface Choice {
   readonly difference: Difference | null
 }
 
-/** The first moment that shows both rows of a difference. A row appears at record `stop`, at time `stopMs`. */
-function cursorShowing({ runs }: Comparison, { left, right }: Difference): Cursor {
-  const at = Math.max(left?.stopMs ?? 0, right?.stopMs ?? 0)
-  return { ordinal: left?.stopMs === at ? left.stop : runs.left.trace.ordinalAt(at), at }
-}
-
-/** Opens a pair, and marks its first difference before the cursor. */
-function viewOfPair({ differences }: Comparison, pair: ChapterPair | undefined, cursor: Cursor): View {
-  const marked = pair && differences.list.find((diff) => diff.atMs <= cursor.at && isInChapter(diff, pair))
-  return { marked: marked ?? null, openChapterIds: forBothSides((side) => pair?.[side]?.id ?? null) }
-}
-
-/** Marks a difference, and opens in each run the chapter with its row (or the nearest row), else that of `pair`. */
-function viewOfDifference(marked: Difference | null, pair: ChapterPair | null): View {
-  const openChapterIds = forBothSides((side) => marked?.scrollTargets[side]?.chapter ?? pair?.[side]?.id ?? null)
-  return { marked, openChapterIds }
-}
-
-/** The view while the user has chosen nothing: rules 2 and 3 above. */
-function defaultView(comparison: Comparison, cursor: Cursor, isAtEnd: boolean): View {
-  const { runs, pairs, differences, mostDifferentPair: pair } = comparison
-  if (isAtEnd) {
-    const past = differences.list.filter(({ atMs }) => atMs <= cursor.at)
-    // A difference can be listed under a pair although its rows lie in a later chapter, such as a relaunch in one run.
-    const marked = pair && past.find((difference) => isInChapter(difference, pair) || difference.pair === pair)
-    return viewOfDifference(marked ?? null, pair)
-  }
-  const chapterAtCursor = runs.left.diagram.openAt(cursor.ordinal)
-  const pairAtCursor = pairs.find(({ left }) => left?.id === chapterAtCursor)
-  return viewOfPair(comparison, pairAtCursor, cursor)
-}
-
-function chosenView({ comparison, cursor, pair, difference }: Choice): View {
-  return difference ? viewOfDifference(difference, pair) : viewOfPair(comparison, pair, cursor)
-}
-
 export function useNavigation(comparison: Comparison) {
   const { intents } = useApp()
   const differences = comparison.differences.list
   const cursor = useSession((session) => session.cursor)
   const [lastChoice, setChoice] = useState<Choice | null>(null)
   const choice = lastChoice?.comparison === comparison && lastChoice.cursor === cursor ? lastChoice : null
-  const endMs = comparison.runs.left.at
-  const isAtEnd = cursor.at >= endMs
-  const { openChapterIds, marked } = choice ? chosenView(choice) : defaultView(comparison, cursor, isAtEnd)
+  const { at: comparedUntilMs } = comparison.runs.left
+  const isAtEnd = cursor.at >= comparedUntilMs
+  const defaultView = isAtEnd ? viewAtEnd : viewAtCursor
+  const { openChapterIds, marked } = choice ? chosenView(choice) : defaultView(comparison, cursor)
   const goTo = (difference: Difference | undefined): void => {
     if (!difference) return
     const target = cursorShowing(comparison, difference)
@@ -85,12 +50,14 @@ export function useNavigation(comparison: Comparison) {
     if (!difference.left || !difference.right) comparisonStore.setState({ side: difference.left ? 'left' : 'right' })
     setChoice({ comparison, cursor: target, pair: difference.pair, difference })
   }
-  const step = (direction: 1 | -1): void => {
-    // A step starts from the marked difference after a choice or at the end, and otherwise from the cursor.
-    if (marked && (choice || isAtEnd)) goTo(differences[differences.indexOf(marked) + direction] ?? marked)
-    else if (direction === 1) goTo(isAtEnd ? differences[0] : differences.find(({ atMs }) => atMs > cursor.at))
-    else goTo(differences.findLast(({ atMs }) => atMs < cursor.at))
+  const adjacentDifference = (direction: 1 | -1): Difference | undefined => {
+    // Under rules 1 and 2 the view does not follow the cursor, so a step starts from the marked difference instead.
+    if (marked && (choice || isAtEnd)) return differences[differences.indexOf(marked) + direction] ?? marked
+    if (direction === -1) return differences.findLast(({ atMs }) => atMs < cursor.at)
+    if (isAtEnd) return differences[0] // Wraps around.
+    return differences.find(({ atMs }) => atMs > cursor.at)
   }
+  const step = (direction: 1 | -1): void => goTo(adjacentDifference(direction))
   // The keyboard shortcuts reach `step` through the store.
   const stepFromShortcut = useEffectEvent(step)
   useEffect(() => {
@@ -98,6 +65,49 @@ export function useNavigation(comparison: Comparison) {
     return () => comparisonStore.setState({ goToDifference: null })
   }, [])
   const openChapter = (pair: ChapterPair): void => setChoice({ comparison, cursor, pair, difference: null })
-  // `isChosen`: whether the user navigated to `marked`.
-  return { comparison, openChapterIds, marked, isChosen: marked === choice?.difference, goTo, step, openChapter }
+  const isChosen = Boolean(choice?.difference) // Whether the user navigated to `marked`.
+  return { comparison, openChapterIds, marked, isChosen, goTo, step, openChapter }
+}
+
+/** Rule 1. */
+function chosenView({ comparison, cursor, pair, difference }: Choice): View {
+  return difference ? viewOfDifference(difference, pair) : viewOfPair(comparison, pair, cursor)
+}
+
+/**
+ * Rule 2. A chapter that only one run has, such as a relaunch, may be compared as part of the pair before it. Its
+ * differences then name that pair as their `pair`, and they count here too.
+ */
+function viewAtEnd(comparison: Comparison, cursor: Cursor): View {
+  const { differences, mostDifferentPair: pair } = comparison
+  const past = differences.list.filter(({ atMs }) => atMs <= cursor.at)
+  const first = pair && past.find((difference) => isInChapter(difference, pair) || difference.pair === pair)
+  return first ? viewOfDifference(first, pair) : viewOfPair(comparison, pair, cursor)
+}
+
+/** Rule 3. */
+function viewAtCursor(comparison: Comparison, cursor: Cursor): View {
+  const leftChapterId = comparison.runs.left.diagram.openAt(cursor.ordinal)
+  const pair = comparison.pairs.find(({ left }) => left?.id === leftChapterId) ?? null
+  return viewOfPair(comparison, pair, cursor)
+}
+
+/** The earliest cursor at which both rows of a difference have appeared. */
+function cursorShowing({ runs }: Comparison, { left, right }: Difference): Cursor {
+  const at = Math.max(left?.stopMs ?? 0, right?.stopMs ?? 0)
+  // The cursor's `ordinal` is an index into the left run's trace, so a right row can only be reached by its time.
+  const isLeftRowLast = left !== null && left.stopMs === at
+  return { ordinal: isLeftRowLast ? left.stop : runs.left.trace.ordinalAt(at), at }
+}
+
+/** Opens a pair, and marks its first difference before the cursor. */
+function viewOfPair({ differences }: Comparison, pair: ChapterPair | null, cursor: Cursor): View {
+  const marked = pair && differences.list.find((diff) => diff.atMs <= cursor.at && isInChapter(diff, pair))
+  return { marked: marked ?? null, openChapterIds: forBothSides((side) => pair?.[side]?.id ?? null) }
+}
+
+/** Marks a difference, and opens in each run the chapter with its row (or the nearest row), else that of `pair`. */
+function viewOfDifference(marked: Difference, pair: ChapterPair): View {
+  const openChapterIds = forBothSides((side) => marked.scrollTargets[side]?.chapter ?? pair[side]?.id ?? null)
+  return { marked, openChapterIds }
 }

@@ -38,8 +38,8 @@ function rowsAt(words: Words, moment: TraceMoment): readonly AppRowProps[] {
 /** Longest time from a submission to its app in the list, virtual ms: Marathon may still be starting. */
 const STORED_WITHIN_MS = 10_000
 
-/** Whether an app was submitted a moment ago that Marathon has neither stored nor refused yet. */
-function hasPendingSubmit(moment: TraceMoment): boolean {
+/** Whether an app was submitted a moment ago, and Marathon has not refused it. */
+function hasRecentSubmit(moment: TraceMoment): boolean {
   return moment.scenario.actions.some((action) => {
     const ageMs = moment.at - (action.atMs ?? 0)
     if (action.do !== 'submitApp' || ageMs < 0 || ageMs >= STORED_WITHIN_MS) return false
@@ -57,7 +57,7 @@ export function Apps({ only }: { readonly only?: string | undefined }): ReactNod
   const rows = rowsAt(words, moment)
   // Applying a fix replays the run from a time at which the app may not exist yet. Do not say “no apps” meanwhile.
   const isReplayingBranch = useSession((session) => session.playing && currentBranch(session).parent !== null)
-  const isAppOnItsWay = moment.ordinal >= 0 && rows.length === 0 && hasPendingSubmit(moment)
+  const isAppOnItsWay = moment.ordinal >= 0 && rows.length === 0 && hasRecentSubmit(moment)
   const emptyListText = isAppOnItsWay ? t('onWay') : isReplayingBranch ? null : t('apps.none')
   const single = rows.find(({ snapshot }) => snapshot.point.id === only)
   return (
@@ -72,6 +72,7 @@ export function Apps({ only }: { readonly only?: string | undefined }): ReactNod
       )}
       {hasMarathon && rows.length === 0 && emptyListText ? <p className={styles.empty}>{emptyListText}</p> : null}
       {single ? null : <Frameworks moment={moment} />}
+      {/* The style sheet hides this note if a list precedes it. */}
       {hasMarathon ? null : <p className={styles.empty}>{t('apps.noTasks')}</p>}
     </section>
   )

@@ -46,18 +46,18 @@ export function ClusterColumn(): ReactNode {
   // With over 3 frameworks, the DRF order goes below the cluster, which it would otherwise push out of view.
   const isOrderShort = useBranch(({ scenario }) => scenario.frameworks.length <= 3)
   const { task, agent } = useHighlight()
-  const isSelected = task !== null || agent !== null
-  const isInLesson = useOpenPanels(({ lessonPanels }) => lessonPanels !== null)
+  const hasSelection = task !== null || agent !== null
+  const lessonSetsPanels = useOpenPanels(({ lessonPanels }) => lessonPanels !== null)
   const showsDrfOrder = useShowsDrfOrder()
   return (
     <div className={styles.column}>
       {showsDrfOrder && isOrderShort ? <DrfOrder /> : null}
       <Cluster />
-      {isSelected ? <Selected /> : null}
+      {hasSelection ? <Selected /> : null}
       {showsDrfOrder && !isOrderShort ? <DrfOrder /> : null}
       <AddButtons />
-      {/* Without a selected task or agent, this panel shows the current app's newest launch, and comes last. */}
-      {isSelected || isInLesson ? null : <Selected />}
+      {/* Without a selected task or agent, `Selected` shows the current app's newest launch, and comes last. */}
+      {hasSelection || lessonSetsPanels ? null : <Selected />}
     </div>
   )
 }

@@ -65,7 +65,7 @@ function taskBox(view: ClusterView, bar: bars.Bar, task: TaskView, from: number)
   const [name, remarks] = [ownerName(owner), taskRemarks(words, state, marks)]
   const rect = bars.barSegment(bar, from, amounts[bar.measure])
   const isReallyRunning = state === 'TASK_RUNNING' && !marks.isStopping && marks.discrepancy !== 'dead'
-  const stateLabel = isReallyRunning ? [taskStateLabel(words, state)] : []
+  const stateLabel = isReallyRunning ? [taskStateLabel(words, state)] : [] // Otherwise `remarks` has the state.
   const description = words.series([name, ...stateLabel, ...remarks, nonZeroAmountsText(words, amounts)])
   const namesWithRemarks = [words.series([name, ...remarks]), words.series([name, ...remarks.slice(0, 1)])]
   return {

@@ -26,12 +26,13 @@ export interface BoxTextContext {
   readonly docker: ReadonlySet<string>
 }
 
+/** The BCS scheduler calls its tasks processes. */
 function hasOnlyBcsFrameworks({ scenario }: BoxTextContext): boolean {
   return scenario.frameworks.every(({ kind }) => kind === 'bcs')
 }
 
-export function boxName(naming: BoxTextContext, { box, newest }: BoxState): string {
-  const { words, docker } = naming
+export function boxName(context: BoxTextContext, { box, newest }: BoxState): string {
+  const { words, docker } = context
   const { t } = words
   switch (box.role) {
     case 'schedulers':
@@ -44,15 +45,15 @@ export function boxName(naming: BoxTextContext, { box, newest }: BoxState): stri
       return box.id
     case 'task':
       if (newest !== null && docker.has(newest)) return t('concept.container')
-      return t(hasOnlyBcsFrameworks(naming) ? 'lane.process' : 'lane.task')
+      return t(hasOnlyBcsFrameworks(context) ? 'lane.process' : 'lane.task')
     default:
       return t(`lane.${box.role}`)
   }
 }
 
 /** Paler detail after or below the name: the role, or the task's id. */
-export function boxDetail(naming: BoxTextContext, { box, newest, alive }: BoxState): string {
-  const { t } = naming.words
+export function boxDetail(context: BoxTextContext, { box, newest, alive }: BoxState): string {
+  const { t } = context.words
   if (box.role === 'scheduler') return t('concept.scheduler')
   if (newest === null) return ''
   if (box.role === 'task') return alive > 1 ? t('concept.tasks', { count: alive }) : shortTask(newest)
@@ -60,8 +61,8 @@ export function boxDetail(naming: BoxTextContext, { box, newest, alive }: BoxSta
   if (newest.startsWith('daemon:')) return t('lane.daemon')
   // An executor's id is `executor:TASK@AGENT`. A framework's own executor has `custom` in place of a task.
   const task = newest.slice(newest.indexOf(':') + 1, newest.lastIndexOf('@'))
-  if (naming.docker.has(task)) return t('concept.dockerExecutor')
-  if (hasOnlyBcsFrameworks(naming)) return t('concept.processExecutor')
+  if (context.docker.has(task)) return t('concept.dockerExecutor')
+  if (hasOnlyBcsFrameworks(context)) return t('concept.processExecutor')
   return task === 'custom' ? t('concept.customExecutor') : t('concept.commandExecutor')
 }
 
@@ -94,14 +95,14 @@ export function boxStateText({ words }: BoxTextContext, boxState: BoxState): str
 }
 
 /** Accessible name of a box: name, detail and state. */
-export function boxLabel(naming: BoxTextContext, state: BoxState): string {
+export function boxLabel(context: BoxTextContext, state: BoxState): string {
   const { box, waiting, offers } = state
-  const { words } = naming
+  const { words } = context
   const hostAgent = box.agent !== null && box.role !== 'agent' ? box.agent : ''
   const parts = [
-    [boxName(naming, state), boxDetail(naming, state)].filter(Boolean).join(' '),
+    [boxName(context, state), boxDetail(context, state)].filter(Boolean).join(' '),
     hostAgent,
-    boxStateText(naming, state),
+    boxStateText(context, state),
     offers > 0 ? words.t('concept.offers', { count: offers }) : '',
     waiting > 0 ? words.t('diagram.waiting', { count: waiting }) : '',
   ]
@@ -109,8 +110,8 @@ export function boxLabel(naming: BoxTextContext, state: BoxState): string {
 }
 
 /** Name of a box as sender or receiver of a message. */
-export function messageEndpointName(naming: BoxTextContext, box: Box): string {
-  const { words } = naming
+export function messageEndpointName(context: BoxTextContext, box: Box): string {
+  const { words } = context
   if (box.role === 'client') return words.t('lane.client')
   if (box.component !== null) return componentName(words, box.component)
   if (box.agent !== null) {

@@ -31,8 +31,8 @@ async function findDecision(app: App, matches: (decision: Decision) => boolean):
   if (!decision) return null
   await waitUntil((session) => {
     const branch = currentBranch(session)
-    const decidedAtMs = decision.ordinal < branch.trace.count ? branch.trace.at[decision.ordinal] : undefined
-    return isSimulatedPast(branch, decidedAtMs ?? Infinity)
+    if (decision.ordinal >= branch.trace.count) return branch.halted !== null // A halted run gets no more records.
+    return isSimulatedPast(branch, branch.trace.at[decision.ordinal] as number)
   })
   return decision
 }

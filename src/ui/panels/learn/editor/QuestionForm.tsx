@@ -20,8 +20,8 @@ function AnswerRow({ answers, i, onChange }: AnswersProps & { readonly i: number
   const answer = answers[i] as Answer
   const n = i + 1
   const change: OnChange<Partial<Answer>> = (edit, field) => onChange(answers.with(i, { ...answer, ...edit }), field)
-  const setCorrect = (isOn: boolean): void =>
-    onChange(answers.with(i, withChangedKeys(answer, { correct: isOn || undefined })))
+  const setCorrect = (isCorrect: boolean): void =>
+    onChange(answers.with(i, withChangedKeys(answer, { correct: isCorrect || undefined })))
   const remove = (): void => {
     onChange(answers.toSpliced(i, 1))
     focusAfterRender('[name=addAnswer]')

@@ -62,9 +62,8 @@ export function addPartHere(app: App, words: Words): void {
   const headline = defaultTitle(words, session, picked).slice(0, LESSON_LIMITS.title)
   // Leave the title blank if another part already has this headline.
   const title = draft?.lesson.parts.some((part) => part.title === headline) ? '' : headline
-  addParts(app, [{ ...currentMomentAndView(session), ...(picked ? { subject: picked } : {}), title }], {
-    opensLast: true,
-  })
+  const newPart = { ...currentMomentAndView(session), ...(picked ? { subject: picked } : {}), title }
+  addParts(app, [newPart], { opensLast: true })
   app.intents.select(null)
   app.highlight.clear()
 }
