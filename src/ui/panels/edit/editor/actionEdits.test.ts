@@ -53,6 +53,11 @@ describe('the form’s actions', () => {
 })
 
 describe('the form’s roles and links', () => {
+  it('may be named like a member of Object.prototype', () => {
+    expect(readScenario({ ...DOCUMENT, roles: { constructor: { weight: 2 } } })).toMatchObject({ ok: true })
+    expect(Object.keys(withRoleName(DOCUMENT, 'prod', 'constructor').roles ?? {})).toEqual(['constructor'])
+  })
+
   it('keep their position, weight and quota', () => {
     const quota = withSetting(DOCUMENT, ['roles', 'prod', 'quota', 'guarantees'], 'cpus:1')
     expect(quota.roles).toEqual({ prod: { weight: 2, quota: { guarantees: 'cpus:1' } } })

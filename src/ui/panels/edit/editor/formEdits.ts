@@ -88,7 +88,7 @@ export function withAttributes(document: ScenarioDocument, index: number, text: 
 /** Renames a role and keeps its position; returns the document unchanged if the name is taken. */
 export function withRoleName(document: ScenarioDocument, name: string, newName: string): ScenarioDocument {
   const roles = document.roles ?? {}
-  if (newName in roles) return document
+  if (Object.hasOwn(roles, newName)) return document
   const renamed = Object.entries(roles).map(([key, role]) => [key === name ? newName : key, role])
   return { ...document, roles: Object.fromEntries(renamed) }
 }
