@@ -33,7 +33,7 @@ function machineMedians(rows: Rows): Rows {
       const sorted = rows
         .filter((row) => row.case.startsWith(`${runtime}: `) && row.case.endsWith(`, ${suffix}`))
         .toSorted((a, b) => a.value - b.value)
-      const middle = sorted[sorted.length >> 1]
+      const middle = sorted[Math.floor(sorted.length / 2)]
       return middle ? [{ ...middle, case: `${runtime}: ${name}` }] : []
     }),
   )

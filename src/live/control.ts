@@ -13,8 +13,7 @@ import {
 
 /** Virtual ms per real ms. The cluster is designed for 1 to 100; a thousand is as fast as the machine allows. */
 const MAX_SPEED = 1000
-/** The largest `advanceMs`: one day. */
-const LONGEST_JUMP_MS = 86_400_000
+const MAX_ADVANCE_MS = 24 * 60 * 60 * 1000
 const EVENTS_PER_STEP = 20_000
 /** Minimum virtual time between the crash of a scheduler and its restart. */
 const RESTART_MS = 100
@@ -40,7 +39,7 @@ export function controlApi(cluster: Cluster, request: HttpRequest, wallMs: numbe
   if (method !== 'POST') return messageReply(405, 'Method Not Allowed')
   const value = body.trim() === '' ? null : parseOrUndefined(body.replace(/^\uFEFF/, ''))
   if (value === undefined) return messageReply(400, 'This is not JSON')
-  cluster.start(wallMs)
+  cluster.start(wallMs) // The clock waits for the first request; later calls do nothing.
   return cluster.logRequest(request, POST_ROUTES.get(path)?.(cluster, value, wallMs) ?? NO_PATH)
 }
 
@@ -82,7 +81,7 @@ function clockJson({ session, clock }: Cluster): object {
   return { now: session.now, ...clock.state }
 }
 
-/** Advances virtual time in steps, between which other requests are answered. */
+/** Advances in steps, between which other requests are answered. `session.advance` is true once it has arrived. */
 function* advanceInSteps(cluster: Cluster, session: Session, byMs: number, wallMs: number): Generator<void, Reply> {
   const until = session.now + byMs
   while (!session.isTraceFull && !session.advance(until, EVENTS_PER_STEP)) yield
@@ -94,15 +93,15 @@ function setClock(cluster: Cluster, value: unknown, wallMs: number): Response {
   const request = isPlainObject(value) ? value : {}
   const { speed, paused, advanceMs, ...unknownFields } = request
   const isSpeedValid = speed === undefined || (typeof speed === 'number' && speed > 0 && speed <= MAX_SPEED)
-  const isJumpValid =
+  const isAdvanceValid =
     advanceMs === undefined ||
-    (Number.isInteger(advanceMs) && Number(advanceMs) >= 0 && Number(advanceMs) <= LONGEST_JUMP_MS)
+    (Number.isInteger(advanceMs) && Number(advanceMs) >= 0 && Number(advanceMs) <= MAX_ADVANCE_MS)
   const isPausedValid = paused === undefined || typeof paused === 'boolean'
   const areKeysValid = Object.keys(request).length > 0 && Object.keys(unknownFields).length === 0
-  if (!isSpeedValid || !isJumpValid || !isPausedValid || !areKeysValid)
+  if (!isSpeedValid || !isAdvanceValid || !isPausedValid || !areKeysValid)
     return messageReply(
       422,
-      `expected { "speed": above 0 to ${MAX_SPEED} }, { "paused": true or false } or { "advanceMs": 0 to ${LONGEST_JUMP_MS} }`,
+      `expected { "speed": above 0 to ${MAX_SPEED} }, { "paused": true or false } or { "advanceMs": 0 to ${MAX_ADVANCE_MS} }`,
     )
   const { clock, session } = cluster
   clock.change(wallMs, { speed, paused })

@@ -26,7 +26,7 @@ interface Written {
   readonly handle: number
   readonly changes: SavedCluster['changes']
   changeCount: number
-  body: BodyDigest
+  digest: BodyDigest
   header: string
 }
 
@@ -47,16 +47,16 @@ export class StateFile {
     const hasChanges = written.changeCount < saved.changes.length
     if (hasChanges) {
       const lines = encodeJsonLines(saved.changes.slice(written.changeCount))
-      writeAt(handle, lines, HEADER_BYTES + written.body.bytes)
+      writeAt(handle, lines, HEADER_BYTES + written.digest.bytes)
       // The header must not reach the disk before the lines that it counts.
       fdatasyncSync(handle)
-      written.body = extendDigest(written.body, lines)
+      written.digest = extendDigest(written.digest, lines)
       written.changeCount = saved.changes.length
     }
-    const header = formatStateHeader(saved, written.body)
+    const header = formatStateHeader(saved, written.digest)
     if (header === written.header) return
     writeAt(handle, Buffer.from(header), 0)
-    if (hasChanges) fdatasyncSync(handle)
+    if (hasChanges) fdatasyncSync(handle) // If only the clock has moved, we do not wait for the disk.
     written.header = header
   }
 
@@ -68,8 +68,8 @@ export class StateFile {
   /** Writes a whole session beside the file, and then puts it in the file's place. */
   private replace(saved: SavedCluster): void {
     const lines = bodyLines(saved)
-    const body = extendDigest(EMPTY_DIGEST, lines)
-    const header = formatStateHeader(saved, body)
+    const digest = extendDigest(EMPTY_DIGEST, lines)
+    const header = formatStateHeader(saved, digest)
     const draft = `${this.path}.new`
     rmSync(draft, { force: true })
     const handle = openSync(draft, 'wx', PRIVATE)
@@ -86,6 +86,6 @@ export class StateFile {
     this.close()
     renameSync(draft, this.path)
     const { changes } = saved
-    this.written = { handle: openSync(this.path, 'r+'), changes, changeCount: changes.length, body, header }
+    this.written = { handle: openSync(this.path, 'r+'), changes, changeCount: changes.length, digest, header }
   }
 }

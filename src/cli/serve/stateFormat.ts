@@ -47,10 +47,10 @@ export function bodyLines({ originalScenario: first, startScenario: start, chang
 const parseLine = (line: string) => asObject(parseOrUndefined(line)) ?? null
 
 /**
- * Whether the bytes after the body are what a kill leaves behind: changes that were being written. They were not
- * answered, because the header is written before the answer.
+ * Whether the text after the body is empty, or consists of changes that were being written when the process was killed.
+ * Those can be dropped, because a request is answered only after the header counts its change.
  */
-function isInterruptedWrite(tail: string): boolean {
+function isHarmlessTail(tail: string): boolean {
   const lines = tail.split('\n')
   const last = lines.pop() ?? ''
   const isChange = (line: string) => CHANGE_STARTS.some((start) => line.startsWith(start))
@@ -72,7 +72,7 @@ export function parseState(file: Buffer): Result<SavedCluster, string> {
   const body = file.subarray(HEADER_BYTES, end)
   if (formatStateHeader({ now, speed, paused }, extendDigest(EMPTY_DIGEST, body)) !== text)
     return err('is damaged: its checksum does not match')
-  if (!isInterruptedWrite(file.toString('utf8', end))) return err(`is damaged: it has other data after byte ${end}`)
+  if (!isHarmlessTail(file.toString('utf8', end))) return err(`is damaged: it has other data after byte ${end}`)
   const [scenarios, ...changeLines] = body.toString('utf8').trimEnd().split('\n').map(parseLine)
   if (!scenarios || changeLines.includes(null)) return err('is damaged: a line is not JSON')
   const { start, first = start } = scenarios as { start: ScenarioDocument; first?: ScenarioDocument }

@@ -96,7 +96,8 @@ export function actionForRequest(http: HttpRequest, body: unknown, view: Maratho
     const app = canonicalPath(name)
     // The named actions also work on pods, but the routes of apps do not.
     const isPod = view !== null && podSpec(view.data.store, app) !== undefined
-    return (isPod ? null : convert?.({ ...http, json: body, app, task }, view)) ?? rawRequestAction(http, body)
+    if (isPod || convert === null) return rawRequestAction(http, body)
+    return convert({ ...http, json: body, app, task }, view) ?? rawRequestAction(http, body)
   }
   return null
 }

@@ -66,7 +66,6 @@ export class EventStreams {
     }
   }
 
-  /** Closes all streams. */
   end(): void {
     for (const listener of this.listeners) this.close(listener)
   }

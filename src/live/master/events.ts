@@ -23,13 +23,14 @@ interface KnownTask {
 }
 
 export class MasterEvents {
-  /** The tasks and agents that may have changed since the last `drain`. */
+  /** Notes which tasks and agents the simulation's log has mentioned since the last `drain`. We skip the rest. */
   private readonly touched = new Touched()
+  /** The caller must pass each new entry of the simulation's log to this function. */
   readonly onRecord = this.touched.onRecord
   private readonly data: MasterData
   private readonly knownAgents: Set<string>
   private readonly knownFrameworks = new Map<FrameworkRecord, Pick<FrameworkRecord, 'info' | 'reregisteredAt'>>()
-  /** Tasks that may still change, by task id. Different frameworks may use the same id. */
+  /** Tasks that may still change: by task id, and then by the master's object, as frameworks may use the same id. */
   private readonly knownTasks = new Map<string, Map<TaskRecord, KnownTask>>()
 
   constructor(data: MasterData) {
@@ -37,7 +38,7 @@ export class MasterEvents {
     this.knownAgents = new Set(data.agents.keys())
     for (const framework of data.frameworks.values()) {
       this.knownFrameworks.set(framework, { ...framework })
-      for (const task of [...framework.tasks.values(), ...framework.unreachable.values()]) this.remember(task)
+      for (const task of [...framework.tasks.values(), ...framework.unreachable.values()]) this.syncKnownTask(task)
     }
   }
 
@@ -45,7 +46,8 @@ export class MasterEvents {
   drain(): readonly MasterEvent[] {
     const added = [...this.agentsAdded(), ...this.frameworksChanged()]
     const removed = [...this.frameworksRemoved(), ...this.agentsRemoved()]
-    // A removal adds a status even to tasks that have ended, which leaves no record.
+    // `touched.taskIds` is incomplete in two cases: the log had an update whose task it could not tell, or an agent or
+    // framework was removed, which adds a status to its ended tasks without a log entry.
     const mustCompareAll = this.touched.hasUnknownTask || removed.length > 0
     const taskIds = new Set([...this.touched.taskIds, ...(mustCompareAll ? this.knownTasks.keys() : [])])
     const taskEvents = [...taskIds].flatMap((id) => [...this.tasksChanged(id)])
@@ -63,7 +65,7 @@ export class MasterEvents {
   }
 
   private *agentsRemoved(): Generator<MasterEvent> {
-    // `agentsAdded` has run, so equal sizes mean equal sets.
+    // `drain` has already made all new agents known, so equal sizes mean that none was removed.
     if (this.knownAgents.size === this.data.agents.size) return
     for (const id of this.knownAgents) {
       if (this.data.agents.has(id)) continue
@@ -75,10 +77,11 @@ export class MasterEvents {
   private *frameworksChanged(): Generator<MasterEvent> {
     for (const framework of this.data.frameworks.values()) {
       const known = this.knownFrameworks.get(framework)
-      // Compare by identity first, which is cheap, and by content only if `info` was replaced.
-      if (known?.info === framework.info && known.reregisteredAt === framework.reregisteredAt) continue
-      this.knownFrameworks.set(framework, { ...framework })
-      if (known?.reregisteredAt === framework.reregisteredAt && sameJson(known.info, framework.info)) continue
+      const { info, reregisteredAt } = framework
+      const isSame = known?.reregisteredAt === reregisteredAt && (known.info === info || sameJson(known.info, info))
+      // Store even an equal copy of `info`, so that the cheap `===` succeeds next time.
+      if (!isSame || known.info !== info) this.knownFrameworks.set(framework, { info, reregisteredAt })
+      if (isSame) continue
       const type = known ? 'FRAMEWORK_UPDATED' : 'FRAMEWORK_ADDED'
       yield (view) => ({ type, [type.toLowerCase()]: { framework: frameworkResponse(view, framework) } })
     }
@@ -100,15 +103,16 @@ export class MasterEvents {
     const formerlyKnown = this.knownTasks.get(taskId)?.keys() ?? []
     for (const task of new Set([...formerlyKnown, ...active])) {
       const known = this.knownTasks.get(taskId)?.get(task)
+      // A task that returns with its unreachable agent is announced like a new one.
       const isReachableAgain = known?.isUnreachable && active.has(task)
       if (known && !isReachableAgain) yield* updatesOf(task, known)
       else yield (view) => ({ type: 'TASK_ADDED', task_added: { task: taskResponse(view, task) } })
-      this.remember(task)
+      this.syncKnownTask(task)
     }
   }
 
   /** Stores the task's present state as known, or forgets a task that the master has removed. */
-  private remember(task: TaskRecord): void {
+  private syncKnownTask(task: TaskRecord): void {
     const { taskId, state, statuses } = task
     const framework = this.data.frameworks.get(task.frameworkId)
     const isUnreachable = framework?.unreachable.get(taskId) === task
@@ -121,14 +125,16 @@ export class MasterEvents {
 }
 
 /**
- * A TASK_UPDATED event for each new status that changes the state or reports a check. A task's state can also change
- * without a new status, through a retried update's latest state; unlike Mesos, this reports that change too.
+ * A TASK_UPDATED event for each new status that changes the state or reports a check.
+ *
+ * The state can also change without a new status: an agent retries TASK_RUNNING, now with `latest_state` TASK_FINISHED.
+ * Unlike Mesos, we report that too, with the last status.
  */
 function* updatesOf(task: TaskRecord, known: KnownTask): Generator<MasterEvent> {
-  const isReportable = (status: StoredStatus): boolean =>
-    !known.statuses.includes(status) &&
-    (status.state !== known.statuses.at(-1)?.state || (status.reason?.endsWith('CHECK_STATUS_UPDATED') ?? false))
-  const reportable = task.statuses.filter(isReportable)
+  const newStatuses = task.statuses.filter((status) => !known.statuses.includes(status))
+  const reportable = newStatuses.filter(
+    ({ state, reason }) => state !== known.statuses.at(-1)?.state || reason?.endsWith('CHECK_STATUS_UPDATED'),
+  )
   const changedWithoutStatus = reportable.length === 0 && task.state !== known.state
   for (const status of changedWithoutStatus ? task.statuses.slice(-1) : reportable) {
     yield (view) => {

@@ -22,7 +22,7 @@ function laneViewMenu(app: App, { t }: Words, id: string): readonly MenuGroup[] 
   if (!lane) return []
   // A program, such as the master, has a lane for each of its components; folding merges them into one column.
   // `folded` is undefined until the user has chosen: the width decides then, and both entries are offered.
-  const { [lane.program]: folded, ...others } = view.folded
+  const { [lane.program]: folded, ...others } = view.folded // The newest choice must be the last key, which wins.
   const fold = (value: boolean): void => app.intents.setView({ folded: { ...others, [lane.program]: value } })
   const select = (): void => app.intents.select({ kind: 'component', id: lane.component ?? lane.id })
   const items: MenuAction[] = [{ label: t('laneMenu.select'), run: select }]

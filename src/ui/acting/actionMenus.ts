@@ -1,4 +1,8 @@
-/** Builds the menus of faults and operator actions. An entry with no effect at the cursor is disabled with a reason. */
+/**
+ * Builds the menus of faults and operator actions. Each entry performs a draft, which is an action without a time, such
+ * as `{ do: 'crashAgent', agent: 'agent-1' }`, at the playback cursor. An entry that would have no effect there is
+ * disabled with a reason. `MENU_SECTIONS` lists the names of the actions that belong together in a menu.
+ */
 import type { Words } from '#content/locales/words.ts'
 import { ACTIONS } from '#model/actions/actions.ts'
 import { type MenuSection, MENU_SECTIONS } from '#model/actions/descriptions.ts'
@@ -79,27 +83,27 @@ export function loseMessageMenu(app: App, words: Words): readonly MenuGroup[] {
   ]
 }
 
-function agentServiceGroup(agent: string, entryFor: EntryFactory): MenuGroup {
+function agentMaintenanceGroup(agent: string, entryFor: EntryFactory): MenuGroup {
   return { label: agent, items: sectionEntries('agentService', { agent }, entryFor) }
 }
 
 export function drainAgentMenu(app: App, words: Words): readonly MenuGroup[] {
   const { agents, entryFor } = menuContext(app, words)
-  return agents.slice(0, MAX_AGENTS).map((agent) => agentServiceGroup(agent, entryFor))
+  return agents.slice(0, MAX_AGENTS).map((agent) => agentMaintenanceGroup(agent, entryFor))
 }
 
-/** Menu entries of the actions in a section. Each action gets those of `values` that match its keys. */
+/** An entry for each action of a section. Each action takes from `args` only the arguments that it declares. */
 function sectionEntries(
   section: MenuSection,
-  values: object,
+  args: object,
   entryFor: EntryFactory,
   kind?: FrameworkKind,
 ): MenuAction[] {
   return MENU_SECTIONS[section]
     .filter((name) => isActionSupportedBy(name, kind))
     .map((name) => {
-      const keys = Object.entries(values).filter(([key]) => Object.hasOwn(ACTIONS[name].keys, key))
-      return entryFor({ do: name, ...Object.fromEntries(keys) } as ActionDraft)
+      const ownArgs = Object.entries(args).filter(([key]) => Object.hasOwn(ACTIONS[name].keys, key))
+      return entryFor({ do: name, ...Object.fromEntries(ownArgs) } as ActionDraft)
     })
 }
 
@@ -121,41 +125,43 @@ function schedulerGroups(framework: string, kind: FrameworkKind, entryFor: Entry
   return [{ items }, { items: [...offerItems, ...linkEntries(framework, 'master', entryFor)] }]
 }
 
-/** Crashes or restarts BCS's process-daemon on each agent. */
+/** The BCS framework runs its processes through a daemon on each agent. These actions restart or crash the daemons. */
 function daemonActions(cluster: ActionContext): readonly ActionDraft[] {
   return (['restartDaemon', 'crashDaemon'] as const)
     .flatMap((name) => validActionTargets(name, cluster).map(({ agent }) => ({ do: name, agent: String(agent) })))
     .slice(0, MAX_AGENTS)
 }
 
-/** Context menu of a lane (a component's column in the diagram). `marathon~2` gets the menu of `marathon`. */
+/** Context menu of a lane, which is a component's column in the sequence diagram. */
 export function componentActionMenu(app: App, words: Words, laneId: string): readonly MenuGroup[] {
   const { scenario, agents, moment, entryFor } = menuContext(app, words)
   // A scheduler's driver and an agent's status update manager get the menu of that scheduler or agent.
-  const component = laneId.replace(/^(driver|updates):/, '')
-  const role = roleOf(component, (name) => agents.includes(name))
-  const frameworkKind = role === 'scheduler' && frameworkKindById(scenario, component)
-  if (frameworkKind) return schedulerGroups(baseComponentOf(component), frameworkKind, entryFor)
-  if (laneId === 'client' || laneId === 'registry') return []
-  if (laneId === 'daemon') return [{ items: daemonActions(actionContextAt(moment)).map(entryFor) }]
-  if (role === 'master' || role === 'allocator')
+  const id = laneId.replace(/^(driver|updates):/, '')
+  const componentKind = roleOf(id, (name) => agents.includes(name))
+  if (componentKind === 'client' || componentKind === 'registry') return []
+  if (componentKind === 'master' || componentKind === 'allocator')
     return [{ items: sectionEntries('master', {}, entryFor) }, ...cutLinkMenu(app, words)]
-  if (role === 'agent') {
+  if (componentKind === 'agent') {
     return [
-      { items: sectionEntries('agentProcess', { agent: component }, entryFor) },
-      { items: linkEntries('master', component, entryFor) },
-      agentServiceGroup(component, entryFor),
+      { items: sectionEntries('agentProcess', { agent: id }, entryFor) },
+      { items: linkEntries('master', id, entryFor) },
+      agentMaintenanceGroup(id, entryFor),
     ]
   }
+  const frameworkKind = frameworkKindById(scenario, id)
+  // A framework's second scheduler has an id such as `marathon~2`, but actions name the framework, `marathon`.
+  if (frameworkKind) return schedulerGroups(baseComponentOf(id), frameworkKind, entryFor)
+  if (laneId === 'daemon') return [{ items: daemonActions(actionContextAt(moment)).map(entryFor) }]
+  // The remaining lanes stand for all executors, or for what they run.
   return [crashExecutorGroup(app, words)]
 }
 
-/** Menu of a message: actions on the message in flight, or on the next one of its kind. */
+/** Actions on a message, or on the next one of its kind. `ordinal` is its index in the run's event log (`trace`). */
 export function messageActionMenu(app: App, words: Words, ordinal: number): readonly MenuGroup[] {
   const { trace } = currentBranch(app.store.getState())
   const sent = trace.sentRecordOf(ordinal)
   if (sent < 0 || trace.typeOf(sent) !== 'sent') return []
-  const next = { from: trace.fromAt(sent), to: trace.toAt(sent), name: trace.nameAt(sent), byMs: DEFAULT_DELAY_MS }
+  const args = { from: trace.fromAt(sent), to: trace.toAt(sent), name: trace.nameAt(sent), byMs: DEFAULT_DELAY_MS }
   const { entryFor } = menuContext(app, words)
   const delivery = deliveryOf(trace, sent)
   const deliveryItem: MenuAction = {
@@ -165,6 +171,6 @@ export function messageActionMenu(app: App, words: Words, ordinal: number): read
   }
   return [
     { label: words.t('act.thisMessage'), items: [deliveryItem] },
-    { label: words.t('act.nextOfKind'), items: sectionEntries('nextMessage', next, entryFor) },
+    { label: words.t('act.nextOfKind'), items: sectionEntries('nextMessage', args, entryFor) },
   ]
 }

@@ -56,7 +56,7 @@ function failLaunchesMenu(app: App, words: Words): readonly MenuGroup[] {
   const apps = existingApps(trace, session.cursor.ordinal)
     .filter(({ framework }) => frameworkKindById(scenario, framework) === 'marathon')
     .slice(0, MAX_TARGETS)
-    .map(({ point }) => submenuEntry(point.id, { app: point.id }, point.app ?? {}))
+    .map(({ point: { id, app: definition } }) => submenuEntry(id, { app: id }, definition ?? {}))
   const agents = clusterStatusAt({ trace, scenario, ...session.cursor })
     .agents.slice(0, MAX_TARGETS)
     .map((agent) => submenuEntry(agent, { agent }, null))

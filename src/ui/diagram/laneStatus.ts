@@ -1,7 +1,8 @@
 /**
- * The status line in a header of the sequence diagram, such as "down" or the number of running tasks. A header stands
- * for one program (an OS process), or for several with the same role (kind of program). `ordinal` is the index of the
- * trace record that the user is at.
+ * The status line in the header of a lane (lifeline) of the sequence diagram, such as "down" or a number of tasks.
+ *
+ * In the detailed diagram, a lane is a part of a `program` (an OS process): `driver:marathon` is a part of `marathon`.
+ * The summary diagram, the Overview, has coarser lanes: `master`, `agents` for all agents, and `framework:marathon`.
  */
 import type { Lane } from '#derive/diagram/types.ts'
 import type { LaneId } from '#derive/overview/chapter.ts'
@@ -15,21 +16,23 @@ export interface LaneStatus {
   readonly text: string
   /** Whether all or some of the lane's components are down. */
   readonly outage?: 'all' | 'some'
-  /** The ordinal at which the last of the components went down. */
+  /** Index of the trace record at which the last of the components went down. */
   readonly downSince?: number
 }
 
-/** Lanes of BCS that have the role `executor`, but no tasks of their own. */
+/** These lanes of the BCS framework are grouped with the executors, but have no tasks to count. */
 const BCS_SERVICES = ['daemon', 'process', 'registry']
 
+/** Returns a function that gives the status of any lane as of the trace record with the index `ordinal`. */
 export function laneStatuses(
   words: DiagramWords,
   run: Run,
   ordinal: number,
-): (lane: Lane, kind: Head['kind']) => LaneStatus {
+): (lane: Lane, headerKind: Head['kind']) => LaneStatus {
   const { t } = words
-  const { down, runningTasks, outOfContact, agents, agentsDown } = laneFacts(run, ordinal)
-  const downSince = (since: number): LaneStatus => ({ text: t('state.down'), outage: 'all', downSince: since })
+  const { down: downSinceByOverviewLane, runningTasks, outOfContact, agents, agentsDown } = laneFacts(run, ordinal)
+  const downStatus = (downSince: number): LaneStatus => ({ text: t('state.down'), outage: 'all', downSince })
+  // `outOfContact` counts the tasks that still run although the master has given them up.
   const executorsText =
     outOfContact > 0
       ? t('lane.executors.outOfContact', { count: runningTasks, some: outOfContact })
@@ -38,22 +41,23 @@ export function laneStatuses(
     agentsDown > 0
       ? { text: t('lane.agents.down', { count: agentsDown }), outage: 'some' }
       : { text: t('lane.agents.detail', { count: agents }) }
-  const machineStatus = ({ id, component }: Lane): LaneStatus => {
-    const change = stateIndex(run.trace).at(component ?? id, ordinal)
-    if (!change) return { text: t('state.notStarted') }
-    const hasEnded = change.state === ''
-    return hasEnded ? downSince(change.ordinal) : { text: stateText(words, change.state) }
+  const stateMachineStatus = ({ id, component }: Lane): LaneStatus => {
+    const lastTransition = stateIndex(run.trace).at(component ?? id, ordinal)
+    if (!lastTransition) return { text: t('state.notStarted') }
+    const hasEnded = lastTransition.state === ''
+    return hasEnded ? downStatus(lastTransition.ordinal) : { text: stateText(words, lastTransition.state) }
   }
-  return (lane, kind) => {
-    // `down` has the lane ids of the Overview, the coarsest view: `master`, `agents` and `framework:ID`.
-    const since = down.get(lane.id as LaneId) ?? down.get(`framework:${lane.program}`)
-    if (since !== undefined && kind !== 'shared') return downSince(since)
-    // Only a lane of a single master, agent or scheduler has a state machine to read.
+  return (lane, headerKind) => {
+    // On a narrow screen, several programs share one header, which must not show the state of just one of them.
+    const isShared = headerKind === 'shared'
+    const schedulerDownSince = downSinceByOverviewLane.get(`framework:${lane.program}`)
+    const downSince = downSinceByOverviewLane.get(lane.id as LaneId) ?? schedulerDownSince
+    if (downSince !== undefined && !isShared) return downStatus(downSince)
     if (lane.role === 'client') return { text: t('lane.client.detail') }
     if (lane.role === 'executor') return { text: BCS_SERVICES.includes(lane.id) ? lane.name : executorsText }
     if (lane.id === 'agents') return agentsStatus
-    if (kind === 'shared') return { text: '' }
+    if (isShared) return { text: '' }
     const isOverviewScheduler = lane.id.startsWith('framework:')
-    return isOverviewScheduler ? { text: t('lane.scheduler') } : machineStatus(lane)
+    return isOverviewScheduler ? { text: t('lane.scheduler') } : stateMachineStatus(lane)
   }
 }

@@ -1,11 +1,14 @@
 /**
- * Lays out one row of the sequence diagram, in px. It has its label on top, and under it its hops (arrows) and marks
- * (state changes). The gutter is the column of times at the left:
+ * Lays out one row of the sequence diagram, in px. A row has a label, hops (arrows, which may carry a numbered badge)
+ * and marks (pills that show a state change). There are three layouts:
  *
  *                  accepts agent-1
- *     11.006 s   (6)─────────▶( task staging )
+ *     11.006 s   (6)─────────▶( task staging )       arrows, with the label above them
+ *     12.000 s    ◷ filter expires                   a symbol on one lifeline, with the label beside it
+ *                      5 s later                     only a text
  *
- * A row without an arrow has its label beside its symbol (a clock or a loop), if there is room.
+ * A lane is a component, and `columns.x(lane)` is the x of its lifeline, which several lanes may share. The gutter is
+ * the column of times at the left. Where there is no gutter (its width is 0), the time stands on the label's line.
  */
 import { clamp } from '#base/clamp.ts'
 import type { DiagramRow } from '#derive/diagram/types.ts'
@@ -25,8 +28,8 @@ const MIN_SIDE_LABEL_PX = 100
 const MAX_SIDE_LABEL_LINES = 2
 const HALF_ARROWHEAD_PX = 5
 const GAP_PX = { tight: 2, normal: 4, besideSymbol: 7, besideText: 6, aroundText: 10 }
-/** A label that would fill more lines than this is replaced by its short form. */
-const MAX_LABEL_LINES = 2.8
+/** A label that is longer than this many widths of the diagram is replaced by its short form. */
+const MAX_LABEL_WIDTHS = 2.8
 const MAX_ADDED_NAMES = 2
 
 export interface Label {
@@ -47,7 +50,7 @@ export interface RowParts {
   readonly label: Label
   readonly marks: readonly PlacedMark[]
   readonly hops: readonly PlacedHop[]
-  /** A timer's clock, or the loop of a call within one column. It reaches from `x` in `direction`. */
+  /** A timer's clock, or the loop of a call within one column. It extends from `x` to the right (1) or left (-1). */
   readonly symbol?: { readonly x: number; readonly direction: number }
 }
 
@@ -67,30 +70,37 @@ const textHeight = ({ lines }: Label): number => lines.length * LINE_PX
 export const bottomOf = (label: Label): number => label.top + textHeight(label)
 const unwrappedWidth = ({ text, remark = '' }: LabelText, ctx: LayoutContext) => ctx.widthOf(`${text} ${remark}`)
 
-/** Chooses one of three layouts: arrows between columns, a symbol on one lifeline, or only a text. */
 export function layoutRow(row: DiagramRow, time: string, ctx: LayoutContext): RowParts {
   const { columns } = ctx
   const { gutter, width } = columns
   const timeWidth = time === '' ? 0 : ctx.smallWidthOf(time) + GAP_PX.normal
   const [minX, maxX] = [Math.max(gutter, timeWidth) + EDGE_PX, width - EDGE_PX]
-  // Without a gutter the time stands on the label's line, so marks may use the whole width.
-  const marks = placeMarks(row, gutter > 0 ? minX - GAP_PX.normal : GAP_PX.tight, ctx)
+  const marksMinX = gutter > 0 ? minX - GAP_PX.normal : GAP_PX.tight
+  const marks = placeMarks(row, marksMinX, ctx)
   const hops = placeHops(row, marks, columns)
   const input: RowInput = { row, time, marks, hops, texts: labelTextOf(row, ctx), range: [minX, maxX] }
   if (hops.length > 0) return layoutArrowRow(input, ctx)
-  // A timer or note has a `lane`. A message gets here if both ends share a column, or one end is not shown.
-  const x = columns.x(row.lane ?? row.hops[0]?.to ?? '') ?? columns.x(row.hops[0]?.from ?? '')
+  const x = lifelineXOf(row, ctx)
   const isTextOnly = row.shape === 'pause' || row.shape === 'fold' || (row.shape === 'note' && marks.length === 0)
   if (x !== undefined && !isTextOnly) return layoutSingleLaneRow(input, x, ctx)
   const range: Range = [minX + GAP_PX.besideText, maxX - GAP_PX.besideText]
-  return { marks: [], hops, ...labelOnLine(placeLabel(range, x ?? (gutter + width) / 2, input.texts, ctx)) }
+  const label = placeLabel(range, x ?? (gutter + width) / 2, input.texts, ctx)
+  return { marks: [], hops, ...labelOnLine(label) }
+}
+
+/**
+ * The lifeline of a row without arrows. A timer or note has its own `lane`. A message has no arrow if its ends share a
+ * lifeline or one of them is hidden, and then stands at the end that is shown.
+ */
+function lifelineXOf({ lane, hops: [hop] }: DiagramRow, { columns }: LayoutContext): number | undefined {
+  return columns.x(lane ?? hop?.to ?? '') ?? columns.x(hop?.from ?? '')
 }
 
 function layoutArrowRow({ texts, range, marks, hops }: RowInput, ctx: LayoutContext): RowParts {
   const [left, right] = extent(hops.flatMap(({ tailX, tipX }) => [tailX, tipX])) as Range
+  // A late message was sent after an earlier row (`sentAfter`), and is drawn as a curve from there. The curve would
+  // cross a centred label, so the label begins at the arrow's tip instead.
   const lateHop = hops.find(({ hop }) => hop.sentAfter !== undefined)
-  // A late message is drawn as a curve from an earlier row, which would cross a centred label.
-  // Its label therefore begins at the arrow's tip.
   const lateLabelMiddle = lateHop && lateHop.tipX + (lateHop.direction * unwrappedWidth(texts, ctx)) / 2
   const label = placeLabel(range, lateLabelMiddle ?? (left + right) / 2, texts, ctx)
   const hasBadge = hops.some(({ step }) => step !== null)
@@ -99,19 +109,25 @@ function layoutArrowRow({ texts, range, marks, hops }: RowInput, ctx: LayoutCont
 
 /** A timer, a loop, or a note with a mark, on the lifeline at `x`. One line if that fits, else the label is on top. */
 function layoutSingleLaneRow(input: RowInput, x: number, ctx: LayoutContext): RowParts {
-  const { texts, range, time, marks, hops } = input
+  const { texts, range, marks, hops } = input
   const [minX, maxX] = range
   const { direction, symbol, labelX } = arrangeBesideLifeline(input, x, ctx)
   const parts = { marks, hops, ...(symbol && { symbol }) }
-  // If a mark or the symbol reaches the time at the left, the time needs a line above them, with the label.
-  const timeEndX = minX - GAP_PX.normal
-  const symbolCoversTime = ctx.columns.gutter === 0 && time !== '' && x - SYMBOL_PX < timeEndX
-  const coversTime = symbolCoversTime || marks.some(({ left }) => left < timeEndX)
   const [from, to] = direction > 0 ? [labelX, maxX] : [minX, labelX]
-  const beside = !coversTime && to - from >= MIN_SIDE_LABEL_PX ? placeLabel([from, to], labelX, texts, ctx) : null
-  if (!beside || beside.lines.length > MAX_SIDE_LABEL_LINES)
-    return { ...parts, ...labelAbove(placeLabel(range, x, texts, ctx), marks, SYMBOL_PX / 2) }
-  return { ...parts, ...labelOnLine(beside, Math.max(SYMBOL_PX, ...marks.map(({ height }) => height - GAP_PX.normal))) }
+  if (to - from >= MIN_SIDE_LABEL_PX && !wouldCoverTime(input, x, ctx)) {
+    // `labelX` is an end of the range, so the label is pushed against that end, next to the symbol.
+    const label = placeLabel([from, to], labelX, texts, ctx)
+    const minHeight = Math.max(SYMBOL_PX, ...marks.map(({ height }) => height - GAP_PX.normal))
+    if (label.lines.length <= MAX_SIDE_LABEL_LINES) return { ...parts, ...labelOnLine(label, minHeight) }
+  }
+  return { ...parts, ...labelAbove(placeLabel(range, x, texts, ctx), marks, SYMBOL_PX / 2) }
+}
+
+/** Whether a mark, or the symbol at `x`, would overlap the row's time if all stood on one line. */
+function wouldCoverTime({ time, marks, range: [minX] }: RowInput, x: number, { columns }: LayoutContext): boolean {
+  const timeRight = minX - GAP_PX.normal
+  const symbolCoversTime = columns.gutter === 0 && time !== '' && x - SYMBOL_PX < timeRight
+  return symbolCoversTime || marks.some(({ left }) => left < timeRight)
 }
 
 /**
@@ -155,9 +171,9 @@ export function placeLabel([from, to]: Range, middle: number, texts: LabelText, 
   return { lines, width, plainWidth: widest(plainWidthOf), top: LABEL_TOP_PX, left }
 }
 
-/** The label and the remark. A column that several programs share does not tell which one is meant, so the label does. */
+/** Where several agents or schedulers share a lifeline, the label names the one that is meant: `launch · agent-2`. */
 function labelTextOf(row: DiagramRow, { columns, widthOf }: LayoutContext): LabelText {
-  const label = widthOf(row.label) > MAX_LABEL_LINES * columns.width ? row.shortLabel : row.label
+  const label = widthOf(row.label) > MAX_LABEL_WIDTHS * columns.width ? row.shortLabel : row.label
   const lanes = [row.lane ?? '', ...row.hops.flatMap(({ from, to }) => [from, to])]
   const names = [...new Set(lanes.flatMap((lane) => columns.sharedName(lane) ?? []))]
   const missingNames = names.filter((name) => !label.includes(name)).slice(0, MAX_ADDED_NAMES)
@@ -165,12 +181,14 @@ function labelTextOf(row: DiagramRow, { columns, widthOf }: LayoutContext): Labe
   return { text: foldIcon + [label, ...missingNames].join(' · '), remark: row.remark ?? '' }
 }
 
+/** The vertical layout of a row whose label is above the line of its arrows and marks. */
 function labelAbove(label: Label, marks: readonly PlacedMark[], minHalfHeight: number) {
   const halfHeight = Math.max(minHalfHeight, ...marks.map(({ height }) => height / 2))
   const y = bottomOf(label) + halfHeight
   return { label, y, height: y + halfHeight + 1 }
 }
 
+/** The vertical layout of a row in which the label and all else are centred on one line. */
 function labelOnLine(label: Label, minHeight = 0) {
   const height = Math.max(minHeight, textHeight(label)) + GAP_PX.aroundText
   return { label: { ...label, top: (height - textHeight(label)) / 2 }, y: height / 2, height }

@@ -24,7 +24,7 @@ const STYLE_PROPERTIES = [
   'visibility',
 ] as const
 
-/** Adds the backgrounds and texts of an HTML element and its descendants to the picture. */
+/** Adds an HTML element and its descendants to `target`. Of nested SVGs, drawings are copied and icons left out. */
 export function paintInto(element: Element, origin: Origin, target: SVGElement): void {
   const css = getComputedStyle(element)
   if (css.display === 'none' || css.visibility === 'hidden' || element.matches('[data-not-exported]')) return

@@ -68,7 +68,6 @@ export function withFrame(picture: Picture, root: HTMLElement, element: Element)
   return { ...picture, svg: `${picture.svg.slice(0, end)}${serializeSvg(frame)}</svg>` }
 }
 
-/** Space around the legend under an exported timeline, px. */
 const LEGEND_GAP_PX = 8
 
 /** Adds the page's timeline with its legend under the picture of the diagram. */
@@ -83,7 +82,7 @@ export function withTimeline(picture: Picture): Picture {
   const diagram = new DOMParser().parseFromString(picture.svg, 'image/svg+xml').documentElement
   diagram.setAttribute('x', String(Math.round((width - picture.width) / 2)))
   combined.append(diagram)
-  const origin = originOf(timeline)
+  const origin = originOf(timeline) // Moving the origin up paints an element further down.
   paintInto(timeline, { ...origin, top: origin.top - picture.height }, combined)
   if (legend) paintInto(legend, { ...origin, top: originOf(legend).top - legendTop }, combined)
   return { svg: serializeSvg(combined), width, height }

@@ -14,8 +14,7 @@ export interface DialogProps {
 const loadSubmit = async () => (await import('../panels/act/submit/SubmitDialog.tsx')).SubmitDialog
 const loadPalette = async () => (await import('../panels/navigate/palette/Palette.tsx')).Palette
 
-/** Time from the first records until the most used dialogs are preloaded. */
-const FETCH_AFTER_MS = 1000
+const PRELOAD_DELAY_MS = 1000
 
 const DIALOGS: Readonly<Record<DialogName, Lazy<DialogProps>>> = {
   submit: lazily(loadSubmit),
@@ -50,14 +49,14 @@ function Loading(): ReactNode {
   return <output className={styles.loading}>{t('dialog.loading')}</output>
 }
 
-/** Preloads dialogs early: the network may fail before the page is stored for offline use, 5 s after it was opened. */
+/** The page is cached for offline use only after 5 s. The most used dialogs load sooner, in case the network fails. */
 function usePreloadDialogs(): void {
   const isWanted = useSession(({ embed, opening }) => !embed && !opening)
   useEffect(() => {
     if (!isWanted) return
     const timer = setTimeout(() => {
       if (navigator.onLine) void Promise.allSettled([loadSubmit(), loadPalette()])
-    }, FETCH_AFTER_MS)
+    }, PRELOAD_DELAY_MS)
     return () => clearTimeout(timer)
   }, [isWanted])
 }

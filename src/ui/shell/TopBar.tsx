@@ -30,7 +30,7 @@ function viewMenuGroups(app: App, words: Words): readonly MenuGroup[] {
     {
       label: t('views'),
       items: [
-        ...entry('nextView', session.view.figure === 'concept'),
+        ...entry('nextView', session.view.figure === 'concept'), // Checked while the architecture figure is shown.
         ...DOCK_TABS.flatMap((name) => entry(name, tab === name)),
       ],
     },

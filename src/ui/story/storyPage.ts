@@ -1,9 +1,9 @@
 /**
- * Controller of the landing page, which has three phases. `opening` loops an animation over a map of component boxes.
- * `told` explains one launch message by message, on a card; `state.n` is that message's number, from 1. `end` shows the
- * whole launch. `narrated` are the twelve explained messages. `laterUpdates` report TASK_RUNNING and are only animated.
- * `send` applies an event to the state (`player.ts`), renders it, and schedules the next event. `state.isMoving` is set
- * while an arrow is animated; the card appears when it has arrived.
+ * Controller of the landing page, which tells the story of one app's launch over a map of component boxes. Its phases:
+ * - `opening`: the start screen. A `Loop` animates the launch's messages again and again.
+ * - `told`: the guided tour. The arrow of message number `state.n` is animated (`state.isMoving`), and when it has
+ *   arrived, a card explains it.
+ * - `end`: the TASK_RUNNING updates are animated (`state.isMoving` again), and then the whole launch is shown.
  */
 import { FIRST_MESSAGE, type StoryMessage, storyOf } from '#derive/story/messages.ts'
 import type { LabHandover } from '#store/session/handover.ts'
@@ -24,13 +24,13 @@ import { stepPicture } from './stepView.ts'
 import { wholePicture } from './wholeView.ts'
 import type { Lang } from '#content/locales/words.ts'
 
+/** Number of messages in the tour. The controls show it before the launch is simulated. */
 const MESSAGE_COUNT = 12
 /** Index of the message at which the opening stands still if the user prefers reduced motion. */
 const STILL_MESSAGE_INDEX = 5
 /** Same duration as `--time-slow-2` in the theme. */
 const GLIDE_MS = 700
 const FLIGHT_MS = 1000
-/** Time for the last report, “running”, which follows the last message automatically. */
 const LATER_UPDATES_MS = 2000
 
 /** The end begins with the animation of the later updates, which still uses the layout of `told`. */
@@ -40,9 +40,11 @@ const displayedPhase = (state: StoryState): StoryState['phase'] => (showsLaterUp
 export class StoryPage {
   state: StoryState = OPENING
   words: StoryWords
+  /** The messages that the tour explains. Only the first is known until the launch is simulated. */
   narrated: readonly StoryMessage[] = [FIRST_MESSAGE]
+  /** The TASK_RUNNING updates that follow those messages. They get no cards. */
   private laterUpdates: readonly StoryMessage[] = []
-  /** The opening's newest message; the index is -1 before the first. */
+  /** The message that the opening shows (-1 before the first), and whether the launch's last message has arrived. */
   private loopView: LoopView = { index: -1, hasLastArrived: false }
   private timer: ReturnType<typeof setTimeout> | undefined
   /** Whether the map is sliding from the opening's layout to that of `told`; it has no arrows then. */
@@ -99,6 +101,7 @@ export class StoryPage {
     this.render()
   }
 
+  /** Applies an event from a control or a timer, such as `next`, renders the result and sets the next timer. */
   send(event: StoryEvent): void {
     const { host, state: before } = this
     const next = reduceStory(before, event, MESSAGE_COUNT)
@@ -108,7 +111,7 @@ export class StoryPage {
     this.isGliding = wasOpening && isMoving && event.do === 'next'
     if (phase !== 'opening') this.loop.reset()
     else if (!wasOpening && !this.isMotionReduced) this.loop.start()
-    // Skips the rest of the end's entrance animation if the user continues during it.
+    // If the user presses on at the end, `data-settled` makes the CSS skip the rest of the entrance animation.
     const staysAtEnd = displayedPhase(before) === 'end' && phase === 'end'
     host.toggleAttribute('data-settled', staysAtEnd)
     this.render()
@@ -157,8 +160,8 @@ export class StoryPage {
     const { n, isMoving } = state
     const message = narrated[n - 1]
     const showsCard = message && phase === 'told' && !isMoving
-    const more = showsCard && state.isCardExpanded ? words.explain(message) : ''
-    writeCard(card, showsCard ? { message, n, count: MESSAGE_COUNT, more } : null, words)
+    const explanation = showsCard && state.isCardExpanded ? words.explain(message) : ''
+    writeCard(card, showsCard ? { message, n, count: MESSAGE_COUNT, more: explanation } : null, words)
     if (phase === 'opening') return openingPicture(narrated, this.loopView, layout, words)
     if (phase === 'end') return wholePicture(narrated, this.laterUpdates, layout, words)
     if (this.isGliding || !message) return []
@@ -169,29 +172,29 @@ export class StoryPage {
     return stepPicture({ narrated, grid, n, isMoving, laterUpdates }, layout, words, place)
   }
 
-  /** The newest message on the screen, and all messages that have arrived (`past`). */
+  /** The newest message on the screen, and all messages that have arrived. */
   private progress() {
     const { state, loopView, narrated } = this
-    const storyView = { index: state.n - 1, hasLastArrived: !state.isMoving || state.phase === 'end' }
-    const { index, hasLastArrived } = state.phase === 'opening' ? loopView : storyView
-    return {
-      currentMessage: narrated[index],
-      past: narrated.filter((_, i) => (hasLastArrived ? i <= index : i < index)),
-    }
+    const isOpening = state.phase === 'opening'
+    const index = isOpening ? loopView.index : state.n - 1
+    const isInFlight = isOpening ? !loopView.hasLastArrived : state.phase === 'told' && state.isMoving
+    const arrivedCount = isInFlight ? Math.max(0, index) : index + 1
+    return { currentMessage: narrated[index], arrived: narrated.slice(0, arrivedCount) }
   }
 
   private writeBoxes(): void {
     const { host, state } = this
-    const { currentMessage, past } = this.progress()
-    const texts = boxTexts({ trace: this.run.trace, past, isOpening: state.phase === 'opening' }, this.words)
+    const { currentMessage, arrived } = this.progress()
+    const texts = boxTexts({ trace: this.run.trace, past: arrived, isOpening: state.phase === 'opening' }, this.words)
+    const hasExecutor = arrived.length >= LAUNCH_STEP
     for (const box of host.querySelectorAll<HTMLElement>('.box')) {
       const text = find(box, 'small')
       // In story.html, `data-at` names the component that a box's text is about.
       const role = text.dataset['at'] as keyof typeof texts
       if (text.textContent !== texts[role]) text.textContent = texts[role]
-      box.toggleAttribute('data-not-started', (role === 'executor' || role === 'task') && past.length < LAUNCH_STEP)
+      box.toggleAttribute('data-not-started', (role === 'executor' || role === 'task') && !hasExecutor)
       box.toggleAttribute('data-sending', role === currentMessage?.from)
-      const isRunningTask = role === 'task' && past.length === MESSAGE_COUNT
+      const isRunningTask = role === 'task' && arrived.length === MESSAGE_COUNT
       box.toggleAttribute('data-running', isRunningTask)
       const isInvolved = isRunningTask || role === currentMessage?.from || role === currentMessage?.to
       box.toggleAttribute('data-dim', state.phase === 'told' && !isInvolved)
@@ -203,9 +206,10 @@ export class StoryPage {
     clearTimeout(this.timer)
   }
 
-  /** The trace record at which the full simulator (the lab) should open; empty during the opening. */
+  /** Where the full simulator (the lab) should open: at the delivery of the tour's current message, if any. */
   currentHandover(): LabHandover {
     const message = this.state.phase === 'opening' ? undefined : this.narrated[this.state.n - 1]
+    // `delivered` is an index in the simulation's event log, or -1 until the launch is simulated.
     return message && message.delivered >= 0 ? { record: message.delivered } : {}
   }
 }

@@ -1,7 +1,9 @@
 /**
  * Provides the timeline's data. The worker simulates ahead of the user, but the timeline must not give away what comes
- * next, so it shows a run only up to the furthest position that the cursor has reached. `trace.truncationCount` counts
- * the edits that truncated the trace, and so invalidates caches.
+ * next, so it shows a run only up to the furthest position that the cursor has reached.
+ *
+ * A branch is one variant of the scenario, with its event log (`trace`). A position (`Cursor`) has the index of a trace
+ * record (`ordinal`) and a time (`at`). An edit cuts the trace back in place, and increments its `truncationCount`.
  */
 import { TIMELINE_TEXTS } from '#content/locales/features/timeline.ts'
 import { historyOf } from '#derive/history/history.ts'
@@ -30,16 +32,20 @@ export interface TimelineBranch {
   readonly run: SeenRun
 }
 
-/** The furthest time seen in each trace. `Branch.seen` has only the record; the cursor may have been much later. */
+/**
+ * A branch remembers the furthest record seen (`seen`), but not the furthest time. If that record is at 10 s, and the
+ * user plays on to 60 s and then rewinds, the timeline must still reach 60 s. So the time is remembered here.
+ */
 const FURTHEST_BY_TRACE = new WeakMap<TraceStore, Cursor & { readonly truncationCount: number }>()
 
 /** The current branch, and the compared one if there is one. */
 export function useTimelineBranches(): readonly [TimelineBranch, ...TimelineBranch[]] {
-  const requestedBranch = useStore(comparisonStore, (state) => state.with)
+  const idToCompareWith = useStore(comparisonStore, (state) => state.with)
   const id = useSession((session) => session.current)
-  const otherId = useSession((session) => comparedBranch(session, requestedBranch))
+  const otherId = useSession((session) => comparedBranch(session, idToCompareWith))
   const furthest = useFurthest()
-  const [run, otherRun] = [useSeenRun(id, furthest), useSeenRun(otherId ?? id, furthest)]
+  const run = useSeenRun(id, furthest)
+  const otherRun = useSeenRun(otherId ?? id, furthest) // Unused without a comparison, but a hook cannot be skipped.
   const nameOf = useBranchName()
   const { colon } = useWords()
   const [name, otherName] = [`A${colon}${nameOf(id)}`, `B${colon}${nameOf(otherId ?? id)}`]
@@ -58,8 +64,10 @@ export function useSeenRun(branchId: string, furthest: Cursor): SeenRun {
     const isCurrent = branchId === session.current
     const at = isCurrent ? furthest.at : Math.min(furthest.at, simulatedUntilMs)
     const ordinal = isCurrent ? Math.min(furthest.ordinal, trace.count - 1) : trace.ordinalAt(at)
+    // DRF shares are shown if frameworks compete, unless the user has opened or closed their panel.
     const hasShares = panelChoice('shares', session) ?? scenario.frameworks.length > 1
-    return { trace, cuts: trace.truncationCount, scenario, markers, hasShares, ordinal, at }
+    // `truncationCount` is included only so that an edit changes the snapshot.
+    return { trace, truncationCount: trace.truncationCount, scenario, markers, hasShares, ordinal, at }
   })
   return useMemo(() => {
     const markers = snapshot.markers.map((marker, n) => ({ ...marker, name: markerName(words, marker, n) }))
@@ -70,28 +78,32 @@ export function useSeenRun(branchId: string, furthest: Cursor): SeenRun {
 /** The furthest moment seen. Changes only when the cursor passes it, at most a few times a second. */
 function useFurthest(): Cursor {
   const { store } = useApp()
-  // These two hooks are called only to render again when the cursor, the branch or the wait for a link changes.
+  // The values of these hooks are not needed. They render again when an input of `updateFurthest` changes.
   useThrottledCursor()
-  useSession((session) => `${session.current} ${session.awaitedLinkOrdinal}`)
-  const { ordinal, at } = furthestOf(store.getState())
+  useSession((session) => session.current)
+  useSession((session) => session.awaitedLinkOrdinal)
+  const { ordinal, at } = updateFurthest(store.getState())
   useRerenderOnRecordsUpTo(ordinal)
   return useMemo(() => ({ ordinal, at }), [ordinal, at])
 }
 
-function furthestOf(session: Session): Cursor {
-  if (isReplaying(session)) return START_CURSOR // A link's position is still being simulated.
+/** Moves the current branch's furthest position up to the cursor, and returns it. */
+function updateFurthest(session: Session): Cursor {
+  // After a shared link is opened, nothing is shown until the worker reaches the record that the link points at.
+  if (isReplaying(session)) return START_CURSOR
   const { trace, seen, halted, simulatedUntilMs } = currentBranch(session)
   const ordinal = Math.min(Math.max(seen, session.cursor.ordinal), trace.count - 1)
-  const cached = FURTHEST_BY_TRACE.get(trace)
-  const cachedMs = cached?.ordinal === ordinal && cached.truncationCount === trace.truncationCount ? cached.at : 0
+  const previous = FURTHEST_BY_TRACE.get(trace)
+  const isSameRecord = previous?.ordinal === ordinal && previous.truncationCount === trace.truncationCount
+  const previousMs = isSameRecord ? previous.at : 0
   // The cursor's time counts only up to `simulatedUntilMs`, the time simulated so far, unless the run has ended.
   const cursorMs = halted ? session.cursor.at : Math.min(session.cursor.at, simulatedUntilMs)
-  const at = Math.max(trace.at[ordinal] ?? 0, cachedMs, cursorMs)
+  const at = Math.max(trace.at[ordinal] ?? 0, previousMs, cursorMs)
   FURTHEST_BY_TRACE.set(trace, { ordinal, at, truncationCount: trace.truncationCount })
   return { ordinal, at }
 }
 
-/** `hidesCauses`: an exercise asks the user to find the fault, so the labels must not name it. */
+/** The timeline's labels. While an exercise asks the user to find a fault (`hidesCauses`), they must not name it. */
 function useNames(words: TimelineWords): Names {
   const hidesCauses = useHidesCauses()
   return useMemo(

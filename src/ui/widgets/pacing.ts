@@ -107,7 +107,7 @@ export class SeekTracker {
     this.renderingSince = performance.now()
   }
 
-  /** The pause between two seeks starts here: otherwise slow panels would make every series look like single seeks. */
+  /** The gap to the next seek counts from here, so that the time spent rendering is not mistaken for a user's pause. */
   markRenderEnd(): void {
     if (this.renderingSince === null) return
     this.lastBusyAt = performance.now()

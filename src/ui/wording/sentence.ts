@@ -1,4 +1,10 @@
-/** Describes a trace record in a sentence. `words.maybe(key, params, fallback)` translates a key that may not exist. */
+/**
+ * Describes a record of the simulation's event log (trace) in a sentence, by filling in a translated template.
+ * `words.maybe(key, params, fallback)` translates a key that may not exist.
+ *
+ * A message has a wire name, such as ACCEPT, and may have a plain name, such as `acceptOffer`. The plain name is called
+ * `figure`, because it comes from the figure of a launch in the DC/OS documentation.
+ */
 import { asList, asObject, asText, type Fields } from '#base/json.ts'
 import type { Words } from '#content/locales/words.ts'
 import type { MessageType } from '#derive/diagram/runIndex.ts'
@@ -7,6 +13,8 @@ import { timerName } from '#derive/text/names.ts'
 import { resourcesText } from '#derive/text/amounts.ts'
 import { componentName, messageText, shortOffer, shortTask, stateText } from '../widgets/names.ts'
 import { actionName } from './actionName.ts'
+
+type Placeholders = Readonly<Record<string, string>>
 
 const fieldsOf = (value: unknown): Fields => asObject(value) ?? {}
 const listOf = (value: unknown): readonly Fields[] => asList(value).map(fieldsOf)
@@ -42,8 +50,8 @@ function requestedName(document: unknown): string {
   return textOf(fields['id']) || textOf(fieldsOf(fields['metadata'])['name'])
 }
 
-/** Placeholder values from a message's body: the first task, the offers, the state, the duration of a filter. */
-function placeholdersOf(words: Words, body: unknown): Readonly<Record<string, string | number>> {
+/** Values for the placeholders of all templates. Each is looked for wherever some kind of message keeps it. */
+function placeholdersOf(words: Words, body: unknown): Placeholders {
   const fields = fieldsOf(body)
   const task = fieldsOf(fields['task'])
   const status = fieldsOf(fields['status'] ?? fieldsOf(fields['update'])['status'])
@@ -65,10 +73,10 @@ function placeholdersOf(words: Words, body: unknown): Readonly<Record<string, st
 
 interface SentenceContext {
   readonly words: Words
-  /** Maps a component to the one that represents it if its lane is folded: a driver to its scheduler. */
+  /** The component to name in place of one that the diagram hides, such as a scheduler in place of its driver. */
   readonly standsFor?: (id: string) => string
   readonly record: TraceRecord
-  /** Label data of a message; null for other records. */
+  /** The names of a message; null for other records. */
   readonly messageType: MessageType | null
   /** Fields of the message, also if the record is its delivery. */
   readonly body: unknown
@@ -76,7 +84,7 @@ interface SentenceContext {
   readonly lost?: string | null
 }
 
-/** Name of a component as the subject of a verb in the third person. */
+/** The templates have verbs in the third person, so as their subject the client cannot be called “you”. */
 function subjectName(words: Words, id: string): string {
   return id === 'client' ? words.t('name.yourClient') : componentName(words, id)
 }
@@ -89,19 +97,22 @@ function messageSentence(record: Record<'from' | 'to' | 'name', string>, context
   if (lost !== null) return words.t('sentence.lost', { from, to, message, why: words.maybe(`lost.${lost}`, {}, lost) })
   const placeholders = placeholdersOf(words, body)
   const params = { ...placeholders, from, to, message, name: record.name }
-  // The most specific sentence wins: for the arrow's label (`figure`), for the wire name, or the generic one.
-  const generic = words.t('sentence.message', { from, to, message })
-  const fallback = words.maybe(`sentence.${record.name}`, params, generic)
-  const figure = messageType?.figure ?? record.name
-  // An ACCEPT may reserve resources without launching a task.
-  const isAcceptWithoutTasks = figure === 'acceptOffer' && placeholders['task'] === ''
-  if (!isAcceptWithoutTasks) return words.maybe(`sentence.${figure}`, params, fallback)
-  const reservation = listOf(fieldsOf(body)['operations']).find(
-    ({ type }) => type === 'RESERVE' || type === 'UNRESERVE',
-  )
-  if (!reservation) return fallback
-  const what = resourcesText(words, textOf(reservation['resources']))
-  return words.maybe(`sentence.${textOf(reservation['type'])}`, { ...params, what }, fallback)
+  const genericSentence = words.t('sentence.message', { from, to, message })
+  const wireNameSentence = words.maybe(`sentence.${record.name}`, params, genericSentence)
+  const plainName = messageType?.figure ?? record.name
+  // The template for `acceptOffer` names the launched tasks, so it does not suit an ACCEPT without any.
+  if (plainName === 'acceptOffer' && placeholders['task'] === '')
+    return reservationSentence(words, body, params) || wireNameSentence
+  return words.maybe(`sentence.${plainName}`, params, wireNameSentence)
+}
+
+/** Describes the first RESERVE or UNRESERVE operation of an ACCEPT; empty if it has none. */
+function reservationSentence(words: Words, body: unknown, params: Placeholders): string {
+  const operations = listOf(fieldsOf(body)['operations'])
+  const operation = operations.find(({ type }) => type === 'RESERVE' || type === 'UNRESERVE')
+  if (!operation) return ''
+  const what = resourcesText(words, textOf(operation['resources']))
+  return words.maybe(`sentence.${textOf(operation['type'])}`, { ...params, what }, '')
 }
 
 export function recordSentence(context: SentenceContext): string {

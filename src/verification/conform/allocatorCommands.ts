@@ -1,6 +1,8 @@
 /**
- * Performs the `do` steps of a conformance case, a JSON script that tests the allocator. `Harness` is the allocator
- * with its test clock. `step(schema, handler)` defines a command; the handler returns a text only if the step fails.
+ * Performs the commands of a conformance case, a JSON script that tests the allocator. A command is a step such as
+ * `{ "do": "removeAgent", "agent": "a1" }`. `Harness` holds the allocator's state and its test clock.
+ *
+ * `step(fields, handler)` defines a command by the schemas of its fields. The handler returns a text only if it fails.
  */
 import { isPlainObject } from '#base/json.ts'
 import { containsResources, formatResources, withRole } from '#model/resources.ts'
@@ -27,20 +29,19 @@ import { type Harness, advance, returnResources, settle, toMs, isSelected, type 
 
 const FRAMEWORK_CAPABILITIES = Object.keys(ABILITY) as (keyof typeof ABILITY)[]
 const NAME = required(TEXT)
-const AGENT = {
+const AGENT_FIELDS = {
   attributes: optional(unlimitedMap(TEXT)),
   capabilities: optional(unlimitedList(choice(...AGENT_CAPABILITIES))),
   resources: optional(RESOURCES),
   agent: NAME,
 }
-const FRAMEWORK = {
+const FRAMEWORK_FIELDS = {
   framework: NAME,
   roles: required(TEXTS),
   suppressedRoles: withDefault(TEXTS, []),
   minAllocatable: withDefault(unlimitedMap(unlimitedList(QUANTITIES)), {}),
 }
-const IN_ROLE = { role: NAME, resources: required(RESOURCES) }
-const ROLES = { roles: withDefault(TEXTS, []), framework: NAME }
+const ROLE_AND_RESOURCES = { role: NAME, resources: required(RESOURCES) }
 
 function knowsAgent(harness: Harness, agent: string): boolean {
   return harness.state.agents.index.has(agent)
@@ -63,16 +64,16 @@ const frameworkStep = (act: (state: Harness['state'], framework: string) => unkn
   })
 
 const rolesStep = (act: (state: Harness['state'], framework: string, roles: readonly string[]) => unknown) =>
-  step(ROLES, (harness: Harness, { framework, roles }) => {
+  step({ roles: withDefault(TEXTS, []), framework: NAME }, (harness: Harness, { framework, roles }) => {
     if (!knowsFramework(harness, framework)) return `there is no framework ${framework}`
     act(harness.state, framework, roles)
   })
 
 const doAddAgent = step(
   {
-    ...AGENT,
+    ...AGENT_FIELDS,
     resources: required(RESOURCES),
-    used: withDefault(unlimitedList(object({ framework: NAME, ...IN_ROLE })), []),
+    used: withDefault(unlimitedList(object({ framework: NAME, ...ROLE_AND_RESOURCES })), []),
   },
   (harness: Harness, spec) => {
     if (knowsAgent(harness, spec.agent)) return `${spec.agent} is there already`
@@ -80,35 +81,42 @@ const doAddAgent = step(
   },
 )
 
-/** `heldRows` lists all allocations. Those that came with an agent are not `counted` until their framework is added. */
-function isListed({ state }: Harness, framework: string, use: Omit<Offer, 'framework'>): boolean {
-  const row = heldRows(state).find((each) => !each.counted && isSelected(each, { ...use, framework }))
-  return row !== undefined && containsResources(row.resources, use.resources)
+/**
+ * Whether an agent was added with these resources in use by a framework that is not added yet. The allocator keeps such
+ * an allocation, but it is not `counted` in any share so far.
+ */
+function isReportedByAgent({ state }: Harness, framework: string, use: Omit<Offer, 'framework'>): boolean {
+  const reported = heldRows(state).find((row) => !row.counted && isSelected(row, { ...use, framework }))
+  return reported !== undefined && containsResources(reported.resources, use.resources)
 }
 
 const doAddFramework = step(
   {
-    ...FRAMEWORK,
+    ...FRAMEWORK_FIELDS,
     capabilities: withDefault(unlimitedList(choice(...FRAMEWORK_CAPABILITIES)), []),
     active: withDefault(boolean(), true),
-    used: withDefault(unlimitedList(object({ agent: NAME, ...IN_ROLE })), []),
+    used: withDefault(unlimitedList(object({ agent: NAME, ...ROLE_AND_RESOURCES })), []),
   },
   (harness: Harness, info) => {
     if (knowsFramework(harness, info.framework)) return `${info.framework} is there already`
-    const stray = info.used.find((use) => knowsAgent(harness, use.agent) && !isListed(harness, info.framework, use))
-    if (stray) return `${stray.agent} does not list ${formatResources(stray.resources)} as in use by ${info.framework}`
+    for (const use of info.used) {
+      if (knowsAgent(harness, use.agent) && !isReportedByAgent(harness, info.framework, use))
+        return `${use.agent} does not list ${formatResources(use.resources)} as in use by ${info.framework}`
+    }
+    // A case gives every framework a list of `roles`, which in Mesos requires MULTI_ROLE.
     frameworks.addFramework(harness.state, { ...info, capabilities: [...info.capabilities, 'MULTI_ROLE'] })
   },
 )
 
 /** Replaces the framework except for its capabilities, which are read back from the bit mask `abilities`. */
-const doUpdateFramework = step(FRAMEWORK, (harness: Harness, info) => {
+const doUpdateFramework = step(FRAMEWORK_FIELDS, (harness: Harness, info) => {
   const known = harness.state.frameworkIndex.get(info.framework)
   if (!known?.isAdded) return `there is no framework ${info.framework}`
   const capabilities = FRAMEWORK_CAPABILITIES.filter((each) => (known.abilities & ABILITY[each]) !== 0)
   frameworks.updateFramework(harness.state, info.framework, { ...info, capabilities })
 })
 
+/** A framework's allocations, one for each role and agent. An omitted `role` or `agent` means any. */
 function heldBy(harness: Harness, framework: string, role?: string, agent?: string) {
   return heldRows(harness.state).filter((row) => row.counted && isSelected(row, { framework, role, agent }))
 }
@@ -116,6 +124,7 @@ function heldBy(harness: Harness, framework: string, role?: string, agent?: stri
 const doRecoverResources = step(
   { framework: NAME, role: NAME, agent: NAME, resources: required(RESOURCES), refuseSeconds: optional(NUMBER) },
   (harness: Harness, { refuseSeconds, ...recovery }) => {
+    // As in Mesos, it is no error to recover the resources of a framework or agent that has been removed.
     if (!knowsFramework(harness, recovery.framework) || !knowsAgent(harness, recovery.agent)) return null
     const held = heldBy(harness, recovery.framework, recovery.role, recovery.agent)[0]?.resources ?? []
     if (!containsResources(held, recovery.resources)) {
@@ -151,11 +160,19 @@ function outcomeMismatch(succeeded: boolean, shouldFail: boolean): string | null
   return !succeeded && !shouldFail ? 'there is not enough' : null
 }
 
-/** The resources are named without their reservation. Without a `framework`, the operator changes free resources. */
-const RESERVATION = { ...IN_ROLE, framework: optional(TEXT), fails: withDefault(boolean(), false), agent: NAME }
+/**
+ * `resources` is written as `cpus:1`, not `cpus(role):1`. With a `framework`, the step converts resources that the
+ * framework holds; without one, it converts free resources, as an operator does. `fails` expects too few of them.
+ */
+const RESERVATION_FIELDS = {
+  ...ROLE_AND_RESOURCES,
+  framework: optional(TEXT),
+  fails: withDefault(boolean(), false),
+  agent: NAME,
+}
 
 const reservationStep = (kind: 'reserve' | 'unreserve') =>
-  step(RESERVATION, (harness: Harness, { role, resources, framework, fails, agent }) => {
+  step(RESERVATION_FIELDS, (harness: Harness, { role, resources, framework, fails, agent }) => {
     if (!knowsAgent(harness, agent)) return `there is no agent ${agent}`
     const [unreserved, reserved] = [withRole(resources, '*'), withRole(resources, role)]
     const [from, to] = kind === 'reserve' ? [unreserved, reserved] : [reserved, unreserved]
@@ -168,7 +185,7 @@ const reservationStep = (kind: 'reserve' | 'unreserve') =>
 const COMMANDS: Readonly<Record<string, Step<Harness>>> = {
   addAgent: doAddAgent,
   removeAgent: agentStep(agents.removeAgent),
-  updateAgent: step(AGENT, (harness: Harness, { agent, ...update }) => {
+  updateAgent: step(AGENT_FIELDS, (harness: Harness, { agent, ...update }) => {
     if (!knowsAgent(harness, agent)) return `there is no agent ${agent}`
     agents.updateAgent(harness.state, agent, update)
   }),
@@ -196,7 +213,10 @@ const COMMANDS: Readonly<Record<string, Step<Harness>>> = {
   ),
 }
 
-/** Attributes are an object, or a text such as `rack:a;zone:b`. The cases only test whether they changed. */
+/**
+ * Normalizes an agent's attributes, given as an object or as a text such as `rack:a;zone:b`. Any other value becomes a
+ * single attribute, which is enough because the cases only test whether the attributes have changed.
+ */
 function attributesOf(value: unknown): Readonly<Record<string, string>> {
   if (typeof value === 'string')
     return Object.fromEntries(value.split(';').map((part) => [part.split(':')[0], part.split(':')[1] ?? '']))

@@ -26,17 +26,16 @@ export interface LoggedTask {
 }
 
 export interface LoggedEvent {
-  /** Position in the log. */
   readonly position: number
   /** `broken`: `to` detects that its connection to `from` was closed. */
   readonly kind: 'message' | 'broken'
-  /** Time of sending in ms; for HTTP calls and events, the time of the record. */
+  /** Time of sending in ms; for HTTP calls and events, the time at which they were logged. */
   readonly at: number
   /** Time of reception, or null if it was never received. */
   readonly receivedAt: number | null
   readonly from: Actor
   readonly to: Actor
-  /** Name as in our traces; calls have their verb. */
+  /** Such as `StatusUpdateMessage`, or a call's type, such as `ACCEPT`. */
   readonly name: string
   readonly framework: string | null
   readonly task: string | null
@@ -64,7 +63,6 @@ export interface EventLog {
   readonly endMs: number
 }
 
-/** An event with default values for the keys that are not given. */
 export function makeLoggedEvent(
   keys: Pick<LoggedEvent, 'position' | 'kind' | 'at' | 'receivedAt' | 'from' | 'to' | 'name'> & Partial<LoggedEvent>,
 ): LoggedEvent {
@@ -94,7 +92,6 @@ export const isUpdate = ({ name }: Named): boolean => name === 'StatusUpdateMess
 export const isOffers = ({ name }: Named): boolean => name === 'ResourceOffersMessage' || name === 'OFFERS'
 export const isAcknowledgement = ({ name }: Named): boolean => ACKNOWLEDGEMENTS.has(name)
 
-/** Time at which an event took effect. */
 export const effectiveTime = ({ receivedAt, at }: LoggedEvent): number => receivedAt ?? at
 
 interface Details {

@@ -1,10 +1,12 @@
 /**
- * Compares the times and the order of the messages that both a real cluster's recording (`real`) and the simulated run
+ * Compares the times and the order of the events that both a real cluster's recording (`real`) and the simulated run
  * (`sim`) contain. An ordinal is the index of a record in the simulated trace.
  *
- * Times count from a message's trigger: the nearest message in its chain of causes that both logs contain. A retry that
- * was recorded 10.2 s after the first attempt matches a simulated one after 10 s, whenever the first attempts happened.
- * A message without a trigger has a root cause, such as an agent's start, and counts from that root's first message.
+ * The two runs drift apart, so we compare waits instead of absolute times. To find where an event's wait starts, we
+ * follow its chain of causes back through the simulation:
+ * - Usually we reach another event of both logs, the trigger. An acknowledgement waits from the arrival of its update.
+ * - Otherwise the chain ends at a root that was not recorded, such as an agent's start. The wait then starts at the
+ *   first event with that root: a repeated registration waits from the first attempt.
  */
 import { getOrAdd } from '#base/collections.ts'
 import { BATCH_TIMER, causeOf, randomWaitMs, type Cause } from './causes.ts'
@@ -31,16 +33,16 @@ interface SharedEvent {
 
 interface EventWithCause extends SharedEvent {
   readonly simMs: number
-  /** The simulated chain of causes, back to the trigger or the root, with the `timers` that fired along it. */
+  /** Where the chain of causes ends (the ordinal of a `trigger`, or a `root`), when (`at`), and the `timers` in it. */
   readonly cause: Cause
   readonly trigger: SharedEvent | undefined
-  /** Maximum sum of the random delays since the cause. */
+  /** The most that randomized timers in the chain, such as a backoff, can add to the wait. */
   readonly randomMs: number
 }
 
 export function timeDifferences(sides: Sides, pairs: readonly Pair[]): Difference[] {
-  const messages = withCauses(sides, pairs)
-  return [...waitDifferences(messages), ...orderDifferences(sides, messages)]
+  const events = withCauses(sides, pairs)
+  return [...waitDifferences(events), ...orderDifferences(sides, events)]
 }
 
 function sharedEventsByOrdinal(sides: Sides, pairs: readonly Pair[]): ReadonlyMap<number, SharedEvent> {
@@ -69,54 +71,53 @@ function withCauses(sides: Sides, pairs: readonly Pair[]): readonly EventWithCau
   })
 }
 
-/** The event from which a message's time counts, with its time in each log. */
+/** The event at which a wait starts, with its time in each log. */
 type WaitStart = Pick<EventWithCause, 'label' | 'simMs' | 'randomMs'> & { readonly realMs: number }
 
-function waitDifference(message: EventWithCause, start: WaitStart): Difference | null {
-  const { recorded, label, cause, trigger } = message
+function waitDifference(event: EventWithCause, start: WaitStart): Difference | null {
+  const { recorded, label, cause, trigger } = event
   const { at } = recorded
-  const [realWaitMs, simWaitMs] = [at - start.realMs, message.simMs - start.simMs]
+  const [realWaitMs, simWaitMs] = [at - start.realMs, event.simMs - start.simMs]
   if (trigger && realWaitMs < 0)
     return { at, text: `${label}: recorded at ${secondsLabel(at)}, before what leads to it (${start.label})` }
   const scriptMs = cause.timers.some((timer) => SCRIPT_TIMERS.has(timer)) ? SCRIPT_TOLERANCE_MS : 0
-  const toleranceMs = LATENCY_MS + message.randomMs + start.randomMs + scriptMs
+  const toleranceMs = LATENCY_MS + event.randomMs + start.randomMs + scriptMs
   if (Math.abs(realWaitMs - simWaitMs) <= toleranceMs) return null
   const timersText = cause.timers.length > 0 ? `by ${[...new Set(cause.timers)].join(', ')}: ` : ''
   const waits = `recorded ${secondsLabel(realWaitMs)} after ${start.label}, ours ${secondsLabel(simWaitMs)}`
   return { at, text: `${label}: ${timersText}${waits}` }
 }
 
-/** Leaves out the offers of periodic allocations, which offerTimes.ts compares. */
-function waitDifferences(messages: readonly EventWithCause[]): readonly Difference[] {
+function waitDifferences(events: readonly EventWithCause[]): readonly Difference[] {
   const firstByRoot = new Map<string, WaitStart>()
-  return messages.flatMap((message) => {
-    const { cause, trigger, recorded, label, simMs, randomMs } = message
-    if (cause.root === BATCH_TIMER) return []
-    const start = trigger
-      ? { label: trigger.label, realMs: effectiveTime(trigger.recorded), simMs: cause.at, randomMs: 0 }
-      : getOrAdd(firstByRoot, cause.root, () => ({ label, realMs: recorded.at, simMs, randomMs }))
-    return waitDifference(message, start) ?? []
-  })
+  const waitStartOf = ({ cause, trigger, recorded, label, simMs, randomMs }: EventWithCause): WaitStart => {
+    if (!trigger) return getOrAdd(firstByRoot, cause.root, () => ({ label, realMs: recorded.at, simMs, randomMs }))
+    return { label: trigger.label, realMs: effectiveTime(trigger.recorded), simMs: cause.at, randomMs: 0 }
+  }
+  return events
+    .filter(({ cause }) => cause.root !== BATCH_TIMER) // offerTimes.ts compares periodic offers.
+    .flatMap((event) => waitDifference(event, waitStartOf(event)) ?? [])
 }
 
 /**
- * Differences in the order of the messages that one sender sends at once, about one topic and with one trigger, such as
- * forwarding an update before acknowledging it.
+ * Messages that one sender sends at the same moment, about one topic and with one trigger, form a group. The recording
+ * must have each group in the simulated order: for example, an update is forwarded before it is acknowledged.
  */
-function orderDifferences({ trace, real }: Sides, messages: readonly EventWithCause[]): readonly Difference[] {
+function orderDifferences({ trace, real }: Sides, events: readonly EventWithCause[]): readonly Difference[] {
   const lastOfGroup = new Map<string, EventWithCause>()
+  // A real agent holds an update back until the previous one is acknowledged, so its place depends on latencies.
   const heldBack = findHeldBackUpdates(real.log)
-  return messages.flatMap((message): readonly Difference[] => {
-    const { recorded, label, topic, trigger, simOrdinal, simMs } = message
+  return events.flatMap((event): readonly Difference[] => {
+    const { recorded, label, topic, trigger, simOrdinal, simMs } = event
     if (!trigger || topic === null || heldBack.has(recorded.position)) return []
     const { at, receivedAt, to } = recorded
-    // Of an HTTP event only the reception is recorded (`at` equals it), so its order holds only within its connection.
-    const connection = at === receivedAt ? to.id : null
+    // For HTTP, the recording has only the time of arrival. That tells the order of sending only for one receiver.
+    const hasOnlyArrivalTime = at === receivedAt
     const sender = trace.from[simOrdinal]
-    const group = JSON.stringify([trigger.simOrdinal, sender, simMs, topic, connection])
-    const before = lastOfGroup.get(group)
-    lastOfGroup.set(group, message)
-    if (!before || before.recorded.at <= at) return []
-    return [{ at, text: `${label}: recorded at ${secondsLabel(at)}, before ${before.label}` }]
+    const group = JSON.stringify([trigger.simOrdinal, sender, simMs, topic, hasOnlyArrivalTime ? to.id : null])
+    const previous = lastOfGroup.get(group)
+    lastOfGroup.set(group, event)
+    if (!previous || previous.recorded.at <= at) return []
+    return [{ at, text: `${label}: recorded at ${secondsLabel(at)}, before ${previous.label}` }]
   })
 }

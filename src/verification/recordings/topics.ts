@@ -52,7 +52,7 @@ function strandItemsOf(side: ComparedLog, event: LoggedEvent): readonly StrandIt
   return Array.from({ length: copies }, () => ({ ...whole }))
 }
 
-/** `(2)` for a scheduler that took over, if both logs tell it from its predecessor. */
+/** `(2)` for a framework's second scheduler, after a failover. Empty unless both logs can tell schedulers apart. */
 function schedulerSuffix({ index, names }: ComparedLog, { role, id }: Actor, framework: string | null): string {
   if (role !== 'framework' || !names.distinguishesSchedulers || framework === null) return ''
   const position = index.schedulersByFramework.get(framework)?.indexOf(id) ?? 0

@@ -31,12 +31,11 @@ function messageNameOf(app: App, words: Words, sentOrdinal: number): string {
 function changeArrivalTime(app: App, words: Words, delivery: Delivery, newArrivalMs: number): boolean {
   const session = app.store.getState()
   const action = deliverAt(delivery, newArrivalMs, session.cursor.at)
-  const { trace, scenario } = currentBranch(session)
+  const { trace, scenario, document } = currentBranch(session)
   const messageLabel = { key: `message.${runIndex(trace, scenario).messageTypeOf(delivery.sent).figure}` }
   const nameParams = { name: messageLabel, s: words.seconds(newArrivalMs) }
   const branchName = branchNameFromFeatureText(words, DELIVERY_TEXTS, 'branch', nameParams)
-  const document = withDelivery(currentBranch(session).document, action)
-  const issues = app.intents.editFrom(document, action.atMs ?? 0, branchName)
+  const issues = app.intents.editFrom(withDelivery(document, action), action.atMs ?? 0, branchName)
   if (issues.length === 0) return true
   app.intents.notify({ key: 'notice.refused', params: {}, tone: 'error', details: issues })
   return false

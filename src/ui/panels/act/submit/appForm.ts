@@ -210,7 +210,7 @@ export const SECTIONS: readonly Section[] = [
       textField('shutdown', ['env', BEHAVIOUR_VARIABLES.shutdown]),
     ],
   },
-  // Typing in `behavior` sets variables and so expands `env`. Placed below, it does not push the focused field down.
+  // Typing in `behavior` sets variables, which expands `env`. So `env` comes second, or the focused field would jump.
   { id: 'env', fields: [ENV] },
   {
     id: 'health',

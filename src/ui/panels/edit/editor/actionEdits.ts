@@ -93,7 +93,7 @@ export function newAction(document: ScenarioDocument, name: ActionName, atMs: nu
   const required = actionKeys(name).filter((key) => key.isRequired)
   if (required.some(({ key }) => key === 'framework') && framework === null) return null
   const entries = required.map(({ key }) => [key, samples[key]] as const)
-  // `JSON.stringify` omits undefined values.
+  // The round trip through JSON copies the samples, and drops the keys that have none.
   return JSON.parse(JSON.stringify({ atMs, do: name, ...Object.fromEntries(entries) })) as Action
 }
 

@@ -1,7 +1,6 @@
 /**
  * Submits the Marathon apps, groups and pods of imported files, to the open cluster or a new DC/OS cluster, and shows
- * the result. A file's `found` is its recognized content: `foreign` is a known format that is not an app, such as a log,
- * and `run` is a recorded trace. `App` is the page's context, not a Marathon app.
+ * the result in a notice (a toast) or a dialog. The type `App` is the page's context, not a Marathon app.
  */
 import { IMPORT_TEXTS } from '#content/locales/features/import.ts'
 import type { Words } from '#content/locales/words.ts'
@@ -25,7 +24,7 @@ export function showNotice(page: App, text: string, tone: Notice['tone'], button
   page.intents.notify({ key: 'notice.import.said', params: { text }, tone, ...(button && { button }) })
 }
 
-/** Reports a file that is not an app, with its recognized type. */
+/** Says what was `found` in a file instead of apps: a `foreign` format such as Docker Compose, or a recorded `run`. */
 function reportUnknownFile(page: App, words: Words, { name, found }: ReadFile): void {
   if (found.kind === 'foreign')
     showNotice(page, `${name}: ${words.with(IMPORT_TEXTS).t(`foreign.${found.what}`)}`, 'error')
@@ -33,12 +32,15 @@ function reportUnknownFile(page: App, words: Words, { name, found }: ReadFile): 
   else page.intents.notify({ key: 'notice.import.unknown', params: { name }, tone: 'error' })
 }
 
-/** Submits the files' apps, or reports that they have none. `notes` collects remarks for the caller's notice. */
+/** Submits the files' apps, or reports that they have none. The caller shows all `notes` together in one notice. */
 export function openApps(page: App, words: Words, files: readonly ReadFile[], notes: Notes, inNewCluster: boolean) {
-  for (const { name, found } of files) if (found.kind === 'apps' && found.apps.length === 0) notes.add('noApps', name)
+  const emptyAppLists = files.filter(({ found }) => found.kind === 'apps' && found.apps.length === 0)
+  for (const { name } of emptyAppLists) notes.add('noApps', name)
   if (files.some(mayHaveApps)) return inNewCluster ? openInDcos(page, files) : submitToOpenCluster(page, words, files)
-  if (files.length > MAX_SEPARATE_NOTICES) for (const { name } of files) notes.add('foreign', name)
-  else for (const file of files) reportUnknownFile(page, words, file)
+  for (const file of files) {
+    if (files.length <= MAX_SEPARATE_NOTICES) reportUnknownFile(page, words, file)
+    else notes.add('foreign', file.name)
+  }
 }
 
 /** A notice's button that opens the apps in a DC/OS cluster. */
@@ -51,7 +53,7 @@ function submitToOpenCluster(page: App, words: Words, files: readonly ReadFile[]
   if (!marathon) return page.intents.notify({ key: 'notice.import.noMarathon', params: {}, tone: 'error', button })
   const submissions = prepareSubmissions(page.store.getState(), marathon.id, files)
   const { at } = page.store.getState().cursor
-  markImported(page.opener.writer)
+  markImported(page.opener.writer) // Imported apps may be private, and this mark keeps them out of the URL.
   if (!submitAll(page, words, marathon.id, submissions)) return
   notifyOfWarnings(page)
   showImportResult(page, submissions, { openInNewCluster, changedAtMs: at })
@@ -69,32 +71,35 @@ function openInDcos(page: App, files: readonly ReadFile[]): void {
   if (submits.length > 0) openScenarioInput(page.opener, withSubmits(DCOS_CLUSTER, submits))
   markImported(page.opener.writer)
   page.intents.setPlaying(submits.length > 0)
+  // Notices that offer to open a DC/OS cluster are now out of date.
   for (const { n: noticeId, key } of page.store.getState().notices)
     if (NOTICES_WITH_DCOS_BUTTON.has(key)) page.intents.dismiss(noticeId)
   notifyOfWarnings(page)
   showImportResult(page, submissions, { openInNewCluster: null, changedAtMs: 0 })
 }
 
-/**
- * Shows the outcome of an import: a single refused app opens in a dialog; several apps, and updated ones, are listed in
- * the import's summary dialog (`plan`); a single new app in the open cluster gets a notice.
- */
+/** `openInNewCluster` is offered to the user as a button. It is null if the apps are in a new cluster already. */
 function showImportResult(
   { intents, panels }: App,
   { accepted, refused, unknownFiles }: ValidatedImport,
-  planOptions: Pick<ImportPlan, 'openInNewCluster' | 'changedAtMs'>,
+  { openInNewCluster, changedAtMs }: Pick<ImportPlan, 'openInNewCluster' | 'changedAtMs'>,
 ): void {
-  const changed = new Set(accepted.flatMap(({ ids, isUpdate }) => (isUpdate ? ids : [])))
   const apps = accepted.flatMap(({ ids }) => ids)
-  importPlanStore.setState({ ...planOptions, apps, refused, unknownFiles, changed })
-  const itemCount = apps.length + refused.length + unknownFiles.length
+  const updatedApps = new Set(accepted.flatMap(({ ids, isUpdate }) => (isUpdate ? ids : [])))
+  // The dialog `plan` reads this store, and lists what became of each app and file.
+  importPlanStore.setState({ openInNewCluster, changedAtMs, apps, refused, unknownFiles, changed: updatedApps })
+  const hasSeveralResults = apps.length + refused.length + unknownFiles.length > 1
+  if (hasSeveralResults || updatedApps.size > 0) return openDialog(panels, 'plan')
+
   const [refusedApp] = refused
-  if (itemCount > 1 || changed.size > 0) openDialog(panels, 'plan')
-  else if (refusedApp) {
+  if (refusedApp) {
+    // The user can correct the app in the Submit dialog.
     intents.setDraft('submit', refusedApp.text)
-    openDialog(panels, 'submit')
-  } else if (accepted.length === 1 && unknownFiles.length === 0 && planOptions.openInNewCluster) {
-    const button = dcosButton(planOptions.openInNewCluster)
-    intents.notify({ key: 'notice.import.submitted', params: { name: apps[0] ?? '/' }, tone: 'info', button })
+    return openDialog(panels, 'submit')
+  }
+  if (openInNewCluster && accepted.length === 1 && unknownFiles.length === 0) {
+    const name = apps[0] ?? '/' // A group may have no apps.
+    const button = dcosButton(openInNewCluster)
+    intents.notify({ key: 'notice.import.submitted', params: { name }, tone: 'info', button })
   }
 }

@@ -1,4 +1,10 @@
-/** Collapsed details of “Why is it waiting?”: Marathon's offer checks, each agent's newest offer, decline filters. */
+/**
+ * The collapsed details of “Why is it waiting?”. They show where resources get stuck on their way to an app:
+ * - `funnel`: how many offers failed each of Marathon's successive checks;
+ * - `offers`: why the scheduler declined each agent's newest offer;
+ * - `refusals`: why Mesos' allocator did not offer an agent in the first place;
+ * - `filters`: the decline filters that are still in effect.
+ */
 import { WHY_TEXTS } from '#content/locales/features/why.ts'
 import type { Explanation } from '#model/explanation.ts'
 import type { FunnelStep } from '#model/trace/series.ts'
@@ -27,7 +33,6 @@ export function Funnel({ steps }: { readonly steps: readonly FunnelStep[] }): Re
   )
 }
 
-/** Limit of the rows of one list. */
 const MAX_ROWS = 60
 
 /** The first rows of a list, and how many more there are. */
@@ -54,23 +59,25 @@ function List({ title, rows }: { readonly title: string; readonly rows: readonly
 }
 
 export function Checks({ explanation }: { readonly explanation: Explanation }): ReactNode {
-  const { t, maybe, colon, series, seconds, duration } = useWords(WHY_TEXTS)
-  const { funnel, offers, refusals, filters, at } = explanation
+  const words = useWords(WHY_TEXTS)
+  const { t, colon, seconds, duration } = words
+  const { funnel, offers, refusals, filters, at: nowMs } = explanation
   const offerCount = funnel[0]?.processed ?? 0 // The first check sees every offer.
   if (offerCount === 0 && refusals.length === 0 && filters.length === 0) return null
-  const declined = offers.map(
-    ({ agent, reasons }) => agent + colon + series(reasons.map((reason) => maybe(`reason.${reason}`, {}, reason))),
-  )
-  const refused = refusals.map(({ agent, reason }) => agent + colon + maybe(`check.${reason}`, {}, reason))
+  // A reason that has no translation is shown as it is.
+  const declineText = (reason: string): string => words.maybe(`reason.${reason}`, {}, reason)
+  const refusalText = (reason: string): string => words.maybe(`check.${reason}`, {}, reason)
+  const declineRows = offers.map(({ agent, reasons }) => agent + colon + words.series(reasons.map(declineText)))
+  const refusalRows = refusals.map(({ agent, reason }) => agent + colon + refusalText(reason))
   const filterRows = filters.map(({ agent, untilMs }) =>
-    t('why.filter', { agent, s: seconds(untilMs), left: duration(untilMs - at) }),
+    t('why.filter', { agent, s: seconds(untilMs), left: duration(untilMs - nowMs) }),
   )
   return (
     <details className={styles.checks}>
       <summary>{offerCount > 0 ? t('checks', { count: offerCount }) : t('refusals')}</summary>
       {offerCount > 0 ? <Funnel steps={funnel} /> : null}
-      <List title={t('why.last')} rows={declined} />
-      <List title={t('refusals')} rows={refused} />
+      <List title={t('why.last')} rows={declineRows} />
+      <List title={t('refusals')} rows={refusalRows} />
       <List title={t('why.filters')} rows={filterRows} />
     </details>
   )

@@ -53,7 +53,7 @@ export function WhyButton({ id, name = id }: { readonly id: string; readonly nam
   )
 }
 
-/** Whether a row says why its owner waits: not if that answers a lesson's question, or repeats the caption. */
+/** Whether a row says why its owner waits: not if a lesson asks for that, or the diagram's caption says it. */
 export function useShowsCause(owner: Owner): boolean {
   const isInCaption = useStore(useApp().playback.status, (status) => isHighlighted(status.owner, owner))
   const hasCaption = useOpenPanels(({ lesson }) => lesson === null)

@@ -17,7 +17,7 @@ export function fitNote(words: ClusterWords, fit: Fit | null, agent: AgentView):
   const candidate = fit?.candidates.find((capacity) => capacity.agent === agent.id)
   if (!fit || !candidate || agent.status !== 'active' || !needsFitNotes(fit)) return null
   const name = ownerName(fit.owner)
-  if (hasRoom(candidate) && candidate.heldBy !== undefined) return null // An open offer has its own note.
+  if (hasRoom(candidate) && candidate.heldBy !== undefined) return null // It is on offer to another framework.
   if (hasRoom(candidate) && fit.filtered?.includes(agent.id)) return { text: words.t('fit.filtered', { name }) }
   const appFitsNowhere = fit.owner.app !== null && !fit.candidates.some(hasRoom)
   return { text: fitText(words, name, candidate), tone: appFitsNowhere ? 'trouble' : undefined }
@@ -40,7 +40,7 @@ function refusalText(words: ClusterWords, name: string, { reason, needed = '' }:
 /** `misfits`: the checks that the waiting instance fails on this agent. `standing`: whether Mesos offers the agent. */
 function fitText(words: ClusterWords, name: string, { standing, misfits }: AgentCapacity): string {
   if (standing === 'unlisted') return words.t('fit.unlisted') // Not on the master's whitelist.
-  if (standing === 'avoided') return words.t('fit.avoided') // Avoided since it was lost.
+  if (standing === 'avoided') return words.t('fit.avoided') // The BCS framework avoids a recently lost agent.
   if (standing === 'maintenance') return words.t('fit.maintenance', { name })
   const refusal = misfits.find(({ reason }) => !insufficientResource(reason))
   const shortages = misfits.flatMap(({ reason, needed, offered }) => {
@@ -55,7 +55,7 @@ function fitText(words: ClusterWords, name: string, { standing, misfits }: Agent
 
 const hasRoom = ({ standing, misfits }: AgentCapacity): boolean => standing === 'active' && misfits.length === 0
 
-/** Notes are shown if the instance fits nowhere. For an app they are also shown if only some agents are ruled out. */
+/** True if the instance fits nowhere. For an app, unlike a framework's plain task, one unusable agent is enough. */
 function needsFitNotes({ owner, candidates, filtered = [] }: Fit): boolean {
   if (!candidates.some(hasRoom)) return true
   const isAnyRuledOut = filtered.length > 0 || candidates.some(({ misfits }) => misfits.length > 0)

@@ -20,11 +20,11 @@ export function agentCardNotes(words: ClusterWords, model: ClusterModel, agent: 
   return count > 0 ? [...notes, { text: words.t('note.updates', { count }) }] : notes
 }
 
-/** The most important notes that apply: an app that fits nowhere, activity, fit and decline, or reservations. */
+/** Returns only the most important kind of note that applies. `model.fit` says where a waiting instance fits. */
 function activeAgentNotes(words: ClusterWords, model: ClusterModel, agent: AgentView): readonly Note[] {
   const aboutFit = fitNote(words, model.fit, agent)
   const activity = activityTexts(words, model, agent).map((text) => ({ text }))
-  if (aboutFit?.tone === 'trouble') return [aboutFit, ...activity]
+  if (aboutFit?.tone === 'trouble') return [aboutFit, ...activity] // The waiting app fits on no agent.
   if (activity.length > 0) return activity
   const fitAndDecline = [aboutFit, declineNote(words, model, agent)].filter((note) => note !== null)
   if (fitAndDecline.length > 0) return fitAndDecline

@@ -23,7 +23,7 @@ export type DrfWords = FeatureWords<typeof CLUSTER_TEXTS.en> & FeatureWords<type
 
 /** The texts of the DRF picture, and those of the cluster picture for amounts. */
 export function useDrfWords(): DrfWords {
-  return useWords(CLUSTER_TEXTS).with(DRF_TEXTS) as DrfWords // -- `with` adds to the existing texts
+  return useWords(CLUSTER_TEXTS).with(DRF_TEXTS) as DrfWords // `with` adds to the existing texts
 }
 
 export function percent({ t, number }: DrfWords, share: number, digits = share < 0.1 ? 1 : 0): string {

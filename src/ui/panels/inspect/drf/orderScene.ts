@@ -1,6 +1,6 @@
 /**
- * Lays out the allocator's DRF order as SVG boxes and labels: a card per framework, with a bar for its share of each
- * resource. `winner` indexes the framework that gets the offer; an entry's `sorterPath` is its roles, then itself.
+ * Lays out the allocator's DRF order as a `Scene`, a list of SVG boxes and labels. `order.entries` are the frameworks
+ * from first to last, and `order.winner` is the index of the one that gets the offer. Each framework has a card:
  *
  *     1. spark                 BADGE  33 %     `cardHead`
  *     CPUs  [used][offered]   3 of 9 = 33 %    `resourceRow`, for each resource
@@ -59,18 +59,24 @@ export function orderScene(view: OrderView): Scene {
   return stackVertically([...omitted('more.ahead', firstIndex), ...cards, ...omitted('more.behind', behind)], CARD.gap)
 }
 
+const firstShownIndex = ({ winner }: DrfOrder): number => Math.max(0, winner - MAX_AHEAD)
+
+function shownEntries(order: DrfOrder): readonly RankedFramework[] {
+  return order.entries.slice(firstShownIndex(order), firstShownIndex(order) + MAX_CARDS)
+}
+
 function frameworkCard(view: OrderView, entry: RankedFramework, index: number): Scene {
   const isWinner = index === view.order.winner
   const [head, body] = [cardHead(view, entry, index), cardBody(view, entry)]
   const content = { ...body, height: body.height + CARD.bottomPadding, labels: [...head.labels, ...body.labels] }
-  const ariaLabel = head.title + view.words.colon + [...head.texts, ...body.texts].filter(Boolean).join('; ')
+  const ariaLabel = head.title + view.words.colon + [...head.ariaTexts, ...body.ariaTexts].filter(Boolean).join('; ')
   const background = { color: isWinner ? head.color : undefined, isSelected: isWinner }
   return onCard(content, cardKey(entry), view.width, background, { ariaLabel, framework: entry.framework })
 }
 
 const cardKey = ({ role, framework }: RankedFramework): string => `${role} ${framework}`
 
-/** A card's first line: rank and name, a badge for the winner, and the share. `texts` are for screen readers. */
+/** A card's first line: rank and name, a badge for the winner, and the share. */
 function cardHead(view: OrderView, entry: RankedFramework, index: number) {
   const { words, width, order } = view
   const y = CARD.headTextY
@@ -81,17 +87,19 @@ function cardHead(view: OrderView, entry: RankedFramework, index: number) {
   // An order either explains an offer that was granted, or predicts the next one.
   const isGranted = 'grant' in order
   const badge = index === order.winner ? words.t(isGranted ? 'winner' : 'winner.next') : ''
-  const badgeEnd = width - CARD_PADDING - textWidth(share) * WIDTH_FACTOR.share - CARD.badgeGap
-  const titleWidth = (badgeEnd - textWidth(badge) - 2 * CARD_PADDING) / WIDTH_FACTOR.title
+  // The share and the badge are placed from the right, and the title gets the room that is left.
+  const shareLeft = width - CARD_PADDING - textWidth(share) * WIDTH_FACTOR.share
+  const badgeRight = shareLeft - CARD.badgeGap
+  const titleRoom = badgeRight - textWidth(badge) - 2 * CARD_PADDING
   const labels: Label[] = [
-    { key, x: CARD_PADDING, y, text: truncate(title, titleWidth), tone: 'title' },
-    { key: `${key} badge`, x: badgeEnd, y, text: badge, anchor: 'end', color },
+    { key, x: CARD_PADDING, y, text: truncate(title, titleRoom / WIDTH_FACTOR.title), tone: 'title' },
+    { key: `${key} badge`, x: badgeRight, y, text: badge, anchor: 'end', color },
     { key: `${key} share`, x: width - CARD_PADDING, y, text: share, anchor: 'end', tone: 'figure', color },
   ]
-  return { labels, color, title, texts: [share, badge] }
+  return { labels, color, title, ariaTexts: [share, badge] }
 }
 
-/** A card's bars and text lines. `texts` are for screen readers. */
+/** A card's bars and text lines. */
 function cardBody(view: OrderView, entry: RankedFramework) {
   const { words, width, order } = view
   const amounts = shownAmounts(order, entry)
@@ -106,29 +114,32 @@ function cardBody(view: OrderView, entry: RankedFramework) {
     ({ resource, held, total }) => `${resourceName(words, resource)} ${partText(words, resource, held, total)}`,
   )
   const scene = shifted(stackVertically([...rows, stackVertically(paragraphs)], CARD.rowGap), 0, CARD.headHeight)
-  return { ...scene, texts: [...heldTexts, ...lines] }
+  return { ...scene, ariaTexts: [...heldTexts, ...lines] }
 }
 
 /**
- * The hatched part of a bar: what the allocator counts for a framework (`held`), but no task uses. That is at least the
- * master's open offers, plus what this allocation run has just `granted`, which the master does not know yet.
+ * The hatched part of a bar. The allocator charges a framework for its tasks and its offers together (`held`): with
+ * 5 CPUs held and 3 used by tasks, 2 are offered. Because the allocator and the master learn of changes at different
+ * moments, we also add up the offers themselves, and take the larger result.
  */
 function offeredAmount({ usage }: OrderView, { framework }: RankedFramework, amount: HeldResource): number {
-  const { resource, held, granted } = amount
-  // `usage` covers only the standard resources (measures), not custom ones.
-  if (!isMeasure(resource)) return Math.min(held, granted)
-  const amountIn = (parts: NamedAmounts): number => parts.find(([name]) => name === framework)?.[1][resource] ?? 0
-  const onOffer = granted + amountIn(usage.offeredTo)
-  // More than `onOffer` while the allocator has not yet recovered the resources of an answered offer.
-  const unused = Math.round((held - amountIn(usage.usedBy)) * 1000) / 1000 // Rounds off floating-point errors.
-  return Math.min(held, Math.max(onOffer, unused))
+  // The master does not know yet what the current allocation run has offered.
+  const { resource, held, granted: justOffered } = amount
+  if (!isMeasure(resource)) return Math.min(held, justOffered) // `usage` has no custom resources.
+  const amountIn = (byFramework: NamedAmounts): number => {
+    const [, amounts] = byFramework.find(([name]) => name === framework) ?? []
+    return amounts?.[resource] ?? 0
+  }
+  const heldButUnused = Math.round((held - amountIn(usage.usedBy)) * 1000) / 1000 // Rounds off floating-point errors.
+  const sumOfOffers = amountIn(usage.offeredTo) + justOffered
+  return Math.min(held, Math.max(heldButUnused, sumOfOffers))
 }
 
 function shareText(words: DrfWords, { resource, held, total }: HeldResource): string {
   return `${partText(words, resource, held, total)} = ${percent(words, held / total)}`
 }
 
-/** CPUs, memory, and whatever else dominates a share or is a GPU in use. */
+/** Bars are drawn for CPUs, memory, every framework's dominant resource, and GPUs if any framework holds one. */
 function shownAmounts({ entries }: DrfOrder, { amounts }: RankedFramework): readonly HeldResource[] {
   const shown = new Set(['cpus', 'mem', ...entries.map(({ dominant }) => dominant)])
   const isHeldGpu = ({ resource, held }: HeldResource): boolean => resource === 'gpus' && held > 0
@@ -141,12 +152,6 @@ function barEnd({ order, words, width }: OrderView): number {
   const amounts = shownEntries(order).flatMap((entry) => shownAmounts(order, entry))
   const widest = Math.max(MIN_SHARE_TEXT_WIDTH, ...amounts.map((amount) => textWidth(shareText(words, amount))))
   return Math.max(BAR_LEFT + MIN_BAR_WIDTH, width - CARD_PADDING - widest - BAR_TEXT_GAP)
-}
-
-const firstShownIndex = ({ winner }: DrfOrder): number => Math.max(0, winner - MAX_AHEAD)
-
-function shownEntries(order: DrfOrder): readonly RankedFramework[] {
-  return order.entries.slice(firstShownIndex(order), firstShownIndex(order) + MAX_CARDS)
 }
 
 /** `CPUs [used][offered]   3 of 9 = 33 %`, with a tick at the role's quota guarantee and limit. */
@@ -188,19 +193,23 @@ function quotaLines({ words, quotaOf }: OrderView, role: string): string[] {
   })
 }
 
+/** A role affects a framework's rank if it is part of a hierarchy, has a weight, or has other frameworks too. */
+function rolesAffectingRank({ entries }: DrfOrder, entry: RankedFramework) {
+  // `sorterPath` has the nodes of the sorter's tree from the top-level role down to the framework.
+  const roles = entry.sorterPath.filter(({ kind }) => kind === 'role')
+  if (roles.length > 1) return roles
+  const others = entries.filter((other) => other !== entry)
+  return roles.filter((role) => role.weight !== 1 || others.some(({ sorterPath }) => sorterPath.includes(role)))
+}
+
 /** A card's text lines: the dominant resource, the roles whose shares affect the framework's rank, and the quota. */
 function cardTextLines(view: OrderView, entry: RankedFramework): string[] {
   const { words, order } = view
   const { t } = words
-  const isInNestedRole = entry.sorterPath.length > 2
-  const roles = entry.sorterPath.filter((level, depth) => {
-    const isShared = order.entries.some((other) => other !== entry && other.sorterPath[depth] === level)
-    return level.kind === 'role' && (level.weight !== 1 || isShared || isInNestedRole)
-  })
   const hasOffers = entry.amounts.some((amount) => offeredAmount(view, entry, amount) > 0)
   const dominant =
     entry.dominant === null ? t('holdsNothing') : t('dominant', { resource: resourceName(words, entry.dominant) })
-  const roleLines = roles.map((role) => {
+  const roleLines = rolesAffectingRank(order, entry).map((role) => {
     const params = { role: role.name, weight: role.weight, share: weightedText(words, role) }
     return t(role.weight === 1 ? 'roleShare' : 'roleWeight', params)
   })

@@ -1,4 +1,10 @@
-/** Draws a state chart to fit its panel, and marks the path taken, its times, the current state and the last step. */
+/**
+ * Draws the chart of a state machine to fit its panel, and marks the path taken, its times and the current state. Boxes
+ * and labels are positioned HTML elements, and the arrows are one SVG.
+ *
+ * A box is one `state` or a group of states, and a frame is a titled border around related boxes. A group of the kind
+ * `fold` opens on a click. The frames near it then collapse into groups, and a click on those shows the whole chart.
+ */
 import { MACHINE_TEXTS } from '#content/locales/features/machine.ts'
 import { type Arrow, type Box, type Drawing, allLeafStates } from '#derive/charts/drawing.ts'
 import type { Rect, Size } from '#derive/charts/geometry.ts'
@@ -21,7 +27,7 @@ interface PictureProps {
   /** The transitions that the machine has taken so far. */
   readonly steps: readonly MachineStep[]
   readonly name: string
-  /** Opens a fold (a group of states collapsed into one box); null returns to the whole chart. */
+  /** Opens a fold; null returns to the whole chart. */
   readonly onOpen: (fold: string | null) => void
 }
 
@@ -29,7 +35,7 @@ interface PictureProps {
 const PRECISE_UNTIL_MS = 1_000_000
 /** The id of the state that contains all others. */
 const ROOT_STATE = ''
-/** Size of an arrowhead, by its line's role: `next` leaves the current state; `last` is the latest one `taken`. */
+/** By an arrow's role: the machine took it `last`, has `taken` it earlier, can take it `next`, or none of these. */
 const ARROWHEAD_PX = { other: 9, next: 9, taken: 9, last: 12 }
 const ARROWHEAD_MARKER = { viewBox: '0 0 8 8', refX: 7, refY: 4, markerUnits: 'userSpaceOnUse', orient: 'auto' }
 
@@ -46,11 +52,14 @@ interface BoxProps extends Pick<PictureProps, 'chart' | 'steps' | 'onOpen'> {
   readonly texts: ChartTexts
 }
 
-/** The last line of a box: when and how often the machine was in it, or else how the machine can get there or leave. */
+/**
+ * The last line of a box says when and how often the machine was in it. Until then it may show the box's `note`, which
+ * stands for many arrows: every state leads here (`fromAny`), or this one leads to any saved state (`restores`).
+ */
 function Footnote({ box: { states, note }, chart, steps }: BoxProps): ReactNode {
   const { t, seconds, number } = useWords(MACHINE_TEXTS)
   const lastVisit = steps.findLast(({ state }) => states.includes(state))
-  if (!lastVisit && note) return t(note === 'fromAny' ? 'machine.fromAny' : 'machine.restores')
+  if (!lastVisit && note) return t(`machine.${note}`)
   if (!lastVisit) return states.includes(initialLeafState(chart, ROOT_STATE)) ? t('machine.start') : null
   const s = lastVisit.atMs < PRECISE_UNTIL_MS ? seconds(lastVisit.atMs) : number(lastVisit.atMs / 1000, 1)
   if (lastVisit === steps.at(-1)) return t('machine.since', { s })
@@ -58,7 +67,6 @@ function Footnote({ box: { states, note }, chart, steps }: BoxProps): ReactNode 
   return t(arrivals.length > 1 ? 'machine.times' : 'machine.at', { s, count: arrivals.length })
 }
 
-/** A box is one state, or a button for a collapsed group: clicking a `fold` opens it, any other group goes back. */
 function StateBox(props: BoxProps): ReactNode {
   const { box, chart, steps, layout, texts, onOpen } = props
   const words = useWords(MACHINE_TEXTS)
@@ -66,7 +74,9 @@ function StateBox(props: BoxProps): ReactNode {
   const lastVisit = steps.findLast(({ state }) => states.includes(state))
   const isStart = states.includes(initialLeafState(chart, ROOT_STATE))
   const isCurrent = lastVisit !== undefined && lastVisit === steps.at(-1)
-  const members = states.map((state, i) => (
+  // A group lists its states, with the visited ones underlined, if it has room. Otherwise it shows a summary.
+  const hasRoomForList = layout.groupsListingStates.has(box.id)
+  const stateList = states.map((state, i) => (
     <Fragment key={state}>
       {i > 0 ? STATE_SEPARATOR : null}
       {steps.some((step) => step.state === state) ? <u>{stateText(words, state)}</u> : stateText(words, state)}
@@ -76,7 +86,7 @@ function StateBox(props: BoxProps): ReactNode {
   const content = (
     <>
       <b>{texts.name(box)}</b>
-      {kind === 'state' ? null : <span>{layout.groupsListingStates.has(box.id) ? members : summary}</span>}
+      {kind === 'state' ? null : <span>{hasRoomForList ? stateList : summary}</span>}
       <span className={styles.time}>
         <Footnote {...props} />
       </span>
@@ -97,6 +107,7 @@ function StateBox(props: BoxProps): ReactNode {
   )
 }
 
+/** A dot travels along the arrow of the `last` step. Its `key` restarts that CSS animation at each new step. */
 function Arrows({ lines, size, last }: { lines: readonly MarkedLine[]; size: Size; last: MachineStep | undefined }) {
   const marker = useId()
   const lastLine = lines.find(({ role }) => role === 'last')
@@ -131,15 +142,15 @@ function SizedChart({ width, height, ...props }: PictureProps & Size) {
   const texts = useMemo(() => chartTexts(words, chart), [words, chart])
   const layout = useMemo(() => layOutChart(drawing, { width, height }, texts), [drawing, width, height, texts])
   const lines = useMemo(() => {
-    // A step without a previous state is labelled as a recovery: the machine began in that state.
+    // No event leads to the state in which a machine begins, so an arrow to that state is labelled `recover`.
     const labelOf = ({ before, event }: MachineStep): string => eventText(words, before ? event : 'recover')
     return markedLines(chart, drawing, layout, steps, labelOf)
   }, [chart, drawing, layout, steps, words])
   return (
     <>
-      {[...layout.titles].map(([id, title]) => (
-        <Fragment key={id}>
-          <div className={styles.frame} style={styleOf(layout.rects.get(id) as Rect)} />
+      {[...layout.titles].map(([frameId, title]) => (
+        <Fragment key={frameId}>
+          <div className={styles.frame} style={styleOf(layout.rects.get(frameId) as Rect)} />
           <span className={styles.title} style={styleOf(title)}>
             {title.lines}
           </span>

@@ -1,6 +1,6 @@
 /**
  * A challenge in a lesson: the learner edits the run until it meets a goal, which is checked after each edit. Shows the
- * checklist, the verdict, and help on request. The outcome `watched` means solved by the sample solution.
+ * `verdict` on each condition, the overall `outcome` (`watched`: solved by the sample solution), and help on request.
  */
 import { documentText } from '#content/locales/documentText.ts'
 import { CHALLENGE_TEXTS } from '#content/locales/features/challenge.ts'
@@ -88,7 +88,7 @@ function SolvedButtons({ lesson, atMs }: { readonly lesson: Lesson; readonly atM
   )
 }
 
-/** Returns a function that opens the sample solution. Once the verdict arrives, the run plays up to its result. */
+/** Returns a function that opens the sample solution (false if invalid). Once checked, it plays up to its result. */
 function useSampleSolution({ lesson, goal }: GoalProps, { outcome, verdict }: Attempt): () => boolean {
   const app = useApp()
   const isPlayPending = useRef(false)

@@ -55,7 +55,7 @@ export function PartItem({ lesson, index }: PartProps): ReactNode {
   const isOpen = useEditor((state) => state.part === index)
   const { title, text, question, task, goal, picture } = lesson.parts[index] as Part
   const trace = useBranch((branch) => branch.trace)
-  // Renders again when the growing run reaches the part.
+  // `stop` is where the part pauses the run. The trace grows in place, so this hook renders again once it gets there.
   useBranch((branch) => stopOfPart(lesson, branch.trace, index)?.ordinal)
   const stop = stopOfPart(lesson, trace, index)
   const toggle = (): void => openPart(app, isOpen ? null : index)

@@ -34,33 +34,38 @@ function subjectsToKeep(subjects: readonly Subject[], { isShiftClick }: Press): 
 }
 
 /**
- * Gives the subject to the open part, or keeps it for the next new one. If a row becomes the only subject, the cursor
- * and the part move back to `rowEnd`, the record that completes the row, so that later rows are not shown.
+ * Handles a picked subject; null means that nothing is selected any more. For a diagram row, `rowStop` is the index of
+ * the row's last event. The cursor is rewound to it, so that the part does not show the rows that come later.
  */
-function pick(app: App, subject: Subject | null, press: Press, rowEnd?: number): void {
+function pick(app: App, subject: Subject | null, press: Press, rowStop?: number): void {
   const editor = lessonEditorStore(app)
-  const { draft, part, run: editorMode } = editor.getState()
-  // Picking is off while the author records a solution or previews the lesson.
-  if (!draft || editorMode === 'solution' || editorMode === 'detached') return
+  const { draft, part, run } = editor.getState()
+  const isRecordingOrPreviewing = run === 'solution' || run === 'detached'
+  if (!draft || isRecordingOrPreviewing) return
   const { cursor } = app.store.getState()
   const { trace } = currentBranch(app.store.getState())
-  const isCursorPastRow = rowEnd !== undefined && rowEnd < cursor.ordinal
-  const isAtPart = part !== null && stopOfPart(draft.lesson, trace, part)?.ordinal === cursor.ordinal
-  if (!subject || !isAtPart) {
-    if (isCursorPastRow) app.playback.jumpToRecord(rowEnd)
-    return editor.setState({ pickedSubject: subject })
+  const rewindTo = rowStop !== undefined && rowStop < cursor.ordinal ? rowStop : null
+  const isCursorAtOpenPart = part !== null && stopOfPart(draft.lesson, trace, part)?.ordinal === cursor.ordinal
+  if (subject && isCursorAtOpenPart) {
+    const kept = subjectsToKeep(subjectsOf(draft.lesson.parts[part]), press)
+    const others = kept.filter((other) => subjectKey(other) !== subjectKey(subject))
+    // A part that keeps subjects stays at its moment, because they may not exist earlier.
+    setSubjectsOfPart(app, part, [...others, subject], kept.length === 0 ? rewindTo : null)
+  } else {
+    if (rewindTo !== null) app.playback.jumpToRecord(rewindTo)
+    editor.setState({ pickedSubject: subject }) // For the next new part.
   }
+}
 
-  const keptSubjects = subjectsToKeep(subjectsOf(draft.lesson.parts[part]), press)
-  const rewindsToRow = isCursorPastRow && keptSubjects.length === 0
-  if (rewindsToRow) app.playback.jumpToRecord(rowEnd)
-  const subjects = [...keptSubjects.filter((kept) => subjectKey(kept) !== subjectKey(subject)), subject]
+/** Unless `rewindTo` is null, the cursor and the part's moment also move to the event with that index. */
+function setSubjectsOfPart(app: App, part: number, subjects: readonly Subject[], rewindTo: number | null): void {
+  if (rewindTo !== null) app.playback.jumpToRecord(rewindTo)
   changeLesson(app, (lesson) => {
-    const moved = rewindsToRow ? withMomentAndView(lesson, part, currentMomentAndView(app.store.getState())) : lesson
+    const { store } = app
+    const moved = rewindTo === null ? lesson : withMomentAndView(lesson, part, currentMomentAndView(store.getState()))
     return withPart(moved, part, partFieldsFor(subjects))
   })
-  // Clear the selection: the subject has its own highlight, and the inspector would cover the cluster.
-  // The subscriptions below then call `pick` with null, which leaves the part as it is.
+  // The click has also selected the subject. Undo that, or the inspector panel would cover the cluster.
   queueMicrotask(() => {
     app.intents.select(null)
     app.highlight.clear()
@@ -97,9 +102,10 @@ export function usePicking(): void {
       if (row) pick(app, row.subject, press, row.stop)
     }
     const pickTrack = ({ target, clientX, clientY }: MouseEvent): void => {
-      // The ruler is a slider, and the names of the tracks are buttons that unfold them.
-      const isPlot = press.isInTimeline && target instanceof Element && !target.closest('button, [role]')
-      const track = isPlot && Math.abs(clientX - press.x) <= MAX_CLICK_MOVE_PX && trackAt(clientY)
+      if (!press.isInTimeline || !(target instanceof Element)) return
+      const isOnControl = target.closest('button, [role]') !== null // The name of a track, or the time slider.
+      const isDrag = Math.abs(clientX - press.x) > MAX_CLICK_MOVE_PX
+      const track = isOnControl || isDrag ? null : trackAt(clientY)
       if (track) pick(app, track, press)
     }
     const pickHighlighted = (highlighted: Highlight): void => {
@@ -117,7 +123,8 @@ export function usePicking(): void {
     for (const type of ['click', 'keydown']) document.addEventListener(type, pickElement, { signal })
     document.addEventListener('click', pickTrack, { signal })
     const unsubscribe = store.subscribe(({ selection }, before) => {
-      if (selection !== before.selection && selection?.kind !== 'record') pick(app, selectedSubject(selection), press)
+      const isRow = selection?.kind === 'record' // `pickElement` handles rows.
+      if (selection !== before.selection && !isRow) pick(app, selectedSubject(selection), press)
     })
     return combineCallbacks(highlight.subscribe(pickHighlighted), unsubscribe, () => listening.abort())
   }, [app, words])

@@ -17,7 +17,7 @@ import styles from './lesson.module.css'
 const LEAVE_GUARD_MS = 800
 
 /** Page Down and Page Up step through the lesson regardless of the focus, unless a dialog is open. */
-function usePresenterKeys(): void {
+function usePageKeys(): void {
   const app = useApp()
   const onKeyDown = (event: KeyboardEvent): void => {
     const { dialog, presenting } = app.panels.getState()
@@ -51,7 +51,7 @@ interface ButtonsProps {
 export function LessonButtons({ lesson, progress: { part, task } }: ButtonsProps): ReactNode {
   const app = useApp()
   const { t } = useWords(LESSON_TEXTS)
-  usePresenterKeys()
+  usePageKeys()
   const nextButton = useRef<HTMLButtonElement>(null)
   useEffect(() => {
     // An embedded lesson must not take the focus from its host page.

@@ -1,6 +1,8 @@
 /**
- * Simulates a lesson for its printed handout, and decides what the picture of each part (step) shows. A part's
- * `subjects` are the things that it points at, such as an app or a state chart. A `Shot` describes a picture to draw.
+ * Simulates a lesson for its printed handout, and describes the picture to draw (a `Shot`) for each of its parts.
+ *
+ * A part is one page of a lesson. It pauses the run at one event, its `stop`, and points at some things, its
+ * `subjects`. The picture shows the sequence diagram up to that event, and the views in which the subjects appear.
  */
 import { findPartPositions } from '#derive/lessons/lessonProgress.ts'
 import { machineOfSubject, timelineTargets } from '#derive/lessons/lessonSubject.ts'
@@ -17,7 +19,10 @@ import { panelSelector, stateSelector } from '../../learn/lessons/selectors.ts'
 
 export type SimulatedLesson = Pick<Branch, 'trace' | 'scenario'>
 
-/** Reuses the open run if it reaches every part; else simulates the lesson with its exercises. Null on failure. */
+/**
+ * Reuses the run that is open in the page if it reaches every part, and else simulates the lesson with its exercises
+ * solved. If that fails, an incomplete open run is better than none.
+ */
 export async function simulateLessonForPrint(
   lesson: Lesson,
   session: Session,
@@ -25,45 +30,47 @@ export async function simulateLessonForPrint(
 ): Promise<SimulatedLesson | null> {
   const branch = currentBranch(session)
   const isOpen = sameDocument(branch.document, lesson.scenario)
-  if (isOpen && findPartPositions(lesson, branch.trace).every(({ stop }) => stop)) return branch
-  const played = await simulateLesson(lesson, run)
-  const parsed = played && parseScenario(played.document)
-  if (played && parsed?.ok) return { trace: played.trace, scenario: parsed.value }
+  const reachesAllParts = isOpen && findPartPositions(lesson, branch.trace).every(({ stop }) => stop)
+  if (reachesAllParts) return branch
+  const simulated = await simulateLesson(lesson, run)
+  const parsed = simulated && parseScenario(simulated.document)
+  if (simulated && parsed?.ok) return { trace: simulated.trace, scenario: parsed.value }
   return isOpen ? branch : null
 }
 
-/** The panel to draw beside the diagram: the DRF order for a share, the cluster for an app, agent or task. */
+/** The panel beside the diagram: the DRF order for a framework's share, the cluster for an app, agent or task. */
 function sidePanelFor(subjects: readonly Subject[]): Pick<Shot, 'panel'> {
   if (subjects.some(({ kind }) => kind === 'share')) return { panel: 'order' }
   return subjects.some(({ kind }) => ['app', 'agent', 'task'].includes(kind)) ? { panel: 'cluster' } : {}
 }
 
-/** The picture of part `n`, with the panels that it highlights; null if there is none. `figure`: the default view. */
-export function pictureSpecOfPart(
-  lesson: Lesson,
-  n: number,
-  { trace, scenario }: SimulatedLesson,
-  figure: Figure,
-): Shot | null {
-  const ordinal = stopOfPart(lesson, trace, n)?.ordinal ?? -1 // The last event to show; -1 for none.
-  const subjects = subjectsOf(lesson.parts[n])
-  const timeline = timelineTargets({ trace, scenario }, ordinal, subjects)
-  const chart = subjects.find((subject) => subject.kind === 'chart')
-  const machine = chart && machineOfSubject(trace, ordinal, chart.id)
-  // If the only subject is in the timeline or a state chart, that is the whole picture: a shot without `subjects`.
-  const omitsDiagram = subjects.length === 1 && (timeline.length > 0 || Boolean(machine))
+/** Null if there is nothing to show. `defaultFigure` is the kind of diagram to draw unless the lesson chooses one. */
+export function shotOfPart(lesson: Lesson, part: number, run: SimulatedLesson, defaultFigure: Figure): Shot | null {
+  const { trace, scenario } = run
+  const ordinal = stopOfPart(lesson, trace, part)?.ordinal ?? -1 // Index of the last event to show; -1 for none.
+  const subjects = subjectsOf(lesson.parts[part])
+  const targetsInTimeline = timelineTargets(run, ordinal, subjects)
+  const showsTimeline = targetsInTimeline.length > 0
+  // A `chart` subject is a state in the chart of a state machine, which it names by a pattern such as `master/task:*`.
+  const chartSubject = subjects.find((subject) => subject.kind === 'chart')
+  const machineId = chartSubject && machineOfSubject(trace, ordinal, chartSubject.id)
+  // If the only subject is in the timeline or in a state chart, that view is the whole picture.
+  const omitsDiagram = subjects.length === 1 && (showsTimeline || Boolean(machineId))
   if (ordinal < 0 && !omitsDiagram) return null
-  const panelSelectors = subjects.flatMap((subject) => panelSelector(subject) ?? [])
+
+  const selectorsToOutline = subjects.flatMap((subject) => panelSelector(subject) ?? [])
+  if (machineId) selectorsToOutline.push(stateSelector(chartSubject.state))
   return {
     trace,
     scenario,
     ordinal,
-    view: { figure, ...viewOfPart(lesson, n) },
-    lessonPart: { lesson, part: n },
+    view: { figure: defaultFigure, ...viewOfPart(lesson, part) },
+    lessonPart: { lesson, part },
+    // The renderer adds the diagram to a timeline or chart only if it gets `subjects` to highlight in the diagram.
     ...(omitsDiagram ? {} : { subjects }),
-    ...(timeline.length > 0 ? { timelineTargets: timeline } : {}),
-    ...(machine ? { machine } : {}),
+    ...(showsTimeline ? { timelineTargets: targetsInTimeline } : {}),
+    ...(machineId ? { machine: machineId } : {}),
     ...sidePanelFor(subjects),
-    framed: machine ? [...panelSelectors, stateSelector(chart.state)] : panelSelectors, // These elements get a border.
+    framed: selectorsToOutline,
   }
 }

@@ -1,4 +1,7 @@
-/** The pictures of a lesson's parts, each in the part's own view. They are drawn one after the other off the screen. */
+/**
+ * Provides a picture for each part (page) of a lesson's printed handout. A part that has no stored picture gets a
+ * `Shot`, a description of what to draw. The shots are drawn off the screen one by one, and replaced by their pictures.
+ */
 import type { Lesson } from '#model/lesson/document.ts'
 import { TraceStore } from '#model/trace/store.ts'
 import { OffscreenRuns } from '#store/simulator/offscreenRuns.ts'
@@ -7,35 +10,35 @@ import { OffscreenRenderer } from '../../../pictures/OffscreenRenderer.tsx'
 import type { Picture } from '../../../pictures/picture.ts'
 import type { Shot } from '../../../pictures/shot.ts'
 import { useApp } from '../../../widgets/context.ts'
-import { simulateLessonForPrint, pictureSpecOfPart } from './partShots.ts'
+import { simulateLessonForPrint, shotOfPart } from './partShots.ts'
 import { unpackPicture } from './storedPicture.ts'
 
 const MAX_RECORDS = 200_000
 const EMPTY_TRACE = new TraceStore()
 
-interface Prepared {
-  readonly trace: TraceStore | undefined
-  /** By part: its stored picture, a description of the picture to draw (`Shot`), or nothing. */
-  readonly sources: readonly (Picture | Shot | null)[]
-}
+/** Null if the part has no picture. */
+type Slot = Picture | Shot | null
 
-const needsDrawing = (source: Picture | Shot | null): source is Shot => source !== null && 'trace' in source
+const isShot = (slot: Slot): slot is Shot => slot !== null && 'trace' in slot
 
-function usePrepared(lesson: Lesson): Prepared | null {
+/** `lesson` must stay the same while the caller is mounted. */
+export function usePictures(lesson: Lesson) {
   const { makeWorker, store } = useApp()
-  const [prepared, setPrepared] = useState<Prepared | null>(null)
+  const [trace, setTrace] = useState(EMPTY_TRACE)
+  // One slot for each part; null until the lesson is simulated.
+  const [slots, setSlots] = useState<readonly Slot[] | null>(null)
   useEffect(() => {
     const runs = new OffscreenRuns(makeWorker)
     const session = store.getState()
     let isWanted = true
     const prepare = async (): Promise<void> => {
-      const played = await simulateLessonForPrint(lesson, session, (document) => runs.run(document, MAX_RECORDS))
+      const simulated = await simulateLessonForPrint(lesson, session, (document) => runs.run(document, MAX_RECORDS))
       runs.stop()
       const stored = await Promise.all(lesson.parts.map(async ({ picture }) => picture && unpackPicture(picture)))
-      const sources = stored.map(
-        (picture, n) => picture ?? (played && pictureSpecOfPart(lesson, n, played, session.view.figure)),
-      )
-      if (isWanted) setPrepared({ trace: played?.trace, sources })
+      if (!isWanted) return
+      const shotOf = (part: number) => simulated && shotOfPart(lesson, part, simulated, session.view.figure)
+      setTrace(simulated?.trace ?? EMPTY_TRACE)
+      setSlots(stored.map((picture, part) => picture ?? shotOf(part)))
     }
     void prepare()
     return () => {
@@ -43,29 +46,22 @@ function usePrepared(lesson: Lesson): Prepared | null {
       runs.stop()
     }
   }, [lesson, makeWorker, store])
-  return prepared
-}
 
-/** `lesson` must stay the same while the caller is mounted. */
-export function usePictures(lesson: Lesson) {
-  const prepared = usePrepared(lesson)
-  const [drawn, setDrawn] = useState<readonly (Picture | null)[]>([])
-  const remaining = prepared?.sources.slice(drawn.length) ?? []
-  const shot = remaining.find(needsDrawing)
-  const pictures = [...drawn]
-  for (const source of remaining) {
-    if (needsDrawing(source)) break
-    pictures.push(source)
+  const pictures: (Picture | null)[] = []
+  for (const slot of slots ?? []) {
+    if (isShot(slot)) break
+    pictures.push(slot)
   }
+  const nextPart = pictures.length
+  const nextShot = slots?.find(isShot)
+  const onDrawn = (picture: Picture | null): void => setSlots(slots && slots.with(nextPart, picture))
   return {
-    /** The lesson's run. Empty until it is simulated, and if that fails. */
-    trace: prepared?.trace ?? EMPTY_TRACE,
-    /** The finished pictures, by part. */
+    /** The event log of the lesson's run. Empty until it is simulated, and if that fails. */
+    trace,
+    /** By part, up to the first part that still has to be drawn. */
     pictures,
-    isDone: prepared !== null && !shot,
+    isDone: slots !== null && !nextShot,
     /** Draws the next picture. The caller must render it, or drawing stalls. */
-    offscreenRenderer: shot ? (
-      <OffscreenRenderer key={pictures.length} shot={shot} onDrawn={(picture) => setDrawn([...pictures, picture])} />
-    ) : null,
+    offscreenRenderer: nextShot ? <OffscreenRenderer key={nextPart} shot={nextShot} onDrawn={onDrawn} /> : null,
   }
 }
