@@ -68,7 +68,7 @@ async function benchTextOutput(name: string, document: ScenarioDocument): Promis
   }
   for (const block of log.end()) bytes += block.length
   const ended = nowMs()
-  assert(bytes > records, 'each record is told')
+  assert(bytes > records, 'the text has more bytes than the run has records')
   return withCalibration([
     row(`${name}: records`, 'records', records),
     row(`${name}: whole run, as text`, 'ms', ended - started),

@@ -1,4 +1,10 @@
-/** `run`: prints the trace of a scenario as text, JSON lines, Mermaid or PlantUML, or its chapters or timeline. */
+/**
+ * `run`: simulates a scenario and prints one of two views of it. The format implies the view, except for diagrams:
+ *
+ *     text, jsonl                   the trace's records, printed chunk by chunk while the simulation runs
+ *     summary, chapters, timeline   the Overview, which condenses the whole run into episodes (chapters)
+ *     mermaid, plantuml             a sequence diagram of the records, or with `--view overview` of the Overview
+ */
 import { MERMAID_MAX_TEXT_SIZE } from '#derive/text/dialects.ts'
 import { sequenceDiagram } from '#derive/text/sequence.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
@@ -32,11 +38,11 @@ function withOverrides(document: ScenarioDocument, args: Args): ScenarioDocument
 const FULL_DEPTH = 3
 const FORMATS = ['text', 'jsonl', 'summary', 'chapters', 'timeline', 'mermaid', 'plantuml'] as const
 
-/** The format in which to print the Overview (the run's summary), or null if the raw trace records are wanted. */
-function overviewFormat(args: Args, format: (typeof FORMATS)[number]): OverviewFormat | null {
-  const isSummary = format === 'summary' || format === 'chapters' || format === 'timeline'
-  const view = choiceOption(args, 'view', ['records', 'overview'], isSummary ? 'overview' : 'records')
-  if (view === 'records' && isSummary) throw new CliError(`--view: --format ${format} prints the Overview`)
+/** The format in which to print the Overview, or null if the records are wanted. */
+function overviewFormatOf(args: Args, format: (typeof FORMATS)[number]): OverviewFormat | null {
+  const needsOverview = format === 'summary' || format === 'chapters' || format === 'timeline'
+  const view = choiceOption(args, 'view', ['records', 'overview'], needsOverview ? 'overview' : 'records')
+  if (view === 'records' && needsOverview) throw new CliError(`--view: --format ${format} prints the Overview`)
   if (view === 'records') return null
   if (format === 'text' || format === 'jsonl')
     throw new CliError('--view: the Overview needs --format summary, chapters, mermaid or plantuml')
@@ -47,25 +53,26 @@ function overviewFormat(args: Args, format: (typeof FORMATS)[number]): OverviewF
 async function printRun(args: Args, context: CliContext): Promise<number> {
   const given = await loadScenarioArg(onlyPositional(args, 'SCENARIO'), context)
   const format = choiceOption(args, 'format', FORMATS, 'text')
-  const overviewAs = overviewFormat(args, format)
+  const overviewFormat = overviewFormatOf(args, format)
   const depth = Number(choiceOption(args, 'depth', ['1', '2', '3'], '3')) as Depth
   const lang = choiceOption(args, 'lang', LANGS, 'en')
   const labels = args.options.has('lang') ? await translatedLabels(lang) : null
   const scenario = parseScenarioOrFail(withOverrides(given.document, args))
   const runWarnings = new RunWarnings(given.document)
   const run = streamTraceChunks(scenario, {
-    recordsSeries: overviewAs !== null,
-    bodies: format !== 'text',
-    strings: false,
+    recordsSeries: overviewFormat !== null, // Only the Overview reads time series, such as an app's instance counts.
+    bodies: format !== 'text', // The text log does not show the bodies of messages.
+    strings: false, // The simulator needs to keep its string table only if the run is to be resumed.
   })
-  const chunks = withProgress(run, runWarnings)
+  const chunks = withProgressAndWarnings(run, runWarnings)
   const display = { depth, components: componentsOf(scenario) }
-  if (overviewAs) {
-    const overview = overviewText(overviewAs, await collectTrace(chunks), scenario, lang)
+  if (overviewFormat) {
+    const overview = overviewText(overviewFormat, await collectTrace(chunks), scenario, lang)
     await printWithSizeHint(overview, format, 'an earlier --until')
   } else if (format === 'text') await printText(chunks, display, labels)
   else if (format === 'jsonl') await printJson(chunks, display)
   else if (format === 'mermaid' || format === 'plantuml') {
+    // With `--lang`, messages are named as in the DC/OS documentation's figure of a launch, in that language.
     const translated = labels && ({ dialect: 'figure', words: labels.words, laneName: labels.laneName } as const)
     const diagram = sequenceDiagram(format, await collectTrace(chunks), { ...display, ...translated })
     await printWithSizeHint(diagram, format, 'a lower --depth')
@@ -77,7 +84,7 @@ async function printRun(args: Args, context: CliContext): Promise<number> {
 type Chunks = ReturnType<typeof streamTraceChunks>
 
 /** Passes chunks on and collects their warnings. If output is redirected, the terminal shows the record count. */
-async function* withProgress(chunks: Chunks, runWarnings: RunWarnings): Chunks {
+async function* withProgressAndWarnings(chunks: Chunks, runWarnings: RunWarnings): Chunks {
   const progress = new Progress()
   for await (const chunk of chunks) {
     runWarnings.addChunk(chunk)
@@ -103,11 +110,12 @@ async function printJson(chunks: Chunks, { depth, components }: DisplayOptions):
   const writer = new JsonWriter(trace)
   const { out } = writer // A byte buffer, which is printed and reused after each chunk.
   const agents = new Set(components.agents)
-  const role = (id: string) => roleOf(id, (agent) => agents.has(agent))
+  // The depth of a record depends on the kinds of components involved: master, agent, executor and so on.
+  const componentKindOf = (id: string) => roleOf(id, (agent) => agents.has(agent))
   for await (const chunk of chunks) {
     trace.append(chunk)
     for (let i = chunk.first; i < trace.count; i += 1) {
-      if (depth === FULL_DEPTH || recordDepth(trace, i, role) <= depth) writer.line(chunk, i)
+      if (depth === FULL_DEPTH || recordDepth(trace, i, componentKindOf) <= depth) writer.line(chunk, i)
     }
     await print(out.bytes.subarray(0, out.used))
     out.used = 0
@@ -121,12 +129,12 @@ async function collectTrace(chunks: Chunks): Promise<TraceStore> {
   return trace
 }
 
-/** Prints the text. If it is a diagram too long for Mermaid, also suggests the option `shorter`. */
-async function printWithSizeHint(text: string, format: string, shorter: string): Promise<void> {
+/** Prints the text. If it is a diagram too long for Mermaid, also suggests an option that shortens it. */
+async function printWithSizeHint(text: string, format: string, optionHint: string): Promise<void> {
   await print(text)
   if (format === 'mermaid' && text.length > MERMAID_MAX_TEXT_SIZE)
     console.error(
-      `${text.length} characters: Mermaid draws at most ${MERMAID_MAX_TEXT_SIZE}, unless maxTextSize is raised; ${shorter} is shorter`,
+      `${text.length} characters: Mermaid draws at most ${MERMAID_MAX_TEXT_SIZE}, unless maxTextSize is raised; ${optionHint} is shorter`,
     )
 }
 

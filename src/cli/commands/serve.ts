@@ -25,7 +25,6 @@ interface Options extends ListenOptions {
   readonly state?: string | undefined
   /** Origin of the page that may read the master with JSONP. */
   readonly jsonp?: string | null
-  /** Whether the page is opened in the user's browser. */
   readonly opensBrowser: boolean
 }
 

@@ -92,7 +92,6 @@ function discardStream(open: Stream['open']): void {
   stop()
 }
 
-/** Serves the cluster's answers. */
 export class LiveServer {
   private readonly cluster: Cluster
   private readonly options: LiveOptions

@@ -49,7 +49,7 @@ function ping({ headers }: HttpRequest): Reply {
   return accept.includes('application/json') ? jsonReply('pong') : { status: 204 }
 }
 
-/** Metrics: counts of the cluster in place of Marathon's JVM metrics. */
+/** Reports the number of trace records in place of Marathon's JVM metrics. */
 function metrics(session: Session): Reply {
   const gauges = { 'marathon.records.gauge': { value: session.records } }
   return jsonReply({ version: '4.0.0', gauges, counters: {}, histograms: {}, meters: {}, timers: {} })

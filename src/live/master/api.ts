@@ -56,7 +56,8 @@ const withForm =
 
 const reservation = (action: 'reserve' | 'unreserve'): Handler =>
   withForm(['slaveId', 'resources'], (master, form) => {
-    const [id = '', json] = [form.get('slaveId'), parseOrUndefined(form.get('resources') ?? '')]
+    const id = form.get('slaveId') ?? ''
+    const json = parseOrUndefined(form.get('resources') ?? '')
     if (json === undefined) return textReply(400, "Error in parsing 'resources' query parameter in the request body")
     return changeReservation(master, action, id, { resources: withoutNulls(json), source: form.get('source') })
   })

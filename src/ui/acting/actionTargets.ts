@@ -48,6 +48,7 @@ const findFrameworks: TargetFinder = ({ scenario, down, at }, name) =>
 const findConnectedFrameworks: TargetFinder = (cluster, name) =>
   findFrameworks(cluster, name).filter(({ framework }) => cluster.connected.includes(String(framework)))
 
+const noTarget: TargetFinder = () => [{}]
 const findAgents: TargetFinder = (cluster) => cluster.agents.map((agent) => ({ agent }))
 
 /** Creates a finder over all apps. `paramsOf` returns the action's parameters for an app, or null to skip it. */
@@ -135,7 +136,7 @@ const FINDERS: Readonly<Partial<Record<ActionName, TargetFinder>>> = {
   resetDelay: appFinder(({ id, queued }) => (queued > 0 ? { app: id } : null)),
   cancelDeployment: appFinder(({ id, deployments }) => (deployments.length > 0 ? { app: id } : null)),
   request: (cluster, name) => findFrameworks(cluster, name).map((params) => ({ ...params, ...SAMPLE_REQUEST })),
-  failLaunches: () => [{}],
+  failLaunches: noTarget,
   repairLaunches: ({ scenario, at }) => (launchFaultsAt(scenario.actions, at).length > 0 ? [{}] : []),
   teardown: findConnectedFrameworks,
   suppress: findConnectedFrameworks,
@@ -156,7 +157,7 @@ const FINDERS: Readonly<Partial<Record<ActionName, TargetFinder>>> = {
   setQuota: (cluster) => [...rolesOf(cluster).filter(canHaveQuota), NEW_ROLE].map((role) => ({ role })),
   reserve: agentsWithUnreservedCpus,
   unreserve: findReservations,
-  addAgent: () => [{}],
+  addAgent: noTarget,
   cutLink: (cluster) => cluster.agents.map((agent) => ({ between: [agent, 'master'] })),
   cutOneWay: (cluster) => cluster.agents.map((agent) => ({ from: agent, to: 'master' })),
   // A cut direction is written `FROM>TO`.
@@ -167,5 +168,5 @@ function defaultFinder(name: ActionName): TargetFinder {
   const { keys } = ACTIONS[name]
   if ('task' in keys) return findTasks
   if ('framework' in keys) return findFrameworks
-  return 'agent' in keys ? findAgents : () => [{}]
+  return 'agent' in keys ? findAgents : noTarget
 }

@@ -1,4 +1,7 @@
-/** Menu entries for an app, a BCS process and a task: only the actions that fit its framework and its state. */
+/**
+ * Menu entries for a Marathon app and for a task: only the actions that fit its framework and its state. `page` is this
+ * web application, with its stores. A draft is a scenario action that has no time yet.
+ */
 import { APP_TEXTS } from '#content/locales/features/apps.ts'
 import type { Words } from '#content/locales/words.ts'
 import type { AppSnapshot } from '#derive/trace/seriesIndex.ts'
@@ -14,32 +17,37 @@ import { shortTask } from '../widgets/names.ts'
 import { formatActionLabel } from './actionLabel.ts'
 import { isActionSupportedBy, type FrameworkKind, frameworkKindById } from './supportedActions.ts'
 import { actionMenuEntry } from './perform.ts'
-import { repairEntry } from './repairMenu.ts'
 
-function kindIn({ store }: App, framework: string): FrameworkKind | undefined {
-  return frameworkKindById(currentBranch(store.getState()).scenario, framework)
+function frameworkKind(page: App, framework: string): FrameworkKind | undefined {
+  return frameworkKindById(currentBranch(page.store.getState()).scenario, framework)
 }
 
-export function appMenuEntries(app: App, words: Words, { framework, point }: AppSnapshot): readonly MenuAction[] {
-  const { id } = point // `point` is the Marathon app's latest recorded state; `app` is this web application.
-  const itemFor = (draft: ActionDraft): MenuAction => actionMenuEntry(app, words, draft)
-  // A BCS process needs no menu: its row in the list has buttons.
-  if (kindIn(app, framework) === 'bcs') return []
+export function appMenuEntries(page: App, words: Words, { framework, point }: AppSnapshot): readonly MenuAction[] {
+  // The app list also has the processes of the BCS framework. They need no menu, because their rows have buttons.
+  if (frameworkKind(page, framework) === 'bcs') return []
   const { t } = words.with(APP_TEXTS)
-  const onApp = { framework, app: id }
-  const moment = shownMoment(app.store.getState())
-  const workload = historyOf(moment).workload(id, framework)
-  const cancel = { do: 'cancelDeployment', ...onApp } as const
-  const undo = workload && canRollBack(workload, moment.ordinal) ? repairEntry(app, words, cancel) : itemFor(cancel)
+  const { id, app: definition, queued, delayUntilMs, deployments } = point
+  const isInBackoff = queued > 0 && delayUntilMs !== null
+  const entryFor = (action: 'restartApp' | 'resetDelay' | 'destroyApp'): MenuAction =>
+    actionMenuEntry(page, words, { do: action, framework, app: id })
   return [
-    { label: t('apps.scale'), run: () => openDialog(app.panels, 'scale', id) },
-    { label: t('apps.edit'), run: () => openDialog(app.panels, 'submit', id) },
+    { label: t('apps.scale'), run: () => openDialog(page.panels, 'scale', id) },
+    { label: t('apps.edit'), run: () => openDialog(page.panels, 'submit', id) },
     // Marathon has no request that restarts a pod.
-    ...(embeddedPod(point.app) ? [] : [itemFor({ do: 'restartApp', ...onApp })]),
-    ...(point.queued > 0 && point.delayUntilMs !== null ? [itemFor({ do: 'resetDelay', ...onApp })] : []),
-    ...(point.deployments.length > 0 ? [undo] : []),
-    itemFor({ do: 'destroyApp', ...onApp }),
+    ...(embeddedPod(definition) ? [] : [entryFor('restartApp')]),
+    ...(isInBackoff ? [entryFor('resetDelay')] : []),
+    ...(deployments.length > 0 ? [cancelDeploymentEntry(page, words, framework, id)] : []),
+    entryFor('destroyApp'),
   ]
+}
+
+/** Cancelling the deployment of an update brings back the previous version, so the entry is then called “Roll back”. */
+function cancelDeploymentEntry(page: App, words: Words, framework: string, appId: string): MenuAction {
+  const moment = shownMoment(page.store.getState())
+  const appHistory = historyOf(moment).workload(appId, framework)
+  const rollsBack = appHistory && canRollBack(appHistory, moment.ordinal)
+  const label = rollsBack ? words.t('act.rollBack', { name: appId }) : undefined
+  return actionMenuEntry(page, words, { do: 'cancelDeployment', framework, app: appId }, label)
 }
 
 interface MenuTask {
@@ -56,9 +64,9 @@ function taskLabel(words: Words, draft: ActionDraft, name: string): string {
   return formatActionLabel(words, draft.do, { name })
 }
 
-export function taskMenuEntries(app: App, words: Words, task: MenuTask): readonly MenuAction[] {
+export function taskMenuEntries(page: App, words: Words, task: MenuTask): readonly MenuAction[] {
   const { id, framework, isRunning, hasVolume } = task
-  const kind = kindIn(app, framework)
+  const kind = frameworkKind(page, framework)
   const kill = { do: 'killTask', framework, task: id } as const
   const endingActions = isRunning ? (['failTask', 'exceedMemory', 'finishTask'] as const) : []
   const drafts: readonly ActionDraft[] = [
@@ -69,5 +77,5 @@ export function taskMenuEntries(app: App, words: Words, task: MenuTask): readonl
   ]
   return drafts
     .filter((draft) => isActionSupportedBy(draft.do, kind))
-    .map((draft) => actionMenuEntry(app, words, draft, taskLabel(words, draft, shortTask(id))))
+    .map((draft) => actionMenuEntry(page, words, draft, taskLabel(words, draft, shortTask(id))))
 }

@@ -1,8 +1,8 @@
 /**
- * The buttons under the caption, the text that explains a chapter (an episode of the run, such as a deployment):
- * - An experiment is a suggested next action, such as "crash an agent".
- * - A repair is an experiment that undoes a fault, such as "restart the agent".
- * - A fix is an edit of the scenario, tested by simulation, that lets a waiting app or job (`subject`) launch.
+ * The “try next” buttons under the caption, the text that explains a chapter (an episode of the run, such as a
+ * deployment). There are two lists:
+ * - Experiments are suggested actions, such as “crash an agent”. Those that undo a fault are called repairs.
+ * - Fixes are edits of the scenario that let a waiting app or framework launch. A worker finds them by simulation.
  */
 import { asObject, sameJson } from '#base/json.ts'
 import { CAPTION_TEXTS } from '#content/locales/features/caption.ts'
@@ -30,25 +30,28 @@ const Fixes = lazily(async () => (await import('../panels/explain/why/Fixes.tsx'
 
 const isRepeatedClick = ({ detail: clickCount }: { readonly detail: number }): boolean => clickCount > 1
 
-/** Whether a fix only adds the action of a repair. Arrays, such as the two ends of a link, match in any order. */
-function duplicatesRepair({ change }: Fix, repair: UntimedAction): boolean {
-  const [edit] = change
-  const action = change.length === 1 && edit && 'value' in edit ? asObject(edit.value) : undefined
+/** Whether a fix, which is a JSON Patch of the scenario, does nothing but add the same action as a repair. */
+function duplicatesRepair({ change: patch }: Fix, repair: UntimedAction): boolean {
+  const [operation] = patch
+  const addedAction = patch.length === 1 && operation && 'value' in operation && asObject(operation.value)
+  if (!addedAction) return false
+  // Arrays, such as the two ends of a link, match in any order.
   const sorted = (value: unknown): unknown => (Array.isArray(value) ? value.toSorted() : value)
-  return !!action && Object.entries(repair).every(([key, value]) => sameJson(sorted(action[key]), sorted(value)))
+  return Object.entries(repair).every(([key, value]) => sameJson(sorted(addedAction[key]), sorted(value)))
 }
 
-/** Lists the fixes for `subject`, except those that a repair button already offers. */
-function TestedFixes({ subject, repairs }: { readonly subject: Subject; readonly repairs: readonly UntimedAction[] }) {
+/** Lists the fixes for a waiting app or framework, except those that a repair button already offers. */
+function TestedFixes({ subject, shown }: { readonly subject: Subject; readonly shown: readonly Experiment[] }) {
   const { panels } = useApp()
   const { t } = useWords(OVERVIEW_TEXTS)
   const cursor = useSession((session) => session.cursor)
   const document = useBranch((branch) => branch.document)
   const name = 'app' in subject ? subject.app : subject.framework
-  const hasRepairButton = (fix: Fix): boolean => repairs.some((repair) => duplicatesRepair(fix, repair))
+  const hasRepairButton = (fix: Fix): boolean =>
+    shown.some((experiment) => experiment.kind === 'repair' && duplicatesRepair(fix, experiment.action))
   return (
     <div className={styles.fixes}>
-      <Fixes subject={subject} cursor={cursor} document={document} isOffered={hasRepairButton} />
+      <Fixes subject={subject} cursor={cursor} document={document} isShownElsewhere={hasRepairButton} />
       <Button variant="link" onClick={() => openDialog(panels, 'why', name)}>
         {t('evidence')}
       </Button>
@@ -56,15 +59,27 @@ function TestedFixes({ subject, repairs }: { readonly subject: Subject; readonly
   )
 }
 
-/** All repairs, then the other experiments that fit beside the fixes for `subject`. */
-function experimentsToShow(experiments: readonly Experiment[], subject: Subject | null): readonly Experiment[] {
-  const repairs = experiments.filter(({ kind }) => kind === 'repair')
-  const others = experiments.filter(({ kind }) => kind !== 'repair')
-  if (subject === null) return [...repairs, ...others]
-  // A waiting app with nothing to repair gets only fixes. A batch job keeps an experiment, since waiting is normal.
-  if ('app' in subject && repairs.length === 0) return []
-  // Fixes and more than one experiment would push the apps out of sight.
-  return [...repairs, ...others.slice(0, 1)]
+interface Suggestions {
+  readonly experiments: readonly Experiment[]
+  /** The waiting app or framework whose fixes are listed. */
+  readonly fixesFor?: Subject
+  /** Whether there may also be a button that compares this run with another one. */
+  readonly mayCompare?: boolean
+}
+
+/** Decides what to suggest. Repairs are always shown, and come first. */
+function suggestionsAt(moment: TraceMoment, { chapter, isAtRow }: ExperimentsProps): Suggestions {
+  const all = experimentsAt(moment)
+  const repairs = all.filter(({ kind }) => kind === 'repair')
+  const others = all.filter(({ kind }) => kind !== 'repair')
+  const isSteppingThroughUnfinishedChapter = isAtRow && chapter.outcome === null
+  if (isSteppingThroughUnfinishedChapter) return { experiments: repairs }
+  const waiting = isAtRow ? null : subjectToFix(moment, chapter)
+  if (waiting === null) return { experiments: [...repairs, ...others], mayCompare: true }
+  // A waiting app with nothing to repair gets only fixes. For a batch framework waiting is normal, so it gets both.
+  if ('app' in waiting && repairs.length === 0) return { experiments: [], fixesFor: waiting }
+  // Beside the fixes there is room for only one more experiment.
+  return { experiments: [...repairs, ...others.slice(0, 1)], fixesFor: waiting }
 }
 
 /** Smaller screens have no panel for the DRF order, so its last change is shown here unless the bottom sheet has it. */
@@ -75,11 +90,11 @@ function useShowsDrfOrder(moment: TraceMoment): boolean {
 
 interface ExperimentsProps {
   readonly chapter: Chapter
-  /** Whether the caption explains one row instead of the whole chapter. */
+  /** Whether the caption explains one row of the sequence diagram instead of the whole chapter. */
   readonly isAtRow: boolean
 }
 
-export function Experiments({ chapter, isAtRow }: ExperimentsProps): ReactNode {
+export function Experiments(props: ExperimentsProps): ReactNode {
   const app = useApp()
   const words = useWords(CAPTION_TEXTS)
   const moment = useShownMoment()
@@ -87,13 +102,8 @@ export function Experiments({ chapter, isAtRow }: ExperimentsProps): ReactNode {
   // A click starts playback, which unmounts these buttons; the focus must not be lost with them.
   useRefocusOnRemoval(controls)
   const showsDrfOrder = useShowsDrfOrder(moment)
-  // While the user steps through the diagram's rows of an unfinished chapter, we offer only repairs.
-  const isMidChapter = isAtRow && chapter.outcome === null
-  const subject = isAtRow ? null : subjectToFix(moment, chapter)
-  const experiments = experimentsAt(moment)
-  const repairs = experiments.filter((experiment) => experiment.kind === 'repair')
-  const shown = isMidChapter ? repairs : experimentsToShow(experiments, subject)
-  const entries = experimentEntries(app, words, moment, shown, { mayCompare: !isMidChapter && !subject })
+  const { experiments, fixesFor, mayCompare = false } = suggestionsAt(moment, props)
+  const entries = experimentEntries(app, words, moment, experiments, { mayCompare })
   return (
     <div ref={controls} className={styles.controls} data-controls>
       {showsDrfOrder ? <OrderChange moment={moment} /> : null}
@@ -107,7 +117,7 @@ export function Experiments({ chapter, isAtRow }: ExperimentsProps): ReactNode {
           ))}
         </fieldset>
       )}
-      {subject ? <TestedFixes subject={subject} repairs={repairs.map(({ action }) => action)} /> : null}
+      {fixesFor ? <TestedFixes subject={fixesFor} shown={experiments} /> : null}
     </div>
   )
 }

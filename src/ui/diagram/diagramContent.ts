@@ -1,7 +1,9 @@
 /**
- * Chooses what the sequence diagram shows: its chapters (episodes of the run, such as a launch), the rows of the open
- * one (`body`), and the lanes (lifelines). Subjects are what a lesson points at. Ordinals and records are indexes into
- * the trace.
+ * Chooses what the sequence diagram shows. The diagram is an accordion of chapters (episodes of the run, such as a
+ * launch). At most one chapter is open, and its rows of arrows (the `body`) are drawn between lanes (lifelines).
+ *
+ * A trace record is identified by its index (ordinal). Some records must be visible: the user's `selection`, those that
+ * a lesson points at (`subjects`), and those at which two compared runs first differ (`marked`).
  */
 import { diagramModelOf } from '#derive/diagram/diagram.ts'
 import type { DiagramBody, DiagramModel, DiagramRow, Lane } from '#derive/diagram/types.ts'
@@ -15,7 +17,7 @@ export interface ContentRequest extends Run, Pick<Highlights, 'selection' | 'sub
   /** The last record that is shown. */
   readonly ordinal: number
   readonly view: ViewOptions
-  /** The open chapter; null: none. By default that of the last subject, or else the one at `ordinal`. */
+  /** Id of the chapter that the user opened, or null if they closed all. If undefined, we choose one. */
   readonly chapter?: string | null | undefined
   /** The other run of a comparison, so that both diagrams have the same lanes. */
   readonly alongside?: (Run & { readonly ordinal?: number; readonly chapter?: string | null }) | undefined
@@ -33,7 +35,7 @@ const MAX_STRETCH = 3
 export function diagramContent(request: ContentRequest, words: DiagramWords) {
   const model = modelOf(request, words)
   const { chapters, openId, body } = openChapterOf(model, request, words)
-  // While the causes are hidden, a fault's chapter shows its real title only when it is open.
+  // In an exercise, a fault's heading (`label`, `result`) conceals the fault until the user opens its chapter.
   const revealFault = (chapter: Chapter): Chapter =>
     chapter.id === openId && chapter.kind === 'fault' ? { ...chapter, label: chapter.title, result: '' } : chapter
   return {
@@ -63,6 +65,7 @@ function modelOf(request: ContentRequest, words: DiagramWords): DiagramModel {
   return diagramModelOf(trace, scenario, { ...view, revealed: [...(view.revealed ?? []), ...missing] }, textOptions)
 }
 
+/** By default we open the chapter of the lesson's last subject, or else the one that playback has reached. */
 function openChapterOf(model: DiagramModel, request: ContentRequest, words: DiagramWords) {
   const { ordinal } = request
   const subjects = request.subjects?.records ?? []
@@ -71,7 +74,8 @@ function openChapterOf(model: DiagramModel, request: ContentRequest, words: Diag
   const openId = request.chapter === undefined ? (subjectChapter ?? model.openAt(ordinal)) : request.chapter
   const chapters = model.chaptersAt(ordinal)
   if (openId === null || !chapters.some(({ id }) => id === openId)) return { chapters, openId: null, body: null }
-  // Brings the subjects' rows into one view, unless the user has opened another chapter than theirs.
+  // To fit all subjects into one view, this pulls in their rows from other chapters, and replaces long gaps between
+  // them by a row that says how many are left out. It does nothing if the user has opened an unrelated chapter.
   const body = gatheredRows(model.bodyAt(openId, ordinal), {
     records: openId === subjectChapter ? subjects : [],
     maxRows: request.image?.maxRows ?? request.rowsInView ?? Infinity,
@@ -81,10 +85,12 @@ function openChapterOf(model: DiagramModel, request: ContentRequest, words: Diag
   return { chapters, openId, body }
 }
 
-/** Only the detailed views bring their own lanes. The Overview, and a diagram without rows, get a standard set. */
+/** A detailed diagram has its own lanes. The condensed one (Overview), and one without rows, get a standard set. */
 function lanesOf({ scenario, view }: ContentRequest, body: DiagramBody | null, words: DiagramWords): readonly Lane[] {
   if (body && body.lanes.length > 0) return body.lanes
-  return overviewLanes(words, scenario.frameworks, view.figure === 'overview' && body ? body.slice(0, body.count) : [])
+  // The rows tell how often each lane is used, and whether the client needs one.
+  const rows = view.figure === 'overview' && body ? body.slice(0, body.count) : []
+  return overviewLanes(words, scenario.frameworks, rows)
 }
 
 /** Returns the lanes to draw. In a comparison they include those of the other run, so that both sides line up. */
@@ -93,6 +99,7 @@ function lanesToDraw(request: ContentRequest, body: DiagramBody | null, openId: 
   const ownLanes = lanesOf(request, body, words)
   if (!alongside) return ownLanes
   const ordinal = Math.min(alongside.trace.count - 1, alongside.ordinal ?? Infinity)
+  // The other run opens the same chapter as this one, unless it names its own.
   const other = { chapter: openId, ...alongside, ordinal, view }
   const otherBody = openChapterOf(modelOf(other, words), other, words).body
   if (!otherBody) return ownLanes
@@ -100,15 +107,25 @@ function lanesToDraw(request: ContentRequest, body: DiagramBody | null, openId: 
   return body ? mergedLanes(ownLanes, otherLanes) : otherLanes
 }
 
-/** Keeps `maxRows` rows. They end one row after the last highlighted row, or else at the newest row. */
+/**
+ * Keeps the `maxRows` rows that end at the newest row. If rows are highlighted, the image instead ends one row after
+ * them, and grows upwards to include them all. With `maxRows` 4:
+ *
+ *     highlighted   1      7      3 and 9
+ *     kept rows     0–3    5–8    3–10
+ */
 function cropForImage(body: DiagramBody, { subjects, marked = [] }: ContentRequest, maxRows: number): DiagramBody {
   const highlighted = [...(subjects?.records ?? []), ...marked].map(body.indexOf).filter((index) => index >= 0)
   const lastRow = highlighted.length > 0 ? Math.max(maxRows - 1, Math.max(...highlighted) + 1) : body.newest
   const end = Math.min(body.count, lastRow + 1)
-  // The image grows upwards to the first highlighted row, as far as `MAX_STRETCH` allows.
   const wantedFirst = Math.min(end - maxRows, ...highlighted)
-  const first = Math.max(0, end - MAX_STRETCH * maxRows, wantedFirst)
-  // `sentAfter` is the index of the row at which a slanted arrow begins, so it shifts with the crop.
+  const earliestAllowed = Math.max(0, end - MAX_STRETCH * maxRows)
+  return sliceBody(body, Math.max(wantedFirst, earliestAllowed), end)
+}
+
+/** The rows from `first` to before `end`, renumbered from 0. */
+function sliceBody(body: DiagramBody, first: number, end: number): DiagramBody {
+  // An arrow (hop) that slants down from an earlier row has that row's index in `sentAfter`.
   const shifted = (row: DiagramRow): DiagramRow => ({
     ...row,
     hops: row.hops.map((hop) => (hop.sentAfter === undefined ? hop : { ...hop, sentAfter: hop.sentAfter - first })),

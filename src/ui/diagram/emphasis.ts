@@ -9,11 +9,11 @@ export interface Highlights {
   readonly selection?: number | null | undefined
   /** Id of the selected row, if several rows show the selected record. */
   readonly selectedRow?: string | null | undefined
-  /** The first difference of a comparison. */
+  /** The records at which two compared runs first differ. Undefined if no runs are compared. */
   readonly marked?: readonly number[] | undefined
-  /** A record whose row is kept in view, such as the state whose chart the user has just opened. */
+  /** The state change that the user clicked to open a state chart. Its row stays in view. */
   readonly anchor?: number | null | undefined
-  /** What a lesson points at: rows, the ids of lanes, and `state` records, which the heads of their lanes show. */
+  /** What a lesson points at. Only `records` have rows; the lanes (columns) and states show in the lane heads. */
   readonly subjects?:
     | { readonly records: readonly number[]; readonly lanes: readonly string[]; readonly states?: readonly number[] }
     | undefined
@@ -21,47 +21,67 @@ export interface Highlights {
   readonly matches?: ReadonlySet<number> | undefined
   /** Causes and effects of the selection. */
   readonly related?: ReadonlySet<number> | undefined
+  /** Whether to dim the rows of an app or framework, because the user has highlighted another one. */
   readonly isDimmed?: ((owner: Owner | null) => boolean) | undefined
 }
 
+/** Number of rows below the newest one that stay in view. They show the messages that are still in flight. */
+const IN_FLIGHT_ROWS = 3
+
+/** `isSelectionNew`: whether the user has set or cleared the selection since the playback cursor last moved. */
+export function emphasize(body: DiagramBody, highlights: Highlights, isSelectionNew: boolean) {
+  const { selectedRow: selectedRowId, matches, related, isDimmed } = highlights
+  const [selectedIndex] = rowIndexesOf(body, [highlights.selection])
+  const [anchorIndex] = rowIndexesOf(body, [highlights.anchor])
+  const differenceIndexes = rowIndexesOf(body, highlights.marked)
+  const lessonIndexes = rowIndexesOf(body, highlights.subjects?.records)
+  const isComparison = highlights.marked !== undefined
+  // Normally the newest row stands out as the current one, but it must not distract from a lesson or a comparison.
+  const isNewestCurrent = lessonIndexes.length === 0 && !isComparison
+
+  const emphasisOf = (row: DiagramRow, index: number): Emphasis => {
+    const isSelected = selectedRowId ? row.id === selectedRowId : index === selectedIndex
+    const isRelated = showsAnyOf(row, related)
+    const isUnrelated = related !== undefined && !isRelated
+    return {
+      current: isNewestCurrent ? index === body.newest : lessonIndexes.includes(index),
+      selected: isSelected,
+      marked: differenceIndexes.includes(index),
+      subject: lessonIndexes.includes(index),
+      match: showsAnyOf(row, matches),
+      related: !isSelected && isRelated,
+      dimmed: !isSelected && (isUnrelated || isDimmed?.(row.owner) === true),
+    }
+  }
+
+  // What the user has just clicked comes first, then what a lesson or a comparison points at, then the newest row.
+  const chooseScrollTarget = (): ScrollTarget => {
+    if (anchorIndex !== undefined && !isComparison) return scrollTarget(body, [anchorIndex], 'nearest')
+    if (selectedIndex !== undefined && isSelectionNew) return scrollTarget(body, [selectedIndex], 'nearest')
+    if (lessonIndexes.length > 0) return scrollTarget(body, lessonIndexes, 'middle')
+    // In a comparison, the anchor counts only if no row shows the difference.
+    const comparedIndex = differenceIndexes[0] ?? anchorIndex
+    if (comparedIndex !== undefined) return scrollTarget(body, [comparedIndex], 'middle')
+    const lastInFlight = Math.min(body.count - 1, body.newest + IN_FLIGHT_ROWS)
+    const newest = scrollTarget(body, [Math.max(0, body.newest), lastInFlight], 'bottom')
+    // If the user has just cleared the selection, the view should move as little as possible.
+    return isSelectionNew ? { ...newest, align: 'nearest' } : newest
+  }
+
+  return { emphasisOf, target: chooseScrollTarget() }
+}
+
+/** The positions of the rows that show these records. Records without a row are skipped. */
 function rowIndexesOf(body: DiagramBody, records: readonly (number | null | undefined)[] = []): readonly number[] {
   return records.map((record) => (typeof record === 'number' ? body.indexOf(record) : -1)).filter((index) => index >= 0)
 }
 
-/** `isSelectionNew`: whether the selection has changed since the cursor last moved. */
-export function emphasize(body: DiagramBody, highlights: Highlights, isSelectionNew: boolean) {
-  const { selection, selectedRow, anchor, matches, related, isDimmed } = highlights
-  const [marked, subjects] = [rowIndexesOf(body, highlights.marked), rowIndexesOf(body, highlights.subjects?.records)]
-  const [selected] = rowIndexesOf(body, [selection])
-  const isComparison = highlights.marked !== undefined
-  const emphasisOf = (row: DiagramRow, index: number): Emphasis => {
-    const isRelated = related !== undefined && row.records.some((record) => related.has(record))
-    const isSelected = selectedRow ? row.id === selectedRow : index === selected
-    return {
-      current: subjects.length > 0 ? subjects.includes(index) : index === body.newest && !isComparison,
-      selected: isSelected,
-      marked: marked.includes(index),
-      subject: subjects.includes(index),
-      match: matches !== undefined && matches.size > 0 && row.records.some((record) => matches.has(record)),
-      related: isRelated && !isSelected,
-      dimmed: !isSelected && (isDimmed?.(row.owner) === true || (related !== undefined && !isRelated)),
-    }
-  }
-  const targetOf = (indexes: readonly number[], align: ScrollTarget['align']): ScrollTarget => {
-    const [from, to] = [Math.min(...indexes), Math.max(...indexes)]
-    return { from, to, align, key: `${from} ${to} ${body.count} ${align}` }
-  }
-  // What the user has just clicked comes first, then what a lesson or a comparison points at, then the newest row.
-  const chooseScrollTarget = (): ScrollTarget => {
-    const anchored = rowIndexesOf(body, [anchor])
-    if (anchored.length > 0 && !isComparison) return targetOf(anchored, 'nearest')
-    if (selected !== undefined && isSelectionNew) return targetOf([selected], 'nearest')
-    if (subjects.length > 0) return targetOf(subjects, 'middle')
-    if (marked.length + anchored.length > 0) return targetOf([...marked, ...anchored].slice(0, 1), 'middle')
-    // Up to three of the messages in flight stay in view under the newest row.
-    const newest = targetOf([Math.max(0, body.newest), Math.min(body.count - 1, body.newest + 3)], 'bottom')
-    // Clearing the selection should move the view as little as possible.
-    return isSelectionNew ? { ...newest, align: 'nearest' } : newest
-  }
-  return { emphasisOf, target: chooseScrollTarget() }
+function showsAnyOf(row: DiagramRow, records: ReadonlySet<number> | undefined): boolean {
+  return records !== undefined && records.size > 0 && row.records.some((record) => records.has(record))
+}
+
+/** The diagram scrolls whenever `key` changes. The row count is part of it, so that new rows scroll it too. */
+function scrollTarget(body: DiagramBody, indexes: readonly number[], align: ScrollTarget['align']): ScrollTarget {
+  const [from, to] = [Math.min(...indexes), Math.max(...indexes)]
+  return { from, to, align, key: `${from} ${to} ${body.count} ${align}` }
 }

@@ -56,8 +56,9 @@ export function useRowWindow(count: number, viewHeight: number, target: ScrollTa
   if (state.key !== target.key) {
     const { key, from, to, align } = target
     const drawn = windowAt(state.topRow, state.spare)
-    // Centre the target, or end the view one row after it, but never start below its first row.
-    const topRow = Math.min(from, align === 'middle' ? Math.floor((from + to - rowsInView) / 2) : to + 2 - rowsInView)
+    const centredTop = Math.floor((from + to - rowsInView) / 2)
+    const bottomAlignedTop = to + 2 - rowsInView // The view ends one row after the target.
+    const topRow = Math.min(from, align === 'middle' ? centredTop : bottomAlignedTop)
     state = from >= drawn.first && to < drawn.end ? { ...state, key } : { key, topRow, spare: SPARE_ROWS.following }
     setState(state)
   }

@@ -14,17 +14,17 @@ import styles from './topbar.module.css'
 type Step = (direction: 1 | -1) => void
 
 /** Defers a step to the next or previous match until the typed text has results. Further typing cancels the step. */
-function useDeferredStep(text: string, hasResults: boolean, step: Step): Step {
+function useDeferredStep(text: string, canStep: boolean, step: Step): Step {
   const pendingStep = useRef<{ readonly text: string; readonly direction: 1 | -1 } | null>(null)
   useEffect(() => {
     if (pendingStep.current?.text !== text) pendingStep.current = null
-    if (!pendingStep.current || !hasResults) return
+    if (!pendingStep.current || !canStep) return
     const { direction } = pendingStep.current
     pendingStep.current = null
     step(direction)
   })
   return (direction) => {
-    if (hasResults) step(direction)
+    if (canStep) step(direction)
     else pendingStep.current = { text, direction }
   }
 }
@@ -36,12 +36,12 @@ export function SearchBar(): ReactNode {
   const text = useOpenPanels((s) => s.find.text)
   useSearching() // Fills `searchResultsStore`.
   const { matches, progress, text: searchedText } = useStore(searchResultsStore)
-  const hasResults = searchedText === text && (matches.length > 0 || progress === 1)
+  const canStep = searchedText === text && (matches.length > 0 || progress === 1)
   const selected = useSession((session) => (session.selection?.kind === 'record' ? session.selection.ordinal : -1))
   const matchIndex = matches.indexOf(selected)
   useFocusWhileOpen(input)
   const close = (): void => panels.setState({ find: { open: false, text: '' } })
-  const goToMatch = useDeferredStep(text, hasResults, (direction) => {
+  const goToMatch = useDeferredStep(text, canStep, (direction) => {
     const { ordinal } = store.getState().cursor
     const nearCursor = direction === 1 ? matches.find((i) => i > ordinal) : matches.findLast((i) => i <= ordinal)
     const wrappedAround = direction === 1 ? matches[0] : matches.at(-1)

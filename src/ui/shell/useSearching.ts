@@ -24,7 +24,7 @@ function searchInSlices(search: Search, text: string): () => void {
     while (!isDone && performance.now() - began < SLICE_MS) isDone = search.scan(BATCH_SIZE)
     if (isDone || began - reportedAt > REPORT_MS) {
       reportedAt = began
-      searchResultsStore.setState({ ...search.found, text }, true)
+      searchResultsStore.setState({ ...search.found, text }, /* replace */ true)
     }
     if (!isDone) timer = setTimeout(slice, 0)
   }
@@ -46,7 +46,7 @@ export function useSearching(): void {
     const { trace } = currentBranch(session)
     // The result of `is:` filters, such as unanswered offers, depends on the cursor.
     const ordinal = text.includes('is:') ? session.cursor.ordinal : -1
-    return { text, words, view: session.view, trace, cuts: trace.truncationCount, ordinal }
+    return { text, words, view: session.view, trace, truncationCount: trace.truncationCount, ordinal }
   })
   useEffect(() => {
     let stop: (() => void) | undefined
@@ -62,5 +62,5 @@ export function useSearching(): void {
       stop?.()
     }
   }, [text, inputs, revision, store, words])
-  useEffect(() => clearSearchResults, [])
+  useEffect(() => clearSearchResults, []) // Clears them on unmount.
 }

@@ -1,7 +1,12 @@
 /**
  * The translated texts of the landing page's guided tour (the story), which explains one launch message by message.
- * A message's `meaning` is a verb such as `offers`. Its texts have keys such as `tell.offers`, with these prefixes:
- * `tell` is the narrator's sentence, `said` the sender's quote, `means` the arrow's label, `brief` its short form.
+ * A message's `meaning` is a verb such as `offers`. The locale files word each meaning in five ways:
+ *
+ *     tell.offers    the narrator's sentence   “The master offers Marathon what is free: 1 CPU, 128 MB.”
+ *     said.offers    a quote of the sender     “1 CPU is free. Want it?”
+ *     means.offers   the arrow's label         “offers 1 CPU”
+ *     brief.offers   a shorter label           “offers”
+ *     term.offers    the name in DC/OS' docs   “resource offer”
  */
 import { STEP_TEXTS } from '#content/locales/features/steps.ts'
 import { STORY_TEXTS } from '#content/locales/features/story.ts'
@@ -12,21 +17,24 @@ import type { CpusAndMemory } from '#derive/story/amount.ts'
 import type { StoryMessage } from '#derive/story/messages.ts'
 import { amountText, cpusAndMemoryText } from '#derive/text/amounts.ts'
 
-/** `language` is the label of the language button: the name of the next language. */
+/** `language` is not in the locale files. It labels the language button with the name of the next language. */
 export type StoryKey = keyof typeof STORY_TEXTS.en | 'language'
 
 export type StoryWords = ReturnType<typeof storyWords>
 
-const stateOf = ({ state }: StoryMessage) => (state === 'TASK_RUNNING' ? 'running' : 'starting')
+const taskStateKey = ({ state }: StoryMessage) => (state === 'TASK_RUNNING' ? 'running' : 'starting')
 
+/** The first offer's number among the steps of a launch. */
 const FIRST_OFFER_STEP = 2
 
-/** The end of a text's key, as in `said.running`. The tour's only decline happens because no app waits yet. */
-function keySuffix(message: StoryMessage): string {
-  if (message.meaning === 'declines') return 'nothingWaits'
-  return message.meaning === 'reports' ? stateOf(message) : message.meaning
+function quoteOrLabelKey(prefix: 'said' | 'means' | 'brief', message: StoryMessage): StoryKey {
+  // The tour's only decline happens because no app waits yet.
+  if (message.meaning === 'declines') return `${prefix}.nothingWaits`
+  if (message.meaning === 'reports') return `${prefix}.${taskStateKey(message)}`
+  return `${prefix}.${message.meaning}` as StoryKey
 }
 
+/** A launch or a status report is passed on several times, and the narrator has a sentence for each sender. */
 function sentenceKey({ meaning, from, step }: StoryMessage): StoryKey {
   if (meaning === 'offers') return step === FIRST_OFFER_STEP ? 'tell.offers' : 'tell.offersAgain'
   if (meaning === 'declines') return 'tell.nothingWaits'
@@ -44,32 +52,29 @@ export function storyWords(lang: Lang) {
   const amount = (size: CpusAndMemory): string => cpusAndMemoryText(units, size.cpus, size.memMb)
   const paramsOf = (message: StoryMessage): Params => ({
     ...(message.app && { app: message.app }),
-    ...(message.state && { state: say(`state.${stateOf(message)}`) }),
+    ...(message.state && { state: say(`state.${taskStateKey(message)}`) }),
     ...(message.offered && { cpus: cpus(message.offered.cpus), amount: amount(message.offered) }),
   })
-  const meaningText = (kind: 'said' | 'means' | 'brief', message: StoryMessage): string =>
-    say(`${kind}.${keySuffix(message)}` as StoryKey, paramsOf(message))
   return {
     lang,
+    /** Translates a key. */
     say,
     cpus,
     /** `1 CPU, 128 MB` */
     amount,
-    /** Names the sender and the receiver, for screen readers. */
+    /** “SENDER to RECEIVER: ”, for screen readers. A participant's id is also the key of its name. */
     fromTo: ({ from, to }: StoryMessage) => say('from', { from: say(from), to: say(to) }),
-    /** The message's name in the DC/OS documentation's figure of a launch. */
     term: ({ meaning }: StoryMessage) => say(`term.${meaning}`),
-    /** Description of the message in one sentence of at most 15 words. */
     sentenceFor: (message: StoryMessage) => say(sentenceKey(message), paramsOf(message)),
     /** Shown by “Tell me more”: the explanation of the message's step. */
     explain: ({ step }: StoryMessage) => STEP_TEXTS[lang][`step.${step}.text`],
-    /** The message as a quote of its sender. */
-    quoteFor: (message: StoryMessage, isLast = false) => {
-      if (isLast) return say('said.last')
-      if (!message.offered) return meaningText('said', message)
-      return say('said.offers', { cpus: say('cpus.are', { count: message.offered.cpus }) })
+    quoteFor: (message: StoryMessage, isLastQuote = false) => {
+      if (isLastQuote) return say('said.last') // It sums up the status reports: “Starting, then running.”
+      if (!message.offered) return say(quoteOrLabelKey('said', message), paramsOf(message))
+      const cpusWithVerb = say('cpus.are', { count: message.offered.cpus }) // “1 CPU is”, “2 CPUs are”
+      return say('said.offers', { cpus: cpusWithVerb })
     },
-    /** Short label next to the arrow after the message was explained. */
-    labelFor: (message: StoryMessage, isBrief = false) => meaningText(isBrief ? 'brief' : 'means', message),
+    labelFor: (message: StoryMessage, isBrief = false) =>
+      say(quoteOrLabelKey(isBrief ? 'brief' : 'means', message), paramsOf(message)),
   } as const
 }

@@ -1,4 +1,10 @@
-/** Tooltip of a timeline bar or mark. If clicked it stays open, adds why the task ended, and links to that moment. */
+/**
+ * The tooltip card of an item in the timeline. An item is either a `Box`, which draws a bar (a period), or a `Glyph`,
+ * which is one symbol for the marks (instants, such as failures) that fall on the same spot.
+ *
+ * A click on the item pins its card. The card then also says why the item's task ended, and has a button that takes the
+ * sequence diagram to the item's messages.
+ */
 import type { Box, Glyph } from '#derive/timeline/scene.ts'
 import { endStepAt, endText } from '#derive/timeline/taskBars.ts'
 import { momentText, periodText } from '#derive/timeline/times.ts'
@@ -13,41 +19,44 @@ const MAX_MARKS = 5
 const HALF_WIDTH_PX = 176
 
 export interface PointedItem {
-  /** A box draws a bar; a glyph draws one or several marks. */
   readonly item: Box | Glyph
   readonly row: TrackRow
+  /** The run up to the furthest moment that the user has seen, together with the translations (`words`). */
   readonly run: SeenRun
   /** Where the card's lower edge is centred, in the window. */
   readonly x: number
   readonly y: number
 }
 
-export function taskOf(item: Box | Glyph) {
-  return ('bar' in item ? item.bar : item.mark).task
+const isBox = (item: Box | Glyph): item is Box => 'bar' in item
+
+/** A glyph's `mark` is the most serious of its `marks`, and stands for all of them. */
+const barOrMarkOf = (item: Box | Glyph) => (isBox(item) ? item.bar : item.mark)
+
+export const taskOf = (item: Box | Glyph) => barOrMarkOf(item).task
+
+function describeMarks({ marks }: Glyph, { words }: SeenRun): ReactNode {
+  const lines = marks
+    .slice(0, MAX_MARKS)
+    .map((mark) => periodText(words, mark.fromMs) + words.colon + mark.text().detail)
+  if (marks.length > MAX_MARKS) lines.push(`+${marks.length - MAX_MARKS}`)
+  return lines.map((line, i) => <p key={i}>{line}</p>)
 }
 
-/** `text` takes the item's duration so far in ms, which is 0 for a mark. */
-function Description({ item, row, run: { words, at } }: PointedItem): ReactNode {
-  if ('marks' in item) {
-    const lines = item.marks
-      .slice(0, MAX_MARKS)
-      .map(({ fromMs, text }) => periodText(words, fromMs) + words.colon + text().detail)
-    if (item.marks.length > MAX_MARKS) lines.push(`+${item.marks.length - MAX_MARKS}`)
-    return lines.map((line, i) => <p key={i}>{line}</p>)
-  }
-  const { fromMs, toMs, text, task } = item.bar
+function describeBar({ bar }: Box, row: TrackRow, { words, at: nowMs }: SeenRun): ReactNode {
+  const durationSoFarMs = Math.min(bar.toMs, nowMs) - bar.fromMs
   return (
     <p>
-      {task ? '' : row.name + words.colon}
-      {text(Math.min(toMs, at) - fromMs).detail}
-      <small>{periodText(words, fromMs, toMs)}</small>
+      {bar.task ? '' : row.name + words.colon}
+      {bar.text(durationSoFarMs).detail}
+      <small>{periodText(words, bar.fromMs, bar.toMs)}</small>
     </p>
   )
 }
 
 interface ItemCardProps {
   readonly pointed: PointedItem
-  /** Given if the card stays until the user closes it. */
+  /** Given only for a pinned card. */
   readonly onClose?: () => void
 }
 
@@ -61,9 +70,10 @@ export function ItemCard({ pointed, onClose }: ItemCardProps): ReactNode {
   const task = taskOf(item)
   const isPinned = onClose !== undefined
   const end = task && endStepAt(task, run.ordinal)
-  const jumpToItem = (): void => {
-    const start = 'bar' in item ? item.bar : item.mark
-    // Record indexes of the compared run mean nothing in the current one, so go by time there.
+  // Goes to the end of the item's task if it has ended, and otherwise to the start of the item.
+  const goToMessages = (): void => {
+    const start = barOrMarkOf(item)
+    // When two runs are compared, the other run's record indexes (ordinals) mean nothing in this one, so we go by time.
     const isComparedRun = row.branchId !== undefined && row.branchId !== store.getState().current
     if (isComparedRun) playback.seekTime(end?.atMs ?? start.fromMs)
     else playback.jumpToRecord((end ?? start).ordinal)
@@ -77,13 +87,13 @@ export function ItemCard({ pointed, onClose }: ItemCardProps): ReactNode {
       style={{ left, bottom: innerHeight - pointed.y }}
       role={isPinned ? 'status' : 'tooltip'}
     >
-      <Description {...pointed} />
-      {isPinned && task && 'bar' in item ? (
+      {isBox(item) ? describeBar(item, row, run) : describeMarks(item, run)}
+      {isPinned && task && isBox(item) ? (
         <p>
           {end ? t('task.ended', { at: momentText(run.words, end.atMs), cause: endText(run, end) }) : t('task.alive')}
         </p>
       ) : null}
-      {isPinned ? <Button onClick={jumpToItem}>{t('messages')}</Button> : null}
+      {isPinned ? <Button onClick={goToMessages}>{t('messages')}</Button> : null}
     </div>
   )
 }

@@ -56,7 +56,7 @@ export function Timeline({ screenSize }: { readonly screenSize: ScreenSize }): R
   const plotWidth = Math.max(1, width - left - right)
   // The axis omits the run's idle beginning, unless the cursor is in it.
   const startMs = useSession(({ cursor }) => (cursor.at < extent.startMs ? 0 : extent.startMs))
-  const { words, at: seenMs } = branches[0].run
+  const { words, at: seenMs } = branches[0].run // The chart ends at the furthest time that the user has seen.
   const context = useMemo((): SceneContext => {
     const axis = timeAxis(extent.endMs, extent.folds, plotWidth, zoom ?? [startMs, extent.endMs])
     return { axis, seenMs, words, measure: textWidth }

@@ -1,12 +1,14 @@
 /**
- * The rows of the timeline, a Gantt chart with a track for each app or outage. Only the visible rows are drawn. A
- * transparent element lies over them and handles scrolling, zooming by drag, and the tooltips of bars and marks.
- * A `PlacedRow` adds a position to a `TrackRow`, and a `RowScene` adds its shapes (items). A target is a track or task
- * that a lesson or the selection points at.
+ * The rows (tracks) of the timeline, a Gantt chart of apps and outages. An app's row unfolds into its instances.
+ *
+ * There are two layers. `Picture` draws only the rows in view, from their scenes: the laid-out bars, marks and labels.
+ * A transparent overlay on top has the scroll bar and takes the pointer: a drag zooms, hovering over a bar or mark
+ * (an item) shows a tooltip card, and a click pins that card.
  */
 import { bottomOfRows, itemAt, legendVariants, rowScene, rowsBetween } from '#derive/timeline/scene.ts'
 import type { PlacedRow, RowScene, SceneContext } from '#derive/timeline/scene.ts'
 import type { TrackRow, TimelineTarget } from '#derive/timeline/types.ts'
+import type { Highlight } from '#store/session/highlight.ts'
 import { timelineView } from '#store/session/timelineView.ts'
 import { type PointerEvent, type ReactNode, useEffect, useEffectEvent, useMemo, useRef, useState } from 'react'
 import { flushSync } from 'react-dom'
@@ -25,12 +27,15 @@ import { useDragZoom } from './useZoom.ts'
 const OVERSCAN_PX = 60
 const CARD_GAP_PX = 4
 const TOGGLE_MARGIN_PX = 8
+/** If less of the bottom row is in view, it gets no labels, because the edge would cut them. */
+const MIN_VISIBLE_FRACTION = 0.7
 
 interface TracksProps {
   readonly rows: readonly PlacedRow[]
   /** The current run and, in a comparison, the other one. */
   readonly branches: readonly TimelineBranch[]
   readonly context: SceneContext
+  /** Width of the column of row names, left of the plot. */
   readonly namesWidth: number
   readonly width: number
   readonly height: number
@@ -38,69 +43,85 @@ interface TracksProps {
 
 export function Tracks({ rows, branches, context, namesWidth, width, height }: TracksProps): ReactNode {
   const { highlight } = useApp()
-  const { task: selectedTask, owner, agent } = useHighlight()
-  const targets = useStore(timelineView, (view) => view.targets)
-  const [scrolled, setScrolled] = useState(0)
-  const scrollTop = Math.max(0, Math.min(scrolled, bottomOfRows(rows) - height))
+  const selection = useHighlight()
+  const selectedTask = selection.task
+  // A target is a row or task to bring into view. Those that a lesson points at take precedence over the selection.
+  const lessonTargets = useStore(timelineView, (view) => view.targets)
+  const overlay = useScrollToTargets(rows, lessonTargets.length > 0 ? lessonTargets : selectionTargets(selection))
+
+  const [lastScrollTop, setLastScrollTop] = useState(0)
+  // Rows may have been folded or removed since the last scroll event.
+  const scrollTop = Math.max(0, Math.min(lastScrollTop, bottomOfRows(rows) - height))
   const bottom = scrollTop + height
-  const scenes = useMemo(
-    () => rowsBetween(rows, scrollTop, bottom).map((placed) => clippedScene(bottom, placed, context)),
-    [rows, scrollTop, bottom, context],
-  )
-  const selected = selectionTargets(selectedTask, owner?.app ?? agent)
-  const area = useScrollToTargets(rows, targets.length > 0 ? targets : selected)
-  // Tells the legend which patterns and symbols are in view. As a string, an equal list causes no update.
-  const variants = legendVariants(scenes).join(' ')
-  useEffect(() => timelineView.setState({ variants }), [variants])
+  const scenes = useMemo(() => visibleScenes(rows, scrollTop, bottom, context), [rows, scrollTop, bottom, context])
+  useUpdateLegend(scenes)
+
   const [hovered, setHovered] = useState<PointedItem | null>(null)
-  const [clicked, setClicked] = useState<PointedItem | null>(null)
-  // `run` is a snapshot that is replaced as playback advances. A tooltip card of an older snapshot is hidden.
-  const isFresh = (card: PointedItem | null): card is PointedItem => branches.some(({ run }) => run === card?.run)
+  const [pinned, setPinned] = useState<PointedItem | null>(null)
+  // Playback replaces a branch's `run` as it advances. A card made from an earlier `run` is outdated, so we hide it.
+  const isUpToDate = (card: PointedItem | null): card is PointedItem => branches.some(({ run }) => run === card?.run)
   const itemUnderPointer = ({ clientX, clientY, currentTarget }: PointerEvent): PointedItem | null => {
     const box = currentTarget.getBoundingClientRect()
     const firstRowY = box.top - scrollTop // In the window, like `clientY`.
     const scene = scenes.find((candidate) => clientY < firstRowY + candidate.top + candidate.height)
-    const item = scene && itemAt(scene, clientX - box.left - namesWidth)
-    const run = (branches.find(({ id }) => id === scene?.row.branchId) ?? branches[0])?.run
+    if (!scene) return null
+    const item = itemAt(scene, clientX - box.left - namesWidth)
+    const run = (branches.find(({ id }) => id === scene.row.branchId) ?? branches[0])?.run
     return item && run ? { item, run, row: scene.row, x: clientX, y: firstRowY + scene.top - CARD_GAP_PX } : null
   }
-  const onClick = (event: PointerEvent): void => {
+  const pinCardAndSelectTask = (event: PointerEvent): void => {
     const pointed = itemUnderPointer(event)
     const task = pointed && taskOf(pointed.item)
-    setClicked(pointed)
+    setPinned(pointed)
     if (task && pointed.row.owner && task.id !== selectedTask) highlight.toggleTask(task.id, pointed.row.owner)
   }
-  const { span, onPointerMove, ...drag } = useDragZoom(context.axis, namesWidth, { onClick })
+  const { span, ...dragHandlers } = useDragZoom(context.axis, namesWidth, { onClick: pinCardAndSelectTask })
+  const zoomBand = span && { left: namesWidth + span.fromX, width: span.toX - span.fromX }
+
   return (
     <>
-      <Picture {...{ scenes, context, namesWidth, width, height, scrollTop, selectedTask, targets }} />
+      <Picture {...{ scenes, context, namesWidth, width, height, scrollTop, selectedTask }} targets={lessonTargets} />
       <div
-        ref={area}
+        ref={overlay}
         className={styles.tracks}
         style={{ top: RULER_PX, cursor: hovered ? 'pointer' : undefined }}
-        onScroll={(event) => (setScrolled(event.currentTarget.scrollTop), setHovered(null))}
+        {...dragHandlers}
+        onScroll={(event) => {
+          setLastScrollTop(event.currentTarget.scrollTop)
+          setHovered(null)
+        }}
         onPointerMove={(event) => {
-          onPointerMove(event)
+          dragHandlers.onPointerMove(event)
           setHovered(event.pointerType === 'touch' || event.buttons > 0 ? null : itemUnderPointer(event))
         }}
         onPointerLeave={() => setHovered(null)}
-        {...drag}
       >
         <div style={{ height: bottomOfRows(rows) }} />
         <Toggles rows={rowsBetween(rows, scrollTop - OVERSCAN_PX, bottom + OVERSCAN_PX)} {...{ context, namesWidth }} />
       </div>
-      {span ? (
-        <div className={styles.dragged} style={{ left: namesWidth + span.fromX, width: span.toX - span.fromX }} />
-      ) : null}
-      {isFresh(clicked) ? <ItemCard pointed={clicked} onClose={() => setClicked(null)} /> : null}
-      {isFresh(hovered) && !isFresh(clicked) ? <ItemCard pointed={hovered} /> : null}
+      {zoomBand ? <div className={styles.dragged} style={zoomBand} /> : null}
+      {isUpToDate(pinned) ? <ItemCard pointed={pinned} onClose={() => setPinned(null)} /> : null}
+      {isUpToDate(hovered) && !isUpToDate(pinned) ? <ItemCard pointed={hovered} /> : null}
     </>
   )
 }
 
-/** A track that unfolds scrolls to the top, so that its instances are in view. */
+function visibleScenes(rows: readonly PlacedRow[], top: number, bottom: number, context: SceneContext): RowScene[] {
+  return rowsBetween(rows, top, bottom).map((row) => {
+    const scene = rowScene(row, context)
+    return row.top + MIN_VISIBLE_FRACTION * row.height > bottom ? { ...scene, labels: [] } : scene
+  })
+}
+
+/** Tells the legend which patterns and symbols are in view. They are joined, so that an equal list causes no update. */
+function useUpdateLegend(scenes: readonly RowScene[]): void {
+  const variants = legendVariants(scenes).join(' ')
+  useEffect(() => timelineView.setState({ variants }), [variants])
+}
+
+/** A row that unfolds scrolls to the top, so that its instances are in view. */
 function toggle({ key, isOpen }: TrackRow, button: HTMLElement): void {
-  // `chosen` holds the user's choices, by row: unfolded or not.
+  // `chosen` says which rows the user has unfolded. We render at once, or there may be no room to scroll.
   flushSync(() => timelineView.setState(({ chosen }) => ({ chosen: { ...chosen, [key]: !isOpen } })))
   if (!isOpen) button.parentElement?.scrollTo({ top: button.offsetTop })
 }
@@ -128,21 +149,17 @@ function useScrollToTargets(rows: readonly PlacedRow[], targets: readonly Timeli
   const reveal = useEffectEvent(() => {
     const view = area.current
     if (!view || !targetRows[0]) return
-    const minTop = bottomOfRows(targetRows) - view.clientHeight
-    view.scrollTo({ top: Math.min(targetRows[0].top, Math.max(view.scrollTop, minTop)) })
+    const topShowingLastRow = bottomOfRows(targetRows) - view.clientHeight
+    view.scrollTo({ top: Math.min(targetRows[0].top, Math.max(view.scrollTop, topShowingLastRow)) })
   })
   const key = `${targetRows[0]?.row.key} ${targetRows.length}`
   useEffect(() => reveal(), [key])
   return area
 }
 
-/** A row with less than 70% of its height above `bottom` gets no labels, because the edge would cut them. */
-function clippedScene(bottom: number, placed: PlacedRow, context: SceneContext): RowScene {
-  const scene = rowScene(placed, context)
-  return placed.top + 0.7 * placed.height > bottom ? { ...scene, labels: [] } : scene
-}
-
-function selectionTargets(task: string | null, track: string | null): readonly TimelineTarget[] {
+/** The selected task, or else the row of the selected app or agent. */
+function selectionTargets({ task, owner, agent }: Highlight): readonly TimelineTarget[] {
   if (task) return [{ task }]
+  const track = owner?.app ?? agent
   return track ? [{ track }] : []
 }

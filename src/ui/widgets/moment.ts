@@ -1,6 +1,8 @@
 /**
- * Gives panels the playback cursor. They follow a single jump at once, but update only a few times a second while the
- * cursor moves by playing, dragging or a held key.
+ * Gives side panels the playback cursor, throttled so that their renders do not slow down the diagram.
+ *
+ * A panel follows a single seek (a jump of the cursor) at once. It updates only a few times a second during playback,
+ * and during a series of seeks, as when the user drags the slider (scrubbing) or holds a key.
  */
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import { type Cursor, shownMoment } from '#store/session/session.ts'
@@ -9,47 +11,55 @@ import { flushSync } from 'react-dom'
 import { useApp, useBranch, useSessionStore } from './context.ts'
 import { SeekTracker, UpdateThrottle } from './pacing.ts'
 
-/** `atOnce`: updates with every seek while dragging, for the slider and for panels that are the focus of attention. */
-export function useThrottledCursor(how: 'throttled' | 'atOnce' = 'throttled'): Cursor {
+/** With `atOnce`, only playback is throttled and every seek shows immediately, as the slider itself needs. */
+export function useThrottledCursor(seekMode: 'throttled' | 'atOnce' = 'throttled'): Cursor {
   const { panels } = useApp()
   const store = useSessionStore()
   const [shownCursor, setShownCursor] = useState(() => store.getState().cursor)
-  // Times the jumps and this panel's renders, to defer updates if jumps come in a series or the panel is slow.
-  const [seeks] = useState(() => new SeekTracker())
-  useLayoutEffect(() => seeks.markRenderEnd(), [seeks, shownCursor])
+  // The tracker times each render of the panel, from `showLatestCursor` to this layout effect, to see if it is slow.
+  const [seekTracker] = useState(() => new SeekTracker())
+  useLayoutEffect(() => seekTracker.markRenderEnd(), [seekTracker, shownCursor])
+
   useEffect(() => {
-    let lastSet = store.getState().cursor
-    const show = (): void => {
+    let previousCursor = store.getState().cursor
+    const showLatestCursor = (): void => {
       const { cursor } = store.getState()
-      if (cursor !== lastSet) seeks.markRenderStart()
-      lastSet = cursor
+      const willRender = cursor !== previousCursor
+      if (willRender) seekTracker.markRenderStart()
+      previousCursor = cursor
       setShownCursor(cursor)
     }
-    const throttle = new UpdateThrottle(() => flushSync(show))
-    // The cursor may have moved since the first render.
-    show()
-    const stop = store.subscribe((session, before) => {
-      const hasPaused = before.playing && !session.playing
-      if (session.cursor === before.cursor && !hasPaused) return
-      const isDragged = how === 'throttled' && !hasPaused && (seeks.shouldDeferUpdate() || panels.getState().scrubbing)
-      if (session.playing) return throttle.scheduleUpdate('play')
-      if (isDragged) return throttle.scheduleUpdate('drag')
+    // The throttle adapts its interval to the duration of this callback, so the render must be synchronous.
+    const throttle = new UpdateThrottle(() => flushSync(showLatestCursor))
+    const showNow = (): void => {
       throttle.cancel()
-      show()
+      showLatestCursor()
+    }
+    showLatestCursor() // The cursor may have moved since the first render.
+    const unsubscribe = store.subscribe((session, before) => {
+      const hasJustPaused = before.playing && !session.playing
+      if (hasJustPaused) return showNow()
+      if (session.cursor === before.cursor) return
+      // The tracker notes the time of each move. It defers the update if moves come in a series or the panel is slow.
+      const defersSeek = seekMode === 'throttled' && (seekTracker.shouldDeferUpdate() || panels.getState().scrubbing)
+      if (session.playing) throttle.scheduleUpdate('play')
+      else if (defersSeek) throttle.scheduleUpdate('drag')
+      else showNow()
     })
     return () => {
-      stop()
+      unsubscribe()
       throttle.cancel()
     }
-  }, [store, panels, how, seeks])
+  }, [store, panels, seekMode, seekTracker])
   return shownCursor
 }
 
-/** Renders a panel again when the run changes up to a record, but not for each chunk of later records. */
+/** Renders a panel again when the trace changes up to the record at index `ordinal`, but not when it grows further. */
 export function useRerenderOnRecordsUpTo(ordinal: number): void {
-  useBranch(({ epoch, trace }) => `${epoch} ${trace.truncationCount}`) // Changes when the scenario is edited.
-  // `revision` changes whenever the worker delivers records.
-  useBranch(({ trace, revision }) => (trace.count > ordinal + 1 ? 'complete' : revision))
+  // `useBranch` renders again when its selector's result changes. This one changes when the scenario is edited.
+  useBranch(({ epoch, trace }) => `${epoch} ${trace.truncationCount}`)
+  // `revision` changes whenever the worker delivers records. We ignore it once the last record is past `ordinal`.
+  useBranch(({ trace, revision }) => (trace.count - 1 > ordinal ? null : revision))
 }
 
 /** Returns the run at the throttled cursor, and renders again when either changes. */

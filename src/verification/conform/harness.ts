@@ -1,6 +1,6 @@
 /**
  * The test harness that conformance cases (JSON test scripts) drive: an allocator with a manual clock. Commands queue
- * allocation runs, `settle` performs them, and only `advance` changes the time. Source: the case format's rules 1 to 6.
+ * allocation runs, `settle` performs them, and only `advance` changes the time. README.md has the exact rules.
  */
 import { popDue, pushDue } from '#base/heap.ts'
 import { type RngState, makeRng } from '#base/rng.ts'

@@ -4,7 +4,7 @@ import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { chance, pick } from './cluster.ts'
 import { step, type Step } from './sequence.ts'
 
-/** Repeated entries are picked more often. `chance` takes a percentage, `step` a range for its delay in ms. */
+/** Repeated entries are picked more often. */
 const COMMANDS = ['sleep 600', 'sleep 600', 'sleep 600', 'sleep 2', 'sleep 3; exit 1']
 const CHECK = { exec: { command: { shell: 'true' } }, intervalSeconds: 2, timeoutSeconds: 1, delaySeconds: 1 }
 
@@ -35,15 +35,16 @@ function randomPod(rng: RngState, isResident: boolean) {
   return { id: '/pod', containers, volumes, ...cgroups, scaling: { kind: 'fixed', instances: nextInt(rng, 1, 2) } }
 }
 
+/** The pair of numbers in each `step` is the range of its random delay, in ms. */
 export function podSteps(rng: RngState, framework: string, document: ScenarioDocument): readonly Step[] {
   const request = (method: string, path: string, body: object = {}) =>
     step(rng, [2000, 6000], 'request', { framework, method, path, body, query: { force: 'true' } })
-  const killList = { framework, method: 'DELETE', path: '/v2/pods/pod::instances', list: ['pod.instance-unknown'] }
+  const killUnknown = { framework, method: 'DELETE', path: '/v2/pods/pod::instances', list: ['pod.instance-unknown'] }
   const hasRole = document.frameworks.some((one) => one.id === framework && one.role !== '*')
   const isResident = hasRole && chance(rng, 70) // A persistent volume needs a reservation, and so a role.
   return [
     request('POST', '/v2/pods', randomPod(rng, isResident)),
-    ...(chance(rng, 30) ? [step(rng, [500, 2000], 'request', killList)] : []),
+    ...(chance(rng, 30) ? [step(rng, [500, 2000], 'request', killUnknown)] : []),
     chance(rng, 50)
       ? step(rng, [2000, 6000], 'killTask', { framework, task: '/pod' })
       : request('DELETE', '/v2/pods/pod::instances/unknown'),

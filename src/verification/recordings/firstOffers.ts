@@ -13,9 +13,7 @@ interface FirstOffer {
 const SIMULTANEOUS_MS = 2
 
 /** The master's running number of an offer: 17 for `…-O17`. */
-function numberOf(offer: string): number {
-  return Number(/O(\d+)$/.exec(offer)?.[1] ?? 0)
-}
+const numberOf = (offerId: string): number => Number(/O(\d+)$/.exec(offerId)?.[1] ?? 0)
 
 /** The first offer of each agent, in the order in which the master made them. */
 function firstOffersOf({ log, names }: ComparedLog): readonly FirstOffer[] {
@@ -39,7 +37,7 @@ function groupedLike(firsts: readonly FirstOffer[], sizes: readonly number[]): s
   return sizes.map((size) => remaining.splice(0, size).sort().join(' + ')).join(', ')
 }
 
-/** `real` is the recording, `sim` the simulation. The orders need to agree under only one side's grouping by time. */
+/** `real` is the recording, `sim` the simulation. Offers that either side made simultaneously may be swapped. */
 export function firstOffersDifference({ real, sim }: Sides): readonly Difference[] {
   // Skips clusters whose agents are not all identical.
   if (real.index.agentsByResources.size > 1 || sim.index.agentsByResources.size > 1) return []

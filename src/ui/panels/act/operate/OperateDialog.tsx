@@ -79,12 +79,12 @@ function useActionForm(initialAction: ActionName, cluster: ActionContext) {
   const entered = useMemo(() => parseDraft(draftJson), [draftJson])
   const [errors, setErrors] = useState<readonly ParseIssue[]>([])
   const form = useMemo(() => buildActionForm(document, name, cluster, entered), [document, name, cluster, entered])
-  const { fields = [], texts = {} } = form ?? {}
+  const { fields = [], texts = {} } = form ?? {} // `texts` also has proposals for the untouched fields.
   const submit = (): void => {
     const parsed = parseActionForm(name, fields, texts)
     if (!parsed.ok) return setErrors([{ path: parsed.key, message: words.t('notJson') }])
-    const documentErrors = bcsProcessErrors(parsed.act)
-    const refusals = documentErrors.length > 0 ? documentErrors : performOrReturnErrors(app, words, parsed.act)
+    const processErrors = bcsProcessErrors(parsed.act)
+    const refusals = processErrors.length > 0 ? processErrors : performOrReturnErrors(app, words, parsed.act)
     if (refusals.length > 0) return setErrors(refusals)
     clear()
     closeDialog(app.panels)

@@ -11,20 +11,19 @@ import type { AppJson } from './appForm.ts'
 import { emptyMarathonView } from './predictResponse.ts'
 import { unusedName } from './shortForm.ts'
 
-export function toIndentedJson(doc: unknown): string {
-  return JSON.stringify(doc, null, 2)
-}
+export const toIndentedJson = (doc: unknown): string => JSON.stringify(doc, null, 2)
+
+const appsAtCursor = (session: Session) => existingApps(currentBranch(session).trace, session.cursor.ordinal)
 
 /** Initial document for a new app, with an unused id. */
 export function newAppText(session: Session): string {
-  const { trace } = currentBranch(session)
-  const taken = new Set(existingApps(trace, session.cursor.ordinal).map(({ point }) => point.id))
+  const taken = new Set(appsAtCursor(session).map(({ point }) => point.id))
   const id = unusedName('/hello', taken)
   return toIndentedJson({ id, cmd: 'sleep infinity', cpus: 0.5, mem: 64, instances: 1 })
 }
 
 export function findAppAtCursor(session: Session, id: string): AppSnapshot | undefined {
-  return existingApps(currentBranch(session).trace, session.cursor.ordinal).find(({ point }) => point.id === id)
+  return appsAtCursor(session).find(({ point }) => point.id === id)
 }
 
 /** Shown first, whatever their values. An update that omits one of them keeps its value. */

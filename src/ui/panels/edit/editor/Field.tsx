@@ -81,7 +81,7 @@ export function TextAt({ path, ...field }: PathProps): ReactNode {
 /** An optional whole number. An empty field restores the default, which is shown if it is given as `fallback`. */
 export function NumberAt({ path, fallback, ...field }: PathProps & { readonly fallback?: number }): ReactNode {
   const { document, change } = useForm()
-  const value = (memberAt(document, path) as number | undefined) ?? fallback // -- the document is valid
+  const value = (memberAt(document, path) as number | undefined) ?? fallback // The document has been validated.
   return <NumberField {...field} value={value} onChange={(next) => change(withSetting(document, path, next))} />
 }
 

@@ -52,13 +52,13 @@ type StatusProps = Editing & { readonly isCodeEditor: boolean }
 export function Status({ text, document, issues, write, discard, isCodeEditor }: StatusProps): ReactNode {
   const { opener } = useApp()
   const { t } = useWords(EDITOR_TEXTS)
-  const importText = useWords(IMPORT_TEXTS).t
+  const tImport = useWords(IMPORT_TEXTS).t
   const recognised = issues.length > 0 ? recogniseText(text) : null
   const importCandidate = recognised && IMPORT_KINDS.includes(recognised.kind) ? recognised : null
   // Of the foreign formats, only a file of Marathon pods can be run.
   const isUnconvertible = importCandidate?.kind === 'foreign' && !importCandidate.pods
   const verdict = (): string => {
-    if (isUnconvertible) return importText(`foreign.${importCandidate.what}`)
+    if (isUnconvertible) return tImport(`foreign.${importCandidate.what}`)
     if (importCandidate) return t(importCandidate.kind === 'cluster' ? 'isCluster' : 'isApps')
     return issues.length === 0 ? t('editor.good') : t('editor.bad', { count: issues.length })
   }
@@ -77,9 +77,7 @@ export function Status({ text, document, issues, write, discard, isCodeEditor }:
       {issues.length > 0 ? (
         <div className="flex-wrap">
           {importCandidate && !isUnconvertible ? <Button onClick={convert}>{t('makeScenario')}</Button> : null}
-          {isRepairable(text) ? (
-            <Button onClick={() => write(repairJson(text))}>{importText('mend.clean')}</Button>
-          ) : null}
+          {isRepairable(text) ? <Button onClick={() => write(repairJson(text))}>{tImport('mend.clean')}</Button> : null}
           <Button variant="bare" onClick={discard}>
             {t('discard')}
           </Button>

@@ -1,6 +1,8 @@
 /**
- * Simulates ahead of the cursor to find out what becomes of each imported app. The outcomes are read at the horizon: a
- * minute after the last submit, or when the upgrades end of the running apps that the import has `changed`.
+ * Finds out whether each app that the user has imported will run, by simulating ahead of the playback cursor.
+ *
+ * An import submits new apps, and updates those that already run, which starts a rolling upgrade. We read the outcomes
+ * at the horizon, which is a virtual minute after the last submit, or the end of the last upgrade if that is later.
  */
 import { appsAt } from '#derive/trace/seriesIndex.ts'
 import { historyOf } from '#derive/history/history.ts'
@@ -13,35 +15,10 @@ import { useApp, useGrowingBranch, useSession, useWords } from '../../../widgets
 import { causeText } from '../../inspect/apps/causeText.ts'
 
 /** Virtual ms after the last submit by which images are pulled and health checks have passed. */
-const HORIZON_MS = 60_000
+const STARTUP_MS = 60_000
 /** Limit for rolling upgrades, which replace one instance after the other. */
-const UPGRADE_HORIZON_MS = 900_000
-const RECORDS_AT_ONCE = 20_000
-
-const lastRecordMs = (trace: TraceStore): number => trace.at[trace.count - 1] ?? 0
-
-/** The horizon moves as the simulation finds that an upgrade starts or ends. */
-function outcomeHorizonMs(upgrades: readonly (Upgrade | null)[], changedAtMs: number, lastSubmitMs: number): number {
-  const upgradeEnds = upgrades.map((upgrade) => {
-    if (upgrade === null) return changedAtMs // Not started.
-    if (upgrade.tookMs === null) return lastSubmitMs + UPGRADE_HORIZON_MS // Not finished.
-    return changedAtMs + upgrade.tookMs
-  })
-  return Math.max(lastSubmitMs + HORIZON_MS, ...upgradeEnds)
-}
-
-/** Simulates the run up to the virtual ms `horizon`; returns false until then. */
-function useSimulatedUntil(horizon: number): boolean {
-  const { opener } = useApp()
-  const { trace, halted, revision } = useGrowingBranch()
-  const settled = halted !== null || lastRecordMs(trace) >= horizon
-  // Asks again when records arrive (`revision`), and when the cursor moves, which resets the worker's target.
-  const cursor = useSession((session) => (settled ? null : session.cursor))
-  useEffect(() => {
-    if (!settled) opener.writer.lookAhead.simulateUpTo(trace.count + RECORDS_AT_ONCE)
-  }, [opener, trace, settled, revision, cursor])
-  return settled
-}
+const MAX_UPGRADE_MS = 900_000
+const RECORDS_PER_REQUEST = 20_000
 
 export interface AppOutcome {
   readonly id: string
@@ -59,23 +36,46 @@ export function isDeployed({ app }: Pick<AppOutcome, 'app'>): boolean {
 }
 
 /** `settled`: whether the simulation has reached the horizon. Until then the outcomes are provisional. */
-export function useOutcomes({ apps, changed, changedAtMs }: ImportPlan) {
+export function useOutcomes({ apps: appIds, changed: updatedIds, changedAtMs: updateMs }: ImportPlan) {
   const words = useWords()
   const { trace, scenario, document } = useGrowingBranch()
   const history = historyOf({ trace, scenario })
-  const upgrades = new Map(
-    history.workloads.filter(({ id }) => changed.has(id)).map((app) => [app.id, measureUpgrade(app, changedAtMs)]),
-  )
-  const horizon = outcomeHorizonMs([...upgrades.values()], changedAtMs, document.actions?.at(-1)?.atMs ?? 0)
-  // The worker may be far beyond the horizon; the outcome must not depend on its speed.
-  const at = Math.min(horizon, lastRecordMs(trace))
-  const moment = { trace, scenario, at, ordinal: trace.ordinalAt(at) }
-  const states = new Map(appsAt(trace, moment.ordinal).map((app) => [app.point.id, appStateAt(moment, app)]))
-  const settled = useSimulatedUntil(horizon)
-  const outcomes = apps.map((id) => {
-    const app = states.get(id) ?? null
+  const updatedApps = history.workloads.filter(({ id }) => updatedIds.has(id))
+  const upgradeById = new Map(updatedApps.map((workload) => [workload.id, measureUpgrade(workload, updateMs)]))
+
+  const lastSubmitMs = document.actions?.at(-1)?.atMs ?? 0
+  const upgradeEndsMs = [...upgradeById.values()].map((upgrade) => {
+    if (upgrade === null) return updateMs // It has not started, so there is nothing to wait for yet.
+    if (upgrade.tookMs === null) return lastSubmitMs + MAX_UPGRADE_MS // It has not finished, so we simulate on.
+    return updateMs + upgrade.tookMs
+  })
+  const horizonMs = Math.max(lastSubmitMs + STARTUP_MS, ...upgradeEndsMs)
+  const settled = useSimulatedUntil(horizonMs)
+
+  // We ignore records beyond the horizon, so that the outcomes do not depend on how far the worker has run ahead.
+  const atMs = Math.min(horizonMs, lastRecordMs(trace))
+  const moment = { trace, scenario, at: atMs, ordinal: trace.ordinalAt(atMs) }
+  const snapshots = appsAt(trace, moment.ordinal)
+  const stateById = new Map(snapshots.map((snapshot) => [snapshot.point.id, appStateAt(moment, snapshot)]))
+  const outcomes = appIds.map((id): AppOutcome => {
+    const app = stateById.get(id) ?? null
     const cause = settled && !isDeployed({ app }) ? causeText(words, moment, history.workload(id)) : null
-    return { id, app, cause, upgrade: upgrades.get(id) ?? null }
+    return { id, app, cause, upgrade: upgradeById.get(id) ?? null }
   })
   return { outcomes, settled }
+}
+
+const lastRecordMs = (trace: TraceStore): number => trace.at[trace.count - 1] ?? 0
+
+/** Keeps asking the worker for more trace records. Returns true once they reach `untilMs` or the run ends. */
+function useSimulatedUntil(untilMs: number): boolean {
+  const { opener } = useApp()
+  const { trace, halted, revision } = useGrowingBranch()
+  const isDone = halted !== null || lastRecordMs(trace) >= untilMs
+  const cursor = useSession((session) => (isDone ? null : session.cursor))
+  // We ask again when records arrive (`revision`), and when the cursor moves, because that replaces our request.
+  useEffect(() => {
+    if (!isDone) opener.writer.lookAhead.simulateUpTo(trace.count + RECORDS_PER_REQUEST)
+  }, [opener, trace, isDone, revision, cursor])
+  return isDone
 }

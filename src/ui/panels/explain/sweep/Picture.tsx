@@ -26,9 +26,9 @@ export function Picture({ moment }: { readonly moment: TraceMoment | undefined }
 /** Number of thumbnails; later entries of the list have none. */
 const MAX_THUMBNAILS = 12
 
-async function simulateHit(runs: OffscreenRuns, { document, hit: { position } }: ShownRun) {
+async function simulateHit(worker: OffscreenRuns, { document, hit: { position } }: ShownRun) {
   const parsed = readScenario(document)
-  const trace = await runs.run(document)
+  const trace = await worker.run(document)
   if (!trace || !parsed.ok) return null
   const ordinal = Math.min(position.ordinal, trace.count - 1)
   return { trace, scenario: parsed.value.scenario, ordinal, at: position.at }
@@ -39,11 +39,11 @@ export function useThumbnails(shown: readonly ShownRun[]): ReadonlyMap<HitFound,
   const { makeWorker } = useApp()
   const search = useStore(searchStore, ({ sweep }) => sweep)
   const [moments, setMoments] = useState<ReadonlyMap<HitFound, TraceMoment>>(new Map())
-  const simulator = useRef<{ runs: OffscreenRuns; started: Set<HitFound>; queue: Promise<void> } | null>(null)
+  const simulator = useRef<{ worker: OffscreenRuns; started: Set<HitFound>; queue: Promise<void> } | null>(null)
   // Only a cleanup: drops the worker and the thumbnails when the search changes.
   useEffect(
     () => () => {
-      simulator.current?.runs.stop()
+      simulator.current?.worker.stop()
       simulator.current = null
       setMoments(new Map())
     },
@@ -52,12 +52,12 @@ export function useThumbnails(shown: readonly ShownRun[]): ReadonlyMap<HitFound,
   // After each render, appends the hits that are new to `queue`, a chain of promises.
   useEffect(() => {
     for (const run of shown) {
-      simulator.current ??= { runs: new OffscreenRuns(makeWorker), started: new Set(), queue: Promise.resolve() }
-      const { runs, started, queue } = simulator.current
+      simulator.current ??= { worker: new OffscreenRuns(makeWorker), started: new Set(), queue: Promise.resolve() }
+      const { worker, started, queue } = simulator.current
       if (started.has(run.hit) || started.size >= MAX_THUMBNAILS) continue
       started.add(run.hit)
       simulator.current.queue = queue.then(async () => {
-        const moment = await simulateHit(runs, run)
+        const moment = await simulateHit(worker, run)
         if (moment) setMoments((before) => new Map(before).set(run.hit, moment))
       })
     }

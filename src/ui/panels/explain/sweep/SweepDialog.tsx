@@ -61,7 +61,7 @@ function useSweepDraft(): DraftForm {
   const choices = sweepFormChoices(document)
   const previous = inMemory ?? parseStoredDraft(store.getState().drafts[STORED_DRAFT_KEY], defaultSweepDraft(choices))
   const draft = adaptToScenario(previous, choices)
-  // Remembers a draft that was just restored or adapted.
+  // Remembers a draft that was just restored or adapted. One that fits the scenario stays the same object.
   useEffect(() => {
     if (draft !== inMemory) searchStore.setState({ draft })
   })

@@ -1,6 +1,9 @@
 /**
- * Lists fixes for a waiting app or framework. A worker finds them by simulating changes to the scenario (`Remedies` is
- * its result). Each fix has a button that opens the changed run as a new branch.
+ * Lists fixes for a waiting app or framework (the subject). A fix is a change of the scenario, such as one more agent,
+ * that ends the wait. Each has a button that opens the changed run as a new branch.
+ *
+ * A worker finds the fixes by simulating one change after another. Its result (`Remedies`) also says what happens
+ * `next` if nothing is changed, which we show above the list.
  */
 import { WHY_TEXTS } from '#content/locales/features/why.ts'
 import type { Words } from '#content/locales/words.ts'
@@ -37,7 +40,7 @@ interface FixesProps {
   readonly document: ScenarioDocument
   readonly cursor: Cursor
   /** Whether the page already has a button for a fix, which is then left out of the list. */
-  readonly isOffered?: (fix: Fix) => boolean
+  readonly isShownElsewhere?: (fix: Fix) => boolean
 }
 
 export function Fixes(props: FixesProps): ReactNode {
@@ -46,30 +49,39 @@ export function Fixes(props: FixesProps): ReactNode {
   return isLessonChallenge ? <p className="muted">{t('fixesHidden')}</p> : <FixSearch {...props} />
 }
 
-/** Shows the worker's results as they come in. The user may stop the search. */
-function FixSearch(props: FixesProps): ReactNode {
-  const { subject, cursor, document } = props
-  const words = useWords(WHY_TEXTS)
-  const { trace, scenario } = currentBranch(useApp().store.getState())
+/** Runs the search in a worker, and returns its results as they come in. Stopping it keeps the fixes found so far. */
+function useFixSearch({ subject, cursor, document }: FixesProps) {
   const scenarioJson = useMemo(() => printScenario(document), [document])
   // The ordinal is the index of a trace record; it is negative before the first record.
   const record = cursor.ordinal < 0 ? {} : { record: cursor.ordinal }
   const question = { kind: 'fixes', text: scenarioJson, subject, at: Math.floor(cursor.at), ...record } as const
-  // The fixes that had been found when the user stopped the search; undefined again for another question.
-  const [fixesAtStop, stopWith] = useStateFor<readonly Fix[]>(JSON.stringify([subject, cursor]) + scenarioJson)
-  const request = useWorkerAnswer(fixesAtStop ? null : question)
+  // This state is reset when its key changes, so that another question starts a new search.
+  const [fixesAtStop, setFixesAtStop] = useStateFor<readonly Fix[]>(JSON.stringify([subject, cursor]) + scenarioJson)
+  const isStopped = fixesAtStop !== undefined
+  const request = useWorkerAnswer(isStopped ? null : question)
+  const partialResult = request.state === 'asking' ? request.part : undefined
+  const remedies = request.state === 'answered' ? request.answer : partialResult
+  const fixes = fixesAtStop ?? remedies?.fixes ?? []
+  return { request, remedies, fixes, isStopped, stop: () => setFixesAtStop(fixes) }
+}
+
+function FixSearch(props: FixesProps): ReactNode {
+  const { subject, cursor } = props
+  const words = useWords(WHY_TEXTS)
+  const { trace, scenario } = currentBranch(useApp().store.getState())
+  const { request, remedies, fixes, isStopped, stop } = useFixSearch(props)
   if (request.state === 'failed') return <output className="muted">{words.t('failed', { why: request.why })}</output>
-  const { why } = diagnose({ trace, scenario, ...cursor }, subject)
-  const remedies = request.state === 'answered' ? request.answer : request.part // `part`: the results so far
-  const found = fixesAtStop ?? remedies?.fixes ?? []
-  const isFailureQuotedAbove = why === 'Backoff'
+  const waitCause = diagnose({ trace, scenario, ...cursor }, subject).why
+  // The explanation of a launch backoff, above this list, already quotes the message with which the tasks fail.
+  const isFailureQuotedAbove = waitCause === 'Backoff'
   const note = request.state === 'answered' ? resultNote(words, request.answer, isFailureQuotedAbove) : ''
+  const next = remedies?.next // Undefined if it is not known, and null if nothing will happen.
   return (
     <>
-      {why !== null && remedies?.next !== undefined ? <NextEvent next={remedies.next} atMs={cursor.at} /> : null}
-      <FixList {...props} found={found} />
-      {request.state === 'asking' && !fixesAtStop ? <Progress {...remedies} onStop={() => stopWith(found)} /> : null}
-      {fixesAtStop || note ? <output className="muted">{note || words.t('stopped')}</output> : null}
+      {waitCause !== null && next !== undefined ? <NextEvent next={next} atMs={cursor.at} /> : null}
+      <FixList {...props} found={fixes} />
+      {request.state === 'asking' && !isStopped ? <Progress {...remedies} onStop={stop} /> : null}
+      {isStopped || note ? <output className="muted">{note || words.t('stopped')}</output> : null}
     </>
   )
 }
@@ -91,9 +103,10 @@ function FixButton({ document, cursor, fix }: FixesProps & { readonly fix: Fix }
     if (!patched.ok) return
     closeDialog(app.panels)
     const changed = extendPastLaunch(patched.value as ScenarioDocument, fix.launchesAtMs)
-    // `from` keeps the parts of the fix's label, so that the branch's name can be translated later.
-    const from = { is: 'fix', does: fix.does, facts: fix.facts, ...(fix.also && { also: fix.also }) } as const
-    openBranch(app, changed, { text, lang: words.lang, from }, { atMs: fix.launchesAtMs })
+    // The branch is named after the fix. We keep what `fixText` needs, to write the name again in another language.
+    const textInputs = { is: 'fix', does: fix.does, facts: fix.facts, ...(fix.also && { also: fix.also }) } as const
+    const branchName = { text, lang: words.lang, from: textInputs }
+    openBranch(app, changed, branchName, { atMs: fix.launchesAtMs })
   }
   const descriptionId = useId()
   return (
@@ -116,7 +129,7 @@ function FixButton({ document, cursor, fix }: FixesProps & { readonly fix: Fix }
 
 function FixList({ found, ...props }: FixesProps & { readonly found: readonly Fix[] }): ReactNode {
   const { t } = useWords(WHY_TEXTS)
-  const fixes = found.filter((fix) => !props.isOffered?.(fix))
+  const fixes = found.filter((fix) => !props.isShownElsewhere?.(fix))
   if (fixes.length === 0) return null
   return (
     <section className="stack" aria-label={t('fixes')}>
@@ -139,7 +152,9 @@ function NextEvent({ next, atMs }: { readonly next: Next | null; readonly atMs: 
   const seconds = (ms: number): string => words.number(ms / 1000, 1)
   const goTo = (toMs: number): void => {
     closeDialog(app.panels)
-    waitUntil(app, atMs, toMs, branchNameFromFeatureText(words, FIXES_TEXTS, 'next.branch', { at: seconds(atMs) }))
+    // If the scenario has actions before `toMs`, the jump happens in a new branch without them.
+    const branchName = branchNameFromFeatureText(words, FIXES_TEXTS, 'next.branch', { at: seconds(atMs) })
+    waitUntil(app, atMs, toMs, branchName)
   }
   return (
     <div className="stack" data-next={next?.event ?? 'nothing'}>

@@ -1,78 +1,90 @@
 /**
- * Writes an app's status line for the app list: “2 of 3 running”, followed by what is wrong with the rest. Of an app's
- * counts, `running` is the ready instances of the current version, `serving` the ready ones of any version, and `old`
- * the instances of earlier versions.
+ * Writes an app's status line for the app list: a count, then the most serious problem, then the outgoing instances.
+ * For example: “new version: 1 of 3 ready”, “starting on agent-1”, “2 old instances are serving”.
+ *
+ * The app's `counts` of instances are:
+ * - `serving`: those that run and have passed their checks, as far as the master knows;
+ * - `running`: the serving ones that will stay, because they have the newest version and are not about to be killed;
+ * - `unconfirmed`: the serving ones that are in fact dead or cut off;
+ * - `old`: those of earlier versions.
  */
 import { APP_TEXTS } from '#content/locales/features/apps.ts'
 import type { Words } from '#content/locales/words.ts'
 import { type AppState, countInstancesInState, type LiveTask } from '#derive/history/appState.ts'
 
-interface Names {
+interface StatusTexts {
   /** Display name of the app's framework. */
   readonly framework: string
-  /** The cause of its wait in a few words, if one is known. */
+  /** Why the app waits, in a few words, if that is known. */
   readonly cause: string | null
 }
 
-function agentsIn({ tasks }: AppState, state: LiveTask['state']): readonly string[] {
-  return [...new Set(tasks.filter((task) => task.isCurrent && task.state === state).map(({ agent }) => agent))]
+export function appStatusLine(words: Words, app: AppState, texts: StatusTexts): string {
+  const { t } = words.with(APP_TEXTS)
+  const { wanted, running } = app.counts
+  if (wanted === 0) return t(app.tasks.length > 0 ? 'stopping' : 'stopped')
+  const remarks = [problemText(words, app, texts), outgoingText(words, app)].filter((remark) => remark !== null)
+  if (remarks.length > 0) return remarks.reduce((first, rest) => t('and', { first, rest }), countText(words, app))
+  // All is well: “3 of 3 running on agent-1”, or “… on 2 agents”.
+  const agents = agentsWithTasks(app, 'running')
+  if (agents[0] === undefined) return countText(words, app)
+  if (agents.length === 1) return t('runningOn', { running, wanted, agent: agents[0] })
+  return t('runningOnSeveral', { running, wanted, agents: agents.length })
 }
 
-/** Text for instances that the master counts as running, although they are dead or cut off; null if there are none. */
-function unconfirmedText(words: Words, { counts, tasks }: AppState): string | null {
+const isUpgrading = ({ counts }: AppState): boolean => counts.old > 0
+
+/** Outgoing instances still serve, but are to be replaced or stopped. */
+const outgoingCount = ({ counts }: AppState): number => counts.serving - counts.running
+
+/** “new version: 1 of 3 ready” in an upgrade, “1 of 3 ready” if more run but are not ready, else “1 of 3 running”. */
+function countText(words: Words, app: AppState): string {
   const { t } = words.with(APP_TEXTS)
-  if (counts.unconfirmed === 0) return null
-  const dead = new Set(tasks.filter(({ discrepancy }) => discrepancy === 'dead').map(({ instance }) => instance)).size
-  return dead > 0 ? t('dead', { count: dead }) : t('cutOff', { count: counts.unconfirmed })
+  const { wanted, running } = app.counts
+  if (isUpgrading(app) && outgoingCount(app) > 0) return t('newReady', { running, wanted })
+  const notReady = countInstancesInState(app, 'checking') + countInstancesInState(app, 'unhealthy')
+  return t(notReady > 0 ? 'ready' : 'running', { running, wanted })
+}
+
+/** “2 old instances are serving” in an upgrade, else “2 more about to be stopped”. */
+function outgoingText(words: Words, app: AppState): string | null {
+  const count = outgoingCount(app)
+  return count > 0 ? words.with(APP_TEXTS).t(isUpgrading(app) ? 'old' : 'leaving', { count }) : null
+}
+
+/** The app's most serious problem, or null. */
+function problemText(words: Words, app: AppState, { framework, cause }: StatusTexts): string | null {
+  const { t } = words.with(APP_TEXTS)
+  const { running, wanted, unconfirmed } = app.counts
+  if (app.schedulerOutage !== null) return t(`scheduler.${app.schedulerOutage}`, { framework })
+  if (app.isCrashLooping) return t('failing')
+  if (unconfirmed > 0) {
+    const deadTasks = app.tasks.filter(({ discrepancy }) => discrepancy === 'dead')
+    const deadInstances = new Set(deadTasks.map(({ instance }) => instance)).size
+    return deadInstances > 0 ? t('dead', { count: deadInstances }) : t('cutOff', { count: unconfirmed })
+  }
+  const missing = wanted - running
+  // Even with all new instances, the deployment hangs if an old one does not stop.
+  if (missing <= 0) return app.isHanging ? t('hanging') : null
+  // In an upgrade, “new version: 0 of 4 ready” already says that the new instances await their checks.
+  const allAwaitChecks = countInstancesInState(app, 'checking') >= missing
+  return isUpgrading(app) && allAwaitChecks ? null : missingText(words, app, cause)
 }
 
 /** Why instances are missing: “1 fails its health check”, “starting on agent-1”, “waiting: …”. */
-function missingText(words: Words, state: AppState, cause: string | null): string {
+function missingText(words: Words, app: AppState, cause: string | null): string {
   const { t } = words.with(APP_TEXTS)
-  for (const name of ['unhealthy', 'checking'] as const) {
-    const count = countInstancesInState(state, name)
-    if (count > 0) return t(name, { count })
+  for (const state of ['unhealthy', 'checking'] as const) {
+    const count = countInstancesInState(app, state)
+    if (count > 0) return t(state, { count })
   }
-  const [agent, ...otherAgents] = agentsIn(state, 'launching')
+  const [agent, ...otherAgents] = agentsWithTasks(app, 'launching')
   if (agent !== undefined) return otherAgents.length === 0 ? t('startsOn', { agent }) : t('starts')
-  const unreachable = countInstancesInState(state, 'unreachable')
+  const unreachable = countInstancesInState(app, 'unreachable')
   if (unreachable > 0) return t('unreachable', { count: unreachable })
   return cause === null ? t('waits') : t('waitsFor', { cause })
 }
 
-/** The app's most serious problem, or null. */
-function troubleText(words: Words, state: AppState, { framework, cause }: Names): string | null {
-  const { t } = words.with(APP_TEXTS)
-  const { running, old, wanted } = state.counts
-  const { schedulerOutage, isCrashLooping, isHanging: oldInstanceWontStop } = state
-  if (schedulerOutage !== null) return t(`scheduler.${schedulerOutage}`, { framework })
-  if (isCrashLooping) return t('failing')
-  if (oldInstanceWontStop && running >= wanted && state.counts.unconfirmed === 0) return t('hanging')
-  // During an upgrade, “new version: 0 of 4 ready” already says that the new instances await their checks.
-  const checking = old > 0 ? countInstancesInState(state, 'checking') : 0
-  return unconfirmedText(words, state) ?? (running + checking < wanted ? missingText(words, state, cause) : null)
-}
-
-/** “new version: 1 of 3 ready” in an upgrade, “1 of 3 ready” if more run but are not ready, else “1 of 3 running”. */
-function countText(words: Words, state: AppState): string {
-  const { t } = words.with(APP_TEXTS)
-  const { wanted, running, serving, old } = state.counts
-  if (old > 0 && serving > running) return t('newReady', { running, wanted })
-  const notReady = countInstancesInState(state, 'checking') + countInstancesInState(state, 'unhealthy')
-  return t(notReady > 0 ? 'ready' : 'running', { running, wanted })
-}
-
-export function appStatusLine(words: Words, state: AppState, names: Names): string {
-  const { t } = words.with(APP_TEXTS)
-  const { wanted, running, serving, old } = state.counts
-  if (wanted === 0) return t(state.tasks.length > 0 ? 'stopping' : 'stopped')
-  // “2 old instances are serving”. After scaling down, instances of the current version are `leaving` instead.
-  const outgoingText = serving > running ? t(old > 0 ? 'old' : 'leaving', { count: serving - running }) : null
-  const remarks = [troubleText(words, state, names), outgoingText].filter((remark) => remark !== null)
-  if (remarks.length > 0) return remarks.reduce((first, rest) => t('and', { first, rest }), countText(words, state))
-  // All is well: “3 of 3 running on agent-1”, or “… on 2 agents”.
-  const agents = agentsIn(state, 'running')
-  if (agents[0] === undefined) return countText(words, state)
-  if (agents.length === 1) return t('runningOn', { running, wanted, agent: agents[0] })
-  return t('runningOnSeveral', { running, wanted, agents: agents.length })
+function agentsWithTasks({ tasks }: AppState, state: LiveTask['state']): readonly string[] {
+  return [...new Set(tasks.filter((task) => task.isCurrent && task.state === state).map(({ agent }) => agent))]
 }

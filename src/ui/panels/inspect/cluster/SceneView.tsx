@@ -42,7 +42,7 @@ export function SceneView({ label, layout, onSelect }: SceneViewProps): ReactNod
   useLayoutEffect(() => {
     if (!svg.current || !scene) return
     const session = store.getState()
-    // During a drag, or while single messages play, the next scene would come before a transition has ended.
+    // During a drag, or while a detailed diagram plays, the next scene would come before a transition has ended.
     const isRushed = panels.getState().scrubbing || (session.playing && session.view.figure !== 'overview')
     const isInstant = reducedMotion() || isRushed || drawnWidth.current !== width
     svg.current.toggleAttribute('data-rushed', isRushed)

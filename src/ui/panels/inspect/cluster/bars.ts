@@ -96,17 +96,17 @@ function stackParts(parts: NamedAmounts, measure: Measure, start = 0) {
  */
 export function unusedBoxes({ words, color }: ClusterView, bar: Bar, usage: Usage, tasksEnd = 0): Box[] {
   const { measure } = bar
-  const between = (from: number, to: number) => barSegment(bar, Math.max(from, tasksEnd), to - Math.max(from, tasksEnd))
+  const clipped = (from: number, to: number) => barSegment(bar, Math.max(from, tasksEnd), to - Math.max(from, tasksEnd))
   const [used, total] = [usage.used[measure], usage.total[measure]]
   const offers = stackParts(usage.offeredTo, measure, used).map(({ name: framework, amount, from, to }): Box => ({
     key: `${bar.key} offer ${framework}`,
-    ...between(from, to),
+    ...clipped(from, to),
     variant: 'hatched',
     color: color({ framework, app: null }),
     tip: words.t('offered', { amount: amountText(words, measure, amount), framework: frameworkName(framework) }),
   }))
   const reservations = stackParts(usage.reservedFor, measure).map(({ name: role, amount, from, to }): Box => {
-    const rect = between(total - to, total - from)
+    const rect = clipped(total - to, total - from)
     const tip = words.t('reserved', { amount: amountText(words, measure, amount), role })
     const label = firstTextThatFits([words.t('reservedFor', { role }), role], rect)
     return { key: `${bar.key} reserved ${role}`, ...rect, variant: 'outline', label, tip }

@@ -17,13 +17,13 @@ interface BoxProps extends FigureContext {
 }
 
 /** The id that a click on a box selects: its component, else its newest task or executor, else its agent. */
-function idOf({ box: { role, component, agent }, newest }: BoxState): string {
+function idToSelect({ box: { role, component, agent }, newest }: BoxState): string {
   if (component !== null) return component
   if (newest === null) return agent ?? 'master'
   return role === 'task' ? `task:${newest}` : newest
 }
 
-function standsFor({ box: { role, component }, newest }: BoxState, id: string): boolean {
+function representsComponent({ box: { role, component }, newest }: BoxState, id: string): boolean {
   if (component !== null) return id === component || (role === 'scheduler' && id === `driver:${component}`)
   return newest !== null && (id === newest || id === `task:${newest}`)
 }
@@ -37,7 +37,9 @@ function statusOf(state: BoxState): string | undefined {
 
 export function BoxButton({ state, layout, naming, onExpand }: BoxProps): ReactNode {
   const { intents } = useApp()
-  const selected = useSession(({ selection }) => selection?.kind === 'component' && standsFor(state, selection.id))
+  const selected = useSession(
+    ({ selection }) => selection?.kind === 'component' && representsComponent(state, selection.id),
+  )
   const { box, cpus, waiting, offers } = state
   const { t } = naming.words
   const colorOf = useOwnerColor()
@@ -64,7 +66,7 @@ export function BoxButton({ state, layout, naming, onExpand }: BoxProps): ReactN
         aria-pressed={group ? undefined : selected}
         aria-expanded={group ? false : undefined}
         aria-label={boxLabel(naming, state)}
-        onClick={() => (group ? onExpand(group) : intents.select({ kind: 'component', id: idOf(state) }))}
+        onClick={() => (group ? onExpand(group) : intents.select({ kind: 'component', id: idToSelect(state) }))}
       >
         <span className={styles.name}>
           <b>{boxName(naming, state)}</b>

@@ -33,7 +33,6 @@ function ShortName({ name }: { readonly name: string }): ReactNode {
   const shortName = name.split('.').slice(-2).join('.')
   const words = shortName.split(/(?<=[._])|(?=[A-Z][a-z])/) // After `.` or `_`, and before a capitalized word.
   return words.map((word, k) => (
-    // The index is a stable key, as the words of a name never change their order.
     <Fragment key={`${k} ${word}`}>
       {k > 0 ? <wbr /> : null}
       {word}

@@ -1,9 +1,12 @@
 /**
- * Picks the state machine that the chart shows. The first of these that exists decides:
- * 1. a transition that the user clicked (`pinned`, its index in the trace), shown at its own moment;
+ * Picks the state machine that the state chart shows. Each component has a machine (`master`, `agent-1`), and so does
+ * each thing that it tracks (`master/task:ID`). The first of these that exists decides:
+ * 1. a transition that the user clicked, to which the chart is then pinned;
  * 2. the user's choice of a machine, or of `FOLLOW`;
  * 3. the component selected in the diagram, or the app, task or agent that the user highlighted in any view;
  * 4. the machine with which the chart opened.
+ *
+ * An ordinal is the index of a trace record. A state change names its machine in the field `of`.
  */
 import { combineCallbacks } from '#base/collections.ts'
 import {
@@ -13,7 +16,7 @@ import {
   resolveLaneToMachine,
   newestTaskMachine,
 } from '#derive/charts/changedMachine.ts'
-import { stateIndex } from '#derive/trace/stateIndex.ts'
+import { type StateChange, stateIndex } from '#derive/trace/stateIndex.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import type { Highlight } from '#store/session/highlight.ts'
 import { type MachineChoice, machineChoice } from '#store/session/machineChoice.ts'
@@ -30,65 +33,81 @@ export const FOLLOW = '/follow'
 
 export interface ShownMachine {
   readonly machineId: string
-  /** The index of the trace record at which its state is shown. */
+  /** The record at which its state is shown. */
   readonly ordinal: number
   /** Whether the chart shows a clicked transition, and the machine is in another state at the cursor. */
   readonly isPast?: boolean
 }
 
 export function useShownMachine(): ShownMachine {
-  const moment = useThrottledCursor()
-  const { id: choice, pinned } = useChoice()
+  const cursor = useThrottledCursor()
+  const { id: chosenId, pinned: pinnedOrdinal } = useChoice()
   const highlight = useHighlight()
   const selection = useSession((session) => session.selection)
   const { trace, scenario } = useGrowingBranch()
   // The cursor stops at the arrival of a message; advance over its effects, which the chart should show.
-  const ordinal = endOfEvent(trace, Math.min(moment.ordinal, trace.count - 1))
+  const ordinal = endOfEvent(trace, Math.min(cursor.ordinal, trace.count - 1))
   const initialMachineId = useInitialMachine(trace, ordinal)
-  if (choice !== null && pinned !== null && pinned < trace.count) {
-    const isPast = pinned !== stateIndex(trace).at(choice, ordinal)?.ordinal
-    return { machineId: choice, ordinal: pinned, isPast }
+
+  if (chosenId !== null && pinnedOrdinal !== null && pinnedOrdinal < trace.count) {
+    const latestTransition = stateIndex(trace).at(chosenId, ordinal)
+    return { machineId: chosenId, ordinal: pinnedOrdinal, isPast: pinnedOrdinal !== latestTransition?.ordinal }
   }
-  if (choice === FOLLOW) return followedMachine(trace, selection, ordinal) ?? { machineId: initialMachineId, ordinal }
+  if (chosenId === FOLLOW) return followedMachine(trace, selection, ordinal) ?? { machineId: initialMachineId, ordinal }
+
   const selectedId = selection?.kind === 'component' ? selection.id : null
-  const id = choice ?? selectedId ?? highlightedMachineId(trace, highlight, ordinal) ?? initialMachineId
-  // `id` may name a lane (column) of the diagram, which is not always a machine itself.
-  const agents = new Set([...scenario.agents.map((agent) => agent.id), ...addedAgents(scenario, moment.at)])
+  const id = chosenId ?? selectedId ?? highlightedMachineId(trace, highlight, ordinal) ?? initialMachineId
+  // `id` may name a whole lane (column) of the diagram, such as `agents`. We then show its machine that changed last.
+  const agents = new Set([...scenario.agents.map((agent) => agent.id), ...addedAgents(scenario, cursor.at)])
   return { machineId: resolveLaneToMachine(trace, id, ordinal, agents), ordinal }
 }
 
-/** The machine that a record changed; for a message without such an effect so far, its receiver. */
-function machineOfRecord(trace: TraceStore, selected: number, cursor: number): ShownMachine | null {
-  const record = trace.sentRecordOf(selected)
-  const type = trace.typeOf(record)
-  // The `from` of a state change or a timer is its machine. The `outcomeOrdinal` of a sent message is its arrival, or -1.
-  if (type === 'state' || type === 'timer') return { machineId: trace.machineAt(record), ordinal: cursor }
-  const arrival = type === 'sent' ? (trace.outcomeOrdinal[record] as number) : record
-  const change = arrival >= 0 && arrival <= cursor ? mainStateChange(trace, arrival) : null
-  if (change) return { machineId: change.of, ordinal: change.ordinal }
-  return type === 'sent' ? { machineId: trace.toAt(record), ordinal: cursor } : null
+/** In follow mode: the machine of the selected record, else the one that changed last. */
+function followedMachine(trace: TraceStore, selection: Session['selection'], nowOrdinal: number): ShownMachine | null {
+  const isRecord = selection?.kind === 'record' && selection.ordinal < trace.count
+  const selectedMachine = isRecord ? machineOfRecord(trace, selection.ordinal, nowOrdinal) : null
+  return selectedMachine ?? machineOfChange(latestChange(trace, nowOrdinal))
 }
 
-/** In follow mode: the machine of the selected record, else the one that changed last. */
-function followedMachine(trace: TraceStore, selection: Session['selection'], cursor: number): ShownMachine | null {
-  const isRecord = selection?.kind === 'record' && selection.ordinal < trace.count
-  const selected = isRecord ? machineOfRecord(trace, selection.ordinal, cursor) : null
-  if (selected) return selected
-  const change = latestChange(trace, cursor)
+function machineOfChange(change: StateChange | null): ShownMachine | null {
   return change && { machineId: change.of, ordinal: change.ordinal }
 }
 
-/** Ids look like `agent-1`, `master/task:ID`, or `marathon/instance:shop_web.ID` for an instance of `/shop/web`. */
+/** The machine that a record belongs to, or whose state it has changed. */
+function machineOfRecord(trace: TraceStore, ordinal: number, nowOrdinal: number): ShownMachine | null {
+  switch (trace.typeOf(ordinal)) {
+    case 'state':
+    case 'timer':
+      return { machineId: trace.machineAt(ordinal), ordinal: nowOrdinal }
+    case 'sent':
+    case 'delivered':
+    case 'lost':
+      return machineOfMessage(trace, trace.sentRecordOf(ordinal), nowOrdinal)
+    default:
+      return ordinal <= nowOrdinal ? machineOfChange(mainStateChange(trace, ordinal)) : null
+  }
+}
+
+/** The machine that a message changed on arrival. If it has changed none so far, its receiver. */
+function machineOfMessage(trace: TraceStore, sentOrdinal: number, nowOrdinal: number): ShownMachine {
+  const arrivalOrdinal = trace.outcomeOrdinal[sentOrdinal] as number // -1 until the arrival is simulated.
+  const hasArrived = arrivalOrdinal >= 0 && arrivalOrdinal <= nowOrdinal
+  const changed = hasArrived ? machineOfChange(mainStateChange(trace, arrivalOrdinal)) : null
+  return changed ?? { machineId: trace.toAt(sentOrdinal), ordinal: nowOrdinal }
+}
+
+/** The machine of the highlighted task, agent or `owner`, which is a framework or one of its apps. */
 function highlightedMachineId(trace: TraceStore, { task, agent, owner }: Highlight, ordinal: number): string | null {
   if (task !== null) return `master/task:${task}`
   if (agent !== null) return agent
   if (owner === null) return null
-  if (owner.app === null) return owner.framework
-  // The newest machine of the app: one of its instances, or a BCS process.
-  const instancePart = `/instance:${owner.app.slice(1).replaceAll('/', '_')}.`
-  const isOfApp = (id: string): boolean => id.includes(instancePart) || id.endsWith(`/app:${owner.app}`)
-  const machines = stateIndex(trace).childMachineStates(owner.framework, ordinal)
-  return machines.map(({ of }) => of).find(isOfApp) ?? owner.framework
+  const { framework, app } = owner
+  if (app === null) return framework
+  // An instance of `/shop/web` has the machine `marathon/instance:shop_web.ID`. A BCS process has `…/app:NAME`.
+  const instancePart = `/instance:${app.slice(1).replaceAll('/', '_')}.`
+  const isOfApp = (id: string): boolean => id.includes(instancePart) || id.endsWith(`/app:${app}`)
+  const changesNewestFirst = stateIndex(trace).childMachineStates(framework, ordinal)
+  return changesNewestFirst.find((change) => isOfApp(change.of))?.of ?? framework
 }
 
 /**
@@ -111,9 +130,10 @@ function useChoice(): Pick<MachineChoice, 'id' | 'pinned'> {
 
 /** Without a choice or a selection the chart keeps the machine that it opened with, even as the user steps on. */
 function useInitialMachine(trace: TraceStore, ordinal: number): string {
-  const [opened, setOpened] = useState<string | null>(null)
-  const isInRun = opened !== null && stateIndex(trace).at(opened, trace.count) !== null
-  const id = isInRun ? opened : newestTaskMachine(trace, ordinal)
-  if (id !== opened) setOpened(id)
+  const [keptId, setKeptId] = useState<string | null>(null)
+  // An edit of the scenario can remove the machine from the run. We then pick another one.
+  const stillExists = keptId !== null && stateIndex(trace).at(keptId, trace.count) !== null
+  const id = stillExists ? keptId : newestTaskMachine(trace, ordinal)
+  if (id !== keptId) setKeptId(id)
   return id ?? 'master'
 }

@@ -56,7 +56,7 @@ function SchedulerQuestion({ onAnswered }: { readonly onAnswered: (answered: Ans
   const app = useApp()
   const words = useDecideWords()
   const { t } = words
-  const decision = useFirstDecision(isOfferToMarathon)
+  const decision = useFirstDecision(isOfferToMarathon) // Null if the run has none.
   if (decision === undefined) return <output className={styles.page}>{t('loading')}</output>
   const { trace, document } = currentBranch(app.store.getState())
   // Index of the trace record just before the scheduler decides.

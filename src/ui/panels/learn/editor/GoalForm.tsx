@@ -25,7 +25,7 @@ interface GoalFormProps {
 const SETTINGS = ['size', 'healthChecks', 'constraints'] as const
 const keyOf = (item: GoalItem): string => JSON.stringify(Object.entries(item).toSorted())
 
-/** The rules that make sense for a goal's apps, and those that it had when its form opened. */
+/** The rules that make sense for a goal's apps. Its `initial` rules stay listed, so that unchecking can be undone. */
 function selectableRules({ conditions, rules = [] }: Goal, initial: readonly GoalRule[]): readonly GoalRule[] {
   const apps = conditions.flatMap((condition) => ('app' in condition && condition.app ? [condition.app] : []))
   const settings = apps.flatMap((app) => SETTINGS.map((setting): GoalRule => ({ kind: 'keepSetting', app, setting })))

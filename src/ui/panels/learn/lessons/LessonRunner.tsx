@@ -78,7 +78,7 @@ export function LessonRunner({ lesson }: { readonly lesson: Lesson }): ReactNode
   const { title, text, task, question, goal } = part
   const partText = usePartTexts(lesson, partIndex)
   const subjects = useSubjects(lesson, progress)
-  usePanelsOf(part, subjects) // Opens the panels that show the subjects.
+  usePanelsOf(part, subjects)
   const { isNextPartMissing, isPlayBlocked } = useLessonPlayback(lesson)
   useEffect(() => {
     const builtIn = LESSONS.find(({ id }) => id === lesson.id)

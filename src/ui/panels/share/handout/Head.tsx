@@ -36,14 +36,14 @@ function Link({ lesson, pageUrl, includesSecrets }: HeadProps): ReactNode {
   // Only built-in lessons have an id. Any other link contains the whole lesson, and needs a larger code.
   const isBuiltIn = id !== undefined
   const qrPx = isBuiltIn ? 96 : 150
-  const typed = shortLinkForTyping(link)
+  const shortLink = shortLinkForTyping(link)
   return (
     <figure className={styles.qr}>
       {link.length <= MAX_QR_LENGTH ? <Qr text={link} sizePx={qrPx} /> : null}
       <figcaption>
         {isBuiltIn ? `${t('open')}${colon}` : null}
         <a href={link}>{isBuiltIn ? link : t('open')}</a>
-        {typed === null ? null : <p>{`${t('openRun')}${colon}${typed}`}</p>}
+        {shortLink === null ? null : <p>{`${t('openRun')}${colon}${shortLink}`}</p>}
         {link.length > MAX_QR_LENGTH ? <p>{t('noQr')}</p> : null}
         {isLocalAddress(pageUrl) ? <p>{t('local')}</p> : null}
       </figcaption>
@@ -54,9 +54,9 @@ function Link({ lesson, pageUrl, includesSecrets }: HeadProps): ReactNode {
 export function Head(props: HeadProps): ReactNode {
   const { t, lang } = useWords(HANDOUT_TEXTS)
   const lessonWords = useWords(LESSON_TEXTS)
-  const { id, title: own, summary, subtitle } = props.lesson
+  const { id, summary, subtitle } = props.lesson
   const n = LESSONS.findIndex((entry) => entry.id === id) + 1
-  const title = documentText(own, lang)
+  const title = documentText(props.lesson.title, lang)
   return (
     <header className={styles.head}>
       <div>

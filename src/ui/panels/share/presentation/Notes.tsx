@@ -10,9 +10,7 @@ import { useThrottledCursor } from '../../../widgets/moment.ts'
 import { usePartTexts, useProgress } from '../../learn/lessons/useLesson.ts'
 import styles from './presentation.module.css'
 
-function twoDigits(n: number): string {
-  return String(n).padStart(2, '0')
-}
+const twoDigits = (n: number): string => String(n).padStart(2, '0')
 
 /** Elapsed time as `1:02:03` or `02:03`. */
 export function elapsedText(ms: number): string {
@@ -86,7 +84,7 @@ function LaunchStepNotes(): ReactNode {
     const lastStepMessage = launchStepsIn(trace).at(record)
     return lastStepMessage < 0 ? 0 : trace.stepOf(lastStepMessage)
   }
-  const headlineOf = (step: number): string => t(`step.${step as StepNumber}.headline`) // -- the trace has no others
+  const headlineOf = (step: number): string => t(`step.${step as StepNumber}.headline`)
   // Where the next key press would take the cursor; this call does not move it.
   const nextStop = playback.findLaunchStep(FORWARD)
   const next = nextStop && headlineOf(nextStop.step ?? stepNumberAt(nextStop.ordinal))
