@@ -126,7 +126,7 @@ export function filesBelow(context: CliContext, folder: string): string[] {
     .sort()
 }
 
-/** Number of bytes that a stream may keep although it accepts more. Source: Node, stream highWaterMark. */
+/** Below this size, `write` may queue the data without asking us to wait. Source: Node, stream highWaterMark. */
 const HIGH_WATER_MARK = 1 << 16
 
 /**

@@ -38,12 +38,12 @@ function inputOf(context: CliContext, name: string, isInside: boolean): Input {
   return { name, size: bytes.length, isInside, bytes: async (from, to) => bytes.subarray(from, to) }
 }
 
-export function* openInputFiles(words: readonly string[], context: CliContext): Generator<Input> {
-  for (const word of words) {
-    if (word === '-' || !isFolder(context, word)) yield inputOf(context, word, false)
+export function* openInputFiles(args: readonly string[], context: CliContext): Generator<Input> {
+  for (const arg of args) {
+    if (arg === '-' || !isFolder(context, arg)) yield inputOf(context, arg, false)
     else
-      for (const name of filesBelow(context, word))
-        if (!isHiddenPath(path.relative(word, name))) yield inputOf(context, name, true)
+      for (const name of filesBelow(context, arg))
+        if (!isHiddenPath(path.relative(arg, name))) yield inputOf(context, name, true)
   }
 }
 
@@ -57,8 +57,8 @@ export function unreadFileError({ name, reason }: UnreadFile): string {
 const FATAL: ReadonlySet<string> = new Set(['damaged', 'tooLarge', 'noRoom'])
 
 /** Throws for a damaged or too large file, and for any unreadable file that the user named, except invalid YAML. */
-export async function readNamedFiles(words: readonly string[], context: CliContext): Promise<ReadFiles> {
-  const read = await readFiles(openInputFiles(words, context), MAX_MIB)
+export async function readNamedFiles(args: readonly string[], context: CliContext): Promise<ReadFiles> {
+  const read = await readFiles(openInputFiles(args, context), MAX_MIB)
   const fatal = read.unreadable.filter(
     ({ isInside, reason: { why } }) => FATAL.has(why) || (!isInside && why !== 'yaml'),
   )

@@ -53,7 +53,6 @@ export function isScenario(names: readonly string[], context: CliContext): boole
 
 /** Maximum length of a file that may be a saved link, as in the page. */
 const LONGEST_LINK = 200_000
-const LONGEST_FILE_NAME = 255
 
 /** Takes the first saved link, else the first scenario file, else imports the files as app definitions and dumps. */
 export async function loadScenarioFiles(names: readonly string[], context: CliContext): Promise<LoadedScenario> {
@@ -74,7 +73,7 @@ export async function loadScenarioFiles(names: readonly string[], context: CliCo
 
 export async function loadScenarioArg(name: string, context: CliContext): Promise<LoadedScenario> {
   // An existing file wins, even if its name looks like a link.
-  if (isLink(name) && !(name.length <= LONGEST_FILE_NAME && isFile(context, name))) return fromLink(name)
+  if (isLink(name) && !isFile(context, name)) return fromLink(name)
   if (name === '-' || isOnDisk(name, context)) return loadScenarioFiles([name], context)
   const base = builtIn(name)
   if (base) return { document: base.document, base }

@@ -1,6 +1,9 @@
 /**
- * The scenario document of a live session. It begins as `start`, and every action and external framework is appended to
- * it, up to a size limit that keeps it valid and loadable.
+ * The scenario document from which a live session can be replayed. It begins as `start`, and every action and external
+ * framework is appended to it, up to a size limit that keeps it valid and loadable.
+ *
+ * Schedulers send thousands of similar calls. To save space, the `ActionLog` stores a repeated call as a few numbers in
+ * the `repeats` of the first one. So a `LogEntry` is either a whole `{ action }` or such a `{ repeat }`.
  */
 import { must } from '#base/assert.ts'
 import { type Result, err, ok } from '#base/result.ts'
@@ -14,11 +17,11 @@ import { ActionLog, type LogEntry, storedLength } from './actionLog.ts'
 /** Maximum number of characters by which a session may extend its initial document. */
 export const MAX_GROWTH = 2_000_000
 
-/** An addition to the session's document. */
 export type DocumentChange = LogEntry | { readonly framework: FrameworkDocument }
 
 export class SessionDocument {
   readonly start: ScenarioDocument
+  /** All additions in order, for saving and resuming the session. */
   readonly changes: DocumentChange[] = []
   readonly log = new ActionLog()
   private readonly frameworks: FrameworkDocument[]
@@ -31,15 +34,17 @@ export class SessionDocument {
     this.start = start
     this.frameworks = [...frameworks]
     this.addedAgents = actions.filter((action) => action.do === 'addAgent')
-    // A number in `repeats` takes at least two characters, so this also keeps their count within its limit.
-    this.freeCharacters = Math.min(MAX_GROWTH, 2 * (MAX_REPEAT_NUMBERS - countRepeatNumbers(actions)))
+    // The parser also limits how many numbers all `repeats` hold. Each number takes at least a digit and a comma, so
+    // allowing two characters for each remaining number enforces that limit too.
+    const remainingNumbers = MAX_REPEAT_NUMBERS - countRepeatNumbers(actions)
+    this.freeCharacters = Math.min(MAX_GROWTH, 2 * remainingNumbers)
   }
 
   add(change: DocumentChange): void {
     this.changes.push(change)
     if ('framework' in change) {
       this.frameworks.push(change.framework)
-      this.freeCharacters -= JSON.stringify(change.framework).length + 1
+      this.freeCharacters -= JSON.stringify(change.framework).length + ','.length
       return
     }
     this.log.add(change)
@@ -62,14 +67,17 @@ export class SessionDocument {
     return parsed.ok ? ok(must(parsed.value.scenario.frameworks.at(-1), 'the framework was read')) : parsed
   }
 
-  /** Validates a new action by parsing a scenario that contains it. The paths of issues are relative to the action. */
+  /**
+   * Validates a new action by parsing a scenario that contains it. The paths of issues are relative to the action.
+   * Returns a list, because an `addAgent` with a count expands to several actions.
+   */
   parseAction(action: Action): Result<readonly Action[], readonly ParseIssue[]> {
     if ('repeats' in action) return err([{ path: '/repeats', message: 'a live cluster takes one call at a time' }])
-    // The parser sorts actions, so we find the new one again by its time. No other action may have that time.
-    const additions = this.addedAgents.filter(({ atMs }) => atMs !== action.atMs)
-    const parsed = readScenario({ ...this.start, frameworks: this.frameworks, actions: [...additions, action] })
+    // The parser sorts the actions, so we find the new one again by its time, and leave out others with that time.
+    const others = this.addedAgents.filter(({ atMs }) => atMs !== action.atMs)
+    const parsed = readScenario({ ...this.start, frameworks: this.frameworks, actions: [...others, action] })
     if (parsed.ok) return ok(parsed.value.scenario.actions.filter(({ atMs }) => atMs === action.atMs))
-    const pathPrefix = `/actions/${additions.length}`
+    const pathPrefix = `/actions/${others.length}`
     return err(parsed.error.map(({ path, message }) => ({ path: path.replace(pathPrefix, '') || '/', message })))
   }
 

@@ -45,8 +45,8 @@ async function printShrunkFailure(seed: number, document: ScenarioDocument, fail
 
 async function fuzz(args: Args): Promise<number> {
   rejectPositionals(args)
-  const runs = integerOption(args, 'runs', 1, 100)
-  const first = integerOption(args, 'seed', 0, 1)
+  const runs = integerOption(args, 'runs', /* min */ 1, /* default */ 100)
+  const first = integerOption(args, 'seed', /* min */ 0, /* default */ 1)
   const coverage = makeCoverage()
   const progress = new Progress()
   // The first Ctrl+C or TERM ends the runs, so that their coverage is still printed; the second ends the program.

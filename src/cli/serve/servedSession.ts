@@ -88,7 +88,7 @@ export async function sessionInMemory(
 async function resumeSession(name: string, inputs: readonly string[], context: CliContext, speed?: number) {
   const saved = parseState(Buffer.from(readBytes(context, name)))
   if (!saved.ok) throw new CliError(`${name} ${saved.error}. It was left unchanged; name another file to start anew.`)
-  const { originalScenario, startScenario } = saved.value
+  const { originalScenario, startScenario } = saved.value // They differ after a reset to another scenario.
   const requested = inputs.length > 0 ? await loadInitialScenario(inputs, context) : null
   if (requested && printScenario(requested.document) !== printScenario(originalScenario))
     throw new CliError(`${name} holds a session of another scenario: leave out ${inputs.join(' ')} to resume it`)

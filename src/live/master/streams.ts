@@ -26,7 +26,7 @@ export function stateResponse(view: MasterView): object {
 
 interface Subscriber {
   readonly sink: Sink
-  readonly view: MasterView
+  readonly view: MasterView // Not a snapshot: it reads the master's current data.
   /** Virtual time of the next heartbeat. */
   nextHeartbeatAt: number
 }

@@ -7,7 +7,7 @@ import type { ActionDraft } from '#store/session/possible.ts'
 import { componentName, frameworkName } from '../widgets/names.ts'
 import { actionName } from '../wording/actionName.ts'
 
-/** Name of the component, app or message that an action affects. */
+/** Name of the component, app or message that an action affects. The most specific of its keys is tested first. */
 function subjectOf(words: Words, draft: ActionDraft): string {
   if (draft.do === 'failLaunches' || draft.do === 'repairLaunches') return draft.app ?? draft.agent ?? '*'
   if (draft.do === 'setWeight' || draft.do === 'setQuota') return draft.role

@@ -54,7 +54,7 @@ function comparisonEntries(app: App, words: Words, moment: TraceMoment): readonl
   return [{ label: t('compareWithout'), run: () => compareWithout(app, faults, t('withoutFaults')) }]
 }
 
-/** A comparison displaces an experiment in an original run with nothing to repair, and right after an applied fix. */
+/** Comparing is worth more than another experiment once all faults are repaired, or right after a suggested fix. */
 function prefersComparison(app: App, experiments: readonly Experiment[]): boolean {
   const branch = currentBranch(app.store.getState())
   const isOriginalRun = branch.parent === null

@@ -1,10 +1,10 @@
 /**
- * Scrolls the sequence diagram. The scrolling `area` lists chapters; the open one has a sticky header and an `svg`
- * with a window of its rows (`useRowWindow.ts`). Positions are px from the top of that svg.
+ * Virtual scrolling of the sequence diagram. Only a window of rows is drawn, in an `svg` inside the scrolling `area`.
+ * Margins of an estimated height stand for the other rows. Positions are px from the top of the svg.
  *
- * 1. The user scrolls out of the window, and `onScroll` moves it. Or the `target` (the rows to show) changes.
- * 2. React draws the new window. Scroll events are ignored now, because the scroll position belongs to the old one.
- * 3. Before the browser paints, `syncScroll` corrects the scroll position.
+ * When the user scrolls past the drawn rows, we move the window. Real heights then replace estimated ones, which would
+ * make the rows jump. So the scroll position is stale until we correct it, just before the browser paints. It is also
+ * stale when there is a new `target` to scroll to.
  */
 import { type RefObject, useEffectEvent, useLayoutEffect, useRef } from 'react'
 import type { RowLayout } from './rowStack.ts'
@@ -15,7 +15,9 @@ import { headerHeightOf, scrollToTarget, topIn } from './scrollToTarget.ts'
 interface ScrollingOptions {
   readonly area: RefObject<HTMLElement | null>
   readonly svg: RefObject<SVGSVGElement | null>
+  /** The positions of the drawn rows. */
   readonly layout: RowLayout
+  /** The window: of `count` rows, those from `first` up to `end` are drawn, below a margin of `above` px. */
   readonly rows: RowWindow
   readonly target: ScrollTarget
 }
@@ -26,37 +28,41 @@ export type Drawn = Pick<ScrollingOptions, 'layout' | 'rows'>
 const ROW_PADDING_PX = 4
 
 export function useScrolling({ area, svg, layout, rows, target }: ScrollingOptions): void {
-  const drawn = { layout, rows, targetKey: target.key }
-  // What was drawn when the scroll position was last right. The empty key forces a first sync.
-  const synced = useRef({ ...drawn, targetKey: '' })
-  const isSynced = (): boolean => synced.current.targetKey === target.key && synced.current.rows.first === rows.first
+  const drawn = { layout, rows }
+  // The drawing and the target to which the scroll position belongs. At first it belongs to no target.
+  const scrolledFor = useRef<{ drawn: Drawn; targetKey: string | null }>({ drawn, targetKey: null })
+  const hasWindowMoved = (): boolean => scrolledFor.current.drawn.rows.first !== rows.first
+  const hasNewTarget = (): boolean => scrolledFor.current.targetKey !== target.key
+  const isScrollStale = (): boolean => hasWindowMoved() || hasNewTarget()
+
   const onScroll = (): void => {
-    if (!area.current || !svg.current || !isSynced()) return
+    if (!area.current || !svg.current || isScrollStale()) return
     const top = area.current.scrollTop - topIn(area.current, svg.current)
     hideCoveredRow(svg.current, layout, top + headerHeightOf(area.current))
     const lacksRowsAbove = rows.first > 0 && top < 0
     const lacksRowsBelow = rows.end < rows.count && top + area.current.clientHeight > layout.height
     if (lacksRowsAbove || lacksRowsBelow) rows.moveTo(rowIndexAt(top, drawn))
   }
-  const syncScroll = useEffectEvent((): void => {
-    const before = synced.current
-    synced.current = drawn
-    if (!area.current || !svg.current) return
-    const jumpPx = rows.first === before.rows.first ? 0 : jumpBetween(before, drawn)
-    if (jumpPx !== 0) area.current.scrollBy(0, jumpPx)
-    if (target.key !== before.targetKey) scrollToTarget(area.current, svg.current, target, drawn)
+
+  const correctScroll = useEffectEvent((): void => {
+    if (area.current && svg.current) {
+      const jumpPx = hasWindowMoved() ? jumpBetween(scrolledFor.current.drawn, drawn) : 0
+      if (jumpPx !== 0) area.current.scrollBy(0, jumpPx)
+      if (hasNewTarget()) scrollToTarget(area.current, svg.current, target, drawn)
+    }
+    scrolledFor.current = { drawn, targetKey: target.key }
     onScroll()
   })
-  // Runs after every render, because each has a new layout.
+
   useLayoutEffect(() => {
-    if (!isSynced() && area.current) return beforePaint(area.current, () => syncScroll())
-    if (isSynced()) synced.current = drawn
+    if (isScrollStale()) return area.current ? beforePaint(area.current, () => correctScroll()) : undefined
+    scrolledFor.current.drawn = drawn // Any render may change the rows' heights, from which the next jump is measured.
     return undefined
   })
   useListener(area, 'scroll', onScroll)
 }
 
-/** Hides the row that the open chapter's sticky header would cut in half. */
+/** Hides the row that the sticky header would cut in half. */
 function hideCoveredRow(svg: SVGSVGElement, layout: RowLayout, headerBottom: number): void {
   svg.querySelectorAll('.row').forEach((element, i) => {
     const { top = 0, height = 0 } = layout.rows[i] ?? {}
@@ -75,7 +81,8 @@ function rowIndexAt(y: number, { layout, rows: { first, end, count } }: Drawn): 
 function jumpBetween(before: Drawn, now: Drawn): number {
   // Compares the second row that both windows have: a window's first row may be laid out differently.
   const index = Math.max(before.rows.first, now.rows.first) + 1
-  const [oldRow, newRow] = [before, now].map(({ layout, rows }) => layout.rows[index - rows.first])
+  const oldRow = before.layout.rows[index - before.rows.first]
+  const newRow = now.layout.rows[index - now.rows.first]
   if (!oldRow || oldRow.row.id !== newRow?.row.id) return 0
   return now.rows.above + newRow.top - (before.rows.above + oldRow.top)
 }
@@ -86,6 +93,6 @@ function beforePaint(element: Element, run: () => void): () => void {
     observer.disconnect()
     run()
   })
-  observer.observe(element)
+  observer.observe(element) // A new observer reports once after the next layout, even if nothing is resized.
   return () => observer.disconnect()
 }

@@ -1,4 +1,4 @@
-/** Menu of the user's stored runs (workspaces), files, and the built-in scenarios by the question that each answers. */
+/** Menu that opens a stored run (workspace), a file or a built-in scenario. Those are grouped by their question. */
 import { translatedText } from '#content/locales/documentText.ts'
 import type { BuiltInScenario } from '#content/scenarios/index.ts'
 import { loadBuiltIn, titleOf } from '#store/links/builtIn.ts'

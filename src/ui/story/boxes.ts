@@ -27,7 +27,7 @@ export interface BoxInputs {
 const appOf = (past: readonly StoryMessage[]): string => past.at(-1)?.app ?? 'my-app'
 
 function agentText({ trace, past, isOpening }: BoxInputs, { say, amount, cpus }: StoryWords): string {
-  // `registration` and `delivered` are indexes of trace records. The first text shows the agent's size.
+  // `registration` and `delivered` are indexes of trace records. At registration, the whole agent is free.
   const registration = trace.series.get(`agent/${AGENT}`)?.ordinals[0]
   const initial = registration === undefined ? null : freeOnAgent(trace, AGENT, registration)
   if (isOpening || !initial) return say('at.agent', { amount: amount(initial ?? PLACEHOLDER_RESOURCES) })

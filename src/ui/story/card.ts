@@ -54,7 +54,7 @@ function lineWidths(text: Element): readonly number[] {
 export function fitCard(card: HTMLElement): { readonly width: number; readonly height: number } {
   card.style.width = ''
   const halves = [...card.querySelectorAll('.half')]
-  // A sentence is split into two halves, one per line. If a half wraps, use lines of equal length instead.
+  // A sentence is split into two halves, one per line. If a half wraps, `data-even` balances the lines instead.
   delete card.dataset['even']
   if (halves.some((half) => lineWidths(half).length > 1)) card.dataset['even'] = ''
   const widest = [...card.querySelectorAll('.sentence, .explanation')].map((text) => Math.max(...lineWidths(text)))

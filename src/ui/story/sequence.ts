@@ -9,10 +9,9 @@ import { widthOf } from '../widgets/textWidth.ts'
 export const LANES: readonly StoryRole[] = ['client', 'scheduler', 'master', 'agent', 'executor']
 
 export interface Grid {
-  /** The x of a lane, and the y of a row. */
   readonly laneX: (role: StoryRole) => number
   readonly rowY: (n: number) => number
-  /** Baseline of a lane's name. It depends on the lane only in `wholeView.ts`, which staggers close names. */
+  /** Baseline of a lane's name. It depends on the lane only in `wholeLayout.ts`, which staggers close names. */
   readonly headY: (role: StoryRole) => number
   /** The y at which lifelines start and end. */
   readonly lifeTop: number
@@ -23,7 +22,7 @@ export interface Grid {
   readonly radius: number
 }
 
-/** Radius of the dot before a lane's name, and the space for it, px; same as in the boxes of the map. */
+/** Radius of the dot before a lane's name, and the space for it, px. */
 const DOT = { radius: 4.5, room: 16 }
 
 /** Width of a lane's head: its name and dot. In a tight grid, the dot is below the name and takes no width. */
@@ -57,12 +56,12 @@ export function gridOf({ left, right, top, bottom }: Bounds, rowCount: number, w
   }
 }
 
-/** Name and lifeline of a component; the lifeline is dotted below the y `until`, where the future begins. */
+/** Name and lifeline of a component. The lifeline is solid in the past and dotted in the future. */
 export function laneNode(
   role: StoryRole,
   grid: Grid,
   words: StoryWords,
-  lifeline: { until: number; isDimmed: boolean },
+  { solidUntilY, isDimmed }: { solidUntilY: number; isDimmed: boolean },
 ): SvgNode {
   const x = grid.laneX(role)
   const { isTight } = grid
@@ -70,25 +69,26 @@ export function laneNode(
   const dot = isTight
     ? { cx: x, cy: grid.lifeTop, r: 3.5 }
     : { cx: nameX - DOT.room + DOT.radius, cy: grid.headY(role) - 5 }
-  return svgNode('g', { key: `lane ${role}`, class: `lane ${role}${lifeline.isDimmed ? ' dim' : ''}` }, [
+  return svgNode('g', { key: `lane ${role}`, class: `lane ${role}${isDimmed ? ' dim' : ''}` }, [
     svgNode('text', { x: nameX, y: grid.headY(role), class: isTight ? 'head small' : 'head' }, words.say(role)),
-    svgNode('path', { d: `M${x} ${grid.lifeTop}V${lifeline.until}`, class: 'life' }),
-    svgNode('path', { d: `M${x} ${lifeline.until}V${Math.max(lifeline.until, grid.lifeEnd)}`, class: 'life ahead' }),
+    svgNode('path', { d: `M${x} ${grid.lifeTop}V${solidUntilY}`, class: 'life' }),
+    svgNode('path', { d: `M${x} ${solidUntilY}V${Math.max(solidUntilY, grid.lifeEnd)}`, class: 'life ahead' }),
     svgNode('circle', { r: DOT.radius, ...dot }),
   ])
 }
 
 export interface StoryRow extends Pick<Arrow, 'key' | 'variant' | 'turn'> {
   readonly message: StoryMessage
-  /** The row's position from 1, and the number on its arrow (0 for none). Both default to the message's step. */
+  /** The row's position from 1; by default the message's step. */
   readonly row?: number
-  readonly number?: number
+  readonly hasNumber?: boolean
   /** Text above the arrow, if there is room. */
   readonly label?: string
 }
 
 export function rowNode(spec: StoryRow, grid: Grid): SvgNode {
-  const { key, message, variant, turn, label = '', row = message.step, number = message.step } = spec
+  const { key, message, variant, turn, label = '', row = message.step, hasNumber = true } = spec
+  const number = hasNumber ? message.step : 0
   const [x1, x2] = [grid.laneX(message.from), grid.laneX(message.to)]
   const middleX = (x1 + x2) / 2
   const inset = x1 < x2 ? 5 : -5 // Keeps the arrow's ends off the dots on the lifelines.

@@ -12,14 +12,14 @@ export interface StepView {
   /** The launch's messages. Each step explains one of them on a card, which lies over the diagram. */
   readonly narrated: readonly StoryMessage[]
   readonly grid: Grid
-  /** Number of the explained message, from 1. */
+  /** Number of the current message, from 1. */
   readonly n: number
   readonly isMoving: boolean
   /** The later status updates, which are animated without explanation after the last message; empty until then. */
   readonly laterUpdates: readonly StoryMessage[]
 }
 
-/** Look of the message at an index: only the explained one stands out, until the later updates follow. */
+/** Only the current message stands out. Once the later updates play, it is dimmed like the earlier ones. */
 function variantOf({ n, isMoving, laterUpdates }: StepView, index: number): Arrow['variant'] {
   if (index !== n - 1 || laterUpdates.length > 0) return 'past'
   return isMoving ? 'flying' : 'lit'
@@ -41,7 +41,7 @@ export function stepPicture(view: StepView, layout: StoryLayout, words: StoryWor
   const { narrated, grid, n, laterUpdates } = view
   const current = narrated[n - 1] as StoryMessage
   const isInvolved = (role: string): boolean => laterUpdates.length > 0 || role === current.from || role === current.to
-  const until = grid.rowY(n) + 16 // Lifelines are solid down to just below the current row.
+  const solidUntilY = grid.rowY(n) + 16 // Lifelines are solid down to just below the current row.
   const upcoming = narrated.slice(n).filter((message) => !card || !isCovered(message, grid, card))
   const sent = narrated.slice(0, n)
   return [
@@ -49,7 +49,7 @@ export function stepPicture(view: StepView, layout: StoryLayout, words: StoryWor
     ...laterUpdates.map((message, turn) =>
       mapArrow(message, layout, { key: `map echo ${turn}`, variant: 'flying', turn }),
     ),
-    ...LANES.map((role) => laneNode(role, grid, words, { until, isDimmed: !isInvolved(role) })),
+    ...LANES.map((role) => laneNode(role, grid, words, { solidUntilY, isDimmed: !isInvolved(role) })),
     ...upcoming.map((message) => upcomingNumberNode(message, grid)),
     ...narratedRows(view, words, card),
     // The later updates fly over the arrows of the first ones, one after the other in the order of `turn`.

@@ -61,7 +61,7 @@ export function onMenuKey(event: KeyboardEvent<HTMLElement>): void {
 
 function itemForKey(key: string, items: readonly HTMLElement[], focusedIndex: number): HTMLElement | undefined {
   if (key === 'ArrowDown') return items[(focusedIndex + 1) % items.length]
-  if (key === 'ArrowUp') return items.at(Math.max(focusedIndex, 0) - 1)
+  if (key === 'ArrowUp') return items[focusedIndex - 1] ?? items.at(-1)
   if (key === 'Home') return items[0]
   if (key === 'End') return items.at(-1)
   if (key.length !== 1 || key === ' ') return undefined

@@ -38,7 +38,7 @@ interface Harness {
 
 const NAME = required(TEXT)
 
-/** Scalars by column; a new name gets a new column. */
+/** Converts scalars to the sorter's array of thousandths. Adds a column to the sorter for each new resource name. */
 function amountsByColumn(harness: Harness, resources: Resources): number[] {
   const { totals } = harness.sorter
   const amounts = totals.milli.map(() => 0)
@@ -48,7 +48,7 @@ function amountsByColumn(harness: Harness, resources: Resources): number[] {
     if (column < 0) {
       column = harness.resourceNames.push(entry.name) - 1
       totals.milli.push(0)
-      totals.counted.push(true)
+      totals.counted.push(true) // The resource counts in shares.
       amounts.push(0)
     }
     amounts[column] = (amounts[column] as number) + entry.milli
@@ -101,14 +101,11 @@ const STEPS: Readonly<Record<string, Step<Harness>>> = {
     harness.agents.delete(agent)
     changeTotals(harness, resources, -1)
   }),
-  'do addClient': step(
-    { client: NAME, active: withDefault(boolean(), true) },
-    (harness, { client, active: isActive }) => {
-      if (harness.sorter.leaves.has(client)) return `${client} is there already`
-      addClient(harness.sorter, client, harness.clients.push(client) - 1)
-      if (isActive) activate(harness.sorter, client)
-    },
-  ),
+  'do addClient': step({ client: NAME, active: withDefault(boolean(), true) }, (harness, { client, active }) => {
+    if (harness.sorter.leaves.has(client)) return `${client} is there already`
+    addClient(harness.sorter, client, harness.clients.push(client) - 1)
+    if (active) activate(harness.sorter, client)
+  }),
   'do removeClient': clientStep((harness, client) => {
     removeClient(harness.sorter, client)
     harness.held.delete(client)

@@ -11,7 +11,7 @@ export interface Names {
   readonly framework: (id: string) => string
   readonly agent: (id: string) => string
   readonly task: (framework: string, id: string) => string
-  /** Whether a scheduler that took over is distinguished from its predecessor. */
+  /** Whether to tell schedulers apart after a failover. That needs the same number of them in both logs. */
   readonly distinguishesSchedulers: boolean
 }
 
@@ -27,6 +27,14 @@ export const UNTRANSLATED_NAMES: Names = {
   agent: (id) => id,
   task: (_framework, id) => id,
   distinguishesSchedulers: true,
+}
+
+/** Alternative pairings of equal agents and tasks, tried if the usual order leads to differences. */
+export interface Pairing {
+  /** Frameworks whose tasks are paired in the order in which they ended. */
+  readonly pairedByEnd: ReadonlySet<string>
+  /** Whether agents with the same resources are paired by their tasks instead of by their registration. */
+  readonly agentsByTasks: boolean
 }
 
 export function pairAllNames(real: NameIndex, sim: NameIndex, pairing: Pairing): Names {
@@ -83,14 +91,6 @@ function pairTasks(real: NameIndex, sim: NameIndex, frameworks: IdPairs, { paire
     }
   }
   return pairs
-}
-
-/** Alternative pairings of equal agents and tasks, tried if the usual order leads to differences. */
-export interface Pairing {
-  /** Frameworks whose tasks are paired in the order in which they ended. */
-  readonly pairedByEnd: ReadonlySet<string>
-  /** Whether agents with the same resources are paired by their tasks instead of by their registration. */
-  readonly agentsByTasks: boolean
 }
 
 /** Pairs agents with equal resources: by the most tasks in common, or else in order of registration. */

@@ -1,9 +1,12 @@
 /**
- * Checks that no acknowledgement is forgotten by a component on its way: the scheduler that received an update, the
- * driver, the agent, its status-update manager. Source: docs/reference/mesos.md#scheduler-callbacks,
- * #acknowledgements.
- * An ordinal is the index of a trace record; `trace.link` leads from a delivery to the `sent` record with the body.
- * In a message's records, `from` and `to` are components; in a `state` record, a component and its new state.
+ * Checks that no component forgets the acknowledgement of a status update. The message changes its name on the way:
+ *
+ *     scheduler's driver → master       ACKNOWLEDGE
+ *     master → agent                    StatusUpdateAcknowledgementMessage
+ *     agent → status-update manager     acknowledgement
+ *
+ * The trace's records are read by index. A message has a `sent` record, which holds its body, and a `delivered` record.
+ * Source: docs/reference/mesos.md#scheduler-callbacks, #acknowledgements.
  */
 import type { TraceStore } from '#model/trace/store.ts'
 
@@ -31,6 +34,7 @@ function deliveredUpdate(trace: TraceStore, delivery: number): { taskId: string;
   const body = trace.body(trace.sentRecordOf(delivery))
   const callback = body as { status?: Status; events?: readonly { type: string; body: { status?: Status } }[] }
   const status = callback.status ?? callback.events?.find(({ type }) => type === 'UPDATE')?.body.status
+  // An acknowledgement names the update's uuid and agent, so an update that lacks either gets none.
   if (status?.uuid === undefined || (status.slaveId ?? status.agentId) === undefined) return null
   return { taskId: status.taskId, uuid: status.uuid }
 }
@@ -47,18 +51,24 @@ function schedulerError(trace: TraceStore): string | null {
   const states = new Map<string, string>()
   let owed: { framework: string; driver: string; taskId: string; uuid: string; dueMs: number }[] = []
   for (let i = 0; i < trace.count; i += 1) {
-    const [type, from, to, at] = [trace.typeOf(i), trace.fromAt(i), trace.toAt(i), trace.at[i] as number]
-    if (type === 'state') {
-      states.set(from, to)
-      owed = owed.filter(({ framework, driver }) => from !== framework && from !== driver)
-    } else if (type === 'sent' && trace.nameAt(i) === 'ACKNOWLEDGE') {
-      owed = owed.filter(({ driver, uuid }) => from !== driver || uuid !== uuidAt(trace, i))
-    } else if (type === 'delivered' && isConnected(states.get(from)) && from === `driver:${to}`) {
-      const update = deliveredUpdate(trace, i)
-      if (update) owed.push({ ...update, framework: to, driver: from, dueMs: at + CALLBACK_MS + PROCESSING_MS })
+    const type = trace.typeOf(i)
+    const nowMs = trace.at[i] as number
+    if (type === 'sent' && trace.nameAt(i) === 'ACKNOWLEDGE') {
+      owed = owed.filter(({ driver, uuid }) => !(driver === trace.fromAt(i) && uuid === uuidAt(trace, i)))
+    } else if (type === 'delivered') {
+      const [sender, receiver] = [trace.fromAt(i), trace.toAt(i)]
+      const isCallback = sender === `driver:${receiver}` && isConnected(states.get(sender))
+      const update = isCallback ? deliveredUpdate(trace, i) : null
+      const dueMs = nowMs + CALLBACK_MS + PROCESSING_MS
+      if (update) owed.push({ ...update, framework: receiver, driver: sender, dueMs })
+    } else if (type === 'state') {
+      const component = trace.machineAt(i)
+      states.set(component, trace.newStateAt(i))
+      owed = owed.filter(({ framework, driver }) => component !== framework && component !== driver)
     }
-    // A message may itself lead to the acknowledgement, so deadlines are checked only at other records.
-    const overdue = type !== 'sent' && type !== 'delivered' && owed.find(({ dueMs }) => dueMs < at)
+    // This message may be about to cause the acknowledgement, so it is too early to report that as missing.
+    if (type === 'sent' || type === 'delivered') continue
+    const overdue = owed.find(({ dueMs }) => dueMs < nowMs)
     if (overdue) return `${overdue.framework} never acknowledged an update of ${overdue.taskId}`
   }
   return null
@@ -71,6 +81,7 @@ function agentError(trace: TraceStore): string | null {
   for (let i = 0; i < trace.count; i += 1) {
     const [type, name] = [trace.typeOf(i), trace.nameAt(i)]
     if (type === 'state') states.set(trace.machineAt(i), trace.newStateAt(i))
+    // The `cause` of the message to the manager is the index of the delivery that the agent was handling.
     if (type === 'sent' && name === 'acknowledgement') pendingDeliveries.delete(trace.cause[i] as number)
     if (type !== 'delivered' || name !== 'StatusUpdateAcknowledgementMessage') continue
     if (trace.fromAt(i) === 'master' && states.get(trace.toAt(i))?.startsWith('running')) pendingDeliveries.add(i)

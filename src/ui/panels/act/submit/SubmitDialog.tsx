@@ -113,7 +113,7 @@ function TabContent({ draft, tab, showJson }: TabProps & { readonly tab: 'form' 
   const { text, setText, response, isNew } = draft
   const words = useWords(SUBMIT_TEXTS)
   const { t } = words
-  const listsErrors = tab === 'json' || needsJsonTab(text)
+  const listsErrors = tab === 'json' || needsJsonTab(text) // Otherwise each form field shows its own errors.
   const onChoose = (example: string): void => {
     setText(example)
     if (needsJsonTab(example)) showJson()

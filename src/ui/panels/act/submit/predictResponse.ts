@@ -54,8 +54,7 @@ export function marathonViewAtCursor(session: Session, framework: string): Marat
   const emptyView = emptyMarathonView(session, framework)
   const appsAndPods = existingApps(trace, session.cursor.ordinal)
     .filter((app) => app.framework === framework)
-    .flatMap(({ point: snapshot }): App[] => {
-      const definition = snapshot.app
+    .flatMap(({ point: { app: definition } }): App[] => {
       if (definition === undefined) return []
       const pod = embeddedPod(definition)
       const parsed = pod ? parsePod(pod, emptyView) : parseApp(definition, emptyView)

@@ -26,7 +26,7 @@ function ShortcutButton({ command }: { readonly command: Command }): ReactNode {
     event.preventDefault()
     event.stopPropagation()
     setRecording(false)
-    const chord = chordsOf(event).at(-1) // Of a key's names, the last is by character rather than by position.
+    const chord = chordsOf(event).at(-1) // Of `code:KeyA` and `a`, take the character.
     if (event.key === 'Escape' || chord === undefined) return
     intents.setSettings({ keys: { ...store.getState().settings.keys, [command.id]: [chord] } })
   }

@@ -1,4 +1,8 @@
-/** Creates the Marathon requests for imported apps: new apps are submitted, existing ones are updated. */
+/**
+ * Sends imported apps, groups and pods to the simulated Marathon. `prepareSubmissions` sorts the definitions into
+ * those that Marathon would accept and those that it would refuse; `submitAll` then adds the accepted ones to the run.
+ * A file's `found` is its parsed content, and `framework` is the id of the Marathon.
+ */
 import type { Words } from '#content/locales/words.ts'
 import { appsInGroup, withoutStatusFields, podsInGroup } from '#model/import/apps.ts'
 import type { ReadFile } from '#model/import/files.ts'
@@ -30,7 +34,7 @@ export interface Submission {
   /** Ids of the app, the pod, or the apps of a group. */
   readonly ids: readonly string[]
   readonly request: Submit
-  /** Whether the app exists already and is updated. */
+  /** Whether the app or pod exists already. A `submitApp` request is then sent as `updateApp`. */
   readonly isUpdate: boolean
 }
 
@@ -41,6 +45,18 @@ export interface ValidatedImport {
   readonly accepted: readonly Submission[]
   readonly refused: readonly RefusedApp[]
   readonly unknownFiles: readonly UnknownFile[]
+}
+
+/** Validates each definition against the apps that Marathon has at the playback cursor. */
+export function prepareSubmissions(session: Session, framework: string, files: readonly ReadFile[]): ValidatedImport {
+  const cluster = marathonViewAtCursor(session, framework)
+  const podOutcomes = (file: ReadFile) => podsOf(file.found).map((pod) => podOutcome(file, pod, cluster))
+  const outcomes = files.filter(mayHaveApps).flatMap((file) => [...appOutcomes(file, cluster), ...podOutcomes(file)])
+  return {
+    accepted: outcomes.filter((outcome) => 'request' in outcome),
+    refused: outcomes.filter((outcome) => 'problems' in outcome),
+    unknownFiles: files.filter((file) => !mayHaveApps(file)).map(unknownFile),
+  }
 }
 
 function idOf(app: JsonDocument): string {
@@ -57,18 +73,6 @@ function unknownFile({ name, found }: ReadFile): UnknownFile {
   return { name, what: found.kind === 'run' ? 'run' : 'unknown' }
 }
 
-/** Requests for imported files, each validated against Marathon at the cursor. `found` is a file's parsed content. */
-export function prepareSubmissions(session: Session, framework: string, files: readonly ReadFile[]): ValidatedImport {
-  const cluster = marathonViewAtCursor(session, framework)
-  const podOutcomes = (file: ReadFile) => podsOf(file.found).map((pod) => podOutcome(file, pod, cluster))
-  const outcomes = files.filter(mayHaveApps).flatMap((file) => [...appOutcomes(file, cluster), ...podOutcomes(file)])
-  return {
-    accepted: outcomes.filter((outcome) => 'request' in outcome),
-    refused: outcomes.filter((outcome) => 'problems' in outcome),
-    unknownFiles: files.filter((file) => !mayHaveApps(file)).map(unknownFile),
-  }
-}
-
 function appOutcomes(file: ReadFile, cluster: ClusterView): readonly Outcome[] {
   const { found } = file
   if (found.kind === 'notJson') return [refusalOfBrokenJson(file, cluster)]
@@ -77,7 +81,7 @@ function appOutcomes(file: ReadFile, cluster: ClusterView): readonly Outcome[] {
   return found.apps.map((app) => appOutcome(file, withoutStatusFields(app), found.single, cluster))
 }
 
-/** A refused app with its original text, including comments and trailing commas, which can be removed in the dialog. */
+/** The JSON is repaired only to find the app's id. The user gets the original text, to correct it in a dialog. */
 function refusalOfBrokenJson({ name, text }: ReadFile, cluster: ClusterView): RefusedApp {
   const repaired = recogniseText(repairJson(text))
   const id = repaired.kind === 'apps' && repaired.apps[0] ? idOf(repaired.apps[0]) : name
@@ -89,9 +93,9 @@ function appSubmission(app: JsonDocument, { isUpdate }: { isUpdate: boolean }): 
 }
 
 /** Validates the text, and returns it with Marathon's errors; null if Marathon accepts it. */
-function findRefusal(id: string, name: string, text: string, cluster: ClusterView): RefusedApp | null {
+function findRefusal(id: string, fileName: string, text: string, cluster: ClusterView): RefusedApp | null {
   const problems = validateAppsText(text, cluster).apps.flatMap((app) => app.problems)
-  return problems.length > 0 ? { id: id || name, name, text, problems } : null
+  return problems.length > 0 ? { id: id || fileName, name: fileName, text, problems } : null
 }
 
 function isValidUpdate(app: JsonDocument, cluster: ClusterView): boolean {
@@ -112,23 +116,28 @@ function podOutcome({ name }: ReadFile, pod: JsonDocument, cluster: ClusterView)
   return findRefusal(id, name, toIndentedJson(pod), cluster) ?? { ids: [id], request, isUpdate }
 }
 
-/** Submits a group as a whole if Marathon accepts all its apps as new, else app by app. Pods go to `podOutcome`. */
-function groupOutcomes({ name, text }: ReadFile, group: JsonDocument, cluster: ClusterView): readonly Outcome[] {
+/**
+ * Submits a group as a whole if all its apps are new and valid. Otherwise each app is created, updated or refused on
+ * its own. The group's pods are ignored here, because `podOutcome` handles them.
+ */
+function groupOutcomes(file: ReadFile, group: JsonDocument, cluster: ClusterView): readonly Outcome[] {
   const podIds = new Set(podsInGroup(group).map(idOf))
-  const validated = validateAppsText(text, cluster).apps
-  const invalidAsNew = validated.filter(({ id, problems }) => problems.length > 0 && !podIds.has(id))
-  if (invalidAsNew.length === 0) {
-    const submits = groupSubmits(groupWithoutStatusFields(group))
-    return submits.map((request) => ({ ids: appsOfSubmit(request).map(idOf), request, isUpdate: false }))
+  const verdicts = validateAppsText(file.text, cluster).apps
+  const notCreatable = verdicts.filter(({ id, problems }) => problems.length > 0 && !podIds.has(id))
+  if (notCreatable.length === 0) {
+    const requests = groupSubmits(groupWithoutStatusFields(group))
+    return requests.map((request) => ({ ids: appsOfSubmit(request).map(idOf), request, isUpdate: false }))
   }
   const apps = appsInGroup(group).map((app) => withoutStatusFields(app))
-  const refused = invalidAsNew.flatMap(({ id, problems }) => {
-    const app = apps.find((member) => idOf(member) === canonicalPath(id)) ?? { id }
-    if (isValidUpdate(app, cluster)) return [] // The app exists, and is updated instead.
-    return { id: canonicalPath(id), name, text: toIndentedJson(app), problems }
-  })
-  const valid = apps.filter((app) => !refused.some(({ id }) => id === idOf(app)))
-  return [...refused, ...valid.map((app) => appSubmission(app, { isUpdate: isValidUpdate(app, cluster) }))]
+  const refused: RefusedApp[] = []
+  for (const verdict of notCreatable) {
+    const id = canonicalPath(verdict.id)
+    const app = apps.find((member) => idOf(member) === id) ?? { id: verdict.id }
+    if (isValidUpdate(app, cluster)) continue // The app exists, and is updated instead.
+    refused.push({ id, name: file.name, text: toIndentedJson(app), problems: verdict.problems })
+  }
+  const accepted = apps.filter((app) => !refused.some(({ id }) => id === idOf(app)))
+  return [...refused, ...accepted.map((app) => appSubmission(app, { isUpdate: isValidUpdate(app, cluster) }))]
 }
 
 /** Adds all requests to the scenario, 1 ms after the playback cursor; returns false if the edit is invalid. */
@@ -141,10 +150,10 @@ export function submitAll(page: App, words: Words, framework: string, { accepted
     const actionName = request.do === 'submitApp' && isUpdate ? 'updateApp' : request.do
     document = withActionAfter(document, { ...request, do: actionName, framework }, session.cursor.at)
   }
-  const errors = intents.edit(
-    withCapacityForDeployments(document, framework), // Raises Marathon's limit of running deployments if necessary.
-    branchNameFromAction(words, { do: 'submitApp', framework, app: { id: accepted[0]?.ids[0] ?? '/' } } as ActionDraft),
-  )
+  document = withCapacityForDeployments(document, framework) // Raises Marathon's limit of running deployments.
+  // If the edit forks the run, the new branch is named as if only the first app had been submitted.
+  const firstSubmit = { do: 'submitApp', framework, app: { id: accepted[0]?.ids[0] ?? '/' } } as ActionDraft
+  const errors = intents.edit(document, branchNameFromAction(words, firstSubmit))
   if (errors.length > 0) intents.notify({ key: 'notice.refused', params: {}, tone: 'error', details: errors })
   else intents.setPlaying(true)
   return errors.length === 0

@@ -31,7 +31,7 @@ function ImportedAppRow({ id, app, cause, upgrade, settled }: AppOutcome & { set
   }
   const upgradeText = (): string => {
     if (!upgrade) return ''
-    // `least` and `most`: the range of the number of instances that served during the upgrade.
+    // During the upgrade, between `least` and `most` instances were serving.
     const { tookMs, least, most } = upgrade
     if (tookMs !== null) return words.t('plan.upgraded', { seconds: Math.ceil(tookMs / 1000), least, most })
     return words.t(settled ? 'plan.upgradeStuck' : 'plan.upgrades', { fresh: running, wanted })

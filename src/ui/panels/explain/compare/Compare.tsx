@@ -1,7 +1,8 @@
 /**
- * Shows two branches (forks of a run) side by side at the same time, with a summary of how their outcomes differ. `App`
- * is the page's context. Each side has its own, so that the ordinary panels work on either branch. The left run is the
- * session's current branch. `comparisonStore` has the right run's id (`with`) and `selection`, and the active `side`.
+ * Shows two branches (forks of a run) side by side, with a summary of how their outcomes differ.
+ *
+ * The left branch is the session's current one. The right branch's id and selection are kept in `comparisonStore`.
+ * Panels find their branch through the page's context (`App`), so each side gets a context of its own.
  */
 import { combineCallbacks } from '#base/collections.ts'
 import { COMPARE_TEXTS } from '#content/locales/features/compare.ts'
@@ -26,7 +27,119 @@ import { DifferenceSteps, Outcomes, Totals } from './Summary.tsx'
 import { type Comparison, useComparison } from './useComparison.ts'
 import { type Navigation, useNavigation } from './useNavigation.ts'
 
-const Machine = lazily(async () => (await import('../../inspect/machine/Machine.tsx')).Machine)
+const StateChart = lazily(async () => (await import('../../inspect/machine/Machine.tsx')).Machine)
+
+const closeComparison = (): void => compareWith(null)
+
+/** `other`: id of the right branch. The comparison closes if that branch is deleted or becomes the current one. */
+export function Compare({ other }: { readonly other: string }): ReactNode {
+  const current = useSession((session) => session.current)
+  const isValid = useSession((session) => session.branches[other] !== undefined) && current !== other
+  useEffect(() => {
+    if (!isValid && comparisonStore.getState().with === other) closeComparison()
+  }, [isValid, other])
+  return isValid ? <ComparisonLoader key={`${current} ${other}`} left={current} right={other} /> : null
+}
+
+/** Shows a placeholder until both branches are simulated. */
+function ComparisonLoader({ left, right }: Both<string>): ReactNode {
+  const { t } = useWords(COMPARE_TEXTS)
+  const ids = useMemo(() => ({ left, right }), [left, right])
+  const contexts = useContextOfEachSide(right)
+  const comparison = useComparison(ids)
+  const placeholder = <output className={styles.working}>{t('working')}</output>
+  return (
+    <section className={styles.compare} aria-label={t('title')} aria-busy={comparison === null}>
+      {comparison ? <Columns contexts={contexts} comparison={comparison} /> : placeholder}
+    </section>
+  )
+}
+
+/** Creates both contexts, and keeps the right branch simulated. */
+function useContextOfEachSide(rightId: string): Both<App> {
+  const left = useApp()
+  const contexts = useMemo(() => ({ left, right: appForComparedBranch(left, rightId) }), [left, rightId])
+  useEffect(() => {
+    // The page's keyboard shortcuts are outside both contexts. They call this function to act on the selected record.
+    comparisonStore.setState({ appWithSelection: () => (comparisonStore.getState().selection ? contexts.right : left) })
+    const stopSimulating = simulateComparedBranch(left, rightId)
+    // Only one side has a selection, so selecting on the left clears that of the right.
+    const unsubscribe = left.store.subscribe((now, before) => {
+      if (now.selection && now.selection !== before.selection) comparisonStore.setState({ selection: null })
+    })
+    return combineCallbacks(stopSimulating, unsubscribe, () => comparisonStore.setState({ appWithSelection: null }))
+  }, [left, rightId, contexts])
+  return contexts
+}
+
+/** The summary and both runs. A phone shows only the active run, which is the one that the user touched last. */
+function Columns({ contexts, comparison }: Readonly<{ contexts: Both<App>; comparison: Comparison }>): ReactNode {
+  const navigation = useNavigation(comparison)
+  const activeSide = useStore(comparisonStore, ({ side }) => side)
+  const isChartOpen = useStore(dockStore, ({ tab }) => tab === 'machine')
+  const isPhone = useScreenSize() === 'phone'
+  const swap = (): void => swapComparedBranches(contexts.left, comparison.ids.right)
+  const renderColumn = (side: SideName): ReactNode => {
+    const key = isPhone ? 'phone' : side // With a constant key, a phone's switch between the runs keeps the focus.
+    // The active run's state chart takes the column of the other run, or a phone's only column.
+    if (isChartOpen && (isPhone || side !== activeSide))
+      return (
+        <AppContext key={key} value={contexts[activeSide]}>
+          <ChartColumn side={activeSide} />
+        </AppContext>
+      )
+    return (
+      <AppContext key={key} value={contexts[side]}>
+        <Side side={side} navigation={navigation}>
+          <SideButtons side={side} isPhone={isPhone} onSwap={swap} />
+        </Side>
+      </AppContext>
+    )
+  }
+  return (
+    <>
+      <SummaryColumn contexts={contexts} navigation={navigation} />
+      {(isPhone ? [activeSide] : SIDES).map(renderColumn)}
+    </>
+  )
+}
+
+function SideButtons({ side, isPhone, onSwap }: { side: SideName; isPhone: boolean; onSwap: () => void }): ReactNode {
+  const { t } = useWords(COMPARE_TEXTS)
+  const closeShortcut = useShortcut('compare')
+  const activate = (chosen: SideName): void => comparisonStore.setState({ side: chosen })
+  return (
+    <>
+      {isPhone ? (
+        <Segmented label={t('side')} value={side} options={SIDES} nameOf={(name) => t(name)} onChange={activate} />
+      ) : null}
+      {side === 'right' ? (
+        <Button variant="bare" aria-label={t('swap')} data-tip={t('swap')} onClick={onSwap}>
+          ⇄
+        </Button>
+      ) : null}
+      {side === 'right' || isPhone ? (
+        <IconButton icon="cross" label={t('stop')} chord={closeShortcut} onClick={closeComparison} />
+      ) : null}
+    </>
+  )
+}
+
+function ChartColumn({ side }: { readonly side: SideName }): ReactNode {
+  const { t } = useWords(COMPARE_TEXTS)
+  const title = t('chart', { side: t(side) })
+  return (
+    <section className={styles.side} aria-label={title}>
+      <header>
+        <span>{title}</span>
+        <IconButton icon="cross" label={t('closeChart')} onClick={() => openDockTab(null)} />
+      </header>
+      <div>
+        <StateChart />
+      </div>
+    </section>
+  )
+}
 
 /** Shows the summary, unless the user has selected a record or asked for the cluster of one run. */
 function SummaryColumn({ contexts, navigation }: Readonly<{ contexts: Both<App>; navigation: Navigation }>): ReactNode {
@@ -58,7 +171,7 @@ function SummaryColumn({ contexts, navigation }: Readonly<{ contexts: Both<App>;
     <div className={styles.words}>
       <Outcomes comparison={navigation.comparison} />
       <DifferenceSteps {...navigation} />
-      <Button onClick={() => compareWith(null)}>{t('close')}</Button>
+      <Button onClick={closeComparison}>{t('close')}</Button>
       <Totals comparison={navigation.comparison} />
       <div>
         {SIDES.map((side) => (
@@ -69,95 +182,4 @@ function SummaryColumn({ contexts, navigation }: Readonly<{ contexts: Both<App>;
       </div>
     </div>
   )
-}
-
-/** Both runs; on a phone only the active one. An open state chart replaces the inactive run, or a phone's only run. */
-function Runs({ contexts, comparison }: { readonly contexts: Both<App>; readonly comparison: Comparison }): ReactNode {
-  const { t } = useWords(COMPARE_TEXTS)
-  const navigation = useNavigation(comparison)
-  const active = useStore(comparisonStore, ({ side }) => side)
-  const hasChart = useStore(dockStore, ({ tab }) => tab === 'machine')
-  const isPhone = useScreenSize() === 'phone'
-  const closeShortcut = useShortcut('compare')
-  const swap = (): void => swapComparedBranches(contexts.left, comparison.ids.right)
-  const activate = (side: SideName): void => comparisonStore.setState({ side })
-  const chart = (
-    <section key="chart" className={styles.side} aria-label={t('chart', { side: t(active) })}>
-      <header>
-        <span>{t('chart', { side: t(active) })}</span>
-        <IconButton icon="cross" label={t('closeChart')} onClick={() => openDockTab(null)} />
-      </header>
-      <div>
-        <Machine />
-      </div>
-    </section>
-  )
-  const renderRun = (side: SideName): ReactNode => (
-    <Side side={side} navigation={navigation}>
-      {isPhone ? (
-        <Segmented label={t('side')} value={active} options={SIDES} nameOf={(name) => t(name)} onChange={activate} />
-      ) : null}
-      {side === 'right' ? (
-        <Button variant="bare" aria-label={t('swap')} data-tip={t('swap')} onClick={swap}>
-          ⇄
-        </Button>
-      ) : null}
-      {side === 'right' || isPhone ? (
-        <IconButton icon="cross" label={t('stop')} chord={closeShortcut} onClick={() => compareWith(null)} />
-      ) : null}
-    </Side>
-  )
-  return (
-    <>
-      <SummaryColumn contexts={contexts} navigation={navigation} />
-      {(isPhone ? [active] : SIDES).map((side) => {
-        const isChart = hasChart && (isPhone || side !== active)
-        return (
-          // A phone keeps one frame for both runs, so that the switch between them keeps the focus.
-          <AppContext key={isPhone ? 'phone' : side} value={contexts[isChart ? active : side]}>
-            {isChart ? chart : renderRun(side)}
-          </AppContext>
-        )
-      })}
-    </>
-  )
-}
-
-/** Creates both contexts, and keeps the right branch (id `other`) simulated. */
-function useContextOfEachSide(other: string): Both<App> {
-  const left = useApp()
-  const contexts = useMemo(() => ({ left, right: appForComparedBranch(left, other) }), [left, other])
-  useEffect(() => {
-    // Keyboard commands are handled outside this component, so the store tells them which side has the selection.
-    comparisonStore.setState({ appWithSelection: () => (comparisonStore.getState().selection ? contexts.right : left) })
-    const stopSimulating = simulateComparedBranch(left, other)
-    // Only one side has a selection, so selecting on the left clears that of the right.
-    const unsubscribe = left.store.subscribe((now, before) => {
-      if (now.selection && now.selection !== before.selection) comparisonStore.setState({ selection: null })
-    })
-    return combineCallbacks(stopSimulating, unsubscribe, () => comparisonStore.setState({ appWithSelection: null }))
-  }, [left, other, contexts])
-  return contexts
-}
-
-function ComparedRuns({ left, right }: Both<string>): ReactNode {
-  const { t } = useWords(COMPARE_TEXTS)
-  const ids = useMemo(() => ({ left, right }), [left, right])
-  const contexts = useContextOfEachSide(right)
-  const comparison = useComparison(ids)
-  return (
-    <section className={styles.compare} aria-label={t('title')} aria-busy={comparison === null}>
-      {comparison ? <Runs {...{ contexts, comparison }} /> : <output className={styles.working}>{t('working')}</output>}
-    </section>
-  )
-}
-
-/** `other`: id of the branch that is compared with the current one. */
-export function Compare({ other }: { readonly other: string }): ReactNode {
-  const current = useSession((session) => session.current)
-  const isValid = useSession((session) => session.branches[other] !== undefined) && current !== other
-  useEffect(() => {
-    if (!isValid && comparisonStore.getState().with === other) compareWith(null)
-  }, [isValid, other])
-  return isValid ? <ComparedRuns key={`${current} ${other}`} left={current} right={other} /> : null
 }

@@ -30,7 +30,7 @@ export function Outcomes({ comparison: { runs, outcomes, edits } }: { readonly c
   )
 }
 
-/** `marked`: the highlighted difference. `isChosen`: the user went to it; else it is the first in the shown part. */
+/** Steps through the differences. `marked` is the one that the user went to (`isChosen`), or else the first in view. */
 export function DifferenceSteps({ comparison, marked, isChosen, step, goTo }: Navigation): ReactNode {
   const words = useWords(COMPARE_TEXTS)
   const { t } = words

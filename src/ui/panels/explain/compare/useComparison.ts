@@ -63,7 +63,7 @@ function useRun(id: string, untilMs: number | null) {
     const branch = branches[id] as Branch
     const { trace, scenario, document } = branch
     const at = Math.min(untilMs ?? 0, simulatedEndMs(branch))
-    // The trace changes in place. `truncationCount` counts its truncations, so that a rewritten trace gives a new object.
-    return { trace, scenario, document, cuts: trace.truncationCount, ordinal: trace.ordinalAt(at), at }
+    // An edit truncates and rewrites the trace in place, so only the count of truncations shows that it has changed.
+    return { trace, scenario, document, truncations: trace.truncationCount, ordinal: trace.ordinalAt(at), at }
   })
 }

@@ -20,7 +20,7 @@ import { tilesScene } from './tiles.ts'
 import { selectTarget, useSceneContext } from './useCluster.ts'
 
 const MAX_IN_LEGEND = 12
-/** A block below this fraction of the largest agent's CPUs may be too narrow for a name of `SHORT_NAME_LENGTH`. */
+/** A name of up to 5 letters needs a block of a fifth of the largest agent's CPUs; a longer one, more in proportion. */
 const NARROW_FRACTION = 0.2
 const SHORT_NAME_LENGTH = 5
 

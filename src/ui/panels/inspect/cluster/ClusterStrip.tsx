@@ -30,19 +30,19 @@ function agentRow(view: ClusterView, agent: AgentView): Scene {
   const maxAgentCpus = max(view.agents, ({ total }) => total.cpus)
   const scale = barScale(maxAgentCpus, [NAME_WIDTH, width])
   const bar = agentBar(view, { key, measure: 'cpus', scale, y: 0, height: HEIGHT }, agent)
-  const name = agent.id
   const isActive = agent.status === 'active'
   const tone = statusTone(agent.status)
-  const end = scale(agent.total.cpus) - PAD
+  const textRight = scale(agent.total.cpus) - PAD
   const amount = amountText(words, 'cpus', agent.unused.cpus)
   // Omit a text that would cover a task. An agent in trouble is still recognizable by its red name.
   const taskBoxes = bar.filter((box) => box.label !== undefined || box.target)
-  const hasSpace = (text: string): boolean => taskBoxes.every((box) => box.x + box.width <= end - textWidth(text) - PAD)
+  const hasSpace = (text: string) => taskBoxes.every((box) => box.x + box.width <= textRight - textWidth(text) - PAD)
   const textsLongestFirst = isActive ? [words.t('strip.free', { amount }), amount] : [agentSummary(view, agent)]
   const text = textsLongestFirst.find(hasSpace)
-  const labels: Label[] = [{ key, x: 0, y: HEIGHT / 2, text: truncate(name, NAME_WIDTH - 2), tone }]
-  if (text) labels.push({ key: `${key} free`, x: end, y: HEIGHT / 2, text, anchor: 'end', tone: tone ?? 'strong' })
-  const ariaLabel = `${name}${words.colon}${agentSummary(view, agent)}`
+  const labels: Label[] = [{ key, x: 0, y: HEIGHT / 2, text: truncate(agent.id, NAME_WIDTH - 2), tone }]
+  if (text)
+    labels.push({ key: `${key} free`, x: textRight, y: HEIGHT / 2, text, anchor: 'end', tone: tone ?? 'strong' })
+  const ariaLabel = `${agent.id}${words.colon}${agentSummary(view, agent)}`
   const frame = { key, x: 0, y: 0, width, height: HEIGHT, ariaLabel }
   const area: Box = { ...frame, variant: 'area', target: { kind: 'agent', agent: agent.id } }
   return { height: HEIGHT, boxes: [area, ...bar], labels }

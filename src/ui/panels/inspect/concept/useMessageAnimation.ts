@@ -64,11 +64,11 @@ function pictureOf({ components, layout, naming }: FigureContext, session: Sessi
   const selectedMessage =
     selection?.kind === 'record' && selection.ordinal < trace.count ? trace.sentRecordOf(selection.ordinal) : null
   const label = ({ messageType }: Flight): string => messageText(naming.words, messageType, view.dialect)
-  const name = (flight: Flight): string => {
+  const ariaLabel = (flight: Flight): string => {
     const from = messageEndpointName(naming, flight.from)
     const to = messageEndpointName(naming, flight.to)
     const description = naming.words.t('message.name', { message: label(flight), from, to })
     return flight.phase === 'delivered' ? description : `${description}, ${naming.words.t(`phase.${flight.phase}`)}`
   }
-  return { layout, flights, selected: selectedMessage, label, name }
+  return { layout, flights, selected: selectedMessage, label, name: ariaLabel }
 }

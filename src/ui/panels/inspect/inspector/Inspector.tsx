@@ -31,8 +31,8 @@ function ArrivalOrLoss({ record, endedAt, lost, droppedAtMs }: InspectedRecord):
 function TimeAndRoute({ inspected }: { readonly inspected: InspectedRecord }): ReactNode {
   const words = useWords(INSPECTOR_TEXTS)
   const { t, seconds } = words
-  const { record, standsFor: laneOwnerOf } = inspected
-  const nameOf = (id: string): string => componentName(words, laneOwnerOf(id))
+  const { record, standsFor } = inspected
+  const nameOf = (id: string): string => componentName(words, standsFor(id)) // As the diagram names it.
   if (record.type !== 'sent') return <p className={styles.meta}>{t('inspector.at', { s: seconds(record.at) })}</p>
   return (
     <p className={styles.meta}>

@@ -67,9 +67,9 @@ function moveLabel(words: Words, chart: Chart, move: Move): string {
   const event = eventOf(move.transition)
   const { guard } = move.transition
   const toOtherStates = movesFrom(chart, move.from).filter(({ to }) => to !== move.to)
-  const isFork = toOtherStates.some(({ transition }) => eventOf(transition) === event)
-  if (guard !== null && (isFork || event === EVENTLESS)) return t('machine.if', { guard: guardText(words, guard) })
-  return isFork && event === EVENTLESS ? t('machine.otherwise') : eventText(words, event)
+  const isAmbiguous = toOtherStates.some(({ transition }) => eventOf(transition) === event)
+  if (guard !== null && (isAmbiguous || event === EVENTLESS)) return t('machine.if', { guard: guardText(words, guard) })
+  return isAmbiguous && event === EVENTLESS ? t('machine.otherwise') : eventText(words, event)
 }
 
 /** The unguarded moves, then the guarded ones whose event has no unguarded move. */

@@ -46,7 +46,7 @@ export function itemText(item: GoalItem, words: Words): string {
   return text
 }
 
-/** A finding has a name ("/web was removed"), a final count ("ends with 2"), or a time ("only at 40 s"). */
+/** `finding.is` selects the text, which takes a name ("/web was removed"), a count ("ends with 2") or a time. */
 export function findingText(item: GoalItem, finding: Finding, words: Words): string {
   const { t } = words.with(CHALLENGE_TEXTS)
   if ('name' in finding) return t(`found.${finding.is}`, { name: finding.name })

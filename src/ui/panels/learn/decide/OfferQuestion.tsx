@@ -29,13 +29,13 @@ function AnswerButtons({ choice, launch, onAnswer }: QuestionProps & { readonly 
   const rest = leftoverResources(choice, launch)
   const isEmpty = launch.length === 0
   const hasRest = rest.cpus > 0 || rest.memMb > 0
-  const leftover = { cpus: amountText(words, 'cpus', rest.cpus), memory: amountText(words, 'mem', rest.memMb) }
+  const restTexts = { cpus: amountText(words, 'cpus', rest.cpus), memory: amountText(words, 'mem', rest.memMb) }
   return (
     <div className={styles.answers}>
       <Button variant="primary" className={styles.accept} disabled={isEmpty} onClick={() => onAnswer(launch)}>
         {isEmpty ? t('accept.empty') : t('accept', { apps: words.list(launch) })}
       </Button>
-      <p>{isEmpty ? t('accept.first') : hasRest ? t('accept.rest', leftover) : t('accept.all')}</p>
+      <p>{isEmpty ? t('accept.first') : hasRest ? t('accept.rest', restTexts) : t('accept.all')}</p>
       <hr />
       <div className={styles.decline}>
         <Button onClick={() => onAnswer([], Number(refuseMs))}>{t('decline')}</Button>
@@ -56,7 +56,7 @@ function AnswerButtons({ choice, launch, onAnswer }: QuestionProps & { readonly 
 export function OfferQuestion({ choice, onAnswer }: QuestionProps): ReactNode {
   const words = useDecideWords()
   const { t } = words
-  const [launch, setLaunch] = useState<LaunchedApps>([])
+  const [launch, setLaunch] = useState<LaunchedApps>([]) // Ids of the apps that are placed in the offer.
   // Where each dragged app was dropped, so that the figure can animate it into place.
   const [drops, setDrops] = useState<ReadonlyMap<string, DOMRect>>(new Map())
   const target = useRef<HTMLElement>(null)
@@ -70,9 +70,9 @@ export function OfferQuestion({ choice, onAnswer }: QuestionProps): ReactNode {
   // The text `counts` lists the numbers as words, from zero upwards.
   const countParams = { count, n: t('counts').split(' ')[count] ?? count }
   const waitingText = t('apps.wait', countParams)
-  const leftover = t('left.amount', { amount: words.amount(rest) })
-  const announcement = launch.length === 0 ? '' : `${t('isIn')}: ${words.list(launch)}. ${leftover}`
-  const figureLabel = launch.length === 0 ? leftover : announcement
+  const restText = t('left.amount', { amount: words.amount(rest) })
+  const announcement = launch.length === 0 ? '' : `${t('isIn')}: ${words.list(launch)}. ${restText}`
+  const figureLabel = launch.length === 0 ? restText : announcement
   return (
     <div className={styles.question} style={offerScaleStyle(choice)}>
       <fieldset className={styles.shelf} aria-label={waitingText}>
@@ -101,7 +101,7 @@ export function OfferQuestion({ choice, onAnswer }: QuestionProps): ReactNode {
         <h3>{t('offer', { amount: words.amount(offered) })}</h3>
         <p>{t('offer.of', { agent: choice.agent })}</p>
         <OfferFigure ref={target} choice={choice} launch={launch} drops={drops} label={figureLabel} />
-        <p className={styles.left}>{launch.length === 0 ? null : `${leftover}${words.gap}${t('hatched')}`}</p>
+        <p className={styles.left}>{launch.length === 0 ? null : `${restText}${words.gap}${t('hatched')}`}</p>
       </div>
       <AnswerButtons choice={choice} launch={launch} onAnswer={onAnswer} />
       <output className="unseen">{announcement}</output>

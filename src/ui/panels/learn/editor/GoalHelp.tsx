@@ -48,7 +48,7 @@ export function GoalHelp({ goal, onChange }: { readonly goal: Goal; readonly onC
           field="text"
           name="solution"
           label={t('solution')}
-          onChange={(text, field) => change({ solution: { ...solution, ...text } }, field)}
+          onChange={({ text }, field) => change({ solution: { ...solution, text } }, field)}
         />
       ) : null}
       <div className={styles.buttons}>

@@ -30,7 +30,7 @@ function useDrafts() {
     setDeleted(draft)
   }
   const restore = async (draft: Draft): Promise<void> => {
-    await saveDraft(await openStorage(), draft, randomWorkspaceId())
+    await saveDraft(await openStorage(), draft, /* idOnConflict */ randomWorkspaceId())
     setDrafts(await readDrafts())
     setDeleted(null)
   }
@@ -53,7 +53,7 @@ export function OwnLessons(): ReactNode {
             <small>{t('own.parts', { count: draft.lesson.parts.length })}</small>
             <Button
               aria-label={`${t('own.edit')}${colon}${titleOf(draft)}`}
-              onClick={() => void openDraft(app, draft, draft.lesson.parts.length > 0 ? 0 : null)}
+              onClick={() => void openDraft(app, draft, /* part */ draft.lesson.parts.length > 0 ? 0 : null)}
             >
               {t('own.edit')}
             </Button>

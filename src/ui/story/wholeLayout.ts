@@ -1,0 +1,94 @@
+/**
+ * Positions in the landing page's final sequence diagram, which `wholeView.ts` draws. Lengths are in px. If the area is
+ * small or the rows are close together, the layout is tight: labels stand beside the lanes instead of above the arrows.
+ *
+ *     roomy:  │  2 offer  │ ┐ Offer        tight:  │◀──────────│      2 offer   ] Offer
+ *             │◀──────────│ ┘                 firstLaneX   lastLaneX  labelX    bracketX
+ */
+import type { StoryMessage } from '#derive/story/messages.ts'
+import { widthOf } from '../widgets/textWidth.ts'
+import type { Bounds } from './places.ts'
+import { type Grid, headWidth, LANES } from './sequence.ts'
+import type { StoryKey, StoryWords } from './storyWords.ts'
+
+export interface WholeLayout extends Grid {
+  readonly rowHeight: number
+  /** Null if the labels stand above their arrows. */
+  readonly labelX: number | null
+  readonly bracketX: number
+  readonly bracketWidth: number
+  readonly bracketTextX: number
+}
+
+/** `headStagger` lowers every second lane's name, so that neighbours do not touch. */
+const ROOMY = { headY: 28, headStagger: 0, lifeTop: 40, radius: 10, bracketWidth: 8, afterBracket: 10 }
+const TIGHT = { headY: 8, headStagger: 14, lifeTop: 36, radius: 9, bracketWidth: 5, afterBracket: 6 }
+const MIN_FOR_ROOMY = { width: 640, height: 520, rowHeight: 34 }
+const BELOW_LAST_ROW = 14
+export const AFTER_STEP_NUMBER = 5
+
+/** The texts below the names of some brackets in the roomy layout, by the kind of bracket. */
+export const SUBTITLES: Readonly<Record<string, StoryKey>> = {
+  launch: 'bracket.launch.by',
+  report: 'bracket.report.twice',
+}
+
+export function wholeLayout(area: Bounds, messages: readonly StoryMessage[], words: StoryWords): WholeLayout {
+  const { left, top, right, bottom } = area
+  const isSmallArea = right - left < MIN_FOR_ROOMY.width || bottom - top < MIN_FOR_ROOMY.height
+  const aboveFirstRow = isSmallArea ? 60 : 70
+  const maxRowHeight = isSmallArea ? 40 : 43
+  const gapsAbove = cumulativeGaps(messages)
+  const heightInRows = messages.length - 1 + (gapsAbove.at(-1) ?? 0)
+  const rowHeight = Math.min(maxRowHeight, (bottom - top - aboveFirstRow - BELOW_LAST_ROW) / heightInRows)
+  // Rows are numbered from 1.
+  const rowY = (n: number): number => top + aboveFirstRow + (n - 1 + (gapsAbove[n - 1] ?? 0)) * rowHeight
+
+  const isTight = isSmallArea || rowHeight < MIN_FOR_ROOMY.rowHeight
+  const sizes = isTight ? TIGHT : ROOMY
+  // From the right edge, brackets and labels take the width of their texts. The lanes share the rest.
+  const bracketX = right - bracketTextWidth(isTight, words) - sizes.bracketWidth - sizes.afterBracket
+  const gaps = { labelToBracket: 10, laneToLabel: 16, laneToBracket: 34 }
+  const labelX = isTight ? bracketX - gaps.labelToBracket - AFTER_STEP_NUMBER - labelWidth(messages, words) : null
+  const lastLaneX = labelX === null ? bracketX - gaps.laneToBracket : labelX - gaps.laneToLabel
+  const firstLaneX = left + headWidth('client', isTight, words) / 2
+  return {
+    laneX: (role) => firstLaneX + (LANES.indexOf(role) * (lastLaneX - firstLaneX)) / (LANES.length - 1),
+    rowY,
+    rowHeight,
+    headY: (role) => top + sizes.headY + sizes.headStagger * (LANES.indexOf(role) % 2),
+    lifeTop: top + sizes.lifeTop,
+    lifeEnd: rowY(messages.length) + BELOW_LAST_ROW,
+    isTight,
+    radius: sizes.radius,
+    labelX,
+    bracketX,
+    bracketWidth: sizes.bracketWidth,
+    bracketTextX: bracketX + sizes.bracketWidth + sizes.afterBracket,
+  }
+}
+
+/** Gaps set off the request for an app and the first status report. Returns their sum above each message, in rows. */
+function cumulativeGaps(messages: readonly StoryMessage[]): readonly number[] {
+  let sum = 0
+  return messages.map(({ meaning }, i) => {
+    if (i > 0 && meaning === 'asks') sum += 0.36
+    if (meaning === 'reports' && messages[i - 1]?.meaning === 'launches') sum += 0.2
+    return sum
+  })
+}
+
+const widest = (texts: readonly string[], font: string): number => Math.max(...texts.map((text) => widthOf(text, font)))
+
+function bracketTextWidth(isTight: boolean, { say }: StoryWords): number {
+  const names = [say('bracket.offer'), say('bracket.launch'), say('bracket.report')]
+  if (isTight) return widest([...names, say('bracket.decision')], '600 12px')
+  const nameWidth = widest([...names, say('bracket.no'), say('bracket.yes')], '600 15px')
+  const subtitleLines = Object.values(SUBTITLES).flatMap((key) => say(key).split('\n'))
+  return Math.max(nameWidth, widest(subtitleLines, '400 13px'))
+}
+
+function labelWidth(messages: readonly StoryMessage[], words: StoryWords): number {
+  const labels = messages.map((message) => words.labelFor(message, /* isBrief */ true))
+  return widest(labels, '500 13px') + widthOf('12', '600 13px') // 12 is the widest step number.
+}
