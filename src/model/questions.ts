@@ -1,7 +1,7 @@
 /**
  * The types of the requests ("questions") that the page sends to the worker, which answers them by simulating. In every
- * question, `text` is the scenario as JSON and `at` a time in virtual ms. To add a question, add an entry to `QuestionMap`
- * and a function to `worker/questions.ts`.
+ * question, `text` is the scenario as JSON and `at` a time in virtual ms. To add a question, add an entry to
+ * `QuestionMap` and a function to `worker/questions.ts`.
  */
 import type { Chart, ChartQuestion } from './chart.ts'
 import type { Goal, Verdict } from './lesson/goal.ts'
@@ -18,7 +18,7 @@ interface FixesQuestion {
   readonly record?: number
 }
 
-/** A sweep runs random variants of a scenario: `vary` has the parameters, `find` the condition to look for (docs/sweep.md). */
+/** A sweep runs random variants of a scenario: `vary` says what changes, `find` what to look for (docs/sweep.md). */
 interface SweepQuestion {
   readonly text: string
   readonly find: string
@@ -46,7 +46,7 @@ export interface QuestionMap {
     readonly question: { readonly text: string; readonly original: string; readonly goal: Goal }
     readonly answer: Verdict | null
   }
-  /** Null if no chart explains the states and events of the question. */
+  /** The statechart of a component; null if none has the given states and events. */
   chart: { readonly question: Omit<ChartQuestion, 'kind'>; readonly answer: Chart | null }
 }
 

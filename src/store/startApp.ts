@@ -1,7 +1,10 @@
 /**
- * Starts the simulator page (the lab) in two stages. `startApp` opens the URL's scenario at once. Autosave and the code
- * that updates the URL load after the diagram is drawn, and catch up on what the user did in between.
- * The story is the introductory page. A workspace is a scenario with the user's changes, stored in the browser.
+ * Starts the simulator page (the "lab") in two stages, so that the diagram appears early:
+ * 1. Open the scenario that the URL names.
+ * 2. Once the diagram is drawn, load autosave and `AddressBar`, which catch up on what the user did in between.
+ *
+ * The user may come from the "story", the introductory page. The session is the page's state. A workspace is a scenario
+ * with the user's changes. It is stored in the browser, and each history entry holds the id of its workspace.
  */
 import { type App, type BrowserEnvironment, mayAutoplay } from './app.ts'
 import { saveLabVisit, savePlaygroundVisit } from './links/preferredView.ts'
@@ -51,6 +54,7 @@ function recordVisits(store: SessionStore, storage: LocalStorage): void {
 
 function openInitialLink(app: App, window: Window, isFromStory: boolean): Promise<void> {
   const { hash, search } = window.location
+  // A reload keeps the playback position. It stays saved until the page is ready, in case of a second quick reload.
   window.addEventListener('pagehide', () => savePosition(window, app.store.getState()))
   void app.page.ready.then(() => clearSavedPosition(window))
   return openLink(app.opener, hash, {
@@ -97,11 +101,14 @@ async function startAutosaveAndAddressBar(app: App, window: Window, firstStage: 
   }
   // Read first, because `AddressBar` overwrites the state of the history entry.
   const entryWorkspace = workspaceIdInHistory(history.state)
-  // At a URL without a fragment, a lesson (`?lesson=ID`) replaces the default scenario without a history entry.
+  // `AddressBar` adds a history entry if the user has left the scenario of `sessionInUrl`. A URL with only `?lesson=ID`
+  // opens the default scenario first and then the lesson's. That needs no entry, so we pass the newer session.
   const startsInLesson = firstStage.hash === '' && app.panels.getState().lesson !== null
-  const sessionOfEntry = startsInLesson ? store.getState() : firstStage.session
-  const addressBar = new AddressBar(app, window, onNavigate, sessionOfEntry)
+  const sessionInUrl = startsInLesson ? store.getState() : firstStage.session
+  const addressBar = new AddressBar(app, window, onNavigate, sessionInUrl)
+
+  const urlLacksScenario = firstStage.isFromStory || startsInLesson
   const hasNavigatedWhileLoading = location.hash !== firstStage.hash
   if (hasNavigatedWhileLoading) onNavigate(location.hash, entryWorkspace)
-  else if (firstStage.isFromStory || startsInLesson) addressBar.schedule() // Writes the URL of the open run.
+  else if (urlLacksScenario) addressBar.schedule()
 }

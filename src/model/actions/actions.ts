@@ -116,7 +116,7 @@ const TABLE = {
   failLaunches: { keys: { step: required(choice(...LAUNCH_STEPS)), ...launchScope } },
   repairLaunches: { keys: launchScope },
   setHealth: { keys: { task, healthy: required(boolean()) } },
-  /** `launch`: ids of apps or tasks, one launch each, or none to decline. `refuseMs`: absent for the framework's own. */
+  /** `launch`: ids of apps or tasks, one launch each; none declines. `refuseMs`: absent for the framework's own. */
   answerOffer: frameworkAction(['marathon', 'batch'], {
     agent,
     launch: withDefault(list(nonEmptyText('appOrTaskId'), 100), []),
@@ -128,7 +128,7 @@ const TABLE = {
   /** `frameworkId`: the id that the master assigned, if the framework has registered more than once. */
   teardown: { keys: { framework, frameworkId: optional(text()) } },
   crashScheduler: { keys: { framework } },
-  /** `forgets`: the scheduler's stored state is lost, including its framework id. */
+  /** `takeover`: the old scheduler still runs. `forgets`: its stored state is lost, including its framework id. */
   restartScheduler: { keys: { framework, takeover: withDefault(boolean(), false), forgets: optional(boolean()) } },
   crashMaster: { keys: {} },
   restartMaster: { keys: {} },

@@ -1,4 +1,4 @@
-/** Reads zip archives with zip.js. Loaded with the first archive. Only the directory and the wanted entries are read. */
+/** Reads zip archives with zip.js, and is imported lazily. Only the directory and the wanted entries are read. */
 import { configure, ERR_INVALID_CRC32, Reader, Writer, ZipReader } from '@zip.js/zip.js/lib/zip-core-custom.js'
 import type { FileEntry } from '@zip.js/zip.js/lib/zip-core-custom.js'
 import { type Input, isHiddenPath, joinBytes, UnreadableFile } from './input.ts'

@@ -10,15 +10,19 @@ export type DecodeError =
   | { readonly why: 'encoding'; readonly encoding: string; readonly line: number }
   | { readonly why: 'binary'; readonly what: string }
 
+/** Byte order marks. */
+const BOM = { utf8: [0xef, 0xbb, 0xbf], utf16le: [0xff, 0xfe], utf16be: [0xfe, 0xff], utf32le: [0xff, 0xfe, 0, 0] }
+
+const startsWith = (bytes: Uint8Array, prefix: readonly number[]) => prefix.every((byte, i) => bytes[i] === byte)
+
 export function textOfBytes(bytes: Uint8Array): Result<string, DecodeError> {
-  const [a, b, c, d] = bytes // Compared with the byte order marks of UTF-8 and UTF-32.
-  if (a === 0xef && b === 0xbb && c === 0xbf) return utf8(bytes.subarray(3))
-  if (a === 0xff && b === 0xfe && c === 0 && d === 0) return err({ why: 'encoding', encoding: 'UTF-32', line: 1 })
+  if (startsWith(bytes, BOM.utf8)) return decodeUtf8(bytes.subarray(BOM.utf8.length))
+  if (startsWith(bytes, BOM.utf32le)) return err({ why: 'encoding', encoding: 'UTF-32', line: 1 })
   const utf16 = detectUtf16(bytes)
   if (utf16) return ok(decoderOf(utf16).decode(bytes.subarray(0, bytes.length - (bytes.length % 2))))
-  const known = SIGNATURES.find(({ first }) => first.every((byte, i) => bytes[i] === byte))
+  const known = SIGNATURES.find(({ first }) => startsWith(bytes, first))
   if (known) return err({ why: 'binary', what: known.what })
-  return bytes.subarray(0, SNIFF_BYTES).includes(0) ? err({ why: 'binary', what: 'no text' }) : utf8(bytes)
+  return bytes.subarray(0, SNIFF_BYTES).includes(0) ? err({ why: 'binary', what: 'no text' }) : decodeUtf8(bytes)
 }
 
 const SIGNATURES = [
@@ -32,22 +36,26 @@ const SIGNATURES = [
 /** Number of bytes inspected to distinguish text from binary data. */
 const SNIFF_BYTES = 4096
 
-/** Detects UTF-16, also without a byte order mark: JSON begins with two ASCII characters. Source: RFC 4627, section 3. */
-export function detectUtf16([a, b, c, d]: Uint8Array): string | null {
-  if ((a === 0xff && b === 0xfe) || (a !== 0 && b === 0 && c !== 0 && d === 0)) return 'utf-16le'
-  return (a === 0xfe && b === 0xff) || (a === 0 && b !== 0 && c === 0 && d !== 0) ? 'utf-16be' : null
+/**
+ * Detects UTF-16, also without a byte order mark: JSON begins with two ASCII characters, so every other one of its
+ * first four bytes is zero. Source: RFC 4627, section 3.
+ */
+export function detectUtf16(bytes: Uint8Array): string | null {
+  const pattern = [0, 1, 2, 3].map((i) => (bytes[i] === 0 ? '0' : 'x')).join('')
+  if (startsWith(bytes, BOM.utf16le) || pattern === 'x0x0') return 'utf-16le'
+  return startsWith(bytes, BOM.utf16be) || pattern === '0x0x' ? 'utf-16be' : null
 }
 
 const LINE_END = 10
 
 /** Decodes UTF-8, or reports the first line that is not valid UTF-8. */
-function utf8(bytes: Uint8Array): Result<string, DecodeError> {
+function decodeUtf8(bytes: Uint8Array): Result<string, DecodeError> {
   const text = decodeStrictly(bytes)
   if (text !== null) return ok(text)
   for (let line = 1, start = 0; ; line += 1) {
     const end = bytes.indexOf(LINE_END, start)
     if (end < 0 || decodeStrictly(bytes.subarray(start, end)) === null)
-      return err({ why: 'encoding', encoding: portName(bytes), line })
+      return err({ why: 'encoding', encoding: guessCodePage(bytes), line })
     start = end + 1
   }
 }
@@ -56,7 +64,7 @@ function utf8(bytes: Uint8Array): Result<string, DecodeError> {
  * Guess of the code page, only for the error text. Accented Western letters are single bytes above 0x7f,
  * Chinese ones are pairs.
  */
-function portName(bytes: Uint8Array): string {
+function guessCodePage(bytes: Uint8Array): string {
   let single = 0
   let double = 0
   for (let i = 0; i < bytes.length; i += 1) {

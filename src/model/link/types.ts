@@ -1,4 +1,7 @@
-/** Contents of a shared link: a scenario, a moment in its run, and the view. An ordinal is a trace record's index. */
+/**
+ * Contents of a shared link: a scenario, a position in its run, and the view. `LinkParts` is written to the URL,
+ * and `DecodedLink` is read from it. The link does not contain the run's records: its reader simulates them again.
+ */
 import type { Lesson } from '../lesson/document.ts'
 import type { ScenarioDocument } from '../scenario/document.ts'
 import type { ParseIssue, Scenario } from '../scenario/types.ts'
@@ -10,12 +13,13 @@ export const UNTIMED = -1
 
 /** A record of the run, described redundantly so that it can be found even if a newer version replays differently. */
 export interface LinkPosition {
+  /** Index of the record. */
   readonly ordinal: number
   /** Virtual ms, or `UNTIMED`. */
   readonly at: number
   /** The record's name, such as that of its message; empty if the link does not contain it. */
   readonly name: string
-  /** Type of the record; only present if a message has the same name and time. */
+  /** The record's type, such as `timer`. Given only where name and time alone would also match a message. */
   readonly type?: string
   /** 8 hex digits over the records up to this one (`checksum.ts`), or null if none was computed. */
   readonly checksum: string | null
@@ -25,11 +29,15 @@ export interface LinkPosition {
 export interface LinkView {
   readonly depth?: 1 | 2 | 3 // Level of detail.
   readonly lang?: string
+  /** The kind of diagram: `overview`, `sequence` or `concept`. */
   readonly view?: string
-  /** Only in links of earlier releases; it has no effect. */
+  /** Only in links of earlier releases; its value is ignored. */
   readonly timeScale?: string
+  /** `all`: the diagram shows all messages, not only those of one app instance. */
   readonly follow?: string
+  /** A record (`ev:37`) or a component (`of:master`). */
   readonly selection?: string
+  /** Hidden lanes of the sequence diagram. */
   readonly hidden?: readonly string[]
   /** Markers of the user: `ORDINAL@MS:name`, joined by `~`. */
   readonly markers?: string
@@ -42,7 +50,7 @@ export interface LinkCompared {
   readonly names: readonly [own: string | null, other: string | null]
 }
 
-/** Texts of the link's author for its users. All may be empty. */
+/** The author's texts for whoever opens the link; all may be empty. `encodeLink` does not write them. */
 export interface LinkBriefing {
   readonly title: string
   readonly note: string
@@ -55,7 +63,7 @@ export interface LinkBriefing {
 export interface LinkLesson<L extends object> {
   /** A lesson, or the id of a built-in one. */
   readonly source: L | string
-  /** Index of the part. */
+  /** Index of the lesson's open page. */
   readonly part: number
 }
 
@@ -71,13 +79,13 @@ export interface LinkParts {
 
 export type LinkProblemCode =
   | 'empty'
-  | 'shape'
-  | 'letters'
-  | 'damaged'
+  | 'shape' // The URL fragment does not have the form of a link.
+  | 'letters' // The packed data is not base64url.
+  | 'damaged' // The packed data cannot be unpacked.
   | 'tooLarge'
   | 'version'
   | 'unknownScenario'
-  | 'operations'
+  | 'operations' // The differences from the built-in scenario cannot be applied.
   | 'scenario'
   | 'position'
   | 'view'
@@ -92,7 +100,7 @@ export interface LinkProblem {
   readonly message: string
   /** Errors of the document, for the code `scenario`. */
   readonly issues?: readonly ParseIssue[]
-  /** Code of the error in `about`, if the changes of the link cannot be applied. */
+  /** `about` in a translatable form, if the link's differences from a scenario cannot be applied. */
   readonly cause?: ParseIssue['cause']
 }
 

@@ -26,10 +26,10 @@ function checkPersistentMount(volume: Volume & { kind: 'persistent' }, path: str
   errors.require(!['.', '..'].includes(containerPath), `${path}/containerPath`, 'can not be one of (.,..)')
   errors.require(!containerPath.includes('/'), `${path}/containerPath`, 'value must not contain "/"')
   errors.require(volume.mode === 'RW', `${path}/mode`, 'does not equal RW')
-  checkPersistent(volume.persistent, `${path}/persistent`, errors)
+  checkSizeAndDisk(volume.persistent, `${path}/persistent`, errors)
 }
 
-function checkPersistent(info: PersistentVolume, path: string, errors: ValidationErrors): void {
+function checkSizeAndDisk(info: PersistentVolume, path: string, errors: ValidationErrors): void {
   errors.require(info.size > 0, `${path}/size`, `got ${info.size}, expected more than 0`)
   errors.require(info.type === 'mount' || info.maxSize === null, path, 'Only mount volumes can have maxSize')
   errors.require(
@@ -46,7 +46,7 @@ export function checkDiskConstraints({ constraints }: PersistentVolume, path: st
 }
 
 /** Valid in placement constraints but not for disks; their error differs from that of an unknown operator. */
-const OTHER_OPERATORS = ['UNIQUE', 'CLUSTER', 'GROUP_BY', 'MAX_PER', 'IS', 'IN']
+const PLACEMENT_ONLY_OPERATORS = ['UNIQUE', 'CLUSTER', 'GROUP_BY', 'MAX_PER', 'IS', 'IN']
 
 /** Checks a constraint on the disk. The error path of an invalid pattern ends with the pattern. */
 function checkDiskConstraint(constraint: readonly string[], path: string, errors: ValidationErrors): void {
@@ -57,6 +57,6 @@ function checkDiskConstraint(constraint: readonly string[], path: string, errors
   else if (operator === 'LIKE' || operator === 'UNLIKE') {
     const error = javaPatternError(value, 'Invalid regular expression')
     if (error !== null) errors.add(`${path}/${value}`, error)
-  } else if (OTHER_OPERATORS.includes(operator)) errors.add(path, 'Operator must be one of LIKE, UNLIKE')
+  } else if (PLACEMENT_ONLY_OPERATORS.includes(operator)) errors.add(path, 'Operator must be one of LIKE, UNLIKE')
   else errors.add(path, `unknown constraint operator ${operator}`)
 }

@@ -36,7 +36,6 @@ export function withMarathonSettings(
   return { ...document, frameworks }
 }
 
-/** Actions sorted by time. */
 function sortedActions(document: ScenarioDocument): readonly Action[] {
   return [...(document.actions ?? [])].sort((a, b) => timeOf(a) - timeOf(b))
 }
@@ -51,14 +50,14 @@ function timeOf(action: Action): number {
  * end if the ends differ, 0 if anything besides ends and actions differs.
  */
 export function identicalUntilMs(a: ScenarioDocument, b: ScenarioDocument): number {
-  const { title: _title, untilMs: _untilMs, actions: _actions, ...settings } = { ...a, ...b }
-  if (Object.keys(settings).some((key) => !sameJson(fieldOf(a, key), fieldOf(b, key)))) return 0
+  const otherKeys = Object.keys({ ...a, ...b }).filter((key) => !['title', 'untilMs', 'actions'].includes(key))
+  if (otherKeys.some((key) => !sameJson(fieldOf(a, key), fieldOf(b, key)))) return 0
   const [endA, endB] = [a.untilMs ?? Infinity, b.untilMs ?? Infinity]
   const endsDifferFromMs = endA === endB ? Infinity : Math.min(endA, endB)
   return Math.min(endsDifferFromMs, listsDifferFromMs(sortedActions(a), sortedActions(b)))
 }
 
-/** A `call` action is sent again for each entry of `repeats`: `[ms since the previous call, …]`. */
+/** A `call` action is sent again for each entry of `repeats`, whose first number is the ms since the previous call. */
 const delayOf = (repeat: readonly number[] | undefined): number => repeat?.[0] ?? Infinity
 
 /** Time from which two actions have different effects. Calls that differ only in `repeats` begin alike. */
@@ -73,7 +72,7 @@ function actionsDifferFromMs(a: Action, b: Action): number {
 }
 
 function listsDifferFromMs(a: readonly Action[], b: readonly Action[]): number {
-  const firstExtra = a[b.length] ?? b[a.length] // The first action that only the longer list has.
+  const firstExtra = a.length > b.length ? a[b.length] : b[a.length]
   let earliestMs = firstExtra ? timeOf(firstExtra) : Infinity
   for (const [i, actionA] of a.entries()) {
     const actionB = b[i]

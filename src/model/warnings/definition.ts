@@ -73,11 +73,11 @@ export function knownIds(members: readonly { id: string; kind?: LocatedDefinitio
 }
 
 /** Among more ids than this, the search for a similar one would take too long. */
-const MAX_SUGGESTED = 2000
+const MAX_IDS_TO_SEARCH = 2000
 
 /** An id with a similar spelling, else one with the same name in another group: `/shop/db` for `/db`. */
 function similarId(id: string, dependent: LocatedDefinition, { apps, groups }: KnownIds): string | null {
-  if (apps.size > MAX_SUGGESTED) return null
+  if (apps.size > MAX_IDS_TO_SEARCH) return null
   // A dependency on itself or on one of its own groups would be a cycle.
   const others = [...apps, ...groups].filter((other) => other !== '/' && !`${dependent.id}/`.startsWith(`${other}/`))
   const name = id.slice(id.lastIndexOf('/'))

@@ -52,10 +52,10 @@ export class FilterLookup {
 
   /** Whether the declined resources contain the offer. Caches the last result: most filters share a shape. */
   private hides(shape: number, candidate: CandidateOffer): boolean {
-    if (shape !== candidate.lastShape) {
-      candidate.lastShape = shape
-      candidate.isHiddenByLastShape = shapeContains(this.state, shape, candidate)
+    if (shape !== candidate.lastFilterShape) {
+      candidate.lastFilterShape = shape
+      candidate.isHiddenByLastFilter = shapeContains(this.state, shape, candidate)
     }
-    return candidate.isHiddenByLastShape
+    return candidate.isHiddenByLastFilter
   }
 }

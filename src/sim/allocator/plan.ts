@@ -2,8 +2,7 @@
 import type { Resources } from '#model/resources.ts'
 
 /**
- * Reasons for not offering an agent to a framework in a role, in the order of the checks. The reductions for quota are
- * listed where they happen, before the last check of the minimum:
+ * Reasons for not offering an agent to a framework in a role, in the order of the checks.
  * - `Inactive`, `Suppressed`: the framework is not in the role's order (noted once per agent and role, in stage 2);
  * - `OfferConstraints`: the framework's constraints exclude the agent;
  * - `NothingAllocatable`: no free resources that the role may use; the role's further frameworks are not visited;

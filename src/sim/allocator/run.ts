@@ -34,7 +34,7 @@ interface Run {
 
 /**
  * Performs the queued run. Returns null if no run is queued or the allocator is paused (agents queued before the pause
- * stay queued). Both shuffles use `rng`. All grants are held when the function returns.
+ * stay queued). A grant is a future offer; its resources are no longer free when the function returns.
  */
 export function runAllocation(state: AllocatorState, rng: RngState): AllocationPlan | null {
   const triggers = state.triggers.splice(0)
@@ -56,8 +56,8 @@ export function runAllocation(state: AllocatorState, rng: RngState): AllocationP
 }
 
 /**
- * Sorts the roles and their frameworks, which caches the weights of new nodes. Mesos sorts once per queued agent:
- * also for an agent without free resources, but not in a run without agents.
+ * Sorts the roles and their frameworks, even if no agent has anything to offer. Mesos does so too, and it matters
+ * because a sorter caches the weight of a new node when it first sorts it.
  */
 function sortAll(state: AllocatorState): void {
   for (const role of sortedRows(state.roleSorter)) sortIfNeeded(sorterOfRole(roleAt(state, role)))
@@ -86,7 +86,10 @@ function serveAgent(run: Run, agent: number, stage: 1 | 2): void {
   for (const role of sortedRows(state.roleSorter)) {
     const roleState = roleAt(state, role)
     const { quota } = roleState
-    if (stage === 1 && !(quota?.hasGuarantees && computeUnmetGuarantee(visit, role, quota))) continue
+    if (stage === 1) {
+      const lacksResources = quota?.hasGuarantees && computeUnmetGuarantee(visit, role, quota) // Sets `visit.unmet`.
+      if (!lacksResources) continue
+    }
     beginVisit(state, visit, agent, role)
     if (stage === 2) noteSkippedFrameworks(state, run.decisions, visit, roleState)
     serveRole(run, roleState)
@@ -99,27 +102,32 @@ function serveAgent(run: Run, agent: number, stage: 1 | 2): void {
  * very list that is being walked: after a grant to A, [A, B, C] may be [B, A, C]. A is skipped when it comes up again.
  */
 function serveRole(run: Run, role: RoleState): void {
-  const { state, visit, decisions } = run
   const order = liveOrder(sorterOfRole(role))
   let movedBack: number[] | null = null
-  for (let index = 0; index < order.length; index += 1) {
+  let index = 0
+  while (index < order.length) {
     const client = (order[index] as SorterNode).row
-    if (movedBack?.includes(client)) continue
-    const verdict = verdictForClient(run, client)
-    if (verdict !== 'Granted') {
-      noteRefusal(state, decisions, visit, client, verdict)
-      if (verdict === 'NothingAllocatable') return
-      continue
-    }
-    grant(run, client, index)
-    const isGuaranteeMet = visit.stage === 1 && !computeUnmetGuarantee(visit, visit.role, role.quota)
-    if (isGuaranteeMet) return
-    beginVisit(state, visit, visit.agent, visit.role)
-    if (order[index]?.row === client) continue
-    movedBack ??= []
-    movedBack.push(client)
-    index -= 1 // Another framework has moved up to this index.
+    const isServedAlready = movedBack?.includes(client)
+    if (!isServedAlready && serveClient(run, client, index) === 'roleIsDone') return
+    const hasKeptItsPlace = order[index]?.row === client
+    if (hasKeptItsPlace) index += 1
+    else (movedBack ??= []).push(client) // The next framework has moved up to this index.
   }
+}
+
+/** Grants or refuses an offer. The role is done if the agent has nothing left for it, or its guarantee is now met. */
+function serveClient(run: Run, client: number, indexInOrder: number): 'roleIsDone' | 'nextClient' {
+  const { state, visit, decisions } = run
+  const verdict = verdictForClient(run, client)
+  if (verdict !== 'Granted') {
+    noteRefusal(state, decisions, visit, client, verdict)
+    return verdict === 'NothingAllocatable' ? 'roleIsDone' : 'nextClient'
+  }
+  grant(run, client, indexInOrder)
+  const isGuaranteeMet = visit.stage === 1 && !computeUnmetGuarantee(visit, visit.role, visit.quota)
+  if (isGuaranteeMet) return 'roleIsDone'
+  beginVisit(state, visit, visit.agent, visit.role) // Reads what the grant has left free.
+  return 'nextClient'
 }
 
 /**
@@ -146,7 +154,7 @@ function verdictByOwnRules({ state, visit }: Run, client: number, abilities: num
   return buildAndCheckOffer(state, visit, abilities, minima)
 }
 
-/** Records the client's offer, counts it towards quota, and charges it to the client's share. */
+/** Records the client's offer and takes its resources. `CHARGED` makes them count in the client's DRF share. */
 function grant({ state, visit, decisions }: Run, client: number, indexInOrder: number): void {
   const candidate = candidateOfferFor(visit, state.clients.abilities[client] as number)
   const framework = clientFramework(state, client)

@@ -7,7 +7,7 @@
  */
 import { assert, must } from '#base/assert.ts'
 
-/** Sums of the cluster's scalars by column. All sorters of an allocator share one object. */
+/** Sums of the cluster's scalars, one column per resource name. All sorters of an allocator share one object. */
 export interface ClusterTotals {
   /** Whole thousandths. */
   milli: number[]
@@ -125,7 +125,7 @@ export function addClient(sorter: Sorter, client: string, row: number): void {
     const name = names[i] as string
     const child = childNamed(node, name)
     const isLastName = i === names.length - 1
-    if (child === undefined) node = attach(node, name, isLastName, row)
+    if (child === undefined) node = attach(node, name, /* leaf */ isLastName, row)
     else node = isLastName ? attach(child, '.', /* leaf */ true, row) : child
   }
   sorter.leaves.set(client, node)
@@ -159,11 +159,10 @@ export function leafOf(sorter: Sorter, client: string): SorterNode {
 export function removeClient(sorter: Sorter, client: string): void {
   const leaf = leafOf(sorter, client)
   sorter.leaves.delete(client)
-  const amounts = leaf.held
   let node: SorterNode = leaf
   while (node.parent !== null) {
     const parent: SorterNode = node.parent
-    changeHeld(parent, amounts, -1)
+    changeHeld(parent, leaf.held, -1)
     if (node.children.length + node.inactive.length === 0) detach(node)
     else collapseIfOnlyVirtualLeaf(sorter, node)
     node = parent

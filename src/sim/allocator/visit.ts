@@ -1,11 +1,15 @@
 /**
- * Decides what one agent can offer to the frameworks of one role; an allocation run calls this a visit. Stage 1 serves
- * quota guarantees, and stage 2 fair shares. Amounts are split into `plain` (unreserved scalars, one column per
- * resource name) and `rest` (everything else).
+ * Decides what one agent can offer to the frameworks of one role. We call this a visit. For each agent and role,
+ * `run.ts` calls `beginVisit`, then asks for each framework's verdict: `Granted`, or the name of the failed check.
+ * If granted, `candidateOfferFor` returns the resources. Filters and offer constraints are checked by `run.ts`.
  *
- * A verdict is `Granted`, or the name of the check that refuses the offer. It depends only on a framework's abilities
- * (four capabilities, as bits), so it is cached for each of the 16 combinations. `run.ts` checks filters and
- * constraints. Source: hierarchical.cpp, __generateOffers.
+ * This is hot code, so it avoids objects and repeated work:
+ * - Agents and roles are row numbers in tables, whose flags are 0 or 1: `agents.gpu[row] === 1` if the agent has GPUs.
+ * - Resources are split into `plain` and `rest`. `plain` holds the unreserved scalars in `width` columns, one for each
+ *   resource name. `rest` lists everything else, such as ports and reservations.
+ * - A verdict depends on only four capabilities of the framework, the bit set `abilities`, and is cached by that.
+ *
+ * Source: hierarchical.cpp, __generateOffers.
  */
 import type { Resources } from '#model/resources.ts'
 import { allocatableRest, isAllocatable, isEmpty, withoutRevocable } from './amounts.ts'
@@ -14,7 +18,9 @@ import type { Quantities } from './quantities.ts'
 import { type AllocatorState, roleAt } from './state.ts'
 import { ABILITY, type Quota } from './tables.ts'
 
-/** Headroom and consumed quota of one run; vectors by column, in thousandths. Source: hierarchical.cpp. */
+const ABILITY_COMBINATIONS = 2 ** 4
+
+/** Amounts are by column, in thousandths. Headroom is what must stay unallocated so that guarantees can be met. */
 export interface RunQuotaState {
   /** Consumed quota by role; only roles with quota. */
   readonly consumed: ReadonlyMap<number, number[]>
@@ -30,12 +36,9 @@ export class CandidateOffer {
   /** Stage 1: the part of `plain` that is for the guarantee. */
   readonly guaranteed: Float64Array
   rest: Resources = []
-  /**
-   * Most offer filters decline the same set of resources (a "shape"). `FilterLookup` caches here the id of the
-   * shape that it last compared with this offer (-1: none), and the result.
-   */
-  lastShape = -1
-  isHiddenByLastShape = false
+  /** A cache for `FilterLookup`: the id of the declined resources that it last compared with this offer, or -1. */
+  lastFilterShape = -1
+  isHiddenByLastFilter = false
 
   constructor(width: number) {
     this.plain = new Float64Array(width)
@@ -43,10 +46,11 @@ export class CandidateOffer {
   }
 }
 
-/** One object is reused for all visits of a run, to avoid garbage. `agent` and `role` are table rows. */
+/** One object is reused for all visits of a run, to avoid garbage. `run.ts` sets `stage` and `unmet`. */
 export class Visit {
   agent = -1
   role = -1
+  /** Stage 1 serves quota guarantees, and stage 2 fair shares. */
   stage: 1 | 2 = 1
   quota: Quota | null = null
   /** Stage 1: resources that the role's guarantee still lacks. */
@@ -55,7 +59,7 @@ export class Visit {
   readonly free: { readonly plain: Float64Array; rest: Resources }
   readonly runQuota: RunQuotaState
   /** By set of abilities; null if not computed yet. */
-  readonly verdicts: (Verdict | null)[] = Array(16).fill(null)
+  readonly verdicts: (Verdict | null)[] = Array(ABILITY_COMBINATIONS).fill(null)
   readonly offerWithRevocable: CandidateOffer
   readonly offerWithoutRevocable: CandidateOffer
 
@@ -80,6 +84,7 @@ export function beginVisit(state: AllocatorState, visit: Visit, agent: number, r
   visit.verdicts.fill(null)
 }
 
+/** Two offers serve all frameworks, because only REVOCABLE_RESOURCES changes what an offer contains. */
 export function candidateOfferFor(visit: Visit, abilities: number): CandidateOffer {
   return abilities & ABILITY.REVOCABLE_RESOURCES ? visit.offerWithRevocable : visit.offerWithoutRevocable
 }
@@ -89,7 +94,10 @@ export function cachedVerdict(state: AllocatorState, visit: Visit, abilities: nu
   return (visit.verdicts[abilities] ??= buildAndCheckOffer(state, visit, abilities, state.options.minAllocatable))
 }
 
-/** Overwrites the visit's candidate offer for these abilities and judges it. It must contain one of `minima`. */
+/**
+ * Fills the visit's candidate offer for these abilities, and checks it. `minima` is `--min_allocatable_resources`:
+ * an offer is allocatable if it is at least as large as one of them.
+ */
 export function buildAndCheckOffer(
   state: AllocatorState,
   visit: Visit,
@@ -103,7 +111,7 @@ export function buildAndCheckOffer(
   if (agents.remote[visit.agent] === 1 && !(abilities & ABILITY.REGION_AWARE)) return 'Region'
 
   const candidate = candidateOfferFor(visit, abilities)
-  candidate.lastShape = -1
+  candidate.lastFilterShape = -1 // The offer changes, so the cached comparison is void.
   candidate.rest = abilities & ABILITY.REVOCABLE_RESOURCES ? visit.free.rest : withoutRevocable(visit.free.rest)
   for (let col = 0; col < width; col += 1) candidate.plain[col] = visit.free.plain[col] as number
   const wereRevocableRemoved = candidate.rest !== visit.free.rest

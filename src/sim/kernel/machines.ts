@@ -1,6 +1,6 @@
 /**
  * Sends events to the components' state machines, and performs the effects and timers that the transitions return. An
- * effect is an action of the statechart. `sim.recorder` writes the trace, the run's list of records.
+ * effect is an action of the statechart. `sim.recorder` logs records; `sim.cause` is the one that led to this event.
  */
 import { assert } from '#base/assert.ts'
 import type { ChartArm, ChartCancel, ChartEffect, ChartStep, Stepper } from '../charts/stepper.ts'
@@ -57,7 +57,6 @@ function handlerOf(kind: Kind, effect: ChartEffect): Handler | null {
   return kind.lastHandler
 }
 
-/** Shared data of all machines of a kind. */
 export function makeKind(definition: Definition, stepper: Stepper): Kind {
   // Each component types its `Api` with its own data and messages, which the kernel cannot name. The cast holds because
   // a machine's `Api` returns the data that its own definition, or its owner's, has created.
@@ -75,7 +74,7 @@ function performTimerEffect(sim: Sim, instance: Instance, effect: ChartEffect): 
   else assert(false, `${instance.kind} must implement the effect '${effect.type}'`)
 }
 
-/** Starts a timer that fires once. A background timer, such as that of a heartbeat, does not keep the run from ending. */
+/** Starts a timer that fires once. A background timer, such as a heartbeat's, does not keep the run from ending. */
 export function armTimer(
   sim: Sim,
   instance: Instance,
@@ -112,7 +111,7 @@ function enqueueTimer(
   const { world, recorder } = sim
   const at = world.now + delayMs
   const cause = recorder.timer(world.now, instance.nameId, nameId, 'armed', at, sim.cause)
-  const seq = 0
+  const seq = 0 // `addToQueue` sets it.
   const timer: Timer = { kind: 'timer', instance, name: null, nameId, event, cause, isBackground, live: true, at, seq }
   addToQueue(world, timer)
   return timer

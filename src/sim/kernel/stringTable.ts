@@ -23,7 +23,7 @@ export class StringTable {
     return table
   }
 
-  /** As `continuing`, but shares this table's index. This table must not grow while the fork is in use. */
+  /** As `continuing`, but shares this table's index. This table needs `keepsAll`, and must not grow meanwhile. */
   fork(): StringTable {
     // `intern` searches only one parent, so the fork of a fork builds its own index.
     if (this.parentIds) return StringTable.continuing(this.texts)

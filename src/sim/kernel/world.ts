@@ -1,8 +1,14 @@
 /**
- * The state of a simulation as plain data, so that a checkpoint is a deep copy of it. A process contains components
- * (such as the master), which exchange messages. A component is a state machine and may own child machines (such as one
- * per offer). An `Instance` is one running machine of either sort. The trace is the run's list of records; an ordinal
- * is an index in it. The trace stores each string once, and refers to it by a number, its string id.
+ * The state of a discrete-event simulation. It is plain data, so that a checkpoint is simply a deep copy.
+ *
+ *     process              an OS process, which can crash and restart
+ *       component          a state machine that sends and receives messages, such as `master`
+ *         child machine    a state machine for one thing that the component tracks, such as `master/offer:O7`
+ *
+ * An `Instance` is a running component or child machine. Messages and timers wait in `World.queue` until they are due.
+ *
+ * What happens is logged in the trace, a list of records. An "ordinal" is the index of a record. The trace stores each
+ * string only once, and refers to it by a number, its "string id".
  */
 import { getOrAdd } from '#base/collections.ts'
 import type { RngState } from '#base/rng.ts'
@@ -23,7 +29,7 @@ export const ROUTE_BY_NAME: unique symbol = Symbol('routes')
 
 export class World {
   now: SimTime = 0
-  /** Number of the next queue entry. */
+  /** The `seq` that the next queue entry will get. */
   seq = 0
   readonly queue: DueQueue = makeQueue()
   readonly instances = new Map<string, Instance>()
@@ -34,7 +40,7 @@ export class World {
   readonly disks = new Map<string, Record<string, unknown>>()
   /** Number of messages sent so far, by sender. */
   readonly sentBy = new Map<string, SentCounter>()
-  /** Latency stream and last arrival, per ordered pair: sender, then receiver. */
+  /** By sender, then by receiver. */
   readonly pairs = new Map<string, Map<string, Pair>>()
   /** As with libprocess' `link`, a component may watch a peer, and gets the event `exited` when that ends. */
   readonly watchersByPeer = new Map<string, Set<string>>()
@@ -42,7 +48,7 @@ export class World {
   readonly peersByWatcher = new Map<string, Set<string>>()
   /** Watched HTTP event streams, as `PEER>WATCHER`. Their `exited` may overtake the peer's last message. */
   readonly streamLinks = new Set<string>()
-  /** Random streams of components. They outlive the process, so that a restarted component continues its stream. */
+  /** Random generators by component. They outlive the process, so that a restart does not repeat the same numbers. */
   readonly rngs = new Map<string, RngState>()
   readonly faults: Faults
   /** Index of the next action of the scenario. */
@@ -71,7 +77,7 @@ export interface Instance {
   readonly process: string
   /** Id of the component that owns the machine: `master` for `master/offer:O7`. A component owns itself. */
   readonly owner: string
-  /** Instance of `owner`: the component itself, or null if the owner did not exist. */
+  /** The instance with the id `owner`, to save looking it up. Null if there was none when this machine started. */
   ownerInstance: Instance | null
   state: ChartState
   /** The component's mutable data. Null for child machines, which use their owner's. */
@@ -91,14 +97,16 @@ export interface Instance {
   isAnonymous: boolean
   /** Number of running timers without a name (`BulkApi.startTimer`). */
   anonymousTimers: number
+  /** Cache: the object through which the machine's actions call the kernel. */
   [API]?: Api<object> | null
+  /** Cache: the `Kind` that `kind` names. */
   [KIND]?: Kind | null
 }
 
 export const isComponent = ({ id, owner }: Instance): boolean => owner === id
 
-/** Mail of a component: its role, its inbox and the number of messages it sent. */
 export interface Mailbox {
+  /** The sort of component, such as `agent`; not a Mesos role. */
   readonly role: Role
   /** Number of messages ever sent under the component's id, also by earlier processes. */
   readonly sent: SentCounter
@@ -107,18 +115,20 @@ export interface Mailbox {
   /** Id of the message that is being handled; later ones wait in the inbox. */
   busyWith: string | null
   inbox: Flight[] | null
+  /** Caches: the route of the last message sent, and the last route for each message name. */
   [LAST_ROUTE]?: Route | null
   [ROUTE_BY_NAME]?: Map<string, Route> | null
 }
 
-/** A component's function that performs an action of its state chart. */
+/** A component's function that performs an action (an "effect") of its state machine. */
 export type Handler = Effect<Api<object>>
 
 /** Data shared by all machines of one kind. */
 export interface Kind {
   readonly definition: Definition
+  /** Computes the next state and the effects for an event. */
   readonly stepper: Stepper
-  /** By the type of the chart's action. */
+  /** By the `type` of the effect. */
   readonly handlers: ReadonlyMap<string, Handler>
   /** Cache of the last look-up in `handlers`. */
   lastEffect: ChartEffect | null
@@ -140,12 +150,13 @@ export interface Route {
   readonly nameId: number
   /** Level of detail at which the UI shows the message. */
   readonly depth: Depth
-  /** The message's number in the UI's twelve-step diagram of a launch. That of an `offer` is decided per message. */
+  /** The message's number in the UI's twelve-step diagram of a launch; `'offer'` stands for step 2 or 5. */
   readonly step: MessageEntry['step']
+  /** The entry of `World.pairs`; null until it is first needed. */
   pair: Pair | null
 }
 
-/** Random stream for latencies, and last arrival time, from one sender to one receiver. */
+/** The connection from one sender to one receiver. `rng` draws its latencies; `lastArrival` keeps messages in order. */
 export interface Pair {
   readonly rng: RngState
   lastArrival: SimTime
@@ -181,7 +192,7 @@ export interface Flight extends Queued {
   readonly body: unknown
   /** Ordinal of its `sent` record. */
   readonly sentOrdinal: number
-  /** `route.step` as decided for this message. */
+  /** `route.step`, with `'offer'` resolved to a number. */
   readonly step: number
 }
 
@@ -216,7 +227,7 @@ export type KernelJob =
   | { readonly kind: 'boot'; readonly plan: ProcessPlan }
   | { readonly kind: 'restart'; readonly plan: ProcessPlan; readonly cause: number }
 
-/** Only three object shapes, so that the engine reads members of queued entries fast. */
+/** Jobs are wrapped so that the queue holds only three object shapes, which JavaScript engines access faster. */
 export type QueueEntry = Flight | Timer | (Queued & { readonly kind: 'job'; readonly job: KernelJob })
 
 /** A fault that applies to the next matching messages. A null `name` matches every message. */
@@ -226,6 +237,7 @@ export interface MessageFault {
   readonly to: string
   readonly name: string | null
   messagesLeft: number
+  /** The added latency of a `delay`. */
   readonly byMs: number
 }
 

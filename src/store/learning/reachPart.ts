@@ -1,6 +1,8 @@
 /**
- * Prepares the run for a jump to any part of a lesson. A part stops at a moment of the run (`stop`), which may exist
- * only if the exercises (`task`) of the earlier parts were done. We do the missing ones with their `solution`.
+ * Prepares the simulated run for a jump to any part (page) of a lesson. Each part pauses the run at one position, its
+ * "stop", and may set an exercise, which lessons call `task`. A stop can depend on earlier exercises: if part 2 asks
+ * the user to crash an agent and part 3 stops at TASK_LOST, then a jump to part 3 must first crash that agent. For that
+ * we perform the exercise's `solution`, a scenario action. Actions go to a branch, a named variant of the run.
  */
 import { findPartPositions, isScripted, TASK_EFFECT_MS } from '#derive/lessons/lessonProgress.ts'
 import type { Lesson, Task } from '#model/lesson/document.ts'
@@ -10,61 +12,66 @@ import { currentBranch, type Cursor } from '../session/session.ts'
 import { branchNameFromText, performAction } from './lessonAnswer.ts'
 import { type SearchResult, simulateUntil } from './lessonSearch.ts'
 
-const FINAL_FULL_STOP = /[.。]$/
-
-export function simulateToPart(app: App, lesson: Lesson, part: number): Promise<SearchResult> {
-  const stop = () => findPartPositions(lesson, currentBranch(app.store.getState()).trace)[part]?.stop ?? null
-  return simulateUntil(app, stop, lesson.parts[part]?.moment)
-}
-
-/** Performs the solution of a part's task at the cursor. */
-export function performSolution(app: App, lesson: Lesson, part: number): void {
-  const task = lesson.parts[part]?.task
-  if (!task) return
-  app.intents.setPlaying(false)
-  performAction(app, task.solution, branchNameFromText(app, task.text, FINAL_FULL_STOP))
-}
-
-/**
- * The user's attempt at an exercise: the first action after its stop, if it is of the solution's kind. We trust it,
- * except in a built-in lesson, whose stored run may have input that only an earlier release accepted.
- */
-function findAttempt({ actions }: ScenarioDocument, task: Task, stop: Cursor): Action | null {
-  const nextAction = actions?.find(({ atMs }) => atMs > stop.at)
-  return nextAction?.do === task.solution.do ? nextAction : null
-}
-
-/** Leaves the user's run as it is, and continues on a copy without their actions after `stop`. */
-function branchBeforeAttempt(app: App, lesson: Lesson, task: Task, stop: Cursor): void {
-  const { document } = currentBranch(app.store.getState())
-  const actions = (document.actions ?? []).filter((action) => action.atMs <= stop.at || isScripted(lesson, action))
-  const name = branchNameFromText(app, task.text, FINAL_FULL_STOP)
-  app.intents.branchHere(name)
-  app.intents.edit({ ...document, actions }, name)
-}
-
-/** Solves the open exercises before a part. Returns the part's stop, or a string that says why there is none. */
+/** Solves the open exercises before a part, and returns the part's stop. */
 export async function simulateUntilStop(app: App, lesson: Lesson, part: number): Promise<SearchResult> {
   const branch = () => currentBranch(app.store.getState())
   const isBuiltIn = lesson.id !== undefined
-  for (const [earlierPart, { task }] of lesson.parts.slice(0, part).entries()) {
-    if (!task) continue
+  for (const [earlierPart, { task: exercise }] of lesson.parts.slice(0, part).entries()) {
+    if (!exercise) continue
     const stop = await simulateToPart(app, lesson, earlierPart)
-    if (typeof stop === 'string') return stop
-    const isDone = () => findPartPositions(lesson, branch().trace)[earlierPart]?.done !== null
+    if (stop === 'cancelled' || stop === 'missing') return stop
+    const isSolved = () => findPartPositions(lesson, branch().trace)[earlierPart]?.done !== null
+    if (isSolved()) continue
+
+    // The user may have made an attempt whose effect is not simulated yet. Normally we assume that it works. But a
+    // built-in lesson can have changed since an earlier release stored the attempt, so there we simulate to find out.
     const { document } = branch()
-    const attempt = findAttempt(document, task, stop)
-    if (isDone() || (attempt && !isBuiltIn)) continue
+    const attempt = findAttempt(document, exercise, stop)
+    if (attempt && !isBuiltIn) continue
     if (attempt) {
-      const isDecided = () => isDone() || branch().simulatedUntilMs > attempt.atMs + TASK_EFFECT_MS
-      const search = await simulateUntil(app, () => (isDecided() ? stop : null))
+      const isOutcomeKnown = () => isSolved() || branch().simulatedUntilMs > attempt.atMs + TASK_EFFECT_MS
+      // `simulateUntil` goes on until its callback returns a position. Which one does not matter here.
+      const search = await simulateUntil(app, () => (isOutcomeKnown() ? stop : null))
       if (search === 'cancelled') return search
-      const isSolvedByConcurrentCall = branch().document !== document
-      if (isDone() || isSolvedByConcurrentCall) continue
+      // While we waited, a second jump may have added the solution to the scenario document.
+      if (isSolved() || branch().document !== document) continue
     }
+
     app.playback.pauseAt(stop)
-    if (attempt) branchBeforeAttempt(app, lesson, task, stop)
+    if (attempt) branchBeforeAttempt(app, lesson, exercise, stop)
     performSolution(app, lesson, earlierPart)
   }
   return simulateToPart(app, lesson, part)
+}
+
+/** Simulates until the run contains the part's stop, without solving any exercise. */
+export function simulateToPart(app: App, lesson: Lesson, part: number): Promise<SearchResult> {
+  const findStop = () => findPartPositions(lesson, currentBranch(app.store.getState()).trace)[part]?.stop ?? null
+  return simulateUntil(app, findStop, lesson.parts[part]?.moment)
+}
+
+/** Performs the solution of a part's exercise at the playback position. */
+export function performSolution(app: App, lesson: Lesson, part: number): void {
+  const exercise = lesson.parts[part]?.task
+  if (!exercise) return
+  app.intents.setPlaying(false)
+  performAction(app, exercise.solution, branchNameFor(app, exercise))
+}
+
+/** A branch is named by the exercise's instruction, without its final period. */
+const branchNameFor = (app: App, exercise: Task) => branchNameFromText(app, exercise.text, /* omit */ /[.。]$/)
+
+/** The user's attempt at an exercise: the first action after its stop, if it is of the solution's kind. */
+function findAttempt({ actions }: ScenarioDocument, exercise: Task, stop: Cursor): Action | null {
+  const nextAction = actions?.find(({ atMs }) => atMs > stop.at)
+  return nextAction?.do === exercise.solution.do ? nextAction : null
+}
+
+/** Leaves the user's run as it is, and continues on a copy that has only the lesson's own actions after `stop`. */
+function branchBeforeAttempt(app: App, lesson: Lesson, exercise: Task, stop: Cursor): void {
+  const { document } = currentBranch(app.store.getState())
+  const actions = (document.actions ?? []).filter((action) => action.atMs <= stop.at || isScripted(lesson, action))
+  const name = branchNameFor(app, exercise)
+  app.intents.branchHere(name)
+  app.intents.edit({ ...document, actions }, name)
 }

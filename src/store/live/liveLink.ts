@@ -2,6 +2,9 @@
  * Mirrors the live cluster of `mesoscope serve` in the page. The server sends only its clock and its edits, which are
  * actions such as a submitted app. We append them to a local copy of the scenario document and move its end time to the
  * present. The simulation is deterministic, so the page's worker then produces the same trace as the server.
+ *
+ * `DocumentMirror` keeps the copy, and the run extender hands it to the worker. This file connects both to the server's
+ * events, and decides when the page shows the live cluster in place of another scenario.
  */
 import type { Action } from '#model/scenario/document.ts'
 import type { App } from '../app.ts'
@@ -13,9 +16,9 @@ import { createRunExtender } from './runExtender.ts'
 
 /** Interval at which the document is extended to the present. */
 const EXTEND_INTERVAL_MS = 1000
-/** If the newest edit is younger than `RECENT_EDIT_MS`, playing starts this long before it. */
-const BEFORE_EDIT_MS = 20
+/** If the cluster is opened this soon after an edit, playback starts just before the edit, to show its effect. */
 const RECENT_EDIT_MS = 20_000
+const BEFORE_EDIT_MS = 20
 const MAX_REQUESTS = 20
 
 /** `full`: the run is too large for further edits. */
@@ -23,16 +26,19 @@ type Clock = Pick<LiveClusterState, 'now' | 'speed' | 'paused' | 'full'>
 /** `talks`: the latest API requests that the server answered. `edits`: the number of edits so far. */
 type ServerState = Clock & { readonly talks: readonly LoggedApiRequest[]; readonly edits: number }
 
-/** True if the server was started with a cluster that is too large to pass in the URL. */
+/** The server asks for this if it cannot pass its initial scenario in the URL, such as a private or large one. */
 function serverAsksToShowCluster(): boolean {
   return globalThis.document.querySelector<HTMLMetaElement>('meta[name="mesoscope-live"]')?.content === 'shown'
 }
 
-/** Whether the page only plays or offers a built-in scenario, which the live cluster may replace. */
+/** Whether the page shows a built-in scenario that the user is not working with, so that we may replace it. */
 function showsOnlyDemo({ store, playback }: App): boolean {
   const { cursor, playing, branchIds, base: builtInId } = store.getState()
-  const isPausedByUser = cursor.ordinal >= 0 && !playing && !playback.isAutoPaused
-  return branchIds.length === 1 && builtInId !== null && (!isPausedByUser || builtInId === PLAYGROUND)
+  const hasNoUserVariants = branchIds.length === 1
+  const hasPlaybackStarted = cursor.ordinal >= 0
+  const isPausedByUser = hasPlaybackStarted && !playing && !playback.isAutoPaused
+  const isEmptyCluster = builtInId === PLAYGROUND
+  return builtInId !== null && hasNoUserVariants && (!isPausedByUser || isEmptyCluster)
 }
 
 export class LiveLink {
@@ -57,6 +63,22 @@ export class LiveLink {
   }
 
   connect(): void {
+    this.listenToServer()
+    // The UI calls these two functions through the store.
+    liveStore.setState({ watch: () => void this.showCluster(), send: (action) => void this.send(action) })
+    setInterval(() => {
+      if (this.isClusterShown) this.mirror.loadIfMissing()
+      this.extender.extendIfDue()
+    }, EXTEND_INTERVAL_MS)
+    for (const name of ['pointerdown', 'keydown'])
+      window.addEventListener(name, () => (this.hasUserInteracted = true), { once: true, capture: true })
+    this.app.store.subscribe((session, before) => {
+      const hasJustPaused = before.playing && !session.playing
+      if (hasJustPaused && liveStore.getState().followsPresent) liveStore.setState({ followsPresent: false })
+    })
+  }
+
+  private listenToServer(): void {
     const source = new EventSource('live/events')
     const onEvent = <T>(name: string, handler: (data: T) => void) =>
       source.addEventListener(name, (event) => handler(JSON.parse((event as MessageEvent<string>).data) as T))
@@ -69,18 +91,6 @@ export class LiveLink {
     onEvent('reset', () => {
       this.mirror.invalidate()
       if (this.isClusterShown) void this.showCluster()
-    })
-    liveStore.setState({ watch: () => void this.showCluster(), send: (action) => void this.send(action) })
-    setInterval(() => {
-      if (this.isClusterShown) this.mirror.loadIfMissing()
-      this.extender.extendIfDue()
-    }, EXTEND_INTERVAL_MS)
-    for (const name of ['pointerdown', 'keydown'])
-      window.addEventListener(name, () => (this.hasUserInteracted = true), { once: true, capture: true })
-    this.app.store.subscribe((session, before) => {
-      // A paused cursor no longer follows the cluster's present.
-      if (before.playing && !session.playing && liveStore.getState().followsPresent)
-        liveStore.setState({ followsPresent: false })
     })
   }
 
@@ -123,19 +133,19 @@ export class LiveLink {
   private async showCluster(): Promise<void> {
     const document = await this.mirror.load()
     const { intents, store } = this.app
-    for (const { key, n } of store.getState().notices) if (key === 'notice.live') intents.dismiss(n)
-    const untilMs = document.untilMs ?? this.presentMs
+    for (const { key, n: id } of store.getState().notices) if (key === 'notice.live') intents.dismiss(id)
+    const nowMs = document.untilMs ?? this.presentMs // The downloaded document ends at the server's present.
     if (this.isClusterShown) {
       this.extender.extendNow()
-      return this.startPlaying(untilMs)
+      return this.startPlaying(nowMs)
     }
     const issues = intents.openDocument(document, { name: '', base: null })
     if (issues.length > 0) return intents.notify({ key: 'notice.refused', params: {}, tone: 'error', details: issues })
     const { workspace, current } = store.getState()
     liveStore.setState({ shownIn: { workspace, branch: current } })
     const newestEditMs = document.actions?.at(-1)?.atMs
-    const hasRecentEdit = newestEditMs !== undefined && untilMs - newestEditMs < RECENT_EDIT_MS
-    this.startPlaying(hasRecentEdit ? Math.max(0, newestEditMs - BEFORE_EDIT_MS) : untilMs)
+    const hasRecentEdit = newestEditMs !== undefined && nowMs - newestEditMs < RECENT_EDIT_MS
+    this.startPlaying(hasRecentEdit ? Math.max(0, newestEditMs - BEFORE_EDIT_MS) : nowMs)
   }
 
   private startPlaying(atMs: number): void {

@@ -1,7 +1,10 @@
 /**
- * Implements the play bar: play, step and jump. Each moves the cursor, the user's position in the trace, which consists
- * of a record's index (`ordinal`, -1 before the first) and a virtual time. The "launch steps" are the twelve numbered
- * messages of the DC/OS launch diagram. `halted` is null while the worker can still extend the run.
+ * Implements the play bar: play, step and jump. Each moves the cursor, the user's position in the trace (the log of the
+ * simulated run). A cursor has a record's index (`ordinal`, -1 before the first) and a virtual time (`at`). `RowPlayer`
+ * does the animation, one row of the sequence diagram at a time.
+ *
+ * A worker simulates the run on demand, so the trace reaches only to `simulatedUntilMs`. `halted` says why the run has
+ * ended, and is null until then. The "launch steps" are the twelve numbered messages of the DC/OS launch diagram.
  */
 import { plannedEndMs } from '#derive/timeline/runEnd.ts'
 import { diagramModuleIfLoaded, whenDiagramLoaded } from '../session/diagramCode.ts'
@@ -11,9 +14,10 @@ import { type Host, RowPlayer } from './rowPlayer.ts'
 import { createStore } from 'zustand/vanilla'
 
 export class Playback {
-  /** What the diagram shows of playback, such as the arrow being animated (`flight`) and why playback paused. */
+  /** The arrow being animated (`flight`), why playback paused, and the app or framework being shown (`owner`). */
   readonly status = createStore<PlaybackStatus>(() => ({ flight: null, pause: null, owner: null }))
   private player: RowPlayer | null = null
+  /** The page's state (`store`) and the functions that change it (`intents`). */
   private readonly host: Host
 
   constructor(host: Omit<Host, 'playback'>) {
@@ -61,7 +65,8 @@ export class Playback {
   toEnd(): void {
     const { trace, scenario, halted, simulatedUntilMs } = currentBranch(this.host.store.getState())
     const endMs = plannedEndMs(scenario)
-    if (halted === null && endMs > simulatedUntilMs) return this.seekTime(endMs)
+    const hasMoreToSimulate = halted === null && endMs > simulatedUntilMs
+    if (hasMoreToSimulate) return this.seekTime(endMs)
     this.pauseAt(cursorAtRecord(trace, trace.count - 1))
   }
 
@@ -69,10 +74,11 @@ export class Playback {
   seekTime(atMs: number): void {
     if (atMs <= 0) return this.toStart()
     const { trace, halted, simulatedUntilMs } = currentBranch(this.host.store.getState())
-    if (halted === null) return this.pauseAt({ ordinal: trace.ordinalAt(Math.min(atMs, simulatedUntilMs)), at: atMs })
-    // The cursor may pass the end of a run only if that ended because nothing was left to do (`quiet`).
-    const at = halted === 'quiet' ? atMs : Math.min(atMs, simulatedUntilMs)
-    this.pauseAt({ ordinal: trace.ordinalAt(at), at })
+    const lastKnownMs = Math.min(atMs, simulatedUntilMs)
+    // Time goes on after a run that has nothing left to do (`quiet`), but not after one that was cut off.
+    const mayPassEnd = halted === null || halted === 'quiet'
+    const ordinal = trace.ordinalAt(halted === 'quiet' ? atMs : lastKnownMs)
+    this.pauseAt({ ordinal, at: mayPassEnd ? atMs : lastKnownMs })
   }
 
   /** Where the cursor lands for the next or previous launch step; null if none is simulated. */
@@ -82,9 +88,9 @@ export class Playback {
 
   /** Plays to the next of the twelve steps and stops there; a second call on the way jumps to it. */
   playLaunchStep(reducedMotion: boolean): void {
-    const { playUntil, playing, view } = this.host.store.getState()
-    const isPlayingToTarget = playing && playUntil !== null
-    const target = isPlayingToTarget ? playUntil : (this.findLaunchStep(1)?.ordinal ?? null)
+    const { playUntil: currentTarget, playing, view } = this.host.store.getState()
+    const isPlayingToTarget = playing && currentTarget !== null
+    const target = isPlayingToTarget ? currentTarget : (this.findLaunchStep(1)?.ordinal ?? null)
     // The Overview, the least detailed diagram, always moves by its own rows.
     if (target === null || view.figure === 'overview') this.step(1)
     else if (reducedMotion || isPlayingToTarget) this.jumpToRecord(target)
@@ -100,6 +106,7 @@ export class Playback {
   jumpToRecord(ordinal: number): void {
     const { trace } = currentBranch(this.host.store.getState())
     this.pauseAt(cursorAtRecord(trace, Math.max(-1, Math.min(ordinal, trace.count - 1))))
+    // The diagram may show only one instance of an app. If the record is about another one, it switches to that.
     diagramModuleIfLoaded()?.followInstanceAtCursor(this.host.store.getState(), this.host.intents)
   }
 

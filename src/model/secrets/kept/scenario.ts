@@ -1,9 +1,14 @@
 /**
- * Says which strings of a scenario stay when it is shared. All others become `redacted-N`. Most are decided by their kind
- * in the scenario's schema; the allowlists here add exceptions, and the rules for embedded documents such as apps.
+ * Says which strings of a scenario are kept when it is shared. All others may be secret, and become `redacted-N`.
+ * By default, a string's kind in the scenario's schema decides (`defaultRule`): an `agentId` is kept, free text is not.
  *
- * The rules mirror the document. `[rule]` applies to each item of a list, and the key `'*'` to all other keys. A function
- * picks a rule by the value, its `key`, or its `parent` object.
+ * Allowlists override that default. They have the structure of the document:
+ *
+ *     { name: KEEP }                   keeps the member `name`
+ *     { tasks: [{ image: IMAGE }] }    applies the rule IMAGE to the `image` of every task
+ *     { '*': rule }                    applies to all other keys
+ *     (value, { key, parent }) => …    picks a rule by the value, its key, or the object that contains it
+ *     untyped(APP)                     applies APP to embedded JSON, whose keys TypeScript cannot check
  */
 import type { ActionKeys, ActionName } from '../../actions/actions.ts'
 import type { Noun } from '../../errors/coded.ts'
@@ -28,7 +33,7 @@ import { CALL } from './calls.ts'
 import { APP, requestBodyRule, GROUP, POD, QUERY } from './marathon.ts'
 import { rulesFromSchema } from './shapes.ts'
 
-/** Texts that name a part of the cluster or decide where a task runs, by the noun (`what`) that the schema has for them. */
+/** These kinds of text are kept because they name a part of the cluster, or decide where a task runs. */
 const KEPT_TEXT_KINDS: ReadonlySet<Noun> = new Set<Noun>([
   'title',
   'id',
@@ -55,13 +60,15 @@ const KEPT_TEXT_KINDS: ReadonlySet<Noun> = new Set<Noun>([
   'featureNames',
 ])
 
-/** Resources as text. Only the labels of reservations, between braces after the role, are the user's own words. */
-const RESOURCES = new TextRule('label', (text, placeholders) =>
-  text.replace(/\{([^{}]*:[^{}]*)\}/g, (braces, labels: string) => {
+const LABELS_IN_BRACES = /\{([^{}]*:[^{}]*)\}/g
+
+/** Keeps a text of resources, except for the labels of reservations: `{owner:ann}` becomes `{owner:redacted-1}`. */
+const RESOURCES = new TextRule(/* reported as */ 'label', (text, placeholders) =>
+  text.replace(LABELS_IN_BRACES, (original, labels: string) => {
     const pairs = Object.entries(parseLabels(labels))
     const cleaned = pairs.map(([key, value]) => [key, labelValueRule(key).clean(value, placeholders)] as const)
     const isSame = cleaned.every(([, value], i) => value === pairs[i]?.[1])
-    return isSame ? braces : `{${labelsText(Object.fromEntries(cleaned))}}`
+    return isSame ? original : `{${labelsText(Object.fromEntries(cleaned))}}`
   }),
 )
 
@@ -69,9 +76,9 @@ const AGENT: Allowlist<AgentDocument> = {
   tasks: [{ name: (_, { parent }) => taskNameRule(parent['id']), image: IMAGE }],
 }
 const TASKS = [{ image: IMAGE }] as const
-const label: RuleSelector = (_, { key }) => labelValueRule(key)
-const RESERVATION = { labels: { '*': label } }
-const body: RuleSelector = (_, { parent }) => requestBodyRule(parent['path'])
+const ruleByLabelName: RuleSelector = (_, { key }) => labelValueRule(key)
+const RESERVATION = { labels: { '*': ruleByLabelName } }
+const ruleByRequestPath: RuleSelector = (_, { parent }) => requestBodyRule(parent['path'])
 
 const FRAMEWORK_BY_KIND: { readonly [F in FrameworkDocument as F['kind']]: Allowlist<F> } = {
   marathon: { name: KEEP, apps: [untyped(APP)], pods: [untyped(POD)] },
@@ -88,8 +95,8 @@ const ACTION_BY_NAME: { readonly [A in ActionName]?: Allowlist<ActionKeys[A]> } 
   request: {
     path: URI,
     query: { '*': (_, { key }) => (Object.hasOwn(QUERY, key) ? QUERY[key] : undefined) ?? REDACT },
-    body,
-    list: [body],
+    body: ruleByRequestPath,
+    list: [ruleByRequestPath],
   },
   call: { call: untyped(CALL) },
   submitTasks: { tasks: TASKS },
@@ -101,9 +108,9 @@ const ACTION_BY_NAME: { readonly [A in ActionName]?: Allowlist<ActionKeys[A]> } 
 }
 
 /** The rule for a string that no allowlist names. A `parsedText` has its own grammar, such as resources or a rate. */
-function defaultRule({ kind, what }: SpecOfKind<'text' | 'parsedText'>): TextRule {
-  if (kind === 'parsedText') return what === 'resources' ? RESOURCES : KEEP
-  return KEPT_TEXT_KINDS.has(what) ? KEEP : REDACT
+function defaultRule({ kind, what: textKind }: SpecOfKind<'text' | 'parsedText'>): TextRule {
+  if (kind === 'parsedText') return textKind === 'resources' ? RESOURCES : KEEP
+  return KEPT_TEXT_KINDS.has(textKind) ? KEEP : REDACT
 }
 
 /** Frameworks and actions have variants, and `rulesFromSchema` picks the allowlist by their `kind` or `do`. */

@@ -79,8 +79,8 @@ export const agentMachine = agent.createMachine({
     PingSlaveMessage: { actions: 'sendPong' },
     StatusUpdateMessage: { actions: 'executorUpdate' },
     UPDATE: { actions: 'executorCallUpdate' },
-    // From the status-update manager: send an update (only while `running`); an update, or its ack, is stored.
-    forward: {},
+    // The status-update manager asks to `forward` an update, or has stored an update or its acknowledgement.
+    forward: {}, // Ignored unless `running`.
     updated: { actions: 'acknowledgeExecutor' },
     acknowledged: { actions: 'onSchedulerAckStored' },
     exited: { actions: 'executorExited' },

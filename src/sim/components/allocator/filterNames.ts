@@ -1,10 +1,11 @@
 /**
- * Names offer filters in the trace. `filter/marathon/web/agent-1/0` is framework, role, agent, and a suffix that tells
- * simultaneous filters apart.
+ * Names offer filters in the trace, the log of a run. A name is `filter/FRAMEWORK/ROLE/AGENT/SUFFIX`, where the suffix
+ * tells simultaneous filters apart. The trace stores each string once, and refers to it by a number, its string id.
  *
- * Large simulations set millions of filters, so each name is built only once, and then known by its id in the trace's
- * table of strings. The kernel finds that id by two keys, both cached here: the name without its agent (the "family"),
- * and the string id of the agent.
+ * Large simulations set millions of filters, and building a name for each would be slow. So a name is built once,
+ * and its string id is kept in a two-level table of the kernel (`api.bulk`). For `filter/marathon/web/agent-1/0`:
+ * - the first key is the name without its agent, `filter/marathon/web//0`, which we call its family;
+ * - the second key is the string id of `agent-1`.
  */
 import { enlargedCopy } from '#base/collections.ts'
 import { filterSeries } from '#model/trace/series.ts'
@@ -14,12 +15,9 @@ import { scenarioFrameworkId } from './series.ts'
 
 /** Reserves the name with the lowest suffix that no active filter has, and returns its string id. */
 export function reserveFilterName(api: AllocatorApi, filter: ArmedFilter): number {
-  const { data, bulk } = api
-  const agentId = agentStringId(api, filter)
+  const { data } = api
   for (let suffix = 0; ; suffix += 1) {
-    const { key, scenarioId, role } = familyOf(api, filter, suffix)
-    const nameId =
-      bulk.findNameId(key, agentId) ?? bulk.addName(key, agentId, filterSeries(scenarioId, role, filter.agent, suffix))
+    const nameId = findOrAddName(api, filter, suffix)
     if (nameId >= data.filterNamesInUse.length)
       data.filterNamesInUse = enlargedCopy(data.filterNamesInUse, Math.max(1024, 2 * nameId))
     if (data.filterNamesInUse[nameId] === 1) continue
@@ -32,11 +30,20 @@ export function releaseFilterName({ data }: AllocatorApi, nameId: number): void 
   data.filterNamesInUse[nameId] = 0
 }
 
+function findOrAddName(api: AllocatorApi, filter: ArmedFilter, suffix: number): number {
+  const agentKey = agentStringId(api, filter)
+  const { key: familyKey, scenarioId: frameworkName } = familyOf(api, filter, suffix)
+  const knownId = api.bulk.findNameId(familyKey, agentKey)
+  if (knownId !== null) return knownId
+  const name = filterSeries(frameworkName, filter.role, filter.agent, suffix)
+  return api.bulk.addName(familyKey, agentKey, name)
+}
+
 /** Consecutive filters mostly have the same family, so the last one is cached. */
 function familyOf(api: AllocatorApi, { framework, role }: ArmedFilter, suffix: number): FilterFamily {
   const last = api.data.lastFamily
   if (last?.framework === framework && last.role === role && last.suffix === suffix) return last
-  const scenarioId = scenarioFrameworkId(api, framework)
+  const scenarioId = scenarioFrameworkId(api, framework) // Such as `marathon`, not the id that the master assigned.
   const key = filterSeries(scenarioId, role, /* agent */ '', suffix)
   api.data.lastFamily = { framework, scenarioId, role, suffix, key }
   return api.data.lastFamily

@@ -52,7 +52,7 @@ export function forgetInverseOffers(api: AllocatorApi, frameworkId: string): voi
   for (const { outstanding } of api.data.maintenance.values()) outstanding.delete(frameworkId)
 }
 
-/** The queued allocation run's agents that have maintenance. Call this before the run, which clears its queue. */
+/** Agents with maintenance that are a `candidate` of the next allocation run. Call this first: the run clears it. */
 export function agentsWithMaintenance({ data }: AllocatorApi): readonly string[] {
   const { state, maintenance } = data
   if (maintenance.size === 0 || state.paused) return []

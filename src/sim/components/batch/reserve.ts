@@ -46,10 +46,10 @@ export function storeReservation(store: BatchStore, slaveId: string, reserved: R
 
 /** Whether a task with `reserve` is still to be launched or has not ended. */
 function needsReservations(store: BatchStore): boolean {
-  return store.batches.some(({ spec, next }) => {
+  return store.batches.some(({ spec, next: launchedCount }) => {
     if (!spec.reserve) return false
-    if (next < batchSize(spec)) return true
-    const ids = Array.from({ length: next }, (_, k) => taskIdOf(spec, k))
+    if (launchedCount < batchSize(spec)) return true
+    const ids = Array.from({ length: launchedCount }, (_, k) => taskIdOf(spec, k))
     return ids.some((id) => !isTerminal(store.tasks.get(id)?.state ?? ''))
   })
 }

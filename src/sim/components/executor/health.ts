@@ -48,8 +48,7 @@ export type Verdict = 'silent' | 'healthy' | 'unhealthy' | 'kill'
 /** Performs one check. Simplified: the response arrives without a delay. */
 export function runHealthCheck(api: ExecutorApi, task: SupervisedTask, series: number): Verdict {
   const { healthCheck } = task.info
-  if (!healthCheck || task.killed) return 'silent'
-  if (isPaused(api)) return 'silent'
+  if (!healthCheck || task.killed || isPaused(api)) return 'silent'
   armCheck(api, task, healthCheck.intervalSeconds, series)
   const process = api.contextOf(task.process) as TaskProcess | null
   return process?.healthy === true ? succeeded(task) : failed(api, task, healthCheck)

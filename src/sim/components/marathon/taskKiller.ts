@@ -14,10 +14,7 @@ import { answer, type Request, refuse } from './http.ts'
 import { killForReplacement, killAndExpunge } from './instances.ts'
 import { deploy, updatedSpec } from './change.ts'
 
-/**
- * The task as in the API. An inactive one has no times, ports or version. Source: docs/reference/marathon.md#task,
- * #task-status.
- */
+/** An inactive task has no times, ports or version. Source: docs/reference/marathon.md#task, #task-status. */
 export function taskBody(instance: InstanceRecord): object {
   const { task, spec } = instance
   const volumes = volumesOf(instance)
@@ -62,8 +59,8 @@ export function deleteTask(api: MarathonApi, request: Request): void {
   const [scale, wipe] = [request.query?.['scale'] === 'true', request.query?.['wipe'] === 'true']
   if (scale && wipe) return refuse(api, request, 400, 'You cannot use scale and wipe at the same time.')
   if (!appSpec(data.store, app)) return refuse(api, request, 404, `App '${app}' does not exist`)
-  const name = parseTaskId(task)
-  const instance = name ? data.store.instances.get(name.instance) : undefined
+  const parsedId = parseTaskId(task)
+  const instance = parsedId ? data.store.instances.get(parsedId.instance) : undefined
   if (!instance?.task || instance.spec.app.id !== app) return refuse(api, request, 404, `Task '${task}' does not exist`)
   if (scale) return killAndScale(api, request, new Map([[app, [instance]]]))
   const body = { task: taskBody(instance) }
@@ -89,10 +86,10 @@ export function deleteTasks(api: MarathonApi, request: Request): void {
   const { ids = [] } = (request.body ?? {}) as { readonly ids?: readonly string[] }
   const instances = new Set<InstanceRecord>() // Several ids may name the same instance.
   for (const id of ids) {
-    const name = parseTaskId(id)
+    const parsedId = parseTaskId(id)
     const scalaMatchError = `taskId ${id} no valid identifier (of class java.lang.String)`
-    if (!name) return refuse(api, request, 400, `Invalid task id '${id}'. [${scalaMatchError}]`)
-    const instance = api.data.store.instances.get(name.instance)
+    if (!parsedId) return refuse(api, request, 400, `Invalid task id '${id}'. [${scalaMatchError}]`)
+    const instance = api.data.store.instances.get(parsedId.instance)
     if (instance) instances.add(instance)
   }
   const victims = new Map<string, InstanceRecord[]>()

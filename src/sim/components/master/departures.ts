@@ -90,10 +90,7 @@ export const DEPARTURE_EFFECTS = {
     api.send(currentAgent(api).name, 'ShutdownMessage', { message })
     writeRemoval(api, message)
   },
-  /**
-   * Called when the registry is written. Tasks become TASK_UNREACHABLE, or TASK_LOST for frameworks that are not
-   * partition-aware. Source: __removeSlave.
-   */
+  /** Tasks become TASK_UNREACHABLE, or TASK_LOST if their framework is not partition-aware. Source: __removeSlave. */
   becomeUnreachable: (api, event) => {
     const { data } = api
     const slaveId = currentSlaveId(api)

@@ -4,7 +4,7 @@
  * - The first live state, such as TASK_STAGING: `holdResources` counts the task's resources as used.
  * - A terminal state: `freeResources`.
  * - `acknowledged`: `complete` moves the record to the framework's completed tasks.
- * - `unreachable` or `lostWithAgent`: `freeResources`, then `moveToUnreachable`.
+ * - `unreachable`, or `lostWithAgent` for a TASK_LOST or an ended task: `freeResources`, then `moveToUnreachable`.
  *
  * Source: master.cpp, addTask, updateTask, removeTask; master.hpp, Framework, Slave.
  */

@@ -1,11 +1,16 @@
 /**
- * The three loops in which BCS' executor sends requests to its host's daemon:
+ * The executor of BCS (Tencent's Mesos framework) does not run processes itself: it sends HTTP requests to a daemon on
+ * its host. It does so in three loops over its tasks:
  * - launch: creates each task's process, once;
  * - inspect: asks for each process's status, in a round every second;
  * - shutdown: asks for each status, then stops or deletes the process, in a round every second.
- * A loop has a queue of task ids. Its `…Next` function sends one request, and the answer calls that function again.
- * `requestFromDaemon` returns false if the daemon is down. `asImplemented`: follow BCS' code where it differs from
- * its design. Source: docs/reference/bcs.md#executor.
+ *
+ * A loop has a queue of task ids. Its `…Next` function sends the request for one task, and its `on…Answer` function
+ * calls `…Next` again. `requestFromDaemon` returns false if the daemon is down.
+ *
+ * The exported functions are actions of the executor's state machine, whose id is `api.id`. Each task has a machine too
+ * (`taskMachine.ts`), which sends Mesos a status update when its state changes. The option `asImplemented` follows BCS'
+ * code where that differs from its design document. Source: docs/reference/bcs.md#executor.
  */
 import type { DaemonAnswer, ProcessInfo, StatusInfo } from '#model/messages/bcsBodies.ts'
 import type { SimEvent } from '../../../kernel/definition.ts'
@@ -23,7 +28,8 @@ const taskState = (api: ExecutorApi, id: string): string | null => api.stateOf(t
 
 /** Continues the loop that waits for this response, unless the request has timed out. */
 export function onDaemonAnswer(api: ExecutorApi, { body: answer }: Received<'executor', '200'>): void {
-  const loop = LOOPS.find((name) => api.data.loops[name].openRequest?.id === answer.call)
+  const { call: requestId } = answer
+  const loop = LOOPS.find((name) => api.data.loops[name].openRequest?.id === requestId)
   const request = loop && finishDaemonRequest(api, loop)
   if (!request) return
   const handlers = { launch: onLaunchAnswer, inspect: onInspectAnswer, shutdown: onShutdownAnswer }
@@ -93,6 +99,7 @@ function createFailed(api: ExecutorApi, id: string, message: string): void {
   api.sendEvent(api.id, { type: 'launchFailed' })
 }
 
+// When these timers fire, the executor's machine calls `inspectRound` or `shutdownRound`.
 const armInspectRound = (api: ExecutorApi): void => api.startTimer('inspectLook', POLL_MS)
 export const armShutdownRound = (api: ExecutorApi): void => api.startTimer('shutdownLook', POLL_MS)
 
@@ -102,7 +109,7 @@ export function startInspecting(api: ExecutorApi): void {
   if (!api.data.asImplemented) api.startTimer('heartbeat', HEARTBEAT_MS)
 }
 
-/** Sends the design's heartbeat. The code of BCS has the function but never calls it. */
+/** Only BCS' design has heartbeats. Its code has this function but never calls it. */
 export function sendHeartbeats(api: ExecutorApi): void {
   for (const id of api.data.tasks.keys()) sendToDaemon(api, 'POST /heartbeat', { id })
   api.startTimer('heartbeat', HEARTBEAT_MS)
@@ -136,6 +143,7 @@ function onInspectAnswer(api: ExecutorApi, { task }: DaemonRequest, { data: stat
   const before = taskState(api, task)
   applyStatus(api, task, status)
   const after = taskState(api, task)
+  // An unchanged status is reported now and then: on the event `again`, the task repeats its status update.
   const mustRepeatUpdate = after === before && api.data.inspectRounds % REPORT_ROUNDS === 0
   if (mustRepeatUpdate) api.sendEvent(taskMachineOf(api.id, task), { type: 'again' })
   // The end of a task ends this loop: the shutdown loop takes over (`taskEnded`).
@@ -143,15 +151,15 @@ function onInspectAnswer(api: ExecutorApi, { task }: DaemonRequest, { data: stat
   if (!hasEnded) inspectNext(api)
 }
 
-/** Notifies the executor that a task has ended; it then shuts down the whole group. */
+/** Makes the executor shut down the whole group. This is an action of a task's machine, so `api.id` is the task. */
 export function taskEnded(api: ExecutorApi): void {
   api.sendEvent(api.data.input.executorComponent, { type: 'taskEnded' })
 }
 
 /**
- * Starts a round of the shutdown. The design continues with the remaining tasks. The code of BCS starts again with all
- * tasks and ends the round at the first process that cannot be inspected, such as one deleted in an earlier round; the
- * executor then never exits. Source: executor/executor.go, innerShutdown.
+ * Starts a round of the shutdown, which ends early if the status of a process cannot be read. By design, a round covers
+ * only the remaining tasks. BCS' code has a bug: it starts over with all tasks, so it can get stuck at a process that
+ * it deleted in an earlier round, and never exit. Source: executor/executor.go, innerShutdown.
  */
 export function shutdownRound(api: ExecutorApi): void {
   const { asImplemented, loops, tasks } = api.data
@@ -191,7 +199,7 @@ function onShutdownAnswer(api: ExecutorApi, { task: id, name }: DaemonRequest, a
   if (!requestFromDaemon(api, 'shutdown', id, 'DELETE /process/{id}', { id })) shutdownNext(api)
 }
 
-/** Handles the scheduler's RELOAD and RESTART. With `asImplemented`, the driver has dropped them. */
+/** Passes the scheduler's RELOAD and RESTART on to the daemon. With `asImplemented`, they never reach the executor. */
 export function onFrameworkMessage(api: ExecutorApi, event: Received<'executor', 'frameworkMessage'>): void {
   const command = event.body.data
   if (command !== 'RELOAD' && command !== 'RESTART') return

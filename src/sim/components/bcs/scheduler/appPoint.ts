@@ -1,7 +1,10 @@
 /**
- * Updates the status of a BCS application, and writes its state to the trace as a point of its time series. A taskgroup
- * is one instance, and a transaction is a launch, reschedule or delete that is still being retried. Source:
- * docs/reference/bcs.md#scheduler-states.
+ * Updates and removes the applications of BCS (Tencent's Mesos framework), and records each change in the trace, the
+ * log of the run. The UI reads two kinds of entries: an `AppPoint` is a snapshot of an application, and a
+ * `WorkloadNote` says that it was created or deleted.
+ *
+ * In BCS' terms, a taskgroup is one instance, `spec.instance` is the wanted number of them, and a transaction is a
+ * launch, reschedule or delete that is still being retried. Source: docs/reference/bcs.md#scheduler-states.
  */
 import { type AppPoint, type AppTask, appSeries, MAX_TASKS_SHOWN } from '#model/trace/series.ts'
 import { appMachineId, type BcsApi, groupMachineId, taskgroupsOfApp, type Taskgroup } from './data.ts'
@@ -46,7 +49,8 @@ export function forgetApp(api: BcsApi, name: string): void {
 export function recordAppPresence(api: BcsApi, id: string, presence: WorkloadNote['presence']): void {
   const { framework, store } = api.data
   const wanted = presence === 'present' ? (store.apps.get(id)?.spec.instance ?? 0) : 0
-  const created = presence === 'present' ? { definition: { key: api.now, cause: 'created', changes: [] } as const } : {}
+  const firstVersion = { key: api.now, cause: 'created', changes: [] } as const // `key` is the version number.
+  const created = presence === 'present' ? { definition: firstVersion } : {}
   recordCause(api, { note: 'workload', framework, id, kind: 'process', wanted, deploying: false, presence, ...created })
 }
 
@@ -55,7 +59,7 @@ export function recordOnStatusEntry(api: BcsApi): void {
   recordAppPoint(api, (api.context as { readonly id: string }).id)
 }
 
-/** Why an ended or lost taskgroup is not replaced: its restarts are used up, or the restart policy excludes it. */
+/** Why an ended or lost taskgroup is not replaced: its restarts are used up (`maxtimes`), or its `policy` has none. */
 function whyNotReplaced({ status, replaced, isOutOfRestarts }: Taskgroup): Pick<AppTask, 'hold'> {
   if (replaced || (!isFinalStatus(status) && status !== 'lost')) return {}
   return { hold: isOutOfRestarts ? 'maxtimes' : 'policy' }
@@ -90,7 +94,7 @@ export function recordAppPoint(api: BcsApi, name: string): void {
     needs: needsOf(app.spec),
     restartPolicy: { policy, maxtimes },
     ...(app.gaveUp ? { gaveUp: true } : {}),
-    ...app.unusableAgents,
+    ...app.unusableAgents, // The fields `excluded` (by a constraint) and `avoided` (recently lost).
     delayUntilMs: rescheduleTimes.length === 0 ? null : Math.min(...rescheduleTimes),
     tasks: tasks.slice(0, MAX_TASKS_SHOWN).map(({ id, group, state }) => ({
       instance: group.id,

@@ -51,15 +51,20 @@ function treeOf({ data: { store } }: MarathonView): Group {
   return root
 }
 
-function groupJson(view: MarathonView, group: Group, members: ReadonlySet<string>, embeds: ReadonlySet<Embed>): object {
+function groupJson(
+  view: MarathonView,
+  group: Group,
+  groupEmbeds: ReadonlySet<string>,
+  appEmbeds: ReadonlySet<Embed>,
+): object {
   const apps = group.apps.filter(({ app }) => !app.pod)
   const pods = group.apps.filter(({ app }) => app.pod)
-  const subgroupJson = (subgroup: Group) => groupJson(view, subgroup, members, embeds)
+  const subgroupJson = (subgroup: Group) => groupJson(view, subgroup, groupEmbeds, appEmbeds)
   return {
     id: group.id,
-    ...(members.has('group.apps') && { apps: apps.map((spec) => appInfo(view, spec, embeds)) }),
-    ...(members.has('group.pods') && { pods: pods.map((spec) => podStatus(view, spec)) }),
-    ...(members.has('group.groups') && { groups: [...group.groups.values()].map(subgroupJson) }),
+    ...(groupEmbeds.has('group.apps') && { apps: apps.map((spec) => appInfo(view, spec, appEmbeds)) }),
+    ...(groupEmbeds.has('group.pods') && { pods: pods.map((spec) => podStatus(view, spec)) }),
+    ...(groupEmbeds.has('group.groups') && { groups: [...group.groups.values()].map(subgroupJson) }),
     dependencies: view.data.store.groups.get(group.id) ?? [], // The store keeps only a group's dependencies.
     version: formatIso(group.version),
   }
@@ -72,14 +77,14 @@ export function groupAnswer(view: MarathonView, id: string, embedValues: readonl
   let group: Group | undefined = treeOf(view)
   for (const name of segments(id)) group = group?.groups.get(name)
   if (!group) return null
-  const embeds = embedsOf(embedValues.filter((word) => word.startsWith('group.apps.')))
-  return groupJson(view, group, new Set(embedValues.length === 0 ? DEFAULT_EMBEDS : embedValues), embeds)
+  const appEmbeds = embedsOf(embedValues.filter((word) => word.startsWith('group.apps.')))
+  return groupJson(view, group, new Set(embedValues.length === 0 ? DEFAULT_EMBEDS : embedValues), appEmbeds)
 }
 
 /** `GET /v2/groups/{id}/apps`. */
 export function groupApps(view: MarathonView, id: string, embedValues: readonly string[]): readonly object[] {
-  const embeds = embedsOf(embedValues.filter((word) => word.startsWith('group.apps.')))
-  return appSpecs(view.data.store, id).map((spec) => appInfo(view, spec, embeds))
+  const appEmbeds = embedsOf(embedValues.filter((word) => word.startsWith('group.apps.')))
+  return appSpecs(view.data.store, id).map((spec) => appInfo(view, spec, appEmbeds))
 }
 
 /** The steps that a `PUT /v2/groups/{id}?dryRun=true` would take. Source: GroupsResource.scala, update. */
