@@ -59,7 +59,7 @@ function measureScenario(document: ScenarioDocument) {
   const [chapters] = cpuMs(() => titlesAt(trace.count - 1, Infinity))
   // From the middle of the run, each step advances the cursor (a record index), lists the chapters and opens one.
   const [steps] = cpuMs(() => {
-    for (let k = 0, cursor = trace.count >> 1; k < STEPS; k += 1) {
+    for (let k = 0, cursor = Math.floor(trace.count / 2); k < STEPS; k += 1) {
       cursor = overview.nextStop(cursor)?.ordinal ?? cursor
       titlesAt(cursor, CHAPTERS_PER_SCREEN)
       overview.bodyAt(overview.openAt(cursor) ?? '', cursor)

@@ -1,6 +1,7 @@
 /**
  * `mesoscope app --check`: prints the errors and warnings of app definitions, each with its file and line.
- * Errors go to standard output and fail the command; warnings and notes do neither. `found` is the kind of a document.
+ * Errors go to standard output and make the exit code 1. Warnings and notes go to standard error.
+ * `file.found` tells what a file was recognised as: apps, a group, a scenario of this simulator, and so on.
  */
 import { escapeControls } from '#base/controls.ts'
 import { parseOrUndefined } from '#base/json.ts'
@@ -34,6 +35,9 @@ import { print, type CliContext } from './io.ts'
 
 const { t: say, maybe: sayOrFallback } = wordsFor('en', IMPORT_TEXTS)
 
+/** Files that we can open, but that are no app definitions: a scenario, a cluster's saved state, a recorded run. */
+const UNCHECKED_KINDS = ['scenario', 'cluster', 'run']
+
 export async function checkApps(args: Args, cluster: ClusterView, context: CliContext): Promise<number> {
   const input = await readNamedFiles(args.values, context)
   const errors = input.unreadable.map(unreadFileError)
@@ -44,13 +48,13 @@ export async function checkApps(args: Args, cluster: ClusterView, context: CliCo
     const { apps, errorLines } = validateFile(file, cluster)
     for (const line of errorLines) errors.push(line)
     printWarnings(file, apps, idsInAllFiles)
-    if (['scenario', 'cluster', 'run'].includes(found.kind))
+    if (UNCHECKED_KINDS.includes(found.kind))
       printNote(`${name}: note: not checked for errors, since it is no app or group`)
     appCount += apps.length
   }
   printNotes(input)
-  if (appCount === 0 && errors.length === 0 && input.files.every(({ found }) => found.kind !== 'scenario'))
-    printNote('note: no app was found, so nothing was checked')
+  const hasScenario = input.files.some(({ found }) => found.kind === 'scenario') // Its apps are checked for warnings.
+  if (appCount === 0 && errors.length === 0 && !hasScenario) printNote('note: no app was found, so nothing was checked')
   for (const line of errors) await print(`${escapeControls(line)}\n`)
   return errors.length === 0 ? 0 : 1
 }
@@ -62,17 +66,18 @@ function errorLine(file: ReadFile, { line, offset, path, words: message, advice 
   return `${file.name}:${file.sourceLineAt?.(offset) ?? line}: ${where}${message}${hint}`
 }
 
-/** The apps and pods of a file, and its distinct errors by line. Of the `foreign` formats, only pods can be checked. */
+/** The apps and pods of a file, and its distinct errors in order of their lines. */
 function validateFile(file: ReadFile, cluster: ClusterView) {
   const { name, text, found } = file
   if (found.kind === 'unknown') return { apps: [], errorLines: [`${name}:1: this is no app, group or list of apps`] }
+  // A `foreign` file has another format than apps, such as Kubernetes or Compose. That is an error, except for pods.
   const formatErrors = found.kind === 'foreign' && !found.pods ? [`${name}:1: ${say(`foreign.${found.what}`)}`] : []
   const { apps, problems: syntaxErrors } = validateAppsText(text, cluster)
   const problems = [...syntaxErrors, ...apps.flatMap((app) => app.problems)].sort((a, b) => a.line - b.line)
   return { apps, errorLines: new Set([...formatErrors, ...problems.map((problem) => errorLine(file, problem))]) }
 }
 
-/** A service port warning points to the port's number after a "port" or "ports" key. Null for other warnings. */
+/** The warning `servicePort` has no path, so we search the text for its port, as in `"ports": [8080]`. */
 function servicePortOffset(text: string, { code, params }: Warning): number | null {
   if (code !== 'servicePort') return null
   return new RegExp(`"ports?"[^"]*?\\b${params['port']}\\b`).exec(text)?.index ?? null
@@ -89,7 +94,7 @@ function warningPrinter({ name, text, sourceLineAt }: ReadFile): (warning: Warni
   }
 }
 
-/** A group's `pods` causes no warning: saved answers of Marathon have that key, and an import submits those pods. */
+/** Warns of a group's misspelt keys. We allow `pods`, because Marathon's own answers have it and we can import it. */
 function groupKeyWarnings({ kind, path, document }: LocatedDefinition): readonly Warning[] {
   const { pods: _pods, ...otherKeys } = document
   return kind === 'group' ? prefixPaths(path, keyWarnings(otherKeys, kind)) : []
@@ -118,5 +123,6 @@ function scenarioAppWarnings({ found }: ReadFile): Iterable<Warning> {
 
 function definitionsIn({ text, found }: ReadFile): readonly LocatedDefinition[] {
   if (found.kind !== 'apps' && found.kind !== 'group') return []
-  return listDefinitions(parseOrUndefined(text.replace(/^\uFEFF/, '')))
+  const withoutByteOrderMark = text.replace(/^\uFEFF/, '')
+  return listDefinitions(parseOrUndefined(withoutByteOrderMark))
 }

@@ -18,7 +18,7 @@ export type RecordWatcher = (piece: TracePiece, i: number) => void
 
 export class LiveRun {
   protected readonly run: Run
-  /** The trace's string table: records refer to texts by index. */
+  /** Records refer to texts by their index in this table. We keep it, so the run need not (`strings: false`). */
   private readonly strings: string[] = []
   private readonly mail = new Mailbox()
   /** An array, because it is iterated for every record and a Set is slower. Replaced on change, never mutated. */

@@ -55,7 +55,7 @@ export function externalTaskFields(info: Fields): Fields {
   return omitUndefined({ user: asText(asObject(info['command'])?.['user']), ...fields })
 }
 
-/** The network of a container, without a name for Docker's own; null if the container uses its agent's network. */
+/** A container's network: `{ name }`, or `{}` for an unnamed one such as Docker's bridge. Null in host mode. */
 export function networkOf(fields: Fields): { readonly name?: string } | null {
   const container = asObject(fields['container'])
   const [info] = asObjects(container?.['network_infos'])

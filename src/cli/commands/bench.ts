@@ -15,7 +15,7 @@ function partNamed(name: string): BenchPart {
   throw new CliError(`${name}: there is no such benchmark; there are ${Object.keys(BENCH_PARTS).join(', ')}`)
 }
 
-/** `baseline`: the folder of the checkout to compare with. A part with `runInTurn` measures both sides itself. */
+/** `baseline`: the folder of the checkout to compare with. A part with `runInTurn` alternates between the two. */
 function measure(name: string, part: BenchPart, context: CliContext, baseline: string | null) {
   if (baseline === null) return part.run(context)
   return part.runInTurn?.(context, baseline) ?? withBaseline(measureIn(context.root, name), measureIn(baseline, name))

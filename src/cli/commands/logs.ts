@@ -44,8 +44,8 @@ function chapterText(say: SayLogs, report: LogReport, { title, remark, isTrouble
   const { task } = cases[0]
   // The heading already has the id of a task that belongs to no app.
   const taskLine = task?.app ? `${task.id} ${remark}`.trim() : remark
-  const opening = isTrouble ? [title, taskLine, headline.startsWith(title) ? '' : headline] : [headline, taskLine]
-  return [...opening, ...sentences].filter((line) => line !== '').join('\n  ')
+  const header = isTrouble ? [title, taskLine, headline.startsWith(title) ? '' : headline] : [headline, taskLine]
+  return [...header, ...sentences].filter((line) => line !== '').join('\n  ')
 }
 
 /** The report as text. The chapter of the main failure comes first. */

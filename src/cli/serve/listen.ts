@@ -35,17 +35,17 @@ function portOf([server]: readonly Server[]): number | null {
   return server ? (server.address() as AddressInfo).port : null
 }
 
-/** Listens on all addresses of a host; a machine without IPv6 has one less. */
-async function listenAll(answer: RequestListener, host: string, port: number): Promise<readonly Server[]> {
+/** Listens on all addresses of a host, with the same port. */
+async function listenAll(handle: RequestListener, host: string, port: number): Promise<readonly Server[]> {
   const servers: Server[] = []
   // `localhost` has two addresses, and clients differ in which one they try.
   for (const address of host === 'localhost' ? ['127.0.0.1', '::1'] : [host]) {
     try {
-      const server = createServer(answer).listen(portOf(servers) ?? port, address)
+      const server = createServer(handle).listen(portOf(servers) ?? port, address)
       await once(server, 'listening')
       servers.push(server)
     } catch (error) {
-      if (servers.length > 0 && codeOf(error) !== 'EADDRINUSE') continue
+      if (servers.length > 0 && codeOf(error) !== 'EADDRINUSE') continue // The machine has no IPv6.
       await closeAll(servers)
       throw error
     }
@@ -66,10 +66,10 @@ const REASONS: Readonly<Record<string, string>> = {
 }
 
 /** Listens on the requested port, or on the next free one if that is allowed. */
-export async function listen(answer: RequestListener, { host, port, isPortFixed }: ListenOptions): Promise<Listening> {
+export async function listen(handle: RequestListener, { host, port, isPortFixed }: ListenOptions): Promise<Listening> {
   for (let next = port; ; next += 1) {
     try {
-      const servers = await listenAll(answer, host, next)
+      const servers = await listenAll(handle, host, next)
       const found = portOf(servers) ?? next
       return { url: urlOf(host, found), port: found, close: () => closeAll(servers) }
     } catch (error) {

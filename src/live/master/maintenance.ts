@@ -72,7 +72,7 @@ function msIn(info: unknown): number {
 
 function windowTimes({ start, duration }: Fields): Result<{ startMs: number; durationMs: number | null }, string> {
   const [startMs, durationMs] = [msIn(start) - EPOCH_MS, duration === undefined ? null : msIn(duration)]
-  if (Number.isNaN(startMs + (durationMs ?? 0)))
+  if (Number.isNaN(startMs) || Number.isNaN(durationMs))
     return err("Unavailability needs 'start' and 'duration' in nanoseconds")
   return (durationMs ?? 0) < 0 ? err("Unavailability 'duration' is negative") : ok({ startMs, durationMs })
 }

@@ -1,8 +1,11 @@
 /**
  * The master's v1 scheduler API in JSON, for real schedulers. Source: master/http.cpp, scheduler.
  *
- * Each subscription is a `Connection`: an HTTP stream, and a `component` that stands for it in the simulation. A
- * framework has a `mesosId` that the master assigns, and a `scenarioId` such as `spark`.
+ * A framework has a `mesosId` that the master assigns, and a `scenarioId` such as `spark`. Each subscription is a
+ * `Connection`, which joins a real HTTP stream to a simulated `component`, such as `driver:spark`, that talks to the
+ * master. During a failover a framework has two components at once; the second is `driver:spark~2`.
+ *
+ * The simulation runs in virtual time, so to wait for something we advance it (`advanceUntil`), even if it is paused.
  */
 import { parseOrUndefined } from '#base/json.ts'
 import { err, ok, type Result } from '#base/result.ts'
@@ -23,7 +26,7 @@ import { componentsOf, scenarioIdFor } from './names.ts'
 
 /** Maximum virtual time that a subscription waits for its first event. */
 const MAX_WAIT_MS = 10_000
-/** Maximum virtual time that an answer waits until the end of a connection is noticed. */
+/** Maximum virtual time that we wait for one end of a simulated connection to notice that the other has closed. */
 const DETECT_CLOSE_MS = 100
 
 export class SchedulerApi {
@@ -34,7 +37,7 @@ export class SchedulerApi {
 
   constructor(session: Session) {
     this.session = session
-    // A resumed session must not give out the stream ids of its earlier run.
+    // The seed is the number of changes so far, so that a resumed session does not repeat its earlier stream ids.
     this.streamIdRng = makeRng(session.changes.length, 'streams')
   }
 
@@ -66,7 +69,7 @@ export class SchedulerApi {
     }
   }
 
-  /** After a crash of the master, advances time until all connections have ended, even if the clock is paused. */
+  /** After a crash of the master, waits until all simulated connections have ended. */
   private noticeMasterCrash(): void {
     const { session, connections } = this
     const hasCrashed = this.wasMasterUp && !session.isRunning('master')
@@ -81,13 +84,13 @@ export class SchedulerApi {
     this.connections.clear()
   }
 
-  /** Ends the connections of a resumed session, whose programs have lost their streams. */
+  /** A resumed session still has the simulated connections of its earlier run, but not their streams. Ends them. */
   disconnectAll(): void {
     for (const { id, kind } of this.session.view().scenario.frameworks)
       if (kind === 'external') for (const component of componentsOf(id)) this.disconnect(id, component)
   }
 
-  /** Ends a simulated connection, and advances time until the master has noticed, even if the clock is paused. */
+  /** Ends a simulated connection, and waits until the master has noticed. */
   private disconnect(scenarioId: string, component: string): void {
     const state = this.session.view().stateOf(component)
     if (state === null || state === 'closed') return
@@ -103,17 +106,22 @@ export class SchedulerApi {
     if (request.headers['mesos-stream-id'] !== undefined)
       return textReply(400, "Subscribe calls should not include the 'Mesos-Stream-Id' header")
     if (!acceptsJson(request)) return textReply(406, JSON_ONLY_MESSAGE)
-    // A framework can have two scheduler processes at once, during a failover.
-    const instance = nextInstance((name) => this.session.isRunning(connectionOf(name)), scenarioId)
-    if (instance === null) return textReply(503, 'This framework is being failed over already')
+    const component = this.freeComponent(scenarioId)
+    if (component === null) return textReply(503, 'This framework is being failed over already')
     if (!this.session.view().scenario.frameworks.some(({ id }) => id === scenarioId)) {
       if (this.session.isFull) return textReply(507, SESSION_FULL_MESSAGE)
       const added = this.session.addFramework({ id: scenarioId, kind: 'external' })
       if (!added.ok) return textReply(400, added.error.map(({ message }) => message).join('; '))
     }
-    const served = serverInfoFor(request, this.session)
-    const connection = new Connection(scenarioId, connectionOf(instance), nextUuid(this.streamIdRng), served)
+    const serverInfo = serverInfoFor(request, this.session)
+    const connection = new Connection(scenarioId, component, nextUuid(this.streamIdRng), serverInfo)
     return this.sendSubscribe(connection, json)
+  }
+
+  /** The id for a new component of the framework; null if both of its ids are in use. */
+  private freeComponent(scenarioId: string): string | null {
+    const name = nextInstance((candidate) => this.session.isRunning(connectionOf(candidate)), scenarioId)
+    return name === null ? null : connectionOf(name)
   }
 
   /** Sends the SUBSCRIBE call to the simulated master. If that accepts it, returns the event stream. */
@@ -127,7 +135,8 @@ export class SchedulerApi {
     // The master's first event, SUBSCRIBED or ERROR, arrives a millisecond after its HTTP status.
     this.session.advanceUntil(() => connection.hasReceivedEvent, MAX_WAIT_MS)
     // In a failover, wait for the old connection to end before the new one can send calls.
-    this.session.advanceUntil(() => !componentsOf(connection.scenarioId).every(this.session.isRunning), DETECT_CLOSE_MS)
+    const areBothRunning = () => componentsOf(connection.scenarioId).every(this.session.isRunning)
+    this.session.advanceUntil(() => !areBothRunning(), DETECT_CLOSE_MS)
     this.closeStaleStreams()
     const onClientClose = (): void => {
       stopListening()

@@ -1,5 +1,9 @@
-/** The text that explains the diagram's current row or chapter (episode of the run), with suggestions while paused. */
+/**
+ * The caption: a headline and a few sentences that explain the diagram's current row, or else its whole open chapter
+ * (an episode of the run). While playback rests, it suggests experiments, such as "crash an agent".
+ */
 import { OVERVIEW_TEXTS } from '#content/locales/features/overview.ts'
+import { isReplaying } from '#store/session/session.ts'
 import type { ReactNode } from 'react'
 import { useCaptionState } from '../diagram/useOverview.ts'
 import { useOpenPanels, useSession, useWords } from '../widgets/context.ts'
@@ -11,30 +15,33 @@ import { WithTerms } from './WithTerms.tsx'
 
 const Experiments = lazily(async () => (await import('./Experiments.tsx')).Experiments)
 
-/** `open`: the open chapter, null before the first. `row`: the row that is explained, null for the whole chapter. */
-function Text({ open, pause: pauseReason, flight: animatedStep }: CaptionState): ReactNode {
-  const { t, gap } = useWords(OVERVIEW_TEXTS)
-  const { chapter, current: row, caption } = open ?? {}
-  const { headline, sentences } = caption ?? { headline: t('before'), sentences: [t('before.how')] }
-  const isPausedOnFullPage = useSession(({ playing, embed }) => !playing && !embed)
+/** Whether playback is paused on the normal page: not embedded, not presenting, and not dragging the timeline. */
+function useIsAtRest(): boolean {
+  const isPlayingOrEmbedded = useSession(({ playing, embed }) => playing || embed)
   const isScrubbingOrPresenting = useOpenPanels(({ scrubbing, presenting }) => scrubbing || presenting)
-  const isTrouble = (row ?? chapter)?.isTrouble
-  const isAtRest = isPausedOnFullPage && !isScrubbingOrPresenting && !animatedStep
+  return !isPlayingOrEmbedded && !isScrubbingOrPresenting
+}
+
+/** `open` has the open chapter, its current row and their caption. It is null before the first chapter. */
+function Text({ open, pause: pauseReason, flight }: CaptionState): ReactNode {
+  const { t, gap } = useWords(OVERVIEW_TEXTS)
+  const { headline, sentences } = open?.caption ?? { headline: t('before'), sentences: [t('before.how')] }
+  const isTrouble = (open?.current ?? open?.chapter)?.isTrouble
+  const isAnimating = Boolean(flight)
+  const hasExperiments = useIsAtRest() && !isAnimating && open && open.chapter.kind !== 'start'
   return (
     <>
       <div className={styles.text} aria-live="polite" aria-atomic="true" data-trouble={isTrouble || undefined}>
         <h2>
           <Unbroken text={headline} />
         </h2>
-        {/* A new paragraph for each headline: reused pieces of text would count as a layout shift. */}
+        {/* The key replaces the paragraph. If React reused its nodes, the browser would report a layout shift. */}
         <p key={headline}>
           <WithTerms text={sentences.join(gap)} />
         </p>
         {pauseReason === null ? null : <small>{t(`paused.${pauseReason}`)}</small>}
       </div>
-      {chapter && chapter.kind !== 'start' && isAtRest ? (
-        <Experiments chapter={chapter} isAtRow={row !== null} />
-      ) : null}
+      {hasExperiments ? <Experiments chapter={open.chapter} isAtRow={open.current !== null} /> : null}
     </>
   )
 }
@@ -46,13 +53,13 @@ function TextAtCursor(): ReactNode {
 
 export function Caption(): ReactNode {
   const { t } = useWords(OVERVIEW_TEXTS)
-  const state = useDiagramCaption()
-  const isBusy = useSession(({ opening, awaitedLinkOrdinal }) => opening || typeof awaitedLinkOrdinal === 'number')
-  const text = state ? <Text {...state} /> : <TextAtCursor />
+  const fromDiagram = useDiagramCaption()
+  const isRunLoading = useSession((session) => session.opening || isReplaying(session))
+  const text = fromDiagram ? <Text {...fromDiagram} /> : <TextAtCursor />
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- it scrolls, and gets the focus after an action
     <section className={styles.caption} aria-label={t('caption')} tabIndex={0} data-caption>
-      {isBusy ? null : text}
+      {isRunLoading ? null : text}
     </section>
   )
 }

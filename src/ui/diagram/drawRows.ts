@@ -105,7 +105,7 @@ function phaseOf({ hops, fold }: DiagramRow): string {
 function paintStaticRow(element: SVGGElement, placed: PaintedRow, scene: Scene): void {
   stopTween(element)
   animations.remove(element)
-  // A row that only moves (`top`) needs no repaint. Of `row`, the shapes read only the shape and a self-call's hop.
+  // `content` must hold everything that `rowShapes` reads. It omits `top`, as a row that only moves needs no repaint.
   const { row, top: _, ...parts } = placed
   const { width, gutter } = scene.columns
   const content = JSON.stringify([parts, row.shape, row.hops[0], width, gutter, scene.transition, scene.subjects])

@@ -1,7 +1,12 @@
 /**
- * Brings the diagram rows that a lesson points at (anchors, in brackets below) into one view. Anchors from other
- * chapters (episodes of the run) are inserted into the open chapter's rows (`body`) in order of time. The longest gaps
- * between anchors are then left out until all anchors fit. With room for 5 rows:
+ * Rearranges the sequence diagram so that all rows that a lesson points at (anchors) are on the screen together.
+ * The diagram shows one chapter (episode of the run) at a time. Its `body` is a lazy list of rows, sorted by
+ * `completeOrdinal`, the index of the trace record that completes the row.
+ *
+ * 1. Anchors from other chapters are inserted into that list.
+ * 2. The longest gaps between anchors are replaced by one row each, until the span of the anchors fits in `maxRows`.
+ *
+ * With the anchors in brackets, and `maxRows` = 5:
  *
  *     rows      0 [1] 2 3 4 5 6 [7] 8 [9] 10
  *     shown     0 [1] "5 rows"  [7] 8 [9] 10
@@ -23,7 +28,11 @@ interface Anchor {
   readonly to: number
 }
 
+/** An anchor together with the gap above it: the `gapSize` rows since the previous anchor. */
+type Section = Anchor & { readonly gapSize: number }
+
 export interface Gathering {
+  /** Indexes of the trace records that the lesson points at. */
   readonly records: readonly number[]
   readonly maxRows: number
   /** The rows of the chapter that shows a record. */
@@ -39,15 +48,14 @@ export function gatheredRows(body: DiagramBody, gathering: Gathering): DiagramBo
   const anchors = found.toSorted(
     (a, b) => a.from - b.from || a.to - b.to || a.row.completeOrdinal - b.row.completeOrdinal,
   )
-  const onePerRow = anchors.filter(({ row }, i) => row.id !== anchors[i - 1]?.row.id)
-  // `gapSizes[n]` counts the rows between anchor n and the one before it.
-  const gapSizes = onePerRow.map(({ from }, i) => Math.max(0, from - (onePerRow[i - 1]?.to ?? from)))
-  const omitted = gapsToOmit(gapSizes, gathering.maxRows - onePerRow.length)
-  if (omitted.size === 0 && fromOtherChapters.length === 0) return body
-  const newRows = onePerRow.flatMap(({ row, from }, i) => {
-    const size = gapSizes[i] ?? 0
-    if (omitted.has(i)) return [labelledPause(`gap-${from}`, gathering.gapLabel(size), row.completeOrdinal), row]
-    return [...body.slice(from - size, from), row]
+  const sections = sectionsOf(anchors)
+  const collapsed = sectionsToCollapse(sections, gathering.maxRows)
+  if (collapsed.size === 0 && fromOtherChapters.length === 0) return body
+  const newRows = sections.flatMap((section) => {
+    const { row, from, gapSize } = section
+    if (!collapsed.has(section)) return [...body.slice(from - gapSize, from), row]
+    const placeholder = labelledPause(`gap-${from}`, gathering.gapLabel(gapSize), row.completeOrdinal)
+    return [placeholder, row]
   })
   const lanes = fromOtherChapters.reduce((merged, { source }) => mergedLanes(merged, source.lanes), body.lanes)
   return { ...spliceBody(body, anchors, newRows), lanes }
@@ -60,14 +68,31 @@ function findAnchor(body: DiagramBody, record: number, { bodyOf }: Gathering): A
   const row = index < 0 ? undefined : rowAt(source, index)
   if (!row) return null
   if (source === body) return { row, record, source, from: index, to: index + 1 }
-  const from = countRowsCompleteAt(body, row.completeOrdinal)
+  const isEarlier = (i: number): boolean => (rowAt(body, i)?.completeOrdinal ?? Infinity) <= row.completeOrdinal
+  const from = partitionPoint(0, body.count, isEarlier)
   // An anchor replaces a pause row (idle time) into which it falls, because its duration would no longer be true.
   return { row, record, source, from, to: rowAt(body, from)?.shape === 'pause' ? from + 1 : from }
 }
 
-/** Number of the rows that are complete at a record. `completeOrdinal` is the record at which a row is complete. */
-function countRowsCompleteAt(body: DiagramBody, record: number): number {
-  return partitionPoint(0, body.count, (index) => (rowAt(body, index)?.completeOrdinal ?? Infinity) <= record)
+function sectionsOf(anchors: readonly Anchor[]): readonly Section[] {
+  // One row can show several records, such as the sending and the delivery of a message.
+  const onePerRow = anchors.filter(({ row }, i) => row.id !== anchors[i - 1]?.row.id)
+  return onePerRow.map((anchor, i) => {
+    const previous = onePerRow[i - 1]
+    return { ...anchor, gapSize: previous ? Math.max(0, anchor.from - previous.to) : 0 }
+  })
+}
+
+/** Chooses the longest gaps, until the sections fit. A collapsed gap still takes one row. */
+function sectionsToCollapse(sections: readonly Section[], maxRows: number): ReadonlySet<Section> {
+  const collapsed = new Set<Section>()
+  let neededRows = sum(sections, ({ gapSize }) => gapSize + 1)
+  for (const section of sections.toSorted((a, b) => b.gapSize - a.gapSize)) {
+    if (neededRows <= maxRows || section.gapSize <= 1) break
+    collapsed.add(section)
+    neededRows -= section.gapSize - 1
+  }
+  return collapsed
 }
 
 /** Drops `sentAfter`, the index of the row where a slanted arrow begins. It is wrong once the rows have moved. */
@@ -76,19 +101,10 @@ const withoutSentAfter = (row: DiagramRow): DiagramRow => ({
   hops: row.hops.map(({ from, to, step, fate }) => ({ from, to, step, fate })),
 })
 
-/** The indexes of the gaps to leave out, the longest first. A gap that is left out still takes one row. */
-function gapsToOmit(gapSizes: readonly number[], availableRows: number): ReadonlySet<number> {
-  const omitted = new Set<number>()
-  let neededRows = sum(gapSizes)
-  for (const [i, size] of [...gapSizes.entries()].toSorted(([, a], [, b]) => b - a)) {
-    if (neededRows <= availableRows || size <= 1) break
-    omitted.add(i)
-    neededRows -= size - 1
-  }
-  return omitted
-}
-
-/** Replaces the rows from the first anchor to the last. Earlier rows keep their index; later ones move by `shift`. */
+/**
+ * Like `toSpliced`, but lazy: replaces the rows [first, end), which span the anchors, with `newRows`. Later rows move
+ * by `shift`. In the example, 5 rows replace [1, 10), so `shift` is -4. A row that is left out has the index -1.
+ */
 function spliceBody(body: DiagramBody, anchors: readonly Anchor[], newRows: readonly DiagramRow[]): DiagramBody {
   const [first, end] = [anchors[0]?.from ?? 0, anchors.at(-1)?.to ?? 0]
   const shift = newRows.length - (end - first)
@@ -103,12 +119,14 @@ function spliceBody(body: DiagramBody, anchors: readonly Anchor[], newRows: read
   return {
     ...body,
     count: body.count + shift,
-    newest: movedIndex(body.newest),
-    slice: (from, to) => [
-      ...body.slice(Math.min(from, first), Math.min(to, first)),
-      ...newRows.slice(Math.max(0, from - first), Math.max(0, to - first)).map(withoutSentAfter),
-      ...body.slice(Math.max(end, from - shift), Math.max(end, to - shift)).map(withoutSentAfter),
-    ],
+    newest: movedIndex(body.newest), // The last row that has arrived.
+    slice: (from, to) => {
+      // The requested range is cut to each of the three parts, in that part's own indexes.
+      const before = body.slice(Math.min(from, first), Math.min(to, first))
+      const within = newRows.slice(Math.max(0, from - first), Math.max(0, to - first))
+      const after = body.slice(Math.max(end, from - shift), Math.max(end, to - shift))
+      return [...before, ...within.map(withoutSentAfter), ...after.map(withoutSentAfter)]
+    },
     indexOf: (record) => {
       const anchor = anchors.find((candidate) => candidate.record === record)
       return anchor ? indexOfNewRow(anchor.row) : movedIndex(body.indexOf(record))

@@ -4,6 +4,9 @@
  *
  *           senderX      tailX       tipX      receiverX
  *     ( task running )(11)────────────▶( instance running )
+ *
+ * Marks are placed first: each is wrapped to the room around its lifeline and centred on it, and then the marks are
+ * pushed apart. The arrows span the gaps that remain.
  */
 import { clamp } from '#base/clamp.ts'
 import type { DiagramHop, DiagramRow, StateMark } from '#derive/diagram/types.ts'
@@ -13,19 +16,11 @@ import { wrap } from './wrap.ts'
 
 export const BADGE_RADIUS = 9
 export const MARK_LINE_PX = 13
-/** Padding of a mark: at each side of one line or of several, and above and below together. */
-const PADDING_PX = { oneLine: 7, wrapped: 5, vertical: 5 }
 /** From the middle of a badge to whatever stands next to it. */
 const BADGE_REACH_PX = BADGE_RADIUS + 1
-/** From the middle of a badge to the tip of its arrow: the least length, and the one that marks try to leave. */
-const NUMBERED_ARROW_PX = { least: 18, wanted: 30 }
-/** Between two marks there is room for an arrow with its number. */
-const MARK_GAP_PX = NUMBERED_ARROW_PX.least + BADGE_REACH_PX + 1
-/** How far a mark may stand beside the middle of its lifeline to stay on one line. */
-const MAX_OFFSET_PX = 14
-const MIN_WRAP_PX = 84
-/** Minimum distances from a mark to what is beside it. */
-const CLEARANCE_PX = { toNextColumn: 10, toMiddleBetweenMarks: 18, toFarEndOfArrow: 32, toBorder: 2 }
+/** An arrow gets its badge only if this much is left from the middle of the badge to the tip. */
+const MIN_ARROW_PX = 18
+const BORDER_MARGIN_PX = 2
 
 export interface LayoutContext {
   readonly columns: Columns
@@ -60,76 +55,84 @@ export interface PlacedHop {
   readonly step: number | null
 }
 
-/** `minX`: the left end of the room for marks. Of several marks in one column, a failure wins, else the last one. */
+/** The marks of a row from left to right, between `minX` and the diagram's right border. */
 export function placeMarks(row: DiagramRow, minX: number, context: LayoutContext): readonly PlacedMark[] {
-  const { x: xOfLane, columnWidth, width } = context.columns
-  const maxReach = columnWidth - CLEARANCE_PX.toNextColumn
-  const maxX = width - CLEARANCE_PX.toBorder
-  const markByX = new Map<number, StateMark>()
-  for (const mark of row.marks ?? []) {
-    const lifelineX = xOfLane(mark.lane)
-    if (lifelineX !== undefined && !markByX.get(lifelineX)?.isTrouble) markByX.set(lifelineX, mark)
-  }
-  const arrowEnds = row.hops.flatMap(({ from, to }) => [xOfLane(from) ?? [], xOfLane(to) ?? []].flat())
+  const { columns } = context
+  const maxX = columns.width - BORDER_MARGIN_PX
+  const markByX = oneMarkPerLifeline(row, columns)
+  const arrowEnds = row.hops.flatMap(({ from, to }) => [columns.x(from), columns.x(to)]).filter((x) => x !== undefined)
+  // The positions of the lifelines that this row uses.
   const lifelines = [...new Set([...arrowEnds, ...markByX.keys()])].toSorted((a, b) => a - b)
-  // The room from a lifeline towards the next one that the row uses, or else towards the border.
-  const roomTowards = (lifelineX: number, nextX: number | undefined, borderX: number): number => {
-    const distance = Math.abs((nextX ?? borderX) - lifelineX)
-    if (nextX === undefined) return Math.min(maxReach, distance)
-    if (markByX.has(nextX)) return distance / 2 - CLEARANCE_PX.toMiddleBetweenMarks
-    return Math.min(maxReach, distance - CLEARANCE_PX.toFarEndOfArrow)
+  const roomTowards = (x: number, neighbourX: number | undefined, borderX: number): number => {
+    if (neighbourX === undefined) return roomBefore('border', Math.abs(borderX - x), columns)
+    return roomBefore(markByX.has(neighbourX) ? 'mark' : 'arrowEnd', Math.abs(neighbourX - x), columns)
   }
-  const marks = lifelines.flatMap((lifelineX, i) => {
-    const mark = markByX.get(lifelineX)
-    const maxWidth = maxMarkWidth(
-      roomTowards(lifelineX, lifelines[i - 1], minX),
-      roomTowards(lifelineX, lifelines[i + 1], maxX),
-    )
-    return mark ? [sizeMark(mark, lifelineX, maxWidth, context)] : []
+  const marks = lifelines.flatMap((x, i) => {
+    const mark = markByX.get(x)
+    if (!mark) return []
+    const maxWidth = maxMarkWidth(roomTowards(x, lifelines[i - 1], minX), roomTowards(x, lifelines[i + 1], maxX))
+    return [centredMark(mark, x, maxWidth, context)]
   })
   return spread(marks, lifelines, minX, maxX)
 }
 
-/** The arrows between different columns. */
-export function placeHops(row: DiagramRow, marks: readonly PlacedMark[], columns: Columns): readonly PlacedHop[] {
-  const placed = row.hops.flatMap((hop): PlacedHop[] => {
-    const [senderX, receiverX] = [columns.x(hop.from), columns.x(hop.to)]
-    if (senderX === undefined || receiverX === undefined || senderX === receiverX) return []
-    const direction = Math.sign(receiverX - senderX)
-    const senderMark = marks.find(({ x }) => x === senderX)
-    const receiverMark = marks.find(({ x }) => x === receiverX)
-    const startX = senderMark ? sideOfMark(senderMark, direction) : senderX
-    const tipX = receiverMark ? sideOfMark(receiverMark, -direction) : receiverX
-    const badgeX = senderMark ? startX + direction * BADGE_REACH_PX : senderX
-    const step = (tipX - badgeX) * direction >= NUMBERED_ARROW_PX.least ? hop.step : null
-    return [{ hop, senderX, receiverX, direction, tailX: step === null ? startX : badgeX, tipX, step }]
-  })
-  // An arrow ends before the badge of the next one.
-  const hasBadgeAt = (x: number): boolean => placed.some(({ tailX, step }) => step !== null && tailX === x)
-  return placed.map((hop) => (hasBadgeAt(hop.tipX) ? { ...hop, tipX: hop.tipX - hop.direction * BADGE_REACH_PX } : hop))
+/** Of several marks on one lifeline, the first failure is shown, or else the last mark. */
+function oneMarkPerLifeline({ marks }: DiagramRow, columns: Columns): ReadonlyMap<number, StateMark> {
+  const markByX = new Map<number, StateMark>()
+  for (const mark of marks ?? []) {
+    const x = columns.x(mark.lane)
+    if (x !== undefined && !markByX.get(x)?.isTrouble) markByX.set(x, mark)
+  }
+  return markByX
 }
 
+const CLEARANCE_PX = { toNextColumn: 10, toMidpoint: 18, toArrowEnd: 32 }
+
+/** How far a mark may extend from its lifeline towards an obstacle. Two marks share the distance between them. */
+function roomBefore(obstacle: 'mark' | 'arrowEnd' | 'border', distance: number, { columnWidth }: Columns): number {
+  if (obstacle === 'mark') return distance / 2 - CLEARANCE_PX.toMidpoint
+  const room = obstacle === 'arrowEnd' ? distance - CLEARANCE_PX.toArrowEnd : distance
+  return Math.min(room, columnWidth - CLEARANCE_PX.toNextColumn)
+}
+
+const MAX_OFF_CENTRE_PX = 14
+
+/** The widest mark that fits into the room at both sides of its lifeline. It may stand a little off centre. */
+function maxMarkWidth(roomLeft: number, roomRight: number): number {
+  const maxHalfWidth = Math.min(roomLeft, roomRight) + MAX_OFF_CENTRE_PX
+  return Math.min(roomLeft + roomRight, 2 * maxHalfWidth)
+}
+
+/** Padding of a mark: at each side of one line or of several, and above and below together. */
+const PADDING_PX = { oneLine: 7, wrapped: 5, vertical: 5 }
+const MIN_WRAP_PX = 84
+
 /** One line if it fits into `maxWidth`; else the subject above the state. */
-function sizeMark(mark: StateMark, x: number, maxWidth: number, { smallWidthOf, columns }: LayoutContext): PlacedMark {
+function centredMark(mark: StateMark, x: number, maxWidth: number, context: LayoutContext): PlacedMark {
+  const { smallWidthOf, columns } = context
   const { state } = mark
   const subject = mark.of === '' ? '' : `${mark.of} `
   const wrapLines = (text: string) => (text ? wrap(text, Math.max(MIN_WRAP_PX, columns.columnWidth), smallWidthOf) : [])
-  const lines =
-    smallWidthOf(`${mark.of} ${state}`) + 2 * PADDING_PX.oneLine <= maxWidth
-      ? [{ subject, state }]
-      : [
-          ...wrapLines(subject).map((line) => ({ subject: line, state: '' })),
-          ...wrapLines(state).map((line) => ({ subject: '', state: line })),
-        ]
+  const fitsOneLine = smallWidthOf(`${mark.of} ${state}`) + 2 * PADDING_PX.oneLine <= maxWidth
+  const lines = fitsOneLine
+    ? [{ subject, state }]
+    : [
+        ...wrapLines(subject).map((line) => ({ subject: line, state: '' })),
+        ...wrapLines(state).map((line) => ({ subject: '', state: line })),
+      ]
   const padding = lines.length > 1 ? PADDING_PX.wrapped : PADDING_PX.oneLine
   const width = Math.max(...lines.map((line) => smallWidthOf((line.subject + line.state).trim()))) + 2 * padding
   return { mark, x, lines, width, left: x - width / 2, height: lines.length * MARK_LINE_PX + PADDING_PX.vertical }
 }
 
-/** Shifts a mark's left edge so that a numbered arrow fits to both neighbouring lifelines. If none can, it stays. */
+const PREFERRED_ARROW_PX = 30
+/** Leaves room for an arrow with its badge between two marks. */
+const MARK_GAP_PX = MIN_ARROW_PX + BADGE_REACH_PX + 1
+
+/** The mark's left edge, shifted to leave room for arrows to both neighbouring lifelines, if that is possible. */
 function preferredLeft(mark: PlacedMark, lifelines: readonly number[]): number {
-  const minLeft = (lifelines.findLast((x) => x < mark.x) ?? -Infinity) + NUMBERED_ARROW_PX.wanted
-  const maxLeft = (lifelines.find((x) => x > mark.x) ?? Infinity) - NUMBERED_ARROW_PX.wanted - mark.width
+  const minLeft = (lifelines.findLast((x) => x < mark.x) ?? -Infinity) + PREFERRED_ARROW_PX
+  const maxLeft = (lifelines.find((x) => x > mark.x) ?? Infinity) - PREFERRED_ARROW_PX - mark.width
   return minLeft > maxLeft ? mark.left : clamp(mark.left, minLeft, maxLeft)
 }
 
@@ -143,16 +146,32 @@ function spread(marks: readonly PlacedMark[], lifelines: readonly number[], minX
   }
   let freeUntilX = maxX
   for (const mark of moved.toReversed()) {
-    mark.left = clamp(mark.left, CLEARANCE_PX.toBorder, freeUntilX - mark.width)
+    // In a crowded row a mark may pass `minX`, but it stays inside the picture.
+    mark.left = clamp(mark.left, BORDER_MARGIN_PX, freeUntilX - mark.width)
     freeUntilX = mark.left - MARK_GAP_PX
   }
   return moved
 }
 
-/** The widest mark that fits into the room at both sides of its lifeline, at most `MAX_OFFSET_PX` off centre. */
-function maxMarkWidth(roomLeft: number, roomRight: number): number {
-  const maxHalfWidth = Math.min(roomLeft, roomRight) + MAX_OFFSET_PX
-  return Math.min(roomLeft + roomRight, 2 * maxHalfWidth)
+/** The arrows between different columns. */
+export function placeHops(row: DiagramRow, marks: readonly PlacedMark[], columns: Columns): readonly PlacedHop[] {
+  const placed = row.hops.flatMap((hop): PlacedHop[] => {
+    const [senderX, receiverX] = [columns.x(hop.from), columns.x(hop.to)]
+    if (senderX === undefined || receiverX === undefined || senderX === receiverX) return []
+    const direction = Math.sign(receiverX - senderX)
+    const senderMark = marks.find(({ x }) => x === senderX)
+    const receiverMark = marks.find(({ x }) => x === receiverX)
+    const startX = senderMark ? sideOfMark(senderMark, direction) : senderX
+    const tipX = receiverMark ? sideOfMark(receiverMark, -direction) : receiverX
+    // The badge sits on the sender's lifeline, or beside the mark that is there.
+    const badgeX = senderMark ? startX + direction * BADGE_REACH_PX : senderX
+    const hasRoomForBadge = (tipX - badgeX) * direction >= MIN_ARROW_PX
+    const step = hasRoomForBadge ? hop.step : null
+    return [{ hop, senderX, receiverX, direction, tailX: step === null ? startX : badgeX, tipX, step }]
+  })
+  // In a chain A → B → C, the second arrow's badge would cover the tip of the first, so we shorten the first.
+  const hasBadgeAt = (x: number): boolean => placed.some(({ tailX, step }) => step !== null && tailX === x)
+  return placed.map((hop) => (hasBadgeAt(hop.tipX) ? { ...hop, tipX: hop.tipX - hop.direction * BADGE_REACH_PX } : hop))
 }
 
 export const sideOfMark = ({ left, width }: PlacedMark, direction: number): number =>

@@ -32,7 +32,7 @@ export interface RowLayout {
 export interface RowLayoutContext extends LayoutContext {
   /** Which rows show their time. `all`: whenever it has changed. `gaps`: after a long gap. */
   readonly times: 'all' | 'gaps' | 'none'
-  /** Start of the chapter, from which the first gap is measured. Earlier rows, added by a lesson, count too. */
+  /** The time from which the first row's gap is measured, in either direction: a lesson can add earlier rows. */
   readonly fromMs?: number | undefined
   readonly timeText: (ms: number) => string
   /** Names of the markers that follow a row. */

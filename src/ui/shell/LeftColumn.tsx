@@ -24,7 +24,7 @@ export function CaptionOrLesson(): ReactNode {
   )
 }
 
-/** Whether nothing has been submitted to the cluster, at any time of the scenario. */
+/** Whether the scenario has no framework but Marathon, and never submits anything to it. */
 function isUnused({ frameworks, actions }: Scenario): boolean {
   const hasWork = frameworks.some((one) => one.kind !== 'marathon' || one.apps.length > 0)
   return !hasWork && !actions.some((action) => action.do === 'request' || TRAITS[action.do].kind === 'launch')

@@ -11,21 +11,23 @@ const SHORT_MS = 8000
 const LONG_MS = 20_000
 const MAX_DETAILS = 8
 
-/** How long a notice shows, ms. Null (until closed) for errors, and for those with a button except imports. */
-function lifetimeOf({ key, tone, button: act, details }: Notice): number | null {
-  if (tone === 'error' || (act && !key.startsWith('notice.import.'))) return null
-  return tone === 'info' && !act && !details ? SHORT_MS : LONG_MS
+/** How long a notice shows, ms; null until it is closed. One with a button stays, unless it reports an import. */
+function lifetimeOf({ key, tone, button, details }: Notice): number | null {
+  if (tone === 'error' || (button && !key.startsWith('notice.import.'))) return null
+  return tone === 'info' && !button && !details ? SHORT_MS : LONG_MS
 }
 
 function Card({ notice }: { readonly notice: Notice }): ReactNode {
   const { intents } = useApp()
   const words = useWords()
-  const { n: id, tone, details, params, button: act } = notice
+  const { n: id, tone, details, params, button } = notice
+  // `params.about` is the English text of the error `cause`.
   const about = notice.cause && translatedError(words, { message: String(params['about']), cause: notice.cause })
   const card = useRef<HTMLLIElement>(null)
   const lifetime = lifetimeOf(notice)
   useEffect(() => {
     if (lifetime === null) return undefined
+    // An interval, so that we try again later if the user is pointing at the notice.
     const timer = setInterval(() => {
       if (!card.current?.matches(':hover, :focus-within')) intents.dismiss(id)
     }, lifetime)
@@ -45,7 +47,7 @@ function Card({ notice }: { readonly notice: Notice }): ReactNode {
             ))}
           </ul>
         ) : null}
-        {act ? <Button onClick={act.run}>{words.maybe(act.label, {}, act.label)}</Button> : null}
+        {button ? <Button onClick={button.run}>{words.maybe(button.label, {}, button.label)}</Button> : null}
       </div>
       <IconButton icon="cross" label={words.t('notice.dismiss')} onClick={() => intents.dismiss(id)} />
     </li>

@@ -82,7 +82,7 @@ function Clock(): ReactNode {
   )
 }
 
-/** Extends a run that stopped at its scenario's end time. */
+/** Extends a run that stopped at its scenario's end time (`until`). A live cluster has no such end. */
 function ExtendRunButton(): ReactNode {
   const { intents } = useApp()
   const { t } = useWords()
@@ -195,6 +195,7 @@ export function Transport({ screenSize, hasSheet }: TransportProps): ReactNode {
     if (height > 0) document.documentElement.style.setProperty('--size-transport', `${height}px`)
   }, [height])
   const timelinePx = RULER_PX + useTracksHeight(screenSize)
+  const isPhone = screenSize === 'phone'
   const isWide = screenSize === 'desktop'
   return (
     <footer ref={footer} className={styles.transport} data-room={screenSize}>
@@ -208,12 +209,12 @@ export function Transport({ screenSize, hasSheet }: TransportProps): ReactNode {
           <StepButton id="step" label={t('narration.next')} />
           {isWide ? <CommandButton id="replay" icon="replay" /> : <OverflowMenu screenSize={screenSize} />}
         </div>
-        {screenSize === 'phone' ? null : <SpeedMenu />}
+        {isPhone ? null : <SpeedMenu />}
         <div className={styles.key}>{isWide ? <InlineLegend /> : null}</div>
-        {screenSize === 'phone' ? null : <ExtendRunButton />}
+        {isPhone ? null : <ExtendRunButton />}
         <Clock />
-        {screenSize === 'phone' || embed ? null : <UndoAndRestart variant={isWide ? 'bare' : 'icon'} />}
-        {screenSize === 'phone' && hasSheet ? <SheetButton /> : null}
+        {isPhone || embed ? null : <UndoAndRestart variant={isWide ? 'bare' : 'icon'} />}
+        {isPhone && hasSheet ? <SheetButton /> : null}
         {isWide || embed ? null : <SubmitWorkButton />}
       </div>
     </footer>

@@ -1,4 +1,8 @@
-/** Buttons, keys and browser history on the landing page (the story). Some inputs open the full simulator (the lab). */
+/**
+ * Handles buttons, keys and browser history on the landing page, a guided tour of one task launch (the story).
+ * Its phases are `opening` (the start screen), `told` (message `n` is explained) and `end` (the whole launch is shown).
+ * An input either sends an event to the story (see `player.ts`), or leaves for the full simulator (the lab).
+ */
 import { LANGUAGES, nextLang } from '#content/locales/languages.ts'
 import type { LabHandover } from '#store/session/handover.ts'
 import { copyText } from '#store/session/clipboard.ts'
@@ -14,11 +18,16 @@ import type { StoryPage } from './storyPage.ts'
 type OpenLab = (handover: LabHandover) => unknown
 
 const COPIED_LABEL_MS = 2000
-const OPEN_LESSON_LIST: LabHandover = { isPlayground: true, dialog: { name: 'learn', about: null } }
+const CONCLUSION_SELECTOR = '.thought'
+/** The playground is the cluster in which users run their own apps. */
+const OPEN_PLAYGROUND: LabHandover = { isPlayground: true }
+const OPEN_APP_FORM: LabHandover = { ...OPEN_PLAYGROUND, opensForm: true }
+const OPEN_LESSON_LIST: LabHandover = { ...OPEN_PLAYGROUND, dialog: { name: 'learn', about: null } }
 
 /** Keys that open the lab and run the same command as there. */
 const LAB_KEYS: Readonly<Record<string, string>> = { n: 'submit', '?': 'help', '/': 'search' }
 
+const SKIP_TO_END: StoryEvent = { do: 'whole' }
 const STORY_KEYS: Readonly<Record<string, StoryEvent>> = {
   ArrowRight: { do: 'next' },
   PageDown: { do: 'next' },
@@ -27,21 +36,21 @@ const STORY_KEYS: Readonly<Record<string, StoryEvent>> = {
   ArrowLeft: { do: 'back' },
   PageUp: { do: 'back' },
   Home: { do: 'go', n: 1 },
-  End: { do: 'whole' },
-  '0': { do: 'whole' },
+  End: SKIP_TO_END,
+  '0': SKIP_TO_END,
 }
 
-/** Handles an event, then updates the address and the focus. In the phase `told`, message `n` is being explained. */
+/** Handles an event, then updates the address and the focus. */
 function dispatch(story: StoryPage, event: StoryEvent): void {
   const before = story.state
   story.send(event)
   const { state, host } = story
-  const addressPart = state.phase === 'opening' ? '' : state.phase === 'end' ? 'end' : String(state.n)
+  const addressPart = { opening: '', told: String(state.n), end: 'end' }[state.phase]
   const addsHistoryEntry = before.phase === 'opening'
   if (state.phase !== before.phase || state.n !== before.n) writeStoryAddress(addressPart, addsHistoryEntry)
   if (state.phase === before.phase) return
   if (state.phase === 'told') find(host, '[data-do="next"]').focus({ preventScroll: true })
-  if (state.phase === 'end' && !state.isMoving) find(host, '.thought').focus({ preventScroll: true })
+  if (state.phase === 'end' && !state.isMoving) find(host, CONCLUSION_SELECTOR).focus({ preventScroll: true })
 }
 
 async function share(button: HTMLElement, story: StoryPage, openLab: OpenLab): Promise<void> {
@@ -51,19 +60,20 @@ async function share(button: HTMLElement, story: StoryPage, openLab: OpenLab): P
   setTimeout(() => (button.textContent = story.words.say('share')), COPIED_LABEL_MS)
 }
 
+/** The click handlers, by the `data-do` attribute of their buttons. */
 function buttonHandlers(story: StoryPage, openLab: OpenLab): Readonly<Record<string, (button: HTMLElement) => void>> {
   const dispatching = (event: StoryEvent) => () => dispatch(story, event)
   return {
-    follow: dispatching({ do: 'next' }),
+    follow: dispatching({ do: 'next' }), // Starts the tour.
     next: dispatching({ do: 'next' }),
     back: dispatching({ do: 'back' }),
-    more: dispatching({ do: 'more' }),
-    whole: dispatching({ do: 'whole' }),
+    more: dispatching({ do: 'more' }), // Toggles the longer explanation.
+    whole: dispatching(SKIP_TO_END),
     again: dispatching({ do: 'go', n: 1 }),
     play: () => dispatch(story, { do: story.state.isPlaying ? 'pause' : 'play' }),
-    loop: () => story.toggleLoop(),
-    lab: () => openLab(story.state.phase === 'told' ? story.currentHandover() : { isPlayground: true }),
-    submit: () => openLab({ isPlayground: true, opensForm: true }),
+    loop: () => story.toggleLoop(), // The start screen's animation.
+    lab: () => openLab(story.state.phase === 'told' ? story.currentHandover() : OPEN_PLAYGROUND),
+    submit: () => openLab(OPEN_APP_FORM),
     learn: () => openLab(OPEN_LESSON_LIST),
     share: (button) => void share(button, story, openLab),
     theme: toggleTheme,
@@ -73,6 +83,7 @@ function buttonHandlers(story: StoryPage, openLab: OpenLab): Readonly<Record<str
       saveSetting({ lang })
       story.setLang(lang)
     },
+    // The cards on the last screen, each of which opens a variation of the launch.
     ...Object.fromEntries(LAB_LINKS.map(({ id, leadsTo }) => [`door.${id}`, () => openLab(leadsTo())])),
   }
 }
@@ -81,22 +92,20 @@ function buttonHandlers(story: StoryPage, openLab: OpenLab): Readonly<Record<str
 export function showAddressedPage(story: StoryPage, openLab: OpenLab): boolean {
   const address = parseStoryAddress(location.hash)
   if (location.hash !== '' && !isStoryAddress(location.hash)) return false
-  if (address.is === 'submit') openLab({ isPlayground: true, opensForm: true })
+  if (address.is === 'submit') openLab(OPEN_APP_FORM)
   else if (address.is === 'learn') openLab(OPEN_LESSON_LIST)
-  else if (address.is === 'end') story.send({ do: 'whole' })
+  else if (address.is === 'end') story.send(SKIP_TO_END)
   else if (address.is === 'step') story.send({ do: 'go', n: address.n })
   else story.send({ do: 'leave' })
   return true
 }
 
-/** The lab's command id or the story's event that a key stands for, if any. */
-function bindingOf({ key, ctrlKey, metaKey, altKey, target }: KeyboardEvent): string | StoryEvent | undefined {
-  if ((ctrlKey || metaKey) && key.toLowerCase() === 'k') return 'palette'
+/** Whether a key press is not meant for `LAB_KEYS` or `STORY_KEYS`. */
+function isLeftToBrowser({ key, ctrlKey, metaKey, altKey, target }: KeyboardEvent): boolean {
   // The user can turn off shortcuts that are a single printable character.
   const isTurnedOff = /^\S$/.test(key) && !hasSingleKeys()
   const activatesControl = (key === 'Enter' || key === ' ') && (target as Element).closest?.('button, a')
-  if (ctrlKey || metaKey || altKey || isTurnedOff || activatesControl) return undefined
-  return LAB_KEYS[key] ?? STORY_KEYS[key]
+  return ctrlKey || metaKey || altKey || isTurnedOff || Boolean(activatesControl)
 }
 
 /** Adds listeners for buttons and keys; returns a function that removes them. */
@@ -114,12 +123,16 @@ export function addStoryListeners(story: StoryPage, openLab: OpenLab): () => voi
     handler(button)
   }
   const onKey = (event: KeyboardEvent): void => {
-    const binding = bindingOf(event)
-    if (binding === undefined) return
-    if (typeof binding === 'string') openLab({ ...story.currentHandover(), command: binding })
-    else dispatch(story, binding)
+    const opensPalette = (event.ctrlKey || event.metaKey) && event.key.toLowerCase() === 'k'
+    if (!opensPalette && isLeftToBrowser(event)) return
+    const command = opensPalette ? 'palette' : LAB_KEYS[event.key]
+    const storyEvent = STORY_KEYS[event.key]
+    if (command) openLab({ ...story.currentHandover(), command })
+    else if (storyEvent) dispatch(story, storyEvent)
+    else return
     event.preventDefault()
   }
+  // What the user drops or pastes is saved for the lab, which opens it.
   const onFiles = (event: DragEvent | ClipboardEvent): void => {
     event.preventDefault()
     if (savePendingDrop('dataTransfer' in event ? event.dataTransfer : event.clipboardData)) openLab({})

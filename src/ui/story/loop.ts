@@ -30,6 +30,7 @@ export class Loop {
     return this.timer !== null
   }
 
+  /** Schedules the next step. */
   start(delayMs = LOOP_DELAY_MS): void {
     this.stop()
     this.timer = setTimeout(() => this.step(), delayMs)
@@ -48,7 +49,7 @@ export class Loop {
 
   private step(): void {
     const count = this.count()
-    // Only the first message is known before the run is simulated.
+    // Only the first message is known before the run is simulated, so we stay at that message until then.
     const isSimulated = count > 1
     if (!isSimulated && this.index === 0) return this.start(POLL_MS)
     this.index = this.index === count - 1 ? -1 : this.index + 1

@@ -63,8 +63,8 @@ export function reduceStory(state: StoryState, event: StoryEvent, count: number)
 /** How long a sentence is shown while the story plays. Chinese has no spaces, so two characters count as a word. */
 export function readingTimeMs(sentence: string): number {
   const hanCharacters = sentence.match(/\p{Script=Han}/gu)?.length ?? 0
-  const words = sentence.match(/[\p{L}\p{N}][^\s\p{Script=Han}]*/gu)?.length ?? 0
-  const nonHanWords = hanCharacters > 0 ? (sentence.match(/[A-Za-z0-9][\w-]*/g)?.length ?? 0) : words
+  const wordPattern = hanCharacters > 0 ? /[A-Za-z0-9][\w-]*/g : /[\p{L}\p{N}]\S*/gu
+  const nonHanWords = sentence.match(wordPattern)?.length ?? 0
   const [baseMs, msPerWord] = [1200, 300]
   return baseMs + msPerWord * (nonHanWords + hanCharacters / 2)
 }

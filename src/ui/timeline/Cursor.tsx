@@ -1,4 +1,7 @@
-/** The timeline's cursor, and the ruler as a slider that moves it. Global shortcuts handle arrows, Home and End. */
+/**
+ * The timeline's cursor, and the ruler as a slider that moves it. Global shortcuts handle arrows, Home and End.
+ * The timeline has a column of names, `left` px wide, and then the plot. `axis` maps times to an x within the plot.
+ */
 import { clamp } from '#base/clamp.ts'
 import { TIMELINE_TEXTS } from '#content/locales/features/timeline.ts'
 import { type TimeAxis, windowBetween } from '#derive/timeline/axis.ts'
@@ -13,15 +16,24 @@ import { hideRulerLabels } from './drawRuler.ts'
 import { RULER_PX } from './height.ts'
 import styles from './timeline.module.css'
 
+const LABEL_PADDING_PX = 18
+/** The label shows milliseconds once a pixel stands for less time than this. */
+const FINE_MS_PER_PX = 10
+/** The line is faint in the first track, where it crosses the label of the latest action. */
+const FIRST_TRACK_PX = 20
+
+/** Rounded, so that a slow cursor causes no repaint in most frames. */
+const translateX = (px: number) => ({ transform: `translateX(${Math.round(px)}px)` })
+
 interface Plot {
   readonly axis: TimeAxis
-  /** Offset of the axis from the timeline's left edge, px. */
   readonly left: number
 }
 
 interface CursorProps extends Plot {
+  /** Width of the whole timeline. */
   readonly width: number
-  /** The end of what is drawn; by default the cursor. */
+  /** The furthest time that the user has seen, where the bars end. It is after the cursor if the user went back. */
   readonly seenMs?: number
 }
 
@@ -29,28 +41,27 @@ interface CursorProps extends Plot {
 export function CursorLine({ axis, left, width, at, seenMs = at }: CursorProps & { readonly at: number }): ReactNode {
   const words = useWords(TIMELINE_TEXTS)
   const x = axis.x(at)
-  const msAroundCursor = axis.timeAt(x + 1) - axis.timeAt(x - 1)
-  // Show milliseconds only when zoomed in far enough to tell them apart.
-  const decimals = msAroundCursor < 20 ? 3 : 1
-  const text = timeText(words, at, decimals)
-  const labelWidth = textWidth(text) + 18
+  const msPerPx = (axis.timeAt(x + 1) - axis.timeAt(x - 1)) / 2
+  const text = timeText(words, at, /* maxDecimals */ msPerPx < FINE_MS_PER_PX ? 3 : 1)
+  const labelWidth = textWidth(text) + LABEL_PADDING_PX
+  // The label is centred on the cursor, but stays inside the timeline.
   const labelX = Math.min(width - labelWidth, Math.max(0, left + x - labelWidth / 2))
   const isVisible = x >= -0.5 && x <= axis.width + 0.5
-  // Rounded, so that a slow cursor causes no repaint in most frames.
-  const translateX = (px: number) => ({ transform: `translateX(${Math.round(px)}px)` })
+  const dimmedWidth = Math.max(0, Math.round(axis.x(seenMs) - Math.max(0, x)))
   const element = useRef<HTMLDivElement>(null)
   useLayoutEffect(() => {
-    // Hides the ruler's labels under the cursor's label; a range from Infinity hides none.
-    const from = isVisible ? labelX - left : Infinity
-    if (element.current?.parentElement) hideRulerLabels(element.current.parentElement, from, from + labelWidth)
+    const timeline = element.current?.parentElement
+    if (!timeline) return
+    // Of the ruler's own labels, hide those that the cursor's label covers.
+    if (isVisible) hideRulerLabels(timeline, labelX - left, labelX - left + labelWidth)
+    else hideRulerLabels(timeline, Infinity, Infinity) // An empty range shows them all again.
   })
   return (
     <div ref={element} className={styles.cursor} aria-hidden="true">
       <svg className={styles.after} style={translateX(left + clamp(x, 0, width))} data-picture>
-        <rect width={Math.max(0, Math.round(axis.x(seenMs) - Math.max(0, x)))} height="100%" data-after-cursor />
-        {/* The line is faint in the first track, where it crosses the label of the latest action. */}
-        {isVisible ? <rect width="1.5" height="20" fillOpacity="0.2" /> : null}
-        {isVisible ? <rect width="1.5" y="20" height="100%" /> : null}
+        <rect width={dimmedWidth} height="100%" data-after-cursor />
+        {isVisible ? <rect width="1.5" height={FIRST_TRACK_PX} fillOpacity="0.2" /> : null}
+        {isVisible ? <rect width="1.5" y={FIRST_TRACK_PX} height="100%" /> : null}
       </svg>
       {isVisible ? <b style={{ ...translateX(labelX), width: labelWidth }}>{text}</b> : null}
     </div>
@@ -93,7 +104,7 @@ export function Slider({ axis, left, onHold }: Plot & { readonly onHold: (isHeld
   }
   return (
     <div
-      // oxlint-disable-next-line jsx-a11y/prefer-tag-over-role -- a range input cannot follow an axis with folds
+      // oxlint-disable-next-line jsx-a11y/prefer-tag-over-role -- a range input cannot follow our non-linear axis
       role="slider"
       tabIndex={0}
       className={styles.slider}

@@ -35,7 +35,7 @@ function BranchTable({ branch, isNamed }: { readonly branch: TimelineBranch; rea
   const { panels, playback } = useApp()
   const { t } = run.words
   const [limit, setLimit] = useState(PAGE_ROWS)
-  const rows = useMemo(() => timelineTableRows(run, limit + 1), [run, limit])
+  const rows = useMemo(() => timelineTableRows(run, limit + 1), [run, limit]) // An extra row tells if there are more.
   const seekAndClose = (atMs: number): void => {
     playback.seekTime(atMs)
     closeDialog(panels)

@@ -38,7 +38,8 @@ function targetArea(target: TimelineTarget, { scenes, namesWidth, axis }: Drawin
   if (!rows[0]) return null
   const boxes = rows.flatMap((row) => row.boxes).filter(({ bar }) => 'task' in target && bar.task?.id === target.task)
   // Without a task's bars, the frame spans the whole row, including its name at the left of the plot (negative x).
-  const x = (min(boxes, (box) => box.x) ?? FRAME_PX.nameMargin - namesWidth) - FRAME_PX.before
+  const nameX = FRAME_PX.nameMargin - namesWidth
+  const x = (min(boxes, (box) => box.x) ?? nameX) - FRAME_PX.before
   const right = (max(boxes, (box) => box.x + box.width) ?? axis.width) + FRAME_PX.after
   return { x, y: rows[0].top, width: right - x, height: bottomOfRows(rows) - rows[0].top }
 }

@@ -1,8 +1,13 @@
 /**
- * Draws the rows of the timeline, a Gantt chart of the run, at the positions from `derive/timeline/scene.ts`. An
- * element's `variant` selects its style in `picture.module.css`; a plate is an opaque background. x is 0 at the left
- * edge of the plot, so the column of row names has negative positions.
+ * Turns the rows of the timeline, a Gantt chart of the run, into SVG. `derive/timeline/scene.ts` has laid out each row
+ * as a `RowScene`: `boxes` place its bars (periods), `glyphs` its marks (instants), and `curves` are DRF shares.
+ *
+ *     ▾ name     note │ ▒▒████ label ████ ✕
+ *          x < 0      0      the plot
+ *
+ * An element's `variant` selects its style in `picture.module.css`. The variant `plate` is an opaque background.
  */
+import { clamp } from '#base/clamp.ts'
 import type { Task } from '#derive/history/types.ts'
 import { type Area, type RowScene, type SceneContext } from '#derive/timeline/scene.ts'
 import type { Label } from '#derive/timeline/sceneLabels.ts'
@@ -14,6 +19,8 @@ import type { OwnerColor } from '../widgets/useOwnerColor.ts'
 const CHEVRON_PX = { width: 14, centreToName: 10 }
 const PLATE_PX = { height: 15, padding: 3 }
 const NOTE_GAP_PX = 8
+/** In a bar that is partly filled, both parts keep a visible height. */
+const MIN_PART_PX = { filled: 2, empty: 3 }
 /** Successive versions of an app cycle through this many shades. */
 const VERSION_SHADES = 3
 /** Bold text is this much wider than `textWidth` measures. */
@@ -32,6 +39,10 @@ export const SYMBOLS: Readonly<Record<MarkVariant | 'open' | 'closed', string>> 
 
 /** Bar variants that have a pattern over their colour (`Patterns` in `Picture.tsx`). */
 const PATTERNED: ReadonlySet<BarVariant> = new Set(['missing', 'unhealthy', 'unconfirmed'])
+/** These need a plate, or the grid would show through them. */
+const TRANSLUCENT: ReadonlySet<BarVariant> = new Set(['starting', 'unnoticed'])
+/** These have the full colour of their app, shaded by the task's version. */
+const SHADED: ReadonlySet<BarVariant> = new Set(['serving', 'unconfirmed'])
 
 /** A rectangle, and how it is painted. */
 export interface StyledRect extends Area {
@@ -61,11 +72,12 @@ interface Shape {
   readonly color?: string
 }
 
+/** True for a row that sums up others, such as an app above its instances. */
 export const isExpandable = (row: TrackRow): boolean => row.isOpen !== undefined
 
 export const layer = (name: string, children: readonly SvgNode[]) => svgNode('g', { 'data-layer': name }, children)
 
-/** `targetAreas`: what a lesson points at. */
+/** Draws all rows, and a frame around each of `targetAreas`, which are the subject of the current lesson. */
 export function drawRows(group: Element, drawing: Drawing, targetAreas: readonly Area[]): void {
   const tracks = drawing.scenes.map((scene) => rowNode(scene, drawing))
   const frames = targetAreas.map((area) =>
@@ -77,11 +89,12 @@ export function drawRows(group: Element, drawing: Drawing, targetAreas: readonly
 function rowNode(scene: RowScene, drawing: Drawing): SvgNode {
   const { row, top, curves, labels } = scene
   const { color, namesWidth, axis } = drawing
-  // A `side` row starts a run of a comparison, and gets a rule above it. Curves are DRF shares.
+  // When two runs are compared, the rows of each begin with a `side` row, which gets a dividing line above it.
   const lines = [
     ...(row.kind === 'side' ? [{ path: `M${-namesWidth},${top + 0.5}H${axis.width}`, variant: 'grid' }] : []),
     ...curves.map(({ path, owner }) => ({ path, variant: 'share', color: color(owner) })),
   ]
+  // A label has the colour of its owner (an app or framework), or else one that is legible on its background.
   const texts = labels.map(({ owner, ...label }) =>
     owner ? { ...label, variant: 'owned', color: color(owner) } : { ...label, variant: label.background },
   )
@@ -111,17 +124,17 @@ export function pathNode({ variant, path, at, color }: Shape): SvgNode {
   return svgNode('path', { 'data-variant': variant, d: path, ...transform, ...(color && { color }) })
 }
 
-/** A bar's layers: its colour, then its version's shade or its pattern, then the fraction that serves (`level`). */
+/** A bar's layers, back to front. `level` fills it from below: 2/3 if two of three instances are serving. */
 export function barRectangles(
   area: Area,
   bar: { variant: BarVariant; level?: number; task?: Pick<Task, 'version'> },
   patternIdPrefix: string,
 ): StyledRect[] {
   const { variant, level = 0, task } = bar
-  const shade = variant === 'serving' || variant === 'unconfirmed' ? ((task?.version ?? 1) - 1) % VERSION_SHADES : 0
-  const servingPx = Math.max(2, Math.min(area.height - 3, level * area.height))
+  const shade = SHADED.has(variant) ? ((task?.version ?? 1) - 1) % VERSION_SHADES : 0
+  const servingPx = clamp(level * area.height, MIN_PART_PX.filled, area.height - MIN_PART_PX.empty)
   const layers: StyledRect[] = [{ ...area, variant }]
-  if (variant === 'starting' || variant === 'unnoticed') layers.unshift({ ...area, variant: 'plate' })
+  if (TRANSLUCENT.has(variant)) layers.unshift({ ...area, variant: 'plate' })
   if (shade > 0) layers.push({ ...area, variant: `shade${shade}` })
   if (PATTERNED.has(variant)) layers.push({ ...area, variant: 'pattern', fill: `url(#${patternIdPrefix}${variant})` })
   if (level > 0) layers.push({ ...area, variant: 'serving', y: area.y + area.height - servingPx, height: servingPx })
@@ -132,16 +145,20 @@ function rowRectangles({ row, boxes, labels }: RowScene, { patternIdPrefix, sele
   // An app's bars touch where its number of instances changes. Round corners would look like a gap in its service.
   const radius = isExpandable(row) ? 0 : 2
   const bars = boxes.flatMap(({ bar, ...area }) => barRectangles(area, bar, patternIdPrefix))
-  const labelsOnPatterns = labels.filter(({ background }) => background === 'pattern' || background === 'dots')
-  const plates = labelsOnPatterns.map(({ x, y, width, background }) => {
-    // On a dotted bar the plate has the bar's own colour and height: dots above and below a text would blur it.
-    const [variant, height] = background === 'dots' ? ['serving', boxes[0]?.height ?? 0] : ['plate', PLATE_PX.height]
-    return { x: x - PLATE_PX.padding, y: y - height / 2, width: width + 2 * PLATE_PX.padding, height, variant }
-  })
+  const plates = labels.flatMap((label) => plateBehind(label, boxes[0]?.height ?? 0) ?? [])
   const outlines = boxes
     .filter(({ bar }) => bar.task?.id === selectedTask)
     .map((box) => ({ ...box, variant: 'selected' }))
   return [...bars.map((bar) => ({ ...bar, radius })), ...plates, ...outlines]
+}
+
+/** Covers the pattern behind a label, so that the label is legible. Null if there is no pattern. */
+function plateBehind({ x, y, width, background }: Label, barHeight: number): StyledRect | null {
+  const span = { x: x - PLATE_PX.padding, width: width + 2 * PLATE_PX.padding }
+  const plate = (variant: string, height: number) => ({ ...span, y: y - height / 2, height, variant })
+  // Dots above and below a text would blur it, so they are covered at full height, in the bar's own colour.
+  if (background === 'dots') return plate('serving', barHeight)
+  return background === 'pattern' ? plate('plate', PLATE_PX.height) : null
 }
 
 /** Margin at both sides of the column of names, which is narrow on a phone. */
@@ -155,6 +172,7 @@ function namePosition({ row, top, height }: RowScene, drawing: Drawing): readonl
   return [nameMargin(drawing) + indent - drawing.namesWidth, top + height / 2]
 }
 
+/** The row's name and, after a bold name, the longest of its notes that fits. The variant `note` is right-aligned. */
 function nameTexts(scene: RowScene, drawing: Drawing): readonly Text[] {
   const { row } = scene
   const [x, y] = namePosition(scene, drawing)

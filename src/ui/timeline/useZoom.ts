@@ -54,9 +54,9 @@ export function useDragZoom(axis: TimeAxis, plotX: number, { onClick }: { onClic
     const x = Math.min(axis.width, Math.max(0, xOf(event)))
     pointers.set(event.pointerId, { first, last: x })
     gesture.current.isClick &&= pointers.size === 1 && Math.abs(x - first) < DRAG_PX
-    const [a, b] = pointers.values()
     const isDrag = pointers.size === 1 && !gesture.current.isClick
     setSpan(isDrag ? { fromX: Math.max(0, Math.min(first, x)), toX: Math.max(first, x) } : null)
+    const [a, b] = pointers.values()
     if (!a || !b) return
     // Two pointers are a pinch: zoom by the change of their distance, and pan with their midpoint.
     const factor = Math.max(DRAG_PX, Math.abs(a.last - b.last)) / Math.max(DRAG_PX, Math.abs(a.first - b.first))

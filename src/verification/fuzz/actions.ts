@@ -1,5 +1,5 @@
 /**
- * Draws the arguments (`Keys`) of the fuzzer's actions; `sequences.ts` chooses the actions. Targets come mostly from
+ * Makes random arguments (`Keys`) for the fuzzer's actions; `sequences.ts` chooses the actions. Most targets are from
  * the scenario (`document`) and from the tasks and messages that the run has had (`seen`) up to the time `at`.
  */
 import { nextInt, type RngState } from '#base/rng.ts'
@@ -84,7 +84,7 @@ function randomRoute({ rng, seen }: FuzzContext): Keys | null {
 }
 
 /** Id (`SENDER#n`) of a message in flight, or of one of the next five that a recent sender will send. */
-function movableMessage({ rng, seen, at }: FuzzContext): string | null {
+function undeliveredMessageId({ rng, seen, at }: FuzzContext): string | null {
   const inFlight = seen.messages.filter(({ due }) => due >= at)
   if (inFlight.length > 0 && chance(rng, 70)) return pick(rng, inFlight).id
   if (seen.messages.length === 0) return null
@@ -96,7 +96,7 @@ function movableMessage({ rng, seen, at }: FuzzContext): string | null {
   return `${senderPrefix}${newestNumber + nextInt(rng, 1, 5)}`
 }
 
-/** A template, sometimes with a package, health checks and simulated behaviour. */
+/** A process template for the BCS framework, sometimes with a package, health checks and simulated behaviour. */
 function bcsTemplate(rng: RngState): Keys {
   return {
     procName: 'proc',
@@ -155,6 +155,6 @@ function chooserAt(context: FuzzContext): Chooser {
     linkEnds: () => randomLinkEnds(context),
     cutEnds: () => pickOrNull(cuts),
     messageRoute: () => randomRoute(context),
-    message: () => movableMessage(context),
+    message: () => undeliveredMessageId(context),
   }
 }

@@ -44,7 +44,7 @@ const failover: Sequence = (rng, document) => {
   ]
 }
 
-const cut: Sequence = (rng, document) => {
+const cutAndHeal: Sequence = (rng, document) => {
   const between = [pick(rng, document.agents).id, pick(rng, ['master', pick(rng, document.frameworks).id])]
   return [step(rng, NOW, 'cutLink', { between }), step(rng, chance(rng, 50) ? SOON : LATER, 'healLink', { between })]
 }
@@ -59,7 +59,7 @@ const partitionAllAgents: Sequence = (rng, document) => {
 }
 
 /** An app is submitted, followed by one or two changes. Ids are drawn separately, so a change may name a missing app. */
-const app = forFramework('marathon', (rng, framework) => {
+const changedApp = forFramework('marathon', (rng, framework) => {
   const id = pick(rng, ['/web', '/db', '/shop/cart'])
   const deployments = ['updateApp', 'scaleApp', 'restartApp', ...weighted(2, 'destroyApp')] as const
   const changes = [...deployments, 'resetDelay', 'killTask', 'setHealth'] as const
@@ -80,7 +80,7 @@ const unhealthy = forFramework('marathon', (rng, framework, document) => {
   const app = { id: '/web', cmd: 'sleep 600', cpus: 0.1, mem: 32, instances: nextInt(rng, 1, 3), healthChecks }
   const cuts = document.agents.map(({ id }) => step(rng, NOW, 'cutLink', { between: [framework, id] }))
   const heals = document.agents.map(({ id }) => step(rng, NOW, 'healLink', { between: [framework, id] }))
-  // `resetDelay` and `revive` provide the delays before the simultaneous cuts and heals.
+  // A delay needs an action, so `resetDelay` and `revive` serve as pauses before the cuts and before the heals.
   const fault = chance(rng, 60)
     ? [step(rng, [6000, 9000], 'resetDelay', { framework, app: '/web' }), ...cuts, step(rng, LATER, 'revive'), ...heals]
     : [step(rng, [6000, 9000], 'setHealth', { healthy: false }), step(rng, LATER, 'setHealth', { healthy: true })]
@@ -138,9 +138,9 @@ const SEQUENCES: readonly Sequence[] = [
   twoSteps('submitTasks', 'finishTask'),
   brokenAgent,
   failover,
-  cut,
+  cutAndHeal,
   ...weighted(2, partitionAllAgents),
-  ...weighted(2, app),
+  ...weighted(2, changedApp),
   ...weighted(2, unhealthy),
   ...weighted(7, processes),
   ...RARE_SEQUENCES,

@@ -77,7 +77,7 @@ function detailOf(line: Line, name: string): string {
   })
 }
 
-/** Messages that launch a task and may name only the type of the executor. */
+/** In these messages, the key `executor` may hold the executor's type instead of its id, so we ignore it. */
 const LAUNCHES: ReadonlySet<string> = new Set(['RunTaskMessage', 'RunTaskGroupMessage', 'LAUNCH', 'LAUNCH_GROUP'])
 
 /** Executor of a line: named in it, or the process at one of its ends. */

@@ -56,7 +56,6 @@ export function filterError(trace: TraceStore): string | null {
   for (let i = 0; i < trace.count; i += 1) {
     const [type, at] = [trace.typeOf(i), trace.at[i] as number]
     if (type === 'delivered' && trace.toAt(i) === 'allocator') {
-      // `trace.link` leads from a delivery to its `sent` record, which has the body.
       const call = trace.body(trace.sentRecordOf(i)) as Call
       if (call.frameworkInfo) frameworkNames.set(call.frameworkId, call.frameworkInfo.name)
       const caller = frameworkNames.get(call.frameworkId) ?? ''

@@ -1,5 +1,5 @@
 /** State of the submit dialog: the JSON text of an app or pod, Marathon's predicted response to it, and sending it. */
-import { EMPTY_CLUSTER } from '#model/marathon/answer.ts'
+import type { ClusterView } from '#model/marathon/answer.ts'
 import { isPodDocument, podRequest } from '#model/marathon/podDocument.ts'
 import { frameworksOf } from '#store/session/scenarioFacts.ts'
 import { currentBranch } from '#store/session/session.ts'
@@ -14,8 +14,19 @@ import { marathonViewAtCursor, predictResponse, parseAppJson } from './predictRe
 
 export type AppDraft = ReturnType<typeof useAppDraft>
 
+/** A Marathon's apps and flags, against which the text is validated. */
+function useMarathonView(framework: string): ClusterView {
+  const { store } = useApp()
+  const scenarioDocument = useBranch((branch) => branch.document)
+  return useMemo(() => {
+    void scenarioDocument // A dependency, because the dialog can edit Marathon's flags in the scenario.
+    return marathonViewAtCursor(store.getState(), framework)
+  }, [store, framework, scenarioDocument])
+}
+
+/** `idToUpdate` is null for a new app. The text is kept as a draft while the dialog is closed. */
 export function useAppDraft(idToUpdate: string | null) {
-  const page = useApp()
+  const page = useApp() // This web application, not a Marathon app.
   const words = useWords()
   const session = page.store.getState()
   const isNew = idToUpdate === null
@@ -24,17 +35,13 @@ export function useAppDraft(idToUpdate: string | null) {
   // Id of the Marathon that gets the request.
   const [framework, setFramework] = useState(existing?.framework ?? firstMarathon)
   // A deployment locks its app, so an update then needs `force`.
-  const [force, setForce] = useState((existing?.point.deployments.length ?? 0) > 0)
+  const isDeploying = existing !== undefined && existing.point.deployments.length > 0
+  const [force, setForce] = useState(isDeploying)
   const draft = useDraft(isNew ? 'submit' : `update ${idToUpdate}`, () =>
     isNew ? newAppText(session) : appUpdateText(session, idToUpdate),
   )
   const parsed = parseAppJson(draft.text)
-  // Marathon's apps and flags. `scenarioDocument` is always set: it only renews the memo when the dialog edits a flag.
-  const scenarioDocument = useBranch((branch) => branch.document)
-  const cluster = useMemo(
-    () => (scenarioDocument ? marathonViewAtCursor(page.store.getState(), framework) : EMPTY_CLUSTER),
-    [page, framework, scenarioDocument],
-  )
+  const cluster = useMarathonView(framework)
   const response = useMemo(() => predictResponse(draft.text, cluster, idToUpdate), [draft.text, cluster, idToUpdate])
   const isAccepted = response.app !== null
 
@@ -42,6 +49,7 @@ export function useAppDraft(idToUpdate: string | null) {
     const isPod = isNew ? isPodDocument(definition) : cluster.pods.includes(idToUpdate)
     if (isPod) return { ...podRequest(definition, idToUpdate, force), framework }
     if (isNew) return { do: 'submitApp', framework, app: definition } as const
+    // Marathon keeps the old value of a key that an update omits, so a key that the user removed must be reset.
     const update = withDefaultsForRemovedKeys(page.store.getState(), idToUpdate, definition)
     return { do: 'updateApp', framework, app: update, ...(force ? { force } : {}) } as const
   }

@@ -1,4 +1,8 @@
-/** One of the two compared runs: its name and its diagram. Here `useApp` returns a context for that run. */
+/**
+ * The left or right half of a comparison of two runs (branches): the run's name and its sequence diagram. Inside it,
+ * `useApp` and `useSession` refer to that run. A diagram is a list of chapters (episodes, such as a deployment), of
+ * which one is open. A `ChapterPair` is the same chapter in both runs, with null for a run that lacks it.
+ */
 import { COMPARE_TEXTS } from '#content/locales/features/compare.ts'
 import { eitherChapter, type Both, type ChapterPair, isSameOutcome, type SideName } from '#derive/compare/chapters.ts'
 import type { Chapter } from '#derive/overview/chapter.ts'
@@ -28,22 +32,25 @@ function BranchPicker({ ids }: { readonly ids: Both<string> }): ReactNode {
   return <SelectField label={t('with')} hidesLabel value={ids.right} {...{ options, nameOf }} onChange={compareWith} />
 }
 
-/** This run's chapter (episode) of a pair. If only the other run has it, a placeholder keeps both diagrams aligned. */
+/** This run's chapter of a pair. If only the other run has it, a placeholder keeps both diagrams aligned. */
 function chapterOrPlaceholder(pair: ChapterPair, side: SideName): Chapter {
+  const own = pair[side]
+  if (own) return own
   const other = eitherChapter(pair)
-  return pair[side] ?? { ...other, id: `absent ${other.id}`, owner: null, isTrouble: false, isResultTrouble: false }
+  return { ...other, id: `absent ${other.id}`, owner: null, isTrouble: false, isResultTrouble: false }
 }
 
-/** For a row that differs between runs: highlights it, or scrolls to a nearby row (`anchor`) if this run lacks it. */
+/** Highlights the row of the current difference. If only the other run has that row, scrolls to the nearest one. */
 function differenceProps(difference: Navigation['marked'], side: SideName) {
   if (!difference) return {}
   const record = difference[side]?.record
   return record === undefined ? { marked: [], anchor: difference.scrollTargets[side]?.record } : { marked: [record] }
 }
 
-/** The diagram's props for its chapters. Each chapter is paired with its counterpart in the other run. */
+/** The diagram's props for its chapters. Opening a chapter also opens its counterpart in the other run. */
 function useChapterProps(side: SideName, { comparison: { pairs }, openChapterIds, openChapter }: Navigation) {
   const { t } = useWords(COMPARE_TEXTS)
+  // Like a real chapter, a placeholder appears only once the playback cursor has reached its start.
   const lastBegun = useSession(({ cursor }) => pairs.findLastIndex((pair) => eitherChapter(pair).fromMs <= cursor.at))
   const onlyInOtherRun = pairs.slice(0, lastBegun + 1).filter((pair) => pair[side] === null)
   const placeholders = onlyInOtherRun.map((pair) => chapterOrPlaceholder(pair, side))
@@ -71,11 +78,12 @@ export function Side({ side, navigation, children }: SideProps): ReactNode {
   const name = useBranchName()(ids[side])
   const { trace, scenario } = runs[side]
   const ordinal = useSession(({ cursor }) => cursor.ordinal)
-  useRerenderOnRecordsUpTo(ordinal)
+  useRerenderOnRecordsUpTo(ordinal) // The trace grows in place, which React would not notice.
   const selection = useSession((session) => (session.selection?.kind === 'record' ? session.selection.ordinal : null))
   const chapterProps = useChapterProps(side, navigation)
+  // The active side is the one that the user last clicked or focused.
   const isActive = useStore(comparisonStore, (state) => state.side === side)
-  // The transition that the open state chart shows; the active run's diagram highlights it.
+  // A click on a lane or a state opens the chart of its state machine. The diagram highlights the chart's transition.
   const chartTransition = useStore(machineChoice, (choice) => (isActive ? choice.transition : null))
   const otherSide = side === 'left' ? 'right' : 'left'
   // The diagram needs the other run to give both the same lanes.

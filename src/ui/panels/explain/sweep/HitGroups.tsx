@@ -49,8 +49,8 @@ function shrinkStatusText(words: Words, shrinkState: ShrinkState): string {
   if (shrinkState.state === 'working') return t('shrinking')
   if (shrinkState.state === 'failed') return t('shrinkFailed', { why: shrinkState.why })
   const { agents, frameworks, actions = [], untilMs } = shrinkState.document
-  const params = { agents: agents.length, frameworks: frameworks.length, actions: actions.length }
-  return t('shrunk', { ...params, s: seconds(untilMs ?? 0) })
+  const counts = { agents: agents.length, frameworks: frameworks.length, actions: actions.length }
+  return t('shrunk', { ...counts, s: seconds(untilMs ?? 0) })
 }
 
 function HitDetails({ hitGroup, run }: { readonly hitGroup: HitGroup; readonly run: ShownRun }): ReactNode {

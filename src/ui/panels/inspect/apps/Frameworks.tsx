@@ -75,11 +75,10 @@ function FrameworkRow(props: FrameworkRowProps): ReactNode {
 export function Frameworks({ moment }: { readonly moment: TraceMoment }): ReactNode {
   const { t } = useWords(APP_TEXTS)
   const { frameworks } = moment.scenario
-  const hasRivals = frameworks.length > 1
   const byFramework = group(workloadsUntil(historyOf(moment), moment.ordinal), ({ framework }) => framework)
   const rows = frameworks
     .map((spec) => ({ spec, workloads: byFramework.get(spec.id) ?? [] }))
-    .filter(({ workloads }) => !workloads.some(hasOwnRow) && (hasRivals || workloads.length > 0))
+    .filter(({ workloads }) => !workloads.some(hasOwnRow) && (frameworks.length > 1 || workloads.length > 0))
   if (rows.length === 0) return null
   return (
     <>

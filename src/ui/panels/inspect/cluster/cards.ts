@@ -39,7 +39,7 @@ const MIN_LABEL_WIDTH = 44
 const BOTTOM_PADDING = 5
 /** Width of a title relative to the normal text that `truncate` measures. */
 const TITLE_WIDTH_FACTOR = 1.15
-/** An instance that is larger than every agent shrinks the scale by at most this factor. */
+/** The full width of a bar stands for at most this many times the largest agent. */
 const MAX_OVERSIZE = 3
 
 const barHeight = (measure: Measure): number => (measure === 'cpus' ? 28 : 14)
@@ -58,14 +58,15 @@ function scalesOf(view: ClusterView): Scales {
   const { words, width } = view
   const measures = resourcesToDraw(view)
   const sizes = [...new Set(view.agents.map(({ total }) => total)), ...view.waiting.map(({ need }) => need)]
-  const widest = max(measures, (measure) => max(sizes, (size) => textWidth(amountText(words, measure, size[measure]))))
-  const left = CARD_PADDING + Math.max(MIN_LABEL_WIDTH, widest ?? 0) + LABEL_GAP
+  // All bars begin after the widest of their labels, such as "4 CPUs".
+  const labels = measures.flatMap((measure) => sizes.map((size) => amountText(words, measure, size[measure])))
+  const left = CARD_PADDING + Math.max(MIN_LABEL_WIDTH, max(labels, textWidth) ?? 0) + LABEL_GAP
   const scaleOf = (measure: Measure): Bar['scale'] => {
     const largestAgent = max(view.agents, ({ total }) => total[measure]) ?? 0
     const largestNeed = max(view.waiting, (waiting) => waiting.need[measure]) ?? 0
-    const fullScale =
-      largestAgent === 0 ? largestNeed : Math.min(Math.max(largestAgent, largestNeed), largestAgent * MAX_OVERSIZE)
-    return barScale(fullScale, [left, width - CARD_PADDING])
+    // An instance that fits no agent should be seen to be larger, but must not shrink the agents to slivers.
+    const shownNeed = largestAgent > 0 ? Math.min(largestNeed, largestAgent * MAX_OVERSIZE) : largestNeed
+    return barScale(Math.max(largestAgent, shownNeed), [left, width - CARD_PADDING])
   }
   return new Map(measures.map((measure) => [measure, scaleOf(measure)]))
 }
@@ -88,33 +89,40 @@ export function agentSummary({ words }: ClusterView, { status, unused }: AgentVi
   return words.t('free', { amount: amountsText(words, unused, ['cpus', 'mem']) })
 }
 
-/** Makes a box the button that selects an agent. Screen readers get the `facts`. */
+/** The properties that turn a box into a button that selects an agent. Screen readers get the `facts`. */
 export function agentArea({ words, highlight }: ClusterView, agent: string, facts: readonly string[]) {
   const ariaLabel = agent + words.colon + facts.join('; ')
   return { ariaLabel, target: { kind: 'agent', agent }, isSelected: highlight.agent === agent } as const
 }
 
-/** An agent's card: a head with its name and free resources, a bar for each resource, then its notes. */
+/** The head of a card: the agent's name on the left, and its summary on the right. */
+function headLabels(key: string, { id, status }: AgentView, summary: string, width: number): Label[] {
+  const titleRoom = width - textWidth(summary) - 3 * CARD_PADDING // At both edges, and before the summary.
+  const tone = statusTone(status)
+  return [
+    { key, x: CARD_PADDING, y: HEAD_TEXT_Y, text: truncate(id, titleRoom / TITLE_WIDTH_FACTOR), tone: 'title' },
+    { key: `${key} free`, x: width - CARD_PADDING, y: HEAD_TEXT_Y, text: summary, anchor: 'end', tone },
+  ]
+}
+
+/** An agent's card: a head, a bar for each resource, then lines of text (notes). */
 function agentCardScene(view: ClusterView, scales: Scales, agent: AgentView): Scene {
   const { words, width } = view
   const { id, total } = agent
   const key = `agent ${id}`
-  const [summary, notes] = [agentSummary(view, agent), agentCardNotes(words, view, agent)]
-  const rows = barsFor(scales, key, total).map((bar) => labelledRow(view, bar, total, agentBar(view, bar, agent)))
-  const lines = notes.map((note, n) => paragraph({ key: `${key} note ${n}`, x: CARD_PADDING, ...note }, width))
-  const body = shifted(stackVertically([...rows, stackVertically(lines)], BAR_GAP), 0, HEAD_HEIGHT)
+  const summary = agentSummary(view, agent)
+  const notes = agentCardNotes(words, view, agent)
+
+  const barRows = barsFor(scales, key, total).map((bar) => labelledRow(view, bar, total, agentBar(view, bar, agent)))
+  const noteRows = notes.map((note, n) => paragraph({ key: `${key} note ${n}`, x: CARD_PADDING, ...note }, width))
+  const body = shifted(stackVertically([...barRows, stackVertically(noteRows)], BAR_GAP), 0, HEAD_HEIGHT)
   // Room for one note is always kept, so that the cards do not jump with each offer.
   const height = body.height + (notes.length === 0 ? TEXT_LINE_HEIGHT + BAR_GAP : 0) + BOTTOM_PADDING
-  const titleRoom = width - textWidth(summary) - 3 * CARD_PADDING // At both edges, and before the summary.
-  const title = truncate(id, titleRoom / TITLE_WIDTH_FACTOR)
-  const tone = statusTone(agent.status)
-  const labels: Label[] = [
-    { key, x: CARD_PADDING, y: HEAD_TEXT_Y, text: title, tone: 'title' },
-    { key: `${key} free`, x: width - CARD_PADDING, y: HEAD_TEXT_Y, text: summary, anchor: 'end', tone },
-    ...body.labels,
-  ]
+  const content = { ...body, height, labels: [...headLabels(key, agent, summary, width), ...body.labels] }
+
+  const background = { isTrouble: statusTone(agent.status) === 'trouble' }
   const facts = [amountsText(words, total, [...scales.keys()]), summary, ...notes.map(({ text }) => text)]
-  return onCard({ ...body, height, labels }, key, width, { isTrouble: tone === 'trouble' }, agentArea(view, id, facts))
+  return onCard(content, key, width, background, agentArea(view, id, facts))
 }
 
 /** A label between a box and the picture's right edge: `text` if it fits, else `shortText`. */
@@ -129,7 +137,7 @@ function waitingRows(view: ClusterView, scales: Scales, { owner, count, need }: 
   const { words, width } = view
   const key = `waiting ${ownerKey(owner)}`
   const nameWithCount = count > 1 ? `${ownerName(owner)} × ${words.number(count)}` : ownerName(owner)
-  // A batch framework's queue is no sign of trouble, so it gets only the CPU bar.
+  // A batch framework's queue is no sign of trouble, so it gets only the CPU bar, with the memory in its title.
   const isFrameworkQueue = owner.app === null
   const title = isFrameworkQueue
     ? words.t('waiting.each', { name: nameWithCount, amount: amountText(words, 'mem', need.mem) })
@@ -137,16 +145,18 @@ function waitingRows(view: ClusterView, scales: Scales, { owner, count, need }: 
   const tip = words.t('waiting.described', { name: ownerName(owner), count, need: nonZeroAmountsText(words, need) })
   const appearance = { variant: 'pending', color: view.color(owner), isDimmed: isDimmed(view, owner) } as const
   const target = { kind: 'owner', owner } as const
-  const rows = barsFor(scales, key, need).map((bar) => {
+  const bars = barsFor(scales, key, need)
+  const shownBars = isFrameworkQueue ? bars.slice(0, 1) : bars
+  const rows = shownBars.map((bar) => {
     const rect = barSegment(bar, 0, need[bar.measure])
-    const label = firstTextThatFits([title], rect)
+    const label = firstTextThatFits([title], rect) // Undefined if the box is too narrow or too low.
     const box = { key: waitingKey(owner, bar.measure), ...rect, ...appearance, label, tip, target }
     if (bar.measure !== 'cpus') return labelledRow(view, bar, need, [box])
-    // Only the CPU bar has the title and an accessible name.
+    // The CPU bar stands for the instance: screen readers name it, and its title is always shown.
     const row = labelledRow(view, bar, need, [{ ...box, ariaLabel: tip }])
     return label ? row : { ...row, labels: [...row.labels, labelBeside(key, rect, title, nameWithCount, width)] }
   })
-  return stackVertically(isFrameworkQueue ? rows.slice(0, 1) : rows, BAR_GAP)
+  return stackVertically(rows, BAR_GAP)
 }
 
 function waitingScene(view: ClusterView, scales: Scales): Scene {

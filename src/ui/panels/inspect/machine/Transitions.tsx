@@ -1,7 +1,9 @@
 /**
- * A state machine in words: its last step, what can happen next, and a table of all its states. A move is a transition
- * from one state to another. In the chart's `drawing`, a box is a state or a group of states, and an arrow stands for
- * all moves between two boxes.
+ * A state machine in words: its last step, what can happen next, and a table of all its states.
+ *
+ * `chart` defines the machine. One of its transitions may apply in several states, and is a `Move` in each of them.
+ * `drawing` is the simplified picture of the chart: a box is a state or a group of states, and an arrow stands for all
+ * moves between two boxes. We reuse the texts of boxes and arrows where they fit, so that words and picture agree.
  */
 import { MACHINE_TEXTS } from '#content/locales/features/machine.ts'
 import type { Words } from '#content/locales/words.ts'
@@ -16,29 +18,36 @@ import { Table } from '../../../widgets/Table.tsx'
 import { arrowText, boxName, eventText, movesText } from './chartTexts.ts'
 import styles from './machine.module.css'
 
+interface MachineProps {
+  readonly chart: Chart
+  readonly drawing: Drawing
+  readonly last: MachineStep | undefined
+}
+
 /** A way out of a state: the events, and the name of the state or group that they lead to. */
 type Exit = { readonly events: string; readonly target: string }
+/** Whether each target state gets its own exit, or all target states in another box share one. */
 type GroupBy = 'state' | 'box'
 
-/** Labels moves by their events and guards (“TASK_LOST, if it is away too long”), or with their arrow's label. */
+/** Says what triggers the moves of an exit: the text of their arrow, or else their own events and guards. */
 function exitLabel(words: Words, { chart, drawing }: MachineProps, moves: readonly Move[], groupBy: GroupBy): string {
   const first = moves[0] as Move
   const arrow = drawing.arrows.find((drawn) => drawn.moves.some((move) => move.transition === first.transition))
   if (!arrow) return movesText(words, moves)
   const leadsToSeveralStates = moves.some(({ to }) => to !== first.to)
-  // The hand-written name of an arrow into a group describes that whole group, not one of its states.
-  const targetIsWholeBox = groupBy === 'box' || boxWithState(drawing, first.to)?.kind === 'state'
-  const hasFittingName = arrow.name !== null && targetIsWholeBox
-  return leadsToSeveralStates || hasFittingName ? arrowText(words, chart, arrow) : movesText(words, moves)
+  if (leadsToSeveralStates) return arrowText(words, chart, arrow)
+  // Some arrows have a hand-written name. It describes entering the box, and would be wrong for one state of a group.
+  const entersPartOfBox = groupBy === 'state' && boxWithState(drawing, first.to)?.kind !== 'state'
+  return arrow.name === null || entersPartOfBox ? movesText(words, moves) : arrowText(words, chart, arrow)
 }
 
-/** The ways out of a state: one for each target state or, by `box`, a single one for all states of another box. */
 function exitsOf(words: Words, machine: MachineProps, state: string, groupBy: GroupBy): Exit[] {
   const sourceBox = boxWithState(machine.drawing, state)
-  const movesByTarget = groups(movesFrom(machine.chart, state), ({ to }) => {
+  const targetName = ({ to }: Move): string => {
     const box = boxWithState(machine.drawing, to)
     return groupBy === 'box' && box && box !== sourceBox ? boxName(words, box) : stateText(words, to)
-  })
+  }
+  const movesByTarget = groups(movesFrom(machine.chart, state), targetName)
   return movesByTarget.map(([target, moves]) => ({ events: exitLabel(words, machine, moves, groupBy), target }))
 }
 
@@ -67,12 +76,6 @@ function stepText(words: Words, { before, state, event, atMs }: MachineStep): st
   // A message also gets its original name, as in the diagram and the logs.
   const isMessage = /^[A-Z]/.test(event)
   return t('machine.last', { ...facts, event: isMessage && text !== event ? `${text} (${event})` : text })
-}
-
-interface MachineProps {
-  readonly chart: Chart
-  readonly drawing: Drawing
-  readonly last: MachineStep | undefined
 }
 
 export function LastAndNext(machine: MachineProps): ReactNode {

@@ -1,14 +1,15 @@
 /**
- * The state machines in the chart's picker. An id names a component, or an object that a component owns
- * (`master/task:ID`). Besides `master` or `agent-1`, components include `observer:AGENT` (pings the agent),
- * `updates:AGENT` (status update manager), `driver:FRAMEWORK`, `execdriver:…` (executor driver) and `task:ID`.
+ * Chooses, names and groups the state machines in the menu of the state chart. A machine's id is one of these:
+ * - a component: `master`, `agent-1`, `task:ID`, `observer:AGENT` (the master's pinger of that agent), `updates:AGENT`
+ *   (its status update manager), `driver:FRAMEWORK` (scheduler driver) or `execdriver:…` (executor driver);
+ * - an object inside a component, which is its owner: `master/task:ID` is the master's view of a task.
  */
 import { MACHINE_TEXTS } from '#content/locales/features/machine.ts'
 import type { Words } from '#content/locales/words.ts'
 import { stateIndex } from '#derive/trace/stateIndex.ts'
 import { agentOf, ownerOf } from '#model/roles.ts'
 import type { TraceStore } from '#model/trace/store.ts'
-import { groups, sort } from 'd3'
+import { groups } from 'd3'
 import { componentName } from '../../../widgets/names.ts'
 
 const MAX_COMPONENTS = 80
@@ -39,37 +40,49 @@ export function machineName(words: Words, id: string): string {
 
 /** An id without its names: `agent-2/executor:web.1` and `agent-1/executor:db.7` both give `agent/executor`. */
 function kindOf(id: string, agents: ReadonlySet<string>): string {
-  const beforeColon = (text: string): string => text.replace(/:.*/s, '')
-  const component = ownerOf(id) ?? id
-  return (agents.has(component) ? 'agent' : beforeColon(component)) + beforeColon(id.slice(component.length))
+  const withoutName = (part: string): string => part.replace(/:.*/s, '')
+  const component = ownerOf(id) ?? id // `agent-2`
+  const object = id.slice(component.length) // `/executor:web.1`
+  return (agents.has(component) ? 'agent' : withoutName(component)) + withoutName(object)
 }
 
 /** The machines that exist at a record, and `shown` even if it has ended. */
 function liveAt(trace: TraceStore, ordinal: number, shown: string): readonly string[] {
   const index = stateIndex(trace)
   const components = new Set([...index.components(ordinal, MAX_COMPONENTS), ownerOf(shown) ?? shown])
-  return [...new Set([...components, ...index.childMachineIds(components, ordinal, MAX_MACHINES_PER_COMPONENT), shown])]
+  const objects = index.childMachineIds(components, ordinal, MAX_MACHINES_PER_COMPONENT)
+  return [...new Set([...components, ...objects, shown])]
+}
+
+/** Whether two machines are about the same thing. All machines of a task have the task's UUID in their ids. */
+function isRelated(id: string, shown: string): boolean {
+  const taskUuid = UUID.exec(shown)?.[0]
+  return id.includes(taskUuid ?? shown)
+}
+
+/** The live machines: first `shown`, then related ones, then those of the same agent, then the rest. */
+function byRelevance(trace: TraceStore, agents: ReadonlySet<string>, ordinal: number, shown: string): Set<string> {
+  const index = stateIndex(trace)
+  const live = liveAt(trace, ordinal, shown)
+  const lastChange = (id: string): number => index.at(id, ordinal)?.ordinal ?? -1
+  const newestFirst = live.toSorted((a, b) => lastChange(b) - lastChange(a))
+  const related = newestFirst.filter((id) => isRelated(id, shown))
+  const relatedGroups = live.filter((id) => isRelated(id, shown)).map(groupOf)
+  const agent = relatedGroups.find((group) => agents.has(group))
+  // `observer:agent-2` is listed under the master, but is about agent-2 too.
+  const ofSameAgent = agent ? newestFirst.filter((id) => groupOf(id) === agent || id.endsWith(`:${agent}`)) : []
+  return new Set([shown, ...related, ...ofSameAgent, ...newestFirst])
 }
 
 /**
- * The ids for the picker: one live machine of each kind. While a task on agent-2 is `shown`, the list has that task's
- * executor and agent-2. Of a kind that is unrelated to the task, it has the machine that changed last.
+ * The ids for the menu. A run has too many machines to list, so we keep the most relevant one of each kind. While a
+ * task on agent-2 is `shown`, the listed agent is agent-2, and the listed executor is that of the task.
  */
 export function machineShortlist(trace: TraceStore, agents: ReadonlySet<string>, ordinal: number, shown: string) {
-  const index = stateIndex(trace)
-  const live = liveAt(trace, ordinal, shown)
-  // All machines of a task have its UUID in their ids. Without a UUID, a related id contains the whole shown id.
-  const sharedIdPart = UUID.exec(shown)?.[0] ?? shown
-  const relatedIds = new Set(live.filter((id) => id.includes(sharedIdPart)))
-  const agent = [...relatedIds].map(groupOf).find((group) => agents.has(group))
-  const isOfSameAgent = (id: string): boolean => groupOf(id) === agent || id.endsWith(`:${agent}`)
-  const lastChangeOrdinal = (id: string): number => index.at(id, ordinal)?.ordinal ?? -1
-  const newestFirst = live.toSorted((a, b) => lastChangeOrdinal(b) - lastChangeOrdinal(a))
-  const ofSameTask = newestFirst.filter((id) => relatedIds.has(id))
-  const mostRelevantFirst = new Set([shown, ...ofSameTask, ...newestFirst.filter(isOfSameAgent), ...newestFirst])
-  return groups(mostRelevantFirst, (id) => kindOf(id, agents)).flatMap(([, idsOfKind]) => {
-    if (idsOfKind.includes(shown)) return idsOfKind.slice(0, MAX_SIBLINGS)
-    return idsOfKind.slice(0, 1).filter((id) => !LOW_LEVEL_ID.test(id))
+  const idsByKind = groups(byRelevance(trace, agents, ordinal, shown), (id) => kindOf(id, agents))
+  return idsByKind.flatMap(([, ids]) => {
+    if (ids.includes(shown)) return ids.slice(0, MAX_SIBLINGS)
+    return ids.slice(0, 1).filter((id) => !LOW_LEVEL_ID.test(id))
   })
 }
 
@@ -90,7 +103,7 @@ export function groupMachineChoices(words: Words, ids: readonly string[]) {
   }
   return groups(named, ({ id }) => groupOf(id)).map(([group, members]) => {
     const byName = members.toSorted((a, b) => a.name.localeCompare(b.name, words.locale, { numeric: true }))
-    const componentFirst = sort(byName, ({ id }) => id !== group)
+    const componentFirst = [...byName.filter(({ id }) => id === group), ...byName.filter(({ id }) => id !== group)]
     return { name: group === 'task' ? words.t('lane.task') : componentName(words, group), choices: componentFirst }
   })
 }

@@ -24,7 +24,7 @@ const SECONDS = { toShown: (ms: number) => ms / 1000, toStored: (seconds: number
 
 export function ConditionForm({ condition, n, names, onChange, onRemove }: ConditionFormProps): ReactNode {
   const { t } = useEditorWords()
-  // Each kind has its own keys. In `{ app: '/web', count: 3, byMs: 60000 }`, the name's is `app` and the time's `byMs`.
+  // The keys depend on the kind. For `{ app: '/web', count: 3, byMs: 60000 }`, `nameKey` is `app`, `timeKey` is `byMs`.
   const { about: nameKey, isOptional, hasCount, time: timeKey } = CONDITION_FIELDS[condition.kind]
   const values = condition as Partial<Record<keyof RunNames, string> & Record<NumberKey, number>>
   // The second argument names the field, so that typing in it is a single undo step.

@@ -39,14 +39,13 @@ function ProgressButtons(): ReactNode {
     setFileInvalid(imported === null)
     if (imported) progressStore.setState((current) => withProgress(current, imported))
   }
-  const onFileChosen = (event: ChangeEvent<HTMLInputElement>): void => void importFile(event)
   return (
     <section className={styles.progress} aria-label={t('learn.progress')}>
       <p className={styles.note}>{t('learn.progress.text')}</p>
       <Button onClick={() => clearLearning(progressStore)}>{t('learn.progress.clear')}</Button>
       <Button onClick={exportFile}>{t('learn.progress.export')}</Button>
       <Button onClick={() => fileInput.current?.click()}>{t('learn.progress.import')}</Button>
-      <input ref={fileInput} type="file" accept=".json,application/json" hidden onChange={onFileChosen} />
+      <input ref={fileInput} type="file" accept=".json,application/json" hidden onChange={(e) => void importFile(e)} />
       {isFileInvalid ? <p role="alert">{t('learn.progress.refused')}</p> : null}
     </section>
   )

@@ -53,17 +53,17 @@ export function TaskBox({ task, state, isPlayBlocked, formatText }: TaskProps): 
   // A hint may contain `{act}`, which stands for the name of the solution's action in the menus.
   const hint = words.say(formatText(task.hint), { act: actionLabel(words, task.solution) })
 
-  // Published in a store, so that a dialog that covers this box can repeat the task. `true` replaces the state.
+  // Published in a store, so that a dialog that covers this box can repeat the task.
   const reminder = isOpen ? [t('lesson.goal'), formatText(task.text), hint].join(words.gap) : null
   useEffect(() => {
-    openTaskText.setState(reminder, true)
-    return () => openTaskText.setState(null, true)
+    openTaskText.setState(reminder, /* replace */ true)
+    return () => openTaskText.setState(null, /* replace */ true)
   }, [reminder])
 
   const form = formOf(task.solution)
   const openForm = (name: DialogName, about: string | null): void => {
-    // A built-in task spells out its action. Another author's task may be a puzzle, which the form must not solve.
-    const isBuiltIn = panels.getState().lesson?.id !== undefined
+    // We fill in the solution only for built-in tasks, whose text states it anyway. Other tasks may be puzzles.
+    const isBuiltIn = panels.getState().lesson?.id !== undefined // Only built-in lessons have an id.
     if (name === 'operate' && isBuiltIn) intents.setDraft(`operate ${about}`, formDraft(task.solution))
     openDialog(panels, name, about)
   }
