@@ -62,7 +62,7 @@ function measureScenario(document: ScenarioDocument) {
     for (let k = 0, cursor = Math.floor(trace.count / 2); k < STEPS; k += 1) {
       cursor = overview.nextStop(cursor)?.ordinal ?? cursor
       titlesAt(cursor, CHAPTERS_PER_SCREEN)
-      overview.bodyAt(overview.openAt(cursor) ?? '', cursor)
+      overview.bodyAt(overview.defaultChapterAt(cursor) ?? '', cursor)
     }
   })
   return { records: trace.count, simulation, history, chapters, step: steps / STEPS }

@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process'
 import path from 'node:path'
 import { SCENARIOS } from '#content/scenarios/index.ts'
-import { withEnd } from '#model/scenario/edit.ts'
+import { withDefaultEnd } from '#model/scenario/edit.ts'
 import { benchCharts } from '#sim/charts/bench.ts'
 import { replayCases } from '#verification/replay/steps.ts'
 import { type BenchRow, nowMs, parseRows } from './bench.ts'
@@ -27,7 +27,7 @@ const STEPS = 400_000
 
 /** Transitions per second of the state machines, replaying the built-in scenarios in Node and in a Chromium worker. */
 export function benchMachines(context: CliContext): readonly BenchRow[] {
-  const documents = SCENARIOS.map(({ document }) => withEnd(document))
+  const documents = SCENARIOS.map(({ document }) => withDefaultEnd(document))
   const inNode = benchCharts(replayCases(documents), nowMs, { steps: STEPS })
   const inWorker = benchPage(context, 'machines', JSON.stringify({ documents, steps: STEPS }))
   const labelled = (where: string) => (row: BenchRow) => ({ ...row, case: `${where}: ${row.case}` })

@@ -29,7 +29,7 @@ import {
 import type { Warning } from '#model/warnings/warning.ts'
 import type { Args } from './args.ts'
 import { readNamedFiles, unreadFileError } from './namedFiles.ts'
-import { printNotes } from './scenarioFromFiles.ts'
+import { printImportNotes } from './scenarioFromFiles.ts'
 import { printNote } from './cliError.ts'
 import { print, type CliContext } from './io.ts'
 
@@ -52,7 +52,7 @@ export async function checkApps(args: Args, cluster: ClusterView, context: CliCo
       printNote(`${name}: note: not checked for errors, since it is no app or group`)
     appCount += apps.length
   }
-  printNotes(input)
+  printImportNotes(input)
   const hasScenario = input.files.some(({ found }) => found.kind === 'scenario') // Its apps are checked for warnings.
   if (appCount === 0 && errors.length === 0 && !hasScenario) printNote('note: no app was found, so nothing was checked')
   for (const line of errors) await print(`${escapeControls(line)}\n`)

@@ -94,7 +94,7 @@ export class Simulation {
     const { scenario, trace } = this
     const ofScenario = scenarioWarnings(scenario, parseOrThrow(scenario), scenario.untilMs ?? DEFAULT_END_MS)
     const text = warningText('en')
-    const all = mergeWarnings(ofScenario, new RunWarnings(scenario).add(trace, 0, trace.count).found)
+    const all = mergeWarnings(ofScenario, new RunWarnings(scenario).addRecords(trace, 0, trace.count).found)
     return all.map((warning) => ({ code: warning.code, path: warning.path, message: escapeControls(text(warning)) }))
   }
 

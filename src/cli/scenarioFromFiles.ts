@@ -47,7 +47,7 @@ function printPostedLog({ name, post }: ReadFile): void {
 }
 
 /** Prints remarks on an import: the given `notes`, what was taken from posts, and which files were not needed. */
-export function printNotes({ files, unneeded }: ReadFiles, notes = new Notes()): void {
+export function printImportNotes({ files, unneeded }: ReadFiles, notes = new Notes()): void {
   notePosts(files, notes)
   for (const name of unneeded) notes.add('unneeded', name)
   for (const { key, params } of notes.all()) printNote(sayOrFallback(`note.${key}`, params, key))
@@ -60,7 +60,7 @@ export function printIgnoredFiles(read: ReadFiles, opened: RecognisedFile): void
   const notes = new Notes()
   for (const file of read.files) if (file !== opened) notes.add('besideScenario', file.name)
   for (const file of read.unreadable) printNote(unreadFileError(file))
-  printNotes(read, notes)
+  printImportNotes(read, notes)
 }
 
 /** Creates the document from apps and dumps; notes on omitted parts are printed to standard error. */
@@ -70,11 +70,11 @@ export function importDocument(read: ReadFiles): ScenarioDocument {
   const isIncomplete = unreadable.some(({ reason }) => reason.why === 'checksum' || reason.why === 'password')
   const imported = isIncomplete ? null : scenarioFromFiles(files)
   if (!imported) {
-    printNotes(read)
+    printImportNotes(read)
     const lines = [...unreadable.map(unreadFileError), ...(isIncomplete ? [] : files.map(unusableFileError))]
     throw new CliError(lines.length === 0 ? 'no file to read' : lines)
   }
   for (const file of unreadable) printNote(unreadFileError(file))
-  printNotes(read, imported.notes)
+  printImportNotes(read, imported.notes)
   return imported.document
 }

@@ -25,7 +25,7 @@ function resultOf(document, change) {
   const { trace } = simulate(scenario, { untilMs: at })
   const overview = overviewIn('en', trace, scenario)
   const ordinal = findOutcomeRecord(overview, { trace, scenario, at }, change)
-  const chapter = overview.chaptersAt(ordinal).find(({ id }) => id === overview.openAt(ordinal))
+  const chapter = overview.chaptersAt(ordinal).find(({ id }) => id === overview.defaultChapterAt(ordinal))
   return { document, chapter, trace, scenario, ordinal, at: trace.at[ordinal] }
 }
 

@@ -11,7 +11,7 @@ import { historyOf } from './history/history.ts'
 import { stepAt, stepsUntil, workloadsUntil } from './history/steps.ts'
 import type { Version, Workload } from './history/types.ts'
 import { appAt } from './trace/seriesIndex.ts'
-import { isLooping } from './why/failures.ts'
+import { isCrashLooping } from './why/failures.ts'
 import type { TraceMoment } from './trace/moment.ts'
 
 export type UntimedAction = { [A in ActionName]: { readonly do: A } & ActionKeys[A] }[ActionName]
@@ -61,7 +61,7 @@ export function canRollBack({ kind, counts, versions }: Workload, ordinal: numbe
 }
 
 /** Marathon omits these while they are empty, and an update keeps omitted fields. So a rollback sends them empty. */
-export const EMPTY_APP_KEYS: Readonly<Record<string, unknown>> = {
+export const EMPTY_APP_FIELDS: Readonly<Record<string, unknown>> = {
   constraints: [],
   dependencies: [],
   env: {},
@@ -88,11 +88,11 @@ function restorePreviousDefinition(moment: TraceMoment, workload: Workload): Unt
   if (kind !== 'app' || !version || !previous || now?.presence !== 'present') return null
   const isAlreadyRollback = revertsChangesOf(version, previous)
   const snapshot = appAt(trace, framework, id, ordinal)
-  if (isAlreadyRollback || !snapshot || !isLooping(moment, snapshot)) return null
+  if (isAlreadyRollback || !snapshot || !isCrashLooping(moment, snapshot)) return null
   const stored = appAt(trace, framework, id, version.ordinal - 1)?.point.app
   if (!stored) return null
   const { version: _version, versionInfo: _info, ...definition } = stored as Readonly<Record<string, unknown>>
-  return { do: 'updateApp', framework, app: { ...EMPTY_APP_KEYS, ...definition, instances: now.wanted }, force: true }
+  return { do: 'updateApp', framework, app: { ...EMPTY_APP_FIELDS, ...definition, instances: now.wanted }, force: true }
 }
 
 /** Rollbacks of updates that are being deployed or have led to a crash loop, the newest first. */

@@ -16,7 +16,7 @@ import { readScenario } from '#model/scenario/parse.ts'
 import { minimalDocument } from '#model/scenario/print.ts'
 import type { ParseIssue, Scenario } from '#model/scenario/types.ts'
 import { type LogEntry, storedLength } from './actionLog.ts'
-import { type DocumentChange, SessionDocument, MAX_GROWTH } from './sessionDocument.ts'
+import { type DocumentChange, SessionDocument, MAX_ADDED_CHARACTERS } from './sessionDocument.ts'
 import { Launches } from './launches.ts'
 import { LiveRun } from './run.ts'
 import { ExternalFrameworks } from './scheduler/externalFrameworks.ts'
@@ -173,7 +173,7 @@ export class Session extends LiveRun {
   /** Refuses entries that do not fit, and marks the session as full unless the entries themselves are oversized. */
   private enforceSizeLimit(entries: readonly LogEntry[]): Refusal | null {
     if (!this.isTraceFull && this.sessionDocument.fits(entries)) return null
-    const wouldFitEmptySession = storedLength(entries) <= MAX_GROWTH
+    const wouldFitEmptySession = storedLength(entries) <= MAX_ADDED_CHARACTERS
     if (wouldFitEmptySession) this.hitSizeLimit = true
     return { why: 'full', message: SESSION_FULL_MESSAGE }
   }

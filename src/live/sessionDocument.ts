@@ -15,7 +15,7 @@ import type { ParseIssue, Scenario } from '#model/scenario/types.ts'
 import { ActionLog, type LogEntry, storedLength } from './actionLog.ts'
 
 /** Maximum number of characters by which a session may extend its initial document. */
-export const MAX_GROWTH = 2_000_000
+export const MAX_ADDED_CHARACTERS = 2_000_000
 
 export type DocumentChange = LogEntry | { readonly framework: FrameworkDocument }
 
@@ -37,7 +37,7 @@ export class SessionDocument {
     // The parser also limits how many numbers all `repeats` hold. Each number takes at least a digit and a comma, so
     // allowing two characters for each remaining number enforces that limit too.
     const remainingNumbers = MAX_REPEAT_NUMBERS - countRepeatNumbers(actions)
-    this.freeCharacters = Math.min(MAX_GROWTH, 2 * remainingNumbers)
+    this.freeCharacters = Math.min(MAX_ADDED_CHARACTERS, 2 * remainingNumbers)
   }
 
   add(change: DocumentChange): void {

@@ -217,7 +217,7 @@ export function constraintText({ field, operator, value }: PreparedConstraint): 
 }
 
 /** Whether a constraint depends on where the other instances are. */
-export function countsInstances({ operator, value }: PreparedConstraint): boolean {
+export function dependsOnOtherInstances({ operator, value }: PreparedConstraint): boolean {
   return operator === 'CLUSTER' ? value === null || value === '' : /^(?:UNIQUE|GROUP_BY|MAX_PER)$/.test(operator)
 }
 

@@ -3,7 +3,7 @@ import { type Result, err, ok } from '#base/result.ts'
 import { type Fields, isPlainObject, sameJson } from '#base/json.ts'
 import { type CodedError, coded } from './errors/coded.ts'
 import { withError } from './errors/text.ts'
-import { indexOf, pointer, pointerParts, valueAt } from './pointer.ts'
+import { parseListIndex, pointer, pointerParts, valueAt } from './pointer.ts'
 
 export type PatchOperation =
   | { readonly op: 'add' | 'replace' | 'test'; readonly path: string; readonly value: unknown }
@@ -62,7 +62,7 @@ function removeMember(container: unknown, part: string): unknown {
 
 function addMember(container: unknown, part: string, value: unknown): Result<unknown, CodedError> {
   if (Array.isArray(container)) {
-    const index = indexOf(container, part, /* allowsAppend */ true)
+    const index = parseListIndex(container, part, /* allowsAppend */ true)
     return index === null ? err(coded('patchBadIndex', { part })) : ok(container.toSpliced(index, 0, value))
   }
   return isPlainObject(container) ? ok({ ...container, [part]: value }) : err(coded('patchNoContainer', { part }))

@@ -16,7 +16,7 @@ import { getOrAdd } from '#base/collections.ts'
 import { type Result, err, ok } from '#base/result.ts'
 import { compileSteps, type LookAround, type Step } from './patternCompile.ts'
 import { type Anchor, parsePattern, PatternError, type Syntax, UnsupportedPattern } from './patternParse.ts'
-import { LINE_END, WORD } from './patternSets.ts'
+import { isLineEnd, isWordChar } from './patternSets.ts'
 
 /** Longest pattern accepted, in characters. */
 export const MAX_PATTERN_LENGTH = 1000
@@ -114,7 +114,7 @@ function anchorHolds(anchor: Anchor, { codes }: Input, position: number): boolea
   const [before, after] = [codes[position - 1], codes[position]]
   if (anchor === 'start') return before === undefined
   if (anchor === 'end') return after === undefined
-  if (anchor === 'lastLine') return after === undefined || (position === codes.length - 1 && LINE_END(after))
-  const isWordBoundary = WORD(before ?? 0) !== WORD(after ?? 0)
+  if (anchor === 'lastLine') return after === undefined || (position === codes.length - 1 && isLineEnd(after))
+  const isWordBoundary = isWordChar(before ?? 0) !== isWordChar(after ?? 0)
   return anchor === 'word' ? isWordBoundary : !isWordBoundary
 }

@@ -1,5 +1,5 @@
 /** Parses a regular expression into a syntax tree, by recursive descent. Source: java.util.regex.Pattern. */
-import { type CharSet, ESCAPED_SETS, caseInsensitive, LINE_END, not, propertySet, range } from './patternSets.ts'
+import { type CharSet, ESCAPED_SETS, caseInsensitive, isLineEnd, not, propertySet, range } from './patternSets.ts'
 
 /** Marathon uses Java's syntax. Mesos and BCS use RE2, which has neither look-around nor nested classes. */
 export type Syntax = 'java' | 're2'
@@ -117,7 +117,7 @@ class Parser {
       case '[':
         return { kind: 'set', set: this.#nested(() => this.#characterClass()) }
       case '.':
-        return { kind: 'set', set: this.#flags.includes('s') ? () => true : not(LINE_END) }
+        return { kind: 'set', set: this.#flags.includes('s') ? () => true : not(isLineEnd) }
       case '^':
         return { kind: 'assert', at: 'start' }
       case '$':

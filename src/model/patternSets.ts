@@ -20,14 +20,14 @@ function matching(expression: RegExp): CharSet {
 }
 
 const ASCII_LETTER = matching(/[A-Za-z]/)
-export const WORD = matching(/\w/)
-export const LINE_END = matching(/[\n\r\u0085\u2028\u2029]/)
+export const isWordChar = matching(/\w/)
+export const isLineEnd = matching(/[\n\r\u0085\u2028\u2029]/)
 const SPACE = matching(/[ \t-\r]/)
 
 /** Classes such as `\d`, by their letter. The upper-case letter is the complement. */
 export const ESCAPED_SETS: ReadonlyMap<string, CharSet> = new Map([
   ['d', matching(/\d/)],
-  ['w', WORD],
+  ['w', isWordChar],
   ['s', SPACE],
   ['h', matching(/[ \t\u00a0\u1680\u180e\u2000-\u200a\u202f\u205f\u3000]/)],
   ['v', matching(/[\n-\r\u0085\u2028\u2029]/)],

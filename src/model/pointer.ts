@@ -23,7 +23,7 @@ export function pointer(...parts: readonly (string | number)[]): string {
 }
 
 /** Index in `list` that `part` denotes, or null. `allowsAppend` also accepts the index after the last entry. */
-export function indexOf(list: readonly unknown[], part: string, allowsAppend: boolean): number | null {
+export function parseListIndex(list: readonly unknown[], part: string, allowsAppend: boolean): number | null {
   if (allowsAppend && part === '-') return list.length
   if (!/^(0|[1-9]\d{0,8})$/.test(part)) return null
   const index = Number(part)
@@ -35,7 +35,7 @@ export function valueAt(root: unknown, parts: readonly string[]): unknown {
   let value = root
   for (const part of parts) {
     if (Array.isArray(value)) {
-      const index = indexOf(value, part, /* allowsAppend */ false)
+      const index = parseListIndex(value, part, /* allowsAppend */ false)
       if (index === null) return undefined
       value = value[index]
     } else if (isPlainObject(value) && Object.hasOwn(value, part)) value = value[part]

@@ -8,7 +8,7 @@ import type { Goal, Verdict } from './lesson/goal.ts'
 import type { ShrinkAnswer, TrialsAnswer } from './sweep/answers.ts'
 import type { Remedies } from './fixes.ts'
 import type { Subject } from './explanation.ts'
-import type { WhyFramework, WhyAgent, Decision } from './offerAnswers.ts'
+import type { WhyFramework, WhyAgent, Decision } from './offerExplanations.ts'
 
 /** Asks which changes would help the subject, as of trace record number `record`, or else as of the time `at`. */
 interface FixesQuestion {

@@ -110,5 +110,5 @@ async function startAutosaveAndAddressBar(app: App, window: Window, firstStage: 
   const urlLacksScenario = firstStage.isFromStory || startsInLesson
   const hasNavigatedWhileLoading = location.hash !== firstStage.hash
   if (hasNavigatedWhileLoading) onNavigate(location.hash, entryWorkspace)
-  else if (urlLacksScenario) addressBar.schedule()
+  else if (urlLacksScenario) addressBar.scheduleUrlWrite()
 }

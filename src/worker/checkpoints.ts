@@ -39,14 +39,14 @@ export class Checkpoints {
   isDue(run: Run): boolean {
     if (run.halted !== null || run.records < this.recordsAtLast + MIN_RECORDS_BETWEEN) return false
     const share = run.records < LONG_RUN_RECORDS ? TIME_SHARE : LONG_RUN_TIME_SHARE
-    return run.objects * this.copyMsPerObject <= this.simulatingMs * share
+    return run.objectCount * this.copyMsPerObject <= this.simulatingMs * share
   }
 
   /** Adds a checkpoint and, if there are too many, drops every second one. If they are too large, the oldest go. */
   take(run: Run, nowMs: () => number): void {
     const startedMs = nowMs()
     this.list.push(run.checkpoint())
-    this.copyMsPerObject = (nowMs() - startedMs) / run.objects
+    this.copyMsPerObject = (nowMs() - startedMs) / run.objectCount
     this.simulatingMs = 0
     this.recordsAtLast = run.records
     const { length } = this.list

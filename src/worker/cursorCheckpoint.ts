@@ -6,7 +6,7 @@ const EVENTS_PER_SLICE = 1600
 
 export class CursorCheckpoint {
   /** The run that the checkpoint belongs to. */
-  readonly of: Run
+  readonly ownerRun: Run
   /** Null while the replay is under way, and if the run ends before the cursor's time. */
   checkpoint: Checkpoint | null = null
   private replay: Run | null
@@ -14,7 +14,7 @@ export class CursorCheckpoint {
 
   /** `replay`: the same run, resumed at or before `atMs`. */
   constructor(of: Run, replay: Run, atMs: number) {
-    this.of = of
+    this.ownerRun = of
     this.replay = replay
     this.atMs = atMs
   }

@@ -9,7 +9,7 @@ import '#model/errors/reporting.ts' // Loads the texts of the parser's errors.
 import type { FromWorker } from '#model/protocol.ts'
 import type { Question, QuestionKind, QuestionMap, Reply } from '#model/questions.ts'
 import { GOAL } from '#model/lesson/goalShape.ts'
-import { DEFAULT_END_MS, withEnd } from '#model/scenario/edit.ts'
+import { DEFAULT_END_MS, withDefaultEnd } from '#model/scenario/edit.ts'
 import { type Issues, read } from '#model/scenario/read.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
@@ -28,8 +28,8 @@ import { makePredicate, type Predicate } from '#analysis/sweep/predicate.ts'
 import { positionOfHit, shrinkHit, runTrial, type Hit } from '#analysis/sweep/sweep.ts'
 import { searchFixes } from '#analysis/why/fixes.ts'
 import { budgetOf } from '#analysis/why/budget.ts'
-import { explainLarge } from '#analysis/why/forks.ts'
-import { MAX_TEST_RUN_MS } from '#analysis/why/goal.ts'
+import { explainInLargeCluster } from '#analysis/why/forks.ts'
+import { MAX_TEST_RUN_MS } from '#analysis/why/trialDurations.ts'
 import { whyAgent, whyFramework } from '#analysis/why/offer.ts'
 import { Replay } from '#analysis/why/replay.ts'
 
@@ -73,7 +73,7 @@ function* answerFixes({ text, subject, at, record }: Question<'fixes'>): Steps<A
   const { document, scenario: parsedScenario } = parseOrThrow(text)
   if (budgetOf(parsedScenario).fromMoment) {
     // A large cluster is too slow to rerun from the start, so each test run is a fork of one run, paused at `at`.
-    const { moment, explanation, replay } = yield* explainLarge(parsedScenario, subject, at)
+    const { moment, explanation, replay } = yield* explainInLargeCluster(parsedScenario, subject, at)
     return yield* searchFixes(document, moment, explanation, { paused: replay })
   }
   // The search reuses this run, and may continue it for `MAX_TEST_RUN_MS`.
@@ -100,7 +100,7 @@ function predicateOf(find: string): Predicate {
 
 /** Returns a function that makes the scenario for a seed, with the parameters named in `vary` drawn from that seed. */
 function scenarioFactory(text: string, vary: string): (seed: number) => ScenarioDocument {
-  const document = withEnd(parseOrThrow(text).document)
+  const document = withDefaultEnd(parseOrThrow(text).document)
   const parameters = readParameters(vary, document)
   if (!parameters.ok) throw new Error(`vary: at ${parameters.error.at + 1}: ${parameters.error.message}`)
   return (seed) => variantOf(document, seed, parameters.value)

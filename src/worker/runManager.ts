@@ -97,7 +97,7 @@ export class RunManager {
   /** The latest usable one among the checkpoints of a run and the one prepared where playback paused. */
   private lastCheckpoint(managed: ManagedRun, isUsable: (checkpoint: Checkpoint) => boolean): Checkpoint | undefined {
     const latest = managed.checkpoints.list.findLast(isUsable)
-    const atCursor = this.cursorCheckpoint?.of === managed.run ? this.cursorCheckpoint.checkpoint : null
+    const atCursor = this.cursorCheckpoint?.ownerRun === managed.run ? this.cursorCheckpoint.checkpoint : null
     return atCursor && isUsable(atCursor) && atCursor.records > (latest?.records ?? 0) ? atCursor : latest
   }
 

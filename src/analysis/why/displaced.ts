@@ -121,7 +121,7 @@ function placementsAt(trace: TraceStore, atMs: number): ReadonlyMap<string, Plac
   const ordinal = trace.ordinalAt(atMs)
   const byOwner = new Map<string, Placements>()
   for (const { series, app, instance, owner } of taskSeriesOf(trace)) {
-    const index = trace.pointAt(series, ordinal)
+    const index = trace.pointIndexAt(series, ordinal)
     const point = index < 0 ? null : taskPoint(trace, series, index)
     if (!point || !(app === null ? PLACED_OR_DONE : PLACED).has(point.state)) continue
     const placements = getOrAdd(byOwner, owner, () => ({ framework: point.framework, app, launchTimes: new Map() }))

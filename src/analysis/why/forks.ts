@@ -30,7 +30,7 @@ export interface Paused<S extends Subject> {
 }
 
 /** Explains a moment of a large scenario. Also returns the paused run, for `forkedTestRuns`. */
-export function* explainLarge<S extends Subject>(
+export function* explainInLargeCluster<S extends Subject>(
   scenario: Scenario,
   subject: S,
   at: number,

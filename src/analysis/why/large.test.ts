@@ -8,7 +8,7 @@ import { jsonLine } from '#model/trace/decode.ts'
 import { fuzzRun } from '#verification/fuzz/fuzz.ts'
 import { budgetOf, FULL_BUDGET } from './budget.ts'
 import { searchFixes } from './fixes.ts'
-import { explainLarge, forkedTestRuns, runTo } from './forks.ts'
+import { explainInLargeCluster, forkedTestRuns, runTo } from './forks.ts'
 import { cluster, momentOf, submit } from './incidents.fixture.ts'
 
 const LARGE_CLUSTER_BUDGET = budgetOf(parseScenario(cluster([{ id: 'n', count: 500 }], [])).value)
@@ -16,7 +16,7 @@ const AGENTS = [{ id: 'n', count: 3, resources: 'cpus:2;mem:2048' }]
 const web = { app: '/web' }
 
 function search(document, at) {
-  const { replay, moment, explanation } = runToCompletion(explainLarge(parseScenario(document).value, web, at))
+  const { replay, moment, explanation } = runToCompletion(explainInLargeCluster(parseScenario(document).value, web, at))
   return {
     explanation,
     steps: searchFixes(document, moment, explanation, { budget: LARGE_CLUSTER_BUDGET, paused: replay }),

@@ -23,7 +23,7 @@ import { appPeriods, batchPeriods, type Baseline, type Period, lastRecordMs } fr
 const MIN_DURATION_MS = 10
 
 /** When the improvement starts for the waiting app or framework (`subject`); null if not within the run so far. */
-export function launchTime(run: Replay, baseline: Baseline): number | null {
+export function improvedSinceMs(run: Replay, baseline: Baseline): number | null {
   const { subject } = baseline
   if ('app' in subject) return firstConfirmedStart(run, baseline, appPeriods(run, baseline, subject.app))
   const periods = [...batchPeriods(run, baseline)]

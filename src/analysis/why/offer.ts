@@ -4,7 +4,7 @@
  * #fair-shares.
  */
 import { drfOrderForGrant } from '#derive/drf/order.ts'
-import type { WhyAgent, WhyFramework, WhyOffer } from '#model/offerAnswers.ts'
+import type { WhyAgent, WhyFramework, WhyOffer } from '#model/offerExplanations.ts'
 import type { AllocationRecord, Grant } from '#model/trace/records.ts'
 import { offerSeries, type OfferPoint } from '#model/trace/series.ts'
 import type { TraceStore } from '#model/trace/store.ts'
@@ -55,7 +55,7 @@ export function whyAgent(trace: TraceStore, offer: string): WhyAgent | null {
   const others = new Map<string, WhyAgent['others'][number]>()
   // Active agents are listed even if the run neither granted nor refused them. Their series has the value 1.
   for (const series of trace.series.values()) {
-    if (!series.name.startsWith('agent/') || series.values[trace.pointAt(series, origin.ordinal)] !== 1) continue
+    if (!series.name.startsWith('agent/') || series.values[trace.pointIndexAt(series, origin.ordinal)] !== 1) continue
     const agent = series.name.slice('agent/'.length)
     others.set(agent, { agent, granted: null, reason: null })
   }

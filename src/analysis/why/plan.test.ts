@@ -5,7 +5,7 @@ import { FULL_BUDGET } from './budget.ts'
 import { actionsRefusedByLock } from './changes/locked.ts'
 import { explainWithFixes } from './explainWithFixes.ts'
 import { runTo } from './forks.ts'
-import { requiredUptimeMs } from './goal.ts'
+import { requiredUptimeMs } from './trialDurations.ts'
 import { cluster, momentOf, submit } from './incidents.fixture.ts'
 import { planSearch } from './plan.ts'
 

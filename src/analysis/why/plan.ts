@@ -20,7 +20,7 @@ import { findPodSettings } from './changes/pod.ts'
 import { type AppSettings, findAppSettings, findTaskSettings } from './changes/settings.ts'
 import { asActions } from './changes/update.ts'
 import { ownerKey } from './displaced.ts'
-import { requiredUptimeMs, slowLaunchExtraMs } from './goal.ts'
+import { requiredUptimeMs, slowLaunchExtraMs } from './trialDurations.ts'
 import type { Goal } from './trial.ts'
 
 /** A proposed change, and the scenario with that change applied. */

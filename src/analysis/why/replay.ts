@@ -102,7 +102,7 @@ export class Replay {
   /** A run of an edited scenario that continues from an earlier checkpoint of this run. */
   resumeFrom(checkpoint: Checkpoint, scenario: Scenario, options: ReplayOptions): Replay {
     const run = Run.resume(scenario, CLUSTER, checkpoint, this.run.strings, recordingOf(options))
-    return new Replay(run, this.trace.fork(checkpoint.records, checkpoint.strings), scenario, options)
+    return new Replay(run, this.trace.fork(checkpoint.records, checkpoint.stringCount), scenario, options)
   }
 
   /** Number of instances that a Marathon wants of an app now; null if none leads, or it has no such app. */

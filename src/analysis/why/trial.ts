@@ -12,7 +12,7 @@ import { appAt } from '#derive/trace/seriesIndex.ts'
 import { actsOn, takesDown } from '#model/actions/traits.ts'
 import type { Action } from '#model/scenario/types.ts'
 import type { AppFailures } from '#model/trace/series.ts'
-import { isFixedAt, launchTime } from './launchTime.ts'
+import { isFixedAt, improvedSinceMs } from './launchTime.ts'
 import type { Replay } from './replay.ts'
 import type { Baseline } from './betterCounts.ts'
 
@@ -73,7 +73,7 @@ export class Trial {
 
   private *checkForLaunchAt(untilMs: number): Generator<void, void> {
     yield* this.advance(untilMs)
-    const launchMs = launchTime(this.replay, this.goal)
+    const launchMs = improvedSinceMs(this.replay, this.goal)
     if (launchMs === null) return
     const { subject, minUptimeMs } = this.goal
     if (minUptimeMs > 0 && 'app' in subject) yield* this.acceptIfItStaysUp(subject.app, launchMs)

@@ -5,13 +5,13 @@ import { LANGS, wordsFor } from '#content/locales/words.ts'
 import { explanationLines } from '#derive/overview/explanation.ts'
 import type { Subject } from '#model/explanation.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
-import { withEnd } from '#model/scenario/edit.ts'
+import { withDefaultEnd } from '#model/scenario/edit.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { RunWarnings } from '#model/warnings/run.ts'
 import { simulate } from '#sim/simulate.ts'
 import { budgetOf, FULL_BUDGET } from '#analysis/why/budget.ts'
 import { appSubject, explainWithFixes, isKnown, unknownSubject } from '#analysis/why/explainWithFixes.ts'
-import { explainLarge } from '#analysis/why/forks.ts'
+import { explainInLargeCluster } from '#analysis/why/forks.ts'
 import { choiceOption, onlyPositional, secondsOption, type Args } from '../args.ts'
 import type { Command } from '../command.ts'
 import { searchWithProgress } from '../findFixes.ts'
@@ -39,14 +39,16 @@ function requestedTimeMs(args: Args, end: number): number {
 async function computeExplanation(args: Args, document: ScenarioDocument, subject: Subject) {
   const scenario = parseScenarioOrFail(document)
   const warnAndCheckSubject = (trace: TraceStore): void => {
-    printWarnings(document, scenario, new RunWarnings(document).add(trace, 0, trace.count).found)
+    printWarnings(document, scenario, new RunWarnings(document).addRecords(trace, 0, trace.count).found)
     if (!isKnown(subject, document, trace))
       throw new CliError(`--${'app' in subject ? 'app' : 'framework'}: ${unknownSubject(subject)}`)
   }
   const budget = args.flags.has('thorough') ? FULL_BUDGET : budgetOf(scenario)
   // A large cluster is simulated only up to the requested time, and fixes are tried on copies of that paused run.
   if (budget.fromMoment) {
-    const paused = runToCompletion(explainLarge(scenario, subject, requestedTimeMs(args, scenario.untilMs ?? 0)))
+    const paused = runToCompletion(
+      explainInLargeCluster(scenario, subject, requestedTimeMs(args, scenario.untilMs ?? 0)),
+    )
     warnAndCheckSubject(paused.moment.trace)
     return searchWithProgress(document, paused)
   }
@@ -61,7 +63,7 @@ async function explain(args: Args, context: CliContext): Promise<number> {
   const format = choiceOption(args, 'format', ['json', 'text'], 'json')
   const words = wordsFor(choiceOption(args, 'lang', LANGS, 'en'), CHAPTERS_TEXTS)
   const subject = subjectOf(args, given.document)
-  const answer = await computeExplanation(args, withEnd(given.document), subject)
+  const answer = await computeExplanation(args, withDefaultEnd(given.document), subject)
   if (format === 'json') await print(`${JSON.stringify(answer, null, 2)}\n`)
   else await print(plainLines(explanationLines(words, parseScenarioOrFail(given.document), subject, answer)))
   return 0

@@ -3,7 +3,7 @@ import { encodeLink } from '#model/link/encode.ts'
 import { positionOf } from '#model/link/moment.ts'
 import type { LinkParts, LinkPosition } from '#model/link/types.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
-import { withEnd } from '#model/scenario/edit.ts'
+import { withDefaultEnd } from '#model/scenario/edit.ts'
 import { simulate } from '#sim/simulate.ts'
 import { onlyPositional, integerOption, type Args } from '../args.ts'
 import { deflate } from '../deflate.ts'
@@ -15,7 +15,7 @@ import { printWarnings } from '../warnings.ts'
 import { print, type CliContext } from '../io.ts'
 
 function position(document: ScenarioDocument, ordinal: number): LinkPosition {
-  const { trace } = simulate(parseScenarioOrFail(withEnd(document)))
+  const { trace } = simulate(parseScenarioOrFail(withDefaultEnd(document)))
   if (ordinal >= trace.count) throw new CliError(`--at: the run has only ${trace.count} records`)
   return positionOf(trace, ordinal)
 }

@@ -45,7 +45,7 @@ function overviewFormatOf(args: Args, format: (typeof FORMATS)[number]): Overvie
   if (view === 'records' && needsOverview) throw new CliError(`--view: --format ${format} prints the Overview`)
   if (view === 'records') return null
   if (format === 'text' || format === 'jsonl')
-    throw new CliError('--view: the Overview needs --format summary, chapters, mermaid or plantuml')
+    throw new CliError('--view: the Overview needs --format summary, chapters, timeline, mermaid or plantuml')
   if (args.options.has('depth')) throw new CliError('--depth: the Overview has no depths')
   return format
 }

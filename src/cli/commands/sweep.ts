@@ -5,7 +5,7 @@
 import { runToCompletion } from '#base/steps.ts'
 import { encodeLink } from '#model/link/encode.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
-import { withEnd } from '#model/scenario/edit.ts'
+import { withDefaultEnd } from '#model/scenario/edit.ts'
 import { readParameters, variantOf, type Parameter } from '#model/sweep/parameters.ts'
 import { makePredicate, type Predicate } from '#analysis/sweep/predicate.ts'
 import { TypoFinder } from '#analysis/sweep/unknownNames.ts'
@@ -53,7 +53,7 @@ async function reportHit({ base }: LoadedScenario, hit: Hit): Promise<void> {
 
 async function sweep(args: Args, context: CliContext): Promise<number> {
   const given = await loadScenarioArg(onlyPositional(args, 'SCENARIO'), context)
-  const document = withEnd(given.document)
+  const document = withDefaultEnd(given.document)
   printWarnings(document, parseScenarioOrFail(document))
   warnOfSecrets(document, 'give it the output of `import --redact` to share the links')
   const { size, seeds } = seedsOf(args)

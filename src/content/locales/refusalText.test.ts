@@ -36,7 +36,7 @@ describe('the refusal of an action', () => {
 
   it('is translated in a warning', () => {
     const { trace } = run()
-    const { found } = new RunWarnings(DOCUMENT).add(trace, 0, trace.count)
+    const { found } = new RunWarnings(DOCUMENT).addRecords(trace, 0, trace.count)
     expect(found.map(warningText('en'))).toEqual(['crashAgent at 2 s did nothing: a1 does not run'])
     expect(found.map(warningText('zh'))).toEqual(['2 秒时的 crashAgent 没有作用：a1 没有运行'])
   })

@@ -110,7 +110,7 @@ export const agentViews = memoizePerMoment((moment): readonly AgentView[] => {
 function updateUsage(cached: CachedAgent, spec: AgentSpec, { trace, ordinal }: TraceMoment): void {
   cached.series ??= trace.series.get(agentSeries(spec.id))
   if (!cached.series) return
-  const pointIndex = trace.pointAt(cached.series, ordinal)
+  const pointIndex = trace.pointIndexAt(cached.series, ordinal)
   if (pointIndex === cached.pointIndex) return
   const usage = pointIndex < 0 ? unregistered(spec) : usageOf(trace.pointBody(cached.series, pointIndex) as AgentPoint)
   cached.view = { ...cached.view, ...usage }

@@ -6,7 +6,7 @@ export const MEASURES = ['cpus', 'mem', 'gpus', 'disk', 'ports'] as const
 export type Measure = (typeof MEASURES)[number]
 export type Amounts = Readonly<Record<Measure, number>>
 
-export function isMeasure(name: string): name is Measure {
+export function isStandardResource(name: string): name is Measure {
   return (MEASURES as readonly string[]).includes(name)
 }
 

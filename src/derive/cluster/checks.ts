@@ -18,8 +18,8 @@ export function healthCheckPhases(moment: TraceMoment, { framework, app }: Owner
   const { trace } = moment
   const series = app === null ? undefined : trace.series.get(appSeries(framework, app))
   if (!series) return null
-  const first = Math.max(0, trace.pointAt(series, fromRecord))
-  const last = Math.min(trace.pointAt(series, moment.ordinal), first + MAX_POINTS)
+  const first = Math.max(0, trace.pointIndexAt(series, fromRecord))
+  const last = Math.min(trace.pointIndexAt(series, moment.ordinal), first + MAX_POINTS)
   const starts: CheckStart[] = []
   for (let point = first; point <= last; point += 1) {
     const task = appTask(trace, series, point, taskId)

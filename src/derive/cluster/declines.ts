@@ -28,7 +28,7 @@ export function declinedBy({ trace, ordinal, at }: TraceMoment, agent: string): 
   let framework: string | null = null
   for (let n = offersSoFar - 1; n >= 0; n -= 1) {
     const offer = offers[n] as Series
-    const latestIndex = trace.pointAt(offer, ordinal)
+    const latestIndex = trace.pointIndexAt(offer, ordinal)
     if (at - (offer.timesMs[latestIndex] as number) > RECENT_MS) break
     const point = trace.pointBody(offer, latestIndex) as OfferPoint
     if (point.end === 'accepted') return null

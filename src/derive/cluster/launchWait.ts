@@ -53,7 +53,7 @@ function jobGrewAtMs({ workload }: Task, launchOrdinal: number): number | null {
 /** Virtual ms since which the app has been in its scheduler's launch queue. */
 function queuedSinceMs({ trace }: TraceMoment, { framework, app }: Owner, ordinal: number): number | null {
   const series = app === null ? undefined : trace.series.get(appSeries(framework, app))
-  const index = series ? trace.pointAt(series, ordinal) : -1
+  const index = series ? trace.pointIndexAt(series, ordinal) : -1
   return series && index >= 0 ? (appHead(trace, series, index)?.since ?? null) : null
 }
 
@@ -69,8 +69,8 @@ function previousTaskEndMs(task: Task, launchOrdinal: number): number {
 function backoffsBefore({ trace }: TraceMoment, owner: Owner, waitStartMs: number, launchStart: Cursor): Interval[] {
   const series = owner.app === null ? undefined : trace.series.get(appSeries(owner.framework, owner.app))
   if (!series) return []
-  const last = trace.pointAt(series, launchStart.ordinal)
-  const lastBeforeWanted = trace.pointAt(series, trace.ordinalAt(waitStartMs - 1))
+  const last = trace.pointIndexAt(series, launchStart.ordinal)
+  const lastBeforeWanted = trace.pointIndexAt(series, trace.ordinalAt(waitStartMs - 1))
   const first = Math.max(0, last - MAX_CHANGES_READ, lastBeforeWanted)
   const backoffs: Interval[] = []
   for (let index = first; index <= last; index += 1) {

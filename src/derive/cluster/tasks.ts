@@ -41,7 +41,7 @@ export function masterViewOfTask(
   // A framework that has registered anew has several entries in the master, so we look up the key of that time.
   const key = registrationAt(trace, 'framework', workload.framework, lastMasterRecord)?.key ?? workload.framework
   const series = trace.series.get(taskSeries(key, id))
-  return series && taskPoint(trace, series, trace.pointAt(series, lastMasterRecord))
+  return series && taskPoint(trace, series, trace.pointIndexAt(series, lastMasterRecord))
 }
 
 function schedulerViewOfTask(moment: TraceMoment, { id, owner }: TaskRef): AppTask | undefined {

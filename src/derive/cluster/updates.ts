@@ -28,7 +28,7 @@ export function overdueUpdates(moment: TraceMoment, agent: string): number {
   const lastDownOrdinal = steps.findLast(({ down }) => down !== undefined)?.ordinal ?? -1
   let count = 0
   for (const series of seriesIndex(trace).withTopic('updates')) {
-    const newestIndex = series.name.startsWith(prefix) ? trace.pointAt(series, ordinal) : -1
+    const newestIndex = series.name.startsWith(prefix) ? trace.pointIndexAt(series, ordinal) : -1
     if (newestIndex >= 0 && (series.ordinals[newestIndex] as number) > lastDownOrdinal)
       count += overdueIn(series, newestIndex, at)
   }

@@ -14,7 +14,7 @@ import { type Amounts, mapAmounts } from './amounts.ts'
 import { appPointOf } from './apps.ts'
 import { appHead } from '#model/trace/appPoints.ts'
 import { summarizeBatchTasks } from '../why/batchTasks.ts'
-import { stepOfTask } from '../why/taskReality.ts'
+import { taskHistoryStepAt } from '../why/taskReality.ts'
 
 export interface Waiting {
   readonly owner: Owner
@@ -47,7 +47,7 @@ export function waitingAt(moment: TraceMoment, limit: number): { readonly shown:
 
 /** Parses only the head of the app's snapshot, because the whole of it may be tens of kilobytes long. */
 function queuedCountAt({ trace, ordinal }: TraceMoment, series: Series): number {
-  const pointIndex = trace.pointAt(series, ordinal)
+  const pointIndex = trace.pointIndexAt(series, ordinal)
   const snapshotId = series.points[pointIndex]
   const cached = queuedCounts.get(series)
   if (cached && cached.snapshotId === snapshotId) return cached.count
@@ -74,7 +74,7 @@ function waitingOfApp(moment: TraceMoment, series: Series): Waiting[] {
   // A snapshot omits `unmatched`, the number of queued instances without an offer, if it equals `queued`.
   const withoutOffer = snapshot.unmatched ?? snapshot.queued
   // An instance with an offer still waits while the ACCEPT travels. Its task has a history once the master knows it.
-  const hasHistory = (taskId: string) => stepOfTask(moment, framework, taskId) !== undefined
+  const hasHistory = (taskId: string) => taskHistoryStepAt(moment, framework, taskId) !== undefined
   const inTransit = tasks.filter(({ id, condition }) => condition === 'Provisioned' && !hasHistory(id))
   const count = withoutOffer + inTransit.length
   return count > 0 ? [{ owner, count, need: needOf(demand) }] : []

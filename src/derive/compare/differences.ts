@@ -29,8 +29,8 @@ export interface ComparedRow {
   /** A record by which the diagram finds the row. */
   readonly record: number
   /** The index of the trace record at which the row is complete, and its virtual time. */
-  readonly stop: number
-  readonly stopMs: number
+  readonly completeOrdinal: number
+  readonly completeMs: number
   /** The virtual time that the diagram shows beside the row. */
   readonly atMs: number
   /** Equal for rows of the same message, even if it is late or lost in one run. */
@@ -130,7 +130,19 @@ function comparedRow({ trace, ordinal }: ComparedRun, chapter: string, row: Diag
   const hops = row.hops.map(({ from, to }) => `${from}>${to}`)
   const key = [label.replace(GENERATED_IDS, '#'), row.lane, ...hops].join(' ')
   const isLost = row.hops.some(({ fate }) => fate === 'lost')
-  return [{ chapter, label, remark, isLost, record, stop, stopMs, atMs: row.atMs ?? stopMs, key }]
+  return [
+    {
+      chapter,
+      label,
+      remark,
+      isLost,
+      record,
+      completeOrdinal: stop,
+      completeMs: stopMs,
+      atMs: row.atMs ?? stopMs,
+      key,
+    },
+  ]
 }
 
 /** Walks both lists of rows in step, like a text diff. `nextIndex` holds the index of the next row on each side. */

@@ -59,7 +59,7 @@ function agentBoxState(moment: TraceMoment, agent: string): Partial<BoxState> {
 
 /** An offer's or a task's value is 1 while it is live. An update stream's is its number of waiting updates. */
 function sumOfValuesAt({ trace, ordinal }: Pick<TraceMoment, 'trace' | 'ordinal'>, all: readonly Series[]): number {
-  return all.reduce((sum, series) => sum + (series.values[trace.pointAt(series, ordinal)] ?? 0), 0)
+  return all.reduce((sum, series) => sum + (series.values[trace.pointIndexAt(series, ordinal)] ?? 0), 0)
 }
 
 /** The CPUs of an agent as the master counts them; null unless the agent is registered and active. */
@@ -80,13 +80,13 @@ function tasksLaunchedOn(moment: TraceMoment, agent: string): readonly Task[] {
 
 /** The tasks of an agent as the master sees them. */
 function taskBoxState({ trace, ordinal }: TraceMoment, agent: string): Partial<BoxState> {
-  const isLaunched = (series: Series) => trace.pointAt(series, ordinal) >= 0
+  const isLaunched = (series: Series) => trace.pointIndexAt(series, ordinal) >= 0
   const firstPoint = (series: Series) => taskPoint(trace, series, 0)
   const allTasks = seriesIndex(trace).withTopic('task')
   const tasks = allTasks.filter((series) => isLaunched(series) && firstPoint(series).agent === agent)
   const newest = tasks.at(-1)
   if (!newest) return {}
-  const { task, state } = taskPoint(trace, newest, trace.pointAt(newest, ordinal))
+  const { task, state } = taskPoint(trace, newest, trace.pointIndexAt(newest, ordinal))
   const alive = sumOfValuesAt({ trace, ordinal }, tasks)
   return { state: alive > 0 ? 'running' : ENDED, taskState: state, alive, newest: task }
 }

@@ -1,7 +1,7 @@
 /** Finds the decisions of a run that a learner can make: who is offered an agent, and how an offer is answered. */
 import type { MessageBodies } from '#model/messages/bodies.ts'
 import { baseComponentOf } from '#model/roles.ts'
-import type { Decision } from '#model/offerAnswers.ts'
+import type { Decision } from '#model/offerExplanations.ts'
 import type { Grant } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 

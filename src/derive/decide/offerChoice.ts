@@ -2,7 +2,7 @@
  * Data for the exercise "Now you decide", in which the user answers an offer in place of Marathon: the offered
  * resources, the waiting apps, and the answer that the simulated Marathon gave.
  */
-import type { Decision } from '#model/offerAnswers.ts'
+import type { Decision } from '#model/offerExplanations.ts'
 import { parseTaskId } from '#model/marathon/ids.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { appsAt } from '../trace/seriesIndex.ts'

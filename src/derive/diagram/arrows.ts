@@ -29,7 +29,7 @@ export function finishedArrows(context: RowContext, ends: readonly number[]): re
     const sent = run.sentRecordOf(end)
     const arrow = arrowOf(context, sent, run.trace.type[end] === RECORD.lost ? 'lost' : 'arrived')
     const isSloped = ends.length === 1 && (run.delayMsOf(sent) > 0 || isCrossed(context, end))
-    return isSloped ? { ...arrow, sentAfter: list.rowAt(sent) } : arrow
+    return isSloped ? { ...arrow, sentAfter: list.lastRowUntil(sent) } : arrow
   })
 }
 

@@ -33,8 +33,15 @@ export function detailBody(base: Context, view: ViewOptions, sections: Sections,
   const { end, follow } = section
   const list = sections.rowListOf(section)
   const revealed = (view.revealed ?? []).filter((record) => record < run.trace.count)
-  const context = { ...base, dialect: view.dialect, isOneInstance: follow.kind === 'instance', list, end, revealed }
-  const newest = list.rowAt(Math.min(cursor, end - 1))
+  const context = {
+    ...base,
+    dialect: view.dialect,
+    followsOneInstance: follow.kind === 'instance',
+    list,
+    end,
+    revealed,
+  }
+  const newest = list.lastRowUntil(Math.min(cursor, end - 1))
   const { inFlight, lanes } = inFlightAndLanesOf(context, newest)
   const firstInFlightRow = newest + 1
   const count = firstInFlightRow + inFlight.length
@@ -45,8 +52,8 @@ export function detailBody(base: Context, view: ViewOptions, sections: Sections,
     const inFlightIndex = inFlight.indexOf(run.sentRecordOf(record))
     if (inFlightIndex >= 0) return firstInFlightRow + inFlightIndex
     // A record that is not an event itself, such as a change of state, is shown in the row of the event that caused it.
-    const event = list.rowOf(record) === NO_ROW ? rowEventOf(run, record, view.depth) : record
-    return event <= cursor ? list.rowOf(event) : NO_ROW
+    const event = list.rowOfEvent(record) === NO_ROW ? rowEventOf(run, record, view.depth) : record
+    return event <= cursor ? list.rowOfEvent(event) : NO_ROW
   }
   const lastHiddenIndex = list.visibility.filteredOut.lastAtMost(cursor)
   return {

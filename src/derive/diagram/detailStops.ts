@@ -26,7 +26,7 @@ export function nextDetailStop(sections: Sections, cursor: number): PlaybackStop
     const end = Math.min(section.end, sections.nextStart(start))
     const list = sections.rowListOf(section)
     // A row's stop may lie after its last event. If the user already sees the whole row, Next skips that stop.
-    const lastDrawnRow = list.rowAt(cursor)
+    const lastDrawnRow = list.lastRowUntil(cursor)
     const isFullyDrawn = lastDrawnRow >= 0 && (list.eventsOf(lastDrawnRow, end - 1).at(-1) as number) <= cursor
     const firstCandidate = isFullyDrawn ? lastDrawnRow + 1 : Math.max(0, lastDrawnRow)
     for (let row = firstCandidate; row < list.kinds.length && list.firstEventOf(row) < end; row += 1) {
@@ -44,7 +44,7 @@ export function previousDetailStop(sections: Sections, cursor: number): Playback
     if (!section) return null
     const end = Math.min(section.end, sections.nextStart(start))
     const list = sections.rowListOf(section)
-    for (let row = list.rowAt(start); row >= 0; row -= 1) {
+    for (let row = list.lastRowUntil(start); row >= 0; row -= 1) {
       const stop = stopAt(list, row, section, end)
       if (stop && stop.ordinal < cursor) return stop
     }

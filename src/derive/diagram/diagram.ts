@@ -31,10 +31,10 @@ const MAX_SEARCHED_CHAPTERS = 30
 /** Translations. `hidesCauses` leaves the reasons of failures out of labels, for exercises. */
 type ModelWords = Words & Pick<Formats, 'hidesCauses'>
 /**
- * What the Overview and the detailed diagram answer differently: which chapter is open by default (`openAt`), which
+ * What the Overview and the detailed diagram answer differently: which chapter is open by default (`defaultChapterAt`), which
  * chapter shows a record (`chapterOf`), and a chapter's rows (`bodyAt`).
  */
-type ChapterQueries = Pick<DiagramModel, 'openAt' | 'chapterOf' | 'bodyAt'>
+type ChapterQueries = Pick<DiagramModel, 'defaultChapterAt' | 'chapterOf' | 'bodyAt'>
 
 /** Cheap to call: what it reads from the trace is memoized for each trace and chapter. */
 export function diagramModelOf(
@@ -70,7 +70,7 @@ function overviewQueries(trace: TraceStore, scenario: Scenario, view: ViewOption
     const revealed = view.revealed?.filter(isInChapter) ?? []
     return overviewBody({ ...context, app, revealed }, view, shownRows(overview, chapter, cursor, revealed))
   }
-  return { openAt: overview.openAt, chapterOf, bodyAt }
+  return { defaultChapterAt: overview.defaultChapterAt, chapterOf, bodyAt }
 }
 
 /** Where the Next button stops, the row that has just arrived should be last, so rows in flight are hidden. */
@@ -84,12 +84,12 @@ function shownRows(overview: Overview, chapter: string, cursor: number, revealed
 }
 
 function detailQueries(trace: TraceStore, scenario: Scenario, view: ViewOptions, words: ModelWords): ChapterQueries {
-  const openAt = (record: number): string | null =>
+  const defaultChapterAt = (record: number): string | null =>
     record < 0 ? null : (new Sections(trace, scenario, view).at(record)?.chapter.id ?? null)
   const chapterOf = (record: number, cursor: number): string | null => {
     // A message's row is in the chapter of its arrival.
     const rowRecord = record < trace.count ? rowEventOf(runIndex(trace, scenario), record, view.depth) : record
-    return openAt(Math.min(rowRecord, cursor))
+    return defaultChapterAt(Math.min(rowRecord, cursor))
   }
   const bodyAt = (chapter: string, cursor: number): DiagramBody => {
     const context = contextAt(trace, scenario, words, cursor)
@@ -99,7 +99,7 @@ function detailQueries(trace: TraceStore, scenario: Scenario, view: ViewOptions,
     // There is nothing to show. `detailBody` needs a section, so an Overview without rows serves as the empty body.
     return overviewBody({ ...context, revealed: [] }, view, [])
   }
-  return { openAt, chapterOf, bodyAt }
+  return { defaultChapterAt, chapterOf, bodyAt }
 }
 
 /**
@@ -131,9 +131,9 @@ function overviewChapterOf(overview: Overview, record: number, cursor: number): 
     overview.bodyAt(id, cursor).rows.some(({ records }) => records.includes(record))
   const earlier = overview.chaptersAt(cursor).filter(({ firstOrdinal }) => firstOrdinal <= record)
   const recentIds = earlier.slice(-MAX_SEARCHED_CHAPTERS).map(({ id }) => id)
-  const openId = overview.openAt(cursor)
+  const openId = overview.defaultChapterAt(cursor)
   if (openId !== null && hasRowForRecord(openId)) return openId
-  return recentIds.findLast(hasRowForRecord) ?? overview.openAt(Math.min(record, cursor))
+  return recentIds.findLast(hasRowForRecord) ?? overview.defaultChapterAt(Math.min(record, cursor))
 }
 
 function contextAt(trace: TraceStore, scenario: Scenario, words: ModelWords, cursor: number) {

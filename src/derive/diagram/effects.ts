@@ -62,7 +62,7 @@ function hiddenEventAfter(run: RunIndex, record: number, depth: Depth): number |
     const arrival = run.arrivalOrLossOf(record)
     return arrival >= 0 && isHiddenCall(run, record, depth) ? arrival : null
   }
-  const fired = run.shortTimers.get(record)
+  const fired = run.shortTimerFirings.get(record)
   return fired !== undefined && isHiddenTimer(run, fired, depth) ? fired : null
 }
 
@@ -106,7 +106,7 @@ function isHiddenCall(run: RunIndex, sent: number, depth: Depth): boolean {
 /** Whether a fired timer is too short for a row. The deepest zoom level, `wire`, hides only timers of 0 ms. */
 export function isHiddenTimer(run: RunIndex, fired: number, depth: Depth): boolean {
   const armed = run.causeOf(fired)
-  return run.shortTimers.get(armed) === fired && (depth < DEPTH.wire || run.timeOf(fired) === run.timeOf(armed))
+  return run.shortTimerFirings.get(armed) === fired && (depth < DEPTH.wire || run.timeOf(fired) === run.timeOf(armed))
 }
 
 /** Whether a record is the loss of the message that the record before it sent. */

@@ -3,7 +3,7 @@
  * "nothing to launch" and "filtered for 5 s".
  *
  * A message is given by `sent`, the index of the trace record at which it was sent. `arrival` is the index of its
- * delivery, or null if it is lost or in flight. `textsIn`, `trace.member` and `trace.flag` read fields of its body.
+ * delivery, or null if it is lost or in flight. `textsIn`, `trace.bodyString` and `trace.bodyBoolean` read fields of its body.
  */
 import { fieldOf } from '#base/json.ts'
 import { maskCredentials } from '#model/secrets/mask.ts'
@@ -77,7 +77,7 @@ function offerDetails(context: LabelContext, sent: number): string[] {
   const hosts = textsIn(trace, sent, 'hostname')
   const agents = agentsText(context, hosts.length > 0 ? hosts : textsIn(trace, sent, 'agent'))
   if (run.to(sent).role !== 'driver' || run.timeOf(cursor) - run.timeOf(sent) < OPEN_OFFER_MS) return agents
-  const isOpen = (series?: Series): boolean => series?.values[trace.pointAt(series, cursor)] === 1
+  const isOpen = (series?: Series): boolean => series?.values[trace.pointIndexAt(series, cursor)] === 1
   const count = textsIn(trace, sent, 'id').filter((id) => isOpen(seriesOfOffer(run, id))).length
   return count > 0 ? [...agents, words.t('openOffers', { count })] : agents
 }
@@ -125,21 +125,21 @@ function launchedApps(run: RunIndex, sent: number): string[] {
 }
 
 /** "3 instances", or the short id of a single one. The id is left out if the diagram shows no other instance. */
-function instanceDetails({ run, words, isOneInstance }: LabelContext, sent: number): string[] {
+function instanceDetails({ run, words, followsOneInstance }: LabelContext, sent: number): string[] {
   const ids = instancesInMessage(run, sent)
   if (ids.length > 1) {
     const belongToApp = appOfId(ids[0] as string) !== null
     return [words.t(belongToApp ? 'instances' : 'tasks', { count: ids.length })]
   }
-  if (isOneInstance) return []
+  if (followsOneInstance) return []
   const instancesInRun = knownInstances(run.trace).byId
   return instancesInRun.size === 1 ? [] : ids.map(shortTask)
 }
 
 function statusDetails(context: LabelContext, sent: number, arrival: number | null): string[] {
   const { run } = context
-  const { isAcknowledgement, isStatusUpdate } = run.messageTypeOf(sent)
-  if (isAcknowledgement) return schedulerAckDetails(context, sent, arrival)
+  const { isSchedulerAck, isStatusUpdate } = run.messageTypeOf(sent)
+  if (isSchedulerAck) return schedulerAckDetails(context, sent, arrival)
   if (isStatusUpdate) return updateDetails(context, sent, arrival)
   // The agent's own acknowledgement to an executor names no state, so we take that of the update which caused it.
   const cause = run.causeOf(sent)
@@ -161,9 +161,9 @@ function updateDetails({ run, words }: LabelContext, sent: number, arrival: numb
   const isFromAgent = run.from(sent).role === 'agent'
   const isFromExecutor = run.from(sent).role === 'execdriver'
   const [latest] = isFromAgent ? textsIn(trace, sent, 'latestState') : []
-  const reason = words.hidesCauses ? undefined : trace.member(sent, 'reason')
+  const reason = words.hidesCauses ? undefined : trace.bodyString(sent, 'reason')
   const reasonWords = reason?.replace(/^REASON_/, '').replaceAll('_', ' ')
-  const health = trace.flag(sent, 'healthy')
+  const health = trace.bodyBoolean(sent, 'healthy')
   return [
     reasonWords !== undefined && reasonWords.toLowerCase(),
     health !== undefined && words.t(health ? 'healthy' : 'unhealthy'),

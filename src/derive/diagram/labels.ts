@@ -14,7 +14,7 @@ import { reportedState, textsIn } from '#model/trace/messageParts.ts'
 import type { Dialect } from '../view.ts'
 import type { RunIndex } from './runIndex.ts'
 import { detailsOf, hasPathParameter } from './labelDetails.ts'
-import { bcsCallOf } from './sourceNames.ts'
+import { bcsMethodNameOf } from './sourceNames.ts'
 
 /** The translations. `hidesCauses` is set while an exercise asks the learner to find the reason. */
 export type RowWords = FeatureWords<typeof ARROW_TEXTS.en> & { readonly hidesCauses: boolean }
@@ -25,7 +25,7 @@ export interface LabelContext {
   readonly dialect: Dialect
   readonly cursor: number
   /** Whether the rows are those of one instance, which need not be named. */
-  readonly isOneInstance: boolean
+  readonly followsOneInstance: boolean
 }
 
 const DRIVER_ROLES: ReadonlySet<string> = new Set(['driver', 'execdriver'])
@@ -64,7 +64,7 @@ function withGloss({ run, words, dialect }: LabelContext, sent: number, name: st
 
 export function messageNameInDialect({ run, dialect }: Pick<LabelContext, 'run' | 'dialect'>, sent: number): string {
   // Some calls by the executor of BCS (Tencent's framework) are named after the methods in its source code.
-  const bcsMethod = dialect === 'http' ? undefined : bcsCallOf(run.trace, sent)
+  const bcsMethod = dialect === 'http' ? undefined : bcsMethodNameOf(run.trace, sent)
   if (bcsMethod !== undefined) return `${bcsMethod}()`
 
   const { name: traceName, entry: catalogueEntry } = run.messageTypeOf(sent)

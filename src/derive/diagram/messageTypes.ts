@@ -27,7 +27,7 @@ export interface MessageType {
   readonly isPeriodic: boolean
   readonly isStatusUpdate: boolean
   /** Whether it is a scheduler's acknowledgement on its way to the agent. The agent's own to an executor is not. */
-  readonly isAcknowledgement: boolean
+  readonly isSchedulerAck: boolean
 }
 
 type Ends = Readonly<Record<'from' | 'to', TraceParticipant>>
@@ -52,7 +52,7 @@ export function classifyMessage(name: string, defaultDepth: Depth, ends: Ends): 
     depth: depthOf(name, kind, defaultDepth, ends),
     isPeriodic: PERIODIC.has(name),
     isStatusUpdate: entry?.figure === 'statusUpdate' && from.program !== to.program,
-    isAcknowledgement: ACKNOWLEDGEMENTS.has(name) && to.role !== 'execdriver',
+    isSchedulerAck: ACKNOWLEDGEMENTS.has(name) && to.role !== 'execdriver',
   }
 }
 

@@ -68,7 +68,7 @@ function showsRecord({ run }: OverviewContext, row: DiagramRow, record: number):
 /** Builds the detailed diagram's row for a message, timer or restart, and moves it to the Overview's lanes. */
 function extraRow(context: OverviewContext, { dialect }: ViewOptions, record: number): DiagramRow {
   const { run } = context
-  const row = standaloneRow({ ...context, dialect, isOneInstance: false }, record)
+  const row = standaloneRow({ ...context, dialect, followsOneInstance: false }, record)
   const marksOn = (lane: string) => (row.marks ?? []).map((mark) => ({ ...mark, lane }))
   const from = overviewLane(run.from(record))
   if (!run.isMessage(record)) return { ...row, lane: from, marks: marksOn(from) }

@@ -21,7 +21,7 @@ function releasingAcknowledgement(context: OverviewContext, row: DiagramRow): nu
     .map((update) => causingEventOf(run, update, DEPTH.messages))
     .filter((cause) => run.isMessage(cause))
     .map((cause) => run.sentRecordOf(cause))
-    .find((sent) => run.messageTypeOf(sent).isAcknowledgement && isRetried(run, sent))
+    .find((sent) => run.messageTypeOf(sent).isSchedulerAck && isRetried(run, sent))
 }
 
 /** Whether a row is the note on the exit that led to a scheduler's restart, or the SUBSCRIBE that followed it. */

@@ -20,7 +20,7 @@ describe.each([...SEEDS, ...BUILT_IN])('the diagram of cluster %s', (seed) => {
     const everything = (depth: 1 | 2 | 3): readonly DiagramRow[] => {
       const view = { depth, follow: { kind: 'all' } } as const
       const diagram = run.diagram(view)
-      const chapters = [...new Set(records.map(({ i }) => diagram.openAt(i)))].filter((id) => id !== null)
+      const chapters = [...new Set(records.map(({ i }) => diagram.defaultChapterAt(i)))].filter((id) => id !== null)
       const rows = (open: readonly number[]) => chapters.flatMap((id) => run.rows({ ...view, open }, run.end, id))
       return rows(rows([]).flatMap(({ fold }) => fold?.ordinal ?? []))
     }
@@ -85,7 +85,7 @@ describe.each([...SEEDS, ...BUILT_IN])('the diagram of cluster %s', (seed) => {
     let before = -1
     for (let stop = model.nextStop(-1), n = 0; stop && n < 300; stop = model.nextStop(stop.ordinal), n += 1) {
       const { ordinal } = stop
-      expect(model.openAt(ordinal)).toBe(stop.chapterId)
+      expect(model.defaultChapterAt(ordinal)).toBe(stop.chapterId)
       expect(model.previousStop(ordinal)?.ordinal ?? -1).toBe(before)
       const body = model.bodyAt(stop.chapterId, ordinal)
       const rows = body.slice(body.newest, body.count)

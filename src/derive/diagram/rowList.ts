@@ -110,18 +110,18 @@ export class RowList {
   }
 
   /** Index of the row of the last event at or before a record; -1 if there is none. */
-  rowAt(record: number): number {
+  lastRowUntil(record: number): number {
     return this.rowStarts.lastAtMost(this.events.lastAtMost(record))
   }
 
   /** Index of the row that has an event, or -1. */
-  rowOf(event: number): number {
-    return this.events.includes(event) ? this.rowAt(event) : -1
+  rowOfEvent(event: number): number {
+    return this.events.includes(event) ? this.lastRowUntil(event) : -1
   }
 
   /** Whether an event has a row, and is not in a closed fold. */
   hasOwnRow(event: number): boolean {
-    return this.kinds[this.rowOf(event)] === 'events'
+    return this.kinds[this.rowOfEvent(event)] === 'events'
   }
 
   /** A pause or a heading has no events, so for those it is the first event of the row below. */

@@ -28,7 +28,7 @@ export class RunIndex {
   readonly trace: TraceStore
   scenario!: Scenario
   /** The `fired` record of each short timer, by its `armed` record. */
-  readonly shortTimers = new Map<number, number>()
+  readonly shortTimerFirings = new Map<number, number>()
   /** The first `state` record of each restarted scheduler. The diagram gives it a row that says "restarts". */
   readonly restarts = new Set<number>()
   private agents: ReadonlySet<string> = new Set()
@@ -59,7 +59,7 @@ export class RunIndex {
       if (type[i] === RECORD.sent) this.latestDueMs[block] = Math.max(this.latestDueMs[block], due[i] || 0)
       else if (this.isMessage(i)) this.firstOutcomes.data[this.sentRecordOf(i)] ||= i
       else if (type[i] === RECORD.state && this.isRestart(i)) this.restarts.add(i)
-      else if (type[i] === RECORD.timer && this.isShortTimerFiring(i)) this.shortTimers.set(this.causeOf(i), i)
+      else if (type[i] === RECORD.timer && this.isShortTimerFiring(i)) this.shortTimerFirings.set(this.causeOf(i), i)
     }
   }
 

@@ -44,7 +44,7 @@ const BCS_CALLS: ReadonlyMap<string, string> = new Map([
 ])
 
 /** The BCS method that the message at a trace index calls. For `frameworkMessage`, the body selects the method. */
-export function bcsCallOf(trace: TraceStore, sent: number): string | undefined {
+export function bcsMethodNameOf(trace: TraceStore, sent: number): string | undefined {
   const name = trace.nameAt(sent)
   if (name !== 'frameworkMessage' && !BCS_CALLS.has(name)) return undefined
   if (!isBcsExecutor(trace.fromAt(sent))) return undefined

@@ -114,7 +114,7 @@ export interface DiagramStops {
 export interface DiagramModel extends DiagramStops {
   readonly chaptersAt: (cursor: Ordinal) => readonly Chapter[]
   /** Id of the chapter that is open unless the user opens another. */
-  readonly openAt: (cursor: Ordinal) => string | null
+  readonly defaultChapterAt: (cursor: Ordinal) => string | null
   /** Id of the chapter whose rows show a record. */
   readonly chapterOf: (record: Ordinal, cursor: Ordinal) => string | null
   readonly bodyAt: (chapter: string, cursor: Ordinal) => DiagramBody

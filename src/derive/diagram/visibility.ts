@@ -52,7 +52,7 @@ export class Visibility {
     if (type.depth <= this.depth) return true
     if (run.isInternalCall(sent)) return false
     const isLostOrLate = run.trace.type[run.arrivalOrLossOf(sent)] === RECORD.lost || run.delayMsOf(sent) > 0
-    return isLostOrLate || (type.isAcknowledgement && isRetried(run, sent))
+    return isLostOrLate || (type.isSchedulerAck && isRetried(run, sent))
   }
 
   isLaneHidden(participant: TraceParticipant): boolean {

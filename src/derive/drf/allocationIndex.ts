@@ -100,7 +100,7 @@ export function indexedAllocationAt(trace: TraceStore, ordinal: number): Indexed
   const cached = cache.get(ordinal)
   if (cached) return cached
   const series = trace.series.get(sortersSeries())
-  const snapshotIndex = series ? trace.pointAt(series, ordinal) : -1
+  const snapshotIndex = series ? trace.pointIndexAt(series, ordinal) : -1
   if (series?.ordinals[snapshotIndex] !== ordinal) return null
   const sorters = trace.pointBody(series, snapshotIndex) as SortersPoint
   const indexed = indexAllocation(trace.body(ordinal) as AllocationRecord, sorters)

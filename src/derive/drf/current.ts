@@ -18,7 +18,7 @@ import { roleOfName } from './allocationIndex.ts'
 /** Returns the latest sample of the named time series at or before a record. */
 function lastPoint(trace: TraceStore, name: string, ordinal: number) {
   const series = trace.series.get(name)
-  const k = series ? trace.pointAt(series, ordinal) : -1
+  const k = series ? trace.pointIndexAt(series, ordinal) : -1
   if (!series || k < 0) return null
   return { ordinal: series.ordinals[k] as number, value: series.values[k], body: () => trace.pointBody(series, k) }
 }

@@ -50,7 +50,7 @@ function recentAllocations(trace: TraceStore, ordinal: number): readonly number[
   // The time series of the DRF sorters has one point for each such allocation.
   const series = trace.series.get(sortersSeries())
   if (!series) return []
-  const lastPoint = trace.pointAt(series, ordinal)
+  const lastPoint = trace.pointIndexAt(series, ordinal)
   return series.ordinals.slice(Math.max(0, lastPoint - MAX_ALLOCATIONS_BACK), lastPoint + 1).toReversed()
 }
 

@@ -2,7 +2,7 @@
 import { type QuotaPoint, quotaSeries } from '#model/trace/series.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { agentViews, sumUsage } from '../cluster/agents.ts'
-import { isMeasure } from '../cluster/amounts.ts'
+import { isStandardResource } from '../cluster/amounts.ts'
 import { readSeriesAt, seriesIndex } from '../trace/seriesIndex.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { type DrfOrder, drfOrderAfter, type RankedFramework } from './order.ts'
@@ -28,7 +28,7 @@ function countFilteredAgents({ trace, ordinal }: TraceMoment, { framework, role 
   const prefix = `filter/${framework}/${role}/`
   const active = seriesIndex(trace)
     .withTopic('filter')
-    .filter((series) => series.name.startsWith(prefix) && (series.values[trace.pointAt(series, ordinal)] ?? 0) > 0)
+    .filter((series) => series.name.startsWith(prefix) && (series.values[trace.pointIndexAt(series, ordinal)] ?? 0) > 0)
   return new Set(active.map(({ name }) => name.slice(0, name.lastIndexOf('/')))).size
 }
 
@@ -40,7 +40,7 @@ function quotaUse(moment: TraceMoment, { sorterPath: [top] }: RankedFramework, p
   const unusedReserved = sumUsage(agentViews(moment)).reservedFor.find(([role]) => role === top.name)?.[1]
   return Object.entries(quota[part]).map(([resource, thousandths]) => {
     const held = top.amounts.find((amount) => amount.resource === resource)?.held ?? 0
-    const consumed = held + (unusedReserved && isMeasure(resource) ? unusedReserved[resource] : 0)
+    const consumed = held + (unusedReserved && isStandardResource(resource) ? unusedReserved[resource] : 0)
     return { role: top.name, resource, limit: thousandths / 1000, isReached: consumed >= thousandths / 1000 }
   })
 }

@@ -39,7 +39,7 @@ function expectExplained(trace, { grant, entries, winner, allocation, isFirst })
   for (const { framework, role, share } of isFirst && record.trigger === 'batch' ? entries : []) {
     const series = trace.series.get(shareSeries(role, framework))
     if (!series || entries.filter((place) => place.framework === framework && place.role === role).length > 1) continue
-    expect(share).toBeCloseTo(series.values[trace.pointAt(series, allocation - 1)] ?? 0, 9)
+    expect(share).toBeCloseTo(series.values[trace.pointIndexAt(series, allocation - 1)] ?? 0, 9)
   }
 }
 

@@ -3,7 +3,7 @@ import { historyOf } from './history.ts'
 import { stepAt } from './steps.ts'
 import type { InstanceCounts, LiveStep, Workload } from './types.ts'
 import type { AppSnapshot } from '../trace/seriesIndex.ts'
-import { isLooping } from '../why/failures.ts'
+import { isCrashLooping } from '../why/failures.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { STUCK_MS } from '../why/instances.ts'
 
@@ -61,7 +61,7 @@ export function appStateAt(moment: TraceMoment, app: AppSnapshot): AppState | nu
     tasks,
     schedulerOutage: schedulerOutageAt(moment, app.framework),
     isHanging: stopSinceMs !== null && moment.at >= stopSinceMs + STUCK_MS,
-    isCrashLooping: counts.wanted > 0 && isLooping(moment, app),
+    isCrashLooping: counts.wanted > 0 && isCrashLooping(moment, app),
   }
 }
 

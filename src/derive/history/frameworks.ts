@@ -40,7 +40,7 @@ class FrameworkWriter {
   /** The newest task with each id; a framework may use an id again. */
   readonly tasks = new Map<string, TrackedTask>()
   /** Notes about tasks that the master has not heard of yet, by task id. */
-  readonly notesOfUnlistedTasks = new Map<string, Note[]>()
+  readonly notesOfUntrackedTasks = new Map<string, Note[]>()
   /** Tasks whose ACCEPT has not reached the master yet, by task id. */
   private readonly tasksInFlight = new Map<string, CreatedTask>()
   /** The instances that several tasks share: those of pods, and BCS taskgroups. */
@@ -79,8 +79,8 @@ class FrameworkWriter {
     // An ACCEPT with an invalid offer names no agent, so we take the agent that the master names.
     if (agent !== '' && agent !== task.agent) Object.assign(task, { agent })
     const known = initialKnowledge(process)
-    for (const note of this.notesOfUnlistedTasks.get(id) ?? []) applyNote(known, note)
-    this.notesOfUnlistedTasks.delete(id)
+    for (const note of this.notesOfUntrackedTasks.get(id) ?? []) applyNote(known, note)
+    this.notesOfUntrackedTasks.delete(id)
 
     const tracked = { task, workloadWriter, instance, known, masterCrashesAtLastStatus: 0 }
     this.tasks.set(id, tracked)
@@ -97,7 +97,7 @@ class FrameworkWriter {
     const owner = ownerOfTaskId(id, log.frameworkKind(name))
     const workloadWriter = owner ? this.ensureWorkload(owner.app, this.kindOf(owner)) : this.workloadOfBatchTask(id)
     // The note's `key` identifies the version of the app that is launched.
-    const launchNote = this.notesOfUnlistedTasks.get(id)?.find((note) => note.note === 'launch')
+    const launchNote = this.notesOfUntrackedTasks.get(id)?.find((note) => note.note === 'launch')
     const task: Appendable<Task> = {
       workload: workloadWriter.workload,
       framework: log.frameworkIdOfName(name),

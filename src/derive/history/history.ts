@@ -16,7 +16,7 @@ import { ComponentWriter } from './components.ts'
 import { Frameworks } from './frameworks.ts'
 import { launchRequests } from './launches.ts'
 import { HistoryLog } from './log.ts'
-import { MachineReader } from './machines.ts'
+import { StateChangeReader } from './machines.ts'
 import { isEndStatus, taskStatusAt } from './records.ts'
 import { TaskWriter } from './tasks.ts'
 import type { Component, History, Task, UserAction, Workload } from './types.ts'
@@ -48,7 +48,7 @@ class HistoryReader extends HistoryLog implements History {
   private readonly frameworks = new Frameworks(this)
   private readonly componentWriter: ComponentWriter
   private readonly taskWriter: TaskWriter
-  private readonly machineReader: MachineReader
+  private readonly machineReader: StateChangeReader
   private scenario: Scenario | null = null
   private recordsRead = 0
   private notesRead = 0
@@ -61,7 +61,7 @@ class HistoryReader extends HistoryLog implements History {
     this.componentWriter = components
     this.taskWriter = new TaskWriter(this, components, frameworks)
     const { processes } = this.taskWriter
-    this.machineReader = new MachineReader(trace, this, { components, frameworks, processes })
+    this.machineReader = new StateChangeReader(trace, this, { components, frameworks, processes })
   }
 
   workload(id: string, framework?: string): Workload | undefined {

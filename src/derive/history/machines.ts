@@ -32,7 +32,7 @@ interface Writers {
   readonly processes: ProcessTracker
 }
 
-export class MachineReader {
+export class StateChangeReader {
   private readonly trace: TraceStore
   private readonly log: HistoryLog
   private readonly writers: Writers

@@ -42,6 +42,6 @@ export function taskStatusAt(trace: TraceStore, ordinal: number): TaskStatusReco
     taskId: trace.taskIdAt(ordinal),
     agent: trace.text(trace.link[ordinal] as number),
     status,
-    reason: isEndStatus(status) ? (trace.member(ordinal, 'reason') ?? null) : null,
+    reason: isEndStatus(status) ? (trace.bodyString(ordinal, 'reason') ?? null) : null,
   }
 }

@@ -69,7 +69,7 @@ export class TaskWriter {
     // `fresh`: the scheduler has started without its stored state, so it wants nothing any more.
     if (note.note === 'fresh') return framework.workloads.forEach((workload) => workload.clearDesiredState())
     const tracked = framework.tasks.get(note.task)
-    if (!tracked) return pushTo(framework.notesOfUnlistedTasks, note.task, note)
+    if (!tracked) return pushTo(framework.notesOfUntrackedTasks, note.task, note)
     applyNote(tracked.known, note)
     this.recordStep(tracked)
   }

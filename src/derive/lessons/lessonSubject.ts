@@ -96,7 +96,7 @@ export function recordOfRow(body: DiagramBody, index: number): number | undefine
  */
 function recordOfNearestRow({ trace, model, cursor }: DisplayedRun, record: number): number | undefined {
   // Chapters overlap in time, so the one on screen at the record's time need not be the record's own. We search both.
-  const chapterIds = new Set([model.openAt(record), model.chapterOf(record, cursor)])
+  const chapterIds = new Set([model.defaultChapterAt(record), model.chapterOf(record, cursor)])
   const bodies = [...chapterIds].flatMap((id) => (id === null ? [] : model.bodyAt(id, cursor)))
   const [shownBody] = bodies
   if (!shownBody) return undefined
@@ -126,7 +126,7 @@ function overviewLane(scenario: Scenario, kind: string, name: string): string {
 function lanesOfSubject({ model, cursor, scenario, isOverview }: DisplayedRun, idPattern: string): readonly string[] {
   const [kind = '', name] = idPattern.split(':')
   if (isOverview) return [overviewLane(scenario, kind, name ?? idPattern)]
-  const openChapter = model.openAt(cursor)
+  const openChapter = model.defaultChapterAt(cursor)
   const ids = openChapter === null ? [] : model.bodyAt(openChapter, cursor).lanes.map(({ id }) => id)
   // `agent-*` finds `agent-1`; `daemon:agent-1` finds the shared lane `daemon`; `updates` finds `updates:agent-1`.
   return ids.filter((id) => matchesValue(idPattern, id) || id === kind || id.startsWith(`${idPattern}:`))

@@ -73,9 +73,9 @@ const PLACEHOLDERS = new Map<string, (context: Context, argument: string) => str
 ])
 
 /** Gives a text of a part in the user's language. A value that the run lacks reads `…`. */
-export type SayText = (text: LessonText | undefined) => string
+export type LessonTextFormatter = (text: LessonText | undefined) => string
 
-export function partTextFormatter(words: Words, lesson: Lesson, trace: TraceStore, part: number): SayText {
+export function partTextFormatter(words: Words, lesson: Lesson, trace: TraceStore, part: number): LessonTextFormatter {
   const partPositions = findPartPositions(lesson, trace)
   const stop = partPositions[part]?.stop
   return (text) =>

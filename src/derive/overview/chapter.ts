@@ -133,7 +133,7 @@ export interface Overview {
   /** All sentences that explain a chapter's `title`. */
   readonly detailsAt: (chapterId: string, cursor: number) => readonly string[]
   /** Id of the chapter that is open unless the user selects another; at a stop, the chapter of that stop. */
-  readonly openAt: (cursor: number) => string | null
+  readonly defaultChapterAt: (cursor: number) => string | null
   /** The nearest stop after or before the cursor; null if the trace has none so far. Repetitions have no stops. */
   readonly nextStop: (cursor: number) => PlaybackStop | null
   readonly previousStop: (cursor: number) => PlaybackStop | null

@@ -19,11 +19,11 @@ import type { Scenario } from '#model/scenario/types.ts'
 import { maskCredentials } from '#model/secrets/mask.ts'
 import { hostWarningsAt } from '#model/warnings/hosts.ts'
 import { failureSentences, hasNoTasksLeft } from '../text/failureText.ts'
-import { displacesText, fixText, joinClauses, timingText } from '../text/fixText.ts'
+import { displacedAppsText, fixText, joinClauses, timingText } from '../text/fixText.ts'
 import { frameworkName } from '../text/names.ts'
-import { launchBeyondNext, nextText } from '../text/nextText.ts'
+import { unmentionedLaunchMs, nextText } from '../text/nextText.ts'
 import { type Formats, obstaclesText, whyText, factsWithoutFailureMessage } from '../text/whyText.ts'
-import { type OptionalTexts, Phrases, presentTexts } from './phrases.ts'
+import { type OptionalTexts, Phrases, nonEmptyTexts } from './phrases.ts'
 
 export function explanationLines(
   words: Formats,
@@ -34,7 +34,7 @@ export function explanationLines(
   const framework = findings.scheduler ?? ('framework' in subject ? subject.framework : '')
   const name = 'app' in subject ? subject.app : frameworkName(framework)
   const hasWaitBegun = findings.since !== null
-  return presentTexts([
+  return nonEmptyTexts([
     statusText(words, name, findings),
     // The cause leaves out Mesos' failure message, because the sentences about the failures quote it.
     findings.why && whyText(words, findings.why, factsWithoutFailureMessage(findings), framework),
@@ -73,7 +73,7 @@ function translate(words: Formats, key: keyof typeof EXPLAIN_TEXTS.en, params: P
 
 /** Says when the app gets further by itself. Null if it never does, or if `nextText` has already named that time. */
 function outlookWithoutFixText(words: Formats, findings: Findings & Remedies): string | null {
-  const progressMs = launchBeyondNext(findings)
+  const progressMs = unmentionedLaunchMs(findings)
   if (progressMs === null) return null
   const at = timeText(words, progressMs)
   const { running, wanted } = findings.instances
@@ -84,7 +84,11 @@ function outlookWithoutFixText(words: Formats, findings: Findings & Remedies): s
 /** Lists the changes that helped in a trial run: what each does, from when on, and which apps lose tasks by it. */
 function fixLines(words: Formats, { fixes, why, facts, at, since }: Findings & Remedies): OptionalTexts {
   const items = fixes.map((fix) => {
-    const description = joinClauses(words, [fixText(words, fix), timingText(words, fix, at), displacesText(words, fix)])
+    const description = joinClauses(words, [
+      fixText(words, fix),
+      timingText(words, fix, at),
+      displacedAppsText(words, fix),
+    ])
     const avoidsWholeWait = fix.launchesAtMs === since
     const params = { fix: description, at: timeText(words, fix.launchesAtMs) }
     return `- ${translate(words, avoidsWholeWait ? 'fix.avoids' : 'fix', params)}`

@@ -1,7 +1,7 @@
 /**
  * Looks up the state of tasks and workloads at the trace record with the index `ordinal`. The Overview, which tells a
  * run in chapters, words its summaries from these facts. A step is one state in a task's history. A workload is
- * - a Marathon app or a process of Tencent's scheduler BCS (`isAppOrProcess`), the only workloads with versions;
+ * - a Marathon app or a process of Tencent's scheduler BCS (`isAppOrBcsProcess`), the only workloads with versions;
  * - a batch job; or
  * - all tasks of an outside scheduler, one that is not simulated.
  */
@@ -87,7 +87,7 @@ export function hasTooFewRunning(workload: WorkloadLog, ordinal: number): boolea
 }
 
 export function versionAt(workload: WorkloadLog, ordinal: number): Version | undefined {
-  return workload.isAppOrProcess && workload.history ? stepAt(workload.history.versions, ordinal) : undefined
+  return workload.isAppOrBcsProcess && workload.history ? stepAt(workload.history.versions, ordinal) : undefined
 }
 
 /** The version created by the update that a chapter is about. Undefined if it is about a new app or a lost task. */
@@ -139,5 +139,5 @@ export function instanceCount(tasks: readonly Task[]): number {
 }
 
 export function appSnapshotsOf({ trace }: Scan, workload: WorkloadLog | null): Series | undefined {
-  return workload?.isAppOrProcess ? trace.series.get(appSeries(workload.framework, workload.id)) : undefined
+  return workload?.isAppOrBcsProcess ? trace.series.get(appSeries(workload.framework, workload.id)) : undefined
 }

@@ -36,7 +36,7 @@ describe('an app with a slow health check, and a later one that waits', () => {
   it('opens the latest action again after the earlier chapter has ended', () => {
     const end = body(shop).rows.at(-1).completeOrdinal
     expect(trace.at[end]).toBeGreaterThan(reports.fromMs)
-    expect([end, trace.ordinalAt(30_000)].map(overview.openAt)).toEqual([shop.id, reports.id])
+    expect([end, trace.ordinalAt(30_000)].map(overview.defaultChapterAt)).toEqual([shop.id, reports.id])
   })
 })
 

@@ -12,7 +12,7 @@ import type { Formats } from '../text/whyText.ts'
 import type { Chapter, ChapterBody, ChapterStart, Overview } from './chapter.ts'
 import { ChapterLineCache, ownerOfChapter } from './lines/lines.ts'
 import { defaultOpenChapter } from './openChapter.ts'
-import { Phrases, presentTexts, truncateCaption } from './phrases.ts'
+import { Phrases, nonEmptyTexts, truncateCaption } from './phrases.ts'
 import { buildChapterRows } from './rows/rows.ts'
 import type { Scan } from './scan/scan.ts'
 import { Scanner } from './scan/scanner.ts'
@@ -91,9 +91,9 @@ function makeOverview(trace: TraceStore, scenario: Scenario, words: Formats): Ov
     captionAt,
     detailsAt: (id, cursor) => {
       const line = lineAt(id, cursor)
-      return presentTexts(line?.details?.() ?? line?.caption().sentences ?? [])
+      return nonEmptyTexts(line?.details?.() ?? line?.caption().sentences ?? [])
     },
-    openAt: (cursor) => defaultOpenChapter(scanOf(trace, scenario), clampToTrace(cursor)),
+    defaultChapterAt: (cursor) => defaultOpenChapter(scanOf(trace, scenario), clampToTrace(cursor)),
     ...overviewStops(trace, scenario),
     settledAt: (id) => {
       const scan = scanOf(trace, scenario)

@@ -57,7 +57,7 @@ const CAPITALIZABLE_BEGINNINGS = Object.values<Sentence>({ ...CHAPTERS_TEXTS.en,
 /** Texts of which some are left out, as in `[first, isLate && second]`. */
 export type OptionalTexts = readonly (string | false | null | undefined)[]
 
-export function presentTexts(texts: OptionalTexts): string[] {
+export function nonEmptyTexts(texts: OptionalTexts): string[] {
   return texts.flatMap((text) => text || [])
 }
 
@@ -129,12 +129,12 @@ export class Phrases {
 
   /** Statements as sentences; a single one stays without its full stop. */
   paragraph(statements: OptionalTexts): string {
-    const parts = presentTexts(statements)
+    const parts = nonEmptyTexts(statements)
     return parts.length === 1 ? (parts[0] as string) : parts.map((part) => this.sentence(part)).join(this.words.gap)
   }
 
   caption(headline: string, ...sentences: OptionalTexts): Caption {
-    return { headline: this.capitalize(headline), sentences: presentTexts(sentences) }
+    return { headline: this.capitalize(headline), sentences: nonEmptyTexts(sentences) }
   }
 
   /** `label: detail`, or only the label if the detail is empty. */

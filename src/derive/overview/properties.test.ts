@@ -124,7 +124,7 @@ describe.each(SEEDS)('the Overview of random cluster %i', (seed) => {
     const stops = stopsOf(overview)
     expect(stops.slice(0, -1)).toEqual(stops.slice(1).map(({ ordinal }) => overview.previousStop(ordinal)))
     for (const { ordinal, chapterId: chapter, rowId: row } of stops.filter((_, k) => k % 3 === 0)) {
-      expect(overview.openAt(ordinal)).toBe(chapter)
+      expect(overview.defaultChapterAt(ordinal)).toBe(chapter)
       expect(overview.bodyAt(chapter, ordinal).rows.find(({ id }) => id === row)?.completeOrdinal, row).toBe(ordinal)
     }
     for (const { id, firstOrdinal } of chapters)

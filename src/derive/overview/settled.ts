@@ -16,7 +16,7 @@ import type { EventKind } from './scan/eventKinds.ts'
 import { NORMAL_WAIT_MS, type Scan } from './scan/scan.ts'
 import type { ChapterEvent, ChapterLog } from './scan/types.ts'
 import { maxSilenceMs } from './silence.ts'
-import { stopsOfChapter } from './stops.ts'
+import { rowsAndStopsOf } from './stops.ts'
 import { workloadSettledAt } from './workloadSettled.ts'
 
 /** What a waiting workload does within this time after an action counts as its reaction. */
@@ -68,7 +68,7 @@ function lastRowBeforeSilence(scan: Scan, chapter: ChapterLog): number | null {
   const seenKinds = new Set<EventKind>()
   let lastOrdinal = chapter.visibleFromOrdinal
   let deadlineMs = scan.timeOf(lastOrdinal) + maxSilenceMs(scan, chapter, seenKinds)
-  const { rows } = stopsOfChapter(scan, chapter)
+  const { rows } = rowsAndStopsOf(scan, chapter)
   for (const row of rows.toSorted((a, b) => a.completeOrdinal - b.completeOrdinal)) {
     if (!isComplete(row)) return null
     if (scan.timeOf(row.completeOrdinal) > deadlineMs) return lastOrdinal
@@ -101,6 +101,6 @@ function reactionOverAt(scan: Scan, workloadChapter: ChapterLog, actionOrdinal: 
   if (next?.isSequel && next.firstOrdinal > actionOrdinal) return reactionOverAt(scan, next, actionOrdinal)
   // Otherwise the reaction has added rows to the chapter itself. A stop is a record that completes a row.
   const deadlineMs = scan.timeOf(actionOrdinal) + MAX_REACTION_MS
-  const { stops } = stopsOfChapter(scan, workloadChapter)
+  const { stops } = rowsAndStopsOf(scan, workloadChapter)
   return stops.findLast(({ ordinal }) => scan.timeOf(ordinal) < deadlineMs)?.ordinal ?? settledOrdinal
 }

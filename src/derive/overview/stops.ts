@@ -31,7 +31,7 @@ export function nextStop(scan: Scan, cursor: number): PlaybackStop | null {
   for (const chapter of scan.chapters) {
     if (nearest && chapter.firstOrdinal > nearest.ordinal) break
     if (cursor >= 0 && cannotStopAfter(scan, chapter, cursor)) continue
-    for (const stop of stopsOfChapter(scan, chapter).stops)
+    for (const stop of rowsAndStopsOf(scan, chapter).stops)
       if (stop.ordinal > cursor && (!nearest || stop.ordinal <= nearest.ordinal)) nearest = stop
   }
   return nearest
@@ -41,7 +41,7 @@ export function previousStop(scan: Scan, cursor: number): PlaybackStop | null {
   let nearest: PlaybackStop | null = null
   for (const chapter of scan.chapters.toReversed()) {
     if (chapter.firstOrdinal >= cursor || (nearest && cannotStopAfter(scan, chapter, nearest.ordinal))) continue
-    const stop = stopsOfChapter(scan, chapter).stops.findLast(({ ordinal }) => ordinal < cursor)
+    const stop = rowsAndStopsOf(scan, chapter).stops.findLast(({ ordinal }) => ordinal < cursor)
     if (stop && (!nearest || stop.ordinal > nearest.ordinal)) nearest = stop
   }
   return nearest
@@ -58,7 +58,7 @@ function isDormant(scan: Scan, chapter: ChapterLog, ordinal: number): boolean {
   return scan.timeOf(ordinal) - scan.timeOf(lastChangeOrdinal) > DORMANT_AFTER_MS
 }
 
-export function stopsOfChapter(scan: Scan, chapter: ChapterLog): ChapterStops {
+export function rowsAndStopsOf(scan: Scan, chapter: ChapterLog): ChapterStops {
   const recordCount = scan.trace.count
   const changeCount = chapter.changeOrdinals.length
   const cached = CACHE.get(chapter)

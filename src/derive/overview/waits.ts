@@ -71,7 +71,7 @@ function historyToDiagnose({ history, jobParts }: WorkloadLog, { ordinal }: Mome
 /** The obstacle for which a workload waits at a moment, however new it is. */
 export function currentObstacle(scan: Scan, workload: WorkloadLog, moment: Moment): Diagnosis | null {
   const history = historyToDiagnose(workload, moment)
-  const diagnosis = history && waitCauseAt(scan.runAt(moment), history)
+  const diagnosis = history && waitCauseAt(scan.traceMomentAt(moment), history)
   return diagnosis?.why && isObstacle(diagnosis.why) ? diagnosis : null
 }
 
@@ -82,7 +82,7 @@ export function sampledWaitsInChapter(scan: Scan, chapter: ChapterLog, moment: M
   const isDiagnosisDue = moment.atMs - startMs >= (diagnoseAfterMs ?? NORMAL_WAIT_MS)
   const history = workload && isDiagnosisDue ? historyToDiagnose(workload, moment) : undefined
   if (!history) return []
-  return lastingWaitsOf(scan.runAt(moment), history).flatMap((wait) => {
+  return lastingWaitsOf(scan.traceMomentAt(moment), history).flatMap((wait) => {
     const { why, seen: diagnosedAt } = wait.step
     if (why === null) return []
     const { toMs, open: isOpen } = wait
@@ -111,7 +111,7 @@ export const diagnoseAt = cachedPerWorkload(diagnose)
 
 /** How `explain` and `diagnose` address a workload: an app by its id, and a batch job by its framework. */
 export function explainSubjectOf(workload: WorkloadLog): Subject {
-  return workload.isAppOrProcess ? { app: workload.id } : { framework: workload.framework }
+  return workload.isAppOrBcsProcess ? { app: workload.id } : { framework: workload.framework }
 }
 
 /** Caches the newest answers for each workload: on a large cluster, one costs as much as reading 10,000 records. */
@@ -119,7 +119,7 @@ function cachedPerWorkload<T>(compute: (moment: TraceMoment, subject: Subject) =
   const answers = new WeakMap<WorkloadLog, Map<string, T>>()
   return (scan: Scan, workload: WorkloadLog, ordinalOrMoment: number | Moment): T => {
     const cache = getOrAdd(answers, workload, () => new Map<string, T>())
-    const moment = scan.runAt(ordinalOrMoment)
+    const moment = scan.traceMomentAt(ordinalOrMoment)
     const key = `${moment.ordinal} ${moment.at}`
     const found = cache.get(key) ?? compute(moment, explainSubjectOf(workload))
     // Inserting the key again keeps the map in order of last use.

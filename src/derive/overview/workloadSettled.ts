@@ -13,7 +13,7 @@ import { workloadStatusAt } from './lines/workloadStatus.ts'
 import { isComplete } from './rows/completion.ts'
 import type { Scan } from './scan/scan.ts'
 import type { ChapterLog } from './scan/types.ts'
-import { stopsOfChapter } from './stops.ts'
+import { rowsAndStopsOf } from './stops.ts'
 import { isLaunchPhase } from './waits.ts'
 
 /** A launch or deployment is stuck after this time without progress. An executor may take 60 s to register. */
@@ -45,7 +45,7 @@ function endedAt({ endHistory }: ChapterLog): number | null {
 
 function thirdFailureAt(scan: Scan, chapter: ChapterLog): number | null {
   // The chapter's diagram says "failed again" at the second failure, and once more at the third.
-  const [_second, third] = stopsOfChapter(scan, chapter).rows.filter(({ kind }) => kind === 'failedAgain')
+  const [_second, third] = rowsAndStopsOf(scan, chapter).rows.filter(({ kind }) => kind === 'failedAgain')
   return third && isComplete(third) ? third.completeOrdinal : null
 }
 
@@ -83,7 +83,7 @@ function stuckTimeoutAfter(scan: Scan, ordinal: number): number {
 
 /** The records that complete the rows of the chapter's diagram. */
 function rowOrdinalsOf(scan: Scan, chapter: ChapterLog): readonly number[] {
-  return stopsOfChapter(scan, chapter).rows.map(({ completeOrdinal }) => completeOrdinal)
+  return rowsAndStopsOf(scan, chapter).rows.map(({ completeOrdinal }) => completeOrdinal)
 }
 
 function earliestOf(a: number | null, b: number | null): number | null {

@@ -3,7 +3,7 @@ import { simulate } from '#sim/simulate.ts'
 import { SCENARIO } from '../trace.fixture.ts'
 import { DEFAULT_VIEW } from '../view.ts'
 import { transcriptOf, markdownTable } from './transcript.ts'
-import { visibleRowWindow, scrollOffsetForRow } from './virtualScroll.ts'
+import { visibleRowWindow, scrollPositionForRow } from './virtualScroll.ts'
 
 describe('the visible rows', () => {
   it('are exact to the pixel while the table is short', () => {
@@ -20,7 +20,7 @@ describe('the visible rows', () => {
   it('include the row that was scrolled to, wherever it is', () => {
     for (const count of [3, 100, 1_000_000]) {
       for (const row of [0, Math.floor(count / 3), count - 1]) {
-        const { first, end } = visibleRowWindow(count, 28, 280, scrollOffsetForRow(row, count, 28, 280, 0))
+        const { first, end } = visibleRowWindow(count, 28, 280, scrollPositionForRow(row, count, 28, 280, 0))
         expect(first <= row && row < end, `${row} of ${count}`).toBe(true)
       }
     }

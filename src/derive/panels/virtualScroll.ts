@@ -30,7 +30,7 @@ export function visibleRowWindow(count: number, rowPx: number, viewPx: number, s
 }
 
 /** Scroll position nearest to the current one at which a row is completely visible. */
-export function scrollOffsetForRow(
+export function scrollPositionForRow(
   row: number,
   count: number,
   rowPx: number,

@@ -112,7 +112,7 @@ export function unansweredOffers(trace: TraceStore, ordinal: number): number[] {
   const found = new Set<number>()
   for (const series of seriesIndex(trace).withTopic('offer')) {
     // The time series `offer/ID` begins when the offer is created, and its value is 0 once the offer is gone.
-    const pointIndex = trace.pointAt(series, ordinal)
+    const pointIndex = trace.pointIndexAt(series, ordinal)
     if (pointIndex < 0 || (series.values[pointIndex] as number) === 0) continue
     const sent = findOfferMessage(trace, series.name.slice('offer/'.length), series.ordinals[0] as number)
     if (sent !== null && sent <= ordinal) found.add(sent)

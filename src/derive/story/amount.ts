@@ -16,7 +16,7 @@ export function parseCpusAndMemory(resources: string): CpusAndMemory {
 /** Unused resources of an agent at a record, as the master counts them; null if the agent is not registered. */
 export function freeOnAgent(trace: TraceStore, agent: string, ordinal: number): CpusAndMemory | null {
   const series = trace.series.get(agentSeries(agent))
-  const k = series ? trace.pointAt(series, ordinal) : -1
+  const k = series ? trace.pointIndexAt(series, ordinal) : -1
   const point = series && k >= 0 ? (trace.pointBody(series, k) as AgentPoint | null) : null
   if (!point) return null
   const used = Object.values(point.used).map(parseCpusAndMemory)

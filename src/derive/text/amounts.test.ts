@@ -1,7 +1,7 @@
 import { UNIT_TEXTS } from '#content/locales/features/units.ts'
 import { wordsFor } from '#content/locales/words.ts'
 import { expect, test } from 'vitest'
-import { amountText, partText, resourcesText } from './amounts.ts'
+import { amountText, partOfTotalText, resourcesText } from './amounts.ts'
 
 const english = wordsFor('en', UNIT_TEXTS)
 
@@ -24,8 +24,8 @@ test('an exact amount is not rounded', () => {
 })
 
 test('a part is rounded like its total', () => {
-  expect(partText(english, 'mem', 60_000, 60_000)).toBe('58.59 of 58.59 GB')
-  expect(partText(english, 'cpus', 11.5, 12)).toBe('11.5 of 12')
+  expect(partOfTotalText(english, 'mem', 60_000, 60_000)).toBe('58.59 of 58.59 GB')
+  expect(partOfTotalText(english, 'cpus', 11.5, 12)).toBe('11.5 of 12')
 })
 
 test('resources lose their roles and keep their ports', () => {

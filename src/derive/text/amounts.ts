@@ -50,7 +50,7 @@ export function cpusAndMemoryText(words: AmountWords, cpus: number, memMb: numbe
 }
 
 /** `3 of 9`, `8.5 of 18 GB`: both numbers in the unit of the total, and rounded alike. */
-export function partText(words: AmountWords, resource: string, part: number, total: number): string {
+export function partOfTotalText(words: AmountWords, resource: string, part: number, total: number): string {
   const isSize = resource === 'mem' || resource === 'disk'
   return words.say(UNIT_TEXTS[words.lang]['unit.part'], {
     part: isSize && isInGb(total) ? words.number(part / MB_PER_GB, 2) : part,

@@ -69,7 +69,7 @@ export function launchText(words: NamingFormats, { launchesAtMs }: Fix, atMs: nu
 }
 
 /** Names the apps (`displaces`) and batch frameworks (`displacesTasksOf`) that lose tasks to the fix, if any. */
-export function displacesText(words: NamingFormats, fix: Fix): string | null {
+export function displacedAppsText(words: NamingFormats, fix: Fix): string | null {
   const texts = (['displaces', 'displacesTasksOf'] as const)
     .filter((key) => fix[key].length > 0)
     .map((key) => say(words, key, { count: fix[key].length, names: words.series(fix[key]) }))

@@ -9,7 +9,7 @@ import { frameworkName } from './names.ts'
 const SAME_MS = 100
 
 /** When the app launches without any fix. Null if it does not, or if the text for `next` already names that time. */
-export function launchBeyondNext({ launchesAnywayAtMs: atMs, next }: Remedies): number | null {
+export function unmentionedLaunchMs({ launchesAnywayAtMs: atMs, next }: Remedies): number | null {
   const isAlreadyNamed = atMs !== null && next && Math.abs(atMs - next.atMs) < SAME_MS
   return isAlreadyNamed ? null : atMs
 }

@@ -1,4 +1,4 @@
-/** Selects the trace records to print. Callers `measure` all ranges, then create the `writer`, then `write` them. */
+/** Selects the trace records to print. Callers `measureWidths` all ranges, then create the `writer`, then `write` them. */
 import { getOrAdd } from '#base/collections.ts'
 import { type Role, roleOf } from '#model/roles.ts'
 import type { RecordColumns } from '#model/trace/readable.ts'
@@ -52,7 +52,7 @@ export class RecordSelection {
   }
 
   /** Widens the columns to fit the selected records of a range. */
-  measure({ records, firstOrdinal, start, end }: RecordRange): void {
+  measureWidths({ records, firstOrdinal, start, end }: RecordRange): void {
     for (let i = start; i < end; i += 1) {
       if (!this.isSelected(records, i, firstOrdinal + i)) continue
       this.lastOrdinal = firstOrdinal + i

@@ -10,7 +10,7 @@ import { type TextOptions, type NumberWidths, RecordSelection } from './recordSe
 export function traceText(trace: TraceStore, options: TextOptions = {}): string {
   const selection = new RecordSelection(options)
   const wholeTrace = { records: trace, firstOrdinal: 0, start: 0, end: trace.count }
-  selection.measure(wholeTrace)
+  selection.measureWidths(wholeTrace)
   const writer = selection.writer(trace.strings)
   selection.write(wholeTrace, writer)
   return decodeText(writer.out.bytes, 0, Math.max(0, writer.out.used - 1))
@@ -49,7 +49,7 @@ export class TextLog {
     const { writer } = this
     if (writer) return yield* this.lines(piece, writer)
     const end = Math.min(piece.count, WIDTH_SAMPLE_RECORDS - this.pendingRecordCount)
-    this.selection.measure({ records: piece, firstOrdinal: piece.first, start: 0, end })
+    this.selection.measureWidths({ records: piece, firstOrdinal: piece.first, start: 0, end })
     this.pending.push(piece)
     this.pendingRecordCount += piece.count
     if (this.pendingRecordCount > WIDTH_SAMPLE_RECORDS) yield* this.flushPending(LONG_RUN_WIDTHS)

@@ -99,7 +99,7 @@ function workloadRows(run: SeenRun, workloads: readonly Workload[], unfolding: U
     const key = workloadKey(workload)
     const unfoldsByItself =
       index.hadTroubleOrReplacement(workload, run.ordinal) &&
-      index.tasksByRowUntil(workload, run.ordinal).length <= budget
+      index.taskRowsUntil(workload, run.ordinal).length <= budget
     const isOpen = unfolding.chosen[key] ?? (unfolding.isSelected(workload) || unfoldsByItself)
     const instances = isOpen ? instanceRows(run, workload) : []
     budget -= instances.length
@@ -112,7 +112,7 @@ function workloadRows(run: SeenRun, workloads: readonly Workload[], unfolding: U
 function instanceRows(run: SeenRun, workload: Workload): readonly TrackRow[] {
   const owner = workloadOwner(workload)
   return timelineIndexOf(run.history)
-    .tasksByRowUntil(workload, run.ordinal)
+    .taskRowsUntil(workload, run.ordinal)
     .map((tasks, index) => {
       const content = once(() => {
         const seen = tasksUntil({ tasks }, run.ordinal)

@@ -15,7 +15,7 @@ import { countStepsUntil, stepsToSpans, tasksUntil } from '../history/steps.ts'
 import type { InstanceCounts, Span, RecordStamp, Wait, Workload } from '../history/types.ts'
 import { waitsOf } from '../history/waits.ts'
 import { barTextOf } from './servingText.ts'
-import { endMark, endStepAt } from './taskBars.ts'
+import { endMark, taskEndAsOf } from './taskBars.ts'
 import type { Bar, BarVariant, Mark, RowContent, SeenRun } from './types.ts'
 
 /**
@@ -86,7 +86,7 @@ function failureNotes({ words: { t }, ordinal }: SeenRun, workload: Workload, fa
   const tasks = failures.flatMap(({ task }) => task ?? [])
   const [first] = tasks
   if (!first) return []
-  const areAllHealthKills = tasks.every((task) => endStepAt(task, ordinal)?.end.cause === 'health')
+  const areAllHealthKills = tasks.every((task) => taskEndAsOf(task, ordinal)?.end.cause === 'health')
   const note = t(areAllHealthKills ? 'failures.health' : 'failures.other', { count: tasks.length })
   const namesVersion =
     countStepsUntil(workload.versions, ordinal) > 1 && tasks.every(({ version }) => version === first.version)

@@ -33,7 +33,7 @@ export function shareLines({ trace, ordinal, at, names }: SeenRun): readonly Sha
   const lines: ShareLine[] = []
   for (const series of seriesIndex(trace).withTopic('share')) {
     if (lines.length >= MAX_LINES) break
-    const last = trace.pointAt(series, ordinal)
+    const last = trace.pointIndexAt(series, ordinal)
     const { framework } = shareOwner(trace, series)
     if (framework === null || last < 0) continue
     const steps = stepsOf(trace, series, last, at)

@@ -80,7 +80,7 @@ function detailOf({ words, names }: SeenRun, { id, version, agent }: Task, state
 }
 
 /** The step at which the task last changed to `ended`; undefined if the master considers it alive at `ordinal`. */
-export function endStepAt({ steps }: Task, ordinal: number): EndStep | undefined {
+export function taskEndAsOf({ steps }: Task, ordinal: number): EndStep | undefined {
   const lastAliveIndex = steps.findLastIndex((step) => step.ordinal <= ordinal && step.state !== 'ended')
   const next = steps[lastAliveIndex + 1]
   return next?.state === 'ended' && next.ordinal <= ordinal ? next : undefined
@@ -94,7 +94,7 @@ export function endText({ words, names }: Pick<SeenRun, 'words' | 'names'>, { en
 }
 
 export function endMark(run: SeenRun, task: Task): readonly Mark[] {
-  const step = endStepAt(task, run.ordinal)
+  const step = taskEndAsOf(task, run.ordinal)
   if (!step) return []
   const { cause, planned } = step.end
   const text = (): ItemText => {

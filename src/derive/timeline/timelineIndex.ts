@@ -57,7 +57,7 @@ class TimelineIndex {
   }
 
   /** The rows that have begun up to a record. A task's row depends on no later record. */
-  tasksByRowUntil(workload: Workload, ordinal: number): readonly TaskRow[] {
+  taskRowsUntil(workload: Workload, ordinal: number): readonly TaskRow[] {
     const packer = getOrAdd(this.packers, workload, () => new RowPacker())
     packer.grow(workload.tasks)
     const { rows } = packer

@@ -39,7 +39,7 @@ const cachesOf = memoizePerTrace(() => ({
 
 /** Value and body of a series at a record, or null before its first point. */
 export function readSeriesAt<T>(trace: TraceStore, series: Series, ordinal: number): { value: number; body: T } | null {
-  const pointIndex = trace.pointAt(series, ordinal)
+  const pointIndex = trace.pointIndexAt(series, ordinal)
   if (pointIndex < 0) return null
   return { value: series.values[pointIndex] as number, body: trace.pointBody(series, pointIndex) as T }
 }
@@ -67,7 +67,7 @@ function definitionAt(trace: TraceStore, series: Series, pointIndex: number): un
 }
 
 function cachedApp(trace: TraceStore, series: Series, ordinal: number): AppSnapshot | null {
-  const pointIndex = trace.pointAt(series, ordinal)
+  const pointIndex = trace.pointIndexAt(series, ordinal)
   const { apps } = cachesOf(trace)
   const cached = apps.get(series)
   if (cached?.pointIndex === pointIndex) return cached.app
@@ -106,7 +106,7 @@ export function servingSince(
 ): number | null {
   if (!series) return null
   let since: number | null = null
-  for (let pointIndex = trace.pointAt(series, ordinal); pointIndex >= 0; pointIndex -= 1) {
+  for (let pointIndex = trace.pointIndexAt(series, ordinal); pointIndex >= 0; pointIndex -= 1) {
     const counts = servingCountsAt(trace, series, pointIndex)
     if (!counts) break
     const hasTooFew = counts.serving < counts.wanted
@@ -140,7 +140,7 @@ export function tasksAt(trace: TraceStore, ordinal: number, limit = Infinity): r
   const tasks: TaskPoint[] = []
   for (let i = all.length - 1; i >= 0 && tasks.length < limit; i -= 1) {
     const series = all[i] as Series
-    const pointIndex = trace.pointAt(series, ordinal)
+    const pointIndex = trace.pointIndexAt(series, ordinal)
     if (pointIndex >= 0) tasks.push(taskPoint(trace, series, pointIndex))
   }
   return tasks

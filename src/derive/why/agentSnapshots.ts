@@ -10,7 +10,7 @@ import { addedAgent } from '#model/scenario/action.ts'
 import type { AgentSpec } from '#model/scenario/types.ts'
 import { agentSeries, type AgentPoint } from '#model/trace/series.ts'
 import type { Series } from '#model/trace/store.ts'
-import { isAvoided, maintenanceOf } from './maintenance.ts'
+import { isAvoidedForMaintenance, maintenanceOf } from './maintenance.ts'
 import { frameworksNotAnswering, offerHoardingFrameworks } from './offerHistory.ts'
 import { stateInMaster, hasExited, unreachableSince } from './connections.ts'
 import { memoizePerMoment, type TraceMoment } from '../trace/moment.ts'
@@ -121,12 +121,12 @@ function availabilityOf(moment: TraceMoment, facts: AgentFacts, framework: strin
   }
   if (moment.scenario.master.whitelist?.includes(agent) === false) return 'unlisted'
   const scheduler = moment.scenario.frameworks.find(({ id }) => id === framework)
-  return scheduler?.kind === 'marathon' && isAvoided(moment, agent, scheduler) ? 'maintenance' : 'active'
+  return scheduler?.kind === 'marathon' && isAvoidedForMaintenance(moment, agent, scheduler) ? 'maintenance' : 'active'
 }
 
 function newestPointOf({ trace, ordinal }: TraceMoment, agent: string) {
   const series = trace.series.get(agentSeries(agent))
-  const index = series ? trace.pointAt(series, ordinal) : -1
+  const index = series ? trace.pointIndexAt(series, ordinal) : -1
   if (!series || index < 0) return { point: null, isActive: false }
   const pointId = series.points[index] as number // A series lists only ids; the trace stores the points' bodies.
   const cached = lastParsedPoints.get(series)

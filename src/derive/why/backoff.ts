@@ -19,7 +19,7 @@ function recentDelayEnd({ trace, scenario, ordinal, at }: TraceMoment, series: S
   const spec = scenario.frameworks.find(({ id }) => id === framework)
   const askIntervalMs = spec?.kind === 'marathon' ? spec.flags.minReviveOffersIntervalMs : BCS_RETRY_MS
   const earliestEndMs = at - askIntervalMs - OFFER_ROUND_MS
-  for (let index = trace.pointAt(series, ordinal); index >= 0; index -= 1) {
+  for (let index = trace.pointIndexAt(series, ordinal); index >= 0; index -= 1) {
     const { delayUntilMs = null, unmatched } = appHead(trace, series, index) ?? {}
     if (delayUntilMs !== null) return earliestEndMs <= delayUntilMs && delayUntilMs <= at ? delayUntilMs : null
     if (unmatched === 0 || (series.timesMs[index] as number) < earliestEndMs) return null
@@ -28,7 +28,7 @@ function recentDelayEnd({ trace, scenario, ordinal, at }: TraceMoment, series: S
 }
 
 function futureDelayEnd({ trace, ordinal, at }: TraceMoment, series: Series): number | null {
-  const untilMs = appHead(trace, series, trace.pointAt(series, ordinal))?.delayUntilMs ?? null
+  const untilMs = appHead(trace, series, trace.pointIndexAt(series, ordinal))?.delayUntilMs ?? null
   return untilMs !== null && untilMs > at ? untilMs : null
 }
 
@@ -36,7 +36,7 @@ function futureDelayEnd({ trace, ordinal, at }: TraceMoment, series: Series): nu
 export function backoffCause(moment: TraceMoment, workload: PendingWorkload, { justEnded = false } = {}): Cause | null {
   const { framework, appState } = workload
   const series = appState && moment.trace.series.get(appSeries(framework, appState.id))
-  if (!series || moment.trace.pointAt(series, moment.ordinal) < 0) return null
+  if (!series || moment.trace.pointIndexAt(series, moment.ordinal) < 0) return null
   const untilMs = justEnded ? recentDelayEnd(moment, series, framework) : futureDelayEnd(moment, series)
   if (untilMs === null) return null
   const { failures, app } = appState

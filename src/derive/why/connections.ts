@@ -89,7 +89,7 @@ function notSubscribedCause(moment: TraceMoment, framework: string, scheduler: s
 }
 
 /** The first obstacle between a scheduler and its master. A missing master outranks the Marathon restart it causes. */
-export function schedulerConnectionCause(moment: TraceMoment, framework: string): Cause | null {
+export function schedulerDisconnectionCause(moment: TraceMoment, framework: string): Cause | null {
   const gone = schedulerGoneCause(moment, framework)
   if (gone && gone.facts.how !== 'restarting') return gone
   const master = machineStateAt(moment, 'master')

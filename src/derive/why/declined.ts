@@ -4,14 +4,14 @@
  * InsufficientMemory, because A is closest to fitting. Offers that other frameworks hold count as free
  * (`ifOffersReturn`). An `AgentFit` is the result of testing one agent.
  */
-import { countsInstances } from '#model/demand.ts'
+import { dependsOnOtherInstances } from '#model/demand.ts'
 import type { Misfit } from '#model/explanation.ts'
 import { insufficientResource } from '#model/shortages.ts'
 import { NO_MATCH_REASONS } from '#model/trace/series.ts'
 import { declineFacts } from './declineFacts.ts'
 import {
   acceptingAnyRole,
-  activeOrElseAll,
+  preferActiveAgents,
   fitsIfOffersReturn,
   fitsWhenEmpty,
   type FitSearch,
@@ -23,7 +23,7 @@ const roleMisfitOf = (fit: AgentFit) => fit.ifOffersReturn.misfits.find(({ reaso
 
 /** Null if an agent fits. If the closest agents have several misfits, the first in `NO_MATCH_REASONS` wins. */
 export function declinedOffersCause(search: FitSearch): Cause | null {
-  const fits = activeOrElseAll(search.agentFits)
+  const fits = preferActiveAgents(search.agentFits)
   if (fits.some(fitsIfOffersReturn)) return null
   const misfitsByAgent = relevantAgents(search, fits).map((fit) => independentMisfits(search, fit))
   const fewest = misfitsByAgent.reduce((min, { length }) => Math.min(min, length), Infinity)
@@ -42,7 +42,7 @@ export function independentMisfits({ misfitsOn, demand }: FitSearch, fit: AgentF
 function isOnlyTooSmallOrBusy(search: FitSearch, fit: AgentFit): boolean {
   if (fit.ifOffersReturn.misfits.every(({ reason }) => insufficientResource(reason))) return true
   // On an empty agent, constraints such as UNIQUE are met too.
-  const constraints = search.demand.constraints.filter((constraint) => !countsInstances(constraint))
+  const constraints = search.demand.constraints.filter((constraint) => !dependsOnOtherInstances(constraint))
   return fitsWhenEmpty(search, fit, { ...search.demand, constraints })
 }
 

@@ -16,14 +16,19 @@ import { isWaiting, STUCK_MS } from './instances.ts'
 import { leftoverFacts, oldInstanceFacts } from './leftovers.ts'
 import { hasStarted } from './connections.ts'
 import type { TraceMoment } from '../trace/moment.ts'
-import { bestFittingAgents, obstaclesAt } from './nearest.ts'
+import { bestFittingAgents, obstaclesOnClosestAgent } from './nearest.ts'
 import { filtersOn, allocatorRefusals } from './refusals.ts'
 import { rejectedSubmissionFacts } from './rejectedSubmission.ts'
 import { agentsStartedBy } from './agentSnapshots.ts'
 import { makeFitSearch } from './search.ts'
 import { waitCause } from './waitCause.ts'
 import { taskFailuresAt } from './taskFailures.ts'
-import { appPendingWorkload, batchPendingWorkload, type PendingWorkload, sumOfApps } from './pendingWorkload.ts'
+import {
+  appPendingWorkload,
+  batchPendingWorkload,
+  type PendingWorkload,
+  allAppsPendingWorkload,
+} from './pendingWorkload.ts'
 import { historyOf } from '../history/history.ts'
 import { waitingSinceMs } from '../history/waitPeriods.ts'
 import type { Workload } from '../history/types.ts'
@@ -63,7 +68,7 @@ export function pendingWorkloadOf(moment: TraceMoment, subject: Subject): Pendin
   }
   const spec = scenario.frameworks.find(({ id }) => id === subject.framework)
   if (!spec || !hasStarted(moment, spec.id)) return null
-  return spec.kind === 'batch' ? batchPendingWorkload(moment, spec) : sumOfApps(moment, spec)
+  return spec.kind === 'batch' ? batchPendingWorkload(moment, spec) : allAppsPendingWorkload(moment, spec)
 }
 
 /** `cause` is null if nothing waits. If an instance needs an offer, `search` says how well it fits on each agent. */
@@ -121,7 +126,7 @@ function explainExisting(moment: TraceMoment, workload: PendingWorkload): Findin
     },
     why: diagnosis.why,
     facts: { ...diagnosis.facts, ...taskFailures?.facts },
-    ...obstaclesAt(search, cause),
+    ...obstaclesOnClosestAgent(search, cause),
     failures: taskFailures?.failures ?? (appState && failuresAt(moment, framework, appState)),
     funnel: appState?.funnel ?? EMPTY_FUNNEL,
     funnelLastOffers: appState?.funnelLastOffers ?? EMPTY_FUNNEL,
@@ -141,7 +146,7 @@ function absenceFacts(moment: TraceMoment, id: string): WhyFacts {
   // The last record of an app that no longer exists is its deletion.
   const deletions = scenario.frameworks.flatMap(({ id: framework }) => {
     const series = trace.series.get(appSeries(framework, id))
-    return series?.ordinals[trace.pointAt(series, ordinal)] ?? []
+    return series?.ordinals[trace.pointIndexAt(series, ordinal)] ?? []
   })
   const rejection = rejectedSubmissionFacts(moment, id, Math.max(0, ...deletions))
   return rejection ?? (deletions.length > 0 ? { how: 'deleted' } : {})

@@ -28,7 +28,7 @@ function isScripted({ kind, ranMs }: AppFailures, scripted: Behavior): boolean {
 export const RECOVERY_MS = 10_000
 
 /** Whether an app failed repeatedly and has not stayed up since, also if an instance runs at the moment. */
-export function isLooping(moment: TraceMoment, app: AppSnapshot): boolean {
+export function isCrashLooping(moment: TraceMoment, app: AppSnapshot): boolean {
   const { failures, wanted } = app.point
   if (!failures || failures.count < 2 || failures.kind === 'lost' || wanted === 0) return false
   const { trace, ordinal, at } = moment
@@ -43,7 +43,7 @@ export function failuresAt(moment: TraceMoment, framework: string, appState: App
   if (!failures) return null
   // An app is broken if its program, image or files are at fault, so that no setting can cure it.
   const broken = !failures.reported && !failures.wasHealthy && isScripted(failures, instanceBehavior(moment, appState))
-  return { ...failures, looping: isLooping(moment, { framework, point: appState }), broken }
+  return { ...failures, looping: isCrashLooping(moment, { framework, point: appState }), broken }
 }
 
 export function registrationTimeoutFacts(moment: TraceMoment, agent: string): WhyFacts {

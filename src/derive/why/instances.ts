@@ -5,7 +5,7 @@
  */
 import type { AppPoint, AppTask } from '#model/trace/series.ts'
 import type { AppSnapshot } from '../trace/seriesIndex.ts'
-import { isSchedulerGone, schedulerConnectionCause } from './connections.ts'
+import { isSchedulerGone, schedulerDisconnectionCause } from './connections.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { isServing, makeRealityCheck } from './taskReality.ts'
 
@@ -72,7 +72,7 @@ const STAGES: Readonly<Record<string, PlacedInstance['stage']>> = {
 /** A record lists at most 100 instances, so we cannot count anew. We subtract the wrong ones from its totals. */
 export function summarizeInstances(moment: TraceMoment, { framework, point }: AppSnapshot): InstanceSummary {
   const listed = listedInstances(point)
-  const isSchedulerConnected = schedulerConnectionCause(moment, framework) === null
+  const isSchedulerConnected = schedulerDisconnectionCause(moment, framework) === null
   const realityOf = makeRealityCheck(moment, framework, isSchedulerConnected)
   const realities = new Map(listed.map((instance) => [instance, realityOf(instance)]))
   const ended = listed.filter((instance) => realities.get(instance) === 'endKnownToMaster')

@@ -20,7 +20,7 @@ export function windowFacts(moment: TraceMoment, agent: string): WhyFacts {
 }
 
 /** Marathon avoids an agent during maintenance and for `drainingSeconds` before. Source: Availability.scala. */
-export function isAvoided(moment: TraceMoment, agent: string, { flags }: MarathonSpec): boolean {
+export function isAvoidedForMaintenance(moment: TraceMoment, agent: string, { flags }: MarathonSpec): boolean {
   const window = flags.maintenanceMode ? maintenanceOf(moment, agent).window : null
   if (window === null) return false
   const [startMs, endMs] = window

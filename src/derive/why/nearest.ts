@@ -7,7 +7,7 @@ import type { AgentCapacity, Findings } from '#model/explanation.ts'
 import { formatResources, subtractResources } from '#model/resources.ts'
 import { NO_MATCH_REASONS } from '#model/trace/series.ts'
 import { independentMisfits } from './declined.ts'
-import { activeOrElseAll, shortfallScore, type FitSearch, type AgentFit } from './search.ts'
+import { preferActiveAgents, shortfallScore, type FitSearch, type AgentFit } from './search.ts'
 import type { Cause } from './cause.ts'
 
 const MAX_AGENTS = 100
@@ -48,7 +48,10 @@ function agentOfCause(search: FitSearch, { why, facts }: Cause): AgentFit | unde
 
 /** The agent with the fewest misfits. If possible, it is an active one, and has a misfit with the preferred reason. */
 function closestAgent(search: FitSearch, preferredReason?: string): AgentFit | undefined {
-  const candidates = activeOrElseAll(search.agentFits).map((fit) => ({ fit, misfits: independentMisfits(search, fit) }))
+  const candidates = preferActiveAgents(search.agentFits).map((fit) => ({
+    fit,
+    misfits: independentMisfits(search, fit),
+  }))
   const withReason = candidates.filter(({ misfits }) => misfits.some(({ reason }) => reason === preferredReason))
   const eligible = withReason.length > 0 ? withReason : candidates
   eligible.sort((a, b) => a.misfits.length - b.misfits.length || shortfallScore(a.fit) - shortfallScore(b.fit))
@@ -56,7 +59,10 @@ function closestAgent(search: FitSearch, preferredReason?: string): AgentFit | u
 }
 
 /** The closest agent, and the reasons for which Marathon would decline it (`obstacles`). */
-export function obstaclesAt(search: FitSearch | null, cause: Cause | null): Pick<Findings, 'obstacles' | 'closest'> {
+export function obstaclesOnClosestAgent(
+  search: FitSearch | null,
+  cause: Cause | null,
+): Pick<Findings, 'obstacles' | 'closest'> {
   const agentFit = search && cause && agentOfCause(search, cause)
   if (!agentFit) return { obstacles: [], closest: null }
   // If the app does not accept the role of the resources, the shortages that only follow from that are left out.

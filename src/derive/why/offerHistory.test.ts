@@ -6,7 +6,7 @@ import { frameworksServedFirst } from './offerHistory.ts'
 function servedFirst(hasOffer: (change: number) => boolean) {
   const trace = {
     series: new Map([[agentSeries('a'), { timesMs: Array.from({ length: 10 }, (_, k) => k) }]]),
-    pointAt: () => 9,
+    pointIndexAt: () => 9,
     pointBody: (_, k) => ({ offered: hasOffer(k) ? { other: 'cpus:1' } : {} }),
   }
   return frameworksServedFirst({ trace, ordinal: 0, at: 10 }, 'a', 'marathon', () => true)

@@ -7,7 +7,7 @@ import type { TraceMoment } from '../trace/moment.ts'
 function* offersBackFrom({ trace, ordinal }: TraceMoment, agent: string) {
   const series = trace.series.get(agentSeries(agent))
   if (!series) return
-  for (let index = trace.pointAt(series, ordinal); index >= 0; index -= 1) {
+  for (let index = trace.pointIndexAt(series, ordinal); index >= 0; index -= 1) {
     const point = trace.pointBody(series, index) as AgentPoint | null
     yield { atMs: series.timesMs[index] as number, offers: point?.offered ?? {} }
   }

@@ -5,7 +5,7 @@ import { hostnamesAt } from '#model/marathon/hostnames.ts'
 import { unmetConstraints } from '#model/marathon/hosts.ts'
 import { countRanges, normalise, portRanges, type Resources, scalarMilli, subtractResources } from '#model/resources.ts'
 import { SCALARS } from '#model/shortages.ts'
-import { countsInstances, type Demand, acceptedResources } from '#model/demand.ts'
+import { dependsOnOtherInstances, type Demand, acceptedResources } from '#model/demand.ts'
 import type { AgentSnapshot } from './agentSnapshots.ts'
 import { canTakeInstance, type FitSearch, type AgentFit } from './search.ts'
 
@@ -27,7 +27,7 @@ export function packings(search: FitSearch): { readonly worst: Packing; readonly
   const slots = agentFits
     .filter((agentFit) => canTakeInstance(agentFit) && isOffered(search, agentFit))
     .map(({ snapshot, free }) => ({ snapshot, capacity: capacityOf(demand, free) }))
-  const orders = demand.constraints.some(countsInstances) ? offerOrders(slots) : [slots]
+  const orders = demand.constraints.some(dependsOnOtherInstances) ? offerOrders(slots) : [slots]
   const results = orders.map((order) => packInOrder(search, order))
   results.sort((a, b) => packedInstanceCount(a) - packedInstanceCount(b))
   return { worst: results[0] ?? new Map(), best: results.at(-1) ?? new Map() }
@@ -82,7 +82,7 @@ function isOffered(search: FitSearch, { snapshot }: AgentFit): boolean {
 const MAX_CHECKED_INSTANCES = 1000
 
 function packInOrder({ demand, moment }: FitSearch, slots: readonly Slot[]): Packing {
-  const constraints = demand.constraints.filter(countsInstances)
+  const constraints = demand.constraints.filter(dependsOnOtherInstances)
   const hosts = hostnamesAt(moment.scenario, moment.at)
   const packing = new Map<AgentSnapshot, number>()
   const placed: Site[] = []

@@ -83,7 +83,7 @@ export function batchPendingWorkload(moment: TraceMoment, spec: BatchSpec, job?:
 }
 
 /** A framework with apps: its first waiting or failing app, but with the instance counts of all apps. */
-export function sumOfApps(moment: TraceMoment, spec: FrameworkSpec): PendingWorkload {
+export function allAppsPendingWorkload(moment: TraceMoment, spec: FrameworkSpec): PendingWorkload {
   const apps = appsAt(moment.trace, moment.ordinal)
     .filter((app) => app.framework === spec.id && app.point.gone !== true)
     .map((app) => appPendingWorkload(moment, app))

@@ -15,7 +15,7 @@ import type { TraceMoment } from '../trace/moment.ts'
 import type { PlacedInstance } from './instances.ts'
 import { launchCause } from './launchCause.ts'
 import type { PendingWorkload } from './pendingWorkload.ts'
-import { stepOfTask } from './taskReality.ts'
+import { taskHistoryStepAt } from './taskReality.ts'
 import { type Cause, firstCause } from './cause.ts'
 
 /** The first that applies wins: instances on their way up, then unreachable ones, then those that should be gone. */
@@ -30,7 +30,7 @@ function bcsStop(moment: TraceMoment, { placed, framework }: PendingWorkload): C
   const instance = placed.find(({ stage }) => stage === 'stopping')
   if (!instance || unreachableSince(moment, instance.agent) !== null) return null
   const { agent, task } = instance
-  const step = stepOfTask(moment, framework, task)
+  const step = taskHistoryStepAt(moment, framework, task)
   const isTaskEnding = step?.state === 'ended' || step?.stopping
   return isTaskEnding
     ? { why: 'KillUnanswered', facts: { agent, task, how: 'slow' } }
@@ -43,7 +43,7 @@ function whyCheckIsPending(moment: TraceMoment, framework: string, instance: Pla
   const isCutOffFromMaster = unreachableSince(moment, agent) !== null
   if (isCutOffFromMaster) return 'cutOff'
   const processState = machineStateAt(moment, `task:${task}`).state // Null if the trace has no record of the process.
-  if ((processState !== null && processState !== 'running') || hasDied(stepOfTask(moment, framework, task)))
+  if ((processState !== null && processState !== 'running') || hasDied(taskHistoryStepAt(moment, framework, task)))
     return 'ended'
   const isCutOffFromScheduler = historyOf(moment).links.cutAt([framework], [agent], moment.ordinal) !== null
   if (isCutOffFromScheduler) return 'unseen'
@@ -125,7 +125,7 @@ function killUnanswered(moment: TraceMoment, workload: PendingWorkload): Cause |
   for (const { agent, task } of [...notLost, ...lost]) {
     const kill = machineStateAt(moment, `${framework}/kill:${task}`) // Marathon has a state machine for each kill.
     if (kill.state !== 'issued') continue
-    const hasWorkedUnnoticed = endMissedByScheduler && hasDied(stepOfTask(moment, framework, task))
+    const hasWorkedUnnoticed = endMissedByScheduler && hasDied(taskHistoryStepAt(moment, framework, task))
     if (hasWorkedUnnoticed) continue // `missedUpdate` reports this case.
     const isReachable = unreachableSince(moment, agent) === null
     return { why: 'KillUnanswered', facts: { agent, task, ...(isReachable && { how: 'slow' }) }, since: kill.since }

@@ -16,7 +16,7 @@ export const quotasAt = memoizePerMoment(({ trace, ordinal }): ReadonlyMap<strin
   const byRole = new Map<string, QuotaPoint>()
   for (const [name, series] of trace.series) {
     if (!name.startsWith(prefix)) continue
-    const index = trace.pointAt(series, ordinal)
+    const index = trace.pointIndexAt(series, ordinal)
     if (index >= 0) byRole.set(name.slice(prefix.length), trace.pointBody(series, index) as QuotaPoint)
   }
   return byRole

@@ -43,7 +43,7 @@ export function filtersOn(moment: TraceMoment, framework: string, role: string, 
   for (let filterNumber = 0; ; filterNumber += 1) {
     const series = trace.series.get(filterSeries(framework, role, agent, filterNumber))
     if (!series) return filters
-    const index = trace.pointAt(series, ordinal)
+    const index = trace.pointIndexAt(series, ordinal)
     const [setAtMs, expiresAtMs] = [series.timesMs[index] as number, series.values[index] as number]
     if (index < 0 || expiresAtMs <= at || setAtMs < masterStartMs) continue
     const body = trace.pointBody(series, index) as FilterPoint | null
@@ -54,7 +54,7 @@ export function filtersOn(moment: TraceMoment, framework: string, role: string, 
 /** The value of the named series at the moment; 0 before its first point. */
 function valueAt({ trace, ordinal }: TraceMoment, name: string): number {
   const series = trace.series.get(name)
-  return series?.values[trace.pointAt(series, ordinal)] ?? 0
+  return series?.values[trace.pointIndexAt(series, ordinal)] ?? 0
 }
 
 export function isSuppressed(moment: TraceMoment, framework: string, roles: readonly string[]): boolean {

@@ -142,7 +142,7 @@ export const fitsIfOffersReturn = ({ ifOffersReturn }: AgentFit): boolean => ifO
 /** Whether the next offer of an agent can be used. */
 export const canTakeInstance = (agentFit: AgentFit): boolean => isActive(agentFit) && agentFit.misfits.length === 0
 
-export function activeOrElseAll(agentFits: readonly AgentFit[]): readonly AgentFit[] {
+export function preferActiveAgents(agentFits: readonly AgentFit[]): readonly AgentFit[] {
   return agentFits.some(isActive) ? agentFits.filter(isActive) : agentFits
 }
 

@@ -11,7 +11,7 @@ import { IN_FLIGHT_MS, stepAt, stepsUntil, taskAt } from '../history/steps.ts'
 import type { EndCause, TaskStep } from '../history/types.ts'
 import { taskPoint } from '../trace/seriesIndex.ts'
 import { registrationStartOrdinal, registrationAt } from './registrations.ts'
-import { schedulerConnectionCause, unreachableSince } from './connections.ts'
+import { schedulerDisconnectionCause, unreachableSince } from './connections.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import type { PlacedInstance } from './instances.ts'
 
@@ -28,7 +28,7 @@ export function makeRealityCheck(moment: TraceMoment, framework: string, isSched
     const task = decidingTask(moment, framework, listed.task)
     const inMaster = taskInMaster(task)
     // A teardown sends no updates, and a restarted master accepts the removed framework again, without its tasks.
-    if (!inMaster) return isServing(listed) && hasEndedBy('teardown', stepOfTask(moment, framework, listed.task))
+    if (!inMaster) return isServing(listed) && hasEndedBy('teardown', taskHistoryStepAt(moment, framework, listed.task))
     if (!isTerminal(inMaster.state)) return false
     if (!isSchedulerConnected) return true
     // A connected scheduler will correct its own list in a moment, unless it has missed the status update.
@@ -51,12 +51,12 @@ export function masterTaskLookup({ trace, ordinal }: TraceMoment, framework: str
   return (task: string): TaskPoint | null => {
     const series = trace.series.get(taskSeries(registration.key, task))
     if (!series) return null
-    const index = trace.pointAt(series, ordinal) // The newest of the task's recorded states, or -1.
+    const index = trace.pointIndexAt(series, ordinal) // The newest of the task's recorded states, or -1.
     return index >= 0 && (series.ordinals[index] as number) >= startOrdinal ? taskPoint(trace, series, index) : null
   }
 }
 
-export function stepOfTask(moment: TraceMoment, framework: string, task: string): TaskStep | undefined {
+export function taskHistoryStepAt(moment: TraceMoment, framework: string, task: string): TaskStep | undefined {
   return stepAt(taskAt(historyOf(moment), framework, task, moment.ordinal)?.steps ?? [], moment.ordinal)
 }
 
@@ -88,8 +88,8 @@ export function isDeadUnnoticed(moment: TraceMoment, framework: string, { task }
 
 /** Whether the scheduler missed an end that the master knows: it was disconnected then, or the update is overdue. */
 function hasMissedEnd(moment: TraceMoment, framework: string, task: string): boolean {
-  const step = stepOfTask(moment, framework, task)
+  const step = taskHistoryStepAt(moment, framework, task)
   if (step?.state !== 'ended') return false
   const atEnd = { ...moment, ordinal: step.ordinal, at: step.atMs }
-  return moment.at - step.atMs > IN_FLIGHT_MS || schedulerConnectionCause(atEnd, framework) !== null
+  return moment.at - step.atMs > IN_FLIGHT_MS || schedulerDisconnectionCause(atEnd, framework) !== null
 }

@@ -6,7 +6,7 @@
 import type { TraceMoment } from '../trace/moment.ts'
 import { appsAt } from '../trace/seriesIndex.ts'
 import { stateIndex } from '../trace/stateIndex.ts'
-import { runningScheduler, schedulerConnectionCause } from './connections.ts'
+import { runningScheduler, schedulerDisconnectionCause } from './connections.ts'
 import { offerCause } from './offerCauses.ts'
 import { frameworksNotAnswering, frameworksServedFirst } from './offerHistory.ts'
 import type { PendingWorkload } from './pendingWorkload.ts'
@@ -19,7 +19,7 @@ import type { Cause } from './cause.ts'
 /** `search` tests the agents for room; it is null if no instance waits for an offer. */
 export function waitCause(moment: TraceMoment, workload: PendingWorkload, search: FitSearch | null): Cause {
   const { framework, appState, awaitingOffer, serving, wanted } = workload
-  const outage = schedulerConnectionCause(moment, framework)
+  const outage = schedulerDisconnectionCause(moment, framework)
   if (outage?.why === 'SchedulerGone') return outage
   // Marathon makes some checks without the master, so an outage does not delay an app that lacks only such a check.
   if (outage) return marathonCheckCause(moment, workload) ?? outage

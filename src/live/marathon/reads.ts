@@ -6,7 +6,7 @@ import {
   appAnswer,
   appsAnswer,
   appsBelow,
-  embedsOf,
+  parseEmbeds,
   versionAnswer,
   versionsAnswer,
 } from '#sim/components/marathon/answers/apps.ts'
@@ -46,7 +46,7 @@ function wildcardGroup({ name }: RoutedRequest): string | null {
 }
 
 function showApp(view: MarathonView, request: RoutedRequest): Reply {
-  const wanted = embedsOf(embeds(request))
+  const wanted = parseEmbeds(embeds(request))
   const group = wildcardGroup(request)
   if (group === null) return jsonOr404(appAnswer(view, request.id, wanted), noApp(request.id))
   return groupReply(view, group, () => appsBelow(view, group, wanted))
@@ -56,7 +56,7 @@ function listApps(view: MarathonView, request: HttpRequest): Reply {
   const [cmd, id, label] = ['cmd', 'id', 'label'].map((name) => queryValue(request.query, name))
   if (label !== undefined && labelSelector(label) === null)
     return messageReply(422, `Can not parse label selector ${label}. Reason: it is none`)
-  return jsonReply(appsAnswer(view, { cmd, id, label }, embedsOf(embeds(request))))
+  return jsonReply(appsAnswer(view, { cmd, id, label }, parseEmbeds(embeds(request))))
 }
 
 function appTasks(view: MarathonView, request: RoutedRequest): Reply {

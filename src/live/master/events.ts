@@ -56,7 +56,7 @@ export class MasterEvents {
   }
 
   private *agentsAdded(): Generator<MasterEvent> {
-    if (!this.touched.hasAgent) return
+    if (!this.touched.isAnyAgentTouched) return
     for (const [id, agent] of this.data.agents) {
       if (this.knownAgents.has(id)) continue
       this.knownAgents.add(id)

@@ -22,7 +22,7 @@ function machineId({ hostname, served }: MasterView, agent: string): object {
 /** The message `Schedule`. Machines with the same unavailability share a window. */
 export function maintenanceSchedule(view: MasterView): object {
   const windows = new Map<string, { machine_ids: object[]; unavailability: object }>()
-  for (const [agent, machine] of view.data.machines) {
+  for (const [agent, machine] of view.data.maintenanceByHost) {
     const key = `${machine.startMs} ${machine.durationMs}`
     const window = getOrAdd(windows, key, () => ({
       machine_ids: [],
@@ -36,7 +36,7 @@ export function maintenanceSchedule(view: MasterView): object {
 /** The message `ClusterStatus`, without the frameworks' answers to inverse offers. */
 export function maintenanceStatus(view: MasterView): object {
   const machineIdsInMode = (wanted: string) =>
-    [...view.data.machines].filter(([, { mode }]) => mode === wanted).map(([agent]) => machineId(view, agent))
+    [...view.data.maintenanceByHost].filter(([, { mode }]) => mode === wanted).map(([agent]) => machineId(view, agent))
   const [draining, down] = [machineIdsInMode('DRAINING'), machineIdsInMode('DOWN')]
   return {
     ...(draining.length === 0 ? {} : { draining_machines: draining.map((id) => ({ id })) }),
@@ -48,7 +48,7 @@ export function maintenanceStatus(view: MasterView): object {
 function agentsOn(view: MasterView, ids: unknown, seen: Set<string>): Result<readonly string[], string> {
   const { data, scenario } = view
   const names = [
-    ...new Set([...scenario.agents.map(({ id }) => id), ...data.agentNames.values(), ...data.machines.keys()]),
+    ...new Set([...scenario.agents.map(({ id }) => id), ...data.agentNames.values(), ...data.maintenanceByHost.keys()]),
   ]
   const agents: string[] = []
   if (asObjects(ids).length === 0) return err('List of machines is empty')
@@ -79,7 +79,7 @@ function windowTimes({ start, duration }: Fields): Result<{ startMs: number; dur
 
 /** Replaces the whole schedule. */
 export function updateSchedule(master: Master, schedule: unknown): Reply {
-  const { machines } = master.view.data
+  const { maintenanceByHost: machines } = master.view.data
   const fields = asObject(schedule)
   const { windows = [] } = fields ?? {}
   if (!fields || !Array.isArray(windows)) return textReply(400, "Expecting a schedule with a list of 'windows'")

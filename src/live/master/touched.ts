@@ -10,13 +10,13 @@ export class Touched {
   readonly taskIds = new Set<string>()
   /** Set when an update arrives that was sent before we began to watch, so that we do not know its task. */
   hasUnknownTask = false
-  hasAgent = false
+  isAnyAgentTouched = false
 
   readonly onRecord: RecordWatcher = (records, i) => {
     const type = records.type[i]
     // The `to` of a task record is the task's id.
     if (type === RECORD.task) this.taskIds.add(records.taskIdAt(i))
-    else if (type === RECORD.state) this.hasAgent ||= records.machineAt(i).startsWith('master/agent:')
+    else if (type === RECORD.state) this.isAnyAgentTouched ||= records.machineAt(i).startsWith('master/agent:')
     else if (records.nameAt(i) === 'StatusUpdateMessage' && records.toAt(i) === 'master') this.onUpdate(records, i)
   }
 
@@ -37,6 +37,6 @@ export class Touched {
   clear(): void {
     this.taskIds.clear()
     this.hasUnknownTask = false
-    this.hasAgent = false
+    this.isAnyAgentTouched = false
   }
 }

@@ -12,7 +12,7 @@ import { err, ok, type Result } from '#base/result.ts'
 import { makeRng, nextUuid, type RngState } from '#base/rng.ts'
 import { readCall } from '#model/scheduler/calls.ts'
 import { withoutNulls } from '#model/scheduler/reader.ts'
-import { connectionOf, nextInstance } from '#sim/components/external/external.ts'
+import { driverIdOf, freeInstanceId } from '#sim/components/external/external.ts'
 import { masterView } from '#sim/components/master/answers/view.ts'
 import type { MasterData } from '#sim/components/master/data.ts'
 import { sendRequest } from '../sendRequest.ts'
@@ -22,7 +22,7 @@ import { serverInfoFor } from '../served.ts'
 import { SESSION_FULL_MESSAGE, type Session } from '../session.ts'
 import { acceptsJson, JSON_ONLY_MESSAGE, NOT_JSON, textReply, methodOrTypeRefusal } from '../v1.ts'
 import { Connection } from './connection.ts'
-import { componentsOf, scenarioIdFor } from './names.ts'
+import { bothDriverIdsOf, scenarioIdFor } from './names.ts'
 
 /** Maximum virtual time that a subscription waits for its first event. */
 const MAX_WAIT_MS = 10_000
@@ -87,7 +87,7 @@ export class SchedulerApi {
   /** A resumed session still has the simulated connections of its earlier run, but not their streams. Ends them. */
   disconnectAll(): void {
     for (const { id, kind } of this.session.view().scenario.frameworks)
-      if (kind === 'external') for (const component of componentsOf(id)) this.disconnect(id, component)
+      if (kind === 'external') for (const component of bothDriverIdsOf(id)) this.disconnect(id, component)
   }
 
   /** Ends a simulated connection, and waits until the master has noticed. */
@@ -120,8 +120,8 @@ export class SchedulerApi {
 
   /** The id for a new component of the framework; null if both of its ids are in use. */
   private freeComponent(scenarioId: string): string | null {
-    const name = nextInstance((candidate) => this.session.isRunning(connectionOf(candidate)), scenarioId)
-    return name === null ? null : connectionOf(name)
+    const name = freeInstanceId((candidate) => this.session.isRunning(driverIdOf(candidate)), scenarioId)
+    return name === null ? null : driverIdOf(name)
   }
 
   /** Sends the SUBSCRIBE call to the simulated master. If that accepts it, returns the event stream. */
@@ -135,7 +135,7 @@ export class SchedulerApi {
     // The master's first event, SUBSCRIBED or ERROR, arrives a millisecond after its HTTP status.
     this.session.advanceUntil(() => connection.hasReceivedEvent, MAX_WAIT_MS)
     // In a failover, wait for the old connection to end before the new one can send calls.
-    const areBothRunning = () => componentsOf(connection.scenarioId).every(this.session.isRunning)
+    const areBothRunning = () => bothDriverIdsOf(connection.scenarioId).every(this.session.isRunning)
     this.session.advanceUntil(() => !areBothRunning(), DETECT_CLOSE_MS)
     this.closeStaleStreams()
     const onClientClose = (): void => {

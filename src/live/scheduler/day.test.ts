@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest'
 import { DCOS_CLUSTER } from '#model/import/dcos.ts'
 import { type Loose, TestCluster } from '../cluster.fixture.ts'
-import { MAX_GROWTH } from '../sessionDocument.ts'
+import { MAX_ADDED_CHARACTERS } from '../sessionDocument.ts'
 import { Session } from '../session.ts'
 import { Scheduler } from './scheduler.fixture.ts'
 
@@ -27,7 +27,7 @@ it(`${HOURS} h with an idle scheduler fit into a session, and are replayed`, { t
   expect(new Set(statuses)).toEqual(new Set([202]))
   expect(live.ask('GET', '/live/ready').status).toBe(200)
   const text = JSON.stringify(live.json('GET', '/live'))
-  expect(text.length + (24 - HOURS) * (text.length - lengthBefore)).toBeLessThan(MAX_GROWTH / 2)
+  expect(text.length + (24 - HOURS) * (text.length - lengthBefore)).toBeLessThan(MAX_ADDED_CHARACTERS / 2)
 
   const replay = (Session.of(JSON.parse(text)) as Loose).value as Session
   replay.advance(session.now)

@@ -1,13 +1,14 @@
 /** Chooses the id, such as `spark`, under which a real scheduler that subscribes over HTTP appears in the scenario. */
 import type { FrameworkInfo } from '#model/messages/objects.ts'
-import { connectionOf } from '#sim/components/external/external.ts'
+import { driverIdOf } from '#sim/components/external/external.ts'
 import type { MasterData } from '#sim/components/master/data.ts'
 import type { Session } from '../session.ts'
 
 const MAX_LENGTH = 40
 
 /** Ids of a framework's two possible simulated connections. `~2` is the second scheduler process in a failover. */
-export const componentsOf = (scenarioId: string): readonly string[] => [`${scenarioId}~2`, scenarioId].map(connectionOf)
+export const bothDriverIdsOf = (scenarioId: string): readonly string[] =>
+  [`${scenarioId}~2`, scenarioId].map(driverIdOf)
 
 /** A returning scheduler keeps its scenario id. Any other gets a free one, derived from the framework's name. */
 export function scenarioIdFor(session: Session, master: MasterData, { id: mesosId, name }: FrameworkInfo): string {
@@ -22,7 +23,9 @@ function isIdTaken(session: Session, master: MasterData, scenarioId: string): bo
   const simulated = [...agents, ...frameworks.filter(({ kind }) => kind !== 'external')]
   const mesosId = session.externalFrameworks.latestMesosId(scenarioId)
   const mayReturn = mesosId !== undefined && !master.completedFrameworks.has(mesosId)
-  return mayReturn || simulated.some(({ id }) => id === scenarioId) || componentsOf(scenarioId).some(session.isRunning)
+  return (
+    mayReturn || simulated.some(({ id }) => id === scenarioId) || bothDriverIdsOf(scenarioId).some(session.isRunning)
+  )
 }
 
 /** `My Framework 1.0` becomes `my-framework-1.0`, or `my-framework-1.0-2` if that is taken. */

@@ -1,7 +1,7 @@
 import { gzipSync } from 'node:zlib'
 import fc from 'fast-check'
 import { afterEach, expect, it, vi } from 'vitest'
-import { gunzip, gunzipped } from './gzip.ts'
+import { gunzip, gunzipStream } from './gzip.ts'
 
 afterEach(() => vi.unstubAllGlobals())
 
@@ -20,7 +20,7 @@ it('gives each member of joined files its own stream, wherever the chunks end', 
     )
     const read = []
     opened.mockClear()
-    for await (const bytes of gunzipped(chunks)) read.push(bytes)
+    for await (const bytes of gunzipStream(chunks)) read.push(bytes)
     expect([Buffer.concat(read).toString(), opened.mock.calls.length]).toEqual([texts.join(''), texts.length])
   })
   await fc.assert(property, { seed: 1, numRuns: 40 })
@@ -30,7 +30,7 @@ it('refuses a padded file with a wrong checksum', async () => {
   const member = gzipSync('a line')
   const bytes = [...member.fill(1, member.length - 8, member.length - 4), ...Buffer.alloc(20)]
   const readAll = async () => {
-    for await (const chunk of gunzipped(bytes.map((byte) => Uint8Array.of(byte)))) void chunk
+    for await (const chunk of gunzipStream(bytes.map((byte) => Uint8Array.of(byte)))) void chunk
   }
   await expect(readAll()).rejects.toThrow('damaged')
 })

@@ -24,7 +24,7 @@ export async function gunzip(bytes: Uint8Array, limit: number): Promise<Uint8Arr
   // The size at the end of the file cannot be trusted: in a truncated file, those bytes are random.
   const chunks: Uint8Array[] = []
   let size = 0
-  for await (const chunk of gunzipped([bytes])) {
+  for await (const chunk of gunzipStream([bytes])) {
     if ((size += chunk.length) > limit) return null
     chunks.push(chunk)
   }
@@ -32,7 +32,7 @@ export async function gunzip(bytes: Uint8Array, limit: number): Promise<Uint8Arr
 }
 
 /** Unpacks a stream piece by piece. `cat *.gz` gives several members, of which a DecompressionStream reads only one. */
-export async function* gunzipped(source: Source): AsyncGenerator<Uint8Array> {
+export async function* gunzipStream(source: Source): AsyncGenerator<Uint8Array> {
   for await (const member of splitIntoMembers(source)) yield* gunzippedMember(member)
 }
 

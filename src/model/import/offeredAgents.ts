@@ -2,7 +2,7 @@
 import type { Fields } from '#base/json.ts'
 import { formatResources, mergeRanges, normalise, type Range, type Resource, toMilli } from '../resources.ts'
 import type { AgentDocument } from '../scenario/document.ts'
-import { withoutDefaultPorts } from '../scenario/leaves.ts'
+import { withExplicitPorts } from '../scenario/leaves.ts'
 import { UniqueIds } from './dump/names.ts'
 import { objectAt, objectsAt, numberOf, textAt } from './dump/values.ts'
 
@@ -26,7 +26,7 @@ export function offeredAgents(queueEntries: readonly Fields[]): readonly AgentDo
     })
     return {
       id,
-      resources: withoutDefaultPorts(text), // An offer without ports must not get an agent's default range.
+      resources: withExplicitPorts(text), // An offer without ports must not get an agent's default range.
       ...(attributes.length === 0 ? {} : { attributes: Object.fromEntries(attributes) as Record<string, string> }),
       ...(hostname === id || hostname === '' ? {} : { hostname }),
     }

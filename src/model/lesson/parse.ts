@@ -2,7 +2,7 @@
 import { isPlainObject } from '#base/json.ts'
 import { err, ok, type Result } from '#base/result.ts'
 import { coded } from '../errors/coded.ts'
-import { truncateIssues, newerVersion, parseJson } from '../scenario/parse.ts'
+import { truncateIssues, newerVersionError, parseJson } from '../scenario/parse.ts'
 import { type Issues, issueAt, read } from '../scenario/read.ts'
 import type { ParseIssue } from '../scenario/types.ts'
 import { checkLesson } from './checks.ts'
@@ -22,7 +22,7 @@ export function parseLesson(input: unknown): Result<LessonDocument, readonly Par
   if (!json.ok) return err([issueAt('/', json.error)])
   const { value } = json
   if (!isPlainObject(value) || value['kind'] !== 'lesson') return err([issueAt('/', coded('notLesson'))])
-  const newer = newerVersion(value['version'])
+  const newer = newerVersionError(value['version'])
   if (newer) return err([issueAt('/version', newer)])
   const issues: Issues = []
   read(LESSON, value, '', issues)

@@ -4,7 +4,7 @@
  * are hashed by content, so that the checksum does not depend on their index in the string table.
  */
 import { hashText } from '#base/rng.ts'
-import { FLAG_TIMER_EVENT, FLAG_TIMER_EVENT_SHIFT } from '../trace/chunk.ts'
+import { FLAG_TIMER_EVENT_MASK, FLAG_TIMER_EVENT_SHIFT } from '../trace/chunk.ts'
 import { RECORD } from '../trace/records.ts'
 import type { TraceStore } from '../trace/store.ts'
 
@@ -86,7 +86,7 @@ export class TraceChecksums {
     hash = mixHash(hash, this.hashString(trace.name[i] as number))
     hash = mixHash(hash, LINK_IS_TEXT.has(type) ? this.hashString(link) : link)
     hash = mixNumber(mixHash(hash, trace.cause[i] as number), trace.due[i] as number)
-    const timerEvent = ((trace.flags[i] as number) >> FLAG_TIMER_EVENT_SHIFT) & FLAG_TIMER_EVENT
+    const timerEvent = ((trace.flags[i] as number) >> FLAG_TIMER_EVENT_SHIFT) & FLAG_TIMER_EVENT_MASK
     return mixHash(hash, timerEvent)
   }
 

@@ -7,7 +7,7 @@ import type { ScenarioDocument } from '../scenario/document.ts'
 import { readScenario } from '../scenario/parse.ts'
 import { minimalDocument } from '../scenario/print.ts'
 import { pack, linkProblem, unpack } from './pack.ts'
-import { packedChanges, withPackedChanges } from './operations.ts'
+import { compactPatch, withPackedChanges } from './operations.ts'
 import type { Deflate, Inflate, LinkCompared, LinkProblem } from './types.ts'
 
 /** Maximum length of the packed comparison; a longer one is left out, so that the link can still be pasted. */
@@ -21,7 +21,7 @@ export async function packedCompared(
   { document: other, names }: LinkCompared,
   deflate: Deflate,
 ): Promise<string> {
-  const operations = packedChanges(document, minimalDocument(other))
+  const operations = compactPatch(document, minimalDocument(other))
   const packed = await pack([...names, ...operations], deflate)
   return packed.ok && packed.value.length <= MAX_PACKED_LENGTH ? packed.value : ''
 }

@@ -10,7 +10,7 @@ import { packedCompared } from './compared.ts'
 import { type RawLink, formatFragment } from './fragment.ts'
 import { paramsOf, positionParams, viewParams } from './keys.ts'
 import { lessonParams } from './lesson.ts'
-import { packedChanges } from './operations.ts'
+import { compactPatch } from './operations.ts'
 import { pack } from './pack.ts'
 import { type Deflate, LINK_VERSION, type LinkParts, type LinkProblem } from './types.ts'
 
@@ -78,7 +78,7 @@ async function encodeAsPatch(
 ): Promise<EncodedScenario> {
   const original = minimalDocument(base.document)
   const seed = document.seed ?? 0
-  const operations = packedChanges({ ...original, seed }, document)
+  const operations = compactPatch({ ...original, seed }, document)
   const packed = operations.length > 0 ? await pack(operations, deflate) : ok(undefined)
   if (!packed.ok) return packed
   const params = paramsOf({ seed: seed === (original.seed ?? 0) ? undefined : seed, x: packed.value })

@@ -4,13 +4,13 @@ import { err, ok, type Result } from '#base/result.ts'
 import type { Lesson } from '../lesson/document.ts'
 import type { ScenarioDocument } from '../scenario/document.ts'
 import type { Params } from './fragment.ts'
-import { packedChanges, withPackedChanges } from './operations.ts'
+import { compactPatch, withPackedChanges } from './operations.ts'
 import { pack, linkProblem, unpack } from './pack.ts'
 import type { Deflate, Inflate, LinkLesson, LinkProblem } from './types.ts'
 
 /** Stores the lesson's scenario as a patch against `base`, the link's own scenario. The patch is usually empty. */
 function packedLesson(base: ScenarioDocument, { id: _id, kind: _kind, scenario, parts, ...rest }: Lesson): object {
-  const changes = packedChanges(base, scenario)
+  const changes = compactPatch(base, scenario)
   const withoutPictures = parts.map(({ picture: _picture, ...part }) => part)
   return { ...rest, parts: withoutPictures, ...(changes.length > 0 ? { scenario: changes } : {}) }
 }

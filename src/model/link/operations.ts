@@ -10,7 +10,7 @@ const PACKED_OPS = ['add', 'remove', 'replace'] as const
 type PackedOperation = readonly [op: number, path: string, value?: unknown]
 
 /** The difference between the minimal form of a scenario and another document. */
-export function packedChanges(from: ScenarioDocument, to: unknown): readonly PackedOperation[] {
+export function compactPatch(from: ScenarioDocument, to: unknown): readonly PackedOperation[] {
   return makePatch(minimalDocument(from), to).map((operation) => {
     const op = PACKED_OPS.indexOf(operation.op as (typeof PACKED_OPS)[number])
     return operation.op === 'remove' ? [op, operation.path] : [op, operation.path, operation.value]
@@ -22,7 +22,7 @@ function unpackOperation(packed: unknown): unknown {
   return { op: typeof number === 'number' ? PACKED_OPS[number] : undefined, path, value }
 }
 
-/** The inverse of `packedChanges`. The result is not validated yet. */
+/** The inverse of `compactPatch`. The result is not validated yet. */
 export function withPackedChanges(from: ScenarioDocument, packed: unknown) {
   const operations = parsePatch(Array.isArray(packed) ? packed.map(unpackOperation) : packed)
   return operations.ok ? applyPatch(minimalDocument(from), operations.value) : operations

@@ -28,7 +28,7 @@ type Diagnosis = Pick<LogReport, 'findings' | 'cause' | 'evidence' | 'ended'>
 export function diagnose(findings: Findings, tasks: readonly LoggedTask[], steps: StepLines): Diagnosis {
   for (const task of tasks) if (task.finding && isHarmlessAfterAll(task.finding, task)) task.finding = null
   const taskFindings = tasks.flatMap(({ finding }) => finding ?? [])
-  const plausible = withoutDisproved(findings.unattributed.confirmed(), tasks, steps)
+  const plausible = withoutDisproved(findings.unattributed.reportable(), tasks, steps)
   const unattributed = withoutConsequences(plausible).sort(byPriority)
   const all = [...taskFindings, ...unattributed].sort(byPriority)
   const cause = all[0]?.cause ?? null

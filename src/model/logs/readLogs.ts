@@ -5,7 +5,7 @@
 import { type Decoder, decoderOf } from '#base/platform.ts'
 import { textOfBytes, detectUtf16 } from '../import/bytes.ts'
 import type { UnreadFile } from '../import/files.ts'
-import { gunzipped } from '../import/gzip.ts'
+import { gunzipStream } from '../import/gzip.ts'
 import { type Input, isGzip, isZip, UnreadableFile } from '../import/input.ts'
 import { documentsInPost, MAX_POST_LENGTH } from '../import/post.ts'
 import { LogCollector } from './collector.ts'
@@ -107,7 +107,7 @@ async function* readTextChunks(input: Input, size: number, onBytes?: (count: num
   }
   const head = await input.bytes(0, Math.min(2, input.size))
   let decoder: Decoder | null = null
-  for await (const bytes of isGzip(head) ? gunzipped(rawChunks()) : rawChunks()) {
+  for await (const bytes of isGzip(head) ? gunzipStream(rawChunks()) : rawChunks()) {
     decoder ??= decoderOf(detectEncoding(bytes))
     yield decoder.decode(bytes, { stream: true })
   }

@@ -101,7 +101,7 @@ export class StepReader {
         this.disconnectedLine = entry.toLine().text
         return []
       case 'confirmation': // Further evidence for earlier findings, some of which are reported only if they recur.
-        findings.unattributed.confirm(pattern.causes)
+        findings.unattributed.countSupportingLine(pattern.causes)
         return []
     }
   }

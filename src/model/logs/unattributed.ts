@@ -86,7 +86,7 @@ export class UnattributedFindings {
   }
 
   /** Counts a line that is not a finding itself in support of all stored findings with these causes. */
-  confirm(causes: readonly LogCause[]): void {
+  countSupportingLine(causes: readonly LogCause[]): void {
     for (const cause of causes) for (const entry of this.ofCause(cause)) entry.linesNeeded -= 1
   }
 
@@ -109,7 +109,7 @@ export class UnattributedFindings {
   }
 
   /** The unattributed findings that have had enough lines to be reported. */
-  confirmed(): readonly Unattributed[] {
+  reportable(): readonly Unattributed[] {
     const entries = [...this.byCause.keys()].flatMap((cause) => [...this.ofCause(cause)])
     return entries.filter(({ linesNeeded }) => linesNeeded <= 0)
   }

@@ -20,7 +20,7 @@ export function dependsOn({ id, dependencies }: Dependent, otherId: string, byGr
 }
 
 /** Returns a test of whether an app has any dependency, of its own or through a group. Most have none. */
-export function hasDependencies(byGroup: GroupDependencies = new Map()): (app: Dependent) => boolean {
+export function makeDependencyTest(byGroup: GroupDependencies = new Map()): (app: Dependent) => boolean {
   const dependentGroups = [...byGroup].flatMap(([group, dependencies]) => (dependencies.length > 0 ? [group] : []))
   return ({ id, dependencies }) => dependencies.length > 0 || dependentGroups.some((group) => isBelow(id, group))
 }

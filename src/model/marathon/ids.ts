@@ -75,7 +75,7 @@ export function safePath(path: string): string {
 }
 
 /** Sets a uuid's version digit (index 14) to 1, time-based, as in Marathon's ids. */
-export function timeBased(uuid: string): string {
+export function asTimeBasedUuid(uuid: string): string {
   return `${uuid.slice(0, 14)}1${uuid.slice(15)}`
 }
 

@@ -3,7 +3,7 @@
  * external volumes that are used twice. Source: Group.scala, RootGroup.scala, ExternalVolumes.scala.
  */
 import type { ClusterView } from './answer.ts'
-import { type Dependent, dependsOn, hasDependencies, type GroupDependencies } from './dependencies.ts'
+import { type Dependent, dependsOn, makeDependencyTest, type GroupDependencies } from './dependencies.ts'
 import type { ValidationErrors } from './errors.ts'
 import { groupsAbove, parentGroup } from './ids.ts'
 import { isExclusive, externalVolumesOf } from './rulesExternal.ts'
@@ -37,7 +37,7 @@ export function checkPodInTree(id: string, { apps, groups, pods }: ClusterView, 
 }
 
 function hasCycle(apps: readonly Dependent[], groupDependencies?: GroupDependencies): boolean {
-  const blocked = new Set(apps.filter(hasDependencies(groupDependencies)))
+  const blocked = new Set(apps.filter(makeDependencyTest(groupDependencies)))
   const neededBy = (app: Dependent) => [...blocked].filter(({ id }) => dependsOn(app, id, groupDependencies))
   const needs = new Map([...blocked].map((app) => [app, neededBy(app)]))
   // Repeatedly unblocks the apps that need no blocked app. Only a cycle can stop this.

@@ -77,7 +77,7 @@ export const INITIAL_TASK_STATES = [
 ] as const
 
 /** A task that runs on an agent when the scenario begins. */
-export const RUNNING = object({
+export const RUNNING_TASK = object({
   id: required(taskId()),
   framework: required(nonEmptyText('frameworkId')),
   name: withDefault(nullable(text('name', 1000)), null),
@@ -104,7 +104,7 @@ export const AGENT = object({
   /** Dynamic reservations, written like `resources` and taken from their unreserved part. */
   reserved: withDefault(resources(), ''),
   executors: withDefault(list(EXECUTOR, MAX_RUNNING), []),
-  tasks: withDefault(list(RUNNING, MAX_RUNNING), []),
+  tasks: withDefault(list(RUNNING_TASK, MAX_RUNNING), []),
 })
 export type ParsedAgent = Parsed<typeof AGENT>
 export type AgentSpec = Omit<ParsedAgent, 'count'>

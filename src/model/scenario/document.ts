@@ -3,7 +3,7 @@
  * form; `parse.ts` fills in the defaults for the simulator. `Written<S>` is the JSON type that the schema S accepts.
  */
 import type { ActionKeys, ActionName } from '../actions/actions.ts'
-import type { AGENT, EXECUTOR, RUNNING } from './agent.ts'
+import type { AGENT, EXECUTOR, RUNNING_TASK } from './agent.ts'
 import type { DocumentOf, ParsedFramework, TASK } from './framework.ts'
 import type { Written } from './shape.ts'
 import type { ROLE, SCENARIO } from './table.ts'
@@ -13,7 +13,7 @@ export type ScenarioDocument = Written<typeof SCENARIO>
 export type RoleDocument = Written<typeof ROLE>
 export type AgentDocument = Written<typeof AGENT>
 export type ExecutorDocument = Written<typeof EXECUTOR>
-export type RunningDocument = Written<typeof RUNNING>
+export type RunningDocument = Written<typeof RUNNING_TASK>
 export type TaskDocument = Written<typeof TASK>
 export type FrameworkDocument = DocumentOf<ParsedFramework['kind']>
 export type MarathonDocument = DocumentOf<'marathon'>

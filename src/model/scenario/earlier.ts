@@ -18,7 +18,7 @@ function hasEarlierState({ tasks, executors, reserved }: AgentSpec): boolean {
   return tasks.length > 0 || executors.length > 0 || reserved.length > 0
 }
 
-export function withEarlierIds<S extends Pick<Scenario, 'agents' | 'frameworks'>>(scenario: S): S {
+export function withIdsForPreexistingState<S extends Pick<Scenario, 'agents' | 'frameworks'>>(scenario: S): S {
   if (!scenario.agents.some(hasEarlierState)) return scenario
   const runningFrameworks = new Set(
     scenario.agents.flatMap(({ tasks, executors }) => [...tasks, ...executors].map(({ framework }) => framework)),

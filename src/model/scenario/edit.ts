@@ -6,7 +6,7 @@ import type { Action, ScenarioDocument } from './document.ts'
 export const DEFAULT_END_MS = 60_000
 
 /** The document with an end; the default is one minute. */
-export function withEnd(document: ScenarioDocument): ScenarioDocument {
+export function withDefaultEnd(document: ScenarioDocument): ScenarioDocument {
   return { ...document, untilMs: document.untilMs ?? DEFAULT_END_MS }
 }
 

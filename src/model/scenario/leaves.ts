@@ -38,14 +38,14 @@ const componentIdError: TextValidator = (id) => {
 export const componentId = (): Plain<string> => text('id', 100, componentIdError)
 
 /** Source: validation.cpp, validateID. */
-export const badTaskId: TextValidator = (id) => {
+export const taskIdError: TextValidator = (id) => {
   if (id === '') return coded('empty', { what: noun('taskId') })
   if (id === '.' || id === '..') return coded('badTaskId', { id })
   if (/[/\\\p{Cc}]/u.test(id)) return coded('taskIdCharacter')
   return null
 }
 export const LONGEST_TASK_ID = 240
-export const taskId = (): Plain<string> => text('taskId', LONGEST_TASK_ID, badTaskId)
+export const taskId = (): Plain<string> => text('taskId', LONGEST_TASK_ID, taskIdError)
 
 /** Source: roles.cpp. */
 const roleError: TextValidator = (role) => {
@@ -113,7 +113,7 @@ export function parseAgentResources(input: string): Result<Resources, CodedError
 }
 
 /** Adds `ports:[]` to the resources of an agent that has no ports, so that it does not get the default range. */
-export function withoutDefaultPorts(text: string): string {
+export function withExplicitPorts(text: string): string {
   if (text.includes('ports')) return text
   return text === '' ? NO_PORTS : `${text};${NO_PORTS}`
 }
@@ -123,7 +123,7 @@ function canonicalAgentResources(input: string): string {
   const result = parseWithEmptyPorts(input)
   if (!result.ok) return input
   const text = formatResources(result.value)
-  return input.includes('ports') ? withoutDefaultPorts(text) : text
+  return input.includes('ports') ? withExplicitPorts(text) : text
 }
 
 /**

@@ -8,7 +8,7 @@ import { agentSpecs } from './agent.ts'
 import { canonical } from './canonical.ts'
 import { checkAcrossEntries } from './checks.ts'
 import type { Action, ScenarioDocument } from './document.ts'
-import { withEarlierIds } from './earlier.ts'
+import { withIdsForPreexistingState } from './earlier.ts'
 import { frameworkSpec } from './framework.ts'
 import { type Issues, issueAt, read } from './read.ts'
 import { MAX_TEXT, MAX_TEXT_MB, plainDataError } from './plain.ts'
@@ -40,7 +40,7 @@ export function readScenario(input: unknown): Result<ScenarioWithDocument, reado
   if (!value.ok) return err([issueAt('/', value.error)])
   const given = value.value
   if (!isPlainObject(given)) return err([issueAt('/', coded('notScenario'))])
-  const newer = newerVersion(given['version'])
+  const newer = newerVersionError(given['version'])
   if (newer !== null) return err([issueAt('/version', newer)])
   const issues: Issues = []
   const parsed = read<ScenarioRead>(SCENARIO, given, '', issues)
@@ -57,7 +57,7 @@ export function truncateIssues(issues: Issues): Issues {
 }
 
 /** Error for a document of a newer format, in place of a list of unknown keys. */
-export function newerVersion(version: unknown): CodedError | null {
+export function newerVersionError(version: unknown): CodedError | null {
   return typeof version === 'number' && Number.isInteger(version) && version > 1
     ? coded('newerVersion', { version })
     : null
@@ -92,7 +92,7 @@ function scenarioOf(parsed: ScenarioRead, written: readonly Action[]): Scenario 
     { weight, quota: quota && quota.guarantees.length + quota.limits.length > 0 ? quota : null },
   ])
   const actions = written.flatMap((action) => expandAction(actionOf(action)))
-  return withEarlierIds({
+  return withIdsForPreexistingState({
     ...parsed,
     roles: Object.fromEntries(roles),
     agents: parsed.agents.flatMap(agentSpecs),

@@ -4,7 +4,7 @@
  * `about.ts` explains each key.
  */
 import type { CodedError } from '../errors/coded.ts'
-import type { AgentSpec, EXECUTOR, RUNNING } from './agent.ts'
+import type { AgentSpec, EXECUTOR, RUNNING_TASK } from './agent.ts'
 import type { Action } from './document.ts'
 import type { FrameworkSpec, SpecOf, TASK } from './framework.ts'
 import type { domain } from './leaves.ts'
@@ -23,7 +23,7 @@ export type MasterFlags = Parsed<typeof MASTER>
 export type RoleRules = Parsed<typeof ROLE>
 /** An executor or a task that already runs on an agent when the scenario begins. */
 export type RunningExecutor = Parsed<typeof EXECUTOR>
-export type RunningTask = Parsed<typeof RUNNING>
+export type RunningTask = Parsed<typeof RUNNING_TASK>
 export type BatchSpec = SpecOf<'batch'>
 export type HoarderSpec = SpecOf<'hoarder'> // A framework that holds on to its offers.
 export type BcsSpec = SpecOf<'bcs'> // Tencent's BCS framework.

@@ -67,7 +67,7 @@ export class Placeholders {
   }
 
   /** Keeps the simulated steps of a command: `login -p x && sleep 5` becomes `redacted-1 && sleep 5`. */
-  command(command: string): string {
+  redactCommand(command: string): string {
     // Marathon refuses a command of one character; a placeholder would make it valid.
     if (command === UNKNOWN_COMMAND || command.length < 2) return command
     const stepsAndSeparators = command.split(/(;|&&)/).map((part) => {
@@ -79,38 +79,38 @@ export class Placeholders {
   }
 
   /** Redacts a program's argument list. The simulator reads it as one command, joined by spaces. */
-  words(words: readonly string[]): readonly string[] {
+  redactArguments(words: readonly string[]): readonly string[] {
     const line = words.join(' ')
     const isFullySimulated = line.split(/;|&&/).every((step) => isSimulated(step.trim()))
     if (isFullySimulated) return words
     // Redacting word by word keeps the shape of the list. But in `['exit', '1;', 'secret']` it would destroy the step
     // `exit 1`. Such a list becomes a single word instead: `['exit 1; redacted-1']`.
-    const wordByWord = words.map((word) => this.command(word))
+    const wordByWord = words.map((word) => this.redactCommand(word))
     const behavesTheSame = sameJson(parseCommand(wordByWord.join(' ')), parseCommand(line))
-    return behavesTheSame ? wordByWord : [this.command(line)]
+    return behavesTheSame ? wordByWord : [this.redactCommand(line)]
   }
 
   /** Replaces a URI's user, password, query and fragment. A trailing space keeps an invalid URI invalid. */
-  uri(uri: string): string {
+  redactUri(uri: string): string {
     const [scheme = ''] = SCHEME.exec(uri) ?? []
     const replaced = scheme + this.#redactAfterScheme(uri.slice(scheme.length))
     return isUri(replaced) && !isUri(uri) ? `${replaced} ` : replaced
   }
 
   /** Replaces credentials before the registry of an image. `name:tag@sha256:…` has none. */
-  image(image: string): string {
+  redactImage(image: string): string {
     const [, name = '', digest = ''] = /^(.*?)(@sha\d+:[\da-f]+)?$/s.exec(image) ?? []
-    return name.includes('@') ? this.uri(name) + digest : image
+    return name.includes('@') ? this.redactUri(name) + digest : image
   }
 
   /** Redacts an object's key. YAML can turn `PASSWORD=x` into a key without a value; the `x` is then replaced. */
-  key(key: string, lacksValue: boolean): string {
-    const cleaned = this.cleanUris(key)
+  redactKey(key: string, lacksValue: boolean): string {
+    const cleaned = this.redactUrisInText(key)
     return lacksValue ? cleaned.replace(AFTER_EQUALS_SIGN, (value) => this.replace(value)) : cleaned
   }
 
   /** Replaces the credentials of all addresses within a text. */
-  cleanUris(text: string): string {
+  redactUrisInText(text: string): string {
     return text.replace(/:\/\/(\S+)/g, (_, address: string) => `://${this.#redactAfterScheme(address)}`)
   }
 

@@ -131,16 +131,16 @@ describe('placeholders', () => {
     ['https://host:8443/@scope/a.tgz', 'https://host:8443/@scope/a.tgz'],
     ['https://host/a?to=me@example.org', 'https://host/a?redacted-1'],
     ['file:///etc/docker.tar.gz', 'file:///etc/docker.tar.gz'],
-  ])('turn %s into %s', (uri, expected) => expect(fresh().uri(uri)).toBe(expected))
+  ])('turn %s into %s', (uri, expected) => expect(fresh().redactUri(uri)).toBe(expected))
 
   it('leave the digest of an image', () => {
-    expect(fresh().image('nginx:1@sha256:ab12')).toBe('nginx:1@sha256:ab12')
+    expect(fresh().redactImage('nginx:1@sha256:ab12')).toBe('nginx:1@sha256:ab12')
   })
 
   it('keep the behaviour of any command, and none of its other text', () => {
     const piece = fc.constantFrom('sleep 1', 'exit 3', 'true', 'false', "trap '' TERM", ';', '&&', ' ', MARKER, '&')
     const holds = (pieces) => {
-      const command = fresh().command(pieces.join(''))
+      const command = fresh().redactCommand(pieces.join(''))
       expect(command).not.toContain(MARKER)
       expect(parseCommand(command)).toEqual(parseCommand(pieces.join('')))
     }

@@ -137,7 +137,7 @@ class Redactor {
   #redactList(list: readonly unknown[], rule: Rule, at: Position): unknown {
     // A program's arguments are redacted as one command line, so that a harmless `['sleep', '5']` stays.
     if (rule === ARGUMENTS && list.every((word) => typeof word === 'string')) {
-      const words = this.placeholders.words(list)
+      const words = this.placeholders.redactArguments(list)
       if (words.join(' ') !== list.join(' ')) this.#addReplacement('command', at, list.join(' '))
       return words
     }
@@ -150,7 +150,7 @@ class Redactor {
     const rules = (expectsNoObject ? { '*': fallbackRule(rule, at) } : rule) as Rules
     const { id } = parent
     const isAppOrGroup = rules['id'] === APP_ID && typeof id === 'string'
-    const owner = isAppOrGroup ? this.placeholders.cleanUris(id) : at.owner // The report must not leak a password.
+    const owner = isAppOrGroup ? this.placeholders.redactUrisInText(id) : at.owner // The report must not leak a password.
     const members = Object.entries(parent).map(([originalKey, value]) => {
       const ruleOfKey = Object.hasOwn(rules, originalKey) && originalKey !== '*' ? rules[originalKey] : undefined
       const key = ruleOfKey ? originalKey : this.#redactUnknownKey(originalKey, value)
@@ -165,7 +165,7 @@ class Redactor {
   /** A key may itself hold a secret: YAML can turn `PASSWORD=x` into a key without a value. */
   #redactUnknownKey(key: string, value: unknown): string {
     const lacksValue = value === null || value === ''
-    return this.placeholders.key(key, lacksValue)
+    return this.placeholders.redactKey(key, lacksValue)
   }
 
   #redactText(text: string, { clean, kind, remainingKind }: TextRule, at: Position): string {

@@ -58,7 +58,7 @@ export function redactAs(kind: SecretKind): TextRule {
 
 export const REDACT = redactAs('other')
 export const CREDENTIAL = redactAs('credential')
-export const COMMAND = new TextRule('command', (text, placeholders) => placeholders.command(text))
+export const COMMAND = new TextRule('command', (text, placeholders) => placeholders.redactCommand(text))
 /**
  * A program's argv. `redact.ts` tests for `ARGUMENTS` by identity and cleans the list as one command instead of item by
  * item, so that a harmless command such as `['sleep', '5']` is recognised and kept.
@@ -70,10 +70,10 @@ function keepExceptCredentials(clean: Clean, remainingKind?: RemainingKind): Tex
   return new TextRule('credential', clean, remainingKind)
 }
 
-export const KEEP = keepExceptCredentials((text, placeholders) => placeholders.cleanUris(text))
+export const KEEP = keepExceptCredentials((text, placeholders) => placeholders.redactUrisInText(text))
 export const APP_ID = keepExceptCredentials(KEEP.clean, 'apps')
-export const URI = keepExceptCredentials((text, placeholders) => placeholders.uri(text), 'uris')
-export const IMAGE = keepExceptCredentials((text, placeholders) => placeholders.image(text), 'images')
+export const URI = keepExceptCredentials((text, placeholders) => placeholders.redactUri(text), 'uris')
+export const IMAGE = keepExceptCredentials((text, placeholders) => placeholders.redactImage(text), 'images')
 
 /** Keeps a text that passes the test; otherwise `rule` applies. */
 export function keepIf(test: (text: string) => boolean, rule: TextRule = REDACT): TextRule {

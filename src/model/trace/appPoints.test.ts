@@ -31,7 +31,7 @@ describe.each(Object.entries(SCENARIOS))('in a run of %s', (_name, scenario) => 
   it('the members of records equal those of their whole bodies', () => {
     for (let i = 0; i < trace.count; i += 1) {
       if (trace.type[i] === RECORD.task)
-        expect({ seenBy: trace.seenBy(i), reason: trace.member(i, 'reason') ?? null }).toEqual(trace.body(i))
+        expect({ seenBy: trace.seenBy(i), reason: trace.bodyString(i, 'reason') ?? null }).toEqual(trace.body(i))
     }
   })
 })

@@ -73,7 +73,7 @@ export const FLAG_DEPTH = 0b11
 export const FLAG_STEP_SHIFT = 2
 export const FLAG_STEP = 0b1111
 export const FLAG_TIMER_EVENT_SHIFT = 6
-export const FLAG_TIMER_EVENT = 0b11
+export const FLAG_TIMER_EVENT_MASK = 0b11
 
 /** Buffers of a chunk, for transfer instead of copying. */
 export function transferables(chunk: TraceChunk): ArrayBuffer[] {

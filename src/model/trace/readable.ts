@@ -2,7 +2,7 @@
  * Reads the records of a trace (the log of a simulated run), which are stored as one typed array per field. `chunk.ts`
  * explains these columns. The subclasses are a whole trace (`TraceStore`) and one chunk (`TracePiece`).
  */
-import { FLAG_DEPTH, FLAG_STEP, FLAG_STEP_SHIFT, FLAG_TIMER_EVENT, FLAG_TIMER_EVENT_SHIFT } from './chunk.ts'
+import { FLAG_DEPTH, FLAG_STEP, FLAG_STEP_SHIFT, FLAG_TIMER_EVENT_MASK, FLAG_TIMER_EVENT_SHIFT } from './chunk.ts'
 import { RECORD_TYPES, TIMER_WHATS, type Depth, type RecordType, type TimerWhat } from './records.ts'
 
 export abstract class RecordColumns {
@@ -75,6 +75,6 @@ export abstract class RecordColumns {
 
   /** Whether the timer of a `timer` record was armed, fired or cancelled. */
   timerEventOf(i: number): TimerWhat {
-    return TIMER_WHATS[((this.flags[i] as number) >> FLAG_TIMER_EVENT_SHIFT) & FLAG_TIMER_EVENT] as TimerWhat
+    return TIMER_WHATS[((this.flags[i] as number) >> FLAG_TIMER_EVENT_SHIFT) & FLAG_TIMER_EVENT_MASK] as TimerWhat
   }
 }

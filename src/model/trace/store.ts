@@ -116,7 +116,7 @@ export class TraceStore extends RecordColumns {
     this.count = count
     this.bodyChunks = this.bodyChunks.filter(({ first }) => first < count)
     for (const series of this.series.values()) {
-      const kept = this.pointAt(series, count - 1) + 1
+      const kept = this.pointIndexAt(series, count - 1) + 1
       for (const column of [series.ordinals, series.timesMs, series.values, series.points]) column.length = kept
       if (kept === 0) this.series.delete(series.name)
     }
@@ -168,13 +168,13 @@ export class TraceStore extends RecordColumns {
   }
 
   /** The first string value under `key` in a record's body, read without decoding the rest of the body. */
-  member(i: number, key: TextKey): string | undefined {
+  bodyString(i: number, key: TextKey): string | undefined {
     const { arena, from, to } = bodyBytesAt(this.bodyChunks, i)
     return memberText(arena, from, to, key)
   }
 
-  /** As `member`, for a boolean. */
-  flag(i: number, key: FlagKey): boolean | undefined {
+  /** As `bodyString`, for a boolean. */
+  bodyBoolean(i: number, key: FlagKey): boolean | undefined {
     const { arena, from, to } = bodyBytesAt(this.bodyChunks, i)
     return memberFlag(arena, from, to, key)
   }
@@ -217,7 +217,7 @@ export class TraceStore extends RecordColumns {
   }
 
   /** Index of the point whose value is valid at the record `ordinal`, or -1. Binary search. */
-  pointAt(series: Series, ordinal: number): number {
+  pointIndexAt(series: Series, ordinal: number): number {
     return lastAtMost(series.ordinals, ordinal)
   }
 

@@ -41,11 +41,11 @@ export class RunWarnings {
   addChunk(chunk: TraceChunk): void {
     for (const text of chunk.strings) this.#strings.push(text)
     if (this.#awaitingResponse.size > 0 || chunk.type.includes(RECORD.action))
-      this.add(new TracePiece(chunk, this.#strings), chunk.first, chunk.count)
+      this.addRecords(new TracePiece(chunk, this.#strings), chunk.first, chunk.count)
   }
 
   /** Reads `count` records. `first` is the ordinal of the first one in the run, and thus 0 for a whole trace. */
-  add(trace: RecordColumns, first: number, count: number): this {
+  addRecords(trace: RecordColumns, first: number, count: number): this {
     for (let i = 0; i < count; i += 1) {
       const type = trace.type[i]
       if (type === RECORD.action) this.#readAction(trace, i, first + i)

@@ -20,7 +20,7 @@ import {
   equalResources,
   subtractResources,
 } from '#model/resources.ts'
-import { ensureColumnsFor, joinResources, allScalars, splitResources } from './amounts.ts'
+import { ensureColumnsFor, joinResources, allScalars, toAmounts } from './amounts.ts'
 import { dropAgentFilters } from './filters.ts'
 import { CHARGED, UNCHARGED, convertHeldResources, refreshFree, releaseHolding, holdLaunched } from './holdings.ts'
 import { dropCandidate, queueAgent } from './queue.ts'
@@ -112,7 +112,7 @@ function resetAgentRow(state: AllocatorState, row: number): void {
 /** Adds (1) or subtracts (-1) an agent's scalars in the cluster's totals, and in the sums of reservations. */
 function changeClusterTotals(state: AllocatorState, row: number, factor: 1 | -1): void {
   const { agents, totals } = state
-  const total = splitResources(state, agents.total[row] as Resources)
+  const total = toAmounts(state, agents.total[row] as Resources)
   const sums = allScalars(state, total)
   for (let col = 0; col < totals.milli.length; col += 1) {
     totals.milli[col] = (totals.milli[col] as number) + factor * (sums[col] ?? 0)
@@ -131,7 +131,7 @@ function changeClusterTotals(state: AllocatorState, row: number, factor: 1 | -1)
 
 function setTotal(state: AllocatorState, row: number, total: Resources): void {
   const { agents } = state
-  const { plain, rest } = splitResources(state, total)
+  const { plain, rest } = toAmounts(state, total)
   agents.total[row] = total
   agents.totalPlain.set(plain, row * state.width)
   agents.totalRest[row] = rest
@@ -157,7 +157,7 @@ function holdReportedUse(state: AllocatorState, row: number, use: AgentUse): voi
   // After a failover, an agent may report a framework that has not been added again yet. Its resources are then
   // taken on the agent, but not charged to any DRF share.
   const charging = framework.isAdded ? CHARGED : UNCHARGED
-  holdLaunched(state, row, client, splitResources(state, use.resources), charging)
+  holdLaunched(state, row, client, toAmounts(state, use.resources), charging)
 }
 
 /** Ends the pause after a failover once enough agents have re-registered. Source: hierarchical.cpp, addSlave. */
@@ -238,7 +238,7 @@ export function updateAllocation(
 ): void {
   const row = requireAgentRow(state, holder.agent)
   const client = ensureClientRow(state, requireFramework(state, holder.framework), ensureRoleRow(state, holder.role))
-  convertHeldResources(state, row, client, splitResources(state, from), splitResources(state, to))
+  convertHeldResources(state, row, client, toAmounts(state, from), toAmounts(state, to))
   replaceTotal(state, row, addResources(subtractResources(state.agents.total[row] as Resources, from), to))
   refreshFree(state, row)
 }

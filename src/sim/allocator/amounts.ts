@@ -33,7 +33,7 @@ export function ensureColumnsFor(state: AllocatorState, resources: Resources): v
  * Splits resources into plain and rest. Resources are immutable, so the last result is cached by object identity:
  * consecutive calls for equal agents often pass the same object.
  */
-export function splitResources(state: AllocatorState, resources: Resources): Amounts {
+export function toAmounts(state: AllocatorState, resources: Resources): Amounts {
   const { lastSplit } = state
   if (lastSplit !== null && lastSplit.resources === resources) return lastSplit.amounts
   ensureColumnsFor(state, resources)
@@ -62,7 +62,7 @@ function restOf(resources: Resources): Resources {
   return getOrAdd(restCache, resources, () => resources.filter((entry) => !isPlain(entry)))
 }
 
-/** Inverse of `splitResources`: joins a row of a matrix and a rest. */
+/** Inverse of `toAmounts`: joins a row of a matrix and a rest. */
 export function joinResources(
   state: AllocatorState,
   matrix: ArrayLike<number>,

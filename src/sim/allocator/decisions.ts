@@ -12,14 +12,14 @@ import type { AllocatorState, Trigger } from './state.ts'
 import type { RoleState } from './tables.ts'
 import type { CandidateOffer, Visit } from './visit.ts'
 import { clientFramework } from './clients.ts'
-import { sortGrants } from './grantOrder.ts'
+import { sortedGrantIndexes } from './grantOrder.ts'
 
 export class RunDecisions {
   /** `run.ts` appends each grant as it makes it. */
   readonly grants: Grant[] = []
   /** For each grant, the rows of its framework and its agent, which `finishPlan` needs for sorting. */
-  readonly frameworks: number[] = []
-  readonly agents: number[] = []
+  readonly frameworkRowByGrant: number[] = []
+  readonly agentRowByGrant: number[] = []
   readonly refusals: Refusal[] = []
   /** Number of refusals beyond `MAX_REFUSALS`. */
   omitted = 0
@@ -83,7 +83,7 @@ export function finishPlan(
   decisions: RunDecisions,
   triggers: readonly Trigger[],
 ): AllocationPlan {
-  const sortedIndexes = sortGrants(state, decisions.frameworks, decisions.agents)
+  const sortedIndexes = sortedGrantIndexes(state, decisions.frameworkRowByGrant, decisions.agentRowByGrant)
   return {
     run: state.runs,
     trigger: triggers.join(' + '),

@@ -12,7 +12,7 @@
 import { assert } from '#base/assert.ts'
 import type { OfferConstraints } from '#model/offerConstraints.ts'
 import type { Resources } from '#model/resources.ts'
-import { splitResources } from './amounts.ts'
+import { toAmounts } from './amounts.ts'
 import { dropClientFilters, filterLifeMs, setFilter } from './filters.ts'
 import {
   CHARGED,
@@ -110,7 +110,7 @@ function chargeReportedUse(state: AllocatorState, framework: FrameworkState, use
   const client = ensureClientRow(state, framework, ensureRoleRow(state, use.role))
   const holding = findHolding(state, agent, client, UNCHARGED)
   assert(holding >= 0, 'what a framework is said to use is in use on its agent')
-  const amounts = splitResources(state, use.resources)
+  const amounts = toAmounts(state, use.resources)
   subtractFromHolding(state, agent, holding, amounts)
   holdLaunched(state, agent, client, amounts, CHARGED)
 }
@@ -248,7 +248,7 @@ export function recoverResources(state: AllocatorState, nowMs: number, held: Rec
   if (agent === undefined || held.resources.length === 0) return { filter: null }
   const client = findClientRow(state, held.framework, held.role)
   if (client < 0) return { filter: null }
-  const amounts = splitResources(state, held.resources)
+  const amounts = toAmounts(state, held.resources)
   const holding = findHolding(state, agent, client, CHARGED)
   assert(holding >= 0, 'what is given back was held')
   if (held.wasAllocated) changeLaunched(state, holding, amounts, /* factor */ -1)
@@ -266,5 +266,5 @@ export function transitionOfferedToAllocated(state: AllocatorState, held: Use & 
   const client = ensureClientRow(state, requireFramework(state, held.framework), ensureRoleRow(state, held.role))
   const holding = findHolding(state, agent, client, CHARGED)
   assert(holding >= 0, 'what runs a task was on offer')
-  changeLaunched(state, holding, splitResources(state, held.resources), /* factor */ 1)
+  changeLaunched(state, holding, toAmounts(state, held.resources), /* factor */ 1)
 }

@@ -5,7 +5,11 @@
 import type { AllocatorState } from './state.ts'
 
 /** Grant `i` gives the agent in row `agents[i]` to the framework in row `frameworks[i]`. Returns sorted indexes. */
-export function sortGrants(state: AllocatorState, frameworks: readonly number[], agents: readonly number[]): number[] {
+export function sortedGrantIndexes(
+  state: AllocatorState,
+  frameworks: readonly number[],
+  agents: readonly number[],
+): number[] {
   const count = agents.length
   const frameworkIds = state.frameworks.map(({ id }) => id)
   const frameworkRank = ranksOf(frameworkIds, new Set(frameworks))

@@ -12,7 +12,7 @@ import { CHARGED, holdResources } from './holdings.ts'
 import { RunDecisions, finishPlan, offeredResources, noteSkippedFrameworks, noteRefusal } from './decisions.ts'
 import type { AllocationPlan, Verdict } from './plan.ts'
 import { takeCandidates } from './queue.ts'
-import { recordGrant, makeRunQuotaState, computeUnmetGuarantee } from './runQuota.ts'
+import { countGrantTowardsQuota, makeRunQuotaState, computeUnmetGuarantee } from './runQuota.ts'
 import { liveOrder, sortedRows, sortIfNeeded } from './sorter.ts'
 import type { SorterNode } from './sorterTree.ts'
 import { type AllocatorState, roleAt } from './state.ts'
@@ -162,8 +162,8 @@ function grant({ state, visit, decisions }: Run, client: number, indexInOrder: n
   const agent = state.agents.id[visit.agent] as string
   const resources = offeredResources(state, visit.agent, candidate)
   decisions.grants.push({ framework: framework.id, role, agent, resources, stage: visit.stage })
-  decisions.frameworks.push(framework.row)
-  decisions.agents.push(visit.agent)
-  recordGrant(visit, candidate)
+  decisions.frameworkRowByGrant.push(framework.row)
+  decisions.agentRowByGrant.push(visit.agent)
+  countGrantTowardsQuota(visit, candidate)
   holdResources(state, visit.agent, client, candidate, CHARGED, indexInOrder)
 }

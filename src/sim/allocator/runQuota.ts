@@ -78,7 +78,7 @@ export function computeUnmetGuarantee(visit: Visit, role: number, quota: Quota |
  * Updates the accounts after the visited role was granted an offer. As in Mesos, only that role's own quota is charged:
  * a grant to `eng/web` counts towards the quota of `eng` only from the next run on.
  */
-export function recordGrant(visit: Visit, offer: CandidateOffer): void {
+export function countGrantTowardsQuota(visit: Visit, offer: CandidateOffer): void {
   const { runQuota } = visit
   const { requiredHeadroom } = runQuota
   const consumed = runQuota.consumed.get(visit.role)

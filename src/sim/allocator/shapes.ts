@@ -5,7 +5,7 @@
  */
 import { enlargedCopy } from '#base/collections.ts'
 import { type Resources, formatResources } from '#model/resources.ts'
-import { containsRest, splitResources } from './amounts.ts'
+import { containsRest, toAmounts } from './amounts.ts'
 import type { AllocatorState } from './state.ts'
 import type { Amounts } from './tables.ts'
 
@@ -32,7 +32,7 @@ export function retainShape(state: AllocatorState, resources: Resources): number
 
 function addShape(state: AllocatorState, resources: Resources, text: string): number {
   const { shapes } = state
-  const { plain, rest } = splitResources(state, resources)
+  const { plain, rest } = toAmounts(state, resources)
   const shape = shapes.freeRows.pop() ?? appendRow(state)
   shapes.plain.set(plain, shape * state.width)
   shapes.rest[shape] = rest

@@ -65,7 +65,7 @@ export class AllocatorState {
   readonly totals: ClusterTotals = makeTotals()
   /** Cache of the last call of `findClientRow`. */
   lastClient: { readonly framework: string; readonly role: string; readonly client: number } | null = null
-  /** Cache of the last call of `splitResources`. */
+  /** Cache of the last call of `toAmounts`. */
   lastSplit: { readonly resources: Resources; readonly amounts: Amounts } | null = null
   readonly agents = new AgentTable()
   readonly clients = new ClientTable()

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
 import { createMachine, log } from 'xstate'
-import { exportChart, nextEvents } from './picture.ts'
+import { exportChart, possibleTransitions } from './picture.ts'
 import { agentMachine, streamMachine } from './rich.fixture.ts'
 
-const line = (t: ReturnType<typeof nextEvents>[number]) =>
+const line = (t: ReturnType<typeof possibleTransitions>[number]) =>
   `${t.from} -${t.event || 'always'}${t.guard === null ? '' : ` [${t.guard}]`}${t.delay === null ? '' : ` after ${t.delay}`}-> ${t.to ?? '.'} / ${t.actions.join(', ')}`
 
 describe('the picture of a machine', () => {
@@ -56,7 +56,7 @@ describe('the picture of a machine', () => {
 
 describe('the next events of a state', () => {
   it('come from the state and its ancestors, with their guards', () => {
-    expect(nextEvents(agentMachine, 'connected.draining').map(line)).toEqual([
+    expect(possibleTransitions(agentMachine, 'connected.draining').map(line)).toEqual([
       'connected.draining -always [and(isIdle, not(isLost))]-> ended / ',
       'connected.draining -link.up-> connected.active / ',
       'connected -always [isLost]-> disconnected / ',
@@ -77,12 +77,12 @@ describe('the next events of a state', () => {
       },
       on: { go: { actions: 'shadowed' }, no: { actions: 'forbidden' }, other: { actions: 'open' } },
     })
-    expect(nextEvents(machine, 'a').map(line)).toEqual(['a -go-> b / ', ' -other-> . / open'])
-    expect(nextEvents(machine, 'b').map(line)).toEqual(['b -*-> . / all'])
+    expect(possibleTransitions(machine, 'a').map(line)).toEqual(['a -go-> b / ', ' -other-> . / open'])
+    expect(possibleTransitions(machine, 'b').map(line)).toEqual(['b -*-> . / all'])
   })
 
   it('are empty in a top-level final state; an unknown state throws', () => {
-    expect(nextEvents(agentMachine, 'ended')).toEqual([])
-    expect(() => nextEvents(agentMachine, 'nowhere')).toThrow(`Machine 'agent' has no state 'nowhere'.`)
+    expect(possibleTransitions(agentMachine, 'ended')).toEqual([])
+    expect(() => possibleTransitions(agentMachine, 'nowhere')).toThrow(`Machine 'agent' has no state 'nowhere'.`)
   })
 })

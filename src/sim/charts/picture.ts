@@ -22,7 +22,7 @@ export function exportChart(machine: AnyStateMachine): ChartPicture {
  * which they are tried. Omits transitions that an earlier unguarded one always precedes, and events that a state
  * forbids. Empty in a top-level final state.
  */
-export function nextEvents(machine: AnyStateMachine, path: string): readonly PictureTransition[] {
+export function possibleTransitions(machine: AnyStateMachine, path: string): readonly PictureTransition[] {
   const leaf = allNodes(machine.root).find((node) => pathOf(node) === path)
   if (leaf === undefined) throw new Error(`Machine '${machine.id}' has no state '${path}'.`)
   if (leaf.type === 'final') return []

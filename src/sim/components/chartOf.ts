@@ -5,7 +5,7 @@
 import type { Chart, ChartQuestion } from '#model/chart.ts'
 import { ownerOf, type Role } from '#model/roles.ts'
 import type { AnyStateMachine } from 'xstate'
-import { exportChart, nextEvents } from '../charts/picture.ts'
+import { exportChart, possibleTransitions } from '../charts/picture.ts'
 import type { ClusterDefinition } from '../kernel/definition.ts'
 
 /** Possible kinds of component by role. A scheduler has the kind of its framework. */
@@ -76,7 +76,11 @@ export function chartFrom(kind: string, machine: AnyStateMachine): Chart {
   const picture = exportChart(machine)
   const parents = new Set(picture.states.map(({ parent }) => parent))
   const leaves = picture.states.filter(({ path }) => !parents.has(path))
-  return { kind, picture, next: Object.fromEntries(leaves.map(({ path }) => [path, nextEvents(machine, path)])) }
+  return {
+    kind,
+    picture,
+    next: Object.fromEntries(leaves.map(({ path }) => [path, possibleTransitions(machine, path)])),
+  }
 }
 
 /** Events that begin and end a component, perhaps several times. No transition handles them. */

@@ -45,7 +45,7 @@ export interface Definition<A extends Api<unknown> = never> {
 }
 
 /** How to start one machine. */
-export interface MemberPlan {
+export interface MachinePlan {
   /** The `kind` of its `Definition`. */
   readonly kind: string
   readonly id: string
@@ -65,7 +65,7 @@ export interface ProcessPlan {
   readonly process: string
   /** The host that the process runs on; `cutLink` separates hosts. */
   readonly host: string
-  readonly members: readonly MemberPlan[]
+  readonly members: readonly MachinePlan[]
 }
 
 export interface TimerOptions {

@@ -49,7 +49,7 @@ export interface Checkpoint {
   /** Number of records written before the checkpoint. */
   readonly records: number
   /** Length of the string table at the checkpoint. */
-  readonly strings: number
+  readonly stringCount: number
   readonly world: World
   /** Number of state machines, from which the caller estimates the checkpoint's memory. */
   readonly weight: number
@@ -113,7 +113,7 @@ export class Run {
     strings: readonly string[],
     options: RunOptions = {},
   ): Run {
-    const recorder = new Recorder(StringTable.continuing(strings.slice(0, checkpoint.strings)), checkpoint.records)
+    const recorder = new Recorder(StringTable.continuing(strings.slice(0, checkpoint.stringCount)), checkpoint.records)
     const world = cloneData(checkpoint.world)
     world.halted = null
     return new Run(scenario, cluster, options, { world, recorder })
@@ -215,7 +215,7 @@ export class Run {
   }
 
   /** Roughly how many objects `checkpoint()` would copy, so that the caller can estimate its duration beforehand. */
-  get objects(): number {
+  get objectCount(): number {
     const { instances, processes, queue } = this.sim.world
     return instances.size + processes.size + queue.size
   }
@@ -224,7 +224,13 @@ export class Run {
     const { world, recorder } = this.sim
     let weight = world.instances.size
     for (const { childMachines } of world.processes.values()) weight += childMachines.length
-    return { at: world.now, records: recorder.next, strings: recorder.strings.count, world: cloneData(world), weight }
+    return {
+      at: world.now,
+      records: recorder.next,
+      stringCount: recorder.strings.count,
+      world: cloneData(world),
+      weight,
+    }
   }
 
   /** Frees the world, a hundred megabytes for a large cluster. Does nothing before the run has halted. */

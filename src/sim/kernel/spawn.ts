@@ -11,7 +11,7 @@ import { assert } from '#base/assert.ts'
 import { getOrAdd } from '#base/collections.ts'
 import { makeRng } from '#base/rng.ts'
 import type { ChartState, ChartStep } from '../charts/stepper.ts'
-import type { MemberPlan } from './definition.ts'
+import type { MachinePlan } from './definition.ts'
 import { performEffects, recordState } from './machines.ts'
 import { kindNamed, componentRole, type Sim } from './sim.ts'
 import { API, KIND, LAST_ROUTE, ROUTE_BY_NAME, sentCounterOf, type Instance, isComponent, type Kind } from './world.ts'
@@ -20,7 +20,7 @@ import { addName, findNameId } from './numberedNames.ts'
 const START = { type: 'start' } as const
 
 /** Starts a machine that others can find by its id. For a component, `ownerId` is the machine's own id. */
-export function spawnMachine(sim: Sim, plan: MemberPlan, process: string, ownerId: string): void {
+export function spawnMachine(sim: Sim, plan: MachinePlan, process: string, ownerId: string): void {
   const { world } = sim
   const { id, input, state, serviceMs = 0 } = plan
   // The `if` saves building the message for every machine.

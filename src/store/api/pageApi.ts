@@ -11,7 +11,7 @@ import { traceAsJsonLines } from './jsonLines.ts'
 import { builtIn } from '../links/builtIn.ts'
 import { openBuiltIn, sameDocument, waitForSession, type Opener } from '../links/opening.ts'
 import { openLink } from '../links/openLink.ts'
-import { branchBeside } from '../compare/comparing.ts'
+import { branchInComparison } from '../compare/comparing.ts'
 import { currentBranch, type Lang, type Session } from '../session/session.ts'
 import type { Playback } from '../playback/playback.ts'
 
@@ -72,7 +72,7 @@ function pageStateOf({ writer }: Opener): PageState {
   if (session.branchIds.length === 0) throw new Error('No scenario is open yet: await mesoscope.ready first.')
   const { document, trace } = currentBranch(session)
   const { cursor, view, playing, lang } = session
-  const compared = branchBeside(session)
+  const compared = branchInComparison(session)
   return {
     scenario: scenarioOf(session, document),
     record: cursor.ordinal,

@@ -2,14 +2,14 @@
 import type { App } from '../app.ts'
 import { type Command, defineCommands, hasRun } from './command.ts'
 import {
-  branchBeside,
+  branchInComparison,
   compareWith,
   comparisonStore,
   defaultComparedBranch,
   startComparison,
 } from '../compare/comparing.ts'
 
-const isComparing = ({ store }: App): boolean => branchBeside(store.getState()) !== undefined
+const isComparing = ({ store }: App): boolean => branchInComparison(store.getState()) !== undefined
 
 export const isSingleRun = (app: App): boolean => !isComparing(app)
 

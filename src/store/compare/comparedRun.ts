@@ -12,7 +12,7 @@ const SLACK_MS = 2000
 function openInWorker({ store, client, opener: { writer } }: App, { id, document }: Branch): void {
   const epoch = writer.nextEpoch()
   // The worker must know the run first, because changing the store can trigger `updateGoal`.
-  client.openBeside(id, epoch, printScenario(document), store.getState().current)
+  client.openInBackground(id, epoch, printScenario(document), store.getState().current)
   writer.setBranch(id, { epoch })
 }
 

@@ -52,6 +52,6 @@ export function comparedBranch(session: Session, id: string | null): string | nu
 }
 
 /** The branch that is shown beside the current one, if there is one. */
-export function branchBeside(session: Session): Branch | undefined {
+export function branchInComparison(session: Session): Branch | undefined {
   return session.branches[comparedBranch(session, comparisonStore.getState().with) ?? '']
 }

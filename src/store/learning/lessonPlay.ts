@@ -6,7 +6,7 @@ import type { Lesson } from '#model/lesson/document.ts'
 import type { App } from '../app.ts'
 import { currentBranch } from '../session/session.ts'
 import { undoAnswer } from './lessonAnswer.ts'
-import { simulateUntilStop } from './reachPart.ts'
+import { solveExercisesUpToPart } from './reachPart.ts'
 import { closePanelsOverSubjects } from './uncover.ts'
 
 export function currentLessonProgress({ store, panels }: App, lesson: Lesson): LessonProgress {
@@ -36,7 +36,7 @@ export async function goToPart(app: App, part: number): Promise<void> {
   undoAnswer(app)
   panels.setState({ isSeekingPart: true })
   showPart(app, lesson, part)
-  const stop = await simulateUntilStop(app, lesson, part)
+  const stop = await solveExercisesUpToPart(app, lesson, part)
   const latest = panels.getState()
   // If the user has opened another part or lesson meanwhile, that call owns `isSeekingPart`.
   if (latest.lesson !== lesson || latest.part !== part) return

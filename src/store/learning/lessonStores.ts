@@ -15,7 +15,7 @@ export const NO_SUBJECTS: DiagramSubjects & { readonly chapter: string | null } 
 export const diagramSubjectsStore = createStore(() => NO_SUBJECTS)
 
 /** The text of the lesson's open task. Forms cover the lesson's card, so they repeat it. */
-export const openTaskText = createStore<string | null>(() => null)
+export const taskReminderStore = createStore<string | null>(() => null)
 
 /** The goal whose root cause the learner has revealed or found. Until then, the Overview does not name it. */
 export const explainedGoal = createStore<Goal | null>(() => null)

@@ -13,7 +13,7 @@ import { branchNameFromText, performAction } from './lessonAnswer.ts'
 import { type SearchResult, simulateUntil } from './lessonSearch.ts'
 
 /** Solves the open exercises before a part, and returns the part's stop. */
-export async function simulateUntilStop(app: App, lesson: Lesson, part: number): Promise<SearchResult> {
+export async function solveExercisesUpToPart(app: App, lesson: Lesson, part: number): Promise<SearchResult> {
   const branch = () => currentBranch(app.store.getState())
   const isBuiltIn = lesson.id !== undefined
   for (const [earlierPart, { task: exercise }] of lesson.parts.slice(0, part).entries()) {

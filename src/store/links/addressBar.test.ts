@@ -82,7 +82,7 @@ async function watched() {
   const bar = new AddressBar(app, { ...windowOf([]), history }, () => undefined)
   onTestFinished(() => bar.stop())
   const shows = (address: RegExp) => vi.waitFor(() => expect(entries.at(-1)).toMatch(address), { timeout: 30_000 })
-  bar.schedule()
+  bar.scheduleUrlWrite()
   await shows(/^#\/d\//)
   return { app, entries, shows }
 }

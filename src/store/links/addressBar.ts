@@ -15,7 +15,7 @@ import { HistoryWriter } from './historyWriter.ts'
 import type { PlayingLesson } from './writeLink.ts'
 import { workspaceIdInFragment, workspaceIdInHistory } from './workspaceAddress.ts'
 import { isLive } from '../live/live.ts'
-import { branchBeside, comparisonStore } from '../compare/comparing.ts'
+import { branchInComparison, comparisonStore } from '../compare/comparing.ts'
 import { markersOf } from '../session/markers.ts'
 import { currentBranch, type Session, type SessionStore } from '../session/session.ts'
 
@@ -28,7 +28,7 @@ function screenOf(session: Session): Screen {
     branch: session.current,
     // The document of a live cluster grows every second, which must not add entries.
     document: isLive(session) ? null : currentBranch(session).document,
-    comparedBranch: branchBeside(session)?.id,
+    comparedBranch: branchInComparison(session)?.id,
     depth,
     figure,
     hiddenLanes: hidden.join(),
@@ -82,7 +82,7 @@ export class AddressBar {
     page.history.replaceState({ workspace: sessionInUrl.workspace }, '')
     // This module is loaded lazily, so the user may already have made changes that the URL lacks.
     this.onSessionChange(store.getState(), sessionInUrl)
-    if (this.differsFromLastScreen(sessionInUrl)) this.schedule()
+    if (this.differsFromLastScreen(sessionInUrl)) this.scheduleUrlWrite()
     this.hideSecretsInAddress()
   }
 
@@ -91,7 +91,7 @@ export class AddressBar {
     this.writer.stop()
   }
 
-  schedule(): void {
+  scheduleUrlWrite(): void {
     this.writer.schedule()
   }
 
@@ -106,14 +106,15 @@ export class AddressBar {
 
   /** Schedules a write that replaces a link with secrets by the workspace's id. */
   private hideSecretsInAddress(): void {
-    if (workspaceIdInFragment(this.page.location.hash) === null && isPrivate(this.store.getState())) this.schedule()
+    if (workspaceIdInFragment(this.page.location.hash) === null && isPrivate(this.store.getState()))
+      this.scheduleUrlWrite()
   }
 
   private onLessonChange(lesson: PlayingLesson): void {
     const { workspace } = this.store.getState()
     if (lesson === null && this.lessonOf(workspace) === null) return
     this.addressLesson = { workspace, lesson }
-    if (!this.isNavigating) this.schedule()
+    if (!this.isNavigating) this.scheduleUrlWrite()
   }
 
   private lessonOf(workspace: string): PlayingLesson {
@@ -136,7 +137,7 @@ export class AddressBar {
     // A screen that appears just as the opening ends was not chosen by the user, so it gets no entry of its own.
     const addsEntry = this.workspaceNeedsEntry || (isNewScreen && !before.opening)
     if (addsEntry) this.writer.addsEntry = true // Applies to the next write only.
-    if (addsEntry || isNewScreen || hasSmallChange(session, before)) this.schedule()
+    if (addsEntry || isNewScreen || hasSmallChange(session, before)) this.scheduleUrlWrite()
   }
 
   private differsFromLastScreen(session: Session): boolean {

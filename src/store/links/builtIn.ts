@@ -26,7 +26,7 @@ let known: readonly Pick<BuiltInScenario, 'id' | 'document'>[] = [
 ]
 
 /** Loads all built-in scenarios; afterwards `builtIn` finds them. */
-export async function loadBuiltIn(): Promise<readonly BuiltInScenario[]> {
+export async function loadAllBuiltIns(): Promise<readonly BuiltInScenario[]> {
   const { BUILT_IN } = await import('#content/scenarios/index.ts')
   known = BUILT_IN
   return BUILT_IN
@@ -39,7 +39,7 @@ export function builtIn(id: string | null): ScenarioDocument | undefined {
 
 /** The built-in scenario that a document came from: edits keep the title. */
 export async function findBuiltInOrigin({ title }: ScenarioDocument): Promise<BuiltInScenario | null> {
-  return (await loadBuiltIn()).find(({ document }) => sameJson(document.title, title)) ?? null
+  return (await loadAllBuiltIns()).find(({ document }) => sameJson(document.title, title)) ?? null
 }
 
 /** Title of a document in a language. */

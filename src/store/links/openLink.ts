@@ -7,7 +7,7 @@
  * A query may follow, with the view (the diagram's settings) and the position in the run.
  */
 import { workspaceIdInFragment } from './workspaceAddress.ts'
-import { FIRST_APP_ID, loadBuiltIn, PLAYGROUND } from './builtIn.ts'
+import { FIRST_APP_ID, loadAllBuiltIns, PLAYGROUND } from './builtIn.ts'
 import { loadCodec } from './codec.ts'
 import { START_CURSOR } from '../session/sessionWriter.ts'
 import { compareWith } from '../compare/comparing.ts'
@@ -42,7 +42,7 @@ async function openScenarioLink(opener: Opener, fragment: string, options: OpenL
   // without the latter, unless we must search stored workspaces, which may be based on built-in scenarios.
   const containsScenario = fragment.startsWith('#/d/')
   const needsBuiltIn = !containsScenario || opener.persistence.mayHaveWorkspaces()
-  const [{ decodeFragment }] = await Promise.all([loadCodec(), needsBuiltIn && loadBuiltIn()])
+  const [{ decodeFragment }] = await Promise.all([loadCodec(), needsBuiltIn && loadAllBuiltIns()])
   const link = await decodeFragment(fragment)
   for (const { code, about, issues, cause } of link.problems) {
     const details = issues ? { details: issues } : {}
@@ -52,7 +52,7 @@ async function openScenarioLink(opener: Opener, fragment: string, options: OpenL
 }
 
 async function openWorkspace(opener: Opener, id: string, fragment: string, options: OpenLinkOptions) {
-  const [{ parseWorkspaceQuery }] = await Promise.all([loadCodec(), loadBuiltIn()])
+  const [{ parseWorkspaceQuery }] = await Promise.all([loadCodec(), loadAllBuiltIns()])
   const workspaces = await opener.persistence.workspaceStore()
   // If two tabs edit one workspace, this tab may have saved its version under a new id. Older URLs still have the old.
   const isInThisBrowser = await openStoredWorkspace(opener, workspaces.currentIdOf(id))

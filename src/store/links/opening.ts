@@ -10,7 +10,7 @@ import { readScenario } from '#model/scenario/parse.ts'
 import { minimalDocument } from '#model/scenario/print.ts'
 import type { ParseIssue } from '#model/scenario/types.ts'
 import type { Workspace } from '../persistence/workspace.ts'
-import { builtIn, loadBuiltIn, initialCursorOf, titleOf } from './builtIn.ts'
+import { builtIn, loadAllBuiltIns, initialCursorOf, titleOf } from './builtIn.ts'
 import type { SessionWriter } from '../session/sessionWriter.ts'
 import { openDocument } from '../session/branches.ts'
 import type { Intents } from '../session/intents.ts'
@@ -31,7 +31,7 @@ export interface Opener {
 
 /** Opens a built-in scenario at its start, without the user's stored work. Returns false if the id is unknown. */
 export async function openBuiltIn({ writer }: Opener, id: string): Promise<boolean> {
-  if (!builtIn(id)) await loadBuiltIn()
+  if (!builtIn(id)) await loadAllBuiltIns()
   const document = builtIn(id)
   if (!document) return false
   openDocument(writer, document, { name: titleOf(document, writer.session.lang), base: id, at: initialCursorOf(id) })
@@ -40,7 +40,7 @@ export async function openBuiltIn({ writer }: Opener, id: string): Promise<boole
 
 /** Continues the user's stored work on a built-in scenario, or else opens the scenario at its start. */
 export async function resumeOrOpenBuiltIn(opener: Opener, id: string): Promise<void> {
-  if (!builtIn(id)) await loadBuiltIn()
+  if (!builtIn(id)) await loadAllBuiltIns()
   const document = builtIn(id)
   const stored = document ? await findWorkspace(opener, document, id) : null
   const isRestored = stored !== null && restoreWorkspace(opener.writer, stored)

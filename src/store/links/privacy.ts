@@ -2,13 +2,13 @@
 import { likelySecretsIn } from '#content/scenarios/redaction.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { liveStore } from '../live/live.ts'
-import { branchBeside } from '../compare/comparing.ts'
+import { branchInComparison } from '../compare/comparing.ts'
 import { currentBranch, type Session } from '../session/session.ts'
 import { builtIn } from './builtIn.ts'
 
 /** The documents that a link to the session contains: the current one, and the one that it is compared with. */
 export function documentsOnScreen(session: Session): readonly ScenarioDocument[] {
-  const other = branchBeside(session)
+  const other = branchInComparison(session)
   return [currentBranch(session).document, ...(other ? [other.document] : [])]
 }
 

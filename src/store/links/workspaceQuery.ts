@@ -14,7 +14,7 @@ import { positionParams, readPosition, readView, viewParams } from '#model/link/
 import type { LinkPosition } from '#model/link/types.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { isLive } from '../live/live.ts'
-import { branchBeside } from '../compare/comparing.ts'
+import { branchInComparison } from '../compare/comparing.ts'
 import { documentHash } from '../persistence/workspace.ts'
 import { currentBranch, type Selection, type Session } from '../session/session.ts'
 import { followFromLink, linkViewOf, parseSelection } from './linkView.ts'
@@ -38,7 +38,7 @@ export function workspaceAddressOf(session: Session): string {
   // Hidden lanes, markers and a selected component can name hosts and apps. A selected record (`ev:37`) cannot.
   const { hidden: _hidden, markers: _markers, selection, ...publicOptions } = linkViewOf(session)
   const publicSelection = selection?.startsWith('ev:') ? { selection } : {}
-  const compared = branchBeside(session)
+  const compared = branchInComparison(session)
   const query = new URLSearchParams({
     b: session.current,
     // The document of a live cluster grows every second, so its hash would soon be stale.

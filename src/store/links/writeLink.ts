@@ -18,7 +18,7 @@ import { positionOf } from '#model/link/moment.ts'
 import type { Lesson } from '#model/lesson/document.ts'
 import type { LinkLesson, LinkParts } from '#model/link/types.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
-import { branchBeside } from '../compare/comparing.ts'
+import { branchInComparison } from '../compare/comparing.ts'
 import { currentBranch, type Branch, type Session } from '../session/session.ts'
 import { findBuiltInOrigin, builtIn } from './builtIn.ts'
 import { deflate } from './deflate.ts'
@@ -37,7 +37,7 @@ function linkPartsOf(session: Session, lesson: PlayingLesson): LinkParts {
   const branch = currentBranch(session)
   const { trace, document } = branch
   const { ordinal } = session.cursor
-  const other = branchBeside(session)
+  const other = branchInComparison(session)
   const original = builtIn(session.base)
   return {
     document,

@@ -19,7 +19,7 @@ import type { Puts } from './storage.ts'
 export const WORKSPACE_VERSION = 1
 /** Limit of frames in a storyboard: many programs cannot open the picture of a longer one. */
 export const MAX_FRAMES = 24
-export const MAX_CAPTION = 300 // Characters.
+export const MAX_CAPTION_LENGTH = 300 // Characters.
 const MAX_BRANCH_NAME_LENGTH = 200
 const BRANCH_ID = /^b\d{1,6}$/
 const MAX_FRAME_PX = 20_000
@@ -154,7 +154,7 @@ function isFrameSize(value: unknown): value is number {
 export function parseSavedFrame({ caption, ordinal, at, width, height, z }: Fields): SavedFrame[] {
   if (typeof caption !== 'string' || typeof z !== 'string' || !isFrameSize(width) || !isFrameSize(height)) return []
   if (!Number.isInteger(ordinal) || typeof at !== 'number') return []
-  return [{ caption: caption.slice(0, MAX_CAPTION), ordinal: ordinal as number, at, width, height, z }]
+  return [{ caption: caption.slice(0, MAX_CAPTION_LENGTH), ordinal: ordinal as number, at, width, height, z }]
 }
 
 function parseUndoStack(value: unknown): readonly ScenarioDocument[] {

@@ -129,7 +129,7 @@ describe('following an instance', () => {
     const body = () => {
       const { view, cursor } = app.store.getState()
       const diagram = diagramModelOf(trace, scenario, view, WORDS)
-      return diagram.bodyAt(diagram.openAt(cursor.ordinal), cursor.ordinal)
+      return diagram.bodyAt(diagram.defaultChapterAt(cursor.ordinal), cursor.ordinal)
     }
     return { app, work, trace, body }
   }

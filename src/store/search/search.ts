@@ -5,7 +5,7 @@
  */
 import { getOrAdd } from '#base/collections.ts'
 import { type MessageType, type RunIndex, runIndex } from '#derive/diagram/runIndex.ts'
-import { bcsCallOf, sourceNameOf } from '#derive/diagram/sourceNames.ts'
+import { bcsMethodNameOf, sourceNameOf } from '#derive/diagram/sourceNames.ts'
 import { presetRecords, parseSearchText } from '#derive/search/query.ts'
 import { queryMatcher } from '#derive/search/select.ts'
 import { RECORD } from '#model/trace/records.ts'
@@ -105,7 +105,7 @@ function wordTest(run: RunIndex, words: readonly string[], label: (messageType: 
     )
   return (ordinal) => {
     const names = [trace.name, trace.from, trace.to].map((column) => namesOf(column[ordinal] as number))
-    const shown = `${labelOf(run.messageTypeOf(ordinal))} ${bcsCallOf(trace, ordinal)?.toLowerCase() ?? ''}`
+    const shown = `${labelOf(run.messageTypeOf(ordinal))} ${bcsMethodNameOf(trace, ordinal)?.toLowerCase() ?? ''}`
     const unmatched = words.filter((word) => !shown.includes(word) && !names.some((name) => name.includes(word)))
     if (unmatched.length === 0) return true
     const body = trace.bodyText(ordinal).toLowerCase()

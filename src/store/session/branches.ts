@@ -85,7 +85,7 @@ export function openDocument(writer: SessionWriter, document: ScenarioDocument, 
 }
 
 /** Number of records that an edit at `ms` (Infinity: no edit) keeps. An edit may move the end marker, so that goes. */
-export function sharedRecords(trace: TraceStore, ms: number): number {
+export function countUnchangedRecords(trace: TraceStore, ms: number): number {
   const count = trace.ordinalAt(ms - 1) + 1
   const includesEndMarker = count > 0 && trace.typeOf(count - 1) === 'halted'
   return includesEndMarker && ms < Infinity ? count - 1 : count
@@ -99,7 +99,10 @@ export function replaceDocument(writer: SessionWriter, branch: Branch, document:
     const simulatedUntilMs = Math.min(branch.simulatedUntilMs, Math.max(0, sameUntilMs - 1))
     const changed = { ...branch, ...parsed, epoch: writer.nextEpoch(), halted: null, simulatedUntilMs }
     writer.setBranch(branch.id, changed)
-    writer.sendToWorker(changed, { resumeFrom: branch.id, validRecords: sharedRecords(branch.trace, sameUntilMs) })
+    writer.sendToWorker(changed, {
+      resumeFrom: branch.id,
+      validRecords: countUnchangedRecords(branch.trace, sameUntilMs),
+    })
   })
 }
 

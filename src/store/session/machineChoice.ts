@@ -18,7 +18,7 @@ export const machineChoice = createStore<MachineChoice>(() => ({ id: null, pinne
  * Opens the chart of a component (`master`, `agent-1`), of a lane of any view (`agents`, `executors`, `framework:ID`),
  * or of a machine within a component (`master/task:ID`): at the `state` record `transition`, or else at the cursor.
  */
-export function openMachine(id: string, transition: number | null = null): void {
+export function openStateChart(id: string, transition: number | null = null): void {
   machineChoice.setState({ id, pinned: transition })
   openDockTab('machine')
 }

@@ -26,7 +26,7 @@ export function rowsOfOpenChapter(session: Session, viewOverrides: Partial<ViewO
   const selected = selection?.kind === 'record' && selection.ordinal <= cursor ? selection.ordinal : null
   const revealed = selected === null ? [] : [selected] // These records get a row even if the view would hide them.
   const diagram = diagramModelOf(trace, scenario, { ...view, revealed, ...viewOverrides }, WORDS)
-  const chapterId = selected === null ? diagram.openAt(cursor) : diagram.chapterOf(selected, cursor)
+  const chapterId = selected === null ? diagram.defaultChapterAt(cursor) : diagram.chapterOf(selected, cursor)
   return chapterId === null ? null : diagram.bodyAt(chapterId, cursor)
 }
 

@@ -10,7 +10,14 @@ import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { identicalUntilMs, withAction } from '#model/scenario/edit.ts'
 import type { Action } from '#model/scenario/types.ts'
 import type { BranchName } from './branchName.ts'
-import { createBranch, ifValid, replaceDocument, sharedRecords, switchToNewChild, unusedBranchId } from './branches.ts'
+import {
+  createBranch,
+  ifValid,
+  replaceDocument,
+  countUnchangedRecords,
+  switchToNewChild,
+  unusedBranchId,
+} from './branches.ts'
 import { currentBranch, type Branch } from './session.ts'
 import type { SessionWriter } from './sessionWriter.ts'
 
@@ -65,7 +72,7 @@ function forkAtCursor(writer: SessionWriter, parsed: Pick<Branch, 'document' | '
   const parent = currentBranch(writer.session)
   const { cursor } = writer.session
   const sameUntilMs = identicalUntilMs(parent.document, parsed.document)
-  const unchangedRecords = sharedRecords(parent.trace, sameUntilMs)
+  const unchangedRecords = countUnchangedRecords(parent.trace, sameUntilMs)
   // If the edit changes records up to the cursor, the unchanged ones alone would leave nothing to show there. The new
   // branch then starts with the parent's whole trace, until the worker has simulated the new records.
   const changesPast = unchangedRecords <= cursor.ordinal

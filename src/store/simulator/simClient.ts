@@ -111,7 +111,7 @@ export class SimClient {
   }
 
   /** Closes all runs and hands over the running worker, so that another client need not wait for a new one. */
-  release(): Worker | null {
+  handOverWorker(): Worker | null {
     const { worker } = this
     for (const run of this.runs.keys()) this.post({ type: 'close', run })
     this.watchdog.stop()
@@ -181,7 +181,7 @@ export class SimClient {
   }
 
   /** Opens a run in the background, to compare it with the shown run. */
-  openBeside(run: string, epoch: number, text: string, from: string | null): void {
+  openInBackground(run: string, epoch: number, text: string, from: string | null): void {
     this.open(run, epoch, text, from)
     this.prioritizeShownRun()
   }

@@ -8,7 +8,7 @@ import { encodeLink } from '#model/link/encode.ts'
 import { deflate } from '#model/link/platform.fixture.ts'
 import type { ToWorker } from '#model/protocol.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
-import { withEnd } from '#model/scenario/edit.ts'
+import { withDefaultEnd } from '#model/scenario/edit.ts'
 import { readParameters, variantOf } from '#model/sweep/parameters.ts'
 import { shrink, sweep, type SweepFindings, type Sweep } from './sweeping.ts'
 import { asWorker, FakeWorker } from './sweeping.fixture.ts'
@@ -84,7 +84,7 @@ describe('a sweep in the page', () => {
     const parameters = readParameters(SWEEP.vary, DOCUMENT)
     const result = await Promise.all(
       found.hitGroups.map(async ({ hit: { seed, position } }) => {
-        const document = variantOf(withEnd(DOCUMENT), seed, parameters.ok ? parameters.value : [])
+        const document = variantOf(withDefaultEnd(DOCUMENT), seed, parameters.ok ? parameters.value : [])
         const link = await encodeLink({ document, base: null, position }, deflate)
         return { seed, at: position.at, link: link.ok ? link.value : '', record: position.ordinal }
       }),

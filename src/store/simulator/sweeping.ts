@@ -3,7 +3,7 @@
  * A hit is a run that satisfies the predicate; hits that took the same steps have the same `likeness` and form a group.
  */
 import type { ScenarioDocument } from '#model/scenario/document.ts'
-import { withEnd } from '#model/scenario/edit.ts'
+import { withDefaultEnd } from '#model/scenario/edit.ts'
 import { printScenario } from '#model/scenario/print.ts'
 import { MAX_SEEDS_ASKED, type HitFound, type TrialsAnswer } from '#model/sweep/answers.ts'
 import type { WorkerPool } from './workerPool.ts'
@@ -64,7 +64,7 @@ export async function sweep(
   onProgress: (found: SweepFindings) => void,
   isStopped: () => boolean,
 ): Promise<void> {
-  const text = printScenario(withEnd(document))
+  const text = printScenario(withDefaultEnd(document))
   const total = to - from + 1
   const size = batchSize(total, workerCount)
   let found: SweepFindings = { tried: 0, total, hits: 0, impossible: 0, failed: 0, hitGroups: [] }
@@ -92,5 +92,5 @@ export async function sweep(
 
 /** Returns the smallest scenario that still has the hit of a seed, or the reason why it cannot be shrunk. */
 export function shrink({ document, find, vary }: Sweep, seed: number, pool: WorkerPool) {
-  return pool.ask({ kind: 'shrink', text: printScenario(withEnd(document)), find, vary, seed })
+  return pool.ask({ kind: 'shrink', text: printScenario(withDefaultEnd(document)), find, vary, seed })
 }

@@ -3,7 +3,7 @@ import type { Words } from '#content/locales/words.ts'
 import { instancesOfRecord } from '#derive/diagram/instances.ts'
 import { runIndex } from '#derive/diagram/runIndex.ts'
 import type { App } from '#store/app.ts'
-import { openMachine } from '#store/session/machineChoice.ts'
+import { openStateChart } from '#store/session/machineChoice.ts'
 import type { ContextMenuState } from '#store/session/openPanels.ts'
 import { rowsOfOpenChapter, makeHasRowPredicate } from '#store/session/shownDiagram.ts'
 import { findShownCause, findShownEffect } from '#store/playback/causeAndEffect.ts'
@@ -57,7 +57,7 @@ function followMessageMenu(app: App, { t }: Words, ordinal: number): readonly Me
 
 function groupsOf(app: App, words: Words, what: ContextMenuState['what']): readonly MenuGroup[] {
   if (what.kind === 'lane') {
-    const stateMachineGroup = { items: [{ label: words.t('laneMenu.machine'), run: () => openMachine(what.id) }] }
+    const stateMachineGroup = { items: [{ label: words.t('laneMenu.machine'), run: () => openStateChart(what.id) }] }
     return [stateMachineGroup, ...laneViewMenu(app, words, what.id), ...componentActionMenu(app, words, what.id)]
   }
   if (what.kind === 'message')

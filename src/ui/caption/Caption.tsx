@@ -5,7 +5,7 @@
 import { OVERVIEW_TEXTS } from '#content/locales/features/overview.ts'
 import { isReplaying } from '#store/session/session.ts'
 import type { ReactNode } from 'react'
-import { useCaptionState } from '../diagram/useOverview.ts'
+import { useCaptionAtCursor } from '../diagram/useOverview.ts'
 import { useOpenPanels, useSession, useWords } from '../widgets/context.ts'
 import { lazily } from '../widgets/lazily.tsx'
 import { Unbroken } from '../widgets/Unbroken.tsx'
@@ -48,7 +48,7 @@ function Text({ open, pause: pauseReason, flight }: CaptionState): ReactNode {
 
 /** Derives the caption from the playback position, for views without a diagram that supplies one. */
 function TextAtCursor(): ReactNode {
-  return <Text {...useCaptionState()} />
+  return <Text {...useCaptionAtCursor()} />
 }
 
 export function Caption(): ReactNode {

@@ -1,14 +1,14 @@
 /** The caption in large type, for a presentation. */
 import { OVERVIEW_TEXTS } from '#content/locales/features/overview.ts'
 import type { ReactNode } from 'react'
-import { useCaptionState } from '../diagram/useOverview.ts'
+import { useCaptionAtCursor } from '../diagram/useOverview.ts'
 import { useWords } from '../widgets/context.ts'
 import styles from './caption.module.css'
 import { useDiagramCaption } from './captionState.ts'
 
 export function PresentedCaption(): ReactNode {
   const { t, gap } = useWords(OVERVIEW_TEXTS)
-  const atCursor = useCaptionState()
+  const atCursor = useCaptionAtCursor()
   const caption = (useDiagramCaption() ?? atCursor).open?.caption
   return (
     <section className={styles.presented} aria-label={t('caption')} aria-live="polite">

@@ -58,7 +58,7 @@ export function Diagram(props: DiagramProps): ReactNode {
   const isSelectionNew = useIsSelectionNew(props.selection ?? null, ordinal)
   const colorOf = (owner: Owner | null): string => `var(--owner-${owner ? ownerColorIndex(scenario, owner) : 'none'})`
   const markers = props.markers?.filter(
-    (marker) => marker.ordinal <= ordinal && model.openAt(marker.ordinal) === openId,
+    (marker) => marker.ordinal <= ordinal && model.defaultChapterAt(marker.ordinal) === openId,
   )
   const { records: lessonRecords = [], states: lessonStates = [], lanes: lessonLanes } = subjects ?? {}
   return (

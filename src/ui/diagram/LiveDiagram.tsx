@@ -6,7 +6,7 @@
  * anyway, so the caption follows every step. Other views must build them just for the caption, so they throttle it.
  */
 import { diagramModelOf } from '#derive/diagram/diagram.ts'
-import { openMachine } from '#store/session/machineChoice.ts'
+import { openStateChart } from '#store/session/machineChoice.ts'
 import { isReplaying } from '#store/session/session.ts'
 import { memo, type ReactNode, useEffect, useRef, useState } from 'react'
 import { useStore } from 'zustand'
@@ -20,7 +20,7 @@ import { Diagram } from './Diagram.tsx'
 import styles from './diagram.module.css'
 import { defaultChapter, captionedChapter } from './openChapter.ts'
 import { useHighlights } from './useHighlights.ts'
-import { useCaptionState, useChaptersAt, usePauseReason } from './useOverview.ts'
+import { useCaptionAtCursor, useChaptersAt, usePauseReason } from './useOverview.ts'
 
 /** `narrowRow`: a row whose label wraps on a phone. `frame`: the lane headers, the chapter's title and the legend. */
 const HEIGHT_PX = { row: 40, narrowRow: 52, frame: 140 }
@@ -80,8 +80,8 @@ export function LiveDiagram(): ReactNode {
           intents.select(record === null ? null : { kind: 'record', ordinal: record })
         }}
         onSeek={(record) => playback.jumpToRecord(record)}
-        onState={(mark) => openMachine(mark.machine, mark.ordinal)}
-        onLane={({ id, component }) => openMachine(component ?? id)}
+        onState={(mark) => openStateChart(mark.machine, mark.ordinal)}
+        onLane={({ id, component }) => openStateChart(component ?? id)}
         onView={(patch) => intents.setView(patch)}
         onMenu={(menu) => panels.setState({ menu })}
       />
@@ -101,10 +101,10 @@ function CaptionPublisher(caption: CaptionState): null {
   return null
 }
 
-/** Computes its own caption with `useCaptionState`, which follows the cursor at a limited rate. */
+/** Computes its own caption with `useCaptionAtCursor`, which follows the cursor at a limited rate. */
 const ThrottledCaptionPublisher = memo(
   ({ chapterId, flight }: Pick<CaptionState, 'flight'> & { readonly chapterId: string | undefined }) => {
-    const { open, pause } = useCaptionState(chapterId)
+    const { open, pause } = useCaptionAtCursor(chapterId)
     return <CaptionPublisher open={open} pause={flight ? null : pause} flight={flight} />
   },
 )

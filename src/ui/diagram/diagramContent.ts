@@ -71,7 +71,7 @@ function openChapterOf(model: DiagramModel, request: ContentRequest, words: Diag
   const subjects = request.subjects?.records ?? []
   const lastSubject = subjects.findLast((record) => record <= ordinal)
   const subjectChapter = lastSubject === undefined ? null : model.chapterOf(lastSubject, ordinal)
-  const openId = request.chapter === undefined ? (subjectChapter ?? model.openAt(ordinal)) : request.chapter
+  const openId = request.chapter === undefined ? (subjectChapter ?? model.defaultChapterAt(ordinal)) : request.chapter
   const chapters = model.chaptersAt(ordinal)
   if (openId === null || !chapters.some(({ id }) => id === openId)) return { chapters, openId: null, body: null }
   // To fit all subjects into one view, this pulls in their rows from other chapters, and replaces long gaps between

@@ -42,7 +42,7 @@ export function defaultChapter(overview: Overview, chapters: readonly Chapter[],
   const isIdleImport =
     chapters[0]?.kind === 'import' && chapters.every(({ kind }) => kind === 'import' || kind === 'offer')
   if (isIdleImport && !isAtStop(overview, ordinal)) return chapters[0]
-  const id = overview.openAt(ordinal)
+  const id = overview.defaultChapterAt(ordinal)
   return chapters.find((chapter) => chapter.id === id)
 }
 

@@ -9,14 +9,14 @@
  * A scroll position here is the y of the view's top edge, in px.
  */
 import type { ScrollTarget } from './useRowWindow.ts'
-import type { Drawn } from './useScrolling.ts'
+import type { DrawnRows } from './useScrolling.ts'
 
 /** Space above the open chapter's sticky header. */
 const HEADER_GAP_PX = 3
 /** Browsers round scroll positions. */
 const ROUNDING_PX = 1
 
-export function scrollToTarget(area: HTMLElement, svg: SVGSVGElement, target: ScrollTarget, drawn: Drawn): void {
+export function scrollToTarget(area: HTMLElement, svg: SVGSVGElement, target: ScrollTarget, drawn: DrawnRows): void {
   const svgOffset = topIn(area, svg)
   const headerPx = headerHeightOf(area)
   const { top, bottom } = extentOfTarget(svg, target, drawn)
@@ -39,7 +39,7 @@ export function scrollToTarget(area: HTMLElement, svg: SVGSVGElement, target: Sc
 }
 
 /** The y range to bring into view. A row that is not drawn counts as the end of the svg. */
-function extentOfTarget(svg: SVGSVGElement, { from, to }: ScrollTarget, { layout, rows: rowWindow }: Drawn) {
+function extentOfTarget(svg: SVGSVGElement, { from, to }: ScrollTarget, { layout, rows: rowWindow }: DrawnRows) {
   // The target's indexes count all rows of the chapter, but the layout has only a window of them.
   const firstRow = layout.rows[from - rowWindow.first]
   const lastRow = layout.rows[to - rowWindow.first]

@@ -38,7 +38,7 @@ export function usePauseReason(): CaptionState['pause'] {
  * The caption at the cursor, for the views whose steps are finer than the Overview's rows. It ignores the message that
  * is being animated (`flight`). `chapterId` replaces the chapter at the cursor.
  */
-export function useCaptionState(chapterId?: string): CaptionState {
+export function useCaptionAtCursor(chapterId?: string): CaptionState {
   const { overview, ordinal, chapters } = useChaptersAt(useThrottledCursor().ordinal)
   const selectedRecord = useSelectedRecord()
   const pause = usePauseReason()

@@ -22,7 +22,7 @@ interface ScrollingOptions {
   readonly target: ScrollTarget
 }
 
-export type Drawn = Pick<ScrollingOptions, 'layout' | 'rows'>
+export type DrawnRows = Pick<ScrollingOptions, 'layout' | 'rows'>
 
 /** The empty space at the top of a row, which the header may cover. */
 const ROW_PADDING_PX = 4
@@ -30,7 +30,7 @@ const ROW_PADDING_PX = 4
 export function useScrolling({ area, svg, layout, rows, target }: ScrollingOptions): void {
   const drawn = { layout, rows }
   // The drawing and the target to which the scroll position belongs. At first it belongs to no target.
-  const scrolledFor = useRef<{ drawn: Drawn; targetKey: string | null }>({ drawn, targetKey: null })
+  const scrolledFor = useRef<{ drawn: DrawnRows; targetKey: string | null }>({ drawn, targetKey: null })
   const hasWindowMoved = (): boolean => scrolledFor.current.drawn.rows.first !== rows.first
   const hasNewTarget = (): boolean => scrolledFor.current.targetKey !== target.key
   const isScrollStale = (): boolean => hasWindowMoved() || hasNewTarget()
@@ -71,14 +71,14 @@ function hideCoveredRow(svg: SVGSVGElement, layout: RowLayout, headerBottom: num
 }
 
 /** Index of the row at a position; estimated outside the window. */
-function rowIndexAt(y: number, { layout, rows: { first, end, count } }: Drawn): number {
+function rowIndexAt(y: number, { layout, rows: { first, end, count } }: DrawnRows): number {
   if (y < 0) return Math.floor(first + y / estimatedRowPx(count))
   const i = layout.rows.findIndex(({ top, height }) => top + height > y)
   return i >= 0 ? first + i : Math.floor(end + (y - layout.height) / estimatedRowPx(count))
 }
 
 /** How far the rows have jumped when the window moved, because their real heights differ from the estimate. */
-function jumpBetween(before: Drawn, now: Drawn): number {
+function jumpBetween(before: DrawnRows, now: DrawnRows): number {
   // Compares the second row that both windows have: a window's first row may be laid out differently.
   const index = Math.max(before.rows.first, now.rows.first) + 1
   const oldRow = before.layout.rows[index - before.rows.first]

@@ -1,7 +1,7 @@
 /** Menu that opens a stored run (workspace), a file or a built-in scenario. Those are grouped by their question. */
 import { translatedText } from '#content/locales/documentText.ts'
 import type { BuiltInScenario } from '#content/scenarios/index.ts'
-import { loadBuiltIn, titleOf } from '#store/links/builtIn.ts'
+import { loadAllBuiltIns, titleOf } from '#store/links/builtIn.ts'
 import type { Words } from '#content/locales/words.ts'
 import { type App, mayAutoplay } from '#store/app.ts'
 import { resumeOrOpenBuiltIn, openStoredWorkspace, playFromStart } from '#store/links/opening.ts'
@@ -56,7 +56,7 @@ export function ScenarioMenu(): ReactNode {
   const title = titleOf(document, lang) || t('scenario.untitled')
   const [builtIns, setBuiltIns] = useState<readonly BuiltInScenario[]>([])
   // Loaded after the first diagram is drawn, so that they do not delay it.
-  useEffect(() => void app.firstDiagramDrawn.then(loadBuiltIn).then(setBuiltIns), [app])
+  useEffect(() => void app.firstDiagramDrawn.then(loadAllBuiltIns).then(setBuiltIns), [app])
   const [runs, refreshRuns] = useRecentRuns()
   const groups = (): readonly MenuGroup[] => [
     ...(runs.length === 0 ? [] : [recentGroup(app, words, runs)]),

@@ -23,7 +23,7 @@ export function eventText(words: Words, branch: Branch, ordinal: number): string
   return words.t('message.withStep', { n: step, name: describe(programName) })
 }
 
-export function momentText(words: Words, branch: Branch, ordinal: number): string {
+export function describeMoment(words: Words, branch: Branch, ordinal: number): string {
   const { trace } = branch
   if (ordinal >= trace.count) return words.t('dialog.loading')
   const at = ordinal < 0 ? 0 : (trace.at[ordinal] as number)

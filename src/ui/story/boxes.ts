@@ -7,7 +7,7 @@ import type { StoryWords } from './storyWords.ts'
 export type BoxRole = StoryRole | 'task'
 
 /** Of the twelve numbered steps of a launch, this one goes from agent to executor. */
-export const LAUNCH_STEP = 8
+export const EXECUTOR_LAUNCH_STEP = 8
 
 /** The task's first status update reaches the client. */
 const LAST_STEP = 12
@@ -43,7 +43,7 @@ export function boxTexts(inputs: BoxInputs, words: StoryWords): Readonly<Record<
   const { say } = words
   const isAppRequested = past.some(({ meaning }) => meaning === 'asks')
   const app = appOf(past)
-  const isLaunched = past.some(({ step }) => step === LAUNCH_STEP)
+  const isLaunched = past.some(({ step }) => step === EXECUTOR_LAUNCH_STEP)
   // The process already runs when its first report reaches the client, in the last step.
   const isRunning = past.some(({ step }) => step === LAST_STEP)
   return {

@@ -45,7 +45,7 @@ export function startRun(makeWorker: () => Worker) {
     /** Resolves when the run has ended. */
     finished: finished.promise,
     /** Returns the worker without ending it, so that the lab can use it. */
-    release: () => client.release(),
+    release: () => client.handOverWorker(),
     /** Resolves `ready` for a run that was released before it had records. */
     markReady: ready.resolve,
   }

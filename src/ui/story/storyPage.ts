@@ -7,7 +7,7 @@
  */
 import { FIRST_MESSAGE, type StoryMessage, storyOf } from '#derive/story/messages.ts'
 import type { LabHandover } from '#store/session/handover.ts'
-import { boxTexts, LAUNCH_STEP } from './boxes.ts'
+import { boxTexts, EXECUTOR_LAUNCH_STEP } from './boxes.ts'
 import { fitCard, placeCard, writeCard } from './card.ts'
 import { cardPlace } from './cardPlace.ts'
 import { find, setControls, setDots, setPausable, translate } from './controls.ts'
@@ -186,7 +186,7 @@ export class StoryPage {
     const { host, state } = this
     const { currentMessage, arrived } = this.progress()
     const texts = boxTexts({ trace: this.run.trace, past: arrived, isOpening: state.phase === 'opening' }, this.words)
-    const hasExecutor = arrived.length >= LAUNCH_STEP
+    const hasExecutor = arrived.length >= EXECUTOR_LAUNCH_STEP
     for (const box of host.querySelectorAll<HTMLElement>('.box')) {
       const text = find(box, 'small')
       // In story.html, `data-at` names the component that a box's text is about.

@@ -9,7 +9,7 @@ import { momentText as timeText } from '#derive/timeline/times.ts'
 import { timelineView } from '#store/session/timelineView.ts'
 import { type PointerEvent, type ReactNode, useEffect, useLayoutEffect, useRef } from 'react'
 import { textWidth } from '../widgets/textWidth.ts'
-import { momentText } from '../shell/momentText.ts'
+import { describeMoment } from '../shell/momentText.ts'
 import { useApp, useGrowingBranch, useSession, useWords } from '../widgets/context.ts'
 import { useThrottledCursor } from '../widgets/moment.ts'
 import { hideRulerLabels } from './drawRuler.ts'
@@ -113,7 +113,7 @@ export function Slider({ axis, left, onHold }: Plot & { readonly onHold: (isHeld
       aria-valuemin={0}
       aria-valuemax={Math.max(axis.endMs, Math.floor(at))}
       aria-valuenow={Math.floor(at)}
-      aria-valuetext={momentText(words, branch, ordinal)}
+      aria-valuetext={describeMoment(words, branch, ordinal)}
       onPointerDown={(event) => {
         if (event.button !== 0) return
         event.currentTarget.setPointerCapture(event.pointerId)

@@ -6,7 +6,7 @@
  * sequence diagram to the item's messages.
  */
 import type { Box, Glyph } from '#derive/timeline/scene.ts'
-import { endStepAt, endText } from '#derive/timeline/taskBars.ts'
+import { taskEndAsOf, endText } from '#derive/timeline/taskBars.ts'
 import { momentText, periodText } from '#derive/timeline/times.ts'
 import type { TrackRow, SeenRun } from '#derive/timeline/types.ts'
 import { type ReactNode, useRef } from 'react'
@@ -69,7 +69,7 @@ export function ItemCard({ pointed, onClose }: ItemCardProps): ReactNode {
   const { t } = run.words
   const task = taskOf(item)
   const isPinned = onClose !== undefined
-  const end = task && endStepAt(task, run.ordinal)
+  const end = task && taskEndAsOf(task, run.ordinal)
   // Goes to the end of the item's task if it has ended, and otherwise to the start of the item.
   const goToMessages = (): void => {
     const start = barOrMarkOf(item)

@@ -1,5 +1,5 @@
 /** The frame of all dialogs: title, close button, scrolling body, buttons at the bottom. */
-import { openTaskText } from '#store/learning/lessonStores.ts'
+import { taskReminderStore } from '#store/learning/lessonStores.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
 import { Dialog } from '@base-ui/react/dialog'
 import { type FormEvent, type ReactNode, useId, useRef } from 'react'
@@ -31,7 +31,7 @@ const INITIAL_FOCUS_SELECTORS = [
 const EXERCISE_DIALOGS: ReadonlySet<string | undefined> = new Set(['submit', 'scale', 'operate'])
 
 function ExerciseText(): ReactNode {
-  const task = useStore(openTaskText)
+  const task = useStore(taskReminderStore)
   const isExerciseDialog = useOpenPanels(({ dialog }) => EXERCISE_DIALOGS.has(dialog?.name))
   return isExerciseDialog && task !== null ? <p className={styles.task}>{task}</p> : null
 }

@@ -70,7 +70,7 @@ export function MenuButton({ trigger, groups, columns = false }: MenuButtonProps
         onToggle={(event) => (event.newState === 'open' ? onShown() : menu.current?.removeAttribute('data-placed'))}
         onKeyDown={onMenuKey}
       >
-        {open ? <Entries groups={groups()} show={onShown} close={close} /> : null}
+        {open ? <Entries groups={groups()} placeAndFocus={onShown} close={close} /> : null}
       </div>
     </>
   )
@@ -133,7 +133,7 @@ export function MenuAt({ x, y, label, groups, onClose }: MenuAtProps): ReactNode
       onBeforeToggle={(event) => (event.newState === 'closed' ? onClose() : undefined)}
       onKeyDown={(event) => (event.key === 'Escape' ? event.currentTarget.hidePopover() : onMenuKey(event))}
     >
-      <Entries groups={groups} show={show} close={() => menu.current?.hidePopover()} />
+      <Entries groups={groups} placeAndFocus={show} close={() => menu.current?.hidePopover()} />
     </div>
   )
 }

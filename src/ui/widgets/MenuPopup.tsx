@@ -121,17 +121,17 @@ interface EntriesProps {
   readonly groups: readonly MenuGroup[]
   readonly close: () => void
   /** Places the menu and moves the focus into it. Called when a submenu replaces the entries, and on the way back. */
-  readonly show: () => void
+  readonly placeAndFocus: () => void
 }
 
-export function Entries({ groups, close, show }: EntriesProps): ReactNode {
+export function Entries({ groups, close, placeAndFocus }: EntriesProps): ReactNode {
   const { t } = useWords()
   const [submenuParent, setSubmenuParent] = useState<MenuAction | null>(null)
   const previousParent = useRef(submenuParent)
   useLayoutEffect(() => {
-    if (previousParent.current !== submenuParent) show()
+    if (previousParent.current !== submenuParent) placeAndFocus()
     previousParent.current = submenuParent
-  }, [submenuParent, show])
+  }, [submenuParent, placeAndFocus])
   const choose = (action: MenuAction): void => {
     if (action.submenu) return setSubmenuParent(action)
     close()

@@ -25,7 +25,7 @@ import {
   splitStep,
   step,
 } from './caseShapes.ts'
-import { type Harness, advance, returnResources, settle, toMs, isSelected, type Offer } from './harness.ts'
+import { type Harness, advance, returnResources, settle, toMs, matchesHolder, type Offer } from './harness.ts'
 
 const FRAMEWORK_CAPABILITIES = Object.keys(ABILITY) as (keyof typeof ABILITY)[]
 const NAME = required(TEXT)
@@ -86,7 +86,7 @@ const doAddAgent = step(
  * an allocation, but it is not `counted` in any share so far.
  */
 function isReportedByAgent({ state }: Harness, framework: string, use: Omit<Offer, 'framework'>): boolean {
-  const reported = heldRows(state).find((row) => !row.counted && isSelected(row, { ...use, framework }))
+  const reported = heldRows(state).find((row) => !row.counted && matchesHolder(row, { ...use, framework }))
   return reported !== undefined && containsResources(reported.resources, use.resources)
 }
 
@@ -118,7 +118,7 @@ const doUpdateFramework = step(FRAMEWORK_FIELDS, (harness: Harness, info) => {
 
 /** A framework's allocations, one for each role and agent. An omitted `role` or `agent` means any. */
 function heldBy(harness: Harness, framework: string, role?: string, agent?: string) {
-  return heldRows(harness.state).filter((row) => row.counted && isSelected(row, { framework, role, agent }))
+  return heldRows(harness.state).filter((row) => row.counted && matchesHolder(row, { framework, role, agent }))
 }
 
 const doRecoverResources = step(

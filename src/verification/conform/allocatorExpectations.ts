@@ -15,7 +15,7 @@ import {
   splitStep,
   step,
 } from './caseShapes.ts'
-import { type Offer, type Harness, isSelected } from './harness.ts'
+import { type Offer, type Harness, matchesHolder } from './harness.ts'
 
 const OFFERS = unlimitedList(
   object({ framework: required(TEXT), role: required(TEXT), agent: required(TEXT), resources: required(RESOURCES) }),
@@ -59,7 +59,7 @@ const EXPECTATIONS: Readonly<Record<string, Step<Harness>>> = {
   allocated: step(
     { framework: optional(TEXT), role: optional(TEXT), agent: optional(TEXT), resources: required(RESOURCES) },
     (harness, { resources: wanted, ...only }) => {
-      const rows = heldRows(harness.state).filter((row) => isSelected(row, only))
+      const rows = heldRows(harness.state).filter((row) => matchesHolder(row, only))
       const sum = rows.reduce<Resources>((all, row) => addResources(all, row.resources), [])
       const difference = compareResources(sum, wanted)
       return difference === null ? null : `held: ${difference}`

@@ -90,5 +90,5 @@ const HOLDER_KEYS = ['framework', 'role', 'agent'] as const
 type Holder = { readonly [key in (typeof HOLDER_KEYS)[number]]?: string | undefined }
 
 /** Whether held resources have the framework, role and agent that a step names. An absent key stands for all. */
-export const isSelected = (row: Holder, named: Holder): boolean =>
+export const matchesHolder = (row: Holder, named: Holder): boolean =>
   HOLDER_KEYS.every((key) => named[key] === undefined || row[key] === named[key])

@@ -13,7 +13,7 @@ import type { Scenario, AgentSpec } from '#model/scenario/types.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 
 /** Timer of the periodic allocation. It counts as a root, because it fires whatever messages came before. */
-export const BATCH_TIMER = 'allocationInterval'
+export const ALLOCATION_TIMER = 'allocationInterval'
 
 export interface Cause {
   /** Ordinal of the trigger: a message's `sent` record, or a broken link's `exited` record. Null at a root. */
@@ -40,7 +40,7 @@ export function causeOf(trace: TraceStore, startOrdinal: number, isInRecording: 
     } else if (type === 'timer' && trace.timerEventOf(ordinal) === 'fired') {
       const timer = trace.nameAt(ordinal)
       timers.push(timer)
-      if (timer === BATCH_TIMER) return { trigger: null, root: BATCH_TIMER, at, timers }
+      if (timer === ALLOCATION_TIMER) return { trigger: null, root: ALLOCATION_TIMER, at, timers }
     }
   }
   const root = trace.typeOf(ordinal) === 'action' ? `action ${ordinal}` : `start of ${trace.fromAt(ordinal)}`
@@ -62,7 +62,7 @@ const RANDOM_WAIT_MS: Readonly<Record<string, number | ((agent: AgentSpec) => nu
 }
 
 /** For a timer that depends on an agent's settings, returns the maximum over all agents. */
-export function randomWaitMs(timer: string, { agents }: Scenario): number {
+export function maxRandomWaitMs(timer: string, { agents }: Scenario): number {
   const wait = RANDOM_WAIT_MS[timer] ?? 0
   return typeof wait === 'number' ? wait : agents.reduce((most, agent) => Math.max(most, wait(agent)), 0)
 }

@@ -12,7 +12,7 @@
  */
 import type { Scenario } from '#model/scenario/types.ts'
 import type { TraceStore } from '#model/trace/store.ts'
-import { withoutLastCall, withoutLateShutdowns } from './lastCall.ts'
+import { withoutLastAcknowledgement, withoutLateShutdowns } from './lastCall.ts'
 import { matchLogs, type Difference } from './matching.ts'
 import { indexNames, withExecutorFrameworks } from './nameIndex.ts'
 import { type Pairing, UNTRANSLATED_NAMES, pairAllNames } from './names.ts'
@@ -67,7 +67,7 @@ function fewestDifferences(
 
 /** Removes the messages that race with an exit, fills in missing framework ids, and indexes the log's ids. */
 function prepareLog(raw: EventLog, recordingEndMs: number) {
-  const log = withExecutorFrameworks(withoutLateShutdowns(withoutLastCall(raw, recordingEndMs)))
+  const log = withExecutorFrameworks(withoutLateShutdowns(withoutLastAcknowledgement(raw, recordingEndMs)))
   return { log, index: indexNames(log) }
 }
 

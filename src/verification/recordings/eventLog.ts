@@ -92,7 +92,7 @@ export const isUpdate = ({ name }: Named): boolean => name === 'StatusUpdateMess
 export const isOffers = ({ name }: Named): boolean => name === 'ResourceOffersMessage' || name === 'OFFERS'
 export const isAcknowledgement = ({ name }: Named): boolean => ACKNOWLEDGEMENTS.has(name)
 
-export const effectiveTime = ({ receivedAt, at }: LoggedEvent): number => receivedAt ?? at
+export const receivedOrSentAt = ({ receivedAt, at }: LoggedEvent): number => receivedAt ?? at
 
 interface Details {
   readonly connected?: unknown

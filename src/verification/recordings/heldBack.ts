@@ -9,7 +9,7 @@
  *     4  master → agent     acknowledgement
  *     5  agent → master     TASK_RUNNING    held back: the acknowledgement arrived after the executor's report
  */
-import { isAcknowledgement, isUpdate, type EventLog, effectiveTime } from './eventLog.ts'
+import { isAcknowledgement, isUpdate, type EventLog, receivedOrSentAt } from './eventLog.ts'
 
 /** Positions of the updates that were forwarded because of an acknowledgement. */
 export function findHeldBackUpdates({ items }: EventLog): ReadonlySet<number> {
@@ -20,9 +20,9 @@ export function findHeldBackUpdates({ items }: EventLog): ReadonlySet<number> {
     const { position, from, to, state } = item
     const task = `${item.framework ?? ''}/${item.task ?? ''}`
     if (isAcknowledgement(item) && from.role === 'master' && to.role === 'agent')
-      lastAckTimes.set(task, effectiveTime(item))
+      lastAckTimes.set(task, receivedOrSentAt(item))
     if (!isUpdate(item)) continue
-    if (from.role === 'executor') reportTimes.set(`${task} ${state ?? ''}`, effectiveTime(item))
+    if (from.role === 'executor') reportTimes.set(`${task} ${state ?? ''}`, receivedOrSentAt(item))
     const reportedAt = reportTimes.get(`${task} ${state ?? ''}`)
     const isForwarded = from.role === 'agent' && reportedAt !== undefined
     if (isForwarded && (lastAckTimes.get(task) ?? -1) >= reportedAt) held.add(position)

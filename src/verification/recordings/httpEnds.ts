@@ -7,7 +7,7 @@
  * The answer shows that the call is from `fw:shop`. Such a label names a process: `fw:shop` is the scheduler `shop`.
  * The framework id (`F0000`) alone does not tell the scheduler, because after a failover another one has the same id.
  */
-import { actorIdOf, type Lookups, lookupsOf, type Line, nameOf, roleOf, text } from './lines.ts'
+import { actorIdOf, type Lookups, lookupsOf, type Line, nameOf, roleOf, textOrNull } from './lines.ts'
 
 /** The same lines with both ends of each call and event, as far as they are known. */
 export function withHttpEndpoints(lines: readonly Line[]): readonly Line[] {
@@ -26,7 +26,8 @@ function withReceiver(lines: readonly Line[], index: number): Line {
   if (roleOf(line['from']) === 'agent') return { ...line, to: executorLabelOf(line) }
   // An event without a framework id is taken to belong to the stream that was opened last.
   const opensStream = (other: Line) => other['kind'] === 'http_event' && nameOf(other) === 'SUBSCRIBED'
-  const frameworkId = text(line['framework']) ?? text(lines.slice(0, index).findLast(opensStream)?.['framework'])
+  const frameworkId =
+    textOrNull(line['framework']) ?? textOrNull(lines.slice(0, index).findLast(opensStream)?.['framework'])
   // The recording has no name for this scheduler, so we name it after its framework id.
   return frameworkId === null ? line : { ...line, to: `fw:${frameworkId}` }
 }
@@ -41,14 +42,14 @@ function withCaller(lines: readonly Line[], index: number, lookups: Lookups): Li
 
 /** A command executor has the id of its task. */
 function executorLabelOf(line: Line): string | null {
-  const executor = text(line['executor']) ?? text(line['task'])
+  const executor = textOrNull(line['executor']) ?? textOrNull(line['task'])
   return executor === null ? null : `executor(${executor})`
 }
 
 /** The name of the scheduler that makes the call in line `index`. */
 function callingScheduler(lines: readonly Line[], index: number, lookups: Lookups): string | null {
   const line = lines[index] as Line
-  const frameworkId = text(line['framework'])
+  const frameworkId = textOrNull(line['framework'])
   const isSubscribe = nameOf(line) === 'SUBSCRIBE'
   if (frameworkId === null) return isSubscribe ? newScheduler(lines, index, lookups) : null
   // A SUBSCRIBE is from the scheduler that gets the answer. Any other call is from the one that subscribed last.
@@ -61,7 +62,7 @@ function callingScheduler(lines: readonly Line[], index: number, lookups: Lookup
 
 /** A framework's first SUBSCRIBE has no id yet. Prefer a scheduler with the framework's name, then the next answer. */
 function newScheduler(lines: readonly Line[], index: number, { frameworkIdByActor }: Lookups): string | null {
-  const frameworkName = text(lines[index]?.['fw_name'])
+  const frameworkName = textOrNull(lines[index]?.['fw_name'])
   if (frameworkName !== null && frameworkIdByActor.has(frameworkName)) return frameworkName
   return nextSubscriber(lines, index, null) ?? frameworkName
 }
@@ -72,7 +73,9 @@ const isSchedulerSubscribed = (line: Line) => nameOf(line) === 'SUBSCRIBED' && r
 /** The scheduler that gets the framework's next SUBSCRIBED. A missing framework id matches any other. */
 function nextSubscriber(lines: readonly Line[], index: number, frameworkId: string | null): string | null {
   const matches = (id: string | null) => id === null || frameworkId === null || id === frameworkId
-  const answer = lines.slice(index).find((line) => isSchedulerSubscribed(line) && matches(text(line['framework'])))
+  const answer = lines
+    .slice(index)
+    .find((line) => isSchedulerSubscribed(line) && matches(textOrNull(line['framework'])))
   return actorIdOf(answer?.['to'])
 }
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { withoutLastCall, withoutLateShutdowns } from './lastCall.ts'
+import { withoutLastAcknowledgement, withoutLateShutdowns } from './lastCall.ts'
 import { makeLoggedEvent, type Actor, type LoggedEvent } from './eventLog.ts'
 
 const MASTER: Actor = { role: 'master', id: 'master' }
@@ -33,7 +33,7 @@ function namesOf(registered: string, last: readonly LoggedEvent[]): readonly str
     item(4, MASTER, AGENT, PASSED, 'TASK_FINISHED'),
     ...last,
   ]
-  return withoutLastCall({ items, endMs: 9 }).items.map(({ at }) => String(at))
+  return withoutLastAcknowledgement({ items, endMs: 9 }).items.map(({ at }) => String(at))
 }
 
 describe('the last acknowledgement', () => {

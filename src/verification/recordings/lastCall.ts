@@ -7,7 +7,7 @@ import { isTerminal } from '#model/taskState.ts'
 import { isAcknowledgement, isUpdate, type LoggedEvent, type EventLog } from './eventLog.ts'
 
 /** The log without the effects of a last acknowledgement before `untilMs`, the end of the other log. */
-export function withoutLastCall({ items, endMs }: EventLog, untilMs = endMs): EventLog {
+export function withoutLastAcknowledgement({ items, endMs }: EventLog, untilMs = endMs): EventLog {
   const v1Frameworks = new Set<string>()
   const lastCalls = new Map<string, LoggedEvent>()
   for (const item of items) {

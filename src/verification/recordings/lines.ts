@@ -9,7 +9,7 @@ import type { Actor } from './eventLog.ts'
 
 export type Line = Readonly<Record<string, unknown>>
 
-export function text(value: unknown): string | null {
+export function textOrNull(value: unknown): string | null {
   return typeof value === 'string' ? value : null
 }
 
@@ -24,7 +24,7 @@ export function number(value: unknown): number | null {
 export function actorOf(label: unknown, otherEnd?: unknown): Actor | null {
   if (typeof label !== 'string') return null
   if (label === 'master') return { role: 'master', id: 'master' }
-  if (label === 'master.observer') return { role: 'observer', id: text(otherEnd) ?? '' }
+  if (label === 'master.observer') return { role: 'observer', id: textOrNull(otherEnd) ?? '' }
   if (label.startsWith('fw:')) return { role: 'framework', id: label.slice('fw:'.length) }
   const executor = /^executor\((.*)\)$/.exec(label)
   if (executor) return { role: 'executor', id: executor[1] ?? '' }
@@ -33,7 +33,8 @@ export function actorOf(label: unknown, otherEnd?: unknown): Actor | null {
 
 /** The verb of a call, the type of an event, or the message's name without its package. */
 export function nameOf(line: Line): string | null {
-  const name = text(line['call']) ?? text(line['event']) ?? text(line['type']) ?? text(line['msg'])
+  const name =
+    textOrNull(line['call']) ?? textOrNull(line['event']) ?? textOrNull(line['type']) ?? textOrNull(line['msg'])
   return name && name.slice(name.lastIndexOf('.') + 1)
 }
 
@@ -66,16 +67,16 @@ export function lookupsOf(lines: readonly Line[]): Lookups {
   const actorByAgentId = new Map<string, string>()
   const stateByUpdateUuid = new Map<string, string>()
   for (const line of lines) {
-    const frameworkId = text(line['framework'])
+    const frameworkId = textOrNull(line['framework'])
     for (const label of [line['from'], line['to']])
       if (frameworkId !== null && roleOf(label) === 'framework')
         frameworkIdByActor.set(actorIdOf(label) ?? '', frameworkId)
-    const agentId = text(line['agent'])
+    const agentId = textOrNull(line['agent'])
     const name = nameOf(line)
     const admitsAgent = name === 'SlaveRegisteredMessage' || name === 'SlaveReregisteredMessage'
     if (admitsAgent && agentId !== null && roleOf(line['to']) === 'agent')
       actorByAgentId.set(agentId, actorIdOf(line['to']) ?? '')
-    const [uuid, state] = [text(line['uuid']), text(line['state'])]
+    const [uuid, state] = [textOrNull(line['uuid']), textOrNull(line['state'])]
     if (uuid !== null && state !== null) stateByUpdateUuid.set(uuid, state)
   }
   return { frameworkIdByActor, actorByAgentId, stateByUpdateUuid }

@@ -7,7 +7,7 @@ import { median } from '#base/collections.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { align } from './align.ts'
-import { BATCH_TIMER, rootCauseOf } from './causes.ts'
+import { ALLOCATION_TIMER, rootCauseOf } from './causes.ts'
 import type { ComparedLog } from './names.ts'
 import type { LoggedEvent } from './eventLog.ts'
 import { strandsOf, type StrandItem } from './topics.ts'
@@ -135,7 +135,7 @@ function mayFallAfter(endMs: number, { event }: StrandItem, { trace, scenario }:
   const lastIntervalStartMs = endMs - scenario.master.allocationIntervalMs
   if (event.at <= lastIntervalStartMs) return false
   const cause = rootCauseOf(trace, event.position)
-  return cause.root === BATCH_TIMER && cause.at > lastIntervalStartMs
+  return cause.root === ALLOCATION_TIMER && cause.at > lastIntervalStartMs
 }
 
 /** Each strand in both logs, without the kinds of messages that the recorder left out. */

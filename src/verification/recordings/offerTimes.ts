@@ -4,8 +4,8 @@
  * batch after it became possible, and that the recorded batches are whole intervals apart. A `Pair` is the same
  * message in both logs.
  */
-import { makeEarliestOfferTime } from './batches.ts'
-import { BATCH_TIMER, rootCauseOf } from './causes.ts'
+import { makeEarliestOfferTime } from './earliestOffer.ts'
+import { ALLOCATION_TIMER, rootCauseOf } from './causes.ts'
 import { type Difference, type Pair, type Sides, secondsLabel, describeMessage } from './matching.ts'
 import { LATENCY_MS } from './times.ts'
 
@@ -30,7 +30,9 @@ export function offerDifferences({ trace, scenario, real, sim }: Sides, pairs: r
   const realWaitOf = makeWaitMeasurer(real, intervalMs)
   const simWaitOf = makeWaitMeasurer(sim, intervalMs)
   const batchOffers = pairs
-    .filter(({ sim: { offer, event } }) => offer !== null && rootCauseOf(trace, event.position).root === BATCH_TIMER)
+    .filter(
+      ({ sim: { offer, event } }) => offer !== null && rootCauseOf(trace, event.position).root === ALLOCATION_TIMER,
+    )
     .map((pair) => ({ pair, realWaitMs: realWaitOf(pair.real), simWaitMs: simWaitOf(pair.sim) }))
   const late = batchOffers.flatMap((offer) => waitDifference(offer, intervalMs) ?? [])
   return [...late, ...phaseDifferences(batchOffers, intervalMs)]

@@ -7,7 +7,7 @@ import { asTexts, asList, asObjects } from '#base/json.ts'
 import { err, ok, type Result } from '#base/result.ts'
 import { formatResources, parseResources } from '#model/resources.ts'
 import { withHttpEndpoints } from './httpEnds.ts'
-import { actorOf, type Lookups, lookupsOf, type Line, nameOf, number, readLines, text } from './lines.ts'
+import { actorOf, type Lookups, lookupsOf, type Line, nameOf, number, readLines, textOrNull } from './lines.ts'
 import {
   detailText,
   isAcknowledgement,
@@ -26,7 +26,9 @@ export function recordedLog(source: string): Result<EventLog, string> {
   if (!read.ok) return read
   const all = withHttpEndpoints(read.value)
   const lookups = lookupsOf(all)
-  const cleanupIndex = all.findIndex((line) => line['kind'] === 'mark' && text(line['text'])?.startsWith('cleanup'))
+  const cleanupIndex = all.findIndex(
+    (line) => line['kind'] === 'mark' && textOrNull(line['text'])?.startsWith('cleanup'),
+  )
   const lines = cleanupIndex < 0 ? all : all.slice(0, cleanupIndex)
   const endMs = number((cleanupIndex < 0 ? all.at(-1) : all[cleanupIndex])?.['t']) ?? 0
   const items = lines.flatMap((line, position) => eventOf(line, position, lookups) ?? [])
@@ -43,17 +45,17 @@ function canonical(resources: unknown): string | null {
 
 /** Whether a call belongs to a scheduler or an executor; operators' HTTP requests are the scenario's actions. */
 function isSchedulerOrExecutorCall(line: Line): boolean {
-  const path = text(line['msg']) ?? text(line['path']) ?? ''
+  const path = textOrNull(line['msg']) ?? textOrNull(line['path']) ?? ''
   return !path.includes('/') || path.includes('/scheduler') || path.includes('/executor')
 }
 
 function offersOf(line: Line, { actorByAgentId }: Lookups): readonly LoggedOffer[] {
   return asObjects(line['offers']).flatMap((offer) => {
-    const id = text(offer['offer'])
-    const agentId = text(offer['agent']) ?? ''
+    const id = textOrNull(offer['offer'])
+    const agentId = textOrNull(offer['agent']) ?? ''
     const agent = actorByAgentId.get(agentId) ?? agentId
     if (id === null) return []
-    const role = text(offer['role']) ?? '*'
+    const role = textOrNull(offer['role']) ?? '*'
     return [{ id, role, resources: canonical(offer['resources']) ?? '', agent }]
   })
 }
@@ -61,7 +63,7 @@ function offersOf(line: Line, { actorByAgentId }: Lookups): readonly LoggedOffer
 function launchesOf(line: Line): LoggedEvent['launches'] {
   return asObjects(line['operations']).flatMap((operation) =>
     asObjects(operation['tasks']).map((task) => ({
-      task: text(task['task']) ?? '',
+      task: textOrNull(task['task']) ?? '',
       resources: canonical(task['resources']) ?? '',
     })),
   )
@@ -73,7 +75,7 @@ function detailOf(line: Line, name: string): string {
     pingTimeoutSeconds: line['total_ping_timeout_s'],
     roles: Array.isArray(line['roles']) ? line['roles'] : undefined,
     tasks: asObjects(line['tasks']),
-    message: text(line['message']),
+    message: textOrNull(line['message']),
   })
 }
 
@@ -95,8 +97,8 @@ function messageEventOf(line: Line, position: number, at: number, lookups: Looku
   if (!from || !to || name === null) return null
   const scheduler = [from, to].find(({ role }) => role === 'framework')?.id
   const schedulersFramework = scheduler === undefined ? null : (lookups.frameworkIdByActor.get(scheduler) ?? scheduler)
-  const agent = text(line['agent'])
-  const uuid = text(line['uuid'])
+  const agent = textOrNull(line['agent'])
+  const uuid = textOrNull(line['uuid'])
   const refuseSeconds = number(line['refuse_s']) ?? (isOfferAnswer(name) ? DEFAULT_REFUSE_SECONDS : null)
   return {
     position,
@@ -106,15 +108,15 @@ function messageEventOf(line: Line, position: number, at: number, lookups: Looku
     from,
     to,
     name,
-    framework: text(line['framework']) ?? schedulersFramework,
-    task: text(line['task']),
+    framework: textOrNull(line['framework']) ?? schedulersFramework,
+    task: textOrNull(line['task']),
     executor: executorOf(line, from, to),
     agent: agent === null ? null : (lookups.actorByAgentId.get(agent) ?? agent),
-    state: text(line['state']),
-    reason: text(line['reason']),
-    source: text(line['source']),
+    state: textOrNull(line['state']),
+    reason: textOrNull(line['reason']),
+    source: textOrNull(line['source']),
     acknowledges: uuid !== null && isAcknowledgement({ name }) ? (lookups.stateByUpdateUuid.get(uuid) ?? null) : null,
-    latestState: text(line['latest_state']),
+    latestState: textOrNull(line['latest_state']),
     offers: offersOf(line, lookups),
     offerIds: asTexts([...asList(line['offers']), line['offer']]), // In an answer, `offers` lists only ids.
     refuseMs: refuseSeconds === null ? null : refuseSeconds * 1000,

@@ -9,8 +9,8 @@
  *   first event with that root: a repeated registration waits from the first attempt.
  */
 import { getOrAdd } from '#base/collections.ts'
-import { BATCH_TIMER, causeOf, randomWaitMs, type Cause } from './causes.ts'
-import { effectiveTime, type LoggedEvent } from './eventLog.ts'
+import { ALLOCATION_TIMER, causeOf, maxRandomWaitMs, type Cause } from './causes.ts'
+import { receivedOrSentAt, type LoggedEvent } from './eventLog.ts'
 import { findHeldBackUpdates } from './heldBack.ts'
 import { type Difference, type Sides, secondsLabel, describeMessage, type Pair } from './matching.ts'
 import { pairBrokenLinks } from './brokenLinks.ts'
@@ -66,7 +66,7 @@ function withCauses(sides: Sides, pairs: readonly Pair[]): readonly EventWithCau
   return inOrder.map((event) => {
     const cause = causeOf(trace, event.simOrdinal, isInBothLogs)
     const trigger = cause.trigger === null ? undefined : byOrdinal.get(cause.trigger)
-    const randomMs = cause.timers.reduce((sum, timer) => sum + randomWaitMs(timer, scenario), 0)
+    const randomMs = cause.timers.reduce((sum, timer) => sum + maxRandomWaitMs(timer, scenario), 0)
     return { ...event, simMs: trace.at[event.simOrdinal] as number, cause, trigger, randomMs }
   })
 }
@@ -92,10 +92,10 @@ function waitDifferences(events: readonly EventWithCause[]): readonly Difference
   const firstByRoot = new Map<string, WaitStart>()
   const waitStartOf = ({ cause, trigger, recorded, label, simMs, randomMs }: EventWithCause): WaitStart => {
     if (!trigger) return getOrAdd(firstByRoot, cause.root, () => ({ label, realMs: recorded.at, simMs, randomMs }))
-    return { label: trigger.label, realMs: effectiveTime(trigger.recorded), simMs: cause.at, randomMs: 0 }
+    return { label: trigger.label, realMs: receivedOrSentAt(trigger.recorded), simMs: cause.at, randomMs: 0 }
   }
   return events
-    .filter(({ cause }) => cause.root !== BATCH_TIMER) // offerTimes.ts compares periodic offers.
+    .filter(({ cause }) => cause.root !== ALLOCATION_TIMER) // offerTimes.ts compares periodic offers.
     .flatMap((event) => waitDifference(event, waitStartOf(event)) ?? [])
 }
 

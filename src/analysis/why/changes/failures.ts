@@ -10,7 +10,7 @@ import { embeddedPod } from '#model/marathon/podDocument.ts'
 import { expandedIds } from '#model/scenario/agent.ts'
 import type { MarathonSpec } from '#model/scenario/types.ts'
 import type { AppPoint } from '#model/trace/series.ts'
-import { containerStartMs, slowestContainerMs } from '../goal.ts'
+import { containerStartMs, slowestContainerMs } from '../trialDurations.ts'
 import {
   actionChange,
   type WaitProblem,

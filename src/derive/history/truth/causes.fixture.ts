@@ -108,7 +108,7 @@ function isTrueCheck(world: World, { agent, task, check }: WhyFacts): boolean {
 }
 
 function isUnreachable(world: World, { agent = '', how, task, untilMs = 0 }: WhyFacts): boolean {
-  const { lostSince = null, reservation, spec } = instanceWith(world, task) ?? {}
+  const { unreachableSinceMs = null, reservation, spec } = instanceWith(world, task) ?? {}
   const strategy = spec?.app.unreachableStrategy
   const isGivenUp =
     [...world.master.unreachable.keys(), ...world.master.gone].some(
@@ -116,13 +116,14 @@ function isUnreachable(world: World, { agent = '', how, task, untilMs = 0 }: Why
     ) && !recordOf(world, agent)
   if (how === 'missed') return !isAlive(world.view, task)
   if (how === 'unreported' || how === 'justLost')
-    return !world.isReachable(agent) && !recordOf(world, agent) && lostSince === null
-  if (how === undefined || how === 'launching') return !world.isReachable(agent) && !isGivenUp && lostSince === null
+    return !world.isReachable(agent) && !recordOf(world, agent) && unreachableSinceMs === null
+  if (how === undefined || how === 'launching')
+    return !world.isReachable(agent) && !isGivenUp && unreachableSinceMs === null
   if (how === 'lost') return world.marathon === null
-  if (lostSince === null || strategy === undefined) return false
+  if (unreachableSinceMs === null || strategy === undefined) return false
   if (strategy === 'disabled') return how === (reservation ? 'volume' : 'forever')
   const ends = [strategy.inactiveAfterSeconds, strategy.expungeAfterSeconds].map(
-    (seconds) => lostSince + seconds * 1000,
+    (seconds) => unreachableSinceMs + seconds * 1000,
   )
   return ends.includes(untilMs) && (how === 'overdue') === untilMs <= world.now
 }

@@ -117,7 +117,7 @@ export class World {
 
   /** The agent's maintenance window in virtual ms. */
   windowOf(agent: string): readonly [number, number] | null {
-    const machine = this.master.machines.get(agent)
+    const machine = this.master.maintenanceByHost.get(agent)
     return machine ? [machine.startMs, machine.startMs + (machine.durationMs ?? Infinity)] : null
   }
 

@@ -20,7 +20,7 @@ import { actionTextParams } from './actionParams.ts'
 import { actionText } from './actionText.ts'
 import { clusterConsequences } from './consequences.ts'
 import type { ChapterLine, Consequence } from './line.ts'
-import { duplicateProcessSentences, returnedTaskConsequences, unnoticedConsequences } from './outages.ts'
+import { ranTwiceSentences, returnedTaskConsequences, taskFateConsequences } from './outages.ts'
 import { joinText } from './startLine.ts'
 import { statusConsequences } from './taskConsequences.ts'
 
@@ -46,7 +46,7 @@ const OUTCOME_BY_TASK_STATE: Readonly<Record<string, Outcome>> = {
 
 export function actionLine(context: LineContext): ChapterLine {
   const { phrases, scan, chapter } = context
-  const consequences = [unnoticedConsequences, clusterConsequences, statusConsequences, returnedTaskConsequences]
+  const consequences = [taskFateConsequences, clusterConsequences, statusConsequences, returnedTaskConsequences]
     .flatMap((find) => find(context))
     .sort((a, b) => a.ordinal - b.ordinal)
   const whatWasDone = whatWasDoneText(context)
@@ -60,7 +60,7 @@ export function actionLine(context: LineContext): ChapterLine {
     outcome: outcomeOf(context),
     isTrouble: isFault(chapter),
     caption: () => captionOf(context, consequences),
-    details: () => [...duplicateProcessSentences(context), generalExplanation(context)],
+    details: () => [...ranTwiceSentences(context), generalExplanation(context)],
   }
 }
 
@@ -113,7 +113,7 @@ function captionOf(context: LineContext, consequences: readonly Consequence[]): 
   const headline = inHeadline?.headline ?? standInText(context, 'after')
   return phrases.caption(
     headline || phrases.t('after.other'),
-    ...duplicateProcessSentences(context),
+    ...ranTwiceSentences(context),
     main?.explanation || generalExplanation(context),
     ...others.map(({ text }) => phrases.sentence(text)),
   )

@@ -37,7 +37,7 @@ export function chapterLabel(context: WorkloadContext, name: string): string {
   if (chapter.origin === 'sequel') return sequelLabel(context, name)
   if (chapter.origin === 'loss') return describeLoss(context)?.label ?? phrases.t('label.trouble', { name })
   // The origin is `demand`.
-  if (!workload.isAppOrProcess) return phrases.t('label.job', { name })
+  if (!workload.isAppOrBcsProcess) return phrases.t('label.job', { name })
   const isFirstLaunch = chapter.kind === 'launch'
   const scheduler = phrases.framework(workload.framework)
   return phrases.t(isFirstLaunch ? 'label.launch' : 'label.change', { scheduler, name })
@@ -55,7 +55,7 @@ function sequelLabel(context: WorkloadContext, name: string): string {
   // Once the workload runs, only the launches that have succeeded count.
   const count = instanceCount(isRunning ? newRunningTasks(context).filter((task) => launched.includes(task)) : launched)
   if (count === 0) return phrases.t(isRunning ? 'label.recovers' : 'label.continues', { name })
-  return phrases.t(workload.isAppOrProcess ? 'label.newInstances' : 'label.newTasks', { name, count })
+  return phrases.t(workload.isAppOrBcsProcess ? 'label.newInstances' : 'label.newTasks', { name, count })
 }
 
 /** The loss that the chapter is named after, which is its first, together with all `tasks` lost for the same cause. */
@@ -83,7 +83,7 @@ export function describeLoss(context: WorkloadContext): LossTexts | null {
     const label = phrases.t('line.unhealthy', params)
     return { label, sentence: '', labelWithCause: label }
   }
-  const what = phrases.t(workload.isAppOrProcess ? 'instances' : 'tasks', { count: instanceCount(tasks) })
+  const what = phrases.t(workload.isAppOrBcsProcess ? 'instances' : 'tasks', { count: instanceCount(tasks) })
   const label = phrases.t('line.loss', { ...params, what })
   const hasExternalCause = step?.state === 'unreachable' || EXTERNAL_CAUSES.has(endCauseOfStep(step))
   // "It lost 2 instances on agent-1 when the agent was drained", or "An earlier instance ended: exited with code 1".

@@ -15,7 +15,7 @@ export function dominantPhaseText(context: WorkloadContext, task: Task, totalMs:
   // After failures, the phases of the last launch do not explain the total.
   if (chapter.failures.length > 0) return null
   const halfMs = totalMs / 2
-  const launch = launchOfTask(scan.runAt(moment), workload.framework, task.id)
+  const launch = launchOfTask(scan.traceMomentAt(moment), workload.framework, task.id)
   const chapterStartMs = scan.timeOf(chapter.firstOrdinal)
   const phases = launch?.phases.map((whole) => ({ ...whole, fromMs: Math.max(whole.fromMs, chapterStartMs) }))
   const phase = phases?.find(({ fromMs, toMs }) => toMs - fromMs > halfMs)
@@ -42,7 +42,7 @@ function waitOutsidePhasesText(context: WorkloadContext, halfMs: number): string
 /** Returns the workload's waits with their causes. Empty in a large cluster, where diagnosing them costs too much. */
 function waitsSoFar({ scan, workload: { history }, moment }: WorkloadContext) {
   if (!history || scan.scenario.agents.length > SMALL_CLUSTER_AGENTS) return []
-  const spans = lastingWaitsOf(scan.runAt(moment), history)
+  const spans = lastingWaitsOf(scan.traceMomentAt(moment), history)
   return spans.map(({ fromMs, toMs, step: { why, facts } }) => ({ fromMs, toMs, why, facts }))
 }
 

@@ -21,7 +21,7 @@ import type { ChapterQuery } from './reportedWait.ts'
 const SLOW_PHASE_MS = 20_000
 
 export function isWaitReportedEarly(query: ChapterQuery): boolean {
-  const { scan, chapter, workload, now, isOver } = query
+  const { scan, chapter, workload, now, isChapterOver } = query
   const waitsSoFar = sampledWaitsInChapter(scan, chapter, now)
   const isEndOfRun = scan.isEndOfRun(now.ordinal)
   const stuckPhase = stuckPhaseOf(query, waitsSoFar.at(-1))
@@ -30,25 +30,25 @@ export function isWaitReportedEarly(query: ChapterQuery): boolean {
   const { why } = diagnoseAt(scan, workload, now)
   if (why === null) return false
   // The summary of a chapter that is over names a cause only if that has held throughout.
-  if (isOver && waitsSoFar.some((wait) => wait.why !== why)) return false
+  if (isChapterOver && waitsSoFar.some((wait) => wait.why !== why)) return false
   const isStillStuck = why === stuckPhase
   return isEndOfRun || isStillStuck || isObstacle(why)
 }
 
 /** The phase in which the launch was stuck at the last sample, or null. A phase is a cause too, such as 'Pulling'. */
-function stuckPhaseOf({ isOver }: ChapterQuery, lastWait: SampledWait | undefined): Why | null {
+function stuckPhaseOf({ isChapterOver }: ChapterQuery, lastWait: SampledWait | undefined): Why | null {
   if (!lastWait?.isOpen || !isLaunchPhase(lastWait.why)) return null
   const isSlow = lastWait.toMs - lastWait.fromMs >= SLOW_PHASE_MS
   // If the chapter ended while the app waited for its dependencies, its final summary must not say "launching".
-  const isStuckForGood = isOver && lastWait.why === 'DeploymentWaits'
+  const isStuckForGood = isChapterOver && lastWait.why === 'DeploymentWaits'
   return isSlow || isStuckForGood ? lastWait.why : null
 }
 
 /** There are two signs of an obstacle: a launch that takes long without having been sampled, and declined offers. */
-function mayHaveObstacle({ scan, chapter, now, isOver }: ChapterQuery): boolean {
+function mayHaveObstacle({ scan, chapter, now, isChapterOver }: ChapterQuery): boolean {
   // Sampling normally begins after `NORMAL_WAIT_MS`. To save time, a large cluster sets a longer `diagnoseAfterMs`.
   const isSamplingPostponed = chapter.diagnoseAfterMs !== null && chapter.diagnoseAfterMs > NORMAL_WAIT_MS
-  const isTakingLong = !isOver && now.atMs - scan.timeOf(chapter.firstOrdinal) >= NORMAL_WAIT_MS
+  const isTakingLong = !isChapterOver && now.atMs - scan.timeOf(chapter.firstOrdinal) >= NORMAL_WAIT_MS
   return (isSamplingPostponed && isTakingLong) || hasDeclinedSinceProgress(scan, chapter, now.ordinal)
 }
 

@@ -134,8 +134,8 @@ function lastFailureSentences(context: WorkloadContext, { task, ordinal }: TaskI
 
 /** What comes next for a failing app, unless it is just the next launch. */
 function outlookText(context: WorkloadContext): string | null {
-  const { phrases, scan, workload, moment, isOver: hasChapterEnded } = context
-  if (hasChapterEnded) return null
+  const { phrases, scan, workload, moment, isChapterOver } = context
+  if (isChapterOver) return null
   const { why, facts } = diagnoseAt(scan, workload, moment)
   // All instances run at the moment, though not for long enough to call the app recovered.
   if (why === null) return phrases.t('tell.upForNow')

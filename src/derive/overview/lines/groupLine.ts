@@ -48,7 +48,7 @@ function resultKey(stoppedCount: number, isCancelled: boolean) {
 
 /** The chapter that has an app's outcome: a continuation (sequel) or a later request may have taken over. */
 function chapterWithOutcome(chapter: ChapterLog, cursor: number): ChapterLog {
-  const next = chapter.nextAt(cursor)
+  const next = chapter.nextChapterAt(cursor)
   const isTakenOver = next && (next.isSequel || chapter.endAt(cursor)?.state === 'interrupted')
   return isTakenOver ? chapterWithOutcome(next, cursor) : chapter
 }

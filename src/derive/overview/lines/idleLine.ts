@@ -6,7 +6,7 @@
  */
 import type { Task } from '../../history/types.ts'
 import { type OverviewContext, unique } from '../context.ts'
-import { type Phrases, presentTexts } from '../phrases.ts'
+import { type Phrases, nonEmptyTexts } from '../phrases.ts'
 import type { OfferRound } from '../scan/offers.ts'
 import type { Scan } from '../scan/scan.ts'
 import type { ChapterLine } from './line.ts'
@@ -18,7 +18,7 @@ export function idleLine({ phrases, cursor, scan }: OverviewContext, rounds: rea
   const heldRounds = rounds.filter((round) => mayHoldOffers(scan, round) && isUnanswered(round))
   const declined = rounds.filter((round) => round.count('declines', cursor) > 0)
   const count = declined.reduce((sum, round) => sum + round.count('declines', cursor), 0)
-  const parts = presentTexts([
+  const parts = nonEmptyTexts([
     heldRounds.length > 0 && phrases.t('line.holds', names(heldRounds)),
     declined.length > 0 && phrases.t('line.declineAll', { ...names(declined), offers: phrases.t('offers', { count }) }),
   ])

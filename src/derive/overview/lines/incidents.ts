@@ -4,10 +4,10 @@
  * the playback position.
  */
 import type { Task, TaskStep } from '../../history/types.ts'
-import { schedulerConnectionCause } from '../../why/connections.ts'
+import { schedulerDisconnectionCause } from '../../why/connections.ts'
 import { eventsUntil } from '../context.ts'
 import { instanceCount, isKilledOnReturn, oneTaskPerInstance, taskStepAt } from '../facts.ts'
-import { presentTexts } from '../phrases.ts'
+import { nonEmptyTexts } from '../phrases.ts'
 import type { Scan } from '../scan/scan.ts'
 import type { ChapterEvent, TrackedUpdate } from '../scan/types.ts'
 import { NOTABLE_DELAY_MS } from './launchTime.ts'
@@ -23,7 +23,7 @@ export function incidentSentences(context: WorkloadContext): readonly string[] {
     const task = events.find((event) => event.kind === kind)?.task
     return task && phrases.t(`mishap.${kind}`, { what: phrases.tasksAsSubject([task]), agents: task.agent })
   })
-  return presentTexts([resendText(context), ...processTexts]).map((text) => phrases.sentence(text))
+  return nonEmptyTexts([resendText(context), ...processTexts]).map((text) => phrases.sentence(text))
 }
 
 /** Says after how long an agent resent a status update, and whether the original was lost. */
@@ -64,7 +64,7 @@ export function undeliveredKills({ phrases, scan, workload, moment, cursor, even
   const awaitsKill = (step: TaskStep | undefined): boolean => step?.state === 'running' && step.stopping !== null
   const count = instanceCount(workload.tasks.filter((task) => awaitsKill(taskStepAt(task, cursor))))
   if (count === 0) return null
-  const cause = schedulerConnectionCause(scan.runAt(moment), workload.framework)
+  const cause = schedulerDisconnectionCause(scan.traceMomentAt(moment), workload.framework)
   // The delay of a dropped message is NaN.
   const isKillLost = events.some(({ kind, ordinal }) => kind === 'kill' && Number.isNaN(scan.delayMs(ordinal)))
   if (!cause && !isKillLost) return null

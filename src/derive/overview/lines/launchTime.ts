@@ -63,7 +63,7 @@ function launchMs({ scan, workload, chapter, moment }: WorkloadContext, lastToRu
   const isLargeCluster = scan.scenario.agents.length > SMALL_CLUSTER_AGENTS
   if (durationMs >= NOTABLE_DELAY_MS || isLargeCluster) return durationMs
   const lastLaunched = workload.tasks.findLast(({ acceptOrdinal }) => acceptOrdinal <= moment.ordinal) ?? lastToRun
-  const { phases = [] } = launchOfTask(scan.runAt(moment), workload.framework, lastLaunched.id) ?? {}
+  const { phases = [] } = launchOfTask(scan.traceMomentAt(moment), workload.framework, lastLaunched.id) ?? {}
   const panelMs = (phases.at(-1)?.toMs ?? 0) - (phases[0]?.fromMs ?? 0)
   return Math.abs(panelMs - durationMs) < SAME_LAUNCH_TOLERANCE_MS ? panelMs : durationMs
 }

@@ -41,12 +41,12 @@ export function describeLaunching(context: WorkloadContext): WorkloadLineParts {
 
 /** Names what the launch is waiting for. The name is the last part of a text key. */
 function situationOf(context: WorkloadContext) {
-  const { chapter, counts, isOver } = context
+  const { chapter, counts, isChapterOver } = context
   // A task is `checking` while it runs but has not passed its first health or readiness check.
   const isStarting = tasksInStates(context, 'launching', 'checking').length > 0
   // A chapter that ended during its launch was interrupted, for example by another request. Its texts are in the past
   // tense: "/web was still waiting for the killed instances to end", "/web was not fully up".
-  if (isOver) return !isStarting && awaitsKill(context) ? 'notKilled' : 'unfinished'
+  if (isChapterOver) return !isStarting && awaitsKill(context) ? 'notKilled' : 'unfinished'
   // If the chapter continues an earlier one, the action is in the first of the series, the root.
   const originalAction = chapter.root.action
   if (originalAction?.do === 'restartProcess') return 'restarting'
@@ -76,8 +76,8 @@ export function failsHealthCheck(context: WorkloadContext): boolean {
 
 /** "Running so far: 2 on agent-1.", followed by what holds up the others. Entries that are `false` are left out. */
 function progressSentences(context: WorkloadContext): OptionalTexts {
-  const { phrases, workload, cursor, isOver } = context
-  if (isOver) return []
+  const { phrases, workload, cursor, isChapterOver } = context
+  if (isChapterOver) return []
   const running = runningTasks(workload, cursor)
   return [
     running.length > 0 && phrases.t('tell.sofar', { places: phrases.placement(running) }),

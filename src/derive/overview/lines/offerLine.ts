@@ -99,7 +99,7 @@ function shareChange({ scan, phrases, cursor }: OverviewContext, order: GrantOrd
   if (arrivalOrdinal > cursor || scan.timeOf(arrivalOrdinal) === scan.timeOf(cursor)) return null
   const series = trace.series.get(shareSeries(order.grant.role, order.grant.framework))
   const lastOrdinalOfMs = trace.ordinalAt(scan.timeOf(arrivalOrdinal))
-  const newShare = series?.values[trace.pointAt(series, lastOrdinalOfMs)]
+  const newShare = series?.values[trace.pointIndexAt(series, lastOrdinalOfMs)]
   if (newShare === undefined) return null
   const { framework = '', share = 0 } = order.entries[order.winner] ?? {}
   return { who: phrases.framework(framework), before: phrases.percent(share), after: phrases.percent(newShare) }

@@ -22,7 +22,7 @@ import type { Consequence } from './line.ts'
 const MAX_APPS_WITH_DUPLICATES = 2
 
 /** `its 2 tasks keep running`, `its task dies`: the fate of the tasks that the chapter's fault has hit (`losses`). */
-export function unnoticedConsequences({ phrases, cursor, scan, chapter }: LineContext): readonly Consequence[] {
+export function taskFateConsequences({ phrases, cursor, scan, chapter }: LineContext): readonly Consequence[] {
   const losses = eventsUntil(chapter.losses, cursor)
   const ordinal = losses[0]?.ordinal
   if (ordinal === undefined) return []
@@ -66,7 +66,7 @@ export function returnedTaskConsequences({ phrases, events }: LineContext): read
 }
 
 /** Sentences about the apps that ran twice while an agent was unreachable. */
-export function duplicateProcessSentences(context: LineContext): readonly string[] {
+export function ranTwiceSentences(context: LineContext): readonly string[] {
   const { events } = context
   // An agent has returned if it asked to reregister, and the master took it back. `subject` is the agent's id.
   const isAgentReturn = ({ kind, subject }: ChapterEvent): boolean =>

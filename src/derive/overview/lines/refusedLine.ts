@@ -44,7 +44,7 @@ function schedulerRefusalLine(context: LineContext, responseOrdinal: number): Ch
 function sharedFields(context: LineContext, statement: string, ordinal: number) {
   const { chapter } = context
   const label = actionText(context)
-  const isAppSubmission = chapter.kind === 'launch' && chapter.workload?.isAppOrProcess
+  const isAppSubmission = chapter.kind === 'launch' && chapter.workload?.isAppOrBcsProcess
   return {
     label,
     title: context.phrases.paragraph([label, statement]),

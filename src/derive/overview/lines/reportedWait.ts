@@ -18,7 +18,7 @@ export interface ChapterQuery {
   readonly workload: WorkloadLog
   /** The chapter's last moment if it is over, and otherwise the playback position. */
   readonly now: Moment
-  readonly isOver: boolean
+  readonly isChapterOver: boolean
 }
 
 interface WaitReport {
@@ -33,7 +33,7 @@ export function reportedWait(query: ChapterQuery, playbackOrdinal: number): Wait
   const { recordedWait } = query.chapter
   const isRecorded = recordedWait && recordedWait.visibleFromOrdinal <= playbackOrdinal
   if (!isRecorded) return isWaitReportedEarly(query) ? reportAt(query, query.now) : null
-  return query.isOver ? reportForEndedChapter(query, recordedWait) : reportForOngoingChapter(query, recordedWait)
+  return query.isChapterOver ? reportForEndedChapter(query, recordedWait) : reportForOngoingChapter(query, recordedWait)
 }
 
 function reportAt({ scan, workload }: ChapterQuery, moment: Moment): WaitReport {

@@ -16,7 +16,7 @@
 import type { Task } from '../../history/types.ts'
 import { eventsUntil } from '../context.ts'
 import { endCauseOfStep, instanceCount } from '../facts.ts'
-import { presentTexts } from '../phrases.ts'
+import { nonEmptyTexts } from '../phrases.ts'
 import { quoteTaskEnd } from '../rows/endings.ts'
 import type { ChapterLog } from '../scan/types.ts'
 import { stepExplainingLoss } from './beginning.ts'
@@ -56,7 +56,7 @@ function describeUsualLaunch(context: WorkloadContext, tasks: readonly Task[], p
     remark: failedKills?.remark || endCountsText(context) || timing?.remark || '',
     headline: (name) => phrases.t(`head.now.${key}`, { name }),
     // A caption shows three sentences, so the timing is left out if two others follow.
-    captionIntro: () => [placesSentence(context, tasks), presentTexts(sentences()).length < 2 && timing?.sentence()],
+    captionIntro: () => [placesSentence(context, tasks), nonEmptyTexts(sentences()).length < 2 && timing?.sentence()],
     sentences,
   }
 }
@@ -87,7 +87,7 @@ function runningKey(context: WorkloadContext) {
   const isActionOnTask = action !== null && beganWithTask(root)
   if (isActionOnTask && !hasLaunched) return 'keepsRunning'
   const hasLost = origin === 'loss' || losses.some(({ ordinal }) => ordinal <= cursor)
-  return hasLost && workload.isAppOrProcess ? 'runningAgain' : 'running'
+  return hasLost && workload.isAppOrBcsProcess ? 'runningAgain' : 'running'
 }
 
 /** Whether a chapter's first event is about one task, as an action that kills it is. */
@@ -120,7 +120,7 @@ function earlierEndText(context: WorkloadContext): string | false {
 /** `3 instances on agent-1.`, or `3 instances: 2 on agent-1, 1 on agent-2.` */
 function placesSentence({ phrases, workload }: WorkloadContext, tasks: readonly Task[]): string {
   const places = phrases.placement(tasks)
-  const all = phrases.t(workload.isAppOrProcess ? 'instances' : 'tasks', { count: instanceCount(tasks) })
+  const all = phrases.t(workload.isAppOrBcsProcess ? 'instances' : 'tasks', { count: instanceCount(tasks) })
   // `places` is either "3 instances on agent-1" or "2 on agent-1, 1 on agent-2". Only the second form needs the total.
   const includesTotal = places.includes(all)
   return phrases.t(includesTotal ? 'tell.places' : 'tell.placesOfAll', { all, places })
@@ -132,7 +132,7 @@ function describeReplacement(context: WorkloadContext): Pick<WorkloadLineParts, 
   const losses = eventsUntil(chapter.losses, cursor)
   const launched = newRunningTasks(context)
   const beganWithLoss = !chapter.isSequel && (chapter.origin === 'loss' || beganWithTask(chapter))
-  if (!workload.isAppOrProcess || !beganWithLoss || launched.length === 0) return null
+  if (!workload.isAppOrBcsProcess || !beganWithLoss || launched.length === 0) return null
   // A chapter that began with a loss names the cause in its label. One that began with an action must do so here.
   const mentionsMemory =
     chapter.action !== null && losses.some((loss) => endCauseOfStep(stepExplainingLoss(context, loss)) === 'memory')

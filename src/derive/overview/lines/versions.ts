@@ -10,7 +10,7 @@
  */
 import { insufficientResource } from '#model/shortages.ts'
 import { changedFields } from '../../history/changes.ts'
-import { confirmedServingCount, countsDuring } from '../../history/service.ts'
+import { confirmedServingCount, countsDuring } from '../../history/upgradeMetrics.ts'
 import type { InstanceCounts, Task, Version } from '../../history/types.ts'
 import { pendingWorkloadOf } from '../../why/explain.ts'
 import { type OverviewContext, unique } from '../context.ts'
@@ -48,25 +48,25 @@ function oldTasks(workload: WorkloadLog, ordinal: number): readonly Task[] {
  * The 2 in "Version 2 of /web": the version that the chapter's request created, or else the newest while older ones
  * still run. Null if there is neither, and after a restart, whose new version has the same definition as the old one.
  */
-export function versionToName(context: WorkloadContext): number | null {
+export function mentionedVersion(context: WorkloadContext): number | null {
   const { chapter, workload, cursor, counts } = context
   const version = versionCreatedBy(chapter, cursor) ?? (counts.old > 0 ? versionAt(workload, cursor) : undefined)
   return version && version.cause !== 'restart' ? version.number : null
 }
 
 /** The 2 in "2 of 5 running". */
-export function runningCount({ scan, workload, moment, state, counts }: WorkloadContext): number {
+export function shownRunningCount({ scan, workload, moment, state, counts }: WorkloadContext): number {
   if (state !== 'waiting') return counts.running
   // The explanation of a wait counts only confirmed instances, and our number must agree with it.
-  if (!workload.isAppOrProcess) return counts.confirmedRunning
+  if (!workload.isAppOrBcsProcess) return counts.confirmedRunning
   // For an app, the explanation starts from the scheduler's count rather than the master's, so we use the same source.
-  const appInScheduler = pendingWorkloadOf(scan.runAt(moment), explainSubjectOf(workload))
+  const appInScheduler = pendingWorkloadOf(scan.traceMomentAt(moment), explainSubjectOf(workload))
   return appInScheduler ? appInScheduler.serving : counts.running
 }
 
 /** `2 of 5 replaced`, or else `2 of 5 running`; empty if there is nothing to count. */
 export function progressText(context: WorkloadContext): string {
-  const [running, wanted] = [runningCount(context), context.counts.wanted]
+  const [running, wanted] = [shownRunningCount(context), context.counts.wanted]
   // With fewer old instances than are wanted, some of the new ones replace nothing, so we say "running".
   if (instanceCount(replacedTasks(context)) >= wanted) return context.phrases.t('remark.replaced', { running, wanted })
   return running > 0 ? context.phrases.t('remark.running', { running, wanted }) : ''
@@ -86,7 +86,7 @@ export function oldVersionServesText(context: WorkloadContext): string {
   if (context.state !== 'failing' && context.state !== 'waiting') return ''
   const tasks = oldServingTasks(context)
   if (tasks.length === 0) return ''
-  if (versionToName(context) === null) return context.phrases.t('line.oldServe', { count: instanceCount(tasks) })
+  if (mentionedVersion(context) === null) return context.phrases.t('line.oldServe', { count: instanceCount(tasks) })
   return context.phrases.t('line.oldVersionServes', versionParams(context, tasks))
 }
 

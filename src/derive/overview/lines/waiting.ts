@@ -13,20 +13,20 @@ import { NO_MATCH_REASONS } from '#model/trace/series.ts'
 import { whyText } from '../../text/whyText.ts'
 import { agentsAt } from '../../trace/seriesIndex.ts'
 import type { Diagnosis } from '../../why/explain.ts'
-import { type OptionalTexts, presentTexts } from '../phrases.ts'
+import { type OptionalTexts, nonEmptyTexts } from '../phrases.ts'
 import { healthCheckRuleText } from '../rows/rules.ts'
 import { NORMAL_WAIT_MS } from '../scan/scan.ts'
 import { diagnoseAt, explainAt } from '../waits.ts'
 import { newRunningTasks } from './launchTime.ts'
 import type { WorkloadLineParts } from './line.ts'
-import { blockedByOldText, progressText, runningCount } from './versions.ts'
+import { blockedByOldText, progressText, shownRunningCount } from './versions.ts'
 import { shortCauseText } from './why.ts'
 import { endCountsText, tasksInStates, type WorkloadContext } from './workloadStatus.ts'
 
 export function describeWaiting(context: WorkloadContext, diagnosis: Diagnosis): WorkloadLineParts {
   const { phrases, counts, workload } = context
   const causeText = shortCauseText(phrases, diagnosis, workload)
-  const progress = { count: runningCount(context), wanted: counts.wanted }
+  const progress = { count: shownRunningCount(context), wanted: counts.wanted }
   const situation = situationOf(context)
   return {
     result: shortResult(context, causeText, progress.count),
@@ -49,7 +49,7 @@ function situationOf(context: WorkloadContext) {
   const areAllRunning = counts.running >= counts.wanted
   if (diagnosis?.why === 'SchedulerGone' && areAllRunning) return 'unmanaged' // "/web is running unmanaged"
   if (isDeploymentHanging(context)) return 'hangs' // "/web is running, but …"
-  if (isPartlyLaunched(context)) return workload.isAppOrProcess ? 'restWaits' : 'restOfJobWaits'
+  if (isPartlyLaunched(context)) return workload.isAppOrBcsProcess ? 'restWaits' : 'restOfJobWaits'
   return 'waiting'
 }
 
@@ -69,7 +69,7 @@ export function isDeploymentHanging({ diagnosis }: WorkloadContext): boolean {
 function isPartlyLaunched(context: WorkloadContext): boolean {
   // A sequel is a chapter that continues an earlier one.
   const isFirstLaunch = context.chapter.kind === 'launch' && !context.chapter.isSequel
-  return isFirstLaunch && runningCount(context) > 0 && newRunningTasks(context).length > 0
+  return isFirstLaunch && shownRunningCount(context) > 0 && newRunningTasks(context).length > 0
 }
 
 /** The cause `Unhealthy` also covers instances that still await their first check, so we look at the tasks. */
@@ -79,13 +79,13 @@ function hasFailedCheck(context: WorkloadContext): boolean {
 
 /** The few words after the chapter's label ("Submit /web"), such as "waiting: no agent has 3 CPUs free". */
 function shortResult(context: WorkloadContext, causeText: string, running: number): string {
-  const { phrases, chapter, counts, isOver, isCauseGone } = context
+  const { phrases, chapter, counts, isChapterOver, isCauseGone } = context
   // The chapter's diagram already shows a wait for a check, so we report the progress instead: "1 of 3 healthy".
   const check = awaitedCheck(context)
   if (check) return phrases.t(`brief.${check}`, { running, wanted: counts.wanted })
   const labelSaysWaiting = chapter.isSequel || chapter.events[0]?.kind === 'longWait'
   if (labelSaysWaiting) return causeText
-  const isPastWait = isOver || isCauseGone
+  const isPastWait = isChapterOver || isCauseGone
   return phrases.t(isPastWait ? 'brief.waited' : 'brief.waiting', { why: causeText })
 }
 
@@ -93,7 +93,7 @@ function shortResult(context: WorkloadContext, causeText: string, running: numbe
 function remarkOf(context: WorkloadContext): string {
   const statementSaysWhatRuns = isPartlyLaunched(context) || isDeploymentHanging(context)
   const progress = !statementSaysWhatRuns && context.counts.wanted > 0 && progressText(context)
-  return context.phrases.words.series(presentTexts([progress, causeBeganText(context), endCountsText(context)]))
+  return context.phrases.words.series(nonEmptyTexts([progress, causeBeganText(context), endCountsText(context)]))
 }
 
 /**
@@ -154,9 +154,9 @@ function totalFree({ scan, moment }: WorkloadContext, resource: string): number 
 }
 
 /** Says when the next filter expires, if the workload waits because its scheduler declines the offers. */
-function nextOfferText({ phrases, isOver }: WorkloadContext, { why, filters }: Explanation): string | false {
+function nextOfferText({ phrases, isChapterOver }: WorkloadContext, { why, filters }: Explanation): string | false {
   const isDeclining = why === 'ClusterFull' || NO_MATCH_REASONS.some((reason) => reason === why)
   const filterEndMs = filters.reduce((earliest, { untilMs }) => Math.min(earliest, untilMs), Infinity)
-  if (isOver || !isDeclining || filterEndMs === Infinity) return false
+  if (isChapterOver || !isDeclining || filterEndMs === Infinity) return false
   return phrases.t('tell.due', { at: phrases.timestamp(filterEndMs) })
 }

@@ -16,14 +16,14 @@
  */
 import type { Caption } from '../chapter.ts'
 import type { OverviewContext } from '../context.ts'
-import { presentTexts } from '../phrases.ts'
+import { nonEmptyTexts } from '../phrases.ts'
 import { chapterLabel, describeLoss, openingSentence } from './beginning.ts'
 import { describeFailing } from './failures.ts'
 import { describeLaunching, failsHealthCheck } from './launching.ts'
 import type { ChapterLine, WorkloadLineParts } from './line.ts'
 import { describeRunning } from './running.ts'
 import { describeEnded, describeStopped, describeStopping } from './stopped.ts'
-import { oldVersionServesText, versionToName } from './versions.ts'
+import { oldVersionServesText, mentionedVersion } from './versions.ts'
 import { describeWaiting } from './waiting.ts'
 import { workloadContext, type WorkloadContext } from './workloadStatus.ts'
 
@@ -51,7 +51,7 @@ export function workloadLine(overview: OverviewContext): ChapterLine {
     toMs: context.moment.atMs,
     caption: () => captionOf(context, parts),
     details: () => parts.sentences?.() ?? [],
-    dependsOnTime: !context.isOver,
+    dependsOnTime: !context.isChapterOver,
   }
 }
 
@@ -104,7 +104,7 @@ function isStatementRedundant(context: WorkloadContext): boolean {
 
 /** `Version 2 of /web` during an upgrade, and otherwise the workload's name. */
 function nameWithVersion(context: WorkloadContext): string {
-  const [name, number] = [workloadName(context), versionToName(context)]
+  const [name, number] = [workloadName(context), mentionedVersion(context)]
   return number === null ? name : context.phrases.t('versionOf', { number, name })
 }
 
@@ -113,7 +113,7 @@ function nameAfterOpening(context: WorkloadContext): string {
   const { phrases, chapter, state } = context
   // After a job's loss, the opening names the framework. "It has no tasks left" would wrongly include its other jobs.
   if (chapter.origin === 'loss' && state === 'ended' && isOneOfSeveralJobs(context)) return workloadName(context)
-  const number = versionToName(context)
+  const number = mentionedVersion(context)
   return number === null ? phrases.t('it') : phrases.t('version', { number })
 }
 
@@ -122,7 +122,7 @@ function captionOf(context: WorkloadContext, parts: WorkloadLineParts): Caption 
   const { statement, headline = statement, captionIntro = () => [], sentences = () => [] } = parts
   const name = nameWithVersion(context)
   if (state === 'requested') return phrases.caption(phrases.t('head.asked', { name }))
-  const [mainSentence, ...otherSentences] = [...captionIntro(), ...presentTexts(sentences()).map(shortenQuotation)]
+  const [mainSentence, ...otherSentences] = [...captionIntro(), ...nonEmptyTexts(sentences()).map(shortenQuotation)]
   // The sentences about a failing app already say why it loses instances, so we do not repeat that.
   const needsCauseOfLoss = chapter.origin === 'loss' && state !== 'failing'
   const oldVersionText = oldVersionServesText(context)

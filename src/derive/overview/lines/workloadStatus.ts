@@ -35,7 +35,7 @@ export interface WorkloadContext extends LineContext, WorkloadStatus {
   readonly workload: WorkloadLog
   readonly counts: Pick<InstanceCounts, 'wanted' | 'running' | 'confirmedRunning' | 'old' | 'presence'>
   /** Whether the chapter has ended, so that its summary is final. */
-  readonly isOver: boolean
+  readonly isChapterOver: boolean
 }
 
 export function workloadContext(atPlayback: OverviewContext): WorkloadContext {
@@ -43,10 +43,10 @@ export function workloadContext(atPlayback: OverviewContext): WorkloadContext {
   const workload = chapter.workload as WorkloadLog
   const status = workloadStatusAt(scan, chapter, playbackOrdinal)
   const reportedOrdinal = status.moment.ordinal
-  const isOver = chapter.endAt(playbackOrdinal) !== null
+  const isChapterOver = chapter.endAt(playbackOrdinal) !== null
   const counts = countsAt(workload, reportedOrdinal) ?? NO_COUNTS
   const events = chapter.ownEventsUntil(playbackOrdinal)
-  return { ...status, scan, phrases, cursor: reportedOrdinal, chapter, workload, counts, isOver, events }
+  return { ...status, scan, phrases, cursor: reportedOrdinal, chapter, workload, counts, isChapterOver, events }
 }
 
 /** Only for a chapter with a workload. */
@@ -60,7 +60,7 @@ export function workloadStatusAt(scan: Scan, chapter: ChapterLog, playbackOrdina
   // A chapter becomes its workload's current one when the scheduler accepts the request.
   const isRequestAccepted = moment.ordinal >= chapter.currentSinceOrdinal
   if (!isRequestAccepted || !counts) return { state: 'requested', moment }
-  const query = { scan, chapter, workload, now: moment, isOver: end !== null }
+  const query = { scan, chapter, workload, now: moment, isChapterOver: end !== null }
   if (isFailing(query)) return { state: 'failing', moment }
   const wait = reportedWait(query, playbackOrdinal)
   // `wait` has its own `moment`: if the cause of the wait is gone, we report an earlier moment at which it held.
@@ -75,10 +75,10 @@ export function workloadStatusAt(scan: Scan, chapter: ChapterLog, playbackOrdina
  * A workload is failing if one of its tasks has failed in this chapter. The final summary of an app must also agree
  * with Marathon, which does not count it as a failure when an instance finishes after a long run.
  */
-function isFailing({ scan, chapter, workload, now, isOver }: ChapterQuery): boolean {
+function isFailing({ scan, chapter, workload, now, isChapterOver }: ChapterQuery): boolean {
   const hasFailures = eventsUntil(chapter.failures, now.ordinal).length > 0
   if (!hasFailures) return false
-  const isFinalSummaryOfApp = workload.kind === 'app' && (isOver || scan.isEndOfRun(now.ordinal))
+  const isFinalSummaryOfApp = workload.kind === 'app' && (isChapterOver || scan.isEndOfRun(now.ordinal))
   if (!isFinalSummaryOfApp) return true
   const appInMarathon = appAt(scan.trace, workload.framework, workload.id, now.ordinal)?.point
   return appInMarathon?.failures !== undefined // Marathon omits the field if it counts none.
@@ -107,7 +107,7 @@ export function taskEnds(context: WorkloadContext) {
 /** `2 finished, 1 killed` or `all finished` for a job; empty for an app. */
 export function endCountsText(context: WorkloadContext): string {
   const { phrases, workload, state } = context
-  if (workload.isAppOrProcess) return ''
+  if (workload.isAppOrBcsProcess) return ''
   const endsByState = [...groupBy(taskEnds(context), ({ status }) => mesosStateText(context, status))]
   const key = endsByState.length === 1 && state === 'ended' ? 'all' : 'counted'
   return phrases.words.series(endsByState.map(([name, ends]) => phrases.t(key, { count: ends.length, state: name })))

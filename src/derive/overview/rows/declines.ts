@@ -84,7 +84,7 @@ function groupDeclinesByReason(context: RowContext): readonly DeclineGroup[] {
   for (const { round, messages: declineCalls, ordinal } of plan.events) {
     if (!round) continue
     const waitingWorkload = workload ? { id: workload.id, demand: demandAt(scan, workload, ordinal) } : undefined
-    const reasonFor = declineReasonFinder(scan.runAt(ordinal), round.framework, waitingWorkload)
+    const reasonFor = declineReasonFinder(scan.traceMomentAt(ordinal), round.framework, waitingWorkload)
     // A round may be answered by several DECLINE calls. We take the offers of as many calls as the event has.
     for (const offer of round.declinedOffers(declineCalls.length)) {
       const reason = reasonFor(offer)

@@ -37,7 +37,7 @@ export function withDerivedEvents(scan: Scan, chapter: ChapterLog, cursor: numbe
     previous = event
   }
   // A wait after the last event lasts until the cursor, or until the workload's next chapter begins.
-  const nextChapter = chapter.nextAt(cursor)
+  const nextChapter = chapter.nextChapterAt(cursor)
   const lastOrdinal = nextChapter ? nextChapter.currentSinceOrdinal - 1 : cursor
   if (previous) events.push(longWaitNote(scan, chapter, previous, lastOrdinal))
   return events.filter((event) => event !== null).sort((a, b) => a.ordinal - b.ordinal)

@@ -8,14 +8,21 @@ import { lastAtMost } from '#base/search.ts'
 import type { Phrases } from '../phrases.ts'
 import { type EventKind, isClusterKind, isKind } from '../scan/eventKinds.ts'
 import { clusterRow } from './clusterRows.ts'
-import { OFFER_ROWS, offerRows } from './offerRows.ts'
+import { OFFER_ROW_DESCRIBERS, offerRows } from './offerRows.ts'
 import { OPENING_ROWS } from './openingRows.ts'
 import { pullRow } from './pullRows.ts'
 import type { RowContext, RowTexts } from './rowTexts.ts'
 import { statusRow } from './statusRows.ts'
 import { plainTaskRow, TASK_ROWS } from './taskRows.ts'
 
-const DESCRIBERS = { ...TASK_ROWS, ...OFFER_ROWS, ...OPENING_ROWS, status: statusRow, pull: pullRow, fetch: pullRow }
+const DESCRIBERS = {
+  ...TASK_ROWS,
+  ...OFFER_ROW_DESCRIBERS,
+  ...OPENING_ROWS,
+  status: statusRow,
+  pull: pullRow,
+  fetch: pullRow,
+}
 const hasDescriber = (kind: EventKind): kind is keyof typeof DESCRIBERS => kind in DESCRIBERS
 
 /** By `Phrases` (the translator for one run and language), and then by chapter and row. */

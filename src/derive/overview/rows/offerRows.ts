@@ -30,7 +30,7 @@ const MAX_IN_CAPTION = 4
 type Offers = readonly Pick<OfferSummary, 'agent' | 'resources'>[]
 
 /** By kind of event. The kind 'offer' itself is handled by `offerRows`, because it may need several rows. */
-export const OFFER_ROWS = {
+export const OFFER_ROW_DESCRIBERS = {
   decline: declineRow,
   shareComparison: shareComparisonRow,
   offerWait: endedWaitRow,
@@ -113,7 +113,7 @@ function cpusPerAgentLabel({ phrases }: RowContext, offers: Offers): string | nu
 /** What keeps free resources out of an offer: earlier declines, or the quota of the framework's role. */
 function withheldSentences(context: RowContext, framework: string, offers: Offers): OptionalTexts {
   const { scan, phrases, firstEvent } = context
-  const moment = scan.runAt(firstEvent.ordinal)
+  const moment = scan.traceMomentAt(firstEvent.ordinal)
   const offeredAgents = new Set(offers.map(({ agent }) => agent))
   // The agents that the allocator has skipped in this very allocation because of a decline filter.
   const filtered = allocatorRefusals(moment, scan.history.frameworkName(framework))

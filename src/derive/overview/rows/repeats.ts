@@ -50,7 +50,7 @@ function frameOfUnusedOffers(context: RowContext, allPlans: readonly RowPlan[]):
 /** When the last decline's filter expires, so that the next offer is due. Null if no app or job waits for that. */
 function awaitedFilterEndMs(context: OverviewContext, offerPlan: RowPlan): number | null {
   const { scan, cursor, chapter } = context
-  const hasNextChapterBegun = chapter.nextAt(cursor) !== null
+  const hasNextChapterBegun = chapter.nextChapterAt(cursor) !== null
   const lastRound = offerPlan.folded.at(-1)?.round
   const declineOrdinal = lastRound && ordinalsUntil(lastRound.declines, cursor).at(-1)
   if (declineOrdinal === undefined || !chapter.workload || hasNextChapterBegun) return null

@@ -9,7 +9,7 @@ import { ordinalsUntil, type OverviewContext, tasksOf, unique, ownerOfWorkload }
 import { truncateCaption } from '../phrases.ts'
 import { EVENT_TRAITS, isKind } from '../scan/eventKinds.ts'
 import type { ChapterEvent } from '../scan/types.ts'
-import { stopsOfChapter } from '../stops.ts'
+import { rowsAndStopsOf } from '../stops.ts'
 import { arrowsOf, hideUnorderedStepNumbers } from './arrows.ts'
 import { completionsOf } from './completion.ts'
 import { describeRow } from './describeRow.ts'
@@ -39,7 +39,7 @@ export function buildChapterRows(context: OverviewContext): readonly OverviewRow
  */
 function completeOrdinalsByPlanId({ scan, chapter }: OverviewContext, plans: readonly RowPlan[]) {
   const rowsAtCursor = completionsOf(scan, plans)
-  const rowsOfWholeTrace = stopsOfChapter(scan, chapter).rows
+  const rowsOfWholeTrace = rowsAndStopsOf(scan, chapter).rows
   return new Map([...rowsAtCursor, ...rowsOfWholeTrace].map((row) => [row.id, row.completeOrdinal]))
 }
 

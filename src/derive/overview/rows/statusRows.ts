@@ -12,7 +12,7 @@ import type { Task } from '../../history/types.ts'
 import { ordinalsUntil, type OverviewContext, unique } from '../context.ts'
 import { endCauseOfStep } from '../facts.ts'
 import { LAUNCH_STEP } from '../launchStep.ts'
-import { presentTexts } from '../phrases.ts'
+import { nonEmptyTexts } from '../phrases.ts'
 import type { ChapterEvent, TrackedUpdate } from '../scan/types.ts'
 import { quoteMesosStatus, statusReportOf, taskStepAtUpdate, updateCauseText } from './endings.ts'
 import { stillPullingText } from './pullRows.ts'
@@ -70,7 +70,7 @@ function endStatusRow(context: RowContext, update: TrackedUpdate): RowTexts {
 function causesText(context: RowContext): string {
   const sample = context.plan.events.slice(0, MAX_SAMPLED_UPDATES)
   const causes = sample.map(({ task, update }) => task && update && updateCauseText(context, task, update))
-  return context.phrases.truncatedList(unique(presentTexts(causes)))
+  return context.phrases.truncatedList(unique(nonEmptyTexts(causes)))
 }
 
 /** Whether somebody wanted the end that a status update reports. */

@@ -41,7 +41,7 @@ export function ensureWorkloadOfAction(scan: Scan, action: ActionBody, task: Tas
   if (task) {
     // A job does not replace a task, so there is no recovery to tell: the action gets a chapter without a workload.
     const { workload } = scan.taskLog(task)
-    return workload.isAppOrProcess ? workload : null
+    return workload.isAppOrBcsProcess ? workload : null
   }
   if (typeof framework !== 'string') return null
   if (action.do === 'submitTasks')

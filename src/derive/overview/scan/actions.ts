@@ -30,7 +30,7 @@ export function scanAction(scan: Scan, ordinal: number): void {
   scan.latest.actionChapter = chapter
   if (!wasCarriedOut(action)) return
   // The chapter gets the records that the action causes, and side effects in the same instant, such as a rescind.
-  scan.causes.chaptersByAction.set(ordinal, chapter)
+  scan.causes.chaptersByActionOrRequest.set(ordinal, chapter)
   scan.latest.sideEffectChapter = chapter
   routeTaskEvents(scan, chapter, action, tasks)
   routeClusterEvents(scan, chapter, action)

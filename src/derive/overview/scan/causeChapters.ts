@@ -2,7 +2,7 @@
  * Finds the Overview chapter of the fault, the repair (kind `recovery`) or the operator's call that is behind an event
  * of a task: a TASK_UNREACHABLE update, for example, belongs to the chapter "Crash agent-1". `scan.latest` has the
  * latest chapter about each part of the cluster, so the rules here only decide which part is to blame. They return null
- * if the task has reasons of its own. `ordinal` is the index of the event's trace record; `member` reads its fields.
+ * if the task has reasons of its own. `ordinal` is the index of the event's trace record; `bodyString` reads its fields.
  */
 import type { Task } from '../../history/types.ts'
 import { endCauseOf, isKilledOnReturn, taskStepAt } from '../facts.ts'
@@ -20,7 +20,7 @@ export function findCauseChapter(scan: Scan, task: Task, ordinal: number): Chapt
   const isStoppingOrEnded = endCause !== null
 
   // First, the deliberate stops. All events of such a task go to the same chapter.
-  if (endCause === 'teardown') return latest.chapterAboutMasterOr('framework', task.framework)
+  if (endCause === 'teardown') return latest.chapterAboutMasterOrMember('framework', task.framework)
   if (endCause === 'drain') return latest.chapterAbout('operatorCall', task.agent)
   if (isKilledOnReturn(task, ordinal)) return chapterOfReturn(scan, task)
   const repair = isStoppingOrEnded ? repairThatDeliversKill(scan, task) : null
@@ -32,7 +32,7 @@ export function findCauseChapter(scan: Scan, task: Task, ordinal: number): Chapt
   if (isMasterUpdate) return chapterOfMasterUpdate(scan, task, ordinal)
   const isLostWithAgent =
     endCause === 'lost' || endCause === 'maintenance' || taskStepAt(task, ordinal)?.state === 'unreachable'
-  if (isLostWithAgent) return latest.chapterAboutMasterOr('agent', task.agent)
+  if (isLostWithAgent) return latest.chapterAboutMasterOrMember('agent', task.agent)
 
   // Last, what the agent reports while the master still has the task as running.
   return isMessage && !isStoppingOrEnded ? chapterOfAgentUpdate(scan, task, ordinal) : null
@@ -46,7 +46,7 @@ export function findCauseChapter(scan: Scan, task: Task, ordinal: number): Chapt
 function chapterOfReturn({ latest }: Scan, { agent, framework }: Task): ChapterLog | null {
   return newestOf(
     latest.chapterAbout('agent', agent),
-    latest.chapterAboutMasterOr('framework', framework),
+    latest.chapterAboutMasterOrMember('framework', framework),
     latest.agentReturnChapter,
   )
 }
@@ -62,19 +62,19 @@ function repairThatDeliversKill({ latest }: Scan, task: Task): ChapterLog | null
 
 /** The master creates an update to answer a reconciliation, to refuse a launch, or because of the task's agent. */
 function chapterOfMasterUpdate({ trace, latest, causes }: Scan, task: Task, ordinal: number): ChapterLog | null {
-  const reason = trace.member(ordinal, 'reason')
+  const reason = trace.bodyString(ordinal, 'reason')
   if (reason === 'REASON_RECONCILIATION') {
     const trigger = causes.chapterBehind(ordinal)
     const isAskedByUser = trigger?.action?.do === 'reconcile' || trigger?.action?.do === 'call'
     return isAskedByUser || trigger?.kind === 'recovery' ? trigger : null
   }
-  const isRefusedLaunch = trace.member(ordinal, 'state') === 'TASK_ERROR' || reason === 'REASON_INVALID_OFFERS'
-  return isRefusedLaunch ? null : latest.chapterAboutMasterOr('agent', task.agent)
+  const isRefusedLaunch = trace.bodyString(ordinal, 'state') === 'TASK_ERROR' || reason === 'REASON_INVALID_OFFERS'
+  return isRefusedLaunch ? null : latest.chapterAboutMasterOrMember('agent', task.agent)
 }
 
 function chapterOfAgentUpdate(scan: Scan, { agent }: Task, ordinal: number): ChapterLog | null {
-  const isKill = scan.trace.member(ordinal, 'state')?.startsWith('TASK_KILL')
+  const isKill = scan.trace.bodyString(ordinal, 'state')?.startsWith('TASK_KILL')
   if (isKill && scan.isAgentInState(agent, 'draining', ordinal)) return scan.latest.chapterAbout('operatorCall', agent)
-  const followsRestart = REASON_AFTER_RESTART.test(scan.trace.member(ordinal, 'reason') ?? '')
+  const followsRestart = REASON_AFTER_RESTART.test(scan.trace.bodyString(ordinal, 'reason') ?? '')
   return followsRestart || scan.isAgentInState(agent, 'down', ordinal) ? scan.latest.chapterAbout('agent', agent) : null
 }

@@ -13,7 +13,7 @@ const MAX_INDIRECT_DEPTH = 24
 
 export class CauseIndex {
   /** The chapters of actions, by the ordinal of the action and by that of its HTTP request. */
-  readonly chaptersByAction = new Map<number, ChapterLog>()
+  readonly chaptersByActionOrRequest = new Map<number, ChapterLog>()
   /** The chapters that show a message about the cluster, such as a registration, by the ordinal of that message. */
   readonly chaptersByMessage = new Map<number, ChapterLog>()
   private readonly trace: TraceStore
@@ -40,7 +40,7 @@ export class CauseIndex {
 
   /** The chapter of the action from which a record follows directly. */
   actionChapterBehind(ordinal: number): ChapterLog | undefined {
-    return this.lookUpByCause(ordinal, this.chaptersByAction)
+    return this.lookUpByCause(ordinal, this.chaptersByActionOrRequest)
   }
 
   /** The chapter of the action, or of the message about the cluster, from which a record follows even indirectly. */
@@ -49,7 +49,7 @@ export class CauseIndex {
     let lastTimerName: string | null = null
     let cause = this.causeOf(ordinal)
     for (let depth = 0; cause >= 0 && depth < MAX_INDIRECT_DEPTH; depth += 1) {
-      const chapter = this.chaptersByAction.get(cause) ?? this.chaptersByMessage.get(cause)
+      const chapter = this.chaptersByActionOrRequest.get(cause) ?? this.chaptersByMessage.get(cause)
       if (chapter) return chapter
       if (trace.type[cause] === RECORD.timer && trace.timerEventOf(cause) === 'fired') {
         // A timer that follows itself is periodic. What it does belongs to no chapter, whatever first started it.

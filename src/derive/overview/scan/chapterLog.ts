@@ -121,13 +121,13 @@ export class ChapterLog {
     return this.endHistory.findLast((entry) => entry.visibleFromOrdinal <= cursor)?.end ?? null
   }
 
-  nextAt(cursor: number): ChapterLog | null {
+  nextChapterAt(cursor: number): ChapterLog | null {
     return this.next && this.next.takeoverOrdinal <= cursor ? this.next : null
   }
 
   /** The events up to the cursor, without those that a backdated next chapter has taken over. */
   ownEventsUntil(cursor: number): readonly ChapterEvent[] {
-    const next = this.nextAt(cursor)
+    const next = this.nextChapterAt(cursor)
     return eventsUntil(this.events, next?.isBackdated ? next.firstOrdinal - 1 : cursor)
   }
 

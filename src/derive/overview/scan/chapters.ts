@@ -106,7 +106,7 @@ function defaultKind(workload: WorkloadLog, origin: NextChapterOptions['origin']
   if (!workload.currentChapter) return 'launch'
   if (origin === 'sequel') return workload.currentChapter.root.kind
   // Further demand changes an existing app, whereas a job's tasks are always a launch.
-  return workload.isAppOrProcess ? 'change' : 'launch'
+  return workload.isAppOrBcsProcess ? 'change' : 'launch'
 }
 
 /** How long the instances of a chapter must run before a failure begins a new chapter. */

@@ -60,7 +60,7 @@ function ensureJoinChapter(scan: Scan, ordinal: number, memberKind: MemberKind, 
 export function ensureRegistrationChapter(scan: Scan, ordinal: number, memberKind: MemberKind, id: string): ChapterLog {
   const spec = memberKind === 'agent' ? scan.agents.get(id) : scan.frameworks.get(id)
   // A member registers again after its own outage or the master's, so the newer of those two chapters is the cause.
-  const causeChapter = scan.latest.chapterAboutMasterOr(memberKind, id)
+  const causeChapter = scan.latest.chapterAboutMasterOrMember(memberKind, id)
   if (scan.timeOf(ordinal) <= CLUSTER_START_MS) return causeChapter ?? scan.startChapter
   // A chapter from before the member's own start, such as a restart of the master, does not explain it.
   if (causeChapter && scan.timeOf(causeChapter.firstOrdinal) >= (spec?.startAtMs ?? 0)) return causeChapter

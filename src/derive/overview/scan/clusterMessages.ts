@@ -92,7 +92,7 @@ export const CLUSTER_MESSAGES: Readonly<Record<string, Handler>> = {
   'GET /v2/info': (scan, ordinal) => showToScheduler(scan, ordinal, 'find', chapterOfOngoingStartup(scan, ordinal)),
   LostSlaveMessage: scanAgentLost,
   FAILURE(scan, ordinal) {
-    const isAboutAgent = scan.trace.member(ordinal, 'executorId') === undefined
+    const isAboutAgent = scan.trace.bodyString(ordinal, 'executorId') === undefined
     if (isAboutAgent) scanAgentLost(scan, ordinal)
   },
   FrameworkErrorMessage: scanFrameworkError,

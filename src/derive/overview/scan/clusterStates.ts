@@ -43,7 +43,7 @@ function scanAgentState(scan: Scan, ordinal: number, agent: string, { oldState, 
   const kind = EVENT_BY_AGENT_STATE[newState]
   const isFirstRegistration = oldState === 'registering' || oldState === 'unknown'
   if (kind === undefined || isFirstRegistration) return
-  const cause = scan.latest.chapterAboutMasterOr('agent', agent)
+  const cause = scan.latest.chapterAboutMasterOrMember('agent', agent)
   const event = { ordinal, kind, subject: agent }
   if (!isConnected(newState)) {
     showIfExplained(scan, cause ?? openDepartureChapter(scan, ordinal, 'agent', agent), event)
@@ -60,7 +60,7 @@ function scanAgentState(scan: Scan, ordinal: number, agent: string, { oldState, 
 function scanFrameworkState(scan: Scan, ordinal: number, framework: string, { oldState, newState }: StateChange): void {
   const kind = EVENT_BY_FRAMEWORK_STATE[newState]
   if (kind === undefined) return
-  const cause = scan.latest.chapterAboutMasterOr('framework', framework)
+  const cause = scan.latest.chapterAboutMasterOrMember('framework', framework)
   if (kind === 'frameworkBack') {
     const isFirstSubscription = oldState === 'absent'
     if (!isFirstSubscription) showIfExplained(scan, cause, { ordinal, kind, subject: framework })

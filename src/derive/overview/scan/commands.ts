@@ -30,7 +30,7 @@ export function scanKill(scan: Scan, ordinal: number): void {
 
 /** BCS sends RELOAD and RESTART as framework messages. */
 export function scanFrameworkMessage(scan: Scan, ordinal: number): void {
-  const command = scan.trace.member(ordinal, 'data')
+  const command = scan.trace.bodyString(ordinal, 'data')
   if (command !== 'RELOAD' && command !== 'RESTART') return
   const kind = command === 'RELOAD' ? 'reloadCommand' : 'restartCommand'
   for (const task of addressedTasks(scan, ordinal)) {

@@ -119,7 +119,7 @@ export function showRound(chapter: ChapterLog, round: OfferRound, { isSkippedByN
 export function hasSeveralContenders({ trace, frameworks }: Scan, allocationOrdinal: number): boolean {
   const snapshots = frameworks.size > 1 ? trace.series.get(sortersSeries()) : undefined
   if (!snapshots) return false
-  const index = trace.pointAt(snapshots, allocationOrdinal)
+  const index = trace.pointIndexAt(snapshots, allocationOrdinal)
   if (snapshots.ordinals[index] !== allocationOrdinal) return false
   const { roles } = trace.pointBody(snapshots, index) as SortersPoint
   return new Set(roles.flatMap(contendersIn)).size > 1

@@ -11,7 +11,7 @@
 import { countsAt, hasTooFewRunning } from '../facts.ts'
 import { beginNextChapter } from './chapters.ts'
 import type { ProgressCheck, WorkloadLog } from './types.ts'
-import { recordHangingDeployment } from './waitChapters.ts'
+import { beginSequelIfDeploymentHangs } from './waitChapters.ts'
 
 export class FinishedWorkloads {
   /** Workloads whose chapter has ended before their deployment, which may yet hang. */
@@ -34,7 +34,7 @@ export class FinishedWorkloads {
       const end = workload.currentChapter?.end
       const isDeploying = countsAt(workload, check.moment.ordinal)?.deploying
       const endedWithAllRunning = end?.state === 'running'
-      if (endedWithAllRunning && isDeploying) recordHangingDeployment(check, workload, end)
+      if (endedWithAllRunning && isDeploying) beginSequelIfDeploymentHangs(check, workload, end)
       else this.stillDeploying.delete(workload)
     }
   }

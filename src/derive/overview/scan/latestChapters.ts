@@ -71,7 +71,7 @@ export class LatestChapters {
   }
 
   /** What happens between the master and an agent or a framework may be due to either side: the newer chapter wins. */
-  chapterAboutMasterOr(kind: MemberKind, id: string): ChapterLog | null {
+  chapterAboutMasterOrMember(kind: MemberKind, id: string): ChapterLog | null {
     return newestOf(this.chapterAbout(kind, id), this.masterChapter)
   }
 }

@@ -95,7 +95,7 @@ export function scanRunTask(scan: Scan, ordinal: number): void {
 
 function taskIdsOfRunMessage({ trace }: Scan, ordinal: number): readonly string[] {
   const isTaskGroup = /GROUP|Group/.test(trace.nameAt(ordinal)) // `LAUNCH_GROUP` or `RunTaskGroupMessage`.
-  if (!isTaskGroup) return [trace.member(ordinal, 'taskId') ?? '']
+  if (!isTaskGroup) return [trace.bodyString(ordinal, 'taskId') ?? '']
   return (trace.body(ordinal) as MessageBodies['RunTaskGroupMessage']).taskGroup.tasks.map(({ taskId }) => taskId)
 }
 

@@ -102,7 +102,7 @@ function lastTaskIdOf({ id, count }: TaskSpec): string {
 /** What one more instance of a workload needs at a record; null if only its scheduler knows. */
 export function demandAt(scan: Scan, workload: WorkloadLog, ordinal: number): Demand | null {
   const { kind, framework, id, jobParts, tasks } = workload
-  if (kind === 'process') return demandOfProcess(scan.runAt(ordinal), framework, id) // A BCS process.
+  if (kind === 'process') return demandOfProcess(scan.traceMomentAt(ordinal), framework, id) // A BCS process.
   const scheduler = scan.frameworks.get(framework)
   if (scheduler?.kind === 'marathon')
     return demandOfApp(appAt(scan.trace, framework, id, ordinal)?.point.app, scheduler.flags)

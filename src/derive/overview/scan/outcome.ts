@@ -1,6 +1,6 @@
 /**
  * The Overview tells a run as chapters, such as "Scale /web to 5". This file decides whether a chapter about a workload
- * has reached its outcome at `check.moment`. A workload is a batch job or a long-running app (`isAppOrProcess`).
+ * has reached its outcome at `check.moment`. A workload is a batch job or a long-running app (`isAppOrBcsProcess`).
  *
  * Of the master's counts of instances, `serving` has all that run and have passed their checks. `running` leaves out
  * those of an `old` version and those about to be killed. An ordinal is the index of a trace record, and a step is a
@@ -8,7 +8,7 @@
  */
 import { stepAt } from '../../history/steps.ts'
 import { appAt } from '../../trace/seriesIndex.ts'
-import { isLooping } from '../../why/failures.ts'
+import { isCrashLooping } from '../../why/failures.ts'
 import { type Counts, countsAt, isServing, taskStepAt } from '../facts.ts'
 import { waitsInSchedulerView } from './schedulerView.ts'
 import type { ProgressCheck, WorkloadChapter } from './types.ts'
@@ -28,7 +28,7 @@ export function outcomeOf(check: ProgressCheck, chapter: WorkloadChapter): Outco
   const counts = countsAt(workload, moment.ordinal)
   if (!counts) return null
   if (counts.wanted === 0) {
-    if (workload.isAppOrProcess) return isEndOfRun || hasStopped(check, chapter, counts) ? 'stopped' : null
+    if (workload.isAppOrBcsProcess) return isEndOfRun || hasStopped(check, chapter, counts) ? 'stopped' : null
     const hasHadTasks = workload.tasks.some((task) => taskStepAt(task, moment.ordinal) !== undefined)
     return hasHadTasks ? 'ended' : null
   }
@@ -64,7 +64,7 @@ function awaitsStops({ scan, moment }: ProgressCheck, chapter: WorkloadChapter, 
 function isInCrashLoop({ scan, moment }: ProgressCheck, chapter: WorkloadChapter): boolean {
   if (!chapter.hasFailedRepeatedly(moment.ordinal)) return false
   const app = appAt(scan.trace, chapter.workload.framework, chapter.workload.id, moment.ordinal)
-  return app ? isLooping(scan.runAt(moment), app) : false
+  return app ? isCrashLooping(scan.traceMomentAt(moment), app) : false
 }
 
 /** Whether an app that wants no instances has none left. */

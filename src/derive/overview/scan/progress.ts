@@ -129,7 +129,7 @@ export class ChapterProgress {
   private checkAtNextSnapshot(workload: WorkloadLog, afterOrdinal: number): void {
     const snapshots = appSnapshotsOf(this.scan, workload)
     if (!snapshots) return
-    const currentIndex = this.scan.trace.pointAt(snapshots, afterOrdinal)
+    const currentIndex = this.scan.trace.pointIndexAt(snapshots, afterOrdinal)
     const nextOrdinal = snapshots.ordinals[currentIndex + 1]
     if (nextOrdinal === undefined || this.workloadsBySnapshotOrdinal.get(nextOrdinal)?.includes(workload)) return
     pushTo(this.workloadsBySnapshotOrdinal, nextOrdinal, workload)
@@ -168,13 +168,13 @@ export class ChapterProgress {
     scanTaskStep(scan, task, step)
     const isLaunch = step === task.steps[0]
     if (isLaunch) beginSequelIfWaitEnded(scan, workload, ordinal)
-    if (!workload.isAppOrProcess) beginSequelIfJobEnded(scan, task, ordinal)
+    if (!workload.isAppOrBcsProcess) beginSequelIfJobEnded(scan, task, ordinal)
     scan.workloads.dueForCheck.add(workload)
   }
 
   private onWorkloadChange(workload: WorkloadLog, ordinal: number): void {
     // The progress of a job is followed by its tasks alone.
-    if (!workload.isAppOrProcess) return
+    if (!workload.isAppOrBcsProcess) return
     this.scan.workloads.dueForCheck.add(workload)
     if (!workload.currentChapter) return
     workload.currentChapter.invalidateSummary(ordinal)

@@ -19,12 +19,12 @@ export function scanRequest(scan: Scan, ordinal: number): void {
   const chapter = scan.causes.actionChapterBehind(ordinal)
   if (!chapter) return
   // We file the chapter under the request too, so that the request's arrival and its answer can look it up.
-  scan.causes.chaptersByAction.set(ordinal, chapter)
+  scan.causes.chaptersByActionOrRequest.set(ordinal, chapter)
   chapter.addEvent({ ordinal, kind: 'action', messages: [ordinal] })
 }
 
 export function scanRequestArrival(scan: Scan, ordinal: number): void {
-  const chapter = scan.causes.chaptersByAction.get(scan.trace.sentRecordOf(ordinal))
+  const chapter = scan.causes.chaptersByActionOrRequest.get(scan.trace.sentRecordOf(ordinal))
   if (!chapter || !hasWorkload(chapter)) return
   // A chapter becomes current only once, and some actions make it so without waiting for an answer (actions.ts).
   const isYetToBecomeCurrent = chapter.currentSinceOrdinal === Infinity
@@ -35,7 +35,7 @@ export function scanHttpAnswer(scan: Scan, ordinal: number): void {
   if (scan.receiverOf(ordinal) !== 'client') return
   const arrivalOrdinal = scan.causes.causeOf(ordinal)
   const requestOrdinal = scan.causes.causeOf(arrivalOrdinal)
-  const chapter = scan.causes.chaptersByAction.get(requestOrdinal)
+  const chapter = scan.causes.chaptersByActionOrRequest.get(requestOrdinal)
   if (!chapter?.action) return
   const { workload, action } = chapter
   const statusCode = Number(scan.trace.nameAt(ordinal))

@@ -85,7 +85,7 @@ export class Scan {
   }
 
   /** Bundles an ordinal or a moment with the trace and the scenario, as the modules outside the Overview expect it. */
-  runAt(when: number | Moment): TraceMoment {
+  traceMomentAt(when: number | Moment): TraceMoment {
     const { ordinal, atMs } = typeof when === 'number' ? this.momentOfRecord(when) : when
     return { trace: this.trace, scenario: this.scenario, ordinal, at: atMs }
   }
@@ -109,11 +109,6 @@ export class Scan {
 
   receivingFramework(ordinal: number): string {
     return baseComponentOf(this.receiverOf(ordinal))
-  }
-
-  /** For the record of a message's arrival or loss, the record at which the message was sent. */
-  sentOrdinalOf(ordinal: number): number {
-    return this.trace.link[ordinal] as number
   }
 
   /** The planned delay of the timer that a record arms, or of the message that it sends (NaN if that is dropped). */

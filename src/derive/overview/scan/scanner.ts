@@ -138,7 +138,7 @@ function sentMessageRules(offerScan: OfferScan): readonly Rule[] {
     [['MESSAGE', 'FrameworkToExecutorMessage'], scanFrameworkMessage],
     [
       ['PUT /process/{id}/reload', 'PUT /process/{id}/restart'],
-      (scan, ordinal) => scanProcessEvent(scan, ordinal, scan.trace.member(ordinal, 'id') ?? '', 'daemonAsked'),
+      (scan, ordinal) => scanProcessEvent(scan, ordinal, scan.trace.bodyString(ordinal, 'id') ?? '', 'daemonAsked'),
     ],
     [['StartCmd'], handlerForProcessMessage('daemonStarts')],
     [['StopCmd'], handlerForProcessMessage('daemonStops')],

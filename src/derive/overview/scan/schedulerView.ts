@@ -1,6 +1,6 @@
 /**
  * Tells whether and since when an app (`workload`) waits in its scheduler's view, without the costly search for the
- * cause. A scheduler records a snapshot of an app at each change; `pointAt` finds the newest one, and `appHead` parses
+ * cause. A scheduler records a snapshot of an app at each change; `pointIndexAt` finds the newest one, and `appHead` parses
  * its first fields. A moment is a time and the index (`ordinal`) of a trace record.
  */
 import { partitionPoint } from '#base/search.ts'
@@ -21,7 +21,7 @@ const MAX_DELIVERY_MS = 50
 export function deploymentHangsSinceMs(scan: Scan, workload: WorkloadLog, moment: Moment): number | null {
   if (!countsAt(workload, moment.ordinal)?.deploying) return null
   const snapshots = appSnapshotsOf(scan, workload)
-  const snapshot = snapshots && appHead(scan.trace, snapshots, scan.trace.pointAt(snapshots, moment.ordinal))
+  const snapshot = snapshots && appHead(scan.trace, snapshots, scan.trace.pointIndexAt(snapshots, moment.ordinal))
   if (snapshot?.stopSinceMs === undefined) return null
   const hangsFromMs = snapshot.stopSinceMs + STUCK_MS
   return hangsFromMs <= moment.atMs ? hangsFromMs : null
@@ -31,19 +31,19 @@ export function deploymentHangsSinceMs(scan: Scan, workload: WorkloadLog, moment
 function schedulerCountsAt(scan: Scan, workload: WorkloadLog, ordinal: number) {
   const snapshots = appSnapshotsOf(scan, workload)
   if (!snapshots) return null
-  const index = scan.trace.pointAt(snapshots, ordinal)
+  const index = scan.trace.pointIndexAt(snapshots, ordinal)
   return index < 0 ? null : servingCountsAt(scan.trace, snapshots, index)
 }
 
 /** Whether instances are missing or a deployment hangs, as far as the scheduler has heard. Always false for a job. */
 export function waitsInSchedulerView(scan: Scan, workload: WorkloadLog, moment: Moment): boolean {
-  if (!workload.isAppOrProcess) return false
+  if (!workload.isAppOrBcsProcess) return false
   // The snapshot's counts suffice, except after an outage: they may then include instances that are cut off or dead.
   const hasHadOutage = troubledComponentsUntil(scan.history, moment.ordinal).length > 0
   const counts = hasHadOutage ? null : schedulerCountsAt(scan, workload, moment.ordinal)
   if (counts) return counts.serving < counts.wanted || deploymentHangsSinceMs(scan, workload, moment) !== null
   // The slow way: look at each instance that the scheduler has.
-  const run = scan.runAt(moment)
+  const run = scan.traceMomentAt(moment)
   const app = pendingWorkloadOf(run, explainSubjectOf(workload))
   const isUnknownToScheduler = app === null
   return isUnknownToScheduler || isWaiting(run, workload.framework, app)

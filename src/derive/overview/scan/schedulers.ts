@@ -65,11 +65,11 @@ export function scanBackoffTimer(scan: Scan, ordinal: number): void {
 /** Marathon's `health_status_changed_event` or `failed_health_check_event`. Failures are taken from the latter only. */
 export function scanHealthEvent(scan: Scan, ordinal: number): void {
   const { trace } = scan
-  const isHealthy = trace.flag(ordinal, 'alive') === true
+  const isHealthy = trace.bodyBoolean(ordinal, 'alive') === true
   if (!isHealthy && trace.nameAt(ordinal) !== 'failed_health_check_event') return
-  const workload = scan.workloads.ensure(scan.sendingFramework(ordinal), trace.member(ordinal, 'appId') ?? '')
+  const workload = scan.workloads.ensure(scan.sendingFramework(ordinal), trace.bodyString(ordinal, 'appId') ?? '')
   // Marathon calls the id of the instance `taskId` in the event of a failed check.
-  const instanceId = trace.member(ordinal, 'instanceId') ?? trace.member(ordinal, 'taskId') ?? ''
+  const instanceId = trace.bodyString(ordinal, 'instanceId') ?? trace.bodyString(ordinal, 'taskId') ?? ''
   const task = workload.tasks.findLast(({ id }) => id.startsWith(instanceId))
   if (task) addMinorTaskEvent(scan, { ordinal, kind: isHealthy ? 'healthy' : 'unhealthy', task })
 }

@@ -8,7 +8,7 @@
  *                agent → master → scheduler   TASK_RUNNING            `resend`: no acknowledgement came
  *                        master → scheduler   TASK_RUNNING            `confirm`: the answer to a reconciliation
  *
- * `ordinal` is the index of the trace record that sends the hop being read; `trace.member` reads a message's field.
+ * `ordinal` is the index of the trace record that sends the hop being read; `trace.bodyString` reads a message's field.
  */
 import { isTerminal } from '#model/taskState.ts'
 import type { Task } from '../../history/types.ts'
@@ -40,7 +40,7 @@ export function scanStatusMessage(scan: Scan, ordinal: number): void {
   if (hop === 'toClient') return // Marathon's event never begins an update.
   const task = taskOfHop(scan, hop, ordinal)
   if (!task) return
-  const state = scan.trace.member(ordinal, 'state') ?? ''
+  const state = scan.trace.bodyString(ordinal, 'state') ?? ''
   // An agent queues an update until the previous one is acknowledged, so it is found by its state, not by its cause.
   const isQueued = (update: TrackedUpdate): boolean => update.state === state && update.lastHop === 'toAgent'
   const queued = hop === 'toMaster' ? scan.taskLog(task).updates.find(isQueued) : undefined
@@ -66,7 +66,7 @@ function addHop(scan: Scan, update: TrackedUpdate, hop: UpdateHop, ordinal: numb
 }
 
 function taskOfHop(scan: Scan, hop: UpdateHop, ordinal: number): Task | undefined {
-  const id = scan.trace.member(ordinal, 'taskId') ?? ''
+  const id = scan.trace.bodyString(ordinal, 'taskId') ?? ''
   if (hop === 'toScheduler') return findFrameworkTask(scan, ordinal, scan.receivingFramework(ordinal), id)
   return findTaskOnAgent(scan, ordinal, hop === 'toAgent' ? scan.receiverOf(ordinal) : scan.senderOf(ordinal), id)
 }
@@ -102,7 +102,7 @@ function classifyUpdate(scan: Scan, { task, state, firstHop }: TrackedUpdate, or
 
 /** Null if the update carries no result of a health check. */
 function healthKindOf(scan: Scan, ordinal: number): TaskEventKind | null {
-  const isHealthy = scan.trace.flag(ordinal, 'healthy')
+  const isHealthy = scan.trace.bodyBoolean(ordinal, 'healthy')
   if (isHealthy === undefined) return null
   return isHealthy ? 'healthyUpdate' : 'unhealthyUpdate'
 }

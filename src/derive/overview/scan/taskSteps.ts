@@ -10,11 +10,11 @@
  *     an upgrade or a scaling kills it     no        no
  *
  * A loss usually begins a new chapter, which tells the recovery. Failures add up to a crash loop. Both matter mainly
- * for workloads that replace their tasks (`isAppOrProcess`), unlike a job. An ordinal is the index of a trace record.
+ * for workloads that replace their tasks (`isAppOrBcsProcess`), unlike a job. An ordinal is the index of a trace record.
  */
 import { stepAt } from '../../history/steps.ts'
 import type { EndCause, Task, TaskStep } from '../../history/types.ts'
-import { schedulerConnectionCause } from '../../why/connections.ts'
+import { schedulerDisconnectionCause } from '../../why/connections.ts'
 import { endCauseOfStep, isServing, launchKey, versionAt } from '../facts.ts'
 import { resolveCurrentChapter, minStableRunMs } from './chapters.ts'
 import { findCauseChapter } from './causeChapters.ts'
@@ -39,7 +39,7 @@ export function scanTaskStep(scan: Scan, task: Task, step: TaskStep): void {
     // No status update tells that a task is removed with its framework, so the event is added here.
     if (step.end.cause === 'teardown')
       addTaskEvent(scan, { ordinal, kind: 'removedWith', task }, findCauseChapter(scan, task, ordinal))
-    if (workload.isAppOrProcess && isFailure(scan, task, step)) recordFailure(scan, task, ordinal)
+    if (workload.isAppOrBcsProcess && isFailure(scan, task, step)) recordFailure(scan, task, ordinal)
   }
   // These are the chapters that show the task. It has a `contestChapter` if frameworks competed for its offer.
   for (const chapter of [workload.currentChapter, contestChapter, actionChapter]) chapter?.invalidateSummary(ordinal)
@@ -72,7 +72,7 @@ function recordLoss(scan: Scan, task: Task, step: TaskStep): void {
   const { workload, actionChapter } = scan.taskLog(task)
   const { ordinal } = step
   const outage = outageChapterBehind(scan, task, step)
-  if (!workload.isAppOrProcess) {
+  if (!workload.isAppOrBcsProcess) {
     // A job has no recovery to tell, so the chapter of the user's action says it all.
     if (actionChapter) return
     // So does the chapter of an outage, unless the Overview is already following the job.
@@ -85,7 +85,7 @@ function recordLoss(scan: Scan, task: Task, step: TaskStep): void {
   else if (chapter.hasEnded) chapter.reopen(ordinal)
   chapter.losses.push({ ordinal, task })
   chapter.invalidateSummary(ordinal)
-  if (outage && workload.isAppOrProcess && !outage.affectedChapters.includes(chapter))
+  if (outage && workload.isAppOrBcsProcess && !outage.affectedChapters.includes(chapter))
     outage.affectedChapters.push(chapter)
 }
 
@@ -118,7 +118,7 @@ function isInstanceFailing(scan: Scan, task: Task, step: TaskStep): boolean {
 }
 
 function isSchedulerAway(scan: Scan, { framework }: WorkloadLog, ordinal: number): boolean {
-  return Boolean(schedulerConnectionCause(scan.runAt(ordinal), framework))
+  return Boolean(schedulerDisconnectionCause(scan.traceMomentAt(ordinal), framework))
 }
 
 /** Whether a task of the newest version has ended by itself although it should run, or fails its check. */

@@ -1,7 +1,7 @@
 /**
  * Finds the tasks that a trace record is about. A task id alone is not enough: two frameworks may use the same id, and
  * one framework may use it again. `ordinal` is the record's index; tasks launched after it are never returned.
- * `trace.member` reads a field of the record's message.
+ * `trace.bodyString` reads a field of the record's message.
  */
 import { agentOf } from '#model/roles.ts'
 import type { Task } from '../../history/types.ts'
@@ -19,7 +19,7 @@ export function findFrameworkTask({ history }: Scan, ordinal: number, framework:
 export function findTaskOnAgent(scan: Scan, ordinal: number, agent: string, id: string): Task | undefined {
   const withId = scan.history.tasksWithId(id, ordinal)
   if (withId.length <= 1) return withId[0]
-  const frameworkId = scan.trace.member(ordinal, 'frameworkId') // Mesos' id; `task.framework` is the scenario's.
+  const frameworkId = scan.trace.bodyString(ordinal, 'frameworkId') // Mesos' id; `task.framework` is the scenario's.
   const onAgent = withId.filter((task) => task.agent === agent)
   return onAgent.findLast((task) => task.frameworkId === frameworkId) ?? onAgent.at(-1)
 }
@@ -42,7 +42,7 @@ export function tasksOfExecutorMachine(scan: Scan, ordinal: number, machine: str
 /** The tasks of a KILL, a SHUTDOWN or a MESSAGE, on its way to the master, the agent or the executor. */
 export function addressedTasks(scan: Scan, ordinal: number): readonly Task[] {
   const receiver = scan.receiverOf(ordinal)
-  const taskId = scan.trace.member(ordinal, 'taskId')
+  const taskId = scan.trace.bodyString(ordinal, 'taskId')
   if (taskId !== undefined) {
     const task =
       receiver === 'master'
@@ -53,7 +53,7 @@ export function addressedTasks(scan: Scan, ordinal: number): readonly Task[] {
   // Without a task id, the message is for a whole executor.
   if (receiver.startsWith(EXECUTOR_DRIVER))
     return tasksOfExecutor(scan, ordinal, receiver.slice(EXECUTOR_DRIVER.length))
-  const tasks = scan.history.tasksOfExecutor(scan.trace.member(ordinal, 'executorId') ?? '', ordinal)
+  const tasks = scan.history.tasksOfExecutor(scan.trace.bodyString(ordinal, 'executorId') ?? '', ordinal)
   // Several agents may have an executor with this id. For a call to the master, we assume the agent of its first task.
   const agent = receiver === 'master' ? tasks[0]?.agent : receiver
   return tasks.filter((task) => task.agent === agent)

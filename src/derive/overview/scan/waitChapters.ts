@@ -94,7 +94,11 @@ export function recordObstacleBeforeAction(check: ProgressCheck, chapter: Worklo
 }
 
 /** Begins a sequel for an app that has run since `previousEnd`, but whose deployment hangs. */
-export function recordHangingDeployment(check: ProgressCheck, workload: WorkloadLog, previousEnd: ChapterEnd): void {
+export function beginSequelIfDeploymentHangs(
+  check: ProgressCheck,
+  workload: WorkloadLog,
+  previousEnd: ChapterEnd,
+): void {
   const sinceMs = deploymentHangsSinceMs(check.scan, workload, check.moment)
   if (sinceMs === null) return
   const { why, facts } = diagnoseAt(check.scan, workload, check.moment)

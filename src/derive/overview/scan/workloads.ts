@@ -46,7 +46,7 @@ export class WorkloadLog {
   }
 
   /** Marathon's apps and BCS' processes have an id, versions and instances. Other workloads are only sets of tasks. */
-  get isAppOrProcess(): boolean {
+  get isAppOrBcsProcess(): boolean {
     return this.kind === 'app' || this.kind === 'process'
   }
 }

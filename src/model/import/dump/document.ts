@@ -7,7 +7,7 @@ import { isPodDocument } from '../../marathon/podDocument.ts'
 import { addResources, formatResources, scalarMilli, subtractResources, withRole } from '../../resources.ts'
 import type { Action, AgentDocument, FrameworkDocument, ScenarioDocument } from '../../scenario/document.ts'
 import { CAPABILITIES } from '../../scenario/framework.ts'
-import { withoutDefaultPorts } from '../../scenario/leaves.ts'
+import { withExplicitPorts } from '../../scenario/leaves.ts'
 import { MAX_MS } from '../../scenario/shape.ts'
 import type { Notes } from '../note.ts'
 import { masterSettingsFromDump } from './flags.ts'
@@ -88,7 +88,7 @@ function agentDocument({ dumped, id, tasks, executors }: AgentDraft): AgentDocum
   const staticResources = addResources(subtractResources(total, reserved), withRole(reserved, '*'))
   return {
     id,
-    resources: withoutDefaultPorts(formatResources(staticResources)),
+    resources: withExplicitPorts(formatResources(staticResources)),
     ...(Object.keys(attributes).length === 0 ? {} : { attributes }),
     ...(domain === null ? {} : { domain }),
     agentId: dumped.id,

@@ -6,7 +6,7 @@ import { parsePodTaskId } from '../../marathon/ids.ts'
 import { formatResources, NO_RESOURCES, type Resources, resourcesOf } from '../../resources.ts'
 import { INITIAL_TASK_STATES } from '../../scenario/agent.ts'
 import type { ExecutorDocument, RunningDocument } from '../../scenario/document.ts'
-import { badTaskId, LONGEST_TASK_ID } from '../../scenario/leaves.ts'
+import { taskIdError, LONGEST_TASK_ID } from '../../scenario/leaves.ts'
 import { isTerminal } from '../../taskState.ts'
 import type { Notes } from '../note.ts'
 import { allocateOnAgent } from './freeResources.ts'
@@ -77,7 +77,7 @@ function placeExecutor(framework: FrameworkDraft, executor: DumpedExecutor, agen
 function placeTask(framework: FrameworkDraft, task: DumpedTask, agent: AgentDraft, notes: Notes): void {
   const state = INITIAL_TASK_STATES.find((known) => known === task.state)
   const role = task.role || framework.role
-  if (state === undefined || task.id.length > LONGEST_TASK_ID || badTaskId(task.id))
+  if (state === undefined || task.id.length > LONGEST_TASK_ID || taskIdError(task.id))
     return notes.add('taskUnreadable', task.id)
   // A task that has ended and waits for its acknowledgement uses none of the agent's resources.
   const allocated = isTerminal(state) ? task.resources : allocateOnAgent(agent, task.resources, role)

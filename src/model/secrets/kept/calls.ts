@@ -35,7 +35,7 @@ const LABELS = { labels: [{ key: KEEP, value: ruleByLabelKey }] } as const
 /** A custom executor gets its command as base64, or as plain text. It stays encoded if nothing is redacted. */
 const DATA = new TextRule('command', (text, placeholders) => {
   const command = textFromBytes(text) ?? text
-  const cleaned = placeholders.command(command)
+  const cleaned = placeholders.redactCommand(command)
   return cleaned === command ? text : cleaned
 })
 

@@ -31,7 +31,7 @@ import { interruptedLaunch, destroyedDuring, stepFailure } from './launchFailure
 import { memoryGrown, memoryLimitation, watchMemory } from './memory.ts'
 import { sendExitedExecutor } from './registration.ts'
 import { removeExecutorIfDone, removeFrameworkIfIdle } from './removal.ts'
-import { makeUpdate, statusUpdate } from './statusUpdates.ts'
+import { makeUpdate, handleStatusUpdate } from './statusUpdates.ts'
 import { taskRecord } from './tasks.ts'
 import { cancelPull } from './launchTimes.ts'
 
@@ -72,7 +72,8 @@ function confirmRegistration(api: AgentApi, event: SimEvent): void {
  * that the executor holds as unacknowledged. Source: slave.cpp, reregisterExecutor, subscribe.
  */
 function reconcileExecutor(api: AgentApi, executor: ExecutorEntry, { tasks, updates }: SimEvent): void {
-  for (const update of updates as readonly StatusUpdate[]) statusUpdate(api, update, /* sender */ executor.pid ?? '')
+  for (const update of updates as readonly StatusUpdate[])
+    handleStatusUpdate(api, update, /* sender */ executor.pid ?? '')
   dropUndeliveredTasks(api, executor, tasks as readonly TaskInfo[])
   // A restart loses the timers that simulate memory use, and `everSentTask`. Both are restored from the checkpoint.
   for (const task of checkpointedTasks(api, executor))
@@ -90,7 +91,7 @@ function dropUndeliveredTasks(api: AgentApi, executor: ExecutorEntry, received: 
     const message = 'Task launched during agent restart'
     const { executorId } = executor
     const dropped = { frameworkId, taskId, state: stateOrLost(info, 'TASK_DROPPED'), reason, message, executorId }
-    statusUpdate(api, makeUpdate(api, dropped))
+    handleStatusUpdate(api, makeUpdate(api, dropped))
   }
 }
 
@@ -165,7 +166,7 @@ function reportTermination(api: AgentApi): void {
   const reason = termination?.reason ?? 'REASON_EXECUTOR_TERMINATED'
   const message = termination?.message ?? 'Executor terminated'
   for (const taskId of [...executor.launched.keys(), ...executor.queued.keys()])
-    statusUpdate(api, makeUpdate(api, { frameworkId, taskId, state, reason, message, executorId }))
+    handleStatusUpdate(api, makeUpdate(api, { frameworkId, taskId, state, reason, message, executorId }))
   if (!executor.isForCommandTask) sendExitedExecutor(api, frameworkId, executorId, status)
   removeExecutorIfDone(api, framework, executor)
   removeFrameworkIfIdle(api, framework)

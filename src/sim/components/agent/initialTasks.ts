@@ -19,7 +19,7 @@ import { agentDisk, checkpointExecutor, checkpointTask } from './disk.ts'
 import { addExecutor, getOrAddFramework } from './launch.ts'
 import { taskRecord } from './tasks.ts'
 import { streamFiles, streamKey, type StreamRecord } from './updatesData.ts'
-import { drawLaunchTimes } from './launchTimes.ts'
+import { prepareContainerLaunch } from './launchTimes.ts'
 
 /** Remaining start-up time of a container that was starting when the scenario began. */
 const STILL_PULLING_MS = 10_000
@@ -126,7 +126,7 @@ function isContainerStarting({ state, executor }: RunningTask): boolean {
 /** Starts the agent's state machine for an executor and, if its tasks run, the process of its container. */
 function startExecutor(api: AgentApi, executor: ExecutorEntry): void {
   // The machine's input has random durations for the steps of a launch. Null skips the image pull and the URI fetch.
-  const input = { ...drawLaunchTimes(api, executor), pullMs: null, fetchMs: null }
+  const input = { ...prepareContainerLaunch(api, executor), pullMs: null, fetchMs: null }
   const isStillStarting = executor.queued.size > 0
   if (isStillStarting) {
     executor.pid = null // The executor will register once its image is pulled.

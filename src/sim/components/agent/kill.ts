@@ -24,7 +24,7 @@ import {
   withDrainReason,
   makeUpdate,
   recordTaskState,
-  statusUpdate,
+  handleStatusUpdate,
   storeUpdate,
   type AgentStatusFields,
 } from './statusUpdates.ts'
@@ -48,7 +48,7 @@ export const KILL_EFFECTS = {
     const state = stateOrLost(framework.info, 'TASK_DROPPED')
     const reason = 'REASON_EXECUTOR_TERMINATED'
     const message = 'Cannot find executor'
-    statusUpdate(api, makeUpdate(api, { frameworkId, taskId, state, reason, message }))
+    handleStatusUpdate(api, makeUpdate(api, { frameworkId, taskId, state, reason, message }))
   }),
   shutdownExecutor: on('ShutdownExecutorMessage', (api, event) => {
     const { frameworkId = '', executorId = '' } = event.body
@@ -128,7 +128,7 @@ function killQueued(api: AgentApi, executor: ExecutorEntry, taskId: string, phas
   const message = isInGroup && phase === 'registering' ? GROUP_UNDELIVERED : UNDELIVERED
   const { frameworkId, executorId } = executor
   for (const id of queuedGroupOf(executor, taskId))
-    statusUpdate(api, killedBeforeDelivery(api, { frameworkId, executorId, taskId: id, message }))
+    handleStatusUpdate(api, killedBeforeDelivery(api, { frameworkId, executorId, taskId: id, message }))
   // An executor that has not registered yet is shut down when it does.
   const isIdle = executor.queued.size === 0 && !executor.everSentTask
   if (isIdle && phase === 'running') api.sendEvent(executor.machine, { type: 'shutdown' })

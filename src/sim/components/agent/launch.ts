@@ -21,9 +21,9 @@ import { sendExitedExecutor } from './registration.ts'
 import { removeFrameworkIfIdle } from './removal.ts'
 import { hasReservedResources } from './reservations.ts'
 import { forgetSandbox } from './sandboxes.ts'
-import { makeUpdate, recordTaskState, statusUpdate, type AgentStatusFields } from './statusUpdates.ts'
+import { makeUpdate, recordTaskState, handleStatusUpdate, type AgentStatusFields } from './statusUpdates.ts'
 import { isKnownTask } from './tasks.ts'
-import { drawLaunchTimes } from './launchTimes.ts'
+import { prepareContainerLaunch } from './launchTimes.ts'
 
 /** Time for authorization and for unscheduling the sandboxes' GC. Simplified: always granted, after 1 ms. */
 const AUTHORIZATION_MS = 1
@@ -94,7 +94,7 @@ function reportDropped(api: AgentApi, framework: FrameworkEntry, { tasks }: Laun
   const state = stateOrLost(framework.info, 'TASK_DROPPED')
   for (const { taskId } of tasks) {
     recordTaskState(api, framework.info.name, { taskId, state, reason: why.reason })
-    statusUpdate(api, makeUpdate(api, { frameworkId: framework.id, taskId, state, ...why }))
+    handleStatusUpdate(api, makeUpdate(api, { frameworkId: framework.id, taskId, state, ...why }))
   }
 }
 
@@ -150,7 +150,7 @@ function queueOnExecutor(api: AgentApi, framework: FrameworkEntry, launch: Launc
   }
   if (launch.group) executor.queuedGroups.push(launch.group)
   if (known) api.sendEvent(known.machine, { type: 'queued' })
-  else api.spawn('agent/executor', executor.machine, drawLaunchTimes(api, executor))
+  else api.spawn('agent/executor', executor.machine, prepareContainerLaunch(api, executor))
 }
 
 /**

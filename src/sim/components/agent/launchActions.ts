@@ -3,7 +3,7 @@ import { refuse } from '#model/errors/refusal.ts'
 import { scopeIncludes, launchFaultsAt } from '#model/launchFaults.ts'
 import type { ActionOf } from '#model/scenario/types.ts'
 import type { ActionApi, ActionDefinition, ActionTable } from '../../kernel/definition.ts'
-import { failingSteps } from './launchFailures.ts'
+import { failingStepsOfExecutor } from './launchFailures.ts'
 import { allExecutors, findExecutor } from './lookUp.ts'
 
 /** The step that an executor's machine is in, by its state. */
@@ -21,7 +21,7 @@ function updateLaunches(api: ActionApi): void {
     const { machine } = executor
     const step = currentStep(api, machine)
     if (step === undefined) continue
-    const { steps } = failingSteps(api, agent, executor)
+    const { steps } = failingStepsOfExecutor(api, agent, executor)
     const failsNow = steps.some((failing) => failing === step)
     api.sendEvent(machine, failsNow ? { type: 'stepFailed', step } : { type: 'faults', steps })
   }

@@ -11,15 +11,19 @@ import type { ExecutorEntry, Termination } from './data.ts'
 export type ScenarioClock = Pick<ActionApi, 'scenario' | 'now'>
 
 /** The steps that a command's `MESOSCOPE_*` variables or a `failLaunches` action make fail if it is launched now. */
-export function injectedFailures({ scenario, now }: ScenarioClock, agent: string, command: CommandInfo | undefined) {
+export function failuresOfCommand({ scenario, now }: ScenarioClock, agent: string, command: CommandInfo | undefined) {
   return failuresOfLaunch(launchFaultsAt(scenario.actions, now), agent, command?.environment)
 }
 
-export type FailingSteps = Pick<ReturnType<typeof injectedFailures>, 'steps' | 'isImageBroken'>
+export type FailingSteps = Pick<ReturnType<typeof failuresOfCommand>, 'steps' | 'isImageBroken'>
 
 /** Steps that fail for an executor and the tasks that wait for it. */
-export function failingSteps(api: ScenarioClock, agent: string, { info, queued }: ExecutorEntry): FailingSteps {
-  const all = [info, ...queued.values()].map(({ command }) => injectedFailures(api, agent, command))
+export function failingStepsOfExecutor(
+  api: ScenarioClock,
+  agent: string,
+  { info, queued }: ExecutorEntry,
+): FailingSteps {
+  const all = [info, ...queued.values()].map(({ command }) => failuresOfCommand(api, agent, command))
   return {
     steps: [...new Set(all.flatMap(({ steps }) => steps))],
     isImageBroken: all.some(({ isImageBroken }) => isImageBroken),

@@ -12,12 +12,12 @@ import type { NestedPull } from '../executor/input.ts'
 import { type AgentApi, agentId, type ExecutorEntry, executorsOf } from './data.ts'
 import { agentDisk } from './disk.ts'
 import type { ExecutorMachineInput } from './executorMachine.ts'
-import { type FailingSteps, failingSteps, injectedFailures } from './launchFailures.ts'
+import { type FailingSteps, failingStepsOfExecutor, failuresOfCommand } from './launchFailures.ts'
 
 /** Starts to pull the executor's image, and returns the input of the state machine that simulates its launch. */
-export function drawLaunchTimes(api: AgentApi, executor: ExecutorEntry): ExecutorMachineInput {
+export function prepareContainerLaunch(api: AgentApi, executor: ExecutorEntry): ExecutorMachineInput {
   const { frameworkId, executorId, info } = executor
-  const failing = failingSteps(api, agentId(api), executor)
+  const failing = failingStepsOfExecutor(api, agentId(api), executor)
   return {
     frameworkId,
     executorId,
@@ -60,7 +60,7 @@ function usesCachedImage({ data }: AgentApi, container: ContainerInfo | undefine
 export function startNestedPulls(api: AgentApi, { info, queued }: ExecutorEntry): readonly NestedPull[] {
   if (info.type !== 'DEFAULT') return []
   return [...queued.values()].flatMap(({ taskId, container, command }) => {
-    const failing = injectedFailures(api, agentId(api), command)
+    const failing = failuresOfCommand(api, agentId(api), command)
     const fails = failing.steps.includes('pull') && !usesCachedImage(api, container, failing)
     const ms = startPull(api, container, failing)
     return ms === null ? [] : [{ taskId, image: container?.image ?? '', endsAt: api.now + ms, fails }]

@@ -16,7 +16,13 @@ import type { TaskInfo } from '#model/messages/objects.ts'
 import type { ActionOf } from '#model/scenario/types.ts'
 import type { ActionApi, ActionDefinition, SimEvent } from '../../kernel/definition.ts'
 import type { ExecutorData } from '../executor/data.ts'
-import { hasOwnCgroup, KILLED_STATUS, memoryKillMs, memoryLimitationAt, memoryMb } from '../executor/ending.ts'
+import {
+  hasOwnCgroup,
+  KILLED_STATUS,
+  msUntilOutOfMemory,
+  outOfMemoryStatus,
+  memoryMb,
+} from '../executor/forcedFailures.ts'
 import { type AgentApi, agentId, type ExecutorEntry, currentExecutor, type Termination } from './data.ts'
 import { findExecutor } from './lookUp.ts'
 
@@ -24,7 +30,7 @@ import { findExecutor } from './lookUp.ts'
 export function memoryLimitation({ info, launched }: ExecutorEntry): Termination {
   // The sum is taken in thousandths of an MB to avoid floating-point errors.
   const parts = [info, ...launched.values()].map(({ resources }) => Math.round(memoryMb(resources) * 1000))
-  return memoryLimitationAt(parts.reduce((sum, part) => sum + part) / 1000)
+  return outOfMemoryStatus(parts.reduce((sum, part) => sum + part) / 1000)
 }
 
 /** Memory of the other tasks of a default executor, which a task can use if they share the cgroup. */
@@ -41,7 +47,7 @@ function sharedMb({ info, launched, queued }: ExecutorEntry, { taskId }: TaskInf
  */
 export function watchMemory(api: AgentApi, executor: ExecutorEntry, task: TaskInfo): void {
   if (executor.info.container?.type === 'DOCKER' || hasOwnCgroup(task.container)) return
-  const delayMs = memoryKillMs(api, agentId(api), task, sharedMb(executor, task))
+  const delayMs = msUntilOutOfMemory(api, agentId(api), task, sharedMb(executor, task))
   const timer = `memoryGrowth ${task.taskId}`
   if (delayMs !== null && api.timerDueAt(timer) === null)
     api.startTimer(timer, delayMs, { type: 'memoryGrowth', taskId: task.taskId })

@@ -10,7 +10,7 @@ import { type AgentApi, agentId, executorsOf, executorPhase, stateOrLost } from 
 import { makeUpdate, storeUpdate } from './statusUpdates.ts'
 import { pauseOperations, resumeOperations } from './operations.ts'
 import { isKnownTask, taskRecord } from './tasks.ts'
-import { checkpointedField } from './reservations.ts'
+import { checkpointedResourcesField } from './reservations.ts'
 
 /** REGISTER_RETRY_INTERVAL_MAX. Source: slave/constants.hpp. */
 const BACKOFF_CAP_MS = 60_000
@@ -54,7 +54,7 @@ function reregistration(api: AgentApi): MessageBodies['ReregisterSlaveMessage'] 
     if (!executor.isForCommandTask && executorPhase(api, executor) !== 'terminated') executorInfos.push(executor.info)
   }
   const contents = { slave: info, tasks, executorInfos, frameworks: frameworkInfos }
-  return { ...contents, ...VERSION_FIELDS, completedFrameworks: [], ...checkpointedField(api) }
+  return { ...contents, ...VERSION_FIELDS, completedFrameworks: [], ...checkpointedResourcesField(api) }
 }
 
 /**
@@ -92,7 +92,11 @@ export const REGISTRATION_EFFECTS = {
   /** Registers, and retries with randomized exponential backoff. Source: slave.cpp, doReliableRegistration. */
   register: (api) => {
     if (api.data.info.id === undefined)
-      api.send(MASTER, 'RegisterSlaveMessage', { slave: api.data.info, ...VERSION_FIELDS, ...checkpointedField(api) })
+      api.send(MASTER, 'RegisterSlaveMessage', {
+        slave: api.data.info,
+        ...VERSION_FIELDS,
+        ...checkpointedResourcesField(api),
+      })
     else api.send(MASTER, 'ReregisterSlaveMessage', reregistration(api))
     const bound = Math.min(api.data.backoffMs, BACKOFF_CAP_MS)
     api.startTimer('registrationBackoff', nextInt(api.rng, 0, bound))

@@ -21,7 +21,7 @@ export function applyOperation(api: AgentApi, event: Received<'agent', 'ApplyOpe
 }
 
 /** The checkpointed resources for a registration, omitted if there are none. */
-export function checkpointedField(api: AgentApi): { readonly checkpointedResources?: string } {
+export function checkpointedResourcesField(api: AgentApi): { readonly checkpointedResources?: string } {
   const { reserved } = agentDisk(api)
   return reserved === '' ? {} : { checkpointedResources: reserved }
 }

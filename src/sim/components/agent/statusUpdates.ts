@@ -1,6 +1,6 @@
 /**
  * Routes task status updates through an agent and its status-update manager (the component `updates:AGENT`):
- * 1. `statusUpdate` applies an update to the task and passes it to the manager.
+ * 1. `handleStatusUpdate` applies an update to the task and passes it to the manager.
  * 2. `onUpdateStored`: the manager has stored the update, so the agent acknowledges it to the executor.
  * 3. `forwardToMaster`: the manager keeps asking the agent to send the update until the scheduler acknowledges it.
  * 4. `onSchedulerAck` passes that acknowledgement to the manager, which confirms it (`onSchedulerAckStored`).
@@ -101,7 +101,7 @@ export function withDrainReason(api: AgentApi, framework: FrameworkEntry, update
  * Handles an update of an executor (`pid`: its address) or of the agent itself (empty `pid`). Updates of unknown or
  * ending frameworks are ignored; an update of a task without an executor is stored.
  */
-export function statusUpdate(api: AgentApi, received: StatusUpdate, pid = NO_EXECUTOR_PID): void {
+export function handleStatusUpdate(api: AgentApi, received: StatusUpdate, pid = NO_EXECUTOR_PID): void {
   const framework = liveFramework(api, received.frameworkId)
   if (!framework || received.uuid === undefined) return
   const update = withDrainReason(api, framework, received)
@@ -138,7 +138,7 @@ export function executorAt(api: AgentApi, pid: string): ExecutorEntry | undefine
 /** Handles an executor's update. Executors must not send TASK_STAGING: one that does is shut down. */
 export function executorUpdate(api: AgentApi, event: Received<'agent', 'StatusUpdateMessage'>): void {
   const { update, pid } = event.body
-  if (update.status.state !== 'TASK_STAGING') return statusUpdate(api, update, pid)
+  if (update.status.state !== 'TASK_STAGING') return handleStatusUpdate(api, update, pid)
   const executor = executorAt(api, pid ?? NO_EXECUTOR_PID)
   if (executor) api.sendEvent(executor.machine, { type: 'shutdown' })
 }
@@ -152,7 +152,7 @@ export function executorCallUpdate(api: AgentApi, event: Received<'agent', 'UPDA
   if (!executor || status.uuid === undefined || status.state === 'TASK_STAGING') return api.send(from, '400', {})
   if (executor.pid === null) return api.send(from, '403', {})
   api.send(from, '202', {})
-  statusUpdate(api, updateFromStatus(api, executor, status), from)
+  handleStatusUpdate(api, updateFromStatus(api, executor, status), from)
 }
 
 /** Wraps the status of a v1 UPDATE call. Source: slave/http.cpp, executor; protobuf_utils.cpp, createStatusUpdate. */

@@ -37,7 +37,7 @@ function queuePeriodicRun(api: AllocatorApi): void {
   const mustDispatch = queueBatch(data.state)
   const isRunQueued = data.state.triggers.length > 0
   if (!isRunQueued) return startAllocationInterval(api) // A paused allocator queues nothing, so try again later.
-  data.batchWaiting = true
+  data.isPeriodicRunQueued = true
   if (mustDispatch) api.sendEvent(api.id, { type: 'queued' })
 }
 
@@ -51,8 +51,8 @@ function allocate(api: AllocatorApi): void {
     sendOffers(api, plan)
   }
   if (agents.length > 0) generateInverseOffers(api, agents)
-  if (!data.batchWaiting) return
-  data.batchWaiting = false
+  if (!data.isPeriodicRunQueued) return
+  data.isPeriodicRunQueued = false
   startAllocationInterval(api)
 }
 

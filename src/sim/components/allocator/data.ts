@@ -62,7 +62,7 @@ export class AllocatorData {
   /** The id that the scenario gives a framework, by the framework id from the master. */
   readonly scenarioIdByFramework = new Map<string, string>()
   /** Whether the periodic run is queued. The next allocation interval starts when it is done. */
-  batchWaiting = false
+  isPeriodicRunQueued = false
   /** Maintenance by agent. */
   readonly maintenance = new Map<string, Maintenance>()
 

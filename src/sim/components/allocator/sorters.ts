@@ -51,14 +51,14 @@ function snapshotOf(api: AllocatorApi): Sorters {
 
 function roleEntry(api: AllocatorApi, node: SorterNode, resourceIndexes: readonly number[]): SorterEntry {
   const { leaf: isLeaf, row: roleIndex } = node
-  const frameworkSorter = isLeaf ? api.data.state.roles[roleIndex]?.sorter : null
+  const sorterOfFrameworks = isLeaf ? api.data.state.roles[roleIndex]?.sorter : null
   return {
     name: node.path,
     weight: node.weight,
     count: node.count,
     held: resourceIndexes.map((index) => node.held[index] ?? 0),
-    children: frameworkSorter
-      ? sortedChildren(frameworkSorter.root).map((leaf) => frameworkEntry(api, leaf, resourceIndexes))
+    children: sorterOfFrameworks
+      ? sortedChildren(sorterOfFrameworks.root).map((leaf) => frameworkEntry(api, leaf, resourceIndexes))
       : sortedChildren(node).map((child) => roleEntry(api, child, resourceIndexes)),
   }
 }

@@ -207,8 +207,8 @@ export const BATCH_EFFECTS = {
     recordCause(api, { note: 'kill', framework: api.data.framework, task, reason: 'user' })
     calls.kill(api, task)
   },
-  suppress: (api, event) => calls.setOffers(api, 'suppress', rolesOf(event)),
-  revive: (api, event) => calls.setOffers(api, 'revive', rolesOf(event)),
+  suppress: (api, event) => calls.reviveOrSuppress(api, 'suppress', rolesOf(event)),
+  revive: (api, event) => calls.reviveOrSuppress(api, 'revive', rolesOf(event)),
   reconcile: calls.reconcile,
   teardown: (api) => leave(api, 'teardown'),
   ...EXIT_EFFECTS,

@@ -48,7 +48,7 @@ export function kill(api: BatchApi, taskId: string): void {
   sendCall(api, 'KILL', { taskId, ...(agentId === undefined ? {} : { agentId }) })
 }
 
-export function setOffers(api: BatchApi, what: 'revive' | 'suppress', roles: readonly string[]): void {
+export function reviveOrSuppress(api: BatchApi, what: 'revive' | 'suppress', roles: readonly string[]): void {
   if (isV0(api)) return api.send(api.data.driver, what === 'revive' ? 'reviveOffers' : 'suppressOffers', { roles })
   sendCall(api, what === 'revive' ? 'REVIVE' : 'SUPPRESS', { roles })
 }

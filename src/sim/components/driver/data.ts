@@ -28,7 +28,7 @@ export class DriverData {
   info: FrameworkInfo
   suppressedRoles: readonly string[]
   /** Spread into SUBSCRIBE and UPDATE_FRAMEWORK calls; empty if the framework has no offer constraints. */
-  readonly constrained: { readonly offerConstraints?: OfferConstraints }
+  readonly offerConstraintsField: { readonly offerConstraints?: OfferConstraints }
   /** Whether the next SUBSCRIBE takes the framework over from another scheduler. */
   failover: boolean
   /** Upper limit of the next random wait before SUBSCRIBE is repeated, ms. */
@@ -43,7 +43,8 @@ export class DriverData {
     this.input = input
     this.info = input.frameworkInfo
     this.suppressedRoles = input.suppressedRoles
-    this.constrained = input.offerConstraints === undefined ? {} : { offerConstraints: input.offerConstraints }
+    this.offerConstraintsField =
+      input.offerConstraints === undefined ? {} : { offerConstraints: input.offerConstraints }
     this.failover = input.frameworkInfo.id !== undefined
   }
 }

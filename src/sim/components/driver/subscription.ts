@@ -13,8 +13,8 @@ export const BACKOFF_CAP_MS = 60_000
 function subscribe(api: DriverApi): void {
   const { data } = api
   if (data.isStopping) return
-  const { info, suppressedRoles, constrained, failover } = data
-  api.send(MASTER, 'SUBSCRIBE', { frameworkInfo: info, suppressedRoles, ...constrained, force: failover })
+  const { info, suppressedRoles, offerConstraintsField, failover } = data
+  api.send(MASTER, 'SUBSCRIBE', { frameworkInfo: info, suppressedRoles, ...offerConstraintsField, force: failover })
   const failoverMs = info.failoverTimeout * 1000
   // Waits at most a tenth of the failover timeout, so that several attempts are made before it expires.
   // With a limit of 0 ms, the retries would keep virtual time from advancing.
@@ -31,13 +31,13 @@ function connected(api: DriverApi, id: string): void {
 }
 
 export function sendUpdateFramework(api: DriverApi): void {
-  const { info, suppressedRoles, constrained } = api.data
+  const { info, suppressedRoles, offerConstraintsField } = api.data
   api.data.updateAfterRegistration = false
   api.send(MASTER, 'UPDATE_FRAMEWORK', {
     frameworkId: frameworkIdOf(api),
     frameworkInfo: info,
     suppressedRoles,
-    ...constrained,
+    ...offerConstraintsField,
   })
 }
 

@@ -65,7 +65,7 @@ export interface ExecutorData {
 
 export type ExecutorApi = Api<ExecutorData, SentBy['executor']>
 
-export function timerOf(api: ExecutorApi, { info }: SupervisedTask, name: string): string {
+export function timerNameOf(api: ExecutorApi, { info }: SupervisedTask, name: string): string {
   return api.data.traits.runsManyTasks ? `${name} ${info.taskId}` : name
 }
 

@@ -1,8 +1,8 @@
 /** What every executor does when a task's process has exited: report the final state, and at last exit itself. */
 import type { TaskExit } from '#model/messages/executorBodies.ts'
 import { on, type Received } from '../../kernel/handlers.ts'
-import { type ExecutorApi, SupervisedTask, timerOf, withTask } from './data.ts'
-import { memoryLimitationAt, memoryLimitMb, memoryMb } from './ending.ts'
+import { type ExecutorApi, SupervisedTask, timerNameOf, withTask } from './data.ts'
+import { outOfMemoryStatus, memoryLimitMb, memoryMb } from './forcedFailures.ts'
 import { stopChecks } from './health.ts'
 import { sendStatus, type StatusDetails } from './supervise.ts'
 
@@ -10,8 +10,8 @@ import { sendStatus, type StatusDetails } from './supervise.ts'
 export function reportEnd(api: ExecutorApi, task: SupervisedTask, end: TaskExit): string {
   const { taskId } = task.info
   stopChecks(api, task)
-  api.cancelTimer(timerOf(api, task, 'killGrace'))
-  api.cancelTimer(timerOf(api, task, 'maxCompletionTime'))
+  api.cancelTimer(timerNameOf(api, task, 'killGrace'))
+  api.cancelTimer(timerNameOf(api, task, 'maxCompletionTime'))
   api.data.tasks.delete(taskId)
   api.removeMachine(task.process)
   const { state: outOfMemoryState, ...limitation } = outOfMemoryOverrides(task, end)
@@ -59,7 +59,7 @@ function containerText({ exitCode, signal }: TaskExit): string {
 function outOfMemoryOverrides({ info }: SupervisedTask, end: TaskExit): StatusDetails & { readonly state?: string } {
   if (!end.outOfMemory) return {}
   const limitMb = memoryLimitMb(info)
-  const limitation = memoryLimitationAt(limitMb === Infinity ? memoryMb(info.resources) : limitMb)
+  const limitation = outOfMemoryStatus(limitMb === Infinity ? memoryMb(info.resources) : limitMb)
   return { ...limitation, message: `${commandText(end)}: ${limitation.message}` }
 }
 

@@ -1,6 +1,6 @@
 /** Health checks that an executor performs. Source: health_checker.cpp. */
 import type { HealthCheckInfo } from '#model/messages/objects.ts'
-import { type ExecutorApi, type SupervisedTask, timerOf } from './data.ts'
+import { type ExecutorApi, type SupervisedTask, timerNameOf } from './data.ts'
 import type { TaskProcess } from './task.ts'
 
 /**
@@ -8,7 +8,7 @@ import type { TaskProcess } from './task.ts'
  * if the agent returns before the next check is due.
  */
 function seriesTimer(api: ExecutorApi, task: SupervisedTask, series: number): string {
-  const name = timerOf(api, task, 'healthCheck')
+  const name = timerNameOf(api, task, 'healthCheck')
   return series === 0 ? name : `${name}/${series + 1}`
 }
 

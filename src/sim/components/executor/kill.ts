@@ -3,7 +3,7 @@ import { NANOS_PER_MS } from '#base/units.ts'
 import type { KillPolicy } from '#model/messages/executorBodies.ts'
 import type { Effect } from '../../kernel/definition.ts'
 import { on, type Received } from '../../kernel/handlers.ts'
-import { type ExecutorApi, SupervisedTask, timerOf, withTask } from './data.ts'
+import { type ExecutorApi, SupervisedTask, timerNameOf, withTask } from './data.ts'
 import { stopChecks } from './health.ts'
 import { sendStatus } from './supervise.ts'
 
@@ -19,7 +19,7 @@ export function kill(api: ExecutorApi, task: SupervisedTask, graceMs: number): v
   if (task.killed) return
   task.killed = true
   stopChecks(api, task)
-  api.cancelTimer(timerOf(api, task, 'maxCompletionTime'))
+  api.cancelTimer(timerNameOf(api, task, 'maxCompletionTime'))
   if (!task.overdue && api.data.input.frameworkInfo.capabilities.includes('TASK_KILLING_STATE'))
     sendStatus(api, taskId, 'TASK_KILLING')
   api.send(task.process, 'SIGTERM', {})
@@ -29,7 +29,7 @@ export function kill(api: ExecutorApi, task: SupervisedTask, graceMs: number): v
 
 function scheduleSigkill(api: ExecutorApi, task: SupervisedTask, leftMs: number): void {
   task.sigkillAt = api.now + leftMs
-  api.startTimer(timerOf(api, task, 'killGrace'), leftMs, { type: 'killGrace', taskId: task.info.taskId })
+  api.startTimer(timerNameOf(api, task, 'killGrace'), leftMs, { type: 'killGrace', taskId: task.info.taskId })
 }
 
 export function sendSigkill(api: ExecutorApi, task: SupervisedTask): void {

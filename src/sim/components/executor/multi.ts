@@ -11,7 +11,7 @@ import { resumeChecks } from './health.ts'
 import { beginNestedLaunch, endNestedLaunch, type NestedLaunch } from './nested.ts'
 import { checkHealth } from './verdict.ts'
 import { recordCause } from '../causes.ts'
-import { beginSupervising, finishAtOnce, forkTask, launch, sendStatus } from './supervise.ts'
+import { beginSupervising, finishIfInstant, forkTask, launch, sendStatus } from './supervise.ts'
 import { countAcknowledged, reportEnd, stopDriver, waitToExit } from './exit.ts'
 import { kill, killGraceMs, sendSigkill, killOverdue, selfKillGraceMs } from './kill.ts'
 
@@ -156,7 +156,7 @@ const on = receiver<ExecutorApi, 'executor'>()
 
 const EFFECTS = {
   launch: on('launchTask', (api, { body }) => {
-    if (!finishAtOnce(api, body.task)) launch(api, body.task)
+    if (!finishIfInstant(api, body.task)) launch(api, body.task)
   }),
   launchContainers: on('launchTaskGroup', launchContainers),
   startGroupTasks,

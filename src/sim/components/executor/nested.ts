@@ -6,7 +6,7 @@ import { setup } from 'xstate'
 import { nextInt } from '#base/rng.ts'
 import type { TaskInfo } from '#model/messages/objects.ts'
 import type { Definition, SimEvent } from '../../kernel/definition.ts'
-import { fetchError, MANIFEST_ERROR, injectedFailures } from '../agent/launchFailures.ts'
+import { fetchError, MANIFEST_ERROR, failuresOfCommand } from '../agent/launchFailures.ts'
 import { defineComponent } from '../define.ts'
 import type { ExecutorApi } from './data.ts'
 
@@ -79,7 +79,7 @@ function downloadsOf(api: ExecutorApi, { taskId, container, command }: TaskInfo)
   const pullMs = waitsForPull ? pullLeftMs : null
   const uris = command?.uris ?? []
   if (uris.length === 0) return { pullMs, fetchMs: null, failing: null }
-  const { steps: failingSteps } = injectedFailures(api, agent, command)
+  const { steps: failingSteps } = failuresOfCommand(api, agent, command)
   const totalFetchMs = uris.reduce((sum) => sum + nextInt(api.rng, ...fetchRangeMs), 0)
   return { pullMs, fetchMs: totalFetchMs, failing: failingSteps.includes('fetch') ? 'fetch' : null }
 }

@@ -6,8 +6,8 @@ import { secondsAt, NANOS_PER_MS } from '#base/units.ts'
 import type { TaskInfo, TaskStatus } from '#model/messages/objects.ts'
 import { behaviourVariablesIn, parseCommand } from '#model/process.ts'
 import { textFromBytes } from '#model/scheduler/bytes.ts'
-import { type ExecutorApi, SupervisedTask, timerOf } from './data.ts'
-import { forcedExit, hasOwnCgroup, memoryKillMs } from './ending.ts'
+import { type ExecutorApi, SupervisedTask, timerNameOf } from './data.ts'
+import { forcedExit, hasOwnCgroup, msUntilOutOfMemory } from './forcedFailures.ts'
 import { startChecks } from './health.ts'
 import type { TaskProcessInput } from './task.ts'
 
@@ -55,7 +55,7 @@ function commandOf({ command, container, data }: TaskInfo): string {
  * Reports a task whose command takes 0 ms as running and ended in one callback, without a process, as a framework's own
  * executor does. Returns false for any other task. Source: examples/test_executor.cpp, launchTask.
  */
-export function finishAtOnce(api: ExecutorApi, info: TaskInfo): boolean {
+export function finishIfInstant(api: ExecutorApi, info: TaskInfo): boolean {
   const { runMs, exitCode } = parseCommand(commandOf(info))
   if (runMs !== 0) return false
   sendStatus(api, info.taskId, 'TASK_RUNNING')
@@ -79,7 +79,7 @@ export function forkTask(api: ExecutorApi, info: TaskInfo, group: readonly strin
 function injectedEnds(api: ExecutorApi, info: TaskInfo): Pick<TaskProcessInput, 'exit' | 'memoryKillMs'> {
   const { input, traits } = api.data
   const exit = forcedExit(api, input.agent, info, traits.docker)
-  const outOfMemoryAfterMs = hasOwnCgroup(info.container) ? memoryKillMs(api, input.agent, info) : null
+  const outOfMemoryAfterMs = hasOwnCgroup(info.container) ? msUntilOutOfMemory(api, input.agent, info) : null
   return { ...(exit && { exit }), ...(outOfMemoryAfterMs !== null && { memoryKillMs: outOfMemoryAfterMs }) }
 }
 
@@ -97,5 +97,5 @@ export function armMaxCompletionTime(api: ExecutorApi, task: SupervisedTask): vo
   const { taskId, maxCompletionTime } = task.info
   if (maxCompletionTime === undefined || maxCompletionTime <= 0) return
   const limitMs = Math.ceil(maxCompletionTime / NANOS_PER_MS)
-  api.startTimer(timerOf(api, task, 'maxCompletionTime'), limitMs, { type: 'maxCompletionTime', taskId })
+  api.startTimer(timerNameOf(api, task, 'maxCompletionTime'), limitMs, { type: 'maxCompletionTime', taskId })
 }

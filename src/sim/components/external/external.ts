@@ -45,26 +45,26 @@ export const EXTERNAL = defineComponent<ExternalApi>({
 })
 
 /** Id of the component for a connection of the framework. */
-export function connectionOf(instance: string): string {
+export function driverIdOf(instance: string): string {
   return `driver:${instance}`
 }
 
 /** An instance is the process of one connection. A framework has two, for failover. Returns a free one, or null. */
-export function nextInstance(isUp: (instance: string) => boolean, framework: string): string | null {
+export function freeInstanceId(isUp: (instance: string) => boolean, framework: string): string | null {
   return instanceIds(framework).find((instance) => !isUp(instance)) ?? null
 }
 
 /** The connection that accepts calls of the framework: one that is not closing. */
 function findOpenConnection(api: ActionApi, framework: string): string | null {
   const isOpen = (id: string) => api.stateOf(id) === 'subscribed' || api.stateOf(id) === 'connected'
-  return instanceIds(framework).map(connectionOf).find(isOpen) ?? null
+  return instanceIds(framework).map(driverIdOf).find(isOpen) ?? null
 }
 
 function callRefusal(api: ActionApi, { framework, call }: ActionOf<'call'>): ActionRefusal | null {
   const read = readCall(call)
   if (!read.ok) return refuseVerbatim(read.error)
   if (read.value?.type === 'SUBSCRIBE')
-    return nextInstance((instance) => api.processUp(instance), framework) === null
+    return freeInstanceId((instance) => api.processUp(instance), framework) === null
       ? refuse('twoConnections', { framework })
       : null
   return findOpenConnection(api, framework) === null ? refuse('notConnected', { framework }) : null
@@ -77,11 +77,11 @@ function performCall(api: ActionApi, { framework, call }: ActionOf<'call'>): voi
     if (open !== null) api.sendEvent(open, { type: type === 'TEARDOWN' ? 'teardown' : 'call', call })
     return
   }
-  const instance = nextInstance((process) => api.processUp(process), framework)
+  const instance = freeInstanceId((process) => api.processUp(process), framework)
   if (instance === null) return
-  const members = [{ kind: 'external', id: connectionOf(instance), input: { framework } }]
+  const members = [{ kind: 'external', id: driverIdOf(instance), input: { framework } }]
   api.startProcess({ process: instance, host: instance, members })
-  api.sendEvent(connectionOf(instance), { type: 'call', call })
+  api.sendEvent(driverIdOf(instance), { type: 'call', call })
 }
 
 export const EXTERNAL_ACTIONS: ActionTable<'call'> = { call: { whyNot: callRefusal, perform: performCall } }

@@ -104,7 +104,7 @@ export function taskNamed(
 }
 
 /** Wraps an action's definition so that it gets a task id, also if the action names the task by its app. */
-export function onTaskNamed<A extends Action & { readonly task: string; readonly framework?: unknown }>(
+export function acceptingAppIdAsTask<A extends Action & { readonly task: string; readonly framework?: unknown }>(
   definition: ActionDefinition<A>,
 ): ActionDefinition<A> {
   const resolveTask = (api: ActionApi, { task, framework }: A) =>

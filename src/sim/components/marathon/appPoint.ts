@@ -122,8 +122,8 @@ function isLeaving({ store }: MarathonData, { goal, spec }: InstanceRecord): boo
 
 /** Why Marathon holds on to an instance that does not run, instead of replacing it on another agent, and until when. */
 function holdOf(instance: InstanceRecord): Pick<AppTask, 'hold' | 'holdUntilMs'> {
-  const { reservation, lostSince, condition, spec } = instance
-  const isReachable = lostSince === null
+  const { reservation, unreachableSinceMs, condition, spec } = instance
+  const isReachable = unreachableSinceMs === null
   // A resident instance can be launched only with an offer of its own reservation.
   if (isReachable) return reservation !== null && isScheduled(instance) ? { hold: 'reservation' } : {}
   const strategy = spec.app.unreachableStrategy
@@ -131,8 +131,8 @@ function holdOf(instance: InstanceRecord): Pick<AppTask, 'hold' | 'holdUntilMs'>
   if (strategy === 'disabled') return { hold: 'forever' }
   // The strategy first delays the replacement, and then the expunging.
   return condition === 'Unreachable'
-    ? { hold: 'strategy', holdUntilMs: lostSince + strategy.inactiveAfterSeconds * 1000 }
-    : { hold: 'expunge', holdUntilMs: lostSince + strategy.expungeAfterSeconds * 1000 }
+    ? { hold: 'strategy', holdUntilMs: unreachableSinceMs + strategy.inactiveAfterSeconds * 1000 }
+    : { hold: 'expunge', holdUntilMs: unreachableSinceMs + strategy.expungeAfterSeconds * 1000 }
 }
 
 function firstOf<T>(values: Iterable<T>, limit: number): readonly T[] {

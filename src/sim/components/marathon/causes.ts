@@ -59,7 +59,12 @@ function definitionNoteOf(
 }
 
 /** Called when a change of an app is stored. */
-export function noteChange(api: MarathonApi, id: string, before: RunSpec | undefined, isRollback: boolean): void {
+export function recordAppChangeCause(
+  api: MarathonApi,
+  id: string,
+  before: RunSpec | undefined,
+  isRollback: boolean,
+): void {
   if (!recordsCauses(api)) return
   const spec = api.data.store.apps.get(id)
   const hasNewConfig = spec !== undefined && spec.configVersion !== before?.configVersion
@@ -70,7 +75,7 @@ export function noteChange(api: MarathonApi, id: string, before: RunSpec | undef
 export function noteInitialApps(api: MarathonApi): void {
   const { framework, store } = api.data
   recordCause(api, { note: 'fresh', framework })
-  for (const id of store.apps.keys()) noteChange(api, id, /* before */ undefined, /* isRollback */ false)
+  for (const id of store.apps.keys()) recordAppChangeCause(api, id, /* before */ undefined, /* isRollback */ false)
 }
 
 function hasMarathonChecks({ healthChecks, readinessChecks }: App): boolean {

@@ -11,7 +11,7 @@ import { addDeployment, type DeploymentRecord, type RunSpec } from './store.ts'
 import { cancelDeployment, startDeployment } from './deployment.ts'
 import { publishGroupChange } from './events.ts'
 import { affectedApps, makePlan } from './plan.ts'
-import { noteChange } from './causes.ts'
+import { recordAppChangeCause } from './causes.ts'
 
 export type Apps = ReadonlyMap<string, RunSpec>
 
@@ -57,7 +57,7 @@ export function deploy(
   storeChange(data, change)
   addDeployment(store, record)
   for (const id of affected) {
-    noteChange(api, id, original.get(id), change.isRollback === true)
+    recordAppChangeCause(api, id, original.get(id), change.isRollback === true)
     storeAppVersion(data, id)
     markAppChanged(data, id)
   }

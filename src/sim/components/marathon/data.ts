@@ -14,7 +14,7 @@ import type { MarathonSpec } from '#model/scenario/types.ts'
 import type { UnusedOffer } from '#model/trace/series.ts'
 import type { Api } from '../../kernel/definition.ts'
 import type { OfferAnswers } from '../offerAnswers.ts'
-import { makeFunnel } from './funnel.ts'
+import { emptyFunnel } from './funnel.ts'
 import type { ActionEntry } from './progress.ts'
 import type { RunSpec, InstanceRecord, MarathonStore } from './store.ts'
 
@@ -56,7 +56,7 @@ export class LauncherEntry {
   readonly versions = new Map<SimTime, WaitingVersion>()
   /** Instances in `scheduled` that have no backoff. */
   readonly launchable = new Set<string>()
-  funnel: Funnel = makeFunnel()
+  funnel: Funnel = emptyFunnel()
   /** When an offer last matched the app, and when one last did not. */
   lastUsedAt: SimTime | null = null
   lastUnusedAt: SimTime | null = null

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { NoMatchReason, UnusedOffer } from '#model/trace/series.ts'
 import type { LauncherEntry } from './data.ts'
-import { funnelSteps, lastOffersFunnel, makeFunnel, countUnusedOffer, countUsedOffer } from './funnel.ts'
+import { funnelSteps, lastOffersFunnel, emptyFunnel, countUnusedOffer, countUsedOffer } from './funnel.ts'
 
 function aLauncher(): LauncherEntry {
   return {
@@ -9,7 +9,7 @@ function aLauncher(): LauncherEntry {
     scheduled: new Map(),
     versions: new Map(),
     launchable: new Set(),
-    funnel: makeFunnel(),
+    funnel: emptyFunnel(),
     lastUsedAt: null,
     lastUnusedAt: null,
     lastUnusedOffers: new Map(),

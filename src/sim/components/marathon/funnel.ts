@@ -6,7 +6,7 @@
 import { NO_MATCH_REASONS, type FunnelStep, type UnusedOffer } from '#model/trace/series.ts'
 import type { Funnel, LauncherEntry } from './data.ts'
 
-export function makeFunnel(): Funnel {
+export function emptyFunnel(): Funnel {
   return { processed: 0, declined: {} }
 }
 
@@ -41,7 +41,7 @@ function count(funnel: Funnel, { reasons: [first] }: UnusedOffer): void {
 
 /** The funnel of the newest unused offer of each agent. */
 export function lastOffersFunnel({ lastUnusedOffers }: LauncherEntry): Funnel {
-  const funnel = makeFunnel()
+  const funnel = emptyFunnel()
   for (const offer of lastUnusedOffers.values()) count(funnel, offer)
   return funnel
 }

@@ -31,7 +31,7 @@ function rollbackTarget(api: MarathonApi, { body }: Request, path: string, versi
 }
 
 /** `POST` and `PUT /v2/groups`; POST only creates groups. */
-export function putGroup(api: MarathonApi, request: Request): void {
+export function postOrPutGroup(api: MarathonApi, request: Request): void {
   const isPost = request.method === 'POST'
   const path = canonicalPath(appInPath(request, '/v2/groups'))
   const version = nextVersion(api)

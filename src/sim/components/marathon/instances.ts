@@ -9,7 +9,7 @@
  * lost if it is Unreachable, UnreachableInactive, Gone, Dropped or Unknown. Source: InstanceTracker.
  */
 import { getOrAdd } from '#base/collections.ts'
-import { instanceId, timeBased } from '#model/marathon/ids.ts'
+import { instanceId, asTimeBasedUuid } from '#model/marathon/ids.ts'
 import type { TaskStatus } from '#model/messages/objects.ts'
 import {
   type MarathonApi,
@@ -65,7 +65,7 @@ function reschedule(api: MarathonApi, instance: InstanceRecord, spec: RunSpec): 
 }
 
 function createInstance(api: MarathonApi, spec: RunSpec): void {
-  const instance = newInstance(instanceId(spec.app.id, timeBased(api.uuid())), spec, api.now)
+  const instance = newInstance(instanceId(spec.app.id, asTimeBasedUuid(api.uuid())), spec, api.now)
   api.data.store.instances.set(instance.id, instance)
   registerInstance(api, instance)
   syncLaunchQueue(api, instance)
@@ -84,7 +84,7 @@ export function trackForPeriodicChecks(
   if (LAUNCHING.has(condition)) data.launchingInstances.add(id)
   else data.launchingInstances.delete(id)
   const isUnreachable = condition === 'Unreachable' || condition === 'UnreachableInactive'
-  instance.lostSince = isUnreachable ? (instance.lostSince ?? unreachableSince(status, now)) : null
+  instance.unreachableSinceMs = isUnreachable ? (instance.unreachableSinceMs ?? unreachableSince(status, now)) : null
   if (condition === 'UnreachableInactive') data.inactiveInstances.add(id)
   else data.inactiveInstances.delete(id)
   trackReservation(data, instance)
@@ -128,10 +128,10 @@ export function publishChangeAndRefundToken(api: MarathonApi, instance: Instance
  * Whether the instance was unreachable for `expungeAfterSeconds`, which is 0 by default. Source: InstanceUpdater.scala,
  * readyToExpungeUnreachable; docs/reference/marathon.md#unreachable-instances.
  */
-export function isUnreachableTooLong({ lostSince, spec }: InstanceRecord, now: number): boolean {
+export function isUnreachableTooLong({ unreachableSinceMs, spec }: InstanceRecord, now: number): boolean {
   const { unreachableStrategy } = spec.app
-  if (lostSince === null || unreachableStrategy === 'disabled') return false
-  return now - lostSince >= unreachableStrategy.expungeAfterSeconds * 1000
+  if (unreachableSinceMs === null || unreachableStrategy === 'disabled') return false
+  return now - unreachableSinceMs >= unreachableStrategy.expungeAfterSeconds * 1000
 }
 
 /**
@@ -139,8 +139,8 @@ export function isUnreachableTooLong({ lostSince, spec }: InstanceRecord, now: n
  * is kept. Source: InstanceUpdater.scala, isTerminalDecomissionedAndEphemeral.
  */
 export function isReadyToExpunge(instance: InstanceRecord): boolean {
-  const { goal, lostSince, reservation } = instance
-  return goal === 'Decommissioned' && !isLive(instance) && lostSince === null && reservation === null
+  const { goal, unreachableSinceMs, reservation } = instance
+  return goal === 'Decommissioned' && !isLive(instance) && unreachableSinceMs === null && reservation === null
 }
 
 /** Removes the instance's record. The scale check decides whether another instance replaces it. */
@@ -148,7 +148,7 @@ export function expunge(api: MarathonApi, instance: InstanceRecord): void {
   const { data } = api
   const app = instance.spec.app.id
   if (!data.store.instances.has(instance.id)) return
-  if (instance.lostSince !== null) noteKillReason(api, instance, 'givenUp')
+  if (instance.unreachableSinceMs !== null) noteKillReason(api, instance, 'givenUp')
   data.reservationsToFree.delete(instance.id)
   syncLaunchQueue(api, instance, /* isExpunged */ true)
   data.store.instances.delete(instance.id)

@@ -24,7 +24,7 @@ import {
 } from './data.ts'
 import type { InstanceRecord } from './store.ts'
 import { isScheduled } from './conditions.ts'
-import { makeFunnel } from './funnel.ts'
+import { emptyFunnel } from './funnel.ts'
 import { updateOfferDemandFor, updateOfferDemand } from './revive.ts'
 
 const launcherSetup = setupMachine<typeof LAUNCHER_EFFECTS>().extend({
@@ -167,7 +167,7 @@ export const LAUNCHER_EFFECTS = {
   /** Clears the counts of used and declined offers (`funnel`). Source: OfferMatchStatisticsActor, LaunchFinished. */
   forgetStatistics: (api: MarathonApi) => {
     const launcher = ownLauncher(api)
-    launcher.funnel = makeFunnel()
+    launcher.funnel = emptyFunnel()
     launcher.lastUnusedOffers.clear()
   },
 }

@@ -135,7 +135,7 @@ export type EffectName = keyof typeof LEADER_EFFECTS | keyof typeof EFFECTS_WITH
  * has none (`podCode` is null). For a scenario with pods, `../parts/pods.ts` is loaded and calls this function again.
  * Handlers call `requirePodCode` only when they meet a pod.
  */
-export function marathonWith(podCode: PodCode | null): Definition {
+export function defineMarathon(podCode: PodCode | null): Definition {
   const requirePodCode = () => must(podCode, 'the code for pods is loaded')
   const effectsNeedingPodCode = {
     resourceOffers: onDriverCallback('resourceOffers', (api, { body }) =>
@@ -163,7 +163,7 @@ function childMachine(kind: string, machine: Definition['machine'], effects: Eff
 }
 
 export const MARATHON_DEFINITIONS: readonly Definition[] = [
-  marathonWith(/* podCode */ null),
+  defineMarathon(/* podCode */ null),
   childMachine('instance', instanceMachine, INSTANCE_EFFECTS),
   childMachine('launcher', launcherMachine, LAUNCHER_EFFECTS),
   childMachine('deployment', deploymentMachine, DEPLOYMENT_EFFECTS),

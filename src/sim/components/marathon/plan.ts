@@ -1,7 +1,7 @@
 /** Deployment plans. Source: DeploymentPlan.scala; docs/reference/marathon.md#deployment-plan. */
 import { getOrAdd } from '#base/collections.ts'
 import { formatIso, type SimTime } from '#base/units.ts'
-import { dependsOn, hasDependencies } from '#model/marathon/dependencies.ts'
+import { dependsOn, makeDependencyTest } from '#model/marathon/dependencies.ts'
 import type { DeploymentAction, DeploymentRecord, RunSpec } from './store.ts'
 
 type Apps = ReadonlyMap<string, RunSpec>
@@ -63,7 +63,7 @@ function actionFor({ original, target }: Change, app: string): DeploymentAction 
  * needs db, then db has level 0 and web level 2. Source: DeploymentPlan.scala, runSpecsGroupedByLongestPath.
  */
 function levelsOf({ target, groups }: Change, affected: readonly string[]): ReadonlyMap<string, number> {
-  const isDependent = hasDependencies(groups)
+  const isDependent = makeDependencyTest(groups)
   const levels = new Map<string, number>()
   const levelOf = (id: string): number =>
     getOrAdd(levels, id, () => {

@@ -1,4 +1,4 @@
-/** Marathon's code for pods. It is passed to `marathonWith`, so that a run without pods does not load it. */
+/** Marathon's code for pods. It is passed to `defineMarathon`, so that a run without pods does not load it. */
 import { parsePod } from '#model/marathon/pod.ts'
 import { launchGroup, podTasks } from './podLaunch.ts'
 import * as requests from './pods.ts'

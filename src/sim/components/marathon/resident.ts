@@ -10,7 +10,7 @@
  */
 import { pushTo } from '#base/collections.ts'
 import { matchDisks } from '#model/marathon/disks.ts'
-import { safePath, timeBased } from '#model/marathon/ids.ts'
+import { safePath, asTimeBasedUuid } from '#model/marathon/ids.ts'
 import { hasVolumes } from '#model/marathon/migrate.ts'
 import type { App } from '#model/marathon/shape.ts'
 import type { Operation } from '#model/messages/objects.ts'
@@ -121,7 +121,7 @@ function makeVolumes(api: MarathonApi, app: App, offered: Resources): readonly L
   const disks = match.fits ? [...match.taken] : []
   const volumes = (app.container?.volumes ?? []).filter((volume) => volume.kind === 'persistent')
   return volumes.map(({ containerPath, persistent }) => {
-    const id = `${safePath(app.id)}#${containerPath}#${timeBased(api.uuid())}`
+    const id = `${safePath(app.id)}#${containerPath}#${asTimeBasedUuid(api.uuid())}`
     const disk = persistent.type === 'root' ? undefined : disks.shift()
     if (disk?.source === undefined) return { id, containerPath, sizeMilli: toMilli(persistent.size) }
     return { id, containerPath, sizeMilli: disk.milli, source: disk.source }

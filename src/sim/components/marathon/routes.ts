@@ -36,7 +36,7 @@ const ROUTES: readonly Route[] = [
   ['deleteTasksOfApp', deleteTasksOfApp, 'DELETE /v2/apps/{id}/tasks'],
   ['deleteTasks', deleteTasks, 'POST /v2/tasks/delete'],
   ['deleteDeployment', bulk.deleteDeployment, 'DELETE /v2/deployments/{id}'],
-  ['changeGroup', groups.putGroup, 'POST /v2/groups', 'PUT /v2/groups'],
+  ['changeGroup', groups.postOrPutGroup, 'POST /v2/groups', 'PUT /v2/groups'],
   ['deleteGroup', groups.deleteGroup, 'DELETE /v2/groups'],
   podRoute('postPod', 'POST /v2/pods'),
   podRoute('putPod', 'PUT /v2/pods/{id}'),

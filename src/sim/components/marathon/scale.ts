@@ -63,7 +63,7 @@ export function activeOrScheduledInstances(data: MarathonData, app: string): rea
  * Kills the instances that a user's request named, then any others above the target count. Returns all victims.
  * `reason` is 'scale' in a deployment, and 'surplus' in a scale check outside of one. Source: ScalingProposition.scala.
  */
-export function killSurplusOf(
+export function killSurplusInstances(
   api: MarathonApi,
   spec: RunSpec,
   reason: 'scale' | 'surplus',
@@ -79,7 +79,7 @@ export function killSurplusOf(
 }
 
 /** Adds as many instances to the launch queue as the app lacks. */
-export function startMissingOf(api: MarathonApi, spec: RunSpec): void {
+export function scheduleMissingInstances(api: MarathonApi, spec: RunSpec): void {
   const missing = spec.app.instances - activeOrScheduledInstances(api.data, spec.app.id).length
   if (missing > 0) schedule(api, spec, missing)
 }
@@ -95,7 +95,8 @@ function updateReadySet(api: MarathonApi, action: ActionOnSpec, instanceId: stri
 export const SCALE_EFFECTS = {
   killSurplus: (api) => {
     const action = runningAction(api)
-    for (const { id } of killSurplusOf(api, action.spec, 'scale', action.requestedVictims)) action.awaitingEnd.add(id)
+    for (const { id } of killSurplusInstances(api, action.spec, 'scale', action.requestedVictims))
+      action.awaitingEnd.add(id)
     api.sendEvent(api.id, { type: FIRST_CHECK })
   },
   /** Waits until the action's own victims have ended. Instances that a cancelled deployment is killing do not count. */
@@ -113,7 +114,7 @@ export const SCALE_EFFECTS = {
     // The action waits for instances that become ready from now on, so it notes which ones are ready already.
     for (const instance of existing) if (isHealthyAndReady(api.data, instance)) action.seenReady.add(instance.id)
     action.missingAtStart = Math.max(0, action.spec.app.instances - existing.length)
-    startMissingOf(api, action.spec)
+    scheduleMissingInstances(api, action.spec)
     api.startTimer('recount', FIRST_RECOUNT_MS)
     api.sendEvent(api.id, { type: FIRST_CHECK })
   },
@@ -124,7 +125,7 @@ export const SCALE_EFFECTS = {
     if (action.ready.size >= action.missingAtStart) api.sendEvent(api.id, { type: 'allReady' })
   },
   replaceLostInstances: (api) => {
-    startMissingOf(api, runningAction(api).spec)
+    scheduleMissingInstances(api, runningAction(api).spec)
     // This may repeat forever, so it is a background timer, which does not keep an idle simulation running.
     api.startTimer('recount', RECOUNT_MS, { type: 'recount' }, { isBackground: true })
   },

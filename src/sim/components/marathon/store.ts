@@ -88,7 +88,7 @@ export interface InstanceRecord {
   /** Time of the last change of the condition. */
   since: SimTime
   /** Time since which the task is unreachable; null if it is reachable. */
-  lostSince: SimTime | null
+  unreachableSinceMs: SimTime | null
   /** Time since which the instance is continuously active; null if it is not active. */
   activeSince: SimTime | null
   /** Combined result of all health checks; null: unknown. */
@@ -106,7 +106,7 @@ export function newInstance(id: string, spec: RunSpec, since: SimTime): Instance
     task: null,
     reservation: null,
     since,
-    lostSince: null,
+    unreachableSinceMs: null,
     activeSince: null,
     healthy: null,
   }

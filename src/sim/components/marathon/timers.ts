@@ -11,7 +11,7 @@ import { forceExpunge, isUnreachableTooLong, killForReplacement } from './instan
 import { refreshLauncher } from './launcher.ts'
 import { isReservationOverdue } from './resident.ts'
 import { noteOverdueKill } from './failures.ts'
-import { killSurplusOf, startMissingOf } from './scale.ts'
+import { killSurplusInstances, scheduleMissingInstances } from './scale.ts'
 import { unfinishedTaskIds } from './podState.ts'
 import { reconcileHealthChecks } from './healthRegistry.ts'
 
@@ -50,8 +50,8 @@ function scaleApp(api: MarathonApi, app: string): void {
   const { data } = api
   const spec = data.store.apps.get(app)
   if (!spec || isInDeployment(data, app)) return
-  killSurplusOf(api, spec, 'surplus')
-  startMissingOf(api, spec)
+  killSurplusInstances(api, spec, 'surplus')
+  scheduleMissingInstances(api, spec)
 }
 
 /** Scales the apps marked during the current event. Scaling may mark an app again, and the loop then revisits it. */

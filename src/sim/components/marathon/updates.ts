@@ -104,8 +104,8 @@ function applyStatus(api: MarathonApi, instance: InstanceRecord, status: TaskSta
  * only when Mesos reports the task as unreachable again, as it does after each reconciliation. Source:
  * InstanceUpdater.scala, mesosUpdate; Instance.scala, shouldBecomeInactive.
  */
-function shouldBecomeInactive({ spec, lostSince }: InstanceRecord, status: TaskStatus, now: number): boolean {
+function shouldBecomeInactive({ spec, unreachableSinceMs }: InstanceRecord, status: TaskStatus, now: number): boolean {
   const { unreachableStrategy } = spec.app
   if (unreachableStrategy === 'disabled') return false
-  return now - (lostSince ?? unreachableSince(status, now)) >= unreachableStrategy.inactiveAfterSeconds * 1000
+  return now - (unreachableSinceMs ?? unreachableSince(status, now)) >= unreachableStrategy.inactiveAfterSeconds * 1000
 }

@@ -34,7 +34,7 @@ function instance(
     task: condition === 'Scheduled' ? null : task,
     reservation: null,
     since,
-    lostSince: null,
+    unreachableSinceMs: null,
     activeSince: 0,
     healthy: null,
   }

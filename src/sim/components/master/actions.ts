@@ -127,17 +127,17 @@ export const MASTER_ACTIONS: ActionTable<keyof typeof OPERATOR_EFFECTS | 'crashM
   /** Possible also while the agent is draining: the drain starts again. Source: http.cpp, _drainAgent. */
   drainAgent: operatorAction(unknownAgentRefusal),
   scheduleMaintenance: operatorAction(() => null),
-  cancelMaintenance: operatorAction(({ machines }, { agent }) => {
+  cancelMaintenance: operatorAction(({ maintenanceByHost: machines }, { agent }) => {
     const mode = machines.get(agent)?.mode
     if (mode === undefined) return refuse('noMaintenance', { agent })
     return mode === 'DOWN' ? refuse('machineDownInSchedule', { agent }) : null
   }),
-  startMaintenance: operatorAction(({ machines }, { agent }) => {
+  startMaintenance: operatorAction(({ maintenanceByHost: machines }, { agent }) => {
     const mode = machines.get(agent)?.mode
     if (mode === undefined) return refuse('noMaintenance', { agent })
     return mode === 'DOWN' ? refuse('machineDown', { agent }) : null
   }),
-  stopMaintenance: operatorAction(({ machines }, { agent }) =>
+  stopMaintenance: operatorAction(({ maintenanceByHost: machines }, { agent }) =>
     machines.get(agent)?.mode === 'DOWN' ? null : refuse('machineNotDown', { agent }),
   ),
   reserve: operatorAction(reservationRefusal),

@@ -195,7 +195,7 @@ export class MasterData {
   /** Inverse offers by id. */
   readonly inverseOffers = new Map<string, InverseOfferRecord>()
   /** Maintenance schedule of physical machines, by the name of their agent. */
-  readonly machines = new Map<string, MachineRecord>()
+  readonly maintenanceByHost = new Map<string, MachineRecord>()
   /** Operations that are being written, and those that wait for that write. */
   readonly registrar: Record<'storing' | 'queue', RegistryOperation[]> = { storing: [], queue: [] }
   /** Registry in memory, set on first use; only with `--registry=in_memory`. */

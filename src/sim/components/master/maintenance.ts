@@ -20,7 +20,7 @@ import { offersOn } from './offerIndex.ts'
 
 /** Shuts the agent down and returns true if its machine is in the mode DOWN. Source: master.cpp, _registerSlave. */
 export function rejectIfDown(api: MasterApi, agent: string): boolean {
-  if (api.data.machines.get(agent)?.mode !== 'DOWN') return false
+  if (api.data.maintenanceByHost.get(agent)?.mode !== 'DOWN') return false
   api.send(agent, 'ShutdownMessage', { message: 'Machine is `DOWN`' })
   return true
 }
@@ -29,8 +29,8 @@ export function rejectIfDown(api: MasterApi, agent: string): boolean {
 export function machineChanged(api: MasterApi, name: string, machine: MachineRecord | null): void {
   const { data } = api
   const agent = data.agentsByName.get(name)
-  if (machine) data.machines.set(name, machine)
-  else data.machines.delete(name)
+  if (machine) data.maintenanceByHost.set(name, machine)
+  else data.maintenanceByHost.delete(name)
   if (!agent) return
   if (machine?.mode === 'DOWN') return void api.sendEvent(agentMachineId(agent), { type: 'machineDown' })
   rescindAllOn(api, agent)
@@ -48,7 +48,7 @@ export function inverseOfferCallback(api: MasterApi, event: Received<'master', '
   const pids: string[] = []
   for (const { agent: name, unavailability: window } of agents) {
     const agent = data.agentsByName.get(name)
-    if (!agent || !isAgentActive(api, agent) || !data.machines.has(name)) continue
+    if (!agent || !isAgentActive(api, agent) || !data.maintenanceByHost.has(name)) continue
     const { id } = addInverseOffer(api, framework, agent)
     offers.push({ id, frameworkId, slaveId: agent.id, unavailability: window })
     pids.push(name)

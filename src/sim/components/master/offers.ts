@@ -101,7 +101,7 @@ function messageOf(api: MasterApi, offer: OfferRecord, allocationInfo: Offer['al
   const message = domain
     ? { id, frameworkId, slaveId, hostname, resources, attributes, domain, executorIds, allocationInfo }
     : { id, frameworkId, slaveId, hostname, resources, attributes, executorIds, allocationInfo }
-  const isMaintenancePlanned = api.data.machines.size > 0
+  const isMaintenancePlanned = api.data.maintenanceByHost.size > 0
   return isMaintenancePlanned ? { ...message, ...unavailabilityOf(api, hostname) } : message
 }
 

@@ -31,12 +31,12 @@ export const OPERATOR_EFFECTS = {
     if (slaveId) writeRegistry(api, { kind: 'drain', slaveId, drain: { maxGraceMs, markGone, state: 'DRAINING' } })
   }),
   scheduleMaintenance: onRequest<'scheduleMaintenance'>((api, { agent, startMs, durationMs = null }) => {
-    const mode = api.data.machines.get(agent)?.mode ?? 'DRAINING'
+    const mode = api.data.maintenanceByHost.get(agent)?.mode ?? 'DRAINING'
     writeRegistry(api, { kind: 'machine', agent, machine: { startMs, durationMs, mode } })
   }),
   cancelMaintenance: onRequest<'cancelMaintenance'>(unscheduleMaintenance),
   startMaintenance: onRequest<'startMaintenance'>((api, { agent }) => {
-    const machine = api.data.machines.get(agent)
+    const machine = api.data.maintenanceByHost.get(agent)
     if (machine) writeRegistry(api, { kind: 'machine', agent, machine: { ...machine, mode: 'DOWN' } })
   }),
   stopMaintenance: onRequest<'stopMaintenance'>(unscheduleMaintenance),

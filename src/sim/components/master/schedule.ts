@@ -11,6 +11,6 @@ export function unavailability({ startMs, durationMs }: MachineRecord): Unavaila
 
 /** Property of offers and of calls to the allocator, omitted if no maintenance is scheduled. */
 export function unavailabilityOf({ data }: MasterApi, agent: string): { readonly unavailability?: Unavailability } {
-  const machine = data.machines.get(agent)
+  const machine = data.maintenanceByHost.get(agent)
   return machine ? { unavailability: unavailability(machine) } : {}
 }

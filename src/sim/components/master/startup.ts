@@ -129,7 +129,7 @@ function recoverAgents(api: MasterApi, registry: Registry): void {
   }
   for (const slaveId of Object.keys(registry.deactivated)) data.deactivated.add(slaveId)
   for (const [slaveId, drain] of Object.entries(registry.draining)) data.draining.set(slaveId, drain)
-  for (const [agent, machine] of Object.entries(registry.machines)) data.machines.set(agent, machine)
+  for (const [agent, machine] of Object.entries(registry.machines)) data.maintenanceByHost.set(agent, machine)
   if (recovered.length === 0) return
   callAllocator(api, 'recover', { expectedAgents: recovered.length })
   const timeout = { type: 'recoveredAgentsTimeout', expected: recovered.length }

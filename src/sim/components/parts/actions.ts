@@ -3,7 +3,7 @@
  * functions: `whyNot` returns the reason why it is impossible now, or null, and `perform` carries it out.
  *
  * Some actions have a variant for each kind of framework, which is chosen here. BCS is Tencent's framework, whose tasks
- * are run by a daemon on each host. `onTaskNamed` lets the user give an app's id in place of a task's id.
+ * are run by a daemon on each host. `acceptingAppIdAsTask` lets the user give an app's id in place of a task's id.
  */
 import '#model/errors/reporting.ts' // Loading this module installs the English error texts in the built page.
 import type { NetworkAction } from '#model/actions/descriptions.ts'
@@ -16,7 +16,7 @@ import { BCS_ACTIONS, BCS_CALLS, BCS_TASK_ACTIONS, rebootBcsHost, usesBcs } from
 import { processId } from '../bcs/info.ts'
 import { daemonProcess } from '../bcs/processes.ts'
 import type { CORE } from '../cluster.ts'
-import { MARATHON_CALLS, onTaskNamed } from '../marathon/actions.ts'
+import { MARATHON_CALLS, acceptingAppIdAsTask } from '../marathon/actions.ts'
 import { MASTER_ACTIONS } from '../master/actions.ts'
 import { SCHEDULER_ACTIONS } from '../schedulerActions.ts'
 
@@ -55,14 +55,14 @@ export const actions: ActionTable<Exclude<ActionName, DefinedElsewhere>> = {
   ...SCHEDULER_ACTIONS,
   ...BATCH_ACTIONS,
   ...BCS_ACTIONS,
-  killTask: onTaskNamed(dispatchedAction((api, { framework }) => callsOf(api, framework).killTask)),
+  killTask: acceptingAppIdAsTask(dispatchedAction((api, { framework }) => callsOf(api, framework).killTask)),
   suppress: dispatchedAction((api, { framework }) => callsOf(api, framework).suppress),
   revive: dispatchedAction((api, { framework }) => callsOf(api, framework).revive),
   reconcile: dispatchedAction((api, { framework }) => callsOf(api, framework).reconcile),
-  finishTask: onTaskNamed(dispatchedAction((api, { task }) => taskActionsOf(api, task).finishTask)),
-  failTask: onTaskNamed(dispatchedAction((api, { task }) => taskActionsOf(api, task).failTask)),
-  exceedMemory: onTaskNamed(dispatchedAction((api, { task }) => taskActionsOf(api, task).exceedMemory)),
-  setHealth: onTaskNamed(dispatchedAction((api, { task }) => taskActionsOf(api, task).setHealth)),
+  finishTask: acceptingAppIdAsTask(dispatchedAction((api, { task }) => taskActionsOf(api, task).finishTask)),
+  failTask: acceptingAppIdAsTask(dispatchedAction((api, { task }) => taskActionsOf(api, task).failTask)),
+  exceedMemory: acceptingAppIdAsTask(dispatchedAction((api, { task }) => taskActionsOf(api, task).exceedMemory)),
+  setHealth: acceptingAppIdAsTask(dispatchedAction((api, { task }) => taskActionsOf(api, task).setHealth)),
   restartAgent: {
     ...AGENT_ACTIONS.restartAgent,
     perform: (api, action) => {

@@ -72,7 +72,7 @@ export function isAsImplemented(scenario: Scenario, framework: string): boolean 
   return spec?.kind === 'bcs' && spec.asImplemented
 }
 
-export const taskMachineOf = (executor: string, id: string): string => `${executor}/task:${id}`
+export const taskMachineId = (executor: string, id: string): string => `${executor}/task:${id}`
 
 /** Each task has a state machine. Returns the task of the machine that `api` belongs to. */
 export function ownTask(api: ExecutorApi): TaskEntry {

@@ -80,7 +80,7 @@ export const EXECUTOR_EFFECTS = {
   forgetUpdate: on('acknowledged', forgetUpdate),
   reloadOrRestart: on('frameworkMessage', loops.onFrameworkMessage),
   sendHeartbeats: loops.sendHeartbeats,
-  scheduleHealthCheck: health.waitToCheck,
+  scheduleHealthCheck: health.scheduleFirstCheck,
   runHealthCheck: health.check,
   onHealthResult: on('checked', health.checked),
   awaitAcknowledgements: (api) => {

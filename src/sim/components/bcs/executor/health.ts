@@ -4,14 +4,14 @@
  *
  * The executor has a state machine, and so has each of its tasks. They call the functions here in this order:
  * 1. The task's machine calls `startChecking`, which sends the event `checkFrom` to the executor's machine.
- * 2. The executor's machine then calls `waitToCheck`, which sets a timer.
+ * 2. The executor's machine then calls `scheduleFirstCheck`, which sets a timer.
  * 3. Each time that timer fires, it calls `check`, and when the process answers, it calls `checked`.
  * Source: docs/reference/bcs.md#process-documents, #design-and-code.
  */
 import type { SimEvent } from '../../../kernel/definition.ts'
 import type { Received } from '../../../kernel/handlers.ts'
 import { processId } from '../info.ts'
-import { type ExecutorApi, ownTask, type TaskEntry, taskMachineOf } from './data.ts'
+import { type ExecutorApi, ownTask, type TaskEntry, taskMachineId } from './data.ts'
 
 /** Runs whenever a task becomes RUNNING, but starts the checks only the first time, when `runningAt` is still 0. */
 export function startChecking(api: ExecutorApi): void {
@@ -23,7 +23,7 @@ export function startChecking(api: ExecutorApi): void {
   api.sendEvent(api.data.input.executorComponent, { type: 'checkFrom', task: task.id, delayMs })
 }
 
-export function waitToCheck(api: ExecutorApi, event: SimEvent): void {
+export function scheduleFirstCheck(api: ExecutorApi, event: SimEvent): void {
   scheduleCheck(api, event['task'] as string, event['delayMs'] as number)
 }
 
@@ -62,7 +62,7 @@ function recordResult(api: ExecutorApi, task: TaskEntry, healthy: boolean): void
   task.healthy = healthy
   task.failures = healthy ? 0 : task.failures + 1
   // The event `again` makes the task send another status update.
-  if (changed) api.sendEvent(taskMachineOf(api.id, task.id), { type: 'again' })
+  if (changed) api.sendEvent(taskMachineId(api.id, task.id), { type: 'again' })
   if (definition.consecutiveFailures > 0 && task.failures === definition.consecutiveFailures)
     api.sendEvent(api.id, { type: 'unhealthy' })
 }

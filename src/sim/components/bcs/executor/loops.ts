@@ -15,7 +15,7 @@
 import type { DaemonAnswer, ProcessInfo, StatusInfo } from '#model/messages/bcsBodies.ts'
 import type { SimEvent } from '../../../kernel/definition.ts'
 import type { Received } from '../../../kernel/handlers.ts'
-import { decodeData, LOOPS, taskMachineOf, type DaemonRequest, type ExecutorApi, type LoopName } from './data.ts'
+import { decodeData, LOOPS, taskMachineId, type DaemonRequest, type ExecutorApi, type LoopName } from './data.ts'
 import { requestFromDaemon, finishDaemonRequest, sendToDaemon } from './requests.ts'
 
 const POLL_MS = 1000
@@ -24,7 +24,7 @@ const REPORT_ROUNDS = 30
 /** Simplified: BCS does not define the interval of heartbeats; ours equals that of the reports. */
 const HEARTBEAT_MS = 30_000
 
-const taskState = (api: ExecutorApi, id: string): string | null => api.stateOf(taskMachineOf(api.id, id))
+const taskState = (api: ExecutorApi, id: string): string | null => api.stateOf(taskMachineId(api.id, id))
 
 /** Continues the loop that waits for this response, unless the request has timed out. */
 export function onDaemonAnswer(api: ExecutorApi, { body: answer }: Received<'executor', '200'>): void {
@@ -56,7 +56,7 @@ export function daemonGone(api: ExecutorApi): void {
 
 function addTask(api: ExecutorApi, id: string, process: ProcessInfo, message = ''): void {
   api.data.tasks.set(id, { id, process, message, healthy: null, failures: 0, runningAt: 0, isShutDown: false })
-  api.spawn('process-executor/task', taskMachineOf(api.id, id), { id })
+  api.spawn('process-executor/task', taskMachineId(api.id, id), { id })
 }
 
 /** Starts the launch loop, which creates the processes of the executor's only task group. */
@@ -75,7 +75,7 @@ export function launch(api: ExecutorApi, event: Received<'executor', 'launchTask
 /** Reports a task with unreadable data as TASK_ERROR, and ends the executor. */
 function rejectTask(api: ExecutorApi, id: string): void {
   addTask(api, id, { id } as ProcessInfo, `task ${id} data is empty`)
-  api.sendEvent(taskMachineOf(api.id, id), { type: 'broken' })
+  api.sendEvent(taskMachineId(api.id, id), { type: 'broken' })
   api.sendEvent(api.id, { type: 'badTask' })
 }
 
@@ -95,7 +95,7 @@ function onLaunchAnswer(api: ExecutorApi, { task }: DaemonRequest, { result: suc
 function createFailed(api: ExecutorApi, id: string, message: string): void {
   const task = api.data.tasks.get(id)
   if (task) task.message = message
-  api.sendEvent(taskMachineOf(api.id, id), { type: 'createFailed' })
+  api.sendEvent(taskMachineId(api.id, id), { type: 'createFailed' })
   api.sendEvent(api.id, { type: 'launchFailed' })
 }
 
@@ -135,7 +135,7 @@ function applyStatus(api: ExecutorApi, id: string, info: StatusInfo): void {
   if (task) task.message = info.message
   // In the design, a process that started and exited with 0 has finished. The code of BCS reports it as failed.
   const endedWell = !data.asImplemented && info.exitCode === 0 && info.lastStartTime > 0
-  api.sendEvent(taskMachineOf(api.id, id), { type: info.status, asked: data.isShutdownRequested, endedWell })
+  api.sendEvent(taskMachineId(api.id, id), { type: info.status, asked: data.isShutdownRequested, endedWell })
 }
 
 function onInspectAnswer(api: ExecutorApi, { task }: DaemonRequest, { data: status }: DaemonAnswer): void {
@@ -145,7 +145,7 @@ function onInspectAnswer(api: ExecutorApi, { task }: DaemonRequest, { data: stat
   const after = taskState(api, task)
   // An unchanged status is reported now and then: on the event `again`, the task repeats its status update.
   const mustRepeatUpdate = after === before && api.data.inspectRounds % REPORT_ROUNDS === 0
-  if (mustRepeatUpdate) api.sendEvent(taskMachineOf(api.id, task), { type: 'again' })
+  if (mustRepeatUpdate) api.sendEvent(taskMachineId(api.id, task), { type: 'again' })
   // The end of a task ends this loop: the shutdown loop takes over (`taskEnded`).
   const hasEnded = after === 'finish' || after === 'failed'
   if (!hasEnded) inspectNext(api)

@@ -28,7 +28,7 @@ const EMBEDS: ReadonlyMap<string, readonly Embed[]> = new Map<string, readonly E
 ])
 
 /** Parses the values of the query parameter `embed`, such as `apps.tasks` or `tasks`. */
-export function embedsOf(values: readonly string[]): ReadonlySet<Embed> {
+export function parseEmbeds(values: readonly string[]): ReadonlySet<Embed> {
   return new Set(values.flatMap((value) => EMBEDS.get(value.replace(PREFIX, '')) ?? []))
 }
 

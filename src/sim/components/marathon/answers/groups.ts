@@ -9,7 +9,7 @@ import { appSpecs, type RunSpec } from '../store.ts'
 import { validationContext } from '../cluster.ts'
 import { withNewVersions } from '../groupRequests.ts'
 import { planSteps } from '../plan.ts'
-import { appInfo, embedsOf, type Embed } from './apps.ts'
+import { appInfo, parseEmbeds, type Embed } from './apps.ts'
 import type { MarathonView } from './view.ts'
 import { podStatus } from './pods.ts'
 
@@ -77,13 +77,13 @@ export function groupAnswer(view: MarathonView, id: string, embedValues: readonl
   let group: Group | undefined = treeOf(view)
   for (const name of segments(id)) group = group?.groups.get(name)
   if (!group) return null
-  const appEmbeds = embedsOf(embedValues.filter((word) => word.startsWith('group.apps.')))
+  const appEmbeds = parseEmbeds(embedValues.filter((word) => word.startsWith('group.apps.')))
   return groupJson(view, group, new Set(embedValues.length === 0 ? DEFAULT_EMBEDS : embedValues), appEmbeds)
 }
 
 /** `GET /v2/groups/{id}/apps`. */
 export function groupApps(view: MarathonView, id: string, embedValues: readonly string[]): readonly object[] {
-  const appEmbeds = embedsOf(embedValues.filter((word) => word.startsWith('group.apps.')))
+  const appEmbeds = parseEmbeds(embedValues.filter((word) => word.startsWith('group.apps.')))
   return appSpecs(view.data.store, id).map((spec) => appInfo(view, spec, appEmbeds))
 }
 

@@ -3,7 +3,7 @@ import { formatIso, type SimTime } from '#base/units.ts'
 import { delayedUntil } from '../backoff.ts'
 import type { LauncherEntry, MarathonData } from '../data.ts'
 import type { DeploymentRecord } from '../store.ts'
-import { funnelSteps, lastOffersFunnel, makeFunnel } from '../funnel.ts'
+import { funnelSteps, lastOffersFunnel, emptyFunnel } from '../funnel.ts'
 import { readinessOf, specJson } from './apps.ts'
 import { actionBody, isPodIn, stepBody } from '../plan.ts'
 import { timeMember } from './tasks.ts'
@@ -11,14 +11,14 @@ import type { MarathonView } from './view.ts'
 import { queuedInstances } from '../appStatus.ts'
 
 function offersSummary(launcher: LauncherEntry | undefined): object {
-  const funnel = launcher?.funnel ?? makeFunnel() // Counts the app's offers by the first check that they failed.
+  const funnel = launcher?.funnel ?? emptyFunnel() // Counts the app's offers by the first check that they failed.
   const declined = Object.values(funnel.declined).reduce((sum, count) => sum + count, 0)
   return {
     processedOffersCount: funnel.processed,
     unusedOffersCount: declined,
     ...timeMember('lastUnusedOfferAt', launcher?.lastUnusedAt),
     ...timeMember('lastUsedOfferAt', launcher?.lastUsedAt),
-    rejectSummaryLastOffers: funnelSteps(launcher ? lastOffersFunnel(launcher) : makeFunnel()),
+    rejectSummaryLastOffers: funnelSteps(launcher ? lastOffersFunnel(launcher) : emptyFunnel()),
     rejectSummaryLaunchAttempt: funnelSteps(funnel),
   }
 }

@@ -17,7 +17,13 @@ import { CheckField, ErrorList, SelectField, TextField } from '../../../widgets/
 import { useDraft } from '../../../widgets/useDraft.ts'
 import { FormDialog } from '../../../widgets/DialogFrame.tsx'
 import { actionName } from '../../../wording/actionName.ts'
-import { type ActionFormField, supportedActionGroups, parseActionForm, buildActionForm, TARGET_KEYS } from './draft.ts'
+import {
+  type ActionFormField,
+  supportedActionGroups,
+  parseActionForm,
+  buildActionForm,
+  TARGET_KEYS,
+} from './actionForm.ts'
 import { WorkDialog } from './WorkDialog.tsx'
 
 function fieldName(words: Words, key: string): string {

@@ -2,7 +2,7 @@
 import { sameJson } from '#base/json.ts'
 import { existingApps } from '#derive/cluster/apps.ts'
 import type { AppSnapshot } from '#derive/trace/seriesIndex.ts'
-import { EMPTY_APP_KEYS } from '#derive/repairs.ts'
+import { EMPTY_APP_FIELDS } from '#derive/repairs.ts'
 import { parseApp } from '#model/marathon/answer.ts'
 import { embeddedPod } from '#model/marathon/podDocument.ts'
 import { normalisedApp } from '#model/marathon/write.ts'
@@ -35,7 +35,7 @@ const READ_ONLY = ['version', 'versionInfo']
 function defaultsIn(session: Session, framework: string): AppJson {
   const minimalApp = parseApp({ id: '/plain', cmd: 'true' }, emptyMarathonView(session, framework))
   const { portDefinitions: _ports, ...defaults } = minimalApp.ok ? normalisedApp(minimalApp.value) : {}
-  return { ...EMPTY_APP_KEYS, ...defaults }
+  return { ...EMPTY_APP_FIELDS, ...defaults }
 }
 
 /** The keys beside the main ones whose values are not the defaults. */

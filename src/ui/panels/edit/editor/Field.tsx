@@ -10,7 +10,7 @@ import { createContext, type ReactNode, useContext, useEffect, useEffectEvent, u
 import { IconButton } from '../../../widgets/Button.tsx'
 import { useWords } from '../../../widgets/context.ts'
 import { TextField } from '../../../widgets/Field.tsx'
-import { type Path, withSetting, withValue } from './formEdits.ts'
+import { type Path, withValuePruningParent, withValue } from './formEdits.ts'
 import type { Editing } from './useEditing.ts'
 
 export const FormContext = createContext<{ document: ScenarioDocument; change: Editing['change'] } | null>(null)
@@ -82,7 +82,9 @@ export function TextAt({ path, ...field }: PathProps): ReactNode {
 export function NumberAt({ path, fallback, ...field }: PathProps & { readonly fallback?: number }): ReactNode {
   const { document, change } = useForm()
   const value = (memberAt(document, path) as number | undefined) ?? fallback // The document has been validated.
-  return <NumberField {...field} value={value} onChange={(next) => change(withSetting(document, path, next))} />
+  return (
+    <NumberField {...field} value={value} onChange={(next) => change(withValuePruningParent(document, path, next))} />
+  )
 }
 
 export function RemoveAt({ path, label }: PathProps): ReactNode {

@@ -17,7 +17,7 @@ import {
   withNewRole,
   withRoleName,
   withRoles,
-  withSetting,
+  withValuePruningParent,
 } from './formEdits.ts'
 
 const FRAMEWORK_KINDS = ['marathon', 'batch', 'hoarder', 'bcs'] as const
@@ -117,7 +117,7 @@ function RoleRow({ name }: { readonly name: string }): ReactNode {
   const { weight = '', quota } = document.roles?.[name] ?? {}
   const setWeight = (text: string) => set([...path, 'weight'], text.trim() === '' ? undefined : Number(text))
   const setQuota = (key: string, text: string) =>
-    change(withSetting(document, [...path, 'quota', key], text.trim() || undefined))
+    change(withValuePruningParent(document, [...path, 'quota', key], text.trim() || undefined))
   return (
     <li>
       <FieldRow>

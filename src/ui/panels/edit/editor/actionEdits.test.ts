@@ -3,7 +3,7 @@ import { ACTION_NAMES } from '#model/actions/actions.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { readScenario } from '#model/scenario/parse.ts'
 import { actionKeys, possibleActions, withActionKind, withNewAction } from './actionEdits.ts'
-import { withEntry, withNewRole, withRoleName, withSetting, withValue } from './formEdits.ts'
+import { withEntry, withNewRole, withRoleName, withValuePruningParent, withValue } from './formEdits.ts'
 
 const DOCUMENT: ScenarioDocument = {
   version: 1,
@@ -59,9 +59,11 @@ describe('the form’s roles and links', () => {
   })
 
   it('keep their position, weight and quota', () => {
-    const quota = withSetting(DOCUMENT, ['roles', 'prod', 'quota', 'guarantees'], 'cpus:1')
+    const quota = withValuePruningParent(DOCUMENT, ['roles', 'prod', 'quota', 'guarantees'], 'cpus:1')
     expect(quota.roles).toEqual({ prod: { weight: 2, quota: { guarantees: 'cpus:1' } } })
-    expect(withSetting(quota, ['roles', 'prod', 'quota', 'guarantees'], undefined).roles).toEqual(DOCUMENT.roles)
+    expect(withValuePruningParent(quota, ['roles', 'prod', 'quota', 'guarantees'], undefined).roles).toEqual(
+      DOCUMENT.roles,
+    )
     expect(withValue(DOCUMENT, ['roles', 'prod', 'weight'], undefined).roles).toEqual({ prod: {} })
     const more = withNewRole(quota)
     expect(Object.keys(withRoleName(more, 'prod', 'web').roles ?? {})).toEqual(['web', 'role-1'])

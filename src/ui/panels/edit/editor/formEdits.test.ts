@@ -7,7 +7,7 @@ import {
   withNewAgent,
   withNewFramework,
   withRoles,
-  withSetting,
+  withValuePruningParent,
   withValue,
 } from './formEdits.ts'
 
@@ -24,12 +24,14 @@ describe('the form', () => {
   it('sets flags, and leaves no empty object when they are cleared', () => {
     const master = ['master', 'offerTimeoutMs']
     const agent = ['agents', 1, 'flags', 'executorRegistrationTimeoutMs']
-    const timed = withSetting(withSetting(DOCUMENT, master, 9), agent, 8)
+    const timed = withValuePruningParent(withValuePruningParent(DOCUMENT, master, 9), agent, 8)
     expect(timed).toMatchObject({
       master: { offerTimeoutMs: 9 },
       agents: [{}, { flags: { executorRegistrationTimeoutMs: 8 } }],
     })
-    expect(withSetting(withSetting(timed, master, undefined), agent, undefined)).toStrictEqual(DOCUMENT)
+    expect(withValuePruningParent(withValuePruningParent(timed, master, undefined), agent, undefined)).toStrictEqual(
+      DOCUMENT,
+    )
   })
 
   it('reads attributes as Mesos writes them', () => {

@@ -22,7 +22,7 @@ export function withValue(document: ScenarioDocument, path: Path, value: unknown
 }
 
 /** Like `withValue`, but an object that loses its last key, such as an agent's flags, is removed too. */
-export function withSetting(document: ScenarioDocument, path: Path, value: unknown): ScenarioDocument {
+export function withValuePruningParent(document: ScenarioDocument, path: Path, value: unknown): ScenarioDocument {
   const [changed, parent] = [withValue(document, path, value), path.slice(0, -1)]
   return Object.keys(memberAt(changed, parent) ?? {}).length > 0 ? changed : withValue(changed, parent, undefined)
 }

@@ -7,7 +7,7 @@ import { COMPARE_TEXTS } from '#content/locales/features/compare.ts'
 import { eitherChapter, type Both, type ChapterPair, isSameOutcome, type SideName } from '#derive/compare/chapters.ts'
 import type { Chapter } from '#derive/overview/chapter.ts'
 import { compareWith, comparisonStore } from '#store/compare/comparing.ts'
-import { machineChoice, openMachine } from '#store/session/machineChoice.ts'
+import { machineChoice, openStateChart } from '#store/session/machineChoice.ts'
 import { type ReactNode, useMemo } from 'react'
 import { useStore } from 'zustand'
 import { Diagram } from '../../../diagram/Diagram.tsx'
@@ -106,8 +106,8 @@ export function Side({ side, navigation, children }: SideProps): ReactNode {
           alongside={otherRun}
           {...chapterProps}
           onSelect={(selected) => intents.select(selected === null ? null : { kind: 'record', ordinal: selected })}
-          onState={(change) => openMachine(change.machine, change.ordinal)}
-          onLane={(lane) => openMachine(lane.component ?? lane.id)}
+          onState={(change) => openStateChart(change.machine, change.ordinal)}
+          onLane={(lane) => openStateChart(lane.component ?? lane.id)}
           onView={intents.setView}
           onMenu={(menu) => panels.setState({ menu })}
         />

@@ -13,7 +13,7 @@ import { comparisonStore } from '#store/compare/comparing.ts'
 import type { Branch, Session } from '#store/session/session.ts'
 import { useEffect } from 'react'
 import { useApp, useSession } from '../../../widgets/context.ts'
-import { useStateFor } from '../../../widgets/useStateFor.ts'
+import { useKeyedState } from '../../../widgets/useKeyedState.ts'
 
 /** A little less than the time by which the worker simulates ahead of the cursor. */
 const SETTLE_MS = 55_000
@@ -23,10 +23,10 @@ const STALLED_MS = 1500
 /** The end of the comparison of the branches with these ids. Null until both are simulated that far. */
 export function useComparisonEndMs(ids: Both<string>): number | null {
   const app = useApp()
-  // A branch's `epoch` rises with each edit. `useStateFor` then forgets the end and returns a new setter, which
+  // A branch's `epoch` rises with each edit. `useKeyedState` then forgets the end and returns a new setter, which
   // restarts the effect.
   const epochs = useSession(({ branches }) => `${branches[ids.left]?.epoch} ${branches[ids.right]?.epoch}`)
-  const [endMs = null, setEndMs] = useStateFor<number>(epochs)
+  const [endMs = null, setEndMs] = useKeyedState<number>(epochs)
   useEffect(() => watchEnd(app, ids, setEndMs), [app, ids, setEndMs])
   return endMs
 }

@@ -87,17 +87,17 @@ function viewAtEnd(comparison: Comparison, cursor: Cursor): View {
 
 /** Rule 3. */
 function viewAtCursor(comparison: Comparison, cursor: Cursor): View {
-  const leftChapterId = comparison.runs.left.diagram.openAt(cursor.ordinal)
+  const leftChapterId = comparison.runs.left.diagram.defaultChapterAt(cursor.ordinal)
   const pair = comparison.pairs.find(({ left }) => left?.id === leftChapterId) ?? null
   return viewOfPair(comparison, pair, cursor)
 }
 
 /** The earliest cursor at which both rows of a difference have appeared. */
 function cursorShowing({ runs }: Comparison, { left, right }: Difference): Cursor {
-  const at = Math.max(left?.stopMs ?? 0, right?.stopMs ?? 0)
+  const at = Math.max(left?.completeMs ?? 0, right?.completeMs ?? 0)
   // The cursor's `ordinal` is an index into the left run's trace, so a right row can only be reached by its time.
-  const isLeftRowLast = left !== null && left.stopMs === at
-  return { ordinal: isLeftRowLast ? left.stop : runs.left.trace.ordinalAt(at), at }
+  const isLeftRowLast = left !== null && left.completeMs === at
+  return { ordinal: isLeftRowLast ? left.completeOrdinal : runs.left.trace.ordinalAt(at), at }
 }
 
 /** Opens a pair, and marks its first difference before the cursor. */

@@ -12,14 +12,14 @@ import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useWords } from '../../../widgets/context.ts'
 import { DialogFrame } from '../../../widgets/DialogFrame.tsx'
 import { TextField } from '../../../widgets/Field.tsx'
-import { useStateFor } from '../../../widgets/useStateFor.ts'
+import { useKeyedState } from '../../../widgets/useKeyedState.ts'
 import { Launches } from './Launches.tsx'
 import styles from './logs.module.css'
 import { openedLogs, openLogs } from './openLogs.ts'
 
 /** The worker's result, or its progress: `part` is the fraction read so far. */
 function useParsedLogs(files: readonly LogFileRef[]): LogAnswer {
-  const [answer, setAnswer] = useStateFor<LogAnswer>(files) // Undefined again when the files change.
+  const [answer, setAnswer] = useKeyedState<LogAnswer>(files) // Undefined again when the files change.
   useEffect(() => {
     const worker = new Worker(new URL('../../../../worker/logs.ts', import.meta.url), { type: 'module', name: 'logs' })
     worker.onmessage = ({ data }: MessageEvent<LogAnswer>) => setAnswer(data)

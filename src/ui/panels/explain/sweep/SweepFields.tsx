@@ -13,12 +13,12 @@ import { Button, IconButton } from '../../../widgets/Button.tsx'
 import {
   chosenState,
   type DraftForm,
-  findOptionText,
+  conditionExpression,
   KINDS,
   type ParameterDraft,
   parameterNamed,
   nextParameter,
-  varyOptionText,
+  parametersExpression,
 } from './draft.ts'
 import styles from './sweep.module.css'
 import { type FieldErrors, MAX_RUNS } from './sweepSearch.ts'
@@ -85,7 +85,7 @@ function ConditionArguments({ draft, choices, change }: DraftForm): ReactNode {
 /** A preset condition, or the user's `own` expression. */
 export function SweepConditionFields({ draft, choices, errors, change }: FieldsProps): ReactNode {
   const { t } = useWords(SWEEP_TEXTS)
-  const expression = findOptionText(draft)
+  const expression = conditionExpression(draft)
   const kinds = KINDS.filter((kind) => kind !== 'waits' || choices.apps.length > 0)
   return (
     <fieldset className={styles.part}>
@@ -203,7 +203,7 @@ export function SearchSpaceFields({ draft, choices, errors, change }: FieldsProp
         </ul>
         {errors.vary ? (
           <div className="error-bar" role="alert">
-            <FieldError text={varyOptionText(draft)} issue={errors.vary} />
+            <FieldError text={parametersExpression(draft)} issue={errors.vary} />
           </div>
         ) : null}
         {parameters.length < MAX_PARAMETERS ? <Button onClick={add}>{t('addParameter')}</Button> : null}

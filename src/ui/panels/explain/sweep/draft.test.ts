@@ -7,12 +7,12 @@ import {
   type SweepDraft,
   parseStoredDraft,
   serializeDraft,
-  findOptionText,
+  conditionExpression,
   defaultSweepDraft,
   KINDS,
   parameterNamed,
   nextParameter,
-  varyOptionText,
+  parametersExpression,
 } from './draft.ts'
 import { hasNoErrors, fieldErrorsOf } from './sweepSearch.ts'
 
@@ -25,11 +25,11 @@ describe('the form of a search', () => {
     const kinds = KINDS.filter((kind) => kind !== 'waits' || choices.apps.length > 0)
     for (const kind of kinds) {
       const draft: SweepDraft = { ...first, kind }
-      expect(hasNoErrors(fieldErrorsOf(draft, document)), `${kind}: ${findOptionText(draft)}`).toBe(true)
+      expect(hasNoErrors(fieldErrorsOf(draft, document)), `${kind}: ${conditionExpression(draft)}`).toBe(true)
     }
     for (const name of choices.parameters) {
       const draft: SweepDraft = { ...first, parameters: [parameterNamed(name)] }
-      expect(fieldErrorsOf(draft, document).vary, varyOptionText(draft)).toBeNull()
+      expect(fieldErrorsOf(draft, document).vary, parametersExpression(draft)).toBeNull()
     }
   })
 

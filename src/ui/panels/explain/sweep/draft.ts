@@ -6,7 +6,7 @@ import { canonicalPath } from '#model/marathon/ids.ts'
 import { parseStoredFields } from '../../../widgets/useDraft.ts'
 import { shellWord } from '../../share/dialog/curl.ts'
 
-/** Kinds of conditions; `findOptionText` shows what each means. With `own`, the user types an expression. */
+/** Kinds of conditions; `conditionExpression` shows what each means. With `own`, the user types an expression. */
 export const KINDS = ['waits', 'lostStatus', 'rescinded', 'share', 'task', 'own'] as const
 export type Kind = (typeof KINDS)[number]
 
@@ -96,7 +96,7 @@ export function chosenState({ kind, state }: SweepDraft): string {
 }
 
 /** The condition in the syntax of `mesoscope sweep --find`. */
-export function findOptionText(draft: SweepDraft): string {
+export function conditionExpression(draft: SweepDraft): string {
   const { kind, app, seconds, role, framework, percent, state, own } = draft
   switch (kind) {
     case 'waits':
@@ -115,7 +115,7 @@ export function findOptionText(draft: SweepDraft): string {
 }
 
 /** The parameters in the syntax of `mesoscope sweep --vary`. */
-export function varyOptionText({ parameters }: SweepDraft): string {
+export function parametersExpression({ parameters }: SweepDraft): string {
   return parameters.map(({ name, from, to }) => `${name.trim()}=${from.trim()}..${to.trim()}`).join(',')
 }
 
@@ -146,7 +146,7 @@ const EXPORTED_FILE_NAME = 'scenario.json'
 
 /** The command that runs the same search. `builtInId`: id of the built-in scenario, if any. */
 export function sweepCommandLine(draft: SweepDraft, builtInId: string | null): string {
-  const vary = draft.parameters.length === 0 ? '' : ` --vary ${shellWord(varyOptionText(draft))}`
-  const options = `--seeds ${draft.from.trim()}..${draft.to.trim()} --find ${shellWord(findOptionText(draft))}${vary}`
+  const vary = draft.parameters.length === 0 ? '' : ` --vary ${shellWord(parametersExpression(draft))}`
+  const options = `--seeds ${draft.from.trim()}..${draft.to.trim()} --find ${shellWord(conditionExpression(draft))}${vary}`
   return `npm run -s mesoscope -- sweep ${builtInId ?? EXPORTED_FILE_NAME} ${options} --distinct`
 }

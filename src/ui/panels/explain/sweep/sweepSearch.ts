@@ -1,6 +1,6 @@
 /** State of a sweep: a search over many seeds for runs that meet a condition (hits). Outlives the dialog. */
 import type { ScenarioDocument } from '#model/scenario/document.ts'
-import { withEnd } from '#model/scenario/edit.ts'
+import { withDefaultEnd } from '#model/scenario/edit.ts'
 import type { HitFound } from '#model/sweep/answers.ts'
 import { readParameters, variantOf } from '#model/sweep/parameters.ts'
 import { readPredicate } from '#model/sweep/measures.ts'
@@ -8,7 +8,7 @@ import type { App } from '#store/app.ts'
 import { shrink, sweep, type SweepFindings, type HitGroup, type Sweep } from '#store/simulator/sweeping.ts'
 import { poolSize, WorkerPool } from '#store/simulator/workerPool.ts'
 import { createStore } from 'zustand/vanilla'
-import { findOptionText, varyOptionText, type SweepDraft } from './draft.ts'
+import { conditionExpression, parametersExpression, type SweepDraft } from './draft.ts'
 
 /** A scenario, and the moment at which its run meets the condition. */
 export interface ShownRun {
@@ -52,8 +52,8 @@ function parseSeed(text: string): number {
 
 /** Errors that prevent a search. `find` is the condition's error, `vary` that of the parameters. */
 export function fieldErrorsOf(draft: SweepDraft, document: ScenarioDocument) {
-  const find = readPredicate(findOptionText(draft))
-  const vary = readParameters(varyOptionText(draft), document)
+  const find = readPredicate(conditionExpression(draft))
+  const vary = readParameters(parametersExpression(draft), document)
   const [from, to] = [parseSeed(draft.from), parseSeed(draft.to)]
   const isSeedRangeValid = from <= to && to - from < MAX_RUNS && to <= MAX_SEED
   return {
@@ -74,7 +74,13 @@ export function startSearch(app: App, draft: SweepDraft, document: ScenarioDocum
   const pool = new WorkerPool(app.makeWorker, workerCount)
   activePool = pool
   const [from, to] = [parseSeed(draft.from), parseSeed(draft.to)]
-  const search = { document: withEnd(document), find: findOptionText(draft), vary: varyOptionText(draft), from, to }
+  const search = {
+    document: withDefaultEnd(document),
+    find: conditionExpression(draft),
+    vary: parametersExpression(draft),
+    from,
+    to,
+  }
   const found: SweepFindings = { tried: 0, total: to - from + 1, hits: 0, impossible: 0, failed: 0, hitGroups: [] }
   searchStore.setState({ running: true, stopped: false, sweep: search, base, found, shrinkBySeed: new Map() })
   const isCancelled = (): boolean => activePool !== pool // The user has stopped this search, or started another.

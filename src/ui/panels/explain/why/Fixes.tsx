@@ -8,8 +8,8 @@
 import { WHY_TEXTS } from '#content/locales/features/why.ts'
 import type { Words } from '#content/locales/words.ts'
 import { FIXES_TEXTS } from '#content/locales/features/fixes.ts'
-import { joinClauses, displacesText, launchText, timingText } from '#derive/text/fixText.ts'
-import { launchBeyondNext, nextText } from '#derive/text/nextText.ts'
+import { joinClauses, displacedAppsText, launchText, timingText } from '#derive/text/fixText.ts'
+import { unmentionedLaunchMs, nextText } from '#derive/text/nextText.ts'
 import { diagnose } from '#derive/why/explain.ts'
 import type { Fix, Remedies } from '#model/fixes.ts'
 import type { Subject } from '#model/explanation.ts'
@@ -24,7 +24,7 @@ import { waitUntil } from '#store/session/waitUntil.ts'
 import { type ReactNode, useId, useMemo } from 'react'
 import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useOpenPanels, useWords } from '../../../widgets/context.ts'
-import { useStateFor } from '../../../widgets/useStateFor.ts'
+import { useKeyedState } from '../../../widgets/useKeyedState.ts'
 import { branchNameFromFeatureText } from '../../../acting/branchName.ts'
 import { Unbroken } from '../../../widgets/Unbroken.tsx'
 import { useWorkerAnswer } from './useWorkerAnswer.ts'
@@ -56,7 +56,7 @@ function useFixSearch({ subject, cursor, document }: FixesProps) {
   const record = cursor.ordinal < 0 ? {} : { record: cursor.ordinal }
   const question = { kind: 'fixes', text: scenarioJson, subject, at: Math.floor(cursor.at), ...record } as const
   // This state is reset when its key changes, so that another question starts a new search.
-  const [fixesAtStop, setFixesAtStop] = useStateFor<readonly Fix[]>(JSON.stringify([subject, cursor]) + scenarioJson)
+  const [fixesAtStop, setFixesAtStop] = useKeyedState<readonly Fix[]>(JSON.stringify([subject, cursor]) + scenarioJson)
   const isStopped = fixesAtStop !== undefined
   const request = useWorkerAnswer(isStopped ? null : question)
   const partialResult = request.state === 'asking' ? request.part : undefined
@@ -97,7 +97,7 @@ function FixButton({ document, cursor, fix }: FixesProps & { readonly fix: Fix }
   const words = useWords(WHY_TEXTS)
   const text = fixText(words, fix)
   const timingSentence = joinClauses(words, [timingText(words, fix, cursor.at), launchText(words, fix, cursor.at)])
-  const displacedText = displacesText(words, fix)
+  const displacedText = displacedAppsText(words, fix)
   const open = (): void => {
     const patched = applyPatch(document, fix.change)
     if (!patched.ok) return
@@ -171,7 +171,7 @@ function resultNote(words: Words, remedies: Remedies, isFailureQuotedAbove: bool
   const { t, number, gap } = words.with(WHY_TEXTS)
   const { fixes, launchesAnywayAtMs, changesTried, changesSkipped = 0, failsAnyway: failureMessage } = remedies
   if (launchesAnywayAtMs !== null) {
-    const isShownAsNextEvent = launchBeyondNext(remedies) === null
+    const isShownAsNextEvent = unmentionedLaunchMs(remedies) === null
     return isShownAsNextEvent ? '' : t('byItself', { s: number(launchesAnywayAtMs / 1000, 1) })
   }
   const notes: string[] = []

@@ -3,7 +3,7 @@ import type { Question, QuestionKind, QuestionMap } from '#model/questions.ts'
 import { WorkerPool } from '#store/simulator/workerPool.ts'
 import { useEffect } from 'react'
 import { useApp } from '../../../widgets/context.ts'
-import { useStateFor } from '../../../widgets/useStateFor.ts'
+import { useKeyedState } from '../../../widgets/useKeyedState.ts'
 
 export type WorkerAnswer<T> =
   /** `part`: the answer as far as it is known. */
@@ -17,7 +17,7 @@ type AnswerTo<Kind extends QuestionKind> = WorkerAnswer<QuestionMap[Kind]['answe
 export function useWorkerAnswer<Kind extends QuestionKind>(question: Question<Kind> | null): AnswerTo<Kind> {
   const { makeWorker } = useApp()
   const key = JSON.stringify(question) // As text, so that an equal question in a new object is not asked again.
-  const [answer, setAnswer] = useStateFor<AnswerTo<Kind>>(key)
+  const [answer, setAnswer] = useKeyedState<AnswerTo<Kind>>(key)
   useEffect(() => {
     const asking = JSON.parse(key) as Question<Kind> | null
     if (!asking) return undefined

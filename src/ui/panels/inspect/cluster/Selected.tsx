@@ -6,7 +6,7 @@ import type { TraceMoment } from '#derive/trace/moment.ts'
 import { isTerminal } from '#model/taskState.ts'
 import { type Highlight, isHighlighted } from '#store/session/highlight.ts'
 import { type ActionDraft, noEffectReason, clusterStatusAt } from '#store/session/possible.ts'
-import { openMachine } from '#store/session/machineChoice.ts'
+import { openStateChart } from '#store/session/machineChoice.ts'
 import { type CSSProperties, type ReactNode, useEffect, useRef } from 'react'
 import { useStore } from 'zustand'
 import { componentActionMenu } from '../../../acting/actionMenus.ts'
@@ -148,7 +148,7 @@ function TaskDetails({ moment, launch }: LaunchProps): ReactNode {
       <p>{facts.filter(Boolean).join(' · ')}</p>
       <div className={styles.machine}>
         <States launch={launch} />
-        <Button variant="link" onClick={() => openMachine(`master/task:${launch.id}`)}>
+        <Button variant="link" onClick={() => openStateChart(`master/task:${launch.id}`)}>
           {t('beside.machine')}
           <Icon name="right" small />
         </Button>

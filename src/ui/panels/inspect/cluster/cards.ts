@@ -90,7 +90,7 @@ export function agentSummary({ words }: ClusterView, { status, unused }: AgentVi
 }
 
 /** The properties that turn a box into a button that selects an agent. Screen readers get the `facts`. */
-export function agentArea({ words, highlight }: ClusterView, agent: string, facts: readonly string[]) {
+export function agentButtonProps({ words, highlight }: ClusterView, agent: string, facts: readonly string[]) {
   const ariaLabel = agent + words.colon + facts.join('; ')
   return { ariaLabel, target: { kind: 'agent', agent }, isSelected: highlight.agent === agent } as const
 }
@@ -122,7 +122,7 @@ function agentCardScene(view: ClusterView, scales: Scales, agent: AgentView): Sc
 
   const background = { isTrouble: statusTone(agent.status) === 'trouble' }
   const facts = [amountsText(words, total, [...scales.keys()]), summary, ...notes.map(({ text }) => text)]
-  return onCard(content, key, width, background, agentArea(view, id, facts))
+  return onCard(content, key, width, background, agentButtonProps(view, id, facts))
 }
 
 /** A label between a box and the picture's right edge: `text` if it fits, else `shortText`. */

@@ -18,7 +18,7 @@ import {
   backgroundTrack,
   unusedBoxes,
 } from './bars.ts'
-import { agentSummary, agentArea, cardsScene } from './cards.ts'
+import { agentSummary, agentButtonProps, cardsScene } from './cards.ts'
 import { ownerName } from './clusterText.ts'
 import { groupCard } from './groupCard.ts'
 import { MIN_AGENTS_FOR_GROUPS, type ClusterView } from './model.ts'
@@ -72,7 +72,7 @@ function tileGrid(view: ClusterView, agents: readonly AgentView[]): Scene {
 
 function tile(view: ClusterView, agent: AgentView, width: number, isNamed: boolean): Scene {
   const owners = [...new Set(view.tasksOf(agent).map(({ owner }) => ownerName(owner)))]
-  const button = agentArea(view, agent.id, [agentSummary(view, agent), ...owners.slice(0, MAX_TIP_OWNERS)])
+  const button = agentButtonProps(view, agent.id, [agentSummary(view, agent), ...owners.slice(0, MAX_TIP_OWNERS)])
   const color = agent.status === 'active' ? undefined : 'var(--text-2)'
   const background = { color, isTrouble: statusTone(agent.status) === 'trouble' }
   const content = tileContent(view, agent, width, isNamed)

@@ -15,7 +15,7 @@ import { IconButton } from '../../../widgets/Button.tsx'
 import { useWords } from '../../../widgets/context.ts'
 import { frameworkName } from '../../../widgets/names.ts'
 import { offerText } from '../cluster/clusterText.ts'
-import { useStateFor } from '../../../widgets/useStateFor.ts'
+import { useKeyedState } from '../../../widgets/useKeyedState.ts'
 import styles from './drf.module.css'
 
 const MAX_ROWS = 60
@@ -52,7 +52,7 @@ export function DecisionList({ record }: { readonly record: AllocationRecord }):
 /** Shows the last allocation run up to index `ordinal` of the event log (`trace`), with buttons for earlier ones. */
 function Run({ trace, scenario, ordinal }: TraceMoment): ReactNode {
   const { t, seconds } = useWords(ALLOCATION_TEXTS)
-  const [runsBack = 0, setRunsBack] = useStateFor<number>(ordinal)
+  const [runsBack = 0, setRunsBack] = useKeyedState<number>(ordinal)
   const { allocations } = historyOf({ trace, scenario })
   const index = countStepsUntil(allocations, ordinal) - 1 - runsBack
   const shown = allocations[index]

@@ -13,7 +13,7 @@ import { useOwnerColor } from '../../../widgets/useOwnerColor.ts'
 import styles from '../cluster/cluster.module.css'
 import { SceneView } from '../cluster/SceneView.tsx'
 import { useShownMoment } from '../../../widgets/moment.ts'
-import { useStateFor } from '../../../widgets/useStateFor.ts'
+import { useKeyedState } from '../../../widgets/useKeyedState.ts'
 import { Decisions } from './Decisions.tsx'
 import drfStyles from './drf.module.css'
 import { explainNextOffer, useDrfWords, explainGrant } from './drfText.ts'
@@ -49,7 +49,7 @@ function LatestOfferOrder({ moment, ordinal }: { readonly moment: TraceMoment; r
   const { trace } = moment
   const latest = latestOffer(trace, ordinal)
   // The user's choice among those offers (the allocator's grants). It is reset when `ordinal` changes.
-  const [chosenIndex, setChosenIndex] = useStateFor<number>(/* resetKey */ ordinal)
+  const [chosenIndex, setChosenIndex] = useKeyedState<number>(/* resetKey */ ordinal)
   const offerIndex = chosenIndex ?? latest?.turn ?? 0 // `turn`: the latest offer's own index.
   const grantIndex = latest?.grants[offerIndex] ?? 0 // Its index in the allocation's record.
   const order = latest && drfOrderForGrant(trace, latest.allocation, grantIndex)
@@ -94,7 +94,7 @@ export function DrfOrder({ onlyTab }: { readonly onlyTab?: Tab }): ReactNode {
   // Lessons and a selected message are about an offer already made. A new default resets the user's choice.
   const isInLesson = useOpenPanels(({ lesson }) => lesson !== null)
   const defaultTab = isInLesson || selectedOrdinal !== null ? 'latest' : 'next'
-  const [chosenTab, setTab] = useStateFor<Tab>(/* resetKey */ defaultTab)
+  const [chosenTab, setTab] = useKeyedState<Tab>(/* resetKey */ defaultTab)
   const tab = onlyTab ?? chosenTab ?? defaultTab
   const nameOf = (option: Tab): string => t(`order.${option}`)
   return (

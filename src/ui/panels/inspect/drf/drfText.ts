@@ -5,7 +5,7 @@
 import { CLUSTER_TEXTS } from '#content/locales/features/cluster.ts'
 import { DRF_TEXTS } from '#content/locales/features/drf.ts'
 import type { FeatureWords } from '#content/locales/words.ts'
-import { isMeasure, parseAmounts } from '#derive/cluster/amounts.ts'
+import { isStandardResource, parseAmounts } from '#derive/cluster/amounts.ts'
 import {
   explainPrecedence,
   type SorterNodeShare,
@@ -31,7 +31,7 @@ export function percent({ t, number }: DrfWords, share: number, digits = share <
 }
 
 export function resourceName({ t }: DrfWords, resource: string): string {
-  return isMeasure(resource) ? t(`name.${resource}`) : resource
+  return isStandardResource(resource) ? t(`name.${resource}`) : resource
 }
 
 /** `44 %`, or with a weight `44 % ÷ 2 = 22 %`. */

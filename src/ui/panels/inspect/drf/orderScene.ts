@@ -7,9 +7,9 @@
  *     Remarks on roles and quota               `cardTextLines`
  */
 import type { NamedAmounts, Usage } from '#derive/cluster/agents.ts'
-import { isMeasure } from '#derive/cluster/amounts.ts'
+import { isStandardResource } from '#derive/cluster/amounts.ts'
 import type { HeldResource, DrfOrder, RankedFramework } from '#derive/drf/order.ts'
-import { amountText, partText } from '#derive/text/amounts.ts'
+import { amountText, partOfTotalText } from '#derive/text/amounts.ts'
 import type { QuotaPoint } from '#model/trace/series.ts'
 import { scaleLinear } from 'd3'
 import { frameworkName } from '../../../widgets/names.ts'
@@ -111,7 +111,7 @@ function cardBody(view: OrderView, entry: RankedFramework) {
   })
   const rows = amounts.map((amount) => resourceRow(view, entry, amount))
   const heldTexts = amounts.map(
-    ({ resource, held, total }) => `${resourceName(words, resource)} ${partText(words, resource, held, total)}`,
+    ({ resource, held, total }) => `${resourceName(words, resource)} ${partOfTotalText(words, resource, held, total)}`,
   )
   const scene = shifted(stackVertically([...rows, stackVertically(paragraphs)], CARD.rowGap), 0, CARD.headHeight)
   return { ...scene, ariaTexts: [...heldTexts, ...lines] }
@@ -125,7 +125,7 @@ function cardBody(view: OrderView, entry: RankedFramework) {
 function offeredAmount({ usage }: OrderView, { framework }: RankedFramework, amount: HeldResource): number {
   // The master does not know yet what the current allocation run has offered.
   const { resource, held, granted: justOffered } = amount
-  if (!isMeasure(resource)) return Math.min(held, justOffered) // `usage` has no custom resources.
+  if (!isStandardResource(resource)) return Math.min(held, justOffered) // `usage` has no custom resources.
   const amountIn = (byFramework: NamedAmounts): number => {
     const [, amounts] = byFramework.find(([name]) => name === framework) ?? []
     return amounts?.[resource] ?? 0
@@ -136,7 +136,7 @@ function offeredAmount({ usage }: OrderView, { framework }: RankedFramework, amo
 }
 
 function shareText(words: DrfWords, { resource, held, total }: HeldResource): string {
-  return `${partText(words, resource, held, total)} = ${percent(words, held / total)}`
+  return `${partOfTotalText(words, resource, held, total)} = ${percent(words, held / total)}`
 }
 
 /** Bars are drawn for CPUs, memory, every framework's dominant resource, and GPUs if any framework holds one. */

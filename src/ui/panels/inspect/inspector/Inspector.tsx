@@ -3,7 +3,7 @@ import { INSPECTOR_TEXTS } from '#content/locales/features/inspector.ts'
 import { LAB_TEXTS } from '#content/locales/features/lab.ts'
 import { type StateChange, stateIndex } from '#derive/trace/stateIndex.ts'
 import { togglePanel } from '#store/session/sidePanels.ts'
-import { openMachine } from '#store/session/machineChoice.ts'
+import { openStateChart } from '#store/session/machineChoice.ts'
 import { currentBranch } from '#store/session/session.ts'
 import type { ReactNode } from 'react'
 import { CommandButton, IconButton, Button } from '../../../widgets/Button.tsx'
@@ -89,7 +89,7 @@ function StateChanges({ states, title }: Readonly<{ states: readonly StateChange
       <ul className="stack">
         {states.map((change) => (
           <li key={`${change.of} ${change.ordinal}`}>
-            <button type="button" className={styles.link} onClick={() => openMachine(change.of, change.ordinal)}>
+            <button type="button" className={styles.link} onClick={() => openStateChart(change.of, change.ordinal)}>
               {machineName(words, change.of)}
             </button>
             <span className="flex-wrap muted">
@@ -160,7 +160,7 @@ function ComponentDetails({ id, ordinal }: { readonly id: string; readonly ordin
             : t('sentence.notThere', { of: componentName(words, id) })}
         </p>
         {lastChange ? <p className={styles.meta}>{t('inspector.since', { s: seconds(sinceMs) })}</p> : null}
-        <Button onClick={() => openMachine(id)}>{t('beside.machine')}</Button>
+        <Button onClick={() => openStateChart(id)}>{t('beside.machine')}</Button>
       </section>
       <StateChanges states={index.childMachineStates(id, ordinal, MAX_MACHINES)} title={t('inspector.tracks')} />
       <StateChanges states={index.history(id, ordinal, MAX_HISTORY)} title={t('inspector.history')} />

@@ -83,7 +83,8 @@ function recordToInspect(session: Session, words: Words, cursorOrdinal: number) 
 function rowOf(session: Session, words: Words, cursorOrdinal: number, selected: number | null): DiagramRow | undefined {
   const { trace, scenario } = currentBranch(session)
   const diagram = diagramModelOf(trace, scenario, session.view, words)
-  const chapter = selected === null ? diagram.openAt(cursorOrdinal) : diagram.chapterOf(selected, cursorOrdinal)
+  const chapter =
+    selected === null ? diagram.defaultChapterAt(cursorOrdinal) : diagram.chapterOf(selected, cursorOrdinal)
   if (chapter === null) return undefined
   const rows = diagram.bodyAt(chapter, cursorOrdinal)
   const index = selected === null ? rows.newest : rows.indexOf(selected)

@@ -8,7 +8,7 @@ import { ownerOf, roleOf } from '#model/roles.ts'
 import { currentBranch, type Session } from '#store/session/session.ts'
 import { useEffect } from 'react'
 import { useApp } from '../../../widgets/context.ts'
-import { useStateFor } from '../../../widgets/useStateFor.ts'
+import { useKeyedState } from '../../../widgets/useKeyedState.ts'
 
 /** Number of transitions sent with the question: the newest suffice to identify the kind of machine. */
 const MAX_SEEN = 60
@@ -32,7 +32,7 @@ const CHART_CACHE = new Map<string, Chart | null>()
 export function useChart(of: string): Chart | null | undefined {
   const { store, client } = useApp()
   const key = JSON.stringify(questionOf(store.getState(), of))
-  const [last, setLast] = useStateFor<Chart | null>(of) // Undefined again when `of` changes.
+  const [last, setLast] = useKeyedState<Chart | null>(of) // Undefined again when `of` changes.
   useEffect(() => {
     if (CHART_CACHE.has(key)) return
     void client.ask(JSON.parse(key) as ChartQuestion).then((reply) => {

@@ -2,7 +2,7 @@
 import { clamp } from '#base/clamp.ts'
 import { INSPECTOR_TEXTS } from '#content/locales/features/inspector.ts'
 import { transcriptOf, type Transcript as Table } from '#derive/panels/transcript.ts'
-import { visibleRowWindow, scrollOffsetForRow } from '#derive/panels/virtualScroll.ts'
+import { visibleRowWindow, scrollPositionForRow } from '#derive/panels/virtualScroll.ts'
 import { range } from 'd3'
 import { type KeyboardEvent, type ReactNode, type RefObject, useEffect, useRef, useState } from 'react'
 import { useApp, useGrowingBranch, useSession, useWords } from '../../../widgets/context.ts'
@@ -71,7 +71,7 @@ function useScrolledTo(list: RefObject<HTMLDivElement | null>, activeRow: number
     const element = list.current
     if (!element || activeRow === scrolledRow.current) return
     scrolledRow.current = activeRow
-    const top = scrollOffsetForRow(activeRow, rowCount, ROW_PX, element.clientHeight - ROW_PX, element.scrollTop)
+    const top = scrollPositionForRow(activeRow, rowCount, ROW_PX, element.clientHeight - ROW_PX, element.scrollTop)
     element.scrollTo({ top })
   }, [list, activeRow, rowCount])
 }

@@ -11,7 +11,7 @@ import {
   weightToBeFirst,
 } from '#derive/decide/contenders.ts'
 import { freeOnAgent } from '#derive/story/amount.ts'
-import type { Decision } from '#model/offerAnswers.ts'
+import type { Decision } from '#model/offerExplanations.ts'
 import { branchWithDecision } from '#store/learning/userDecision.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { type ReactNode, useMemo, useState } from 'react'

@@ -12,7 +12,7 @@ import {
   offerChoice,
   leftoverResources,
 } from '#derive/decide/offerChoice.ts'
-import type { Decision } from '#model/offerAnswers.ts'
+import type { Decision } from '#model/offerExplanations.ts'
 import { branchWithDecision, switchToDocument } from '#store/learning/userDecision.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
 import { currentBranch } from '#store/session/session.ts'

@@ -1,5 +1,5 @@
 /** Hooks of the page “Now you decide”: find a decision of the scheduler or allocator, and await what follows it. */
-import type { Decision } from '#model/offerAnswers.ts'
+import type { Decision } from '#model/offerExplanations.ts'
 import { printScenario } from '#model/scenario/print.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import type { App } from '#store/app.ts'

@@ -13,7 +13,7 @@ import { Recording } from './Recording.tsx'
 import { Toolbar, undoOrRedo } from './Toolbar.tsx'
 import { focusAfterRender, type OnChange, useEditor, useEditorWords } from './useEditor.ts'
 import { useMarkedSubject } from './useMarkedSubject.ts'
-import { usePicking } from './usePicking.ts'
+import { useSubjectPicking } from './useSubjectPicking.ts'
 
 function Form({ lesson }: { readonly lesson: Lesson }): ReactNode {
   const app = useApp()
@@ -61,7 +61,7 @@ function Editor({ lesson, children }: { readonly lesson: Lesson; readonly childr
   // While the author records a sample solution for the open part's goal, the tab with the run's controls stays open.
   const goalBeingSolved = runMode === 'solution' && partIndex !== null ? lesson.parts[partIndex]?.goal : undefined
   const tab = goalBeingSolved ? 'run' : chosenTab
-  usePicking() // A click in the run picks what a part highlights.
+  useSubjectPicking() // A click in the run picks what a part highlights.
   useMarkedSubject(lesson, partIndex)
   // The first matching selector wins: `:focus` keeps the focus in a part that was added as the editor opened.
   useEffect(() => focusAfterRender(':focus', '[data-part][aria-expanded=true]', '[name=addPart]'), [])

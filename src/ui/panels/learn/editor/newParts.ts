@@ -32,7 +32,7 @@ function defaultTitle(words: Words, session: Session, subject: Subject | null): 
   const ordinal = Math.min(session.cursor.ordinal, branch.trace.count - 1)
   // The overview diagram is divided into chapters (episodes) of rows. Both have captions.
   const overview = overviewOf(branch.trace, branch.scenario, words)
-  const chapterId = overview.openAt(ordinal)
+  const chapterId = overview.defaultChapterAt(ordinal)
   const chapter = overview.chaptersAt(ordinal).find(({ id }) => id === chapterId)
   if (!chapter) return ''
   const pickedRecord = subject?.kind === 'row' ? subject.ordinal : undefined

@@ -75,7 +75,7 @@ export function subjectName(words: EditorWords, subject: Subject, options: reado
 /** The newest rows of the diagram's current chapter (section). Skips rows that no trace record identifies. */
 function rowOptions(words: EditorWords, { trace, scenario, ordinal }: TraceMoment, view: LessonView): SubjectOption[] {
   const diagram = diagramModelOf(trace, scenario, { ...DEFAULT_VIEW, figure: 'overview', ...view }, words)
-  const openChapterId = diagram.openAt(ordinal)
+  const openChapterId = diagram.defaultChapterAt(ordinal)
   if (openChapterId === null) return []
   const rows = diagram.bodyAt(openChapterId, ordinal)
   const first = Math.max(0, rows.count - MAX_OPTIONS)

@@ -21,7 +21,7 @@ import { OffScriptNotice } from './OffScriptNotice.tsx'
 import styles from './lesson.module.css'
 import { LessonButtons } from './LessonButtons.tsx'
 import { LessonHead } from './LessonHead.tsx'
-import { usePanelsOf, useSubjects } from './useSubjects.ts'
+import { useShowSubjectPanels, useSubjects } from './useSubjects.ts'
 import { QuestionBox } from './QuestionBox.tsx'
 import { SubjectPanels } from './SubjectPanel.tsx'
 import { TaskBox } from './TaskBox.tsx'
@@ -78,7 +78,7 @@ export function LessonRunner({ lesson }: { readonly lesson: Lesson }): ReactNode
   const { title, text, task, question, goal } = part
   const partText = usePartTexts(lesson, partIndex)
   const subjects = useSubjects(lesson, progress)
-  usePanelsOf(part, subjects)
+  useShowSubjectPanels(part, subjects)
   const { isNextPartMissing, isPlayBlocked } = useLessonPlayback(lesson)
   useEffect(() => {
     const builtIn = LESSONS.find(({ id }) => id === lesson.id)

@@ -1,7 +1,7 @@
 /** A lesson's quiz question. A chosen answer is judged at once, unless the question marks no answer as correct. */
 import { LESSON_TEXTS } from '#content/locales/features/lessons.ts'
 import type { Question } from '#model/lesson/document.ts'
-import type { SayText } from '#derive/lessons/placeholders.ts'
+import type { LessonTextFormatter } from '#derive/lessons/placeholders.ts'
 import { chooseAnswer } from '#store/learning/lessonAnswer.ts'
 import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { Button } from '../../../widgets/Button.tsx'
@@ -10,7 +10,7 @@ import styles from './lesson.module.css'
 
 interface QuestionProps {
   readonly question: Question
-  readonly formatText: SayText
+  readonly formatText: LessonTextFormatter
 }
 
 export function QuestionBox({ question: { text, answers = [], explanation }, formatText }: QuestionProps): ReactNode {

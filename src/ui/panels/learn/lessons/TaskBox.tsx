@@ -2,8 +2,8 @@
 import { LESSON_TEXTS } from '#content/locales/features/lessons.ts'
 import type { LessonProgress } from '#derive/lessons/lessonProgress.ts'
 import type { LessonAction, Task } from '#model/lesson/document.ts'
-import type { SayText } from '#derive/lessons/placeholders.ts'
-import { openTaskText } from '#store/learning/lessonStores.ts'
+import type { LessonTextFormatter } from '#derive/lessons/placeholders.ts'
+import { taskReminderStore } from '#store/learning/lessonStores.ts'
 import { type DialogName, openDialog } from '#store/session/openPanels.ts'
 import { type ReactNode, useEffect, useRef } from 'react'
 import { actionLabel } from '../../../acting/actionLabel.ts'
@@ -38,7 +38,7 @@ interface TaskProps {
   readonly state: LessonProgress['task']
   /** Whether the learner pressed Play while the task is open. */
   readonly isPlayBlocked: boolean
-  readonly formatText: SayText
+  readonly formatText: LessonTextFormatter
 }
 
 export function TaskBox({ task, state, isPlayBlocked, formatText }: TaskProps): ReactNode {
@@ -56,8 +56,8 @@ export function TaskBox({ task, state, isPlayBlocked, formatText }: TaskProps): 
   // Published in a store, so that a dialog that covers this box can repeat the task.
   const reminder = isOpen ? [t('lesson.goal'), formatText(task.text), hint].join(words.gap) : null
   useEffect(() => {
-    openTaskText.setState(reminder, /* replace */ true)
-    return () => openTaskText.setState(null, /* replace */ true)
+    taskReminderStore.setState(reminder, /* replace */ true)
+    return () => taskReminderStore.setState(null, /* replace */ true)
   }, [reminder])
 
   const form = formOf(task.solution)

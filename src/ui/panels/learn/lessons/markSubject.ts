@@ -6,7 +6,7 @@ import type { Subject } from '#model/lesson/document.ts'
 import type { App } from '#store/app.ts'
 import { NO_SUBJECTS, diagramSubjectsStore } from '#store/learning/lessonStores.ts'
 import { dockStore } from '#store/session/dock.ts'
-import { machineChoice, openMachine } from '#store/session/machineChoice.ts'
+import { machineChoice, openStateChart } from '#store/session/machineChoice.ts'
 import { currentBranch, type Session } from '#store/session/session.ts'
 import { pointAtTimeline } from '#store/session/timelineView.ts'
 import { panelSelector, stateSelector } from './selectors.ts'
@@ -37,7 +37,7 @@ function openChart({ trace, cursor }: DisplayedRun, subjects: readonly Subject[]
   const machine = subject && machineOfSubject(trace, cursor, subject.id)
   if (!machine) return null
   const [panelBefore, choiceBefore] = [dockStore.getState(), machineChoice.getState()]
-  openMachine(machine)
+  openStateChart(machine)
   const close = (): void => {
     dockStore.setState(panelBefore)
     machineChoice.setState(choiceBefore)

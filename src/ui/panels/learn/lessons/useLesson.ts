@@ -1,6 +1,6 @@
 /** Hooks for a lesson: its progress and its texts. */
 import type { LessonProgress } from '#derive/lessons/lessonProgress.ts'
-import { partTextFormatter, type SayText } from '#derive/lessons/placeholders.ts'
+import { partTextFormatter, type LessonTextFormatter } from '#derive/lessons/placeholders.ts'
 import type { Lesson } from '#model/lesson/document.ts'
 import { currentLessonProgress } from '#store/learning/lessonPlay.ts'
 import { useApp, useGrowingBranch, useOpenPanels, useWords } from '../../../widgets/context.ts'
@@ -16,7 +16,7 @@ export function useProgress(lesson: Lesson): LessonProgress {
 }
 
 /** Gives a text of a part in the user's language, with the values of the current run. */
-export function usePartTexts(lesson: Lesson, part: number): SayText {
+export function usePartTexts(lesson: Lesson, part: number): LessonTextFormatter {
   return partTextFormatter(useWords(), lesson, useGrowingBranch().trace, part)
 }
 

@@ -10,7 +10,7 @@ import { usePlayedAnswer } from './useLesson.ts'
  * Opens the panels that the part points at, and folds the others. Apps are shown inside the card, so that Next does not
  * move. Outside a presentation, a part with a goal folds nothing: the learner needs the whole page to investigate.
  */
-export function usePanelsOf({ goal }: Part, subjects: readonly Subject[]): void {
+export function useShowSubjectPanels({ goal }: Part, subjects: readonly Subject[]): void {
   const { panels } = useApp()
   const keepsWholePage = useOpenPanels(({ presenting }) => goal !== undefined && !presenting)
   useLayoutEffect(() => {

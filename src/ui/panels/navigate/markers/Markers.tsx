@@ -10,7 +10,7 @@ import { useApp, useBranch, useSession, useWords } from '../../../widgets/contex
 import { DialogFrame } from '../../../widgets/DialogFrame.tsx'
 import { markerName } from '../../../widgets/names.ts'
 import { TextField } from '../../../widgets/Field.tsx'
-import { momentText } from '../../../shell/momentText.ts'
+import { describeMoment } from '../../../shell/momentText.ts'
 import styles from './markers.module.css'
 
 export function Markers(): ReactNode {
@@ -58,7 +58,7 @@ function Row({ marker, n }: { readonly marker: Marker; readonly n: number }): Re
         label={t('marker.name', { s })}
         hidesLabel
         placeholder={t('marker.default', { n: n + 1 })}
-        hint={momentText(words, branch, ordinal)}
+        hint={describeMoment(words, branch, ordinal)}
         value={marker.name}
         maxLength={60}
         onChange={(text) => app.intents.setMarkers(withMarkerRenamed(branch.markers, marker.ordinal, text))}

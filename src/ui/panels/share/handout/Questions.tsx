@@ -1,7 +1,7 @@
 /** Prints a lesson's questions on its handout, and the sheet of answers. */
 import { HANDOUT_TEXTS } from '#content/locales/features/handout.ts'
 import type { Lesson, Question } from '#model/lesson/document.ts'
-import type { SayText } from '#derive/lessons/placeholders.ts'
+import type { LessonTextFormatter } from '#derive/lessons/placeholders.ts'
 import type { ReactNode } from 'react'
 import { useWords } from '../../../widgets/context.ts'
 import styles from './handout.module.css'
@@ -17,7 +17,10 @@ export function Lines({ count }: { readonly count: number }): ReactNode {
   )
 }
 
-export function PrintedQuestion({ question, format }: Readonly<{ question: Question; format: SayText }>): ReactNode {
+export function PrintedQuestion({
+  question,
+  format,
+}: Readonly<{ question: Question; format: LessonTextFormatter }>): ReactNode {
   const { text, answers = [] } = question
   return (
     <>
@@ -36,7 +39,7 @@ export function PrintedQuestion({ question, format }: Readonly<{ question: Quest
 }
 
 /** The correct answers by their letters, with explanations. If none is marked correct, all explained ones. */
-function solutionOf({ answers = [], explanation }: Question, format: SayText): readonly string[] {
+function solutionOf({ answers = [], explanation }: Question, format: LessonTextFormatter): readonly string[] {
   const hasCorrect = answers.some(({ correct }) => correct)
   const lines = answers.flatMap((answer, index) => {
     const isListed = hasCorrect ? answer.correct : answer.explanation
@@ -47,7 +50,13 @@ function solutionOf({ answers = [], explanation }: Question, format: SayText): r
 }
 
 /** `formatOf`: returns the function that translates a part's texts and fills in their placeholders. */
-export function Answers({ lesson, formatOf }: { lesson: Lesson; formatOf: (part: number) => SayText }): ReactNode {
+export function Answers({
+  lesson,
+  formatOf,
+}: {
+  lesson: Lesson
+  formatOf: (part: number) => LessonTextFormatter
+}): ReactNode {
   const { t } = useWords(HANDOUT_TEXTS)
   const ofParts = lesson.parts.map(({ question, goal }, n) => {
     const format = formatOf(n)

@@ -2,7 +2,7 @@
 import { TERMS } from '#content/glossary/terms.ts'
 import { HANDOUT_TEXTS } from '#content/locales/features/handout.ts'
 import { termsOfParts } from '#derive/lessons/lessonTerms.ts'
-import { partTextFormatter, type SayText } from '#derive/lessons/placeholders.ts'
+import { partTextFormatter, type LessonTextFormatter } from '#derive/lessons/placeholders.ts'
 import type { Lesson, Part } from '#model/lesson/document.ts'
 import { goalItems } from '#model/lesson/goal.ts'
 import { stopOfPart } from '#store/authoring/editorRun.ts'
@@ -50,7 +50,7 @@ interface PartProps {
   readonly index: number
   readonly picture: Picture | null
   readonly stop: Cursor | null
-  readonly format: SayText
+  readonly format: LessonTextFormatter
   readonly hasWritingLines: boolean
 }
 
@@ -96,7 +96,7 @@ interface SheetsProps extends HeadProps, Pick<ReturnType<typeof usePictures>, 't
 export function Sheets({ trace, pictures, printsAnswers, hasWritingLines, ...head }: SheetsProps): ReactNode {
   const words = useWords(HANDOUT_TEXTS)
   const { lesson } = head
-  const formatOf = (index: number): SayText => partTextFormatter(words, lesson, trace, index)
+  const formatOf = (index: number): LessonTextFormatter => partTextFormatter(words, lesson, trace, index)
   return (
     <article className={styles.paper} lang={words.locale}>
       <Head {...head} />

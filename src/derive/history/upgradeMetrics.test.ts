@@ -2,7 +2,7 @@ import { parseScenario } from '#model/scenario/parse.ts'
 import { simulate } from '#sim/simulate.ts'
 import { describe, expect, it } from 'vitest'
 import { historyOf } from './history.ts'
-import { measureUpgrade } from './service.ts'
+import { measureUpgrade } from './upgradeMetrics.ts'
 
 const WEB = { id: '/web', cmd: 'sleep 9999', cpus: 1, mem: 64, instances: 3, portDefinitions: [] }
 

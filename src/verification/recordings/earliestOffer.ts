@@ -4,12 +4,12 @@
  *
  * An offer needs available resources and no filter against them. Example: a task releases its CPUs at 3 s, and the
  * framework has declined that agent until 7 s. The offer is possible from the later of the two times, 7 s.
- * An event's `at` is when it was sent, and its `effectiveTime` when it was received.
+ * An event's `at` is when it was sent, and its `receivedOrSentAt` when it was received.
  * Source: hierarchical.cpp, recoverResources, expire.
  */
 import { containsResources, parseResources, type Resources } from '#model/resources.ts'
 import { isTerminal } from '#model/taskState.ts'
-import { effectiveTime, isUpdate, type LoggedEvent, type LoggedOffer } from './eventLog.ts'
+import { receivedOrSentAt, isUpdate, type LoggedEvent, type LoggedOffer } from './eventLog.ts'
 import { agentAtEitherEnd, type NameIndex, taskKey } from './nameIndex.ts'
 import type { ComparedLog } from './names.ts'
 
@@ -65,17 +65,17 @@ function releaseTime(event: EventWithOffers, offer: SentOffer, index: NameIndex)
   const revives = REVIVING_CALLS.has(event.name) && mayConcern(event.framework, offer.framework)
   const addsAgent = AGENT_REGISTRATIONS.has(event.name) && mayConcern(agentAtEitherEnd(event), offer.agent)
   const mayFreeAnything = event.name === 'TEARDOWN' || event.kind === 'broken' // A broken connection.
-  return endsOffer || revives || addsAgent || mayFreeAnything ? effectiveTime(event) : null
+  return endsOffer || revives || addsAgent || mayFreeAnything ? receivedOrSentAt(event) : null
 }
 
 /** The times at which the filters that held back an offer expired. A filter lasts at least one allocation interval. */
 function filterExpiries(events: readonly EventWithOffers[], offer: SentOffer, offeredAt: number, intervalMs: number) {
   const revivals = events.filter(({ name, framework }) => REVIVING_CALLS.has(name) && framework === offer.framework)
-  const lastRevivedAt = Math.max(0, ...revivals.map(effectiveTime).filter((at) => at <= offeredAt))
+  const lastRevivedAt = Math.max(0, ...revivals.map(receivedOrSentAt).filter((at) => at <= offeredAt))
   return events
-    .filter((event) => effectiveTime(event) >= lastRevivedAt && effectiveTime(event) < offeredAt)
+    .filter((event) => receivedOrSentAt(event) >= lastRevivedAt && receivedOrSentAt(event) < offeredAt)
     .filter((answer) => answer.endedOffers.some((answered) => isFilteredBy(answer, answered, offer)))
-    .map((answer) => effectiveTime(answer) + Math.max(answer.refuseMs ?? 0, intervalMs))
+    .map((answer) => receivedOrSentAt(answer) + Math.max(answer.refuseMs ?? 0, intervalMs))
 }
 
 /** Whether an ACCEPT or DECLINE of the offer `answered` has left a filter that covers the offer `later`. */

@@ -2,7 +2,7 @@
 import { outOfMemoryMs, type ProcessExit } from '#model/launchFailures.ts'
 import type { ContainerInfo, TaskInfo, TaskStatus } from '#model/messages/objects.ts'
 import { scalarMilli } from '#model/resources.ts'
-import { injectedFailures, type ScenarioClock } from '../agent/launchFailures.ts'
+import { failuresOfCommand, type ScenarioClock } from '../agent/launchFailures.ts'
 import { toResources } from '../resourceText.ts'
 
 /** Exit status of a process killed by the kernel: 128 plus SIGKILL. */
@@ -31,7 +31,7 @@ function bytesText(mb: number): string {
 }
 
 /** Simplified: the message omits the statistics of the cgroup. Source: memory.cpp, oomWaited. */
-export function memoryLimitationAt(limitMb: number): Required<Pick<TaskStatus, 'state' | 'reason' | 'message'>> {
+export function outOfMemoryStatus(limitMb: number): Required<Pick<TaskStatus, 'state' | 'reason' | 'message'>> {
   const limit = bytesText(limitMb)
   return {
     state: 'TASK_FAILED',
@@ -41,8 +41,8 @@ export function memoryLimitationAt(limitMb: number): Required<Pick<TaskStatus, '
 }
 
 /** Time from a task's start until it exceeds its memory limit and `sharedMb` more, or null if it never does. */
-export function memoryKillMs(api: ScenarioClock, agent: string, task: TaskInfo, sharedMb = 0): number | null {
-  const failures = injectedFailures(api, agent, task.command)
+export function msUntilOutOfMemory(api: ScenarioClock, agent: string, task: TaskInfo, sharedMb = 0): number | null {
+  const failures = failuresOfCommand(api, agent, task.command)
   return failures.memoryMb === null ? null : outOfMemoryMs(failures, memoryLimitMb(task) + sharedMb)
 }
 
@@ -51,7 +51,7 @@ export function memoryKillMs(api: ScenarioClock, agent: string, task: TaskInfo, 
  * the agent watches the memory of executors' containers (`../agent/memory.ts`).
  */
 export function forcedExit(api: ScenarioClock, agent: string, task: TaskInfo, isDocker: boolean): ProcessExit | null {
-  const { exit } = injectedFailures(api, agent, task.command)
-  const afterMs = isDocker ? memoryKillMs(api, agent, task) : null
+  const { exit } = failuresOfCommand(api, agent, task.command)
+  const afterMs = isDocker ? msUntilOutOfMemory(api, agent, task) : null
   return afterMs !== null && afterMs < (exit?.afterMs ?? Infinity) ? { afterMs, exitCode: KILLED_STATUS } : exit
 }

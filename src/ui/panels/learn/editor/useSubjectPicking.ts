@@ -79,7 +79,7 @@ function setSubjectsOfPart(app: App, part: number, subjects: readonly Subject[],
  * - apps, agents and tasks by the page's highlight (`pickHighlighted`);
  * - other components by the page's selection.
  */
-export function usePicking(): void {
+export function useSubjectPicking(): void {
   const app = useApp()
   const words = useWords()
   useEffect(() => {

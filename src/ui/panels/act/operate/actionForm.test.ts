@@ -8,7 +8,7 @@ import { withAction } from '#model/scenario/edit.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import { simulate } from '#sim/simulate.ts'
 import { actionContextAt } from '../../../acting/actionContext.ts'
-import { supportedActionGroups, parseActionForm, buildActionForm } from './draft.ts'
+import { supportedActionGroups, parseActionForm, buildActionForm } from './actionForm.ts'
 import { initialWorkFields, workAction, workErrors } from './workForm.ts'
 
 const NOW = 22_000
