@@ -60,6 +60,7 @@ export interface Part {
 }
 
 export function withParts(cluster: ClusterDefinition, parts: readonly Part[]): ClusterDefinition {
+  if (parts.length === 0) return cluster
   return {
     ...cluster,
     definitions: byKind([...cluster.definitions.values(), ...parts.flatMap((part) => part.definitions ?? [])]),
