@@ -38,5 +38,5 @@ function isStopped({ id, stopAtMs }: FrameworkSpec, scenario: Scenario, original
   )
   const isLeftDown = lastCrashOrRestart?.do === 'crashScheduler' && added.includes(lastCrashOrRestart)
   const edited = scenario.frameworks.find((framework) => framework.id === id)
-  return edited?.stopAtMs !== stopAtMs || isLeftDown || added.some((action) => action.do === 'teardown')
+  return !edited || edited.stopAtMs !== stopAtMs || isLeftDown || added.some((action) => action.do === 'teardown')
 }

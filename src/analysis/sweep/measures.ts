@@ -51,8 +51,7 @@ function countLost(trace: TraceStore, name: string | undefined): Measurement {
   if (!name?.startsWith('TASK_')) return count(trace, recordTypeMatcher(trace, 'lost', name))
   return count(trace, (i) => {
     if (trace.typeOf(i) !== 'lost') return false
-    const sentOrdinal = trace.sentRecordOf(i)
-    const body = trace.body(sentOrdinal)
+    const body = trace.body(trace.sentRecordOf(i))
     // An internal message wraps the status in `update`; an event of the scheduler API does not.
     return (memberAt(body, ['update', 'status', 'state']) ?? memberAt(body, ['status', 'state'])) === name
   })
@@ -95,7 +94,6 @@ function endedBetween(trace: TraceStore, offer: string, sentOrdinal: number, arr
   // The offer `<master id>-O7` has the series `offer/O7`. `arrivalOrdinal` is negative while the call is in flight.
   const series = trace.series.get(`offer/${offer.slice(offer.lastIndexOf('-') + 1)}`)
   if (!series || arrivalOrdinal < 0) return false
-  const atSend = lastAtMost(series.ordinals, sentOrdinal)
-  const atArrival = lastAtMost(series.ordinals, arrivalOrdinal - 1)
-  return atSend >= 0 && series.values[atSend] === 1 && atArrival > atSend && series.values[atArrival] === 0
+  const valueAt = (ordinal: number) => series.values[lastAtMost(series.ordinals, ordinal)]
+  return valueAt(sentOrdinal) === 1 && valueAt(arrivalOrdinal - 1) === 0
 }

@@ -99,7 +99,7 @@ export class Replay {
     return new Replay(run, this.trace.fork(this.trace.count), scenario, options)
   }
 
-  /** A run of an edited scenario that continues from an earlier checkpoint of this run. */
+  /** A run of an edited scenario that continues from an earlier checkpoint, with this run's table of strings. */
   resumeFrom(checkpoint: Checkpoint, scenario: Scenario, options: ReplayOptions): Replay {
     const run = Run.resume(scenario, CLUSTER, checkpoint, this.run.strings, recordingOf(options))
     return new Replay(run, this.trace.fork(checkpoint.records, checkpoint.stringCount), scenario, options)

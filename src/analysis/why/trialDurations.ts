@@ -15,7 +15,7 @@ import type { WaitProblem } from './changes/change.ts'
 
 /** Upper limit of `slowLaunchExtraMs`, and of the failure times that `requiredUptimeMs` waits for. */
 const MAX_EXTRA_MS = 1_800_000
-/** Longest test run after the time asked about: the horizon, plus a slow launch, the uptime and a margin. */
+/** Longest test run: the horizon, plus `MAX_EXTRA_MS` each for a slow launch, for the uptime and as a margin. */
 export const MAX_TEST_RUN_MS = FULL_BUDGET.horizonMs + 3 * MAX_EXTRA_MS
 /** Launches that take less than this fit into the horizon as it is. */
 const QUICK_LAUNCH_MS = 10_000

@@ -5,7 +5,7 @@
 
 /**
  * Rows of cells, separated by spaces. A cell names a state (by the end of its dotted path) or a fold, and `.` is
- * empty. A name in neighbouring cells makes one wider box.
+ * empty. A name in neighbouring cells makes one wider box: `['a b', 'c c']` draws a and b above a wide c.
  */
 export type Grid = readonly string[]
 

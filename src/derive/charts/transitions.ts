@@ -54,9 +54,9 @@ export function machineSteps(trace: TraceStore, chart: Chart, id: string, ordina
   // A machine's first record has no previous state.
   const birth = newestFirst.findIndex(({ before }) => before === '')
   const [last] = newestFirst
-  // After a final state, the only record is the machine's removal, which is dropped.
-  const hasFinished = chart.picture.states.some(({ path, kind }) => kind === 'final' && path === last?.before)
+  // A change out of a final state is only the machine's removal. We drop it, so that the chart shows the final state.
+  const hasLeftFinalState = chart.picture.states.some(({ path, kind }) => kind === 'final' && path === last?.before)
   const currentLife = (birth < 0 ? newestFirst : newestFirst.slice(0, birth + 1)).toReversed()
-  if (hasFinished) currentLife.pop()
+  if (hasLeftFinalState) currentLife.pop()
   return currentLife.map((step) => ({ ...step, atMs: trace.at[step.ordinal] as number }))
 }

@@ -7,7 +7,7 @@ import type { Amounts } from './amounts.ts'
 const LOADS = ['full', 'partial', 'empty'] as const
 /** An agent counts as full if more than this fraction of its CPUs or its memory is used. */
 const FULL = 0.9
-const MAX_SIZES = 4
+const MAX_SEPARATE_SIZES = 4
 
 export interface AgentGroup extends Usage {
   readonly key: string
@@ -34,10 +34,10 @@ function sizeKey({ total }: AgentView): string {
 export function groupAgents(agents: readonly AgentView[]): readonly AgentGroup[] {
   const sizes = [...group(agents, sizeKey).values()].sort((a, b) => b.length - a.length)
   const sizeClasses = [
-    ...sizes.slice(0, MAX_SIZES).map((ofSize) => ({ ofSize, size: ofSize[0]?.total ?? null })),
-    { ofSize: sizes.slice(MAX_SIZES).flat(), size: null },
+    ...sizes.slice(0, MAX_SEPARATE_SIZES).map((ofSize) => ({ ofSize, size: ofSize[0]?.total ?? null })),
+    { ofSize: sizes.slice(MAX_SEPARATE_SIZES).flat(), size: null },
   ]
-  const rank = ({ status, load }: AgentGroup): number => (status === 'active' ? LOADS.length : 0) + LOADS.indexOf(load)
+  const activeLast = (a: AgentGroup, b: AgentGroup) => Number(a.status === 'active') - Number(b.status === 'active')
   return sizeClasses.flatMap(({ ofSize, size }, index) =>
     flatGroup(ofSize, ({ status }) => status, loadOf)
       .map(([status, load, members]): AgentGroup => ({
@@ -48,6 +48,6 @@ export function groupAgents(agents: readonly AgentView[]): readonly AgentGroup[]
         agents: members,
         ...sumUsage(members),
       }))
-      .sort((a, b) => rank(a) - rank(b)),
+      .sort((a, b) => activeLast(a, b) || LOADS.indexOf(a.load) - LOADS.indexOf(b.load)),
   )
 }

@@ -52,9 +52,9 @@ function boxState(moment: TraceMoment, { role, agent, component }: Box): Partial
 }
 
 function agentBoxState(moment: TraceMoment, agent: string): Partial<BoxState> {
-  const streamOf = ({ id }: Task) => moment.trace.series.get(updatesSeries(agent, id)) ?? []
-  const updateStreams = new Set(tasksLaunchedOn(moment, agent).flatMap(streamOf))
-  return { cpus: cpusOf(moment, agent), waiting: sumOfValuesAt(moment, [...updateStreams]) }
+  const streamNames = new Set(tasksLaunchedOn(moment, agent).map(({ id }) => updatesSeries(agent, id)))
+  const updateStreams = [...streamNames].flatMap((name) => moment.trace.series.get(name) ?? [])
+  return { cpus: cpusOf(moment, agent), waiting: sumOfValuesAt(moment, updateStreams) }
 }
 
 /** An offer's or a task's value is 1 while it is live. An update stream's is its number of waiting updates. */
@@ -74,8 +74,7 @@ function cpusOf({ trace, ordinal }: TraceMoment, agent: string): BoxState['cpus'
 }
 
 function tasksLaunchedOn(moment: TraceMoment, agent: string): readonly Task[] {
-  const tasksOfWholeRun = historyOf(moment).tasksOn(agent)
-  return tasksUntil({ tasks: tasksOfWholeRun }, moment.ordinal)
+  return tasksUntil({ tasks: historyOf(moment).tasksOn(agent) }, moment.ordinal)
 }
 
 /** The tasks of an agent as the master sees them. */

@@ -77,11 +77,11 @@ export class ConceptComponents {
     this.controlColumns = Math.max(1, schedulers.length)
     this.executionColumns = Math.max(1, agents.length) + (hasRegistry ? 1 : 0)
     this.boxes = [
-      singleBox('client', 'client', ALL_COLUMNS),
+      makeBox('client', 'client', ALL_COLUMNS),
       ...schedulers.map((id, column) => schedulerBox(id, column, frameworks.length - column)),
-      singleBox('master', 'master', ALL_COLUMNS),
+      makeBox('master', 'master', ALL_COLUMNS),
       ...agents.flatMap((id, column) => executionBoxes(id, column, components.agents.length - column)),
-      ...(hasRegistry ? [singleBox('registry', 'registry', agents.length)] : []),
+      ...(hasRegistry ? [makeBox('registry', 'registry', agents.length)] : []),
     ]
     this.byId = new Map(this.boxes.map((box) => [box.id, box]))
   }
@@ -134,23 +134,22 @@ function columnsOf(ids: readonly string[], columns: number): readonly (string | 
   return ids.length <= columns ? ids : [...ids.slice(0, columns - 1), null]
 }
 
-/** The box of one component. */
-function singleBox(role: Box['role'], id: string, column: number): Box {
+function makeBox(role: Box['role'], id: string, column: number): Box {
   return { id, role, ...STYLE_BY_ROLE[role], column, component: id, agent: null, members: 0 }
 }
 
 /** A null `id` makes the box of a group, which stands for `groupSize` schedulers without their own box. */
 function schedulerBox(id: string | null, column: number, groupSize: number): Box {
-  if (id !== null) return singleBox('scheduler', id, column)
-  return { ...singleBox('schedulers', 'schedulers', column), component: null, members: groupSize }
+  if (id !== null) return makeBox('scheduler', id, column)
+  return { ...makeBox('schedulers', 'schedulers', column), component: null, members: groupSize }
 }
 
 /** The three boxes of an agent's column. A null `agent` is the group of `groupSize` agents, written `*` in ids. */
 function executionBoxes(agent: string | null, column: number, groupSize: number): Box[] {
   const shared = { agent, members: agent === null ? groupSize : 0, component: null }
   return [
-    { ...singleBox('task', `task@${agent ?? '*'}`, column), ...shared },
-    { ...singleBox('executor', `executor@${agent ?? '*'}`, column), ...shared },
-    { ...singleBox(agent === null ? 'agents' : 'agent', agent ?? 'agents', column), ...shared, component: agent },
+    { ...makeBox('task', `task@${agent ?? '*'}`, column), ...shared },
+    { ...makeBox('executor', `executor@${agent ?? '*'}`, column), ...shared },
+    { ...makeBox(agent === null ? 'agents' : 'agent', agent ?? 'agents', column), ...shared, component: agent },
   ]
 }

@@ -1,6 +1,11 @@
 /**
- * Shows the passing of time in the Overview, the least detailed sequence diagram. Each exported function is one pass
- * over its rows: to remark on late messages, to sort the rows, to insert pauses, and to slant the late arrows (hops).
+ * Shows the passing of time in the Overview, the least detailed sequence diagram. Its rows go through four passes, in
+ * this order. For an ACCEPT that the user has delayed by 3 s:
+ *
+ * 1. `withRemarkAndTime` notes the delay on its row.
+ * 2. `sortedByArrival` moves that row below the messages that have overtaken it.
+ * 3. `withPauses` inserts a line above it with the time in which nothing else has happened.
+ * 4. `withSlopes` slants its arrow (hop) down from the offer that it answers.
  *
  * An ordinal is the index of a record in the run's trace, and a message is given by the ordinal of its sending
  * (`sent`). A row summarizes several `records`, and is complete when its last message arrives: at `completeOrdinal`,
@@ -47,22 +52,26 @@ export function withRemarkAndTime(context: OverviewContext, source: DiagramRow):
   return row.completeOrdinal <= context.cursor ? { ...row, atMs: context.run.timeOf(row.completeOrdinal) } : row
 }
 
-/** Whether a row is the note on the wait for the next allocation round, which has `/offerWait-` in its id. */
+/** Whether a row is the note on a wait for the next offer. Only a row's id tells from which kind of event it stems. */
 const isOfferWait = (row: DiagramRow): boolean => row.shape === 'note' && row.id.includes('/offerWait-')
 
-/** Merges the Overview's regular rows with the extra rows for single records, in the order in which they complete. */
+/**
+ * Merges two lists of rows in the order in which they complete. `regularRows` summarize the run. `extraRows` add single
+ * events that the summary leaves out, such as a restart, or a message that the user has asked to see.
+ */
 export function sortedByArrival(regularRows: readonly DiagramRow[], extraRows: readonly DiagramRow[]): DiagramRow[] {
-  const sortOrdinalOf = (row: DiagramRow): number =>
-    isOfferWait(row) ? offerWaitSortOrdinal(row, regularRows, extraRows) : row.completeOrdinal
-  // Two rows in flight give Infinity - Infinity, and `sort` takes NaN as equal.
-  return [...regularRows, ...extraRows].sort((a, b) => sortOrdinalOf(a) - sortOrdinalOf(b))
+  const positionOf = (row: DiagramRow): number =>
+    isOfferWait(row) ? offerWaitPosition(row, regularRows, extraRows) : row.completeOrdinal
+  // In a tie, the regular row stays first. Two rows in flight tie too, since `sort` takes Infinity - Infinity as 0.
+  return [...regularRows, ...extraRows].sort((a, b) => positionOf(a) - positionOf(b))
 }
 
 /**
- * If a REVIVE comes 4 s into a wait of 5 s, the note on the wait should stand above the REVIVE, although it completes
- * later. So the note takes the position of the first extra row that comes noticeably after the wait's start.
+ * If an extra row comes 4 s into a wait of 5 s, the note on the wait must stand above it, although the wait ends later.
+ * So the note takes the position of the first extra row within the wait, and wins the tie because it is a regular row.
+ * Extra rows in the wait's first `MIN_PAUSE_MS` stay above the note.
  */
-function offerWaitSortOrdinal(note: DiagramRow, regularRows: readonly DiagramRow[], extraRows: readonly DiagramRow[]) {
+function offerWaitPosition(note: DiagramRow, regularRows: readonly DiagramRow[], extraRows: readonly DiagramRow[]) {
   const rowAbove = regularRows[regularRows.indexOf(note) - 1]
   const waitStartMs = rowAbove?.atMs
   if (waitStartMs === undefined) return note.completeOrdinal
@@ -73,32 +82,38 @@ function offerWaitSortOrdinal(note: DiagramRow, regularRows: readonly DiagramRow
 /** Inserts a pause, labelled with its duration, wherever at least `MIN_PAUSE_MS` pass between two rows. */
 export function withPauses(context: OverviewContext, rows: readonly DiagramRow[]): readonly DiagramRow[] {
   const result: DiagramRow[] = []
-  let countedUntilMs = 0
+  let offerWaitEndMs = 0
   for (const [index, row] of rows.entries()) {
     if (isOfferWait(row)) {
-      // This note already names its duration, so it becomes the pause. Later pauses must not count its time again.
+      // This note already names its duration, so it becomes the pause.
       result.push({ ...row, shape: 'pause', marks: [] })
-      countedUntilMs = row.atMs ?? 0
-    } else {
-      const pause = pauseBetween(context, rows[index - 1], row, countedUntilMs)
-      if (pause) result.push(pause)
-      result.push(row)
+      offerWaitEndMs = row.atMs ?? 0
+      continue
     }
+    const pauseMs = pauseMsBetween(context, rows[index - 1], row, offerWaitEndMs)
+    if (pauseMs >= MIN_PAUSE_MS) {
+      const label = context.words.duration(Math.round(pauseMs / 100) * 100)
+      result.push(labelledPause(`pause-${row.id}`, label, row.completeOrdinal))
+    }
+    result.push(row)
   }
   return result
 }
 
-function pauseBetween(context: OverviewContext, above: DiagramRow | undefined, row: DiagramRow, notBeforeMs: number) {
-  const { run, words } = context
+/** The time before `offerWaitEndMs` does not count, because the note on that wait has shown it already. */
+function pauseMsBetween(
+  { run }: OverviewContext,
+  above: DiagramRow | undefined,
+  row: DiagramRow,
+  offerWaitEndMs: number,
+) {
   // Repeated rows are drawn in a frame, with no pause next to them.
-  if (above?.atMs === undefined || row.repeat || above.repeat) return null
-  // A pause normally ends when the row begins. If `withRemark` found its message lost or held up, that time counts too.
+  if (above?.atMs === undefined || row.repeat || above.repeat) return 0
+  // A pause normally ends at the row's first record. If its message is lost or held up, the time under way counts too.
   const isLostOrHeldUp = row.remark !== undefined
-  const endOrdinal = isLostOrHeldUp ? row.completeOrdinal : (row.records[0] ?? above.completeOrdinal)
-  if (endOrdinal === Infinity) return null
-  const pauseMs = run.timeOf(endOrdinal) - Math.max(above.atMs, notBeforeMs)
-  if (pauseMs < MIN_PAUSE_MS) return null
-  return labelledPause(`pause-${row.id}`, words.duration(Math.round(pauseMs / 100) * 100), row.completeOrdinal)
+  const endOrdinal = isLostOrHeldUp ? row.completeOrdinal : row.records[0]
+  if (endOrdinal === undefined || endOrdinal === Infinity) return 0
+  return run.timeOf(endOrdinal) - Math.max(above.atMs, offerWaitEndMs)
 }
 
 /** Sets `sentAfter` on each delayed message, so that its arrow slants down from the row after which it left. */

@@ -2,12 +2,13 @@
  * Decides which rows of the sequence diagram are so repetitive that they are folded (collapsed into one row). Records
  * are given by their index in the trace. An event is a record that may get a row: an arrival, a loss or a fired timer.
  *
- * A round is a burst of like events, each less than `ROUND_GAP_MS` after the one before. Three things are folded:
+ * Three things are folded:
  *
  * - Background noise: pings, heartbeats, and most notifications on Marathon's event stream.
- * - Repeated rounds. If the same offer is declined every 5 s, only the first `SHOWN_ROUNDS` rounds are shown. The count
- *   starts again after a user's action or a significant change of state.
- * - The rest of a large round. If 100 agents register at once, only the first `SHOWN_PER_ROUND` are shown.
+ * - Repeated rounds: one sender keeps sending the same message to one receiver. If an offer is declined every 5 s, only
+ *   the first `SHOWN_ROUNDS` rounds are shown. The count starts again after a user's action or a significant change.
+ * - The rest of a burst: many events of one type happen at once, whoever takes part. If 100 agents register together,
+ *   only the first `SHOWN_PER_BURST` are shown.
  */
 import { getOrAdd } from '#base/collections.ts'
 import { type Depth, RECORD } from '#model/trace/records.ts'
@@ -15,10 +16,10 @@ import { effectsOf } from './effects.ts'
 import type { MessageType, RunIndex } from './runIndex.ts'
 import { stateChangeRank, MAJOR_RANK } from './stateMarks.ts'
 
-/** Virtual ms after which the same message begins a new round. */
-const ROUND_GAP_MS = 200
+/** Events that are less than this virtual time apart belong to the same round or burst. */
+const GAP_MS = 200
 const SHOWN_ROUNDS = 2
-const SHOWN_PER_ROUND = 5
+const SHOWN_PER_BURST = 5
 
 /** Whether a record belongs to a notification on Marathon's event stream, other than a status update or a fault. */
 export function isClientNotification(run: RunIndex, event: number): boolean {
@@ -31,7 +32,8 @@ export function isClientNotification(run: RunIndex, event: number): boolean {
 /** Whether an arrival or loss is that of a delayed message, or of the second copy of a duplicated one. */
 export function isLateOrCopy(run: RunIndex, event: number): boolean {
   const sent = run.sentRecordOf(event)
-  return run.delayMsOf(sent) > 0 || run.arrivalOrLossOf(sent) !== event
+  const isCopy = run.arrivalOrLossOf(sent) !== event // Both copies share a `sent` record, which points to the first.
+  return run.delayMsOf(sent) > 0 || isCopy
 }
 
 /** Counts the events that it is asked about, so they must be passed in the order of the trace. */
@@ -39,8 +41,8 @@ export class Repetitions {
   private readonly run: RunIndex
   /** The number of rounds so far, by `messageKeyOf`. */
   private readonly roundCounts = new Map<number, { rounds: number; lastMs: number }>()
-  /** The number of events in the current round, by `bulkTypeOf`. */
-  private readonly roundSizes = new Map<MessageType | string, { events: number; lastMs: number }>()
+  /** The number of events in the current burst, by `burstTypeOf`. */
+  private readonly burstSizes = new Map<MessageType | string, { events: number; lastMs: number }>()
 
   constructor(run: RunIndex) {
     this.run = run
@@ -53,25 +55,34 @@ export class Repetitions {
     if (restartsCounting && this.roundCounts.size > 0) this.roundCounts.clear()
   }
 
-  /** Counts a message's arrival or loss, and returns whether to fold it. A late message or a copy is never folded. */
+  /** Counts a message's arrival or loss, and returns whether to fold it. `depth` is the diagram's zoom level. */
   observeMessage(event: number, depth: Depth): boolean {
     const { run } = this
-    const isRepeated = this.isBackgroundPing(event) || this.countRound(event) > SHOWN_ROUNDS
+    // A late message or a copy counts as a round like any other, but always keeps its row.
+    const isRepeated = this.countAndCheckRepeated(event)
     if (isLateOrCopy(run, event)) return false
-    if (isRepeated && !effectsOf(run, event, depth).states.some(this.isSignificantChange)) return true
+    const repeatsToNoEffect = isRepeated && !effectsOf(run, event, depth).states.some(this.isSignificantChange)
+    if (repeatsToNoEffect) return true
+    // A loss is folded only if it repeats, never as noise or in a burst.
     if (run.trace.type[event] === RECORD.lost) return false
-    return isClientNotification(run, event) || this.countWithinRound(event) > SHOWN_PER_ROUND
+    return isClientNotification(run, event) || this.countAndCheckBurst(event)
   }
 
-  /** Counts a fired timer, given the `sent` and `state` records that it visibly caused. Returns whether to fold it. */
-  observeTimer(event: number, messages: readonly number[], states: readonly number[]): boolean {
-    // This counts a message ahead of its arrival. Counting it again then adds no round, because its time is the same.
-    const isRepeated = (sent: number): boolean => {
-      const arrival = this.run.arrivalOrLossOf(sent) // Negative while the message is in flight.
-      return arrival >= 0 && (this.isBackgroundPing(arrival) || this.countRound(arrival) > SHOWN_ROUNDS)
-    }
-    const onlySendsRepeats = !states.some(this.isSignificantChange) && messages.length > 0 && messages.every(isRepeated)
-    return onlySendsRepeats || this.countWithinRound(event) > SHOWN_PER_ROUND
+  /**
+   * Counts a fired timer, and returns whether to fold it, given the messages and state changes that it has caused. A
+   * retry timer, for example, is folded together with the repeated message that it sends.
+   */
+  observeTimer(event: number, sentRecords: readonly number[], stateRecords: readonly number[]): boolean {
+    const onlySends = sentRecords.length > 0 && !stateRecords.some(this.isSignificantChange)
+    if (onlySends && sentRecords.every((sent) => this.willArriveAsRepeat(sent))) return true
+    return this.countAndCheckBurst(event)
+  }
+
+  /** `observeMessage` will count this arrival again. That is harmless, since events of the same time are one round. */
+  private willArriveAsRepeat(sent: number): boolean {
+    const arrival = this.run.arrivalOrLossOf(sent)
+    const isInFlight = arrival < 0
+    return !isInFlight && this.countAndCheckRepeated(arrival)
   }
 
   /** Changes of health and major changes are significant, except those of offers, which change in every round. */
@@ -91,25 +102,26 @@ export class Repetitions {
     return run.isMessage(cause) && run.messageTypeOf(run.sentRecordOf(cause)).isPeriodic
   }
 
-  /** Counts an arrival or loss, and returns the number of its round, from 1. */
-  private countRound(event: number): number {
+  /** Counts an arrival or loss, and returns whether enough of its rounds have been shown. Of pings, we show none. */
+  private countAndCheckRepeated(event: number): boolean {
+    if (this.isBackgroundPing(event)) return true
     const now = this.run.timeOf(event)
     const counter = getOrAdd(this.roundCounts, messageKeyOf(this.run, event), () => ({ rounds: 1, lastMs: now }))
-    if (now - counter.lastMs >= ROUND_GAP_MS) counter.rounds += 1
+    if (now - counter.lastMs >= GAP_MS) counter.rounds += 1
     counter.lastMs = now
-    return counter.rounds
+    return counter.rounds > SHOWN_ROUNDS
   }
 
-  /** Counts an arrival or timer, and returns its position in its round, from 1. It is 0 unless it has a bulk type. */
-  private countWithinRound(event: number): number {
-    const type = bulkTypeOf(this.run, event)
-    if (type === null) return 0
+  /** Counts an arrival or timer, and returns whether enough events of its burst have been shown. */
+  private countAndCheckBurst(event: number): boolean {
+    const type = burstTypeOf(this.run, event)
+    if (type === null) return false
     const now = this.run.timeOf(event)
-    const counter = getOrAdd(this.roundSizes, type, () => ({ events: 0, lastMs: now }))
-    if (now - counter.lastMs >= ROUND_GAP_MS) counter.events = 0
+    const counter = getOrAdd(this.burstSizes, type, () => ({ events: 0, lastMs: now }))
+    if (now - counter.lastMs >= GAP_MS) counter.events = 0
     counter.events += 1
     counter.lastMs = now
-    return counter.events
+    return counter.events > SHOWN_PER_BURST
   }
 }
 
@@ -123,8 +135,8 @@ function messageKeyOf({ trace }: RunIndex, event: number): number {
   return (route + (trace.name[event] as number) * 2 + Number(isLost)) & 0x3fffffff
 }
 
-/** For events that come in bulk in a large cluster: the message's type, or the timer's name. Null for all others. */
-function bulkTypeOf(run: RunIndex, event: number): MessageType | string | null {
+/** For events that come in bursts in a large cluster: the message's type, or the timer's name. Null for all others. */
+function burstTypeOf(run: RunIndex, event: number): MessageType | string | null {
   if (!run.isMessage(event)) return run.trace.nameAt(event) === 'registrationBackoff' ? 'registrationBackoff' : null
   const type = run.messageTypeOf(event)
   const isAgentRegistration = type.name.includes('Slave')

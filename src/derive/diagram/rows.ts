@@ -8,22 +8,22 @@
  *     fold      [    12 messages    ]            repeated events; once opened, it is a heading above their rows
  *
  * Trace records are passed by index (ordinal), and `cursor` is the playback position. A message has two records:
- * `sent`, and its arrival or loss. A row's `completeOrdinal` is the record at which the Next button stops for it.
+ * `sent`, and its arrival or loss. A row's `completeOrdinal` is the record at which the Next button stops for it, and
+ * its `records` are the timers, actions and sent messages that it stands for.
  */
-import { getOrAdd } from '#base/collections.ts'
 import { RECORD } from '#model/trace/records.ts'
 import { arrowOf, finishedArrows } from './arrows.ts'
 import { DEPTH } from './depths.ts'
 import { effectsOf } from './effects.ts'
 import { eventLabel, foldLabel, pauseLabel } from './eventLabels.ts'
-import { type LabelContext, messageLabel } from './labels.ts'
+import type { LabelContext } from './labels.ts'
 import { isClientNotification } from './repetitions.ts'
+import { labelAndOwner, withAgentIfLaneIsShared } from './rowLabels.ts'
 import { RowList } from './rowList.ts'
 import { chooseStateMarks, MINOR_RANK } from './stateMarks.ts'
-import { knownInstances, ownerOfMessage } from './instances.ts'
+import { knownInstances } from './instances.ts'
 import type { DiagramRow, StateMark } from './types.ts'
 import { Visibility } from './visibility.ts'
-import { seriesIndex } from '../trace/seriesIndex.ts'
 
 export interface RowContext extends LabelContext {
   readonly list: RowList
@@ -34,7 +34,8 @@ export interface RowContext extends LabelContext {
 }
 
 const ROW_DEFAULTS = { hops: [], lane: null, owner: null, isTrouble: false, records: [], repeat: null } as const
-const MAX_EVENTS_FOR_FOLD_LABEL = 60
+/** A fold can be very long, so it is described by a sample: its first events. */
+const FOLD_SAMPLE_SIZE = 60
 
 /** Builds the row with this index as it looks at the cursor. Its first event must not be after the cursor. */
 export function buildRow(context: RowContext, rowIndex: number): DiagramRow {
@@ -54,10 +55,10 @@ export function buildRow(context: RowContext, rowIndex: number): DiagramRow {
   return eventRow(context, first, completeOrdinal)
 }
 
-/** Builds a row for use outside the detailed diagram, for a message (by its `sent` record), a timer or a restart. */
+/** Builds one row for the Overview, which has no `RowList`. `record` is a sent message, a timer or a restart. */
 export function standaloneRow(labelContext: LabelContext, record: number): DiagramRow {
   const { run, cursor } = labelContext
-  // The row builders take the lanes and the zoom level from a list, so we give them an empty one that hides nothing.
+  // The functions below ask `list.visibility` for the lanes and the zoom level, so an empty, unfiltered list will do.
   const unfiltered = new Visibility(run, DEPTH.messages, /* hiddenLanes */ [], /* followFilter */ null)
   const context = { ...labelContext, list: new RowList(unfiltered, record), end: Infinity, revealed: [] }
   if (!run.isMessage(record)) return eventRow(context, record, /* completeOrdinal */ record)
@@ -102,12 +103,12 @@ function eventRow(context: RowContext, event: number, completeOrdinal: number): 
   const lane = participant ? list.visibility.laneOf(participant) : null
   return {
     ...ROW_DEFAULTS,
-    ...withSharedLaneAgent(context, event, sameLabels(eventLabel(context, event))),
+    ...withAgentIfLaneIsShared(context, event, sameLabels(eventLabel(context, event))),
     id: rowId(event),
     shape: run.trace.type[event] === RECORD.timer ? 'timer' : 'note',
     lane,
     owner: knownInstances(run.trace).byId.get(participant?.instance ?? '')?.owner ?? null,
-    isTrouble: run.trace.type[event] === RECORD.exited,
+    isTrouble: run.trace.type[event] === RECORD.exited, // A connection has broken.
     records: [event],
     completeOrdinal,
     atMs: run.timeOf(event),
@@ -130,7 +131,7 @@ function foldRow(
   const { run } = context
   const { type } = run.trace
   const [first, last] = [events[0] as number, events.at(-1) as number]
-  const sample = [...events.subarray(0, MAX_EVENTS_FOR_FOLD_LABEL)]
+  const sample = [...events.subarray(0, FOLD_SAMPLE_SIZE)]
   const messageCount = events.reduce((sum, event) => sum + Number(type[event] !== RECORD.timer), 0)
   const count = messageCount > 0 ? messageCount : events.length // Timers count only in a fold without messages.
   return {
@@ -139,6 +140,7 @@ function foldRow(
     id: isOpen ? `fold-${first}` : rowId(first),
     shape: 'fold',
     isTrouble: sample.some((event) => type[event] === RECORD.lost),
+    // The records of an open fold belong to the rows below its heading.
     records: isOpen ? [] : sample.map((event) => (run.isMessage(event) ? run.sentRecordOf(event) : event)),
     completeOrdinal,
     atMs: run.timeOf(first),
@@ -164,56 +166,16 @@ export function rowId(event: number): string {
   return `row-${event}`
 }
 
-type Labels = Pick<DiagramRow, 'label' | 'shortLabel'>
-
-function sameLabels(label: string): Labels {
-  return { label, shortLabel: label }
-}
-
-/** Adds the agent's name to the labels if the row is on the lane `agents`, which many agents share. */
-function withSharedLaneAgent({ list, words }: RowContext, event: number, { label, shortLabel }: Labels): Labels {
-  const { visibility } = list
-  const agent = visibility.participantsOf(event).find((participant) => visibility.laneOf(participant) === 'agents')
-  if (!agent) return { label, shortLabel }
-  const withAgentName = (name: string) => words.t('glossed', { name, gloss: agent.program }) // "ping (agent-20)"
-  return { label: withAgentName(label), shortLabel: withAgentName(shortLabel) }
-}
-
-/** The owner is the app or framework that gives a row its colour. */
-type LabelAndOwner = Labels & Pick<DiagramRow, 'owner'>
-
-const LABEL_CACHE = new WeakMap<RowList, Map<string, LabelAndOwner>>()
-const MAX_CACHED_LABELS = 500
-
-/** Cached, since a label may need to read the offers of a thousand agents. */
-function labelAndOwner(context: RowContext, sent: number, arrival: number | null): LabelAndOwner {
-  const { run, list } = context
-  const cache = getOrAdd(LABEL_CACHE, list, () => new Map<string, LabelAndOwner>())
-  if (cache.size > MAX_CACHED_LABELS) cache.clear()
-  return getOrAdd(cache, labelCacheKey(context, sent, arrival), () => ({
-    ...withSharedLaneAgent(context, sent, messageLabel(context, sent, arrival)),
-    owner: ownerOfMessage(run, sent),
-  }))
-}
-
-/** Joins everything that a message's label and owner depend on. */
-function labelCacheKey({ run, words, dialect, cursor }: RowContext, sent: number, arrival: number | null): string {
-  const wording = [words.lang, words.hidesCauses, dialect]
-  // Only an offer's label changes during playback.
-  const playbackMs = run.messageTypeOf(sent).kind === 'offer' ? run.trace.at[cursor] : null
-  // The request that submits an app has no owner until the trace knows that app.
-  const appCount = seriesIndex(run.trace).withTopic('app').length
-  const hasSeveralInstances = knownInstances(run.trace).byId.size > 1
-  return [sent, arrival, ...wording, playbackMs, appCount, hasSeveralInstances].join()
-}
+const sameLabels = (label: string) => ({ label, shortLabel: label })
 
 /** The mark of the most important state change that `event` has caused on `lane` up to the cursor, if any. */
 function marksAt(context: RowContext, event: number, lane: string | null): readonly StateMark[] {
-  const { run, words, list, cursor, revealed } = context
-  const states = effectsOf(run, event, list.visibility.depth).states.filter((state) => state <= cursor)
-  return chooseStateMarks(run, words, states, {
-    laneOf: (machine) =>
-      list.visibility.laneOf(machine) === lane && list.visibility.showsStatesOf(machine) ? lane : null,
+  const { run, words, cursor, revealed } = context
+  const { visibility } = context.list
+  const stateChanges = effectsOf(run, event, visibility.depth).states.filter((change) => change <= cursor)
+  return chooseStateMarks(run, words, stateChanges, {
+    // Null means no mark: the state machine is on another lane, or the user's filters hide it.
+    laneOf: (machine) => (visibility.laneOf(machine) === lane && visibility.showsStatesOf(machine) ? lane : null),
     minRank: MINOR_RANK,
     preferred: revealed,
   })

@@ -42,7 +42,7 @@ function launchedUntil(tasks: readonly Task[] | undefined, ordinal: number): rea
   return count === tasks.length ? tasks : tasks.slice(0, count)
 }
 
-/** Passes each record to the writers once, in order. They append to the lists that this class inherits. */
+/** Passes each record to the writers once, in order. They fill the lists and maps inherited from `HistoryLog`. */
 class HistoryReader extends HistoryLog implements History {
   private readonly trace: TraceStore
   private readonly frameworks = new Frameworks(this)
@@ -67,7 +67,7 @@ class HistoryReader extends HistoryLog implements History {
   workload(id: string, framework?: string): Workload | undefined {
     return this.frameworks.find(framework, ({ workloads }) => {
       const writer = workloads.get(id)
-      return writer?.isListed ? writer.workload : undefined
+      return writer?.isListed ? writer.workload : undefined // Not listed while only an ACCEPT has named it.
     })
   }
 
@@ -87,6 +87,7 @@ class HistoryReader extends HistoryLog implements History {
     return launchedUntil(this.tasksById.get(id), ordinal)
   }
 
+  /** An executor that has the id of its task is only in `tasksById`. */
   tasksOfExecutor(executor: string, ordinal: number): readonly Task[] {
     return launchedUntil(this.tasksByExecutor.get(executor) ?? this.tasksById.get(executor), ordinal)
   }

@@ -42,7 +42,7 @@ function usedResources({ trace, stop }: Context, framework: string) {
 /** A framework's dominant share just before the latest offer, so that the text agrees with the DRF panel. */
 function share({ words, trace, stop }: Context, framework: string, { isWeighted = false } = {}): string | undefined {
   const latest = latestOffer(trace, stop.ordinal)
-  // An allocation grants resources several times, and shares change each time. `turn` picks the offer's own grant.
+  // An allocation grants resources several times, and shares change each time. The offer's grant is number `turn`.
   const grantIndex = latest?.grants[latest.turn] ?? 0
   const order = latest && drfOrderForGrant(trace, latest.allocation, grantIndex)
   const entry = order?.entries.find((ranked) => ranked.framework === framework)

@@ -84,7 +84,7 @@ function buildRow(say: SayLogs, text: string, fields: RowFields): LogRow {
 }
 
 function statusRow(say: SayLogs, { state, steps, firstStep, firstLine }: LoggedUpdate): LogRow {
-  const travelledSteps = UPDATE_STEPS.filter((step) => step >= firstStep)
+  const travelledSteps = UPDATE_STEPS.filter((step) => step >= firstStep) // An agent or master may create an update.
   const stepLines = travelledSteps.flatMap((step) => steps[step] ?? [])
   const hops = travelledSteps.map((step) => stepArrow(step, steps[step] ? 'arrived' : 'unseen'))
   const lines = stepLines.length > 0 ? stepLines : [firstLine]

@@ -14,7 +14,7 @@ export type Outcome = 'running' | 'waiting' | 'failing' | 'finished' | 'stopped'
 
 export type ChapterKind = 'start' | 'import' | 'launch' | 'change' | 'kill' | 'fault' | 'recovery' | 'offer' | 'other'
 
-/** `client`, `master`, `agents`, `executors`, or `framework:ID` for the scheduler of a framework. */
+/** A lifeline of the diagram. `framework:ID` is the scheduler of a framework. */
 export type LaneId = 'client' | 'master' | 'agents' | 'executors' | `framework:${string}`
 
 /** A headline, and at most three sentences that explain it. */
@@ -31,11 +31,11 @@ export interface OrderEntry {
   readonly share: number
 }
 
-/** One arrow of a row. A status update has four, any other message one. */
+/** One arrow of a row. A status update has one per hop on its way to the client; other messages have one. */
 export interface OverviewArrow {
   readonly from: LaneId
   readonly to: LaneId
-  /** Its number, 1 to 12, in DC/OS' diagram of a launch; null if it has none, or would look out of order. */
+  /** Its number, 1 to 12, in DC/OS' diagram of a launch; null if it has none, or is not in a launch's sequence. */
   readonly step: number | null
   /** `lost`: it never arrives. `unseen`: it is assumed, and no record shows it. */
   readonly fate: 'sent' | 'arrived' | 'lost' | 'unseen'

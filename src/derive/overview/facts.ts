@@ -3,7 +3,7 @@
  * run in chapters, words its summaries from these facts. A step is one state in a task's history. A workload is
  * - a Marathon app or a process of Tencent's scheduler BCS (`isAppOrBcsProcess`), the only workloads with versions;
  * - a batch job; or
- * - all tasks of an outside scheduler, one that is not simulated.
+ * - all tasks of a scheduler that is not simulated (the kind `outside`).
  */
 import { appSeries } from '#model/trace/series.ts'
 import type { Series } from '#model/trace/store.ts'
@@ -43,8 +43,9 @@ export function isKilledOnReturn(task: Task, ordinal: number): boolean {
 }
 
 /**
- * In an upgrade with two old instances and one new one, all healthy, `serving` is 3, but `running` is 1, because it
- * counts only the newest version. An instance is unconfirmed if the master counts it although it is cut off or dead.
+ * A workload's numbers of instances. An instance is `serving` once it runs and has passed its checks. `running` counts
+ * only those of the newest version: an upgrade with two old instances and a new one has 3 serving and 1 running.
+ * `confirmedRunning` also leaves out those that are dead or cut off without the master knowing (`unconfirmed`).
  */
 export type Counts = Omit<InstanceCounts, keyof RecordStamp>
 
@@ -63,6 +64,7 @@ export const NO_COUNTS: Counts = {
 function jobCountsAt({ jobParts }: WorkloadLog, ordinal: number): Counts {
   let [wanted, serving, confirmedRunning] = [0, 0, 0]
   for (const { spec, received } of jobParts) {
+    // Until the scheduler has received a part, we only know how many tasks the user has asked for.
     const isKnownToScheduler = received !== null && received.ordinal <= ordinal
     const counts = isKnownToScheduler ? stepAt(received.history.counts, ordinal) : undefined
     wanted += counts?.wanted ?? spec.count ?? 1
@@ -76,8 +78,7 @@ function jobCountsAt({ jobParts }: WorkloadLog, ordinal: number): Counts {
 export function countsAt(workload: WorkloadLog, ordinal: number): Counts | undefined {
   if (workload.kind === 'job') return jobCountsAt(workload, ordinal)
   const counts = stepAt(workload.history?.counts ?? [], ordinal)
-  const isOfOutsideScheduler = workload.kind === 'outside'
-  return isOfOutsideScheduler ? (counts ?? NO_COUNTS) : counts
+  return workload.kind === 'outside' ? (counts ?? NO_COUNTS) : counts
 }
 
 /** Whether fewer instances run than are wanted. */
@@ -90,17 +91,26 @@ export function versionAt(workload: WorkloadLog, ordinal: number): Version | und
   return workload.isAppOrBcsProcess && workload.history ? stepAt(workload.history.versions, ordinal) : undefined
 }
 
-/** The version created by the update that a chapter is about. Undefined if it is about a new app or a lost task. */
+/** The record of the user's request. An app that is changed as a member of a group gets its chapter only later. */
+function requestOrdinalOf({ events, firstOrdinal }: ChapterLog): number {
+  const groupRequestOrdinal = events[0]?.sinceOrdinal
+  return groupRequestOrdinal ?? firstOrdinal
+}
+
+/**
+ * For a chapter such as "Update /web", the new version of the app. Undefined until the scheduler has accepted the
+ * update, and for a chapter about anything else, such as a new app or a lost task.
+ */
 export function versionCreatedBy(chapter: ChapterLog, ordinal: number): Version | undefined {
-  // A slow update fills several chapters, of which the first, the `root`, has the request.
-  const { workload, origin, events, firstOrdinal, currentSinceOrdinal } = chapter.root
-  const hasAcceptedRequest = origin !== 'loss' && ordinal >= currentSinceOrdinal
-  if (!workload || !hasAcceptedRequest) return undefined
-  // The chapter of an app in a group begins after the group's request, to which its first event points back.
-  const requestOrdinal = events[0]?.sinceOrdinal ?? firstOrdinal
-  const version = versionAt(workload, ordinal)
-  const isUpdateSinceRequest = version && version.ordinal >= requestOrdinal && version.cause !== 'created'
-  return isUpdateSinceRequest ? version : undefined
+  // A slow update is told in several chapters, and the request is in the first of them.
+  const firstChapter = chapter.root
+  const isAboutLostTask = firstChapter.origin === 'loss'
+  // A chapter becomes its app's current one when the scheduler accepts the request.
+  const isRequestAccepted = ordinal >= firstChapter.currentSinceOrdinal
+  if (!firstChapter.workload || isAboutLostTask || !isRequestAccepted) return undefined
+  const version = versionAt(firstChapter.workload, ordinal)
+  const isUpdate = version !== undefined && version.cause !== 'created'
+  return isUpdate && version.ordinal >= requestOrdinalOf(firstChapter) ? version : undefined
 }
 
 /**
@@ -113,7 +123,7 @@ export function runningTasks(workload: WorkloadLog, ordinal: number): readonly T
   return hasTooFewRunning(workload, ordinal) ? all : all.filter((task) => isServing(taskStepAt(task, ordinal)))
 }
 
-/** Number of instances that wait for an offer at a record. For a job, only valid at the newest scanned record. */
+/** Number of instances that wait for an offer. A job ignores `ordinal`, and counts all launches so far. */
 export function unplacedCountAt({ trace }: Scan, workload: WorkloadLog, ordinal: number): number {
   if (workload.kind === 'job') {
     const submittedCount = workload.jobParts.reduce((sum, { spec }) => sum + (spec.count ?? 1), 0)
@@ -138,6 +148,7 @@ export function instanceCount(tasks: readonly Task[]): number {
   return new Set(tasks.map(launchKey)).size
 }
 
+/** The states that the scheduler has recorded for an app or process over time. */
 export function appSnapshotsOf({ trace }: Scan, workload: WorkloadLog | null): Series | undefined {
   return workload?.isAppOrBcsProcess ? trace.series.get(appSeries(workload.framework, workload.id)) : undefined
 }

@@ -23,14 +23,14 @@ export function parseSearchText(text: string): ParsedSearch {
   const presets: Preset[] = []
   const query: { kinds?: MessageKind[]; lanes?: string[]; app?: string; field?: string } = {}
   for (const part of text.split(/\s+/).filter(Boolean)) {
-    const [, filter = '', value = ''] = /^(kind|lane|app|is):(.+)$/i.exec(part) ?? []
+    const [, prefix = '', value = ''] = /^(kind|lane|app|is):(.+)$/i.exec(part) ?? []
     const kind = MESSAGE_KINDS.find((name) => name === value.toLowerCase())
     const preset = PRESETS.find((name) => name.toLowerCase() === value.toLowerCase())
-    const key = filter.toLowerCase()
-    if (key === 'kind' && kind) (query.kinds ??= []).push(kind)
-    else if (key === 'is' && preset) presets.push(preset)
-    else if (key === 'lane') (query.lanes ??= []).push(value)
-    else if (key === 'app') query.app = value
+    const filter = prefix.toLowerCase()
+    if (filter === 'kind' && kind) (query.kinds ??= []).push(kind)
+    else if (filter === 'is' && preset) presets.push(preset)
+    else if (filter === 'lane') (query.lanes ??= []).push(value)
+    else if (filter === 'app') query.app = value
     else if (/^[A-Za-z][\w.]*=./.test(part)) query.field = part
     else words.push(part.toLowerCase())
   }

@@ -30,7 +30,7 @@ const TICK_STEPS_MS = [1, 2, 5, 10, 20, 50, 100, 200, 500].concat(
   [1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 1800, 3600, 7200, 21_600, 86_400].map((s) => s * 1000),
 )
 
-/** The gaps between changes to fold: at least `MIN_QUIET_MS`, and half as long as all the time that stays unfolded. */
+/** A gap between changes is folded if it lasts at least `MIN_QUIET_MS`, and at least half of all unfolded time. */
 export function findFoldedPeriods(changesMs: readonly number[], endMs: number): readonly Period[] {
   const folded = pairs([0, ...changesMs, endMs])
     .filter((period) => lengthOf(period) >= MIN_QUIET_MS)

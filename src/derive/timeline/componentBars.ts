@@ -36,10 +36,10 @@ function textOf({ words }: SeenRun, step: ComponentStep, variant: BarVariant, du
 }
 
 export function componentBars(run: SeenRun, component: Component): readonly Bar[] {
-  return stepsToSpans(component.steps, run).flatMap(({ step, fromMs, toMs, open }): Bar[] => {
-    if (step.states.length === 0 || (toMs === fromMs && !open)) return []
+  return stepsToSpans(component.steps, run).flatMap(({ step, fromMs, toMs, open: isOngoing }): Bar[] => {
+    if (step.states.length === 0 || (toMs === fromMs && !isOngoing)) return []
     const variant = variantOf(component, step)
     const text = (durationMs: number): ItemText => textOf(run, step, variant, durationMs)
-    return [{ variant, fromMs, toMs: open ? Infinity : toMs, ordinal: step.ordinal, text }]
+    return [{ variant, fromMs, toMs: isOngoing ? Infinity : toMs, ordinal: step.ordinal, text }]
   })
 }

@@ -18,7 +18,7 @@ import type { Bar, BarVariant, SeenRun } from './types.ts'
 export function barTextOf(run: SeenRun, segment: Segment, variant: BarVariant, workload: Workload | null): Bar['text'] {
   return (durationMs) => {
     const causes = causeTexts(run, segment.wait, workload)
-    const isJob = workload?.kind === 'job' || workload?.kind === 'tasks'
+    const isJob = workload?.kind === 'job' || workload?.kind === 'tasks' // `tasks`: of an external scheduler.
     const labels = isJob ? jobLabels(run, segment, causes) : appLabels(run, segment, variant, causes, durationMs)
     return { labels, detail: labels[0] ?? '' }
   }

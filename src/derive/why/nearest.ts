@@ -48,10 +48,9 @@ function agentOfCause(search: FitSearch, { why, facts }: Cause): AgentFit | unde
 
 /** The agent with the fewest misfits. If possible, it is an active one, and has a misfit with the preferred reason. */
 function closestAgent(search: FitSearch, preferredReason?: string): AgentFit | undefined {
-  const candidates = preferActiveAgents(search.agentFits).map((fit) => ({
-    fit,
-    misfits: independentMisfits(search, fit),
-  }))
+  const fits = preferActiveAgents(search.agentFits)
+  // If the app does not accept the role of the resources, the shortages that only follow from that are left out.
+  const candidates = fits.map((fit) => ({ fit, misfits: independentMisfits(search, fit) }))
   const withReason = candidates.filter(({ misfits }) => misfits.some(({ reason }) => reason === preferredReason))
   const eligible = withReason.length > 0 ? withReason : candidates
   eligible.sort((a, b) => a.misfits.length - b.misfits.length || shortfallScore(a.fit) - shortfallScore(b.fit))
@@ -65,7 +64,6 @@ export function obstaclesOnClosestAgent(
 ): Pick<Findings, 'obstacles' | 'closest'> {
   const agentFit = search && cause && agentOfCause(search, cause)
   if (!agentFit) return { obstacles: [], closest: null }
-  // If the app does not accept the role of the resources, the shortages that only follow from that are left out.
   const misfits = independentMisfits(search, agentFit)
   // The cause itself (such as a missing reservation) and maintenance are obstacles even if no misfit shows them.
   const applicable = new Set([cause.why, ...misfits.map(({ reason }) => reason)])

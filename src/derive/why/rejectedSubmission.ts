@@ -6,7 +6,7 @@ import type { TraceStore } from '#model/trace/store.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { appsOfGroup } from '../trace/owners.ts'
 
-/** Whether a document contains an app: it is read both as an app and as a group of apps. */
+/** The document may define one app or a group, so we search a made-up root group that lists it as both. */
 function containsApp(document: unknown, app: string): boolean {
   return appsOfGroup({ apps: [document], groups: [document] }, '/').includes(app)
 }
@@ -24,7 +24,7 @@ export function errorsOf(trace: TraceStore, responseOrdinal: number): { message:
   }
 }
 
-/** The ordinal (record index) at which a request was sent. Its delivery links to it, and is the cause of the response. */
+/** Follows a response back to the delivery of its request, and returns the record at which that request was sent. */
 export function requestOf(trace: TraceStore, responseOrdinal: number): number | null {
   const delivery = trace.cause[responseOrdinal] ?? -1
   const request = trace.link[delivery] ?? -1

@@ -3,6 +3,7 @@
  * is its code, `facts` fill in its sentence, and `facts.how` selects a variant (listed in model/whyFacts.ts).
  * `appState` is what the scheduler, Marathon or Tencent's BCS, recorded about the app. It is null for a batch job.
  */
+import type { Resources } from '#model/resources.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { appsAt } from '../trace/seriesIndex.ts'
 import { stateIndex } from '../trace/stateIndex.ts'
@@ -16,25 +17,27 @@ import { slowSchedulerCause } from './slow.ts'
 import { noRoomCause } from './roomCauses.ts'
 import type { Cause } from './cause.ts'
 
-/** `search` tests the agents for room; it is null if no instance waits for an offer. */
-export function waitCause(moment: TraceMoment, workload: PendingWorkload, search: FitSearch | null): Cause {
+/** `fitSearch` tells for each agent whether it has room for an instance. It is null if none waits for an offer. */
+export function waitCause(moment: TraceMoment, workload: PendingWorkload, fitSearch: FitSearch | null): Cause {
   const { framework, appState, awaitingOffer, serving, wanted } = workload
   const outage = schedulerDisconnectionCause(moment, framework)
   if (outage?.why === 'SchedulerGone') return outage
   // Marathon makes some checks without the master, so an outage does not delay an app that lacks only such a check.
   if (outage) return marathonCheckCause(moment, workload) ?? outage
   // BCS gives up a launch that finds no offer in time. If there is still no room, that tells the user more.
-  if (search && appState?.gaveUp && appState.queued === 0) {
-    const cause = noRoomCause(search) ?? { why: 'NotRescheduled', facts: { how: 'gaveUp' } }
+  if (fitSearch && appState?.gaveUp && appState.queued === 0) {
+    const cause = noRoomCause(fitSearch) ?? { why: 'NotRescheduled', facts: { how: 'gaveUp' } }
     return { ...cause, facts: { ...cause.facts, gaveUp: true } }
   }
   // We follow the stages of a launch, and report the first one that is blocked.
   const cause =
-    deploymentWaits(moment, workload) ??
-    (serving < wanted ? notRescheduled(workload) : stuckStopCause(moment, workload)) ?? // No launch is planned.
-    (search && offerCause(search)) ?? // The scheduler gets no offer that it can use.
+    deploymentWaits(moment, workload) ?? // The deployment has not reached this app.
+    (serving < wanted ? notRescheduled(workload) : null) ?? // BCS' restart policy forbids a replacement.
+    (serving >= wanted ? stuckStopCause(moment, workload) : null) ?? // None is missing, but an old one does not stop.
+    (fitSearch && offerCause(fitSearch)) ?? // The scheduler gets no offer that it can use.
     placedCause(moment, workload) ?? // An instance has an agent, but does not serve.
-    (search && unusedRoomCause(search)) // An agent has room, but nothing is launched on it.
+    (fitSearch && unusedRoomCause(fitSearch)) // An agent has room, but nothing is launched on it.
+  // If no stage is blocked, the scheduler has yet to queue the instances ('unscheduled'), or no agent can be offered.
   return cause ?? { why: 'NoOffers', facts: awaitingOffer === 0 ? { framework, how: 'unscheduled' } : {} }
 }
 
@@ -65,15 +68,16 @@ function marathonCheckCause(moment: TraceMoment, workload: PendingWorkload): Cau
   if (runningNewest < wanted || runningScheduler(moment, framework) === null) return null
   const cause = pendingCheck(moment, workload)
   if (!cause || !canStillPassCheck(cause.facts)) return null
+  if (cause.why === 'NotReady') return cause // Marathon makes all readiness checks itself.
   const { healthChecks = [] } = (appState?.app ?? {}) as { readonly healthChecks?: readonly { protocol: string }[] }
   const checksHealthItself = healthChecks.every(({ protocol }) => ['HTTP', 'HTTPS', 'TCP'].includes(protocol))
-  return checksHealthItself || cause.why === 'NotReady' ? cause : null
+  return checksHealthItself ? cause : null
 }
 
 /** After this time, an offer counts as unanswered. Marathon needs at most 3 s. */
 const MAX_ANSWER_MS = 5000
 
-/** Why room on an agent is not used: the scheduler is slow, rivals get the offers, or an offer or answer is due. */
+/** The scheduler is slow, is 'passed' over for its rivals, leaves an offer unanswered, or just awaits the next one. */
 function unusedRoomCause({ moment, workload, agentFits, misfitsOn }: FitSearch): Cause | null {
   const { framework } = workload
   const agentsWithRoom = agentFits.filter(canTakeInstance).map(({ snapshot }) => snapshot)
@@ -82,9 +86,10 @@ function unusedRoomCause({ moment, workload, agentFits, misfitsOn }: FitSearch):
   const { agent } = first
   const slow = slowSchedulerCause(moment, framework)
   // Slowness is the cause only while the scheduler has an offer to answer, or if every offer expires before its answer.
-  const hasOpenOffer = agentsWithRoom.some(({ offeredToSelf: offeredResources }) => offeredResources !== '')
+  const hasOpenOffer = agentsWithRoom.some(({ offeredToSelf: resourcesText }) => resourcesText !== '')
   if (slow && (hasOpenOffer || slow.facts.how === 'expires')) return { ...slow, facts: { ...slow.facts, agent } }
-  const rivals = frameworksServedFirst(moment, agent, framework, (offered) => misfitsOn(first, offered).length === 0)
+  const fitsInstance = (offered: Resources): boolean => misfitsOn(first, offered).length === 0
+  const rivals = frameworksServedFirst(moment, agent, framework, fitsInstance)
   if (rivals.length > 0)
     return { why: 'HeldByOthers', facts: { agent, framework: rivals.join(', '), how: 'passed', count: rivals.length } }
   const ignored = agentsWithRoom.find((snapshot) => hasIgnoredOffer(moment, workload, snapshot.agent))

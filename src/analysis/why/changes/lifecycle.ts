@@ -19,7 +19,7 @@ interface CheckDocument {
   readonly gracePeriodSeconds?: number
 }
 
-function noBackoff(problem: WaitProblem): readonly Change[] {
+function resetOrDisableBackoff(problem: WaitProblem): readonly Change[] {
   const { document, settings, workload } = problem
   if (!settings) return []
   const app = appIdOf(workload)
@@ -49,7 +49,6 @@ function healthChecksOf(settings: AppSettings) {
 export function relaxHealthChecks({ document, moment, settings, workload }: WaitProblem): readonly Change[] {
   const checks = settings ? healthChecksOf(settings) : []
   if (!settings || checks.length === 0) return []
-  const paths = settings.podPath ? checks.map(({ path }) => path) : [settings.pathOf('healthChecks')]
   const app = appIdOf(workload)
   const startupMs = workload.appState ? (instanceBehavior(moment, workload.appState).startupMs ?? 0) : 0
   // 1.5 times the startup time, rounded up to whole minutes.
@@ -57,9 +56,10 @@ export function relaxHealthChecks({ document, moment, settings, workload }: Wait
   const graceOperations = checks.flatMap(({ gracePeriodSeconds = DEFAULT_GRACE_S, path }) =>
     gracePeriodSeconds < seconds ? [setValueOp(document, [...path, 'gracePeriodSeconds'], seconds)] : [],
   )
+  const checkPaths = settings.podPath ? checks.map(({ path }) => path) : [settings.pathOf('healthChecks')]
   return [
     ...(graceOperations.length > 0 ? [makeChange(graceOperations, 'longerGrace', { app, ms: seconds * 1000 })] : []),
-    makeChange(paths.map(removeValueOp), 'dropHealthChecks', { app }, { cost: 2, isLastResort: true }),
+    makeChange(checkPaths.map(removeValueOp), 'dropHealthChecks', { app }, { cost: 2, isLastResort: true }),
   ]
 }
 
@@ -92,7 +92,7 @@ function replaceAtOnce({ document, settings, explanation, workload }: WaitProble
 
 /** By the cause of the wait, or `cause.variant`. */
 export const LIFECYCLE_CHANGES: ChangesByCause = {
-  Backoff: [noBackoff],
+  Backoff: [resetOrDisableBackoff],
   Unhealthy: [cancelUpgrade, relaxHealthChecks],
   NotReady: [cancelUpgrade, withoutReadiness],
   'KillUnanswered.slow': [shorterShutdown],

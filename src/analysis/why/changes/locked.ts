@@ -19,8 +19,8 @@ function targetIdOf(action: object): string | null {
 }
 
 /** The scenario action that led to the HTTP response at a trace index, found through its request's causes, or null. */
-function actionBehind(trace: TraceStore, response: number) {
-  for (let i = requestOf(trace, response) ?? -1; i >= 0; i = trace.cause[i] ?? -1) {
+function actionBehind(trace: TraceStore, responseIndex: number) {
+  for (let i = requestOf(trace, responseIndex) ?? -1; i >= 0; i = trace.cause[i] ?? -1) {
     if (trace.type[i] !== RECORD.action) continue
     return { atMs: trace.at[i], name: trace.nameAt(i), target: targetIdOf(trace.body(i) ?? {}) }
   }
@@ -50,5 +50,5 @@ export function forceLockedRequest({ document, moment, workload }: WaitProblem):
       ? setValueOp(document, ['actions', index, 'query', 'force'], 'true')
       : setValueOp(document, ['actions', index, 'force'], true)
   // The user wanted this request anyway, so a low cost sorts it before other fixes.
-  return [makeChange([operation], 'force', {}, { cost: 0.1 })]
+  return [makeChange([operation], 'force', /* facts */ {}, { cost: 0.1 })]
 }

@@ -33,7 +33,8 @@ export function moreMemory(problem: WaitProblem): readonly Change[] {
   if (overuses.length === 0) return []
   const generous = raiseMemory(problem, overuses, withMargin)
   const exact = raiseMemory(problem, overuses, Math.ceil)
-  const onNewAgent = anotherAgent(withHigherRequests(problem, overuses)).map((agent) => withAddedAgent(generous, agent))
+  const agentAdditions = anotherAgent(withHigherRequests(problem, overuses))
+  const onNewAgent = agentAdditions.map((addition) => withAddedAgent(generous, addition))
   // `supersededBy` drops an attempt if another change of the kind 'moreMemory' helps.
   return [
     generous,

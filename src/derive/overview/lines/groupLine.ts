@@ -25,8 +25,8 @@ export function groupLine(context: LineContext, lineOf: (member: ChapterLog) => 
   const isCancelled = members.some((member) => member.root.action?.do === 'cancelDeployment')
   const label = actionText(context)
   const result = phrases.t(resultKey(stopped, isCancelled), { done: running, stopped, count: lines.length })
-  const completion = running + stopped < lines.length ? 'underWay' : 'done'
-  const progress = troubled.length > 0 ? 'stuck' : completion
+  const progress = running + stopped < lines.length ? 'underWay' : 'done'
+  const headlineKey = `head.group.${troubled.length > 0 ? 'stuck' : progress}` as const
   return {
     label,
     result,
@@ -36,8 +36,7 @@ export function groupLine(context: LineContext, lineOf: (member: ChapterLog) => 
     ...combinedOutcome(lines),
     // The members' lines change without any event in this chapter, so the line must not be cached.
     dependsOnTime: true,
-    caption: () =>
-      phrases.caption(phrases.t(`head.group.${progress}`), ...troubled.map((line) => phrases.sentence(line.title))),
+    caption: () => phrases.caption(phrases.t(headlineKey), ...troubled.map((line) => phrases.sentence(line.title))),
   }
 }
 

@@ -54,7 +54,7 @@ function awaitedFilterEndMs(context: OverviewContext, offerPlan: RowPlan): numbe
   const lastRound = offerPlan.folded.at(-1)?.round
   const declineOrdinal = lastRound && ordinalsUntil(lastRound.declines, cursor).at(-1)
   if (declineOrdinal === undefined || !chapter.workload || hasNextChapterBegun) return null
-  // Any later event, such as a launch, means that the loop of offers is over.
+  // A decline is part of its offer's event. So any later event, such as a launch, means that the loop is over.
   const isStillLooping = eventsUntil(chapter.events, cursor).at(-1)?.kind === 'offer'
   const filterEndMs = scan.timeOf(declineOrdinal) + refuseMs(context, declineOrdinal)
   return isStillLooping && filterEndMs > scan.timeOf(cursor) ? filterEndMs : null

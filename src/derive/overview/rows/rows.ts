@@ -40,7 +40,7 @@ export function buildChapterRows(context: OverviewContext): readonly OverviewRow
 function completeOrdinalsByPlanId({ scan, chapter }: OverviewContext, plans: readonly RowPlan[]) {
   const rowsAtCursor = completionsOf(scan, plans)
   const rowsOfWholeTrace = rowsAndStopsOf(scan, chapter).rows
-  return new Map([...rowsAtCursor, ...rowsOfWholeTrace].map((row) => [row.id, row.completeOrdinal]))
+  return new Map([...rowsAtCursor, ...rowsOfWholeTrace].map((row) => [row.id, row.completeOrdinal])) // The last wins.
 }
 
 /** Usually one row. An offer may be split into a row per agent, of which the last keeps the plan's id. */

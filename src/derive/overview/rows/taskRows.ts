@@ -1,7 +1,7 @@
 /**
  * Writes the texts for the rows of the Overview's sequence diagram that are about launches, kills and failures. A row
  * merges events of one kind (`plan.events`). `rowTexts` looks up its label and caption by a common name, and the texts
- * `tell.*` are sentences for the caption. An ordinal is the index of a trace record.
+ * `tell.*` are sentences for the caption, which skips any that are `false`. An ordinal is the index of a trace record.
  */
 import type { Task } from '../../history/types.ts'
 import { eventsUntil } from '../context.ts'

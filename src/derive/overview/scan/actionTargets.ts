@@ -56,7 +56,7 @@ export function idOfTarget(scan: Scan, action: ActionBody, task: Task | undefine
   if (task) return task.framework
   if (typeof framework === 'string') return groupOfAction(action) ?? framework
   if (agent !== undefined) return agentIdOf(action)
-  if (role !== undefined || actsOn(action, 'master')) return 'master'
+  if (role !== undefined || actsOn(action, 'master')) return 'master' // It keeps the weights and quotas of roles.
   if (typeof app === 'string') return canonicalPath(app)
   const ends = endpointsOfAction(action).map((component) => linkEndOf(scan, component))
   const end = ends.find(({ kind }) => kind === 'agent') ?? ends.find(({ kind }) => kind === 'framework')

@@ -51,8 +51,8 @@ function scanAgentState(scan: Scan, ordinal: number, agent: string, { oldState, 
     // An operator has drained, deactivated or reactivated the agent.
     showIfExplained(scan, scan.latest.chapterAbout('operatorCall', agent) ?? cause, event)
   } else {
+    if (cause) scan.latest.agentReturnChapter = cause // It may explain later kills of tasks that are now surplus.
     // The agent may return as deactivated or draining, but we only show that it is back.
-    if (cause) scan.latest.agentReturnChapter = cause
     showIfExplained(scan, cause, { ordinal, kind: 'agentBack', subject: agent })
   }
 }

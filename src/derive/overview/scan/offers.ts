@@ -26,7 +26,7 @@ export interface Allocation {
   /** Whether several frameworks wanted offers. Only then are the two fields below filled. */
   readonly isContested: boolean
   readonly rounds: OfferRound[]
-  /** The chapter about the frameworks' competition, once one of the offers has seemed usable. */
+  /** The chapter about the frameworks' competition, begun once a framework seems able to use its offer. */
   contestChapter: ChapterLog | null
 }
 

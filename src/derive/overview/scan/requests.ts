@@ -66,7 +66,8 @@ export function appsOfBulkAction(action: ActionBody, listRunningApps: () => read
     const appsOfKilledTasks = listOf(body, 'ids').flatMap((id) => parseTaskId(String(id))?.app ?? [])
     return [...new Set([...updatedApps, ...appsOfKilledTasks])]
   }
-  const definedApps = appsOfGroup(group ?? body, canonicalPath(String(path ?? '').slice('/v2/groups'.length)))
+  const idInPath = canonicalPath(String(path ?? '').slice('/v2/groups'.length))
+  const definedApps = appsOfGroup(group ?? body, idInPath)
   if (definedApps.length > 0) return definedApps
   // A request that deletes, scales or rolls back a group defines no apps, and affects all that the group has.
   return listRunningApps().filter((id) => groupId === '/' || id.startsWith(`${groupId}/`))

@@ -43,15 +43,13 @@ export function scanLauncher(scan: Scan, ordinal: number): void {
   const chapter = beginNextChapter(scan, workload, ordinal, { origin: 'demand' })
   chapter.addEvent({ ordinal, kind: 'demand' })
   // If the demand follows from another chapter, such as a restart of Marathon, that chapter links to the new one.
-  const causingChapter = scan.causes.chapterBehind(ordinal)
-  causingChapter?.affectedChapters.push(chapter)
+  scan.causes.chapterBehind(ordinal)?.affectedChapters.push(chapter)
 }
 
 /** Marathon begins to delay an app's next launch. */
 export function scanBackoffTimer(scan: Scan, ordinal: number): void {
   if (scan.trace.timerEventOf(ordinal) !== 'armed') return
-  const timerOwner = scan.trace.machineAt(ordinal)
-  const workload = appOfMachine(scan, timerOwner)
+  const workload = appOfMachine(scan, scan.trace.machineAt(ordinal))
   if (!workload) return
   const currentChapter = resolveCurrentChapter(scan, workload, ordinal)
   if (!currentChapter) return

@@ -120,7 +120,7 @@ export class WorkloadLogs {
       submitted.part.received ??= { history, ordinal }
       return submitted.job
     }
-    // A job whose submission the scan has not seen is treated like the tasks of an outside scheduler (kind `tasks`).
+    // The history calls an outside scheduler's workload `tasks`. A job whose submission we missed is treated alike.
     const isOutside = kind === 'job' || kind === 'tasks'
     const workload = this.ensure(framework, isOutside ? NO_ID : id)
     workload.history = history
