@@ -61,7 +61,7 @@ export type TrialOutcome = Hit | 'none' | 'impossible'
 
 const isHit = (outcome: TrialOutcome): outcome is Hit => typeof outcome === 'object'
 
-/** Runs a document in steps and evaluates the predicate. */
+/** Runs a document and evaluates the predicate. Yields now and then, so that the caller stays responsive. */
 export function* runTrial(document: ScenarioDocument, predicate: Predicate): Generator<void, TrialOutcome> {
   const parsed = parseScenario(document)
   if (!parsed.ok) return 'impossible'

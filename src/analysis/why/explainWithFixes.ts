@@ -28,7 +28,7 @@ export function explainWithFixes<S extends Subject>(
   return withFixes(explanation, findFixes(document, moment, explanation, budget))
 }
 
-/** The subject that a user's id means: a BCS process has a plain name, an app of Marathon a path. */
+/** The subject that a user's id means: Marathon's apps have paths, the processes of Tencent's BCS plain names. */
 export function appSubject(id: string, { actions = [] }: ScenarioDocument): { readonly app: string } {
   const isBcsProcess = actions.some(
     (action) => action.do === 'submitProcess' && textAt(objectAt(action.process, 'metadata'), 'name') === id,

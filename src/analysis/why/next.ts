@@ -34,7 +34,7 @@ export function* searchNext(
   yield* replay.advance(examinedMs)
   const horizonMs = examinedMs + NEXT_HORIZON_MS
   const eventLimit = replay.events + budget.nextEvents
-  // Only the budget for large clusters has this flag. There, a long slice would overshoot the event limit by far.
+  // In a large cluster (`fromMoment`), a long slice would overshoot the event limit by far.
   const maxSliceMs = budget.fromMoment ? LASTING_MS : MAX_SLICE_MS
   for (let sliceMs = LASTING_MS; examinedMs < horizonMs; sliceMs = Math.min(2 * sliceMs, maxSliceMs)) {
     if (replay.events > eventLimit) return {}

@@ -40,7 +40,7 @@ export function whyFramework(trace: TraceStore, offer: string): WhyFramework | n
     .filter(({ agent, framework }) => agent === origin.agent && framework !== origin.framework)
     .map(({ framework, role, reason }) => ({ framework, role, reason }))
   const entries = drfOrderForGrant(trace, origin.ordinal, allocation.grants.findIndex(isGrantOf(origin)))?.entries ?? []
-  // A sorter path leads from the top role to the framework, whose `count` of allocations breaks ties between shares.
+  // `sorterPath` lists the roles and then the framework, whose `count` of allocations breaks ties between shares.
   const order = entries.map(({ role, framework, share, sorterPath }) => {
     return { role, framework, share, count: sorterPath.at(-1)?.count ?? 0 }
   })
@@ -59,11 +59,11 @@ export function whyAgent(trace: TraceStore, offer: string): WhyAgent | null {
     const agent = series.name.slice('agent/'.length)
     others.set(agent, { agent, granted: null, reason: null })
   }
-  for (const { agent, framework, role, reason } of allocation.refusals)
-    if (framework === origin.framework && role === origin.role) others.set(agent, { agent, granted: null, reason })
-  for (const { agent, framework, role, resources } of allocation.grants)
-    if (framework === origin.framework && role === origin.role)
-      others.set(agent, { agent, granted: resources, reason: null })
+  const isOwn = ({ framework, role }: Pick<Grant, 'framework' | 'role'>) =>
+    framework === origin.framework && role === origin.role
+  for (const { agent, reason } of allocation.refusals.filter(isOwn)) others.set(agent, { agent, granted: null, reason })
+  for (const { agent, resources } of allocation.grants.filter(isOwn))
+    others.set(agent, { agent, granted: resources, reason: null })
   others.delete(origin.agent)
   return { ...origin, others: [...others.values()].sort((a, b) => (a.agent < b.agent ? -1 : 1)) }
 }

@@ -157,7 +157,7 @@ export class RowList {
     return this.events.data.subarray(this.rowStarts.at(headingRow), this.events.lastAtMost(last) + 1)
   }
 
-  /** Where the Next button stops for a row: after its effects, but before the next row and before the record `end`. */
+  /** The record at which the Next button stops: the last that the row causes, but before the next row and `end`. */
   stopOf(row: number, end: number): number {
     const last = this.eventsOf(row, end - 1).at(-1) as number
     const limit = Math.min(end, this.eventAfter(last))

@@ -67,14 +67,14 @@ export class Visibility {
     const { run, followFilter } = this
     if (this.isLaneHidden(run.from(sent)) || this.isLaneHidden(run.to(sent))) return false
     if (!followFilter) return true
-    return !this.passesOnUnfollowedEvent(sent) && followFilter.acceptsMessage(sent)
+    return !this.relaysFilteredOutEvent(sent) && followFilter.acceptsMessage(sent)
   }
 
   /**
    * A shortcut past the slow `followFilter`. A relayed status update or a call to the allocator is about the same app
    * as its cause. For example, if an executor's update was filtered out, so is the copy that the agent forwards.
    */
-  private passesOnUnfollowedEvent(sent: number): boolean {
+  private relaysFilteredOutEvent(sent: number): boolean {
     const { run } = this
     // With hidden lanes, the cause may have been filtered out for its lane alone, which says nothing about this one.
     if (this.hiddenLanes.length > 0) return false

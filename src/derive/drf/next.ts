@@ -33,15 +33,15 @@ function countFilteredAgents({ trace, ordinal }: TraceMoment, { framework, role 
 }
 
 /** The guarantees or limits of a framework's top-level role, each with its amount (`limit`) and whether it is met. */
-function quotaUse(moment: TraceMoment, { sorterPath: [top] }: RankedFramework, part: 'guarantees' | 'limits') {
-  const quota = top && quotaAt(moment.trace, moment.ordinal, top.name)
-  if (!top || !quota) return []
+function quotaUse(moment: TraceMoment, { sorterPath: [topRole] }: RankedFramework, part: 'guarantees' | 'limits') {
+  const quota = topRole && quotaAt(moment.trace, moment.ordinal, topRole.name)
+  if (!topRole || !quota) return []
   // Reservations count even while they are unused.
-  const unusedReserved = sumUsage(agentViews(moment)).reservedFor.find(([role]) => role === top.name)?.[1]
+  const unusedReserved = sumUsage(agentViews(moment)).reservedFor.find(([role]) => role === topRole.name)?.[1]
   return Object.entries(quota[part]).map(([resource, thousandths]) => {
-    const held = top.amounts.find((amount) => amount.resource === resource)?.held ?? 0
+    const held = topRole.amounts.find((amount) => amount.resource === resource)?.held ?? 0
     const consumed = held + (unusedReserved && isStandardResource(resource) ? unusedReserved[resource] : 0)
-    return { role: top.name, resource, limit: thousandths / 1000, isReached: consumed >= thousandths / 1000 }
+    return { role: topRole.name, resource, limit: thousandths / 1000, isReached: consumed >= thousandths / 1000 }
   })
 }
 

@@ -55,12 +55,11 @@ export function appStateAt(moment: TraceMoment, app: AppSnapshot): AppState | nu
   if (!workload || !counts || counts.presence === 'gone') return null
   const tasks = liveTasks(moment, workload, app)
   if (counts.presence === 'deleted' && tasks.length === 0) return null
-  const stopSinceMs = app.point.stopSinceMs ?? null
   return {
     counts,
     tasks,
     schedulerOutage: schedulerOutageAt(moment, app.framework),
-    isHanging: stopSinceMs !== null && moment.at >= stopSinceMs + STUCK_MS,
+    isHanging: moment.at >= (app.point.stopSinceMs ?? Infinity) + STUCK_MS,
     isCrashLooping: counts.wanted > 0 && isCrashLooping(moment, app),
   }
 }

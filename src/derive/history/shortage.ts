@@ -30,7 +30,7 @@ export class Shortage {
   private readonly sampler: CauseSampler
   private readonly detector: WaitDetector
   /** Samples are costly, so these two cache the results of `findMissedLastWait` and `finalSampleOf`. */
-  private missedLastWait?: readonly DetectedWait[]
+  private missedLastWait?: DetectedWait | null
   private readonly finalSamples = new Map<DetectedWait, CauseSample>()
 
   constructor(period: ShortagePeriod, sampler: CauseSampler) {
@@ -46,8 +46,8 @@ export class Shortage {
     const untilMs = isOver ? end.atMs : Math.max(cursor.at, start.atMs)
     const waits = this.detectWaits(untilMs)
     if (isOver) {
-      this.missedLastWait ??= this.findMissedLastWait(waits.at(-1), untilMs)
-      waits.push(...this.missedLastWait)
+      if (this.missedLastWait === undefined) this.missedLastWait = this.findMissedLastWait(waits.at(-1), untilMs)
+      if (this.missedLastWait) waits.push(this.missedLastWait)
     }
     return waits.map((wait, index) => {
       const next = waits[index + 1]
@@ -71,19 +71,19 @@ export class Shortage {
 
   /**
    * Samples can be many seconds apart, so the detector may miss the last cause. If it samples A at 32 s, A turns into B
-   * at 35 s, and the shortage ends at 45 s before the next sample, this returns the wait for B. Otherwise it is empty.
+   * at 35 s, and the shortage ends at 45 s before the next sample, this returns the wait for B.
    */
-  private findMissedLastWait(lastDetected: DetectedWait | undefined, endMs: number): readonly DetectedWait[] {
+  private findMissedLastWait(lastDetected: DetectedWait | undefined, endMs: number): DetectedWait | null {
     const { sampler } = this
     const oldSample = lastDetected && this.finalSampleOf(lastDetected, endMs)
-    if (!oldSample || sampler.isLargeCluster) return []
+    if (!oldSample || sampler.isLargeCluster) return null
     const justBeforeEndMs = endMs - PRECISION_MS
     const isTooShortForWait = justBeforeEndMs - oldSample.atMs <= LASTING_MS
-    if (isTooShortForWait) return []
+    if (isTooShortForWait) return null
     const sample = sampler.sampleAt(justBeforeEndMs)
     const isNewLastingCause = sample.why !== null && sample.why !== oldSample.why && sampler.heldJustBefore(sample)
-    if (!isNewLastingCause) return []
-    return [{ start: sampler.findEndOfCause(oldSample, sample), knownAtMs: endMs, why: sample.why, samples: [sample] }]
+    if (!isNewLastingCause) return null
+    return { start: sampler.findEndOfCause(oldSample, sample), knownAtMs: endMs, why: sample.why, samples: [sample] }
   }
 
   /** The last moment at which the cause of a finished wait held; undefined for a wait without a cause. */

@@ -21,7 +21,7 @@ export interface Upgrade {
   readonly most: number
 }
 
-/** Null if no deployment of the workload started since that time. */
+/** Measures the first deployment that starts at `sinceMs` or later; null if there is none. */
 export function measureUpgrade(workload: Workload, sinceMs: number): Upgrade | null {
   const { counts, versions } = workload
   const newVersionOrdinal = versions.find(({ atMs }) => atMs >= sinceMs)?.ordinal ?? Infinity

@@ -119,15 +119,8 @@ function instanceRows(run: SeenRun, workload: Workload): readonly TrackRow[] {
         return { bars: seen.flatMap((task) => taskBars(run, task)), marks: seen.flatMap((task) => endMark(run, task)) }
       })
       const name = run.names.component(tasks[0].agent)
-      return {
-        key: `${workloadKey(workload)} ${index}`,
-        kind: 'instance',
-        track: workload.id,
-        name,
-        owner,
-        tasks,
-        content,
-      }
+      const key = `${workloadKey(workload)} ${index}`
+      return { key, kind: 'instance', track: workload.id, name, owner, tasks, content }
     })
 }
 

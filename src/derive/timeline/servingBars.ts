@@ -112,7 +112,7 @@ function barsOf(
     const { toMs, serving, wanted, unconfirmed, wait } = segment
     peakServing = Math.min(wanted, Math.max(peakServing, serving))
     if (serving >= wanted) {
-      shortageStartMs = toMs
+      shortageStartMs = toMs // The next shortage begins here at the earliest.
       if (serving > 0) bars.push(barOf(run, segment, unconfirmed > 0 ? 'unconfirmed' : 'serving', workload))
       continue
     }

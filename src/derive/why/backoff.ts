@@ -8,7 +8,7 @@ import type { Cause } from './cause.ts'
 
 /** Time from a revive to a launch: an allocation run and the answer to its offer. */
 const OFFER_ROUND_MS = 2000
-/** Interval at which BCS looks for an offer to reschedule a taskgroup. */
+/** Interval at which the other scheduler, Tencent's BCS, looks for an offer to replace an instance. */
 const BCS_RETRY_MS = 3000
 
 /**

@@ -7,7 +7,7 @@ import type { AppPoint, AppTask } from '#model/trace/series.ts'
 import type { AppSnapshot } from '../trace/seriesIndex.ts'
 import { isSchedulerGone, schedulerDisconnectionCause } from './connections.ts'
 import type { TraceMoment } from '../trace/moment.ts'
-import { isServing, makeRealityCheck } from './taskReality.ts'
+import { isServing, makeRealityCheck, type Reality } from './taskReality.ts'
 
 /** An instance that has an agent. `hold` is the scheduler's reason for not replacing it, if it is unreachable. */
 export interface PlacedInstance extends Pick<AppTask, 'hold' | 'holdUntilMs'> {
@@ -44,7 +44,7 @@ export interface InstanceSummary {
   readonly isDone?: boolean
   /** An instance that the scheduler counts as serving, because the news of its end did not reach the scheduler. */
   readonly endMissedByScheduler?: PlacedInstance | undefined
-  /** The same, where the master has missed the news too. */
+  /** An instance that the scheduler counts as serving, because not even the master has heard of its end. */
   readonly endMissedByMaster?: PlacedInstance | undefined
 }
 
@@ -69,20 +69,23 @@ const STAGES: Readonly<Record<string, PlacedInstance['stage']>> = {
   lost: 'lost',
 }
 
-/** A record lists at most 100 instances, so we cannot count anew. We subtract the wrong ones from its totals. */
+/** An `AppPoint` lists at most 100 instances, so we cannot count anew. We subtract the wrong ones from its totals. */
 export function summarizeInstances(moment: TraceMoment, { framework, point }: AppSnapshot): InstanceSummary {
   const listed = listedInstances(point)
   const isSchedulerConnected = schedulerDisconnectionCause(moment, framework) === null
   const realityOf = makeRealityCheck(moment, framework, isSchedulerConnected)
-  const realities = new Map(listed.map((instance) => [instance, realityOf(instance)]))
-  const ended = listed.filter((instance) => realities.get(instance) === 'endKnownToMaster')
-  const notEnded = listed.filter((instance) => realities.get(instance) !== 'endKnownToMaster')
-  const deadOrCutOff = notEnded.filter((instance) => realities.get(instance) !== 'asListed')
+  const realities = listed.map(realityOf)
+  const whichAre = (...kinds: Reality[]) => listed.filter((_, index) => kinds.includes(realities[index] as Reality))
+  // The scheduler can be wrong in two ways: the master knows that an instance has ended, or the master lists it too,
+  // although it is dead or cut off. Neither kind serves, but the second kind still counts in `running`.
+  const endedInMaster = whichAre('endKnownToMaster')
+  const deadOrCutOff = whichAre('endUnknownToMaster', 'agentUnreachable')
+  const liveInMaster = whichAre('asListed', 'endUnknownToMaster', 'agentUnreachable')
 
-  const running = Math.max(0, point.running - ended.filter(isRunning).length)
-  const runningOld = notEnded.filter((instance) => isRunning(instance) && instance.isOutgoing).length
+  const running = Math.max(0, point.running - endedInMaster.filter(isRunning).length)
+  const runningOld = liveInMaster.filter((instance) => isRunning(instance) && instance.isOutgoing).length
   const newestDeadOrCutOff = deadOrCutOff.filter((instance) => isRunning(instance) && !instance.isOutgoing).length
-  const wronglyServing = [...ended, ...deadOrCutOff].filter(isServing).length
+  const wronglyServing = [...endedInMaster, ...deadOrCutOff].filter(isServing).length
   return {
     wanted: point.wanted,
     serving: Math.max(0, (point.serving ?? point.running) - wronglyServing),
@@ -91,9 +94,10 @@ export function summarizeInstances(moment: TraceMoment, { framework, point }: Ap
     runningOld,
     isStuck: point.stopSinceMs !== undefined && moment.at >= point.stopSinceMs + STUCK_MS,
     // A connected scheduler applies its constraints to the instances that it believes in, so ended ones stay listed.
-    placed: isSchedulerConnected ? listed : notEnded,
-    endMissedByScheduler: isSchedulerConnected ? ended[0] : undefined,
-    endMissedByMaster: listed.find((instance) => realities.get(instance) === 'endUnknownToMaster'),
+    placed: isSchedulerConnected ? listed : liveInMaster,
+    // A disconnected scheduler misses all news, so its disconnection is reported instead.
+    endMissedByScheduler: isSchedulerConnected ? endedInMaster[0] : undefined,
+    endMissedByMaster: whichAre('endUnknownToMaster')[0],
   }
 }
 
@@ -111,7 +115,7 @@ function listedInstances({ tasks }: AppPoint): readonly PlacedInstance[] {
     const stage = STAGES[condition]
     if (!stage || agent === null || (stage === 'running' && placed.has(instance))) continue
     placed.set(instance, {
-      ...copiedFields,
+      ...copiedFields, // Includes `lacks`, `hold` and `holdUntilMs`.
       task: id,
       instance,
       agent,

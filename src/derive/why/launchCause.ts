@@ -45,7 +45,7 @@ function lastExecutorChange({ trace, ordinal }: TraceMoment, { agent, task, inst
 const isDownloadState = (state?: string | null): boolean => /pulling|fetching/.test(state ?? '')
 /** The trace has no index of timers, but a state's timers are armed within this many records of the change of state. */
 const NEAR_RECORDS = 12
-/** Enough states of a downloading executor to reach back to its start. */
+/** A downloading executor has had at most this many states, so these include the one that armed its timeout. */
 const RECENT_STATES = 3
 
 function* recentlyArmedTimers({ trace, ordinal }: TraceMoment, machine: string): Generator<TimerRecord> {

@@ -146,7 +146,7 @@ function copyableFields(agent: AgentDocument): Partial<AgentDocument> {
   return Object.fromEntries(Object.entries(copy).filter(([, value]) => value !== undefined))
 }
 
-/** A host name that is not a valid id, such as one with dots, or that another agent has, is given as `hostname`. */
+/** The required host name doubles as the agent's id, unless that id is taken or invalid, as one with dots is. */
 function identityOf(scenario: Scenario, count: number, name: string | null): Pick<AgentDocument, 'id' | 'hostname'> {
   const id = nextAgentId(scenario, count, name !== null && /^[a-z][\w-]*$/i.test(name) ? name : undefined)
   return name === null || id === name ? { id } : { id, hostname: name }

@@ -1,4 +1,4 @@
-/** Describes an app, a BCS process or a batch framework's tasks in one form, for the diagnosis of waits. */
+/** Describes an app, a process of Tencent's BCS or a batch framework's tasks in one form, to diagnose waits. */
 import type { BatchSpec, FrameworkSpec, MarathonSpec } from '#model/scenario/types.ts'
 import type { AppPoint, AppTask } from '#model/trace/series.ts'
 import { type AppSnapshot, appsAt } from '../trace/seriesIndex.ts'

@@ -14,6 +14,9 @@ import { allocatorRefusals } from './refusals.ts'
 import { type AgentSnapshot, agentSnapshots, sitesOfAgents } from './agentSnapshots.ts'
 import type { PendingWorkload } from './pendingWorkload.ts'
 
+/** Reasons why the allocator withholds an agent. Those that the framework causes, as by a filter, are left out. */
+const VETOES = ['Gpus', 'Region', 'OfferConstraints', 'MinAllocatable', 'AgentCapability', 'Incapable'] as const
+
 /** An agent, and whether one more instance would fit into its free resources. */
 export interface AgentFit {
   readonly snapshot: AgentSnapshot
@@ -27,12 +30,13 @@ export interface AgentFit {
 export interface FitSearch {
   readonly moment: TraceMoment
   readonly workload: PendingWorkload
+  /** What one instance needs from an offer: resources, ports and constraints. */
   readonly demand: Demand
   readonly agentFits: readonly AgentFit[]
   /** The reason from `VETOES` for which the allocator last refused to offer an agent to the framework. */
   readonly allocatorVeto: (agent: string) => Why | undefined
   readonly checkQuota: QuotaCheck
-  /** Reasons why an instance does not fit into resources of an agent. */
+  /** Reasons why an instance does not fit into resources of an agent. Pass `demand` to try out other needs. */
   readonly misfitsOn: (snapshot: AgentSnapshot, free: Resources, demand?: Demand) => readonly Misfit[]
 }
 
@@ -40,16 +44,17 @@ export interface FitSearch {
 export function makeFitSearch(
   moment: TraceMoment,
   workload: PendingWorkload,
-  fullDemand: Demand,
+  appDemand: Demand,
   assumedAgents?: readonly AgentSnapshot[],
 ): FitSearch {
-  const demand = workload.awaitingReservation ? demandOnReservation(fullDemand) : fullDemand
+  // An instance of a resident app that has a reservation owns its resources already.
+  const demand = workload.awaitingReservation ? onlyConstraintsOf(appDemand) : appDemand
   const snapshots = once(() => assumedAgents ?? agentSnapshots(moment, workload.framework, 'registered'))
   const misfitsOn = makeMisfitTest(moment, workload, demand)
-  const lazyAgentFits = once(() => agentFitsOf(snapshots(), { workload, demand, misfitsOn }))
+  const lazyAgentFits = once(() => agentFitsOf(asSchedulerSees(snapshots(), workload), search))
   const refusals = once(() => new Map(allocatorRefusals(moment, workload.framework).map((last) => [last.agent, last])))
   const lazyQuotaCheck = once(() => makeQuotaCheck(moment, snapshots()))
-  return {
+  const search: FitSearch = {
     moment,
     workload,
     demand,
@@ -60,6 +65,37 @@ export function makeFitSearch(
       return lazyAgentFits()
     },
   }
+  return search
+}
+
+/** An instance with a reservation is bound to its agent, and Tencent's scheduler BCS avoids recently lost agents. */
+function asSchedulerSees(snapshots: readonly AgentSnapshot[], { awaitingReservation, appState }: PendingWorkload) {
+  const eligible = snapshots.filter(({ agent }) => !awaitingReservation || agent === awaitingReservation.agent)
+  return eligible.map((snapshot): AgentSnapshot => {
+    const isAvoided = snapshot.availability === 'active' && appState?.avoided?.includes(snapshot.agent)
+    return isAvoided ? { ...snapshot, availability: 'avoided' } : snapshot
+  })
+}
+
+function agentFitsOf(snapshots: readonly AgentSnapshot[], search: FitSearch): readonly AgentFit[] {
+  // Most agents of a large cluster are alike, and share one `Resources` object. We test only one of them, unless
+  // constraints, offers that other frameworks hold, or the agent's region can make a difference.
+  const cache = new Map<Resources, AgentFit>()
+  const isUnconstrained = search.demand.constraints.length === 0 && search.workload.appState?.excluded === undefined
+  return snapshots.map((snapshot) => {
+    const dependsOnlyOnResources = isUnconstrained && snapshot.held.length === 0 && snapshot.site.region === null
+    if (!dependsOnlyOnResources) return fitOf(snapshot, search)
+    return { ...getOrAdd(cache, snapshot.freeInAnyRole, () => fitOf(snapshot, search)), snapshot }
+  })
+}
+
+function fitOf(snapshot: AgentSnapshot, { workload, misfitsOn }: FitSearch): AgentFit {
+  const free = allocatableToRoles(workload.roles, snapshot.freeInAnyRole)
+  const offeredToOthers = allocatableToRoles(workload.roles, snapshot.held)
+  const misfits = misfitsOn(snapshot, free)
+  const freeLater = addResources(free, offeredToOthers)
+  const misfitsLater = offeredToOthers.length === 0 ? misfits : misfitsOn(snapshot, freeLater)
+  return { snapshot, free, misfits, ifOffersReturn: { free: freeLater, misfits: misfitsLater } }
 }
 
 /** Tests resources and constraints. Constraints depend on where the other instances are placed. */
@@ -71,24 +107,11 @@ function makeMisfitTest(moment: TraceMoment, workload: PendingWorkload, demand: 
   const excluded = new Map(Object.entries(workload.appState?.excluded ?? {}))
   return ({ agent, site }, free, testedDemand = demand) => {
     const misfits = misfitsOf(testedDemand, free, { site, placed: placed(), hosts: hosts(), mastersRegion })
-    const needed = excluded.get(agent)
-    if (needed === undefined || misfits.some(({ reason }) => reason === 'UnfulfilledConstraint')) return misfits
-    return [{ reason: 'UnfulfilledConstraint', needed }, ...misfits]
+    const constraint = excluded.get(agent)
+    if (constraint === undefined || misfits.some(({ reason }) => reason === 'UnfulfilledConstraint')) return misfits
+    return [{ reason: 'UnfulfilledConstraint', needed: constraint }, ...misfits]
   }
 }
-
-/** Roles may use what is unreserved, or reserved for them or an ancestor. Source: docs/reference/mesos.md#allocation-run. */
-export function isOpenToRoles(roles: readonly string[], reservedFor: string): boolean {
-  return reservedFor === '*' || roles.some((role) => role === reservedFor || role.startsWith(`${reservedFor}/`))
-}
-
-/** The resources that roles may use for a new instance: not volumes, nor what is reserved for another instance. */
-export function allocatableToRoles(roles: readonly string[], resources: Resources): Resources {
-  return undedicatedResources(resources).filter(({ role, revocable }) => isOpenToRoles(roles, role) && !revocable)
-}
-
-/** The allocator's reasons that a user can remove; the others follow from calls of the framework itself. */
-const VETOES = ['Gpus', 'Region', 'OfferConstraints', 'MinAllocatable', 'AgentCapability', 'Incapable'] as const
 
 /** Ignores a refusal for too few resources if a task on the agent has ended since, which may have freed enough. */
 function vetoOf(moment: TraceMoment, refusal: Findings['refusals'][number] | undefined): Why | undefined {
@@ -99,41 +122,19 @@ function vetoOf(moment: TraceMoment, refusal: Findings['refusals'][number] | und
   return steps.some((step) => step?.state === 'ended' && step.atMs >= refusal.at) ? undefined : why
 }
 
-/** An instance with a reservation has its resources already; only its constraints are checked again. */
-function demandOnReservation(demand: Demand): Demand {
+function onlyConstraintsOf(demand: Demand): Demand {
   const scalars = { cpus: 0, mem: 0, disk: 0, gpus: 0 }
   return { ...acceptingAnyRole(demand), scalars, disks: [], fixedPorts: [], anyPorts: 0, avoidsGpuAgents: false }
 }
 
-type FitTest = Pick<FitSearch, 'workload' | 'demand' | 'misfitsOn'>
-
-function fitOf(snapshot: AgentSnapshot, { workload, misfitsOn }: FitTest): AgentFit {
-  const free = allocatableToRoles(workload.roles, snapshot.freeInAnyRole)
-  const offeredToOthers = allocatableToRoles(workload.roles, snapshot.held)
-  const misfits = misfitsOn(snapshot, free)
-  const both = addResources(free, offeredToOthers)
-  const ifOffersReturn = { free: both, misfits: offeredToOthers.length === 0 ? misfits : misfitsOn(snapshot, both) }
-  return { snapshot, free, misfits, ifOffersReturn }
+/** Roles may use unreserved, own and ancestors' resources. Source: docs/reference/mesos.md#allocation-run. */
+export function isOpenToRoles(roles: readonly string[], reservedFor: string): boolean {
+  return reservedFor === '*' || roles.some((role) => role === reservedFor || role.startsWith(`${reservedFor}/`))
 }
 
-/** An instance with a reservation is bound to its agent, and BCS avoids the agents that it has lost recently. */
-function asSchedulerSees(snapshots: readonly AgentSnapshot[], { awaitingReservation, appState }: PendingWorkload) {
-  const eligible = snapshots.filter(({ agent }) => !awaitingReservation || agent === awaitingReservation.agent)
-  return eligible.map((snapshot): AgentSnapshot => {
-    const isAvoided = snapshot.availability === 'active' && appState?.avoided?.includes(snapshot.agent)
-    return isAvoided ? { ...snapshot, availability: 'avoided' } : snapshot
-  })
-}
-
-function agentFitsOf(snapshots: readonly AgentSnapshot[], test: FitTest): readonly AgentFit[] {
-  // Most agents of a large cluster are alike, and share the object of their free resources.
-  const cache = new Map<Resources, AgentFit>()
-  const isUnconstrained = test.demand.constraints.length === 0 && test.workload.appState?.excluded === undefined
-  return asSchedulerSees(snapshots, test.workload).map((snapshot) => {
-    const dependsOnlyOnResources = isUnconstrained && snapshot.held.length === 0 && snapshot.site.region === null
-    if (!dependsOnlyOnResources) return fitOf(snapshot, test)
-    return { ...getOrAdd(cache, snapshot.freeInAnyRole, () => fitOf(snapshot, test)), snapshot }
-  })
+/** The resources that roles may use for a new instance: not volumes, nor what is reserved for another instance. */
+export function allocatableToRoles(roles: readonly string[], resources: Resources): Resources {
+  return undedicatedResources(resources).filter(({ role, revocable }) => isOpenToRoles(roles, role) && !revocable)
 }
 
 export const isActive = ({ snapshot }: AgentFit): boolean => snapshot.availability === 'active'

@@ -19,10 +19,13 @@ const RESET_VALUES: Fields = { constraints: [], healthChecks: [], readinessCheck
 export function asActions(problem: WaitProblem, change: Change): Change | null {
   const actions = change.operations.map(actionOf).filter((action) => action !== null)
   const edits = change.operations.filter((operation) => actionOf(operation) === null)
-  const update = edits.length === 0 ? null : updateOf(problem, edits)
-  if (update === null && edits.length > 0) return null
+  if (edits.length > 0) {
+    const update = updateOf(problem, edits)
+    if (!update) return null
+    actions.unshift(update)
+  }
   // Each action comes 1 ms later, because the simulation has already processed the millisecond of the question.
-  const operations = [...(update ? [update] : []), ...actions].map((action) =>
+  const operations = actions.map((action) =>
     addActionOp(problem, { ...action, atMs: Number(action['atMs'] ?? Math.ceil(problem.moment.at)) + 1 }),
   )
   return { ...change, operations: createActionListOnce(operations) }
@@ -47,8 +50,7 @@ function podReplacement({ document, workload }: WaitProblem, podPath: Path, oper
   if (!patched.ok) return null
   const pod = valueAt(patched.value, podPath.map(String)) as Fields
   const body = { ...pod, scaling: { kind: 'fixed', instances: workload.wanted } }
-  const force = true
-  return { framework: workload.framework, ...podRequest(body, appIdOf(workload), force) }
+  return { framework: workload.framework, ...podRequest(body, appIdOf(workload), /* force */ true) }
 }
 
 /** A forced update with the effect of operations on the app's document; null if they change anything else. */

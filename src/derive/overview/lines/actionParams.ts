@@ -1,6 +1,6 @@
 /**
  * Fills the placeholders in the Overview's texts about an action of the scenario, such as "{agent} crashes". The action
- * begins `chapter`, whose events count up to the playback position, `cursor`.
+ * begins `chapter`, an episode of the run, whose events count up to the playback position, `cursor`.
  */
 import { fieldOf } from '#base/json.ts'
 import type { Params } from '#content/locales/words.ts'
@@ -87,7 +87,7 @@ function endpointName({ phrases, scan }: OverviewContext, component: string): st
 /** The task that an action has hit (the chapter's first event has it), or else the id that the action names. */
 function targetTaskText({ phrases, cursor, chapter }: OverviewContext, action: ActionBody): string {
   const task = eventsUntil(chapter.events, cursor)[0]?.task
-  const wasPerformed = action.impossible === undefined
+  const wasPerformed = action.impossible === undefined // Else it says why the simulator refused the action.
   if (!task || !wasPerformed) return shortTask(String(action['task'] ?? action['executor']))
   return task.app
     ? phrases.t('instanceOf', { name: task.app, agent: task.agent })

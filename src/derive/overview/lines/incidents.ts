@@ -40,7 +40,7 @@ function resendText({ phrases, events, scan, cursor }: WorkloadContext): string 
   })
 }
 
-/** Of the updates with the same state, the last that the agent had forwarded (its second message), else the first. */
+/** The update that a resend repeats. Its first message goes to the agent, and the second forwards it to the master. */
 function originalOfResend(scan: Scan, resend: ChapterEvent, task: Task): TrackedUpdate | undefined {
   const wasForwarded = ({ firstHop, messages: [, forwardOrdinal] }: TrackedUpdate): boolean =>
     firstHop === 'toAgent' && forwardOrdinal !== undefined && forwardOrdinal < resend.ordinal

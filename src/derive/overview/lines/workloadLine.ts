@@ -23,8 +23,9 @@ import { describeLaunching, failsHealthCheck } from './launching.ts'
 import type { ChapterLine, WorkloadLineParts } from './line.ts'
 import { describeRunning } from './running.ts'
 import { describeEnded, describeStopped, describeStopping } from './stopped.ts'
-import { oldVersionServesText, mentionedVersion } from './versions.ts'
+import { oldVersionServesText } from './versions.ts'
 import { describeWaiting } from './waiting.ts'
+import { nameAfterOpening, nameWithVersion, workloadName } from './workloadNames.ts'
 import { workloadContext, type WorkloadContext } from './workloadStatus.ts'
 
 /** A caption shows only the end of a long quoted message, because that is where an error names its cause. */
@@ -36,8 +37,7 @@ export function workloadLine(overview: OverviewContext): ChapterLine {
   const context = workloadContext(overview)
   const parts = describeState(context)
   const opening = openingSentence(context) // Null if the statement suffices, as for a first launch.
-  // The beginning has told of the failed health check, and nothing has come of that yet.
-  const hasNoResultYet = opening !== null && hasOnlyFailedHealthCheck(context)
+  const hasNoResultYet = context.state === 'requested' || (opening !== null && isUnhealthyButNotKilled(context))
   let label: string | undefined
   return {
     ...parts,
@@ -50,7 +50,7 @@ export function workloadLine(overview: OverviewContext): ChapterLine {
     title: titleOf(context, opening, parts),
     toMs: context.moment.atMs,
     caption: () => captionOf(context, parts),
-    details: () => parts.sentences?.() ?? [],
+    details: () => parts.sentences?.() ?? [], // The command line prints these below the title.
     dependsOnTime: !context.isChapterOver,
   }
 }
@@ -63,58 +63,25 @@ function describeState(context: WorkloadContext): WorkloadLineParts {
   if (state === 'stopping') return describeStopping(context)
   if (state === 'stopped') return describeStopped(context)
   if (state === 'waiting' && diagnosis) return describeWaiting(context, diagnosis)
-  // A request that has had no effect yet reads like the start of a launch, but has no result.
-  return state === 'requested' ? { ...describeLaunching(context), result: '' } : describeLaunching(context)
+  // This includes the state `requested`, in which the user's request has had no effect yet.
+  return describeLaunching(context)
 }
 
-/** Whether the instance whose loss began the chapter is merely unhealthy so far, and has not been killed. */
-function hasOnlyFailedHealthCheck(context: WorkloadContext): boolean {
+/**
+ * A failed health check begins a chapter about a loss, and the app counts as `launching` because it lacks a healthy
+ * instance. But until the unhealthy instance is killed, the summary tells only of the failed check.
+ */
+function isUnhealthyButNotKilled(context: WorkloadContext): boolean {
   return context.chapter.origin === 'loss' && context.state === 'launching' && failsHealthCheck(context)
 }
 
-/** `/web` for an app. A job goes by its framework's name, `batch`, or by `Job a of batch` if that is ambiguous. */
-function workloadName(context: WorkloadContext): string {
-  const { phrases, workload } = context
-  if (!isOneOfSeveralJobs(context)) return phrases.nameOf(workload)
-  const job = phrases.truncatedList(workload.jobParts.map(({ spec }) => spec.id))
-  return phrases.t('jobOf', { scheduler: phrases.nameOf(workload), job })
-}
-
-function isOneOfSeveralJobs({ scan, workload, chapter }: WorkloadContext): boolean {
-  const framework = scan.frameworks.get(workload.framework)
-  if (workload.kind !== 'job' || framework?.kind !== 'batch') return false
-  // A job consists of task specs (`jobParts`). Either an action submits them, or the scenario lists them in advance.
-  const listedSpecs = framework.tasks
-  const isSubmittedByAction = chapter.root.action !== null // `root` is the first chapter of this story.
-  return isSubmittedByAction ? listedSpecs.length > 0 : listedSpecs.length > workload.jobParts.length
-}
-
 function titleOf(context: WorkloadContext, opening: string | null, { statement }: WorkloadLineParts): string {
-  if (opening !== null && isStatementRedundant(context)) return opening
-  const name = opening === null ? nameWithVersion(context) : nameAfterOpening(context)
-  return context.phrases.paragraph([opening, statement(name), oldVersionServesText(context)])
-}
-
-/** The opening says everything if its request has had no effect yet, or if the state is the very loss that it tells. */
-function isStatementRedundant(context: WorkloadContext): boolean {
-  const { chapter, state } = context
-  const isLossByFailure = chapter.origin === 'loss' && state === 'failing'
-  return state === 'requested' || isLossByFailure || hasOnlyFailedHealthCheck(context)
-}
-
-/** `Version 2 of /web` during an upgrade, and otherwise the workload's name. */
-function nameWithVersion(context: WorkloadContext): string {
-  const [name, number] = [workloadName(context), mentionedVersion(context)]
-  return number === null ? name : context.phrases.t('versionOf', { number, name })
-}
-
-/** `It` or `Version 2`: how the statement refers to a workload that the opening has named. */
-function nameAfterOpening(context: WorkloadContext): string {
   const { phrases, chapter, state } = context
-  // After a job's loss, the opening names the framework. "It has no tasks left" would wrongly include its other jobs.
-  if (chapter.origin === 'loss' && state === 'ended' && isOneOfSeveralJobs(context)) return workloadName(context)
-  const number = mentionedVersion(context)
-  return number === null ? phrases.t('it') : phrases.t('version', { number })
+  if (opening === null) return phrases.paragraph([statement(nameWithVersion(context)), oldVersionServesText(context)])
+  // We leave out the statement if it would repeat the failure in the opening, or if nothing has happened since.
+  const wouldRepeatFailure = chapter.origin === 'loss' && state === 'failing'
+  if (wouldRepeatFailure || state === 'requested' || isUnhealthyButNotKilled(context)) return opening
+  return phrases.paragraph([opening, statement(nameAfterOpening(context)), oldVersionServesText(context)])
 }
 
 function captionOf(context: WorkloadContext, parts: WorkloadLineParts): Caption {
@@ -127,7 +94,7 @@ function captionOf(context: WorkloadContext, parts: WorkloadLineParts): Caption 
   const needsCauseOfLoss = chapter.origin === 'loss' && state !== 'failing'
   const oldVersionText = oldVersionServesText(context)
   return phrases.caption(
-    hasOnlyFailedHealthCheck(context) ? phrases.t('head.notServing', { name }) : headline(name),
+    isUnhealthyButNotKilled(context) ? phrases.t('head.notServing', { name }) : headline(name),
     mainSentence,
     needsCauseOfLoss && describeLoss(context)?.sentence,
     oldVersionText && phrases.sentence(oldVersionText),

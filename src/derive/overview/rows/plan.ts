@@ -13,30 +13,19 @@
  *     9 s  launch on agent-3    merged into row 3: "launch /web × 2"
  *
  * A round is one offers message and its answers. An event's `subject` is the agent or framework that it is about.
- * A note is a row without arrows, such as `shareComparison`, which shows the DRF order. Three kinds of chapters
- * (`chapter.origin`) have special rules: the cluster's `start`, a `contest` of frameworks for offers, and an `idle`
- * period with offers that nobody needs.
  */
 import { getOrAdd } from '#base/collections.ts'
-import { EVENT_TRAITS, type EventKind, isKind } from '../scan/eventKinds.ts'
-import { NORMAL_WAIT_MS, type Scan } from '../scan/scan.ts'
+import type { EventKind } from '../scan/eventKinds.ts'
+import type { Scan } from '../scan/scan.ts'
 import type { ChapterEvent, ChapterLog } from '../scan/types.ts'
-import { failedAgainNotes, failedRetryPredicate, isAfterFirstFailure } from './crashLoop.ts'
+import { failedAgainNotes, failedRetryPredicate } from './crashLoop.ts'
 import { withDerivedEvents } from './derivedEvents.ts'
 import { RoundRows } from './roundRows.ts'
+import { canMerge, type FoldReason, maxSimilarRows, overflowReason } from './sharingRules.ts'
 import { isPartOfRound, similarityKey, unusedRoundKey } from './similarEvents.ts'
-
-/** Similar events count as parallel if they are at most this far apart. */
-const PARALLEL_MS = 600
-/** The same for the first chapter, in which the cluster starts. */
-const PARALLEL_AT_START_MS = 1200
-/** Once similar events have this many rows, further ones fold into the last row. */
-const MAX_SIMILAR_ROWS = 4
 
 /** The master's answer to a request to register shares the row of that request. */
 const REQUEST_BY_ANSWER: Partial<Record<EventKind, EventKind>> = { agentBack: 'reregister', frameworkBack: 'subscribe' }
-
-type FoldReason = 'unusedOffers' | 'failedRetries' | 'tooManyRows'
 
 /** A row without its texts. */
 export interface RowPlan {
@@ -49,7 +38,7 @@ export interface RowPlan {
   foldReason: FoldReason | null
 }
 
-/** The rows of a chapter in the order of their first events, followed by the notes on a crash loop. */
+/** The rows of a chapter in the order of their first events, followed by any notes that say "failed again". */
 export function planRows(scan: Scan, chapter: ChapterLog, cursor: number): readonly RowPlan[] {
   const planner = new Planner(scan, chapter, cursor)
   for (const event of withDerivedEvents(scan, chapter, cursor)) planner.add(event)
@@ -67,6 +56,7 @@ class Planner {
   private readonly isFailedRetry: (event: ChapterEvent) => boolean
   private readonly rowsBySimilarity = new Map<string, RowPlan[]>()
   private readonly lastRowByKind = new Map<EventKind, RowPlan>()
+  /** For example, the agents that have had a `register` event so far. */
   private readonly subjectsByKind = new Map<EventKind, Set<string>>()
   /** Which rows show the offers and the answers of each round. */
   private readonly roundRows = new RoundRows()
@@ -96,7 +86,7 @@ class Planner {
     if (!round || !isPartOfRound(kind) || this.isFailedRetry(event)) return undefined
     const key = unusedRoundKey(this.chapter, round, this.cursor)
     if (key === null) return undefined // The round needs its own rows, for example because an offer was accepted.
-    // The first round with a key is remembered as the original, and has no earlier round.
+    // Equal rounds have the same key. For the first of them this finds nothing, and remembers it for the others.
     const earlierRound = this.roundRows.findOrRegisterOriginal(round, key)
     const row = this.roundRows.rowOf(earlierRound, kind)
     return row && this.fold(row, event, 'unusedOffers')
@@ -108,10 +98,12 @@ class Planner {
     const similarRows = getOrAdd(this.rowsBySimilarity, key, () => [])
     const lastRow = similarRows.at(-1)
     if (lastRow) {
-      if (this.canMerge(lastRow, event)) return this.merge(lastRow, event)
+      const msSinceRow = this.scan.timeOf(event.ordinal) - this.scan.timeOf(lastEventOf(lastRow).ordinal)
+      const isNewSubject = !this.hasEventAbout(event.kind, event.subject)
+      const candidate = { chapter: this.chapter, event, row: lastRow, msSinceRow, isNewSubject }
+      if (canMerge(candidate, this.roundRows)) return this.merge(lastRow, event)
       if (this.isFailedRetry(event)) return this.fold(lastRow, event, 'failedRetries')
-      if (similarRows.length >= this.maxRows(lastRow, event))
-        return this.fold(lastRow, event, this.overflowReason(event))
+      if (similarRows.length >= maxSimilarRows(candidate)) return this.fold(lastRow, event, overflowReason(candidate))
     }
     const row = this.startRow(event)
     similarRows.push(row)
@@ -142,52 +134,8 @@ class Planner {
     return row
   }
 
-  private canMerge(row: RowPlan, event: ChapterEvent): boolean {
-    const { kind, round } = event
-    if (this.isLateSubscribe(row, event)) return false
-    // Some kinds merge however far apart they are, but only once per subject: "agent-1 and agent-2 register".
-    if (EVENT_TRAITS[kind].onRepeat === 'merge') return !this.hasEventAbout(kind, event.subject)
-    const parallelMs = this.chapter.origin === 'start' ? PARALLEL_AT_START_MS : PARALLEL_MS
-    const isParallel = row.folded.length === 0 && this.msSinceRow(row, event) <= parallelMs
-    if (!isParallel) return false
-    // Merged offers are shown as a sum, so no agent may occur twice. An offer for which frameworks competed stays
-    // apart, because its row explains who won.
-    if (kind === 'offer' && round) return !round.allocation.isContested && this.roundRows.hasOnlyNewAgents(row, round)
-    // Declines share a row only if the offers that they answer do.
-    if (kind === 'decline')
-      return this.roundRows.rowOf(round, 'offer') === this.roundRows.rowOf(row.events[0].round, 'offer')
-    // These notes cannot merge, because each shows its own numbers.
-    return !isKind(kind, 'offerWait', 'longWait', 'shareComparison')
-  }
-
-  /** How many similar rows the chapter may have for an event. */
-  private maxRows(lastRow: RowPlan, event: ChapterEvent): number {
-    // A contest shows each of the allocator's decisions, whereas an idle period shows the DRF order only once.
-    if (this.chapter.origin === 'contest') return Infinity
-    if (this.chapter.origin === 'idle' && event.kind === 'shareComparison') return 1
-    // Kinds that are expected to repeat, such as lost pings, have an `onRepeat` rule and get a single row.
-    const isExpectedToRepeat = EVENT_TRAITS[event.kind].onRepeat !== undefined
-    return isExpectedToRepeat && !this.isLateSubscribe(lastRow, event) ? 1 : MAX_SIMILAR_ROWS
-  }
-
-  /** The reason under which an event is counted that would exceed `maxRows`. */
-  private overflowReason(event: ChapterEvent): FoldReason {
-    if (event.kind === 'backoff' && isAfterFirstFailure(this.chapter, event)) return 'failedRetries'
-    return this.chapter.origin === 'idle' && isPartOfRound(event.kind) ? 'unusedOffers' : 'tooManyRows'
-  }
-
-  /** After a failover, Marathon subscribes much later than the other frameworks in `row`, so it gets its own row. */
-  private isLateSubscribe(row: RowPlan, event: ChapterEvent): boolean {
-    const isFirstSubscribe = event.kind === 'subscribe' && !this.hasEventAbout('subscribe', event.subject)
-    return isFirstSubscribe && this.msSinceRow(row, event) >= NORMAL_WAIT_MS
-  }
-
   private hasEventAbout(kind: EventKind, subject: string | undefined): boolean {
     return subject !== undefined && this.subjectsByKind.get(kind)?.has(subject) === true
-  }
-
-  private msSinceRow(row: RowPlan, event: ChapterEvent): number {
-    return this.scan.timeOf(event.ordinal) - this.scan.timeOf(lastEventOf(row).ordinal)
   }
 
   private rowOfAnsweredRequest({ kind, subject }: ChapterEvent): RowPlan | undefined {

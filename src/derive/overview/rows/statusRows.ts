@@ -1,16 +1,13 @@
 /**
- * Writes the texts for a row of status updates in the Overview's sequence diagram. The row merges updates with the same
- * state (`plan.events`). The texts `row.*` are labels, `head.*` the headlines of captions, and `tell.*` their
- * sentences.
+ * Writes the texts for a row of status updates in the Overview's sequence diagram: a label (text keys `row.*`), and a
+ * caption with a headline (`head.*`) and sentences (`tell.*`). One row merges updates with the same state.
  *
- * An update travels from the executor over the agent and the master to the scheduler; `messages` has a trace record
- * for each hop. The default headline is `head.reported`, and becomes `head.status` once the playback position
- * (`cursor`) reaches the last hop. Some states have a headline of their own, `head.STATE`.
+ * An update travels from the executor over the agent and the master to the scheduler, in one message for each hop.
+ * The texts depend on how far it has got at the playback position (`cursor`).
  */
 import { isTerminal } from '#model/taskState.ts'
 import type { Task } from '../../history/types.ts'
 import { ordinalsUntil, type OverviewContext, unique } from '../context.ts'
-import { endCauseOfStep } from '../facts.ts'
 import { LAUNCH_STEP } from '../launchStep.ts'
 import { nonEmptyTexts } from '../phrases.ts'
 import type { ChapterEvent, TrackedUpdate } from '../scan/types.ts'
@@ -19,12 +16,12 @@ import { stillPullingText } from './pullRows.ts'
 import type { RowContext, RowTexts } from './rowTexts.ts'
 import { taskTextParams } from './taskRows.ts'
 
+const ACTIVE_STATES = new Set(['TASK_STAGING', 'TASK_STARTING', 'TASK_RUNNING', 'TASK_KILLING'])
 const MAX_SAMPLED_UPDATES = 20
 
 export function statusRow(context: RowContext<'status'>): RowTexts {
   const update = context.firstEvent.update as TrackedUpdate
-  const isActive = /^TASK_(?:STAGING|STARTING|RUNNING|KILLING)$/.test(update.state)
-  return isActive ? activeStatusRow(context, update) : endStatusRow(context, update)
+  return ACTIVE_STATES.has(update.state) ? activeStatusRow(context, update) : endStatusRow(context, update)
 }
 
 /** An update about a task that is being launched, runs or is being killed. */
@@ -32,14 +29,14 @@ function activeStatusRow(context: RowContext, { state, messages }: TrackedUpdate
   const { phrases, scan, firstEvent, cursor } = context
   const params = taskTextParams(context)
   const headline = scan.isSentToScheduler(messages, cursor)
-    ? phrases.tOrEmpty(`head.${state}`, params) || phrases.t('head.status', params)
-    : phrases.t('head.reported', params)
-  // An update that begins with the hop to the scheduler is the master's own: it reports the tasks of a returned agent.
+    ? phrases.tOrEmpty(`head.${state}`, params) || phrases.t('head.status', params) // "… is up", or a generic text
+    : phrases.t('head.reported', params) // "…, but Marathon has not heard yet"
+  // If the first hop goes to the scheduler, the master has made the update itself, because the task's agent is back.
   const isFromMaster = scan.trace.stepOf(firstEvent.ordinal) === LAUNCH_STEP.updateToScheduler
   const explanation = phrases.tOrEmpty(isFromMaster ? 'tell.back' : `tell.${state}`, params)
   const mentionsOngoingPulls = state === 'TASK_RUNNING'
   return {
-    label: phrases.t('row.statusOn', params),
+    label: phrases.t('row.statusOn', params), // Also names the agents.
     shortLabel: phrases.t('row.status', params),
     caption: phrases.caption(headline, mentionsOngoingPulls && stillPullingText(context), explanation),
     dependsOnLaterEvents: mentionsOngoingPulls,
@@ -51,19 +48,23 @@ function endStatusRow(context: RowContext, update: TrackedUpdate): RowTexts {
   const { phrases, scan, firstEvent, cursor } = context
   const { state, messages } = update
   const params = taskTextParams(context)
-  const defaultHeadline = phrases.t(scan.isSentToScheduler(messages, cursor) ? 'head.status' : 'head.reported', params)
+  // A specific headline, such as "… failed on agent-1", is shown at once, even before the scheduler hears of the end.
+  const specificHeadline = phrases.tOrEmpty(`head.${state}`, params)
+  const genericHeadline = phrases.t(scan.isSentToScheduler(messages, cursor) ? 'head.status' : 'head.reported', params)
   const caption = phrases.caption(
-    phrases.tOrEmpty(`head.${state}`, params) || defaultHeadline,
+    specificHeadline || genericHeadline,
     quoteMesosStatus(context, statusReportOf(context, update)),
     phrases.tOrEmpty(`tell.${state}`, params) || (isTerminal(state) && phrases.t('tell.ended')),
   )
-  const [label, causes] = [phrases.t('row.status', params), causesText(context)]
+  const plainLabel = phrases.t('row.status', params)
+  const causes = causesText(context)
+  const labelWithCauses = phrases.withDetail(plainLabel, causes)
   if (!isPlannedEnd(context, firstEvent))
-    return { label: phrases.withDetail(label, causes), shortLabel: causes, caption, isTrouble: true }
-  // The row of an earlier kill has already given the cause, so this label omits it.
+    return { label: labelWithCauses, shortLabel: causes, caption, isTrouble: true }
+  // If the task was killed, the row of that kill has given the cause already.
   const killOrdinals = scan.taskLog(firstEvent.task as Task).killOrdinals ?? []
   const hasKillRow = ordinalsUntil(killOrdinals, firstEvent.ordinal).length > 0
-  return { label: hasKillRow ? label : phrases.withDetail(label, causes), shortLabel: label, caption }
+  return { label: hasKillRow ? plainLabel : labelWithCauses, shortLabel: plainLabel, caption }
 }
 
 /** The distinct causes of a row's updates. A row may merge thousands, so we look at only the first ones. */
@@ -73,12 +74,14 @@ function causesText(context: RowContext): string {
   return context.phrases.truncatedList(unique(nonEmptyTexts(causes)))
 }
 
-/** Whether somebody wanted the end that a status update reports. */
+/** Whether the task was meant to end, as in a scale-down or when a job is done. */
 function isPlannedEnd(context: OverviewContext, { task, update }: ChapterEvent): boolean {
   const masterView = task && update && taskStepAtUpdate(context, task, update)
   if (masterView?.state === 'ended') return masterView.end.planned
   // The update has not reached the master, so we judge by its state. Only an app's tasks are not meant to finish.
   if (update?.state === 'TASK_FINISHED') return task?.workload.kind !== 'app'
-  const hasFailed = masterView?.state === 'unhealthy' || /^(?:health|overdue)$/.test(endCauseOfStep(masterView) ?? '')
-  return update?.state === 'TASK_KILLED' && !hasFailed
+  if (update?.state !== 'TASK_KILLED') return false
+  // A kill is planned unless the task has failed its health check, or its launch took too long (`overdue`).
+  const killReason = masterView?.stopping
+  return masterView?.state !== 'unhealthy' && killReason !== 'health' && killReason !== 'overdue'
 }

@@ -24,10 +24,10 @@ export function ongoingWaitRow({ phrases, scan, firstEvent, chapter }: RowContex
   // does not end by itself), unless it reports failures.
   const isNamedInSummary =
     cause !== null && isObstacle(cause) && eventsUntil(chapter.failures, firstEvent.ordinal).length === 0
-  const why = shortCauseText(phrases, diagnosis, workload)
+  const causeText = shortCauseText(phrases, diagnosis, workload)
   const headline = phrases.t('head.waiting', { name: phrases.nameOf(workload) })
   return {
-    label: isNamedInSummary ? phrases.t('row.stalled') : phrases.t('row.wait', { why }),
+    label: isNamedInSummary ? phrases.t('row.stalled') : phrases.t('row.wait', { why: causeText }),
     caption: phrases.caption(headline, cause && whyText(phrases.words, cause, facts, workload.framework)),
   }
 }

@@ -1,44 +1,37 @@
 /**
- * Schedules the checks that end and begin the Overview's chapters about a workload (an app or job). A chapter is one
- * cause and its outcome. Checking every workload at every trace record would be too slow, so a workload is checked:
+ * Decides when to check the progress of each workload (an app or job) while the trace is scanned for the Overview.
+ * The Overview tells a run in chapters, each one cause and its outcome. Take the chapter "Scale /web to 5":
  *
- * - after a record that changes it, or at which its scheduler records a snapshot of it;
- * - once per simulated second, because time alone can make a wait worth reporting or end a crash loop;
- * - at the end of the run.
+ * 1. A trace record changes /web, which puts it into `scan.workloads.dueForCheck`. After that record we check whether
+ *    the chapter has reached its outcome. It has not, so /web joins the set `unfinished`.
+ * 2. We check it again at each change, and whenever its scheduler records a snapshot of it. We also check once per
+ *    simulated second (a tick), because time alone can make a wait worth reporting.
+ * 3. A check finds that 5 instances run. It ends the chapter, and hands /web over to `finishedWatcher`.
  *
- * A check may end the chapter, record why the workload waits, or begin a sequel: a chapter that continues the previous
- * one. The scan calls `beforeRecord` and `afterRecord` for each trace record, whose index is `ordinal`.
+ * An `ordinal` is the index of a trace record. A sequel is a chapter that continues the previous one.
  */
 import { pushTo } from '#base/collections.ts'
 import { RECORD } from '#model/trace/records.ts'
-import type { HistoryEvent, Task, TaskStep } from '../../history/types.ts'
+import type { HistoryEvent, Task, TaskStep, Workload } from '../../history/types.ts'
 import { appSnapshotsOf } from '../facts.ts'
 import { beginSequelIfJobEnded, beginSequelIfWaitEnded, endIfOutcomeReached } from './chapterEnds.ts'
+import { canDiagnoseAll, diagnosisDelayMs } from './diagnosisBudget.ts'
 import { FinishedWorkloads } from './finishedWorkloads.ts'
-import { NORMAL_WAIT_MS, type Scan } from './scan.ts'
+import type { Scan } from './scan.ts'
 import { scanTaskStep } from './taskSteps.ts'
 import type { ProgressCheck, WorkloadChapter, WorkloadLog } from './types.ts'
 import { recordFinalWait, recordLastingWait, recordObstacleBeforeAction } from './waitChapters.ts'
 
 const TICK_MS = 1000
-/**
- * A diagnosis, the search for the cause of a wait, visits every agent. A chapter normally gets its first one after
- * `NORMAL_WAIT_MS`. If diagnosing all unfinished workloads would take more visits than this, we wait longer in
- * proportion: three times as long for 100 agents and 30 workloads.
- */
-const MAX_AGENT_VISITS = 1000
-/** We choose that delay shortly before it would normally end, so that workloads that finish quickly do not count. */
-const CHOOSE_DELAY_AT_AGE_MS = NORMAL_WAIT_MS - 2000
 
 export class ChapterProgress {
   private readonly scan: Scan
   /** Our position in `history.events`, the list of all changes of tasks, workloads and components. */
   private historyEventsRead = 0
   private nextTickMs = 0
-  /** Workloads whose chapter has not reached its outcome. */
   private readonly unfinished = new Set<WorkloadLog>()
-  /** Watches the other workloads, and begins a new chapter for one that changes or whose deployment hangs. */
-  private readonly finished = new FinishedWorkloads()
+  /** Begins a new chapter for a finished workload if that changes again, or if its deployment hangs. */
+  private readonly finishedWatcher = new FinishedWorkloads()
   /** Workloads to check, by the ordinal of their next snapshot. */
   private readonly workloadsBySnapshotOrdinal = new Map<number, WorkloadLog[]>()
 
@@ -46,7 +39,7 @@ export class ChapterProgress {
     this.scan = scan
   }
 
-  /** New records may bring snapshots for which no check could be scheduled so far. */
+  /** The simulation has appended records, which may contain the next snapshots of the unfinished workloads. */
   onTraceGrown(firstNewOrdinal: number): void {
     for (const workload of this.unfinished) this.checkAtNextSnapshot(workload, firstNewOrdinal - 1)
   }
@@ -75,19 +68,19 @@ export class ChapterProgress {
     if (trace.type[ordinal] === RECORD.halted) this.onEndOfRun(ordinal)
   }
 
-  /** A check judges the state at `moment`. Playback shows its conclusions from the record `scanOrdinal` on. */
+  /** `scanOrdinal` is the record being scanned. To check the state before that record, pass an earlier `moment`. */
   private newCheck(scanOrdinal: number, moment = this.scan.momentOfRecord(scanOrdinal)): ProgressCheck {
     return { scan: this.scan, scanOrdinal, moment, isEndOfRun: false }
   }
 
   private onTick(check: ProgressCheck): void {
-    this.finished.beginChapters(check)
+    this.finishedWatcher.beginChapters(check)
     for (const workload of this.unfinished) {
       this.finishIfDone(check, workload)
-      const chapter = unfinishedChapterOf(workload)
+      const chapter = openChapterOf(workload)
       if (!chapter) continue
       const ageMs = check.moment.atMs - this.scan.timeOf(chapter.firstOrdinal)
-      if (ageMs >= CHOOSE_DELAY_AT_AGE_MS) chapter.diagnoseAfterMs ??= NORMAL_WAIT_MS * this.diagnosisSlowdown()
+      chapter.diagnoseAfterMs ??= diagnosisDelayMs(this.scan, this.unfinished.size, ageMs)
       recordLastingWait(check, chapter)
     }
   }
@@ -96,7 +89,7 @@ export class ChapterProgress {
     const { scan } = this
     const check = this.newCheck(ordinal)
     for (const workload of scan.workloads.dueForCheck) {
-      if (!unfinishedChapterOf(workload)) continue
+      if (!openChapterOf(workload)) continue
       this.unfinished.add(workload)
       this.finishIfDone(check, workload)
       if (this.unfinished.has(workload)) this.checkAtNextSnapshot(workload, ordinal)
@@ -109,21 +102,21 @@ export class ChapterProgress {
   private onEndOfRun(ordinal: number): void {
     const { scan } = this
     const check = { ...this.newCheck(ordinal), isEndOfRun: true }
-    this.finished.beginChapters(check)
+    this.finishedWatcher.beginChapters(check)
     for (const workload of scan.workloads.all()) {
-      if (unfinishedChapterOf(workload)) this.finishIfDone(check, workload)
+      if (openChapterOf(workload)) this.finishIfDone(check, workload)
       if (workload.currentChapter) recordFinalWait(check, workload.currentChapter)
     }
   }
 
-  /** Ends the workload's chapter if it has reached its outcome, and then moves the workload to `finished`. */
+  /** Ends the workload's chapter if it has reached its outcome. */
   private finishIfDone(check: ProgressCheck, workload: WorkloadLog): void {
-    const chapter = unfinishedChapterOf(workload)
+    const chapter = openChapterOf(workload)
     if (chapter) endIfOutcomeReached(check, chapter)
-    const isStillUnderWay = unfinishedChapterOf(workload) !== null
+    const isStillUnderWay = openChapterOf(workload) !== null
     if (isStillUnderWay) return
     this.unfinished.delete(workload)
-    this.finished.onChapterEnded(workload, check.scanOrdinal)
+    this.finishedWatcher.onChapterEnded(workload, check.scanOrdinal)
   }
 
   private checkAtNextSnapshot(workload: WorkloadLog, afterOrdinal: number): void {
@@ -146,18 +139,18 @@ export class ChapterProgress {
         return this.onTaskChange(event.task, event.step, ordinal)
       case 'counts': // a workload's numbers of instances have changed
       case 'version': // it has a new definition
-        return this.onWorkloadChange(workloads.linkHistory(event.workload, ordinal), ordinal)
+        return this.onWorkloadChange(event.workload, ordinal)
     }
   }
 
-  /** An action on the cluster may end a wait, so the wait's cause is recorded while it can still be diagnosed. */
+  /** An action such as "add an agent" may end a wait, so we record the wait's cause while it can still be found. */
   private onAction(ordinal: number): void {
     const { scan } = this
     const { actionChapter } = scan.latest
     const isNewClusterAction = actionChapter?.firstOrdinal === ordinal && actionChapter.workload === null
-    const isOverBudget = this.diagnosisSlowdown() > 1
-    if (!isNewClusterAction || isOverBudget) return
-    const check = this.newCheck(ordinal, scan.momentAtTime(scan.timeOf(ordinal) - 1))
+    if (!isNewClusterAction || !canDiagnoseAll(scan, this.unfinished.size)) return
+    const justBefore = scan.momentAtTime(scan.timeOf(ordinal) - 1)
+    const check = this.newCheck(ordinal, justBefore)
     for (const { currentChapter } of this.unfinished)
       if (currentChapter && !currentChapter.hasEnded) recordObstacleBeforeAction(check, currentChapter)
   }
@@ -172,21 +165,17 @@ export class ChapterProgress {
     scan.workloads.dueForCheck.add(workload)
   }
 
-  private onWorkloadChange(workload: WorkloadLog, ordinal: number): void {
+  private onWorkloadChange(history: Workload, ordinal: number): void {
+    const workload = this.scan.workloads.linkHistory(history, ordinal) // The scan's own entry for that workload.
     // The progress of a job is followed by its tasks alone.
     if (!workload.isAppOrBcsProcess) return
     this.scan.workloads.dueForCheck.add(workload)
     if (!workload.currentChapter) return
     workload.currentChapter.invalidateSummary(ordinal)
-    if (workload.currentChapter.hasEnded) this.finished.onChange(workload, ordinal)
-  }
-
-  /** The factor by which diagnoses are delayed if `MAX_AGENT_VISITS` is exceeded; otherwise 1. */
-  private diagnosisSlowdown(): number {
-    return Math.max(1, (this.scan.scenario.agents.length * this.unfinished.size) / MAX_AGENT_VISITS)
+    if (workload.currentChapter.hasEnded) this.finishedWatcher.onChange(workload, ordinal)
   }
 }
 
-function unfinishedChapterOf({ currentChapter }: WorkloadLog): WorkloadChapter | null {
+function openChapterOf({ currentChapter }: WorkloadLog): WorkloadChapter | null {
   return currentChapter?.hasEnded ? null : currentChapter
 }

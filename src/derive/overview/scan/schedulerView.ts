@@ -1,7 +1,7 @@
 /**
  * Tells whether and since when an app (`workload`) waits in its scheduler's view, without the costly search for the
- * cause. A scheduler records a snapshot of an app at each change; `pointIndexAt` finds the newest one, and `appHead` parses
- * its first fields. A moment is a time and the index (`ordinal`) of a trace record.
+ * cause. A scheduler records a snapshot of an app at each change. A moment is a time and the index (`ordinal`) of a
+ * trace record.
  */
 import { partitionPoint } from '#base/search.ts'
 import { appHead } from '#model/trace/appPoints.ts'
@@ -23,7 +23,7 @@ export function deploymentHangsSinceMs(scan: Scan, workload: WorkloadLog, moment
   const snapshots = appSnapshotsOf(scan, workload)
   const snapshot = snapshots && appHead(scan.trace, snapshots, scan.trace.pointIndexAt(snapshots, moment.ordinal))
   if (snapshot?.stopSinceMs === undefined) return null
-  const hangsFromMs = snapshot.stopSinceMs + STUCK_MS
+  const hangsFromMs = snapshot.stopSinceMs + STUCK_MS // Since `stopSinceMs`, it waits only for old instances.
   return hangsFromMs <= moment.atMs ? hangsFromMs : null
 }
 
@@ -43,10 +43,10 @@ export function waitsInSchedulerView(scan: Scan, workload: WorkloadLog, moment: 
   const counts = hasHadOutage ? null : schedulerCountsAt(scan, workload, moment.ordinal)
   if (counts) return counts.serving < counts.wanted || deploymentHangsSinceMs(scan, workload, moment) !== null
   // The slow way: look at each instance that the scheduler has.
-  const run = scan.traceMomentAt(moment)
-  const app = pendingWorkloadOf(run, explainSubjectOf(workload))
+  const traceMoment = scan.traceMomentAt(moment)
+  const app = pendingWorkloadOf(traceMoment, explainSubjectOf(workload))
   const isUnknownToScheduler = app === null
-  return isUnknownToScheduler || isWaiting(run, workload.framework, app)
+  return isUnknownToScheduler || isWaiting(traceMoment, workload.framework, app)
 }
 
 /** The time at which the scheduler notices a task's failure. If that takes unusually long, the time of the failure. */

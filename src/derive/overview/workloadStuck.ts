@@ -1,0 +1,44 @@
+/**
+ * Finds where the app or job of a chapter (an episode of a run) gets stuck, so that playback can pause there. It is
+ * stuck if it has made no progress for long, or if it waits for something that is no normal phase of a launch. A lack
+ * of CPUs counts, for example, but an image pull does not. An ordinal is the index of a trace record.
+ */
+import { lastProgressOrdinal, unique } from './context.ts'
+import { workloadStatusAt } from './lines/workloadStatus.ts'
+import type { Scan } from './scan/scan.ts'
+import type { ChapterLog } from './scan/types.ts'
+import { rowsAndStopsOf } from './stops.ts'
+import { isLaunchPhase } from './waits.ts'
+
+/** A launch or deployment is stuck after this time without progress. An executor may take 60 s to register. */
+const STUCK_AFTER_MS = 70_000
+
+/** Searches up to the chapter's outcome, or through the whole trace if `outcomeOrdinal` is null. */
+export function findStuckOrdinal(scan: Scan, chapter: ChapterLog, outcomeOrdinal: number | null): number | null {
+  // The scan records a wait once it has lasted several seconds. Briefer ones are normal, as during an upgrade.
+  const hadOnlyBriefWaits = outcomeOrdinal !== null && chapter.recordedWait === null
+  const isStuck = (ordinal: number): boolean => {
+    const msWithoutProgress = scan.timeOf(ordinal) - scan.timeOf(lastProgressOrdinal(chapter, ordinal))
+    if (msWithoutProgress >= STUCK_AFTER_MS) return true
+    if (hadOnlyBriefWaits) return false
+    const waitCause = workloadStatusAt(scan, chapter, ordinal).diagnosis?.why
+    return waitCause ? !isLaunchPhase(waitCause) : false
+  }
+  const limitOrdinal = outcomeOrdinal ?? scan.trace.count
+  return ordinalsToCheck(scan, chapter).find((ordinal) => ordinal < limitOrdinal && isStuck(ordinal)) ?? null
+}
+
+/** A diagnosis is costly, so we check only after each row of the diagram, at each timeout, and at a recorded wait. */
+function ordinalsToCheck(scan: Scan, chapter: ChapterLog): readonly number[] {
+  const rowEnds = rowsAndStopsOf(scan, chapter).rows.map(({ completeOrdinal }) => completeOrdinal)
+  const progress = chapter.events.filter(({ kind }) => kind !== 'offer') // An offer alone is no progress.
+  const ordinals = [...rowEnds, ...progress.map(({ ordinal }) => stuckTimeoutAfter(scan, ordinal))]
+  if (chapter.recordedWait) ordinals.push(chapter.recordedWait.visibleFromOrdinal)
+  // Playback must not pause for a chapter that it does not show yet.
+  return unique(ordinals.filter((ordinal) => ordinal >= chapter.visibleFromOrdinal)).sort((a, b) => a - b)
+}
+
+/** The first record that is `STUCK_AFTER_MS` later than the given one, or the trace's length if there is none. */
+export function stuckTimeoutAfter(scan: Scan, ordinal: number): number {
+  return scan.firstOrdinalAtTime(scan.timeOf(ordinal) + STUCK_AFTER_MS)
+}
