@@ -1,6 +1,10 @@
 /**
- * Simulates proposed fixes in a large cluster, by forking one run that is paused at the moment the user asks about. The
- * generators yield between slices of the simulation, so that the caller stays responsive.
+ * Supplies the runs that explain why an app or framework (the subject) waits in a large cluster, and that test fixes.
+ * Simulating such a cluster from the start for each fix would be too slow. So we run it once, pause it at the moment
+ * that the user asks about, and test each fix on a copy (fork) of the paused run.
+ *
+ * A run with a `Focus` is faster, because it records little else than one app. The generators yield between slices of
+ * the simulation, so that the caller stays responsive.
  */
 import { explain, pendingWorkloadOf } from '#derive/why/explain.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
@@ -12,12 +16,12 @@ import type { Focus } from '#sim/kernel/definition.ts'
 import { Replay } from './replay.ts'
 import type { TestRuns } from './testRuns.ts'
 
-/** A focused run omits the app's details until more than `focus.serving` instances serve. Any count exceeds -1. */
-const ALWAYS_RECORD = -1
+/** `Focus.serving` is the number of serving instances that a fix has to beat, or this value if no fix is tested. */
+const NO_FIX_TESTED = -1
 
-/** Runs a scenario up to a moment. To save time, the recording focuses on the subject (what waits), if an app. */
+/** Runs a scenario and pauses it at `atMs`, even beyond its own end. `bodies` also records the content of messages. */
 export function* runTo(scenario: Scenario, subject: Subject, atMs: number, { bodies = false } = {}) {
-  const focus = 'app' in subject ? { app: subject.app, serving: ALWAYS_RECORD } : null
+  const focus = 'app' in subject ? { app: subject.app, serving: NO_FIX_TESTED } : null
   const replay = Replay.start({ ...scenario, untilMs: Number.MAX_SAFE_INTEGER }, { bodies, focus })
   yield* replay.advance(atMs)
   return replay
@@ -33,17 +37,19 @@ export interface Paused<S extends Subject> {
 export function* explainInLargeCluster<S extends Subject>(
   scenario: Scenario,
   subject: S,
-  at: number,
+  atMs: number,
 ): Generator<void, Paused<S>> {
-  let replay = yield* runTo(scenario, subject, at)
-  // If the app does not exist, run again with the bodies of messages, to quote why Marathon rejected it.
-  if (!pendingWorkloadOf(replay.momentAt(at), subject)) replay = yield* runTo(scenario, subject, at, { bodies: true })
-  const moment = { ...replay.momentAt(at), scenario }
+  let replay = yield* runTo(scenario, subject, atMs)
+  // Marathon may have rejected the app. To quote its response, we must run again and record the bodies of messages.
+  const isSubjectMissing = pendingWorkloadOf(replay.momentAt(atMs), subject) === null
+  if (isSubjectMissing) replay = yield* runTo(scenario, subject, atMs, { bodies: true })
+  // The replay has an endless copy of the scenario, but the caller expects the original.
+  const moment = { ...replay.momentAt(atMs), scenario }
   return { replay, moment, explanation: explain(moment, subject) }
 }
 
-/** The actions of a document. Its running tasks and stored apps, which take most of the time to parse, are left out. */
-function actionsOf(document: ScenarioDocument): Scenario['actions'] | null {
+/** Null if the document is invalid. We first strip agents and frameworks of tasks and apps, which are slow to parse. */
+function parseActions(document: ScenarioDocument): Scenario['actions'] | null {
   const agents = document.agents.map(({ id, count }) => (count === undefined ? { id } : { id, count }))
   const frameworks = document.frameworks.map((spec) =>
     spec.kind === 'marathon' ? { ...spec, apps: [], pods: [] } : spec,
@@ -52,16 +58,19 @@ function actionsOf(document: ScenarioDocument): Scenario['actions'] | null {
   return parsed.ok ? parsed.value.actions : null
 }
 
-/** `paused` must not advance any more. Changed documents may differ only by actions after its moment. */
+/**
+ * Creates runs that continue from `paused`, which the caller must not advance any more. A fork cannot alter the past,
+ * so a fix (the document given to `changed`) may differ from the original only in actions after the pause.
+ */
 export function forkedTestRuns(paused: Replay, untilMs: number, focus: Focus | null): TestRuns {
-  // Counts the events of all forks, for the budget of the search.
+  // Counts the events of all forks, because the search for fixes may simulate only so many.
   const meter = { events: 0 }
   const scenario = { ...paused.scenario, untilMs }
   return {
     meter,
     unchanged: () => paused.fork(scenario, { meter, focus }),
     changed: (document) => {
-      const actions = actionsOf(document)
+      const actions = parseActions(document)
       return actions && paused.fork({ ...scenario, actions }, { meter, focus })
     },
   }

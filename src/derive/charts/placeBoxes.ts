@@ -97,8 +97,8 @@ function measureBox(box: Box, texts: BoxTexts, width: number, maxListLines: numb
   const textWidth = width - 2 * BOX_INSET
   const memberLines = box.kind === 'state' ? 0 : wrapChartText(texts.members(box), SMALL_TEXT.size, textWidth).length
   const isListing = memberLines > 0 && memberLines <= maxListLines
-  const countLines = memberLines > 0 ? 1 : 0
-  const smallLines = 1 + (isListing ? memberLines : countLines)
+  const linesForStateCount = memberLines > 0 ? 1 : 0
+  const smallLines = 1 + (isListing ? memberLines : linesForStateCount)
   const nameLines = wrapChartText(texts.name(box), NAME_TEXT.size * BOLD_WIDTH_FACTOR, textWidth).length
   return { height: nameLines * NAME_TEXT.line + smallLines * SMALL_TEXT.line + 2 * BOX_INSET, isListing }
 }

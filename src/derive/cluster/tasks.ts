@@ -49,13 +49,13 @@ function schedulerViewOfTask(moment: TraceMoment, { id, owner }: TaskRef): AppTa
 }
 
 /** In order of launch. Includes tasks that the master has lost, as long as their processes run. */
-export function tasksOn(moment: TraceMoment, { id: agent, status }: AgentView): readonly TaskView[] {
+export function tasksOn(moment: TraceMoment, { id: agent, status: agentStatus }: AgentView): readonly TaskView[] {
   return historyOf(moment)
     .tasksOn(agent)
     .flatMap((task) => {
       const { state: stage = 'ended', discrepancy } = stepAt(task.steps, moment.ordinal) ?? {}
       const isLive = stage !== 'ended' && stage !== 'unreachable'
-      const isLostButRunning = status !== 'active' && discrepancy === 'stillRunning'
+      const isLostButRunning = agentStatus !== 'active' && discrepancy === 'stillRunning'
       if (!isLive && !isLostButRunning) return []
       const view = masterViewOfTask(moment, task)
       if (!view) return []
@@ -113,7 +113,7 @@ function executorIdOf(moment: TraceMoment, agent: string, task: TaskRef): string
   // The tasks of a pod share one executor.
   const podTask = parsePodTaskId(task.id)
   if (podTask) return podExecutorId(podTask.instance)
-  // So do those of a BCS taskgroup, whose id the scheduler lists as their instance.
+  // So do those of a task group of Tencent's scheduler BCS, which lists the executor's id as their instance.
   return schedulerViewOfTask(moment, task)?.instance ?? task.id
 }
 

@@ -80,7 +80,7 @@ function outcomeOf({ ordinal }: TraceMoment, workload: Workload): WorkloadOutcom
   // A deleted app has no outcome, whereas a job keeps its outcome after it has finished.
   if (!counts || (counts.presence === 'gone' && workload.kind !== 'job')) return null
   const hasShortfall = ({ running, wanted }: InstanceCounts): boolean => running < wanted
-  const lastShortfallIndex = steps.findLastIndex(hasShortfall)
+  const lastShortfallIndex = steps.findLastIndex(hasShortfall) // If there is none, both times are the first step's.
   const shortfallStartIndex = steps.findLastIndex((step, i) => i < lastShortfallIndex && !hasShortfall(step)) + 1
   const tasks = tasksUntil(workload, ordinal).map((task) => ({ agent: task.agent, step: stepAt(task.steps, ordinal) }))
   return {
@@ -96,8 +96,7 @@ function outcomeOf({ ordinal }: TraceMoment, workload: Workload): WorkloadOutcom
 
 function findMainDifference({ left, right }: Both<WorkloadOutcome | null>): DifferenceKind | null {
   if (!left || !right) return 'presence'
-  const differs: Record<DifferenceKind, boolean> = {
-    presence: false,
+  const differs: Partial<Record<DifferenceKind, boolean>> = {
     running: left.counts.running !== right.counts.running,
     wanted: left.counts.wanted !== right.counts.wanted,
     unconfirmed: left.counts.unconfirmed !== right.counts.unconfirmed,

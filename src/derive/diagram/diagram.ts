@@ -1,9 +1,12 @@
 /**
  * Entry point for the data of the sequence diagram (docs/diagram.md). The diagram lists a run as chapters, such as a
  * launch, of which one is open and shows its rows. `view.figure` selects where those rows come from:
- * - The Overview summarizes each chapter in a few rows.
- * - The detailed diagram shows single messages, at the zoom level `view.depth`. For it, `Sections` cuts the trace into
- *   one range of records for each chapter. The cuts depend on which app or instance the view follows (filters by).
+ * - 'overview': the Overview summarizes each chapter in a few rows.
+ * - 'sequence': the detailed diagram shows single messages. At its first zoom level (`view.depth`), `DEPTH.messages`,
+ *   these are the messages between programs. The deeper levels add the calls within programs, for one instance.
+ *
+ * For the detailed diagram, `Sections` cuts the trace into one range of records for each chapter. The cuts depend on
+ * the filter `view.follow` (an app or instance) and on the trace, which keeps growing, so each query cuts anew.
  *
  * A `record` is an index into the run's trace, and `cursor` is the record at the playback position.
  */
@@ -30,10 +33,7 @@ const MAX_SEARCHED_CHAPTERS = 30
 
 /** Translations. `hidesCauses` leaves the reasons of failures out of labels, for exercises. */
 type ModelWords = Words & Pick<Formats, 'hidesCauses'>
-/**
- * What the Overview and the detailed diagram answer differently: which chapter is open by default (`defaultChapterAt`), which
- * chapter shows a record (`chapterOf`), and a chapter's rows (`bodyAt`).
- */
+/** Which chapter is open by default, which chapter shows a record, and which rows (body) a chapter has. */
 type ChapterQueries = Pick<DiagramModel, 'defaultChapterAt' | 'chapterOf' | 'bodyAt'>
 
 /** Cheap to call: what it reads from the trace is memoized for each trace and chapter. */
@@ -53,7 +53,7 @@ export function diagramStopsOf(trace: TraceStore, scenario: Scenario, view: View
   if (view.figure === 'overview') return overviewStops(trace, scenario)
   return {
     nextStop: (cursor) => nextDetailStop(new Sections(trace, scenario, view), Math.min(cursor, trace.count - 1)),
-    // This looks strictly before the cursor. From beyond the end of the trace, it must still find the last record.
+    // The search excludes the cursor itself, so it must be allowed to start one past the last record.
     previousStop: (cursor) => previousDetailStop(new Sections(trace, scenario, view), Math.min(cursor, trace.count)),
   }
 }
@@ -73,7 +73,10 @@ function overviewQueries(trace: TraceStore, scenario: Scenario, view: ViewOption
   return { defaultChapterAt: overview.defaultChapterAt, chapterOf, bodyAt }
 }
 
-/** Where the Next button stops, the row that has just arrived should be last, so rows in flight are hidden. */
+/**
+ * The Next button stops when the messages of a row have arrived. That row should then be the last one on the screen, so
+ * at a stop we hide the rows whose messages are still in flight, unless they were revealed.
+ */
 function shownRows(overview: Overview, chapter: string, cursor: number, revealed: readonly number[]) {
   const lastStopUpToCursor = overview.previousStop(cursor + 1)
   const isAtStop = lastStopUpToCursor?.ordinal === cursor
@@ -84,12 +87,12 @@ function shownRows(overview: Overview, chapter: string, cursor: number, revealed
 }
 
 function detailQueries(trace: TraceStore, scenario: Scenario, view: ViewOptions, words: ModelWords): ChapterQueries {
-  const defaultChapterAt = (record: number): string | null =>
+  const chapterContaining = (record: number): string | null =>
     record < 0 ? null : (new Sections(trace, scenario, view).at(record)?.chapter.id ?? null)
   const chapterOf = (record: number, cursor: number): string | null => {
-    // A message's row is in the chapter of its arrival.
+    // A record may be drawn in the row of another. A message sent in one chapter has its row where it arrives.
     const rowRecord = record < trace.count ? rowEventOf(runIndex(trace, scenario), record, view.depth) : record
-    return defaultChapterAt(Math.min(rowRecord, cursor))
+    return chapterContaining(Math.min(rowRecord, cursor))
   }
   const bodyAt = (chapter: string, cursor: number): DiagramBody => {
     const context = contextAt(trace, scenario, words, cursor)
@@ -99,7 +102,7 @@ function detailQueries(trace: TraceStore, scenario: Scenario, view: ViewOptions,
     // There is nothing to show. `detailBody` needs a section, so an Overview without rows serves as the empty body.
     return overviewBody({ ...context, revealed: [] }, view, [])
   }
-  return { defaultChapterAt, chapterOf, bodyAt }
+  return { defaultChapterAt: chapterContaining, chapterOf, bodyAt }
 }
 
 /**
@@ -115,24 +118,29 @@ export function instanceToFollowAt(
 ): Follow | null {
   const showsOneInstance = view.figure === 'sequence' && view.depth !== DEPTH.messages
   if (!showsOneInstance || cursor < 0 || cursor >= trace.count) return null
-  const instanceIds = instancesOfRecord(runIndex(trace, scenario), cursor)
-  const filter = new Sections(trace, scenario, view).at(cursor)?.follow
-  const isFilteredOut = filter?.kind === 'instance' && !instanceIds.includes(filter.id)
-  const [id] = instanceIds
-  if (id === undefined || !isFilteredOut) return view.follow ?? null
-  // The switch applies only to the record's chapter. We look that up with the new filter, which changes the sections.
-  const chapter = new Sections(trace, scenario, { ...view, follow: { kind: 'instance', id } }).at(cursor)?.chapter.id
+  const instancesAtCursor = instancesOfRecord(runIndex(trace, scenario), cursor)
+  const [id] = instancesAtCursor
+  const activeFilter = new Sections(trace, scenario, view).at(cursor)?.follow // `view.follow`, or the default.
+  const showsOtherInstance = activeFilter?.kind === 'instance' && !instancesAtCursor.includes(activeFilter.id)
+  const mustSwitch = id !== undefined && showsOtherInstance
+  if (!mustSwitch) return view.follow ?? null
+  // The new filter is limited to the chapter that contains the record once the trace is cut for that instance.
+  const newSections = new Sections(trace, scenario, { ...view, follow: { kind: 'instance', id } })
+  const chapter = newSections.at(cursor)?.chapter.id
   return chapter === undefined ? null : { kind: 'instance', id, chapter }
 }
 
-/** Returns the id of the Overview chapter that has a row for a record, or else of the one open at that record. */
+/**
+ * Several chapters may have a row for a record. We prefer the one that is open by default, and then the newest. If none
+ * has such a row, we return the chapter that was open when playback passed the record.
+ */
 function overviewChapterOf(overview: Overview, record: number, cursor: number): string | null {
   const hasRowForRecord = (id: string): boolean =>
     overview.bodyAt(id, cursor).rows.some(({ records }) => records.includes(record))
-  const earlier = overview.chaptersAt(cursor).filter(({ firstOrdinal }) => firstOrdinal <= record)
-  const recentIds = earlier.slice(-MAX_SEARCHED_CHAPTERS).map(({ id }) => id)
   const openId = overview.defaultChapterAt(cursor)
   if (openId !== null && hasRowForRecord(openId)) return openId
+  const earlier = overview.chaptersAt(cursor).filter(({ firstOrdinal }) => firstOrdinal <= record)
+  const recentIds = earlier.slice(-MAX_SEARCHED_CHAPTERS).map(({ id }) => id)
   return recentIds.findLast(hasRowForRecord) ?? overview.defaultChapterAt(Math.min(record, cursor))
 }
 

@@ -1,11 +1,17 @@
 /**
- * Finds the trace records that get an extra row in the Overview, the least detailed sequence diagram: those without
- * which its regular rows would be puzzling, and those that the user asked to see. Records are passed by index.
+ * The Overview, the least detailed sequence diagram, omits most trace records. This file picks those that get an extra
+ * row nonetheless:
+ * - the restart of a scheduler, without which it would seem to subscribe after it has exited;
+ * - a late acknowledgement, which explains why the next status update was held up;
+ * - the messages and timers that the user has asked to see (`revealed`).
+ *
+ * A record is given by its index in the trace, and a message by the record of its sending. A row is either a note on
+ * one lifeline (`lane`), or a chain of arrows (`hops`).
  */
 import { RECORD } from '#model/trace/records.ts'
 import { DEPTH } from './depths.ts'
 import { causingEventOf } from './effects.ts'
-import { SHORT_TIMER_MS } from './runIndex.ts'
+import { type RunIndex, SHORT_TIMER_MS } from './runIndex.ts'
 import { isRetried } from './statusUpdates.ts'
 import type { DiagramRow } from './types.ts'
 import { type OverviewContext, overviewLane, sampledMessages } from './overviewMarks.ts'
@@ -13,35 +19,48 @@ import { type OverviewContext, overviewLane, sampledMessages } from './overviewM
 /** A SUBSCRIBE belongs to a restart if it follows within so many virtual ms. */
 const RESUBSCRIBE_MS = 500
 
-/** For a row of status updates that were queued behind a retried one: the acknowledgement that released them. */
-function releasingAcknowledgement(context: OverviewContext, row: DiagramRow): number | undefined {
-  const { run } = context
-  if (row.shape !== 'status') return undefined
-  return sampledMessages(context, row)
-    .map((update) => causingEventOf(run, update, DEPTH.messages))
-    .filter((cause) => run.isMessage(cause))
-    .map((cause) => run.sentRecordOf(cause))
-    .find((sent) => run.messageTypeOf(sent).isSchedulerAck && isRetried(run, sent))
-}
-
-/** Whether a row is the note on the exit that led to a scheduler's restart, or the SUBSCRIBE that followed it. */
-function isAboutRestart({ run }: OverviewContext, row: DiagramRow, restart: number): boolean {
-  const schedulerLane = overviewLane(run.from(restart))
-  const exit = run.causeOf(restart)
-  // `completeOrdinal` is the record at which the row is complete.
-  if (row.lane === schedulerLane) return Math.abs(run.timeOf(row.completeOrdinal) - run.timeOf(exit)) <= SHORT_TIMER_MS
-  const [sent] = row.records
-  if (sent === undefined || sent <= restart || row.hops[0]?.from !== schedulerLane) return false
-  return run.trace.nameAt(sent) === 'SUBSCRIBE' && run.timeOf(sent) - run.timeOf(restart) < RESUBSCRIBE_MS
-}
-
-/** Returns restarts, timers and the `sent` records of messages, up to the cursor. */
+/** The records to show in addition to a chapter's regular `rows`, up to the playback position (`cursor`). */
 export function extraRecords(context: OverviewContext, rows: readonly DiagramRow[]): readonly number[] {
   const { run, cursor, revealed } = context
-  const restarts = [...run.restarts].filter((restart) => rows.some((row) => isAboutRestart(context, row, restart)))
-  const acknowledgements = rows.flatMap((row) => releasingAcknowledgement(context, row) ?? [])
+  const restarts = [...run.restarts].filter((restart) =>
+    rows.some((row) => isExitBefore(run, row, restart) || isSubscribeAfter(run, row, restart)),
+  )
+  const acknowledgements = rows.flatMap((row) => lateAcknowledgementBefore(context, row) ?? [])
   const requested = revealed
     .filter((record) => run.isMessage(record) || run.trace.type[record] === RECORD.timer)
     .map((record) => (run.isMessage(record) ? run.sentRecordOf(record) : record))
   return [...new Set([...restarts, ...acknowledgements, ...requested])].filter((record) => record <= cursor)
+}
+
+/** Whether a row is a note on the scheduler at the time of the exit that has caused its restart. */
+function isExitBefore(run: RunIndex, row: DiagramRow, restart: number): boolean {
+  if (row.lane !== overviewLane(run.from(restart))) return false
+  const exitMs = run.timeOf(run.causeOf(restart))
+  const noteMs = run.timeOf(row.completeOrdinal)
+  // Components defer work with very short timers, so times that close together count as the same.
+  return Math.abs(noteMs - exitMs) <= SHORT_TIMER_MS
+}
+
+/** Whether a row is the SUBSCRIBE that the scheduler sends right after its restart. */
+function isSubscribeAfter(run: RunIndex, row: DiagramRow, restart: number): boolean {
+  const [message] = row.records
+  const isFromScheduler = row.hops[0]?.from === overviewLane(run.from(restart))
+  if (!isFromScheduler || message === undefined || message <= restart) return false
+  return run.trace.nameAt(message) === 'SUBSCRIBE' && run.timeOf(message) - run.timeOf(restart) < RESUBSCRIBE_MS
+}
+
+/**
+ * An agent holds back a task's next status update until the previous one is acknowledged. If the previous one had to be
+ * retried, this returns the acknowledgement that has finally released an update of the row.
+ */
+function lateAcknowledgementBefore(context: OverviewContext, row: DiagramRow): number | undefined {
+  const { run } = context
+  if (row.shape !== 'status') return undefined
+  const updates = sampledMessages(context, row) // A row may have thousands, so we check only the first and last few.
+  // `DEPTH.messages` skips the calls within the agent, and so leads back to what has reached it from outside.
+  const triggers = updates.map((update) => causingEventOf(run, update, DEPTH.messages))
+  return triggers
+    .filter((trigger) => run.isMessage(trigger))
+    .map((arrival) => run.sentRecordOf(arrival))
+    .find((message) => run.messageTypeOf(message).isSchedulerAck && isRetried(run, message))
 }

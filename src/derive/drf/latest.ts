@@ -12,7 +12,7 @@ export interface LatestOffer {
   readonly allocation: number
   /** Indexes of the record's grants in the order of granting. */
   readonly grants: readonly number[]
-  /** Position in that order of the first grant to the framework that the latest offer or answer concerns. */
+  /** Index into `grants` of the one to explain: the first to the framework that last got or answered an offer. */
   readonly turn: number
 }
 

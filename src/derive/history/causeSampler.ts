@@ -12,7 +12,7 @@ import type { History, RecordStamp, Workload } from './types.ts'
 
 /** In a small cluster, the end of a cause is dated to within this time. */
 export const PRECISION_MS = 500
-/** How long before a sample `heldJustBefore` checks the cause again. Whole seconds would match allocations. */
+/** How far `heldJustBefore` looks back. These are not whole seconds, because the allocator runs once per second. */
 const RECHECK_OFFSETS_MS = [650, 1300]
 
 /** A diagnosis with its time, and the index (`ordinal`) of the last trace record up to that time. */

@@ -1,9 +1,14 @@
 /**
- * Turns the analysis of real logs (`LogReport`) into what the page and `mesoscope logs` show. A finding is a diagnosed
- * problem. A case is one task, or one finding without a task; it gets a sequence diagram and a caption. A chapter is an
- * entry in the list of results: it groups the cases of one app that have the same outcome. A step is one of the
- * numbered messages of a launch (`STEP`): 1 to 8 lead from SUBSCRIBE to the executor, and 9 to 12 carry a status
- * update back to the client. `say` returns the translated text for a key.
+ * Turns the analysis of real logs (`LogReport`) into the list of results that the page and `mesoscope logs` show, and
+ * writes the caption for each result. `say` returns the translated text for a key.
+ *
+ * - A finding is a diagnosed problem, such as a failed image pull, with the log line that shows it.
+ * - A case is one task, or one finding that names no task. It gets a sequence diagram and a caption.
+ * - A chapter is an entry in the list. Fifty tasks of /web that fail in the same way are one chapter with fifty cases.
+ * - A step is the number of a message in a launch (`STEP`): 1 to 8 lead from SUBSCRIBE to the executor, and 9 to 12
+ *   carry a status update back to the client.
+ *
+ * Each task has its own `finding` and `steps`. `report.findings` and `report.steps` are from lines that name no task.
  */
 import { pushTo } from '#base/collections.ts'
 import type { LOGS_TEXTS } from '#content/locales/features/logs.ts'
@@ -22,6 +27,7 @@ export interface LogCase {
   readonly name: string
   readonly task: LoggedTask | null
   readonly finding: Finding | null
+  /** For each step that the logs show, the line that shows it. */
   readonly steps: StepLines
   /** The first log line about the case. */
   readonly first: LogLine
@@ -34,7 +40,6 @@ export interface LogChapter extends Chapter {
 /** Chapters are sorted by file and line, not by time: the clocks of different hosts cannot be compared. */
 export function logChapters(say: SayLogs, report: LogReport): readonly LogChapter[] {
   const groups = groupTaskCases(say, report)
-  // The report itself lists only the findings that belong to no task.
   for (const finding of report.findings) groups.push([caseWithoutTask(say, report, finding)])
   // Logs without tasks and findings may still show subscriptions and offers.
   const [firstStepLine] = Object.values(report.steps)
@@ -43,6 +48,13 @@ export function logChapters(say: SayLogs, report: LogReport): readonly LogChapte
   return groups
     .sort(([a], [b]) => a.first.file - b.first.file || a.first.line - b.first.line)
     .map((cases, index) => buildChapter(say, cases, index))
+}
+
+/** The chapter to show first: the last of those whose finding has the highest priority, or else the very last. */
+export function mainChapter(chapters: readonly LogChapter[]): LogChapter | undefined {
+  const leastImportantFirst = chapters.flatMap(({ cases }) => cases[0].finding ?? []).sort((a, b) => byPriority(b, a))
+  const mainFinding = leastImportantFirst.at(-1)
+  return mainFinding ? chapters.findLast(({ cases }) => cases[0].finding === mainFinding) : chapters.at(-1)
 }
 
 /** The cases of all tasks, grouped by app and outcome. */
@@ -57,11 +69,13 @@ function groupTaskCases(say: SayLogs, { tasks }: LogReport): LogChapter['cases']
   return [...groups.values()]
 }
 
+/** The diagram of such a case shows the steps that precede the one at which its cause stops a launch. */
 function caseWithoutTask(say: SayLogs, report: LogReport, finding: Finding): LogCase {
   const { step: failedStep, isOfCluster, isDecline } = CAUSES[finding.cause]
   const stepsBefore = Object.entries(report.steps).filter(([step]) => failedStep !== null && Number(step) < failedStep)
-  const unnamedSubjectKey = isDecline || failedStep === STEP.submitApp ? 'someApp' : 'someTask'
-  const name = finding.app ?? say(isOfCluster ? 'cluster' : unnamedSubjectKey)
+  // If an app is rejected or its offers are declined, no task exists yet, so we can only speak of "an app".
+  const appOrTask = isDecline || failedStep === STEP.submitApp ? 'someApp' : 'someTask'
+  const name = finding.app ?? say(isOfCluster ? 'cluster' : appOrTask)
   return { name, task: null, finding, steps: Object.fromEntries(stepsBefore), first: finding.line }
 }
 
@@ -95,21 +109,23 @@ function buildChapter(say: SayLogs, cases: LogChapter['cases'], index: number): 
   }
 }
 
-/** Says what went wrong, during the launch or later. It quotes the log, gives advice, and names the log to read next. */
+/** Says what went wrong, during the launch or later. Quotes the log, gives advice, and names the log to read next. */
 export function buildLogCaption(say: SayLogs, report: LogReport, logCase: LogCase): Caption {
   const { name, finding } = logCase
   if (!finding) return progressCaption(say, report, logCase)
   const { cause, line, isGuess } = finding
   const [step, trouble] = [failedLaunchStep(logCase), describeLogFinding(say, finding)]
-  // If Marathon's own log gives no reason, only the sandbox can: skip the advice and point there.
-  const isMarathonSilent = cause === 'reason-not-logged' && report.files[line.file]?.programs.includes('scheduler')
+  // For a failure without a logged reason, the usual advice is to read Marathon's log. If the line is from that very
+  // log, we drop the advice and point to the task's sandbox instead.
+  const isFromMarathonLog = report.files[line.file]?.programs.includes('scheduler')
+  const onlySandboxCanTell = cause === 'reason-not-logged' && isFromMarathonLog
   return {
     headline: step !== null ? say('stopped.at', { step, trouble }) : say('stopped.later', { name, trouble }),
     sentences: [
       say('quote', { place: formatLogLocation(say, report, line), quote: quoteLogLine(finding) }),
       ...(isGuess ? [say('guess')] : []),
-      ...(isMarathonSilent ? [] : [adviceText(say, finding)]),
-      say('next', { log: say(`log.${isMarathonSilent ? 'sandbox' : nextLogFor(finding)}`) }),
+      ...(onlySandboxCanTell ? [] : [adviceText(say, finding)]),
+      say('next', { log: say(`log.${onlySandboxCanTell ? 'sandbox' : nextLogFor(finding)}`) }),
     ],
   }
 }
@@ -123,13 +139,6 @@ function progressCaption(say: SayLogs, report: LogReport, logCase: LogCase): Cap
   if (state) return { headline: say('seen.state', { name, state, step }), sentences: [verdict] }
   const whereToLookNext = say('next', { log: say(logKeyAfter(step)) })
   return { headline: say('seen.step', { name, step }), sentences: [verdict, whereToLookNext] }
-}
-
-/** The time that a line prints: the program's own (glog, logback or JSON format), else any time in it, else ''. */
-export function printedTime({ text }: LogLine): string {
-  // The formats: `I0102 15:04:05.123`, `[2019-01-02 15:04:05,123` and `"timestamp": "2019-01-02T15:04:05.123`.
-  const programFormats = /(?:[IWEF]\d{4,8} |\[\d{4}-\d\d-\d\d |"timestamp": ?"[\d-]+T)(\d\d:\d\d:\d\d(?:[.,]\d{3})?)/
-  return (programFormats.exec(text) ?? /(\d\d:\d\d:\d\d)/.exec(text))?.[1]?.replace(',', '.') ?? ''
 }
 
 /** The step at which the case's finding stopped the launch; null if it has no finding, or the launch succeeded. */
@@ -154,10 +163,6 @@ function furthestStep({ task, steps }: LogCase): number {
   return Math.max(task ? STEP.taskToAgent : STEP.subscribe, ...loggedSteps(steps))
 }
 
-export function formatLogLocation(say: SayLogs, report: LogReport, { file, line }: LogLine): string {
-  return say('place', { file: report.files[file]?.name ?? '', line: String(line) })
-}
-
 export function describeLogFinding(say: SayLogs, { cause, isGuess }: Finding): string {
   // This guess comes from a line that Marathon prints for any declined offer, so no specific cause is named.
   if (isGuess && cause === 'insufficient-resources') return say('noMatch')
@@ -165,8 +170,10 @@ export function describeLogFinding(say: SayLogs, { cause, isGuess }: Finding): s
 }
 
 function adviceText(say: SayLogs, finding: Finding): string {
-  const [shortage, advice] = [findOfferShortage(finding.context ?? ''), adviceFor(finding)]
+  // If Marathon has logged the offer that it declined (`context`), we can say which resource was short.
+  const shortage = findOfferShortage(finding.context ?? '')
   if (shortage) return `${say('shortage', { ...shortage })} ${say('advice.tooSmall')}`
+  const advice = adviceFor(finding)
   return advice ? say(`advice.${advice}`) : say(`why.${finding.cause}`)
 }
 
@@ -176,9 +183,13 @@ function logKeyAfter(step: number) {
   return step === STEP.taskToAgent ? 'log.agent' : 'log.marathon'
 }
 
-/** The chapter whose finding has the highest priority. Of equal ones, or without findings, the last. */
-export function mainChapter(chapters: readonly LogChapter[]): LogChapter | undefined {
-  const findingsLastFirst = chapters.flatMap(({ cases }) => cases[0].finding ?? []).toReversed()
-  const [main] = findingsLastFirst.sort(byPriority)
-  return main ? chapters.findLast(({ cases }) => cases[0].finding === main) : chapters.at(-1)
+export function formatLogLocation(say: SayLogs, report: LogReport, { file, line }: LogLine): string {
+  return say('place', { file: report.files[file]?.name ?? '', line: String(line) })
+}
+
+/** The time that a line prints: the program's own (glog, logback or JSON format), else any time in it, else ''. */
+export function printedTime({ text }: LogLine): string {
+  // The formats: `I0102 15:04:05.123`, `[2019-01-02 15:04:05,123` and `"timestamp": "2019-01-02T15:04:05.123`.
+  const programFormats = /(?:[IWEF]\d{4,8} |\[\d{4}-\d\d-\d\d |"timestamp": ?"[\d-]+T)(\d\d:\d\d:\d\d(?:[.,]\d{3})?)/
+  return (programFormats.exec(text) ?? /(\d\d:\d\d:\d\d)/.exec(text))?.[1]?.replace(',', '.') ?? ''
 }

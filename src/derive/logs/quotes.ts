@@ -17,7 +17,7 @@ const SECRET = /((?:password|passwd|secret|token|api[_-]?key)\w{0,20}\\?"?(?:=|"
 const LOGGER_OR_JSON_FIELDS = /\s*\((?:mesosphere|akka|org|com)\.[^)]*\)?\s*$|(?:\\n)?","\w+":.*$/
 /** ` : id { value: … }` after a closing parenthesis. */
 const PROTOBUF_DUMP = /(?<=\)) : id \{.*/
-const HEALTH_FLAG = /,? healthy: \w*\)$/
+const HEALTH_FLAG = /,? healthy: \w*\)$/ // Marathon ends a status message with `, healthy: false)`.
 /** `'docker run ARGUMENTS': exit`. The groups are the texts before and after the arguments. */
 const DOCKER_RUN = /('docker (?:-H \S+ )?run ).*(': exit)/
 

@@ -56,7 +56,7 @@ export function lastProgressOrdinal({ events, firstOrdinal }: ChapterLog, cursor
   return events.findLast(({ ordinal, kind }) => ordinal <= cursor && kind !== 'offer')?.ordinal ?? firstOrdinal
 }
 
-/** A workload that is no app or process has an empty id. */
+/** A batch job or an outside scheduler's workload has an empty id, and belongs to its framework as a whole. */
 export function ownerOfWorkload({ framework, id }: WorkloadLog): Owner {
   return { framework, app: id === '' ? null : id }
 }

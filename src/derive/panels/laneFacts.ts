@@ -2,25 +2,19 @@
  * Computes the status shown above each lane (column) of the sequence diagram: how many agents and tasks there are, and
  * what is down. An ordinal is the index of a trace record.
  */
-import { getOrAdd } from '#base/collections.ts'
 import { lastAtMost } from '#base/search.ts'
 import { componentsOf } from '../trace/components.ts'
 import { historyOf } from '../history/history.ts'
-import { troubledComponentsUntil, isProcessRunning, stepAt } from '../history/steps.ts'
-import type { History, Task } from '../history/types.ts'
+import { troubledComponentsUntil, stepAt } from '../history/steps.ts'
 import type { LaneId } from '../overview/chapter.ts'
 import type { TraceMoment } from '../trace/moment.ts'
-import { IntColumn } from '../trace/columns.ts'
 import { memoizePerTrace } from '../trace/perTrace.ts'
 import { seriesIndex } from '../trace/seriesIndex.ts'
+import { type TaskCounts, taskCountsAt } from './taskCounts.ts'
 
-export interface LaneFacts {
+export interface LaneFacts extends TaskCounts {
   /** Registered and active agents, as the master knows them. */
   readonly agents: number
-  /** Tasks whose processes run, also on agents that the master has lost. */
-  readonly runningTasks: number
-  /** Running tasks that the master has given up. */
-  readonly outOfContact: number
   readonly agentsDown: number
   /** Lanes whose components are all down, with the ordinal at which the last one went down. */
   readonly down: ReadonlyMap<LaneId, number>
@@ -28,15 +22,15 @@ export interface LaneFacts {
 
 type Run = Pick<TraceMoment, 'trace' | 'scenario'>
 
-const TASK_COUNTS = new WeakMap<History, TaskCounts>()
+/** Each agent has a time series in the trace, which has this value while the agent is active. */
+const ACTIVE = 1
 
 export function laneFacts(run: Run, ordinal: number): LaneFacts {
   const { joins, leaves } = agentChanges(run.trace)
-  const history = historyOf(run)
   const countSoFar = (ordinals: number[]): number => lastAtMost(ordinals, ordinal) + 1
   return {
     agents: countSoFar(joins) - countSoFar(leaves),
-    ...getOrAdd(TASK_COUNTS, history, () => new TaskCounts()).at(history, ordinal),
+    ...taskCountsAt(historyOf(run), ordinal),
     ...downAt(run, ordinal),
   }
 }
@@ -59,73 +53,22 @@ function downAt(run: Run, ordinal: number): Pick<LaneFacts, 'agentsDown' | 'down
   return { agentsDown, down }
 }
 
-function setMembership(tasks: Set<Task>, task: Task, isMember: boolean): void {
-  if (isMember) tasks.add(task)
-  else tasks.delete(task)
-}
-
-/** Stores the task counts after every change, because counting 50,000 tasks at each move of the cursor is too slow. */
-class TaskCounts {
-  /** A table with a row for each change: its record, and the sizes that the two sets below had after it. */
-  private readonly ordinals = new IntColumn()
-  private readonly countColumns = { running: new IntColumn(), outOfContact: new IntColumn() }
-  private readonly running = new Set<Task>()
-  private readonly outOfContact = new Set<Task>()
-  /** Tasks whose process has started and not exited. */
-  private readonly withLiveProcess = new Set<Task>()
-  private eventsRead = 0
-  private processChangesRead = 0
-
-  at(history: History, ordinal: number): Pick<LaneFacts, 'runningTasks' | 'outOfContact'> {
-    this.readUntil(history, ordinal)
-    const index = this.ordinals.lastAtMost(ordinal)
-    if (index < 0) return { runningTasks: 0, outOfContact: 0 }
-    return { runningTasks: this.countColumns.running.at(index), outOfContact: this.countColumns.outOfContact.at(index) }
-  }
-
-  /** Merges two lists in the order of the trace: the master's view of the tasks, and the starts and exits of processes. */
-  private readUntil({ events, processChanges }: History, ordinal: number): void {
-    for (;;) {
-      const event = events[this.eventsRead]
-      const change = processChanges[this.processChangesRead]
-      const eventOrdinal = event?.step.ordinal ?? Infinity
-      if (change && change.ordinal <= Math.min(eventOrdinal, ordinal)) {
-        this.processChangesRead += 1
-        setMembership(this.withLiveProcess, change.task, change.isAlive)
-        this.recount(change.task, change.ordinal)
-      } else if (event && eventOrdinal <= ordinal) {
-        this.eventsRead += 1
-        if (event.kind === 'task') this.recount(event.task, eventOrdinal)
-      } else return
-    }
-  }
-
-  private recount(task: Task, ordinal: number): void {
-    const { state, discrepancy } = stepAt(task.steps, ordinal) ?? {}
-    // `isProcessRunning` misses a process whose TASK_RUNNING has not reached the master, so those are added.
-    const mayBeUnreported = this.withLiveProcess.has(task) && state !== 'ended'
-    setMembership(this.running, task, mayBeUnreported || isProcessRunning(task, ordinal))
-    setMembership(this.outOfContact, task, discrepancy === 'stillRunning')
-    this.ordinals.push(ordinal)
-    this.countColumns.running.push(this.running.size)
-    this.countColumns.outOfContact.push(this.outOfContact.size)
-  }
-}
-
-/** The ordinals at which an agent becomes active, and those at which one stops being so; both ascending. */
+/**
+ * The ordinals at which an agent becomes active, and those at which one stops being so; both ascending. The trace gets
+ * longer as the simulation runs, so `memoizePerTrace` calls `grow` at every access, to read what has been added.
+ */
 const agentChanges = memoizePerTrace((trace) => {
   const joins: number[] = []
   const leaves: number[] = []
-  // Each agent has a time series, with the value 1 while it is active. The samples (points) of all series are numbered
-  // in one sequence: `points` has the numbers of one series, and those below `pointsRead` have been read.
+  // The trace numbers the samples (points) of all its series with one counter, so an agent's `points` may be
+  // [3, 17, 40]. If 20 points of the trace have been read, only the last of these is new.
   let pointsRead = 0
-  /** Reads the new points. `memoizePerTrace` calls it at every access. */
   function grow(): void {
     if (pointsRead === trace.pointCount) return
     for (const { points, ordinals, values } of seriesIndex(trace).withTopic('agent')) {
       const firstUnread = lastAtMost(points, pointsRead - 1) + 1
       for (let index = firstUnread; index < points.length; index += 1) {
-        const [wasActive, isActive] = [values[index - 1] === 1, values[index] === 1]
+        const [wasActive, isActive] = [values[index - 1] === ACTIVE, values[index] === ACTIVE]
         if (isActive && !wasActive) joins.push(ordinals[index] as number)
         if (wasActive && !isActive) leaves.push(ordinals[index] as number)
       }

@@ -3,7 +3,7 @@ import { RECORD } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { type CpusAndMemory, parseCpusAndMemory } from './amount.ts'
 
-/** The steps of a launch, as the trace numbers them. `kind` determines an arrow's colour, dashes and head. */
+/** The steps of a launch, as the trace numbers them. `meaning` selects the narration, and `kind` the arrow's style. */
 const STEPS = [
   { step: 1, from: 'client', to: 'scheduler', meaning: 'finds', kind: 'control' },
   { step: 2, from: 'master', to: 'scheduler', meaning: 'offers', kind: 'offer' },
@@ -38,7 +38,7 @@ export const FIRST_MESSAGE: StoryMessage = { ...STEPS[0], sent: -1, delivered: -
 /** Fields of the messages' bodies that the story reads. */
 interface MessageBody {
   readonly offers?: readonly { readonly resources: string }[]
-  readonly body?: { readonly id?: string }
+  readonly body?: { readonly id?: string } // The app definition in an HTTP request.
   readonly operations?: readonly { readonly taskInfos?: readonly { readonly name: string }[] }[]
   readonly task?: { readonly name: string }
   readonly update?: { readonly status: { readonly state: string } }

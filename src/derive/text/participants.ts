@@ -1,10 +1,18 @@
 /**
- * The participants of Mermaid and PlantUML diagrams. Those cannot be folded to fit a width, as the page's lanes
- * can. So only four agents have their own participant, and all status update managers share one.
+ * Decides on which lifeline (`Participant`) of an exported Mermaid or PlantUML diagram a simulated component
+ * (`TraceParticipant`) is drawn. At the lowest level of detail (`depth`), a component is drawn on the lifeline of its
+ * `program`, the OS process that contains it. At higher levels it is split off:
  *
- * The input (`TraceParticipant`) is a component of the simulation, and the output (`Participant`) a diagram's lifeline.
- * A component's `program` is the process that contains it: a driver's is its scheduler, and a status update manager's
- * is its agent. BCS is a framework that runs plain processes through its own executor and a daemon on each agent.
+ *     component            role        lifeline at depth 1   at depth 3
+ *     driver:marathon      driver      marathon              driver:marathon
+ *     allocator            allocator   master                allocator
+ *     updates:agent-1      updates     agent-1               updates
+ *     executor:E@agent-1   executor    executor              executor
+ *
+ * A role is a kind of component, not a Mesos role. To keep the diagram narrow, only schedulers, their drivers and the
+ * first few agents get individual lifelines. All other components share one per role, whose id is that role.
+ *
+ * BCS is a framework that runs plain processes through its own executor and a daemon on each agent.
  */
 import type { Role } from '#model/roles.ts'
 import type { Depth } from '#model/trace/records.ts'
@@ -19,7 +27,7 @@ export interface Participant {
   readonly role: Role | 'agents'
   /** The position in `ORDER`, followed by numbers that break ties. */
   readonly sortKey: readonly number[]
-  /** The name of a program of BCS. */
+  /** The display name; set only for the executor and the daemon of BCS. */
   readonly name?: string
 }
 
@@ -37,24 +45,22 @@ const ORDER = [
   'execdriver',
   'executor',
   'task',
-  PROCESS_EXECUTOR, // the executor of BCS, whose name also serves as its id
+  PROCESS_EXECUTOR, // the executor of BCS, if other frameworks use the lifeline 'executor'
   'daemon',
-  'registry',
+  'registry', // where the daemon of BCS downloads packages from
   'process', // what the daemon of BCS runs
 ]
 
-/** Returns the participant that stands for a component at a level of detail (`depth`, from 1 to 3). */
 export function participantFor(source: TraceParticipant, components: Components, depth: Depth): Participant {
-  // At a low depth this is the program (`marathon`), and at a greater one its component (`driver:marathon`).
   const id = laneIdAtDepth(source, depth)
   if (GROUP_BY_ROLE[source.role] === 'scheduler') return schedulerParticipant(id, source, components)
-  if (GROUP_BY_ROLE[source.role] === 'agent') return agentParticipant(id, source, components)
-  // `registry` is where BCS downloads packages from. The lowest depth shows it as part of the daemon.
-  if (id === 'daemon' || (source.role === 'registry' && depth === DEPTH.messages))
-    return { ...sharedBy('daemon'), name: PROCESS_DAEMON }
-  if (id === 'executor' && isBcsExecutor(source.component)) return bcsExecutorParticipant(components)
-  // The ids of all other participants are roles.
-  return sharedBy(id as Role)
+  if (GROUP_BY_ROLE[source.role] === 'agent') return agentParticipant(id, components)
+  // The registry is a program of its own, but the lowest depth draws it as part of the daemon.
+  const isRegistryHidden = source.role === 'registry' && depth === DEPTH.messages
+  const role = isRegistryHidden ? 'daemon' : (id as Role)
+  if (role === 'daemon') return { ...sharedBy(role), name: PROCESS_DAEMON }
+  if (role === 'executor' && isBcsExecutor(source.component)) return bcsExecutorParticipant(components)
+  return sharedBy(role)
 }
 
 export function leftToRight(a: Participant, b: Participant): number {
@@ -73,19 +79,18 @@ function schedulerParticipant(id: string, source: TraceParticipant, { frameworks
   const frameworkIndex = knownIndex < 0 ? frameworks.length : knownIndex
   // A second scheduler of the framework `marathon` is named `marathon~2`.
   const schedulerNumber = Number(program.split('~')[1] ?? 1)
-  const isDriver = id !== program // The scheduler itself has the id of its program.
+  const isDriver = id.startsWith('driver:')
   const sortKey = [ORDER.indexOf('scheduler'), frameworkIndex, schedulerNumber, isDriver ? 1 : 0]
   return { id, role: isDriver ? 'driver' : 'scheduler', sortKey }
 }
 
-function agentParticipant(id: string, { program }: TraceParticipant, { agents }: Components): Participant {
-  const isStatusUpdateManager = id !== program // `updates:agent-1` in the program `agent-1`.
-  if (isStatusUpdateManager) return sharedBy('updates')
+function agentParticipant(id: string, { agents }: Components): Participant {
+  if (id.startsWith('updates:')) return sharedBy('updates')
   const agentIndex = agents.slice(0, SHOWN_AGENTS).indexOf(id)
   return agentIndex < 0 ? sharedBy('agents') : { id, role: 'agent', sortKey: [ORDER.indexOf('agent'), agentIndex] }
 }
 
-/** Beside other frameworks, the executor of BCS is a participant of its own. */
+/** If all frameworks are BCS, its executor takes the usual lifeline of executors. Otherwise it needs a second one. */
 function bcsExecutorParticipant({ frameworks }: Components): Participant {
   const id = frameworks.every(({ kind }) => kind === 'bcs') ? 'executor' : PROCESS_EXECUTOR
   return { id, role: 'executor', sortKey: [ORDER.indexOf(id)], name: PROCESS_EXECUTOR }

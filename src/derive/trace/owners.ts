@@ -10,7 +10,7 @@ import type { Action, Scenario } from '#model/scenario/types.ts'
 /** The app or framework to which a chapter, a row or a task belongs; decides its colour. */
 export interface Owner {
   readonly framework: string
-  /** Id of an app, a pod or a BCS process; null for the framework as a whole. */
+  /** Id of an app, a pod or a process of Tencent's scheduler BCS; null for the framework as a whole. */
   readonly app: string | null
 }
 

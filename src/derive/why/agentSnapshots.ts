@@ -43,7 +43,9 @@ interface AgentFacts {
   /** The newest point; null until the agent first registers. */
   readonly point: AgentPoint | null
   readonly isActiveInMaster: boolean
+  /** False for an agent without any outage in the run. That is most agents, and they are spared the slow checks. */
   readonly hadOutage: boolean
+  /** Whether the master has restarted, and the agent has not registered with it again. */
   readonly mustReregister: boolean
   readonly heldOffers: readonly (readonly [framework: string, resources: string])[]
   readonly amounts: { readonly total: Resources; readonly notInUse: Resources }
@@ -70,10 +72,10 @@ export const agentSnapshots = memoizePerMoment((moment, framework: string, scope
 )
 
 const agentFactsAt = memoizePerMoment((moment): readonly AgentFacts[] => {
-  // The history lists a component only if it has had an outage. `states`, such as ['down'], is empty once that is over.
+  // The history lists only components that have had an outage, with their abnormal `states`, such as ['down'].
   const history = historyOf(moment)
-  const masterOutage = stepAt(history.component('master')?.steps ?? [], moment.ordinal)
-  const isMasterBack = masterOutage?.states.length === 0
+  const masterTroubles = stepAt(history.component('master')?.steps ?? [], moment.ordinal)?.states
+  const isMasterBack = masterTroubles !== undefined && masterTroubles.length === 0
   return agentsStartedBy(moment).flatMap((spec) => {
     const hadOutage = history.component(spec.id) !== undefined
     // We omit an agent that has left, unless it left for maintenance: that one is to be reported as 'down'.
@@ -104,17 +106,16 @@ function snapshotOf(facts: AgentFacts, framework: string, availability: AgentAva
   }
 }
 
-function sumResources(texts: readonly string[]): Resources {
-  return texts.reduce<Resources>((all, text) => addResources(all, resourcesOf(text)), NO_RESOURCES)
-}
+const sumResources = (texts: readonly string[]): Resources =>
+  texts.map((text) => resourcesOf(text)).reduce(addResources, NO_RESOURCES)
 
+/** 'down' means shut down for maintenance. 'maintenance' means still up, but avoided because of its window. */
 function availabilityOf(moment: TraceMoment, facts: AgentFacts, framework: string): AgentAvailability | 'registering' {
-  const { spec, isActiveInMaster, hadOutage } = facts
-  const agent = spec.id
-  const mayBeAway = hadOutage || !isActiveInMaster // Spares most agents of a large cluster the next two look-ups.
+  const agent = facts.spec.id
+  const mayBeAway = facts.hadOutage || !facts.isActiveInMaster
   if (mayBeAway && maintenanceOf(moment, agent).isDown) return 'down'
   if (mayBeAway && unreachableSince(moment, agent) !== null) return 'unreachable'
-  if (!isActiveInMaster) {
+  if (!facts.isActiveInMaster) {
     const state = stateInMaster(moment, 'agent', agent).state ?? ''
     if (state.endsWith('deactivated')) return 'deactivated'
     return state.includes('drain') ? 'draining' : 'registering'
@@ -152,7 +153,7 @@ function amountsOf(spec: AgentSpec, point: AgentPoint | null) {
 /** An offer is held if it has gone unanswered, or if its framework is of a kind that keeps all offers. */
 function heldOffersOf(moment: TraceMoment, agent: string, point: AgentPoint | null) {
   const offers = Object.entries(point?.offered ?? {})
-  if (offers.length === 0) return offers
+  if (offers.length === 0) return []
   const holders = [...frameworksNotAnswering(moment, agent, HELD_AFTER_MS), ...offerHoardingFrameworks(moment)]
   return offers.filter(([framework]) => holders.includes(framework))
 }
@@ -165,10 +166,8 @@ export function returningAgent(moment: TraceMoment): string | undefined {
 
 /** Agents that the scenario has started by that time, including those of actions. */
 export function agentsStartedBy({ scenario, at }: TraceMoment): readonly AgentSpec[] {
-  const added = scenario.actions.flatMap((action) =>
-    action.do === 'addAgent' && action.atMs <= at ? [addedAgent(action)] : [],
-  )
-  return [...scenario.agents.filter(({ startAtMs }) => startAtMs <= at), ...added]
+  const additions = scenario.actions.filter((action) => action.do === 'addAgent').filter(({ atMs }) => atMs <= at)
+  return [...scenario.agents.filter(({ startAtMs }) => startAtMs <= at), ...additions.map(addedAgent)]
 }
 
 export function siteOf({ id, domain, attributes }: AgentSpec): Site {
@@ -177,9 +176,10 @@ export function siteOf({ id, domain, attributes }: AgentSpec): Site {
   return { hostname: id, region, zone, attributes: Object.fromEntries(parsed) }
 }
 
-/** An agent that is listed twice yields its site twice. */
+/** The sites of an app's instances, given the agent of each. An agent with two instances yields its site twice. */
 export function sitesOfAgents(moment: TraceMoment, agents: readonly string[] = []): readonly Site[] {
-  const specs = new Map(agents.length === 0 ? [] : agentsStartedBy(moment).map((spec) => [spec.id, spec]))
+  if (agents.length === 0) return []
+  const specs = new Map(agentsStartedBy(moment).map((spec) => [spec.id, spec]))
   return agents.flatMap((agent) => specs.get(agent) ?? []).map(siteOf)
 }
 

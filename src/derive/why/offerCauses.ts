@@ -26,10 +26,10 @@ const CAUSES = [
 /** Cause for missing offers, or null if nothing prevents the next one from being used. */
 export function offerCause(search: FitSearch): Cause | null {
   const cause = firstCause(CAUSES, search)
-  if (cause && cause.why !== 'OffersSuppressed' && cause.why !== 'Filtered') return withVolumeVariant(cause, search)
   // A scheduler declines or suppresses offers during a backoff (its launch delay after a failure). Just after one, a
-  // filter or a suppression is only its after-effect, so we report the backoff instead.
-  return recentBackoff(search) ?? cause
+  // filter, a suppression or a plain wait for the next offer is only its after-effect, so we report the backoff.
+  const mayFollowBackoff = !cause || cause.why === 'OffersSuppressed' || cause.why === 'Filtered'
+  return mayFollowBackoff ? (recentBackoff(search) ?? cause) : withVolumeVariant(cause, search)
 }
 
 /** An instance with a persistent volume can use only the agent with its reservation, and the sentence must say so. */

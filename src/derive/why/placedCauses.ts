@@ -5,6 +5,7 @@
  * `appState` and the instances are as their scheduler (Marathon, or Tencent's BCS) sees them:
  * - `stage`: 'launching', 'running', 'stopping' (only in BCS) or 'lost' (unreachable)
  * - `isOutgoing`: the instance has an older version or is being stopped
+ * - `lacks`: the check, 'health' or 'readiness', that the instance has yet to pass
  * - `hold`: the scheduler's reason for not replacing the instance
  */
 import type { WhyFacts } from '#model/whyFacts.ts'
@@ -18,7 +19,7 @@ import type { PendingWorkload } from './pendingWorkload.ts'
 import { taskHistoryStepAt } from './taskReality.ts'
 import { type Cause, firstCause } from './cause.ts'
 
-/** The first that applies wins: instances on their way up, then unreachable ones, then those that should be gone. */
+/** The first that applies wins. The caller has already tested `notRescheduled` and `stuckStopCause`. */
 const CAUSES = [launchCause, bcsStop, pendingCheck, unreachableCause, killUnanswered, oldVersion, missedUpdate]
 
 export function placedCause(moment: TraceMoment, workload: PendingWorkload): Cause | null {
@@ -31,29 +32,27 @@ function bcsStop(moment: TraceMoment, { placed, framework }: PendingWorkload): C
   if (!instance || unreachableSince(moment, instance.agent) !== null) return null
   const { agent, task } = instance
   const step = taskHistoryStepAt(moment, framework, task)
-  const isTaskEnding = step?.state === 'ended' || step?.stopping
-  return isTaskEnding
-    ? { why: 'KillUnanswered', facts: { agent, task, how: 'slow' } }
-    : { why: 'Starting', facts: { agent, task, how: 'restarts' } }
+  const isRestart = step?.state !== 'ended' && !step?.stopping // The task itself lives on, and nobody is killing it.
+  if (isRestart) return { why: 'Starting', facts: { agent, task, how: 'restarts' } }
+  return { why: 'KillUnanswered', facts: { agent, task, how: 'slow' } }
 }
 
 /** Why an instance has not passed the check that it `lacks`. Undefined if it is merely not ready yet. */
 function whyCheckIsPending(moment: TraceMoment, framework: string, instance: PlacedInstance): WhyFacts['check'] {
   const { agent, task, lacks, failedHealthCheck } = instance
-  const isCutOffFromMaster = unreachableSince(moment, agent) !== null
-  if (isCutOffFromMaster) return 'cutOff'
+  if (unreachableSince(moment, agent) !== null) return 'cutOff'
   const processState = machineStateAt(moment, `task:${task}`).state // Null if the trace has no record of the process.
-  if ((processState !== null && processState !== 'running') || hasDied(taskHistoryStepAt(moment, framework, task)))
-    return 'ended'
+  const hasProcessStopped = processState !== null && processState !== 'running'
+  if (hasProcessStopped || hasDied(taskHistoryStepAt(moment, framework, task))) return 'ended'
   const isCutOffFromScheduler = historyOf(moment).links.cutAt([framework], [agent], moment.ordinal) !== null
   if (isCutOffFromScheduler) return 'unseen'
   if (lacks === 'readiness') return undefined
-  return failedHealthCheck ? 'fails' : 'silent'
+  return failedHealthCheck ? 'fails' : 'silent' // 'silent': the health check has had no result yet.
 }
 
 export const canStillPassCheck = ({ check }: WhyFacts): boolean => check !== 'cutOff' && check !== 'ended'
 
-/** Cause for instances that run and have not passed a check (`lacks`). `count`: how many, for the same reason. */
+/** Cause for an instance that runs but has not passed a check. It counts the instances in the same situation. */
 export function pendingCheck(moment: TraceMoment, { placed, framework }: PendingWorkload): Cause | null {
   const staying = placed.filter(({ isOutgoing }) => !isOutgoing)
   const instance = staying.find(({ lacks }) => lacks === 'health') ?? staying.find(({ lacks }) => lacks === 'readiness')
@@ -70,8 +69,8 @@ function unreachableFacts(moment: TraceMoment, instance: PlacedInstance): WhyFac
   const { agent, stage, hold, holdUntilMs: untilMs = 0 } = instance
   // Marathon waits for the end of `inactiveAfterSeconds` ('strategy') or of `expungeAfterSeconds` ('expunge').
   if (hold === 'strategy' || hold === 'expunge') return { how: untilMs > moment.at ? hold : 'overdue', untilMs }
-  // Other holds, such as a 'volume' on the lost agent, are for good. 'reservation' only means a wait for an offer.
-  if (hold !== undefined && hold !== 'reservation') return { how: hold }
+  const isNeverReplaced = hold !== undefined && hold !== 'reservation' // For example, its 'volume' is on that agent.
+  if (isNeverReplaced) return { how: hold }
   if (stage === 'lost') return { how: 'lost' }
   // The scheduler does not know yet. If the master does, its update is on the way ('justLost') or never arrived.
   const { state, since } = stateInMaster(moment, 'agent', agent)
@@ -119,21 +118,21 @@ export function stuckStopCause(moment: TraceMoment, { placed, appState, isStuck 
 /** Cause for a KILL without an update that the task has ended. */
 function killUnanswered(moment: TraceMoment, workload: PendingWorkload): Cause | null {
   const { placed, framework, awaitingOffer, endMissedByScheduler } = workload
-  // An upgrade moves on once an instance is lost. So lost ones come last, and count only if no launch is queued.
+  // An upgrade does not wait for the kill of a lost instance, so we blame that last, and only if no launch is queued.
   const notLost = placed.filter(({ stage }) => stage !== 'lost')
   const lost = awaitingOffer > 0 ? [] : placed.filter(({ stage }) => stage === 'lost')
   for (const { agent, task } of [...notLost, ...lost]) {
     const kill = machineStateAt(moment, `${framework}/kill:${task}`) // Marathon has a state machine for each kill.
     if (kill.state !== 'issued') continue
-    const hasWorkedUnnoticed = endMissedByScheduler && hasDied(taskHistoryStepAt(moment, framework, task))
-    if (hasWorkedUnnoticed) continue // `missedUpdate` reports this case.
+    // If the kill has worked and only its status update is missing, `missedUpdate` reports that.
+    if (endMissedByScheduler && hasDied(taskHistoryStepAt(moment, framework, task))) continue
     const isReachable = unreachableSince(moment, agent) === null
     return { why: 'KillUnanswered', facts: { agent, task, ...(isReachable && { how: 'slow' }) }, since: kill.since }
   }
   return null
 }
 
-/** Cause after an update was overridden by force: Marathon counts instances of any version, and replaces none. */
+/** A forced request can cancel an upgrade halfway. The old instances then fill the count, and nobody replaces them. */
 function oldVersion(_moment: TraceMoment, { appState, runningOld, awaitingOffer }: PendingWorkload): Cause | null {
   const isSchedulerIdle = awaitingOffer === 0 && appState?.deployments.length === 0
   return runningOld > 0 && isSchedulerIdle ? { why: 'OldVersion', facts: {} } : null

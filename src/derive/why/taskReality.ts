@@ -15,7 +15,11 @@ import { schedulerDisconnectionCause, unreachableSince } from './connections.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import type { PlacedInstance } from './instances.ts'
 
-export type Reality = 'asListed' | 'endKnownToMaster' | 'endUnknownToMaster' | 'agentUnreachable'
+export type Reality =
+  | 'asListed' // The scheduler is right, or is about to get the news.
+  | 'endKnownToMaster' // The task has ended, and only the scheduler has missed that.
+  | 'endUnknownToMaster' // The process has ended, and the master has missed that too.
+  | 'agentUnreachable'
 
 /** Whether the scheduler believes that an instance runs, is still wanted, and has passed its checks. */
 export const isServing = ({ stage, isOutgoing, lacks: pendingCheck }: PlacedInstance): boolean =>
@@ -24,20 +28,21 @@ export const isServing = ({ stage, isOutgoing, lacks: pendingCheck }: PlacedInst
 /** Returns a function that finds the `Reality` of each instance. Its calls share their look-ups. */
 export function makeRealityCheck(moment: TraceMoment, framework: string, isSchedulerConnected: boolean) {
   const taskInMaster = masterTaskLookup(moment, framework)
-  const countsAsEnded = (listed: PlacedInstance): boolean => {
-    const task = decidingTask(moment, framework, listed.task)
+  const isEndKnownOnlyToMaster = (listed: PlacedInstance): boolean => {
+    const task = representativeTask(moment, framework, listed.task)
     const inMaster = taskInMaster(task)
-    // A teardown sends no updates, and a restarted master accepts the removed framework again, without its tasks.
+    // A teardown ends tasks without status updates. If the framework later registers with a restarted master, it still
+    // believes that these tasks serve, while the master has no entry for them.
     if (!inMaster) return isServing(listed) && hasEndedBy('teardown', taskHistoryStepAt(moment, framework, listed.task))
     if (!isTerminal(inMaster.state)) return false
     if (!isSchedulerConnected) return true
     // A connected scheduler will correct its own list in a moment, unless it has missed the status update.
     return isServing(listed) && hasMissedEnd(moment, framework, task)
   }
-  const isUnreachableByAgent = new Map<string, boolean>()
+  const unreachableCache = new Map<string, boolean>()
   return (listed: PlacedInstance): Reality => {
-    if (countsAsEnded(listed)) return 'endKnownToMaster'
-    if (getOrAdd(isUnreachableByAgent, listed.agent, () => unreachableSince(moment, listed.agent) !== null))
+    if (isEndKnownOnlyToMaster(listed)) return 'endKnownToMaster'
+    if (getOrAdd(unreachableCache, listed.agent, () => unreachableSince(moment, listed.agent) !== null))
       return 'agentUnreachable'
     return isServing(listed) && isDeadUnnoticed(moment, framework, listed) ? 'endUnknownToMaster' : 'asListed'
   }
@@ -62,8 +67,8 @@ export function taskHistoryStepAt(moment: TraceMoment, framework: string, task: 
 
 const hasEndedBy = (cause: EndCause, step?: TaskStep): boolean => step?.state === 'ended' && step.end.cause === cause
 
-/** Returns the task whose end ends the instance. In a pod that is a container that has not finished, if any. */
-function decidingTask(moment: TraceMoment, framework: string, taskId: string): string {
+/** The task that represents an instance. A pod outlives a container that finishes, so we then pick another one. */
+function representativeTask(moment: TraceMoment, framework: string, taskId: string): string {
   const history = historyOf(moment)
   const task = history.task(taskId, framework)
   if (task?.workload.kind !== 'pod') return taskId
@@ -71,18 +76,18 @@ function decidingTask(moment: TraceMoment, framework: string, taskId: string): s
   return containers.find(({ steps }) => !hasEndedBy('finished', stepAt(steps, moment.ordinal)))?.id ?? taskId
 }
 
-/** Whether the processes of an instance have ended without the master's knowledge. */
-export function isDeadUnnoticed(moment: TraceMoment, framework: string, { task }: PlacedInstance): boolean {
-  const deciding = historyOf(moment).task(decidingTask(moment, framework, task), framework)
-  if (!deciding) return false
-  const [last, previous] = stepsUntil(deciding.steps, moment.ordinal).toReversed()
-  // A death that the master has only just heard of counts as unnoticed, since the scheduler has yet to hear of it.
+/** Whether the processes of an instance that its scheduler still lists have ended without the master's knowledge. */
+export function isDeadUnnoticed(moment: TraceMoment, framework: string, listed: PlacedInstance): boolean {
+  const task = historyOf(moment).task(representativeTask(moment, framework, listed.task), framework)
+  if (!task) return false
+  const [last, previous] = stepsUntil(task.steps, moment.ordinal).toReversed()
+  // If the master has learned of the death late, that counts too, because the scheduler has yet to hear of it.
   if (last?.state === 'ended') return previous?.discrepancy === 'dead'
   if (last?.discrepancy !== 'dead') return false
-  if (deciding.workload.kind !== 'pod') return true
-  // A pod's instance lives as long as any of its containers does, from this launch or another.
-  const tasks = deciding.workload.tasks.filter(({ instance }) => instance === deciding.instance)
-  const steps = tasks.flatMap((container) => stepAt(container.steps, moment.ordinal) ?? [])
+  if (task.workload.kind !== 'pod') return true
+  // One dead container does not prove that a pod is dead, so we check all tasks that the instance has ever had.
+  const containers = task.workload.tasks.filter(({ instance }) => instance === task.instance)
+  const steps = containers.flatMap((container) => stepAt(container.steps, moment.ordinal) ?? [])
   return steps.every(({ state, discrepancy }) => state === 'ended' || discrepancy === 'dead')
 }
 

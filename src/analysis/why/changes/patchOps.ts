@@ -33,7 +33,7 @@ export function setValueOps(document: ScenarioDocument, paths: readonly Path[], 
 }
 
 /**
- * In a document without actions, each `addActionOp` creates the list and would overwrite the one before. This turns
+ * If a document has no actions, each operation that adds one creates the list, overwriting the one before. This turns
  * `add /actions [a], add /actions [b]` into `add /actions [a], add /actions/- b`.
  */
 export function createActionListOnce(operations: readonly PatchOperation[]): readonly PatchOperation[] {

@@ -7,7 +7,7 @@
  *
  * The summary describes the app at `moment`. `cursor` is the index (ordinal) of the trace record at that moment, and a
  * step is one state in a task's history. `diagnoseAt` finds why the app lacks instances, and `explainAt` also analyses
- * its failures. Both are costly, so the parts that need them are functions, to be called on demand.
+ * its failures. Both are costly, so `why` and `sentences` are functions, to be called on demand.
  */
 import { asList, listOf } from '#base/json.ts'
 import { insufficientScalars } from '#model/demand.ts'

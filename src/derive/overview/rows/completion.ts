@@ -68,7 +68,7 @@ function lastHandledOrdinal(scan: Scan, events: RowPlan['events']): number {
 function awaitedOrdinal(scan: Scan, sentOrdinal: number): number {
   const endOrdinal = scan.arrivalOrLoss(sentOrdinal)
   const isDueSoon = scan.delayMs(sentOrdinal) <= MAX_AWAITED_DELAY_MS
-  // A message that the network drops is never due, so it needs its own test.
+  // If the network drops a message when it is sent, its delay is NaN, so `isDueSoon` is false.
   const isDroppedAtOnce = endOrdinal !== NOT_YET && scan.timeOf(endOrdinal) === scan.timeOf(sentOrdinal)
   return isDueSoon || isDroppedAtOnce ? endOrdinal : sentOrdinal
 }

@@ -55,7 +55,7 @@ export function offerRows(context: RowContext): readonly RowTexts[] {
 function contestedOfferRows(context: RowContext, round: OfferRound, offers: Offers): RowTexts[] {
   const { workload, origin } = context.chapter
   const grantIndexes = grantIndexesOf(context, round)
-  // Other chapters are about one app or job, or about offers that nobody needs (`idle`).
+  // A chapter is about shares unless it is about one app or job, or about offers that nobody can use (`idle`).
   const isChapterAboutShares = !workload && origin !== 'idle'
   if (!isChapterAboutShares || grantIndexes.length > MAX_GRANT_ROWS) {
     const order = orderForRound(context, round)

@@ -1,10 +1,11 @@
 /**
- * Writes the texts for the rows that open the sequence diagram of an Overview chapter: an action, a scheduler's refusal
- * of its request, a scheduler's own demand for tasks, or an app that runs again. An action that cannot be performed is
- * impossible. A row without an arrow stands on a lifeline (`lane`). An ordinal is the index of a trace record.
+ * Writes the texts for the rows with which a chapter of the Overview begins its sequence diagram. Most chapters begin
+ * with an action of the user, which can go wrong in two ways:
+ * - It is impossible: the simulator cannot perform it, as with the crash of an agent that is not running.
+ * - It is an HTTP request, and the scheduler answers with an error. That refusal gets a row of its own.
  *
- * `rowTexts(phrases, NAME, …)` looks up a row's label `row.NAME`, its caption's headline `head.NAME` and the sentence
- * under that, `tell.NAME`. Some actions have their own headline, `after.ACTION`, and sentence, `about.ACTION`.
+ * A row has a label in the diagram, and a caption that consists of a headline and sentences. `rowTexts(phrases, NAME)`
+ * translates them from the keys `row.NAME`, `head.NAME` and `tell.NAME`. An ordinal is the index of a trace record.
  */
 import { explainErrorKeys } from '#content/locales/jsonErrorText.ts'
 import { actsOn } from '#model/actions/traits.ts'
@@ -22,6 +23,7 @@ import type { ActionBody, WorkloadLog } from '../scan/types.ts'
 import { overviewLaneOf } from './arrows.ts'
 import { type RowContext, type RowDescribers, type RowTexts, rowTexts } from './rowTexts.ts'
 
+/** By the kind of event that the row shows. */
 export const OPENING_ROWS = {
   action: actionRow,
   refusal: refusalRow,
@@ -42,12 +44,14 @@ export function briefRefusal(context: OverviewContext, responseOrdinal: number):
   return refusalText(context, responseOrdinal).split(/\.(?: |$)|\n/)[0] ?? ''
 }
 
+/** The lifeline (lane) on which an action is noted: that of the component which it affects. */
 function actionLane(context: OverviewContext, action: ActionBody): LaneId {
   const { framework, agent, task, executor } = action
   if (typeof framework === 'string') return `framework:${framework}`
   if (task !== undefined || executor !== undefined) return 'executors'
-  // A crash happens on the agent itself, whereas a drain is a call to the master.
-  if (agent !== undefined) return actsOn(action, 'agent', 'daemon') ? 'agents' : 'master'
+  // A crash hits the agent, or a daemon on its host. A drain names an agent too, but is a call to the master.
+  const happensOnAgentHost = actsOn(action, 'agent', 'daemon')
+  if (agent !== undefined) return happensOnAgentHost ? 'agents' : 'master'
   // An action on a network link stands at the end that is not the master.
   const linkEnd = endpointsOfAction(action).find((end) => end !== 'master')
   return linkEnd === undefined ? 'master' : overviewLaneOf(context, linkEnd)
@@ -66,21 +70,23 @@ function actionRow(context: RowContext): RowTexts {
   return { ...performedActionTexts(context, action), lane, isTrouble: isFault(chapter), dependsOnLaterEvents: true }
 }
 
+/** Only some actions have their own label, headline (`after.ACTION`) or explanation (`about.ACTION`). */
 function performedActionTexts(context: RowContext, action: ActionBody): RowTexts {
   const { phrases, chapter, scan } = context
   const params = actionTextParams(context, action)
   const scheduler = phrases.framework(String(action['framework']))
   const explanation = phrases.tOrEmpty(`about.${action.do}`, params)
-  const submittedText = submissionText(context)
+  const submittedText = submissionText(context) // "/api × 3, each 2 CPUs, 1 GB", if the action submits an app or job.
   if (submittedText !== null) {
     // The first submission of a run also explains what a scheduler is.
     const introduction = chapter.firstOrdinal === scan.firstSubmitOrdinal && phrases.t('tell.scheduler', { scheduler })
     return rowTexts(phrases, 'submit', { scheduler, what: submittedText }, [explanation, introduction])
   }
   const isSentToScheduler = typeof action['framework'] === 'string'
-  const defaultHeadline = phrases.t(isSentToScheduler ? 'head.request.sent' : 'after.other', { scheduler })
-  const caption = phrases.caption(phrases.tOrEmpty(`after.${action.do}`, params) || defaultHeadline, explanation)
-  return { label: actionRowLabel(context) || actionText(context), caption }
+  const defaultHeadline = isSentToScheduler ? phrases.t('head.request.sent', { scheduler }) : phrases.t('after.other')
+  const headline = phrases.tOrEmpty(`after.${action.do}`, params) || defaultHeadline
+  // Without a label of its own, the row repeats the chapter's summary of the action, such as "Scale /web from 2 to 4".
+  return { label: actionRowLabel(context) || actionText(context), caption: phrases.caption(headline, explanation) }
 }
 
 function refusalRow(context: RowContext): RowTexts {

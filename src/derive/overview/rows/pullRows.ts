@@ -1,52 +1,66 @@
 /**
- * Writes the texts about image pulls and fetches (both called pulls here) for the Overview's sequence diagram. One row
- * covers the pulls of several `tasks`. Events count up to the trace record with the index (ordinal) `cursor`.
+ * Writes the texts about downloads for the Overview's sequence diagram. Before a task can start, its agent may have to
+ * `pull` an image or `fetch` files. One row of the diagram covers such a download for several `tasks`.
+ *
+ * No event marks the end of a download, so we take it to end with the next event of its task. An ordinal is the index
+ * of a trace record, and `cursor` is the ordinal of the playback position.
  */
 import type { Task } from '../../history/types.ts'
 import { eventsUntil, type OverviewContext, tasksOf, unique } from '../context.ts'
 import { taskStepAt } from '../facts.ts'
-import type { ChapterLog } from '../scan/types.ts'
+import type { ChapterEvent, ChapterLog } from '../scan/types.ts'
 import { type RowContext, type RowTexts, rowTexts } from './rowTexts.ts'
 import { taskTextParams } from './taskRows.ts'
 
-/** An agent pulls an image or fetches files. Once all pulls have ended, the label adds the time that it took. */
+/** Once all downloads of the row have ended, its label adds how long they took. */
 export function pullRow(context: RowContext<'pull' | 'fetch'>): RowTexts {
   const { phrases, scan, tasks, firstEvent, kind } = context
   const agentCount = unique(tasks.map(({ agent }) => agent)).length
   const params = { ...taskTextParams(context), image: tasks[0]?.image ?? '', count: agentCount }
   const texts = { ...rowTexts(phrases, kind, params), dependsOnLaterEvents: true }
-  const afterPull = eventsAfterPull(context)
-  const endMsByTask = new Map<Task | undefined, number>() // A pull ends with its task's next event.
-  for (const { task, ordinal } of afterPull) if (!endMsByTask.has(task)) endMsByTask.set(task, scan.timeOf(ordinal))
-  if (endMsByTask.size < tasks.length) return texts // Some are still pulling.
-  const durationsMs = [...endMsByTask.values()].map((endMs) => endMs - scan.timeOf(firstEvent.ordinal))
-  const [least, most] = [phrases.duration(Math.min(...durationsMs)), phrases.duration(Math.max(...durationsMs))]
+
+  const laterEvents = eventsAfterDownload(context)
+  const startMs = scan.timeOf(firstEvent.ordinal)
+  const durationsMs = new Map<Task, number>()
+  for (const { task, ordinal } of laterEvents)
+    if (task && !durationsMs.has(task)) durationsMs.set(task, scan.timeOf(ordinal) - startMs)
+  const isStillDownloading = durationsMs.size < tasks.length
+  if (isStillDownloading) return texts
+
+  const least = phrases.duration(Math.min(...durationsMs.values()))
+  const most = phrases.duration(Math.max(...durationsMs.values()))
   const label = phrases.withDetail(texts.label, least === most ? most : phrases.t('range', { least, most }))
-  const ledOnlyToFailures = afterPull.every(({ update }) => update?.state === 'TASK_FAILED')
-  return { ...texts, label, isTrouble: ledOnlyToFailures }
+  // If nothing but TASK_FAILED has followed, no task got past its download.
+  const haveAllFailed = laterEvents.every(({ update }) => update?.state === 'TASK_FAILED')
+  return { ...texts, label, isTrouble: haveAllFailed }
 }
 
-/** The events that follow the pulls of the row's tasks. Some tasks start later, so launches and pulls are skipped. */
-function eventsAfterPull({ chapter, cursor, tasks, firstEvent, kind: rowKind }: RowContext): ChapterLog['events'] {
-  const taskEvents = eventsExceptStarting(chapter, cursor).filter(({ task }) => task && tasks.includes(task))
-  return taskEvents.filter(({ ordinal, kind }) => ordinal > firstEvent.ordinal && kind !== rowKind && kind !== 'launch')
+/**
+ * What has happened to the row's tasks after their downloads. The row begins with the first task's download, when the
+ * other tasks may have yet to be sent to their agents (`launch`) and to begin their own. Those events are left out.
+ */
+function eventsAfterDownload({ chapter, cursor, tasks, firstEvent, kind: downloadKind }: RowContext): ChapterEvent[] {
+  return eventsExceptStarting(chapter, cursor)
+    .filter(({ task, ordinal }) => ordinal > firstEvent.ordinal && task && tasks.includes(task))
+    .filter(({ kind }) => kind !== 'launch' && kind !== downloadKind)
 }
 
-/** `agent-3 is still pulling nginx: 3 s so far.`, if the newest event of any task is the pull of its image. */
-export function stillPullingText({ phrases, cursor, scan, chapter }: OverviewContext): string | false {
-  if (!chapter.events.some(({ kind }) => kind === 'pull')) return false
+/** "agent-3 is still pulling nginx: 3 s so far." Null if no task of the chapter waits for its image. */
+export function stillPullingText({ phrases, cursor, scan, chapter }: OverviewContext): string | null {
+  if (!chapter.events.some(({ kind }) => kind === 'pull')) return null
   const newestEventByTask = new Map(eventsExceptStarting(chapter, cursor).map((event) => [event.task, event]))
-  const pulls = [...newestEventByTask.values()].filter(({ kind }) => kind === 'pull')
-  const tasks = tasksOf(pulls).filter((task) => taskStepAt(task, cursor)?.state === 'launching')
-  const agents = tasks.map(({ agent }) => agent)
-  const [firstTask] = tasks
-  if (!firstTask) return false
-  const time = phrases.duration(scan.timeOf(cursor) - scan.timeOf(newestEventByTask.get(firstTask)?.ordinal ?? cursor))
-  const params = { agents: phrases.agents(agents), image: firstTask.image ?? '', count: new Set(agents).size, time }
-  return phrases.t('tell.stillPulling', params)
+  const ongoingPulls = [...newestEventByTask.values()].filter(
+    ({ kind, task }) => kind === 'pull' && task && taskStepAt(task, cursor)?.state === 'launching',
+  )
+  const [firstPull] = ongoingPulls
+  if (!firstPull) return null
+  const agents = tasksOf(ongoingPulls).map(({ agent }) => agent)
+  const image = firstPull.task?.image ?? ''
+  const time = phrases.duration(scan.timeOf(cursor) - scan.timeOf(firstPull.ordinal))
+  return phrases.t('tell.stillPulling', { agents: phrases.agents(agents), count: unique(agents).length, image, time })
 }
 
-/** TASK_STARTING does not end a pull, because the tasks of a group report it before their images are there. */
-function eventsExceptStarting({ events }: ChapterLog, cursor: number): ChapterLog['events'] {
+/** TASK_STARTING does not end a download, because the tasks of a group report it before their images are there. */
+function eventsExceptStarting({ events }: ChapterLog, cursor: number): ChapterEvent[] {
   return eventsUntil(events, cursor).filter(({ update }) => update?.state !== 'TASK_STARTING')
 }

@@ -1,8 +1,12 @@
 /**
- * Finds the Overview chapter of the fault, the repair (kind `recovery`) or the operator's call that is behind an event
- * of a task: a TASK_UNREACHABLE update, for example, belongs to the chapter "Crash agent-1". `scan.latest` has the
- * latest chapter about each part of the cluster, so the rules here only decide which part is to blame. They return null
- * if the task has reasons of its own. `ordinal` is the index of the event's trace record; `bodyString` reads its fields.
+ * The Overview tells a run as chapters. Each fault, repair or operator's call has its own, which also shows the effects
+ * on tasks: a TASK_UNREACHABLE update, for example, belongs to "Crash agent-1". This file finds that chapter.
+ *
+ * The rules only decide which part of the cluster is to blame. `scan.latest` then has the latest chapter about it:
+ *
+ *     chapterAbout('agent', id)              the agent's outage or repair
+ *     chapterAbout('operatorCall', id)       a call about the agent, such as a drain
+ *     chapterAboutMasterOrMember(kind, id)   that of the agent or framework, or that of the master if it is newer
  */
 import type { Task } from '../../history/types.ts'
 import { endCauseOf, isKilledOnReturn, taskStepAt } from '../facts.ts'
@@ -14,9 +18,13 @@ import type { ChapterLog } from './types.ts'
 /** Reasons with which an agent that has restarted reports what became of its tasks. */
 const REASON_AFTER_RESTART = /^REASON_(?:(?:SLAVE|AGENT)_RESTARTED|EXECUTOR_REREGISTRATION_TIMEOUT)$/
 
+/**
+ * `ordinal` is the index of a trace record about the task: a change of its state, a KILL, or the first message that
+ * carries a status update. Returns null if the cluster is not to blame, as when the task's process crashes.
+ */
 export function findCauseChapter(scan: Scan, task: Task, ordinal: number): ChapterLog | null {
   const { latest, trace } = scan
-  const endCause = endCauseOf(task, ordinal)
+  const endCause = endCauseOf(task, ordinal) // Known as soon as someone begins to stop the task.
   const isStoppingOrEnded = endCause !== null
 
   // First, the deliberate stops. All events of such a task go to the same chapter.
@@ -26,7 +34,8 @@ export function findCauseChapter(scan: Scan, task: Task, ordinal: number): Chapt
   const repair = isStoppingOrEnded ? repairThatDeliversKill(scan, task) : null
   if (repair) return repair
 
-  // Next, what the master concludes by itself. Its own status updates begin with the hop to the scheduler.
+  // Next, what the master concludes by itself. An update normally travels from the executor through the agent and the
+  // master to the scheduler. If its first message already goes to the scheduler, the master has created it.
   const isMessage = trace.typeOf(ordinal) === 'sent'
   const isMasterUpdate = isMessage && trace.stepOf(ordinal) === LAUNCH_STEP.updateToScheduler
   if (isMasterUpdate) return chapterOfMasterUpdate(scan, task, ordinal)
@@ -64,6 +73,7 @@ function repairThatDeliversKill({ latest }: Scan, task: Task): ChapterLog | null
 function chapterOfMasterUpdate({ trace, latest, causes }: Scan, task: Task, ordinal: number): ChapterLog | null {
   const reason = trace.bodyString(ordinal, 'reason')
   if (reason === 'REASON_RECONCILIATION') {
+    // Routine reconciliations have no chapter. One that the user or a repair has set off goes to that chapter.
     const trigger = causes.chapterBehind(ordinal)
     const isAskedByUser = trigger?.action?.do === 'reconcile' || trigger?.action?.do === 'call'
     return isAskedByUser || trigger?.kind === 'recovery' ? trigger : null
@@ -72,6 +82,7 @@ function chapterOfMasterUpdate({ trace, latest, causes }: Scan, task: Task, ordi
   return isRefusedLaunch ? null : latest.chapterAboutMasterOrMember('agent', task.agent)
 }
 
+/** An agent is to blame for an update if it kills the task for a drain, has just restarted, or is down. */
 function chapterOfAgentUpdate(scan: Scan, { agent }: Task, ordinal: number): ChapterLog | null {
   const isKill = scan.trace.bodyString(ordinal, 'state')?.startsWith('TASK_KILL')
   if (isKill && scan.isAgentInState(agent, 'draining', ordinal)) return scan.latest.chapterAbout('operatorCall', agent)

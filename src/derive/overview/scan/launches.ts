@@ -1,8 +1,16 @@
 /**
- * Sorts the steps of a launch into the Overview's chapters, from the ACCEPT until the executor gets the task, and
- * ACCEPTs that only reserve. A workload is an app or job. `ordinal` is the index of the trace record being read, and
- * `round` the message with the accepted offer. If several chapters show an event, the playback's Next button skips it
- * in all but one (`isSkippedByNext`).
+ * The Overview tells a run as chapters, such as "Submit /web". While the trace is scanned, this file turns the records
+ * of a task's launch into events of these kinds, which `addLaunchEvent` adds to the chapter of the task's workload
+ * (its app or job):
+ *
+ *     accept        the scheduler accepts an offer
+ *     launch        the master sends the task to its agent
+ *     pull, fetch   the agent downloads an image or files
+ *     start         the agent hands the task to the executor
+ *
+ * `ordinal` is the index of the record being read. `round` is the message that brought the accepted offer, and its
+ * `offerChapters` are the chapters that show this message without being about a workload. If several chapters show an
+ * event, the playback's Next button should stop for it only once, so the copies are marked `isSkippedByNext`.
  */
 import type { MessageBodies } from '#model/messages/bodies.ts'
 import type { Operation } from '#model/messages/objects.ts'
@@ -29,9 +37,13 @@ export function scanLaunches(scan: Scan, ordinal: number, round?: OfferRound): v
   const manualChapters = manualAcceptChapters(scan, ordinal, round)
   for (const task of scan.history.launchedBy(ordinal)) {
     const taskLog = scan.taskLog(task)
-    updateWorkloadForLaunch(scan, taskLog.workload, ordinal)
-    // Remember the run's first ACCEPT for an app, because its caption introduces the terms.
-    if (taskLog.workload.kind === 'app') scan.firstAcceptOrdinal ??= ordinal
+    const { workload } = taskLog
+    if (workload.kind === 'job') refreshNeedsOfJob(scan, workload, ordinal)
+    // A scheduler outside the simulator does not reveal what it wants, so the launch itself begins its next chapter.
+    if (workload.kind === 'outside' && workload.currentChapter?.hasEnded)
+      beginNextChapter(scan, workload, ordinal, { origin: 'demand' })
+    // Remember the run's first ACCEPT for an app, because its caption introduces the term "instance".
+    if (workload.kind === 'app') scan.firstAcceptOrdinal ??= ordinal
     // If frameworks competed for the offer, the chapter of that contest shows all steps of the launch.
     taskLog.contestChapter = round?.allocation.contestChapter ?? null
     const event: TaskEvent = { ordinal, kind: 'accept', messages: [ordinal], task, ...(round && { round }) }
@@ -41,22 +53,20 @@ export function scanLaunches(scan: Scan, ordinal: number, round?: OfferRound): v
   }
 }
 
-/** The chapters of the actions with which the user has sent this ACCEPT, or has answered its offer by hand. */
+/**
+ * The user can play the scheduler, by sending a raw `call` or with the action `answerOffer`. Returns the chapters of
+ * the actions that have produced this ACCEPT in either way.
+ */
 function manualAcceptChapters(scan: Scan, ordinal: number, round?: OfferRound): readonly ChapterLog[] {
   const actionChapter = scan.causes.actionChapterBehind(ordinal)
   if (actionChapter?.action?.do === 'call') return [actionChapter]
   return round?.offerChapters.filter(({ action }) => action?.do === 'answerOffer') ?? []
 }
 
-function updateWorkloadForLaunch(scan: Scan, workload: WorkloadLog, ordinal: number): void {
-  if (workload.kind === 'job') {
-    // The job's next task, if it has one, may need other resources, so the cached need is dropped.
-    workload.cachedDemand = null
-    scan.workloads.setNeedsOffers(workload, unplacedCountAt(scan, workload, ordinal) > 0)
-  }
-  // A scheduler outside the simulator does not reveal what it wants, so the launch itself begins its next chapter.
-  if (workload.kind === 'outside' && workload.currentChapter?.hasEnded)
-    beginNextChapter(scan, workload, ordinal, { origin: 'demand' })
+/** After a launch, a job's next task may need other resources, or there may be no task left to place. */
+function refreshNeedsOfJob(scan: Scan, job: WorkloadLog, ordinal: number): void {
+  job.cachedDemand = null
+  scan.workloads.setNeedsOffers(job, unplacedCountAt(scan, job, ordinal) > 0)
 }
 
 /** An ACCEPT that launches nothing, but reserves resources or gives them back. */
@@ -75,7 +85,7 @@ export function scanReservation(scan: Scan, ordinal: number, accept: Accept, rou
 function appOfReservation(operations: readonly Operation[]): string | null {
   const labelsAndVolumeIds = operations.flatMap((operation) => {
     if ('volumes' in operation) return operation.volumes
-    return 'role' in operation ? Object.values(operation.labels ?? {}) : []
+    return 'labels' in operation ? Object.values(operation.labels ?? {}) : []
   })
   const instanceId = INSTANCE_ID.exec(labelsAndVolumeIds.join(' '))?.[0]
   return instanceId === undefined ? null : appOfId(instanceId)

@@ -8,11 +8,12 @@
  *
  * The first two causes are obstacles, which do not usually end by themselves. The pull is a launch phase, which does.
  *
- * `diagnoseAt` finds the cause at one moment. `sampledWaitsInChapter` lists the waits that periodic diagnoses have
- * found, of which the last `isOpen` if it still lasts.
+ * There are two sources of causes. `sampledWaitsInChapter` lists the waits that periodic samples have found, so it
+ * knows how long a cause has lasted, but may be out of date. `diagnoseAt` finds the true cause at a single moment.
  *
- * `check.scanOrdinal` is the index of the record being scanned, from which on playback shows what we record.
- * `check.moment` is the moment that we diagnose. It lies just before that record if the record may end the wait.
+ * The scan calls each exported function on another occasion, and passes a `check` that says where it is in the run:
+ * - `moment` is the point in time to diagnose.
+ * - `scanOrdinal` is the index of the trace record being read. Playback hides our result until it reaches that record.
  */
 import type { Why } from '#model/explanation.ts'
 import type { WhyFacts } from '#model/whyFacts.ts'
@@ -23,7 +24,7 @@ import { NORMAL_WAIT_MS } from './scan.ts'
 import type { ChapterEnd, ProgressCheck, WorkloadChapter, WorkloadLog } from './types.ts'
 import { causeBeganMs, needsSequel, hadStretchWithoutWait } from './waitStart.ts'
 
-/** Marathon pauses between its requests for offers (revives). A wait of two pauses is normal, and not recorded. */
+/** Marathon limits how often it sends REVIVE, so even a sound launch may have to wait this long for the next one. */
 const MAX_REVIVE_WAIT_MS = 2 * NORMAL_WAIT_MS
 
 /** Called once per simulated second. Records a cause that has lasted for some seconds and still holds. */
@@ -31,15 +32,19 @@ export function recordLastingWait(check: ProgressCheck, chapter: WorkloadChapter
   const { scan, scanOrdinal, moment } = check
   if (mayBeCrashLoop(check, chapter)) return
   const lastWait = sampledWaitsInChapter(scan, chapter, moment).at(-1)
-  if (!lastWait?.isOpen || !isWorthReporting(chapter, lastWait.why)) return
-  // Samples are only taken now and then, so a fresh diagnosis must confirm the cause.
+  const isStillWaiting = lastWait?.isOpen
+  if (!isStillWaiting || !isWorthReporting(chapter, lastWait.why)) return
   const { why, facts } = diagnoseAt(scan, chapter.workload, moment)
-  if (why !== lastWait.why) return
-  const revivesSoon = facts.revivesAtMs !== undefined && facts.revivesAtMs - lastWait.fromMs < MAX_REVIVE_WAIT_MS
-  if (revivesSoon && !chapter.recordedWait) return
-  const waitChapter = beginSequelIfNeeded(check, chapter, why)
-  if (isLaunchPhase(why)) waitChapter.invalidateSummary(scanOrdinal)
-  else setWait(check, waitChapter, why, facts)
+  const isSampleOutdated = why !== lastWait.why
+  if (isSampleOutdated) return
+  // A routine wait for a REVIVE is no news, unless the chapter would otherwise go on reporting an earlier cause.
+  const isRoutineWait = facts.revivesAtMs !== undefined && facts.revivesAtMs - lastWait.fromMs < MAX_REVIVE_WAIT_MS
+  if (isRoutineWait && !chapter.recordedWait) return
+
+  const chapterForCause = beginSequelIfNeeded(check, chapter, why)
+  // A launch phase is progress, so it is not recorded as a wait. The cached summary only has to be written anew.
+  if (isLaunchPhase(why)) chapterForCause.invalidateSummary(scanOrdinal)
+  else setWait(check, chapterForCause, why, facts)
 }
 
 /** Soon after a failure, a wait may be part of a crash loop, which stays in one chapter. */
@@ -64,7 +69,10 @@ function beginSequelIfNeeded(check: ProgressCheck, chapter: WorkloadChapter, why
   return beginWaitChapter(check, chapter.workload, 'sequel', causeBeganMs(check, chapter, why))
 }
 
-/** Begins the workload's next chapter with a wait, dated back to `fromMs`. */
+/**
+ * Begins the workload's next chapter, dated back to `fromMs`, when the wait began. A 'sequel' continues the story of
+ * the previous chapter, whereas a 'loss' starts a new one, about an app that was running and has lost instances.
+ */
 function beginWaitChapter(check: ProgressCheck, workload: WorkloadLog, origin: 'sequel' | 'loss', fromMs: number) {
   const { scan, scanOrdinal } = check
   const firstOrdinal = Math.min(scanOrdinal, scan.firstOrdinalAtTime(fromMs))
@@ -79,8 +87,8 @@ function setWait({ scanOrdinal, moment }: ProgressCheck, chapter: WorkloadChapte
 }
 
 /**
- * Called before a user's action, such as adding an agent, which may remove an obstacle before `recordLastingWait` has
- * seen it. Records the obstacle if the chapter has done nothing but wait for it.
+ * Called when the user changes the cluster, with a `moment` just before that. Adding an agent, for example, may remove
+ * an obstacle that `recordLastingWait` has not seen yet. We record it if the chapter has done nothing but wait for it.
  */
 export function recordObstacleBeforeAction(check: ProgressCheck, chapter: WorkloadChapter): void {
   const { scan, moment } = check
@@ -93,7 +101,7 @@ export function recordObstacleBeforeAction(check: ProgressCheck, chapter: Worklo
   if (hasWaitedThroughout) setWait(check, chapter, why, facts)
 }
 
-/** Begins a sequel for an app that has run since `previousEnd`, but whose deployment hangs. */
+/** Called for an app whose chapter has ended. Its deployment may still hang, because an old instance does not stop. */
 export function beginSequelIfDeploymentHangs(
   check: ProgressCheck,
   workload: WorkloadLog,
@@ -103,18 +111,20 @@ export function beginSequelIfDeploymentHangs(
   if (sinceMs === null) return
   const { why, facts } = diagnoseAt(check.scan, workload, check.moment)
   if (why === null) return
-  const sequel = beginWaitChapter(check, workload, 'sequel', Math.max(sinceMs, previousEnd.atMs + 1))
+  const sequel = beginWaitChapter(check, workload, 'sequel', clampToAfter(previousEnd, sinceMs))
   setWait(check, sequel, why, facts)
 }
 
 /**
- * At the end of the run, makes sure that a workload that is left waiting has a last chapter for that cause. The chapter
- * needs no `recordedWait`, because a summary at the end of the run reports any cause that it finds.
+ * Called at the end of the run. Gives a workload that is left waiting a last chapter for that cause, however brief the
+ * wait. We need not call `setWait`, because a summary at the end of the run makes its own diagnosis.
  */
 export function recordFinalWait(check: ProgressCheck, chapter: WorkloadChapter): void {
   const { end } = chapter
-  if (end?.state === 'running') return recordFinalOutage(check, chapter, end)
-  if (end || chapter.failures.length > 0) return
+  const endedWithAllRunning = end?.state === 'running'
+  if (endedWithAllRunning) return recordFinalOutage(check, chapter, end)
+  const isOverOrFailing = end !== null || chapter.failures.length > 0
+  if (isOverOrFailing) return
   const { why } = diagnoseAt(check.scan, chapter.workload, check.moment)
   if (why !== null) beginSequelIfNeeded(check, chapter, why)
 }
@@ -122,11 +132,14 @@ export function recordFinalWait(check: ProgressCheck, chapter: WorkloadChapter):
 /** Begins a last chapter for an app that was running, but whose instances are now cut off or have no scheduler. */
 function recordFinalOutage(check: ProgressCheck, chapter: WorkloadChapter, end: ChapterEnd): void {
   const { scan, moment } = check
+  // This test is cheaper than a diagnosis, and rules out the apps that still run.
   if (!waitsInSchedulerView(scan, chapter.workload, moment)) return
   const { why } = diagnoseAt(scan, chapter.workload, moment)
   if (why === null) return
-  const wait = sampledWaitsInChapter(scan, chapter, moment).at(-1)
-  // If the samples have seen this outage, we date it back to their start, but not into the previous chapter.
-  const fromMs = wait?.why === why && wait.isOpen ? Math.max(wait.fromMs, end.atMs + 1) : moment.atMs
-  beginWaitChapter(check, chapter.workload, 'loss', fromMs)
+  const lastWait = sampledWaitsInChapter(scan, chapter, moment).at(-1)
+  const isOutageSampled = lastWait?.why === why && lastWait.isOpen
+  beginWaitChapter(check, chapter.workload, 'loss', isOutageSampled ? clampToAfter(end, lastWait.fromMs) : moment.atMs)
 }
+
+/** A workload's chapters must not overlap, so a new one begins at least 1 ms after the end of the previous one. */
+const clampToAfter = (previousEnd: ChapterEnd, atMs: number): number => Math.max(atMs, previousEnd.atMs + 1)

@@ -1,0 +1,77 @@
+/**
+ * Counts the tasks whose processes run at a trace record, which is given by its index (ordinal). Going through 50,000
+ * tasks at each step of the playback would be too slow, so we read the run's history once, and store the counts after
+ * every change.
+ *
+ * The history has two lists for this. `events` has each new state (step) of a task as the master knows it, and
+ * `processChanges` has the real starts and exits of the processes.
+ */
+import { getOrAdd } from '#base/collections.ts'
+import { isProcessRunning, stepAt } from '../history/steps.ts'
+import type { History, Task } from '../history/types.ts'
+import { IntColumn } from '../trace/columns.ts'
+
+export interface TaskCounts {
+  /** Tasks whose processes run, also on agents that the master has lost. */
+  readonly runningTasks: number
+  /** Running tasks that the master has given up. */
+  readonly outOfContact: number
+}
+
+const counters = new WeakMap<History, TaskCounter>()
+
+export function taskCountsAt(history: History, ordinal: number): TaskCounts {
+  return getOrAdd(counters, history, () => new TaskCounter()).at(history, ordinal)
+}
+
+function setMembership(tasks: Set<Task>, task: Task, isMember: boolean): void {
+  if (isMember) tasks.add(task)
+  else tasks.delete(task)
+}
+
+class TaskCounter {
+  /** A table with a row for each change: its record, and the sizes that the two sets below had after it. */
+  private readonly ordinals = new IntColumn()
+  private readonly countColumns = { running: new IntColumn(), outOfContact: new IntColumn() }
+  private readonly running = new Set<Task>()
+  private readonly outOfContact = new Set<Task>()
+  /** Tasks whose process has started and not exited. */
+  private readonly withLiveProcess = new Set<Task>()
+  private eventsRead = 0
+  private processChangesRead = 0
+
+  at(history: History, ordinal: number): TaskCounts {
+    this.readUntil(history, ordinal)
+    const index = this.ordinals.lastAtMost(ordinal)
+    if (index < 0) return { runningTasks: 0, outOfContact: 0 }
+    return { runningTasks: this.countColumns.running.at(index), outOfContact: this.countColumns.outOfContact.at(index) }
+  }
+
+  /** Reads on in both lists, always taking the entry that comes first in the trace. */
+  private readUntil({ events, processChanges }: History, ordinal: number): void {
+    for (;;) {
+      const event = events[this.eventsRead]
+      const change = processChanges[this.processChangesRead]
+      const eventOrdinal = event?.step.ordinal ?? Infinity
+      if (change && change.ordinal <= Math.min(eventOrdinal, ordinal)) {
+        this.processChangesRead += 1
+        setMembership(this.withLiveProcess, change.task, change.isAlive)
+        this.recount(change.task, change.ordinal)
+      } else if (event && eventOrdinal <= ordinal) {
+        this.eventsRead += 1
+        if (event.kind === 'task') this.recount(event.task, eventOrdinal)
+      } else return
+    }
+  }
+
+  private recount(task: Task, ordinal: number): void {
+    const { state, discrepancy } = stepAt(task.steps, ordinal) ?? {}
+    // The steps show a start only once TASK_RUNNING has reached the master, so we also look at the process itself.
+    const isAlive = this.withLiveProcess.has(task) && state !== 'ended'
+    setMembership(this.running, task, isAlive || isProcessRunning(task, ordinal))
+    setMembership(this.outOfContact, task, discrepancy === 'stillRunning')
+    this.ordinals.push(ordinal)
+    this.countColumns.running.push(this.running.size)
+    this.countColumns.outOfContact.push(this.outOfContact.size)
+  }
+}
