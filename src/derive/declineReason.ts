@@ -1,8 +1,8 @@
 /**
  * Finds why a scheduler declined an offer. All views use this module, so that they give the same reason. A demand is
- * what one instance needs; a misfit (`NoMatch` in Marathon) is a check that an offer fails, such as too few CPUs.
+ * what one instance needs. A misfit (type `NoMatch`) is a need that an offer does not meet, such as too few CPUs.
+ * An `AppPoint` is the snapshot that Marathon has recorded of an app at one point in time.
  */
-import type { Misfit } from '#model/explanation.ts'
 import { resourcesOf } from '#model/resources.ts'
 import type { BatchSpec, MarathonSpec } from '#model/scenario/types.ts'
 import { insufficientResource } from '#model/shortages.ts'
@@ -49,14 +49,15 @@ const MILLI_PER_UNIT = 1000
 /** A larger framework gets no reason, because finding it reads all its tasks. */
 const MAX_BATCH_TASKS = 2000
 
-/** The reasons for the offers that a framework declines at a moment; without `candidate`, for whatever it has waiting. */
+/** Finds why a framework declines offers at a moment; without `candidate`, for whatever it has waiting. */
 export function declineReasonFinder(moment: TraceMoment, framework: string, candidate?: Candidate): Finder {
   const spec = moment.scenario.frameworks.find(({ id }) => id === framework)
   if (spec?.kind === 'marathon') return finderForMarathon(moment, spec, candidate)
-  if (candidate) return finderByAmounts(candidate)
+  if (candidate) return finderForCandidate(candidate)
   return spec?.kind === 'batch' ? finderForBatch(moment, spec) : UNKNOWN
 }
 
+/** If several apps wait, the first misfit is the reason. Without any misfit, it is the first other reason. */
 function finderForMarathon({ trace, ordinal, at }: TraceMoment, spec: MarathonSpec, candidate?: Candidate): Finder {
   const candidateApp = candidate && appAt(trace, spec.id, candidate.id, ordinal)
   const apps = candidateApp
@@ -70,59 +71,67 @@ function finderForMarathon({ trace, ordinal, at }: TraceMoment, spec: MarathonSp
   }
 }
 
-/** Uses the reason that Marathon recorded in its launch queue, or else the first resource that the offer lacks. */
-function finderForApp(snapshot: AppPoint, spec: MarathonSpec, atMs: number): Finder {
-  const { id: subject, offers = [], tasks, delayUntilMs } = snapshot
-  const recorded = new Map(offers.map(({ offer, reasons }) => [offer, reasons[0]]))
-  const demand = demandOfApp(snapshot.app, spec.flags)
-  const findShortage = shortageFinder(demand)
-  const isBackingOff = waitsForOffer(snapshot) && (delayUntilMs ?? 0) > atMs
-  // `leaves` marks an outdated or stopping instance, and `Scheduled` one that waits for an offer.
-  const hasQueuedOldInstance = tasks.some(({ leaves, condition }) => leaves && condition === 'Scheduled')
+function finderForApp(point: AppPoint, spec: MarathonSpec, atMs: number): Finder {
+  const { id: subject, offers = [], tasks, delayUntilMs } = point
+  const recordedMisfits = new Map(offers.map(({ offer, reasons }) => [offer, reasons[0]]))
+  const demand = demandOfApp(point.app, spec.flags)
+  const firstMisfitOf = makeResourceCheck(demand)
+  const isBackingOff = waitsForOffer(point) && (delayUntilMs ?? 0) > atMs
+  const hasQueuedOldInstance = tasks.some(({ leaves: isOld, condition }) => isOld && condition === 'Scheduled')
+  const reasonFor = (offer: DeclinedOffer, misfit: NoMatch): DeclineReason => {
+    const isOldVersion = hasQueuedOldInstance && isAboutOlderVersion(misfit, demand, firstMisfitOf(offer))
+    return { ...misfit, kind: 'misfit', subject, ...(isOldVersion && { isOldVersion }) }
+  }
   return (offer) => {
-    const recordedReason = recorded.get(offer.id)
-    if (!recordedReason && isBackingOff) return { kind: 'backoff', subject }
-    const misfit = recordedReason ?? findShortage(offer)
-    if (!misfit) return waitsForOffer(snapshot) ? null : { kind: 'idle' }
-    const isOldVersion = hasQueuedOldInstance && isAboutOlderVersion(misfit, demand, findShortage(offer))
-    return { ...misfit, kind: 'misfit', subject, ...(isOldVersion ? { isOldVersion } : {}) }
+    // Marathon records its reason only for the newest unused offer of each agent. For others we work it out.
+    const recorded = recordedMisfits.get(offer.id)
+    if (recorded) return reasonFor(offer, recorded)
+    if (isBackingOff) return { kind: 'backoff', subject }
+    const computed = firstMisfitOf(offer)
+    if (computed) return reasonFor(offer, computed)
+    return waitsForOffer(point) ? null : { kind: 'idle' }
   }
 }
 
 function finderForBatch(moment: TraceMoment, spec: BatchSpec): Finder {
   if (spec.tasks.reduce((sum, { count }) => sum + (count ?? 1), 0) > MAX_BATCH_TASKS) return UNKNOWN
   const [next] = summarizeBatchTasks(moment, spec).missing
-  return next ? finderByAmounts({ id: next.task.id, demand: demandOfTask(next.task, next.count) }) : IDLE
+  return next ? finderForCandidate({ id: next.task.id, demand: demandOfTask(next.task, next.count) }) : IDLE
 }
 
-/** The first resource that an offer lacks. Most agents of a large cluster offer the same, so answers are cached. */
-function shortageFinder(demand: Demand): (offer: DeclinedOffer) => NoMatch | undefined {
-  const cache = new Map<string, Misfit | undefined>()
-  const withoutPlacementRules = { ...demand, constraints: [], staysInRegion: false }
-  return ({ resources }) => {
-    if (!cache.has(resources))
-      cache.set(resources, misfitsOf(withoutPlacementRules, resourcesOf(resources), NO_PLACEMENT_INFO)[0])
-    return cache.get(resources) as NoMatch | undefined
-  }
-}
-
-function finderByAmounts({ id, demand }: Candidate): Finder {
+function finderForCandidate({ id, demand }: Candidate): Finder {
   if (!demand) return IDLE
-  const findShortage = shortageFinder(demand)
+  const firstMisfitOf = makeResourceCheck(demand)
   return (offer) => {
-    const misfit = findShortage(offer)
+    const misfit = firstMisfitOf(offer)
     return misfit ? { ...misfit, kind: 'misfit', subject: id } : null
   }
 }
 
-/** Whether Marathon's reason is about another amount or role than the app's newest version asks for. */
-function isAboutOlderVersion({ reason, needed }: NoMatch, demand: Demand, ofNewest: NoMatch | undefined): boolean {
-  if (reason === 'UnfulfilledRole') return ofNewest?.reason !== reason
-  const resource = insufficientResource(reason)
-  return resource !== undefined && demand.scalars[resource] / MILLI_PER_UNIT !== Number(needed)
+/** Checks only an offer's resources. Most agents of a large cluster offer the same, so the answers are cached. */
+function makeResourceCheck(demand: Demand): (offer: DeclinedOffer) => NoMatch | undefined {
+  const cache = new Map<string, NoMatch | undefined>()
+  const withoutPlacementRules = { ...demand, constraints: [], staysInRegion: false }
+  return ({ resources }) => {
+    if (!cache.has(resources)) {
+      const [first] = misfitsOf(withoutPlacementRules, resourcesOf(resources), NO_PLACEMENT_INFO)
+      cache.set(resources, first as NoMatch | undefined)
+    }
+    return cache.get(resources)
+  }
 }
 
-/** Whether the app's snapshot has queued instances that no offer has matched yet. */
-function waitsForOffer({ queued, unmatched = queued }: AppPoint): boolean {
-  return unmatched > 0
+/**
+ * A misfit such as "needs 4 CPUs" must be about an older version of the app if the newest version needs 2. So must an
+ * unaccepted role, unless the newest version fails the same offer for that reason too (`newestMisfit`).
+ */
+function isAboutOlderVersion(misfit: NoMatch, newestDemand: Demand, newestMisfit: NoMatch | undefined): boolean {
+  if (misfit.reason === 'UnfulfilledRole') return newestMisfit?.reason !== 'UnfulfilledRole'
+  const resource = insufficientResource(misfit.reason)
+  return resource !== undefined && newestDemand.scalars[resource] / MILLI_PER_UNIT !== Number(misfit.needed)
+}
+
+/** `unmatched` counts the queued instances that still lack an offer. It is omitted if all of them do. */
+function waitsForOffer({ queued, unmatched }: AppPoint): boolean {
+  return (unmatched ?? queued) > 0
 }

@@ -30,7 +30,7 @@ function measure(value: Value, trace: TraceStore): Measurement {
 
 function evaluate(expression: Expression, trace: TraceStore): Verdict {
   switch (expression.kind) {
-    case 'not':
+    case 'not': // Only the end of the run shows that something did not happen.
       return { holds: !evaluate(expression.of, trace).holds, ordinal: trace.count - 1 }
     case 'and': {
       const left = evaluate(expression.left, trace)

@@ -17,7 +17,6 @@ const mayHaveTypo = ({ name, words: [argument] }: Call): boolean =>
   argument !== undefined && name !== 'share' && !KNOWN_NAMES.includes(argument)
 
 function occursIn(trace: TraceStore, { name: measure, words: [argument = ''] }: Call): boolean {
-  // `stringIndexOf` returns the index in the trace's table of strings, or -1.
   return measure === 'waits' ? seriesOfApp(trace, argument).length > 0 : trace.stringIndexOf(argument) >= 0
 }
 

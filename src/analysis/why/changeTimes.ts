@@ -1,6 +1,6 @@
 /**
  * Lists the times at which a run recorded a change, so that `next.ts`, which predicts when a waiting app starts, can
- * skip all other times. `original` explains the wait of that app or framework at the moment that the user asks about.
+ * skip all other times. `wait` describes that app or framework at the moment that the user asks about.
  */
 import { lastAtMost } from '#base/search.ts'
 import { historyOf } from '#derive/history/history.ts'
@@ -31,27 +31,27 @@ export function timesOfAnyChange(run: Replay, afterMs: number, untilMs: number):
   return sortedWithin(times, afterMs, untilMs)
 }
 
-/** When more instances served than in `original`, or all wanted ones. For a framework: when any of its apps changed. */
-function timesOfHigherCounts({ trace }: Replay, original: Explanation, afterMs: number): readonly number[] {
-  if (!('app' in original)) {
-    const prefix = appSeries(original.scheduler ?? '', '')
+/** When more instances served than in `wait`, or all wanted ones. For a framework: when any of its apps changed. */
+function timesOfHigherCounts({ trace }: Replay, wait: Explanation, afterMs: number): readonly number[] {
+  if (!('app' in wait)) {
+    const prefix = appSeries(wait.scheduler ?? '', '')
     const apps = [...trace.series.values()].filter(({ name }) => name.startsWith(prefix))
     return apps.flatMap((series) => timesAfter(series, afterMs))
   }
-  const series = trace.series.get(appSeries(original.scheduler ?? '', original.app))
+  const series = trace.series.get(appSeries(wait.scheduler ?? '', wait.app))
   if (!series) return []
   return series.timesMs.filter((atMs, index) => {
     if (atMs <= afterMs) return false
     const counts = servingCountsAt(trace, series, index)
-    return !counts || counts.serving > original.instances.running || counts.serving >= counts.wanted
+    return !counts || counts.serving > wait.instances.running || counts.serving >= counts.wanted
   })
 }
 
 /** When more instances may have begun to serve: by the scheduler's counts, or because a task or a component changed. */
-export function timesOfPossibleProgress(run: Replay, original: Explanation, afterMs: number, untilMs: number) {
+export function timesOfPossibleProgress(run: Replay, wait: Explanation, afterMs: number, untilMs: number) {
   const events = historyEventsAfter(run, afterMs).filter((event) =>
-    event.kind === 'task' ? event.task.workload.framework === original.scheduler : event.kind === 'component',
+    event.kind === 'task' ? event.task.workload.framework === wait.scheduler : event.kind === 'component',
   )
-  const times = [...events.map(({ step }) => step.atMs), ...timesOfHigherCounts(run, original, afterMs)]
+  const times = [...events.map(({ step }) => step.atMs), ...timesOfHigherCounts(run, wait, afterMs)]
   return sortedWithin(times, afterMs, untilMs)
 }

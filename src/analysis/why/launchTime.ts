@@ -6,8 +6,11 @@
  * Example: at the question, at 60 s, 1 of 3 instances serves. With the fix, a second one serves from 12 s until after
  * 60 s, so the result is 12 s. Had it stopped again at 30 s, it would not count.
  *
- * Examining one moment is slow, so we take three steps: the instance counts in the trace give candidate periods,
- * `isFixedAt` confirms one of them, and a bisection finds the first millisecond of the improvement.
+ * The subject is "improved" if more of its instances serve than in the baseline, or if it no longer waits. It is
+ * "fixed" if it also still has a scheduler. Testing that is slow, so we take three steps:
+ * 1. The instance counts in the trace give the periods in which the subject may be improved.
+ * 2. `isFixedAt` confirms one of these periods.
+ * 3. `improvementStart` searches that period for the first millisecond of the improvement.
  */
 import { partitionPoint } from '#base/search.ts'
 import { historyOf } from '#derive/history/history.ts'
@@ -30,39 +33,6 @@ export function improvedSinceMs(run: Replay, baseline: Baseline): number | null 
   return firstConfirmedStart(run, baseline, periods) ?? finishedOrReconnectedStart(run, baseline, periods)
 }
 
-/** Whether more of the subject's instances serve `now` than in the baseline, or the subject no longer waits. */
-function isImproved(moment: TraceMoment, now: PendingWorkload, baseline: Baseline): boolean {
-  if (now.serving > baseline.workload.serving) return true
-  // An app that is scaled to zero does not wait any more either, but that is no improvement.
-  const isScaledToZero = now.wanted === 0 && !now.isDone
-  return !isScaledToZero && !isWaiting(moment, now.framework, now)
-}
-
-/** Whether the subject is improved and still has a scheduler. Only a batch framework that is done needs none. */
-export function isFixedAt(run: Replay, baseline: Baseline, atMs: number): boolean {
-  const moment = run.momentAt(atMs)
-  const now = pendingWorkloadOf(moment, baseline.subject)
-  if (!now || !isImproved(moment, now, baseline)) return false
-  return now.isDone === true || !isSchedulerGone(moment, now.framework)
-}
-
-/** Since when the subject has been improved without a break, looking back from `improvedMs` as far as `fromMs`. */
-function improvementStart(run: Replay, baseline: Baseline, fromMs: number, improvedMs: number): number {
-  const isNotImproved = (ms: number): boolean => {
-    const moment = run.momentAt(ms)
-    const now = pendingWorkloadOf(moment, baseline.subject)
-    return !now || !isImproved(moment, now, baseline)
-  }
-  // Bisection needs a range with a single switch to "improved", but an outage can interrupt an improvement. To find the
-  // last such range, we probe the millisecond before each change in an outage of the master, an agent or a scheduler.
-  const beforeChangesMs = historyOf(run).components.flatMap(({ steps }) => steps.map(({ atMs }) => atMs - 1))
-  const probesMs = [fromMs, ...beforeChangesMs.filter((ms) => ms > fromMs && ms < improvedMs).sort((a, b) => a - b)]
-  const lastUnimprovedMs = probesMs.findLast(isNotImproved)
-  if (lastUnimprovedMs === undefined) return fromMs
-  const firstImprovedMs = probesMs.find((ms) => ms > lastUnimprovedMs) ?? improvedMs
-  return partitionPoint(lastUnimprovedMs, firstImprovedMs, isNotImproved)
-}
-
 /** The start of the first improvement that `isFixedAt` confirms after the question. */
 function firstConfirmedStart(run: Replay, baseline: Baseline, periods: Iterable<Period>): number | null {
   for (const { startMs, endMs } of periods) {
@@ -76,6 +46,42 @@ function firstConfirmedStart(run: Replay, baseline: Baseline, periods: Iterable<
   return null
 }
 
+function isImproved(moment: TraceMoment, workload: PendingWorkload, baseline: Baseline): boolean {
+  if (workload.serving > baseline.workload.serving) return true
+  // An app that is scaled to zero does not wait any more either, but that is no improvement.
+  const isScaledToZero = workload.wanted === 0 && !workload.isDone
+  return !isScaledToZero && !isWaiting(moment, workload.framework, workload)
+}
+
+export function isFixedAt(run: Replay, baseline: Baseline, atMs: number): boolean {
+  const moment = run.momentAt(atMs)
+  const workload = pendingWorkloadOf(moment, baseline.subject)
+  if (!workload || !isImproved(moment, workload, baseline)) return false
+  // A batch framework that has done all its work no longer needs its scheduler.
+  return workload.isDone === true || !isSchedulerGone(moment, workload.framework)
+}
+
+/**
+ * Since when the subject has been improved without a break, looking back from `improvedMs` as far as `fromMs`.
+ *
+ * If it improves at 12 s, but its agent is cut off from 20 s to 25 s, a plain bisection might return 12 s. So we first
+ * probe just before each start and end of an outage, and bisect only from the last probe that fails: here, 24.999 s.
+ */
+function improvementStart(run: Replay, baseline: Baseline, fromMs: number, improvedMs: number): number {
+  const isNotImproved = (ms: number): boolean => {
+    const moment = run.momentAt(ms)
+    const workload = pendingWorkloadOf(moment, baseline.subject)
+    return !workload || !isImproved(moment, workload, baseline)
+  }
+  // The components are the master, the agents and the schedulers. Each step is a change, such as going down.
+  const beforeChangesMs = historyOf(run).components.flatMap(({ steps }) => steps.map(({ atMs }) => atMs - 1))
+  const probesMs = [fromMs, ...beforeChangesMs.filter((ms) => ms > fromMs && ms < improvedMs).sort((a, b) => a - b)]
+  const lastUnimprovedMs = probesMs.findLast(isNotImproved)
+  if (lastUnimprovedMs === undefined) return fromMs
+  const firstImprovedMs = probesMs.find((ms) => ms > lastUnimprovedMs) ?? improvedMs
+  return partitionPoint(lastUnimprovedMs, firstImprovedMs, isNotImproved)
+}
+
 /**
  * A fix can help a batch framework although no additional task runs after the question, in two cases:
  * 1. The tasks ran and finished before the question.
@@ -84,10 +90,10 @@ function firstConfirmedStart(run: Replay, baseline: Baseline, periods: Iterable<
 function finishedOrReconnectedStart(run: Replay, baseline: Baseline, periods: readonly Period[]): number | null {
   const endMs = lastRecordMs(run)
   if (endMs <= baseline.questionMs || !isFixedAt(run, baseline, endMs)) return null
-  const earlyPeriod = periods.find(({ startMs }) => isFixedAt(run, baseline, startMs))
-  if (earlyPeriod) return earlyPeriod.startMs
+  const periodWithTasks = periods.find(({ startMs }) => isFixedAt(run, baseline, startMs))
+  if (periodWithTasks) return periodWithTasks.startMs // Case 1.
   // A framework also stops waiting when its tasks are lost, which must not pass for case 2.
-  const now = pendingWorkloadOf(run.momentAt(endMs), baseline.subject)
-  const hasKeptTasks = now !== null && now.serving > 0 && now.wanted === baseline.workload.wanted
+  const atEnd = pendingWorkloadOf(run.momentAt(endMs), baseline.subject)
+  const hasKeptTasks = atEnd !== null && atEnd.serving > 0 && atEnd.wanted === baseline.workload.wanted
   return hasKeptTasks ? improvementStart(run, baseline, baseline.questionMs, endMs) : null
 }

@@ -58,7 +58,7 @@ export class Trial {
     return this.launchesAtMs
   }
 
-  /** Continues the run to a time, also if its launch is known. */
+  /** Looks for the launch until a time, and simulates up to that time even if the launch comes sooner. */
   *runUntil(untilMs: number): Generator<void, void> {
     yield* this.findLaunch(() => false, untilMs)
     yield* this.advance(untilMs)

@@ -15,12 +15,12 @@ const LABEL_PX = { padding: 2, searchStep: 6, minAlongSegment: 30 }
 const LABEL_WIDTHS = [170, 125, 100, 84, 68, 52]
 const MAX_LABEL_LINES = 3
 /** A label should have few lines, and stand near the middle of a long segment, away from other arrows. */
-const LABEL_COST = { perLine: 15, perPxOffCentre: 0.3, bonusPerPx: 0.2, maxBonusPx: 100, nearOtherLine: 25 }
+const LABEL_COST = { perLine: 15, perPxOffCentre: 0.3, bonusPerPx: 0.2, maxBonusPx: 100, nearOtherArrow: 25 }
 
 /** The best free place for a text beside an arrow, or null. `space` includes the arrow itself. */
 export function labelBeside(points: readonly Point[], text: string, space: RoutingSpace): Label | null {
   const arrowSegments = segmentsOf(points)
-  const otherLines = space.segments.filter((line) => !arrowSegments.some((segment) => contains(segment, line)))
+  const otherArrows = space.segments.filter((line) => !arrowSegments.some((segment) => contains(segment, line)))
   const obstacles = [...space.solids, ...space.segments]
   let best: { readonly label: Label; readonly cost: number } | null = null
   for (const maxWidth of LABEL_WIDTHS) {
@@ -34,16 +34,16 @@ export function labelBeside(points: readonly Point[], text: string, space: Routi
         if ((best && cost >= best.cost) || !contains(space.area, place)) continue
         const padded = inflateRect(place, LABEL_PX.padding)
         if (obstacles.some((rect) => overlaps(padded, rect))) continue
-        // Close to another line, it could be taken for that line's label.
-        if (otherLines.some((line) => overlaps(inflateRect(place, LINE_SPACING), line)))
-          cost += LABEL_COST.nearOtherLine
+        // Close to another arrow, it could be taken for that arrow's label.
+        if (otherArrows.some((line) => overlaps(inflateRect(place, LINE_SPACING), line)))
+          cost += LABEL_COST.nearOtherArrow
         if (!best || cost < best.cost) best = { label: { ...place, lines }, cost }
       }
   }
   return best?.label ?? null
 }
 
-/** Places of a label on both sides of a segment of its arrow. */
+/** Places of a label on both sides of a segment. For a vertical one, we swap x and y (flip), and swap them back. */
 function labelCandidates(segment: Rect, width: number, height: number): Candidate[] {
   if (!isHorizontal(segment)) {
     // Text has no margin at its sides. To keep it off a vertical line, place a wider label and trim it afterwards.

@@ -13,7 +13,7 @@ export interface Contender {
   readonly role: string
   /** Resources of the framework's tasks and open offers. */
   readonly used: CpusAndMemory
-  /** Dominant share, 0..1. */
+  /** Dominant share, 0..1. It is unweighted, because the exercise assumes roles of weight 1. */
   readonly share: number
   readonly resource: keyof CpusAndMemory
 }
@@ -29,9 +29,9 @@ function amountOf(entry: RankedFramework | undefined, part: 'held' | 'total'): C
   return { cpus: of('cpus'), memMb: of('mem') }
 }
 
-/** The order before the first grant of an allocation run, for a cluster of CPUs and memory with roles of weight 1. */
-export function contendersAt(trace: TraceStore, allocation: number): Contenders {
-  const entries = drfOrderForGrant(trace, allocation, firstGrantIndex(trace, allocation))?.entries ?? []
+/** The DRF order at the start of the allocation run with this index in the trace. Only CPUs and memory are listed. */
+export function contendersAt(trace: TraceStore, ordinal: number): Contenders {
+  const entries = drfOrderForGrant(trace, ordinal, firstGrantIndex(trace, ordinal))?.entries ?? []
   const frameworks = entries.map((entry): Contender => {
     const { framework, role, share, dominant } = entry
     return { framework, role, used: amountOf(entry, 'held'), share, resource: dominant === 'mem' ? 'memMb' : 'cpus' }

@@ -14,7 +14,7 @@ function allocatorDecision(trace: TraceStore, i: number): readonly Decision[] {
   return grants.slice(0, 1).map(({ framework, agent }) => ({ kind: 'framework', ordinal: i, at, framework, agent }))
 }
 
-/** The first offer in the delivery at record `i`. `trace.link` leads to the `sent` record, which has the body. */
+/** The first offer in the delivery at record `i`. Only a message's `sent` record has its body. */
 function schedulerDecision(trace: TraceStore, i: number): readonly Decision[] {
   const framework = baseComponentOf(trace.toAt(i))
   const { offers } = trace.body(trace.sentRecordOf(i)) as MessageBodies['ResourceOffersMessage']

@@ -28,15 +28,15 @@ export function finishedArrows(context: RowContext, ends: readonly number[]): re
   return ends.map((end) => {
     const sent = run.sentRecordOf(end)
     const arrow = arrowOf(context, sent, run.trace.type[end] === RECORD.lost ? 'lost' : 'arrived')
-    const isSloped = ends.length === 1 && (run.delayMsOf(sent) > 0 || isCrossed(context, end))
-    return isSloped ? { ...arrow, sentAfter: list.lastRowUntil(sent) } : arrow
+    const slants = ends.length === 1 && (run.delayMsOf(sent) > 0 || isCrossed(context, end))
+    return slants ? { ...arrow, sentAfter: list.lastRowUntil(sent) } : arrow
   })
 }
 
 function stepNumberOf(run: RunIndex, sent: number): number | null {
   const step = run.trace.stepOf(sent)
   if (step === STEP.none) return null
-  // Declining the offers that a launch leaves over gets no number: a 3 after a 5 would look out of order.
+  // Step 3 declines offers before any app is requested. After a launch's offers (5), a 3 would look out of order.
   const declinesLeftovers =
     step === STEP.declineBeforeRequest && run.trace.stepOf(externalCauseOf(run, sent)) === STEP.offersForLaunch
   return declinesLeftovers ? null : step

@@ -3,7 +3,7 @@
  * as a launch. Trace records are given by their index. The chapter's `section` is its range of records, up to but
  * excluding `end`, and `cursor` is the record at the playback position. The diagram has two parts:
  *
- *     rows 0 to `newest`   the events up to the cursor (arrivals, losses, timers, actions), from the chapter's `list`
+ *     rows 0 to `newest`   the events up to the cursor (arrivals, losses, timers, actions), from the `RowList`
  *     the rows below       the messages that are in flight at the cursor
  *
  * The user can hide rows by the zoom level (`depth`), or by following one app or instance. `revealed` records are
@@ -17,7 +17,7 @@ import { followMenuOf } from './followMenu.ts'
 import { rowEventOf } from './effects.ts'
 import type { LabelContext } from './labels.ts'
 import { buildLanes } from './laneHeads.ts'
-import { isClientNotification } from './repetitions.ts'
+import { messagesInFlight } from './inFlightMessages.ts'
 import type { RowList } from './rowList.ts'
 import { inFlightRow, buildRow, type RowContext } from './rows.ts'
 import type { Section, Sections } from './sections.ts'
@@ -33,14 +33,8 @@ export function detailBody(base: Context, view: ViewOptions, sections: Sections,
   const { end, follow } = section
   const list = sections.rowListOf(section)
   const revealed = (view.revealed ?? []).filter((record) => record < run.trace.count)
-  const context = {
-    ...base,
-    dialect: view.dialect,
-    followsOneInstance: follow.kind === 'instance',
-    list,
-    end,
-    revealed,
-  }
+  const followsOneInstance = follow.kind === 'instance'
+  const context: RowContext = { ...base, dialect: view.dialect, followsOneInstance, list, end, revealed }
   const newest = list.lastRowUntil(Math.min(cursor, end - 1))
   const { inFlight, lanes } = inFlightAndLanesOf(context, newest)
   const firstInFlightRow = newest + 1
@@ -55,39 +49,18 @@ export function detailBody(base: Context, view: ViewOptions, sections: Sections,
     const event = list.rowOfEvent(record) === NO_ROW ? rowEventOf(run, record, view.depth) : record
     return event <= cursor ? list.rowOfEvent(event) : NO_ROW
   }
-  const lastHiddenIndex = list.visibility.filteredOut.lastAtMost(cursor)
+  // `filteredOut` lists the hidden events in order, and `lastAtMost` returns an index into that list.
+  const hiddenSoFar = list.visibility.filteredOut.lastAtMost(cursor) + 1
   return {
     count,
     newest,
     slice: (from, to) => range(Math.max(0, from), Math.min(to, count)).map(rowAtIndex),
     indexOf: rowIndexOfRecord,
     markOf: (record) => buildStateMark(run, base.words, record, list.visibility.laneOf(run.from(record))),
-    hidden: lastHiddenIndex + 1, // The number of events so far that the filters hide.
+    hidden: hiddenSoFar,
     lanes,
     follow: followMenuOf(base.words, run.trace, section),
   }
-}
-
-/** The `sent` records of the messages in flight that get a row, in the order of their arrival. */
-function messagesInFlight({ run, list, cursor, end, revealed }: RowContext, newest: number): readonly number[] {
-  if (cursor >= end) return []
-  // Pings and client notifications are collapsed when they arrive on time, so their rows would only flicker. We show
-  // them if the run has halted, because then they never arrive.
-  const isRoutine = (sent: number): boolean => run.messageTypeOf(sent).isPeriodic || isClientNotification(run, sent)
-  const willCollapse = (sent: number): boolean => isRoutine(sent) && run.delayMsOf(sent) === 0
-  const hasHalted = run.trace.typeOf(cursor) === 'halted'
-  const isShown = (sent: number): boolean => (hasHalted || !willCollapse(sent)) && list.visibility.showsMessage(sent)
-  const inFlight = new Set(run.inFlight(cursor).filter(isShown))
-
-  // If the cursor is on the sending of a message, as a shared URL may ask for, we show even a ping. But the Next button
-  // stops on the last effect of the newest row, which may be such a sending by mere chance.
-  const isAtNextButtonStop = newest !== NO_ROW && list.stopOf(newest, end) === cursor
-  if (!isAtNextButtonStop && run.isSent(cursor) && list.visibility.showsMessage(cursor)) inFlight.add(cursor)
-
-  const isInFlight = (record: number) => run.isSent(record) && record <= cursor && !run.hasEndedBy(record, cursor)
-  for (const sent of revealed.filter(isInFlight)) inFlight.add(sent)
-  const dueMs = run.trace.due
-  return [...inFlight].sort((a, b) => (dueMs[a] as number) - (dueMs[b] as number) || a - b)
 }
 
 interface InFlightAndLanes {
@@ -116,11 +89,11 @@ function inFlightAndLanesOf(context: RowContext, newest: number): InFlightAndLan
 
 /** The lanes of the chapter's rows, plus those that only a message in flight or a revealed state needs. */
 function usedLanes({ run, list, revealed }: RowContext, inFlight: readonly number[]) {
-  const laneUses = new Map(list.lanes)
-  // A message that arrives within the chapter has its lanes already.
-  const lacksOwnRow = (sent: number): boolean => !list.hasOwnRow(run.arrivalOrLossOf(sent))
+  const laneUses = new Map(list.lanes) // For each lane, its participant and the number of rows that touch it.
+  // If the arrival of a message is one of the chapter's rows, its lanes are in the list already.
+  const mayNeedLanes = (sent: number): boolean => !list.hasOwnRow(run.arrivalOrLossOf(sent))
   const revealedStates = revealed.filter((record) => run.trace.typeOf(record) === 'state')
-  for (const record of [...inFlight.filter(lacksOwnRow), ...revealedStates])
+  for (const record of [...inFlight.filter(mayNeedLanes), ...revealedStates])
     for (const participant of list.visibility.participantsOf(record))
       getOrAdd(laneUses, list.visibility.laneOf(participant), () => ({ participant, rows: 0 }))
   return laneUses

@@ -1,6 +1,6 @@
 /**
  * Implements the diagram's Follow filter, which shows only the messages about one app or one instance of it. An owner
- * is an app, or a whole framework if `app` is null. `sent` and `record` are indexes of trace records.
+ * is an app, or a whole framework if `app` is null. `sent` is the index of the trace record that sends a message.
  * A `TraceParticipant` is a sender, receiver or state machine; its `role` is its kind of component, not a Mesos role.
  */
 import { baseComponentOf } from '#model/roles.ts'

@@ -1,8 +1,8 @@
 /**
  * An index over a trace that answers the sequence diagram's questions quickly: who sent a message, when it arrived,
  * what is in flight. The trace is stored in columns, so a record is an index `i`, and `trace.at[i]` is its time. A
- * message has a `sent` record, and later a `delivered` or `lost` record whose `link` points back to it. `trace.due`
- * has its planned time of arrival, or NaN if it is dropped.
+ * message has a `sent` record, and later a `delivered` or `lost` record (its outcome), whose `link` points back to it.
+ * `trace.due` has its planned time of arrival, or NaN if it is dropped.
  *
  * A program is an OS process, such as the master, except that all executors count as one. A role is a kind of
  * component, not a Mesos role.
@@ -23,9 +23,11 @@ export type { MessageType }
 export const SHORT_TIMER_MS = 1
 /** Records per entry of `latestDueMs`. */
 const BLOCK_SIZE = 256
+const NO_RECORD = -1
 
 export class RunIndex {
   readonly trace: TraceStore
+  /** `runIndex` sets it on every access, because an edited scenario can keep its trace. */
   scenario!: Scenario
   /** The `fired` record of each short timer, by its `armed` record. */
   readonly shortTimerFirings = new Map<number, number>()
@@ -34,7 +36,7 @@ export class RunIndex {
   private agents: ReadonlySet<string> = new Set()
   private readonly participants: (TraceParticipant | undefined)[] = []
   private readonly types = new Map<number, MessageType>()
-  /** By `sent` record: its first `delivered` or `lost` record, or 0. A duplicated message has two. */
+  /** By `sent` record. A duplicated message has two outcomes, and `trace.outcomeOrdinal` keeps only the last. */
   private readonly firstOutcomes = new IntColumn()
   /** For each block of records, the latest time at which one of its messages is due. `inFlight` skips old blocks. */
   private readonly latestDueMs: number[] = []
@@ -51,16 +53,26 @@ export class RunIndex {
 
   /** Indexes the records that were appended since the last call. `memoizePerTrace` calls this on every access. */
   grow(): void {
-    const { type, due, count } = this.trace
+    const { type, count } = this.trace
     for (let i = this.firstOutcomes.length; i < count; i += 1) {
-      this.firstOutcomes.push(0)
-      const block = Math.floor(i / BLOCK_SIZE)
-      this.latestDueMs[block] ??= 0
-      if (type[i] === RECORD.sent) this.latestDueMs[block] = Math.max(this.latestDueMs[block], due[i] || 0)
-      else if (this.isMessage(i)) this.firstOutcomes.data[this.sentRecordOf(i)] ||= i
+      this.firstOutcomes.push(NO_RECORD)
+      if (i % BLOCK_SIZE === 0) this.latestDueMs.push(0)
+      if (type[i] === RECORD.sent) this.indexSending(i)
+      else if (this.isMessage(i)) this.indexOutcome(i)
       else if (type[i] === RECORD.state && this.isRestart(i)) this.restarts.add(i)
       else if (type[i] === RECORD.timer && this.isShortTimerFiring(i)) this.shortTimerFirings.set(this.causeOf(i), i)
     }
+  }
+
+  private indexSending(sent: number): void {
+    const block = Math.floor(sent / BLOCK_SIZE)
+    const dueMs = this.trace.due[sent] as number
+    if (dueMs > (this.latestDueMs[block] as number)) this.latestDueMs[block] = dueMs
+  }
+
+  private indexOutcome(outcome: number): void {
+    const sent = this.sentRecordOf(outcome)
+    if (this.firstOutcomes.at(sent) === NO_RECORD) this.firstOutcomes.data[sent] = outcome
   }
 
   /**
@@ -83,13 +95,14 @@ export class RunIndex {
   sentRecordOf(i: number): number {
     const type = this.trace.type[i]
     if (type === RECORD.delivered || type === RECORD.lost) return this.trace.link[i] as number
-    return type === RECORD.sent ? i : -1
+    return type === RECORD.sent ? i : NO_RECORD
   }
 
   /** The record at which a message arrives or is lost; -1 if the trace does not reach so far. */
   arrivalOrLossOf(sent: number): number {
-    // The trace's own column has the last outcome, and also covers records that are not indexed yet.
-    return this.firstOutcomes.at(sent) || (this.trace.outcomeOrdinal[sent] as number)
+    const first = sent < this.firstOutcomes.length ? this.firstOutcomes.at(sent) : NO_RECORD
+    // The outcome may have been appended to the trace since the last `grow`.
+    return first === NO_RECORD ? (this.trace.outcomeOrdinal[sent] as number) : first
   }
 
   /** Whether a message has arrived or was lost at or before the record `cursor`. */
@@ -126,7 +139,7 @@ export class RunIndex {
     return this.participant(this.trace.to[i] as number)
   }
 
-  /** The component whose lane shows `id` at a level of detail: at low detail, `marathon` for Marathon's driver. */
+  /** At a low zoom level (`depth`), a component is drawn as its program: `driver:marathon` is shown as `marathon`. */
   shownAs(id: string, depth: Depth): string {
     const participant = parseParticipant(id, this.agents)
     // The `program` that all executors share is not the id of a component, so an executor stands for itself.
@@ -162,15 +175,16 @@ export class RunIndex {
   delayMsOf(sent: number): number {
     const { trace, scenario } = this
     const transitMs = (trace.due[sent] as number) - (trace.at[sent] as number)
-    const maxLatencyMs = scenario.network.latencyMs[1]
+    const maxLatencyMs = scenario.network.latencyMs[1] // A latency is a range, [min, max].
     if (Number.isNaN(transitMs) || transitMs <= maxLatencyMs) return 0
+    // The scenario may give this link a latency of its own, and may name each end by any of these ids.
     const idsOf = (end: TraceParticipant) => [end.component, end.program, end.framework, agentOf(end.component)]
     const endpointIds = [this.from(sent), this.to(sent)].flatMap(idsOf)
     const link = scenario.network.links.findLast(({ between }) => between.every((end) => endpointIds.includes(end)))
     return link && transitMs <= link.latencyMs[1] ? 0 : transitMs
   }
 
-  /** The `sent` records of the messages that are in the network at a cursor, ascending. */
+  /** The `sent` records of the messages that are in the network at a cursor, ascending. Instant ones never are. */
   inFlight(cursor: number): readonly number[] {
     const { type, at, due } = this.trace
     const now = at[cursor] as number

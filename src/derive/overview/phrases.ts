@@ -48,7 +48,7 @@ const MAX_SHORT_LABEL_LENGTH = 36
 const MAX_SENTENCES = 3
 
 const COMMON_FIRST_WORD = /^(?:the|a|an|its?|no|one|you|tasks?) /
-/** The English texts that begin with such a word, each cut off at its first placeholder: `no agent has `. */
+/** For `capitalize`: the English texts that begin with such a word, up to their first placeholder: `no agent has `. */
 const CAPITALIZABLE_BEGINNINGS = Object.values<Sentence>({ ...CHAPTERS_TEXTS.en, ...CHAPTER_ROWS_TEXTS.en })
   .flatMap((sentence) => (typeof sentence === 'string' ? [sentence] : Object.values(sentence)))
   .filter((text) => COMMON_FIRST_WORD.test(text))

@@ -71,7 +71,7 @@ export class LineWriter {
   private writeFast(trace: RecordColumns, i: number): boolean {
     const nameId = trace.name[i] as number
     // Most lines end with the name, and only the slow path trims a line.
-    if (nameId < 0 || !needsNoTrim(this.strings[nameId] as string)) return false
+    if (nameId < 0 || endsBlank(this.strings[nameId] as string)) return false
     switch (trace.type[i]) {
       case RECORD.sent:
         if (Number.isNaN(trace.due[i])) return false // A lost message has no time of arrival.
@@ -138,9 +138,5 @@ export class LineWriter {
   }
 }
 
-/** Whether a text is not empty and does not end in a space. */
-function needsNoTrim(text: string): boolean {
-  return text !== '' && text.charCodeAt(text.length - 1) !== SPACE_CHAR_CODE
-}
-
+const endsBlank = (text: string): boolean => text === '' || text.charCodeAt(text.length - 1) === SPACE_CHAR_CODE
 const plainStep = (step: number): string => `step ${step}`

@@ -1,10 +1,9 @@
 /**
  * Explains why an app or a framework (the subject) waits at a moment. `diagnose` returns only the cause: its code `why`
- * and its details, the `facts`. `explain` adds the evidence, such as declined offers and filters.
+ * and its details, the `facts`. `explain` returns all `Findings`: the cause and its evidence, such as declined offers.
  *
- * A `Workload` is the whole history of an app or a batch job. A `PendingWorkload` is what the subject has and lacks at
- * one moment. Its `appState` is the scheduler's snapshot of the app, or null for batch tasks. An instance serves if it
- * runs, is healthy and is ready.
+ * Both start from `pending`, the instances that the subject has and lacks at that moment. Its `appState` is the
+ * scheduler's snapshot of the app, or null for batch tasks. An instance serves if it runs, is healthy and is ready.
  */
 import type { Explanation, Findings, Subject } from '#model/explanation.ts'
 import type { WhyFacts } from '#model/whyFacts.ts'
@@ -40,16 +39,16 @@ const EMPTY_FUNNEL: readonly FunnelStep[] = NO_MATCH_REASONS.map((reason) => ({ 
 export type Diagnosis = Pick<Findings, 'why' | 'facts'>
 
 export function explain<S extends Subject>(moment: TraceMoment, subject: S): Explanation<S> {
-  const workload = pendingWorkloadOf(moment, subject)
-  return { ...subject, ...(workload ? explainExisting(moment, workload) : explainMissing(moment, subject)) }
+  const pending = pendingWorkloadOf(moment, subject)
+  return { ...subject, ...(pending ? explainExisting(moment, pending) : explainMissing(moment, subject)) }
 }
 
 export function diagnose(moment: TraceMoment, subject: Subject): Diagnosis {
-  const workload = pendingWorkloadOf(moment, subject)
-  return workload ? findCause(moment, workload).diagnosis : explainMissing(moment, subject)
+  const pending = pendingWorkloadOf(moment, subject)
+  return pending ? findCause(moment, pending).diagnosis : explainMissing(moment, subject)
 }
 
-/** Diagnoses one app or one batch job, whereas `diagnose` takes all jobs of a batch framework together. */
+/** Diagnoses a `Workload`: one app or batch job in the run's history. `diagnose` takes a framework's jobs together. */
 export function diagnoseWorkload(moment: TraceMoment, { id, framework, kind }: Workload): Diagnosis {
   const spec = moment.scenario.frameworks.find((candidate) => candidate.id === framework)
   if (spec?.kind === 'batch' && kind === 'job')
@@ -72,11 +71,11 @@ export function pendingWorkloadOf(moment: TraceMoment, subject: Subject): Pendin
 }
 
 /** `cause` is null if nothing waits. If an instance needs an offer, `search` says how well it fits on each agent. */
-function findCause(moment: TraceMoment, workload: PendingWorkload) {
-  const { framework, appState, awaitingOffer, demand } = workload
-  const waits = isWaiting(moment, framework, workload)
-  const search = waits && awaitingOffer > 0 && demand ? makeFitSearch(moment, workload, demand) : null
-  const cause = waits ? waitCause(moment, workload, search) : null
+function findCause(moment: TraceMoment, pending: PendingWorkload) {
+  const { framework, appState, awaitingOffer, demand } = pending
+  const waits = isWaiting(moment, framework, pending)
+  const search = waits && awaitingOffer > 0 && demand ? makeFitSearch(moment, pending, demand) : null
+  const cause = waits ? waitCause(moment, pending, search) : null
   const facts: WhyFacts = {
     ...(appState && failureFacts(moment, framework, appState)),
     ...cause?.facts,
@@ -86,18 +85,18 @@ function findCause(moment: TraceMoment, workload: PendingWorkload) {
   return { cause, search, diagnosis: { why: cause?.why ?? null, facts } }
 }
 
-/** Start of the wait according to the run's history, if that shows one. Of a framework's waits, the oldest counts. */
+/** The history knows since when too few instances run. Of several apps or jobs, the one that waits longest counts. */
 function waitStartInHistory(moment: TraceMoment, { framework, appState }: PendingWorkload): number | null {
-  const isSubject = (recorded: Workload) =>
-    recorded.framework === framework && (!appState || recorded.id === appState.id)
+  const isSubject = (workload: Workload) =>
+    workload.framework === framework && (!appState || workload.id === appState.id)
   const workloads = historyOf(moment).workloads.filter(isSubject)
-  const starts = workloads.flatMap((recorded) => waitingSinceMs(moment, recorded) ?? [])
+  const starts = workloads.flatMap((workload) => waitingSinceMs(moment, workload) ?? [])
   return starts.length > 0 ? Math.min(...starts) : null
 }
 
-/** For a wait that the history lacks: it began when too few instances served, or with its cause if that is older. */
-function estimatedWaitStart({ trace, ordinal, at }: TraceMoment, workload: PendingWorkload, cause: Cause): number {
-  const { framework, appState, isStuck } = workload
+/** For other waits, we take the time since which too few instances serve, or the cause's start if that is earlier. */
+function estimatedWaitStart({ trace, ordinal, at }: TraceMoment, pending: PendingWorkload, cause: Cause): number {
+  const { framework, appState, isStuck } = pending
   // A deployment that only needs an old instance to stop counts as waiting once that has taken `STUCK_MS`.
   if (isStuck && appState?.stopSinceMs !== undefined) return appState.stopSinceMs + STUCK_MS
   const series = appState ? trace.series.get(appSeries(framework, appState.id)) : undefined
@@ -106,17 +105,17 @@ function estimatedWaitStart({ trace, ordinal, at }: TraceMoment, workload: Pendi
   return Math.min(tooFewSinceMs ?? at, cause.since ?? at)
 }
 
-function explainExisting(moment: TraceMoment, workload: PendingWorkload): Findings {
-  const { wanted, serving, runningNewest, runningOld, framework, roles, appState, kind, demand } = workload
-  const { cause, search, diagnosis } = findCause(moment, workload)
-  const { offers = [] } = appState ?? {}
-  // Only Marathon counts failures itself.
-  const taskFailures = kind === 'marathon' ? null : taskFailuresAt(moment, framework, appState?.id)
+function explainExisting(moment: TraceMoment, pending: PendingWorkload): Findings {
+  const { wanted, serving, runningNewest, runningOld, framework, roles, appState, kind, demand } = pending
+  const { cause, search, diagnosis } = findCause(moment, pending)
+  const offers = appState?.offers ?? []
+  // Marathon counts an app's failures itself (`failuresAt`). For other schedulers, we count the failed tasks.
+  const countedFailures = kind === 'marathon' ? null : taskFailuresAt(moment, framework, appState?.id)
   return {
     at: moment.at,
     scheduler: framework,
     waiting: cause !== null,
-    since: cause && (waitStartInHistory(moment, workload) ?? estimatedWaitStart(moment, workload, cause)),
+    since: cause && (waitStartInHistory(moment, pending) ?? estimatedWaitStart(moment, pending, cause)),
     instances: {
       wanted,
       // In the answer, only instances that serve count as running.
@@ -125,9 +124,9 @@ function explainExisting(moment: TraceMoment, workload: PendingWorkload): Findin
       ...(runningOld > 0 ? { old: runningOld } : {}),
     },
     why: diagnosis.why,
-    facts: { ...diagnosis.facts, ...taskFailures?.facts },
+    facts: { ...diagnosis.facts, ...countedFailures?.facts },
     ...obstaclesOnClosestAgent(search, cause),
-    failures: taskFailures?.failures ?? (appState && failuresAt(moment, framework, appState)),
+    failures: countedFailures?.failures ?? (appState && failuresAt(moment, framework, appState)),
     funnel: appState?.funnel ?? EMPTY_FUNNEL,
     funnelLastOffers: appState?.funnelLastOffers ?? EMPTY_FUNNEL,
     offers: offers.map(({ agent, at, reasons }) => ({ agent, at, reasons: reasons.map(({ reason }) => reason) })),
@@ -143,13 +142,13 @@ function explainExisting(moment: TraceMoment, workload: PendingWorkload): Findin
 /** Why no scheduler has an app: its submission was rejected, it was deleted, or (no facts) it was never submitted. */
 function absenceFacts(moment: TraceMoment, id: string): WhyFacts {
   const { trace, scenario, ordinal } = moment
-  // The last record of an app that no longer exists is its deletion.
-  const deletions = scenario.frameworks.flatMap(({ id: framework }) => {
+  // The last snapshot of an app that no longer exists is its deletion. Only a rejection after that matters.
+  const deletionOrdinals = scenario.frameworks.flatMap(({ id: framework }) => {
     const series = trace.series.get(appSeries(framework, id))
     return series?.ordinals[trace.pointIndexAt(series, ordinal)] ?? []
   })
-  const rejection = rejectedSubmissionFacts(moment, id, Math.max(0, ...deletions))
-  return rejection ?? (deletions.length > 0 ? { how: 'deleted' } : {})
+  const rejection = rejectedSubmissionFacts(moment, id, Math.max(0, ...deletionOrdinals))
+  return rejection ?? (deletionOrdinals.length > 0 ? { how: 'deleted' } : {})
 }
 
 /** The findings for an app or a framework that does not exist at that moment. */

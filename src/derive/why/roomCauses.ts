@@ -14,7 +14,7 @@ import { allocatableToRoles, fitsIfOffersReturn, isOpenToRoles, isActive, canTak
 import type { AgentFit, FitSearch } from './search.ts'
 import { type Cause, firstCause } from './cause.ts'
 
-/** The checks that follow `heldByOthers`. The first one that finds a cause wins. */
+/** In order of priority. `heldByOthers` comes first, but is apart because offerCauses.ts inserts a check after it. */
 export const NO_ROOM_CAUSES = [agentsUnavailable, otherRole, clusterFull, refusedByAllocator, declinedOffersCause]
 
 /** Why the cluster has no room for the instance, even if the scheduler asks for offers and has no filters. */
@@ -30,7 +30,7 @@ export function heldByOthers(search: FitSearch): Cause | null {
   return found ? { why: 'HeldByOthers', facts: { agent: found.agent, framework: found.holders.join(', ') } } : null
 }
 
-/** The quota that keeps free resources from the framework in each of its roles. */
+/** Cause if quotas keep these resources from all of the framework's roles. It names the first role's quota. */
 export function blockingQuota({ checkQuota, workload, demand }: FitSearch, free: Resources): Cause | null {
   const quotaCauses = workload.roles.map((role) => checkQuota(role, demand, free))
   return quotaCauses.every((quotaCause) => quotaCause !== null) ? (quotaCauses[0] ?? null) : null
@@ -56,7 +56,7 @@ function agentsUnavailable(search: FitSearch): Cause | null {
   // An unreachable agent may never return. So if an active agent has room but is excluded by a constraint such as
   // hostname:UNIQUE, we blame the constraint.
   const active = agentFits.filter(isActive)
-  const unmetOnActive = jointShortageFacts(active)
+  const unmetOnActive = jointShortageFacts(active) // The resources and constraints that rule out these agents.
   const { constraint = '' } = unmetOnActive
   const excludedAgent = active.find((fit) => failsOnly(fit, 'UnfulfilledConstraint'))?.snapshot.agent
   if (excludedAgent && availability === 'unreachable' && SPREAD_CONSTRAINT.test(constraint))
@@ -69,23 +69,28 @@ function agentsUnavailable(search: FitSearch): Cause | null {
 }
 
 /** Cause if an agent is short of resources, but would have room if the reservations of other roles could be used. */
-function otherRole({ agentFits, demand, workload: { roles }, misfitsOn }: FitSearch): Cause | null {
-  if (agentFits.some(canTakeInstance)) return null
-  const relaxedDemand = { ...demand, acceptedRoles: null, avoidsGpuAgents: false, staysInRegion: false }
-  // Marathon labels what it has reserved for one particular instance.
-  const isForOtherInstance = ({ labels, role }: Resource) => Boolean(labels) && isOpenToRoles(roles, role)
-  for (const { snapshot, free, ifOffersReturn } of agentFits.filter(isActive)) {
-    // `free` has those entries of `freeInAnyRole` that our roles may use. `held` is offered to other frameworks.
-    const mayHaveMore = free.length !== snapshot.freeInAnyRole.length || snapshot.held.length > 0
-    if (!mayHaveMore || insufficientScalars(demand, ifOffersReturn.free).length === 0) continue
-    const unused = addResources(snapshot.freeInAnyRole, snapshot.held)
-    const usable = unused.filter((entry) => !entry.revocable && !isForOtherInstance(entry))
-    if (misfitsOn(snapshot, withoutVolumes(withoutLabels(usable)), relaxedDemand).length > 0) continue
-    const allocatable = allocatableToRoles(roles, unused)
-    const otherRoles = [...new Set(unused.filter((entry) => !allocatable.includes(entry)).map(({ role }) => role))]
-    return { why: 'OtherRole', facts: { agent: snapshot.agent, role: roles.join(', '), others: otherRoles.join(', ') } }
-  }
-  return null
+function otherRole(search: FitSearch): Cause | null {
+  if (search.agentFits.some(canTakeInstance)) return null
+  const snapshot = search.agentFits.find((fit) => isActive(fit) && needsOtherRoles(search, fit))?.snapshot
+  if (!snapshot) return null
+  const { roles } = search.workload
+  const unused = addResources(snapshot.freeInAnyRole, snapshot.held)
+  const ours = allocatableToRoles(roles, unused)
+  const otherRoles = [...new Set(unused.filter((entry) => !ours.includes(entry)).map(({ role }) => role))]
+  return { why: 'OtherRole', facts: { agent: snapshot.agent, role: roles.join(', '), others: otherRoles.join(', ') } }
+}
+
+function needsOtherRoles({ demand, workload, misfitsOn }: FitSearch, fit: AgentFit): boolean {
+  const { freeInAnyRole, held: offeredToOthers } = fit.snapshot
+  // `fit.free` has those entries of `freeInAnyRole` that our roles may use.
+  const isAllOurs = fit.free.length === freeInAnyRole.length && offeredToOthers.length === 0
+  if (isAllOurs || insufficientScalars(demand, fit.ifOffersReturn.free).length === 0) return false
+  // A reservation with labels in one of our own roles belongs to another of Marathon's instances, so it stays excluded.
+  const isUsable = ({ labels, role, revocable }: Resource) =>
+    !revocable && !(labels && isOpenToRoles(workload.roles, role))
+  const usable = withoutVolumes(withoutLabels(addResources(freeInAnyRole, offeredToOthers).filter(isUsable)))
+  const lenientDemand = { ...demand, acceptedRoles: null, avoidsGpuAgents: false, staysInRegion: false }
+  return misfitsOn(fit.snapshot, usable, lenientDemand).length === 0
 }
 
 /** Cause for batch tasks if one resource is short on every agent, and some agent would have enough when empty. */
@@ -101,8 +106,9 @@ function clusterFull(search: FitSearch): Cause | null {
   })
   if (resource === undefined) return null
   const offered = formatMilli(Math.max(...free.map((resources) => ordinaryMilli(resources, resource))))
-  const facts = { resource, needed: formatMilli(demand.scalars[resource]), offered }
-  return { why: 'ClusterFull', facts: { ...facts, ...withheldFacts(search, resource, offered) } }
+  const needed = formatMilli(demand.scalars[resource])
+  // `withheldFacts` names an agent that has more than that unused, but reserved for or offered to others.
+  return { why: 'ClusterFull', facts: { resource, needed, offered, ...withheldFacts(search, resource, offered) } }
 }
 
 /** Cause if an agent has room, but the allocator does not offer it, or offers only a part because of a quota. */

@@ -26,36 +26,41 @@ const QUOTA_STAGE = 1
 export function offerLine(context: LineContext): ChapterLine {
   const { scan, chapter, events, cursor } = context
   const rounds = events.flatMap(({ kind, round }) => (kind === 'offer' && round ? [round] : []))
-  // The order for the first grant of the chapter's allocation run. That grant need not be the winner's.
-  const firstOrder = orderForGrant(context, chapter.firstOrdinal, firstGrantIndex(scan.trace, chapter.firstOrdinal))
-  const line = chapter.origin === 'idle' ? idleLine(context, rounds) : contestLine(context, rounds, firstOrder)
+  // The chapter begins with a run of the allocator. The line lists the frameworks as they stood at its first grant.
+  const initialOrder = orderForGrant(context, chapter.firstOrdinal, firstGrantIndex(scan.trace, chapter.firstOrdinal))
+  const line = chapter.origin === 'idle' ? idleLine(context, rounds) : contestLine(context, rounds, initialOrder)
   const messages = rounds.flatMap((round) => [[round.sentOrdinal], round.accepts, round.declines, round.rescinds])
   const toMs = scan.timeOf(latestOrdinal(messages, cursor))
-  return { ...line, toMs, ...(firstOrder && { order: activeOrderEntries(firstOrder) }) }
+  return { ...line, toMs, ...(initialOrder && { order: activeOrderEntries(initialOrder) }) }
 }
 
-function contestLine(context: LineContext, rounds: readonly OfferRound[], firstOrder: GrantOrder | null): ChapterLine {
+function contestLine(
+  context: LineContext,
+  rounds: readonly OfferRound[],
+  initialOrder: GrantOrder | null,
+): ChapterLine {
   const { phrases, cursor, chapter } = context
-  // The chapter's subject is the winner, so there is a round for it.
-  const round = rounds.find(({ framework }) => framework === chapter.subject) as OfferRound
-  const winnerOrder = orderForRound(context, round)
+  const winner = chapter.subject
+  const round = rounds.find(({ framework }) => framework === winner) as OfferRound
+  const order = orderForRound(context, round)
   // `clause` says in a few words why the winner came first, and `sentences` say it in full.
-  const { clause = '', sentences = [] } = winnerOrder ? explainOrder(context, winnerOrder) : {}
+  const { clause = '', sentences = [] } = order ? explainOrder(context, order) : {}
 
-  const winnerTasks = acceptedTasks(chapter, cursor).filter(({ framework }) => framework === round.framework)
+  const winnerTasks = acceptedTasks(chapter, cursor).filter(({ framework }) => framework === winner)
   const hasLaunched = winnerTasks.length > 0
   const outcome = hasLaunched ? launchOutcome(context, winnerTasks) : unusedOfferOutcome(context, round)
-  const shares = winnerOrder && hasLaunched ? shareChange(context, winnerOrder, round) : null
+  const shares = order && hasLaunched ? shareChange(context, order, round) : null
 
-  // Each outcome has a long text, `line.OUTCOME`, and a short one, `brief.OUTCOME`. They use different placeholders,
-  // so the types cannot check them.
+  // Each outcome has a long and a short text, which take what they need from `params`. For example, `line.starts` is
+  // "{clause} and starts {what} on {agents}", and `brief.share` is "starts {what}; share {before} → {after}".
   const params = { clause, ...launchParams(context, winnerTasks), ...shares }
   const statement = phrases.tUnchecked(`line.${outcome}`, params)
+  const quotaText = quotaFirstText(context, round, initialOrder)
   return {
     label: phrases.t('label.offer', { who: phrases.framework(round.framework) }),
     result: phrases.tUnchecked(shares && outcome === 'starts' ? 'brief.share' : `brief.${outcome}`, params),
     isResultTrouble: outcome === 'launchLost' || outcome === 'launchRefused' || outcome === 'offerLost',
-    title: phrases.paragraph([quotaFirstText(context, round, firstOrder), statement, othersStartText(context, round)]),
+    title: phrases.paragraph([quotaText, statement, othersStartText(context, round)]),
     remark: shares ? phrases.t('remark.share', shares) : '',
     // The line may still change while it waits for the share after a launch, or for the answers to the offers.
     dependsOnTime: hasLaunched ? shares === null : round.hasOpenOffers(cursor),
@@ -63,7 +68,7 @@ function contestLine(context: LineContext, rounds: readonly OfferRound[], firstO
   }
 }
 
-/** Says that frameworks other than the round's launch tasks too, if they do. */
+/** "b starts 2 tasks too", if frameworks other than the winner launch tasks. */
 function othersStartText({ phrases, chapter, cursor }: OverviewContext, round: OfferRound): string | null {
   const launched = acceptedTasks(chapter, cursor).filter(({ framework }) => framework !== round.framework)
   const tasks = phrases.t('tasks', { count: launched.length })
@@ -82,20 +87,23 @@ function launchOutcome({ scan, cursor }: OverviewContext, tasks: readonly Task[]
   return tasks.every(isLost) ? 'launchLost' : 'starts'
 }
 
-/** What became of offers with which nothing has been launched. */
+/** What became of offers with which nothing has been launched. `gets` only says that the winner "gets the offer". */
 function unusedOfferOutcome({ scan, cursor }: OverviewContext, round: OfferRound) {
   if (scan.deliveryAt(round.sentOrdinal, cursor) === 'lost') return 'offerLost'
   const hasReserved = round.count('accepts', cursor) > 0 // An ACCEPT without a launch, such as a reservation.
   return hasReserved || round.hasOpenOffers(cursor) ? 'gets' : 'declines'
 }
 
-/** The winner's share before and after its launch; null until the master has taken back the rest of the offers. */
+/**
+ * The winner's share before and after its launch. Offered resources count towards a share, so the new share is unknown
+ * (null) until the winner's last answer has reached the master, which then takes back the unused resources.
+ */
 function shareChange({ scan, phrases, cursor }: OverviewContext, order: GrantOrder, round: OfferRound) {
   const { trace } = scan
   // A scheduler that holds its other offers need never decline them, so only its ACCEPTs count.
   const answerLists = mayHoldOffers(scan, round) ? [round.accepts] : [round.accepts, round.declines]
   const arrivalOrdinal = scan.arrivalOrLoss(latestOrdinal(answerLists, cursor))
-  // The new share is final once the millisecond in which the last answer arrived is over.
+  // The new share is final once the millisecond of that arrival is over.
   if (arrivalOrdinal > cursor || scan.timeOf(arrivalOrdinal) === scan.timeOf(cursor)) return null
   const series = trace.series.get(shareSeries(order.grant.role, order.grant.framework))
   const lastOrdinalOfMs = trace.ordinalAt(scan.timeOf(arrivalOrdinal))
@@ -118,9 +126,9 @@ function launchParams({ phrases }: OverviewContext, tasks: readonly Task[]) {
   return { what, agents: phrases.agentsOf(tasks) }
 }
 
-/** Explains the allocator's first grant if it went to a framework other than the winner, for that one's quota. */
-function quotaFirstText(context: OverviewContext, round: OfferRound, firstOrder: GrantOrder | null): string | null {
-  if (firstOrder?.grant.stage !== QUOTA_STAGE) return null
-  const recipient = firstOrder.entries[firstOrder.winner]?.framework
-  return recipient === round.framework ? null : explainOrder(context, firstOrder).clause
+/** If another framework was served before the winner because of its quota, says so. */
+function quotaFirstText(context: OverviewContext, round: OfferRound, initialOrder: GrantOrder | null): string | null {
+  if (initialOrder?.grant.stage !== QUOTA_STAGE) return null
+  const recipient = initialOrder.entries[initialOrder.winner]?.framework
+  return recipient === round.framework ? null : explainOrder(context, initialOrder).clause
 }

@@ -40,13 +40,13 @@ export function statusConsequences(context: LineContext): readonly Consequence[]
   const mainState = states.find(isTerminal) ?? states[0]
   if (mainState === undefined) return []
   const clauses = clausesOf(context, changes)
-  const tasks = phrases.t('tasks', { count: states.filter((state) => state === mainState).length })
+  const countText = phrases.t('tasks', { count: states.filter((state) => state === mainState).length })
   return [
     {
       kind: isTerminal(mainState) ? 'tasksEnd' : 'tasksChangeState',
       text: clauses.join(phrases.t('semicolon')),
       headline: clauses[0] ?? '',
-      brief: phrases.t('brief.tasks', { tasks, state: mesosStateText(context, mainState) }),
+      brief: phrases.t('brief.tasks', { tasks: countText, state: mesosStateText(context, mainState) }),
       isTrouble: !HARMLESS_STATE.test(mainState),
       ordinal,
     },

@@ -11,7 +11,7 @@ import type { ChapterEvent, ChapterLog } from '../scan/types.ts'
 /** Events with the same key may share a row. */
 export function similarityKey(scan: Scan, chapter: ChapterLog, event: ChapterEvent, cursor: number): string {
   const { kind, update, round, task } = event
-  // A workload has only one framework, and the note on the DRF order is about all of them, so neither is split.
+  // Each framework gets its own rows. But a workload has only one, and a comparison of DRF shares is about them all.
   const isSplitByFramework = !chapter.workload && kind !== 'shareComparison'
   const framework = isSplitByFramework ? (task?.framework ?? round?.framework ?? '') : ''
   return `${kind} ${update?.state ?? ''} ${framework} ${distinguishingDetail(scan, chapter, event, cursor)}`

@@ -1,15 +1,17 @@
 /**
- * Follows the HTTP request of an action to the scheduler's answer, for the action's chapter in the Overview. The events
- * of an app (`workload`) go to its current chapter, which a refused request must not interrupt. For "Scale /web to 5":
+ * Follows the HTTP request of a user's action to the scheduler's answer. The Overview tells a run as chapters, and each
+ * action has one. The events of an app (`workload`) go to the app's current chapter. The action's chapter takes that
+ * place only once the request is accepted, because a refused request changes nothing. For "Scale /web to 5":
  *
  *     the PUT is sent      the new chapter shows it; events of /web still go to the previous chapter
- *     the PUT arrives      the new chapter becomes `workload.unansweredChapter`
- *     Marathon answers     200: the new chapter becomes the current one; 409: it only gets the refusal
+ *     the PUT arrives      the new chapter waits as `workload.unansweredChapter`
+ *     the answer is 200    the waiting chapter becomes current (`resolveCurrentChapter`)
+ *     the answer is 409    the new chapter shows the refusal, and never becomes current
  *
  * `ordinal` is the index of the trace record being read.
  */
 import { hasEnded } from '../facts.ts'
-import { beginNextChapter, hasWorkload, makeCurrentChapter } from './chapters.ts'
+import { beginNextChapter, hasWorkload, resolveCurrentChapter } from './chapters.ts'
 import { appsOfBulkAction } from './requests.ts'
 import type { Scan } from './scan.ts'
 import type { ActionBody, ChapterLog } from './types.ts'
@@ -26,9 +28,9 @@ export function scanRequest(scan: Scan, ordinal: number): void {
 export function scanRequestArrival(scan: Scan, ordinal: number): void {
   const chapter = scan.causes.chaptersByActionOrRequest.get(scan.trace.sentRecordOf(ordinal))
   if (!chapter || !hasWorkload(chapter)) return
-  // A chapter becomes current only once, and some actions make it so without waiting for an answer (actions.ts).
-  const isYetToBecomeCurrent = chapter.currentSinceOrdinal === Infinity
-  if (isYetToBecomeCurrent) chapter.workload.unansweredChapter = chapter
+  // Some actions make their chapter current at once (actions.ts). Such a chapter need not wait for the answer.
+  const hasBeenCurrent = Number.isFinite(chapter.currentSinceOrdinal)
+  if (!hasBeenCurrent) chapter.workload.unansweredChapter = chapter
 }
 
 export function scanHttpAnswer(scan: Scan, ordinal: number): void {
@@ -37,21 +39,30 @@ export function scanHttpAnswer(scan: Scan, ordinal: number): void {
   const requestOrdinal = scan.causes.causeOf(arrivalOrdinal)
   const chapter = scan.causes.chaptersByActionOrRequest.get(requestOrdinal)
   if (!chapter?.action) return
-  const { workload, action } = chapter
   const statusCode = Number(scan.trace.nameAt(ordinal))
-  if (statusCode >= 400) {
-    if (workload?.unansweredChapter === chapter) workload.unansweredChapter = null
-    return chapter.addEvent({ ordinal, kind: 'refusal', messages: [ordinal] })
-  }
+  if (statusCode >= 400) recordRefusal(chapter, ordinal)
+  else recordAcceptance(scan, chapter, chapter.action, ordinal)
+}
+
+function recordRefusal(chapter: ChapterLog, ordinal: number): void {
+  if (chapter.workload?.unansweredChapter === chapter) chapter.workload.unansweredChapter = null
+  chapter.addEvent({ ordinal, kind: 'refusal', messages: [ordinal] })
+}
+
+function recordAcceptance(scan: Scan, chapter: ChapterLog, action: ActionBody, ordinal: number): void {
+  const { workload } = chapter
   chapter.invalidateSummary(ordinal)
   if (!workload) return beginChapterPerApp(scan, chapter, action, ordinal)
-  // No chapter is left unanswered if the scheduler acted before it answered: its first event made the chapter current.
-  if (workload.unansweredChapter) makeCurrentChapter(scan, workload.unansweredChapter, ordinal)
-  // A process of the BCS scheduler needs offers from now on. A Marathon app does only once it is in the launch queue.
+  resolveCurrentChapter(scan, workload, ordinal)
+  // Tencent's scheduler BCS needs offers for a process from now on, whereas Marathon first has to queue the app.
   if (workload.kind === 'process') scan.workloads.setNeedsOffers(workload, true)
 }
 
-/** A request about several apps, such as a group, has no workload. Each of its apps gets a chapter of its own. */
+/**
+ * A request about several apps, such as a group, has no single workload. So each app gets a chapter of its own, which
+ * opens with a `member` event: "this app is changed with its group". That event refers to the request's chapter
+ * (`parent`). Playback's Next button skips it, because the button already stops at the request.
+ */
 function beginChapterPerApp(scan: Scan, parent: ChapterLog, action: ActionBody, ordinal: number): void {
   const framework = String(action['framework'])
   const listRunningApps = (): readonly string[] => {
@@ -63,7 +74,6 @@ function beginChapterPerApp(scan: Scan, parent: ChapterLog, action: ActionBody, 
     const workload = scan.workloads.ensure(framework, id)
     const kind = workload.tasks.length === 0 ? 'launch' : kindIfExisting
     const appChapter = beginNextChapter(scan, workload, ordinal, { origin: 'demand', kind })
-    // A `member` event says that the app is changed with its group. Playback's Next button stops only in the parent.
     const subject = parent.subject ?? ''
     appChapter.addEvent({ ordinal, kind: 'member', subject, sinceOrdinal: parent.firstOrdinal, isSkippedByNext: true })
     parent.affectedChapters.push(appChapter)

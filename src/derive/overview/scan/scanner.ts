@@ -11,18 +11,12 @@ import { scanAction } from './actions.ts'
 import { createChapter } from './chapters.ts'
 import { CLUSTER_MESSAGES, type Handler, scanRoleChangeArrival } from './clusterMessages.ts'
 import { MASTER_VIEW_STATES, scanAbdication, scanMasterLeads, scanMasterView } from './clusterStates.ts'
-import {
-  scanDownload,
-  scanExecutorDestroyed,
-  scanFrameworkMessage,
-  scanKill,
-  scanProcessEvent,
-  scanProcessExit,
-} from './commands.ts'
+import { scanExecutorDestroyed, scanFrameworkMessage, scanKill } from './commands.ts'
 import type { TaskEventKind } from './eventKinds.ts'
 import { scanContainerPull, scanExecutorPull, scanRunTask } from './launches.ts'
 import { scanLostMessage, scanMessageFault } from './lostMessages.ts'
 import { OfferScan } from './offerScan.ts'
+import { scanDownload, scanProcessEvent, scanProcessExit } from './processEvents.ts'
 import { ChapterProgress } from './progress.ts'
 import { scanHttpAnswer, scanRequest, scanRequestArrival } from './requestScan.ts'
 import { Scan } from './scan.ts'
@@ -35,7 +29,7 @@ const HTTP_REQUEST = /^(?:POST|PUT|PATCH|DELETE) /
 /** An HTTP answer is named by its status code. */
 const HTTP_ANSWER = /^\d{3}$/
 
-/** Calls the handlers for the name that a record has in a column of the trace, which stores each field as an array. */
+/** The trace keeps each field of its records in an array (`column`). Calls the handlers for `column[ordinal]`. */
 type Dispatch = (scan: Scan, column: Int32Array, ordinal: number) => void
 
 export class Scanner {

@@ -1,6 +1,6 @@
 /**
- * Sorts status updates into the Overview's chapters. All messages (hops) of one update become a single event, whose
- * kind says what is new about the update:
+ * Sorts status updates into the Overview's chapters (episodes of a run). All messages (hops) of one update become a
+ * single event, whose kind says what is new about the update:
  *
  *     executor → agent → master → scheduler   TASK_RUNNING            `status`: the first with this state
  *     executor → agent → master → scheduler   TASK_RUNNING, healthy   `healthyUpdate` or `unhealthyUpdate`
@@ -21,7 +21,7 @@ import { addLaunchEvent, addMinorTaskEvent, addTaskEvent, isStartingOrRunning, t
 import { findFrameworkTask, findTaskOnAgent } from './tasks.ts'
 import type { ChapterLog, TrackedUpdate, UpdateHop } from './types.ts'
 
-/** By a message's step number in a launch. The hop to the client is Marathon's `status_update_event`. */
+/** The trace tags each hop with a `LAUNCH_STEP`. The hop to the client is Marathon's `status_update_event`. */
 const HOP_BY_STEP: Readonly<Record<number, UpdateHop>> = {
   [LAUNCH_STEP.updateToAgent]: 'toAgent',
   [LAUNCH_STEP.updateToMaster]: 'toMaster',
@@ -30,8 +30,10 @@ const HOP_BY_STEP: Readonly<Record<number, UpdateHop>> = {
 }
 const PREVIOUS_HOP = { toMaster: 'toAgent', toScheduler: 'toMaster', toClient: 'toScheduler' } as const
 
+const isFromExecutor = ({ firstHop }: TrackedUpdate): boolean => firstHop === 'toAgent'
 const isFromMaster = ({ firstHop }: TrackedUpdate): boolean => firstHop === 'toScheduler'
 
+/** Adds a message to the update that it forwards, or else begins a new update. */
 export function scanStatusMessage(scan: Scan, ordinal: number): void {
   const hop = HOP_BY_STEP[scan.trace.stepOf(ordinal)]
   if (!hop) return
@@ -41,14 +43,15 @@ export function scanStatusMessage(scan: Scan, ordinal: number): void {
   const task = taskOfHop(scan, hop, ordinal)
   if (!task) return
   const state = scan.trace.bodyString(ordinal, 'state') ?? ''
-  // An agent queues an update until the previous one is acknowledged, so it is found by its state, not by its cause.
+  // An agent queues an update until the previous one is acknowledged. It is then the acknowledgement that triggers the
+  // hop to the master, so `findForwardedUpdate` misses the update, and we find it by its state.
   const isQueued = (update: TrackedUpdate): boolean => update.state === state && update.lastHop === 'toAgent'
   const queued = hop === 'toMaster' ? scan.taskLog(task).updates.find(isQueued) : undefined
   if (queued) addHop(scan, queued, hop, ordinal)
   else beginUpdate(scan, { task, state, firstHop: hop, lastHop: hop, messages: [], chapters: [] }, ordinal)
 }
 
-/** The update whose previous hop caused this one. */
+/** The update whose latest hop triggered this message. `updatesInFlight` has each update under that hop's ordinal. */
 function findForwardedUpdate(scan: Scan, hop: UpdateHop, ordinal: number): TrackedUpdate | null {
   if (hop === 'toAgent') return null
   const update = scan.causes.lookUpByCause(ordinal, scan.updatesInFlight)
@@ -81,16 +84,17 @@ function beginUpdate(scan: Scan, update: TrackedUpdate, ordinal: number): void {
 }
 
 /** Compares a new update with the earlier updates of its task. */
-function classifyUpdate(scan: Scan, { task, state, firstHop }: TrackedUpdate, ordinal: number): TaskEventKind {
+function classifyUpdate(scan: Scan, update: TrackedUpdate, ordinal: number): TaskEventKind {
+  const { task, state } = update
   const { updates: earlierUpdates, reportedState } = scan.taskLog(task)
-  if (firstHop === 'toScheduler') {
+  if (isFromMaster(update)) {
     // A scheduler knows without any update that its new task is staging.
     const isKnownToScheduler = state === reportedState || state === 'TASK_STAGING'
     return isKnownToScheduler ? 'confirm' : 'status'
   }
-  const withSameState = earlierUpdates.filter((update) => update.state === state)
+  const withSameState = earlierUpdates.filter((earlier) => earlier.state === state)
   if (withSameState.length === 0) return 'status'
-  if (firstHop === 'toAgent') {
+  if (isFromExecutor(update)) {
     // Tencent's scheduler BCS can restart a task's process, so a task may go from TASK_KILLING back to TASK_RUNNING.
     const isRestart = state === 'TASK_RUNNING' && earlierUpdates.at(-1)?.state === 'TASK_KILLING'
     return isRestart ? 'status' : (healthKindOf(scan, ordinal) ?? 'report')
@@ -108,21 +112,23 @@ function healthKindOf(scan: Scan, ordinal: number): TaskEventKind | null {
 }
 
 /**
- * Adds the update to the chapter of the task's app, and returns all chapters that got it. A launch or the loss of a
- * task may begin a chapter. Any other update is a minor event, which only joins chapters that exist.
+ * Adds the update to the chapter of the task's app, and returns all chapters that got it. If the app has no chapter
+ * yet, `addLaunchEvent` begins one about a launch, `addTaskEvent` one about a loss, and `addMinorTaskEvent` none.
  */
 function addToChapters(scan: Scan, event: TaskEvent, update: TrackedUpdate): readonly ChapterLog[] {
   const { task, state } = update
   if (event.kind === 'confirm') return addConfirmation(scan, event, update)
   const isNewState = event.kind === 'status'
-  const agentReportsAlive = isStartingOrRunning(state) && !isFromMaster(update)
-  if (agentReportsAlive && isNewState) return addLaunchEvent(scan, event)
-  const isRoutine = agentReportsAlive && endCauseOf(task, event.ordinal) === null
-  if (isRoutine) return addMinorTaskEvent(scan, event)
-  // The task is or was in trouble, so the chapter of the cause, such as an agent's crash, shows the update too.
-  const causeChapter = findCauseChapter(scan, task, event.ordinal)
-  const isLoss = isNewState && !isStartingOrRunning(state)
-  return isLoss ? addTaskEvent(scan, event, causeChapter) : addMinorTaskEvent(scan, event, causeChapter)
+  const saysAlive = isStartingOrRunning(state)
+  if (saysAlive && !isFromMaster(update)) {
+    if (isNewState) return addLaunchEvent(scan, event)
+    const isStoppingOrEnded = endCauseOf(task, event.ordinal) !== null
+    if (!isStoppingOrEnded) return addMinorTaskEvent(scan, event)
+  }
+  // Any other update may be due to a fault or a repair, such as "Crash agent-1", whose chapter then shows it too.
+  const faultChapter = findCauseChapter(scan, task, event.ordinal)
+  if (isNewState && !saysAlive) return addTaskEvent(scan, event, faultChapter)
+  return addMinorTaskEvent(scan, event, faultChapter)
 }
 
 /** A confirmation is shown only in the chapter of the repair or the call that prompted it. */

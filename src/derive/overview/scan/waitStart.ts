@@ -1,16 +1,19 @@
 /**
- * A chapter of the Overview reports at most one cause (`why`) for which its app or job waits: its `recordedWait`. When
- * a check finds a cause, this module decides whether that needs a follow-up chapter (a sequel), and when it begins.
+ * The Overview tells a run as chapters. A chapter reports at most one cause for which its app or job (`workload`) waits
+ * (`chapter.recordedWait`). When a check finds a cause (`why`) at `check.moment`, this module decides whether that
+ * cause needs a follow-up chapter (a sequel), and when the sequel begins.
  *
- * `diagnoseAt` gives the true cause at any moment, but is costly. So we estimate the beginning from periodic samples,
- * which overlook brief causes, and correct it by bisecting. Here the estimate is 20 s, and the result 23 s:
+ * `diagnoseAt` gives the true cause at any moment, but is costly. The sampled waits come from diagnoses made now and
+ * then, so they are cheap, but overlook brief causes. We take an estimate from the samples (here 20 s), and if
+ * `diagnoseAt` contradicts it, we bisect for the true beginning (23 s):
  *
  *     time         0 s                  20 s          23 s                 30 s = check.moment
  *     true cause   |-- too few CPUs ----|-- (brief) --|-- no free port ----|
  *     samples      |-- too few CPUs ----|-- no free port ------------------|
  *     chapters     |-- current -----------------------|-- sequel ----------|
  *
- * An obstacle is a cause that does not usually end by itself. An ordinal is the index of a trace record.
+ * An obstacle is a cause that does not usually end by itself, unlike a backoff. An ordinal is the index of a trace
+ * record, and `check.scanOrdinal` is the record being read, which is at or just after `check.moment`.
  */
 import type { Why } from '#model/explanation.ts'
 import { countsAt } from '../facts.ts'
@@ -30,13 +33,16 @@ export function needsSequel({ scan, scanOrdinal, moment }: ProgressCheck, chapte
   if (chapter.failures.length > 0 || waits.some((wait) => wait.why !== why)) return true
   if (chapter.recordedWait) return chapter.recordedWait.why !== why
   // The stop of an app stays one chapter however slow it is, unless it meets an obstacle.
-  const isBeingStopped = !countsAt(chapter.workload, scanOrdinal)?.wanted // As of the record being read.
-  if (isBeingStopped && !isObstacle(why)) return false
+  const wantedInstances = countsAt(chapter.workload, scanOrdinal)?.wanted ?? 0
+  if (wantedInstances === 0 && !isObstacle(why)) return false
   const lastWait = waits.at(-1)
   return lastWait !== undefined && hadStretchWithoutWait(scan, chapter, lastWait.fromMs)
 }
 
-/** Whether, a few seconds before `atMs`, the chapter was under way without waiting, as during a slow stop. */
+/**
+ * Whether the chapter was about something other than a wait before `atMs`, such as a slow stop. We test one moment,
+ * as far back as an ordinary launch may wait for an offer (`NORMAL_WAIT_MS`).
+ */
 export function hadStretchWithoutWait(scan: Scan, chapter: WorkloadChapter, atMs: number): boolean {
   const earlierMs = atMs - NORMAL_WAIT_MS
   if (earlierMs <= scan.timeOf(chapter.firstOrdinal) + WARM_UP_MS) return false
@@ -47,7 +53,7 @@ export function hadStretchWithoutWait(scan: Scan, chapter: WorkloadChapter, atMs
 export function causeBeganMs(check: ProgressCheck, chapter: WorkloadChapter, why: Why): number {
   const { scan, moment: now } = check
   const estimateMs = Math.max(estimateStartMs(check, chapter, why), earliestSequelMs(check, chapter))
-  // Bisecting needs a cause that holds without interruption, which only an obstacle does.
+  // Only an obstacle holds without interruption. For another cause, the probe below might hit a mere gap.
   if (!isObstacle(why)) return estimateMs
   // If the cause does not hold shortly after the estimate, it began later.
   const probe = scan.momentAtTime(estimateMs + TOLERANCE_MS)
@@ -63,18 +69,20 @@ function earliestSequelMs({ scan, moment }: ProgressCheck, chapter: WorkloadChap
 }
 
 function estimateStartMs(check: ProgressCheck, chapter: WorkloadChapter, why: Why): number {
-  const sampledWaits = sampledWaitsInChapter(check.scan, chapter, check.moment)
-  const lastWait = sampledWaits.at(-1)
-  const oldCauseSeenAt = chapter.recordedWait?.diagnosedAt
-  const isCauseSampled = lastWait?.why === why && lastWait.isOpen // An open wait still lasts.
-  // The samples cannot be right if they let the new cause begin before the chapter's old cause was seen.
-  if (isCauseSampled && (!oldCauseSeenAt || lastWait.fromMs > oldCauseSeenAt.atMs)) return lastWait.fromMs
-  // Without a usable sample, we search from a moment at which another cause is known to have held.
-  const otherCauseSeenAt = sampledWaits.findLast((wait) => wait.why !== why)?.diagnosedAt ?? oldCauseSeenAt
-  return otherCauseSeenAt ? firstMsWithCause(check, chapter.workload, why, otherCauseSeenAt) : check.moment.atMs
+  const waits = sampledWaitsInChapter(check.scan, chapter, check.moment)
+  const lastWait = waits.at(-1)
+  const oldCauseMoment = chapter.recordedWait?.diagnosedAt
+  // Usually the last sampled wait has the new cause, and is still going on (`isOpen`).
+  if (lastWait?.why === why && lastWait.isOpen) {
+    const beginsAfterOldCause = !oldCauseMoment || lastWait.fromMs > oldCauseMoment.atMs
+    if (beginsAfterOldCause) return lastWait.fromMs
+  }
+  // Otherwise the samples are too coarse, and we search from a moment at which another cause was diagnosed.
+  const otherCauseMoment = waits.findLast((wait) => wait.why !== why)?.diagnosedAt ?? oldCauseMoment
+  return otherCauseMoment ? firstMsWithCause(check, chapter.workload, why, otherCauseMoment) : check.moment.atMs
 }
 
-/** Bisects for the first millisecond with the cause `why`, given an earlier moment with another cause. */
+/** Bisects for the time at which the cause `why` began, given an earlier moment with another cause. */
 function firstMsWithCause({ scan, moment }: ProgressCheck, workload: WorkloadLog, why: Why, earlier: Moment): number {
   const hasOtherCause = (probe: Moment): boolean => diagnoseAt(scan, workload, probe).why !== why
   return findLastMomentWhere(scan, earlier, moment, hasOtherCause).atMs + 1

@@ -1,0 +1,47 @@
+/**
+ * Records the failures of an app's tasks in the app's current chapter (an episode of the run in the Overview), where
+ * they add up to a crash loop. A step is a change of a task's state, and `ordinal` its index in the trace.
+ */
+import type { EndCause, Task, TaskStep } from '../../history/types.ts'
+import { schedulerDisconnectionCause } from '../../why/connections.ts'
+import { endCauseOfStep, launchKey, versionAt } from '../facts.ts'
+import { resolveCurrentChapter } from './chapters.ts'
+import { beginChapterAtIncident } from './incidentStart.ts'
+import type { Scan } from './scan.ts'
+import type { TaskIncident, WorkloadLog } from './types.ts'
+
+/** `finished` is among them because the task of an app is meant to run for ever. */
+const FAILURE_CAUSES = new Set<EndCause | null>(['failed', 'memory', 'health', 'overdue', 'invalid', 'finished'])
+
+/** Whether a task has ended by itself although it should run, or fails its health check. */
+export function isFailure(scan: Scan, task: Task, step: TaskStep): boolean {
+  const { workload, actionChapter } = scan.taskLog(task)
+  const isCausedByUser = actionChapter !== null
+  const isOldVersion = task.version < (versionAt(workload, step.ordinal)?.number ?? 0)
+  if (isCausedByUser || isOldVersion || (step.state === 'ended' && step.end.planned)) return false
+  return step.state === 'unhealthy' || FAILURE_CAUSES.has(endCauseOfStep(step))
+}
+
+/** Whether the task fails, or is stopped because another container of its pod (a sibling) has failed. */
+export function isInstanceFailing(scan: Scan, task: Task, step: TaskStep): boolean {
+  const { workload } = scan.taskLog(task)
+  const isPodFailing = endCauseOfStep(step) === 'sibling' && !isSchedulerAway(scan, workload, step.ordinal)
+  return isPodFailing || isFailure(scan, task, step)
+}
+
+function isSchedulerAway(scan: Scan, { framework }: WorkloadLog, ordinal: number): boolean {
+  return Boolean(schedulerDisconnectionCause(scan.traceMomentAt(ordinal), framework))
+}
+
+export function recordFailure(scan: Scan, task: Task, ordinal: number): void {
+  const { workload } = scan.taskLog(task)
+  let chapter = resolveCurrentChapter(scan, workload, ordinal)
+  // While the scheduler is down or cut off, the chapter reports that outage, so the failure is not recorded.
+  if (!chapter || chapter.hasEnded || isSchedulerAway(scan, workload, ordinal)) return
+  // A chapter that already says why the app waited cannot also tell a crash loop, so a follow-up chapter begins.
+  if (chapter.recordedWait) chapter = beginChapterAtIncident(scan, task, ordinal, 'sequel')
+  // The containers of a pod that fail together are one failure.
+  const isSibling = (failure: TaskIncident): boolean => launchKey(failure.task) === launchKey(task)
+  if (task.workload.kind !== 'pod' || !chapter.failures.some(isSibling)) chapter.failures.push({ ordinal, task })
+  chapter.invalidateSummary(ordinal)
+}

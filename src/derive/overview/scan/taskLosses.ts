@@ -1,0 +1,70 @@
+/**
+ * Records a loss, a task that stops serving unexpectedly, in the Overview's chapters (episodes of a run). A loss
+ * usually begins a new chapter of the task's workload (its app or batch job), which then tells the recovery.
+ *
+ * The cause of the loss may have a chapter too: an outage such as "Crash agent-1", or an action that the user has aimed
+ * at this very task (`actionChapter`). A step is a change of the task's state, and `ordinal` its index in the trace.
+ */
+import type { EndCause, Task, TaskStep } from '../../history/types.ts'
+import { endCauseOfStep, isServing } from '../facts.ts'
+import { findCauseChapter } from './causeChapters.ts'
+import { minStableRunMs, resolveCurrentChapter } from './chapters.ts'
+import { beginChapterAtIncident, SAME_FAULT_MS } from './incidentStart.ts'
+import { linkIdOf } from './latestChapters.ts'
+import type { Scan } from './scan.ts'
+import { isInstanceFailing } from './taskFailures.ts'
+import type { ChapterLog, WorkloadChapter } from './types.ts'
+
+/** A request asked for these kills, or an unreachable task came back and was one too many (`givenUp`, `surplus`). */
+const INTENDED_KILLS = new Set<EndCause | null>(['upgrade', 'scale', 'destroy', 'user', 'givenUp', 'surplus'])
+
+export function isLoss(scan: Scan, task: Task, step: TaskStep, previous: TaskStep): boolean {
+  // A state that did not last a millisecond was only the master's bookkeeping, and does not count.
+  const hasServed = isServing(previous) && previous.atMs !== step.atMs
+  if (!hasServed || isServing(step)) return false
+  const hasCompletedWork = step.state === 'ended' && step.end.cause === 'finished' && step.end.planned
+  if (hasCompletedWork) return false
+  // If the user has aimed an action at this very task, even an intended kill counts, so that its recovery is told.
+  return scan.taskLog(task).actionChapter !== null || !INTENDED_KILLS.has(endCauseOfStep(step))
+}
+
+export function recordLoss(scan: Scan, task: Task, step: TaskStep): void {
+  const { workload, actionChapter } = scan.taskLog(task)
+  const { ordinal } = step
+  const outage = outageChapterBehind(scan, task, step)
+  // A batch job does not replace its tasks, so there is no recovery to tell, and the chapter of the cause is enough.
+  // Only a job that already has a chapter also shows there what it loses in an outage.
+  const isBatchJob = !workload.isAppOrBcsProcess
+  if (isBatchJob && actionChapter) return
+  if (isBatchJob && outage && !workload.currentChapter) return
+
+  let chapter = resolveCurrentChapter(scan, workload, ordinal)
+  if (!chapter || !belongsToChapter(scan, chapter, task, step))
+    chapter = beginChapterAtIncident(scan, task, ordinal, 'loss')
+  else if (chapter.hasEnded) chapter.reopen(ordinal)
+  chapter.losses.push({ ordinal, task })
+  chapter.invalidateSummary(ordinal)
+  if (outage && !isBatchJob && !outage.affectedChapters.includes(chapter)) outage.affectedChapters.push(chapter)
+}
+
+function outageChapterBehind(scan: Scan, task: Task, step: TaskStep): ChapterLog | null {
+  // Marathon's own health checks fail when its link to the agent is cut.
+  const linkId = linkIdOf({ kind: 'agent', id: task.agent }, { kind: 'framework', id: task.framework })
+  const linkChapter = scan.latest.chapterAbout('link', linkId)
+  if (step.state === 'unhealthy' && linkChapter?.kind === 'fault') return linkChapter
+  return findCauseChapter(scan, task, step.ordinal)
+}
+
+/** Whether a loss is added to the workload's current chapter, instead of beginning a new one. */
+function belongsToChapter(scan: Scan, chapter: WorkloadChapter, task: Task, step: TaskStep): boolean {
+  const isDueToOutage = outageChapterBehind(scan, task, step) !== null
+  const { end } = chapter
+  // An unfinished chapter takes the loss, except that one about a wait ("too few CPUs") is not mixed with an outage.
+  const isAboutWait = chapter.recordedWait !== null
+  if (!end) return !(isAboutWait && isDueToOutage)
+  // Tasks that are lost at nearly the same time share a chapter.
+  if (chapter.origin === 'loss' && step.atMs - scan.timeOf(chapter.firstOrdinal) < SAME_FAULT_MS) return true
+  // A crash soon after the chapter's end shows that its launch did not succeed after all.
+  const hasRunOnlyBriefly = step.atMs - end.atMs < minStableRunMs(scan, chapter, step.ordinal)
+  return hasRunOnlyBriefly && !isDueToOutage && isInstanceFailing(scan, task, step)
+}
