@@ -23,14 +23,14 @@ export function judgePeriod(condition: PeriodCondition, run: JudgedRun, untilMs:
 
 function judgeUptime({ app, count, fromMs }: ConditionOf<'available'>, run: JudgedRun, untilMs: number): ItemVerdict {
   // A step function of the instances of any version that run and pass their checks.
-  const steps = appCounts(run, app, ({ serving }) => serving)
+  const steps = appCounts(run, app, ({ serving }) => serving).map((step) => ({ ...step, count: step.count ?? 0 }))
   // Without `fromMs`, the period begins when the app first has the required `count`.
-  const startMs = fromMs ?? steps.find((step) => (step.count ?? 0) >= count)?.atMs ?? untilMs
+  const startMs = fromMs ?? steps.find((step) => step.count >= count)?.atMs ?? untilMs
   // A step lasts until the next one, so the step in force at `startMs` is included.
   const inPeriod = steps.filter(({ atMs }, index) => atMs <= untilMs && (steps[index + 1]?.atMs ?? Infinity) > startMs)
-  const dip = inPeriod.find((step) => (step.count ?? 0) < count)
+  const dip = inPeriod.find((step) => step.count < count)
   if (!dip) return MET
-  return { met: false, finding: { is: 'dropped', count: dip.count ?? 0, atMs: Math.max(dip.atMs, startMs) } }
+  return { met: false, finding: { is: 'dropped', count: dip.count, atMs: Math.max(dip.atMs, startMs) } }
 }
 
 function judgeTaskEnds(condition: ConditionOf<'noFailures' | 'noKills'>, run: JudgedRun, untilMs: number): ItemVerdict {
@@ -49,7 +49,7 @@ function judgeDeclines({ count, fromMs = 0 }: ConditionOf<'declines'>, run: Judg
   const { trace } = run
   const declines = recordsNamed(trace, 'sent', 'DECLINE').filter((i) => trace.toAt(i) === 'master')
   const times = declines.map((i) => trace.at[i] as number).filter((atMs) => atMs >= fromMs && atMs <= untilMs)
-  // The start of the first minute that has more than `count` declines.
+  // The limit is `count` per minute, so we look for a decline that is followed by `count` more within a minute.
   const atMs = times.find((first, i) => (times[i + count] ?? Infinity) < first + MINUTE_MS)
   if (atMs === undefined) return MET
   const inMinute = times.filter((time) => time >= atMs && time < atMs + MINUTE_MS)

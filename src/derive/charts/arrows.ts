@@ -38,13 +38,13 @@ export function bundleIntoArrows(
  */
 function arrowEnds(link: Link, links: readonly Link[], frames: readonly Frame[], minMerged: number): [string, string] {
   const frameOf = (box: Box): Frame | undefined => frames.find(({ boxes }) => boxes.includes(box))
-  const [source, target] = [frameOf(link.from), frameOf(link.to)]
-  if (source === target) return [link.from.id, link.to.id]
+  const [fromFrame, toFrame] = [frameOf(link.from), frameOf(link.to)]
+  if (fromFrame === toFrame) return [link.from.id, link.to.id]
   const hasLink = (from: Box, to: Box): boolean => links.some((other) => other.from === from && other.to === to)
-  const endsAtFrame = target && target.boxes.filter((box) => hasLink(link.from, box)).length >= minMerged
-  const targets = endsAtFrame ? target.boxes : [link.to]
-  const startsAtFrame = source?.boxes.every((box) => targets.some((to) => hasLink(box, to)))
-  return [source && startsAtFrame ? source.id : link.from.id, endsAtFrame ? target.id : link.to.id]
+  const endsAtFrame = toFrame && toFrame.boxes.filter((box) => hasLink(link.from, box)).length >= minMerged
+  const targets = endsAtFrame ? toFrame.boxes : [link.to]
+  const startsAtFrame = fromFrame?.boxes.every((box) => targets.some((to) => hasLink(box, to)))
+  return [fromFrame && startsAtFrame ? fromFrame.id : link.from.id, endsAtFrame ? toFrame.id : link.to.id]
 }
 
 /** Whether the link's boxes follow each other in `plan.usual`, a space-separated list of box ids. */

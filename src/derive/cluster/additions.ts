@@ -31,7 +31,8 @@ function freeName(taken: ReadonlySet<string>, stem: string, first: number): stri
 export function nextAgentId(scenario: Scenario, count = 1, wanted?: string): string {
   const taken = new Set([...takenNames(scenario)].flatMap((id) => (count > 1 ? [id, id.replace(/-\d+$/, '')] : id)))
   if (wanted !== undefined && !taken.has(wanted)) return wanted
-  return freeName(taken, /^(.+)-\d+$/.exec(scenario.agents[0]?.id ?? '')?.[1] ?? 'agent', scenario.agents.length + 1)
+  const stemOfFirstAgent = /^(.+)-\d+$/.exec(scenario.agents[0]?.id ?? '')?.[1]
+  return freeName(taken, stemOfFirstAgent ?? 'agent', scenario.agents.length + 1)
 }
 
 /** An agent of the size of the first one. */

@@ -114,9 +114,9 @@ function collectRows(run: ComparedRun, chapters: readonly Chapter[]) {
   const rows: ComparedRow[] = []
   for (const { id } of chapters) {
     const body = run.diagram.bodyAt(id, run.ordinal)
-    const free = MAX_ROWS.group - rows.length
-    rows.push(...body.slice(0, Math.min(body.count, free)).flatMap((row) => comparedRow(run, id, row)))
-    if (body.count > free) return { rows, isComplete: false }
+    const rowsLeft = MAX_ROWS.group - rows.length
+    rows.push(...body.slice(0, Math.min(body.count, rowsLeft)).flatMap((row) => comparedRow(run, id, row)))
+    if (body.count > rowsLeft) return { rows, isComplete: false }
   }
   return { rows, isComplete: true }
 }
@@ -124,25 +124,13 @@ function collectRows(run: ComparedRun, chapters: readonly Chapter[]) {
 function comparedRow({ trace, ordinal }: ComparedRun, chapter: string, row: DiagramRow): ComparedRow[] {
   const [record] = row.records
   if (record === undefined || row.shape === 'pause') return []
-  const stop = Math.min(row.completeOrdinal, ordinal)
-  const stopMs = trace.at[stop] as number
+  const completeOrdinal = Math.min(row.completeOrdinal, ordinal)
+  const completeMs = trace.at[completeOrdinal] as number
   const { label, remark } = row
   const hops = row.hops.map(({ from, to }) => `${from}>${to}`)
   const key = [label.replace(GENERATED_IDS, '#'), row.lane, ...hops].join(' ')
   const isLost = row.hops.some(({ fate }) => fate === 'lost')
-  return [
-    {
-      chapter,
-      label,
-      remark,
-      isLost,
-      record,
-      completeOrdinal: stop,
-      completeMs: stopMs,
-      atMs: row.atMs ?? stopMs,
-      key,
-    },
-  ]
+  return [{ chapter, label, remark, isLost, record, completeOrdinal, completeMs, atMs: row.atMs ?? completeMs, key }]
 }
 
 /** Walks both lists of rows in step, like a text diff. `nextIndex` holds the index of the next row on each side. */

@@ -8,6 +8,13 @@
  *
  *     ResourceOffersMessage → resourceOffers() → state "instance provisioned"
  *                                              → acceptOffers() → sent ACCEPT
+ *
+ * Each record names its cause, which normally is its event. The exception is a scheduler's restart, which has no record
+ * of its own. Its effects name the scheduler's earlier exit as their cause, and the first of them stands for the event:
+ *
+ *     record 50   at 10 s   the scheduler exits
+ *     record 80   at 15 s   a state change, caused by 50   the event (listed in `run.restarts`)
+ *     record 81   at 15 s   a message, caused by 50        an effect of 80
  */
 import type { Scenario } from '#model/scenario/types.ts'
 import { type Depth, RECORD } from '#model/trace/records.ts'
@@ -26,7 +33,7 @@ export interface Effects {
 
 export function effectsOf(run: RunIndex, event: number, depth: Depth): Effects {
   const { type } = run.trace
-  const states = type[event] === RECORD.state ? [event] : []
+  const states = type[event] === RECORD.state ? [event] : [] // A restart is itself a state change.
   const sent: number[] = []
   const eventsToVisit = [event] // Grows during the loop.
   let last = event
@@ -43,10 +50,11 @@ export function effectsOf(run: RunIndex, event: number, depth: Depth): Effects {
   return { states, sent, last }
 }
 
-/** The records written while an event was handled. They follow it in the trace, with only immediate losses between. */
+/**
+ * The records written while an event was handled. They follow the event in one block, which is interrupted only if a
+ * message is lost as soon as it is sent.
+ */
 function directEffectsOf(run: RunIndex, event: number): readonly number[] {
-  // A scheduler's restart has no record of its own, so its first state change stands for it. That record and all other
-  // effects of the restart name the scheduler's earlier exit as their cause.
   const cause = run.restarts.has(event) ? run.causeOf(event) : event
   const effects: number[] = []
   for (let record = event + 1; record < run.trace.count; record += 1) {
@@ -73,12 +81,17 @@ function originOfHiddenEvent(run: RunIndex, event: number, depth: Depth): number
   return type === RECORD.timer && isHiddenTimer(run, event, depth) ? run.causeOf(event) : null
 }
 
-/** The event in whose effects `effectsOf` lists a record; -1 if the record has no cause. */
+/** The inverse of `directEffectsOf`; -1 if the record has no cause. */
+function directEventOf(run: RunIndex, record: number): number {
+  const cause = run.causeOf(record)
+  const isEffectOfRestart = cause >= 0 && run.timeOf(cause) !== run.timeOf(record) // All other effects are immediate.
+  if (!isEffectOfRestart) return cause
+  return [...run.restarts].find((restart) => run.causeOf(restart) === cause && restart <= record) ?? cause
+}
+
+/** The inverse of `effectsOf`: goes back through hidden calls and timers to a visible event; -1 if there is none. */
 export function causingEventOf(run: RunIndex, record: number, depth: Depth): number {
-  let event = run.causeOf(record)
-  // Effects take no time. So an earlier cause is a scheduler's exit, and the event is the restart that followed it.
-  if (event >= 0 && run.timeOf(event) !== run.timeOf(record))
-    event = [...run.restarts].find((restart) => run.causeOf(restart) === event && restart <= record) ?? event
+  let event = directEventOf(run, record)
   for (;;) {
     const origin = originOfHiddenEvent(run, event, depth)
     if (origin === null) return event
@@ -86,7 +99,10 @@ export function causingEventOf(run: RunIndex, record: number, depth: Depth): num
   }
 }
 
-/** The event whose row shows a record. For a message that is still in flight, its `sent` record. */
+/**
+ * The event whose row shows a record. A message is shown at its arrival or loss, and any other effect at the event that
+ * caused it. An event, a message in flight and a record without a cause stand for themselves.
+ */
 export function rowEventOf(run: RunIndex, record: number, depth: Depth): number {
   const { trace } = run
   const type = trace.typeOf(record)
@@ -106,7 +122,8 @@ function isHiddenCall(run: RunIndex, sent: number, depth: Depth): boolean {
 /** Whether a fired timer is too short for a row. The deepest zoom level, `wire`, hides only timers of 0 ms. */
 export function isHiddenTimer(run: RunIndex, fired: number, depth: Depth): boolean {
   const armed = run.causeOf(fired)
-  return run.shortTimerFirings.get(armed) === fired && (depth < DEPTH.wire || run.timeOf(fired) === run.timeOf(armed))
+  const isShort = run.shortTimerFirings.get(armed) === fired
+  return isShort && (depth < DEPTH.wire || run.timeOf(fired) === run.timeOf(armed))
 }
 
 /** Whether a record is the loss of the message that the record before it sent. */
@@ -114,14 +131,10 @@ function isLostOnSending(run: RunIndex, i: number): boolean {
   return run.trace.type[i] === RECORD.lost && run.sentRecordOf(i) === i - 1
 }
 
-/** The event that needs a row so that a record is visible. A timer record gets its own, even if it did not fire. */
-export function eventToReveal(run: RunIndex, record: number, depth: Depth): number {
-  return run.trace.type[record] === RECORD.timer ? record : rowEventOf(run, record, depth)
-}
-
 /** The `state` records that the row of a record caused in its receiver, hidden calls included. */
 export function statesCausedBy(trace: TraceStore, scenario: Scenario, record: number): readonly number[] {
   const run = runIndex(trace, scenario)
-  // The level `wire` gives the most direct cause. `messages` hides the most calls, and so collects the most effects.
-  return effectsOf(run, rowEventOf(run, record, DEPTH.wire), DEPTH.messages).states
+  const nearestEvent = rowEventOf(run, record, DEPTH.wire)
+  // We collect at the lowest zoom level, because there the effects of calls within the receiver count too.
+  return effectsOf(run, nearestEvent, DEPTH.messages).states
 }

@@ -36,7 +36,7 @@ class Instances {
     this.trace = trace
   }
 
-  /** False for the id of an executor that runs the tasks of many instances. */
+  /** Messages also name executors. The id of one that runs the tasks of many instances is no instance's id. */
   isInstanceId(id: string): boolean {
     return this.byId.has(id) || appOfId(id) !== null
   }

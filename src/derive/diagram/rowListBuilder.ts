@@ -85,7 +85,7 @@ export class RowListBuilder {
     if (isTimer && isHiddenTimer(run, event, depth)) return
     const effects = effectsOf(run, event, depth)
     const participant = run.from(event)
-    // The effects must pass first the zoom level, then the filters. Except at Wire, a timer needs a major state change.
+    // State changes are ranked by importance. A minor one earns a timer a row only at Wire.
     const minRank = depth === DEPTH.wire || !isTimer ? MINOR_RANK : MAJOR_RANK
     const isInSameProgram = (i: number): boolean => run.from(i).program === participant.program
     const statesAtDepth = effects.states.filter((i) => isInSameProgram(i) && stateChangeRank(run, i) >= minRank)

@@ -1,7 +1,7 @@
 /** Builds and caches the rows that the detailed sequence diagram shows for a section: a range of trace records. */
 import { getOrAdd } from '#base/collections.ts'
 import type { Follow, ViewOptions } from '../view.ts'
-import { eventToReveal } from './effects.ts'
+import { rowEventOf } from './effects.ts'
 import { followedOwner, FollowFilter } from './followFilter.ts'
 import { RowList } from './rowList.ts'
 import { RowListBuilder } from './rowListBuilder.ts'
@@ -21,10 +21,10 @@ const BUILDERS = new WeakMap<RunIndex, Map<string, RowListBuilder>>()
 export function sectionRows(run: RunIndex, view: ViewOptions, range: Range): RowList {
   const regularRows = cachedRows(run, view, range, [])
   // The user can reveal records that the view would hide. A record is shown by the row of its event, such as the
-  // arrival of a message. We need a second list only if the regular one lacks such a row.
+  // arrival of a message, but a timer gets its own. We need a second list only if the regular one lacks such a row.
   const extraEvents = (view.revealed ?? [])
     .filter((record) => record >= 0 && record < run.trace.count)
-    .map((record) => eventToReveal(run, record, view.depth))
+    .map((record) => (run.trace.typeOf(record) === 'timer' ? record : rowEventOf(run, record, view.depth)))
     .filter((event) => event >= regularRows.firstRecord && event < range.end && !regularRows.hasOwnRow(event))
   return extraEvents.length === 0 ? regularRows : cachedRows(run, view, range, extraEvents)
 }

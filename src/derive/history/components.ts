@@ -57,7 +57,7 @@ function linkEndpointsOf({ id, kind }: Component): readonly string[] {
   return kind === 'scheduler' ? [id, `driver:${id}`, `${id}~2`, `driver:${id}~2`] : [id]
 }
 
-/** If agent-1 returns without its Mesos id, the master registers it anew as `agent-1~2`. This drops the suffix. */
+/** If agent-1 returns without its Mesos id, the master registers it anew as `agent-1~S7`. This drops the suffix. */
 export function componentOfRegistration(registration: string): string {
   return registration.replace(/~.*/, '')
 }

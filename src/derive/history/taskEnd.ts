@@ -39,7 +39,7 @@ function causeOf(known: TaskKnowledge, agentStates: AgentStates): EndCause {
   if (isKillReportedAsExit(known)) return known.killCause ?? 'killed'
   if (status === 'TASK_FINISHED') return 'finished'
   if (status === 'TASK_ERROR') return 'invalid'
-  // These two come with TASK_KILLED or TASK_FAILED, so we test for them first.
+  // A teardown and a death with the agent are reported as TASK_KILLED or TASK_FAILED, so we test for them first.
   if (known.reason === 'REASON_FRAMEWORK_REMOVED') return 'teardown'
   if (hasDiedWithAgent(known)) return 'lost'
   if (status === 'TASK_FAILED') return causeOfFailed(known)

@@ -21,9 +21,9 @@ function stepsOf(trace: TraceStore, series: Series, last: number, now: number): 
     const [at, share] = [timesMs[k] as number, values[k] as number]
     const isOffer = share > (values[k - 1] ?? 0) && trace.typeOf(ordinals[k] as number) === 'allocation'
     if (isOffer) offeredAt = at
-    const isSoonReplaced = k < last && (timesMs[k + 1] as number) - offeredAt < QUICK_ANSWER_MS
+    const isPartOfSpike = k < last && (timesMs[k + 1] as number) - offeredAt < QUICK_ANSWER_MS
     const awaitsAnswer = k === last && at === offeredAt && now - at < QUICK_ANSWER_MS
-    if (!isSoonReplaced && !awaitsAnswer && share !== steps.at(-1)?.[1]) steps.push([at, share])
+    if (!isPartOfSpike && !awaitsAnswer && share !== steps.at(-1)?.[1]) steps.push([at, share])
   }
   return [[timesMs[0] as number, 0], ...steps]
 }

@@ -1,7 +1,7 @@
 /**
- * Timeline bars of a task: one for each state in the master's view. A step's `discrepancy` says how the actual state
- * differs. A bar's `labels` are alternatives, longest first, of which the first that fits is drawn; `detail` is its
- * tooltip. `SeenRun` is the run up to the furthest moment that the user has seen.
+ * Timeline bars of a task: one for each state (step) in the master's view. A step has a `discrepancy` if the master is
+ * wrong: the task is in fact 'cutOff', 'dead' or 'stillRunning'. A bar draws the first of its `labels` that fits, and
+ * `detail` is its tooltip. `SeenRun` is the run up to the furthest moment that the user has seen.
  */
 import { maskCredentials } from '#model/secrets/mask.ts'
 import { stepsToSpans } from '../history/steps.ts'

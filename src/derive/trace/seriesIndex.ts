@@ -28,7 +28,7 @@ export const seriesIndex = memoizePerTrace((trace) => {
   return { grow, withTopic: (topic: Topic): readonly Series[] => byTopic.get(topic) ?? [] }
 })
 
-/** Decoded bodies, because several panels list all apps and tasks at every step. Emptied when the trace is truncated. */
+/** Decoded bodies, because several panels list all apps and tasks at every step. Emptied if the trace is truncated. */
 const cachesOf = memoizePerTrace(() => ({
   /** The last definition found for each app, with the range of point indexes for which it is known to hold. */
   definitions: new Map<Series, { readonly from: number; to: number; readonly definition: unknown }>(),
@@ -49,7 +49,7 @@ export interface AppSnapshot {
   readonly point: AppPoint
 }
 
-/** The app's JSON definition at a point. Only the points at which the definition changed contain it. */
+/** The app's JSON definition at a point. Only a point that changes the definition contains it, so we search back. */
 function definitionAt(trace: TraceStore, series: Series, pointIndex: number): unknown {
   const { definitions } = cachesOf(trace)
   const cached = definitions.get(series)
@@ -109,8 +109,8 @@ export function servingSince(
   for (let pointIndex = trace.pointIndexAt(series, ordinal); pointIndex >= 0; pointIndex -= 1) {
     const counts = servingCountsAt(trace, series, pointIndex)
     if (!counts) break
-    const hasTooFew = counts.serving < counts.wanted
-    if (hasTooFew !== (condition === 'tooFew')) break
+    const actual = counts.serving < counts.wanted ? 'tooFew' : 'all'
+    if (actual !== condition) break
     since = series.ordinals[pointIndex] as number
   }
   return since

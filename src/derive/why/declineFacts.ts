@@ -17,11 +17,12 @@ import { acceptingAnyRole, fitsWhenEmpty, isActive, shortfallScore, type FitSear
 
 const MAX_SHOWN_VALUES = 5
 
-/** `ifOffersReturn` is the agent as it would be if other frameworks declined the offers that they hold. */
+/** We judge each agent as if other frameworks had declined the offers that they hold, since those may come back. */
 const misfitsOf = (fit: AgentFit): readonly Misfit[] => fit.ifOffersReturn.misfits
 const misfitFor = (fit: AgentFit, reason: NoMatchReason) => misfitsOf(fit).find((misfit) => misfit.reason === reason)
 const hasOneMisfit = (fit: AgentFit): boolean => misfitsOf(fit).length === 1
 const unmetConstraintsOf = (fit: AgentFit) => misfitFor(fit, 'UnfulfilledConstraint')?.needed ?? ''
+/** Puts the agent first that is closest to meeting all needs. */
 const byShortfall = (a: AgentFit, b: AgentFit): number => shortfallScore(a) - shortfallScore(b)
 
 /** Whether a list such as "hostname:UNIQUE, rack:IS:a" has a constraint, whose value may itself contain commas. */
@@ -33,31 +34,36 @@ export function declineFacts(search: FitSearch, reason: NoMatchReason, agents: r
   if (reason.startsWith('Insufficient')) return shortageFacts(search, reason, agents)
   const best = bestAgentFacts(reason, agents)
   if (reason !== 'UnfulfilledConstraint') return best
-  // `needed` lists every constraint that excludes an agent with room, not only those of the best agent.
+  // Agents that have room may each fail a different constraint. `needed` lists all of these, not only the best agent's.
   const { constraint } = jointShortageFacts(agents.filter(hasOneMisfit))
   return { ...best, ...(constraint && { needed: constraint }), ...missingValueFacts(search) }
 }
 
+/** Says in what way the resource is short, with an example agent, and adds hints at agents that could have room. */
 function shortageFacts(search: FitSearch, reason: NoMatchReason, agents: readonly AgentFit[]): WhyFacts {
   const best = bestAgentFacts(reason, agents)
   const takenPort = reason === 'InsufficientPorts' ? takenPortFacts(agents, search) : null
-  // A taken port or a near miss is a better example, and replaces the agent and its amounts.
-  const example = { ...best, ...(takenPort ?? nearMissFacts(reason, agents)) }
   const scalar = insufficientResource(reason) // Undefined for ports.
   const hints = { ...(scalar && busyAgentFacts(search, agents)), ...unacceptedRoleFacts(search, agents) }
-  // If some agent has enough of this resource, it is only together with other needs that it rules out all agents.
-  if (agents.some((fit) => !misfitFor(fit, reason))) return { ...example, ...jointShortageFacts(agents), ...hints }
-  // No agent offers enough, but one may have more than it offers. We do not check that for ports or special disks.
-  const withheld = scalar && !best.disk ? withheldFacts(search, scalar, best.offered ?? '0') : {}
-  return { ...example, ...withheld, ...hints }
+  const someAgentHasEnough = agents.some((fit) => !misfitFor(fit, reason))
+  if (someAgentHasEnough) {
+    // "No agent offers 2 CPUs and 2 GB together." The better example overwrites the agent and the amounts of `best`.
+    const betterExample = takenPort ?? nearMissFacts(reason, agents)
+    return { ...best, ...betterExample, ...jointShortageFacts(agents), ...hints }
+  }
+  // Ports and special disks: "Port 80 is taken", "No agent offers a mount disk of 2 GB".
+  if (!scalar || best.disk) return { ...best, ...takenPort, ...hints }
+  // "No agent offers 2 CPUs", although one may have more than it offers.
+  return { ...best, ...withheldFacts(search, scalar, best.offered ?? '0'), ...hints }
 }
 
 /** Of the agents declined for `reason`, the one that comes closest. `disk` is a missing disk's type: mount or path. */
 function bestAgentFacts(reason: NoMatchReason, agents: readonly AgentFit[]): WhyFacts {
   const amount = (fit: AgentFit): number => Number(misfitFor(fit, reason)?.offered) || 0
-  // The largest offer wins. If the reason is no scalar resource, a tie goes to the agent that lacks the least overall.
-  const breakTie = insufficientResource(reason) ? () => 0 : byShortfall
-  const [best] = agents.filter((fit) => misfitFor(fit, reason)).sort((a, b) => amount(b) - amount(a) || breakTie(a, b))
+  const isScalar = insufficientResource(reason) !== undefined
+  const declined = agents.filter((fit) => misfitFor(fit, reason))
+  // The largest offer wins. Other reasons, such as a constraint, have no amount, so the smallest shortfall decides.
+  const [best] = declined.sort((a, b) => amount(b) - amount(a) || (isScalar ? 0 : byShortfall(a, b)))
   if (!best) return {}
   const { needed = '', offered = '', disk } = misfitFor(best, reason) ?? {}
   return { agent: best.snapshot.agent, needed, offered, ...(disk && { disk }) }

@@ -22,17 +22,17 @@ export const quotasAt = memoizePerMoment(({ trace, ordinal }): ReadonlyMap<strin
   return byRole
 })
 
-/** The quota that prevents a framework from being offered suitable resources in a role, or null. */
+/** Returns the quota that keeps a role from getting `demand` out of an agent's `free` resources, or null. */
 export type QuotaCheck = (role: string, demand: Demand, free: Resources) => Cause | null
 
 export function makeQuotaCheck(moment: TraceMoment, agents: readonly AgentSnapshot[]): QuotaCheck {
   if (quotasAt(moment).size === 0) return () => null
-  const byResource = SCALARS.map((resource) => ({ resource, accounts: accountsOf(moment, agents, resource) }))
+  const budgets = SCALARS.map((resource) => ({ resource, budget: budgetOf(moment, agents, resource) }))
   return (role, { scalars }, free) => {
     // Reservations are charged to the quota already, so only the rest of the demand is checked.
     const reserved = quantities(free.filter((entry) => entry.role !== '*'))
-    for (const { resource, accounts } of byResource) {
-      const cause = quotaCause(accounts, role, scalars[resource] - (reserved.get(resource) ?? 0))
+    for (const { resource, budget } of budgets) {
+      const cause = quotaCause(budget, role, scalars[resource] - (reserved.get(resource) ?? 0))
       if (cause) return { ...cause, facts: { role, resource, needed: formatMilli(scalars[resource]), ...cause.facts } }
     }
     return null
@@ -43,38 +43,38 @@ function unreservedMilli(resources: Resources, name: string): number {
   return resources.reduce((sum, entry) => (entry.name === name && entry.role === '*' ? sum + entry.milli : sum), 0)
 }
 
-/** A role's quota of one resource, such as `cpus`, in thousandths. */
-interface Account {
-  readonly role: string
-  /** Includes the offers that the role's frameworks leave unanswered. */
-  readonly used: number
-  readonly limit: number | undefined
-  readonly unmetGuarantee: number
-  /** What the whole cluster has neither reserved nor in use. It is recorded only for roles with a guarantee. */
+/** The quotas of one resource, such as `cpus`, in thousandths. */
+interface Budget {
+  readonly accounts: readonly { role: string; used: number; limit: number | undefined; unmetGuarantee: number }[]
+  /** What the whole cluster has neither reserved nor in use. It is known only if some role has a guarantee. */
   readonly clusterFree: number
 }
 
-function accountsOf(moment: TraceMoment, agents: readonly AgentSnapshot[], resource: ScalarName): readonly Account[] {
-  // When a launch is predicted, `agents` includes those about to register, which the allocator has not counted yet.
-  const registering = agents.flatMap(({ hasRegistered, freeInAnyRole }) => (hasRegistered ? [] : freeInAnyRole))
-  // An agent's `held` resources are in offers that other frameworks, its `holders`, leave unanswered.
+/**
+ * The recorded amounts leave out all offers. But if a rival framework (one of an agent's `holders`) keeps an
+ * offer without answering, those resources (`held`) are as good as used, so we charge them to its top-level role.
+ */
+function budgetOf(moment: TraceMoment, agents: readonly AgentSnapshot[], resource: ScalarName): Budget {
+  const quotas = quotasAt(moment)
   const heldAgents = agents.filter(({ held }) => held.length > 0)
   const sumHeld = (list: typeof agents) => list.reduce((sum, { held }) => sum + unreservedMilli(held, resource), 0)
-  const { frameworks } = moment.scenario
-  return [...quotasAt(moment)].map(([role, { allocated, guarantees, limits, headroom }]) => {
-    const frameworksInRole = frameworks.filter(({ roles }) => roles.some((path) => path.split('/')[0] === role))
-    const heldByRole = heldAgents.filter(({ holders }) => frameworksInRole.some(({ id }) => holders.includes(id)))
-    const used = (allocated[resource] ?? 0) + sumHeld(heldByRole)
-    const unmetGuarantee = Math.max(0, (guarantees[resource] ?? 0) - used)
-    const clusterFree = (headroom[resource] ?? 0) + unreservedMilli(registering, resource) - sumHeld(heldAgents)
-    return { role, used, limit: limits[resource], unmetGuarantee, clusterFree }
+  const accounts = [...quotas].map(([role, { allocated, guarantees, limits }]) => {
+    const members = moment.scenario.frameworks.filter(({ roles }) => roles.some((path) => path.split('/')[0] === role))
+    const heldByMembers = heldAgents.filter(({ holders }) => members.some(({ id }) => holders.includes(id)))
+    const used = (allocated[resource] ?? 0) + sumHeld(heldByMembers)
+    return { role, used, limit: limits[resource], unmetGuarantee: Math.max(0, (guarantees[resource] ?? 0) - used) }
   })
+  // The allocator records the cluster's free amount, as `headroom`, with each quota that guarantees the resource.
+  const recordedFree = [...quotas.values()].find(({ guarantees }) => guarantees[resource])?.headroom[resource] ?? 0
+  // When a launch is predicted, `agents` includes those about to register, which the allocator has not counted yet.
+  const uncounted = agents.filter(({ hasRegistered }) => !hasRegistered).flatMap(({ freeInAnyRole }) => freeInAnyRole)
+  return { accounts, clusterFree: recordedFree + unreservedMilli(uncounted, resource) - sumHeld(heldAgents) }
 }
 
 /** The role's own limit, or the guarantees of other roles, if they forbid the role another `neededMilli`. */
-function quotaCause(accounts: readonly Account[], role: string, neededMilli: number): Cause | null {
+function quotaCause({ accounts, clusterFree }: Budget, role: string, neededMilli: number): Cause | null {
   const { used = 0, limit = Infinity, unmetGuarantee = 0 } = accounts.find((account) => account.role === role) ?? {}
-  // What a role's own guarantee still lacks is granted whatever the others are owed.
+  // A role that stays within its own guarantee is always served.
   if (neededMilli <= unmetGuarantee) return null
   if (used + neededMilli > limit) {
     const facts = { limit: formatMilli(limit), used: formatMilli(used) }
@@ -83,8 +83,7 @@ function quotaCause(accounts: readonly Account[], role: string, neededMilli: num
   }
   const owedRoles = accounts.filter((account) => account.role !== role && account.unmetGuarantee > 0)
   const keptForOthers = owedRoles.reduce((sum, account) => sum + account.unmetGuarantee, 0)
-  // All roles with a guarantee record the same `clusterFree`, so the first one's is used.
-  if (!owedRoles[0] || owedRoles[0].clusterFree - keptForOthers >= neededMilli) return null
+  if (owedRoles.length === 0 || clusterFree - keptForOthers >= neededMilli) return null
   const others = owedRoles.map((account) => account.role).join(', ')
   return { why: 'Headroom', facts: { kept: formatMilli(keptForOthers), others } }
 }

@@ -41,7 +41,7 @@ export function registrationAt(trace: TraceStore, kind: Kind, name: string, ordi
     const lastChange = stateIndex(trace).at(machine, ordinal)
     if (!lastChange) continue
     newest = { key: machine.slice(prefix.length), machine, lastChange }
-    if (CONNECTED.test(lastChange.state)) break
+    if (CONNECTED.test(lastChange.state)) return newest
   }
   return newest
 }

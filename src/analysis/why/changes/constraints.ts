@@ -19,6 +19,7 @@ const VALUE_INDEX = 2
 /** Each as [field, operator, value]; `values` has those of a pod in this form too. */
 const constraintsOf = ({ values }: AppSettings) => (values['constraints'] ?? []) as readonly (readonly string[])[]
 
+/** One change for each constraint. Its cost is the fraction of the app's constraints that it drops. */
 export function dropConstraints(settings: AppSettings): readonly Change[] {
   return constraintsOf(settings).map((constraint, index, all) => {
     const operations = [removeValueOp([...settings.pathOf('constraints'), index])]

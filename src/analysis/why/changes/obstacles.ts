@@ -113,7 +113,7 @@ function otherRoles(problem: WaitProblem, settings: AppSettings): readonly Chang
   const offered = problem.explanation.agents
     .flatMap(({ misfits }) => misfits.filter(({ reason }) => reason === 'UnfulfilledRole'))
     .map((misfit) => misfit.offered ?? '')
-    .filter((role) => role !== '' && role !== '*')
+    .filter((roles) => roles !== '' && roles !== '*')
   const acceptOffered = [...new Set(offered)].map((roles): Change => {
     const operations = [setValueOp(problem.document, settings.pathOf('acceptedResourceRoles'), namesIn(roles))]
     return makeChange(operations, 'takeRole', { role: roles })

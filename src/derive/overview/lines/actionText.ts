@@ -1,7 +1,12 @@
 /**
- * Describes a scenario's action for the Overview, as in "Scale /web from 2 to 4". Each action begins a chapter. The
- * texts `do.ACTION` are for the chapter's summary, and `row.do.ACTION` for the first row of its sequence diagram.
- * `tUnchecked` translates a text whose placeholders the compiler cannot check.
+ * Describes a scenario's action for the Overview, which tells a run as chapters. Each action begins a chapter, and is
+ * named in the chapter's summary and in the first row of its sequence diagram:
+ *
+ *     actionText       the summary               "Scale /web from 2 to 4"        text keys `do.ACTION`
+ *     actionRowLabel   the row                   "run /web × 4"                  text keys `row.do.ACTION`
+ *     submissionText   the row of a submission   "/api × 3, each 2 CPUs, 1 GB"
+ *
+ * `tUnchecked` translates a text whose placeholders the compiler cannot check. `tOrEmpty` allows a missing text.
  */
 import { fieldOf } from '#base/json.ts'
 import type { Params } from '#content/locales/words.ts'
@@ -17,6 +22,7 @@ import { changesText } from './versions.ts'
 
 /** A brief text shortens a list of changed fields that has more characters than this. */
 const MAX_CHANGES_LENGTH = 46
+const COMPONENT_RESTARTS = new Set(['restartMaster', 'restartAgent', 'restartScheduler', 'restartDaemon'])
 const MARATHON_DEFAULTS = { instances: 1, cpus: 1, mem: 128 }
 
 /** `isBrief` shortens a long list of changed fields, for which the page has no room. */
@@ -32,10 +38,10 @@ export function actionText(context: OverviewContext, { isBrief = false } = {}): 
     if (before !== undefined && before !== params['count'])
       return phrases.tUnchecked('do.scaleApp.from', { ...params, before })
   }
-  return phrases.tUnchecked(specialTextKey(chapter, action) ?? `do.${action.do}`, params)
+  return phrases.tUnchecked(variantTextKey(chapter, action) ?? `do.${action.do}`, params)
 }
 
-/** Describes an update by the fields that the app's new version changes. */
+/** "Update /web: mem 128 → 256", or in brief "Update /web: mem and 3 more changed". */
 function updateText(context: OverviewContext, version: Version, params: Params, isBrief: boolean): string {
   const { phrases } = context
   const [first, ...others] = changedFields(version)
@@ -46,40 +52,54 @@ function updateText(context: OverviewContext, version: Version, params: Params, 
     : phrases.tUnchecked('do.updateApp.changes', { ...params, changes })
 }
 
-/** The app version that the action has created by the playback position, and before the app's next chapter. */
+/** The app version that the action has created, if it has done so by the playback position (`cursor`). */
 function versionOfOwnRequest({ cursor, chapter }: OverviewContext) {
-  return versionCreatedBy(chapter, chapter.next ? Math.min(cursor, chapter.next.firstOrdinal - 1) : cursor)
+  // We look only at the trace records before the app's next chapter, because later versions stem from other requests.
+  const lastOwnOrdinal = chapter.next ? chapter.next.firstOrdinal - 1 : Infinity
+  return versionCreatedBy(chapter, Math.min(cursor, lastOwnOrdinal))
 }
 
-/** The key of an action's text, if that depends on more than its name. */
-function specialTextKey({ events }: ChapterLog, action: ActionBody) {
-  const hasNewId = action['newId'] === true || (action['rebooted'] === true && action['resources'] !== undefined)
-  if (action.do === 'restartAgent' && hasNewId) return 'do.restartAgent.new'
-  if (action.do === 'restartAgent' && action['rebooted'] === true) return 'do.restartAgent.rebooted'
-  if (action.do === 'setHealth' && action['healthy'] === true) return 'do.setHealth.yes'
-  if (action.do === 'restartScheduler' && action['takeover'] === true) return 'do.restartScheduler.yes'
-  // An HTTP request (it has a `method`) can kill all tasks of an app. `task` is then the app's path.
-  const targetsWholeApp = action['method'] !== undefined && String(action['task']).startsWith('/')
-  if (action.do === 'killTask' && targetsWholeApp) return 'do.killTasks'
-  const hasHitTask = events[0]?.task !== undefined
-  return action.do === 'crashExecutor' && !hasHitTask ? 'do.crashExecutor.idle' : null
+/** The key of the text for a variant of an action; null if the action's plain text applies. */
+function variantTextKey(chapter: ChapterLog, action: ActionBody) {
+  switch (action.do) {
+    case 'restartAgent':
+      if (action['newId']) return 'do.restartAgent.new'
+      if (!action['rebooted']) return null
+      // An agent that comes back from a reboot with other resources gets a new id too.
+      return action['resources'] === undefined ? 'do.restartAgent.rebooted' : 'do.restartAgent.new'
+    case 'setHealth':
+      return action['healthy'] ? 'do.setHealth.yes' : null // "Make … healthy"
+    case 'restartScheduler':
+      return action['takeover'] ? 'do.restartScheduler.yes' : null // "A second scheduler takes over …"
+    case 'killTask': {
+      // An HTTP request (it has a `method`) can kill all tasks of an app. `task` is then the app's path.
+      const targetsWholeApp = action['method'] !== undefined && String(action['task']).startsWith('/')
+      return targetsWholeApp ? 'do.killTasks' : null
+    }
+    case 'crashExecutor': {
+      const [crashEvent] = chapter.events
+      return crashEvent?.task ? null : 'do.crashExecutor.idle' // The executor has no task by which to name it.
+    }
+    default:
+      return null
+  }
 }
 
-/** The label of an action's row, which stands right under the summary that names the action; empty if it has none. */
+/** Empty for an action that has no text for its row. */
 export function actionRowLabel(context: OverviewContext): string {
   const action = context.chapter.action as ActionBody
   const params = actionTextParams(context, action)
   const version = versionOfOwnRequest(context)
+  // "run version 2 of /web". An app's restart creates a version too, but its definition is the same as before.
   if (version && version.cause !== 'restart')
     return context.phrases.tUnchecked('row.do.version', { ...params, number: version.number })
-  // All crashes share one text, and so do all cuts and all restarts.
+  // All crashes share one text ("the process dies"), and so do all cuts of links and all restarts of components.
   const { fault } = TRAITS[action.do]
   if (fault === 'crash' || fault === 'cut') return context.phrases.tOrEmpty(`row.do.${fault}`, params)
-  const isRestart = Object.values(TRAITS).some((other) => other.fault === 'crash' && other.repair === action.do)
-  return context.phrases.tOrEmpty(`row.do.${isRestart ? 'restart' : action.do}`, params)
+  return context.phrases.tOrEmpty(`row.do.${COMPONENT_RESTARTS.has(action.do) ? 'restart' : action.do}`, params)
 }
 
-/** What a submitted batch job, BCS process or app asks for: `/api × 3, each 2 CPUs, 1 GB`; null for other chapters. */
+/** What a submitted batch job, app or process (an app of Tencent's scheduler BCS) asks for; null for other chapters. */
 export function submissionText(context: OverviewContext): string | null {
   const { action, workload, kind } = context.chapter
   if (workload?.kind === 'job')

@@ -13,16 +13,17 @@ import type { ChapterLine } from './line.ts'
 
 /** `Unused offers: a and b decline 6 offers` */
 export function idleLine({ phrases, cursor, scan }: OverviewContext, rounds: readonly OfferRound[]): ChapterLine {
-  const names = (subset: readonly OfferRound[]) => frameworkParams(phrases, subset)
   const isUnanswered = (round: OfferRound) => round.count('declines', cursor) + round.count('accepts', cursor) === 0
   const heldRounds = rounds.filter((round) => mayHoldOffers(scan, round) && isUnanswered(round))
   const declined = rounds.filter((round) => round.count('declines', cursor) > 0)
-  const count = declined.reduce((sum, round) => sum + round.count('declines', cursor), 0)
+  const declineCount = declined.reduce((sum, round) => sum + round.count('declines', cursor), 0)
+  const offers = phrases.t('offers', { count: declineCount })
   const parts = nonEmptyTexts([
-    heldRounds.length > 0 && phrases.t('line.holds', names(heldRounds)),
-    declined.length > 0 && phrases.t('line.declineAll', { ...names(declined), offers: phrases.t('offers', { count }) }),
+    heldRounds.length > 0 && phrases.t('line.holds', frameworkParams(phrases, heldRounds)),
+    declined.length > 0 && phrases.t('line.declineAll', { ...frameworkParams(phrases, declined), offers }),
   ])
-  const title = parts.length === 0 ? phrases.t('line.offered', names(rounds)) : phrases.paragraph(parts)
+  const title =
+    parts.length === 0 ? phrases.t('line.offered', frameworkParams(phrases, rounds)) : phrases.paragraph(parts)
   const rescindCount = rounds.reduce((sum, round) => sum + round.count('rescinds', cursor), 0)
   const remark = rescindCount > 0 ? phrases.t('remark.takenBack', { count: rescindCount }) : ''
   const textKey = heldRounds.length > 0 ? 'held' : 'idle'

@@ -1,12 +1,16 @@
 /**
- * Describes the rolling replacement of an app's instances for the Overview: what the new version changed, how far the
- * replacement is, and how many instances served meanwhile. Everything is described as of `moment`, whose trace record
- * has the index `cursor`. A text is empty if there is nothing to say.
+ * Writes the Overview's texts about a rolling upgrade, in which instances of a new version replace the old ones:
  *
- * A replacement that stalls is told in several chapters. `chapter.root` is the first, which begins with the request.
+ *     at the request   "mem 128 → 256"
+ *     under way        "2 of 5 replaced"
+ *     if it stalls     "Version 1 keeps serving", "There is room for 2 of 5 new instances beside the old ones"
+ *     afterwards       "At least 3 instances of /web kept serving throughout."
  *
- * An instance of any version "serves" if it runs and has passed its checks. It is "confirmed" unless it is cut off or
- * has died unnoticed. `counts.running` are the serving instances of the newest version only.
+ * The texts describe the app (`workload`) at `moment`, whose trace record has the index `cursor`. A text is empty if
+ * there is nothing to say. A chapter is an episode of the run, and a step is one state in a task's history.
+ *
+ * An instance "serves" if it runs and has passed its checks, as far as the master knows. It is "confirmed" if the
+ * master is right, that is, if the instance is not in fact cut off or dead.
  */
 import { insufficientResource } from '#model/shortages.ts'
 import { changedFields } from '../../history/changes.ts'
@@ -29,15 +33,6 @@ export function changesText({ phrases }: OverviewContext, version: Version): str
   return phrases.truncatedList([...amounts, ...othersText])
 }
 
-/** @internal Exported for tests. The confirmed serving tasks of older versions. */
-export function oldServingTasks({ workload, cursor }: WorkloadContext): readonly Task[] {
-  return oldTasks(workload, cursor).filter((task) => {
-    const step = taskStepAt(task, cursor)
-    const isCutOffOrDead = Boolean(step?.discrepancy)
-    return isServing(step) && !isCutOffOrDead
-  })
-}
-
 /** Tasks of older versions than the newest at a record. */
 function oldTasks(workload: WorkloadLog, ordinal: number): readonly Task[] {
   const newestVersion = versionAt(workload, ordinal)?.number ?? 0
@@ -54,14 +49,19 @@ export function mentionedVersion(context: WorkloadContext): number | null {
   return version && version.cause !== 'restart' ? version.number : null
 }
 
-/** The 2 in "2 of 5 running". */
-export function shownRunningCount({ scan, workload, moment, state, counts }: WorkloadContext): number {
-  if (state !== 'waiting') return counts.running
-  // The explanation of a wait counts only confirmed instances, and our number must agree with it.
+/**
+ * The 2 in "2 of 5 running": the serving instances of the newest version. While a workload waits, this number must
+ * agree with the explanation of the wait, which counts in its own way.
+ */
+export function shownRunningCount(context: WorkloadContext): number {
+  return context.state === 'waiting' ? runningCountOfExplanation(context) : context.counts.running
+}
+
+/** The explanation counts only confirmed instances. For an app, it asks the scheduler rather than the master. */
+function runningCountOfExplanation({ scan, workload, moment, counts }: WorkloadContext): number {
   if (!workload.isAppOrBcsProcess) return counts.confirmedRunning
-  // For an app, the explanation starts from the scheduler's count rather than the master's, so we use the same source.
   const appInScheduler = pendingWorkloadOf(scan.traceMomentAt(moment), explainSubjectOf(workload))
-  return appInScheduler ? appInScheduler.serving : counts.running
+  return appInScheduler?.serving ?? counts.running
 }
 
 /** `2 of 5 replaced`, or else `2 of 5 running`; empty if there is nothing to count. */
@@ -76,18 +76,28 @@ export function progressText(context: WorkloadContext): string {
 function replacedTasks({ workload, chapter, cursor }: WorkloadContext): readonly Task[] {
   if (!versionCreatedBy(chapter, cursor)) return []
   return oldTasks(workload, cursor).filter((task) => {
+    // A stalled upgrade fills several chapters. The first of them, the `root`, begins with the request.
     const atRequest = taskStepAt(task, chapter.root.firstOrdinal)
     return atRequest !== undefined && atRequest.state !== 'ended'
   })
 }
 
-/** `Version 1 keeps serving`, while the new instances fail or wait. */
+/** `2 old instances keep serving` or `Version 1 keeps serving`, while the new instances fail or wait. */
 export function oldVersionServesText(context: WorkloadContext): string {
   if (context.state !== 'failing' && context.state !== 'waiting') return ''
   const tasks = oldServingTasks(context)
   if (tasks.length === 0) return ''
   if (mentionedVersion(context) === null) return context.phrases.t('line.oldServe', { count: instanceCount(tasks) })
   return context.phrases.t('line.oldVersionServes', versionParams(context, tasks))
+}
+
+/** @internal Exported for tests. The confirmed serving tasks of older versions. */
+export function oldServingTasks({ workload, cursor }: WorkloadContext): readonly Task[] {
+  return oldTasks(workload, cursor).filter((task) => {
+    const step = taskStepAt(task, cursor)
+    const isCutOffOrDead = Boolean(step?.discrepancy)
+    return isServing(step) && !isCutOffOrDead
+  })
 }
 
 function versionParams({ phrases }: OverviewContext, tasks: readonly Task[]) {
@@ -116,21 +126,7 @@ export function blockedByOldText({ phrases, workload, cursor, counts, diagnosis 
   return count > 0 ? phrases.t('tell.roomBeside', { count, wanted: counts.wanted }) : ''
 }
 
-/** @internal Exported for tests. The fewest confirmed instances that served during the replacement. */
-export function minServingCount(context: WorkloadContext): number | null {
-  const served = countsOfReplacement(context).map(confirmedServingCount)
-  return served.length === 0 ? null : served.reduce((least, count) => Math.min(least, count))
-}
-
-/** The counts during the replacement that a chapter covers; empty if it covers none, or nothing served before it. */
-function countsOfReplacement({ workload, chapter, cursor }: WorkloadContext): readonly InstanceCounts[] {
-  const { history } = workload // The app's counts over time; null until its scheduler has stored the app.
-  if (!history || !versionCreatedBy(chapter, cursor)) return []
-  const during = countsDuring(history, chapter.root.firstOrdinal, cursor)
-  return during[0] && confirmedServingCount(during[0]) > 0 ? during : []
-}
-
-/** What a finished replacement did. */
+/** After a replacement: whether the app stayed available, which version a rollback restored, which were replaced. */
 export function replacementSentences(context: WorkloadContext): OptionalTexts {
   const { phrases, chapter, cursor } = context
   const version = versionCreatedBy(chapter, cursor)
@@ -151,6 +147,20 @@ function availabilityText(context: WorkloadContext): string {
   if (count === null) return ''
   if (count > 0) return phrases.t('tell.keptServing', { name, count })
   return phrases.t('tell.outage', { name, time: phrases.duration(outageMs(context)) })
+}
+
+/** @internal Exported for tests. The fewest confirmed instances that served during the replacement. */
+export function minServingCount(context: WorkloadContext): number | null {
+  const served = countsOfReplacement(context).map(confirmedServingCount)
+  return served.length === 0 ? null : served.reduce((least, count) => Math.min(least, count))
+}
+
+/** The counts during the replacement that a chapter covers; empty if it covers none, or nothing served before it. */
+function countsOfReplacement({ workload, chapter, cursor }: WorkloadContext): readonly InstanceCounts[] {
+  const { history } = workload // The app's counts over time; null until its scheduler has stored the app.
+  if (!history || !versionCreatedBy(chapter, cursor)) return []
+  const during = countsDuring(history, chapter.root.firstOrdinal, cursor)
+  return during[0] && confirmedServingCount(during[0]) > 0 ? during : []
 }
 
 /** The total time for which no instance served. Each entry of the counts holds until the next one. */

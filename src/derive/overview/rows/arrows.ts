@@ -1,6 +1,7 @@
 /**
  * Turns the messages of one row of the Overview's sequence diagram into arrows between lifelines (lanes). A message is
  * given by its ordinal, the index of its trace record. Messages after the playback position (`cursor`) are not drawn.
+ * A row's `plan` has the events that it shows, and its `hops` are the finished arrows.
  *
  * An arrow may carry a step number from the classic DC/OS diagram of a launch:
  *

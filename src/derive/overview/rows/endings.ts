@@ -4,12 +4,12 @@
  * - The task's history, a list of steps (its states over time), knows the cause of an end, such as 'upgrade'.
  * - Mesos' status update has a report: a state, a reason and a message, such as "Command exited with status 1".
  *
- * We prefer the cause, unless it is as vague as 'failed'. An ordinal is the index of a trace record, and `cursor` is
- * the ordinal of the playback position.
+ * We prefer the cause ("a newer version replaces it"). If it is as vague as 'failed', we describe the report instead
+ * ("exited with code 1"). An ordinal is the index of a trace record, and `cursor` is that of the playback position.
  */
 import { failureKind, isLaunchFailure } from '#model/failureKind.ts'
 import type { TaskStatus } from '#model/messages/objects.ts'
-import { stepsUntil } from '../../history/steps.ts'
+import { stepAt, stepsUntil } from '../../history/steps.ts'
 import type { EndCause, Task, TaskEnd, TaskStep } from '../../history/types.ts'
 import { ordinalsUntil, type OverviewContext } from '../context.ts'
 import { endCauseOfStep, taskStepAt } from '../facts.ts'
@@ -51,7 +51,14 @@ function reportOfEnd(end: TaskEnd): Report {
   return { ...end, state: end.status }
 }
 
-/** Describes a report by its kind of failure, or else its reason, or else its message. Empty if none says anything. */
+/**
+ * Describes a report by the first of these that applies, or returns '' if none does:
+ *
+ * 1. a failed launch or a lack of memory: "the image nginx could not be pulled"
+ * 2. why the master removed the agent: "the agent shut down"
+ * 3. a reason for which we have a text: "its executor ended"
+ * 4. the message: "exited with code 1"
+ */
 function reportText(context: OverviewContext, task: Task, report: Report, ordinal: number): string {
   const { phrases } = context
   // Mesos' v1 API says `REASON_AGENT_…` where v0 and our text keys say `REASON_SLAVE_…`.
@@ -65,7 +72,7 @@ function reportText(context: OverviewContext, task: Task, report: Report, ordina
 
 /** "Command exited with status 1" becomes "exited with code 1". Other errors are quoted by their first line. */
 function messageText({ phrases }: OverviewContext, task: Task, { state, message = '' }: Report): string {
-  // A message that spells out the task's long id, as that of BCS does when a process exits, is unfit for a label.
+  // A task's id is too long for a label. Tencent's scheduler BCS puts it into the message when a 'process' exits.
   const mentionsTaskId = message.includes(task.id)
   if (state === 'TASK_FAILED' && task.workload.kind === 'process' && mentionsTaskId)
     return phrases.t('end.processExits')
@@ -82,16 +89,20 @@ function isHiddenByExercise({ words }: OverviewContext['phrases'], report: Repor
 
 /** Says that the task's agent is in maintenance, shut down or unreachable at a record; otherwise empty. */
 function agentOutageText({ scan, phrases }: OverviewContext, { agent }: Task, ordinal: number): string {
-  const agentHistory = stepsUntil(scan.history.component(agent)?.steps ?? [], ordinal)
-  const agentNow = agentHistory.at(-1)
-  if (agentNow?.states.includes('maintenance')) return phrases.t('end.maintenance')
+  const outage = stepAt(scan.history.component(agent)?.steps ?? [], ordinal)
+  if (outage?.states.includes('maintenance')) return phrases.t('end.maintenance')
   // An agent that shuts down unregisters first, so its tasks may end before its history shows it as down.
-  const unregisteredOrdinal = ordinalsUntil(scan.unregisterOrdinals.get(agent) ?? [], ordinal).at(-1)
-  // `states` lists what is wrong with the agent, so an entry without any marks its return.
-  const returnedOrdinal = agentHistory.findLast(({ states }) => states.length === 0)?.ordinal ?? -Infinity
-  const isUnregistered = unregisteredOrdinal !== undefined && unregisteredOrdinal >= returnedOrdinal
-  if (agentNow?.down === 'shutdown' || isUnregistered) return phrases.t('end.shutdown')
-  return agentNow?.states.includes('unreachable') ? phrases.t('end.unreachable') : ''
+  if (outage?.down === 'shutdown' || isUnregistered(scan, agent, ordinal)) return phrases.t('end.shutdown')
+  return outage?.states.includes('unreachable') ? phrases.t('end.unreachable') : ''
+}
+
+/** Whether an agent has unregistered from the master, and has not come back since. */
+function isUnregistered(scan: OverviewContext['scan'], agent: string, ordinal: number): boolean {
+  const leftOrdinal = ordinalsUntil(scan.unregisterOrdinals.get(agent) ?? [], ordinal).at(-1)
+  if (leftOrdinal === undefined) return false
+  const steps = stepsUntil(scan.history.component(agent)?.steps ?? [], ordinal)
+  const hasComeBack = steps.some((step) => step.ordinal > leftOrdinal && step.states.length === 0) // No outage is left.
+  return !hasComeBack
 }
 
 /** Why a status update ends a task. It is shown after the state ("failed: …"), and is empty if it would add nothing. */
@@ -118,7 +129,7 @@ export function taskStepAtUpdate(context: OverviewContext, task: Task, update: T
 
 /** Returns the status from the update's latest hop towards the scheduler, because the agent may add the reason. */
 export function statusReportOf({ scan: { trace }, cursor }: OverviewContext, { messages }: TrackedUpdate): Report {
-  // `trace.stepOf` numbers the hops in order. The last one is an event of Marathon, which lacks Mesos' status object.
+  // We leave out the hop to the client, because that is an event of Marathon, which lacks Mesos' status object.
   const isMesosMessage = (ordinal: number): boolean => trace.stepOf(ordinal) < LAUNCH_STEP.updateToClient
   const latestOrdinal = ordinalsUntil(messages, cursor).findLast(isMesosMessage) as number
   const { update, status } = trace.body(latestOrdinal) as UpdateBody

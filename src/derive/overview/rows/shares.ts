@@ -1,7 +1,11 @@
 /**
- * Explains why the allocator made an offer to one framework before the others: by DRF share, quota or a tie-break. A
- * grant gives one agent's resources to one framework, and the allocator sorts the frameworks anew for each grant. A
- * round is the offers message that results from the grants to one framework.
+ * Explains why the allocator made an offer to one framework before the others: by DRF share, quota or a tie-break.
+ *
+ * In one allocation, the allocator makes several grants, each of which gives an agent's resources to a framework. A
+ * `GrantOrder` ranks the frameworks for one grant. A round is the offers message with all grants to one framework.
+ *
+ * The DRF sorters form a tree, with roles as inner nodes and frameworks as leaves. So the shares that decide between
+ * two frameworks are those of their roles, unless both are in the same role.
  */
 import { getOrAdd } from '#base/collections.ts'
 import { indexedAllocationAt } from '../../drf/allocationIndex.ts'
@@ -19,6 +23,8 @@ import type { OfferRound } from '../scan/offers.ts'
 
 /** A framework that the allocator skips for these reasons wants no offers, and is left out of the order. */
 const isIdle = ({ skipReason }: RankedFramework): boolean => skipReason === 'Suppressed' || skipReason === 'Inactive'
+
+const leafOf = ({ sorterPath }: RankedFramework) => sorterPath.at(-1) as SorterNodeShare
 
 /** The allocator's first stage serves quota guarantees, before any fair shares. */
 const QUOTA_STAGE = 1
@@ -51,43 +57,24 @@ export function explainOrder({ phrases }: OverviewContext, order: GrantOrder): O
     : explainUnopposed(phrases, winner, skipped)
 }
 
-/** The winner came before its nearest rival by a lower share or, in a tie, by fewer grants so far or by name. */
+/** The winner came before its nearest rival by a lower share or, in a tie, by a lower `count` of grants or by name. */
 function explainAgainstRival(phrases: Phrases, winner: RankedFramework, rival: RankedFramework): OrderExplanation {
-  // The sorter compared two nodes of its tree: the frameworks' roles or, within one role, the frameworks themselves.
-  const { by, first: winnerNode, second: rivalNode } = explainPrecedence(winner, rival)
+  const { by: criterion, first: winnerNode, second: rivalNode } = explainPrecedence(winner, rival)
   const isWeighted = winnerNode.weight !== rivalNode.weight
   const shareText = ({ share, weight }: SorterNodeShare): string =>
     isWeighted ? `${phrases.percent(share)} ÷ ${phrases.words.number(weight)}` : phrases.percent(share)
-  const figures = `${shareText(winnerNode)} ${by === 'share' ? '<' : '='} ${shareText(rivalNode)}`
-  const [who, other] = [phrases.framework(winner.framework), phrases.framework(rival.framework)]
-  // For a tie, `own` and `others` are the numbers of grants that the winner and the rival have had so far.
-  const params = { who, other, figures, own: winnerNode.count, others: rivalNode.count }
-  const nameKind = winnerNode.kind === 'role' ? 'roleName' : 'frameworkId'
-  const decidedBy = by === 'name' ? nameKind : by
-  const sentences = [
-    holdingsSentence(phrases, winnerNode, winner),
-    holdingsSentence(phrases, rivalNode, rival),
-    decidedBy === 'share'
-      ? phrases.t(isWeighted ? 'tell.weighted' : 'tell.drf')
-      : phrases.t(`tell.tie.${decidedBy}`, params),
-  ]
-  return { clause: phrases.tUnchecked(`share.by.${decidedBy}`, params), figures, sentences }
-}
-
-/** `X holds 33 % of the CPUs and 6 % of the memory: CPUs are its dominant resource.` */
-function holdingsSentence(phrases: Phrases, node: SorterNodeShare, ranked: RankedFramework): string {
-  const { kind, name, share, dominant, amounts } = node
-  // `sorterPath` leads through the roles to the framework. If the role's share equals its own, name the framework.
-  const isFrameworkShare = kind === 'framework' || ranked.sorterPath.at(-1)?.share === share
-  const who = isFrameworkShare ? phrases.framework(ranked.framework) : phrases.t('role', { name })
-  if (dominant === null) return phrases.t('share.nothing', { who })
-  const resourceName = (resource: string): string => phrases.tOrEmpty(`resource.${resource}`) || resource
-  const parts = amounts
-    .filter(({ resource, held }) => resource === dominant || (held > 0 && /^(?:cpus|mem)$/.test(resource)))
-    .map(({ resource, held, total }) =>
-      phrases.t('share.part', { share: phrases.percent(held / total), resource: resourceName(resource) }),
-    )
-  return phrases.t('share.holds', { who, parts: phrases.words.list(parts), resource: resourceName(dominant) })
+  const figures = `${shareText(winnerNode)} ${criterion === 'share' ? '<' : '='} ${shareText(rivalNode)}`
+  const who = phrases.framework(winner.framework)
+  const holdings = [holdingsSentence(phrases, winnerNode, winner), holdingsSentence(phrases, rivalNode, rival)]
+  if (criterion === 'share') {
+    const rule = phrases.t(isWeighted ? 'tell.weighted' : 'tell.drf')
+    return { clause: phrases.t('share.by.share', { who, figures }), figures, sentences: [...holdings, rule] }
+  }
+  const comparedName = winnerNode.kind === 'role' ? 'roleName' : 'frameworkId'
+  const tieBreaker = criterion === 'count' ? 'count' : comparedName
+  const earlierGrants = { own: winnerNode.count, others: rivalNode.count }
+  const rule = phrases.t(`tell.tie.${tieBreaker}`, earlierGrants)
+  return { clause: phrases.t(`share.by.${tieBreaker}`, { who, figures }), figures, sentences: [...holdings, rule] }
 }
 
 /** The winner beat nobody: the allocator skipped the frameworks ahead of it, or it has no rival. */
@@ -102,8 +89,24 @@ function explainUnopposed(phrases: Phrases, winner: RankedFramework, skipped: Ra
   return {
     clause: phrases.t(skipped.length > 0 ? 'share.next' : 'share.alone', params),
     figures: phrases.t('share.isNext', { who }),
-    sentences: [...skipSentences, holdingsSentence(phrases, winner.sorterPath.at(-1) as SorterNodeShare, winner)],
+    sentences: [...skipSentences, holdingsSentence(phrases, leafOf(winner), winner)],
   }
+}
+
+/** `X holds 33 % of the CPUs and 6 % of the memory: CPUs are its dominant resource.` */
+function holdingsSentence(phrases: Phrases, node: SorterNodeShare, ranked: RankedFramework): string {
+  const { kind, name, share, dominant, amounts } = node
+  // If a role's share is all due to this framework, we name the framework rather than the role.
+  const isFrameworkShare = kind === 'framework' || leafOf(ranked).share === share
+  const who = isFrameworkShare ? phrases.framework(ranked.framework) : phrases.t('role', { name })
+  if (dominant === null) return phrases.t('share.nothing', { who })
+  const resourceName = (resource: string): string => phrases.tOrEmpty(`resource.${resource}`) || resource
+  const parts = amounts
+    .filter(({ resource, held }) => resource === dominant || (held > 0 && /^(?:cpus|mem)$/.test(resource)))
+    .map(({ resource, held, total }) =>
+      phrases.t('share.part', { share: phrases.percent(held / total), resource: resourceName(resource) }),
+    )
+  return phrases.t('share.holds', { who, parts: phrases.words.list(parts), resource: resourceName(dominant) })
 }
 
 export function activeOrderEntries({ entries }: GrantOrder): readonly OrderEntry[] {
@@ -112,16 +115,12 @@ export function activeOrderEntries({ entries }: GrantOrder): readonly OrderEntry
     .map(({ framework, role, weight, share }) => ({ framework, role, weight, share }))
 }
 
-/** The indexes of an allocation's grants to the framework of a round, in the order in which they were made. */
+/** The grants behind a round, earliest first, as indexes into the allocation's list of grants. */
 export function grantIndexesOf({ scan }: OverviewContext, round: OfferRound): readonly number[] {
   return getOrAdd(GRANT_INDEXES_BY_ROUND, round, () => {
     const allocation = indexedAllocationAt(scan.trace, round.allocation.ordinal)
     const name = scan.history.frameworkName(round.framework)
-    const indexes = (allocation?.record.grants ?? []).flatMap(({ framework }, index) =>
-      framework === name ? [index] : [],
-    )
-    // The record does not list the grants in that order. `turns` has the position of each.
-    return indexes.sort((a, b) => (allocation?.sorters.turns[a] ?? 0) - (allocation?.sorters.turns[b] ?? 0))
+    return allocation?.grantOrder.filter((index) => allocation.record.grants[index]?.framework === name) ?? []
   })
 }
 

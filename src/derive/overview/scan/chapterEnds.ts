@@ -6,9 +6,10 @@
  *     /web is submitted                     an agent is added, /web is launched
  *     |-- "waits: no agent has 4 CPUs" -----|-- sequel: "3 of 3 running" --|
  *
- * Positions in the run are ordinals: indexes of trace records. We often notice an end only afterwards, so
- * `chapter.close` takes two positions: where we noticed the end (`scanOrdinal`, the record being read), and the moment
- * at which it happened. Playback hides the end until the former, so that it does not reveal the future.
+ * `beginNextChapter` starts a sequel, and ends the chapter before it.
+ *
+ * Positions in the run are ordinals: indexes of trace records. The scan reads the records in order, and often notices
+ * an end only afterwards. So `chapter.close` takes the record being read (`scanOrdinal`) and the moment of the end.
  */
 import type { Task } from '../../history/types.ts'
 import { servingSince } from '../../trace/seriesIndex.ts'
@@ -28,10 +29,12 @@ export function endIfOutcomeReached(check: ProgressCheck, chapter: WorkloadChapt
     chapter.hadCrashLoop = true // The chapter goes on, until the instances keep running.
     return
   }
-  if (outcome === 'running') unlinkSurvivingTasks(check, chapter)
-  const reportsTrouble = chapter.hadCrashLoop || chapter.recordedWait !== null
-  if (outcome === 'running' && reportsTrouble) addRecoverySequel(check, chapter)
-  else chapter.close(check.scanOrdinal, { ...check.moment, state: outcome })
+  if (outcome === 'running') {
+    unlinkSurvivingTasks(check, chapter)
+    const reportsTrouble = chapter.hadCrashLoop || chapter.recordedWait !== null
+    if (reportsTrouble) return addRecoverySequel(check, chapter)
+  }
+  chapter.close(check.scanOrdinal, { ...check.moment, state: outcome })
 }
 
 /**
@@ -45,22 +48,28 @@ function unlinkSurvivingTasks({ scan, scanOrdinal }: ProgressCheck, chapter: Wor
   }
 }
 
-/** Adds a sequel that ends at once as "running". It shows the launch that succeeded, or else the note "runs again". */
+/**
+ * Adds a sequel that is already complete, because we trust a recovery only after some time without failures:
+ *
+ *     30 s   the last failure
+ *     38 s   the offer for the launch that succeeds   the sequel begins (`launchOrdinal`)
+ *     40 s   all instances serve                      the sequel ends (`recoveredAt`)
+ *     55 s   they have stayed up                      we add the sequel (`scanOrdinal`)
+ *
+ * If the app has recovered without such a launch, the sequel has only the note "runs again".
+ */
 function addRecoverySequel(check: ProgressCheck, chapter: WorkloadChapter): void {
   const { scan, scanOrdinal } = check
   const lastFailure = chapter.failures.at(-1)
   const recoveredAt = lastFailure ? momentOfRecovery(check, chapter.workload, lastFailure.ordinal) : check.moment
-  const launchOrdinal = lastFailure ? startOfLastLaunch(chapter, lastFailure.ordinal + 1) : null
-  const firstOrdinal = launchOrdinal === null ? recoveredAt.ordinal : Math.min(launchOrdinal, recoveredAt.ordinal)
+  const launchOrdinal = lastFailure ? lastLaunchSince(chapter, lastFailure.ordinal + 1) : null
+  const firstOrdinal = Math.min(launchOrdinal ?? Infinity, recoveredAt.ordinal)
   const sequel = beginNextChapter(scan, chapter.workload, scanOrdinal, { origin: 'sequel', firstOrdinal })
   if (launchOrdinal === null) sequel.addEvent({ ordinal: scanOrdinal, kind: 'runsAgain' })
   sequel.close(scanOrdinal, { ...recoveredAt, state: 'running' })
 }
 
-/**
- * We trust a recovery only after some time without failures. If all instances have served since 40 s and we notice that
- * at 55 s, the recovery is dated 40 s. If there is no such earlier moment, it is dated now.
- */
+/** The moment after the failure since which all instances have served, or else the present. */
 function momentOfRecovery({ scan, moment: now }: ProgressCheck, workload: WorkloadLog, failureOrdinal: number): Moment {
   const allServingOrdinal = servingSince(scan.trace, appSnapshotsOf(scan, workload), now.ordinal, 'all')
   if (allServingOrdinal === null || allServingOrdinal <= failureOrdinal) return now
@@ -70,24 +79,26 @@ function momentOfRecovery({ scan, moment: now }: ProgressCheck, workload: Worklo
 }
 
 /** Where the chapter's newest launch began: at its offer, or else its ACCEPT. Null if both are before `minOrdinal`. */
-function startOfLastLaunch({ events }: WorkloadChapter, minOrdinal: number): number | null {
+function lastLaunchSince({ events }: WorkloadChapter, minOrdinal: number): number | null {
   const accept = events.findLast(({ kind }) => kind === 'accept')
   if (!accept || accept.ordinal < minOrdinal) return null
-  const offersMessage = accept.round
-  return offersMessage && offersMessage.sentOrdinal >= minOrdinal ? offersMessage.sentOrdinal : accept.ordinal
+  const offerOrdinal = accept.round?.sentOrdinal // A round is the offers message that the ACCEPT answers.
+  return offerOrdinal !== undefined && offerOrdinal >= minOrdinal ? offerOrdinal : accept.ordinal
 }
 
 /** Called at each launch: the wait that a chapter has recorded is over once the last missing instance is placed. */
 export function beginSequelIfWaitEnded(scan: Scan, workload: WorkloadLog, ordinal: number): void {
   const chapter = workload.currentChapter
   if (!chapter?.recordedWait || chapter.hasEnded || unplacedCountAt(scan, workload, ordinal) > 0) return
-  const firstOrdinal = startOfLastLaunch(chapter, chapter.recordedWait.visibleFromOrdinal) ?? ordinal
+  // The sequel begins with this launch, but not before the record at which the chapter first reports the wait.
+  const firstOrdinal = lastLaunchSince(chapter, chapter.recordedWait.visibleFromOrdinal) ?? ordinal
   beginNextChapter(scan, workload, ordinal, { origin: 'sequel', firstOrdinal })
 }
 
 /**
- * A job's chapter has ended as soon as its tasks ran, so the end of its last task normally gets a sequel. But a job
- * that ends by itself within seconds is told in one chapter: we reopen that, and the next check closes it as "ended".
+ * Called when a task of a batch job ends. We closed the job's chapter as "running" when its tasks had started, so the
+ * job's end normally needs a sequel. But a job that finishes within seconds does not deserve two chapters. In that
+ * case we reopen its chapter, and `endIfOutcomeReached` then closes it as "ended".
  */
 export function beginSequelIfJobEnded(scan: Scan, task: Task, ordinal: number): void {
   const { workload, actionChapter } = scan.taskLog(task)
@@ -96,7 +107,7 @@ export function beginSequelIfJobEnded(scan: Scan, task: Task, ordinal: number): 
   if (!chapter || end?.state !== 'running') return
   if (countsAt(workload, ordinal)?.wanted !== 0) return // The job has tasks left.
   const ranForMs = scan.timeOf(ordinal) - end.atMs
-  const hasEndedByItself = actionChapter === null
+  const hasEndedByItself = actionChapter === null // No action of the user, such as a kill, was aimed at the task.
   if (hasEndedByItself && ranForMs < minStableRunMs(scan, chapter, ordinal)) chapter.reopen(ordinal)
   else beginChapterAtIncident(scan, task, ordinal, 'sequel') // It begins at the first sign of the task's end.
 }

@@ -3,8 +3,14 @@
  * is one message with offers, together with the answers: accepts, declines and the master's rescinds. Each `on…` method
  * gets the `ordinal` (index) of the trace record being read.
  *
- * Several chapters may show the same round. The playback's Next button goes from event to event, and should not stop at
- * each copy, so the less important ones are marked `isSkippedByNext`.
+ * A round is shown in every chapter that it concerns:
+ *
+ * 1. the chapter about a contest, if several frameworks wanted offers in the same allocation (run of the allocator);
+ * 2. the chapter of each workload (app or job) that needs offers;
+ * 3. the chapter of an action with which the user answers an offer by hand.
+ *
+ * The playback's Next button goes from event to event. It should stop only once for a round, so the less important
+ * copies are marked `isSkippedByNext`.
  */
 import { pushTo } from '#base/collections.ts'
 import { fieldOf } from '#base/json.ts'
@@ -53,19 +59,15 @@ export class OfferScan {
 
   private showInChapters(round: OfferRound): void {
     const { scan } = this
-    // A process of the BCS scheduler is always listed as needing offers, so we check that it has instances to place.
-    const workloads = scan.workloads
-      .needingOffers(round.framework)
-      .filter((workload) => workload.kind !== 'process' || unplacedCountAt(scan, workload, round.sentOrdinal) > 0)
-    const isNeeded = workloads.length > 0
-    // If several frameworks wanted offers, a chapter about their contest shows who got them.
-    if (round.allocation.isContested) this.contests.addRound(round, workloads)
-    // Each app or job that needs offers shows the round in its own chapter.
+    const { isContested } = round.allocation
+    const workloads = workloadsWaitingFor(scan, round)
+    // The contest comes first, because it may set the allocation's `contestChapter`, which the next step reads.
+    if (isContested) this.contests.addRound(round, workloads)
     for (const workload of workloads) showInWorkloadChapter(scan, workload, round)
-    // So does an action that answers an offer by hand. If a workload shows the round too, Next stops there instead.
     const answerChapter = consumeManualAnswer(scan, round)
-    if (answerChapter) showRound(answerChapter, round, { isSkippedByNext: isNeeded })
-    else if (!isNeeded && !round.allocation.isContested) this.showUnneededRound(round)
+    if (answerChapter) showRound(answerChapter, round, { isSkippedByNext: workloads.length > 0 })
+    const isNeeded = isContested || workloads.length > 0 || answerChapter !== null
+    if (!isNeeded) this.showUnneededRound(round)
   }
 
   /** Offers that nobody needs are shown only if they result from the latest action, or from the cluster's start. */
@@ -109,8 +111,8 @@ export class OfferScan {
     const { scan } = this
     if (scan.senderOf(ordinal) !== 'master') return // As in `onOffers`.
     const framework = scan.receivingFramework(ordinal)
-    // An action or a cluster event rescinds offers at once, and a new weight or quota may do so a little later.
-    // If neither explains the rescind, the offer has timed out, which is shown only as part of its round.
+    // The rescind is also shown in the chapter of its cause: an action or a cluster event in the same instant, or a
+    // recent change of a weight or quota. An offer that has merely timed out has no such chapter.
     const chapter = chapterOfSameInstant(scan, ordinal) ?? roleChangeChapterBehind(scan, ordinal)
     if (chapter) {
       scan.rescindedByAction.add(ordinal) // Makes Next skip the copy that is shown with the round.
@@ -130,7 +132,7 @@ export class OfferScan {
     const { scan } = this
     const framework = scan.sendingFramework(ordinal)
     const kind = scan.frameworks.get(framework)?.kind
-    // These schedulers answer at once, so the chain of causes leads to the round without decoding any message.
+    // A shortcut that avoids decoding: these schedulers answer at once, so the offers are among the answer's causes.
     if (kind === 'marathon' || kind === 'batch') {
       const round = scan.causes.lookUpByCause(ordinal, this.roundsByOrdinal)
       if (round?.framework === framework) return round
@@ -147,16 +149,26 @@ function isResultOf({ action, events, firstOrdinal }: ChapterLog, round: OfferRo
   return action['framework'] === round.framework && events.some(({ kind }) => kind === 'revive')
 }
 
+function workloadsWaitingFor(scan: Scan, { framework, sentOrdinal }: OfferRound): readonly WorkloadLog[] {
+  // A 'process' is an app of Tencent's scheduler BCS. It stays in `needingOffers` even with all instances placed.
+  return scan.workloads
+    .needingOffers(framework)
+    .filter((workload) => workload.kind !== 'process' || unplacedCountAt(scan, workload, sentOrdinal) > 0)
+}
+
 function showInWorkloadChapter(scan: Scan, workload: WorkloadLog, round: OfferRound): void {
   const chapter = resolveCurrentChapter(scan, workload, round.sentOrdinal)
   if (!chapter) return
-  // Users follow a launch that they asked for in its own chapter, and any other in the chapter of the contest.
+  // Next stops in the contest's chapter instead, unless the user has asked for this launch.
   const isFollowedInContest = round.allocation.contestChapter !== null && !chapter.isBegunByUser
   const isSkippedByNext = isFollowedInContest || hasUserMovedOn(scan, chapter, round.sentOrdinal)
   chapter.addEvent({ ...round.toEvent(), isSkippedByNext })
 }
 
-/** Whether the user has acted on another workload since this chapter's first offer, and still follows that action. */
+/**
+ * Whether the user is watching a later action. If /db has been declining offers for a while and the user scales /web,
+ * Next should not jump back to /db for each further offer.
+ */
 function hasUserMovedOn(scan: Scan, chapter: ChapterLog, ordinal: number): boolean {
   const { actionChapter } = scan.latest
   if (!actionChapter?.workload || msSinceLastEvent(scan, actionChapter, ordinal) >= USER_ATTENTION_MS) return false

@@ -2,9 +2,11 @@
  * The Overview tells a run as chapters, such as "Scale /web to 5". This file decides whether a chapter about a workload
  * has reached its outcome at `check.moment`. A workload is a batch job or a long-running app (`isAppOrBcsProcess`).
  *
- * Of the master's counts of instances, `serving` has all that run and have passed their checks. `running` leaves out
- * those of an `old` version and those about to be killed. An ordinal is the index of a trace record, and a step is a
- * state in a history. At the end of the run, we no longer wait for tasks to stop.
+ * The counts are the master's. In an upgrade with two old instances and one new one, all healthy, `serving`
+ * is 3, `old` is 2, and `running` is 1: it counts only the newest version, and no instance that is about to be killed.
+ *
+ * An ordinal is the index of a trace record, and a step is a state in a history. At the end of the run, we no longer
+ * wait for tasks to stop.
  */
 import { stepAt } from '../../history/steps.ts'
 import { appAt } from '../../trace/seriesIndex.ts'
@@ -43,22 +45,22 @@ function hasEnoughInstances({ isEndOfRun }: ProgressCheck, chapter: WorkloadChap
   if (counts.running >= counts.wanted) return true
   // An instance no longer counts as `running` once Marathon decides to kill it. If the kill never arrives, the instance
   // serves on, and the chapter would never end. So after a long wait or at the end of the run, serving is enough.
-  const hasWaitedLong = chapter.recordedWait !== null
+  const hasWaitedLong = chapter.recordedWait !== null // A wait is recorded once it has lasted several seconds.
   const areKillsStuck = hasWaitedLong || isEndOfRun
   return areKillsStuck && counts.old === 0 && counts.serving >= counts.wanted
 }
 
 /** Whether some of the running instances have yet to stop: after a scale-down, a destroy, or an action on a task. */
 function awaitsStops({ scan, moment }: ProgressCheck, chapter: WorkloadChapter, counts: Counts): boolean {
-  const { workload, action, losses: lostTasks } = chapter
-  if (counts.running > counts.wanted) return true
-  // These actions are complete only when no instance is wanted any more, and the caller has found that some still are.
-  if (action?.do === 'destroyApp' || action?.do === 'stopProcess') return true
+  const { workload, action, losses } = chapter
+  const isDeletion = action?.do === 'destroyApp' || action?.do === 'stopProcess'
+  if (isDeletion || counts.running > counts.wanted) return true
   // Right after the user kills a task, the counts still look complete. We wait until the app has lost a task.
-  if (lostTasks.length > 0) return false
-  return workload.tasks.some(
-    (task) => scan.taskLog(task).actionChapter === chapter && isServing(taskStepAt(task, moment.ordinal)),
-  )
+  if (losses.length > 0) return false
+  return workload.tasks.some((task) => {
+    const isTargetOfAction = scan.taskLog(task).actionChapter === chapter
+    return isTargetOfAction && isServing(taskStepAt(task, moment.ordinal))
+  })
 }
 
 function isInCrashLoop({ scan, moment }: ProgressCheck, chapter: WorkloadChapter): boolean {
@@ -67,22 +69,25 @@ function isInCrashLoop({ scan, moment }: ProgressCheck, chapter: WorkloadChapter
   return app ? isCrashLooping(scan.traceMomentAt(moment), app) : false
 }
 
-/** Whether an app that wants no instances has none left. */
+/**
+ * Whether an app that wants no instances has none left. An app that is scaled to 0 keeps the `presence` 'present'. A
+ * destroyed app is 'deleted' while its scheduler is still removing it, and 'gone' afterwards.
+ */
 function hasStopped({ moment }: ProgressCheck, chapter: WorkloadChapter, { presence }: Counts): boolean {
-  const { tasks } = chapter.workload
-  // A destroyed app has the `presence` 'deleted' while its tasks are being stopped, and 'gone' afterwards. If the user
-  // submits it again, it keeps these counts for a moment, which must not end the new launch as "stopped".
-  const isSubmittedAgain = chapter.kind === 'launch' && presence !== 'present'
-  if (isSubmittedAgain && areCountsOlderThan(chapter, moment.ordinal)) return false
-  const states = tasks.flatMap((task) => taskStepAt(task, moment.ordinal)?.state ?? [])
+  if (presence !== 'present' && isJustResubmitted(chapter, moment.ordinal)) return false
+  const states = chapter.workload.tasks.flatMap((task) => taskStepAt(task, moment.ordinal)?.state ?? [])
   const liveStates = states.filter((state) => state !== 'ended')
   // Unreachable tasks cannot be killed, so they are not awaited.
   if (liveStates.length > 0) return liveStates.every((state) => state === 'unreachable')
-  return presence !== 'deleted'
+  const isBeingRemoved = presence === 'deleted'
+  return !isBeingRemoved
 }
 
-/** Whether the workload's counts last changed before the scheduler accepted the chapter's request. */
-function areCountsOlderThan({ workload, currentSinceOrdinal: acceptedOrdinal }: WorkloadChapter, ordinal: number) {
-  const lastChangeOrdinal = stepAt(workload.history?.counts ?? [], ordinal)?.ordinal ?? 0
-  return lastChangeOrdinal < acceptedOrdinal
+/**
+ * If the user submits a destroyed app again, its counts still say "0 wanted" for a moment, which must not end the new
+ * chapter as "stopped". We recognize such counts because they are older than the chapter.
+ */
+function isJustResubmitted({ kind, workload, currentSinceOrdinal }: WorkloadChapter, ordinal: number): boolean {
+  const countsOrdinal = stepAt(workload.history?.counts ?? [], ordinal)?.ordinal ?? 0
+  return kind === 'launch' && countsOrdinal < currentSinceOrdinal
 }
