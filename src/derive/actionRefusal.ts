@@ -35,7 +35,7 @@ function errorResponse(trace: TraceStore, action: number): Refusal | null {
     const isError = status >= 400
     if (!isError || !isCausedBy(trace, i, action)) continue
     const { message = '', details = [] } = (trace.body(i) as { readonly body?: ErrorBody }).body ?? {}
-    const reasons = details.map(({ path, errors, message: own }) => `${path}: ${errors?.join(', ') ?? own}`)
+    const reasons = details.map(({ path, errors, message: detail }) => `${path}: ${errors?.join(', ') ?? detail}`)
     return { status, reasons: [message, ...reasons].filter((reason) => reason !== '') }
   }
   return null

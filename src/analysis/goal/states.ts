@@ -55,8 +55,8 @@ function measureTasks(condition: StateCondition & { kind: 'tasks' }, run: Judged
     const ownCount = ownSteps[lastAtMost(stepTimes, step.atMs)]?.count ?? 0
     return ownCount < wanted ? { ...step, count: ownCount } : step
   })
-  const endsWithTotal = steps.at(-1)?.count === totalSteps.at(-1)?.count
-  return { name, steps, holds, countKind: endsWithTotal ? 'count' : 'ownCount' }
+  const ignoresAddedTasks = steps.at(-1)?.count !== totalSteps.at(-1)?.count
+  return { name, steps, holds, countKind: ignoresAddedTasks ? 'ownCount' : 'count' }
 }
 
 function measure(condition: StateCondition, run: JudgedRun, original: JudgedRun): Measurement {

@@ -60,8 +60,8 @@ export function* findSideEffects(comparison: Comparison): Generator<void, SideEf
   for (const ms of times) {
     yield* changed.runUntil(ms)
     yield* unchanged.runUntil(ms)
-    const isFirst = ms === atMs
-    const suspects = isFirst ? affectedOwners(comparison) : losers.map(({ framework, app }) => ownerKey(framework, app))
+    const previousLosers = losers.map(({ framework, app }) => ownerKey(framework, app))
+    const suspects = ms === times[0] ? affectedOwners(comparison) : previousLosers
     losers = losersAt(comparison, suspects, ms)
     if (losers.length === 0) return NO_SIDE_EFFECTS
   }

@@ -9,7 +9,7 @@ import type { TraceMoment } from '../trace/moment.ts'
 
 const RECENT_MS = 10_000
 
-/** Each offer's time series, by agent, oldest first. `memoizePerTrace` calls `grow` to add new offers. */
+/** The offers of each agent, oldest first, each as a series of snapshots (points). Every look-up first calls `grow`. */
 const offerIndex = memoizePerTrace((trace: TraceStore) => {
   const byAgent = new Map<string, Series[]>()
   let indexedCount = 0

@@ -29,9 +29,8 @@ export interface Flights {
   readonly more: number
 }
 
-/** Maximum number of messages in flight that are drawn. */
+/** The most messages of each kind that are drawn. */
 const MAX_IN_FLIGHT = 14
-/** Maximum number of recently arrived messages. */
 const MAX_ARRIVED = 3
 const LOST_AT_PATH_FRACTION = 0.6
 
@@ -73,8 +72,8 @@ function sentUntil(transcript: Transcript, ordinal: number): readonly number[] {
 }
 
 /**
- * The moment at a fraction of the animation from the cursor to the record `stop`. The pause before the first message
- * is skipped, so that the whole animation shows motion.
+ * The moment at a fraction of the animation from the cursor to the record with the ordinal `stop`. The pause before
+ * the first message is skipped, so that the whole animation shows motion.
  */
 export function cursorDuringAnimation(transcript: Transcript, cursor: Cursor, stop: number, fraction: number): Cursor {
   const { trace } = transcript

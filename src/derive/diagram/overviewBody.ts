@@ -59,8 +59,7 @@ function showsRecord({ run }: OverviewContext, row: DiagramRow, record: number):
   if (row.records.includes(record) || row.marks?.some(({ ordinal }) => ordinal === record)) return true
   const needsOwnRow = run.trace.type[record] === RECORD.timer || run.restarts.has(record)
   if (needsOwnRow) return false
-  // A row lists only the sending of a message, but also stands for its arrival and for what the arrival causes. So we
-  // go back from the record to the arrival, as the diagram at the zoom level Messages does, and then to the sending.
+  // A row lists only the sending of a message, but also stands for its arrival and for what the arrival causes.
   const arrival = rowEventOf(run, record, DEPTH.messages)
   return row.records.includes(run.sentRecordOf(arrival))
 }

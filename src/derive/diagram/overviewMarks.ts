@@ -1,16 +1,18 @@
 /**
  * Adds marks to a row of the Overview, the least detailed sequence diagram. A mark shows on a lane (lifeline) a state
- * change that the row caused, such as "task staging". A row is a message with hops (arrows), or a note on one `lane`.
- * It summarizes the trace records whose indexes are in `records`; `cursor` is the last record that the user sees.
+ * change that the row caused: the row of an ACCEPT, for example, gets "task staging" on the master's lane.
+ *
+ * A row is either a message with hops (arrows), or a note that stands on one `lane`. It summarizes the trace records
+ * whose indexes are in `records`. `run` is an index of the trace, and `cursor` is the last record that the user sees.
  */
 import { canonicalPath } from '#model/marathon/ids.ts'
 import { appOfId } from '#model/taskOwner.ts'
-import { reportedState, textsIn } from '#model/trace/messageParts.ts'
 import { RECORD } from '#model/trace/records.ts'
 import type { LaneId } from '../overview/chapter.ts'
 import { DEPTH } from './depths.ts'
 import { effectsOf, rowEventOf } from './effects.ts'
 import type { LabelContext } from './labels.ts'
+import { reconcileStatusRow } from './outdatedUpdates.ts'
 import { type TraceParticipant, GROUP_BY_ROLE } from './participants.ts'
 import { chooseStateMarks, MAJOR_RANK } from './stateMarks.ts'
 import type { DiagramRow } from './types.ts'
@@ -27,8 +29,10 @@ const SAMPLE_SIZE = 40
 
 export function withMarks(context: OverviewContext, row: DiagramRow): DiagramRow {
   const stateRecords = stateChangesOf(context, row).filter((record) => record <= context.cursor)
-  if (row.shape === 'status') return withStatusMarks(context, row, stateRecords)
-  return { ...row, marks: marksOf(context, row, stateRecords) }
+  if (row.shape !== 'status') return { ...row, marks: marksOf(context, row, stateRecords) }
+  // A status update can cause a newer state than the one in its label, so the label and the marks must be reconciled.
+  const { labels, recordsToMark } = reconcileStatusRow(context, row, sampledMessages(context, row), stateRecords)
+  return { ...row, ...labels, marks: marksOf(context, row, recordsToMark) }
 }
 
 /** The `state` records that a row may mark. */
@@ -45,10 +49,12 @@ function stateChangesOf(context: OverviewContext, row: DiagramRow): readonly num
 
 /** We borrow the effects that the next finer zoom level, Messages, shows for each of the row's records. */
 function stateChangesCausedBy({ run, cursor }: OverviewContext, row: DiagramRow): readonly number[] {
-  // A message takes effect when it arrives. `rowEventOf` finds that arrival, or keeps the `sent` record if in flight.
-  const events = sampledRecords(row).map((record) => rowEventOf(run, record, DEPTH.messages))
-  const completedEvents = events.filter((event) => event <= cursor && !run.isSent(event))
-  return completedEvents.flatMap((event) => effectsOf(run, event, DEPTH.messages).states)
+  return sampledRecords(row).flatMap((record) => {
+    // The event is the record at which something takes effect. For a message, that is its arrival.
+    const event = rowEventOf(run, record, DEPTH.messages)
+    const isInFlight = run.isSent(event) // A message without an arrival is still represented by its sending.
+    return isInFlight || event > cursor ? [] : effectsOf(run, event, DEPTH.messages).states
+  })
 }
 
 /** Marks the most important of `stateRecords` on each lane that the row reaches. */
@@ -58,44 +64,19 @@ function marksOf({ run, words, app, revealed }: OverviewContext, row: DiagramRow
   // The lane on which to mark the changes of a state machine, or null to leave them out.
   const laneOf = (machine: TraceParticipant): LaneId | null => {
     const lane = overviewLane(machine)
-    if (!reachedLanes.includes(lane)) return null
-    const machineApp = machine.instance && appOfId(machine.instance)
-    const isOtherApp = rowApp && machineApp && canonicalPath(machineApp) !== canonicalPath(rowApp)
-    return isOtherApp ? null : lane
+    return reachedLanes.includes(lane) && !belongsToOtherApp(machine, rowApp) ? lane : null
   }
   return chooseStateMarks(run, words, stateRecords, { laneOf, minRank: MAJOR_RANK, preferred: revealed })
 }
 
-/**
- * An agent's update may report TASK_STARTING while its `latestState` is already TASK_RUNNING. We call it outdated. The
- * master adopts the latest state, so a row labelled "starting" would get the puzzling mark "task running".
- */
-function withStatusMarks(context: OverviewContext, row: DiagramRow, stateRecords: readonly number[]): DiagramRow {
-  const { run } = context
-  const rowState = reportedState(run.trace, row.records[0] as number)
-  const latestStateOf = (update: number) => textsIn(run.trace, update, 'latestState')[0] ?? rowState
-  const updates = sampledMessages(context, row).filter((sent) => run.from(sent).role === 'agent')
-  const outdated = updates.filter((update) => rowState !== undefined && latestStateOf(update) !== rowState)
-
-  // If all of the row's updates are outdated, we keep the marks and explain them in the label.
-  if (outdated[0] !== undefined && outdated.length === updates.length) {
-    const labels = labelsWithLatestState(context, row, latestStateOf(outdated[0]))
-    return { ...row, ...labels, marks: marksOf(context, row, stateRecords) }
-  }
-  // Otherwise we omit the marks that outdated updates have caused.
-  const updateBehind = (stateRecord: number): number => run.sentRecordOf(run.causeOf(stateRecord))
-  const matchingLabel = stateRecords.filter((record) => !outdated.includes(updateBehind(record)))
-  return { ...row, marks: marksOf(context, row, matchingLabel) }
+/** The state machine of a task or an executor names its app instance, whose id contains the app's. */
+function belongsToOtherApp({ instance }: TraceParticipant, rowApp: OverviewContext['app']): boolean {
+  const machineApp = instance && appOfId(instance)
+  if (!machineApp || !rowApp) return false
+  return canonicalPath(machineApp) !== canonicalPath(rowApp)
 }
 
-/** Turns "starting" into "starting (latest state running)". The part in parentheses is the gloss. */
-function labelsWithLatestState({ words }: OverviewContext, row: DiagramRow, latestState: string | undefined) {
-  const translatedState = words.maybe(`task.${latestState}`, {}, /* fallback */ '')
-  const gloss = words.t('latestState', { state: translatedState })
-  const withGloss = (name: string): string => words.t('glossed', { name, gloss })
-  return { label: withGloss(row.label), shortLabel: withGloss(row.shortLabel) }
-}
-
+/** Each scheduler has its own lane, while all agents share one, as do all executors. `role` is a component's kind. */
 export function overviewLane({ role, framework }: TraceParticipant): LaneId {
   const group = GROUP_BY_ROLE[role]
   if (group === 'scheduler') return `framework:${framework}`

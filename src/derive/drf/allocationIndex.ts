@@ -94,7 +94,7 @@ function indexAllocation(record: AllocationRecord, sorters: SortersPoint) {
 const MAX_CACHED = 8
 const cacheOf = memoizePerTrace(() => new Map<number, IndexedAllocation>())
 
-/** Null unless the trace has the sorters for this record: only allocations among competing frameworks do. */
+/** `ordinal` is the index of a trace record. Returns null unless that is an allocation among competing frameworks. */
 export function indexedAllocationAt(trace: TraceStore, ordinal: number): IndexedAllocation | null {
   const cache = cacheOf(trace)
   const cached = cache.get(ordinal)
@@ -113,7 +113,7 @@ export interface Holding {
   /** Number of grants that the entry has ever had, which breaks ties between equal shares. */
   readonly count: number
   readonly held: readonly number[]
-  /** The part of `held` that this allocation has granted. */
+  /** The part of `held` that this allocation has granted so far; empty if it grants the entry nothing at all. */
   readonly granted: readonly number[]
 }
 

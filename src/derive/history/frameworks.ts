@@ -100,7 +100,7 @@ class FrameworkWriter {
     const launchNote = this.notesOfUntrackedTasks.get(id)?.find((note) => note.note === 'launch')
     const task: Appendable<Task> = {
       workload: workloadWriter.workload,
-      framework: log.frameworkIdOfName(name),
+      framework: log.frameworkIdOfName(name), // The scenario's id. Mesos' id is `request.frameworkId`.
       app: owner?.app ?? '',
       instance: owner?.instance ?? id,
       version: workloadWriter.versionWithKey(launchNote?.key) ?? workloadWriter.newestVersion,

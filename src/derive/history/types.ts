@@ -117,18 +117,18 @@ export interface ProcessChange {
   readonly isAlive: boolean
 }
 
-interface StepOfTask extends RecordStamp {
+interface TaskStepBase extends RecordStamp {
   readonly discrepancy: Discrepancy | null
 }
 
-export interface LiveStep extends StepOfTask {
+export interface LiveStep extends TaskStepBase {
   readonly state: TaskState
   /** Why it is being stopped, once that is decided; also while it is unreachable. */
   readonly stopping: EndCause | null
 }
 
 /** Usually the last step. A task that was lost with its agent may return, or turn out to be dead. */
-export interface EndStep extends StepOfTask {
+export interface EndStep extends TaskStepBase {
   readonly state: 'ended'
   readonly end: TaskEnd
 }

@@ -14,7 +14,7 @@ const DORMANT_AFTER_MS = 70_000
 
 interface ChapterStops {
   readonly rows: readonly RowCompletion[]
-  /** In ascending order. Rows that are incomplete, routine or copied from another chapter have no stop. */
+  /** Ascending. The Next button skips rows that are routine or copied from another chapter (`isSkippedByNext`). */
   readonly stops: readonly PlaybackStop[]
   /** The length of the trace and the number of changes to the chapter when the stops were computed. */
   readonly recordCount: number
@@ -49,7 +49,7 @@ export function previousStop(scan: Scan, cursor: number): PlaybackStop | null {
 
 /** A cheap test that spares building rows. A dormant chapter has no later stop, unless an offer may yet be answered. */
 function cannotStopAfter(scan: Scan, chapter: ChapterLog, ordinal: number): boolean {
-  const endsWithOffer = chapter.events.at(-1)?.round !== undefined
+  const endsWithOffer = chapter.events.at(-1)?.round !== undefined // A round is an offers message and its answers.
   return isDormant(scan, chapter, ordinal) && !endsWithOffer
 }
 

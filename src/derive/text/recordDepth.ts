@@ -9,9 +9,9 @@ const ROLE_DEPTH: Readonly<Record<Role, Depth>> = {
   driver: 2,
   master: 1,
   allocator: 2,
-  observer: 3,
+  observer: 3, // Pings an agent for the master.
   agent: 1,
-  updates: 3,
+  updates: 3, // An agent's status update manager.
   execdriver: 2,
   executor: 2,
   task: 2,
@@ -39,7 +39,7 @@ export function recordDepth(trace: RecordColumns, i: number, roleOf: (component:
       return 3
     case 'task':
     case 'action':
-    case 'broken':
+    case 'broken': // An invariant is violated.
     case 'halted':
       return 1
   }

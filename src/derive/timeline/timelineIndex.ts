@@ -90,8 +90,8 @@ class RowPacker {
 }
 
 /**
- * Whether `next` may reuse the row of an ended task. Not after a loss, unreachability or a discrepancy: that task would
- * seem to have resumed. Nor if it ran in another version: a failure of `next` would look like the earlier task's end.
+ * A row is free once its last task has ended. But if that task was lost, unreachable or still has a discrepancy, `next`
+ * would look like its return. And if it ran in another version, a failure of `next` would look like its end.
  */
 function canReuseRow(row: TaskRow, next: Task): boolean {
   const { steps, version } = row.at(-1) as Task

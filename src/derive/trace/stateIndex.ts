@@ -20,7 +20,6 @@ export interface StateChange {
   readonly ordinal: number
 }
 
-/** Decodes a `state` record, which reuses the trace's message columns (`from`, `to`, `link`, `name`). */
 export function readStateRecord(trace: TraceStore, i: number): StateChange {
   return {
     of: trace.machineAt(i),
@@ -48,7 +47,7 @@ export class StateIndex {
     const { trace } = this
     for (let i = this.recordsRead; i < trace.count; i += 1) {
       if (trace.type[i] !== RECORD.state) continue
-      const stringId = trace.from[i] as number
+      const stringId = trace.from[i] as number // A state record keeps its machine in the column `from`.
       const ordinals = this.ordinalsByStringId.get(stringId) ?? this.addMachine(stringId)
       ordinals.push(i)
     }
@@ -83,7 +82,7 @@ export class StateIndex {
   components(ordinal: number, limit: number): readonly string[] {
     const found: string[] = []
     for (const id of this.ids) {
-      if (!id.includes('/') && this.at(id, ordinal)?.state) found.push(id)
+      if (ownerOf(id) === null && this.at(id, ordinal)?.state) found.push(id)
       if (found.length >= limit) break
     }
     return found
@@ -108,5 +107,5 @@ export class StateIndex {
   }
 }
 
-/** Memoized index of a trace; rebuilt when an edit truncates the trace. */
+/** Returns the cached index of a trace, after calling `grow` to read any new records. */
 export const stateIndex = memoizePerTrace((trace) => new StateIndex(trace))

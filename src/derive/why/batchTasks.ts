@@ -9,29 +9,31 @@ import type { TraceMoment } from '../trace/moment.ts'
 import type { PlacedInstance } from './instances.ts'
 import { masterTaskLookup, isDeadUnnoticed } from './taskReality.ts'
 
-/** Tasks that are due and have not ended. A job is one `TaskSpec`, of `count` equal tasks; `onlyJobId` selects one. */
+/** A job is one `TaskSpec`. If 1 of its 5 tasks has ended and 2 are `placed`, 2 are `missing` and 4 are `wanted`. */
 export function summarizeBatchTasks(moment: TraceMoment, spec: BatchSpec, onlyJobId?: string) {
   const taskInMaster = masterTaskLookup(moment, spec.id)
-  const launchedAmong = (ids: readonly string[]) => ids.flatMap((id) => taskInMaster(id) ?? [])
+  const knownToMaster = (ids: readonly string[]) => ids.flatMap((id) => taskInMaster(id) ?? [])
   const jobs = dueJobs(moment, spec).filter(({ id }) => onlyJobId === undefined || id === onlyJobId)
-  const byJob = jobs.map((job) => ({ job, launched: launchedAmong(taskIdsOf(job)) }))
-  const missing = byJob
-    .map(({ job, launched }) => ({ task: job, count: (job.count ?? 1) - launched.length }))
+  const launchedByJob = jobs.map((job) => ({ job, tasks: knownToMaster(taskIdsOf(job)) }))
+  const preexisting = onlyJobId === undefined ? knownToMaster(preexistingTaskIds(moment, spec, jobs)) : []
+  const launched = [...launchedByJob.flatMap(({ tasks }) => tasks), ...preexisting]
+
+  const missing = launchedByJob
+    .map(({ job, tasks }) => ({ task: job, count: (job.count ?? 1) - tasks.length }))
     .filter(({ count }) => count > 0)
-  const preexisting = onlyJobId === undefined ? launchedAmong(preexistingTaskIds(moment, spec, jobs)) : []
-  const known = [...byJob.flatMap(({ launched }) => launched), ...preexisting]
-  const placed = known.filter(({ state }) => !isTerminal(state)).map(placedTask)
+  const placed = launched.filter(({ state }) => !isTerminal(state)).map(placedTask)
   const wanted = placed.length + missing.reduce((sum, { count }) => sum + count, 0)
-  const isDone = missing.length === 0 && known.length > 0 && known.every(({ state }) => state === 'TASK_FINISHED')
+  const isDone = wanted === 0 && launched.length > 0 && launched.every(({ state }) => state === 'TASK_FINISHED')
   return { wanted, ...countRunning(moment, spec, placed), placed, missing, isDone }
 }
 
-/** `running` is what the master believes, `serving` what is true. Unlike apps, jobs have no old versions. */
+/** `running` is what the master believes, and `serving` what is true. One dead task is returned as an example. */
 function countRunning(moment: TraceMoment, spec: BatchSpec, placed: readonly PlacedInstance[]) {
   const running = placed.filter(({ stage }) => stage === 'running')
   const reachable = running.filter(({ agent }) => unreachableSince(moment, agent) === null)
   const dead = reachable.filter((task) => isDeadUnnoticed(moment, spec.id, task))
   const serving = reachable.length - dead.length
+  // These fields are shared with apps. A job is never upgraded, so all its tasks have the newest version.
   return { serving, running: running.length, runningNewest: serving, runningOld: 0, endMissedByMaster: dead[0] }
 }
 

@@ -5,14 +5,14 @@
  */
 import { partitionPoint } from '#base/search.ts'
 import type { AgentCapacity } from '#model/explanation.ts'
-import { mergeRanges, normalise, ports, portRanges, type Resources, subtractResources } from '#model/resources.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
-import { formatDemand, type Demand, demandOfApp, acceptedResources } from '#model/demand.ts'
+import { formatDemand, demandOfApp, acceptedResources } from '#model/demand.ts'
 import type { TraceMoment } from '../trace/moment.ts'
+import { afterLaunches } from './afterLaunches.ts'
 import { designAgent, type NewAgent } from './newAgent.ts'
 import { bestFittingAgents } from './nearest.ts'
-import { demandOfMany, disksTaken, type Packing, packings, packedInstanceCount } from './packing.ts'
-import { type AgentFit, type FitSearch, makeFitSearch } from './search.ts'
+import { demandOfMany, type Packing, packings, packedInstanceCount } from './packing.ts'
+import { type FitSearch, makeFitSearch } from './search.ts'
 import { offerHoardingFrameworks } from './offerHistory.ts'
 import { type AgentSnapshot, agentSnapshots } from './agentSnapshots.ts'
 import { idlePendingWorkload } from './pendingWorkload.ts'
@@ -45,18 +45,15 @@ export interface ForecastRequest {
   readonly candidates: readonly AgentSnapshot[]
 }
 
-export function forecast(
-  moment: TraceMoment,
-  { framework, app, candidates }: ForecastRequest,
-  document: ScenarioDocument,
-): Forecast | null {
+export function forecast(moment: TraceMoment, request: ForecastRequest, document: ScenarioDocument): Forecast | null {
+  const { framework, app, candidates } = request
   const spec = moment.scenario.frameworks.find(({ id }) => id === framework)
   if (spec?.kind !== 'marathon') return null
   const demand = demandOfApp(app, spec.flags)
   const wanted = demand.instances
   const { role } = app as { readonly role?: string }
   const roles = role === undefined ? spec.roles : [role]
-  // We pretend that all instances wait for an offer, and test the agents as for a real wait.
+  // We pretend that all instances wait for an offer, and test each agent (`search`) as for a real wait.
   const workload = { ...idlePendingWorkload(spec), roles, wanted, awaitingOffer: wanted, demand }
   const search = makeFitSearch(moment, workload, demand, candidates)
   const { fit, fitAtBest, causeOfRest, packing } = placeInstances(search)
@@ -71,14 +68,14 @@ export function forecast(
   return { wanted, fit, fitAtBest, cause, causeOfRest, asks: formatDemand(demand), agents, newAgent, hoarders }
 }
 
-/** Marathon cannot choose the order of its offers, so we promise only what fits in the worst order. */
+/** Marathon cannot choose the order of its offers, so `fit` assumes the worst order. Quotas cap both counts. */
 function placeInstances(search: FitSearch) {
-  const { worst, best } = packings(search)
-  const countWithRoom = packedInstanceCount(worst)
-  const { countWithinQuota, quotaCause } = capByQuota(search, packedInstanceCount(best))
-  const placement = { packing: worst, fit: Math.min(countWithRoom, countWithinQuota), fitAtBest: countWithinQuota }
-  if (countWithinQuota < countWithRoom) return { ...placement, causeOfRest: quotaCause }
-  return { ...placement, causeOfRest: countWithRoom < search.workload.wanted ? causeAfterPacking(search, worst) : null }
+  const { worst: packing, best: bestPacking } = packings(search)
+  const { countWithinQuota: allowed, quotaCause } = capByQuota(search, packedInstanceCount(bestPacking))
+  const countWithRoom = packedInstanceCount(packing)
+  if (allowed < countWithRoom) return { packing, fit: allowed, fitAtBest: allowed, causeOfRest: quotaCause }
+  const causeOfRest = countWithRoom < search.workload.wanted ? causeAfterPacking(search, packing) : null
+  return { packing, fit: countWithRoom, fitAtBest: allowed, causeOfRest }
 }
 
 const agentPerInstance = (packing: Packing) => [...packing].flatMap(([agent, n]) => Array<AgentSnapshot>(n).fill(agent))
@@ -94,50 +91,12 @@ function capByQuota({ checkQuota, workload, demand, agentFits }: FitSearch, maxC
 
 /** Reason why one more instance does not fit after those of `packing` are placed. */
 function causeAfterPacking({ moment, workload, demand, agentFits }: FitSearch, packing: Packing): Cause | null {
-  const candidates = agentFits.map((agent) => afterLaunches(demand, agent, packing.get(agent.snapshot) ?? 0))
-  const placedOn = agentPerInstance(packing).map(({ agent }) => agent)
+  const candidates = agentFits.map((tested) => afterLaunches(demand, tested, packing.get(tested.snapshot) ?? 0))
+  const placedOn = agentPerInstance(packing).map(({ agent: id }) => id)
   const cause = noRoomCause(makeFitSearch(moment, { ...workload, placedOn }, demand, candidates))
   // We drop the fact that an agent is `busy`, because it is busy with the app's own instances.
   const { busy: _busy, ...facts } = cause?.facts ?? {}
   return cause && { ...cause, facts }
-}
-
-/** The agent after `count` launches. They take from `free`, the part of `freeInAnyRole` that their role may use. */
-function afterLaunches(demand: Demand, { snapshot, free }: AgentFit, count: number): AgentSnapshot {
-  if (count === 0) return snapshot
-  const total = demandOfMany(demand, count)
-  // An entry with a `source` is a path or mount disk, which `disksTaken` handles.
-  const entries = acceptedResources(demand, free).filter(({ source }) => source === undefined)
-  const scalars = entries.filter((entry) => entry.ranges === null)
-  const ranges = entries.filter((entry) => entry.ranges !== null)
-  const taken = [...takeScalars(total, scalars), ...takePorts(total, ranges), ...disksTaken(demand, free, count).flat()]
-  return { ...snapshot, freeInAnyRole: subtractResources(snapshot.freeInAnyRole, normalise(taken)) }
-}
-
-/** A demand of 3 CPUs takes `cpus(a):2; cpus:1` from `cpus(a):2; cpus:4`. `milli` is an amount in thousandths. */
-function takeScalars({ scalars }: Demand, entries: Resources): Resources {
-  const missing = new Map(Object.entries(scalars))
-  return entries.map((entry) => {
-    const needed = missing.get(entry.name) ?? 0
-    missing.set(entry.name, Math.max(0, needed - entry.milli))
-    return { ...entry, milli: Math.min(entry.milli, needed) }
-  })
-}
-
-/** Takes the fixed ports, and the lowest others: port 81 and any two ports take [80-82] from [80-90]. */
-function takePorts({ fixedPorts, anyPorts }: Demand, entries: Resources): Resources {
-  const fixedRanges = fixedPorts.map((port) => [port, port] as const)
-  let missing = anyPorts
-  return entries.map((entry) => {
-    const taken = [...fixedRanges]
-    const otherPorts = subtractResources([entry], [ports(fixedRanges, entry.role)])
-    for (const [low, high] of portRanges(otherPorts)) {
-      const count = Math.min(missing, high - low + 1)
-      if (count > 0) taken.push([low, low + count - 1])
-      missing -= count
-    }
-    return { ...entry, ranges: mergeRanges(taken) }
-  })
 }
 
 /** Agents at a moment, including those that are registering. Can be reused for several forecasts. */

@@ -60,8 +60,8 @@ function smallerVolume({ document }: WaitProblem, settings: AppSettings, missing
 
 /** Persistent volumes of a resident app, which take disk in addition to the app's own. */
 export function volumesOf({ values, pathOf, podPath }: AppSettings) {
-  const holder = podPath ? values : (values['container'] ?? {})
-  const { volumes = [] } = holder as { volumes?: { persistent?: Partial<DiskNeed> }[] }
+  const podOrContainer = podPath ? values : (values['container'] ?? {})
+  const { volumes = [] } = podOrContainer as { volumes?: { persistent?: Partial<DiskNeed> }[] }
   return volumes.flatMap(({ persistent }, index) => {
     const path = [...(podPath ?? pathOf('container')), 'volumes', index, 'persistent']
     return persistent ? [{ path, size: persistent.size ?? 0, type: persistent.type }] : []

@@ -84,7 +84,7 @@ function longerDeclines({ document, explanation }: WaitProblem): readonly Change
 
 const OFFER_TIMEOUT_MS = 10_000
 
-/** Tears down the frameworks that hold offers. If the wait has another cause, an agent is added as well. */
+/** Tears down the frameworks that hold offers. This is also tried for a lack of room, then with an added agent. */
 export function stopHolders(problem: WaitProblem): readonly Change[] {
   const { explanation, workload } = problem
   const allHolders = explanation.agents.flatMap(({ heldBy }) => namesIn(heldBy))

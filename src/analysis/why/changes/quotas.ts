@@ -33,7 +33,7 @@ function awaitedMilli({ workload }: WaitProblem, resource: string): number {
   return (workload.demand?.scalars[resource as keyof Demand['scalars']] ?? 0) * workload.awaitingOffer
 }
 
-/** Raises the role's limits to what it uses plus what waits, even if the diagnosis names another cause. */
+/** Raises the role's limits to what it uses plus what waits. This is also tried when the cause is a lack of room. */
 export function raiseLimit(problem: WaitProblem): readonly Change[] {
   const { moment, workload, document, explanation } = problem
   const role = (explanation.why === 'QuotaLimit' ? explanation.facts.role : workload.roles[0]) ?? ''

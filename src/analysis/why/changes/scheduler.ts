@@ -1,7 +1,6 @@
 /**
  * Proposes changes of a waiting framework's flags, role and capabilities. Each change is a JSON Patch of the scenario,
- * with a label for the user and a cost for sorting (default 1). The table at the end selects them by the cause of the
- * wait.
+ * with a label for the user and a cost for sorting (default 1). The table at the end lists them by the wait's cause.
  */
 import type { FixKind, FixFacts } from '#model/fixes.ts'
 import {
@@ -107,6 +106,7 @@ function dropFrameworkKey(problem: WaitProblem, key: string, labelKey: FixKind, 
   return key in entry ? [makeChange([remove], labelKey, { framework: problem.workload.framework, ...facts })] : []
 }
 
+/** Drops the framework's own minimum offer size, or lowers the master's. `how` selects a variant of the label. */
 function smallerOffers(problem: WaitProblem): readonly Change[] {
   const inFramework = dropFrameworkKey(problem, 'offerFilters', 'smallerOffers', { how: 'own' })
   const lowerMinimum = setValueOp(problem.document, ['master', 'minAllocatableResources'], ['cpus:0.01', 'mem:32'])

@@ -9,23 +9,25 @@
  *     captionIntro   3 instances on agent-1. Most of the launch was spent pulling nginx.
  *     sentences      An earlier instance ended: exited with code 1.      (entries that are `false` are left out)
  *
- * The texts also mention trouble on the way. A chapter's `failures` are tasks of the newest version that ended by
- * themselves, and its `losses` are running tasks that the workload lost, for example with their agent. Only those up to
- * the trace record with the index `cursor` count.
+ * A chapter begins with the user's `action`, or has another `origin`, such as the loss of a running task. After a long
+ * wait, its story goes on in a new chapter, a sequel, whose `root` is the story's first chapter. The texts describe the
+ * trace record with the index `cursor`. BCS is Tencent's framework, whose apps are called processes.
  */
 import type { Task } from '../../history/types.ts'
 import { eventsUntil } from '../context.ts'
 import { endCauseOfStep, instanceCount } from '../facts.ts'
 import { nonEmptyTexts } from '../phrases.ts'
-import { quoteTaskEnd } from '../rows/endings.ts'
 import type { ChapterLog } from '../scan/types.ts'
 import { stepExplainingLoss } from './beginning.ts'
-import { failureText } from './failures.ts'
+import { earlierEndText } from './earlierEnd.ts'
 import { incidentSentences, returnedInstancesText, undeliveredKills } from './incidents.ts'
 import { describeLaunchTime, type LaunchTime, newRunningTasks } from './launchTime.ts'
 import type { WorkloadLineParts } from './line.ts'
 import { replacementSentences } from './versions.ts'
 import { endCountsText, tasksShownAsRunning, type WorkloadContext } from './workloadStatus.ts'
+
+/** The last part of a text key: "/web is running", "is running again", "keeps running", "was stopped and started". */
+type Wording = 'running' | 'runningAgain' | 'keepsRunning' | 'restarted'
 
 export function describeRunning(context: WorkloadContext): WorkloadLineParts {
   const tasks = tasksShownAsRunning(context)
@@ -37,7 +39,7 @@ export function describeRunning(context: WorkloadContext): WorkloadLineParts {
 
 function describeUsualLaunch(context: WorkloadContext, tasks: readonly Task[], places: string): WorkloadLineParts {
   const { phrases } = context
-  const key = runningKey(context)
+  const wording = chooseWording(context)
   const timing = describeLaunchTime(context)
   const failedKills = undeliveredKills(context)
   const sentences = () => [
@@ -51,17 +53,17 @@ function describeUsualLaunch(context: WorkloadContext, tasks: readonly Task[], p
   return {
     outcome: 'running',
     // Instances that could not be killed matter more than the launch.
-    result: failedKills ? failedKills.remark : launchResult(context, timing),
-    statement: (name) => phrases.t(`line.${key}`, { name, places }),
+    result: failedKills ? failedKills.remark : launchResult(context, wording, timing),
+    statement: (name) => phrases.t(`line.${wording}`, { name, places }),
     remark: failedKills?.remark || endCountsText(context) || timing?.remark || '',
-    headline: (name) => phrases.t(`head.now.${key}`, { name }),
+    headline: (name) => phrases.t(`head.now.${wording}`, { name }),
     // A caption shows three sentences, so the timing is left out if two others follow.
     captionIntro: () => [placesSentence(context, tasks), nonEmptyTexts(sentences()).length < 2 && timing?.sentence()],
     sentences,
   }
 }
 
-/** Says how often instances failed before they ran. Returns null unless they failed repeatedly. */
+/** "/web is relaunched each time it ends, and is running now". Returns null unless instances failed repeatedly. */
 function describeRelaunches({ phrases, chapter, cursor }: WorkloadContext, places: string) {
   if (!chapter.hasFailedRepeatedly(cursor)) return null
   const count = eventsUntil(chapter.failures, cursor).length
@@ -72,26 +74,26 @@ function describeRelaunches({ phrases, chapter, cursor }: WorkloadContext, place
   }
 }
 
-/** Chooses the wording: the workload runs for the first time, runs again, was restarted, or just keeps running. */
-function runningKey(context: WorkloadContext) {
-  const { chapter, workload, cursor, events } = context
-  // A chapter may be the sequel of an earlier one, after a wait. The first of the series (`root`) tells how it began.
+function chooseWording(context: WorkloadContext): Wording {
+  const { chapter, workload, cursor } = context
   const { root } = chapter
-  const { action, origin, losses } = root
-  if (action?.do === 'reloadProcess') return 'keepsRunning'
+  if (root.action?.do === 'reloadProcess') return 'keepsRunning'
   const hasLaunched = newRunningTasks(context).length > 0
-  // BCS (Tencent's framework) restarts a process through a daemon on the agent, without a new task.
-  const hasRestarted = events.some(({ kind, ordinal }) => kind === 'daemonStarts' && ordinal <= cursor)
-  if (action?.do === 'restartProcess' && !hasLaunched) return hasRestarted ? 'restarted' : 'keepsRunning'
+  // BCS restarts a process through a daemon on the agent, without launching a new task.
+  if (!hasLaunched && root.action?.do === 'restartProcess')
+    return hasDaemonStartedProcess(context) ? 'restarted' : 'keepsRunning'
   // If the user acted on a task and nothing was launched, the task has survived: a kill was lost, for example.
-  const isActionOnTask = action !== null && beganWithTask(root)
-  if (isActionOnTask && !hasLaunched) return 'keepsRunning'
-  const hasLost = origin === 'loss' || losses.some(({ ordinal }) => ordinal <= cursor)
-  return hasLost && workload.isAppOrBcsProcess ? 'runningAgain' : 'running'
+  if (!hasLaunched && root.action && isFirstEventAboutTask(root)) return 'keepsRunning'
+  const hasLostTask = root.origin === 'loss' || root.losses.some(({ ordinal }) => ordinal <= cursor)
+  return hasLostTask && workload.isAppOrBcsProcess ? 'runningAgain' : 'running'
 }
 
-/** Whether a chapter's first event is about one task, as an action that kills it is. */
-function beganWithTask({ events }: ChapterLog): boolean {
+function hasDaemonStartedProcess({ events, cursor }: WorkloadContext): boolean {
+  return events.some(({ kind, ordinal }) => kind === 'daemonStarts' && ordinal <= cursor)
+}
+
+/** True if the user kills a task, for example, but not if the user scales an app. */
+function isFirstEventAboutTask({ events }: ChapterLog): boolean {
   return events[0]?.task !== undefined
 }
 
@@ -103,20 +105,6 @@ function reloadText({ phrases, chapter, events }: WorkloadContext): string | fal
   return phrases.t('tell.reloaded', { agents: phrases.agents(agents) })
 }
 
-/** Says how an earlier instance ended. If the chapter began with that loss, its label in the list already does. */
-function earlierEndText(context: WorkloadContext): string | false {
-  const { phrases, chapter, cursor } = context
-  if (chapter.origin === 'loss') return false
-  const failure = eventsUntil(chapter.failures, cursor).at(-1)
-  if (failure) return phrases.t('tell.failedBefore', { cause: failureText(context, failure) })
-  // If an instance was lost after the user's action, we quote Mesos' status, unless the end was planned or a kill.
-  const loss = eventsUntil(chapter.losses, cursor).at(-1)
-  if (!chapter.action || !loss) return false
-  const step = stepExplainingLoss(context, loss)
-  const isUnplannedEnd = step?.state === 'ended' && !step.end.planned && step.end.status !== 'TASK_KILLED'
-  return isUnplannedEnd && quoteTaskEnd(context, step.end)
-}
-
 /** `3 instances on agent-1.`, or `3 instances: 2 on agent-1, 1 on agent-2.` */
 function placesSentence({ phrases, workload }: WorkloadContext, tasks: readonly Task[]): string {
   const places = phrases.placement(tasks)
@@ -126,14 +114,14 @@ function placesSentence({ phrases, workload }: WorkloadContext, tasks: readonly 
   return phrases.t(includesTotal ? 'tell.places' : 'tell.placesOfAll', { all, places })
 }
 
-/** Says where lost instances were replaced. Returns null if the chapter is not about a loss. */
+/** "replaced on agent-2". Returns null unless the chapter is about replacing a lost or killed instance. */
 function describeReplacement(context: WorkloadContext): Pick<WorkloadLineParts, 'statement' | 'result'> | null {
   const { phrases, chapter, workload, cursor } = context
   const losses = eventsUntil(chapter.losses, cursor)
   const launched = newRunningTasks(context)
-  const beganWithLoss = !chapter.isSequel && (chapter.origin === 'loss' || beganWithTask(chapter))
-  if (!workload.isAppOrBcsProcess || !beganWithLoss || launched.length === 0) return null
-  // A chapter that began with a loss names the cause in its label. One that began with an action must do so here.
+  const isAboutLostTask = chapter.origin === 'loss' || isFirstEventAboutTask(chapter)
+  if (!isAboutLostTask || chapter.isSequel || !workload.isAppOrBcsProcess || launched.length === 0) return null
+  // The label of an action's chapter only says what the user did, so we add that the task was killed for its memory.
   const mentionsMemory =
     chapter.action !== null && losses.some((loss) => endCauseOfStep(stepExplainingLoss(context, loss)) === 'memory')
   const params = { agents: phrases.agentsOf(launched), count: instanceCount(launched) }
@@ -141,12 +129,12 @@ function describeReplacement(context: WorkloadContext): Pick<WorkloadLineParts, 
   return { statement, result: phrases.t('brief.replaced', params) }
 }
 
-/** The few words for the list of chapters. `timing` is null if the chapter has launched nothing. */
-function launchResult(context: WorkloadContext, timing: LaunchTime | null): string {
+/** "running on agent-1", "running after 7.1 s", "restarted in place" or "3 running". Only a launch has a `timing`. */
+function launchResult(context: WorkloadContext, wording: Wording, timing: LaunchTime | null): string {
   const { phrases, chapter, counts } = context
   if (timing && chapter.isSequel)
     return phrases.t('brief.runningOn', { agents: phrases.agentsOf(newRunningTasks(context)) })
   if (timing) return phrases.t('brief.running', { time: timing.time })
-  if (runningKey(context) === 'restarted') return phrases.t('brief.restarted')
+  if (wording === 'restarted') return phrases.t('brief.restarted')
   return phrases.t('brief.count', { count: counts.running })
 }

@@ -114,7 +114,7 @@ function causeBeganText({ scan, chapter, workload, moment, phrases, diagnosis }:
 /** The longer explanation, most important sentence first. Entries that are not texts are left out. */
 function waitSentences(context: WorkloadContext): OptionalTexts {
   const { phrases, scan, workload, moment, cursor } = context
-  const explanation = explainAt(scan, workload, moment)
+  const explanation = explainAt(scan, workload, moment) // The diagnosis, plus details about agents and filters.
   return [
     blockedByOldText(context),
     explanation.why && whyText(phrases.words, explanation.why, explanation.facts, workload.framework),
@@ -146,9 +146,7 @@ function fragmentationText(context: WorkloadContext, { why, facts, agents }: Exp
 function totalFree({ scan, moment }: WorkloadContext, resource: string): number {
   const milliIn = (text: string): number => quantities(resourcesOf(text)).get(resource) ?? 0
   const sumMilli = (texts: readonly string[]): number => texts.reduce((sum, text) => sum + milliIn(text), 0)
-  const agents = agentsAt(scan.trace, moment.ordinal).flatMap(({ active, point: snapshot }) =>
-    active ? [snapshot] : [],
-  )
+  const agents = agentsAt(scan.trace, moment.ordinal).flatMap(({ active, point }) => (active ? [point] : []))
   const usedMilli = sumMilli(agents.flatMap(({ used }) => Object.values(used)))
   return (sumMilli(agents.map(({ total }) => total)) - usedMilli) / 1000
 }

@@ -85,7 +85,7 @@ function groupDeclinesByReason(context: RowContext): readonly DeclineGroup[] {
     if (!round) continue
     const waitingWorkload = workload ? { id: workload.id, demand: demandAt(scan, workload, ordinal) } : undefined
     const reasonFor = declineReasonFinder(scan.traceMomentAt(ordinal), round.framework, waitingWorkload)
-    // A round may be answered by several DECLINE calls. We take the offers of as many calls as the event has.
+    // A round may be answered by several DECLINE calls, of which the event has the first few. Later ones do not count.
     for (const offer of round.declinedOffers(declineCalls.length)) {
       const reason = reasonFor(offer)
       // Misfits get a group for each unmet need, unless the user has to find the cause.
@@ -111,7 +111,7 @@ function describeReasons(context: RowContext, reasons: readonly (DeclineReason |
   // Nothing waits for an offer: "not needed" in the chapter of an app or job, otherwise "nothing to run".
   if (first.kind === 'idle') return briefOnly(phrases.t(workload ? 'lack.placed' : 'lack.idle'))
   if (phrases.words.hidesCauses) return briefOnly(phrases.t('why.hidden'))
-  const workloadName = workload ? phrases.nameOf(workload) : first.subject
+  const workloadName = workload ? phrases.nameOf(workload) : first.subject // The app or job that waits.
   if (first.kind === 'backoff')
     return { brief: phrases.t('lack.backoff'), full: phrases.t('no.backoff', { name: workloadName }) }
   const name = first.isOldVersion ? phrases.t('no.oldVersion', { name: workloadName }) : workloadName

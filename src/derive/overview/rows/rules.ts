@@ -38,8 +38,8 @@ export function healthCheckRuleText(context: OverviewContext, workload: Workload
 /** Why an agent is unreachable: it missed its pings, or did not reregister with a new master that had recovered it. */
 export function unreachableRuleText({ scan, phrases }: OverviewContext, ordinal: number): string {
   const agentMachine = scan.trace.machineAt(ordinal) // The master's state machine for the agent.
-  const recentStates = stateIndex(scan.trace).history(agentMachine, ordinal, MAX_STATES_BACK)
-  const before = recentStates.find(({ state }) => /^(?:registered|recovered)/.test(state))?.state
+  const newestFirst = stateIndex(scan.trace).history(agentMachine, ordinal, MAX_STATES_BACK)
+  const before = newestFirst.find(({ state }) => /^(?:registered|recovered)/.test(state))?.state
   const time = phrases.duration(scan.scenario.master.agentReregisterTimeoutMs)
   return before?.startsWith('recovered') ? phrases.t('tell.agentMissed', { time }) : phrases.t('tell.agentUnreachable')
 }

@@ -67,8 +67,7 @@ function openActionChapter(scan: Scan, action: ActionBody, task: Task | undefine
 
 /** The chapter gets the events of the tasks that its action will stop. */
 function routeTaskEvents(scan: Scan, chapter: ChapterLog, action: ActionBody, namedTasks: readonly Task[]): void {
-  const makesHealthy = action['healthy'] === true
-  if (makesHealthy) return
+  if (action['healthy'] === true) return // Making a task healthy does not stop it.
   const tasks = action.do === 'restartProcess' ? (chapter.workload?.tasks ?? []) : namedTasks
   for (const task of tasks) scan.taskLog(task).actionChapter = chapter
 }

@@ -44,7 +44,7 @@ export function newestOf(...chapters: readonly (ChapterLog | null)[]): ChapterLo
 export class LatestChapters {
   /** The chapter of the latest action of any kind. */
   actionChapter: ChapterLog | null = null
-  /** The chapter of the latest performed action or cluster event. It gets side effects, such as a rescinded offer. */
+  /** The latest cluster event, or action that was not refused. It gets side effects, such as a rescinded offer. */
   sideEffectChapter: ChapterLog | null = null
   /** The latest action on the master, such as a crash or a restart. */
   masterChapter: ChapterLog | null = null
