@@ -78,17 +78,17 @@ function fixOutcome(overview: Overview, run: SimulatedSoFar, worksAtMs: number):
   if (!isSimulatedBeyond(run, worksAtMs + WAIT_FOR_INSTANCES_MS)) return null
   const gain = lastGainOfFix(run, worksAtMs)
   if (!gain) return trace.ordinalAt(worksAtMs)
-  // The gain is dated when the master learns of it, but we pause when the client knows too. That is when the chapter
-  // settles. If it does not settle soon, as when other instances still wait, we just allow for the report's travel.
+  // The gain has the master's time, but we pause only when the client knows too, which settles the workload's chapter.
   const { ordinal, atMs } = gain.step
   const chapter = chapterOfWorkload(overview, gain.workload, ordinal)
   const settledOrdinal = chapter ? overview.settledAt(chapter.id) : null
   const deadlineOrdinal = trace.ordinalAt(atMs + WAIT_FOR_INSTANCES_MS)
   const settlesSoon = settledOrdinal !== null && settledOrdinal > ordinal && settledOrdinal <= deadlineOrdinal
+  // The chapter stays unsettled if other instances still wait. Then we estimate when the client hears of the gain.
   return settlesSoon ? settledOrdinal : trace.ordinalAt(atMs + REPORT_TO_CLIENT_MS)
 }
 
-/** The gains of all workloads within a period. */
+/** The gains of all workloads within a period. The `step` of each has its time, and the counts from then on. */
 function instanceGains(run: SimulatedSoFar, fromMs: number, toMs: number) {
   const { events } = historyOf(run)
   const indexAt = (ms: number) => partitionPoint(0, events.length, (k) => (events[k] as HistoryEvent).step.atMs < ms)

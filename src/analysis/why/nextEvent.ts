@@ -78,7 +78,7 @@ function decisiveTimer(moment: TraceMoment, afterMs: number, { why, facts }: Dia
   const isAllocatorRecovering = facts.how === 'recovers'
   if (isAllocatorRecovering) return null
   const timer = timerThatLedTo(moment, afterMs)
-  // Marathon's timer for overdue tasks also times out reservations.
+  // Marathon's timer for overdue tasks also times out reservations, such as that for a persistent volume.
   const awaitsReservation = facts.how === 'volume' || why === 'NoCorrespondingReservationFound'
   if (timer?.event === 'launchTimeout' && awaitsReservation) return { ...timer, event: 'reservationTimeout' }
   // Every launch begins with a download, so a download does not explain why a crash loop ends.

@@ -33,7 +33,7 @@ export interface Plan {
   readonly problem: WaitProblem
   readonly goal: Goal
   readonly budget: Budget
-  /** The apps or batch frameworks of the problem and its root. They never count as displaced by a fix. */
+  /** The apps or batch frameworks of the problem and its root. Tasks that they lose are no side effect of a fix. */
   readonly helped: readonly string[]
   /** The least invasive first. */
   readonly candidates: readonly Candidate[]
@@ -51,7 +51,7 @@ export function planSearch(
   if (!explanation.waiting && !explanation.failures) return null
   const problem = problemOf(document, moment, explanation)
   if (!problem) return null
-  // Failures without a wait matter only for an app: a batch framework does not launch a failed task again.
+  // Failures without a wait matter only for an app (`appState`): a batch framework never retries a failed task.
   if (!explanation.waiting && !problem.workload.appState) return null
   const root = rootProblemOf(problem)
   const all = sortChanges(proposeChanges(root))
@@ -69,7 +69,7 @@ export function planSearch(
   return { problem, goal, budget, helped, candidates, skipped: all.length - chosen.length }
 }
 
-/** Workload of an app that its scheduler refused, without instances. */
+/** The scheduler knows nothing of an app that it has refused, so an empty workload stands in for that app. */
 function refusedPendingWorkload({ scenario }: TraceMoment, { why, facts }: Explanation): PendingWorkload | null {
   if (why !== 'NotDeployed') return null
   const spec = scenario.frameworks.find(({ id }) => id === facts.framework)
@@ -94,7 +94,7 @@ function settingsOf({ document, moment, explanation, workload }: Omit<WaitProble
 
 function problemOf(document: ScenarioDocument, moment: TraceMoment, explanation: Explanation): WaitProblem | null {
   const ofSubject = pendingWorkloadOf(moment, explanation) ?? refusedPendingWorkload(moment, explanation)
-  // A framework's counts are sums over its apps, but only its first waiting app is to be fixed.
+  // For a framework, this sums up all its apps. We fix only the first waiting one (`appState`), so we look that up.
   const workload = ofSubject?.appState ? pendingWorkloadOf(moment, { app: ofSubject.appState.id }) : ofSubject
   if (!workload) return null
   const problem = { document, moment, explanation, workload }
@@ -104,9 +104,9 @@ function problemOf(document: ScenarioDocument, moment: TraceMoment, explanation:
 /** If a deployment waits for another app, the changes have to help that app. Otherwise returns the problem itself. */
 function rootProblemOf(problem: WaitProblem): WaitProblem {
   const { document, moment, explanation } = problem
-  const { app } = explanation.facts
-  if (explanation.why !== 'DeploymentWaits' || !app) return problem
-  return problemOf(document, moment, explain(moment, { app })) ?? problem
+  const dependency = explanation.facts.app
+  if (explanation.why !== 'DeploymentWaits' || !dependency) return problem
+  return problemOf(document, moment, explain(moment, { app: dependency })) ?? problem
 }
 
 function goalOf(problem: WaitProblem, root: WaitProblem, budget: Budget): Goal {

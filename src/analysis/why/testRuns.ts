@@ -1,7 +1,7 @@
 /**
  * Supplies the runs in which proposed fixes are tested. Until an edit takes effect, its run equals the original one, so
  * it resumes from a checkpoint taken just before the first difference. "The question" is the virtual time at which the
- * user asks why an app waits.
+ * user asks why an app waits. The generators yield while they simulate, so that the caller stays responsive.
  */
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { identicalUntilMs } from '#model/scenario/edit.ts'
@@ -63,7 +63,7 @@ function* runWithCheckpoints(document: ScenarioDocument, checkpointTimes: readon
   const replay = Replay.start(scenario, { focus })
   const checkpoints: Checkpoint[] = []
   for (const ms of checkpointTimes.slice(-MAX_CHECKPOINTS)) {
-    if (!(yield* replay.advance(ms - 1))) break
+    if (!(yield* replay.advance(ms - 1))) break // The run has ended.
     checkpoints.push(replay.checkpoint())
   }
   return { replay, checkpoints }

@@ -13,7 +13,7 @@ const MAX_LOOKBACK_RECORDS = 20_000
 /** Ids of machines, best first, for an event that changes several: tasks, then whole components, then offers. */
 const PREFERRED_MACHINES = [/\/(?:task|instance|process|taskgroup):/, /^[^/]*$/, /\/offer:/]
 
-/** Whether a record begins the handling of an event; its effects follow it directly. */
+/** An event is one input, such as a delivered message. In the trace, its record is followed by those of its effects. */
 function beginsEvent(trace: TraceStore, i: number): boolean {
   const type = trace.typeOf(i)
   return type === 'delivered' || type === 'action' || type === 'exited' || trace.at[i] !== trace.at[i - 1]
@@ -26,20 +26,21 @@ export function endOfEvent(trace: TraceStore, ordinal: number): number {
   return end
 }
 
-/** Lower is better. A machine that was just created (`before` is '') ranks after all others. */
-function rankOf({ of: machineId, before }: StateChange): number {
+/** Lower is better. */
+function rankOf({ of: machineId }: StateChange): number {
   const rank = PREFERRED_MACHINES.findIndex((pattern) => pattern.test(machineId))
-  return (rank < 0 ? PREFERRED_MACHINES.length : rank) + (before === '' ? PREFERRED_MACHINES.length + 1 : 0)
+  return rank < 0 ? PREFERRED_MACHINES.length : rank
 }
 
-/** The best-ranked state change in a record's event, or null. Ignores machines that ended (`state` is ''). */
+/** The best-ranked state change in a record's event. A machine's state is '' before its creation and after its end. */
 export function mainStateChange(trace: TraceStore, ordinal: number): StateChange | null {
   const changes: StateChange[] = []
   for (let i = endOfEvent(trace, ordinal); i >= 0; i -= 1) {
     if (trace.typeOf(i) === 'state') changes.push(readStateRecord(trace, i))
     if (beginsEvent(trace, i)) break
   }
-  return changes.filter(({ state }) => state !== '').toSorted((a, b) => rankOf(a) - rankOf(b))[0] ?? null
+  const ranked = changes.filter(({ state }) => state !== '').toSorted((a, b) => rankOf(a) - rankOf(b))
+  return ranked.find(({ before }) => before !== '') ?? ranked[0] ?? null // A transition beats a mere creation.
 }
 
 /** The change of the event at a record, or else of the latest event before it that changed a state. */

@@ -27,7 +27,7 @@ export interface Launch {
   readonly id: string
   readonly owner: Owner
   readonly agent: string
-  /** Id of the task whose pull or fetch the phases show: in a pod, that of the slowest container. */
+  /** Equal to `id`, except in a pod: there, the task of the slowest container, whose pull or fetch the phases show. */
   readonly awaited: string
   /** The task's states in the master so far; the last one is the present one. */
   readonly states: readonly string[]
@@ -73,7 +73,7 @@ function launchOf(moment: TraceMoment, task: Task): Launch | null {
     const end = records.find(({ state }) => isTerminal(state))
     return { ...summary, phases: phasesUntil(starts, end?.at ?? moment.at), progress: end ? 'failed' : 'underWay' }
   }
-  const checks = healthCheckPhases(moment, owner, id, runningInScheduler.ordinal)
+  const checks = healthCheckPhases(moment, owner, id, runningInScheduler.ordinal) // Only for a task with checks.
   const phases = phasesUntil([...starts, ...(checks?.starts ?? [])], checks?.endMs ?? runningInScheduler.at)
   return { ...summary, phases, progress: checks?.progress ?? 'done' }
 }

@@ -67,7 +67,7 @@ const SIDE_GAP_SHARE = 0.22
 const BOX_HEIGHT = { min: 62, max: 96, shareOfBand: 0.46 }
 /** A narrow figure has each layer's name above the boxes, which move down by this much. */
 const NARROW_BOX_SHIFT = 6
-const DETOUR = { shareOfSideGap: 0.36, shareOfBandGap: 0.28, maxDepth: 26 }
+const DETOUR = { shareOfSideGap: 0.36, shareOfBandGap: 0.28, maxDepth: 26 } // Where `detourToAgent` turns.
 
 /** Number of columns of both sides together that fit with readable boxes. */
 export function columnsThatFit(width: number): number {
@@ -96,7 +96,7 @@ export function conceptLayout(components: ConceptComponents, widthPx: number, he
   const usedWidth = fixedWidth + columns * columnWidth + sideGap
   const width = Math.max(widthPx, usedWidth)
   // The figure is centred in the room beside the names.
-  const left = sizes.layerNameWidth + sizes.margin + Math.max(0, (width - usedWidth) / 2)
+  const left = sizes.layerNameWidth + sizes.margin + (width - usedWidth) / 2
   const bandHeight = Math.max(MIN_BAND_HEIGHT, (heightPx - sizes.footerHeight) / LAYERS.length)
   const grid = { sizes, columnWidth, sideGap, left, bandHeight }
   const rects = new Map(components.boxes.map((box) => [box.id, rectOf(box, components, grid)]))

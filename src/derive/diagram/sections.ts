@@ -9,7 +9,14 @@
  *     following all      [------------)[-----------)[----------
  *     following /web     [-------------------------)[----------
  *
- * A record is given by its index in the trace, its ordinal. A section begins at `chapter.visibleFromOrdinal`.
+ * What a section follows is decided by the first of these rules that applies:
+ *
+ * 1. A pin. When the user jumps to a message of a hidden instance, the page follows that instance in this one chapter.
+ * 2. The user's choice in the Follow menu, if it concerns the chapter. Following /web has no effect on "launch /db".
+ * 3. The chapter's default.
+ *
+ * A record is given by its index in the trace, its ordinal. A section begins where its chapter appears during playback
+ * (`visibleFromOrdinal`), which can be later than the chapter's first record (`firstOrdinal`).
  */
 import { partitionPoint } from '#base/search.ts'
 import type { Scenario } from '#model/scenario/types.ts'
@@ -45,20 +52,22 @@ export class Sections {
   private readonly view: ViewOptions
   /** Sorted by `visibleFromOrdinal`. */
   private readonly chapters: readonly ChapterStart[]
-  /** The owner that the user follows through all chapters, directly or through one of its instances. */
-  private readonly chosenOwner: Owner | null
-  /** The page can follow an instance in a single chapter. This is then the section of that chapter. */
-  private readonly pinnedSection: Section | null
+  /** The section to which rule 1 applies, if any. */
+  private readonly pinnedSection: Section | null = null
+  /** For rule 2: the owner that the user follows, directly or through one of its instances. */
+  private readonly chosenOwner: Owner | null = null
 
   constructor(trace: TraceStore, scenario: Scenario, view: ViewOptions) {
     this.chapters = chapterStarts(trace, scenario)
     this.run = runIndex(trace, scenario)
     this.view = view
+    // `view.follow` holds either a pin, which names its chapter, or the user's choice.
     const follow = view.follow ?? EVERYTHING
     const owner = followedOwner(trace, follow)
-    const isForOneChapter = follow.kind === 'instance' && follow.chapter !== undefined
-    this.chosenOwner = isForOneChapter ? null : owner
-    this.pinnedSection = isForOneChapter && owner ? this.makeSection(this.indexOf(follow.chapter), follow) : null
+    if (!owner) return
+    const isPin = follow.kind === 'instance' && follow.chapter !== undefined
+    if (isPin) this.pinnedSection = this.makeSection(this.indexOf(follow.chapter), follow)
+    else this.chosenOwner = owner
   }
 
   forChapter(id: string): Section | null {
@@ -104,10 +113,9 @@ export class Sections {
     if (!chapter) return null
     if (chapter === this.pinnedSection?.chapter) return this.pinnedSection
     const choice = this.view.follow
-    if (choice?.kind === 'all') return this.makeSection(index, choice)
-    // The choice to follow /web does not apply to a chapter about /db.
-    const isChoiceRelevant = choice && this.chosenOwner && isRelevantTo(this.chosenOwner, chapter)
-    return this.makeSection(index, isChoiceRelevant ? choice : this.defaultFollow(index))
+    const concernsChosenOwner = this.chosenOwner !== null && isRelevantTo(this.chosenOwner, chapter)
+    const choiceApplies = choice && (choice.kind === 'all' || concernsChosenOwner)
+    return this.makeSection(index, choiceApplies ? choice : this.defaultFollow(index))
   }
 
   private makeSection(index: number, follow: Follow): Section | null {
@@ -122,7 +130,7 @@ export class Sections {
     return this.chapters[next]?.visibleFromOrdinal ?? Infinity
   }
 
-  /** Without a choice by the user, a section follows whatever shows the first launch of its chapter best. */
+  /** Rule 3: a section follows everything, unless that would bury or cut off the first launch of its chapter. */
   private defaultFollow(index: number): Follow {
     const { owner, firstOrdinal } = this.chapters[index] as ChapterStart
     if (!owner) return EVERYTHING
@@ -130,10 +138,15 @@ export class Sections {
     const firstLaunchBefore = (end: number) => instances.launchedIn(firstOrdinal, end, { owner, limit: 1 })[0]
     const firstInstance = firstLaunchBefore(this.endOf(index, owner))
     if (!firstInstance) return EVERYTHING
-    const showsInternalCalls = this.view.depth > DEPTH.messages
-    if (showsInternalCalls && instances.byId.size > 1) return { kind: 'instance', id: firstInstance.id }
+
+    // The deeper zoom levels add the calls inside each program, and so show only one instance at a time.
+    const isDeepZoom = this.view.depth > DEPTH.messages
+    const hasSeveralInstances = instances.byId.size > 1
+    if (isDeepZoom && hasSeveralInstances) return { kind: 'instance', id: firstInstance.id }
+
     // If /db's chapter begins before /web has launched anything, only a section that follows /web reaches that launch.
     const nextChapterStart = this.endOf(index, null)
-    return firstLaunchBefore(nextChapterStart) ? EVERYTHING : { kind: 'app', owner }
+    const isLaunchCutOff = !firstLaunchBefore(nextChapterStart)
+    return isLaunchCutOff ? { kind: 'app', owner } : EVERYTHING
   }
 }

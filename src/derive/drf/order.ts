@@ -92,7 +92,7 @@ export function drfOrderForGrant(trace: TraceStore, allocationOrdinal: number, g
   const grant = allocation?.record.grants[grantIndex]
   if (!allocation || !grant) return null
   // Shares change with every grant, but the allocator sorts the roles only once for each agent in each stage. So we
-  // rank by what everyone held before the first grant on this agent. Turns number the grants in the order of granting.
+  // rank by what everyone held before the first grant on this agent. The nth grant that was made has turn n.
   const firstTurn = allocation.firstTurns.get(stageAndAgentKey(grant.stage, grant.agent)) ?? 0
   const ranked = rankFrameworks(allocation.sorters, (entry) => holdingBefore(allocation, entry, firstTurn))
   const winner = ranked.findIndex(({ framework, role }) => framework === grant.framework && role === grant.role)

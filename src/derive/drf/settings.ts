@@ -39,7 +39,7 @@ function roleSettingsAt(moment: TraceMoment, role: string) {
     if (action.atMs > moment.at + 1) break
     if ((action.do !== 'setWeight' && action.do !== 'setQuota') || action.role !== role) continue
     if (refused.some((refusal) => refusal.atMs === action.atMs && refusal.action.do === action.do)) continue
-    // The action has `weight`, or `guarantees` and `limits`, under the same names.
+    // `setWeight` overwrites `weight`, and `setQuota` overwrites `guarantees` and `limits`.
     settings = { ...settings, ...action }
   }
   return settings

@@ -19,8 +19,8 @@ export class HistoryLog {
   readonly workloads: Workload[] = []
   readonly tasks: Task[] = []
   readonly tasksByAgent = new Map<string, Task[]>()
-  readonly tasksByAcceptOrdinal = new Map<number, Task[]>()
-  readonly tasksById = new Map<string, Task[]>()
+  readonly tasksByAcceptOrdinal = new Map<number, Task[]>() // By the trace index of the ACCEPT that launched them.
+  readonly tasksById = new Map<string, Task[]>() // An id can be used more than once.
   /** Omits an executor whose id is that of its task, since `tasksById` covers it. */
   readonly tasksByExecutor = new Map<string, Task[]>()
   /** The scenario's agents and frameworks, by id. */
@@ -31,12 +31,11 @@ export class HistoryLog {
   readonly components: Component[] = []
   readonly actions: UserAction[] = []
   readonly allocations: RecordStamp[] = []
-  readonly links = new CutLinks()
-  /** By agent id. */
-  readonly maintenance = new Map<string, MaintenanceStep[]>()
+  readonly links = new CutLinks() // Network partitions.
+  readonly maintenance = new Map<string, MaintenanceStep[]>() // By agent id.
   readonly events: HistoryEvent[] = []
   readonly processChanges: ProcessChange[] = []
-  /** The record that is being read, and its time. */
+  /** The index of the trace record that is being read, and its time. */
   ordinal = 0
   atMs = 0
 

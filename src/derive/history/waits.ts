@@ -1,15 +1,15 @@
 /**
- * Tells why a workload (an app or job) waits, up to the playback position (`cursor`). A wait is a period with one cause
- * in which the workload lacks instances (a shortage), or in which an old instance does not stop. It is a `Span<Wait>`:
+ * Tells why a workload (an app or job) has waited, up to the playback position (`cursor`). A shortage is a period in
+ * which the workload lacks instances, and it consists of one wait for each cause. An old instance that does not stop
+ * makes a wait too. Finding a cause means checking every agent, so we do it only now and then, and call that a sample:
  *
- *     fromMs: 5000, toMs: 42000
- *     open: true                      the wait still lasts at the cursor
- *     step.why: 'InsufficientCpus'    the cause; null if none has lasted, as in a normal launch
- *     step.facts                      the details of the cause
- *     step.seen.atMs: 37000           when the cause was last diagnosed
+ *     samples          A    A    B    B      C     the last one is an extra sample at the cursor
+ *     lastingWaitsOf   |A-------|B-----------      uses only the regular samples, and so may lag behind
+ *     waitsOf          |A-------|B--------|C-      also uses the extra sample
+ *     waitCauseAt                            C
  *
- * A diagnosis checks every agent, so we take one (a sample) only now and then. `lastingWaitsOf` relies on these
- * samples alone, and may thus lag some seconds behind. `waitsOf` and `waitCauseAt` take one more at the cursor.
+ * A wait is returned as a `Span`, which has its times, and is `open` if it still lasts at the cursor. The span's `step`
+ * is the `Wait` itself: the cause (`why`, null in a normal launch), its details (`facts`), and when it was last `seen`.
  */
 import { getOrAdd } from '#base/collections.ts'
 import type { TraceMoment } from '../trace/moment.ts'
@@ -18,10 +18,10 @@ import { type CauseSample, CauseSampler } from './causeSampler.ts'
 import { waitStartingAt, Shortage } from './shortage.ts'
 import { stepAt } from './steps.ts'
 import { stuckStopWaits } from './stuckStops.ts'
-import type { RecordStamp, Span, Wait, Workload } from './types.ts'
+import type { Span, Wait, Workload } from './types.ts'
 import { waitPeriodsOf } from './waitPeriods.ts'
 
-/** Number of agents up to which a cause is sampled after every change in the cluster. */
+/** A cluster with more agents counts as large, and is sampled less often. */
 export const SMALL_CLUSTER_AGENTS = 100
 const SECOND_MS = 1000
 /** The time that a change of a workload may need to show in its diagnosis. */
@@ -43,34 +43,38 @@ const CACHES = new WeakMap<Workload, WaitCache>()
 export function lastingWaitsOf(cursor: TraceMoment, workload: Workload): readonly Span<Wait>[] {
   const cache = updatedCache(cursor, workload)
   const waits = shortageWaits(cache, cursor)
-  const stuck = stuckStopWaits(cursor, workload, cache.sampler)
-  return stuck.length === 0 ? waits : [...waits, ...stuck].sort((a, b) => a.fromMs - b.fromMs)
+  const stopWaits = stuckStopWaits(cursor, workload, cache.sampler)
+  return stopWaits.length === 0 ? waits : [...waits, ...stopWaits].sort((a, b) => a.fromMs - b.fromMs)
 }
 
 /** As `lastingWaitsOf`, but an open wait has the cause at the cursor, however new that cause is. */
 export function waitsOf(cursor: TraceMoment, workload: Workload): readonly Span<Wait>[] {
   const waits = lastingWaitsOf(cursor, workload)
-  const lastWait = waits.at(-1)
-  if (!lastWait?.open || lastWait.step.why === null) return waits
-  const isUpToDate = lastWait.step.seen.atMs >= cursor.at
+  const ongoing = ongoingWait(waits)
+  if (!ongoing) return waits
+  const isUpToDate = ongoing.step.seen.atMs >= cursor.at
   if (isUpToDate) return waits
   const cache = updatedCache(cursor, workload)
   const sample = sampleAtCursor(cache, cursor, workload)
-  return [...waits.slice(0, -1), ...refreshOpenWait(lastWait, sample, cache.sampler)]
+  return [...waits.slice(0, -1), ...refreshOpenWait(ongoing, sample, cache.sampler)]
 }
 
 /** The cause for which a workload waits at the cursor; null if it has none. */
 export function waitCauseAt(cursor: TraceMoment, workload: Workload): Diagnosis | null {
   const cache = updatedCache(cursor, workload)
-  if (cache.sampler.isLargeCluster) {
-    // Hundreds of launches may be under way, so only those that already have a lasting wait are diagnosed.
-    const lastWait = waitsOf(cursor, workload).at(-1)
-    return lastWait?.open && lastWait.step.why ? lastWait.step : null
-  }
+  // A large cluster may have hundreds of launches under way, so we diagnose only those that have a lasting cause.
+  if (cache.sampler.isLargeCluster) return ongoingWait(waitsOf(cursor, workload))?.step ?? null
   const sample = sampleAtCursor(cache, cursor, workload)
   return sample.why ? sample : null
 }
 
+/** The last wait, if it still lasts at the cursor and has a cause. */
+function ongoingWait(waits: readonly Span<Wait>[]): Span<Wait> | null {
+  const last = waits.at(-1)
+  return last?.open && last.step.why !== null ? last : null
+}
+
+/** The workload's cache, extended by the shortages that the growing trace has gained since the last call. */
 function updatedCache(cursor: TraceMoment, workload: Workload): WaitCache {
   const cache = getOrAdd(CACHES, workload, () => {
     // With 300 agents, samples are three times as far apart as in a small cluster.
@@ -78,7 +82,7 @@ function updatedCache(cursor: TraceMoment, workload: Workload): WaitCache {
     const sampler = new CauseSampler(cursor, workload, intervalFactor)
     return { sampler, shortages: [], finalWaits: [], cursorSample: null }
   })
-  // A live session replaces its scenario whenever it adds an action.
+  // The sampler's scenario may be outdated, because a live session makes a new one whenever it adds an action.
   cache.sampler.scenario = cursor.scenario
   const newPeriods = waitPeriodsOf(cursor, workload).shortages.slice(cache.shortages.length)
   for (const period of newPeriods) cache.shortages.push(new Shortage(period, cache.sampler))
@@ -92,31 +96,32 @@ function shortageWaits({ shortages, finalWaits }: WaitCache, cursor: TraceMoment
   return [...ended, ...(begun.at(-1)?.waitsUntil(cursor) ?? [])]
 }
 
-/**
- * The time and the index (`ordinal`) of the trace record to diagnose. A large cluster is not diagnosed at every frame:
- * the end of the previous second stands in for the cursor, unless the workload has just changed or the run has ended.
- */
-function momentToSample({ trace, ordinal, at }: TraceMoment, workload: Workload, sampler: CauseSampler): RecordStamp {
-  const previousSecondEndMs = Math.floor(at / SECOND_MS) * SECOND_MS - 1
-  const lastChangeMs = stepAt(workload.counts, ordinal)?.atMs ?? at
-  const hasJustChanged = lastChangeMs + SETTLE_MS >= previousSecondEndMs
-  const hasRunEnded = trace.typeOf(ordinal) === 'halted'
-  if (!sampler.isLargeCluster || hasJustChanged || hasRunEnded) return { ordinal, atMs: at }
-  return { ordinal: trace.ordinalAt(previousSecondEndMs), atMs: previousSecondEndMs }
-}
-
 function sampleAtCursor(cache: WaitCache, cursor: TraceMoment, workload: Workload): CauseSample {
-  const { ordinal, atMs } = momentToSample(cursor, workload, cache.sampler)
+  const atMs = cache.sampler.isLargeCluster ? roundedSampleTime(cursor, workload) : cursor.at
+  // An ordinal is the index of a trace record, of which one millisecond can have many.
+  const ordinal = atMs === cursor.at ? cursor.ordinal : cursor.trace.ordinalAt(atMs)
   if (cache.cursorSample?.ordinal !== ordinal || cache.cursorSample.atMs !== atMs)
     cache.cursorSample = cache.sampler.sampleAt(atMs, ordinal)
   return cache.cursorSample
+}
+
+/**
+ * Sampling a large cluster at every frame is too slow, so all cursors from 42,000 to 42,999 ms share the sample at
+ * 41,999 ms. We keep the exact time if that sample could miss a change of the workload, and at the end of the run.
+ */
+function roundedSampleTime({ trace, ordinal, at }: TraceMoment, workload: Workload): number {
+  const roundedMs = Math.floor(at / SECOND_MS) * SECOND_MS - 1
+  const lastCountChange = stepAt(workload.counts, ordinal)
+  const hasSettledByThen = lastCountChange !== undefined && roundedMs - lastCountChange.atMs > SETTLE_MS
+  const hasRunEnded = trace.typeOf(ordinal) === 'halted'
+  return hasSettledByThen && !hasRunEnded ? roundedMs : at
 }
 
 /** Updates an open wait with a fresh sample. Another cause splits the wait in two. */
 function refreshOpenWait(span: Span<Wait>, newSample: CauseSample, sampler: CauseSampler): readonly Span<Wait>[] {
   const wait = span.step
   const { ordinal, atMs, why, facts } = newSample
-  if (atMs <= wait.seen.atMs) return [span]
+  if (atMs <= wait.seen.atMs) return [span] // A sample at a rounded time can be older than what we know.
   if (why === wait.why) return [{ ...span, step: { ...wait, facts, seen: { ordinal, atMs } } }]
   const oldSample: CauseSample = { ...wait.seen, why: wait.why, facts: wait.facts }
   const causeEnd = sampler.findEndOfCause(oldSample, newSample)

@@ -38,47 +38,91 @@ export interface LessonProgress {
 export interface ScreenState {
   /** Ordinal of the cursor's record; -1 before the first record. */
   readonly ordinal: number
-  /** The part that is on the screen. */
+  /** Index of the part that is on the screen. */
   readonly shown: number
-  /** Whether to keep the shown part wherever the cursor is. A part with a goal is always kept. */
+  /** Whether to keep the shown part wherever the cursor is, as while playback is seeking that part. */
   readonly isPinned?: boolean
 }
 
+/** Maximum time between an action and the record that completes its task, virtual ms. */
+export const TASK_EFFECT_MS = 1000
+
 export function lessonProgress(lesson: Lesson, trace: TraceStore, screen: ScreenState): LessonProgress {
-  const { ordinal, shown, isPinned = false } = screen
+  const { ordinal: cursor, shown: shownIndex, isPinned } = screen
   const { positions, strayActions } = scanParts(lesson, trace)
-  const stops = positions.flatMap(({ stop }) => stop?.ordinal ?? [])
-  // The shown part follows the cursor, which is possible only if the parts stop in the order of the run.
-  const isOrdered = stops.every((stop, i) => stop >= (stops[i - 1] ?? stop))
-  // An action truncates the trace at the cursor, so the shown part's stop may be missing until it is simulated again.
-  const awaitsResimulation = !positions[shown]?.stop && ordinal >= trace.count - 1
-  const keepsShownPart = isPinned || awaitsResimulation || !isOrdered || lesson.parts[shown]?.goal !== undefined
-  const part = keepsShownPart ? shown : partAt(positions, ordinal, shown)
-  const task = lesson.parts[part]?.task ? taskState(positions[part]?.done ?? null, ordinal) : 'none'
-  const isFree = isPinned || isFreePlay(lesson, part)
-  const strays = isFree ? [] : strayActions.filter((action) => shouldReportStray(trace, action, ordinal))
-  return { part, partPositions: positions, task, next: positions[part + 1]?.stop ?? null, strayActions: strays }
-}
-
-/** The action that caused a record, or -1. */
-function causingAction(trace: TraceStore, ordinal: number): number {
-  let i = ordinal
-  while (i >= 0 && trace.typeOf(i) !== 'action') i = trace.cause[i] as number
-  return i
-}
-
-/** Whether an action comes from the lesson's scenario and not from the user. */
-export function isScripted({ scenario }: Lesson, action: { readonly atMs: number; readonly do: string }): boolean {
-  return (scenario.actions ?? []).some((scripted) => scripted.atMs === action.atMs && scripted.do === action.do)
-}
-
-/** Like `await` for a search: suspends the calling generator, and tries again whenever that is resumed. */
-function* waitForMatch(search: MomentSearch): Generator<void, Cursor> {
-  for (;;) {
-    const match = search()
-    if (match) return match
-    yield
+  // The user may play and rewind freely while working on a goal, so its part stays on the screen.
+  const hasGoal = lesson.parts[shownIndex]?.goal !== undefined
+  const followsCursor = !isPinned && !hasGoal && canFollowCursor(trace, positions, screen)
+  const index = followsCursor ? partAt(positions, cursor, shownIndex) : shownIndex
+  const allowsAnyAction = isPinned || isFreePlay(lesson, index)
+  return {
+    part: index,
+    partPositions: positions,
+    task: lesson.parts[index]?.task ? taskState(positions[index]?.done ?? null, cursor) : 'none',
+    next: positions[index + 1]?.stop ?? null,
+    strayActions: allowsAnyAction ? [] : strayActions.filter((action) => shouldReportStray(trace, action, cursor)),
   }
+}
+
+/** Whether the stops tell reliably which part the cursor is in. */
+function canFollowCursor(trace: TraceStore, positions: readonly PartPosition[], screen: ScreenState): boolean {
+  // An action truncates the trace at the cursor, so the shown part's stop may be missing until it is simulated again.
+  const isAtEndOfTrace = screen.ordinal >= trace.count - 1
+  if (isAtEndOfTrace && !positions[screen.shown]?.stop) return false
+  // If the lesson jumps back in time, one cursor position belongs to several parts.
+  const stops = positions.flatMap(({ stop }) => stop?.ordinal ?? [])
+  const jumpsBack = stops.some((stop, i) => i > 0 && stop < (stops[i - 1] as number))
+  return !jumpsBack
+}
+
+/**
+ * The index of the last part that stops at or before a record. If several parts stop at the same record, we stay with
+ * the shown part if it is one of them, and otherwise begin with the first.
+ */
+function partAt(positions: readonly PartPosition[], ordinal: number, shown: number): number {
+  const lastStopOrdinal = positions.findLast(({ stop }) => stop !== null && stop.ordinal <= ordinal)?.stop?.ordinal
+  if (lastStopOrdinal === undefined) return 0
+  if (positions[shown]?.stop?.ordinal === lastStopOrdinal) return shown
+  return positions.findIndex(({ stop }) => stop?.ordinal === lastStopOrdinal)
+}
+
+/** Whether the user may change the run at a part: at the last one, and from the first goal on. */
+export function isFreePlay({ parts }: Lesson, part: number): boolean {
+  return part === parts.length - 1 || parts.slice(0, part + 1).some(({ goal }) => goal)
+}
+
+function taskState(doneOrdinal: number | null, cursor: number): LessonProgress['task'] {
+  if (doneOrdinal === null) return 'open'
+  return doneOrdinal <= cursor ? 'done' : 'ahead'
+}
+
+/** Whether to tell the user now that an action has left the lesson's script. */
+function shouldReportStray(trace: TraceStore, actionOrdinal: number, cursorOrdinal: number): boolean {
+  const isPlayed = actionOrdinal <= cursorOrdinal
+  if (isPlayed) return true
+  // We also report an action that the user has just added. It is placed right after the cursor: as the next record, or
+  // among the records of the next millisecond.
+  const msOf = (ordinal: number): number => trace.at[ordinal] ?? 0
+  const isJustAdded = actionOrdinal === cursorOrdinal + 1 || msOf(actionOrdinal) <= msOf(cursorOrdinal) + 1
+  // Until its effects are simulated, it may still turn out to complete the task.
+  const areEffectsSimulated = msOf(trace.count - 1) - msOf(actionOrdinal) > TASK_EFFECT_MS
+  return isJustAdded && areEffectsSimulated
+}
+
+const SCANNERS = new WeakMap<TraceStore, PartScanner>()
+
+/** The trace's scanner, brought up to date with the records that were simulated since the last call. */
+function scanParts(lesson: Lesson, trace: TraceStore): PartScanner {
+  const known = SCANNERS.get(trace)
+  const isValid = known?.lesson === lesson && known.truncations === trace.truncationCount
+  const scanner = isValid ? known : new PartScanner(lesson, trace)
+  SCANNERS.set(trace, scanner)
+  scanner.scanNewRecords()
+  return scanner
+}
+
+export function findPartPositions(lesson: Lesson, trace: TraceStore): readonly PartPosition[] {
+  return scanParts(lesson, trace).positions
 }
 
 /** Scans a growing trace for each part in turn: first for its moment, then for the record that completes its task. */
@@ -140,54 +184,23 @@ class PartScanner {
   }
 }
 
-const SCANNERS = new WeakMap<TraceStore, PartScanner>()
-
-function scanParts(lesson: Lesson, trace: TraceStore): PartScanner {
-  const known = SCANNERS.get(trace)
-  const isValid = known?.lesson === lesson && known.truncations === trace.truncationCount
-  const scanner = isValid ? known : new PartScanner(lesson, trace)
-  SCANNERS.set(trace, scanner)
-  scanner.scanNewRecords()
-  return scanner
+/** The action that caused a record, or -1. */
+function causingAction(trace: TraceStore, ordinal: number): number {
+  let i = ordinal
+  while (i >= 0 && trace.typeOf(i) !== 'action') i = trace.cause[i] as number
+  return i
 }
 
-export function findPartPositions(lesson: Lesson, trace: TraceStore): readonly PartPosition[] {
-  return scanParts(lesson, trace).positions
+/** Whether an action comes from the lesson's scenario and not from the user. */
+export function isScripted({ scenario }: Lesson, action: { readonly atMs: number; readonly do: string }): boolean {
+  return (scenario.actions ?? []).some((scripted) => scripted.atMs === action.atMs && scripted.do === action.do)
 }
 
-/** Maximum time between an action and the record that completes its task, virtual ms. */
-export const TASK_EFFECT_MS = 1000
-
-/**
- * Whether to tell the user that an action has left the lesson's script. Actions ahead of the cursor are not reported,
- * except for one that the user has just added, which is placed 1 ms after the cursor. That one may yet complete a task,
- * so we first wait until its effects have been simulated.
- */
-function shouldReportStray(trace: TraceStore, actionOrdinal: number, cursorOrdinal: number): boolean {
-  if (actionOrdinal <= cursorOrdinal) return true
-  const msOf = (ordinal: number): number => trace.at[ordinal] ?? 0
-  const isJustAdded = actionOrdinal === cursorOrdinal + 1 || msOf(actionOrdinal) <= msOf(cursorOrdinal) + 1
-  const areEffectsSimulated = msOf(trace.count - 1) - msOf(actionOrdinal) > TASK_EFFECT_MS
-  return isJustAdded && areEffectsSimulated
-}
-
-/**
- * The index of the last part that stops at or before a record. If several parts stop at the same record, we stay with
- * the shown part if it is one of them, and otherwise begin with the first.
- */
-function partAt(positions: readonly PartPosition[], ordinal: number, shown: number): number {
-  const lastStopOrdinal = positions.findLast(({ stop }) => stop !== null && stop.ordinal <= ordinal)?.stop?.ordinal
-  if (lastStopOrdinal === undefined) return 0
-  if (positions[shown]?.stop?.ordinal === lastStopOrdinal) return shown
-  return positions.findIndex(({ stop }) => stop?.ordinal === lastStopOrdinal)
-}
-
-/** Whether the user may change the run at a part: at the last one, and from the first goal on. */
-export function isFreePlay({ parts }: Lesson, part: number): boolean {
-  return part === parts.length - 1 || parts.slice(0, part + 1).some(({ goal }) => goal)
-}
-
-function taskState(doneOrdinal: number | null, cursor: number): LessonProgress['task'] {
-  if (doneOrdinal === null) return 'open'
-  return doneOrdinal <= cursor ? 'done' : 'ahead'
+/** Like `await` for a search: suspends the calling generator, and tries again whenever that is resumed. */
+function* waitForMatch(search: MomentSearch): Generator<void, Cursor> {
+  for (;;) {
+    const match = search()
+    if (match) return match
+    yield
+  }
 }

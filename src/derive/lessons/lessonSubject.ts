@@ -1,8 +1,14 @@
 /**
- * Finds what to highlight for one part (page) of a lesson. The part names subjects, such as "the newest DECLINE" or
- * "the master's lane"; this module turns them into trace records, lanes, timeline tracks and state machines. Records
- * and the `cursor` are indexes into the trace. The sequence diagram is divided into chapters, each with a body of rows;
- * the Overview is its least detailed level.
+ * Finds what to highlight for one page of a lesson. The page names subjects, which each view resolves in its own way:
+ *
+ *     kind of subject   example              resolved by        to
+ *     row               the newest DECLINE   diagramSubjects    a trace record, whose row the sequence diagram marks
+ *     lane              `driver:marathon`    diagramSubjects    columns of that diagram
+ *     state, chart      `master/task:*`      machineOfSubject   a state machine
+ *     track, bar        `/web`               timelineTargets    a track or a task in the timeline
+ *
+ * Records and the `cursor` (the playback position) are indexes into the trace. The diagram is divided into chapters,
+ * each with a body of rows. The Overview is its least detailed level, in which one row sums up many messages.
  */
 import type { RecordPattern, Subject } from '#model/lesson/document.ts'
 import type { Scenario } from '#model/scenario/types.ts'
@@ -63,11 +69,10 @@ function recordOfSubject(run: DisplayedRun, { match, ordinal }: Subject & { read
   if (record < 0) return undefined
   const type = trace.typeOf(record)
   const isMessage = MESSAGE_TYPES.includes(type)
-  // A pattern asks for this very message or timer, so it is shown even if the diagram has to add a row for it.
-  if (match && (isMessage || type === 'timer')) return record
-  // The detailed levels draw single messages, whereas a row of the Overview sums up many.
-  if (isMessage && !isOverview) return record
-  return recordOfNearestRow(run, record)
+  // A pattern asks for one particular message or timer, so the diagram must show it, even if that takes an extra row.
+  if (match) return isMessage || type === 'timer' ? record : standInRecord(run, record)
+  // An index only means "what happens here". In the Overview, that is the row which sums up the message with others.
+  return isMessage && !isOverview ? record : standInRecord(run, record)
 }
 
 /** The newest record up to the cursor that fits a pattern, or -1. With `nth: 2`, the second newest. */
@@ -83,38 +88,46 @@ function newestMatch(trace: TraceStore, cursor: number, pattern: RecordPattern):
 /** Builds one row. A body has no array of its rows, but builds them on demand. */
 export const rowAt = (body: DiagramBody, index: number) => body.slice(index, index + 1)[0]
 
-/** A record that identifies the row at `index`. Rows can share records, so prefer one that maps back to this row. */
+/**
+ * The inverse of `body.indexOf`: a record by which the diagram can find the row at `index`. A record that appears in
+ * several rows leads to only one of them, so not every record of the row will do.
+ */
 export function recordOfRow(body: DiagramBody, index: number): number | undefined {
   const records = rowAt(body, index)?.records ?? []
   return records.findLast((record) => body.indexOf(record) === index) ?? records.at(-1)
 }
 
-/**
- * Picks an existing row to stand for a record, and returns that row's record. It takes the newest row if the record
- * completes it. Otherwise it follows the record's chain of causes to one that has a row, as from a change of state to
- * the message that triggered it. If that fails too, it takes the newest row after all.
- */
-function recordOfNearestRow({ trace, model, cursor }: DisplayedRun, record: number): number | undefined {
+/** For a record that gets no row of its own, returns the record of the existing row that represents it best. */
+function standInRecord({ trace, model, cursor }: DisplayedRun, record: number): number | undefined {
   // Chapters overlap in time, so the one on screen at the record's time need not be the record's own. We search both.
-  const chapterIds = new Set([model.defaultChapterAt(record), model.chapterOf(record, cursor)])
-  const bodies = [...chapterIds].flatMap((id) => (id === null ? [] : model.bodyAt(id, cursor)))
+  const shownChapter = model.defaultChapterAt(record)
+  const ownChapter = model.chapterOf(record, cursor)
+  const bodies = [...new Set([shownChapter, ownChapter])].flatMap((id) => (id === null ? [] : model.bodyAt(id, cursor)))
   const [shownBody] = bodies
   if (!shownBody) return undefined
-  const newestRowIndex = Math.max(0, shownBody.newest) // `newest` is -1 until a message has arrived.
-  const endsNewestRow = rowAt(shownBody, newestRowIndex)?.completeOrdinal === record
-  if (endsNewestRow) return recordOfRow(shownBody, newestRowIndex)
+  // The current row is the last one whose message has arrived (`newest`), or the first row if none has.
+  const currentRowIndex = Math.max(0, shownBody.newest)
+  const ofCurrentRow = recordOfRow(shownBody, currentRowIndex)
+  // Playback pauses for a row at its `completeOrdinal`, so a lesson that points to that record means this row.
+  if (rowAt(shownBody, currentRowIndex)?.completeOrdinal === record) return ofCurrentRow
+  return recordOfCausingRow(trace, bodies, record) ?? ofCurrentRow
+}
+
+/** Follows a record's chain of causes to a row, such as from a change of state to the message that triggered it. */
+function recordOfCausingRow(trace: TraceStore, bodies: readonly DiagramBody[], record: number): number | undefined {
   const fromMs = (trace.at[record] ?? 0) - CAUSE_LOOKBACK_MS
   for (let i = record; i >= 0 && (trace.at[i] as number) >= fromMs; i = trace.cause[i] as number) {
     const body = bodies.find((candidate) => candidate.indexOf(i) >= 0)
     if (body) return recordOfRow(body, body.indexOf(i))
   }
-  return recordOfRow(shownBody, newestRowIndex)
+  return undefined
 }
 
+/** The kinds of components that share a lane of the Overview. `exec` covers `executor` and `execdriver`. */
 const EXECUTOR_PREFIXES = ['exec', 'task', 'daemon']
 const MASTER_KINDS = ['master', 'allocator', 'registry', 'observer']
 
-/** The Overview has one lane for each framework, and one each for the client, the master, all agents and all executors. */
+/** The Overview has a lane per framework, and one each for the client, the master, all agents and all executors. */
 function overviewLane(scenario: Scenario, kind: string, name: string): string {
   if (scenario.frameworks.some(({ id }) => id === name)) return `framework:${name}`
   if (EXECUTOR_PREFIXES.some((prefix) => kind.startsWith(prefix))) return 'executors'
@@ -122,14 +135,18 @@ function overviewLane(scenario: Scenario, kind: string, name: string): string {
   return kind === 'client' ? 'client' : 'agents'
 }
 
-/** The lanes for an id, which is `KIND:NAME` (`driver:marathon`) or one word. */
+/** The lanes for an id, which is `KIND:NAME` (`driver:marathon`) or one word that serves as both (`master`). */
 function lanesOfSubject({ model, cursor, scenario, isOverview }: DisplayedRun, idPattern: string): readonly string[] {
-  const [kind = '', name] = idPattern.split(':')
-  if (isOverview) return [overviewLane(scenario, kind, name ?? idPattern)]
+  const [kind = '', name = kind] = idPattern.split(':')
+  if (isOverview) return [overviewLane(scenario, kind, name)]
   const openChapter = model.defaultChapterAt(cursor)
   const ids = openChapter === null ? [] : model.bodyAt(openChapter, cursor).lanes.map(({ id }) => id)
-  // `agent-*` finds `agent-1`; `daemon:agent-1` finds the shared lane `daemon`; `updates` finds `updates:agent-1`.
-  return ids.filter((id) => matchesValue(idPattern, id) || id === kind || id.startsWith(`${idPattern}:`))
+  return ids.filter(
+    (id) =>
+      matchesValue(idPattern, id) || // `agent-*` finds `agent-1`.
+      id === kind || // `daemon:agent-1` finds the lane `daemon`, which all agents share.
+      id.startsWith(`${idPattern}:`), // `updates` finds `updates:agent-1`.
+  )
 }
 
 /** What the `track` and `bar` subjects highlight in the timeline at a cursor; of several matching tasks, the newest. */

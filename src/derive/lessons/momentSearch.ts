@@ -30,17 +30,15 @@ function byTime(trace: TraceStore, at: number): Cursor | null {
   return ordinal === trace.count - 1 ? cursorAt(trace, ordinal) : { ordinal, at }
 }
 
-/**
- * Finds a saved record, although the run may replay differently. The index wins if no time was saved, or if its record
- * still has that time and name; else the record of that name nearest in time; else the last record up to that time.
- */
+/** Finds a record that was saved with its index, and perhaps with its time and name. */
 function byOrdinal(trace: TraceStore, { ordinal, atMs, name = '' }: OrdinalMoment): Cursor | null {
   if (ordinal < 0) return RUN_START
   const isSimulated = atMs === undefined ? trace.count > ordinal || hasEnded(trace) : isPast(trace, atMs)
   if (!isSimulated) return null
-  // A moment that names no record may lie in the gap after the record `ordinal`, and then keeps its own time.
+  // A lesson may pause between two records, as at 5 s with records at 4 s and 6 s. Such a moment has no name.
   const isInGap = name === '' && atMs !== undefined && trace.ordinalAt(atMs) === ordinal
   if (isInGap) return { ordinal, at: atMs }
+  // If the run has changed, the index may be wrong. `locatePosition` then finds the record by its time and name.
   return cursorAt(trace, locatePosition(trace, { ordinal, at: atMs ?? UNTIMED, name, checksum: null }).ordinal)
 }
 

@@ -12,7 +12,7 @@ import type { ActionRecord } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { appAt } from '../trace/seriesIndex.ts'
 
-/** Options that change an outcome; a record omits their defaults. `impossible` marks a refused action. */
+/** Options of actions (model/actions/actions.ts) that change the outcome. `impossible` marks a refused action. */
 const OPTIONS = ['forgets', 'takeover', 'markGone', 'count', 'impossible']
 /** Environment variables that make a simulated process fail or be slow. */
 const SIMULATION_VARIABLES = Object.values({ ...FAILURE_VARIABLES, ...BEHAVIOUR_VARIABLES })

@@ -39,7 +39,7 @@ export interface ChapterRecord {
   /** Sentences that explain the title. */
   readonly details: readonly string[]
   readonly rows: readonly RowRecord[]
-  readonly order?: readonly OrderEntry[]
+  readonly order?: readonly OrderEntry[] // The DRF order, if frameworks compete for offers.
 }
 
 /** The chapters as plain data (the output format `chapters`), as known at the trace record with index `cursor`. */

@@ -79,7 +79,7 @@ export function currentObstacle(scan: Scan, workload: WorkloadLog, moment: Momen
 export function sampledWaitsInChapter(scan: Scan, chapter: ChapterLog, moment: Moment): readonly SampledWait[] {
   const { workload, firstOrdinal, diagnoseAfterMs } = chapter
   const startMs = scan.timeOf(firstOrdinal)
-  const isDiagnosisDue = moment.atMs - startMs >= (diagnoseAfterMs ?? NORMAL_WAIT_MS)
+  const isDiagnosisDue = moment.atMs - startMs >= (diagnoseAfterMs ?? NORMAL_WAIT_MS) // Later in a large cluster.
   const history = workload && isDiagnosisDue ? historyToDiagnose(workload, moment) : undefined
   if (!history) return []
   return lastingWaitsOf(scan.traceMomentAt(moment), history).flatMap((wait) => {
@@ -97,7 +97,7 @@ export function findLastMomentWhere(scan: Scan, earlier: Moment, now: Moment, ho
   let [last, upperMs] = [earlier, now.atMs]
   while (upperMs - last.atMs > PRECISION_MS) {
     const middleMs = Math.floor((last.atMs + upperMs) / 2)
-    const middle: Moment = { ordinal: scan.trace.ordinalAt(middleMs), atMs: middleMs }
+    const middle = scan.momentAtTime(middleMs)
     if (holds(middle)) last = middle
     else upperMs = middleMs
   }

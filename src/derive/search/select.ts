@@ -39,21 +39,21 @@ export function queryMatcher(run: SearchedRun, query: Query): Matcher {
 }
 
 function laneMatcher({ trace, scenario }: SearchedRun, ids: ReadonlySet<string>): Matcher {
-  const run = runIndex(trace, scenario)
+  const index = runIndex(trace, scenario)
   const isOnWantedLane = (part: TraceParticipant): boolean =>
     ids.has(part.program) || ids.has(part.role) || ids.has(laneIdAtDepth(part, DEPTH.wire))
   return (i) => {
     const type = trace.typeOf(i)
-    if (run.isMessage(i) || type === 'exited') return isOnWantedLane(run.from(i)) || isOnWantedLane(run.to(i))
-    return (type === 'state' || type === 'timer') && isOnWantedLane(run.from(i))
+    if (index.isMessage(i) || type === 'exited') return isOnWantedLane(index.from(i)) || isOnWantedLane(index.to(i))
+    return (type === 'state' || type === 'timer') && isOnWantedLane(index.from(i))
   }
 }
 
 function kindMatcher({ trace, scenario }: SearchedRun, kinds: readonly MessageKind[]): Matcher {
-  const run = runIndex(trace, scenario)
+  const index = runIndex(trace, scenario)
   return (i) =>
     (trace.typeOf(i) === 'lost' && kinds.includes('fault')) ||
-    (run.isMessage(i) && kinds.includes(run.messageTypeOf(run.sentRecordOf(i)).kind))
+    (index.isMessage(i) && kinds.includes(index.messageTypeOf(index.sentRecordOf(i)).kind))
 }
 
 /** The id within the name of a component or a machine, such as `executor:ID@AGENT` or `master/task:ID`. */

@@ -32,7 +32,7 @@ const EVENT = new ByteLiteral(',"event":')
 const WHAT_AND_DUE = TIMER_WHATS.map((what) => new ByteLiteral(`,"what":"${what}","dueAt":`))
 const EMPTY_STRING = new ByteLiteral('""')
 const HASH = new ByteLiteral('#')
-const QUOTE_AND_FROM = new ByteLiteral('","from":')
+const ID_END_AND_FROM = new ByteLiteral('","from":')
 const COMMA = new ByteLiteral(',')
 const RECORD_END = new ByteLiteral('}\n')
 
@@ -94,13 +94,13 @@ export class JsonWriter {
   /** Writes a message's id, which is `SENDER#NUMBER`, and its sender, receiver and name. */
   private writeMessageHeader(i: number): void {
     const { out, trace } = this
-    // A delivery links to the record that sent the message, whose own link is the message's number.
+    // The meaning of the `link` column depends on the type of record. For a `sent` record, it is the message's number.
     const sentIndex = trace.sentRecordOf(i)
     const messageNumber = trace.link[sentIndex] as number
     ID.writeTo(out)
     this.unquotedNames.writeTo(out, trace.from[sentIndex] as number)
     this.writeNumberField(HASH, messageNumber)
-    this.writeStringField(QUOTE_AND_FROM, trace.from[i] as number)
+    this.writeStringField(ID_END_AND_FROM, trace.from[i] as number)
     this.writeStringField(TO, trace.to[i] as number)
     this.writeStringField(NAME, trace.name[i] as number)
   }

@@ -25,7 +25,7 @@ export function recordLine(trace: RecordColumns, i: number, widths: Widths, step
   const due = trace.due[i] as number // When a message arrives or a timer fires; NaN if it does not.
   switch (trace.typeOf(i)) {
     case 'sent': {
-      const step = trace.stepOf(i)
+      const step = trace.stepOf(i) // The messages of a task's launch are numbered; others have 0.
       const stepSuffix = step === 0 ? '' : `  ${stepText(step)}`
       return `${routeText(from, '->', to, widths)}  ${name}${stepSuffix}${Number.isNaN(due) ? '  lost' : ''}`
     }
@@ -39,7 +39,7 @@ export function recordLine(trace: RecordColumns, i: number, widths: Widths, step
     }
     case 'allocation':
       return allocationText(trace.bodyText(i))
-    case 'exited':
+    case 'exited': // `from` notices that its connection to `to` has broken.
       return `${from}: ${to} exited`
     case 'timer':
       return `${from}: timer ${name} ${trace.timerEventOf(i)}${Number.isNaN(due) ? '' : `, due ${due} ms`}`

@@ -30,7 +30,7 @@ const LONG_RUN_WIDTHS: NumberWidths = { ordinal: 7, at: 6 }
 export class TextLog {
   private readonly strings: string[] = []
   private readonly selection: RecordSelection
-  /** The chunks, as readable pieces, that wait until the column widths are known. */
+  /** The chunks that wait until the column widths are known. A piece is a chunk with the strings that it refers to. */
   private readonly pending: TracePiece[] = []
   private pendingRecordCount = 0
   private writer: LineWriter | null = null

@@ -1,15 +1,8 @@
 /**
- * Turns the cause for which an app waits into translated sentences. For example:
- *
- *     why      the cause's code                              'Backoff'
- *     facts    its details (see model/whyFacts.ts)           { untilMs: 5000 }
- *     params   the facts, formatted for the placeholders
- *     result   the cause, and a sentence for each side fact  "…the next launch is delayed until 5 s."
- *
- * If no agent has room, two facts change the wording. `near` is the reason that rules out the agent which comes closest
- * to fitting. `together` lists needs that agents meet one by one, but none at once: `cpus:2;mem:2048`.
+ * Explains in translated sentences why an app waits. The input is the code of the cause (`why`), such as 'Backoff', and
+ * its details (`facts`, see model/whyFacts.ts), such as `{ untilMs: 5000 }`. `params` are the same facts, formatted for
+ * the placeholders of the texts in content/locales/en/why.ts. The comments quote examples of those texts.
  */
-import { WHY_TEXTS } from '#content/locales/features/why.ts'
 import type { Params, Words } from '#content/locales/words.ts'
 import type { Findings, Misfit, Why } from '#model/explanation.ts'
 import { insufficientResource } from '#model/shortages.ts'
@@ -29,52 +22,61 @@ export interface NamingFormats extends Formats {
   readonly names?: { readonly agent: (id: string) => string; readonly component: (id: string) => string }
 }
 
-/** A cause in sentences. `framework`: the waiting framework, used if the cause does not name another one. */
-export function whyText(words: NamingFormats, why: Why, facts: WhyFacts, framework: string): string {
+/** The cause, followed by a sentence for each side fact, such as "agent-2 is large enough, but has other tasks". */
+export function whyText(words: NamingFormats, why: Why, facts: WhyFacts, waitingFramework: string): string {
+  const say = whyTranslator(words)
+  // If no agent fits, `facts.near` may be the code of what rules out the agent that comes closest.
   const resource = insufficientResource(facts.near ?? why)
-  const params = factsToParams(words, { framework, ...(resource && { resource }), ...facts })
-  // The added sentences are about the waiting framework; `params.framework` may name those that hold the offers.
-  const ownParams = { ...params, framework: frameworkName(framework) }
-  const sideSentences = sideFactNames(facts).map((name) => whyTranslator(words)(`why.${name}`, ownParams))
+  // The cause may name another framework, such as one that holds an offer. Side facts always mean the waiting one.
+  const params = factsToParams(words, { framework: waitingFramework, ...(resource && { resource }), ...facts })
+  const sideParams = { ...params, framework: frameworkName(waitingFramework) }
+  const sideSentences = sideFactNames(facts).map((name) => say(`why.${name}`, sideParams))
   return [...causeSentences(words, why, facts, params), ...sideSentences].join(words.gap)
 }
 
+/** Usually one text. It can take two if the app has a combination of needs of which each agent meets only a part. */
 function causeSentences(words: NamingFormats, why: Why, facts: WhyFacts, params: Params): readonly string[] {
-  if (!facts.together) return [causeText(words, why, facts, params)]
   const say = whyTranslator(words)
-  const suffix = facts.constraint === undefined ? '' : '.constraint'
-  const withNeeds = { ...params, needs: togetherText(words, facts.together) }
-  // First the agent that is unavailable, and then what the other agents lack.
-  if (why === 'AgentsUnavailable')
-    return [causeText(words, why, facts, params), say(`why.together.others${suffix}`, withNeeds)]
+  const { near: closestAgentReason, together: combinedNeeds, constraint } = facts
+  const cause = closestAgentReason
+    ? closestAgentText(words, closestAgentReason, params)
+    : causeText(words, why, facts, params)
+  if (!combinedNeeds) return [cause]
+
+  const suffix = constraint === undefined ? '' : '.constraint'
+  const withNeeds = { ...params, needs: togetherText(words, combinedNeeds) }
+  // "agent-1 has room, but is deactivated. No other agent offers 2 CPUs and 2 GB together."
+  if (why === 'AgentsUnavailable') return [cause, say(`why.together.others${suffix}`, withNeeds)]
+  // "No agent offers 2 CPUs and 2 GB together", and then which agent comes closest, if that is known.
   const noAgentHasAll = say(`why.together${suffix}`, withNeeds)
-  return facts.near ? [noAgentHasAll, closestAgentText(words, facts.near, params)] : [noAgentHasAll]
+  return closestAgentReason ? [noAgentHasAll, cause] : [noAgentHasAll]
 }
 
-/** The main sentence. A lack of resources is worded by what is lacking, and any other cause by its code. */
 function causeText(words: NamingFormats, why: Why, facts: WhyFacts, params: Params): string {
   const say = whyTranslator(words)
-  const { near: causeOnClosestAgent, disk: diskType, withheld: agentNotOfferingAll, needed = '', offered = 0 } = facts
-  if (causeOnClosestAgent !== undefined) return closestAgentText(words, causeOnClosestAgent, params)
-  if (diskType) return say('why.InsufficientDisk.typed', { ...params, size: exactSizeText(words, needed) })
-  if (agentNotOfferingAll) return say('why.InsufficientWithheld', params)
+  // "Its volume needs a mount disk of 1 GB, and no agent offers a suitable one."
+  if (facts.disk) return say('why.InsufficientDisk.typed', { ...params, size: exactSizeText(words, facts.needed ?? 0) })
+  // An agent has more of the missing resource, but does not offer it to this app.
+  if (facts.withheld) return say('why.InsufficientWithheld', params)
   if (why === 'InsufficientPorts') return portText(words, causeTextKey(why, facts), params)
+  // All scalar resources share two texts: "It needs 4 CPUs on one agent, and none has more than 2 (or: any) free."
   if (insufficientResource(why))
-    return say(Number(offered) > 0 ? 'why.Insufficient' : 'why.InsufficientNothing', params)
+    return say(Number(facts.offered) > 0 ? 'why.Insufficient' : 'why.InsufficientNothing', params)
 
+  // Every other cause has its own texts. Some embed a phrase: "3 instances", or "that agent is deactivated".
   const instances = say('instances', { count: facts.count ?? 1 })
-  // For an instance that is bound to its volume's agent, `standing` says why that agent is unavailable.
-  const standing = facts.how === 'volume' && facts.standing ? say(`standing.${facts.standing}`) : ''
-  return say(causeTextKey(why, facts), { ...params, count: params['count'] ?? 1, instances, standing })
+  const standing = facts.standing ? say(`standing.${facts.standing}`) : ''
+  return say(causeTextKey(why, facts), { count: 1, ...params, instances, standing })
 }
 
-/** Says what rules out the agent that comes closest to fitting. `near` is that agent's own cause. */
-function closestAgentText(words: NamingFormats, near: string, params: Params): string {
-  if (near === 'InsufficientPorts') return portText(words, 'near.InsufficientPorts', params)
-  if (near === 'InsufficientDisk' && 'disk' in params)
-    return whyTranslator(words)('near.InsufficientDisk.typed', params)
-  const key = insufficientResource(near) ? 'near.Insufficient' : `near.${near}`
-  return whyTranslator(words)(key in WHY_TEXTS.en ? key : `why.${near}`, params)
+/** "agent-1 comes closest, but port 80 is not free there." `reason` is the code of a cause. */
+function closestAgentText(words: NamingFormats, reason: string, params: Params): string {
+  const say = whyTranslator(words)
+  if (reason === 'InsufficientPorts') return portText(words, 'near.InsufficientPorts', params)
+  if (reason === 'InsufficientDisk' && 'disk' in params) return say('near.InsufficientDisk.typed', params)
+  if (insufficientResource(reason)) return say('near.Insufficient', params)
+  if (reason === 'UnfulfilledConstraint') return say('near.UnfulfilledConstraint', params)
+  return say(`why.${reason}`, params) // The other reasons have only their general text.
 }
 
 /** Splits the fact `needed` into fixed and arbitrary ports: `8080, 2 × any` gives `{ port: '8080', count: 2 }`. */
@@ -99,7 +101,8 @@ export function togetherText(words: NamingFormats, together: string): string {
     if (isDiskType) return say('needs.disk', { disk: name, size: exactSizeText(words, mb) })
     return part === 'ports' ? say('needs.ports') : capacityText(words, part)
   })
-  return needs.length === 1 ? words.list(needs) : say('needs.together', { all: words.list(needs) })
+  const all = words.list(needs)
+  return needs.length === 1 ? all : say('needs.together', { all })
 }
 
 /** Drops `message` from the facts if there are failures, whose text already quotes Mesos' message. */
@@ -108,8 +111,8 @@ export function factsWithoutFailureMessage({ facts, failures }: Pick<Findings, '
   return failures ? others : facts
 }
 
-/** A misfit is one need of the app that an agent does not meet. The texts call it an obstacle. */
-function misfitText(words: NamingFormats, { reason, needed = '', offered = '', disk }: Misfit): string {
+/** One need of the app that an agent does not meet (a `Misfit`): "4 CPUs needed, 2 free". */
+function obstacleText(words: NamingFormats, { reason, needed = '', offered = '', disk }: Misfit): string {
   const say = whyTranslator(words)
   const resource = insufficientResource(reason)
   if (disk !== undefined) return say('obstacle.InsufficientDisk.typed', { disk })
@@ -118,10 +121,10 @@ function misfitText(words: NamingFormats, { reason, needed = '', offered = '', d
   return say(`obstacle.${reason}`, { needed, offered })
 }
 
-/** Names all misfits on the closest agent; null for a single one, which the cause already names. */
+/** Lists all unmet needs on the closest agent; null for a single one, which the cause already names. */
 export function obstaclesText(words: NamingFormats, { closest }: Pick<Findings, 'closest'>): string | null {
   if (!closest || closest.misfits.length < 2) return null
   const { agent, misfits } = closest
-  const all = misfits.map((misfit) => misfitText(words, misfit)).join(whyTranslator(words)('obstacles.and'))
+  const all = misfits.map((misfit) => obstacleText(words, misfit)).join(whyTranslator(words)('obstacles.and'))
   return whyTranslator(words)('obstacles', { agent, count: misfits.length, all })
 }

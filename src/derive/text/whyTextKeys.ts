@@ -1,45 +1,60 @@
 /**
- * Chooses the texts that explain why an app waits: one for the cause (`why`), and one for each side fact, such as an
- * agent that would fit but is busy. `facts` are the details of the cause; model/whyFacts.ts describes each of them.
+ * Chooses the keys of the texts (content/locales/en/why.ts) that explain why an app waits. The input is the code of the
+ * cause (`why`) and its details (`facts`, see model/whyFacts.ts). The cause gets one text, which may have variants.
+ * Each side fact, a detail that is worth a sentence of its own, adds another:
+ *
+ *     cause       why.Backoff           It lost an instance, and the next launch is delayed until 5 s.
+ *     variant     why.Backoff.message   It failed: “Command exited”. The next launch is delayed until 5 s.
+ *     side fact   why.factor            Each failure multiplies the delay by 1.15.
  */
 import { WHY_TEXTS } from '#content/locales/features/why.ts'
 import type { Why } from '#model/explanation.ts'
 import type { WhyFacts } from '#model/whyFacts.ts'
 
-/** The first key that has a text: `why.CAUSE.VARIANT` with the special variant, with `facts.how`, or `why.CAUSE`. */
+/** `why.CAUSE.VARIANT` for the best variant that has a text, or else `why.CAUSE`. */
 export function causeTextKey(why: Why, facts: WhyFacts): string {
-  const variants = [SPECIAL_VARIANTS[why]?.(facts), facts.how].filter(Boolean)
-  return variants.map((variant) => `why.${why}.${variant}`).find((key) => key in WHY_TEXTS.en) ?? `why.${why}`
+  const keys = variantsOf(why, facts).flatMap((variant) => (variant ? `why.${why}.${variant}` : []))
+  return keys.find((key) => key in WHY_TEXTS.en) ?? `why.${why}`
 }
 
-/** For the causes whose wording depends on other facts than `how`. Undefined means that no special variant applies. */
-const SPECIAL_VARIANTS: Partial<Record<Why, (facts: WhyFacts) => string | undefined>> = {
-  Backoff: ({ message: failureMessage, how }) => {
-    if (failureMessage === undefined) return undefined
-    const hasDelayPassed = how === 'over'
-    return hasDelayPassed ? 'overMessage' : 'message'
-  },
-  // The 'plain' texts do not name the role, because it is the default one.
-  OtherRole: ({ role }) => (role === '*' ? 'plain' : undefined),
-  UnfulfilledRole: ({ needed: acceptedRoles }) => (acceptedRoles === '*' ? 'plain' : undefined),
-  UnfulfilledConstraint: ({ how, needed: constraints }) => how ?? (constraints?.includes(', ') ? 'several' : undefined),
-  ClusterFull: ({ offered }) => (offered === '0' ? 'nothing' : undefined),
-  MasterUnreachable: ({ direction: cutDirection }) => cutDirection,
-  // `check` says why the instance has not passed its check or confirmed its kill, such as 'cutOff'.
-  Unhealthy: ({ check }) => check,
-  NotReady: ({ check }) => check,
-  KillUnanswered: ({ check }) => check,
-  // The agent's availability is a state such as 'draining'.
-  AgentsUnavailable: ({ how, standing: availability }) => (how === 'volume' || how === 'soon' ? how : availability),
-  DeploymentWaits: ({ app }) => (app ? 'app' : undefined),
-  NoOffers: ({ how, agent }) => how ?? (agent ? 'agent' : undefined),
+/** The variants that fit the facts, the best first. An entry is undefined if its fact is missing. */
+function variantsOf(why: Why, facts: WhyFacts): readonly (string | undefined)[] {
+  // Many causes have subcases, which serve as variants. For example, a `NotDeployed` app was 'refused' or 'deleted'.
+  const subcase = facts.how
+  switch (why) {
+    case 'Backoff': // `message` is that of the failed task. In the subcase 'over', the delay has passed.
+      if (facts.message === undefined) return [subcase]
+      return subcase === 'over' ? ['overMessage'] : ['message']
+    case 'OtherRole': // The 'plain' texts avoid the name of the default role.
+      return facts.role === '*' ? ['plain'] : []
+    case 'UnfulfilledRole': // `needed` lists the roles that the app accepts.
+      return facts.needed === '*' ? ['plain'] : []
+    case 'UnfulfilledConstraint': // `needed` lists the constraints.
+      return facts.needed?.includes(', ') ? [subcase, 'several'] : [subcase]
+    case 'ClusterFull':
+      return facts.offered === '0' ? ['nothing'] : []
+    case 'MasterUnreachable': // `direction` is set if the link is cut one way only.
+      return [facts.direction, subcase]
+    case 'Unhealthy':
+    case 'NotReady':
+    case 'KillUnanswered': // `check` says why the instance does not respond, such as that its agent is 'cutOff'.
+      return [facts.check, subcase]
+    case 'AgentsUnavailable': // `standing` is the agent's state, such as 'draining'.
+      return [subcase, facts.standing]
+    case 'DeploymentWaits': // `app` is the dependency that must be deployed first.
+      return facts.app ? ['app'] : []
+    case 'NoOffers': // `agent` is one that has room.
+      return facts.agent ? [subcase, 'agent'] : [subcase]
+    default:
+      return [subcase]
+  }
 }
 
 /** Side facts that say who holds the room on an agent. Only the first one present is shown. */
 const OCCUPANTS = [
   'oldOn', // the app's own old instances
-  'orphaned', // a role without a framework, on the agent `leftOn`
-  'abandoned', // a framework without a scheduler, on the agent `leftOn`
+  'orphaned', // the reservations of a role without a framework
+  'abandoned', // the tasks of a framework without a scheduler
   'reservedOn', // a reservation
   'busy', // other tasks
 ] as const
@@ -58,7 +73,7 @@ const OTHER_SIDE_FACTS = [
 export function sideFactNames(facts: WhyFacts): readonly string[] {
   const has = (name: keyof WhyFacts): boolean => facts[name] !== undefined
   const names = facts.standing === 'maintenance' && has('untilMs') ? ['maintenanceEnds'] : []
-  // The values that the agents have for the field of an unmet constraint.
+  // If no agent meets a constraint on a field such as `rack`, a sentence lists the values that the agents do have.
   if (has('field')) names.push(facts.values ? 'values' : 'noValues')
   return [...names, ...OCCUPANTS.filter(has).slice(0, 1), ...OTHER_SIDE_FACTS.filter(has)]
 }

@@ -7,7 +7,7 @@ import type { SeenRun } from './types.ts'
 /** Minimum length of the axis while the cluster is idle, and from its first activity on. */
 const MIN_IDLE_LENGTH_MS = 15_000
 const MIN_ACTIVE_LENGTH_MS = 2500
-const GROWTH = 1.6
+const GROWTH_FACTOR = 1.6
 /** Part of the axis that stays free before the first action, and after the cursor for the newest labels. */
 const MARGIN = 0.12
 /** An idle beginning is left out if it would take more than this part of the axis. */
@@ -27,9 +27,9 @@ function axisEndMs(run: SeenRun, isLive: boolean): number {
   const firstMs = firstActivityMs(run)
   const [fromMs, minLengthMs] = firstMs === undefined ? [0, MIN_IDLE_LENGTH_MS] : [firstMs, MIN_ACTIVE_LENGTH_MS]
   const neededMs = (1 + MARGIN) * (Math.max(run.at, actions.at(-1)?.atMs ?? 0) - fromMs)
-  // The fewest multiplications by `GROWTH` that make the axis long enough.
-  const steps = Math.max(0, Math.ceil(Math.log(neededMs / minLengthMs) / Math.log(GROWTH)))
-  return Math.round(fromMs + minLengthMs * GROWTH ** steps)
+  // The fewest multiplications by `GROWTH_FACTOR` that make the axis long enough.
+  const steps = Math.max(0, Math.ceil(Math.log(neededMs / minLengthMs) / Math.log(GROWTH_FACTOR)))
+  return Math.round(fromMs + minLengthMs * GROWTH_FACTOR ** steps)
 }
 
 export interface Extent {

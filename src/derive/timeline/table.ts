@@ -12,7 +12,7 @@ export interface TimelineTableRow {
 }
 
 function tableRowsOf({ words, at: seenUntilMs }: SeenRun, trackRow: TrackRow): readonly TimelineTableRow[] {
-  const { bars = [], marks = [], lines = [] } = trackRow.content()
+  const { bars = [], marks = [], lines: shareCurves = [] } = trackRow.content()
   const track = trackRow.kind === 'instance' ? `${trackRow.track} · ${trackRow.name}` : trackRow.name
   const tableRow = (what: string, fromMs: number, toMs?: number) => {
     return { track, fromMs, what, time: periodText(words, fromMs, toMs) }
@@ -22,8 +22,8 @@ function tableRowsOf({ words, at: seenUntilMs }: SeenRun, trackRow: TrackRow): r
     return tableRow(text(durationMs).detail, fromMs, toMs)
   })
   const ofMarks = marks.map(({ text, fromMs }) => tableRow(text().detail, fromMs))
-  // A line's first step is an artificial zero from which the picture draws it.
-  const ofShares = lines.flatMap(({ name, steps }) =>
+  // A curve's first step is an artificial zero from which the picture draws it.
+  const ofShares = shareCurves.flatMap(({ name, steps }) =>
     steps.slice(1).map(([fromMs, share]) => tableRow(`${name} ${shareText(words, share)}`, fromMs)),
   )
   return [...ofBars, ...ofMarks, ...ofShares].sort((a, b) => a.fromMs - b.fromMs)

@@ -2,6 +2,7 @@
  * Finds leftovers that take the room of a waiting instance: reservations of roles without a framework, tasks of a
  * scheduler that is down, and the app's own old instances. The `…Facts` functions return values for the sentence that
  * explains the wait. They return none while the scheduler itself delays the launch, since more room would not help.
+ * A `FitSearch` has tested the instance on every agent, with one `AgentFit` as the result for each.
  */
 import { isTerminal } from '#model/taskState.ts'
 import type { WhyFacts } from '#model/whyFacts.ts'

@@ -15,7 +15,7 @@ type Documents = Map<string, { readonly atMs: number; readonly app: Fields }[]>
 /** A live cluster appends actions to its scenario, so an entry is valid only for the same `actionCount`. */
 const DOCUMENT_CACHE = new WeakMap<Scenario, { readonly actionCount: number; readonly documents: Documents }>()
 
-/** By app id: the first document that carries evidence, and all later ones, which supersede it. */
+/** By app id: the first JSON definition (document) that carries evidence, and all later ones, which supersede it. */
 function documentsOf(scenario: Scenario): Documents {
   const { frameworks, actions } = scenario
   const cached = DOCUMENT_CACHE.get(scenario)

@@ -29,8 +29,8 @@ function rewritesPast({ operations }: Change): boolean {
 }
 
 /**
- * Sorts by rank, number of operations and cost; among equals, a change that leaves the past alone comes first. Removes
- * duplicates: three equal agents lead to the same change.
+ * Sorts by rank, number of operations and cost (how drastic a change is). Among equals, a change that leaves the past
+ * alone comes first. Removes duplicates: three equal agents lead to the same change.
  */
 export function sortChanges(changes: readonly Change[]): readonly Change[] {
   const distinct = new Map(changes.map((change) => [JSON.stringify(change.operations), change]))

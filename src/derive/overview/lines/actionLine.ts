@@ -6,9 +6,6 @@
  *     result    its main consequence    marked unreachable after 75 s
  *     title     the label and all consequences, as sentences
  *     caption   a headline and an explanation of the main consequence, and then the other consequences
- *
- * Until there is a consequence, the texts of the action itself stand in, where they exist: `brief.ACTION` as the
- * result, `after.ACTION` as the headline and `about.ACTION` as the explanation.
  */
 import type { Task } from '../../history/types.ts'
 import type { Caption, Outcome } from '../chapter.ts'
@@ -28,13 +25,13 @@ import { statusConsequences } from './taskConsequences.ts'
 const MAIN_CONSEQUENCE_ORDER: readonly Consequence['kind'][] = [
   'frameworkRemoved',
   'frameworkError',
-  'returnedTasksKilled',
+  'returnedTasksKilled', // An agent has come back with tasks that were replaced or given up.
   'agentUnreachable',
   'agentGone',
   'agentRemoved',
   'agentDrained',
-  'tasksEnd',
-  'tasksDie',
+  'tasksEnd', // Status updates report their end.
+  'tasksDie', // Their processes are dead, but the master does not know yet.
   'tasksSurvive',
   'agentBack',
 ]
@@ -43,6 +40,8 @@ const OUTCOME_BY_TASK_STATE: Readonly<Record<string, Outcome>> = {
   TASK_FINISHED: 'finished',
   TASK_FAILED: 'failing',
 }
+/** Until an action has a consequence, general texts about it stand in. Their keys are `PREFIX.ACTION`. */
+const STAND_IN_PREFIXES = { result: 'brief', headline: 'after', explanation: 'about' }
 
 export function actionLine(context: LineContext): ChapterLine {
   const { phrases, scan, chapter } = context
@@ -52,7 +51,7 @@ export function actionLine(context: LineContext): ChapterLine {
   const whatWasDone = whatWasDoneText(context)
   const main = mainConsequence(consequences)
   return {
-    label: whatWasDone ?? phrases.capitalize(consequences[0]?.text ?? phrases.framework(chapter.subject ?? '')),
+    label: whatWasDone ?? labelWithoutAction(context, consequences),
     result: main ? main.brief : resultWithoutConsequence(context),
     isResultTrouble: main?.isTrouble ?? false,
     title: phrases.paragraph([whatWasDone, ...consequences.map(({ text }) => text)]),
@@ -73,6 +72,11 @@ function whatWasDoneText(context: LineContext): string | null {
   return events[0]?.kind === 'teardown' ? phrases.t('do.teardown', { scheduler: who }) : null
 }
 
+/** The consequence that began the chapter, or else just the name of its subject. */
+function labelWithoutAction({ phrases, chapter }: LineContext, [first]: readonly Consequence[]): string {
+  return phrases.capitalize(first ? first.text : phrases.framework(chapter.subject ?? ''))
+}
+
 function mainConsequence(consequences: readonly Consequence[]): Consequence | undefined {
   const ranked = MAIN_CONSEQUENCE_ORDER.flatMap((kind) => consequences.filter((other) => other.kind === kind))
   return ranked[0] ?? consequences.at(-1)
@@ -82,41 +86,49 @@ function resultWithoutConsequence(context: LineContext): string {
   const { phrases, chapter, events } = context
   const isJoin = chapter.action?.do === 'addAgent' || chapter.origin === 'join'
   const hasJoined = isJoin && events.some(({ kind }) => isKind(kind, 'register', 'subscribe'))
-  return hasJoined ? phrases.t('brief.joined') : standInText(context, 'brief')
+  return hasJoined ? phrases.t('brief.joined') : standInText(context, 'result')
 }
 
 /** Empty if the action has no such text. A chapter without an action uses its origin, `join` or `leave`. */
-function standInText(context: LineContext, prefix: 'brief' | 'after' | 'about'): string {
+function standInText(context: LineContext, part: keyof typeof STAND_IN_PREFIXES): string {
   const { phrases, chapter } = context
   const { action, origin } = chapter
+  const prefix = STAND_IN_PREFIXES[part]
   if (!action) return phrases.tOrEmpty(`${prefix}.${origin}`)
   return phrases.tOrEmpty(`${prefix}.${action.do}`, actionTextParams(context, action))
 }
 
+/** Only two kinds of chapter here have an outcome: the removal of a framework, and an action on a single task. */
 function outcomeOf({ events }: LineContext): Outcome | null {
   if (events.some(({ kind }) => kind === 'frameworkRemoved')) return 'stopped'
-  const isAimedAtTask = events[0]?.task !== undefined
+  const [actionEvent] = events
+  if (!actionEvent?.task) return null
   const lastUpdate = events.findLast(({ kind }) => kind === 'status')?.update
-  return isAimedAtTask && lastUpdate ? (OUTCOME_BY_TASK_STATE[lastUpdate.state] ?? null) : null
+  return lastUpdate ? (OUTCOME_BY_TASK_STATE[lastUpdate.state] ?? null) : null
 }
 
 function captionOf(context: LineContext, consequences: readonly Consequence[]): Caption {
   const { phrases } = context
   const main = mainConsequence(consequences)
-  // When agents return to a restarted master, the headline is that it leads again. The sentences stay the same.
-  const masterLeads = consequences.find(({ kind }) => kind === 'masterLeads')
-  const inHeadline = main?.kind === 'agentBack' && masterLeads ? masterLeads : main
-  const isImpliedByMain = ({ kind }: Consequence): boolean =>
-    kind === 'agentBack' && main?.kind === 'returnedTasksKilled'
+  // The sentence on the killed tasks of a returned agent makes one on the agent's return redundant.
+  const isRedundant = ({ kind }: Consequence): boolean => kind === 'agentBack' && main?.kind === 'returnedTasksKilled'
   // The page cuts a caption after three sentences, so the newest consequences come first.
-  const others = consequences.filter((other) => other !== main && !isImpliedByMain(other)).toReversed()
-  const headline = inHeadline?.headline ?? standInText(context, 'after')
+  const others = consequences.filter((other) => other !== main && !isRedundant(other)).toReversed()
   return phrases.caption(
-    headline || phrases.t('after.other'),
-    ...ranTwiceSentences(context),
+    headlineOf(context, consequences) || phrases.t('after.other'), // "The change takes effect"
+    ...ranTwiceSentences(context), // "For 69 s, /cache had 4 processes instead of 2."
     main?.explanation || generalExplanation(context),
     ...others.map(({ text }) => phrases.sentence(text)),
   )
+}
+
+/** Empty if there is no suitable text. */
+function headlineOf(context: LineContext, consequences: readonly Consequence[]): string {
+  const main = mainConsequence(consequences)
+  // When agents return to a restarted master, the bigger news is that the cluster has a leader again.
+  const masterLeads = consequences.find(({ kind }) => kind === 'masterLeads')
+  if (main?.kind === 'agentBack' && masterLeads?.headline) return masterLeads.headline
+  return main?.headline ?? standInText(context, 'headline')
 }
 
 /** What this kind of action does in general; may be empty. */
@@ -124,10 +136,10 @@ function generalExplanation(context: LineContext): string {
   const { phrases, scan, chapter } = context
   // The explanation of a teardown would only repeat its consequences.
   if (chapter.action?.do === 'teardown') return ''
-  // The executor of BCS (Tencent's framework) ignores the kills of a drain, so the usual explanation would mislead.
+  // A drain usually kills the agent's tasks, but the 'process' workloads of BCS (Tencent's framework) ignore that.
   const isServingBcsTask = (task: Task): boolean =>
     task.workload.kind === 'process' && isServing(taskStepAt(task, chapter.firstOrdinal))
   const isDrainIgnored =
     chapter.action?.do === 'drainAgent' && scan.history.tasksOn(chapter.subject ?? '').some(isServingBcsTask)
-  return isDrainIgnored ? phrases.t('tell.drainIgnored') : standInText(context, 'about')
+  return isDrainIgnored ? phrases.t('tell.drainIgnored') : standInText(context, 'explanation')
 }

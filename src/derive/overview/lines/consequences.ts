@@ -25,7 +25,7 @@ const MIN_MENTIONED_DELAY_MS = 1000
 
 export function clusterConsequences(context: LineContext): readonly Consequence[] {
   const { chapter, events } = context
-  // We omit the master's error in the chapters in which the scheduler has crashed or left.
+  // The master's error to a scheduler is omitted from chapters such as a 'fault', in which the scheduler has crashed.
   const canReceiveError = chapter.kind === 'recovery' || chapter.kind === 'other'
   const reported = canReceiveError ? events : events.filter(({ kind }) => kind !== 'frameworkError')
   return CONSEQUENCE_GROUPS.flatMap((kinds) => {
@@ -49,8 +49,8 @@ function describeEvents(context: LineContext, event: ChapterEvent, sameKind: rea
     at: phrases.timestamp(scan.timeOf(event.ordinal)),
   }
   // Some texts have a variant `.later`, which mentions the delay since the action, `params.ms`.
-  const textWithDelay = (key: string): string =>
-    (params.ms >= MIN_MENTIONED_DELAY_MS && phrases.tOrEmpty(`${key}.later`, params)) || phrases.tOrEmpty(key, params)
+  const later = (key: string) => (params.ms < MIN_MENTIONED_DELAY_MS ? '' : phrases.tOrEmpty(`${key}.later`, params))
+  const textWithDelay = (key: string): string => later(key) || phrases.tOrEmpty(key, params)
   // After a restart of the master, an unreachable agent is reported as one that has not come back.
   const hasNotReturned = kind === 'agentUnreachable' && chapter.action?.do === 'restartMaster'
   return {

@@ -1,19 +1,18 @@
 /**
- * Decides whether the summary of a launch (an Overview chapter) says "waiting" early. Every launch lacks instances for
- * a while, so the summary normally says "launching" until one cause (`why`) has lasted for `NORMAL_WAIT_MS`. But there
- * is no point in holding back if:
+ * The Overview summarizes each launch of an app in a chapter. Every launch lacks instances for a while, so the summary
+ * says "launching" until the scan of the trace has recorded a lasting cause of waiting. This file finds the three
+ * exceptions, in which the summary says "waiting" before any cause is recorded:
  *
- * - the whole simulation has ended, so that nothing will change any more;
- * - the launch is stuck in one of its phases, such as an image pull;
- * - the cause is an obstacle: it rarely ends by itself, like a lack of CPUs.
+ * - The simulation has ended, so nothing will change any more.
+ * - The launch is stuck in one of its normal phases, such as an image pull.
+ * - The cause is an obstacle, which means that it rarely ends by itself, like a lack of CPUs.
  *
- * Causes are sampled now and then (`SampledWait`). Diagnosing the cause at this very moment is costly, so we first look
- * for cheap signs of these cases. An ordinal is the index of a trace record.
+ * `why` is the code of a cause or phase. Diagnosing it is costly, so the run is only sampled now and then
+ * (`SampledWait`). `now` is the moment that the summary describes, and an ordinal is the index of a trace record.
  */
 import type { Why } from '#model/explanation.ts'
 import { lastProgressOrdinal, ordinalsUntil } from '../context.ts'
-import { NORMAL_WAIT_MS, type Scan } from '../scan/scan.ts'
-import type { ChapterLog } from '../scan/types.ts'
+import { NORMAL_WAIT_MS } from '../scan/scan.ts'
 import { diagnoseAt, isLaunchPhase, isObstacle, type SampledWait, sampledWaitsInChapter } from '../waits.ts'
 import type { ChapterQuery } from './reportedWait.ts'
 
@@ -21,44 +20,54 @@ import type { ChapterQuery } from './reportedWait.ts'
 const SLOW_PHASE_MS = 20_000
 
 export function isWaitReportedEarly(query: ChapterQuery): boolean {
-  const { scan, chapter, workload, now, isChapterOver } = query
-  const waitsSoFar = sampledWaitsInChapter(scan, chapter, now)
-  const isEndOfRun = scan.isEndOfRun(now.ordinal)
-  const stuckPhase = stuckPhaseOf(query, waitsSoFar.at(-1))
-  const isWorthDiagnosing = isEndOfRun || stuckPhase !== null || mayHaveObstacle(query)
-  if (!isWorthDiagnosing) return false
-  const { why } = diagnoseAt(scan, workload, now)
-  if (why === null) return false
-  // The summary of a chapter that is over names a cause only if that has held throughout.
-  if (isChapterOver && waitsSoFar.some((wait) => wait.why !== why)) return false
-  const isStillStuck = why === stuckPhase
-  return isEndOfRun || isStillStuck || isObstacle(why)
+  const { scan, chapter, now } = query
+  const sampledWaits = sampledWaitsInChapter(scan, chapter, now)
+  if (scan.isEndOfRun(now.ordinal)) return currentCause(query, sampledWaits) !== null
+
+  const stuckPhase = stuckPhaseOf(query, sampledWaits.at(-1))
+  // Most launches go well, so we pay for a diagnosis only if there is a sign of trouble.
+  const hasSignOfTrouble = stuckPhase !== null || isSlowWithLateSampling(query) || hasDeclinedLatestOffers(query)
+  if (!hasSignOfTrouble) return false
+  const why = currentCause(query, sampledWaits)
+  return why !== null && (why === stuckPhase || isObstacle(why))
 }
 
-/** The phase in which the launch was stuck at the last sample, or null. A phase is a cause too, such as 'Pulling'. */
+/** Diagnoses the wait. Null if there is no cause that the summary could name. */
+function currentCause(query: ChapterQuery, sampledWaits: readonly SampledWait[]): Why | null {
+  const { why } = diagnoseAt(query.scan, query.workload, query.now)
+  // The summary of a chapter that is over speaks for the whole chapter, so it cannot name just one of several causes.
+  const hadOtherCause = sampledWaits.some((wait) => wait.why !== why)
+  return query.isChapterOver && hadOtherCause ? null : why
+}
+
+/** The phase, such as 'Pulling', in which the launch was stuck at the last sample, or null. */
 function stuckPhaseOf({ isChapterOver }: ChapterQuery, lastWait: SampledWait | undefined): Why | null {
   if (!lastWait?.isOpen || !isLaunchPhase(lastWait.why)) return null
   const isSlow = lastWait.toMs - lastWait.fromMs >= SLOW_PHASE_MS
-  // If the chapter ended while the app waited for its dependencies, its final summary must not say "launching".
-  const isStuckForGood = isChapterOver && lastWait.why === 'DeploymentWaits'
-  return isSlow || isStuckForGood ? lastWait.why : null
+  // If the app still waited for its dependencies at the chapter's end, its launch never began, however short the wait.
+  const hasNeverBegun = isChapterOver && lastWait.why === 'DeploymentWaits'
+  return isSlow || hasNeverBegun ? lastWait.why : null
 }
 
-/** There are two signs of an obstacle: a launch that takes long without having been sampled, and declined offers. */
-function mayHaveObstacle({ scan, chapter, now, isChapterOver }: ChapterQuery): boolean {
-  // Sampling normally begins after `NORMAL_WAIT_MS`. To save time, a large cluster sets a longer `diagnoseAfterMs`.
-  const isSamplingPostponed = chapter.diagnoseAfterMs !== null && chapter.diagnoseAfterMs > NORMAL_WAIT_MS
-  const isTakingLong = !isChapterOver && now.atMs - scan.timeOf(chapter.firstOrdinal) >= NORMAL_WAIT_MS
-  return (isSamplingPostponed && isTakingLong) || hasDeclinedSinceProgress(scan, chapter, now.ordinal)
+/**
+ * Sampling normally begins when a launch has taken `NORMAL_WAIT_MS`. A large cluster begins later (`diagnoseAfterMs`)
+ * to save time, so a slow launch there may have an obstacle that no sample has found yet.
+ */
+function isSlowWithLateSampling({ scan, chapter, now, isChapterOver }: ChapterQuery): boolean {
+  const isSamplingLate = chapter.diagnoseAfterMs !== null && chapter.diagnoseAfterMs > NORMAL_WAIT_MS
+  const isSlow = now.atMs - scan.timeOf(chapter.firstOrdinal) >= NORMAL_WAIT_MS
+  return !isChapterOver && isSlow && isSamplingLate
 }
 
-/** Whether the newest round (one message) of offers is answered, and some were declined after the last progress. */
-function hasDeclinedSinceProgress(scan: Scan, chapter: ChapterLog, nowOrdinal: number): boolean {
-  const round = chapter.events.findLast(({ ordinal, kind }) => ordinal <= nowOrdinal && kind === 'offer')?.round
+/** Whether the scheduler has declined offers of the latest round (one offers message), and made no progress since. */
+function hasDeclinedLatestOffers({ scan, chapter, now }: ChapterQuery): boolean {
+  const round = chapter.events.findLast(({ ordinal, kind }) => ordinal <= now.ordinal && kind === 'offer')?.round
   if (!round) return false
-  const declines = ordinalsUntil(round.declines, nowOrdinal)
-  const answerCount = declines.length + round.count('accepts', nowOrdinal)
-  if (declines.length === 0 || answerCount < round.offerCount) return false
-  const hasArrivedOrIsLost = (sentOrdinal: number): boolean => scan.arrivalOrLoss(sentOrdinal) <= nowOrdinal
-  return declines.every(hasArrivedOrIsLost) && round.sentOrdinal > lastProgressOrdinal(chapter, nowOrdinal)
+  const declines = ordinalsUntil(round.declines, now.ordinal)
+  if (declines.length === 0) return false
+  // We judge a round only when it is complete, because the scheduler may yet accept one of its offers.
+  const isFullyAnswered = declines.length + round.count('accepts', now.ordinal) >= round.offerCount
+  const isInFlight = (decline: number): boolean => scan.arrivalOrLoss(decline) > now.ordinal
+  const isComplete = isFullyAnswered && !declines.some(isInFlight)
+  return isComplete && lastProgressOrdinal(chapter, now.ordinal) < round.sentOrdinal
 }

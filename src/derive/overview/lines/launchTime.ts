@@ -1,8 +1,7 @@
 /**
  * Describes how long the launch of a workload (an app or job) took, and which phase took most of that time: "took 7.1
  * s, mostly pulling nginx". Used for the summary of a chapter (an episode of a run). A sequel is the chapter of a
- * launch after a long wait, and its root is the chapter in which that wait began.
- *
+ * launch after a long wait, and its root is the chapter in which that wait began. Any other chapter is its own root.
  * `moment` is what the summary describes: a trace record (its index is the `ordinal`) and a time (`atMs`).
  */
 import { launchOfTask } from '../../cluster/launch.ts'

@@ -1,8 +1,13 @@
 /**
- * Chooses the cause (`why`) that the summary of a chapter (an episode of a run) names for its waiting app or job, and
- * the moment whose facts it quotes. The scan of the trace records a cause once it has lasted, but the cause may be gone
- * since: after an agent is added, the summary must still say "waited: no agent has 3 CPUs free". A moment is a trace
- * record, given by its index (`ordinal`), and a time (`atMs`).
+ * Chooses the moment at which to diagnose a waiting app or job (a workload) for the summary of its chapter, an episode
+ * of the run. The latest moment is often the wrong one:
+ *
+ *      0 s   /web is submitted, and needs 3 CPUs.
+ *      7 s   The cause (`why`) has lasted, so the scan of the trace stores it as the chapter's `recordedWait`.
+ *     60 s   The user adds an agent. The cause disappears, and the chapter ends soon after.
+ *
+ * The summary must still say "waited: no agent has 3 CPUs free", so it reports the diagnosis from just before 60 s.
+ * A moment is a trace record, given by its index (`ordinal`), and a time (`atMs`).
  */
 import { hasSameCause } from '../../history/causeSampler.ts'
 import { stepAt } from '../../history/steps.ts'
@@ -28,59 +33,64 @@ interface WaitReport {
   readonly isCauseGone?: boolean
 }
 
-/** Null if the summary should not mention a wait. `playbackOrdinal` is beyond `now` if the chapter is over. */
+/** Null if the summary should not mention a wait. */
 export function reportedWait(query: ChapterQuery, playbackOrdinal: number): WaitReport | null {
-  const { recordedWait } = query.chapter
-  const isRecorded = recordedWait && recordedWait.visibleFromOrdinal <= playbackOrdinal
-  if (!isRecorded) return isWaitReportedEarly(query) ? reportAt(query, query.now) : null
-  return query.isChapterOver ? reportForEndedChapter(query, recordedWait) : reportForOngoingChapter(query, recordedWait)
+  const wait = query.chapter.recordedWait
+  // The scan reads ahead of playback, so we ignore the recorded wait until playback has reached it.
+  if (wait && wait.visibleFromOrdinal <= playbackOrdinal)
+    return query.isChapterOver ? reportForEndedChapter(query, wait) : reportForOngoingChapter(query, wait)
+  // Some waits are evident before they have lasted, as when all offers are declined for a lack of CPUs.
+  return isWaitReportedEarly(query) ? reportAt(query, query.now) : null
+}
+
+/** A chapter that is under way reports the current cause; null once its launch goes ahead. */
+function reportForOngoingChapter(query: ChapterQuery, wait: RecordedWait): WaitReport | null {
+  const current = reportAt(query, query.now)
+  if (hasSameCause(wait, current.diagnosis)) return current
+  const { why } = current.diagnosis
+  if (why === null || isLaunchPhase(why)) return null
+  // While an action takes effect, brief causes come and go. We keep the recorded one, so that the text stays steady.
+  return actionTakingEffect(query) ? reportOfPastCause(query, wait) : current
+}
+
+/** A chapter that is over reports its recorded cause, as it was at the end of the wait. */
+function reportForEndedChapter(query: ChapterQuery, wait: RecordedWait): WaitReport | null {
+  const { scan, now } = query
+  const action = actionTakingEffect(query)
+  // If the user ended the wait by raising a quota, for example, the summary must quote the old limit, not the new one.
+  if (action && action.atMs > wait.diagnosedAt.atMs) {
+    const beforeAction = scan.momentAtTime(action.atMs - 1)
+    if (causeHoldsAt(query, wait, beforeAction)) return reportAt(query, beforeAction)
+  }
+  return causeHoldsAt(query, wait, now) ? reportAt(query, now) : reportOfPastCause(query, wait)
+}
+
+/** For a cause that is gone, reports the last moment at which it held; null if no such moment is found. */
+function reportOfPastCause(query: ChapterQuery, wait: RecordedWait): WaitReport | null {
+  const { scan, chapter, now } = query
+  const holds = (moment: Moment): boolean => causeHoldsAt(query, wait, moment)
+  // We bisect between `now` and the latest known sighting of the cause. It was seen when the scan recorded it, and
+  // perhaps again later, because the run's history samples the cause of each wait periodically.
+  const lastSample = sampledWaitsInChapter(scan, chapter, now).findLast(({ why }) => why === wait.why)
+  const sightings = lastSample ? [lastSample.diagnosedAt, wait.diagnosedAt] : [wait.diagnosedAt]
+  const newestFirst = sightings.toSorted((a, b) => b.atMs - a.atMs)
+  const lastSighting = newestFirst.find((moment) => moment.atMs < now.atMs && holds(moment))
+  if (!lastSighting) return null
+  return { ...reportAt(query, findLastMomentWhere(scan, lastSighting, now, holds)), isCauseGone: true }
+}
+
+/** The user's latest action during the chapter, if it is so recent that its effects may still be unfolding. */
+function actionTakingEffect({ scan, chapter, now }: ChapterQuery): Moment | null {
+  if (scan.isEndOfRun(now.ordinal)) return null // Nothing more will happen.
+  const latestAction = stepAt(scan.history.actions, now.ordinal)
+  if (!latestAction || latestAction.ordinal <= chapter.firstOrdinal) return null
+  return scan.timeOf(now.ordinal) - latestAction.atMs < NORMAL_WAIT_MS ? latestAction : null
 }
 
 function reportAt({ scan, workload }: ChapterQuery, moment: Moment): WaitReport {
   return { moment, diagnosis: diagnoseAt(scan, workload, moment) }
 }
 
-/** A chapter that is over keeps reporting its recorded cause. */
-function reportForEndedChapter(query: ChapterQuery, wait: RecordedWait): WaitReport | null {
-  const { scan, now } = query
-  const actionMs = recentActionMs(query)
-  if (actionMs !== null) {
-    // The action that ends a wait changes its facts, such as a quota's limit. We report the facts from before it.
-    const beforeAction = scan.momentAtTime(actionMs - 1)
-    if (beforeAction.atMs >= wait.diagnosedAt.atMs && holdsAt(query, wait, beforeAction))
-      return reportAt(query, beforeAction)
-  }
-  return holdsAt(query, wait, now) ? reportAt(query, now) : reportOfPastCause(query, wait)
-}
-
-/** The time of the user's latest action during the chapter; null unless that may still be taking effect. */
-function recentActionMs({ scan, chapter, now }: ChapterQuery): number | null {
-  const action = stepAt(scan.history.actions, now.ordinal)
-  if (!action || action.ordinal <= chapter.firstOrdinal || scan.isEndOfRun(now.ordinal)) return null
-  return scan.timeOf(now.ordinal) - action.atMs < NORMAL_WAIT_MS ? action.atMs : null
-}
-
-function holdsAt({ scan, workload }: ChapterQuery, wait: RecordedWait, moment: Moment): boolean {
+function causeHoldsAt({ scan, workload }: ChapterQuery, wait: RecordedWait, moment: Moment): boolean {
   return hasSameCause(wait, diagnoseAt(scan, workload, moment))
-}
-
-/** For a cause that is gone, reports the last moment at which it held; null if no such moment is found. */
-function reportOfPastCause(query: ChapterQuery, wait: RecordedWait): WaitReport | null {
-  const { scan, chapter, now } = query
-  const holds = (moment: Moment): boolean => holdsAt(query, wait, moment)
-  // The search starts from the later of two sightings of the cause: the latest periodic sample, and the recorded wait.
-  const sample = sampledWaitsInChapter(scan, chapter, now).findLast(({ why }) => why === wait.why)
-  const sightings = sample ? [sample.diagnosedAt, wait.diagnosedAt] : [wait.diagnosedAt]
-  const start = sightings.sort((a, b) => b.atMs - a.atMs).find((moment) => moment.atMs < now.atMs && holds(moment))
-  return start ? { ...reportAt(query, findLastMomentWhere(scan, start, now, holds)), isCauseGone: true } : null
-}
-
-/** A chapter that is under way reports the current cause; null once its launch goes ahead. */
-function reportForOngoingChapter(query: ChapterQuery, wait: RecordedWait): WaitReport | null {
-  const current = reportAt(query, query.now)
-  if (holdsAt(query, wait, query.now)) return current
-  const { why } = current.diagnosis
-  if (why === null || isLaunchPhase(why)) return null
-  // While an action takes effect, brief causes come and go. We stay with the recorded one.
-  return recentActionMs(query) === null ? current : reportOfPastCause(query, wait)
 }

@@ -23,11 +23,11 @@ export function failedRetryPredicate(chapter: ChapterLog, cursor: number): (even
   const failures = eventsUntil(chapter.failures, cursor)
   const [firstFailure] = failures
   if (!firstFailure) return () => false
-  const retriedTasks = tasksOf(failures).filter((task) => task.acceptOrdinal > firstFailure.ordinal)
-  const retriedLaunches = new Set(retriedTasks.map(launchKey)) // The containers of a pod share their key.
-  const lastRetryOrdinal = retriedTasks.reduce((last, task) => Math.max(last, task.acceptOrdinal), 0)
+  const failedRetries = tasksOf(failures).filter((task) => task.acceptOrdinal > firstFailure.ordinal)
+  const failedLaunches = new Set(failedRetries.map(launchKey)) // The containers of a pod share their key.
+  const lastRetryOrdinal = failedRetries.reduce((last, task) => Math.max(last, task.acceptOrdinal), 0)
   return (event) => {
-    if (event.task) return retriedLaunches.has(launchKey(event.task))
+    if (event.task) return failedLaunches.has(launchKey(event.task))
     // Other events count if they lie between the first failure and the last retry.
     const offerOrdinal = event.round?.sentOrdinal // An answer to an offer counts from the time of that offer.
     const beginOrdinal = offerOrdinal ?? event.ordinal
@@ -35,7 +35,7 @@ export function failedRetryPredicate(chapter: ChapterLog, cursor: number): (even
   }
 }
 
-/** A note gets the `messages` (ordinals) of its failure's status update, so that it appears once they have arrived. */
+/** The notes "/web fails again". Each has the `messages` of its status update, so that it appears when they arrive. */
 export function failedAgainNotes(scan: Scan, chapter: ChapterLog, cursor: number): readonly ChapterEvent[] {
   const [, ...retryFailures] = chapter.firstFailurePerAttempt(cursor, 1 + MAX_NOTED_RETRIES)
   return retryFailures.map(({ ordinal, task }) => {

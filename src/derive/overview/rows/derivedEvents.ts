@@ -1,16 +1,13 @@
 /**
- * The Overview tells a run as chapters, and draws the events of each as a sequence diagram. The scan of the trace
- * collects most events. This file adds the answers to offers, and these notes (rows without an arrow):
+ * Completes the events of a chapter (an episode of a run, such as a launch) before the Overview draws them as the rows
+ * of a sequence diagram. It adds the answers to offers, and notes, which are rows without an arrow:
  *
- *     offerWait         the app had to wait for the offer that follows
- *     longWait          nothing has happened for `NORMAL_WAIT_MS`, and the app still lacks instances
- *     unheard           the same, but after a status update that has not been passed on to the scheduler
- *     heldOffer         the scheduler accepts an offer that it got before the chapter began
- *     shareComparison   the allocator compares the shares of competing frameworks
+ *     collected by the scan of the trace   action               offer             accept
+ *     added here                                    offerWait           decline
  *
- * A round is one offers message and its answers. An ordinal is the index of a trace record, and `cursor` is the ordinal
- * of the playback position. Next is the button that steps through rows. `chapter.workload` is the app or job that the
- * chapter is about, if any.
+ * `chapter.workload` is the app or job that the chapter is about, if any. A round is one offers message and its
+ * answers. An ordinal is the index of a trace record, and `cursor` is the ordinal of the playback position. The
+ * playback's Next button stops at each event, unless that `isSkippedByNext`.
  */
 import type { Task } from '../../history/types.ts'
 import { ordinalsUntil } from '../context.ts'
@@ -32,7 +29,9 @@ export function withDerivedEvents(scan: Scan, chapter: ChapterLog, cursor: numbe
   for (const event of withoutRepeatedHealth(chapter.ownEventsUntil(cursor))) {
     const { kind, round } = event
     if (previous) events.push(pauseNote(scan, chapter, previous, event))
-    events.push(offerSourceNote(chapter, previous, event), event)
+    // A chapter about a workload tells where its offers come from, and any other chapter how frameworks compete.
+    events.push(chapter.workload ? heldOfferNote(chapter, event) : shareComparisonNote(previous, event))
+    events.push(event)
     if (kind === 'offer' && round) events.push(...answerEvents(scan, event, round, cursor))
     previous = event
   }
@@ -52,31 +51,42 @@ function withoutRepeatedHealth(events: readonly ChapterEvent[]): readonly Chapte
   })
 }
 
-/** A note on the pause between two events: a long wait, or a wait that an offer has ended. */
+/** Explains the pause between two events, if necessary. */
 function pauseNote(scan: Scan, chapter: ChapterLog, previous: ChapterEvent, event: ChapterEvent): OptionalNote {
   const pauseMs = scan.timeOf(event.ordinal) - scan.timeOf(previous.ordinal)
-  if (pauseMs < NEGLIGIBLE_WAIT_MS) return null
-  const longWait = pauseMs >= NORMAL_WAIT_MS ? longWaitNote(scan, chapter, previous, event.ordinal - 1) : null
-  if (longWait) return longWait
-  if (!chapter.workload || event.kind !== 'offer') return null
-  const previousRowShowsWait = isKind(previous.kind, 'offer', 'backoff', 'longWait')
-  return previousRowShowsWait ? null : noteAt(event, 'offerWait', { sinceOrdinal: previous.ordinal })
+  if (!chapter.workload || pauseMs < NEGLIGIBLE_WAIT_MS) return null
+  return longWaitNote(scan, chapter, previous, event.ordinal - 1) ?? offerWaitNote(previous, event)
 }
 
-/** A note that stands `NORMAL_WAIT_MS` after the `previous` event, if the pause lasts that long. */
+/** Says that the workload had to wait for the offer that follows. */
+function offerWaitNote(previous: ChapterEvent, event: ChapterEvent): OptionalNote {
+  const previousRowShowsWait = isKind(previous.kind, 'offer', 'backoff', 'longWait')
+  if (event.kind !== 'offer' || previousRowShowsWait) return null
+  return noteAt(event, 'offerWait', { sinceOrdinal: previous.ordinal })
+}
+
+/**
+ * Says that the workload still lacks instances `NORMAL_WAIT_MS` after the `previous` event, if the pause lasts that
+ * long. If that event is a status update which the scheduler has not been sent, the note says so instead ('unheard').
+ */
 function longWaitNote(scan: Scan, chapter: ChapterLog, previous: ChapterEvent, pauseEndOrdinal: number): OptionalNote {
   const noteOrdinal = scan.firstOrdinalAtTime(scan.timeOf(previous.ordinal) + NORMAL_WAIT_MS)
-  if (!chapter.workload || noteOrdinal > pauseEndOrdinal) return null
-  // A chapter such as "Scale /web" becomes the app's current one only when Marathon accepts the request. A wait before
-  // that belongs to the app's previous chapter.
-  if (noteOrdinal < chapter.currentSinceOrdinal) return null
-  if (explainsPause(previous, noteOrdinal) || !hasTooFewRunning(chapter.workload, noteOrdinal)) return null
+  const isPauseLong = noteOrdinal <= pauseEndOrdinal
+  if (!isPauseLong || !lacksInstances(chapter, noteOrdinal) || explainsPause(previous, noteOrdinal)) return null
 
   const note = { ordinal: noteOrdinal, sinceOrdinal: previous.ordinal, messages: NO_MESSAGES, isSkippedByNext: false }
   const { update, task, messages } = previous
   const isUpdateOfLiveTask = update && task && !hasEnded(task, previous.ordinal)
-  if (isUpdateOfLiveTask && !scan.isSentToScheduler(messages, noteOrdinal)) return { ...note, kind: 'unheard', task }
-  return { ...note, kind: 'longWait' }
+  const isUpdateStuck = isUpdateOfLiveTask && !scan.isSentToScheduler(messages, noteOrdinal)
+  return isUpdateStuck ? { ...note, kind: 'unheard', task } : { ...note, kind: 'longWait' }
+}
+
+/**
+ * A chapter such as "Scale /web" becomes its workload's current one only when Marathon accepts the request. Instances
+ * that are missing before that do not count, because the previous chapter reports them.
+ */
+function lacksInstances({ workload, currentSinceOrdinal }: ChapterLog, ordinal: number): boolean {
+  return workload !== null && ordinal >= currentSinceOrdinal && hasTooFewRunning(workload, ordinal)
 }
 
 /** Whether the row of an event already tells the reader why nothing happens after it. */
@@ -90,26 +100,30 @@ function noteAt(event: ChapterEvent, kind: EventKind, fields: Partial<ChapterEve
   return { ordinal: event.ordinal, kind, messages: NO_MESSAGES, isSkippedByNext: event.isSkippedByNext, ...fields }
 }
 
-/** A note that says where an offer comes from: the scheduler has held it, or it has won it in DRF order. */
-function offerSourceNote(chapter: ChapterLog, previous: ChapterEvent | null, event: ChapterEvent): OptionalNote {
+/** Says that the scheduler accepts an offer from before the chapter, which therefore has no row in this diagram. */
+function heldOfferNote(chapter: ChapterLog, event: ChapterEvent): OptionalNote {
   const { kind, round, task } = event
-  if (!round) return null
-  if (chapter.workload) {
-    const usesHeldOffer = kind === 'accept' && round.sentOrdinal < chapter.firstOrdinal
-    return usesHeldOffer ? noteAt(event, 'heldOffer', { round, ...(task && { task }) }) : null
-  }
-  const isFirstOfAllocation = kind === 'offer' && previous?.round?.allocation !== round.allocation
+  const usesHeldOffer = kind === 'accept' && round && round.sentOrdinal < chapter.firstOrdinal
+  return usesHeldOffer ? noteAt(event, 'heldOffer', { round, ...(task && { task }) }) : null
+}
+
+/** Shows the DRF shares of competing frameworks, before the first offer of an allocation (a pass of the allocator). */
+function shareComparisonNote(previous: ChapterEvent | null, event: ChapterEvent): OptionalNote {
+  const { kind, round } = event
+  const isFirstOfAllocation = kind === 'offer' && round && previous?.round?.allocation !== round.allocation
   return isFirstOfAllocation && round.allocation.isContested ? noteAt(event, 'shareComparison', { round }) : null
 }
 
-/** One event for a round's declines, and one for its rescinds. Any rescind has the kind `offerTimeout`. */
-function answerEvents(scan: Scan, offer: ChapterEvent, round: OfferRound, cursor: number): readonly ChapterEvent[] {
-  return (['decline', 'offerTimeout'] as const).flatMap((kind) => {
-    const messages = ordinalsUntil(kind === 'decline' ? round.declines : round.rescinds, cursor)
+/** One event for all declines of a round, and one for all rescinds; null if there are none so far. */
+function answerEvents(scan: Scan, offer: ChapterEvent, round: OfferRound, cursor: number) {
+  const eventOf = (kind: EventKind, answers: readonly number[]): ChapterEvent | null => {
+    const messages = ordinalsUntil(answers, cursor)
     const [ordinal] = messages
-    if (ordinal === undefined) return []
-    // If an action caused the rescind, Next stops for it in that action's chapter.
+    if (ordinal === undefined) return null
+    // If an action caused a rescind, Next already stops for it in that action's chapter.
     const isSkippedByNext = offer.isSkippedByNext || scan.rescindedByAction.has(ordinal)
     return { ordinal, kind, messages, isSkippedByNext, round }
-  })
+  }
+  // Despite its name, 'offerTimeout' covers rescinds for any reason.
+  return [eventOf('decline', round.declines), eventOf('offerTimeout', round.rescinds)]
 }

@@ -27,7 +27,7 @@ export class RoundRows {
     return round && this.rowsByRound.get(round)?.get(kind)
   }
 
-  /** The earlier round that this one repeats, which has the same `key`. If there is none, remembers this one. */
+  /** The earlier round that this one repeats; `key` is equal for such rounds. If there is none, remembers this one. */
   findOrRegisterOriginal(round: OfferRound, key: string): OfferRound | undefined {
     const first = getOrAdd(this.firstRoundByKey, key, () => round)
     return first === round ? undefined : first

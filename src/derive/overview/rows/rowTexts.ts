@@ -29,7 +29,7 @@ export interface RowTexts extends Partial<Pick<OverviewRow, 'shortLabel' | 'lane
 /** The functions that write the texts for some kinds of rows. */
 export type RowDescribers = { readonly [Kind in EventKind]?: (context: RowContext<Kind>) => RowTexts }
 
-/** The names for which a text `PREFIX.NAME` exists. */
+/** The names for which a text `PREFIX.NAME` exists. `Key` is a parameter so that the type distributes over all keys. */
 type NamesAfter<Prefix extends string, Key = TextKey> = Key extends `${Prefix}.${infer Name}` ? Name : never
 
 /**

@@ -47,7 +47,7 @@ const TASK_EVENTS = {
   /** Marathon's event for a passed or a failed health check. */
   healthy: { lane: 'scheduler' },
   unhealthy: { onRepeat: 'fold', explainsPause: true, isTrouble: true, lane: 'scheduler' },
-  /** A status update has not been passed on to the scheduler for long. */
+  /** A status update is stuck on its way to the scheduler. */
   unheard: { isTrouble: true, lane: 'agents' },
   kill: {},
   killAgain: { onRepeat: 'fold', explainsPause: true, isTrouble: true },
@@ -56,7 +56,7 @@ const TASK_EVENTS = {
   /** A task is removed with its framework. */
   removedWith: { isTrouble: true },
   backoff: { onRepeat: 'fold', explainsPause: true, lane: 'scheduler' },
-  failedAgain: { isTrouble: true, lane: 'scheduler' },
+  failedAgain: { isTrouble: true, lane: 'scheduler' }, // A retry in a crash loop fails.
   /** BCS: a command goes from the scheduler to the executor, which asks the daemon, which acts on the process. */
   reloadCommand: {},
   restartCommand: {},
@@ -74,21 +74,21 @@ const TASK_EVENTS = {
 const OFFER_EVENTS = {
   offer: {},
   decline: {},
-  offerTimeout: {},
+  offerTimeout: {}, // The master rescinds unanswered offers, for whatever reason.
   /** The allocator compares the frameworks' DRF shares. */
   shareComparison: {},
   /** A scheduler launches on an offer that it has held for a while. */
   heldOffer: { lane: 'scheduler' },
   /** A scheduler has waited, and now gets an offer. */
   offerWait: { lane: 'scheduler' },
-  longWait: { explainsPause: true, lane: 'scheduler' },
+  longWait: { explainsPause: true, lane: 'scheduler' }, // An app lacks instances for longer than a launch takes.
 } as const satisfies Record<string, EventTraits>
 
 /** Events whose rows tell what begins a chapter. */
 const OPENING_EVENTS = {
   action: { onRepeat: 'merge' },
   refusal: { explainsPause: true, isTrouble: true },
-  /** A scheduler wants to run tasks without a request. */
+  /** A scheduler wants to run tasks although the user has not asked for any. */
   demand: { lane: 'scheduler' },
   /** A workload runs again without a launch. */
   runsAgain: { lane: 'scheduler' },

@@ -57,7 +57,7 @@ export class Scan {
     this.frameworks = new Map(scenario.frameworks.map((spec) => [spec.id, spec]))
   }
 
-  /** Switches to an edited scenario of the same trace, unless it adds agents or changes frameworks (false). */
+  /** Switches to an edited scenario of the same trace. Refuses, with false, if it adds agents or changes frameworks. */
   adoptScenario(scenario: Scenario): boolean {
     const clusterOf = ({ agents, frameworks }: Scenario): string => JSON.stringify([agents.length, frameworks])
     if (scenario !== this.scenario && clusterOf(scenario) !== clusterOf(this.scenario)) return false
