@@ -172,6 +172,18 @@ describe('what a service has left behind', () => {
     expect(fix.change.at(-1).value).toMatchObject({ do: 'unreserve', role: 'old', destroyVolumes: true })
   })
 
+  it('is named if its tasks use a reservation of the waiting app’s own role', () => {
+    const agent = { id: 'a', resources: 'cpus(store):4;mem(store):4096' }
+    const sameRole = [
+      { ...frameworks[0], role: 'store' },
+      { ...frameworks[1], tasks: [{ id: 'node', cpus: 3, mem: 1024 }] },
+    ]
+    const actions = [{ atMs: 20_000, do: 'crashScheduler', framework: 'store' }, web({ cpus: 2 }, 30_000)]
+    const result = ask(cluster([agent], actions, { frameworks: sameRole }), 80)
+    expect([result.why, result.facts.abandoned]).toEqual(['InsufficientCpus', 'store'])
+    expect(deeds(result)).toContain('removeAbandoned')
+  })
+
   it('is named if the scheduler was only killed', () => {
     const result = ask(after('crashScheduler'), 80)
     expect(result.fixes[0]?.displacesTasksOf).toEqual(['store'])

@@ -10,6 +10,7 @@ import { addResources, normalise, type Resources, resourcesOf, subtractResources
 import { hasStarted, isSchedulerGone } from './connections.ts'
 import { agentsStartedBy } from './agentSnapshots.ts'
 import {
+  allocatableToRoles,
   isActive,
   canTakeInstance,
   fitsIfOffersReturn,
@@ -57,7 +58,7 @@ export function leftoversOf(search: FitSearch): readonly Leftover[] {
     const usedByTornDown = tornDown.flatMap((id) => resourcesOf(used[id] ?? ''))
     const reserved = orphanedReservations(agent, [...freeInAnyRole, ...usedByTornDown])
     if (reserved.length === 0 && tornDown.length === 0) return null
-    const freed = normalise([...withRole(reserved, '*'), ...usedByTornDown.filter(({ role }) => role === '*')])
+    const freed = normalise([...withRole(reserved, '*'), ...allocatableToRoles(workload.roles, usedByTornDown)])
     return fitsWith(search, fit, freed) ? { agent, frameworks: tornDown, reserved } : null
   }
   return agentFits.filter(isActive).flatMap((fit) => {
