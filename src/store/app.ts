@@ -74,14 +74,15 @@ function initialSession(browser: BrowserEnvironment): Session {
 
 export function makeApp(browser: BrowserEnvironment): App {
   const store = makeSession(initialSession(browser))
-  const panels = makeOpenPanels(browser.window.matchMedia(ROOM_FOR_SHEET).matches ? 'low' : 'closed')
-  const writer: SessionWriter = new SessionWriter(store, () => client)
+  const sheetSize = browser.window.matchMedia(ROOM_FOR_SHEET).matches ? 'low' : 'closed'
+  const panels = makeOpenPanels(sheetSize)
+  const writer: SessionWriter = new SessionWriter(store, () => client) // Writer and client need each other.
   const client: SimClient = new SimClient(browser.makeWorker, makeWorkerHandlers(writer))
   const intents = makeIntents(writer)
   const persistence = makePersistence(writer, panels, browser)
   const openLesson: Opener['openLesson'] = (link, positionReached) => {
-    // A link with a lesson or briefing starts it; any other link may have to end the lesson that is open.
-    if (link.lesson ?? link.briefing ?? panels.getState().lesson)
+    const startsOrEndsLesson = Boolean(link.lesson ?? link.briefing ?? panels.getState().lesson)
+    if (startsOrEndsLesson)
       void import('./links/lessonLink.ts').then((code) => code.playLinkedLesson(app, link, positionReached))
   }
   const opener: Opener = { writer, intents, storage: browser.storage, persistence, openLesson }

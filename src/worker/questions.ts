@@ -42,6 +42,61 @@ type AnswerTo<Kind extends QuestionKind> = QuestionMap[Kind]['answer']
 const MAX_RECORDS = 1_000_000
 const EVENTS_PER_STEP = 2000
 
+/** Queue of questions; they are answered one after the other. */
+export class Questions {
+  private readonly waiting: { readonly requestId: number; readonly steps: Steps<AnswerTo<QuestionKind>> }[] = []
+  private readonly nowMs: () => number
+  private readonly post: (message: FromWorker) => void
+
+  /** `post` sends the page any partial answers (`part`), and then the complete `answer`. */
+  constructor(nowMs: () => number, post: (message: FromWorker) => void) {
+    this.nowMs = nowMs
+    this.post = post
+  }
+
+  ask(requestId: number, question: Question): void {
+    this.waiting.push({ requestId, steps: answerTo(question) })
+  }
+
+  get busy(): boolean {
+    return this.waiting.length > 0
+  }
+
+  /** Works on the queue for about `sliceMs`: a step that has begun is completed. */
+  work(sliceMs: number): void {
+    const started = this.nowMs()
+    while (this.waiting[0] && this.nowMs() - started < sliceMs) {
+      const { requestId, steps } = this.waiting[0]
+      try {
+        const { done, value } = steps.next()
+        if (done === true) this.finish(requestId, { ok: true, answer: value })
+        else if (value !== undefined) this.post({ type: 'part', n: requestId, answer: value })
+      } catch (error) {
+        this.finish(requestId, { ok: false, answer: error instanceof Error ? error.message : String(error) })
+      }
+    }
+  }
+
+  private finish(requestId: number, reply: Reply): void {
+    this.waiting.shift()
+    this.post({ type: 'answer', n: requestId, ...reply })
+  }
+}
+
+const ANSWERERS: { readonly [Kind in QuestionKind]: (question: Question<Kind>) => Steps<AnswerTo<Kind>> } = {
+  fixes: answerFixes,
+  offer: answerOffer,
+  trials: answerTrials,
+  shrink: answerShrink,
+  decisions: answerDecisions,
+  goal: answerGoal,
+  chart: answerChart,
+}
+
+function* answerTo<Kind extends QuestionKind>(question: Question<Kind>): Steps<AnswerTo<Kind>> {
+  return yield* ANSWERERS[question.kind](question)
+}
+
 function parseOrThrow(text: string): { readonly scenario: Scenario; readonly document: ScenarioDocument } {
   const parsed = parseScenario(text)
   if (!parsed.ok) throw new Error(parsed.error.map(({ path, message }) => `${path}: ${message}`).join('\n'))
@@ -51,7 +106,7 @@ function parseOrThrow(text: string): { readonly scenario: Scenario; readonly doc
 /** Runs a scenario up to a virtual time, or else to its end, and yields after every step. */
 function* simulateUntil(text: string, pauseAtMs: number | null): Generator<void, TraceStore> {
   const { scenario } = parseOrThrow(text)
-  // Changing the scenario's own end would change the run, so we only supply an end if it has none.
+  // We pause the run instead of moving its end (`untilMs`), because another end would make it another run.
   const endMs = scenario.untilMs ?? pauseAtMs ?? DEFAULT_END_MS
   const run = startRun({ ...scenario, untilMs: endMs }, { budget: MAX_RECORDS })
   const trace = new TraceStore()
@@ -66,21 +121,26 @@ function* simulateUntil(text: string, pauseAtMs: number | null): Generator<void,
 }
 
 /**
- * Which changes would help `subject`, a waiting app or framework? We simulate up to the user's position (the `moment`:
- * time `at`, ordinal `record`), explain the wait there, and try out fixes for it in test runs.
+ * Which changes would help `subject`, a waiting app or framework? We simulate up to the user's position (the `moment`),
+ * explain the wait there, and try out fixes for it in test runs.
  */
-function* answerFixes({ text, subject, at, record }: Question<'fixes'>): Steps<AnswerTo<'fixes'>> {
-  const { document, scenario: parsedScenario } = parseOrThrow(text)
-  if (budgetOf(parsedScenario).fromMoment) {
-    // A large cluster is too slow to rerun from the start, so each test run is a fork of one run, paused at `at`.
-    const { moment, explanation, replay } = yield* explainInLargeCluster(parsedScenario, subject, at)
-    return yield* searchFixes(document, moment, explanation, { paused: replay })
-  }
-  // The search reuses this run, and may continue it for `MAX_TEST_RUN_MS`.
-  const runAtQuestion = yield* Replay.runToQuestion(document, at, at + MAX_TEST_RUN_MS)
+function* answerFixes(question: Question<'fixes'>): Steps<AnswerTo<'fixes'>> {
+  const { document, scenario } = parseOrThrow(question.text)
+  const isLargeCluster = budgetOf(scenario).fromMoment
+  if (!isLargeCluster) return yield* fixesInSmallCluster(document, question)
+  // A large cluster is too slow to rerun from the start, so each test run is a fork of one run, paused at the moment.
+  const { moment, explanation, replay: paused } = yield* explainInLargeCluster(scenario, question.subject, question.at)
+  return yield* searchFixes(document, moment, explanation, { paused })
+}
+
+function* fixesInSmallCluster(document: ScenarioDocument, question: Question<'fixes'>): Steps<AnswerTo<'fixes'>> {
+  const { subject, at, record: cursorOrdinal } = question
+  // The run pauses at `at`. Its end is later, so that the search can continue it instead of simulating it again.
+  const endMs = at + MAX_TEST_RUN_MS
+  const runAtQuestion = yield* Replay.runToQuestion(document, at, endMs)
   if (!runAtQuestion) throw new Error('the scenario has mistakes')
   const { trace, scenario } = runAtQuestion.replay
-  const ordinal = Math.min(record ?? trace.ordinalAt(at), trace.count - 1)
+  const ordinal = Math.min(cursorOrdinal ?? trace.ordinalAt(at), trace.count - 1)
   const moment = { trace, scenario, ordinal, at }
   return yield* searchFixes(document, moment, explain(moment, subject), { runAtQuestion })
 }
@@ -109,11 +169,11 @@ function scenarioFactory(text: string, vary: string): (seed: number) => Scenario
 /** Summarises a hit for the page, without its trace. */
 function toHitFound(hit: Hit): HitFound {
   const { seed, groupKey, trace, ordinal } = hit
-  const sent = trace.sentRecordOf(ordinal) // Only this record has the message's body.
+  // A hit may be the delivery of a message, but only the record of its sending has the body.
+  const sent = trace.sentRecordOf(ordinal)
   return {
     seed,
-    // Hits that are alike are shown as one group.
-    likeness: groupKey,
+    likeness: groupKey, // The page groups the hits whose runs took the same steps.
     position: positionOfHit(hit),
     record: recordAt(trace, ordinal),
     body: trace.typeOf(sent) === 'sent' ? trace.body(sent) : null,
@@ -164,59 +224,4 @@ function* answerGoal(question: Question<'goal'>): Steps<AnswerTo<'goal'>> {
 function* answerChart(question: Question<'chart'>): Steps<AnswerTo<'chart'>> {
   yield // The chart takes only one step, but all answers are generators.
   return chartOf(CLUSTER, question)
-}
-
-const ANSWERERS: { readonly [Kind in QuestionKind]: (question: Question<Kind>) => Steps<AnswerTo<Kind>> } = {
-  fixes: answerFixes,
-  offer: answerOffer,
-  trials: answerTrials,
-  shrink: answerShrink,
-  decisions: answerDecisions,
-  goal: answerGoal,
-  chart: answerChart,
-}
-
-function* answerTo<Kind extends QuestionKind>(question: Question<Kind>): Steps<AnswerTo<Kind>> {
-  return yield* ANSWERERS[question.kind](question)
-}
-
-/** Queue of questions; they are answered one after the other. */
-export class Questions {
-  private readonly waiting: { readonly requestId: number; readonly steps: Steps<AnswerTo<QuestionKind>> }[] = []
-  private readonly nowMs: () => number
-  private readonly post: (message: FromWorker) => void
-
-  /** `post` sends the page any partial answers (`part`), and then the complete `answer`. */
-  constructor(nowMs: () => number, post: (message: FromWorker) => void) {
-    this.nowMs = nowMs
-    this.post = post
-  }
-
-  ask(requestId: number, question: Question): void {
-    this.waiting.push({ requestId, steps: answerTo(question) })
-  }
-
-  get busy(): boolean {
-    return this.waiting.length > 0
-  }
-
-  /** Works on the queue for about `sliceMs`: a step that has begun is completed. */
-  work(sliceMs: number): void {
-    const started = this.nowMs()
-    while (this.waiting[0] && this.nowMs() - started < sliceMs) {
-      const { requestId, steps } = this.waiting[0]
-      try {
-        const { done, value } = steps.next()
-        if (done === true) this.finish(requestId, { ok: true, answer: value })
-        else if (value !== undefined) this.post({ type: 'part', n: requestId, answer: value })
-      } catch (error) {
-        this.finish(requestId, { ok: false, answer: error instanceof Error ? error.message : String(error) })
-      }
-    }
-  }
-
-  private finish(requestId: number, reply: Reply): void {
-    this.waiting.shift()
-    this.post({ type: 'answer', n: requestId, ...reply })
-  }
 }

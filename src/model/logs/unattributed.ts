@@ -55,9 +55,8 @@ export class UnattributedFindings {
     const key = `${app} ${isGuess} ${entry.subject}`
     const first = entries.get(key)
     if (first) {
-      first.linesNeeded -= 1
       // The new line may be stronger evidence, with a lower `minLines` than the first.
-      first.linesNeeded = Math.min(first.linesNeeded, entry.linesNeeded)
+      first.linesNeeded = Math.min(first.linesNeeded - 1, entry.linesNeeded)
       first.isFinal ||= entry.isFinal
     } else if (entries.size < MAX_UNATTRIBUTED) entries.set(key, entry)
   }

@@ -129,11 +129,11 @@ export function podTaskId(instance: string, container: string, incarnation: numb
 
 /** Pod, instance and container of a container's task id; null for any other id. */
 export function parsePodTaskId(id: string): (TaskName & { readonly container: string }) | null {
-  const at = id.search(POD_TASK_SUFFIX)
-  if (at < 0) return null
-  const instance = id.slice(0, id.indexOf('.', at + 1))
+  const pathEnd = id.search(POD_TASK_SUFFIX)
+  if (pathEnd < 0) return null
+  const instance = id.slice(0, id.indexOf('.', pathEnd + 1))
   const [container = '', incarnation = 1] = id.slice(instance.length + 1).split('.')
-  return { app: appOfSafePath(id.slice(0, at)), instance, container, incarnation: Number(incarnation) }
+  return { app: appOfSafePath(id.slice(0, pathEnd)), instance, container, incarnation: Number(incarnation) }
 }
 
 /** Executor id of a pod's instance: `instance-<safe path>.<uuid>`. */

@@ -133,7 +133,7 @@ export function assignServicePorts(app: App, old: App | null, cluster: ClusterVi
 
 function withServicePorts(app: App, ports: readonly number[]): App {
   const { networks, portDefinitions, container } = app
-  const portAt = (index: number) => ports[index] as number // -- there is one for each declared port
+  const portAt = (index: number) => ports[index] as number // There is one for each declared port.
   if (isHostMode(networks))
     return { ...app, portDefinitions: portDefinitions.map((definition, i) => ({ ...definition, port: portAt(i) })) }
   const portMappings = (container?.portMappings ?? []).map((mapping, i) => ({ ...mapping, servicePort: portAt(i) }))

@@ -19,9 +19,10 @@ export function checkAppInTree(app: App, cluster: ClusterView, errors: Validatio
   errors.require(!pods.some((id) => above.includes(id)), '/', 'Groups and Pods may not have the same identifier.')
   errors.require(!pods.includes(app.id), '/', 'Applications and Pods may not share the same id')
   const appsAfterChange = () => [...apps.filter(({ id }) => id !== app.id), app]
-  if (app.dependencies.length > 0 || groupDependencies?.size)
+  const mayHaveDependencies = app.dependencies.length > 0 || (groupDependencies?.size ?? 0) > 0
+  if (mayHaveDependencies)
     errors.require(!hasCycle(appsAfterChange(), groupDependencies), '/', 'Dependency graph has cyclic dependencies.')
-  if (externalVolumesOf(app).length > 0) checkSharing(appsAfterChange(), errors)
+  if (externalVolumesOf(app).length > 0) checkExclusiveVolumes(appsAfterChange(), errors)
 }
 
 /** Checks that no app or group has the pod's id, and that the pod is not inside an app or another pod. */
@@ -36,15 +37,17 @@ export function checkPodInTree(id: string, { apps, groups, pods }: ClusterView, 
   errors.require(!appIds.includes(id), '/', 'Applications and Pods may not share the same id')
 }
 
+/** Pretends to start the apps, each one after all that it depends on. Only a cycle can keep apps waiting forever. */
 function hasCycle(apps: readonly Dependent[], groupDependencies?: GroupDependencies): boolean {
-  const blocked = new Set(apps.filter(makeDependencyTest(groupDependencies)))
-  const neededBy = (app: Dependent) => [...blocked].filter(({ id }) => dependsOn(app, id, groupDependencies))
-  const needs = new Map([...blocked].map((app) => [app, neededBy(app)]))
-  // Repeatedly unblocks the apps that need no blocked app. Only a cycle can stop this.
-  while (blocked.size > 0) {
-    const ready = [...blocked].filter((app) => !needs.get(app)?.some((needed) => blocked.has(needed)))
-    if (ready.length === 0) return true
-    for (const app of ready) blocked.delete(app)
+  const hasDependencies = makeDependencyTest(groupDependencies)
+  const waiting = new Set(apps.filter(hasDependencies))
+  const findPrerequisites = (app: Dependent) => [...waiting].filter(({ id }) => dependsOn(app, id, groupDependencies))
+  const prerequisites = new Map([...waiting].map((app) => [app, findPrerequisites(app)]))
+  const canStart = (app: Dependent) => prerequisites.get(app)?.every((other) => !waiting.has(other))
+  while (waiting.size > 0) {
+    const started = [...waiting].filter(canStart)
+    if (started.length === 0) return true
+    for (const app of started) waiting.delete(app)
   }
   return false
 }
@@ -59,16 +62,16 @@ function exclusiveVolumes(app: App): ReadonlyMap<string, string> {
  * Checks that an exclusive volume belongs to only one app in the whole tree. The error is reported for each of
  * the apps, with its path in the tree.
  */
-function checkSharing(apps: readonly App[], errors: ValidationErrors): void {
-  const owned = apps
+function checkExclusiveVolumes(apps: readonly App[], errors: ValidationErrors): void {
+  const owners = apps
     .map((app) => ({ id: app.id, exclusive: exclusiveVolumes(app) }))
     .filter(({ exclusive }) => exclusive.size > 0)
-  for (const { id, exclusive } of owned) {
+  for (const { id, exclusive } of owners) {
     for (const [key, name] of exclusive) {
-      const others = owned.filter((other) => other.id !== id && other.exclusive.has(key)).map((other) => other.id)
+      const others = owners.filter((other) => other.id !== id && other.exclusive.has(key)).map((other) => other.id)
       if (others.length === 0) continue
-      const message = `Volume name '${name}' in ${id} conflicts with volume(s) of same name in app(s): ${others.join(', ')}`
-      errors.add(`${errorPathOf(id, apps)}/container`, message)
+      const conflict = `conflicts with volume(s) of same name in app(s): ${others.join(', ')}`
+      errors.add(`${errorPathOf(id, apps)}/container`, `Volume name '${name}' in ${id} ${conflict}`)
     }
   }
 }

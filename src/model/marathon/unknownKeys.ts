@@ -15,7 +15,7 @@ export interface UnknownKey {
   readonly path: readonly string[]
   /** The known key that was probably meant. */
   readonly meant: string | null
-  /** Path of the object in which this key is valid, such as `container.docker`; empty for the top level. */
+  /** Where a misplaced key is valid, such as `container.docker`. Empty for the top level; null if there is no place. */
   readonly belongs: string | null
 }
 

@@ -1,6 +1,7 @@
 /**
  * Schemas (`shape.ts`) of the leaf values of a scenario document: ids, roles, resources, rates. Numeric arguments are
  * limits: `text(noun, maxLength)`, `list(item, maxLength, minLength)`. `coded` creates a translatable error.
+ * `parsedText(noun, parse, toCanonical)` is a string with its own syntax; `toCanonical` respells it for printing.
  * A `Shape<Parsed, Written>` has the value's type after parsing and in the document; in a `Plain<T>` both are `T`.
  */
 import { type Result, err, ok } from '#base/result.ts'
@@ -75,63 +76,67 @@ const MAX_UINT32 = 4_294_967_295
 export function parseBoundedResources(input: string): Result<Resources, CodedError> {
   const parsed = parseResources(input.replace(/\s+/g, ' '))
   if (!parsed.ok) return parsed
-  for (const { name, role: reserved, milli, ranges } of parsed.value) {
-    if (milli > MAX_AMOUNT * 1000) return err(coded('amountTooLarge', { name, max: MAX_AMOUNT }))
+  for (const { name, role: roleName, milli, ranges } of parsed.value) {
+    if (milli > toMilli(MAX_AMOUNT)) return err(coded('amountTooLarge', { name, max: MAX_AMOUNT }))
     if (ranges && (ranges.length > MAX_RANGES || ranges.some(([, high]) => high > MAX_UINT32)))
       return err(coded('tooManyRanges', { name }))
-    const error = roleError(reserved)
-    if (error !== null) return err(coded('inRole', { name, role: reserved, error }))
+    const error = roleError(roleName)
+    if (error !== null) return err(coded('inRole', { name, role: roleName, error }))
   }
   return parsed
 }
 
 /** Shape of a string that is made canonical by parsing it and printing the result. */
 function canonicalTextShape<T>(what: Noun, read: (text: string) => Result<T, CodedError>, print: (value: T) => string) {
-  return parsedText(what, read, (original) => {
-    const parsed = read(original)
-    return parsed.ok ? print(parsed.value) : original
-  })
+  const toCanonical = (input: string): string => {
+    const parsed = read(input)
+    return parsed.ok ? print(parsed.value) : input
+  }
+  return parsedText(what, read, toCanonical)
 }
 
 /** Resources as text: `cpus:4;mem(prod):1024;ports:[31000-32000]`. */
 export const resources = () => canonicalTextShape('resources', parseBoundedResources, formatResources)
 
-/** Source: src/slave/constants.hpp; containerizer.cpp, resources. */
-const DEFAULT_PORTS = 'ports:[31000-32000]'
-const NO_PORTS = 'ports:[]'
-
-/** Parses resources after removing an empty `ports:[]`, which `parseResources` refuses. */
-function parseWithEmptyPorts(input: string): Result<Resources, CodedError> {
-  return parseBoundedResources(input.replace(/(?:^|;)\s*ports\s*:\s*\[\s*\]\s*(?=;|$)/, ''))
-}
-
-/** Parses an agent's resources, and adds the default port range if they do not mention ports. */
-export function parseAgentResources(input: string): Result<Resources, CodedError> {
-  const result = parseWithEmptyPorts(input)
-  if (!result.ok || input.includes('ports')) return result
-  return parseBoundedResources(`${formatResources(result.value)};${DEFAULT_PORTS}`)
-}
-
-/** Adds `ports:[]` to the resources of an agent that has no ports, so that it does not get the default range. */
-export function withExplicitPorts(text: string): string {
-  if (text.includes('ports')) return text
-  return text === '' ? NO_PORTS : `${text};${NO_PORTS}`
-}
-
-/** Canonical text of an agent's resources; an explicit `ports:[]` is kept. */
-function canonicalAgentResources(input: string): string {
-  const result = parseWithEmptyPorts(input)
-  if (!result.ok) return input
-  const text = formatResources(result.value)
-  return input.includes('ports') ? withExplicitPorts(text) : text
-}
-
 /**
- * Resources of an agent. Without `ports` it has Mesos' default range; `ports:[]` means none. Mesos would also detect
- * the disk; here an agent has disk only if it is named, so that offers can match those in the DC/OS documentation.
+ * Resources of an agent. Only ports have a default, so an agent without ports must say so:
+ *
+ *     cpus:4                 gets Mesos' default range
+ *     cpus:4;ports:[80-90]   has only these ports
+ *     cpus:4;ports:[]        has no ports
+ *
+ * Mesos would also detect the disk. We do not, so that offers can match those in the DC/OS documentation.
  */
 export const agentResources = (): Shape<Resources, string> =>
   parsedText('resources', parseAgentResources, canonicalAgentResources)
+
+/** Source: src/slave/constants.hpp; containerizer.cpp, resources. */
+const DEFAULT_PORTS = 'ports:[31000-32000]'
+const NO_PORTS = 'ports:[]'
+/** Matches `ports:[]`, which we remove before parsing because `parseResources` refuses it. */
+const NO_PORTS_ENTRY = /(?:^|;)\s*ports\s*:\s*\[\s*\]\s*(?=;|$)/
+
+const mentionsPorts = (input: string): boolean => input.includes('ports')
+
+export function parseAgentResources(input: string): Result<Resources, CodedError> {
+  const parsed = parseBoundedResources(input.replace(NO_PORTS_ENTRY, ''))
+  if (!parsed.ok || mentionsPorts(input)) return parsed
+  return parseBoundedResources(`${formatResources(parsed.value)};${DEFAULT_PORTS}`)
+}
+
+/** The canonical text keeps a `ports:[]`, and does not spell out the default range. */
+function canonicalAgentResources(input: string): string {
+  const parsed = parseBoundedResources(input.replace(NO_PORTS_ENTRY, ''))
+  if (!parsed.ok) return input
+  const formatted = formatResources(parsed.value)
+  return mentionsPorts(input) ? withExplicitPorts(formatted) : formatted
+}
+
+/** Adds `ports:[]` to the resources of an agent that has no ports, so that it does not get the default range. */
+export function withExplicitPorts(input: string): string {
+  if (mentionsPorts(input)) return input
+  return input === '' ? NO_PORTS : `${input};${NO_PORTS}`
+}
 
 function parseUnreserved(input: string): Result<Resources, CodedError> {
   const parsed = parseBoundedResources(input)
@@ -168,7 +173,8 @@ export function parseQuantities(input: string): Result<Resources, CodedError> {
 
 export const quantities = () => canonicalTextShape('quantities', parseQuantities, formatResources)
 
-function quantityText(input: string): Result<string, CodedError> {
+/** Validates one alternative of `allocatable`, such as `cpus:1;mem:32`, and returns its canonical text. */
+function parseAlternative(input: string): Result<string, CodedError> {
   const parsed = parseQuantities(input)
   if (!parsed.ok) return parsed
   return parsed.value.length === 0 ? err(coded('noAmount')) : ok(formatResources(parsed.value))
@@ -182,7 +188,7 @@ function splitFlag(input: string, separator: string): readonly string[] {
 function parseAllocatable(input: string): Result<readonly string[], CodedError> {
   const amounts: string[] = []
   for (const part of splitFlag(input, '|')) {
-    const amount = quantityText(part)
+    const amount = parseAlternative(part)
     if (!amount.ok) return amount
     amounts.push(amount.value)
   }
@@ -191,16 +197,18 @@ function parseAllocatable(input: string): Result<readonly string[], CodedError> 
 
 type TextOrList = Shape<readonly string[], string | readonly string[]>
 
-/** `cpus:0.01|mem:32`, or the equivalent list. */
-export const allocatable = (): TextOrList =>
-  textOr(parsedText('allocatable', parseAllocatable), list(canonicalTextShape('quantity', quantityText, String), 100))
+/** Mesos' `min_allocatable_resources`: alternatives as in `cpus:0.01|mem:32`, or as a list. */
+export function allocatable(): TextOrList {
+  const alternative = canonicalTextShape('quantity', parseAlternative, (canonicalText) => canonicalText)
+  return textOr(parsedText('allocatable', parseAllocatable), list(alternative, 100))
+}
 
 /** A flag with a list of names: `gpus,disk`, or the equivalent list. */
-export const names = (what: 'resourceNames' | 'featureNames'): TextOrList =>
-  textOr(
-    parsedText<readonly string[]>(`${what}Joined`, (original) => ok(splitFlag(original, ','))),
-    list(nonEmptyText(what)),
-  )
+export function names(what: 'resourceNames' | 'featureNames'): TextOrList {
+  const joinedNoun: Noun = `${what}Joined` // In errors: "names of resources, joined by commas".
+  const joined = parsedText<readonly string[]>(joinedNoun, (input) => ok(splitFlag(input, ',')))
+  return textOr(joined, list(nonEmptyText(what)))
+}
 
 export interface Rate {
   readonly count: number

@@ -46,7 +46,7 @@ export interface RecordFields {
   readonly due?: number | null
   /** The diagram's lowest level of detail that shows a message. `depth`, `step` and `what` are packed into `flags`. */
   readonly depth?: Depth
-  /** A message's number among the twelve steps of a task launch. */
+  /** The number that labels the message in the diagram, from DC/OS' twelve-step figure of a task launch. */
   readonly step?: number
   /** What happened to a timer, such as that it fired. */
   readonly what?: TimerWhat

@@ -21,7 +21,7 @@ import type { ChartEffect, ChartState, Stepper } from '../charts/stepper.ts'
 import type { Api, Definition, Effect, ProcessPlan, SimEvent } from './definition.ts'
 import { makeQueue, type DueQueue } from './queue.ts'
 
-// Keys of cached values. They are symbols, because a deep copy of the world omits members with such keys.
+// Keys of caches in `Instance` and `Mailbox`. A deep copy omits symbol keys, so checkpoints do not contain the caches.
 export const API: unique symbol = Symbol('api')
 export const KIND: unique symbol = Symbol('kind')
 export const LAST_ROUTE: unique symbol = Symbol('route')
@@ -40,13 +40,13 @@ export class World {
   readonly disks = new Map<string, Record<string, unknown>>()
   /** Number of messages sent so far, by sender. */
   readonly sentBy = new Map<string, SentCounter>()
-  /** By sender, then by receiver. */
+  /** Network connections: by sender, then by receiver. */
   readonly pairs = new Map<string, Map<string, Pair>>()
   /** As with libprocess' `link`, a component may watch a peer, and gets the event `exited` when that ends. */
   readonly watchersByPeer = new Map<string, Set<string>>()
   /** Inverse of `watchersByPeer`: the components that each watcher watches. */
   readonly peersByWatcher = new Map<string, Set<string>>()
-  /** Watched HTTP event streams, as `PEER>WATCHER`. Their `exited` may overtake the peer's last message. */
+  /** The watches that are HTTP event streams, as `PEER>WATCHER`. There, `exited` may overtake the last message. */
   readonly streamLinks = new Set<string>()
   /** Random generators by component. They outlive the process, so that a restart does not repeat the same numbers. */
   readonly rngs = new Map<string, RngState>()
@@ -61,7 +61,10 @@ export class World {
   events = 0
   /** Names of violated invariants, so that each is recorded only once. */
   readonly brokenInvariants = new Set<string>()
-  /** String ids of names such as `master/offer:O7`: by prefix (`master/offer:O`), then by number. */
+  /**
+   * A run can have millions of names such as `master/offer:O7`, too many to hash. So `numberedNames.ts` finds their
+   * string ids here, by prefix (`master/offer:O`) and then by number (7).
+   */
   readonly numberedNameIds = new Map<string, Int32Array>()
   /** Why the run has ended: it reached the scenario's end, had nothing left to do, or grew too large. */
   halted: 'until' | 'quiet' | 'budget' | null = null
@@ -77,7 +80,7 @@ export interface Instance {
   readonly process: string
   /** Id of the component that owns the machine: `master` for `master/offer:O7`. A component owns itself. */
   readonly owner: string
-  /** The instance with the id `owner`, to save looking it up. Null if there was none when this machine started. */
+  /** The instance with the id `owner`, to save looking it up. Null while a component is being created. */
   ownerInstance: Instance | null
   state: ChartState
   /** The component's mutable data. Null for child machines, which use their owner's. */
@@ -87,16 +90,16 @@ export interface Instance {
   nameId: number
   /** Null for child machines: they send under their owner's id and receive no messages. */
   mail: Mailbox | null
-  /** Running timers by name; null until the first one. */
+  /** Running timers that have a name; null until the first one. */
   timers: Map<string, Timer> | null
+  /** Number of running timers whose `name` is null. */
+  anonymousTimers: number
   /** Index in `Process.childMachines`; -1 for a component. */
   indexInProcess: number
   /** Whether the machine was removed. */
   gone: boolean
-  /** Set for machines that are too many to be kept in `World.instances`, such as those of offers. */
+  /** Whether the machine is left out of `World.instances` for speed, as those of offers are. Its owner keeps it. */
   isAnonymous: boolean
-  /** Number of running timers without a name (`BulkApi.startTimer`). */
-  anonymousTimers: number
   /** Cache: the object through which the machine's actions call the kernel. */
   [API]?: Api<object> | null
   /** Cache: the `Kind` that `kind` names. */
@@ -135,12 +138,12 @@ export interface Kind {
   lastHandler: Handler | null
 }
 
-/** Route of a message: data shared by all messages of one name between two components. */
+/** What all messages of one name between two components have in common, so that it is computed only once. */
 export interface Route {
   readonly from: string
   readonly to: string
   readonly name: string
-  /** Instance that had the receiver's id when the newest message was sent; null: none. */
+  /** Instance that had the receiver's id when the newest message was sent, if any. */
   readonly receiver: Instance | null
   /** Whether sender and receiver are in the same process. */
   readonly isLocal: boolean
@@ -150,7 +153,10 @@ export interface Route {
   readonly nameId: number
   /** Level of detail at which the UI shows the message. */
   readonly depth: Depth
-  /** The message's number in the UI's twelve-step diagram of a launch; `'offer'` stands for step 2 or 5. */
+  /**
+   * DC/OS documents a task launch as twelve steps, and the UI labels messages with their step's number. An offer has
+   * `'offer'` instead of a number, because its step depends on whether the framework has a task to launch.
+   */
   readonly step: MessageEntry['step']
   /** The entry of `World.pairs`; null until it is first needed. */
   pair: Pair | null
@@ -162,6 +168,7 @@ export interface Pair {
   lastArrival: SimTime
 }
 
+/** An object, so that `World.sentBy` and the sender's `Mailbox` share one count. */
 export interface SentCounter {
   count: number
 }
@@ -182,7 +189,7 @@ interface Queued {
   seq: number
 }
 
-/** A message in flight. It is an entry of the queue itself, because most entries are messages. */
+/** A message in flight, which arrives when its entry in the queue is due. */
 export interface Flight extends Queued {
   readonly kind: 'flight'
   /** Number of the message among all of its sender; the message id is `SENDER#NUMBER`. */
@@ -200,7 +207,7 @@ export interface Flight extends Queued {
 export interface Timer extends Queued {
   readonly kind: 'timer'
   readonly instance: Instance
-  /** Null for a timer without a name (`BulkApi.startTimer`). */
+  /** Key in `Instance.timers`. Null for very frequent timers, whose starter keeps this object instead. */
   name: string | null
   /** String id of the timer's label in the trace. */
   readonly nameId: number
@@ -251,7 +258,7 @@ export interface Faults {
   readonly linkLatencies: { between: readonly [string, string]; latency: Span }[]
 }
 
-/** Empties all collections that only a continuing run needs. */
+/** Frees the memory of a run that will not continue, by emptying the world's maps, sets and queue. */
 export function releaseWorld({ queue, ...world }: World): void {
   for (const member of Object.values(world)) if (member instanceof Map || member instanceof Set) member.clear()
   Object.assign(queue, makeQueue())

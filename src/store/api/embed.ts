@@ -42,7 +42,7 @@ function integer(value: unknown): number {
 /** Checks a scenario argument. Unlike JSON, a message can contain cycles and dates. */
 function checkedScenario(value: unknown): unknown {
   const problem = plainDataError(value)
-  if (problem !== null) throw new Error(`/: ${errorText(problem)}`)
+  if (problem !== null) throw new Error(`/: ${errorText(problem)}`) // `/` is the error's path: the root.
   const text = typeof value === 'string' ? value : JSON.stringify(value ?? null)
   if (text.length > MAX_SCENARIO_LENGTH) throw new Error('too large')
   return value

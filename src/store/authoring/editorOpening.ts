@@ -4,9 +4,11 @@
  *
  *     null -- openDraft --> 'writing' -- previewLesson --> 'preview' -- the player closes --> 'writing'
  *
- * The draft is in `lessonEditorStore`. While the editor is open, it watches two other stores:
- * - `app.store` has the session: the open scenario (`workspace`) and the run on the screen (`currentBranch`).
- * - `app.panels` has the `lesson` in the player, which `beginLesson` sets and `endLesson` resets to null.
+ * Three stores are involved:
+ * - `lessonEditorStore` has the draft. While its `run` is 'scenario', the user's changes to the run on the screen are
+ *   copied into the draft. While it is 'detached', as in a preview, they are not.
+ * - `app.store` has the session: the id of the open scenario (`workspace`) and the run on the screen (`currentBranch`).
+ * - `app.panels` has the player's `lesson` and `part`. `beginLesson` sets the lesson, and `endLesson` clears it.
  */
 import { combineCallbacks } from '#base/collections.ts'
 import type { Lesson } from '#model/lesson/document.ts'
@@ -48,6 +50,7 @@ export async function openDraft(app: App, draft: Draft, part: number | null): Pr
   if (part !== null) openPart(app, part)
 }
 
+/** `edition` counts the saves. `isImported` marks an imported scenario, which must stay out of the page's URL. */
 function newDraft({ store }: App, lesson: Lesson, id = randomWorkspaceId()): Draft {
   const isImported = store.getState().isImported === true
   return { id, edition: 0, savedAtMs: 0, lesson, isImported }
@@ -67,11 +70,12 @@ export function startNewDraft(app: App): Promise<void> {
 
 /** Edits the newest draft for the open run, or else a new one. */
 export async function openLessonEditor(app: App): Promise<void> {
-  if (app.panels.getState().editor === 'preview') return endLesson(app) // Returns to 'writing'.
-  await lessonEditorStore(app).allSaved
+  if (app.panels.getState().editor === 'preview') return endPreview(app)
+  await lessonEditorStore(app).allSaved // Waits for pending saves, so that we read the latest drafts.
   const storage = await app.opener.persistence.entries()
   const session = app.store.getState()
-  // Earlier releases stored a "storyboard" with the run. The first time, we convert it to a draft with the same id.
+  // Earlier releases had no lessons, but stored captioned pictures with a run: its storyboard. If this run has one, we
+  // convert it once to a draft, which gets the storyboard's id.
   const storyboard = storyboardLesson(session, app.opener.storage)
   const hasDraft = async (id: string): Promise<boolean> => (await loadDraft(storage, id).catch(() => null)) !== null
   if (storyboard && !(await hasDraft(storyboard.id))) {
@@ -87,7 +91,7 @@ export async function openLessonEditor(app: App): Promise<void> {
 /** Edits a copy of the lesson that plays; in a preview, the draft itself. */
 export async function editPlayingLesson(app: App): Promise<void> {
   const { lesson, part, editor } = app.panels.getState()
-  if (editor === 'preview') endLesson(app) // Returns to 'writing'.
+  if (editor === 'preview') endPreview(app)
   else if (lesson) await editLesson(app, lesson, { part })
 }
 
@@ -106,7 +110,7 @@ export async function presentDraft(app: App): Promise<void> {
   const unsubscribe = app.panels.subscribe(({ presenting, editor }) => {
     if (presenting) return
     unsubscribe()
-    if (editor === 'preview') endLesson(app)
+    if (editor === 'preview') endPreview(app)
   })
 }
 
@@ -117,6 +121,11 @@ export function previewLesson(app: App, lesson: Lesson, part: number): void {
   beginLesson(app, lesson, { part, keepRun: true })
 }
 
+/** Closes the player, whereupon `onPanelsChange` returns the editor to 'writing'. */
+function endPreview(app: App): void {
+  endLesson(app)
+}
+
 /** What the user does to the lesson's run while writing, such as crashing an agent, becomes part of the draft. */
 function onSessionChange(app: App, session: Session, before: Session): void {
   const { draft, run } = lessonEditorStore(app).getState()
@@ -125,8 +134,8 @@ function onSessionChange(app: App, session: Session, before: Session): void {
   // Parts refer to moments of their scenario, so they would make no sense in another one.
   if (hasParts && session.workspace !== before.workspace) return closeEditor(app)
   const { document } = currentBranch(session)
-  const showsLessonRun = run === 'scenario'
-  if (!showsLessonRun || document === currentBranch(before).document) return
+  const isScenarioEdited = run === 'scenario' && document !== currentBranch(before).document
+  if (!isScenarioEdited) return
   const lesson = { ...draft.lesson, scenario: document }
   // A draft without parts is not worth storing yet, so it changes only in memory.
   if (!hasParts) return lessonEditorStore(app).setState({ draft: { ...draft, lesson } })
@@ -138,11 +147,14 @@ function onSessionChange(app: App, session: Session, before: Session): void {
 function onPanelsChange(app: App, { lesson, editor }: OpenPanels, before: OpenPanels): void {
   if (lesson === before.lesson) return
   if (lesson === null) return resumeWriting(app, before.part)
-  const isOwnPreview = editor === 'preview' && before.lesson === null
-  if (!isOwnPreview) closeEditor(app)
+  const isPreviewStarting = editor === 'preview' && before.lesson === null
+  if (!isPreviewStarting) closeEditor(app)
 }
 
-/** The player also closes when another scenario opens. We wait so that `onSessionChange` can close the editor first. */
+/**
+ * Continues writing at the part where the preview ended. The player also closes when the user opens another scenario.
+ * `onSessionChange` is then about to close the editor, so we wait for a microtask and check that it is still open.
+ */
 function resumeWriting(app: App, part: number): void {
   queueMicrotask(() => {
     if (app.panels.getState().editor !== 'preview') return

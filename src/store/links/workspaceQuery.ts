@@ -1,6 +1,6 @@
 /**
- * Writes and parses the query of `#/kept/ID`, the address of a scenario that is stored only in this browser. The query
- * restores the position and the view after a reload or Back. It must not contain names from the private scenario.
+ * Writes and parses the query of `#/kept/ID`, the address of a workspace: a scenario stored only in this browser. The
+ * query restores position and view after a reload or Back. It must not contain names from the private scenario.
  *
  *     b=b2, with=b1   the shown branch (a variant of the scenario), and the branch that it is compared with
  *     doc=1x9k        the hash of the shown branch's scenario document

@@ -1,6 +1,6 @@
 /**
- * Encodes what the page shows as a URL fragment: for sharing (`linkOf`, `linkOfLesson`), where possible secrets are
- * redacted by default, or for the page's own address (`addressBarFragment`). A link has these parts:
+ * Encodes what the page shows as a URL fragment: for sharing (`linkOf`, `linkOfLesson`), by default with secrets
+ * redacted, or for the page's own address (`addressBarFragment`). A link has these parts:
  * - `document`: the scenario of the current branch. A branch is one of the user's variants of a scenario.
  * - `base`: the built-in scenario that the user began with, if any.
  * - `position`: the cursor's record, with a checksum of the trace, so that the recipient notices if the run differs.

@@ -84,5 +84,5 @@ function forkAtCursor(writer: SessionWriter, parsed: Pick<Branch, 'document' | '
     markers: parent.markers.filter(({ ordinal }) => ordinal <= cursor.ordinal),
     cursor,
   }
-  switchToNewChild(writer, branch, { selection: null }, unchangedRecords)
+  switchToNewChild(writer, branch, /* session changes */ { selection: null }, unchangedRecords)
 }

@@ -5,9 +5,10 @@
  * The allocator's state machine (`machine.ts`) calls the effects in this file:
  * 1. A call of the master, or the periodic timer (`batch` in Mesos), queues a run and sends the event `queued`.
  * 2. `dispatchRun` starts a 0 ms timer, so that all calls of the same instant share one run.
- * 3. When that timer fires, `run` allocates, writes the result to the trace for the UI, and sends the offers.
+ * 3. When that timer fires, `run` allocates, writes the result (its `plan`) to the trace, and sends the offers.
  *
- * The counters `callsHandled` and `callbacksToMaster` only tell the checks of invariants whether a call is in flight.
+ * The counters `callsHandled` and `callbacksToMaster` do not affect allocation. The simulator's consistency checks
+ * read them to tell whether a message between master and allocator is still in flight.
  */
 import type { OfferCallback } from '#model/messages/allocatorBodies.ts'
 import { addResources } from '#model/resources.ts'
@@ -34,14 +35,14 @@ function startAllocationInterval(api: AllocatorApi): void {
 /** Queues the periodic run. The next interval starts when that run is done. */
 function queuePeriodicRun(api: AllocatorApi): void {
   const { data } = api
-  const mustDispatch = queueBatch(data.state)
-  const isRunQueued = data.state.triggers.length > 0
-  if (!isRunQueued) return startAllocationInterval(api) // A paused allocator queues nothing, so try again later.
+  const isFirstTrigger = queueBatch(data.state) // A trigger is a request for a run. Later ones join the queued run.
+  // A paused allocator ignores triggers. With no run to wait for, the next interval starts now.
+  if (data.state.triggers.length === 0) return startAllocationInterval(api)
   data.isPeriodicRunQueued = true
-  if (mustDispatch) api.sendEvent(api.id, { type: 'queued' })
+  if (isFirstTrigger) api.sendEvent(api.id, { type: 'queued' })
 }
 
-function allocate(api: AllocatorApi): void {
+function run(api: AllocatorApi): void {
   const { data } = api
   // This reads the agents that are queued for the run, so it must precede the run, which empties that queue.
   const agents = agentsWithMaintenance(api)
@@ -56,6 +57,7 @@ function allocate(api: AllocatorApi): void {
   startAllocationInterval(api)
 }
 
+/** Writes what the UI shows of a run: its decisions, the dominant shares, the quotas and the DRF sorters. */
 function recordRun(api: AllocatorApi, plan: AllocationPlan): void {
   api.data.lastRun = { run: plan.run, at: api.now, grants: plan.grants }
   api.recordAllocation({
@@ -68,9 +70,8 @@ function recordRun(api: AllocatorApi, plan: AllocationPlan): void {
   if (plan.trigger.includes('addSlave')) markAllSharesChanged(api)
   writeShares(api)
   writeQuotas(api)
-  // At most one of these two writes the DRF order. The first skips some runs, such as those without grants.
-  writeSortersOfRun(api, plan)
-  writeChangedSorters(api)
+  writeSortersOfRun(api, plan) // Writes only if the run granted something and had a choice of frameworks.
+  writeChangedSorters(api) // Otherwise, this writes any changes that are not in the trace yet.
 }
 
 function sendOffers(api: AllocatorApi, plan: AllocationPlan): void {
@@ -85,21 +86,19 @@ function sendOffers(api: AllocatorApi, plan: AllocationPlan): void {
  * and the fair-share stage for the same role and agent are merged into one offer.
  */
 function offerCallbacks(api: AllocatorApi, plan: AllocationPlan): OfferCallback[] {
-  const result: OfferCallback[] = []
-  let frameworkId = ''
-  let offers: GrantedOffer[] = []
-  for (const grant of plan.grants) {
-    const { agent, role, resources } = grant
-    if (grant.framework !== frameworkId) {
-      frameworkId = grant.framework
-      offers = []
-      result.push({ framework: scenarioFrameworkId(api, frameworkId), frameworkId, offers })
+  const callbacks: (Omit<OfferCallback, 'offers'> & { offers: GrantedOffer[] })[] = []
+  for (const { framework: frameworkId, agent, role, resources } of plan.grants) {
+    let callback = callbacks.at(-1)
+    if (callback?.frameworkId !== frameworkId) {
+      callback = { framework: scenarioFrameworkId(api, frameworkId), frameworkId, offers: [] }
+      callbacks.push(callback)
     }
+    const { offers } = callback
     const sameOffer = findOfferToMerge(offers, agent, role)
     if (sameOffer) sameOffer.resources = resourceText(addResources(toResources(sameOffer.resources), resources))
     else offers.push({ agent, role, resources: resourceText(resources) })
   }
-  return result
+  return callbacks
 }
 
 type GrantedOffer = { readonly agent: string; readonly role: string; resources: string }
@@ -115,8 +114,9 @@ export const ALLOCATOR_EFFECTS = {
   initialize: startAllocationInterval,
   batch: queuePeriodicRun,
   dispatchRun: (api) => api.startTimer('allocate', 0),
-  run: allocate,
-  // If a decline filter expires while a run is queued, the state machine defers its end until after the run.
+  run,
+  // The timer of a decline filter delivers the filter itself as its event. If a run is queued at that time, the
+  // state machine keeps the filter until after the run, as Mesos does.
   expireFilter: (api, event) => endFilter(api, event as FilterEntry),
   deferFilterExpiry: (api, event) => api.data.filtersExpiringAfterRun.push(event as FilterEntry),
   expireDeferredFilters: (api) => {
@@ -130,6 +130,7 @@ export const ALLOCATOR_EFFECTS = {
     api.data.callsHandled += 1
     resumeState(api.data.state)
   },
+  // After a failover, `recover` may pause the allocator until enough agents are back. This runs if that wait times out.
   endRecovery: (api) => {
     resumeState(api.data.state)
     api.sendEvent(api.id, { type: 'resumed' })

@@ -29,10 +29,7 @@ function frameworkOf(component: string): string {
   return component.endsWith(SECOND_SUFFIX) ? component.slice(0, -SECOND_SUFFIX.length) : component
 }
 
-/**
- * Resolves the name of a framework to its leading instance, or null if none runs. Source:
- * docs/reference/launch-steps.md#example-resources.
- */
+/** The framework's leader, or null if none runs. Source: docs/reference/launch-steps.md#example-resources. */
 function leadingInstance(api: ClientApi, framework: string): string | null {
   return [framework + SECOND_SUFFIX, framework].find((component) => api.isUp(component)) ?? null
 }

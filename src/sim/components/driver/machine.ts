@@ -75,7 +75,7 @@ export const driverMachine = driver.createMachine({
           exit: cancel('subscribeBackoff'),
           on: {
             ...callsWithoutMaster,
-            subscribeBackoff: { actions: 'subscribe' },
+            subscribeBackoff: { actions: 'subscribe' }, // The retry timer, which `subscribe` starts.
             FrameworkRegisteredMessage: { guard: 'fromMaster', target: 'connected', actions: 'registered' },
             FrameworkReregisteredMessage: { guard: 'fromMaster', target: 'connected', actions: 'reregistered' },
             detected: [{ guard: 'hasLeader', target: 'connecting', reenter: true }, { target: 'noMaster' }],

@@ -54,7 +54,7 @@ export const driverMachine = common.execDriverSetup<typeof EFFECTS>().createMach
         ReconnectExecutorMessage: {},
         ShutdownExecutorMessage: {},
         exited: {},
-        executorShutdownGrace: 'stopped',
+        executorShutdownGrace: 'stopped', // A timer that `callShutdown` starts.
       },
     },
     stopped: { type: 'final', entry: 'endProcess' },

@@ -46,6 +46,8 @@ export function volumesOf({ reservation, spec }: InstanceRecord): readonly objec
   }))
 }
 
+const killOptions = ({ query }: Request) => ({ scale: query?.['scale'] === 'true', wipe: query?.['wipe'] === 'true' })
+
 /** `/v2/apps/group/app/tasks/TASK` */
 function appAndTaskInPath({ path }: Request): { readonly app: string; readonly task: string } {
   const at = path.lastIndexOf('/tasks/')
@@ -56,7 +58,7 @@ function appAndTaskInPath({ path }: Request): { readonly app: string; readonly t
 export function deleteTask(api: MarathonApi, request: Request): void {
   const { data } = api
   const { app, task } = appAndTaskInPath(request)
-  const [scale, wipe] = [request.query?.['scale'] === 'true', request.query?.['wipe'] === 'true']
+  const { scale, wipe } = killOptions(request)
   if (scale && wipe) return refuse(api, request, 400, 'You cannot use scale and wipe at the same time.')
   if (!appSpec(data.store, app)) return refuse(api, request, 404, `App '${app}' does not exist`)
   const parsedId = parseTaskId(task)
@@ -98,7 +100,7 @@ export function deleteTasks(api: MarathonApi, request: Request): void {
 }
 
 function killAll(api: MarathonApi, request: Request, victims: Victims): void {
-  const [scale, wipe] = [request.query?.['scale'] === 'true', request.query?.['wipe'] === 'true']
+  const { scale, wipe } = killOptions(request)
   if (scale && wipe) return refuse(api, request, 400, 'You cannot use scale and wipe at the same time.')
   if (scale) return killAndScale(api, request, victims)
   const all = [...victims.values()].flat()

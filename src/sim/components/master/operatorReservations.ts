@@ -1,4 +1,4 @@
-/** The operator endpoints that reserve and unreserve an agent's resources. */
+/** The operator endpoints that reserve and unreserve an agent's resources. Mesos calls both a conversion. */
 import {
   addResources,
   containsResources,

@@ -65,7 +65,7 @@ export function writeReachable(api: MasterApi, event: Received<'master', 'Reregi
 
 /**
  * Registers an agent that was unreachable, recovered or unknown, with everything that it reports. Frameworks that this
- * master does not know are created from their tasks, and added to the allocator last. Source: __reregisterSlave,
+ * master does not know are created from the report, and added to the allocator last. Source: __reregisterSlave,
  * updateSlaveFrameworks.
  */
 export function readmit(api: MasterApi, event: MessageEvent<'ReregisterSlaveMessage' | 'written', AgentReport>): void {
@@ -98,10 +98,7 @@ function addUnknownFrameworks(api: MasterApi, body: AgentReport): string[] {
   return unknown.map((info) => addFrameworkRecord(api, info.id ?? '', info).id)
 }
 
-/**
- * Adds the reported tasks and executors, except those of completed frameworks. `reason`: reason of the tasks' states in
- * the updates to their schedulers.
- */
+/** Adds the reported tasks and executors, except those of completed frameworks. Each task gets the status `reason`. */
 function addReportedTasks(api: MasterApi, agent: AgentRecord, body: AgentReport, reason: string | null): void {
   for (const executor of body.executorInfos) {
     const framework = api.data.frameworks.get(executor.frameworkId ?? '')

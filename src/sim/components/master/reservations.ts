@@ -39,9 +39,7 @@ function areUnique(resources: Resources): boolean {
 }
 
 /** The ID of a volume that is written as `ID:PATH`. */
-function persistenceId(volume: string): string {
-  return volume.slice(0, volume.indexOf(':'))
-}
+const persistenceId = (volume: string): string => volume.slice(0, volume.indexOf(':'))
 
 /** A framework can reserve only for the role of the offers, and only while it is subscribed to that role. */
 function isValidReservation({ framework, agent, role }: AcceptContext, operation: Reservation): boolean {

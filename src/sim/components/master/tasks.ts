@@ -5,7 +5,7 @@
  * - A terminal state: `freeResources`.
  * - `acknowledged`: `complete` moves the record to the framework's completed tasks.
  * - `unreachable`, or `lostWithAgent` for a TASK_LOST or an ended task: `freeResources`, then `moveToUnreachable`.
- *
+ * `recordTaskChange` and `recordCause` only write to the trace, the log of the run that the UI shows.
  * Source: master.cpp, addTask, updateTask, removeTask; master.hpp, Framework, Slave.
  */
 import { secondsAt } from '#base/units.ts'
